@@ -1,5 +1,6 @@
-//! Checks the repository rules that Clippy cannot. Each module has one rule, a test that the repository
-//! follows it, and a test that a violation is detected. No file is changed unless `HOLDFAST_BLESS` is set.
+//! Enforces the repository rules that Clippy cannot check. Each module implements one rule. Its tests check
+//! that the repository follows the rule, and that a violation is detected. No file is changed unless
+//! `HOLDFAST_BLESS` is set.
 
 mod tidy {
     mod acts;

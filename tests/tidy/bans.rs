@@ -1,5 +1,4 @@
-//! Pure modules must not use I/O, clocks or randomness, and some libraries may be used only in certain
-//! modules.
+//! Bans I/O, clocks and randomness from pure modules. Also restricts some libraries to certain modules.
 
 use super::tree::{File, Tree, expect_none};
 
@@ -14,7 +13,7 @@ const PURE: [&str; 7] = [
     "crates/store/src/store/journal/",
 ];
 
-/// Names that the `PURE` modules must not use, because they indicate I/O, a clock, randomness or a collection
+/// Names that the `PURE` modules must not use. Each name indicates I/O, a clock, randomness or a collection
 /// with a random iteration order.
 const IMPURE: [&str; 13] = [
     "HashMap",
@@ -32,7 +31,7 @@ const IMPURE: [&str; 13] = [
     "async fn",
 ];
 
-/// Libraries, and the only paths that may use them.
+/// Each restricted library, with the paths of the modules that may use it.
 const OWNED: [(&str, &[&str]); 7] = [
     // No server module may use `aead` directly. Use `holdfast_encryption::cipher` instead.
     ("aead::", &[]),
@@ -52,7 +51,7 @@ const OWNED: [(&str, &[&str]); 7] = [
     ("figment::", &["src/node/config/"]),
 ];
 
-/// Whether `line` contains `word` as a whole word, so that `Instant` does not match `Instantly`.
+/// Whether `line` contains `word` as a whole word. For example, `Instant` does not match `Instantly`.
 fn contains_word(line: &str, word: &str) -> bool {
     let part = |c: char| c.is_ascii_alphanumeric() || c == '_';
     line.match_indices(word).any(|(at, _)| {
@@ -115,7 +114,7 @@ fn a_banned_word_is_found() {
 }
 
 #[test]
-fn the_purity_rules_name_existing_folders() {
+fn every_folder_in_the_list_of_pure_modules_exists() {
     expect_none(&Tree::repository().unmatched(PURE));
     assert_eq!(
         Tree::of(&[("moved/src/session/a.rs", "")]).unmatched(["crates/conversation/src/session/"]).len(),

@@ -16,7 +16,7 @@ fn is_crate_root(path: &str) -> bool {
             .any(is_directly_in)
 }
 
-/// Returns the files that could contain the `mod` declaration for the file at `path`, and the module's name.
+/// Returns the possible parent files of the module at `path`, and the module's name.
 fn parents(path: &str) -> (Vec<String>, String) {
     let (folder, file) = path.rsplit_once('/').unwrap_or(("", path));
     let stem = file.strip_suffix(".rs").unwrap_or(file);
@@ -42,7 +42,7 @@ fn check(tree: &Tree) -> Vec<String> {
         let (parents, name) = parents(&file.path);
         let mut above = tree.0.iter().filter(|other| parents.contains(&other.path));
         if !above.any(|parent| declares(&parent.text, &name)) {
-            findings.push(format!("{}: no `mod {name};` reaches it", file.path));
+            findings.push(format!("{}: no `mod {name};` declares this file", file.path));
         }
     }
     findings
@@ -60,24 +60,24 @@ fn uncounted(tree: &Tree) -> Vec<String> {
     let used = |name: &str| others.iter().any(|file| file.text.contains(&format!(".{name}")));
     handles
         .filter(|(name, _)| !used(name))
-        .map(|(name, _)| format!("crates/store/src/metrics: nobody counts {name}"))
+        .map(|(name, _)| format!("crates/store/src/metrics: nothing updates {name}"))
         .collect()
 }
 
 #[test]
-fn every_metric_is_counted() {
+fn every_metric_is_updated_somewhere() {
     expect_none(&Tree::repository().unmatched(["crates/store/src/metrics/"]));
     expect_none(&uncounted(Tree::repository()));
 }
 
 #[test]
-fn an_uncounted_metric_is_found() {
+fn a_metric_that_nothing_updates_is_found() {
     let held = "pub struct Shard {\n    /// One.\n    pub looks: IntCounter,\n    pub depth: IntGauge,\n}\n";
     let tree = Tree::of(&[
         ("crates/store/src/metrics/held.rs", held),
         ("src/shard/a.rs", "metrics::shard().looks.inc();\n"),
     ]);
-    assert_eq!(uncounted(&tree), ["crates/store/src/metrics: nobody counts depth"]);
+    assert_eq!(uncounted(&tree), ["crates/store/src/metrics: nothing updates depth"]);
 }
 
 #[test]
@@ -100,6 +100,9 @@ fn a_dead_file_is_found() {
     ]);
     assert_eq!(
         check(&tree),
-        ["src/a/inner/deep.rs: no `mod deep;` reaches it", "src/dead.rs: no `mod dead;` reaches it"]
+        [
+            "src/a/inner/deep.rs: no `mod deep;` declares this file",
+            "src/dead.rs: no `mod dead;` declares this file"
+        ]
     );
 }

@@ -1,5 +1,5 @@
-//! Every Rust file starts with a `//!` comment, and every public item is documented. Comments on fields and
-//! variants are optional.
+//! Every Rust file must start with a `//!` comment, and every public item must be documented. Comments on
+//! fields and variants are optional.
 
 use super::tree::{File, Tree, expect_none};
 
@@ -9,12 +9,12 @@ const ITEMS: [&str; 9] =
 
 fn undocumented_files(tree: &Tree) -> Vec<String> {
     let undocumented = tree.ending(".rs").filter(|file| !file.text.starts_with("//! "));
-    undocumented.map(|file| format!("{}: begins without `//!`: say what it is", file.path)).collect()
+    undocumented.map(|file| format!("{}: must start with a `//!` comment", file.path)).collect()
 }
 
 fn undocumented_items(file: &File) -> Vec<String> {
     let mut findings = Vec::new();
-    // Attributes, which may span several lines, can separate a doc comment from its item.
+    // An attribute can come between a doc comment and the item, and can span several lines.
     let mut is_documented = false;
     let mut attribute = false;
     for (at, line) in file.text.lines().enumerate() {
@@ -45,7 +45,7 @@ fn files_and_public_items_are_documented() {
 }
 
 #[test]
-fn an_undocumented_file_and_item_are_found() {
+fn undocumented_files_and_items_are_found() {
     let tree = Tree::of(&[("src/a.rs", "fn a() {}\n"), ("src/b.rs", "//! B.\n"), ("src/c.md", "fn c() {}")]);
     assert_eq!(check(&tree).len(), 1);
     let text = "//! A.\n\n/// Said.\n#[derive(Debug)]\n#[expect(\n    x\n)]\npub struct A {\n    pub field: u8,\n}\n\n\

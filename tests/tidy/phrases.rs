@@ -3,16 +3,16 @@
 
 use super::tree::{File, Tree, expect_none};
 
-/// The banned phrases with their messages. Each phrase is assembled from parts, so that the check does not
-/// find it in this file.
+/// The banned phrases and their error messages. Each phrase is assembled from parts, so that this file passes
+/// the check.
 fn phrases() -> [(String, &'static str); 5] {
     let allow = "allow(";
     [
         (format!("#[{allow}"), "use #[expect(.., reason = \"..\")]"),
         (format!("#![{allow}"), "use #![expect(.., reason = \"..\")]"),
-        (["/wo", "rk/"].concat(), "a path of one machine"),
-        (["/ho", "me/"].concat(), "a path of one machine"),
-        (["/ro", "ot/"].concat(), "a path of one machine"),
+        (["/wo", "rk/"].concat(), "paths must not be machine-specific"),
+        (["/ho", "me/"].concat(), "paths must not be machine-specific"),
+        (["/ro", "ot/"].concat(), "paths must not be machine-specific"),
     ]
 }
 
@@ -40,7 +40,7 @@ fn expects(tree: &Tree) -> Vec<String> {
     let count: usize = server().map(|file| file.text.matches(".expect(\"").count()).sum();
     let bound = EXPECTS_PER_THOUSAND * lines as f64 / 1000.0;
     if count as f64 > bound.max(1.0) {
-        return vec![format!("src: {count} times .expect(..) in {lines} lines, {bound:.0} at most")];
+        return vec![format!("src: {count} `expect` calls in {lines} lines; the limit is {bound:.0}")];
     }
     Vec::new()
 }
@@ -51,12 +51,12 @@ fn no_file_contains_a_banned_phrase() {
 }
 
 #[test]
-fn expect_is_rare() {
+fn server_code_has_few_expect_calls() {
     expect_none(&expects(Tree::repository()));
 }
 
 #[test]
-fn each_phrase_is_found() {
+fn each_banned_phrase_is_found() {
     for (phrase, _) in phrases() {
         let text = format!("fine\nbefore {phrase} after\n");
         assert_eq!(check(&Tree::of(&[("docs/a.md", &text)])).len(), 1, "{phrase}");
@@ -65,7 +65,7 @@ fn each_phrase_is_found() {
 }
 
 #[test]
-fn many_expects_are_found() {
+fn too_many_expect_calls_are_reported() {
     let text = "a.expect(\"b\");\n".repeat(2);
     assert_eq!(expects(&Tree::of(&[("src/a.rs", &text)])).len(), 1);
     assert!(expects(&Tree::of(&[("src/tests.rs", &text)])).is_empty());

@@ -1,4 +1,4 @@
-//! The maximum length of a source file.
+//! Limits the length of source files.
 
 use super::tree::{Tree, expect_none};
 
@@ -10,12 +10,13 @@ const LONGEST_PAGE: usize = 300;
 fn long_files(tree: &Tree) -> Vec<String> {
     let lines = |text: &str| text.lines().count();
     let long = tree.ending(".rs").filter(|file| lines(&file.text) > LONGEST);
-    let mut findings: Vec<String> =
-        long.map(|file| format!("{}: {} lines, {LONGEST} at most", file.path, lines(&file.text))).collect();
+    let mut findings: Vec<String> = long
+        .map(|file| format!("{}: {} lines; the limit is {LONGEST}", file.path, lines(&file.text)))
+        .collect();
     let pages = tree.0.iter().filter(|file| file.path.starts_with("web/src/"));
     let long = pages.filter(|file| lines(&file.text) > LONGEST_PAGE && !file.path.ends_with(".css"));
     findings.extend(
-        long.map(|file| format!("{}: {} lines, {LONGEST_PAGE} at most", file.path, lines(&file.text))),
+        long.map(|file| format!("{}: {} lines; the limit is {LONGEST_PAGE}", file.path, lines(&file.text))),
     );
     findings
 }

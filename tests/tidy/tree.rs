@@ -1,5 +1,5 @@
-//! The repository's files as paths and texts, without build output and dependencies. Symbolic links are
-//! ignored.
+//! Loads the path and content of each file in the repository. Skips build output, dependencies and symbolic
+//! links.
 
 use std::fs;
 use std::path::Path;
@@ -15,7 +15,7 @@ pub struct File {
 /// Files, in the order of their paths.
 pub struct Tree(pub Vec<File>);
 
-/// The crates of the server. Each crate may import only the crates that are listed before it.
+/// The crates of the server. Each crate may import only crates that come earlier in this list.
 pub const LAYERS: [&str; 10] =
     ["base", "config", "conversation", "routing", "store", "shard-api", "outbound", "api", "shard", "core"];
 
@@ -30,10 +30,10 @@ static REPOSITORY: LazyLock<Tree> = LazyLock::new(|| {
 });
 
 fn collect(root: &Path, below: &str, files: &mut Vec<File>) {
-    for entry in fs::read_dir(root.join(below)).expect("a folder can be read").flatten() {
+    for entry in fs::read_dir(root.join(below)).expect("a readable folder").flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
         let path = if below.is_empty() { name.clone() } else { format!("{below}/{name}") };
-        let kind = entry.file_type().expect("an entry has a type");
+        let kind = entry.file_type().expect("the entry's file type");
         if kind.is_dir() && !FOREIGN.contains(&name.as_str()) {
             collect(root, &path, files);
         } else if kind.is_file() && name != ".git" {
@@ -48,7 +48,7 @@ impl Tree {
         &REPOSITORY
     }
 
-    /// A synthetic tree, for testing that a rule detects violations.
+    /// Builds a synthetic tree. Tests use it to check that a rule detects violations.
     pub fn of(files: &[(&str, &str)]) -> Self {
         let file = |(path, text): &(&str, &str)| File { path: (*path).into(), text: (*text).into() };
         Self(files.iter().map(file).collect())
@@ -64,7 +64,7 @@ impl Tree {
         self.ending(".rs").filter(|file| file.is_server() && !file.is_test())
     }
 
-    /// The Rust sources of every crate that is part of the binary, without tests.
+    /// The non-test Rust files of every crate that is part of the binary.
     pub fn shipped(&self) -> impl Iterator<Item = &File> {
         let is_unpublished = |folder: &str| {
             let path = format!("{folder}Cargo.toml");
@@ -75,13 +75,13 @@ impl Tree {
         })
     }
 
-    /// Returns a finding for each of `paths` that matches no server source file. Without this check, a rule
-    /// would silently check nothing after its files were moved.
+    /// Returns a finding for each of `paths` that matches no server source file. Such a path is probably out
+    /// of date, and a rule that uses it would silently check nothing.
     pub fn unmatched(&self, paths: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<String> {
         let is_matched = |path: &str| self.server().any(|file| file.path.starts_with(path));
         let unmatched = paths.into_iter().filter(|path| !is_matched(path.as_ref()));
         unmatched
-            .map(|path| format!("{}: a rule names this path, but it has no source", path.as_ref()))
+            .map(|path| format!("{}: a rule refers to this path, but no source file matches", path.as_ref()))
             .collect()
     }
 
@@ -99,7 +99,7 @@ impl File {
         self.path.starts_with("tests/") || self.path.contains("/tests/") || name.ends_with("tests.rs")
     }
 
-    /// The lines that are not comments, with their numbers.
+    /// The line number and text of each line that is not a comment.
     pub fn code(&self) -> impl Iterator<Item = (usize, &str)> {
         let lines = self.text.lines().enumerate().map(|(at, line)| (at + 1, line));
         lines.filter(|(_, line)| !line.trim_start().starts_with("//"))
@@ -112,7 +112,7 @@ impl File {
     }
 }
 
-/// Fails with one line for each finding.
+/// Asserts that there are no findings. The panic message has one line per finding.
 #[track_caller]
 pub fn expect_none(findings: &[String]) {
     assert!(findings.is_empty(), "\n{}\n", findings.join("\n"));

@@ -1,4 +1,4 @@
-//! Every `HOLDFAST_…` variable in the repository must be a setting or be listed in `OTHERS`, because
+//! Every `HOLDFAST_…` variable in the repository must be a setting or be listed in `OTHERS`.
 //! `holdfast config check` warns about any other variable.
 
 use holdfast::node::config::{KEYS, OTHERS};
@@ -7,7 +7,8 @@ use super::tree::{Tree, expect_none};
 
 const PREFIX: &str = "HOLDFAST_";
 
-/// Paths that may contain unknown names: deliberate misspellings, or variables that Kubernetes injects.
+/// Files under these paths may contain unknown variable names: deliberate misspellings, or variables that
+/// Kubernetes injects.
 const EXEMPT: [&str; 7] = [
     "src/node/config/",
     "tests/it/typed/config.rs",

@@ -9,15 +9,16 @@ import type { Plugin } from "vite";
 const read = (name: string): string => readFileSync(new URL(name, import.meta.url), "utf8");
 
 /**
- * The names of the scripts that each page of the first release loads. A browser may still request them after
- * an upgrade, so the build emits a stub under each name. The stub, `older.js`, reloads the page.
+ * The names of the scripts that each page of the first release loads. A browser may still request these
+ * scripts after an upgrade, so the build emits a stub under each name. The stub, `older.js`, reloads the
+ * page.
  */
 const OLDER: Record<string, string[]> = {
   chat: ["customer", "poll", "link", "view"],
   desk: ["agent", "conversation", "link", "view"],
 };
 
-/** Maps a page's name to its URL path, for pages that are not served at the top level. */
+/** The URL paths of the pages that are not served at the top level, by page name. */
 const BELOW: Record<string, string> = { wall: "watch/wall" };
 
 export function pages(names: readonly string[]): Plugin {
@@ -44,8 +45,8 @@ export function pages(names: readonly string[]): Plugin {
           .replaceAll(" crossorigin ", " ")
           .replace('<script type="module"', `<script src="${assets}again.js"></script>\n    <script type="module"`);
       }
-      // Emit `again.js`, which reloads a page whose scripts fail to load during a rolling upgrade. The API
-      // reference (`docs`) is built separately, and uses the copy that is emitted for the other pages.
+      // During a rolling upgrade, a page's scripts may fail to load. `again.js` then reloads the page. Only
+      // the main build emits that file. The separate build of the API reference (`docs`) shares it.
       if (!names.includes("docs")) {
         this.emitFile({ type: "asset", fileName: "assets/again.js", source: read("./again.js") });
       }

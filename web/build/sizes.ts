@@ -1,16 +1,18 @@
-/** Prints the gzipped size of each page, and fails the build if one exceeds its budget. */
+/** Prints the gzipped size of each page, and fails the build if a page exceeds its budget. */
 
 import { gzipSync } from "node:zlib";
 import { minifySync, type Plugin, type Rolldown } from "vite";
 
-/** Maps each page to the maximum gzipped size, in bytes, of everything that its first view loads. */
+/**
+ * The budget of each page: the maximum gzipped size, in bytes, of the code and styles that load at startup.
+ */
 export type Budgets = Record<string, number>;
 /** The budget of each chunk that loads on demand, such as a language or a dialog. */
 const LATER = 60_000;
 
 const packed = (source: string | Uint8Array): number => gzipSync(source, { level: 9 }).length;
 
-/** Returns the offsets at which the statements and methods of a syntax tree end. */
+/** Returns the end offset of each statement and method in a syntax tree. */
 function statementEnds(node: unknown): number[] {
   if (!node || typeof node !== "object") return [];
   const { type = "", end = 0 } = node as { type?: string; end?: number };
@@ -18,9 +20,7 @@ function statementEnds(node: unknown): number[] {
   return [...Object.values(node).flatMap(statementEnds), ...(isStatement ? [end] : [])];
 }
 
-/**
- * Removes a bundle's whitespace, but keeps a line break after each statement so that git diffs stay small.
- */
+/** Removes a bundle's whitespace. Keeps a line break after each statement, so that git diffs stay small. */
 export const compact: Plugin = {
   name: "holdfast-compact",
   enforce: "post",

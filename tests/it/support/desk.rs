@@ -7,10 +7,10 @@ use holdfast_testkit::programs;
 
 use super::node::run;
 
-/// A wrapper that makes `curl` fail on an HTTP error status, which it otherwise ignores.
+/// A wrapper that makes `curl` fail on an HTTP error status. By default, `curl` ignores the status.
 const CURL: &str = "#!/bin/sh\nPATH=${PATH#*:} exec curl --fail-with-body --show-error \"$@\"\n";
 
-/// Programs that the documented commands use, but that may not be installed.
+/// Programs that the documented commands use. They might not be installed.
 const OPTIONAL: [&str; 3] = ["curl", "jq", "openssl"];
 
 /// A temporary working directory, with scripts that take precedence on the `PATH`.
@@ -42,8 +42,8 @@ impl Desk {
     pub fn program(&self, name: &str, text: &str) {
         use std::os::unix::fs::PermissionsExt as _;
         let path = self.programs().join(name);
-        std::fs::write(&path, text).expect("written");
-        std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o755)).expect("made a program");
+        std::fs::write(&path, text).expect("the script must be writable");
+        std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o755)).expect("chmod must succeed");
     }
 
     /// Sets an environment variable for the commands.
@@ -52,7 +52,8 @@ impl Desk {
         self
     }
 
-    /// Runs commands, and panics if one fails. Skips them and returns false if they need a missing program.
+    /// Runs shell commands, and panics if any command fails. If a required program is not installed, runs
+    /// nothing and returns false.
     pub async fn runs(&self, commands: &str) -> bool {
         if OPTIONAL.iter().any(|program| commands.contains(program) && !programs::available(program)) {
             return false;
@@ -68,15 +69,15 @@ impl Desk {
         true
     }
 
-    /// Runs every `sh` block of a document. Each pair in `own` is an example value from the document and the
-    /// test's replacement for it. Returns false if the blocks were skipped.
+    /// Runs every `sh` block of a document. The parameter `own` maps the document's example values to the
+    /// test's values. Returns false if the blocks were skipped.
     pub async fn follows(&self, document: &str, own: &[(&str, &str)]) -> bool {
         let mut commands = String::new();
         for block in document.split("\n```sh\n").skip(1) {
             commands.push_str(block.split("```").next().unwrap_or_default());
         }
         for (example, own) in own {
-            assert!(commands.contains(example), "no command has {example}");
+            assert!(commands.contains(example), "expected a command that contains {example}");
             commands = commands.replace(example, own);
         }
         self.runs(&commands).await

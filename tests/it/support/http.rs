@@ -42,7 +42,7 @@ impl Answer {
         self.json()
     }
 
-    /// The `code` of a problem.
+    /// The `code` field of an error response.
     pub fn code(&self) -> String {
         self.json()["code"].as_str().unwrap_or_default().to_owned()
     }
@@ -78,7 +78,7 @@ impl Ask {
         Self(self.0.body(body.into()))
     }
 
-    /// Sets a body of bytes, or a streamed one.
+    /// Sets a body from bytes or from a stream.
     pub fn text_body(self, body: impl Into<reqwest::Body>) -> Self {
         Self(self.0.body(body))
     }
@@ -93,7 +93,7 @@ impl Ask {
         Stream(self.0.send().await.expect("an answer"))
     }
 
-    /// Sends the request; `None` if no complete response arrives, as when the node is down.
+    /// Sends the request. Returns `None` if no complete response arrives, for example when the node is down.
     pub async fn maybe(self) -> Option<Answer> {
         let response = self.0.send().await.ok()?;
         let header = |name: &str| {
@@ -133,7 +133,7 @@ impl Stream {
     }
 }
 
-/// The session events in an SSE body, which may be truncated.
+/// The session events in an SSE body. An incomplete last event is ignored.
 pub fn sse_events(body: &[u8]) -> Vec<Value> {
     let body = String::from_utf8_lossy(body);
     let data = body.lines().filter_map(|line| line.strip_prefix("data: "));

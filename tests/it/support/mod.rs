@@ -21,22 +21,23 @@ pub use desk::Desk;
 pub use node::Node;
 pub use socket::Socket;
 
-/// The path of the binary under test. `HOLDFAST_BIN` overrides it, for example to record test fixtures with a
-/// released binary (`docs/development/releasing.md`), or to confirm that a test fails on another build.
+/// The path of the binary under test. Set `HOLDFAST_BIN` to use another binary, for example to confirm that a
+/// test fails without a fix, or to record test fixtures with a released binary
+/// (`docs/development/releasing.md`).
 pub fn binary() -> String {
     std::env::var("HOLDFAST_BIN").unwrap_or_else(|_| env!("CARGO_BIN_EXE_holdfast").to_owned())
 }
 
 /// Copies a directory recursively.
 pub fn copy_directory(from: &Path, to: &Path) {
-    std::fs::create_dir_all(to).expect("created");
+    std::fs::create_dir_all(to).expect("creating the directory must succeed");
     for entry in std::fs::read_dir(from).expect("a directory") {
         let entry = entry.expect("an entry");
         let to = to.join(entry.file_name());
         if entry.path().is_dir() {
             copy_directory(&entry.path(), &to);
         } else {
-            std::fs::copy(entry.path(), to).expect("copied");
+            std::fs::copy(entry.path(), to).expect("copying the file must succeed");
         }
     }
 }

@@ -31,8 +31,8 @@ pub struct Plan {
     directory: tempfile::TempDir,
     flags: Vec<String>,
     variables: Vec<(String, String)>,
-    /// Whether to apply the configuration through the API after startup, because `--center` is read only for
-    /// a new store.
+    /// Whether to apply the configuration through the API after startup. A node ignores `--center` when its
+    /// store already has a configuration.
     applies_center: bool,
 }
 
@@ -40,26 +40,26 @@ impl Plan {
     /// A node with the default test configuration.
     pub fn new() -> Self {
         let directory = tempfile::tempdir().expect("a directory");
-        std::fs::write(directory.path().join("center.toml"), center()).expect("written");
+        std::fs::write(directory.path().join("center.toml"), center()).expect("the file must be writable");
         Self { directory, flags: Vec::new(), variables: Vec::new(), applies_center: false }
     }
 
-    /// Uses this contact center configuration instead.
+    /// Replaces the default test configuration with `text`.
     pub fn center(self, text: &str) -> Self {
-        std::fs::write(self.directory.path().join("center.toml"), text).expect("written");
+        std::fs::write(self.directory.path().join("center.toml"), text).expect("the file must be writable");
         self
     }
 
-    /// Starts from the data of release 0.2.0, which is at storage level 2. A new store would get the newest
-    /// level. The stored configuration has the unit `demo`, the service `support`, the agents `ann`, `ben`
-    /// and `sue`, and [`KEY`].
+    /// Starts from a store that release 0.2.0 created. That store is at storage level 2, whereas a new store
+    /// would get the newest level. The stored configuration has the unit `demo`, the service `support`, the
+    /// agents `ann`, `ben` and `sue`, and [`KEY`].
     pub fn at_level_2(self) -> Self {
         self.unpack("tests/released/format-2-fd73bb3/data.tar.gz")
     }
 
-    /// Starts from a store that release 0.3.0 created, which has no conversations. The plan's configuration
-    /// is applied after startup. The store stays at level 3 unless that configuration uses a key that needs a
-    /// higher level.
+    /// Starts from a store that release 0.3.0 created. The store has no conversations. The plan's
+    /// configuration is applied after startup. The store stays at level 3 unless that configuration uses a
+    /// key that needs a higher level.
     pub fn at_level_3(mut self) -> Self {
         self.applies_center = true;
         self.unpack("tests/it/support/level-3.tar.gz")
@@ -69,11 +69,11 @@ impl Plan {
         let archive = format!("{}/{archive}", env!("CARGO_MANIFEST_DIR"));
         std::fs::create_dir(self.data()).expect("a directory");
         let tar = Command::new("tar").arg("-xzf").arg(archive).arg("-C").arg(self.data()).status();
-        assert!(tar.expect("tar runs").success());
+        assert!(tar.expect("tar must start").success());
         self
     }
 
-    /// Starts with generated history and the configuration that belongs to it, instead of the default test
+    /// Starts with generated sample history. The sample's configuration replaces the default test
     /// configuration.
     pub fn sample(mut self, conversations: u32, days: u32) -> Self {
         self.flags.push(SAMPLE_DATA.to_owned());
@@ -118,8 +118,8 @@ impl Plan {
 
 /// A running node.
 pub struct Node {
-    /// This field comes before `plan` so that it is dropped first, because the plan's directory holds the
-    /// log.
+    /// Declared before `plan` so that the process is dropped first. Dropping the plan deletes the directory
+    /// that holds the process's log.
     process: node::Node,
     plan: Plan,
     addresses: Option<Addresses>,
@@ -141,9 +141,9 @@ impl Node {
         self.plan.directory.path()
     }
 
-    /// The addresses of its listeners.
+    /// The addresses of the node's listeners.
     pub fn addresses(&self) -> &Addresses {
-        self.addresses.as_ref().expect("it has been ready")
+        self.addresses.as_ref().expect("the node must have become ready")
     }
 
     /// URL of the public listener.
@@ -172,33 +172,36 @@ impl Node {
         let pid = self.process.pid();
         let data = self.data();
         let found = until("the node to be ready", || {
-            let ended = self.process.exit_status().expect("it runs");
-            assert!(ended.is_none(), "the node ended: {ended:?}");
-            // Ignore a stale addresses file from a killed process, which has a different pid.
+            let ended = self.process.exit_status().expect("the process must have been started");
+            assert!(ended.is_none(), "the node exited during startup: {ended:?}");
+            // A killed process leaves its addresses file behind. Ignore a file that has another pid.
             std::future::ready(addresses::read(&data).filter(|found| Some(found.pid) == pid))
         });
         let found = found.await;
         self.addresses = Some(found);
     }
 
-    /// Starts the process without waiting for it.
+    /// Starts the process without waiting until it is ready.
     pub fn spawn(&mut self) {
-        self.process.spawn().expect("the binary starts");
+        self.process.spawn().expect("the binary must start");
     }
 
     /// Sends SIGKILL, and waits until the process is gone.
     pub fn kill(&mut self) {
-        self.process.kill().expect("it runs");
+        self.process.kill().expect("the process must have been started");
     }
 
     /// Sends a signal.
     pub fn signal(&self, signal: Signal) {
-        self.process.signal(signal).expect("it runs");
+        self.process.signal(signal).expect("the process must have been started");
     }
 
     /// Waits until the process exits.
     pub async fn ended(&mut self) -> ExitStatus {
-        until("the node to end", || std::future::ready(self.process.exit_status().expect("it runs"))).await
+        until("the node to end", || {
+            std::future::ready(self.process.exit_status().expect("the process must have been started"))
+        })
+        .await
     }
 
     /// Sends SIGTERM, and waits for the exit.
@@ -212,7 +215,7 @@ impl Node {
         self.process.log()
     }
 
-    /// Runs the command line against this node, as an admin.
+    /// Runs a `holdfast` subcommand against this node, as an admin.
     pub async fn command_line(&self, arguments: &[&str]) -> Output {
         let mut command = holdfast();
         command.args(arguments).env("HOLDFAST_OPS_URL", self.ops()).env("HOLDFAST_KEY", KEY);
@@ -221,13 +224,13 @@ impl Node {
     }
 }
 
-/// Creates a command for the binary under test. It does not inherit Holdfast settings from the test's
-/// environment.
+/// Creates a command for the binary under test. The command does not inherit Holdfast settings from the
+/// test's environment.
 pub fn holdfast() -> Command {
     node::command(super::binary())
 }
 
 /// Runs a command to its end without blocking the test's runtime.
 pub async fn run(command: Command) -> Output {
-    tokio::process::Command::from(command).output().await.expect("the binary runs")
+    tokio::process::Command::from(command).output().await.expect("the command must start")
 }

@@ -41,7 +41,7 @@ struct Inner {
 
 impl Provider {
     /// Starts a provider on a free port.
-    #[expect(clippy::disallowed_methods, reason = "it ends with the test's runtime")]
+    #[expect(clippy::disallowed_methods, reason = "the task ends with the test's runtime")]
     pub async fn start() -> Self {
         let random = SystemRandom::new();
         let bytes = EcdsaKeyPair::generate_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, &random).expect("a key");
@@ -66,7 +66,7 @@ impl Provider {
         provider
     }
 
-    /// Simulates a user's sign-in: registers an authorization code for these claims, and returns it.
+    /// Simulates a user's sign-in: registers an authorization code for these claims, and returns the code.
     pub fn signs_in(&self, code: &str, (verifier, nonce): (&str, &str), claims: &Value) -> String {
         let challenge = URL_SAFE_NO_PAD.encode(digest(&SHA256, verifier.as_bytes()));
         let mut claims = claims.clone();
@@ -129,6 +129,6 @@ async fn token(
         return Err(error("invalid_grant"));
     }
     let header = Header { kid: Some("one".into()), ..Header::new(Algorithm::ES256) };
-    let token = encode(&header, &claims, &provider.inner.key).expect("signed");
+    let token = encode(&header, &claims, &provider.inner.key).expect("a signed token");
     Ok(Json(json!({"access_token": field("code"), "token_type": "Bearer", "id_token": token})))
 }

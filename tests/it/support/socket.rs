@@ -1,5 +1,5 @@
-//! A WebSocket client that connects as the web pages do. Every read has a timeout. The client sends only the
-//! frames that the test gives it.
+//! A WebSocket client that connects as the web pages do. Every read has a timeout. The client sends no frames
+//! on its own.
 
 use futures_util::{SinkExt as _, StreamExt as _};
 use serde_json::Value;
@@ -20,7 +20,7 @@ pub struct Socket {
 #[derive(Clone, Debug)]
 pub enum Next {
     Frame(Value),
-    /// The server closed the socket with this code; 0 if the connection was lost.
+    /// The server closed the socket with this code. The code is 0 if the connection was lost.
     Closed(u16),
 }
 
@@ -33,7 +33,7 @@ pub fn request(url: &str, token: &str) -> Request<()> {
 }
 
 impl Socket {
-    /// Connects; `None` if the server is unreachable or rejects the token.
+    /// Connects. Returns `None` if the server is unreachable or rejects the token.
     pub async fn open(url: &str, token: &str) -> Option<Self> {
         let (stream, _) = tokio_tungstenite::connect_async(request(url, token)).await.ok()?;
         Some(Self { stream })
@@ -45,28 +45,28 @@ impl Socket {
         let address = url.trim_start_matches("http://").split('/').next().unwrap_or_default();
         let narrow = tokio::net::TcpSocket::new_v4().expect("a socket");
         narrow.set_recv_buffer_size(4096).expect("a small buffer");
-        let stream = narrow.connect(address.parse().expect("an address")).await.expect("connected");
+        let stream = narrow.connect(address.parse().expect("an address")).await.expect("a connection");
         let stream = MaybeTlsStream::Plain(stream);
         let (stream, _) =
             tokio_tungstenite::client_async(request(url, token), stream).await.expect("a WebSocket");
         Self { stream }
     }
 
-    /// Sends a frame; `false` when the connection is gone.
+    /// Sends a frame. Returns `false` if the connection is gone.
     pub async fn send(&mut self, frame: &Value) -> bool {
         self.stream.send(Message::text(frame.to_string())).await.is_ok()
     }
 
     /// The next frame, or the close code.
     pub async fn next(&mut self) -> Next {
-        tokio::time::timeout(PATIENCE, self.read()).await.expect("a frame in time")
+        tokio::time::timeout(PATIENCE, self.read()).await.expect("expected a frame before the timeout")
     }
 
     async fn read(&mut self) -> Next {
         loop {
             match self.stream.next().await {
                 Some(Ok(Message::Text(text))) => {
-                    return Next::Frame(serde_json::from_str(&text).expect("frames are JSON"));
+                    return Next::Frame(serde_json::from_str(&text).expect("frames must be JSON"));
                 }
                 Some(Ok(Message::Close(frame))) => {
                     return Next::Closed(frame.map_or(0, |frame| frame.code.into()));
@@ -77,7 +77,7 @@ impl Socket {
         }
     }
 
-    /// Skips frames until `wanted` returns a value, and returns that.
+    /// Skips frames until the closure `wanted` returns a value, and returns that value.
     pub async fn find<T>(&mut self, mut wanted: impl FnMut(&Value) -> Option<T>) -> T {
         loop {
             match self.next().await {
@@ -86,7 +86,9 @@ impl Socket {
                         return found;
                     }
                 }
-                Next::Closed(code) => panic!("closed with {code} before the expected frame"),
+                Next::Closed(code) => {
+                    panic!("the socket closed with code {code} before the expected frame arrived")
+                }
             }
         }
     }
@@ -114,7 +116,7 @@ impl Socket {
         self.find(|frame| is_message(frame).then(|| frame["event"].clone())).await
     }
 
-    /// Waits for the acknowledgement of a message, and returns its seq.
+    /// Waits for the acknowledgement of a message, and returns the message's `seq`.
     pub async fn ack(&mut self, id: &str) -> u64 {
         self.find(|frame| {
             assert!(frame["refused"]["id"] != id, "{frame}");

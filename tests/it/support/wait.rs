@@ -7,7 +7,8 @@ pub const PATIENCE: Duration = Duration::from_secs(20);
 
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
-/// Polls `check` until it returns a value. On a timeout, it panics with the description `what`.
+/// Polls the closure `check` until it returns a value. Panics on a timeout, with a message that includes the
+/// description `what`.
 #[track_caller]
 pub fn until<T, F>(what: &str, check: impl FnMut() -> F) -> impl Future<Output = T>
 where

@@ -1,5 +1,5 @@
-//! Every API and format returns the texts of `table.rs` unchanged, except for line breaks. The tests read
-//! them both during the chat and after the conversation has closed.
+//! Every API and format returns the texts of `table.rs` unchanged, except for line breaks. The tests read the
+//! texts during the chat, and again after the conversation has closed.
 
 mod surfaces;
 mod table;
@@ -11,7 +11,7 @@ use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Socket};
 use surfaces::{of_csv, of_page, of_poll, of_sse, of_xml, same};
 
-/// Pairs of a name and a text, in the order in which they were sent.
+/// Texts with their names, in the order in which the texts were sent.
 type NamedTexts = Vec<(&'static str, String)>;
 
 fn all() -> NamedTexts {
@@ -19,13 +19,13 @@ fn all() -> NamedTexts {
     small.chain(table::large()).collect()
 }
 
-/// A node without a rate limit on sends.
+/// A node that does not rate-limit messages.
 async fn node() -> Node {
     let unlimited = "[service.support.limits]\nevents_per_second = 0\nburst = 0\n";
     Plan::new().center(&format!("{}\n{unlimited}", center())).start().await
 }
 
-/// Waits for the next message from `party`, and returns its text.
+/// Returns the text of the next message from `party`.
 async fn next_of(socket: &mut Socket, party: &Value) -> String {
     let text_of = |frame: &Value| {
         let event = &frame["event"];
@@ -146,7 +146,7 @@ async fn every_text_round_trips_through_userdata_contacts_notes_and_notices() {
 
     let transcript = ann.ask("GET", &format!("/v1/sessions/{session}/transcript")).send().await.good();
     let events = transcript["events"].as_array().expect("events");
-    let created = events.iter().find(|event| event["type"] == "created").expect("the created event");
+    let created = events.iter().find(|event| event["type"] == "created").expect("a `created` event");
     assert_eq!((&created["contact"], &created["data"]), (&contact, &data));
     let texts: Vec<String> = small.iter().map(|(_, text)| table::normalized(text)).collect();
     let of = |kind: &str, field: &str| -> Vec<String> {

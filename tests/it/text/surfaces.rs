@@ -5,18 +5,23 @@ use serde_json::{Value, json};
 use super::NamedTexts;
 use crate::support::http::{Ask, sse_events};
 
-/// The text of a message event, unless it is the flow's greeting.
+/// The text of a message event. Returns `None` for the flow's greeting.
 pub fn spoken(event: &Value) -> Option<String> {
     let text = event["text"].as_str().filter(|_| event["type"] == "message")?;
     (!text.starts_with("Welcome to the demo")).then(|| text.to_owned())
 }
 
-/// Asserts that the texts are equal, and names the first that differs.
+/// Asserts that the texts are equal, and names the first text that differs.
 #[track_caller]
 pub fn same(surface: &str, expected: &NamedTexts, got: &[String]) {
     for ((name, text), got) in expected.iter().zip(got) {
         let at = text.bytes().zip(got.bytes()).position(|(a, b)| a != b);
-        assert!(text == got, "{surface}: {name}: {} bytes became {}, first at {at:?}", text.len(), got.len());
+        assert!(
+            text == got,
+            "{surface}: {name}: sent {} bytes, got {}, differs at {at:?}",
+            text.len(),
+            got.len()
+        );
     }
     assert_eq!(got.len(), expected.len(), "{surface}");
 }
@@ -40,7 +45,7 @@ pub async fn of_poll(ask: &impl Fn(String) -> Ask) -> Vec<String> {
     }
 }
 
-/// The texts of an SSE stream, which is read until it has `count` of them.
+/// Reads an SSE stream until `count` message texts have arrived, and returns the texts.
 pub async fn of_sse(ask: Ask, count: usize) -> Vec<String> {
     let mut stream = ask.header("accept", "text/event-stream").open().await;
     let mut body = Vec::new();
@@ -54,7 +59,7 @@ pub async fn of_sse(ask: Ask, count: usize) -> Vec<String> {
 }
 
 fn parsed(xml: &str) -> roxmltree::Document<'_> {
-    roxmltree::Document::parse(xml).expect("XML that is well formed")
+    roxmltree::Document::parse(xml).expect("the XML must be well-formed")
 }
 
 /// The texts of an XML transcript's `message` elements.
@@ -73,11 +78,12 @@ pub fn notices_of_xml(xml: &str) -> Vec<String> {
     document.descendants().filter(custom).map(|node| node.text().unwrap_or_default().to_owned()).collect()
 }
 
-/// The nickname and userdata of the first party in an XML transcript whose `userType` is `kind`.
+/// Finds the first party whose `userType` is `kind` in an XML transcript. Returns that party's nickname and
+/// userdata.
 pub fn party_of_xml(xml: &str, kind: &str) -> (String, Vec<(String, Value)>) {
     let document = parsed(xml);
     let info = document.descendants().find(|node| node.attribute("userType") == Some(kind)).expect("a party");
-    let party = info.ancestors().find(|node| node.has_tag_name("newParty")).expect("its element");
+    let party = info.ancestors().find(|node| node.has_tag_name("newParty")).expect("a `newParty` element");
     let item = |node: roxmltree::Node<'_, '_>| {
         let name = node.attribute("key").or_else(|| node.attribute("name")).unwrap_or_default();
         (name.to_owned(), json!(node.attribute("value").or_else(|| node.text()).unwrap_or_default()))
@@ -90,7 +96,7 @@ pub fn party_of_xml(xml: &str, kind: &str) -> (String, Vec<(String, Value)>) {
 pub fn of_csv(list: &str, session: &str, column: &str) -> String {
     let mut reader = csv::Reader::from_reader(list.as_bytes());
     let at = |headers: &csv::StringRecord| headers.iter().position(|name| name == column);
-    let at = at(reader.headers().expect("a head")).expect("the column");
+    let at = at(reader.headers().expect("a header row")).expect("the column");
     let row = reader.records().map(|row| row.expect("a row")).find(|row| row.get(0) == Some(session));
     row.and_then(|row| row.get(at).map(ToOwned::to_owned)).expect("the record")
 }

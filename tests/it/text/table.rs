@@ -40,7 +40,7 @@ pub const TEXTS: [(&str, &str); 31] = [
     ("one character", "\u{1f600}"),
 ];
 
-/// The text as recipients get it, with every line break replaced by a line feed.
+/// Replaces every line break with a line feed, as the server does.
 pub fn normalized(text: &str) -> String {
     text.replace("\r\n", "\n").replace(['\r', '\u{2028}', '\u{2029}'], "\n")
 }

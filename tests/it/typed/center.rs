@@ -1,4 +1,4 @@
-//! Changing a running node's configuration: apply, diff, export and rollback.
+//! Tests `holdfast apply`, `diff` and `export`, and rollbacks, against a running node.
 
 use std::process::Output;
 
@@ -11,7 +11,7 @@ fn output_text(output: &Output) -> String {
 }
 
 fn write(node: &Node, name: &str, text: &str) {
-    std::fs::write(node.scratch().join(name), text).expect("written");
+    std::fs::write(node.scratch().join(name), text).expect("a writable file");
 }
 
 /// Whether a customer can create a session for the service.
@@ -55,7 +55,7 @@ async fn an_export_equals_the_active_configuration() {
 }
 
 #[tokio::test]
-async fn several_files_are_one_configuration() {
+async fn several_files_are_merged_into_one_configuration() {
     let node = Node::start().await;
     write(&node, "one.toml", &center());
     write(&node, "two.toml", "[service.claims]\nunit = \"demo\"\nqueue = \"sales\"\n");
@@ -106,7 +106,7 @@ async fn the_configuration_routes_require_an_admin() {
 }
 
 #[tokio::test]
-async fn the_configuration_survives_a_kill_and_changes_are_audited() {
+async fn a_configuration_change_survives_a_kill_and_is_audited() {
     let mut node = Node::start().await;
     let response = node.admin("PUT", "/v1/config").header("if-match", "1").text(center()).send().await;
     assert_eq!(response.good()["version"], 2);
@@ -128,9 +128,10 @@ async fn a_node_warns_if_demo_agents_are_in_the_store_but_not_in_the_center_file
     let mut node = Node::start().await;
     node.kill();
     node.start_again().await;
-    assert!(!node.log().contains(WARNING), "no warning while the file also defines the demo agents");
+    assert!(!node.log().contains(WARNING), "expected no warning while the file defines the demo agents");
     node.kill();
-    std::fs::write(node.scratch().join("center.toml"), "[unit.shop]\ntitle = \"Shop\"\n").expect("written");
+    std::fs::write(node.scratch().join("center.toml"), "[unit.shop]\ntitle = \"Shop\"\n")
+        .expect("a writable file");
     node.start_again().await;
     assert!(node.log().contains(WARNING), "{}", node.log());
 }

@@ -1,14 +1,14 @@
-//! `holdfast config check` reports each error with its file, line, key and allowed values. It checks both the
-//! process settings and the contact center configuration.
+//! `holdfast config check` reports each error with its file, line, key and allowed values. The command checks
+//! both the process settings and the contact center configuration.
 
 use crate::support::node::{center, holdfast, run};
 
-/// Runs `config check` on process settings and a contact center configuration. Returns the output and exit
-/// code.
+/// Returns the output and the exit code of `config check` for the given process settings and contact center
+/// configuration.
 async fn check(process: &str, center: &str) -> (String, Option<i32>) {
     let directory = tempfile::tempdir().expect("a directory");
-    std::fs::write(directory.path().join("holdfast.toml"), process).expect("written");
-    std::fs::write(directory.path().join("center.toml"), center).expect("written");
+    std::fs::write(directory.path().join("holdfast.toml"), process).expect("a writable file");
+    std::fs::write(directory.path().join("center.toml"), center).expect("a writable file");
     let mut command = holdfast();
     command.args(["config", "check", "center.toml"]).current_dir(directory.path());
     let output = run(command).await;
@@ -28,7 +28,7 @@ async fn the_schema_describes_each_key() {
     command.args(["config", "schema"]);
     let output = run(command).await;
     assert_eq!(output.status.code(), Some(0));
-    let schema: serde_json::Value = serde_json::from_slice(&output.stdout).expect("it is JSON");
+    let schema: serde_json::Value = serde_json::from_slice(&output.stdout).expect("the schema must be JSON");
     let key =
         |section: &str, key: &str| &schema["properties"][section]["additionalProperties"]["properties"][key];
     let timeout = key("queue", "offer_timeout");
@@ -44,10 +44,10 @@ async fn the_schema_describes_each_key() {
 }
 
 #[tokio::test]
-async fn errors_in_both_kinds_of_configuration_name_file_line_and_key() {
+async fn errors_in_both_kinds_of_configuration_include_the_file_line_and_key() {
     let wrong_center = center().replacen("unit = \"demo\"", "unit = \"nowhere\"", 1);
     let line =
-        wrong_center.lines().position(|line| line == "unit = \"nowhere\"").expect("it should exist") + 1;
+        wrong_center.lines().position(|line| line == "unit = \"nowhere\"").expect("the changed line") + 1;
     let (output, code) = check("\n[log]\nformat = \"xml\"\n", &wrong_center).await;
     assert_eq!(code, Some(2), "{output}");
     assert!(output.contains("holdfast.toml:3: log.format: found \"xml\" (allowed: json, text)"), "{output}");
@@ -71,11 +71,11 @@ async fn a_node_with_an_invalid_configuration_does_not_start() {
         stderr.contains("environment HOLDFAST_STOP__DEADLINE: stop.deadline: not a duration"),
         "{stderr}"
     );
-    assert!(!directory.path().join("data").exists(), "nothing was touched");
+    assert!(!directory.path().join("data").exists(), "the node must not create its data directory");
 }
 
 #[tokio::test]
-async fn an_unknown_variable_is_reported_but_does_not_prevent_a_start() {
+async fn an_unknown_variable_is_reported_but_does_not_prevent_startup() {
     let directory = tempfile::tempdir().expect("a directory");
     let check = async |name: &str, value: &str| {
         let mut command = holdfast();

@@ -50,10 +50,11 @@ async fn the_commands_of_the_node_runbook_work() {
 async fn the_first_contact_center_is_set_up_as_the_guide_says() {
     let guide = include_str!("../../../docs/getting-started/text-files.md");
     let (before_start, after_start) =
-        guide.split_once("## 2. Start the node").expect("the guide has this step");
+        guide.split_once("## 2. Start the node").expect("the guide must have this step");
     let desk = Desk::new();
     desk.follows(before_start, &[]).await;
-    let center = std::fs::read_to_string(desk.folder().join("center.toml")).expect("the guide writes it");
+    let center = std::fs::read_to_string(desk.folder().join("center.toml"))
+        .expect("the guide must create center.toml");
     let node = Plan::new().center(&center).start().await;
     let desk = desk.set("HOLDFAST_OPS_URL", &node.ops());
     desk.follows(after_start, &[]).await;

@@ -1,4 +1,5 @@
-//! Masking of card and account numbers: what is stored and returned, retries, and testing a custom rule.
+//! Tests that card and account numbers are masked in the store and in responses, even after a retry. Also
+//! covers `holdfast mask test`.
 
 use std::path::Path;
 
@@ -12,7 +13,8 @@ use crate::support::{Agent, Customer, Node};
 const CARD: &str = "4111111111111111";
 const ARABIC: &str = "٤١١١ ١١١١ ١١١١ ١١١١";
 const IBAN: &str = "DE89370400440532013000";
-/// A text that is not masked. Finding it in the data directory proves that `is_in` can find stored text.
+/// A text that no rule masks. Finding this text in the data directory proves that `is_in` can find stored
+/// text.
 const PLAIN: &str = "Xyzzyq7";
 
 /// Whether any file below the directory contains the text.
@@ -62,7 +64,8 @@ async fn card_and_account_numbers_are_never_stored() {
 #[tokio::test]
 async fn a_custom_rule_can_be_tested_before_it_is_applied() {
     let folder = tempfile::tempdir().expect("a folder");
-    let write = |name: &str, text: &str| std::fs::write(folder.path().join(name), text).expect("written");
+    let write =
+        |name: &str, text: &str| std::fs::write(folder.path().join(name), text).expect("a writable file");
     let mask = |arguments: &[&str]| {
         let mut command = holdfast();
         command.args(["mask", "test"]).args(arguments).current_dir(folder.path());

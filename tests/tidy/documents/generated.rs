@@ -1,16 +1,18 @@
-//! The generated reference pages are up to date. `HOLDFAST_BLESS=1 cargo test --test tidy` rewrites them.
+//! Checks that the generated reference pages are up to date. To regenerate them, run
+//! `HOLDFAST_BLESS=1 cargo test --test tidy`.
 
 use std::fmt::Write as _;
 use std::path::Path;
 
 use holdfast::node::logs::fields::FIELDS;
 
-/// Asserts that a file has the generated content. With `HOLDFAST_BLESS`, it first writes that content.
+/// Asserts that a file has the generated content. If `HOLDFAST_BLESS` is set, writes that content to the file
+/// first.
 #[track_caller]
 pub fn current(path: &str, page: &str) {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
     if std::env::var_os("HOLDFAST_BLESS").is_some() {
-        std::fs::write(&file, page).expect("the document can be written");
+        std::fs::write(&file, page).expect("the document must be writable");
     }
     let on_disk = std::fs::read_to_string(&file).unwrap_or_default();
     let differs = on_disk.lines().zip(page.lines()).find(|(actual, expected)| actual != expected);

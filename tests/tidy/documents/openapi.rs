@@ -1,5 +1,4 @@
-//! `docs/openapi` is up to date, and nothing that the first release offered has been removed from the API or
-//! has changed its meaning.
+//! Checks that `docs/openapi` is up to date, and that the API is still compatible with the first release.
 //!
 //! `HOLDFAST_BLESS=1 cargo test --test tidy` updates `docs/openapi`. The first release's documents, in
 //! `tests/golden`, never change.
@@ -12,7 +11,7 @@ use serde_json::Value;
 use super::generated::current;
 use crate::tidy::tree::expect_none;
 
-/// Keys that only document the API, and may therefore change.
+/// Keys that contain only documentation. Their values may change freely.
 const DOCUMENTATION_KEYS: [&str; 6] = ["description", "summary", "tags", "example", "examples", "info"];
 
 /// Compares two OpenAPI documents, and collects the breaking changes with their locations.
@@ -31,7 +30,7 @@ impl Comparison<'_> {
     }
 
     /// Compares an old value with a new one. `in_request` is true if the values describe what a client sends.
-    /// In a request, it is a breaking change to require a field that was optional or absent.
+    /// A request must not require a field that used to be optional or absent.
     fn value(&mut self, old: &Value, new: &Value, at: &str, in_request: bool) {
         let old = resolve(self.old, old);
         let new = resolve(self.new, new);
@@ -47,10 +46,9 @@ impl Comparison<'_> {
                         Some(new) if key == "required" && in_request => self.value(new, old, &at, in_request),
                         Some(new) => self.value(old, new, &at, in_request),
                         None if key == "required" && in_request => {}
-                        // An object schema may lose its `type` if it is now composed of other schemas with
-                        // `allOf`.
+                        // An object schema that now uses `allOf` may omit `type`.
                         None if key == "type" && old == "object" && news.contains_key("allOf") => {}
-                        None => self.findings.push(format!("{at}: is gone")),
+                        None => self.findings.push(format!("{at}: was removed")),
                     }
                 }
                 let is_required = |value: &Value| *value == Value::Bool(true) || value.is_array();
@@ -58,7 +56,7 @@ impl Comparison<'_> {
                     && !olds.contains_key("required")
                     && news.get("required").is_some_and(is_required)
                 {
-                    self.findings.push(format!("{at}: demands {}", news["required"]));
+                    self.findings.push(format!("{at}: now requires {}", news["required"]));
                 }
             }
             (Value::Array(olds), Value::Array(news)) => {
@@ -69,19 +67,20 @@ impl Comparison<'_> {
                     };
                     match news.iter().find(same) {
                         Some(new) => self.value(old, new, &format!("{at} {}", old["name"]), in_request),
-                        None => self.findings.push(format!("{at}: {old} is gone")),
+                        None => self.findings.push(format!("{at}: {old} was removed")),
                     }
                 }
                 let is_required =
                     |new: &&Value| new["required"] == Value::Bool(true) && new["in"].is_string();
                 for new in news.iter().filter(is_required) {
                     if !olds.iter().any(|old| old["name"] == new["name"]) {
-                        self.findings.push(format!("{at}: demands {}", new["name"]));
+                        self.findings.push(format!("{at}: now requires {}", new["name"]));
                     }
                 }
             }
-            // A required parameter or body may become optional. For the `required` key of a request, the
-            // recursive call above swaps `old` and `new`, so that change appears here as false to true.
+            // A required parameter or body may become optional. The recursive call above swaps `old` and
+            // `new` for the `required` key of a request. A change from true to false therefore appears here
+            // as a change from false to true.
             (Value::Bool(false), Value::Bool(true)) if in_request && at.ends_with(" required") => {}
             // A response may become stricter: a nullable field may stop being nullable.
             (Value::Array(olds), _) if !in_request && at.ends_with(" type") && olds.contains(new) => {}

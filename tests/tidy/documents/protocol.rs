@@ -1,5 +1,5 @@
-//! `docs/protocol.md` has numbered rules and traces (example sequences of events). Checks that every rule or
-//! trace that the code or the documentation cites exists there.
+//! The code and the documentation cite the numbered rules and traces (example sequences of events) of
+//! `docs/protocol.md`. This module checks that every citation is valid.
 
 use std::collections::BTreeSet;
 
@@ -7,8 +7,8 @@ use crate::tidy::tree::{File, Tree, expect_none};
 
 const PROTOCOL: &str = "docs/protocol.md";
 
-/// The ids that the protocol defines: `4` for the rule that begins with `4. **`, `F7` for the trace that
-/// begins with `- **F7**`.
+/// The ids that the protocol defines. For example, a line that begins with `4. **` defines rule `4`, and a
+/// line that begins with `- **F7**` defines trace `F7`.
 fn defined(tree: &Tree) -> BTreeSet<&str> {
     let lines = tree.0.iter().filter(|file| file.path == PROTOCOL).flat_map(|file| file.text.lines());
     lines
@@ -24,7 +24,8 @@ fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// The ids that a line cites, as in `rule 4`, `rules 3, 4 and 13`, `rules 5 to 8` or `trace F7`.
+/// The ids that a line cites. A citation looks like `rule 4`, `rules 3, 4 and 13`, `rules 5 to 8` or
+/// `trace F7`.
 fn cited(line: &str) -> Vec<&str> {
     let mut found = Vec::new();
     let mut citing = None;
@@ -53,7 +54,7 @@ fn check(tree: &Tree) -> Vec<String> {
     for file in tree.0.iter().filter(citing).filter(|file| !file.path.starts_with("tests/tidy/")) {
         for (at, line) in file.text.lines().enumerate() {
             for cited in cited(line).into_iter().filter(|cited| !defined.contains(cited)) {
-                findings.push(format!("{}:{}: {PROTOCOL} has no {cited}", file.path, at + 1));
+                findings.push(format!("{}:{}: {PROTOCOL} does not define {cited}", file.path, at + 1));
             }
         }
     }
@@ -61,7 +62,7 @@ fn check(tree: &Tree) -> Vec<String> {
 }
 
 #[test]
-fn each_rule_and_trace_that_is_cited_exists() {
+fn every_cited_rule_and_trace_exists() {
     let defined = defined(Tree::repository());
     assert!(defined.contains("20") && defined.contains("F15"), "{defined:?}");
     expect_none(&check(Tree::repository()));

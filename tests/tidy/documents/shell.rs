@@ -1,5 +1,5 @@
-//! Extracts a program's command lines from code blocks and help examples, and reports those that its argument
-//! parser rejects. Nothing is run.
+//! Extracts a program's command lines from code blocks and help examples, and checks each line with the
+//! program's argument parser. Nothing is run.
 
 use clap::{Command, Parser};
 
@@ -12,27 +12,27 @@ pub fn code(text: &str) -> String {
     blocks.map(|block| block.split_once('\n').map_or("", |(_, code)| code)).collect::<Vec<_>>().join("\n")
 }
 
-/// Returns an error message for each command line in `text` that the parser rejects. Only commands that
-/// start with the words in `program`, such as `cargo xtask`, are checked. The parser receives the last word
-/// of `program` as the program name.
+/// Returns an error message for each command line in `text` that the parser rejects. Checks only the commands
+/// that start with the words in `program`, such as `cargo xtask`. The parser receives the last word of
+/// `program` as the program name.
 pub fn refused<P: Parser>(program: &[&str], (place, text): (&str, &str)) -> Vec<String> {
     let parse_error = |call: Vec<String>| {
         let error = P::try_parse_from(&call[program.len() - 1..]).err().filter(clap::Error::use_stderr)?;
         Some(format!("{place}: `{}`: {}", call.join(" "), error.to_string().lines().next()?))
     };
-    // Skip calls with shell variables, whose values are unknown.
+    // Skip commands that use shell variables, because the values are unknown.
     let is_literal = |call: &Vec<String>| !call.iter().any(|word| word.starts_with('$'));
     calls(text, program).into_iter().filter(is_literal).filter_map(parse_error).collect()
 }
 
-/// Like [`refused`], for the help examples of a command and of all its subcommands.
+/// Applies [`refused`] to the help examples of a command and of all its subcommands.
 pub fn examples<P: Parser>(program: &[&str], command: &Command) -> Vec<String> {
     let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
     let own = refused::<P>(program, (&format!("{} --help", command.get_name()), &help));
     own.into_iter().chain(command.get_subcommands().flat_map(|below| examples::<P>(program, below))).collect()
 }
 
-/// Returns each command in `text` that starts with `program`, split into words as a shell would split it.
+/// Finds the commands in `text` that start with `program`, and splits them into words by shell rules.
 fn calls(text: &str, program: &[&str]) -> Vec<Vec<String>> {
     text.replace("\\\n", " ").lines().flat_map(|line| in_line(line, program)).collect()
 }

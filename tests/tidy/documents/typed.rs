@@ -1,10 +1,10 @@
-//! Every command in the documentation is run by a test, or the page says why not. A page with a block marked
-//! `sh` or `bash` must be included by a test. Any other block of commands must be preceded by the comment
-//! `<!-- not run: WHY -->`.
+//! Checks that every command in the documentation is either run by a test or explicitly exempt. If a page has
+//! an `sh` or `bash` block, a test must load that page with `include_str!`. Any other block of commands must
+//! be preceded by the comment `<!-- not run: WHY -->`.
 
 use crate::tidy::tree::{Tree, expect_none};
 
-/// The prefixes by which a line is recognized as a command.
+/// A line counts as a command if it starts with one of these prefixes.
 const PROGRAMS: [&str; 14] = [
     "holdfast ",
     "cargo ",
@@ -21,10 +21,10 @@ const PROGRAMS: [&str; 14] = [
     "eval ",
     "INSERT ",
 ];
-/// The comment that exempts the following block.
+/// The start of the comment that exempts a block.
 const MARK: &str = "<!-- not run: ";
 
-/// Finds the blocks of commands that are neither tested nor exempt.
+/// Finds the command blocks that are neither tested nor exempt.
 fn check(tree: &Tree) -> Vec<String> {
     let mut found = Vec::new();
     for file in tree.ending(".md").filter(|file| file.path.starts_with("docs/")) {

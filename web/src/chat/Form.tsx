@@ -23,9 +23,9 @@ const TYPES: Record<Asked["kind"], "text" | "email" | "tel"> = {
 const COMPLETE: Record<string, string> = { name: "name", email: "email", phone: "tel" };
 
 /**
- * Returns the fields of the form. A name field is added unless the service defines one, and it is required
- * only if the service has no fields of its own. An email field is added if the customer is leaving a message
- * that can be answered by email.
+ * Returns the fields of the form. Adds a name field unless the service defines its own. The added name field
+ * is required only if the service defines no fields at all. Also adds an email field when the customer is
+ * leaving a message and the service replies by email.
  */
 export function fieldsOf(service: ServiceShown | null): Asked[] {
   const own = service?.fields ?? [];
@@ -40,7 +40,7 @@ export const isEmail = (text: string): boolean => /^\S+@\S+\.\S+$/.test(text);
 
 type Troubles = Record<string, string>;
 
-/** The validation errors, by field name. A value of only spaces counts as empty. */
+/** The validation errors, by field name. A value that contains only spaces counts as empty. */
 export function check(fields: readonly Asked[], values: Record<string, string>): Troubles {
   const troubles: Troubles = {};
   for (const { name, kind, required } of fields) {
@@ -65,7 +65,7 @@ export function Form({ chat, service, hidden }: FormProps) {
   const submit = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     if (isBusy) return;
-    // Values are read from the form, because autofill may fire no input event.
+    // Read the values from the form element, because autofill does not always fire an `input` event.
     const form = event.currentTarget;
     const given = new FormData(form);
     const read = (name: string) => String(given.get(name) ?? "");

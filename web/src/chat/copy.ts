@@ -6,7 +6,7 @@ import { day, fullTime, time } from "../i18n/index.ts";
 import { t } from "./i18n.ts";
 import { appSaves, tellSite } from "./site/host.ts";
 
-/** Removes the Unicode direction marks, which other programs may display. */
+/** Removes Unicode bidi isolates, because some editors show them as visible characters. */
 const plain = (text: string): string => text.replace(/[\u2066-\u2069]/g, "");
 
 export function lines(model: ConversationView): string[] {

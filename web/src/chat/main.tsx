@@ -36,8 +36,8 @@ dark.addEventListener("change", paint);
 effect(paint);
 
 const page = document.getElementById("page");
-// The page renders at once with the default form. The `early` class hides the page until its translations and
-// the service's form have loaded, but for at most 500 ms.
+// The page renders at once with the default form. The `early` class hides the page for up to 500 ms, while
+// the translations and the service's form load.
 const spoken = setLanguage(wantedLanguages, CUSTOMER_LANGUAGES);
 const show = (found: ServiceShown | null) => {
   service.value = found;
@@ -49,8 +49,8 @@ root.classList.add("early");
 void Promise.race([Promise.all([spoken, described]), new Promise((done) => setTimeout(done, 500))]).then(() =>
   root.classList.remove("early"),
 );
-// Reload when the URL fragment changes, because the page reads it only at startup and browsers do not reload
-// by themselves.
+// The page reads the URL fragment only at startup. Browsers do not reload a page when its fragment changes,
+// so reload explicitly.
 window.addEventListener("hashchange", () => location.reload());
 // Focuses the message box when the page gets the focus. Touch screens are excluded, because the on-screen
 // keyboard would cover half of the page.
@@ -65,8 +65,8 @@ function startChat(page: HTMLElement): void {
   const [chat, first] = [new Chat(service), resets.peek()];
   resets.subscribe((count) => {
     if (count > first) chat.reset();
-    // Changing the key recreates the elements. That also discards state that exists only in the DOM, such as
-    // autofilled values.
+    // Changing the key recreates the elements. Recreating them also discards state that exists only in the
+    // DOM, such as autofilled values.
     render(<Page key={count} chat={chat} service={service} />, page);
     toWriting();
   });

@@ -1,6 +1,6 @@
 /**
- * The service's public description, with its form and opening hours. A node that runs an earlier release may
- * not serve this description.
+ * The service's public description, which includes the pre-chat form and the opening hours. A node that runs
+ * an earlier release may not serve this description.
  */
 
 import type { ServiceShown } from "../api/index.ts";
@@ -12,8 +12,8 @@ export const takesMessage = (service: ServiceShown | null): boolean =>
   service?.open === false && !!(service.leave_message || service.async);
 
 /**
- * Turns the page into a preview for the admin console. The console sends service settings that are not yet
- * applied, and the page shows them. The page's forms cannot be submitted.
+ * Turns the page into a preview for the admin console. The page shows the unapplied service settings that the
+ * console sends. The page's forms cannot be submitted.
  */
 export function followPreview(show: (service: ServiceShown) => void): void {
   addEventListener(
@@ -28,8 +28,8 @@ export function followPreview(show: (service: ServiceShown) => void): void {
 }
 
 /**
- * Fetches the service's description. Resolves to null if the request fails, and the form then asks only for a
- * name and a question.
+ * Fetches the service's description. Resolves to null if the request fails. Without a description, the form
+ * asks only for a name and a question.
  */
 export const describe = (): Promise<ServiceShown | null> =>
   client.service(asked.language || navigator.language).catch(() => null);

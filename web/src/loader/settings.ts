@@ -1,25 +1,28 @@
 /**
- * The widget's settings, which are read from the attributes of the script tag. They can also be given as
- * query parameters of the script's URL, because some tag managers drop attributes.
+ * Reads the widget's settings from the script tag's attributes. Some tag managers drop attributes, so the
+ * settings can also be query parameters of the script's URL.
  */
 
 export interface Settings {
   /** The URL of the script. */
   origin: URL;
   service: string;
-  /** The button's text. Without it, the button shows only an icon. */
+  /** The button's text. If the text is empty, the button shows only an icon. */
   label: string;
   title: string;
   language: string;
   accent: string;
   theme: string;
-  /** The button's side. In left-to-right text, "start" is the left, and any other value is the right. */
+  /**
+   * The side of the window on which the button appears. On a left-to-right page, the value "start" means the
+   * left side, and any other value means the right side.
+   */
   side: string;
 }
 
 /**
- * The configured button style of each service, keyed by the `fnv1a` hash of the service's name. When the
- * server serves the script, it replaces `window.holdfastButtonStyles` with the actual styles.
+ * The configured button style of each service, keyed by the `fnv1a` hash of the service's name. The server
+ * replaces the expression `window.holdfastButtonStyles` with the actual styles when it serves this script.
  */
 const STYLES = (window as { holdfastButtonStyles?: Record<number, [accent: string, side: string]> }).holdfastButtonStyles;
 

@@ -1,6 +1,5 @@
 /**
- * The form that saves, discards or deletes one standard response. After an error, the form keeps what the
- * user typed.
+ * The form for editing or deleting one standard response. After an error, the form keeps what the user typed.
  */
 
 import { type Signal, useSignal } from "@preact/signals";
@@ -18,15 +17,15 @@ import { type Draft, type Library, NEW } from "./library.ts";
 import { preview } from "./placeholders.ts";
 
 /**
- * Returns the text to show for an error. For an invalid template, this is the server's message, which names
- * the mistake.
+ * Returns the text to show for an error. For an invalid template, returns the server's description of the
+ * mistake.
  */
 export function reason(problem: unknown): string {
   if (!(problem instanceof Problem)) throw problem;
   return problem.code === "malformed_field" ? quoteNames(serverText(problem.message)) : staffErrorText(problem.details);
 }
 
-/** Removes the fields that are empty. */
+/** Drops blank texts, and replaces a blank shortcut or category with null. */
 const trimmed = ({ shortcut, category, units, text }: Wording): Wording => ({
   shortcut: shortcut?.trim().replace(/^\//, "") || null,
   category: category?.trim() || null,
@@ -50,8 +49,8 @@ interface EditorProps {
 }
 
 /**
- * Saves `to` as the new wording of the draft's response, or deletes the response if `to` is null. Returns the
- * error text, or "" on success.
+ * Saves a response with the wording given in `to`. A null wording deletes the response. Returns the error
+ * text, or "" on success.
  */
 async function store({ library, name, open, saved }: EditorProps, draft: Draft, to: Wording | null): Promise<string> {
   if (to && Object.keys(to.text).length === 0) return t("text.needed");

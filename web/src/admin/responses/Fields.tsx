@@ -1,6 +1,6 @@
 /**
  * The fields of a standard response: texts by language, shortcut, category and units. The `Editor` component
- * holds their values.
+ * holds the field values.
  */
 
 import { useId } from "preact/hooks";
@@ -13,8 +13,8 @@ import { tResponses as t } from "./i18n.ts";
 import { placeholderName, toPlaceholders, toTemplate, unknownPlaceholders, VARIABLES } from "./placeholders.ts";
 
 /**
- * The languages that a user can add here: those of the chat widget. A response from a configuration file may
- * also have texts in other languages.
+ * The chat widget's languages. This form offers only these languages. A response from a configuration file
+ * may also have texts in other languages.
  */
 const LANGUAGES = ["ar", "de", "en", "es", "fr", "it", "ja", "nl", "pl", "pt", "tr", "zh"];
 

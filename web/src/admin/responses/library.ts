@@ -1,5 +1,5 @@
 /**
- * The stored standard responses and their unsaved drafts. A save never overwrites a change that the user has
+ * The stored standard responses and their unsaved drafts. Saving never overwrites a change that the user has
  * not seen.
  */
 
@@ -15,10 +15,11 @@ export interface Draft {
   from: Wording | null;
 }
 
-/** The key of the draft of a new response, which has no name yet. */
+/** A new response has no name yet, so its draft is stored under this key. */
 export const NEW = "";
 /**
- * The maximum number of attempts to save. A save is retried after a version conflict or a retryable error.
+ * The maximum number of attempts to save a response. The request is retried after a version conflict or a
+ * retryable error.
  */
 const TRIES = 6;
 
@@ -50,13 +51,14 @@ export class Library {
 
   async load(): Promise<void> {
     const read = await callStaff("GET /v1/responses/entries", {});
-    // A node that lags behind may return an older version than the one already loaded. Ignore that version.
+    // A lagging node may return an outdated version. Never replace the loaded entries with older entries.
     if (read.version >= (this.entries.value?.version ?? 0)) this.entries.value = read;
   }
 
   /**
-   * Replaces a response's wording with `to`, or deletes the response if `to` is null. Returns false if the
-   * stored wording no longer equals `from`. Changes to other responses do not count as a conflict.
+   * Changes a response's wording. `from` is the expected old wording, and `to` is the new wording. A null
+   * `to` deletes the response. Returns false on a conflict, that is, when the stored wording matches neither
+   * argument. Changes to other responses do not count as a conflict.
    */
   async change(name: string, from: Wording | null, to: Wording | null): Promise<boolean> {
     for (let attempt = 0; ; attempt += 1) {

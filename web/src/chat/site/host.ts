@@ -1,7 +1,7 @@
 /**
- * The messages between this page and the site or app that hosts it. The page sends the host status updates,
- * such as the unread count. The host may send the page its visitor's identity. Only an app that saves
- * transcripts receives chat text.
+ * The messages between this page and the site or app that hosts it. The page reports its status, such as the
+ * unread count, to the host. The host may identify the visitor to the page. The page sends chat text only
+ * when it asks an app to save a transcript.
  */
 
 import { signal } from "@preact/signals";
@@ -18,8 +18,8 @@ export interface Known {
 }
 
 /**
- * A message from the host. `at` is the time at which the site made the call. The loader script of an earlier
- * release does not send `at`.
+ * A message from the host. The field `at` is the time at which the site called the `Holdfast` JavaScript API.
+ * The loader script of an earlier release does not send `at`.
  */
 type FromSite =
   | { holdfast: "page"; page: string }
@@ -33,7 +33,7 @@ type FromSite =
 const PAGE_LENGTH_MAX = 512;
 const RENEW_WITHIN_MS = 5000;
 
-/** Whether the host site currently shows this page's iframe. It is always true for a page in its own tab. */
+/** Whether the host site currently shows this page's iframe. Always true for a page in its own tab. */
 export const isShown = signal(!isHosted);
 /** The app's push token. */
 export const appDevice = signal<PushRegistration | null>(null);
@@ -44,8 +44,8 @@ export const appSaves = signal(false);
 export const known = signal<Known>({});
 export const data = signal<Record<string, string>>({});
 /**
- * The origin and path of the site's current page. The site sends them only after this page has sent it a
- * `track` message.
+ * The origin and path of the site's current page. The site reports them only after it receives a `track`
+ * message.
  */
 export const sitePage = signal("");
 
@@ -60,8 +60,8 @@ export function tellSite(holdfast: string, more: Record<string, unknown> = {}): 
 }
 
 /**
- * Calls `receive` for each message from the parent window. In a web view, the page is its own parent, so the
- * only accepted messages come from scripts that the app runs in the page.
+ * Calls `receive` for each message from the parent window. In an app's web view, the page is its own parent.
+ * The messages then come from scripts that the app runs in the page.
  */
 export function onSite(receive: (message: FromSite) => void): void {
   window.addEventListener(
@@ -78,8 +78,8 @@ onSite((message) => {
 });
 
 /**
- * Asks the app for a new identity token if the server rejected the current one. Resolves to true if the app
- * supplies a new token for the same customer in time.
+ * Asks the app for a new identity token if the server rejected the current token. Resolves to true if a new
+ * token for the same customer arrives within `RENEW_WITHIN_MS`.
  */
 export async function renewIdentity(problem: unknown): Promise<boolean> {
   const code = problem instanceof Problem && problem.code;
@@ -97,7 +97,7 @@ export async function renewIdentity(problem: unknown): Promise<boolean> {
   });
 }
 
-/** Converts a site's values to strings, and drops null and undefined ones. */
+/** Drops the entries that are null or undefined, and converts the other values to strings. */
 export const strings = (given: object): Record<string, string> =>
   Object.fromEntries(
     Object.entries(given ?? {}).flatMap(([key, value]) => (value === null || value === undefined ? [] : [[key, String(value)]])),

@@ -1,6 +1,6 @@
 /**
- * Sounds, generated with Web Audio. All rings of an offer are scheduled in advance, because a background tab
- * runs its timers only once a minute, while scheduled audio stays on time.
+ * Sounds, generated with Web Audio. All rings for an offer are scheduled in advance, because a background tab
+ * runs its timers only once a minute. Browsers do not throttle scheduled audio.
  */
 
 import { signal } from "@preact/signals";
@@ -15,12 +15,12 @@ const RING = [
   [880, 0.16],
 ] as const;
 
-/** Whether the browser blocks sound, as it does until the first click or key press. */
+/** Whether sound is blocked. Browsers block sound until the first click or key press. */
 export const isMute = signal(false);
 
 let context: AudioContext | null = null;
 
-/** Enables audio. Call it during a click or key press. */
+/** Enables audio. Call this function from a click or key handler. */
 export function wakeBell(): void {
   context ??= typeof AudioContext === "undefined" ? null : new AudioContext();
   if (!context || context.state === "running") return;
@@ -45,7 +45,7 @@ function tone(at: number, hertz: number, volume: number): OscillatorNode | null 
   return voice;
 }
 
-/** Rings for this many seconds. Returns the function that stops it. */
+/** Rings for this many seconds. Returns a function that stops the ringing. */
 export function ring(seconds: number, volume: number): () => void {
   wakeBell();
   const begin = context?.currentTime ?? 0;

@@ -1,6 +1,6 @@
 /**
- * Alerts the agent to offers and new messages, even while the desk is in the background. An alert never takes
- * the focus.
+ * Notifies the agent of offers and new messages, even while the desk (the agent's page) is in the background.
+ * An alert never takes the keyboard focus.
  */
 
 import { computed, effect, signal } from "@preact/signals";
@@ -33,7 +33,10 @@ export function setLoudness(value: Loudness): void {
   chime(LOUDNESS[value]);
 }
 
-/** Requests the permission to show notifications. Browsers allow that only during a click or key press. */
+/**
+ * Requests the permission to show notifications. Browsers allow this request only during a click or key
+ * press.
+ */
 export function allowNotifications(): void {
   if (typeof Notification !== "undefined" && Notification.permission === "default") void Notification.requestPermission();
 }
@@ -67,7 +70,7 @@ export function beginAlarm(desk: Desk): () => void {
     }
   });
 
-  // A message in the conversation that the agent is looking at needs no sound.
+  // Do not count the messages of the conversation that the agent is viewing. They need no sound.
   const unread = computed(() =>
     desk.held.value
       .filter((one) => !isFocused.value || one !== desk.current.value)

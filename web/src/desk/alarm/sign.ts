@@ -1,6 +1,4 @@
-/**
- * The tab's title and icon, which show offers and unread messages even while the tab is in the background.
- */
+/** Sets the tab's title and icon, so that offers and unread messages are visible from other tabs. */
 
 import { LOGO_PATH } from "../../ui/logo.ts";
 
@@ -10,7 +8,7 @@ const draw = (ground: string, ink: string, more = ""): string =>
       `<path d="${LOGO_PATH}" fill="none" stroke="${ink}" stroke-width="1.7" stroke-linecap="round"/>${more}</svg>`,
   )}`;
 
-/** The tab's icons: `calm` if nothing is new, `unread` for unread messages, and `rings` for an offer. */
+/** The tab's icons: `calm` by default, `unread` for unread messages, and `rings` for an offer. */
 const ICONS = {
   calm: draw("#0b5f74", "#fff"),
   unread: draw("#0b5f74", "#fff", '<circle cx="19" cy="5" r="5" fill="#f3b766"/>'),

@@ -16,7 +16,8 @@ import "./palette.css";
 
 const GROUPS = ["here", "self", "others", "contacts"] as const;
 /**
- * The maximum number of rows per group. `all` applies without a search text, and `found` applies with one.
+ * The maximum number of rows per group. The limit is `all` while the search box is empty, and `found` during
+ * a search.
  */
 const SHOWN = { all: 8, found: 12 };
 
@@ -32,7 +33,10 @@ export function findCommands(all: readonly Command[], text: string): Command[] {
 }
 
 interface PaletteProps {
-  /** The commands as they were when the palette opened, so that no row moves while the user chooses. */
+  /**
+   * A snapshot of the commands, taken when the palette opened. A live list would move rows while the user is
+   * choosing.
+   */
   all: readonly Command[];
   customer: string;
   onContact: (contact: ContactSummary) => void;
@@ -61,7 +65,7 @@ export function Palette({ all, customer, onContact, onClose }: PaletteProps) {
   const run = (command: Command | undefined) => {
     if (!command) return;
     onClose();
-    // Defer the command until the closing dialog has restored the focus.
+    // Defer the command until the dialog has closed and restored the focus.
     setTimeout(command.run);
   };
   const list = useSuggestions({ id: "commands", count: rows.length, onPick: (row) => run(rows[row]), followsPointer: true });

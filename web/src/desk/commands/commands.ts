@@ -1,4 +1,4 @@
-/** The desk's commands, which both the palette and the keyboard shortcuts run. */
+/** The desk's commands. Users run them from the command palette or with keyboard shortcuts. */
 
 import { ask } from "../../staff/address.ts";
 import { customerName } from "../../staff/customerName.ts";
@@ -35,7 +35,7 @@ import type { KeyName } from "./keys.ts";
 
 export interface Command {
   group: "here" | "self" | "others" | "contacts";
-  /** Distinguishes commands with the same label. */
+  /** Extra text that distinguishes commands whose labels are equal. */
   detail?: string;
   label: string;
   icon: Icon;
@@ -43,7 +43,7 @@ export interface Command {
   run: () => void;
 }
 
-/** Callbacks with which a command opens a dialog or panel of the page. */
+/** Callbacks that open the page's dialogs and panels. */
 export interface Page {
   showCommands: () => void;
   showKeys: () => void;
@@ -205,7 +205,7 @@ function finish(): void {
   else toggleMenu(FINISH_MENU);
 }
 
-/** Runs the command that a shortcut is assigned to. Returns false if the command is not available now. */
+/** Runs a shortcut's command. Returns false if the command is not available now. */
 export function press({ name, nth }: { name: KeyName; nth?: number }, desk: Desk, page: Page): boolean {
   const always: Partial<Record<KeyName, () => void>> = { commands: page.showCommands, write: writeOn, part: nextPart };
   if (always[name]) {

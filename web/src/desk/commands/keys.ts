@@ -1,6 +1,6 @@
 /**
- * The desk's keyboard shortcuts. Users can change them in the list that `?` opens; changes are stored in the
- * browser.
+ * The desk's keyboard shortcuts. Users press `?` to view and change the shortcuts. The changes are stored in
+ * the browser.
  */
 
 import { signal } from "@preact/signals";
@@ -22,8 +22,9 @@ export const KEYS = {
   finish: "Ctrl E",
   part: "F6",
   write: "Esc",
-  // The shortcuts below were added later, so a user may already have assigned the same key to a command
-  // above. Keep them at the end: `commandOf` returns the first match, so the user's assignment wins.
+  // The shortcuts below were added in later releases. A user may already have assigned one of these key
+  // combinations to a command above. Keep new shortcuts at the end: `commandOf` returns the first match, so
+  // the user's assignment wins.
   invite: "Alt I",
   tag: "Alt G",
   park: "Alt L",
@@ -40,8 +41,8 @@ const own = signal<Partial<Record<KeyName, string>>>(store.get("keys") ?? {});
 export const keyOf = (name: KeyName): string => own.value[name] ?? KEYS[name];
 
 /**
- * Assigns a shortcut to a command, or restores the default if `key` is null. Returns false if another command
- * already uses the shortcut.
+ * Assigns a shortcut to a command. A null `key` restores the default shortcut. Returns false if another
+ * command already uses the shortcut.
  */
 export function changeKey(name: KeyName, key: string | null): boolean {
   const names = Object.keys(KEYS) as KeyName[];
@@ -57,10 +58,10 @@ const NAMES: Record<string, string> = { ArrowDown: "↓", ArrowUp: "↑", Escape
 type Press = Pick<KeyboardEvent, "key" | "code" | "altKey" | "ctrlKey" | "metaKey" | "shiftKey">;
 
 /**
- * Converts a key press to the notation of `KEYS`. The result normally names the typed character. If Alt is
- * held and that character is not an ASCII letter or digit, the result names the physical key instead, because
- * Option+A types "å" on a Mac. Cmd counts as Ctrl. Returns null for AltGr, which types characters and is
- * never a shortcut.
+ * Converts a key press to the notation of `KEYS`. The result normally contains the typed character. On a Mac,
+ * however, Option+A types "å". The physical key is therefore used when an Alt combination types anything
+ * other than an ASCII letter or digit. Cmd counts as Ctrl. Returns null for AltGr combinations, because users
+ * need them to type characters.
  */
 export function pressed({ key, code, altKey, ctrlKey, metaKey, shiftKey }: Press): string | null {
   if (altKey && ctrlKey) return null;
@@ -72,8 +73,8 @@ export function pressed({ key, code, altKey, ctrlKey, metaKey, shiftKey }: Press
 }
 
 /**
- * Returns the command for a key press, or null if there is none. For Alt+1 to Alt+9, `nth` in the result is
- * the digit.
+ * Returns the command for a key press, or null if no shortcut matches. For Alt+1 to Alt+9, the result's `nth`
+ * field holds the digit.
  */
 export function commandOf(press: Press): { name: KeyName; nth?: number } | null {
   const key = pressed(press);

@@ -1,6 +1,6 @@
 /**
- * Lists the conversations of the selected inbox view, unless that view is All or Contacts. The agent's live
- * chats are shown above this list.
+ * Lists the conversations of the selected inbox view. The views "All" and "Contacts" use other components.
+ * The agent's live chats are shown above this list.
  */
 
 import { useComputed, useSignal } from "@preact/signals";
@@ -29,8 +29,8 @@ const Review = deferred(async () => (await import("../../channels/review/Review.
 type ListView = Exclude<View, "all" | "contacts">;
 
 /**
- * For a supervisor, the Open view also lists the live chats from `desk.board`. It shows this many of them at
- * first, and each click on the "more" button adds as many again.
+ * For a supervisor, the Open view also lists the live chats from `desk.board`. This is the page size for
+ * those chats. Each click on the "more" button shows another page.
  */
 const BOARD_ROWS = 50;
 
@@ -48,8 +48,9 @@ function queriesOf(view: ListView, { agent = "", queue = "" }: Asked): Query[] {
 }
 
 /**
- * Returns the `Listing` that loads a view's rows. For the agent's own conversations (`isOwn`), that is
- * `desk.lists.mine`, which the desk always keeps up to date. Any other listing loads only while it is shown.
+ * Returns the `Listing` that loads a view's rows. The agent's own conversations (`isOwn`) use
+ * `desk.lists.mine`, which is always kept up to date. Any other listing is loaded only while its view is
+ * shown.
  */
 function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
   const queries = queriesOf(view, asked.value);
@@ -62,8 +63,9 @@ function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
     return isOwn ? undefined : () => listing.cancel();
   }, [listing, isOwn || desk.lists.revision.value]);
   useEffect(() => {
-    // Reload when the view's conversation count changes. In a busy view that happens constantly. So while the
-    // user is idle, reload only in the Follow-up view, or if the new count is zero or the list has no rows.
+    // Reload when the view's conversation count changes. The count of a busy view changes constantly, so skip
+    // most reloads while the user is idle. The exceptions are the Follow-up view, a count of zero and an
+    // empty list.
     const isRare = view === "follow_up" || !count || listing.entries.peek().length === 0;
     if (listing.data.peek() && (isInUse() || (isRare && !document.hidden))) reload();
   }, [count]);
@@ -73,8 +75,8 @@ function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
 
 /**
  * Returns the agent's assigned conversations. The list includes conversations in which a colleague mentioned
- * the agent. The server drops such a conversation once the agent has read the mention, so this hook keeps its
- * row for as long as the agent has it open.
+ * the agent. The server stops listing such a conversation once the agent has read the mention. This hook
+ * keeps the row until the agent selects another conversation.
  */
 function useAssigned(desk: Desk): InboxEntry[] {
   const mention = useRef<InboxEntry>(undefined);
@@ -84,8 +86,8 @@ function useAssigned(desk: Desk): InboxEntry[] {
 }
 
 /**
- * Returns the loaded rows, plus any selected row that a reload has dropped. The row stays so that it can show
- * the progress of a bulk action, or the reason why the action failed.
+ * Returns the loaded rows, plus any selected row that the server no longer lists. Such a row is still needed
+ * to show the progress or the error of a bulk action.
  */
 function useKeptSelection(desk: Desk, loaded: InboxEntry[]): InboxEntry[] {
   const shown = useRef(loaded);
@@ -119,7 +121,8 @@ export function List({ desk, view, calm: { order, handlers } }: { desk: Desk; vi
   useLayoutEffect(() => {
     desk.lists.viewRows.value = all;
   });
-  // Live chats also belong to these views, so a view that has only live chats is not empty.
+  // Live chats are shown above the list. They still count as part of the agent's own view and of a
+  // supervisor's Open view, so those views must not be labeled as empty.
   const hasLive = (isOwn || !!board) && chatsOf(desk, live).some((one) => isWanted(toEntry(one)));
   const hasMore = onBoard.length > boardRows.value || listing.data.value?.some(({ cursor }) => cursor);
   const showMore = () => {

@@ -15,10 +15,10 @@ import { AwayDialog } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 
-/** The default reasons, if the server lists none. */
+/** The default reasons for being unavailable. They apply when the server provides no reasons. */
 const REASONS = ["break", "lunch", "after call work", "training"];
 
-/** Translates the built-in reasons. Custom ones are shown as configured. */
+/** Translates the built-in reasons. Custom reasons are returned unchanged. */
 export function reasonName(reason: string): string {
   const known = {
     break: "reason.break",
@@ -83,7 +83,7 @@ export function Own({ desk, onCommands }: { desk: Desk; onCommands: () => void }
   );
 }
 
-/** Shown after the server has set the agent to not ready because of missed offers. */
+/** The notice that the server has set the agent's state to `not_ready` because the agent missed offers. */
 export function NoAnswer({ desk }: { desk: Desk }) {
   const { state, reason } = desk.own.value ?? {};
   if (state !== "not_ready" || reason !== "no_answer") return null;

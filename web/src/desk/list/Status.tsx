@@ -1,5 +1,5 @@
 /**
- * The first items in the status bar: the agent's load, the queues with waiting customers, and unsent
+ * The first items in the status bar: the agent's workload, the busiest queues, and the number of unsent
  * messages.
  */
 

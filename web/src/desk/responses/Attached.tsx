@@ -1,10 +1,10 @@
-/** The attachment of a standard response, shown in the composer until the message is sent. */
+/** Shows a standard response's attachment in the composer until the message is sent. */
 
 import type { Signal } from "@preact/signals";
 import { Button, CloseIcon, FileIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 
-/** Parses a draft's attachment, which is stored as a JSON pair of the response's name and the file's name. */
+/** Parses a draft's attachment from its stored form, a JSON array. */
 export const attached = (draft: string): [response: string, name: string] => JSON.parse(draft);
 
 export function FileName({ name }: { name: string }) {

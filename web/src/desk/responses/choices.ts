@@ -1,20 +1,20 @@
 /**
- * Pure functions that build a message's structured content from a standard response, or from the answer
- * options that the agent typed for the customer.
+ * Pure functions that build a message's structured content. The source is either a standard response or the
+ * choices that the agent typed for the customer.
  */
 
 import type { Content } from "../../api/index.ts";
 import { introText, numbered } from "../../conversation/index.ts";
 
 /**
- * The maximum number of quick replies, and of characters in each. Choices that exceed either limit are sent
- * as a list instead.
+ * The maximum number of quick replies, and the maximum length of each reply. Choices that exceed either limit
+ * are sent as a list instead.
  */
 const FEW = { choices: 5, letters: 24 };
 
 /**
- * Returns the structured content to send with a message. `shown` is a standard response's content as JSON,
- * and is used if it is not empty. Otherwise each line of `lines` becomes one choice.
+ * Returns the structured content to send with a message. The parameter `shown` holds a standard response's
+ * content as JSON. If that parameter is empty, the content is built from `lines`, with one choice per line.
  */
 export function beside(shown: string, lines: string): Content | undefined {
   if (shown) return JSON.parse(shown) as Content;

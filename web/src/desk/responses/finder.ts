@@ -1,6 +1,6 @@
 /**
- * Searches standard responses while the agent types after a slash. The server fills in their placeholders for
- * this conversation.
+ * Searches standard responses while the agent types after a slash. The server fills in each response's
+ * placeholders with values from the current conversation.
  */
 
 import { signal } from "@preact/signals";
@@ -8,16 +8,16 @@ import type { StandardResponse } from "../../api/index.ts";
 import { callStaff } from "../../staff/index.ts";
 
 /**
- * Returns the search text, which follows a slash at the start of the last line. Returns null if there is
- * none.
+ * If the draft's last line starts with a slash, returns the search text after the slash. Otherwise returns
+ * null.
  */
 export const typedIn = (text: string): string | null => text.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null;
 
-/** Replaces the slash and the search text with a response. */
+/** Replaces the slash and the search text with the text of a standard response. */
 export const withResponse = (text: string, response: string): string => text.replace(/\/[^\n/]*$/, () => response);
 
 export class Finder {
-  /** The search results. The value is null until the server first responds. */
+  /** The search results, or null until the first results arrive. */
   readonly found = signal<readonly StandardResponse[] | null>(null);
   readonly at = signal(0);
   private readonly session: string;
@@ -28,7 +28,7 @@ export class Finder {
     this.session = session;
   }
 
-  /** Searches for this text, or ends the search if `typed` is null. Results are not cached. */
+  /** Searches for the given text. Passing null ends the search. Results are not cached. */
   look(typed: string | null): void {
     if (typed === this.typed) return;
     this.typed = typed;
@@ -37,7 +37,7 @@ export class Finder {
     else this.answer = this.ask(typed);
   }
 
-  /** Waits for the results of the latest search, and returns the highlighted response. */
+  /** Waits for the results of the latest search, and returns the highlighted standard response. */
   async take(): Promise<StandardResponse | undefined> {
     await this.answer;
     return this.found.value?.[this.at.value];

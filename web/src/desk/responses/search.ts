@@ -1,4 +1,4 @@
-/** The composer's search for standard responses: the keys that it handles, and how it changes the draft. */
+/** Handles the keyboard during a search for standard responses, and inserts the chosen response. */
 
 import type { Signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
@@ -16,8 +16,8 @@ interface Search {
 }
 
 /**
- * Connects the search to the composer. `text` is the draft, `shown` is the draft's structured content, and
- * `file` is its attachment. The search runs only if `isOn` is true.
+ * Connects the search to the composer. The signals hold the draft's text (`text`), structured content
+ * (`shown`) and attachment (`file`). The search runs only if `isOn` is true.
  */
 export function useSearch(
   session: string,
@@ -32,8 +32,8 @@ export function useSearch(
     /** Replaces the search text with the highlighted response. */
     const take = async () => {
       isTaking = true;
-      // Search for the current text first. The effect above starts a search only after a render, so it may
-      // not have seen the last typed character yet.
+      // Search for the current text first. The effect above runs only after a render, so the latest search
+      // may lack the last character that the agent typed.
       finder.look(typedIn(text.peek()));
       const response = await finder.take();
       if (response) {
@@ -46,8 +46,8 @@ export function useSearch(
       sends = false;
     };
     return (_: number, key?: KeyboardEvent) => {
-      // The first Enter inserts the standard response, and the second sends it. If the second arrives while
-      // the search is still running, send as soon as the response has been inserted.
+      // The first Enter inserts the standard response, and the second Enter sends the message. If the agent
+      // presses Enter twice before the search finishes, send the message right after the insertion.
       if (key && isTaking) sends = true;
       else void take();
     };

@@ -1,4 +1,4 @@
-/** Downloads all results of a search as one file, or the transcript of a single conversation. */
+/** Downloads search results and transcripts as files. */
 
 import { signal } from "@preact/signals";
 import type { RecordHead } from "../../api/index.ts";
@@ -8,16 +8,13 @@ import { base, Problem, wait } from "../../transport/index.ts";
 import { query } from "./search.ts";
 
 const PAGE = 500;
-/** The maximum number of rows in a file. A spreadsheet cannot open many more. */
+/** The maximum number of rows in a file. Spreadsheet programs have a similar row limit. */
 const MOST = 1_000_000;
 
-/** The number of rows that the running download has read; null if no download is running. */
+/** The number of rows that have been downloaded so far, or null if no download is running. */
 export const saving = signal<{ rows: number } | null>(null);
 
-/**
- * Sends a GET request and retries it after a temporary failure. Retrying is safe because the request only
- * reads.
- */
+/** Sends a GET request, and retries it after a temporary failure. */
 async function get(path: string): Promise<Response> {
   for (let attempt = 1; ; attempt += 1) {
     const headers = { Authorization: `Bearer ${me.peek()?.token ?? ""}` };
@@ -33,8 +30,8 @@ async function get(path: string): Promise<Response> {
 
 /**
  * Requests a CSV page with a byte order mark. If the server rejects the request, retries without the `bom`
- * parameter. Release 0.2.0 does not know that parameter, and may still serve requests during a rolling
- * upgrade.
+ * parameter. Nodes that run release 0.2.0 reject that parameter, and they may still serve requests during a
+ * rolling upgrade.
  */
 const getWithBom = (path: string): Promise<Response> =>
   get(`${path}&bom=true`).catch((problem) =>
@@ -48,14 +45,14 @@ function hand(parts: string[], type: string, name: string): void {
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }
 
-/** Removes the header row, which every page of a CSV response repeats. */
+/** Removes the header row. The server repeats that row on every CSV page. */
 export const withoutHead = (table: string): string => table.slice(table.indexOf("\n") + 1);
 
 const rowsOf = (table: string): number => table.split("\n").length - 1;
 
 /**
- * Downloads all matches as one file. Setting `saving` to null cancels the download, and the function then
- * returns false.
+ * Downloads all search results as one file. Returns false if the download is canceled. To cancel it, set the
+ * signal `saving` to null.
  */
 export async function saveList(asked: Asked, kind: "csv" | "json"): Promise<boolean> {
   const own = { rows: 0 };
@@ -73,7 +70,7 @@ export async function saveList(asked: Asked, kind: "csv" | "json"): Promise<bool
       let rows: number;
       if (kind === "csv") {
         const table = await answer.text();
-        // Spreadsheets detect UTF-8 by the byte order mark, which `text()` strips.
+        // `text()` strips the byte order mark. Restore it, because spreadsheets need it to detect UTF-8.
         parts.push(first ? `\ufeff${table}` : withoutHead(table));
         rows = rowsOf(table) - 1;
         cursor = answer.headers.get("x-next-cursor");

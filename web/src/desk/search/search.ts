@@ -1,16 +1,16 @@
-/** Converts between the filters in the page's URL and the server's query. Pure. */
+/** Pure functions that convert search filters between the form, the page's URL and the API query. */
 
 import type { Asked } from "../../staff/address.ts";
 
 /**
- * What the page lists: `conversations`, other interactions (`items`), or the conversations that one number in
- * a report counts (`figure`).
+ * What the page lists: `conversations`, other interactions (`items`), or a drill-down into one number of a
+ * report (`figure`).
  */
 export type View = keyof typeof FILTERS;
 
 const DIMENSIONS = ["agent", "queue", "service", "channel", "tag", "missed_deadline"] as const;
 
-/** The filters of each view, in the order in which they are shown. */
+/** The filters of each view, in display order. */
 export const FILTERS = {
   conversations: ["q", "from", "to", "contact", ...DIMENSIONS, "state", "disposition"],
   items: ["q", "from", "to"],
@@ -27,7 +27,7 @@ export const viewOf = ({ metric, tab }: Asked): View => (metric ? "figure" : tab
 /** The report's time zone in the `figure` view, or an empty string in other views. */
 export const reportZone = (asked: Asked): string => (viewOf(asked) === "figure" && asked["zone"]) || "";
 
-/** The distinct tags in the `tag` filter, which is a comma-separated list. */
+/** Splits the comma-separated `tag` filter into distinct tags. */
 export const tagsOf = ({ tag = "" }: Asked): string[] => [...new Set(tag.split(","))].filter(Boolean);
 
 /** The active filters of the view, with one entry for each tag. */
@@ -36,13 +36,13 @@ export function filterValues(asked: Asked): [Filter, string][] {
   return FILTERS[viewOf(asked)].flatMap((filter) => values(filter).map((value): [Filter, string] => [filter, value]));
 }
 
-/** Returns the change to the URL's query that removes one filter, or one tag from the `tag` filter. */
+/** Returns a URL query update that clears one filter. For the `tag` filter, removes only the given tag. */
 export function without(asked: Asked, filter: Filter, value: string): Asked {
   const remaining = filter === "tag" ? tagsOf(asked).filter((tag) => tag !== value) : [];
   return { [filter]: remaining.join(",") };
 }
 
-/** The record states that the filter offers. */
+/** The choices of the `state` filter. */
 export const STATES = ["open", "offline", "closed"] as const;
 
 const DAY = /^\d{4}-\d{2}-\d{2}$/;
@@ -64,8 +64,8 @@ export function dayOf(at: Date): string {
 }
 
 /**
- * Formats a time with its UTC offset, such as "2026-12-24T00:00:00+01:00". The offset makes a shared link
- * find the same results in another time zone.
+ * Formats a time with its UTC offset, such as "2026-12-24T00:00:00+01:00". With the offset, a shared link
+ * returns the same results in every time zone.
  */
 function moment(at: Date): string {
   const two = (part: number) => String(Math.floor(part)).padStart(2, "0");
@@ -75,15 +75,15 @@ function moment(at: Date): string {
 }
 
 /**
- * Converts a chosen day to its value in the URL. For `to`, the value is the following midnight, so that the
- * range includes the last day.
+ * Converts a day from the form to a timestamp for the URL. The `to` filter gets the following midnight, so
+ * that the range includes the last day.
  */
 export function fromDay(filter: "from" | "to", day: string): string {
   const at = midnight(day, filter === "to" ? 1 : 0);
   return at ? moment(at) : "";
 }
 
-/** The day that the form shows for a value in the URL. */
+/** Converts a timestamp from the URL to a day for the form. */
 export function toDay(filter: "from" | "to", said: string): string {
   if (DAY.test(said)) return said;
   const at = new Date(said);
@@ -92,9 +92,9 @@ export function toDay(filter: "from" | "to", said: string): string {
 }
 
 /**
- * Returns the contact attribute and the value that a search text refers to. A text such as `order=48213`
- * names the attribute itself. Otherwise, a text with @ is an email address, digits are a phone number, and
- * anything else is a name.
+ * Parses a search text into a contact attribute and a value. A text such as `order=48213` specifies the
+ * attribute explicitly. Otherwise the attribute is inferred: `email` for a text that contains @, `phone` for
+ * digits, and `name` for anything else.
  */
 export function contactOf(text: string): [key: string, value: string] {
   const said = text.trim();
@@ -106,7 +106,7 @@ export function contactOf(text: string): [key: string, value: string] {
 
 /**
  * Builds the query string of the API request for the current view. Days are interpreted in the user's time
- * zone. The exception is the `figure` view, whose `zone` filter sets the time zone.
+ * zone. In the `figure` view, the `zone` filter sets the time zone instead.
  */
 export function query(asked: Asked): URLSearchParams {
   const out = new URLSearchParams();

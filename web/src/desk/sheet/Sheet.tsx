@@ -1,4 +1,4 @@
-/** The open conversation: its timeline, pending writes and composer. */
+/** The selected conversation's timeline, unacknowledged requests and composer. */
 
 import { useEffect } from "preact/hooks";
 import type { ProblemDetails, SessionChannel } from "../../api/index.ts";
@@ -41,7 +41,7 @@ interface SheetProps {
 }
 
 /**
- * The label of each operation that has no message text. It is shown when the server rejects the operation.
+ * Labels for operations that have no message text. A label is shown when the server rejects its operation.
  */
 const WRITES: Record<string, Parameters<typeof tDesk>[0]> = {
   transfer: "transfer.go",
@@ -126,7 +126,7 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
       <Notices desk={desk} one={one} />
       {phase !== "open" && <Done desk={desk} one={one} />}
       {(phase === "open" || (wasMentioned && !isClosed)) && <WriteWhenReady desk={desk} one={one} channel={channel} />}
-      {/* Keep the hidden `Finish` form in the page, because scripts written for release 0.4 expect it. */}
+      {/* Scripts that target release 0.4 expect the hidden `Finish` form, so keep it in the page. */}
       {phase === "done" && one.isHeld && <Finish one={one} />}
       {serves && one.dialog.value === "invite" && <InviteDialog one={one} onClose={closeDialog} />}
       {serves && one.dialog.value === "park" && <ParkDialog one={one} onClose={closeDialog} />}
@@ -139,8 +139,8 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
 }
 
 /**
- * Renders the composer. If the conversation may be an email, it first waits for the channel to load, because
- * the email composer has different key bindings and additional recipients.
+ * Renders the composer. For a conversation that may use email, waits until the channel's details have loaded.
+ * The email composer has different key bindings and additional recipients.
  */
 function WriteWhenReady({ desk, one, channel }: { desk: Desk; one: Conversation; channel: SessionChannel | null | undefined }) {
   const mayBeEmail = (channelOf(one.facts.value.channel)?.kind ?? "email") === "email";
@@ -161,8 +161,9 @@ function useQuestionInView(one: Conversation): void {
       const roll = message?.closest(".roll");
       if (!message || !roll || one.pinned.peek() || message.clientHeight < roll.clientHeight / 2) return;
       if (message.getBoundingClientRect().top >= roll.getBoundingClientRect().top) return;
-      // The timeline sticks to the bottom until it receives a scroll event. The browser fires that event only
-      // a frame later, so fire it here. Otherwise a render in between would scroll back to the bottom.
+      // The timeline sticks to the bottom until it receives a scroll event. The browser would not fire that
+      // event until the next frame, and an earlier render would scroll back to the bottom. Fire the event now
+      // to prevent that jump.
       roll.dispatchEvent(new Event("scroll"));
       message.scrollIntoView();
       roll.dispatchEvent(new Event("scroll"));
@@ -195,7 +196,7 @@ function ConversationTags({ desk, one }: { desk: Desk; one: Conversation }) {
 /** HTTP statuses of permanent errors: resending the message would fail again. */
 const FOR_GOOD = [410, 413, 422];
 
-/** Offers to resend a rejected message, or to withdraw one that has not been sent yet. */
+/** Offers to resend a rejected message, or to withdraw an unsent message. */
 function Again({ one, entry }: { one: Conversation; entry: OutboxEntry }) {
   const { state, tried, frame, refusal } = entry;
   if (frame.op !== "send") return null;
@@ -214,7 +215,10 @@ function Again({ one, entry }: { one: Conversation; entry: OutboxEntry }) {
   );
 }
 
-/** Notices above the composer, such as a lost connection, an imminent idle close or an absent customer. */
+/**
+ * Shows a notice above the composer, for example when the connection is lost, the chat is about to close for
+ * inactivity, or the customer is away.
+ */
 function Notices({ desk, one }: { desk: Desk; one: Conversation }) {
   const { closesAt, phase, here, customer, email, inbox, parked } = one.facts.value;
   const left = closesAt ? Math.max(0, (Date.parse(closesAt) - now.value) / 1000) : 0;

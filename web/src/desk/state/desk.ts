@@ -1,4 +1,4 @@
-/** The state and actions of one agent's desk: conversations, offers and availability. It renders nothing. */
+/** The state and actions of the desk (an agent's page): conversations, offers and availability. */
 
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
 import type { AgentState, Board, Frame, OfferDetails } from "../../api/index.ts";
@@ -26,22 +26,22 @@ import { Visits } from "./visits.ts";
 
 /** The number of completed conversations that stay in the list. */
 const FINISHED = 10;
-/** For this many milliseconds after a connect, events count as replayed and play no sound. */
+/** For this many milliseconds after the socket connects, events count as replayed and play no sound. */
 const SETTLE = 3000;
 
 export class Desk {
   readonly agent: string;
   readonly socket: StaffSocket;
-  /** The agent's drafts and unsent messages, which survive closing the tab. */
+  /** Stores the agent's drafts and unsent messages, even after the tab is closed. */
   readonly store: Store;
   readonly conversations = signal<ReadonlyMap<string, Conversation>>(new Map());
   readonly own = signal<AgentState | null>(null);
-  /** The requested availability, until the server confirms it. */
+  /** The availability that the agent has requested, or null when no such request is pending. */
   readonly wanted = signal<"ready" | "not_ready" | null>(null);
   readonly board = signal<Board | null>(null);
   /** The text of an error that no specific part of the page displays. */
   readonly trouble = signal("");
-  /** This tab's storage, which holds the ids of the completed conversations in its list. */
+  /** Per-tab storage for the ids of recently completed conversations. */
   private readonly tab: Store;
   readonly chosen = computed((): string | null => this.only ?? asked.value["open"]?.toLowerCase() ?? null);
   readonly current = computed(() =>
@@ -94,7 +94,7 @@ export class Desk {
     this.ends.push(this.visits.start(), this.rechecks.start(), followShownParts(this.socket));
     this.socket.start();
     if (!this.only) this.ends.push(this.lists.start());
-    // The configuration can change at any time, so reload it whenever a conversation is chosen.
+    // The configuration can change at any time, so fetch it again whenever a conversation is chosen.
     this.ends.push(this.chosen.subscribe((session) => void (session && learnChoices())));
     sweep(this.store, () => this.conversations.value.keys());
   }
@@ -109,7 +109,7 @@ export class Desk {
     return clock.now();
   }
 
-  /** Whether arriving events are new, rather than old ones that the server replays after a connect. */
+  /** Whether incoming events count as new. The server replays old events right after the socket connects. */
   get isSettled(): boolean {
     return Date.now() - this.since > SETTLE;
   }
@@ -120,7 +120,7 @@ export class Desk {
     return own?.state !== "not_ready" || own.busy > 0 || this.wanted.value === "ready";
   }
 
-  /** The element that had the focus when the conversation was chosen. False keeps the composer unfocused. */
+  /** The focused element when the conversation was chosen, or `false` to leave the composer unfocused. */
   private chosenFrom: EventTarget | null | false = false;
 
   /** Whether to focus the composer. False if the user moved the focus after choosing the conversation. */
@@ -145,13 +145,13 @@ export class Desk {
     if (session && byHand) void this.rechecks.now(session);
   }
 
-  /** Whether this is a live chat that the agent is working on. */
+  /** Whether `session` is a live chat that the agent is working on. */
   isActive(session: string): boolean {
     const one = this.conversations.value.get(session);
     return !!one?.isHeld && isActive(one.facts.value);
   }
 
-  /** Assigns a conversation to the agent, taking it from a queue, a workbin or the colleague `from`. */
+  /** Takes a conversation from a queue, a workbin or a colleague (`from`), and assigns it to the agent. */
   async pull(session: string, from?: string | null): Promise<void> {
     if (this.pulling.value.has(session)) return;
     this.pulling.value = new Set(this.pulling.value).add(session);
@@ -167,14 +167,14 @@ export class Desk {
     }
   }
 
-  /** Shows a newly assigned conversation, unless the agent has switched from `shown` to another one. */
+  /** Shows a newly assigned conversation, unless the selection is no longer `shown`. */
   showAssigned(session: string, shown = this.chosen.peek()): void {
     this.open(session, "own");
     if (shown === this.chosen.peek()) this.choose(session);
     this.lists.refresh();
   }
 
-  /** If nothing is shown, shows a live chat. Ignores inbox items, as showing one would mark it read. */
+  /** Selects a live chat if nothing is selected. Skips inbox items to avoid marking them as read. */
   private chooseLiveChat(session = PARTS.flatMap((part) => this.order.value[part])[0]): void {
     if (session && !this.chosen.value && view.value === "mine" && !isNarrow()) this.choose(session, false);
   }
@@ -203,7 +203,7 @@ export class Desk {
     }
   }
 
-  /** Removes a conversation from the desk, and deletes its browser storage. */
+  /** Removes a conversation from the desk, and deletes the conversation's data in the browser. */
   close(session: string, staysChosen = false): void {
     const rest = new Map(this.conversations.value);
     if (rest.get(session)?.source.peek() === "record") rest.get(session)?.model.dispose();
@@ -217,21 +217,21 @@ export class Desk {
     this.socket.close(session);
   }
 
-  /** Closes an erased conversation. If it is being shown, the pane then says that it was erased. */
+  /** Closes an erased conversation. If the agent is viewing it, a notice of the erasure replaces it. */
   private closeErased(session: string): void {
     if (!this.conversations.peek().has(session)) return;
     this.close(session, true);
     if (this.chosen.peek() === session) this.visits.load();
   }
 
-  /** Removes a parked conversation from the desk, unless it has unsent text. Its workbin still lists it. */
+  /** Removes a parked conversation that has no unsent text. The conversation stays in its workbin. */
   private closeIfParked({ session, facts, unsent, model }: Conversation): void {
     const { phase, parked } = facts.peek();
     const isIdle = !unsent && model.thread.outbox.length === 0 && !this.pulling.peek().has(session);
     if (phase === "done" && (parked || this.lists.entryOf(session)?.status === "parked") && isIdle) this.close(session);
   }
 
-  /** Adds a conversation to the desk if it is not there yet, and returns it. Does not show it. */
+  /** Returns a conversation, and adds it to the desk if necessary. Does not change the selection. */
   open(session: string, source: Source): Conversation {
     const known = this.conversations.value.get(session);
     const isOwn = source === "assigned" || source === "own";
@@ -267,7 +267,7 @@ export class Desk {
     setTimeout(() => this.settle(before), SETTLE);
   }
 
-  /** Closes each conversation in `before` that got no events, which means that the agent no longer has it. */
+  /** Closes the conversations in the set `before` that got no events. The agent no longer has them. */
   private settle(before: ReadonlySet<string>): void {
     if (this.socket.state.value !== "connected") return;
     for (const { session, model } of this.held.value) {
@@ -277,7 +277,7 @@ export class Desk {
   }
 
   private receive(frame: Frame): void {
-    // Reload the lists on an alert, or if `busy` changed, as when a conversation is parked or resumed.
+    // Reload the lists on an alert or a new `busy` count. Parking and resuming change that count.
     if (frame.alert || (frame.agent && frame.agent.busy !== this.own.value?.busy)) this.lists.refresh();
     if (frame.offer) this.offered.add(frame.offer);
     else if (frame.offer_ended) this.offered.end(frame.offer_ended.reservation);

@@ -5,13 +5,13 @@ import type { OfferDetails } from "../../api/index.ts";
 import { clock } from "../../transport/index.ts";
 
 /**
- * How long the page waits for the server to end an expired offer, or to resend an open offer after a
- * reconnect. In milliseconds.
+ * The time in milliseconds that the server has to end an expired offer, or to resend an open offer after a
+ * reconnect.
  */
 const LATE = 2000;
 
 export interface Offered extends OfferDetails {
-  /** The time at which this page received the offer, on the server's clock. */
+  /** The server time at which this page received the offer. */
   heard: number;
 }
 
@@ -34,7 +34,7 @@ export class Offers {
 
   /**
    * Removes the offers that ended while the page was disconnected. After a reconnect, the server resends
-   * every open offer, so any offer that it does not resend has ended.
+   * every open offer. Any other offer must have ended.
    */
   proveAgain(): void {
     this.told = new Set();

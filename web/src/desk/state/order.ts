@@ -1,11 +1,11 @@
-/** Groups and sorts the agent's live chats for the list. Pure. */
+/** Pure functions that group and sort the agent's live chats for the list. */
 
 import { computed, type ReadonlySignal } from "@preact/signals";
 import type { Facts } from "./facts.ts";
 
 /**
- * The sections of the list, from top to bottom. `filing` holds the chats in wrap-up: the chat has ended, but
- * the agent has not completed it yet.
+ * The sections of the list, from top to bottom. The section `filing` holds the chats in wrap-up. These chats
+ * have ended, and the agent still has to mark them as complete.
  */
 export const PARTS = ["waiting", "answered", "filing", "finished"] as const;
 export type Part = (typeof PARTS)[number];
@@ -23,8 +23,8 @@ export function partOf({ phase, since }: Facts): Part {
 }
 
 /**
- * The sort order of each section. The longest wait comes first among waiting chats, and the most recent chat
- * comes first among answered and completed chats.
+ * The sort order of each section. Waiting chats are sorted by waiting time, longest first. Answered and
+ * completed chats are sorted newest first.
  */
 const BY: Record<Part, (a: Facts, b: Facts) => number> = {
   waiting: (a, b) => compare(a.since ?? "~", b.since ?? "~"),
@@ -45,8 +45,8 @@ export function arrange(all: readonly Placed[]): Order {
 }
 
 /**
- * Returns a signal that keeps the same object until the order changes, so that the list does not render again
- * for every event.
+ * Returns a signal whose value changes only when the order changes. The list then does not re-render for
+ * every event.
  */
 export function steady(next: () => Order): ReadonlySignal<Order> {
   let last: Order | undefined;
@@ -59,8 +59,8 @@ export function steady(next: () => Order): ReadonlySignal<Order> {
 }
 
 /**
- * Keeps the rows in their `shown` order, so that they do not move while the user is about to click. Rows that
- * are missing from `next` are dropped, and new rows are appended.
+ * Merges the new order (`next`) into the displayed order (`shown`) without reordering rows, because the user
+ * may be about to click a row. Drops the rows that are not in the new order, and appends new rows.
  */
 export function hold(shown: Order, next: Order): Order {
   const there = new Set(PARTS.flatMap((part) => next[part]));

@@ -1,6 +1,6 @@
 /**
- * Rereads completed conversations to find out whether they were redacted or erased. The desk has to poll for
- * this, because the server sends no more events for a completed conversation.
+ * Rereads completed conversations to find out whether they were redacted or erased. The desk has to poll,
+ * because the server sends no more events for a completed conversation.
  */
 
 import type { ConversationModel } from "../../conversation/index.ts";
@@ -13,14 +13,14 @@ import { pollWhileActive } from "./polling.ts";
 
 const PAGE_EVENTS = 500;
 const PAGES_MAX = 20;
-/** The minimum time between two reads of all completed conversations, in milliseconds. */
+/** The minimum interval between two runs of `allFinished`, in milliseconds. */
 const ALL_EVERY = 60_000;
-/** How often all completed conversations are reread while the agent stays in this window, in milliseconds. */
+/** The polling interval in milliseconds. Polling runs only while the agent is using this window. */
 const POLL_EVERY = 600_000;
 
 /**
- * Fetches the stored events and updates the model with them. Returns true if the conversation was erased. Any
- * other error is ignored.
+ * Updates the model from the stored events. Returns true if the server responds that the conversation was
+ * erased. Ignores all other error responses.
  */
 async function recheck(model: ConversationModel): Promise<boolean> {
   const path = { session: model.session };
@@ -46,7 +46,7 @@ export class Rechecks {
     this.desk = desk;
   }
 
-  /** Starts polling, and returns a function that stops it. */
+  /** Starts polling, and returns a function that stops the polling. */
   start(): () => void {
     return pollWhileActive(() => {
       this.allFinished();

@@ -1,14 +1,12 @@
-/**
- * Deletes the stored drafts and unsent messages of conversations that this desk has not had open for a week.
- */
+/** Deletes a conversation's stored drafts and unsent messages a week after it was last open on this desk. */
 
 import type { Store } from "../../transport/index.ts";
 
 /** One week, in milliseconds. */
 const KEPT = 7 * 86_400_000;
 /**
- * The delay before the cleanup, in milliseconds. It gives the server time to send the conversations that the
- * agent still has.
+ * The delay before the cleanup, in milliseconds. The server needs this time to send the agent's current
+ * conversations.
  */
 const LATER = 30_000;
 

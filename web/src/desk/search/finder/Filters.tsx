@@ -1,4 +1,4 @@
-/** The form for all search filters. It starts with the values of the active filters. */
+/** The form for all search filters. The fields are prefilled from the active filters. */
 
 import { type Signal, useSignal } from "@preact/signals";
 import { isolate } from "../../../i18n/index.ts";
@@ -31,7 +31,7 @@ const TAGS_MAX = 8;
 export function Filters() {
   return (
     <Menu label={tHistory("filter.add")} icon={PlusIcon} worded form class="add">
-      {/* The key resets the fields whenever the search changes. */}
+      {/* The `key` prop resets the fields whenever the search changes. */}
       <Form key={JSON.stringify(asked.value)} held={asked.value} />
     </Menu>
   );
@@ -40,7 +40,7 @@ export function Filters() {
 const agentChoices = (): Choice[] => choices.value?.agents.map((one) => ({ value: one.agent, label: colleagueLabel(one) })) ?? [];
 
 function Form({ held }: { held: Asked }) {
-  /** The text of the agent field. It is null until the user edits the field. */
+  /** The text of the agent field, or null until the user edits the field. */
   const agent = useSignal<string | null>(null);
   const trouble = useSignal("");
   const isItems = viewOf(held) === "items";
@@ -128,13 +128,13 @@ function Selects({ held }: { held: Asked }) {
           />
         </>
       )}
-      {/* A chosen tag is added to the active ones. */}
+      {/* A chosen tag is added to the active tags. */}
       {tags.length > 0 && <Select name="tag" held={{}} any={any} all={tags.map((tag) => [tag, tagTitle(tag)])} />}
     </div>
   );
 }
 
-/** The agent filter. It is a separate component, so that typing in it does not re-render the other fields. */
+/** The agent filter. As a separate component, it re-renders on each keystroke without the other fields. */
 function Agent({ held, text, trouble }: { held: string; text: Signal<string | null>; trouble: Signal<string> }) {
   const empty = useColleagues(() => (text.value ? [text.value] : []));
   return (
@@ -163,13 +163,13 @@ interface SelectProps {
 
 function Select({ name, held, any, all }: SelectProps) {
   const value = held[name] ?? "";
-  // Keep the selected value in a signal. Otherwise it would be reset when a search for colleagues re-renders
-  // the form.
+  // Keep the selected value in a signal. Otherwise the selection would be lost whenever the form re-renders,
+  // for example after a search for colleagues.
   const chosen = useSignal(value);
   const label = tHistory(`filter.${name}`);
   if (!all) return <Field label={label} name={name} defaultValue={value} />;
   const list = all.map(([key = "", word = key]) => ({ value: key, label: word }));
-  // A value from the URL stays selectable, even if it is no longer configured.
+  // Keep the URL's value selectable, even if the configuration no longer contains that value.
   if (value && !list.some((one) => one.value === value)) list.push({ value, label: value });
   return (
     <Field
