@@ -1,5 +1,5 @@
-//! Reads the CPU and memory usage of the machine and its processes from `/proc`. A value that cannot be read
-//! is an error.
+//! Reads the CPU and memory usage of the machine and its processes from `/proc`. The functions return an
+//! error if they cannot read a value.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -9,10 +9,10 @@ use holdfast_testkit::wait::pause;
 
 use super::report::Report;
 
-/// Clock ticks per second (`USER_HZ`), which is the same on all common Linux systems.
+/// Clock ticks per second (`USER_HZ`). The value is the same on all common Linux systems.
 const TICKS: f64 = 100.0;
 
-/// Notes the load average in the report, and warns of other processes that use the CPU.
+/// Adds the load average to the report, and warns of other processes that use the CPU.
 pub fn note_load(report: &mut Report) -> anyhow::Result<()> {
     let load = std::fs::read_to_string("/proc/loadavg").context("/proc/loadavg")?;
     let load = load.split_whitespace().take(3).collect::<Vec<_>>().join(" ");
@@ -56,7 +56,7 @@ pub fn cpu(pid: u32) -> anyhow::Result<f64> {
     Ok(ticks as f64 / TICKS)
 }
 
-/// The CPU seconds used by a process's threads that have `name` in their thread name. Threads that have
+/// The CPU seconds that a process has used in the threads whose names contain `name`. Threads that have
 /// exited are not counted. Linux truncates thread names to 15 bytes.
 pub fn thread_cpu(pid: u32, name: &str) -> anyhow::Result<f64> {
     let ticks = |thread: std::fs::DirEntry| {
@@ -68,14 +68,15 @@ pub fn thread_cpu(pid: u32, name: &str) -> anyhow::Result<f64> {
         / TICKS)
 }
 
-/// CPU seconds of a process and all its descendants, including those that have exited.
+/// CPU seconds of a process and all its descendants, including descendants that have exited.
 pub fn tree_cpu(pid: u32) -> anyhow::Result<f64> {
     Ok(tree_ticks(pid).with_context(|| format!("process {pid} is gone"))? as f64 / TICKS)
 }
 
 fn tree_ticks(pid: u32) -> Option<u64> {
     let text = std::fs::read_to_string(format!("/proc/{pid}/stat")).ok()?;
-    // User and system time of the process, then of the children that it has waited for.
+    // The four fields are the user and system time of the process, and the user and system time of its reaped
+    // children.
     let times = text.rsplit_once(')')?.1.split_whitespace().skip(11).take(4);
     let own = times.map(|ticks| ticks.parse::<u64>().ok()).sum::<Option<u64>>()?;
     let threads = std::fs::read_dir(format!("/proc/{pid}/task")).ok()?.flatten();
@@ -84,7 +85,8 @@ fn tree_ticks(pid: u32) -> Option<u64> {
     Some(own + children.split_whitespace().filter_map(|child| tree_ticks(child.parse().ok()?)).sum::<u64>())
 }
 
-/// Writes out the dirty pages of the benchmarks' file system, so that the next round does not wait for them.
+/// Writes out the dirty pages of the benchmarks' file system, so that those writes do not slow down the next
+/// round.
 pub fn flush_disk() -> anyhow::Result<()> {
     let status = std::process::Command::new("sync")
         .arg("--file-system")
@@ -113,7 +115,7 @@ pub fn peak_memory(pid: u32) -> anyhow::Result<f64> {
     status_bytes(pid, "VmHWM:")
 }
 
-/// The resident memory of a process without mapped files, in bytes.
+/// The resident memory of a process in bytes, excluding mapped files.
 pub fn anonymous_memory(pid: u32) -> anyhow::Result<f64> {
     status_bytes(pid, "RssAnon:")
 }
@@ -126,8 +128,8 @@ fn status_bytes(pid: u32, field: &str) -> anyhow::Result<f64> {
     Ok(kilobytes * 1024.0)
 }
 
-/// Waits until the resident memory of a process is stable, for at most four seconds, and returns it. The wait
-/// is needed because the store and the allocator release memory with a delay.
+/// Waits up to four seconds for the resident memory of a process to stabilize, and returns that memory in
+/// bytes. The wait is needed because the store and the allocator release memory with a delay.
 pub fn settled_memory(pid: u32) -> anyhow::Result<f64> {
     let mut last = memory(pid)?;
     for _ in 0..8 {

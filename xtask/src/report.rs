@@ -6,7 +6,7 @@ use std::path::Path;
 use anyhow::Context as _;
 use serde_json::json;
 
-/// The limit that a value must meet.
+/// The limit on a value.
 #[derive(Clone, Copy, Debug)]
 pub enum Bound {
     /// No limit.
@@ -24,7 +24,7 @@ struct Line {
     value: f64,
     unit: &'static str,
     bound: Bound,
-    /// Whether the summary shows this value even when it meets its bound.
+    /// Whether the summary always shows this value. Other values appear only if they miss their bounds.
     is_headline: bool,
 }
 
@@ -59,8 +59,8 @@ impl Report {
         self.bounded(name, value, unit, Bound::None);
     }
 
-    /// Adds a figure with a bound. If `unit` is empty, as for a count, the summary shows the figure only when
-    /// it misses the bound.
+    /// Adds a figure with a bound. A figure with an empty `unit`, such as a count, appears in the summary
+    /// only if the figure misses its bound.
     pub fn bounded(&mut self, name: impl Into<String>, value: f64, unit: &'static str, bound: Bound) {
         self.lines.push(Line { name: name.into(), value, unit, bound, is_headline: !unit.is_empty() });
     }
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn the_summary_shows_headlines_and_misses_and_ends_with_the_result() {
+    fn the_summary_contains_headlines_missed_bounds_and_the_result() {
         let mut report = Report::new("test");
         report.headline("throughput", 9.0, "1/s");
         report.figure("detail", 1.0, "ms");

@@ -1,5 +1,5 @@
 //! `cargo xtask k8s`: a real multi-node Kubernetes cluster in Linux namespaces, for chart tests and drills.
-//! It is reachable only from this host, and the command removes only what it created.
+//! The cluster is reachable only from this host. Teardown removes only what was created for the cluster.
 
 mod cluster;
 pub mod image;
@@ -17,8 +17,8 @@ use cluster::node::Node;
 #[command(
     after_help = "Each node is a set of Linux namespaces with its own containerd, kubelet and kube-proxy; etcd and the control
 plane are real. `build` compiles the programs once per machine and version, and caches them in HOLDFAST_CACHE
-or the user's cache directory. It needs Go 1.26. On two cores it takes 20 minutes, or 3 minutes if micromamba
-can download Kubernetes.
+or the user's cache directory. The build needs Go 1.26. On two cores it takes 20 minutes, or 3 minutes if
+micromamba can download Kubernetes.
 Requires root, Linux and cgroups v1 or hybrid.
 
 On other systems, run the same chart and tests on kind:
@@ -39,14 +39,14 @@ pub struct Args {
 enum What {
     /// Build the missing programs and print their directory
     Build {
-        /// Build only these, such as helm or kubeconform
+        /// Build only these programs, such as kubectl or prometheus
         #[arg(value_name = "PROGRAM")]
         only: Vec<String>,
         /// Build everything from source, even if conda-forge has a prebuilt (older) version
         #[arg(long)]
         sources: bool,
     },
-    /// Start a cluster, wait until it is ready, and print the shell environment for it
+    /// Start a cluster, wait until it is ready, and print the shell commands that select it
     Up {
         /// Number of nodes
         #[arg(default_value_t = 3, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=9))]
@@ -65,7 +65,7 @@ enum What {
         #[arg(value_name = "IMAGE")]
         archive: Option<PathBuf>,
     },
-    /// Start Apache Cassandra in the cluster, wait until it is ready, and print its contact points
+    /// Start Apache Cassandra in the cluster, wait until Cassandra is ready, and print its contact points
     Cassandra(cluster::store::Store),
     /// Inject or repair a node fault
     #[command(subcommand)]
@@ -85,7 +85,7 @@ enum What {
 
 #[derive(Debug, clap::Subcommand)]
 enum Break {
-    /// Cut the power and keep the disk
+    /// Power the node off and keep its disk
     Kill(Which),
     /// Freeze all processes and leave connections open
     Freeze(Which),
@@ -95,7 +95,7 @@ enum Break {
     Cut(Which),
     /// Reconnect the node
     Heal(Which),
-    /// Restore the power
+    /// Power the node on
     Start(Which),
 }
 

@@ -1,5 +1,5 @@
-//! The configuration of a load run: one service, and enough agents for its sessions. Its password is public,
-//! so it must not be used in production.
+//! The contact center configuration for a load test: one service, and enough agents for all sessions. The
+//! agents' password is public, so this configuration must not be used in production.
 
 use std::fmt::Write as _;
 use std::io::Write as _;
@@ -8,19 +8,20 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, ensure};
 
-/// The password of all agents of a load run.
+/// The password of all agents in a load test.
 pub const PASSWORD: &str = "holdfast-load";
 
-/// An agent's name is this prefix and a number from 1.
+/// An agent's name is this prefix followed by a number. The numbers start at 1.
 pub const PREFIX: &str = "load-";
 
 /// Writes the configuration for `sessions` concurrent sessions and `agents` agents.
 pub fn write(holdfast: &Path, file: &Path, (sessions, agents): (u32, u32)) -> anyhow::Result<()> {
     let hash = hash(holdfast)?;
-    // A closed conversation still uses the agent's capacity until the agent concludes it, so each agent needs
-    // a little more capacity than `sessions / agents`.
+    // A closed conversation still uses the agent's capacity until the agent has finished the wrap-up, so each
+    // agent needs a little more capacity than `sessions / agents`.
     let capacity = sessions.div_ceil(agents.max(1)) + 5;
-    // Synthetic agents only read, so the default idle timer would requeue every chat after ten minutes.
+    // Synthetic agents send no messages, so the default idle timer would requeue every chat after ten
+    // minutes.
     let mut text = String::from(
         "[unit.load]\ntitle = \"Load\"\n\n[queue.load]\nunit = \"load\"\noffer_timeout = \"30s\"\n\
          limit = 100000\n\n[service.default]\nunit = \"load\"\nqueue = \"load\"\nanonymous = true\n\

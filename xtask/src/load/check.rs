@@ -1,4 +1,4 @@
-//! `cargo xtask check`: verifies the history of an earlier load run.
+//! `cargo xtask check`: verifies the history of an earlier load test.
 
 use std::path::PathBuf;
 
@@ -11,7 +11,7 @@ use crate::cluster::Program;
 Example:
   cargo xtask check --expect 10000")]
 pub struct Args {
-    /// History file [default: that of the last `cargo xtask load`]
+    /// History file [default: the history of the last `cargo xtask load`]
     history: Option<PathBuf>,
     /// Fail unless at least this many messages were acknowledged
     #[arg(long, default_value_t = 1, value_name = "N")]
@@ -27,7 +27,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let history = args.history.clone().unwrap_or_else(super::history);
     anyhow::ensure!(
         history.exists(),
-        "there is no history at {}; `cargo xtask load` writes one",
+        "there is no history at {}; run `cargo xtask load` first",
         history.display()
     );
     let mut check = std::process::Command::new(args.program.get()?);

@@ -1,5 +1,5 @@
-//! Injects faults into the Cassandra servers of a load run, and repairs each fault before it injects the
-//! next. `holdfast load` checks how the faults affect the clients.
+//! Injects faults into the Cassandra servers of a load test. Each fault is repaired before the next fault is
+//! injected. `holdfast load` checks how the faults affect the clients.
 
 use std::process::{Child, Command};
 use std::time::{Duration, Instant};
@@ -9,9 +9,9 @@ use clap::ValueEnum;
 use holdfast_testkit::cassandra::{Cluster, Cut};
 use holdfast_testkit::wait::{now, pause};
 
-/// The time before the first fault, in which agents sign in and conversations start.
+/// The time before the first fault. During this time, agents sign in and conversations start.
 const WARM_UP: Duration = Duration::from_secs(20);
-/// The pause between faults, which keeps their effects apart.
+/// The pause between faults, so that their effects do not overlap.
 const REST: Duration = Duration::from_secs(5);
 /// The longest permitted time without an acknowledgement while Cassandra has a quorum, in milliseconds.
 const LONGEST_GAP: u64 = 1_500;
@@ -23,16 +23,16 @@ pub enum Fault {
     Kill,
     /// SIGSTOP one server, then resume it.
     Pause,
-    /// Partition one server from its peers and clients, then heal it.
+    /// Disconnect one server from its peers and clients, then reconnect it.
     Cut,
-    /// Kill, pause and cut.
+    /// Inject the faults kill, pause and cut in turn.
     All,
     /// SIGKILL all servers at once, then restart them.
     AllDown,
 }
 
 impl Fault {
-    /// The time allowed for recovery, on two cores under load.
+    /// The time limit for the recovery. The limits suit a two-core machine under load.
     fn recovery_time(self) -> Duration {
         Duration::from_secs(match self {
             Self::Pause | Self::Cut => 10,
@@ -49,7 +49,7 @@ pub struct Disturb {
     /// Inject Cassandra faults; a quorum stays available, except with all-down
     #[arg(long, value_enum, value_delimiter = ',', value_name = "FAULT", requires = "store")]
     disturb: Vec<Fault>,
-    /// Repetitions of each fault, rotating through the servers
+    /// Repetitions of each fault; each repetition hits the next server
     #[arg(long, default_value_t = 1, value_name = "N")]
     rounds: usize,
     /// Duration of each fault in seconds
@@ -116,7 +116,7 @@ impl Injector<'_> {
     fn wait(&self, time: Duration, play: &mut Child) -> anyhow::Result<()> {
         let began = now();
         while began.elapsed() < time {
-            ensure!(play.try_wait()?.is_none(), "the load run ended before the last fault");
+            ensure!(play.try_wait()?.is_none(), "`holdfast load` exited before the last fault");
             pause(Duration::from_millis(50));
         }
         Ok(())

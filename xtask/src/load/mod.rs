@@ -1,5 +1,5 @@
-//! `cargo xtask load`: builds Holdfast, starts a node unless `--url` names one, and runs `holdfast load`
-//! against it.
+//! `cargo xtask load`: builds Holdfast, and runs `holdfast load` against a temporary node or against the
+//! nodes that `--url` names.
 
 pub mod center;
 pub mod check;
@@ -20,12 +20,12 @@ use crate::corpus;
 /// The longest wait for the node to be ready.
 const START_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Replay recorded conversations against a node as customers and agents, and verify what they received.
+/// Replay recorded conversations against a node, and verify what the simulated customers and agents received.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Without --url, starts a temporary node with an empty store and enough agents. The last line is the verdict; the
-exit code is 1 unless it is ok. To check the history again, run `cargo xtask check`. Arguments after -- are
-passed to `holdfast load`.
+    after_help = "Without --url, starts a temporary node with an empty store and enough agents.
+The last line of output is the verdict. The exit code is 1 unless the verdict is ok. To check the history
+again, run `cargo xtask check`. Arguments after -- are passed to `holdfast load`.
 
 Examples:
   cargo xtask load --corpus chitchat --sessions 200
@@ -101,7 +101,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let code = run_load(args, &holdfast, &mut load)?;
     match code {
         Some(0) => Ok(()),
-        // Exiting skips destructors, but the node and the store have already been stopped.
+        // `exit` skips destructors, but the node and the store have already been stopped.
         Some(code) => std::process::exit(code),
         None => bail!("holdfast load was ended by a signal"),
     }
@@ -121,7 +121,7 @@ fn start_node(holdfast: &Path, store: &store::Store, args: &Args) -> anyhow::Res
     Node::start(serve, log, START_TIMEOUT, || {})
 }
 
-/// Starts a store and a node unless `--url` is given, runs the load, and stops them.
+/// Runs `holdfast load`. Without `--url`, starts a store and a node first, and stops both afterwards.
 fn run_load(args: &Args, holdfast: &Path, load: &mut Command) -> anyhow::Result<Option<i32>> {
     if !args.url.is_empty() {
         load.args(args.url.iter().flat_map(|url| ["--url", url]));
@@ -141,13 +141,13 @@ fn run_load(args: &Args, holdfast: &Path, load: &mut Command) -> anyhow::Result<
         return Ok(load.args(&args.load).status().context("holdfast load cannot be run")?.code());
     }
     let cluster =
-        store.cluster.as_ref().context("--disturb works only on Cassandra servers started by this run")?;
+        store.cluster.as_ref().context("--disturb needs Cassandra servers that this command starts")?;
     args.disturb.bound(load, cluster.settings.nodes);
     eprintln!("--- run the load with fault injection");
     let mut process = load.args(&args.load).spawn().context("holdfast load cannot be run")?;
     let disturbed = args.disturb.run(cluster, &mut process);
     if disturbed.is_err() {
-        // The fault may not have been repaired, and the load run could then block for a long time.
+        // The fault may not have been repaired, and `holdfast load` could then block for a long time.
         let _ = process.kill();
     }
     let status = process.wait()?;

@@ -1,5 +1,5 @@
-//! The store of a load run's node: embedded, or Cassandra. The run starts its own servers unless an existing
-//! cluster is configured.
+//! The store of a load test's node: the embedded store or Cassandra. The test starts its own Cassandra
+//! servers unless an existing cluster is configured.
 
 use std::path::Path;
 use std::process::Command;
@@ -20,7 +20,7 @@ const SERVERS: u8 = 3;
 pub enum Kind {
     /// The embedded store.
     Embedded,
-    /// Three Apache Cassandra servers, started for the run.
+    /// Three temporary Apache Cassandra servers.
     Cassandra,
 }
 

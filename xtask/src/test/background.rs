@@ -1,5 +1,5 @@
-//! Runs a command at the lowest priority, so that it uses only the CPU time that other tests leave idle. Do
-//! not use it for tests with timeouts.
+//! Runs a command at the lowest priority, so that the command gets only the CPU time that other tests do not
+//! use. Tests with timeouts must not run this way.
 
 use std::fs::File;
 use std::path::PathBuf;
@@ -8,7 +8,7 @@ use std::process::{Child, Command};
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::step;
 
-/// A running command. Dropping it kills the process.
+/// A running command. The process is killed on drop.
 pub struct Background {
     name: &'static str,
     child: Child,
@@ -16,7 +16,7 @@ pub struct Background {
 }
 
 impl Background {
-    /// Starts `command` at the lowest priority. Only its program and arguments are used.
+    /// Starts `command` at the lowest priority. Only the command's program and arguments are used.
     pub fn start(name: &'static str, command: &Command) -> anyhow::Result<Self> {
         let mut nice = Command::new("nice");
         nice.args(["-n", "19"]).arg(command.get_program()).args(command.get_args()).current_dir(step::root());
@@ -28,7 +28,11 @@ impl Background {
 
     /// Waits for the command and prints its output. Returns an error if the command failed.
     pub fn wait(mut self) -> anyhow::Result<()> {
-        eprintln!("--- {}: waiting for it to finish; output is in {}", self.name, self.log.display());
+        eprintln!(
+            "--- {}: waiting for the command to finish; output is in {}",
+            self.name,
+            self.log.display()
+        );
         let status = self.child.wait()?;
         std::io::copy(&mut File::open(&self.log)?, &mut std::io::stdout())?;
         ensure!(status.success(), "{} failed ({status})", self.name);

@@ -1,5 +1,6 @@
-//! Runs the tests on real Cassandra. The clusters start one after another. Each has a time limit, so that a
-//! hung server cannot hang the run. An external cluster is used only if `HOLDFAST_CASSANDRA` names it.
+//! Runs the tests on real Cassandra. Several Cassandra clusters start one after another. The tests on each
+//! cluster have a time limit, so that a hung server cannot block the test run forever. An external cluster is
+//! used only if `HOLDFAST_CASSANDRA` names it.
 
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -15,7 +16,8 @@ use super::summary::Summary;
 /// The time limit of the long-running tests.
 const LONG: Duration = Duration::from_secs(3600);
 
-/// CI sets this variable, so that a machine that cannot start servers fails instead of skipping the tests.
+/// If this variable is 1, a missing prerequisite fails the tests instead of skipping them. CI sets the
+/// variable.
 const REQUIRED: &str = "HOLDFAST_REQUIRE_CASSANDRA";
 
 /// The last octet of the first server's address. Manually started clusters use other addresses.
@@ -25,10 +27,10 @@ const FIRST: u8 = 101;
 struct On {
     name: &'static str,
     settings: Settings,
-    /// Substrings of test names; empty selects all tests.
+    /// Substrings of test names; an empty list selects all tests.
     tests: Vec<&'static str>,
     limit: Duration,
-    /// The command-line option that enables this cluster. A test name filter also enables it.
+    /// The command-line option that enables this cluster. A filter for test names also enables the cluster.
     needs: Needs,
 }
 
@@ -41,7 +43,7 @@ enum Needs {
 }
 
 impl Needs {
-    /// Returns the name of the required option if it was not given.
+    /// Returns the name of the required option if the command line lacks that option.
     fn missing(self, extras: Extras) -> Option<&'static str> {
         match self {
             Self::Nothing => None,
@@ -51,16 +53,16 @@ impl Needs {
     }
 }
 
-/// Slow tests that run only with `--cluster`. Each runs several Holdfast nodes on one Cassandra server for
-/// about a minute.
+/// Slow tests that run only with `--cluster`. Each test runs several Holdfast nodes on one Cassandra server
+/// for about a minute.
 const SLOW: [&str; 3] =
     ["suites::backup::a_backup_under_traffic_", "suites::compose::the_nodes_", "suites::documents::"];
 
 /// The tests whose results may differ on an older Cassandra version.
 const OLDER: [&str; 4] = ["::contract", "suites::doctor::", "schema::steps_", "schema::statements_"];
 
-/// The tests that need several servers. Network faults between a node and a server are tested on the
-/// single-server cluster.
+/// The tests that need several Cassandra servers. Network faults between a Holdfast node and a Cassandra
+/// server are tested on the single-server cluster.
 const SEVERAL: [&str; 9] = [
     "faults::node::",
     "faults::pressure::one_frozen_",
@@ -96,7 +98,7 @@ fn clusters(long: bool) -> [On; 4] {
             limit: minutes(20),
         },
         On {
-            name: "on one with TLS, passwords",
+            name: "on one Cassandra 5.0 with TLS and passwords",
             settings: Settings { auth: true, tls: true, ..one(Version::V5_0) },
             tests: vec!["secured::"],
             needs: Needs::Long,
@@ -112,29 +114,29 @@ fn clusters(long: bool) -> [On; 4] {
     ]
 }
 
-/// Which tests run in addition to those of CI.
+/// Which tests run in addition to the tests that CI runs.
 #[derive(Clone, Copy)]
 pub struct Extras {
-    /// Whether to run the long tests, and the tests on Cassandra 4.1 and with TLS.
+    /// Whether to run the long tests, the tests on Cassandra 4.1, and the tests with TLS.
     pub long: bool,
-    /// Whether to run the tests on three servers and the tests in `SLOW`. This also runs third-party clients
-    /// and bots against a cluster whose nodes are killed.
+    /// Whether to run the tests on three servers and the tests in `SLOW`. This option also tests third-party
+    /// clients and bots while Holdfast nodes are killed.
     pub cluster: bool,
 }
 
 /// Returns the name of a missing prerequisite, such as Java, so that the caller can skip the Cassandra tests.
-/// Always returns `None` if an existing cluster is used, or if `HOLDFAST_REQUIRE_CASSANDRA` is 1.
+/// Always returns `None` if an existing cluster is used or `HOLDFAST_REQUIRE_CASSANDRA` is 1.
 pub fn missing_if_optional() -> Option<&'static str> {
     missing(Version::V5_0).filter(|_| named().is_none() && !is_required())
 }
 
-/// Runs the tests on each cluster. A failure on one cluster does not stop the tests on the next.
+/// Runs the tests on each cluster. A failure on one cluster does not stop the tests on the next cluster.
 pub fn run(filter: &[&str], extras: Extras, summary: &mut Summary) -> anyhow::Result<()> {
     let long = extras.long;
     if let Some(points) = named() {
         let mut tests = binary()?.command(filter)?;
         tests.env(VARIABLE, points);
-        let name = "on the Cassandra that is named";
+        let name = "on the existing Cassandra";
         return step::run_within(name, &mut tests, Duration::from_secs(3600)).map(drop);
     }
     let binary = binary()?;
@@ -171,8 +173,8 @@ fn intersect<'a>(tests: &[&'a str], filter: &[&'a str]) -> Vec<&'a str> {
     match (tests, filter) {
         ([], filter) => filter.to_vec(),
         (tests, []) => tests.to_vec(),
-        // Keep the filters that select some of this cluster's tests. The dummy entry keeps the list from
-        // being empty, which would select all tests.
+        // Keep the filters that select some of this cluster's tests. An empty list would select all tests, so
+        // add a dummy entry.
         (tests, filter) => {
             let within = |name: &&&str| tests.iter().any(|test| name.contains(test));
             filter.iter().filter(within).copied().chain(["no test has this name"]).collect()
@@ -193,8 +195,8 @@ impl On {
         let mut tests = binary.command(filter)?;
         tests.envs(cluster.variables()?);
         if self.settings.nodes > 1 {
-            // Run serially, so that one test's fault does not affect another. The proxy's tests need a single
-            // server.
+            // Run serially, so that one test's fault does not affect another test. Skip the proxy's tests,
+            // which need a single server.
             tests.args(["--test-threads=1", "--skip", "proxy::tests::"]);
         }
         if filter.is_empty() && !extras.cluster {
@@ -215,7 +217,7 @@ impl On {
                 "--skip",
                 "record_tables",
             ]);
-            step::run_within("the long ones", &mut long, LONG)?;
+            step::run_within("the long tests", &mut long, LONG)?;
         }
         if is_plain && filter.is_empty() {
             self.drills(&cluster)?;
@@ -235,13 +237,13 @@ impl On {
 const DRILLED: [&str; 4] = ["drill", "shipped", "--scenario=kill", "--window=3"];
 
 impl On {
-    /// Runs `holdfast drill` on debug builds. The drill must finish without losing a message. The pauses that
-    /// it measures are not meaningful for such builds.
+    /// Runs `holdfast drill` on debug builds. The drill must finish without losing a message. With debug
+    /// builds, the measured pauses are not meaningful.
     fn drills(&self, cluster: &Cluster) -> anyhow::Result<()> {
         let mut drills = Command::new(std::env::current_exe()?);
         drills.args(DRILLED).args(["--most=60000", "--binary"]).arg(step::target().join("debug/holdfast"));
         drills.envs(cluster.variables()?);
-        step::run_within("drills as shipped", &mut drills, self.limit).map(drop)
+        step::run_within("operator drills", &mut drills, self.limit).map(drop)
     }
 
     /// Tests third-party clients and bots behind a load balancer, while the three nodes are killed.
@@ -251,8 +253,8 @@ impl On {
             return Ok(());
         }
         browser::install()?;
-        // Start a fresh Cassandra cluster for each group of tests, because every test leaves a keyspace that
-        // takes 10 to 25 MB of the server's small heap.
+        // Start a fresh Cassandra cluster for each group of tests, because every test leaves a keyspace
+        // behind. Each keyspace takes 10 to 25 MB of the server's small heap.
         let start = || Cluster::ours(ClusterLayout { first: FIRST }, self.settings.clone());
         let cluster = start()?;
         let mut comet = browser::playwright();
@@ -267,8 +269,8 @@ impl On {
     }
 }
 
-/// The compiled test binary. It is run without `cargo test`, because a timeout would kill only Cargo and
-/// leave the tests running.
+/// The compiled test binary. xtask runs this binary directly. With `cargo test`, a timeout would kill only
+/// Cargo and leave the tests running.
 struct Binary(PathBuf);
 
 fn binary() -> anyhow::Result<Binary> {

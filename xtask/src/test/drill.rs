@@ -1,5 +1,5 @@
-//! `cargo xtask drill shipped`: runs `holdfast drill` as an operator would. It starts a cluster for the
-//! drill, and restarts dead nodes as a process supervisor does.
+//! `cargo xtask drill shipped`: runs `holdfast drill` as an operator would. This command starts a cluster for
+//! the drill, and restarts dead nodes as a process supervisor does.
 
 use std::path::Path;
 use std::process::Command;
@@ -18,7 +18,7 @@ use crate::cluster::Program;
 use crate::drill::testbed;
 use crate::load::center::PASSWORD;
 
-/// The default scenarios, which are all those that a cluster of three nodes can survive.
+/// The default scenarios: every scenario that a cluster of three nodes can survive.
 const ALL: &str =
     "noop,kill,kill-leader,freeze,cut-peers,cut-store,slow-store,full-store,clock,drain,rolling,flood,custom";
 /// The interval at which dead nodes are restarted.
@@ -58,7 +58,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     std::fs::write(&center, canaries(&binary)?)?;
     let (guard, key) = testbed::settle(plan, &center)?;
     let _supervisor = Supervisor::start(guard.0.clone());
-    let slot = guard.0.plan.nodes.first().context("a cluster has a node")?;
+    let slot = guard.0.plan.nodes.first().context("the cluster has no nodes")?;
     let mut drill = Command::new(&binary);
     drill.arg("drill").args(&args.scenario).args(["--yes", "--ops", &format!("http://{}", slot.ops())]);
     drill.args(["--rounds", &args.rounds.to_string(), "--window", &args.window.to_string()]);
@@ -73,7 +73,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     ensure!(!broken.exists(), "the custom scenario's fault was not repaired");
     ensure!(status.success(), "holdfast drill: {status}");
     let page = std::fs::read_to_string(report.join("report.html"))?;
-    ensure!(page.contains(guard.0.plan.store.keyspace()), "the report does not name the keyspace");
+    ensure!(page.contains(guard.0.plan.store.keyspace()), "the report must name the keyspace");
     if args.scenario == ["kill"] {
         is_counted(&guard.0, "holdfast_send_seconds_count", r#"drill="true",outcome="ok""#)?;
         is_counted(&guard.0, "holdfast_takeover_seconds_count", r#"drill="true",phase="deposed""#)?;
@@ -82,7 +82,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 }
 
 /// Checks that a drill with a wrong password fails to start and does not overwrite the existing history file.
-/// The caller then runs a real drill, which proves that the failed one left no lock behind.
+/// The caller then runs a second drill. Its success proves that the failed drill left no lock behind.
 fn fails_to_start(drill: &mut Command, report: &Path) -> anyhow::Result<()> {
     let history = report.join("history.jsonl");
     std::fs::create_dir_all(report)?;
@@ -90,12 +90,13 @@ fn fails_to_start(drill: &mut Command, report: &Path) -> anyhow::Result<()> {
     let output = drill.env("HOLDFAST_DRILL_PASSWORD", "not the canaries' password").output()?;
     let error = String::from_utf8_lossy(&output.stderr);
     ensure!(output.status.code() == Some(3) && error.contains("cannot start the canary"), "{output:?}");
-    ensure!(std::fs::read(history)? == b"earlier", "a drill that did not start replaced the history");
+    ensure!(std::fs::read(history)? == b"earlier", "the failed drill must not overwrite the history");
     Ok(())
 }
 
 /// Waits until a node reports a nonzero value for the metric `name` with these labels. Drill traffic must
-/// have the `drill` label, because the SLO rules use that label to exclude it from the error budget.
+/// have the `drill` label, because the SLO rules use that label to exclude such traffic from the error
+/// budget.
 fn is_counted(cluster: &Cluster, name: &str, label: &str) -> anyhow::Result<()> {
     Wait::within(Duration::from_secs(90)).until(name, || {
         let mut snapshots = cluster.nodes().filter_map(|node| node.snapshot().ok());
@@ -103,7 +104,7 @@ fn is_counted(cluster: &Cluster, name: &str, label: &str) -> anyhow::Result<()> 
     })
 }
 
-/// The contact center configuration for the drill's canaries, which are its synthetic conversations.
+/// The contact center configuration for the drill's synthetic conversations (its canaries).
 pub fn canaries(binary: &Path) -> anyhow::Result<String> {
     let printed =
         Command::new(binary).args(["drill", "--canaries"]).env("HOLDFAST_DRILL_PASSWORD", PASSWORD).output();
@@ -112,14 +113,14 @@ pub fn canaries(binary: &Path) -> anyhow::Result<String> {
     Ok(String::from_utf8(printed.stdout)?)
 }
 
-/// A thread that restarts dead nodes. The nodes that it started are killed when it ends.
+/// A thread that restarts dead nodes. When the thread ends, the nodes that the thread started are killed.
 struct Supervisor {
     should_stop: Arc<AtomicBool>,
     handle: Option<JoinHandle<()>>,
 }
 
 impl Supervisor {
-    #[expect(clippy::disallowed_methods, reason = "`drop` joins the thread, and no simulation runs it")]
+    #[expect(clippy::disallowed_methods, reason = "`drop` joins the thread; xtask is never simulated")]
     fn start(cluster: Cluster) -> Self {
         let should_stop = Arc::<AtomicBool>::default();
         let stop = should_stop.clone();
@@ -146,8 +147,7 @@ impl Drop for Supervisor {
     fn drop(&mut self) {
         self.should_stop.store(true, Ordering::Relaxed);
         if let Some(handle) = self.handle.take() {
-            // A panic in the thread can be ignored, because its only effect is that dead nodes are not
-            // restarted.
+            // Ignore a panic in the thread. A panic only stops the restarts of dead nodes.
             let _ = handle.join();
         }
     }

@@ -1,18 +1,18 @@
-//! Runs a short test of the chart on a real Kubernetes cluster. The test is skipped with a notice on a
-//! machine that cannot start a cluster. `cargo xtask k8s test` runs the full test.
+//! Runs a short test of the chart on a real Kubernetes cluster. On a machine that cannot start a cluster, the
+//! test is skipped with a notice. `cargo xtask k8s test` runs the full test.
 
 use holdfast_testkit::step;
 
 use super::summary::Summary;
 use crate::k8s;
 
-/// The test's command. It uses a debug build, so the limits on failover pauses are not checked. The message
-/// rate is halved because the full rate would saturate two cores, and requests would then time out whenever a
-/// process starts.
+/// The test's command. The test uses a debug build, so the limits on failover pauses are not checked. The
+/// message rate is half the default. The default rate would saturate two cores, and requests would then time
+/// out whenever a process starts.
 const TEST: &str = "xtask k8s test --debug --rate 25 --step upgrade,rollback,scale-up,scale-down,delete-pod,kill-leader,kill-edge,freeze,cut,\
                     power-off,drain,lose-first";
 
-/// Starts a cluster if none is running, and tests the chart on it.
+/// Tests the chart on a cluster. Starts the cluster first if none is running.
 pub fn test(summary: &mut Summary) -> anyhow::Result<()> {
     let run =
         |name, arguments: &str| step::run(name, &mut step::cargo(&arguments.split(' ').collect::<Vec<_>>()));
@@ -20,11 +20,13 @@ pub fn test(summary: &mut Summary) -> anyhow::Result<()> {
     let started = run("start Kubernetes", "xtask k8s up");
     let tested = started.is_ok().then(|| run("on Kubernetes", TEST));
     if !was_running {
-        // Stop the cluster even after a failed start, because its leftovers would block the next start.
+        // Stop the cluster even after a failed start, because a partly created cluster would block the next
+        // start.
         run("stop Kubernetes", "xtask k8s down")?;
     }
     if let Err(error) = &started {
-        // A missing kernel feature is not a test failure.
+        // The start can fail for lack of a kernel feature, so a failed start does not count as a test
+        // failure.
         summary.skip(format!("tests on Kubernetes: no cluster can be started here: {error:#}"));
     }
     tested.transpose().map(drop)

@@ -1,12 +1,12 @@
-//! `cargo xtask prove`: runs every test of the guarantees in sequence. It continues after a failure, and
-//! prints all results at the end.
+//! `cargo xtask prove`: runs, one after another, all tests that check Holdfast's guarantees. The command
+//! continues after a failure, and prints all results at the end.
 
 use std::time::Duration;
 
 use anyhow::ensure;
 use holdfast_testkit::step;
 
-/// Test every guarantee with all available tools, for hours.
+/// Test every guarantee with all available tools; takes hours.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Runs in order: the protocol model, the cluster simulation, its mutation tests, every fuzz target, the tests on
@@ -34,7 +34,7 @@ fn parts(args: &Args) -> Vec<(&'static str, String)> {
         return vec![
             model,
             ("cluster simulation", "xtask sim --seeds 1000".to_owned()),
-            ("drills as shipped", "xtask drill shipped".to_owned()),
+            ("operator drills", "xtask drill shipped".to_owned()),
             ("reports and search", "xtask drill reports".to_owned()),
             ("erasure on Cassandra", "xtask drill erasure".to_owned()),
             ("erasure on the embedded store", "xtask drill erasure --embedded".to_owned()),
@@ -43,8 +43,8 @@ fn parts(args: &Args) -> Vec<(&'static str, String)> {
         ];
     }
     let minutes = args.minutes;
-    // Each fuzz target runs for a sixth of `minutes`, because there are many targets, and a fuzzer finds most
-    // bugs early.
+    // There are many fuzz targets, and a fuzzer finds most bugs early. Each target therefore runs for only a
+    // sixth of `minutes`.
     let seconds = minutes * 10;
     vec![
         model,
@@ -52,7 +52,7 @@ fn parts(args: &Args) -> Vec<(&'static str, String)> {
         ("protocol mutation tests", "xtask sim --mutations".to_owned()),
         ("fuzzing", format!("xtask fuzz --seconds {seconds}")),
         ("on real Cassandra", "xtask test --only-cassandra --long".to_owned()),
-        ("drills as shipped", "xtask drill shipped".to_owned()),
+        ("operator drills", "xtask drill shipped".to_owned()),
         ("messaging channels", "xtask drill channels".to_owned()),
         ("random fault injection", format!("xtask nemesis --minutes {minutes} --cassandra 3")),
     ]

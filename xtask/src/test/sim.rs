@@ -1,12 +1,13 @@
-//! `cargo xtask sim`: runs the deterministic cluster simulation, with one run of random faults per seed.
+//! `cargo xtask sim`: runs the deterministic cluster simulation once per seed. The seed determines the random
+//! faults.
 
 use holdfast_testkit::step;
 
-/// Simulate clusters with node failures and lost writes, one per seed, and check every guarantee.
+/// Simulate one cluster per seed, with node failures and lost writes, and check every guarantee.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "The same seed gives the same run, event for event. The simulation counts the situations that it is meant to
-cover, and fails if one of them never occurred. Everything runs inside one process.
+cover, and fails if any such situation never occurred. Everything runs inside one process.
 
 Examples:
   cargo xtask sim --seeds 10000 --minutes 60
@@ -29,7 +30,7 @@ pub struct Args {
     /// Disable each protocol rule in turn and count the seeds that then fail [default: 20 seeds]
     #[arg(long, conflicts_with_all = ["minutes", "from"])]
     mutations: bool,
-    /// Disable only this rule; --mutations prints the names
+    /// Disable only this rule; --mutations prints the names of all rules
     #[arg(long = "break", value_name = "NAME")]
     broken: Option<String>,
 }

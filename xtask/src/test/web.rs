@@ -1,5 +1,5 @@
-//! `cargo xtask web`: builds the pages into `web/dist`, which the server embeds. That folder is committed, so
-//! Node.js is needed only to change a page.
+//! `cargo xtask web`: builds the web pages into the folder `web/dist`. The server embeds the built pages. The
+//! folder is committed, so Node.js is needed only to change a page.
 
 use std::process::Command;
 
@@ -21,14 +21,14 @@ pub struct Args {
 /// The oldest Node.js version that Vite supports.
 const NODE: (u32, u32) = (20, 19);
 
-/// Builds the pages. With `--check`, it fails if they differ from the committed ones.
+/// Builds the pages. With `--check`, fails if the result differs from the committed `web/dist`.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     if let Some(missing) = missing() {
         if args.check {
             eprintln!("\n!!! SKIPPED: the pages: {missing}; web/dist is not checked\n");
             return Ok(());
         }
-        bail!("{missing}: install it from https://nodejs.org");
+        bail!("{missing}: install Node.js from https://nodejs.org");
     }
     if args.check {
         run_scripts(&["types", "lint", "build"])?;
@@ -52,7 +52,7 @@ fn npm(arguments: &[&str]) -> Command {
     command
 }
 
-/// Returns the reason why this machine cannot build the pages, or `None` if it can.
+/// Returns the reason why this machine cannot build the pages, or `None` if Node.js and npm are usable.
 pub(super) fn missing() -> Option<String> {
     if !step::installed("node") || !step::installed("npm") {
         return Some("node or npm is missing".to_owned());

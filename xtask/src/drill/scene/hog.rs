@@ -11,13 +11,15 @@ impl Hog {
     pub fn start() -> anyhow::Result<Self> {
         let mut hog = Command::new("setpriv");
         hog.args(["--pdeathsig", "KILL", "sh", "-c", "while :; do :; done"]).stdin(Stdio::null());
-        Ok(Self(hog.spawn().context("cannot run setpriv (package util-linux) and sh to load the cores")?))
+        Ok(Self(
+            hog.spawn().context("cannot run setpriv (package util-linux) and sh to keep the cores busy")?,
+        ))
     }
 }
 
 impl Drop for Hog {
     fn drop(&mut self) {
-        // The shell loop never ends by itself, so kill it.
+        // The shell loop never ends by itself.
         let _ = self.0.kill();
         let _ = self.0.wait();
     }

@@ -1,5 +1,5 @@
-//! A cluster under load, on which the drill runs its rounds. It records when each fault was injected and when
-//! the cluster recovered; the analysis happens elsewhere.
+//! A cluster under load, on which the drill runs its rounds. This module records when each fault was injected
+//! and when the cluster recovered; other modules analyze the records.
 
 pub mod clock;
 pub mod crowd;
@@ -41,20 +41,20 @@ const SCRAPE_EVERY: Duration = Duration::from_millis(20);
 
 /// A cluster under load.
 pub struct Scene {
-    /// The load run.
+    /// The process that generates the load.
     pub play: LoadProcess,
     /// Owns the cluster's processes.
     pub guard: Guard,
     /// The load balancer, if the scenarios use one.
     pub address: Option<Haproxy>,
-    /// The partition rules, if the scenarios need them.
+    /// The rules that partition the network, if the scenarios need a partition.
     pub cuts: Option<Cuts>,
-    /// The Cassandra servers, if the drill started them and so may kill them.
+    /// The Cassandra servers, if the drill started them. The drill may kill only these servers.
     pub servers: Option<Servers>,
     /// The binary of a later release, for the upgrade scenario.
     pub next: Option<PathBuf>,
-    /// Whether the binary in `next` only simulates a later release, by writing events that no real release
-    /// knows.
+    /// Whether the binary in `next` only simulates a later release. Such a binary writes events that no real
+    /// release can decode.
     pub next_pretends: bool,
     /// The number of signed-in agent desks in the `crowd` scenario.
     pub desks: usize,
@@ -62,7 +62,7 @@ pub struct Scene {
     pub key: String,
     /// How long clients are observed before and after a fault.
     pub window: Duration,
-    /// A baseline window without a fault is measured once in this many rounds.
+    /// The number of rounds from one baseline window (a period without a fault) to the next.
     pub quiet_every: u32,
     /// The latest baseline window.
     pub quiet: Option<Span>,
@@ -74,8 +74,8 @@ impl Scene {
     }
 
     /// Runs one round, during which `side` keeps a bot flow, a parked chat and a channel conversation open on
-    /// each node. If the scenario only slows the cluster down, also counts how often a client opens a second
-    /// connection because its node seems to hang.
+    /// each node. A client opens a second connection when its node seems to hang. In a scenario that only
+    /// slows the cluster down, the round also counts these connections.
     pub fn round(&mut self, scenario: Scenario, number: u32, side: &Side) -> anyhow::Result<Round> {
         ready::wait(self.cluster())?;
         let before = if scenario.is_slowdown() { self.play.second_connections()? } else { None };
@@ -92,7 +92,7 @@ impl Scene {
     }
 
     fn owners(&self) -> anyhow::Result<Owners> {
-        let node = self.cluster().plan.nodes.first().context("a cluster has a node")?;
+        let node = self.cluster().plan.nodes.first().context("the cluster has no nodes")?;
         Owners::fetch(node.ops(), &self.key)
     }
 

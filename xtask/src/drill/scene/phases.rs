@@ -3,8 +3,8 @@
 use holdfast_testkit::cluster::snapshot::Snapshot;
 
 /// Returns the cluster-wide increase of each `_sum` and `_count` series of the histogram
-/// `holdfast_takeover_seconds`. If a node's value has decreased, the node has restarted, so its whole new
-/// value counts as the increase.
+/// `holdfast_takeover_seconds`. A restart resets a node's series to zero. If a value has decreased, the whole
+/// new value therefore counts as the increase.
 pub fn phases(before: &[(u8, Snapshot)], after: &[(u8, Snapshot)]) -> Vec<(String, f64)> {
     let mut grown = std::collections::BTreeMap::<String, f64>::new();
     for (number, snapshot) in after {

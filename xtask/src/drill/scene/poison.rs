@@ -1,5 +1,5 @@
-//! The `poison` scenario: corrupts the journal of a canary conversation, and checks over three takeovers that
-//! only this conversation is quarantined.
+//! The `poison` scenario: corrupts the journal of one conversation (the canary) and causes three takeovers.
+//! Only the canary may be quarantined.
 
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cassandra::cql::Consistency;
@@ -24,7 +24,7 @@ struct Canary {
 }
 
 impl Scene {
-    /// Corrupts a new canary's journal, and repeatedly kills its owner.
+    /// Corrupts a new canary's journal, and repeatedly kills the canary's owner.
     pub(super) fn poison(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let slot = self.cluster().plan.nodes.first().copied().context("the cluster has no nodes")?;
         let canary = Canary::create(slot)?;
@@ -40,7 +40,7 @@ impl Scene {
         for _ in 0..TAKEOVERS {
             let asked = self.cluster().plan.nodes.first().context("the cluster has no nodes")?.ops();
             let owner =
-                Owners::fetch(asked, &self.key)?.owner(shard).context("the shard should have an owner")?;
+                Owners::fetch(asked, &self.key)?.owner(shard).context("the canary's shard has no owner")?;
             self.cluster().node(owner)?.kill()?;
             self.cluster().start(owner)?;
             ready::wait(self.cluster())?;
@@ -99,8 +99,8 @@ impl Canary {
         Ok(page["events"].as_array().map_or(0, Vec::len))
     }
 
-    /// Appends a well-formed row with an undecodable event, and returns the row's length. The next owner
-    /// adopts the row, because it has the next seq in the same epoch.
+    /// Appends a well-formed row with an undecodable event, and returns the row's length. The row has the
+    /// next seq in the same epoch, so the next owner treats the row as part of the journal.
     fn poison(&self, scene: &Scene) -> anyhow::Result<usize> {
         // The partition key of the first 1,024 events: `s`, the session id, and segment 0.
         let partition = format!("0x73{}00000000", self.session.replace('-', ""));
@@ -113,8 +113,8 @@ impl Canary {
         let (epoch, seq) = last.split_at_checked(16).context("a position must be 16 bytes")?;
         let seq = u64::from_str_radix(seq, 16)?;
         let event = b"no event of any release";
-        // The row starts with its version, 1, followed by a CBOR map. Key 0 holds the last seq that the
-        // writer knew to be final, and key 1 holds the event.
+        // The row starts with its version, 1, followed by a CBOR map. Key 0 holds the watermark (the last seq
+        // that the writer had published), and key 1 holds the event.
         let mut body = vec![0x01, 0xa2, 0x00, 0x1b];
         body.extend(seq.to_be_bytes());
         body.extend([0x01, 0x40 | u8::try_from(event.len())?]);

@@ -11,7 +11,7 @@ pub struct Fact {
     pub name: String,
     pub value: f64,
     pub unit: &'static str,
-    /// The limit that the value must meet.
+    /// The limit on `value`.
     pub bound: Bound,
 }
 
@@ -25,11 +25,10 @@ pub struct Round {
     pub victims: Vec<u8>,
     /// The shard owners before the fault.
     pub owners: Owners,
-    /// The nodes to which clients first connect, assigned round-robin. Empty if the clients' nodes are
-    /// unknown.
+    /// The nodes to which clients first connect. Clients are assigned to these nodes in round-robin order.
+    /// Empty if the clients' nodes are unknown.
     pub homes: Vec<u8>,
-    /// The latest baseline window, in which there was no fault. It may have been measured before an earlier
-    /// round.
+    /// The latest baseline window (a period without a fault). Several rounds may share one baseline window.
     pub quiet: Span,
     /// The window that starts with the fault.
     pub fault: Span,
@@ -41,8 +40,8 @@ pub struct Round {
     pub settled: UnixMicros,
     /// How long a node may be silent before it is suspected, in milliseconds.
     pub suspect_after: f64,
-    /// How many times during the round a client opened a second connection because its node seemed to hang.
-    /// `None` if this was not counted.
+    /// A client opens a second connection when its node seems to hang. This field counts such connections
+    /// during the round, and is `None` if they were not counted.
     pub second_connections: Option<usize>,
     /// The metric series of the takeover phases, each with its increase during the round. A phase has two
     /// series: its total seconds and its count.

@@ -1,5 +1,5 @@
-//! The scenarios in which Cassandra fails. Either one server fails together with a node in the same zone, or
-//! all servers hang briefly.
+//! The scenarios in which Cassandra fails. In the zone scenarios, a Cassandra server and a Holdfast node fail
+//! together. In the other scenario, all Cassandra servers hang briefly.
 
 use std::time::Duration;
 
@@ -12,8 +12,8 @@ use super::round::Round;
 use crate::drill::scenario::STOPPED;
 use crate::report::Bound;
 
-/// How long all servers hang in successive rounds, in milliseconds. The short hangs resemble garbage
-/// collection pauses; the long hang makes the driver's connections time out.
+/// How many milliseconds all servers hang in successive rounds. The short durations resemble garbage
+/// collection pauses; the longest duration makes the Cassandra driver's connections time out.
 const HANGS: [u64; 4] = [750, 1_100, 900, 10_000];
 
 impl Scene {
@@ -37,16 +37,16 @@ impl Scene {
         self.cluster().node(victim)?.stop()?;
         let seen = self.watch(round);
         let waited = seen.and_then(|()| self.wait_remaining(began.elapsed()));
-        // Resume both even after an error.
+        // Resume the server and the node even after an error.
         self.servers()?.resume(server)?;
         self.cluster().node(victim)?.resume()?;
         waited?;
         self.caught_up()
     }
 
-    /// Freezes all Cassandra servers for a while. Every node must keep its shards, because no other node can
-    /// reach Cassandra either. The round fails if a node's incarnation (its period of cluster membership)
-    /// ends, for example because the node is evicted.
+    /// Freezes all Cassandra servers for a while. No node can reach Cassandra, so a takeover would not help,
+    /// and every node must keep its shards. The round fails if a node's incarnation (its period of cluster
+    /// membership) ends, for example through an eviction.
     pub(super) fn hang_store(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let servers = self.servers()?.clone();
         let each = |act: fn(&Servers, u8) -> anyhow::Result<()>| {
@@ -82,12 +82,12 @@ impl Scene {
 
     /// The node and the Cassandra server that fail together. Each round uses the next server.
     fn zone(&self, round: &Round) -> anyhow::Result<(u8, u8)> {
-        let victim = *round.victims.first().context("a node of the zone")?;
+        let victim = *round.victims.first().context("the round has no victim")?;
         let nodes = u32::from(self.servers()?.settings.nodes);
         Ok((victim, 1 + u8::try_from(round.number % nodes)?))
     }
 
     fn servers(&self) -> anyhow::Result<&Servers> {
-        self.servers.as_ref().context("this scenario needs Cassandra servers started by the drill")
+        self.servers.as_ref().context("this scenario requires that the drill start the Cassandra servers")
     }
 }

@@ -23,7 +23,7 @@ impl Scene {
         self.play.wait(RUN_TIME)?;
         self.guard.0.plan.binary = current;
         self.rolling(round)?;
-        // The next `helm upgrade` after a rollback runs this release's schema Job on the newer schema.
+        // The next `helm upgrade` after a rollback runs the current release's schema Job on the newer schema.
         self.cluster().plan.store.prepare(&self.cluster().plan.binary, false)?;
         let total = |name| self.snapshots().iter().map(|(_, snapshot)| snapshot.sum(name, "")).sum();
         let later: f64 = total("holdfast_events_later_total");

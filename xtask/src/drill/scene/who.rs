@@ -32,16 +32,16 @@ pub fn victims(scenario: Scenario, number: u32, snapshots: &[(u8, Snapshot)]) ->
         Scenario::TwoInARow => rotated(all, 2),
         Scenario::RestartAll | Scenario::Rolling | Scenario::Upgrade => all,
         Scenario::Wiped => rotated(all.clone(), all.len()),
-        // Customers connect to one of the three nodes, and staff to another. Choose the third, which has no
-        // clients.
+        // Customers connect to one of the three nodes, and staff to another. Choose the third node, which has
+        // no clients.
         Scenario::AddressOwner => {
             fewest(snapshots, &|snapshot| connections(snapshot, "public") + connections(snapshot, "staff"))
         }
         Scenario::AddressEdge | Scenario::AddressEdgeStop | Scenario::AddressEdgeCut => {
             fewest(snapshots, &|snapshot| -connections(snapshot, "public"))
         }
-        // These scenarios have no victim, or choose one during the round. For example, `Poison` kills the
-        // canary's owner.
+        // These scenarios have no victim, or choose their victim during the round. For example, `Poison`
+        // kills the canary's owner.
         Scenario::AddRemove
         | Scenario::Busy
         | Scenario::StoreHangs

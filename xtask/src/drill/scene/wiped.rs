@@ -1,5 +1,5 @@
 //! Wipes all Raft disks while the nodes run. One node then bootstraps a new cluster on the same store, which
-//! still holds the conversations. The old processes must detect this and exit by themselves.
+//! still holds the conversations. The old processes must detect the new cluster and exit by themselves.
 
 use std::time::Duration;
 
@@ -32,13 +32,13 @@ impl Scene {
         while !remaining.is_empty() {
             ensure!(
                 began.elapsed() < EXIT_TIMEOUT,
-                "old processes still run after {EXIT_TIMEOUT:?}: nodes {remaining:?}"
+                "old processes are still running after {EXIT_TIMEOUT:?}: nodes {remaining:?}"
             );
             for number in remaining.clone() {
                 let node = cluster.node(number)?;
                 if node.state() == State::Gone {
                     remaining.retain(|other| *other != number);
-                    // Restart it, as a process supervisor would.
+                    // Restart the node, as a process supervisor would.
                     cluster.start(number)?;
                 }
             }

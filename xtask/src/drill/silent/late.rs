@@ -1,4 +1,4 @@
-//! Computes how late timers fired, from the timestamps in the events. Pure.
+//! Computes the delay of each timer from the timestamps in the events. Pure.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,8 @@ use crate::drill::observe::logs::parse_timestamp;
 use crate::drill::observe::window::{Span, UnixMicros};
 
 /// A margin in microseconds. A timer that is due near the end of the measurement window may fire after the
-/// window, so it does not count as missing. "Near" means within the sum of this margin and [`OFFER_MS`].
+/// window, so such a timer does not count as missing. "Near" means within the sum of this margin and
+/// [`OFFER_MS`].
 const MARGIN: UnixMicros = 2_000_000;
 
 /// The permitted delay of a timer, in milliseconds.
@@ -20,8 +21,8 @@ pub const LATE: f64 = 1_000.0;
 #[derive(Debug)]
 pub struct Late {
     window: Span,
-    /// The measurements for each kind of timer. Each records whether the killed node owned the session, and
-    /// the delay in milliseconds.
+    /// The measurements for each kind of timer. A measurement is a pair: whether the killed node owned the
+    /// session, and the delay in milliseconds.
     pub found: BTreeMap<&'static str, Vec<(bool, f64)>>,
     /// The number of timers that were due well within the window, but never fired.
     pub missing: usize,
@@ -91,7 +92,7 @@ impl Late {
 }
 
 fn time(value: &Value) -> anyhow::Result<UnixMicros> {
-    value.as_str().and_then(parse_timestamp).with_context(|| format!("no time: {value}"))
+    value.as_str().and_then(parse_timestamp).with_context(|| format!("invalid timestamp: {value}"))
 }
 
 #[cfg(test)]
@@ -115,7 +116,7 @@ mod tests {
         late.read("s", &events, true).unwrap();
         assert_eq!(late.found["offer's end"], [(true, 250.0)]);
         assert_eq!(late.found["next offer"], [(true, 50.0)]);
-        assert_eq!(late.missing, 1, "the second offer never ended");
+        assert_eq!(late.missing, 1, "the end of the second offer must count as missing");
     }
 
     #[test]

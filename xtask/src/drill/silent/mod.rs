@@ -1,6 +1,7 @@
 //! The `silent` scenario: a shard owner is killed while no client sends anything. Offers must still expire,
 //! idle timers must still fire, and waiting customers must still be offered to agents. The drill makes no
-//! request during this time, because a request could load a session and thereby hide a lost timer.
+//! request while these timers are pending, because a request could load a session and thereby hide a lost
+//! timer.
 
 mod late;
 pub mod people;
@@ -24,14 +25,15 @@ use people::{ALERT_MS, Desk};
 
 pub use people::center;
 
-/// The number of conversations that an agent accepts and that then go idle.
+/// The number of conversations that go idle after an agent has accepted them.
 const IDLE: u32 = 60;
 /// The number of waiting customers whose offers no agent accepts.
 const WAITING: u32 = 120;
-/// How long the drill observes after the kill. All measured timers are due within this time.
+/// The length of the measurement window, which starts with the kill. All measured timers are due within this
+/// time.
 const WINDOW: Duration = Duration::from_secs(18);
-/// The time from the first idle alert to the kill. It is chosen so that timers are due before, during and
-/// after the failover.
+/// The time from the first idle alert to the kill. With this delay, timers are due before, during and after
+/// the failover.
 const KILL_DELAY: Duration = Duration::from_millis(700);
 
 /// Runs one round: creates the conversations, kills an owner, and reads the timers' delays from the stored
@@ -41,7 +43,7 @@ pub fn round(cluster: &Cluster, key: &str, number: u32) -> anyhow::Result<Round>
     let before = snapshots(cluster);
     let victims = who::victims(Scenario::Silent, number, &before);
     let victim = *victims.first().context("no node to kill")?;
-    let survivor = cluster.nodes().find(|node| node.slot.number != victim).context("another node")?.slot;
+    let survivor = cluster.nodes().find(|node| node.slot.number != victim).context("no survivor")?.slot;
     let desk = Desk::open(survivor, number)?;
     let idle = desk.talks(IDLE)?;
     let from = unix();

@@ -21,19 +21,20 @@ pub const LAST_MESSAGE_ID: &str = "word";
 pub const OFFER_MS: u64 = 3_000;
 /// The idle time before the alert, in milliseconds.
 pub const ALERT_MS: u64 = 7_000;
-/// The time from the alert to the close, in milliseconds.
+/// How many milliseconds after the alert an idle conversation closes.
 const CLOSE_MS: u64 = 4_000;
-/// The number of agents who ignore their offers. The matchmaker pauses for two seconds once it has offered a
-/// customer to every agent, which would look like a late timer. With this many agents, that cannot happen
-/// within a round.
+/// The number of agents who ignore their offers. After a customer has been offered to every agent, the next
+/// offer follows a pause of two seconds. That pause would look like a late timer. With this many agents, a
+/// round ends before any customer has been offered to every agent.
 const IGNORING_AGENTS: u32 = 12;
-/// The delay between successive final messages, and between the arrivals of waiting customers. It staggers
-/// their timers.
+/// The delay between the last messages of successive conversations, and between the arrivals of waiting
+/// customers. The delay staggers the conversations' timers.
 const STAGGER: Duration = Duration::from_millis(20);
 /// How long to wait for a batch of offers.
 const OFFER_WAIT: Duration = Duration::from_secs(30);
 
-/// Writes the configuration: one queue whose agent accepts offers, and one whose agents ignore them.
+/// Writes a configuration with two queues. The first queue's agent accepts offers, and the second queue's
+/// agents ignore offers.
 pub fn center(binary: &Path, file: &Path) -> anyhow::Result<()> {
     let text = format!("[unit.load]\ntitle = \"Load\"\n\n{}", tables(binary, CLOSE_MS)?);
     std::fs::write(file, text).with_context(|| format!("cannot write {}", file.display()))
@@ -68,7 +69,7 @@ pub struct Guest {
     pub token: String,
 }
 
-/// Acts as the customers and agents, through a node that is not killed.
+/// Sends the requests of the customers and agents through a surviving node.
 pub struct Desk {
     public: Client,
     staff: Client,
@@ -152,10 +153,14 @@ impl Desk {
                 guests.extend(self.create("talk", missing.min(WAITING))?);
                 began = now();
             }
-            ensure!(began.elapsed() < OFFER_WAIT, "{} of {count} conversations were offered", taken.len());
+            ensure!(
+                began.elapsed() < OFFER_WAIT,
+                "only {} of {count} conversations were offered",
+                taken.len()
+            );
             let me = self.request(&self.staff, "GET", "/v1/agents/me", Some(&self.talker), None)?;
             for offer in me["offers"].as_array().context("no offers")? {
-                let text = |name: &str| offer[name].as_str().context("no such field");
+                let text = |name: &str| offer[name].as_str().context("an offer lacks a field");
                 let session = text("session")?;
                 let reservation = text("reservation")?;
                 if !taken.insert(session.to_owned()) {
@@ -191,8 +196,8 @@ impl Desk {
         Ok(sessions)
     }
 
-    /// All events of a session, as staff see them. Uses a new connection, because the earlier ones may have
-    /// been closed.
+    /// All events of a session, as staff see them. Uses a new connection, because the server may have closed
+    /// the idle connections.
     pub fn events(&self, session: &str) -> anyhow::Result<Vec<Value>> {
         let path = format!("/v1/sessions/{session}/events?from=0&limit=500");
         let staff = Client::new(self.slot.staff());

@@ -15,22 +15,23 @@ use super::trends::Measure;
 use super::{Soak, checks, lock};
 use crate::report::{Bound, Report};
 
-/// The minimum number of requests per measurement, which is two for each node. The lowest result is recorded.
+/// The minimum number of requests per measurement: two for each node. The lowest result is recorded.
 const PROBES: usize = 6;
 /// The maximum number of requests per measurement. A busy machine inflates the number of round trips, so the
 /// measurement continues while the result exceeds the limit or an earlier day's result.
 const PROBES_MAX: usize = 30;
 /// How long to wait before counting the statements of an idle cluster. For ten seconds after a sign-out,
-/// nodes read the configuration through Paxos, which would inflate the count.
+/// nodes read the configuration through Paxos. Those reads would inflate the count.
 const SETTLE: Duration = Duration::from_secs(12);
 const MINUTE: Duration = Duration::from_secs(60);
 const CONVERSATIONS: u32 = 50;
 
-/// Records the number of sequential store round trips for each request that has a round-trip budget.
+/// Records how many sequential round trips to the store a request needs. Covers each request that has a
+/// budget for round trips.
 pub fn round_trips(soak: &Soak) -> anyhow::Result<()> {
     let day = soak.clock.day();
-    // The budget for a history page assumes that no records are filtered out. A caller sees only the records
-    // of its units, so use the only API key that has access to all units.
+    // The budget for a history page assumes that no records are filtered out. The server filters out the
+    // records of units that the caller cannot access, so use the one API key that can access all units.
     let manager = soak.supervisor.with_key(lock(&soak.ledger).rotated_key.as_deref().unwrap_or_default());
     let ended = lock(&soak.ledger).ended.get(&day).cloned().unwrap_or_default();
     let archived = ended.iter().find(|chat| chat.canary != ERASED).context("no conversation ended today")?;

@@ -1,5 +1,5 @@
-//! A simulated machine: a process tree in its own namespaces. When its init process exits, all its processes
-//! end.
+//! A simulated machine: a process tree in its own namespaces. When the machine's init process exits, all
+//! other processes of the machine end.
 
 use std::fs::File;
 use std::path::PathBuf;
@@ -33,7 +33,7 @@ impl Machine {
         self.process().is_some_and(|process| process.state() != State::Gone)
     }
 
-    /// Starts the machine with a command, which keeps running after this process exits.
+    /// Starts the machine by running `command`. The machine keeps running after xtask exits.
     pub fn start(&self, command: &mut Command) -> anyhow::Result<()> {
         ensure!(!self.runs(), "{} is already running", self.0);
         std::fs::create_dir_all(folder().join("machines"))?;
@@ -67,8 +67,8 @@ impl Machine {
         Ok(command)
     }
 
-    /// Kills the machine and waits for its exit. `release` runs after the signal, to remove anything that
-    /// delays the exit, such as a frozen cgroup.
+    /// Kills the machine and waits for its exit. The callback `release` runs after the signal is sent, and
+    /// must remove any obstacle to the exit, for example by thawing a frozen cgroup.
     pub fn kill(&self, release: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Result<()> {
         let processes: Vec<_> = self.first().into_iter().chain(self.process()).collect();
         processes.iter().try_for_each(|process| process.signal("KILL"))?;

@@ -1,5 +1,5 @@
-//! The host's single Kubernetes test cluster, which any checkout can use. Teardown deletes only what was
-//! created for the cluster.
+//! The Kubernetes test cluster. A host has at most one such cluster, and all Git checkouts share it. Teardown
+//! deletes only what was created for the cluster.
 
 mod machine;
 mod network;
@@ -77,7 +77,7 @@ fn check() -> anyhow::Result<()> {
     )
 }
 
-/// Starts a cluster unless one exists, and waits until it is ready.
+/// Starts a cluster if the host has none, and waits until the cluster is ready.
 pub fn up(count: u8) -> anyhow::Result<()> {
     check()?;
     let began = now();
@@ -98,7 +98,7 @@ pub fn up(count: u8) -> anyhow::Result<()> {
     let basics = folder().join("basics.yaml");
     fs::write(&basics, BASICS)?;
     let mut apply = ready::kubectl(&["apply", "--filename"]);
-    step::run("DNS and volumes", apply.arg(&basics).stdout(std::process::Stdio::null()))?;
+    step::run("install DNS and volumes", apply.arg(&basics).stdout(std::process::Stdio::null()))?;
     ready::names(began)
 }
 
@@ -173,8 +173,8 @@ fn start() -> anyhow::Result<()> {
     Machine("door".to_owned()).start(forwarder.current_dir(folder()))?;
     let outside = Machine("outside".to_owned());
     let mut proxy = outside.in_network(&folder().join("bin/kube-proxy").to_string_lossy());
-    // The `outside` machine is not a Kubernetes node and has no settings, so its kube-proxy uses the first
-    // node's settings.
+    // The `outside` machine runs clients and is not a Kubernetes node. It has no settings, so its kube-proxy
+    // uses the first node's settings.
     outside.start(proxy.arg("--config").arg(folder().join("nodes/n1/settings/proxy.json")))
 }
 
@@ -194,7 +194,7 @@ pub fn down() -> anyhow::Result<()> {
     network::remove()?;
     let lines = |file: &str| fs::read_to_string(folder().join(file)).unwrap_or_default();
     for place in lines("made").lines().rev() {
-        // This fails, and keeps the directory, if another program has put files there.
+        // If another program has put files in the directory, the removal fails and the directory stays.
         let _ = fs::remove_dir(place);
     }
     fs::remove_dir_all(folder()).with_context(|| format!("cannot remove {}", folder().display()))?;
@@ -205,23 +205,23 @@ pub fn down() -> anyhow::Result<()> {
 /// Prints the state of each node.
 pub fn status() -> anyhow::Result<()> {
     let nodes = Node::all();
-    ensure!(!nodes.is_empty(), "there is no cluster: `cargo xtask k8s up`");
+    ensure!(!nodes.is_empty(), "there is no cluster; run `cargo xtask k8s up`");
     for node in nodes {
         println!("{}", node.about());
     }
-    step::run("what Kubernetes says", &mut ready::kubectl(&["get", "nodes", "-o", "wide"])).map(|_| ())
+    step::run("list the Kubernetes nodes", &mut ready::kubectl(&["get", "nodes", "-o", "wide"])).map(|_| ())
 }
 
 /// Imports an image into every running node. Nodes that are powered off import the image when they start.
 pub fn load(archive: &Path) -> anyhow::Result<()> {
     let nodes = Node::all();
-    ensure!(!nodes.is_empty(), "there is no cluster: `cargo xtask k8s up`");
+    ensure!(!nodes.is_empty(), "there is no cluster; run `cargo xtask k8s up`");
     let name = archive.file_name().with_context(|| format!("{} is not a file", archive.display()))?;
     let kept = folder().join("images").join(name);
     fs::copy(archive, &kept).with_context(|| format!("cannot read {}", archive.display()))?;
     for node in nodes.into_iter().filter(|node| node.machine().runs()) {
         if !node.is_awake() {
-            bail!("node {0} is frozen: `cargo xtask k8s node thaw {0}` first", node.0);
+            bail!("node {0} is frozen; run `cargo xtask k8s node thaw {0}` first", node.0);
         }
         let mut import = node.machine().on("ctr")?;
         import.args(["--namespace", "k8s.io", "images", "import"]).arg(&kept);
@@ -230,10 +230,10 @@ pub fn load(archive: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// A command that runs in the cluster's network, but not on a node. It is killed when this process exits.
+/// A command that runs in the cluster's network, but not on a node. The command is killed when xtask exits.
 pub fn command_in_network(program: &Path) -> anyhow::Result<Command> {
     let outside = Machine("outside".to_owned());
-    ensure!(outside.runs(), "there is no cluster: `cargo xtask k8s up`");
+    ensure!(outside.runs(), "there is no cluster; run `cargo xtask k8s up`");
     let mut run = Command::new("setpriv");
     run.args(["--pdeathsig", "KILL", "nsenter"]);
     run.arg(format!("--net=/run/netns/{}", place::namespace(&outside.0))).args(["unshare", "--mount"]);
@@ -243,6 +243,6 @@ pub fn command_in_network(program: &Path) -> anyhow::Result<Command> {
 
 /// Replaces this process with a command in the cluster's network.
 pub fn outside(command: &[String]) -> anyhow::Result<()> {
-    let (program, arguments) = command.split_first().context("a program")?;
+    let (program, arguments) = command.split_first().context("the command is empty")?;
     Err(command_in_network(Path::new(program))?.args(arguments).exec()).context("setpriv cannot be run")
 }

@@ -1,5 +1,5 @@
-//! The cluster's network: a bridge with a veth pair to each machine, all in separate network namespaces. The
-//! host's interfaces, addresses and routes are never changed.
+//! The cluster's network: a bridge with a veth pair to each machine. Each machine has its own network
+//! namespace. The host's interfaces, addresses and routes are never changed.
 
 use std::process::{Command, Stdio};
 
@@ -70,7 +70,7 @@ pub fn is_up(node: u8) -> bool {
     output.is_ok_and(|output| !output.stdout.is_empty())
 }
 
-/// Removes all of the cluster's namespaces, even if it was only partly created.
+/// Removes all of the cluster's namespaces, even if the cluster was only partly created.
 pub fn remove() -> anyhow::Result<()> {
     let output = Command::new("ip").args(["netns", "list"]).output().context("ip cannot be run")?;
     let list = String::from_utf8_lossy(&output.stdout).into_owned();

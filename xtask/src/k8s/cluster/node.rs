@@ -17,7 +17,7 @@ use super::{SCRIPTS, network};
 pub struct Node(pub u8);
 
 impl Node {
-    /// The node with this number. Fails if the cluster has none.
+    /// The node with this number. Fails if the cluster has no such node.
     pub fn found(number: u8) -> anyhow::Result<Self> {
         let node = Self(number);
         ensure!(node.disk().is_dir(), "there is no node {number}: `cargo xtask k8s status` lists the nodes");
@@ -127,7 +127,7 @@ fn groups() -> String {
     std::fs::read_to_string(folder().join("cgroups")).unwrap_or_default()
 }
 
-/// Removes a cgroup and its descendants, whose processes must have exited.
+/// Removes a cgroup and its descendants. All processes in these cgroups must have exited.
 fn remove(group: &Path) -> anyhow::Result<()> {
     let Ok(inner) = std::fs::read_dir(group) else { return Ok(()) };
     let folders = inner.filter_map(Result::ok).map(|entry| entry.path()).filter(|path| path.is_dir());

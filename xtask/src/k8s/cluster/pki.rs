@@ -1,5 +1,5 @@
-//! The cluster's certificate authority, and a certificate and kubeconfig for each component and node. They
-//! are generated for each new cluster.
+//! The cluster's certificate authority, and a certificate and kubeconfig for each component and node. All of
+//! these files are generated for each new cluster.
 
 use std::path::PathBuf;
 
@@ -56,7 +56,7 @@ fn server_names() -> Vec<String> {
     inside.into_iter().chain(["localhost", "127.0.0.1", CONTROL, KUBERNETES]).map(ToOwned::to_owned).collect()
 }
 
-/// Writes the kubeconfig `name`, which connects to `server` with the certificate of `who`.
+/// Writes the kubeconfig `name`, which connects to `server` with the certificate of the user `who`.
 fn write_kubeconfig(name: &str, who: &str, server: &str) -> anyhow::Result<()> {
     let cluster = json!({"server": format!("https://{server}"), "certificate-authority": file("ca.pem")});
     let user =

@@ -2,15 +2,15 @@
 
 use std::path::{Path, PathBuf};
 
-/// The cluster's state directory, which all checkouts share. The path is short because Unix socket paths have
-/// a length limit.
+/// The directory for the cluster's state. All Git checkouts share this directory. The path is short because
+/// Unix socket paths have a length limit.
 const FOLDER: &str = "/var/lib/holdfast-k8s";
 
 /// The host's loopback port that is forwarded to the API server.
 pub const API_PORT: u16 = 16443;
 /// The address of the control plane.
 pub const CONTROL: &str = "10.89.0.1";
-/// The address of the machine that runs clients outside the nodes.
+/// The address of the `outside` machine, which runs clients and is not a Kubernetes node.
 pub const OUTSIDE: &str = "10.89.0.2";
 /// The API server's Service address, which pods use.
 pub const KUBERNETES: &str = "10.96.0.1";

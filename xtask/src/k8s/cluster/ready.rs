@@ -1,4 +1,5 @@
-//! Waits for the cluster's readiness conditions, each with a timeout, and prints a line when one is met.
+//! Waits for the cluster's readiness conditions, each with a timeout, and prints a line when a condition is
+//! met.
 
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
@@ -10,7 +11,8 @@ use super::machine::Machine;
 use super::node::Node;
 use super::place::{API_PORT, KUBERNETES, folder, kubeconfig};
 
-/// The timeout for one condition. On a busy two-core machine, a condition takes about a tenth of this time.
+/// The timeout for one condition. On a busy two-core machine, a condition is met after about a tenth of this
+/// time.
 const TIMEOUT: Duration = Duration::from_secs(180);
 
 /// A `kubectl` command with the admin's credentials.
@@ -20,8 +22,8 @@ pub fn kubectl(arguments: &[&str]) -> Command {
     kubectl
 }
 
-/// Fetches a path from the API server with `curl`, which needs a quarter of `kubectl`'s CPU time. Use it for
-/// polling during a measurement.
+/// Fetches a path from the API server with `curl`, which needs a quarter of `kubectl`'s CPU time. Use this
+/// function for polling during a measurement.
 pub fn read(path: &str, query: &[(&str, &str)], within: Duration) -> anyhow::Result<String> {
     let mut curl = Command::new("curl");
     curl.args(["--silent", "--show-error", "--fail", "--get", "--max-time", &within.as_secs().to_string()]);
@@ -54,19 +56,20 @@ pub fn server(began: Instant) -> anyhow::Result<()> {
     })
 }
 
-/// Waits until each of the nodes is ready, and Services can be reached from it.
+/// Waits until every node is ready and can reach Services.
 pub fn nodes(began: Instant, nodes: &[Node]) -> anyhow::Result<()> {
     until("all nodes are ready", began, || {
         let output = stdout_of(&mut kubectl(&["get", "nodes", "--no-headers"]))?;
         let pending = nodes.iter().map(|node| node.machine().0).find(|name| !is_ready(&output, name));
         pending.map_or(Ok(()), |name| bail!("{name} is not ready"))
     })?;
-    // A pod that calls a Service before kube-proxy has installed its rules stalls for 30 seconds.
+    // If a pod calls a Service before kube-proxy has installed the Service's rules, the call stalls for 30
+    // seconds.
     let machines = nodes.iter().map(|node| node.machine()).chain([Machine("outside".to_owned())]);
     let mut pending: Vec<_> = machines.collect();
     until("Services are reachable from every node", began, || {
         pending.retain(|machine| !reaches(machine));
-        pending.first().map_or(Ok(()), |machine| bail!("not from {}", machine.0))
+        pending.first().map_or(Ok(()), |machine| bail!("{} cannot reach Services", machine.0))
     })
 }
 

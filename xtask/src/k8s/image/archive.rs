@@ -1,5 +1,5 @@
-//! Writes a Docker image archive with one layer, without Docker. The archive has no timestamps, so the same
-//! files always give the same bytes.
+//! Writes a single-layer image archive in Docker's format. Docker itself is not needed. The archive has no
+//! timestamps, so the same files always give the same bytes.
 
 use std::path::{Path, PathBuf};
 
@@ -66,7 +66,7 @@ impl Entry {
     }
 }
 
-/// The entries that every image needs: `/tmp`, the users and groups, and the name lookup settings.
+/// The entries that every image needs: `/tmp`, the users and groups, and `nsswitch.conf`.
 pub fn base_entries() -> Vec<Entry> {
     let user = format!("root:x:0:0:root:/:\nholdfast:x:{USER}:{USER}::/:\n");
     vec![
@@ -125,8 +125,8 @@ impl Archive {
     }
 }
 
-/// Writes the entries into a directory that a `Dockerfile` copies from. The `Dockerfile` sets the files'
-/// owners itself.
+/// Writes the entries into a directory, from which a `Dockerfile` can copy them. Only the `Dockerfile` sets
+/// the files' owners.
 pub fn unpack(entries: &[Entry], folder: &Path) -> anyhow::Result<()> {
     let mut archive = tar::Archive::new(std::io::Cursor::new(layer(entries)?));
     archive.set_preserve_permissions(true);

@@ -1,5 +1,5 @@
 //! An Apache Cassandra image for tests. It contains the jars from Maven, a minimal Java runtime, and the
-//! runtime's shared libraries. It has no authentication, so it must not be used in production.
+//! runtime's shared libraries. Authentication is disabled, so the image must not be used in production.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -16,7 +16,7 @@ use super::{linked, place};
 const NAME: &str = "localhost/cassandra:5.0";
 /// Cassandra's directory in the image.
 const HOME: &str = "/cassandra";
-/// A small heap, which leaves memory for the nodes.
+/// The Java heap size. A small heap leaves memory for the Holdfast nodes.
 const HEAP: &str = "384m";
 /// The Java modules that Cassandra and its libraries use.
 const MODULES: &str = "java.se,jdk.attach,jdk.crypto.ec,jdk.management,jdk.management.agent,jdk.naming.dns,\
@@ -67,7 +67,7 @@ fn runtime(java: &Path, folder: &Path) -> anyhow::Result<PathBuf> {
         std::fs::remove_dir_all(folder)?;
     }
     std::fs::create_dir_all(folder.parent().unwrap_or(folder))?;
-    step::run("a minimal Java runtime for Cassandra's image", &mut link)?;
+    step::run("build a minimal Java runtime for Cassandra's image", &mut link)?;
     Ok(folder.to_owned())
 }
 
@@ -81,7 +81,7 @@ fn copy(from: &Path, to: &str) -> anyhow::Result<Vec<Entry>> {
         let inside = format!("{to}/{}", path.file_name().unwrap_or_default().to_string_lossy());
         match path.is_dir() {
             true => entries.extend(copy(&path, &inside)?),
-            // Make every file executable, which avoids having to distinguish programs from libraries.
+            // Make every file executable, so that programs and libraries need not be distinguished.
             false => entries.push(Entry::program(&inside, &path)),
         }
     }

@@ -1,4 +1,5 @@
-//! Finds the host's shared libraries that a program needs, so that an image can have them at the same paths.
+//! Finds the host's shared libraries that a program needs, so that an image can contain these libraries at
+//! the same paths as the host.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

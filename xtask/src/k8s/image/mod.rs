@@ -1,5 +1,5 @@
-//! Builds container images without Docker, for the test cluster and for releases. The images need neither
-//! root nor a shell.
+//! Builds container images without Docker, for the test cluster and for releases. The images contain no
+//! shell, and their programs do not run as root.
 
 pub mod archive;
 mod cassandra;

@@ -26,7 +26,7 @@ pub struct Args {
     /// Use the debug build and its shared libraries: quicker to build, for tests only
     #[arg(long)]
     debug: bool,
-    /// Use this binary instead of building one; if it is dynamically linked, its libraries are added
+    /// Use this existing binary; a dynamically linked binary is packaged with its libraries
     #[arg(long, value_name = "FILE", conflicts_with = "debug")]
     binary: Option<PathBuf>,
     /// Build an image that simulates a later release, with the tag `next`
@@ -35,7 +35,7 @@ pub struct Args {
 }
 
 impl Args {
-    /// The options for two images: this release, and the build that simulates a later release.
+    /// The options for two images: the current release, and the build that simulates a later release.
     pub fn both(debug: bool) -> [Self; 2] {
         [false, true].map(|next| Self { debug, next, ..Self::default() })
     }
@@ -45,7 +45,7 @@ impl Args {
         Self { binary: Some(binary.into()), name: Some(name), out: Some(out.into()), ..Self::default() }
     }
 
-    /// Like [`Self::both`], from existing binaries.
+    /// Like [`Self::both`], but uses existing binaries.
     pub fn prebuilt(this: &Path, next: &Path) -> [Self; 2] {
         let image =
             |(binary, next): (&Path, bool)| Self { binary: Some(binary.into()), next, ..Self::default() };
@@ -56,14 +56,14 @@ impl Args {
 /// The binary's path in the image.
 pub const PROGRAM: &str = "usr/bin/holdfast";
 
-/// Where the image has its root certificates, which every outbound TLS connection needs.
+/// The path of the root certificates in the image. Every outbound TLS connection needs these certificates.
 const AUTHORITIES: &str = "/etc/ssl/certs/ca-certificates.crt";
 /// The paths of the root certificate bundle on Debian, Red Hat, SUSE and Alpine.
 const BUNDLES: [&str; 4] =
     [AUTHORITIES, "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"];
 
-/// Returns the binary for the image, and builds it unless `--binary` names one. Tests also run this binary on
-/// the host.
+/// Returns the binary for the image. Without `--binary`, the binary is built first. Tests also run this
+/// binary on the host.
 pub fn binary(args: &Args) -> anyhow::Result<PathBuf> {
     if let Some(given) = &args.binary {
         let elf = Elf::read(given)?;
@@ -83,7 +83,7 @@ pub fn binary(args: &Args) -> anyhow::Result<PathBuf> {
         (false, true) => {
             let built = build("release", &["--features", "next"], &[])?;
             let next = built.with_file_name("holdfast-next");
-            // Cargo writes both builds to the same path.
+            // Without the rename, a build of the current release would overwrite this binary.
             std::fs::rename(built, &next).context("cannot rename the binary to holdfast-next")?;
             Ok(next)
         }
@@ -139,8 +139,8 @@ fn config() -> Value {
         "Env": [
             "PATH=/usr/bin",
             "HOLDFAST_STORE__DIRECTORY=/var/lib/holdfast",
-            // Set the bind address of all listeners at once. Edges use this image too, and an edge rejects a
-            // setting for a listener that it does not have.
+            // Set the bind address of all listeners at once. Edges use this image too. An edge lacks some
+            // listeners, and would reject a setting for one of those.
             "HOLDFAST_LISTEN__HOST=::",
         ],
         "ExposedPorts": {"7080/tcp": {}, "7081/tcp": {}, "7082/tcp": {}, "7083/tcp": {}},

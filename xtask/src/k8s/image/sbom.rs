@@ -1,5 +1,5 @@
-//! The software bill of materials in CycloneDX format: every crate that is linked into the binary. It has no
-//! timestamp, so the same lock file gives the same document.
+//! The software bill of materials in CycloneDX format: every crate that is linked into the binary. The
+//! document has no timestamp, so the same lock file gives the same document.
 
 use std::collections::{BTreeMap, BTreeSet};
 

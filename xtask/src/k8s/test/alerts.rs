@@ -1,5 +1,6 @@
-//! Runs a real Prometheus with the runbook's pod discovery and all our rules, and checks which alerts fire
-//! during each test step. Prometheus only reads from the cluster, and listens only on loopback.
+//! Runs a real Prometheus with the runbook's configuration for discovering pods and with all of the chart's
+//! rules, and checks which alerts fire during each test step. Prometheus changes nothing in the cluster, and
+//! listens only on loopback.
 
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -21,22 +22,23 @@ const GUIDE: &str = include_str!("../../../../docs/runbook/monitoring.md");
 /// Prometheus's address. Prometheus runs in the network namespace of the simulated machine `outside`, which
 /// is in the cluster's network but is not a Kubernetes node.
 const ADDRESS: &str = "127.0.0.1:9090";
-/// How long it may take until every pod has been scraped.
+/// How long Prometheus may take to scrape every pod once.
 const SCRAPE_TIMEOUT: Duration = Duration::from_secs(90);
-/// The rule evaluation interval. Prometheus could miss a test step that is shorter than this.
+/// The rule evaluation interval. Prometheus could miss a test step that is shorter than this interval.
 pub const EVALUATION_INTERVAL: Duration = Duration::from_secs(5);
-/// An alert that always fires, which proves that alerting works.
+/// An alert that always fires. Its presence proves that alerting works.
 const WATCHDOG: &str = "HoldfastWatchdog";
 /// The alert for repeated Raft elections, and its threshold. The alert counts all elections in the last 15
 /// minutes, including those of earlier steps.
 const ELECTIONS: (&str, f64) = ("HoldfastElectionsRepeat", 4.0);
-/// The alert for slow failovers. It may fire in any step after one that had a slow failover. The test has so
-/// few failovers that a single slow one exceeds the error budget.
+/// The alert for slow failovers. After the first slow failover, this alert may fire in any step. The test has
+/// so few failovers that a single slow failover exceeds the error budget.
 const SLOW_FAILOVERS: &str = "HoldfastTakeoversSlow";
-/// The alert for failed sends, which may or may not fire during `Step::HangStore`. It fires if few sends
-/// succeeded earlier, for example when that step runs alone. Otherwise, the error ratio stays too low.
+/// The alert for failed sends. During `Step::HangStore`, this alert is allowed but not required. It fires if
+/// few sends succeeded earlier, for example when that step runs alone. Otherwise, the error ratio stays below
+/// the alert's threshold.
 const FAILED_SENDS: &str = "HoldfastSendsNotAcknowledged";
-/// The alert for a missing backup. It is always allowed, because the test cluster is never backed up.
+/// The alert for a missing backup. This alert is always allowed, because the test cluster is never backed up.
 const NO_BACKUP: &str = "HoldfastBackupMissing";
 
 /// A running Prometheus, which is killed on drop.
@@ -45,11 +47,12 @@ pub struct Watch(Child);
 /// What Prometheus recorded during a step.
 #[derive(Debug, Clone)]
 pub struct Watched {
-    /// The number of Raft elections, including unsuccessful ones.
+    /// The number of Raft elections, including unsuccessful elections.
     pub elections: f64,
-    /// The number of failovers so far in which reading all journals took more than a second.
+    /// The number of slow failovers since the test began. A failover is slow if the new owner needs more than
+    /// a second to read all journals.
     pub slow_failovers: f64,
-    /// Alerts that fired unexpectedly, and expected ones that did not fire.
+    /// Alerts that fired unexpectedly, and expected alerts that did not fire.
     pub wrong_alerts: Vec<String>,
 }
 
@@ -172,7 +175,7 @@ impl Drop for Watch {
 /// and a shorter scrape interval.
 fn settings(guide: &str) -> anyhow::Result<String> {
     let example = guide.split("```yaml\n").nth(2).and_then(|rest| rest.split("```").next());
-    let example = example.context("the runbook has a second example of prometheus.yml")?;
+    let example = example.context("the runbook must have a second YAML example")?;
     let account = cluster::place::folder().join("pki/admin-inside.json");
     let rules = step::root().join("helm/holdfast/rules");
     let changes = [

@@ -1,5 +1,5 @@
-//! The steps that freeze, disconnect, power off or drain a machine. They choose the machine with the most
-//! customers, but never the machine that runs the only Cassandra server.
+//! The steps that freeze, disconnect, power off or drain a machine. Each step chooses the machine with the
+//! most customers. The machine that runs the only Cassandra server is never chosen.
 
 use std::time::Duration;
 
@@ -12,15 +12,15 @@ use crate::drill::play::LoadProcess;
 use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::ready::kubectl;
 
-/// How long a machine stays unavailable. This is long enough for Kubernetes to notice the outage.
+/// How long a machine stays unavailable. This time is long enough for Kubernetes to notice the outage.
 const OUTAGE: Duration = Duration::from_secs(20);
-/// The minimum number of customers on the victim's edge before the outage, so that the outage affects
-/// clients.
+/// The minimum number of customers on the victim's edge before the outage. An outage of an unused edge would
+/// affect no client.
 const CUSTOMERS: usize = 10;
 
 type Act = fn(Node) -> anyhow::Result<()>;
 
-/// The machine that fails, with its Holdfast node and its edge, if it has one.
+/// The machine that fails, with the Holdfast node and any edge that run on it.
 struct Victim {
     machine: Node,
     node: Pod,
@@ -38,11 +38,11 @@ impl Victim {
             Self { machine, node, edge }
         });
         let rank = |victim: &Self| victim.edge.as_ref().map(Pod::customers);
-        each.max_by_key(rank).context("no machine has a node and no Cassandra")
+        each.max_by_key(rank).context("expected a machine that runs a Holdfast node but no Cassandra")
     }
 
-    /// If the victim's edge has too few customers, moves more customers to it by gracefully deleting the
-    /// other edges. Earlier steps may have left this edge without customers, because clients that have
+    /// If the victim's edge has too few customers, moves more customers to that edge by gracefully deleting
+    /// the other edges. Earlier steps may have left this edge without customers, because clients that have
     /// reconnected to another edge stay there.
     fn attract_customers(&self, play: &mut LoadProcess) -> anyhow::Result<()> {
         let Some(edge) = self.edge.as_ref().filter(|edge| edge.customers() < CUSTOMERS) else {
@@ -66,7 +66,7 @@ pub fn outage(play: &mut LoadProcess, fail: Act, restore: Act) -> anyhow::Result
     let mut result = pods::left(victim.machine, &mut || play.alive());
     result = result.and_then(|()| pods::taken_over(&victim.node, &mut || play.alive()));
     result = result.and_then(|()| play.wait(OUTAGE));
-    // Restore the machine even after an error, because the next steps need it.
+    // Restore the machine even after an error, because the next steps need all machines.
     restore(victim.machine)?;
     result
 }
@@ -81,6 +81,6 @@ pub fn drain() -> anyhow::Result<()> {
     let back = step::run(&format!("uncordon {name}"), &mut kubectl(&["uncordon", &name]));
     emptied?;
     back?;
-    ensure!(pods::nodes()?.len() == NODES, "a pod is missing");
+    ensure!(pods::nodes()?.len() == NODES, "a pod is missing after the drain");
     Ok(())
 }

@@ -41,9 +41,9 @@ const AFTER: Duration = Duration::from_secs(3);
 /// Install the chart, and inject faults into pods and machines under load.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
-Starts the cluster if it is not running, and removes what it started. After the steps it checks search, reports,
-the admin console, a messaging channel and an erasure. target/k8s holds all figures (k8s.json), a plot
-(k8s.svg), the history and the Helm values. Exits with 1 if a limit is missed or a check fails.
+If no cluster is running, starts a cluster and removes it afterwards. After the steps, checks search, reports,
+the admin console, a messaging channel and an erasure. The folder target/k8s holds all figures (k8s.json),
+a plot (k8s.svg), the load history and the Helm values. Exits with 1 if a limit is missed or a check fails.
 
 Examples:
   cargo xtask k8s test
@@ -54,7 +54,7 @@ pub struct Args {
     /// Steps to run under load [default: all]
     #[arg(long, value_enum, value_delimiter = ',', value_name = "STEP")]
     step: Vec<Step>,
-    /// Instead of the steps, install one release for each of three sites, and lose a site
+    /// Instead of the steps, install a Helm release at each of three sites, and simulate the loss of a site
     #[arg(long, conflicts_with = "step")]
     sites: bool,
     /// Concurrent sessions
@@ -69,13 +69,13 @@ pub struct Args {
     /// Use a debug build; pause limits are not checked
     #[arg(long)]
     debug: bool,
-    /// Make the image from this binary instead of building one
+    /// Make the image from this existing binary
     #[arg(long, value_name = "FILE", conflicts_with = "debug")]
     binary: Option<PathBuf>,
     /// With --binary: the binary to upgrade to, built with `--release --features next`
     #[arg(long, value_name = "FILE", requires = "binary")]
     later: Option<PathBuf>,
-    /// Keep the cluster and the release afterwards
+    /// Keep the cluster and the Helm release afterwards
     #[arg(long)]
     keep: bool,
     /// Print every figure, not only the summary
@@ -88,20 +88,21 @@ impl Args {
         if self.step.is_empty() && !self.sites { Step::value_variants() } else { &self.step }
     }
 
-    /// Configures the `load` command to run with the requested sessions and rate until it is stopped.
+    /// Passes the requested sessions and rate to the `load` command. The command runs until the test stops
+    /// it.
     fn add_load(&self, load: &mut Command, agents: u32) {
         load.args(["--sessions", &self.sessions.to_string(), "--rate", &self.rate.to_string()]);
         load.args(["--synthetic", "--agents-count", &agents.to_string(), "--duration", "86400"]);
         eprintln!("--- {} sessions, {} sends/s", self.sessions, self.rate);
     }
 
-    /// The image to install, and the one to upgrade to if a step needs it.
+    /// The image to install and, if the steps include `upgrade`, the image to upgrade to.
     fn images(&self) -> anyhow::Result<(program::Args, Option<program::Args>)> {
         let upgrades = self.steps().contains(&Step::Upgrade);
         let [this, next] = match (&self.binary, &self.later) {
             (None, _) => program::Args::both(self.debug),
             (Some(binary), later) => {
-                ensure!(later.is_some() || !upgrades, "the step `upgrade` requires --later with --binary");
+                ensure!(later.is_some() || !upgrades, "with --binary, the step `upgrade` requires --later");
                 program::Args::prebuilt(binary, later.as_ref().unwrap_or(binary))
             }
         };
@@ -130,8 +131,8 @@ fn folder() -> anyhow::Result<PathBuf> {
 
 fn test(args: &Args) -> anyhow::Result<Report> {
     let (this, next) = args.images()?;
-    // Build `next` before `this`. Cargo writes both binaries to the same path, and the tests need the binary
-    // of `this` to remain there.
+    // Build the later release first. Cargo writes both binaries to the same path, and the tests need the
+    // current release's binary to remain there.
     let images = next.into_iter().chain([this.clone()]).map(|release| Image::Holdfast(release).make());
     let images = images.collect::<anyhow::Result<Vec<_>>>()?;
     let binary = program::binary(&this)?;
@@ -178,8 +179,8 @@ fn record(report: &mut Report, what: &str, result: anyhow::Result<()>) {
     }
 }
 
-/// Returns the command for a load run through the Services of one or more releases. Each entry of `prefixes`
-/// selects the Services `holdfast-{prefix}public` and `holdfast-{prefix}staff`.
+/// Returns a `holdfast load` command that connects to the Services of one or more Helm releases. Each entry
+/// of `prefixes` selects the Services `holdfast-{prefix}public` and `holdfast-{prefix}staff`.
 fn load_command(binary: &Path, prefixes: &[String]) -> anyhow::Result<Command> {
     let mut load = cluster::command_in_network(binary)?;
     load.arg("load");
@@ -198,7 +199,7 @@ fn chat(binary: &Path, folder: &Path) -> anyhow::Result<()> {
     load.args(["--sessions", "1", "--conversations", "1", "--pace", "fast", "--agents-count", "1"]);
     load.arg("--corpus").arg(holdfast_testkit::step::root().join("tests/it/crash/corpus.jsonl"));
     load.arg("--history").arg(folder.join("first.jsonl")).stdin(Stdio::null()).stdout(Stdio::null());
-    holdfast_testkit::step::run("the first conversation", &mut load).map(drop)
+    holdfast_testkit::step::run("run the first conversation", &mut load).map(drop)
 }
 
 /// Runs the steps under load.
@@ -212,7 +213,8 @@ fn run_steps(
 ) -> anyhow::Result<Vec<Done>> {
     let mut load = load_command(binary, &[String::new()])?;
     args.add_load(&mut load, agents);
-    // Alerts are not checked with a debug build, which is slow enough to fire them without any fault.
+    // A debug build is so slow that alerts fire without any fault. Alerts are therefore checked only with a
+    // release build.
     let pods = pods::nodes()?.len() + pods::edges()?.len();
     let watch = (!args.debug).then(|| Watch::start(folder, pods)).transpose()?.flatten();
     let mut play = LoadProcess::of(load, Vec::new(), &folder.join("history.jsonl"))?;

@@ -1,4 +1,5 @@
-//! Reads the state of the release's pods from Kubernetes and from their metrics, and waits for conditions.
+//! Reads the state of the Helm release's pods from Kubernetes and from the pods' metrics, and waits for
+//! conditions.
 
 use std::time::Duration;
 
@@ -12,15 +13,15 @@ use super::release::{NAME, NAMESPACE};
 use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::ready::read;
 
-/// The number of edges in the release.
+/// The number of edges in the Helm release.
 const EDGES: usize = 2;
 /// The timeout for a full recovery. A restarted node needs about 30 seconds.
 pub const PATIENCE: Duration = Duration::from_secs(180);
 /// The maximum time until a lost machine's pods are removed from all Services. Kubernetes needs 16 seconds to
-/// notice a lost machine in this cluster. The limit is shorter, so the test passes only if Holdfast itself
-/// marks the pods as not ready (`cluster.pods`).
+/// notice a lost machine in this cluster. This limit is less than 16 seconds, so the test passes only if
+/// Holdfast itself marks the pods as not ready (`cluster.pods`).
 const REMOVAL_LIMIT: Duration = Duration::from_secs(10);
-/// Timeouts for a request to the API server, and for a scrape through its proxy.
+/// Timeouts for a request to the Kubernetes API server, and for a scrape through that server's proxy.
 const API_TIMEOUT: Duration = Duration::from_secs(10);
 const SCRAPE_TIMEOUT: Duration = Duration::from_secs(2);
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
@@ -102,10 +103,10 @@ pub fn settle(count: usize, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> an
 
 /// Waits until no Service routes to the machine.
 pub fn left(machine: Node, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
-    until(("no Service routes to it", REMOVAL_LIMIT), alive, || {
+    until(("no Service routes to the machine", REMOVAL_LIMIT), alive, || {
         let ready_pod =
             nodes()?.into_iter().chain(edges()?).find(|pod| pod.is_ready && pod.node == Some(machine));
-        ensure!(ready_pod.is_none(), "{} is ready", ready_pod.map_or_else(String::new, |pod| pod.name));
+        ensure!(ready_pod.is_none(), "{} is still ready", ready_pod.map_or_else(String::new, |pod| pod.name));
         Ok(())
     })
 }
@@ -116,16 +117,16 @@ pub fn wait_for_customers(
     least: usize,
     alive: &mut dyn FnMut() -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
-    until((&format!("{least} customers are connected with {}", pod.name), PATIENCE), alive, || {
+    until((&format!("{least} customers are connected to {}", pod.name), PATIENCE), alive, || {
         let customers = pod.customers();
-        ensure!(customers >= least, "{customers} are connected");
+        ensure!(customers >= least, "only {customers} customers are connected");
         Ok(())
     })
 }
 
 /// Waits until the other nodes own every shard.
 pub fn taken_over(gone: &Pod, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
-    until(("the others own every shard", PATIENCE), alive, || {
+    until(("the other nodes own every shard", PATIENCE), alive, || {
         let others: Vec<_> = nodes()?.into_iter().filter(|pod| pod.name != gone.name).collect();
         owned(&others)
     })
@@ -133,7 +134,7 @@ pub fn taken_over(gone: &Pod, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> 
 
 pub fn owned(nodes: &[Pod]) -> anyhow::Result<()> {
     let owned: usize = nodes.iter().filter_map(|pod| Some(pod.snapshot().ok()?.owned())).sum();
-    ensure!(owned == SHARDS, "{owned} of {SHARDS} shards are owned");
+    ensure!(owned == SHARDS, "expected {SHARDS} owned shards, found {owned}");
     Ok(())
 }
 

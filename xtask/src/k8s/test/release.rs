@@ -1,5 +1,5 @@
-//! The Helm release under test, with its restricted namespace, Secrets and values. It always uses the test
-//! cluster's kubeconfig, so it cannot affect another cluster.
+//! The Helm release under test, with its restricted namespace, Secrets and values. All commands use the test
+//! cluster's kubeconfig, so they cannot affect another cluster.
 
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
@@ -23,20 +23,21 @@ pub const NAMESPACE: &str = "chat";
 pub const NAME: &str = "holdfast";
 /// Helm's `--timeout`.
 const HELM_TIMEOUT: &str = "5m";
-/// The secret with which edges authenticate to nodes. It must have at least 32 characters.
+/// The secret with which edges authenticate to nodes. The secret must have at least 32 characters.
 const EDGE_SECRET: &str = "a-public-secret-for-the-edges-of-the-test";
 const _: () = assert!(EDGE_SECRET.len() >= 32);
-/// The port of the simulated messaging provider, which runs on the `outside` machine (not a Kubernetes node).
+/// The port of the simulated messaging provider. The provider runs on the `outside` machine, which is not a
+/// Kubernetes node.
 const PROVIDER_PORT: u16 = 7090;
-/// The key of a taint that the test puts on every machine. The release, DNS and Cassandra tolerate this
-/// taint.
+/// The key of a taint that the test puts on every machine. The pods of Holdfast, DNS and Cassandra tolerate
+/// this taint.
 const TAINT: &str = "dedicated";
 /// A user id like those that OpenShift assigns. The image has no such user.
 const USER: u32 = 1_000_680_000;
 /// The name of the PersistentVolumeClaim for the drill's reports.
 pub const REPORTS: &str = "drill-reports";
-/// The longest pause that the drill accepts, in milliseconds. It is generous because all machines of the test
-/// share a few cores.
+/// The longest pause that the drill accepts, in milliseconds. The limit is generous because all machines of
+/// the test share a few cores.
 const DRILL_OBJECTIVE: u32 = 5_000;
 
 pub struct Release {
@@ -46,16 +47,19 @@ pub struct Release {
 }
 
 impl Release {
-    /// Creates what an installation needs: the namespace, Cassandra, the Secrets and the values. `people` is
-    /// the number of sessions and of agents.
+    /// Creates what an installation needs: the namespace, Cassandra, the Secrets and the values. `people`
+    /// holds the number of sessions and the number of agents.
     pub fn prepare(binary: &Path, folder: &Path, (helm, people): (u8, (u32, u32))) -> anyhow::Result<Self> {
         let folder = folder.to_owned();
         let binary = binary.to_owned();
         let release = Self { folder, helm: cluster::helm(helm), binary };
         ensure!(release.helm.is_file(), "unsupported Helm version {helm}: use 3 or 4");
         let strict = "pod-security.kubernetes.io/enforce=restricted";
-        step::run("the namespace", silent(&mut kubectl(&["create", "namespace", NAMESPACE])))?;
-        step::run("restrict it", silent(&mut kubectl(&["label", "namespace", NAMESPACE, strict])))?;
+        step::run("create the namespace", silent(&mut kubectl(&["create", "namespace", NAMESPACE])))?;
+        step::run(
+            "restrict the namespace",
+            silent(&mut kubectl(&["label", "namespace", NAMESPACE, strict])),
+        )?;
         Store { nodes: "1".to_owned(), namespace: NAMESPACE.to_owned() }.up()?;
         taint()?;
         release.claim_for_reports()?;
@@ -79,7 +83,7 @@ impl Release {
         let file = self.folder.join("reports.json");
         std::fs::write(&file, claim.to_string())?;
         let mut create = kubectl(&["--namespace", NAMESPACE, "create", "--filename"]);
-        step::run("the claim for drill reports", silent(create.arg(file))).map(drop)
+        step::run("create the volume claim for drill reports", silent(create.arg(file))).map(drop)
     }
 
     fn secrets(&self, (sessions, agents): (u32, u32)) -> anyhow::Result<()> {
@@ -107,7 +111,8 @@ impl Release {
         let edge_secret = self.folder.join("edge");
         std::fs::write(&edge_secret, EDGE_SECRET)?;
         secret("holdfast-edge", &[("secret", &edge_secret)])?;
-        // In a multi-site cluster, nodes verify peer certificates against the short name, so include it too.
+        // In a multi-site cluster, nodes verify peer certificates against the Service's short name, so
+        // include that name too.
         let peers = format!("{NAME}-peers");
         self.certificate("peer", &[&format!("{peers}.{NAMESPACE}.svc.cluster.local"), &peers])?;
         self.certificate("edge-peer", &["edge"])
@@ -124,7 +129,7 @@ impl Release {
         self.has_first_generation("ops")
     }
 
-    /// Fails if the nodes behind this Service report that the cluster was bootstrapped more than once.
+    /// Fails if the nodes behind the Service `ops` report that the cluster was bootstrapped more than once.
     pub fn has_first_generation(&self, ops: &str) -> anyhow::Result<()> {
         let mut command = cluster::command_in_network(&self.binary)?;
         command
@@ -139,7 +144,7 @@ impl Release {
     }
 
     /// Runs the checks of [`product`] in the cluster's network. `conversations` is the number of
-    /// conversations in which the earlier load runs sent messages.
+    /// conversations in which the earlier runs of `holdfast load` sent messages.
     pub fn check_product(&self, conversations: u32) -> anyhow::Result<Duration> {
         // `/proc/PID/exe` refers to the running xtask binary even after a rebuild has replaced the file.
         let mut check = cluster::command_in_network(Path::new(&format!("/proc/{}/exe", std::process::id())))?;
@@ -216,11 +221,11 @@ fn secret(name: &str, entries: &[(&str, &Path)]) -> anyhow::Result<()> {
     for (key, file) in entries {
         create.arg(format!("--from-file={key}={}", file.display()));
     }
-    step::run(&format!("the Secret {name}"), silent(&mut create)).map(drop)
+    step::run(&format!("create the Secret {name}"), silent(&mut create)).map(drop)
 }
 
-/// Returns the URL of a Service. The URL contains an IP address, because losing a node may take down half of
-/// the DNS servers.
+/// Returns the URL of a Service. The URL contains an IP address, because DNS is unreliable during the test: a
+/// failed machine may take half of the DNS servers with it.
 pub fn address(listener: &str) -> anyhow::Result<String> {
     Ok(format!("http://{}", service(listener)?))
 }
@@ -260,7 +265,7 @@ fn values() -> serde_json::Value {
         // A network volume follows its pod to another machine.
         "nodes": {
             "persistence": {"size": "1Gi", "storageClass": "network"},
-            // The requests are small because all machines share one host.
+            // The resource requests are small because all machines share one host.
             "resources": {"requests": {"cpu": "50m", "memory": "64Mi"}, "limits": {"memory": "1Gi"}},
         },
         "edges": {
@@ -271,7 +276,8 @@ fn values() -> serde_json::Value {
             "enabled": true, "secretName": "holdfast-drill", "scenarios": ["kill", "freeze", "cut-peers"],
             "most": DRILL_OBJECTIVE, "reports": {"existingClaim": REPORTS},
         },
-        // The test starts the backup manually. Its container stands in for Medusa, the Cassandra backup tool.
+        // The test starts the backup manually. The container below replaces Medusa, the Cassandra backup
+        // tool.
         "backup": {
             "enabled": true, "secretName": "holdfast-drill", "schedule": "0 0 29 2 *",
             "container": {"image": "localhost/holdfast:dev", "args": ["--version"]},

@@ -1,5 +1,5 @@
-//! The test steps that run while clients chat. Each step ends when the release has fully recovered. The
-//! steps' limits are in `holdfast_pauses::limits`.
+//! The steps of the test, which run while clients chat. Each step ends when the installation has fully
+//! recovered. The steps' limits are in `holdfast_pauses::limits`.
 
 use std::process::Stdio;
 use std::time::Duration;
@@ -14,9 +14,9 @@ use crate::drill::play::LoadProcess;
 use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::ready::kubectl;
 
-/// The number of nodes in the release, except during the scaling steps.
+/// The number of Holdfast nodes, except during the scaling steps.
 pub const NODES: usize = 3;
-/// How long the store hangs, which is longer than the alerts' `for` duration.
+/// How long the store hangs. This time exceeds the `for` duration of the expected alerts.
 const HANG_TIME: Duration = Duration::from_secs(90);
 
 /// A fault or a maintenance operation that the test performs.
@@ -24,11 +24,11 @@ const HANG_TIME: Duration = Duration::from_secs(90);
 pub enum Step {
     /// Rolling upgrade to a simulated later release, which adds new kinds of events and messages
     Upgrade,
-    /// Roll back to this release, which then reads the newer data
+    /// Roll back to the current release, which then reads the later release's data
     Rollback,
     /// Scale from three nodes to five
     ScaleUp,
-    /// Scale back to three
+    /// Scale back to three nodes
     ScaleDown,
     /// Add two non-voting nodes
     AddLearners,
@@ -44,13 +44,13 @@ pub enum Step {
     Freeze,
     /// Disconnect a machine from the network, then reconnect it
     Cut,
-    /// Cut a machine's power, then restart it
+    /// Power a machine off, then on again
     PowerOff,
     /// Drain a machine, as for maintenance
     Drain,
-    /// Replace a voter's volume with an empty one
+    /// Replace a voter's volume with an empty volume
     LoseVolume,
-    /// Replace the volume of the first pod, which bootstrapped the cluster
+    /// Replace the volume of the pod that bootstrapped the cluster
     LoseFirst,
     /// Run the chart's drill and backup Jobs
     Drills,
@@ -59,8 +59,8 @@ pub enum Step {
 }
 
 impl Step {
-    /// Whether the step is planned maintenance, in which the Raft leader hands over leadership instead of
-    /// failing.
+    /// Whether the step is planned maintenance. In such a step, the Raft leader transfers its leadership
+    /// instead of failing.
     pub fn is_planned(self) -> bool {
         !matches!(
             self,
@@ -101,7 +101,7 @@ impl Step {
                 release.upgrade(&["learners.enabled=true".to_owned()])?;
             }
             Self::RemoveLearners => release.upgrade(&[])?,
-            Self::DeletePod => delete("pod", &pods::nodes()?.last().context("a pod")?.name)?,
+            Self::DeletePod => delete("pod", &pods::nodes()?.last().context("no node pod")?.name)?,
             Self::KillLeader => signal(&leader()?, "KILL")?,
             Self::KillEdge => signal(&busiest(pods::edges()?)?, "KILL")?,
             Self::Freeze => outage(play, Node::freeze, Node::thaw)?,
@@ -122,7 +122,7 @@ impl Step {
     }
 }
 
-/// Checks that this release has read events that the later release wrote. Otherwise the rollback tested
+/// Checks that the current release has read some of the later release's events. Otherwise the rollback tested
 /// nothing.
 fn check_later_events() -> anyhow::Result<()> {
     let pods = pods::nodes()?;
@@ -134,7 +134,7 @@ fn check_later_events() -> anyhow::Result<()> {
 }
 
 /// Starts the chart's drill and backup manually. Both Jobs must succeed, and the drill's report must still
-/// exist after its pod has exited.
+/// exist after the drill's pod has exited.
 fn drills(play: &mut LoadProcess) -> anyhow::Result<()> {
     let in_namespace = |arguments: &[&str]| kubectl(&[&["--namespace", NAMESPACE], arguments].concat());
     let from = format!("--from=cronjob/{NAME}-drill");
@@ -142,14 +142,14 @@ fn drills(play: &mut LoadProcess) -> anyhow::Result<()> {
     step::run("start the drills", &mut in_namespace(&["create", "job", &from, "drill-1"]))?;
     // The logs cannot be followed before the container has started.
     let ready = ["wait", "--for=jsonpath={.status.ready}=1", "--timeout=60s", job];
-    step::run("wait for them", &mut in_namespace(&ready))?;
+    step::run("wait for the drills to start", &mut in_namespace(&ready))?;
     let follow = ["logs", "--follow", job];
     let logs = in_namespace(&follow).stderr(Stdio::inherit()).output()?;
     play.alive()?;
     let logs = String::from_utf8_lossy(&logs.stdout);
     eprintln!("{logs}");
     let completion = |job| in_namespace(&["wait", "--for=condition=complete", "--timeout=90s", job]);
-    step::run("the drill's Job succeeds", &mut completion(job))?;
+    step::run("wait for the drill's Job", &mut completion(job))?;
     let query = format!("jsonpath={{.items[?(@.spec.claimRef.name==\"{REPORTS}\")].spec.hostPath.path}}");
     let volume = String::from_utf8(kubectl(&["get", "pv", "--output", &query]).output()?.stdout)?;
     let mut runs =
@@ -158,13 +158,13 @@ fn drills(play: &mut LoadProcess) -> anyhow::Result<()> {
     pods::settle(NODES, &mut || play.alive())?;
     let from = format!("--from=cronjob/{NAME}-backup");
     step::run("start the backup", &mut in_namespace(&["create", "job", &from, "backup-1"]))?;
-    step::run("the backup's Job succeeds", &mut completion("job/backup-1")).map(drop)
+    step::run("wait for the backup's Job", &mut completion("job/backup-1")).map(drop)
 }
 
 /// Runs `kubectl delete`.
 pub fn delete(kind: &str, name: &str) -> anyhow::Result<()> {
     let mut delete = kubectl(&["--namespace", NAMESPACE, "delete", kind, name]);
-    // Do not wait for a volume, which is deleted only after its pod.
+    // Do not wait for the deletion of a volume: Kubernetes keeps a volume until its pod is gone.
     delete.arg(format!("--wait={}", kind == "pod"));
     step::run(&format!("delete the {kind} {name}"), &mut delete).map(drop)
 }
@@ -186,19 +186,19 @@ fn busiest(pods: Vec<Pod>) -> anyhow::Result<Pod> {
     pods.into_iter().max_by_key(Pod::customers).context("there is no edge")
 }
 
-/// Signals a pod's process without going through Kubernetes, as the OOM killer does.
+/// Sends a signal to a pod's process. Like the OOM killer, this function bypasses Kubernetes.
 fn signal(pod: &Pod, signal: &str) -> anyhow::Result<()> {
     let node = pod.node.with_context(|| format!("{} is not scheduled on a node", pod.name))?;
     let mut ctr = node.machine().on("ctr")?;
     ctr.args(["--namespace", "k8s.io", "tasks", "kill", "--signal", &format!("SIG{signal}"), &pod.container]);
-    step::run(&format!("SIG{signal} for the process of {}", pod.name), &mut ctr).map(drop)
+    step::run(&format!("send SIG{signal} to the process of {}", pod.name), &mut ctr).map(drop)
 }
 
 fn hang_store(play: &mut LoadProcess) -> anyhow::Result<()> {
     let servers = pods::all("app=cassandra")?;
     let each = |name| servers.iter().try_for_each(|server| signal(server, name));
     let result = each("STOP").and_then(|()| play.wait(HANG_TIME));
-    // Resume Cassandra even after an error, because the next steps need it.
+    // Resume Cassandra even after an error, because the next steps need the store.
     each("CONT")?;
     result
 }

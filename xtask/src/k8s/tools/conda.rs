@@ -28,7 +28,7 @@ const MODULES: [Module; 2] = [
     Module { name: "prometheus", version: "2.34.0", packages: &["prometheus"] },
 ];
 
-/// The program's module, if conda-forge has it.
+/// The program's Go module, or `None` if conda-forge lacks that module.
 fn module(tool: &Tool) -> Option<&'static Module> {
     MODULES.iter().find(|module| module.name == tool.module)
 }
@@ -37,7 +37,8 @@ fn folder(module: &Module) -> anyhow::Result<PathBuf> {
     Ok(pins::cache()?.join(format!("{}-{}", module.name, module.version)))
 }
 
-/// The path of a downloaded program, whether or not it exists yet. `None` if it must be built.
+/// The path to which a program is downloaded. The file may not exist yet. `None` if the program must be built
+/// from source.
 pub(super) fn file(tool: &Tool) -> anyhow::Result<Option<PathBuf>> {
     module(tool).map(|module| Ok(folder(module)?.join("bin").join(tool.name))).transpose()
 }

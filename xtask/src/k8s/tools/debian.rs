@@ -1,5 +1,5 @@
-//! The system packages that nodes need: containerd, runc, the CNI plugins and a few utilities. Missing ones
-//! are installed if possible, and otherwise named in the error.
+//! The system packages that nodes need: containerd, runc, the CNI plugins and a few utilities. This module
+//! installs the missing packages. If the installation fails, the error names them.
 
 use std::path::Path;
 
@@ -20,7 +20,7 @@ const PROGRAMS: [(&str, &str); 9] = [
     ("nsenter", "util-linux"),
 ];
 
-/// The path of one CNI plugin. If it exists, the plugins are installed.
+/// The path of one CNI plugin. If this file exists, all plugins count as installed.
 const PLUGIN: &str = "/usr/lib/cni/bridge";
 
 fn missing(installed: impl Fn(&str) -> bool, has_plugins: bool) -> Vec<&'static str> {
@@ -40,7 +40,7 @@ pub fn ensure() -> anyhow::Result<()> {
         return Ok(());
     }
     eprintln!("--- installing {}", missing.join(" "));
-    apt(&missing).with_context(|| format!("install {}", missing.join(" ")))
+    apt(&missing).with_context(|| format!("cannot install {}", missing.join(" ")))
 }
 
 #[cfg(test)]

@@ -1,5 +1,5 @@
-//! Builds one Go program and shows its progress. It uses private caches, which are deleted once all programs
-//! are built.
+//! Builds one Go program and shows the build's progress. The builds use private caches, which are deleted
+//! after the last program is built.
 
 use std::collections::VecDeque;
 use std::io::{BufRead as _, BufReader, IsTerminal as _};
@@ -82,8 +82,8 @@ pub fn clean() -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Builds a program into a temporary file and renames it to `file`, so that a partial binary never looks
-/// complete.
+/// Builds a program under a temporary name and then renames the binary to `file`, so that a partial binary
+/// never looks complete.
 pub fn build(tool: Tool, file: &Path, which: &str) -> anyhow::Result<()> {
     let partial = file.with_extension(format!("partial-{}", std::process::id()));
     std::fs::create_dir_all(file.parent().unwrap_or(file))?;
@@ -108,7 +108,7 @@ fn watch(go: &mut Command, name: &str) -> anyhow::Result<()> {
     let (mut fetched, mut compiled) = (0, 0);
     let mut last = VecDeque::new();
     let is_terminal = std::io::stderr().is_terminal();
-    for line in BufReader::new(child.stderr.take().context("no output of go")?).lines() {
+    for line in BufReader::new(child.stderr.take().context("cannot read the output of go")?).lines() {
         let line = line?;
         if line.starts_with("go: downloading") {
             fetched += 1

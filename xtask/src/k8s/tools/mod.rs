@@ -1,6 +1,6 @@
-//! Provides the Kubernetes cluster's programs, and caches them on the host. Each is downloaded if a prebuilt
-//! version exists, and otherwise built from its pinned Go module. The prebuilt version may be older than
-//! the pinned one.
+//! Provides the Kubernetes cluster's programs, and caches them on the host. A program is downloaded if a
+//! prebuilt version exists. Otherwise it is built from its pinned Go module. The prebuilt version may be
+//! older than the pinned version.
 
 pub mod conda;
 pub mod debian;
@@ -25,7 +25,7 @@ const fn tool(name: &'static str, module: &'static str, package: &'static str) -
     Tool { name, module, package }
 }
 
-/// All programs, in build order. Later programs reuse the packages that were compiled for earlier ones.
+/// All programs, in build order. Each build reuses the packages that earlier builds compiled.
 const TOOLS: [Tool; 11] = [
     tool("kube-apiserver", "kubernetes", "k8s.io/kubernetes/cmd/kube-apiserver"),
     tool("kubelet", "kubernetes", "k8s.io/kubernetes/cmd/kubelet"),
@@ -40,13 +40,13 @@ const TOOLS: [Tool; 11] = [
     tool("prometheus", "prometheus", "github.com/prometheus/prometheus/cmd/prometheus"),
 ];
 
-/// The programs that a cluster needs, which are all except Prometheus.
+/// The programs that a cluster needs: all programs except Prometheus.
 pub fn of_a_cluster() -> Vec<String> {
     let own = TOOLS.iter().filter(|tool| tool.module != "prometheus");
     own.map(|tool| tool.name.to_owned()).collect()
 }
 
-/// Downloads or builds each missing program named in `only`, and returns a directory with links to the
+/// Downloads or builds each missing program that `only` lists, and returns a directory with links to the
 /// programs. An empty `only` selects all programs. If `sources` is true, programs are built from source even
 /// when an older prebuilt version is available.
 pub fn ensure(only: &[String], sources: bool) -> anyhow::Result<PathBuf> {
@@ -64,7 +64,7 @@ pub fn ensure(only: &[String], sources: bool) -> anyhow::Result<PathBuf> {
     if !missing.is_empty() {
         go::check()?;
         let cache = pins::cache()?;
-        eprintln!("--- {} programs are built once for this machine, into {}", missing.len(), cache.display());
+        eprintln!("--- build {} programs (once per machine) into {}", missing.len(), cache.display());
     }
     for (at, (tool, file)) in missing.iter().enumerate() {
         go::build(*tool, file, &format!("{} of {}", at + 1, missing.len()))?;
@@ -83,7 +83,7 @@ fn built(tool: &Tool) -> anyhow::Result<PathBuf> {
     Ok(pins::folder(tool.module)?.join(tool.name))
 }
 
-/// Downloads a prebuilt program if necessary and possible, and returns whether it is present.
+/// Tries to download a missing prebuilt program, and returns whether the program is present afterwards.
 fn fetched(tool: &Tool) -> anyhow::Result<bool> {
     let Some(file) = conda::file(tool)? else { return Ok(false) };
     if !file.is_file() && conda::has(tool) {
@@ -92,8 +92,8 @@ fn fetched(tool: &Tool) -> anyhow::Result<bool> {
     Ok(file.is_file())
 }
 
-/// Creates a directory for `PATH` with a link to each available program, and returns it. Local builds are
-/// preferred to downloads, because they are newer.
+/// Creates a directory for `PATH` with a link to each available program, and returns the directory. A locally
+/// built program is newer than a downloaded program, and takes precedence.
 fn link() -> anyhow::Result<PathBuf> {
     let folder = pins::cache()?.join("bin").join(pins::all()?);
     std::fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
@@ -128,7 +128,7 @@ mod tests {
         for tool in TOOLS {
             let text = std::fs::read_to_string(pins::module(tool.module).join("go.mod")).unwrap();
             let of_ours = tool.package == "." && pins::module(tool.module).join("main.go").is_file();
-            assert!(of_ours || text.contains(tool.package), "{} is not in its go.mod", tool.package);
+            assert!(of_ours || text.contains(tool.package), "go.mod must list {}", tool.package);
         }
     }
 

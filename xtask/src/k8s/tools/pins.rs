@@ -1,5 +1,5 @@
-//! The cache of built programs. Each module's directory is named after a hash of its pinned sources and
-//! flags, so a program is rebuilt only when those change.
+//! The cache of built programs. Each module's directory is named after a hash of the module's pins (its
+//! dependency versions, sources and build flags), so a program is rebuilt only when the pins change.
 
 use std::path::PathBuf;
 
@@ -7,7 +7,8 @@ use anyhow::Context as _;
 use aws_lc_rs::digest::{Context, SHA256};
 use holdfast_testkit::step;
 
-/// The directory with a module's `go.mod` and `go.sum`, and with `main.go` if the program is ours.
+/// The directory with a module's `go.mod` and `go.sum`. For a program that is written in this repository, the
+/// directory also holds `main.go`.
 pub fn module(name: &str) -> PathBuf {
     step::root().join("xtask/src/k8s/modules").join(name)
 }
@@ -48,7 +49,7 @@ fn pinned(name: &str) -> anyhow::Result<Vec<String>> {
     Ok(texts)
 }
 
-/// Hashes the texts to twelve hex digits, which is enough to distinguish a few versions.
+/// Returns a hash of the texts. Twelve hex digits are enough to distinguish a few versions.
 fn hash(texts: &[String]) -> String {
     let mut context = Context::new(&SHA256);
     for text in texts {

@@ -1,5 +1,5 @@
-//! Builds strict JSON schemas for the custom resources in the chart, from the CRDs that their projects
-//! publish in Go modules.
+//! Builds strict JSON schemas for the custom resources in the chart. The schemas come from the resources'
+//! definitions (CRDs), which the upstream projects publish in Go modules.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use anyhow::Context as _;
 use serde_json::Value;
 
-/// The Go modules, and the CRD files in each.
+/// The Go modules, and the CRD files in each module.
 const DEFINITIONS: [(&str, &[&str]); 3] = [
     (
         "github.com/prometheus-operator/prometheus-operator@v0.85.0",
@@ -54,7 +54,7 @@ fn write(definition: &Value, into: &Path) -> anyhow::Result<()> {
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     let folder = into.join(text(&spec["group"]));
     std::fs::create_dir_all(&folder)?;
-    for version in spec["versions"].as_array().context("a definition without versions")? {
+    for version in spec["versions"].as_array().context("the CRD has no versions")? {
         let mut schema = version["schema"]["openAPIV3Schema"].clone();
         forbid_unknown_fields(&mut schema);
         let name = format!("{}_{}.json", text(&spec["names"]["kind"]).to_lowercase(), text(&version["name"]));
@@ -63,8 +63,8 @@ fn write(definition: &Value, into: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Forbids unknown fields wherever a schema lists its properties. The API server would drop such fields
-/// silently.
+/// Forbids unknown fields wherever a schema lists its properties. The Kubernetes API server would drop such
+/// fields silently.
 fn forbid_unknown_fields(schema: &mut Value) {
     let Some(object) = schema.as_object_mut() else {
         schema.as_array_mut().into_iter().flatten().for_each(forbid_unknown_fields);

@@ -1,5 +1,5 @@
-//! `cargo xtask chart`: runs the tests of the Helm chart, and downloads their tools. It needs no Kubernetes
-//! cluster.
+//! `cargo xtask chart`: runs the tests of the Helm chart, and downloads the tools that the tests use. The
+//! tests need no Kubernetes cluster.
 
 mod custom;
 mod own;
@@ -25,7 +25,7 @@ pub struct Args {
     /// Download missing tools and print their directory, which contains `helm3` and `helm4`
     #[arg(long)]
     tools: bool,
-    /// Only tests whose name contains this
+    /// Run only the tests whose name contains this text
     #[arg(last = true)]
     filter: Vec<String>,
 }
@@ -41,7 +41,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     test(&filter).map(drop)
 }
 
-/// Returns the folder with both Helm versions, and downloads them first if necessary.
+/// Returns the folder that contains Helm 3 and Helm 4. Downloads missing tools first.
 pub fn tools() -> anyhow::Result<std::path::PathBuf> {
     tools::ensure()
 }

@@ -1,5 +1,5 @@
-//! Builds a self-contained schema for each built-in Kubernetes kind, because kubeconform does not follow
-//! references into other files.
+//! Builds a self-contained schema for each kind of built-in Kubernetes resource, because kubeconform does not
+//! follow references into other files.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::path::Path;
@@ -10,7 +10,8 @@ use serde_json::{Map, Value};
 /// The file with the shared definitions.
 const DEFINITIONS: &str = "_definitions.json";
 
-/// Writes the schema of every kind in the folder `from` to the folder `into`.
+/// Reads the schema of each kind of resource from the folder `from`, and writes a self-contained copy to the
+/// folder `into`.
 pub fn schemas(from: &Path, into: &Path) -> anyhow::Result<()> {
     let definitions = read(&from.join(DEFINITIONS))?;
     std::fs::create_dir_all(into)?;
@@ -23,7 +24,7 @@ pub fn schemas(from: &Path, into: &Path) -> anyhow::Result<()> {
         }
         let within = referenced_definitions(&mut schema, &definitions["$defs"])?;
         schema["definitions"] = Value::Object(within);
-        std::fs::write(into.join(file.file_name().context("a name")?), serde_json::to_vec(&schema)?)?;
+        std::fs::write(into.join(file.file_name().context("no file name")?), serde_json::to_vec(&schema)?)?;
     }
     Ok(())
 }
@@ -49,7 +50,8 @@ fn referenced_definitions(schema: &mut Value, all: &Value) -> anyhow::Result<Map
     Ok(found)
 }
 
-/// Rewrites a schema's references to point to `#/definitions`, and returns their names.
+/// Rewrites a schema's references to point to `#/definitions`, and returns the names of the referenced
+/// definitions.
 fn localize_references(schema: &mut Value) -> Vec<String> {
     let mut names = BTreeSet::new();
     let mut parts = vec![schema];

@@ -1,5 +1,5 @@
 //! The inputs of the fuzz targets. Committed inputs are stored as lines of hexadecimal digits in
-//! `tests/fuzz`. The fuzzer's working copies are files in the target folder.
+//! `tests/fuzz`. The fuzzer's working copies are files in Cargo's build folder.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -9,7 +9,7 @@ use holdfast_testkit::step;
 
 use super::folder;
 
-/// The maximum total size in bytes of a target's committed inputs. It keeps the repository small.
+/// The maximum total size in bytes of a target's committed inputs. This limit keeps the repository small.
 const COMMITTED_BYTES: usize = 16 * 1024;
 
 /// The path of a target's committed inputs.
@@ -18,7 +18,7 @@ fn committed_path(folder: &str, name: &str) -> PathBuf {
 }
 
 /// Writes each row of the golden files as a seed file. For each golden file, also writes one seed that
-/// contains all its rows. Returns the folder of the seeds.
+/// contains all rows of that file. Returns the folder of the seeds.
 pub fn seeds() -> anyhow::Result<PathBuf> {
     let seeds = folder().join("seeds");
     std::fs::create_dir_all(&seeds)?;
@@ -40,7 +40,7 @@ pub fn seeds() -> anyhow::Result<PathBuf> {
     Ok(seeds)
 }
 
-/// Fills a target's working corpus with its committed inputs, and returns the folder.
+/// Copies a target's committed inputs into the target's working corpus, and returns the corpus folder.
 pub fn begin(name: &str) -> anyhow::Result<PathBuf> {
     let corpus = folder().join("corpus").join(name);
     std::fs::create_dir_all(&corpus)?;
@@ -76,13 +76,13 @@ pub fn distil(engine: &Path, name: &str) -> anyhow::Result<()> {
     shorten(&mut inputs);
     let rows: String = inputs.iter().map(|input| hex(input) + "\n").collect();
     let committed_path = committed_path("corpus", name);
-    std::fs::create_dir_all(committed_path.parent().context("a folder")?)?;
+    std::fs::create_dir_all(committed_path.parent().context("no parent folder")?)?;
     std::fs::write(committed_path, rows)?;
     println!("{name:<16} {} of {count} inputs are kept", inputs.len());
     Ok(())
 }
 
-/// Keeps the shortest inputs up to the limit, in a deterministic order.
+/// Sorts the inputs deterministically, and keeps the shortest inputs that together fit in `COMMITTED_BYTES`.
 fn shorten(inputs: &mut Vec<Vec<u8>>) {
     inputs.sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
     let mut bytes = 0;
@@ -92,10 +92,10 @@ fn shorten(inputs: &mut Vec<Vec<u8>>) {
     });
 }
 
-/// Saves an input that crashed a target, as a regression test.
+/// Saves a crashing input as a regression test for the target.
 pub fn keep(name: &str, input: &[u8]) -> anyhow::Result<()> {
     let path = committed_path("kept", name);
-    std::fs::create_dir_all(path.parent().context("a folder")?)?;
+    std::fs::create_dir_all(path.parent().context("no parent folder")?)?;
     let before = std::fs::read_to_string(&path).unwrap_or_default();
     std::fs::write(&path, format!("{before}{}\n", hex(input)))?;
     Ok(())

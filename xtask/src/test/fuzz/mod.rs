@@ -10,9 +10,9 @@ use std::sync::Mutex;
 use anyhow::{Context as _, bail, ensure};
 use holdfast_testkit::step;
 
-/// The memory limit of one fuzzer, and the timeout of one input in seconds.
+/// The memory limit per fuzzer process, and the timeout per input in seconds.
 const BOUNDS: [&str; 2] = ["-rss_limit_mb=2048", "-timeout=5"];
-/// The maximum input length, which is enough to trigger typical parsing bugs.
+/// The maximum input length. Inputs of this length are enough to trigger typical parsing bugs.
 const INPUT: &str = "-max_len=16384";
 /// The compiler flags for branch coverage and comparison tracing. No sanitizer is enabled, because safe Rust
 /// has none of the memory errors that sanitizers detect.
@@ -23,9 +23,9 @@ const COVERAGE_FLAGS: &str = "-Cpasses=sancov-module -Cllvm-args=-sanitizer-cove
 /// Fuzz every parser of external input: rows, frames, bodies and configuration.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Each target runs on one core, seeded with the stored rows of every release and the corpus in target/fuzz. A
-crashing input is saved in tests/fuzz/kept, and `cargo test --test fuzz` fails until the bug is fixed. The first
-build takes several minutes and needs a C++ compiler.
+    after_help = "Each target runs on one core. Its seeds are the stored rows of every release and the
+corpus in target/fuzz. A crashing input is saved in tests/fuzz/kept, and `cargo test --test fuzz` fails until
+the bug is fixed. The first build takes several minutes and needs a C++ compiler.
 
 Examples:
   cargo xtask fuzz --seconds 60
@@ -39,7 +39,7 @@ pub struct Args {
     /// Seconds per target
     #[arg(long, default_value_t = 600, value_name = "SECONDS")]
     seconds: u32,
-    /// Write the minimized corpus to tests/fuzz/corpus, which seeds later runs and is replayed in CI
+    /// Write the minimized corpus to tests/fuzz/corpus; later runs start from that corpus, and CI replays it
     #[arg(long)]
     keep: bool,
 }
@@ -62,7 +62,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     eprintln!("--- {} targets, {} s each, {cores} in parallel", wanted.len(), args.seconds);
     let next = Mutex::new(wanted.iter());
     let broken = Mutex::new(Vec::new());
-    println!("{:<16} {:>12} {:>9} {:>8}", "reader", "tried", "branches", "inputs");
+    println!("{:<16} {:>12} {:>9} {:>8}", "target", "tried", "branches", "inputs");
     std::thread::scope(|scope| {
         for _ in 0..cores {
             scope.spawn(|| {
@@ -102,18 +102,18 @@ fn build() -> anyhow::Result<PathBuf> {
         .lines()
         .find_map(|line| line.strip_prefix("host: "))
         .context("rustc did not report its host")?;
-    // An explicit `--target` keeps build scripts from being instrumented. They would fail to link, because
-    // instrumented code needs the fuzzer's runtime.
+    // An explicit `--target` keeps build scripts from being instrumented. Instrumented build scripts would
+    // fail to link, because they would need the fuzzer's runtime.
     let mut cargo = step::cargo(&["build", "--release", "--target", host, "--manifest-path"]);
     cargo.arg(engine.join("Cargo.toml")).arg("--target-dir").arg(folder()).env("RUSTFLAGS", COVERAGE_FLAGS);
     step::run("build the fuzzer", &mut cargo)?;
     Ok(folder().join(host).join("release/holdfast-fuzz"))
 }
 
-/// The names of the fuzz targets. The engine prints them when no target is selected.
+/// The names of the fuzz targets. The fuzzer binary (`engine`) prints the names when no target is selected.
 fn readers(engine: &Path) -> anyhow::Result<Vec<String>> {
-    // Run in the fuzzer's folder, because the engine prints the list by panicking, and libFuzzer then writes
-    // a crash file into the working directory.
+    // The engine prints the list by panicking, and libFuzzer then writes a crash file into the working
+    // directory. Run in the fuzzer's folder, so that this file does not end up in the repository.
     let mut engine = Command::new(std::path::absolute(engine)?);
     let printed = engine.arg("-runs=1").env("HOLDFAST_FUZZ", "").current_dir(folder()).output()?;
     let printed = String::from_utf8_lossy(&printed.stderr).into_owned();
@@ -147,7 +147,7 @@ fn fuzz_target(engine: &Path, name: &str, seeds: &Path, seconds: u32) -> anyhow:
     let Some(input) = input else { bail!("the fuzzer ended with {status}, see {}", log.display()) };
     corpus::keep(name, &std::fs::read(input)?)?;
     let why = printed.lines().find(|line| line.contains("panicked at") || line.contains("ERROR: libFuzzer"));
-    bail!("{}; kept in tests/fuzz/kept/{name}.hex, see {}", why.unwrap_or("it crashed"), log.display())
+    bail!("{}; kept in tests/fuzz/kept/{name}.hex, see {}", why.unwrap_or("crashed"), log.display())
 }
 
 /// The numbers of runs, covered branches and corpus entries, from libFuzzer's last status line, such as
@@ -169,10 +169,10 @@ fn statistics(printed: &str) -> String {
 mod tests {
     use super::*;
 
-    /// CI compiles the fuzz targets only as a workspace test, where every crate is available. Without this
-    /// test, CI would not notice a dependency that is missing from the engine's manifest.
+    /// CI compiles the fuzz targets only as a workspace test, and such a test can use every crate. Without
+    /// this test, CI would not notice a dependency that is missing from the engine's manifest.
     #[test]
-    fn the_engine_depends_on_every_crate_that_the_readers_use() {
+    fn the_engine_depends_on_every_crate_that_the_fuzz_targets_use() {
         let folder = step::root().join("tests/fuzz");
         let manifest = std::fs::read_to_string(folder.join("engine/Cargo.toml")).unwrap().replace('-', "_");
         let mut grep = Command::new("grep");
