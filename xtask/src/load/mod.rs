@@ -22,8 +22,7 @@ const START_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Replay recorded conversations against a node, and verify what the simulated customers and agents received.
 #[derive(Debug, clap::Args)]
-#[command(
-    after_help = "Without --url, starts a temporary node with an empty store and enough agents.
+#[command(after_help = "Without --url, starts a temporary node with an empty store and enough agents.
 The last line of output is the verdict. The exit code is 1 unless the verdict is ok. To check the history
 again, run `cargo xtask check`. Arguments after -- are passed to `holdfast load`.
 
@@ -31,8 +30,7 @@ Examples:
   cargo xtask load --corpus chitchat --sessions 200
   cargo xtask load --conversations 100 -- --transport sse --pace recorded --speed 20
   cargo xtask load --synthetic --sessions 100 -- --duration 20 --size 100
-  cargo xtask load --store cassandra --disturb all --sessions 50"
-)]
+  cargo xtask load --store cassandra --disturb all --sessions 50")]
 pub struct Args {
     /// chitchat, or a file of your own conversations
     #[arg(long, default_value = "chitchat", value_name = "NAME|FILE")]

@@ -22,16 +22,14 @@ const COVERAGE_FLAGS: &str = "-Cpasses=sancov-module -Cllvm-args=-sanitizer-cove
 
 /// Fuzz every parser of external input: rows, frames, bodies and configuration.
 #[derive(Debug, clap::Args)]
-#[command(
-    after_help = "Each target runs on one core. Its seeds are the stored rows of every release and the
+#[command(after_help = "Each target runs on one core. Its seeds are the stored rows of every release and the
 corpus in target/fuzz. A crashing input is saved in tests/fuzz/kept, and `cargo test --test fuzz` fails until
 the bug is fixed. The first build takes several minutes and needs a C++ compiler.
 
 Examples:
   cargo xtask fuzz --seconds 60
   cargo xtask fuzz session-replay peer-calls
-  cargo xtask fuzz --seconds 1 --keep"
-)]
+  cargo xtask fuzz --seconds 1 --keep")]
 pub struct Args {
     /// Fuzz targets [default: all]
     #[arg(value_name = "READER")]
