@@ -1,9 +1,9 @@
-//! Fills a store with sessions as shard workers would have written them, but in large batches, which takes
-//! minutes instead of weeks. It is for `cargo xtask bench`; do not run it on a store that is in use.
+//! Fills a store with sessions for `cargo xtask bench`. The rows match those that shard workers write. Large
+//! batches reduce the time from weeks to minutes. Do not run this program on a store that is in use.
 //!
-//! `fill dormant DIR CENTER COUNT` writes dormant sessions, each with its journal, checkpoint, wake-up and
-//! record head. `fill long DIR CENTER COUNT EVENTS` writes sessions with `EVENTS` events each. Both print a
-//! sample of the session ids.
+//! `fill dormant DIR CENTER COUNT` writes dormant sessions, each with its journal, checkpoint, timer and
+//! record head (the summary that the history lists). `fill long DIR CENTER COUNT EVENTS` writes sessions with
+//! `EVENTS` events each. Both commands print a sample of the session ids.
 
 use std::sync::Arc;
 
@@ -35,13 +35,13 @@ const BATCH: usize = 3_000;
 const BATCHES_IN_FLIGHT: usize = 4;
 /// The number of session ids that are printed as a sample.
 const PRINTED_IDS: u64 = 100;
-/// The service of all sessions. The configuration must define it, with timers of several months.
+/// The service of all sessions. The configuration must define this service with timeouts of several months.
 const SERVICE: &str = "async";
 /// The agent of all sessions.
 const AGENT: &str = "load-1";
-/// The age of dormant sessions in milliseconds. They all start at the same time, and the statistics keep a
-/// row in memory for each conversation of the current quarter hour. If the sessions were new, the benchmark
-/// would measure those rows instead of the cost of dormant sessions.
+/// The age of dormant sessions in milliseconds. The statistics keep a row in memory for each conversation of
+/// the current quarter hour. If the sessions were new, the benchmark would measure those rows instead of the
+/// cost of dormant sessions.
 const DORMANT_AGE: u64 = 3 * 3_600_000;
 
 fn main() -> Result<()> {
@@ -201,7 +201,7 @@ impl TemplateBuilder<'_> {
     fn finish(self) -> Result<Template> {
         ensure!(
             self.session.effects().is_empty(),
-            "the session waits for something: {:?}",
+            "expected the session to have no pending effects, found {:?}",
             self.session.effects()
         );
         let presence = Presence::opened(self.now);
@@ -223,7 +223,7 @@ impl TemplateBuilder<'_> {
     }
 }
 
-/// The sender's name, which the shard worker hashes together with a message id to detect duplicates.
+/// The sender's name. To detect duplicates, the shard worker hashes this name together with the message id.
 fn sender(by: &Actor) -> String {
     match by {
         Actor::Party(PartyId(1)) => "p1".into(),

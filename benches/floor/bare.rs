@@ -1,4 +1,5 @@
-//! Measures Cassandra's latency for one insert and for one fence check, with the driver alone.
+//! Measures Cassandra's latency for one insert and for one fence check. Calls the driver directly, without an
+//! HTTP server.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -18,7 +19,7 @@ struct Request {
     body: Option<Bytes>,
 }
 
-/// Runs inserts for `seconds`, then fence checks for the same time, and prints the results as JSON.
+/// Runs inserts for `seconds`, then runs fence checks for the same duration, and prints the results as JSON.
 pub async fn run(points: &str, concurrency: u64, seconds: u64, bytes: usize) -> Result<()> {
     let insert = Insert::open(points).await?;
     let time = Duration::from_secs(seconds);

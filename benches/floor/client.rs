@@ -14,7 +14,7 @@ use tokio_tungstenite::{WebSocketStream, client_async};
 
 use crate::spread::Spread;
 
-/// How long messages are sent before latencies start to be recorded.
+/// How long the customers send messages before the measurement starts.
 const WARM_UP: Duration = Duration::from_secs(2);
 
 #[derive(Deserialize)]
@@ -23,7 +23,7 @@ struct CreatedSession {
     token: String,
 }
 
-/// A frame from the server. Both fields are `None` unless the frame is the response to a sent message.
+/// A frame from the server. Only the response to a message has either of these fields.
 #[derive(Deserialize)]
 struct Frame {
     ack: Option<serde_json::Value>,
@@ -62,9 +62,9 @@ async fn open_session(url: &str, number: u64) -> Result<WebSocketStream<TcpStrea
     let response = reqwest::Client::new().post(format!("{url}/v1/sessions")).json(&body).send().await?;
     let status = response.status();
     let text = response.text().await?;
-    ensure!(status.is_success(), "a session was refused: {text}");
+    ensure!(status.is_success(), "the server rejected a new session: {text}");
     let created: CreatedSession = serde_json::from_str(&text)?;
-    let host = url.strip_prefix("http://").context("an http address")?;
+    let host = url.strip_prefix("http://").context("the URL must start with http://")?;
     let stream = TcpStream::connect(host).await?;
     stream.set_nodelay(true)?;
     let mut request =
@@ -107,7 +107,7 @@ async fn acknowledged(socket: &mut WebSocketStream<TcpStream>) -> Result<()> {
         let message = socket.next().await.context("the connection ended")??;
         let Message::Text(text) = message else { continue };
         let frame: Frame = serde_json::from_str(&text)?;
-        ensure!(frame.refused.is_none(), "a send was refused: {text}");
+        ensure!(frame.refused.is_none(), "the server rejected a message: {text}");
         if frame.ack.is_some() {
             return Ok(());
         }

@@ -1,5 +1,5 @@
-//! The baseline's prepared statements. They run on the same Cassandra driver as the node, and are not
-//! retried.
+//! The baseline's prepared statements. The baseline uses the same Cassandra driver as the node, and does not
+//! retry a statement.
 
 use std::sync::Arc;
 

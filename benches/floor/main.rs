@@ -1,12 +1,13 @@
-//! The baseline (the "floor") against which `cargo xtask bench floor` measures a node on Cassandra. It has
-//! the node's HTTP stack and driver, but runs only one prepared insert for each send: no journal, fence check
-//! or shard owner. It gives no guarantees, and its rows are never read.
+//! The baseline (the "floor") against which `cargo xtask bench floor` measures a node on Cassandra. The
+//! baseline uses the node's HTTP stack and Cassandra driver, but runs only one prepared insert for each
+//! message. The baseline has no journal, fence check or shard owner, gives no guarantees, and never reads its
+//! rows.
 //!
 //! | Command | Purpose |
 //! |---|---|
-//! | `serve DIR POINTS PUBLIC OPS` | Runs the real listeners, with one insert for each send |
+//! | `serve DIR POINTS PUBLIC OPS` | Runs the real listeners, with one insert for each message |
 //! | `send URL SESSIONS SECONDS BYTES` | Generates load; prints the rate and latencies as JSON |
-//! | `bare POINTS AT_ONCE SECONDS BYTES` | Measures inserts and fence checks without a server |
+//! | `bare POINTS AT_ONCE SECONDS BYTES` | Measures inserts and fence checks without an HTTP server |
 
 mod bare;
 mod client;

@@ -1,5 +1,5 @@
-//! The baseline's router. Each send is one insert, followed by its acknowledgement and its event. Requests
-//! that the benchmark does not need are rejected.
+//! The baseline's router. It stores each message with one insert, and then sends the event and the
+//! acknowledgement. The router rejects requests that the benchmark does not need.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -23,7 +23,7 @@ use crate::insert::Insert;
 const CENTER: &str = "[unit.floor]\ntitle = \"Floor\"\n\n[queue.floor]\nunit = \"floor\"\n\n[service.default]\nunit = \
                       \"floor\"\nqueue = \"floor\"\n";
 
-/// Keeps each session's last seq and followers in memory.
+/// Keeps each session's followers and latest event number in memory.
 pub struct Floor {
     insert: Arc<Insert>,
     center: Arc<Center>,
@@ -38,7 +38,7 @@ struct Session {
 }
 
 impl Floor {
-    /// A router that stores messages with `insert`.
+    /// Creates a router that uses `insert` to store messages.
     pub fn new(insert: Arc<Insert>, runtime: Arc<dyn Runtime>) -> anyhow::Result<Arc<Self>> {
         let center = parse(&[Source { name: "floor", text: CENTER }]);
         let center = center.map_err(|problems| anyhow::anyhow!("{problems:?}"))?;

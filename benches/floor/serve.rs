@@ -1,5 +1,5 @@
-//! The benchmark's baseline server. It uses the real startup code and listeners, but its router only inserts
-//! each message into Cassandra and delivers it.
+//! The benchmark's baseline server. It uses the real startup code and listeners, but replaces the router with
+//! [`Floor`].
 
 use std::net::SocketAddr;
 use std::sync::Arc;

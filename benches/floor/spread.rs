@@ -14,7 +14,7 @@ pub struct Spread(Histogram<u64>);
 impl Spread {
     /// An empty histogram.
     pub fn new() -> Self {
-        Self(Histogram::new_with_bounds(1, LONGEST, 3).expect("the bounds are in order"))
+        Self(Histogram::new_with_bounds(1, LONGEST, 3).expect("the histogram's bounds must be valid"))
     }
 
     /// Records one latency.
@@ -24,7 +24,7 @@ impl Spread {
 
     /// Merges another histogram into this one.
     pub fn add(&mut self, other: &Self) {
-        self.0.add(&other.0).expect("both have the same shape");
+        self.0.add(&other.0).expect("both histograms must have the same bounds");
     }
 
     /// The count, the rate per second, and the percentiles in milliseconds.

@@ -22,7 +22,7 @@ pub type Routes = OpenApiRouter<Arc<ApiState>>;
 pub type SharedState = State<Arc<ApiState>>;
 
 /// Extracts the router for agents, records and configuration. The listeners do not provide it.
-#[deprecated(note = "bypasses the access policy; use a permit of `edge::policy`")]
+#[deprecated(note = "bypasses the access policy; use a permit from the `policy` module")]
 pub type StaffBackend = Extension<Arc<dyn StaffRouter>>;
 
 /// Raw bytes.

@@ -1,5 +1,5 @@
-//! The state that all handlers share: the router, the runtime, keys and limits. None of it needs to survive a
-//! restart.
+//! The state that all handlers share: the router, the runtime, keys and limits. None of this state needs to
+//! survive a restart.
 
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
@@ -44,13 +44,13 @@ const ASYNC_CUSTOMER_TOKEN: u64 = 30 * 24 * 3_600_000;
 /// An audit log line: the actor, the action and its object. It never contains chat text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AuditLine {
-    /// Who did it: `agent:NAME`, `key:NAME` or `party:N`.
+    /// The actor: `agent:NAME`, `key:NAME` or `party:N`.
     pub who: String,
     /// The action, such as `sign_in` or `transcript_read`.
     pub what: &'static str,
     /// The object, such as a session or a device.
     pub whom: String,
-    /// Whether it was allowed.
+    /// Whether the action was allowed.
     pub allowed: bool,
 }
 
@@ -59,11 +59,8 @@ pub type Audit = Arc<dyn Fn(AuditLine) + Send + Sync>;
 
 /// What all handlers share.
 pub struct ApiState {
-    /// The router for sessions. Handlers use [`crate::policy`] instead, which the root package exports as
-    /// `holdfast::edge::policy`.
-    #[deprecated(
-        note = "bypasses the access policy; use `center()` or a permit of `holdfast::edge::policy`"
-    )]
+    /// The router for sessions. Handlers must use [`crate::policy`] instead.
+    #[deprecated(note = "bypasses the access policy; use `center()` or a permit from the `policy` module")]
     pub router: Arc<dyn SessionRouter>,
     /// The clock and the random generator.
     pub runtime: Arc<dyn Runtime>,
@@ -75,7 +72,7 @@ pub struct ApiState {
     pub providers: Providers,
     /// Counts sign-in attempts.
     pub attempts: Attempts,
-    /// Limits the sessions that anonymous clients create.
+    /// Limits how fast anonymous clients can create sessions.
     pub creations: Creations,
     /// The trusted proxies.
     pub proxies: Proxies,
@@ -91,29 +88,29 @@ pub struct ApiState {
     pub streams: Streams,
     /// The file store, if there is one.
     pub files: Option<Files>,
-    /// On an edge, relays file requests to the nodes.
+    /// Relays file requests to the nodes. Set only on an edge.
     pub file_relay: OnceLock<Box<dyn FileRelay>>,
-    /// On a node, its messaging channels.
+    /// The messaging channels. Set only on a node.
     pub channels: OnceLock<Arc<Channels>>,
-    /// The concurrency limits and the cache of reports.
+    /// The report cache, and the concurrency limits for reports.
     pub reporting: Reporting,
-    /// On a node, its search index and those of its peers.
+    /// The search indexes of this node and of its peers. An edge has no indexes.
     pub indexes: Indexes,
-    /// The mode of the admin console, and its cache of parsed versions.
+    /// The mode of the admin console, and its cache of parsed configuration versions.
     pub console: Console,
-    /// The removed workbins that still hold conversations.
+    /// The workbins that were removed from the configuration but still hold conversations.
     pub orphans: OrphanCache,
     pub(super) boards: Boards,
     pub(super) directory: Directory,
-    /// On a node, the decision log, if one is configured.
+    /// The optional decision log, which records the actions that a restore must not undo. Set only on a node.
     #[doc(hidden)]
     pub decisions: OnceLock<DecisionLog>,
     /// A cache of the legal holds that earlier requests have read from the store.
     pub(super) holds: HoldCache,
     pub(super) heartbeats: crate::policy::presence::Heartbeats,
-    /// On a node, its client for external systems.
+    /// The client for external systems. Set only on a node.
     pub outbound: OnceLock<Arc<Outbound>>,
-    /// On a node, the stored audit log.
+    /// The stored audit log. Set only on a node.
     pub audit_log: OnceLock<AuditLog>,
     audit: Audit,
 }
@@ -167,7 +164,7 @@ impl ApiState {
         })
     }
 
-    /// Applies the setting `listen.pace_boards`. Call it before the listeners start.
+    /// Applies the setting `listen.pace_boards`. Call this method before the listeners start.
     pub fn pace_boards(&self, is_on: bool) {
         self.boards.pace(is_on);
     }
@@ -177,8 +174,8 @@ impl ApiState {
         (self.audit)(AuditLine { who, what, whom, allowed });
     }
 
-    /// Runs CPU-heavy or blocking work on another thread, so that it does not delay chats. The work continues
-    /// if the client disconnects, so move any permit that limits its concurrency into the `work` closure.
+    /// Runs CPU-heavy or blocking work on another thread, so that chats are not delayed. The work continues
+    /// after the client disconnects. Any concurrency permit must therefore be moved into the `work` closure.
     pub async fn blocking<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> T + Send + 'static,
@@ -188,20 +185,20 @@ impl ApiState {
         result.await.map_err(|_| Code::Internal.into())
     }
 
-    /// A random id for a request that has none. A retry of such a request counts as a new one.
+    /// Generates a random id for a request without an id. A retry of such a request counts as a new request.
     #[must_use]
     pub fn draw_id(&self) -> MessageId {
         MessageId(format!("r-{:032x}", self.runtime.random()))
     }
 
-    /// A customer's token, and when it expires.
+    /// Issues a customer's token. Returns the token and its expiry.
     #[must_use]
     pub fn customer_token(&self, session: SessionId, party: PartyId, is_async: bool) -> (String, Time) {
         let expires = self.runtime.now().plus(if is_async { ASYNC_CUSTOMER_TOKEN } else { CUSTOMER_TOKEN });
         (self.signer.seal(&Claim::Customer { session, party }, expires), expires)
     }
 
-    /// Issues a token that invites its holder to join the session, and returns it with its expiry.
+    /// Issues a token that invites its holder to join the session. Returns the token and its expiry.
     #[must_use]
     pub fn invitation(&self, session: SessionId, nick: Option<String>) -> (String, Time) {
         let expires = self.runtime.now().plus(INVITATION);
@@ -224,9 +221,8 @@ pub struct Streams {
 }
 
 impl ApiState {
-    /// Tells SSE and long-poll clients to resume elsewhere. Call it while the listeners still accept
-    /// connections: until a client receives this instruction, it may open new connections to this node to
-    /// send requests.
+    /// Tells SSE and long-poll clients to resume elsewhere. Call this method while the listeners still accept
+    /// connections. A client that has not yet received the instruction may open new connections to this node.
     pub async fn part(&self) {
         let requests = &self.streams.requests;
         let some = requests.count() > 0;
@@ -238,8 +234,8 @@ impl ApiState {
     }
 
     /// Tells WebSocket clients one by one to resume on another node, and then ends all remaining streams with
-    /// the same instruction. Waits briefly for the sockets to send their pending responses and close. Call it
-    /// before the shard workers stop.
+    /// the same instruction. Waits briefly for the sockets to send their pending responses and close. Call
+    /// this method before the shard workers stop.
     pub async fn close(&self) {
         self.streams.sockets.drain(&*self.runtime, GOODBYE_WITHIN + CLOSE_WITHIN).await;
         self.streams.stopping.cancel();
@@ -261,7 +257,7 @@ impl ApiState {
     }
 
     /// How long a subscription waits before it resumes after a failover. `moved` is the monotonic time of the
-    /// subscription's last event, or 0 if it had none. Active conversations do not wait.
+    /// subscription's last event, or 0 if there was no event. Active conversations do not wait.
     pub fn resubscribe_delay(&self, moved: u64) -> Duration {
         let now = self.runtime.monotonic();
         if moved > 0 && now.saturating_sub(moved) < QUIET_AFTER * 1_000_000 {
@@ -286,11 +282,11 @@ impl Streams {
 
     /// Completes when this node is isolated.
     pub async fn until_isolated(&self) {
-        // This cannot fail, because `self` owns the sender.
+        // `wait_for` cannot fail, because `self` owns the watch channel's sender.
         let _ = self.isolated.subscribe().wait_for(|isolated| *isolated).await;
     }
 
-    /// Whether this node is isolated, and so cannot serve its clients.
+    /// Whether this node is isolated from the cluster. An isolated node cannot serve its clients.
     #[must_use]
     pub fn is_isolated(&self) -> bool {
         *self.isolated.borrow()

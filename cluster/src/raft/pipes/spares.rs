@@ -1,8 +1,9 @@
 //! Opens connections in background tasks, and holds each one until it is needed.
 //!
-//! A handshake takes at least three round trips, which a change of leader should not have to wait for.
+//! A handshake takes at least three round trips. Connecting in advance keeps that delay out of a change of
+//! leader.
 //!
-//! A connection that is open but not yet used is a *spare*. Only the greeting has been sent on it. A used
+//! A connection that is open but not yet used is a *spare*. A spare has carried only the handshake. A used
 //! connection never becomes a spare again, so one caller cannot receive another caller's replies.
 
 use std::collections::BTreeMap;
@@ -63,8 +64,8 @@ impl Spares {
     }
 }
 
-/// Drops the spare if the peer has closed it. The peer never sends data first, so a readable spare must have
-/// been closed.
+/// Drops the spare if the peer has closed it. The peer never sends data first, so a spare becomes readable
+/// only when it closes.
 fn discard_if_closed(spare: &mut Spare) {
     spare.take_if(|pipe| pipe.recv().now_or_never().is_some());
 }
@@ -89,8 +90,8 @@ impl Net {
         timeout(limits::CONNECT_WAIT, taking).await.map_err(|_| timed_out(route))?
     }
 
-    /// Starts opening the connections to another voter that a change of leader would need, unless they
-    /// already exist as spares.
+    /// Starts opening a spare to `voter` on each route in `FAILOVER_ROUTES`. Skips routes that already have a
+    /// spare.
     pub fn prepare_failover(self: &Arc<Self>, voter: u64, peer: &Peer) {
         for (lane, purpose) in FAILOVER_ROUTES {
             let route = Route { to: Some(voter), peer: peer.clone(), lane, purpose };

@@ -1,7 +1,7 @@
 //! Rate limits for failed sign-ins. Successful sign-ins are not counted. Failures are counted by account and
-//! by address, so guessing one account's password does not lock out other accounts. An attacker at a single
-//! address cannot lock out the targeted user either, if that user signs in from another address or a known
-//! device. The number of tracked keys is bounded.
+//! by address, so guessing one account's password does not lock out other accounts. While an attacker at a
+//! single address guesses a password, the account's user can still sign in from another address or from a
+//! known device. The number of tracked keys is bounded.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -47,15 +47,16 @@ pub struct Attempts {
     devices: Mutex<BTreeMap<(String, String), u64>>,
 }
 
-/// An attempt whose password is being verified. It counts as a failure until it succeeds.
+/// An attempt whose password is being verified. The attempt counts as a failure until the password is
+/// accepted.
 #[derive(Debug)]
 pub struct Attempt<'a> {
     attempts: &'a Attempts,
     /// The key under which a failure is counted in advance, before the password is verified. Otherwise
     /// concurrent guesses could exceed the limit.
     counted: Scope,
-    /// The keys under which a failure is counted only once the password proves wrong, so that many concurrent
-    /// valid sign-ins do not block each other.
+    /// The keys under which a failure is counted only after verification. Counting in advance under these
+    /// keys would make concurrent valid sign-ins block each other.
     later: Vec<Scope>,
 }
 
@@ -70,7 +71,7 @@ impl Scope {
 }
 
 impl Attempts {
-    /// Admits an attempt, or rejects it with the time to wait.
+    /// Admits an attempt, or returns an error that states how long the client must wait.
     pub fn begin(&self, who: Who<'_>, now: u64) -> Result<Attempt<'_>, Problem> {
         let (counted, later) = self.of(who);
         let mut restored_at = self.restored_at.lock();
@@ -122,7 +123,8 @@ impl Attempt<'_> {
         self.later.iter().for_each(|of| add(&mut restored_at, of, now));
     }
 
-    /// Removes the failure that `Attempts::begin` counted in advance, because the password was not verified.
+    /// Records that the password was not checked: removes the failure that `Attempts::begin` counted in
+    /// advance.
     pub fn untried(self) {
         if let Some(until) = self.attempts.restored_at.lock().get_mut(&self.counted) {
             *until = until.saturating_sub(self.counted.allowance().each_ms * 1_000_000);
@@ -147,8 +149,8 @@ fn add(restored_at: &mut BTreeMap<Scope, u64>, of: &Scope, now: u64) {
     evict(restored_at, now);
 }
 
-/// Shrinks the map if it exceeds its limit. Expired entries are removed first. If that is not enough, the
-/// half of the entries with the earliest times is removed too.
+/// Shrinks the map if it exceeds its limit. Expired entries are removed first. If the map is still too large,
+/// the older half of the entries is removed too.
 fn evict<K: Ord>(known: &mut BTreeMap<K, u64>, expired_by: u64) {
     if known.len() <= ATTEMPT_KEYS {
         return;

@@ -32,11 +32,11 @@ fn only_ten_of_a_thousand_guesses_are_admitted_and_other_users_are_not_blocked()
         who("ann", "2001:db8::1", Some("new")),
         desk,
     ] {
-        attempts.begin(free, now).unwrap_or_else(|_| panic!("{free:?} is blocked")).good(free, now);
+        attempts.begin(free, now).unwrap_or_else(|_| panic!("{free:?} must be admitted")).good(free, now);
     }
     // The allowance grows by one attempt every three seconds.
     assert_eq!(guess(&attempts, who("ann", "192.0.2.1", None), 100, now + 7 * SECOND), 2);
-    assert_eq!(guess(&attempts, desk, 100, now), 10, "guesses from a known device are limited too");
+    assert_eq!(guess(&attempts, desk, 100, now), 10, "a known device's guesses must be limited too");
 }
 
 #[test]
@@ -47,7 +47,7 @@ fn successful_sign_ins_are_not_limited() {
         attempts.begin(ann, SECOND).unwrap().good(ann, SECOND);
         attempts.begin(ann, SECOND).unwrap().untried();
     }
-    // A whole shift signs in at once, and none of the passwords is verified yet.
+    // Many agents sign in at once, and no password has been verified yet.
     let names: Vec<String> = (0..5_000).map(|n| format!("agent{n}")).collect();
     let begun = names.iter().map(|name| attempts.begin(who(name, "192.0.2.1", None), SECOND));
     assert!(begun.collect::<Vec<_>>().iter().all(Result::is_ok));
@@ -65,7 +65,7 @@ fn distributed_guessing_and_password_spraying_are_limited() {
         each.sum::<usize>()
     };
     assert_eq!(spray("192.0.2.1"), 300);
-    assert_eq!(spray("127.0.0.1"), 1_000, "loopback has no per-address limit");
+    assert_eq!(spray("127.0.0.1"), 1_000, "loopback must have no per-address limit");
 }
 
 #[test]

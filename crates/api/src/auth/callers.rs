@@ -25,8 +25,8 @@ pub use holdfast_shard_api::password_mark;
 
 use crate::staff::admin;
 
-/// The lifetime of a single sign-on token, in milliseconds. The token can be renewed as long as the account
-/// is still valid.
+/// The lifetime of a single sign-on token, in milliseconds. The token can be renewed while the account is
+/// valid.
 const PROVIDER_TOKEN: u64 = 3_600_000;
 
 /// The only paths that an agent may request after signing in with a temporary password.
@@ -53,9 +53,8 @@ impl Customer {
         Principal { by: Actor::Party(self.party), roles: Vec::new(), units: Vec::new() }
     }
 
-    /// The customer's identity for subscribing to the session's events. With the query parameter
-    /// `background=true`, the identity also records that the client is not showing the conversation, as with
-    /// a closed widget.
+    /// The customer's identity for subscribing to the session's events. The query parameter `background=true`
+    /// marks a client that is not showing the conversation, such as a closed widget.
     pub(crate) fn follower(&self, params: &Params) -> Result<Principal, Problem> {
         let is_background = params.choice("background", &[("true", true), ("false", false)])?;
         Ok(if is_background == Some(true) { Principal::in_background(self.party) } else { self.who() })
@@ -143,7 +142,7 @@ impl FromRequestParts<Arc<ApiState>> for Event {
 pub struct Staff {
     /// The caller's identity for the router.
     #[deprecated(
-        note = "bypasses the access policy; use `actor()`, `units()` or a permit of `edge::policy`"
+        note = "bypasses the access policy; use `actor()`, `units()` or a permit from the `policy` module"
     )]
     pub who: Principal,
     /// The device of a signed-in agent; `None` for integrations.
@@ -152,7 +151,7 @@ pub struct Staff {
     pub expires: Option<Time>,
     /// The sign-in details that are needed to renew the token; `None` for integrations.
     pub renewal: Option<Renewal>,
-    /// The caller's rights at the time of authentication, kept to check later that the caller still has them.
+    /// The caller's rights at the time of authentication. Later checks compare them with the current rights.
     pub grant: Grant,
     /// Where the request came from, for audit entries.
     pub origin: Origin,
@@ -197,7 +196,8 @@ impl FromRequestParts<Arc<ApiState>> for Origin {
     }
 }
 
-/// Describes the sign-in for which a staff token was issued. It determines whether the token can be renewed.
+/// The details of the sign-in that produced a staff token. These details determine whether the token can be
+/// renewed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Renewal {
     /// A fingerprint of the password or of the identity provider.
@@ -229,7 +229,8 @@ impl Renewal {
         self.mark == password_mark(agent.effective_password())
     }
 
-    /// Whether the sign-in used a temporary password, which permits only changing it and signing out.
+    /// Whether the sign-in used a temporary password, and therefore permits only a password change and a
+    /// sign-out.
     #[must_use]
     pub fn is_temporary(&self, agent: &Agent) -> bool {
         agent.must_change_password() && self.is_by_password(agent)
@@ -241,7 +242,7 @@ impl Renewal {
         if self.is_short { self.until.min(now.plus(PROVIDER_TOKEN)) } else { self.until }
     }
 
-    /// Builds the claim to put in a token for this sign-in.
+    /// Builds the claim that this sign-in's tokens carry.
     #[must_use]
     pub fn claim(&self, agent: &AgentId, device: &str) -> Claim {
         Claim::Staff {
@@ -256,7 +257,7 @@ impl Renewal {
 impl Staff {
     /// Whether the caller has this role. The admin role does not imply the supervisor role.
     #[must_use]
-    #[deprecated(note = "use `edge::policy::Rights`")]
+    #[deprecated(note = "use `policy::Rights`")]
     pub fn is(&self, role: StaffRole) -> bool {
         self.who.roles.contains(&role)
     }
@@ -324,8 +325,9 @@ pub async fn authenticate(parts: &Parts, shared: &ApiState) -> Result<Staff, Cod
     let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
     let verify = if WITH_TEMPORARY_PASSWORD.contains(&parts.uri.path()) { identify } else { by_token };
     let mut found = verify(token, shared);
-    // A valid token looks expired if this node's configuration is stale: another node may just have created
-    // the account at its first single sign-on, or changed its password. Reload the configuration and retry.
+    // A valid token can look expired if this node's configuration is stale. For example, another node may
+    // just have changed the password, or created the account during the user's first single sign-on. Reload
+    // the configuration and retry.
     if found.as_ref().err() == Some(&Code::TokenExpired)
         && may_be_behind(token, shared)
         && let Some(router) = parts.extensions.get::<Backend>()
@@ -348,7 +350,7 @@ fn may_be_behind(token: &str, shared: &ApiState) -> bool {
     !center.sign_in.is_empty() || center.level >= admin::LEVEL && has_other_password()
 }
 
-/// The staff member or integration that a token or API key authenticates. The ops listener uses this too.
+/// Authenticates a staff token or an API key. The ops listener also calls this function.
 pub fn by_token(token: &str, shared: &ApiState) -> Result<Staff, Code> {
     let staff = identify(token, shared)?;
     if let (Actor::Staff(agent), Some(renewal)) = (&staff.who.by, &staff.renewal)
@@ -394,7 +396,8 @@ fn identify(token: &str, shared: &ApiState) -> Result<Staff, Code> {
     })
 }
 
-/// A fingerprint of an identity provider, so that removing it from the configuration invalidates its tokens.
+/// A fingerprint of an identity provider. Staff tokens carry the fingerprint, so they become invalid when the
+/// provider is removed from the configuration.
 #[must_use]
 pub fn way_mark(name: &str) -> u64 {
     password_mark(&format!("sign_in.{name}"))

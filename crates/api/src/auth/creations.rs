@@ -1,5 +1,6 @@
-//! Rate limits for sessions that anonymous clients create, per address and per node, so that one visitor
-//! cannot fill the store and the queues. Customers with a verified identity are exempt.
+//! Limits the rate at which anonymous clients can create sessions, so that one visitor cannot fill the store
+//! and the queues. There is one limit per address and one per node. Customers with a verified identity are
+//! exempt.
 
 use std::net::IpAddr;
 use std::num::NonZeroU32;
@@ -15,8 +16,8 @@ use crate::http::address::network;
 /// Session creations per minute; 0 means unlimited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Bounds {
-    /// The limit for one address. Loopback addresses are exempt, because such a client is a local proxy or
-    /// tool.
+    /// The limit for one address. Loopback addresses are exempt, because a local proxy or tool may serve many
+    /// users.
     pub per_address: u32,
     /// The limit for this node.
     pub per_node: u32,
@@ -45,7 +46,7 @@ impl Creations {
         }
     }
 
-    /// Counts one creation, or rejects it with the time to wait.
+    /// Counts one creation, or returns an error that states how long the client must wait.
     pub fn count(&self, address: Option<IpAddr>) -> Result<(), Problem> {
         let now = DefaultClock::default().now();
         let counted = address.map(network).filter(|address| !address.is_loopback());

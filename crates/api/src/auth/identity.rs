@@ -1,5 +1,5 @@
 //! Verifies signed customer identities: JWTs that the company's website signs with the service's key. The key
-//! determines the algorithm, so a token cannot choose a weaker one.
+//! determines the algorithm, so a token cannot choose a weaker algorithm.
 
 use std::collections::BTreeMap;
 
@@ -47,8 +47,7 @@ impl Claims {
 /// The contents of a signed identity that has been verified.
 pub struct Identity {
     pub subject: String,
-    /// The customer number, email address and phone number, if present, under the userdata keys that
-    /// [`signed`] defines.
+    /// The optional customer number, email address and phone number. [`signed`] defines their userdata keys.
     pub identifiers: BTreeMap<String, String>,
 }
 

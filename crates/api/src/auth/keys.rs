@@ -1,4 +1,5 @@
-//! API keys of integrations. Only their SHA-256 hashes are stored, and they are compared in constant time.
+//! API keys of integrations. The server stores only each key's SHA-256 hash, and compares hashes in constant
+//! time.
 
 use aws_lc_rs::{constant_time, digest};
 use holdfast_config::center::{ApiKey, Center};

@@ -1,5 +1,5 @@
-//! Hashes and verifies agents' passwords with Argon2id. Hashes run on blocking threads, a few at a time,
-//! because each takes 19 MiB. Verification takes as long for an unknown agent as for a known one.
+//! Hashes and verifies agents' passwords with Argon2id. Hashing runs on blocking threads. Each hash needs 19
+//! MiB of memory, so only a few run at a time. Verification takes the same time for known and unknown agents.
 
 use argon2::password_hash::phc::PasswordHash;
 use argon2::password_hash::{Error as HashError, PasswordHasher as _, PasswordVerifier};
@@ -10,15 +10,15 @@ use holdfast_base::text::normalize::composed;
 use holdfast_outbound::json::errors::{Code, Problem};
 use tokio::sync::Semaphore;
 
-/// A hash that matches no password, with the parameters of `holdfast hash-password`.
+/// A hash that matches no password. Its Argon2 parameters are those of `holdfast hash-password`.
 const DUMMY_HASH: &str = "$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHRzYWx0c2FsdA$\
                       1QYpT5NC3VV7Zc0gn8TyV0FTm2Y3GbmNBUwjYXh7b5E";
 
 /// The shortest password that is accepted, in characters.
 pub const MIN_CHARS: usize = 8;
 
-/// The Argon2 parameters for temporary passwords. They make hashing fast, because one request may generate
-/// thousands of passwords. A slow hash is unnecessary, because each password has 100 random bits.
+/// The Argon2 parameters for temporary passwords. One request may generate thousands of passwords, so hashing
+/// must be fast. A slow hash is unnecessary, because each password has 100 random bits.
 const TEMPORARY_PARAMS: Params = match Params::new(32, 1, 1, None) {
     Ok(params) => params,
     Err(_) => panic!("the Argon2 parameters are invalid"),
@@ -26,7 +26,8 @@ const TEMPORARY_PARAMS: Params = match Params::new(32, 1, 1, None) {
 /// The alphabet of temporary passwords. It omits `i`, `l`, `o` and `u`, which are easily misread.
 const TEMPORARY_ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 
-/// A generated password that an admin gives to a user, and the hash to store as `password_hash`.
+/// A generated password and its hash. An admin gives the password to a user, and the hash is stored as
+/// `password_hash`.
 #[derive(Clone, PartialEq, Eq)]
 pub struct TemporaryPassword {
     /// Four groups of five characters, such as `7k2mq-x9d4h-03bzr-tn6wf`.
@@ -84,8 +85,8 @@ impl Passwords {
     pub async fn verify(&self, hash: Option<String>, password: String) -> Result<bool, Problem> {
         self.run(move || {
             let is_match = hash.as_deref().is_some_and(|hash| matches(hash, &password));
-            // Spend the time of a normal verification. Otherwise the response time would reveal which names
-            // are unknown and which accounts have a temporary password.
+            // Take as long as a normal verification. Otherwise the response time would reveal which names are
+            // unknown and which accounts have a temporary password.
             if hash.as_deref().is_none_or(is_temporary) {
                 std::hint::black_box(matches(DUMMY_HASH, &password));
             }
@@ -94,7 +95,7 @@ impl Passwords {
         .await
     }
 
-    /// Hashes a chosen password.
+    /// Hashes a password that a user chose.
     pub async fn hash(&self, password: String) -> Result<String, Problem> {
         self.run(move || hash(&password)).await?.map_err(|error| {
             tracing::error!(%error, "cannot hash a password");
@@ -124,7 +125,7 @@ fn matches(hash: &str, password: &str) -> bool {
     verify(password) || (composed != password && verify(&composed))
 }
 
-#[expect(clippy::disallowed_methods, reason = "hashing blocks for 50 ms; the semaphores bound how many run")]
+#[expect(clippy::disallowed_methods, reason = "hashing blocks for 50 ms; the semaphores limit concurrency")]
 async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Option<T> {
     tokio::task::spawn_blocking(work).await.ok()
 }

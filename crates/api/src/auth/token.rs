@@ -1,9 +1,9 @@
-//! Signed, expiring tokens that are opaque to clients. Their keys are derived from the cluster's secret, so
-//! every node verifies them locally. Customers and staff have separate keys. An edge gets only the customer
-//! key, so it cannot issue or accept staff tokens.
+//! Signed, expiring tokens that are opaque to clients. The signing keys are derived from the cluster's
+//! secret, so every node can verify a token locally. Customers and staff have separate keys. An edge gets
+//! only the customer key, so it cannot issue or accept staff tokens.
 //!
-//! A token is the base64url encoding of `kind, expiry, fields, HMAC-SHA256`. It must never appear in logs or
-//! `Debug` output.
+//! A token is the base64url encoding of `kind, expiry, fields, HMAC-SHA256`. A token must never appear in
+//! logs or `Debug` output.
 
 use std::sync::Arc;
 
@@ -33,8 +33,8 @@ pub enum Claim {
     Staff {
         agent: AgentId,
         device: String,
-        /// A fingerprint of the password or other sign-in method, so that changing it invalidates older
-        /// tokens.
+        /// A fingerprint of the password or other sign-in method. The token becomes invalid when this
+        /// fingerprint no longer matches.
         password: u64,
         /// The time until which the token can be renewed. Set only if the token's lifetime is shorter than a
         /// working day.
@@ -48,13 +48,13 @@ pub enum Claim {
     },
     /// The right to download one file.
     File(SharedFile),
-    /// A resume link, which is exchanged for [`Self::Resumed`].
+    /// The token in a resume link. The client exchanges this token for [`Self::Resumed`].
     Resume { session: SessionId, party: PartyId },
-    /// As [`Self::Customer`], without the right to reopen the conversation.
+    /// Like [`Self::Customer`], but without the right to reopen the conversation.
     Resumed { session: SessionId, party: PartyId },
-    /// The right to stop a conversation's resume emails.
+    /// The right to unsubscribe from the emails that carry a conversation's resume links.
     Unsubscribe { session: SessionId, party: PartyId },
-    /// A token that is bound to an email's recipient. `address` is the hash of that address.
+    /// A token that is bound to an email's recipient. `address` is the hash of the recipient's address.
     Emailed { session: SessionId, party: PartyId, address: u64, purpose: Purpose },
 }
 
@@ -69,21 +69,21 @@ pub enum Purpose {
 /// The file that a download link refers to.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SharedFile {
-    /// The conversation in which it was shared.
+    /// The conversation in which the file was shared.
     pub session: SessionId,
     /// The key of the stored file.
     pub key: u128,
-    /// Its size.
+    /// The file's size.
     pub bytes: u64,
-    /// Its media type.
+    /// The file's media type.
     pub mime: String,
-    /// Its name.
+    /// The file's name.
     pub name: String,
-    /// For a link issued to staff, the grant that must remain valid for the link to work. Release 0.2.0
-    /// rejects links that contain a grant.
+    /// The grant of the staff member who requested the link. The link works only while this grant is valid.
+    /// Release 0.2.0 rejects links that contain a grant.
     pub grant: Option<Box<Grant>>,
-    /// Another conversation of the same customer, which gave the agent access to this file (the request's
-    /// `through` parameter). The link works only while the agent holds that conversation.
+    /// The request's `through` parameter: another conversation of the same customer. The link works only
+    /// while the agent holds that other conversation.
     pub through: Option<SessionId>,
 }
 
@@ -122,16 +122,16 @@ impl std::fmt::Debug for Signer {
 }
 
 impl Signer {
-    /// A signer for a cluster's secret. It signs with keys derived from the secret, never with the secret
-    /// itself, so that no other use of the secret can produce a valid token.
+    /// Creates a signer from a cluster's secret. The signer uses derived keys and never the secret itself, so
+    /// that no other use of the secret can produce a valid token.
     #[must_use]
     pub fn new(secret: &[u8; 32]) -> Self {
         let customers = ArcSwap::from_pointee(key(&customers_key(secret)));
         Self { customers, staff: key(&derived(secret, b"holdfast staff token v1")), rotation: None }
     }
 
-    /// A signer that has only the customer key. Its staff key is random, so it accepts no staff token of the
-    /// cluster and cannot issue one.
+    /// A signer that has only the customer key. The staff key is random, so this signer can neither verify
+    /// nor issue the cluster's staff tokens.
     #[must_use]
     pub fn of_customers(customers: &[u8; 32]) -> Self {
         Self {
@@ -141,8 +141,8 @@ impl Signer {
         }
     }
 
-    /// Makes the signer follow key rotations. Otherwise it uses only the keys derived from the store's
-    /// secret.
+    /// Makes the signer follow key rotations. By default, a signer uses only the keys derived from the
+    /// cluster's secret.
     #[must_use]
     pub fn rotating(self, status: StatusCell, runtime: Arc<dyn Runtime>) -> Self {
         Self { rotation: Some((status, runtime)), ..self }
@@ -155,14 +155,14 @@ impl Signer {
 
     /// Derives 128 bits from the inputs. Every node computes the same value, and nobody without the key can
     /// predict it. The value changes when the keys are rotated or a backup is restored. Never put the value
-    /// in a link. If a user pasted that link into a message, the value would be stored, because the server
-    /// redacts only [`Credential`] tokens from incoming text.
+    /// in a link. The server redacts only [`Credential`] tokens from incoming text, so it would store the
+    /// value when a user pastes the link into a message.
     #[must_use]
     pub fn derive(&self, purpose: &'static str, parts: &[&str]) -> u128 {
         self.with_key(Credential::Staff, |key| derive_with(key, purpose, parts))
     }
 
-    /// Whether [`Self::derive`] gave this value, under any key that is still accepted.
+    /// Whether [`Self::derive`] produced `value` with a key that is still accepted.
     #[must_use]
     pub fn has_derived(&self, value: u128, purpose: &'static str, parts: &[&str]) -> bool {
         self.any_key(Credential::Staff, 0, |key| {
@@ -180,8 +180,8 @@ impl Signer {
         self.with_secret(kind, rotated, run)
     }
 
-    /// Whether `verify` succeeds with any key that is valid for this kind of token. Keys that were still
-    /// valid `grace` milliseconds ago count too.
+    /// Whether `verify` succeeds with any key that is valid for this kind of token. Also tries the keys that
+    /// expired within the last `grace` milliseconds.
     fn any_key(&self, kind: Credential, grace: u64, verify: impl Fn(&hmac::Key) -> bool) -> bool {
         let Some((status, runtime)) = &self.rotation else { return self.with_secret(kind, None, verify) };
         let now = Time(runtime.now().0.saturating_sub(grace));
@@ -202,7 +202,7 @@ impl Signer {
         }
     }
 
-    /// Signs a token for `claim` that is valid until `expires`.
+    /// Signs a token for `claim`. The token is valid until `expires`.
     #[must_use]
     pub fn seal(&self, claim: &Claim, expires: Time) -> String {
         let kind = claim.credential();
@@ -213,13 +213,13 @@ impl Signer {
         })
     }
 
-    /// Signs a token that is bound to `parts` but does not contain them. Verifying it requires the same
+    /// Signs a token that is bound to `parts` but does not contain them. Verification requires the same
     /// `parts`.
     pub(crate) fn seal_detached(&self, kind: Credential, parts: &[&str], expires: Time) -> String {
         self.with_key(Credential::Staff, |key| detached(key, kind, parts, expires))
     }
 
-    /// Whether [`Self::seal_detached`] gave this token, under any key that is still accepted.
+    /// Whether [`Self::seal_detached`] produced `token` with a key that is still accepted.
     pub(crate) fn has_sealed(&self, token: &str, kind: Credential, parts: &[&str], expires: Time) -> bool {
         self.any_key(Credential::Staff, 0, |key| {
             verify_slices_are_equal(detached(key, kind, parts, expires).as_bytes(), token.as_bytes()).is_ok()
@@ -235,8 +235,8 @@ impl Signer {
         let cut = bytes.len().checked_sub(TAG_BYTES).ok_or(Code::TokenInvalid)?;
         let (body, tag) = bytes.split_at(cut);
         let kind = body.first().copied().and_then(Credential::from_byte).ok_or(Code::TokenInvalid)?;
-        // Accept retired keys for an unsubscribe link, because it is harmless and must work from an old
-        // email.
+        // An unsubscribe link is harmless and must work from an old email, so accept retired keys for such a
+        // link.
         let unsubscribes = kind == Credential::Unsubscribe
             || kind == Credential::Emailed && body.ends_with(&[Purpose::Unsubscribe as u8]);
         let grace = if unsubscribes { RETIRED_KEYS_KEPT } else { 0 };
@@ -272,7 +272,7 @@ fn derive_with(staff: &hmac::Key, purpose: &str, parts: &[&str]) -> u128 {
     context.sign().as_ref().iter().take(16).fold(0, |bits, byte| (bits << 8) | u128::from(*byte))
 }
 
-/// A new secret from the system's generator.
+/// A new secret from the system's random number generator.
 #[doc(hidden)]
 pub fn random_secret() -> [u8; 32] {
     let mut secret = [0; 32];

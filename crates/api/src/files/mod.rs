@@ -1,6 +1,6 @@
-//! File handling shared by the public routes, the staff routes and other interfaces. The right to upload is
-//! checked before the first byte is read. The session's owner checks it again once the whole file has
-//! arrived. A caller may download a file if they may see the event that shared it.
+//! Handles files for the public routes, the staff routes and other interfaces. The right to upload is checked
+//! before the first byte is read. The session's owner repeats that check after the whole file has arrived. A
+//! caller who may see a file's event may also download the file.
 
 mod contents;
 pub(crate) mod converted;
@@ -55,10 +55,10 @@ pub struct FileLimits {
 struct Admission {
     rules: FileRules,
     sent: FilesSent,
-    /// Whether an agent who is visible to the customer is present, or the conversation is parked.
+    /// Whether the conversation is parked or has an agent whom the customer can see.
     served: bool,
-    /// Whether this is a retry of an upload that the conversation already has. A retry does not count against
-    /// the quota.
+    /// Whether the request retries an upload that already succeeded. A retry does not count against the
+    /// quota.
     repeats: bool,
     /// Whether the request set `unless_answered`. Such an upload is rejected if a colleague has replied after
     /// `NewFile::after`, the last event that the sender saw.

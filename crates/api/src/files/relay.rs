@@ -1,4 +1,4 @@
-//! Relays file requests from an edge, which has no file store, to a node. Requests and responses pass through
+//! An edge has no file store, so it relays file requests to a node. Requests and responses pass through
 //! unchanged. The node checks the token, size and type itself, because edges are not trusted.
 
 use std::sync::Arc;
@@ -31,22 +31,22 @@ pub trait FileRelay: Send + Sync + 'static {
 /// Why a relayed request has no response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NotRelayed {
-    /// No node accepted the request: none is reachable, or all run a release that does not serve files to
+    /// No node accepted the request. Each node is unreachable or runs a release that does not serve files to
     /// edges.
     NoNode,
     /// A node may have processed the request.
     Unknown,
 }
 
-/// Middleware that relays the file requests among the public routes.
+/// Middleware for the public routes. Relays file requests, and passes other requests to their handlers.
 pub async fn intercept(
     State(shared): State<Arc<ApiState>>,
     route: MatchedPath,
     request: Request,
     next: Next,
 ) -> Response {
-    // A request for the file limits is not relayed here, because it must be answered even if no node has a
-    // file store.
+    // Do not relay a request for the file limits here. The edge must respond to that request even if no node
+    // has a file store.
     let is_upload = route.as_str().ends_with("/files") && request.method() == Method::POST;
     if is_upload || route.as_str().contains("/files/") {
         return forward(&shared, request).await.into_response();
@@ -54,7 +54,7 @@ pub async fn intercept(
     next.run(request).await
 }
 
-/// Relays a request to a node, and returns its response.
+/// Relays a request to a node, and returns the node's response.
 ///
 /// # Errors
 /// No node responds. The client can retry with the same id.
@@ -78,8 +78,8 @@ fn for_next_hop(headers: &mut HeaderMap) {
     headers.extend(length.map(|length| (header::CONTENT_LENGTH, length)));
 }
 
-/// Wraps a request body for relaying. If the node stops reading the body, a task reads and discards the rest,
-/// so that the client receives the error instead of a reset connection.
+/// Wraps a request body for relaying. If the node stops reading the body, a task reads and discards the rest.
+/// The client then receives the node's error instead of a connection reset.
 fn drained_on_abort(shared: &Arc<ApiState>, body: Body) -> Body {
     let (parts, mut next) = mpsc::channel(1);
     let own = shared.clone();
@@ -102,7 +102,7 @@ fn drained_on_abort(shared: &Arc<ApiState>, body: Body) -> Body {
     Body::from_stream(stream::poll_fn(move |context| next.poll_recv(context)))
 }
 
-/// Asks a node for a customer's file limits. `None` if this process is a node, or if no node responds.
+/// Asks a node for a customer's file limits. Returns `None` if this process is a node or no node responds.
 pub(super) async fn limits(shared: &ApiState, who: &Principal, session: SessionId) -> Option<FileLimits> {
     let (relay, Actor::Party(party)) = (shared.file_relay.get()?, &who.by) else { return None };
     let token =

@@ -1,5 +1,5 @@
-//! Downloads and deletes files. A caller who may see the event gets a short-lived link, and the link alone
-//! authorizes the download. Response headers keep a browser from running scripts in a file.
+//! Downloads and deletes files. A caller who may see a file's event gets a short-lived link. The download
+//! requires only that link. Response headers prevent a browser from running a file's scripts.
 
 use std::sync::Arc;
 
@@ -77,7 +77,7 @@ async fn find(shared: &ApiState, who: &Principal, session: SessionId, seq: Seq) 
 }
 
 /// Whether the conversation has an event that records the file's deletion. The content may still exist if the
-/// file store was unavailable at that time.
+/// file store was unavailable during the deletion.
 async fn is_deleted(
     shared: &ApiState,
     who: &Principal,
@@ -99,8 +99,8 @@ async fn is_deleted(
 }
 
 /// Creates a download link for a caller who may see the event that shared the file. A staff member's link
-/// works only while `grant` is valid. `through` names another conversation that gives the staff member access
-/// to this one. If it is set, the link also stops working when they no longer handle that conversation.
+/// works only while `grant` is valid. `through` can name another conversation that gives the staff member
+/// access to `session`. The link then works only while the staff member handles that other conversation.
 pub async fn link(
     shared: &Arc<ApiState>,
     who: Principal,
@@ -202,9 +202,9 @@ pub async fn download(
     })
 }
 
-/// Streams a byte range of a text file, and overwrites private links, such as the link with which a customer
-/// resumes their conversation. Each block is read with a margin on both sides, so that a link that crosses
-/// the block's boundary is found too. Otherwise a caller could reassemble a link by requesting small ranges.
+/// Streams a byte range of a text file, and overwrites private links, such as a customer's resume link. Each
+/// block is read with a margin on both sides to find links that cross the block's boundaries. Otherwise a
+/// caller could reassemble a link by requesting small ranges.
 pub(crate) fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64), size: u64) -> Body {
     const BLOCK_BYTES: usize = 1 << 20;
     const MARGIN_BYTES: u64 = 4096;
@@ -221,8 +221,8 @@ pub(crate) fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64
     }))
 }
 
-/// Returns the file that a link refers to. Returns `None` if the link is invalid or expired, or if it was
-/// issued to a staff member who has since lost access.
+/// Returns the file that a link refers to. Returns `None` if the link is invalid, has expired, or belongs to
+/// a staff member who has lost access.
 fn open_link(shared: &ApiState, token: &str) -> Option<SharedFile> {
     let (Claim::File(file), _) = shared.signer.open(token, shared.runtime.patient()).ok()? else {
         return None;
@@ -230,8 +230,8 @@ fn open_link(shared: &ApiState, token: &str) -> Option<SharedFile> {
     file.grant.as_ref().is_none_or(|grant| grant.check(shared).is_ok()).then_some(file)
 }
 
-/// Rejects a link if the agent no longer handles `file.through`, the conversation that gave them access to
-/// the file.
+/// Rejects a link if the agent no longer handles `file.through`, the conversation that gave the agent access
+/// to the file.
 async fn check_through(shared: &ApiState, file: &SharedFile) -> Result<(), Problem> {
     let (Some(grant), Some(through)) = (&file.grant, file.through) else { return Ok(()) };
     let who = grant.holder.who(shared).ok_or(Code::LinkExpired)?;
@@ -243,7 +243,7 @@ fn describe(headers: &mut HeaderMap, file: &SharedFile, in_place: bool) {
     headers.insert(header::CONTENT_DISPOSITION, text(&disposition(&file.name, in_place)));
     headers.insert(header::ACCEPT_RANGES, HeaderValue::from_static("bytes"));
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("private, max-age=300"));
-    // If a browser renders the file anyway, it can neither run scripts nor make requests.
+    // Even if a browser renders the file, the content can neither run scripts nor make requests.
     headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static("sandbox; default-src 'none'"));
 }
 
@@ -251,8 +251,8 @@ fn text(value: &str) -> HeaderValue {
     HeaderValue::from_str(value).unwrap_or(HeaderValue::from_static("application/octet-stream"))
 }
 
-/// Parses a `Range` header with a single byte range. Returns `None` if the header is unsupported, in which
-/// case the whole file is served. Returns `Some(None)` if the range is outside the file.
+/// Parses a `Range` header with a single byte range. Returns `None` for an unsupported header, and the caller
+/// then serves the whole file. Returns `Some(None)` if the range is outside the file.
 fn wanted(range: &str, size: u64) -> Option<Option<(u64, u64)>> {
     let (from, to) = range.trim().strip_prefix("bytes=")?.split_once('-')?;
     let number = |text: &str| text.trim().parse::<u64>().ok();
@@ -284,10 +284,10 @@ fn disposition(name: &str, in_place: bool) -> String {
     format!("{how}; filename=\"{plain}\"; filename*=UTF-8''{whole}")
 }
 
-/// Deletes a file: records the deletion in the conversation, then deletes the content, and only then returns.
+/// Records a file's deletion in the conversation, and then deletes the content. Waits for both steps.
 ///
-/// # Errors
-/// The caller lacks permission, or the outcome is unknown, in which case the client retries.
+/// # Errors The caller lacks permission, or the outcome is unknown. The client can retry after an unknown
+/// outcome.
 pub async fn remove(
     shared: &Arc<ApiState>,
     who: Principal,
@@ -297,8 +297,8 @@ pub async fn remove(
     let files = store(shared)?;
     let file = find(shared, &who, session, seq).await?;
     let copy = FileCopy { session, key: file.id.key };
-    // Record the file in the ledger first, so that a background sweep deletes it if this process stops
-    // midway.
+    // First record the file in the file store's ledger. If this process stops midway, a background sweep
+    // finds the entry and checks whether to delete the file.
     let noted = files.note(copy).await?;
     let ask = ActRequest { by: who.by.clone(), id, after: None, act: Act::RemoveFile { file: seq } };
     match shared.sessions().ask(who.clone(), session, ask).await {
@@ -317,8 +317,8 @@ pub async fn remove(
     Ok(files.retire(&noted, shared.runtime.now()).await?)
 }
 
-/// Replays a logged file deletion after a restore. The restored conversation may lack the file, or have a
-/// different file at `seq`.
+/// After a restore, replays a file deletion from the decision log. The restored conversation may lack the
+/// file, or have a different file at `seq`.
 #[doc(hidden)]
 pub async fn repeat_removal(
     shared: &ApiState,

@@ -1,6 +1,5 @@
 //! Streams an upload to the file store and the virus scanner, without holding the whole file in memory. The
-//! file is added to the conversation, and so becomes visible, only after it is complete and has passed all
-//! checks.
+//! file appears in the conversation only after the upload is complete and has passed all checks.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -39,7 +38,7 @@ pub struct NewFile {
     pub session: SessionId,
     /// The idempotency id of the file's message.
     pub id: MessageId,
-    /// The last seq that the sender knew.
+    /// The sequence number of the last event that the sender saw.
     pub after: Option<u64>,
     /// The file name that the client supplied.
     pub name: String,
@@ -82,8 +81,8 @@ pub async fn upload_at_least(
     run(shared, file, at_least, false, body).await
 }
 
-/// Like [`upload`], but also reads the query parameter `unless_answered`. If it is `true` and a colleague has
-/// replied since the event `file.after`, the upload is rejected.
+/// Like [`upload`], but also reads the query parameter `unless_answered`. The value `true` makes the upload
+/// fail when a colleague has replied after the event `file.after`.
 pub(crate) async fn upload_as_asked(
     shared: &Arc<ApiState>,
     file: NewFile,
@@ -174,9 +173,9 @@ async fn admit(
     Ok((admission, slot.ok_or_else(|| Problem::retry_after(Code::Busy, limits::REPEAT_AFTER))?))
 }
 
-/// Rejects a file name that has a `..` component. Reduces an absolute path, which some apps send for photos,
-/// to its last component. The server never uses the name as a path, but a client may save a download under
-/// that name.
+/// Rejects a file name that has a `..` component. Keeps only the last component of an absolute path, because
+/// some apps send such paths for photos. These checks protect clients that save a download under this name.
+/// The server never uses the name as a path.
 fn plain_name(name: &str) -> Result<String, Problem> {
     const BETWEEN: [char; 2] = ['/', '\\'];
     if name.split(BETWEEN).any(|part| part.trim() == "..") {
@@ -225,8 +224,8 @@ async fn take(
     share_upload(shared, file, admission, upload, received).await
 }
 
-/// Submits the notice that shares the file. Then keeps the uploaded copy if the conversation refers to it,
-/// and discards the copy if the notice was rejected or refers to an earlier upload.
+/// Submits the notice (the event that shares the file). Keeps the uploaded copy if the stored notice refers
+/// to that copy. Discards the copy if the notice was rejected or refers to an earlier upload.
 async fn share_upload(
     shared: &Arc<ApiState>,
     file: &NewFile,
@@ -252,11 +251,11 @@ async fn share_upload(
     let ask = ActRequest { by, id: file.id.clone(), after, act };
     let submitted = submit_notice(shared, file, ask).await;
     match &submitted {
-        // Mark the copy as kept in the background, so that the response need not wait.
+        // A background task marks the copy as kept, so that the response need not wait.
         Ok(receipt) if !receipt.repeated => shared.runtime.spawn(Box::pin(upload.keep(admission.rules.keep))),
-        // An event with this message id already exists. Usually an earlier upload created it, and this copy
-        // is not needed. But this request may have created it and then retried after a failover, so keep
-        // this copy if the event refers to it.
+        // An event with this message id already exists. Usually an earlier upload created the event, and this
+        // copy is not needed. After a failover, however, the event may come from this request's own first
+        // attempt. Keep this copy if the event names it.
         Ok(receipt) => match is_named(shared, file, receipt.seq, id).await {
             Some(true) => upload.keep(admission.rules.keep).await,
             Some(false) => upload.discard().await,
@@ -265,7 +264,7 @@ async fn share_upload(
         Err(RequestError::Refused(refusal)) if !matches!(refusal, Refusal::Stale { .. }) => {
             upload.discard().await;
         }
-        // The next owner may still recover the notice, so leave the copy for a sweep to keep or delete.
+        // The next owner may still recover the notice. A background sweep later keeps or deletes the copy.
         Err(_) => {}
     }
     Ok(submitted?)
@@ -387,7 +386,7 @@ impl Scanned {
         }
     }
 
-    /// Whether the whole file was scanned. Fails if it is infected, or a required scan did not complete.
+    /// Whether the whole file was scanned. Fails if the file is infected or a required scan did not complete.
     pub(super) async fn passed(mut self, shared: &ApiState) -> Result<bool, Problem> {
         let Some(scan) = self.scan.take() else { return Ok(false) };
         let began = shared.runtime.monotonic();

@@ -1,5 +1,5 @@
-//! The response object that every GMS operation returns, and the GMS error codes. The object has all the
-//! fields that real clients require.
+//! The response object and error codes of GMS (Genesys Mobile Services). Every operation returns this object.
+//! The object has all the fields that real clients require.
 
 use std::collections::BTreeMap;
 
@@ -17,11 +17,11 @@ use super::events::Message;
 pub struct Answer {
     /// 0 for success, 1 for a temporary error, and 2 for a permanent error.
     pub status_code: u8,
-    /// Whether the chat is over. It is always sent, because clients treat a missing value as `true`.
+    /// Whether the chat is over. This field is always sent, because clients treat a missing value as `true`.
     pub chat_ended: bool,
     /// The session id.
     pub chat_id: String,
-    /// Digits that clients send back without interpreting them.
+    /// An opaque string of digits that clients send back.
     pub alias: String,
     /// The id of the customer's party.
     pub user_id: String,
@@ -53,8 +53,8 @@ impl Answer {
         Self { chat_ended: answer.chat_ended || never_started, ..answer }
     }
 
-    /// An error response for an existing chat. Unlike `refused`, it does not treat an empty `chat_id` as a
-    /// chat that failed to start.
+    /// An error response for an existing chat. Unlike in `refused`, an empty `chat_id` does not mean that the
+    /// chat failed to start.
     pub fn refused_in_chat(self, problem: &Problem) -> Self {
         let code = code(problem);
         let status_code = if is_temporary(problem) { 1 } else { 2 };

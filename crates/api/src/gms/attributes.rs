@@ -1,5 +1,5 @@
-//! The `messageType` and `eventAttributes` of a customer's message. They are stored so that clients get them
-//! back unchanged. If the attributes refer to a question, the message is stored as the answer to that
+//! The `messageType` and `eventAttributes` of a customer's message. Both are stored, so that the transcript
+//! returns them unchanged. If the attributes refer to a question, the message is stored as the answer to that
 //! question.
 
 use std::collections::BTreeMap;
@@ -32,8 +32,8 @@ pub async fn kept(shared: &ApiState, chat: &Chat, form: &Form, text: &str) -> Re
     Ok((!kept.is_empty()).then_some(Rich::Attributes(kept)))
 }
 
-/// The transcript position of the event that the attributes refer to. `None` if they contain anything besides
-/// that reference.
+/// The transcript position of the event that the attributes refer to. `None` if the attributes contain
+/// anything besides that reference.
 fn related(attributes: &Value) -> Option<u64> {
     let index = attributes["general-properties"]["related-event-id"].as_str()?.parse().ok()?;
     (*attributes == relating_to(index)).then_some(index)

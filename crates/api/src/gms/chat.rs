@@ -1,5 +1,5 @@
-//! Authenticates a GMS client, and reads its transcript from a position. The `secureKey` is a customer token,
-//! so any node can verify it without stored state.
+//! Authenticates a GMS client, and reads the chat's transcript, starting at a given position. The `secureKey`
+//! is a customer token, so any node can verify it without stored state.
 
 use std::sync::Arc;
 
@@ -19,8 +19,8 @@ use crate::ApiState;
 use crate::auth::token::Claim;
 use crate::live::paging;
 
-/// The lifetime of a `secureKey`, in milliseconds. It is 30 days, because some clients keep their first key
-/// for the whole chat.
+/// The lifetime of a `secureKey`, in milliseconds. The lifetime is long because some clients keep their first
+/// key for the whole chat.
 const KEY: u64 = 30 * 24 * 3_600_000;
 /// The age in milliseconds at which a key is replaced.
 const RENEWED_AFTER: u64 = 24 * 3_600_000;
@@ -50,7 +50,7 @@ impl Chat {
         Self { session, party, key }
     }
 
-    /// Verifies a key, and replaces it if it is old.
+    /// Verifies a key. A key that is older than `RENEWED_AFTER` is replaced.
     pub fn open(shared: &ApiState, key: Option<&str>) -> Result<Self, Problem> {
         let key = key.ok_or(Code::TokenMissing)?;
         let (claim, expires) = shared.signer.open(key, shared.runtime.patient())?;
@@ -82,14 +82,14 @@ impl Chat {
     /// page.
     pub async fn read(&self, shared: &Arc<ApiState>, from: u64) -> Result<Answer, Problem> {
         let (mut page, from) = match self.page(shared, position::seen(from)).await {
-            // The conversation was restored from a backup, and the client is ahead of it. Send the whole
-            // transcript again, with the same positions.
+            // The conversation was restored from a backup, and the client's position is beyond the last
+            // event. Send the whole transcript again, with the same positions.
             Err(RequestError::Refused(Refusal::Rewound)) => (self.page(shared, Seq(0)).await?, 1),
             page => (page?, from),
         };
         let (mut messages, mut next) = events::shown(&page, self.party, from, shared.runtime.now());
-        // Genesys Widgets ignores `nextPosition` and continues after the last message it received, so it
-        // would never get past an empty page.
+        // Skip empty pages. The Genesys Widgets client ignores `nextPosition` and continues after the last
+        // message that it received, so it would request an empty page forever.
         while messages.is_empty() && page.more {
             page = self.page(shared, page.next).await?;
             (messages, next) = events::shown(&page, self.party, next, shared.runtime.now());

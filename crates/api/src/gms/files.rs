@@ -1,5 +1,5 @@
-//! Uploads, downloads and deletions of files for GMS clients. Files are stored as for the public API. A
-//! file's id is the seq of the event that shared it.
+//! Handles the file uploads, downloads and deletions of GMS clients. Files are stored in the same way as in
+//! the public API. A file's id is the sequence number of the event that shared the file.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -94,7 +94,8 @@ async fn upload(
     let (file, boundary) = form.file.clone().zip(multipart::boundary(headers)).ok_or_else(missing)?;
     let mut parser = multipart::Parser::new(&boundary, body);
     let part = parser.next_file().await?.ok_or_else(missing)?;
-    // The file's size is at least `Content-Length` minus `WIRE_BYTES`, the limit for the rest of the form.
+    // The rest of the form takes at most `WIRE_BYTES`, so the file has at least `Content-Length - WIRE_BYTES`
+    // bytes.
     let declared = headers.get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse().ok());
     let at_least = declared.unwrap_or(0_u64).saturating_sub(WIRE_BYTES as u64);
     let new = NewFile {
@@ -142,7 +143,7 @@ const EXTENSIONS: [(&str, &str); 26] = [
     ("webm", "video/webm"),
 ];
 
-/// The limits under the names that GMS clients read.
+/// Converts the limits to the userdata keys and values that GMS clients read.
 fn user_data(limits: &FileLimits) -> BTreeMap<&'static str, String> {
     let of = |number: u64| if limits.allowed { number.to_string() } else { "0".into() };
     BTreeMap::from([

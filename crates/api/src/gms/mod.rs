@@ -1,6 +1,6 @@
-//! The Genesys Mobile Services (GMS) chat API, version 2, so that existing clients work unchanged. Every GMS
-//! operation maps to a public API operation, and a node keeps no state that another node would need to
-//! continue a chat. This module never sends an event type that GMS clients do not know.
+//! Implements version 2 of the Genesys Mobile Services (GMS) chat API, so that existing clients work
+//! unchanged. Every GMS operation maps to a public API operation, and a node keeps no state that another node
+//! would need to continue a chat. This module never sends an event type that GMS clients do not know.
 
 mod answer;
 mod attributes;
@@ -35,7 +35,7 @@ fn below<'a>(center: &Center, path: &'a str) -> Option<&'a str> {
     path.strip_prefix('/')?.strip_prefix(gms.prefix.as_str())?.strip_prefix('/')
 }
 
-/// The router's fallback. The GMS prefix is part of the configuration, so it cannot be a static route.
+/// The router's fallback. The GMS prefix is configurable, so GMS paths cannot be static routes.
 pub async fn serve(State(shared): State<Arc<ApiState>>, request: Request) -> Response {
     let center = shared.center();
     let path = request.uri().path().to_owned();
@@ -58,9 +58,9 @@ pub async fn serve_files(State(shared): State<Arc<ApiState>>, request: Request) 
     Problem::from(Code::NotFound).into_response()
 }
 
-/// CORS for the GMS API, which allows any origin. Some clients send cookies, and browsers do not accept the
-/// origin `*` for such requests, so the request's origin is echoed instead. This is safe because cookies are
-/// not used for authentication.
+/// CORS middleware that allows any origin to call the GMS API. Some clients send cookies, and browsers do not
+/// accept the origin `*` for such requests. The response therefore echoes the request's origin. Echoing is
+/// safe because cookies are not used for authentication.
 pub async fn cross_origin(State(shared): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
     let origin = request.headers().get(header::ORIGIN).cloned();
     let (Some(origin), Some(_)) = (origin, below(&shared.center(), request.uri().path())) else {

@@ -28,9 +28,11 @@ use crate::http::Key;
 use crate::http::ids::{self, Caller};
 use crate::http::meter::Sent;
 
-/// For this many milliseconds, the same text sent from the same transcript position counts as a duplicate.
+/// A message counts as a duplicate if the client sent the same text with the same transcript position within
+/// this many milliseconds.
 const REPEATED_WITHIN: u64 = 120_000;
-/// How many derived message ids are tried for one text and position before a random id is used.
+/// The maximum number of message ids that are derived from one text and position. After that many attempts,
+/// the message gets a random id.
 const MAX_DERIVED_IDS: u8 = 8;
 
 /// An operation in an existing conversation.
@@ -98,8 +100,8 @@ pub async fn begin(
     shared.creations.count(address)?;
     let (nick, mut birth) = birth(name, service, center.version, form);
     if center.features(service).ask_rating {
-        // Disable the survey by default: it is asked after the chat closes, and GMS clients accept no input
-        // after `chatEnded`.
+        // Disable the survey by default. The survey starts after the chat closes, and GMS clients accept no
+        // input after `chatEnded`.
         birth.data.entry(survey::ASK_KEY.to_owned()).or_insert_with(|| "false".to_owned());
     }
     let by = birth.creator.clone();
@@ -113,8 +115,8 @@ pub async fn begin(
     Ok((chat, answer))
 }
 
-/// Checks the required fields of the service's form. Each field has its own GMS error code, which clients use
-/// to highlight the field.
+/// Checks the required fields of the service's form. Each field has its own GMS error code, so that clients
+/// can highlight the invalid field.
 fn check_person(service: &Service, form: &Form) -> Result<(), Problem> {
     let is_required = |name: &str| service.fields.iter().any(|field| field.name == name && field.required);
     if is_required("name") && form.get("nickname").is_none() {
@@ -167,7 +169,7 @@ pub fn service<'a>(center: &'a Center, named: &str, is_async: bool) -> Option<(&
     meant(&center.services, ours)
 }
 
-/// Performs an operation, and responds with the events starting at the client's position.
+/// Performs an operation. The response contains the events from the client's position onward.
 pub async fn perform(
     shared: &Arc<ApiState>,
     chat: &Chat,
@@ -242,8 +244,8 @@ fn required_field<'a>(form: &'a Form, name: &'static str) -> Result<&'a str, Pro
         .ok_or_else(|| Problem::field(Code::Malformed, name, format!("`{name}` is missing or empty")))
 }
 
-/// Builds a custom notice from the form's `message` and `eventAttributes`. Both are stored, so that clients
-/// get them back unchanged.
+/// Builds a custom notice from the form's `message` and `eventAttributes`. Both fields are stored, so that
+/// the transcript returns them unchanged.
 fn custom(form: &Form) -> Notice {
     let attributes = form.get("eventAttributes").and_then(|text| serde_json::from_str::<Value>(text).ok());
     let data = json!({"message": form.get("message"), "eventAttributes": attributes});
@@ -268,8 +270,8 @@ async fn send_typing(shared: &Arc<ApiState>, chat: &Chat, on: bool, preview: Opt
 }
 
 /// Stores an act exactly once. Without an idempotency key, a request counts as a duplicate if the same
-/// content was sent with the same transcript position in the last two minutes, through any node. If the
-/// request has neither a key nor a position, duplicates cannot be detected.
+/// content was sent with the same transcript position in the last two minutes. The two requests may arrive at
+/// different nodes. If the request has neither a key nor a position, duplicates cannot be detected.
 async fn write(
     shared: &Arc<ApiState>,
     chat: &Chat,
@@ -301,7 +303,7 @@ async fn write_once(
             match ask(shared, chat, derived_id(place, &content, attempt), &act).await {
                 // The id belongs to a different text with the same short hash.
                 Err(RequestError::Refused(Refusal::IdReused)) => {}
-                // The stored message is too old for this request to be its retry. The request is a new
+                // The stored message is too old for this request to be a retry. Treat the request as a new
                 // message from a client whose position never advances.
                 Ok(receipt)
                     if receipt.repeated && shared.runtime.now().since(receipt.at) > REPEATED_WITHIN => {}
@@ -326,8 +328,9 @@ fn content(act: &Act) -> Option<Cow<'_, str>> {
     }
 }
 
-/// Derives a message id from a position and the content. The id contains only 16 bits of the content's hash,
-/// because the full hash would let a reader of the journal recover a masked number by brute force.
+/// Derives a message id from a position and the content. The id contains only 16 bits of the content's hash.
+/// With the full hash, a reader of the journal could recover masked content, such as a card number, by brute
+/// force.
 fn derived_id(place: u64, content: &str, attempt: u8) -> MessageId {
     let whole = ids::hashed("", content).0;
     MessageId(format!("gms-{place}-{}{}", &whole[..4], char::from(b'a' + attempt)))

@@ -36,7 +36,8 @@ pub enum Route {
     Chat { service: String, chat: String, operation: String },
     /// The file operations of CometD clients.
     Files,
-    /// A GMS API that Holdfast does not implement. It is forwarded to the upstream GMS server, if any.
+    /// A GMS API that Holdfast does not implement. Such requests go to the upstream GMS server, if one is
+    /// configured.
     Other,
 }
 
@@ -93,7 +94,8 @@ impl Route {
     }
 }
 
-/// Percent-decodes a path segment. Unlike in a form, `+` is not a space.
+/// Percent-decodes a path segment. A `+` stays a plus sign, although form encoding would turn it into a
+/// space.
 fn decoded(part: &str) -> String {
     let part = part.replace('+', "%2B");
     form_urlencoded::parse(part.as_bytes()).map(|(name, _)| name.into_owned()).next().unwrap_or_default()
@@ -120,8 +122,8 @@ pub async fn answer(
         Err(problem) if problem.code == Code::MediaType => return problem.into_response(),
         Err(problem) => return rejected(&route, &Form::default(), &problem),
     };
-    // An edge relays file requests to a node, but only with a valid `secureKey`. It rejects other file
-    // requests itself, which avoids transferring the file.
+    // An edge relays a file request to a node only if the `secureKey` is valid. The edge rejects other file
+    // requests itself, to avoid transferring the file.
     let is_relayed = shared.file_relay.get().is_some()
         && route.is_of_files()
         && Chat::open(shared, form.get("secureKey")).is_ok();
@@ -167,8 +169,8 @@ async fn answer_here(
     in_chat(shared, route, form, &key, &parts.headers, body).await
 }
 
-/// An error response that echoes the client's ids, key and position, because clients overwrite their own
-/// values with those in any response.
+/// Builds an error response. It echoes the client's ids, key and position, because clients copy these values
+/// from every response.
 fn rejected(route: &Route, form: &Form, problem: &Problem) -> Response {
     let field = |name| form.get(name).unwrap_or_default().to_owned();
     let known = Answer {
@@ -183,8 +185,8 @@ fn rejected(route: &Route, form: &Form, problem: &Problem) -> Response {
     if is_new { known.refused(problem) } else { known.refused_in_chat(problem) }.into_response()
 }
 
-/// Whether a request belongs to the upstream server. A new conversation is assigned to one of the two servers
-/// at random. For an existing conversation, the `secureKey` identifies the server.
+/// Whether a request belongs to the upstream server. A new conversation is assigned at random to Holdfast or
+/// to the upstream server. For an existing conversation, the `secureKey` identifies the server.
 fn belongs_upstream(shared: &ApiState, old: &Upstream, route: &Route, form: &Form) -> bool {
     if matches!(route, Route::Create(_)) {
         return upstream::starts_upstream(shared, old);

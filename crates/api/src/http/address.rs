@@ -33,7 +33,7 @@ impl Address {
     }
 }
 
-/// The address under which a client is rate limited. An IPv6 address is reduced to its /64 prefix, because
+/// The address that identifies a client in rate limits. An IPv6 address is reduced to its /64 prefix, because
 /// providers assign a whole /64 to one customer.
 #[must_use]
 pub fn network(address: IpAddr) -> IpAddr {
@@ -45,7 +45,7 @@ pub fn network(address: IpAddr) -> IpAddr {
     }
 }
 
-/// The trusted proxies, whose forwarded client address is used.
+/// The proxies that are trusted to report the client's address.
 #[derive(Clone, Debug, Default)]
 pub struct Proxies(Vec<IpNet>);
 
@@ -61,7 +61,7 @@ impl Proxies {
     }
 
     /// The client's address: the last hop that is not a trusted proxy. If `X-Forwarded-For` and `Forwarded`
-    /// disagree, the client may have forged one of them, so both are ignored.
+    /// disagree, both headers are ignored. The client may have forged either header.
     #[must_use]
     pub fn client(&self, peer: IpAddr, headers: &HeaderMap) -> IpAddr {
         let peer = peer.to_canonical();

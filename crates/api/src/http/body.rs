@@ -1,4 +1,5 @@
-//! Reads JSON bodies within a size limit. Errors name the field or the line. A body is never logged.
+//! Reads JSON bodies within a size limit. Each error identifies the invalid field or line. A body is never
+//! logged.
 
 use axum::extract::{FromRequest, Request};
 use axum::http::{HeaderMap, header};
@@ -11,7 +12,7 @@ use serde::de::DeserializeOwned;
 use super::buffer;
 use super::json_limits::JsonLimits;
 
-/// The body of a request. An absent body is an empty object.
+/// The body of a request. A missing body is parsed as an empty object.
 #[derive(Debug)]
 pub struct Body<T>(pub T);
 
@@ -38,7 +39,7 @@ pub fn decode<T: DeserializeOwned>(bytes: &[u8], json: bool, limits: JsonLimits)
     if !json {
         return Err(Code::MediaType.into());
     }
-    // A client that sends a file unchanged may include its byte order mark.
+    // The body may come from a file that starts with a byte order mark.
     if bytes.starts_with(b"\xef\xbb\xbf") || bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff")
     {
         let text = encoding::text(bytes)
@@ -50,7 +51,7 @@ pub fn decode<T: DeserializeOwned>(bytes: &[u8], json: bool, limits: JsonLimits)
     parse(bytes)
 }
 
-/// Parses JSON. An error states the problem and its position.
+/// Parses JSON. On failure, the error describes the problem and gives its position.
 pub fn parse<'de, T: serde::Deserialize<'de>>(bytes: &'de [u8]) -> Result<T, Problem> {
     if std::str::from_utf8(bytes).is_err() {
         let why = encoding::text(bytes).err().map_or_else(String::new, |why| why.to_string());
@@ -76,8 +77,8 @@ fn reject(path: &str, error: &serde_json::Error) -> Problem {
     }
 }
 
-/// The error message for the client's developer. It names the field, and suggests the closest match for an
-/// unknown one.
+/// The error message for the client's developer. The message names the field. For an unknown field, the
+/// message also suggests the closest known name.
 fn describe(path: &str, message: &str) -> String {
     let (message, place) = message.split_once(" at line ").unwrap_or((message, ""));
     let mut words = message.split('`').skip(1).step_by(2);

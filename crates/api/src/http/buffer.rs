@@ -9,11 +9,11 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 
 use super::meter;
 
-/// The number of bytes at the start of each body that do not count against any memory budget, so that
-/// ordinary requests still work while the budgets are exhausted.
+/// This many bytes at the start of each body are exempt from the memory budgets, so that ordinary requests
+/// still work while the budgets are exhausted.
 pub const UNMETERED_BYTES: usize = 16 * 1024;
 
-/// Bytes that all buffered request bodies may take together.
+/// The memory budget for all buffered request bodies, in bytes.
 pub static REQUESTS: Semaphore = Semaphore::const_new(64 << 20);
 
 /// Reads a whole body. A body that declares a length above the limit is rejected without being read.
@@ -25,7 +25,7 @@ pub async fn read(body: Body, limit: usize) -> Result<Bytes, Problem> {
     whole.ok_or_else(|| Problem::too_large("body", limit as u64))
 }
 
-/// Reads a body incrementally, and keeps the part that it has read in memory.
+/// Reads a body incrementally, and buffers the received bytes in memory.
 pub struct Reader {
     declared: Option<usize>,
     buffer: Buffer,
@@ -55,7 +55,7 @@ impl Reader {
         Self { declared, buffer: Buffer::default(), unread: Bytes::new(), rest: body.into_data_stream() }
     }
 
-    /// Reads until `size` bytes are in memory, and returns whether that is the whole body.
+    /// Reads until `size` bytes are in memory, and returns whether the whole body has been read.
     ///
     /// # Errors
     /// The body is incomplete, or the budget is exhausted.
@@ -127,8 +127,8 @@ impl Buffer {
     }
 }
 
-/// Charges memory that is derived from a body, such as parsed JSON, to the budget for request bodies. The
-/// charge lasts until the permit is dropped.
+/// Charges `bytes` to the budget for request bodies. Use this function for data that is built from a body,
+/// such as parsed JSON. The charge lasts until the permit is dropped.
 ///
 /// # Errors
 /// The budget is exhausted.

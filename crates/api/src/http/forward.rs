@@ -1,4 +1,4 @@
-//! Selects the headers of a request or response that is forwarded over another connection.
+//! Selects which headers to keep when a request or response is forwarded over another connection.
 
 use axum::http::{HeaderMap, HeaderName, header};
 

@@ -1,4 +1,4 @@
-//! Request ids and session ids. A request id comes from the body or the `Idempotency-Key` header, or is
+//! Message ids and session ids. A message id comes from the body or the `Idempotency-Key` header, or is
 //! generated. A session id is derived from the `Idempotency-Key` of the request that creates the session, or
 //! is generated.
 
@@ -35,8 +35,8 @@ impl<S: Send + Sync> FromRequestParts<S> for Key {
 }
 
 impl Key {
-    /// The message id of a write. It is the id in the body if there is one. Otherwise it is based on the
-    /// `Idempotency-Key`, or is random if the request has no key.
+    /// The message id of a write request. Prefers the id in the body, and then the `Idempotency-Key`. A
+    /// request with neither gets a random id.
     pub fn id(&self, shared: &Arc<ApiState>, body: Option<&str>) -> Result<MessageId, Problem> {
         match (body, &self.0) {
             (Some(id), _) => acts::message_id(id),
@@ -46,9 +46,9 @@ impl Key {
         }
     }
 
-    /// The message id of a request that creates a session. It is a hash of the whole request, so that reusing
-    /// a key with different content is rejected. The key is part of the hash, so that someone who sees the id
-    /// cannot test guesses of the content against it.
+    /// The message id of a request that creates a session. The id is a hash of the whole request, so that the
+    /// owner can reject a key that is reused with different content. The hash also covers the key, so the id
+    /// alone is not enough to verify a guess of the content.
     #[must_use]
     pub fn create(&self, content: &impl serde::Serialize) -> MessageId {
         match &self.0 {
@@ -60,8 +60,8 @@ impl Key {
         }
     }
 
-    /// The id of a new session. With a key, it is derived from the key (F12 in `docs/protocol.md`), so that a
-    /// retry finds the same session.
+    /// The id of a new session. If the request has a key, the id is derived from that key (F12 in
+    /// `docs/protocol.md`). A retry then finds the same session.
     pub fn session(
         &self,
         shared: &ApiState,
@@ -86,7 +86,7 @@ pub enum Caller<'a> {
     Anonymous,
     /// The verified subject of an identity.
     Identity(&'a str),
-    /// Staff or an integration, by their audit name.
+    /// The audit log name of a staff member or an integration.
     Staff(&'a str),
 }
 
@@ -112,7 +112,7 @@ pub fn hashed(prefix: &str, text: &str) -> MessageId {
     MessageId(format!("{prefix}{:032x}", u128::from_be_bytes(digest(&[text]))))
 }
 
-/// The first 128 bits of SHA-256 over the parts, each with its length before it.
+/// The first 128 bits of SHA-256 over the parts, each prefixed with its length.
 fn digest(parts: &[&str]) -> [u8; 16] {
     let mut context = aws_lc_rs::digest::Context::new(&aws_lc_rs::digest::SHA256);
     for part in parts {

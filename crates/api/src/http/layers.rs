@@ -49,8 +49,8 @@ pub fn around(router: Router<Arc<ApiState>>, surface: Surface, shared: Arc<ApiSt
     router.with_state(shared)
 }
 
-/// Adds the middleware for routes that the ops listener forwards. It omits request ids and request metrics,
-/// which that listener adds itself.
+/// Adds the middleware for routes that the ops listener forwards. That listener adds request ids and request
+/// metrics itself, so this function omits both.
 pub fn around_ops(router: Router<Arc<ApiState>>, shared: Arc<ApiState>) -> Router {
     let secure = |mut response: Response| async move {
         add_security_headers(response.headers_mut());
@@ -142,7 +142,8 @@ async fn observe(
     let mut response = next.run(request).await;
     let status = response.status().as_u16();
     let seconds = shared.runtime.monotonic().saturating_sub(began) as f64 / 1e9;
-    // The client determines how long a stream lasts, so it is excluded from the listener's latency.
+    // The client determines how long a stream lasts, so streams are excluded from the listener's latency
+    // metric.
     meter::request(if stream { "stream" } else { surface.name() }, meter::outcome(status), seconds);
     tracing::debug!(
         request_id = id.to_str().unwrap_or_default(),
@@ -201,8 +202,8 @@ mod tests {
         assert_eq!(unless_isolated(&streams, good()).await.status(), 200);
         let isolate = async { streams.set_isolated(true) };
         let (waited, ()) = join(unless_isolated(&streams, pending()), isolate).await;
-        assert_eq!(waited.status(), 503, "a pending request gets an unknown outcome");
-        assert_eq!(unless_isolated(&streams, good()).await.status(), 503, "a new request is rejected");
+        assert_eq!(waited.status(), 503, "a pending request must fail with an unknown outcome");
+        assert_eq!(unless_isolated(&streams, good()).await.status(), 503, "a new request must be rejected");
         streams.set_isolated(false);
         assert_eq!(unless_isolated(&streams, good()).await.status(), 200);
     }
@@ -211,10 +212,13 @@ mod tests {
     fn sockets_and_sse_count_as_streams_but_long_polls_do_not() {
         let ask = |path: &str, accept: &str| {
             let request = Request::get(path).header(header::ACCEPT, accept);
-            request.body(axum::body::Body::empty()).expect("a request")
+            request.body(axum::body::Body::empty()).expect("the request must be valid")
         };
         assert!(is_stream(&ask("/v1/sessions/s/ws", "*/*")));
         assert!(is_stream(&ask("/v1/sessions/s/events?from=1", "text/event-stream")));
-        assert!(!is_stream(&ask("/v1/sessions/s/events?from=1&wait=60", "application/json")), "a long poll");
+        assert!(
+            !is_stream(&ask("/v1/sessions/s/events?from=1&wait=60", "application/json")),
+            "a long poll must not count as a stream"
+        );
     }
 }

@@ -1,4 +1,4 @@
-//! The metrics of the API layer, in one place, so that handlers need not know how they are recorded.
+//! Records the metrics of the API layer, so that handlers need not know the details of each metric.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -11,8 +11,9 @@ pub fn request(surface: &'static str, outcome: &'static str, seconds: f64) {
     holdfast_store::metrics::edge(surface, outcome, seconds);
 }
 
-/// Measures the latency of a client's write, and records it on drop. If the write has no response by then,
-/// because the client disconnected or the node stopped, its outcome counts as unknown.
+/// Measures the latency of a client's write, and records the measurement when this value is dropped. A write
+/// without a response counts as having an unknown outcome. That happens when the client disconnects or the
+/// node stops.
 pub struct Sent {
     runtime: Arc<dyn Runtime>,
     began: u64,
@@ -32,8 +33,7 @@ impl Sent {
         }
     }
 
-    /// Selects separate metrics for the write if `id` shows that a drill (a fault-injection exercise) sent
-    /// it.
+    /// Selects separate metrics if `id` marks the write as part of a drill (a fault-injection exercise).
     pub(crate) fn with_id(mut self, id: &MessageId) -> Self {
         self.is_canary = id.0.ends_with(MessageId::CANARY_SUFFIX);
         self
@@ -60,7 +60,7 @@ impl std::fmt::Debug for Sent {
     }
 }
 
-/// Counts a request or connection that was shed for this reason.
+/// Counts a request or connection that the server dropped to limit its load.
 pub fn shed(reason: &'static str) {
     holdfast_store::metrics::shed(reason);
 }

@@ -100,7 +100,7 @@ fn common_time_formats_are_accepted() {
     let day = read("from=2027-02-05&to=2027-02-05").unwrap();
     let from = day.time("from").unwrap().unwrap();
     let to = day.time_in("to", &jiff::tz::TimeZone::UTC, true).unwrap().unwrap();
-    assert_eq!((to.since(from), noon.since(from)), (86_400_000, 43_200_000), "a date covers the whole day");
+    assert_eq!((to.since(from), noon.since(from)), (86_400_000, 43_200_000), "a date must span a whole day");
 }
 
 #[test]
@@ -128,21 +128,21 @@ fn only_trusted_proxies_may_forward_a_client_address() {
     assert_eq!(from("192.0.2.9", &[(PLAIN, "198.51.100.1")]), "192.0.2.9");
     assert_eq!(from("10.0.0.1", &[]), "10.0.0.1");
     assert_eq!(from("10.0.0.1", &[(PLAIN, "198.51.100.1")]), "198.51.100.1");
-    assert_eq!(from("::ffff:10.0.0.1", &[(PLAIN, "198.51.100.1")]), "198.51.100.1", "a dual-stack socket");
-    // Entries that the client supplied itself are on the left.
+    assert_eq!(from("::ffff:10.0.0.1", &[(PLAIN, "198.51.100.1")]), "198.51.100.1", "peer mapped to IPv6");
+    // Each proxy appends an address, so forged entries are on the left.
     assert_eq!(from("10.0.0.1", &[(PLAIN, "127.0.0.1, 1.1.1.1,198.51.100.1, 10.0.0.7")]), "198.51.100.1");
     assert_eq!(from("10.0.0.1", &[(PLAIN, "1.1.1.1"), (PLAIN, "198.51.100.1")]), "198.51.100.1");
     assert_eq!(
         from("10.0.0.1", &[(PLAIN, "10.0.0.8, 10.0.0.7")]),
         "10.0.0.8",
-        "a client in the trusted network"
+        "expected the first hop when all hops are trusted"
     );
     assert_eq!(from("10.0.0.1", &[(PLAIN, "198.51.100.1:5123")]), "198.51.100.1");
     assert_eq!(from("10.0.0.1", &[(PLAIN, "[2001:db8::7]:5123")]), "2001:db8::7");
     assert_eq!(
         from("10.0.0.1", &[(PLAIN, "198.51.100.1, unknown")]),
         "10.0.0.1",
-        "an obfuscated hop ends the search"
+        "the search must stop at an obfuscated hop"
     );
     assert_eq!(from("10.0.0.1", &[(PLAIN, "198.51.100.1, unknown, 10.0.0.7")]), "10.0.0.7");
 }

@@ -14,7 +14,7 @@ use holdfast_outbound::json::frames::{
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::api::{AgentSummary, EventPage, Summary};
 
-/// The maximum number of alerts that a socket remembers so that it shows each alert only once.
+/// The maximum number of alerts that a socket remembers in order to suppress duplicates.
 const ALERTS_MAX: usize = 256;
 
 /// The agent's side of a staff socket.
@@ -24,7 +24,7 @@ pub struct AgentSide {
     pub device: String,
     /// The agent's state; `None` until the summary arrives.
     view: Option<AgentSummary>,
-    /// The reservations that the client had been shown when the feed was interrupted.
+    /// The reservations that the client knew about when the feed was interrupted.
     shown: BTreeMap<ReservationId, Held>,
     early: Vec<Arc<AgentEvent>>,
     /// The sessions that ended (`EventKind::Stopped`) while the socket was waiting for the agent's summary.
@@ -41,11 +41,11 @@ pub enum Follows {
     Offer(ReservationId, SessionId),
     /// An offer is over.
     OfferEnded(ReservationId, OfferOutcome),
-    /// The agent serves this session now.
+    /// Subscribe to a session that the agent now serves.
     Watch(SessionId),
     /// This device was signed out.
     SignedOut,
-    /// The state changed.
+    /// The agent's state changed.
     State,
 }
 
@@ -71,14 +71,16 @@ impl AgentSide {
         }
     }
 
-    /// Records that a session ended, so that the socket does not watch it again when the summary arrives.
+    /// Records that a session ended. The socket then does not resubscribe to that session when the agent's
+    /// summary arrives.
     pub fn stopped(&mut self, session: SessionId) {
         if self.view.is_none() {
             self.stopped.insert(session);
         }
     }
 
-    /// Applies the summary, and then the events that arrived while it was pending.
+    /// Applies the agent's summary, and then applies the events that were buffered while the summary was
+    /// pending.
     pub fn arrived(&mut self, summary: AgentSummary) -> Vec<Follows> {
         let mut follows = vec![Follows::State];
         let shown = std::mem::take(&mut self.shown);
@@ -212,8 +214,8 @@ fn stage(view: &mut AgentSummary, reservation: ReservationId, stage: Stage) -> O
     Some(held.session)
 }
 
-/// Marks the reservation as engaged. If the agent pulled the conversation, no offer was shown, so there is no
-/// offer to end.
+/// Marks the reservation as engaged, and ends its offer. There is no offer if the agent pulled the
+/// conversation (took it on their own initiative).
 fn engaged(view: &mut AgentSummary, reservation: ReservationId) -> Vec<Follows> {
     let Some(session) = stage(view, reservation, Stage::Engaged) else { return Vec::new() };
     let was_offered = view.held.get(&reservation).is_some_and(|held| held.terms.purpose != Purpose::Pull);
@@ -260,7 +262,7 @@ pub fn state(view: &AgentSummary) -> AgentState {
     }
 }
 
-/// The most characters of the customer's first message that an offer shows.
+/// An offer shows at most this many characters of the customer's first message.
 const FIRST_CHARS: usize = 300;
 
 /// The details of a session that are shown with an offer.
@@ -271,12 +273,12 @@ pub struct About {
     since: Option<Time>,
     /// The customer's first message.
     first: Option<String>,
-    /// The customer's nickname on joining.
+    /// The nickname with which the customer joined.
     nick: Option<String>,
     invitation: Option<Invited>,
 }
 
-/// The request that caused a consult or conference to be offered to the agent.
+/// The request that invited the agent to a consultation or conference.
 #[derive(Debug)]
 struct Invited {
     mode: ConsultMode,
@@ -299,8 +301,8 @@ impl Invited {
 }
 
 impl About {
-    /// Builds the details from the session's summary and from `pages`, which hold its first and latest
-    /// events. For a consult, `request` is the event that requested the consult.
+    /// Builds the details from the session's summary and from `pages`, which hold the session's first and
+    /// latest events. For a consultation, `request` is the `ConsultRequested` event.
     #[must_use]
     pub fn new(summary: Summary, pages: &[EventPage], request: Option<&Event>) -> Self {
         let invitation = request.and_then(|request| Invited::new(request, &summary));

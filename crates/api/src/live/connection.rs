@@ -1,6 +1,6 @@
-//! The task of one WebSocket. It reads requests and passes them to the router. It also writes the deliveries
-//! from its mailbox to the socket, several per flush. Its only state is the pending requests and the position
-//! of each stream.
+//! The task of one WebSocket. The task reads requests and passes them to the router. The task also writes the
+//! deliveries from its mailbox to the socket, several per flush. The only state is the pending requests and
+//! the position of each stream.
 
 use std::collections::VecDeque;
 use std::pin::Pin;
@@ -63,10 +63,10 @@ pub struct AtWork {
     /// The router for the agent's journal.
     pub router: Arc<dyn StaffRouter>,
     /// The number of watches (subscriptions to conversations) that the client has announced but not yet
-    /// started. The agent's feed is delayed until they have started. Otherwise the feed would subscribe to
-    /// those conversations itself, and resend them from their first event.
+    /// started. The agent's feed is delayed until this number reaches zero. Otherwise the feed would
+    /// subscribe to those conversations itself, and resend all of their events.
     pub watches: usize,
-    /// The client's subscriptions other than conversations.
+    /// The client's subscriptions to the board and to other agents.
     pub follows: Follows,
     /// The sign-in details that are needed to renew the token.
     pub renewal: Option<Renewal>,
@@ -87,11 +87,11 @@ pub struct Asked {
     pub id: MessageId,
     /// Whether accepting an offer subscribes the socket to its session.
     pub watch: bool,
-    /// The followed agent, if the server made this request to join that agent's conversation on behalf of a
-    /// supervisor. The client gets no response to such a request.
+    /// When a supervisor follows an agent, the server joins that agent's conversations on the supervisor's
+    /// behalf. For such a join, this field names the agent, and the client gets no response.
     pub follows: Option<AgentId>,
-    /// A copy of the request, kept in case the session responds that the agent's capacity must be reserved
-    /// first.
+    /// A copy of the request for a retry. The session's owner may respond that the agent's capacity must be
+    /// reserved first.
     pub pending: Option<Box<ActRequest>>,
     /// Measures the request's latency and outcome for the metrics.
     pub sent: Sent,
@@ -107,8 +107,8 @@ pub struct Connection {
     pub(super) next_tag: u64,
     pub(super) watches: Subscriptions,
     pub(super) jobs: Jobs,
-    /// Frames from the client that are held until their sessions' stored events have been sent, so that no
-    /// response overtakes an older event.
+    /// Deferred frames from the client. Each frame waits until the server has sent the stored events of the
+    /// frame's session, so that no response overtakes an older event.
     pub(super) held: VecDeque<Utf8Bytes>,
     pub(super) out: Out,
     pub(super) malformed: u32,
@@ -120,9 +120,9 @@ pub struct Connection {
 pub(super) enum Leaving {
     /// The node is not shutting down.
     No,
-    /// The node is draining, and this client waits for its turn to be notified.
+    /// The node is draining, and this client waits for its turn to be told to reconnect.
     Soon,
-    /// The client was told to resume elsewhere, and is served until it disconnects.
+    /// The client was told to resume elsewhere, and is still served for a short time.
     Told,
     /// No more requests are read. The socket closes after the last response.
     Stopping,
@@ -243,8 +243,8 @@ impl Connection {
                 turn = std::future::poll_fn(|cx| seldom.poll(cx, |cx| rare.poll(cx, was))) => turn,
             };
             if matches!(turn, Turn::Delivery(_)) && self.watches.are_several() && inbox.is_empty() {
-                // One store commit may hold events of several shards. Yield so that the other shards can
-                // publish theirs, and all the events go out in one socket write.
+                // One commit to the store may contain events of several shards. Yield while the other shards
+                // publish their events, so that one socket write carries them all.
                 tokio::task::yield_now().await;
             }
             if matches!(turn, Turn::Frame(_)) || !reading {
@@ -274,8 +274,8 @@ impl Connection {
 
     /// Handles one turn. `silent` is the time since the client's last frame, in milliseconds.
     fn take(&mut self, turn: Turn, inbox: &mut Inbox, silent: u64) -> Result<(), End> {
-        // The select picks randomly among ready branches, so check whether the grant has lapsed even if
-        // another branch won.
+        // `select!` picks randomly among ready branches, so another branch can win after the grant has
+        // lapsed. Check the grant on every turn.
         let lapse = self.peer.grant.as_ref().and_then(|grant| grant.check(&self.shared).err());
         match lapse.map_or(turn, Turn::Lapsed) {
             Turn::Delivery(first) => self.drain(first, inbox),
@@ -290,8 +290,8 @@ impl Connection {
         }
     }
 
-    /// Writes the rendered frames. This also runs before the socket closes, because the frames rendered so
-    /// far are a valid prefix of the stream.
+    /// Writes the rendered frames. The caller also writes just before it closes the socket, because the
+    /// pending frames are a valid prefix of the stream.
     async fn write(&mut self, socket: &mut WebSocket) -> Result<(), End> {
         if let Some(recipient) = self.peer.recipient.as_deref().filter(|_| !self.out.frames.is_empty()) {
             // Boxed to keep idle sockets small.
@@ -330,8 +330,8 @@ impl Connection {
         Ok(())
     }
 
-    /// Starts closing the socket. The socket first waits for its pending responses, unless this node is
-    /// isolated and no response will arrive.
+    /// Starts closing the socket. The socket normally waits for its pending responses first. An isolated node
+    /// gets no responses, so it closes the socket at once.
     fn stop(&mut self) -> Result<(), End> {
         let isolated = !self.shared.streams.stopping.is_cancelled();
         if isolated { Err(End::Resume) } else { self.leave(Leaving::Stopping) }
@@ -346,8 +346,8 @@ impl Connection {
         Ok(())
     }
 
-    /// The time until the next tick. During a shutdown, that is the start of the next stage. Otherwise it is
-    /// the next ping or the token's expiry, whichever comes first.
+    /// The time until the next tick. During a shutdown, the next tick starts the next stage. Otherwise the
+    /// tick is due at the next ping or at the token's expiry, whichever comes first.
     fn pause(&self) -> Duration {
         match self.leaving {
             Leaving::No => {}
@@ -382,7 +382,7 @@ impl Connection {
         Ok(())
     }
 
-    /// Sends an agent a new token before a short-lived one expires.
+    /// Sends the agent a new token if the current token is short-lived and about to expire.
     fn renew(&mut self) {
         let (Some(at), Some(expires)) = (&self.peer.agent, self.peer.expires) else { return };
         let Some(renewal) = at.renewal.filter(|renewal| renewal.is_short && expires < renewal.until) else {
@@ -402,7 +402,8 @@ impl Connection {
     pub(super) fn watch(&mut self, session: SessionId, from: Seq) {
         if self.watches.begin(session, from, 0) {
             if self.is_staff() {
-                // Audit the read as requested, not as done, because the session's owner checks access later.
+                // The audit outcome is `Requested` instead of `Done`, because the session's owner has not
+                // checked access yet.
                 let event = Event::new(actor_name(&self.peer.who.by), EVENTS_READ).object(session);
                 self.shared.audit_hourly(&event, Outcome::Requested);
             }

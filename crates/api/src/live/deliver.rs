@@ -1,4 +1,4 @@
-//! Renders a connection's deliveries and finished jobs as frames, in order of arrival.
+//! Converts a connection's deliveries and job results to frames, in order of arrival.
 
 use std::time::Duration;
 
@@ -20,7 +20,8 @@ use super::connection::{Connection, Leaving};
 use super::jobs::{self, Done};
 use super::socket::End;
 
-/// How many times in a row subscribing to a session may fail before the client is told to reconnect.
+/// The maximum number of consecutive failed attempts to subscribe to a session. After more failures, the
+/// client is told to reconnect.
 const MAX_ATTACH_FAILURES: u8 = 5;
 
 impl Connection {
@@ -130,7 +131,8 @@ impl Connection {
             return Err(End::Resume);
         }
         if resume {
-            // The owner moved or restarted. Resume from the last seq, transparently to the client.
+            // The owner moved or restarted. Resume after the last delivered event, without notifying the
+            // client.
             (watch.catching, watch.hurried) = (true, false);
             self.resume(session);
             return Ok(());

@@ -1,5 +1,5 @@
 //! Follows one session for an SSE stream or a long poll: reads the stored events page by page, and then
-//! subscribes to live ones.
+//! subscribes to live events.
 
 use std::sync::Arc;
 
@@ -25,7 +25,7 @@ pub enum News {
         party: PartyId,
         /// Whether typing started or stopped.
         on: bool,
-        /// The text so far, for staff.
+        /// The unsent text, which only staff can see.
         preview: Option<Arc<str>>,
     },
     /// The stream ended.
@@ -51,7 +51,7 @@ pub struct Follower {
 }
 
 impl Follower {
-    /// A reader that has seen everything up to `last`.
+    /// Creates a reader that starts after the event `last`.
     #[must_use]
     pub fn new(shared: Arc<ApiState>, who: Principal, session: SessionId, last: Seq) -> Self {
         let (mailbox, inbox) = Inbox::open();
@@ -86,7 +86,7 @@ impl Follower {
                 return Ok(News::Ended { resume: true });
             };
             if matches!(delivery, Delivery::Ended { resume: true, .. }) && !self.shared.streams.has_ended() {
-                // The owner has changed. Subscribe at the new one.
+                // The owner has changed. Subscribe at the new owner.
                 self.attached = false;
                 continue;
             }
@@ -105,7 +105,7 @@ impl Follower {
                 return Ok(None);
             }
             Err(RequestError::Behind) => false,
-            // No more events will follow, but the stored ones can be read.
+            // No more events will follow, but the stored events are still readable.
             Err(RequestError::Refused(Refusal::Stopped | Refusal::Closed) | RequestError::Quarantined) => {
                 true
             }

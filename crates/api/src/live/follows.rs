@@ -1,6 +1,7 @@
 //! A supervisor's subscriptions to the board (the live overview of queues and agents) and to individual
-//! agents. The socket silently joins each conversation of a followed agent. Access is checked elsewhere: the
-//! board is rendered for the caller, and a session's owner accepts or rejects the join.
+//! agents. When the supervisor follows an agent, the socket silently joins each of that agent's
+//! conversations. Access is checked elsewhere: the access policy filters the board, and a session's owner
+//! accepts or rejects the join.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -24,7 +25,7 @@ use crate::policy::{Permission, Rights, board_frame};
 use crate::staff;
 use crate::staff::admin::audit::{Event, Outcome};
 
-/// The most agents that one socket may follow.
+/// The maximum number of agents that one socket may follow.
 const AGENTS: usize = 16;
 
 /// The subscriptions of one socket.
@@ -58,7 +59,7 @@ struct Followed {
 enum Joined {
     /// The join request is pending.
     Asked,
-    /// The server joined on the follower's behalf, and leaves when the agent does or the subscription ends.
+    /// The server joined on the follower's behalf, and leaves when the agent leaves or the subscription ends.
     Silently,
     /// The follower was already watching the conversation.
     Themselves,
@@ -67,7 +68,7 @@ enum Joined {
 }
 
 impl Follows {
-    /// Conversations that were joined for the follower.
+    /// The conversations that the server has joined, or is joining, on the follower's behalf.
     pub fn joined(&self) -> impl Iterator<Item = SessionId> + '_ {
         let sessions = self.agents.values().flat_map(|followed| &followed.sessions);
         sessions
@@ -123,7 +124,7 @@ impl Connection {
         Ok(())
     }
 
-    /// Ends a subscription, and leaves the conversations that were joined for it.
+    /// Ends a subscription, and leaves the conversations that the server joined for that subscription.
     pub(super) fn unfollow_what(&mut self, frame: &Frame<'_>) -> Result<(), Problem> {
         let what = what(frame)?;
         let at = self.peer.agent.as_mut().ok_or(Code::NotAllowed)?;
@@ -157,7 +158,8 @@ impl Connection {
         jobs::board(&self.jobs, number, seen, false);
     }
 
-    /// Handles a followed agent's state: joins their new conversations, and leaves those they no longer hold.
+    /// Handles an update of a followed agent's state. Joins the agent's new conversations, and leaves the
+    /// conversations that the agent no longer holds.
     pub(super) fn agent_seen(&mut self, (number, agent): (u64, AgentId), summary: Option<AgentSummary>) {
         let Some(at) = self.peer.agent.as_mut() else { return };
         let Some(followed) = at.follows.agents.get_mut(&agent).filter(|known| known.number == number) else {
@@ -187,8 +189,8 @@ impl Connection {
             self.mark(agent, session, Joined::Themselves);
             return self.say_followed(agent, session, false);
         }
-        // If the socket has reached its limit of watches, the join is retried at the next poll of the agent's
-        // state.
+        // If the socket has reached its limit of watched conversations, the join is retried at the next poll
+        // of the agent's state.
         if self.watches.is_full() {
             return;
         }
@@ -254,7 +256,7 @@ impl Connection {
     }
 }
 
-/// The conversations that were joined on a follower's behalf, which must be left when the socket closes.
+/// The conversations that the server must leave on the follower's behalf when the socket closes.
 pub(super) fn all_joined(at: &AtWork) -> Vec<SessionId> {
     at.follows.joined().collect()
 }

@@ -1,5 +1,5 @@
 //! The asynchronous work of a connection: attaching (subscribing) to journals, and fetching pages and
-//! summaries. Each job is a boxed future, so an idle connection holds none.
+//! summaries. Each job is a boxed future, so an idle connection uses no memory for jobs.
 
 use std::future::Future;
 use std::pin::Pin;
@@ -28,7 +28,7 @@ use crate::policy::{admit_reader, client_page};
 
 /// The interval at which a followed agent's state is polled.
 const FOLLOW_EVERY: Duration = Duration::from_secs(1);
-/// The number of events that are searched for the customer's first message.
+/// The number of events to read when looking for the customer's first message.
 const BEGINNING: usize = 50;
 
 /// The jobs of one connection.
@@ -37,7 +37,7 @@ pub type Jobs = FuturesUnordered<Pin<Box<dyn Future<Output = Done> + Send>>>;
 /// A finished job.
 #[derive(Debug)]
 pub enum Done {
-    /// The result of an attach.
+    /// The result of [`attach`].
     Attached(SessionId, Result<Seq, RequestError>),
     /// A fetched page.
     Page(SessionId, Result<EventPage, RequestError>),
@@ -47,15 +47,15 @@ pub enum Done {
     AgentDue,
     /// The request of [`prioritize`] has finished. Its result is not needed.
     Hurried,
-    /// The result of [`meet_demand`], with the tag of the request that it completed.
+    /// The result of [`meet_demand`], with the tag of the original request.
     Completed(u64, Result<Receipt, RequestError>),
     /// The details of an offer.
     Offer(ReservationId, Option<Box<About>>),
     /// The board subscription with this number may have an update.
     Board(u64, watch::Receiver<Seen>),
-    /// A followed agent's subscription number, id and state. The state is `None` if it could not be read.
+    /// A followed agent's subscription number, id and state. The state is `None` if the read failed.
     Followed((u64, AgentId), Option<AgentSummary>),
-    /// The agent's own journal is attached, with this summary.
+    /// The result of [`attach_agent`]: the summary of the agent's own journal.
     Agent(Result<AgentSummary, RequestError>),
     /// The result of a request to the agent's own journal.
     AgentAsked(MessageId, Result<Receipt, RequestError>),
@@ -100,7 +100,7 @@ pub fn page(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: Sessio
     }));
 }
 
-/// Delays a session's next attach.
+/// Delays the next attempt to attach to a session.
 pub fn delay(jobs: &Jobs, shared: &Arc<ApiState>, session: SessionId, wait_for: Duration) {
     let over = shared.runtime.sleep(wait_for);
     jobs.push(Box::pin(async move {
@@ -109,8 +109,8 @@ pub fn delay(jobs: &Jobs, shared: &Arc<ApiState>, session: SessionId, wait_for: 
     }));
 }
 
-/// Makes a session's owner load this session's journal ahead of others. An owner loads journals that have
-/// pending requests before journals that only have subscribers, so sending any request is enough.
+/// Makes a session's owner load this session's journal before its other journals. An owner loads journals
+/// that have pending requests before journals that only have subscribers, so sending any request is enough.
 pub fn prioritize(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: SessionId) {
     let asked = shared.sessions().summary(who, session);
     jobs.push(Box::pin(async move {
@@ -119,7 +119,8 @@ pub fn prioritize(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: 
     }));
 }
 
-/// Completes a request after the session has responded that the agent's capacity must be reserved first.
+/// Reserves or checks the agent's capacity, and then resends the request. Call this function when the
+/// session's owner has responded with `NeedsCapacity`.
 pub fn meet_demand(
     jobs: &Jobs,
     shared: &ApiState,
@@ -160,8 +161,9 @@ pub async fn about(
     let beginning = shared.sessions().page(who.clone(), session, Seq(0), BEGINNING);
     let summary = shared.sessions().summary(who.clone(), session).await.ok()?;
     let mut pages = Vec::from_iter(beginning.await.ok());
-    // Read the latest events too. If the conversation was parked, the offer shows when it was queued again
-    // and what the customer wrote then, and those events may be beyond the first page.
+    // An offer for a previously parked conversation shows when the conversation was queued again, and the
+    // customer's first message since parking. Those events may be beyond the first page, so read the latest
+    // events too.
     if let Some(read) = pages.first().filter(|page| page.more).map(|page| page.next) {
         let from = read.max(Seq(summary.seq.0.saturating_sub(BEGINNING as u64)));
         pages.extend(shared.sessions().page(who, session, from, BEGINNING).await.ok());
@@ -174,14 +176,14 @@ pub async fn about(
 pub fn board(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Seen>, is_first: bool) {
     jobs.push(Box::pin(async move {
         if !is_first || seen.borrow_and_update().at == Time(0) {
-            // This cannot fail, because the watch channel's sender lives as long as the node.
+            // `changed` cannot fail, because the watch channel's sender lives as long as the node.
             let _ = seen.changed().await;
         }
         Done::Board(number, seen)
     }));
 }
 
-/// Waits for an update of the board, and for at least `pause`.
+/// Sleeps for `pause`, and then waits for an update of the board.
 pub(super) fn board_after(
     jobs: &Jobs,
     shared: &ApiState,

@@ -17,7 +17,7 @@ use crate::http::unread::Account;
 /// Why the server ends a socket.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// The client should reconnect and resume from its last seq.
+    /// The client should reconnect and resume after the last event that it received.
     Resume,
     /// The token is expired, invalid or revoked.
     Token,
@@ -41,11 +41,11 @@ impl End {
     }
 }
 
-/// Accepts a WebSocket with buffers that keep an idle socket small, and runs `serve` on it.
+/// Accepts a WebSocket and passes it to `serve`. The buffer sizes are chosen to keep an idle socket small.
 ///
-/// The socket is counted as open before the upgrade response is sent, although its task starts only
-/// afterwards. A shutdown that begins in between therefore still waits until the client has been told to
-/// resume elsewhere.
+/// The socket's task starts only after the upgrade response is sent, but the socket already counts as open
+/// before that response. A shutdown that begins before the task starts therefore still waits until the client
+/// has been told to resume elsewhere.
 pub fn accept<F: Future<Output = ()> + Send + 'static>(
     upgrade: WebSocketUpgrade,
     shared: Arc<ApiState>,
@@ -85,8 +85,8 @@ pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, shared: &A
     }
     let _charge = account.charge(bytes);
     tokio::select! {
-        // Send no close frame, because it would only queue behind the unread frames. The future is boxed to
-        // keep idle sockets small.
+        // The client was evicted to free memory. A close frame would only queue behind the unread frames, so
+        // do not send one. The future is boxed to keep idle sockets small.
         () = Box::pin(account.evicted()) => Err(End::Gone),
         done = all => done.map_err(|_| End::Gone),
         () = shared.runtime.sleep(Duration::from_millis(WRITE_WITHIN)) => {

@@ -1,5 +1,5 @@
-//! Tests of watches, frames and an agent's feed. The feed must work whether the summary of the agent's
-//! journal arrives before or after its events.
+//! Tests of watches (subscriptions to conversations), frames and an agent's feed. The feed must handle the
+//! summary and the events of the agent's journal in either order.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -74,7 +74,8 @@ fn an_offer_is_shown_once_whether_the_event_or_the_summary_comes_first() {
     assert_eq!(shown(&all), 1);
 }
 
-/// The agent's summary may still list a stopped conversation, because the agent's journal is updated later.
+/// The agent's summary may still list a stopped conversation, because the agent's journal is updated after
+/// the conversation stops.
 #[test]
 fn a_session_that_stopped_before_the_summary_arrived_is_not_watched_again() {
     let held = Held {
@@ -175,7 +176,7 @@ fn an_idle_socket_stays_small() {
     }
     // A mailbox preallocates space for 32 deliveries.
     let delivery = size_of::<holdfast_shard_api::api::Delivery>();
-    assert!(delivery <= 56, "{delivery} bytes for a delivery");
+    assert!(delivery <= 56, "a delivery takes {delivery} bytes; expected at most 56");
     let task = future(super::connection::serve);
-    assert!(task <= 1_536, "{task} bytes for the task");
+    assert!(task <= 1_536, "the socket's task takes {task} bytes; expected at most 1,536");
 }

@@ -68,7 +68,8 @@ pub(super) fn of(listener: &'static str) -> impl Iterator<Item = (String, &'stat
     })
 }
 
-/// The URLs of a file. `/watch.html` is served at `/watch`, and a listener's start page also at `/`.
+/// The URLs of a file. For example, `/watch.html` is served at `/watch`. A listener's start page is also
+/// served at `/`.
 fn addresses(path: &str) -> Vec<String> {
     match path.strip_suffix(".html") {
         Some(first @ ("/chat" | "/desk")) => vec!["/".to_owned(), first.to_owned()],
@@ -100,8 +101,9 @@ impl File {
         }
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(self.kind));
         headers.insert(header::VARY, HeaderValue::from_static("accept-encoding"));
-        // Browsers must revalidate, because a file keeps its name when its content changes. Names have no
-        // content hash so that, during a rolling upgrade, old and new nodes serve the same URLs.
+        // Browsers must revalidate, because a file keeps its name when its content changes. File names
+        // contain no content hash, because old and new nodes must serve the same URLs during a rolling
+        // upgrade.
         headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-cache"));
         headers.insert(header::ETAG, self.tag.clone());
         response
@@ -124,7 +126,7 @@ impl File {
         let compress = || {
             let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
             let compressed = encoder.write_all(&self.plain).and_then(|()| encoder.finish());
-            Bytes::from(compressed.expect("memory takes whatever is written"))
+            Bytes::from(compressed.expect("writing to a `Vec` cannot fail"))
         };
         self.compressed.get_or_init(compress).clone()
     }

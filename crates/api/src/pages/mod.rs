@@ -1,6 +1,6 @@
 //! Serves a listener's web pages with their Content Security Policy. `cargo xtask web` builds the pages into
-//! `web/dist`, which is embedded in the binary. Pages fetch their data from the API; only `chat.js` is a
-//! template.
+//! `web/dist`, and the binary embeds that directory. Pages fetch their data from the API. The only file that
+//! the server generates from a template is `chat.js`.
 
 mod files;
 mod loader;
@@ -26,7 +26,7 @@ use super::staff::admin::config::public_url;
 /// any HTTPS origin.
 const PUBLIC_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
                              img-src 'self' data: https:; form-action 'self'; base-uri 'none'; frame-ancestors *";
-/// The policy for staff pages. The origins that may embed the page in a frame are appended to it.
+/// The policy for staff pages. [`staff`] appends the origins that may embed the page in a frame.
 const STAFF_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
                             img-src 'self' data:; media-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors";
 
@@ -61,8 +61,8 @@ fn routes(folder: &'static str, policy: impl Fn(&str) -> HeaderValue) -> Router<
     })
 }
 
-/// Extends `policy` so that the page may embed the origin of `url` in a frame. Returns `None` if that origin
-/// cannot be written in a policy.
+/// Extends `policy` so that the page may embed the origin of `url` in a frame. Returns `None` if the policy's
+/// syntax cannot express that origin.
 fn allow_frame(policy: &HeaderValue, url: &str) -> Option<HeaderValue> {
     let url: Uri = url.parse().ok()?;
     let is_plain =

@@ -16,7 +16,7 @@ fn references(path: &str, text: &str) -> Vec<String> {
             out.push(format!("/assets/{name}"));
         }
     }
-    assert!(!path.ends_with(".html") || !out.is_empty(), "{path} names no file");
+    assert!(!path.ends_with(".html") || !out.is_empty(), "expected {path} to reference at least one asset");
     out
 }
 
@@ -36,7 +36,7 @@ async fn every_file_that_a_page_references_is_embedded() {
             for name in references(address, &text) {
                 assert!(
                     served.iter().any(|(at, _)| *at == name),
-                    "{listener}{address} references missing {name}"
+                    "{listener}{address} references {name}, which is not embedded"
                 );
             }
         }

@@ -1,9 +1,9 @@
 //! Access to a customer's other conversations through the query parameter `through=SESSION`.
 //!
-//! `SESSION` must be a conversation that was routed to the agent, and the agent must currently hold it or
-//! have an offer for it. The agent may then read the other conversations of the same contact. Within the
-//! agent's own units, they may also read the other conversations of the same thread. If a conversation has no
-//! contact, it is matched by an attribute that identifies the customer, such as an email address.
+//! `SESSION` must be a conversation that was routed to the agent, and the agent must currently hold that
+//! conversation or have an offer for it. The agent may then read the other conversations of the same contact.
+//! Within the agent's own units, the agent may also read the other conversations of the same thread. For a
+//! conversation without a contact, an attribute such as an email address identifies the customer.
 //!
 //! Access is checked and audited on every request. The module `initiator` has the rule for threads that an
 //! agent started.
@@ -37,7 +37,7 @@ pub struct RelatedAccess {
     pub session: SessionId,
     /// The first conversation in the thread of `session`.
     thread: SessionId,
-    /// The key and value of the attribute of `session` that identifies the customer most reliably.
+    /// The most reliable customer identifier among the attributes of `session`, as a key and a value.
     pub attribute: Option<(String, String)>,
     /// The conversation's contact; `None` if the cluster's storage level does not support contacts yet.
     pub contact: Option<ContactId>,
@@ -94,7 +94,7 @@ pub(super) async fn access_through(
     }))
 }
 
-/// An identity without any role, in the units whose contact history the caller may read.
+/// An identity that has no role. It belongs to every unit whose contact history the caller may read.
 fn history_reader(center: &Center, caller: &Staff) -> Principal {
     let units = readable_units(center, &caller.who.units);
     Principal { by: Actor::Integration("through".into()), roles: Vec::new(), units }
@@ -115,23 +115,24 @@ pub async fn held_summary(shared: &ApiState, caller: &Staff, session: SessionId)
     Ok(summary)
 }
 
-/// Whether `through=session` still grants an agent access.
+/// Whether `through=session` still grants access to the agent.
 pub async fn still_holds(shared: &ApiState, who: &Principal, session: SessionId) -> Result<bool, Problem> {
     let summary = shared.router.summary(who.clone(), session).await?;
     Ok(summary.head.state != RecordState::Closed && is_routed_to(shared, who, &summary).await?)
 }
 
-/// Whether the conversation was routed to the agent. The agent must hold it, have an offer for it, or be its
-/// assignee. Returns `false` if the agent started the conversation's thread and the customer has not written
-/// in it, because an agent could otherwise read any customer's history by writing to that customer.
+/// Whether the conversation was routed to the agent. The agent must hold the conversation, have an offer for
+/// it, or be its assignee. Returns `false` if the agent started the thread and the customer has not replied
+/// yet. Otherwise an agent could read any customer's history by writing to that customer.
 async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> Result<bool, Problem> {
     let (Actor::Staff(agent), session) = (&who.by, summary.head.id) else { return Ok(false) };
     let status = shared.router.send(Request::AgentSummary { agent: agent.clone() }).await?.into_agent()?;
-    // Check the session's parties too, because the agent's journal learns of a transfer a moment later.
+    // Check the session's parties too, because a transfer reaches the agent's journal slightly after it
+    // reaches the session.
     let is_present = summary.parties.iter().any(|party| party.agent.as_ref() == Some(agent));
     let holds = status.held.values().filter(|held| held.session == session).any(|held| match held.stage {
-        // When an agent pulls a conversation, their capacity is reserved before the session has accepted the
-        // pull, so the reservation alone grants no access.
+        // An agent can pull a conversation (take it without an offer). The agent's capacity is then reserved
+        // before the session agrees, so the reservation alone grants no access.
         Stage::Reserved if held.terms.purpose == Purpose::Pull => is_present,
         Stage::Reserved | Stage::Offered => true,
         Stage::Engaged => is_present || summary.head.state == RecordState::Offline,
@@ -140,8 +141,8 @@ async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> 
     Ok((holds || is_assignee) && Initiator::of(shared, session).await?.admits(agent))
 }
 
-/// Returns a record that the caller reads as part of a customer's history, and the identity to read it with.
-/// `None` means that the caller's own rights apply.
+/// Returns a record that the caller reads as part of a customer's history, together with the identity that
+/// may read the record. `None` means that the caller's own rights apply.
 pub async fn related_record(
     shared: &ApiState,
     router: &dyn StaffRouter,
@@ -168,8 +169,8 @@ pub(super) async fn related_summary(
     if let Some(listed) = super::follow_ups::listed_summary(shared, router, caller, session).await? {
         return Ok(Some(listed));
     }
-    // A unit's `reads` setting lists other units. The unit's supervisors may read a conversation of those
-    // units if it is linked to a contact.
+    // A unit's `reads` setting lists other units. The unit's supervisors may read any conversation that
+    // belongs to a listed unit and is linked to a contact.
     let who = history_reader(&shared.center(), caller);
     let own = &caller.who.units;
     let rights = Rights::new(&shared.center(), &caller.who);
@@ -189,13 +190,13 @@ impl RelatedAccess {
         self.contact.filter(|contact| *contact != ContactId::from(self.session))
     }
 
-    /// The contact by which to list the customer's conversations. `None` if they are listed by `attribute`
-    /// instead.
+    /// The contact by which to list the customer's conversations. `None` if the conversations are listed by
+    /// `attribute` instead.
     pub(crate) fn listed_contact(&self) -> Option<ContactId> {
         if self.attribute.is_some() { self.linked_contact() } else { self.contact }
     }
 
-    /// Whether a record belongs to the same customer, and to a unit that the caller may read.
+    /// Whether a record belongs to the same customer, and is in a unit that the caller may read.
     async fn covers(&self, router: &dyn StaffRouter, head: &Head) -> Result<bool, Problem> {
         let is_own_unit = self.units.contains(&head.unit);
         if is_own_unit && head.thread.unwrap_or(head.id) == self.thread {
@@ -205,8 +206,7 @@ impl RelatedAccess {
             && self.attribute.as_ref().is_some_and(|(key, value)| head.contact.get(key) == Some(value));
         let Some(contact) = self.contact else { return Ok(has_attribute) };
         let other = contact_id_of(router, head.id).await?;
-        // Conversations that are linked to different contacts belong to different people, even if they have
-        // an attribute in common.
+        // Different contacts are different people, even if their conversations share an attribute.
         let are_linked = self.linked_contact().is_some() && other != ContactId::from(head.id);
         Ok((other == contact && self.who.units.contains(&head.unit)) || (has_attribute && !are_linked))
     }

@@ -1,5 +1,5 @@
-//! Edits responses in their TOML document. Edits preserve comments, the order of entries, and each response's
-//! `content` and `file` keys.
+//! Edits standard responses in their TOML document. An edit preserves comments, the order of entries, and
+//! each response's `content` and `file` keys.
 
 use std::collections::BTreeMap;
 
@@ -36,8 +36,8 @@ impl From<&Response> for Wording {
     }
 }
 
-/// Returns the document `text` with the response `name` changed from `old` to `new`. If `new` is `None`, the
-/// response is removed. Returns `None` if `text` is not a responses document.
+/// Changes the response called `name` from `old` to `new`, and returns the edited document. If `new` is
+/// `None`, the response is removed. Returns `None` if `text` is not a responses document.
 #[must_use]
 pub fn edit(text: &str, name: &str, old: &Wording, new: Option<&Wording>) -> Option<String> {
     edit_all(text, [(name, old, new)])

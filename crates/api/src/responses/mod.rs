@@ -1,6 +1,6 @@
-//! Standard responses: prepared texts that agents send, rendered for the session in the customer's language.
-//! All responses are kept in one versioned TOML document. This module parses, searches and renders the
-//! document, but does not store it.
+//! Standard responses are prepared texts that agents send. The server renders them with the session's data
+//! and in the customer's language. All responses are kept in one versioned TOML document. This module parses,
+//! searches and renders the document, but does not store it.
 
 mod edit;
 mod fill;
@@ -33,11 +33,11 @@ pub type Responses = BTreeMap<String, Response>;
 /// A standard response.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Response {
-    /// An abbreviation. A search for it ranks this response first.
+    /// An abbreviation that ranks this response first when an agent searches for it.
     pub shortcut: Option<String>,
-    /// Its category, such as `orders/refunds`.
+    /// The category, such as `orders/refunds`.
     pub category: Option<String>,
-    /// The units that may use it; empty for all.
+    /// The units that may use the response. An empty list allows all units.
     pub units: Vec<String>,
     /// The text template for each language.
     pub text: Label,
@@ -48,7 +48,7 @@ pub struct Response {
 }
 
 impl Response {
-    /// Whether an agent of these units may use it.
+    /// Whether an agent of these units may use the response.
     #[must_use]
     pub fn is_for(&self, units: &[String]) -> bool {
         self.units.is_empty() || self.units.iter().any(|unit| units.contains(unit))
@@ -62,7 +62,7 @@ impl Response {
     }
 }
 
-/// A warning for a change that removes all responses. `old` and `new` are the number of responses before and
+/// A warning for a change that removes all responses. `old` and `new` are the numbers of responses before and
 /// after the change.
 #[must_use]
 pub fn removal_warning(old: usize, new: usize) -> Option<String> {
@@ -74,14 +74,14 @@ pub fn removal_warning(old: usize, new: usize) -> Option<String> {
 #[derive(Debug, Default)]
 pub struct Latest {
     parsed: ArcSwap<(u64, Responses)>,
-    /// The responses whose rendering failure has been logged for this version. Each is logged only once,
-    /// because the agent's desk lists responses on every keystroke.
+    /// The responses whose rendering failure has been logged for this version. Each failure is logged only
+    /// once, because the agent's desk lists responses on every keystroke.
     logged: Mutex<BTreeSet<String>>,
 }
 
 impl Latest {
-    /// The parsed responses of a document. If the document does not parse, for example because a later
-    /// release wrote it, the previous responses stay active.
+    /// The parsed responses of a document. If parsing fails, the previous responses stay active. Parsing can
+    /// fail for a document that a later release wrote.
     pub fn of(&self, document: &Document) -> Arc<(u64, Responses)> {
         let known = self.parsed.load_full();
         if known.0 == document.version {
@@ -101,7 +101,7 @@ impl Latest {
         new
     }
 
-    /// Counts a response that failed to render, and logs it once for each version.
+    /// Counts a rendering failure. Logs the failure once per response and document version.
     pub fn report_failure(&self, name: &str, error: &TemplateError) {
         holdfast_store::metrics::shard().template_failures.with_label_values(&["response"]).inc();
         if self.logged.lock().insert(name.to_owned()) {

@@ -17,7 +17,7 @@ use super::{Response, Responses};
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct File {
-    /// The id of each file that a response names, by its path. [`with_files`] writes it.
+    /// Maps the path of each attached file to the file's id. [`with_files`] writes this table.
     files: Option<Spanned<BTreeMap<String, String>>>,
     #[serde(default)]
     response: BTreeMap<String, Spanned<Entry>>,
@@ -35,7 +35,7 @@ struct Entry {
     file: Option<String>,
 }
 
-/// One value for all languages, or one for each.
+/// One value for all languages, or one value per language.
 #[derive(Deserialize)]
 #[serde(untagged, expecting = "must be a string, or one for each language such as `text.en = \"...\"`")]
 enum ByLanguage<T> {
@@ -55,15 +55,16 @@ pub fn read(name: &str, text: &str) -> Result<Responses, Vec<String>> {
 /// earlier release accepted does not block changes to other responses.
 ///
 /// # Errors
-/// As [`read`].
+/// The same errors as [`read`].
 pub fn read_change(name: &str, text: &str, old: &Responses) -> Result<Responses, Vec<String>> {
     read_with(name, text, Some(old), stored_file).map(|(responses, _)| responses)
 }
 
-/// Parses a stored document. Its templates are not checked: an invalid one fails safely when it is rendered.
+/// Parses a stored document. The templates are not checked, because an invalid template fails safely during
+/// rendering.
 ///
 /// # Errors
-/// As [`read`].
+/// The same errors as [`read`].
 pub fn read_stored(text: &str) -> Result<Responses, Vec<String>> {
     read_with("responses", text, None, stored_file).map(|(responses, _)| responses)
 }
@@ -73,11 +74,11 @@ fn stored_file(_: &str, stored: Option<LibraryId>) -> Result<LibraryId, String> 
 }
 
 /// Parses a new document and resolves its attached files. `find` is called with each file's path and the id
-/// that the document already lists for it, if any. Also returns the text to store, whose `files` table lists
-/// the ids that `find` returned.
+/// that the document already lists for that path, if any. Returns the responses and the text to store. The
+/// `files` table in that text lists the ids that `find` returned.
 ///
 /// # Errors
-/// As [`read`].
+/// The same errors as [`read`].
 pub fn with_files(
     name: &str,
     text: &str,
@@ -113,8 +114,7 @@ fn read_with(
         });
         match checked {
             Ok(response) => drop(responses.insert(key, response)),
-            // `line_of` scans the text, so call it only for errors, of which there are at most
-            // `PROBLEMS_MAX`.
+            // `line_of` scans the text, so call it only for errors. There are at most `PROBLEMS_MAX` errors.
             Err(why) => findings.push(format!("{name}:{}: response.{key}: {why}", line_of(text, start))),
         }
         if findings.len() >= limits::PROBLEMS_MAX {

@@ -1,4 +1,5 @@
-//! Parses and writes scene files. A scene lists actions and the output that is expected from them.
+//! Parses and writes scene files. A scene is a scripted test conversation that lists actions and their
+//! expected output.
 //!
 //! ```text
 //! scene  A customer leaves an email address at night
@@ -16,9 +17,9 @@ const BREAK: &str = " ⏎ ";
 /// One line of a scene.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    /// Its number in the file, from 1.
+    /// The line number in the file, starting at 1.
     pub number: usize,
-    /// Milliseconds since the start, if the line has a time.
+    /// Milliseconds since the start of the scene, if the line has a time.
     pub at: Option<u64>,
     pub what: What,
 }
@@ -26,7 +27,7 @@ pub struct Line {
 /// The content of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum What {
-    /// An action. An empty one only advances the clock.
+    /// An action. An empty action only advances the clock.
     Given(String),
     /// Expected output.
     Seen(String),
@@ -38,7 +39,7 @@ pub struct Scene {
     pub title: String,
     /// The `key=value` pairs of the `begin` line.
     pub begin: Vec<(String, String)>,
-    /// The line number of its title.
+    /// The line number of the title.
     pub number: usize,
     /// The lines after `begin`.
     pub lines: Vec<Line>,
@@ -189,7 +190,7 @@ mod tests {
     #[test]
     fn a_scene_file_round_trips() {
         let text = "# Night\nscene  Who comes at night\nbegin  service=support at=2026-12-24T23:10 customer=\"Cora B\"\n       > Service: Hello\n0:20     Cora: hi\n1:20   > closed flow\n";
-        let scenes = read(text).expect("these are scenes");
+        let scenes = read(text).expect("the text must parse");
         assert_eq!(write(&scenes), text);
         assert_eq!(scenes[0].with("customer"), Some("Cora B"));
         assert_eq!(read("begin  a=b"), Err("1: expected `scene  TITLE` first".to_owned()));
@@ -197,7 +198,8 @@ mod tests {
 
     #[test]
     fn any_space_separates_words_and_an_ambiguous_file_is_rejected() {
-        let scenes = read("scene\u{a0}A\nbegin\tservice=support\u{a0}customer=Cora\n").expect("a scene");
+        let scenes =
+            read("scene\u{a0}A\nbegin\tservice=support\u{a0}customer=Cora\n").expect("the text must parse");
         assert_eq!((scenes[0].with("service"), scenes[0].with("customer")), (Some("support"), Some("Cora")));
         assert!(read("scene A\nbegin customer=Cora B service=support\n").is_err());
         assert!(read("# nothing\n").is_err());

@@ -34,8 +34,8 @@ pub struct Claims {
 /// A user, as the provider describes them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Identity {
-    /// The `sub` claim. OpenID Connect requires it, but it is optional here because release 0.2.0 accepted
-    /// tokens without it.
+    /// The `sub` claim. OpenID Connect requires this claim. The field is optional because release 0.2.0
+    /// accepted tokens without `sub`.
     pub subject: Option<String>,
     /// The sign-in name.
     pub agent: AgentId,
@@ -74,7 +74,8 @@ pub enum InvalidToken {
     Expired,
 }
 
-/// Verifies an ID token. Its algorithm must be asymmetric, and match the key that the token names.
+/// Verifies an ID token. The signature algorithm must be asymmetric, and must match the key that the token
+/// names.
 pub fn verify(token: &str, way: &SignIn, keys: &JwkSet, now: Time) -> Result<Claims, InvalidToken> {
     let header = decode_header(token).map_err(|_| InvalidToken::Signature)?;
     let key = match &header.kid {
@@ -96,7 +97,7 @@ pub fn verify(token: &str, way: &SignIn, keys: &JwkSet, now: Time) -> Result<Cla
         return Err(InvalidToken::Signature);
     }
     let mut validation = Validation::new(header.alg);
-    // Expiry and audience are checked below, so that expiry uses the runtime's clock.
+    // The code below checks the audience, and compares the expiry with the runtime's clock.
     validation.validate_exp = false;
     validation.validate_aud = false;
     validation.required_spec_claims.clear();
@@ -145,7 +146,7 @@ impl Claims {
         if self.text("sub").is_none() || info.get("sub") != self.rest.get("sub") {
             return false;
         }
-        // `email_verified` applies only to the address in the UserInfo response, so drop the flag if the ID
+        // `email_verified` applies only to the address in the UserInfo response. Drop the flag if the ID
         // token has a different address.
         if self.text("email").is_some() && info.get("email") != self.rest.get("email") {
             info.remove("email_verified");
@@ -182,8 +183,8 @@ impl Claims {
         if claim == "email" && !is_trusted {
             return Err("The identity provider has not verified your email address.".into());
         }
-        // Lowercase only ASCII. Unicode lowercasing maps the Kelvin sign to `k`, so the name could match
-        // another user's.
+        // Lowercase only ASCII. Unicode lowercasing maps the Kelvin sign to `k`, so two different names could
+        // map to the same account.
         let agent = name.trim().to_ascii_lowercase();
         if !is_sign_in_name(&agent) {
             return Err(format!(

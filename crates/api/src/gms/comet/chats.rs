@@ -1,5 +1,6 @@
-//! Conversations over CometD. Published messages perform the same operations as REST, and the conversation's
-//! events are pushed to the client. Retries reuse the request's id, so an act is never duplicated.
+//! Conversations over CometD. A client publishes messages to perform the same operations as over REST, and
+//! the server pushes the conversation's events to the client. Retries reuse the request's id, so an act is
+//! never duplicated.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -22,7 +23,8 @@ use crate::http::Key;
 use crate::live::follow::{Follower, News};
 use crate::live::paging::{self, SMALL_PAGE_BYTES};
 
-/// How long an operation with an unknown outcome is retried, in nanoseconds. CometD clients do not retry.
+/// How long the server retries an operation with an unknown outcome, in nanoseconds. CometD clients do not
+/// retry operations themselves.
 const RETRY_FOR_NANOS: u64 = 8_000_000_000;
 const RETRY_DELAY: Duration = Duration::from_millis(250);
 
@@ -152,7 +154,7 @@ fn should_retry(shared: &ApiState, problem: &Problem, began: u64) -> bool {
 }
 
 /// Pushes a conversation's events to the client, starting at position `from`. With `at_once`, the first
-/// notification is sent even if it has no events.
+/// notification is sent even without events.
 fn follow(shared: &Arc<ApiState>, line: &Line, chat: Chat, from: u64, at_once: bool) {
     let Some(stop) = line.client.begin_chat(chat.session) else {
         return line.send(&chat.answer(from).refused(&Code::TooMany.into()));
@@ -176,7 +178,7 @@ fn follow(shared: &Arc<ApiState>, line: &Line, chat: Chat, from: u64, at_once: b
     }));
 }
 
-/// Sends the stored events page by page, and then the live ones until the chat ends.
+/// Sends the stored events page by page, and then sends live events until the chat ends.
 async fn push_events(shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut from: u64, mut at_once: bool) {
     let mut rest = None;
     loop {
@@ -198,8 +200,7 @@ async fn push_events(shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut from:
                 continue;
             }
         };
-        // Split the page, because a socket's buffer grows to the size of its largest frame and stays that
-        // large.
+        // Split the page, because a socket's buffer grows to fit the largest frame and never shrinks.
         rest = paging::split_off(&mut page, SMALL_PAGE_BYTES);
         let (messages, next) = events::shown(&page, chat.party, from, shared.runtime.now());
         let chat_ended = !page.more && chat.is_over(&page);
@@ -220,7 +221,7 @@ async fn push_events(shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut from:
     }
 }
 
-/// The state of a subscription that has sent all stored events and now forwards live ones.
+/// The state of a subscription that has sent all stored events and now forwards live events.
 struct Subscription {
     cast: Cast,
     from: u64,

@@ -1,5 +1,6 @@
-//! This node's CometD clients, with their queued messages and last activity. All of this state may be lost:
-//! an unknown client is told to handshake again, and resumes its conversations from its last position.
+//! This node's CometD clients, with their queued messages and last activity. Losing this state is harmless.
+//! The server tells an unknown client to handshake again, and the client resumes each conversation from its
+//! last position.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Arc, OnceLock, Weak};
@@ -17,23 +18,23 @@ use crate::ApiState;
 use crate::http::buffer;
 use crate::http::unread::{Account, Charge};
 
-/// How long a client may have no open poll or socket before it expires, in nanoseconds.
+/// A client expires after this many nanoseconds without an open poll or socket.
 const EXPIRY_NANOS: u64 = 15_000_000_000;
 /// The maximum number of messages queued for one client. Beyond that, the client's Bayeux session ends.
 const MAX_QUEUED: usize = 512;
 /// The maximum number of bytes queued for one client. Beyond that, the client's Bayeux session ends, and the
 /// client resumes in a new session.
 const CLIENT_BYTES: usize = 8 << 20;
-/// While more than this many bytes are queued for a client, no further page of a transcript is read for it.
+/// The server stops reading transcript pages for a client while more than this many bytes are queued.
 const BACKLOG_BYTES: usize = 16 * 1024;
 /// The maximum number of clients on one node.
 const MAX_CLIENTS: usize = 100_000;
 /// The maximum number of conversations that one client may subscribe to.
 const MAX_CHATS: usize = 16;
-/// The prefix that distinguishes our client ids from those of an upstream server.
+/// The prefix that distinguishes Holdfast's client ids from those of an upstream GMS server.
 const ID_PREFIX: &str = "hf";
 
-/// The prefix of a node's client ids. It is a hash, so that it does not reveal the node's name.
+/// The prefix of a node's client ids. The node's name is hashed, so that client ids do not reveal the name.
 pub(super) fn prefix_of(node: &str) -> String {
     format!("{ID_PREFIX}{:016x}", xxhash_rust::xxh3::xxh3_64(node.as_bytes()))
 }
@@ -62,7 +63,7 @@ pub struct Clients {
 impl Clients {
     /// Enables relaying, so that this node can serve the clients of other nodes.
     pub fn relay_by(&self, relay: Box<dyn Relay>) {
-        // A process joins only one cluster, so this is set once.
+        // A process joins only one cluster, so the relay is set only once.
         let _ = self.relay.set(relay);
     }
 
@@ -70,7 +71,7 @@ impl Clients {
         self.relay.get().map(AsRef::as_ref)
     }
 
-    /// Registers a new client; `None` if the node is at its limit.
+    /// Registers a new client; `None` if the node has reached its client limit or memory budget.
     pub fn begin(
         &self,
         runtime: &dyn Runtime,
@@ -118,8 +119,8 @@ impl Clients {
         client.end();
     }
 
-    /// Removes expired clients. A client with a subscription does not depend on this scan, because the
-    /// subscription's task removes it when it expires.
+    /// Removes expired clients. This scan is needed only for clients without a subscription, because each
+    /// subscription's task also removes its expired client.
     pub(super) fn sweep(&self, now: u64) {
         let mut swept = self.swept.lock();
         if now.saturating_sub(*swept) < EXPIRY_NANOS {
@@ -135,20 +136,20 @@ impl Clients {
 /// One client's Bayeux session.
 #[derive(Debug)]
 pub struct Client {
-    /// The client id. It must be unguessable, because it authenticates the client.
+    /// The client id. The id authenticates the client, so it must be unguessable.
     pub id: String,
     waiting: Mutex<Waiting>,
     /// Changes whenever a waiting poll should wake up.
     news: watch::Sender<u64>,
     credentials: Option<Held<SemaphorePermit<'static>>>,
-    /// Counts the messages that wait for a poll against the budget for unread output.
+    /// Charges the queued messages to the memory budget for unread output.
     pub(super) account: Account,
     pub(super) upstream: bridge::Sessions,
 }
 
 #[derive(Debug, Default)]
 struct Waiting {
-    /// JSON messages, each with the number of the batch that carried it, or 0 if it is unsent.
+    /// JSON messages, each with the number of the batch that carried it. An unsent message has the number 0.
     messages: VecDeque<(u64, Held<Charge>)>,
     batch: u64,
     /// Whether the client uses the acknowledgement extension.
@@ -159,7 +160,7 @@ struct Waiting {
     seen: u64,
     /// The number of open polls and sockets.
     open: u32,
-    /// The number of the newest poll, which supersedes older ones.
+    /// The number of the newest poll. A new poll supersedes all older polls.
     poll: u64,
     has_ended: bool,
     chats: BTreeMap<SessionId, CancellationToken>,
@@ -184,11 +185,12 @@ impl Client {
         })
     }
 
-    /// Queues a message. If the queue is full, the session ends and all later messages are dropped too, so
-    /// that the client never sees a gap.
+    /// Queues a message. If the queue is full, the Bayeux session ends. This message and all later messages
+    /// are then dropped, so that the client never sees a gap.
     pub fn say(&self, mut message: String) {
         message.shrink_to_fit();
-        // Charge the account before taking the lock, because the charge may evict this very client.
+        // Charge the account before taking the lock, because the charge may evict this client, and the
+        // eviction takes the same lock.
         let message = Held { _share: self.account.charge(message.len()), text: message };
         let mut waiting = self.waiting.lock();
         let is_open = !waiting.has_ended && waiting.messages.len() < MAX_QUEUED;
@@ -201,7 +203,7 @@ impl Client {
         self.touch();
     }
 
-    /// Whether the client has so many undelivered messages that reading further events should pause.
+    /// Whether more than `BACKLOG_BYTES` are queued for the client.
     pub fn is_backlogged(&self) -> bool {
         self.waiting.lock().bytes() > BACKLOG_BYTES
     }
@@ -217,7 +219,7 @@ impl Client {
         self.credentials.as_ref().map(|held| held.text.as_str())
     }
 
-    /// Completes when the session ends.
+    /// Completes when the Bayeux session ends.
     pub async fn ended(&self) {
         let mut news = self.news();
         while !self.has_ended() && news.changed().await.is_ok() {}
@@ -252,7 +254,7 @@ impl Client {
         at_once && waiting.has_waited && !waiting.acknowledges
     }
 
-    /// Drops the messages up to the acknowledged `batch`, and marks later ones as unsent.
+    /// Drops the messages up to the acknowledged `batch`, and marks later messages as unsent.
     pub fn received(&self, batch: u64) {
         let mut waiting = self.waiting.lock();
         waiting.messages.retain(|(sent, _)| *sent == 0 || *sent > batch);
@@ -261,7 +263,7 @@ impl Client {
     }
 
     /// Returns the queued messages and their batch number. If the client uses acknowledgements, the messages
-    /// stay queued until it acknowledges the batch.
+    /// stay queued until the batch is acknowledged.
     pub fn take(&self) -> (Vec<String>, u64) {
         let mut waiting = self.waiting.lock();
         waiting.batch += 1;
@@ -278,8 +280,8 @@ impl Client {
         (messages.collect(), batch)
     }
 
-    /// Records that a poll or socket opened, and returns its number. The client does not expire while one is
-    /// open.
+    /// Records that a poll or socket opened, and returns a number for [`Self::is_newest`]. The client does
+    /// not expire while a poll or socket is open.
     pub fn opened(&self) -> u64 {
         let mut waiting = self.waiting.lock();
         waiting.open += 1;
@@ -302,7 +304,7 @@ impl Client {
         self.waiting.lock().poll == poll
     }
 
-    /// Whether the session has ended.
+    /// Whether the Bayeux session has ended.
     pub fn has_ended(&self) -> bool {
         self.waiting.lock().has_ended
     }
@@ -344,8 +346,8 @@ impl Client {
         self.waiting.lock().chats.contains_key(&session)
     }
 
-    /// Subscribes the client to a conversation, replacing any earlier subscription to it. `None` if the
-    /// client has too many subscriptions or its session has ended.
+    /// Subscribes the client to a conversation, and cancels any earlier subscription to that conversation.
+    /// Returns `None` if the client has too many subscriptions or the Bayeux session has ended.
     pub fn begin_chat(&self, session: SessionId) -> Option<CancellationToken> {
         let mut waiting = self.waiting.lock();
         if waiting.has_ended || (waiting.chats.len() >= MAX_CHATS && !waiting.chats.contains_key(&session)) {
@@ -392,7 +394,7 @@ mod tests {
         assert_eq!(client.take().0, ["one", "two"]);
         client.received(first);
         let (messages, second) = client.take();
-        assert_eq!(messages, ["one", "two"], "the second batch held both and is unacknowledged");
+        assert_eq!(messages, ["one", "two"], "the unacknowledged second batch must be resent in full");
         client.received(second);
         assert!(client.take().0.is_empty());
         let other = clients.begin(&*runtime, false, None).unwrap();

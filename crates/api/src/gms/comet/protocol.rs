@@ -17,7 +17,7 @@ use crate::ApiState;
 use crate::gms::form::json;
 use crate::http::buffer;
 
-/// The most messages in one request.
+/// The maximum number of messages in one request.
 const MAX_MESSAGES: usize = 64;
 /// The error for an unknown client id. Clients look for exactly this text.
 const UNKNOWN: &str = "402::Unknown client";
@@ -36,10 +36,10 @@ pub struct Caller<'a> {
     pub headers: Option<&'a HeaderMap>,
 }
 
-/// Parsed messages, which count against the budget of request bodies while they are held.
+/// Parsed messages. They count against the memory budget for request bodies until they are dropped.
 pub struct Messages {
     pub list: Vec<Value>,
-    /// The memory reserved by [`reserve`], which is released on drop.
+    /// The permit from [`reserve`]. Dropping the permit releases the reserved memory.
     pub _memory: SemaphorePermit<'static>,
 }
 
@@ -151,7 +151,7 @@ pub async fn dispatch(shared: &Arc<ApiState>, message: &Value, caller: Caller<'_
 fn reply_to(channel: &str, id: &Value) -> Map<String, Value> {
     let mut answer = Map::new();
     answer.insert("channel".into(), channel.into());
-    // Echo the id only if it is a string or a number. A waiting poll keeps its id in memory, and a parsed
+    // Echo the id only if it is a string or a number. A pending poll keeps the id in memory, and a parsed
     // array or object could be large.
     if id.is_string() || id.is_number() {
         answer.insert("id".into(), id.clone());
@@ -202,7 +202,7 @@ fn handshake(
     Value::Object(answer)
 }
 
-/// Whether this node is draining or isolated, and would end a new Bayeux session at once.
+/// Whether this node is draining or isolated. Such a node would end a new Bayeux session at once.
 pub fn is_unavailable(shared: &ApiState) -> bool {
     shared.streams.requests.is_draining() || shared.streams.has_ended()
 }
@@ -218,7 +218,7 @@ fn failed(mut answer: Map<String, Value>, error: &str) -> Value {
     Value::Object(answer)
 }
 
-/// The reply to an unknown client, which tells it to handshake again immediately.
+/// The reply that tells an unknown client to handshake again immediately.
 fn unknown(mut answer: Map<String, Value>) -> Value {
     answer.insert("advice".into(), json!({"reconnect": "handshake", "interval": 0}));
     failed(answer, UNKNOWN)

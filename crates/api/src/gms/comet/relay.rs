@@ -1,5 +1,6 @@
 //! Relays CometD requests that a load balancer sent to the wrong node. The client id identifies the node that
-//! holds the session. If that node does not respond, the client is treated as unknown and handshakes again.
+//! holds the client's Bayeux session. If that node does not respond, the client is treated as unknown and
+//! handshakes again.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -14,7 +15,8 @@ use super::clients::prefix_of;
 use super::protocol::{self, Caller, Messages};
 use crate::ApiState;
 
-/// The timeout of a relayed request. It is longer than a poll, and shorter than the clients' own timeout.
+/// The timeout of a relayed request. The value is longer than a poll's duration, and shorter than the
+/// clients' own timeout.
 const TIMEOUT: Duration = Duration::from_secs(POLL_SECONDS + 5);
 
 /// Sends CometD requests to other nodes.
@@ -25,7 +27,7 @@ pub trait Relay: Send + Sync + 'static {
     /// The names of the other nodes.
     fn others(&self) -> Vec<String>;
 
-    /// Calls [`answer_relayed`] on that node. Dropping the future cancels the remote call.
+    /// Calls [`answer_relayed`] on `node`. Dropping the future cancels the remote call.
     fn ask(&self, node: &str, request: Bytes) -> Wait<Option<Bytes>>;
 }
 
@@ -36,7 +38,7 @@ pub(super) struct Request {
 }
 
 impl Request {
-    /// Builds a request to relay. Returns `None` unless another node of the cluster holds the session.
+    /// Builds a request to relay. Returns `None` if no other node holds the sender's Bayeux session.
     pub(super) fn of(shared: &ApiState, messages: &[Value], address: Option<IpAddr>) -> Option<Self> {
         let relay = shared.comet.relay()?;
         let sender = protocol::sender(messages)?;
@@ -47,8 +49,8 @@ impl Request {
         Some(Self { node, body: serde_json::to_vec(&(messages, address)).ok()?.into() })
     }
 
-    /// Sends the request to the node that holds the session. Returns its replies, or `None` if it does not
-    /// respond.
+    /// Sends the request to the node that holds the Bayeux session. Returns the replies, or `None` if the
+    /// node does not respond.
     pub(super) async fn send(self, shared: &ApiState) -> Option<Vec<String>> {
         let relay = shared.comet.relay()?;
         tokio::select! {

@@ -1,7 +1,7 @@
 //! CometD over a WebSocket, with arrays of messages in both directions. Even on a WebSocket, the client polls
 //! with `/meta/connect`. If the client uses CometD's acknowledgement extension, the server sends new messages
-//! with the reply to a poll. Otherwise it pushes them immediately. Conversations outlive the socket, so that
-//! the client can reconnect.
+//! with the reply to a poll. Otherwise the server pushes new messages immediately. Conversations outlive the
+//! socket, so that the client can reconnect.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -49,8 +49,8 @@ pub async fn serve(shared: Arc<ApiState>, mut wire: WebSocket, address: Option<I
             },
             () = state.news() => {}
             () = sleep_until(&shared, by) => {}
-            // Close a socket that has sent no poll in time, so that an anonymous client cannot hold it
-            // forever.
+            // The first poll is overdue. Close the socket, so that an anonymous client cannot hold the
+            // connection forever.
             () = sleep_until(&shared, unused_by) => break End::Protocol,
             () = shared.streams.ended() => break End::Resume,
             () = shared.streams.sockets.turn(&*shared.runtime, jitter) => break End::Resume,
@@ -69,7 +69,7 @@ pub async fn serve(shared: Arc<ApiState>, mut wire: WebSocket, address: Option<I
     socket::close(&mut wire, end, &shared).await;
 }
 
-/// Completes at the monotonic time `by`, or never if that is `None`.
+/// Completes at the monotonic time `by`, or never if `by` is `None`.
 async fn sleep_until(shared: &ApiState, by: Option<u64>) {
     match by {
         Some(by) => {
@@ -84,7 +84,7 @@ fn list(messages: &[String]) -> Message {
     Message::text(format!("[{}]", messages.join(",")))
 }
 
-/// Packs the messages into frames of limited size, and appends those to `frames`.
+/// Packs the messages into frames of limited size, and appends each frame to `frames`.
 fn push_lists(mut messages: &[String], frames: &mut Vec<Message>) {
     while !messages.is_empty() {
         let mut bytes = 0;
@@ -135,7 +135,7 @@ impl Socket {
     /// Completes when the client may have new messages.
     async fn news(&mut self) {
         match &mut self.client {
-            // This cannot fail, because the `Client` owns the watch channel's sender.
+            // `changed` cannot fail, because the `Client` owns the watch channel's sender.
             Some((_, news)) => drop(news.changed().await),
             None => std::future::pending().await,
         }

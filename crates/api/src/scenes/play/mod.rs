@@ -1,5 +1,5 @@
 //! Runs a scene (a scripted test conversation) against the real conversation state machine and configuration,
-//! on a simulated clock. The scene supplies the behavior of agents and queues. Performs no I/O.
+//! on a simulated clock. The scene supplies the behavior of agents and queues. This module performs no I/O.
 
 mod agents;
 mod contact;
@@ -27,18 +27,18 @@ use super::scene::{Line, Scene, What as Written, flat, stamp, unfold};
 /// forever.
 const WAKES_MAX: usize = 10_000;
 
-/// An observed line, with its time in milliseconds since the start.
+/// A line of output, with its time in milliseconds since the start of the scene.
 pub type Seen = (u64, String);
 
 /// The result of running a scene.
 pub struct Played {
     /// The scene's lines, with the observed output in place of the expected output.
     pub lines: Vec<Line>,
-    /// The steps that were entered, by flow and name.
+    /// The flow steps that the conversation entered, as pairs of flow name and step name.
     pub steps: BTreeSet<(String, String)>,
 }
 
-/// The simulated queues: how many customers wait in each, and whether it is staffed.
+/// The simulated queues: for each queue, the number of waiting customers and whether any agent is signed in.
 #[derive(Debug, Default)]
 struct World(BTreeMap<String, (u32, bool)>);
 
@@ -235,8 +235,8 @@ impl<'a> Play<'a> {
         self.settle()
     }
 
-    /// Completes the session's pending effects. A scene has no agent state machines, so this method responds
-    /// immediately to the commands that the session sends to them.
+    /// Completes the session's pending effects. A scene has no agent state machines, so this method takes
+    /// their place and confirms each reservation command immediately.
     fn settle(&mut self) -> Result<(), String> {
         if let Some(covers) = self.session.pending_identification() {
             return self.identify(covers);
@@ -278,7 +278,7 @@ impl<'a> Play<'a> {
         self.center.bots.contains_key(who)
     }
 
-    /// Gives an empty response to bot turns for which the scene has no line.
+    /// Sends an empty response to each pending bot request that the scene does not answer.
     fn skip_turns(&mut self) -> Result<(), String> {
         while let Some(OutboundId::Turn(party, seq)) = self.open() {
             self.ask(Actor::System, Act::Turn { party, seq, acts: Vec::new(), done: None })?;
@@ -365,7 +365,7 @@ impl<'a> Play<'a> {
         Some(agent.map_or(Actor::Party(*party), Actor::Staff))
     }
 
-    /// Adds an event to the output, if participants would notice it.
+    /// Adds an event to the output, if participants would notice the event.
     fn note(&mut self, event: &Event) {
         let aside = if event.audience == Audience::All { "" } else { " (staff)" };
         let nick = match &event.by {
@@ -410,7 +410,8 @@ impl<'a> Play<'a> {
         self.seen.extend(line.map(|line| (at, line)));
     }
 
-    /// The output line for an event about tags, deadlines, consults or parking; `None` for any other event.
+    /// The output line for an event about tags, deadlines, consultations or parking; `None` for any other
+    /// event.
     fn describe(&self, what: &EventKind) -> Option<String> {
         Some(match what {
             EventKind::TagsChanged(change) => {
