@@ -9,7 +9,7 @@
  *   markdown the Markdown parser, which pages load on demand      → dist/docs
  *
  * File names have no content hashes, so that old and new nodes serve the same names during a rolling upgrade.
- * Bundles keep line breaks, so that git diffs stay small.
+ * The bundles are minified without removing line breaks, so that git diffs stay small.
  */
 
 import { fileURLToPath } from "node:url";
@@ -28,7 +28,7 @@ const PARTS: Record<string, Budgets> = {
   docs: { docs: 20_000 },
 };
 
-/** Addresses of a running node, for `npm run dev`; `cargo xtask demo` starts one. */
+/** The addresses of a running node, for `npm run dev`. `cargo xtask demo` starts such a node. */
 const node = {
   public: process.env["HOLDFAST_PUBLIC"] ?? "http://127.0.0.1:7080",
   staff: process.env["HOLDFAST_STAFF"] ?? "http://127.0.0.1:7081",
@@ -41,7 +41,7 @@ const proxy = (door: "public" | "staff") => ({
   rewrite: (path: string) => path.slice(door.length + 1),
 });
 
-/** The name of an on-demand chunk includes its folder: `src/desk/i18n/de.ts` becomes desk-de.js. */
+/** The name of an on-demand chunk includes its source folder: `src/desk/i18n/de.ts` becomes desk-de.js. */
 const later = ({ name, facadeModuleId }: { name: string; facadeModuleId: string | null }) => {
   const root = normalizePath(file("src/"));
   const source = facadeModuleId?.startsWith(root) ? facadeModuleId.slice(root.length) : "";
@@ -58,8 +58,8 @@ const output = {
 
 /**
  * The chunks for code that several pages use. Every staff page loads `shared`, but only pages that show a
- * conversation load `talk`. A module that matches a group's `test` goes into that group's chunk, together
- * with its dependencies. If two groups would take the same module, the earlier group gets it.
+ * conversation load `talk`. A group's chunk contains each module that matches the group's `test`, and that
+ * module's dependencies. A module that qualifies for two groups goes into the earlier group.
  */
 const codeSplitting = {
   groups: [

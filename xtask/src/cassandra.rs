@@ -1,5 +1,5 @@
 //! `cargo xtask cassandra`: manages real Cassandra servers for development, tests and drills. The servers
-//! listen only on loopback addresses, and the command stops only servers that it started.
+//! listen only on loopback addresses, and the command never stops a server that another program started.
 
 use anyhow::Context as _;
 use holdfast_testkit::cassandra::cql::Consistency;
@@ -12,7 +12,7 @@ use holdfast_testkit::wait::now;
 #[command(
     after_help = "Servers listen on 127.0.0.1, .2 and .3, port 9042, and are numbered from 1. Java 17, Maven and (for `cut`)
 nftables are installed if permissions allow. If HOLDFAST_CASSANDRA=host:port,... names an existing cluster,
-`up` checks it and starts nothing.
+`up` checks that cluster and starts nothing.
 
 Examples:
   cargo xtask cassandra up --nodes 1
@@ -23,7 +23,7 @@ Examples:
 pub struct Args {
     #[command(subcommand)]
     what: What,
-    /// Give the first node the address 127.0.0.K, so that two clusters can run side by side
+    /// Give the first node the address 127.0.0.K. Clusters with different addresses can run side by side
     #[arg(long, global = true, default_value_t = 1, value_name = "K", env = "HOLDFAST_CASSANDRA_FIRST")]
     #[arg(value_parser = clap::value_parser!(u8).range(1..=250))]
     first: u8,
@@ -31,7 +31,7 @@ pub struct Args {
 
 #[derive(Debug, clap::Subcommand)]
 enum What {
-    /// Start any stopped servers, wait until quorum writes succeed, and print the contact points
+    /// Start the servers that are not running, wait until quorum writes succeed, and print the contact points
     Up {
         #[command(flatten)]
         settings: Settings,
@@ -53,16 +53,16 @@ enum What {
     Pause(Nodes),
     /// Send SIGCONT
     Resume(Nodes),
-    /// Start stopped nodes and wait until they are ready
+    /// Start the given nodes again and wait until they are ready
     Restart(Nodes),
-    /// Partition a node with nftables
+    /// Use nftables to cut a node off from the network
     Cut {
         /// Node number
         node: u8,
         #[command(flatten)]
         cut: Cut,
     },
-    /// Heal the partitions of the given nodes
+    /// Undo `cut` for the given nodes
     Heal(Nodes),
     /// Undo all faults (heal, resume, restart) and wait until all nodes reach each other
     Mend,
@@ -131,7 +131,7 @@ fn up(layout: ClusterLayout, settings: &Settings, fresh: bool) -> anyhow::Result
     );
     let cluster = Cluster::up(layout, settings.clone(), fresh)?;
     eprintln!("    ready after {:.1} s: all nodes reach each other", began.elapsed().as_secs_f64());
-    // Print the contact points on the last line, where scripts can find them.
+    // Print the contact points last, so that scripts can find them.
     for (name, value) in cluster.variables()? {
         println!("{name}={value}");
     }
@@ -172,6 +172,6 @@ fn serves(cluster: &Cluster, node: u8) -> anyhow::Result<String> {
     let mut client = cluster.connect(node)?;
     let own = client.run("SELECT release_version FROM system.local", Consistency::One)?;
     let peers = client.run("SELECT peer FROM system.peers", Consistency::One)?;
-    let version = own.first().and_then(|row| row.first()).context("no version")?;
+    let version = own.first().and_then(|row| row.first()).context("the server returned no version")?;
     Ok(format!("is serving, version {version}, {} peers", peers.len()))
 }

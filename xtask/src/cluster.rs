@@ -1,5 +1,5 @@
 //! `cargo xtask cluster`: manages a local cluster of Holdfast processes on a real Cassandra. The processes
-//! listen only on loopback addresses, and the command stops only processes that it started.
+//! listen only on loopback addresses, and the command never stops a process that another program started.
 
 use std::path::{Path, PathBuf};
 
@@ -14,13 +14,13 @@ use holdfast_testkit::step;
 use crate::binaries::{self, Profile};
 use crate::providers;
 
-/// The local cluster's name, from which the names of its Cassandra keyspace and its directory are derived.
+/// The local cluster's name. It determines the names of the cluster's keyspace and directory.
 const NAME: &str = "cluster";
 
 /// Manage a Holdfast cluster on this machine, and inject faults.
 #[derive(Debug, clap::Args)]
-#[command(
-    after_help = "Each node is a process with its own directory in target/cluster. Ports are chosen at the first start and kept.
+#[command(after_help = "Each node is a process with its own directory in target/cluster.
+A node's ports are chosen at its first start and never change.
 `up` starts Cassandra and `down` stops it, unless HOLDFAST_CASSANDRA=host:port,... names an existing cluster.
 
 Examples:
@@ -28,8 +28,7 @@ Examples:
   cargo xtask cluster kill 2 && cargo xtask cluster restart 2
   cargo xtask cluster stop 3; sleep 10; cargo xtask cluster cont 3
   cargo xtask cluster add
-  cargo xtask cluster down --erase"
-)]
+  cargo xtask cluster down --erase")]
 pub struct Args {
     #[command(subcommand)]
     what: What,
@@ -37,9 +36,9 @@ pub struct Args {
 
 #[derive(Debug, clap::Subcommand)]
 enum What {
-    /// Start any stopped nodes, wait until the cluster is stable, and print its URLs
+    /// Start the nodes that are not running, wait until the cluster is stable, and print its URLs
     Up(Up),
-    /// Stop all nodes, and Cassandra if `up` started it; keep their data
+    /// Stop all nodes and any Cassandra servers that `up` started; keep the data
     Down {
         /// Also delete the nodes' data; the next `up --fresh` deletes the data in Cassandra
         #[arg(long)]
@@ -88,7 +87,7 @@ struct Up {
 /// Selects the binary that the nodes run.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Program {
-    /// Use this binary instead of building one
+    /// Use this binary instead of building Holdfast
     #[arg(long, value_name = "FILE", env = "HOLDFAST_BINARY")]
     binary: Option<PathBuf>,
     /// Build without optimizations: quicker to build, slower to run
@@ -100,7 +99,7 @@ impl Program {
     /// The debug build, which tests use.
     pub const DEBUG: Self = Self { binary: None, debug: true };
 
-    /// Returns the binary that `--binary` names, or builds one.
+    /// Returns the path given with `--binary`. Without that option, builds Holdfast.
     pub fn get(&self) -> anyhow::Result<PathBuf> {
         if let Some(binary) = &self.binary {
             ensure!(binary.is_file(), "{} is not an executable", binary.display());
@@ -110,7 +109,7 @@ impl Program {
     }
 
     /// Returns the path of the provider simulator. With `--binary`, the simulator must be in the same
-    /// directory as that file. Otherwise, this function builds it.
+    /// directory as that file. Otherwise, this function builds the simulator.
     pub fn simulator(&self) -> anyhow::Result<PathBuf> {
         match &self.binary {
             Some(binary) => Ok(std::path::absolute(binary)?.with_file_name(providers::BINARY)),
@@ -118,7 +117,8 @@ impl Program {
         }
     }
 
-    /// Builds a binary that simulates a later release, and stores it next to the normal one.
+    /// Builds a binary that simulates a later release, and stores it as `holdfast-next` beside the normal
+    /// binary.
     pub fn next(&self) -> anyhow::Result<PathBuf> {
         let built = binaries::build("holdfast", self.profile(), &["--features", "next"])?;
         let next = built.with_file_name("holdfast-next");
@@ -222,7 +222,7 @@ fn center(plan: &mut Plan, file: Option<&Path>) -> anyhow::Result<()> {
     }
     std::fs::create_dir_all(&plan.folder)?;
     let demo = std::fs::read_to_string(step::root().join("config").join("demo.toml"))
-        .context("the demo's center")?;
+        .context("cannot read config/demo.toml")?;
     plan.center = std::path::absolute(plan.folder.join("center.toml"))?;
     plan.key = Some(key::write(&plan.binary, demo, &plan.center)?);
     Ok(())
@@ -312,6 +312,6 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
 
 fn serves(snapshot: &snapshot::Snapshot) -> String {
     let ready = if snapshot.is_ready { "is ready" } else { "is not ready" };
-    let leads = if snapshot.leads() { ", leads" } else { "" };
+    let leads = if snapshot.leads() { ", is the leader" } else { "" };
     format!("{ready}{leads}, {} shards, knows {} nodes", snapshot.owned(), snapshot.up())
 }

@@ -1,5 +1,5 @@
-//! `cargo xtask corpus`: downloads and converts the recorded conversations that load runs replay. They are
-//! kept in the build directory, not in the repository.
+//! `cargo xtask corpus`: downloads and converts the recorded conversations that `holdfast load` replays. The
+//! corpus is kept in the build directory, not in the repository.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -9,7 +9,8 @@ use holdfast_testkit::step;
 
 use crate::cluster::Program;
 
-/// The Python package with the conversations (MIT), pinned to the version whose format the converter reads.
+/// The Python package that contains the conversations (MIT license). The version is pinned because the
+/// converter depends on the file format.
 const PACKAGE: &str = "chitchat-dataset==0.9.0";
 
 /// Download 7,168 human conversations (chitchat-dataset, MIT) and convert them for `holdfast load`.
@@ -55,11 +56,11 @@ pub fn ensure(holdfast: &std::path::Path) -> anyhow::Result<PathBuf> {
     step::run("fetch chitchat-dataset", pip.arg(&folder).arg(PACKAGE))?;
     let mut unpack = Command::new("python3");
     unpack.args(["-m", "zipfile", "-e"]).arg(wheel(&folder)?).arg(folder.join("chitchat"));
-    step::run("unpack it", &mut unpack)?;
+    step::run("unpack the package", &mut unpack)?;
     let mut convert = Command::new(holdfast);
     convert.args(["corpus", "convert"]);
     convert.arg(folder.join("chitchat/chitchat_dataset/dataset.json")).arg(&corpus);
-    step::run("convert it", &mut convert)?;
+    step::run("convert the conversations", &mut convert)?;
     Ok(corpus)
 }
 

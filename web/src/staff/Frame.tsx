@@ -1,4 +1,4 @@
-/** The frame of all staff pages: the navigation rail, and the status bar with the time of the last update. */
+/** The layout that all staff pages share: the navigation rail and the status bar. */
 
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
@@ -15,7 +15,7 @@ import "./frame.css";
 
 export type StaffPage = "inbox" | "contacts" | "watch" | "reports" | "responses" | "admin";
 
-/** Whether the page is one of the desk's two views, inbox and contacts. The agent receives offers in both. */
+/** The desk is the page on which an agent receives offers. It has two views: inbox and contacts. */
 const isOnDesk = (page: StaffPage): boolean => page === "inbox" || page === "contacts";
 
 export const servesCustomers = () => isSupervisor.value || !!me.value?.roles?.includes("agent");
@@ -33,7 +33,7 @@ const PAGES: { page: StaffPage; icon: Icon; word: Parameters<typeof tStaff>[0]; 
 /** The URL of a staff page, including any path prefix of a proxy. */
 export const pageAddress = (page: string): string => (import.meta.env.DEV ? `/${page}` : new URL(page || ".", base).href);
 
-/** The URL of an inbox view. `query` holds its filters and the open conversation. */
+/** The URL of an inbox view. `query` holds the view's filters and the open conversation. */
 export const inboxAddress = (query: Record<string, string>): string => `${pageAddress("")}?${new URLSearchParams(query)}`;
 
 const DESK = "holdfast-desk";
@@ -43,15 +43,15 @@ function isBesideDesk(): boolean {
   try {
     return window.opener?.name === DESK;
   } catch {
-    // Reading the name throws if a page of another site opened this tab.
+    // Reading `opener.name` throws if another site opened this tab.
     return false;
   }
 }
 
 /**
  * Returns the attributes of a link between staff pages. A desk that is serving customers must stay open, so
- * its links open a second tab. Links in the second tab lead back to the desk's tab. Such a link changes only
- * the fragment of the desk's URL, so the desk does not reload.
+ * its links open a second tab. Links in the second tab lead back to the desk's tab. A link to the desk
+ * changes only the fragment of the desk's URL, so the desk does not reload.
  */
 export function way(from: StaffPage, to: StaffPage, isServing = true) {
   if (!isOnDesk(to)) return { href: pageAddress(to), target: isOnDesk(from) && isServing ? BESIDE : undefined };
@@ -68,7 +68,7 @@ interface FrameProps {
   socket: StaffSocket;
   /** The content at the start of the status bar, such as the agent's load and the queues. */
   status?: ComponentChildren;
-  /** Opens the list of shortcuts, if the page has one. */
+  /** Opens the list of keyboard shortcuts. Omitted on pages that have no shortcuts. */
   onKeys?: () => void;
   /** Whether the agent would miss offers or messages by leaving this page. */
   isServing?: boolean;

@@ -1,4 +1,4 @@
-/** A page keeps its view and filters in the URL's query, so that they can be bookmarked and shared. */
+/** A page keeps its view and filters in the URL's query, so that users can bookmark and share the view. */
 
 import { signal } from "@preact/signals";
 
@@ -14,8 +14,8 @@ export const asked = signal<Asked>(read());
 addEventListener("popstate", () => (asked.value = read()));
 
 /**
- * Changes the given query parameters. An empty value removes its parameter. With `step`, the change gets its
- * own history entry, so that the Back button undoes it.
+ * Changes the given query parameters. An empty value removes the parameter. With `step`, adds a history
+ * entry, so that the Back button undoes the change.
  */
 export function ask(changes: Asked, { step = false } = {}): void {
   const next = Object.entries({ ...asked.peek(), ...changes }).filter(([, value]) => value !== "");

@@ -1,6 +1,6 @@
 /**
  * The queues, colleagues and dispositions that the user can pick from. A server of an earlier release does
- * not list them, so the user has to type their names.
+ * not list these choices, so the user has to type each name.
  */
 
 import { batch, computed, signal } from "@preact/signals";
@@ -14,12 +14,12 @@ import { callStaff, me } from "./me.ts";
 const PAGE = 100;
 /** The number of account names that fit into one URL. */
 const LOOKUP_BATCH = 50;
-/** If more accounts than this are unknown, fetching the whole list is cheaper than looking them up. */
+/** Above this number of unknown accounts, fetching the whole list is cheaper than looking up each account. */
 const LOOKUPS_MAX = 1000;
 const TIMEOUT_MS = 5000;
 const ALL_VALID_MS = 30_000;
 
-/** The loaded choices. Null until they have loaded, or if the server is of an earlier release. */
+/** Null until the choices have loaded. Stays null if the server runs an earlier release. */
 export const choices = signal<Choices | null>(null);
 /**
  * Whether there are more colleagues than fit on one page. If so, `choices` holds only the first page and the
@@ -50,7 +50,8 @@ async function readAll(): Promise<ColleaguePage> {
 }
 
 /**
- * Searches for colleagues. A node of the previous release cannot search, so its full list is used instead.
+ * Searches for colleagues. A node of the previous release cannot search, so the function then returns all
+ * colleagues.
  */
 const readColleagues = (query: ColleagueQuery): Promise<ColleaguePage> =>
   callStaff("GET /v1/colleagues", { query: { limit: PAGE, ...query }, timeoutMs: TIMEOUT_MS }).catch((problem) =>
@@ -86,13 +87,13 @@ async function lookUp(): Promise<void> {
   } catch {
     await wait(TIMEOUT_MS);
     for (const agent of wanted) lookups.requested.delete(agent);
-    // Updating `choices` renders the page again, which retries the lookup of each name that is still shown.
+    // Updating `choices` renders the page again. Rendering retries the lookup of each visible name.
     addColleagues(found);
   }
 }
 
 /**
- * Returns a colleague's details. For an unknown account, it returns undefined and starts a lookup. Components
+ * Returns a colleague's details. For an unknown account, returns undefined and starts a lookup. Components
  * that show the account render again when the result arrives.
  */
 export function colleague(agent: string): AgentChoice | undefined {
@@ -104,7 +105,10 @@ export function colleague(agent: string): AgentChoice | undefined {
   return known;
 }
 
-/** Reloads `choices`. Returns whether they are available; a server of an earlier release provides none. */
+/**
+ * Reloads `choices`. Returns whether the choices are available. A server of an earlier release provides no
+ * choices.
+ */
 export async function learnChoices(): Promise<boolean> {
   try {
     const known = choices.peek();
@@ -112,8 +116,8 @@ export async function learnChoices(): Promise<boolean> {
     const next = await callStaff("GET /v1/choices", { query });
     if (!next) return true;
     const { agents, cursor } = next.revision ? await readColleagues({}) : { ...next, cursor: null };
-    // A concurrent call has already loaded this revision. Keep its result, because searches may have added
-    // colleagues to it.
+    // A concurrent call has already loaded this revision. Keep that call's result, because searches may have
+    // added colleagues to the result.
     if (next.revision && next.revision === choices.peek()?.revision) return true;
     all = undefined;
     lookups.requested.clear();
@@ -122,7 +126,7 @@ export async function learnChoices(): Promise<boolean> {
       choices.value = { ...next, agents };
     });
   } catch (problem) {
-    // A 404 means that the server does not provide choices. After any other error, keep the previous ones.
+    // A 404 means that the server does not provide choices. After other errors, keep the previous choices.
     if (problem instanceof Problem && problem.status === 404) choices.value = null;
   }
   return choices.value !== null;
@@ -142,13 +146,15 @@ export const resultName = (code: string): string => displayTitle(code);
 export const serviceOf = (service: string): ServiceChoice | undefined =>
   choices.value?.services.find((one) => one.service === service);
 
-// The functions below treat their fields of `choices` as optional, because a node of the previous release
-// omits them.
+// The functions below read fields of `choices` that a node of the previous release omits.
 
-/** Whether the server uses storage level 3 or higher. Contacts, consults, pulls and tags require it. */
+/**
+ * Whether the server uses storage level 3 or higher. That level is required for contacts, consults, tags, and
+ * pulling a conversation from a queue.
+ */
 export const hasLevel3 = (): boolean => choices.value?.contacts === true;
 
-/** Whether the server can redact other fields of a conversation, in addition to messages and notes. */
+/** Whether the server can redact a conversation's fields, and not only its messages and notes. */
 export const canRedactFields = (): boolean => choices.value?.redact_fields === true;
 
 /**
@@ -184,7 +190,7 @@ export const skillLevels = (levels: Record<string, number> = {}): string =>
     .map(([skill, level]) => `${displayTitle(skill)} ${level}`)
     .join(", ");
 
-/** The workbins that the user may open. Empty on pages that do not load them. */
+/** The workbins that the user may open. Empty on pages that do not load workbins. */
 export const workbins = signal<readonly WorkbinSummary[]>([]);
 
 export function workbinTitle(workbin: string): string {
@@ -194,8 +200,8 @@ export function workbinTitle(workbin: string): string {
 }
 
 /**
- * Whether agents can park a service's conversations. They can if the service is asynchronous, or if it lets
- * customers leave a message.
+ * Whether agents can park a service's conversations. The service must be asynchronous or let customers leave
+ * a message.
  */
 export const mayPark = (service: ServiceChoice): boolean => service.async || service.leave_message;
 

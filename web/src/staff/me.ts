@@ -19,8 +19,8 @@ import {
 export { browserStore, type Me, staffStore } from "./storage.ts";
 
 /**
- * Whether this tab is in the middle of a sign-in, for example because the user opened a link for setting a
- * password or returned from an identity provider. The tab must finish that sign-in even if another user is
+ * Whether this tab is in the middle of a sign-in, for example because the user returned from an identity
+ * provider or opened a link for setting a password. The tab must finish that sign-in even if another user is
  * already signed in.
  */
 const isSigningIn = () => signInStep.peek() !== null || isReturning();
@@ -29,11 +29,11 @@ const isSigningIn = () => signInStep.peek() !== null || isReturning();
 export const me = signal<Me | null>(isSigningIn() ? null : storedSignIn());
 /**
  * Whether the user is a supervisor. Also true while the roles are unknown, for example after a sign-in on a
- * page of an earlier release. This is safe because the server checks the roles itself.
+ * page of an earlier release. That default is safe because the server checks the roles itself.
  */
 export const isSupervisor = computed(() => me.value?.roles?.includes("supervisor") ?? me.value !== null);
 export const isAdmin = computed(() => me.value?.roles?.includes("admin") ?? false);
-/** The error code that ended the sign-in. */
+/** The code of the error that signed the user out. */
 export const signedOutBy = signal<ErrorCode | typeof SIGN_OUT_UNCONFIRMED>();
 
 const send = (route: string, options: RequestOptions) => request(route, { token: me.peek()?.token, ...options });
@@ -79,13 +79,13 @@ export function cancelSignIn(): void {
 }
 
 /**
- * `done` counts the token replacements, and `pending` is the replacement in progress. Changing the password
- * or the second factor revokes the old token, so the server may close the socket before the new token
- * arrives. The socket uses these fields to distinguish that case from a sign-out.
+ * `done` counts the token replacements, and `pending` is the replacement in progress. A change of password or
+ * second factor revokes the old token, so the server may close the socket before the new token arrives. The
+ * socket uses these fields to distinguish that case from a sign-out.
  */
 export const tokenChanges = { done: 0, pending: null as Promise<unknown> | null };
 
-/** Awaits a request that revokes the current token, and stores the new token from its response. */
+/** Awaits a request that revokes the current token, and stores the new token from the response. */
 export async function replaceToken(response: Promise<SignedIn>): Promise<void> {
   const change = response.then((signedIn) => {
     tokenChanges.done += 1;
@@ -105,7 +105,7 @@ function followOtherTabs(): void {
 
 onOtherTab(sharedStore, "me", followOtherTabs);
 
-/** Stores a sign-in in the browser, so that the next page can use it. */
+/** Stores a sign-in in the browser, so that the user is still signed in on the next page. */
 export function persist({ token, agent, nick, roles, expires_at }: Me): Me {
   const kept = JSON.parse(JSON.stringify({ token, agent, nick, roles, expires_at })) as Me;
   storeSignIn(kept, me.peek()?.agent !== agent);
@@ -127,14 +127,16 @@ export function signedOut(why?: ErrorCode): void {
   me.value = null;
 }
 
-/** The value of `signedOutBy` when the server did not confirm a sign-out, so the token may still be valid. */
+/**
+ * The value of `signedOutBy` after a sign-out that the server did not confirm. The token may still be valid.
+ */
 export const SIGN_OUT_UNCONFIRMED = "sign_out_unconfirmed";
 const SIGN_OUT_ATTEMPTS = 6;
 
 const signOuts = new SignOuts("staff", (agent) => {
   const prefixes = [`desk.${agent}.session.`, `admin.${agent}.`, `articles.${agent}.`, `responses.${agent}.`];
-  // The next two prefixes contain no user name, so the data under them belongs to the tab's current user.
-  // Keep that data if a different user is now signed in.
+  // The next two prefixes contain no user name, so the matching keys belong to the tab's current user. Keep
+  // those keys if a different user is now signed in.
   if ((me.peek()?.agent ?? agent) === agent) prefixes.push("watch.session.", "unanswered.");
   const tab = new Store("sessionStorage", "holdfast.");
   for (const prefix of prefixes) {

@@ -1,5 +1,6 @@
 /**
- * Loads a conversation's record into a read-only model, which the timeline shows like an open conversation.
+ * Loads a record (a conversation's stored history) into a read-only model. The timeline shows that model in
+ * the same way as an open conversation.
  */
 
 import type { Event } from "../api/index.ts";
@@ -10,7 +11,7 @@ import { callStaff, me } from "./me.ts";
 
 /**
  * Fetches all events of a record. `through` is the id of the conversation from which the user opened the
- * record. An agent who serves that conversation may read its customer's earlier records.
+ * record. An agent who serves that conversation may read the same customer's earlier records.
  */
 export async function readEvents(session: string, through = ""): Promise<Event[]> {
   const options = { path: { session }, query: { through }, timeoutMs: 60_000 };

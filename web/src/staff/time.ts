@@ -1,5 +1,5 @@
 /**
- * The clock of the staff pages: the server's time, updated every second. It pauses while the server is
+ * The clock of the staff pages: the server's time, updated every second. The clock pauses while the server is
  * silent, so that stale figures do not look current.
  */
 
@@ -13,18 +13,18 @@ const CURRENT = 5000;
 /** The server's time in milliseconds. It advances every second unless the page is stale. */
 export const now = signal(clock.now());
 export const isCurrent = signal(true);
-/** The time of the last frame, by the server's clock. */
+/** When the last WebSocket frame arrived, by the server's clock. */
 export const asOf = signal(clock.now());
 
 /**
- * Starts the clock, and returns a function that stops it. `lastReceivedAt` must return the local time at
- * which the last frame arrived.
+ * Starts the clock, and returns a function that stops the clock. `lastReceivedAt` must return the local time
+ * at which the last frame arrived.
  */
 export function keepTime(lastReceivedAt: () => number): () => void {
   const began = Date.now();
   const beat = () => {
     const last = lastReceivedAt();
-    // A page that has just loaded counts as current before its first frame.
+    // A page that has just loaded counts as current until the first frame arrives or is overdue.
     isCurrent.value = Date.now() - (last || began) < CURRENT;
     if (last) asOf.value = last + clock.skew;
     if (isCurrent.value) now.value = clock.now();
@@ -34,7 +34,6 @@ export function keepTime(lastReceivedAt: () => number): () => void {
   return () => clearInterval(timer);
 }
 
-/** Seconds from `since` until now. */
 export const secondsSince = (since: string): number => Math.max(0, Math.floor((now.value - Date.parse(since)) / 1000));
 
 const WAIT_UNITS = [
@@ -43,7 +42,10 @@ const WAIT_UNITS = [
   ["minutes", 60],
 ] as const;
 
-/** Formats a wait as "45 s", "12 min", "2 h" or "3 d". The unit keeps it from looking like a time of day. */
+/**
+ * Formats a waiting time as "45 s", "12 min", "2 h" or "3 d". Without a unit, the number could be mistaken
+ * for a time of day.
+ */
 export function waitTime(seconds: number): string {
   const [unit, size] = WAIT_UNITS.find(([, size]) => seconds >= size) ?? (["seconds", 1] as const);
   return tStaff(`wait.${unit}`, { count: Math.max(0, Math.floor(seconds / size)) });

@@ -1,6 +1,6 @@
 /**
- * The wait limit: the time after which the page highlights a customer's wait as too long. The supervisor
- * chooses the limit, and the browser stores it. The URL's `limit` parameter overrides the stored value.
+ * The wait limit: the time after which the page highlights a customer's wait as too long. The browser stores
+ * the limit that the supervisor chooses. The URL's `limit` parameter overrides the stored value.
  */
 
 import { computed, signal } from "@preact/signals";
@@ -26,19 +26,13 @@ export function setLimit(seconds: number): void {
 
 export type Heat = "" | "warm" | "hot";
 
-/**
- * The urgency of a wait. It is `warm` (amber) once it reaches two thirds of the limit, and `hot` (red) once
- * it reaches the limit. Pure.
- */
+/** The urgency of a wait: `warm` (amber) from two thirds of the limit, and `hot` (red) from the limit. */
 export function heat(seconds: number, most: number): Heat {
   if (seconds >= most) return "hot";
   return seconds >= (most * 2) / 3 ? "warm" : "";
 }
 
-/**
- * Describes a wait that began at `since`: its length, the fraction of the limit that it has used, and its
- * urgency.
- */
+/** Returns the length and urgency of a wait. `part` is the length as a fraction of the limit. */
 export function waitOf(since: string | null | undefined): { seconds: number; part: number; heat: Heat } {
   if (!since) return { seconds: 0, part: 0, heat: "" };
   const seconds = Math.max(0, Math.floor((now.value - Date.parse(since)) / 1000));

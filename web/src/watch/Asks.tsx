@@ -1,4 +1,4 @@
-/** The dialogs that transfer and close a monitored conversation. */
+/** The dialogs in which a supervisor transfers or closes a monitored conversation. */
 
 import { useSignal } from "@preact/signals";
 import { isolate } from "../i18n/index.ts";
@@ -23,8 +23,8 @@ export function Dialogs({ supervisor }: { supervisor: SupervisorState }) {
 }
 
 /**
- * Queues and colleagues in one list. Each value starts with its kind, because a queue and an agent can have
- * the same name.
+ * Returns the queues and colleagues in one list. Each value starts with "queue" or "agent", because a queue
+ * and an agent can have the same name.
  */
 function targets(): Choice[] {
   const queues = choices.value?.queues ?? [];

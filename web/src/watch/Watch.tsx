@@ -70,7 +70,7 @@ function Page({ who }: { who: Me }) {
   );
 }
 
-/** Renders the board. The board is narrower while monitored conversations are shown beside it. */
+/** Renders the board (the live figures of queues and agents), next to any monitored conversations. */
 export function Whole({ supervisor, board, backlog }: { supervisor: SupervisorState; board: Board; backlog: Backlog | null }) {
   const trend = supervisor.trends.trend.value;
   const seen = inUnit(board, asked.value["unit"] ?? "");
@@ -150,7 +150,7 @@ function wall(): string {
 
 /**
  * Shows the result of the supervisor's last action. A success message disappears by itself, but an error
- * stays until it is dismissed.
+ * stays until the supervisor dismisses it.
  */
 function News({ supervisor }: { supervisor: SupervisorState }) {
   const news = supervisor.feedback.value;

@@ -1,5 +1,5 @@
-//! `bench dormant`: how much a million dormant sessions add to a node's memory and to its restart time after
-//! SIGKILL.
+//! `bench dormant`: measures how a million dormant sessions affect a node's memory usage and its restart time
+//! after SIGKILL.
 
 use std::time::Duration;
 
@@ -13,8 +13,9 @@ use super::{fill, folder, ids, machine};
 use crate::machine::{anonymous_memory, settled_memory};
 use crate::report::{Bound, Report};
 
-/// How long the node first runs on a newly filled store. Two minutes after startup, the indexer and the
-/// statistics reread the newest conversations. The measurements start after this work has finished.
+/// How long the node runs on a newly filled store before the measurements. Two minutes after startup, the
+/// search indexer and the statistics task reread the newest conversations. That work would distort the
+/// measurements.
 const RECHECKS_AFTER: Duration = Duration::from_secs(130);
 
 /// Measure restart time and memory with many dormant sessions.
@@ -70,13 +71,13 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         "MB",
         Bound::Most(50.0),
     );
-    report.figure("of that, without mapped files", (with.anonymous - without.anonymous) / 1e6, "MB");
+    report.figure("added memory, excluding mapped files", (with.anonymous - without.anonymous) / 1e6, "MB");
     report.figure("store on disk", size(&data)? / 1e6, "MB");
     Ok(report)
 }
 
-/// Kills a node twice while it has recent writes, so that the store needs recovery, and measures the next
-/// start.
+/// Measures a start that has to recover the store. Before that start, the node is killed twice, each time
+/// just after some writes.
 fn measure_restart(data: &std::path::Path, center: &Center) -> anyhow::Result<Usage> {
     for _ in 0..2 {
         let server = Server::start(data, center, false)?;
@@ -84,7 +85,7 @@ fn measure_restart(data: &std::path::Path, center: &Center) -> anyhow::Result<Us
             let body = format!("{{\"service\":\"default\",\"text\":\"hello {number}\"}}");
             let response =
                 http::Client::new(server.public).send("POST", "/v1/sessions", (None, Some(&body)))?;
-            ensure!(response.status == 201, "no session: {} {}", response.status, response.body);
+            ensure!(response.status == 201, "cannot create a session: {} {}", response.status, response.body);
         }
         server.kill()?;
     }
@@ -107,7 +108,7 @@ fn verify_session(server: &Server, center: &Center, id: &str) -> anyhow::Result<
     let page: Value = serde_json::from_str(&page.body)?;
     let seq = shown["seq"].as_u64().unwrap_or(0);
     let events = page["events"].as_array().map_or(0, Vec::len);
-    ensure!(seq > 5 && events > 5, "session {id} has seq {seq} and {events} events");
+    ensure!(seq > 5 && events > 5, "session {id}: seq ({seq}) and event count ({events}) must exceed 5");
     Ok(())
 }
 

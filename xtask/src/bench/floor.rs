@@ -1,6 +1,6 @@
-//! `bench floor`: the cost of the journal. It compares a node on Cassandra with a baseline server (the
-//! "floor") that has the same HTTP stack, client and driver, but only runs one prepared insert. The two
-//! servers are measured in alternating rounds, so that both see the same machine load.
+//! `bench floor`: measures the cost of the journal by comparing a node on Cassandra with a baseline server
+//! (the "floor"). The baseline uses the same HTTP stack, client and driver, but runs only one prepared insert
+//! per send. The two servers are measured in alternating rounds, so that both see the same machine load.
 
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
@@ -19,16 +19,16 @@ use crate::report::{Bound, Report, median};
 
 /// How long the baseline server may take to become ready.
 const START_TIMEOUT: Duration = Duration::from_secs(30);
-/// The throughput limit, as a pair: the minimum ratio of the node's send rate to the baseline's, and the
-/// minimum number of concurrent sessions at which that ratio is required.
+/// The throughput requirement. The first value is the minimum ratio of the node's send rate to the baseline's
+/// send rate. The second is the number of concurrent sessions from which that minimum applies.
 const SHARE: (f64, u64) = (1.0, 100);
 /// Configuration that effectively disables the session timers. Each round leaves its sessions open. With the
-/// default timers, the node would later mark them as absent and close them, and those writes would slow
-/// Cassandra down during the baseline's rounds.
+/// default timers, the node would later mark the customers as absent and close the sessions. Those writes
+/// would slow Cassandra down during the baseline's rounds.
 const NO_TIMERS: &str = "\n[service.default.timers]\nabsent_after = \"2000h\"\nleave_after = \"3000h\"\n\
                          longest_wait = \"4000h\"\nidle_alert_after = \"4000h\"\n";
 
-/// Compare the cost of sends on Cassandra with that of a minimal program that makes the same requests.
+/// Compare the cost of a send on a node and on a minimal baseline server. Both use Cassandra.
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// Rounds for each value of --sessions; the limits apply to the medians of the rounds
@@ -43,10 +43,10 @@ pub struct Args {
     /// Message size in bytes
     #[arg(long, default_value_t = 100)]
     size: u64,
-    /// Cassandra servers
+    /// Number of Cassandra servers
     #[arg(long, default_value_t = 3)]
     nodes: u8,
-    /// Use this build of benches/floor, instead of building it
+    /// Use this build of benches/floor, instead of building the program
     #[arg(long, value_name = "FILE")]
     baseline: Option<PathBuf>,
 }
@@ -63,7 +63,7 @@ struct Round {
     stores: f64,
     whole: f64,
     fence_checks: f64,
-    /// Bytes of keys and values stored per byte of text.
+    /// The stored size of keys and values, in bytes per byte of message text.
     bytes: f64,
     /// The percentage of a core that the idle node used during a baseline round.
     idle_node: f64,
@@ -102,7 +102,7 @@ fn level(args: &Args, sessions: u64, setup: &Setup, report: &mut Report) -> anyh
     let mut bare = Vec::new();
     for number in 1..=args.rounds {
         let what = (sessions, args.seconds, args.size);
-        // Cassandra speeds up as its JIT compiles, so alternate whether the node or the baseline runs first.
+        // JIT compilation makes Cassandra faster over time, so the two servers take turns to run first.
         if number % 2 == 1 {
             ours.push(setup.node_round(what)?);
             floors.push(setup.floor_round(what)?);
@@ -196,8 +196,8 @@ impl Setup {
         self.program(&["send", url, &numbers[0], &numbers[1], &numbers[2]])
     }
 
-    /// Measures the Cassandra driver without a server. Returns the median write latency and the median fence
-    /// check latency in milliseconds, and the writes per second.
+    /// Measures the Cassandra driver without a server. Returns three values: the median latency of writes
+    /// (ms), the median latency of fence checks (ms), and the writes per second.
     fn bare(&self, at_once: u64, seconds: u64, size: u64) -> anyhow::Result<[f64; 3]> {
         let numbers = [at_once, seconds, size].map(|number| number.to_string());
         let found = self.program(&["bare", &self.points, &numbers[0], &numbers[1], &numbers[2]])?;
@@ -227,7 +227,7 @@ impl Setup {
         Ok(Round { idle_node: (cpu(self.node.pid())? - before) * 100.0 / round.seconds, ..round })
     }
 
-    /// Runs one round. The caller fills in the figures that come from its own counters.
+    /// Runs one round. The caller fills in `fence_checks`, `bytes` and `idle_node`.
     fn round(&self, url: &str, pid: u32, what: (u64, u64, u64)) -> anyhow::Result<Round> {
         let before = self.used(pid)?;
         let began = now();
@@ -254,7 +254,7 @@ fn number(found: &Value, name: &str) -> anyhow::Result<f64> {
     found[name].as_f64().with_context(|| format!("no {name} in {found}"))
 }
 
-/// The baseline server's process, which is killed on drop.
+/// The baseline server. Dropping this value kills the process.
 struct Floor {
     process: Child,
     url: String,

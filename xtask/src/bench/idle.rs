@@ -1,4 +1,4 @@
-//! Non-blocking WebSocket clients, so that one thread can serve thousands of them.
+//! WebSocket clients that never block, so that one thread can run thousands of clients.
 
 use std::io::{BufReader, ErrorKind, Read as _, Write as _};
 use std::net::{SocketAddr, TcpStream};
@@ -13,7 +13,7 @@ const PONG: [u8; 6] = [0x8a, 0x80, 0, 0, 0, 0];
 
 pub struct Idle {
     stream: TcpStream,
-    /// The bytes received so far of an incomplete frame.
+    /// The start of a frame that has not fully arrived.
     rest: Vec<u8>,
 }
 
@@ -29,7 +29,7 @@ impl Idle {
         stream.write_all(request.as_bytes())?;
         let mut reader = BufReader::new(stream.try_clone()?);
         let head = http::head(&mut reader)?;
-        ensure!(head.starts_with("HTTP/1.1 101"), "no socket: {head}");
+        ensure!(head.starts_with("HTTP/1.1 101"), "the WebSocket upgrade failed: {head}");
         let rest = reader.buffer().to_vec();
         stream.set_nonblocking(true)?;
         Ok(Self { stream, rest })
@@ -70,7 +70,8 @@ impl Idle {
     }
 }
 
-/// The opcode, payload start and payload end of the first server frame, if it is complete.
+/// Returns the first frame's opcode and the start and end offsets of its payload. Returns `None` if the frame
+/// is incomplete.
 fn frame(bytes: &[u8]) -> Option<(u8, usize, usize)> {
     let first = *bytes.first()?;
     let second = *bytes.get(1)?;
@@ -82,7 +83,8 @@ fn frame(bytes: &[u8]) -> Option<(u8, usize, usize)> {
     (bytes.len() >= from + length).then_some((first & 0x0f, from, from + length))
 }
 
-/// Re-executes this program with a higher open file limit, if the current one is too low for `count` sockets.
+/// Re-executes this program with a higher open file limit, if the current limit is too low for `count`
+/// sockets.
 pub fn need_files(count: usize) -> anyhow::Result<()> {
     const AGAIN: &str = "HOLDFAST_BENCH_AGAIN";
     let limits = std::fs::read_to_string("/proc/self/limits")?;
@@ -96,7 +98,7 @@ pub fn need_files(count: usize) -> anyhow::Result<()> {
     }
     ensure!(
         std::env::var_os(AGAIN).is_none(),
-        "{soft} open files are too few for {count} sockets: raise ulimit -n"
+        "the open file limit ({soft}) is too low for {count} sockets: raise ulimit -n"
     );
     let script = format!("ulimit -n {} && exec \"$0\" \"$@\"", count + 1_000);
     let mut again = Command::new("sh");

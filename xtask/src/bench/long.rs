@@ -1,4 +1,4 @@
-//! `bench long`: the time to open sessions with 100,000 events, and their memory usage.
+//! `bench long`: measures the time and memory needed to open sessions that have 100,000 events each.
 
 use anyhow::ensure;
 use holdfast_testkit::http::Client;
@@ -11,7 +11,7 @@ use crate::machine::anonymous_memory;
 use crate::report::{Bound, Report, median};
 
 /// Settings for precise memory measurements. By default, the allocator releases memory late and uses huge
-/// pages, which would hide the memory usage of a few sessions.
+/// pages. Both behaviors would hide the memory usage of a few sessions.
 const EXACT_MEMORY: [(&str, &str); 2] = [("MIMALLOC_PURGE_DELAY", "0"), ("MIMALLOC_ALLOW_THP", "0")];
 
 /// Measure sessions that have many events.
@@ -34,7 +34,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let known = fill(&["long", &count, &events], &data, &center.file)?;
     machine::note_load(&mut report)?;
     // Build the statistics and the search index in a separate node process. The measured node would otherwise
-    // reuse the memory from that work, which would hide how much the sessions need.
+    // reuse the memory from that work, and the sessions would appear to need less memory.
     Server::backfill(&data, &center)?;
     let server = Server::start_with(&data, &center, (false, &EXACT_MEMORY))?;
     server.wait_until_idle(&center)?;
@@ -51,14 +51,14 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         let (time, shown) = ask(format!("/v1/sessions/{id}"))?;
         ensure!(
             shown["seq"].as_u64().is_some_and(|seq| seq >= args.events),
-            "session {id} is short: {shown}"
+            "session {id} has too few events: {shown}"
         );
         opened.push(time);
     }
     let held = (anonymous_memory(server.pid())? - before) / known.len().max(1) as f64 / 1024.0;
     ensure!(
         held > 0.0,
-        "memory fell while sessions were being opened; the measurement is invalid, so run it again"
+        "the measurement is invalid: memory usage fell while sessions were opened; rerun the benchmark"
     );
     let page = |from: u64| -> anyhow::Result<f64> {
         let times = known.iter().map(|id| Ok(ask(format!("/v1/sessions/{id}/events?from={from}"))?.0));

@@ -1,6 +1,6 @@
 //! `cargo xtask bench`: measures the real binary's throughput, latency and resource usage. The node and the
-//! client are separate processes, and the node's memory and CPU time are read from the kernel. A figure from
-//! `holdfast load` is used only if that run found no correctness violation, such as a lost message.
+//! client are separate processes, and the kernel reports the node's memory and CPU time. A figure from
+//! `holdfast load` is used only if the load run found no correctness violation, such as a lost message.
 
 mod beside;
 mod calls;
@@ -38,7 +38,7 @@ static BINARY: OnceLock<PathBuf> = OnceLock::new();
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Each benchmark builds the release binary, prints a summary and writes all figures to target/bench/NAME.json.
-Use an idle machine: a compiler running alongside halves the results. Exits with 1 if a limit is missed.
+Use an idle machine: a concurrent build halves the throughput. Exits with 1 if a figure violates its limit.
 
 Examples:
   cargo xtask bench sends
@@ -48,7 +48,7 @@ Examples:
   cargo xtask bench conversations --baseline old/holdfast
   cargo xtask bench center --baseline old/holdfast
   cargo xtask bench sockets --count 9000
-  cargo xtask bench dormant --count 1000000    # fills several GB in a few minutes; --again reuses them
+  cargo xtask bench dormant --count 1000000    # fills several GB in a few minutes; --again reuses the store
   cargo xtask bench parked --count 100000
   cargo xtask bench inbound --rate 1000
   cargo xtask bench dead-webhook --count 100000
@@ -61,7 +61,7 @@ pub struct Args {
     /// Use the existing release binary
     #[arg(long, global = true)]
     no_build: bool,
-    /// Use this binary as the node and the load client, instead of building one
+    /// Use this binary as the node and the load client, instead of building the release binary
     #[arg(long, global = true, value_name = "FILE")]
     binary: Option<PathBuf>,
     /// Print every figure, not only the summary
@@ -86,11 +86,11 @@ enum What {
     Sockets(sockets::Args),
     /// Memory and startup time with a million dormant sessions
     Dormant(dormant::Args),
-    /// Memory of 100,000 parked conversations, and the time from a message to the offer
+    /// Memory of 100,000 parked conversations, and the time from a customer's message to an offer
     Parked(parked::Args),
-    /// Latency of 1,000 signed provider webhooks a second
+    /// Latency of signed webhooks from a provider, at 1,000 requests a second
     Inbound(webhooks::InboundArgs),
-    /// Memory that an unreachable event webhook adds to 100,000 dormant conversations
+    /// Extra memory for 100,000 dormant conversations while an event webhook is unreachable
     DeadWebhook(webhooks::DeadArgs),
     /// Backfill, indexing, search and reports over a year of generated conversations
     Reports(reports::Args),
@@ -170,14 +170,14 @@ fn fill(what: &[&str], data: &std::path::Path, center: &std::path::Path) -> anyh
     let mut command = Command::new(filler);
     command.arg(what[0]).arg(data).arg(center).args(&what[1..]);
     let output =
-        command.stderr(std::process::Stdio::inherit()).output().context("the filler cannot be run")?;
-    anyhow::ensure!(output.status.success(), "the filler failed ({})", output.status);
+        command.stderr(std::process::Stdio::inherit()).output().context("cannot run the program `fill`")?;
+    anyhow::ensure!(output.status.success(), "the program `fill` failed ({})", output.status);
     let text = String::from_utf8(output.stdout)?;
     std::fs::write(data.with_extension("ids"), &text)?;
     Ok(ids(&text))
 }
 
-/// Builds a helper program from `benches`, and returns the path at which Cargo put it.
+/// Builds a helper program from `benches`, and returns the path of the executable.
 fn built(name: &str) -> anyhow::Result<PathBuf> {
     eprintln!("--- build the program `{name}`");
     let mut build =
@@ -188,7 +188,7 @@ fn built(name: &str) -> anyhow::Result<PathBuf> {
     let of = |line: &str| serde_json::from_str::<serde_json::Value>(line).ok();
     let built = messages.lines().filter_map(of).filter(|message| message["target"]["name"] == name);
     let path = built.filter_map(|message| Some(message["executable"].as_str()?.to_owned())).next_back();
-    path.map(PathBuf::from).with_context(|| format!("cargo names no program `{name}`"))
+    path.map(PathBuf::from).with_context(|| format!("cargo reported no executable for `{name}`"))
 }
 
 /// The session ids in the output of `fill`.

@@ -16,7 +16,7 @@ use crate::report::Report;
 
 const AGENTS: u32 = 50;
 
-/// Run two thousand concurrent conversations at the pace of recorded ones.
+/// Run two thousand concurrent conversations at the pace of recorded conversations.
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// Minutes during which conversations are started
@@ -43,7 +43,8 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     load.args(["--sessions", &args.sessions.to_string(), "--duration", &seconds.to_string()]);
     load.args(["--conversations", "1000000", "--ramp", &(seconds / 10.0).to_string()]);
     let mut client = load.stdout(Stdio::piped()).spawn().context("holdfast load cannot be run")?;
-    // Start measuring after the agents' sign-ins and the ramp-up, which takes the first tenth of the run.
+    // Start measuring after the agents' sign-ins and the ramp-up. The ramp-up takes the first tenth of the
+    // run.
     pause(Duration::from_secs_f64(seconds * 0.15));
     let began = now();
     let used = cpu(server.pid())?;
@@ -57,8 +58,10 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let used = (cpu(server.pid())? - used) / time;
     let in_client = (cpu(client.id())? - in_client) / time;
     let output = outcome(client)?;
-    let latencies =
-        output.lines().find(|line| line.starts_with("send to delivery")).context("no latencies")?;
+    let latencies = output
+        .lines()
+        .find(|line| line.starts_with("send to delivery"))
+        .context("the output of `holdfast load` has no latencies")?;
     report.note(output.lines().last().unwrap_or_default());
     report.figure("concurrent conversations", f64::from(args.sessions), "");
     report.headline("acknowledged sends", after(&output, "acknowledged sends per second ")?, "1/s");

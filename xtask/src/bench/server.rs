@@ -22,7 +22,7 @@ use crate::machine;
 const TIMEOUT: Duration = Duration::from_secs(120);
 /// How long to wait for a node to build the statistics and the search index for a prefilled store.
 const BACKFILLS: Wait = Wait::within(Duration::from_secs(1_800));
-/// The open file limit, which is enough for 20,000 connections.
+/// An open file limit that is high enough for 20,000 connections.
 const FILES: u32 = 65_536;
 
 /// A running node, which is killed on drop.
@@ -36,8 +36,8 @@ pub struct Server {
     pub started_in: Duration,
 }
 
-/// A configuration for benchmarks: a service for load runs, a service whose sessions stay dormant for months,
-/// and an API key.
+/// A configuration for benchmarks: a service for load tests, a service whose sessions stay dormant for
+/// months, and an API key.
 pub struct Center {
     pub file: PathBuf,
     /// The API key of a supervisor.
@@ -45,7 +45,8 @@ pub struct Center {
 }
 
 impl Center {
-    /// Writes a configuration with `agents` agents, who each take `capacity` concurrent conversations.
+    /// Writes a configuration with the given number of agents. Each agent takes up to `capacity`
+    /// conversations at once.
     pub fn write(name: &str, agents: u32, capacity: u32) -> anyhow::Result<Self> {
         let hash = center::hash(&holdfast())?;
         let (key, key_hash) = key::generate(&holdfast())?;
@@ -74,7 +75,7 @@ impl Center {
         Ok(Self { file, key })
     }
 
-    /// Reuses the previous run's configuration, which matches the one saved in that run's store.
+    /// Reuses the previous run's configuration file, so that the API key matches that run's store.
     pub fn again(name: &str) -> anyhow::Result<Self> {
         let file = folder().join(format!("{name}.toml"));
         let key = std::fs::read_to_string(file.with_extension("key")).context("there is no previous run")?;
@@ -110,7 +111,7 @@ impl Server {
         Self::launch_binary(binary, data, &arguments, settings, TIMEOUT, || {})
     }
 
-    /// Starts a node with further arguments, and calls `waiting` repeatedly until it is ready.
+    /// Starts a node with further arguments, and calls `waiting` repeatedly until the node is ready.
     pub fn launch(
         data: &Path,
         arguments: &[&OsStr],
@@ -134,12 +135,13 @@ impl Server {
         // Raising the limit without unsafe code requires a shell.
         command.args(["-c", &format!("ulimit -n {FILES} 2>/dev/null; exec \"$0\" \"$@\"")]).arg(binary);
         command.args(["serve", "--log-level", "warn", "--data"]).arg(data).args(arguments);
-        // If the open file limit is too low for both connection limits, the node reduces them proportionally.
+        // If the open file limit is too low, the node reduces both connection limits proportionally.
         command.env("HOLDFAST_LISTEN__STAFF__CONNECTIONS", "500");
         command.env("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "40000").envs(settings.iter().copied());
         let began = now();
         let node = Node::start(command, data.with_extension("log"), timeout, waiting)?;
-        let (Listeners { public, staff, ops, .. }, pid) = (node.listeners, node.pid().context("no process")?);
+        let (Listeners { public, staff, ops, .. }, pid) =
+            (node.listeners, node.pid().context("the node has no process")?);
         Ok(Self { node, pid, public, staff, ops, started_in: began.elapsed() })
     }
 
@@ -186,7 +188,8 @@ impl Server {
         report["backfilling"].as_bool().context("the report has no `backfilling` field")
     }
 
-    /// Runs a node on a filled store until it is idle, so that later nodes start without a backlog.
+    /// Runs a node on a filled store until the background work is done, so that later nodes start without a
+    /// backlog.
     pub fn backfill(data: &Path, center: &Center) -> anyhow::Result<()> {
         let server = Self::start(data, center, false)?;
         server.wait_until_idle(center)?;

@@ -1,4 +1,5 @@
-//! `bench sockets`: the cost of an idle WebSocket, and whether idle connections slow down active ones.
+//! `bench sockets`: measures the cost of an idle WebSocket, and the effect of idle connections on send
+//! latency.
 
 use std::net::TcpStream;
 use std::time::Duration;
@@ -50,7 +51,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let with_sockets = settled_memory(server.pid())?;
     let count = args.count as f64;
     report.figure("idle WebSockets", count, "");
-    report.figure("idle node", empty / 1e6, "MB");
+    report.figure("memory of the idle node", empty / 1e6, "MB");
     report.figure("memory per session without a socket", (with_sessions - empty) / count / 1024.0, "KiB");
     report.bounded(
         "memory per idle WebSocket",
@@ -86,7 +87,7 @@ fn attend(sockets: &mut [Idle]) -> anyhow::Result<()> {
     sockets.iter_mut().try_for_each(Idle::attend)
 }
 
-/// Replies to the sockets' pings for `seconds`.
+/// Replies to the server's pings for the given number of seconds.
 fn watch(sockets: &mut [Idle], seconds: u64) -> anyhow::Result<()> {
     let began = now();
     while began.elapsed() < Duration::from_secs(seconds) {

@@ -1,5 +1,5 @@
 //! Checks that rules and dashboards use only metrics that exist. The list of existing metrics comes from
-//! `docs/reference/metrics.md`, which another test compares with the code.
+//! `docs/reference/metrics.md`. Another test compares that page with the code.
 
 use std::collections::{BTreeMap, BTreeSet};
 

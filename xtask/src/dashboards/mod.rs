@@ -1,5 +1,5 @@
 //! `cargo xtask dashboards`: generates the Grafana dashboards and the Prometheus SLO rules. The files are
-//! stored in the Helm chart, but also work without it.
+//! stored in the Helm chart, but also work without Helm.
 
 mod boards;
 mod faults;
@@ -22,8 +22,8 @@ pub use promtool::{PROMTOOL, rules as test_rules};
 /// Generate the Grafana dashboards and the Prometheus SLO rules, and test them on a real cluster.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Dashboards are generated from xtask/src/dashboards/boards, and SLO rules from slo.rs next to it. Alerts are
-edited directly in helm/holdfast/rules/alerts.yaml.
+    after_help = "Dashboards are generated from xtask/src/dashboards/boards. SLO rules are generated from
+xtask/src/dashboards/slo.rs. Edit the other alerts directly in helm/holdfast/rules/alerts.yaml.
 
 Examples:
   cargo xtask dashboards write
@@ -40,9 +40,10 @@ enum Action {
     Write,
     /// Check all rules and run their tests with promtool
     Rules,
-    /// Run every panel's query against a real cluster under load, with one node killed
+    /// Run every panel's query against a real cluster, after a load test that kills one node
     Live(live::Args),
-    /// Inject seven faults into a real cluster, and check the first alert of each; takes 45 minutes
+    /// Inject seven faults into a real cluster, and check which alert each fault triggers first; takes 45
+    /// minutes
     Alerts(faults::Args),
 }
 

@@ -10,7 +10,7 @@ const COLUMNS: usize = 24;
 const SCHEMA: u32 = 41;
 /// The variable by which panels refer to the selected data source.
 const SOURCE: &str = "${datasource}";
-/// A PromQL expression that has a result as long as at least one node is scraped. Edges do not count.
+/// A PromQL expression that has a result while Prometheus scrapes at least one node. Edges do not count.
 const ANY_NODE: &str = "(holdfast_ready unless max_over_time(holdfast_edge_nodes_heard[1d]) > 0)";
 
 #[derive(Debug, Clone, Copy)]
@@ -63,7 +63,7 @@ pub struct Panel {
     pub green: Option<f64>,
     /// Whether a `Number` panel keeps showing its value while no node is scraped.
     pub is_shown_in_outage: bool,
-    /// The reason why a healthy cluster has no data for this panel, if that is expected.
+    /// Set if this panel has no data in a healthy cluster. The text gives the reason.
     pub quiet: Option<&'static str>,
 }
 
@@ -119,7 +119,7 @@ impl Panel {
         Self { green: Some(value), ..self }
     }
 
-    /// Keeps a `Number` panel's value visible during an outage. Use it for panels that report the outage.
+    /// Keeps a `Number` panel's value visible during an outage. Intended for panels that report the outage.
     pub const fn shown_in_outage(self) -> Self {
         Self { is_shown_in_outage: true, ..self }
     }
@@ -129,10 +129,9 @@ impl Panel {
         Self { quiet: Some(why), ..self }
     }
 
-    /// Restricts `query` to the cluster that `labels` select. For a `Number` panel, it also makes the query
-    /// return no data during an outage, unless `is_shown_in_outage` is set. Otherwise the panel would show a
-    /// stale number, because rates, recording rules and default values still have a result after the last
-    /// node has stopped.
+    /// Restricts `query` to the cluster that `labels` select. Rates, recording rules and default values still
+    /// have a result after the last node has stopped, so a `Number` panel would show a stale number. Such a
+    /// panel's query therefore also requires a running node, unless `is_shown_in_outage` is set.
     pub fn expression(&self, query: &str, labels: &str) -> String {
         if self.shape == Shape::Number && !self.is_shown_in_outage {
             return query::within(&format!("({query}) and on () {ANY_NODE}"), labels);
@@ -238,7 +237,7 @@ impl Board {
         self.rows.iter().flat_map(|row| row.panels)
     }
 
-    /// The label matchers that are added to each selector, so that it follows the dashboard's variables.
+    /// The label matchers that apply the dashboard's variables. They are added to each PromQL selector.
     pub fn labels(&self) -> &'static str {
         if self.by_node {
             r#"namespace="$namespace", job="$job", instance=~"$instance""#
@@ -305,7 +304,7 @@ fn variable(name: &str, label: &str, query: &str) -> Value {
     })
 }
 
-/// Links to the other dashboards, which keep the variables and the time range.
+/// Returns the links to the other dashboards. Following a link keeps the variables and the time range.
 fn links() -> Value {
     json!({
         "type": "dashboards", "title": "Holdfast", "tags": ["holdfast"], "asDropdown": true,

@@ -12,7 +12,7 @@ use super::{boards, query};
 
 pub const PROMTOOL: &str = "promtool";
 
-/// The rule files, or their test files if `tests` is set.
+/// Returns the rule files. If `tests` is set, returns the files with the rules' tests instead.
 pub fn yaml(tests: bool) -> anyhow::Result<Vec<PathBuf>> {
     let folder = super::rules();
     let entries = std::fs::read_dir(&folder).with_context(|| format!("cannot read {}", folder.display()))?;
@@ -24,7 +24,7 @@ pub fn yaml(tests: bool) -> anyhow::Result<Vec<PathBuf>> {
     Ok(files)
 }
 
-/// Checks the rules, runs their tests, and checks the dashboards' queries.
+/// Checks the rules, runs the rules' tests, and checks the dashboards' queries.
 pub fn rules() -> anyhow::Result<()> {
     ensure!(step::installed(PROMTOOL), "promtool is missing: apt-get install prometheus");
     let run = |what: &str, arguments: &[&str], files: Vec<PathBuf>| {

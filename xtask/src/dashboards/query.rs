@@ -1,5 +1,5 @@
-//! Finds the selectors in PromQL text and adds label matchers to them. This is not a full parser; `promtool`
-//! checks the syntax.
+//! Finds the selectors in PromQL text and adds label matchers to each selector. This module is not a full
+//! parser; `promtool` checks the syntax.
 
 /// A metric name with its label matchers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -66,7 +66,8 @@ pub fn within(query: &str, labels: &str) -> String {
 /// Grafana's `$__rate_interval` for a scrape interval of one second.
 const RATE: &str = "15s";
 
-/// Replaces Grafana's variables, as if a user had selected the cluster `job` and a time range of `seconds`.
+/// Replaces Grafana's variables, as if a user had selected a cluster and a time range. `job` names the
+/// cluster, and `seconds` is the length of the range.
 pub fn chosen(query: &str, job: &str, seconds: f64) -> String {
     let range = format!("{}s", seconds.ceil());
     let choices = [

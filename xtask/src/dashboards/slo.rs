@@ -1,13 +1,14 @@
-//! The service level objectives, and the Prometheus rules that `cargo xtask dashboards write` generates from
-//! them: error ratios over several windows, and alerts for an error budget that burns too fast.
+//! The service level objectives (SLOs). `cargo xtask dashboards write` generates Prometheus rules from these
+//! objectives. The rules record error ratios over several windows, and alert when errors use up the error
+//! budget too fast.
 
 use std::fmt::Write as _;
 
 /// An objective for the share of good events over 30 days.
 struct Slo {
-    /// The value of the `slo` label on its recording rules.
+    /// The value of the `slo` label on the objective's recording rules.
     name: &'static str,
-    /// The name of its alerts, which is also a heading in the runbook.
+    /// The name of the objective's alerts. The runbook has a heading with the same name.
     alert: &'static str,
     summary: &'static str,
     /// The share of events that must be good.
@@ -16,7 +17,7 @@ struct Slo {
     all: &'static str,
     /// The counter of good events.
     good: &'static str,
-    /// No alert fires for this many bad events or fewer, however high the error ratio is.
+    /// An alert fires only if the number of bad events exceeds this value, regardless of the error ratio.
     tolerated_errors: u32,
     /// Whether the on-call engineer is paged when errors use up the error budget very quickly.
     pages: bool,
@@ -64,13 +65,13 @@ const ALL: [Slo; 4] = [
         all: r#"holdfast_queue_wait_seconds_count{queue!="drill"}"#,
         good: r#"holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}"#,
         tolerated_errors: 5,
-        // This is a staffing problem, which the on-call engineer cannot fix.
+        // Long waits are a staffing problem that the on-call engineer cannot fix.
         pages: false,
     },
 ];
 
-/// The burn-rate alerts. Each has a short window, a long window, a burn rate, and a flag for whether it is
-/// urgent. At a rate of 1, the error budget lasts 30 days. A rate of 14.4 uses 2% of the budget in an hour, a
+/// The burn-rate alerts. Each has a short window, a long window, a burn rate, and a flag that marks urgent
+/// alerts. At a rate of 1, the error budget lasts 30 days. A rate of 14.4 uses 2% of the budget in an hour, a
 /// rate of 6 uses 5% in six hours, a rate of 3 uses 10% in a day, and a rate of 1 uses 10% in three days.
 const BURNS: [(&str, &str, f64, bool); 4] =
     [("5m", "1h", 14.4, true), ("30m", "6h", 6.0, true), ("2h", "1d", 3.0, false), ("6h", "3d", 1.0, false)];
@@ -79,9 +80,9 @@ const BURNS: [(&str, &str, f64, bool); 4] =
 const QUICK: [&str; 5] = ["5m", "30m", "1h", "2h", "6h"];
 const SLOW: [&str; 3] = ["1d", "3d", "30d"];
 
-/// The number of samples that measure a long window's coverage, which is the fraction of it that has data.
-/// Paging alerts multiply the error ratio by the coverage, so that one bad minute in a new cluster does not
-/// count as a bad hour.
+/// The number of samples per long window for measuring coverage. Coverage is the fraction of the window that
+/// has data. Alerts that page an engineer multiply the error ratio by the coverage, so that one bad minute in
+/// a new cluster does not count as a bad hour.
 const COVERAGE_SAMPLES: u32 = 60;
 
 /// Aggregates by cluster. A cluster is identified by its namespace and job.
@@ -121,8 +122,8 @@ impl Slo {
         let _ = writeln!(out, "        expr: |-\n          {expr}");
     }
 
-    /// Records the error ratio over a window. For an alert's long window, it also records the error count,
-    /// and the share of the window that has data.
+    /// Records the error ratio over a window. For an alert's long window, also records the error count and
+    /// the coverage.
     fn record(&self, out: &mut String, window: &str) {
         let all = self.all;
         let good = self.good;
@@ -185,7 +186,7 @@ impl Slo {
         }
     }
 
-    /// The alert condition: both windows exceed the burn rate, and the error count exceeds
+    /// The alert condition: the burn rate exceeds `factor` in both windows, and the error count exceeds
     /// `tolerated_errors`.
     fn burns(&self, quick: &str, long: &str, factor: f64) -> String {
         let name = self.name;
@@ -207,7 +208,7 @@ impl Slo {
 fn seconds(window: &str) -> u32 {
     let (count, unit) = window.split_at(window.len() - 1);
     let unit = if unit == "d" { 86_400 } else { 3_600 };
-    count.parse::<u32>().expect("a number of days or hours") * unit
+    count.parse::<u32>().expect("a window must be a number of days or hours") * unit
 }
 
 /// Rounds to six decimals, to hide floating-point error.

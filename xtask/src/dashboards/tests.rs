@@ -27,7 +27,7 @@ fn alerts() -> Vec<(String, String)> {
 fn generated_files_are_up_to_date() {
     for (file, text) in files() {
         let stored = std::fs::read_to_string(&file).unwrap_or_default();
-        assert!(stored == text, "{} is out of date: cargo xtask dashboards write", file.display());
+        assert!(stored == text, "{} is out of date: run `cargo xtask dashboards write`", file.display());
     }
 }
 
@@ -38,7 +38,7 @@ fn every_metric_of_rules_and_panels_exists() {
 }
 
 #[test]
-fn a_wrong_metric_or_label_is_found() {
+fn an_unknown_metric_or_label_is_reported() {
     let known = Known::read().unwrap();
     let misses = |query: &str| selectors(query).into_iter().find_map(|one| known.misses(one));
     assert_eq!(misses("rate(holdfast_send_seconds_count{outcome=\"ok\", job=\"a\"}[5m])"), None);
@@ -64,7 +64,7 @@ fn every_alert_has_a_complete_runbook_section() {
     }
     let names: BTreeSet<&str> = alerts.iter().map(|(alert, _)| alert.as_str()).collect();
     let dead: Vec<_> = sections.keys().filter(|name| !names.contains(*name)).collect();
-    assert!(dead.is_empty(), "no such alerts: {dead:?}");
+    assert!(dead.is_empty(), "the runbook describes alerts that do not exist: {dead:?}");
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn no_stat_panel_is_green_in_a_total_outage() {
         for panel in board["panels"].as_array().unwrap().iter().filter(|panel| panel["type"] == "stat") {
             let title = panel["title"].as_str().unwrap();
             let target = &panel["targets"][0];
-            // The values while the only node runs, and after it has stopped.
+            // The panel's expected values before and after the cluster's only node stops.
             let (before, after) = match title {
                 "Nodes up" => (Some(1.0), Some(0.0)),
                 "Alerts" => (Some(0.0), Some(1.0)),

@@ -1,5 +1,5 @@
-//! `cargo xtask demo`: builds Holdfast, starts one node with the demo configuration, and prints its URLs. The
-//! node's data is in the build directory, unless `--data` is set.
+//! `cargo xtask demo`: builds Holdfast, starts one node with the demo configuration, and prints the node's
+//! URLs. The node's data is in the build directory, unless `--data` is set.
 
 mod balancer;
 mod cluster;
@@ -25,8 +25,8 @@ const FLOWS: &str = "
 Emails and CRM requests are printed here.
 ";
 
-/// The files in `config` from which `--channels` builds its configuration. The simulator's TOML tables are
-/// appended to them.
+/// The files in `config` from which `--channels` builds its configuration. The configuration also includes
+/// the simulator's TOML tables.
 const CHANNELS_CENTER: [&str; 4] = ["demo.toml", "demo-flow.toml", "demo-routing.toml", "demo-channels.toml"];
 /// A message template that is approved for the simulated WhatsApp account.
 const TEMPLATE: &str = r#"
@@ -51,24 +51,26 @@ pub struct Args {
     /// Data directory [default: demo in the build directory]
     #[arg(long, value_name = "DIR")]
     data: Option<PathBuf>,
-    /// Run the example flows, with a bot, a CRM and a mail server, instead of the demo services; needs Python
+    /// Run the example flows instead of the demo services. Starts a bot, a CRM and a mail server; needs
+    /// Python
     #[arg(long)]
     flows: bool,
     /// Add WhatsApp, SMS and the other messaging channels, with simulated providers and a phone page
     #[arg(long, conflicts_with = "flows")]
     channels: bool,
-    /// Start three empty nodes, and a page that kills and freezes them during a chat. Starts Cassandra,
-    /// which needs Java 17 and Maven, unless HOLDFAST_CASSANDRA=host:port names one
+    /// Start three empty nodes, and a page on which you can kill and freeze nodes during a chat. Also starts
+    /// Cassandra (needs Java 17 and Maven), unless HOLDFAST_CASSANDRA=host:port names an existing server
     #[arg(long, conflicts_with_all = ["flows", "channels", "serve", "fresh"])]
     cluster: bool,
-    /// The cluster's port for customers; staff use this port + 1, ops + 2, and the fault control page + 10
+    /// The cluster's port for customers. Add 1 for the staff port, 2 for the ops port, and 10 for the page
+    /// that injects faults
     #[arg(long, default_value_t = 7080, requires = "cluster")]
     #[arg(value_parser = clap::value_parser!(u16).range(1..65_500))]
     port: u16,
-    /// Use this binary instead of building one
+    /// Use this binary instead of building Holdfast
     #[arg(long, value_name = "FILE")]
     binary: Option<PathBuf>,
-    /// Port of the page that simulates a customer's phone; after changing it, start with --fresh
+    /// Port of the page that simulates a customer's phone; after changing the port, start with --fresh
     #[arg(long, default_value_t = 7090, value_name = "PORT")]
     phone_port: u16,
     /// Delete the data of earlier runs first
@@ -85,7 +87,7 @@ pub struct Args {
     serve: Vec<String>,
 }
 
-/// Builds Holdfast and replaces this process with the node, so that Ctrl-C reaches it.
+/// Builds Holdfast and replaces this process with the node, so that Ctrl-C reaches the node.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let profile = if args.release { Profile::Release } else { Profile::Debug };
     let binary = match &args.binary {
@@ -106,7 +108,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         std::fs::remove_dir_all(&data).with_context(|| format!("{} cannot be removed", data.display()))?;
     }
     let mut node = Command::new(binary);
-    // The simulator's credentials are public. Suppress the warnings about them, which would bury the URLs.
+    // The simulator's credentials are public. Suppress the resulting warnings, so that the URLs are easy to
+    // find in the output.
     let level = if args.channels { "warn,holdfast_core::shard::config::versions=error" } else { "warn" };
     node.args(["serve", "--log-format", "text", "--log-level", level, "--data"]);
     node.arg(&data);
@@ -150,8 +153,8 @@ fn run_with_channels(args: &Args, mut node: Command, simulator: &Path) -> anyhow
     Ok(())
 }
 
-/// The loopback address of a listener. Uses the port that `flag` sets in the arguments for `holdfast serve`,
-/// or else `default`.
+/// The loopback address of a listener. The port comes from the option `flag` in the arguments for `holdfast
+/// serve`. Without that option, the port is `default`.
 fn listener(args: &Args, flag: &str, default: u16) -> SocketAddr {
     let mut words = args.serve.iter().flat_map(|argument| argument.split('='));
     let given = words.find(|word| *word == flag).and_then(|_| words.next()?.parse::<SocketAddr>().ok());

@@ -1,7 +1,7 @@
 //! Partitions nodes with nftables. All nodes share one IP address, so the rules identify a node's incoming
-//! connections by port. They identify its outgoing connections by a connection mark that is derived from the
-//! node's Unix group id. Packets are dropped on input. A separate cleanup process removes the rules when this
-//! process exits, even if this process is killed.
+//! connections by port. Outgoing connections are identified by a connection mark that is derived from the
+//! node's Unix group id. Packets are dropped on input. A separate cleanup process removes the rules when the
+//! drill exits or is killed.
 
 use std::fmt::Write as _;
 use std::process::{Child, Command, Stdio};
@@ -12,7 +12,7 @@ use holdfast_testkit::cluster::plan::{NodeSlot, Plan};
 
 /// The port of Cassandra.
 const CQL: u16 = 9042;
-/// Matches a port as the source and as the destination.
+/// The nftables keywords for the source port and the destination port.
 const BOTH: [&str; 2] = ["sport", "dport"];
 
 /// The destination that a partition makes unreachable for a node.
@@ -20,7 +20,8 @@ const BOTH: [&str; 2] = ["sport", "dport"];
 pub enum From {
     /// The other nodes.
     Peers,
-    /// The other nodes, in one direction only: they receive the node's packets, but it receives none.
+    /// The other nodes, in one direction only: the node can send packets to its peers, but receives no
+    /// packets from them.
     PeersInbound,
     /// Cassandra.
     Store,
@@ -28,14 +29,15 @@ pub enum From {
     Clients,
 }
 
-/// A guard for the nftables rules that mark and block the nodes' packets. Dropping it removes the rules.
+/// A guard for the nftables rules that mark and block the nodes' packets. The guard's destructor removes the
+/// rules.
 pub struct Cuts {
     table: String,
     cleanup: Child,
 }
 
 impl Cuts {
-    /// Installs the rules that mark each node's connections. Call it before any node starts.
+    /// Installs the rules that mark each node's connections. Must be called before any node starts.
     pub fn begin(plan: &Plan) -> anyhow::Result<Self> {
         let table = format!("holdfast_drill_{}", plan.first_port());
         // Start the cleanup process first, so that no rule can be left behind.
@@ -98,7 +100,7 @@ impl Cuts {
 
 impl Drop for Cuts {
     fn drop(&mut self) {
-        // The cleanup process runs when its standard input closes.
+        // The cleanup process removes the rules when its standard input closes.
         drop(self.cleanup.stdin.take());
         if !self.cleanup.wait().is_ok_and(|status| status.success()) {
             eprintln!("!!! nftables rules of {} may remain: see nft list ruleset", self.table);
@@ -116,13 +118,13 @@ fn replace_table(table: &str, chain: &str) -> String {
 }
 
 /// Starts the cleanup process, which removes both tables when its standard input closes. The input closes at
-/// the latest when this process exits. The cleanup process runs in a new session, so that Ctrl-C does not
-/// reach it.
+/// the latest when this process exits. The cleanup process runs in a new Unix session, which Ctrl-C does not
+/// reach.
 fn cleanup(table: &str) -> anyhow::Result<Child> {
     let one = replace_table(table, "");
     let two = replace_table(&format!("{table}_cut"), "");
     let gone = format!("{one}delete table inet {table}\n{two}delete table inet {table}_cut\n");
-    ensure!(is_root(), "cutting links needs root");
+    ensure!(is_root(), "network partitions need root");
     let script = format!("cat > /dev/null; printf '%s' \"$RULES\" | {} -f -", nft::program()?);
     let mut cleanup = Command::new("setsid");
     cleanup.args(["sh", "-c", &script]).env("RULES", gone).stdin(Stdio::piped());
@@ -136,8 +138,9 @@ mod tests {
 
     fn rules(from: &[From]) -> Vec<String> {
         let store = Store::at("127.0.0.1:9042".to_owned(), 1, "somewhere");
-        let plan = Plan::allocate("a-folder".into(), ("holdfast".into(), store), 3).expect("free ports");
-        let (table, cleanup) = ("t".to_owned(), Command::new("true").spawn().expect("a process"));
+        let plan =
+            Plan::allocate("a-folder".into(), ("holdfast".into(), store), 3).expect("expected free ports");
+        let (table, cleanup) = ("t".to_owned(), Command::new("true").spawn().expect("`true` must start"));
         let text = Cuts { table, cleanup }.rules(&plan, plan.nodes[1], from);
         let port =
             |text: &str, slot: NodeSlot, word: &str| text.replace(&slot.peer().port().to_string(), word);

@@ -1,5 +1,5 @@
-//! `cargo xtask drill`: injects faults into its own cluster while clients chat. The crate `holdfast-pauses`
-//! evaluates pauses and failures, as it does for `holdfast drill`, and `holdfast load` verifies the messages.
+//! `cargo xtask drill`: starts a cluster, and injects faults while clients chat. `holdfast load` verifies the
+//! messages. The crate `holdfast-pauses` evaluates pauses and failures, both here and in `holdfast drill`.
 
 mod address;
 mod channels;
@@ -46,15 +46,16 @@ pub struct Args {
 enum What {
     /// Measure failover pauses while nodes are killed, frozen, restarted, added and removed
     Takeover(Takeover),
-    /// Fail, isolate and restore each of three sites, with network latency between them; needs root
+    /// Simulate three sites with network latency, and fail, isolate and restore each site; needs root
     Site(site::Args),
     /// Verify messaging channels and event webhooks while nodes are killed and providers misbehave
     Channels(channels::Args),
-    /// Verify reports, exports and search after conversations during which nodes were killed
+    /// Kill nodes during conversations, then verify reports, exports and search
     Reports(reports::Args),
-    /// Erase a contact while nodes are killed, then search every store, index and export for its data
+    /// Erase a contact while nodes are killed, then search every store, index and export for the contact's
+    /// data
     Erasure(erasure::Args),
-    /// Move generated history from the embedded store to Cassandra, and compare the two
+    /// Move generated history from the embedded store to Cassandra, and compare the two stores
     Move(records::Args),
     /// Upgrade from the previous release under load, roll back, upgrade again and raise the storage level
     Upgrade(upgrade::Args),
@@ -66,14 +67,16 @@ enum What {
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "A pause is the time from a message's intended send time to its acknowledgement. Each session contributes its
-longest pause in the window. All figures are in takeover.json and rounds.json in target/drill. Each cluster
-setup has a subdirectory with a chart (takeover.svg), the history and the node logs. To use an existing
-Cassandra, set HOLDFAST_CASSANDRA=host:port,... Exits with 1 if a measurement exceeds its limit, or if the
-check of the recorded history finds a violation, such as a lost or duplicated message.
+longest pause in the measurement window.
 
-During each fault, every node also owns a bot flow, a parked chat and a channel conversation, which are
+All figures are in takeover.json and rounds.json in target/drill. Each cluster setup has a subdirectory with
+a chart (takeover.svg), the history and the node logs. To use an existing Cassandra, set
+HOLDFAST_CASSANDRA=host:port,... Exits with 1 if a measurement exceeds its limit, or if the check of the
+recorded history finds a violation, such as a lost or duplicated message.
+
+During each fault, every node also owns a bot flow, a parked chat and a channel conversation. All three are
 verified afterwards. The channel check needs the provider simulator in the same directory as the --binary
-file. Without it, the check is skipped, and the summary says so.
+file. Without the simulator, the drill skips that check and notes the omission in the summary.
 
 Examples:
   cargo xtask drill takeover
@@ -98,26 +101,28 @@ pub struct Takeover {
     /// Number of Cassandra servers
     #[arg(long, default_value_t = 1, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=3))]
     cassandra: u8,
-    /// Warm-up seconds; Cassandra's JIT needs two to three minutes with three servers on two cores
+    /// Seconds of warm-up. With three Cassandra servers on two cores, JIT compilation takes two to three
+    /// minutes
     #[arg(long, default_value_t = 180, value_name = "SECONDS")]
     warm_up: u64,
-    /// Unmeasured rounds per scenario, to warm up Cassandra's JIT for failovers (`silent` always warms up)
+    /// Unmeasured rounds per scenario, to warm up Cassandra's JIT for failovers. The scenario `silent` always
+    /// includes a warm-up
     #[arg(long, default_value_t = 0, value_name = "N")]
     practice: u32,
     /// Length in seconds of the measurement windows before and after a fault
     #[arg(long, default_value_t = 10, value_name = "SECONDS")]
     window: u64,
-    /// Measure the baseline before the fault in every Nth round
+    /// In every Nth round, also measure the pauses before the fault, as a baseline
     #[arg(long, default_value_t = 5, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     quiet_every: u32,
-    /// For `upgrade`: the newer binary, which replaces --binary [default: a build that simulates a later
+    /// For `upgrade`: the binary to which the nodes are upgraded [default: a build that simulates a later
     /// release]
     #[arg(long, value_name = "FILE")]
     later: Option<PathBuf>,
     /// For `crowd`: the number of simulated agents who sign in and send the same requests as the agent UI
     #[arg(long, default_value_t = 0, value_name = "N")]
     desks: usize,
-    /// The nodes' `store.cassandra.write_pace_ms`
+    /// The value of the nodes' setting `store.cassandra.write_pace_ms`
     #[arg(long, value_name = "MS")]
     write_pace: Option<u8>,
     /// Print every round and figure, not only the summary
@@ -140,7 +145,7 @@ fn folder() -> PathBuf {
     step::target().join("drill")
 }
 
-/// Runs the selected drill, and exits with status 1 if a limit was missed.
+/// Runs the selected drill, and exits with status 1 if a figure violates its limit.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let report = match &args.what {
         What::Takeover(args) => takeover(args)?,
@@ -159,7 +164,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 }
 
 fn takeover(args: &Takeover) -> anyhow::Result<Report> {
-    // Build the later release first, because Cargo writes both builds to the same path.
+    // Cargo writes the later release and the normal binary to the same path. Build the later release first,
+    // so that the normal binary remains at that path.
     let upgrades = args.scenarios().contains(&Scenario::Upgrade);
     let next = match &args.later {
         Some(later) => {
@@ -190,7 +196,7 @@ fn takeover(args: &Takeover) -> anyhow::Result<Report> {
     Ok(report)
 }
 
-/// Adds the results of one testbed to the report.
+/// Adds the results of one testbed (a cluster setup and its scenarios) to the report.
 fn add_testbed(report: &mut Report, testbed: &Testbed, results: &Results) -> anyhow::Result<()> {
     let setup = testbed.setup.name();
     if let Some(error) = &results.broken {

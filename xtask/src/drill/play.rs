@@ -1,5 +1,5 @@
-//! The load of a drill. One `holdfast load` process runs during all faults, and then reports its verdict on
-//! whether the messages were delivered correctly.
+//! The load of a drill. One `holdfast load` process runs during all faults, and then reports whether the
+//! messages were delivered correctly.
 
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -13,20 +13,21 @@ use holdfast_testkit::wait::{now, pause};
 use super::address::Haproxy;
 use crate::load::center;
 
-/// The `--duration` of the load run in seconds. It is longer than any drill, because a signal ends the run.
+/// The `--duration` of the load run in seconds. The duration exceeds that of any drill, so that the run
+/// continues until the drill stops it with a signal.
 const DURATION: &str = "86400";
-/// The timeout for the first acknowledgements. It is also how long the load run may go without progress while
-/// reading the transcripts at the end.
+/// The timeout for the first acknowledgements. The same timeout limits how long the load run may go without
+/// progress while it reads the transcripts at the end.
 const TIMEOUT: Duration = Duration::from_secs(300);
 
-/// The name of the file for progress lines, which is in the same directory as the history file.
+/// The name of the file for progress lines. The file is in the same directory as the history file.
 const PROGRESS: &str = "load.log";
 
 /// The number of output lines that are printed for a failed run.
 const PRINTED_LINES: usize = 80;
 
 /// The time that clients need to reconnect to their original nodes after [`LoadProcess::rebalance_clients`].
-/// Each client checks for that signal once a second.
+/// Each client checks once a second whether it should reconnect.
 const RETURN_TIME: Duration = Duration::from_secs(3);
 
 /// The options for the simulated customers and agents.
@@ -38,13 +39,14 @@ pub struct People {
     /// Total sends per second (open loop)
     #[arg(long, default_value_t = 100.0, value_name = "N")]
     pub rate: f64,
-    /// Number of listening agents
+    /// Number of agents who receive the customers' messages
     #[arg(long, default_value_t = 20, value_name = "N")]
     pub agents: u32,
     /// Concurrent sessions in the crowd scenario
     #[arg(long, default_value_t = 5_000, value_name = "N")]
     pub crowd: u32,
-    /// Number of sessions in which customers send [default: all; one in twenty in the crowd scenario]
+    /// Number of sessions in which customers send messages [default: all; one in twenty in the crowd
+    /// scenario]
     #[arg(long, value_name = "N")]
     pub talkers: Option<u32>,
     /// Total sends per second in the growth scenario
@@ -55,9 +57,9 @@ pub struct People {
     pub transport: String,
 }
 
-/// Returns a `holdfast load` command that runs until it is signalled. Its clients connect through the load
-/// balancer if there is one, and otherwise directly to all nodes. The caller adds the options that select the
-/// conversations.
+/// Returns a `holdfast load` command that runs until it receives a signal. The simulated clients connect
+/// through the load balancer if there is one, and otherwise directly to all nodes. The caller adds the
+/// options that select the conversations.
 pub fn load(cluster: &Cluster, one: Option<&Haproxy>) -> Command {
     let mut load = Command::new("setpriv");
     // Kill the load run when this process exits, for example after Ctrl-C.
@@ -70,7 +72,7 @@ pub fn load(cluster: &Cluster, one: Option<&Haproxy>) -> Command {
     load.args(["--duration", DURATION, "--agents-prefix", center::PREFIX]);
     load.env("HOLDFAST_LOAD_PASSWORD", center::PASSWORD);
     if let Some(key) = &cluster.plan.key {
-        // These options let the run poll shard ownership, so that it fails if a shard has two owners.
+        // These options let the run poll shard ownership, so that the run fails if a shard has two owners.
         let nodes = cluster.plan.nodes.iter();
         load.args(nodes.flat_map(|slot| ["--ops-url".to_owned(), format!("http://{}", slot.ops())]));
         load.env("HOLDFAST_ADMIN_KEY", key);
@@ -84,7 +86,7 @@ pub struct LoadProcess {
     output_file: PathBuf,
     history: PathBuf,
     ended: bool,
-    /// The nodes to which clients first connect. Clients are assigned to them round-robin.
+    /// The nodes to which clients first connect, in round-robin order.
     pub homes: Vec<u8>,
 }
 
@@ -119,7 +121,8 @@ impl LoadProcess {
         Self::of(load, homes, history)
     }
 
-    /// Starts a command from [`load`], to which the caller has added the conversation options.
+    /// Starts a command that [`load`] returned. The caller must first add the options that select the
+    /// conversations.
     pub fn of(mut load: Command, homes: Vec<u8>, history: &Path) -> anyhow::Result<Self> {
         let output_file = history.with_file_name("load.out");
         let progress = history.with_file_name(PROGRESS);
@@ -130,27 +133,30 @@ impl LoadProcess {
         Ok(Self { process, output_file, history: history.to_owned(), ended: false, homes })
     }
 
-    /// Waits until at least `least` messages have been acknowledged.
+    /// Waits until the number of acknowledged messages reaches `least`.
     pub fn acknowledges(&mut self, cluster: &Cluster, least: f64) -> anyhow::Result<()> {
         let began = now();
         let name = "holdfast_sends_acknowledged_total";
         let scrapes = || cluster.nodes().filter_map(|node| node.snapshot().ok());
         while scrapes().map(|snapshot| snapshot.sum(name, "")).sum::<f64>() < least {
             self.alive()?;
-            ensure!(began.elapsed() < TIMEOUT, "nothing was acknowledged within {TIMEOUT:?}");
+            ensure!(began.elapsed() < TIMEOUT, "fewer than {least} sends were acknowledged in {TIMEOUT:?}");
             pause(Duration::from_millis(200));
         }
         Ok(())
     }
 
-    /// Waits until the public listeners have at least `sessions` connections.
+    /// Waits until the number of connections to the public listeners reaches `sessions`.
     pub fn wait_for_connections(&mut self, cluster: &Cluster, sessions: f64) -> anyhow::Result<()> {
         let began = now();
         let name = "holdfast_connections";
         let scrapes = || cluster.nodes().filter_map(|node| node.snapshot().ok());
         while scrapes().map(|snapshot| snapshot.sum(name, "\"public\"")).sum::<f64>() < sessions {
             self.alive()?;
-            ensure!(began.elapsed() < TIMEOUT, "{sessions} customers did not connect within {TIMEOUT:?}");
+            ensure!(
+                began.elapsed() < TIMEOUT,
+                "fewer than {sessions} customers connected within {TIMEOUT:?}"
+            );
             pause(Duration::from_millis(500));
         }
         eprintln!("    {sessions} customers connected after {:.0} s", began.elapsed().as_secs_f64());
@@ -193,8 +199,8 @@ impl LoadProcess {
         Ok(())
     }
 
-    /// Makes the clients reconnect to their original nodes. This is needed because a fault moves all clients
-    /// to the surviving nodes.
+    /// Makes the clients reconnect to their original nodes. Otherwise, the clients would stay on the nodes
+    /// that survived the last fault.
     pub fn rebalance_clients(&mut self) -> anyhow::Result<()> {
         self.alive()?;
         let asked = Command::new("kill").args(["-USR1", &self.process.id().to_string()]).status()?;
@@ -218,8 +224,8 @@ impl LoadProcess {
                 }
                 return Ok((status.success(), last_line(&self.output_file)));
             }
-            // An hour's run has ten thousand transcripts to read, so the timeout restarts whenever the
-            // history grows.
+            // Reading can outlast the timeout, because a one-hour run has ten thousand transcripts. Restart
+            // the timeout whenever the history grows.
             let written = std::fs::metadata(&self.history).map_or(0, |history| history.len());
             if written > length {
                 (last_progress, length) = (now(), written);
@@ -229,7 +235,7 @@ impl LoadProcess {
         }
     }
 
-    /// Prints the run's findings, because its files may not be accessible, for example in CI.
+    /// Prints the run's findings, because the output file may not be accessible, for example in CI.
     fn print_findings(&self) {
         let output = std::fs::read_to_string(&self.output_file).unwrap_or_default();
         output.lines().take(PRINTED_LINES).for_each(|line| eprintln!("    {line}"));

@@ -7,11 +7,11 @@ use clap::ValueEnum;
 /// A fault or a maintenance operation that a drill performs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
 pub enum Scenario {
-    /// SIGKILL a follower that owns sessions
+    /// SIGKILL a Raft follower that owns sessions
     KillFollower,
     /// SIGKILL the Raft leader
     KillLeader,
-    /// SIGSTOP a node that owns sessions; resume it after ten seconds
+    /// SIGSTOP a node that owns sessions; resume the node after ten seconds
     Stop,
     /// SIGKILL two of five nodes within 100 ms
     TwoInARow,
@@ -19,7 +19,7 @@ pub enum Scenario {
     RestartAll,
     /// SIGTERM and restart each node in turn
     Rolling,
-    /// Upgrade each node in turn to a release with unknown events and messages, then roll back
+    /// Upgrade each node in turn to a release that adds event and message types, then roll back
     Upgrade,
     /// Add a node, then remove it
     AddRemove,
@@ -39,7 +39,7 @@ pub enum Scenario {
     AddressEdgeStop,
     /// Behind a load balancer: isolate the customers' node for ten seconds
     AddressEdgeCut,
-    /// SIGKILL a node with many clients (--crowd), few of which send (--talkers)
+    /// SIGKILL a node with many clients (--crowd), few of which send messages (--talkers)
     Crowd,
     /// SIGKILL a node and one of three Cassandra servers at once
     ZoneKill,
@@ -47,9 +47,9 @@ pub enum Scenario {
     ZoneStop,
     /// SIGSTOP all Cassandra servers, briefly (like a GC pause) or for ten seconds
     StoreHangs,
-    /// Wipe all Raft directories under the running nodes, then bootstrap a new cluster
+    /// Wipe the Raft directories of all nodes while they run, then bootstrap a new cluster
     Wiped,
-    /// Corrupt one conversation's journal, then kill its owner three times
+    /// Corrupt one conversation's journal, then kill the journal's owner three times
     Poison,
     /// No fault: measure the cost of Raft at idle and at full load (--full-rate)
     FullLoad,
@@ -66,9 +66,9 @@ pub enum Setup {
     Silence,
     /// Clients that know only the address of a load balancer.
     Address,
-    /// Many clients, of which few send.
+    /// Many clients, few of which send messages.
     Crowd,
-    /// Three Cassandra servers, which fail together with the nodes.
+    /// Three Cassandra servers. A server and a node fail together, as in the outage of a zone.
     Zone,
     /// Nodes whose Raft disks are wiped.
     Wiped,
@@ -122,7 +122,8 @@ impl Scenario {
         matches!(self, Self::AddressEdge | Self::AddressEdgeStop | Self::AddressEdgeCut)
     }
 
-    /// Whether the scenario only slows the cluster down, in which case clients should keep their connections.
+    /// Whether the scenario only slows the cluster down. In such a scenario, clients should keep their
+    /// connections.
     pub fn is_slowdown(self) -> bool {
         matches!(self, Self::Busy | Self::StoreHangs)
     }
@@ -136,8 +137,8 @@ impl Scenario {
         }
     }
 
-    /// How long the fault is observed, given the default `window`. Some scenarios need longer, such as a
-    /// restart of all nodes.
+    /// How long the fault is observed, given the default `window`. Some scenarios, such as a restart of all
+    /// nodes, need a longer window.
     pub fn window(self, window: Duration) -> Duration {
         match self {
             Self::RestartAll | Self::Wiped => window.max(Duration::from_secs(30)),

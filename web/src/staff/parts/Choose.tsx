@@ -1,7 +1,7 @@
 /**
  * A combobox that selects one item of a long list, such as a queue, a colleague or a disposition. Typing an
- * item's whole name selects it too. The list is a popover, so that a scrolling parent element does not clip
- * it.
+ * item's whole name also selects the item. The list is a popover, so that a scrolling parent element cannot
+ * clip the list.
  */
 
 import { useSignal } from "@preact/signals";
@@ -16,7 +16,7 @@ import "./parts.css";
 export interface Choice {
   value: string;
   label: string;
-  /** A second text that is searched too, and distinguishes choices with the same label. */
+  /** Secondary text that distinguishes choices with the same label. The search includes this text. */
   hint?: string;
   group?: string;
   /** Shown in place of the hint, and not searched. */
@@ -28,7 +28,7 @@ const SHOWN = 50;
 
 /**
  * Returns the choices that contain every word of `text`. Exact matches come first. Within a group, labels
- * that start with the first word come before the others. Pure.
+ * that start with the first word come before the other labels.
  */
 export function find<Row extends Choice>(choices: readonly Row[], text: string): Row[] {
   const words = fold(text).split(/\s+/);
@@ -49,7 +49,7 @@ export const meant = <Row extends Choice>(choices: readonly Row[], text: string)
   choices.find(({ value, label }) => [value, label].some((name) => fold(name) === fold(text)));
 
 interface ChooseProps {
-  /** The name of the form field. Its value is the typed text, or the label of the choice. */
+  /** The name of the form field. The field's value is the typed text, or the label of the selected choice. */
   name: string;
   label: string;
   choices: readonly Choice[];
@@ -66,8 +66,8 @@ export function Choose({ name, label, choices, text, onText, hint, trouble, onCh
   const id = useId();
   const isOpen = useSignal(false);
   const { anchor: field, box } = usePopover<HTMLInputElement, HTMLDivElement>({ isOpen: isOpen.value, hasAnchorWidth: true });
-  // Reopening a field that already holds a choice lists all rows. Text that the user types always filters the
-  // rows, even if it is a complete name.
+  // Reopening a field that already holds a choice lists all rows. Typing always filters the rows, even if the
+  // typed text is a complete name.
   const isTyped = useSignal(false);
   const isChosen = !isTyped.value && meant(choices, text) !== undefined;
   const matches = find(choices, isChosen ? "" : text);

@@ -1,4 +1,7 @@
-/** A button that opens a menu or a small form in a native popover. Escape or a click outside closes it. */
+/**
+ * A button that opens a menu or a small form in a native popover. Escape or a click elsewhere closes the
+ * popover.
+ */
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
@@ -20,7 +23,7 @@ interface MenuProps {
   class?: string;
   /** Renders the content only while the popover is open. */
   lazy?: boolean;
-  /** The button's text, if it differs from the label. */
+  /** The button's text. Defaults to the label. */
   text?: string;
   onToggle?: (isOpen: boolean) => void;
   children: ComponentChildren;

@@ -1,4 +1,4 @@
-/** The table of queues, with the most urgent queue first. A queue's name links to its conversations. */
+/** The table of queues, with the most urgent queue first. Each name links to the queue's conversations. */
 
 import type { QueueRow } from "../../api/index.ts";
 import { queueTitle } from "../../staff/choices.ts";
@@ -89,7 +89,7 @@ function Queue({ row, trend }: { row: QueueRow; trend: Trend }) {
 const WIDTH = 110;
 const HEIGHT = 20;
 
-/** A sparkline of the number of waiting customers, with gaps where the page was not open. */
+/** A sparkline of the number of waiting customers, with gaps for the minutes when the page was closed. */
 function Hour({ counts }: { counts: readonly (number | undefined)[] }) {
   const most = Math.max(0, ...counts.map((count) => count ?? 0));
   const step = WIDTH / (counts.length - 1);

@@ -1,10 +1,10 @@
-/** Sorts and groups the queues and agents of the server's board. Pure. */
+/** Pure functions that sort and group the queues and agents on the supervisor's board. */
 
 import type { AgentRow, OpenRow, QueueRow } from "../../api/index.ts";
 
 /**
- * Sorts queues by their longest wait. Among queues with equal waits, those without a ready agent come first,
- * and then those with the most waiting customers.
+ * Sorts queues by their longest wait. In a tie, a queue without a ready agent comes first. Remaining ties are
+ * broken by the number of waiting customers.
  */
 export function worstFirst(queues: readonly QueueRow[]): QueueRow[] {
   const since = ({ longest_since: at }: QueueRow) => (at ? Date.parse(at) : Number.POSITIVE_INFINITY);
@@ -16,16 +16,16 @@ export function worstFirst(queues: readonly QueueRow[]): QueueRow[] {
 }
 
 /**
- * Whether a conversation is still work for the team. Returns false for a closed conversation without an
- * agent, which only waits for the customer to answer a survey.
+ * Whether the team still has to work on a conversation. Returns false for a closed conversation that has no
+ * agent. Such a conversation only waits for the customer to answer a survey.
  */
 export const isActive = ({ state, agent }: OpenRow): boolean => state === "online" || !!agent;
 
 export type Group = "look" | "room" | "full" | "away";
 
 /**
- * Groups agents by availability. The `look` group needs a supervisor's attention: its agents are signed out
- * but still have conversations, which nobody is answering. Other signed-out agents are omitted.
+ * Groups agents by availability. The `look` group needs a supervisor's attention: its agents have signed out
+ * and left conversations unattended. Other signed-out agents are omitted.
  */
 export function groups(agents: readonly AgentRow[]): Map<Group, AgentRow[]> {
   const out = new Map<Group, AgentRow[]>([

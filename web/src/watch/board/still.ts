@@ -1,6 +1,6 @@
 /**
- * Freezes a list's order while the pointer is over the list or the keyboard focus is in it, so that the user
- * does not click the wrong row.
+ * Freezes a list's order while the list is under the pointer or has the keyboard focus, so that the user does
+ * not click the wrong row.
  */
 
 import { useSignal } from "@preact/signals";
@@ -8,11 +8,11 @@ import { useRef } from "preact/hooks";
 
 export interface Still<Row> {
   row: Row;
-  /** The row has left the list, and is shown only until the list is unfrozen. */
+  /** Whether the row has been removed from the data. Such a row stays visible while the list is frozen. */
   gone: boolean;
 }
 
-/** Returns the rows in their previous order, followed by the new rows. Pure. */
+/** Returns the rows in their previous order, followed by the new rows. */
 export function hold<Row>(before: readonly Row[], rows: readonly Row[], keyOf: (row: Row) => string): Still<Row>[] {
   const fresh = new Map(rows.map((row) => [keyOf(row), row]));
   const stood = before.map((row) => {
@@ -24,8 +24,8 @@ export function hold<Row>(before: readonly Row[], rows: readonly Row[], keyOf: (
 }
 
 /**
- * Returns the rows to render, and the event handlers that freeze their order. `question` identifies the
- * list's filter. When the filter changes, the frozen order is discarded.
+ * Returns the rows to render, and the event handlers that freeze the order of the rows. `question` identifies
+ * the list's filter. When the filter changes, the frozen order is discarded.
  */
 export function useStill<Row>(rows: readonly Row[], keyOf: (row: Row) => string, question = "") {
   const isTouched = useSignal(false);
@@ -39,8 +39,7 @@ export function useStill<Row>(rows: readonly Row[], keyOf: (row: Row) => string,
   return {
     list,
     /**
-     * The event handlers for the rows' container. Only keyboard focus freezes the list; focus from a mouse
-     * click does not.
+     * The event handlers for the rows' container. Focus freezes the list only if it comes from the keyboard.
      */
     hands: {
       onPointerEnter: touch(true),

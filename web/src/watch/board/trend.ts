@@ -1,6 +1,6 @@
 /**
  * Records the number of waiting customers in each queue, per minute, for the last hour. The page collects the
- * samples itself, so there are none for the minutes in which it was closed.
+ * samples itself, so the trend has gaps for the minutes in which the page was closed.
  */
 
 import { signal } from "@preact/signals";
@@ -14,7 +14,7 @@ const MINUTE = 60_000;
 /** The highest number of waiting customers, keyed by queue and then by the minute since the Unix epoch. */
 export type Trend = Record<string, Record<number, number>>;
 
-/** Adds the board's current numbers to the trend, and drops samples that are older than an hour. Pure. */
+/** Adds the board's current numbers to the trend, and drops samples that are older than an hour. */
 export function grow(trend: Trend, queues: readonly QueueRow[], at: number): Trend {
   const minute = Math.floor(at / MINUTE);
   const next: Trend = {};
@@ -27,7 +27,7 @@ export function grow(trend: Trend, queues: readonly QueueRow[], at: number): Tre
 
 /**
  * Returns a queue's sample for each minute of the last hour, oldest first. A minute without a sample is
- * undefined. Pure.
+ * undefined.
  */
 export function minutes(trend: Trend, queue: string, at: number): (number | undefined)[] {
   const first = Math.floor(at / MINUTE) - SPAN + 1;

@@ -1,4 +1,4 @@
-/** Filters the board by unit. */
+/** Filters the supervisor's board by unit (a part of the contact center with its own queues and agents). */
 
 import type { Board } from "../../api/index.ts";
 import { choices, colleague } from "../../staff/choices.ts";

@@ -1,6 +1,6 @@
 /**
- * The wallboard: the key figures and the queues, readable across a room. It runs unattended, so it reconnects
- * and renews its sign-in by itself. It also reloads every night to get the current release.
+ * The wallboard: the key figures and the queues, readable across a room. The page runs unattended, so it
+ * reconnects and renews its sign-in automatically. It also reloads every night to get the current release.
  */
 
 import { useSignal } from "@preact/signals";
@@ -24,8 +24,8 @@ import { ServiceLevel, Today } from "./Today.tsx";
 import "./wall.css";
 
 /**
- * The maximum number of queues that are shown, so that they stay readable from a distance. The most urgent
- * queues are chosen.
+ * The wallboard shows only this many of the most urgent queues, so that the table stays readable from a
+ * distance.
  */
 const ROWS = 8;
 
@@ -145,7 +145,7 @@ function Queue({ row: { queue, waiting, longest_since: since, ready }, today }: 
 
 /**
  * Keeps the screen on. Browsers release the wake lock when the page is hidden, so the page requests the lock
- * again whenever it becomes visible.
+ * again on becoming visible.
  */
 function stayAwake(): () => void {
   const keep = () => {

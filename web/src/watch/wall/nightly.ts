@@ -1,6 +1,4 @@
-/**
- * Reloads the page every night, provided that a server responds. This is for pages that stay open for weeks.
- */
+/** The nightly reload of a page that stays open for weeks. The page reloads only if a server responds. */
 
 import { callStaff } from "../../staff/index.ts";
 
@@ -8,7 +6,7 @@ import { callStaff } from "../../staff/index.ts";
 const HOUR = 4;
 const HALF_DAY = 12 * 3_600_000;
 
-/** Whether a page that loaded at `began` should reload now. Pure. */
+/** Whether the page should reload now. `began` is the time at which the page loaded. */
 export const isDue = (began: number, now: Date): boolean => now.getHours() === HOUR && now.getTime() - began > HALF_DAY;
 
 export function nightly(): () => void {

@@ -11,7 +11,8 @@ use holdfast_testkit::wait::now;
 const ROW: usize = 300;
 /// The number of simulated writers that share each sync.
 const WRITERS: usize = 100;
-/// The size of the file. It is written once in advance, so that a sync does not allocate blocks.
+/// The size of the file in bytes. The whole file is written in advance, so that a sync does not allocate
+/// blocks.
 const FILE: u64 = 16 << 20;
 
 /// Appends to a file in `folder` for the given time, and returns the appends per second.

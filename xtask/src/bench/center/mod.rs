@@ -1,5 +1,5 @@
-//! `bench center`: measures a node's resource usage per agent desk as the number of agents grows. The number
-//! of queues and supervisors, and the workload, grow in proportion.
+//! `bench center`: measures a node's resource usage per desk (an agent's open web page) as the number of
+//! agents grows. The workload and the numbers of queues and supervisors grow in proportion.
 
 pub mod desks;
 mod requests;
@@ -25,21 +25,22 @@ use crate::report::{Bound, Report};
 
 /// One in this many agents starts with an open chat and a parked conversation.
 const FILLED_EVERY: usize = 5;
-/// The busy phase starts one chat per this many agents in each `ROUND`. For 10,000 agents, that is 864,000
-/// chats a day.
+/// In each `ROUND`, the busy phase starts one chat for every group of this many agents. With 10,000 agents,
+/// that rate equals 864,000 chats a day.
 const AGENTS_PER_CHAT: usize = 200;
 const ROUND: Duration = Duration::from_secs(5);
 
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// The numbers of agents to measure with, smallest first
+    /// The number of agents in each run, in ascending order
     #[arg(long, value_delimiter = ',', default_value = "1000,10000")]
     agents: Vec<usize>,
-    /// Seconds per phase. The quiet phase has one agent status change a second; the busy phase has chats and
-    /// inbox work
+    /// Seconds per phase. In the quiet phase, one agent changes status each second. The busy phase has chats
+    /// and inbox work
     #[arg(long, default_value_t = 20)]
     seconds: u64,
-    /// Also measure this binary for comparison. The simulated desks then behave like that release's web pages
+    /// Also measure this binary for comparison. In those runs, the simulated desks behave like the web pages
+    /// of the binary's release
     #[arg(long, value_name = "FILE")]
     baseline: Option<PathBuf>,
 }
@@ -78,7 +79,7 @@ fn queue_of(desk: usize) -> String {
     format!("team-{}", desk / TEAM)
 }
 
-/// Writes the benchmark's configuration, with the team inbox enabled if `binary` supports it.
+/// Writes the benchmark's configuration, and enables the team inbox if `binary` has that feature.
 fn configure(binary: &Path, agents: usize) -> anyhow::Result<Center> {
     let center = Center::write("center", 0, 0)?;
     let mut text = std::fs::read_to_string(&center.file)?;
@@ -110,8 +111,8 @@ fn cores(server: &Server, time: Duration) -> anyhow::Result<f64> {
     Ok((machine::cpu(server.pid())? - before) / began.elapsed().as_secs_f64())
 }
 
-/// Calls `step(0)`, `step(1)` and so on at the interval `every`. The first call is at the time `due`, and no
-/// call starts after `end`. Returns the number of calls that succeeded.
+/// Calls `step(0)`, `step(1)` and so on at the interval `every`. `due` is the time of the first call. No call
+/// starts after `end`. Returns the number of calls that succeeded.
 fn repeat(
     desks: &Desks,
     (mut due, every, end): (Instant, Duration, Instant),
@@ -205,7 +206,12 @@ impl Run<'_> {
         }
         let listed = actor().list_parked()?;
         let wrong = parked.iter().filter(|it| listed.iter().filter(|id| **id == it.session).count() != 1);
-        self.figure("parked, but not listed once", wrong.count() as f64, "", Some(0.0));
+        self.figure(
+            "parked conversations missing or duplicated in the list",
+            wrong.count() as f64,
+            "",
+            Some(0.0),
+        );
         Ok(parked)
     }
 

@@ -1,5 +1,5 @@
-//! The client of `bench conversations`. It simulates one agent with a dedicated queue, and the customers who
-//! talk to that agent one after another.
+//! The client of `bench conversations`. It simulates one agent with a dedicated queue, and that agent's
+//! customers. The customers arrive one after another.
 
 use std::fmt::Write as _;
 use std::time::Duration;
@@ -59,7 +59,7 @@ impl Client {
         Ok(Self { number, public, staff, token, conversations: 0 })
     }
 
-    /// Runs the given number of conversations in sequence, pausing for `think` before each step.
+    /// Runs the given number of conversations in sequence. `think` is the pause before each step.
     pub fn run(&mut self, conversations: usize, think: Duration) -> anyhow::Result<()> {
         call(&self.staff, "/v1/agents/me/state", Some(&self.token), Some(json!({"state": "ready"})))?;
         (0..conversations).try_for_each(|_| self.converse(think))

@@ -1,6 +1,6 @@
 //! The dashboards, one per file. Each file lists its rows from top to bottom, and each row's panels from left
-//! to right. A panel has a title with a unit, a description, and queries with their legends. The queries here
-//! omit the label filters that select a cluster, because the JSON generator adds them.
+//! to right. A panel has a title, a unit, a description and queries. Each query has a legend. The queries
+//! here omit the label filters that select a cluster, because the JSON generator adds those filters.
 
 mod cassandra;
 mod messaging;

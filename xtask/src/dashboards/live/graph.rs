@@ -5,12 +5,12 @@ use std::fmt::Write as _;
 use super::picture::text;
 use super::seen::Line;
 
-/// Series colors, which are used in rotation.
+/// The colors of the series. With more series than colors, the colors repeat.
 const COLORS: [&str; 8] =
     ["#73bf69", "#f2cc0c", "#5794f2", "#ff780a", "#f2495c", "#b877d9", "#8ab8ff", "#c0d8ff"];
 const DIM: &str = "#8e8e99";
 
-/// A panel's position and size, and the time range that it shows.
+/// A panel's position and size, and the time range of its data.
 #[derive(Debug, Clone, Copy)]
 pub struct Frame {
     pub x: f64,
@@ -163,7 +163,7 @@ fn path(points: impl Iterator<Item = (f64, f64)>) -> String {
     path
 }
 
-/// Draws the grid lines with their labels, and returns the value at the top.
+/// Draws the grid lines with their labels, and returns the value of the top line.
 fn scale(out: &mut String, highest: f64, unit: &str, inner: Frame) -> f64 {
     let power = 10.0_f64.powf(highest.max(1e-9).log10().floor());
     let steps = [0.5, 0.75, 1.0, 1.5, 2.0, 2.5, 5.0].map(|step| step * power / 2.0);

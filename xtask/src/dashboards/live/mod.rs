@@ -1,5 +1,6 @@
-//! Runs each panel's queries on a real Prometheus, which scrapes a real cluster under load while a node is
-//! killed. This module checks only that the queries return data; other tests check the values.
+//! Runs each panel's queries on a real Prometheus. Prometheus scrapes a real cluster during a load test in
+//! which one node is killed. This module checks only that the queries return data; other tests check the
+//! values.
 
 pub mod graph;
 mod messaging;
@@ -25,13 +26,13 @@ use crate::load::center;
 use crate::providers::Simulator;
 use prometheus::{PROMETHEUS, Prometheus};
 
-/// The last octet of the address of the Cassandra server that this command starts.
+/// This command starts a Cassandra server whose IP address ends in this number.
 const FIRST: u8 = 181;
 /// The base of the Cassandra keyspace name.
 const NAME: &str = "dashboards";
 /// The node that is killed.
 const VICTIM: u8 = 2;
-/// The interval at which new customers write on the channels.
+/// The interval at which new customers send messages on the simulated messaging channels.
 const CUSTOMER_EVERY: Duration = Duration::from_secs(3);
 
 /// Run every panel's query against a real cluster.
@@ -40,7 +41,7 @@ pub struct Args {
     /// Seconds of traffic before and after the fault; the error budget rules need two minutes in total
     #[arg(long, default_value_t = 70, value_name = "SECONDS")]
     seconds: u64,
-    /// Render the dashboards with the collected data, for the documentation
+    /// Render the dashboards with the collected data as pictures for the documentation
     #[arg(long)]
     pictures: bool,
     #[command(flatten)]
@@ -95,7 +96,8 @@ pub(super) fn people() -> People {
     }
 }
 
-/// Uses the configured Cassandra cluster if there is one. Otherwise starts a server, which the guard stops.
+/// Uses the configured Cassandra cluster if there is one. Otherwise starts a server, and returns a guard that
+/// stops the server on drop.
 fn store() -> anyhow::Result<(Store, Option<holdfast_testkit::cassandra::Guard>)> {
     if let Some(store) = Store::named(NAME) {
         return Ok((store, None));
@@ -105,7 +107,7 @@ fn store() -> anyhow::Result<(Store, Option<holdfast_testkit::cassandra::Guard>)
     Ok((Store::at(guard.contact_points(), 1, NAME), Some(guard)))
 }
 
-/// Starts three nodes with TLS between them, and one edge.
+/// Starts three nodes and one edge, with TLS between the nodes.
 fn start(folder: &Path, people: &People, mut plan: Plan, tables: &str) -> anyhow::Result<Guard> {
     if let Some(leftover) = Plan::kept(&plan.folder)? {
         // Clean up after a run that was killed.
@@ -127,8 +129,8 @@ fn start(folder: &Path, people: &People, mut plan: Plan, tables: &str) -> anyhow
     Ok(guard)
 }
 
-/// Runs the load while a messaging provider has an outage and while a node is killed and restarted. Then
-/// fails if the check of the recorded history finds a violation.
+/// Runs the load through two faults: an outage of a messaging provider, and the kill and restart of a node.
+/// Then checks the recorded history, and fails on any correctness violation.
 fn converse(
     args: &Args,
     cluster: &Cluster,

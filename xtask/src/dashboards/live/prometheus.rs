@@ -1,4 +1,4 @@
-//! A private Prometheus on loopback, which scrapes a local cluster and evaluates our rules.
+//! Runs a private Prometheus on a loopback address. It scrapes a local cluster and evaluates our rules.
 
 use std::fs::File;
 use std::net::SocketAddr;
@@ -67,7 +67,7 @@ impl Prometheus {
     }
 
     fn wait_for_scrapes(&self, targets: usize) -> anyhow::Result<()> {
-        self.wait_for_result(&format!("count(up == 1) == {targets}")).context("not all targets are scraped")
+        self.wait_for_result(&format!("count(up == 1) == {targets}")).context("some targets were not scraped")
     }
 
     /// Waits until a query has a result.
@@ -81,15 +81,15 @@ impl Prometheus {
         let parameters: Vec<_> =
             parameters.iter().map(|(name, value)| format!("{name}={}", encoded(value))).collect();
         let answer = probe(self.address, &format!("/api/v1/{route}?{}", parameters.join("&")), None)?.body;
-        let mut answer: Value = serde_json::from_str(&answer).context("no JSON")?;
+        let mut answer: Value = serde_json::from_str(&answer).context("the response is not JSON")?;
         ensure!(answer["status"] == "success", "{}", answer["error"].as_str().unwrap_or("no reason"));
         Ok(answer["data"]["result"].take())
     }
 
-    /// The current value of a query, if it has one.
+    /// Returns the current value of a query, or `None` if the result is empty or not finite.
     pub fn instant(&self, query: &str) -> anyhow::Result<Option<f64>> {
         let found = self.ask("query", &[("query", query)])?;
-        // A scalar result is one sample; a vector result is a list of series.
+        // A scalar result is one sample. A vector result is a list of series.
         let point = if found[0].is_object() { &found[0]["value"] } else { &found };
         Ok(number(&point[1]))
     }

@@ -28,8 +28,8 @@ pub struct Seen {
     pub panels: Vec<Vec<Line>>,
 }
 
-/// Runs every panel's queries. Fails if one returns no data, unless its panel is marked as `quiet`, which
-/// means that it has no data in a healthy cluster.
+/// Runs every panel's queries. Fails if a query returns no data. Panels marked as `quiet` are exempt, because
+/// they have no data in a healthy cluster.
 pub fn evaluate(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec<Seen>> {
     let mut wrong = Vec::new();
     let mut all = Vec::new();

@@ -1,5 +1,5 @@
-//! A load balancer in front of all nodes: a stock HAProxy with our configuration. It exits when the drill
-//! does.
+//! A load balancer in front of all nodes: a stock HAProxy with our configuration. HAProxy exits together with
+//! the drill.
 
 use std::net::SocketAddr;
 use std::path::Path;
@@ -28,7 +28,7 @@ pub struct Haproxy {
 }
 
 impl Haproxy {
-    /// Starts HAProxy for the nodes of `plan`. Its configuration and log are written to `folder`.
+    /// Starts HAProxy for the nodes of `plan`. HAProxy's configuration and log are written to `folder`.
     pub fn open(plan: &Plan, folder: &Path) -> anyhow::Result<Self> {
         if !installed("haproxy") && !Path::new(PROGRAM).is_file() {
             apt(&["haproxy"]).context("the load balancer scenarios need HAProxy")?;
@@ -39,7 +39,7 @@ impl Haproxy {
             .with_context(|| format!("cannot write {}", file.display()))?;
         let log = std::fs::File::create(folder.join("haproxy.log"))?;
         let mut haproxy = Command::new("setpriv");
-        // `-db` keeps HAProxy in the foreground, so that it receives the signal when this process dies.
+        // `-db` keeps HAProxy in the foreground, so that HAProxy receives SIGKILL when this process dies.
         haproxy.args(["--pdeathsig", "KILL", PROGRAM, "-db", "-f"]).arg(&file);
         haproxy.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
         let process = haproxy.spawn().context("cannot run setpriv (package util-linux)")?;
@@ -94,7 +94,8 @@ mod tests {
     #[test]
     fn customers_and_staff_prefer_different_nodes() {
         let store = Store::at("127.0.0.1:9042".to_owned(), 1, "somewhere");
-        let plan = Plan::allocate("a-folder".into(), ("holdfast".into(), store), 3).expect("free ports");
+        let plan =
+            Plan::allocate("a-folder".into(), ("holdfast".into(), store), 3).expect("expected free ports");
         let text = configuration(&plan, plan.one_address());
         assert!(!text.contains('%'), "{text}");
         let first = |name: &str| {

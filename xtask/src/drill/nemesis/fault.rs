@@ -1,5 +1,5 @@
-//! The faults that the nemesis (the random fault injector) causes. Before the next fault begins, the previous
-//! one is undone and every node is running again.
+//! The faults of the nemesis (the random fault injector). Before each new fault, the nemesis undoes the
+//! previous fault and waits until every node is running again.
 
 use std::fmt;
 use std::time::Duration;
@@ -21,7 +21,7 @@ use crate::drill::scene::clock::unix;
 const DURATION_MS: (u64, u64) = (300, 7_000);
 /// The largest clock jump in either direction, in milliseconds.
 const MAX_JUMP_MS: u64 = 20_000;
-/// How many times to wait for the cluster to settle. A node may legitimately exit after a fault, so each
+/// The number of attempts to wait for a stable cluster. A node may legitimately exit after a fault, so each
 /// attempt first restarts the nodes that have exited.
 const SETTLE_ATTEMPTS: u32 = 5;
 
@@ -33,7 +33,7 @@ pub enum Fault {
     Stop,
     /// A node is cut off from the other nodes.
     CutPeers,
-    /// A node receives nothing from the other nodes, but they still receive its packets.
+    /// A node receives nothing from the other nodes, but can still send to them.
     OneWay,
     /// A node is cut off from Cassandra.
     CutStore,
@@ -44,8 +44,8 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// All faults. `StoreNode` is included only if `servers` is true, which means that the store has several
-    /// Cassandra servers.
+    /// Returns all faults that apply. `servers` says whether the store has several Cassandra servers, as
+    /// `StoreNode` requires.
     pub fn all(servers: bool) -> Vec<Self> {
         let all = [
             Self::Kill,
@@ -81,7 +81,7 @@ pub struct Injection {
     pub victim: u8,
     /// When the fault began.
     pub from: UnixMicros,
-    /// When it was undone.
+    /// When the fault was undone.
     pub to: UnixMicros,
     /// The shard owners before the fault.
     pub owners: Owners,
@@ -124,7 +124,7 @@ impl Rng {
 pub struct Scene<'a> {
     pub cluster: &'a Cluster,
     pub cuts: Cuts,
-    /// The Cassandra servers, if one of them may be killed.
+    /// The Cassandra servers. `None` if no server may be killed.
     pub servers: Option<Servers>,
     /// An admin's API key.
     pub key: String,
@@ -133,15 +133,15 @@ pub struct Scene<'a> {
 }
 
 impl Scene<'_> {
-    /// Whether the fault may be injected now. A Cassandra server is killed only while all of them are up.
+    /// Whether the fault may be injected now. A Cassandra server is killed only while all servers are up.
     pub fn allows(&self, fault: Fault) -> bool {
         fault != Fault::StoreNode || self.servers.as_ref().is_some_and(Servers::is_whole)
     }
 
-    /// Waits for the cluster to settle, injects the fault, and undoes it after a random time.
+    /// Waits for the cluster to settle, injects the fault, and undoes the fault after a random time.
     pub fn inject(&mut self, fault: Fault) -> anyhow::Result<Injection> {
         self.settle()?;
-        let asked = self.cluster.plan.nodes.first().context("a cluster has a node")?;
+        let asked = self.cluster.plan.nodes.first().context("the cluster has no nodes")?;
         let owners = Owners::fetch(asked.ops(), &self.key)?;
         let victim = u8::try_from(self.rng.between((1, 4)))?;
         let lasts = Duration::from_millis(self.rng.between(DURATION_MS));
@@ -186,14 +186,19 @@ impl Scene<'_> {
         self.servers.as_ref().context("no Cassandra server can be killed")
     }
 
-    /// Sets the node's clock offset. The offset expires by itself if it is not reset.
+    /// Sets the node's clock offset. The offset expires after the maximum duration of a fault.
     fn set_clock(&self, victim: u8, ahead_ms: i64) -> anyhow::Result<()> {
         let clock =
             json!({ "drill": "nemesis", "harm": { "clock": { "ahead_ms": ahead_ms } }, "for_ms": DURATION_MS.1 })
                 .to_string();
         let ops = Client::new(self.cluster.node(victim)?.slot.ops());
         let response = ops.send("POST", "/v1/drill", (Some(&self.key), Some(&clock)))?;
-        ensure!(response.status == 204, "the clock of node {victim}: {} {}", response.status, response.body);
+        ensure!(
+            response.status == 204,
+            "cannot set node {victim}'s clock: {} {}",
+            response.status,
+            response.body
+        );
         Ok(())
     }
 

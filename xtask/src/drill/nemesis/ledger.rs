@@ -1,5 +1,5 @@
-//! An append-only JSON Lines file with every fault of every run: its time, kind and victim, the conversation
-//! phases that it hit, and whether the run passed.
+//! The ledger: an append-only JSON Lines file that lists every fault of every run. A line holds the fault's
+//! time, kind and victim, the phases of the affected conversations, and whether the run passed.
 
 use std::io::Write as _;
 use std::path::PathBuf;
@@ -37,7 +37,8 @@ impl Ledger {
         Ok(writeln!(file, "{line}")?)
     }
 
-    /// Sums, over all runs that passed, how many conversations each fault hit in each phase.
+    /// Returns how many conversations each kind of fault hit in each phase. Only runs that passed are
+    /// counted.
     pub fn sum(&self) -> anyhow::Result<Matrix> {
         let mut matrix = Matrix::default();
         for line in std::fs::read_to_string(&self.0)?.lines() {

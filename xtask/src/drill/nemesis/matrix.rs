@@ -1,4 +1,4 @@
-//! Counts how often each kind of fault hit a conversation in each phase. Pure.
+//! Counts how often each kind of fault hit a conversation in each phase.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -7,16 +7,16 @@ use super::fault::{Fault, Injection};
 use super::phases::{ConversationTimeline, Phase};
 use crate::drill::scene::clock::micros;
 
-/// A fault counts as hitting conversations only for this long after it starts. After this time, the cluster
+/// The period at the start of a fault during which hits are counted. By the end of this period, the cluster
 /// has detected the fault and the shards have new owners.
 const FRESH: std::time::Duration = std::time::Duration::from_secs(1);
 
 /// The number of conversations that were hit in each phase.
 pub type Coverage = BTreeMap<Phase, u64>;
 
-/// Counts the conversations that a fault hit, grouped by the phases that they were in during the fault's
-/// first second ([`FRESH`]). A node fault hits the conversations that the node owns; a store fault hits all
-/// of them.
+/// Counts the conversations that a fault hit, by their phases during the fault's first second ([`FRESH`]). A
+/// fault of a node hits the conversations that the node owns. The kill of a Cassandra server hits every
+/// conversation.
 pub fn coverage(injected: &Injection, talks: &[ConversationTimeline]) -> Coverage {
     let to = injected.to.min(injected.from + micros(FRESH));
     let is_hit = |talk: &&ConversationTimeline| {
@@ -74,7 +74,7 @@ mod tests {
     use crate::drill::observe::window::Span;
 
     #[test]
-    fn a_fault_hits_its_nodes_conversations_in_the_first_second() {
+    fn coverage_counts_the_victims_conversations_during_the_first_second_of_a_fault() {
         let owners = Owners::parse(
             &json!({ "shards": [{ "shard": 0, "owner": "n2" }, { "shard": 1, "owner": "n1" }] }),
         );

@@ -1,6 +1,6 @@
-//! `cargo xtask nemesis`: injects random faults into a cluster while conversations are in every phase, and
-//! counts which fault hit which phase. `holdfast load` checks the messages of the conversations that it runs.
-//! The modules `sleepers` and `visitors` run and check additional conversations.
+//! `cargo xtask nemesis`: injects random faults into a cluster, and counts how often each fault hit a
+//! conversation in each phase (such as queued or dormant). `holdfast load` runs most conversations and checks
+//! their messages. The modules `sleepers` and `visitors` run and check additional conversations.
 //!
 //! | Module | Purpose |
 //! |---|---|
@@ -41,7 +41,7 @@ use crate::cluster::Program;
 
 /// The time between the start of the load and the first fault.
 const WARM_UP: Duration = Duration::from_secs(15);
-/// The number of lines of evidence that are printed for a failed run.
+/// How many lines from `holdfast check --explain` are printed for a failed run.
 const EVIDENCE_LINES: usize = 80;
 
 /// Inject random faults into a cluster under load, and verify every conversation.
@@ -110,12 +110,12 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     }
     report(&injected, seed, ended, &history, &others, args.verbose)?;
     drop((guard, cuts));
-    // Report an abort only now, so that the faults injected before it are recorded first.
+    // Report an abort only now, so that the ledger includes the faults that preceded the abort.
     broken.map_or(Ok(()), |error| Err(error.context("the run was aborted")))
 }
 
-/// Injects faults in shuffled rounds, so that each kind is equally frequent. Returns the injected faults, and
-/// the error that aborted the run, if any.
+/// Injects faults in shuffled rounds, so that each kind is equally frequent. Returns the injected faults and
+/// any error that aborted the run.
 fn inject_faults(scene: &mut Scene<'_>, args: &Args) -> (Vec<Injection>, Option<anyhow::Error>) {
     let mut injected = Vec::new();
     let mut all = || -> anyhow::Result<()> {

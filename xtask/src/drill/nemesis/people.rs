@@ -1,5 +1,5 @@
-//! Configures and starts `holdfast load` for the nemesis. The conversations are short and some are
-//! transferred, so that at any moment some conversation is in each phase.
+//! Configures and starts `holdfast load` for the nemesis. The conversations are short and include transfers,
+//! so that every phase has a conversation at any moment.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -13,9 +13,9 @@ use crate::drill::silent;
 use crate::load::center;
 
 const AGENTS: u32 = 20;
-/// The number of distinct scripts, which are replayed repeatedly.
+/// The number of distinct conversation scripts. Each script is replayed many times.
 const SCRIPTS: u64 = 60;
-/// The value of `--conversations`. It is so high that the load never ends before the nemesis stops it.
+/// The value of `--conversations`. The value is high enough to keep the load running until the nemesis ends.
 const CONVERSATIONS: &str = "60000";
 /// Long timeouts, so that the customer of a dormant conversation is never marked absent or removed.
 const LONG_TIMERS: &str =
@@ -38,7 +38,7 @@ pub fn center(binary: &Path, file: &Path, sessions: u32) -> anyhow::Result<()> {
     Ok(std::fs::write(file, text)?)
 }
 
-/// Returns the script of a conversation with 4 to 9 turns, which are 0.7 to 1.6 seconds apart.
+/// Returns the script of a conversation with 4 to 9 messages, sent 0.7 to 1.6 seconds apart.
 fn script(number: u64) -> serde_json::Value {
     let turn = |at: u64| {
         let side = if at.is_multiple_of(2) { "customer" } else { "agent" };

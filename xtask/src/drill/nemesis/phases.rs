@@ -21,9 +21,9 @@ pub enum Phase {
     Offered,
     /// Accepted by an agent.
     Accepted,
-    /// Transferred, and not yet accepted again.
+    /// Transferred, and not yet accepted by the next agent.
     Transferred,
-    /// The moment of the close.
+    /// The moment at which the conversation closes.
     Closed,
     /// Closed, but not yet concluded by the agent.
     WrapUp,
@@ -69,7 +69,7 @@ pub struct ConversationTimeline {
     pub phases: Vec<(Phase, Span)>,
 }
 
-/// Returns the phase that an event of this kind starts, given the current phase `after`. Returns `None` if
+/// Returns the phase that begins with an event of this kind. `after` is the current phase. Returns `None` if
 /// the current phase continues, and `Some(None)` if the conversation is over.
 fn begins(kind: &str, after: Option<Phase>) -> Option<Option<Phase>> {
     Some(Some(match kind {
@@ -104,7 +104,7 @@ fn phases(events: &[(UnixMicros, String)]) -> Vec<(Phase, Span)> {
     found
 }
 
-/// Reads the conversations whose transcripts staff have fetched.
+/// Reads the timeline of each conversation for which an agent fetched the transcript.
 pub fn read(history: &Path) -> anyhow::Result<Vec<ConversationTimeline>> {
     let file = std::fs::File::open(history).with_context(|| format!("cannot read {}", history.display()))?;
     let mut began = 0;
@@ -120,16 +120,16 @@ pub fn read(history: &Path) -> anyhow::Result<Vec<ConversationTimeline>> {
             continue;
         }
         let value: Value = serde_json::from_str(&line)?;
-        let whole = |of: &Value, name: &str| of[name].as_u64().context("a number of the history");
+        let whole = |of: &Value, name: &str| of[name].as_u64().context("expected a number in the history");
         if let Some(header) = value.get("header") {
             began = whole(header, "began_unix_ms")? * 1_000;
         } else if let Some(actor) = value.get("actor").filter(|actor| actor["side"] == "agent") {
             staff.push(whole(actor, "a")?);
         } else if let Some(session) = value.get("session") {
-            let shard = session["id"].as_str().and_then(shard).context("a session's id")?;
+            let shard = session["id"].as_str().and_then(shard).context("a session has no valid id")?;
             shards.insert(whole(session, "s")?, shard);
         } else if let Some(kept) = value.get("kept").filter(|kept| staff.iter().any(|a| kept["a"] == *a)) {
-            let kind = kept["y"].as_str().context("an event's type")?.to_owned();
+            let kind = kept["y"].as_str().context("an event has no type")?.to_owned();
             events.entry(whole(kept, "s")?).or_default().push((began + whole(kept, "t")?, kind));
         }
     }

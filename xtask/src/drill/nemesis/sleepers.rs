@@ -19,7 +19,7 @@ use crate::drill::silent::people::{Desk, Guest};
 
 /// The number of conversations.
 const SLEEPERS: usize = 120;
-/// The number of client threads. Several are needed because a request may block during a takeover.
+/// The number of client threads. One thread is not enough, because a request may block during a takeover.
 const THREADS: usize = 8;
 /// A session is unloaded after 30 idle seconds. The extra two seconds allow for writing the session to the
 /// store.
@@ -34,9 +34,9 @@ struct Sleeper {
     finding: Option<String>,
 }
 
-/// Creates the conversations, makes an agent accept them, and starts the client threads.
+/// Creates the conversations, assigns them to an agent, and starts the client threads.
 pub fn begin(nodes: &[NodeSlot], endpoints: &PublicEndpoints) -> anyhow::Result<ClientThreads> {
-    let desk = Desk::talker(*nodes.first().context("a cluster has a node")?)?;
+    let desk = Desk::talker(*nodes.first().context("the cluster has no nodes")?)?;
     let guests = desk.guests(SLEEPERS as u32)?;
     let now = unix();
     let sleeper = |(guest, index): (Guest, u64)| {
@@ -98,7 +98,7 @@ impl Sleeper {
         endpoints.ask(("GET", &path), (&fields, None)).unwrap_or_default()
     }
 
-    /// Describes how the transcript differs from the acknowledged messages, if it does.
+    /// Describes any difference between the transcript and the acknowledged messages.
     fn differs(&self, transcript: &Value) -> Option<String> {
         let events = transcript["events"].as_array().into_iter().flatten();
         // Ignore the service's automatic messages.

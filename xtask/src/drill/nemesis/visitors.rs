@@ -1,5 +1,5 @@
-//! Customers who join a queue without agents and leave again, so that conversations are always being created
-//! and closed. Each visit is later compared with what the cluster has stored.
+//! Customers who join an unstaffed queue and soon leave. Their visits ensure that conversations are always
+//! being created and closed. Each visit is later compared with what the cluster has stored.
 
 use std::collections::VecDeque;
 use std::fmt::Write as _;
@@ -20,7 +20,7 @@ use crate::drill::scene::clock::{micros, unix};
 const VISITORS: u64 = 8;
 /// The range of a visit's duration, and of the pause before the next visit, in milliseconds.
 const STAY_MS: (u64, u64) = (100, 1_500);
-/// A visit is checked this long after it ended, so that several faults have happened in between.
+/// The delay between the end of a visit and its check. The delay is long enough for several faults.
 const CHECK_AFTER: Duration = Duration::from_secs(40);
 /// The name of the visitors' service and queue.
 const LOBBY: &str = "lobby";
@@ -41,7 +41,7 @@ pub fn begin(endpoints: &PublicEndpoints, seed: u64) -> ClientThreads {
 
 /// A finished visit.
 struct Visit {
-    /// The idempotency key with which the session was created. It is also the text of the first message.
+    /// The idempotency key with which the session was created. The key is also the text of the first message.
     key: String,
     session: String,
     token: String,
@@ -75,7 +75,7 @@ fn run_client(
     outcome
 }
 
-/// Creates a conversation, waits, and closes it.
+/// Creates a conversation, and closes it after a random time.
 fn make_visit(
     key: String,
     endpoints: &PublicEndpoints,
@@ -92,7 +92,7 @@ fn make_visit(
     let bearer = format!("Bearer {token}");
     let close = json!({ "id": "close" });
     let closed = endpoints.ask(("POST", &path), (&[("authorization", &bearer)], Some(&close)));
-    closed.ok_or_else(|| format!("session {session}: no node accepted the leave request of {key}"))?;
+    closed.ok_or_else(|| format!("session {session}: no node accepted the close request of {key}"))?;
     let left = unix();
     let span = |phase, from, to| (phase, Span { from, to });
     let phases = vec![
@@ -104,7 +104,7 @@ fn make_visit(
     Ok(Visit { key, session, token, left })
 }
 
-/// Creates or finds the session of an idempotency key, and returns its id and a token.
+/// Creates or finds the session of an idempotency key, and returns the session's id and a token.
 fn create(key: &str, endpoints: &PublicEndpoints) -> Option<(String, String)> {
     let body = json!({ "service": LOBBY, "nick": "Visitor", "text": key });
     let made = endpoints.ask(("POST", "/v1/sessions"), (&[("idempotency-key", key)], Some(&body)))?;
@@ -119,7 +119,7 @@ impl Visit {
         let Self { key, session, token, .. } = self;
         let again = create(key, endpoints).map(|(again, _)| again);
         if again.as_ref() != Some(session) {
-            outcome.findings.push(format!("session {session}: its key {key} finds {again:?}"));
+            outcome.findings.push(format!("session {session}: a retry with key {key} returned {again:?}"));
         }
         let path = format!("/v1/sessions/{session}/transcript");
         let bearer = format!("Bearer {token}");
@@ -132,8 +132,7 @@ impl Visit {
     }
 }
 
-/// Returns an error message unless the transcript has the first message and the `closed` event exactly once
-/// each.
+/// Returns an error message if the first message or the `closed` event is missing or duplicated.
 fn check_transcript(transcript: &Value, key: &str) -> Option<String> {
     let count = |field: &str, value: &str| {
         let events = transcript["events"].as_array().into_iter().flatten();
@@ -142,7 +141,8 @@ fn check_transcript(transcript: &Value, key: &str) -> Option<String> {
     let messages = count("text", key);
     let ends = count("type", "closed");
     let is_right = (messages, ends) == (1, 1);
-    (!is_right).then(|| format!("its first message appears {messages} times and its end {ends} times"))
+    (!is_right)
+        .then(|| format!("expected one first message and one `closed` event, found {messages} and {ends}"))
 }
 
 #[cfg(test)]

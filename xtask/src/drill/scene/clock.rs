@@ -1,4 +1,4 @@
-//! The wall clock that histories, logs and drills share. It is not monotonic, so do not use it for timeouts.
+//! The wall clock that histories, logs and drills share. Do not use it for timeouts: it is not monotonic.
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
@@ -7,7 +7,7 @@ use crate::drill::observe::window::UnixMicros;
 /// The current Unix time.
 #[expect(
     clippy::disallowed_methods,
-    reason = "a drill compares with the logs of other processes; no simulation runs it"
+    reason = "drills compare times with the logs of other processes, and never run in a simulation"
 )]
 pub fn unix() -> UnixMicros {
     SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, micros)

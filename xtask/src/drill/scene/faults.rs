@@ -1,4 +1,4 @@
-//! Injects each scenario's fault, and records its measurements in the round.
+//! Injects each scenario's fault, and records the measurements in the `Round`.
 
 use std::time::Duration;
 
@@ -41,7 +41,7 @@ impl Scene {
             Scenario::Busy => self.busy(round),
             Scenario::CutPeers | Scenario::CutStore | Scenario::AddressEdgeCut => self.cut(round),
             Scenario::Silent | Scenario::FullLoad | Scenario::Crowd => {
-                anyhow::bail!("this scenario uses its own clients")
+                anyhow::bail!("`Scene::act` cannot run a scenario that has its own clients")
             }
         }
     }
@@ -113,7 +113,7 @@ impl Scene {
             ready::wait(self.cluster())?;
         }
         round.fault.to = unix();
-        // Each node may have been the leader when it stopped, which causes one election.
+        // Stopping the leader causes one election, and every node may be the leader when its turn comes.
         let most = Bound::Most(round.victims.len() as f64);
         round.fact("elections", self.term() - before, ("", most));
         Ok(())

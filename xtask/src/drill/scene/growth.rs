@@ -1,5 +1,5 @@
-//! The scenario without a fault. It measures Raft traffic, memory and log size when idle and under full load,
-//! to show that Raft's cost does not grow with the number of messages.
+//! The scenario without a fault. It measures Raft traffic, memory and log size in an idle cluster and under
+//! full load, to show that Raft's cost does not grow with the number of messages.
 
 use std::path::Path;
 use std::time::Duration;
@@ -16,7 +16,8 @@ use crate::drill::play::{LoadProcess, People};
 use crate::drill::scenario::Scenario;
 use crate::report::Bound;
 
-/// The time for conversations to start and find their agents. That work is not part of the cost of messages.
+/// How long to wait for conversations to start and be assigned to agents. The measurement excludes that work,
+/// which is not part of the cost of messages.
 const SETTLING: Duration = Duration::from_secs(20);
 /// The maximum number of Raft entries per second. Periodic checks of the leader and the voters may cause a
 /// few entries.
@@ -26,9 +27,9 @@ const MAX_RAFT_RATE: f64 = 0.2;
 struct Snapshot {
     /// The highest Raft log index that any node has applied.
     entries: f64,
-    /// Changes of the ownership map that the nodes have proposed.
+    /// The number of proposals to change the ownership map.
     proposals: f64,
-    /// Messages acknowledged.
+    /// The number of acknowledged messages.
     messages: f64,
     /// Requests to Cassandra, of every kind.
     requests: f64,
@@ -55,7 +56,7 @@ impl Snapshot {
     }
 }
 
-/// The total size of a directory in bytes. Files that disappear meanwhile count as zero.
+/// The total size of a directory in bytes. Files that disappear during the scan count as zero.
 fn size(folder: &Path) -> u64 {
     let Ok(entries) = std::fs::read_dir(folder) else { return 0 };
     let of = |entry: std::fs::DirEntry| match entry.metadata() {
@@ -66,7 +67,8 @@ fn size(folder: &Path) -> u64 {
     entries.flatten().map(of).sum()
 }
 
-/// Measures the cluster when idle and under load. Also returns the verdict of the load run.
+/// Measures the cluster first while it is idle, and then under load. Also returns the verdict of the load
+/// run.
 pub fn round(
     (cluster, number): (&Cluster, u32),
     (people, history): (&People, &Path),
@@ -82,7 +84,7 @@ pub fn round(
     let mut play = LoadProcess::start(cluster, (people, None), history)?;
     play.acknowledges(cluster, f64::from(people.sessions))?;
     play.wait(SETTLING)?;
-    // Measure two intervals, because real growth shows in both, whereas a one-time cost shows in only one.
+    // Measure two intervals, to distinguish continuous growth from a one-time cost.
     for half in ["full load", "full load, second interval"] {
         let began = now();
         let before = Snapshot::of(cluster);
