@@ -5,11 +5,11 @@ use std::sync::Arc;
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::rows::embedded::{Options, open};
 
-/// Opens an empty store in a temporary directory, which is deleted when the store is dropped.
+/// Opens an empty store in a temporary directory. Dropping the store deletes the directory.
 pub fn store() -> Arc<dyn Rows> {
     let directory = tempfile::tempdir().expect("a directory");
     let options = Options { reserve_bytes: 0, cache_bytes: 1 << 20, ..Options::new(directory.path()) };
-    // Move `directory` into a closure that the store keeps, so that it lives as long as the store.
-    let die = Arc::new(move |_: &str| assert!(directory.path().is_dir(), "the store outlives its directory"));
-    open(Options { die, ..options }).expect("an empty store opens")
+    // Move `directory` into a closure that the store keeps, so that the directory lives as long as the store.
+    let die = Arc::new(move |_: &str| assert!(directory.path().is_dir(), "the directory must still exist"));
+    open(Options { die, ..options }).expect("an empty store must open")
 }

@@ -1,5 +1,6 @@
-//! Renders the Helm chart with the real Helm and checks the objects, without a Kubernetes cluster. The tests
-//! need `HOLDFAST_CHART_TOOLS`, which `cargo xtask chart` sets; without it they are skipped with a warning.
+//! Renders the Helm chart with the Helm binary and checks the rendered objects, without a Kubernetes cluster.
+//! The tests need `HOLDFAST_CHART_TOOLS`, which `cargo xtask chart` sets. Without that variable, the tests
+//! are skipped with a warning.
 
 mod support;
 

@@ -1,4 +1,4 @@
-//! The chart renders the Prometheus rules and Grafana dashboards from their files.
+//! Tests that the chart renders the Prometheus rules and Grafana dashboards from their files.
 
 use serde_json::json;
 
@@ -22,8 +22,8 @@ groups:
 fn rules_are_unchanged_except_for_disabled_alerts() {
     let Some(tools) = tools() else { return };
     let chart = copy();
-    std::fs::create_dir_all(chart.path().join("rules")).expect("made");
-    std::fs::write(chart.path().join("rules/extra.yaml"), RULES).expect("written");
+    std::fs::create_dir_all(chart.path().join("rules")).expect("cannot create the directory");
+    std::fs::write(chart.path().join("rules/extra.yaml"), RULES).expect("cannot write the file");
     let wanted = "monitoring.rules.enabled=true,monitoring.rules.labels.release=prometheus,monitoring.rules.disabled={Quiet}";
     let objects = tools.render_chart(chart.path(), &["--set", wanted]);
     let rendered = objects.one("PrometheusRule", "chat-holdfast-extra");
@@ -36,8 +36,8 @@ fn rules_are_unchanged_except_for_disabled_alerts() {
 fn runbook_urls_get_the_configured_base() {
     let Some(tools) = tools() else { return };
     let chart = copy();
-    std::fs::create_dir_all(chart.path().join("rules")).expect("made");
-    std::fs::write(chart.path().join("rules/extra.yaml"), RULES).expect("written");
+    std::fs::create_dir_all(chart.path().join("rules")).expect("cannot create the directory");
+    std::fs::write(chart.path().join("rules/extra.yaml"), RULES).expect("cannot write the file");
     let wanted = "monitoring.rules.enabled=true,monitoring.rules.runbooks=https://git.example.com/holdfast/";
     let objects = tools.render_chart(chart.path(), &["--set", wanted]);
     let alert = &objects.one("PrometheusRule", "chat-holdfast-extra")["spec"]["groups"][0]["rules"][1];
@@ -45,14 +45,15 @@ fn runbook_urls_get_the_configured_base() {
 }
 
 #[test]
-fn overrides_change_only_what_they_name() {
+fn an_alert_override_changes_only_the_given_fields() {
     let Some(tools) = tools() else { return };
     let alerts = |values: &str| {
         let objects = tools.render(&["--set", "monitoring.rules.enabled=true", "--set-json", values]);
         let groups = list(&objects.one("PrometheusRule", "chat-holdfast-alerts")["spec"]["groups"]);
         groups.iter().flat_map(|group| list(&group["rules"]).to_vec()).collect::<Vec<_>>()
     };
-    // `overrides` is `null` after `helm upgrade --reuse-values` from a release that did not have this value.
+    // `overrides` is `null` after `helm upgrade --reuse-values` from a chart version that did not have that
+    // key.
     let mut expected = alerts("monitoring.rules.overrides=null");
     let mut overrides = serde_json::Map::new();
     for (name, default, threshold) in [
@@ -76,7 +77,7 @@ fn overrides_change_only_what_they_name() {
 }
 
 #[test]
-fn the_notes_warn_of_a_disabled_alert_that_does_not_exist() {
+fn the_install_notes_warn_if_an_unknown_alert_is_disabled() {
     let Some(tools) = tools() else { return };
     let path = super::support::chart().display().to_string();
     let notes = |disabled: &str| {
@@ -94,8 +95,8 @@ fn dashboards_are_rendered_unchanged() {
     let chart = copy();
     let text =
         "{\n  \"title\": \"Extra\",\n  \"expr\": \"rate(a{b=\\\"{{c}}\\\"}[$__rate_interval]) > 1\"\n}\n";
-    std::fs::create_dir_all(chart.path().join("dashboards")).expect("made");
-    std::fs::write(chart.path().join("dashboards/extra.json"), text).expect("written");
+    std::fs::create_dir_all(chart.path().join("dashboards")).expect("cannot create the directory");
+    std::fs::write(chart.path().join("dashboards/extra.json"), text).expect("cannot write the file");
     let objects = tools.render_chart(chart.path(), &["--set", "monitoring.dashboards.enabled=true"]);
     let rendered = objects.one("ConfigMap", "chat-holdfast-dashboard-extra");
     assert_eq!(rendered["data"]["extra.json"], text);
@@ -104,7 +105,7 @@ fn dashboards_are_rendered_unchanged() {
 
 /// The Prometheus rules identify a cluster by its `namespace` and `job` labels.
 #[test]
-fn every_pod_is_scraped_with_the_release_as_its_job() {
+fn every_pod_is_scraped_with_the_helm_release_name_as_the_job_label() {
     let Some(tools) = tools() else { return };
     let objects = tools.render(&["--set", "monitoring.serviceMonitor.enabled=true"]);
     let monitor = &objects.one("ServiceMonitor", "chat-holdfast")["spec"];

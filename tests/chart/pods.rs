@@ -20,11 +20,12 @@ fn every_pod_meets_the_restricted_security_standard() {
         assert_eq!(own["allowPrivilegeEscalation"], false, "{}", pod.of);
         assert_eq!(own["capabilities"]["drop"][0], "ALL", "{}", pod.of);
         assert_eq!(pod.spec["automountServiceAccountToken"], false, "{}", pod.of);
-        assert_eq!(list(&pod.spec["containers"]).len(), 1, "{}: the checks look at one container", pod.of);
+        assert_eq!(list(&pod.spec["containers"]).len(), 1, "{}: expected exactly one container", pod.of);
     });
 }
 
-/// Service links inject environment variables whose names can have the same prefix as Holdfast's settings.
+/// With `enableServiceLinks`, Kubernetes injects environment variables whose names can have the same prefix
+/// as Holdfast's settings.
 #[test]
 fn service_links_are_disabled_in_every_pod() {
     for_each_pod(|pod| assert_eq!(pod.spec["enableServiceLinks"], false, "{}", pod.of));
@@ -68,7 +69,7 @@ fn every_mount_has_a_volume_and_every_volume_is_mounted() {
     });
 }
 
-/// Kubernetes kills a process after the grace period, even if it still owns conversations.
+/// Kubernetes kills a process after the grace period, even if the process still owns conversations.
 #[test]
 fn the_grace_period_exceeds_the_shutdown_time() {
     for_each_pod(|pod| {
@@ -80,10 +81,10 @@ fn the_grace_period_exceeds_the_shutdown_time() {
     });
 }
 
-/// The liveness probe must not depend on Cassandra or the Raft quorum, because restarting the pod restores
-/// neither.
+/// The liveness probe must not depend on Cassandra or the Raft quorum, because restarting the pod cannot fix
+/// an outage of either.
 #[test]
-fn liveness_depends_only_on_the_process_responding() {
+fn liveness_requires_only_a_response_from_the_process() {
     for_each_pod(|pod| {
         let container = pod.container();
         if pod.is_ours() && !container["ports"].is_null() {

@@ -1,4 +1,4 @@
-//! The chart and the binary agree on settings: the real binary validates each pod's environment.
+//! Tests that the chart and the binary agree on settings. The real binary validates each pod's environment.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -11,16 +11,16 @@ use super::support::{Pod, chart, each, for_each_shape, list, tools};
 
 /// Settings that the chart does not expose, with the reason.
 const NOT_EXPOSED: [(&str, &str); 4] = [
-    ("node.role", "is an argument"),
-    ("cluster.secret_file", "by default, it is derived from a secret in the store"),
-    ("listen.peer.connections", "is not used"),
-    ("listen.host", "the image sets it"),
+    ("node.role", "the chart passes the role as a command-line argument"),
+    ("cluster.secret_file", "by default, the cluster secret is derived from a secret in the store"),
+    ("listen.peer.connections", "the setting is unused"),
+    ("listen.host", "the image sets the host"),
 ];
 
-/// The variables that the `Dockerfile` sets, which every container inherits.
+/// The variables that the `Dockerfile` sets. Every container inherits these variables.
 fn image_environment() -> BTreeMap<String, String> {
     let text = include_str!("../../Dockerfile");
-    let set = text.split("\nENV ").nth(1).expect("it sets variables");
+    let set = text.split("\nENV ").nth(1).expect("the Dockerfile must have an ENV instruction");
     let lines = set.lines().take_while(|line| line.contains('='));
     let pairs = lines.map(|line| line.trim().trim_end_matches(" \\").split_once('=').expect("NAME=VALUE"));
     pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
@@ -42,13 +42,13 @@ fn environment(pod: &Pod<'_>, root: &Path) -> BTreeMap<String, String> {
         };
         let path = value.starts_with('/').then(|| root.join(value.trim_start_matches('/')));
         if set["name"] == "HOLDFAST_SECRETS__DIRECTORY" {
-            std::fs::create_dir_all(path.as_ref().expect("a path")).expect("made");
+            std::fs::create_dir_all(path.as_ref().expect("a path")).expect("cannot create the directory");
         } else if let Some(path) = path.as_ref().filter(|_| value.starts_with("/etc/")) {
-            std::fs::create_dir_all(path.parent().expect("a folder")).expect("made");
+            std::fs::create_dir_all(path.parent().expect("a folder")).expect("cannot create the directory");
             let is_key = set["name"] == "HOLDFAST_ENCRYPTION__KEY_FILE";
             let content =
                 if is_key { "A".repeat(43) + "=" } else { format!("a secret of 32 characters: {value}") };
-            std::fs::write(path, content).expect("written");
+            std::fs::write(path, content).expect("cannot write the file");
         }
         let value = path.map_or(value, |path| path.display().to_string());
         variables.insert(set["name"].as_str().expect("a name").to_owned(), value);
@@ -73,7 +73,7 @@ fn the_binary_accepts_the_settings_that_the_chart_renders() {
             if list(&pod.container()["args"]).contains(&"--role=edge".into()) {
                 check.env("HOLDFAST_NODE__ROLE", "edge");
             }
-            let output = check.output().expect("the program runs");
+            let output = check.output().expect("cannot run the binary");
             assert!(
                 output.status.success(),
                 "{shape:?} {}:\n{}",
@@ -83,7 +83,7 @@ fn the_binary_accepts_the_settings_that_the_chart_renders() {
             checked += 1;
         }
     });
-    assert!(checked > 10, "{checked} pods were checked");
+    assert!(checked > 10, "expected to check more than 10 pods, but checked {checked}");
 }
 
 /// Without this test, a missing volume mount would be noticed only when the pod starts.
@@ -134,7 +134,7 @@ fn every_setting_can_be_set_in_exactly_one_way() {
         }
     });
     assert!(set_by_chart.remove("HOLDFAST_OPS_URL"), "the backup Job must set this command-line option");
-    // The binary ignores unknown variables, so a misspelled one would go unnoticed.
+    // The binary ignores unknown variables, so a misspelled name would go unnoticed.
     let known: BTreeSet<String> = KEYS.iter().map(holdfast::node::config::Key::variable).collect();
     assert_eq!(
         set_by_chart.difference(&known).collect::<Vec<_>>(),
@@ -152,5 +152,5 @@ fn every_setting_can_be_set_in_exactly_one_way() {
             key.path
         );
     }
-    assert!(in_settings.is_empty(), "the program has no such settings: {in_settings:?}");
+    assert!(in_settings.is_empty(), "the binary has no such settings: {in_settings:?}");
 }

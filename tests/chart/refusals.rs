@@ -1,4 +1,4 @@
-//! The chart rejects invalid values before it creates anything, with an error that states the fix.
+//! Tests that the chart rejects invalid values before Helm creates any object. Each error must state the fix.
 
 use super::support::{chart, tools};
 
@@ -67,7 +67,7 @@ const OF_A_CLUSTER: [(&str, &str); 40] = [
     ),
 ];
 
-/// Overrides of the default values, each with the expected error.
+/// Invalid overrides of the default values, each with the expected error.
 const ALONE: [(&str, &str); 10] = [
     ("nodes.replicas=3", "the embedded store supports only one node"),
     ("learners.enabled=true", "need a cluster of nodes"),
@@ -82,7 +82,7 @@ const ALONE: [(&str, &str); 10] = [
 ];
 
 #[test]
-fn invalid_values_are_rejected_with_the_fix() {
+fn the_error_for_an_invalid_value_states_the_fix() {
     let Some(tools) = tools() else { return };
     let refused = |base: &[&str], (values, expected): (&str, &str)| {
         for helm in ["helm3", "helm4"] {
@@ -102,14 +102,14 @@ fn all_errors_are_reported_together() {
     let Some(tools) = tools() else { return };
     let output = tools
         .manifests("helm4", &chart(), &["--set", "store=cassandra"])
-        .expect_err("the required values are missing");
+        .expect_err("rendering must fail without the required values");
     for missing in ["cassandra.contactPoints", "cassandra.datacenter", "center.secretName"] {
         assert!(output.contains(missing), "{missing}: {output}");
     }
 }
 
 #[test]
-fn the_notes_name_services_that_exist() {
+fn every_service_in_the_install_notes_exists() {
     let Some(tools) = tools() else { return };
     super::support::for_each_shape(|shape| {
         let path = chart().display().to_string();

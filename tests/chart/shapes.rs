@@ -23,7 +23,8 @@ fn every_shape_passes_helm_lint() {
 fn helm_3_and_4_render_the_same_manifests() {
     let Some(tools) = tools() else { return };
     for_each_shape(|shape| {
-        let [three, four] = HELMS.map(|helm| tools.manifests(helm, &chart(), shape).expect("it renders"));
+        let [three, four] =
+            HELMS.map(|helm| tools.manifests(helm, &chart(), shape).expect("the chart must render"));
         let sorted = |text: &str| {
             let mut objects: Vec<String> = Objects::read(text).0.iter().map(ToString::to_string).collect();
             objects.sort();
@@ -39,7 +40,7 @@ fn each_object_is_valid_for_the_oldest_and_the_newest_kubernetes() {
     for_each_shape(|shape| {
         for kubernetes in KUBERNETES {
             let given = [shape, &["--kube-version", kubernetes]].concat();
-            let text = tools.manifests("helm4", &chart(), &given).expect("it renders");
+            let text = tools.manifests("helm4", &chart(), &given).expect("the chart must render");
             let found = validate(&tools, kubernetes, &text);
             assert!(found.is_ok(), "{shape:?} on {kubernetes}: {}", found.unwrap_err());
         }
@@ -58,14 +59,14 @@ fn an_invalid_object_is_detected() {
 
 /// Validates manifests against the strict schemas of a Kubernetes version and of the custom resources.
 fn validate(tools: &Tools, kubernetes: &str, text: &str) -> Result<String, String> {
-    // kubeconform ignores files with other extensions.
+    // kubeconform selects files by their extension.
     let file = tempfile::Builder::new().suffix(".yaml").tempfile().expect("a file");
-    std::fs::write(file.path(), text).expect("written");
+    std::fs::write(file.path(), text).expect("cannot write the file");
     let schemas = tools.path("schemas").display().to_string();
     let own = "{{.NormalizedKubernetesVersion}}-local{{.StrictSuffix}}/{{.ResourceKind}}{{.KindSuffix}}.json";
     let custom = "custom/{{.Group}}/{{.ResourceKind}}_{{.ResourceAPIVersion}}.json";
     let [own, custom] = [own, custom].map(|place| format!("{schemas}/{place}"));
-    let file = file.path().to_str().expect("a path of text");
+    let file = file.path().to_str().expect("the path must be UTF-8");
     let locations = ["-schema-location", &own, "-schema-location", &custom];
     tools.run(
         "kubeconform",

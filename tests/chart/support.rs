@@ -13,7 +13,8 @@ pub fn chart() -> PathBuf {
 /// The folder with `helm3`, `helm4`, `kubeconform` and `schemas`.
 pub struct Tools(PathBuf);
 
-/// Returns the tools. If they are not configured, prints that the test is skipped and returns `None`.
+/// Returns the tools. If `HOLDFAST_CHART_TOOLS` is not set, prints a warning that the test is skipped, and
+/// returns `None`.
 pub fn tools() -> Option<Tools> {
     let folder = std::env::var_os("HOLDFAST_CHART_TOOLS").map(PathBuf::from);
     if folder.is_none() {
@@ -42,9 +43,9 @@ impl Tools {
         Err(format!("{}{}", text(&output.stdout), text(&output.stderr)))
     }
 
-    /// The manifests of a release `chat` in the namespace `talk`.
+    /// Renders the manifests of a Helm release named `chat` in the namespace `talk`.
     pub fn manifests(&self, helm: &str, chart: &Path, more: &[&str]) -> Result<String, String> {
-        let chart = chart.to_str().expect("a path of text");
+        let chart = chart.to_str().expect("the path must be UTF-8");
         self.run(helm, &[&["template", "chat", chart, "--namespace", "talk"], more].concat())
     }
 
@@ -88,7 +89,7 @@ pub fn for_each_shape(mut check: impl FnMut(&[&str])) {
 pub struct Objects(pub Vec<Value>);
 
 impl Objects {
-    /// Parses manifests. A duplicate key is an error, as it is for the API server.
+    /// Parses manifests. Like the Kubernetes API server, this parser rejects duplicate keys.
     #[track_caller]
     pub fn read(text: &str) -> Self {
         let all: Vec<Value> =
@@ -101,7 +102,7 @@ impl Objects {
         self.0.iter().filter(move |object| object["kind"] == kind)
     }
 
-    /// The object with this kind and name, which must exist.
+    /// The object with this kind and name. Panics if there is no such object.
     #[track_caller]
     pub fn one(&self, kind: &'static str, name: &str) -> &Value {
         let found = self.of(kind).find(|object| object["metadata"]["name"] == name);
@@ -167,7 +168,7 @@ pub fn each<'a>(values: &'a Value, key: &str) -> Vec<&'a str> {
     list(values).iter().filter_map(|value| value[key].as_str()).collect()
 }
 
-/// A copy of the chart that a test may change.
+/// Copies the chart into a temporary directory, so that a test can change the copy.
 pub fn copy() -> tempfile::TempDir {
     fn copy(from: &Path, to: &Path) {
         std::fs::create_dir_all(to).expect("a folder");
@@ -176,7 +177,7 @@ pub fn copy() -> tempfile::TempDir {
             if entry.is_dir() {
                 copy(&entry, &destination)
             } else {
-                std::fs::copy(&entry, destination).map(drop).expect("copied")
+                std::fs::copy(&entry, destination).map(drop).expect("cannot copy the file")
             }
         }
     }

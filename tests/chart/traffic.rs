@@ -1,4 +1,4 @@
-//! Services, network policies and disruption budgets select existing pods and ports.
+//! Tests that Services, network policies and disruption budgets select existing pods and ports.
 
 use std::collections::BTreeSet;
 
@@ -31,7 +31,8 @@ fn every_service_leads_to_an_open_port() {
                 let open = list(&pod.container()["ports"]);
                 let leads =
                     open.iter().any(|open| open["name"] == *target || open["containerPort"] == *target);
-                // The peer port (7083) is exempt, because a pod with the embedded store does not open it.
+                // The peer port (7083) is exempt, because a pod with the embedded store does not open that
+                // port.
                 assert!(
                     leads || *target == 7083,
                     "{shape}: {name} targets port {target}, which {} does not open",
@@ -43,7 +44,7 @@ fn every_service_leads_to_an_open_port() {
 }
 
 #[test]
-fn budgets_and_policies_select_pods() {
+fn every_disruption_budget_and_network_policy_selects_a_pod() {
     for_each_release(|objects, shape| {
         let pods = objects.pods();
         let selectors = objects.of("PodDisruptionBudget").map(|budget| &budget["spec"]["selector"]);
@@ -56,7 +57,7 @@ fn budgets_and_policies_select_pods() {
 }
 
 #[test]
-fn a_policy_has_an_ingress_rule_for_every_port() {
+fn a_network_policy_has_an_ingress_rule_for_every_port() {
     for_each_release(|objects, shape| {
         let pods = objects.pods();
         for policy in objects.of("NetworkPolicy") {
@@ -77,7 +78,7 @@ fn a_policy_has_an_ingress_rule_for_every_port() {
 }
 
 #[test]
-fn egress_is_open_by_default_and_still_allows_dns_and_peers_when_restricted() {
+fn egress_is_restricted_only_on_request_and_never_for_dns_or_peers() {
     let Some(tools) = tools() else { return };
     let whole = super::support::chart().join("ci/whole-values.yaml").display().to_string();
     let policies = |values: &str| {
@@ -103,7 +104,7 @@ fn egress_is_open_by_default_and_still_allows_dns_and_peers_when_restricted() {
 
 /// Argo CD would report a difference if the Kubernetes API server had to fill in these defaults.
 #[test]
-fn http_routes_state_the_kubernetes_defaults_explicitly() {
+fn the_kubernetes_defaults_are_explicit_in_http_routes() {
     let Some(tools) = tools() else { return };
     let mesh = json!({"group": "", "kind": "Service", "name": "mesh"});
     let parents = json!([{"name": "web"}, mesh]);
@@ -128,7 +129,8 @@ fn routes_lead_to_services_that_exist() {
             .of("Ingress")
             .map(|ingress| &ingress["spec"]["rules"][0]["http"]["paths"][0]["backend"]["service"]["name"]);
         for name in routed.chain(entered) {
-            objects.one("Service", name.as_str().unwrap_or_else(|| panic!("{shape}: a route to nowhere")));
+            objects
+                .one("Service", name.as_str().unwrap_or_else(|| panic!("{shape}: a route has no backend")));
         }
     });
 }

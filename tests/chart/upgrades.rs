@@ -1,4 +1,4 @@
-//! Tests which Helm upgrades restart pods, and that an upgrade changes no immutable field.
+//! Tests that Helm upgrades cause no needless pod restarts and change no immutable field.
 
 use serde_json::Value;
 
@@ -54,7 +54,7 @@ fn values_that_do_not_affect_the_process_restart_nothing() {
 }
 
 #[test]
-fn a_new_version_of_the_chart_alone_restarts_nothing() {
+fn changing_only_the_chart_version_restarts_nothing() {
     let Some(tools) = tools() else { return };
     let next = copy();
     let about = next.path().join("Chart.yaml");
@@ -68,10 +68,10 @@ fn a_new_version_of_the_chart_alone_restarts_nothing() {
         )
         .collect();
     assert_ne!(text, newer);
-    std::fs::write(about, newer).expect("written");
+    std::fs::write(about, newer).expect("cannot write the file");
     let before = tools.render(&CLUSTER);
     let after = tools.render_chart(next.path(), &CLUSTER);
-    assert_ne!(before.0, after.0, "other objects have the version in their labels");
+    assert_ne!(before.0, after.0, "the version label of some objects must change");
     assert_eq!(templates(&before), templates(&after));
 }
 
@@ -96,7 +96,7 @@ fn immutable_fields_do_not_depend_on_the_values() {
 }
 
 #[test]
-fn budgets_allow_one_eviction_and_do_not_block_a_single_node() {
+fn disruption_budgets_allow_one_eviction_and_a_single_node_has_no_budget() {
     let Some(tools) = tools() else { return };
     for nodes in 1..=7 {
         let replicas = format!("nodes.replicas={nodes}");
@@ -131,5 +131,8 @@ fn nodes_start_in_parallel_and_the_first_three_bootstrap_one_cluster() {
         assert_eq!(names, ["chat-holdfast-0", "chat-holdfast-1", "chat-holdfast-2"]);
     }
     let peers = objects.one("Service", "chat-holdfast-peers");
-    assert_eq!(peers["spec"]["publishNotReadyAddresses"], true, "peers must resolve before they are ready");
+    assert_eq!(
+        peers["spec"]["publishNotReadyAddresses"], true,
+        "DNS must also list peers that are not ready"
+    );
 }

@@ -1,7 +1,7 @@
-//! Tests every parser of untrusted bytes (`readers`). A parser must not panic, and any value that it decodes
-//! must survive a round trip. The tests use two kinds of input: inputs saved from earlier fuzzing, and
-//! corrupted copies of the rows that each release stores (`tests/golden`). To search for new inputs, run
-//! `cargo xtask fuzz`, which builds and starts the fuzzer in `tests/fuzz/engine`.
+//! Tests every parser of untrusted bytes (`readers`). A parser must not panic, and any decoded value must
+//! stay the same when encoded and decoded again. The tests use two kinds of input: inputs saved from earlier
+//! fuzzing, and corrupted copies of the rows that each release stores (`tests/golden`). To search for new
+//! inputs, run `cargo xtask fuzz`, which builds and starts the fuzzer in `tests/fuzz/engine`.
 
 mod mutations;
 mod readers;
@@ -30,7 +30,7 @@ fn unhex(text: &str) -> Option<Vec<u8>> {
 
 /// The stored rows of every release.
 fn golden() -> Vec<Vec<u8>> {
-    let files = std::fs::read_dir(folder("golden")).expect("the golden rows are there");
+    let files = std::fs::read_dir(folder("golden")).expect("cannot list tests/golden");
     let mut paths: Vec<PathBuf> = files.flatten().map(|file| file.path()).collect();
     paths.sort();
     paths.iter().flat_map(|path| rows(path)).collect()
@@ -60,8 +60,8 @@ fn damaged_rows_cause_no_panic() {
     } else {
         VARIANTS / 4
     };
-    // Skip the fuzz targets that parse text, which are those that have sample inputs in `mutations::seeds`.
-    // They would reject every binary row at its first byte.
+    // Skip the fuzz targets that parse text, because they would reject every binary row at the first byte.
+    // Only those targets have sample inputs in `mutations::seeds`.
     for (name, read) in readers::all().filter(|(name, _)| mutations::seeds(name).is_empty()) {
         for (row, times) in golden.iter().flat_map(|row| (0..rounds).map(move |time| (row, time))) {
             let mut damaged = row.clone();

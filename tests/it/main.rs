@@ -1,4 +1,4 @@
-//! End-to-end tests. They run the real binary as a process, and use its listeners as clients do.
+//! End-to-end tests. They run the real binary as a process, and connect to its listeners as clients would.
 
 mod access;
 mod admin;

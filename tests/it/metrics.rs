@@ -8,10 +8,11 @@ use super::support::node::{Plan, center};
 use super::support::wait::{until, until_within};
 use super::support::{Agent, Customer, Node};
 
-/// The timeout for the service level metrics. It is longer than the interval at which the node updates them.
+/// The timeout for the service level metrics. The timeout exceeds the interval between updates of these
+/// metrics.
 const PATIENCE: std::time::Duration = std::time::Duration::from_secs(120);
 
-/// The value of a series, given by its name and labels. NaN if it is missing.
+/// Returns the value of the series `name` (including labels), or NaN if the series is missing.
 fn value(text: &str, name: &str) -> f64 {
     let line = text.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
     line.and_then(|value| value.parse().ok()).unwrap_or(f64::NAN)
@@ -34,11 +35,14 @@ async fn documented_metrics_are_exported_and_updated() {
     assert!(value(&text, "holdfast_config_version") >= 1.0, "{text}");
     assert!((value(&text, "holdfast_ready") - 1.0).abs() < f64::EPSILON, "{text}");
     assert!(value(&text, "process_resident_memory_bytes") > 0.0, "{text}");
-    assert!(!text.contains("xyzzy") && !text.contains(&customer.session), "no content in metrics");
+    assert!(
+        !text.contains("xyzzy") && !text.contains(&customer.session),
+        "metrics must contain no user data"
+    );
 }
 
 #[tokio::test]
-async fn sends_waits_and_offers_are_counted() {
+async fn metrics_count_messages_queue_waits_and_offers() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
@@ -57,7 +61,10 @@ async fn sends_waits_and_offers_are_counted() {
 
     let text = scrape().await;
     let after = value(&text, "holdfast_send_seconds_count{outcome=\"ok\"}");
-    assert!((after - before - 3.0).abs() < f64::EPSILON, "one over a WebSocket and two over HTTP: {text}");
+    assert!(
+        (after - before - 3.0).abs() < f64::EPSILON,
+        "expected one WebSocket request and two HTTP requests: {text}"
+    );
     let one =
         |name: &str| assert!((value(&text, name) - 1.0).abs() < f64::EPSILON, "{name} is not 1: {text}");
     one("holdfast_send_seconds_count{drill=\"true\",outcome=\"ok\"}");
@@ -75,7 +82,7 @@ async fn the_service_level_uses_the_waits_and_target_of_each_queue() {
     let scrape = async || ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
     let impatient = Customer::create(&node, "gold").await;
     let is_waiting = async || value(&scrape().await, "holdfast_queue_waiting{queue=\"gold\"}") > 0.0;
-    until("the wait", || async { is_waiting().await.then_some(()) }).await;
+    until("a waiting customer", || async { is_waiting().await.then_some(()) }).await;
     impatient.ask("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
@@ -107,9 +114,10 @@ async fn expect_support(node: &Node, lines: &[&str]) {
     .await;
 }
 
-/// A message that arrives outside opening hours does not count as a live wait. A live chat that waits too
-/// long is deferred (it becomes an offline message). It counts as one missed live wait, and is not counted as
-/// a live wait again when an agent accepts it.
+/// A live wait is the time that a customer spends in a queue while expecting an immediate reply. An offline
+/// message (for example, a message that arrives outside opening hours) has no live wait. A chat that waits
+/// too long is deferred: the chat becomes an offline message, and counts as one live wait with the result
+/// `missed`. Accepting the deferred chat later adds no second live wait.
 #[tokio::test]
 async fn live_waits_exclude_offline_messages_and_count_a_deferred_chat_once() {
     let tables = "[service_defaults]\nleave_message = true\n[hours.never]\nzone = 'UTC'\nopen = []\n\
@@ -141,9 +149,10 @@ async fn live_waits_exclude_offline_messages_and_count_a_deferred_chat_once() {
     expect_support(&node, &totals).await;
 }
 
-/// The alert `HoldfastQueueStuck` counts live customers as `queue_waiting` minus `queue_messages`. No agent
-/// is signed in, so both chats are deferred. The first counts as a message, because its service defines no
-/// opening hours. The second counts as live, because it arrives within its service's opening hours.
+/// The alert `HoldfastQueueStuck` computes the number of live chats as `queue_waiting` minus
+/// `queue_messages`. No agent is signed in, so both chats in this test are deferred. A deferred chat still
+/// counts as live during its service's opening hours. The first chat's service defines no opening hours, so
+/// that chat counts as a message. The second chat's service is always open, so that chat counts as live.
 #[tokio::test]
 async fn a_chat_in_an_unstaffed_queue_counts_as_live_only_within_opening_hours() {
     let tables = "[service_defaults]\nleave_message = true\n\
@@ -156,12 +165,12 @@ async fn a_chat_in_an_unstaffed_queue_counts_as_live_only_within_opening_hours()
     }
 }
 
-/// A mock collector that accepts one batch of traces, and returns the raw request.
+/// Acts as a trace collector: accepts one batch of traces, and returns the raw request.
 async fn collect(collector: tokio::net::TcpListener) -> Vec<u8> {
-    let (mut stream, _) = collector.accept().await.expect("the exporter connects");
+    let (mut stream, _) = collector.accept().await.expect("the exporter must connect");
     let mut bytes = Vec::new();
-    // The exporter keeps the connection open until it has a response, so use the content length to find the
-    // end of the request.
+    // The exporter keeps the connection open until the response arrives, so use the content length to find
+    // the end of the request.
     loop {
         let text = String::from_utf8_lossy(&bytes).to_lowercase();
         let length =
@@ -170,15 +179,18 @@ async fn collect(collector: tokio::net::TcpListener) -> Vec<u8> {
         if length.zip(body).is_some_and(|(length, body)| body >= length) {
             break;
         }
-        assert!(stream.read_buf(&mut bytes).await.expect("read") > 0, "the exporter closed early");
+        assert!(
+            stream.read_buf(&mut bytes).await.expect("cannot read") > 0,
+            "the exporter closed the connection early"
+        );
     }
-    stream.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n").await.expect("answered");
+    stream.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n").await.expect("cannot respond");
     bytes
 }
 
 #[tokio::test]
 async fn a_request_is_found_by_its_id_in_logs_and_traces() {
-    let collector = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("bound");
+    let collector = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let endpoint = format!("http://{}", collector.local_addr().expect("an address"));
     let plan = Plan::new().set("HOLDFAST_TRACES__ENDPOINT", &endpoint).set("HOLDFAST_TRACES__RATIO", "1.0");
     let mut node = plan.set("HOLDFAST_LOG__LEVEL", "debug").start().await;

@@ -1,5 +1,5 @@
-//! Tests that clients work through nginx. nginx has the configuration from `docs/runbook/proxy.md`, and its
-//! defaults for everything else. The tests are skipped if nginx is not installed.
+//! Tests that clients work behind nginx. The proxy uses the configuration from `docs/runbook/proxy.md`, and
+//! nginx's defaults for everything else. The tests are skipped if nginx is not installed.
 
 use std::process::{Child, Command, Stdio};
 
@@ -30,12 +30,12 @@ impl Drop for Nginx {
 
 /// The nginx configuration block of the runbook page.
 fn documented_config() -> String {
-    let (_, rest) = PAGE.split_once("```nginx\n").expect("a block of nginx");
-    rest.split_once("```").expect("its end").0.to_owned()
+    let (_, rest) = PAGE.split_once("```nginx\n").expect("the runbook must have an nginx code block");
+    rest.split_once("```").expect("the code block must be closed").0.to_owned()
 }
 
-/// Starts nginx in front of a node. If nginx is not installed, prints that the test is skipped and returns
-/// `None`.
+/// Starts nginx in front of a node. If nginx is not installed, prints a warning that the test is skipped, and
+/// returns `None`.
 async fn nginx(node: &Node) -> Option<Nginx> {
     let program = ["/usr/sbin/nginx", "/usr/bin/nginx", "/usr/local/sbin/nginx"];
     let Some(program) = program.into_iter().find(|path| std::path::Path::new(path).exists()) else {
@@ -54,15 +54,15 @@ async fn nginx(node: &Node) -> Option<Nginx> {
     let own = own.map(|name| format!("{name}_temp_path {name};")).concat();
     let text = format!("pid pid; events {{}} http {{ access_log off; {own}\n{servers} }}");
     let folder = node.scratch();
-    std::fs::write(folder.join("nginx.conf"), text).expect("written");
+    std::fs::write(folder.join("nginx.conf"), text).expect("cannot write the file");
     let log = std::fs::File::create(folder.join("nginx.log")).expect("a log");
     let mut command = Command::new(program);
     command.arg("-p").arg(folder).args(["-c", "nginx.conf", "-e", "stderr"]);
     // Run as a single process, so that killing the child stops nginx.
     command.args(["-g", "daemon off; master_process off;"]).stdin(Stdio::null()).stderr(log);
-    let process = command.spawn().expect("nginx starts");
+    let process = command.spawn().expect("nginx must start");
     let nginx = Nginx { process, public: format!("http://{public}"), staff: format!("http://{staff}") };
-    until("nginx to answer", || async {
+    until("nginx to respond", || async {
         ask("GET", &nginx.public).maybe().await.filter(|response| response.status == 200).map(drop)
     })
     .await;
@@ -89,12 +89,13 @@ async fn customer(nginx: &Nginx) -> (Client, String) {
     (Client { base: nginx.public.clone(), token }, created["session"].as_str().expect("a session").to_owned())
 }
 
-/// Makes the longest permitted long poll, on an idle conversation.
+/// Polls an idle conversation with the maximum wait time.
 async fn long_poll(client: &Client, path: &str) {
     assert!(client.ask("GET", path).send().await.good().is_object());
 }
 
-/// Sends messages over WebSocket and HTTP, and reads them over WebSocket, SSE and the transcript.
+/// Sends messages over WebSocket and HTTP. Then reads the messages from a WebSocket, an SSE stream and the
+/// transcript.
 async fn talk(nginx: &Nginx, ann: &Client) {
     let (cora, session) = customer(nginx).await;
     let own = format!("/v1/sessions/{session}");

@@ -69,7 +69,7 @@ pub trait Admit: Send + Sync + 'static {
 /// A readiness check in addition to the lifecycle phase. The error says why the node is not ready.
 pub type Check = Arc<dyn Fn() -> Result<(), String> + Send + Sync>;
 
-/// The backend of the admin routes, which is available once the store is open.
+/// The backend of the admin routes. The backend is available once the store is open.
 pub struct Inside {
     /// Reads and applies the configuration.
     pub router: Arc<dyn StaffRouter>,
@@ -79,7 +79,7 @@ pub struct Inside {
     pub channels: Option<Arc<Channels>>,
     /// Authenticates callers.
     pub admit: Arc<dyn Admit>,
-    /// `None` on a single node.
+    /// The operations on the cluster; `None` on a single node.
     pub cluster: Option<Arc<dyn ClusterAdmin>>,
     /// Whether drills are enabled.
     pub drills: bool,
@@ -166,7 +166,7 @@ impl Ops {
 }
 
 /// Forwards requests to the admin API, whose router exists only once the store is open. This handler is the
-/// router's fallback, because a wildcard route would pass an extra path parameter to the admin API's
+/// fallback of the ops router, because a wildcard route would pass an extra path parameter to the admin API's
 /// handlers.
 async fn fallback(ops: Ops, role: Role, request: Request) -> Result<Response, Problem> {
     if role == Role::Edge || !holdfast_api::staff::admin::contains(request.uri().path()) {
@@ -204,7 +204,7 @@ async fn metrics_page() -> ([(&'static str, &'static str); 1], Vec<u8>) {
     ([("content-type", "text/plain; version=0.0.4; charset=utf-8")], metrics::scrape())
 }
 
-/// Counts each request by its outcome, and copies its id to the response.
+/// Counts each request by its outcome, and copies the request's id to the response.
 async fn count(State(ops): State<Ops>, request: Request, next: Next) -> Response {
     let began = ops.runtime.monotonic();
     let id = request.headers().get(REQUEST_ID).cloned();

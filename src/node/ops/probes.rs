@@ -22,7 +22,7 @@ pub(super) async fn live() -> &'static str {
     "live\n"
 }
 
-/// Reports whether the node accepts traffic, with the reason if it does not.
+/// Reports whether the node accepts traffic. A node that is not ready also reports the reason.
 pub(super) async fn ready(State(ops): State<Ops>) -> (StatusCode, Json<Answer>) {
     let phase = ops.lifecycle.phase();
     let check = ops.check.get().map_or(Ok(()), |check| check());

@@ -6,7 +6,7 @@ use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// An error response. It is boxed to keep the `Result`s that contain it small.
+/// An error response. The body is boxed so that a `Result` with this error type stays small.
 #[derive(Clone, Debug)]
 pub struct Problem(Box<Body>);
 

@@ -1,5 +1,6 @@
 //! Runs libFuzzer on the fuzz target that `HOLDFAST_FUZZ` names. `cargo xtask fuzz` builds and starts this
-//! program. The crate is outside the workspace, because its build needs coverage instrumentation.
+//! program. This crate is outside the workspace, because the crate must be built with coverage
+//! instrumentation.
 
 #![no_main]
 
@@ -12,7 +13,7 @@ static READER: LazyLock<readers::Reader> = LazyLock::new(|| {
     let wanted = std::env::var("HOLDFAST_FUZZ").unwrap_or_default();
     let names = || readers::all().map(|(name, _)| name).collect::<Vec<_>>().join(" ");
     let found = readers::all().find(|(name, _)| *name == wanted);
-    found.unwrap_or_else(|| panic!("HOLDFAST_FUZZ names one of: {}", names())).1
+    found.unwrap_or_else(|| panic!("HOLDFAST_FUZZ must be one of: {}", names())).1
 });
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| READER(bytes));

@@ -1,4 +1,4 @@
-//! The fuzz targets, by name. Each accepts arbitrary bytes, and panics only if a parser panics or an
+//! The fuzz targets, by name. Each target accepts arbitrary bytes, and panics only if a parser panics or an
 //! invariant is violated.
 
 mod accounts;
@@ -32,7 +32,7 @@ fn same<T: PartialEq, E>(bytes: &[u8], read: impl Fn(&[u8]) -> Result<T, E>, wri
     }
 }
 
-/// Splits an input into several rows, so that the fuzzer can reorder them.
+/// Splits an input into several rows, so that the fuzzer can reorder the rows.
 fn several(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
     let mut rest = Some(bytes);
     std::iter::from_fn(move || {

@@ -1,4 +1,4 @@
-//! The fuzz targets for stored data: events, states and journal rows, which any release may have written.
+//! The fuzz targets for stored data: events, states and journal rows. Any release may have written this data.
 
 use std::sync::LazyLock;
 
@@ -76,11 +76,11 @@ fn written(write: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
 /// The demo configuration.
 static CENTER: LazyLock<Center> = LazyLock::new(|| {
     let text = include_str!("../../../config/demo.toml");
-    parse(&[Source { name: "demo.toml", text }]).expect("the demo configuration is valid")
+    parse(&[Source { name: "demo.toml", text }]).expect("the demo configuration must be valid")
 });
 
-/// Replays arbitrary rows as a session's journal. The resulting state must survive a round trip, and the
-/// session must accept a clock input.
+/// Replays arbitrary rows as a session's journal. The resulting state must stay the same when encoded and
+/// decoded, and the session must accept a clock input.
 fn session_replay(bytes: &[u8]) {
     let mut session = Session::new(SessionId([7; 16]));
     for (place, row) in several(bytes).enumerate() {

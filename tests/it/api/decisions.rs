@@ -1,4 +1,4 @@
-//! A sign-out or a configuration change takes effect for clients that are already connected.
+//! Tests that a sign-out or a configuration change takes effect for clients that are already connected.
 
 use std::time::Duration;
 
@@ -18,7 +18,7 @@ async fn apply(node: &Node, change: impl FnOnce(String) -> String) {
 }
 
 #[tokio::test]
-async fn a_sign_out_notifies_and_requeues_the_customer() {
+async fn the_customer_is_notified_and_requeued_when_the_agent_signs_out() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let ben = Agent::sign_in(&node, "ben").await;
@@ -28,7 +28,9 @@ async fn a_sign_out_notifies_and_requeues_the_customer() {
     let mut next = ben.ready().await;
     assert_eq!(ann.ask("POST", "/v1/sign-out").send().await.status, 204);
     assert_eq!(socket.end().await, 4001);
-    tokio::time::timeout(SOON, ben.accept(&mut next, &customer.session)).await.expect("at once");
+    tokio::time::timeout(SOON, ben.accept(&mut next, &customer.session))
+        .await
+        .expect("expected an offer to Ben");
     let events = customer.events().await;
     let queued: Vec<&Value> = events.iter().filter(|event| event["type"] == "queued").collect();
     assert_eq!(queued.len(), 2);
@@ -45,17 +47,17 @@ async fn an_applied_configuration_reaches_a_signed_in_agent() {
     let mut socket = ann.ready().await;
     apply(&node, |text| text.replace("capacity = ", "capacity = 1")).await;
     let is_new = |frame: &Value| frame["agent"]["capacity"].as_u64().filter(|capacity| *capacity >= 10);
-    let capacity = tokio::time::timeout(SOON, socket.find(is_new)).await.expect("within a second or so");
+    let capacity = tokio::time::timeout(SOON, socket.find(is_new)).await.expect("expected the new capacity");
     assert_eq!(ann.ask("GET", "/v1/agents/me").send().await.good()["capacity"], json!(capacity));
     let customer = Customer::create(&node, "support").await;
     ann.accept(&mut socket, &customer.session).await;
     apply(&node, |text| text.replace("[agent.ann]", "[agent.anna]")).await;
     assert_eq!(
-        tokio::time::timeout(SOON, socket.end()).await.expect("at once"),
+        tokio::time::timeout(SOON, socket.end()).await.expect("the socket must close promptly"),
         4001,
-        "the account was removed"
+        "expected the close code for a removed account"
     );
-    until("the customer waits again", async || {
+    until("the customer to be queued again", async || {
         let events = customer.events().await;
         (events.iter().filter(|event| event["type"] == "queued").count() == 2).then_some(())
     })

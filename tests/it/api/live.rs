@@ -1,5 +1,5 @@
-//! Paged reads, long polls, SSE and WebSockets return the same events in the same order, starting from any
-//! seq, and preserve the text of every message.
+//! Tests the four transports: paged reads, long polls, SSE and WebSockets. From any sequence number (seq),
+//! all transports must return the same events in the same order, and must preserve the text of every message.
 
 use serde_json::{Value, json};
 
@@ -80,7 +80,7 @@ async fn a_reader_resumes_after_any_seq() {
 }
 
 #[tokio::test]
-async fn a_long_poll_waits_for_the_next_event_and_no_longer() {
+async fn a_long_poll_returns_as_soon_as_the_next_event_arrives() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     let seen = *seqs(&customer.events().await).last().expect("events");

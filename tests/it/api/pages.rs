@@ -7,8 +7,8 @@ use crate::support::http::ask;
 use crate::support::node::{self, Plan};
 use crate::support::{Agent, Customer, Node};
 
-/// The demo configuration, plus the settings that the web pages display and a second unit that has no
-/// members.
+/// The demo configuration with two additions: a second unit without members, and the settings that the web
+/// pages display.
 fn center() -> String {
     node::center()
         .replacen("title = \"Demo\"", "title = \"Demo\"\nreasons = [\"lunch\", \"break\"]", 1)
@@ -57,10 +57,10 @@ async fn a_widget_gets_the_form_and_hours_of_a_service() {
     assert_eq!(show("nothing").await.code(), "no_service");
 }
 
-/// An export includes a newly introduced key only if that key is set, so that the previous release can read
-/// the export.
+/// The previous release cannot read an export that contains newer keys. An export therefore omits each newer
+/// key that is not set.
 #[tokio::test]
-async fn a_configuration_without_new_keys_is_stored_and_exported_without_them() {
+async fn an_exported_configuration_omits_new_keys_that_are_not_set() {
     let node = Node::start().await;
     let exported = node.admin("GET", "/v1/config").send().await.text;
     for key in ["fields", "reasons", "monitoring"] {
@@ -74,14 +74,17 @@ fn row(rows: &Value, field: &str, value: &str) -> Option<Value> {
 }
 
 #[tokio::test]
-async fn a_supervisor_sees_the_board_change_and_agents_see_their_part() {
+async fn the_board_shows_every_change_to_a_supervisor_and_only_their_own_rows_to_agents() {
     let node = Node::start().await;
     let sue = Agent::sign_in(&node, "sue").await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut watch = sue.socket().await.expect("a socket");
     assert!(watch.send(&json!({"op": "follow", "what": "board"})).await);
     let board = watch.find(|frame| frame.get("board").cloned()).await;
-    assert_eq!(row(&board["agents"], "agent", "ben").expect("everybody")["state"], "signed_out");
+    assert_eq!(
+        row(&board["agents"], "agent", "ben").expect("the board must list signed-out agents")["state"],
+        "signed_out"
+    );
     let customer = Customer::create(&node, "support").await;
     let waits = |frame: &Value| row(&frame["board"]["waiting"], "session", &customer.session);
     let line = watch.find(waits).await;
@@ -112,7 +115,7 @@ async fn a_supervisor_sees_the_board_change_and_agents_see_their_part() {
 }
 
 #[tokio::test]
-async fn following_an_agent_monitors_their_conversations_with_an_anonymous_notice() {
+async fn a_supervisor_monitors_a_followed_agent_and_the_agents_notice_names_nobody() {
     let text = node::center().replacen("title = \"Demo\"", "title = \"Demo\"\nmonitoring = \"shown\"", 1);
     let node = Plan::new().center(&text).start().await;
     let sue = Agent::sign_in(&node, "sue").await;
@@ -203,7 +206,7 @@ async fn an_agent_reads_only_the_current_customers_earlier_conversations() {
 }
 
 #[tokio::test]
-async fn a_desk_searches_its_colleagues_instead_of_loading_them() {
+async fn a_client_can_search_for_colleagues_without_loading_the_whole_list() {
     let hash = center().lines().find(|line| line.starts_with("password_hash")).expect("a hash").to_owned();
     let account = |id: &str, nick: &str, unit: &str| {
         format!("[agent.{id}]\nnick = '{nick}'\nunits = ['{unit}']\nroles = ['agent']\n{hash}\n")

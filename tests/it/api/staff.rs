@@ -8,7 +8,7 @@ use crate::support::wait::{PATIENCE, until};
 use crate::support::{Agent, Customer, Node};
 
 #[tokio::test]
-async fn an_integration_invites_and_the_customer_joins_once() {
+async fn a_customer_who_is_invited_with_an_api_key_joins_only_once() {
     let node = Node::start().await;
     let url = format!("{}/v1/sessions", node.staff());
     let body = json!({"service": "support", "nick": "Zoë", "contact": {"phone": "+1"}, "data": {"system.case": "7"}});
@@ -30,7 +30,7 @@ async fn an_integration_invites_and_the_customer_joins_once() {
 }
 
 #[tokio::test]
-async fn wrap_up_continues_after_the_customer_leaves_and_is_recorded() {
+async fn wrap_up_is_recorded_even_after_the_customer_has_left() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
@@ -80,8 +80,8 @@ async fn records_are_listed_by_filter_and_page() {
         async move { ask("GET", &url).bearer(KEY).send().await.good() }
     };
     let count = |page: &Value| page["records"].as_array().expect("records").len();
-    // A record's summary (its head) is written after its events are published, so the last record may not be
-    // listed yet.
+    // A record's summary (its head) is written after the session's events are published, so the last record
+    // may not be listed yet.
     until("all records", || async { (count(&list("limit=500".into()).await) == 6).then_some(()) }).await;
     let mut all = Vec::new();
     let mut cursor = None::<String>;
@@ -126,8 +126,8 @@ async fn an_agent_sees_only_what_they_took_part_in() {
     assert_eq!(ben.ask("POST", &path).json(&silent).send().await.code(), "not_allowed");
 }
 
-/// After a reconnect, a conversation for which the agent sends a `watch` frame resumes after the seq in that
-/// frame. The agent's other conversations are replayed from their first event.
+/// After a reconnect, the agent can send a `watch` frame with a conversation's last seen seq. The server
+/// resumes that conversation after the seq, and replays the agent's other conversations from the first event.
 #[tokio::test]
 async fn a_reconnected_agent_receives_the_missed_events() {
     let node = Node::start().await;
@@ -141,8 +141,8 @@ async fn a_reconnected_agent_receives_the_missed_events() {
     drop(desk);
 
     let mut desk = ann.reconnect(1).await.expect("a socket");
-    // The server must not replay this conversation before it receives the `watch` frame. Send a customer
-    // message before that frame, so that a server with this bug has time to start the replay.
+    // The server must not replay this conversation before the `watch` frame arrives. The test sends a
+    // customer message first, so that a faulty server has time to start the replay.
     known.send("c1", "Are you there?").await.good();
     assert!(desk.send(&json!({"op": "watch", "session": known.session, "from": seq})).await);
     // The two conversations' events arrive in any order.
@@ -156,8 +156,8 @@ async fn a_reconnected_agent_receives_the_missed_events() {
     assert_eq!((first[&known.session], first[&forgotten.session]), (seq + 1, 1));
 }
 
-/// A reconnecting client announces in the `watches` query parameter how many `watch` frames it will send.
-/// This client announces three and sends none.
+/// In the `watches` query parameter, a reconnecting client announces the number of `watch` frames that will
+/// follow. This client announces three frames and sends none.
 #[tokio::test]
 async fn an_agent_who_sends_fewer_watches_than_announced_gets_offers() {
     let node = Node::start().await;
@@ -172,7 +172,7 @@ async fn an_agent_who_sends_fewer_watches_than_announced_gets_offers() {
 }
 
 #[tokio::test]
-async fn an_offer_reaches_pollers_and_ends_when_declined() {
+async fn an_offer_reaches_polling_clients_and_ends_when_declined() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;

@@ -27,8 +27,8 @@ async fn a_conversation_survives_a_kill() {
 
     node.kill();
     node.start_again().await;
-    // Retry an acknowledged message with its id, as a client would after a lost response. It must not be
-    // stored twice.
+    // Retry an acknowledged message with its id, as a client would after a lost response. The message must
+    // not be stored twice.
     let repeated = customer.send("c1", "My parcel is late.").await.good();
     assert_eq!(repeated["repeated"], true);
 

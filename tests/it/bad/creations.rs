@@ -54,11 +54,11 @@ async fn a_creation_key_is_bound_to_every_field() {
         .await
         .good();
     refused(&with(&others[2]).await, 409, "creation_key_reused");
-    assert_eq!(with(&full).await.good()["repeated"], true, "a retry must succeed after the close");
+    assert_eq!(with(&full).await.good()["repeated"], true, "a retry must succeed for a closed session");
 }
 
-/// A retry must have the same body as its original request. This applies when staff create a session, and
-/// when a customer joins with an invitation.
+/// A retry must have the same body as the original request. This rule applies when staff create a session,
+/// and when a customer joins with an invitation.
 #[tokio::test]
 async fn retries_by_staff_and_invited_customers_must_be_identical() {
     let node = Node::start().await;

@@ -1,5 +1,6 @@
-//! On a full disk, sends fail with `store_full`, reads still work, the node recovers without a restart, and
-//! nothing acknowledged is lost. The disk is a small tmpfs, which only root can mount.
+//! Tests a node whose disk is full. Sending a message must fail with `store_full`, and reading must still
+//! work. Once space is free, the node must recover without a restart and without losing an acknowledged
+//! message. The disk is a small tmpfs, which only root can mount.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -14,14 +15,16 @@ use crate::support::node::{Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Socket};
 
-/// The disk's size in MiB: enough for the store's files, the reserve, and some free space.
+/// The disk's size in MiB: enough for the store's files, the space that the store keeps free
+/// (`store.reserve`), and some spare space.
 const DISK: u64 = 160;
 
 /// A private tmpfs, which is unmounted on drop.
 struct Disk(PathBuf);
 
 impl Disk {
-    /// Mounts the disk. If mounting is not permitted, prints that the test is skipped and returns `None`.
+    /// Mounts the disk. If mounting is not permitted, prints a warning that the test is skipped, and returns
+    /// `None`.
     fn mount() -> Option<Self> {
         let at = tempfile::tempdir().expect("a directory").keep();
         let options = format!("size={DISK}m");
@@ -40,12 +43,12 @@ impl Disk {
         let filler = std::fs::File::create(self.0.join("filler")).expect("a file");
         let take = free.saturating_sub(left);
         if rustix::fs::fallocate(&filler, rustix::fs::FallocateFlags::empty(), 0, take).is_err() {
-            eprintln!("the disk was filled as far as it goes");
+            eprintln!("could not allocate the full size of the filler file");
         }
     }
 
     fn empty(&self) {
-        std::fs::remove_file(self.0.join("filler")).expect("removed");
+        std::fs::remove_file(self.0.join("filler")).expect("cannot remove the filler file");
     }
 }
 
@@ -76,7 +79,8 @@ async fn node_on(disk: &Disk, more: &str) -> Node {
 struct Acknowledged(Vec<String>, u32);
 
 impl Acknowledged {
-    /// Sends a new message, and returns the response if it is an error. Failed messages are not retried.
+    /// Sends a new message. Returns the error response, or `None` on success. Failed messages are not
+    /// retried.
     async fn send(&mut self, customer: &Customer, text: &str) -> Option<Answer> {
         self.1 += 1;
         let id = format!("m{}", self.1);
@@ -89,9 +93,9 @@ impl Acknowledged {
         Some(response)
     }
 
-    /// Retries the first message, which must be recognized as a duplicate.
+    /// Retries the first message, and asserts that the node recognizes the duplicate.
     async fn repeat_first(&self, customer: &Customer) {
-        let text = self.0.first().expect("something was acknowledged");
+        let text = self.0.first().expect("expected an acknowledged message");
         let response = customer.send("m1", text).await.good();
         assert_eq!(response["repeated"], true, "{response}");
     }
@@ -111,7 +115,8 @@ fn burst(number: usize) -> String {
     format!("burst {number} {}", "y".repeat(30 * 1024))
 }
 
-/// Starts `IN_FLIGHT` large sends, which may not all fit on the disk, without waiting for the responses.
+/// Sends `IN_FLIGHT` large messages without waiting for the responses. The messages may not all fit on the
+/// disk.
 async fn begin_burst(customer: &Customer) -> Socket {
     let mut page = customer.socket(0).await.expect("a socket");
     for number in 0..IN_FLIGHT {
@@ -121,7 +126,7 @@ async fn begin_burst(customer: &Customer) -> Socket {
     page
 }
 
-/// Reads the responses to the sends of `begin_burst`, and returns the texts that were acknowledged.
+/// Reads the responses to the messages that `begin_burst` sent, and returns the texts that were acknowledged.
 async fn end_burst(page: &mut Socket) -> Vec<String> {
     let mut acknowledged = Vec::new();
     for _ in 0..IN_FLIGHT {
@@ -129,7 +134,7 @@ async fn end_burst(page: &mut Socket) -> Vec<String> {
         let response = page.find(response).await;
         if response["seq"].is_u64() {
             let number = response["id"].as_str().and_then(|id| id.strip_prefix('b')?.parse().ok());
-            acknowledged.push(burst(number.expect("one of ours")));
+            acknowledged.push(burst(number.expect("expected a message id from `begin_burst`")));
         } else {
             assert!(
                 ["store_full", "unknown"].contains(&response["code"].as_str().unwrap_or_default()),
@@ -167,7 +172,7 @@ async fn fill_and_recover(left: u64) {
             break;
         }
     }
-    let rejection = last.expect("a send fails on a full disk");
+    let rejection = last.expect("sending must fail on a full disk");
     refused(&rejection, 503, "store_full");
     assert!(rejection.retry.is_some());
     refused(&sent.send(&customer, "again").await.expect("a rejection"), 503, "store_full");
@@ -175,7 +180,7 @@ async fn fill_and_recover(left: u64) {
     let create = ask("POST", &format!("{}/v1/sessions", node.public())).json(&create).send().await;
     refused(&create, 503, "store_full");
 
-    // A retry of a stored message still succeeds, because it needs no space.
+    // A retry of a stored message still succeeds, because the retry needs no space.
     sent.repeat_first(&customer).await;
     sent.assert_stored(&customer).await;
     let page = customer.ask("GET", "/events?from=0").send().await.good();
@@ -218,8 +223,9 @@ async fn with_no_byte_left_sends_are_rejected_and_nothing_is_lost() {
     fill_and_recover(0).await;
 }
 
-/// Starts a node with one archived and one parked conversation in its search index, and then fills the disk
-/// until `left` bytes are free. Returns the node and the two session ids.
+/// Starts a node and indexes two conversations: an archived conversation, and a parked conversation (open,
+/// but without an agent). Then fills the disk until `left` bytes are free. Returns the node and the two
+/// session ids.
 async fn full_with_conversations(disk: &Disk, left: u64) -> (Node, [String; 2]) {
     let inbox = "[privacy]\n[service.inbox]\nunit = \"demo\"\nqueue = \"support\"\nasync = true\n";
     let node = node_on(disk, inbox).await;
@@ -228,7 +234,7 @@ async fn full_with_conversations(disk: &Disk, left: u64) -> (Node, [String; 2]) 
     let act = |name: &str| sue.ask("POST", &format!("/v1/sessions/{}/{name}", parked.session));
     let after = act("pull").json(&json!({})).send().await.good()["seq"].clone();
     act("park").json(&json!({"after": after})).send().await.good();
-    until("the index and the contact backfill", || async {
+    until("the search and the erasure preview to be ready", || async {
         let found = sue.ask("GET", "/v1/records?q=quokka").send().await.json();
         let preview = sue.ask("POST", "/v1/admin/erasures?dry_run=true").json(&json!({"session": archived}));
         (found["total"] == 2 && preview.send().await.status == 200).then_some(())
@@ -245,7 +251,7 @@ async fn full_with_conversations(disk: &Disk, left: u64) -> (Node, [String; 2]) 
 }
 
 #[tokio::test]
-async fn below_the_reserve_one_erasure_after_another_completes() {
+async fn consecutive_erasures_complete_when_free_space_is_below_the_reserve() {
     let Some(disk) = Disk::mount() else { return };
     let (node, sessions) = full_with_conversations(&disk, 16 << 20).await;
     for session in sessions {
@@ -256,12 +262,12 @@ async fn below_the_reserve_one_erasure_after_another_completes() {
 }
 
 #[tokio::test]
-async fn an_erasure_without_space_names_the_full_store_and_completes_later() {
+async fn an_erasure_on_a_full_disk_reports_the_cause_and_completes_later() {
     let Some(disk) = Disk::mount() else { return };
     let (node, [_, parked]) = full_with_conversations(&disk, 1 << 20).await;
     let request = erase(&node, json!({"session": parked})).await;
     for path in [request.as_str(), "/v1/admin/erasures"] {
-        until("the cause", || async {
+        until("the erasure to report the full store", || async {
             node.admin("GET", path).send().await.text.contains("the store is full").then_some(())
         })
         .await;

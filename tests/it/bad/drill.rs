@@ -1,5 +1,5 @@
 //! Tests the faults that a node injects into itself for a drill. Each fault has a real effect, and ends even
-//! if the drill never clears it.
+//! if the drill never clears the fault.
 
 use std::future::ready;
 
@@ -22,7 +22,8 @@ async fn last(customer: &Customer) -> String {
 
 /// Whether the kernel reports every thread of the node as stopped by a tracer.
 fn is_frozen(node: &Node) -> bool {
-    let tasks = std::fs::read_dir(format!("/proc/{}/task", node.addresses().pid)).expect("it runs");
+    let tasks =
+        std::fs::read_dir(format!("/proc/{}/task", node.addresses().pid)).expect("the node must be running");
     tasks.flatten().all(|task| {
         let stat = std::fs::read_to_string(task.path().join("stat")).unwrap_or_default();
         stat.rsplit(") ").next().is_some_and(|rest| rest.starts_with('t'))
@@ -83,7 +84,7 @@ async fn a_node_accepts_one_drill_at_a_time_and_enforces_its_limits() {
 }
 
 #[tokio::test]
-async fn a_node_with_drills_disabled_rejects_them() {
+async fn a_node_rejects_faults_if_drills_are_disabled() {
     let node = Plan::new().set("HOLDFAST_NODE__DRILLS", "false").start().await;
     let refused = harm(&node, "a", json!("kill"), 0).await;
     assert_eq!((refused.status, refused.code().as_str()), (403, "no_drills"));

@@ -18,8 +18,8 @@ async fn sign_in(node: &Node, agent: &str, password: &str, from: &str, device: O
     ask("POST", &url).header("x-forwarded-for", from).json(&body).send().await
 }
 
-/// Sends 100 concurrent sign-ins with wrong passwords. Returns how many got 401 (password checked) instead of
-/// 429 (throttled).
+/// Sends 100 concurrent sign-ins with wrong passwords. Returns the number of attempts whose password was
+/// checked (status 401). The other attempts are throttled (status 429).
 async fn guess(node: &Node, from: impl Fn(usize) -> String) -> usize {
     let all = (0..100).map(|n| {
         let from = from(n);
@@ -33,7 +33,7 @@ async fn guess(node: &Node, from: impl Fn(usize) -> String) -> usize {
 }
 
 #[tokio::test]
-async fn guesses_at_an_account_lock_out_neither_its_owner_nor_others() {
+async fn password_guessing_locks_out_neither_the_targeted_user_nor_other_users() {
     let node = Plan::new().set("HOLDFAST_LISTEN__PROXIES", "127.0.0.1").start().await;
     let office = "198.51.100.1";
     let home = "203.0.113.7";
@@ -50,7 +50,7 @@ async fn guesses_at_an_account_lock_out_neither_its_owner_nor_others() {
     .await;
     let audited =
         node.log().lines().filter(|line| line.contains("sign_in") && line.contains("refused")).count();
-    assert!(audited >= 100, "every attempt must be audited: {audited}");
+    assert!(audited >= 100, "expected at least 100 audited attempts, found {audited}");
 }
 
 #[tokio::test]

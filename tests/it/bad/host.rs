@@ -1,5 +1,5 @@
-//! Tests a node on a restrictive host, which has a low open-file limit or directories that may be traversed
-//! but not read.
+//! Tests a node under two restrictions of its host: a low open-file limit, and a directory that the node may
+//! traverse but not list.
 
 use std::os::unix::fs::{PermissionsExt as _, chown};
 use std::os::unix::process::CommandExt as _;
@@ -14,13 +14,16 @@ use crate::support::http::ask;
 use crate::support::node::holdfast;
 use crate::support::wait::until;
 
-/// Runs `command` as a demo node on `data`, and waits until it is ready.
+/// Runs `command` as a demo node with the data directory `data`, and waits until the node is ready.
 async fn start(mut command: Command, data: &Path) -> (Node, Addresses) {
     command.args(["serve", "--demo", "--data"]).arg(data);
     let mut node = Node::new(command, data.with_extension("log"));
-    node.spawn().expect("it starts");
+    node.spawn().expect("the node must start");
     let ready = until("the node to be ready", || {
-        assert!(node.exit_status().expect("it runs").is_none(), "the node ended");
+        assert!(
+            node.exit_status().expect("cannot get the node's exit status").is_none(),
+            "the node exited during startup"
+        );
         std::future::ready(addresses::read(data))
     });
     let addresses = ready.await;
@@ -39,7 +42,7 @@ async fn the_demo_starts_without_warnings() {
 }
 
 #[tokio::test]
-async fn with_few_open_files_clients_get_a_clear_error_and_probes_succeed() {
+async fn at_the_open_file_limit_the_node_rejects_clients_clearly_and_passes_probes() {
     let folder = tempfile::tempdir().expect("a folder");
     let mut command = Command::new("sh");
     let few = "ulimit -Sn 64 && ulimit -Hn 512 && exec \"$0\" \"$@\"";
@@ -48,14 +51,14 @@ async fn with_few_open_files_clients_get_a_clear_error_and_probes_succeed() {
     let public = node.1.public.trim_start_matches("http://");
     let mut idle = Vec::new();
     for _ in 0..600 {
-        idle.push(TcpStream::connect(public).await.expect("connected"));
+        idle.push(TcpStream::connect(public).await.expect("cannot connect"));
     }
     let metrics = ask("GET", &format!("{}/metrics", node.1.ops)).send().await;
-    assert!(metrics.text.contains("process_max_fds 512"), "the soft limit was raised: {}", metrics.text);
+    assert!(metrics.text.contains("process_max_fds 512"), "expected a soft limit of 512: {}", metrics.text);
     for probe in ["livez", "readyz"] {
         assert_eq!(ask("GET", &format!("{}/{probe}", node.1.ops)).send().await.status, 200);
     }
-    until("a clear rejection", || async {
+    until("a 503 response with the code `connections`", || async {
         ask("GET", &node.1.public)
             .maybe()
             .await
@@ -68,13 +71,13 @@ async fn with_few_open_files_clients_get_a_clear_error_and_probes_succeed() {
 async fn a_store_is_created_below_an_execute_only_directory() {
     const NOBODY: u32 = 65_534;
     if !rustix::process::geteuid().is_root() {
-        eprintln!("\n!!! SKIPPED: needs root, to start a node as somebody else\n");
+        eprintln!("\n!!! SKIPPED: only root can start a node as another user\n");
         return;
     }
     let above = tempfile::tempdir().expect("a folder");
-    std::fs::set_permissions(above.path(), std::fs::Permissions::from_mode(0o711)).expect("set");
+    std::fs::set_permissions(above.path(), std::fs::Permissions::from_mode(0o711)).expect("chmod");
     let data = above.path().join("data");
-    std::fs::create_dir(&data).expect("made");
+    std::fs::create_dir(&data).expect("cannot create the directory");
     chown(&data, Some(NOBODY), Some(NOBODY)).expect("chown");
     let mut command = holdfast();
     command.uid(NOBODY).gid(NOBODY).current_dir("/");

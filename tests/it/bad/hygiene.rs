@@ -1,5 +1,5 @@
-//! User content and credentials appear neither in the log, even at the most verbose level, nor in the
-//! metrics.
+//! Tests that user content and credentials never appear in the metrics or the log, even at the most verbose
+//! log level.
 
 use serde_json::{Value, json};
 
@@ -9,7 +9,7 @@ use crate::support::node::{KEY, Plan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
-/// Part of every value that must not be logged.
+/// A marker that the tests put into every value that must not be logged.
 const MARK: &str = "Xyzzyq7";
 
 fn mark(of: &str) -> String {
@@ -117,9 +117,9 @@ async fn content_and_credentials_are_in_no_log_line_or_metric() {
     );
     let secrets = [MARK, &customer.token, &ann.token, &invitation, KEY, PASSWORD];
     for secret in secrets {
-        assert_eq!(leak(&log, secret), None, "in the log");
-        assert_eq!(leak(&metrics, secret), None, "in the metrics");
+        assert_eq!(leak(&log, secret), None, "the log contains a secret");
+        assert_eq!(leak(&metrics, secret), None, "the metrics contain a secret");
     }
     assert!(!metrics.contains(&customer.session));
-    println!("{} log lines, {} metrics lines, no mark in them", log.lines().count(), metrics.lines().count());
+    println!("no secret in {} log lines and {} metrics lines", log.lines().count(), metrics.lines().count());
 }

@@ -1,5 +1,5 @@
-//! Idle connections: a node accepts them up to its limit, rejects more with 503, and keeps serving other
-//! clients.
+//! Tests that a node accepts idle connections up to its limit, rejects further connections with 503, and
+//! keeps serving other clients.
 
 use std::net::SocketAddr;
 use std::time::Instant;
@@ -34,14 +34,14 @@ fn address(node: &Node) -> SocketAddr {
 async fn open(at: SocketAddr, count: usize) -> Vec<TcpStream> {
     let mut all = Vec::with_capacity(count);
     for _ in 0..count {
-        all.push(TcpStream::connect(at).await.expect("connected"));
+        all.push(TcpStream::connect(at).await.expect("cannot connect"));
     }
     all
 }
 
 /// The raw response to a request on a new connection.
 async fn raw_response(at: SocketAddr) -> String {
-    let mut stream = TcpStream::connect(at).await.expect("connected");
+    let mut stream = TcpStream::connect(at).await.expect("cannot connect");
     let mut response = Vec::new();
     let _ = stream.write_all(b"GET /chat HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n").await;
     let _ = stream.read_to_end(&mut response).await;
@@ -62,7 +62,7 @@ async fn memory(node: &Node) -> f64 {
 }
 
 #[tokio::test]
-#[expect(clippy::disallowed_methods, reason = "the figures are printed")]
+#[expect(clippy::disallowed_methods, reason = "the test prints real durations")]
 async fn ten_thousand_idle_connections_do_not_block_a_conversation() {
     if !may_open(IDLE as u64 + 1_000) {
         eprintln!("SKIPPED: this system does not let a process open {IDLE} files");
@@ -89,7 +89,7 @@ async fn ten_thousand_idle_connections_do_not_block_a_conversation() {
     desk.message("still served").await;
     let each = (memory(&node).await - before) / IDLE as f64;
     println!(
-        "{IDLE} idle connections in {opened:?}, {each:.1} KiB each; a new conversation in {:?}",
+        "opened {IDLE} idle connections in {opened:?} ({each:.1} KiB each); a new conversation took {:?}",
         began.elapsed()
     );
     drop(idle);
@@ -116,7 +116,7 @@ async fn connections_over_the_limit_are_rejected_and_existing_ones_work() {
     assert!(page.send(&json!({"op": "send", "id": "m1", "text": "inside already"})).await);
     page.ack("m1").await;
     // The limit of the public listener does not affect the ops listener.
-    assert_eq!(ask("GET", &format!("{}/readyz", node.ops())).send().await.status, 200, "another listener");
+    assert_eq!(ask("GET", &format!("{}/readyz", node.ops())).send().await.status, 200, "expected readiness");
     idle.truncate(10);
     until("a free connection slot", || async {
         raw_response(address(&node)).await.starts_with("HTTP/1.1 200 ").then_some(())

@@ -6,7 +6,8 @@ use crate::support::http::{Answer, ask};
 use crate::support::node::KEY;
 use crate::support::{Agent, Customer, Node};
 
-/// Asserts that the response is a problem with this status and code, and returns its body.
+/// Asserts that the response is an error (`application/problem+json`) with this status and code, and returns
+/// the response's body.
 #[track_caller]
 pub fn refused(response: &Answer, status: u16, code: &str) -> Value {
     assert_eq!((response.status, response.code().as_str()), (status, code), "{}", response.text);
@@ -55,7 +56,7 @@ async fn invalid_bodies_are_rejected() {
 }
 
 #[tokio::test]
-async fn repeated_ids_closed_sessions_and_foreign_tokens() {
+async fn reused_ids_wrong_tokens_and_messages_to_closed_sessions_are_rejected() {
     let node = Node::start().await;
     let one = Customer::create(&node, "support").await;
     let two = Customer::create(&node, "support").await;
@@ -79,10 +80,11 @@ async fn repeated_ids_closed_sessions_and_foreign_tokens() {
     );
 
     one.ask("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
-    // No agent served this session, so it may stop immediately after the close.
+    // No agent served this session, so there is no wrap-up. The session may therefore stop as soon as it is
+    // closed.
     let late = one.send("m2", "late").await;
     assert!(late.status == 410 && ["session_closed", "session_stopped"].contains(&late.code().as_str()));
-    assert_eq!(one.send("m1", "hello").await.good()["repeated"], true, "a retry after the close");
+    assert_eq!(one.send("m1", "hello").await.good()["repeated"], true, "a retry must still succeed");
 }
 
 /// A retry with the same idempotency key returns the session that the first request created.

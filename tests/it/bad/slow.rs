@@ -1,5 +1,5 @@
-//! A client that stops reading is disconnected with the "resume" close code. It blocks no other client, and
-//! loses no event.
+//! A client that stops reading is disconnected with close code 4000, which tells the client to resume. The
+//! stalled client blocks no other client, and loses no event.
 
 use serde_json::{Value, json};
 
@@ -8,12 +8,12 @@ use crate::support::node::{Plan, center};
 use crate::support::socket::Next;
 use crate::support::{Customer, Socket};
 
-/// The number of messages to send. It must exceed what fits into the socket's buffers plus the server's queue
-/// of 1,024 events for that connection.
+/// The number of messages to send. The messages must overflow both the socket's buffers and the server's
+/// queue, which holds 1,024 events per connection.
 const MESSAGES: usize = 1_400;
-/// The number of large messages, which fill the socket's buffers and block the server's write. The remaining
-/// messages are small and therefore quick to send: they must overflow the server's event queue before the
-/// blocked write times out.
+/// The number of large messages. These messages fill the socket's buffers, so that the server's write blocks.
+/// The remaining messages must overflow the server's queue before that write times out. The queue counts
+/// events instead of bytes, so the test saves time by keeping the remaining messages small.
 const LARGE: usize = 300;
 /// The number of sends that the fast client has in flight.
 const IN_FLIGHT: usize = 48;
@@ -57,15 +57,15 @@ async fn a_stalled_reader_is_disconnected_and_resumes_without_loss() {
         }
     };
     let before = seen.last().copied().unwrap_or(0);
-    assert!(before < last, "the slow reader was not cut off: it saw {before} of {last} events");
-    assert_eq!(code, 4000, "after {before} of {last}");
+    assert!(before < last, "expected a disconnect, but the slow reader saw {before} of {last} events");
+    assert_eq!(code, 4000, "wrong close code after {before} of {last} events");
     let mut page = customer.socket(before).await.expect("a socket");
     while seen.last() < Some(&last) {
         seen.push(page.find(seq).await);
     }
     let all: Vec<u64> = customer.events().await.iter().filter_map(|event| event["seq"].as_u64()).collect();
-    assert_eq!(seen, all, "every event once, in order");
+    assert_eq!(seen, all, "expected every event once and in order");
     let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
     assert!(metrics.contains("holdfast_shed_total{reason=\"slow_reader\"} 1"), "{metrics}");
-    println!("cut off after {} of {} events; the rest came after it resumed", before, last);
+    println!("the reader was disconnected after {} of {} events, and then resumed", before, last);
 }

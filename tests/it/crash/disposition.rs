@@ -1,5 +1,5 @@
-//! A disposition is recorded exactly once, although the node is killed during each request and the agent
-//! retries it.
+//! Tests that a disposition (the outcome that an agent selects for a conversation) is recorded exactly once.
+//! The test kills the node during each request, and then retries the request.
 
 use serde_json::{Value, json};
 
@@ -22,7 +22,7 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
         ann.accept(&mut desk, &session).await;
         customer.send("m1", "Thank you, bye.").await.good();
         customer.ask("POST", "/leave").json(&json!({"id": "l1", "then": "close"})).send().await.good();
-        // Kill the node after the customer has left and before the disposition.
+        // Kill the node after the customer has left and before the agent sends the disposition.
         node.kill();
         node.start_again().await;
 
@@ -37,7 +37,8 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
         let other = json!({"id": "d1", "code": "unsolved"});
         let path = format!("/v1/sessions/{session}/disposition");
         assert_eq!(ann.ask("POST", &path).json(&other).send().await.code(), "message_id_reused");
-        // Also kill the node during the `conclude` request, after which the conversation is archived.
+        // Also kill the node during the `conclude` request. That request causes the conversation to be
+        // archived.
         let done = json!({"id": "c1", "note": "done"});
         send_through_kill(&mut node, &ann, &session, "conclude", &done, &mut rng, &mut requests).await;
         wait_until_closed(&ann, &session).await;
@@ -59,7 +60,7 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
         let head = ann.ask("GET", &format!("/v1/records/{session}")).send().await.good();
         assert_eq!(head["disposition"], "solved", "round {round}");
     }
-    println!("seed {}: {rounds} interactions, {kills} kills, {requests} requests", rng.seed);
+    println!("seed {}: {rounds} conversations, {kills} kills, {requests} requests", rng.seed);
 }
 
 /// Sends a request and kills the node at a random moment. Then restarts the node, and retries the request

@@ -1,6 +1,6 @@
-//! Twenty kills under load. While conversations run through the public API, the node is killed with SIGKILL
-//! at random moments, and restarted on the same directory and ports. The load tool's checker must then find
-//! that every message is unchanged.
+//! Tests that no message is lost when a node is killed twenty times under load. While conversations run
+//! through the public API, the test sends SIGKILL at random moments, and restarts the node on the same
+//! directory and ports. The load tool then checks that every message is unchanged.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead as _, BufReader};
@@ -18,16 +18,18 @@ use super::super::support::wait::until;
 use super::{Rng, now_millis, sleep_millis};
 
 const KILLS: usize = 20;
-/// At least this many kills must interrupt a send. Otherwise the test proves too little.
+/// The minimum number of kills that must interrupt a request to send a message. A kill between requests would
+/// not test the clients' retries.
 const HITS: usize = 15;
-/// The next kill comes within this many milliseconds after sends have resumed.
+/// The maximum delay before the next kill, in milliseconds after the clients have resumed sending.
 const SPAN: u64 = 1_000;
-/// After a restart, the clients count as sending again once the node has acknowledged this many sends.
+/// After a restart, the test assumes that the clients have resumed sending once the node has acknowledged
+/// this many messages.
 const FLOWING: u64 = 30;
-/// The time that a load run allows for each kill and restart.
+/// The time to allow for killing and restarting the node once.
 const TIME_PER_KILL: Duration = Duration::from_secs(2);
-/// No kill starts during this final part of a load run, because the run might end before the clients resume
-/// sending.
+/// The length of the final part of a load run, in which the node is not killed. After a kill in that part,
+/// the run might end before the clients resume sending.
 const SPARED: Duration = Duration::from_secs(6);
 const SESSIONS: usize = 24;
 
@@ -41,23 +43,23 @@ async fn twenty_kills_under_load_lose_nothing() {
     // A load run has a fixed duration, so a busy machine needs several runs to complete all the kills.
     while hits.len() < KILLS {
         let remaining = KILLS - hits.len();
-        let period = TIME_PER_KILL * u32::try_from(remaining).expect("at most twenty");
+        let period = TIME_PER_KILL * u32::try_from(remaining).expect("expected at most twenty kills");
         let options = Options { duration: Some(period + SPARED), ..options(&node) };
         let history = options.history.clone();
         let (report, killed) =
             tokio::join!(load::run(options), kills(&mut node, &mut rng, remaining, period));
-        let report = report.expect("the load run completes");
+        let report = report.expect("the load run must complete");
         report.print();
         assert!(report.verdict.is_ok(), "seed {}: {}", rng.seed, report.verdict);
         hits.extend(self::hits(&history, &killed));
     }
     let hit = hits.iter().filter(|repeated| **repeated > 0).count();
-    println!("seed {}: {KILLS} kills, {hit} hit; sends repeated at each: {hits:?}", rng.seed);
-    assert!(hit >= HITS, "only {hit} of {KILLS} kills hit a send: {hits:?}");
+    println!("seed {}: {hit} of {KILLS} kills interrupted a request; retries per kill: {hits:?}", rng.seed);
+    assert!(hit >= HITS, "only {hit} of {KILLS} kills interrupted a request: {hits:?}");
 }
 
-/// Repeatedly kills and restarts the node during `period`, each time at a random moment after sends have resumed.
-/// Returns the times of the kills in Unix milliseconds.
+/// Repeatedly kills and restarts the node during `period`, each time at a random moment after the clients
+/// have resumed sending. Returns the times of the kills in Unix milliseconds.
 async fn kills(node: &mut Node, rng: &mut Rng, most: usize, period: Duration) -> Vec<u64> {
     let mut killed = Vec::new();
     let began = now_millis();
@@ -73,7 +75,7 @@ async fn kills(node: &mut Node, rng: &mut Rng, most: usize, period: Duration) ->
 
 /// Waits until the clients have reconnected and are sending.
 async fn wait_for_sends(node: &Node) {
-    until("sends to flow", || async {
+    until("the clients to resume sending", || async {
         let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
         let count = page.lines().find_map(|line| line.strip_prefix("holdfast_sends_acknowledged_total "));
         count.and_then(|count| count.parse().ok()).filter(|count: &u64| *count >= FLOWING).map(drop)
@@ -109,7 +111,7 @@ pub fn options(node: &Node) -> Options {
     }
 }
 
-/// For each kill, the number of sends that were in flight and were retried afterwards.
+/// For each kill, the number of messages that were in flight and were retried afterwards.
 fn hits(history: &Path, killed: &[u64]) -> Vec<usize> {
     let (began, mut before, mut hits) = (began(history), BTreeMap::new(), vec![0; killed.len()]);
     let lines = history::read_file(history, |line| {

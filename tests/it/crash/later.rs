@@ -1,4 +1,4 @@
-//! After a rollback, conversations that contain events written by a newer release continue to work.
+//! Tests that a conversation still works after a rollback, even if a newer release wrote some of the events.
 
 use std::sync::Arc;
 
@@ -22,9 +22,9 @@ async fn a_conversation_with_a_later_releases_event_continues() {
     let last = customer.events().await.last().and_then(|event| event["seq"].as_u64()).expect("a seq");
     node.kill();
     let id = JournalId::Session(SessionId::parse(&customer.session).expect("an id"));
-    let store: Arc<dyn Rows> = embedded::open(Options::new(node.data())).expect("the store opens");
-    // Write the event in the epoch that the killed node used. Its first start was generation 1, and its
-    // shards had epoch 1 of that generation.
+    let store: Arc<dyn Rows> = embedded::open(Options::new(node.data())).expect("the store must open");
+    // Write the event in the epoch that the killed node used. On a node's first start, every shard has
+    // generation 1 and epoch counter 1.
     let row = claim::put_event(&id, Epoch::new(1, 1), Seq(last + 1), &Stored::new(Seq(last), 0, &EVENT));
     store.write(Batch { mutations: vec![row] }).await.expect("the write should succeed");
     drop(store);
@@ -33,7 +33,7 @@ async fn a_conversation_with_a_later_releases_event_continues() {
     customer.send("m2", "after").await.good();
     let events = customer.events().await;
     let later =
-        events.iter().find(|event| event["seq"] == last + 1).expect("the unknown event keeps its seq");
+        events.iter().find(|event| event["seq"] == last + 1).expect("the unknown event must keep its seq");
     assert_eq!(later["type"], "later");
     let stored: Vec<String> = texts(&events).iter().map(ToString::to_string).collect();
     assert!(stored.ends_with(&["before".into(), "after".into()]), "{stored:?}");

@@ -1,5 +1,5 @@
-//! Crash tests of the real binary: kills under load, during a request and while idle, and an unreadable
-//! journal. A randomized test that fails prints the command to reproduce it.
+//! Crash tests of the real binary. The tests kill a node under load, during a request and while idle, and
+//! also make a journal unreadable. On failure, a randomized test prints the command that repeats the run.
 
 mod disposition;
 mod kills;
@@ -23,7 +23,7 @@ struct Rng {
 
 impl Rng {
     /// Creates a generator with the seed from [`SEED`], or with a random seed. If the test fails, the
-    /// generator prints its seed when it is dropped.
+    /// generator prints its seed on drop.
     fn new() -> Self {
         let given = std::env::var(SEED).ok().and_then(|text| text.parse().ok());
         let seed = given.unwrap_or_else(|| u64::from(std::process::id()) ^ now_millis());
@@ -53,10 +53,12 @@ impl Drop for Rng {
 #[expect(clippy::disallowed_methods, reason = "the test must use the same clock as the load clients")]
 fn now_millis() -> u64 {
     let since = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
-    u64::try_from(since.expect("after 1970").as_millis()).expect("before the year 500 million")
+    u64::try_from(since.expect("the time must be after 1970").as_millis())
+        .expect("the time must fit in a u64")
 }
 
-/// Sleeps. These tests kill the node at random moments, so there is no condition to wait for.
+/// Sleeps for a fixed time. These tests kill the node at random moments, so they cannot poll a condition
+/// instead.
 #[expect(clippy::disallowed_methods, reason = "a random kill time has no condition to wait for")]
 async fn sleep_millis(millis: u64) {
     tokio::time::sleep(Duration::from_millis(millis)).await;

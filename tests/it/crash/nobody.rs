@@ -1,5 +1,5 @@
-//! Timers fire on time after a kill, even if no client sends anything (P6 in `docs/promises.md`). An offer
-//! expires, the next customer is offered to the agent, and an idle alert fires.
+//! Tests that timers fire on time after the node is killed, even if no client sends anything (P6 in
+//! `docs/promises.md`). An offer expires, the next customer is offered to the agent, and an idle alert fires.
 
 use serde_json::{Value, json};
 
@@ -50,7 +50,8 @@ async fn timers_fire_on_time_after_a_kill_without_traffic() {
     node.start_again().await;
     let back = now_millis() - began;
 
-    // Poll only the metrics, because any other request could load a session and hide a lost timer.
+    // Poll only the metrics, because any other request could load a session. Loading a session restarts its
+    // timers, and would hide a lost timer.
     until("two timers to fire", || async {
         let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
         let fired = page.lines().find_map(|line| line.strip_prefix("holdfast_timers_fired_total "));
@@ -68,7 +69,7 @@ async fn timers_fire_on_time_after_a_kill_without_traffic() {
     let turn = millis(&next["at"]) - millis(&ended["at"]);
     let idle = millis(&alert["at"]) - millis(&talked["at"]) - 4_000;
     println!(
-        "back after {back} ms; late: the offer's end {expiry} ms, the next offer {turn} ms, the idle alert {idle} ms"
+        "restarted in {back} ms; delays: offer expiry {expiry} ms, next offer {turn} ms, idle alert {idle} ms"
     );
     for (what, late) in [("the offer's end", expiry), ("the next offer", turn), ("the idle alert", idle)] {
         assert!((0..=MAX_DELAY_MS).contains(&late), "{what} was {late} ms late");
@@ -86,6 +87,6 @@ async fn event(node: &Node, session: &str, wanted: impl Fn(&Value) -> bool) -> V
 }
 
 fn millis(at: &Value) -> i64 {
-    let text = at.as_str().unwrap_or_else(|| panic!("no time in {}", json!(at)));
+    let text = at.as_str().unwrap_or_else(|| panic!("expected a timestamp, found {}", json!(at)));
     text.parse::<jiff::Timestamp>().expect("a time").as_millisecond()
 }

@@ -1,5 +1,6 @@
-//! A journal that cannot be replayed is quarantined without affecting other sessions. The published events of
-//! the quarantined session stay readable, sends to it get `503 quarantined`, and a metric counts it.
+//! A journal that cannot be replayed is quarantined without affecting other sessions. The quarantined
+//! session's published events stay readable, and new messages get `503 quarantined`. A metric counts the
+//! quarantined sessions.
 
 use std::sync::Arc;
 
@@ -22,7 +23,7 @@ enum Poison {
     Event,
     /// A malformed row.
     Row,
-    /// A malformed epoch start row.
+    /// A malformed `EpochStart` row.
     Cut,
 }
 
@@ -41,9 +42,9 @@ async fn a_damaged_epoch_start_affects_no_other_session() {
     check_isolation(Poison::Cut, 1).await;
 }
 
-/// Corrupts one session, and checks the node over three restarts. When a journal cannot be read completely,
-/// the node serves only the events that a later row marks as final. `unsure` is the number of events that may
-/// therefore be missing from the end of the session.
+/// Corrupts one session, and checks the node over three restarts. From a damaged journal, the node serves an
+/// event only if a later row marks that event as final. The last events may therefore be missing. `unsure` is
+/// the maximum number of missing events.
 async fn check_isolation(poison: Poison, unsure: usize) {
     let mut node = Node::start().await;
     let mut others = Vec::new();
@@ -59,7 +60,7 @@ async fn check_isolation(poison: Poison, unsure: usize) {
     node.kill();
     put(&node, &victim.session, poison, last).await;
 
-    // Every restart reads the corrupt journal again, and must survive it.
+    // After every restart, the node reads the corrupt journal again and must keep running.
     for round in 0..3 {
         node.start_again().await;
         for customer in &others {
@@ -94,14 +95,14 @@ async fn check_isolation(poison: Poison, unsure: usize) {
     }
 }
 
-/// Writes the corrupt row after event `last`, while the node is stopped.
+/// Writes the corrupt row after event `last`. The node must not be running.
 async fn put(node: &Node, session: &str, poison: Poison, last: u64) {
     let id = JournalId::Session(SessionId::parse(session).expect("an id"));
-    // Write the row in the epoch that the killed node used. Its first start was generation 1, and its shards
-    // had epoch 1 of that generation.
+    // Write the row in the epoch that the killed node used. On a node's first start, every shard has
+    // generation 1 and epoch counter 1.
     let epoch = Epoch::new(1, 1);
     let next = Seq(last + 1);
-    let store: Arc<dyn Rows> = embedded::open(Options::new(node.data())).expect("the store opens");
+    let store: Arc<dyn Rows> = embedded::open(Options::new(node.data())).expect("the store must open");
     let unreadable = Stored::new(Seq(last), 0, b"\x01 no event of any release");
     let mut mutation = claim::put_event(&id, epoch, next, &unreadable);
     match (&mut mutation, poison) {

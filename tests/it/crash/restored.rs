@@ -19,7 +19,7 @@ async fn a_conversation_continues_after_an_older_backup_is_restored() {
     let lost = customer.send("m2", "after the backup").await.good()["seq"].as_u64().expect("a seq");
     let created_after_backup = Customer::create(&node, "support").await;
     assert!(node.stop().await.success());
-    std::fs::remove_dir_all(&data).expect("removed");
+    std::fs::remove_dir_all(&data).expect("cannot remove the data directory");
     copy_directory(&backup, &data);
     node.start_again().await;
 

@@ -1,4 +1,4 @@
-//! A node shuts down gracefully within its deadline, and reports the outcome in its exit code.
+//! Tests that a node shuts down gracefully within its deadline, and reports the outcome in its exit code.
 
 use axum::body::Body;
 use axum::extract::Request;
@@ -51,11 +51,11 @@ async fn open_sockets_and_long_polls_do_not_delay_shutdown() {
         node.stop().await.code()
     };
     let (_, code) = tokio::join!(poll, stop);
-    assert_eq!(code, Some(0), "75 would mean that the deadline was exceeded");
+    assert_eq!(code, Some(0), "the node must stop before its deadline (exit code 75 means a timeout)");
 }
 
 #[tokio::test]
-async fn streams_and_polls_get_resume_before_the_listener_closes() {
+async fn streams_and_polls_are_told_to_resume_before_the_listener_closes() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     let events = customer.ask("GET", "/events?from=0").header("accept", "text/event-stream");
@@ -112,10 +112,10 @@ async fn a_shutdown_waits_for_a_socket_whose_task_has_not_started() {
     assert_eq!(response.status(), 101);
 
     let mut shutdown = std::pin::pin!(api.close());
-    assert!(shutdown.as_mut().now_or_never().is_none(), "the client would get no `resume` frame");
-    // There is no connection behind the request, so the upgrade fails.
+    assert!(shutdown.as_mut().now_or_never().is_none(), "the shutdown must wait for the socket");
+    // The request has no real connection, so the WebSocket upgrade fails and the shutdown completes.
     shutdown.await;
-    assert_eq!(api.streams.sockets.count(), 0, "a failed upgrade is no longer counted");
+    assert_eq!(api.streams.sockets.count(), 0, "a failed upgrade must not count as an open socket");
 }
 
 /// An HTTP keep-alive connection.
@@ -126,10 +126,10 @@ impl KeepAlive {
         Self(TcpStream::connect(base.trim_start_matches("http://")).await.expect("a connection"))
     }
 
-    /// Sends a HEAD request, and returns the response head in lower case.
+    /// Sends a HEAD request, and returns the response's status line and headers in lower case.
     async fn head(&mut self, path: &str) -> String {
         let request = format!("HEAD {path} HTTP/1.1\r\nHost: node\r\n\r\n");
-        self.0.write_all(request.as_bytes()).await.expect("the request is written");
+        self.0.write_all(request.as_bytes()).await.expect("cannot write the request");
         let mut head = Vec::new();
         while !head.ends_with(b"\r\n\r\n") {
             head.push(self.0.read_u8().await.expect("a response"));
@@ -149,7 +149,7 @@ async fn probes_report_draining_before_the_listeners_close() {
         (answer.status == 503 && answer.json()["phase"] == "draining").then_some(())
     })
     .await;
-    // The node keeps serving during the shutdown notice period.
+    // The node keeps serving for `stop.notice` after the signal.
     Customer::create(&node, "support").await.send("m1", "still served").await.good();
     assert_eq!(ask("GET", &format!("{}/livez", node.ops())).send().await.status, 200);
     // A second signal stops the node immediately.
@@ -177,7 +177,7 @@ async fn no_other_test_can_take_the_ports_of_a_stopped_node() {
     assert!(node.stop().await.success());
     for url in [node.public(), node.staff(), node.ops(), node.addresses().peer.clone()] {
         let address = url.trim_start_matches("http://").parse().expect("an address");
-        let error = holdfast_testkit::ports::Reserved::at(address).expect_err("the port is reserved");
+        let error = holdfast_testkit::ports::Reserved::at(address).expect_err("the port must be reserved");
         assert_eq!(error.kind(), std::io::ErrorKind::AddrInUse);
     }
 }
@@ -192,6 +192,6 @@ async fn a_data_directory_that_is_in_use_is_not_modified() {
     let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
     assert_eq!(output.status.code(), Some(1), "{stderr}");
     assert!(stderr.contains("in use by process"), "{stderr}");
-    assert!(node.data().join("addresses.json").exists(), "the running node's addresses stay");
+    assert!(node.data().join("addresses.json").exists(), "the running node's address file must remain");
     Customer::create(&node, "support").await;
 }

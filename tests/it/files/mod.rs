@@ -1,5 +1,5 @@
-//! File transfer, end to end: uploads in both directions, limits, files that only staff may see, and a kill
-//! during an upload.
+//! File transfer, end to end: uploads in both directions, limits, files that only staff may see, and a node
+//! that is killed during an upload.
 
 mod backends;
 pub mod scanning;
@@ -25,7 +25,7 @@ fn photo(bytes: usize) -> Vec<u8> {
 /// All files below a directory.
 pub fn copies(folder: &Path) -> Vec<PathBuf> {
     let Ok(entries) = std::fs::read_dir(folder) else { return Vec::new() };
-    let paths = entries.map(|entry| entry.expect("readable").path());
+    let paths = entries.map(|entry| entry.expect("a directory entry").path());
     paths.flat_map(|path| if path.is_dir() { copies(&path) } else { vec![path] }).collect()
 }
 
@@ -68,7 +68,7 @@ async fn exchange_files(node: &Node) {
     assert_eq!((&repeated["seq"], &repeated["repeated"]), (&first["seq"], &json!(true)));
     assert_eq!(files(&customer.events().await).len(), 1, "a retry must not add a file");
 
-    // Uploads by the agent, one of them only for staff.
+    // The agent uploads two files. Only staff may see the second file.
     let to = |query: &str| format!("/v1/sessions/{}/files?{query}", customer.session);
     ann.ask("POST", &to("name=form.txt")).text("Please sign here.").send().await.good();
     let hidden =
@@ -120,14 +120,14 @@ async fn a_forbidden_upload_is_rejected_with_the_reason() {
 
     // Announce 2 GiB without sending a body.
     let address = node.public().replace("http://", "");
-    let mut connection = TcpStream::connect(&address).await.expect("connected");
+    let mut connection = TcpStream::connect(&address).await.expect("cannot connect");
     let head = format!(
         "POST /v1/sessions/{}/files?name=film.mp4 HTTP/1.1\r\nhost: {address}\r\nauthorization: Bearer {}\r\ncontent-length: 2147483648\r\n\r\n",
         customer.session, customer.token
     );
-    connection.write_all(head.as_bytes()).await.expect("sent");
+    connection.write_all(head.as_bytes()).await.expect("cannot send");
     let mut response = vec![0; 4096];
-    let read = connection.read(&mut response).await.expect("answered");
+    let read = connection.read(&mut response).await.expect("a response");
     let response = String::from_utf8_lossy(&response[..read]);
     assert!(response.starts_with("HTTP/1.1 413") && response.contains("file_too_large"), "{response}");
 
@@ -158,14 +158,14 @@ async fn an_upload_interrupted_by_a_kill_is_invisible_and_can_be_retried() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     let address = node.public().replace("http://", "");
-    let mut connection = TcpStream::connect(&address).await.expect("connected");
+    let mut connection = TcpStream::connect(&address).await.expect("cannot connect");
     let head = format!(
         "POST /v1/sessions/{}/files?id=p1&name=a.png HTTP/1.1\r\nhost: {address}\r\nauthorization: Bearer {}\r\ncontent-length: 4000000\r\n\r\n",
         customer.session, customer.token
     );
     let sent = photo(4_000_000);
-    connection.write_all(head.as_bytes()).await.expect("sent");
-    connection.write_all(&sent[..3_000_000]).await.expect("sent");
+    connection.write_all(head.as_bytes()).await.expect("cannot send");
+    connection.write_all(&sent[..3_000_000]).await.expect("cannot send");
     let folder = node.data().join("files");
     let begun = || std::future::ready((!copies(&folder).is_empty()).then_some(()));
     super::support::wait::until("the first bytes to be written", begun).await;

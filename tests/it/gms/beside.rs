@@ -1,4 +1,5 @@
-//! Running beside an existing Genesys server: requests that Holdfast does not handle are forwarded unchanged.
+//! Tests Holdfast in front of an existing Genesys server. Any request that Holdfast does not handle must
+//! reach that server unchanged.
 
 use std::sync::{Arc, Mutex};
 
@@ -11,12 +12,12 @@ use super::{check, post};
 
 type Seen = Arc<Mutex<Vec<(String, Bytes, HeaderMap)>>>;
 
-/// A mock of the Genesys server, which records its requests and always gives the same response.
+/// Starts a mock Genesys server. The mock records every request and always gives the same response.
 async fn old_server() -> (String, Seen) {
     let seen = Seen::default();
     let kept = Arc::clone(&seen);
     let answer = async move |uri: Uri, headers: HeaderMap, body: Bytes| {
-        kept.lock().expect("no panic").push((uri.to_string(), body, headers));
+        kept.lock().expect("a lock").push((uri.to_string(), body, headers));
         (StatusCode::CREATED, [("x-old", "yes")], "{\"old\": true}")
     };
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
@@ -37,10 +38,10 @@ async fn foreign_requests_are_forwarded_unchanged() {
     let base = format!("{}/genesys", node.public());
     let ours = post(&format!("{base}/2/chat/support"), &[("nickname", "Ada")]).await.good();
     check(&ours);
-    assert!(seen.lock().expect("no panic").is_empty(), "with a share of 100, Holdfast starts every chat");
+    assert!(seen.lock().expect("a lock").is_empty(), "with a share of 100, no chat may be forwarded");
 
-    // Holdfast did not issue this `secureKey`, so it must forward the request. Parsing and re-encoding would
-    // change this body, which lets the test detect whether the body is forwarded byte for byte.
+    // Holdfast did not issue this `secureKey`, so the request must be forwarded. Parsing and re-encoding
+    // would change this body, so the test can detect whether the body is forwarded byte for byte.
     let body = "secureKey=4ee1aaaa1c343c8e&message=a+b%20c&&userId=0075";
     let sent = ask("POST", &format!("{base}/2/chat/support/0001/send?x=1"))
         .header("content-type", "application/x-www-form-urlencoded")
@@ -48,28 +49,28 @@ async fn foreign_requests_are_forwarded_unchanged() {
         .text(body);
     let answer = sent.send().await;
     assert_eq!((answer.status, answer.text.as_str()), (201, "{\"old\": true}"));
-    let (uri, forwarded, headers) = seen.lock().expect("no panic").pop().expect("a request");
+    let (uri, forwarded, headers) = seen.lock().expect("a lock").pop().expect("a request");
     assert_eq!((uri.as_str(), &forwarded[..]), ("/old/2/chat/support/0001/send?x=1", body.as_bytes()));
     assert_eq!(headers.get("apikey").and_then(|key| key.to_str().ok()), Some("k"));
     assert_eq!(
         ask("GET", &format!("{base}/1/service/callback")).send().await.status,
         201,
-        "other Genesys APIs are forwarded"
+        "requests to other Genesys APIs must be forwarded"
     );
     let comet = ask("POST", &format!("{base}/cometd/connect"))
         .text("[{\"channel\":\"/meta/connect\",\"clientId\":\"12ab\"}]");
-    assert_eq!(comet.send().await.status, 201, "the old server's CometD clients are forwarded");
+    assert_eq!(comet.send().await.status, 201, "the old server's CometD clients must be forwarded");
 
-    let known = seen.lock().expect("no panic").len();
-    std::fs::write(node.scratch().join("next.toml"), table(0)).expect("written");
+    let known = seen.lock().expect("a lock").len();
+    std::fs::write(node.scratch().join("next.toml"), table(0)).expect("cannot write the file");
     let applied = node.command_line(&["apply", "next.toml"]).await;
     assert!(applied.status.success(), "{}", String::from_utf8_lossy(&applied.stderr));
     assert_eq!(
         post(&format!("{base}/2/chat/support"), &[("nickname", "Bo")]).await.status,
         201,
-        "with a share of 0, new chats are forwarded"
+        "with a share of 0, new chats must be forwarded"
     );
-    assert_eq!(seen.lock().expect("no panic").len(), known + 1);
+    assert_eq!(seen.lock().expect("a lock").len(), known + 1);
     let key = ours["secureKey"].as_str().expect("a key");
     let chat = format!("{base}/2/chat/support/{}/refresh", ours["chatId"].as_str().expect("an id"));
     check(&post(&chat, &[("secureKey", key)]).await.good());

@@ -1,5 +1,5 @@
-//! CometD as third-party clients use it: single messages, missing ids, JSONP, WebSockets, and a restarted
-//! node.
+//! Tests the CometD features that third-party clients use: messages outside an array, messages without ids,
+//! JSONP, WebSockets, and a new handshake after the node restarts.
 
 use serde_json::{Value, json};
 
@@ -19,7 +19,7 @@ impl Client {
     pub async fn begin(node: &Node) -> Self {
         let mut client = Self { url: format!("{}/genesys/cometd", node.public()), id: String::new() };
         let hello = json!({"channel": "/meta/handshake", "version": "1.0", "supportedConnectionTypes": ["long-polling"]});
-        // A single message without an array or an id, sent to the path that the JavaScript client uses.
+        // Send one message, with no enclosing array and no id, to the path that the JavaScript client uses.
         let responses = client.raw("/handshake", &hello).await;
         assert_eq!(
             (&responses[0]["successful"], responses[0].get("id")),
@@ -90,7 +90,7 @@ async fn an_unknown_client_repeats_the_handshake_and_misses_nothing() {
     assert_eq!(
         client.data().await["messages"],
         received["messages"],
-        "position -1 returns the newest message"
+        "position -1 must return the newest message"
     );
     client.publish(json!({"operation": "refresh", "secureKey": "nobody's"})).await;
     assert_eq!(client.data().await["errors"][0]["code"], 404);
@@ -130,10 +130,10 @@ async fn jsonp_and_websocket_transports_work() {
     assert_eq!(begun.await["messages"][0]["from"]["nickname"], "Ada Lee");
 }
 
-/// A client that has started long polling sends `timeout: 0` only after a failed poll. The server takes that
-/// as a sign that the previous response was lost.
+/// A client that has started long polling sends `timeout: 0` only after a failed poll. The server therefore
+/// concludes from that value that the previous response was lost.
 #[tokio::test]
-async fn a_lost_poll_response_with_a_message_forces_a_new_handshake() {
+async fn losing_a_poll_response_that_contained_a_message_forces_a_new_handshake() {
     let node = node().await;
     let client = Client::begin(&node).await;
     let at_once = json!({"channel": "/meta/connect", "clientId": client.id, "advice": {"timeout": 0}});

@@ -27,7 +27,7 @@ async fn wait(millis: u64) {
     tokio::time::sleep(Duration::from_millis(millis)).await;
 }
 
-/// A client that retries the identical request until it succeeds.
+/// A client that retries each request unchanged until the request succeeds.
 struct Widget {
     chat: Chat,
     seen: BTreeMap<u64, String>,
@@ -53,16 +53,16 @@ impl Widget {
         check(&response);
         for message in response["messages"].as_array().into_iter().flatten() {
             let index = message["index"].as_u64().expect("an index");
-            assert!(index >= self.chat.next, "{index} was shown before {}", self.chat.next);
-            // Ignore the flow's messages. They have the sender type `External`, as do the replies that this
-            // test sends with an API key, but only those replies have participant id 0.
+            assert!(index >= self.chat.next, "expected an index of at least {}, got {index}", self.chat.next);
+            // Ignore the flow's messages. Both the flow's messages and this test's replies have the sender
+            // type `External`, but only the replies have participant id 0.
             let is_flow = message["from"]["type"] == "External" && message["from"]["participantId"] != 0;
             if message["type"] == "Message" && !is_flow {
                 let text = message["text"].as_str().unwrap_or_default().to_owned();
-                assert!(self.seen.insert(index, text).is_none(), "{index} came twice");
+                assert!(self.seen.insert(index, text).is_none(), "message {index} arrived twice");
             }
         }
-        self.chat.next = response["nextPosition"].as_u64().expect("a place");
+        self.chat.next = response["nextPosition"].as_u64().expect("a position");
     }
 
     async fn wait_for(&mut self, text: &str) {
@@ -75,7 +75,8 @@ impl Widget {
     }
 }
 
-/// Sends a reply to the customer through the native API, and retries with the same id until it succeeds.
+/// Sends a reply to the customer through the native API, and retries with the same id until the request
+/// succeeds.
 async fn send_reply(staff: &str, session: &str, id: usize, text: &str) {
     let url = format!("{staff}/v1/sessions/{session}/messages");
     let body = json!({"id": format!("a{id}"), "text": text});
@@ -107,7 +108,7 @@ async fn converse(mut widget: Widget, staff: String, talk: Conversation) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn pollers_get_every_message_once_through_kills() {
+async fn polling_clients_get_every_message_once_despite_crashes() {
     let many = std::env::var("HOLDFAST_POLLERS").ok().and_then(|count| count.parse().ok());
     let (count, pace) = many.map_or((FEW, 50), |count| (count, 500));
     let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/crash/corpus.jsonl");

@@ -1,5 +1,5 @@
-//! The Genesys Mobile Services (GMS) API: every known form of request, with each response checked against
-//! what real clients require.
+//! Tests the Genesys Mobile Services (GMS) API. The tests send every known form of request, and check that
+//! each response has what real clients require.
 
 mod beside;
 mod codes;
@@ -27,8 +27,8 @@ async fn node() -> Node {
     Plan::new().center(&format!("{}\n{gms}", center())).start().await
 }
 
-/// The event types that GMS clients know. Some clients reject a whole response if it contains an event of any
-/// other type.
+/// The event types that GMS clients know. An event of any other type makes some clients reject the whole
+/// response.
 const TYPES: [&str; 13] = [
     "ParticipantJoined",
     "ParticipantLeft",
@@ -48,21 +48,21 @@ const TYPES: [&str; 13] = [
 /// Asserts that a response has everything that real clients require.
 #[track_caller]
 fn check(response: &Value) {
-    let is = |holds: bool, what: &str| assert!(holds, "{what} in {response}");
-    is(response["chatEnded"].is_boolean(), "chatEnded is a boolean");
-    is(response["statusCode"].as_u64().is_some_and(|code| code <= 2), "statusCode is 0, 1 or 2");
+    let is = |holds: bool, what: &str| assert!(holds, "expected {what} in {response}");
+    is(response["chatEnded"].is_boolean(), "a boolean chatEnded");
+    is(response["statusCode"].as_u64().is_some_and(|code| code <= 2), "a statusCode of 0, 1 or 2");
     for text in ["chatId", "alias", "userId", "secureKey"] {
         is(response[text].is_string(), text);
     }
-    is(response["nextPosition"].is_u64(), "nextPosition is a number");
-    let messages = response["messages"].as_array().expect("there is always a list of messages");
+    is(response["nextPosition"].is_u64(), "a numeric nextPosition");
+    let messages = response["messages"].as_array().expect("every response must have a list of messages");
     let mut last = 0;
     for message in messages {
         let index = message["index"].as_u64().expect("an index");
         is(index > last, "increasing indexes");
         last = index;
         is(message["type"].as_str().is_some_and(|kind| TYPES.contains(&kind)), "a known type");
-        is(message["utcTime"].as_u64().is_some_and(|at| at > 1_600_000_000_000), "milliseconds");
+        is(message["utcTime"].as_u64().is_some_and(|at| at > 1_600_000_000_000), "a time in milliseconds");
         let from = &message["from"];
         is(from["nickname"].is_string() && from["participantId"].is_u64(), "the sender's nickname and id");
         is(
@@ -73,7 +73,7 @@ fn check(response: &Value) {
         data.for_each(|(key, value)| is(value.is_string(), key));
     }
     let errors = response["errors"].as_array().into_iter().flatten();
-    errors.for_each(|error| is(error["code"].is_u64() && error["advice"].is_string(), "errors"));
+    errors.for_each(|error| is(error["code"].is_u64() && error["advice"].is_string(), "a code and advice"));
 }
 
 /// Posts a URL-encoded form, as browsers do.
@@ -160,7 +160,7 @@ impl Chat {
         post(&format!("{}/{}/{operation}", self.base, self.id), &fields).await
     }
 
-    /// The same customer as a client of the native API.
+    /// Returns a client of Holdfast's native API for this chat's customer.
     fn native(&self, node: &Node) -> Customer {
         Customer::known(node, &self.id, 1, &self.key)
     }

@@ -33,7 +33,7 @@ async fn every_operation_has_a_valid_response_and_matches_the_native_api() {
     let notice = &noticed["messages"][0];
     assert_eq!((&notice["type"], &notice["text"]), (&json!("CustomNotice"), &json!("hi")), "{noticed}");
     assert_eq!(notice["eventAttributes"], json!({"purpose": "cancel-idle-timer"}));
-    assert_eq!(notice["from"]["nickname"], "Ada L.", "later events carry the new name");
+    assert_eq!(notice["from"]["nickname"], "Ada L.", "later events must carry the new name");
     assert!(types(&chat.does("updateData", &[("userData[Tier]", "silver")]).await).is_empty());
     assert!(types(&chat.does("readReceipt", &[]).await).is_empty());
     limits(&chat.does("file/limits", &[]).await);
@@ -46,7 +46,10 @@ async fn every_operation_has_a_valid_response_and_matches_the_native_api() {
     let all = chat.raw("refresh", &[("transcriptPosition", "1")]).await.good();
     let newest = chat.raw("refresh", &[("transcriptPosition", "-1")]).await.good();
     assert_eq!(newest["messages"].as_array().map(Vec::len), Some(1));
-    assert_eq!(newest["messages"][0], *all["messages"].as_array().and_then(|all| all.last()).expect("one"));
+    assert_eq!(
+        newest["messages"][0],
+        *all["messages"].as_array().and_then(|all| all.last()).expect("a message")
+    );
 
     let native = chat.native(&node).events().await;
     let texts: Vec<&str> = native
@@ -74,7 +77,7 @@ pub(super) async fn upload(url: &str, key: &str, content: &str) -> Answer {
     ask("POST", url).header("content-type", "multipart/form-data; boundary=b").text(body).send().await
 }
 
-/// Uploads at both upload URLs, downloads, and deletes.
+/// Uploads a file to each of the two upload URLs. Also downloads and deletes the first file.
 async fn files(chat: &mut Chat, public: &str) {
     let url = format!("{}/{}/file", chat.base, chat.id);
     let sent = upload(&url, &chat.key, "hello").await.good();
@@ -112,7 +115,7 @@ async fn leaves(chat: &mut Chat) {
     assert_eq!((&late["statusCode"], &late["chatEnded"]), (&json!(2), &json!(true)), "{late}");
 }
 
-/// Asserts that the response has every file limit as a string, which widgets require.
+/// Asserts that the response has every file limit. Widgets require each limit to be a string.
 fn limits(response: &Value) {
     let notice = &response["messages"][0];
     assert_eq!(
@@ -133,7 +136,7 @@ fn limits(response: &Value) {
         "upload-file-types",
         "delete-file",
     ] {
-        assert!(data.get(key).is_some_and(Value::is_string), "{key} in {response}");
+        assert!(data.get(key).is_some_and(Value::is_string), "expected the string {key} in {response}");
     }
 }
 
@@ -188,11 +191,14 @@ async fn cors_allows_credentials_from_any_origin() {
         ask("POST", &format!("{}/v1/sessions", node.public())).header("origin", "https://shop.example.com");
     let native = native.headers().await;
     assert_eq!(native.get("access-control-allow-origin").and_then(|value| value.to_str().ok()), Some("*"));
-    assert!(native.get("access-control-allow-credentials").is_none(), "tokens are never in cookies");
+    assert!(
+        native.get("access-control-allow-credentials").is_none(),
+        "the native API must not allow cookies"
+    );
 }
 
 #[tokio::test]
-async fn attributes_are_returned_masked_and_a_quick_reply_answers_its_question() {
+async fn event_attributes_are_masked_and_can_link_a_quick_reply_to_its_question() {
     let node = node().await;
     let (mut chat, _) = Chat::begin(&node).await;
     let attributes = ("eventAttributes", r#"{"order":{"card":"4111111111111111"}}"#);

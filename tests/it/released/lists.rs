@@ -1,5 +1,5 @@
 //! The released names that programs, scripts and dashboards depend on: flags, settings, metrics with their
-//! labels, log fields and chart values. Each release records them in files with one name per line.
+//! labels, log fields and chart values. Each release records these names in files with one name per line.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -13,7 +13,7 @@ use crate::support::http::ask;
 /// A sorted set of names.
 pub type Names = BTreeSet<String>;
 
-/// Asserts that every released name still exists, and lists those that do not.
+/// Asserts that every released name still exists. The failure message lists the missing names.
 pub fn expect_all(released: &str, known: &Names) {
     let gone: Vec<&str> = released
         .lines()
@@ -25,7 +25,7 @@ pub fn expect_all(released: &str, known: &Names) {
 
 fn stdout_of(program: &Path, arguments: &[&str]) -> String {
     let mut command = Command::new(program);
-    let output = command.args(arguments).env_clear().output().expect("the program runs");
+    let output = command.args(arguments).env_clear().output().expect("cannot run the binary");
     String::from_utf8(output.stdout).expect("text")
 }
 
@@ -63,7 +63,7 @@ pub fn settings(program: &Path) -> Names {
         .collect()
 }
 
-/// One line for each setting: its key and, if it has a default, that value in TOML syntax.
+/// One line for each setting, with the key and any default value in TOML syntax.
 pub fn lines_of_settings(program: &Path) -> Vec<String> {
     let keys = stdout_of(program, &["config", "keys"]);
     keys.lines()
@@ -79,14 +79,18 @@ pub fn expect_taken(program: &Path, settings: &str) {
     let is_set = |line: &&str| line.split_once(" = ").is_some_and(|(_, value)| value != "(none)");
     let text: Vec<&str> = settings.lines().filter(is_set).collect();
     assert!(text.len() > 20, "{settings}");
-    std::fs::write(folder.path().join("holdfast.toml"), text.join("\n")).expect("written");
+    std::fs::write(folder.path().join("holdfast.toml"), text.join("\n")).expect("cannot write the file");
     let mut check = Command::new(program);
-    let output =
-        check.args(["config", "check"]).env_clear().current_dir(folder.path()).output().expect("it runs");
+    let output = check
+        .args(["config", "check"])
+        .env_clear()
+        .current_dir(folder.path())
+        .output()
+        .expect("cannot run the binary");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
 }
 
-/// Every metric with its type, and with its label names if it has a sample.
+/// The name and type of every metric, and the label names of every metric that has a sample.
 pub async fn metrics(node: &Node) -> Names {
     let text = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
     let of_line = |line: &str| {
@@ -115,7 +119,7 @@ pub fn log_fields(log: &str) -> Names {
 pub fn chart_values() -> Names {
     let text =
         std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("helm/holdfast/values.yaml"));
-    let values: Value = serde_saphyr::from_str(&text.expect("it should exist")).expect("YAML");
+    let values: Value = serde_saphyr::from_str(&text.expect("cannot read values.yaml")).expect("YAML");
     let (mut found, mut pending) = (Names::new(), vec![(String::new(), &values)]);
     while let Some((path, value)) = pending.pop() {
         match value {

@@ -41,7 +41,7 @@ fn unpack(folder: &Path, data: &Path) {
 }
 
 #[tokio::test]
-async fn requests_of_released_clients_get_unchanged_responses() {
+async fn clients_of_earlier_releases_get_unchanged_responses() {
     for folder in releases() {
         let node = plan(&folder).start().await;
         let answers = Story::read(&folder, "requests.jsonl").play(node.addresses(), &mut names()).await;

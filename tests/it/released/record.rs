@@ -1,6 +1,6 @@
-//! Records a release's directory in `tests/released` by running its binary; see
-//! `docs/development/releasing.md`. A story (a sequence of requests) runs twice when its responses are
-//! recorded. If a value differs between the two runs, only its JSON type is recorded.
+//! Creates a release's folder in `tests/released` by running that release's binary; see
+//! `docs/development/releasing.md`. To record responses, this module runs each story (a sequence of requests)
+//! twice. If a value differs between the two runs, only the value's JSON type is recorded.
 
 use std::path::{Path, PathBuf};
 
@@ -26,7 +26,7 @@ const INHERITED: [&str; 9] = [
 
 fn write(folder: &Path, file: &str, lines: impl IntoIterator<Item = String>) {
     let text: String = lines.into_iter().map(|line| line + "\n").collect();
-    std::fs::write(folder.join(file), text).expect("written");
+    std::fs::write(folder.join(file), text).expect("cannot write the file");
 }
 
 pub fn story(folder: &Path, file: &str, lines: &[Line]) {
@@ -34,17 +34,17 @@ pub fn story(folder: &Path, file: &str, lines: &[Line]) {
 }
 
 /// `HOLDFAST_RELEASE=NAME cargo test --test it released::record -- --ignored` records `tests/released/NAME`
-/// with this build. Files that already exist there are not overwritten with copies from the previous release,
-/// so you can add requests for new features before recording.
+/// with this build. The test copies only the missing story and configuration files from the previous release.
+/// To cover new features, put extended stories into the folder before you run the command.
 #[tokio::test]
-#[ignore = "it writes files, once for each release"]
+#[ignore = "writes files; run once for each release"]
 async fn record() {
-    let name = std::env::var("HOLDFAST_RELEASE").expect("HOLDFAST_RELEASE is the name of the folder");
-    let last = releases().pop().expect("there is one");
+    let name = std::env::var("HOLDFAST_RELEASE").expect("HOLDFAST_RELEASE must name the new folder");
+    let last = releases().pop().expect("expected an earlier release");
     let folder = last.parent().expect("a folder").join(name);
-    std::fs::create_dir_all(&folder).expect("made");
+    std::fs::create_dir_all(&folder).expect("cannot create the folder");
     for file in INHERITED.iter().filter(|file| !folder.join(file).exists()) {
-        std::fs::copy(last.join(file), folder.join(file)).expect("copied");
+        std::fs::copy(last.join(file), folder.join(file)).expect("cannot copy the file");
     }
     super::unfinished::record(&folder).await;
     let requests = Story::read(&folder, "requests.jsonl");
@@ -61,8 +61,8 @@ async fn record() {
     write(&folder, "log-fields.txt", lists::log_fields(&log.join("\n")));
 
     // Run a restore, so that the archived store contains the rows that a restore writes. After a restore,
-    // deliveries and retention are paused until an admin resumes them with
-    // `POST /v1/admin/store/release`. `data.jsonl` has that request.
+    // deliveries and retention are paused until an admin resumes both with `POST /v1/admin/store/release`.
+    // `data.jsonl` has that request.
     assert!(node.stop().await.success());
     restore(&node.data(), &[]).await;
     node.start_again().await;

@@ -1,5 +1,5 @@
-//! A story is a sequence of requests with the responses that a release gave. The current response may add to
-//! a recorded one, but must not remove or change anything.
+//! A story is a sequence of requests with the responses that a release gave. The current response may contain
+//! more than the recorded response, but must not lack or change any recorded value.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -15,10 +15,10 @@ use crate::support::node::{self, KEY, Plan};
 use crate::support::wait::{PATIENCE, until_within};
 
 /// The file that maps secret names to their values. A stored configuration refers to URLs by secret name, so
-/// that it contains no port number.
+/// that the configuration contains no port number.
 pub const SECRETS: &str = "secrets.json";
-/// The story that runs after the store has been archived. If a release has this file, its node runs with a
-/// decision log.
+/// The story that runs after the store has been archived. If a release has this file, the test node for that
+/// release runs with a decision log.
 pub const DECIDED: &str = "decided.jsonl";
 const LOG_VARIABLE: &str = "HOLDFAST_DECISION_LOG__URL";
 
@@ -28,8 +28,7 @@ pub type Names = BTreeMap<String, Value>;
 /// The folders of all releases, oldest first.
 pub fn releases() -> Vec<PathBuf> {
     let here = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released");
-    let entries =
-        std::fs::read_dir(here).expect("it should exist").map(|entry| entry.expect("an entry").path());
+    let entries = std::fs::read_dir(here).expect("a folder").map(|entry| entry.expect("an entry").path());
     let mut releases: Vec<PathBuf> = entries.filter(|path| path.is_dir()).collect();
     releases.sort();
     assert!(!releases.is_empty());
@@ -41,7 +40,7 @@ pub fn read(folder: &Path, file: &str) -> String {
     std::fs::read_to_string(folder.join(file)).unwrap_or_else(|error| panic!("{file}: {error}"))
 }
 
-/// The saved values that every story starts with. The only one is the API key.
+/// The initial saved values of every story: only the API key.
 pub fn names() -> Names {
     Names::from([("key".to_owned(), KEY.into())])
 }
@@ -58,24 +57,24 @@ pub fn save_names(file: &Path, mut names: Names) {
     names.retain(|name, value| {
         name.starts_with("saved_") || value.as_str().is_some_and(|text| text.len() == 36)
     });
-    std::fs::write(file, serde_json::to_string_pretty(&names).expect("JSON")).expect("written");
+    std::fs::write(file, serde_json::to_string_pretty(&names).expect("JSON")).expect("a file");
 }
 
-/// Archives a directory without the files that belong to a node's process.
+/// Archives a directory without the node's lock file and address file.
 pub fn pack(archive: &Path, directory: &Path) {
     let mut tar = Command::new("tar");
     tar.args(["--exclude=./lock", "--exclude=./addresses.json", "-czf"]).arg(archive);
-    assert!(tar.arg("-C").arg(directory).arg(".").status().expect("tar runs").success());
+    assert!(tar.arg("-C").arg(directory).arg(".").status().expect("cannot run tar").success());
 }
 
 pub fn extract(archive: &Path, directory: &Path) {
-    std::fs::create_dir_all(directory).expect("made");
+    std::fs::create_dir_all(directory).expect("cannot create the directory");
     let mut tar = Command::new("tar");
     tar.arg("-xzf").arg(archive).arg("-C").arg(directory);
-    assert!(tar.status().expect("tar runs").success());
+    assert!(tar.status().expect("cannot run tar").success());
 }
 
-/// The decision log of the node with this data directory.
+/// The path of the decision log, which is next to the data directory `data`.
 pub fn log_beside(data: &Path) -> PathBuf {
     data.with_file_name("decisions")
 }
@@ -90,7 +89,7 @@ pub async fn restore(data: &Path, variables: &[(&str, String)]) {
     assert!(output.status.success(), "{output:?}");
 }
 
-/// A node with a release's configuration, the secrets that it refers to, and its decision log.
+/// The plan for a node with a release's configuration, secrets and decision log.
 pub fn plan(folder: &Path) -> Plan {
     let routes = axum::Router::new().route("/embeddings", axum::routing::post(embeddings));
     let plan = plan_with_receiver(folder, routes.fallback(|_body: axum::body::Bytes| async {}));
@@ -101,7 +100,7 @@ pub fn plan(folder: &Path) -> Plan {
     plan.set(LOG_VARIABLE, log.to_str().expect("UTF-8"))
 }
 
-/// Like [`plan`], without a decision log, and with routes that receive the node's deliveries.
+/// Like [`plan`], except that the node has no decision log and sends its deliveries to `routes`.
 pub fn plan_with_receiver(folder: &Path, routes: axum::Router) -> Plan {
     let plan = Plan::new().center(&read(folder, "center.toml"));
     if !folder.join(SECRETS).exists() {
@@ -112,12 +111,12 @@ pub fn plan_with_receiver(folder: &Path, routes: axum::Router) -> Plan {
     let receiver = start_receiver(routes);
     std::fs::create_dir(&directory).expect("a directory");
     for (name, value) in secrets {
-        std::fs::write(directory.join(name), value.replace("{receiver}", &receiver)).expect("written");
+        std::fs::write(directory.join(name), value.replace("{receiver}", &receiver)).expect("a file");
     }
     plan.set("HOLDFAST_SECRETS__DIRECTORY", directory.to_str().expect("UTF-8"))
 }
 
-/// A mock embedding model that only distinguishes texts about money from all others.
+/// A mock embedding model with two vectors: one for texts about money, and one for all other texts.
 async fn embeddings(body: String) -> String {
     let request: Value = serde_json::from_str(&body).expect("JSON");
     let embed = |text: &Value| {
@@ -129,7 +128,7 @@ async fn embeddings(body: String) -> String {
 }
 
 /// Starts an HTTP server with these routes, and returns its URL.
-#[expect(clippy::disallowed_methods, reason = "it ends with the test's runtime")]
+#[expect(clippy::disallowed_methods, reason = "the server ends with the test's runtime")]
 pub fn start_receiver(routes: axum::Router) -> String {
     let listener = std::net::TcpListener::bind("127.0.0.1:0").expect("a port");
     let url = format!("http://{}/", listener.local_addr().expect("an address"));
@@ -154,20 +153,20 @@ pub struct Line {
     pub headers: BTreeMap<String, String>,
     #[serde(skip_serializing_if = "Value::is_null")]
     pub body: Value,
-    /// A file in the release's directory, which is sent as the body.
+    /// The name of a file to send as the body. The file is in the release's directory.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub file: String,
-    /// The request is repeated until the response has this JSON path or contains this text.
+    /// The request is repeated until the response contains this string, either as a JSON path or as text.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub until: String,
-    /// The values to save from the response: a name and a JSON path for each.
+    /// The values to save from the response: a name and a JSON path for each value.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub keep: BTreeMap<String, String>,
-    /// If this list is not empty, only the response fields that it names are recorded, because the other
-    /// fields vary between runs.
+    /// The response fields to record; an empty list means all fields. Set this list if the other fields vary
+    /// between runs.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub only: Vec<String>,
-    /// The request is skipped from this date on, because conversations that were left open expire.
+    /// The date from which the request is skipped, because the request uses a conversation that expires.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub before: String,
     pub status: u16,
@@ -178,10 +177,10 @@ pub struct Line {
 }
 
 impl Line {
-    /// Whether the response may be stale at first, so that the request must be repeated until it matches.
-    /// Records, record lists and the state `stopped` are updated asynchronously after a conversation ends.
-    /// Workbins and histories show each conversation's stored summary (its head), which a shard's new owner
-    /// updates only after it has begun to serve requests.
+    /// Whether the response may be stale at first, so that the request must be repeated until the response
+    /// matches the recording. Records, record lists and the state `stopped` are updated asynchronously after
+    /// a conversation ends. Workbins and histories show each conversation's stored summary (its head). A
+    /// shard's new owner starts to serve requests before updating those summaries.
     fn may_lag(&self) -> bool {
         let has_heads = self.ask.starts_with("GET /v1/workbins/") || self.ask.ends_with("/history");
         let is_list = (self.ask.starts_with("GET /v1/records?") && self.answer["records"].is_array())
@@ -190,9 +189,10 @@ impl Line {
         is_list || is_archived || (self.ask.starts_with("GET ") && self.answer["state"] == "stopped")
     }
 
-    /// If this request's recorded response is `session_stopped`, returns a GET request that waits for the
-    /// session to stop. A closed session stops only after the agent's journal confirms that it released the
-    /// session. A request that arrived sooner would get the response for a closed session instead.
+    /// If this request's recorded response is `session_stopped`, returns a GET request to repeat until the
+    /// session has stopped. A closed session stops only after the agent's journal confirms the release of the
+    /// session's reservation. Before that confirmation, this request would get the response for a closed
+    /// session instead.
     fn precondition(&self) -> Option<Self> {
         let (session, _) = self.ask.strip_prefix("POST ")?.rsplit_once('/')?;
         (self.answer["code"] == "session_stopped").then(|| Self {
@@ -226,8 +226,8 @@ impl Story {
     }
 
     /// Clears the recorded responses, so that the story can be recorded for a new release. The old responses
-    /// have timestamps from the previous release's store, so they never match the new store. A request that
-    /// is retried until its response matches (see [`Line::may_lag`]) would therefore time out.
+    /// have timestamps from the previous release's store, so they never match the new store's responses. Some
+    /// requests are repeated until the response matches (see [`Line::may_lag`]), and would time out.
     pub fn without_answers(mut self) -> Self {
         self.lines.iter_mut().for_each(|line| line.answer = Value::Null);
         self
@@ -242,7 +242,7 @@ impl Story {
         let mut responses: Vec<(Line, u16, Value)> = Vec::new();
         for line in &self.lines {
             if !line.before.is_empty() && today >= line.before {
-                eprintln!("\n!!! LEFT OUT: {} could be asked until {}\n", line.ask, line.before);
+                eprintln!("\n!!! LEFT OUT: the request {} expired on {}\n", line.ask, line.before);
                 continue;
             }
             if let Some(read) = line.precondition() {
@@ -310,14 +310,14 @@ impl Story {
 }
 
 impl Responses {
-    /// Fails if a request got an error status other than the one that its `Line` expects.
+    /// Asserts that each request either succeeded or failed with the status in its `Line`.
     pub fn expect_accepted(&self) {
         for (line, status, answer) in &self.0 {
             assert!(*status < 400 || *status == line.status, "{}: {status}: {answer}", line.ask);
         }
     }
 
-    /// Asserts that every response matches the recorded one, and lists those that do not.
+    /// Asserts that every response matches its recording.
     pub fn assert_as_recorded(&self) {
         let mut wrong = Vec::new();
         for (line, status, answer) in &self.0 {
@@ -327,12 +327,13 @@ impl Responses {
                 wrong.push(format!("{}: {other}", line.ask));
             }
         }
-        assert!(wrong.is_empty(), "responses differ from the released ones:\n{}", wrong.join("\n"));
+        assert!(wrong.is_empty(), "responses differ from their recordings:\n{}", wrong.join("\n"));
     }
 
     /// Returns each request with the parts of its response that are the same in `self` and `other`.
-    /// Concurrent events get their seqs in any order, so a seq is normally recorded as `~number`. Exact seqs
-    /// are kept only for reads of an archived store, which the caller indicates with `stored`.
+    /// Concurrent events get their seqs in any order, so a seq is normally recorded as `~number`. `stored`
+    /// means that the story ran on an archived store. In that case, responses keep their exact seqs, except
+    /// for responses to POST requests.
     pub fn both(&self, other: &Self, stored: bool) -> Vec<Line> {
         let alike = self.0.iter().zip(&other.0).map(|((line, status, one), (_, _, two))| {
             let mut answer = alike(&stable_part(line, *status, one), &stable_part(line, *status, two));
@@ -345,14 +346,15 @@ impl Responses {
     }
 }
 
-/// Waits until the queues are marked as staffed, which happens just after the sign-in response. A customer
-/// who arrives sooner is told that no agent is signed in. The flow that sends this notice joins as a party,
-/// so later parties would get other numbers than the recorded ones.
+/// Waits until the queues are marked as staffed. The node marks the queues just after responding to a
+/// sign-in. A customer who arrives sooner is told that no agent is signed in. The flow that sends this notice
+/// joins as a party, so later parties would get party numbers that differ from the recording.
 ///
-/// No route exposes the staffed flag, so this function sends reads that queue up behind the sign-in: one to
-/// the agent's journal, then two to the matchmaker. The matchmaker publishes the flag at the end of a batch
-/// of requests. One read is not enough, because it may be in the same batch as the sign-in. `session` is any
-/// existing conversation.
+/// No route exposes the staffed flag, so this function sends read requests that are handled after the
+/// sign-in. One request goes to the agent's journal, and then two go to the matchmaker, which matches agents
+/// with customers. The matchmaker publishes the flag at the end of each batch of requests. The first of those
+/// two requests may share a batch with the sign-in, so only the second request is sure to follow the
+/// publication. `session` is any existing conversation.
 async fn wait_until_staffed(node: &Addresses, token: &str, session: &str) {
     let routing = format!("/v1/sessions/{session}/routing");
     for (path, token) in [("/v1/agents/me", token), (&routing, KEY), (&routing, KEY)] {
@@ -361,7 +363,7 @@ async fn wait_until_staffed(node: &Addresses, token: &str, session: &str) {
     }
 }
 
-/// The time on the node's clock, which a test may have set back.
+/// The time on the node's clock. A test may have set that clock back.
 async fn time_of(node: &Addresses) -> jiff::Timestamp {
     let headers = ask("GET", &format!("{}/livez", node.ops)).headers().await;
     let date = jiff::fmt::rfc2822::parse(headers["date"].to_str().expect("ASCII"));
@@ -391,8 +393,8 @@ fn fill(text: &str, names: &Names) -> String {
     })
 }
 
-/// The part of a response that clients may rely on. For an error, that is its code and field, but not its
-/// message.
+/// The part of a response that clients may rely on. For an error, that part is `code` and `field`, without
+/// the message.
 fn stable_part(line: &Line, status: u16, answer: &Value) -> Value {
     let only: Vec<&str> = match status {
         400.. => vec!["code", "field"],
@@ -447,8 +449,8 @@ const fn kind(value: &Value) -> &'static str {
     }
 }
 
-/// Checks that the current response `is` contains everything in the recorded response `was`. `is` may have
-/// more fields and list items, and longer strings.
+/// Checks that the current response (`is`) contains everything in the recorded response (`was`). The current
+/// response may have more fields and list items, and longer strings.
 fn check_compatible(was: &Value, is: &Value) -> Result<(), String> {
     let other = || Err(format!("{is} instead of {was}"));
     match (was, is) {
@@ -477,12 +479,12 @@ fn check_compatible(was: &Value, is: &Value) -> Result<(), String> {
 }
 
 #[test]
-fn a_response_may_add_but_not_remove_or_change() {
+fn a_response_may_add_values_but_not_remove_or_change_them() {
     let was = serde_json::json!({"a": 1, "b": ["x", {"c": "~string"}]});
     let is_compatible = |now: Value| check_compatible(&was, &now).is_ok();
     assert!(is_compatible(serde_json::json!({"a": 1, "b": ["x", "y", {"c": "d", "e": 2}], "f": null})));
     assert!(!is_compatible(serde_json::json!({"a": 2, "b": ["x", {"c": "d"}]})));
-    assert!(!is_compatible(serde_json::json!({"a": 1, "b": [{"c": "d"}, "x"]})), "order matters");
+    assert!(!is_compatible(serde_json::json!({"a": 1, "b": [{"c": "d"}, "x"]})), "expected a mismatch");
     assert!(!is_compatible(serde_json::json!({"a": 1, "b": ["x", {"c": 7}]})));
     assert!(!is_compatible(serde_json::json!({"b": ["x", {"c": "d"}]})));
 }

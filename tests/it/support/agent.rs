@@ -38,7 +38,8 @@ impl Agent {
         self.reconnect(0).await
     }
 
-    /// Opens the socket as a reconnecting client that announces how many sessions it will watch.
+    /// Opens the socket as a reconnecting client. `watches` announces the number of `watch` frames that will
+    /// follow.
     pub async fn reconnect(&self, watches: usize) -> Option<Socket> {
         Socket::open(&format!("{}/v1/agents/me/ws?watches={watches}", self.base), &self.token).await
     }
@@ -51,7 +52,7 @@ impl Agent {
         socket
     }
 
-    /// Waits for the offer of a session, accepts it, and returns the reservation.
+    /// Waits for the offer of a session, accepts the offer, and returns the reservation's id.
     pub async fn accept(&self, socket: &mut Socket, session: &str) -> String {
         let offered = |frame: &Value| frame["offer"]["session"] == session;
         let reservation = socket
@@ -66,7 +67,7 @@ impl Agent {
         reservation
     }
 
-    /// Sends a message in a session, and returns its seq.
+    /// Sends a message in a session, and returns the message's seq.
     pub async fn say(&self, socket: &mut Socket, session: &str, (id, text): (&str, &str)) -> u64 {
         assert!(socket.send(&json!({"op": "send", "session": session, "id": id, "text": text})).await);
         socket.ack(id).await

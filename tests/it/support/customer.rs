@@ -54,7 +54,7 @@ impl Customer {
         answer["events"].as_array().cloned().unwrap_or_default()
     }
 
-    /// Opens the socket, which delivers the events after `from`.
+    /// Opens a socket that delivers the events whose seq is greater than `from`.
     pub async fn socket(&self, from: u64) -> Option<Socket> {
         Socket::open(&format!("{}/ws?from={from}", self.base), &self.token).await
     }

@@ -28,13 +28,13 @@ pub trait ClusterAdmin: Send + Sync + 'static {
     /// The cluster's status, as this node sees it.
     fn report(&self) -> Report;
 
-    /// Makes a test read from the store, and then returns the report. The report then shows a store outage
-    /// even if the store's circuit breaker has not opened yet.
+    /// Reads from the store as a test, and then returns the report. The read reveals a store outage even if
+    /// the store's circuit breaker has not opened yet.
     fn probe(&self) -> Wait<Report> {
         Box::pin(std::future::ready(self.report()))
     }
 
-    /// Performs an operation on a node, and returns whether it changed anything.
+    /// Performs an operation on a node, and returns whether the cluster changed.
     fn act(&self, act: Act, node: &str) -> Wait<Result<bool, Unable>>;
 }
 
@@ -98,7 +98,7 @@ struct Whom {
 #[derive(Debug, Serialize)]
 struct Acted {
     node: String,
-    /// `done`, or `unchanged` if the node was already in that state.
+    /// `done`, or `unchanged` if the node was already in the requested state.
     outcome: &'static str,
 }
 

@@ -1,5 +1,5 @@
-//! Serves the cluster status page from files that are compiled in. The files hold no data: the page fetches
-//! `/cluster.json` with the viewer's token.
+//! Serves the cluster status page from files that are embedded in the binary. The files hold no data: the
+//! page fetches `/cluster.json` with the viewer's token.
 
 use axum::Router;
 use axum::http::{HeaderValue, header};
@@ -18,8 +18,8 @@ const FILES: [File; 4] = [
     ("/assets/style.css", "text/css; charset=utf-8", include_str!("../../../../web/ops/style.css")),
 ];
 
-/// The content security policy. It forbids other origins, and also framing, because a token is typed into the
-/// page.
+/// The content security policy. Viewers type a token into the page, so the policy forbids resources from
+/// other origins and forbids embedding the page in a frame.
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; \
                       form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 

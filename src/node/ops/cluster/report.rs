@@ -1,6 +1,6 @@
-//! The cluster report that `/cluster.json` returns and the command line reads. The report contains no
-//! conversation data. New fields must be optional, so that commands and nodes of different releases work
-//! together.
+//! The cluster's status, which `/cluster.json` returns to clients such as the command line. The report
+//! contains no conversation data. New fields must be optional, so that commands and nodes of different
+//! releases work together.
 
 use serde::{Deserialize, Serialize};
 
@@ -22,15 +22,15 @@ pub struct Report {
     pub nodes: Vec<Node>,
     /// All shards, sorted by number.
     pub shards: Vec<Shard>,
-    /// Edges that are connected to this node.
+    /// The number of edges that are connected to the reporting node.
     #[serde(default)]
     pub edges: usize,
-    /// The takeovers and handovers that this node saw, oldest first.
+    /// The takeovers and handovers that the reporting node saw, oldest first.
     pub takeovers: Vec<Takeover>,
     /// The cluster's name.
     #[serde(default)]
     pub cluster: String,
-    /// The store; older releases do not report it.
+    /// The store's status. Older releases omit this field.
     pub store: Option<Store>,
 }
 
@@ -52,7 +52,8 @@ pub struct Raft {
     pub term: u64,
     /// The leader's name.
     pub leader: Option<String>,
-    /// Whether a membership change is in progress. Until it ends, a majority of the old voters is needed too.
+    /// Whether a membership change is in progress. During the change, a quorum needs majorities of both the
+    /// old and the new voters.
     #[serde(default)]
     pub changing: bool,
     /// The index of the last entry in the node's log.
@@ -65,7 +66,7 @@ pub struct Raft {
     pub snapshot: u64,
     /// Milliseconds since a quorum last responded. It is set only if the reporting node is the leader.
     pub quorum_silent_ms: Option<u64>,
-    /// The fatal error that stopped Raft on this node, which must then be restarted.
+    /// The fatal error that stopped Raft. After such an error, the node must be restarted.
     pub failed: Option<String>,
 }
 
@@ -73,42 +74,42 @@ pub struct Raft {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Node {
     pub name: String,
-    /// The node's latest incarnation, which is the index of the Raft entry with which it last joined. It is 0
-    /// for a Raft member that is not in the ownership map yet.
+    /// The node's latest incarnation: the index of the Raft entry that recorded the node's latest join. The
+    /// value is 0 for a Raft member that is not in the ownership map yet.
     pub incarnation: u64,
     /// `up`, `draining`, `deposed`, `gone`, or `joining`.
     pub state: String,
-    /// Why the node's latest incarnation ended, if it has ended.
+    /// Why the node's latest incarnation ended; `None` while that incarnation is running.
     pub ended: Option<String>,
-    /// Its failure domain.
+    /// The node's failure domain.
     pub zone: String,
-    /// Its advertised peer address.
+    /// The node's advertised peer address.
     pub peer: String,
-    /// Its other listeners, each as `name=address`.
+    /// The node's other listeners, each as `name=address`.
     pub doors: Vec<String>,
-    /// Whether it is a Raft voter.
+    /// Whether the node is a Raft voter.
     pub votes: bool,
-    /// Whether it is a Raft learner, which receives the log but does not vote.
+    /// Whether the node is a Raft learner, which receives the log but does not vote.
     pub learns: bool,
-    /// Whether the reporting node regards it as the leader.
+    /// Whether the reporting node regards this node as the leader.
     pub leads: bool,
-    /// The number of shards that it owns.
+    /// The number of shards that this node owns.
     pub shards: usize,
-    /// The highest storage level that its release supports.
+    /// The highest storage level that this node's release supports.
     pub level: u32,
     /// The number of Raft entries that this node lacks. It is set only if the reporting node is the leader.
     pub lag: Option<u64>,
-    /// The state of the link from the reporting node to this node. It is `None` if there is no link, or if
-    /// this node is the reporting node.
+    /// The state of the link from the reporting node to this node. The value is `None` for a node without a
+    /// link and for the reporting node itself.
     pub link: Option<String>,
 }
 
 /// One shard.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Shard {
-    /// Its number.
+    /// The shard's number.
     pub shard: u16,
-    /// Its owner; `None` while no node is up.
+    /// The shard's owner; `None` while no node is up.
     pub owner: Option<String>,
     /// The owner's epoch, as `generation.counter`.
     pub epoch: String,

@@ -1,4 +1,4 @@
-//! The cluster's routes over a fake `ClusterAdmin` that records its calls.
+//! Tests of the cluster routes, using a fake `ClusterAdmin` that records its calls.
 
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, StatusCode};
@@ -46,7 +46,7 @@ impl ClusterAdmin for Recorder {
     }
 }
 
-/// Accepts the tokens `admin`, which has the admin role, and `ann`, which does not.
+/// Accepts the tokens `admin` and `ann`. Only `admin` has the admin role.
 struct TestTokens;
 
 impl Admit for TestTokens {
@@ -72,11 +72,11 @@ async fn ops(cluster: Option<Arc<dyn ClusterAdmin>>) -> Router {
     ops.router(Role::Node)
 }
 
-/// A router that `Inside` requires, and that these tests never call.
+/// Returns the router that `Inside` requires. These tests never call the router.
 async fn router() -> Arc<dyn StaffRouter> {
     holdfast_core::shard::start(Real::start(), crate::node::temporary_store::store(), 1)
         .await
-        .expect("the shards start")
+        .expect("the shards must start")
         .router
 }
 
@@ -89,7 +89,7 @@ async fn ask(
     let request = Request::builder().method(method).uri(path);
     let request = request.header("authorization", format!("Bearer {bearer}"));
     let request = request.body(Body::from(body.to_owned())).expect("a request");
-    let response = router.clone().oneshot(request).await.expect("an answer");
+    let response = router.clone().oneshot(request).await.expect("a response");
     let status = response.status();
     let body = to_bytes(response.into_body(), 1 << 20).await.expect("a body");
     (status, String::from_utf8(body.to_vec()).expect("text"))
@@ -112,7 +112,7 @@ async fn only_an_admin_can_read_or_change_the_cluster() {
         assert_eq!(ask(&router, route, "nobody", body).await.0, StatusCode::UNAUTHORIZED, "{route:?}");
         assert_eq!(ask(&router, route, "ann", body).await.0, StatusCode::FORBIDDEN, "{route:?}");
     }
-    assert!(recorder.0.lock().is_empty(), "nothing was done");
+    assert!(recorder.0.lock().is_empty(), "a rejected request must not reach the cluster");
     for route in ROUTES {
         assert_eq!(ask(&router, route, "admin", r#"{"node":"n1"}"#).await.0, StatusCode::OK, "{route:?}");
     }

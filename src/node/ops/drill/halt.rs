@@ -1,7 +1,7 @@
 //! Freezes this process temporarily, to simulate a hung machine. A helper process of the same binary stops
-//! all threads with ptrace. The kernel resumes them when the helper exits for any reason, so a drill cannot
-//! leave a node frozen. SIGSTOP is not used, because the node would stay frozen if the sender died before
-//! sending SIGCONT, and because PID 1 of a container ignores SIGSTOP.
+//! all threads with ptrace. The kernel resumes the threads when the helper exits for any reason, so a drill
+//! cannot leave a node frozen. SIGSTOP is unsuitable for two reasons. The node would stay frozen if the
+//! signal's sender died before sending SIGCONT. Also, PID 1 of a container ignores SIGSTOP.
 
 use std::collections::BTreeSet;
 use std::io::{BufRead as _, BufReader, Write as _};
@@ -48,8 +48,8 @@ fn helper(within: Duration) -> Result<Child, String> {
         .stderr(Stdio::null())
         .spawn()
         .map_err(|error| format!("cannot start the helper process: {error}"))?;
-    // The Yama security module may allow only ancestors to trace a process, so permit the helper explicitly.
-    // Without Yama, this call fails harmlessly.
+    // The Yama security module may allow only ancestors to trace a process, so explicitly allow the helper to
+    // trace this process. Without Yama, this call fails harmlessly.
     let _ = set_ptracer(PTracer::ProcessID(rustix::process::Pid::from_child(&helper)));
     let mut line = String::new();
     if let Some(out) = helper.stdout.take() {
@@ -62,12 +62,12 @@ fn helper(within: Duration) -> Result<Child, String> {
     Err(format!("the system does not allow another process to freeze this one: {}", line.trim()))
 }
 
-/// The helper's main function: stops every thread of `node` for the duration `within`. They resume when the
-/// helper exits.
+/// The helper's main function: stops every thread of `node` for the duration `within`. The threads resume
+/// when the helper exits.
 ///
 /// # Errors
 /// The system does not allow tracing the node.
-#[expect(clippy::disallowed_methods, reason = "a process of its own, which does nothing but wait")]
+#[expect(clippy::disallowed_methods, reason = "the helper is a separate process that only waits")]
 pub fn hold(node: i32, within: Duration) -> Result<(), Errno> {
     let node = Pid::from_raw(node);
     let mut held = BTreeSet::new();
@@ -85,7 +85,7 @@ pub fn hold(node: i32, within: Duration) -> Result<(), Errno> {
     let began = Instant::now();
     ptrace::interrupt(node)?;
     held.insert(node.as_raw());
-    // Repeat until no new thread appears, because a thread may spawn another before it is stopped.
+    // Repeat until no new thread appears, because a thread that is still running may spawn more threads.
     while hold_more(node, &mut held) {}
     std::thread::sleep(within.saturating_sub(began.elapsed()));
     Ok(())

@@ -107,7 +107,7 @@ async fn status(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<Drill
     Ok(Json(DrillStatus { allowed: inside.drills, drill, by, restarted_by: supervisor() }))
 }
 
-/// Detects a process supervisor by the environment variable that it sets.
+/// Detects a process supervisor by the environment variable that the supervisor sets.
 fn supervisor() -> Option<&'static str> {
     let known = [("KUBERNETES_SERVICE_HOST", "Kubernetes"), ("INVOCATION_ID", "systemd")];
     known.into_iter().find(|(variable, _)| std::env::var_os(variable).is_some()).map(|(_, name)| name)
@@ -133,7 +133,7 @@ async fn inject_fault(
     done.map(|()| StatusCode::NO_CONTENT)
 }
 
-/// Validates a request and acquires the lock. Returns the error if either fails.
+/// Validates a request and acquires the lock. Returns the error if either step fails.
 fn rejection(ops: &Ops, drills: bool, request: &Asked, person: &Person) -> Option<Problem> {
     if !drills {
         let detail = "drills are disabled on this node: node.drills is false";

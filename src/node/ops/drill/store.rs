@@ -1,5 +1,5 @@
 //! A store wrapper through which a drill makes the store slow, unresponsive or full. Without an active fault,
-//! it forwards every request unchanged.
+//! the wrapper forwards every request unchanged.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -51,7 +51,7 @@ pub struct FaultyStore {
 }
 
 impl FaultyStore {
-    /// Wraps `rows` if `drills` (`node.drills`) is true, and otherwise returns it unchanged.
+    /// Wraps `rows` if `drills` (`node.drills`) is true. Otherwise, returns `rows` unchanged.
     #[must_use]
     pub fn around(rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>, drills: bool) -> Arc<dyn Rows> {
         if drills { Arc::new(Self { rows, runtime }) } else { rows }
