@@ -1,16 +1,16 @@
 //! Imports and searches Holdfast's help articles, and checks the answers that a model generates from them.
 //! This crate does not depend on the configuration, the store or a model server.
 //!
-//! Within this workspace, it depends on the crates `spreadsheet` and `tokens`. Start reading at `index.rs`.
+//! Its dependencies in this workspace are `spreadsheet` and `tokens`. Start reading at `index.rs`.
 //!
 //! | Module | Purpose |
 //! |---|---|
 //! | `article`, `passages` | An article, its limits and its parts |
 //! | [`catalog`] | One version of all articles, and the changes that produce the next version |
 //! | [`html`], `hidden`, [`import`], `tables` | Read articles from imported files |
-//! | `audience`, `markup` | Decide who may read an article, and remove HTML and the markup of site generators |
+//! | `audience`, `markup` | Decide who may read an article; remove HTML and the markup of site generators |
 //! | [`index`], `keywords`, `question`, `terms`, [`vectors`] | Rank articles by keywords and embeddings |
-//! | [`answer`], [`placeholders`] | Check what a chat model wrote |
+//! | [`answer`], [`placeholders`] | Check the text that a language model generated |
 //! | [`texts`] | The bot's built-in messages |
 //! | [`eval`] | Measures retrieval and answers against labelled questions |
 

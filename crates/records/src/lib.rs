@@ -1,4 +1,4 @@
-//! Holdfast's archive format for records, and the converters of other systems' history.
+//! Holdfast's archive format for conversation records, and converters for chat history from other systems.
 //!
 //! Workspace dependencies: `audit`, `mail`, `privacy`, `spreadsheet`, `statistics` and the layers up to
 //! `shard-api`. Start at `archive/`.

@@ -1,6 +1,6 @@
-//! Formats lists of records as CSV. Cells can contain customer input, so a cell that a spreadsheet could
-//! evaluate as a formula gets a leading apostrophe. This protection works whichever separator the spreadsheet
-//! uses.
+//! Formats conversation records as CSV. Cells can contain customer input, so a cell that a spreadsheet could
+//! evaluate as a formula gets a leading apostrophe. This protection does not depend on the spreadsheet's
+//! separator.
 
 use holdfast_base::types::SessionId;
 use holdfast_conversation::session::Head;
@@ -25,7 +25,7 @@ const COLUMNS: [&str; 13] = [
     "contact_id",
 ];
 
-/// Formats records as CSV rows. With `first`, the header row precedes them.
+/// Formats records as CSV rows. If `first` is true, the output starts with the header row.
 #[must_use]
 pub fn write(heads: &[(SessionId, Head)], separator: u8, first: bool) -> Vec<u8> {
     let mut out = csv::WriterBuilder::new().delimiter(separator).from_writer(Vec::new());

@@ -32,7 +32,7 @@ use super::http::unread::{self, Charge};
 use super::live::paging;
 use super::policy::client_page;
 
-/// How many times fetching a page is retried after the response has begun, and the pause before each retry.
+/// The maximum number of retries per page once the response has begun, and the pause before each retry.
 const PAGE_RETRIES: usize = 5;
 const RETRY_PAUSE: Duration = Duration::from_millis(500);
 
@@ -53,7 +53,8 @@ pub fn format(headers: &HeaderMap, params: &Params) -> Result<Format, Problem> {
 }
 
 /// Responds with the whole transcript. The first page is fetched before the status is sent, so that a
-/// rejection gets a proper error response. A later failure aborts the body, which clients detect.
+/// rejection gets a proper error response. A later failure aborts the body, so clients can tell that the
+/// transcript is incomplete.
 pub async fn answer(shared: Arc<ApiState>, reader: Reader, format: Format) -> Result<Response, Problem> {
     let first = client_page(&shared, reader.who.clone(), reader.session, Seq(0), PAGE_EVENTS).await?;
     let first = paging::fit(first);
@@ -70,8 +71,8 @@ pub async fn answer(shared: Arc<ApiState>, reader: Reader, format: Format) -> Re
     Ok(([(header::CONTENT_TYPE, kind)], Body::from_stream(stream::try_unfold(pages, step))).into_response())
 }
 
-/// Reads a whole channel conversation in advance, to find the messages that were later edited or retracted.
-/// Web chats are skipped, because their messages cannot be changed.
+/// Finds the edited and retracted messages of a conversation on a channel, such as WhatsApp, by reading all
+/// of its events in advance. Web chats are skipped, because their messages cannot be changed.
 async fn amendments(
     shared: &ApiState,
     reader: &Reader,
@@ -191,7 +192,7 @@ impl Writer {
         }
     }
 
-    /// Writes the opening of the document if it is not written yet, and returns whether this call wrote it.
+    /// On the first call, writes the start of the document and returns `true`. Later calls return `false`.
     fn start(&mut self, out: &mut Vec<u8>) -> bool {
         if std::mem::replace(&mut self.started, true) {
             return false;

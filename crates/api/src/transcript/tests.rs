@@ -41,7 +41,7 @@ fn write(format: Format, staff: bool, events: &[Arc<Event>]) -> String {
     String::from_utf8(out).unwrap()
 }
 
-/// The texts of all elements of one name, as a parser that normalizes line ends sees them.
+/// The text of each element called `name`, with line endings normalized as XML requires.
 fn texts(xml: &str, name: &str) -> Vec<String> {
     let mut reader = quick_xml::Reader::from_str(xml);
     let mut out = Vec::new();
@@ -67,7 +67,7 @@ fn texts(xml: &str, name: &str) -> Vec<String> {
 }
 
 #[test]
-fn every_script_survives_the_xml_byte_for_byte() {
+fn text_in_every_writing_system_round_trips_through_xml_and_json() {
     let large = "ÿ€𐍈\r\n".repeat(32 * 1024 / 11);
     let all: Vec<&str> = TEXTS.into_iter().chain([large.as_str()]).collect();
     let events: Vec<_> =
@@ -181,8 +181,8 @@ fn csv_escapes_formulas_and_keeps_commas_and_line_breaks() {
     }
 }
 
-/// A spreadsheet picks its separator by locale, and quoting protects a cell only if the file was written with
-/// that same separator.
+/// A spreadsheet picks its separator by locale. Quotes protect a cell only if the file was written with that
+/// same separator.
 #[test]
 fn no_cell_becomes_a_formula_with_any_separator() {
     for typed in ["=1+1", "x;=1+1", "x\t@SUM(A1)", "x, -2", "x\r\n+3", "＝1+1", "\t=1", "a;b;  =c"] {

@@ -1,9 +1,10 @@
 //! Limits of the Cassandra store.
 
 /// TCP connections to each Cassandra server. A single connection lets the server read and write in larger
-/// chunks. In a benchmark, two connections raised a busy store's cost per message by 10%.
+/// chunks. In a benchmark, two connections raised the cost per message by 10% on a busy store.
 pub const CASSANDRA_CONNECTIONS_PER_NODE: usize = 1;
-/// Request timeout in milliseconds. After it, a read has failed and the outcome of a write is unknown.
+/// Request timeout in milliseconds. A read that times out has failed. A write that times out has an unknown
+/// outcome.
 pub const CASSANDRA_REQUEST_MS: u64 = 2_000;
 /// Timeout of a schema change, in milliseconds.
 pub const CASSANDRA_UPKEEP_MS: u64 = 60_000;
@@ -11,34 +12,36 @@ pub const CASSANDRA_UPKEEP_MS: u64 = 60_000;
 pub const CASSANDRA_CONNECT_MS: u64 = 2_000;
 /// Idle milliseconds after which a connection gets a keepalive request, and also the timeout of that request.
 pub const CASSANDRA_KEEPALIVE_MS: u64 = 1_010;
-/// Minimum delay in milliseconds before speculative execution, which sends a slow request to a second server.
+/// Minimum delay in milliseconds before a slow request is also sent to a second server (speculative
+/// execution).
 pub const CASSANDRA_SPECULATE_MS: u64 = 60;
 /// The delay before speculative execution, as a multiple of the median latency. Under full load the p99 is
 /// ten times the median, and each speculative request repeats the work of three replicas. A factor of 8
-/// proved too low: speculative requests added load, which caused even more speculation.
+/// proved too low: the extra load of speculative requests caused even more speculation.
 pub const CASSANDRA_SPECULATE_MEDIANS: u32 = 16;
 /// Maximum delay before speculative execution, in milliseconds.
 pub const CASSANDRA_SPECULATE_MAX_MS: u64 = 500;
 /// Statements that a new driver session prepares concurrently.
 pub const CASSANDRA_PREPARES_AT_ONCE: usize = 16;
-/// Write requests in flight per partition. Further writes wait, and are then sent as one request.
+/// The maximum number of write requests in flight per partition. Additional writes are queued, and then sent
+/// as one request.
 pub const CASSANDRA_LANE_REQUESTS: usize = 2;
 /// The maximum number of write requests in flight, not counting full batches or slow requests (see
-/// [`CASSANDRA_LATE_MEDIANS`]). Further writes wait and are batched. With 100 senders on a saturated store,
-/// batching gives a third more throughput than one request per row.
+/// [`CASSANDRA_LATE_MEDIANS`]). Additional writes are queued and batched. With 100 senders on a saturated
+/// store, batching gives a third more throughput than one request per row.
 pub const CASSANDRA_WRITE_REQUESTS: usize = 4;
 /// The maximum number of partitions that are tracked after a failed write. Such a partition is not batched
 /// with others until a write to it succeeds.
 pub const CASSANDRA_APART: usize = 4_096;
-/// A write request counts as slow after this multiple of the median latency. It then no longer counts toward
-/// [`CASSANDRA_WRITE_REQUESTS`], so that it does not delay writes to other partitions.
+/// A write request counts as slow after this multiple of the median latency. Slow requests are exempt from
+/// [`CASSANDRA_WRITE_REQUESTS`], so that they do not delay writes to other partitions.
 pub const CASSANDRA_LATE_MEDIANS: u32 = 3;
 /// A write request never counts as slow before this many milliseconds have passed.
 pub const CASSANDRA_LATE_MS: u64 = 5;
 /// Rows per write request.
 pub const CASSANDRA_BATCH_ROWS: usize = 500;
-/// Bytes of keys and values per write request, far below Cassandra's limit of half a commit log segment. A
-/// larger row is sent by itself.
+/// Bytes of keys and values per write request. This is far below Cassandra's limit of half a commit log
+/// segment. A row above this size is sent in a separate request.
 pub const CASSANDRA_BATCH_BYTES: usize = 512 << 10;
 /// Partitions per write request. Cassandra logs a warning for a batch with more partitions.
 pub const CASSANDRA_TOGETHER_LANES: usize = 10;
@@ -53,23 +56,24 @@ pub const CASSANDRA_HELD_BATCHES: i64 = 16_384;
 pub const CASSANDRA_HELD_BYTES: i64 = 64 << 20;
 /// Maximum concurrent reads of slices. A slice is a range of rows in one partition.
 pub const CASSANDRA_READS: usize = 1_024;
-/// The maximum number of read requests in flight that load journals. Further reads wait, and are then
+/// The maximum number of concurrent requests for loading journals. Additional reads are queued, and then
 /// combined into one request.
 pub const CASSANDRA_OPENING_REQUESTS: usize = 4;
 /// Partitions per combined read.
 pub const CASSANDRA_COMPANY: usize = 16;
-/// Rows per partition of a combined read. A larger partition is read separately, in pages. This bounds a
-/// response at 97 MB if every event has the maximum size; a typical one has a few kilobytes.
+/// Rows per partition of a combined read. A larger partition is read separately, in pages. A response
+/// therefore has at most 97 MB, even if every event has the maximum size. A typical response has a few
+/// kilobytes.
 pub const CASSANDRA_COMPANY_ROWS: usize = 64;
 /// Rows per page of a slice.
 pub const CASSANDRA_PAGE_ROWS: usize = 5_000;
 /// Estimated bytes per page of a slice.
 pub const CASSANDRA_PAGE_BYTES: usize = 1 << 20;
-/// The maximum number of rejected requests while reading one slice. After each rejection, the range is split
-/// and retried.
+/// The maximum number of requests that Cassandra may reject during the read of one slice. After each
+/// rejection, the range is split and retried.
 pub const CASSANDRA_HALVES: usize = 64;
-/// Milliseconds that a request waits for a driver session, or for the circuit breaker to close, before it is
-/// rejected.
+/// Milliseconds that a request may wait for a driver session, or for the circuit breaker to close. The
+/// request is then rejected.
 pub const CASSANDRA_PATIENCE_MS: u64 = 1_000;
 /// Initial reconnect backoff in milliseconds. It doubles up to [`CASSANDRA_RECONNECT_MAX_MS`].
 pub const CASSANDRA_RECONNECT_MS: u64 = 100;
@@ -79,10 +83,10 @@ pub const CASSANDRA_RECONNECT_MAX_MS: u64 = 2_000;
 pub const CASSANDRA_PULSE_MS: u64 = 200;
 /// Milliseconds without a response after which a liveness probe is sent.
 pub const CASSANDRA_SILENCE_MS: u64 = 1_000;
-/// Milliseconds without a response after which the driver session is replaced, if the circuit breaker is
-/// open.
+/// The driver session is replaced if the circuit breaker is open and no response has arrived for this many
+/// milliseconds.
 pub const CASSANDRA_RENEW_MS: u64 = 5_000;
-/// Consecutive failures that open the circuit breaker, once they span [`CASSANDRA_CIRCUIT_MS`].
+/// Consecutive failures that open the circuit breaker. The failures must also span [`CASSANDRA_CIRCUIT_MS`].
 pub const CASSANDRA_CIRCUIT_FAULTS: u32 = 4;
 /// Milliseconds for which requests must keep failing before the circuit breaker opens.
 pub const CASSANDRA_CIRCUIT_MS: u64 = 1_500;

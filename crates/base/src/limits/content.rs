@@ -12,5 +12,5 @@ pub const CARD_ACTIONS: usize = 5;
 pub const CONTENT_ID_CHARS: usize = 64;
 /// Total bytes of the text of all standard responses.
 pub const RESPONSES_BYTES: usize = 1024 * 1024;
-/// Maximum and default number of results of a search for standard responses.
+/// Maximum and default number of standard responses that a search returns.
 pub const PAGE_RESPONSES: (usize, usize) = (500, 20);

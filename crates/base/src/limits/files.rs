@@ -11,27 +11,27 @@ pub const STORED_FILE_BYTES: u64 = 10 << 20;
 pub const FILE_KEEP_MAX: u64 = 3_660 * 86_400_000;
 /// Bytes per write to a directory or to the store.
 pub const FILE_PART: usize = 1 << 20;
-/// Bytes per part of a multipart upload to a bucket, which is the minimum that S3 accepts.
+/// Bytes per part of a multipart upload to a bucket. S3 accepts no smaller parts.
 pub const BUCKET_PART: usize = 5 << 20;
-/// Bytes at the start of a file from which its type is detected.
+/// The number of leading bytes that are used to detect a file's type.
 pub const FILE_HEAD: usize = 8 * 1024;
 /// Milliseconds without data after which an upload is aborted.
 pub const UPLOAD_STALLED: u64 = 30_000;
-/// Milliseconds by which an upload may fall behind the minimum rate, [`UPLOAD_PACE`], before it is aborted.
+/// An upload is aborted once it is this many milliseconds behind the minimum rate, [`UPLOAD_PACE`].
 pub const UPLOAD_SLOW: u64 = 120_000;
 /// Minimum upload rate in bytes per millisecond, well below that of a slow mobile connection.
 pub const UPLOAD_PACE: u64 = 4;
-/// Timeout of one file store operation, in milliseconds.
+/// Timeout of one operation on the file store, in milliseconds.
 pub const FILES_WITHIN: u64 = 10_000;
 /// Milliseconds between retries of a write to a busy or unresponsive store.
 pub const FILES_AGAIN: u64 = 100;
-/// Timeout of a virus scan in milliseconds, counted from when the scanner has the whole file.
+/// Timeout of a virus scan in milliseconds, measured from the moment the scanner has received the whole file.
 pub const SCAN_WITHIN: u64 = 60_000;
 /// Lifetime of a download link, in milliseconds.
 pub const FILE_LINK: u64 = 300_000;
-/// Milliseconds after which an upload with an unknown outcome is deleted, unless an event refers to it.
+/// Milliseconds after which an upload with an unknown outcome is deleted, unless an event refers to the file.
 pub const FILE_ORPHANED: u64 = 86_400_000;
-/// Milliseconds between sweeps, which delete orphaned and expired files.
+/// Milliseconds between sweeps. A sweep deletes orphaned and expired files.
 pub const SWEEP_EVERY: u64 = 3_600_000;
 /// The number of past days that a sweep covers, in case the cluster was down for that long.
 pub const SWEEP_DAYS: u64 = 60;

@@ -1,6 +1,6 @@
 //! Limits of masking.
 
-/// Messages per conversation whose unmasked text the owner keeps in memory for staff.
+/// The owner keeps the unmasked text of this many messages per conversation in memory, for staff to view.
 pub const ORIGINALS: usize = 32;
 /// Milliseconds for which staff can see the unmasked text.
 pub const ORIGINAL_SHOWN: u64 = 900_000;

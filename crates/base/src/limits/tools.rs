@@ -1,4 +1,5 @@
-//! Limits of load runs, of the histories that they record, and of the checker.
+//! Limits of load tests (`holdfast load`) and of the checker (`holdfast check`). A load test records what its
+//! clients send and receive in a *history*, and the checker searches that history for violations.
 
 use super::{QUIET_AFTER, QUIET_LONGEST};
 
@@ -6,17 +7,18 @@ use super::{QUIET_AFTER, QUIET_LONGEST};
 pub const HISTORY_ACTOR_BUFFER_BYTES: usize = 16 * 1024;
 /// Buffers that may be queued for the thread that writes the history. Beyond that, the clients wait.
 pub const HISTORY_BUFFERS_IN_FLIGHT: usize = 1_024;
-/// Maximum bytes of a line in a history or corpus. A 32 KiB text fits even if every character is escaped.
+/// Maximum bytes of a line in a history or in a corpus of sample conversations. A 32 KiB text fits even if
+/// every character is escaped.
 pub const HISTORY_LINE_BYTES_MAX: u64 = 1024 * 1024;
-/// Findings of each kind that a check prints. All of them are counted.
+/// The checker prints at most this many findings of each kind. Its counts include all findings.
 pub const CHECK_FINDINGS_SHOWN_MAX: usize = 5;
 /// The most conversations that are read from a corpus.
 pub const CORPUS_CONVERSATIONS_MAX: usize = 1_000_000;
 /// A load client's timeout for connecting and receiving the first response.
 pub const LOAD_CONNECT_WAIT: std::time::Duration = std::time::Duration::from_secs(1);
-/// A load client's response timeout. After it, the client reconnects and retries the request.
+/// A load client's response timeout. When it expires, the client reconnects and retries the request.
 pub const LOAD_ANSWER_WAIT: std::time::Duration = std::time::Duration::from_secs(15);
-/// The delay before a load client retries after a temporary error. Jitter shortens it by up to half.
+/// The delay before a load client retries after a temporary error. Jitter shortens the delay by up to half.
 pub const LOAD_REPEAT_WAIT: std::time::Duration = std::time::Duration::from_millis(200);
 /// A load client's initial reconnect backoff. It doubles up to [`LOAD_RECONNECT_WAIT_MAX`].
 pub const LOAD_RECONNECT_WAIT: std::time::Duration = std::time::Duration::from_millis(50);
@@ -29,22 +31,24 @@ pub const LOAD_QUIET: std::time::Duration = std::time::Duration::from_millis(QUI
 pub const LOAD_LEISURE: std::time::Duration = std::time::Duration::from_millis(QUIET_LONGEST);
 /// How often a load client polls for conditions that no frame announces.
 pub const LOAD_GLANCE: std::time::Duration = std::time::Duration::from_millis(50);
-/// The idle time after which a load customer without a WebSocket, or in a quiet conversation, sends a ping.
+/// A simulated customer sends a ping after this much idle time. This applies to customers without a WebSocket
+/// and to customers in quiet conversations.
 pub const LOAD_SILENCE: std::time::Duration = std::time::Duration::from_secs(5);
-/// A load client's timeout for creating a session. After it, the client tries the next node.
+/// A load client's timeout for creating a session. When the timeout expires, the client tries the next node.
 pub const LOAD_CREATE_WAIT: std::time::Duration = std::time::Duration::from_secs(3);
 /// The timeout for the end of a conversation, and for reading back its transcript.
 pub const LOAD_END_WAIT: std::time::Duration = std::time::Duration::from_secs(30);
-/// Incoming frames that may be queued for a load customer that has no WebSocket.
+/// Incoming frames that may be queued for a simulated customer that has no WebSocket.
 pub const LOAD_INBOX_FRAMES: usize = 256;
-/// In a load run, an agent sends a staff-only message in every Nth conversation.
+/// In a load test, an agent sends a staff-only message in every Nth conversation.
 pub const LOAD_ASIDE_EVERY: usize = 3;
-/// How often a load run polls the nodes for shard ownership.
+/// How often a load test polls the nodes for shard ownership.
 pub const LOAD_OWNERS_EVERY: std::time::Duration = std::time::Duration::from_millis(500);
-/// The maximum number of lines and the maximum number of attempts when a check shrinks a history to a minimal
-/// example of a finding.
+/// The checker shrinks a history to a minimal example of a finding. These are the maximum number of lines in
+/// such a history, and the maximum number of attempts.
 pub const CHECK_SHRINK: (usize, usize) = (20_000, 5_000);
 /// Transcripts that are read back concurrently.
 pub const LOAD_READ_BACK_AT_ONCE: usize = 16;
-/// How late a scheduled send of an open-loop run may be before it is skipped.
+/// An open-loop test sends messages on a fixed schedule. It skips any message that is overdue by more than
+/// this duration.
 pub const LOAD_SLOT_LATE: std::time::Duration = std::time::Duration::from_secs(1);

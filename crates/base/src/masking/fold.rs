@@ -1,13 +1,15 @@
 //! Normalizes (*folds*) a text for the masking rules. Digits of every script and full-width forms become
-//! ASCII, the variants of spaces, dashes and dots are unified, and invisible characters are removed. Offsets
-//! map back to the original, so that masking changes only what a rule matched.
+//! ASCII, the variants of spaces, dashes and dots are unified, and invisible characters are removed. Each
+//! offset in the folded text can be mapped back to the original text, so that masking changes only what a
+//! rule matched.
 
 use std::borrow::Cow;
 use std::ops::Range;
 
 use super::escapes::Reading;
 
-/// The code point of each script's digit zero, in ascending order. The other nine digits follow it.
+/// The code point of each script's digit zero, in ascending order. The digits 1 to 9 have the next nine code
+/// points.
 const ZEROS: [u32; 77] = [
     0x30, 0x660, 0x6f0, 0x7c0, 0x966, 0x9e6, 0xa66, 0xae6, 0xb66, 0xbe6, 0xc66, 0xce6, 0xd66, 0xde6, 0xe50,
     0xed0, 0xf20, 0x1040, 0x1090, 0x17e0, 0x1810, 0x1946, 0x19d0, 0x1a80, 0x1a90, 0x1b50, 0x1bb0, 0x1c40,
@@ -28,11 +30,11 @@ pub(super) fn digit(c: char) -> Option<u8> {
     (code < zero + 10).then(|| (code - zero) as u8)
 }
 
-/// Letters that Japanese, Korean and Arabic keyboards type for a dash. They are not folded, because words
-/// contain them too.
+/// Letters that people type instead of a dash on Japanese, Korean and Arabic keyboards. These letters also
+/// occur in words, so they are not folded.
 pub(super) const DASH_LETTERS: [char; 4] = ['\u{30fc}', '\u{ff70}', '\u{3161}', '\u{640}'];
 
-/// The normalized form of a character; `None` if it is ignored.
+/// The normalized form of a character; `None` if the character is ignored.
 fn folded(c: char) -> Option<char> {
     match c {
         '\u{b}' | '\u{c}' => Some('\n'),

@@ -5,8 +5,8 @@
 //! | module | purpose |
 //! |---|---|
 //! | `fold`, `escapes` | normalize Unicode digits and separators; decode percent and backslash escapes |
-//! | `json` | mask the values and keys of JSON and keep it valid |
-//! | `numbers`, `labels` | split a text into groups of digits; read the words before them |
+//! | `json` | mask the keys and values of a JSON text without breaking its syntax |
+//! | `numbers`, `labels` | split a text into groups of digits; read the label before a number |
 //! | `builtin` | cards, IBANs, phone numbers, national IDs |
 //! | `patterns` | custom patterns and email addresses |
 //!
@@ -41,7 +41,7 @@ const CARD_VISIBLE_DIGITS: usize = 4;
 /// No built-in rule matches a number with fewer digits.
 const FEWEST_DIGITS: usize = 5;
 
-/// The rules that a service has when its configuration names none.
+/// The rules that apply if a service's configuration names no rules.
 pub const DEFAULT: [&str; 2] = ["card", "iban"];
 
 #[derive(Clone, Debug)]
@@ -76,7 +76,7 @@ pub struct Masked<'a> {
     pub text: Cow<'a, str>,
     /// For each match, in text order, the index of the rule that matched.
     pub hits: Vec<usize>,
-    /// The text that staff in the conversation may briefly see, if it reveals more than `text`.
+    /// The text that staff in the conversation may briefly see. `None` if it would be the same as `text`.
     pub live: Option<String>,
 }
 
@@ -86,7 +86,7 @@ impl<'a> Masked<'a> {
     }
 }
 
-/// Keeps the keys of one map distinct when masking would make them equal.
+/// Keeps the keys of one map distinct even if their masked forms are equal.
 #[derive(Debug, Default)]
 pub struct Keys {
     assigned: BTreeMap<String, String>,
@@ -116,7 +116,7 @@ enum Cover {
     Keep,
 }
 
-/// What a rule matched, in the original text.
+/// A rule's match, with its position in the original text.
 struct Hit {
     place: Range<usize>,
     reading: Reading,
@@ -185,7 +185,7 @@ impl Masks {
         self.rules.len() == other.rules.len() && self.rules.iter().zip(&other.rules).all(is_same)
     }
 
-    /// The name of the rule with an index from [`Masked::hits`].
+    /// The name of a rule. `rule` is an index from [`Masked::hits`].
     #[must_use]
     pub fn name(&self, rule: usize) -> &str {
         self.rules.get(rule).map_or("", |rule| &rule.name)
@@ -197,7 +197,8 @@ impl Masks {
         self.hide_nested(text, "", 0)
     }
 
-    /// Like [`Self::hide`], for a value whose key may say what it is, such as `card_number`.
+    /// Like [`Self::hide`], for the value of a key-value pair. A key such as `card_number` helps to identify
+    /// the value.
     #[must_use]
     pub fn hide_value<'a>(&self, key: &str, text: &'a str) -> Masked<'a> {
         self.hide_nested(text, key, 0)
@@ -224,8 +225,8 @@ impl Masks {
         Masked { text: Cow::Owned(shown), hits: hits.iter().map(|hit| hit.rule).collect(), live }
     }
 
-    /// Masks a typing preview. The rules cannot recognize an incomplete number, so every digit is masked if
-    /// any rule could match a number.
+    /// Masks a typing preview. The rules cannot recognize an incomplete number, so every digit is masked. The
+    /// exception is a service that has no rule for numbers.
     #[must_use]
     pub fn hide_unfinished<'a>(&self, text: &'a str) -> Cow<'a, str> {
         let shown = self.hide(text).text;
@@ -324,15 +325,16 @@ fn covered<'h>(text: &str, hits: impl Iterator<Item = &'h Hit>) -> String {
     shown
 }
 
-/// Sorts the matches, drops those that overlap an exception, and merges those that overlap each other.
+/// Sorts the matches, drops those that overlap an exception ([`Cover::Keep`]), and merges those that overlap
+/// each other.
 fn merge_hits(mut hits: Vec<Hit>, live: impl Fn(usize) -> bool) -> Vec<Hit> {
     let overlap = |a: &Range<usize>, b: &Range<usize>| a.start < b.end && b.start < a.end;
-    // If a literal and a decoded match start at the same offset, prefer the decoded one, because masking it
-    // keeps the escapes intact.
+    // If a literal and a decoded match start at the same offset, prefer the decoded match. Masking the
+    // decoded match keeps the escapes intact.
     hits.sort_by_key(|hit| (hit.place.start, hit.rule, hit.reading == Reading::Literal));
     let mut kept: Vec<Range<usize>> = Vec::new();
     for hit in hits.iter().filter(|hit| matches!(hit.cover, Cover::Keep)) {
-        // Keep the end offsets in ascending order, so that the list can be binary searched.
+        // Keep the end offsets in ascending order, so that a binary search works on the list.
         let end = kept.last().map_or(0, |last| last.end).max(hit.place.end);
         kept.push(hit.place.start..end);
     }
@@ -348,7 +350,7 @@ fn merge_hits(mut hits: Vec<Hit>, live: impl Fn(usize) -> bool) -> Vec<Hit> {
                 last.cover = Cover::Stars { visible_digits: 0 };
                 last.rule = if live(last.rule) { hit.rule } else { last.rule };
             }
-            // Staff may see a merged match only if all of its rules allow that.
+            // Staff may see a merged match unmasked only if all of its rules are `live`.
             Some(last) => last.rule = if live(last.rule) { hit.rule } else { last.rule },
             None => merged.push(hit),
         }
@@ -356,8 +358,7 @@ fn merge_hits(mut hits: Vec<Hit>, live: impl Fn(usize) -> bool) -> Vec<Hit> {
     merged
 }
 
-/// Whether the text has enough digits for any built-in rule. ASCII text skips the slower count that includes
-/// non-ASCII digits.
+/// Whether the text has enough digits for any built-in rule.
 fn may_hold_a_number(text: &str) -> bool {
     let digits = text.bytes().filter(u8::is_ascii_digit).count();
     digits >= FEWEST_DIGITS

@@ -1,5 +1,5 @@
-//! Splits a text into *pieces* (runs of digits or letters) and classifies the gaps between them. Masking
-//! rules match sequences of whole adjacent pieces, never a part of a piece.
+//! Splits a text into *pieces* (runs of digits or letters) and classifies the gaps between them. A masking
+//! rule matches a sequence of whole adjacent pieces, never a part of a piece.
 
 use std::ops::Range;
 
@@ -93,23 +93,23 @@ fn gap(text: &str) -> Gap {
 pub(super) struct Scan<'a> {
     pub(super) text: &'a str,
     pub(super) pieces: &'a [Piece],
-    /// The name of the field that holds the text. Like a label in the text, it can indicate the kind of
-    /// number.
+    /// The name of the field that holds the text. Like a label in the text, this name can indicate the kind
+    /// of number.
     pub(super) key: &'a str,
 }
 
 impl<'a> Scan<'a> {
-    /// The text of a piece; empty past the end.
+    /// The text of a piece; empty if `at` is out of range.
     pub(super) fn piece(&self, at: usize) -> &'a str {
         self.pieces.get(at).map_or("", |piece| &self.text[piece.place.clone()])
     }
 
-    /// The digits of a piece; empty for letters and past the end.
+    /// The digits of a piece; empty if the piece consists of letters or `at` is out of range.
     pub(super) fn digits(&self, at: usize) -> &'a str {
         if self.pieces.get(at).is_some_and(|piece| piece.is_digits) { self.piece(at) } else { "" }
     }
 
-    /// The value of a piece of a few digits.
+    /// The numeric value of a piece, if the piece is a number that fits in a `u32`.
     pub(super) fn value(&self, at: usize) -> Option<u32> {
         self.digits(at).parse().ok()
     }
@@ -119,7 +119,7 @@ impl<'a> Scan<'a> {
         self.pieces.get(at).map_or(Gap::Text, |piece| piece.before)
     }
 
-    /// The text between a piece and the one before it; empty past the end.
+    /// The text between a piece and the previous piece; empty if `at` is out of range.
     pub(super) fn before(&self, at: usize) -> &'a str {
         let from = at.checked_sub(1).and_then(|at| self.pieces.get(at)).map_or(0, |piece| piece.place.end);
         self.pieces.get(at).map_or("", |piece| &self.text[from..piece.place.start])
@@ -144,9 +144,9 @@ pub(super) fn has_form(pieces: &[Piece], form: &[usize]) -> bool {
     pieces.iter().map(|piece| piece.place.len()).eq(form.iter().copied())
 }
 
-/// Finds the byte ranges of all numbers whose length is in `lengths` and that pass `is_valid`. `is_valid`
-/// receives a candidate's digits and uppercased letters, and the pieces that the candidate consists of. If
-/// several numbers start at the same piece, the longest wins.
+/// Finds the byte ranges of all valid numbers whose length is in `lengths`. `is_valid` receives a candidate's
+/// digits and uppercased letters, and the pieces that the candidate consists of. If several numbers start at
+/// the same piece, the longest wins.
 pub(super) fn find(
     text: &str,
     pieces: &[Piece],

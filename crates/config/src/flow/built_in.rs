@@ -10,7 +10,8 @@ const STEPS: [(&str, Kind); 5] = [
     ("stop", Kind::Stop),
 ];
 
-/// The kind of the step with this name; `None` for a step of a later release.
+/// The kind of the step with this name; `None` if the name is unknown, for example because a later release
+/// added the step.
 pub(super) fn kind(step: &str) -> Option<Kind> {
     STEPS.iter().find(|(name, _)| *name == step).map(|(_, kind)| *kind)
 }
@@ -19,7 +20,7 @@ pub(super) fn first() -> Option<&'static str> {
     STEPS.first().map(|(name, _)| *name)
 }
 
-/// The name of the step that follows this one.
+/// The name of the step that follows `step`.
 pub(super) fn after(step: &str) -> Option<&'static str> {
     let at = STEPS.iter().position(|(name, _)| *name == step)?;
     STEPS.get(at + 1).map(|(name, _)| *name)

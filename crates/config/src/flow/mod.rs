@@ -2,10 +2,10 @@
 //!
 //! The session turns each command into events. Those events also record the flow's position, so a new owner
 //! continues at the same step. [`next`] returns one command at a time. If that command's events are lost in a
-//! failover, it returns the same command again.
+//! failover, [`next`] returns the same command again.
 //!
-//! The session runs custom flows ([`crate::center::flow`]) itself, because their conditions and templates
-//! read the conversation.
+//! Custom flows ([`crate::center::flow`]) are run by the session, because their conditions and templates read
+//! the conversation.
 
 mod built_in;
 #[cfg(test)]
@@ -24,7 +24,7 @@ pub struct At<'a> {
     pub said: bool,
 }
 
-/// The state of the session, as far as the flow needs it.
+/// The parts of the session's state that the flow needs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Facts {
     /// Whether the chat is open.
@@ -37,18 +37,18 @@ pub struct Facts {
     pub offered: bool,
     /// Whether the flow has sent a message since the service closed.
     pub told: bool,
-    /// Whether the conversation was queued before, in which case a full queue does not reject it.
+    /// Whether the conversation has been queued before. A full queue does not reject such a conversation.
     pub resumed: bool,
     /// Whether an agent whom the customer can see is in the chat.
     pub served: bool,
     /// Whether the conversation is assigned to an agent.
     pub assigned: bool,
-    /// Whether no pending work keeps the session from stopping, such as a request that an agent's journal has
-    /// not confirmed, an undelivered message or an attachment that is not yet stored.
+    /// Whether all work that must precede the session's stop is done. For example, agents' journals have
+    /// confirmed all requests, messages are delivered, and attachments are stored.
     pub settled: bool,
     /// Whether the customer was told that the reply comes later.
     pub deferred: bool,
-    /// Whether the customer was asked to leave a message, and has not yet written one.
+    /// Whether the customer was asked to leave a message, and has not yet written it.
     pub needs_message: bool,
 }
 
@@ -60,7 +60,7 @@ pub struct World<'a> {
     pub queue: &'a Queue,
     /// Whether the service is within its opening hours.
     pub open: bool,
-    /// Whether an agent of the queue is signed in.
+    /// Whether any agent who serves the queue is signed in.
     pub staffed: bool,
     /// The number of other conversations in the queue.
     pub waiting: u32,
@@ -91,7 +91,7 @@ pub enum Command<'a> {
     Close,
     /// Send this text, and end the chat.
     LetGo(ServiceText),
-    /// Stop the conversation for good, after the chat and its post-processing have ended.
+    /// Stop the conversation permanently, after the chat and its post-processing have ended.
     Stop,
 }
 
@@ -128,7 +128,7 @@ pub fn is_after_chat(step: &str) -> bool {
     matches!(built_in::kind(step), Some(Kind::PostProcess | Kind::Stop))
 }
 
-/// The command, if any, that applies outside opening hours to a customer who is queued or was queued earlier.
+/// Decides what happens outside opening hours to a customer who is queued or was queued earlier.
 #[must_use]
 pub fn at_closing(facts: Facts, world: &World<'_>) -> Option<Command<'static>> {
     if world.open || facts.deferred {
@@ -139,7 +139,7 @@ pub fn at_closing(facts: Facts, world: &World<'_>) -> Option<Command<'static>> {
         return should_notify(ServiceText::Closed).then_some(Command::PromiseReply);
     }
     match world.service.at_closing {
-        // Do not end the chat while an offer is open, because the agent may still accept it.
+        // The agent may still accept an open offer, so do not end the chat during an offer.
         AtClosing::Close => {
             (!facts.offered && (facts.queued || facts.resumed)).then_some(Command::LetGo(ServiceText::Closed))
         }

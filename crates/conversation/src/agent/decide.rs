@@ -1,5 +1,5 @@
-//! Decides which events an input causes in an `AgentDay` (the state of one agent's working day), without
-//! changing that state.
+//! Decides the events for an input to an `AgentDay`, the state of one agent's working day. Deciding does not
+//! change that state.
 
 use holdfast_base::limits;
 use holdfast_base::types::{Alert, MessageId, ReservationId, Seq, Time};
@@ -25,7 +25,7 @@ pub struct AgentDecision {
 /// An event that has no seq or time yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AgentDraft {
-    /// The request's id. It is set only on the first event that the request causes.
+    /// The request's id. Only the request's first event carries the id.
     pub id: Option<MessageId>,
     pub what: AgentEventKind,
 }
@@ -33,7 +33,7 @@ pub struct AgentDraft {
 /// The response to an input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AgentReceipt {
-    /// The input took effect, now or earlier.
+    /// The input has been applied, or was a duplicate of an applied input.
     Done,
     /// Tells the matchmaker that the reservation is held.
     Reserved,
@@ -44,15 +44,15 @@ pub enum AgentReceipt {
 pub(super) type Decided = Result<(Vec<AgentEventKind>, AgentReceipt), AgentRefusal>;
 
 impl AgentDay {
-    /// The first event of a day. It carries over the reservations and external work that the previous day
-    /// still held.
+    /// The first event of a day. It carries over the previous day's remaining reservations and external work
+    /// (work in another system, such as a phone call).
     #[must_use]
     pub fn open_event(&self, CarriedOver { held, work }: CarriedOver) -> AgentEventKind {
         AgentEventKind::Opened { agent: self.all.agent.clone(), held, work }
     }
 
-    /// The events that start the next day after this one has ended: `Opened`, a `SignedIn` for each device
-    /// that is still signed in, and the agent's `State`.
+    /// The events that start the next day after `self` has ended: `Opened`, a `SignedIn` for each device that
+    /// is still signed in, and the agent's `State`.
     #[must_use]
     pub fn next_day(&self) -> Vec<AgentEventKind> {
         let mut what = vec![self.open_event(self.carried_over())];
@@ -76,11 +76,12 @@ impl AgentDay {
         what
     }
 
-    /// Decides the events for `input` at `now`, or at the time of the last event if that is later.
+    /// Decides the events for `input`. The time of the decision is `now` or the time of the last event,
+    /// whichever is later.
     ///
-    /// A day that has not been opened only responds to sessions' commands, and knows of no reservations. If
-    /// the previous day still held any, the caller must first carry them over with [`Self::open_event`].
-    /// A day that has ended accepts only `Clock`.
+    /// Before its `Opened` event, a day knows of no reservations and only responds to sessions' commands. If
+    /// the previous day ended with reservations, the caller must first carry them over with
+    /// [`Self::open_event`]. A day that has ended accepts only `Clock`.
     ///
     /// # Errors
     /// The input is rejected, and causes no events.
@@ -125,7 +126,7 @@ impl AgentDay {
             AgentInput::Invite { session, invitation } => self.invite(*session, invitation, center, now),
             AgentInput::Alert(woken) => Ok((Vec::new(), self.alert(woken.alert))),
             AgentInput::Clock => Ok((self.clock(presence, now), AgentReceipt::Done)),
-            // `EndBusy` for work that does not exist succeeds, even before the day has been opened.
+            // Ending unknown work is not an error, even before the day has been opened.
             AgentInput::Request { act: AgentAct::EndBusy { .. }, .. } if self.all.seq == Seq(0) => {
                 Ok((Vec::new(), AgentReceipt::Done))
             }
@@ -211,7 +212,8 @@ impl AgentDay {
         Ok(())
     }
 
-    /// Handles a session's command to engage or release. See the lower half of the table in [`crate::agent`].
+    /// Handles a session's command to engage or release a reservation. See the lower half of the table in
+    /// [`crate::agent`].
     fn errand(
         &self,
         id: ReservationId,
@@ -242,7 +244,7 @@ impl AgentDay {
         }
     }
 
-    /// Handles an alert, which causes no event. The worker passes the alert to the agent's connections.
+    /// Handles an alert without adding an event. The worker passes the alert to the agent's connections.
     fn alert(&self, alert: Alert) -> AgentReceipt {
         if self.all.devices.is_empty() {
             return AgentReceipt::Answer(FromAgent::Absent {
@@ -253,9 +255,9 @@ impl AgentDay {
         AgentReceipt::Done
     }
 
-    /// Handles a session's reply. See the upper half of the table in [`crate::agent`]. `Noted` only
-    /// acknowledges a message, so it frees no capacity. If that message made the session give up the
-    /// reservation, the session sends a separate release command.
+    /// Handles a session's reply. See the upper half of the table in [`crate::agent`]. `Noted` is a mere
+    /// acknowledgement and frees no capacity. To give up a reservation, the session sends a separate release
+    /// command.
     fn on_session_reply(&self, id: ReservationId, answer: ReservationReply) -> Vec<AgentEventKind> {
         let Some(known) = self.all.held.get(&id) else { return Vec::new() };
         match (answer, known.held.stage) {
@@ -281,8 +283,9 @@ impl AgentDay {
         signed_out.chain(self.expire_busy(now)).collect()
     }
 
-    /// Ends the day when no device is signed in and the agent has no reservations or external work, or after
-    /// 24 hours at the latest. A day that was opened for a sign-in that never arrived ends after a timeout.
+    /// Ends the day when no device is signed in and the agent has no reservations or external work. Every day
+    /// ends after 24 hours at the latest. If no sign-in follows the `Opened` event, the day ends after a
+    /// shorter timeout.
     fn end_if_over(&self, what: &mut Vec<AgentEventKind>, now: Time) {
         if !self.is_open() {
             return;

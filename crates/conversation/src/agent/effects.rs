@@ -1,6 +1,6 @@
-//! Computes what the worker must do for an `AgentDay` (the state of one agent's working day), and when it
-//! must next check that state. Effects are derived from the state: the worker compares them with the effects
-//! that it has already performed, and repeats any effect that got no response.
+//! Computes what the worker must do for an `AgentDay` (the state of one agent's working day), and when the
+//! worker must next check that state. Effects are derived from the state: the worker compares them with the
+//! effects that it has already performed, and repeats any effect that got no response.
 
 use holdfast_base::limits;
 use holdfast_base::types::routing::Availability;
@@ -11,7 +11,7 @@ use super::event::Stage;
 use super::presence::DevicePresence;
 use crate::session::input::FromAgent;
 
-/// An effect that may be performed once the event that caused it is published.
+/// An effect that must wait until an event is published.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PendingAgentEffect {
     /// The event that must be published first.
@@ -23,14 +23,15 @@ pub struct PendingAgentEffect {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AgentEffect {
     /// Tell the matchmaker that the agent is signed in. While the agent is not ready, `free` is 0, so the
-    /// matchmaker proposes no customers, but the agent's queues still count as staffed.
+    /// matchmaker proposes no customers. The agent's queues still count as staffed.
     Announce(Availability),
     /// Tell the matchmaker that the agent is signed out.
     Gone,
-    /// Send a message to a session until it responds.
+    /// Send a message to a session until the session responds.
     Tell { session: SessionId, message: FromAgent },
-    /// Occasionally ask an accepted session whether it still needs its reservation. Otherwise a lost session
-    /// could hold the agent's capacity forever. Nothing waits for the response.
+    /// After the agent has accepted an offer, occasionally ask the session whether the reservation is still
+    /// needed. Otherwise a lost session could hold the agent's capacity forever. Nothing waits for the
+    /// response.
     Check { session: SessionId, message: FromAgent },
     /// Archive the `AgentDay` that has ended, and remove its journal. If the agent still has a reservation or
     /// a signed-in device, start the journal of the next day.
@@ -38,8 +39,8 @@ pub enum AgentEffect {
 }
 
 impl AgentDay {
-    /// All pending effects at `now`: the messages to sessions, and then one `Announce` or `Gone`. For a day
-    /// that has ended, the result is `SealDay` instead, preceded by `Gone` if no device is signed in.
+    /// All pending effects at `now`: the messages to sessions, and then one `Announce` or `Gone`. A day that
+    /// has ended returns `SealDay` instead. If no device is signed in, `Gone` precedes `SealDay`.
     #[must_use]
     pub fn effects(&self, now: Time) -> Vec<PendingAgentEffect> {
         if self.seq() == Seq(0) {
@@ -68,8 +69,9 @@ impl AgentDay {
         let ready = self.all.ready;
         let load = self.load();
         let takes_offers = ready && !self.is_cooling_down(now);
-        // While an offer is open, report the agent as only just idle, so that they rank last. If they decline
-        // or miss the offer, their earlier idle time applies again.
+        // While an offer is open, report the agent as idle only since the last event, so that the matchmaker
+        // ranks the agent last. If the agent declines or misses the offer, the earlier idle time applies
+        // again.
         let is_open = |known: &Reservation| known.held.stage != Stage::Engaged && known.held.terms.weight > 0;
         let has_offer = self.held().values().any(is_open);
         AgentEffect::Announce(Availability {
@@ -83,9 +85,9 @@ impl AgentDay {
         })
     }
 
-    /// The message to send to a reservation's session, if any. Before the deadline, the message reports the
-    /// reservation, or that the agent can no longer accept it. After the deadline, it asks whether the
-    /// session still uses the reservation.
+    /// The message to send to a reservation's session, if any. Before the deadline, the message either
+    /// announces the reservation or withdraws it. After the deadline, the message asks whether the session
+    /// still uses the reservation.
     fn notification(
         &self,
         reservation: ReservationId,
@@ -136,23 +138,23 @@ impl AgentDay {
         })
     }
 
-    /// The next time at which the input `Clock` would cause an event or the result of `effects` would change.
-    /// A time in the past means that `Clock` is due now.
+    /// The next time at which a `Clock` input would cause an event, or at which the result of `effects` would
+    /// change. A time in the past means that `Clock` is due now.
     #[must_use]
     pub fn next_wake(&self, presence: &DevicePresence, now: Time) -> Option<Time> {
         if !self.is_open() {
             return None;
         }
         let absent = self.signed_in().keys().filter_map(|device| presence.absent_at(device));
-        // Wake up when a reservation becomes overdue. If it already is, `effects` returns its check, so no
-        // wake-up is needed.
+        // Wake up when a reservation becomes overdue. A reservation that is already overdue needs no wake-up,
+        // because `effects` already returns a message for it.
         let overdue = self.held().values().map(|known| known.held.deadline.plus(limits::AGENT_HOLDS_GRACE));
         let upcoming = overdue.chain(self.all.cooldown_until).filter(|at| *at > now);
         let expiries = self.work().values().map(|work| work.until);
         absent.chain(upcoming).chain(expiries).chain([self.ends_at()]).min()
     }
 
-    /// The latest time at which the day ends.
+    /// The time by which the day must end.
     pub(super) fn ends_at(&self) -> Time {
         self.all.opened_at.plus(if self.is_empty() {
             limits::AGENT_ABSENT_AFTER

@@ -5,13 +5,13 @@
 //! [`AgentDay`] is the state. [`AgentDay::decide`] turns an input into events, [`AgentDay::apply`] applies
 //! them, and [`AgentDay::effects`] lists the messages to send. [`DevicePresence`] is kept only in memory.
 //!
-//! A reservation sets aside some of the agent's capacity for one session. The session replies `Held` if it
-//! takes the reservation, and `Denied` if it does not. Later it sends the command *engage* when the agent
-//! accepts, and *release* when it no longer needs the capacity.
+//! A reservation sets aside some of the agent's capacity for one session. The session either takes the
+//! reservation and replies `Held`, or rejects it with `Denied`. Later, the session sends two commands:
+//! *engage* when the agent accepts the offer, and *release* when the capacity is no longer needed.
 //!
 //! An active reservation is *reserved*, *offered* or *engaged*. It ends as *denied* (after `Denied` or
 //! `NotHeld`) or as *released* (after *release*). The table shows how the agent's journal handles each
-//! message, so that it agrees with the session despite lost, duplicated and late messages.
+//! message. These rules keep both journals in agreement despite lost, duplicated and late messages.
 //!
 //! | Message from the session | State of the reservation | Event | Response |
 //! |---|---|---|---|
@@ -26,20 +26,21 @@
 //! | engage | denied; no free capacity or no device | none: only this journal grants capacity | `GaveUp` |
 //! | engage | released, unknown | none: only this journal grants capacity | `GaveUp` |
 //! | release | reserved, offered, engaged, denied | `Released{Session}` | `Done` |
-//! | release | released, unknown | none: it is already free | `Done` |
+//! | release | released, unknown | none: the capacity is already free | `Done` |
 //!
-//! `NotHeld` is the session's reply when the agent's journal asks whether it still holds a reservation. The
-//! journal asks only after the reservation's deadline, so this reply frees the capacity in every stage.
+//! After a reservation's deadline, the agent's journal asks the session whether the reservation is still in
+//! use. `NotHeld` is the negative reply. The deadline has passed by then, so `NotHeld` frees the capacity in
+//! every active state.
 //!
 //! A command to engage a released reservation has two possible causes: the command is outdated, or the
 //! session received a duplicate `Reserved` message and made the offer again. `GaveUp` is the correct response
-//! in both cases. A session that does not hold the reservation ignores `GaveUp`. A session that does hold it
-//! requeues its customer at the original position.
+//! in both cases. A session that does not hold the reservation ignores `GaveUp`. A session that holds the
+//! reservation requeues its customer at the original position.
 //!
-//! When an agent picks a waiting conversation themselves (a pull), the agent's journal does not notify the
-//! session of the reservation. Instead, the node that handles the pull includes the reservation in its act to
-//! the session. If that act never arrives, the agent's journal asks the session after the reservation's
-//! deadline, receives `NotHeld`, and frees the capacity.
+//! In a *pull*, the agent picks a waiting conversation instead of receiving an offer. The agent's journal
+//! then does not notify the session of the reservation. Instead, the node that handles the pull includes the
+//! reservation in its act to the session. If that act never arrives, the agent's journal asks the session
+//! after the reservation's deadline, receives `NotHeld`, and frees the capacity.
 
 mod day;
 mod decide;

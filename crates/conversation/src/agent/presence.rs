@@ -1,5 +1,5 @@
-//! Which of an agent's devices are connected, and when each was last seen. This is kept only in memory, so a
-//! takeover loses it.
+//! Which of an agent's devices are connected, and when each device was last seen. This information is kept
+//! only in memory, so a takeover loses it.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,8 @@ use super::day::AgentDay;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DevicePresence {
     devices: BTreeMap<String, Seen>,
-    /// When this value was created. It counts as the last activity of any device that is not in `devices`.
+    /// The time at which the presence was created. This time counts as the last activity of any device that
+    /// is not in `devices`.
     opened: Time,
 }
 
@@ -32,13 +33,13 @@ impl DevicePresence {
         Self { devices: day.signed_in().keys().map(|device| (device.clone(), seen)).collect(), opened: now }
     }
 
-    /// Records that a stream of this device opened.
+    /// Records that this device has opened a stream.
     pub fn connected(&mut self, device: &str, now: Time) {
         let seen = self.at(device, now);
         seen.streams = seen.streams.saturating_add(1);
     }
 
-    /// Records that a stream of this device ended.
+    /// Records that one of this device's streams has ended.
     pub fn gone(&mut self, device: &str, now: Time) {
         let seen = self.at(device, now);
         seen.streams = seen.streams.saturating_sub(1);

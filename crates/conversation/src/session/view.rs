@@ -1,6 +1,6 @@
-//! Decides which events a reader may see (P7 in `docs/promises.md`). A `Reader` is built once from the
-//! session's state. After that, visibility depends only on an event's metadata, so live delivery, resume,
-//! history and export always agree.
+//! Decides which events a reader may see (promise P7 in `docs/promises.md`). A `Reader` is built once from
+//! the session's state. After that, visibility depends only on an event's metadata, so live streams, resumed
+//! streams, the history and exports always show the same events.
 
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq};
 use holdfast_config::center::Center;
@@ -33,8 +33,8 @@ pub struct Reader {
 }
 
 impl Reader {
-    /// The reader of an event webhook. With `for_staff`, it sees what an API key sees. Otherwise it sees the
-    /// events that are visible to all customers.
+    /// The reader of an event webhook. If `for_staff` is true, the webhook sees the same events as an API
+    /// key. Otherwise the webhook sees the events that are visible to all customers.
     #[must_use]
     pub const fn of_webhook(for_staff: bool) -> Self {
         let level = if for_staff { Level::Staff } else { Level::Customer };
@@ -47,8 +47,8 @@ impl Reader {
         }
     }
 
-    /// Ignores retractions after event `published`. An unpublished retraction may still be lost, so it must
-    /// not hide its message yet. Otherwise the reader could permanently miss a message that remains valid.
+    /// Ignores retractions after the event with the seq `published`. An unpublished retraction must not hide
+    /// a message yet. If the retraction were then lost, the reader would permanently miss a valid message.
     #[must_use]
     pub fn as_of(mut self, published: Seq) -> Self {
         self.withheld.retain(|retraction| retraction.by <= published);
@@ -65,13 +65,13 @@ impl Reader {
             return false;
         }
         match event.audience {
-            // The server's own jobs see every event, because they must find, for example, every file that a
-            // conversation refers to. They disclose nothing that they read.
+            // The server's own jobs see every event. For example, a job may need to find all files of a
+            // conversation. These jobs disclose nothing that they read.
             _ if self.who == Actor::System => true,
             Audience::Nobody => false,
             audience if self.admits(audience) => true,
             // Authors always see their own direct messages. Staff also see any other event that they wrote,
-            // even if they are not in its audience.
+            // even if the event's audience excludes them.
             Audience::Only(_) => self.wrote(&event.by),
             Audience::All | Audience::Staff | Audience::Supervisors => {
                 self.level >= Level::Staff && self.wrote(&event.by)
@@ -79,9 +79,9 @@ impl Reader {
         }
     }
 
-    /// Whether this event ends the reader's access, because a customer left while the chat continues. The
-    /// caller then closes a live stream. A reader built after this event needs no such check, because its
-    /// `until` already marks where its access ends.
+    /// Whether this event ends the reader's access. A customer loses access by leaving a chat that continues.
+    /// The caller must then close the reader's live stream. A reader that is built after the event needs no
+    /// such check, because `until` already marks the end of the access.
     #[must_use]
     pub fn ends_with(&self, event: &Event) -> bool {
         let EventKind::Left { party, reason, .. } = event.what else { return false };
@@ -89,14 +89,14 @@ impl Reader {
         !chat_ended && self.level == Level::Customer && self.parties.contains(&party)
     }
 
-    /// Whether the reader's access ended at or before event `published`. After that point, the reader sees
+    /// Whether the reader's access ended at or before the seq `published`. After that point, the reader sees
     /// only its own read receipts.
     #[must_use]
     pub fn is_over(&self, published: Seq) -> bool {
         self.until.is_some_and(|until| until <= published)
     }
 
-    /// Whether the reader sees this typing indicator. Readers do not see their own.
+    /// Whether the reader sees this typing indicator. Readers do not see their own typing.
     #[must_use]
     pub fn may_hear(&self, ephemeral: &Ephemeral) -> bool {
         let is_own = matches!(&self.who, Actor::Staff(agent) if Some(agent) == ephemeral.agent.as_ref());
@@ -137,11 +137,10 @@ impl Reader {
 }
 
 impl Session {
-    /// Builds the reader for a caller. `supervisor` is whether the caller has that role. The API layer has
-    /// already checked that the caller may access the session's unit.
+    /// Builds the reader for a caller. `supervisor` is true if the caller has the supervisor role. The API
+    /// layer has already checked that the caller may access the session's unit.
     ///
-    /// # Errors
-    /// The caller is an unknown party, or an agent who has no connection with the conversation.
+    /// # Errors The caller is an unknown party, or an agent who is not involved in the conversation.
     pub fn reader(&self, who: &Actor, supervisor: bool) -> Result<Reader, Refusal> {
         if self.phase == Phase::Unborn {
             return Err(Refusal::NoSession);
@@ -163,9 +162,10 @@ impl Session {
         Ok(Reader { who: who.clone(), parties, level, until, withheld: self.withheld_from(level) })
     }
 
-    /// Like [`Self::reader`], but also admits any agent if the conversation [is orphaned](Self::is_orphaned).
-    /// A human agent of the conversation's unit is also admitted if the conversation is in the team inbox, or
-    /// if the configuration lets agents read their team's conversations.
+    /// Like [`Self::reader`], but admits more callers. Any agent is admitted if the conversation [is
+    /// orphaned](Self::is_orphaned): its workbin no longer exists. A human agent of the conversation's unit
+    /// is admitted in two more cases: the conversation is in the team inbox, or the configuration lets agents
+    /// read their team's conversations.
     ///
     /// # Errors
     /// As for [`Self::reader`].
@@ -203,8 +203,7 @@ impl Session {
 
     fn staff_reader(&self, agent: &AgentId, supervisor: bool) -> Result<(Vec<PartyId>, Level), Refusal> {
         let mut stays = self.stays_of(agent);
-        // An agent who has lost the supervisor role gets no access from having joined as a supervisor
-        // earlier.
+        // An earlier join as a supervisor grants access only while the agent still has the supervisor role.
         stays.retain(|(_, role)| supervisor || *role != Role::Supervisor);
         let line = &self.line;
         let concerned = !stays.is_empty()
@@ -221,7 +220,7 @@ impl Session {
         Ok((stays.into_iter().map(|(party, _)| party).collect(), level))
     }
 
-    /// The parties under which an agent has joined, present and past.
+    /// The agent's present and past parties. An agent becomes a new party each time they join.
     pub(super) fn stays_of(&self, agent: &AgentId) -> Vec<(PartyId, Role)> {
         let here = self.present.iter().map(|here| (&here.party.agent, here.party.id, here.party.role));
         let gone = self.past.iter().map(|gone| (&gone.agent, gone.id, gone.role));

@@ -1,6 +1,6 @@
 //! Converts HTML and the source files of static site generators to plain Markdown. Comments and program code
-//! are removed. Layout markup is removed too, but the text inside it is kept. Any other markup that encloses
-//! text is an error, because the site might hide that text from its readers.
+//! are removed. Layout markup is removed too, but the text that it encloses is kept. Any other markup that
+//! encloses text is an error, because the site might hide that text from its readers.
 
 mod elements;
 mod inline;
@@ -16,11 +16,11 @@ use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 
 use crate::Concern;
 
-/// Limits the total number of bytes scanned in searches for closing delimiters, as a multiple of the source's
-/// length. The limit keeps the running time linear.
+/// All searches for closing delimiters together may scan at most this multiple of the source's length. The
+/// limit keeps the running time linear.
 const SEARCHES_MAX: usize = 32;
 
-/// The kind of source text. Each variant treats more syntax as markup than the one before it. For example,
+/// The kind of source text. Each variant treats more syntax as markup than the previous variant. For example,
 /// `{name}` is an expression only in MDX.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Dialect {
@@ -39,8 +39,8 @@ pub(crate) struct Plain {
     pub text: String,
     /// The first piece of markup that was removed or replaced, if any.
     pub removed: Option<String>,
-    /// The first variable or include directive that was removed. The site would show content in its place,
-    /// and that content is missing from `text`.
+    /// The first variable or include directive that was removed. The site generator would replace the
+    /// variable or directive with content. That content is missing from `text`.
     pub lost: Option<String>,
 }
 
@@ -59,22 +59,22 @@ type Token = Option<(usize, Action)>;
 struct Scanner<'a> {
     source: &'a str,
     dialect: Dialect,
-    /// The lowercase names of all end tags in the source. They distinguish a `<Tab>` component, which has an
-    /// end tag, from `<Tab>` as the name of a keyboard key.
+    /// The lowercase names of all end tags in the source. For example, `<Tab>` is a component if the source
+    /// has a matching end tag, and otherwise the name of a keyboard key.
     closed: BTreeSet<String>,
     /// The number of HTML blocks that are still open. Within such a block, indentation does not mark code.
     open_blocks: usize,
     indented_code: Vec<Range<usize>>,
     searched: Cell<usize>,
-    /// The indentation to strip from a component's content, which Markdown would otherwise treat as code.
+    /// The indentation to strip from a component's content. Markdown would treat indented content as code.
     /// `None` means that the indentation of the next non-blank line will be used.
     margin: Option<usize>,
-    /// Set while the scanner is inside a fenced block whose content is not code. The value is the number of
-    /// source bytes that remain after the block.
+    /// `Some` while the scanner is inside a fenced block whose content is not code. The value is the number
+    /// of source bytes that remain after the block.
     fence_end: Option<usize>,
     /// Whether the scanner is inside a Liquid `raw` block.
     is_raw: bool,
-    /// The link target of the `<a>` element that the scanner is inside, if any.
+    /// The link target of the enclosing `<a>` element, if any.
     link: Option<String>,
 }
 
@@ -172,14 +172,15 @@ impl Scanner<'_> {
         self.dialect = self.dialect.max(dialect);
     }
 
-    /// Counts a search of `text` toward the [`SEARCHES_MAX`] limit, and returns its result `found` unchanged.
+    /// Counts a search of `text` toward the [`SEARCHES_MAX`] limit, and returns `found`, the result of that
+    /// search.
     fn count(&self, text: &str, found: Option<usize>) -> Option<usize> {
         self.searched.set(self.searched.get() + found.unwrap_or(text.len()));
         found
     }
 
     /// The length of the span from `open` up to and including the next `close`. `None` if `text` does not
-    /// start with `open` or contains no `close` after it.
+    /// start with `open` or contains no `close` after `open`.
     fn span(&self, text: &str, open: &str, close: &str) -> Option<usize> {
         let inner = text.strip_prefix(open)?;
         self.count(text, inner.find(close).map(|at| open.len() + at + close.len()))

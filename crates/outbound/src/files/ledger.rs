@@ -1,6 +1,7 @@
 //! The ledger lists the stored files that may need to be deleted later: uploads whose outcome is not known
-//! yet, and files with a retention period. The lists are kept by day in the conversation store, so that a
-//! sweep never has to list a bucket. They contain no file names.
+//! yet, and files with a retention period. The ledger has one partition per day and reason in the
+//! conversation store, so a sweep (the cleanup job) never has to list a bucket. The entries contain no file
+//! names.
 
 use bytes::Bytes;
 use holdfast_base::limits;
@@ -17,9 +18,9 @@ const DAY: u64 = 86_400_000;
 /// Why a file is listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Why {
-    /// The upload has started, and it is not known whether an event references the file.
+    /// The upload has started. An event may or may not refer to the file.
     Begun,
-    /// An event references the file, and the file is due for deletion at [`Noted::at`].
+    /// An event refers to the file. The file is due for deletion at [`Noted::at`].
     Until,
 }
 
@@ -50,8 +51,8 @@ impl Ledger {
         self.put(&noted).await.map(|()| noted)
     }
 
-    /// Removes the entry `noted`, now that an event is known to reference the file. If the file has a
-    /// retention period (`keep`, in milliseconds), first adds an entry for its deletion.
+    /// Removes the entry `noted`. Call this once an event is known to refer to the file. If the file has a
+    /// retention period (`keep`, in milliseconds), an entry for the file's deletion is added first.
     pub(super) async fn settle(&self, noted: &Noted, keep: Option<u64>) -> Result<(), FilesError> {
         if let Some(keep) = keep {
             self.put(&Noted { at: noted.at.plus(keep), why: Why::Until, ..*noted }).await?;
@@ -61,8 +62,7 @@ impl Ledger {
 
     /// Removes an entry.
     ///
-    /// # Errors
-    /// The outcome of the delete is unknown.
+    /// # Errors The store does not confirm the deletion.
     pub async fn forget(&self, noted: &Noted) -> Result<(), FilesError> {
         self.delete_row(noted.place()).await
     }
@@ -109,7 +109,7 @@ impl Ledger {
             .await
     }
 
-    /// The entries that are on the same day as `at` and no later than `at`.
+    /// The entries from the start of the day of `at`, up to and including `at`.
     pub(super) async fn due(&self, why: Why, at: Time) -> Result<Vec<Noted>, FilesError> {
         let mut from = Bytes::new();
         let mut all = Vec::new();

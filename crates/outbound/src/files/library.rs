@@ -1,7 +1,7 @@
-//! The library holds the attachments of standard (canned) responses, which belong to no conversation. Each
-//! file is stored under the hash of its content and is never deleted, because any version of the responses
-//! can be restored. Library files are not served to customers directly: the file is copied into each
-//! conversation that uses it.
+//! The library holds the attachments of standard (canned) responses. These files belong to no conversation.
+//! Each file is stored under the hash of its content. No file is ever deleted, because an older version of
+//! the responses may be restored. Library files are not served to customers directly. Instead, each
+//! conversation that uses a file gets its own copy.
 
 use std::fmt;
 
@@ -49,9 +49,9 @@ impl fmt::Display for LibraryId {
 }
 
 impl Files {
-    /// Stores a library file. The file is written even if it already exists, because that is harmless and an
-    /// existence check would need another S3 permission. The file is not entered in the ledger, so no sweep
-    /// deletes it.
+    /// Stores a library file. The file is written even if it already exists. Overwriting is harmless, and an
+    /// existence check would need another S3 permission. The file is not entered in the ledger, so sweeps
+    /// never delete the file.
     ///
     /// # Errors
     /// The file store rejects the write.

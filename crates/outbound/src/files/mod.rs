@@ -1,6 +1,6 @@
 //! Storage for uploaded files: a directory, a bucket or the conversation store. A stored file is called a
-//! *copy*, and each copy has a random key. The content never passes through a session's owner, which stores
-//! only the event that refers to the copy. Callers check access.
+//! *copy*, and each copy has a random key. The content never passes through a session's owner. The owner
+//! stores only the event that refers to the copy. Callers of this module must check access rights.
 //!
 //! | Module | Purpose |
 //! |---|---|
@@ -11,7 +11,7 @@
 //! | [`ledger`] | the copies that a sweep must check |
 //! | [`sweep`] | deletes unreferenced and expired copies |
 //! | [`library`] | files of standard responses |
-//! | [`slots`] | bounds the uploads in progress |
+//! | [`slots`] | limits the number of concurrent uploads |
 //! | [`kind`] | detects the media type from the content |
 //! | [`scanner`] | scans files for viruses with clamd |
 
@@ -45,7 +45,7 @@ use ledger::Ledger;
 use scanner::Scanner;
 use slots::Slots;
 
-/// Milliseconds after which the deletion of a copy under a legal hold is tried again.
+/// Milliseconds by which a legal hold postpones each attempt to delete a copy.
 const HELD_RETRY_AFTER: u64 = 86_400_000;
 
 /// One copy of a file.
@@ -98,7 +98,8 @@ impl Files {
         Self { backend, ledger, scanner, holds, runtime, slots: Slots::default(), cipher: None }
     }
 
-    /// Starts a new copy. It is recorded in the ledger first, so that a sweep finds it after a crash.
+    /// Starts writing a new copy. The copy is recorded in the ledger first, so that a sweep can find the copy
+    /// after a crash.
     ///
     /// # Errors
     /// The conversation store or the file store does not confirm the write.
@@ -106,7 +107,8 @@ impl Files {
         self.begin_copy(FileCopy { session, key: self.runtime.random() }).await
     }
 
-    /// Starts a new copy under a given key, for an imported event that already refers to that key.
+    /// Starts writing a new copy under a given key. Imports need this because their events already contain
+    /// keys.
     ///
     /// # Errors
     /// The conversation store or the file store does not respond.
@@ -115,7 +117,7 @@ impl Files {
         Ok(Upload { writer: self.writer(copy), copy, noted, files: self.clone() })
     }
 
-    /// Records a copy in the ledger, so that a sweep checks it even if this process crashes.
+    /// Records a copy in the ledger, so that a sweep checks the copy even if this process crashes.
     ///
     /// # Errors
     /// The conversation store does not confirm the write.
@@ -133,7 +135,7 @@ impl Files {
     }
 
     /// Overwrites private links in a chunk of a file. An example is the link with which a customer resumes
-    /// their conversation. The work runs on another thread, so that it does not delay chats.
+    /// their conversation. The search runs on another thread to avoid delaying chats.
     ///
     /// # Errors
     /// The thread that does the work has failed.
@@ -154,7 +156,7 @@ impl Files {
         self.within(self.backend.has(copy)).await
     }
 
-    /// Whether a copy may be served: it exists, and is not kept only for a legal hold.
+    /// Whether a copy may be served: it exists and is not hidden (see [`Self::retire`]).
     ///
     /// # Errors
     /// The conversation store or the file store does not respond.
@@ -167,9 +169,8 @@ impl Files {
     /// Deletes a copy that has expired, was removed from its conversation, or is not referenced by any event.
     /// Under a legal hold the copy is hidden instead, and a sweep retries the deletion a day after `now`.
     ///
-    /// # Errors
-    /// The holds cannot be read, or a store does not respond. The copy then stays in the ledger, so a later
-    /// sweep retries.
+    /// # Errors The holds cannot be read, or a store does not respond. The copy then stays in the ledger, so
+    /// a later sweep retries the deletion.
     pub async fn retire(&self, noted: &ledger::Noted, now: Time) -> Result<(), FilesError> {
         let is_held = self.holds.is_held(noted.copy.session).await;
         if is_held.map_err(|error| FilesError::Away(format!("the legal holds cannot be read: {error}")))? {
@@ -181,8 +182,7 @@ impl Files {
 
     /// Deletes a copy, even if it is hidden. The caller must first check that no legal hold applies.
     ///
-    /// # Errors
-    /// A store does not respond, so the copy may still be there.
+    /// # Errors A store does not respond, so the copy may still exist.
     pub async fn erase(&self, copy: FileCopy) -> Result<(), FilesError> {
         self.delete(copy).await?;
         self.within(self.ledger.forget_hidden(copy)).await
@@ -220,7 +220,7 @@ impl Upload {
         self.files.within(self.writer.write(bytes)).await
     }
 
-    /// Completes the copy, which makes it readable.
+    /// Completes the copy and makes it readable.
     ///
     /// # Errors
     /// The write to the file store fails.
@@ -228,8 +228,8 @@ impl Upload {
         self.files.within(self.writer.finish()).await
     }
 
-    /// Keeps the copy, now that an event refers to it. `keep` is the service's retention period in
-    /// milliseconds, if there is one. If the ledger update fails, the next sweep retries it.
+    /// Keeps the copy. Call this once an event refers to the copy. `keep` is the service's optional retention
+    /// period, in milliseconds. If updating the ledger fails, a later sweep repeats the update.
     pub async fn keep(self, keep: Option<u64>) {
         let _ = self.files.ledger.settle(&self.noted, keep).await;
     }
@@ -243,7 +243,8 @@ impl Upload {
         self.files.ledger.settle(&self.noted, expires.map(|expires| expires.since(self.noted.at))).await
     }
 
-    /// Deletes a copy that no event will ever refer to. If the deletion fails, the next sweep retries it.
+    /// Deletes a copy that no event will ever refer to. If the deletion fails, a later sweep deletes the
+    /// copy.
     pub async fn discard(mut self) {
         self.writer.abort().await;
         if self.files.delete(self.copy).await.is_ok() {

@@ -1,6 +1,6 @@
 //! Stores files in the conversation store, in parts of 1 MiB. This backend needs no setup. Each part is a row
-//! of the records table, and is written once. The event that refers to a file is stored only after all parts
-//! of the file.
+//! of the records table, and is written once. The event that refers to a file is stored only after all of the
+//! file's parts have been written.
 
 use std::ops::Range;
 
@@ -15,10 +15,10 @@ use holdfast_store::store::rows::{Mutation, Slice, Table};
 use super::retrying_store::RetryingStore;
 use super::{FileCopy, FilesError};
 
-/// The format version, which is the first byte of every part.
+/// The format version. Every part starts with this byte.
 const VERSION: u8 = 1;
-/// The part number of a small end marker. Existence checks are frequent, so they read this marker instead of
-/// a whole part.
+/// The part number of a small end marker. To check cheaply whether a file exists, the backend reads this
+/// marker instead of a whole part.
 const END: u32 = u32::MAX;
 
 /// The file backend that uses the conversation store.
@@ -114,8 +114,8 @@ impl PartWriter {
     }
 }
 
-/// A file's partition key: the byte `f`, the session id and the copy's key. Journal keys start with other
-/// bytes, so they cannot collide with it.
+/// A file's partition key: the byte `f`, the session id and the copy's key. No journal's partition key starts
+/// with `f`, so files and journals cannot collide.
 fn partition(copy: FileCopy) -> Bytes {
     [b"f", &copy.session.0[..], &copy.key.to_be_bytes()].concat().into()
 }
@@ -147,7 +147,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn any_byte_range_of_a_file_is_read_back() {
+    async fn any_byte_range_of_a_file_can_be_read() {
         let directory = tempfile::tempdir().unwrap();
         let rows = open(Options::new(directory.path())).unwrap();
         let parts = Parts::new(RetryingStore::new(rows, Real::start()));

@@ -1,5 +1,6 @@
-//! Scans uploads for malware with clamd. Each part of an upload is streamed to clamd (`INSTREAM`) while that
-//! part is being stored. A missing response is an error, and never counts as a clean result.
+//! Uses clamd, the ClamAV daemon, to scan uploads for malware. Each part of an upload is streamed to clamd
+//! (`INSTREAM`) while that part is being stored. A missing response is an error, and never counts as a clean
+//! result.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,7 +20,7 @@ pub enum Daemon {
 }
 
 impl Daemon {
-    /// Parses `files.scanner`. An absolute path is a Unix socket.
+    /// Parses the setting `files.scanner`. An absolute path is a Unix socket.
     #[must_use]
     pub fn parse(text: &str) -> Self {
         if text.starts_with('/') { Self::Socket(text.into()) } else { Self::Address(text.to_owned()) }
@@ -38,10 +39,10 @@ pub struct Scanner {
 pub enum Verdict {
     /// Nothing was found.
     Clean,
-    /// Malware was found. The value is the name of the matching signature, which is only logged.
+    /// Malware was found. The value is the name of the matching signature. This name appears only in the log.
     Harmful(String),
-    /// The file was not fully scanned, because it exceeds a limit of clamd. The value names the limit. clamd
-    /// reports this only with `AlertExceedsMax yes`, and otherwise responds with `OK`.
+    /// The file was not fully scanned, because it exceeds a limit of clamd. The value names the limit.
+    /// Without the setting `AlertExceedsMax yes`, clamd responds with `OK` instead.
     Skipped(String),
 }
 

@@ -1,6 +1,6 @@
 //! Deletes orphaned and expired files. A file is orphaned if no event refers to it. After an interrupted
-//! upload, such an event may or may not have been stored, so the sweep waits a day and then checks the
-//! session's events. Every step is idempotent.
+//! upload, the file's event may or may not have been stored. The sweep therefore waits a day and then checks
+//! the session's events. Every step is idempotent.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -56,7 +56,7 @@ impl Sweeper {
         }
     }
 
-    /// Processes all entries that are due. An entry that fails is retried in the next sweep.
+    /// Processes all ledger entries that are due. If an entry cannot be processed, the next sweep retries it.
     ///
     /// # Errors
     /// The ledger cannot be read.
@@ -97,7 +97,8 @@ impl Sweeper {
         self.files.retire(noted, now).await
     }
 
-    /// Finds the event that refers to a file. Proving that no such event exists requires reading all events.
+    /// Finds the event that refers to a file. This reads the session's events up to the end, or up to the
+    /// file's deletion.
     async fn find_reference(&self, copy: FileCopy) -> Result<Reference, RequestError> {
         let mut from = Seq(0);
         let mut found = Reference::Nowhere;
@@ -129,7 +130,7 @@ impl Sweeper {
         }
     }
 
-    /// How long the session's service keeps files.
+    /// The retention period of files in the session's service, in milliseconds.
     async fn keep(&self, copy: FileCopy) -> Result<Option<u64>, RequestError> {
         let head = self.router.summary(system(), copy.session).await?.head;
         let center = self.router.center();

@@ -1,5 +1,5 @@
-//! Timestamps in the API: RFC 3339 in UTC, with milliseconds. Formatting is handwritten for speed, because
-//! every event and response contains a timestamp.
+//! Timestamps in the API: RFC 3339 in UTC, with milliseconds. Every event and response contains a timestamp,
+//! so this module has its own fast formatter.
 
 use holdfast_base::types::Time;
 use jiff::tz::TimeZone;
@@ -60,7 +60,7 @@ pub fn parse_end(text: &str) -> Option<Time> {
     parse_in(text, &TimeZone::UTC, true)
 }
 
-/// Like [`parse`], but interprets a time without an offset in `zone`. If `is_end` is true, a date alone means
+/// Like [`parse`], but `zone` replaces UTC as the default time zone. If `is_end` is true, a date alone means
 /// the end of that day.
 #[must_use]
 pub fn parse_in(text: &str, zone: &TimeZone, is_end: bool) -> Option<Time> {

@@ -8,14 +8,15 @@ use holdfast_conversation::contact::{IdentifierKind, InvalidIdentifier, Reading}
 
 use super::{Dropped, Summary};
 
-/// A flat map of keys to values. Keys that are nested in the source are joined with dots.
+/// A flat map of keys to values. The parts of a nested key in the source are joined with dots.
 pub(crate) type Items = BTreeMap<String, String>;
 
-/// The maximum size of one contact attribute in bytes, chosen so that all attributes of a contact fit.
+/// The maximum size of one contact attribute in bytes. It keeps the total size of a contact's attributes
+/// within [`limits::CONTACT_BYTES`].
 const ATTRIBUTE_BYTES: usize = limits::CONTACT_BYTES / 8;
 
-/// Removes the items that may be credentials: those whose key contains `token` or one of the operator's
-/// `drop_data` strings.
+/// Removes the items that may be credentials: those whose key contains the word "token" or one of the
+/// operator's `drop_data` strings.
 pub(crate) fn drop_secrets(items: &mut Items, drop_data: &[String], summary: &mut Summary) {
     items.retain(|key, _| {
         let key = key.to_lowercase();
@@ -28,8 +29,8 @@ pub(crate) fn drop_secrets(items: &mut Items, drop_data: &[String], summary: &mu
     });
 }
 
-/// Returns the cleaned value of a contact attribute. Returns `None` if the value is too long, or if it is an
-/// identifier that cannot identify anybody, such as a placeholder.
+/// Returns the cleaned value of a contact attribute. Returns `None` for a value that is too long, and for an
+/// unusable identifier such as a placeholder.
 pub(crate) fn attribute(kind: Option<IdentifierKind>, value: &str, summary: &mut Summary) -> Option<String> {
     let value = line(value).into_owned();
     if value.len() > ATTRIBUTE_BYTES {
@@ -42,8 +43,8 @@ pub(crate) fn attribute(kind: Option<IdentifierKind>, value: &str, summary: &mut
     }
 }
 
-/// Checks an identifier, and returns it unchanged unless it needs repair. The converter does not normalize
-/// it, because the importing node parses it again and, unlike the converter, knows the default phone region.
+/// Checks an identifier, and repairs it if necessary. Normalization is left to the node that imports the
+/// archive, because only that node knows the default region for phone numbers.
 fn identifier(kind: IdentifierKind, value: String, summary: &mut Summary) -> Option<String> {
     let dropped = match Reading::of(kind, &value, None) {
         Ok(Reading { identifier, doubt: Some(doubt) }) => {
@@ -66,14 +67,15 @@ pub(crate) struct Userdata {
 }
 
 impl Userdata {
-    /// Adds the items that fit within the limits, and returns the ones that are new or have a new value.
+    /// Adds the items that fit within the limits, and returns the added items that are new or have a new
+    /// value.
     pub(crate) fn set(&mut self, items: Items, summary: &mut Summary) -> Items {
         let mut changed = Items::new();
         for (key, value) in items {
             let key = line(&key);
             let value = lines(&value).into_owned();
-            // Customers can read keys that start with `customer.`, so prefix such a key with `ucs.` to keep
-            // it private.
+            // Customers can read any key that starts with `customer.`. The extra prefix `ucs.` keeps the
+            // imported item private.
             let key = if key.starts_with("customer.") { format!("ucs.{key}") } else { key.into_owned() };
             let old = self.values.get(&key);
             let bytes = self.bytes + key.len() + value.len() - old.map_or(0, |old| key.len() + old.len());

@@ -23,13 +23,13 @@ const SESSION_KEY: &str = "ucs.session_id";
 struct Builder<'a> {
     settings: &'a Settings,
     journal: Journal<'a>,
-    /// The most recently joined party for each Genesys `userId`.
+    /// Maps each Genesys `userId` to that user's latest party.
     users: BTreeMap<String, Party>,
     close: CloseWhy,
 }
 
-/// Converts one transcript. `columns` are the contact columns of a CSV row. A column overrides the customer's
-/// userdata item with the same key.
+/// Converts one transcript. `columns` are the contact columns of a CSV row. If a column and an item of the
+/// customer's userdata have the same key, the column wins.
 pub(super) fn conversation(
     transcript: Transcript,
     columns: Items,
@@ -59,8 +59,8 @@ pub(super) fn conversation(
     builder.journal.finish(builder.close)
 }
 
-/// Maps a Genesys user type to a role. An unknown type maps to the system role, so that it is never counted
-/// as a person.
+/// Maps a Genesys user type to a role. An unknown type maps to the system role, so that the party is never
+/// counted as a person.
 fn role(user_type: &str, is_bot: bool) -> Role {
     match user_type.to_ascii_uppercase().as_str() {
         "CLIENT" => Role::Customer,
@@ -153,8 +153,8 @@ impl Builder<'_> {
         if text.trim().is_empty() {
             return self.journal.summary.count(Dropped::EmptyMessage);
         }
-        // If the assigned agent has left, the next remaining agent who writes to the customer becomes the
-        // assigned agent.
+        // If the assigned agent has left, the conversation is assigned to the next agent who writes to the
+        // customer.
         if let Some(party) =
             sender.filter(|party| audience == Audience::All && self.journal.is_present(party))
         {
@@ -167,8 +167,8 @@ impl Builder<'_> {
         }
     }
 
-    /// Converts a Genesys notice, and removes the items that belong to the notice from `data`. Returns `None`
-    /// for a typing notice, which is dropped.
+    /// Converts a Genesys notice, and removes the notice's own items from `data`. Returns `None` for a typing
+    /// notice.
     fn notice(&mut self, notice_type: &str, text: &str, data: &mut Items) -> Option<Notice> {
         let kind = notice_type.to_ascii_uppercase();
         let word = text.trim();

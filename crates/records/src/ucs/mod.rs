@@ -33,9 +33,9 @@ pub struct Settings {
     pub service: String,
     /// Maps each Genesys `personId` to an agent's sign-in name.
     pub agents: BTreeMap<String, AgentId>,
-    /// A userdata item is dropped if its key contains `token` or one of these strings, ignoring case.
+    /// A userdata item is dropped if its key contains "token" or one of these strings, ignoring case.
     pub drop_data: Vec<String>,
-    /// The encoding of a CSV file, and of XML files that do not declare an encoding.
+    /// The encoding of a CSV file. It also applies to XML files that do not declare an encoding.
     pub encoding: Option<Encoding>,
     /// Adds a readable copy of the events to the archive.
     pub render: Option<Render>,
@@ -77,8 +77,8 @@ pub enum TranscriptError {
 }
 
 /// Returns the id of the conversation with this Genesys `sessionId`. The same `sessionId` always gives the
-/// same id, so a repeated import recognizes and skips the chats that were already imported, including those
-/// erased since.
+/// same id, so a repeated import skips the chats that were already imported. This includes chats that were
+/// erased after the first import.
 #[must_use]
 pub fn session_id(genesys: &str) -> SessionId {
     SessionId(hashed_id(&[b"ucs", genesys.as_bytes()]))
@@ -101,8 +101,8 @@ fn convert_found(found: Found, settings: &Settings) -> Result<(Conversation, Sum
 }
 
 /// Converts `source` into an archive in `out`. The source is a folder of XML files, a single XML file, or a
-/// CSV export. `report` is called for each transcript with its location in the source, and with the error if
-/// the transcript is skipped.
+/// CSV export. `report` is called once per transcript. Its arguments are the transcript's location in the
+/// source and, for a skipped transcript, the error.
 pub fn convert(
     source: &Path,
     out: &Path,

@@ -31,7 +31,7 @@ pub enum Reply {
 }
 
 impl Reply {
-    /// Sends the result. It is dropped if the caller is gone.
+    /// Sends the result, or drops it if the caller no longer waits.
     pub fn give(self, result: Result<Receipt, RequestError>) {
         match self {
             Self::Once(to) => drop(to.send(result)),
@@ -49,11 +49,11 @@ pub trait ReplySink: Send + Sync + 'static {
     fn answered(&self, tag: u64, result: Result<Receipt, RequestError>);
 
     /// Called if the worker ended without producing a result. The act may still have been stored, so the
-    /// caller must retry it with the same id at the shard's next owner.
+    /// caller must retry the act with the same id at the shard's next owner.
     fn lost(&self, tag: u64);
 }
 
-/// A reply that is owed to a [`ReplySink`]. Dropping it without a result calls [`ReplySink::lost`].
+/// A reply that is owed to a [`ReplySink`]. If it is dropped without a result, it calls [`ReplySink::lost`].
 pub struct PendingReply {
     to: Option<Arc<dyn ReplySink>>,
     tag: u64,
@@ -92,7 +92,7 @@ impl fmt::Debug for PendingReply {
     }
 }
 
-/// A read of a session, or a subscription to its events.
+/// A request to read a session or to subscribe to its events.
 #[derive(Debug)]
 pub enum Query {
     /// Subscribes to the session's events.
@@ -155,20 +155,20 @@ pub struct ErasureOrder {
 pub enum Msg {
     Session(SessionId, ToSession),
     Agent(AgentId, ToAgent),
-    /// The matchmaker's estimates for waiting sessions of this shard.
+    /// The matchmaker's estimated queue positions and wait times for this shard's waiting sessions.
     Estimates(Vec<(SessionId, Estimate)>),
     /// Shards have changed owners, so pending messages to other journals may be lost and must be sent again.
     OwnersChanged,
-    /// Requests a reply once the worker has read all journals that the shard lists as active.
+    /// Asks the worker to reply once it has read all of the shard's active journals.
     Recovered(oneshot::Sender<()>),
     Published(PublishedQuery),
     Import(Box<super::background::import::ToImporter>),
     Erase(Box<ErasureOrder>),
-    /// Maintenance jobs have used up the write timestamps that the current epoch allows them, so the shard
-    /// needs a new epoch.
+    /// Each epoch has a limited range of write timestamps for maintenance jobs. That range is used up, so the
+    /// shard needs a new epoch.
     RenewEpoch,
-    /// Tells the worker to stop accepting input, and to exit when nothing is in flight or the timeout has
-    /// passed.
+    /// Tells the worker to stop accepting input. The worker exits when nothing is in flight, or at the latest
+    /// after the timeout.
     Stop(oneshot::Sender<()>, Duration),
 }
 
@@ -189,7 +189,8 @@ pub enum ToAgent {
     Act(MessageId, AgentAct, Reply),
     /// A command from a session. The agent's journal sends its reply to that session.
     Errand(SessionId, AgentInput),
-    /// A proposal from the matchmaker. The agent's journal sends its reply to the matchmaker.
+    /// The matchmaker's proposal to reserve the agent for a session. The agent's journal sends its reply to
+    /// the matchmaker.
     Reserve(ReservationId, AgentInput),
     /// A session's reply about a reservation.
     Told(ReservationId, ReservationReply),
@@ -214,7 +215,7 @@ pub enum ToMatchmaker {
     Gone(AgentId),
     /// An agent's journal accepted or rejected a proposal.
     Answered(ReservationId, Result<(), AgentRefusal>),
-    /// Shards have changed owners, so unanswered proposals may be lost.
+    /// Shards have changed owners, so any proposal without a response may have been lost.
     OwnersChanged,
     /// Asks for a session's queue position and estimated wait.
     Position(SessionId, oneshot::Sender<Option<Estimate>>),

@@ -1,7 +1,7 @@
 //! The requests that can be sent to the owner of a journal, and their results. The `#[peer(..)]` attributes
-//! give the field numbers that are used between nodes (see [`holdfast_base::codec`]). This module also has
-//! the traits for reaching owners and other nodes, and for shard ownership. The router in the crate
-//! `holdfast-shard` finds the owner for each request.
+//! give the field numbers that are used between nodes (see [`holdfast_base::codec`]). This module also
+//! defines the traits that reach owners and other nodes, and that describe shard ownership. The router in the
+//! crate `holdfast-shard` finds the owner for each request.
 
 pub mod access;
 pub mod background;
@@ -76,7 +76,7 @@ pub enum RequestError {
     #[error("the reader is behind; page through the earlier events first")]
     #[peer(6)]
     Behind,
-    /// The session's state machine failed; its published events can still be read.
+    /// The session's state machine has failed. The published events can still be read.
     #[error("this session is quarantined")]
     #[peer(7)]
     Quarantined,
@@ -94,8 +94,9 @@ pub struct Principal {
     /// Empty for customers.
     #[peer(5)]
     pub roles: Vec<StaffRole>,
-    /// The units that a staff member or an integration may see. A customer has no units, so this field is
-    /// reused to mark a customer whose client is in the background (see [`Self::in_background`]).
+    /// The organizational units that a staff member or an integration may see. A customer has no units, so
+    /// this field is reused to mark a customer whose client is in the background (see
+    /// [`Self::in_background`]).
     #[peer(6, put = principal::put_units, get = principal::get_units)]
     pub units: Vec<String>,
 }
@@ -111,7 +112,7 @@ pub enum Delivery {
     },
     /// A published event that this connection may see.
     Event { session: SessionId, event: Arc<Event> },
-    /// A typing indicator, which is never stored. Only staff get the preview.
+    /// A typing indicator. It is never stored. Only staff get the preview.
     Typing {
         session: SessionId,
         party: PartyId,
@@ -126,10 +127,11 @@ pub enum Delivery {
     Ended { session: SessionId, resume: bool },
     /// A published event of the agent's own journal.
     Agent(#[show] Arc<AgentEvent>),
-    /// A parked conversation in the agent's workbin (their list of conversations to return to) has woken.
-    /// This delivery is repeated for as long as the alert lasts.
+    /// An alert that a parked conversation in the agent's workbin needs attention again. A workbin is a list
+    /// of conversations to return to. This delivery is repeated for as long as the alert lasts.
     Alert(Box<WorkbinAlert>),
-    /// The stream of the agent's journal ended because its owner stopped. The caller must attach again.
+    /// The stream of the agent's journal ended because the journal's owner stopped. The caller must attach
+    /// again.
     AgentEnded,
 }
 
@@ -159,7 +161,7 @@ pub struct PartyInfo {
     pub types: bool,
 }
 
-/// A range of a session's events, as one reader sees it.
+/// A range of a session's events, filtered for one reader.
 #[derive(Clone, Debug, PartialEq)]
 pub struct EventPage {
     pub events: Vec<Arc<Event>>,
@@ -169,29 +171,30 @@ pub struct EventPage {
     /// Whether events after `next` are published.
     pub more: bool,
     pub phase: holdfast_conversation::session::Phase,
-    /// The parties that the reader may know about. Nodes of the first release send an empty list. If a party
-    /// has left, staff get its name only when the name appears in this page or in the session's latest
-    /// events.
+    /// The parties that the reader may know about. Nodes of the first release send an empty list. For a
+    /// former party, staff get the name only if it appears in this page or in the session's latest events.
     pub voices: Vec<PartyInfo>,
 }
 
-/// The state of a session, as one reader sees it.
+/// The state of a session, filtered for one reader.
 #[derive(Clone, Redacted, PartialEq)]
 pub struct Summary {
     pub head: holdfast_conversation::session::Head,
-    /// The present parties that the reader may see.
+    /// The parties that are in the session and that the reader may see.
     pub parties: Vec<holdfast_conversation::session::event::Party>,
     /// The last published event.
     pub seq: Seq,
-    /// The session's staffing, which only staff receive. Nodes of earlier releases do not send it.
+    /// Details such as the assigned agent and the open consults. Only staff receive this field, and nodes of
+    /// earlier releases do not send it.
     #[show]
     pub staffing: staffing::Staffing,
     /// The session's queue position, counted from 1. `None` unless the session is waiting.
     pub position: Option<u32>,
-    /// The estimated wait in seconds. The owner does not send this field; [`SessionRouter::summary`] fills it
-    /// in from a separate request.
+    /// The estimated wait in seconds. The owner does not send this field; [`SessionRouter::summary`] gets the
+    /// value with a separate request.
     pub wait_s: Option<u32>,
-    /// The userdata, which only staff receive. Nodes of the first release do not send it.
+    /// The userdata (the session's key-value data). Only staff receive this field, and nodes of the first
+    /// release do not send it.
     pub data: BTreeMap<String, String>,
     /// The number and total size of the files that customers have sent.
     #[show]
@@ -202,22 +205,22 @@ pub struct Summary {
     /// releases do not send it.
     #[show]
     pub reply: Option<holdfast_conversation::session::ReplyOutlook>,
-    /// The customer's details that a later conversation needs in order to continue this one. Only staff
+    /// The customer details that are needed to continue this conversation in a new conversation. Only staff
     /// receive this field, and only once the chat has closed. Nodes of earlier releases do not send it.
     #[show]
     pub recipient: Option<holdfast_conversation::session::Recipient>,
     /// The [`holdfast_conversation::session::address_hash`] of the customer's email address. Nodes of earlier
-    /// releases do not send it.
+    /// releases do not send this field.
     pub address_hash: Option<u64>,
-    /// The precomputed [`Self::identity_hash`]. It is sent to an edge, because an edge does not receive the
-    /// identity itself. Nodes of earlier releases do not send it.
+    /// The precomputed [`Self::identity_hash`]. Edges receive this hash instead of the identity. Nodes of
+    /// earlier releases do not send this field.
     pub subject_hash: Option<String>,
 }
 
 impl Summary {
     /// Returns the 64-bit FNV-1a hash of the signed identity's subject, or an empty string if the session has
-    /// no identity. FNV-1a is used because the widget must compute the same hash, and browsers offer no
-    /// SHA-256 on plain HTTP.
+    /// no identity. The chat widget must compute the same hash. SHA-256 is not an option, because browsers do
+    /// not offer it to pages that use plain HTTP.
     #[must_use]
     pub fn identity_hash(&self) -> Option<String> {
         // The unit is empty only in a summary that was sent to an edge.
@@ -230,7 +233,7 @@ impl Summary {
     }
 }
 
-/// The filters and paging of a record list.
+/// The filters and paging parameters for listing conversation records.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecordQuery {
     /// Matches conversations that started at or after this time.
@@ -267,8 +270,8 @@ pub struct RecordPage {
     pub cursor: Option<String>,
 }
 
-/// The router's operations for all callers, including customers. Callers use it as a trait object, so that
-/// the implementation can be local, remote or simulated.
+/// The router's operations for all callers, including customers. Callers use the router as a trait object, so
+/// that the implementation can be local, remote or simulated.
 pub trait SessionRouter: Send + Sync + 'static {
     /// The active configuration.
     fn center(&self) -> Arc<Center>;
@@ -284,8 +287,8 @@ pub trait SessionRouter: Send + Sync + 'static {
         None
     }
 
-    /// Sends a request to the shard's owner. If the owner changes, retries at the new owner until a response
-    /// arrives or the deadline passes.
+    /// Sends a request to the shard's owner. If the owner changes, the request is retried at the new owner
+    /// until a response arrives or the deadline passes.
     fn send(&self, request: Request) -> Wait<Result<Response, RequestError>>;
 
     /// Performs an act and waits until it is published.
@@ -299,8 +302,8 @@ pub trait SessionRouter: Send + Sync + 'static {
         Box::pin(async move { sent.await?.into_receipt() })
     }
 
-    /// Reserves an agent's capacity so that the agent can pull a conversation, that is, take it without an
-    /// offer. Returns the reservation and its wall-clock deadline. A retry returns the same two values.
+    /// Reserves an agent's capacity so that the agent can pull a conversation (take it without an offer).
+    /// Returns the reservation and its wall-clock deadline. A retry returns the same two values.
     fn reserve_pull(&self, agent: AgentId, pull: Pull) -> Wait<Result<(ReservationId, Time), RequestError>> {
         let reservation = pull.reservation(&agent);
         let id = MessageId(reservation.to_string());
@@ -313,8 +316,8 @@ pub trait SessionRouter: Send + Sync + 'static {
     /// identifies the result there. The results for one session arrive in the order of the requests.
     fn submit(&self, who: Principal, session: SessionId, ask: ActRequest, reply: (Mailbox, u64));
 
-    /// Streams the published events after `from` to the mailbox until the connection closes. While attached,
-    /// the reader's party counts as connected.
+    /// Streams the published events after `from` to the mailbox until the connection closes. The reader's
+    /// party counts as connected for as long as the stream lasts.
     ///
     /// Returns the seq of the last published event. Fails with [`RequestError::Behind`] if the owner no
     /// longer has all the requested events in memory. The reader must then catch up with
@@ -330,7 +333,7 @@ pub trait SessionRouter: Send + Sync + 'static {
     /// Ends a subscription that [`SessionRouter::attach`] started.
     fn detach(&self, session: SessionId, to: &Mailbox);
 
-    /// Frees the resources of a stream that ended without a detach.
+    /// Frees the resources of a stream that ended without a call to [`SessionRouter::detach`].
     fn stream_ended(&self, _session: SessionId, _to: &Mailbox) {}
 
     /// Reads up to `limit` events after `from`. The session may be open or archived.
@@ -374,8 +377,8 @@ pub trait StaffRouter:
         Box::pin(async move { sent.await?.into_receipt() })
     }
 
-    /// Reads the stored events that changed an agent's availability, from all of the agent's daily journals
-    /// that overlap `period`.
+    /// Reads the stored events that changed an agent's availability. An agent has one journal per working
+    /// day, and this method reads every journal that overlaps `period`.
     fn agent_availability(
         &self,
         agent: AgentId,
@@ -383,7 +386,8 @@ pub trait StaffRouter:
     ) -> Wait<Result<Vec<AgentEvent>, RequestError>>;
 
     /// Streams the new events of an agent's journal to the mailbox. The caller reads the current state with
-    /// [`StaffRouter::agent`] after attaching. While attached, the device counts as connected.
+    /// [`StaffRouter::agent`] after attaching. The device counts as connected for as long as the stream
+    /// lasts.
     fn attach_agent(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>>;
 
     /// Ends a subscription that [`StaffRouter::attach_agent`] started.
@@ -395,10 +399,10 @@ pub trait StaffRouter:
         Box::pin(async move { sent.await?.into_agent() })
     }
 
-    /// Lists the records of the caller's units, including open ones.
+    /// Lists the records of the caller's units, including the records of open conversations.
     fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>>;
 
-    /// Reads contacts from the store. The caller checks access.
+    /// Reads contacts from the store. The caller must check access rights.
     fn contacts(&self) -> ContactReader;
 
     /// Asks the contact directory to make a change, and waits until the change is stored.
@@ -415,14 +419,14 @@ pub trait StaffRouter:
         self.apply_center_as(base, text, Provenance::default())
     }
 
-    /// Returns the node-specific errors that this node would report if `center` were applied. `center` must
-    /// already have passed the general validation.
+    /// Runs this node's own checks on `center`, and returns the errors. `center` must already have passed the
+    /// general validation.
     fn check_center(&self, center: Center) -> Wait<Vec<String>>;
 
     /// Up to `limit` configuration versions whose number is less than `below`, newest first.
     fn center_history(&self, below: u64, limit: usize) -> Wait<Result<Vec<VersionInfo>, RequestError>>;
 
-    /// The text of a configuration version; `None` selects the active one.
+    /// The text of a configuration version; `None` selects the active version.
     fn center_text(&self, version: Option<u64>) -> Wait<Result<Option<(u64, String)>, RequestError>>;
 
     /// The active standard responses, as text. The caller is responsible for parsing the text, and for
@@ -435,27 +439,30 @@ pub trait StaffRouter:
     /// The text of one version of the standard responses.
     fn responses_text(&self, version: u64) -> Wait<Result<Option<String>, RequestError>>;
 
-    /// Stores a single sign-on user, who becomes an agent on every node.
+    /// Stores a user who has signed in through single sign-on. Every node then knows the user as an agent.
     fn put_person(&self, agent: AgentId, person: Person) -> Wait<Result<(), RequestError>>;
 
     /// Whether an agent exists only through single sign-on, and not in the configuration.
     fn is_person(&self, agent: &AgentId) -> bool;
 
-    /// Loads configuration versions and single sign-on users that other nodes have just stored.
+    /// Loads what other nodes have just stored: configuration versions and users of single sign-on.
     fn look_for_center(&self) -> Wait<()>;
 
     /// The length and staffing of each queue, as last reported by the matchmaker.
     fn queues(&self) -> BTreeMap<String, crate::api::queues::QueueStatus>;
 
-    /// The conversations and agents of all nodes, refreshed every second while there is a subscriber.
+    /// An overview of the conversations and agents of all nodes. It is refreshed every second while there is
+    /// a subscriber.
     fn overview(&self) -> watch::Receiver<crate::api::overview::Seen>;
 
-    /// Whether this node runs the cluster-wide housekeeping. It is harmless if two nodes run it at once.
+    /// Whether this node runs the cluster-wide housekeeping. Two nodes can safely run the housekeeping at the
+    /// same time.
     fn keeps_house(&self) -> bool {
         true
     }
 
-    /// The cluster's secret, from which the keys that sign tokens are derived. It is the same on every node.
+    /// The secret that all nodes of the cluster share. The signing keys for tokens are derived from this
+    /// secret.
     fn secret(&self) -> [u8; 32];
 }
 
@@ -465,7 +472,7 @@ pub type Wait<T> = holdfast_store::store::rows::Pending<T>;
 /// Why a configuration was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ApplyError {
-    /// The configuration is invalid. Holds one line per problem.
+    /// The configuration is invalid. The value has one line per problem.
     #[error("{}", .0.join("\n"))]
     Invalid(Vec<String>),
     /// Another version was applied in the meantime.

@@ -1,5 +1,5 @@
 //! The traits for looking up shard owners and for calling other nodes. The server implements them with the
-//! cluster, and tests and simulations substitute their own.
+//! real cluster. Tests and simulations have their own implementations.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -33,8 +33,8 @@ pub trait Owners: Send + Sync + 'static {
     fn others(&self) -> Vec<Arc<str>>;
 }
 
-/// A helper trait: if `T` implements it, `Arc<T>` implements [`Owners`]. The orphan rule keeps other crates
-/// from implementing [`Owners`] for an `Arc` directly.
+/// A helper trait: if `T` implements this trait, `Arc<T>` implements [`Owners`]. The orphan rule keeps other
+/// crates from implementing [`Owners`] for an `Arc` directly.
 #[doc(hidden)]
 pub trait SharedOwners: Send + Sync + 'static {
     fn owner(&self, shard: u16) -> Owner;
@@ -63,8 +63,8 @@ pub enum Method {
     Call,
     /// A [`crate::wire::PeerNote`]. The response is empty.
     Note,
-    /// A `StreamFrame` from the router to the owner of the stream's journal. The empty response confirms that
-    /// the frame is queued.
+    /// A `StreamFrame` that the router sends to the owner of the stream's journal. The empty response
+    /// confirms that the frame is queued.
     Up,
 }
 
@@ -78,7 +78,8 @@ pub trait Peers: Send + Sync + 'static {
     /// Calls a node, with the timeout `within`.
     fn call(&self, node: &str, method: Method, body: Bytes, within: Duration) -> Wait<Result<Bytes, Lost>>;
 
-    /// Opens a stream of messages from a node. The stream ends when the node closes it or the link is lost.
+    /// Opens a stream of messages from a node. The stream lasts until that node closes it, or until the
+    /// connection is lost.
     ///
     /// # Errors
     /// The node is currently unreachable.
@@ -105,8 +106,8 @@ pub enum Timeout {
 }
 
 impl Timeout {
-    /// The timeout's duration: its fixed minimum or a multiple of the round-trip time of `peers`, whichever
-    /// is longer.
+    /// The timeout's duration. This is a multiple of the round-trip time of `peers`, but at least a fixed
+    /// minimum.
     #[doc(hidden)]
     pub fn on(self, peers: &dyn Peers) -> Duration {
         let (millis, round_trips) = match self {

@@ -1,5 +1,5 @@
-//! The trait for the replicated ownership map. The server implements it with Raft (`holdfast-cluster`), and
-//! tests and simulations substitute their own.
+//! The trait for the replicated map of shard owners. The server implements the trait with Raft
+//! (`holdfast-cluster`). Tests and simulations have their own implementations.
 
 use std::sync::Arc;
 
@@ -26,7 +26,7 @@ pub trait OwnershipLog: Send + Sync + 'static {
     /// as an `Answer`, not as an error.
     fn propose(&self, command: Command) -> Wait<Result<Answer, ProposalUnknown>>;
 
-    /// Whether this node has lost contact with the Raft quorum, so that its proposals cannot commit. Defaults
+    /// Whether this node has lost contact with the Raft quorum. Such a node cannot commit proposals. Defaults
     /// to `false`.
     fn is_alone(&self) -> bool {
         false

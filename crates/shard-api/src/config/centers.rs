@@ -26,9 +26,9 @@ pub struct Centers {
     known: ArcSwap<Known>,
     /// Serializes changes of `known`.
     writing: Mutex<()>,
-    /// Held while an earlier version is read, so that each version is parsed only once.
+    /// This lock is held while an earlier version is read, so that each version is parsed only once.
     pub(super) reading_former: futures_util::lock::Mutex<()>,
-    /// Held while a newer version is parsed and activated.
+    /// This lock is held while a newer version is parsed and activated.
     pub(super) activating: futures_util::lock::Mutex<()>,
     /// A cache of the versions that background jobs asked for, latest first. A version that cannot be read is
     /// cached as `None`.
@@ -47,23 +47,25 @@ pub struct Centers {
 struct Known {
     /// The active version as it was parsed.
     declared: Arc<Center>,
-    /// The active configuration with its secrets resolved, and with the single sign-on users.
+    /// The active version, extended with the resolved secrets and the single sign-on users.
     current: Arc<Center>,
     secret_files: Arc<SecretFiles>,
     /// The messaging defaults from the process settings. They apply if the configuration has no `[messaging]`
     /// table.
     default_messaging: Option<Messaging>,
-    /// For each unavailable secret, its configuration key and the reason.
+    /// Maps the configuration key of each unavailable secret to the error.
     secret_errors: Arc<BTreeMap<String, String>>,
-    /// The masks of each service of the active version.
+    /// The masking rules of each service in the active version.
     masks: Arc<BTreeMap<String, Arc<ServiceMasks>>>,
     mask_history: Arc<MaskHistory>,
     former: Arc<Former>,
     people: Arc<BTreeMap<AgentId, Person>>,
-    /// Changes to single sign-on users are stored as numbered rows. This is the last row applied to `people`.
+    /// Changes to single sign-on users are stored as numbered rows. This is the number of the last row that
+    /// was applied to `people`.
     people_seen: u64,
     passwords: Arc<Overrides>,
-    /// Password changes are stored as numbered rows. This is the last row applied to `passwords`.
+    /// Password changes are stored as numbered rows. This is the number of the last row that was applied to
+    /// `passwords`.
     passwords_seen: u64,
 }
 
@@ -96,8 +98,8 @@ impl Known {
         self.current = Arc::new(current);
     }
 
-    /// Logs an error for each secret that has become unavailable, and a notice once all secrets are available
-    /// again.
+    /// Logs an error for each secret that has become unavailable, and logs a notice once all secrets are
+    /// available again.
     fn log_secrets(&self, before: &Self) {
         let errors = &self.secret_errors;
         let before = &before.secret_errors;
@@ -126,8 +128,8 @@ struct HoursCheck {
     version: u64,
     minute: u64,
     open: bool,
-    /// When this node saw the service close. It is 0 if the service is open, or was already closed at the
-    /// first check.
+    /// When this node saw the service close. The time is 0 if the service is open, or if the service was
+    /// already closed at the first check.
     closed_at: Time,
 }
 
@@ -159,7 +161,8 @@ impl Centers {
         }
     }
 
-    /// Sets the default public URL, which applies to subsequently added versions that do not specify one.
+    /// Sets the default public URL. It applies to any version that is added later and has no public URL of
+    /// its own.
     pub fn set_default_public_url(&self, url: Option<String>) {
         self.change(|known| known.default_messaging = url.map(|public_url| Messaging { public_url }));
     }
@@ -191,14 +194,14 @@ impl Centers {
         self.responses.load_full()
     }
 
-    /// Activates these standard responses, unless newer ones are active.
+    /// Activates these standard responses, unless a newer version is already active.
     pub fn set_responses(&self, document: Document) {
         let new = Arc::new(document);
         self.responses.rcu(|known| if known.version < new.version { new.clone() } else { known.clone() });
     }
 
     /// Activates a configuration version, together with the secret files that it references. Returns false if
-    /// the version is not newer than the active one.
+    /// the version is not newer than the active version.
     pub fn add(&self, center: Center, secret_files: SecretFiles) -> bool {
         declare_metrics(&center);
         let masks = center.services.iter();
@@ -224,15 +227,15 @@ impl Centers {
         })
     }
 
-    /// The masks that a service has had in the configuration versions that this node has read so far. See
+    /// A service's masking rules from every configuration version that this node has read so far. See
     /// [`Self::unread_for`].
     #[must_use]
     pub fn known_masks(&self, service: &str) -> Vec<Masks> {
         self.known.load().mask_history.of(service)
     }
 
-    /// Earlier configuration versions are read on demand, newest first. If an unread version may contain
-    /// `wanted`, returns `Some(n)`, and the caller should read the versions before version `n`.
+    /// Earlier configuration versions are read on demand, newest first. Returns `Some(n)` if an unread
+    /// version may contain `wanted`. The caller should then read the versions before version `n`.
     #[must_use]
     pub fn unread_for(&self, wanted: &Wanted) -> Option<u64> {
         let known = self.known.load();
@@ -251,7 +254,7 @@ impl Centers {
     }
 
     /// Records that the versions in `version..below` have been read. `center` is the configuration of
-    /// `version`, if it is readable.
+    /// `version`, or `None` if that version is unreadable.
     pub(super) fn add_former(&self, version: u64, below: u64, center: Option<&Center>) {
         self.change(|known| {
             let former = Arc::make_mut(&mut known.former);
@@ -278,8 +281,8 @@ impl Centers {
         (known.declared.version, known.secret_files.clone())
     }
 
-    /// Replaces the secret files, unless a version other than `version` has become active since they were
-    /// read.
+    /// Replaces the secret files with `files`, which were read for `version`. Does nothing if another version
+    /// is now active.
     pub(super) fn set_secret_files(&self, version: u64, files: SecretFiles) {
         self.change(|known| {
             if known.declared.version == version {
@@ -290,8 +293,8 @@ impl Centers {
         });
     }
 
-    /// Applies changes to the single sign-on users. `seen` is the number of the last stored row from which
-    /// `changed` was read.
+    /// Applies changes to the single sign-on users. The changes come from the stored rows up to number
+    /// `seen`.
     pub fn add_people(&self, seen: u64, changed: Vec<(AgentId, Person)>) {
         self.change(|known| {
             Arc::make_mut(&mut known.people).extend(changed);
@@ -300,14 +303,14 @@ impl Centers {
         });
     }
 
-    /// The number of the last row of single sign-on users that was read.
+    /// The number of the last row that [`Self::add_people`] has applied.
     #[must_use]
     pub fn people_seen(&self) -> u64 {
         self.known.load().people_seen
     }
 
-    /// Applies the password and absence changes that were read from the stored rows up to number `seen`,
-    /// unless a concurrent read has already done so.
+    /// Applies changes to passwords and absences. The changes come from the stored rows up to number `seen`.
+    /// Does nothing if those rows have already been applied.
     pub(super) fn add_passwords(&self, seen: u64, changed: Overrides) {
         self.change(|known| {
             if seen > known.passwords_seen {
@@ -326,8 +329,8 @@ impl Centers {
         self.known.load().declared.agents.get(agent)?.away_until.clone()
     }
 
-    /// A counter that increases when a user's groups or password change. Such changes do not create a new
-    /// configuration version.
+    /// A counter that increases with each change to a user's groups or password. Such changes do not create a
+    /// new configuration version.
     #[must_use]
     pub fn accounts_revision(&self) -> u64 {
         let known = self.known.load();
@@ -357,8 +360,8 @@ impl Centers {
         }
     }
 
-    /// Completes when the active version or an agent's absence differs from that in `known`. It may also
-    /// complete when neither has changed.
+    /// Completes when the active version or an agent's absence has changed since the configuration `known`.
+    /// The future may also complete without such a change.
     pub fn changed(&self, known: &Arc<Center>) -> impl Future<Output = ()> + Send + use<> {
         let mut changes = self.renewed.subscribe();
         let is_current = Arc::ptr_eq(known, &self.current());
@@ -383,8 +386,8 @@ impl Centers {
         known.people.keys().chain(known.declared.agents.keys()).chain(&known.former.agents).cloned().collect()
     }
 
-    /// The workbins that were removed from a unit, according to the earlier versions read so far. A single
-    /// sign-on user's workbin counts as removed once the user has no unit.
+    /// The workbins that were removed from a unit, according to the earlier versions that this node has read.
+    /// A single sign-on user's workbin counts as removed once the user has no unit.
     #[must_use]
     pub fn former_workbins(&self) -> BTreeSet<WorkbinId> {
         let known = self.known.load();
@@ -393,10 +396,10 @@ impl Centers {
         people.chain(known.former.workbins.iter().cloned()).collect()
     }
 
-    /// Returns a service as the active version defines it. If the service was removed, its open sessions
-    /// still need rules in order to end, so they get the service's last definition. `begins` is true for a
-    /// session that is being created. Returns `None` if such a session asks for a removed service, or if none
-    /// of the versions read so far has the service.
+    /// Returns a service as the active version defines it. The open sessions of a removed service still need
+    /// its rules, so they get the service's last definition. A session that is being created (`begins` is
+    /// true) gets `None` for a removed service. The result is also `None` if this node has read no version
+    /// that has the service.
     #[must_use]
     pub fn place(&self, service: &str, begins: bool, now: Time) -> Option<Place> {
         let known = self.known.load();
@@ -475,15 +478,15 @@ impl Place {
         self.seen.open
     }
 
-    /// The time at which this node saw the service close, or 0 if it did not. The time is converted to the
-    /// session's clock, which is `ahead` milliseconds ahead of the wall clock.
+    /// The time at which this node saw the service close, or 0 if the node has not seen that happen. The time
+    /// is converted to the session's clock, which is `ahead` milliseconds ahead of the wall clock.
     #[must_use]
     pub fn closed_at(&self, ahead: i64) -> Time {
         let at = self.seen.closed_at;
         if at > Time(0) { at.moved(ahead) } else { at }
     }
 
-    /// The active configuration, even if the service has been removed from it.
+    /// The active configuration. It may no longer contain the service.
     #[must_use]
     pub fn center(&self) -> &Center {
         &self.current

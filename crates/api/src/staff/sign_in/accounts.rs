@@ -1,5 +1,5 @@
-//! Maps an identity provider's user to an account. An account is bound to the issuer and subject that first
-//! signed in to it, because an email address can be changed, reused or forged.
+//! Maps an identity provider's user to an account. An email address can be changed, reused or forged, so an
+//! account is bound to the issuer and subject of its first sign-in instead.
 
 use holdfast_base::types::AgentId;
 use holdfast_config::center::sign_in::Binding;
@@ -26,7 +26,7 @@ pub async fn resolve(
     let agent = own_account(roster, binding.clone()).await?.unwrap_or(identity.agent);
     let stored = roster.binding(agent.clone()).await?;
     let is_own = stored.is_some() && stored == binding;
-    // Ignore a binding to a provider that is no longer configured, because it would lock the user out.
+    // Ignore a binding whose provider is no longer configured. Such a binding would lock the user out.
     let is_current = |old: &Binding| center.sign_in.values().any(|provider| old.is_from(provider));
     if !is_own && stored.as_ref().is_some_and(is_current) {
         return Err(already_bound(provider, &agent));
@@ -35,8 +35,9 @@ pub async fn resolve(
     let groups = known_groups(provider, &identity.groups);
     let person = Person { nick: identity.nick, way: name.to_owned(), groups };
     if !is_configured && person.groups.is_empty() {
-        // Store the empty group list, so that the user's other devices lose access too. An absent groups
-        // claim counts as an empty list, because Keycloak omits the claim for a user without groups.
+        // Store the empty group list, so that the user's other devices lose access too. An ID token without
+        // the `groups` claim counts as having an empty list, because Keycloak omits the claim for a user
+        // without groups.
         if is_own && matches!(identity.groups, Groups::Listed(_) | Groups::Absent) {
             roster.put_person(agent.clone(), person).await?;
         }
@@ -57,8 +58,8 @@ pub async fn resolve(
     Ok(agent)
 }
 
-/// The account that is bound to this user, if it still exists. This lets a user keep their account when their
-/// email address changes.
+/// The account that is bound to this user, if the account still exists. Looking up the binding lets a user
+/// keep their account when their email address changes.
 async fn own_account(roster: &Roster, binding: Option<Binding>) -> Result<Option<AgentId>, Problem> {
     let Some(binding) = binding else { return Ok(None) };
     Ok(roster.bound_account(binding).await?.filter(|own| roster.center().agents.contains_key(own)))

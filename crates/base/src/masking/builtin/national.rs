@@ -1,4 +1,5 @@
-//! National ID numbers, recognized by their check digits or, if they have none, by their grouping.
+//! Recognizes national ID numbers by their check digits. Formats without check digits are recognized by how
+//! their characters are grouped.
 
 use crate::masking::numbers::{Made, Piece, has_form};
 
@@ -83,7 +84,7 @@ fn france(characters: &[u8], _: &[Piece]) -> bool {
 fn italy(characters: &[u8], _: &[Piece]) -> bool {
     const ODD: [u32; 26] =
         [1, 0, 5, 7, 9, 13, 15, 17, 19, 21, 2, 4, 18, 20, 11, 3, 6, 8, 12, 14, 16, 10, 22, 25, 24, 23];
-    // If two people would get the same code, letters replace some of its digits.
+    // If two people would get the same code, letters replace some digits in one person's code.
     let digit = |c: &u8| c.is_ascii_digit() || b"LMNPQRSTUV".contains(c);
     let form = characters.iter().zip("LLLLLLDDLDDLDDDL".bytes());
     let fits = form
@@ -136,7 +137,7 @@ fn brazil(digits: &[u8], _: &[Piece]) -> bool {
 /// Aadhaar: Verhoeff's check digit.
 fn india(digits: &[u8], _: &[Piece]) -> bool {
     const PERMUTATION: [usize; 10] = [1, 5, 7, 6, 2, 8, 3, 0, 9, 4];
-    // Multiplication in the dihedral group D5: 0 to 4 are rotations, and 5 to 9 reflections.
+    // Multiplication in the dihedral group D5: 0 to 4 are rotations, and 5 to 9 are reflections.
     let product = |a: usize, b: usize| match (a < 5, b < 5) {
         (true, true) => (a + b) % 5,
         (true, false) => (a + b - 5) % 5 + 5,

@@ -1,4 +1,4 @@
-//! An export parses to the same configuration, and a diff reports every change.
+//! Tests that an exported configuration can be parsed back unchanged, and that a diff reports every change.
 
 #![expect(clippy::needless_update, reason = "a new key must not break this test")]
 
@@ -200,7 +200,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(100))]
 
     #[test]
-    fn an_export_parses_to_the_same(center in center()) {
+    fn parsing_an_export_returns_the_original_configuration(center in center()) {
         let text = export(&center);
         let again = good(&text);
         prop_assert_eq!(&again, &center);
@@ -238,7 +238,7 @@ fn a_diff_shows_values_but_no_secrets() {
 }
 
 #[test]
-fn durations_have_a_shortest_form() {
+fn durations_are_exported_in_their_shortest_form() {
     let text = |timeout| {
         format!("[unit.u]\ntitle = \"U\"\n[queue.q]\nunit = \"u\"\noffer_timeout = \"{timeout}\"\n")
     };

@@ -17,7 +17,7 @@ pub struct Range {
 }
 
 impl Range {
-    /// One entry for each day: the day, and the start and end in minutes.
+    /// The opening times as tuples of day number, start and end. Times are minutes since midnight.
     pub fn open(self) -> Vec<(u8, u16, u16)> {
         let mut open = Vec::new();
         let (mut day, last) = self.days;
@@ -150,8 +150,8 @@ fn word(word: &str) -> Result<Option<Token>, String> {
     day.map(|day| Some(Token::Day(day))).ok_or_else(|| format!("`{word}` is neither a day nor a time"))
 }
 
-/// Parses a time at the start of `text`, and returns it with the remaining text. Accepted forms include `8`,
-/// `08:00`, `8.30`, `0830`, `9am` and `23:59:59`.
+/// Parses a time at the start of `text`, and returns the time and the remaining text. Accepted forms include
+/// `8`, `08:00`, `8.30`, `0830`, `9am` and `23:59:59`.
 fn time(text: &str) -> Result<(Time, &str), String> {
     let digits = |text: &str| text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let (mut hour, mut rest) = text.split_at(digits(text));
@@ -185,7 +185,7 @@ fn time(text: &str) -> Result<(Time, &str), String> {
     }
 }
 
-/// Parses the days and day ranges before the first time.
+/// Parses days and day ranges, and stops at the first time of day.
 fn days(rest: &mut &[Token]) -> Result<Vec<(u8, u8)>, String> {
     let mut days = Vec::new();
     loop {
@@ -228,7 +228,7 @@ fn times(rest: &mut &[Token]) -> Result<Vec<(u16, u16)>, String> {
 
 fn between(from: Time, to: Time) -> Result<(u16, u16), String> {
     let noon = DAY / 2;
-    // Both 23:59 and 00:00 mean the end of the day.
+    // As an end time, both 23:59 and 00:00 mean the end of the day.
     let end = if to.minute == 0 || to.minute == DAY - 1 { DAY } else { to.minute };
     let begin = from.minute % DAY;
     let is_ambiguous = |time: Time| !time.has_am_pm && time.minute < noon;
@@ -287,7 +287,7 @@ mod tests {
     }
 
     #[test]
-    fn ambiguous_and_invalid_hours_are_explained() {
+    fn ambiguous_and_invalid_hours_are_rejected_with_a_reason() {
         for (text, why) in [
             ("mon 8-5", "may mean 05:00 or 17:00: use the 24-hour clock"),
             ("mon 9am-5", "may mean 05:00 or 17:00: use the 24-hour clock"),

@@ -1,6 +1,6 @@
-//! Property tests of one agent and three sessions, over a network that loses, duplicates and reorders
-//! messages, with restarts at any time. Capacity is never exceeded, and once the network recovers, both sides
-//! agree and all capacity is released.
+//! Property tests of one agent and three sessions. The network loses, duplicates and reorders messages, and
+//! the agent's journal may restart at any time. The agent's capacity must never be exceeded. Once the network
+//! recovers, the agent's journal and the sessions must agree, and all capacity must eventually be released.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -70,37 +70,37 @@ enum Use {
 pub(super) trait Side {
     fn new(index: u8, forgets: bool) -> Self;
     fn seek(&mut self, seeks: bool);
-    /// Simulates the loss of the session from the store, if this implementation supports it.
+    /// Simulates the loss of the session from the store, if the implementation supports that fault.
     fn vanish(&mut self) {}
     fn accept(&mut self, now: Time);
-    /// Ends the assignment, or the offer if `assigned` is false.
+    /// Ends the assignment if `assigned` is true, and the offer otherwise.
     fn finish(&mut self, assigned: bool, now: Time);
     fn clock(&mut self, now: Time);
     fn receive(&mut self, message: &FromAgent, now: Time) -> ReservationReply;
-    /// The current reservation, and whether it is assigned.
+    /// The current reservation, and whether the agent has accepted it.
     fn current(&self) -> Option<(u128, bool)>;
     fn outbox(&self) -> Vec<(u128, ReservationCommand)>;
     /// Whether the session is guaranteed to use only reservations that the agent's journal holds.
     fn is_strict(&self) -> bool;
 }
 
-/// A minimal implementation of the session's side. With `forgets` set, it keeps no record of denied or
-/// finished reservations.
+/// A minimal implementation of the session's side. If `forgets` is true, the stub keeps no record of denied
+/// or finished reservations.
 #[derive(Default)]
 struct Stub {
     uses: BTreeMap<u128, Use>,
     denied: BTreeSet<u128>,
     outbox: BTreeSet<(u128, ReservationCommand)>,
-    /// Whether it currently rejects new reservations.
+    /// Whether the stub currently rejects new reservations.
     busy: bool,
-    /// Whether it forgets denied and settled reservations.
+    /// Whether the stub forgets denied and finished reservations.
     forgets: bool,
 }
 
 impl Stub {
     fn end(&mut self, id: u128) {
         self.uses.insert(id, Use::Over);
-        // The release replaces a pending engage.
+        // `Release` replaces a pending `Engage`.
         self.outbox.remove(&(id, ReservationCommand::Engage));
         self.outbox.insert((id, ReservationCommand::Release));
     }
@@ -145,14 +145,14 @@ impl Side for Stub {
             self.end(id);
         }
         if self.forgets {
-            // Forget settled reservations, so that a duplicate of an old message looks new.
+            // Forget finished reservations, so that a duplicate of an old message looks new.
             let open: BTreeSet<_> = self.outbox.iter().map(|(id, _)| *id).collect();
             self.uses.retain(|id, used| *used != Use::Over || open.contains(id));
         }
     }
 
     fn receive(&mut self, message: &FromAgent, now: Time) -> ReservationReply {
-        let id = message.reservation().expect("no alert is sent").0;
+        let id = message.reservation().expect("expected a message about a reservation").0;
         let known = self.uses.get(&id).copied();
         match (message, known) {
             (
@@ -312,12 +312,17 @@ impl<S: Side> World<S> {
         self.sessions.iter_mut().for_each(|session| session.clock(now));
     }
 
-    /// Simulates a takeover. A replay and a checkpoint must both give the previous owner's state.
+    /// Simulates a takeover. Replaying the events and loading a checkpoint must both restore the previous
+    /// owner's state.
     fn restart(&mut self) {
         let mut replayed = AgentDay::new(self.play.day.agent().clone(), self.play.day.run());
         self.play.events.iter().for_each(|event| replayed.apply(event));
-        assert_eq!(replayed, self.play.day, "a replay differs");
-        assert_eq!(AgentDay::open(self.play.day.save()), self.play.day, "a checkpoint differs");
+        assert_eq!(replayed, self.play.day, "a replay must restore the state");
+        assert_eq!(
+            AgentDay::open(self.play.day.save()),
+            self.play.day,
+            "a checkpoint must restore the state"
+        );
         self.play.presence = DevicePresence::opened(self.play.now, &replayed);
         self.play.day = replayed;
     }
@@ -353,7 +358,7 @@ impl<S: Side> World<S> {
         match message {
             Message::ToSession(session, message) => {
                 let answer = self.sessions[session].receive(&message, self.play.now);
-                let reservation = message.reservation().expect("no alert is sent");
+                let reservation = message.reservation().expect("expected a message about a reservation");
                 self.net.push(Message::ToAgent(AgentInput::Told { reservation, answer }, session));
             }
             Message::ToAgent(input, session) => {
@@ -394,12 +399,16 @@ impl<S: Side> World<S> {
             let Some((id, assigned)) = session.current() else { continue };
             let settled = assigned && !session.outbox().contains(&(id, ReservationCommand::Engage));
             let backed = held.contains_key(&ReservationId(id));
-            assert!(backed || !session.is_strict(), "in use without a reservation: {id}");
-            assert!(backed || !settled, "confirmed without a reservation: {id}");
+            assert!(
+                backed || !session.is_strict(),
+                "the agent's journal must hold the used reservation {id}"
+            );
+            assert!(backed || !settled, "the agent's journal must hold the confirmed reservation {id}");
         }
     }
 
-    /// Delivers and resends all messages for two minutes, without new proposals, accepts or conclusions.
+    /// Delivers and resends all messages for two minutes, during which no offer is proposed, accepted or
+    /// concluded.
     fn heal(&mut self) {
         for _ in 0..12 {
             self.wait(10_000);

@@ -19,8 +19,8 @@ use super::{AgentDay, AgentEffect, AgentReceipt, DevicePresence};
 use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
 
-/// A minimal worker for one agent. It gives each event a seq and a time, applies it immediately, and records
-/// it.
+/// A minimal worker for one agent. The worker gives each event a seq and a time, and then immediately applies
+/// and records the event.
 struct Play {
     day: AgentDay,
     presence: DevicePresence,
@@ -56,7 +56,7 @@ impl Play {
         play
     }
 
-    /// Like [`Self::ready`], with a configuration of storage level 3.
+    /// Like [`Self::ready`], but the configuration has storage level 3.
     fn at_level_3(capacity: u32) -> Self {
         Self { center: Center { level: 3, ..Center::default() }, ..Self::ready(capacity) }
     }
@@ -71,7 +71,7 @@ impl Play {
         self.events.push(event);
     }
 
-    /// Applies an input, and describes its events and its response.
+    /// Applies an input, and describes the resulting events and response.
     fn put(&mut self, input: &AgentInput) -> String {
         let decision = match self.day.decide(&mut self.presence, input, &self.center, self.now) {
             Ok(decision) => decision,

@@ -1,5 +1,5 @@
-//! Simulates a future release by adding an event of an unknown kind to decisions, for tests of upgrades and
-//! rollbacks. It is built only with the feature `next`, which no release enables.
+//! Simulates a future release for tests of upgrades and rollbacks: each decision gets an extra event of an
+//! unknown kind. This module is built only with the feature `next`. No release enables that feature.
 
 use crate::session::event::{EventKind, UnknownEvent};
 use crate::session::{Decision, Draft, Hidden};

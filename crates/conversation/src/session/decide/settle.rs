@@ -1,7 +1,7 @@
 //! Extends a decision with its consequences: repeatedly adds the next change that the session's state or its
-//! flow requires, until none is left. These changes depend only on the state, not on the last event. They
-//! therefore also finish a decision whose events were only partly stored, as can happen after a torn write or
-//! a takeover.
+//! flow requires, until no change is required. These changes depend only on the state, not on the last event.
+//! A torn write or a takeover can leave a decision's events only partly stored, and the same changes then
+//! complete that decision.
 
 use std::collections::BTreeMap;
 
@@ -50,15 +50,15 @@ pub(super) enum Next<'a> {
     Inbox(InboxMove),
     CancelCompletion,
     Defer(Deferral),
-    /// Too many outgoing messages are waiting for delivery on the channel, so the newest one is recorded as
-    /// failed.
+    /// Too many outgoing messages are waiting for delivery on the channel, so the newest message is recorded
+    /// as failed.
     Undeliverable(Box<DeliveryRecorded>),
     Email(EmailMove),
 }
 
 impl Session {
-    /// The next change that the state requires, if any. If a decision was only partly stored, a session may
-    /// need changes even without new input.
+    /// The next change that the state requires. If a decision was only partly stored, a session may need
+    /// changes even without new input.
     pub(super) fn next_move<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         let rule = match self.phase {
             Phase::Unborn | Phase::Stopped => return None,
@@ -90,8 +90,7 @@ impl Session {
         if self.empty() {
             return Some(Next::Close(CloseWhy::Empty));
         }
-        // If the assigned agent is no longer in the chat, end the assignment, so that the customer is not
-        // stranded.
+        // End the assignment of an agent who is no longer in the chat, so that the customer is not stranded.
         let is_lost = |work: &&Work| self.has_customer() && self.party_of(&work.agent).is_none();
         let lost = self.line.work.as_ref().filter(is_lost);
         if lost.is_some() && self.is_unknown_to_customer() {
@@ -101,9 +100,9 @@ impl Session {
     }
 
     /// Moves a waiting customer to another queue or priority when the configuration changes. The customer
-    /// belongs in the service's queue, unless they were transferred to another queue that still exists. In
-    /// both cases they get that queue's priority. The customer is not moved while an offer to an agent is
-    /// open.
+    /// belongs in the service's queue, unless they were transferred to another queue that still exists. The
+    /// customer gets the priority of the queue in which they belong. The customer is not moved while an offer
+    /// to an agent is open.
     fn requeue_for_configuration<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         if self.flow_position(rules).is_some() {
             return None;
@@ -119,7 +118,8 @@ impl Session {
         (!is_right).then(|| Next::Move { queue: queue.clone(), priority })
     }
 
-    /// Tells agents about silent monitoring, if the unit is configured to show it.
+    /// Tells agents about silent monitoring, if the conversation's unit has the setting
+    /// [`Monitoring::Shown`].
     fn watched<'a>(&self, rules: &DecisionContext<'_>) -> Option<Next<'a>> {
         let unit = rules.center.units.get(self.unit())?;
         if self.phase != Phase::Online || unit.monitoring != Monitoring::Shown {
@@ -142,7 +142,8 @@ impl Session {
         if let Some(work) = self.line.work.as_ref().filter(is_bots) {
             return Some(Next::Lose(work.clone()));
         }
-        // Every party leaves. Only an unfinished custom flow stays, because it may still send messages.
+        // All parties leave. The exception is an unfinished custom flow, because the flow may still send
+        // messages.
         let goes_on = self.flow_position(rules).is_some_and(|position| position.place.is_some())
             || self.starts_after_chat(rules);
         let leaves = |here: &&Present| !goes_on || here.party.role != Role::Flow;
@@ -155,7 +156,7 @@ impl Session {
         place.into_iter().chain([&rules.service.queue]).any(|queue| rules.center.queues.contains_key(queue))
     }
 
-    /// The flow's next command, if it has one.
+    /// The flow's next command, if any.
     pub(super) fn step<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         if self.paused().is_some() {
             return self.wake_move(rules).map(Next::Wake);
@@ -240,8 +241,8 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// Records monitoring as userdata, because participants who join later can see userdata, and older
-    /// releases can read a userdata event.
+    /// Records the start or end of monitoring as userdata. Userdata has two advantages: participants who join
+    /// later can see it, and older releases can read its events.
     fn record_monitoring(&mut self, is_watched: bool) {
         let key = MONITORED.to_owned();
         let what = if is_watched {
@@ -267,8 +268,8 @@ impl DecisionBuilder<'_> {
                 self.at_step(step, StepState::Done(result.to_owned()));
             }
             Command::Say(text) => {
-                // If the greeting renders as an empty text, nothing is sent. End the step in that case,
-                // because the flow would otherwise retry the greeting forever.
+                // If the greeting renders as an empty text, nothing is sent. End the step in that case.
+                // Otherwise the flow would retry the greeting forever.
                 if !self.say_service_text(text) && text == ServiceText::Greeting {
                     self.perform(Command::Done("greeted"));
                 }
@@ -331,8 +332,8 @@ impl DecisionBuilder<'_> {
         self.wait_in(queue, priority);
     }
 
-    /// Puts the customer in `queue`. The customer keeps the time at which their wait started, even if they
-    /// waited in another queue.
+    /// Puts the customer in `queue`. The customer keeps their original wait start time, even after moving
+    /// from another queue.
     pub(super) fn wait_in(&mut self, queue: String, priority: i32) {
         let since = self.state.line.place.as_ref().map_or(self.now, |place| place.since);
         let prefer = self.state.return_preference().or_else(|| self.state.returning_preference(self.rules));

@@ -43,24 +43,26 @@ fn asked(play: &super::Play) -> Option<OutboundId> {
 }
 
 fn turn(play: &mut super::Play, say: &str, done: Option<&str>) {
-    let Some(OutboundId::Turn(party, seq)) = asked(play) else { panic!("the bot has no turn") };
+    let Some(OutboundId::Turn(party, seq)) = asked(play) else {
+        panic!("expected a pending turn of the bot")
+    };
     let acts = if say.is_empty() { Vec::new() } else { vec![BotAct::Say(say.into())] };
     play.ask(Actor::System, Act::Turn { party, seq, acts, done: done.map(str::to_owned) });
 }
 
 fn answer(play: &mut super::Play, result: &str, tier: &str) {
-    let Some(OutboundId::Step(seq)) = asked(play) else { panic!("no call is pending") };
+    let Some(OutboundId::Step(seq)) = asked(play) else { panic!("expected a pending call") };
     let keep = [("system.tier".to_owned(), tier.to_owned())].into();
     play.ask(Actor::System, Act::Answer { seq, result: result.into(), keep });
 }
 
 #[test]
-fn a_bot_takes_turns_and_hands_over() {
+fn a_bot_replies_to_each_message_and_then_hands_the_customer_over() {
     let mut play = with(FLOW);
     play.script("0:00 customer creates");
     assert_eq!(asked(&play), Some(OutboundId::Step(Seq(3))));
     answer(&mut play, "ok", "gold");
-    // The bot's first turn lets it greet the customer.
+    // The bot greets the customer in its first turn.
     turn(&mut play, "Hello", None);
     assert_eq!(asked(&play), None);
     play.script("0:05 customer says one\n0:05 customer says two\n0:06 customer says agent");
@@ -112,7 +114,7 @@ fn a_duplicate_or_late_response_changes_nothing() {
 }
 
 #[test]
-fn a_failing_bot_hands_over_and_its_messages_are_kept() {
+fn the_customer_is_queued_when_a_bot_does_not_respond_in_time() {
     let mut play = with(FLOW);
     play.script("0:00 customer creates");
     answer(&mut play, "ok", "gold");
@@ -120,7 +122,7 @@ fn a_failing_bot_hands_over_and_its_messages_are_kept() {
     play.script("0:05 customer says one\n0:14 clock");
     assert_eq!(play.session.queue(), None);
     play.script("0:15 clock");
-    assert_eq!(play.session.queue(), Some("support"), "queued once `answer_within` has passed");
+    assert_eq!(play.session.queue(), Some("support"), "the customer must be queued after `answer_within`");
 }
 
 #[test]
@@ -144,7 +146,7 @@ fn a_customer_cannot_respond_for_a_bot() {
 }
 
 #[test]
-fn a_rejected_bot_response_hands_over_immediately() {
+fn the_customer_is_queued_at_once_when_a_bot_response_is_rejected() {
     let mut play = with(FLOW);
     play.script("0:00 customer creates");
     answer(&mut play, "ok", "gold");
@@ -152,7 +154,7 @@ fn a_rejected_bot_response_hands_over_immediately() {
     assert_eq!(play.session.queue(), Some("support"));
 }
 
-/// A conversation that is assigned to eve, who is a bot account.
+/// A conversation that is assigned to the bot account `eve`.
 fn with_bot_agent() -> super::Play {
     let mut play = with(
         "[flow]\nmain = [{ step = \"a\", queue = \"support\", within = \"5s\" }, { step = \"b\", queue = \"billing\" }]",
@@ -200,7 +202,7 @@ fn a_queued_customer_stays_queued_when_the_bot_hands_over() {
 }
 
 #[test]
-fn a_file_starts_a_turn() {
+fn a_file_from_the_customer_starts_a_turn_of_the_bot() {
     let mut play = with(FLOW);
     play.script("0:00 customer creates");
     answer(&mut play, "ok", "gold");

@@ -1,5 +1,5 @@
-//! One test for each row of `docs/reference/endings.md`, named after the row. The tests for opening hours,
-//! queues and offers are in `endings_in_line.rs`.
+//! Each row of `docs/reference/endings.md` has a test that is named after the row. The tests for opening
+//! hours, queues and offers are in `endings_in_line.rs`.
 
 use super::{Play, Start, check};
 
@@ -406,7 +406,7 @@ fn a_takeover_does_not_count_as_absence() {
     play.script("5:59 clock").assert("0:44 - away 1\n 0:44 - away 2");
 }
 
-/// Deadlines are derived from the journal, so a new owner computes the same ones.
+/// Deadlines are derived from the journal, so a new owner computes the same deadlines.
 #[test]
 fn deadlines_survive_a_restart() {
     let mut play = Play::at(Start::Waiting);
@@ -424,7 +424,7 @@ fn deadlines_survive_a_restart() {
     );
 }
 
-/// Deadlines that passed while the session had no owner fire immediately, and only once.
+/// If a deadline passed while the session had no owner, the new owner handles it immediately, and only once.
 #[test]
 fn overdue_deadlines_fire_at_once() {
     let mut play = Play::at(Start::Served);
@@ -439,7 +439,6 @@ fn overdue_deadlines_fire_at_once() {
     );
 }
 
-/// Event times never decrease, even if the clock does.
 #[test]
 fn event_times_do_not_decrease_when_the_clock_goes_back() {
     let mut play = Play::at(Start::Served);

@@ -1,5 +1,5 @@
-//! One test for each row of `docs/reference/endings.md` that concerns opening hours, queues and offers. Each
-//! test is named after its row.
+//! Tests for the rows of `docs/reference/endings.md` about opening hours, queues and offers. Each test is
+//! named after its row.
 
 use holdfast_config::center::AtClosing;
 
@@ -87,11 +87,11 @@ fn another_queue() {
     assert_eq!(
         play.session.queue(),
         Some("billing"),
-        "a transferred customer falls back to the service's queue"
+        "a transferred customer must fall back to the service's queue"
     );
     play.center.queues.clear();
     play.script("1:06 clock");
-    assert!(play.transcript().contains("closed Flow"), "no queue is left");
+    assert!(play.transcript().contains("closed Flow"), "the chat must close when no queue is left");
 }
 
 #[test]

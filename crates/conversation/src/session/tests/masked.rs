@@ -31,7 +31,7 @@ fn data(key: &str) -> BTreeMap<String, String> {
     [(key.to_owned(), sentence(CARD)), (format!("{key}2"), sentence(IBAN))].into()
 }
 
-/// Acts with free text, each containing a value that must be masked. Each act is paired with its sender.
+/// Pairs of a sender and an act. The free text of each act contains a value that must be masked.
 fn acts() -> Vec<(&'static str, Act)> {
     let audience = Audience::All;
     let notice = |notice| Act::Notice { notice, audience };
@@ -105,7 +105,7 @@ fn the_creation_of_a_conversation_is_masked() {
 }
 
 #[test]
-fn keys_are_masked_stay_distinct_and_can_be_removed() {
+fn masked_userdata_keys_stay_distinct_and_can_be_removed() {
     let mut play = play(Start::Served);
     let keys = ["customer.4000000000061111", "customer.4111111111111111"];
     let set = keys.iter().zip(["a", "b"]).map(|(key, value)| ((*key).to_owned(), value.to_owned())).collect();
@@ -118,8 +118,8 @@ fn keys_are_masked_stay_distinct_and_can_be_removed() {
     expect_clean(&play.events, &play.output);
 }
 
-/// The masking pattern shortens its matches, so each of these acts would be within the size limit if masking
-/// ran before the size check.
+/// The masking pattern shortens the text that it matches. If masking ran before the size check, each of these
+/// acts would pass the check.
 #[test]
 fn sizes_are_checked_before_masking() {
     let shrink = Pattern { pattern: "x+".into(), replace: Some("-".into()), ..Pattern::default() };
@@ -162,7 +162,7 @@ fn sizes_are_checked_before_masking() {
 }
 
 /// A text far above the size limit is not normalized. A text that is moderately above the limit is
-/// normalized, and passes the size check if that shortens it enough.
+/// normalized, and the size check then applies to the shortened text.
 #[test]
 fn normalization_skips_a_huge_text_but_can_shrink_a_long_text_to_fit() {
     let huge = Act::say("\r\n".repeat(limits::WIRE_BYTES), Audience::All);

@@ -11,8 +11,8 @@ use super::play::replay;
 use crate::session::event::{Actor, EventKind};
 use crate::session::{Phase, Presence};
 
-/// The actions from which random scripts are built. Actions that are invalid in the current state are
-/// rejected, which must be harmless.
+/// The actions from which random scripts are built. An action that is invalid in the current state is
+/// rejected. Such a rejection must be harmless.
 const ACTS: [&str; 58] = [
     "customer creates hi",
     "crm creates",
@@ -91,7 +91,7 @@ fn script() -> impl Strategy<Value = Vec<(usize, usize)>> {
     })
 }
 
-/// The default timers, or arbitrary ones including extremes.
+/// The default timers, or arbitrary timers that include extreme values.
 fn timers() -> impl Strategy<Value = Timers> {
     let millis = || prop::sample::select(vec![0, 1, 1_000, 60_000, 86_400_000]);
     let odd = prop::array::uniform7(millis()).prop_map(|[a, b, c, d, e, f, g]| Timers {
@@ -139,7 +139,10 @@ fn check_invariants(play: &Play) {
         assert!(serves || session.queue().is_some(), "the customer is stranded\n{}", play.transcript());
     }
     if online {
-        assert!(session.offered().is_none() || session.queue().is_some(), "offered but not queued");
+        assert!(
+            session.offered().is_none() || session.queue().is_some(),
+            "an offered session must be queued"
+        );
     } else {
         assert!(
             session.offered().is_none() && session.queue().is_none() && session.parties().next().is_none()
@@ -186,7 +189,7 @@ proptest! {
         views_hold(&play);
     }
 
-    /// Without connected parties, timers end a session in any state, even one with a torn journal.
+    /// Once no party is connected, the timers must end a session from any state, even if the journal is torn.
     #[test]
     fn every_session_ends_by_the_clock_alone(
         script in script(),

@@ -34,7 +34,7 @@ fn messages_notices_and_userdata_become_events() {
 }
 
 #[test]
-fn a_change_in_two_namespaces_causes_two_events() {
+fn a_userdata_change_in_two_namespaces_causes_two_events() {
     let mut play = Play::at(Start::Served);
     let set = [("customer.a", "1"), ("staff.b", "2")].map(|(key, value)| (key.to_owned(), value.to_owned()));
     play.ask(play.by("eve"), Act::Data { set: set.into(), remove: Vec::new() });
@@ -111,12 +111,12 @@ fn a_service_can_set_a_custom_rate_limit() {
         play.service.rate = Rate { events_per_second, burst };
         let mut presence = Presence::opened(Time(0));
         let count = (0..3_000).take_while(|_| send_at(&play, &mut presence, 0).is_ok()).count();
-        assert_eq!(count, expected, "{events_per_second} a second, {burst} at once");
+        assert_eq!(count, expected, "{events_per_second} per second, burst of {burst}");
     }
 }
 
-/// Text validation scans bytes for speed. It must reject exactly the characters for which `char::is_control`
-/// is true, apart from newline, tab and carriage return.
+/// For speed, text validation scans bytes instead of characters. The validation must reject exactly the
+/// characters for which `char::is_control` is true, apart from newline, tab and carriage return.
 #[test]
 fn exactly_the_control_characters_are_rejected() {
     let play = Play::at(Start::Served);
@@ -131,7 +131,7 @@ fn exactly_the_control_characters_are_rejected() {
 }
 
 #[test]
-fn typing_defers_the_idle_close_within_a_bound() {
+fn typing_delays_the_closing_of_an_idle_chat_by_a_limited_time() {
     let closes_after_typing = |who: &str, seconds: u64| {
         let mut play = Play::at(Start::Served);
         play.script("0:02 eve says hello\n0:02 sam joins supervisors");

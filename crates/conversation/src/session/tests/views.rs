@@ -91,8 +91,8 @@ fn a_direct_message_is_seen_only_by_its_sender_and_recipient() {
     sees(&play, "sam", "0:10 sam joined 3 Supervisor SAM\n 0:13 1 : three [only 3]");
 }
 
-/// A party that joins late sees the earlier events that its access level allows, but no direct messages to
-/// others.
+/// A party that joins late sees the earlier events that its access level allows, except for direct messages
+/// to other parties.
 #[test]
 fn a_late_joiner_reads_from_the_start() {
     let mut play = Play::at(Start::Served);
@@ -102,7 +102,7 @@ fn a_late_joiner_reads_from_the_start() {
          0:12 customer says two
          0:13 crm invites",
     );
-    // `crm invites` added a second customer, and the name `customer` now refers to that one.
+    // `crm invites` added a second customer, and the name `customer` now refers to the second customer.
     sees(&play, "customer", "0:12 1 : two\n 0:13 crm joined 3 Customer Ann");
 }
 
@@ -153,8 +153,8 @@ fn only_staff_see_previews_and_nobody_sees_their_own_typing() {
     assert!(!customer.may_preview() && eve.may_preview());
 }
 
-/// A customer who left or was removed can read only up to their `Left` event, both in a live stream and in a
-/// later read.
+/// A customer who left or was removed can read only up to their `Left` event, whether they follow the live
+/// stream or read the events later.
 #[test]
 fn a_customer_who_left_reads_no_further() {
     let mut play = Play::at(Start::Served);

@@ -1,4 +1,4 @@
-//! The GMS fields `messageType` and `eventAttributes` of a chat message.
+//! The fields `messageType` and `eventAttributes` of a chat message in the GMS (Genesys Mobile Services) API.
 
 use std::borrow::Cow;
 

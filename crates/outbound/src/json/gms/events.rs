@@ -1,5 +1,5 @@
-//! Converts events to GMS transcript entries. Some clients discard a whole response that contains an entry of
-//! an unknown type, so events without a GMS type are omitted.
+//! Converts events to transcript entries of the GMS (Genesys Mobile Services) API. Events without a GMS type
+//! are omitted, because an entry of an unknown type makes some clients discard the whole response.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -13,8 +13,8 @@ use serde_json::{Value, json};
 
 use super::{attributes, position};
 
-/// The name of a custom notice that was sent through the GMS API. Its data is JSON with `message` and
-/// `eventAttributes`.
+/// The name of a custom notice that was sent through the GMS API. The notice's data is a JSON object with the
+/// fields `message` and `eventAttributes`.
 pub const CUSTOM: &str = "gms";
 
 /// One entry of a transcript.
@@ -61,7 +61,7 @@ impl Cast {
         self.0.iter().find(|voice| voice.types && voice.party != reader)
     }
 
-    /// Updates the participants when one joins, leaves or changes their nickname.
+    /// Updates the list when a participant joins, leaves or changes their nickname.
     pub fn learn(&mut self, event: &Event) {
         match (&event.what, &event.by) {
             (EventKind::Joined(party), _) => {
@@ -93,8 +93,8 @@ impl Cast {
     }
 
     /// Returns the author of an entry, and whether the author is a bot. A node of an older release sends no
-    /// list of participants. In that case, party 1 is assumed to be the customer and every other party an
-    /// agent.
+    /// list of participants. In that case, party 1 is assumed to be the customer and every other party is
+    /// assumed to be an agent.
     fn from(&self, by: &Actor) -> (From, bool) {
         let Actor::Party(party) = by else {
             return (From { nickname: "System".into(), participant_id: 0, kind: "External" }, false);
@@ -133,7 +133,7 @@ impl Cast {
         }
     }
 
-    /// The event as a transcript entry, if GMS has a type for it.
+    /// The event as a transcript entry; `None` if the event has no GMS type.
     pub fn message(&self, event: &Event) -> Option<Message> {
         let (kind, party, text) = entry(&event.what)?;
         let party = party.map(Actor::Party);
@@ -176,15 +176,15 @@ impl Cast {
         self.new_message(index, at, &Actor::Party(who.unwrap_or(PartyId(0))), kind, None)
     }
 
-    /// Builds the entry that tells a client its file upload limits. This entry is not part of the transcript,
-    /// so it reuses the position of the last event.
+    /// Builds the entry that reports the limits on file uploads to a client. This entry has no transcript
+    /// position of its own, so it reuses the position of the last event.
     pub fn file_limits(&self, last: Seq, at: Time, user_data: BTreeMap<&'static str, String>) -> Message {
         let text = Some("file-client-cfg-get".into());
         Message { user_data, ..self.new_message(position::index(last), at, &Actor::System, "Notice", text) }
     }
 }
 
-/// Returns an event's GMS type, the party that it is about, and its text. The party is `None` if the entry is
+/// Returns the GMS type, the party and the text of an event's entry. The party is `None` if the entry is
 /// attributed to the event's author.
 #[deny(clippy::wildcard_enum_match_arm)]
 fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str>)> {
@@ -239,8 +239,8 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
 }
 
 impl Message {
-    /// Adds quick replies in the format that GMS widgets render. For other structured content, clients show
-    /// the message's text.
+    /// Adds quick replies in the format of GMS chat widgets. For other structured content, clients show the
+    /// message's text.
     fn structure(&mut self, text: &str, content: &Content) {
         if content.kind != Kind::QuickReplies {
             return;

@@ -12,13 +12,13 @@ use holdfast_shard_api::api::place;
 /// shards.
 const SHARDS: u16 = 256;
 
-/// The `alias` field: digits that a client sends back without interpreting them.
+/// The value of the field `alias`. Clients treat it as opaque and send it back unchanged.
 #[must_use]
 pub fn alias(session: SessionId) -> String {
     place::shard_of_session(session, SHARDS).to_string()
 }
 
-/// Returns the GMS user id of a customer, which is derived from the session id and the party id.
+/// Derives a customer's GMS user id from the session id and the party id.
 #[must_use]
 pub fn user_id(session: SessionId, party: PartyId) -> String {
     let half = session.0.last_chunk::<8>().copied().unwrap_or_default();

@@ -1,6 +1,6 @@
-//! GMS transcript positions. An event's position is three times its `seq`. The two positions after it are
-//! reserved for the start and the end of typing. Every node therefore computes the same positions, and the
-//! server can tell from a client's position what the client has seen, without keeping any state.
+//! GMS transcript positions. An event's position is three times its `seq`. The next two positions are
+//! reserved for the start and the end of typing. Every node therefore computes the same positions. The server
+//! needs no state per client, because a client's position shows what the client has seen.
 
 use holdfast_base::types::Seq;
 
@@ -22,21 +22,21 @@ pub const fn seen(position: u64) -> Seq {
 /// The typing entry to send to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Typing {
-    /// The entry's position, and whether it reports the start of typing (`true`) or the end (`false`). `None`
-    /// if there is nothing new to report.
+    /// The entry's position, and whether the entry reports the start of typing (`true`) or the end (`false`).
+    /// `None` if there is nothing new to report.
     pub shown: Option<(u64, bool)>,
     /// The client's next position.
     pub next: u64,
 }
 
-/// Returns the typing entry for a client that asked from `position` and has now seen all events up to `last`.
-/// `types` says whether another participant is typing now. Between two events, only the first start and the
-/// first stop of typing are reported.
+/// Returns the typing entry for a client that requested the entries from `position` onward and has now seen
+/// all events up to `last`. `types` says whether another participant is typing now. Between two events, only
+/// the first start and the first stop of typing are reported.
 pub const fn typing(position: u64, last: Seq, types: bool) -> Typing {
     let base = index(last);
     // `state` is what the client has been told about typing since the event `last`: 1 for nothing, 2 for the
-    // start, and 3 for the start and the end. A start that was reported before `last` also counts as 2 if
-    // its end has not been reported.
+    // start, and 3 for the start and the end. `state` is also 2 if the client was told of a start before
+    // `last` and has not yet been told of the end.
     let state = match position.saturating_sub(base) {
         place @ 1..=3 => place,
         _ if position % 3 == 2 => 2,
@@ -54,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_position_determines_the_last_seen_event() {
+    fn a_position_determines_the_last_event_that_the_client_has_seen() {
         for seq in 0..9 {
             let seq = Seq(seq);
             for place in 1..=3 {

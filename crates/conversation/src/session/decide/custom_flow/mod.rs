@@ -1,6 +1,6 @@
-//! Runs a custom flow: decides which step comes next and when it ends. Between decisions, the flow is always
-//! in a step that waits, and the session's state alone determines whether that step is over. Templates are
-//! rendered only when the flow performs a [`Move`].
+//! Runs a custom flow: decides when the current step ends and which step comes next. Between decisions, the
+//! flow is always waiting in some step. The session's state alone determines whether that step is over.
+//! Templates are rendered only when the flow performs a [`Move`].
 
 mod actions;
 mod after_chat;
@@ -21,7 +21,8 @@ use crate::session::event::{CloseWhy, Entered, EventKind, StepState};
 use crate::session::state::messaging::email::HANDED_OVER;
 use crate::session::{DecisionContext, Phase, SPAM, Session};
 
-/// The default timeouts of an external call in milliseconds: during the chat, and after it.
+/// The default timeouts of an external call in milliseconds: first for a call during the chat, then for a
+/// call after the chat.
 const CALL: (u64, u64) = (10_000, 43_200_000);
 
 /// What a custom flow does next.
@@ -29,12 +30,12 @@ const CALL: (u64, u64) = (10_000, 43_200_000);
 pub(super) enum Move {
     /// Advance from the current step.
     On,
-    /// The conversation has an agent or is waiting for one, so enter the `queue` step with this index and
-    /// wait there.
+    /// Enter the `queue` step with this index and wait there. This move applies when the conversation is
+    /// already queued or already has an agent.
     Wait(usize),
-    /// The agent has left, so queue again.
+    /// The agent has left, so put the customer back in the queue.
     Again,
-    /// The chat has ended and is wrapped up, so queue its follow-up work.
+    /// The chat and its wrap-up have ended, so put the follow-up work in a queue.
     FollowUp,
     /// An agent has joined, so remove the bot.
     Relieve,
@@ -55,8 +56,8 @@ pub(super) struct FlowPosition<'a> {
 }
 
 impl Session {
-    /// The session's position in its custom flow. `None` if the session uses the built-in flow, or if its
-    /// current step was removed from the configuration.
+    /// The session's position in its custom flow. `None` means that the session uses the built-in flow, or
+    /// that its current step was removed from the configuration.
     pub(super) fn flow_position<'a>(&self, rules: &DecisionContext<'a>) -> Option<FlowPosition<'a>> {
         let Some(at) = &self.flow else {
             let answers = || rules.center.flow(answers::NAME).filter(|_| self.starts_with_answer_bot(rules));
@@ -82,7 +83,7 @@ impl Session {
     ) -> Option<Move> {
         let FlowPosition { flow, place, .. } = position;
         let Some(place) = place else {
-            // An agent took part in the chat before the flow started.
+            // An agent joined the chat before the flow started.
             if self.phase == Phase::Online && self.served_but(None) {
                 return flow.rest(0).map(Move::Wait);
             }
@@ -129,8 +130,8 @@ impl Session {
         }
     }
 
-    /// For an email conversation, the index of the current step if it is a question or a bot that waits for
-    /// the sender's reply. `None` if the step has its own timeout.
+    /// The index of the current step, if that step waits for a reply by email and has no timeout of its own.
+    /// Only `ask` and `bot` steps wait for replies.
     pub(super) fn ignored_email_step(&self, rules: &DecisionContext<'_>) -> Option<usize> {
         let step = self
             .custom_step(rules)
@@ -151,7 +152,7 @@ impl Session {
         place.is_some_and(|place| !rules.center.queues.contains_key(&place.queue))
     }
 
-    /// The customer who was present when the chat ended, and so may answer a survey.
+    /// The customer who may answer a survey. Only a customer who was present when the chat ended qualifies.
     fn surveyed(&self) -> Option<PartyId> {
         let customer = self.past.iter().rev().find(|gone| gone.role == Role::Customer)?;
         (customer.until.is_none()
@@ -280,7 +281,7 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     /// Sends the service's greeting before the first step. The greeting is skipped if the first step is a
-    /// queue and the service is closed, because the customer is about to get the closed notice.
+    /// queue and the service is closed. That step is about to tell the customer that the service is closed.
     fn greet(&mut self, FlowPosition { name, flow, .. }: FlowPosition<'_>) {
         let queues_at_once = flow.steps.first().is_some_and(|step| matches!(step.verb, StepAction::Queue(_)));
         let is_closed = queues_at_once && !self.state.world(self.rules).open;
@@ -299,8 +300,9 @@ impl<'a> DecisionBuilder<'a> {
             return false;
         };
         let step = service.asynchronous.wake_step.as_ref().and_then(|step| flow.find(step));
-        // A conversation that the business started on a channel is parked before its flow begins. Such a
-        // conversation has no step to end, and starts at the first step if there is no `wake_step`.
+        // When the business sends the first message on a channel, the conversation is parked (set aside)
+        // before its flow begins. Such a conversation has no step to end. Without a `wake_step`, it starts at
+        // the first step.
         let is_new = self.state.flow.is_none() && self.state.channel().is_some();
         let step = step.or(is_new.then_some(0));
         let Some(place) = step.filter(|place| !flow.is_after(*place)) else { return false };
@@ -338,7 +340,7 @@ impl<'a> DecisionBuilder<'a> {
     }
 }
 
-/// The audience of a step event. Customers see it only if the step asks them a question.
+/// The audience of a step event. Customers see the event only if the step asks them a question.
 const fn step_audience(asks: bool) -> Audience {
     if asks { Audience::All } else { Audience::Staff }
 }

@@ -13,11 +13,11 @@ main = [
 ]
 "#;
 
-/// A chat that the customer has closed and eve has wrapped up.
+/// A chat that the customer has closed. The agent `eve` has finished the wrap-up.
 fn left_over() -> Play {
     let mut play = with(FLOW);
     play.script("0:00 customer creates\n0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer\n1:00 customer closes");
-    assert_eq!(sought(&play), None, "not queued during wrap-up");
+    assert_eq!(sought(&play), None, "the work must not be queued during wrap-up");
     play.script("2:00 eve concludes solved\n2:00 journals answer");
     play
 }
@@ -39,7 +39,7 @@ fn follow_up_work_is_hidden_from_the_customer_and_survives_a_weekend_and_a_takeo
     let seen = play.view("customer");
     play.script("60:00:00 clock");
     play.take_over();
-    assert_eq!(sought(&play), Some(("billing".into(), 4)), "ranks below the waiting customers");
+    assert_eq!(sought(&play), Some(("billing".into(), 4)), "the work must rank below waiting customers");
     play.script(
         "60:00:01 adam reserved billing\n60:00:02 adam accepts\n60:00:02 journals answer\n60:09:00 clock",
     );

@@ -1,4 +1,4 @@
-//! Tests of custom flows, parsed from TOML and run on a simulated clock.
+//! Tests of custom flows. Each flow is parsed from TOML and runs on a simulated clock.
 
 mod follow_up;
 mod leave_message;
@@ -97,7 +97,7 @@ fn a_flow_routes_by_the_customers_answer_and_runs_a_survey_after_the_chat() {
 }
 
 #[test]
-fn the_wait_ends_and_nobody_answers_the_survey() {
+fn the_queue_step_and_then_the_survey_time_out() {
     check(
         SURVEY,
         "0:00 customer creates
@@ -147,7 +147,7 @@ fn a_customer_who_left_gets_no_survey() {
 }
 
 #[test]
-fn the_questions_end_when_a_supervisor_joins_and_the_customer_is_queued_when_the_supervisor_leaves() {
+fn a_supervisor_ends_the_questions_by_joining_and_queues_the_customer_by_leaving() {
     check(
         SURVEY,
         "0:00 customer creates
@@ -174,7 +174,7 @@ fn the_questions_end_when_a_supervisor_joins_and_the_customer_is_queued_when_the
 }
 
 #[test]
-fn a_message_written_before_the_question_does_not_answer_it() {
+fn a_message_that_predates_the_question_is_not_an_answer() {
     let mut play = with(SURVEY);
     play.script("0:00 customer creates");
     let say = |after: u64, id: &str, text: &str| {
@@ -191,7 +191,7 @@ fn a_message_written_before_the_question_does_not_answer_it() {
 }
 
 #[test]
-fn steps_notify_staff_open_a_page_and_set_idle_timers() {
+fn steps_can_send_a_staff_message_push_a_url_and_set_idle_timers() {
     check(
         r#"
 [[flow.main]]

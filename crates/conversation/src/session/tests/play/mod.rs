@@ -1,12 +1,13 @@
-//! The test harness: runs a script against one session as a shard worker would, and prints the events.
+//! The test harness: takes the place of a shard worker, runs a script against one session, and prints the
+//! events.
 //!
 //! Each line of a script is `WHEN WHO VERB REST`. WHEN is `m:ss` or `h:mm:ss` since the start, or a delay
-//! such as `+30s` or `+5ms`. Timers that are due before a line fire first, each at its deadline. WHO is
-//! `customer`, `eve` or `adam` (agents), `sam` (a supervisor), `crm` (an integration), `system`, or `clock`,
-//! which only advances the time.
+//! such as `+30s` or `+5ms`. Before a line runs, each timer that is due fires at its deadline. WHO is
+//! `customer`, the agent `eve`, the agent `adam`, the supervisor `sam`, the integration `crm`, `system` or
+//! `clock`. A `clock` line only advances the time.
 //!
-//! The special line `WHEN journals answer` simulates the agents' journals: they confirm every reservation
-//! command that the session has pending.
+//! The special line `WHEN journals answer` simulates the agents' journals: they confirm all of the session's
+//! pending reservation commands.
 
 mod render;
 
@@ -39,9 +40,9 @@ pub struct Play {
     pub waiting: u32,
     pub events: Vec<Event>,
     pub now: Time,
-    /// The number of setup events, which transcripts omit.
+    /// The number of setup events. Transcripts omit these events.
     from: usize,
-    /// A log of the outputs that produce no event: rejections, replies to agents' journals, and typing.
+    /// A log of the outputs other than events: rejections, replies to agents' journals, and typing.
     pub output: String,
     customer: Option<PartyId>,
     inputs: u64,
@@ -98,7 +99,8 @@ pub enum Start {
     Unborn,
     /// A customer is queued.
     Waiting,
-    /// A customer (party 1) is chatting with eve (party 2), whose journal has confirmed the assignment.
+    /// A customer (party 1) is chatting with the agent `eve` (party 2). The agent's journal has confirmed the
+    /// assignment.
     Served,
 }
 
@@ -165,7 +167,7 @@ impl Play {
         };
         let is = tidy(&(self.transcript() + &self.output));
         let wanted = tidy(expected);
-        assert!(is == wanted, "--- is\n{is}\n--- wanted\n{wanted}");
+        assert!(is == wanted, "--- actual\n{is}\n--- expected\n{wanted}");
     }
 
     pub fn script(&mut self, script: &str) -> &mut Self {
@@ -203,7 +205,7 @@ impl Play {
             self.now = self.now.max(at);
             let before = self.session.seq();
             self.input(&Input::Clock);
-            assert!(self.session.seq() > before, "a wake-up at {at:?} must do something");
+            assert!(self.session.seq() > before, "a wake-up at {at:?} must cause an event");
         }
         self.now = self.now.max(until);
     }
@@ -266,7 +268,7 @@ impl Play {
         let _ = writeln!(self.output, "{} {line}", stamp(self.now));
     }
 
-    /// Marks a party that joins as connected. It stays connected until the script disconnects it.
+    /// On a `Joined` event, marks the new party as connected. Only the script can disconnect the party.
     fn notice(&mut self, event: &Event) {
         if let EventKind::Joined(party) = &event.what {
             self.presence.connected(party.id, self.now);
@@ -415,7 +417,7 @@ impl Play {
 
     /// The transcript as `who` sees it.
     pub fn view(&self, who: &str) -> String {
-        let reader = self.session.reader(&self.by(who), who == "sam").expect("may read");
+        let reader = self.session.reader(&self.by(who), who == "sam").expect("the reader must have access");
         self.events[self.from..]
             .iter()
             .filter(|event| !bookkeeping(event) && reader.may_see(event))

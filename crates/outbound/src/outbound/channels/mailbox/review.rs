@@ -1,7 +1,7 @@
 //! Lists the emails that Holdfast could not process and that a person must review. The list is read directly
-//! from the mailbox, so an email disappears from the list when somebody moves or deletes it. If an email has
-//! reached a conversation, the listed sender and subject reflect the conversation's stored data, so that
-//! redaction and erasure apply to this list too.
+//! from the mailbox, so moving or deleting an email removes its entry. For an email that has reached a
+//! conversation, the entry's sender and subject depend on the conversation's stored data. Redaction and
+//! erasure therefore apply to this list too.
 
 use std::time::Duration;
 
@@ -19,7 +19,7 @@ use crate::outbound::channels::Channels;
 
 const PAGE: usize = 20;
 const TIMEOUT: Duration = Duration::from_secs(25);
-/// The reason that is listed for an email that the mail server fails to return.
+/// The entry's reason if the mail server fails to return the email.
 const UNAVAILABLE: &str = "unavailable";
 
 /// An email that a person must check.
@@ -39,8 +39,8 @@ pub struct Unread {
 }
 
 impl Channels {
-    /// Returns one page of the emails to review, newest first. Also returns the UID to pass as `before` for
-    /// the next page, if there is one.
+    /// Returns one page of the emails to review, newest first. If there is another page, also returns the
+    /// IMAP UID to pass as `before`.
     #[doc(hidden)]
     pub async fn unread_emails(
         &self,
@@ -66,8 +66,8 @@ impl Channels {
         self.timeout(TIMEOUT, listing).await.ok_or_else(timed_out)?
     }
 
-    /// Builds the list entry for one email. Parses the start of the email again to find out why it needs
-    /// review.
+    /// Builds the list entry for one email. To find the reason for the review, this function parses the start
+    /// of the email again.
     async fn describe_unread(
         &self,
         imap: &mut Connection,
@@ -79,8 +79,8 @@ impl Channels {
             Unread { reason: UNAVAILABLE, folder: mailbox.review_folder.clone(), ..Unread::default() };
         let Some(listed) = imap.list(&[uid]).await?.pop() else { return Ok(unread) };
         unread.arrived = Some(listed.arrived);
-        // For an oversized email, the mailbox reader derived the id from the first `HEADER_BYTES`. Fetch the
-        // same bytes, so that the id matches.
+        // For an oversized email, the mailbox reader derived the email's id from the first `HEADER_BYTES`
+        // bytes. Fetch the same bytes, so that the id matches.
         let wanted = if listed.size > EMAIL_BYTES { HEADER_BYTES } else { 2 * HEADER_BYTES };
         let Some(raw) = imap.try_fetch(uid, 0..wanted).await? else { return Ok(unread) };
         let is_cut = raw.len() == 2 * HEADER_BYTES;
@@ -113,8 +113,8 @@ impl Channels {
         let is_customers =
             |kind: &InboundKind| intake.unmatched.is_none() && !matches!(kind, InboundKind::Receipt(_));
         let Some(event) = intake.event.as_ref().filter(|event| is_customers(&event.kind)) else {
-            // The email belongs to no conversation. If it replies to or copies a conversation's email, it may
-            // repeat that conversation's subject, so the subject is omitted.
+            // The email belongs to no conversation. However, a reply or a copy may repeat the subject of an
+            // erased or redacted conversation, so omit the subject of such an email.
             let is_copy =
                 headers.is_reply() || !tokens.is_empty() || headers.message_id.as_deref() == Some(REMOVED_ID);
             return Ok(Unread { from, subject: (!is_copy).then_some(headers.subject), ..unread });
@@ -136,8 +136,9 @@ impl Channels {
     }
 }
 
-/// Lists the inbox emails that the mail server fails to return. The mailbox reader moves all other emails out
-/// of the inbox, so the failing ones end up as the oldest there, and only the oldest are checked.
+/// Lists the emails in the inbox that the mail server fails to return. The mailbox reader moves all other
+/// emails out of the inbox, so the unavailable emails become the oldest in the inbox. This function therefore
+/// checks only the oldest emails.
 async fn unavailable_emails(imap: &mut Connection, mailbox: &Mailbox) -> Result<Vec<Unread>, Reason> {
     imap.select(&mailbox.folder).await?;
     let mut uids = imap.search(&since(mailbox.starts_at())).await?;
