@@ -1,5 +1,5 @@
-//! The only source of time, randomness, tasks and sleeping. Workers, journals and the API get these from
-//! [`Runtime`], so that a whole cluster can run in one deterministic simulation.
+//! Workers, journals and the API use only [`Runtime`] for time, randomness, tasks and sleeping, so that a
+//! whole cluster can run in one deterministic simulation.
 
 #[cfg(any(test, feature = "test-util"))]
 pub mod paused;
@@ -20,8 +20,8 @@ pub const EXIT_GAVE_UP: i32 = 71;
 
 /// Provides tasks, clocks and random numbers.
 pub trait Runtime: Send + Sync + 'static {
-    /// The wall-clock time, which [`TimeOfDay`] derives from the system clock. It may step forward or back,
-    /// so use [`Steady`] for timeouts and durations.
+    /// The wall-clock time, which [`TimeOfDay`] derives from the system clock. This time may jump forward or
+    /// back, so use [`Steady`] for timeouts and durations.
     fn now(&self) -> Time;
 
     /// Like [`Self::now`], minus any recent forward jumps of the system clock. Token expiry is checked
@@ -30,20 +30,21 @@ pub trait Runtime: Send + Sync + 'static {
         self.now()
     }
 
-    /// Nanoseconds since this runtime started. It never decreases.
+    /// Nanoseconds since this runtime started. The value never decreases.
     fn monotonic(&self) -> u64;
 
-    /// Starts a task. A shutdown does not wait for it, unless the caller arranges that.
+    /// Starts a task. By default, a shutdown does not wait for the task.
     fn spawn(&self, task: Pin<Box<dyn Future<Output = ()> + Send + 'static>>);
 
-    /// Completes after `wait`.
+    /// Completes after the given duration.
     fn sleep(&self, wait: Duration) -> Pin<Box<dyn Future<Output = ()> + Send + 'static>>;
 
     /// Runs blocking work on a separate thread.
     fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>);
 
-    /// Terminates this node because it has lost state that it needs to continue safely (see F7 in
-    /// `docs/protocol.md`). Restarting the node is safe, because startup depends only on stored data.
+    /// Terminates this node. Call this method when the node has lost in-memory state and cannot continue
+    /// safely (see F7 in `docs/protocol.md`). Restarting the node is safe, because startup depends only on
+    /// stored data.
     fn give_up(&self, why: &str);
 
     /// The number of CPUs that the process may use; 2 in a simulation.
@@ -55,15 +56,15 @@ pub trait Runtime: Send + Sync + 'static {
     fn random(&self) -> u128;
 }
 
-/// A wall clock that advances with the monotonic clock. When the system clock steps, this clock adopts the
-/// step only after the step has persisted for a while. A brief glitch is therefore ignored, and a lasting
-/// correction is followed.
+/// A wall clock that advances with the monotonic clock. A step is a jump of the system clock. This clock
+/// adopts a step only after the step has persisted for a while. A brief glitch is therefore ignored, and a
+/// lasting correction is followed.
 #[derive(Debug)]
 pub struct TimeOfDay {
     /// Milliseconds by which the wall clock is ahead of the monotonic clock.
     ahead: i64,
     /// A step of the system clock that is not adopted yet: the new offset, and the monotonic time in
-    /// milliseconds at which it was first seen.
+    /// milliseconds at which the step was first seen.
     pending_step: Option<(i64, u64)>,
     /// The sum of the recent forward steps, and the monotonic time of the last step, both in milliseconds.
     forward: (i64, u64),
@@ -135,7 +136,7 @@ impl Steady {
 
 /// Reads the system clock.
 #[must_use]
-#[expect(clippy::disallowed_methods, reason = "only the runtime may call this")]
+#[expect(clippy::disallowed_methods, reason = "only the runtime may use the real clocks and tasks")]
 pub fn system_clock() -> Time {
     let since = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
     Time(since.map_or(0, |d| u64::try_from(d.as_millis()).unwrap_or(u64::MAX)))
@@ -150,7 +151,7 @@ pub struct Real {
 }
 
 impl Real {
-    /// Creates the runtime of this process. Call it from within Tokio.
+    /// Creates the runtime of this process. Call this function from within Tokio.
     #[must_use]
     pub fn start() -> Arc<dyn Runtime> {
         Self::with_clock(system_clock)
@@ -158,14 +159,14 @@ impl Real {
 
     /// A runtime that reads `clock` instead of the system clock.
     #[must_use]
-    #[expect(clippy::disallowed_methods, reason = "only the runtime may call this")]
+    #[expect(clippy::disallowed_methods, reason = "only the runtime may use the real clocks and tasks")]
     pub fn with_clock(clock: fn() -> Time) -> Arc<dyn Runtime> {
         let day = Mutex::new(TimeOfDay::new(clock(), 0));
         Arc::new(Self { began: std::time::Instant::now(), clock, day })
     }
 }
 
-#[expect(clippy::disallowed_methods, reason = "only the runtime may call this")]
+#[expect(clippy::disallowed_methods, reason = "only the runtime may use the real clocks and tasks")]
 impl Runtime for Real {
     fn now(&self) -> Time {
         self.day.lock().read((self.clock)(), self.monotonic())
@@ -214,8 +215,8 @@ mod tests {
     const START: u64 = 1_770_000_000_000;
     const HOUR: i64 = 3_600_000;
 
-    /// Reads the clock at each of these seconds, while the system clock is off by `ahead` milliseconds.
-    /// Returns the last results of `read` and `patient`.
+    /// Reads the clock at each of these seconds, while the system clock is offset by the given milliseconds
+    /// (`ahead`). Returns the last results of `read` and `patient`.
     fn advance(day: &mut TimeOfDay, seconds: std::ops::Range<u64>, ahead: i64) -> (Time, Time) {
         let mut last = (Time(0), Time(0));
         for second in seconds {
@@ -234,8 +235,12 @@ mod tests {
             assert_eq!(advance(&mut day, 10..14, by).0, Time(START + 13_000));
             assert_eq!(advance(&mut day, 14..20, 0).0, Time(START + 19_000));
             let (now, patient) = advance(&mut day, 20..40, by);
-            assert_eq!(now, Time(START + 39_000).moved(by), "a lasting step is adopted");
-            assert_eq!(patient, Time(START + 39_000).moved(by.min(0)), "a forward step expires no token");
+            assert_eq!(now, Time(START + 39_000).moved(by), "a lasting step must be adopted");
+            assert_eq!(
+                patient,
+                Time(START + 39_000).moved(by.min(0)),
+                "`patient` must ignore a forward step"
+            );
         }
     }
 

@@ -1,6 +1,7 @@
 //! Raises the cluster's storage level, which determines the data formats that nodes may write. The level can
-//! be raised only when all nodes support it, and afterward no node of an older release can join. To keep a
-//! rollback possible after an upgrade, the level is raised only when a configuration needs the higher level.
+//! be raised only when all nodes support the new level. Afterward, no node of an older release can join. To
+//! keep a rollback possible after an upgrade, the level is raised only when a configuration needs the higher
+//! level.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -48,7 +49,7 @@ impl Levels {
         u32::try_from(up).unwrap_or(u32::MAX).max(1)
     }
 
-    /// Whether every node supports `level`, regardless of whether the cluster has been raised to it.
+    /// Whether every node supports `level`, regardless of whether the cluster has been raised to that level.
     #[must_use]
     pub fn is_supported(&self, level: u32) -> bool {
         self.map.as_ref().is_none_or(|map| older(&map.view().map, level).is_empty())
@@ -83,8 +84,8 @@ async fn raise(map: &dyn OwnershipLog, level: u32) -> Result<(), TooEarly> {
         if !older.is_empty() {
             return Err(TooEarly::Older(older));
         }
-        // Propose only after the first node has joined. Until then, it is unknown which level the nodes
-        // support.
+        // Propose only after the first node has joined. Until then, the map has no node whose supported level
+        // could be checked.
         if !seen.map.nodes().is_empty() {
             map.propose(Command::SetLevel { level }).await.map_err(|_| TooEarly::Unknown)?;
             if map.view().map.level() >= level {

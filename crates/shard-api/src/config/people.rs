@@ -1,6 +1,6 @@
 //! Stores the single sign-on users who have no `[agent.NAME]` table. Each change is a numbered row that is
-//! written by compare-and-set, so a node reads only the rows after the last one that it knows. A row holds
-//! the user's groups; the configuration defines what those groups may do.
+//! written by compare-and-set. Rows never change, so a node reads only the rows that it has not read yet. A
+//! row holds the user's groups; the configuration defines what those groups may do.
 
 use bytes::Bytes;
 use holdfast_base::types::AgentId;

@@ -1,4 +1,4 @@
-//! Stores and loads the standard (canned) responses. All responses form one text, which is versioned
+//! Stores and loads the standard (canned) responses. All responses form one text. The text is versioned
 //! separately from the configuration, with one row per version. The caller validates the text.
 //!
 //! From storage level 3 on, each version's text is stored in a separate partition, and the version's row
@@ -16,7 +16,7 @@ const RESPONSES: Documents = Documents("responses");
 /// The first level at which a version's text is stored apart from its row.
 const SPLIT_LEVEL: u32 = 3;
 
-/// Activates the newest stored version, if this node does not have it yet.
+/// Activates the newest stored version, if that version is not yet active on this node.
 ///
 /// # Errors
 /// The store does not respond.
@@ -28,7 +28,7 @@ pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<(), ReadError> {
     Ok(())
 }
 
-/// Stores `text` as the version after `base`, unless another version was stored after `base` first.
+/// Stores `text` as version `base + 1`, unless that version already exists.
 ///
 /// # Errors
 /// A version other than `base` is active, or the outcome is unknown.

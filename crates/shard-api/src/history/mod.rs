@@ -1,6 +1,7 @@
 //! Reads history that is not in an owner's memory: journals, records, record lists, workbins, threads and the
-//! message ids of earlier requests. It returns only events that belong to a record (an archived journal) or
-//! to an owner's chain. The chain is the part of a journal's stored rows that the owner has adopted as valid.
+//! message ids of earlier requests. The readers return only events that belong to a record (an archived
+//! journal) or to an owner's chain. The chain is the part of a journal's stored rows that the owner has
+//! adopted as valid.
 
 pub mod agent_days;
 #[deny(clippy::wildcard_enum_match_arm)]

@@ -1,6 +1,7 @@
 //! Reads journals and records (archived journals) as decoded events, in order to open a journal, return a
-//! page, or find a message id. It returns only events on the owner's chain, which is the part of a journal's
-//! stored rows that the owner has adopted as valid. The caller decides which events may be disclosed.
+//! page, or find a message id. Only events on the owner's chain are returned. The chain is the part of a
+//! journal's stored rows that the owner has adopted as valid. The caller decides which events may be
+//! disclosed.
 
 use std::sync::Arc;
 
@@ -22,16 +23,15 @@ use holdfast_store::store::rows::{ReadError, Rows, Slice, Table};
 /// Describes a request that may be a retry, so that the event of its earlier attempt can be found.
 pub struct Wanted<'a> {
     pub ask: &'a ActRequest,
-    /// The actors under which the sender's events may be stored. For example, an agent's event is stored
-    /// either under the agent's staff id, or under one of the agent's party ids in this session.
+    /// The values that `Event::by` can have in the sender's events. For example, an agent's event names
+    /// either the agent's staff id or one of the agent's party ids in this session.
     pub authors: &'a [Actor],
 }
 
 impl Wanted<'_> {
-    /// Decodes a stored event, and returns it if it resulted from the request.
+    /// Returns the decoded event if the request produced that event.
     fn of(&self, seq: Seq, body: &[u8]) -> Result<Option<Arc<Event>>, ReadError> {
-        // Most events do not contain the id, and searching the bytes for it is cheaper than decoding the
-        // event.
+        // Most events do not contain the request's message id, and a byte search is cheaper than decoding.
         if !self.ask.ids().any(|id| contains(body, id.0.as_bytes())) {
             return Ok(None);
         }
@@ -40,15 +40,15 @@ impl Wanted<'_> {
     }
 }
 
-/// What an agent's daily journal inherits from the previous day's: the reservations that were still open, and
-/// unfinished work in other systems.
+/// What an agent's daily journal inherits from the previous day's journal: the reservations that were still
+/// open, and unfinished work in other systems.
 pub type HeldBefore = holdfast_conversation::agent::CarriedOver;
 
 /// The result of reading a journal.
 pub enum Opened {
-    /// The journal is not archived. Holds its events and the rows that mark the start of each epoch. There
-    /// may be none of either. For an agent's journal, it also holds what was carried over from the previous
-    /// day.
+    /// The journal is not archived. The variant holds the events and the rows that mark the start of each
+    /// epoch. Both lists may be empty. For an agent's journal, the variant also holds what was carried over
+    /// from the previous day.
     Journal(JournalId, Read, HeldBefore),
     /// The journal is archived. The flag is true if the journal's rows have not been deleted yet.
     Record(JournalId, RecordHead, bool),
@@ -87,8 +87,8 @@ pub async fn day(rows: &dyn Rows, agent: &AgentId) -> Result<Opened, ReadError> 
     }
 }
 
-/// Whether no owner has ever stored the start of an epoch in the journal, in which case none of its events
-/// can have been published.
+/// Returns true if no owner has stored the start of an epoch in the journal. Such a journal has no published
+/// events.
 pub fn never_began(read: &Read) -> bool {
     read.cuts.is_empty() && read.damage.is_none()
 }
@@ -137,7 +137,7 @@ pub async fn events(
     Ok(events)
 }
 
-/// Searches the journal for the event that the request produced, among the seqs in `after + 1..=last`.
+/// Searches the journal's events `after + 1..=last` for the event that the request produced.
 ///
 /// # Errors
 /// The store does not respond, or lacks a published row.
@@ -162,11 +162,11 @@ pub async fn find_id(
     Ok(None)
 }
 
-/// Reads up to `limit` events after `from` from an archived record. The page also ends once it reaches
-/// [`limits::PAGE_BYTES`].
+/// Reads a page of an archived record: up to `limit` events, starting after the event `from`. The page also
+/// ends once it reaches [`limits::PAGE_BYTES`].
 ///
 /// # Errors
-/// The store does not respond, or lacks a part.
+/// The store does not respond, or lacks a part of the record.
 pub async fn recorded(
     store: &dyn Rows,
     id: &JournalId,
@@ -194,8 +194,8 @@ pub async fn recorded(
 }
 
 /// Finds the part of a record that holds the event `wanted`, and returns the part's number and events.
-/// Interpolation usually finds the part in one or two reads. If it does not, because the events vary widely
-/// in size, the search continues by bisection.
+/// Interpolation usually finds the part in one or two reads. Interpolation can miss when the events vary
+/// widely in size, so the search uses bisection after two reads.
 async fn find_part(
     store: &dyn Rows,
     id: &JournalId,
@@ -225,7 +225,7 @@ async fn find_part(
 /// Searches a record for the request's event.
 ///
 /// # Errors
-/// The store does not respond, or lacks a part.
+/// The store does not respond, or lacks a part of the record.
 pub async fn find_recorded(
     store: &dyn Rows,
     id: &JournalId,

@@ -1,5 +1,5 @@
 //! The index rows from which lists of conversation records are built. The rows are partitioned by month, and
-//! each points to a record's `Head` (its summary). They are derived data and may lag briefly, so they are
+//! each row points to a record's summary (`Head`). The rows are derived data and may lag briefly, so they are
 //! never used to authorize a read of a transcript.
 
 use futures_util::future::try_join_all;
@@ -17,8 +17,8 @@ use jiff::civil::Date;
 
 use crate::api::{Principal, RecordQuery};
 
-/// The start of January 2020. Record indexes have one partition per month, and this is their earliest month.
-/// An imported record that is older goes into the January 2020 partition, but keeps its real start time.
+/// The start of January 2020. Record indexes have one partition per month, and January 2020 is the earliest.
+/// An older imported record is listed in that partition, but keeps its real start time.
 pub const FIRST_RECORD: Time = Time(1_577_836_800_000);
 
 /// The names of the indexes that list a record. From storage level 3 on, contact attributes are hashed in
@@ -34,8 +34,8 @@ pub fn index_names(head: &Head, hasher: Option<&Hasher>) -> Vec<String> {
     names
 }
 
-/// Builds the deletes that remove an erased record from the indexes of its contact attributes. They cover
-/// both the hashed and the clear-text indexes.
+/// Builds the deletes that remove an erased record from the indexes of its contact attributes. The deletes
+/// cover both the hashed and the clear-text indexes.
 pub async fn erase_attribute_rows(
     rows: &dyn Rows,
     head: &Head,
@@ -57,9 +57,9 @@ pub(super) fn undelivered_list(name: &str) -> String {
     format!("undelivered:{name}")
 }
 
-/// The write timestamp of the index row for a failed delivery. It is `2 * seq`, where `seq` is the number of
-/// the event that recorded the failure. When the delivery is replayed, the delete uses the timestamp
-/// `2 * seq + 1`, so it removes this row but not the row of a later failure.
+/// The write timestamp of the index row for a failed delivery. The timestamp is `2 * seq`, where `seq` is the
+/// number of the event that recorded the failure. When the delivery is replayed, the row is deleted with the
+/// timestamp `2 * seq + 1`. That delete does not affect the row of a later failure.
 fn failure_timestamp(failure: &Undelivered) -> i64 {
     i64::try_from(failure.recorded.0.saturating_mul(2)).unwrap_or(i64::MAX - 1)
 }
@@ -85,12 +85,12 @@ pub async fn clear_undelivered(rows: &dyn Rows, head: &Head, name: &str) -> Resu
     if head.state == RecordState::Closed {
         return monthly::deletes(rows, (list, None), entry, timestamp).await;
     }
-    // The conversation is not closed, so every later write of its head writes the failure's index row again.
-    // The deletes must also cover those future writes.
+    // The conversation is not closed, so its `Head` will be stored again, each time together with the
+    // failure's index row. The deletes must also cover those future writes.
     Ok(monthly::lasting_deletes(list, &entry, timestamp))
 }
 
-/// The name of the clear-text index for a contact attribute, which is used below storage level 3.
+/// The name of the clear-text index for a contact attribute. Such indexes are used below storage level 3.
 #[must_use]
 pub fn clear_list(key: &str, value: &str) -> String {
     format!("contact:{key}={value}")

@@ -1,4 +1,5 @@
-//! The router of a process in a cluster. It sends each call to the shard's owner, on this node or another.
+//! The router of a process in a cluster. The router sends each call to the shard's owner, which may be this
+//! node.
 
 use std::sync::Arc;
 
@@ -57,7 +58,8 @@ impl CenterSource for NodeServices {
     }
 }
 
-/// The router of a process in a cluster. Only a node's router, which has [`NodeServices`], also serves staff.
+/// The router of a process in a cluster. Staff operations need [`NodeServices`], so they are available on a
+/// node and not on an edge.
 pub struct ClusterRouter<B> {
     behind: B,
     search: OwnerSearch,

@@ -1,13 +1,14 @@
-//! The headers of stream messages between nodes, which identify the stream and the message's position in it.
+//! The headers of stream messages between nodes. A header identifies the stream and the message's position in
+//! that stream.
 
 use bytes::{Buf as _, BufMut as _, Bytes, BytesMut};
 
 /// The first message of a stream.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StreamOpen {
-    /// A random id from the calling node, which identifies the stream in later frames.
+    /// A random id that identifies the stream in later frames. The calling node generates the id.
     pub token: u128,
-    /// The epoch in which the caller believes that the receiving node owns the shard.
+    /// The epoch in which the receiving node owns the shard, according to the caller.
     pub epoch: u64,
     /// A [`holdfast_shard_api::wire::Open`].
     pub open: Bytes,
@@ -35,7 +36,7 @@ impl StreamOpen {
         framed(self.token, self.epoch, &self.open)
     }
 
-    /// Decodes the result of [`Self::encode`]; `None` if it is shorter than the header.
+    /// Decodes the result of [`Self::encode`]. Returns `None` if `bytes` is shorter than the header.
     #[must_use]
     pub fn decode(bytes: Bytes) -> Option<Self> {
         let (token, epoch, open) = unframed(bytes)?;
@@ -50,7 +51,7 @@ impl StreamFrame {
         framed(self.token, self.number, &self.up)
     }
 
-    /// Decodes the result of [`Self::encode`]; `None` if it is shorter than the header.
+    /// Decodes the result of [`Self::encode`]. Returns `None` if `bytes` is shorter than the header.
     #[must_use]
     pub fn decode(bytes: Bytes) -> Option<Self> {
         let (token, place, up) = unframed(bytes)?;

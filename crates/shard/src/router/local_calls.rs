@@ -1,7 +1,7 @@
 //! Makes calls to this node's workers. A call returns the worker's response, or `Missed::NotOwner` if the
-//! shard has no worker on this node. `NotOwner` is also returned if the worker ended during the call, so the
-//! request may still have been processed. The caller is responsible for retries and for contacting other
-//! nodes.
+//! shard has no worker on this node. `NotOwner` is also returned if the worker ended during the call. In that
+//! case, the worker may already have processed the request. The caller is responsible for retries and for
+//! contacting other nodes.
 
 use std::sync::Arc;
 
@@ -107,11 +107,11 @@ impl LocalCalls {
         }
     }
 
-    /// Submits an act without waiting. The sink `to` later receives `tag` and the act's result. If the worker
-    /// ends without responding, [`ReplySink::lost`] is called instead.
+    /// Submits an act without waiting. The reply sink (`to`) later receives `tag` and the act's result. If
+    /// the worker ends without responding, [`ReplySink::lost`] is called instead.
     ///
     /// # Errors
-    /// The request was not enqueued. Nothing is then delivered to `to`.
+    /// The request was not enqueued. The reply sink then receives nothing.
     pub fn submit(
         &self,
         (who, session): (Principal, SessionId),
@@ -138,8 +138,8 @@ impl LocalCalls {
         self.session(session, |seq| seq, |reply| ToSession::Query(who, Query::Attach { from, to, reply }))
     }
 
-    /// Ends a subscription. If the worker's queue is full, this message is dropped, and the worker ends the
-    /// subscription when it finds the mailbox closed.
+    /// Ends a subscription. If the worker's queue is full, the `Detach` message is dropped. The worker then
+    /// ends the subscription when it notices that the mailbox is closed.
     pub fn detach(&self, session: SessionId, to: &Mailbox) {
         let _ = self.local_shards.session(session, ToSession::Detach(to.clone()));
     }

@@ -1,16 +1,17 @@
-//! Routes requests to sessions and agents, whichever node owns them. If a shard's owner changes, the request
-//! is retried at the new owner with the same ids, until a deadline. The router has no durable state.
+//! Routes requests to sessions and agents, on whichever node owns their shard. If a shard's owner changes,
+//! the request is retried at the new owner with the same ids, until a deadline. The router has no durable
+//! state.
 //!
 //! | Module | Purpose |
 //! |---|---|
 //! | `cluster`, [`single_node`] | The routers of a process in a cluster, and of a node that owns every shard |
 //! | `staff` | The staff operations that any node can serve without asking a shard's owner |
-//! | `background` | Reads whole journals for background consumers, and erases them |
+//! | `background` | Reads whole journals for background consumers; erases journals |
 //! | `inbound` | Delivers a messaging provider's event to its conversation |
 //! | `overviews` | Collects the open conversations of the other nodes |
 //! | `owner_search` | Finds a shard's owner, and retries |
 //! | [`local_calls`] | Calls this node's workers |
-//! | `stream`, `streams` | A connection's ordered stream to one session, which resends pending requests |
+//! | `stream`, `streams` | A connection's ordered stream to one session; resends pending requests |
 //! | `server`, `frames` | Serves the calls and streams of other nodes |
 //! | `remote` | Sends one-way messages between the workers of different nodes |
 //! | [`edge`] | What nodes send to edges, and what edges may request |

@@ -1,7 +1,7 @@
-//! The receiving side of the router. It passes calls, notes (one-way messages) and streams from other nodes
-//! and edges to this node's workers. If a shard has no worker here, the server waits briefly for one, and
-//! then tells the caller that this node is not the owner. The server never retries a request; the caller
-//! does.
+//! The receiving side of the router. The server passes calls, notes (one-way messages) and streams from other
+//! nodes and edges to this node's workers. If a shard has no worker here, the server waits briefly for a
+//! worker to start. If none starts, the server tells the caller that this node is not the owner. Only the
+//! caller retries requests.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -61,7 +61,7 @@ impl PeerServer {
         }
     }
 
-    /// A server for edges, which have fewer rights and a separate set of streams.
+    /// A server for edges. An edge has fewer rights than a node, and its streams are registered separately.
     #[must_use]
     pub fn for_edges(&self) -> Self {
         Self {
@@ -130,7 +130,8 @@ impl PeerServer {
     async fn answer(&self, request: Request) -> Answer {
         let shard = request.shard(self.search.local_shards.count());
         match &request {
-            // Any node can serve the requests in the first three arms, so these wait for no worker.
+            // Any node can serve the requests in the first three arms, so those arms do not wait for a
+            // worker.
             Request::StoreAnswers => return self.store().await,
             Request::PurgeSearch => return self.purge_search().await,
             closed @ (Request::Reopen { .. } | Request::Continue { .. }) => {
@@ -152,8 +153,8 @@ impl PeerServer {
         })
     }
 
-    /// Checks whether the store responds. Any read would do, so this checks a fence key that no node uses,
-    /// and ignores the fence's state.
+    /// Checks whether the store responds. Any read is sufficient, so this method reads a fence key that no
+    /// node uses, and ignores the fence's state.
     async fn store(&self) -> Answer {
         let services = &self.services;
         let late = services.runtime.sleep(Timeout::StoreAsked.on(&*self.search.peers));
@@ -226,7 +227,7 @@ impl PeerServer {
             PeerNote::Matchmaker(_) => place::shard_of_matchmaker(local_shards.count()),
         };
         self.wait_for_worker(shard, 0).await;
-        // A note that cannot be delivered is dropped. Its sender resends it to the current owner.
+        // A note that cannot be delivered is dropped. The sender later resends the note to the current owner.
         match note {
             PeerNote::Session(session, agent, message) => {
                 let _ = local_shards.session(session, ToSession::Agent(agent, message));
@@ -247,7 +248,8 @@ impl PeerServer {
         Ok(Bytes::new())
     }
 
-    /// Serves one stream until either side ends it. The calling node then looks up the owner and reconnects.
+    /// Serves one stream until either side ends it. If requests are still pending, the calling node then
+    /// looks up the owner and reconnects.
     pub async fn stream(&self, from: &str, opening: Bytes, down: mpsc::Sender<Bytes>) {
         let Some(opening) = StreamOpen::decode(opening) else { return };
         let Ok(open) = Open::decode(&opening.open) else { return };
@@ -274,7 +276,7 @@ impl PeerServer {
     }
 }
 
-/// Unregisters a stream when it is dropped.
+/// A guard whose `Drop` unregisters a stream.
 struct Registration<'a> {
     serve: &'a PeerServer,
     token: u128,
@@ -315,10 +317,10 @@ struct StreamServer<'a> {
 /// Signals that the stream must end.
 struct Over;
 
-/// The event that woke the task that serves a stream on the owner.
+/// The reason why the loop in `StreamServer::serve` woke up.
 enum Turn {
     Up((u64, Bytes)),
-    /// The worker responded to the pending attach, which is the request to subscribe this stream to events.
+    /// The worker responded to the attach request, which subscribes this stream to events.
     Attached(Result<Seq, Missed>),
     Delivery(Delivery),
     /// The worker ended without responding to a request.
@@ -326,7 +328,7 @@ enum Turn {
     Over,
 }
 
-/// The pending attach, if any.
+/// The future result of the pending attach request, if any.
 type Attaching = Option<Called<Seq>>;
 
 /// The state for reordering a stream's frames. `early` holds the frames that arrived out of order, by number,
@@ -337,8 +339,8 @@ struct FrameOrder {
     next: u64,
 }
 
-/// Waits for the worker's next message. A pending attach is awaited first, so that the subscriber gets the
-/// result of the attach before any delivery.
+/// Waits for the worker's next message. A pending attach request is awaited first, so that the subscriber
+/// gets that request's result before any delivery.
 async fn next_from_worker(attaching: &mut Attaching, inbox: &mut mpsc::Receiver<Delivery>) -> Turn {
     match attaching {
         Some(asked) => Turn::Attached(asked.await),
@@ -346,7 +348,7 @@ async fn next_from_worker(attaching: &mut Attaching, inbox: &mut mpsc::Receiver<
     }
 }
 
-/// Detaches from the worker whenever the stream ends, even if it ends because the connection was lost.
+/// Detaches from the worker whenever the stream ends, including after a lost connection.
 impl Drop for StreamServer<'_> {
     fn drop(&mut self) {
         match &self.open {
@@ -389,7 +391,7 @@ impl StreamServer<'_> {
         }
     }
 
-    /// Forwards what the worker delivered before it ended.
+    /// Forwards the deliveries that an ended worker left in the inbox.
     async fn forward_remaining(&self, inbox: &mut mpsc::Receiver<Delivery>) -> Result<(), Over> {
         while let Ok(delivery) = inbox.try_recv() {
             self.deliver(delivery).await?;
@@ -417,7 +419,7 @@ impl StreamServer<'_> {
             order.next += 1;
             match Up::decode(&up).map_err(|_| Over)? {
                 Up::Attach { from } => {
-                    // A mailbox has only one subscription, so finish the previous attach first.
+                    // A mailbox has only one subscription, so finish the previous attach request first.
                     if let Some(before) = attaching.take() {
                         self.attached(before.await).await?;
                     }
@@ -429,8 +431,8 @@ impl StreamServer<'_> {
         if order.early.len() > limits::STREAM_FRAMES { Err(Over) } else { Ok(()) }
     }
 
-    /// Starts an attach without waiting for it. An attach can be slow when many clients subscribe, and it
-    /// must not delay later requests.
+    /// Sends an attach request without waiting for the result. Attaching can be slow when many clients
+    /// subscribe, and must not delay later requests.
     fn attach(&self, from: Seq) -> Called<Seq> {
         let local = &self.serve.search.local;
         let mailbox = self.mailbox.clone();

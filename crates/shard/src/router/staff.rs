@@ -1,5 +1,5 @@
-//! The staff operations that any node can serve from its `NodeServices`, without asking a shard's owner. They
-//! are the same on a single node and in a cluster.
+//! The staff operations that any node can serve from its `NodeServices`, without asking a shard's owner.
+//! These operations are the same on a single node and in a cluster.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -37,7 +37,7 @@ use crate::services::NodeServices;
 /// Sends a request to the node that owns the request's shard.
 pub type Sender = Arc<dyn Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync>;
 
-/// A router with access to `NodeServices`, which the staff operations need.
+/// A router that provides the `NodeServices` for the staff operations.
 pub trait NodeRouter: SessionRouter {
     /// The node's services.
     fn services(&self) -> &NodeServices;
@@ -63,8 +63,8 @@ pub trait NodeRouter: SessionRouter {
     }
 }
 
-/// Repeats an `impl` block for each [`NodeRouter`] type, which the block refers to as `Router`. A blanket
-/// `impl` is not possible, because the traits belong to another crate (the orphan rule).
+/// Repeats an `impl` block for each [`NodeRouter`] type. Inside the block, the type is named `Router`. A
+/// blanket `impl` is not possible, because the traits belong to another crate (the orphan rule).
 macro_rules! for_node_routers {
     ($implementation:item) => {
         const _: () = {

@@ -22,7 +22,7 @@ impl Streams {
         Arc::new(Self { search, streams: Mutex::default() })
     }
 
-    /// Returns the stream from a connection to a target, and creates it if necessary.
+    /// Returns the stream from a connection to a target. Creates the stream if necessary.
     pub(super) fn get(self: &Arc<Self>, who: &Principal, of: Target, to: &Mailbox) -> Arc<SessionStream> {
         let mut streams = self.streams.lock();
         let stream = streams.entry((to.number(), of.clone())).or_insert_with(|| {
@@ -31,7 +31,7 @@ impl Streams {
         Arc::clone(stream)
     }
 
-    /// Returns the stream from a connection to a target, if it exists.
+    /// Returns the stream from a connection to a target, if that stream exists.
     pub(super) fn find(&self, of: &Target, to: &Mailbox) -> Option<Arc<SessionStream>> {
         self.streams.lock().get(&(to.number(), of.clone())).cloned()
     }

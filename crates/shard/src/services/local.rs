@@ -1,5 +1,5 @@
 //! Sends messages to workers and the matchmaker, on this node or another. Senders do not wait: a message is
-//! dropped if a queue is full or the network fails, and its sender resends it later.
+//! dropped if a queue is full or the network fails, and the sender resends the message later.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
@@ -21,7 +21,8 @@ use holdfast_shard_api::api::{RequestError, Wait, place};
 use holdfast_store::runtime::{mpsc, oneshot, watch};
 use parking_lot::RwLock;
 
-/// The senders to this node's workers, by shard, and to the matchmaker if it runs on this node.
+/// The channel senders for this node's workers, by shard. Also holds the sender for the matchmaker if the
+/// matchmaker runs on this node.
 #[derive(Clone)]
 pub struct LocalShards {
     shards: Arc<[RwLock<Option<mpsc::Sender<Msg>>>]>,
@@ -109,7 +110,7 @@ impl LocalShards {
         let _ = started.wait_for(|_| self.is_here(shard)).await;
     }
 
-    /// Registers a worker for the shard, and returns its inbox. Any previous worker receives no more
+    /// Registers a worker for the shard, and returns the worker's inbox. Any previous worker receives no more
     /// messages.
     #[must_use]
     pub fn enter(&self, shard: u16) -> mpsc::Receiver<Msg> {
@@ -119,7 +120,8 @@ impl LocalShards {
         from
     }
 
-    /// Unregisters the shard's worker, and returns its sender so that the caller can stop the worker.
+    /// Unregisters the shard's worker, and returns the worker's sender so that the caller can stop the
+    /// worker.
     pub fn leave(&self, shard: u16) -> Option<mpsc::Sender<Msg>> {
         self.shards[usize::from(shard)].write().take()
     }
@@ -152,7 +154,8 @@ impl LocalShards {
         self.send(shard, Msg::Erase(Box::new(order))).map_err(|unsent| unsent.map(drop))
     }
 
-    /// Asks a worker of this node to end its epoch. If the worker's queue is full, waits until it has room.
+    /// Asks a worker of this node to end its epoch. If the worker's queue is full, waits until the queue has
+    /// room.
     pub fn renew_epoch(&self, shard: u16) -> Wait<()> {
         let worker = self.shards[usize::from(shard)].read().clone();
         Box::pin(async move {
@@ -163,8 +166,8 @@ impl LocalShards {
         })
     }
 
-    /// Creates the inbox of a contact directory that starts on this node. Dropping the inbox unregisters the
-    /// directory.
+    /// Creates the inbox for the contact directory when the directory starts on this node. Dropping the inbox
+    /// unregisters the directory.
     #[must_use]
     pub fn enter_directory(&self) -> mpsc::Receiver<ToDirectory> {
         let (to, from) = mpsc::channel(limits::SHARD_QUEUE);
@@ -172,8 +175,8 @@ impl LocalShards {
         from
     }
 
-    /// Sends a request to this node's contact directory. The error contains the request if the directory's
-    /// queue is full or the directory is not on this node.
+    /// Sends a request to this node's contact directory. Fails if the directory's queue is full or the
+    /// directory is not on this node. The error contains the request.
     pub fn directory(&self, request: ToDirectory) -> Result<(), Unsent<Box<ContactRequest>>> {
         let sent = match &*self.directory.read() {
             Some(directory) => directory.try_send(request).map_err(unsent),
@@ -201,7 +204,7 @@ impl LocalShards {
         Box::pin(async move { identification(outcome.await?) })
     }
 
-    /// Registers the matchmaker on this node, and returns its inbox.
+    /// Registers the matchmaker on this node, and returns the matchmaker's inbox.
     #[must_use]
     pub fn enter_matchmaker(&self) -> mpsc::Receiver<ToMatchmaker> {
         let (to, from) = mpsc::channel(limits::SHARD_QUEUE);
@@ -218,7 +221,7 @@ impl LocalShards {
     ///
     /// # Errors
     /// The worker's queue is full, or the worker is not on this node. The error contains the message.
-    #[expect(clippy::result_large_err, reason = "the caller needs its message back to answer it")]
+    #[expect(clippy::result_large_err, reason = "the caller needs the unsent message in order to reply")]
     pub fn session(&self, id: SessionId, what: ToSession) -> Result<(), Unsent<ToSession>> {
         let shard = place::shard_of_session(id, self.count());
         self.send(shard, Msg::Session(id, what)).map_err(|unsent| {
@@ -233,7 +236,7 @@ impl LocalShards {
     ///
     /// # Errors
     /// The worker's queue is full, or the worker is not on this node. The error contains the message.
-    #[expect(clippy::result_large_err, reason = "the caller needs its message back to answer it")]
+    #[expect(clippy::result_large_err, reason = "the caller needs the unsent message in order to reply")]
     pub fn agent(&self, id: &AgentId, what: ToAgent) -> Result<(), Unsent<ToAgent>> {
         let shard = place::shard_of_agent(id, self.count());
         self.send(shard, Msg::Agent(id.clone(), what)).map_err(|unsent| {
@@ -266,7 +269,8 @@ impl LocalShards {
         }
     }
 
-    /// Sends estimates to the owner of a shard, on any node. They are dropped if the owner's queue is full.
+    /// Sends estimates to the owner of a shard, on any node. The estimates are dropped if the owner's queue
+    /// is full.
     pub fn tell_estimates(&self, shard: u16, estimates: Vec<(SessionId, Estimate)>) {
         if self.is_here(shard) {
             self.estimates(shard, estimates);
@@ -275,8 +279,8 @@ impl LocalShards {
         }
     }
 
-    /// Sends estimates to a worker of this node. They are dropped if the worker is absent or its queue is
-    /// full.
+    /// Sends estimates to a worker of this node. The estimates are dropped if the worker is absent or its
+    /// queue is full.
     pub fn estimates(&self, shard: u16, estimates: Vec<(SessionId, Estimate)>) {
         let _ = self.send(shard, Msg::Estimates(estimates));
     }
@@ -317,7 +321,8 @@ impl LocalShards {
     }
 
     /// Notifies the local workers and the matchmaker that shards have changed owners. A recipient whose queue
-    /// is full misses the notification, and relies on its periodic resends.
+    /// is full misses the notification, but still reaches the new owners when it periodically resends its
+    /// messages.
     pub fn owners_changed(&self) {
         self.shards_moved(true);
     }
@@ -344,7 +349,7 @@ impl LocalShards {
         u16::try_from(self.shards.len()).unwrap_or(u16::MAX)
     }
 
-    #[expect(clippy::result_large_err, reason = "the caller needs its message back to answer it")]
+    #[expect(clippy::result_large_err, reason = "the caller needs the unsent message in order to reply")]
     fn send(&self, shard: u16, msg: Msg) -> Result<(), Unsent<Msg>> {
         match &*self.shards[usize::from(shard)].read() {
             Some(worker) => worker.try_send(msg).map_err(unsent),
@@ -362,7 +367,8 @@ impl<T> Unsent<T> {
     }
 }
 
-/// Converts a send error. A worker that has ended counts as absent, even if it is still registered.
+/// Converts a send error. A worker that has ended counts as absent, even while its sender is still
+/// registered.
 fn unsent<T>(error: mpsc::error::TrySendError<T>) -> Unsent<T> {
     match error {
         mpsc::error::TrySendError::Full(what) => Unsent::Full(what),

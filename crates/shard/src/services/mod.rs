@@ -1,6 +1,6 @@
-//! The services of a node that do not depend on which shards it owns, such as the runtime, the store and the
-//! configuration. These services outlive the node's incarnations (its periods of cluster membership). Fence
-//! checks belong to a single incarnation, so they are passed to the workers separately.
+//! A node's shared services, such as the runtime, the store and the configuration. They do not depend on
+//! which shards the node owns. They also outlive the node's incarnations (its periods of cluster membership).
+//! A `FenceChecks` value belongs to a single incarnation, so the workers receive that value separately.
 
 pub mod local;
 pub mod page_reads;
@@ -83,12 +83,13 @@ pub struct NodeServices {
     pub shared_lists: Arc<SharedLists>,
     /// The maintenance jobs, which run on the node that owns the contact directory's shard.
     pub maintenance_jobs: watch::Sender<Vec<Arc<dyn MaintenanceJob>>>,
-    /// The node's files and search index, for erasing data from them. It is set soon after the node starts.
+    /// The handles for erasing data from the node's files and search index. The cell is set soon after the
+    /// node starts.
     pub erasure_ports: Arc<OnceLock<ErasurePorts>>,
 }
 
 impl NodeServices {
-    /// Lists records. Any node can do this, because the records are read from the store.
+    /// Lists records. Any node can serve this request, because the records are read from the store.
     pub fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>> {
         let lists = self.record_lists(&query);
         Box::pin(async move { lists?.page(&who, &query).await.map_err(|_| RequestError::Unknown) })
@@ -113,7 +114,7 @@ impl NodeServices {
         })
     }
 
-    /// Returns a reader of contacts that uses the active configuration.
+    /// Returns a contact reader that uses the active configuration.
     #[must_use]
     pub fn contacts(&self) -> ContactReader {
         ContactReader::new(self.rows.clone(), self.centers.current(), self.hasher.clone())
@@ -145,7 +146,8 @@ impl NodeServices {
         Box::pin(Reopener { send, center, hasher, now }.continue_unverified(session, party, first))
     }
 
-    /// Serves [`Request::Reopen`]. `send` must deliver a request to the owner of its shard.
+    /// Serves [`Request::Reopen`]. The callback `send` must deliver each request to the owner of that
+    /// request's shard.
     pub fn reopen(
         &self,
         (session, party): (SessionId, PartyId),
@@ -169,7 +171,7 @@ impl NodeServices {
         })
     }
 
-    /// Reads earlier versions of the configuration until one of them contains `wanted`.
+    /// Reads earlier versions of the configuration until it finds a version that contains `wanted`.
     pub fn load_former(&self, wanted: Wanted) -> Wait<Result<(), ReadError>> {
         let rows = self.rows.clone();
         let runtime = self.runtime.clone();
@@ -202,7 +204,8 @@ impl NodeServices {
         })
     }
 
-    /// Reloads the configuration, accounts and standard responses, which another node may just have changed.
+    /// Reloads the configuration, accounts and standard responses. Another node may just have changed any of
+    /// them.
     pub fn look_for_center(&self) -> Wait<()> {
         let rows = self.rows.clone();
         let runtime = self.runtime.clone();
@@ -214,7 +217,7 @@ impl NodeServices {
         })
     }
 
-    /// The text of a configuration version; `None` selects the active one.
+    /// The text of a configuration version; `None` selects the active version.
     pub fn center_text(&self, version: Option<u64>) -> Wait<Result<Option<(u64, String)>, RequestError>> {
         let rows = self.rows.clone();
         let current = self.centers.current().version;

@@ -13,7 +13,7 @@ use holdfast_store::store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, SHARDS, accepted, customer, live, session};
 
-/// Reads a shard's active list, and returns it with the ids of the sessions on it.
+/// Reads a shard's active list, and returns the list together with its session ids.
 pub(super) async fn listed((node, shard): (&Node, u16)) -> (reading::Active, BTreeSet<SessionId>) {
     let active = reading::active(&*node.store, shard).await.unwrap();
     let ids = active.rows.iter().filter_map(|(_, id)| match id {
@@ -65,9 +65,9 @@ fn a_read_of_the_list_skips_ended_sessions_and_returns_the_open_ones() {
         }
     });
     disk.kill();
-    // The list is sorted by epoch, so the rows that the previous owner wrote for the open sessions come
-    // first, and they block the mark. When other sessions end, the new owner rewrites these rows in its own
-    // epoch, which moves them to the end of the list.
+    // The list is sorted by epoch, so the previous owner's rows for the open sessions come first. The mark
+    // cannot advance past those rows. When other sessions end, the new owner rewrites the old rows with its
+    // own epoch, and so moves them to the end of the list.
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         until((&node, 0), |active, ids| *ids == alive && active.mark.epoch.generation() == 1).await;

@@ -1,5 +1,5 @@
-//! Tests of the shards through their router, with an in-memory disk that can lose power and a clock that the
-//! test controls. Each run of a node has its own Tokio runtime, so dropping the runtime simulates a crash.
+//! Tests of the shards through their router, with a simulated clock and an in-memory disk that can lose
+//! power. Each run of a node has its own Tokio runtime, so dropping the runtime simulates a crash.
 
 mod delivery;
 mod erasure;

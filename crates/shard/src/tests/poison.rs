@@ -1,5 +1,5 @@
-//! Tests a state machine that panics during replay. No real input makes `apply` panic, so test builds have a
-//! failpoint for one special text.
+//! Tests a state machine that panics during replay. No real input makes `apply` panic, so test builds contain
+//! a failpoint that panics on one special message text.
 
 use holdfast_conversation::session::event::{Event, EventKind};
 use holdfast_shard_api::api::RequestError;
@@ -10,7 +10,7 @@ use super::harness::{Clock, Node, accepted, customer, live, session};
 /// The message text that triggers the failpoint.
 pub(super) const POISON: &str = "replay this and panic";
 
-/// The failpoint: called for each event that is replayed.
+/// The failpoint. The worker calls this function for each replayed event.
 pub(crate) fn panic_on(event: &Event) {
     if let EventKind::Message { text, .. } = &event.what {
         assert_ne!(text, POISON, "poisoned");

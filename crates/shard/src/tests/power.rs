@@ -18,7 +18,7 @@ const SESSIONS: u64 = 6;
 const CUTS: u64 = 10;
 const SEEDS: u64 = 22;
 
-/// The events and acknowledgments that clients have received, across all restarts.
+/// The events and acknowledgements that clients have received, across all restarts.
 #[derive(Default)]
 struct Known {
     /// The events that were delivered to a client, in a page or through a subscription.
@@ -33,7 +33,9 @@ impl Known {
     fn show(&mut self, id: SessionId, event: Arc<Event>) -> Result<(), String> {
         let before = self.shown.insert((id, event.seq), event.clone());
         match before {
-            Some(before) if before != event => Err(format!("{before:?} was shown, and now {event:?}")),
+            Some(before) if before != event => {
+                Err(format!("the delivered event {before:?} changed to {event:?}"))
+            }
             _ => Ok(()),
         }
     }
@@ -90,7 +92,7 @@ async fn until_the_cut(
     }
 }
 
-/// Restarts the node, and checks that it has everything that clients observed.
+/// Restarts the node, and checks that every delivered or acknowledged event is still stored.
 async fn verify(disk: &Disk, clock: &Arc<Clock>, known: &RefCell<Known>) -> Result<(), String> {
     let node = Node::start(disk, clock).await?;
     for number in 0..SESSIONS {
@@ -110,7 +112,7 @@ async fn verify(disk: &Disk, clock: &Arc<Clock>, known: &RefCell<Known>) -> Resu
             let same = at(*seq).and_then(|event| event.id.as_ref()).is_some_and(|id| id.0 == *text);
             if !same {
                 return Err(format!(
-                    "{text} was acknowledged as {seq:?} and is gone; there are {}",
+                    "{text} was acknowledged as {seq:?} and is gone; there are {} events",
                     found.len()
                 ));
             }
@@ -150,5 +152,5 @@ fn two_hundred_power_cuts_lose_nothing_acknowledged_or_shown() {
 #[test]
 fn a_disk_that_ignores_syncs_fails_the_test() {
     let found = (0..SEEDS).find_map(|seed| run(seed, CUTS, |disk| disk.lie(true)).err());
-    println!("detected: {}", found.expect("a disk that ignores syncs loses data"));
+    println!("detected: {}", found.expect("expected data loss on a disk that ignores syncs"));
 }

@@ -1,6 +1,6 @@
-//! Tests that a retry returns the first result and adds no event. This must hold much later too, even after
-//! the conversation is closed or archived. A request that reuses an id with different content must always be
-//! rejected. See P3 in `docs/promises.md` and rule 9 in `docs/protocol.md`.
+//! Tests that a retry returns the first result and adds no event. That guarantee must also hold much later,
+//! even after the conversation is closed or archived. A request that reuses an id with different content must
+//! always be rejected. See P3 in `docs/promises.md` and rule 9 in `docs/protocol.md`.
 
 use futures_util::stream::{self, StreamExt};
 use holdfast_base::types::{Audience, MessageId, Role, Seq, SessionId};
@@ -47,7 +47,7 @@ fn a_message_repeated_fifty_thousand_events_later_adds_nothing() {
         let node = Node::on(open(), &clock).await.unwrap();
         accepted(&node.create(id).await);
         let (joined, _) = accepted(&node.join("ann", id, "j").await);
-        // Two senders use the same id, and must not be confused.
+        // Two senders use the same message id. Neither message may count as a retry of the other.
         let (own, _) = accepted(&node.say(&customer(), id, ("m1", Some(joined), "first")).await);
         let (anns, _) = accepted(&node.say(&staff("ann"), id, ("m1", Some(joined), "first")).await);
         accepted(
@@ -110,8 +110,8 @@ async fn until_archived(node: &Node, id: SessionId) {
     }
 }
 
-/// The same message is retried much later on two connections. It must be stored once, and the sender's next
-/// message must be stored after it.
+/// The same message is retried much later on two connections. The message must be stored once, and before the
+/// sender's next message.
 #[test]
 fn two_late_retries_store_one_message_and_keep_the_order() {
     let clock = Clock::new();
@@ -133,9 +133,9 @@ fn two_late_retries_store_one_message_and_keep_the_order() {
     });
 }
 
-/// In the first release, a join by invitation used the client's id as its message id. Later releases send the
-/// invitation's id as the message id and the client's id as `holder`. A retry in the new form must still
-/// match a join that was stored in the old form.
+/// In the first release, the message id of a join by invitation was the id that the client had chosen. Later
+/// releases use the invitation's id as the message id, and put the client's id in `holder`. A retry in the
+/// new form must still match a join that was stored in the old form.
 #[test]
 fn an_invitation_used_before_an_upgrade_can_be_retried_after_it() {
     let disk = Disk::new();

@@ -44,7 +44,7 @@ fn delivered_events_are_unchanged_after_any_restart() {
     assert!(same > 100, "only {same} sessions had the same summary after a restart");
 }
 
-/// Sends one random input. It may be rejected, but must get a response.
+/// Sends one random input. The node may reject the input, but must respond.
 async fn act(node: &Node, dice: &mut Dice) {
     let id = session(dice.below(SESSIONS));
     let agent = AGENTS[dice.index(3)];
@@ -116,7 +116,8 @@ fn compare(before: &Seen, now: &Seen, at: &str) -> u32 {
             same += 1;
         }
         assert!(found.is_sorted_by(|one, next| one.seq < next.seq), "{at}");
-        // The auditor cannot read direct messages, so the replay is complete only if the session has none.
+        // The events were read as an auditor, who cannot see direct messages. Replay them only if no event is
+        // missing.
         if found.len() as u64 == current.seq.0 {
             let mut replayed = Session::new(*id);
             found.iter().for_each(|event| replayed.apply(event));
@@ -126,7 +127,7 @@ fn compare(before: &Seen, now: &Seen, at: &str) -> u32 {
     same
 }
 
-/// Removes the queue position, which comes from the matchmaker and is not stored.
+/// Removes the queue position and the wait estimate. Both come from the matchmaker and are not stored.
 fn without_position(summary: &Summary) -> Summary {
     Summary { position: None, wait_s: None, ..summary.clone() }
 }

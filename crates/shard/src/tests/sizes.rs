@@ -1,5 +1,5 @@
-//! Tests that the rows of the largest accepted inputs stay within the size that journal segments are designed
-//! for.
+//! Tests that the largest valid inputs produce rows of at most `limits::EVENT_BYTES`. That limit bounds the
+//! size of a journal's segments (its partitions in the store).
 
 use std::collections::BTreeMap;
 
@@ -27,7 +27,7 @@ fn the_largest_events_fit_their_segment() {
     let id = session(1);
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        let Act::Create { mut birth, .. } = birth() else { panic!("a create") };
+        let Act::Create { mut birth, .. } = birth() else { panic!("expected Act::Create") };
         birth.data = data(limits::DATA_BYTES, 'a');
         birth.contact =
             (0..4).map(|n| (format!("k{n}"), "c".repeat(limits::CONTACT_BYTES / 4 - 2))).collect();

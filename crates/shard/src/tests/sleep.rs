@@ -11,7 +11,7 @@ use holdfast_store::store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, SHARDS, accepted, auditor, center, customer, live, session, staff};
 
-/// Waits until the session is dormant, which removes it from its shard's list of active journals.
+/// Waits until the session is dormant. A dormant session is not on its shard's list of active journals.
 async fn until_dormant(node: &Node, clock: &Clock, id: SessionId) {
     let store: &dyn Rows = &*node.store;
     // Advance far enough for the session to become dormant, but not so far that an absent party is removed.
@@ -38,7 +38,8 @@ fn a_dormant_session_responds_immediately_after_a_restart() {
         node.serve("ann", id).await;
         let (first_seq, _) = accepted(&node.say(&customer(), id, ("m1", None, "first")).await);
         until_dormant(&node, &clock, id).await;
-        // The session wakes and becomes dormant again. Its owner is unchanged, so this needs no second claim.
+        // The session wakes and becomes dormant again. The owner is unchanged, so waking needs no second
+        // claim.
         assert_eq!(accepted(&node.say(&customer(), id, ("m1", None, "first")).await), (first_seq, true));
         until_dormant(&node, &clock, id).await;
         first_seq
@@ -49,7 +50,7 @@ fn a_dormant_session_responds_immediately_after_a_restart() {
         let before = clock_now();
         assert_eq!(accepted(&node.say(&customer(), id, ("m1", None, "first")).await), (first_seq, true));
         let waited = clock_now() - before;
-        assert!(waited < 1_000, "a dormant session responded after {waited} ms");
+        assert!(waited < 1_000, "expected a response within a second, but waited {waited} ms");
         accepted(&node.say(&staff("ann"), id, ("a1", None, "still here")).await);
         let events = node.all(id).await.unwrap();
         let summary = node.router.summary(auditor(), id).await.unwrap();
@@ -64,18 +65,18 @@ async fn abandoned(clock: &std::sync::Arc<Clock>, id: SessionId, timers: &str) -
     node.router.apply_center(1, text).await.unwrap();
     accepted(&node.create(id).await);
     node.serve("ann", id).await;
-    // Wait until the agent's journal has confirmed the assignment. The confirmation counts as use of the
-    // session, so it would delay dormancy if it arrived after the clock moves.
+    // Wait until the agent's journal has confirmed the assignment. The confirmation counts as activity in the
+    // session. A confirmation after the clock has advanced would therefore delay dormancy.
     while node.agent("ann").await.held.iter().any(|(_, held)| held.stage != Stage::Engaged) {}
     accepted(&node.say(&staff("ann"), id, ("a1", None, "Hello")).await);
     until_dormant(&node, clock, id).await;
     node
 }
 
-/// Counts the events that marked a party as away, and those that removed a party for being absent.
+/// Counts the events that marked a party as away, and the events that removed a party for being absent.
 async fn absences(node: &Node, id: SessionId) -> (usize, usize) {
-    // Loading the session can produce absence events. To wait for them, send a message as Ben, who has not
-    // joined: the owner publishes those events before it rejects the message.
+    // Loading the session can produce absence events. To wait for those events, send a message as Ben, who
+    // has not joined. The owner rejects his message only after publishing the events.
     node.say(&staff("ben"), id, ("not-joined", None, "Hello")).await.unwrap_err();
     let events = node.all(id).await.unwrap();
     let count = |is: fn(&EventKind) -> bool| events.iter().filter(|event| is(&event.what)).count();
@@ -94,12 +95,12 @@ fn absence_timers_keep_running_while_a_session_is_dormant() {
         let id = session(1);
         live(async {
             let node = abandoned(&clock, id, timers).await;
-            // `absences` loads the session, which must not restart the absence timers.
+            // The call to `absences` loads the session. Loading must not restart the absence timers.
             assert_eq!(absences(&node, id).await, before);
             clock.advance(270_000);
             let began = clock_now();
             while absences(&node, id).await != after {
-                assert!(clock_now() < began + 10_000, "the timers have restarted");
+                assert!(clock_now() < began + 10_000, "the absence timers must not restart");
             }
         });
     }

@@ -7,14 +7,14 @@ use super::copied::Copied;
 use super::held::{counter, counters, gauge, gauges, kept};
 use super::table;
 
-/// The handles of the Cassandra metrics. They stay at zero with the embedded store.
+/// The handles of the Cassandra metrics. The values stay at zero with the embedded store.
 #[derive(Debug)]
 pub struct Cassandra {
     /// Requests, by kind and outcome.
     requests: IntCounterVec,
     /// The latency of successful requests, by kind.
     pub seconds: Copied,
-    /// Requests in flight, by kind.
+    /// The number of requests in flight, by kind.
     pub in_flight: IntGaugeVec,
     /// Requests that were retried at another server.
     pub retries: IntCounter,
@@ -26,8 +26,8 @@ pub struct Cassandra {
     pub rows: IntCounter,
     /// Bytes written.
     pub bytes: IntCounter,
-    /// Row groups that were merged into another group's request. A row group holds rows of one batch that
-    /// belong to the same partition.
+    /// Row groups that were merged into another group's request. A row group is the part of a batch that
+    /// belongs to one partition.
     pub merged: IntCounter,
     /// Reads that were merged into another read's request.
     pub read_together: IntCounter,
@@ -45,7 +45,7 @@ pub struct Cassandra {
     pub connections: IntGauge,
     /// Whether the driver has a Cassandra session.
     pub connected: IntGauge,
-    /// Sessions opened.
+    /// Cassandra sessions that were opened.
     pub connects: IntCounter,
     /// Failed attempts to open a session.
     pub connect_failures: IntCounter,
@@ -84,7 +84,7 @@ impl Cassandra {
         }
     }
 
-    /// Sets the request counter of one kind and outcome to `now`, the store's own running total.
+    /// Sets the request counter of one kind and outcome. The argument `now` is the store's own running total.
     pub fn requests(&self, kind: &'static str, outcome: &'static str, now: u64) {
         super::catch_up(&self.requests.with_label_values(&[kind, outcome]), now);
     }

@@ -5,7 +5,7 @@ use prometheus::{HistogramVec, IntCounter, IntCounterVec, IntGauge, IntGaugeVec,
 use super::held::{counter, counters, gauge, gauges, histograms};
 use super::table;
 
-/// The handles of the cluster metrics. They stay at zero on a single node.
+/// The handles of the cluster metrics. The values stay at zero on a single node.
 #[derive(Debug)]
 pub struct Cluster {
     /// Evictions that this node proposed, by reason.
@@ -40,7 +40,7 @@ pub struct Cluster {
     pub edges: IntGauge,
     /// Denied edge requests, by kind.
     pub edge_denied: IntCounterVec,
-    /// The number of nodes from which this process receives heartbeats. Only an edge sets it.
+    /// The number of nodes from which this process receives heartbeats. Only an edge sets this gauge.
     pub nodes_heard: IntGauge,
     /// Shards that were handed over.
     pub handed_over: IntCounter,

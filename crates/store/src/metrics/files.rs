@@ -12,9 +12,9 @@ pub struct Files {
     pub taken: IntCounter,
     /// Rejected uploads, by error code.
     pub refused: IntCounterVec,
-    /// Files deleted because no event refers to them.
+    /// Files that were deleted because no event refers to them.
     pub orphaned: IntCounter,
-    /// Files deleted because their retention period ended.
+    /// Files that were deleted because their retention period ended.
     pub over: IntCounter,
     /// The duration of virus scans.
     pub scan_seconds: Histogram,

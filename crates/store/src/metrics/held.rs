@@ -1,5 +1,5 @@
-//! The metrics of the API, shard workers, the embedded store, listeners and the process, and the functions
-//! that register a metric of [`super::table`].
+//! The metrics of the API, shard workers, the embedded store, listeners and the process. This module also has
+//! the functions that register the metrics declared in [`super::table`].
 
 use std::time::Duration;
 
@@ -32,9 +32,9 @@ pub struct Shard {
     pub sessions_quarantined: IntGauge,
     /// Sessions loaded into memory.
     pub opened_total: IntCounter,
-    /// Events from a newer release that this node has read.
+    /// How many events this node has read that a newer release wrote.
     pub events_later: IntCounter,
-    /// Journals that wait to be opened after a change of owner.
+    /// Journals that are waiting to be opened after a change of owner.
     pub recovering: IntGauge,
     /// How many recovering journals may be opened concurrently.
     pub recovery_turns: IntGauge,
@@ -49,7 +49,7 @@ pub struct Shard {
     /// The latency of fence checks that found no fence, in seconds.
     pub look_seconds: Histogram,
     /// How often a journal's stored events were published after a successful fence check. One check can cover
-    /// many journals, and each of them is counted.
+    /// many journals, and each journal is counted.
     pub looks_shared: IntCounter,
     /// Timers that fired.
     pub timers_fired_total: IntCounter,
@@ -64,9 +64,10 @@ pub struct Shard {
     pub queue_waiting: IntGaugeVec,
     /// The time that sessions waited in a queue, by queue and outcome.
     pub queue_wait: HistogramVec,
-    /// Offline messages and emails that are waiting for an agent, by queue.
+    /// Emails and left messages that are waiting for an agent, by queue. A "left message" is a message that a
+    /// customer leaves for a later reply.
     pub queue_messages: IntGaugeVec,
-    /// Offline messages and emails that have finished waiting, by queue and outcome.
+    /// Emails and left messages that have finished waiting, by queue and outcome.
     pub message_waits: IntCounterVec,
     /// Live customers who have finished waiting, by queue and result.
     pub live_waits: IntCounterVec,
@@ -78,7 +79,7 @@ pub struct Shard {
     pub template_failures: IntCounterVec,
     /// Shards whose workers run here.
     pub shards_owned: IntGauge,
-    /// This node's incarnations (periods of cluster membership) that ended, by reason.
+    /// How many of this node's incarnations (periods of cluster membership) have ended, by reason.
     pub lives_ended: IntCounterVec,
 }
 
@@ -93,7 +94,8 @@ pub struct Offers {
     pub withdrawn: IntCounter,
 }
 
-/// The metrics of the embedded store, which are copied in [`before_scrape`](super::before_scrape).
+/// The metrics of the embedded store. A [`before_scrape`](super::before_scrape) callback copies their values
+/// from the store.
 #[derive(Debug)]
 pub struct Store {
     /// Group commits.
@@ -108,9 +110,9 @@ pub struct Store {
     pub checkpoints: IntCounter,
     /// The total duration of those flushes.
     pub checkpoint_seconds: Counter,
-    /// Inputs rejected because the disk is full.
+    /// Inputs that were rejected because the disk was full.
     pub refused_full: IntCounter,
-    /// Batches rejected because the queue is full.
+    /// Batches that were rejected because the queue was full.
     pub refused_busy: IntCounter,
     /// Times that the database was reopened after an error.
     pub reopened: IntCounter,
@@ -125,7 +127,7 @@ pub struct Store {
 /// The metrics of the listeners.
 #[derive(Debug)]
 pub struct Listeners {
-    /// Open connections.
+    /// The number of open connections.
     pub open: IntGaugeVec,
     /// Connections accepted.
     pub accepted: IntCounterVec,
@@ -248,7 +250,7 @@ impl Shard {
 }
 
 impl Shard {
-    /// Exports a queue's series at zero, so that Prometheus sees the queue's first wait as an increase.
+    /// Exports a queue's series at zero, so that Prometheus sees the first recorded wait as an increase.
     pub fn knows(&self, queue: &str) {
         for outcome in ["answered", "abandoned"] {
             self.queue_wait.with_label_values(&[queue, outcome]);
@@ -293,7 +295,7 @@ impl Store {
         }
     }
 
-    /// Increases `counter` until it equals `total`, the store's own running total.
+    /// Increases `counter` to `total`, the store's own running total.
     pub fn catch_up(counter: &IntCounter, total: u64) {
         counter.inc_by(total.saturating_sub(counter.get()));
     }

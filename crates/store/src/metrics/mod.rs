@@ -42,7 +42,7 @@ pub use reports::Reports;
 pub use restore::Restore;
 pub use sites::Sites;
 
-/// The registry, and the handles of all metrics in it.
+/// The registry, and the handles of all registered metrics.
 struct All {
     registry: Registry,
     edge: Edge,
@@ -230,13 +230,13 @@ pub fn process() -> &'static Process {
     &ALL.process
 }
 
-/// Registers `copy` to run before each scrape. Use it for values that are counted elsewhere, such as in the
-/// store.
+/// Registers the callback `copy`, which runs before each scrape. Use such a callback for values that are
+/// counted elsewhere, such as in the store.
 pub fn before_scrape(copy: impl Fn() + Send + 'static) {
     COPIERS.lock().push(Box::new(copy));
 }
 
-/// Increases `counter` until it equals `now`, a running total that the caller keeps.
+/// Increases `counter` to match a running total (`now`) that the caller keeps.
 pub fn catch_up(counter: &prometheus::IntCounter, now: u64) {
     counter.inc_by(now.saturating_sub(counter.get()));
 }
@@ -250,7 +250,7 @@ pub fn scrape() -> Vec<u8> {
     let mut text = Vec::with_capacity(32 << 10);
     let written = TextEncoder::new().encode(&ALL.registry.gather(), &mut text);
     written.expect("text of registered metrics can be written to memory");
-    // Remove the `drill` label where it is empty. Prometheus treats an empty label as absent, but scripts
-    // that match the text do not.
+    // Remove empty `drill` labels. Prometheus ignores an empty label, but the label would break scripts that
+    // match the exported text.
     String::from_utf8_lossy(&text).replace("{drill=\"\",", "{").into_bytes()
 }

@@ -1,5 +1,5 @@
 //! Provides what a Cassandra server needs: Java 17 and the Cassandra jars. Maven downloads the jars once.
-//! This module installs missing packages if it has permission, and otherwise reports what to install.
+//! This module tries to install missing packages. If the installation fails, the error says what to install.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -65,7 +65,7 @@ fn is_17(java: &Path) -> bool {
     result.is_ok_and(|version| String::from_utf8_lossy(&version.stderr).contains("version \"17."))
 }
 
-/// Returns the first prerequisite of a Cassandra server that is missing on this machine. Installs nothing.
+/// Returns the first missing prerequisite for running a Cassandra server on this machine. Installs nothing.
 pub fn missing(version: Version) -> Option<&'static str> {
     match (java(), step::installed("mvn") || library(version).is_dir()) {
         (None, _) => Some("Java 17"),
@@ -74,7 +74,7 @@ pub fn missing(version: Version) -> Option<&'static str> {
     }
 }
 
-/// The paths of Java 17 and of the folder of jars. Installs and downloads them if necessary.
+/// The paths of Java 17 and of the folder of jars. Installs Java and downloads the jars if necessary.
 pub fn ensure(version: Version) -> anyhow::Result<(PathBuf, PathBuf)> {
     if let Some(missing) = missing(version) {
         eprintln!("--- installing {missing}");
@@ -89,13 +89,15 @@ pub fn ensure(version: Version) -> anyhow::Result<(PathBuf, PathBuf)> {
     Ok((java, library))
 }
 
-/// The folder of the jars: in `HOLDFAST_CACHE` if it is set, or else in the target folder.
+/// The folder of the jars: under `HOLDFAST_CACHE` if that variable is set, and otherwise under Cargo's target
+/// folder.
 fn library(version: Version) -> PathBuf {
     let cache = std::env::var_os("HOLDFAST_CACHE").map(PathBuf::from);
     cache.unwrap_or_else(step::target).join("cassandra").join(format!("lib-{}", version.patch()))
 }
 
-/// Downloads into a temporary folder and renames it, so that an interrupted download never looks complete.
+/// Downloads into a temporary folder and then renames that folder, so that an interrupted download never
+/// looks complete.
 fn fetch(version: Version, library: &Path) -> anyhow::Result<()> {
     let partial = library.with_extension(format!("partial-{}", std::process::id()));
     std::fs::create_dir_all(&partial)?;

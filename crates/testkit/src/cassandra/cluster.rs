@@ -1,5 +1,6 @@
-//! Starts and stops a cluster of real Cassandra servers on loopback addresses, and injects faults into single
-//! servers. It signals only processes that it started.
+//! Starts and stops a cluster of real Cassandra servers on loopback addresses, and injects faults into
+//! individual servers. This module sends signals only to servers that it started. Here, a "node" is a
+//! Cassandra server.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -38,7 +39,7 @@ impl Cluster {
         cluster.begin(fresh)
     }
 
-    /// Starts an empty cluster for this process. Dropping the guard kills its servers.
+    /// Starts an empty cluster for this process. Dropping the returned guard kills the cluster's servers.
     pub fn ours(layout: ClusterLayout, settings: Settings) -> anyhow::Result<Guard> {
         // Kill the servers that an aborted test run left behind. A cluster that was started by hand has no
         // marker file and is not killed. If such a cluster is running, `prepare_folder` fails.
@@ -88,8 +89,9 @@ impl Cluster {
         self.restart(&nodes).map(|_| ())
     }
 
-    /// Erases a stopped cluster's data if `fresh` is set or the data does not fit the new settings. Never
-    /// erases a running cluster: fails if its settings differ or `fresh` is set.
+    /// Erases a stopped cluster's data if `fresh` is set or the data is incompatible with the new settings. A
+    /// running cluster is never erased. For such a cluster, this method fails if the settings differ or
+    /// `fresh` is set.
     fn prepare_folder(&self, fresh: bool) -> anyhow::Result<()> {
         let Some(previous) = Self::stored(self.layout)? else { return Ok(()) };
         let is_running = previous.nodes().any(|node| previous.server(node).state() != State::Gone);
@@ -136,7 +138,7 @@ impl Cluster {
         Ok(variables)
     }
 
-    /// The CQL addresses of its servers, separated by commas.
+    /// The CQL addresses of the servers, separated by commas.
     pub fn contact_points(&self) -> String {
         self.nodes().map(|node| self.layout.cql(node).to_string()).collect::<Vec<_>>().join(",")
     }
@@ -162,7 +164,7 @@ impl Cluster {
     }
 
     /// Whether all nodes currently serve requests and reach each other. The cluster must have been ready once
-    /// before, because the first readiness check creates the table that this check writes to.
+    /// before, because the first readiness check creates the table for the test writes.
     pub fn is_whole(&self) -> bool {
         ready::is_whole(self)
     }
@@ -203,7 +205,7 @@ impl Cluster {
         self.server(node).resume()
     }
 
-    /// Cuts network links of `node`. `cut` selects which links.
+    /// Cuts the node's network links that the argument `cut` selects.
     pub fn cut(&self, node: u8, cut: &Cut) -> anyhow::Result<()> {
         cut.make(self.layout, node, self.settings.nodes)
     }
@@ -244,7 +246,7 @@ impl Cluster {
     }
 }
 
-/// Kills the cluster's servers when it is dropped.
+/// A guard whose `Drop` kills the cluster's servers.
 pub struct Guard(Cluster);
 
 impl std::ops::Deref for Guard {

@@ -1,4 +1,4 @@
-//! A minimal blocking client of the CQL protocol (version 4), for readiness probes and test setup. It
+//! A minimal blocking client of the CQL protocol (version 4), for readiness probes and test setup. The client
 //! authenticates, runs one statement at a time, and returns rows as text.
 
 use std::io::{ErrorKind, Read, Write};
@@ -9,7 +9,8 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
 
-/// The timeout for connecting and for each response. It exceeds the server's write timeout of two seconds.
+/// The timeout for connecting and for each response. This timeout is longer than the server's write timeout
+/// of two seconds.
 const TIMEOUT: Duration = Duration::from_secs(10);
 const MAX_RESPONSE_BYTES: usize = 64 << 20;
 
@@ -39,8 +40,8 @@ pub struct Client {
 
 enum Stream {
     Plain(TcpStream),
-    /// An `openssl s_client` process that handles TLS. It exits after [`TIMEOUT`], or when the client is
-    /// dropped.
+    /// An `openssl s_client` process that handles TLS. The process exits after [`TIMEOUT`], or when the
+    /// [`Client`] is dropped.
     Tls(Child),
 }
 
@@ -208,7 +209,7 @@ fn rows(bytes: &mut Bytes<'_>) -> anyhow::Result<Vec<Vec<String>>> {
         let name = bytes.string()?;
         let kind = bytes.short()?;
         // Collection types are followed by further metadata, which this client does not parse.
-        ensure!((1..0x20).contains(&kind), "column {name} has a type that a probe does not read");
+        ensure!((1..0x20).contains(&kind), "column {name} has a type that this client does not support");
         kinds.push(kind);
     }
     let count = bytes.int()?;

@@ -1,6 +1,6 @@
 //! Cuts the links between servers with nftables. All loopback connections have the same source address, so
-//! the rules identify a sender by the Unix group id of its process. Each node that is cut has its own
-//! nftables table, and no other table is changed.
+//! the rules identify a sender by the Unix group id of its process. The rules for each node's cut are in a
+//! separate nftables table. This module changes no other table.
 
 use std::fmt::Write as _;
 
@@ -20,11 +20,11 @@ pub enum Way {
     Out,
 }
 
-/// Selects the links of a node that are cut.
+/// Selects which of a node's links to cut.
 #[derive(Debug, Clone, Default, clap::Args)]
 #[group(id = "parts")]
 pub struct Cut {
-    /// Only the links with these nodes [default: all others]
+    /// Cut only the links to these nodes [default: all other nodes]
     #[arg(long, value_name = "N", value_delimiter = ',')]
     pub from: Vec<u8>,
     /// Cut only one direction
@@ -42,7 +42,8 @@ pub struct Cut {
 }
 
 impl Cut {
-    /// The nftables rules for this cut of `node`, in a cluster of `nodes` servers.
+    /// The nftables rules that cut the selected links of `node`. `nodes` is the number of servers in the
+    /// cluster.
     fn rules(&self, layout: ClusterLayout, node: u8, nodes: u8) -> String {
         let mut rules = String::new();
         let verdict = if self.refuse { "reject with tcp reset" } else { "drop" };
@@ -65,7 +66,7 @@ impl Cut {
         rules
     }
 
-    /// Applies the cut. It atomically replaces any earlier cut of this node.
+    /// Cuts the selected links. The new rules atomically replace any earlier rules for this node.
     pub fn make(&self, layout: ClusterLayout, node: u8, nodes: u8) -> anyhow::Result<()> {
         // Only root can start servers with the group ids that the rules match.
         ensure!(self.only_clients || is_root(), "cutting links between servers needs root");

@@ -1,4 +1,4 @@
-//! Runs `nft`, the command of nftables, and installs it if it is missing.
+//! Runs `nft`, the command of nftables. Installs nftables if the command is missing.
 
 use std::io::Write as _;
 use std::process::Stdio;
@@ -14,7 +14,7 @@ fn installed_path() -> Option<&'static str> {
         .find(|path| std::path::Path::new(path).is_file())
 }
 
-/// The path of `nft`. Installs it if necessary.
+/// The path of `nft`. Installs nftables if necessary.
 pub fn program() -> anyhow::Result<&'static str> {
     if installed_path().is_none() {
         apt(&["nftables"]).context("cutting links needs nftables")?;

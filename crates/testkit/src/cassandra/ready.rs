@@ -23,7 +23,7 @@ const HINTS_FLUSHED_WITHIN: Duration = Duration::from_secs(2);
 const KEYSPACE: &str = "holdfast_probe";
 
 /// Waits until a test write through each of the given nodes succeeds. If all nodes are running and no link is
-/// cut, the write must reach all replicas; otherwise a quorum is enough.
+/// cut, the write must reach all replicas. Otherwise a quorum is enough.
 pub fn wait(cluster: &Cluster, nodes: &[u8]) -> anyhow::Result<Duration> {
     let began = now();
     let mut last_progress = began;
@@ -51,8 +51,8 @@ pub fn wait(cluster: &Cluster, nodes: &[u8]) -> anyhow::Result<Duration> {
     }
 }
 
-/// Probes all nodes once. Call this only after the cluster has been ready at least once, because the probe's
-/// table must exist.
+/// Probes all nodes once. The cluster must have been ready once before, because only [`wait`] creates the
+/// probe's table.
 pub fn is_whole(cluster: &Cluster) -> bool {
     let nodes: Vec<u8> = cluster.nodes().collect();
     probe(cluster, &nodes, &mut true).is_ok()
@@ -73,8 +73,8 @@ fn listens(cluster: &Cluster, node: u8) -> bool {
     TcpStream::connect_timeout(&cluster.layout.cql(node), POLL_INTERVAL).is_ok()
 }
 
-/// Probes the nodes once. The error says what is still missing. `has_table` is set once the probe's table
-/// exists, so that later calls do not create it again.
+/// Probes the nodes once. The error says what is still missing. This function sets `has_table` when the
+/// probe's table exists, so that later calls do not create the table again.
 fn probe(cluster: &Cluster, nodes: &[u8], has_table: &mut bool) -> anyhow::Result<()> {
     let is_healthy =
         cluster.nodes().all(|node| cluster.server(node).state() == State::Running && !cluster.is_cut(node));
@@ -101,10 +101,10 @@ fn probe(cluster: &Cluster, nodes: &[u8], has_table: &mut bool) -> anyhow::Resul
     Ok(())
 }
 
-/// Checks that a node knows all other nodes, and that all of them have the same schema.
+/// Checks that a node knows all other nodes, and that the whole cluster has the same schema.
 fn check_peers(client: &mut Client, nodes: u8) -> anyhow::Result<()> {
     let others = agreeing_peers(client)?;
-    ensure!(others + 1 == usize::from(nodes), "sees {others} of {} others", nodes - 1);
+    ensure!(others + 1 == usize::from(nodes), "the server knows only {others} of its {} peers", nodes - 1);
     Ok(())
 }
 
@@ -117,7 +117,10 @@ pub fn wait_for_schema(client: &mut Client) -> anyhow::Result<()> {
 fn agreeing_peers(client: &mut Client) -> anyhow::Result<usize> {
     let own = client.run("SELECT schema_version FROM system.local", Consistency::One)?;
     let others = client.run("SELECT schema_version FROM system.peers", Consistency::One)?;
-    ensure!(others.iter().all(|other| Some(other) == own.first()), "has not reached schema agreement");
+    ensure!(
+        others.iter().all(|other| Some(other) == own.first()),
+        "the servers have different schema versions"
+    );
     Ok(others.len())
 }
 

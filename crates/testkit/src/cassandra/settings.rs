@@ -52,7 +52,8 @@ pub enum Switch {
 /// When a server syncs its commit log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum CommitLog {
-    /// Sync periodically: a crash loses nothing, but a power failure loses up to ten seconds of writes.
+    /// Sync periodically: a crash of the process loses nothing, but a power failure loses up to ten seconds
+    /// of writes.
     Periodic,
     /// Acknowledge a write only after the next sync, at most 10 ms later.
     Group,
@@ -61,9 +62,9 @@ pub enum CommitLog {
 /// Which JIT compilers a server's JVM uses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Compilers {
-    /// Only the first-tier JIT compiler: starts quickly.
+    /// Only the first-tier JIT compiler: the server starts quickly.
     First,
-    /// All JIT compilers, as in production: full speed after two to three minutes.
+    /// All JIT compilers, as in production: the server reaches full speed after two to three minutes.
     Both,
 }
 
@@ -89,7 +90,7 @@ pub struct Settings {
     /// Heap size per server; use at least 256m
     #[arg(long, default_value = "384m", value_name = "SIZE")]
     pub heap: String,
-    /// JIT compilers; the first tier alone starts sooner but runs at half speed
+    /// JIT compilers; with only the first tier, a server starts sooner but runs at half speed
     #[arg(long, value_enum, default_value = "first")]
     pub compilers: Compilers,
     /// Hinted handoff
@@ -109,7 +110,7 @@ pub struct Settings {
     pub tls: bool,
 }
 
-/// Parses saved [`Settings`], which are stored as command-line flags.
+/// The parser for the settings file, which stores [`Settings`] as command-line flags.
 #[derive(Debug, Parser)]
 struct Stored {
     #[command(flatten)]
@@ -119,7 +120,7 @@ struct Stored {
 impl Settings {
     /// The default settings, with this number of nodes and this release series.
     pub fn of(nodes: u8, version: Version) -> Self {
-        let mut settings = Self::parse(std::iter::empty::<&str>()).expect("each flag has a default");
+        let mut settings = Self::parse(std::iter::empty::<&str>()).expect("each flag must have a default");
         settings.nodes = nodes;
         settings.version = version;
         settings
@@ -184,7 +185,7 @@ impl ClusterLayout {
         (Ipv4Addr::LOCALHOST, JMX + u16::from(self.number(node))).into()
     }
 
-    /// The group id of a node's process, by which firewall rules identify its packets.
+    /// The group id of a node's process. Firewall rules identify the node's packets by this id.
     pub fn group(self, node: u8) -> u32 {
         GROUP + u32::from(self.number(node))
     }
@@ -203,7 +204,7 @@ impl ClusterLayout {
         self.folder().join("settings")
     }
 
-    /// The settings with which the cluster was last started; `None` if it was never started.
+    /// The settings with which the cluster was last started; `None` if the cluster was never started.
     pub fn stored(self) -> anyhow::Result<Option<Settings>> {
         let Ok(text) = std::fs::read_to_string(self.file()) else { return Ok(None) };
         let settings = Settings::parse(text.split_whitespace());

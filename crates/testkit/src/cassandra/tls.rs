@@ -1,4 +1,5 @@
-//! Generates a self-signed certificate for a local Cassandra cluster with TLS, in the cluster's folder.
+//! Generates a self-signed TLS certificate for a local Cassandra cluster. The files are stored in the
+//! cluster's folder.
 
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -7,7 +8,7 @@ use anyhow::{Context as _, ensure};
 
 use super::settings::ClusterLayout;
 
-/// The keystore's password. Java requires one, but it is no secret.
+/// The keystore's password. Java requires a password, but the value is not secret.
 const PASSWORD: &str = "holdfast-dev";
 
 /// The PEM certificate that clients must trust.
@@ -19,7 +20,8 @@ fn keystore(layout: ClusterLayout) -> PathBuf {
     layout.folder().join("tls").join("server.p12")
 }
 
-/// Generates the key and a certificate for all addresses of the cluster, unless they exist.
+/// Generates the key and a certificate for all addresses of the cluster. Does nothing if the certificate
+/// exists.
 pub fn ensure(layout: ClusterLayout) -> anyhow::Result<()> {
     if certificate(layout).is_file() {
         return Ok(());

@@ -1,4 +1,5 @@
-//! Generates an admin's API key for a local cluster. The key is saved in plain text, so it is only for tests.
+//! Generates an admin's API key for a local cluster. The key is saved in plain text, so use such keys only in
+//! tests.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -19,6 +20,6 @@ pub fn generate(binary: &Path) -> anyhow::Result<(String, String)> {
     let made = Command::new(binary).arg("hash-key").output().context("holdfast hash-key cannot be run")?;
     ensure!(made.status.success(), "holdfast hash-key failed ({})", made.status);
     let made = String::from_utf8(made.stdout)?;
-    let (key, hash) = made.trim().split_once('\n').context("a key and its hash")?;
+    let (key, hash) = made.trim().split_once('\n').context("expected a key and its hash on two lines")?;
     Ok((key.trim().to_owned(), hash.trim().to_owned()))
 }

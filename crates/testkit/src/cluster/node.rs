@@ -1,4 +1,4 @@
-//! Controls the process of one node or edge of a local cluster. Each has its own folder.
+//! Controls the process of one node or edge of a local cluster. Each process has its own folder.
 
 use std::io::ErrorKind;
 use std::path::PathBuf;
@@ -15,22 +15,24 @@ use crate::process::{Process, State};
 use crate::sites;
 use crate::wait::Wait;
 
-/// The log level of the nodes. It is the product's default, so that drills see the same log as operators.
+/// The log level of the nodes. The level matches the product's default, so that drills see the same log as
+/// operators.
 const LEVEL: &str = "info";
 /// How long a graceful stop may take: slightly longer than the node's own shutdown deadline.
 const STOP_TIMEOUT: Duration = Duration::from_secs(70);
 /// How long SIGKILL, SIGSTOP or SIGCONT may take to have its effect.
 const SIGNAL_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The secret with which the edges of a local cluster authenticate. It is public, and only for tests.
+/// The secret with which the edges of a local cluster authenticate. The value is public, so use it only in
+/// tests.
 const EDGE_SECRET: &str = "edges of a cluster of this machine alone";
 
 /// A handle to a node or an edge, which may or may not be running.
 #[derive(Debug, Clone, Copy)]
 pub struct Node<'a> {
-    /// The plan of its cluster.
+    /// The description of the node's cluster.
     pub plan: &'a Plan,
-    /// Its number and ports.
+    /// The node's number and ports.
     pub slot: NodeSlot,
 }
 
@@ -39,12 +41,12 @@ impl Node<'_> {
         self.plan.folder.join(self.slot.name())
     }
 
-    /// Its data directory.
+    /// The node's data directory.
     pub fn data(self) -> PathBuf {
         self.folder().join("data")
     }
 
-    /// The path of its log.
+    /// The path of the node's log.
     pub fn log(self) -> PathBuf {
         self.folder().join("node.log")
     }
@@ -57,12 +59,12 @@ impl Node<'_> {
         Process::kept(&self.pid_file())
     }
 
-    /// The state of its process.
+    /// The state of the node's process.
     pub fn state(self) -> State {
         self.process().map_or(State::Gone, Process::state)
     }
 
-    /// Its process id and resident memory in MiB, while it runs.
+    /// The node's process id, and its resident memory in MiB; `None` if the process is gone.
     pub fn about(self) -> Option<(u32, u64)> {
         let process = self.process().filter(|process| process.state() != State::Gone)?;
         Some((process.pid, process.memory()?))
@@ -78,7 +80,7 @@ impl Node<'_> {
         self.raft().exists()
     }
 
-    /// Its Raft directory.
+    /// The node's Raft directory.
     pub fn raft(self) -> PathBuf {
         self.data().join("raft")
     }
@@ -89,14 +91,14 @@ impl Node<'_> {
         std::fs::remove_dir_all(&folder).with_context(|| format!("cannot remove {}", folder.display()))
     }
 
-    /// Reads its readiness and metrics.
+    /// Reads the node's readiness and metrics.
     pub fn snapshot(self) -> anyhow::Result<Snapshot> {
         Snapshot::at(self.slot.ops())
     }
 
-    /// Starts the process unless it is running. If `founds` is true, the node may bootstrap the cluster;
-    /// otherwise it joins through the other nodes. If `ours` is true, the process is killed when the calling
-    /// thread ends.
+    /// Starts the process unless it is running. If `founds` is true, the node may bootstrap the cluster.
+    /// Otherwise the node joins through the other nodes. If `ours` is true, the process is killed when the
+    /// calling thread ends.
     pub fn start(self, founds: bool, ours: bool) -> anyhow::Result<()> {
         if self.state() != State::Gone {
             return Ok(());
@@ -172,11 +174,12 @@ impl Node<'_> {
         self.gone_within(STOP_TIMEOUT)
     }
 
-    /// Sends SIGTERM without waiting. Call it only once, because a second signal forces an immediate exit.
+    /// Sends SIGTERM without waiting. Call this method only once, because a second signal forces an immediate
+    /// exit.
     pub fn ask_to_end(self) -> anyhow::Result<()> {
         let Some(process) = self.process() else { return Ok(()) };
         process.signal("TERM")?;
-        // A frozen process handles the signal only after it is resumed.
+        // A frozen process handles the signal only after the process is resumed.
         process.signal("CONT")
     }
 
@@ -225,7 +228,8 @@ impl Node<'_> {
         std::fs::remove_dir_all(&folder).with_context(|| format!("cannot remove {}", folder.display()))
     }
 
-    /// The last errors and non-JSON lines in the node's log. If the log has neither, returns its last lines.
+    /// The last errors and non-JSON lines in the node's log. If the log has neither, returns the log's last
+    /// lines.
     pub fn log_excerpt(self) -> String {
         let text = String::from_utf8_lossy(&std::fs::read(self.log()).unwrap_or_default()).into_owned();
         let last = |lines: Vec<&str>| lines[lines.len().saturating_sub(6)..].join("\n");

@@ -1,4 +1,5 @@
-//! The description of a local cluster, which is saved between commands: its store, its nodes and their ports.
+//! A plan describes a local cluster: the store, the nodes and their ports. The plan is saved between
+//! commands.
 
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
@@ -9,16 +10,17 @@ use serde_json::{Value, json};
 use super::store::Store;
 use crate::{sites, step};
 
-/// The first port that is tried. It is below the ephemeral range, so the kernel does not give a stopped
-/// node's port to an outgoing connection.
+/// The first port that is tried. This port is below the ephemeral range, so the kernel does not give a
+/// stopped node's port to an outgoing connection.
 const FIRST_PORT: u16 = 18_000;
 /// The distance between the first ports of two nodes.
 const STRIDE: u16 = 10;
-/// The size of a block, which is the range of consecutive ports that one cluster uses.
+/// The number of ports in a block. A block is the range of consecutive ports that one cluster uses.
 const BLOCK: u16 = 200;
-/// How many blocks of ports are tried in the search for a free one.
+/// How many blocks of ports are tried in the search for a free block.
 const BLOCKS: u16 = 20;
-/// The base of the nodes' Unix group ids. It is above the ids that users and the Cassandra servers have.
+/// The base of the nodes' Unix group ids. The base is above the group ids of users and of the Cassandra
+/// servers.
 const GROUP: u32 = 1_000_000;
 /// The number of Raft voters in a cluster of five or more nodes. Smaller clusters use three voters.
 const MAX_VOTERS: usize = 5;
@@ -41,7 +43,7 @@ pub enum Role {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct NodeSlot {
     pub role: Role,
-    /// Counted from 1.
+    /// The number of the node or edge, starting at 1.
     pub number: u8,
     /// The site whose network namespace the process runs in.
     pub site: Option<u8>,
@@ -79,7 +81,7 @@ impl NodeSlot {
         GROUP + u32::from(self.port)
     }
 
-    /// Its name, such as `n1` for a node or `e1` for an edge.
+    /// The name of the process, such as `n1` for a node or `e1` for an edge.
     pub fn name(self) -> String {
         match self.role {
             Role::Node => format!("n{}", self.number),
@@ -114,10 +116,10 @@ pub struct Plan {
     pub edges: Vec<NodeSlot>,
     /// Whether each node has its own group id, so that its links can be cut.
     pub apart: bool,
-    /// Additional environment variables of the nodes. They are not saved with the plan.
+    /// Additional environment variables of the nodes. This field is not saved with the plan.
     pub variables: Vec<(&'static str, String)>,
-    /// The `--sample-data` options that the first node gets instead of `center`. They are not saved with the
-    /// plan.
+    /// The `--sample-data` options that the first node gets instead of `center`. This field is not saved with
+    /// the plan.
     pub sample: Vec<String>,
     /// The first port of the cluster's block of ports.
     first_port: u16,
@@ -214,7 +216,7 @@ impl Plan {
             .with_context(|| format!("cannot write {}", file.display()))
     }
 
-    /// Loads the plan that was saved in a folder, if there is one.
+    /// Loads the plan that was saved in a folder. Returns `None` if the folder has no plan.
     pub fn kept(folder: &Path) -> anyhow::Result<Option<Self>> {
         let file = Self::file(folder);
         let Ok(text) = std::fs::read_to_string(&file) else { return Ok(None) };

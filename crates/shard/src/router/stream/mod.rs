@@ -1,6 +1,7 @@
-//! The stream from one connection to one session or agent. The stream keeps each request until it is
-//! answered. When the owner changes, the stream resends the pending requests in order, before any newer
-//! request. An established subscription ends instead, and the connection must subscribe again.
+//! The stream from one connection to one session or agent. The stream keeps each request until the response
+//! arrives. When the owner changes, the stream resends the pending requests in order, before any newer
+//! request. An established subscription does not survive a change of owner, so the connection must subscribe
+//! again.
 
 mod way;
 
@@ -50,7 +51,7 @@ pub(super) struct SessionStream {
 #[derive(Default)]
 struct State {
     unanswered: VecDeque<Unanswered>,
-    /// The pending attach.
+    /// The pending attach request, which subscribes the connection to the journal's events.
     attaching: Option<Attaching>,
     /// Whether the connection is subscribed.
     attached: bool,
@@ -81,9 +82,9 @@ enum Route {
     Idle,
     /// The owner is being looked up.
     Seeking,
-    /// To a local worker.
+    /// The route leads to a local worker.
     Here(Arc<StreamReplies>),
-    /// To another node.
+    /// The route leads to another node.
     There(Up),
 }
 
@@ -92,9 +93,9 @@ struct Up {
     node: Arc<str>,
     token: u128,
     next: u64,
-    /// Notified when the route must be closed, because it failed or the stream is finished.
+    /// Notified when the route must be closed, because the route has failed or the stream is finished.
     over: Arc<Notify>,
-    /// Notified when a request is sent while no other is pending.
+    /// Notified when a request is sent while no other request is pending.
     asked: Arc<Notify>,
 }
 
@@ -224,7 +225,7 @@ impl SessionStream {
         if state.attaching.is_some() && !self.send_attach(state) {
             return false;
         }
-        // Index from the back, because `send_one` removes a rejected request, which shifts the later ones.
+        // Index from the back, because the later requests shift when `send_one` removes a rejected request.
         (1..=state.unanswered.len()).rev().all(|unsent| self.send_one(state, state.unanswered.len() - unsent))
     }
 
@@ -268,8 +269,8 @@ impl SessionStream {
         let Some(attaching) = &state.attaching else { return true };
         let from = attaching.from;
         match &state.route {
-            // The worker has ended, but the ownership map does not show that yet. Report the route as failed,
-            // because retrying the attach without a pause would be a busy loop.
+            // The worker has ended, but the ownership map still names this node as the owner. Report the
+            // route as failed, because retrying the attach request without a pause would be a busy loop.
             Route::Here(_) if !self.search.local_shards.is_here(self.shard) => false,
             Route::Here(replies) => {
                 let stream = self.clone();
@@ -328,8 +329,8 @@ impl SessionStream {
         self.finish();
     }
 
-    /// Retries an attach if the owner has fewer events than the connection has already seen. Such an owner
-    /// may have been evicted without knowing it yet. Returns whether a retry was scheduled.
+    /// Retries an attach request if the owner has fewer events than the connection has already seen. Such an
+    /// owner may have been evicted and not have noticed yet. Returns whether a retry was scheduled.
     fn is_stale(self: &Arc<Self>, result: &Result<Seq, RequestError>) -> bool {
         if !matches!(result, Err(RequestError::Refused(Refusal::Stale { .. }))) {
             return false;
@@ -361,7 +362,7 @@ impl SessionStream {
             let Some(attaching) = state.attaching.take() else { return };
             state.attached = result.is_ok();
             // A failed send means that the connection has closed. No cleanup is needed here, because the
-            // owner finds the connection's mailbox closed.
+            // owner will notice that the connection's mailbox is closed.
             let _ = attaching.reply.send(result);
         }
         self.finish();

@@ -1,5 +1,5 @@
-//! Manages a stream's route: finds the owner on this node or another, sends everything that is pending, and
-//! receives responses until the route ends. It keeps retrying while anything is left to send.
+//! Manages a stream's route: finds the local or remote owner, sends everything that is pending, and receives
+//! responses until the route ends. The stream looks for a new route as long as anything is left to send.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -32,7 +32,8 @@ impl SessionStream {
             return false;
         }
         let there = matches!(std::mem::replace(&mut state.route, Route::Seeking), Route::There(_));
-        // Tell the subscriber that a remote stream has ended. A local worker notifies its subscribers itself.
+        // Tell the subscriber that a remote stream has ended. On a local route, the worker sends that
+        // notification.
         if std::mem::take(&mut state.attached) && there {
             self.to.put(match &self.of {
                 Target::Session(session) => Delivery::Ended { session: *session, resume: true },
@@ -42,7 +43,7 @@ impl SessionStream {
         true
     }
 
-    /// Looks for the owner until it is reached, or nothing is left to send.
+    /// Tries to reach the owner until an attempt succeeds or nothing is left to send.
     pub(super) async fn find_owner(self: Arc<Self>) {
         for tries in 0_u32.. {
             if !self.still_wanted() {
@@ -70,7 +71,7 @@ impl SessionStream {
         }
     }
 
-    /// Fails expired requests, and returns whether anything is left to send.
+    /// Responds to expired requests with an error, and returns whether anything is left to send.
     fn still_wanted(&self) -> bool {
         self.fail_expired();
         let wanted = {
@@ -111,8 +112,8 @@ impl SessionStream {
         Some((down, token))
     }
 
-    /// Sends everything that is pending to a remote owner, and receives until the route ends. Returns whether
-    /// the route was established.
+    /// Sends all pending requests to a remote owner, and receives frames until the route ends. Returns
+    /// whether the route was established.
     async fn use_remote(
         self: &Arc<Self>,
         node: Arc<str>,
@@ -160,9 +161,9 @@ impl SessionStream {
         route_number != 0 && self.drop_route(route_number)
     }
 
-    /// Completes when a timeout may have expired: the timeout for opening the route, or that of the oldest
-    /// request. While no request is pending, it waits for `asked` instead of setting a timer, because most
-    /// subscribers never send a request.
+    /// Completes when a timeout may have expired: the timeout for opening the route, or the oldest request's
+    /// timeout. Most subscribers never send a request, so an idle stream sets no timer and waits for a
+    /// notification on `asked`.
     async fn until_late(&self, is_open: bool, asked: &Notify) {
         let runtime = &self.search.runtime;
         if !is_open {
@@ -204,8 +205,8 @@ impl SessionStream {
         }
     }
 
-    /// The session to which incoming events belong. For an agent's stream, which has no session, this returns
-    /// a placeholder.
+    /// The session to which incoming events belong. For an agent's stream, which has no session, the result
+    /// is a placeholder.
     fn session(&self) -> SessionId {
         match &self.of {
             Target::Session(session) => *session,

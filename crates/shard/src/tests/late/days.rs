@@ -1,5 +1,6 @@
 //! Tests of an agent's days across a takeover. An agent has one journal per day. A day that has ended must be
-//! removed from the shard's list of active journals, and its reservations must carry over to the next day.
+//! removed from the shard's list of active journals (the active list). That day's reservations must carry
+//! over to the next day.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -32,8 +33,8 @@ fn shard() -> u16 {
     place::shard_of_agent(&ann(), SHARDS)
 }
 
-/// Runs a node on which the agent signs in and out, and a session starts. Then writes the ended day's row to
-/// the active list again, as if the delete of that row had been lost.
+/// Starts a node, creates a session, and signs the agent in and out. Then writes the ended day's row to the
+/// active list again, as if the delete of that row had been lost.
 fn leave_ended_day_listed(clock: &Arc<Clock>, disk: &Disk, live_session: SessionId) {
     live(async {
         let node = Node::start(disk, clock).await.unwrap();
@@ -66,7 +67,7 @@ fn an_ended_day_is_unlisted_even_if_a_request_arrives_first() {
     let order = vec![
         // Day 0 is not a real day: its record stores the number of the agent's current day. Delay the read of
         // the active list until the agent's request reads that record. The new owner then finds day 1 on the
-        // list while it is opening day 2.
+        // list while day 2 is being opened.
         (reads_list(shard()), reads(Table::RecordHeads, &day(0), 1)),
         (reads(Table::Heads, &day(2), 1), reads(Table::Heads, &live_session, 1)),
     ];
@@ -97,7 +98,7 @@ fn a_sign_in_at_the_end_of_a_day_starts_the_next_one() {
         let ask = |id: &str, act| node.router.ask_agent(ann(), MessageId(id.into()), act);
         let sign_in = |device: &str| AgentAct::SignIn { device: device.into(), capacity: 2, queues: vec![] };
         ask("first", sign_in("laptop")).await.unwrap();
-        // All three arrive before the sign-out, which ends the day, is stored.
+        // The sign-out ends the day. All three requests arrive before the sign-out is stored.
         let requests = [
             ask("out", AgentAct::SignOut { device: "laptop".into() }),
             ask("second", sign_in("phone")),
@@ -159,7 +160,7 @@ fn reservations_carry_over_if_only_the_next_days_list_row_was_stored() {
     let disk = Disk::new();
     let [nobody] = sessions(shard());
     left_behind(&clock, &disk, vec![ended_in_a_chat(), row(shard(), &day(2))]);
-    // The agent's request arrives while the new owner is reading day 2, which it found on the active list.
+    // The new owner finds day 2 on the active list. The agent's request arrives while that day is being read.
     let order =
         vec![(reads(Table::Records, &day(2), 1), reads(Table::Heads, &JournalId::Session(nobody), 1))];
     live(async {
@@ -168,6 +169,6 @@ fn reservations_carry_over_if_only_the_next_days_list_row_was_stored() {
         let asks = async { node.say(&customer(), nobody, ("m", None, "hello?")).await };
         let (agent, refused) = join(node.agent("ann"), asks).await;
         assert!(matches!(refused, Err(RequestError::Refused(_))), "{refused:?}");
-        assert!(agent.held.contains_key(&RESERVATION), "the agent holds {:?}", agent.held);
+        assert!(agent.held.contains_key(&RESERVATION), "expected the reservation among {:?}", agent.held);
     });
 }

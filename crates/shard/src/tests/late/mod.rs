@@ -1,6 +1,6 @@
-//! Tests with a store whose operations are delayed, reordered or fail once. Ended journals must be removed
-//! from the shard's list of active journals (the active list), dormant ones must wake on time, and agents
-//! must not lose their reservations.
+//! Tests with a store that delays or reorders operations, or makes an operation fail once. Ended journals
+//! must be removed from the shard's list of active journals (the active list), dormant journals must wake on
+//! time, and agents must not lose their reservations.
 
 mod days;
 mod feed;
@@ -31,8 +31,8 @@ fn sessions<const N: usize>(shard: u16) -> [SessionId; N] {
     [(); N].map(|()| ids.next().unwrap())
 }
 
-/// Builds an active-list row for a journal, as if the first node that ran on this disk had written it. The
-/// row sorts after all rows that this node really wrote.
+/// Builds an active-list row for a journal, as if the first node that ran on this disk had written the row.
+/// The row sorts after all rows that the first node really wrote.
 fn row(shard: u16, id: &JournalId) -> Mutation {
     let place = ListPosition { epoch: Epoch::new(1, 1), k: 9_000 };
     list(shard, id, (place, stamp(place.epoch, place.k)))
@@ -74,8 +74,8 @@ fn one_lives_one_ended(
     [lives, ended]
 }
 
-/// Starts the next owner, whose store operations happen in the given `order`. Sends it a request for the
-/// ended session, and waits until that session has left the active list.
+/// Starts the next owner, whose store operations happen in the given `order`. Sends that owner a request for
+/// the ended session, and waits until that session has left the active list.
 fn is_forgotten(clock: &Arc<Clock>, disk: &Disk, [lives, ended]: [SessionId; 2], order: Vec<(Nth, Nth)>) {
     live(async {
         let (node, _) = next_owner(clock, disk, Faults { order, ..Faults::default() }).await;
@@ -107,8 +107,9 @@ fn a_journal_that_is_removed_during_recovery_is_unlisted() {
     let ids = one_lives_one_ended(&clock, &disk, |id| vec![row(0, id), claim::birth(id, Epoch::new(1, 1))]);
     let ended = JournalId::Session(ids[1]);
     let order = vec![
-        // The node starts to remove the ended session's journal before it reads the active list. It finishes
-        // while recovery, which found the session on that list, is opening the journal.
+        // The node starts to remove the ended session's journal, and only then reads the active list.
+        // Recovery finds the session on that list. The removal finishes while recovery is opening the
+        // journal.
         (reads_list(0), wrote(Table::Records, &ended, 1)),
         (wrote(Table::Heads, &ended, 1), reads(Table::Heads, &ended, 2)),
         (reads(Table::Records, &ended, 2), wrote(Table::Heads, &ended, 1)),
@@ -142,8 +143,9 @@ fn the_previous_owners_list_row_is_kept_until_the_new_row_is_stored() {
     live(async {
         let [id, fifth] = [lives, others[4]].map(JournalId::Session);
         let claim = wrote(Table::Heads, &id, 1);
-        // Block the write of the claim forever, by making it wait for its own completion. Delay the read of
-        // the active list until the fifth of the `others` is stored, by which time the claim has been sent.
+        // Make the write of the claim wait for its own completion, so that the claim is never stored. Delay
+        // the read of the active list until the fifth session in `others` is stored. By then, the claim has
+        // been sent.
         let order = vec![(claim.clone(), claim), (reads_list(0), wrote(Table::Heads, &fifth, 1))];
         let (node, _) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
         let who = customer();

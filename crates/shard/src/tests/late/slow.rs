@@ -1,4 +1,5 @@
-//! An in-memory store whose operations can be made to wait for others, or to fail once.
+//! An in-memory store in which a test can make one operation wait for another, or make an operation fail
+//! once.
 
 use std::sync::Arc;
 
@@ -19,9 +20,9 @@ use crate::tests::harness::{Clock, Node, SHARDS};
 pub enum Step {
     /// A read starts.
     Reads(Table, Bytes),
-    /// A delete of single rows starts.
+    /// The deletion of individual rows starts.
     Deletes(Table, Bytes),
-    /// A put, or the delete of a whole partition, completes.
+    /// The write of a row, or the deletion of a whole partition, completes.
     Wrote(Table, Bytes),
 }
 
@@ -31,7 +32,7 @@ pub type Nth = (Step, usize);
 /// The faults to inject.
 #[derive(Default)]
 pub struct Faults {
-    /// In each pair, the first step waits until the second has happened.
+    /// In each pair, the first step waits until the second step has happened.
     pub order: Vec<(Nth, Nth)>,
     /// The steps that fail.
     pub fails: Vec<Nth>,

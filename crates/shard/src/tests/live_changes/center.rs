@@ -26,14 +26,14 @@ async fn soon(mut is_so: impl AsyncFnMut() -> bool) {
 async fn apply(node: &Node, change: impl FnOnce(String) -> String) {
     let version = node.router.center().version;
     let text = change(center());
-    node.router.apply_center(version, text).await.expect("the configuration is applied");
+    node.router.apply_center(version, text).await.expect("the configuration must be accepted");
 }
 
 async fn has(node: &Node, id: SessionId, what: impl Fn(&Event) -> bool) -> bool {
     node.all(id).await.unwrap().iter().any(|event| what(event))
 }
 
-/// Adds the queue `billing`, and a service that uses it.
+/// Adds the queue `billing`, and a service that uses that queue.
 fn with_billing(text: String) -> String {
     text + "[queue.billing]\nunit = \"demo\"\npriority = 4\n[service.bills]\nunit = \"demo\"\nqueue = \"billing\"\n"
 }
@@ -46,14 +46,14 @@ fn a_signed_in_agent_gets_the_new_capacity_and_queues() {
         node.serve("ann", session(1)).await;
         apply(&node, |text| {
             let ann = "[agent.ann]\nnick = \"ann\"\nunits = [\"demo\"]\nroles = [\"agent\"]\nqueues = [";
-            let (before, after) = text.split_once(ann).expect("ann is configured");
+            let (before, after) = text.split_once(ann).expect("the configuration must contain ann");
             let after =
                 after.replacen("\"support\"", "\"billing\"", 1).replacen("capacity = 2", "capacity = 5", 1);
             with_billing(format!("{before}{ann}{after}"))
         })
         .await;
         soon(async || node.agent("ann").await.capacity == 5).await;
-        assert_eq!(node.agent("ann").await.held.len(), 1, "ann keeps her current chat");
+        assert_eq!(node.agent("ann").await.held.len(), 1, "ann must keep her current chat");
         accepted(&node.create(session(2)).await);
         apply(&node, |text| with_billing(text).replace("queue = \"support\"", "queue = \"billing\"")).await;
         let billing =
@@ -63,7 +63,7 @@ fn a_signed_in_agent_gets_the_new_capacity_and_queues() {
 }
 
 #[test]
-fn sign_out_or_removal_requeues_at_the_original_position() {
+fn a_chat_keeps_its_queue_position_when_its_agent_signs_out_or_is_removed() {
     live(async {
         let node = Node::start(&Disk::new(), &Clock::new()).await.unwrap();
         let id = session(1);
@@ -71,10 +71,10 @@ fn sign_out_or_removal_requeues_at_the_original_position() {
         node.serve("ann", id).await;
         let out = AgentAct::SignOut { device: "d".into() };
         node.router.ask_agent(AgentId("ann".into()), MessageId("out".into()), out).await.unwrap();
-        tokio::time::timeout(SOON, node.serve("ben", id)).await.expect("the next agent gets the chat");
+        tokio::time::timeout(SOON, node.serve("ben", id)).await.expect("the next agent must get the chat");
         accepted(&node.say(&staff("ben"), id, ("hi", None, "Ben here")).await);
         apply(&node, |text| text.replace("[agent.ben]", "[agent.bill]")).await;
-        tokio::time::timeout(SOON, node.serve("sue", id)).await.expect("the next agent gets the chat");
+        tokio::time::timeout(SOON, node.serve("sue", id)).await.expect("the next agent must get the chat");
         let events = node.all(id).await.unwrap();
         let since = events.iter().filter_map(|event| match &event.what {
             EventKind::Queued { since, .. } => Some(*since),
@@ -83,7 +83,7 @@ fn sign_out_or_removal_requeues_at_the_original_position() {
         let since: Vec<_> = since.collect();
         assert!(
             since.len() == 3 && since.iter().all(|at| *at == since[0]),
-            "the queue position is kept: {since:?}"
+            "the chat must keep its queue position: {since:?}"
         );
     });
 }
@@ -109,7 +109,7 @@ fn an_open_conversation_uses_the_new_timers_texts_and_codes() {
         let says = |event: &Event| matches!(&event.what, EventKind::Message { text, .. } if text == "Hello?");
         tokio::time::timeout(SOON * 3, async { until_event(&node, id, says).await })
             .await
-            .expect("the new idle timer fires");
+            .expect("the new idle timer must fire");
         let file = |code: &str| Act::Disposition { code: code.into() };
         assert!(node.ask(&staff("ann"), id, ("f1", None, file("odd"))).await.is_err());
         accepted(&node.ask(&auditor(), id, ("f2", None, file("sold"))).await);

@@ -88,7 +88,10 @@ async fn jump_clock(by: i64) {
     let at = |is: fn(&EventKind) -> bool| events.iter().find(|event| is(&event.what)).unwrap().at;
     let lasted = at(|what| matches!(what, EventKind::OfferEnded { .. }))
         .since(at(|what| matches!(what, EventKind::Offered { .. })));
-    assert!((900..2_500).contains(&lasted), "an offer of a second lasted {lasted} ms");
+    assert!(
+        (900..2_500).contains(&lasted),
+        "expected the offer to last one second, but it lasted {lasted} ms"
+    );
 }
 
 #[test]
@@ -131,7 +134,7 @@ fn timers_keep_running_in_a_session_created_under_a_fast_clock() {
         let new = session(2);
         accepted(&node.create(new).await);
         let began = node.all(new).await.unwrap()[0].at;
-        assert!(began < before, "a new session uses the corrected time");
+        assert!(began < before, "a new session must use the corrected time");
     });
 }
 
@@ -160,7 +163,7 @@ fn a_conversation_adopts_the_corrected_time_with_its_next_message() {
 }
 
 /// A clock that was an hour slow is corrected before the agent's first reply. The conversation must not adopt
-/// the corrected time yet, because that reply would then be an hour overdue.
+/// the corrected time yet, because the agent's reply would then be an hour overdue.
 #[test]
 fn a_corrected_clock_does_not_remove_an_agent_who_has_yet_to_reply() {
     live(async {

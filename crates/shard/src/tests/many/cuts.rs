@@ -9,12 +9,12 @@ use super::{Acked, even, fleet, node, play, talk_everywhere};
 const SESSIONS: u64 = 12;
 
 /// Milliseconds until a node has detected that the store does not respond, and has asked the other nodes
-/// whether it responds to them.
+/// whether they can reach the store.
 const fn detection_time() -> u64 {
     limits::IDLE_LOOK_MS + limits::STORE_SILENT + limits::STORE_ASKED
 }
 
-/// Makes the store hang for all nodes, and then lets it respond to the first node only.
+/// Makes the store hang for all nodes, and then reconnects only the first node.
 async fn recover_for_first_node(members: &[Member]) {
     members.iter().for_each(|member| member.store_link().cut(true));
     members[0].pass(2 * detection_time()).await;
@@ -35,7 +35,7 @@ fn an_owner_cut_off_from_the_store_gives_up_its_shards() {
             members[1].store_link().cut(true);
             fleet.until(|shares| shares.get("a") == Some(&16)).await;
             acked.grows_by(200).await;
-            assert!(!*members[1].isolated().borrow(), "b reaches its peers, so it is not isolated");
+            assert!(!*members[1].isolated().borrow(), "b reaches its peers and must not be isolated");
             members[1].store_link().cut(false);
         };
         talk_everywhere(&members, &store, &sessions, 60, &acked, cutting).await;
@@ -51,8 +51,8 @@ fn nodes_keep_their_shards_when_the_store_is_down_for_all_of_them() {
         accepted(&node(&members[0], &store).create(session(1)).await);
         members.iter().for_each(|member| member.store_link().cut(true));
         members[0].pass(2 * detection_time()).await;
-        assert_eq!(fleet.shares().len(), 2, "both keep their shards");
-        assert_eq!(fleet.lives(), 2, "no new incarnation started");
+        assert_eq!(fleet.shares().len(), 2, "both nodes must keep their shards");
+        assert_eq!(fleet.lives(), 2, "expected no new incarnation");
         members.iter().for_each(|member| member.store_link().cut(false));
         accepted(&node(&members[1], &store).create(session(2)).await);
     });
@@ -83,7 +83,7 @@ fn a_node_that_reconnects_to_the_store_slightly_later_keeps_its_incarnation() {
         accepted(&node(&members[0], &store).create(session(1)).await);
         recover_for_first_node(&members).await;
         members[0].pass(detection_time()).await;
-        assert_eq!((fleet.shares().len(), fleet.lives()), (2, 2), "b gets time to reconnect");
+        assert_eq!((fleet.shares().len(), fleet.lives()), (2, 2), "b must get time to reconnect");
         members[1].store_link().cut(false);
         members[0].pass(2 * detection_time()).await;
         assert_eq!((fleet.shares().len(), fleet.lives()), (2, 2));
@@ -112,7 +112,7 @@ fn an_evicted_node_rejoins_only_when_the_store_responds() {
         members[0].pass(3 * detection_time()).await;
         members[1].store_link().cut(false);
         fleet.until(|shares| shares.len() == 2 && even(shares)).await;
-        assert_eq!(fleet.lives(), 3, "b rejoins only once, after the store responds to it again");
+        assert_eq!(fleet.lives(), 3, "b must rejoin only once, after it reaches the store again");
     });
 }
 
@@ -123,9 +123,9 @@ fn an_evicted_node_without_peers_is_isolated_until_it_rejoins() {
         let mut isolated = members[1].isolated();
         members[1].cut(true);
         fleet.depose("b");
-        isolated.wait_for(|isolated| *isolated).await.expect("the node is running");
+        isolated.wait_for(|isolated| *isolated).await.expect("the node must be running");
         members[1].cut(false);
-        isolated.wait_for(|isolated| !isolated).await.expect("the node is running");
+        isolated.wait_for(|isolated| !isolated).await.expect("the node must be running");
         fleet.until(|shares| shares.len() == 2 && even(shares)).await;
         assert!(!*members[0].isolated().borrow());
     });

@@ -31,7 +31,7 @@ fn owned_by(fleet: &Fleet, name: &str) -> SessionId {
     let is = |id: &SessionId| {
         fleet.owner(place::shard_of_session(*id, super::fleet::SHARDS)).as_deref() == Some(name)
     };
-    (0..).map(session).find(is).expect("the node owns a session")
+    (0..).map(session).find(is).expect("the node must own a session")
 }
 
 fn asked(by: Actor, id: &str, act: Act) -> ActRequest {
@@ -51,15 +51,15 @@ async fn ask(
     edge.router.ask(who.clone(), id, asked(who.by, name, act)).await
 }
 
-/// Forwards a session's messages to `shown`, and attaches again whenever the stream ends.
+/// Forwards a session's messages to the channel `shown`, and attaches again whenever the stream ends.
 async fn follow(edge: &Edge, id: SessionId, shown: mpsc::Sender<String>) {
     let (mailbox, mut inbox) = Mailbox::open(1024);
     let mut last = Seq(0);
-    edge.router.attach(customer(), id, last, mailbox.clone()).await.expect("the session exists");
+    edge.router.attach(customer(), id, last, mailbox.clone()).await.expect("the session must exist");
     while let Some(delivery) = inbox.recv().await {
         match delivery {
             Delivery::Event { event, .. } => {
-                assert!(event.seq > last, "events are in order and unique");
+                assert!(event.seq > last, "events must be in order and unique");
                 last = event.seq;
                 if let (EventKind::Message { text, .. }, Some(_)) = (&event.what, &event.id)
                     && shown.send(text.clone()).await.is_err()
@@ -84,8 +84,8 @@ fn an_edges_customer_is_unaffected_by_node_failures() {
         accepted(&ask(&edge, customer(), id, ("create", birth())).await);
         let (shown, mut seen) = mpsc::channel(64);
         let talk = async {
-            // Kill the session's owner, and later a second node. Each time, the edge also loses the feed of
-            // cluster state that it received from that node.
+            // Kill the session's owner, and later a second node. Each time, the edge also stops receiving the
+            // cluster's state from the killed node.
             for number in 0..30 {
                 if let Some(member) = [(10, 2), (20, 1)]
                     .iter()
@@ -97,23 +97,23 @@ fn an_edges_customer_is_unaffected_by_node_failures() {
                 }
                 let text = format!("m{number}");
                 accepted(&ask(&edge, customer(), id, (&text, text_message(&text))).await);
-                assert_eq!(seen.recv().await, Some(text), "delivered in order");
+                assert_eq!(seen.recv().await, Some(text), "messages must arrive in order");
             }
         };
         tokio::select! {
             () = talk => {}
             () = follow(&edge, id, shown) => panic!("the follower ended early"),
         }
-        assert!(!*edge.edge_view.isolated().borrow(), "the edge still reaches one node");
+        assert!(!*edge.edge_view.isolated().borrow(), "the edge must still reach one node");
         let all = node(&members[0], &store).all(id).await.expect("the read should succeed");
         let outcome =
             all.iter().filter(|event| matches!(&event.what, EventKind::Message { .. }) && event.id.is_some());
-        assert_eq!(outcome.count(), 30, "each message is stored once");
+        assert_eq!(outcome.count(), 30, "each message must be stored once");
     });
 }
 
 #[test]
-fn requests_to_a_frozen_owner_continue_once_it_is_evicted() {
+fn a_pending_request_completes_after_its_frozen_owner_is_evicted() {
     play(async {
         let (fleet, _store, members) = fleet(&["a", "b", "c"]).await;
         let edge = fleet.edge("dmz").await;
@@ -125,12 +125,12 @@ fn requests_to_a_frozen_owner_continue_once_it_is_evicted() {
             assert_eq!(seen.recv().await.as_deref(), Some("m0"));
             members[2].freeze();
             let mut outcome = Box::pin(ask(&edge, customer(), id, ("m1", text_message("m1"))));
-            assert!(futures_util::poll!(&mut outcome).is_pending(), "the frozen owner does not respond");
+            assert!(futures_util::poll!(&mut outcome).is_pending(), "the frozen owner must not respond");
             fleet.depose("c");
             // The response must arrive well before the request times out.
             let answered = tokio::time::timeout(WITHIN / 4, outcome).await;
-            accepted(&answered.expect("the next owner answers"));
-            assert_eq!(seen.recv().await.as_deref(), Some("m1"), "the subscription continues");
+            accepted(&answered.expect("the next owner must respond"));
+            assert_eq!(seen.recv().await.as_deref(), Some("m1"), "the subscription must continue");
         };
         tokio::select! {
             () = talk => {}
@@ -147,17 +147,17 @@ fn an_edge_is_isolated_while_it_reaches_no_node() {
         let mut isolated = edge.edge_view.isolated();
         members[0].cut(true);
         accepted(&ask(&edge, customer(), owned_by(&fleet, "b"), ("create", birth())).await);
-        assert!(!*isolated.borrow(), "one node is still reachable");
+        assert!(!*isolated.borrow(), "the edge must still reach one node");
         edge.cut(true);
         tokio::time::timeout(WITHIN, isolated.wait_for(|isolated| *isolated))
             .await
-            .expect("the edge becomes isolated in time")
-            .expect("the edge is running");
+            .expect("the edge must become isolated in time")
+            .expect("the edge must be running");
         edge.cut(false);
         tokio::time::timeout(WITHIN, isolated.wait_for(|isolated| !isolated))
             .await
-            .expect("the edge reconnects in time")
-            .expect("the edge is running");
+            .expect("the edge must reconnect in time")
+            .expect("the edge must be running");
     });
 }
 
@@ -167,8 +167,14 @@ fn an_edge_receives_only_the_public_configuration() {
         let (fleet, _store, members) = fleet(&["a", "b"]).await;
         let edge = fleet.edge("dmz").await;
         let known = members[0].router.center();
-        let text = members[0].router.center_text(None).await.expect("it is stored").expect("there is one").1;
-        members[0].router.apply_center(known.version, text).await.expect("applied");
+        let text = members[0]
+            .router
+            .center_text(None)
+            .await
+            .expect("expected a result")
+            .expect("expected a version")
+            .1;
+        members[0].router.apply_center(known.version, text).await.expect("expected success");
         while edge.router.center().version == known.version {
             tokio::task::yield_now().await;
         }
@@ -177,7 +183,7 @@ fn an_edge_receives_only_the_public_configuration() {
         assert_eq!(received.services.keys().collect::<Vec<_>>(), known.services.keys().collect::<Vec<_>>());
         assert!(
             received.agents.is_empty() && received.keys.is_empty() && received.queues.is_empty(),
-            "the edge receives no agents, keys or queues"
+            "the edge must not receive agents, keys or queues"
         );
         assert_eq!(*edge.edge_view.key().borrow(), Some([9; 32]));
         assert_eq!(edge.edge_view.count(), 2);
@@ -185,14 +191,19 @@ fn an_edge_receives_only_the_public_configuration() {
 }
 
 #[test]
-fn an_edge_offers_push_without_its_secrets_and_registers_devices() {
+fn an_edge_registers_devices_for_push_without_receiving_the_push_secrets() {
     const PUSH: &str = "[push.web]\nkey = '-----BEGIN PRIVATE KEY-----'\nsubject = 'mailto:ops@example.com'\n\
                         hosts = ['push.example.com']\n";
     play(async {
         let (fleet, _store, members) = fleet(&["a"]).await;
         let edge = fleet.edge("dmz").await;
-        let (version, text) = members[0].router.center_text(None).await.expect("stored").expect("a version");
-        members[0].router.apply_center(version, format!("{text}\n{PUSH}")).await.expect("applied");
+        let (version, text) = members[0]
+            .router
+            .center_text(None)
+            .await
+            .expect("expected a result")
+            .expect("expected a version");
+        members[0].router.apply_center(version, format!("{text}\n{PUSH}")).await.expect("expected success");
         while edge.router.center().version <= version {
             tokio::task::yield_now().await;
         }
@@ -221,8 +232,9 @@ fn an_edge_offers_push_without_its_secrets_and_registers_devices() {
 
 /// Makes a raw call, as a compromised edge could.
 async fn call(edge: &Edge, node: &str, call: &Request) -> Answer {
-    let answer = edge.network.call(node, Method::Call, call.encode(), WITHIN).await.expect("an answer");
-    Answer::decode(&answer).expect("the read should succeed")
+    let answer =
+        edge.network.call(node, Method::Call, call.encode(), WITHIN).await.expect("the node must respond");
+    Answer::decode(&answer).expect("the response must be valid")
 }
 
 fn refused(answer: &Answer, of: &str) {
@@ -259,12 +271,12 @@ fn an_edge_cannot_make_staff_requests() {
             PeerNote::Session(id, ann(), FromAgent::GaveUp { reservation: ReservationId(1), agent: ann() });
         assert!(
             edge.network.call("a", Method::Note, note.encode(), WITHIN).await.is_err(),
-            "an edge's notes are rejected"
+            "a note from an edge must be rejected"
         );
         let open = Open::Agent { agent: ann(), device: "desk".into() }.encode();
         let opening = StreamOpen { token: 7, epoch: 0, open }.encode();
-        let mut stream = edge.network.open("a", opening).expect("the node is reachable");
-        assert!(stream.next().await.is_none(), "no stream to an agent");
+        let mut stream = edge.network.open("a", opening).expect("expected a link");
+        assert!(stream.next().await.is_none(), "an edge must not get a stream to an agent's journal");
         let up = StreamFrame { token: 7, number: 0, up: Up::Attach { from: Seq(0) }.encode() };
         assert!(edge.network.call("a", Method::Up, up.encode(), WITHIN).await.is_err());
     });
@@ -293,7 +305,7 @@ fn an_edge_can_act_only_as_a_customer() {
             let opening =
                 StreamOpen { token: 8, epoch: 0, open: Open::Session { who, session: id }.encode() };
             assert!(
-                edge.network.open("a", opening.encode()).expect("reachable").next().await.is_none(),
+                edge.network.open("a", opening.encode()).expect("expected a link").next().await.is_none(),
                 "{of}"
             );
         }
@@ -344,8 +356,8 @@ fn an_edge_cannot_use_an_agents_party_id() {
         let id = session(1);
         accepted(&ask(&edge, customer(), id, ("create", birth())).await);
         let here = node(&members[0], &store);
-        let joined = here.join("ann", id, "join").await.expect("ann joins");
-        let party = joined.party.expect("ann has a party");
+        let joined = here.join("ann", id, "join").await.expect("ann must be able to join");
+        let party = joined.party.expect("ann must have a party");
         let whisper = Act::say("whisper", Audience::Staff);
         accepted(&here.ask(&staff("ann"), id, ("whisper", None, whisper)).await);
         let as_ann = Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new() };
@@ -356,10 +368,14 @@ fn an_edge_cannot_use_an_agents_party_id() {
         let (mailbox, _inbox) = Mailbox::open(8);
         let attached = edge.router.attach(as_ann, id, Seq(0), mailbox).await;
         assert_eq!(attached, Err(Refusal::NoSession.into()));
-        let own = edge.router.page(customer(), id, Seq(0), 100).await.expect("the customer can read");
+        let own =
+            edge.router.page(customer(), id, Seq(0), 100).await.expect("the customer's read must succeed");
         let whispered =
             |what: &EventKind| matches!(what, EventKind::Message { text, .. } if text == "whisper");
-        assert!(!own.events.iter().any(|event| whispered(&event.what)), "a customer sees no staff message");
+        assert!(
+            !own.events.iter().any(|event| whispered(&event.what)),
+            "a customer must not see a staff-only message"
+        );
     });
 }
 
@@ -368,7 +384,9 @@ fn an_edge_cannot_choose_the_unit_or_read_contact_data() {
     play(async {
         let (fleet, store, members) = fleet(&["a"]).await;
         let edge = fleet.edge("dmz").await;
-        let Act::Create { mut birth, customer: nick, text } = birth() else { unreachable!("it is a create") };
+        let Act::Create { mut birth, customer: nick, text } = birth() else {
+            unreachable!("expected Act::Create")
+        };
         birth.unit = "another".into();
         birth.contact.insert("phone".into(), "1".into());
         birth.identity = Some("cleo".into());
@@ -378,9 +396,9 @@ fn an_edge_cannot_choose_the_unit_or_read_contact_data() {
             .router
             .summary(super::super::harness::auditor(), session(1))
             .await
-            .expect("the session exists");
+            .expect("the session must exist");
         assert_eq!((summary.head.unit.as_str(), summary.head.contact.len()), ("demo", 1));
-        let shown = edge.router.summary(customer(), session(1)).await.expect("the session exists");
+        let shown = edge.router.summary(customer(), session(1)).await.expect("the session must exist");
         assert_eq!(shown.identity_hash(), summary.identity_hash());
         let shown = shown.head;
         assert_eq!((shown.service.as_str(), shown.state), ("support", summary.head.state));
@@ -410,9 +428,11 @@ fn requests_on_an_edges_stream_are_checked_too() {
         let id = session(1);
         accepted(&ask(&edge, customer(), id, ("create", birth())).await);
         let open = Open::Session { who: customer(), session: id }.encode();
-        let mut stream =
-            edge.network.open("a", StreamOpen { token: 9, epoch: 0, open }.encode()).expect("reachable");
-        let opened = stream.next().await.expect("the stream opens");
+        let mut stream = edge
+            .network
+            .open("a", StreamOpen { token: 9, epoch: 0, open }.encode())
+            .expect("expected a link");
+        let opened = stream.next().await.expect("the stream must open");
         assert_eq!(Down::decode(&opened), Ok(Down::Opened));
         let asks = [
             asked(Actor::Staff(ann()), "1", text_message("as another")),
@@ -421,8 +441,11 @@ fn requests_on_an_edges_stream_are_checked_too() {
         ];
         for (tag, ask) in (0..).zip(asks) {
             let up = StreamFrame { token: 9, number: tag, up: Up::Submit { tag, ask }.encode() };
-            edge.network.call("a", Method::Up, up.encode(), WITHIN).await.expect("the frame is accepted");
-            let answer: Bytes = stream.next().await.expect("an answer");
+            edge.network
+                .call("a", Method::Up, up.encode(), WITHIN)
+                .await
+                .expect("the frame must be accepted");
+            let answer: Bytes = stream.next().await.expect("the node must respond");
             let result = Err(PeerError::Refused(Refusal::NotAllowed.into()));
             assert_eq!(Down::decode(&answer), Ok(Down::Answer { tag, result }));
         }
@@ -430,13 +453,13 @@ fn requests_on_an_edges_stream_are_checked_too() {
 }
 
 /// A customer's devices reopen a closed conversation concurrently, through an edge and through two nodes.
-/// Exactly one new session must be created, and every device must receive its id.
+/// Exactly one new session must be created, and every device must receive that session's id.
 #[test]
-fn devices_reopen_into_one_session_through_an_edge_and_any_node() {
+fn reopening_concurrently_through_an_edge_and_two_nodes_creates_one_session() {
     play(async {
         let (fleet, _store, members) = fleet(&["a", "b"]).await;
         let text = super::center().replace("[service.support]\n", "[service.support]\nasync = true\n");
-        members[0].router.apply_center(1, text).await.expect("applied");
+        members[0].router.apply_center(1, text).await.expect("expected success");
         members[1].router.look_for_center().await;
         let edge = fleet.edge("dmz").await;
         let first = owned_by(&fleet, "b");
@@ -461,7 +484,7 @@ fn devices_reopen_into_one_session_through_an_edge_and_any_node() {
         let summary = edge.router.summary(customer(), last).await.unwrap();
         assert_eq!((summary.head.thread, summary.parties[0].nick.as_str()), (Some(first), "Cleo"));
 
-        // Only a node may create a session that continues a thread or inherits a contact. An edge may not.
+        // An edge must not be able to create a session that continues a thread or inherits a contact.
         let created =
             members[0].router.page(super::harness::auditor(), last, Seq(0), 1).await.unwrap().events;
         let EventKind::Created(init) = created[0].what.clone() else { panic!("{created:?}") };

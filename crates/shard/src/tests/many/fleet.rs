@@ -1,7 +1,7 @@
 //! A cluster in one process, with real workers, routers and membership on one in-memory store. A shared table
 //! replaces Raft, and direct calls replace the network. Nodes can be killed, cut off or drained.
 
-#![expect(clippy::disallowed_methods, reason = "tasks are tracked here, so that killing a node aborts them")]
+#![expect(clippy::disallowed_methods, reason = "this runtime tracks its tasks in order to abort them")]
 
 use std::collections::BTreeMap;
 use std::pin::Pin;
@@ -100,7 +100,7 @@ impl Runtime for Killable {
     }
 }
 
-/// Replaces Raft: one ownership map, to which proposals apply immediately.
+/// A substitute for Raft. It holds one ownership map and applies proposals immediately.
 struct Table {
     now: Mutex<Arc<View>>,
     changed: watch::Sender<u64>,
@@ -116,7 +116,7 @@ impl Table {
             *now = Arc::new(View { map: Arc::new(map), applied: index });
             (answer, index)
         };
-        // Notify after releasing the lock, because waiters read the map.
+        // Notify after releasing the lock, because the woken tasks take that lock to read the map.
         self.changed.send_modify(|known| *known = index.max(*known));
         answer
     }
@@ -292,7 +292,7 @@ pub struct Fleet {
     secret: [u8; 32],
     /// The client for external systems, which all nodes share.
     pub outside: Arc<dyn OutboundPort>,
-    /// The storage level that the next node to join supports.
+    /// The highest storage level of the next node that joins.
     pub level: u32,
     /// The secret directory of the next node that joins.
     pub secret_directory: Option<std::path::PathBuf>,
@@ -301,11 +301,11 @@ pub struct Fleet {
 impl Fleet {
     /// Bootstraps a cluster that has no nodes yet.
     pub async fn found(store: Arc<Embedded>) -> Self {
-        let born = generation::generation(&*store, SHARDS, [7; 32]).await.expect("a generation");
+        let born = generation::generation(&*store, SHARDS, [7; 32]).await.expect("expected success");
         let view = Arc::new(View { map: Arc::default(), applied: 0 });
         let table = Arc::new(Table { now: Mutex::new(view), changed: watch::channel(0).0 });
         let found = Command::Found { generation: born.generation, shards: SHARDS };
-        table.propose(&found).expect("founded");
+        table.propose(&found).expect("the bootstrap must succeed");
         let outside = Arc::new(NoOutbound);
         let nodes = Arc::default();
         let secret = born.secret;
@@ -342,7 +342,7 @@ impl Fleet {
         let ports = Ports { ownership_log: map_view, peers, takeover_log, outside, local };
         let store_link = StoreLink::new(self.store.clone());
         let many = start_many((runtime.clone(), store_link.clone()), ports, identity).await;
-        let many = many.expect("the node starts");
+        let many = many.expect("the node must start");
         let endpoint = Endpoint {
             runtime: runtime.clone(),
             serve: many.serve.clone(),
@@ -356,7 +356,7 @@ impl Fleet {
         Member { name, router, many: Some(many), runtime, cut, held, store_link, isolated }
     }
 
-    /// Starts an edge that follows all current nodes, and waits until it can serve.
+    /// Starts an edge that follows all current nodes, and waits until the edge is ready.
     pub async fn edge(&self, name: &str) -> Edge {
         let runtime = Killable::new();
         let edge_view = EdgeView::start(runtime.clone());
@@ -378,9 +378,9 @@ impl Fleet {
 
     /// Evicts a node's incarnation in the map.
     pub fn depose(&self, name: &str) {
-        let life = self.life(name).expect("the node has joined");
+        let life = self.life(name).expect("the node must have joined");
         let depose = Command::Depose { incarnation: life, reason: Reason::Silent };
-        self.table.propose(&depose).expect("deposed");
+        self.table.propose(&depose).expect("the eviction must succeed");
     }
 
     fn life(&self, name: &str) -> Option<Incarnation> {
@@ -412,7 +412,7 @@ impl Fleet {
         within
             .await
             .unwrap_or_else(|_| panic!("the shard counts are still {:?}", self.shares()))
-            .expect("the table exists");
+            .expect("the table must exist");
     }
 
     /// The node that owns a shard now.
@@ -423,7 +423,7 @@ impl Fleet {
     }
 }
 
-/// Follows a node's edge feed, and reconnects whenever the node is reachable.
+/// Receives the cluster state that a node sends to edges, and reconnects whenever the node is reachable.
 async fn listen(edge_view: Arc<EdgeView>, node: String, endpoint: Endpoint, own: Arc<watch::Sender<bool>>) {
     loop {
         let (mut off, mut own) = (endpoint.cut.subscribe(), own.subscribe());
@@ -443,7 +443,7 @@ async fn listen(edge_view: Arc<EdgeView>, node: String, endpoint: Endpoint, own:
 }
 
 impl Edge {
-    /// Cuts the edge off from all nodes, or reconnects it.
+    /// Cuts the edge off from all nodes, or reconnects the edge.
     pub fn cut(&self, off: bool) {
         self.cut.send_replace(off);
     }
@@ -461,7 +461,7 @@ impl Member {
         self.cut.send_replace(off);
     }
 
-    /// Freezes the node for its peers: it neither accepts nor answers their calls.
+    /// Makes the node appear frozen to its peers: their calls hang.
     pub fn freeze(&self) {
         self.held.send_replace(true);
     }
@@ -486,7 +486,7 @@ impl Member {
         self.runtime.spawned.load(SeqCst)
     }
 
-    /// Hands over all shards and stops.
+    /// Hands over all shards, and then stops the node.
     pub async fn drain(&mut self) {
         if let Some(many) = self.many.take() {
             many.stop(Duration::from_secs(30)).await;

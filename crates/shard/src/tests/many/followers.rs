@@ -22,15 +22,16 @@ use super::super::harness::{accepted, customer, session, staff};
 use super::fleet::{Fleet, Member};
 use super::{fleet, node, play};
 
-/// Returns a session that the node `name` owns.
+/// Returns a session that the named node owns.
 fn owned_by(fleet: &Fleet, name: &str) -> SessionId {
     let is = |id: &SessionId| {
         fleet.owner(place::shard_of_session(*id, super::fleet::SHARDS)).as_deref() == Some(name)
     };
-    (0..).map(session).find(is).expect("the node owns a session")
+    (0..).map(session).find(is).expect("the node must own a session")
 }
 
-/// A client connection. It attaches again when told to resume, and records what it receives.
+/// A client connection. It records its deliveries, and attaches again after a `Delivery::Ended` that allows
+/// resuming.
 struct Connection<'f> {
     member: &'f Member,
     id: SessionId,
@@ -56,7 +57,7 @@ impl<'f> Connection<'f> {
                 self.member.router.attach(customer(), self.id, Seq(self.last), self.mailbox.clone());
             match attached.await {
                 Ok(_) => return,
-                Err(error) => eprintln!("attaches again: {error}"),
+                Err(error) => eprintln!("retrying the attach request after: {error}"),
             }
         }
     }
@@ -67,12 +68,13 @@ impl<'f> Connection<'f> {
         self.member.router.submit(customer(), self.id, ask, (self.mailbox.clone(), tag));
     }
 
-    /// Receives deliveries until the connection has `answers` responses and `shown` messages in total.
+    /// Receives deliveries until the connection has the given total numbers of responses (`answers`) and
+    /// messages (`shown`).
     async fn receive(&mut self, answers: usize, shown: usize) {
         while self.answered.len() < answers || self.shown.len() < shown {
-            match self.inbox.recv().await.expect("the mailbox is open") {
+            match self.inbox.recv().await.expect("the mailbox must be open") {
                 Delivery::Event { event, .. } => {
-                    assert!(event.seq.0 > self.last, "events are in order and unique");
+                    assert!(event.seq.0 > self.last, "events must be in order and unique");
                     self.last = event.seq.0;
                     // Ignore the flow's messages.
                     if let (Actor::Party(_), EventKind::Message { text, .. }) = (&event.by, &event.what)
@@ -86,7 +88,7 @@ impl<'f> Connection<'f> {
                     self.answered.push((tag, receipt.seq.0));
                 }
                 Delivery::Ended { resume, .. } => {
-                    assert!(resume, "the session is not over");
+                    assert!(resume, "the subscription must be resumable");
                     self.attach().await;
                 }
                 Delivery::Typing { .. }
@@ -126,12 +128,12 @@ fn pending_requests_reach_the_next_owner_in_order() {
             }
             connection.receive(60, 60).await;
             let expected: Vec<_> = (1..=60).map(|tag| format!("t{tag}")).collect();
-            assert_eq!(connection.shown, expected, "each message arrives once, in order; kill: {kill}");
+            assert_eq!(connection.shown, expected, "expected each message once, in order; kill: {kill}");
             let mut answered = connection.answered.clone();
             answered.sort_unstable();
             assert!(
                 answered.is_sorted_by_key(|(_, seq)| *seq),
-                "acknowledged in sending order: {answered:?}"
+                "the seqs must follow the sending order: {answered:?}"
             );
             assert_eq!(
                 answered.iter().map(|(tag, _)| *tag).collect::<Vec<_>>(),
@@ -142,13 +144,13 @@ fn pending_requests_reach_the_next_owner_in_order() {
 }
 
 #[test]
-fn an_attach_to_an_ended_worker_waits_without_spinning() {
+fn attaching_to_an_ended_worker_waits_without_spinning() {
     play(async {
         let (fleet, store, mut members) = fleet(&["a", "b"]).await;
         // Find the shard that the node will hand over first.
         let last = (0..super::fleet::SHARDS).rev().find(|shard| fleet.owner(*shard).as_deref() == Some("b"));
         let is_there = |id: &SessionId| Some(place::shard_of_session(*id, super::fleet::SHARDS)) == last;
-        let id = (0..).map(session).find(is_there).expect("the node owns a session");
+        let id = (0..).map(session).find(is_there).expect("the node must own a session");
         accepted(&node(&members[0], &store).create(id).await);
         let mut owner = members.remove(1);
         let connection = Connection::open(&owner, id).await;
@@ -163,8 +165,8 @@ fn an_attach_to_an_ended_worker_waits_without_spinning() {
             router.attach(customer(), id, Seq(0), mailbox).await
         };
         let nobody = tokio::time::timeout(Duration::from_millis(500), join(leaving, following)).await;
-        assert!(nobody.is_err(), "the shard has no worker");
-        assert!(owner.spawned() < 1_000, "it spawned {} tasks", owner.spawned());
+        assert!(nobody.is_err(), "attaching must wait while the shard has no worker");
+        assert!(owner.spawned() < 1_000, "the node spawned too many tasks: {}", owner.spawned());
     });
 }
 
@@ -195,7 +197,7 @@ fn subscriptions_on_any_node_continue_after_a_takeover() {
 /// The number of owners that have claimed a session.
 async fn claims(store: &Arc<Embedded>, id: SessionId) -> usize {
     let slice = whole(Table::Heads, &keys::journal(&JournalId::Session(id)).into());
-    let rows = store.read(slice).await.expect("the store responds").rows;
+    let rows = store.read(slice).await.expect("the store must respond").rows;
     rows.iter().filter(|row| !row.clustering.is_empty()).count()
 }
 
@@ -213,8 +215,8 @@ fn an_up_to_date_subscriber_resumes_without_a_write() {
         accepted(&here.say(&customer(), id, ("m1", None, "first")).await);
         connection.receive(0, 1).await;
         let known = here.all(id).await.expect("the read should succeed").len() as u64;
-        // Add an event that only staff can see. The customer never receives it, but still counts as up to
-        // date, so the next owner must resume the subscription without claiming the session.
+        // Add an event that only staff can see. The customer never receives that event, but still counts as
+        // up to date. The next owner must therefore resume the subscription without claiming the session.
         let aside = Act::say("between us", Audience::Staff);
         accepted(&here.ask(&staff("ann"), id, ("aside", None, aside)).await);
         while connection.last < known {
@@ -225,14 +227,14 @@ fn an_up_to_date_subscriber_resumes_without_a_write() {
         fleet.depose("b");
         while !matches!(connection.inbox.recv().await, Some(Delivery::Ended { resume: true, .. })) {}
         connection.attach().await;
-        assert_eq!(claims(&store, id).await, 1, "only the first owner has claimed the session");
+        assert_eq!(claims(&store, id).await, 1, "the new owner must not claim the session");
         accepted(&here.say(&customer(), id, ("m2", None, "second")).await);
         connection.receive(0, 2).await;
         assert_eq!((connection.shown, claims(&store, id).await), (vec!["first".into(), "second".into()], 2));
     });
 }
 
-/// An idle stream to another node has no timer, but a request on it must still time out.
+/// An idle stream to another node has no timer, but a request on that stream must still time out.
 #[test]
 fn an_unanswered_request_times_out_on_an_open_stream() {
     play(async {
@@ -240,19 +242,19 @@ fn an_unanswered_request_times_out_on_an_open_stream() {
         let id = owned_by(&fleet, "b");
         accepted(&node(&members[0], &store).create(id).await);
         let mut connection = Connection::open(&members[0], id).await;
-        // Make fence checks hang, so that the owner cannot respond. They must hang on every node, because a
-        // node gives up its shards if it is the only one that cannot reach the store.
+        // Make fence checks hang, so that the owner cannot respond. The checks must hang on every node.
+        // Otherwise the owner would see that its peers still reach the store, and would give up its shards.
         members.iter().for_each(|member| member.store_link().hold_fence_checks(true));
         connection.submit(1);
         let answered = async {
             loop {
                 if let Some(Delivery::Answer { tag: 1, result }) = connection.inbox.recv().await {
-                    break result.expect_err("nothing can be published");
+                    break result.expect_err("the request must fail while fence checks hang");
                 }
             }
         };
         let wait = Duration::from_millis(limits::REQUEST_WAIT + 5_000);
-        let answer = tokio::time::timeout(wait, answered).await.expect("the request times out");
+        let answer = tokio::time::timeout(wait, answered).await.expect("the request must time out");
         assert_eq!(answer, RequestError::Unknown);
     });
 }
@@ -267,19 +269,20 @@ fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
         let here = node(&members[0], &store);
         accepted(&here.create(id).await);
         accepted(&here.say(&customer(), id, ("m1", None, "hello")).await);
-        let read =
-            async || members[0].router.page(customer(), id, Seq(0), 100).await.expect("read").events.len();
+        let read = async || {
+            members[0].router.page(customer(), id, Seq(0), 100).await.expect("expected a page").events.len()
+        };
         let shown = read().await;
         members[0].store_link().hold_fence_checks(true);
         members[1].kill();
         fleet.depose("b");
         let (first, ()) = join(read(), async {
             while claims(&store, id).await < 2 {}
-            // The new owner's claim is stored, but no fence check has confirmed it yet. A response at this
-            // point must still contain all earlier events.
+            // The new owner's claim is stored, but no fence check has confirmed the claim yet. A response at
+            // this point must still contain all earlier events.
             for _ in 0..20 {
                 let early = tokio::time::timeout(Duration::from_millis(10), read()).await;
-                assert!(early.is_err() || early == Ok(shown), "{early:?} of {shown} events");
+                assert!(early.is_err() || early == Ok(shown), "expected {shown} events, got {early:?}");
             }
             members[0].store_link().hold_fence_checks(false);
         })
@@ -288,8 +291,9 @@ fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
     });
 }
 
-/// If a client has seen more events than the owner has, the owner may have been evicted without knowing it.
-/// The owner runs a fence check to find out, and then rejects the request without waiting for a timeout.
+/// A client may report more events than the owner's journal contains. One possible cause is that the owner
+/// has been evicted and has not noticed. The owner rules that out with a fence check, and then rejects the
+/// request without waiting for a timeout.
 #[test]
 fn a_client_ahead_of_the_journal_is_rejected_quickly() {
     play(async {
@@ -304,7 +308,11 @@ fn a_client_ahead_of_the_journal_is_rejected_quickly() {
             let followed = members[0].router.attach(customer(), id, Seq(1_000), mailbox).await;
             assert_eq!(followed, Err(Refusal::Rewound.into()), "{owner}");
             let read = members[0].router.page(customer(), id, Seq(1_000), 10).await;
-            assert_eq!(read.expect_err("the seq is too high"), Refusal::Rewound.into(), "{owner}");
+            assert_eq!(
+                read.expect_err("a seq beyond the journal must be rejected"),
+                Refusal::Rewound.into(),
+                "{owner}"
+            );
         }
     });
 }
@@ -326,7 +334,7 @@ fn a_closed_connection_leaves_no_state() {
             drop(mailbox);
             // The inbox closes when its last sender is dropped.
             let gone = async { while inbox.recv().await.is_some() {} };
-            tokio::time::timeout(Duration::from_secs(10), gone).await.expect("the mailbox is released");
+            tokio::time::timeout(Duration::from_secs(10), gone).await.expect("the mailbox must be released");
         }
     });
 }
@@ -348,7 +356,7 @@ fn assignments_and_routing_survive_the_loss_of_two_nodes() {
             assert_eq!(
                 held.values().map(|held| held.session).collect::<Vec<_>>(),
                 vec![id],
-                "ann keeps her chat"
+                "ann must keep her chat"
             );
         }
         let second = session(2);
@@ -358,8 +366,8 @@ fn assignments_and_routing_survive_the_loss_of_two_nodes() {
                 tokio::task::yield_now().await;
             }
         };
-        tokio::time::timeout(Duration::from_secs(20), offered).await.expect("ann is offered the chat");
+        tokio::time::timeout(Duration::from_secs(20), offered).await.expect("ann must be offered the chat");
         let agents: BTreeMap<_, _> = here.agent("ann").await.held;
-        assert_eq!(agents.len(), 2, "ann is at her capacity");
+        assert_eq!(agents.len(), 2, "ann must hold both chats");
     });
 }

@@ -1,5 +1,5 @@
 //! Tests of takeovers in a cluster. The next owner must have every acknowledged message exactly once and in
-//! order. It must also answer pending requests and continue subscriptions.
+//! order. That owner must also respond to pending requests and continue subscriptions.
 
 mod claims;
 mod collaboration;
@@ -35,7 +35,7 @@ use super::harness::{self, Node, center};
 fn store() -> Arc<Embedded> {
     let options =
         Options { reserve_bytes: 0, cache_bytes: 1 << 20, die: Arc::new(|_| ()), ..Options::new("unused") };
-    open_at(Box::new(Disk::new()), options).expect("an empty disk opens")
+    open_at(Box::new(Disk::new()), options).expect("the store must open on an empty disk")
 }
 
 /// Starts a cluster with nodes of these names, and applies the test configuration.
@@ -54,7 +54,7 @@ async fn fleet_with(names: &[&str], outside: Arc<dyn OutboundPort>) -> (Fleet, A
     }
     let nodes = names.len();
     fleet.until(|shares| shares.len() == nodes && even(shares)).await;
-    members[0].router.apply_center(0, center()).await.expect("applied");
+    members[0].router.apply_center(0, center()).await.expect("the configuration must be accepted");
     for member in &members {
         while member.router.center().version == 0 {
             tokio::task::yield_now().await;
@@ -98,7 +98,7 @@ impl Acked {
         for session in sessions {
             let events = node.all(*session).await.expect("the read should succeed");
             let seqs: Vec<u64> = events.iter().map(|event| event.seq.0).collect();
-            assert_eq!(seqs, (1..=seqs.len() as u64).collect::<Vec<_>>(), "no gaps or duplicates");
+            assert_eq!(seqs, (1..=seqs.len() as u64).collect::<Vec<_>>(), "expected no gaps or duplicates");
             let at = |id: &str| -> Vec<u64> {
                 let is = |event: &&Arc<Event>| event.id == Some(MessageId(id.to_owned()));
                 events.iter().filter(is).map(|event| event.seq.0).collect()
@@ -114,7 +114,7 @@ impl Acked {
     }
 }
 
-/// Sends `count` messages to each session through each node, while `meanwhile` runs.
+/// Sends `count` messages to each session through each node, and runs the future `meanwhile` concurrently.
 async fn talk_everywhere(
     members: &[Member],
     store: &Arc<Embedded>,
@@ -131,8 +131,8 @@ async fn talk_everywhere(
     futures_util::future::join(futures_util::future::join_all(all), meanwhile).await;
 }
 
-/// Sends `count` messages one after another. Retries each message until it is acknowledged, and records it in
-/// `acked`.
+/// Sends `count` messages one after another. Retries each message until it is acknowledged, and records the
+/// acknowledgement in `acked`.
 async fn talk(
     (router, store): (Arc<dyn StaffRouter>, Arc<Embedded>),
     session: SessionId,
@@ -161,7 +161,8 @@ fn play(test: impl Future<Output = ()>) {
         .worker_threads(2)
         .enable_all()
         .build()
-        .expect("a runtime");
+        .expect("the runtime must start");
     let limit = std::time::Duration::from_secs(120);
-    runtime.block_on(async { tokio::time::timeout(limit, test).await.expect("the test finishes in time") });
+    runtime
+        .block_on(async { tokio::time::timeout(limit, test).await.expect("the test must finish in time") });
 }

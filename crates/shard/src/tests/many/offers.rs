@@ -19,16 +19,19 @@ fn apart<'s>(fleet: &Fleet, members: &'s [Member]) -> (&'s Member, &'s Member, S
     let matchmaker = members
         .iter()
         .find(|member| owned(member, place::shard_of_matchmaker(SHARDS)))
-        .expect("a node runs the matchmaker");
-    let other = members.iter().find(|member| member.name != matchmaker.name).expect("there are several");
+        .expect("a node must run the matchmaker");
+    let other = members.iter().find(|member| member.name != matchmaker.name).expect("expected a second node");
     let is_there = |agent: &String| owned(other, place::shard_of_agent(&AgentId(agent.clone()), SHARDS));
-    let agent = (0..).map(|number| format!("agent-{number}")).find(is_there).expect("the node owns an agent");
+    let agent = (0..)
+        .map(|number| format!("agent-{number}"))
+        .find(is_there)
+        .expect("the node must own an agent's journal");
     (matchmaker, other, agent)
 }
 
-/// Returns the first session, numbered `from` or higher, whose journal the given node owns.
+/// Returns the first session that the given node owns. The search starts at the session number `from`.
 fn beside(fleet: &Fleet, matchmaker: &Member, from: u64) -> SessionId {
-    (from..).map(session).find(|id| fleet.has(&matchmaker.name, *id)).expect("the node owns a session")
+    (from..).map(session).find(|id| fleet.has(&matchmaker.name, *id)).expect("the node must own a session")
 }
 
 async fn ready(node: &Node, agent: &str) {
@@ -38,7 +41,7 @@ async fn ready(node: &Node, agent: &str) {
     act("ready", AgentAct::State { ready: true, reason: None }).await.unwrap();
 }
 
-/// Waits up to `within` milliseconds until the agent is offered the session.
+/// Waits until the agent is offered the session. `within` is the timeout in milliseconds.
 async fn is_offered(node: &Node, agent: &str, session: SessionId, within: u64) {
     let offered = async {
         while !node
@@ -68,7 +71,7 @@ fn a_lost_announcement_of_an_idle_agent_is_resent() {
         // An attached device keeps the idle journal in memory.
         let (mailbox, _inbox) = Mailbox::open(64);
         other.router.attach_agent(AgentId(agent.clone()), "d".into(), mailbox).await.unwrap();
-        // Once the agent's journal responds to this request, it has already tried to announce the agent.
+        // The owner tries to announce the agent before it responds to the following request.
         node(other, &store).agent(&agent).await;
         matchmaker.cut(false);
         let id = beside(&fleet, matchmaker, 0);
@@ -77,8 +80,8 @@ fn a_lost_announcement_of_an_idle_agent_is_resent() {
     });
 }
 
-/// The node that owns the agent's journal dies before it handles the matchmaker's proposal. The agent must
-/// still get the offer, without waiting for the proposal to time out.
+/// The matchmaker proposes a chat for an agent. The node that owns the agent's journal dies before handling
+/// the proposal. The agent must still get the offer, without waiting for the proposal to time out.
 #[test]
 fn a_proposal_lost_with_the_agents_owner_is_sent_to_the_new_owner() {
     play(async {
@@ -101,7 +104,7 @@ fn a_proposal_lost_with_the_agents_owner_is_sent_to_the_new_owner() {
 }
 
 #[test]
-fn a_decline_after_a_takeover_is_rerouted_immediately() {
+fn a_chat_that_is_declined_after_a_takeover_is_rerouted_immediately() {
     play(async {
         let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
         let (matchmaker, other, first) = apart(&fleet, &members);
@@ -109,7 +112,8 @@ fn a_decline_after_a_takeover_is_rerouted_immediately() {
         let next = "the-next";
         let id = beside(&fleet, other, 0);
         accepted(&here.create(id).await);
-        // The offer is stored, but the session's owner dies before it can withdraw the routing request.
+        // The offer is stored, but the session's owner dies before withdrawing the routing request from the
+        // matchmaker.
         other.store_link().hold_responses(Some(id));
         ready(&here, &first).await;
         other.store_link().unanswered(1).await;
@@ -120,7 +124,7 @@ fn a_decline_after_a_takeover_is_rerouted_immediately() {
         let held = here.agent(&first).await.held;
         let reservation =
             held.iter().find(|(_, held)| held.session == id).map(|(reservation, _)| *reservation);
-        let act = Act::Decline { reservation: reservation.expect("the chat is offered") };
+        let act = Act::Decline { reservation: reservation.expect("the chat must be offered") };
         accepted(&here.ask(&staff(&first), id, ("no", None, act)).await);
         is_offered(&here, next, id, limits::PROPOSAL_MAX / 2).await;
     });

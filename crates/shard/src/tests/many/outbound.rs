@@ -51,8 +51,8 @@ step = "agent"
 queue = "support"
 "#;
 
-/// A mock webhook and bot that records the requests it receives. It is sometimes slow, sometimes fails, and
-/// sometimes responds twice.
+/// A mock that acts as both the webhook and the bot, and records all requests. The mock is sometimes slow,
+/// sometimes fails, and sometimes responds twice.
 #[derive(Default)]
 struct Mock {
     received: Mutex<BTreeMap<String, (BTreeSet<String>, usize)>>,
@@ -72,9 +72,12 @@ impl Mock {
 
     fn verify(&self, steps: usize) {
         let received = self.received.lock();
-        assert!(received.values().all(|(bodies, _)| bodies.len() == 1), "retries have the same body");
+        assert!(received.values().all(|(bodies, _)| bodies.len() == 1), "retries must have the same body");
         let times: usize = received.values().map(|(_, times)| times).sum();
-        println!("{KILLS} owners died; {steps} calls, {} ids, heard {times} times", received.len());
+        println!(
+            "{KILLS} owners died; {steps} calls, {} distinct ids, {times} requests received",
+            received.len()
+        );
     }
 
     fn turn(&self, session: SessionId, turn: &Turn) -> Answer {
@@ -147,7 +150,7 @@ async fn talk(node: &Node, id: SessionId, fails: bool) {
     };
     let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
     ask_until_accepted(node, id, "create", create).await;
-    // The bot joins once the flow's call to the `crm` webhook has been answered.
+    // The bot joins after the `crm` webhook has responded to the flow's request.
     while !node.all(id).await.is_ok_and(|events| events.iter().any(|event| is_bot(event))) {
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
@@ -183,7 +186,7 @@ fn is_handed_over(events: &[Arc<Event>]) -> bool {
     events.iter().any(|event| matches!(event.what, EventKind::Queued { .. }))
 }
 
-/// Waits until every message is answered, or the customer waits for an agent.
+/// Waits until the bot has answered every message, or the customer is queued for an agent.
 async fn ends(node: &Node, id: SessionId) -> Vec<Arc<Event>> {
     loop {
         if let Ok(events) = node.all(id).await {
@@ -198,8 +201,8 @@ async fn ends(node: &Node, id: SessionId) -> Vec<Arc<Event>> {
     }
 }
 
-/// Asserts that the bot answered each message once and in order until any handover, and that exactly one
-/// webhook response was recorded.
+/// Asserts that the bot answered each message once and in order. Messages may remain unanswered only after a
+/// handover to an agent. Also asserts that exactly one webhook response was recorded.
 fn verify(events: &[Arc<Event>]) {
     let message = |is: fn(&str) -> bool| -> Vec<String> {
         let text = events.iter().filter_map(|event| match &event.what {
@@ -210,12 +213,15 @@ fn verify(events: &[Arc<Event>]) {
     };
     let asked = message(|text| !text.starts_with("re: "));
     let answered = message(|text| text.starts_with("re: "));
-    assert_eq!(asked[..answered.len()], answered, "each message is answered once, in order");
-    assert!(answered.len() == MESSAGES || is_handed_over(events), "answered or handed over");
+    assert_eq!(asked[..answered.len()], answered, "each message must be answered once, in order");
+    assert!(
+        answered.len() == MESSAGES || is_handed_over(events),
+        "expected all answers, or a handover to an agent"
+    );
     let tickets = events.iter().filter(
         |event| matches!(&event.what, EventKind::Data { set, .. } if set.contains_key("system.ticket")),
     );
-    assert_eq!(tickets.count(), 1, "one answer is recorded");
+    assert_eq!(tickets.count(), 1, "expected exactly one recorded webhook response");
 }
 
 #[test]
@@ -224,7 +230,11 @@ fn external_calls_survive_takeovers_and_retries_have_the_same_body() {
         let mock = Arc::new(Mock::default());
         let (fleet, store, members) =
             fleet_with(&["a", "b", "c", "d"], Arc::new(MockPort(mock.clone()))).await;
-        members[0].router.apply_center(1, format!("{}{FLOW}", center())).await.expect("applied");
+        members[0]
+            .router
+            .apply_center(1, format!("{}{FLOW}", center()))
+            .await
+            .expect("the configuration must be accepted");
         for member in &members {
             member.router.look_for_center().await;
         }
@@ -244,14 +254,14 @@ fn external_calls_survive_takeovers_and_retries_have_the_same_body() {
     });
 }
 
-/// Asserts that every call that the flow started has reached the mock, and returns the number of calls.
+/// Asserts that the mock has received all of the flow's calls, and returns the number of calls.
 fn count_received_calls(mock: &Mock, id: SessionId, events: &[Arc<Event>]) -> usize {
     let begun = events.iter().filter(|event| {
         matches!(&event.what, EventKind::Step { state: StepState::Entered(step), .. } if !step.request.is_empty())
     });
     let received = mock.received.lock();
     begun
-        .map(|event| assert!(received.contains_key(&format!("{id}.0.{}", event.seq)), "the call arrived"))
+        .map(|event| assert!(received.contains_key(&format!("{id}.0.{}", event.seq)), "the call must arrive"))
         .count()
 }
 

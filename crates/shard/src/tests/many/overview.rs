@@ -14,7 +14,7 @@ async fn shows(member: &Member, what: &str, so: impl Fn(&Overview) -> bool) {
     let mut seen = member.router.overview();
     let shown = async {
         while !so(&seen.borrow_and_update().overview) {
-            seen.changed().await.expect("the node is running");
+            seen.changed().await.expect("the node must be running");
         }
     };
     let in_time = tokio::time::timeout(Duration::from_secs(10), shown).await;

@@ -1,6 +1,6 @@
 //! One node's connection to the shared store, with injectable faults. As on a real network, a write can be
-//! stored while its response is delayed. In this file, an "opening" is the read of a journal's head, with
-//! which a worker starts to load the journal.
+//! stored while its response is delayed. In this file, an "opening" is the read of a journal's partition in
+//! `Table::Heads`. A worker makes that read when it starts to load the journal.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -25,9 +25,10 @@ pub struct StoreLink {
     holding_checks: watch::Sender<bool>,
     /// The minimum time that opening a journal takes, in milliseconds.
     latency_ms: AtomicU64,
-    /// The number of reads of the wake-up table that have started.
+    /// How many times the node has started to read the wake-up table.
     wakeup_reads: AtomicUsize,
-    /// The journals whose opening is currently held back, and the highest number that were held back at once.
+    /// The journals whose opening is currently held back, and the highest number of openings that were held
+    /// back at once.
     held: Arc<Mutex<(BTreeSet<Bytes>, usize)>>,
     /// The number of concurrent openings that the store can serve, and how many times that limit was
     /// exceeded.
@@ -62,7 +63,7 @@ impl StoreLink {
         self.cut.send_replace(off);
     }
 
-    /// Holds back the openings of journals, or releases them.
+    /// Holds back or releases the openings of journals.
     pub fn hold_openings(&self, on: bool) {
         self.holding.send_replace(on);
     }
@@ -82,7 +83,8 @@ impl StoreLink {
         self.holding_checks.send_replace(on);
     }
 
-    /// Holds back the responses to this session's writes, which are still stored. `None` releases them.
+    /// Holds back the responses to this session's writes. The writes themselves are still stored. `None`
+    /// releases the responses.
     pub fn hold_responses(&self, of: Option<SessionId>) {
         self.silent.send_replace(of);
     }
@@ -94,19 +96,19 @@ impl StoreLink {
         }
     }
 
-    /// Waits until `count` openings are held.
+    /// Waits until `count` openings are held back.
     pub async fn held(&self, count: usize) {
         while self.held.lock().0.len() < count {
             tokio::task::yield_now().await;
         }
     }
 
-    /// The number of reads of the wake-up table that this node has started.
+    /// How many times this node has started to read the wake-up table.
     pub fn wakeup_reads(&self) -> usize {
         self.wakeup_reads.load(SeqCst)
     }
 
-    /// Waits until the opening of this session is held.
+    /// Waits until the opening of this session is held back.
     pub async fn until_held(&self, id: SessionId) {
         let held = async {
             while !self.holds(id) {
@@ -115,15 +117,15 @@ impl StoreLink {
         };
         tokio::time::timeout(Duration::from_secs(30), held)
             .await
-            .expect("the opening starts without waiting for other openings");
+            .expect("the opening must start without waiting for other openings");
     }
 
-    /// Whether the opening of this session is held.
+    /// Whether the opening of this session is held back.
     pub fn holds(&self, id: SessionId) -> bool {
         self.held.lock().0.iter().any(|key| key.windows(16).any(|part| part == id.0))
     }
 
-    /// The highest number of openings that were held at once.
+    /// The highest number of openings that were held back at once.
     pub fn most(&self) -> usize {
         self.held.lock().1
     }

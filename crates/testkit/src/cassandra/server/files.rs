@@ -57,12 +57,12 @@ fn arguments(
     format!("{MODULES}{filled}")
 }
 
-/// Generates the files for server number `node` in a cluster of `nodes` containers. Returns each file's path,
-/// relative to `folder`, and its content. Hosts are named `cassandra-0` and so on, like the pods of a
-/// StatefulSet, and each server listens on its host's address.
+/// Generates the files for one server in a cluster of containers. `node` is the server's number, and `nodes`
+/// is the cluster's size. Returns each file's path (relative to `folder`) and content. Hosts are named
+/// `cassandra-0` and so on, like the pods of a StatefulSet, and each server listens on its host's address.
 pub fn packed(folder: &Path, jars: &[PathBuf], heap: &str, (node, nodes): (u8, u8)) -> [(String, String); 3] {
     let own = format!("cassandra-{}", node - 1);
-    // The server's own name is the first seed, because it resolves immediately. The other hosts' names
+    // The server's own name is the first seed, because that name resolves immediately. The other hosts' names
     // resolve only once those hosts exist.
     let others = (0..nodes).map(|other| format!("cassandra-{other}.cassandra"));
     let seeds: Vec<_> = std::iter::once(own.clone()).chain(others).collect();
@@ -132,7 +132,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn three_tokens_share_the_ring() {
+    fn three_tokens_divide_the_ring_evenly() {
         let tokens = [1, 2, 3].map(|node| token(node, 3));
         assert_eq!(tokens, [-9223372036854775808, -3074457345618258603, 3074457345618258602]);
         assert_eq!(token(1, 1), i128::from(i64::MIN));

@@ -25,7 +25,7 @@ const SIGNAL_TIMEOUT: Duration = Duration::from_secs(30);
 /// A handle to a Cassandra server, which may or may not be running.
 #[derive(Debug, Clone, Copy)]
 pub struct Server {
-    /// The layout of its cluster.
+    /// The layout of the server's cluster.
     pub layout: ClusterLayout,
     /// The server's number in its cluster, starting at 1.
     pub node: u8,
@@ -44,7 +44,7 @@ impl Server {
         self.folder().join("pid")
     }
 
-    /// The path of its log.
+    /// The path of the server's log.
     pub fn log(self) -> PathBuf {
         self.folder().join("out.log")
     }
@@ -53,19 +53,19 @@ impl Server {
         Process::kept(&self.pid_file())
     }
 
-    /// The state of its process.
+    /// The state of the server's process.
     pub fn state(self) -> State {
         self.process().map_or(State::Gone, Process::state)
     }
 
-    /// Its process id and resident memory in MiB.
+    /// The server's process id, and its resident memory in MiB.
     pub fn about(self) -> Option<(u32, u64)> {
         let process = self.process()?;
         Some((process.pid, process.memory()?))
     }
 
-    /// Writes the server's configuration and starts the server, unless it is running. If `ours` is true, the
-    /// server is killed when the calling thread ends.
+    /// Writes the server's configuration and starts the server. Does nothing if the server is already
+    /// running. If `ours` is true, the server is killed when the calling thread ends.
     pub fn start(self, settings: &Settings, ours: bool) -> anyhow::Result<()> {
         if self.state() != State::Gone {
             return Ok(());
@@ -88,9 +88,9 @@ impl Server {
         Process::of(child.id())?.keep(&self.pid_file())
     }
 
-    /// Builds the wrapper command that runs Java in a new session. If this process is root, the wrapper also
-    /// sets the server's group id and drops the capability to lock memory. Locked memory would double the
-    /// server's resident size.
+    /// Builds the wrapper command that runs Java in a new Unix session. If this process is root, the wrapper
+    /// also sets the server's group id and drops the capability to lock memory. Locked memory would double
+    /// the server's resident size.
     fn command(self, ours: bool) -> Command {
         let mut command = sites::command(self.site(), "setsid");
         command.arg("setpriv");
@@ -132,11 +132,11 @@ impl Server {
         std::fs::remove_file(self.pid_file()).context("cannot remove a stale pid file")
     }
 
-    /// Sends SIGTERM. [`Self::stopped`] waits for the exit.
+    /// Sends SIGTERM. Call [`Self::stopped`] to wait for the exit.
     pub fn ask_to_stop(self) -> anyhow::Result<()> {
         let Some(process) = self.process() else { return Ok(()) };
         process.signal("TERM")?;
-        // A frozen process handles the signal only after it is resumed.
+        // A frozen process handles the signal only after the process is resumed.
         process.signal("CONT")
     }
 
@@ -180,7 +180,7 @@ impl Server {
         Ok(tool.stdin(Stdio::null()).status()?.code().unwrap_or(1))
     }
 
-    /// The last errors in the server's log, or the last lines of the log if it has no errors.
+    /// The last errors in the server's log, or the last lines if the log has no errors.
     pub fn log_excerpt(self) -> String {
         let text = std::fs::read(self.log()).unwrap_or_default();
         let text = String::from_utf8_lossy(&text);

@@ -25,7 +25,7 @@ fn every_node_reaches_every_session() {
             let again = third.say(&super::harness::customer(), id, ("m", None, "hello")).await;
             let (seq, repeated) = accepted(&sent);
             let (same, known) = accepted(&again);
-            assert_eq!((repeated, known, seq), (false, true, same), "any node detects the retry");
+            assert_eq!((repeated, known, seq), (false, true, same), "another node must detect the retry");
             assert_eq!(first.all(id).await, third.all(id).await);
         }
     });
@@ -47,11 +47,13 @@ fn a_killed_owner_loses_no_acknowledged_message() {
                 .iter()
                 .map(|id| talk((members[0].router.clone(), store.clone()), *id, (from, 40), acked.clone()));
             let dying = async {
-                // Wait until the sending is well under way.
-                while acked.0.lock().len() < usize::try_from(from * SESSIONS + 60).expect("a small count") {
+                // Wait until 60 messages of this round are acknowledged.
+                while acked.0.lock().len()
+                    < usize::try_from(from * SESSIONS + 60).expect("the count must fit in usize")
+                {
                     tokio::task::yield_now().await;
                 }
-                members.iter().find(|member| member.name == victim).expect("the node exists").kill();
+                members.iter().find(|member| member.name == victim).expect("the node must exist").kill();
                 fleet.depose(victim);
             };
             join(join_all(talking), dying).await;
@@ -71,7 +73,7 @@ fn an_isolated_owner_acknowledges_nothing_that_is_lost() {
             accepted(&node(&members[0], &store).create(*id).await);
         }
         let acked = Acked::default();
-        // Both nodes have clients. The one that is cut off can still reach the store.
+        // Both nodes have clients. The node that is cut off from its peer can still reach the store.
         let cutting = async {
             acked.grows_by(200).await;
             members[1].cut(true);
@@ -83,7 +85,7 @@ fn an_isolated_owner_acknowledges_nothing_that_is_lost() {
         talk_everywhere(&members, &store, &sessions, 60, &acked, cutting).await;
         acked.holds(&node(&members[0], &store), &sessions).await;
         fleet.until(|shares| shares.len() == 2 && even(shares)).await;
-        assert!(!members[1].gave_up(), "the node rejoins and continues");
+        assert!(!members[1].gave_up(), "the node must rejoin without a fatal error");
     });
 }
 
@@ -121,8 +123,9 @@ fn a_join_and_a_drain_lose_no_message() {
     });
 }
 
-/// A joining process evicts any process with the same node name, and the evicted process then rejoins. Each
-/// must delay rejoining after two short incarnations, or the two would evict each other in a tight loop.
+/// A joining process evicts any process with the same node name, and the evicted process then rejoins. After
+/// two short incarnations, each process must wait before it rejoins. Otherwise the processes would evict each
+/// other in a tight loop.
 #[test]
 fn two_processes_with_the_same_name_back_off() {
     play(async {
@@ -131,6 +134,6 @@ fn two_processes_with_the_same_name_back_off() {
         let before = fleet.lives();
         members[0].pass(2_000).await;
         let lives = fleet.lives() - before;
-        assert!((1..20).contains(&lives), "{lives} incarnations in two seconds");
+        assert!((1..20).contains(&lives), "expected 1 to 19 incarnations in two seconds, got {lives}");
     });
 }
