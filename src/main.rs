@@ -1,4 +1,4 @@
-//! The `holdfast` binary: process-wide setup, and then the command line.
+//! The `holdfast` binary: sets up the process, and then runs the given command.
 
 #[cfg(all(target_os = "linux", target_env = "gnu"))]
 mod resolver;
@@ -18,8 +18,8 @@ fn main() -> ExitCode {
         resolver::use_built_in_services();
     }
     let installed = rustls::crypto::aws_lc_rs::default_provider().install_default();
-    debug_assert!(installed.is_ok(), "nothing can have installed a provider before main");
-    // A panic's message may quote customer text, so only its location is logged.
+    debug_assert!(installed.is_ok(), "expected no crypto provider before main");
+    // A panic's message may quote customer text, so only the panic's location is logged.
     std::panic::set_hook(Box::new(|panic| {
         let location = panic.location().map_or_else(String::new, ToString::to_string);
         eprintln!("holdfast: panic at {location}");

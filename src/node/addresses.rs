@@ -1,5 +1,6 @@
-//! The file `addresses.json` in the store's directory, which lists the addresses of a running node, including
-//! ports that the system chose. It exists only while the node accepts traffic, and holds no secret.
+//! The file `addresses.json` in the store's directory. The file lists the addresses of a running node,
+//! including ports that the operating system chose. It holds no secret, and exists only while the node
+//! accepts traffic.
 
 use std::io;
 use std::path::Path;
@@ -14,12 +15,12 @@ pub const FILE: &str = "addresses.json";
 pub struct Addresses {
     /// URL of the public listener.
     pub public: String,
-    /// URL of the staff listener; an edge has none.
+    /// URL of the staff listener. Empty on an edge.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub staff: String,
     /// URL of the ops listener.
     pub ops: String,
-    /// Address of the peer listener, which does not use HTTP; an edge has none.
+    /// Address of the peer listener, which does not use HTTP. Empty on an edge.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub peer: String,
     /// The node's process id.

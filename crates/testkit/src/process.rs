@@ -1,5 +1,5 @@
-//! A handle to a process that may outlive the command that started it. The handle identifies the process by
-//! its id and its start time, so that another process that reuses the id is never signaled.
+//! A handle to a child process that may outlive its parent. The handle stores both the process id and the
+//! start time, so it never signals a later process that reuses the id.
 
 use std::path::Path;
 use std::process::{Command, Stdio};
@@ -10,7 +10,7 @@ use anyhow::{Context as _, ensure};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Process {
     pub pid: u32,
-    /// Its start time, in clock ticks since boot.
+    /// The start time, in clock ticks since boot.
     start_time: u64,
 }
 
@@ -21,7 +21,7 @@ pub enum State {
     Running,
     /// Stopped by SIGSTOP, until SIGCONT.
     Paused,
-    /// It has exited, and its sockets are closed.
+    /// The process has exited, and its sockets are closed.
     Gone,
 }
 
@@ -45,13 +45,12 @@ impl Process {
         written.with_context(|| format!("cannot write {}", file.display()))
     }
 
-    /// Its current state.
+    /// The process's current state.
     pub fn state(self) -> State {
         match stat(self.pid) {
             Some((state, start_time)) if start_time == self.start_time => match state {
                 'T' | 't' => State::Paused,
-                // The process is a zombie that its parent has not reaped. Its sockets are closed only once
-                // its last thread has exited.
+                // The process is a zombie. A zombie's sockets stay open until its last thread has exited.
                 'Z' | 'X' if threads(self.pid) <= 1 => State::Gone,
                 _ => State::Running,
             },
@@ -71,7 +70,7 @@ impl Process {
         Ok(())
     }
 
-    /// Its resident memory in MiB.
+    /// The process's resident memory in MiB.
     pub fn memory(self) -> Option<u64> {
         let status = std::fs::read_to_string(format!("/proc/{}/status", self.pid)).ok()?;
         let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;

@@ -14,7 +14,8 @@ pub fn root() -> PathBuf {
     testkit.ancestors().nth(2).map_or_else(|| testkit.clone(), ToOwned::to_owned)
 }
 
-/// A command that runs the same Cargo binary that started this process, in the root of the repository.
+/// Builds a Cargo command that runs in the repository's root. Uses the Cargo binary that started this
+/// process.
 #[must_use]
 pub fn cargo(arguments: &[&str]) -> Command {
     let mut command = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
@@ -40,7 +41,7 @@ pub fn run(name: &str, command: &mut Command) -> anyhow::Result<Duration> {
     Ok(began.elapsed())
 }
 
-/// Like [`run`], but kills the command and fails if it takes longer than `limit`.
+/// Like [`run`], with a timeout. After `limit`, kills the command and returns an error.
 #[expect(clippy::disallowed_methods, reason = "xtask measures real time, and never runs in a simulation")]
 pub fn run_within(name: &str, command: &mut Command, limit: Duration) -> anyhow::Result<Duration> {
     eprintln!("--- {name}, {} min at most", limit.as_secs() / 60);

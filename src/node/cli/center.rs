@@ -1,6 +1,6 @@
 //! The commands `holdfast apply`, `diff` and `export`, which work on the contact center configuration of a
-//! running node. `apply` sends the version that its change is based on, so it fails instead of overwriting a
-//! concurrent change.
+//! running node. `apply` sends the number of the version on which its change is based. The node rejects the
+//! change if another version has become active.
 
 use std::io::IsTerminal as _;
 use std::path::PathBuf;
@@ -15,14 +15,14 @@ use super::admin::consequences::{confirm_overwrite, warn_of_overwritten, warn_of
 use super::remote::{CONFIG, Node, block_on};
 use super::{Apply, Diff, Export, Remote, Wrong};
 
-/// Reads files as one configuration, and prints its warnings. Returns the configuration and its combined
-/// text, or one line per error.
+/// Reads files as one configuration, and prints any warnings. Returns the configuration and its combined
+/// text. On failure, returns one line per error.
 pub fn read(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
     read_for_store(files, || false)
 }
 
-/// Like [`read`], but omits the warnings about plain-text secrets if `is_encrypted` reports that the store is
-/// encrypted.
+/// Like [`read`], for a store that may be encrypted. Omits the warnings about plain-text secrets if
+/// `is_encrypted` returns true.
 pub fn read_for_store(
     files: &[PathBuf],
     is_encrypted: impl FnOnce() -> bool,
@@ -39,12 +39,12 @@ pub fn read_for_store(
     Ok((center, text))
 }
 
-/// Like [`read`], but prints no warnings. A starting node uses this function, because the node logs the
-/// warnings itself when it activates the configuration.
+/// Like [`read`], but prints no warnings. A starting node uses this function, because activating the
+/// configuration logs the same warnings.
 pub fn read_quietly(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
-    // Use the lenient rules, so that a file that an earlier release accepted does not keep an upgraded node
-    // from starting. The node uses the file only if the store is empty. In that case, applying the file
-    // checks it against the current rules.
+    // Use the lenient rules for stored configurations: an upgraded node must still start with a file that an
+    // earlier release accepted. The node applies the file only if the store is empty, and checks the file
+    // against the current rules at that point.
     read_files(files, Origin::Stored).map(|(center, text, _)| (center, text))
 }
 
@@ -101,8 +101,8 @@ fn parse(texts: &[(String, String)], origin: Origin) -> Read {
     Ok((center, text, warnings))
 }
 
-/// Checks an earlier version before it is applied again. This release's rules may be stricter than the rules
-/// under which the version was stored.
+/// Checks an earlier version of the configuration before a rollback. This release may have stricter rules
+/// than the release that stored that version.
 fn check_rollback(version: u64, text: String, is_encrypted: bool) -> Result<(Center, String), Wrong> {
     let (center, text, warnings) = parse(&[(format!("version {version}"), text)], Origin::New).map_err(|errors| {
         Wrong(format!(
@@ -134,8 +134,9 @@ pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
         };
         warn_of_retention(&node, &center, &text).await;
         let is_interactive = std::io::stdin().is_terminal() && std::io::stderr().is_terminal();
-        // Prompt only if `base` is the active version, because the node rejects the change otherwise. If
-        // another version becomes active while the prompt is open, the node rejects the change too.
+        // The node rejects the change unless `base` is the active version, so skip the prompt for any other
+        // `base`. The node also rejects the change if another version becomes active while the prompt is
+        // open.
         if is_interactive && !options.yes && base == current {
             confirm_overwrite(&node, current, &text).await?;
         }

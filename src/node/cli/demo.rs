@@ -17,7 +17,7 @@ pub struct SampleOptions {
     /// Like --demo, but first fill an empty store with generated conversations, agent activity and contacts
     #[arg(long, conflicts_with = "center")]
     pub sample_data: bool,
-    /// Like --demo, but a new store also gets a team inbox with a dozen conversations
+    /// Like --demo, but also add a team inbox with a dozen conversations to a new store
     #[arg(long, conflicts_with = "center")]
     pub sample_inbox: bool,
     /// The number of generated conversations
@@ -40,11 +40,11 @@ fn parse_time(text: &str) -> Result<Time, &'static str> {
 pub enum Initial {
     /// The text of a contact center configuration, or `None` if there is nothing to write.
     Center(Option<String>),
-    /// Generated history, and the configuration that fits it.
+    /// Generated history, and the matching configuration.
     Sample(SampleOptions),
 }
 
-/// Returns the line that is added to the greeting if the store may hold sample data.
+/// Returns an additional line of the greeting, for a store that may hold sample data.
 #[must_use]
 pub fn sample_greeting(addresses: &Addresses) -> String {
     format!("To see the sample data, sign in as sue at {0}/reports or {0}/history\n", addresses.staff)

@@ -16,7 +16,8 @@ use super::Wrong;
 /// Subcommands of `flow`.
 #[derive(Debug, Subcommand)]
 pub enum Flow {
-    /// Run scripted conversations (scenes) against the flows. Exits with 1 if a scene does not match.
+    /// Run scripted conversations (scenes) against the flows. Exits with 1 if the actual events differ from
+    /// those that a scene expects.
     #[command(after_help = "\
 A scene lists actions and, after `>`, the expected events:
 
@@ -31,7 +32,7 @@ Write the actions and let --write add the expected events. See docs/guides/flows
         /// Contact center files; together they are the whole configuration
         #[arg(value_name = "FILES", required = true)]
         files: Vec<PathBuf>,
-        /// A file of scenes, or a directory of files `*.scene`
+        /// A file of scenes, or a directory of `*.scene` files
         #[arg(long, value_name = "PATH", required = true)]
         scenes: Vec<PathBuf>,
         /// Rewrite the scene files with the actual events
@@ -40,8 +41,8 @@ Write the actions and let --write add the expected events. See docs/guides/flows
     },
 }
 
-/// Runs the scenes. Prints where their actual events differ from the expected ones, and the flow steps that
-/// no scene reached.
+/// Runs the scenes. Prints each scene's first difference between the actual and the expected events. Then
+/// lists the flow steps that no scene reached.
 ///
 /// # Errors
 /// A file cannot be read or is invalid. The error names the line.

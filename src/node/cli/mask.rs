@@ -1,4 +1,4 @@
-//! `holdfast mask test`: prints each line of a file as it would be stored after masking. It needs no node.
+//! `holdfast mask test`: masks each line of a file, and prints the result. The command needs no running node.
 
 use std::collections::BTreeMap;
 use std::io::Write as _;
@@ -18,7 +18,7 @@ use super::{Wrong, center};
 /// Subcommands of `mask`.
 #[derive(Debug, Subcommand)]
 pub enum Mask {
-    /// Print each line of a file as it would be stored; standard error lists the rules that matched.
+    /// Mask each line of a file and print the result. The rules that matched are listed on standard error.
     Test(Test),
 }
 
@@ -29,25 +29,25 @@ Test the default rules, which mask card numbers and IBANs:
 Test the rules that a service lists in `masks`:
   holdfast mask test --center center.toml --service shop conversations.txt
 
-Define a custom pattern in center.toml and test it before you apply it:
+Define a custom pattern in center.toml, so that you can test the pattern before you apply the file:
   [mask.customer-number]
   pattern = 'KD-\\d{8}'
   [service.shop]
   masks = [\"card\", \"iban\", \"customer-number\"]
 
-Compare with the expected output, for example in CI; the exit code is 1 if it differs:
+Compare with the expected output, for example in CI; the exit code is 1 if any line differs:
   holdfast mask test --center center.toml --service shop --expect masked.txt samples.txt";
 
 /// Options of `mask test`.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Test {
-    /// Sample text, one message per line; - reads standard input
+    /// Sample text, one message per line; use "-" for standard input
     file: PathBuf,
     /// Contact center files; without them, the default rules apply
     #[arg(long, value_name = "FILE")]
     center: Vec<PathBuf>,
-    /// Service whose rules apply; optional if there is only one
+    /// Service whose rules apply; optional if the files define only one service
     #[arg(long, value_name = "NAME", requires = "center")]
     service: Option<String>,
     /// Expected output, one message per line
@@ -121,7 +121,7 @@ fn summary(masks: &Masks, shown: &[Masked<'_>], nanos: u64) -> String {
     format!("{} lines: {found}; {each:.1} µs per line", shown.len())
 }
 
-/// Prints the lines that differ from the expected ones, and returns their number.
+/// Prints each line that differs from the expected line, and returns how many lines differ.
 fn differences<'a>(mut lines: impl Iterator<Item = &'a str>, expected: &str) -> usize {
     let mut expected = expected.lines();
     let mut at = 0;

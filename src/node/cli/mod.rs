@@ -49,7 +49,7 @@ Examples:
   holdfast serve --demo --data /tmp/holdfast-demo    # Run a demo contact center
   holdfast init                                      # Create a new contact center
   holdfast config check center.toml                  # Validate a configuration
-  holdfast apply center.toml                         # Apply it to a running node
+  holdfast apply center.toml                         # Apply a configuration to a running node
   holdfast cluster status                            # Show nodes, shards and the Raft quorum
 
 Exit codes:
@@ -66,7 +66,7 @@ Exit codes:
 pub enum Command {
     /// Create the files of a new contact center, with its first admin.
     Init(admin::init::Init),
-    /// Run a node, or an edge that serves only customers.
+    /// Run a node, or an edge (a process that serves only customers).
     Serve(Box<Serve>),
     /// Validate configuration files, list the available settings, or print a JSON Schema.
     #[command(subcommand)]
@@ -121,19 +121,20 @@ pub enum Command {
     HashPassword,
     /// Generate an API key and print it with its hash for the contact center configuration.
     HashKey,
-    /// Run a load test with simulated customers and agents, and verify what they received.
+    /// Run a load test with simulated customers and agents, and verify the messages that they received.
     Load(Box<LoadArgs>),
     /// Check a `holdfast load` history for lost, duplicated or reordered messages.
     Check(CheckArgs),
     /// Run a failover drill: inject a fault into a running cluster and measure the pause.
     Drill(Box<DrillArgs>),
-    /// Test a customer client, in any language, against lost responses, outages and a hung node.
+    /// Test how a customer client handles lost responses, outages and a hung node. The client can be written
+    /// in any language.
     DrillClient(drill::ClientDrillArgs),
     /// Generate conversation files for `holdfast load`.
     Corpus(CorpusArgs),
     /// Print the version and build target.
     Version,
-    /// Freeze all threads of a node temporarily. Internal: started by a node during a drill.
+    /// Freeze all threads of a node temporarily. Internal: a node starts this command during a drill.
     #[command(hide = true)]
     Hold {
         /// Process id of the node.
@@ -141,7 +142,8 @@ pub enum Command {
         /// How long to freeze the node, in milliseconds.
         for_ms: u64,
     },
-    /// Repair a drill's fault after a timeout or when the drill exits. Internal: started by a drill.
+    /// Repair a drill's fault after a timeout or when the drill exits. Internal: the drill starts this
+    /// command.
     #[command(hide = true)]
     Mend {
         /// How long to wait before the repair, in milliseconds.
@@ -158,7 +160,7 @@ Examples:
   holdfast serve --config holdfast.toml --center center.toml
   holdfast serve --config holdfast.toml --join node-1:7083
 
-Options override environment variables (such as HOLDFAST_STORE__DIRECTORY), which override holdfast.toml.
+Precedence, highest first: options, environment variables (such as HOLDFAST_STORE__DIRECTORY), holdfast.toml.
 Run `holdfast config keys` to list all settings.
 
 Signals:
@@ -189,8 +191,8 @@ pub struct Serve {
     /// Seed nodes; without them, a node with an empty directory bootstraps a cluster [cluster.join]
     #[arg(long, value_name = "HOST:PORT,...")]
     pub join: Option<String>,
-    /// Which node bootstraps a cluster. With "alone", any new node that has no --join does. With "once", only
-    /// the first node to start does, so all nodes can use the same --join [cluster.found]
+    /// Which node bootstraps a cluster. With "alone", any new node without --join bootstraps. With "once",
+    /// only the first node bootstraps, so all nodes can use the same --join [cluster.found]
     #[arg(long, value_name = "WHO")]
     pub found: Option<String>,
     /// Listen address for customers [listen.public.address]
@@ -214,10 +216,11 @@ pub struct Serve {
     /// Log format: json or text [log.format]
     #[arg(long, value_name = "FORMAT")]
     pub log_format: Option<String>,
-    /// Initial contact center files, used only if the store has no configuration; change it with `apply`
+    /// Initial contact center files, used only if the store has no configuration; use `apply` for later
+    /// changes
     #[arg(long, value_name = "FILE", conflicts_with = "demo")]
     pub center: Vec<PathBuf>,
-    /// Load the demo contact center if the store has no configuration, and print its URLs
+    /// Load the demo contact center if the store has no configuration, and print the demo's URLs
     #[arg(long)]
     pub demo: bool,
     #[command(flatten)]
@@ -251,14 +254,15 @@ Example:
 Taplo and the Even Better TOML extension then complete and check keys in a file that starts with:
   #:schema ./center.schema.json
 
-The schema does not cover references between tables, or templates. `holdfast config check` does.";
+The schema does not cover templates or references between tables. `holdfast config check` validates both.";
 
 /// Options of `apply`.
 #[derive(Debug, Args)]
 #[command(after_help = "\
-The files are validated locally, then replace the whole configuration. If that would discard changes that
-were made in the console, the command lists them and asks first. Without a terminal it does not ask: it applies
-the files and, unless --base is given, lists those changes in a warning.
+The command validates the files locally, and then replaces the whole configuration. If the replacement would
+discard changes that were made in the console, the command lists those changes and asks for confirmation.
+Without a terminal, the command applies the files without asking. Unless --base is given, it then lists the
+discarded changes in a warning.
 
 Examples:
   holdfast apply center.toml flows.toml
@@ -270,7 +274,7 @@ pub struct Apply {
     /// Roll back to this earlier version instead of applying files
     #[arg(long, value_name = "N", conflicts_with = "files")]
     pub version: Option<u64>,
-    /// Fail unless this version is active [default: the currently active version]
+    /// Fail unless this version is still active [default: the version active when the command starts]
     #[arg(long, value_name = "N")]
     pub base: Option<u64>,
     /// Do not ask before discarding changes that were made in the console
@@ -304,7 +308,8 @@ pub struct Export {
 }
 
 /// The options for calling a running node's ops listener. The API key or admin token comes from
-/// `HOLDFAST_KEY` or a file, never from the command line, where every user of the machine could read it.
+/// `HOLDFAST_KEY` or a file. No option takes the key itself, because every user of the machine can read a
+/// command line.
 #[derive(Clone, Debug, Args)]
 pub struct Remote {
     /// URL of the node's ops listener
@@ -348,8 +353,8 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         Command::HashKey => secrets::hash_key(),
         Command::Version => process::version(),
         Command::Hold { node, for_ms } => return freeze(node, for_ms),
-        // The tools return their own exit codes. An `Err` means that the tool could not start, which counts
-        // as a usage error.
+        // The tools return their own exit codes. An `Err` means that the tool could not start. Treat that
+        // failure as a usage error.
         Command::Load(options) => {
             return options.main().unwrap_or_else(|error| end(&Wrong(format!("{error:#}")).into()));
         }
@@ -388,7 +393,7 @@ fn end(error: &anyhow::Error) -> ExitCode {
     ExitCode::from(if is_usage { Exit::Usage } else { Exit::Failed })
 }
 
-/// An invalid command line or configuration, which exits with code 2.
+/// The error for an invalid command line or configuration. The process exits with code 2.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
 pub struct Wrong(pub String);
@@ -435,9 +440,9 @@ mod tests {
     #[test]
     fn a_hash_verifies_its_password_and_no_other() {
         use argon2::password_hash::PasswordVerifier as _;
-        let hash = secrets::hash("correct horse").expect("hashed");
+        let hash = secrets::hash("correct horse").expect("hashing must succeed");
         assert!(hash.starts_with("$argon2id$"), "{hash}");
-        let hash = argon2::password_hash::phc::PasswordHash::new(&hash).expect("PHC");
+        let hash = argon2::password_hash::phc::PasswordHash::new(&hash).expect("expected a PHC string");
         assert!(argon2::Argon2::default().verify_password(b"correct horse", &hash).is_ok());
         assert!(argon2::Argon2::default().verify_password(b"battery staple", &hash).is_err());
     }
@@ -445,7 +450,7 @@ mod tests {
     #[test]
     fn the_demo_parses_and_its_greeting_names_every_agent() {
         let sources = [holdfast_config::center::Source { name: "demo.toml", text: demo::CENTER }];
-        let center = holdfast_config::center::parse(&sources).expect("it parses");
+        let center = holdfast_config::center::parse(&sources).expect("the demo must parse");
         assert!(center.services.contains_key("support") && center.services.contains_key("sales"));
         let text = demo::greeting(&crate::node::addresses::Addresses {
             public: "http://p".into(),
@@ -465,6 +470,6 @@ mod tests {
         let files = vec![root.join("flows.example.toml")];
         let scenes = vec![root.join("scenes")];
         let tried = super::flow::Flow::Test { files, scenes, write: false };
-        assert!(matches!(super::flow::run(tried).expect("the scenes run"), Exit::Stopped));
+        assert!(matches!(super::flow::run(tried).expect("the scenes must run"), Exit::Stopped));
     }
 }

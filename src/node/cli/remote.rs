@@ -1,4 +1,4 @@
-//! The HTTP client with which commands call a running node's ops listener. It never prints the API key.
+//! The commands' HTTP client for a running node's ops listener. The client never prints the API key.
 
 use std::path::Path;
 use std::time::Duration;
@@ -33,7 +33,7 @@ pub struct ErrorResponse {
     message: String,
 }
 
-/// The fields of an error response's body that the commands use.
+/// The body of an error response. Only the fields that the commands use are parsed.
 #[derive(Debug, Default, Deserialize)]
 struct Problem {
     #[serde(default)]
@@ -55,14 +55,14 @@ struct Acted {
 }
 
 impl Node {
-    /// Creates a client for the node that the command-line options name.
+    /// Creates a client for the node whose URL is given in `options`.
     pub fn of(options: &Remote) -> anyhow::Result<Self> {
         Self::new(&options.ops, options.key_file.as_deref(), |builder| {
             builder.timeout(Duration::from_secs(30))
         })
     }
 
-    /// Creates a client for downloads. Its requests have no overall timeout, and time out only if the
+    /// Creates a client for downloads. The client's requests have no overall timeout. They fail if the
     /// response stalls.
     pub fn for_downloads(url: &str, key_file: Option<&Path>) -> anyhow::Result<Self> {
         Self::new(url, key_file, |builder| builder.read_timeout(Duration::from_secs(600)))
@@ -109,12 +109,12 @@ impl Node {
         self.send(self.request(reqwest::Method::GET, path, query)).await
     }
 
-    /// Posts JSON, and reads the JSON of the response.
+    /// Posts `body` as JSON, and parses the response as JSON.
     pub async fn post<T: DeserializeOwned>(&self, path: &str, body: &impl Serialize) -> anyhow::Result<T> {
         Ok(self.send(self.client.post(format!("{}{path}", self.url)).json(body)).await?.json().await?)
     }
 
-    /// Posts a text, and reads the JSON of the response.
+    /// Posts `text`, and parses the response as JSON.
     pub async fn post_text<T: DeserializeOwned>(&self, path: &str, text: String) -> anyhow::Result<T> {
         Ok(self.send(self.client.post(format!("{}{path}", self.url)).body(text)).await?.json().await?)
     }
@@ -136,8 +136,8 @@ impl Node {
         Ok(self.send(self.client.get(format!("{}/cluster.json", self.url))).await?.text().await?)
     }
 
-    /// Requests an operation such as `drain` on a node of the cluster, and returns whether it changed
-    /// anything.
+    /// Requests an operation such as `drain` on a node of the cluster, and returns whether the operation
+    /// changed anything.
     pub async fn act(&self, what: &str, node: &str) -> anyhow::Result<bool> {
         let request = self.client.post(format!("{}/cluster/{what}", self.url));
         let request = request.json(&serde_json::json!({ "node": node }));

@@ -1,5 +1,5 @@
-//! `holdfast responses`: applies, shows, compares and validates the standard responses. They are versioned
-//! separately from the contact center configuration.
+//! `holdfast responses`: applies, shows, compares and validates the standard responses. The responses are
+//! versioned separately from the contact center configuration.
 
 use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
@@ -18,15 +18,16 @@ use super::{Remote, Wrong};
 /// Subcommands of `responses`.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Apply a file on all nodes. To roll back, apply an older version: holdfast responses apply --version 7
+    /// Apply a file of responses on all nodes. To roll back, run for example: holdfast responses apply
+    /// --version 7
     Apply(Apply),
     /// Print the active responses, or an older version.
     Show(Show),
-    /// List the responses that a file would add, change or remove. Exits with 1 if there are any.
+    /// List the responses that a file would add, change or remove. Exits with 1 if there are differences.
     Diff(Diff),
     /// Validate a file without contacting a node.
     Check {
-        /// The file
+        /// The file of responses to validate
         file: PathBuf,
     },
 }
@@ -34,10 +35,10 @@ pub enum Command {
 /// Options of `responses apply`.
 #[derive(Debug, Args)]
 pub struct Apply {
-    /// The file, which replaces all responses
+    /// The file that replaces all responses
     #[arg(required_unless_present = "version")]
     file: Option<PathBuf>,
-    /// Apply this older version again instead of a file
+    /// Roll back to this earlier version instead of applying a file
     #[arg(long, value_name = "N", conflicts_with = "file")]
     version: Option<u64>,
     /// Fail unless this version is still active [default: the version active when the command starts]
@@ -62,7 +63,7 @@ pub struct Show {
 /// Options of `responses diff`.
 #[derive(Debug, Args)]
 pub struct Diff {
-    /// The file
+    /// The file to compare with the active responses
     file: PathBuf,
     /// The node to ask.
     #[command(flatten)]
@@ -109,8 +110,8 @@ fn read_local(file: &Path) -> anyhow::Result<Local> {
             return Err(format!("must be in the directory of {name} or below it"));
         }
         let path = file.with_file_name(path);
-        // If there is no local copy, keep the stored attachment. This lets an admin apply the output of
-        // `show` again without downloading the attachments.
+        // If there is no local copy, keep the stored attachment. An admin can therefore apply the output of
+        // `show` without downloading the attachments.
         if let Some(stored) = stored.filter(|_| !path.exists()) {
             return Ok(stored);
         }

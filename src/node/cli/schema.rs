@@ -1,4 +1,5 @@
-//! `holdfast schema`: applies and inspects the Cassandra schema. It never alters a keyspace's replication.
+//! `holdfast schema`: applies and inspects the Cassandra schema. The command never alters a keyspace's
+//! replication.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -39,7 +40,7 @@ pub enum Schema {
     },
     /// List each schema step: whether it is applied, by which release, by whom and when.
     Status(At),
-    /// Check that the schema supports this release. Exits with 1 and says what to do if it does not.
+    /// Check that the schema supports this release. If the check fails, prints what to do and exits with 1.
     Check(At),
     /// Record a change of the keyspace's replication.
     #[command(after_help = ACCEPT)]
@@ -54,18 +55,18 @@ pub enum Schema {
 }
 
 const APPLY: &str = "\
-Safe to interrupt and rerun: each statement is recorded, and the next run continues after the last one. Only
-one run proceeds at a time; others wait. Nodes of the previous release can keep running, so apply the schema
-first, then upgrade the nodes.
+Safe to interrupt and rerun: each completed statement is recorded, and the next run skips the recorded
+statements. Only one run proceeds at a time; other runs wait. Nodes of the previous release also work with the
+new schema. Apply the schema first, then upgrade the nodes.
 
 Examples:
   holdfast schema apply --replication \"dc1:3\"    # First installation
   holdfast schema apply                          # Upgrade";
 
 const ACCEPT: &str = "\
-Use this after changing the replication factor or the datacenter. First stop all nodes, alter the keyspace and
-complete a full repair on every server. Without the repair, reads can miss acknowledged messages. See
-docs/runbook/cassandra.md#replication";
+Use this command after changing the replication factor or the datacenter. First stop all nodes, alter the
+keyspace and complete a full repair on every server. Without the repair, reads can miss acknowledged messages.
+See docs/runbook/cassandra.md#replication";
 
 /// The options that select a Cassandra cluster and keyspace.
 #[derive(Clone, Debug, Default, Args)]
@@ -85,7 +86,7 @@ pub struct At {
 }
 
 impl At {
-    /// Returns the options that were given on the command line, keyed by the setting that each one overrides.
+    /// Returns the options that were given on the command line, as a map from setting name to value.
     #[must_use]
     pub fn flags(&self) -> Flags {
         let given = [
@@ -127,8 +128,8 @@ pub(super) async fn store(settings: &Settings) -> Result<OpenStore, KeyError> {
     encryption::open(&settings.encryption, store).await
 }
 
-/// Returns the name of this schema run, which consists of the host and the process id. Other runs print the
-/// name while they wait for this run to release its lease.
+/// Returns a name for this process, made of the host name and the process id. While this process holds the
+/// lease for schema changes, waiting processes print the name.
 pub(super) fn owner(settings: &Settings) -> String {
     let host = std::fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default();
     let host = if host.trim().is_empty() { settings.node.name.as_str() } else { host.trim() };
@@ -173,8 +174,8 @@ async fn status(settings: Settings) -> anyhow::Result<Exit> {
     Ok(Exit::Stopped)
 }
 
-/// Formats one line for each schema step that this binary defines or the keyspace has recorded. If a schema
-/// run holds the lease, a last line names that run.
+/// Formats one line for each schema step that this binary defines or that is recorded in the keyspace. If a
+/// process holds the lease for schema changes, a final line names that process.
 fn lines(state: &State) -> Vec<String> {
     let known = STEPS.iter().map(|step| (step.number, step.name.to_owned()));
     let mut names: std::collections::BTreeMap<u32, String> = known.collect();
@@ -231,9 +232,10 @@ async fn accept(settings: Settings, replication: Replication) -> anyhow::Result<
 }
 
 /// Records in the store that a cluster generation is abandoned, so that the nodes may bootstrap a new
-/// cluster. Each bootstrap on a store starts a new generation; `lost` is the number of the one to abandon.
+/// cluster. Each bootstrap starts a new generation. `lost` is the number of the generation to abandon.
 pub(super) async fn refound(settings: Settings, lost: u32) -> anyhow::Result<Exit> {
-    // Connect first to fail with a reason if Cassandra is unreachable, because `store` would wait forever.
+    // If Cassandra is unreachable, `store` waits forever. `session` returns an error instead, so call
+    // `session` first.
     session(&settings).await?;
     let store = store(&settings).await?.rows;
     let Some(row) = generation::abandon(store.as_ref(), lost).await? else {

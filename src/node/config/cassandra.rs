@@ -12,7 +12,7 @@ use super::{Settings, StoreKind};
 /// `[store.cassandra]`, which is used only with `store.kind = "cassandra"`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Cassandra {
-    /// The initial servers, from which the others are discovered.
+    /// The servers to contact first. The driver discovers the other servers.
     #[serde(default, skip_serializing_if = "AddressList::is_empty")]
     pub contact_points: AddressList<9042>,
     /// The keyspace of all tables.
@@ -22,17 +22,17 @@ pub struct Cassandra {
     /// The rack whose servers coordinate this node's requests. If the cluster spans sites, the default is
     /// `node.zone`.
     pub rack: Option<String>,
-    /// The role to authenticate as. Without one, the node does not authenticate.
+    /// The role to authenticate as. If no role is set, the node does not authenticate.
     pub username: Option<String>,
     /// File that holds the password.
     pub password_file: Option<PathBuf>,
-    /// The CA certificates for verifying the servers. Setting it enables TLS.
+    /// The CA certificates for verifying the servers. Setting this path enables TLS.
     pub tls_ca: Option<PathBuf>,
     /// This node's client certificate.
     pub tls_certificate: Option<PathBuf>,
     /// The private key of `tls_certificate`.
     pub tls_key: Option<PathBuf>,
-    /// Whether a server's certificate must name the address that was connected to.
+    /// Whether a server's certificate must match the server's address.
     pub tls_verify_host: bool,
     /// Connections to each server.
     pub connections: usize,
@@ -42,7 +42,7 @@ pub struct Cassandra {
     pub look_pace_ms: u64,
     /// The maximum number of concurrent fence checks.
     pub looks_in_flight: usize,
-    /// The minimum time that a request waits before it is also sent to a second server, in milliseconds.
+    /// The minimum delay in milliseconds before an unanswered request is also sent to a second server.
     pub speculative_ms: u64,
     /// The request timeout, in milliseconds.
     pub timeout_ms: u64,

@@ -1,4 +1,4 @@
-//! Converts the text of a setting to its type, and detects `HOLDFAST_` variables that are not settings.
+//! Converts a setting's text to the setting's type, and detects `HOLDFAST_` variables that are not settings.
 
 use std::collections::BTreeMap;
 
@@ -9,8 +9,8 @@ use super::finding::{Finding, Origin, may_be_empty};
 use super::keys::{KEYS, Key};
 use super::layers::SECRETS;
 
-/// The environment variables that commands and tests read, but that are not settings. The names are listed
-/// without the prefix `HOLDFAST_`.
+/// The environment variables, other than settings, that commands and tests read. The names are listed without
+/// the prefix `HOLDFAST_`.
 pub const OTHERS: [&str; 50] = [
     "ADAPTER_TESTS",
     "ADMIN_KEY",
@@ -76,8 +76,8 @@ pub struct UnknownVariable {
     pub is_near_miss: bool,
 }
 
-/// Finds all unknown `HOLDFAST_` variables. Only an unknown variable related to encryption can prevent the
-/// node from starting.
+/// Finds all unknown `HOLDFAST_` variables. Such a variable does not prevent the node from starting, unless
+/// its name is related to encryption.
 #[must_use]
 pub fn unknown_variables(environment: &BTreeMap<String, String>) -> Vec<UnknownVariable> {
     let known: Vec<String> =
@@ -91,7 +91,8 @@ pub fn unknown_variables(environment: &BTreeMap<String, String>) -> Vec<UnknownV
 }
 
 fn unknown_variable(name: &str, known: &[String]) -> UnknownVariable {
-    // Compare without the `HOLDFAST_` prefix, which would make every short name look similar to a setting.
+    // Strip the `HOLDFAST_` prefix before comparing. The shared prefix would make every short name look
+    // similar to a setting.
     let letters = |name: &str| name.to_ascii_uppercase().replacen(PREFIX, "", 1).replace(['_', '.', '-'], "");
     let typed = letters(name);
     let allowed_edits = if typed.len() < 10 { 1 } else { 2 };
@@ -129,8 +130,8 @@ pub(super) fn bare(text: &str) -> &str {
     quoted('"').or_else(|| quoted('\'')).unwrap_or(text)
 }
 
-/// Converts a setting's text to the type of its default: a Boolean, a number or one of its allowed words.
-/// Case is ignored. Any other text stays a string.
+/// Converts a setting's text to a Boolean, a number or an allowed word, depending on the setting's type. Case
+/// is ignored. Text that cannot be converted stays a string.
 pub(super) fn coerce(path: &str, text: &str) -> Value {
     let Some(key) = Key::find(path) else { return Value::from(text) };
     let word = fold(text);

@@ -14,7 +14,7 @@ pub struct Files {
     /// A directory, `s3://BUCKET`, `store` or `off`. The default depends on `store.kind`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub url: Option<String>,
-    /// The S3 endpoint, if it is not Amazon's.
+    /// The S3 endpoint. The default is Amazon S3.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub endpoint: Option<String>,
     /// The bucket's region.
@@ -48,7 +48,7 @@ pub enum FilesAt {
 
 impl Settings {
     /// Returns where uploaded files are stored. With the embedded store, the default is a directory beside
-    /// the store. With Cassandra, the default is the store itself, because all nodes share it.
+    /// the store. With Cassandra, the default is the store itself, because all nodes share the store.
     #[must_use]
     pub fn files_at(&self) -> FilesAt {
         match self.files.url.as_deref().map(str::trim) {
@@ -78,7 +78,7 @@ pub(super) fn split_key(key: &SecretString) -> Option<(String, SecretString)> {
     Some((words.next()?.to_owned(), SecretString::from(words.next()?.to_owned())))
 }
 
-/// Validates a bucket's endpoint and key. Each argument is a pair of the setting's name and its value.
+/// Validates a bucket's endpoint and key. `endpoint` and `key` are each a pair of a setting's name and value.
 pub(super) fn check_bucket(
     endpoint: (&'static str, Option<&str>),
     key: (&'static str, Option<&SecretString>),

@@ -72,7 +72,8 @@ pub struct Findings(pub Vec<Finding>);
 pub struct Lines(BTreeMap<String, usize>);
 
 impl Lines {
-    /// Indexes a text. Each syntax error is returned with its line number.
+    /// Records the line number of each key in `text`. On failure, returns each syntax error with its line
+    /// number.
     pub fn of(text: &str) -> Result<Self, Vec<(usize, String)>> {
         let (table, errors) = DeTable::parse_recoverable(text);
         if errors.is_empty() {
@@ -110,8 +111,8 @@ impl Lines {
     }
 }
 
-/// Whether an empty table at `path` is treated as if it were absent. An empty encryption table is an error
-/// instead, because ignoring it would create an unencrypted store.
+/// Whether an empty table at `path` is treated as absent. An empty encryption table is an error instead: a
+/// node that ignored the table would create an unencrypted store.
 pub(super) fn may_be_empty(path: &str) -> bool {
     is_table(path) && !path.starts_with("encryption")
 }

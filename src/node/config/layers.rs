@@ -1,5 +1,5 @@
-//! Loads the process configuration by merging its layers: defaults, file, environment and flags. It tracks
-//! the origin of each value for error messages. The rules for the values are in `validate`.
+//! Loads the process configuration by merging its layers: defaults, file, environment and flags. The loader
+//! tracks the origin of each value for error messages. The rules for the values are in `validate`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
@@ -19,13 +19,13 @@ use super::finding::{Finding, Findings, Lines, Origin, is_table, may_be_empty};
 use super::keys::{KEYS, Key};
 use super::{Listen, Networks, Role, Settings, encryption, role, validate};
 
-/// The file that is read when no other is named, if it exists.
+/// The default configuration file. This file may be absent.
 pub const DEFAULT_FILE: &str = "holdfast.toml";
 
 /// The variable that holds the cluster's secret.
 const SECRET_VARIABLE: &str = "HOLDFAST_CLUSTER__SECRET";
 
-/// The variable that holds the secret that authenticates edges.
+/// The variable that holds the secret for authenticating edges.
 const EDGE_SECRET_VARIABLE: &str = "HOLDFAST_CLUSTER__EDGE_SECRET";
 
 /// The variable that holds the password for Cassandra.
@@ -40,7 +40,7 @@ const EXPORT_KEY_VARIABLE: &str = "HOLDFAST_EXPORT__KEY";
 /// The variable that holds the key of the decision log's bucket.
 const DECISION_LOG_KEY_VARIABLE: &str = "HOLDFAST_DECISION_LOG__KEY";
 
-/// Each variable that holds a secret, paired with the setting that can name a file with that secret instead.
+/// The two sources of each secret: a variable that holds the secret, and a setting that holds a file path.
 pub(super) const SECRETS: [(&str, &str); 6] = [
     (SECRET_VARIABLE, "cluster.secret_file"),
     (EDGE_SECRET_VARIABLE, "cluster.edge_secret_file"),
@@ -50,7 +50,7 @@ pub(super) const SECRETS: [(&str, &str); 6] = [
     (DECISION_LOG_KEY_VARIABLE, "decision_log.key_file"),
 ];
 
-/// The names of the layers, from which a value's origin is determined.
+/// The names of the layers. A layer's name identifies the origin of a value.
 const FLAG_LAYER: &str = "flag";
 const FILE_LAYER: &str = "file";
 const ENVIRONMENT_LAYER: &str = "environment";
@@ -61,7 +61,7 @@ pub type Flags = BTreeMap<&'static str, String>;
 /// Where a configuration is read from.
 #[derive(Clone, Debug, Default)]
 pub struct Sources {
-    /// A file that must exist. Without one, [`DEFAULT_FILE`] is read if it exists.
+    /// The configuration file, which must exist. `None` selects [`DEFAULT_FILE`], which may be absent.
     pub file: Option<PathBuf>,
     /// The environment variables.
     pub environment: BTreeMap<String, String>,
@@ -74,7 +74,7 @@ impl Sources {
     #[must_use]
     pub fn of_process(file: Option<PathBuf>, flags: Flags) -> Self {
         // A variable whose value is not valid Unicode is ignored. Encryption variables are the exception,
-        // because ignoring one could turn encryption off.
+        // because ignoring such a variable could turn encryption off.
         let text = |(name, value): (OsString, OsString)| {
             let name = name.into_string().ok()?;
             let is_kept = value.to_str().is_some() || name.starts_with("HOLDFAST_ENCRYPTION_");
@@ -180,7 +180,8 @@ fn put(table: &mut Dict, path: &str, value: Value) {
 }
 
 /// Replaces each region that is set to `"environment"` with the region from the AWS environment variables.
-/// This is opt-in, because `AWS_REGION` is often set to the machine's region while the bucket is in another.
+/// The variables are not used by default, because `AWS_REGION` often holds the machine's region and the
+/// bucket may be elsewhere.
 fn resolve_regions(settings: &mut Settings, environment: &BTreeMap<String, String>) {
     let variable = |name: &str| environment.get(name).filter(|value| !value.is_empty()).cloned();
     let found = variable("AWS_REGION").or_else(|| variable("AWS_DEFAULT_REGION"));
@@ -284,7 +285,7 @@ impl Reading {
         self.findings.push(Finding { origin, key: key.to_owned(), problem });
     }
 
-    /// Reports every setting and secret that an edge must not have, without printing its value.
+    /// Reports every setting and secret that an edge must not have. The errors omit the values.
     fn forbidden(&mut self, environment: &BTreeMap<String, String>) {
         for key in &KEYS {
             if let Some(why) = role::forbidden(key.path).filter(|_| self.origin(key.path) != Origin::Default)
@@ -328,8 +329,8 @@ impl Reading {
         None
     }
 
-    /// Extracts the settings. Every section is extracted even if an earlier one is invalid, so that each
-    /// section reports its first error.
+    /// Extracts the settings. Extraction continues after an invalid section, so that the first error of every
+    /// section is reported.
     fn settings(&mut self) -> Option<Settings> {
         let public = self.section("listen.public");
         let staff = self.section("listen.staff");
@@ -389,7 +390,8 @@ impl Reading {
         })
     }
 
-    /// Reads a secret from its variable, or else from the file that the setting `key` names.
+    /// Reads a secret from its variable, or else from `file`. `key` is the name of the setting that holds the
+    /// file's path.
     fn secret(&mut self, key: &str, file: Option<&Path>, variable: Option<&String>) -> Option<SecretString> {
         if let Some(secret) = variable {
             return Some(SecretString::from(secret.trim().to_owned()));
@@ -407,7 +409,7 @@ impl Reading {
     }
 }
 
-/// The message of an error. It omits the allowed values, which [`Finding`] appends.
+/// Returns the message of an error. The message omits the allowed values, because [`Finding`] appends them.
 fn describe(kind: &figment::error::Kind) -> String {
     match kind {
         figment::error::Kind::UnknownVariant(found, _) => format!("found {found:?}"),
@@ -415,7 +417,7 @@ fn describe(kind: &figment::error::Kind) -> String {
     }
 }
 
-/// The valid keys of the table that contains an unknown key.
+/// Lists the valid keys that are in the same table as the unknown `key`.
 fn siblings(key: &str) -> String {
     let above = key.rsplit_once('.').map_or("", |(above, _)| above);
     let near: Vec<&str> = KEYS

@@ -1,4 +1,4 @@
-//! The process settings: addresses, store, secrets and logging. They come from `holdfast.toml`, the
+//! The process settings: addresses, store, secrets and logging. The settings come from `holdfast.toml`, the
 //! environment and flags, and a later source overrides an earlier one. The contact center configuration is
 //! separate, and is kept in the store.
 
@@ -52,7 +52,7 @@ pub struct Settings {
     pub create: Create,
     /// The log level and format.
     pub log: Log,
-    /// The export of traces.
+    /// The settings for exporting traces.
     pub traces: Traces,
     /// The timing of a graceful shutdown.
     pub stop: Stop,
@@ -61,7 +61,7 @@ pub struct Settings {
     /// Storage for uploaded files.
     #[serde(default)]
     pub files: Files,
-    /// Where the secrets of the contact center configuration are.
+    /// The location of the contact center configuration's secrets.
     #[serde(default)]
     pub secrets: Secrets,
     /// Defaults for the `[messaging]` table of the contact center configuration.
@@ -105,7 +105,7 @@ pub struct Settings {
     pub cassandra_password: Option<SecretString>,
 }
 
-/// Where the secrets of the contact center configuration are.
+/// The location of the contact center configuration's secrets.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Secrets {
     /// The directory in which `file:NAME` references are resolved.
@@ -145,7 +145,7 @@ impl Settings {
 /// `[node]`: this process's name and role.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Node {
-    /// Shown in logs and to peers.
+    /// The name that identifies this node in logs and to its peers.
     pub name: String,
     #[serde(default)]
     pub role: Role,
@@ -186,46 +186,46 @@ pub enum StoreKind {
     Cassandra,
 }
 
-/// The four listeners. Each serves only its own routes.
+/// The four listeners. Each listener serves only its own routes.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Listen {
     /// The host of listeners that have no explicit address.
     pub host: IpAddr,
-    /// Trusted proxies, whose forwarded client address is used.
+    /// Trusted proxies. The node accepts the client address that such a proxy forwards.
     #[serde(default, skip_serializing_if = "Networks::is_empty")]
     pub proxies: Networks,
-    /// Whether the updates of large supervisor boards share one bandwidth limit.
+    /// Whether the updates of large supervisor boards (live dashboards) share one bandwidth limit.
     #[serde(default)]
     pub pace_boards: bool,
-    /// Customers and channels.
+    /// The listener for customers and channels.
     pub public: ListenerConfig,
-    /// Agents and supervisors.
+    /// The listener for agents and supervisors.
     pub staff: ListenerConfig,
-    /// Metrics, probes, administration.
+    /// The listener for metrics, probes and administration.
     pub ops: ListenerConfig,
-    /// Node to node.
+    /// The listener for other nodes and for edges.
     pub peer: ListenerConfig,
 }
 
 /// The settings of one listener.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-// If the value is not a table, serde's error names this type. `Door` is its former name, which keeps the
-// error text the same as in earlier releases.
+// If the value is not a table, serde's error includes the name of this type. Earlier releases called the type
+// `Door`. Keep that name, so that the error text does not change.
 #[serde(expecting = "struct Door")]
 pub struct ListenerConfig {
-    /// The address and port. With port 0 the system chooses a port, which the node writes to
-    /// `addresses.json`.
+    /// The address and port. With port 0, the operating system chooses a port, and the node writes that port
+    /// to `addresses.json`.
     pub address: SocketAddr,
-    /// The maximum number of open connections. Further ones get a `503` and are closed.
+    /// The maximum number of open connections. Additional connections get a `503` and are closed.
     pub connections: usize,
-    /// Certificate chain in PEM; TLS is on when this and `tls_key` are set.
+    /// Certificate chain in PEM. TLS is on when both this field and `tls_key` are set.
     pub tls_certificate: Option<PathBuf>,
     /// Private key in PEM.
     pub tls_key: Option<PathBuf>,
     /// Peer listener only: the CA certificates in PEM for verifying other nodes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tls_ca: Option<PathBuf>,
-    /// Peer listener only: the name in every node's certificate, if it is not the node's host.
+    /// Peer listener only: the name in every node's certificate. The default is each node's host.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tls_name: Option<String>,
     /// Staff listener only: the origins that may show the desk in a frame.
@@ -242,11 +242,11 @@ pub struct PeerTls {
     pub key: PathBuf,
     /// The trusted CA certificates.
     pub ca: PathBuf,
-    /// The name that other nodes' certificates must have. By default it is the host that is dialed.
+    /// The name that other nodes' certificates must have. The default is the other node's host.
     pub name: Option<String>,
 }
 
-/// `[create]`: how many sessions customers without a verified identity may create per minute. 0 means no
+/// `[create]`: the per-minute limits on new sessions of customers who have no verified identity. 0 means no
 /// limit.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Create {
@@ -277,7 +277,7 @@ pub enum LogFormat {
 /// `[traces]`: the export of traces.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Traces {
-    /// OTLP over HTTP, for example `http://collector:4318`; nothing is sent without it.
+    /// The OTLP/HTTP endpoint, such as `http://collector:4318`. If no endpoint is set, no traces are sent.
     pub endpoint: Option<String>,
     /// The fraction of requests that are traced, from 0 to 1.
     pub ratio: f64,
@@ -296,20 +296,20 @@ pub struct Stop {
 /// The cluster that this node belongs to.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Cluster {
-    /// The cluster's name. Nodes with another name are rejected.
+    /// The cluster's name. Nodes with another cluster name are rejected.
     pub name: String,
     /// The file with the secret by which nodes authenticate each other.
     pub secret_file: Option<PathBuf>,
     /// The file with the secret by which edges and nodes authenticate each other.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub edge_secret_file: Option<PathBuf>,
-    /// The seed addresses. Without any, a new node bootstraps a cluster.
+    /// The seed addresses. If the list is empty, a new node bootstraps a cluster.
     #[serde(default, skip_serializing_if = "AddressList::is_empty")]
     pub join: AddressList<7083>,
     /// Which node may bootstrap a cluster.
     #[serde(default)]
     pub found: Found,
-    /// The address at which other nodes reach the peer listener, if it differs from the listen address.
+    /// The address at which other nodes reach the peer listener. The default is the listen address.
     pub advertise: Option<String>,
     /// The current IP address of the advertised host, so that peers need not wait for DNS. The host must keep
     /// this address while the process runs.
@@ -324,7 +324,7 @@ pub struct Cluster {
     /// Whether the nodes are Kubernetes pods. The pod of an evicted node is then marked as not ready.
     #[serde(default)]
     pub pods: bool,
-    /// The longest round-trip time between two sites. If it is set, each zone is a site.
+    /// The longest round-trip time between two sites. If this time is set, each zone is a site.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub round_trip: Option<Millis>,
 }
@@ -394,7 +394,7 @@ impl Listen {
         [("public", &self.public), ("staff", &self.staff), ("ops", &self.ops), ("peer", &self.peer)]
     }
 
-    /// TLS between nodes, if it is on.
+    /// The settings of TLS between nodes; `None` if TLS between nodes is off.
     #[must_use]
     pub fn peer_tls(&self) -> Option<PeerTls> {
         let ListenerConfig { tls_certificate, tls_key, tls_ca, tls_name, .. } = self.peer.clone();

@@ -1,5 +1,5 @@
 //! A process's role, and the settings that an edge must not have. An edge must not hold a node's credentials,
-//! because an attacker who compromised the edge would obtain them.
+//! because an attacker who compromised the edge would obtain those credentials.
 
 use std::net::IpAddr;
 
@@ -21,10 +21,10 @@ pub enum Role {
     Edge,
 }
 
-/// The error for a setting that an edge must not have; `None` if it is allowed.
+/// The error for a setting that an edge must not have; `None` if an edge may have the setting.
 pub(super) fn forbidden(key: &str) -> Option<&'static str> {
     match key {
-        // An edge may set `store.directory`, because it writes `addresses.json` there.
+        // An edge may set `store.directory`, because the edge writes `addresses.json` there.
         "store.directory" => None,
         "cluster.secret_file" => {
             Some("is not allowed on an edge, which could then act as a node; set cluster.edge_secret_file")

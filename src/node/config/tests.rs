@@ -1,4 +1,4 @@
-//! Tests loading the process configuration from a file, the environment and flags, and its error messages.
+//! Tests how the process configuration is loaded from its sources, and how errors are reported.
 
 use std::collections::BTreeMap;
 
@@ -12,11 +12,11 @@ struct Given {
     flags: &'static [(&'static str, &'static str)],
 }
 
-/// Loads the settings, or returns the errors without the temporary directory's path.
+/// Loads the settings. On failure, returns the errors with the temporary directory's path removed.
 fn load_given(given: &Given) -> Result<Settings, Vec<String>> {
     let directory = tempfile::tempdir().expect("a directory");
     let file = directory.path().join("holdfast.toml");
-    std::fs::write(&file, given.text).expect("written");
+    std::fs::write(&file, given.text).expect("cannot write the file");
     let environment: BTreeMap<String, String> =
         given.environment.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect();
     let flags = given.flags.iter().map(|(key, value)| (*key, (*value).to_owned())).collect();
@@ -27,7 +27,7 @@ fn load_given(given: &Given) -> Result<Settings, Vec<String>> {
 }
 
 fn wrong(text: &'static str) -> Vec<String> {
-    load_given(&Given { text, environment: &[], flags: &[] }).expect_err("it is invalid")
+    load_given(&Given { text, environment: &[], flags: &[] }).expect_err("the settings must be rejected")
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn later_layers_win() {
         ],
         flags: &[("store.directory", "from-flag")],
     })
-    .expect("it is valid");
+    .expect("expected valid settings");
     assert_eq!(settings.node.name, "file");
     assert_eq!(settings.store.directory, std::path::Path::new("from-flag"));
     assert_eq!(settings.listen.public.connections, 7);
@@ -62,9 +62,10 @@ fn frame_ancestors_are_origins() {
 #[test]
 fn proxies_are_addresses_and_networks() {
     let given = |text, environment| load_given(&Given { text, environment, flags: &[] });
-    let written = given("", &[("HOLDFAST_LISTEN__PROXIES", "10.0.0.0/8, 2001:db8::7")]).expect("it is valid");
-    let listed =
-        given("[listen]\nproxies = [\"10.0.0.0/8\", \"2001:db8::7/128\"]\n", &[]).expect("it is valid");
+    let written = given("", &[("HOLDFAST_LISTEN__PROXIES", "10.0.0.0/8, 2001:db8::7")])
+        .expect("expected valid settings");
+    let listed = given("[listen]\nproxies = [\"10.0.0.0/8\", \"2001:db8::7/128\"]\n", &[])
+        .expect("expected valid settings");
     assert_eq!(written.listen.proxies, listed.listen.proxies);
     let findings = wrong("[listen]\nproxies = \"nginx.local\"\n");
     assert!(
@@ -74,7 +75,7 @@ fn proxies_are_addresses_and_networks() {
 }
 
 #[test]
-fn foreign_variables_are_ignored() {
+fn variables_that_kubernetes_injects_are_ignored() {
     let environment = &[("HOLDFAST_PORT", "tcp://10.0.0.1:7080"), ("HOLDFAST_SERVICE_HOST", "10.0.0.1")];
     assert!(load_given(&Given { text: "", environment, flags: &[] }).is_ok());
 }
@@ -127,7 +128,7 @@ fn case_quotes_and_whitespace_in_values_are_tolerated() {
         ("HOLDFAST_STORE__DIRECTORY", "'/srv/chat'\n"),
         ("HOLDFAST_CLUSTER__PODS", "False"),
     ];
-    let settings = load_given(&Given { text, environment, flags: &[] }).expect("it is valid");
+    let settings = load_given(&Given { text, environment, flags: &[] }).expect("expected valid settings");
     assert_eq!((settings.log.format, settings.store.kind), (LogFormat::Text, StoreKind::Embedded));
     assert_eq!((settings.node.drills, settings.node.threads), (false, 3));
     assert_eq!(settings.store.directory, std::path::Path::new("/srv/chat"));
@@ -135,7 +136,7 @@ fn case_quotes_and_whitespace_in_values_are_tolerated() {
 }
 
 #[test]
-fn every_syntax_error_has_a_line() {
+fn every_syntax_error_has_a_line_number() {
     let findings = wrong("[log]\nlevel = \n");
     assert!(findings[0].starts_with("holdfast.toml:2: "), "{findings:?}");
 }
@@ -143,12 +144,12 @@ fn every_syntax_error_has_a_line() {
 #[test]
 fn an_error_names_the_invalid_variable() {
     let environment = &[("HOLDFAST_STOP__DEADLINE", "soon")];
-    let findings = load_given(&Given { text: "", environment, flags: &[] }).expect_err("wrong");
+    let findings = load_given(&Given { text: "", environment, flags: &[] }).expect_err("expected an error");
     assert!(findings[0].starts_with("environment HOLDFAST_STOP__DEADLINE: stop.deadline: "), "{findings:?}");
 }
 
 #[test]
-fn values_out_of_range_are_found_together() {
+fn all_invalid_values_are_reported_together() {
     let findings = wrong("stop.deadline = \"1ms\"\nnode.name = \"A B\"\n[traces]\nratio = 2.0\n");
     let keys: Vec<&str> = findings.iter().filter_map(|finding| finding.split(": ").nth(1)).collect();
     assert_eq!(keys, ["node.name", "traces.ratio", "stop.deadline"]);
@@ -161,19 +162,19 @@ fn two_listeners_on_one_address_are_rejected() {
 }
 
 #[test]
-fn secrets_stay_secret() {
+fn debug_output_and_errors_omit_the_cluster_secret() {
     let secret = "0123456789012345678901234567890123456789";
     let settings = load_given(&Given {
         text: "",
         environment: &[("HOLDFAST_CLUSTER__SECRET", "0123456789012345678901234567890123456789")],
         flags: &[],
     })
-    .expect("it is valid");
+    .expect("expected valid settings");
     assert_eq!(settings.secret.as_ref().map(ExposeSecret::expose_secret), Some(secret));
     assert!(!format!("{settings:?}").contains(secret));
     let short =
         load_given(&Given { text: "", environment: &[("HOLDFAST_CLUSTER__SECRET", "hunter2")], flags: &[] })
-            .expect_err("too short");
+            .expect_err("a short secret must be rejected");
     assert!(short[0].contains("shorter than 32") && !short[0].contains("hunter2"), "{short:?}");
     let inline = wrong("cluster.secret = \"hunter2\"\n");
     assert!(inline[0].contains("do not belong") && !inline[0].contains("hunter2"), "{inline:?}");
@@ -181,18 +182,22 @@ fn secrets_stay_secret() {
 
 #[test]
 fn the_table_of_keys_matches_the_default_settings() {
-    let mut defaults = toml::Table::try_from(Settings::default()).expect("it serializes");
+    let mut defaults = toml::Table::try_from(Settings::default()).expect("the defaults must serialize");
     // Drop the sections in which no key has a default.
     defaults.retain(|_, section| section.as_table().is_none_or(|keys| !keys.is_empty()));
-    let text = toml::to_string(&defaults).expect("it prints");
-    let lines = Lines::of(&text).expect("it parses");
+    let text = toml::to_string(&defaults).expect("the defaults must convert to text");
+    let lines = Lines::of(&text).expect("the defaults must parse");
     let optional = |key: &&Key| !key.default.is_empty();
     let mut known: Vec<&str> = KEYS.iter().filter(optional).map(|key| key.path).collect();
     known.sort_unstable();
     assert_eq!(lines.keys().collect::<Vec<_>>(), known);
     for key in KEYS.iter().filter(optional) {
-        let line = text.lines().nth(lines.line(key.path) - 1).expect("it has a line");
-        assert!(line.ends_with(&format!("= {}", key.default)), "{} is {line}", key.path);
+        let line = text.lines().nth(lines.line(key.path) - 1).expect("the key must have a line");
+        assert!(
+            line.ends_with(&format!("= {}", key.default)),
+            "{}: the default differs from {line}",
+            key.path
+        );
     }
 }
 
@@ -214,7 +219,7 @@ fn durations_and_sizes_round_trip() {
 fn contact_points_are_a_list_or_a_comma_separated_variable() {
     let text = "store.kind = \"cassandra\"\n[store.cassandra]\ncontact_points = [\"a\", \"10.0.0.1:9043\", \"[::1]\", \"::1\"]\ndatacenter = \"dc1\"\n";
     let found =
-        load_given(&Given { text, environment: &[], flags: &[] }).expect_err("one address is invalid");
+        load_given(&Given { text, environment: &[], flags: &[] }).expect_err("`::1` must be rejected");
     assert_eq!(found.len(), 1, "{found:?}");
     assert!(found[0].contains("contact_points: \"::1:9042\" is not a valid address"), "{found:?}");
     let environment = &[
@@ -224,7 +229,7 @@ fn contact_points_are_a_list_or_a_comma_separated_variable() {
         ("HOLDFAST_STORE__CASSANDRA__TLS_VERIFY_HOST", "false"),
         ("HOLDFAST_STORE__CASSANDRA__TIMEOUT_MS", "900"),
     ];
-    let settings = load_given(&Given { text: "", environment, flags: &[] }).expect("it is valid");
+    let settings = load_given(&Given { text: "", environment, flags: &[] }).expect("expected valid settings");
     let cassandra = &settings.store.cassandra;
     assert_eq!(settings.store.kind, StoreKind::Cassandra);
     assert_eq!(cassandra.contact_points.0, ["a:9042", "10.0.0.1:9043", "[::1]:9042"]);
@@ -255,7 +260,7 @@ fn missing_and_invalid_cassandra_settings_are_reported() {
 fn the_password_comes_from_a_variable_or_a_file_only() {
     let environment = &[("HOLDFAST_STORE__CASSANDRA__PASSWORD", "hunter2hunter2")];
     let text = "store.cassandra.username = \"hf\"\n";
-    let settings = load_given(&Given { text, environment, flags: &[] }).expect("it is valid");
+    let settings = load_given(&Given { text, environment, flags: &[] }).expect("expected valid settings");
     assert_eq!(settings.cassandra_password.as_ref().map(ExposeSecret::expose_secret), Some("hunter2hunter2"));
     assert!(!format!("{settings:?}").contains("hunter2"));
     let inline = wrong("store.cassandra.password = \"hunter2\"\n");
@@ -285,22 +290,23 @@ fn edge(
 }
 
 #[test]
-fn an_edge_requires_its_secret_a_seed_and_tls_except_on_loopback() {
-    let settings = edge(&[EDGE_SECRET], &[("cluster.join", "127.0.0.1,[::1]:7083")]).expect("it is valid");
+fn an_edge_requires_a_secret_and_a_seed_and_a_remote_seed_requires_tls() {
+    let settings =
+        edge(&[EDGE_SECRET], &[("cluster.join", "127.0.0.1,[::1]:7083")]).expect("expected valid settings");
     assert_eq!(settings.node.role, Role::Edge);
     assert!(settings.edge_secret.is_some() && !format!("{settings:?}").contains(EDGE_SECRET.1));
-    let found = edge(&[], &[]).expect_err("the secret and the seed are missing");
+    let found = edge(&[], &[]).expect_err("a secret and a seed must be required");
     assert!(found.iter().any(|line| line.contains("cluster.edge_secret_file: is missing")), "{found:?}");
     assert!(found.iter().any(|line| line.contains("cluster.join: is missing")), "{found:?}");
-    let found =
-        edge(&[EDGE_SECRET], &[("cluster.join", "127.0.0.1,10.0.0.1")]).expect_err("a remote seed needs TLS");
+    let found = edge(&[EDGE_SECRET], &[("cluster.join", "127.0.0.1,10.0.0.1")])
+        .expect_err("a remote seed must require TLS");
     assert!(
         found[0].contains("listen.peer.tls_certificate: is missing: nodes send keys to edges"),
         "{found:?}"
     );
     let flags = &[("listen.peer.address", "10.0.0.1:7083")];
     let found = load_given(&Given { text: "", environment: &[EDGE_SECRET], flags })
-        .expect_err("a node needs TLS too");
+        .expect_err("a node with an edge secret must require TLS");
     assert!(found[0].contains("listen.peer.tls_certificate: is missing"), "{found:?}");
 }
 
@@ -321,7 +327,7 @@ fn an_edge_rejects_the_settings_of_a_node() {
         ("cluster.found", "once"),
         ("cluster.voters", "5"),
     ];
-    let found = edge(environment, flags).expect_err("these settings are for nodes only");
+    let found = edge(environment, flags).expect_err("an edge must reject a node's settings");
     let keys: Vec<&str> = found.iter().filter_map(|finding| finding.split(": ").nth(1)).collect();
     let expected = [
         "store.kind",
@@ -361,10 +367,12 @@ fn the_edge_secret_must_differ_from_the_cluster_secret() {
         ("HOLDFAST_CLUSTER__SECRET", "one secret for both, 32 characters long"),
         ("HOLDFAST_CLUSTER__EDGE_SECRET", "one secret for both, 32 characters long"),
     ];
-    let found = load_given(&Given { text: "", environment, flags: &[] }).expect_err("the secrets are equal");
+    let found =
+        load_given(&Given { text: "", environment, flags: &[] }).expect_err("equal secrets must be rejected");
     assert!(found[0].contains("an edge could act as a node") && !found[0].contains(same), "{found:?}");
     let short = &[("HOLDFAST_CLUSTER__EDGE_SECRET", "hunter2")];
-    let found = load_given(&Given { text: "", environment: short, flags: &[] }).expect_err("too short");
+    let found = load_given(&Given { text: "", environment: short, flags: &[] })
+        .expect_err("a short secret must be rejected");
     assert!(found[0].contains("shorter than 32") && !found[0].contains("hunter2"), "{found:?}");
     assert!(wrong("cluster.edge_secret = \"hunter2\"\n")[0].contains("HOLDFAST_CLUSTER__EDGE_SECRET"));
 }
@@ -372,7 +380,8 @@ fn the_edge_secret_must_differ_from_the_cluster_secret() {
 #[test]
 fn the_electorate_is_a_list_of_names() {
     let environment = &[("HOLDFAST_CLUSTER__ELECTORATE", "chat-0, chat-1,chat-2")];
-    let settings = load_given(&Given { text: "", environment, flags: &[] }).expect("names with commas");
+    let settings =
+        load_given(&Given { text: "", environment, flags: &[] }).expect("the list must be accepted");
     assert_eq!(settings.cluster.electorate, ["chat-0", "chat-1", "chat-2"]);
     let found = wrong("cluster.electorate = [\"chat-0\", \"Chat 1\"]\n");
     assert!(
@@ -383,7 +392,8 @@ fn the_electorate_is_a_list_of_names() {
 
 #[test]
 fn the_search_index_is_on_and_in_the_store_directory_by_default() {
-    let given = |text| load_given(&Given { text, environment: &[], flags: &[] }).expect("it is valid");
+    let given =
+        |text| load_given(&Given { text, environment: &[], flags: &[] }).expect("expected valid settings");
     let default = given("store.directory = \"/data\"\n");
     assert!(default.search.index);
     assert_eq!(default.search_directory(), std::path::Path::new("/data/search"));
@@ -398,7 +408,8 @@ fn the_search_index_is_on_and_in_the_store_directory_by_default() {
 
 #[test]
 fn the_export_needs_a_location_of_its_own() {
-    let given = |text| load_given(&Given { text, environment: &[], flags: &[] }).expect("it is valid");
+    let given =
+        |text| load_given(&Given { text, environment: &[], flags: &[] }).expect("expected valid settings");
     assert_eq!(given("").export_at(), None);
     let bucket = given("files.url = \"s3://files\"\nexport.url = \"s3://analytics/chat/\"\n");
     assert_eq!(bucket.export_at(), Some(super::ExportAt::Bucket { name: "analytics", prefix: "chat" }));

@@ -1,5 +1,6 @@
-//! Wraps every request body with timeouts, so that a stalled or very slow upload fails. If a handler rejects
-//! a request without reading its body, the body is drained briefly so that the client can read the response.
+//! Wraps every request body with timeouts, so that a stalled or very slow upload fails. A handler may reject
+//! a request without reading the body. The wrapper then reads and discards the body for a short time, so that
+//! the client can receive the response.
 
 use std::future::poll_fn;
 use std::io;
@@ -15,9 +16,9 @@ use holdfast_shard_api::api::Wait;
 use holdfast_store::runtime::Runtime;
 use hyper::body::{Body as HttpBody, Frame, Incoming, SizeHint};
 
-/// The maximum number of bytes of a rejected body that are read and discarded before the connection is
-/// closed. Closing a socket with unread data resets the connection, so a client that is still sending would
-/// never see the response.
+/// How many bytes of a rejected request's body the server discards, at most, before closing the connection.
+/// Closing a socket with unread data resets the connection, so a client that is still sending would never see
+/// the response.
 const DISCARDED_BYTES: usize = 32 << 20;
 
 /// Applies the timeouts to a request's body.
@@ -44,10 +45,10 @@ struct Timed {
     runtime: Arc<dyn Runtime>,
     /// False while the client waits for `100 Continue`.
     is_sending: bool,
-    /// How much longer the server will wait for the body. Time spent waiting reduces this credit, and each
-    /// received byte increases it.
+    /// The remaining time for which the server will wait for the body. The credit shrinks while the server
+    /// waits, and grows with each received byte.
     credit_ms: u64,
-    /// When the current wait began, and its timer.
+    /// The start time and the timer of the current wait.
     waiting: Option<(u64, Wait<()>)>,
 }
 

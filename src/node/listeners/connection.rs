@@ -1,5 +1,5 @@
-//! Serves one connection: the TLS handshake, the requests and the shutdown. A connection occupies one slot of
-//! the listener's connection limit until it is closed, even after an upgrade to a WebSocket.
+//! Serves one connection: the TLS handshake, the requests and the shutdown. Every open connection occupies
+//! one slot of the listener's connection limit, even after an upgrade to a WebSocket.
 
 use std::convert::Infallible;
 use std::io;
@@ -38,7 +38,7 @@ pub(in crate::node) const REQUEST_ID: HeaderName = HeaderName::from_static("x-re
 /// this value is dropped.
 #[derive(Debug)]
 pub struct Counted {
-    /// The listener's name; `None` for a connection that is being rejected, which is not counted.
+    /// The listener's name; `None` for a connection that is being rejected. The gauge omits such connections.
     name: Option<&'static str>,
     slot: OwnedSemaphorePermit,
 }
@@ -84,7 +84,7 @@ pub(super) struct Connection {
     pub peer: SocketAddr,
     pub tls: Option<TlsAcceptor>,
     pub counted: Counted,
-    /// If the listener has fewer free slots than this, the connection's idle timeout drops from
+    /// If the listener has fewer free slots than this number, the connection's idle timeout drops from
     /// `KEEP_ALIVE_MS` to `REQUEST_HEAD_MS`.
     pub min_free_slots: usize,
     pub closing: Closing,
@@ -132,8 +132,8 @@ impl Connection {
         }
     }
 
-    /// Sends the rejection, and reads until the client closes. Closing a socket with unread data would reset
-    /// it, and the client might never see the response.
+    /// Sends the rejection, and reads until the client closes the connection. Closing a socket with unread
+    /// data would reset the connection, and the client might never see the response.
     pub async fn reject(self, runtime: Arc<dyn Runtime>) {
         let timeout = runtime.sleep(Duration::from_millis(limits::TURNED_AWAY_MS));
         let send_rejection = async {
@@ -200,14 +200,15 @@ impl Requests {
             self.pace.answered(response.status() == StatusCode::SWITCHING_PROTOCOLS);
             span.record("status", response.status().as_u16());
             if self.closing.gently.is_cancelled() && response.status() != StatusCode::SWITCHING_PROTOCOLS {
-                // This connection is about to close, so make the client use a new one for its next request.
+                // This connection is about to close, so make the client send its next request on a new
+                // connection.
                 response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
             }
         }
         answered.map(response::metered)
     }
 
-    /// The client's request id if it is valid, or else a random one.
+    /// Returns the request id that the client sent. Generates a random id if the client sent no valid id.
     fn id(&self, request: &hyper::Request<Incoming>) -> HeaderValue {
         let plain = |byte: &u8| byte.is_ascii_alphanumeric() || b"-_.".contains(byte);
         let fits =
@@ -224,7 +225,7 @@ async fn http(io: Io, requests: Arc<Requests>, min_free_slots: usize) {
     let pace = Arc::clone(&io.pace);
     let slots = Arc::clone(io.counted.slot.semaphore());
     let exceeded = pace.exceeded(|| slots.available_permits() < min_free_slots);
-    // Boxed, so that an idle connection does not hold the memory of a response future.
+    // Box the future, so that an idle connection does not hold the memory of a response future.
     let service = hyper::service::service_fn(move |request| Box::pin(Arc::clone(&requests).answer(request)));
     let connection = http1::Builder::new()
         // Hyper's timeout cannot distinguish a slow request head from an idle connection, so `ConnectionTimer`
@@ -234,7 +235,7 @@ async fn http(io: Io, requests: Arc<Requests>, min_free_slots: usize) {
         .serve_connection(TokioIo::new(io), service)
         .with_upgrades();
     let mut connection = pin!(connection);
-    // A connection error affects only its client, which retries any unanswered request.
+    // A connection error affects only one client, and that client retries any unanswered request.
     let ended = tokio::select! {
         ended = connection.as_mut() => ended,
         () = exceeded => Ok(()),

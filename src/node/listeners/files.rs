@@ -1,7 +1,7 @@
 //! Fits the connection limits to the process's open-file limit, because each connection takes a file
-//! descriptor. The node first raises the open-file limit to what the settings need. If the system does not
-//! allow that, the node lowers the connection limits, so that descriptors remain for the store and for the
-//! ops listener.
+//! descriptor. The node first raises the open-file limit to what the settings need. If the system's hard
+//! limit is too low, the node lowers the connection limits, so that descriptors remain for the store and for
+//! the ops listener.
 
 use std::fmt;
 
@@ -26,8 +26,8 @@ impl OpenFileLimit {
         Self { max_open: getrlimit(Resource::Nofile).maximum, needed: needed(settings) }
     }
 
-    /// Raises this process's limit to what the settings need, or as far as the system allows. If that is not
-    /// enough, it lowers the connection limits in `settings`.
+    /// Raises this process's open-file limit to what the settings need, or as far as the system allows.
+    /// Lowers the connection limits in `settings` if the resulting limit is too low.
     pub(in crate::node) fn raise(settings: &mut Settings) -> Self {
         let mut limit = getrlimit(Resource::Nofile);
         let needed = needed(settings);
@@ -46,8 +46,8 @@ impl OpenFileLimit {
         self.max_open.is_none_or(|max_open| max_open >= self.needed)
     }
 
-    /// Divides the available descriptors among the listeners, in proportion to their configured limits. It
-    /// first reserves [`RESERVED`] descriptors, or a quarter of the open-file limit if that is less.
+    /// Divides the available descriptors among the listeners, in proportion to their configured limits. First
+    /// sets aside [`RESERVED`] descriptors or a quarter of the open-file limit, whichever is less.
     fn fit(&self, settings: &mut Settings) {
         let Some(max_open) = self.max_open.filter(|_| !self.suffice()) else { return };
         let ops = (settings.listen.ops.connections as u64).min(max_open / 8);

@@ -1,5 +1,5 @@
-//! The listeners. Each one accepts connections on one address, and has its own routes, TLS configuration and
-//! connection limit. At shutdown, a listener drains its connections.
+//! The listeners. Each listener accepts connections on one address, and has its own routes, TLS configuration
+//! and connection limit. At shutdown, a listener drains its connections.
 
 mod body;
 mod connection;
@@ -33,7 +33,7 @@ pub(super) use connection::REQUEST_ID;
 use connection::{Connection, Counted};
 pub(super) use files::OpenFileLimit;
 
-/// What serves a listener's connections.
+/// The handler of a listener's connections.
 #[derive(Clone)]
 pub enum App {
     /// HTTP routes.
@@ -106,13 +106,13 @@ impl Listener {
         Ok(Self { name, socket, address, tls, limit, slots, rejection_slots })
     }
 
-    /// The raw socket, for a caller that serves it itself.
+    /// Returns the raw socket, for a caller that runs its own accept loop.
     #[must_use]
     pub fn into_socket(self) -> TcpListener {
         self.socket
     }
 
-    /// The bound address, with the port that the system chose if the configured one was 0.
+    /// The bound address. If the configured port was 0, the address has the port that the system chose.
     #[must_use]
     pub const fn address(&self) -> SocketAddr {
         self.address
@@ -121,7 +121,7 @@ impl Listener {
     /// The bound address as a URL.
     #[must_use]
     pub fn url(&self) -> String {
-        // The URL is for clients on this machine, which may have no IPv6, so `[::]` becomes 127.0.0.1.
+        // The URL is for local clients. This machine may have no IPv6, so replace `[::]` with 127.0.0.1.
         let is_wildcard = self.address.ip() == IpAddr::from(Ipv6Addr::UNSPECIFIED);
         let host = if is_wildcard { Ipv4Addr::LOCALHOST.into() } else { self.address.ip() };
         let scheme = if self.tls.is_some() { "https" } else { "http" };
@@ -173,8 +173,8 @@ impl Listener {
             Some(slot) => Counted::new(self.name, slot),
             None => {
                 metrics::shed("connections");
-                // No slot is left for a proper rejection. Write the error directly, except on a TLS listener,
-                // whose client could not read plain text.
+                // All rejection slots are in use too. Write the error without waiting, and close the
+                // connection. Write nothing on a TLS listener, because a TLS client cannot read plain text.
                 let written =
                     self.tls.is_none().then(|| stream.try_write(connection::rejection().as_bytes()));
                 return drop(written);

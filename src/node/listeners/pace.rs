@@ -1,8 +1,9 @@
-//! The request head timeout and the idle timeout of a connection.
+//! A connection's two timeouts: one for receiving a request's head (its request line and headers), and one
+//! for being idle.
 //!
-//! A proxy reuses connections. If the server closes a connection just as the proxy sends a request on it,
-//! that request is lost. The server's idle timeout is therefore longer than the idle timeouts of common
-//! proxies, unless the listener is nearly full.
+//! A proxy reuses connections. If the server closes a connection just as the proxy is sending a request, that
+//! request is lost. The server's idle timeout is therefore longer than the idle timeouts of common proxies,
+//! unless the listener is nearly full.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -14,18 +15,18 @@ use holdfast_store::runtime::Runtime;
 /// What a connection is doing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
-    /// It is waiting for a request head, or receiving one.
+    /// The server is waiting for a complete request head.
     Head = 0,
     /// A request is being served.
     Busy = 1,
     /// The last request has been answered.
     Idle = 2,
-    /// It was upgraded to another protocol, which has its own timeouts.
+    /// The connection was upgraded to another protocol. That protocol has its own timeouts.
     Upgraded = 3,
 }
 
-/// A connection's phase and the time at which it began. They are packed into one atomic, because the I/O
-/// stream and the request handler both update them.
+/// A connection's current phase and that phase's start time. The two values are packed into one atomic,
+/// because both the I/O stream and the request handler update them.
 pub(super) struct ConnectionTimer {
     word: AtomicU64,
     runtime: Arc<dyn Runtime>,
@@ -66,8 +67,7 @@ impl ConnectionTimer {
         }
     }
 
-    /// Records that bytes were sent. This restarts the idle timer, so that a long or slow response is not cut
-    /// off.
+    /// Records that bytes were sent. Restarts the idle timer, so that a long or slow response is not cut off.
     pub(super) fn wrote(&self) {
         if self.phase().0 == Phase::Idle {
             self.enter(Phase::Idle);
@@ -84,7 +84,7 @@ impl ConnectionTimer {
         self.enter(if upgraded { Phase::Upgraded } else { Phase::Idle });
     }
 
-    /// Completes when the current phase has timed out. `crowded` tells whether the listener is nearly full.
+    /// Completes when the current phase has timed out. `crowded` returns whether the listener is nearly full.
     pub(super) async fn exceeded(&self, crowded: impl Fn() -> bool) {
         loop {
             let (phase, since) = self.phase();

@@ -1,4 +1,4 @@
-//! Both ends of a tunnel, which carries one HTTP request from an edge to a node.
+//! Both ends of a tunnel. A tunnel carries one HTTP request from an edge to a node.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use tower::ServiceExt as _;
 
 use super::body;
 
-/// Serves the tunnel's request on the node.
+/// The node's end of a tunnel: serves the request.
 pub async fn serve(tunnel: impl AsyncRead + AsyncWrite + Unpin, router: Router, runtime: Arc<dyn Runtime>) {
     let service = hyper::service::service_fn(move |request: Request<Incoming>| {
         router.clone().oneshot(body::timed(request, &runtime))
@@ -30,8 +30,9 @@ pub async fn serve(tunnel: impl AsyncRead + AsyncWrite + Unpin, router: Router, 
     }
 }
 
-/// Sends a request from the edge. Returns `None` if no response arrived, in which case the outcome is
-/// unknown. The request and response bodies are streamed, and both are aborted when `lost` completes.
+/// The edge's end of a tunnel: sends the request. Returns `None` if no response arrived. The node may still
+/// have processed the request. The request and response bodies are streamed, and both are aborted when the
+/// future `lost` completes.
 pub async fn send(
     tunnel: impl AsyncRead + AsyncWrite + Unpin + Send + 'static,
     request: Request,

@@ -2,14 +2,15 @@
 //! so a test checks the names at the call sites against this list. `docs/reference/logs.md` is generated from
 //! the list.
 
-/// The log target of audit lines, such as sign-ins, configuration changes, transcript reads and drains.
+/// The log target of audit lines. These lines record actions such as signing in, changing the configuration,
+/// reading a transcript and draining a node.
 pub const AUDIT: &str = "audit";
 
 /// The declaration of one log field.
 #[derive(Clone, Copy, Debug)]
 pub struct Field {
     pub name: &'static str,
-    /// Its description on the reference page.
+    /// The field's description on the reference page.
     pub help: &'static str,
 }
 
@@ -40,7 +41,7 @@ pub const FIELDS: &[Field] = &[
     field("node", "Name of this node."),
     field("voters", "Raft: the proposed set of voters."),
     field("told", "Raft: the result of a failed change of voters."),
-    field("phase", "Starting, ready, draining, stopped."),
+    field("phase", "Phase of the process (starting, ready, draining, stopped), or state of a peer link."),
     field("address", "Address of a listener or of the connecting client."),
     field("seconds", "Duration in seconds."),
     field("millis", "Duration in milliseconds."),
@@ -48,12 +49,12 @@ pub const FIELDS: &[Field] = &[
         "generation",
         "Cluster generation; increases with each cluster bootstrap and each single-node start.",
     ),
-    field("incarnation", "Incarnation of a node: the index of the Raft log entry with which it joined."),
+    field("incarnation", "Incarnation of a node: the index of the Raft log entry that added the node."),
     field("map_level", "Storage and protocol level that every node in the cluster supports."),
     field("peer", "Name of another node."),
-    field("shards", "Number of shards in the cluster; in a takeover, the number that changed owner."),
-    field("gained", "Shards that this node acquired in a takeover or handover."),
-    field("sessions", "Open sessions in the shards that this node acquired."),
+    field("shards", "Number of shards in the cluster; in a takeover, how many shards changed owner."),
+    field("gained", "Number of shards that this node acquired in a takeover or handover."),
+    field("sessions", "Number of open sessions in the shards that this node acquired."),
     field("deposed_ms", "Takeover (failover): milliseconds until the shard map showed the new owners."),
     field("fenced_ms", "Takeover: milliseconds until the fences that this node needed were stored."),
     field("read_ms", "Takeover: milliseconds until this node had read the active lists of its new shards."),
@@ -61,8 +62,8 @@ pub const FIELDS: &[Field] = &[
     field("count", "Number of items."),
     field("journal", "Session id, or an agent's sign-in name and day number."),
     field("why", "Reason for an eviction or a state machine failure; never chat text."),
-    field("last", "Last seq present in the store."),
-    field("promised", "Last seq that was published."),
+    field("last", "Number of the journal's last stored event."),
+    field("promised", "Number of the journal's last published event."),
     field("tries", "Number of write attempts."),
     field("free_bytes", "Free space on the store's file system."),
     field("reserve_bytes", "Free space below which new messages are rejected."),

@@ -17,17 +17,17 @@ use super::config::{LogFormat, Settings};
 
 pub use traces::{TraceError, Traces};
 
-/// Default levels for libraries, which `log.level` can override by naming the same target.
+/// The default log levels of libraries. `log.level` can override a level by naming the same target.
 ///
 /// Three modules of openraft log every failed heartbeat, replication and vote request, many times a second
-/// while a peer is down. These modules stay off even with `openraft=warn`. Their lines are not needed,
-/// because the failure detector logs the outage once, and the cluster crate logs any fatal Raft error.
-/// rlibphonenumber is off because it would log phone numbers.
+/// while a peer is down. These modules stay off even with `openraft=warn`. Their lines are redundant: the
+/// failure detector logs the outage once, and the cluster crate logs any fatal Raft error. The library
+/// `rlibphonenumber` is off because it would log phone numbers.
 const QUIET: &str = "hyper=warn,h2=warn,rustls=warn,opentelemetry=warn,reqwest=warn,scylla=warn,openraft=error,\
                      openraft::core::heartbeat=off,openraft::core::raft_core=off,openraft::replication=off,\
                      rlibphonenumber=off";
 
-/// Starts logging for the rest of the process. Keep the result until shutdown, and then call
+/// Starts logging for the rest of the process. Keep the returned value until shutdown, and then call
 /// [`Traces::finish`].
 pub fn start(settings: &Settings) -> Result<Traces, TraceError> {
     let filter = log_filter(&settings.log.level);
@@ -40,27 +40,28 @@ pub fn start(settings: &Settings) -> Result<Traces, TraceError> {
     };
     let (traces, spans) = Traces::start(settings)?;
     let layers: Registry = tracing_subscriber::registry();
-    // This fails if a test starts two nodes in one process. The first subscriber then stays active.
+    // This call fails if a test starts two nodes in one process. The first subscriber then stays active.
     let _ = layers.with(spans).with(lines.with_filter(filter)).try_init();
     Ok(traces)
 }
 
-/// Builds the filter for log lines from `level` and [`is_safe_to_log`]. Both parts must report their maximum
-/// level to `tracing`. Otherwise `tracing` would run the filter for every `trace!` call in every library,
-/// instead of skipping those calls.
+/// Builds the filter for log lines from `level` and [`is_safe_to_log`]. Both parts of the filter must report
+/// their maximum level to `tracing`. Otherwise `tracing` would run the filter for every `trace!` call in
+/// every library, instead of skipping those calls.
 fn log_filter<S>(level: &str) -> impl Filter<S> + use<S> {
     let filter = EnvFilter::new(format!("{QUIET},{}", targets::expand(level)));
     filter.and(filter_fn(is_safe_to_log).with_max_level_hint(LevelFilter::TRACE))
 }
 
-/// Whether a line is safe to log. At `debug` and `trace`, some libraries print the frames and headers that
-/// they handle, so those levels are suppressed for libraries regardless of `log.level`.
+/// Whether a line is safe to log. At `debug` and `trace`, some libraries print frames and headers, which can
+/// contain chat text or tokens. Those two levels are therefore suppressed for libraries, regardless of
+/// `log.level`.
 fn is_safe_to_log(line: &Metadata<'_>) -> bool {
     *line.level() <= Level::INFO || line.target().starts_with("holdfast") || line.target() == fields::AUDIT
 }
 
-/// Logs an audit line with the actor, the action, its object and the outcome. No argument may contain chat
-/// text.
+/// Logs an audit line with the actor, the action, the action's target and the outcome. No argument may
+/// contain chat text.
 pub fn audit(who: &str, what: &'static str, whom: &str, outcome: &'static str) {
     tracing::info!(target: fields::AUDIT, who, what, whom, outcome, "audit");
 }

@@ -1,5 +1,5 @@
 //! Exports spans to an OTLP collector, if an endpoint is set. The exporter has its own thread and a blocking
-//! client, so it never delays the async runtime or a request.
+//! client, so exporting never delays the async runtime or a request.
 
 use opentelemetry::trace::TracerProvider as _;
 use opentelemetry_otlp::{WithExportConfig as _, WithHttpConfig as _};
@@ -17,18 +17,18 @@ use super::super::config::Settings;
 #[error("traces.endpoint: {0}")]
 pub struct TraceError(String);
 
-/// The tracing layer that feeds the exporter. It is `None` if no endpoint is set.
+/// The tracing layer that feeds the exporter; `None` if no endpoint is set.
 type Spans<S> = Option<Box<dyn Layer<S> + Send + Sync>>;
 
-/// The exporter of this process, if there is one.
+/// This process's trace exporter, if an endpoint is set.
 #[derive(Debug)]
 pub struct Traces(Option<SdkTracerProvider>);
 
 impl Traces {
-    /// Creates the exporter and the layer that feeds it. Both hold `None` if no endpoint is set.
+    /// Creates the exporter and its tracing layer. Both hold `None` if no endpoint is set.
     #[expect(
         clippy::disallowed_methods,
-        reason = "the blocking client may not be built on a runtime's thread"
+        reason = "the blocking client must not be built on a runtime's thread"
     )]
     pub(super) fn start<S>(settings: &Settings) -> Result<(Self, Spans<S>), TraceError>
     where
@@ -54,7 +54,7 @@ impl Traces {
         Ok((Self(Some(provider)), Some(layer)))
     }
 
-    /// Flushes the remaining spans. It must be called outside the async runtime.
+    /// Flushes the remaining spans. Call this method outside the async runtime.
     pub fn finish(self) {
         if let Some(Err(error)) = self.0.map(|provider| provider.shutdown()) {
             tracing::warn!(%error, "the last traces could not be sent");
@@ -63,7 +63,8 @@ impl Traces {
 }
 
 fn exporter(endpoint: &str) -> Result<opentelemetry_otlp::SpanExporter, TraceError> {
-    // An http:// collector needs no root certificates, so a system without them can still export.
+    // An http:// collector needs no root certificates, so fall back to an empty trust store on a system that
+    // has no certificates.
     let builder = reqwest::blocking::Client::builder;
     let client = builder().build().or_else(|_| builder().tls_certs_only([]).build());
     let client = client.map_err(|error| TraceError(error.to_string()))?;

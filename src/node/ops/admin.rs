@@ -5,8 +5,8 @@ use axum::http::{HeaderMap, StatusCode, header};
 use super::super::logs::audit;
 use super::{Inside, Ops, Person, Problem};
 
-/// Checks that the caller is an admin, and returns the node's backend and the caller. `what` is the action to
-/// name in the audit line if the caller is rejected.
+/// Checks that the caller is an admin, and returns the node's backend and the caller. If the caller is not an
+/// admin, an audit line records `what` as the rejected action.
 pub(super) fn admin<'a>(
     ops: &'a Ops,
     headers: &HeaderMap,
@@ -28,7 +28,7 @@ pub(super) fn admin<'a>(
     Ok((inside, person))
 }
 
-/// Authenticates the caller, without checking their role.
+/// Authenticates the caller, without checking the caller's role.
 pub(super) fn identify(inside: &Inside, headers: &HeaderMap) -> Option<Person> {
     let bearer = headers.get(header::AUTHORIZATION)?.to_str().ok()?.strip_prefix("Bearer ")?;
     inside.admit.admit(bearer.trim())

@@ -1,6 +1,6 @@
-//! Waits until a local cluster is serving or settled. It is *serving* when every node is ready and linked to
-//! all others, every shard has a worker, and Raft has one leader and enough voters. It is *settled* when the
-//! shards are also spread evenly.
+//! Waits until a local cluster is serving or settled. A cluster is *serving* when every node is ready and
+//! linked to all others, every shard has a worker, and Raft has one leader and enough voters. A serving
+//! cluster is *settled* when its shards are spread evenly.
 
 use std::time::Duration;
 
@@ -17,7 +17,7 @@ use crate::wait::{Wait, now};
 /// hundred sessions.
 const WAIT: Wait = Wait::within(Duration::from_secs(240));
 
-/// Waits until the cluster has settled. All nodes of the plan must be running.
+/// Waits until the cluster has settled. All of its nodes must be running.
 pub fn wait(cluster: &Cluster) -> anyhow::Result<Duration> {
     until(cluster, "the cluster to settle", || settled(cluster))
 }
@@ -36,11 +36,11 @@ fn until(cluster: &Cluster, what: &str, check: impl Fn() -> anyhow::Result<()>) 
     waited.with_context(|| format!("the logs are in {}", cluster.plan.folder.display()))
 }
 
-/// Waits until one node is ready, regardless of the others.
+/// Waits until the given node is ready, regardless of the other nodes.
 pub fn first(cluster: &Cluster, number: u8) -> anyhow::Result<Duration> {
     let node = cluster.node(number)?;
     until(cluster, &format!("node {number}"), || {
-        ensure!(node.snapshot()?.is_ready, "it is not ready");
+        ensure!(node.snapshot()?.is_ready, "node {number} is not ready");
         Ok(())
     })
 }
@@ -86,13 +86,14 @@ pub fn settled(cluster: &Cluster) -> anyhow::Result<()> {
     for (number, own) in snapshots.iter().map(|(number, snapshot)| (number, snapshot.owned())) {
         ensure!(
             (share..=share + 1).contains(&own),
-            "node {number} owns {own} shards, but its share is {share}"
+            "node {number} owns {own} shards; expected about {share}"
         );
     }
     Ok(())
 }
 
-/// A snapshot of each node, if the cluster is serving. The error names the condition that is not met yet.
+/// Returns a snapshot of each node. Fails unless the cluster is serving. The error names the condition that
+/// is not met yet.
 fn snapshots(cluster: &Cluster) -> anyhow::Result<Vec<(u8, Snapshot)>> {
     let mut snapshots = Vec::new();
     for number in cluster.numbers() {
@@ -107,10 +108,10 @@ fn snapshots(cluster: &Cluster) -> anyhow::Result<Vec<(u8, Snapshot)>> {
     let owned: usize = snapshots.iter().map(|(_, snapshot)| snapshot.owned()).sum();
     ensure!(owned == SHARDS, "{owned} of {SHARDS} shards are served");
     let leaders = snapshots.iter().filter(|(_, snapshot)| snapshot.leads()).count();
-    ensure!(leaders == 1, "{leaders} Raft leaders");
+    ensure!(leaders == 1, "expected one Raft leader, found {leaders}");
     let votes = snapshots.iter().filter(|(_, snapshot)| snapshot.count("holdfast_raft_votes") == 1).count();
     let least = least_votes(cluster.plan.voters, snapshots.len());
-    ensure!(votes >= least, "{votes} of {least} nodes are voters");
+    ensure!(votes >= least, "expected at least {least} Raft voters, found {votes}");
     Ok(snapshots)
 }
 
@@ -119,7 +120,7 @@ fn linked(snapshots: &[(u8, Snapshot)]) -> anyhow::Result<()> {
     for (number, snapshot) in snapshots {
         ensure!(snapshot.up() == nodes, "node {number} knows {} of {nodes} nodes", snapshot.up());
         let links = snapshot.sum("holdfast_links", "\"connected\"") as usize;
-        ensure!(links + 1 == nodes, "node {number} has links with {links} of {} others", nodes - 1);
+        ensure!(links + 1 == nodes, "node {number} is linked to {links} of {} peers", nodes - 1);
     }
     Ok(())
 }

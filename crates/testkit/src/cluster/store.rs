@@ -25,8 +25,8 @@ pub struct Store {
     keyspace: String,
     /// The replication factor; 0 for the embedded store.
     servers: u8,
-    /// The last octet of the first server's address. Set only if the servers were started for this cluster,
-    /// in which case they are stopped with it.
+    /// The last octet of the first server's address. `None` unless [`Self::started`] started the servers.
+    /// Only such servers are stopped together with the local cluster.
     started: Option<u8>,
 }
 
@@ -61,7 +61,7 @@ impl Store {
         Ok(Self { started: Some(FIRST), ..Self::at(cluster.contact_points(), servers, name) })
     }
 
-    /// Applies the schema. With `fresh`, it first drops the keyspace.
+    /// Applies the schema. If `fresh` is true, drops the keyspace first.
     pub fn prepare(&self, binary: &Path, fresh: bool) -> anyhow::Result<()> {
         if let Some(first) = self.started {
             // Restart any server that an earlier command stopped, and clear any other injected fault.
@@ -74,7 +74,7 @@ impl Store {
         let mut schema = Command::new(binary);
         schema.args(["schema", "apply", "--replication", &replication]).envs(self.variables());
         eprintln!("--- apply the schema");
-        let done = schema.output().context("holdfast schema apply cannot be run")?;
+        let done = schema.output().context("cannot run `holdfast schema apply`")?;
         ensure!(done.status.success(), "cannot apply the schema: {}", String::from_utf8_lossy(&done.stderr));
         Ok(())
     }
@@ -82,18 +82,19 @@ impl Store {
     /// Connects to the first contact point.
     pub fn connect(&self) -> anyhow::Result<Client> {
         let point = self.points.split(',').next().unwrap_or_default();
-        let address: SocketAddr = point.to_socket_addrs()?.next().context("no address")?;
+        let address: SocketAddr =
+            point.to_socket_addrs()?.next().context("the contact point resolves to no address")?;
         Client::connect(address, ConnectOptions::default())
     }
 
-    /// The names of the tables in its keyspace.
+    /// The names of the tables in the keyspace.
     pub fn tables(&self) -> anyhow::Result<Vec<String>> {
         let list =
             format!("SELECT table_name FROM system_schema.tables WHERE keyspace_name = '{}'", self.keyspace);
         Ok(self.connect()?.run(&list, Consistency::One)?.concat())
     }
 
-    /// The name of its keyspace.
+    /// The name of the keyspace.
     pub fn keyspace(&self) -> &str {
         &self.keyspace
     }
@@ -112,7 +113,7 @@ impl Store {
         let mut client = self.connect()?;
         let drop = format!("DROP KEYSPACE IF EXISTS {}", self.keyspace);
         client.run(&drop, Consistency::One).context("cannot drop the keyspace of the previous run")?;
-        // Deleting the tables can take seconds, during which the next schema change would time out.
+        // Deleting the tables can take seconds, and another schema change would time out during that time.
         ready::wait_for_schema(&mut client)
     }
 
@@ -140,7 +141,7 @@ impl Store {
         format!("Cassandra at {}, keyspace {}", self.points, self.keyspace)
     }
 
-    /// Converts the store's description to JSON, to be saved with the cluster's plan.
+    /// Converts the store's description to JSON, so that later commands can load the description.
     pub fn json(&self) -> Value {
         json!({
             "points": self.points, "datacenter": self.datacenter, "keyspace": self.keyspace,

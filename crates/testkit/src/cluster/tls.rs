@@ -11,7 +11,7 @@ use crate::tls::Authority;
 /// The TLS files of one process.
 #[derive(Debug, Clone)]
 pub struct Files {
-    /// Its certificate.
+    /// The process's certificate.
     pub certificate: PathBuf,
     /// The key of the certificate.
     pub key: PathBuf,
@@ -39,12 +39,12 @@ impl Files {
     }
 }
 
-/// The TLS files for a process that listens on the loopback address. Generates any that are missing.
+/// Returns the TLS files for a process that listens on the loopback address. Generates any missing files.
 pub fn ensure(folder: &Path, name: &str) -> anyhow::Result<Files> {
     ensure_for(folder, name, &["127.0.0.1", "localhost"])
 }
 
-/// Like [`ensure`], with a certificate for these host names and IP addresses.
+/// Like [`ensure`], but issues the certificate for `hosts`, which are host names or IP addresses.
 pub fn ensure_for(folder: &Path, name: &str, hosts: &[&str]) -> anyhow::Result<Files> {
     std::fs::create_dir_all(folder)?;
     let files = Files::of(folder, name);

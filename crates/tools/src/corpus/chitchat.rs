@@ -1,4 +1,4 @@
-//! Converts the `dataset.json` of the Python package `chitchat-dataset` (MIT), which has 7,168 human
+//! Converts the `dataset.json` of the Python package `chitchat-dataset` (MIT). The data set has 7,168 human
 //! conversations with timestamps.
 
 use std::collections::BTreeMap;
@@ -30,11 +30,11 @@ fn timestamp<'de, D: Deserializer<'de>>(input: D) -> Result<jiff::Timestamp, D::
 }
 
 /// Converts the data set. The first sender in a conversation is treated as the customer, and empty texts are
-/// dropped. Conversations in which both sides write come first, so that a run that reads only the start of
-/// the corpus gets real dialogues. One-sided conversations follow. Both groups are sorted by id.
+/// dropped. Two-sided conversations come before one-sided conversations, because a load test may read only
+/// the start of the corpus. Both groups are sorted by id.
 ///
 /// # Errors
-/// The input is not this data set.
+/// The input is not the `dataset.json` of `chitchat-dataset`.
 pub fn convert(input: impl Read) -> Result<Vec<Conversation>> {
     let talks: BTreeMap<String, RawConversation> =
         serde_json::from_reader(input).context("this is not the dataset.json of chitchat-dataset")?;

@@ -1,6 +1,6 @@
-//! A corpus is a file of conversations that the `load` command replays. It is either JSON Lines with one
-//! conversation per line, or a table with the columns `conversation`, `side`, `at_ms` and `text`. This module
-//! also converts the data set `chitchat-dataset` into a corpus.
+//! A corpus is a file of conversations that the `load` command replays. The file is either JSON Lines with
+//! one conversation per line, or a table with the columns `conversation`, `side`, `at_ms` and `text`. This
+//! module also converts the data set `chitchat-dataset` into a corpus.
 //!
 //! ```json
 //! {"id":"0001","turns":[{"side":"customer","at_ms":0,"text":"Hello"},{"side":"agent","at_ms":2100,"text":"Hi"}]}
@@ -41,7 +41,7 @@ pub struct Turn {
 /// A recorded conversation that the load generator replays.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Conversation {
-    /// Its name in the corpus.
+    /// The conversation's name in the corpus.
     pub id: String,
     /// The messages, in order.
     pub turns: Vec<Turn>,
@@ -56,7 +56,7 @@ impl Conversation {
     }
 }
 
-/// Reads the first `most` conversations of a corpus.
+/// Reads conversations from the start of a corpus. `most` limits their number.
 ///
 /// # Errors
 /// The file cannot be read, has an invalid line, or contains no conversations.

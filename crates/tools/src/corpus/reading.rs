@@ -10,7 +10,7 @@ use super::{Conversation, Turn};
 use crate::history::Side;
 use holdfast_base::text::normalize::{fold, hint};
 
-/// Parses at most `most` conversations.
+/// Parses the conversations in `text`. `most` limits their number.
 ///
 /// # Errors
 /// The text is invalid. The error names the line.
@@ -119,7 +119,8 @@ pub(super) fn side<'de, D: Deserializer<'de>>(input: D) -> Result<Side, D::Error
     side_of(&Cow::<str>::deserialize(input)?).map_err(de::Error::custom)
 }
 
-/// Parses milliseconds, which spreadsheets and scripts may write as a string or with a fraction.
+/// Parses a number of milliseconds. Spreadsheets and scripts may write the number as a string or with a
+/// fraction.
 pub(super) fn at<'de, D: Deserializer<'de>>(input: D) -> Result<u64, D::Error> {
     #[derive(Deserialize)]
     #[serde(untagged)]

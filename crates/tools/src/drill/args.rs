@@ -12,14 +12,15 @@ use super::scenario::Scenario;
 
 /// Injects faults into a running cluster, and measures their effect on conversations.
 ///
-/// Runs test conversations (canaries) alongside the real ones. Reports lost, duplicated or reordered
-/// messages, how long conversations paused, and the duration of each recovery phase. Every fault ends by
-/// itself, even if this command is killed. Killed nodes must be restarted manually or by a supervisor such as
-/// Kubernetes or systemd.
+/// Runs test conversations (canaries) alongside the real ones. The report shows how long conversations
+/// paused, how long each recovery phase took, and any lost, duplicated or reordered messages. Every fault
+/// ends by itself, even if this command is killed. Killed nodes must be restarted manually or by a process
+/// manager such as Kubernetes or systemd.
 #[derive(Args, Clone, Debug)]
 #[command(
     arg_required_else_help = true,
-    after_help = "Before the first drill, add a service and agents for its canary conversations. Customers never see them.
+    after_help = "Before the first drill, add a service and agents for the canaries. Both are hidden
+from customers.
   export HOLDFAST_KEY=...                            # an admin's API key or token
   export HOLDFAST_DRILL_PASSWORD=$(openssl rand -hex 16)
   holdfast export > center.toml
@@ -63,16 +64,17 @@ pub struct DrillArgs {
     /// Length in seconds of the measurement windows before and after a fault
     #[arg(long, default_value_t = 10, value_name = "SECONDS", value_parser = clap::value_parser!(u32).range(3..=300))]
     pub window: u32,
-    /// Seconds allowed for full recovery; allow more if Kubernetes delays repeated pod restarts
+    /// Timeout in seconds for full recovery; increase it if Kubernetes delays repeated pod restarts
     #[arg(long, default_value_t = 180, value_name = "SECONDS")]
     pub patience: u32,
     /// Milliseconds by which a pause may exceed the pre-fault baseline [default: depends on the scenario]
     #[arg(long, value_name = "MS")]
     pub most: Option<f64>,
-    /// Abort the drill and end its faults when more than this percentage of sends fail within ten seconds
+    /// Abort the drill and end its faults when the percentage of failed sends in a ten-second period exceeds
+    /// this value
     #[arg(long, default_value_t = 20.0, value_name = "PERCENT")]
     pub abort_above: f64,
-    /// Directory for report.html, report.json and the history
+    /// Directory for report.html, report.json and the canaries' message history
     #[arg(long, default_value = "drill-report", value_name = "FOLDER")]
     pub report: PathBuf,
     /// Write to a dated subdirectory of --report, and keep only the newest N such subdirectories
@@ -81,7 +83,7 @@ pub struct DrillArgs {
     /// Name of the person who runs the drill; the report also names the authenticated admin or key
     #[arg(long, value_name = "NAME")]
     pub operator: Option<String>,
-    /// URL of any node's ops listener; the other nodes are discovered from it
+    /// URL of any node's ops listener; the drill asks that node for the other nodes' addresses
     #[arg(long, value_name = "URL", env = "HOLDFAST_OPS_URL", default_value = "http://127.0.0.1:7082")]
     pub ops: String,
     /// File containing an admin's API key or token [default: the HOLDFAST_KEY environment variable]
@@ -100,7 +102,7 @@ pub struct DrillArgs {
     /// For the custom scenario: the shell command that injects the fault
     #[arg(long = "break", value_name = "COMMAND", requires = "mends")]
     pub breaks: Option<String>,
-    /// The shell command that repairs the --break fault; runs after ten seconds, or as soon as the drill
+    /// The shell command that repairs the --break fault; runs after ten seconds, or earlier if the drill
     /// exits
     #[arg(long = "mend", value_name = "COMMAND", requires = "breaks")]
     pub mends: Option<String>,

@@ -1,5 +1,5 @@
-//! Canaries are the test conversations that a drill runs alongside the real ones. They have their own service
-//! and their own agents, so customers never come into contact with them.
+//! Canaries are the test conversations that a drill runs alongside the real ones. Canaries use a separate
+//! service and separate agents, so real customers never see them.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -26,11 +26,11 @@ const SIZE: usize = 100;
 /// A duration longer than any drill. The drill stops the canaries explicitly.
 const FOR_EVER: Duration = Duration::from_secs(86_400);
 
-/// The configuration that the canaries need. `hash` is the hash of their agents' password.
+/// The configuration that the canaries need. `hash` is the hash of the canary agents' password.
 #[must_use]
 pub fn center(hash: &str) -> String {
-    // An agent's capacity is released only when a conversation is concluded, so each agent gets some spare
-    // capacity.
+    // An ended conversation occupies an agent's capacity until its disposition is set, so each agent gets
+    // some spare capacity.
     let capacity = SESSIONS / AGENTS + 5;
     let mut text = format!(
         "# For `holdfast drill`: canary conversations, which customers never see.\n[unit.{NAME}]\ntitle = \

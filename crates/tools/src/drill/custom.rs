@@ -1,6 +1,6 @@
-//! Faults that a drill cannot inject itself, such as stopping a Cassandra node. The operator supplies one
-//! shell command that injects the fault and another that repairs it. A separate process runs the repair, so
-//! that it happens even if the drill is killed.
+//! Faults that are not built into the drill, such as stopping a Cassandra node. The operator supplies two
+//! shell commands: one injects the fault, and the other repairs the fault. The repair runs in a separate
+//! process, which survives if the drill is killed.
 
 use std::io::Read as _;
 use std::os::unix::process::CommandExt as _;
@@ -44,7 +44,7 @@ pub fn play(commands: &Commands, lasts: Duration) -> Result<()> {
     Ok(())
 }
 
-/// The body of the repair process. Runs `command` once `within` has passed, or as soon as the drill exits.
+/// The body of the repair process. Runs `command` after the delay `within`, or earlier if the drill exits.
 ///
 /// # Errors
 /// The command cannot be started, or fails.
@@ -55,7 +55,7 @@ pub fn mend(within: Duration, command: &str) -> Result<()> {
         let _ = std::io::stdin().read_to_end(&mut Vec::new());
         drop(gone);
     });
-    // This returns when the timeout expires, or when the drill closes the pipe.
+    // This call returns when the timeout expires, or when the drill closes the pipe.
     let _ = closed.recv_timeout(within);
     let repaired = Command::new("sh").args(["-c", command]).status()?;
     ensure!(repaired.success(), "--mend failed ({repaired}); repair the fault manually: {command}");

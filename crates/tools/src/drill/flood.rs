@@ -10,7 +10,7 @@ use tokio::time::timeout;
 use crate::clock::Clock;
 use holdfast_base::limits::{DRILL_ANSWER_WAIT, DRILL_FLOOD};
 
-/// Opens the connections and returns. A background task closes them after the duration `lasts`.
+/// Opens the connections and returns. A background task closes the connections after the duration `lasts`.
 pub async fn open(address: &str, lasts: Duration) -> Result<()> {
     let all = (0..DRILL_FLOOD).map(|_| timeout(DRILL_ANSWER_WAIT, TcpStream::connect(address)));
     let open: Vec<TcpStream> = join_all(all).await.into_iter().flatten().flatten().collect();

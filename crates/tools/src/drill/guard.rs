@@ -1,5 +1,5 @@
-//! Computes the share of recent sends that failed, summed over all nodes, so that a drill can abort before it
-//! disrupts real users. This module performs no I/O.
+//! Computes the failure rate of recent sends across all nodes. A drill aborts at a high rate, to protect real
+//! users. This module performs no I/O.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -27,7 +27,7 @@ pub struct Guard {
 }
 
 impl Guard {
-    /// Adds a sample with the metrics of all responding nodes. Call it once a second.
+    /// Adds a sample with the metrics of all responding nodes. Call this method once a second.
     pub fn record(&mut self, metrics: &[(String, String)]) {
         let mut new = Count::default();
         for (node, text) in metrics {
@@ -44,7 +44,7 @@ impl Guard {
         }
     }
 
-    /// The share of sends in the window that failed; `None` while there is too little data.
+    /// The fraction of the window's sends that failed; `None` while there is too little data.
     #[must_use]
     pub fn failure_rate(&self) -> Option<f64> {
         let sum = |part: fn(&Count) -> f64| self.recent.iter().map(part).sum::<f64>();
@@ -79,20 +79,20 @@ mod tests {
     }
 
     #[test]
-    fn the_failure_share_covers_the_recent_window() {
+    fn the_failure_rate_covers_the_recent_window() {
         let mut guard = Guard::default();
         for second in 0..10 {
             assert_eq!(guard.failure_rate(), None);
             guard.record(&metrics(1_000 + 90 * second, 10 * second));
         }
         assert_eq!(guard.failure_rate(), Some(0.1));
-        // The node has restarted, which resets its counters.
+        // The node has restarted, so its counters have been reset.
         guard.record(&metrics(100, 0));
         assert!(guard.failure_rate().is_some_and(|share| share < 0.1));
     }
 
     #[test]
-    fn too_few_requests_give_no_share() {
+    fn there_is_no_failure_rate_with_too_few_sends() {
         let mut guard = Guard::default();
         (0..20).for_each(|second| guard.record(&metrics(second, second)));
         assert_eq!(guard.failure_rate(), None);

@@ -1,6 +1,6 @@
 //! `holdfast drill`: injects faults into a running cluster and measures their effect on canary conversations.
-//! The drill asks a node to inject a fault into itself. The node ends the fault by its own timer, even if the
-//! drill is killed. The drill needs only an admin's key, and no access to the machines or to Kubernetes.
+//! The drill asks a node to inject a fault into itself. A timer on the node ends the fault, even if the drill
+//! is killed. The drill needs only an admin's key. It needs no access to the machines or to Kubernetes.
 //!
 //! Reading order: `scenario` (the faults), `nodes` (the cluster and the safety checks), `round`, `report`.
 //! The crate `holdfast-pauses` evaluates the rounds.
@@ -166,8 +166,8 @@ impl DrillArgs {
                 History::default()
             }
         };
-        // When customers connect through `--url`, for example to a load balancer, the drill does not know
-        // which node each customer is connected to.
+        // `homes` lists the nodes to which the canary customers connect. With `--url`, those nodes are
+        // unknown, because the URL may belong to a load balancer.
         let homes = nodes.endpoints.iter().filter(|_| self.urls.is_empty());
         let homes: Vec<_> = homes.map(|node| node.name.clone()).collect();
         report.rounds = rounds.into_iter().map(|round| Measured::of(round, &history, &homes)).collect();
@@ -229,7 +229,7 @@ fn timestamp() -> Result<jiff::Timestamp> {
 /// Renews this drill's lock on the nodes until the future is dropped.
 async fn renew_lock(nodes: &Nodes) {
     loop {
-        // If a node does not respond, the next renewal tries to lock it again.
+        // If a node does not respond, the next renewal tries to lock that node again.
         let _ = nodes.hold().await;
         Clock::sleep(DRILL_HOLD_EVERY).await;
     }

@@ -22,7 +22,7 @@ pub struct Round {
     pub number: u32,
     /// The target nodes.
     pub victims: Vec<String>,
-    /// The baseline window, which was measured without a fault before the scenario's first round.
+    /// The baseline window: a fault-free period before the scenario's first round.
     pub quiet: Span,
     /// The measurement window that starts with the fault.
     pub fault: Span,
@@ -32,7 +32,7 @@ pub struct Round {
     pub owners: Vec<Option<String>>,
     /// The heartbeat timeout after which a node is suspected, in milliseconds.
     pub suspected: f64,
-    /// The takeover phases, each with the milliseconds from the fault until the slowest node completed it.
+    /// For each takeover phase, the milliseconds from the fault until the slowest node completed that phase.
     pub steps: Vec<(String, f64)>,
 }
 
@@ -44,13 +44,13 @@ pub fn now() -> UnixMicros {
     Clock::unix_millis() * 1_000
 }
 
-/// More sends failed than `--abort-above` allows. Holds the percentage.
+/// The error when the percentage of failed sends exceeds `--abort-above`. Holds that percentage.
 #[derive(Debug, thiserror::Error)]
 #[error("aborted: {0:.0} % of recent sends failed; all faults were repaired")]
 pub struct Suffering(f64);
 
 impl Drill<'_> {
-    /// Waits for `time`, and fails if too many sends fail meanwhile.
+    /// Sleeps for the duration `time`. Returns an error early if too many sends fail.
     pub async fn watch(&self, time: Duration) -> Result<()> {
         let mut guard = Guard::default();
         let clock = Clock::start();
@@ -61,7 +61,7 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// Fails if too many sends fail or the canaries have stopped. Call it once a second.
+    /// Returns an error if too many sends fail or the canaries have stopped. Call this method once a second.
     async fn check_failures(&self, guard: &mut Guard) -> Result<()> {
         guard.record(&self.nodes.metrics().await);
         let most = self.args.abort_above / 100.0;
@@ -124,8 +124,8 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// Waits until a stopping node no longer responds. Without this wait, the cluster could look recovered
-    /// only because the node has not begun to stop.
+    /// Waits until a stopping node no longer responds. Without this wait, the next health check could pass
+    /// before the node has begun to stop.
     async fn gone(&self, victim: &str) -> Result<()> {
         let clock = Clock::start();
         while Duration::from_micros(clock.micros()) < Duration::from_millis(DRILL_MS) {
@@ -195,8 +195,8 @@ fn suspected(metrics: &[(String, String)]) -> f64 {
     values.fold(0.0, f64::max)
 }
 
-/// Returns the phases of the takeover of the target nodes' shards. Each phase has the time at which the
-/// slowest node completed it, in milliseconds after `from`.
+/// Returns the phases in which the surviving nodes took over the target nodes' shards. Each phase has its
+/// latest completion time on any node, in milliseconds after `from`.
 async fn steps(nodes: &Nodes, victims: &[String], from: UnixMicros) -> Vec<(String, f64)> {
     let mut steps: Vec<(String, f64)> = Vec::new();
     let mut done = |name: &str, ms: f64| match steps.iter_mut().find(|(step, _)| step == name) {
@@ -205,13 +205,13 @@ async fn steps(nodes: &Nodes, victims: &[String], from: UnixMicros) -> Vec<(Stri
     };
     let survivors = nodes.statuses().await.into_iter().filter(|status| !victims.contains(&status.node));
     for status in survivors {
-        // `ahead` is how many milliseconds the node's clock is ahead of the drill's. Subtracting it converts
-        // the node's timestamps to the drill's clock.
+        // `ahead` is how many milliseconds the node's clock is ahead of the drill's. Subtracting `ahead`
+        // converts the node's timestamps to the drill's clock.
         let ahead = status.at as f64 - now() as f64 / 1e3;
         for takeover in status.takeovers.iter().filter(|one| one.what == "takeover") {
             let at = takeover.at as f64 - ahead - from as f64 / 1e3;
-            // Skip takeovers that began before the fault. Allow 50 ms, because the clock offset is only
-            // accurate to within the response time.
+            // Skip takeovers that began before the fault. Allow a margin of 50 ms, because `ahead` is only
+            // accurate to within the node's response time.
             if at < -50.0 || !victims.contains(&takeover.node) {
                 continue;
             }

@@ -17,7 +17,7 @@ pub enum Scenario {
     Kill,
     /// Kill the Raft leader
     KillLeader,
-    /// Kill two nodes at once; needs at least five
+    /// Kill two nodes at once; needs at least five nodes
     KillTwo,
     /// Freeze a node for ten seconds
     Freeze,
@@ -45,7 +45,7 @@ pub enum Scenario {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Whom {
     Nobody,
-    /// The node with the most shards, other than the leader.
+    /// The node with the most shards, excluding the leader if possible.
     Owner,
     /// The Raft leader.
     Leader,
@@ -63,13 +63,13 @@ const STORE_DELAY_MS: u64 = 50;
 const CLOCK_AHEAD_MS: i64 = 30_000;
 
 impl Scenario {
-    /// Its name, as on the command line.
+    /// The scenario's name, as on the command line.
     #[must_use]
     pub fn name(self) -> String {
         self.to_possible_value().map_or_else(String::new, |value| value.get_name().to_owned())
     }
 
-    /// Its one-line description.
+    /// The scenario's one-line description.
     #[must_use]
     pub fn words(self) -> String {
         let value = self.to_possible_value();
@@ -112,8 +112,8 @@ impl Scenario {
         })
     }
 
-    /// How long the fault lasts. It is zero if the scenario ends a process, because the node then stays down
-    /// until it is restarted.
+    /// How long the fault lasts. The duration is zero for a scenario that ends a process: such a node stays
+    /// down until it is restarted.
     #[must_use]
     pub fn lasts(self) -> Duration {
         match self {

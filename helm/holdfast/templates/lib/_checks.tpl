@@ -57,8 +57,8 @@
 {{- if and (eq .Values.store "cassandra") (not (.Values.site).name) (lt $wanted $majority) -}}
 {{- /*
 Allow fewer replicas than a quorum in a new or growing cluster, but reject scaling down below a quorum.
-`helm template` and Argo CD cannot look up the current size, so there the check fails only if
-`nodes.requireQuorum` is set.
+`helm template` and Argo CD cannot look up the current number of replicas. With those tools, the check fails
+only if `nodes.requireQuorum` is set.
 */ -}}
 {{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "holdfast.name" .) -}}
 {{- if or .Values.nodes.requireQuorum (lt $wanted (int ($running.spec).replicas)) -}}
@@ -100,8 +100,8 @@ Allow fewer replicas than a quorum in a new or growing cluster, but reject scali
 {{- end }}
 
 {{/*
-Lists the errors in the storage and proxy values, as YAML. With several nodes, file storage must be shared,
-because every node must see every file.
+Returns a YAML list of the errors in the storage and proxy values. With several nodes, file storage must be
+shared, because every node must see every file.
 */}}
 {{- define "holdfast.checks.files" -}}
 {{- $found := list -}}
@@ -158,8 +158,8 @@ because every node must see every file.
 {{- end }}
 
 {{/*
-Lists the errors in the TLS values, and the required resource kinds that the Kubernetes cluster lacks, as
-YAML.
+Returns a YAML list of the errors in the TLS values. The list also has an error for each required resource
+kind that the Kubernetes cluster lacks.
 */}}
 {{- define "holdfast.checks.tls" -}}
 {{- $found := list -}}

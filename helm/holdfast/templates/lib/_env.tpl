@@ -10,7 +10,7 @@ Renders the process settings as environment variables, so that a change restarts
 
 {{/*
 Flattens the nested map `settings` into environment variables. Whole numbers are converted to integers,
-because Helm reads them as floats and would print a million as 1e+06.
+because Helm reads all numbers as floats and would print a million as 1e+06.
 */}}
 {{- define "holdfast.settings" -}}
 {{- $path := .path -}}
@@ -63,7 +63,7 @@ settings to omit for this role.
 {{- include "holdfast.settings" (dict "path" "" "table" $root.Values.settings "without" .without) -}}
 {{- end }}
 
-{{/* The connection to Apache Cassandra. The Secret `secretName` has the user and the password. */}}
+{{/* The connection to Apache Cassandra. The Secret `secretName` holds the user name and password. */}}
 {{- define "holdfast.env.cassandra" -}}
 {{- $cassandra := .root.Values.cassandra -}}
 {{- include "holdfast.env" (list "store.cassandra.contact_points" (join "," $cassandra.contactPoints)) -}}
@@ -85,9 +85,9 @@ settings to omit for this role.
 {{- end }}
 
 {{/*
-The cluster settings of a node. The pods that can be Raft voters are listed whether or not they exist, so that
-scaling changes no environment variable and therefore restarts no pod. One of those pods bootstraps the
-cluster, and does so only once.
+The cluster settings of a node. The settings list every pod that can be a Raft voter, including pods that do
+not exist yet. Scaling therefore changes no environment variable and restarts no pod. One of the listed pods
+bootstraps the cluster, only once.
 */}}
 {{- define "holdfast.env.member" -}}
 {{- $peers := include "holdfast.peers" . -}}
@@ -131,8 +131,8 @@ cluster, and does so only once.
 {{- end }}
 
 {{/*
-The folder to mount for encryption, as YAML. It holds the store's key, a Vault token, or the service account's
-token.
+The folder to mount for encryption, as YAML. The folder holds the store's key, a Vault token, or the service
+account's token.
 */}}
 {{- define "holdfast.folders.encryption" -}}
 {{- $vault := (.Values.encryption).vault | default dict -}}

@@ -3,8 +3,7 @@ Names, labels, addresses and the image. No name depends on the number of pods or
 */}}
 
 {{/*
-The base name of all objects. It is limited to 40 characters, which leaves room for the suffixes in pod names
-and labels.
+The base name of all objects. The limit of 40 characters leaves room for the suffixes in pod names and labels.
 */}}
 {{- define "holdfast.name" -}}
 {{- $chart := .Values.nameOverride | default .Chart.Name -}}
@@ -27,8 +26,8 @@ would restart with each new chart version.
 {{- end }}
 
 {{/*
-Like holdfast.labels, with additions. Takes a list: the root context, and the object's own labels, which
-override commonLabels.
+Like holdfast.labels, with additional labels. Takes a list: the root context, and the object's own labels. The
+object's labels override commonLabels.
 */}}
 {{- define "holdfast.labelsWith" -}}
 {{- $root := first . -}}
@@ -50,8 +49,8 @@ root context, then the object's own annotations.
 {{- end }}
 
 {{/*
-Renders a map as YAML, without its null and "" entries. Helm and Argo CD do not always pass null through, so
-users can also remove a default by setting it to "".
+Renders a map as YAML, without its null and "" entries. Users can remove a default by setting it to either
+value. "" is accepted because Helm and Argo CD do not always pass null to the templates.
 */}}
 {{- define "holdfast.compact" -}}
 {{- $kept := dict -}}
@@ -74,7 +73,7 @@ users can also remove a default by setting it to "".
 {{- end -}}
 {{- end }}
 
-{{/* The DNS name that resolves to every node of this release, ready or not. */}}
+{{/* The DNS name that resolves to every node of this Helm release, ready or not. */}}
 {{- define "holdfast.peers" -}}
 {{ include "holdfast.name" . }}-peers.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}

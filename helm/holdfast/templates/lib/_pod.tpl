@@ -1,4 +1,4 @@
-{{/* The parts that all pods share. They meet the Pod Security standard "restricted". */}}
+{{/* The parts that all pods share. Every pod meets the Pod Security standard "restricted". */}}
 
 {{/*
 A copy of the podSecurityContext defaults in values.yaml. `helm upgrade --reuse-values` from 0.4.0 or earlier
@@ -23,7 +23,7 @@ seccompProfile: {type: RuntimeDefault}
 
 {{- define "holdfast.pod" -}}
 automountServiceAccountToken: false
-# Kubernetes would otherwise add variables for each Service, whose names can look like settings.
+# Kubernetes would otherwise add variables for each Service, and those variables can look like settings.
 enableServiceLinks: false
 securityContext: {{- include "holdfast.podSecurity" . | nindent 2 }}
 # Resolves the cluster's qualified names directly, instead of trying each search domain first.
@@ -53,8 +53,8 @@ securityContext: {{- include "holdfast.compact" $context | nindent 2 }}
 {{- end }}
 
 {{/*
-A pod's labels and annotations. The values of the pod's pool (nodes, edges or jobs) override the values for
-all pods. The optional arguments `labels` and `annotations` add further entries.
+A pod's labels and annotations. The chart values for the pod's pool (nodes, edges or jobs) override the chart
+values for all pods. The optional arguments `labels` and `annotations` add further entries.
 */}}
 {{- define "holdfast.podMetadata" -}}
 {{- $all := .root.Values -}}
@@ -70,8 +70,8 @@ annotations: {{- toYaml . | nindent 2 }}
 {{- end }}
 
 {{/*
-The scheduling fields of a pod, if any. Each field comes from the values of the pod's pool, or else from the
-values for all pods.
+The scheduling fields of a pod, if any. The chart values for the pod's pool override the chart values for all
+pods.
 */}}
 {{- define "holdfast.place" -}}
 {{- $all := .root.Values -}}
@@ -103,9 +103,9 @@ topologySpreadConstraints:
 {{- end }}
 
 {{/*
-The startup and liveness probes pass whenever the process responds, even while it waits for its store or for
-other nodes. The readiness probe passes when the process can serve customers. A running node's probes do not
-depend on Cassandra, because restarting the node would not fix a Cassandra outage.
+The startup and liveness probes pass whenever the process responds, even while the process is waiting for its
+store or for other nodes. The readiness probe passes when the process can serve customers. A running node's
+probes do not depend on Cassandra, because restarting the node would not fix a Cassandra outage.
 */}}
 {{- define "holdfast.probes" -}}
 {{- $scheme := empty (include "holdfast.doorSecret" (dict "root" . "door" "ops")) | ternary "HTTP" "HTTPS" -}}
@@ -163,12 +163,12 @@ edge: {{ $root.Values.edges.secretName }}
 {{- end -}}
 {{- end }}
 
-{{/* Whether nodes call the API server to remove failed pods from the Services: "true" or nothing. */}}
+{{/* Whether nodes call the Kubernetes API to remove failed pods from the Services: "true" or nothing. */}}
 {{- define "holdfast.dropsPods" -}}
 {{- if and (eq .Values.store "cassandra") .Values.nodes.dropDeposed }}true{{ end -}}
 {{- end }}
 
-{{/* The ServiceAccount of nodes, or nothing if they need none. */}}
+{{/* The ServiceAccount of nodes, or nothing if the nodes need no account. */}}
 {{- define "holdfast.account" -}}
 {{- if (.Values.serviceAccount).name -}}
 {{ .Values.serviceAccount.name }}

@@ -26,16 +26,16 @@ pub enum Cluster {
     Status(Status),
     /// Make a node a Raft voter. Rarely needed: voters are chosen and replaced automatically.
     Promote(Whom),
-    /// Move all shards off a node, for example before maintenance. Waits until the node has none.
+    /// Move all shards off a node, for example before maintenance. Waits until the node has no shards.
     Drain(Drain),
-    /// Let a drained node accept shards again. It rejoins as a new incarnation.
+    /// Let a drained node accept shards again. The node rejoins the cluster as if it had restarted.
     Undrain(Whom),
     /// Remove a node that is permanently stopped.
     Remove(Whom),
     /// Allow a new bootstrap after all Raft directories were lost. Connects to the store, not to a node.
     #[command(after_help = REFOUND)]
     Refound {
-        /// The lost cluster's generation number. Nodes that are waiting for that cluster log it
+        /// The lost cluster's generation number. The number is in the logs of the waiting nodes
         #[arg(value_name = "GENERATION")]
         lost: u32,
         /// The store.
@@ -45,9 +45,9 @@ pub enum Cluster {
 }
 
 const REFOUND: &str = "\
-Nodes with cluster.found = \"once\" bootstrap a cluster only once, then wait for it indefinitely. This command
-allows another bootstrap. No conversation is lost: all are recovered from the store. If a node of the old
-cluster can still start from its directory, start it instead.
+Nodes with cluster.found = \"once\" bootstrap a cluster only once. If that cluster is lost, they wait for it
+indefinitely. This command allows another bootstrap. All conversations are recovered from the store. If a node
+of the old cluster still has its Raft directory, start that node instead of running this command.
 
 Example:
   holdfast cluster refound 1";
@@ -86,7 +86,7 @@ pub struct Drain {
     /// Timeout in seconds
     #[arg(long, value_name = "SECONDS", default_value_t = 120)]
     pub within: u64,
-    /// Which node.
+    /// The node to drain.
     #[command(flatten)]
     pub whom: Whom,
 }
@@ -163,8 +163,7 @@ fn drain(options: &Drain) -> anyhow::Result<Exit> {
     })
 }
 
-/// Polls until the node called `name` has no shards. Prints the number of remaining shards whenever it
-/// changes.
+/// Polls until the node called `name` has no shards. Prints each change in the number of remaining shards.
 async fn wait_until_drained(node: &Node, name: &str) -> anyhow::Result<()> {
     let mut ticks = tokio::time::interval(limits::DRAIN_GLANCE);
     let mut last_printed = usize::MAX;

@@ -9,7 +9,8 @@ use super::super::super::config::{ByteSize, FilesAt, Settings, StoreKind};
 use super::super::super::listeners::{Mutual, OpenFileLimit, Tls, open};
 use crate::cassandra::preflight::{Finding, Severity};
 
-/// Every check code, in the order in which the findings are reported. Each code is a heading in the runbook.
+/// The code of every check, in the order in which the findings are reported. Each code is a heading in the
+/// runbook.
 #[cfg(test)]
 pub(super) const CODES: [&str; 8] =
     ["directory", "space", "process", "ports", "certificates", "secrets", "open_files", "files"];
@@ -82,7 +83,8 @@ fn space(settings: &Settings) -> Finding {
     Finding::ok("space", format!("{shown} free"))
 }
 
-/// Returns the addresses of the node that is running in this data directory, or `None` if no node is.
+/// Returns the addresses of the node that is running in this data directory, or `None` if no node is running
+/// there.
 pub(super) fn running(directory: &Path) -> Option<Addresses> {
     addresses::read(directory).filter(|found| alive(found.pid))
 }
@@ -191,7 +193,7 @@ fn secrets(settings: &Settings) -> Finding {
 }
 
 /// Checks the limit on open files. Each connection needs a file descriptor, and the store and libraries need
-/// some too.
+/// additional descriptors.
 fn open_files(settings: &Settings) -> Finding {
     let files = OpenFileLimit::of(settings);
     let severity = if files.suffice() { Severity::Ok } else { Severity::Warn };

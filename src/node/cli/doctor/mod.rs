@@ -1,5 +1,5 @@
-//! `doctor`: checks a node's prerequisites, and reports each problem with its runbook section. It changes
-//! nothing without `--test-write`, and prints no secret.
+//! `doctor`: checks a node's prerequisites, and reports each problem with a reference to the runbook. The
+//! command prints no secret, and writes nothing unless `--test-write` is given.
 
 mod backfill;
 mod backups;
@@ -41,7 +41,7 @@ Exit codes:
   1  a node would not start
   2  invalid configuration
 
-Each check is explained in node.md, cassandra.md, sites.md, backup.md or encryption.md in docs/runbook.")]
+The checks are explained in docs/runbook: node.md, cassandra.md, sites.md, backup.md and encryption.md.")]
 pub struct Doctor {
     /// Print JSON: a list of objects with code, severity (ok, warn, refuse), sentence and runbook
     #[arg(long)]

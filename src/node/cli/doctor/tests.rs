@@ -1,9 +1,9 @@
-//! The findings and output of `doctor` without a cluster.
+//! Tests the findings and output of `doctor` without a cluster.
 
 use super::*;
 use crate::node::config::Settings;
 
-/// The settings of a node in this directory, with ports that the system assigns.
+/// Returns the settings of a node that keeps its data in `directory`. The operating system assigns the ports.
 fn settings(directory: &std::path::Path) -> Settings {
     let mut settings = Settings::default();
     settings.store.directory = directory.join("data");
@@ -18,7 +18,7 @@ fn settings(directory: &std::path::Path) -> Settings {
 fn found(settings: &Settings, code: &str) -> Finding {
     let findings = machine::inspect(settings);
     assert_eq!(findings.iter().map(|finding| finding.code).collect::<Vec<_>>(), machine::CODES);
-    findings.into_iter().find(|finding| finding.code == code).expect("every code is reported")
+    findings.into_iter().find(|finding| finding.code == code).expect("every code must be reported")
 }
 
 #[test]
@@ -37,15 +37,15 @@ fn the_data_directory_is_checked() {
     let directory = tempfile::tempdir().expect("a directory");
     let settings = settings(directory.path());
     let data = settings.store.directory.clone();
-    std::fs::write(&data, "").expect("written");
+    std::fs::write(&data, "").expect("cannot write the file");
     assert_eq!(found(&settings, "directory").severity, Severity::Refuse);
-    std::fs::remove_file(&data).expect("removed");
-    std::fs::create_dir(&data).expect("made");
-    std::fs::set_permissions(&data, std::fs::Permissions::from_mode(0o755)).expect("set");
+    std::fs::remove_file(&data).expect("cannot remove the file");
+    std::fs::create_dir(&data).expect("cannot create the directory");
+    std::fs::set_permissions(&data, std::fs::Permissions::from_mode(0o755)).expect("chmod failed");
     assert_eq!(found(&settings, "directory").severity, Severity::Warn);
-    std::fs::set_permissions(&data, std::fs::Permissions::from_mode(0o700)).expect("set");
+    std::fs::set_permissions(&data, std::fs::Permissions::from_mode(0o700)).expect("chmod failed");
     assert_eq!(found(&settings, "directory").severity, Severity::Ok);
-    std::fs::write(data.join("store.redb"), "").expect("written");
+    std::fs::write(data.join("store.redb"), "").expect("cannot write the file");
     let half = found(&settings, "directory");
     assert!(half.severity == Severity::Refuse && half.message.contains("restore both"), "{half}");
 }
@@ -54,7 +54,7 @@ fn the_data_directory_is_checked() {
 fn a_port_in_use_is_reported() {
     let directory = tempfile::tempdir().expect("a directory");
     let mut settings = settings(directory.path());
-    let taken = std::net::TcpListener::bind("127.0.0.1:0").expect("bound");
+    let taken = std::net::TcpListener::bind("127.0.0.1:0").expect("cannot bind a port");
     settings.listen.staff.address = taken.local_addr().expect("an address");
     let finding = found(&settings, "ports");
     assert!(finding.severity == Severity::Refuse && finding.message.contains("staff"), "{finding}");
@@ -68,15 +68,15 @@ fn a_low_file_limit_and_readable_secrets_are_reported() {
     settings.listen.public.connections = usize::MAX;
     assert_eq!(found(&settings, "open_files").severity, Severity::Warn);
     let file = directory.path().join("password");
-    std::fs::write(&file, "x").expect("written");
-    std::fs::set_permissions(&file, std::fs::Permissions::from_mode(0o644)).expect("set");
+    std::fs::write(&file, "x").expect("cannot write the file");
+    std::fs::set_permissions(&file, std::fs::Permissions::from_mode(0o644)).expect("chmod failed");
     settings.store.cassandra.password_file = Some(file);
     let finding = found(&settings, "secrets");
     assert!(finding.severity == Severity::Warn && finding.message.contains("password"), "{finding}");
 }
 
 #[test]
-fn findings_are_text_or_json() {
+fn findings_can_be_printed_as_text_or_json() {
     let findings = [Finding::ok("ttl", "a"), Finding::refuse("shards", "b"), Finding::warn("hints", "c")];
     assert_eq!(
         text(&findings),
@@ -96,5 +96,5 @@ fn every_code_has_its_heading_in_the_runbook() {
     for code in machine::CODES {
         assert!(page.lines().any(|line| line == format!("### {code}")), "{code} has no heading");
     }
-    assert!(read("docs/runbook/cassandra.md").expect("it should exist").contains("\n### connection\n"));
+    assert!(read("docs/runbook/cassandra.md").expect("the page must exist").contains("\n### connection\n"));
 }

@@ -25,7 +25,8 @@ pub struct Mutual {
     inward: Mutex<Arc<ServerConfig>>,
     /// For outbound connections.
     outward: Arc<DialerTls>,
-    /// The peer port, once it is open. Each reload gives the port the new inbound configuration.
+    /// The peer listener's port; `None` until the port is open. Each reload gives the port the new inbound
+    /// configuration.
     port: Mutex<Option<Arc<Port>>>,
 }
 
@@ -45,12 +46,12 @@ impl Mutual {
         self.inward.lock().clone()
     }
 
-    /// The configuration for outbound connections, which every reload updates.
+    /// The configuration for outbound connections. Every reload updates the returned value.
     pub fn outward(&self) -> Arc<DialerTls> {
         self.outward.clone()
     }
 
-    /// Registers the peer port, so that every reload updates it.
+    /// Registers the peer port, so that every reload updates the port's TLS configuration.
     pub fn serves(&self, port: Arc<Port>) {
         port.replace_tls(self.inward());
         *self.port.lock() = Some(port);

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use super::super::scenario::{Scenario, Whom};
 use super::status::{DrillStatus, Node, Status};
 
-/// The reasons why a scenario must not start; empty if it is safe.
+/// The reasons why a scenario must not start. The list is empty if the scenario is safe.
 #[must_use]
 pub fn refusals(scenario: Scenario, status: &Status, drill_statuses: &[DrillStatus]) -> Vec<String> {
     let mut why = Vec::new();
@@ -30,8 +30,8 @@ pub fn refusals(scenario: Scenario, status: &Status, drill_statuses: &[DrillStat
     why
 }
 
-/// Checks that the nodes that survive the scenario form a quorum, and that at least one node is left to take
-/// over. Returns the reason if the check fails.
+/// Checks that the scenario leaves a quorum of voters, and at least one node to take over the shards. Returns
+/// the reason if the check fails.
 fn quorum(scenario: Scenario, status: &Status) -> Option<String> {
     let loses = scenario.loses();
     let voters = status.members().filter(|node| node.votes).count();
@@ -43,8 +43,8 @@ fn quorum(scenario: Scenario, status: &Status) -> Option<String> {
     Some(format!("{loses} of {voters} voters would be down, and a quorum needs {needed}"))
 }
 
-/// Returns the nodes that have no known supervisor to restart them. The result is empty unless the scenario
-/// ends processes.
+/// Returns the nodes on which no process manager, such as systemd, was detected. The result is empty unless
+/// the scenario ends processes.
 #[must_use]
 pub fn skipped_nodes(scenario: Scenario, drill_statuses: &[DrillStatus]) -> Vec<&str> {
     let alone = drill_statuses.iter().filter(|drill_status| drill_status.restarted_by.is_none());
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn by_default_a_drill_targets_the_followers_with_the_most_shards() {
+    fn the_default_targets_are_the_raft_followers_with_the_most_shards() {
         let victims = |scenario| victims(scenario, &cluster(3));
         assert_eq!(victims(Scenario::Kill), ["n2"]);
         assert_eq!(victims(Scenario::KillTwo), ["n2", "n1"]);

@@ -1,4 +1,4 @@
-//! A client for the ops listeners of all nodes: reads their status and metrics, and injects faults.
+//! A client for the ops listeners of all nodes. It reads each node's status and metrics, and injects faults.
 
 pub mod margin;
 pub mod status;
@@ -22,7 +22,7 @@ pub struct Nodes {
     scheme: &'static str,
     /// The URL of the node from which the others are discovered.
     first: String,
-    /// This drill's id. Nodes use it to lock out other drills.
+    /// This drill's id. Nodes use the id to lock out other drills.
     drill: String,
     /// The members at the start of the drill.
     pub endpoints: Vec<NodeEndpoints>,
@@ -36,12 +36,12 @@ struct Problem {
 }
 
 impl Nodes {
-    /// Discovers the cluster's nodes from the one at `first`.
+    /// Discovers the cluster's nodes by asking the node at the URL `first`.
     ///
     /// # Errors
     /// The node at `first` does not respond, or is not part of a cluster.
     pub async fn find(first: &str, key: SecretString, drill: String) -> Result<(Self, Status)> {
-        // This call fails if a crypto provider is already installed, which is harmless.
+        // An error only means that a crypto provider is already installed.
         let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
         let http = reqwest::Client::builder().timeout(DRILL_ANSWER_WAIT).build()?;
         let first = first.trim_end_matches('/').to_owned();
@@ -77,7 +77,7 @@ impl Nodes {
         Status::read(&text)
     }
 
-    /// Reads the cluster status from the node at `--ops`, including the store's replication settings.
+    /// Reads the cluster status, including the store's replication settings, from the node at `--ops`.
     pub async fn probe(&self) -> Result<Value> {
         let text = self.send(self.http.get(format!("{}/cluster.json?probe=true", self.first))).await?;
         Ok(serde_json::from_str(&text)?)

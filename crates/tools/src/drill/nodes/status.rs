@@ -34,26 +34,24 @@ pub struct Raft {
 /// One node.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Node {
-    /// Its name.
     pub name: String,
     /// `up`, `draining`, `deposed`, `gone`, `joining`.
     pub state: String,
     /// Whether the node is a Raft voter.
     pub votes: bool,
-    /// The number of shards that it owns.
+    /// The number of shards that the node owns.
     pub shards: usize,
-    /// The address of its peer listener.
+    /// The address of the node's peer listener.
     pub peer: String,
-    /// Its other listeners, each as `name=address`.
+    /// The node's other listeners, each as `name=address`.
     pub doors: Vec<String>,
 }
 
 /// A shard, as the cluster's status reports it.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Shard {
-    /// Its number.
     pub shard: usize,
-    /// Its owner.
+    /// The name of the node that owns the shard.
     pub owner: Option<String>,
 }
 
@@ -73,7 +71,7 @@ pub struct Takeover {
 /// A completed phase of a takeover.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Phase {
-    /// Its name.
+    /// The phase's name.
     pub phase: String,
     /// Milliseconds from the start of the takeover to the end of this phase.
     pub ms: f64,
@@ -82,7 +80,7 @@ pub struct Phase {
 /// The listener addresses of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeEndpoints {
-    /// Its name.
+    /// The node's name.
     pub name: String,
     /// `host:port` of the public listener.
     pub public: String,
@@ -95,13 +93,13 @@ pub struct NodeEndpoints {
 /// A node's response to `GET /v1/drill`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DrillStatus {
-    /// The node.
+    /// The node's name.
     pub name: String,
     /// Whether the node allows drills.
     pub allowed: bool,
     /// Who is running a drill on the node, if anyone.
     pub by: Option<String>,
-    /// The supervisor that restarts the node, such as systemd, if one was detected.
+    /// The process manager, such as systemd, that restarts the node; `None` if no manager was detected.
     pub restarted_by: Option<String>,
 }
 
@@ -128,8 +126,8 @@ impl Status {
         self.nodes.iter().filter(|node| node.votes || node.shards > 0 || node.state != "gone")
     }
 
-    /// The reasons why the cluster is not fully healthy. A healthy cluster has a leader, and every node is up
-    /// and owns its share of the shards.
+    /// The reasons why the cluster is not fully healthy. In a healthy cluster, Raft has a leader, every node
+    /// is up, and the shards are spread evenly.
     pub fn missing(&self) -> impl Iterator<Item = String> {
         let share = self.shards.len() / self.members().count().max(1);
         let leader = self.raft.leader.is_none().then(|| "there is no Raft leader".to_owned());
@@ -207,7 +205,7 @@ mod tests {
     fn a_wildcard_listener_is_reached_at_the_peer_host() {
         let doors = ["public=0.0.0.0:7080", "staff=10.0.0.7:7081", "ops=[::]:7082"].map(Into::into).into();
         let node = Node { name: "n1".into(), peer: "chat-1.chat:7083".into(), doors, ..Node::default() };
-        let found = node_endpoints(&node).expect("three listeners");
+        let found = node_endpoints(&node).expect("the node must report all three listeners");
         assert_eq!(
             [found.public, found.staff, found.ops],
             ["chat-1.chat:7080", "10.0.0.7:7081", "chat-1.chat:7082"]

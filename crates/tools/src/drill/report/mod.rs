@@ -1,4 +1,4 @@
-//! A drill's report, for the terminal, as JSON and as HTML.
+//! A drill's report in three formats: text for the terminal, JSON and HTML.
 
 pub mod files;
 mod page;
@@ -32,8 +32,7 @@ pub struct Measured {
 }
 
 impl Measured {
-    /// Measures a round's impact. `homes` are the nodes to which the canary customers connect, assigned in
-    /// round-robin order.
+    /// Measures a round's impact. The canary customers connect to the nodes in `homes`, in round-robin order.
     #[must_use]
     pub fn of(round: Round, history: &History, homes: &[String]) -> Self {
         let fault = Fault {
@@ -53,7 +52,7 @@ impl Measured {
     }
 
     /// The pause percentiles of three groups: all conversations before the fault (the baseline), the
-    /// conversations that the fault affected, and the others.
+    /// conversations that the fault affected, and the unaffected conversations.
     fn pauses(&self) -> [Percentiles; 3] {
         let Self { impact, .. } = self;
         let baseline = Percentiles::of(impact.baseline.iter().copied());
@@ -106,14 +105,13 @@ pub struct Report {
     pub findings: Vec<Finding>,
     /// Whether every message was stored exactly once and in order.
     pub verdict: Option<Verdict>,
-    /// Why the drill was aborted, if it was.
+    /// Why the drill was aborted; `None` if the drill completed.
     pub broken: Option<String>,
 }
 
 /// The exit code of an aborted drill.
 pub const BROKEN_OFF: u8 = 4;
-/// The exit code of a drill whose baseline was unhealthy, which means that the cluster was already slow
-/// before the fault.
+/// The exit code of a drill with an unhealthy baseline: the cluster was already slow before the fault.
 const INCONCLUSIVE: u8 = 5;
 /// The highest p99 pause that counts as a healthy baseline, in milliseconds. The value is the service level
 /// objective for send latency.
@@ -154,7 +152,7 @@ impl Report {
         self.rounds.iter().filter(|one| one.round.scenario == scenario).map(|one| &one.impact).collect()
     }
 
-    /// Returns a scenario's findings, each with the name of the quantity that it measures.
+    /// Returns a scenario's findings, each with the name of the measured quantity.
     fn findings_of(&self, scenario: Scenario) -> impl Iterator<Item = (&str, &Finding)> {
         let prefix = format!("{}: ", scenario.name());
         self.findings.iter().filter_map(move |one| Some((one.what.strip_prefix(prefix.as_str())?, one)))
@@ -173,7 +171,7 @@ impl Report {
         self.baseline(scenario) <= self.baseline_limit()
     }
 
-    /// Whether a scenario's result is meaningful, which normally requires a healthy baseline. A scenario
+    /// Whether a scenario's result is meaningful. A scenario with limits needs a healthy baseline. A scenario
     /// without limits only verifies messages, so its baseline does not matter.
     fn is_conclusive(&self, scenario: Scenario) -> bool {
         self.is_healthy(scenario)
@@ -181,7 +179,7 @@ impl Report {
     }
 
     /// Decides the result of the drill. A lost message fails the drill even if a baseline is unhealthy. An
-    /// exceeded limit fails the drill only if that scenario's own baseline is healthy.
+    /// exceeded limit fails the drill only in a scenario with a healthy baseline.
     fn outcome(&self) -> Outcome {
         let has_missed =
             |one: &Scenario| self.is_healthy(*one) && self.findings_of(*one).any(|(_, found)| !found.holds());
@@ -212,7 +210,7 @@ impl Report {
         })
     }
 
-    /// Prints the summary, after the table of rounds if `verbose`. The last line is the result.
+    /// Prints the summary, whose last line is the result. With `verbose`, prints the table of rounds first.
     pub fn print(&self, verbose: bool) {
         if verbose {
             print!("{}", table::rounds(self));
@@ -354,7 +352,7 @@ mod tests {
     }
 
     #[test]
-    fn a_missed_limit_or_a_missing_verdict_does_not_pass() {
+    fn a_drill_with_an_exceeded_limit_or_without_a_verdict_does_not_pass() {
         let mut report = report();
         report.findings[0].most = 100.0;
         assert!(!report.is_passed() && table::summary(&report).ends_with("drill: FAILED\n"));
@@ -403,7 +401,7 @@ mod tests {
     }
 
     #[test]
-    fn an_aborted_drill_is_not_called_failed() {
+    fn an_aborted_drill_is_not_reported_as_failed() {
         let report = Report { broken: Some("interrupted".into()), ..report() };
         assert!(table::summary(&report).ends_with("drill: ABORTED\n"));
     }

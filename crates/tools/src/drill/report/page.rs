@@ -17,11 +17,11 @@ const STYLE: &str = "body{font:15px/1.5 system-ui,sans-serif;margin:2rem auto;ma
 
 const METHOD: &str = "<h2>Method</h2>\n<p>The drill held test conversations on the running cluster, injected \
     each fault, and compared what was sent with what was received and stored. A <i>pause</i> lasts from a \
-    message's intended send time to its acknowledgement. The <i>p99 pause</i> is the one that 99 % of the \
-    conversations never exceeded, and the <i>baseline</i> is its value before the fault. A conversation is \
-    <i>affected</i> if the targeted node owned it or held its customer's connection.</p>\n<p>To verify the \
+    message's intended send time to its acknowledgement. The <i>p99 pause</i> is the pause that 99 % of the \
+    conversations never exceeded. The <i>baseline</i> is the p99 pause before the fault. A conversation is \
+    <i>affected</i> if its owner or its customer's connection was on a targeted node.</p>\n<p>To verify the \
     evidence, compare the output of <code>sha256sum history.jsonl</code> with the checksum above, and run \
-    <code>holdfast check history.jsonl</code>. The cluster's audit log records the faults that its nodes \
+    <code>holdfast check history.jsonl</code>. The cluster's audit log records the faults that the nodes \
     injected.</p>\n";
 
 /// Renders the report as HTML.
