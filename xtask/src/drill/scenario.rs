@@ -150,8 +150,8 @@ impl Scenario {
             | Self::AddressEdgeStop
             | Self::AddressEdgeCut
             | Self::Crowd => window.max(STOPPED),
-            // Observe for longer than the hang, because a node can detect that it was cut off only after the
-            // store responds again.
+            // Keep observing after the hang ends. When the store responds again, a node that reconnects late
+            // could wrongly conclude that it alone is cut off from the store.
             Self::StoreHangs => window.max(STOPPED * 2),
             _ => window,
         }
@@ -169,8 +169,9 @@ mod tests {
 
     use super::*;
 
+    /// A client opens a "second connection" when its first connection is unresponsive.
     #[test]
-    fn every_scenario_has_limits_and_only_slowdowns_have_a_second_connection_limit() {
+    fn every_scenario_has_limits_and_only_slowdowns_limit_second_connections() {
         for scenario in Scenario::value_variants() {
             let checks = checks(Suite::Takeover, &scenario.name()).unwrap();
             let is_limited = checks.iter().any(|check| matches!(check, Check::SecondConnections(_)));

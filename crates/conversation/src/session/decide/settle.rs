@@ -1,7 +1,7 @@
 //! Extends a decision with its consequences: repeatedly adds the next change that the session's state or its
 //! flow requires, until no change is required. These changes depend only on the state, not on the last event.
-//! A torn write or a takeover can leave a decision's events only partly stored, and the same changes then
-//! complete that decision.
+//! A torn write or a takeover can leave a decision's events only partly stored. The owner then derives the
+//! missing changes from the stored state, and so completes that decision.
 
 use std::collections::BTreeMap;
 
@@ -44,7 +44,7 @@ pub(super) enum Next<'a> {
     /// Silent monitoring has started or stopped.
     Watched(bool),
     Flow(Command<'a>),
-    /// A move of a custom flow.
+    /// What a custom flow does next.
     CustomFlow(custom_flow::Move),
     Wake(WakeMove),
     Inbox(InboxMove),

@@ -142,6 +142,7 @@ fn left_behind(clock: &Arc<Clock>, disk: &Disk, rows: Vec<Mutation>) {
     disk.kill();
 }
 
+/// The previous owner stored day 2 as the agent's current day, but died before it stored any event of day 2.
 #[test]
 fn reservations_carry_over_if_only_the_next_days_number_was_stored() {
     let clock = Clock::new();
@@ -154,6 +155,7 @@ fn reservations_carry_over_if_only_the_next_days_number_was_stored() {
     });
 }
 
+/// The previous owner added day 2 to the active list, but died before it stored any event of day 2.
 #[test]
 fn reservations_carry_over_if_only_the_next_days_list_row_was_stored() {
     let clock = Clock::new();
