@@ -134,9 +134,9 @@ pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
         };
         warn_of_retention(&node, &center, &text).await;
         let is_interactive = std::io::stdin().is_terminal() && std::io::stderr().is_terminal();
-        // The node rejects the change unless `base` is the active version, so skip the prompt for any other
-        // `base`. The node also rejects the change if another version becomes active while the prompt is
-        // open.
+        // Ask before discarding changes that were made in the console. Skip the prompt if `base` is not the
+        // active version, because the node then rejects the change anyway. The node also rejects the change
+        // if another version becomes active while the prompt is open.
         if is_interactive && !options.yes && base == current {
             confirm_overwrite(&node, current, &text).await?;
         }

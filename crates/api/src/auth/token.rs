@@ -82,8 +82,8 @@ pub struct SharedFile {
     /// The grant of the staff member who requested the link. The link works only while this grant is valid.
     /// Release 0.2.0 rejects links that contain a grant.
     pub grant: Option<Box<Grant>>,
-    /// The request's `through` parameter: another conversation of the same customer. The link works only
-    /// while the agent holds that other conversation.
+    /// Set if the agent requested access to `session` on the basis of another conversation of the same
+    /// customer. This field names that other conversation. The link works only while the agent handles it.
     pub through: Option<SessionId>,
 }
 

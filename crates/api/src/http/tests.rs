@@ -53,7 +53,7 @@ fn read(query: &str) -> Result<Params, Problem> {
 }
 
 #[test]
-fn a_plus_is_decoded_both_literally_and_as_a_space() {
+fn a_value_has_one_decoding_that_keeps_a_plus_and_one_that_makes_it_a_space() {
     for (query, typed, form) in [
         ("contact.phone=+31+20", "+31+20", " 31 20"),
         ("contact.phone=%2B31%2020", "+31 20", "+31 20"),

@@ -290,8 +290,8 @@ impl Connection {
         }
     }
 
-    /// Writes the rendered frames. The caller also writes just before it closes the socket, because the
-    /// pending frames are a valid prefix of the stream.
+    /// Writes the rendered frames. [`Self::run`] calls this even after a turn that ends the connection,
+    /// because the frames rendered so far are still correct and in order.
     async fn write(&mut self, socket: &mut WebSocket) -> Result<(), End> {
         if let Some(recipient) = self.peer.recipient.as_deref().filter(|_| !self.out.frames.is_empty()) {
             // Boxed to keep idle sockets small.

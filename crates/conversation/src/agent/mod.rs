@@ -29,8 +29,8 @@
 //! | release | released, unknown | none: the capacity is already free | `Done` |
 //!
 //! After a reservation's deadline, the agent's journal asks the session whether the reservation is still in
-//! use. `NotHeld` is the negative reply. The deadline has passed by then, so `NotHeld` frees the capacity in
-//! every active state.
+//! use. If it is not, the session replies `NotHeld`. This reply is final, because a session does not take a
+//! reservation after its deadline. `NotHeld` therefore frees the capacity in every active state.
 //!
 //! A command to engage a released reservation has two possible causes: the command is outdated, or the
 //! session received a duplicate `Reserved` message and made the offer again. `GaveUp` is the correct response
