@@ -60,7 +60,7 @@ pub const FIELDS: &[Field] = &[
     field("read_ms", "Takeover: milliseconds until this node had read the active lists of its new shards."),
     field("acknowledged_ms", "Takeover: milliseconds until the first acknowledgement in a new shard."),
     field("count", "Number of items."),
-    field("journal", "Session id, or an agent's sign-in name and day number."),
+    field("journal", "Journal id: a session id, or `agent NAME day N` for an agent's Nth working day."),
     field("why", "Reason for an eviction or a state machine failure; never chat text."),
     field("last", "Number of the journal's last stored event."),
     field("promised", "Number of the journal's last published event."),

@@ -1,4 +1,5 @@
-//! Parses the responses document and reports every mistake with its line.
+//! Parses the TOML document of standard responses (prepared texts that agents send), and reports each error
+//! with its line number.
 
 use std::collections::BTreeMap;
 

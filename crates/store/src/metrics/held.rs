@@ -32,7 +32,7 @@ pub struct Shard {
     pub sessions_quarantined: IntGauge,
     /// Sessions loaded into memory.
     pub opened_total: IntCounter,
-    /// How many events this node has read that a newer release wrote.
+    /// Events that were written by a newer release and read by this node.
     pub events_later: IntCounter,
     /// Journals that are waiting to be opened after a change of owner.
     pub recovering: IntGauge,

@@ -9,9 +9,8 @@ use super::people::{ALERT_MS, LAST_MESSAGE_ID, OFFER_MS};
 use crate::drill::observe::logs::parse_timestamp;
 use crate::drill::observe::window::{Span, UnixMicros};
 
-/// A margin in microseconds. A timer that is due near the end of the measurement window may fire after the
-/// window, so such a timer does not count as missing. "Near" means within the sum of this margin and
-/// [`OFFER_MS`].
+/// A margin in microseconds. A timer counts as missing only if it was due more than this margin plus
+/// [`OFFER_MS`] before the end of the measurement window. A later timer may still fire after the window.
 const MARGIN: UnixMicros = 2_000_000;
 
 /// The permitted delay of a timer, in milliseconds.

@@ -119,8 +119,8 @@ impl Clients {
         client.end();
     }
 
-    /// Removes expired clients. This scan is needed only for clients without a subscription, because each
-    /// subscription's task also removes its expired client.
+    /// Removes expired clients. If a client has a subscription, the subscription's task removes the client on
+    /// expiry. This scan is for the clients that have no subscription.
     pub(super) fn sweep(&self, now: u64) {
         let mut swept = self.swept.lock();
         if now.saturating_sub(*swept) < EXPIRY_NANOS {
@@ -244,10 +244,10 @@ impl Client {
         self.waiting.lock().acknowledges
     }
 
-    /// Records a poll, and returns whether the client may have lost messages. Once a client has started long
-    /// polling, it asks for an immediate response (`at_once`) only after a failed poll. If the client does
-    /// not use acknowledgements, the messages of that failed poll have already left the queue and cannot be
-    /// resent.
+    /// Records a poll, and returns whether the client may have lost messages. `at_once` is true if the poll
+    /// asks for an immediate response. From a client that has already sent a long poll, such a request means
+    /// that the previous poll failed. The server can resend that poll's messages only if the client uses
+    /// acknowledgements.
     pub fn may_have_missed(&self, at_once: bool) -> bool {
         let mut waiting = self.waiting.lock();
         waiting.has_waited |= !at_once;

@@ -84,8 +84,8 @@ fn an_edges_customer_is_unaffected_by_node_failures() {
         accepted(&ask(&edge, customer(), id, ("create", birth())).await);
         let (shown, mut seen) = mpsc::channel(64);
         let talk = async {
-            // Kill the session's owner, and later a second node. Each time, the edge also stops receiving the
-            // cluster's state from the killed node.
+            // Kill the session's owner, and later a second node. Every node streams the cluster's state to
+            // the edge, so each kill also ends one of those streams.
             for number in 0..30 {
                 if let Some(member) = [(10, 2), (20, 1)]
                     .iter()

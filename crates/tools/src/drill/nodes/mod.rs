@@ -152,7 +152,7 @@ impl Nodes {
     /// The URLs of the public and the staff listeners, in node order.
     ///
     /// # Errors
-    /// The listeners use TLS, which the canaries do not support.
+    /// The listeners use TLS, which the canaries (the drill's test conversations) do not support.
     pub fn urls(&self) -> Result<(Vec<String>, Vec<String>)> {
         ensure!(
             self.scheme == "http",
