@@ -192,7 +192,7 @@ pub struct Serve {
     #[arg(long, value_name = "HOST:PORT,...")]
     pub join: Option<String>,
     /// Which node bootstraps a cluster. With "alone", any new node without --join bootstraps. With "once",
-    /// only the first node bootstraps, so all nodes can use the same --join [cluster.found]
+    /// all nodes can use the same --join: one of them bootstraps, and the others join it [cluster.found]
     #[arg(long, value_name = "WHO")]
     pub found: Option<String>,
     /// Listen address for customers [listen.public.address]

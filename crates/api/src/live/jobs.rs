@@ -89,8 +89,9 @@ pub fn page(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: Sessio
         let state = Arc::clone(&shared);
         let account = Account::current();
         let (sender, fetched) = oneshot::channel();
-        // A fetched page must count against the budget for unread output immediately. Jobs are not polled
-        // while a socket write blocks, so a separate task fetches and counts the page.
+        // `http::unread` limits the memory for output that clients have not read yet. A page must count
+        // against that limit as soon as it is fetched. Jobs are not polled while a socket write blocks, so a
+        // separate task fetches and counts the page.
         shared.runtime.spawn(Box::pin(async move {
             let page = client_page(&state, who, session, from, PAGE_EVENTS).await.map(paging::fit);
             let charge = account.charge(page.as_ref().map_or(0, paging::page_bytes));

@@ -1,6 +1,6 @@
 //! Formats conversation records as CSV. Cells can contain customer input, so a cell that a spreadsheet could
-//! evaluate as a formula gets a leading apostrophe. This protection does not depend on the spreadsheet's
-//! separator.
+//! evaluate as a formula gets a leading apostrophe. A spreadsheet may split the rows at a different
+//! separator than the file uses, so a formula after any possible separator inside a cell gets one too.
 
 use holdfast_base::types::SessionId;
 use holdfast_conversation::session::Head;

@@ -56,7 +56,8 @@ impl Sweeper {
         }
     }
 
-    /// Processes all ledger entries that are due. If an entry cannot be processed, the next sweep retries it.
+    /// Processes all due entries of the ledger, which lists the files that may need to be deleted. If an
+    /// entry cannot be processed, the next sweep retries it.
     ///
     /// # Errors
     /// The ledger cannot be read.

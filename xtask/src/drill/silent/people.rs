@@ -24,8 +24,8 @@ pub const ALERT_MS: u64 = 7_000;
 /// How many milliseconds after the alert an idle conversation closes.
 const CLOSE_MS: u64 = 4_000;
 /// The number of agents who ignore their offers. After a customer has been offered to every agent, the next
-/// offer follows a pause of two seconds. That pause would look like a late timer. With this many agents, a
-/// round ends before any customer has been offered to every agent.
+/// offer follows a pause of two seconds. That pause would look like a late timer. With this many agents, the
+/// drill finishes its measurement before any customer reaches that pause.
 const IGNORING_AGENTS: u32 = 12;
 /// The delay between the last messages of successive conversations, and between the arrivals of waiting
 /// customers. The delay staggers the conversations' timers.
