@@ -174,7 +174,7 @@ pub const KEYS: [Key; 93] = [
         "listen.pace_boards",
         "false",
         "true, false",
-        "Whether large supervisor boards refresh less often to stay within 32 MB/s. `init` writes `true`.",
+        "Whether large supervisor boards refresh less often to stay within 32 MB/s. `init` enables it.",
     ),
     key("listen.public.address", "\"127.0.0.1:7080\"", ADDRESS, "Listener for customers and channels."),
     key(
@@ -286,7 +286,7 @@ pub const KEYS: [Key; 93] = [
         "cluster.found",
         "\"alone\"",
         "alone, once",
-        "`alone` lets any new node without `cluster.join` bootstrap. `once` allows one bootstrap per store.",
+        "`alone`: a new node bootstraps if `cluster.join` is empty. `once`: only one bootstrap per store.",
     ),
     key(
         "cluster.advertise",
@@ -305,7 +305,8 @@ pub const KEYS: [Key; 93] = [
         "cluster.electorate",
         "",
         "names of nodes, comma-separated or a list; the same on every node",
-        "Preferred voters, for autoscaling. With `cluster.found = \"once\"`, only these nodes bootstrap.",
+        "Preferred voters. If the cluster autoscales, list its permanent nodes. \
+         With `cluster.found = \"once\"`, only these nodes bootstrap.",
     ),
     key(
         "cluster.round_trip",
@@ -336,7 +337,7 @@ pub const KEYS: [Key; 93] = [
         "files.key_file",
         "",
         "path of a file with two words",
-        "Access key id and secret key. HOLDFAST_FILES__KEY overrides it. Default: `AWS_` variables or role.",
+        "Access key id and secret key. HOLDFAST_FILES__KEY overrides it. Default: `AWS_*` or the IAM role.",
     ),
     key(
         "files.scanner",
@@ -362,7 +363,8 @@ pub const KEYS: [Key; 93] = [
         "encryption.vault.token_file",
         "",
         "path of a file",
-        "File with a Vault token for the Transit key. With `role`, the file has the service account's token.",
+        "File with a Vault token for the Transit key. If `role` is set, \
+         the file holds the Kubernetes service account token instead.",
     ),
     key(
         "encryption.vault.role",
@@ -400,8 +402,8 @@ pub const KEYS: [Key; 93] = [
         "search.directory",
         "",
         "path of a directory",
-        "This node's search index, which is rebuilt if deleted. Default: `search` in `store.directory`, \
-         or that path plus `-search` for an encrypted embedded store.",
+        "This node's search index, which is rebuilt if deleted. Default: `search` in `store.directory`. \
+         With an encrypted embedded store, the default is `store.directory` with the suffix `-search`.",
     ),
     key(
         "search.max_age",
@@ -426,7 +428,8 @@ pub const KEYS: [Key; 93] = [
         "decision_log.key_file",
         "",
         "path of a file with two words",
-        "Access key id and secret key. HOLDFAST_DECISION_LOG__KEY overrides it. Default: `AWS_` variables or role.",
+        "Access key id and secret key. HOLDFAST_DECISION_LOG__KEY overrides it. \
+         Default: `AWS_*` or the IAM role.",
     ),
     key(
         "export.url",
@@ -445,7 +448,7 @@ pub const KEYS: [Key; 93] = [
         "export.key_file",
         "",
         "path of a file with two words",
-        "Access key id and secret key. HOLDFAST_EXPORT__KEY overrides it. Default: `AWS_` variables or role.",
+        "Access key id and secret key. HOLDFAST_EXPORT__KEY overrides it. Default: `AWS_*` or the IAM role.",
     ),
 ];
 

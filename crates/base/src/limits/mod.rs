@@ -149,9 +149,9 @@ pub const STORE_CACHE_BYTES: usize = 16 << 20;
 pub const AGENT_ABSENT_AFTER: u64 = 60_000;
 /// Maximum length of an agent's working day, in milliseconds.
 pub const AGENT_DAY_MAX: u64 = 86_400_000;
-/// This many milliseconds after an offer's deadline, the agent's journal asks the session whether the
-/// reservation (of the agent's capacity) is still needed. The delay exceeds the clock skew between nodes, so
-/// that the deadline has passed for the session too.
+/// An offer reserves part of an agent's capacity. This many milliseconds after the offer's deadline, the
+/// agent's journal asks the session whether it still needs the reservation. The delay exceeds the clock skew
+/// between nodes, so that the deadline has passed for the session too.
 pub const AGENT_HOLDS_GRACE: u64 = 5_000;
 /// Milliseconds between checks of whether a session still uses an accepted reservation.
 pub const AGENT_ENGAGED_CHECK: u64 = 600_000;
@@ -247,8 +247,8 @@ pub const LIST_ANEW: usize = 2;
 /// The wake-up list records when dormant journals must be loaded again. Its mark is updated only if the mark
 /// can advance past at least this many handled wake-ups.
 pub const WAKEUPS_MARK_EVERY: usize = 200;
-/// When a service closes, each queued customer is notified unless the flow has recently sent that customer a
-/// message. "Recently" starts this many milliseconds before closing time.
+/// When a service closes, its queued customers are notified. A customer is skipped if the flow's last message
+/// was sent after closing time, or at most this many milliseconds before it.
 pub const CLOSING_TOLD: u64 = 2_000;
 /// Milliseconds by which two clocks may differ and still count as equal.
 pub const CLOCK_NEAR: u64 = 100;

@@ -69,9 +69,9 @@ impl AgentDay {
         let ready = self.all.ready;
         let load = self.load();
         let takes_offers = ready && !self.is_cooling_down(now);
-        // While an offer is open, report the agent as idle only since the last event, so that the matchmaker
-        // ranks the agent last. If the agent declines or misses the offer, the earlier idle time applies
-        // again.
+        // The matchmaker prefers agents who have been idle longer. While an offer is open, `idle_since` is
+        // the time of the last event, so that this agent ranks last. If the agent declines or misses the
+        // offer, the earlier `idle_since` applies again.
         let is_open = |known: &Reservation| known.held.stage != Stage::Engaged && known.held.terms.weight > 0;
         let has_offer = self.held().values().any(is_open);
         AgentEffect::Announce(Availability {

@@ -165,7 +165,7 @@ fn with_bot_agent() -> super::Play {
 }
 
 #[test]
-fn a_bot_account_keeps_no_chat_open_and_has_no_wrap_up() {
+fn a_chat_with_a_bot_account_stops_without_wrap_up_when_the_customer_leaves() {
     let mut play = with_bot_agent();
     play.script("0:05 customer leaves\n0:05 journals answer");
     assert_eq!(play.session.phase(), crate::session::Phase::Stopped);
