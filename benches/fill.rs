@@ -1,5 +1,6 @@
-//! Fills a store with sessions for `cargo xtask bench`. The rows match those that shard workers write. Large
-//! batches reduce the time from weeks to minutes. Do not run this program on a store that is in use.
+//! Fills a store with sessions for `cargo xtask bench`. The rows match those that shard workers write. This
+//! program writes the rows directly and in large batches, which is much faster than creating the sessions
+//! through the API. Do not run this program on a store that is in use.
 //!
 //! `fill dormant DIR CENTER COUNT` writes dormant sessions, each with its journal, checkpoint, timer and
 //! record head (the summary that the history lists). `fill long DIR CENTER COUNT EVENTS` writes sessions with

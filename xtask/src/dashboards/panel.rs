@@ -129,9 +129,10 @@ impl Panel {
         Self { quiet: Some(why), ..self }
     }
 
-    /// Restricts `query` to the cluster that `labels` select. Rates, recording rules and default values still
-    /// have a result after the last node has stopped, so a `Number` panel would show a stale number. Such a
-    /// panel's query therefore also requires a running node, unless `is_shown_in_outage` is set.
+    /// Restricts `query` to the cluster that `labels` select. A query that uses a rate, a recording rule or
+    /// `or vector(0)` still has a result after the last node has stopped, so a `Number` panel would show a
+    /// stale number. Such a panel's query therefore also requires a running node, unless `is_shown_in_outage`
+    /// is set.
     pub fn expression(&self, query: &str, labels: &str) -> String {
         if self.shape == Shape::Number && !self.is_shown_in_outage {
             return query::within(&format!("({query}) and on () {ANY_NODE}"), labels);

@@ -47,8 +47,8 @@ impl Reader {
         }
     }
 
-    /// Ignores retractions after the event with the seq `published`. An unpublished retraction must not hide
-    /// a message yet. If the retraction were then lost, the reader would permanently miss a valid message.
+    /// Ignores retractions after the event with the seq `published`. Such a retraction can still be lost, so
+    /// it must not hide a message yet. Otherwise the reader could permanently miss a valid message.
     #[must_use]
     pub fn as_of(mut self, published: Seq) -> Self {
         self.withheld.retain(|retraction| retraction.by <= published);
@@ -140,7 +140,8 @@ impl Session {
     /// Builds the reader for a caller. `supervisor` is true if the caller has the supervisor role. The API
     /// layer has already checked that the caller may access the session's unit.
     ///
-    /// # Errors The caller is an unknown party, or an agent who is not involved in the conversation.
+    /// # Errors
+    /// The caller is an unknown party, or an agent who is not involved in the conversation.
     pub fn reader(&self, who: &Actor, supervisor: bool) -> Result<Reader, Refusal> {
         if self.phase == Phase::Unborn {
             return Err(Refusal::NoSession);

@@ -1,5 +1,6 @@
 //! Configures and starts `holdfast load` for the nemesis. The conversations are short and include transfers,
-//! so that every phase has a conversation at any moment.
+//! so that whenever a fault occurs, some conversations are queued, some offered, some being transferred, and
+//! so on (see `phases::Phase`).
 
 use std::fmt::Write as _;
 use std::path::Path;
