@@ -333,10 +333,10 @@ pub struct Cluster {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Found {
-    /// A node without seed addresses, whenever its directory is empty.
+    /// A node without seed addresses bootstraps a cluster whenever its directory is empty.
     #[default]
     Alone,
-    /// Whichever node is first, and only once in the lifetime of the store.
+    /// Only one bootstrap is allowed in the lifetime of the store. If several nodes compete, one succeeds.
     Once,
 }
 

@@ -24,7 +24,7 @@ export function keepTime(lastReceivedAt: () => number): () => void {
   const began = Date.now();
   const beat = () => {
     const last = lastReceivedAt();
-    // A page that has just loaded counts as current until the first frame arrives or is overdue.
+    // Before the first frame arrives, measure the server's silence from the start of the clock.
     isCurrent.value = Date.now() - (last || began) < CURRENT;
     if (last) asOf.value = last + clock.skew;
     if (isCurrent.value) now.value = clock.now();

@@ -20,7 +20,7 @@ use crate::report::{Bound, Report, median};
 /// How long the baseline server may take to become ready.
 const START_TIMEOUT: Duration = Duration::from_secs(30);
 /// The throughput requirement. The first value is the minimum ratio of the node's send rate to the baseline's
-/// send rate. The second is the number of concurrent sessions from which that minimum applies.
+/// send rate. That minimum applies only if the number of concurrent sessions is at least the second value.
 const SHARE: (f64, u64) = (1.0, 100);
 /// Configuration that effectively disables the session timers. Each round leaves its sessions open. With the
 /// default timers, the node would later mark the customers as absent and close the sessions. Those writes

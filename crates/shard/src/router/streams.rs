@@ -36,7 +36,7 @@ impl Streams {
         self.streams.lock().get(&(to.number(), of.clone())).cloned()
     }
 
-    /// Ends a device's subscription to its agent's journal.
+    /// Ends the subscription of the connection `to` to the journal of `agent`.
     pub(super) fn detach_agent(&self, agent: &AgentId, to: &Mailbox) {
         let is_it = |(number, of): &(u64, Target)| {
             *number == to.number() && matches!(of, Target::Agent(known, _) if known == agent)

@@ -167,7 +167,7 @@ export class Desk {
     }
   }
 
-  /** Shows a newly assigned conversation, unless the selection is no longer `shown`. */
+  /** Adds a newly assigned conversation. Selects it only if the earlier selection (`shown`) is unchanged. */
   showAssigned(session: string, shown = this.chosen.peek()): void {
     this.open(session, "own");
     if (shown === this.chosen.peek()) this.choose(session);
@@ -267,7 +267,7 @@ export class Desk {
     setTimeout(() => this.settle(before), SETTLE);
   }
 
-  /** Closes the conversations in the set `before` that got no events. The agent no longer has them. */
+  /** Closes each conversation in `before` that got no events on connect, since it is no longer assigned. */
   private settle(before: ReadonlySet<string>): void {
     if (this.socket.state.value !== "connected") return;
     for (const { session, model } of this.held.value) {

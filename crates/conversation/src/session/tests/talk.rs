@@ -146,5 +146,5 @@ fn typing_delays_the_closing_of_an_idle_chat_by_a_limited_time() {
     assert_eq!(closes_after_typing("customer", 900), Some(900 + 60 + 120));
     assert_eq!(closes_after_typing("eve", 900), Some(900 + 60 + 120));
     assert_eq!(closes_after_typing("customer", 9000), Some(600 + 600 + 120 + 600));
-    assert_eq!(closes_after_typing("sam", 900), Some(720), "a silent supervisor must not be noticeable");
+    assert_eq!(closes_after_typing("sam", 900), Some(720), "silent monitoring must not delay the close");
 }
