@@ -123,7 +123,7 @@ pub async fn still_holds(shared: &ApiState, who: &Principal, session: SessionId)
 
 /// Whether the conversation was routed to the agent. The agent must hold the conversation, have an offer for
 /// it, or be its assignee. Returns `false` if the agent started the thread and the customer has not replied
-/// yet. Otherwise an agent could read any customer's history by writing to that customer.
+/// yet. Without that exception, an agent could read any customer's history by writing to that customer.
 async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> Result<bool, Problem> {
     let (Actor::Staff(agent), session) = (&who.by, summary.head.id) else { return Ok(false) };
     let status = shared.router.send(Request::AgentSummary { agent: agent.clone() }).await?.into_agent()?;

@@ -7,7 +7,7 @@
 /// servers on the same CPUs, running 4 reads instead of 2 made senders wait 50% longer.
 pub const RECOVERIES: usize = 1;
 /// The minimum and maximum number of concurrent recovery reads on a node. A node reaches the maximum when the
-/// store's latency is high. Even then, the store has capacity left for other nodes.
+/// store's latency is high. The maximum is low enough to leave store capacity for other nodes.
 pub const RECOVERIES_IN_ALL: std::ops::RangeInclusive<usize> = 2..=64;
 /// A higher minimum of concurrent recovery reads, for a node without recent client requests. On such a node,
 /// the reads delay no client. Concurrent reads are also combined, which reduces the store's load. On three
@@ -24,7 +24,7 @@ pub const RECOVERY_EARNED: u32 = 4;
 /// permit during the pause, so that the CPUs and the store are free for client requests.
 pub const RECOVERY_REST: u64 = 100;
 /// Maximum number of concurrent retries of failed journal reads. Retrying all at once could overload the
-/// store. This many reads can be combined into one Cassandra request.
+/// store. The limit is small enough for the retries to be combined into one Cassandra request.
 pub const READ_AGAIN_AT_ONCE: usize = 16;
 /// The maximum number of marks that are read concurrently. A mark is the stored start position of a shard's
 /// active list or wake-up list. Readers skip the obsolete rows before the mark.

@@ -162,8 +162,8 @@ function useQuestionInView(one: Conversation): void {
       if (!message || !roll || one.pinned.peek() || message.clientHeight < roll.clientHeight / 2) return;
       if (message.getBoundingClientRect().top >= roll.getBoundingClientRect().top) return;
       // The timeline sticks to the bottom until it receives a scroll event. The browser would not fire that
-      // event until the next frame, and an earlier render would scroll back to the bottom. Fire the event now
-      // to prevent that jump.
+      // event until the next frame, and any render before then would scroll back to the bottom. Fire the
+      // event now to prevent that jump.
       roll.dispatchEvent(new Event("scroll"));
       message.scrollIntoView();
       roll.dispatchEvent(new Event("scroll"));

@@ -225,7 +225,8 @@ impl SessionStream {
         if state.attaching.is_some() && !self.send_attach(state) {
             return false;
         }
-        // Index from the back, because the later requests shift when `send_one` removes a rejected request.
+        // Send the oldest request first. Each index is computed from the number of unsent requests, because
+        // `send_one` may remove a rejected request, which shifts the later requests.
         (1..=state.unanswered.len()).rev().all(|unsent| self.send_one(state, state.unanswered.len() - unsent))
     }
 

@@ -1,7 +1,8 @@
 //! Lists the emails that Holdfast could not process and that a person must review. The list is read directly
-//! from the mailbox, so moving or deleting an email removes its entry. For an email that has reached a
-//! conversation, the entry's sender and subject depend on the conversation's stored data. Redaction and
-//! erasure therefore apply to this list too.
+//! from the mailbox, so moving or deleting an email removes its entry.
+//!
+//! A listed email may also have been added to a conversation. Its entry then shows the subject that the
+//! conversation stores, and omits the sender if that address was redacted or erased.
 
 use std::time::Duration;
 

@@ -123,9 +123,9 @@ fn a_join_and_a_drain_lose_no_message() {
     });
 }
 
-/// A joining process evicts any process with the same node name, and the evicted process then rejoins. After
-/// two short incarnations, each process must wait before it rejoins. Otherwise the processes would evict each
-/// other in a tight loop.
+/// A joining process evicts any process with the same node name, and the evicted process then rejoins. A
+/// process that is evicted soon after joining, twice in a row, must wait before it rejoins. Without that
+/// wait, the processes would evict each other in a tight loop.
 #[test]
 fn two_processes_with_the_same_name_back_off() {
     play(async {
