@@ -133,7 +133,8 @@ fn every_setting_can_be_set_in_exactly_one_way() {
             set_by_chart.extend(names.filter(|name| name.starts_with("HOLDFAST_")).map(ToOwned::to_owned));
         }
     });
-    assert!(set_by_chart.remove("HOLDFAST_OPS_URL"), "the backup Job must set this command-line option");
+    // `HOLDFAST_OPS_URL` is not a setting. It supplies the value of a command-line option.
+    assert!(set_by_chart.remove("HOLDFAST_OPS_URL"), "the backup Job must set HOLDFAST_OPS_URL");
     // The binary ignores unknown variables, so a misspelled name would go unnoticed.
     let known: BTreeSet<String> = KEYS.iter().map(holdfast::node::config::Key::variable).collect();
     assert_eq!(

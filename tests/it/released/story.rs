@@ -190,9 +190,9 @@ impl Line {
     }
 
     /// If this request's recorded response is `session_stopped`, returns a GET request to repeat until the
-    /// session has stopped. A closed session stops only after the agent's journal confirms the release of the
-    /// session's reservation. Before that confirmation, this request would get the response for a closed
-    /// session instead.
+    /// session has stopped. A session first closes, and stops only after the agent's journal confirms that
+    /// the agent is no longer reserved for the session. Before that confirmation, this request would get the
+    /// response for a closed session instead.
     fn precondition(&self) -> Option<Self> {
         let (session, _) = self.ask.strip_prefix("POST ")?.rsplit_once('/')?;
         (self.answer["code"] == "session_stopped").then(|| Self {
@@ -225,9 +225,9 @@ impl Story {
         Self { folder: folder.to_owned(), lines: lines.collect() }
     }
 
-    /// Clears the recorded responses, so that the story can be recorded for a new release. The old responses
-    /// have timestamps from the previous release's store, so they never match the new store's responses. Some
-    /// requests are repeated until the response matches (see [`Line::may_lag`]), and would time out.
+    /// Clears the recorded responses, so that the story can be recorded for a new release. Otherwise, a
+    /// request that is repeated until its response matches (see [`Line::may_lag`]) would time out, because
+    /// the old recording has timestamps from the previous release's store.
     pub fn without_answers(mut self) -> Self {
         self.lines.iter_mut().for_each(|line| line.answer = Value::Null);
         self
@@ -351,10 +351,10 @@ impl Responses {
 /// joins as a party, so later parties would get party numbers that differ from the recording.
 ///
 /// No route exposes the staffed flag, so this function sends read requests that are handled after the
-/// sign-in. One request goes to the agent's journal, and then two go to the matchmaker, which matches agents
-/// with customers. The matchmaker publishes the flag at the end of each batch of requests. The first of those
-/// two requests may share a batch with the sign-in, so only the second request is sure to follow the
-/// publication. `session` is any existing conversation.
+/// sign-in. It queries the agent's journal, and then the matchmaker, which matches agents with customers. The
+/// matchmaker publishes the flag at the end of each batch of requests. It is queried twice, because the first
+/// query may be in the same batch as the sign-in, and so be answered before the flag is published. `session`
+/// is any existing conversation.
 async fn wait_until_staffed(node: &Addresses, token: &str, session: &str) {
     let routing = format!("/v1/sessions/{session}/routing");
     for (path, token) in [("/v1/agents/me", token), (&routing, KEY), (&routing, KEY)] {

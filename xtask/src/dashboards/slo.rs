@@ -24,7 +24,7 @@ struct Slo {
 }
 
 /// All objectives. The queries match a histogram's `le` label in two forms, such as `1` and `1.0`, because
-/// Prometheus releases format whole numbers differently.
+/// the formatting of whole numbers depends on the Prometheus version.
 const ALL: [Slo; 4] = [
     Slo {
         name: "sends",
