@@ -1,6 +1,6 @@
 //! `holdfast drill`: injects faults into a running cluster and measures their effect on canary conversations.
 //! The drill asks a node to inject a fault into itself. A timer on the node ends the fault, even if the drill
-//! is killed. The drill needs only an admin's key. It needs no access to the machines or to Kubernetes.
+//! is killed. The drill authenticates with an admin's key, and needs no access to the machines or Kubernetes.
 //!
 //! Reading order: `scenario` (the faults), `nodes` (the cluster and the safety checks), `round`, `report`.
 //! The crate `holdfast-pauses` evaluates the rounds.

@@ -5,8 +5,8 @@ import type { OfferDetails } from "../../api/index.ts";
 import { clock } from "../../transport/index.ts";
 
 /**
- * The time in milliseconds that the server has to end an expired offer, or to resend an open offer after a
- * reconnect.
+ * How long the page waits for the server before it removes an offer, in milliseconds. The wait starts at the
+ * offer's deadline, or at a reconnect.
  */
 const LATE = 2000;
 

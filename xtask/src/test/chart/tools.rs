@@ -23,7 +23,8 @@ const KUBECONFORM: &str = "github.com/yannh/kubeconform/cmd/kubeconform@v0.8.0";
 /// The schema versions that are used.
 const KUBERNETES: [&str; 2] = ["v1.30.0-local-strict", "v1.37.0-local-strict"];
 
-/// A missing program that the download of the tools needs. `None` if the tools are already cached.
+/// Downloading the tools requires `python3` and `go`. Returns the first of the two that is not installed, or
+/// `None` if both are installed or the tools are already cached.
 pub fn missing() -> Option<&'static str> {
     let needed = ["python3", "go"].into_iter().find(|program| !step::installed(program));
     needed.filter(|_| !folder().is_dir())
