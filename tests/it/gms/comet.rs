@@ -130,8 +130,8 @@ async fn jsonp_and_websocket_transports_work() {
     assert_eq!(begun.await["messages"][0]["from"]["nickname"], "Ada Lee");
 }
 
-/// A client that has started long polling sends `timeout: 0` only after a failed poll. The server therefore
-/// concludes from that value that the previous response was lost.
+/// A CometD client sends `timeout: 0` in its first poll, and after a failed poll. If that value follows a
+/// normal long poll, the server assumes that the previous response was lost.
 #[tokio::test]
 async fn losing_a_poll_response_that_contained_a_message_forces_a_new_handshake() {
     let node = node().await;

@@ -1,6 +1,6 @@
 //! Checks that every command in the documentation is either run by a test or explicitly exempt. If a page has
-//! an `sh` or `bash` block, a test must load that page with `include_str!`. Any other block of commands must
-//! be preceded by the comment `<!-- not run: WHY -->`.
+//! an `sh` or `bash` block, a test must load that page with `include_str!`. A block of commands that has no
+//! language tag must be preceded by the comment `<!-- not run: WHY -->`.
 
 use crate::tidy::tree::{Tree, expect_none};
 

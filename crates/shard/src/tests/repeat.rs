@@ -133,9 +133,9 @@ fn two_late_retries_store_one_message_and_keep_the_order() {
     });
 }
 
-/// In the first release, the message id of a join by invitation was the id that the client had chosen. Later
-/// releases use the invitation's id as the message id, and put the client's id in `holder`. A retry in the
-/// new form must still match a join that was stored in the old form.
+/// A client that uses an invitation chooses an id for its join request. The first release stored the chosen
+/// id as the message id. Later releases store the chosen id in `holder`, and use the invitation's id as the
+/// message id. A retry in the new form must still match a join that was stored in the old form.
 #[test]
 fn an_invitation_used_before_an_upgrade_can_be_retried_after_it() {
     let disk = Disk::new();

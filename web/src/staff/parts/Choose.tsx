@@ -66,8 +66,8 @@ export function Choose({ name, label, choices, text, onText, hint, trouble, onCh
   const id = useId();
   const isOpen = useSignal(false);
   const { anchor: field, box } = usePopover<HTMLInputElement, HTMLDivElement>({ isOpen: isOpen.value, hasAnchorWidth: true });
-  // Reopening a field that already holds a choice lists all rows. Typing always filters the rows, even if the
-  // typed text is a complete name.
+  // If the user reopens the list after selecting a choice, the list shows all rows. Typing always filters the
+  // rows, even if the typed text is a complete name.
   const isTyped = useSignal(false);
   const isChosen = !isTyped.value && meant(choices, text) !== undefined;
   const matches = find(choices, isChosen ? "" : text);

@@ -167,8 +167,8 @@ fn statistics(printed: &str) -> String {
 mod tests {
     use super::*;
 
-    /// CI compiles the fuzz targets only as a workspace test, and such a test can use every crate. Without
-    /// this test, CI would not notice a dependency that is missing from the engine's manifest.
+    /// The fuzzer binary (the engine) is outside the workspace and has its own manifest. CI compiles the fuzz
+    /// targets only inside the workspace, so no CI build fails if that manifest lacks a dependency.
     #[test]
     fn the_engine_depends_on_every_crate_that_the_fuzz_targets_use() {
         let folder = step::root().join("tests/fuzz");

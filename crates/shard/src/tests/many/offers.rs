@@ -71,7 +71,8 @@ fn a_lost_announcement_of_an_idle_agent_is_resent() {
         // An attached device keeps the idle journal in memory.
         let (mailbox, _inbox) = Mailbox::open(64);
         other.router.attach_agent(AgentId(agent.clone()), "d".into(), mailbox).await.unwrap();
-        // The owner tries to announce the agent before it responds to the following request.
+        // Wait until `other` has tried to announce the agent. That node responds to this request only after
+        // the attempt, which fails because the matchmaker is cut off.
         node(other, &store).agent(&agent).await;
         matchmaker.cut(false);
         let id = beside(&fleet, matchmaker, 0);
