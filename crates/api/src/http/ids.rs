@@ -47,8 +47,8 @@ impl Key {
     }
 
     /// The message id of a request that creates a session. The id is a hash of the whole request, so that the
-    /// owner can reject a key that is reused with different content. The hash also covers the key, so the id
-    /// alone is not enough to verify a guess of the content.
+    /// owner can reject a key that is reused with different content. The key also acts as a salt: without the
+    /// key, a reader of the id cannot recover the content by hashing guesses.
     #[must_use]
     pub fn create(&self, content: &impl serde::Serialize) -> MessageId {
         match &self.0 {

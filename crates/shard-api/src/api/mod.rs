@@ -250,9 +250,10 @@ pub struct RecordQuery {
     pub states: Vec<RecordState>,
     /// The contact attributes to match, as pairs of name and value.
     pub contact: Vec<(String, String)>,
-    /// Conversations that match a filter in `contact` even if their own records lack the attribute. For each
-    /// filter, the caller finds the contacts that have the attribute, and lists their conversations here as
-    /// pairs of start time and session id.
+    /// Additional matches for the filters in [`Self::contact`]. A conversation's record may lack an attribute
+    /// that the linked contact has. The caller therefore looks up the contacts that match each filter, and
+    /// lists their conversations here. The key is the filter, and the value holds the start time and session
+    /// id of each conversation.
     pub linked: BTreeMap<(String, String), BTreeSet<(Time, SessionId)>>,
     /// A channel or webhook to which a delivery has failed.
     pub undelivered: Option<String>,
@@ -312,8 +313,8 @@ pub trait SessionRouter: Send + Sync + 'static {
         Box::pin(async move { Ok((reservation, sent.await?.into_receipt()?.at)) })
     }
 
-    /// Performs an act without waiting. `reply` is the mailbox that receives the result, and the tag that
-    /// identifies the result there. The results for one session arrive in the order of the requests.
+    /// Performs an act without waiting. `reply` is a pair: the mailbox that receives the result, and a tag
+    /// that identifies the result there. The results for one session arrive in the order of the requests.
     fn submit(&self, who: Principal, session: SessionId, ask: ActRequest, reply: (Mailbox, u64));
 
     /// Streams the published events after `from` to the mailbox until the connection closes. The reader's

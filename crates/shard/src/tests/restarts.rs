@@ -116,8 +116,8 @@ fn compare(before: &Seen, now: &Seen, at: &str) -> u32 {
             same += 1;
         }
         assert!(found.is_sorted_by(|one, next| one.seq < next.seq), "{at}");
-        // The events were read as an auditor, who cannot see direct messages. Replay them only if no event is
-        // missing.
+        // The events were read as an auditor, who cannot see direct messages. Replay the events only if none
+        // is missing.
         if found.len() as u64 == current.seq.0 {
             let mut replayed = Session::new(*id);
             found.iter().for_each(|event| replayed.apply(event));

@@ -34,9 +34,10 @@ pub struct Typing {
 /// the first start and the first stop of typing are reported.
 pub const fn typing(position: u64, last: Seq, types: bool) -> Typing {
     let base = index(last);
-    // `state` is what the client has been told about typing since the event `last`: 1 for nothing, 2 for the
-    // start, and 3 for the start and the end. `state` is also 2 if the client was told of a start before
-    // `last` and has not yet been told of the end.
+    // `state` is the client's typing indicator:
+    // 1: off, and no typing has been reported since the event `last`.
+    // 2: on. The start may have been reported before or after `last`.
+    // 3: off, and the end of typing has been reported since `last`.
     let state = match position.saturating_sub(base) {
         place @ 1..=3 => place,
         _ if position % 3 == 2 => 2,
