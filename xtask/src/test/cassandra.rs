@@ -61,8 +61,8 @@ const SLOW: [&str; 3] =
 /// The tests whose results may differ on an older Cassandra version.
 const OLDER: [&str; 4] = ["::contract", "suites::doctor::", "schema::steps_", "schema::statements_"];
 
-/// The tests that need several Cassandra servers. Network faults between a Holdfast node and a Cassandra
-/// server are tested on the single-server cluster.
+/// The tests that need several Cassandra servers. Most tests of network faults between Holdfast and Cassandra
+/// are not listed, because one server is enough for those tests.
 const SEVERAL: [&str; 9] = [
     "faults::node::",
     "faults::pressure::one_frozen_",

@@ -126,7 +126,8 @@ impl AgentDay {
             AgentInput::Invite { session, invitation } => self.invite(*session, invitation, center, now),
             AgentInput::Alert(woken) => Ok((Vec::new(), self.alert(woken.alert))),
             AgentInput::Clock => Ok((self.clock(presence, now), AgentReceipt::Done)),
-            // Ending unknown work is not an error, even before the day has been opened.
+            // `EndBusy` succeeds even if the external work that it names does not exist. So it also succeeds
+            // before the day has been opened, when there is no such work.
             AgentInput::Request { act: AgentAct::EndBusy { .. }, .. } if self.all.seq == Seq(0) => {
                 Ok((Vec::new(), AgentReceipt::Done))
             }

@@ -15,10 +15,7 @@ import { keyOf } from "./keys.ts";
 import "./palette.css";
 
 const GROUPS = ["here", "self", "others", "contacts"] as const;
-/**
- * The maximum number of rows per group. The limit is `all` while the search box is empty, and `found` during
- * a search.
- */
+/** The maximum number of rows per group: with an empty search box (`all`), and during a search (`found`). */
 const SHOWN = { all: 8, found: 12 };
 
 /**

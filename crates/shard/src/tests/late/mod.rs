@@ -143,9 +143,9 @@ fn the_previous_owners_list_row_is_kept_until_the_new_row_is_stored() {
     live(async {
         let [id, fifth] = [lives, others[4]].map(JournalId::Session);
         let claim = wrote(Table::Heads, &id, 1);
-        // Make the write of the claim wait for its own completion, so that the claim is never stored. Delay
-        // the read of the active list until the fifth session in `others` is stored. By then, the claim has
-        // been sent.
+        // In each pair, the first step waits for the second. The first pair is a deliberate deadlock, so the
+        // claim is never stored. The second pair delays the read of the active list until the fifth session
+        // in `others` is stored. By then, the claim has been sent.
         let order = vec![(claim.clone(), claim), (reads_list(0), wrote(Table::Heads, &fifth, 1))];
         let (node, _) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
         let who = customer();
