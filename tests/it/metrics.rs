@@ -150,9 +150,9 @@ async fn live_waits_exclude_offline_messages_and_count_a_deferred_chat_once() {
 }
 
 /// The alert `HoldfastQueueStuck` computes the number of live chats as `queue_waiting` minus
-/// `queue_messages`. No agent is signed in, so both chats in this test are deferred. A deferred chat still
-/// counts as live during its service's opening hours. The first chat's service defines no opening hours, so
-/// that chat counts as a message. The second chat's service is always open, so that chat counts as live.
+/// `queue_messages`. No agent is signed in, so both chats in this test are deferred. Such a chat still counts
+/// as live if its service sets `hours` and is currently open. The service `support` does not set `hours`, so
+/// its chat counts as a message. The service `open` sets `hours` to 24/7, so its chat counts as live.
 #[tokio::test]
 async fn a_chat_in_an_unstaffed_queue_counts_as_live_only_within_opening_hours() {
     let tables = "[service_defaults]\nleave_message = true\n\

@@ -113,7 +113,8 @@ pub fn canaries(binary: &Path) -> anyhow::Result<String> {
     Ok(String::from_utf8(printed.stdout)?)
 }
 
-/// A thread that restarts dead nodes. When the thread ends, the nodes that the thread started are killed.
+/// A thread that restarts dead nodes. When the thread ends, the kernel kills the nodes that the thread
+/// started, because they run with a parent-death signal (`setpriv --pdeathsig`).
 struct Supervisor {
     should_stop: Arc<AtomicBool>,
     handle: Option<JoinHandle<()>>,

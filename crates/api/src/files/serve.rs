@@ -286,8 +286,8 @@ fn disposition(name: &str, in_place: bool) -> String {
 
 /// Records a file's deletion in the conversation, and then deletes the content. Waits for both steps.
 ///
-/// # Errors The caller lacks permission, or the outcome is unknown. The client can retry after an unknown
-/// outcome.
+/// # Errors
+/// The caller lacks permission, or the outcome is unknown. The client can retry after an unknown outcome.
 pub async fn remove(
     shared: &Arc<ApiState>,
     who: Principal,

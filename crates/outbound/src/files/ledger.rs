@@ -62,7 +62,8 @@ impl Ledger {
 
     /// Removes an entry.
     ///
-    /// # Errors The store does not confirm the deletion.
+    /// # Errors
+    /// The store does not confirm the deletion.
     pub async fn forget(&self, noted: &Noted) -> Result<(), FilesError> {
         self.delete_row(noted.place()).await
     }

@@ -169,7 +169,8 @@ impl Files {
     /// Deletes a copy that has expired, was removed from its conversation, or is not referenced by any event.
     /// Under a legal hold the copy is hidden instead, and a sweep retries the deletion a day after `now`.
     ///
-    /// # Errors The holds cannot be read, or a store does not respond. The copy then stays in the ledger, so
+    /// # Errors
+    /// The holds cannot be read, or a store does not respond. The copy then stays in the ledger, so
     /// a later sweep retries the deletion.
     pub async fn retire(&self, noted: &ledger::Noted, now: Time) -> Result<(), FilesError> {
         let is_held = self.holds.is_held(noted.copy.session).await;
@@ -182,7 +183,8 @@ impl Files {
 
     /// Deletes a copy, even if it is hidden. The caller must first check that no legal hold applies.
     ///
-    /// # Errors A store does not respond, so the copy may still exist.
+    /// # Errors
+    /// A store does not respond, so the copy may still exist.
     pub async fn erase(&self, copy: FileCopy) -> Result<(), FilesError> {
         self.delete(copy).await?;
         self.within(self.ledger.forget_hidden(copy)).await

@@ -74,8 +74,10 @@ impl Scene {
     }
 
     /// Runs one round, during which `side` keeps a bot flow, a parked chat and a channel conversation open on
-    /// each node. A client opens a second connection when its node seems to hang. In a scenario that only
-    /// slows the cluster down, the round also counts these connections.
+    /// each node.
+    ///
+    /// If the scenario only slows the cluster down, the round also counts how often a client opened a second
+    /// connection because its node seemed to hang.
     pub fn round(&mut self, scenario: Scenario, number: u32, side: &Side) -> anyhow::Result<Round> {
         ready::wait(self.cluster())?;
         let before = if scenario.is_slowdown() { self.play.second_connections()? } else { None };
