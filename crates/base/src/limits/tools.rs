@@ -44,8 +44,9 @@ pub const LOAD_INBOX_FRAMES: usize = 256;
 pub const LOAD_ASIDE_EVERY: usize = 3;
 /// How often a load test polls the nodes for shard ownership.
 pub const LOAD_OWNERS_EVERY: std::time::Duration = std::time::Duration::from_millis(500);
-/// The checker shrinks a history to a minimal example of a finding. These are the maximum number of lines in
-/// such a history, and the maximum number of attempts.
+/// The checker shrinks a history to a minimal example of a finding. The first value limits the input: if more
+/// lines than this relate to the finding, the checker does not shrink them. The second value is the maximum
+/// number of attempts to remove lines.
 pub const CHECK_SHRINK: (usize, usize) = (20_000, 5_000);
 /// Transcripts that are read back concurrently.
 pub const LOAD_READ_BACK_AT_ONCE: usize = 16;

@@ -1,7 +1,7 @@
 //! The ledger lists the stored files that may need to be deleted later: uploads whose outcome is not known
-//! yet, and files with a retention period. The ledger has one partition per day and reason in the
-//! conversation store, so a sweep (the cleanup job) never has to list a bucket. The entries contain no file
-//! names.
+//! yet, and files with a retention period. The ledger is kept in the conversation store, so a sweep (the
+//! cleanup job) never has to list a bucket. Each of the two kinds of entry has one partition per day. The
+//! entries contain no file names.
 
 use bytes::Bytes;
 use holdfast_base::limits;

@@ -136,21 +136,21 @@ metrics! {
         "Links to other nodes, by state: `connected`, `resetting`, `refused`, `unreachable`, `silent`, \
          `turned_away`.";
     PEER_HELLOS = Gauge "holdfast_peer_hellos" ["outcome"] "handshakes"
-        "Peer handshakes. Inbound: welcomed, broken, crowded_out, rejected for secret, tls, named (wrong \
+        "Inbound handshakes: welcomed, broken, crowded_out, and the rejections secret, tls and named (wrong \
          node/version). Outbound: dialed, refused_there, failed_there.";
     EDGES = Gauge "holdfast_edges" [] "edges"
         "Edges (`serve --role edge`) connected to this node.";
     EDGE_DENIED = Counter "holdfast_edge_denied_total" ["what"] "requests"
-        "Denied requests from edges. The label values `act` and `service` are normal. Any other value, such \
-         as `who` or `agent`, suggests a compromised edge.";
+        "Denied requests from edges, by what was denied. Customers can cause `act` and `service`. Any \
+         other value, such as `who`, suggests a compromised edge.";
     NODES_HEARD = Gauge "holdfast_edge_nodes_heard" [] "nodes"
         "Number of nodes from which this edge receives heartbeats. The value is 0 on a node, and on an edge \
          that is rejecting clients.";
     HANDED_OVER = Counter "holdfast_shards_handed_over_total" [] "shards"
         "Shards that this node handed over gracefully to another node.";
     TAKEOVER_SECONDS = Histogram "holdfast_takeover_seconds" ["phase", "drill"] "seconds"
-        "Time from the start of a failover to each phase: `deposed` (evicted), `fenced`, `read`, \
-         `acknowledged`; `handed_over` if graceful. Only drills set `drill`.";
+        "Time until each phase of a failover: `deposed` (evicted), `fenced`, `read`, `acknowledged`. A \
+         graceful handover records `handed_over`. Only drills set `drill`.";
     RAFT_DISK_FULL = Gauge "holdfast_raft_disk_full" [] "0 or 1"
         "1 while the Raft log's file system has less than 16 MiB free.";
     SHARDS_OWNED = Gauge "holdfast_shards_owned" [] "shards"
@@ -164,8 +164,8 @@ metrics! {
         "Time that a live chat waited in a queue, by outcome: `answered` (an agent accepted), `abandoned` \
          (the chat ended), `deferred` (it became a left message).";
     QUEUE_MESSAGES = Gauge "holdfast_queue_messages" ["queue"] "sessions"
-        "Emails and left messages that are waiting in the queue. A chat that became a left message for lack \
-         of agents is not counted during opening hours.";
+        "Queued emails and left messages (chats kept for a later reply). During opening hours, excludes \
+         chats that became left messages because no agent was available.";
     MESSAGE_WAITS = Counter "holdfast_message_waits_total" ["queue", "outcome"] "waits"
         "Emails and left messages that have finished waiting, by outcome: `answered`, `abandoned`.";
     LIVE_WAITS = Counter "holdfast_live_waits_total" ["queue", "result"] "waits"
@@ -223,7 +223,7 @@ metrics! {
     STATISTICS_REPAIRS = Counter "holdfast_statistics_repairs_total" [] "rows"
         "Incorrect statistics rows that the nightly check rewrote.";
     SERVICE_LEVEL_WAITS = Gauge "holdfast_service_level_waits" ["queue", "result"] "waits"
-        "Waits since the start of the quarter hour, plus those of the preceding hour, by result in reports: \
+        "Waits in the current and the previous four quarter hours, as reports count them, by result: \
          `in_time`, `missed`. Only on the maintenance task's node.";
     SERVICE_LEVEL_TARGET = Gauge "holdfast_service_level_target_percent" ["queue"] "percent"
         "The queue's `service_level_target`. Only on the node that runs the maintenance task.";
@@ -299,8 +299,8 @@ metrics! {
     LOOK_SECONDS = Histogram "holdfast_look_seconds" [] "seconds"
         "Latency of fence checks that found no fence; not recorded when the store responds synchronously.";
     LOOKS_SHARED = Counter "holdfast_looks_shared_total" [] "publications"
-        "Number of sessions whose events a fence check allowed to be published, summed over all checks. \
-         Divide by `holdfast_looks_total` for the batching factor.";
+        "After each fence check, increases by the number of sessions that publish their events. Divide by \
+         `holdfast_looks_total` for the batching factor.";
     STORE_COMMITS = Counter "holdfast_store_commits_total" [] "commits"
         "Group commits of the embedded store, one sync each.";
     STORE_ROWS = Counter "holdfast_store_rows_total" [] "rows"
