@@ -209,9 +209,7 @@ pub struct Listen {
 
 /// The settings of one listener.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-// If the value is not a table, serde's error includes the name of this type. Earlier releases called the type
-// `Door`. Keep that name, so that the error text does not change.
-#[serde(expecting = "struct Door")]
+#[serde(expecting = "struct Door")] // Keeps the released error text for a value that is not a table.
 pub struct ListenerConfig {
     /// The address and port. With port 0, the operating system chooses a port, and the node writes that port
     /// to `addresses.json`.
