@@ -55,7 +55,7 @@ function s(e, t) {
 function c(e, t, n) {
 	return e.set(a(e, t), n), n;
 }
-// ../../../home/holdfast/web/node_modules/marked/lib/marked.esm.js
+// node_modules/marked/lib/marked.esm.js
 var l, u, d, f;
 function p() {
 	return {
