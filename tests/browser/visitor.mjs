@@ -57,7 +57,7 @@ test("anonymous visitors", async ({ startNode, person }) => {
     await look(page, "visitor-queue");
   });
   await test.step("an unavailable agent sees how many wait", async () => {
-    await ann.page.getByRole("heading", { name: "2 customers waiting" }).waitFor();
+    await ann.page.getByRole("heading", { name: "2 live chats in the queue" }).waitFor();
     await look(ann.page, "visitor-desk-waiting");
   });
   await test.step("staff can tell visitors apart, by the same label on every page", async () => {

@@ -139,7 +139,7 @@ const de: DeskTexts = {
   "embedded.notYours": "Diese Unterhaltung erscheint hier, sobald sie Ihnen angeboten oder zugewiesen wird.",
   "empty.title": "Kein Gespräch ist offen",
   "empty.nobody": "Niemand wartet",
-  "empty.queued": { one: "{count} Kunde wartet", other: "{count} Kunden warten" },
+  "empty.queued": { one: "{count} Live-Chat wartet", other: "{count} Live-Chats warten" },
   "empty.offer": "Nehmen Sie mit {key} an, oder mit dem Knopf daneben.",
   "empty.some": "Kein Gespräch ist offen",
   "empty.ready": "Sie sind bereit. Das nächste Gespräch kommt von selbst, mit einem Ton.",

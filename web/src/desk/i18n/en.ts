@@ -136,7 +136,7 @@ const en = {
   "embedded.notYours": "This conversation appears here when it is offered or assigned to you.",
   "empty.title": "No open conversations",
   "empty.nobody": "No customers waiting",
-  "empty.queued": { one: "{count} customer waiting", other: "{count} customers waiting" },
+  "empty.queued": { one: "{count} live chat in the queue", other: "{count} live chats in the queue" },
   "empty.offer": "Select Accept or press {key}.",
   "empty.some": "No conversation selected",
   "empty.ready": "You are available. A sound plays when a live chat is offered to you.",

@@ -59,10 +59,11 @@ impl<T: Copy> WaitHistory<T> {
         // A dismissal empties the fold, but answers nothing.
         if is_open || !waits.turns.is_empty() {
             let trust = session.trust(false);
+            let is_reopened =
+                session.follow_up.entry.as_ref().is_some_and(|entry| entry.replied_in.is_some());
             // The conversation that has taken over the wait is resolved instead.
-            let is_continued = session.merged_into().is_some()
-                || session.follow_up.entry.as_ref().is_some_and(|entry| entry.replied_in.is_some());
-            self.is_answered = waits.wait(trust).is_none() && waits.has_answer(trust) && !is_continued;
+            let has_moved = session.merged_into().is_some() || is_reopened && !self.is_answered;
+            self.is_answered = waits.wait(trust).is_none() && waits.has_answer(trust) && !has_moved;
         }
     }
 

@@ -39,6 +39,14 @@ fn reopen<'a>(center: &'a Center, closed: &Chat<'_>, at: Time) -> Chat<'a> {
     chat
 }
 
+fn mark_as_reopened(closed: &mut Chat<'_>) {
+    let mut resolved = closed.events.last().unwrap().clone();
+    resolved.seq = resolved.seq.next();
+    resolved.what =
+        EventKind::FollowUpResolved(FollowUpResolved { replied_in: Some(ID), is_other_thread: false });
+    closed.events.push(resolved);
+}
+
 #[test]
 fn the_first_and_the_last_answer_count_for_their_authors() {
     play(
@@ -133,12 +141,19 @@ fn a_follow_up_and_its_reply_count_once() {
     next.run("0 eve reaches It arrives at noon.; 5 phone texts Which door?; 7 eve says The front door.");
     next.run("9 eve concludes").figures().expect("received=0 resolved=1 first_replies=0");
 
-    let mut resolved = first.events.last().unwrap().clone();
-    resolved.seq = resolved.seq.next();
-    resolved.what =
-        EventKind::FollowUpResolved(FollowUpResolved { replied_in: Some(ID), is_other_thread: false });
-    first.events.push(resolved);
+    mark_as_reopened(&mut first);
     first.figures().expect("received=1 resolved=0 first_replies=1");
+}
+
+#[test]
+fn a_resolved_conversation_stays_resolved_once_when_it_is_reopened() {
+    let center = at_level(6, INBOX);
+    let mut first = Chat::new(&center, START);
+    first.run("0 phone texts Where?; 5 eve says Today.; 9 eve concludes");
+    let mut next = reopen(&center, &first, START.plus(600_000));
+    next.run("0 eve reopens; 9 eve concludes").figures().expect("received=0 resolved=0");
+    mark_as_reopened(&mut first);
+    first.figures().expect("received=1 resolved=1");
 }
 
 #[test]

@@ -272,7 +272,8 @@ impl<'a> Chat<'a> {
         let kind = ChannelEventKind::Message(ChannelMessage { text, ..ChannelMessage::default() });
         let provider_id = format!("p{}", self.requests);
         let birth = Some(birth);
-        let event = ChannelEvent { address, provider_id, birth, ..ChannelEvent::new("partner", kind) };
+        let checked = ChannelEvent { is_checked: true, ..ChannelEvent::new("partner", kind) };
+        let event = ChannelEvent { address, provider_id, birth, ..checked };
         Act::ReceiveChannelEvent(event.into())
     }
 
