@@ -402,8 +402,8 @@ pub const KEYS: [Key; 93] = [
         "search.directory",
         "",
         "path of a directory",
-        "This node's search index, which is rebuilt if deleted. Default: `search` in `store.directory`. \
-         With an encrypted embedded store, the default is `store.directory` with the suffix `-search`.",
+        "This node's search index, which is rebuilt if deleted. Default: `search` in `store.directory`; \
+         with an encrypted embedded store, that path plus `-search`.",
     ),
     key(
         "search.max_age",

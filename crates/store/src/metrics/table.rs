@@ -137,7 +137,7 @@ metrics! {
          `turned_away`.";
     PEER_HELLOS = Gauge "holdfast_peer_hellos" ["outcome"] "handshakes"
         "Inbound handshakes: welcomed, broken, crowded_out, and the rejections secret, tls and named (wrong \
-         node/version). Outbound: dialed, refused_there, failed_there.";
+         identity). Outbound: dialed, refused_there, failed_there.";
     EDGES = Gauge "holdfast_edges" [] "edges"
         "Edges (`serve --role edge`) connected to this node.";
     EDGE_DENIED = Counter "holdfast_edge_denied_total" ["what"] "requests"
@@ -150,7 +150,7 @@ metrics! {
         "Shards that this node handed over gracefully to another node.";
     TAKEOVER_SECONDS = Histogram "holdfast_takeover_seconds" ["phase", "drill"] "seconds"
         "Time until each phase of a failover: `deposed` (evicted), `fenced`, `read`, `acknowledged`. A \
-         graceful handover records `handed_over`. Only drills set `drill`.";
+         graceful handover records `handed_over`. Drills set `drill`.";
     RAFT_DISK_FULL = Gauge "holdfast_raft_disk_full" [] "0 or 1"
         "1 while the Raft log's file system has less than 16 MiB free.";
     SHARDS_OWNED = Gauge "holdfast_shards_owned" [] "shards"
