@@ -96,15 +96,8 @@ async function historyNamesCustomersAndAuthors({ node, agent, supervisor }) {
   const log = page.locator(".log");
   await checkFormatting(log);
   const authors = (await log.locator(".author:visible").allInnerTexts()).map((text) => text.replace(/\p{Cf}/gu, ""));
-  // The automated messages are the greeting and the survey.
-  assert.deepEqual(authors.toSorted(), [
-    "Ann · Agent",
-    "Ann · Agent",
-    "Automated message",
-    "Automated message",
-    "Zoë · Customer",
-    "Zoë · Customer",
-  ]);
+  // The automated message is the greeting. There is no survey, because Zoë's last question is unanswered.
+  assert.deepEqual(authors.toSorted(), ["Ann · Agent", "Ann · Agent", "Automated message", "Zoë · Customer", "Zoë · Customer"]);
   await look(page, "messages-history");
 }
 
