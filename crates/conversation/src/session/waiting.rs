@@ -195,9 +195,9 @@ impl Waits {
         self.turns.iter().any(|turn| turn.kind == TurnKind::Answer && turn.loss != Some(Loss::Withdrawn))
     }
 
-    /// Whether nobody has written, and no wait was inherited.
+    /// Whether the conversation has neither a request, even an inherited one, nor an answer.
     pub(super) fn is_unused(&self) -> bool {
-        self.turns.is_empty() && self.written_at.is_none() && !self.has_request
+        self.turns.is_empty() && self.forgotten == Seq(0)
     }
 
     /// Whether any request is remembered, answered or not.

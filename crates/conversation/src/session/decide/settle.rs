@@ -93,7 +93,7 @@ impl Session {
         // End the assignment of an agent who is no longer in the chat, so that the customer is not stranded.
         let is_lost = |work: &&Work| self.has_customer() && self.party_of(&work.agent).is_none();
         let lost = self.line.work.as_ref().filter(is_lost);
-        if lost.is_some() && self.is_unknown_to_customer() {
+        if lost.is_some() && self.is_unused_reopening() {
             return Some(Next::Close(CloseWhy::Empty));
         }
         lost.map(|work| Next::Lose(work.clone())).or_else(|| self.requeue_for_configuration(rules))

@@ -339,7 +339,7 @@ impl DecisionBuilder<'_> {
                 let closes_at =
                     self.now.max(planned.unwrap_or_default()).plus(second.unwrap_or(0)).plus(close_after);
                 self.system(Audience::All, EventKind::IdleAlert { closes_at });
-                if !self.state.is_on_email() && !self.state.is_unknown_to_customer() {
+                if !self.state.is_on_email() && !self.state.is_unused_reopening() {
                     self.say_service_text(ServiceText::Idle);
                 }
             }

@@ -38,9 +38,9 @@ impl Session {
         self.corrections.as_ref().is_some_and(|corrections| corrections.is_reopened)
     }
 
-    /// Whether the customer does not know of this conversation, and waits for nothing in it. It then ends
+    /// Whether staff reopened the conversation, and nobody has asked or answered anything in it. It then ends
     /// without an automatic message.
-    pub(crate) fn is_unknown_to_customer(&self) -> bool {
+    pub(crate) fn is_unused_reopening(&self) -> bool {
         self.is_reopened_silently() && self.waits.is_unused()
     }
 
