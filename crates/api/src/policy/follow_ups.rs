@@ -226,7 +226,7 @@ impl ListedConversation<'_> {
         let mut history = WaitHistory::<()>::default();
         let visits = scan.for_each(|event| {
             session.apply(event);
-            history.observe(&session, service, ());
+            history.observe(&session, event, service, ());
         });
         visits.await.map_err(|_| Code::Unknown)?;
         Ok(history.reopening_data(&session))

@@ -102,7 +102,7 @@ impl Session {
         }
     }
 
-    pub(super) fn kind_of(&self, target: TargetId) -> Option<TargetKind> {
+    pub(in crate::session) fn kind_of(&self, target: TargetId) -> Option<TargetKind> {
         self.target(target).map(|state| state.target.kind)
     }
 }

@@ -7,7 +7,7 @@ use holdfast_base::types::{Seq, Time};
 use holdfast_config::center::Service;
 
 use super::{TURNS_MAX, TurnKind};
-use crate::session::event::Actor;
+use crate::session::event::{Actor, DeliveryOutcome, Event, EventKind, TargetKind};
 use crate::session::{Phase, SPAM, Session};
 
 /// Userdata of a reopened conversation: its request has not been counted, because it was marked as spam.
@@ -38,7 +38,7 @@ pub struct WaitHistory<T> {
 
 impl<T: Copy> WaitHistory<T> {
     /// Call it after each event, with that event's author. `service` tells which form fields hold a question.
-    pub fn observe(&mut self, session: &Session, service: Option<&Service>, author: T) {
+    pub fn observe(&mut self, session: &Session, event: &Event, service: Option<&Service>, author: T) {
         let waits = &session.waits;
         let is_open = session.phase == Phase::Online;
         self.are_requests_final |= !is_open;
@@ -51,7 +51,13 @@ impl<T: Copy> WaitHistory<T> {
                 self.answers.insert(turn.seq, PersonsAnswer { at: turn.at, author, stands });
             }
         }
-        // An answer that a dismissal has removed from the fold can still fail.
+        // An answer that a dismissal has removed from the fold can still be skipped, or fail.
+        if let EventKind::DeliveryRecorded(record) = &event.what
+            && record.outcome == DeliveryOutcome::Skipped
+            && session.kind_of(record.target) == Some(TargetKind::Channel)
+        {
+            self.answers.entry(record.seq).and_modify(|answer| answer.stands = false);
+        }
         for seq in &session.follow_up.failed {
             self.answers.entry(*seq).and_modify(|answer| answer.stands = false);
         }

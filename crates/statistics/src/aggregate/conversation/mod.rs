@@ -154,7 +154,7 @@ impl<'a> Tracker<'a> {
             None => self.dispatch(event, by),
         }
         self.track_inbox(event);
-        self.track_requests(by);
+        self.track_requests(event, by);
         if self.session.queue().is_none() {
             self.interrupt_entry(EntryEnd::FlowOut);
         }

@@ -2,19 +2,19 @@
 //! waiting customer decides what is a request and what answers it.
 
 use holdfast_conversation::session::SPAM;
-use holdfast_conversation::session::event::Actor;
+use holdfast_conversation::session::event::{Actor, Event};
 use holdfast_reports::Measure;
 
 use super::Tracker;
 use super::ledger::Cell;
 
 impl<'a> Tracker<'a> {
-    pub(super) fn track_requests(&mut self, by: &'a Actor) {
+    pub(super) fn track_requests(&mut self, event: &Event, by: &'a Actor) {
         if self.settings.counts_requests() {
             let sender = self.sender(by);
             let agent = sender.name.filter(|_| sender.is_human_staff());
             let author = Cell { queue: self.queue, agent, bot: None };
-            self.requests.observe(&self.session, self.settings.service(), author);
+            self.requests.observe(&self.session, event, self.settings.service(), author);
         }
     }
 

@@ -30,7 +30,7 @@ fn reopen<'a>(center: &'a Center, closed: &Chat<'_>, at: Time) -> Chat<'a> {
     let mut history = WaitHistory::<()>::default();
     for event in &closed.events {
         session.apply(event);
-        history.observe(&session, None, ());
+        history.observe(&session, event, None, ());
     }
     let waiting_since = session.head().follow_up.map(|entry| entry.since);
     let mut chat = Chat::new(center, at);

@@ -13,7 +13,7 @@ fn history(world: &World) -> WaitHistory<Seq> {
     let mut history = WaitHistory::default();
     for event in &world.play.events {
         session.apply(event);
-        history.observe(&session, Some(&world.play.service), event.seq);
+        history.observe(&session, event, Some(&world.play.service), event.seq);
     }
     history
 }

@@ -228,7 +228,9 @@ impl World {
 
     fn send_file(&mut self, pick: usize) {
         let before = self.play.session.seq();
+        let conversations = self.earlier.len();
         self.write(None, Kind::Request);
+        let before = if self.earlier.len() > conversations { Seq(0) } else { before };
         let Some(attachment) = self.message_after(before, None).filter(|_| self.setup.channel.is_some())
         else {
             return;
