@@ -118,6 +118,8 @@ test("the next customer gets an empty chat in every tab", async ({ tab }) => {
   await aliceChats(tab);
   const [stale, next] = [await tab.another(), await tab.another()];
   await stale.go(ALICE);
+  // Two sign-ins at the same moment have no order.
+  await stale.sees("secret question");
   await next.go(BOB, ["set", { order: "7" }]);
   await tab.isEmpty("");
   await next.call(OPEN);

@@ -126,6 +126,28 @@ test("an upload is retried under one id until it is canceled", async () => {
   expect(queries).toEqual([expect.stringContaining("&id="), queries[0]]);
 });
 
+test.each(["resume", "sign-in"])("a %s in a tab that has not yet seen a reset does not restore the chat", async (act) => {
+  await client().start();
+  // Each browser process reads its own copy of the storage. Writes reach the others later.
+  let copy: Record<string, string> | undefined = { "holdfast.visit.help": localStorage["holdfast.visit.help"] };
+  const late = client({
+    storage: {
+      getItem: (key) => (copy ?? localStorage)[key] ?? null,
+      setItem: (key, value) => localStorage.setItem(key, value),
+      removeItem: (key) => localStorage.removeItem(key),
+      key: () => null,
+      length: 0,
+    },
+    identity: () => (act === "sign-in" ? jwt("alice") : null),
+  });
+  await client().reset();
+  await late.resume({ preferStored: true });
+  copy = undefined;
+  // Signing in changes the visit, so it is written, and deleted when the reset arrives.
+  if (act === "sign-in") dispatchEvent(new Event("storage"));
+  expect(localStorage.getItem("holdfast.visit.help")).toBeNull();
+});
+
 test("a creation that completes after a reset in another tab stores nothing", async () => {
   fetch.mockImplementation(() =>
     client()

@@ -248,14 +248,16 @@ export class Client {
   /** @internal Stores a visit, with the session that it has just entered, and connects. */
   open(before: Visit, entered?: Entered): Conversation {
     const visit = (entered ? { ...before, ...entered, issued: Date.now() } : before) as Created;
-    if ((this.stored ?? visit).key === visit.key) this.store.set(this.key, visit);
+    // A tab learns of another tab's sign-out a moment later, so a needless write could restore the visit.
+    const isChanged = JSON.stringify(this.stored) !== JSON.stringify(visit);
+    if (isChanged && (this.stored ?? visit).key === visit.key) this.store.set(this.key, visit);
     if (!entered && this.current?.session === visit.session) return this.current;
     if (this.current) this.stop();
     if (before.session !== visit.session) this.store.clear(`session.${before.session}.`);
     const [conversation, isCurrent] = [new Conversation(this, visit), this.watch()];
     const check = () => {
       if (isCurrent()) return conversation.recount();
-      this.stop();
+      this.forget(visit);
       conversation.clear();
     };
     const unlisten = listen(["storage", "pageshow"], check);
