@@ -11,6 +11,8 @@ export const PICTURES = fileURLToPath(new URL("../../../target/browser", import.
 const PHONE = { width: 390, height: 780 };
 export const LAPTOP = { width: 1366, height: 768 };
 const WINDOW = process.env.INSPECT_ALL ? LAPTOP : { width: 1280, height: 860 };
+/** The whole suite leaves the dark theme and the screenshots to the nightly run. */
+const IS_BRIEF = process.env.BRIEF_LOOKS && !process.env.FULL_SWEEPS && !process.env.INSPECT_ALL;
 const AXE = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 const DISABLED_FEATURES = [
@@ -77,12 +79,12 @@ export async function look(page, name, { phone = process.env.INSPECT_ALL } = {})
     assert.ok(!(await page.locator("html, .admin-body").evaluateAll(overflows)), `${name} scrolls sideways on a phone`);
     await page.setViewportSize(size);
   }
-  for (const colorScheme of ["light", "dark"]) {
+  for (const colorScheme of IS_BRIEF ? ["light"] : ["light", "dark"]) {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     await page.evaluate(`${AXE};0`);
-    const { violations } = await page.evaluate(() => window.axe.run());
+    const { violations } = await page.evaluate(() => window.axe.run({ resultTypes: ["violations"] }));
     const found = violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(" ")}`);
-    await page.screenshot({ path: `${PICTURES}/${name}-${colorScheme}.png` });
+    if (!IS_BRIEF) await page.screenshot({ path: `${PICTURES}/${name}-${colorScheme}.png` });
     assert.deepEqual(found, [], `${name}, ${colorScheme}`);
   }
   await page.emulateMedia({ colorScheme: "light" });

@@ -21,7 +21,7 @@ pub fn install() -> anyhow::Result<()> {
 /// Runs all tests. The error includes what `support/reporter.mjs` recorded about each failure.
 pub fn test(name: &str) -> anyhow::Result<()> {
     install()?;
-    step::run(name, &mut playwright()).map(drop).map_err(|error| {
+    step::run(name, playwright().env("BRIEF_LOOKS", "1")).map(drop).map_err(|error| {
         let failures = std::fs::read_to_string(step::root().join("target/browser/results/failures.txt"));
         anyhow::anyhow!("{error:#}\n{}", failures.unwrap_or_default())
     })
