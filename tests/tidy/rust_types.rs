@@ -22,6 +22,8 @@ const GROWN: &[(&str, &str)] = &[
     ("conversation Redirect", "a merged conversation sends its email to the target"),
     ("conversation Refusal", "an undo can be too late"),
     ("outbound Code", "undo and merge have their own errors"),
+    ("api Response", "only the reader builds it, and a macro has effects; its `Default` still works"),
+    ("api Found", "only `find` builds it, and it carries a macro's effects"),
     ("config Agent", "a section of the configuration has new keys; its `Default` still works"),
     ("conversation InboxWhy", "an event reports that a conversation is with the bot"),
     ("conversation Reopened", "the first event stores the inherited wait; `Reopened::new` builds it"),

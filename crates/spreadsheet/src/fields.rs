@@ -119,6 +119,13 @@ const RESPONSES: &[Field] = &[
     UNITS,
     Field("text", Format::Text, "text response antwort antworttext"),
     Field("text.", Format::Text, "text antwort"),
+    // Other systems export a response's owner as "Agent" and its labels as "Tags", so those are not aliases.
+    Field("add_tags", Format::List, "addtags"),
+    Field("remove_tags", Format::List, "removetags"),
+    Field("assign_queue", Format::Line, "assignqueue"),
+    Field("assign_agent", Format::Line, "assignagent"),
+    Field("then", Format::Line, "then"),
+    Field("snooze_hours", Format::Number, "snoozehours"),
 ];
 
 impl Field {

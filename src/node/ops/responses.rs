@@ -7,7 +7,7 @@ use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
 use holdfast_api::http::buffer;
 use holdfast_api::resource::{Binary, handlers};
-use holdfast_api::responses::{read_change, read_stored, removal_warning};
+use holdfast_api::responses::{check_level, read_change, read_stored, removal_warning};
 use holdfast_base::limits;
 use holdfast_base::text::encoding;
 use holdfast_outbound::json::errors::Code;
@@ -67,6 +67,8 @@ async fn apply_responses(
     let old = read_stored(&inside.router.responses().text).unwrap_or_default();
     let new =
         read_change("responses", &text, &old).map_err(|findings| refused(ApplyError::Invalid(findings)))?;
+    check_level(&new, inside.router.center().level)
+        .map_err(|why| Problem::new(StatusCode::CONFLICT, "level_too_low", why))?;
     let event = trail.event(&person, "responses_change").detail(format!("on version {base}"));
     let apply = async { inside.router.apply_responses(base, text).await.map_err(refused) };
     let applied = trail.change(event, apply, |version| format!("version {version}")).await;

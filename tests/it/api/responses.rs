@@ -229,3 +229,45 @@ fn search_ignores_accents_case_width_and_punctuation() {
         assert_eq!(found.iter().map(|found| found.name.as_str()).collect::<Vec<_>>(), [name], "{query}");
     }
 }
+
+const MACRO: &str = "[response.done]\nadd_tags = [\"refund\"] # Kept.\nthen = \"complete\"\n";
+
+#[tokio::test]
+async fn a_macro_needs_no_text_and_an_edit_without_effects_keeps_them() {
+    let node = Node::start().await;
+    put_document(&node, KEY, 0, MACRO).await.good();
+    let customer = Customer::create_with(&node, &json!({"service": "support", "nick": "Zoë Li"})).await;
+    let get = |path: &str| ask("GET", &format!("{}/v1/responses{path}", node.staff())).bearer(KEY).send();
+    let search = format!("?session={}", customer.session);
+    let found = get(&search).await.good()["responses"][0].clone();
+    assert_eq!((&found["text"], &found["effects"]["then"]), (&json!(""), &json!("complete")));
+
+    let url = format!("{}/v1/responses/entries?name=done", node.staff());
+    let put = |base: &str, body: serde_json::Value| {
+        ask("PUT", &url).bearer(KEY).header("if-match", base).json(&body).send()
+    };
+    put("1", json!({"text": {"": "Hi {{ first_name }}"}})).await.good();
+    let found = get(&search).await.good()["responses"][0].clone();
+    assert_eq!((&found["text"], &found["effects"]["add_tags"]), (&json!("Hi Zoë"), &json!(["refund"])));
+    for (effects, why) in [
+        (json!({}), "`text` is empty"),
+        (json!({"agent": "ann", "queue": "support"}), "not to both"),
+        (json!({"agent": "ann", "then": "complete"}), "assign and complete"),
+        (json!({"add_tags": ["a"], "remove_tags": ["a"]}), "the same tag"),
+        (json!({"then": "snooze", "snooze_hours": 721}), "1 to 720"),
+    ] {
+        let rejected = put("2", json!({"text": {}, "effects": effects})).await;
+        assert!(rejected.status == 422 && rejected.text.contains(why), "{}", rejected.text);
+    }
+    put("2", json!({"text": {}, "effects": {"add_tags": ["refund"], "agent": "ann"}})).await.good();
+    assert_eq!(get("").await.text, MACRO.replace("then = \"complete\"", "agent = \"ann\""));
+}
+
+#[tokio::test]
+async fn a_macro_is_rejected_below_level_6() {
+    let node = Plan::new().at_level_3().start().await;
+    assert_eq!(put_document(&node, KEY, 0, MACRO).await.code(), "level_too_low");
+    let ops = node.admin("PUT", "/v1/responses").header("if-match", "0").text(MACRO.to_owned()).send().await;
+    assert!(ops.status == 409 && ops.text.contains("level 6"), "{}", ops.text);
+    put_document(&node, KEY, 0, FIRST).await.good();
+}

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use toml_edit::{DocumentMut, Item, Table, TableLike, value};
 use utoipa::ToSchema;
 
-use super::Response;
+use super::{Effects, Response};
 
 /// The fields of a response that can be edited one by one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -73,13 +73,34 @@ fn edit_entry(all: &mut dyn TableLike, name: &str, old: &Wording, new: Option<&W
         set(entry, "category", new.category.as_ref().map(value));
     }
     if new.units != old.units {
-        let units: toml_edit::Array = new.units.iter().collect();
-        set(entry, "units", (!units.is_empty()).then(|| value(units)));
+        set(entry, "units", list(&new.units));
     }
     if new.text != old.text {
-        set(entry, "text", Some(texts(&new.text)));
+        set(entry, "text", (!new.text.is_empty()).then(|| texts(&new.text)));
     }
     Some(())
+}
+
+/// Replaces the effects of existing responses, and returns the edited document.
+pub(crate) fn set_effects<'a>(
+    text: &str,
+    edits: impl IntoIterator<Item = (&'a str, &'a Effects)>,
+) -> Option<String> {
+    let mut document: DocumentMut = text.parse().ok()?;
+    for (name, effects) in edits {
+        let entry = document.get_mut("response")?.get_mut(name)?.as_table_like_mut()?;
+        set(entry, "add_tags", list(&effects.add_tags));
+        set(entry, "remove_tags", list(&effects.remove_tags));
+        set(entry, "queue", effects.queue.as_ref().map(value));
+        set(entry, "agent", effects.agent.as_ref().map(value));
+        set(entry, "then", effects.then.map(|then| value(then.name())));
+        set(entry, "snooze_hours", effects.snooze_hours.map(|hours| value(i64::from(hours))));
+    }
+    Some(document.to_string())
+}
+
+fn list(names: &[String]) -> Option<Item> {
+    (!names.is_empty()).then(|| value(names.iter().collect::<toml_edit::Array>()))
 }
 
 fn set(entry: &mut dyn TableLike, key: &str, item: Option<Item>) {

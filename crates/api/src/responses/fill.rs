@@ -22,6 +22,8 @@ impl Known {
         let nick = customer.map(|party| party.nick.as_str()).filter(|nick| *nick != "Customer");
         let mut context = Context::default();
         context.put("nick", nick.unwrap_or_default());
+        let name = nick.or_else(|| head.contact.get("name").map(String::as_str));
+        context.put("first_name", name.and_then(first_name).unwrap_or_default());
         context.put("agent", agent);
         context.put("service", head.service.as_str());
         context.put("identity", head.identity.as_deref().unwrap_or_default());
@@ -46,4 +48,22 @@ impl Known {
     pub(super) fn render(&self, template: &str, budget: &mut Budget) -> Result<String, TemplateError> {
         self.context.render_within(template, budget)
     }
+}
+
+/// Words before a name. Unless a given name follows, as in "Ms Li", the first name is unknown.
+const TITLES: [&str; 10] = ["mr", "mrs", "ms", "miss", "mx", "dr", "prof", "herr", "frau", "mme"];
+
+/// "Anna" for "Anna Li", "Li, Anna" and "Dr. Anna Li". `None` for an address, a number or an initial.
+pub(super) fn first_name(name: &str) -> Option<&str> {
+    let is_title =
+        |word: &&str| TITLES.iter().any(|title| word.trim_end_matches('.').eq_ignore_ascii_case(title));
+    let inverted = name.split_once(',').filter(|(last, _)| !last.trim().contains(' '));
+    let words = inverted.map_or(name, |(_, given)| given).split_whitespace();
+    let has_title = words.clone().any(|word| is_title(&word));
+    let mut words = words.skip_while(is_title);
+    let first = words.next()?.trim_end_matches(',');
+    let is_last_name = has_title && inverted.is_none() && words.next().is_none();
+    let is_word =
+        first.contains(char::is_alphabetic) && !first.contains(|c: char| c.is_numeric() || "@._".contains(c));
+    (is_word && !is_last_name).then_some(first)
 }

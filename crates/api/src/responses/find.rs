@@ -7,7 +7,7 @@ use holdfast_outbound::json::content::ContentJson;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{Known, Response, Responses};
+use super::{Effects, Known, Response, Responses};
 
 /// A listing ends once its texts have this many bytes.
 const LISTING_BYTES_MAX: usize = 2 * 1024 * 1024;
@@ -25,7 +25,7 @@ pub struct Found {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub category: Option<String>,
-    /// The rendered text, in the customer's language.
+    /// The rendered text, in the customer's language. Empty for a macro that sends nothing.
     pub text: String,
     /// Structured content shown with the text.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -35,6 +35,10 @@ pub struct Found {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub file: Option<String>,
+    /// The changes that the client makes to the conversation after sending.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub effects: Option<Effects>,
 }
 
 /// The result of a search.
@@ -124,5 +128,6 @@ fn filled(name: &str, response: &Response, template: &str, text: String) -> Foun
         text,
         content: content.map(ContentJson::from),
         file: response.file.as_ref().map(|(name, _)| name.clone()),
+        effects: response.effects.non_empty(),
     }
 }

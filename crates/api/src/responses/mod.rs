@@ -3,6 +3,7 @@
 //! searches and renders the document, but does not store it.
 
 mod edit;
+mod effects;
 mod fill;
 mod find;
 mod read;
@@ -10,7 +11,9 @@ mod scope;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use edit::set_effects;
 pub use edit::{Wording, edit, edit_all};
+pub use effects::{Effects, ResponseEnding, check_level};
 pub use fill::Known;
 pub use find::{Found, Listing, find};
 pub use read::{read, read_change, read_stored, with_files};
@@ -39,12 +42,14 @@ pub struct Response {
     pub category: Option<String>,
     /// The units that may use the response. An empty list allows all units.
     pub units: Vec<String>,
-    /// The text template for each language.
+    /// The text template for each language. A response with effects may have none.
     pub text: Label,
     /// Structured content that is shown with the text, by language.
     pub content: BTreeMap<String, Content>,
     /// The name and library id of the attached file.
     pub file: Option<(String, LibraryId)>,
+    /// What it does to the conversation.
+    pub effects: Effects,
 }
 
 impl Response {

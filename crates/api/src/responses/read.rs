@@ -12,7 +12,7 @@ use holdfast_outbound::json::content::ContentJson;
 use serde::Deserialize;
 use toml::Spanned;
 
-use super::{Response, Responses};
+use super::{Effects, Response, ResponseEnding, Responses};
 
 /// The structure of the responses document.
 #[derive(Deserialize)]
@@ -31,9 +31,17 @@ struct Entry {
     category: Option<String>,
     #[serde(default)]
     units: Vec<String>,
-    text: ByLanguage<String>,
+    text: Option<ByLanguage<String>>,
     content: Option<toml::Table>,
     file: Option<String>,
+    #[serde(default)]
+    add_tags: Vec<String>,
+    #[serde(default)]
+    remove_tags: Vec<String>,
+    queue: Option<String>,
+    agent: Option<String>,
+    then: Option<ResponseEnding>,
+    snooze_hours: Option<u32>,
 }
 
 /// One value for all languages, or one value per language.
@@ -172,13 +180,18 @@ fn parse(name: &str, text: &str) -> Result<File, Vec<String>> {
 }
 
 fn response(entry: Entry, file: Option<(String, LibraryId)>) -> Result<Response, String> {
+    let Entry { add_tags, remove_tags, queue, agent, then, snooze_hours, .. } = entry;
+    let effects = Effects { add_tags, remove_tags, queue, agent, then, snooze_hours };
+    effects.check()?;
+    let needs_text = effects.is_empty() || entry.content.is_some() || file.is_some();
     let text = match entry.text {
-        ByLanguage::One(text) => BTreeMap::from([(String::new(), text)]),
-        ByLanguage::Each(texts) => texts,
+        Some(ByLanguage::One(text)) => BTreeMap::from([(String::new(), text)]),
+        Some(ByLanguage::Each(texts)) => texts,
+        None => BTreeMap::new(),
     };
     let text: BTreeMap<_, _> =
         text.into_iter().map(|(language, text)| (language.to_ascii_lowercase(), text)).collect();
-    if text.is_empty() || text.values().any(|text| text.trim().is_empty()) {
+    if (needs_text && text.is_empty()) || text.values().any(|text| text.trim().is_empty()) {
         return Err("`text` is empty; it is required, even with `content`".to_owned());
     }
     if entry
@@ -194,6 +207,7 @@ fn response(entry: Entry, file: Option<(String, LibraryId)>) -> Result<Response,
         units: entry.units,
         text: Label(text),
         file,
+        effects,
         content: entry.content.map(contents).transpose()?.unwrap_or_default(),
     })
 }

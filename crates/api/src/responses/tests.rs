@@ -87,7 +87,7 @@ fn summary() -> Summary {
 fn errors_name_their_line() {
     let wrong = [
         ("[response.a]\ntext = \"x\"\ntxt = 1\n", "f:3: "),
-        ("[response.a]\nshortcut = \"a\"\n", "f:1: missing field `text`"),
+        ("[response.a]\nshortcut = \"a\"\n", "f:1: response.a: `text` is empty"),
         ("\n[response.a]\ntext = \"{{ nick \"\n", "f:2: response.a: `text`: "),
         ("[response.a]\ntext.de = \" \"\n", "f:1: response.a: `text` is empty"),
         ("[response.a]\ntext = \"x\"\nshortcut = \"a b\"\n", "f:1: response.a: `shortcut` must be one word"),
@@ -155,5 +155,15 @@ fn an_edit_round_trips_in_every_toml_style() {
             let removed = super::edit(&edited, name, &new, None).expect(&edited);
             assert_eq!(super::read("r", &removed), Ok(before), "{removed}");
         }
+    }
+}
+
+#[test]
+fn the_first_name_is_found_or_unknown() {
+    for name in ["Anna", "Anna Li", "Li, Anna", "Dr. Anna Li", "Li, Dr. Anna", "Anna Li, PhD"] {
+        assert_eq!(fill::first_name(name), Some("Anna"), "{name}");
+    }
+    for name in ["", "anna@example.com", "+49 171 1", "A. Li", "Ms Li", "anna_88"] {
+        assert_eq!(fill::first_name(name), None, "{name}");
     }
 }

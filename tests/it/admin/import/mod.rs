@@ -82,6 +82,23 @@ async fn responses_are_imported_as_one_version() {
     bad_requests_are_rejected_with_their_cause(&node).await;
 }
 
+#[tokio::test]
+async fn macros_are_imported_and_a_later_file_keeps_their_effects() {
+    let node = start("\n[tag.returned]\n").await;
+    let file =
+        "name,add_tags,assign_agent,then\ndone,returned,,Complete\na,mars,,\nb,,nobody,\nc,returned,,later\n";
+    let first = preview(&node, "responses", file).await;
+    assert_eq!(first["counts"], json!({ "new": 1, "changed": 0, "unchanged": 0, "invalid": 3 }));
+    apply(&node, "responses", &first, "a", &valid_rows(&first)).await.good();
+    let second = preview(&node, "responses", "name,text\ndone,Thanks\n").await;
+    apply(&node, "responses", &second, "b", &valid_rows(&second)).await.good();
+    let stored = admin(&node, "GET", "/v1/responses").send().await.text;
+    assert_eq!(
+        stored,
+        "[response.done]\nadd_tags = [\"returned\"]\nthen = \"complete\"\ntext = \"Thanks\"\n"
+    );
+}
+
 async fn bad_requests_are_rejected_with_their_cause(node: &Node) {
     for (path, file, status, expected) in [
         ("agents/preview", b"PK\x03\x04".to_vec(), 422, "a workbook"),

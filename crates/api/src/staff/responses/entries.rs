@@ -1,11 +1,13 @@
 //! Single standard responses as JSON. Each change creates a new version of the TOML document.
 
+use std::collections::BTreeMap;
+
 use axum::Json;
 use axum::http::HeaderMap;
 use holdfast_base::limits::NAME_CHARS;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::NewVersion;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{apply, base, edits_all, malformed, may_read, not_own};
@@ -13,7 +15,7 @@ use crate::ApiState;
 use crate::http::{Body, Params};
 use crate::policy::{Caller, Permission, Roster};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::responses::{Wording, edit, read_change};
+use crate::responses::{Effects, Response, Wording, edit, read_change, set_effects};
 
 pub(super) fn routes() -> Routes {
     handlers![list_entries, put_entry, delete_entry]
@@ -32,7 +34,7 @@ struct ResponseEntries {
 #[derive(Serialize, ToSchema)]
 struct ResponseEntry {
     name: String,
-    wording: Wording,
+    wording: Editable,
     /// Whether it has structured content.
     has_content: bool,
     /// The name of the file that is sent with it.
@@ -40,6 +42,33 @@ struct ResponseEntry {
     file: Option<String>,
     /// Whether the caller may change it.
     editable: bool,
+}
+
+/// The fields of a response that can be edited one by one.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = Wording)]
+struct Editable {
+    /// The abbreviation that finds it first.
+    shortcut: Option<String>,
+    /// Its category, such as `orders/refunds`.
+    category: Option<String>,
+    /// The units that may use it; empty for all.
+    #[serde(default)]
+    units: Vec<String>,
+    /// A template by language; the empty key holds the default. A response with effects needs none.
+    text: BTreeMap<String, String>,
+    /// They require storage level 6. A request without this field keeps them, and `{}` removes them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    effects: Option<Effects>,
+}
+
+impl From<&Response> for Editable {
+    fn from(response: &Response) -> Self {
+        let Wording { shortcut, category, units, text } = response.into();
+        Self { shortcut, category, units, text, effects: response.effects.non_empty() }
+    }
 }
 
 /// List standard responses without rendering them
@@ -70,9 +99,10 @@ async fn list_entries(
 /// Add or change one standard response
 ///
 /// `If-Match` is the version that was read. The response keeps its `content` and `file`.
-#[utoipa::path(put, path = "/v1/responses/entries", tag = "responses", request_body = Wording,
+#[utoipa::path(put, path = "/v1/responses/entries", tag = "responses", request_body = Editable,
     params(("name" = String, Query), ("If-Match" = String, Header)),
     responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
+        (status = 409, description = "level_too_low"),
         (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field")))]
 async fn put_entry(
     shared: SharedState,
@@ -80,9 +110,9 @@ async fn put_entry(
     caller: Caller,
     params: Params,
     headers: HeaderMap,
-    Body(wording): Body<Wording>,
+    Body(body): Body<Editable>,
 ) -> Result<Json<NewVersion>, Problem> {
-    change(&shared, &roster, &caller, &params, &headers, Some(&wording)).await
+    change(&shared, &roster, &caller, &params, &headers, Some(body)).await
 }
 
 /// Delete one standard response
@@ -106,7 +136,7 @@ async fn change(
     caller: &Caller,
     params: &Params,
     headers: &HeaderMap,
-    wording: Option<&Wording>,
+    body: Option<Editable>,
 ) -> Result<Json<NewVersion>, Problem> {
     caller.rights().require(Permission::EditResponses)?;
     let name = params.words("name").unwrap_or_default();
@@ -120,7 +150,14 @@ async fn change(
         return Err(Problem { detail: not_own(name).into(), ..Code::NotAllowed.into() });
     }
     let old = latest.1.get(name).map(Wording::from).unwrap_or_default();
-    let text = edit(&base.text, name, &old, wording).ok_or(Code::Internal)?;
+    let text = match body {
+        Some(Editable { shortcut, category, units, text, effects }) => {
+            edit(&base.text, name, &old, Some(&Wording { shortcut, category, units, text }))
+                .and_then(|edited| set_effects(&edited, effects.as_ref().map(|effects| (name, effects))))
+        }
+        None => edit(&base.text, name, &old, None),
+    };
+    let text = text.ok_or(Code::Internal)?;
     let new = read_change("responses", &text, &latest.1).map_err(|findings| {
         // The caller sent no file, so omit the file name and line.
         let message = findings.join("\n");

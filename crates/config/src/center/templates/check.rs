@@ -35,7 +35,7 @@ impl Variables {
                 "nick identity service language disposition last_agent last_nick why result now open queue \
                  session contact_id previous tags contact_tags position wait_minutes"
             }
-            Self::Response => "nick agent identity service",
+            Self::Response => "nick first_name agent identity service",
         };
         own.split(' ').chain(MAPS)
     }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use axum::http::HeaderMap;
 use holdfast_base::limits::{NAME_CHARS, RESPONSES_BYTES};
 use holdfast_base::text::normalize::{fold, lines};
+use holdfast_base::types::AgentId;
 use holdfast_config::center::Center;
 use holdfast_config::center::flow::templates::{Budget, Variables, check_text};
 use holdfast_outbound::json::errors::{Code, Problem};
@@ -16,7 +17,9 @@ use super::json::ImportResult;
 use super::plan::{Plan, Planned, References, reject_duplicate_names};
 use super::{Import, outdated};
 use crate::policy::Roster;
-use crate::responses::{Responses, Wording, edit_all, read_change};
+use crate::responses::{
+    Effects, ResponseEnding, Responses, Wording, check_level, edit_all, read_change, set_effects,
+};
 use crate::staff::responses::base;
 
 /// The plan, and the new document if it differs.
@@ -42,24 +45,36 @@ fn plan(
         for unit in new.units.iter().filter(|unit| !old.units.contains(unit)) {
             references.check(&mut planned.row, ("units", "unit"), unit, &center.units);
         }
+        let old_effects = existing.get(&name).map(|response| response.effects.clone()).unwrap_or_default();
+        let effects = merge_effects(planned, &usable, &old_effects);
+        check_names(&mut planned.row, &usable, center, &mut references);
+        let has_text =
+            !new.text.is_empty() || planned.row.values.keys().any(|field| field.starts_with("text"));
+        if !has_text && effects.is_empty() {
+            planned.row.reject(RowProblem::new(Some("text"), Cause::Required, ""));
+        }
         // Templates are slow to check, and too many of them are rejected anyway.
         if bytes <= RESPONSES_BYTES {
             check(planned, &name, &old, &new);
         }
         if planned.writes() {
             bytes += name.len() + new.text.values().map(String::len).sum::<usize>();
-            edits.push((name, old, new));
+            edits.push((name, old, new, effects));
         }
     }
     let mut plan = Plan { version: document.version, rows, ..Plan::default() };
     if edits.is_empty() {
         return (plan, None);
     }
-    let edits = edits.iter().map(|(name, old, new)| (name.as_str(), old, Some(new)));
-    let text = (bytes <= RESPONSES_BYTES).then(|| edit_all(&document.text, edits));
+    let wordings = edits.iter().map(|(name, old, new, _)| (name.as_str(), old, Some(new)));
+    let effects = edits.iter().map(|(name, _, _, effects)| (name.as_str(), effects));
+    let text = (bytes <= RESPONSES_BYTES).then(|| set_effects(&edit_all(&document.text, wordings)?, effects));
     plan.errors = match &text {
         Some(Some(text)) if text.len() <= RESPONSES_BYTES => {
-            read_change("responses", text, existing).err().unwrap_or_default()
+            let new = read_change("responses", text, existing);
+            new.and_then(|new| check_level(&new, center.level).map_err(|why| vec![why]))
+                .err()
+                .unwrap_or_default()
         }
         Some(None) => vec![
             "the stored responses cannot be parsed; replace them with `holdfast responses apply`".to_owned(),
@@ -96,15 +111,65 @@ fn merge(planned: &mut Planned, row: &Row, old: &Wording) -> Wording {
     new
 }
 
+/// Like [`merge`], for the effects.
+fn merge_effects(planned: &mut Planned, row: &Row, old: &Effects) -> Effects {
+    let mut new = old.clone();
+    new.add_tags = row.list("add_tags").unwrap_or(new.add_tags);
+    new.remove_tags = row.list("remove_tags").unwrap_or(new.remove_tags);
+    let [queue, agent] = ["assign_queue", "assign_agent"].map(|field| row.get(field).map(str::to_owned));
+    if queue.is_some() || agent.is_some() {
+        (new.queue, new.agent) = (queue, agent);
+    }
+    if let Some(typed) = row.get("then") {
+        let endings = [ResponseEnding::Complete, ResponseEnding::Snooze];
+        match endings.into_iter().find(|ending| ending.name().eq_ignore_ascii_case(typed)) {
+            Some(ending) => new.then = Some(ending),
+            None => planned.reject(Some("then"), "must be `complete` or `snooze`".to_owned()),
+        }
+    }
+    let kept = old.snooze_hours.filter(|_| new.then == old.then);
+    new.snooze_hours = row.get("snooze_hours").and_then(|hours| hours.parse().ok()).or(kept);
+    if let Err(why) = new.check() {
+        planned.reject(None, why);
+    }
+    let fields = [
+        ("add_tags", new.add_tags != old.add_tags),
+        ("remove_tags", new.remove_tags != old.remove_tags),
+        ("assign_queue", new.queue != old.queue),
+        ("assign_agent", new.agent != old.agent),
+        ("then", new.then != old.then),
+        ("snooze_hours", new.snooze_hours != old.snooze_hours),
+    ];
+    if !planned.is_new {
+        planned
+            .changed
+            .extend(fields.into_iter().filter(|(_, differs)| *differs).map(|(field, _)| field.to_owned()));
+    }
+    new
+}
+
+/// Rejects the tags, queue and agent of a row that the configuration does not define.
+fn check_names(row: &mut Row, usable: &Row, center: &Center, references: &mut References) {
+    for field in ["add_tags", "remove_tags"] {
+        for tag in usable.list(field).unwrap_or_default() {
+            references.check(row, (field, "tag"), &tag, &center.tags);
+        }
+    }
+    if let Some(queue) = usable.get("assign_queue") {
+        references.check(row, ("assign_queue", "queue"), queue, &center.queues);
+    }
+    let is_unknown = |agent: &&str| !center.agents.contains_key(&AgentId((*agent).to_owned()));
+    if let Some(agent) = usable.get("assign_agent").filter(is_unknown) {
+        row.reject(RowProblem::new(Some("assign_agent"), Cause::UnknownName, agent));
+    }
+}
+
 fn check(planned: &mut Planned, name: &str, old: &Wording, new: &Wording) {
     if name.chars().count() > NAME_CHARS {
         planned.reject(Some("name"), format!("must have at most {NAME_CHARS} characters"));
     }
     if new.shortcut.as_ref().is_some_and(|shortcut| shortcut.contains(char::is_whitespace)) {
         planned.reject(Some("shortcut"), "must be one word".to_owned());
-    }
-    if new.text.is_empty() && !planned.row.values.keys().any(|field| field.starts_with("text")) {
-        planned.row.reject(RowProblem::new(Some("text"), Cause::Required, ""));
     }
     for (language, text) in new.text.iter().filter(|(language, text)| old.text.get(*language) != Some(text)) {
         if let Err(error) = check_text(text, Variables::Response, &mut Budget::default()) {
