@@ -73,7 +73,8 @@ pub(crate) fn redaction() -> MessageRedacted {
 fn channel_events() -> Vec<(&'static str, ChannelEventKind)> {
     let of = || MessageId("c-1".into());
     let text = || "in words".to_owned();
-    let message = || ChannelMessage { text: text(), files: vec![media()], reply_to: Some(of()) };
+    let message =
+        || ChannelMessage { text: text(), files: vec![media()], reply_to: Some(of()), envelope: None };
     let correlation = Some(Correlation { seq: SEQ, part: 1 });
     let answer = Answer { to: SEQ, picked: vec!["y".into()], values: Vec::new() };
     let receipt = ChannelReceipt {

@@ -256,7 +256,7 @@ const fn concludes(kind: &EventKind, masked: bool) -> bool {
 }
 
 fn same_note(text: &str, agents: &[AgentId], event: &Event) -> bool {
-    matches!(&event.what, EventKind::Note { text: stored, mentions }
+    matches!(&event.what, EventKind::Note { text: stored, mentions, .. }
         if mentions == agents && (event.masked > 0 || same_text(text, stored)))
 }
 

@@ -5,7 +5,7 @@ use holdfast_config::center::StaffRole;
 use holdfast_conversation::session::content::{FieldInput, Kind};
 use holdfast_conversation::session::event::{
     AfterLeave, AttachmentFailure, CloseWhy, CompleteAs, ConcludeWhy, ConsultEnd, DeadlineKind,
-    DeliveryOutcome, DeliveryReason, GoneWhy, InboxWhy, LeaveReason, LinkKind, OfferEnd, OnDue,
+    DeliveryOutcome, DeliveryReason, GoneWhy, HtmlOmitted, InboxWhy, LeaveReason, LinkKind, OfferEnd, OnDue,
     ReceiptStatus, StopWhy, TagScope, TargetKind, TargetRemoval, UnparkWhy,
 };
 use holdfast_conversation::session::{Phase, RecordState};
@@ -45,6 +45,11 @@ macro_rules! json_enums {
 }
 
 json_enums! {
+    /// Why the HTML of an email is not stored.
+    HtmlOmittedJson(HtmlOmitted) as HtmlOmitted {
+        TooLarge = "too_large", Sensitive = "sensitive", Account = "account", Differs = "differs",
+        Redacted = "redacted"
+    }
     /// The kind of a delivery target.
     TargetKindJson(TargetKind) as TargetKind {
         Channel = "channel", Webhook = "webhook", Push = "push", Email = "email"

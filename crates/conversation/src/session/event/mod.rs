@@ -142,7 +142,11 @@ pub enum EventKind {
     Disposition { #[store(32)] code: String },
     /// A staff note of 1 byte to 32 KiB.
     #[store(17)]
-    Note { #[store(14)] text: String, #[store(130, level = 5)] mentions: Vec<AgentId> },
+    Note {
+        #[store(14)] text: String,
+        #[store(130, level = 5)] mentions: Vec<AgentId>,
+        #[store(170, level = 6)] envelope: Option<Box<Envelope>>,
+    },
     /// Nobody wrote for `idle_alert_after`. The chat closes at `closes_at` unless somebody does.
     #[store(18)]
     IdleAlert { #[store(31)] closes_at: Time },
@@ -236,7 +240,7 @@ impl EventKind {
     /// A note without mentions.
     #[must_use]
     pub fn note(text: impl Into<String>) -> Self {
-        Self::Note { text: text.into(), mentions: Vec::new() }
+        Self::Note { text: text.into(), mentions: Vec::new(), envelope: None }
     }
 
     /// The optional facts of a message, a file notice or a pending attachment.

@@ -120,6 +120,11 @@ impl<'a> CopyFinder<'a> {
         if let Some(cc) = event.what.meta().and_then(|meta| meta.cc.as_ref()) {
             self.search_field(event, "cc", cc);
         }
+        if let Some(envelope) = event.what.envelope() {
+            for (name, text) in envelope.clone().fields_mut() {
+                self.search_field(event, name, text);
+            }
+        }
     }
 
     /// The names and identifiers that the contact directory may have read from the redacted texts.

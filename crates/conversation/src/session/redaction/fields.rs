@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use super::TEXT;
 use crate::session::Session;
-use crate::session::event::{DeliveryTarget, EventKind, MessageMeta, Notice, StepState, TargetKind};
+use crate::session::event::{
+    DeliveryTarget, Envelope, EventKind, MessageMeta, Notice, StepState, TargetKind,
+};
 
 type Fields<'a> = Vec<(String, &'a mut String)>;
 
@@ -13,7 +15,16 @@ fn one<'a>(name: &str, text: &'a mut String) -> (String, &'a mut String) {
 }
 
 fn with_cc<'a>(first: (String, &'a mut String), meta: Option<&'a mut MessageMeta>) -> Fields<'a> {
-    std::iter::once(first).chain(meta.and_then(|meta| meta.cc.as_mut()).map(|cc| one("cc", cc))).collect()
+    let Some(MessageMeta { cc, envelope, .. }) = meta else { return vec![first] };
+    with_envelope(std::iter::once(first).chain(cc.as_mut().map(|cc| one("cc", cc))), envelope.as_deref_mut())
+}
+
+fn with_envelope<'a>(
+    own: impl IntoIterator<Item = (String, &'a mut String)>,
+    envelope: Option<&'a mut Envelope>,
+) -> Fields<'a> {
+    let headers = envelope.into_iter().flat_map(Envelope::fields_mut).filter(|(_, text)| !text.is_empty());
+    own.into_iter().chain(headers.map(|(name, text)| one(name, text))).collect()
 }
 
 fn values<'a>(prefix: &str, map: &'a mut BTreeMap<String, String>) -> Fields<'a> {
@@ -39,7 +50,7 @@ impl EventKind {
     pub(super) fn text_fields_mut(&mut self) -> Fields<'_> {
         match self {
             Self::Message { text, meta, .. } => with_cc(one(TEXT, text), meta.as_deref_mut()),
-            Self::Note { text, .. } => vec![one(TEXT, text)],
+            Self::Note { text, envelope, .. } => with_envelope([one(TEXT, text)], envelope.as_deref_mut()),
             Self::MessageEdited(edit) => vec![one(TEXT, &mut edit.text)],
             Self::Created(birth) => values("contact", &mut birth.contact)
                 .into_iter()
@@ -52,7 +63,8 @@ impl EventKind {
             Self::Notice(Notice::Custom { name, data }) => vec![one("data", data), one("name", name)],
             Self::Notice(Notice::File { name, meta, .. }) => with_cc(one("name", name), meta.as_deref_mut()),
             Self::AttachmentPending(pending) => {
-                pending.media.name.iter_mut().map(|name| one("name", name)).collect()
+                let name = pending.media.name.as_mut().map(|name| one("name", name));
+                with_envelope(name, pending.meta.envelope.as_deref_mut())
             }
             Self::ConsultRequested(consult) => {
                 consult.note.iter_mut().map(|note| one("note", note)).collect()

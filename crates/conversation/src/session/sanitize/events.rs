@@ -7,6 +7,9 @@ use crate::session::event::{EventKind, StepState};
 impl EventKind {
     /// Visits the texts that an act would have had masked.
     pub(super) fn texts_mut(&mut self, mut visit: impl FnMut(TextField, Text<'_>)) {
+        if let Some(envelope) = self.envelope_mut() {
+            envelope.texts_mut(&mut visit);
+        }
         match self {
             Self::Created(birth) => birth.texts_mut(&mut visit),
             Self::Joined(party) => visit(TextField::Party, Text::Line(&mut party.nick)),

@@ -10,7 +10,7 @@ use super::{Text, TextField};
 use crate::session::content::Rich;
 use crate::session::event::{
     CHANNEL_EMOJI_CHARS, CHANNEL_FILES, CHANNEL_OPAQUE_BYTES, CHANNEL_TEXT_BYTES, ChannelEvent,
-    ChannelEventKind, ChannelMessage, DeliveryTarget, StartOnChannel,
+    ChannelEventKind, ChannelMessage, DeliveryTarget, Envelope, StartOnChannel,
 };
 use crate::session::{Refusal, email};
 
@@ -31,6 +31,7 @@ impl ChannelEvent {
                 }
                 let names = message.files.iter_mut().filter_map(|file| file.name.as_mut());
                 names.for_each(|name| visit(TextField::Notice, Text::Line(name)));
+                message.envelope.iter_mut().for_each(|envelope| envelope.texts_mut(visit));
             }
             ChannelEventKind::Choice { text, answer } => {
                 visit(TextField::Message, Text::Lines(text));
@@ -48,6 +49,16 @@ impl ChannelEvent {
             | ChannelEventKind::LookUp
             | ChannelEventKind::Probe
             | ChannelEventKind::Supersede => {}
+        }
+    }
+}
+
+impl Envelope {
+    /// The signature is the business's own text, whose phone number must reach the customer.
+    pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
+        let Self { from, from_name, to, cc, bcc, subject, .. } = self;
+        for text in [from, from_name, to, cc, bcc, subject] {
+            visit(TextField::Other, Text::Line(text));
         }
     }
 }

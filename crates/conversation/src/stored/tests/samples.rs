@@ -223,7 +223,10 @@ fn inbox() -> [(&'static str, Event); 3] {
     };
     [
         ("inbox-changed", sample(EventKind::InboxChanged(Box::new(changed)))),
-        ("note-with-mention", sample(EventKind::Note { text: "x".into(), mentions: vec![eve()] })),
+        (
+            "note-with-mention",
+            sample(EventKind::Note { text: "x".into(), mentions: vec![eve()], envelope: None }),
+        ),
         ("seen", sample(EventKind::Seen(Seen { agent: eve(), through: Seq(2) }))),
     ]
 }

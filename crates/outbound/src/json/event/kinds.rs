@@ -47,7 +47,7 @@ impl<'a> EventKindJson<'a> {
             }
             EventKind::Transferred(target) => Self::transferred(target),
             EventKind::Disposition { code } => Self::Disposition { code },
-            EventKind::Note { text, mentions } => Self::note(text, mentions),
+            EventKind::Note { text, mentions, .. } => Self::note(text, mentions),
             EventKind::InboxChanged(it) => it.as_ref().into(),
             EventKind::Seen(it) => Self::Seen { agent: &it.agent.0, through: it.through.0 },
             EventKind::Completing(it) => it.into(),

@@ -4,6 +4,7 @@
 #![deny(clippy::wildcard_enum_match_arm)]
 
 pub mod center;
+mod envelope;
 mod kinds;
 mod messaging;
 mod notice;
@@ -15,6 +16,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use self::center::{Invitee, PreviousJson, ReasonsJson, RequirementsJson};
+use self::envelope::EnvelopeJson;
 use self::messaging::{MessageMetaJson, TemplateJson};
 use self::notice::NoticeJson;
 use super::content::{AnswerJson, ContentJson};
@@ -55,6 +57,10 @@ pub struct EventJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     masked: Option<u32>,
+    /// Staff only, and never for bots or webhooks: present on the first event of an email.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    envelope: Option<EnvelopeJson<'a>>,
     #[serde(flatten)]
     #[schema(inline)]
     kind: EventKindJson<'a>,
@@ -448,7 +454,14 @@ impl<'a> EventJson<'a> {
             audience: event.audience.into(),
             id: event.id.as_ref().map(|id| id.0.as_str()),
             masked: (event.masked > 0).then_some(event.masked),
+            envelope: event.what.envelope().filter(|_| staff).map(EnvelopeJson::from),
             kind: EventKindJson::new(&event.what, staff),
         }
+    }
+
+    /// The event as bots and webhooks get it.
+    #[must_use]
+    pub fn without_envelope(self) -> Self {
+        Self { envelope: None, ..self }
     }
 }

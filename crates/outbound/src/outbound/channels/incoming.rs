@@ -207,7 +207,7 @@ fn convert_kind(kind: holdfast_channels::InboundKind) -> Option<InboundKind> {
 
 fn message(message: holdfast_channels::InboundMessage) -> InboundMessage {
     let files = message.files.into_iter().map(attachments::stored_media).collect();
-    InboundMessage { text: message.text, files, reply_to: message.reply_to }
+    InboundMessage { text: message.text, files, reply_to: message.reply_to, envelope: None }
 }
 
 fn answer(answer: holdfast_channels::Answer) -> Answer {

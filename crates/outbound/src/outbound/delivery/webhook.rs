@@ -59,7 +59,11 @@ async fn send(
     let envelope = Envelope {
         r#type: format!("session.{}", event.what.type_name().unwrap_or_default()),
         timestamp: Moment(event.at),
-        data: Data { session, service: &attempt.service, event: EventJson::new(event, *for_staff) },
+        data: Data {
+            session,
+            service: &attempt.service,
+            event: EventJson::new(event, *for_staff).without_envelope(),
+        },
     };
     let body = serde_json::to_string(&envelope).map_err(|error| Failure::invalid_json(&error))?;
     let post = Post::new(http::parse_url(&webhook.url)?, "application/json", body);

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::Redacted;
 use holdfast_conversation::session::content::Answer;
 use holdfast_conversation::session::event::{
-    DeliveryReason, MediaRef, ReceiptStatus, SendHistory, SessionInit,
+    DeliveryReason, Envelope, MediaRef, ReceiptStatus, SendHistory, SessionInit,
 };
 use holdfast_store::store::addresses::AddressError;
 
@@ -71,6 +71,8 @@ pub struct InboundMessage {
     pub text: String,
     pub files: Vec<MediaRef>,
     pub reply_to: Option<String>,
+    /// The headers of an email.
+    pub envelope: Option<Box<Envelope>>,
 }
 
 /// A provider's receipt, which names its message in at least one of three ways.

@@ -100,6 +100,10 @@ impl Inbox {
         let id = |provider_id: &str| message_id(&self.node.hasher, &self.channel, provider_id);
         let message = |message: InboundMessage| ChannelMessage {
             reply_to: message.reply_to.as_deref().map(id),
+            envelope: message.envelope.map(|mut envelope| {
+                envelope.clip();
+                envelope
+            }),
             ..content(message.text, message.files)
         };
         let within = |id: CorrelationId| Correlation { seq: id.seq, part: id.part };
@@ -155,7 +159,7 @@ fn content(text: String, files: Vec<MediaRef>) -> ChannelMessage {
     if files.len() < count {
         text = clipped(format!("{text}\n{}", unsupported("file")).trim_start().to_owned());
     }
-    ChannelMessage { text, files, reply_to: None }
+    ChannelMessage { text, files, ..ChannelMessage::default() }
 }
 
 fn unsupported(kind: &str) -> String {

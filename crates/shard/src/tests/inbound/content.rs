@@ -21,7 +21,7 @@ const REJECTED: Acknowledged = Acknowledged::Dropped(DropReason::Rejected);
 
 fn files(caption: &str, count: usize) -> InboundMessage {
     let file = MediaRef { location: CARD.into(), name: Some(format!("{CARD}.pdf")), ..MediaRef::default() };
-    InboundMessage { text: caption.into(), files: vec![file; count], reply_to: None }
+    InboundMessage { text: caption.into(), files: vec![file; count], ..InboundMessage::default() }
 }
 
 fn reaction(target: &str, emoji: Option<&str>) -> InboundKind {

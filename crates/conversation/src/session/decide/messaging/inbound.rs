@@ -78,6 +78,7 @@ impl Session {
                 return Ok(Decision::default());
             }
         }
+        builder.attach_received_envelope(event);
         if self.phase == Phase::Stopped && builder.drafts.is_empty() {
             return Err(Refusal::Stopped);
         }

@@ -5,6 +5,7 @@ mod cc;
 mod choices;
 mod delivery;
 mod email;
+mod envelope;
 mod inbound;
 mod late_read;
 mod moderation;

@@ -250,7 +250,7 @@ impl DecisionBuilder<'_> {
         }
         validate::text("note", text)?;
         self.check_mentions(caller, mentions)?;
-        let note = EventKind::Note { text: text.to_owned(), mentions: mentions.to_vec() };
+        let note = EventKind::Note { text: text.to_owned(), mentions: mentions.to_vec(), envelope: None };
         self.push(caller.by.clone(), caller.staff_audience(), note);
         Ok(())
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::{Redacted, Row, not_redacted};
 use holdfast_base::types::{Seq, SessionId, Time};
 
-use super::{DeliveryReason, SendHistory};
+use super::{DeliveryReason, Envelope, SendHistory};
 
 /// The channel of a conversation. `SessionInit::reopened` names its thread and predecessor.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
@@ -64,6 +64,9 @@ pub struct MessageMeta {
     /// The further recipients of an outgoing email, separated by commas.
     #[row(9, level = 5)]
     pub cc: Option<String>,
+    /// Set on the first event of an email.
+    #[row(10, level = 6)]
+    pub envelope: Option<Box<Envelope>>,
 }
 
 impl MessageMeta {

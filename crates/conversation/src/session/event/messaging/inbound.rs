@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::{Redacted, Row, not_redacted};
 use holdfast_base::types::{MessageId, Seq, SessionId, Time};
 
-use super::{DeliveryReason, MediaRef, ReceiptStatus, SendHistory};
+use super::{DeliveryReason, Envelope, MediaRef, ReceiptStatus, SendHistory};
 use crate::session::content::Answer;
 use crate::session::event::{Reopened, SessionInit};
 
@@ -140,6 +140,9 @@ pub struct ChannelMessage {
     /// The message that it quotes.
     #[peer(3)]
     pub reply_to: Option<MessageId>,
+    /// The headers of an email.
+    #[peer(4)]
+    pub envelope: Option<Box<Envelope>>,
 }
 
 /// The event and part that a correlation id names.

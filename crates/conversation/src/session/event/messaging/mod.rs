@@ -4,6 +4,7 @@ mod attachments;
 mod channel;
 mod delivery;
 mod edits;
+mod envelope;
 mod inbound;
 mod sending;
 mod type_names;
@@ -12,6 +13,7 @@ pub use attachments::*;
 pub use channel::*;
 pub use delivery::*;
 pub use edits::*;
+pub use envelope::*;
 pub use inbound::*;
 pub use sending::*;
 

@@ -255,7 +255,7 @@ impl Arrival<'_> {
             return InboundKind::Unsupported("empty email".to_owned());
         }
         let text = if is_empty { subject.clone() } else { text.clone() };
-        InboundKind::Message(InboundMessage { text, files, reply_to: None })
+        InboundKind::Message(InboundMessage { text, files, reply_to: None, envelope: None })
     }
 
     fn facts(&self, email: &Email, origin: &Origin<'_>) -> BTreeMap<String, String> {

@@ -209,7 +209,8 @@ impl World {
         let is_new = birth.is_some();
         if self.setup.channel.is_some() {
             let files = if text.is_none() { vec![MediaRef::default()] } else { Vec::new() };
-            let message = ChannelMessage { text: text.unwrap_or_default().into(), files, reply_to: None };
+            let message =
+                ChannelMessage { text: text.unwrap_or_default().into(), files, ..ChannelMessage::default() };
             self.receive(ChannelEvent { birth, ..self.channel_event(ChannelEventKind::Message(message)) });
         } else if let Some(birth) = birth {
             self.act(by, Act::Create { birth, customer: Some("Ann".into()), text: text.map(str::to_owned) });

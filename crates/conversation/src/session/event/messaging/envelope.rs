@@ -1,0 +1,124 @@
+//! What makes consecutive events one email. Only staff see it.
+
+use holdfast_base::codec::{Redacted, Row, not_redacted};
+
+use super::CHANNEL_OPAQUE_BYTES;
+use crate::session::event::{EventKind, Notice};
+
+/// The storage level of envelopes and personal signatures.
+pub const ENVELOPE_LEVEL: u32 = 6;
+
+/// The headers of an email, on its first event. The lists hold addresses, separated by commas.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub struct Envelope {
+    #[row(1, default)]
+    pub from: String,
+    /// The sender's display name.
+    #[row(2, default)]
+    pub from_name: String,
+    #[row(3, default)]
+    pub to: String,
+    #[row(4, default)]
+    pub cc: String,
+    #[row(5, default)]
+    pub bcc: String,
+    /// In an outgoing email, without the prefix of a reply.
+    #[row(6, default)]
+    pub subject: String,
+    /// The Markdown below an outgoing email; empty if it has no signature.
+    #[row(7, default)]
+    pub signature: String,
+    /// Whether an outgoing email quotes the history.
+    #[row(8)]
+    pub has_quote: bool,
+    /// The number of its events, which are consecutive. The session sets it.
+    #[row(9, default)]
+    pub parts: u32,
+    /// The sanitized HTML of a received email, deflated.
+    #[row(10)]
+    pub html: Option<bytes::Bytes>,
+    /// Set if it had HTML that is not kept.
+    #[row(11)]
+    pub html_omitted: Option<HtmlOmitted>,
+    /// The texts of the HTML, which the session compares with its masks. Only the act has it.
+    #[store(skip)]
+    #[peer(12, default)]
+    pub probe: String,
+}
+
+/// Why the HTML of an email is not kept.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub enum HtmlOmitted {
+    #[row(1)] TooLarge,
+    /// It contains a credential, or a value that a mask hides.
+    #[row(2)] Sensitive,
+    /// The email concerns an account.
+    #[row(3)] Account,
+    /// The text has content that the HTML lacks.
+    #[row(4)] Differs,
+    /// The conversation has a redaction.
+    #[row(5)] Redacted,
+}
+
+not_redacted!(HtmlOmitted);
+
+impl Envelope {
+    /// Its texts, under the names that redactions store.
+    pub(crate) fn fields_mut(&mut self) -> [(&'static str, &mut String); 7] {
+        [
+            ("envelope.from", &mut self.from),
+            ("envelope.from_name", &mut self.from_name),
+            ("envelope.to", &mut self.to),
+            ("envelope.cc", &mut self.cc),
+            ("envelope.bcc", &mut self.bcc),
+            ("envelope.subject", &mut self.subject),
+            ("envelope.signature", &mut self.signature),
+        ]
+    }
+
+    /// Shortens each text that exceeds its limit. It is cut at a space, so that no partial address remains.
+    pub fn clip(&mut self) {
+        for (_, text) in self.fields_mut().into_iter().filter(|(_, text)| text.len() > CHANNEL_OPAQUE_BYTES) {
+            let kept = &text[..text.floor_char_boundary(CHANNEL_OPAQUE_BYTES - '…'.len_utf8())];
+            let kept = &kept[..kept.rfind(' ').map_or(0, |at| at + 1)];
+            *text = format!("{kept}…");
+        }
+    }
+}
+
+impl EventKind {
+    /// The envelope, if this is the first event of an email.
+    #[must_use]
+    pub fn envelope(&self) -> Option<&Envelope> {
+        match self {
+            Self::Note { envelope, .. } => envelope.as_deref(),
+            _ => self.meta()?.envelope.as_deref(),
+        }
+    }
+
+    /// See [`Self::envelope`].
+    pub fn envelope_mut(&mut self) -> Option<&mut Envelope> {
+        match self {
+            Self::Note { envelope, .. } => envelope.as_deref_mut(),
+            Self::Message { meta, .. } | Self::Notice(Notice::File { meta, .. }) => {
+                meta.as_deref_mut()?.envelope.as_deref_mut()
+            }
+            Self::AttachmentPending(pending) => pending.meta.envelope.as_deref_mut(),
+            _ => None,
+        }
+    }
+
+    /// Makes a message, file or note the first event of an email.
+    pub(crate) fn set_envelope(&mut self, envelope: Envelope) {
+        let slot = match self {
+            Self::Note { envelope, .. } => envelope,
+            Self::Message { meta, .. } | Self::Notice(Notice::File { meta, .. }) => {
+                &mut meta.get_or_insert_default().envelope
+            }
+            Self::AttachmentPending(pending) => &mut pending.meta.envelope,
+            _ => return,
+        };
+        *slot = Some(Box::new(envelope));
+    }
+}
