@@ -61,7 +61,7 @@ const STEPS = {
     await ann.open("Best Rank");
     await ann.button("Mark as spam").focus();
     release();
-    await ann.button("Send a file").waitFor();
+    await ann.button("Attach a file").waitFor();
     await expect(ann.button("Mark as spam")).toBeFocused();
     await keys(ann, "Enter");
     await ann.row("Best Rank").waitFor({ state: "detached" });
@@ -108,11 +108,13 @@ const STEPS = {
     await ben.sees("No, sorry.");
   },
 
-  async "a reply that arrives while a file is chosen holds it back"({ ann, ben }) {
-    const [chooser] = await Promise.all([ann.page.waitForEvent("filechooser"), ann.button("Send a file").click()]);
+  async "a reply that arrives while a file waits for Send holds it back"({ ann, ben }) {
+    const [chooser] = await Promise.all([ann.page.waitForEvent("filechooser"), ann.button("Attach a file").click()]);
+    await chooser.setFiles({ name: "form.pdf", mimeType: "application/pdf", buffer: Buffer.from("%PDF-1.4\n") });
+    await ann.button(/^Do not send .form.pdf/).waitFor();
     await ben.say("We can, in fact.");
     await ann.sees("We can, in fact.");
-    await chooser.setFiles({ name: "form.pdf", mimeType: "application/pdf", buffer: Buffer.from("%PDF-1.4\n") });
+    await ann.box().press("Enter");
     await ann.page.getByText("a colleague has just replied").waitFor();
     await inspect(ann, "file");
     await ann.page.locator(".files .why button").first().click();
@@ -131,6 +133,7 @@ const STEPS = {
     await keys(ann, "Enter", "?", "Enter");
     await Promise.all([ben.page.waitForResponse("**/seen"), ben.row(/Jonas.*Mentioned/).press("Enter")]);
     await ben.sees("Is this covered, @Ben");
+    await expect(ben.page.getByRole("radio", { name: "Internal note" })).toBeChecked();
     await expect(ben.page.locator(".assign")).toHaveText("Assign");
     await ann.open("Mateo");
     await expect(ann.box()).toBeFocused();

@@ -36,11 +36,13 @@ class ChatPage {
     await until(`${this.name} sees "${text}"`, PATIENCE, async () => (await this.messages()).some((m) => m.text === text));
   }
 
-  /** Chooses a file in the dialog that the button opens. */
+  /** Chooses a file in the dialog that the button opens, and sends it. */
   async attach(name, mimeType, buffer) {
     const asked = this.page.waitForEvent("filechooser");
-    await this.panel().getByRole("button", { name: "Send a file" }).click();
+    await this.panel().getByRole("button", { name: "Attach a file" }).click();
     await (await asked).setFiles({ name, mimeType, buffer });
+    await this.panel().locator(".held").getByText(name).waitFor();
+    await this.box().press("Enter");
   }
 
   /** The names of the files in the log. */

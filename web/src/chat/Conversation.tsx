@@ -3,7 +3,7 @@
  * once the chat has ended.
  */
 
-import { Attach, Composer, Pending, Timeline, TypingIndicator, Uploads } from "../conversation/view.ts";
+import { Attach, Composer, Held, Pending, Timeline, TypingIndicator, Uploads } from "../conversation/view.ts";
 import { BubbleIcon, Button, DownloadIcon } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
 import { save } from "./copy.ts";
@@ -18,6 +18,11 @@ export function Conversation({ chat, title }: { chat: Chat; title: string }) {
   const isOver = hasEnded && !chat.asks.value;
   const survey = chat.survey.value;
   const canWrite = !isOver || (chat.canReopen.value && survey !== "comment");
+  const held = (!isOver && model?.held.value) || [];
+  const hold = (files: File[]) => {
+    if (model) model.held.value = [...held, ...files];
+    document.getElementById("text")?.focus();
+  };
   return (
     <section id="chat" hidden={!model} aria-label={title}>
       {model && (
@@ -38,14 +43,20 @@ export function Conversation({ chat, title }: { chat: Chat; title: string }) {
       <Waiting chat={chat} />
       <Notices chat={chat} />
       {model && survey === "comment" && <Comment chat={chat} model={model} />}
+      {model && <Held files={held} onRemove={(gone) => (model.held.value = held.filter((_, at) => at !== gone))} />}
       {model && canWrite && (
         <Composer
           id="text"
           formId="composer"
           draft={chat.text}
           focus={document.hasFocus()}
-          before={!isOver && <Attach model={model} />}
-          onSend={(text) => chat.say(text)}
+          before={!isOver && <Attach model={model} onFiles={hold} />}
+          hasFiles={held.length > 0}
+          onSend={(text) => {
+            if (text) chat.say(text);
+            model.files?.add(held);
+            model.held.value = [];
+          }}
           onTyping={(on, text) => chat.conversation.value?.typing(on, text)}
         />
       )}

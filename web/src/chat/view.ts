@@ -33,5 +33,5 @@ export function viewOf(conversation: Conversation) {
       return entry.frame.text ?? "";
     },
   };
-  return { ...view, state, conversation };
+  return { ...view, state, conversation, held: signal<File[]>([]) };
 }

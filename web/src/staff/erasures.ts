@@ -6,6 +6,7 @@
 import type { Event } from "../api/index.ts";
 import { discardDrafts } from "../conversation/composer/draft.ts";
 import { Problem, Store } from "../transport/index.ts";
+import { sweepFiles } from "./draftFiles.ts";
 import { browserStore, callStaff, me } from "./me.ts";
 
 /** Writing this key notifies the other tabs, because only a tab itself can clear its session storage. */
@@ -33,6 +34,7 @@ function clearTab(session: string): void {
   for (const listener of listeners) listener(session);
   discardDrafts(isOfSession);
   for (const store of stores) for (const key of store.keys("").filter(isOfSession)) store.remove(key);
+  void sweepFiles();
 }
 
 export function forgetErased(session: string): void {

@@ -4,6 +4,7 @@ import { computed, signal } from "@preact/signals";
 import type { Call, ErrorCode, SignedIn } from "../api/index.ts";
 import { discardDrafts } from "../conversation/composer/draft.ts";
 import { backoff, Problem, type RequestOptions, request, SignOuts, Store, uid, wait, withRetry } from "../transport/index.ts";
+import { sweepFiles } from "./draftFiles.ts";
 import { isReturning, signInStep } from "./steps.ts";
 import {
   browserStore,
@@ -155,6 +156,7 @@ export async function signOut(): Promise<void> {
   if (!value) return;
   sharedStore.clear(`${value.agent}.session.`);
   signOuts.announce(value.agent);
+  void sweepFiles();
   // Stop retrying once the user has signed in again, because a retry would revoke the new sign-in too.
   for (let attempt = 0; attempt < SIGN_OUT_ATTEMPTS && !me.peek(); attempt += 1) {
     try {

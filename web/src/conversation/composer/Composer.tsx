@@ -14,6 +14,8 @@ const HAS_FIELD_SIZING = typeof CSS !== "undefined" && CSS.supports?.("field-siz
 interface ComposerProps {
   draft: Signal<string>;
   onSend: (text: string) => void;
+  /** Whether there is something to send without text. */
+  hasFiles?: boolean;
   /** Called at most once a second; the last call has the latest text. */
   onTyping?: (on: boolean, text: string) => void;
   /** Lets the page handle a key first; true means that it did. */
@@ -58,7 +60,7 @@ export function Composer(props: ComposerProps) {
 
   const send = () => {
     const message = textarea.current?.value.trimEnd() ?? "";
-    if (!message.trim()) return;
+    if (!message.trim() && !props.hasFiles) return;
     draft.value = "";
     notifier.stop();
     onSend(message);

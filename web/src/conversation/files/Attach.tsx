@@ -4,30 +4,26 @@ import { useEffect, useRef } from "preact/hooks";
 import { t } from "../../i18n/index.ts";
 import { Button, ClipIcon } from "../../ui/index.tsx";
 import type { ConversationView } from "../model.ts";
-import type { Guard } from "./files.ts";
 
 interface AttachProps {
-  model: ConversationView;
-  audience?: string;
+  /** Without a conversation, the server checks the files when they are sent. */
+  model?: ConversationView | undefined;
   low?: boolean;
-  /** Called before the file chooser covers the conversation. */
-  guard?: () => Guard;
+  onFiles: (files: File[], isPasted?: boolean) => void;
 }
 
-export function Attach({ model, audience = "all", low = false, guard }: AttachProps) {
-  const { files } = model;
+export function Attach({ model, low = false, onFiles }: AttachProps) {
+  const files = model?.files;
   const input = useRef<HTMLInputElement>(null);
-  const isAllowed = !!files?.limits.value?.allowed;
-  const chooserGuard = useRef<Guard>(undefined);
-  const add = useRef<(list: File[]) => void>(undefined);
-  add.current = (list) => files?.add(list, audience, guard?.());
+  const isAllowed = !model || !!files?.limits.value?.allowed;
+  const add = useRef(onFiles);
+  add.current = onFiles;
   useEffect(() => void files?.loadLimits(), [files]);
   useEffect(() => {
-    const target = input.current?.closest<HTMLElement>("section");
-    if (!files || !target || !isAllowed) return;
-    return receive(target, (list) => add.current?.(list));
+    const target = input.current?.closest<HTMLElement>("section, dialog");
+    return target ? receive(target, add) : undefined;
   }, [files, isAllowed]);
-  if (!files || !isAllowed) return null;
+  if (!isAllowed) return null;
   return (
     <>
       <input
@@ -35,10 +31,9 @@ export function Attach({ model, audience = "all", low = false, guard }: AttachPr
         type="file"
         hidden
         multiple
-        accept={files.limits.value?.types.join(",")}
-        onClick={() => (chooserGuard.current = guard?.())}
+        accept={files?.limits.value?.types.join(",")}
         onChange={({ currentTarget }) => {
-          files.add(currentTarget.files ?? [], audience, chooserGuard.current);
+          onFiles(filesOf(currentTarget));
           // Allows choosing the same file again.
           currentTarget.value = "";
         }}
@@ -48,10 +43,10 @@ export function Attach({ model, audience = "all", low = false, guard }: AttachPr
   );
 }
 
-const filesOf = (data: DataTransfer | null): File[] => [...(data?.files ?? [])];
+const filesOf = (data: { files: FileList | null } | null): File[] => [...(data?.files ?? [])];
 
 /** Handles pasted and dropped files, and leaves text to the browser. */
-function receive(target: HTMLElement, onFiles: (files: File[]) => void): () => void {
+function receive(target: HTMLElement, onFiles: { current: AttachProps["onFiles"] }): () => void {
   const abort = new AbortController();
   const listen = <Kind extends keyof HTMLElementEventMap>(kind: Kind, listener: (event: HTMLElementEventMap[Kind]) => void) =>
     target.addEventListener(kind, listener, { signal: abort.signal });
@@ -61,7 +56,7 @@ function receive(target: HTMLElement, onFiles: (files: File[]) => void): () => v
     // Office programs paste a picture of the text along with the text.
     if (!files.length || event.clipboardData?.types.includes("text/plain")) return;
     event.preventDefault();
-    onFiles(files);
+    onFiles.current(files, true);
   });
   listen("dragover", (event) => {
     if (!event.dataTransfer?.types.includes("Files")) return;
@@ -76,7 +71,7 @@ function receive(target: HTMLElement, onFiles: (files: File[]) => void): () => v
     const files = filesOf(event.dataTransfer);
     if (!files.length) return;
     event.preventDefault();
-    onFiles(files);
+    onFiles.current(files);
   });
   return () => {
     over(false);

@@ -69,6 +69,7 @@ const de: DeskTexts = {
   "write.toColleagues": "An Kollegen",
   "write.unseen": "{name} sieht das nie",
   "write.whisper": "Flüstern",
+  "write.lostFile": "Der Browser hat {file} nicht mehr. Hängen Sie die Datei erneut an.",
   "write.whisperHint": "An Kollegen schreiben",
   "write.how": "{key}: an Kollegen",
   "write.back": "{key}: wieder an den Kunden",

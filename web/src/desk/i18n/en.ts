@@ -66,6 +66,7 @@ const en = {
   "write.toColleagues": "Internal note",
   "write.unseen": "Not visible to {name}",
   "write.whisper": "Add note",
+  "write.lostFile": "The browser no longer has {file}. Attach it again.",
   "write.whisperHint": "Write an internal note",
   "write.how": "{key}: internal note",
   "write.back": "{key}: reply to customer",

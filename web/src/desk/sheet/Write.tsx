@@ -12,29 +12,31 @@ import {
   EmailHeader,
   FallbackPreview,
   Quote,
-  replyCc,
   TemplateDialog,
   tChannel,
   useObstacle,
 } from "../../channels/index.ts";
-import { Attach, Composer, isSend } from "../../conversation/index.ts";
+import { Attach, Composer, Held, isSend } from "../../conversation/index.ts";
 import { isolate, t } from "../../i18n/index.ts";
 import { agentName, serviceOf } from "../../staff/choices.ts";
 import { useColleagues } from "../../staff/colleagues.tsx";
+import { filesIn, keepFile, listing } from "../../staff/draftFiles.ts";
+import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { Button, CloseIcon, EyeOffIcon, FileIcon, ListIcon, SendIcon, SlashIcon } from "../../ui/index.tsx";
 import { mentionedIn, mentionSearches, teamOf } from "../collaboration/mentions.ts";
 import { Replying, useMentions } from "../collaboration/Together.tsx";
 import { commandOf, keyOf } from "../commands/keys.ts";
 import { AssistBar } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
-import { Attached, attached } from "../responses/Attached.tsx";
+import { Attached } from "../responses/Attached.tsx";
 import { Beside } from "../responses/Beside.tsx";
-import { beside, withChoices } from "../responses/choices.ts";
+import { beside } from "../responses/choices.ts";
 import { Responses } from "../responses/Responses.tsx";
 import { RESPONSES, useSearch } from "../responses/search.ts";
 import type { Conversation, To } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { isNarrow } from "../state/view.ts";
+import { guardOf, sendFiles, sendReply } from "./reply.ts";
 
 interface WriteProps {
   desk: Desk;
@@ -50,7 +52,7 @@ interface WriteProps {
  */
 function useDraftStart(one: Conversation): () => number {
   const began = one.draft("began");
-  const hasDraft = one.draft("all").value.trim() !== "";
+  const hasDraft = one.draft("all").value.trim() !== "" || one.draft("files.all").value !== "";
   useLayoutEffect(() => {
     began.value = hasDraft ? began.value || String(one.lastShown) : "";
   });
@@ -72,6 +74,8 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   const { finder, list, onKey } = useSearch(one.session, { text, shown, file, isOn: !isWhisper });
   const found = finder.found.value;
   const quote = one.draft("quote");
+  const held = one.draft(`files.${to}`);
+  const files = filesIn(held.value);
   const channelObstacle = useObstacle(channel);
   const obstacle = isWhisper ? null : channelObstacle;
   const onTemplate = channel?.templates.length && !isWhisper ? () => (one.dialog.value = "template") : undefined;
@@ -92,35 +96,23 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   };
   const draftStart = useDraftStart(one);
   const dialogStart = useMemo(draftStart, [one.dialog.value]);
-  const guard = (after: number) => (inbox && !isWhisper ? { unless_answered: true, after } : undefined);
   useLayoutEffect(() => {
     if (desk.wantsToWrite) document.getElementById("write")?.focus();
   }, []);
   const send = (said: string) => {
     one.fresh.value = undefined;
+    one.trouble.value = "";
+    choosing.value = false;
+    if (!isWhisper) return void sendReply(one, { text: said, channel, after: draftStart(), next: next.current });
     const mentions = mentionedIn(said, team);
     // A note needs no party, so writing one neither joins nor takes the conversation.
-    if (isWhisper && (inbox || isGuest || mentions.length > 0))
-      return void one.model.thread.post({ op: "note", text: said, mentions });
-    const after = draftStart();
-    const cc = isEmail && channel.cc ? { cc: replyCc(one.model, one.facts.value.data) } : {};
-    const quoted = quote.value && !isWhisper ? { reply_to: Number(quote.value) } : {};
-    const id = one.model.send(withChoices(said, content), {
-      audience: to,
-      ...quoted,
-      ...guard(after),
-      ...cc,
-      ...(content ? { content } : {}),
-    });
-    if (isWhisper) return;
-    if (file.value) one.model.files?.addFromResponse(...attached(file.value), guard(after));
-    if (next.current) one.afterSending(id, next.current, after);
-    one.draft("began").value = "";
-    quote.value = "";
-    file.value = "";
-    shown.value = "";
-    lines.value = "";
-    choosing.value = false;
+    if (said && (inbox || isGuest || mentions.length > 0)) one.model.thread.post({ op: "note", text: said, mentions });
+    else if (said) one.model.send(said, { audience: to });
+    void sendFiles(one, to);
+  };
+  const hold = (more: File[]) => {
+    held.value = listing([...files, ...more.map(keepFile)]);
+    document.getElementById("write")?.focus();
   };
   // A consultant can be made visible at any moment. The rest of a half-typed note must not go to the customer.
   useLayoutEffect(() => {
@@ -160,6 +152,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
               ? tChannel("email.hint")
               : t("write.hint")
         }
+        hasFiles={files.length > 0}
         onSend={send}
         onTyping={(on) => {
           if (!isWhisper) desk.socket.send({ op: "typing", session: one.session, on });
@@ -192,14 +185,21 @@ export function Write({ desk, one, name, channel }: WriteProps) {
           <>
             {!isWhisper && <Beside shown={shown} lines={lines} isOpen={choosing} />}
             {!isWhisper && <Attached file={file} />}
+            <Held files={files} onRemove={(gone) => (held.value = listing(files.filter((_, at) => at !== gone)))} />
+            <ErrorLine text={one.trouble.value} />
             {channel && !isWhisper && !obstacle && (
               <>
-                <FallbackPreview channel={channel} text={text.value} content={content} hasFile={file.value !== ""} />
+                <FallbackPreview
+                  channel={channel}
+                  text={text.value}
+                  content={content}
+                  hasFile={file.value !== "" || files.length > 0}
+                />
                 <ChannelStatus channel={channel} text={text.value} content={content} />
               </>
             )}
             <div class="row tools">
-              {!obstacle && !isGuest && <Attach model={one.model} audience={to} guard={() => guard(draftStart())} low />}
+              {!obstacle && !isGuest && <Attach model={one.model} onFiles={hold} low />}
               {!isWhisper && obstacle !== "optedOut" && (
                 <>
                   <Button
@@ -248,7 +248,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
       {channel && one.dialog.value === "template" && (
         <TemplateDialog
           templates={channel.templates}
-          onSend={(filled) => one.model.thread.post({ op: "send", ...filled, ...guard(dialogStart) })}
+          onSend={(filled) => one.model.thread.post({ op: "send", ...filled, ...guardOf(one, dialogStart) })}
           onClose={() => (one.dialog.value = null)}
         />
       )}

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { OfferDetails } from "../../api/index.ts";
 import { ask } from "../../staff/address.ts";
 import { me } from "../../staff/me.ts";
+import { sendReply } from "../sheet/reply.ts";
 import { Desk } from "./desk.ts";
 
 /** A WebSocket whose server is the test. */
@@ -158,7 +159,7 @@ test("a conversation that was only read is released with its draft kept, unless 
 
 test("canceling an unsent reply also cancels its completion", async () => {
   const one = new Desk({ token: "t", agent: "ben" }).open("canceled", "visit");
-  one.afterSending(one.model.send("Goodbye"), "conclude", one.lastShown);
+  void sendReply(one, { text: "Goodbye", channel: null, after: one.lastShown, next: "conclude" });
   for (const entry of one.model.thread.outbox) one.model.withdraw(entry);
   await vi.advanceTimersByTimeAsync(100);
   expect(one.model.thread.outbox).toEqual([]);

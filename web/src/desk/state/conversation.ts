@@ -21,7 +21,8 @@ const readWait = async (session: string): Promise<string | null> =>
 export type To = "all" | "staff";
 
 /** `began` is the last `seq` that was shown when the agent began the reply. */
-type Draft = To | "began" | "quote" | "choices" | "content" | "file" | "finish" | "result" | "transfer" | "invite" | "park";
+type Draft =
+  To | `files.${To}` | "began" | "quote" | "choices" | "content" | "file" | "finish" | "result" | "transfer" | "invite" | "park";
 type ParkOptions = Omit<Extract<Operation, { op: "park" }>, "op">;
 
 type CompleteOptions = Omit<Extract<Operation, { op: "conclude" }>, "op">;
@@ -65,6 +66,8 @@ export class Conversation {
   /** An earlier conversation of the same customer, which is shown in place of this one. */
   readonly past = signal<RecordHead | null>(null);
   readonly dialog = signal<"invite" | "park" | "template" | "routing" | "merge" | "note" | null>(null);
+  /** Why the draft was not sent. */
+  readonly trouble = signal("");
   readonly source: Signal<Source>;
   /** Further rows that the timeline renders, to reach a match of the search. */
   readonly pinned = signal(0);
@@ -109,6 +112,10 @@ export class Conversation {
     effect(() => {
       if (this.facts.value.phase === "done")
         for (const what of ["finish", "result", "park"] as const) this.draft(what).value = "";
+    });
+    // A colleague who is mentioned is asked for a note, unless they are writing to the customer.
+    computed(() => !!this.facts.value.inbox && this.facts.value.mention).subscribe((mention) => {
+      if (mention && !this.draft("all").peek()) this.to.value = "staff";
     });
     this.unread = computed(() => this.news().length);
   }
@@ -200,23 +207,27 @@ export class Conversation {
     this.model.flush();
   }
 
-  /** Snoozes or completes once the message and any files are stored. If one is rejected, the conversation stays open. */
-  afterSending(message: string, op: "park" | "conclude", after: number): void {
-    const queued = this.model.thread.outbox.find(({ frame }) => frame.id === message);
-    const end = effect(() => {
-      this.model.outbox.value;
-      const uploads = this.model.files?.uploads.value ?? [];
-      const entry = this.model.thread.outbox.find(({ frame }) => frame.id === message);
-      const isCanceled = !entry && !queued?.tried;
-      const hasFailed = isCanceled || entry?.state === "refused" || uploads.some(({ error }) => error);
-      if (!hasFailed && (entry || uploads.length > 0)) return;
-      queueMicrotask(() => {
-        end();
-        if (hasFailed || this.model.thread.outbox.some(({ frame, state }) => frame.op === op && state !== "refused")) return;
-        if (op === "park") this.park({ after });
-        else this.complete({ after, with_reply: true });
+  /** Resolves to true once the message, if any, and all files are stored, and to false if one is rejected. */
+  whenStored(message: string): Promise<boolean> {
+    const find = () => this.model.thread.outbox.find(({ frame }) => frame.id === message);
+    const queued = find();
+    return new Promise((resolve) => {
+      const end = effect(() => {
+        this.model.outbox.value;
+        const [entry, uploads] = [find(), this.model.files?.uploads.value ?? []];
+        const isCanceled = !entry && !!queued && !queued.tried;
+        const hasFailed = isCanceled || entry?.state === "refused" || uploads.some(({ error }) => error);
+        if (!hasFailed && (entry || uploads.length > 0)) return;
+        queueMicrotask(() => end());
+        resolve(!hasFailed);
       });
     });
+  }
+
+  finishAfterReply(op: "park" | "conclude", after: number): void {
+    if (this.model.thread.outbox.some(({ frame, state }) => frame.op === op && state !== "refused")) return;
+    if (op === "park") this.park({ after });
+    else this.complete({ after, with_reply: true });
   }
 
   get lastShown(): number {

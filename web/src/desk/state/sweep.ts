@@ -1,5 +1,6 @@
 /** Deletes a conversation's stored drafts and unsent messages a week after it was last open on this desk. */
 
+import { sweepFiles } from "../../staff/draftFiles.ts";
 import type { Store } from "../../transport/index.ts";
 
 /** One week, in milliseconds. */
@@ -22,5 +23,6 @@ export function sweep(store: Store, open: () => Iterable<string>): void {
     }
     const kept = new Set(store.keys("session.").map((key) => key.split(".")[1]));
     store.set("seen", Object.fromEntries(Object.entries(seen).filter(([session]) => kept.has(session))));
+    void sweepFiles();
   }, LATER);
 }

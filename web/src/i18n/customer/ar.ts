@@ -29,7 +29,7 @@ const ar: CustomerTexts = {
   "write.label": "رسالة",
   "write.hint": "اكتب رسالة",
   "write.send": "إرسال",
-  "file.send": "إرسال ملف",
+  "file.send": "إرفاق ملف",
   "file.pending": "ملفات في الطريق",
   "file.progress": "{file}: ما أُرسل منه",
   "file.sent": "{sent} من {all}",

@@ -29,7 +29,7 @@ const de: CustomerTexts = {
   "write.label": "Nachricht",
   "write.hint": "Nachricht schreiben",
   "write.send": "Senden",
-  "file.send": "Datei senden",
+  "file.send": "Datei anhängen",
   "file.pending": "Dateien, die unterwegs sind",
   "file.progress": "{file}: wie viel schon unterwegs ist",
   "file.sent": "{sent} von {all}",

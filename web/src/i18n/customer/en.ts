@@ -29,11 +29,11 @@ const en = {
   "write.hint": "Type a message",
   "write.send": "Send",
 
-  "file.send": "Send a file",
+  "file.send": "Attach a file",
   "file.pending": "Uploads in progress",
   "file.progress": "Upload progress of {file}",
   "file.sent": "{sent} of {all}",
-  "file.cancel": "Cancel upload of {file}",
+  "file.cancel": "Do not send {file}",
   "file.again": "Retry",
   "file.open": "Open {file}",
   "file.save": "Download",

@@ -29,7 +29,7 @@ const es: CustomerTexts = {
   "write.label": "Mensaje",
   "write.hint": "Escriba un mensaje",
   "write.send": "Enviar",
-  "file.send": "Enviar un archivo",
+  "file.send": "Adjuntar un archivo",
   "file.pending": "Archivos en camino",
   "file.progress": "{file}: cuánto se ha enviado",
   "file.sent": "{sent} de {all}",

@@ -29,7 +29,7 @@ const fr: CustomerTexts = {
   "write.label": "Message",
   "write.hint": "Écrire un message",
   "write.send": "Envoyer",
-  "file.send": "Envoyer un fichier",
+  "file.send": "Joindre un fichier",
   "file.pending": "Fichiers en cours d’envoi",
   "file.progress": "{file} : part déjà envoyée",
   "file.sent": "{sent} sur {all}",

@@ -29,7 +29,7 @@ const it: CustomerTexts = {
   "write.label": "Messaggio",
   "write.hint": "Scriva un messaggio",
   "write.send": "Invia",
-  "file.send": "Invia un file",
+  "file.send": "Allega un file",
   "file.pending": "File in arrivo",
   "file.progress": "{file}: quanto è stato inviato",
   "file.sent": "{sent} di {all}",

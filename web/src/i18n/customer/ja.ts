@@ -29,7 +29,7 @@ const ja: CustomerTexts = {
   "write.label": "メッセージ",
   "write.hint": "メッセージを入力",
   "write.send": "送信",
-  "file.send": "ファイルを送る",
+  "file.send": "ファイルを添付",
   "file.pending": "送信中のファイル",
   "file.progress": "{file}：送信の進み具合",
   "file.sent": "{all} のうち {sent}",

@@ -29,7 +29,7 @@ const nl: CustomerTexts = {
   "write.label": "Bericht",
   "write.hint": "Schrijf een bericht",
   "write.send": "Versturen",
-  "file.send": "Bestand sturen",
+  "file.send": "Bestand bijvoegen",
   "file.pending": "Bestanden die onderweg zijn",
   "file.progress": "{file}: hoeveel er al weg is",
   "file.sent": "{sent} van {all}",

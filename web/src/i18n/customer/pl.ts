@@ -29,7 +29,7 @@ const pl: CustomerTexts = {
   "write.label": "Wiadomość",
   "write.hint": "Napisz wiadomość",
   "write.send": "Wyślij",
-  "file.send": "Wyślij plik",
+  "file.send": "Załącz plik",
   "file.pending": "Pliki w drodze",
   "file.progress": "{file}: ile już wysłano",
   "file.sent": "{sent} z {all}",

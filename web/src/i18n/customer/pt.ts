@@ -29,7 +29,7 @@ const pt: CustomerTexts = {
   "write.label": "Mensagem",
   "write.hint": "Escreva uma mensagem",
   "write.send": "Enviar",
-  "file.send": "Enviar um ficheiro",
+  "file.send": "Anexar um ficheiro",
   "file.pending": "Ficheiros a caminho",
   "file.progress": "{file}: quanto já foi enviado",
   "file.sent": "{sent} de {all}",

@@ -29,7 +29,7 @@ const tr: CustomerTexts = {
   "write.label": "Mesaj",
   "write.hint": "Bir mesaj yazın",
   "write.send": "Gönder",
-  "file.send": "Dosya gönder",
+  "file.send": "Dosya ekle",
   "file.pending": "Yoldaki dosyalar",
   "file.progress": "{file}: ne kadarı gönderildi",
   "file.sent": "{sent} / {all}",

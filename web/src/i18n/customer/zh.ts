@@ -29,7 +29,7 @@ const zh: CustomerTexts = {
   "write.label": "消息",
   "write.hint": "输入消息",
   "write.send": "发送",
-  "file.send": "发送文件",
+  "file.send": "添加附件",
   "file.pending": "正在发送的文件",
   "file.progress": "{file}：已发送多少",
   "file.sent": "{sent} / {all}",
