@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use crate::html::{Source, Withheld};
 use crate::mime::{self, Part};
 use crate::quotes::{HtmlQuote, Structure};
 use crate::relay::Attached;
@@ -39,6 +40,7 @@ pub struct Body {
     pub(crate) own_lines: Range<usize>,
     /// Counted from the first of those lines.
     pub(crate) unmarked_head: Option<Range<usize>>,
+    pub(crate) html: Option<Result<Source, Withheld>>,
 }
 
 /// A file in an email.
@@ -69,6 +71,7 @@ struct Collector {
     /// Lines that say what is missing. Staff read them, and flows and bots do not.
     remarks: Vec<String>,
     html_quote: Option<HtmlQuote>,
+    html: Source,
     has_withheld: bool,
     attached: Vec<Attached>,
     /// Whether it quotes an account's link. That may be unrecognizable, in a screenshot or behind a link scanner's
@@ -112,6 +115,11 @@ impl Body {
         };
         let mut body = Self {
             forwards: collector.forwards(headers, &text),
+            html: collector.html.has_html.then(|| match collector.html {
+                _ if collector.concerns_account => Err(Withheld::Private),
+                _ if structure.has_appendix || !collector.remarks.is_empty() => Err(Withheld::Incomplete),
+                source => Ok(source),
+            }),
             text,
             files: collector.files,
             new_lines: None,
@@ -160,6 +168,7 @@ impl Collector {
         let known = self.text.split_off(start);
         let files = self.files.len();
         let source_bytes = self.source_bytes;
+        let markup = self.html.markup.len();
         match self.visit(form, wants_text) {
             // Its text is optional, but it may still have files.
             Err(_) if wants_text && !known.is_empty() => {
@@ -169,6 +178,9 @@ impl Collector {
                 self.visit(form, false)?;
             }
             result => result?,
+        }
+        if form.leaves().iter().all(|part| part.mime != "text/html") {
+            self.html.markup.truncate(markup);
         }
         let other = self.text.split_off(start);
         let [known, other] = [known, other].map(|text| self.without_credentials(text));
@@ -186,6 +198,11 @@ impl Collector {
 
     fn add_text(&mut self, part: &Part<'_>) -> Result<(), Unreadable> {
         let (text, quote) = self.read_text(part)?;
+        if part.mime == "text/html" {
+            self.html.add_html(&part.text(part.content.len())?);
+        } else {
+            self.html.add_plain(&text);
+        }
         if let Some(earlier) = &mut self.html_quote {
             earlier.below.push('\n');
             append(&mut earlier.below, &text);
@@ -253,6 +270,7 @@ impl Collector {
             name.iter().for_each(|name| self.remark(&format!("Empty file: {}", headers::line(name))));
             return Ok(());
         }
+        self.html.add_picture(part, &content);
         let range = part.offset..part.offset + part.content.len();
         let container = Container::of(part, &content);
         let unpacked = container.and_then(|container| self.unpack(container, part, &content));
@@ -363,6 +381,9 @@ impl Collector {
             self.add_inner_text(&inner.cleaned(&inner.text));
             append(&mut self.appendix, &inner.cleaned(&inner.appendix));
             self.attached.append(&mut inner.attached);
+            if !self.html.has_html && !inner.concerns_account {
+                self.html = inner.html;
+            }
             self.remarks
                 .extend(inner.remarks.into_iter().take(REMARKS_MAX.saturating_sub(self.remarks.len())));
         }

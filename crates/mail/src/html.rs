@@ -3,6 +3,7 @@
 
 mod history;
 mod marks;
+mod sanitize;
 
 use std::collections::BTreeSet;
 
@@ -10,6 +11,8 @@ pub use holdfast_knowledge::html::HtmlError;
 use htmd::node::Node;
 
 use self::history::Marker;
+pub(crate) use self::sanitize::Source;
+pub use self::sanitize::{SanitizedHtml, Withheld, inflate};
 use crate::body::TEXT_BYTES;
 use crate::quotes::HtmlQuote;
 

@@ -7,7 +7,7 @@
 //! | `mime`, `charset` | Splits an email into parts within the limits, and decodes them |
 //! | `headers`, `authentication` | Addresses, subject and threading; the DMARC result |
 //! | `classify` | Bounces, automatic replies, bulk mail and spam |
-//! | `body`, `parts`, `alternative`, `html` | The text and the files |
+//! | `body`, `parts`, `alternative`, `html` | The text, the sanitized HTML and the files |
 //! | `location` | Finds a file again, for its download |
 //! | `unpack` | Attached emails, `.msg`, `winmail.dat` and signed S/MIME |
 //! | `quotes` | Which lines are new, quoted, a signature or a server's banner |

@@ -1,0 +1,170 @@
+//! Reduces received HTML to what staff may see. It is kept or withheld as a whole, because markup can split
+//! any value that would have to be removed from it.
+
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::io::{Read as _, Write as _};
+
+use ammonia::{Builder, UrlRelative};
+use aws_lc_rs::digest::{SHA256, digest};
+use flate2::Compression;
+use flate2::read::DeflateDecoder;
+use flate2::write::DeflateEncoder;
+use holdfast_knowledge::html::parse;
+
+use super::{HIDDEN, read_email, to_text};
+use crate::mime::Part;
+use crate::{Body, alternative, credentials};
+
+/// The largest sanitized HTML, and the largest probe.
+const HTML_BYTES: usize = 256 << 10;
+const ATTRIBUTES: &str =
+    "style dir align valign bgcolor color face size border cellpadding cellspacing colspan rowspan width";
+const PROPERTIES: &str = "color background background-color font font-family font-size font-style font-weight \
+    line-height letter-spacing text-align text-decoration text-decoration-line text-indent text-transform \
+    vertical-align white-space direction list-style-type width max-width border border-top border-right \
+    border-bottom border-left border-color border-style border-width border-radius border-collapse \
+    border-spacing margin margin-top margin-right margin-bottom margin-left padding padding-top padding-right \
+    padding-bottom padding-left";
+/// No mask and no credential continues across it.
+const PROBE_SEPARATOR: &str = "\n;;\n";
+
+// The sanitizer would drop the colors of this element.
+pattern!(BODY = r"(?i-u)<body\b");
+pattern!(COLOR_FUNCTION = r"(rgb|hsl)a?\(");
+// Any other function may load something, and a size that depends on the frame's would make it grow forever.
+pattern!(UNSAFE_STYLE = r"[(\\]|[0-9]([dls]?v|cq)(h|w|i|b|min|max)");
+
+/// The text parts of an email as one document.
+#[derive(Default)]
+pub(crate) struct Source {
+    pub(crate) markup: String,
+    pub(crate) has_html: bool,
+    /// The SHA-256 of each picture in hex, by its `Content-ID`.
+    pictures: BTreeMap<String, String>,
+}
+
+/// The HTML of an email, without anything that runs, hides content or grants access.
+pub struct SanitizedHtml {
+    /// See [`inflate`].
+    pub deflated: Vec<u8>,
+    /// Every way to read it. The HTML must not be stored if a mask matches this.
+    pub probe: String,
+}
+
+/// Why only the text of an HTML email can be shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Withheld {
+    TooLarge,
+    /// It shows a credential, or the email concerns an account.
+    Private,
+    /// The text has content that the HTML lacks.
+    Incomplete,
+}
+
+impl Source {
+    pub(crate) fn add_html(&mut self, html: &str) {
+        self.has_html = true;
+        self.markup.push_str(&BODY.replace_all(html, "<div"));
+    }
+
+    pub(crate) fn add_plain(&mut self, text: &str) {
+        let escaped = text.trim().replace('&', "&amp;").replace('<', "&lt;");
+        self.markup.extend([r#"<p style="white-space:pre-wrap">"#, &escaped, "</p>"]);
+    }
+
+    pub(crate) fn add_picture(&mut self, part: &Part<'_>, content: &[u8]) {
+        let id = part.head.value("Content-ID");
+        if !id.is_empty() {
+            self.pictures.insert(id.trim_matches(['<', '>']).to_owned(), hex::encode(digest(&SHA256, content)));
+        }
+    }
+
+    /// The markup with only formatting, tables, links and pictures. An attached picture is `cid:` and its hash.
+    fn clean(&self) -> String {
+        let pictures = self.pictures.clone();
+        let own_attributes = [("a", "href"), ("img", "src alt height"), ("ol", "start type"), ("li", "value")];
+        Builder::default()
+            .add_tags("address big font section tfoot".split(' '))
+            .rm_tags("area details map summary".split(' '))
+            .clean_content_tags(HIDDEN.into_iter().chain(["audio", "object", "video"]).collect())
+            .generic_attributes(ATTRIBUTES.split(' ').collect())
+            .tag_attributes(HashMap::from(own_attributes.map(|(tag, names)| (tag, names.split(' ').collect()))))
+            // Outlook's style sheet removes the margins of these paragraphs, and so does the desk.
+            .add_allowed_classes("p", "MsoNormal MsoPlainText MsoListParagraph".split(' '))
+            .filter_style_properties(PROPERTIES.split(' ').collect())
+            .url_schemes(HashSet::from(["http", "https", "mailto", "tel", "cid"]))
+            .url_relative(UrlRelative::Deny)
+            .attribute_filter(move |_, name, value| attribute(name, value, &pictures))
+            .clean(&self.markup)
+            .to_string()
+    }
+}
+
+fn attribute<'a>(name: &str, value: &'a str, pictures: &BTreeMap<String, String>) -> Option<Cow<'a, str>> {
+    let cid = value.trim().split_once(':').filter(|(scheme, _)| scheme.eq_ignore_ascii_case("cid"));
+    match (name, cid) {
+        _ if credentials::occur_in(value) => None,
+        ("src", Some((_, id))) => pictures.get(&id.replace("%40", "@")).map(|hash| format!("cid:{hash}").into()),
+        ("href", Some(_)) => None,
+        ("style", _) => {
+            let style = value.to_ascii_lowercase();
+            let safe = style.split(';').filter(|it| !UNSAFE_STYLE.is_match(&COLOR_FUNCTION.replace_all(it, "")));
+            Some(safe.collect::<Vec<_>>().join(";").into())
+        }
+        _ => Some(value.into()),
+    }
+}
+
+impl Body {
+    /// `None` if the email has no HTML.
+    #[must_use]
+    pub fn html(&self) -> Option<Result<SanitizedHtml, Withheld>> {
+        let source = self.html.as_ref()?.as_ref().map_err(|why| *why);
+        Some(source.and_then(|source| sanitize(source, &self.own().collect::<Vec<_>>().join("\n"))))
+    }
+}
+
+fn sanitize(source: &Source, text: &str) -> Result<SanitizedHtml, Withheld> {
+    parse(&source.markup).map_err(|_| Withheld::TooLarge)?;
+    let html = Some(source.clean()).filter(|html| html.len() <= HTML_BYTES).ok_or(Withheld::TooLarge)?;
+    let probe = probe(&html).filter(|probe| probe.len() <= HTML_BYTES).ok_or(Withheld::TooLarge)?;
+    if credentials::occur_in(&probe) {
+        return Err(Withheld::Private);
+    }
+    let (shown, _) = read_email(&html).map_err(|_| Withheld::TooLarge)?;
+    let lacks_checkbox = text.contains("[x] ") && !shown.contains("[x] ");
+    if lacks_checkbox || alternative::adds_to(&format!("{shown} {} [embedded content]", credentials::REMOVED), text) {
+        return Err(Withheld::Incomplete);
+    }
+    let mut encoder = DeflateEncoder::new(Vec::new(), Compression::default());
+    let deflated = encoder.write_all(html.as_bytes()).and_then(|()| encoder.finish());
+    Ok(SanitizedHtml { deflated: deflated.map_err(|_| Withheld::TooLarge)?, probe })
+}
+
+/// Its text, its text nodes without separators, and its attribute values.
+fn probe(html: &str) -> Option<String> {
+    let tree = parse(html).ok()?;
+    let (mut joined, mut values) = (String::new(), BTreeSet::new());
+    let mut stack = vec![tree.root()];
+    while let Some(node) = stack.pop() {
+        joined.push_str(node.text().as_deref().unwrap_or_default());
+        for (name, value) in node.attrs().iter() {
+            // A hash could match by chance.
+            if name != "src" || !value.starts_with("cid:") {
+                values.insert(value.to_owned());
+            }
+        }
+        stack.extend(node.next_sibling().into_iter().chain(node.first_child()));
+    }
+    let readings: Vec<String> = [to_text(html).ok()?.text, joined].into_iter().chain(values).collect();
+    Some(readings.join(PROBE_SEPARATOR))
+}
+
+/// The HTML in [`SanitizedHtml::deflated`]; `None` if the bytes are invalid.
+#[must_use]
+pub fn inflate(deflated: &[u8]) -> Option<String> {
+    let mut html = String::new();
+    DeflateDecoder::new(deflated).take(HTML_BYTES as u64).read_to_string(&mut html).ok()?;
+    Some(html)
+}
