@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::html::{Source, Withheld};
+use crate::html::{SanitizedHtml, Source, Withheld};
 use crate::mime::{self, Part};
 use crate::quotes::{HtmlQuote, Structure};
 use crate::relay::Attached;
@@ -36,11 +36,13 @@ pub struct Body {
     pub files: Vec<Attachment>,
     /// The email that it forwards, inline or attached, and then those within that one.
     pub forwards: Vec<Forward>,
+    /// Set by [`Self::sanitize_html`].
+    pub html: Option<Result<SanitizedHtml, Withheld>>,
     /// The lines between a server's banner and our remarks.
     pub(crate) own_lines: Range<usize>,
     /// Counted from the first of those lines.
     pub(crate) unmarked_head: Option<Range<usize>>,
-    pub(crate) html: Option<Result<Source, Withheld>>,
+    pub(crate) html_source: Option<Result<Source, Withheld>>,
 }
 
 /// A file in an email.
@@ -115,11 +117,15 @@ impl Body {
         };
         let mut body = Self {
             forwards: collector.forwards(headers, &text),
-            html: collector.html.has_html.then(|| match collector.html {
-                _ if collector.concerns_account => Err(Withheld::Private),
-                _ if structure.has_appendix || !collector.remarks.is_empty() => Err(Withheld::Incomplete),
-                source => Ok(source),
-            }),
+            html: None,
+            html_source: match collector.html.has_html {
+                false => None,
+                true if collector.concerns_account => Some(Err(Withheld::Account)),
+                true if structure.has_appendix || !collector.remarks.is_empty() => {
+                    Some(Err(Withheld::Incomplete))
+                }
+                true => Some(Ok(collector.html)),
+            },
             text,
             files: collector.files,
             new_lines: None,

@@ -111,11 +111,14 @@ impl Run {
         let text = self.draft(line, conversation).await?.text;
         let files = if text.contains("{each_file}") {
             self.model.conversations[conversation?].files()
+        } else if text.contains("{each_html}") {
+            let events = self.model.conversations[conversation?].events.iter();
+            events.filter(|it| it["envelope"].is_object()).map(|it| it["seq"].to_string()).collect()
         } else {
             vec![String::new()]
         };
         let mut has_succeeded = false;
-        for text in files.iter().map(|seq| text.replace("{each_file}", seq)) {
+        for text in files.iter().map(|seq| text.replace("{each_file}", seq).replace("{each_html}", seq)) {
             let response = self.send(&text, &token).await;
             self.check_response(line, &text, &reader, &response).await;
             has_succeeded |= response.status < 300;

@@ -82,8 +82,8 @@ impl Run {
                     request.bearer(&self.tokens["observer"]).json(&json!({"action": "export"})).send().await;
                 run.good()["run"].as_str()?.to_owned()
             }
-            // It stays, because the reader repeats the request for each file.
-            "each_file" => "{each_file}".to_owned(),
+            // It stays, because the reader repeats the request for each file or email.
+            "each_file" | "each_html" => format!("{{{name}}}"),
             _ => return self.conversation_value(name, draft).await,
         })
     }

@@ -7,6 +7,7 @@ mod delivery;
 mod email;
 mod follow_ups;
 mod gateway;
+mod html;
 mod inbound;
 mod leave_message;
 mod moderation;

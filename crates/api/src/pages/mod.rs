@@ -2,6 +2,7 @@
 //! `web/dist`, and the binary embeds that directory. Pages fetch their data from the API. The only file that
 //! the server generates from a template is `chat.js`.
 
+mod email_frame;
 mod files;
 mod loader;
 
@@ -41,9 +42,12 @@ pub fn staff(frame_ancestors: &[String]) -> Router<Arc<ApiState>> {
     routes("staff", |address| {
         let can_be_framed = matches!(address, "/" | "/desk") && !frame_ancestors.is_empty();
         let origins = if can_be_framed { frame_ancestors.join(" ") } else { "'none'".to_owned() };
-        HeaderValue::try_from(format!("{STAFF_POLICY} {origins}"))
+        // The admin page shows no emails, and frames the widget instead.
+        let frames = if address == "/admin" { "" } else { "frame-src 'self'; " };
+        HeaderValue::try_from(format!("{frames}{STAFF_POLICY} {origins}"))
             .expect("the settings allow only ASCII origins")
     })
+    .merge(email_frame::routes(frame_ancestors))
 }
 
 fn routes(folder: &'static str, policy: impl Fn(&str) -> HeaderValue) -> Router<Arc<ApiState>> {

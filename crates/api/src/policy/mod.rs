@@ -19,6 +19,7 @@ mod conversation;
 mod corrections;
 mod current;
 mod cursors;
+mod email_html;
 mod follow_ups;
 mod forward;
 mod inbox;

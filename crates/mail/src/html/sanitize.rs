@@ -56,8 +56,9 @@ pub struct SanitizedHtml {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Withheld {
     TooLarge,
-    /// It shows a credential, or the email concerns an account.
-    Private,
+    Credential,
+    /// The email concerns an account, whose link may be unrecognizable.
+    Account,
     /// The text has content that the HTML lacks.
     Incomplete,
 }
@@ -76,20 +77,24 @@ impl Source {
     pub(crate) fn add_picture(&mut self, part: &Part<'_>, content: &[u8]) {
         let id = part.head.value("Content-ID");
         if !id.is_empty() {
-            self.pictures.insert(id.trim_matches(['<', '>']).to_owned(), hex::encode(digest(&SHA256, content)));
+            self.pictures
+                .insert(id.trim_matches(['<', '>']).to_owned(), hex::encode(digest(&SHA256, content)));
         }
     }
 
     /// The markup with only formatting, tables, links and pictures. An attached picture is `cid:` and its hash.
     fn clean(&self) -> String {
         let pictures = self.pictures.clone();
-        let own_attributes = [("a", "href"), ("img", "src alt height"), ("ol", "start type"), ("li", "value")];
+        let own_attributes =
+            [("a", "href"), ("img", "src alt height"), ("ol", "start type"), ("li", "value")];
         Builder::default()
             .add_tags("address big font section tfoot".split(' '))
             .rm_tags("area details map summary".split(' '))
             .clean_content_tags(HIDDEN.into_iter().chain(["audio", "object", "video"]).collect())
             .generic_attributes(ATTRIBUTES.split(' ').collect())
-            .tag_attributes(HashMap::from(own_attributes.map(|(tag, names)| (tag, names.split(' ').collect()))))
+            .tag_attributes(HashMap::from(
+                own_attributes.map(|(tag, names)| (tag, names.split(' ').collect())),
+            ))
             // Outlook's style sheet removes the margins of these paragraphs, and so does the desk.
             .add_allowed_classes("p", "MsoNormal MsoPlainText MsoListParagraph".split(' '))
             .filter_style_properties(PROPERTIES.split(' ').collect())
@@ -105,23 +110,29 @@ fn attribute<'a>(name: &str, value: &'a str, pictures: &BTreeMap<String, String>
     let cid = value.trim().split_once(':').filter(|(scheme, _)| scheme.eq_ignore_ascii_case("cid"));
     match (name, cid) {
         _ if credentials::occur_in(value) => None,
-        ("src", Some((_, id))) => pictures.get(&id.replace("%40", "@")).map(|hash| format!("cid:{hash}").into()),
-        ("href", Some(_)) => None,
-        ("style", _) => {
-            let style = value.to_ascii_lowercase();
-            let safe = style.split(';').filter(|it| !UNSAFE_STYLE.is_match(&COLOR_FUNCTION.replace_all(it, "")));
-            Some(safe.collect::<Vec<_>>().join(";").into())
+        ("src", Some((_, id))) => {
+            pictures.get(&id.replace("%40", "@")).map(|hash| format!("cid:{hash}").into())
         }
+        ("href", Some(_)) => None,
+        ("style", _) => Some(value.split(';').filter_map(declaration).collect::<String>().into()),
         _ => Some(value.into()),
     }
 }
 
+/// The sanitizer knows only lower-case properties.
+fn declaration(css: &str) -> Option<String> {
+    let (property, value) = css.split_once(':')?;
+    let is_safe = !UNSAFE_STYLE.is_match(&COLOR_FUNCTION.replace_all(&css.to_ascii_lowercase(), ""));
+    is_safe.then(|| format!("{}:{value};", property.to_ascii_lowercase()))
+}
+
 impl Body {
-    /// `None` if the email has no HTML.
-    #[must_use]
-    pub fn html(&self) -> Option<Result<SanitizedHtml, Withheld>> {
-        let source = self.html.as_ref()?.as_ref().map_err(|why| *why);
-        Some(source.and_then(|source| sanitize(source, &self.own().collect::<Vec<_>>().join("\n"))))
+    /// Sets [`Self::html`], if the email has any.
+    pub fn sanitize_html(&mut self) {
+        if let Some(source) = self.html_source.take() {
+            let text = self.own().collect::<Vec<_>>().join("\n");
+            self.html = Some(source.and_then(|source| sanitize(&source, &text)));
+        }
     }
 }
 
@@ -130,11 +141,13 @@ fn sanitize(source: &Source, text: &str) -> Result<SanitizedHtml, Withheld> {
     let html = Some(source.clean()).filter(|html| html.len() <= HTML_BYTES).ok_or(Withheld::TooLarge)?;
     let probe = probe(&html).filter(|probe| probe.len() <= HTML_BYTES).ok_or(Withheld::TooLarge)?;
     if credentials::occur_in(&probe) {
-        return Err(Withheld::Private);
+        return Err(Withheld::Credential);
     }
     let (shown, _) = read_email(&html).map_err(|_| Withheld::TooLarge)?;
     let lacks_checkbox = text.contains("[x] ") && !shown.contains("[x] ");
-    if lacks_checkbox || alternative::adds_to(&format!("{shown} {} [embedded content]", credentials::REMOVED), text) {
+    if lacks_checkbox
+        || alternative::adds_to(&format!("{shown} {} [embedded content]", credentials::REMOVED), text)
+    {
         return Err(Withheld::Incomplete);
     }
     let mut encoder = DeflateEncoder::new(Vec::new(), Compression::default());

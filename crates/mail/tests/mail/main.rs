@@ -3,6 +3,7 @@
 mod content;
 mod credentials;
 mod folding;
+mod formatted;
 mod omissions;
 mod replies;
 mod senders;

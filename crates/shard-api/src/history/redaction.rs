@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq, SessionId};
-use holdfast_conversation::session::event::MessageRedacted;
+use holdfast_conversation::session::event::{Event, HtmlOmitted, MessageRedacted};
 use holdfast_conversation::session::redaction::Redactions;
 use holdfast_store::store::codec;
 use holdfast_store::store::contacts::Hasher;
@@ -17,10 +17,8 @@ use crate::api::{RequestError, StaffRouter};
 #[must_use]
 pub fn recorded_body(redactions: &Redactions, seq: Seq, body: Bytes) -> Bytes {
     // An event was decoded when it was redacted, and every later release decodes it too.
-    let Some(mut event) = redactions.names(seq).then(|| codec::decode_event(seq, &body).ok()).flatten()
-    else {
-        return body;
-    };
+    let event = (!redactions.is_empty()).then(|| codec::decode_event(seq, &body).ok()).flatten();
+    let Some(mut event) = event.filter(|event| redactions.concern(event)) else { return body };
     redactions.apply(&mut event);
     let mut redacted = Vec::with_capacity(body.len());
     codec::encode_event(&event, &mut redacted);
@@ -47,6 +45,35 @@ pub async fn rewritten_part(
         }
     }
     Ok(None)
+}
+
+/// The writes of the other parts, in which the redaction of event `seq` removes HTML. They too are written
+/// even if an earlier attempt has removed it.
+///
+/// # Errors
+/// If the store does not respond or lacks a part.
+pub async fn parts_without_html(
+    rows: &dyn Rows,
+    (id, head): (&JournalId, &RecordHead),
+    (redactions, seq): (&Redactions, Seq),
+    stamp: i64,
+) -> Result<Vec<Mutation>, ReadError> {
+    let had_html = |event: Event| {
+        let envelope = event.what.envelope();
+        envelope.is_some_and(|it| it.html.is_some() || it.html_omitted == Some(HtmlOmitted::Redacted))
+    };
+    let mut writes = Vec::new();
+    for part in 1..=head.parts {
+        let events = record_part(rows, id, part).await?;
+        if events.iter().all(|(own, _)| *own != seq)
+            && events.iter().any(|(own, body)| codec::decode_event(*own, body).is_ok_and(had_html))
+        {
+            let events =
+                events.into_iter().map(|(own, body)| (own, recorded_body(redactions, own, body.into())));
+            writes.push(rewrite_part(id, part, &events.collect::<Vec<_>>(), stamp));
+        }
+    }
+    Ok(writes)
 }
 
 /// Deletes the rows that list a conversation under an attribute which is about to be redacted. An erasure could

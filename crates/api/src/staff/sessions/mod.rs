@@ -4,6 +4,7 @@ pub(super) mod channel;
 pub(super) mod compose;
 mod events;
 mod files;
+mod html;
 mod merge;
 pub(super) mod redact;
 mod routing;
@@ -40,6 +41,7 @@ pub(super) fn routes() -> Routes {
         .merge(channel::routes())
         .merge(events::routes())
         .merge(files::routes())
+        .merge(html::routes())
         .merge(merge::routes())
         .merge(redact::routes())
         .merge(routing::routes())

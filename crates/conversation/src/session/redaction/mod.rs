@@ -12,7 +12,7 @@ pub use self::inherited::Inheritable;
 use holdfast_base::types::Seq;
 
 use crate::session::Session;
-use crate::session::event::{CharRange, Event, EventKind, MessageRedacted};
+use crate::session::event::{CharRange, Event, EventKind, HtmlOmitted, MessageRedacted};
 
 /// Ranges in one redaction.
 pub const RANGES_MAX: usize = 16;
@@ -54,8 +54,10 @@ impl MessageRedacted {
     }
 
     /// Redacts the event if it is the one named. The number of characters stays, so the ranges of other
-    /// redactions remain valid, and repeating one changes nothing.
+    /// redactions remain valid, and repeating one changes nothing. Any event loses its HTML, because replies
+    /// quote each other.
     pub fn apply(&self, event: &mut Event) {
+        event.what.omit_html(HtmlOmitted::Redacted);
         if event.seq != self.seq {
             return;
         }
@@ -117,14 +119,26 @@ impl Redactions {
         self.0.iter().any(|redaction| redaction.seq == seq)
     }
 
-    /// Applies those that name the event.
+    /// Whether there are none.
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Whether [`Self::apply`] may change this event.
+    #[must_use]
+    pub fn concern(&self, event: &Event) -> bool {
+        !self.is_empty() && (self.names(event.seq) || event.what.html().is_some())
+    }
+
+    /// Applies those that concern the event.
     pub fn apply(&self, event: &mut Event) {
         self.0.iter().for_each(|redaction| redaction.apply(event));
     }
 
     /// The same for shared events. Only a redacted one is copied.
     pub fn apply_shared(&self, events: &mut [Arc<Event>]) {
-        for event in events.iter_mut().filter(|event| self.names(event.seq)) {
+        for event in events.iter_mut().filter(|event| self.concern(event)) {
             self.apply(Arc::make_mut(event));
         }
     }

@@ -8,8 +8,8 @@ use holdfast_base::limits;
 use holdfast_base::masking::{Keys, Masked, Masks};
 
 use super::{Text, TextField};
-use crate::session::event::Event;
-use crate::session::input::ActRequest;
+use crate::session::event::{ChannelEventKind, Event, HtmlOmitted};
+use crate::session::input::{Act, ActRequest};
 use crate::session::{Draft, email, waiting};
 
 /// What was masked in an event.
@@ -36,14 +36,25 @@ pub(crate) fn apply<'a>(request: &'a ActRequest, masks: &Masks) -> (Cow<'a, ActR
         return (Cow::Borrowed(request), MaskReport::default());
     }
     let mut masked = request.clone();
+    if let Act::ReceiveChannelEvent(event) = &mut masked.act
+        && let ChannelEventKind::Message(message) | ChannelEventKind::Echo { message, .. } = &mut event.kind
+        && let Some(envelope) = &mut message.envelope
+    {
+        envelope.check_html(&message.text, masks);
+    }
     let mut masker = Masker { masks, report: MaskReport::default() };
     masked.act.texts_mut(|field, text| masker.visit(field, text));
     (Cow::Owned(masked), masker.report)
 }
 
 impl Event {
-    /// Masks an event that did not come from an act, because it is imported.
+    /// Masks an event that did not come from an act, because it is imported. HTML has no probe then, and is
+    /// removed.
     pub fn mask(&mut self, masks: &Masks) {
+        if self.what.html().is_some() && !masks.is_empty() {
+            self.what.omit_html(HtmlOmitted::Sensitive);
+            self.masked = self.masked.saturating_add(1);
+        }
         let mut masker = Masker { masks, report: MaskReport::default() };
         self.what.texts_mut(|field, text| masker.visit(field, text));
         self.masked = self.masked.saturating_add(masker.report.places());

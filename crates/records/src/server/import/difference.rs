@@ -8,7 +8,7 @@ use std::mem::discriminant;
 
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::{CharRange, Event, EventKind, MessageRedacted};
+use holdfast_conversation::session::event::{CharRange, Event, EventKind, HtmlOmitted, MessageRedacted};
 use holdfast_conversation::session::redaction::{CONTENT, RANGES_MAX, TEXT};
 
 /// How two copies of one conversation differ.
@@ -25,7 +25,7 @@ pub(super) fn between(archived: &[Event], stored: &[Event]) -> Result<Difference
     let mut difference = Difference::default();
     let state = LazyCell::new(|| final_state(stored));
     for (archived, stored) in archived.iter().zip(stored) {
-        if archived == stored || is_same_creation(archived, stored) {
+        if archived == stored || is_same_creation(archived, stored) || is_same_email(archived, stored) {
             continue;
         }
         let outline = |event: &Event| (event.at, event.by.clone(), event.audience, discriminant(&event.what));
@@ -91,6 +91,16 @@ fn is_same_creation(archived: &Event, stored: &Event) -> bool {
         init.unit.clone_from(&imported.unit);
     }
     Event { what: EventKind::Created(init), ..archived.clone() } == *stored
+}
+
+/// The redaction of another event has removed the HTML from one of them.
+fn is_same_email(archived: &Event, stored: &Event) -> bool {
+    let without_html = |event: &Event| {
+        let mut event = event.clone();
+        event.what.omit_html(HtmlOmitted::Redacted);
+        event
+    };
+    without_html(archived) == without_html(stored)
 }
 
 /// Where only the archive has a `*`; `None` unless the texts are equal wherever neither has one.

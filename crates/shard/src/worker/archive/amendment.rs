@@ -13,7 +13,7 @@ use holdfast_conversation::session::{Presence, Refusal, Session};
 use holdfast_shard_api::api::messages::{Reply, ToSession};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 use holdfast_shard_api::config::former::Wanted;
-use holdfast_shard_api::history::redaction::rewritten_part;
+use holdfast_shard_api::history::redaction::{parts_without_html, rewritten_part};
 use holdfast_store::store::changes::{self, Change, ChangeState};
 use holdfast_store::store::codec;
 use holdfast_store::store::journal::record::{RecordHead, rewrite_part};
@@ -39,8 +39,8 @@ pub(in crate::worker) struct Amendment {
 pub(in crate::worker) enum Finding {
     New,
     Duplicate(Receipt),
-    /// The write of the part that a redaction changes.
-    RedactedPart(Mutation),
+    /// The writes of the parts that a redaction changes. The one with its event is last.
+    RedactedParts(Vec<Mutation>),
 }
 
 /// A completed phase of an amendment.
@@ -159,7 +159,7 @@ impl Worker {
             Finding::Duplicate(receipt) => {
                 Revision { parts: Vec::new(), state: ChangeState::Archived, receipt }
             }
-            Finding::RedactedPart(part) => self.has_space().map(|()| amendment.redact(part, stamp))?,
+            Finding::RedactedParts(parts) => self.has_space().map(|()| amendment.redact(parts, stamp))?,
             Finding::New => self
                 .decide_late(amendment)
                 .map(|(events, masked)| amendment.append(&events, masked, stamp))?,
@@ -223,7 +223,7 @@ impl Amendment {
             if redaction.field.is_some() && shared.centers.current().level < FIELD_LEVEL {
                 return Err(Refusal::LevelTooLow { required: FIELD_LEVEL }.into());
             }
-            return redacted_part(shared, session.id(), head, redaction, stamp).await;
+            return redacted_parts(shared, session.id(), head, redaction, stamp).await;
         } else if let Act::ReceiveChannelEvent(event) = &mut request.act {
             channel::search_record(shared, (session, head.parts), (&request.id, event)).await?
         } else {
@@ -237,12 +237,12 @@ impl Amendment {
     }
 
     /// Part 0 goes first, because a retry finds the copies in the state from the event's text.
-    fn redact(&mut self, part: Mutation, stamp: i64) -> Revision {
+    fn redact(&mut self, parts: Vec<Mutation>, stamp: i64) -> Revision {
         let Self { session, request, .. } = self;
         let is_in_state =
             matches!(&request.act, Act::Redact { redaction, .. } if session.redact_state(redaction));
         let first_part = is_in_state.then(|| self.first_part(stamp));
-        let parts = first_part.into_iter().chain([part]).collect();
+        let parts = first_part.into_iter().chain(parts).collect();
         Revision { parts, state: ChangeState::Redacted, receipt: self.receipt() }
     }
 
@@ -279,7 +279,7 @@ impl Amendment {
     }
 }
 
-async fn redacted_part(
+async fn redacted_parts(
     shared: &WorkerServices,
     session: SessionId,
     head: &RecordHead,
@@ -290,5 +290,8 @@ async fn redacted_part(
     let redactions = Redactions::from(redaction.clone());
     let part = rewritten_part(&*shared.rows, (&id, head), (&redactions, redaction.seq), stamp).await;
     let part = part.map_err(|_| RequestError::Unknown)?.ok_or(Refusal::NoMessage)?;
-    Ok(Finding::RedactedPart(part))
+    let others = parts_without_html(&*shared.rows, (&id, head), (&redactions, redaction.seq), stamp).await;
+    let mut parts = others.map_err(|_| RequestError::Unknown)?;
+    parts.push(part);
+    Ok(Finding::RedactedParts(parts))
 }

@@ -376,9 +376,11 @@ impl OpenJournal {
     /// Removes the text from memory, so that readers of recent events need not apply redactions.
     fn redact(&mut self, redaction: &MessageRedacted) {
         self.originals.forget(redaction.seq);
-        let recent = self.recent.iter_mut().find(|recent| recent.seq == redaction.seq);
-        if let Some(Recent { item: Item::Session(event), .. }) = recent {
-            redaction.apply(Arc::make_mut(event));
+        let redactions = Redactions::from(redaction.clone());
+        for recent in &mut self.recent {
+            if let Item::Session(event) = &mut recent.item {
+                redactions.apply_shared(std::slice::from_mut(event));
+            }
         }
     }
 

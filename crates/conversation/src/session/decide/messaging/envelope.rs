@@ -26,6 +26,8 @@ impl DecisionBuilder<'_> {
         };
         let Some(first) = self.drafts.iter().position(is_part) else { return };
         let parts = self.drafts[first..].iter().take_while(|draft| is_part(draft)).count() as u32;
-        self.drafts[first].what.set_envelope(Envelope { parts, probe: String::new(), ..envelope.clone() });
+        let mut envelope = Envelope { parts, probe: String::new(), ..envelope.clone() };
+        envelope.admit_html(!self.state.messaging.moderation.redactions.is_empty());
+        self.drafts[first].what.set_envelope(envelope);
     }
 }

@@ -5,6 +5,7 @@ mod channel;
 mod delivery;
 mod edits;
 mod envelope;
+mod html;
 mod inbound;
 mod sending;
 mod type_names;

@@ -7,6 +7,7 @@
 //! | `origin` | Decides who wrote an email |
 //! | `quoted` | Collects the texts that a reply may quote |
 //! | `receive` | Decides where an email belongs, and converts it |
+//! | `envelope` | The headers and the HTML of a received email |
 //! | `thread` | Topics, Cc addresses, and emails for another person's thread |
 //! | `review` | Lists what could not be read |
 //! | `stored` | Finds what a conversation still shows of such an email |
@@ -18,6 +19,7 @@
 mod check;
 mod connect;
 mod download;
+mod envelope;
 mod imap;
 mod origin;
 mod quoted;

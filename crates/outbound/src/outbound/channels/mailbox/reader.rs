@@ -10,12 +10,13 @@ use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::session::event::{Actor, CHANNEL_FILES, Redirect};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{Refusal, email};
-use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES};
+use holdfast_mail::{Body, EMAIL_BYTES, Email, HEADER_BYTES};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, DropReason, InboundEvent, InboundKind};
 use holdfast_store::metrics;
 use jiff::Timestamp;
 
+use super::envelope;
 use super::imap::{Connection, Listed, is_rejection};
 use super::receive::{Arrival, Intake, Review};
 use crate::outbound::channels::activity::report_disconnected;
@@ -187,7 +188,13 @@ impl<'a> Reader<'a> {
         } else {
             Email::read_packed
         };
-        let email = match self.channels.blocking(move || read(&raw, size)).await {
+        let wants_html = envelope::is_stored(&self.channels.router.center());
+        let parse = move || {
+            let mut email = read(&raw, size);
+            email.body.iter_mut().filter(|_| wants_html).for_each(Body::sanitize_html);
+            email
+        };
+        let email = match self.channels.blocking(parse).await {
             Some(email) => self.channels.compare_quote(self.name, self.mailbox, email).await,
             None => None,
         };

@@ -16,9 +16,9 @@ use holdfast_shard_api::api::messaging::inbound::{
 };
 
 use super::check::TEST_SUBJECT;
-use super::download;
 use super::imap::Listed;
 use super::origin::Origin;
+use super::{download, envelope};
 use crate::outbound::channels::is_test_phrase;
 use crate::outbound::email::{ascii_address, is_bad_address};
 
@@ -173,10 +173,13 @@ impl Arrival<'_> {
     pub(super) fn message(&self, email: &Email, origin: &Origin<'_>) -> Intake {
         let headers = &email.headers;
         let address = ascii_address(&origin.sender.address);
-        let content = match &email.body {
+        let mut content = match &email.body {
             Ok(body) => self.content(email, body, origin),
             Err(why) => InboundKind::Unsupported(why.to_string()),
         };
+        if let InboundKind::Message(message) = &mut content {
+            message.envelope = envelope::is_stored(self.center).then(|| envelope::of(email, origin).into());
+        }
         // A single recipient is the mailbox, perhaps under an alias.
         let recipients =
             headers.to.iter().filter(|_| headers.to.len() > 1 || headers.cc.iter().any(|it| self.is_own(it)));

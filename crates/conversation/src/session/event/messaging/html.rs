@@ -1,0 +1,52 @@
+//! The HTML of a received email. It is never edited: whatever would have to change it removes it.
+
+use holdfast_base::masking::Masks;
+
+use super::{Envelope, HtmlOmitted};
+use crate::session::event::EventKind;
+
+/// Bytes of the deflated HTML and the headers together. The longest text and its facts fit beside them in an
+/// event.
+const HTML_AND_HEADER_BYTES: usize = 48 << 10;
+
+impl Envelope {
+    fn omit_html(&mut self, why: HtmlOmitted) {
+        if self.html.take().is_some() {
+            self.html_omitted = Some(why);
+        }
+    }
+
+    /// Removes the HTML if a mask matches its probe, or the email's unmasked `text`, which may have a label
+    /// that the HTML lacks.
+    pub(crate) fn check_html(&mut self, text: &str, masks: &Masks) {
+        let probe = std::mem::take(&mut self.probe);
+        if self.html.is_some() && [text, &probe].iter().any(|it| !masks.hide(it).hits.is_empty()) {
+            self.omit_html(HtmlOmitted::Sensitive);
+        }
+    }
+
+    /// Removes HTML that the conversation cannot store.
+    pub(crate) fn admit_html(&mut self, has_redaction: bool) {
+        let headers: usize = self.fields_mut().iter().map(|(_, text)| text.len()).sum();
+        if has_redaction {
+            self.omit_html(HtmlOmitted::Redacted);
+        } else if self.html.as_ref().is_some_and(|html| html.len() + headers > HTML_AND_HEADER_BYTES) {
+            self.omit_html(HtmlOmitted::TooLarge);
+        }
+    }
+}
+
+impl EventKind {
+    /// The deflated HTML, if this is the first event of an email that has any.
+    #[must_use]
+    pub fn html(&self) -> Option<&[u8]> {
+        self.envelope()?.html.as_deref()
+    }
+
+    /// Removes an email's HTML, and records the reason.
+    pub fn omit_html(&mut self, why: HtmlOmitted) {
+        if let Some(envelope) = self.envelope_mut() {
+            envelope.omit_html(why);
+        }
+    }
+}
