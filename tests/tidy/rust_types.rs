@@ -35,6 +35,8 @@ const GROWN: &[(&str, &str)] = &[
     ("holdfast Convert", "the command line, which callers parse, has new subcommands"),
     ("tools Report", "the drill's report is in a private module"),
     ("tools Subject", "it is part of that report"),
+    ("store StoredFlags", "an address stores its spam mark; its `Default` still works"),
+    ("holdfast SampleOptions", "the command line has a new flag; its `Default` still works"),
     ("store Restore", "only the metrics registry builds it"),
 ];
 

@@ -3,10 +3,15 @@
 //!
 //! A paragraph of `morning.txt` is one conversation: `CHANNEL | NAME | EMAIL | SUBJECT`, and then lines of
 //! `MINUTES_AGO AUTHOR TEXT`. An agent's text may be a command.
+//!
+//! If the configuration has a mailbox named `email`, that channel's conversations are real ones, which it
+//! continues. Replies in the others are only recorded as sent.
 
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{AgentId, Audience, JournalId, MessageId, Seq, SessionId, Time};
+use holdfast_config::center::messaging::ChannelKind;
+use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, DeliveryOutcome, DeliveryRecorded,
     Park, SessionInit, TagChange, Target,
@@ -14,7 +19,9 @@ use holdfast_conversation::session::event::{
 use holdfast_conversation::session::input::{Act, ActRequest, Input};
 use holdfast_conversation::session::{DecisionContext, Presence, Session, email};
 use holdfast_shard_api::api::{Principal, StaffRouter};
+use holdfast_store::store::addresses::AddressBook;
 use holdfast_store::store::codec::encode_event;
+use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::journal::row::Stored;
 use holdfast_store::store::journal::{Epoch, claim};
 use holdfast_store::store::rows::{Batch, Mutation, ReadError};
@@ -55,8 +62,12 @@ fn generate(router: &dyn StaffRouter, script: &str) -> Result<(SessionId, Vec<Mu
     let service = center.services.get(SERVICE).ok_or_else(|| invalid("its service is missing"))?;
     let masks = center.masks_of(service);
     let end = runtime.now();
-    let id =
-        SessionId(uuid::Builder::from_random_bytes(runtime.random().to_be_bytes()).into_uuid().into_bytes());
+    let mut lines = script.lines();
+    let header: Vec<_> = lines.next().unwrap_or_default().split(" | ").collect();
+    let real = real_conversation(router, &header);
+    let id = real.unwrap_or_else(|| {
+        SessionId(uuid::Builder::from_random_bytes(runtime.random().to_be_bytes()).into_uuid().into_bytes())
+    });
     let mut thread = Thread {
         rules: DecisionContext {
             service,
@@ -75,8 +86,6 @@ fn generate(router: &dyn StaffRouter, script: &str) -> Result<(SessionId, Vec<Mu
         now: Time(0),
         rows: vec![claim::birth(&JournalId::Session(id), EPOCH)],
     };
-    let mut lines = script.lines();
-    let header: Vec<_> = lines.next().unwrap_or_default().split(" | ").collect();
     for line in lines {
         let [minutes, author, text] = line.splitn(3, ' ').collect::<Vec<_>>()[..] else {
             return Err(invalid(line));
@@ -84,7 +93,7 @@ fn generate(router: &dyn StaffRouter, script: &str) -> Result<(SessionId, Vec<Mu
         thread.advance(Time(end.0 - minutes.parse::<u64>().map_err(invalid)? * MINUTE))?;
         let text = text.replace("\\n", "\n");
         match author {
-            "customer" => thread.receive(&header, text)?,
+            "customer" => thread.receive(&header, text, real.is_some())?,
             agent => thread.act(Actor::Staff(AgentId(agent.to_owned())), agents_act(&text, thread.now))?,
         }
         while let Some(next) = thread.session.next_send() {
@@ -94,6 +103,14 @@ fn generate(router: &dyn StaffRouter, script: &str) -> Result<(SessionId, Vec<Mu
     }
     thread.advance(end)?;
     Ok((id, thread.rows))
+}
+
+/// The id under which a configured mailbox looks for the conversation of this header.
+fn real_conversation(router: &dyn StaffRouter, header: &[&str]) -> Option<SessionId> {
+    let &[channel, _, address, ..] = header else { return None };
+    router.center().channels.get(channel)?.mailbox()?;
+    let book = AddressBook::new(router.journals().rows(), Hasher::new(&router.secret()));
+    Some(book.first_conversation(channel, &ChannelAddress::new(ChannelKind::Email, address)?))
 }
 
 fn agents_act(text: &str, now: Time) -> Act {
@@ -127,9 +144,10 @@ struct Thread<'a> {
 }
 
 impl Thread<'_> {
-    fn receive(&mut self, header: &[&str], text: String) -> Result<(), SampleError> {
+    fn receive(&mut self, header: &[&str], text: String, is_real: bool) -> Result<(), SampleError> {
         let &[channel, name, address, ..] = header else { return Err(invalid("a header is incomplete")) };
-        let sender = format!("sample-{address}");
+        let sender = if is_real { address.to_owned() } else { format!("sample-{address}") };
+        let facts = if is_real { map([(email::KIND, email::PERSONAL)]) } else { BTreeMap::new() };
         let origin =
             ChannelOrigin { name: channel.to_owned(), address: sender.clone(), ..ChannelOrigin::default() };
         let birth = Box::new(SessionInit {
@@ -152,6 +170,7 @@ impl Thread<'_> {
                 address: sender,
                 provider_id: self.now.0.to_string(),
                 nick,
+                facts,
                 birth: is_new.then_some(birth),
                 ..ChannelEvent::new(channel, kind)
             }))

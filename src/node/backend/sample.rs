@@ -1,5 +1,7 @@
 //! Fills an empty store with generated history, before any background task reads it.
 
+use std::path::PathBuf;
+
 use anyhow::{Context as _, ensure};
 use holdfast_sample::{Plan, Progress};
 use holdfast_shard_api::api::StaffRouter;
@@ -14,11 +16,15 @@ pub(super) async fn center(
     router: &dyn StaffRouter,
     runtime: &dyn Runtime,
 ) -> anyhow::Result<Option<String>> {
+    let read = |file: &PathBuf| {
+        std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))
+    };
+    let tables = options.sample_tables.as_ref().map(read).transpose()?.unwrap_or_default();
     let has_history = options.sample_data || !options.sample_inbox;
     let text =
         if has_history { fill(options, router, runtime).await? } else { Some(demo::CENTER.to_owned()) };
     let inbox = if options.sample_inbox { holdfast_sample::INBOX_CENTER } else { "" };
-    Ok(text.map(|text| text + inbox))
+    Ok(text.map(|text| text + inbox + tables.as_str()))
 }
 
 /// Generates the history. Returns the matching configuration, or `None` if the store is not empty.

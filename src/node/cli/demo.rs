@@ -1,6 +1,8 @@
 //! The demo contact center, and the greeting that `serve --demo` prints. The demo's passwords are public, so
 //! the demo must not serve real customers.
 
+use std::path::PathBuf;
+
 use clap::Args;
 pub use holdfast_sample::DEMO_CENTER as CENTER;
 
@@ -20,6 +22,9 @@ pub struct SampleOptions {
     /// Like --demo, but also add a team inbox with a dozen conversations to a new store
     #[arg(long, conflicts_with = "center")]
     pub sample_inbox: bool,
+    /// A TOML file with further tables for the configuration of --sample-inbox, such as a mailbox
+    #[arg(long, value_name = "FILE", requires = "sample_inbox")]
+    pub sample_tables: Option<PathBuf>,
     /// The number of generated conversations
     #[arg(long, value_name = "COUNT", default_value_t = 2_000, requires = "sample_data")]
     pub sample_conversations: u64,
@@ -55,7 +60,7 @@ pub fn sample_greeting(addresses: &Addresses) -> String {
 pub fn greeting(addresses: &Addresses) -> String {
     format!(
         "
-Holdfast is ready. This is a demo: its passwords are public, and it sends no email.
+Holdfast is ready. This is a demo: its passwords are public, and no email leaves this machine.
 
   Chat as a customer   {public}/?service=support
   Chat with a flow     {public}/?service=webshop

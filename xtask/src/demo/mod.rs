@@ -7,7 +7,7 @@ mod cluster;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::step;
@@ -38,7 +38,8 @@ values = ["{{ nick }}"]
 
 /// Build Holdfast, start one node with demo agents, and print its URLs.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "A new store gets a sample inbox and two weeks of history.
+#[command(
+    after_help = "A new store gets a sample inbox, a mock mailbox (needs Python) and two weeks of history.
 Conversations are kept across runs; --fresh deletes them.
 Arguments after -- are passed to `holdfast serve`.
 
@@ -46,7 +47,8 @@ Examples:
   cargo xtask demo
   cargo xtask demo --cluster
   cargo xtask demo --channels
-  cargo xtask demo -- --public 0.0.0.0:7080")]
+  cargo xtask demo -- --public 0.0.0.0:7080"
+)]
 pub struct Args {
     /// Data directory [default: demo in the build directory]
     #[arg(long, value_name = "DIR")]
@@ -70,7 +72,7 @@ pub struct Args {
     /// Use this binary instead of building Holdfast
     #[arg(long, value_name = "FILE")]
     binary: Option<PathBuf>,
-    /// Port of the page that simulates a customer's phone; after changing the port, start with --fresh
+    /// Port of the page that simulates a customer's phone or email; after changing the port, start with --fresh
     #[arg(long, default_value_t = 7090, value_name = "PORT")]
     phone_port: u16,
     /// Delete the data of earlier runs first
@@ -121,11 +123,33 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         systems.context("the bot of the example flows needs python3")?;
         node.args(["--center", "config/flows.example.toml"]);
         println!("{FLOWS}");
+    } else if args.empty {
+        node.arg("--demo");
     } else {
-        node.args(if args.empty { &["--demo"][..] } else { &["--sample-data", "--sample-inbox"] });
+        node.args(["--sample-data", "--sample-inbox"]);
+        match start_mailbox(args, !data.exists()) {
+            Ok(tables) => {
+                node.arg("--sample-tables").arg(tables);
+                println!("\n  Read and write email as a customer   http://127.0.0.1:{}/", args.phone_port);
+            }
+            Err(error) => println!("\n  The demo has no mailbox: {error:#}"),
+        }
     }
     node.args(&args.serve).current_dir(step::root());
     Err(node.exec()).context("the node cannot be started")
+}
+
+/// Starts the mock mail server, which ends with this process. Returns the file with its channel's tables.
+fn start_mailbox(args: &Args, is_new: bool) -> anyhow::Result<PathBuf> {
+    let mut command = Command::new("python3");
+    command.arg(step::root().join("config/demo-mailbox/server.py")).arg(args.phone_port.to_string());
+    command.arg(format!("http://{}", listener(args, "--public", 7080))).args(is_new.then_some("--fill"));
+    let mut server = command.stdout(Stdio::piped()).spawn().context("it needs python3")?;
+    let tables = std::io::read_to_string(server.stdout.take().context("no output")?)?;
+    ensure!(!tables.is_empty(), "its server did not start; choose other ports with --phone-port");
+    let file = std::path::absolute(step::target().join("demo-mailbox.toml"))?;
+    std::fs::write(&file, tables).with_context(|| format!("cannot write {}", file.display()))?;
+    Ok(file)
 }
 
 /// Runs the node as a child process instead of calling `exec`, because the simulator stops when this process

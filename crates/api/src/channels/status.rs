@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::extract::Path;
+use axum::http::StatusCode;
 use futures_util::future::try_join_all;
 use holdfast_base::types::Time;
 use holdfast_config::center::Center;
@@ -19,7 +20,7 @@ use crate::policy::{Caller, Permission};
 use crate::resource::{Routes, SharedState, handlers};
 
 pub(crate) fn routes() -> Routes {
-    handlers![list_channels, list_review_emails]
+    handlers![list_channels, list_review_emails, release_email]
 }
 
 /// The channels that the caller may see.
@@ -38,6 +39,10 @@ struct ChannelStatus {
     /// The provider, such as `whatsapp`.
     kind: &'static str,
     service: String,
+    /// The address of an email channel.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    account: Option<String>,
     /// Whether it can write to an address that has never written.
     can_start: bool,
     /// The approved templates, with which a conversation can be started.
@@ -131,19 +136,24 @@ async fn list_channels(shared: SharedState, caller: Caller) -> Result<Json<Chann
 /// Emails that a person must check in the mailbox.
 #[derive(Serialize, ToSchema)]
 struct ReviewPage {
-    /// Those that the server does not return, and then up to 20 of the review folder, newest first.
+    /// Those that the server does not return, and then the newest 20 of the review and of the junk folder.
     emails: Vec<ReviewEmail>,
     /// Requests the next page.
     #[schema(required)]
     cursor: Option<String>,
 }
 
-/// An email that could not be read.
+/// An email that could not be read, or that counts as spam.
 #[derive(Serialize, ToSchema)]
 struct ReviewEmail {
     /// `too_large`, `too_complex`, `malformed`, `unreadable`, `no_sender`, `own_address`, `unknown_bounce`,
-    /// `rejected` or `unavailable`.
+    /// `rejected`, `unavailable`, `spam` (staff have marked its sender) or `junk` (the mail server has sorted
+    /// it out).
     reason: &'static str,
+    /// Set if the caller may release it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    id: Option<String>,
     /// Where it is in the mailbox.
     folder: String,
     #[schema(required)]
@@ -158,7 +168,7 @@ struct ReviewEmail {
 
 /// List the emails that a channel could not read
 ///
-/// The list comes from the mail server. To remove an entry, move or delete its email there.
+/// The list comes from the mail server, and includes its junk folder. To remove an entry, move or delete its email there.
 #[utoipa::path(get, path = "/v1/channels/{name}/review", tag = "channels", params(("cursor" = Option<String>, Query)),
     responses((status = 200, body = ReviewPage), (status = 404, description = "no_channel")))]
 async fn list_review_emails(
@@ -166,16 +176,31 @@ async fn list_review_emails(
     Path(name): Path<String>,
     params: Params,
 ) -> Result<Json<ReviewPage>, Problem> {
-    let before = params.number("cursor")?;
-    let (emails, next) = caller.unread_emails(&name, before).await?;
+    let cursor = params.number("cursor")?;
+    let (emails, next) = caller.unread_emails(&name, cursor).await?;
     let emails = emails.into_iter().map(|email| ReviewEmail {
         reason: email.reason,
+        id: email.id,
         folder: email.folder,
         received_at: email.arrived.map(Moment),
         from: email.from,
         subject: email.subject,
     });
-    Ok(Json(ReviewPage { emails: emails.collect(), cursor: next.map(|uid| uid.to_string()) }))
+    Ok(Json(ReviewPage { emails: emails.collect(), cursor: next.map(|cursor| cursor.to_string()) }))
+}
+
+/// Release an email that is not spam
+///
+/// Clears its sender's spam mark, and moves it to the inbox, where it is read as usual. For supervisors. A retry
+/// after a success gets `not_found`.
+#[utoipa::path(post, path = "/v1/channels/{name}/review/{id}/release", tag = "channels",
+    responses((status = 204), (status = 404, description = "no_channel, not_found")))]
+async fn release_email(
+    caller: Caller,
+    Path((name, id)): Path<(String, String)>,
+) -> Result<StatusCode, Problem> {
+    caller.release_email(&name, &id).await?;
+    Ok(StatusCode::NO_CONTENT)
 }
 
 fn with_bind(status: ChannelStatus, channels: &Channels, now: Time) -> ChannelStatus {
@@ -211,6 +236,7 @@ fn status(
         title: channel.title.as_deref().unwrap_or(name).to_owned(),
         kind: channel.kind().name(),
         service: channel.service.clone(),
+        account: channel.mailbox().map(|mailbox| mailbox.address().to_owned()),
         can_start: center.can_start(channel),
         templates: templates.collect(),
         status: health,

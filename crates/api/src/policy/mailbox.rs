@@ -1,4 +1,4 @@
-//! The emails that a channel could not read.
+//! The emails that a channel could not read, or that count as spam.
 
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::channels::Unread;
@@ -14,8 +14,8 @@ impl Caller {
     pub(crate) async fn unread_emails(
         &self,
         name: &str,
-        before: Option<u32>,
-    ) -> Result<(Vec<Unread>, Option<u32>), Problem> {
+        cursor: Option<u64>,
+    ) -> Result<(Vec<Unread>, Option<u64>), Problem> {
         let channels = self.shared.channels.get().ok_or(Code::NotFound)?;
         let center = self.shared.center();
         let channel = center.channels.get(name).ok_or(Code::NoChannel)?;
@@ -24,15 +24,40 @@ impl Caller {
             .map(|it| self.rights().covers(it, &service.unit, false));
         let mailbox = channel.mailbox().filter(|_| is_visible).ok_or(Code::NoChannel)?;
         let _permit = LISTINGS.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
-        let listed = channels.unread_emails(name, mailbox, before).await;
-        let (mut emails, next) =
-            listed.map_err(|error| Problem { detail: error.to_string().into(), ..Code::Unknown.into() })?;
+        let listed = channels.unread_emails(name, mailbox, cursor).await;
+        let (mut emails, next) = listed.map_err(server_failure)?;
         self.audit_list(format!("review:{name}"));
         let masks = center.masks_of(service);
         for value in emails.iter_mut().flat_map(|email| [&mut email.from, &mut email.subject]) {
             *value =
                 value.as_deref().filter(|_| shows_headers).map(|text| masks.hide(text).text.into_owned());
         }
+        emails.iter_mut().filter(|_| !shows_headers).for_each(|email| email.id = None);
         Ok((emails, next))
     }
+
+    /// Returns a listed email to the inbox. That is for those who see its sender.
+    pub(crate) async fn release_email(&self, name: &str, id: &str) -> Result<(), Problem> {
+        let channels = self.shared.channels.get().ok_or(Code::NotFound)?;
+        let center = self.shared.center();
+        let channel = center.channels.get(name).ok_or(Code::NoChannel)?;
+        let service = center.services.get(&channel.service).ok_or(Code::NoChannel)?;
+        let [is_visible, is_allowed] = [Permission::SeeChannels, Permission::ListRecords]
+            .map(|it| self.rights().covers(it, &service.unit, false));
+        let mailbox = channel.mailbox().filter(|_| is_visible).ok_or(Code::NoChannel)?;
+        let release = async {
+            if !is_allowed {
+                let detail = "Only supervisors may release an email.";
+                return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
+            }
+            let _permit = LISTINGS.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
+            let is_found = channels.release_email(name, mailbox, id).await.map_err(server_failure)?;
+            if is_found { Ok(()) } else { Err(Problem::from(Code::NotFound)) }
+        };
+        self.shared.audit_change(self.event("email_release").object(format!("review:{name}")), release).await
+    }
+}
+
+fn server_failure(error: impl std::fmt::Display) -> Problem {
+    Problem { detail: error.to_string().into(), ..Code::Unknown.into() }
 }

@@ -59,6 +59,14 @@ pub const CC: &str = "system.cc";
 pub const WRITTEN_TO: &str = "system.written_to";
 /// The userdata with the Cc addresses of an agent's next message.
 pub const REPLY_CC: &str = "staff.email_cc";
+/// The userdata with the person who wrote the latest email, unless that is the customer or staff.
+pub const ASKED_BY: &str = "system.asked_by";
+/// The fact of an email whose verified sender was in the Cc of the email that it answers.
+pub const WAS_COPIED: &str = "email.was_copied";
+/// The userdata that is set if a mail filter has marked the latest email as spam.
+pub const SPAM_SUSPECTED: &str = "system.spam_suspected";
+/// The fact of an email from another of our mailboxes, with the conversation that sent it. It is not stored.
+pub const SOURCE: &str = "email.source";
 /// The userdata with the latest conversation that forwards this one's messages.
 pub const FORWARDED_TO: &str = "system.forwarded_to";
 /// The userdata with the ended chat whose link started this one.

@@ -244,6 +244,7 @@ fn same_correction(correction: &Correction, event: &Event) -> bool {
         }
         Correction::Reopen { .. } => matches!(kind, EventKind::Created(_)),
         Correction::Link(link) => matches!(kind, EventKind::Linked(stored) if stored.kind == link.kind),
+        Correction::LinkCopy { .. } => matches!(kind, EventKind::Data { .. }),
         Correction::Merge(merge) => {
             matches!(kind, EventKind::Linked(link) if link.kind == LinkKind::MergedInto && link.session == merge.into)
         }

@@ -48,6 +48,7 @@ impl Act {
         matches!(self, Self::Redact { .. } | Self::ResolveFollowUp(_) | Self::Seen)
             || matches!(self, Self::Notice { notice: Notice::Read(_), .. })
             || matches!(self, Self::Correct(Correction::LateNote { .. } | Correction::LateTags(_)))
+            || matches!(self, Self::Correct(Correction::LinkCopy { .. }))
             || matches!(self, Self::ReceiveChannelEvent(event) if event.kind.may_follow_stop())
     }
 
@@ -70,6 +71,7 @@ impl Act {
             | Self::Correct(
                 Correction::Complete { .. } | Correction::LateNote { .. } | Correction::LateTags(_),
             )
+            | Self::Correct(Correction::LinkCopy { .. })
             | Self::Seen
             | Self::Answer { .. }
             | Self::Turn { .. }

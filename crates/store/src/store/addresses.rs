@@ -21,6 +21,8 @@ const PARENT: Bytes = Bytes::from_static(b"parent");
 const ID_PREFIX: &str = "channel ";
 /// The maximum number of compare-and-set attempts when other nodes change the flags concurrently.
 const SWAP_TRIES: usize = 8;
+/// 90 days, in milliseconds.
+const SPAM_MARK_LIFETIME: u64 = 90 * 86_400_000;
 
 /// Derives an event id from a provider's message id. The event either stores an inbound message or records
 /// that an outbound one was sent.
@@ -90,6 +92,26 @@ pub struct StoredFlags {
     /// The automatic emails of the last day, in all threads.
     #[store(5, level = 5)]
     pub automatic: Vec<AutomaticEmail>,
+    #[store(6, level = 6)]
+    pub spam: Option<SpamMark>,
+}
+
+/// The latest decision of staff on whether an email address sends spam.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub struct SpamMark {
+    #[store(1, level = 6)]
+    pub at: Time,
+    /// Set once staff have released an email of the address, or written to it.
+    #[store(2, level = 6)]
+    pub is_cleared: bool,
+}
+
+impl SpamMark {
+    /// Whether it diverts the address's email.
+    #[must_use]
+    pub fn is_active(self, now: Time) -> bool {
+        !self.is_cleared && now < self.at.plus(SPAM_MARK_LIFETIME)
+    }
 }
 
 /// An email that counts toward its recipient's limit.
@@ -287,6 +309,33 @@ impl AddressBook {
         Err(AddressError::Contended)
     }
 
+    /// The spam mark of an email thread's sender, whatever its service.
+    pub async fn spam_mark(&self, channel: &str, thread: &str) -> Result<Option<SpamMark>, AddressError> {
+        let Some(sender) = spam_senders(thread).next() else { return Ok(None) };
+        Ok(self.read_one(channel, sender).await?.flags.spam)
+    }
+
+    /// Marks the sender of an email thread, unless a later decision is stored. Clearing always succeeds, because
+    /// the mark may have the time of another node's clock.
+    pub async fn set_spam_mark(
+        &self,
+        channel: &str,
+        thread: &str,
+        mark: SpamMark,
+    ) -> Result<(), AddressError> {
+        let change = |flags: &mut StoredFlags| {
+            if mark.is_cleared {
+                flags.spam = flags.spam.map(|known| SpamMark { at: known.at.max(mark.at), ..mark });
+            } else if flags.spam.is_none_or(|known| known.at < mark.at) {
+                flags.spam = Some(mark);
+            }
+        };
+        for sender in spam_senders(thread) {
+            self.change_flags(&mut self.read_one(channel, sender).await?, change).await?;
+        }
+        Ok(())
+    }
+
     async fn read_one(&self, channel: &str, address: ChannelAddress) -> Result<AddressRows, AddressError> {
         let [partition, thread_partition] = [None, self.topic()]
             .map(|topic| Bytes::copy_from_slice(&self.hash("channel address", channel, &address, topic)));
@@ -314,6 +363,16 @@ impl AddressBook {
             [channel, address.key()].into_iter().chain(topic).map(str::as_bytes).collect();
         self.hasher.hash(purpose, &parts).to_be_bytes()
     }
+}
+
+/// The sender of an email thread, and for a verified one also the unverified form. A forger therefore cannot get
+/// a verified address marked. An address that strangers share is never marked.
+fn spam_senders(thread: &str) -> impl Iterator<Item = ChannelAddress> + use<> {
+    let (email, is_verified) = ChannelAddress::split_email(thread);
+    let own = ChannelAddress::new(ChannelKind::Email, &ChannelAddress::of_email(email, is_verified))
+        .filter(|_| ChannelAddress::shared_sender(thread).is_none());
+    let unverified = own.as_ref().filter(|_| is_verified).and_then(ChannelAddress::other_thread);
+    own.into_iter().chain(unverified)
 }
 
 fn encode(value: &impl Row<Store>) -> Bytes {

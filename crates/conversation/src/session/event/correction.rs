@@ -37,6 +37,9 @@ pub enum Correction {
     /// The second write of a merge.
     #[peer(6)]
     Merge(#[peer(9)] Merge),
+    /// Links the conversation in which another of our mailboxes receives this one's email, like a forward.
+    #[peer(20)]
+    LinkCopy { #[peer(20)] #[show] copy: SessionId },
 }
 
 /// A request to close a conversation that another one continues.

@@ -136,6 +136,7 @@ impl Act {
             | Self::EndConsult { consult: _ }
             | Self::Pull(_)
             | Self::Tags(_)
+            | Self::Correct(Correction::LinkCopy { copy: _ })
             | Self::Correct(Correction::LateTags(_) | Correction::Link(_) | Correction::Merge(_))
             | Self::RemoveFile { file: _ } => {}
         }

@@ -126,7 +126,7 @@ impl Sizes {
             | Act::Identified(_)
             | Act::EndConsult { .. }
             | Act::Pull(_)
-            | Act::Correct(Correction::Link(_) | Correction::Merge(_))
+            | Act::Correct(Correction::Link(_) | Correction::Merge(_) | Correction::LinkCopy { .. })
             | Act::RemoveFile { .. } => Ok(()),
         }
     }

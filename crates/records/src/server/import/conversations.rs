@@ -286,7 +286,7 @@ impl Import<'_> {
     }
 }
 
-/// The later consent and the longer block win.
+/// The later consent, the longer block and the later spam mark win.
 fn merge_flags(stored: &mut StoredFlags, imported: &StoredFlags) {
     if imported.consent_at > stored.consent_at {
         (stored.opted_out, stored.consent_at) = (imported.opted_out, imported.consent_at);
@@ -294,6 +294,9 @@ fn merge_flags(stored: &mut StoredFlags, imported: &StoredFlags) {
     let until = |flags: &StoredFlags| flags.block.as_ref().map(|block| block.until);
     if until(imported) > until(stored) {
         stored.block.clone_from(&imported.block);
+    }
+    if imported.spam.map(|mark| mark.at) > stored.spam.map(|mark| mark.at) {
+        stored.spam = imported.spam;
     }
 }
 

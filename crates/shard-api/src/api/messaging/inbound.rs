@@ -121,6 +121,15 @@ pub enum DropReason {
     Erased,
 }
 
+/// What follows for an email from its sender's spam mark.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SpamStatus {
+    NeverMarked,
+    /// The mark was cleared or has expired, or the email continues an open conversation.
+    Admitted,
+    Diverted,
+}
+
 /// The state of an address's thread.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ThreadState {
@@ -194,7 +203,18 @@ pub trait ChannelInbox {
         Box::pin(std::future::ready(Err(RequestError::Unknown)))
     }
 
-    /// Records that the conversation from [`Self::prepare_conversation`] was created.
+    /// Whether staff have marked the sender of this email as a spammer. Changes nothing.
+    fn spam_status(&self, _channel: &str, _email: &InboundEvent) -> Wait<Result<SpamStatus, RequestError>> {
+        Box::pin(std::future::ready(Ok(SpamStatus::NeverMarked)))
+    }
+
+    /// Clears the spam mark of an email thread's sender.
+    fn clear_spam_mark(&self, _channel: &str, _address: &str) -> Wait<Result<(), RequestError>> {
+        Box::pin(std::future::ready(Err(RequestError::Unknown)))
+    }
+
+    /// Records that the conversation from [`Self::prepare_conversation`] was created. That also clears the
+    /// spam mark of its address.
     fn record_conversation(&self, created: &NextConversation) -> Wait<Result<(), RequestError>>;
 }
 

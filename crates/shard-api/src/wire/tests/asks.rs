@@ -204,6 +204,7 @@ fn corrections() -> [(&'static str, Act); 4] {
         ),
         ("late-note", Correction::LateNote { text: "called".into() }),
         ("link", Correction::Link(Linked { session, kind: LinkKind::MergedFrom, waiting_since })),
+        ("link-copy", Correction::LinkCopy { copy: session }),
         ("merge-into", Correction::Merge(Merge { into: session, waiting_since, is_dry_run: true })),
     ]
     .map(|(name, correction)| (name, Act::Correct(correction)))

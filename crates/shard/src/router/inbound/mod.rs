@@ -7,16 +7,20 @@
 //! | `consent` | Opt-outs and their keywords |
 //! | `email` | Replies to resume emails, and automatic replies |
 //! | `linked` | Emails for a merged conversation, and answers to a forward |
+//! | `internal` | Emails from another of our mailboxes |
 //! | `parent` | Emails in the thread of another person than their sender |
+//! | `spam` | The spam marks of email senders |
 //! | `thread` | Walks a thread until a conversation takes the event |
 //! | `receive` | The steps for each kind of event, and the rows that follow |
 
 mod consent;
 mod convert;
 mod email;
+mod internal;
 mod linked;
 mod parent;
 mod receive;
+mod spam;
 mod thread;
 
 use std::future::Future;
@@ -28,7 +32,7 @@ use holdfast_conversation::session::Refusal;
 use holdfast_conversation::session::event::{MESSAGING_LEVEL, SendHistory};
 use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, AddressFlags, Block, ChannelInbox, DropReason, InboundEvent, InboundKind, NextConversation,
-    ThreadState,
+    SpamStatus, ThreadState,
 };
 use holdfast_shard_api::api::{RequestError, Wait};
 use holdfast_store::store::addresses::{AddressBook, AddressRows, Latest};
@@ -53,6 +57,8 @@ struct Inbox {
     unit: String,
     /// The merges through which the email has been passed on.
     merges: usize,
+    /// The conversation of another mailbox whose email starts the thread.
+    source: Option<SessionId>,
 }
 
 for_node_routers!(impl ChannelInbox for Router {
@@ -150,12 +156,23 @@ for_node_routers!(impl ChannelInbox for Router {
         })
     }
 
+    fn spam_status(&self, channel: &str, email: &InboundEvent) -> Wait<Result<SpamStatus, RequestError>> {
+        let (addresses, facts) = (email.addresses.clone(), email.facts.clone());
+        with_inbox(self, channel, |inbox| async move { inbox.spam_status(&addresses, &facts).await })
+    }
+
+    fn clear_spam_mark(&self, channel: &str, address: &str) -> Wait<Result<(), RequestError>> {
+        let address = address.to_owned();
+        with_inbox(self, channel, |inbox| async move { inbox.clear_spam_mark(&address).await })
+    }
+
     fn record_conversation(&self, created: &NextConversation) -> Wait<Result<(), RequestError>> {
         let origin = created.birth.channel.as_deref().cloned().unwrap_or_default();
         let thread = created.birth.reopened.as_ref().map_or(created.session, |reopened| reopened.thread);
         let latest = Latest { thread, session: created.session, position: origin.position };
         let (addresses, topic) = ([origin.address], origin.topic);
         with_inbox(self, &origin.name, |mut inbox| async move {
+            inbox.clear_spam_mark(&addresses[0]).await?;
             inbox.book.set_topic(topic);
             inbox.store_latest(&inbox.read(&addresses).await?, &addresses, latest).await
         })
@@ -195,6 +212,7 @@ impl Inbox {
             service,
             unit,
             merges: 0,
+            source: None,
         })
     }
 

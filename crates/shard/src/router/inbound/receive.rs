@@ -1,7 +1,7 @@
 //! The steps of receiving one event: the flags, the conversation, and then the rows that follow from it. A
 //! redelivery repeats whatever step failed.
 
-use holdfast_base::types::Time;
+use holdfast_base::types::{SessionId, Time};
 use holdfast_conversation::contact::{Change, ChangeRequest, ContactRequest, Policy};
 use holdfast_conversation::session::email;
 use holdfast_conversation::session::event::ChannelEventKind;
@@ -100,6 +100,9 @@ impl Inbox {
         customer: Customer,
         mut message: Submission,
     ) -> Result<Acknowledged, RequestError> {
+        if let Some(source) = message.event.facts.remove(email::SOURCE).and_then(|id| SessionId::parse(&id)) {
+            return Box::pin(self.receive_internal(customer, message, source)).await;
+        }
         let parents = self.parents(&mut message).await?;
         let answered = parents.first().filter(|_| !message.event.facts.contains_key(email::NO_CUSTOMER));
         let Some((forward, source)) = answered.and_then(|parent| Some((parent, parent.source?))) else {
@@ -117,6 +120,30 @@ impl Inbox {
             self.report_answer(source, session, &id).await?;
         }
         Ok(acknowledged)
+    }
+
+    /// Stores an email that the conversation `source` of another mailbox has sent. Privacy requests stay within
+    /// a unit, so the mailbox of another unit is not linked, like an outside recipient.
+    async fn receive_internal(
+        &self,
+        customer: Customer,
+        message: Submission,
+        source: SessionId,
+    ) -> Result<Acknowledged, RequestError> {
+        let Some(head) = self.summary_of(source).await?.map(|summary| summary.head) else {
+            return Ok(UNMATCHED);
+        };
+        let acknowledged = self.return_answer(&head, &message).await?;
+        if acknowledged != UNMATCHED {
+            return Ok(acknowledged);
+        }
+        let is_linked = head.unit == self.service_and_unit(&message.event.address).1;
+        let copy = self.start(&customer.rows).ok_or(RequestError::Unknown)?.at.thread;
+        if is_linked && !self.link_copy(&head, copy).await? {
+            return Ok(UNMATCHED);
+        }
+        let inbox = Self { source: is_linked.then_some(source), ..self.clone() };
+        inbox.store_message(customer, message, &[]).await
     }
 
     async fn store_message(

@@ -80,7 +80,7 @@ impl Inbox {
             position: cursor.at.position,
             history,
             topic: self.book.topic().map(str::to_owned),
-            forwarded_from: self.forwarded_from(reopened.as_ref()).await?,
+            forwarded_from: self.forwarded_from(reopened.as_ref()).await?.or(self.source),
         };
         Ok(Some(Box::new(SessionInit {
             service,

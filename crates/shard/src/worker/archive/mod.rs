@@ -84,6 +84,7 @@ impl Worker {
         let listing = Listing { rows: self.head_rows(journal), change };
         journal.session().into_iter().for_each(|session| self.send_last_releases(session));
         journal.session().into_iter().for_each(|session| self.resolve_earlier(session, Seq(0)));
+        journal.session().into_iter().for_each(|session| self.mark_spammer(session));
         self.start_archiver(journal.id.clone(), journal.chain.clone(), last, record, listing);
     }
 

@@ -191,6 +191,7 @@ impl Worker {
         if let Some(session) = journal.session() {
             self.resolve_earlier(session, upto);
             self.pass_on_wait(session, upto);
+            self.mark_spammer(session);
         }
         if !is_due && !has_changed(journal) {
             journal.projection.upto = published;

@@ -9,6 +9,7 @@ mod identify;
 mod outbound;
 mod returned_wait;
 pub(super) mod routing;
+mod spam;
 
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq, Time};

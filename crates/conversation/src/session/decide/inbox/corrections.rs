@@ -32,6 +32,7 @@ impl Session {
             Correction::Reopen { start, .. } => {
                 return Some(self.start_on_channel(request, start, rules, now));
             }
+            Correction::LinkCopy { copy } => builder.link_copy(&request.by, *copy),
             Correction::LateNote { text } => caller().and_then(|caller| builder.note(&caller, text, &[])),
             Correction::LateTags(change) => caller().and_then(|caller| builder.change_tags(&caller, change)),
         };
@@ -66,7 +67,10 @@ impl DecisionBuilder<'_> {
             Correction::Link(link) => self.link(caller, *link),
             Correction::Merge(merge) => self.merge(caller, merge, after),
             // Decided earlier.
-            Correction::LateNote { .. } | Correction::LateTags(_) | Correction::Reopen { .. } => Ok(()),
+            Correction::LateNote { .. }
+            | Correction::LateTags(_)
+            | Correction::Reopen { .. }
+            | Correction::LinkCopy { .. } => Ok(()),
         }
     }
 

@@ -165,6 +165,7 @@ impl DecisionBuilder<'_> {
                 );
             }
         }
+        self.suggest_writer(event);
         let meant_for = event.facts.get(email::MEANT_FOR).and_then(|id| SessionId::parse(id));
         if let Some(session) = meant_for.filter(|_| self.rules.has_level(CORRECTIONS_LEVEL)) {
             let link = Linked { session, kind: LinkKind::Redirected, waiting_since: Some(self.now) };
@@ -194,7 +195,9 @@ impl DecisionBuilder<'_> {
         if let Some((party, nick)) = self.state.channel_party().zip(nick) {
             self.push(Actor::Party(party), Audience::All, EventKind::Notice(Notice::Nick(nick)));
         }
-        self.keep(event.data.clone());
+        let mut data = event.data.clone();
+        data.get_mut(email::ASKED_BY).into_iter().for_each(String::clear);
+        self.keep(data);
     }
 
     /// An event that was overtaken by an opt-out or opt-in carries outdated flags, which are ignored.

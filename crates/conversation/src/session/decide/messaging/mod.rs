@@ -10,6 +10,7 @@ mod inbound;
 mod late_read;
 mod moderation;
 pub(super) mod notify;
+mod other_writers;
 mod sending;
 mod start;
 

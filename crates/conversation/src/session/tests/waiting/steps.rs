@@ -56,7 +56,7 @@ pub const fn step_of(act: &Act) -> Result<Step, &'static str> {
         | Act::Mention { .. }
         | Act::Disposition { .. }
         | Act::Tags(_)
-        | Act::Correct(Correction::LateNote { .. } | Correction::LateTags(_))
+        | Act::Correct(Correction::LateNote { .. } | Correction::LateTags(_) | Correction::LinkCopy { .. })
         | Act::Seen
         | Act::Consult(_)
         | Act::EndConsult { .. }

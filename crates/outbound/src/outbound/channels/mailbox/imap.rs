@@ -7,7 +7,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_imap::Session;
-use async_imap::imap_proto::{AttributeValue, Capability, MailboxDatum, Response, ResponseCode, Status};
+use async_imap::imap_proto::{
+    AttributeValue, Capability, MailboxDatum, NameAttribute, Response, ResponseCode, Status,
+};
 use holdfast_base::types::Time;
 use holdfast_channels::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Mailbox;
@@ -19,6 +21,10 @@ use crate::outbound::Shared;
 const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(30);
 /// Enough for the largest email at 3 Mbit/s.
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(120);
+
+/// The usual names of a junk folder, for servers that do not flag it.
+const JUNK_NAMES: [&str; 7] =
+    ["Junk", "Spam", "Junk Email", "Junk E-mail", "Junk-E-Mail", "Junk Mail", "Bulk Mail"];
 
 /// A connection that is signed in.
 pub(in crate::outbound::channels) struct Connection {
@@ -98,6 +104,14 @@ impl Connection {
             // Many mail programs show only subscribed folders.
             Ok(()) => unless_rejected(self.run(&format!("SUBSCRIBE {path}")).await),
         }
+    }
+
+    /// The folder into which the server sorts spam, unless the channel uses it for another purpose.
+    pub(super) async fn junk_folder(&mut self) -> Result<Option<String>, Reason> {
+        let mut found = unless_rejected(self.query("LIST \"\" \"*\"", junk).await)?;
+        let used = [&self.mailbox.folder, &self.mailbox.processed_folder, &self.mailbox.review_folder];
+        found.retain(|(_, name)| used.iter().all(|it| self.path(it) != self.path(name)));
+        Ok(found.into_iter().max().map(|(_, name)| name))
     }
 
     fn path(&self, folder: &str) -> String {
@@ -269,6 +283,18 @@ fn validity(response: &Response<'_>) -> Option<u32> {
 
 fn found(response: &Response<'_>) -> Option<Vec<u32>> {
     if let Response::MailboxData(MailboxDatum::Search(uids)) = response { Some(uids.clone()) } else { None }
+}
+
+/// Whether the folder is flagged as the junk folder and not only named so, and its name.
+fn junk(response: &Response<'_>) -> Option<(bool, String)> {
+    let Response::MailboxData(MailboxDatum::List(folder)) = response else { return None };
+    let name: &str = &folder.name;
+    let short = name.strip_prefix("INBOX.").or_else(|| name.strip_prefix("INBOX/")).unwrap_or(name);
+    let is_flagged = folder.name_attributes.contains(&NameAttribute::Junk);
+    let is_junk = is_flagged || JUNK_NAMES.iter().any(|it| it.eq_ignore_ascii_case(short));
+    let is_usable = !folder.name_attributes.contains(&NameAttribute::NoSelect)
+        && name.chars().all(|c| matches!(c, ' '..='~') && !"\"\\".contains(c));
+    (is_junk && is_usable).then(|| (is_flagged, name.to_owned()))
 }
 
 fn listed(response: &Response<'_>) -> Option<Listed> {

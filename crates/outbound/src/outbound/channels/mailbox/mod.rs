@@ -9,7 +9,9 @@
 //! | `receive` | Decides where an email belongs, and converts it |
 //! | `envelope` | The headers and the HTML of a received email |
 //! | `thread` | Topics, Cc addresses, and emails for another person's thread |
+//! | `others` | Emails of our other mailboxes, and of people whom we have copied |
 //! | `review` | Lists what could not be read |
+//! | `spam` | Lists the junk folder, and releases spam |
 //! | `stored` | Finds what a conversation still shows of such an email |
 //! | `refresh` | Stores a replaced refresh token |
 //! | `download` | Fetches an attachment |
@@ -22,12 +24,14 @@ mod download;
 mod envelope;
 mod imap;
 mod origin;
+mod others;
 mod quoted;
 mod reader;
 mod receive;
 mod refresh;
 mod review;
 mod send;
+mod spam;
 mod stored;
 mod thread;
 

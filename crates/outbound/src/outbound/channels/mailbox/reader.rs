@@ -12,7 +12,9 @@ use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{Refusal, email};
 use holdfast_mail::{Body, EMAIL_BYTES, Email, HEADER_BYTES};
 use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::api::messaging::inbound::{Acknowledged, DropReason, InboundEvent, InboundKind};
+use holdfast_shard_api::api::messaging::inbound::{
+    Acknowledged, DropReason, InboundEvent, InboundKind, SpamStatus,
+};
 use holdfast_store::metrics;
 use jiff::Timestamp;
 
@@ -218,9 +220,23 @@ impl<'a> Reader<'a> {
     }
 
     async fn store(&mut self, intake: Intake) -> Progress {
-        let Intake { event, fallback, note, relays, review, unmatched, test_phrase } = intake;
-        let Some(event) = event else { return self.finish(review) };
+        let Intake { event, fallback, note, relays, review, unmatched, test_phrase, copy_of } = intake;
+        let Some(mut event) = event else { return self.finish(review) };
         let sender = event.addresses.clone();
+        // Email from our own address is never spam.
+        if unmatched.is_none() {
+            match self.channels.router.spam_status(self.name, &event).await {
+                Ok(SpamStatus::NeverMarked | SpamStatus::Admitted) => {}
+                Ok(SpamStatus::Diverted) => return self.finish(Some(Review::Spam)),
+                Err(_) => {
+                    self.delayed.insert(sender);
+                    return Progress::Waiting { failed_fetches: 0 };
+                }
+            }
+        }
+        if let Some(token) = copy_of {
+            self.channels.note_copied(&mut event, token).await;
+        }
         let is_bounce = matches!(event.kind, InboundKind::Receipt(_));
         let Some((acknowledged, files)) = self.submit_email(event, fallback, note, &relays).await else {
             // A bounce has no sender, and needs no order.
@@ -300,6 +316,8 @@ impl<'a> Reader<'a> {
     fn finish(&self, review: Option<Review>) -> Progress {
         if let Some(reason) = review {
             metrics::messaging().count_email_review(self.name, reason.label());
+        }
+        if let Some(reason) = review.filter(|reason| !matches!(reason, Review::Spam)) {
             tracing::warn!(
                 outside = self.name,
                 error = reason.label(),

@@ -49,6 +49,8 @@ pub(super) struct Intake {
     /// Applies if no conversation takes the event.
     pub(super) unmatched: Option<Review>,
     pub(super) test_phrase: Option<String>,
+    /// Our email that a verified sender answers, although it was addressed to somebody else.
+    pub(super) copy_of: Option<ReplyToken>,
 }
 
 /// Why an email goes to the review folder.
@@ -61,6 +63,7 @@ pub(super) enum Review {
     OwnAddress,
     UnknownBounce,
     Rejected,
+    Spam,
 }
 
 impl Review {
@@ -73,6 +76,7 @@ impl Review {
             Self::OwnAddress => "own_address",
             Self::UnknownBounce => "unknown_bounce",
             Self::Rejected => "rejected",
+            Self::Spam => "spam",
         }
     }
 }
@@ -93,6 +97,9 @@ impl Arrival<'_> {
             email.ignore_wording();
         }
         let email = &*email;
+        if let Some(internal) = self.internal_email(email) {
+            return internal;
+        }
         let origin = self.origin(email, &key);
         if let Some(copy) = origin.as_ref().and_then(|origin| self.own_copy(email, origin)) {
             return copy;
@@ -198,6 +205,7 @@ impl Arrival<'_> {
             .filter(|it| !self.is_own(it) && !is_same(it, &address));
         let subject = origin.forward.map_or(&headers.subject, |forward| &forward.subject);
         let others = others.collect::<Vec<_>>().join(", ");
+        let spam = if headers.is_spam() { "true" } else { "" };
         let mut relays = origin.relays.clone();
         let thread = if origin.is_anonymous {
             relays.push(&origin.sender.address);
@@ -209,7 +217,11 @@ impl Arrival<'_> {
             addresses: vec![ChannelAddress::of_email(&thread, origin.is_verified)],
             nick: origin.sender.name.clone().or(Some(address)),
             facts: self.facts(email, origin),
-            data: present([(keys::SUBJECT, Some(subject.clone())), (keys::CC, Some(others))]),
+            data: present([
+                (keys::SUBJECT, Some(subject.clone())),
+                (keys::CC, Some(others)),
+                (keys::SPAM_SUSPECTED, Some(spam.to_owned())),
+            ]),
             ..self.event(email, content)
         };
         let event = self.threaded(event, email, origin);
@@ -230,6 +242,7 @@ impl Arrival<'_> {
             relays: relays.iter().map(|it| self.with_service(email, &ascii_address(it))).collect(),
             review,
             test_phrase: test_phrase.map(str::to_owned),
+            copy_of: self.copy_of(email, origin),
         }
     }
 

@@ -11,15 +11,17 @@ use holdfast_channels::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::session::email as keys;
 use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES, Kind, REMOVED_ID};
-use holdfast_shard_api::api::messaging::inbound::InboundKind;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::messaging::inbound::{InboundKind, SpamStatus};
 
 use super::imap::{Connection, timed_out};
 use super::reader::since;
 use super::receive::{Arrival, Intake, Review, is_same};
+use super::spam::REVIEW;
 use crate::outbound::channels::Channels;
 
 const PAGE: usize = 20;
-const TIMEOUT: Duration = Duration::from_secs(25);
+pub(super) const TIMEOUT: Duration = Duration::from_secs(25);
 /// The entry's reason if the mail server fails to return the email.
 const UNAVAILABLE: &str = "unavailable";
 
@@ -37,32 +39,40 @@ pub struct Unread {
     pub from: Option<String>,
     #[doc(hidden)]
     pub subject: Option<String>,
+    /// Set if it can be released.
+    #[doc(hidden)]
+    pub id: Option<String>,
 }
 
 impl Channels {
-    /// Returns one page of the emails to review, newest first. If there is another page, also returns the
-    /// IMAP UID to pass as `before`.
+    /// Returns one page of the review folder and of the junk folder, each newest first, and the cursor of the
+    /// next. A cursor has the lowest UID that was listed of each, or 0 at its end: the junk folder's in the
+    /// upper half.
     #[doc(hidden)]
     pub async fn unread_emails(
         &self,
         name: &str,
         mailbox: &Mailbox,
-        before: Option<u32>,
-    ) -> Result<(Vec<Unread>, Option<u32>), Reason> {
+        cursor: Option<u64>,
+    ) -> Result<(Vec<Unread>, Option<u64>), Reason> {
         let listing = async {
             let mut imap = Connection::open(self.shared()?, mailbox).await?;
             imap.create_folders(mailbox).await?;
             let mut emails =
-                if before.is_none() { unavailable_emails(&mut imap, mailbox).await? } else { Vec::new() };
-            imap.select(&mailbox.review_folder).await?;
-            let mut uids = imap.search("ALL").await?;
-            uids.retain(|uid| before.is_none_or(|before| *uid < before));
-            let page = uids.split_off(uids.len().saturating_sub(PAGE));
-            let next = page.first().copied().filter(|_| !uids.is_empty());
-            for uid in page.into_iter().rev() {
-                emails.push(self.describe_unread(&mut imap, name, mailbox, uid).await?);
+                if cursor.is_none() { unavailable_emails(&mut imap, mailbox).await? } else { Vec::new() };
+            let validity = imap.select(&mailbox.review_folder).await?;
+            let (uids, next) = page(imap.search("ALL").await?, cursor.map(|it| it as u32));
+            for uid in uids {
+                let unread = self.describe_unread(&mut imap, name, mailbox, uid).await?;
+                let id =
+                    (unread.reason == Review::Spam.label()).then(|| format!("{REVIEW}-{validity}-{uid}"));
+                emails.push(Unread { id, ..unread });
             }
-            Ok::<_, Reason>((emails, next))
+            let (junk, next_junk) =
+                self.junk_emails(&mut imap, mailbox, cursor.map(|it| (it >> 32) as u32)).await?;
+            emails.extend(junk);
+            let next = (u64::from(next_junk) << 32) | u64::from(next);
+            Ok::<_, Reason>((emails, (next > 0).then_some(next)))
         };
         self.timeout(TIMEOUT, listing).await.ok_or_else(timed_out)?
     }
@@ -92,6 +102,10 @@ impl Channels {
         let secret = self.router.secret();
         let arrival = Arrival { center: &center, channel, mailbox, secret, validity: 0, listed };
         let intake = arrival.intake(&mut email);
+        if self.was_diverted(channel, &intake).await? {
+            let unread = Unread { reason: Review::Spam.label(), ..unread };
+            return self.with_headers(unread, channel, email, Intake::default()).await;
+        }
         let reason = match intake.review.or(intake.unmatched) {
             Some(reason) => reason.label(),
             None if matches!(email.kind, Kind::Bounce { .. }) => Review::UnknownBounce.label(),
@@ -101,8 +115,18 @@ impl Channels {
         self.with_headers(Unread { reason, ..unread }, channel, email, intake).await
     }
 
+    /// Whether its sender is or was marked, and no conversation has the email.
+    async fn was_diverted(&self, channel: &str, intake: &Intake) -> Result<bool, Reason> {
+        let Some(event) = intake.event.as_ref().filter(|_| intake.unmatched.is_none()) else {
+            return Ok(false);
+        };
+        let status = self.router.spam_status(channel, event).await.map_err(store_failure)?;
+        Ok(status != SpamStatus::NeverMarked
+            && self.stored_userdata(channel, event).await.map_err(store_failure)?.is_none())
+    }
+
     /// Adds the sender and the subject, unless they may have been redacted or erased.
-    async fn with_headers(
+    pub(super) async fn with_headers(
         &self,
         unread: Unread,
         channel: &str,
@@ -120,9 +144,7 @@ impl Channels {
                 headers.is_reply() || !tokens.is_empty() || headers.message_id.as_deref() == Some(REMOVED_ID);
             return Ok(Unread { from, subject: (!is_copy).then_some(headers.subject), ..unread });
         };
-        let stored = self.stored_userdata(channel, event).await.map_err(|_| {
-            Reason::new(ErrorClass::Transient, "The conversation of an email cannot be read. Try again.")
-        })?;
+        let stored = self.stored_userdata(channel, event).await.map_err(store_failure)?;
         let Some(mut stored) = stored else { return Ok(unread) };
         // If the sender is not the customer, the conversation stores the sender's address in its CC list. An
         // address that is now missing from that list has been redacted.
@@ -135,6 +157,19 @@ impl Channels {
         let from = from.filter(|from| !is_redacted(from));
         Ok(Unread { from, subject: Some(stored.remove(keys::SUBJECT).unwrap_or_default()), ..unread })
     }
+}
+
+pub(super) fn store_failure(_: RequestError) -> Reason {
+    Reason::new(ErrorClass::Transient, "The conversation of an email cannot be read. Try again.")
+}
+
+/// The newest of these ascending UIDs below `before`, newest first, and the next page's `before` or else 0.
+pub(super) fn page(mut uids: Vec<u32>, before: Option<u32>) -> (Vec<u32>, u32) {
+    uids.retain(|uid| before.is_none_or(|before| *uid < before));
+    let mut newest = uids.split_off(uids.len().saturating_sub(PAGE));
+    let next = newest.first().copied().filter(|_| !uids.is_empty());
+    newest.reverse();
+    (newest, next.unwrap_or(0))
 }
 
 /// Lists the emails in the inbox that the mail server fails to return. The mailbox reader moves all other

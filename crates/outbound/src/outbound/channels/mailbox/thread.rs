@@ -4,6 +4,7 @@
 use holdfast_base::types::SessionId;
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::email as keys;
+use holdfast_conversation::session::event::CORRECTIONS_LEVEL;
 use holdfast_mail::{Dmarc, Email, Headers, Kind, REMOVED_ID, Thread, TokenKey, Topic};
 use holdfast_shard_api::api::messaging::inbound::{InboundEvent, InboundKind, InboundMessage};
 
@@ -54,6 +55,13 @@ impl Arrival<'_> {
             (keys::REPLY_CC, Some(cc.take(trusted).collect::<Vec<_>>().join(", "))),
             (keys::WRITTEN_TO, Some(ours.join(", "))),
         ]));
+        // The owner of an older release would store it for the customer too.
+        if self.center.level >= CORRECTIONS_LEVEL {
+            let address = &origin.sender.address;
+            let may_ask = origin.kind == keys::PERSONAL && !self.is_staff(address);
+            let writer = if may_ask { ascii_address(address) } else { String::new() };
+            event.data.insert(keys::ASKED_BY.to_owned(), writer);
+        }
         event
     }
 
@@ -90,10 +98,7 @@ impl Arrival<'_> {
         }
         let mut event =
             self.message(email, origin).event.filter(|event| event.facts.contains_key(keys::PARENT))?;
-        // Servers do not authenticate what their own users submit. Anything else may be a customer's forgery.
-        let is_authentic = headers.authentication.is_none() && self.mailbox.authenticates_senders()
-            || headers.is_from_own_organization(trusted_server(self.mailbox))
-            || dmarc(self.mailbox, headers) == Dmarc::Pass;
+        let is_authentic = self.is_authentic(headers);
         event.addresses = vec![ChannelAddress::of_email(&origin.sender.address, is_authentic)];
         event
             .facts
@@ -103,6 +108,14 @@ impl Arrival<'_> {
             recipients(headers).map(ascii_address).collect::<Vec<_>>().join(", "),
         );
         Some(Intake { event: Some(event), unmatched: Some(Review::OwnAddress), ..Intake::default() })
+    }
+
+    /// Whether an email from our own address is ours. Servers do not authenticate what their own users submit.
+    /// Anything else may be a customer's forgery.
+    pub(super) fn is_authentic(&self, headers: &Headers) -> bool {
+        headers.authentication.is_none() && self.mailbox.authenticates_senders()
+            || headers.is_from_own_organization(trusted_server(self.mailbox))
+            || dmarc(self.mailbox, headers) == Dmarc::Pass
     }
 
     /// The bounce of an email with Cc fails it only if it is about the customer. Other recipients are noted.

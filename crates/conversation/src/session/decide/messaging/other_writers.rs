@@ -1,0 +1,61 @@
+//! Who else takes part in an email conversation: a person who writes in the customer's thread, and another of
+//! our mailboxes.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use holdfast_base::types::{Audience, SessionId};
+
+use crate::contact::ChannelAddress;
+use crate::session::decide::DecisionBuilder;
+use crate::session::email::{
+    ASKED_BY, CC, CC_MAX, FORWARDED_TO, FORWARDS_MAX, REPLY_CC, WAS_COPIED, addresses,
+};
+use crate::session::event::{Actor, ChannelEvent, EventKind};
+use crate::session::{Phase, Refusal};
+
+const SUGGESTIONS_MAX: usize = 2 * CC_MAX;
+
+impl DecisionBuilder<'_> {
+    /// Suggests the sender and the recipients of another person's email for the reply. Only a verified sender
+    /// whom staff have copied before joins its Cc, because anyone can cite a `Message-ID`.
+    pub(super) fn suggest_writer(&mut self, event: &ChannelEvent) {
+        let customer = self.state.channel().map_or("", |it| ChannelAddress::split_email(&it.address).0);
+        let is_other = |address: &&String| !address.is_empty() && !address.eq_ignore_ascii_case(customer);
+        let Some(writer) = event.data.get(ASKED_BY).filter(is_other) else { return };
+        let known = |key: &str| self.state.data.get(key).map_or("", String::as_str);
+        let recipients = event.data.get(CC).map_or("", String::as_str);
+        let suggested = merged(&[writer.as_str(), recipients, known(CC)], customer, SUGGESTIONS_MAX);
+        let mut data = BTreeMap::from([(ASKED_BY.to_owned(), writer.clone()), (CC.to_owned(), suggested)]);
+        if event.facts.contains_key(WAS_COPIED) {
+            data.insert(REPLY_CC.to_owned(), merged(&[known(REPLY_CC), writer.as_str()], customer, CC_MAX));
+        }
+        self.keep(data);
+    }
+
+    /// Stores the link that erasure follows. The conversation may have ended before its email arrived.
+    pub(in crate::session::decide) fn link_copy(
+        &mut self,
+        by: &Actor,
+        copy: SessionId,
+    ) -> Result<(), Refusal> {
+        if self.state.phase == Phase::Unborn {
+            return Err(Refusal::NoSession);
+        }
+        if *by != Actor::System {
+            return Err(Refusal::NotAllowed);
+        }
+        if self.state.messaging.forwards.len() >= FORWARDS_MAX {
+            return Err(Refusal::TooLarge { field: "forward", limit: FORWARDS_MAX as u64 });
+        }
+        let set = BTreeMap::from([(FORWARDED_TO.to_owned(), copy.to_string())]);
+        self.system(Audience::Staff, EventKind::Data { set, removed: Vec::new() });
+        Ok(())
+    }
+}
+
+/// The first distinct addresses of these lists, without the customer's.
+fn merged(lists: &[&str], customer: &str, limit: usize) -> String {
+    let mut seen = BTreeSet::from([customer.to_lowercase()]);
+    let distinct = lists.iter().copied().flat_map(addresses).filter(|it| seen.insert(it.to_lowercase()));
+    distinct.take(limit).collect::<Vec<_>>().join(", ")
+}

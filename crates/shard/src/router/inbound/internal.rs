@@ -1,0 +1,58 @@
+//! An email from another of our mailboxes. It starts a thread that counts as a forward of the conversation
+//! that sent it, and the answer returns to that conversation.
+
+use holdfast_base::types::{MessageId, SessionId};
+use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::session::Head;
+use holdfast_conversation::session::event::{Actor, Correction};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::messaging::inbound::Acknowledged;
+use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::api::{Principal, RequestError};
+
+use super::Inbox;
+use super::email::UNMATCHED;
+use super::parent::note;
+use super::thread::Submission;
+
+impl Inbox {
+    /// Stores the email in the conversation of this channel from which `source` was started, if that takes it.
+    pub(super) async fn return_answer(
+        &self,
+        source: &Head,
+        message: &Submission,
+    ) -> Result<Acknowledged, RequestError> {
+        let Some(session) = source.forwarded_from() else { return Ok(UNMATCHED) };
+        let channel = self.summary_of(session).await?.and_then(|summary| summary.head.channel);
+        let Some(asker) = self.parent(session).await?.filter(|_| channel.as_ref() == Some(&self.channel))
+        else {
+            return Ok(UNMATCHED);
+        };
+        let acknowledged = if ChannelAddress::is_same_sender(&asker.address, &message.event.address) {
+            self.append_to(&asker, message.clone()).await?
+        } else {
+            self.amend_open(session, &note(message.clone())).await?
+        };
+        if let Acknowledged::Stored(Some(answered)) | Acknowledged::Duplicate(answered) = acknowledged
+            && let Some(origin) = asker.source
+        {
+            self.report_answer(origin, answered, &message.id).await?;
+        }
+        Ok(acknowledged)
+    }
+
+    /// Stores the link that erasure follows, which must precede the copy. False if the source rejects it.
+    pub(super) async fn link_copy(&self, source: &Head, copy: SessionId) -> Result<bool, RequestError> {
+        if source.email.as_ref().is_some_and(|links| links.forwards.contains(&copy.to_string())) {
+            return Ok(true);
+        }
+        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+        let (id, act) = (MessageId(format!("forward {copy}")), Act::Correct(Correction::LinkCopy { copy }));
+        let ask = ActRequest { by: Actor::System, id, after: None, act };
+        match (self.send)(Request::Change { who, session: source.id, ask }).await {
+            Ok(_) => Ok(true),
+            Err(RequestError::Refused(_) | RequestError::Quarantined) => Ok(false),
+            Err(error) => Err(error),
+        }
+    }
+}

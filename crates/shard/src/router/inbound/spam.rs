@@ -1,0 +1,48 @@
+//! Reads and clears the spam mark of an email sender. The owner of a conversation sets it.
+
+use std::collections::BTreeMap;
+
+use holdfast_config::center::messaging::ChannelKind;
+use holdfast_conversation::session::email;
+use holdfast_conversation::session::event::CORRECTIONS_LEVEL;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::messaging::inbound::SpamStatus;
+use holdfast_store::store::addresses::SpamMark;
+
+use super::Inbox;
+
+impl Inbox {
+    fn has_spam_marks(&self) -> bool {
+        self.kind == ChannelKind::Email && self.node.centers.current().level >= CORRECTIONS_LEVEL
+    }
+
+    /// A conversation that is still open gets its replies, whatever staff thought of another one.
+    pub(super) async fn spam_status(
+        mut self,
+        addresses: &[String],
+        facts: &BTreeMap<String, String>,
+    ) -> Result<SpamStatus, RequestError> {
+        let Some(address) = addresses.first().filter(|_| self.has_spam_marks()) else {
+            return Ok(SpamStatus::NeverMarked);
+        };
+        let Some(mark) = self.book.spam_mark(&self.channel, address).await? else {
+            return Ok(SpamStatus::NeverMarked);
+        };
+        if !mark.is_active(self.node.runtime.now()) || facts.contains_key(email::RESUMES) {
+            return Ok(SpamStatus::Admitted);
+        }
+        self.book.set_topic(facts.get(email::TOPIC).cloned());
+        let Some(mut cursor) = self.start(&self.read(addresses).await?) else {
+            return Ok(SpamStatus::Diverted);
+        };
+        Ok(if self.probe(&mut cursor, false).await? { SpamStatus::Admitted } else { SpamStatus::Diverted })
+    }
+
+    pub(super) async fn clear_spam_mark(&self, address: &str) -> Result<(), RequestError> {
+        if self.has_spam_marks() {
+            let mark = SpamMark { at: self.node.runtime.now(), is_cleared: true };
+            self.book.set_spam_mark(&self.channel, address, mark).await?;
+        }
+        Ok(())
+    }
+}

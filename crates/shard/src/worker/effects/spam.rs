@@ -1,0 +1,36 @@
+//! Marks the sender of an email conversation that was completed as spam.
+
+use std::time::Duration;
+
+use holdfast_base::limits;
+use holdfast_conversation::session::event::CORRECTIONS_LEVEL;
+use holdfast_conversation::session::{SPAM, Session};
+use holdfast_store::store::addresses::{AddressBook, SpamMark};
+
+use crate::worker::Worker;
+
+const ATTEMPTS: u32 = 5;
+
+impl Worker {
+    /// Runs when the close is published, and again at archiving in case that owner failed. The mark has the time
+    /// of the close, so a repetition does not undo a release.
+    pub(in crate::worker) fn mark_spammer(&self, session: &Session) {
+        let is_spam = session.data().get(SPAM).is_some_and(|value| value == "true");
+        if !is_spam || self.center.level < CORRECTIONS_LEVEL || !session.is_on_email() || session.is_forward()
+        {
+            return;
+        }
+        let (Some(origin), Some(at)) = (session.channel().cloned(), session.head().ended) else { return };
+        let services = self.shared.services.clone();
+        self.shared.runtime.spawn(Box::pin(async move {
+            let book = AddressBook::new(services.rows.clone(), services.hasher.clone());
+            let mark = SpamMark { at, is_cleared: false };
+            for attempt in 1..=ATTEMPTS {
+                if book.set_spam_mark(&origin.name, &origin.address, mark).await.is_ok() {
+                    return;
+                }
+                services.runtime.sleep(Duration::from_millis(limits::REPEAT_AFTER) * attempt).await;
+            }
+        }));
+    }
+}
