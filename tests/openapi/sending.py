@@ -67,14 +67,22 @@ smtp = "smtp://127.0.0.1:IMAP"
 password = "secret"
 since = "2020-01-01"
 """
+JUNK = (
+    b'* 1 FETCH (UID 1 INTERNALDATE "01-Jan-2021 00:00:00 +0000" RFC822.SIZE 23 BODY[]<0> {23}\r\n'
+    b"From: kim@example.org\r\n)\r\n"
+)
 
 
 class DamagedMailbox(socketserver.StreamRequestHandler):
-    """Each folder has one email, which cannot be fetched."""
+    """Each folder has one email, which can only be fetched from the junk folder."""
 
     def handle(self):
         self.wfile.write(b"* OK ready\r\n")
+        is_junk = False
         for line in self.rfile:
+            is_junk = b"Junk" in line if b"SELECT" in line else is_junk
+            self.wfile.write(b'* LIST (\\Junk) "." "Junk"\r\n' * (b"LIST" in line))
+            self.wfile.write(JUNK * (is_junk and b"FETCH" in line))
             self.wfile.write(b"* SEARCH 1\r\n" * (b"SEARCH" in line) + line.split()[0] + b" OK done\r\n")
 
 
@@ -98,7 +106,8 @@ def channel_status(documents):
         imap,
         node(documents, STATUS_CONFIGURATION.replace("IMAP", str(imap.server_address[1]))) as listeners,
     ):
-        assert listeners["staff"].request("GET /v1/channels/mail/review", KEY).json()["emails"]
+        junk = listeners["staff"].request("GET /v1/channels/mail/review", KEY).json()["emails"][-1]
+        listeners["staff"].request(f"POST /v1/channels/mail/review/{junk['id']}/release", KEY, 204)
         merge(listeners["staff"])
         imap.shutdown()
         channel, _ = listeners["staff"].request("GET /v1/channels", KEY).json()["channels"]

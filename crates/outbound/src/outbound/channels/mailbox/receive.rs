@@ -205,7 +205,6 @@ impl Arrival<'_> {
             .filter(|it| !self.is_own(it) && !is_same(it, &address));
         let subject = origin.forward.map_or(&headers.subject, |forward| &forward.subject);
         let others = others.collect::<Vec<_>>().join(", ");
-        let spam = if headers.is_spam() { "true" } else { "" };
         let mut relays = origin.relays.clone();
         let thread = if origin.is_anonymous {
             relays.push(&origin.sender.address);
@@ -217,11 +216,7 @@ impl Arrival<'_> {
             addresses: vec![ChannelAddress::of_email(&thread, origin.is_verified)],
             nick: origin.sender.name.clone().or(Some(address)),
             facts: self.facts(email, origin),
-            data: present([
-                (keys::SUBJECT, Some(subject.clone())),
-                (keys::CC, Some(others)),
-                (keys::SPAM_SUSPECTED, Some(spam.to_owned())),
-            ]),
+            data: present([(keys::SUBJECT, Some(subject.clone())), (keys::CC, Some(others))]),
             ..self.event(email, content)
         };
         let event = self.threaded(event, email, origin);

@@ -115,14 +115,13 @@ impl Channels {
         self.with_headers(Unread { reason, ..unread }, channel, email, intake).await
     }
 
-    /// Whether its sender is or was marked, and no conversation has the email.
+    /// Whether its sender is or was marked, and it has no other reason to be listed.
     async fn was_diverted(&self, channel: &str, intake: &Intake) -> Result<bool, Reason> {
-        let Some(event) = intake.event.as_ref().filter(|_| intake.unmatched.is_none()) else {
+        let Some(event) = intake.event.as_ref().filter(|_| intake.review.or(intake.unmatched).is_none())
+        else {
             return Ok(false);
         };
-        let status = self.router.spam_status(channel, event).await.map_err(store_failure)?;
-        Ok(status != SpamStatus::NeverMarked
-            && self.stored_userdata(channel, event).await.map_err(store_failure)?.is_none())
+        Ok(self.router.spam_status(channel, event).await.map_err(store_failure)? != SpamStatus::NeverMarked)
     }
 
     /// Adds the sender and the subject, unless they may have been redacted or erased.

@@ -29,6 +29,8 @@ impl Arrival<'_> {
             (keys::TOPIC, origin.token.and_then(|token| token.topic).map(Topic::encode)),
             (keys::CITES, cited.map(|token| SessionId(token.session).to_string())),
         ]));
+        let spam = if headers.is_spam() { "true" } else { "" };
+        event.data.insert(keys::SPAM_SUSPECTED.to_owned(), spam.to_owned());
         if !self.has_inbox(&event) {
             return event;
         }
