@@ -50,6 +50,8 @@ pub struct Headers {
     pub authentication: Option<AuthenticationResults>,
     /// Whether a header other than a postmaster's address marks it as a mail server's report.
     pub is_from_server: bool,
+    /// Whether it comes from a list that its readers can leave, but cannot post to.
+    pub is_newsletter: bool,
     pub(crate) has_reply_prefix: bool,
     pub(crate) wording: Wording,
     has_several_authors: bool,
@@ -91,6 +93,7 @@ impl Headers {
                 .filter_map(|value| Some(sender_in(value)?.address))
                 .collect(),
             is_from_server: classify::is_from_server(head),
+            is_newsletter: head.has("List-Unsubscribe") && !head.has("List-Post"),
             has_reply_prefix: REPLY_PREFIX.is_match(&subject),
             subject: without_reply_prefix(&subject),
             message_id: ids(&format!("<{}>", head.text("Message-ID"))).into_iter().next(),

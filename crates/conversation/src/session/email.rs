@@ -21,6 +21,10 @@ pub const PERSONAL: &str = "personal";
 pub const UNATTENDED: &str = "unattended";
 /// It becomes a note in an open conversation.
 pub const AUTOMATIC_REPLY: &str = "automatic_reply";
+/// The fact of a newsletter or a no-reply notice.
+pub const MACHINE: &str = "email.machine";
+/// The storage level of that fact.
+pub const MACHINE_LEVEL: u32 = 6;
 /// The fact with the email's `Message-ID`; empty if it has none.
 pub const MESSAGE_ID: &str = "email.id";
 /// The fact with the ids of its `References`, separated by spaces.

@@ -62,6 +62,9 @@ struct Turn {
     /// For a program's answer: the customer has confirmed it.
     #[store(6)]
     is_confirmed: bool,
+    /// For a request: it is machine mail, which a close dismisses.
+    #[store(7)]
+    is_machine: bool,
 }
 
 /// Which unconfirmed answers of programs count.
@@ -211,7 +214,16 @@ impl Waits {
         }
         self.has_request |= kind == TurnKind::Request;
         let needs_agent = matches!(kind, TurnKind::Handover | TurnKind::Promise);
-        self.turns.push_back(Turn { kind, seq, at, loss: None, needs_agent, is_confirmed: false });
+        self.turns.push_back(Turn { kind, seq, at, loss: None, needs_agent, is_confirmed: false, is_machine: false });
+    }
+
+    pub(super) fn mark_machine_mail(&mut self, seq: Seq) {
+        self.turns.iter_mut().filter(|turn| turn.seq == seq).for_each(|turn| turn.is_machine = true);
+    }
+
+    /// Whether machine mail has arrived, and nobody else has asked, answered or promised anything.
+    pub(super) fn has_only_machine_mail(&self) -> bool {
+        self.forgotten == Seq(0) && !self.turns.is_empty() && self.turns.iter().all(|turn| turn.is_machine)
     }
 
     /// Adds a request that has no message, and that only an agent can answer.
@@ -247,6 +259,7 @@ impl Waits {
         } else if let (Some(next), Some(first)) = (self.turns.remove(1), self.turns.front_mut()) {
             first.seq = Seq(0);
             first.needs_agent |= next.needs_agent;
+            first.is_machine &= next.is_machine;
         }
     }
 

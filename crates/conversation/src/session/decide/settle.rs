@@ -217,6 +217,7 @@ impl Session {
 impl DecisionBuilder<'_> {
     pub(super) fn settle(&mut self) {
         while self.drafts.len() < limits::DECISION_EVENTS {
+            self.file_machine_mail();
             let Some(next) = self.state.next_move(self.rules) else { return };
             match next {
                 Next::Close(why) => self.system(Audience::All, EventKind::Closed { why, verdict: None }),

@@ -8,7 +8,7 @@ use super::wording::Wording;
 use super::{Author, ClosedAs, FollowUp, FollowUpReason};
 use crate::session::event::{Actor, Event, EventKind, Notice, Verdict};
 use crate::session::waiting::{Loss, RETURNED_WAIT, Trust, TurnKind, returned_wait};
-use crate::session::{Phase, Session};
+use crate::session::{Phase, Session, email};
 
 impl Session {
     /// Whether the event is a person's message, file or URL to the customer.
@@ -90,6 +90,9 @@ impl Session {
             }
             EventKind::FollowUpResolved(_) => self.waits.dismiss(),
             _ => {}
+        }
+        if event.what.meta().is_some_and(|meta| meta.facts.contains_key(email::MACHINE)) {
+            self.waits.mark_machine_mail(event.seq);
         }
     }
 

@@ -3,7 +3,7 @@
 use holdfast_base::types::{Audience, Time};
 
 use crate::session::decide::DecisionBuilder;
-use crate::session::event::{Actor, EventKind, FOLLOW_UP_LEVEL, FollowUpResolved};
+use crate::session::event::{Actor, CloseWhy, EventKind, FOLLOW_UP_LEVEL, FollowUpResolved};
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
 
 impl Session {
@@ -35,6 +35,17 @@ impl Session {
 }
 
 impl DecisionBuilder<'_> {
+    /// Dismisses machine mail that staff have completed, or that a flow has closed without trying to reply. It
+    /// waits like any email until then, so that a misjudged customer is still seen.
+    pub(in crate::session::decide) fn file_machine_mail(&mut self) {
+        let Some(closed) = self.state.closed else { return };
+        let has_tried = self.state.messaging.email.as_ref().is_some_and(|email| email.has_skipped);
+        let is_deliberate = closed.why == CloseWhy::Asked || closed.why == CloseWhy::Flow && !has_tried;
+        if is_deliberate && self.state.waits.has_only_machine_mail() {
+            self.drop_follow_up(Actor::System, None);
+        }
+    }
+
     /// The event as it is stored: a close gets its verdict, unless it has one.
     pub(in crate::session::decide) fn with_verdict(&self, by: &Actor, mut what: EventKind) -> EventKind {
         if let EventKind::Closed { why, verdict } = &mut what

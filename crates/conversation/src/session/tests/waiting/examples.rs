@@ -6,7 +6,7 @@ use holdfast_base::types::AgentId;
 use super::setup::{REPLY_TARGET, Setup};
 use super::steps::Step::{
     self, Answer, AnswerWithFile, Ask, BotAnswers, BotHandsOver, BotMisses, Cancel, Complete, Deliver, Edit,
-    Fail, FailEarlier, FailLate, FollowUp, Promise, Serve, Snooze, Take, Thank, Transfer,
+    Fail, FailEarlier, FailLate, FollowUp, MachineMail, Promise, Serve, Snooze, Take, Thank, Transfer,
 };
 use super::world::World;
 use crate::session::event::Event;
@@ -123,5 +123,27 @@ fn a_checkpoint_without_the_fold_keeps_the_wait() {
         encode_session(&play.session, &mut checkpoint);
         let restored = decode_session(&checkpoint).unwrap();
         assert_eq!(restored.waiting_since(&play.service), expected, "{steps:?}");
+    }
+}
+
+#[test]
+fn completed_machine_mail_needs_no_follow_up_unless_anyone_else_has_written() {
+    let histories: [(&[Step], bool); 7] = [
+        (&[MachineMail, Complete], false),
+        (&[MachineMail, MachineMail, Step::CompleteLater, Deliver], false),
+        (&[MachineMail, Ask, Complete], true),
+        (&[Ask, MachineMail, Complete], true),
+        (&[Ask, Complete, MachineMail, Complete], true),
+        (&[MachineMail, Step::MergeIn, Complete], true),
+        (&[MachineMail, Answer, Fail, Complete], true),
+    ];
+    for (steps, is_listed) in histories {
+        let mut world = World::new(INBOX);
+        for step in steps {
+            world.play.pass(world.play.now.plus(60_000));
+            world.perform(*step, 2);
+        }
+        assert!(world.play.session.closed.is_some(), "{steps:?}");
+        assert_eq!(world.play.session.open_follow_up().is_some(), is_listed, "{steps:?}");
     }
 }

@@ -16,6 +16,7 @@ macro_rules! steps {
 steps! {
     // The customer.
     Ask: 8, Thank: 5, SendFile: 2, Edit: 2, Unsend: 2, Leave: 1, Disconnect: 2, Connect: 1,
+    MachineMail: 5,
     // Staff.
     Serve: 6, Decline: 1, Take: 2, Answer: 10, AnswerWithFile: 3, Promise: 4, Cancel: 6, Resend: 4, Transfer: 2,
     Snooze: 3, Complete: 3, Close: 1, Dismiss: 1, RemoveCustomer: 1, SignOut: 1, Housekeep: 3, FollowUp: 4,

@@ -93,6 +93,24 @@ impl Arrival<'_> {
         Some(Origin { sender, relays, forward, is_anonymous, is_verified, kind, token })
     }
 
+    /// Whether it is a newsletter or a no-reply notice, and has no sign of a customer behind it. A help desk or
+    /// a marketplace also marks its users' email as generated, so that header is not enough.
+    pub(super) fn is_machine_mail(&self, email: &Email, origin: &Origin<'_>) -> bool {
+        let headers = &email.headers;
+        let address = &origin.sender.address;
+        let names_nobody = |body: &Body| {
+            body.forwards.is_empty() && !body.has_form_fields() && body.form_senders().is_empty()
+        };
+        (headers.is_newsletter || is_no_reply(address))
+            && origin.kind == keys::UNATTENDED
+            && origin.relays.is_empty()
+            && email.tokens.is_empty()
+            && !headers.is_reply()
+            && !self.is_relay(headers, address)
+            && !self.is_internal(address)
+            && email.body.as_ref().is_ok_and(names_nobody)
+    }
+
     /// Whether its sender is a colleague or authenticated, so that words alone must not make it a robot's
     /// email. A responder's subject on an answer to our email is more than words: a person's reply keeps our
     /// subject.

@@ -282,8 +282,10 @@ impl Arrival<'_> {
         let own_forward = body.filter(|body| !body.forwards.is_empty()).map(|body| body.text.as_str());
         let forwarded = origin.forward.map(|forward| forward.text.as_str()).or(own_forward);
         let main_lines = forwarded.and_then(lines_below_headers).or_else(|| body?.main_lines.clone());
+        let is_machine = self.center.level >= keys::MACHINE_LEVEL && self.is_machine_mail(email, origin);
         present([
             (keys::KIND, Some(origin.kind.to_owned())),
+            (keys::MACHINE, is_machine.then(String::new)),
             (keys::MESSAGE_ID, Some(email.headers.message_id.clone().unwrap_or_default())),
             (keys::REFERENCES, Some(email.headers.references.join(" "))),
             (keys::NEW_LINES, body.and_then(|body| body.new_lines.as_ref()).map(keys::write_range)),

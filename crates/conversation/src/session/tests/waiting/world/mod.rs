@@ -9,6 +9,7 @@ use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq};
 use super::oracle::{Entry, Kind, Oracle};
 use super::setup::{Setup, new_play};
 use super::steps::{Step, step_of};
+use crate::session::email::MACHINE;
 use crate::session::event::*;
 use crate::session::input::{Act, ActRequest, BotAct, Input};
 use crate::session::tests::play::{Play, birth};
@@ -50,6 +51,8 @@ impl World {
         match step {
             Step::Ask => self.write(Some(QUESTION), Kind::Request),
             Step::Thank => self.write(Some("Thanks!"), Kind::Thanks),
+            Step::MachineMail if self.setup.channel != Some("mail") || self.setup.level < 6 => {}
+            Step::MachineMail => self.write(Some(QUESTION), Kind::PossibleRequest),
             Step::SendFile => self.send_file(pick),
             Step::Edit | Step::Unsend => self.amend(step, pick),
             Step::Leave | Step::Disconnect | Step::Connect => self.move_customer(step),
@@ -195,7 +198,7 @@ impl World {
         }
     }
 
-    /// The customer sends a text, or else a file.
+    /// The customer sends a text, or else a file. A possible request is machine mail.
     fn write(&mut self, text: Option<&str>, kind: Kind) {
         let birth = match self.play.session.phase() {
             Phase::Unborn => Some(Box::new(self.first_birth())),
@@ -211,7 +214,9 @@ impl World {
             let files = if text.is_none() { vec![MediaRef::default()] } else { Vec::new() };
             let message =
                 ChannelMessage { text: text.unwrap_or_default().into(), files, ..ChannelMessage::default() };
-            self.receive(ChannelEvent { birth, ..self.channel_event(ChannelEventKind::Message(message)) });
+            let machine = (kind == Kind::PossibleRequest).then(|| (MACHINE.to_owned(), String::new()));
+            let facts = machine.into_iter().collect();
+            self.receive(ChannelEvent { birth, facts, ..self.channel_event(ChannelEventKind::Message(message)) });
         } else if let Some(birth) = birth {
             self.act(by, Act::Create { birth, customer: Some("Ann".into()), text: text.map(str::to_owned) });
         } else if let Some(text) = text {
