@@ -29,6 +29,11 @@ const EXEMPT: &[(&str, &str)] = &[
     ("Turn", "part of Session 140"),
     ("TurnKind", "part of Session 140"),
     ("Loss", "part of Session 140"),
+    ("QuietTimes", "a staff preference, which is written only from level 6"),
+    ("PushDevice", "a staff preference, which is written only from level 6"),
+    ("NotificationSettings", "a staff preference, which is written only from level 6"),
+    ("StoredView", "a staff preference, which is written only from level 6"),
+    ("StoredViews", "a staff preference, which is written only from level 6"),
     ("OwnAbsence", "a row that is written only from level 6"),
     ("ClosedAs", "the numbers that a checkpoint stored as a `Verdict`"),
 ];

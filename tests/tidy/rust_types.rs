@@ -27,6 +27,8 @@ const GROWN: &[(&str, &str)] = &[
     ("outbound Code", "undo and merge have their own errors"),
     ("api Response", "only the reader builds it, and a macro has effects; its `Default` still works"),
     ("api Found", "only `find` builds it, and it carries a macro's effects"),
+    ("config AccountRules", "a section of the configuration, which only its reader builds, has a new key"),
+    ("outbound Recipient", "an agent's devices get digests too"),
     ("config Agent", "a section of the configuration has new keys; its `Default` still works"),
     ("conversation InboxWhy", "an event reports that a conversation is with the bot"),
     ("conversation Reopened", "the first event stores the inherited wait; `Reopened::new` builds it"),

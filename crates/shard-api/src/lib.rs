@@ -9,7 +9,7 @@
 //! | Their encoding between nodes | [`wire`] |
 //! | Reading any journal in the background | `api/background/` |
 //! | Configuration versions, secrets, standard responses and passwords | `config/` |
-//! | Revocations, invitations and the second factor | `config/accounts/` |
+//! | Revocations, invitations, the second factor and staff preferences | `config/accounts/` |
 //! | A page of a record list | `history/record_pages.rs`, `history/first_month.rs` |
 //! | Workbins, follow-up lists and threads | `workbins/`, `list_rows.rs` and `threads.rs` in `history/` |
 
@@ -23,6 +23,7 @@ pub mod wire;
 // The derive macros expand to `crate::codec`.
 use holdfast_base::codec;
 
+pub use config::accounts::preferences;
 pub use config::accounts::security as account_security;
 pub use config::documents::Documents;
 pub use config::off_thread;

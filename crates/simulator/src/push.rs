@@ -54,6 +54,8 @@ pub(crate) struct DeviceState {
     token: String,
     key: agreement::PrivateKey,
     public_key: Vec<u8>,
+    /// The public VAPID key with which it has subscribed.
+    server_key: Vec<u8>,
     registered: bool,
     pub notifications: Vec<Value>,
 }
@@ -99,7 +101,16 @@ impl Simulator {
         let token = crypto::hex(crypto::sha256(&public_key));
         let mut world = self.world();
         let notifications = Vec::new();
-        world.devices.push(DeviceState { service, token, key, public_key, registered: true, notifications });
+        let server_key = P256_KEY.public_key().as_ref().to_vec();
+        world.devices.push(DeviceState {
+            service,
+            token,
+            key,
+            public_key,
+            server_key,
+            registered: true,
+            notifications,
+        });
         Device { simulator: self.clone(), index: world.devices.len() - 1 }
     }
 }
@@ -118,6 +129,11 @@ impl Device {
             Push::Apns => json!({"kind": "apns", "token": token}),
             Push::Custom => json!({"kind": "custom", "token": token}),
         }
+    }
+
+    /// Accepts this public VAPID key, instead of the one in [`Simulator::push_toml`].
+    pub fn expect_key(&self, key: Vec<u8>) {
+        self.simulator.world().devices[self.index].server_key = key;
     }
 
     /// The payloads that arrived, decrypted.
@@ -170,7 +186,7 @@ fn payload(world: &World, device: &DeviceState, request: &Request) -> Result<Val
     require(fits, "the payload exceeds 4,096 bytes")?;
     match device.service {
         Push::Web => {
-            authorize(has_vapid(world, request).unwrap_or(false))?;
+            authorize(has_vapid(world, &device.server_key, request).unwrap_or(false))?;
             require(request.header("ttl").parse::<u32>().is_ok(), "the TTL header is required")?;
             require(request.header("content-encoding") == "aes128gcm", "the encoding must be aes128gcm")?;
             return decrypt(device, &request.body).ok_or(Failure::Invalid("cannot decrypt the JSON".into()));
@@ -181,7 +197,8 @@ fn payload(world: &World, device: &DeviceState, request: &Request) -> Result<Val
             require(data.is_none_or(|data| data.values().all(Value::is_string)), "data must be strings")?;
         }
         Push::Apns => {
-            let (header, claims) = p256_jwt(request.bearer()).ok_or(Failure::Unauthorized)?;
+            let (header, claims) =
+                p256_jwt(P256_KEY.public_key().as_ref(), request.bearer()).ok_or(Failure::Unauthorized)?;
             authorize(header["kid"] == APNS_KEY_ID && claims["iss"] == APNS_TEAM)?;
             authorize(crypto::is_recent(claims["iat"].as_i64(), 3_600))?;
             require(request.header("apns-topic") == APNS_TOPIC, "apns-topic must be the bundle ID")?;
@@ -193,18 +210,18 @@ fn payload(world: &World, device: &DeviceState, request: &Request) -> Result<Val
     Ok(request.params.clone())
 }
 
-fn p256_jwt(token: &str) -> Option<(Value, Value)> {
-    let key = UnparsedPublicKey::new(&signature::ECDSA_P256_SHA256_FIXED, P256_KEY.public_key());
+fn p256_jwt(key: &[u8], token: &str) -> Option<(Value, Value)> {
+    let key = UnparsedPublicKey::new(&signature::ECDSA_P256_SHA256_FIXED, key);
     crypto::verified_jwt(token, "ES256", |signed, signature| key.verify(signed, signature).is_ok())
 }
 
 /// RFC 8292.
-fn has_vapid(world: &World, request: &Request) -> Option<bool> {
+fn has_vapid(world: &World, key: &[u8], request: &Request) -> Option<bool> {
     let fields = request.header("authorization").strip_prefix("vapid ")?;
     let field = |name: &str| fields.split(',').find_map(|field| field.trim().strip_prefix(name));
-    let (_, claims) = p256_jwt(field("t=")?)?;
+    let (_, claims) = p256_jwt(key, field("t=")?)?;
     Some(
-        field("k=")? == crypto::base64url(P256_KEY.public_key())
+        field("k=")? == crypto::base64url(key)
             && claims["aud"] == world.url
             && claims["sub"].is_string()
             && (1..=86_400).contains(&(claims["exp"].as_i64()? - now() / 1_000)),

@@ -19,6 +19,7 @@ mod sending;
 mod setup;
 mod sharing;
 mod smpp;
+mod staff_push;
 pub mod support;
 mod team_inbox;
 mod unread;

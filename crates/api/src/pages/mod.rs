@@ -29,7 +29,8 @@ const PUBLIC_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 's
                              img-src 'self' data: https:; form-action 'self'; base-uri 'none'; frame-ancestors *";
 /// The policy for staff pages. [`staff`] appends the origins that may embed the page in a frame.
 const STAFF_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
-                            img-src 'self' data:; media-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors";
+                            img-src 'self' data:; media-src 'self'; manifest-src 'self'; form-action 'self'; \
+                            base-uri 'none'; frame-ancestors";
 
 /// The pages of the public listener.
 pub fn public() -> Router<Arc<ApiState>> {

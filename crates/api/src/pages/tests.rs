@@ -32,7 +32,7 @@ async fn every_file_that_a_page_references_is_embedded() {
             assert!(served.iter().any(|(at, _)| at == address), "{listener}{address}");
         }
         for (address, file) in &served {
-            let text = String::from_utf8(body(file.answer(&HeaderMap::new())).await).unwrap();
+            let text = String::from_utf8_lossy(&body(file.answer(&HeaderMap::new())).await).into_owned();
             for name in references(address, &text) {
                 assert!(
                     served.iter().any(|(at, _)| *at == name),

@@ -28,6 +28,7 @@ mod initiator;
 mod lists;
 mod mailbox;
 mod orphans;
+mod preferences;
 pub(crate) mod presence;
 mod records;
 mod reply_address;

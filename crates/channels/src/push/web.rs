@@ -1,12 +1,13 @@
 //! Web Push (RFC 8030), with an encrypted payload (RFC 8291) and a VAPID token (RFC 8292).
 
+use aws_lc_rs::hmac;
 use aws_lc_rs::signature::{ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, KeyPair as _};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use jsonwebtoken::{Algorithm, EncodingKey, Header};
 use serde_json::json;
 use url::{Host, Url};
-use web_push_native::p256::PublicKey;
+use web_push_native::p256::{PublicKey, SecretKey};
 
 use super::{Credential, Invalid, Notification, Outcome, Request, TTL_SECONDS};
 
@@ -35,6 +36,21 @@ impl VapidKey {
         let pair = EcdsaKeyPair::from_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, private.as_bytes())
             .map_err(|_| INVALID_KEY)?;
         Ok(Self { private, public: URL_SAFE_NO_PAD.encode(pair.public_key()) })
+    }
+
+    /// Derives a key from a secret, so that all nodes have the same one without any setup.
+    ///
+    /// # Errors
+    /// The derived number is outside the curve's range, as for one secret in four billion.
+    pub fn derive(secret: &[u8]) -> Result<Self, Invalid> {
+        let seed = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, secret), b"holdfast vapid key");
+        let public =
+            SecretKey::from_slice(seed.as_ref()).map_err(|_| INVALID_KEY)?.public_key().to_sec1_bytes();
+        let algorithm = &ECDSA_P256_SHA256_FIXED_SIGNING;
+        let pair = EcdsaKeyPair::from_private_key_and_public_key(algorithm, seed.as_ref(), &public)
+            .map_err(|_| INVALID_KEY)?;
+        let der = pair.to_pkcs8v1().map_err(|_| INVALID_KEY)?;
+        Ok(Self { private: EncodingKey::from_ec_der(der.as_ref()), public: URL_SAFE_NO_PAD.encode(public) })
     }
 
     /// The `applicationServerKey` with which browsers subscribe, in base64url.

@@ -214,7 +214,15 @@ impl Waits {
         }
         self.has_request |= kind == TurnKind::Request;
         let needs_agent = matches!(kind, TurnKind::Handover | TurnKind::Promise);
-        self.turns.push_back(Turn { kind, seq, at, loss: None, needs_agent, is_confirmed: false, is_machine: false });
+        self.turns.push_back(Turn {
+            kind,
+            seq,
+            at,
+            loss: None,
+            needs_agent,
+            is_confirmed: false,
+            is_machine: false,
+        });
     }
 
     pub(super) fn mark_machine_mail(&mut self, seq: Seq) {

@@ -140,3 +140,24 @@ fn work_is_reported_once_and_at_most_every_quarter_hour() {
     write(&mut pending, 1, 61);
     assert_eq!(due(&mut pending, 61), Some((1, false)));
 }
+
+#[test]
+fn devices_get_only_their_agents_work_and_a_quiet_week_loses_none() {
+    let center = parsed(&configuration(25, "staff_push = true"));
+    let mut pending = Pending::new(minute(0));
+    pending.set_subscribers(vec![agent("ann"), agent("ben"), agent("removed")]);
+    let team = Reason::Unattended { queue: Some("sales".to_owned()), assignee: None };
+    let reasons = [team, Reason::Mention(agent("ann")), Reason::Unread(agent("removed"))];
+    for (session, reason) in (0..).zip(reasons) {
+        pending.update(SessionId([session; 16]), "demo", vec![(reason, minute(1))]);
+    }
+    for now in [minute(2), minute(7 * 24 * 60)] {
+        let due: Vec<_> =
+            pending.digests(&center, now).into_iter().map(|it| (it.to, it.is_overdue)).collect();
+        assert_eq!(due, [(Recipient::Devices(agent("ann")), true)]);
+        assert_eq!(
+            pending.conversations_of(&agent("ann")),
+            [(SessionId([1; 16]), Reason::Mention(agent("ann")))]
+        );
+    }
+}

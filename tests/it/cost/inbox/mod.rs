@@ -3,6 +3,7 @@
 mod absence;
 mod backlog;
 mod overview;
+mod preferences;
 mod properties;
 
 use axum::Router;

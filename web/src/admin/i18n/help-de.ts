@@ -127,6 +127,8 @@ export default {
   accounts: "Anmeldung und Benachrichtigungen der Mitarbeitenden.",
   "accounts.second_factor":
     "Wer ab der nächsten Anmeldung neben dem Passwort eine Authenticator-App braucht. Gilt nicht für Bots, API-Schlüssel und Single Sign-on.",
+  "accounts.staff_push":
+    "Erlaubt Push-Nachrichten zu Zuweisungen und Erwähnungen. Sie laufen über den Push-Dienst des Browserherstellers und enthalten weder Chattext noch Kundendaten.",
   "accounts.share_sign_in":
     "Eine Anmeldung gilt für alle Tabs, bis der Browser geschlossen wird. Sonst endet sie mit ihrem Tab; das ist an gemeinsam genutzten Computern sicherer.",
   "accounts.encryption_key":

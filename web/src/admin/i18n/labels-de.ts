@@ -240,6 +240,7 @@ export default {
   team_id: "Team-ID",
   template: "Vorlagen",
   second_factor: "Zweistufige Anmeldung Pflicht für",
+  staff_push: "Push-Nachrichten für das Team",
   share_sign_in: "Eine Anmeldung für alle Tabs",
   encryption_key: "Schlüssel zur Verschlüsselung",
   previous_encryption_key: "Bisheriger Schlüssel",

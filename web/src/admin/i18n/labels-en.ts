@@ -240,6 +240,7 @@ export default {
   team_id: "Team ID",
   template: "Templates",
   second_factor: "Two-step verification required for",
+  staff_push: "Push notifications for staff",
   share_sign_in: "One sign-in for all tabs",
   encryption_key: "Encryption key",
   previous_encryption_key: "Previous encryption key",

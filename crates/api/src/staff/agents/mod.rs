@@ -4,7 +4,9 @@ mod away;
 mod choices;
 pub(crate) mod colleagues;
 mod control;
+mod notifications;
 mod socket;
+mod views;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -36,7 +38,9 @@ pub(super) fn routes() -> Routes {
         .merge(choices::routes())
         .merge(colleagues::routes())
         .merge(control::routes())
+        .merge(notifications::routes())
         .merge(socket::routes())
+        .merge(views::routes())
 }
 
 /// An agent's state, offers and sessions.

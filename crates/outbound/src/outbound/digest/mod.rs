@@ -1,9 +1,12 @@
-//! Notifies staff of new work, by email and in Slack or Teams. A maintenance job follows the change feed. It
-//! stores only the time before which everything is reported, so a failover may repeat a digest but omits none.
+//! Notifies staff of new work, by email, by push and in Slack or Teams. A maintenance job follows the change
+//! feed. It stores only the time before which everything is reported, so a failover may repeat a digest but
+//! omits none.
 
+mod devices;
 mod pending;
 mod text;
 
+use std::collections::BTreeMap;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
@@ -18,14 +21,17 @@ use holdfast_conversation::session::outbound::Email;
 use holdfast_shard_api::account_security;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::api::{StaffRouter, Wait};
+use holdfast_shard_api::preferences::{self, NotificationSettings};
 use holdfast_store::store::changes::{Change, FeedCursor, FeedReader, SETTLED_AFTER, Subject};
 use holdfast_store::store::journal::record::index_partition;
 use holdfast_store::store::reading;
+use holdfast_store::store::revisions::Watch;
 use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, Table};
 
 use self::text::Text;
 use super::health::Kind;
 use super::http::{self, Post};
+use super::push::staff;
 use super::retry::{Call, Destination};
 use super::{Failure, Outbound};
 
@@ -35,10 +41,12 @@ const SEND_WITHIN: Duration = Duration::from_secs(30);
 /// The heads that are read at once, and the most such batches between two rounds of digests.
 const BATCH: usize = 64;
 const BATCHES: usize = 256;
+/// Milliseconds for which the failed read of a head is retried.
+const REREAD_FOR: u64 = 24 * 3_600_000;
 /// Milliseconds by which the cursor advances before it is stored again.
 const STORE_EVERY: u64 = 60_000;
 
-/// Sends the digests. It does not use the store while nobody gets any.
+/// Sends the digests. It does not follow the feed while nobody gets any.
 #[derive(Clone)]
 #[doc(hidden)]
 pub struct DigestJob {
@@ -54,15 +62,50 @@ struct Follower {
     stored: Time,
 }
 
+/// The agents' quiet hours and devices.
+#[derive(Default)]
+struct Settings {
+    watch: Option<Watch>,
+    agents: BTreeMap<AgentId, NotificationSettings>,
+}
+
+impl Settings {
+    /// Reads them only if they may have changed.
+    async fn refresh(&mut self, router: &dyn StaffRouter) -> Result<(), ReadError> {
+        let source = router.journals();
+        let rows = source.rows();
+        let watch =
+            self.watch.get_or_insert_with(|| source.watch(Table::Config, &[preferences::NOTIFICATIONS]));
+        if let Some(agents) = watch.refresh(preferences::all_notifications(&*rows)).await? {
+            self.agents = agents;
+        }
+        Ok(())
+    }
+
+    fn subscribers(&self, center: &Center) -> Vec<AgentId> {
+        let subscribed = self.agents.iter().filter(|(name, settings)| {
+            center.agents.get(*name).is_some_and(|agent| !agent.disabled)
+                && !devices::current(center, name, settings).is_empty()
+        });
+        subscribed.map(|(name, _)| name.clone()).collect()
+    }
+
+    fn is_quiet(&self, to: &Recipient, now: Time) -> bool {
+        let settings = to.agent().and_then(|agent| self.agents.get(agent));
+        settings.and_then(|it| it.quiet.as_ref()).is_some_and(|quiet| quiet.includes(now))
+    }
+}
+
 impl MaintenanceJob for DigestJob {
     fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
         let job = self.clone();
         Box::pin(async move {
             let mut follower = None;
+            let mut settings = Settings::default();
             loop {
                 job.outbound.0.runtime.sleep(POLL_INTERVAL).await;
                 let Some(router) = job.router.upgrade() else { return };
-                if let Err(error) = job.round(&*router, &*lease, &mut follower).await {
+                if let Err(error) = job.round(&*router, &*lease, &mut follower, &mut settings).await {
                     tracing::debug!(%error, "cannot read the new work for digests; retrying");
                 }
             }
@@ -107,7 +150,7 @@ impl Follower {
         for ((id, change), head) in changes.into_iter().zip(heads) {
             match head {
                 Ok(Some(head)) => self.pending.update(id, &head.unit, pending::reasons(&head, is_staffed)),
-                Err(_) if now.since(change.at) < AGE_MAX => self.feed.defer(change, now),
+                Err(_) if now.since(change.at) < REREAD_FOR => self.feed.defer(change, now),
                 Ok(None) | Err(_) => self.pending.update(id, "", Vec::new()),
             }
         }
@@ -135,7 +178,7 @@ impl Follower {
 
 /// Whether those who should notice the work by themselves are signed out.
 async fn is_unnoticed(router: &dyn StaffRouter, digest: &Digest) -> bool {
-    if let Recipient::Agent(agent) = &digest.to {
+    if let Some(agent) = digest.to.agent() {
         return is_signed_out(router, agent).await;
     }
     let queues = router.queues();
@@ -163,11 +206,18 @@ impl DigestJob {
         router: &dyn StaffRouter,
         lease: &dyn Lease,
         slot: &mut Option<Follower>,
+        settings: &mut Settings,
     ) -> Result<(), ReadError> {
         let center = router.center();
         let rows = router.journals().rows();
         let runtime = &self.outbound.0.runtime;
-        if Recipient::all(&center).is_empty() {
+        let has_digests = !Recipient::all(&center).is_empty();
+        let has_push = staff::hosts(&center).is_some();
+        if center.level >= preferences::LEVEL && (has_digests || has_push) {
+            settings.refresh(router).await?;
+        }
+        let subscribers = if has_push { settings.subscribers(&center) } else { Vec::new() };
+        if !has_digests && subscribers.is_empty() {
             *slot = None;
             return Ok(());
         }
@@ -180,11 +230,14 @@ impl DigestJob {
                 break;
             }
         }
-        let digests = follower.pending.digests(&center, runtime.now());
+        follower.pending.set_subscribers(subscribers);
+        let mut digests = follower.pending.digests(&center, runtime.now());
+        // A digest that is not sent stays due.
+        digests.retain(|digest| !settings.is_quiet(&digest.to, runtime.now()));
         let mut sends = Vec::new();
         follower.store(&*rows, lease).await;
         for digest in &digests {
-            sends.push(self.send_if_due(router, lease, &center, digest));
+            sends.push(self.send_if_due(router, lease, &center, digest, &follower.pending));
         }
         let results = join_all(sends).await;
         for (digest, result) in digests.iter().zip(results) {
@@ -200,6 +253,7 @@ impl DigestJob {
         lease: &dyn Lease,
         center: &Center,
         digest: &Digest,
+        pending: &Pending,
     ) -> Option<Result<(), Failure>> {
         if !digest.is_overdue && !is_unnoticed(router, digest).await {
             return None;
@@ -208,6 +262,10 @@ impl DigestJob {
         let (name, body) = match &digest.to {
             Recipient::Slack => ("accounts.slack_url", Text::new(digest, center, None).slack()),
             Recipient::Teams => ("accounts.teams_url", Text::new(digest, center, None).teams()),
+            Recipient::Devices(agent) => {
+                let work = pending.conversations_of(agent);
+                return Some(devices::notify(&self.outbound.0, router, agent, work).await);
+            }
             Recipient::Agent(agent) => {
                 let account = account_security::read(&*router.journals().rows(), agent).await;
                 let text = Text::new(digest, center, account.ok().and_then(|it| it.language).as_deref());

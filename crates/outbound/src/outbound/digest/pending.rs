@@ -11,10 +11,12 @@ const MINUTE: u64 = 60_000;
 const GRACE: u64 = 5 * MINUTE;
 /// The least time between two digests to one recipient.
 const INTERVAL: u64 = 15 * MINUTE;
+/// Both of these for push notifications.
+const PUSH_AFTER: u64 = 30_000;
 /// The pause after a temporary failure.
 const RETRY_AFTER: u64 = 2 * MINUTE;
-/// Older work is not new, even if no digest has reported it.
-pub(super) const AGE_MAX: u64 = 24 * 60 * MINUTE;
+/// Older work is not new, even if no digest has reported it. Quiet hours last less than a week.
+pub(super) const AGE_MAX: u64 = 8 * 24 * 60 * MINUTE;
 /// The most conversations that are tracked. Beyond that, the older half of the period is forgotten.
 const TRACKED: usize = 100_000;
 
@@ -24,6 +26,8 @@ pub enum Recipient {
     Agent(AgentId),
     Slack,
     Teams,
+    /// The devices of an agent, which get only the agent's own work.
+    Devices(AgentId),
 }
 
 /// Why a conversation needs attention, and whose.
@@ -38,6 +42,7 @@ pub enum Reason {
 pub type Topic = (String, Reason);
 
 struct Item {
+    session: SessionId,
     topic: Topic,
     at: Time,
     /// Numbers items as they are noticed, which is not the order of their times.
@@ -69,6 +74,10 @@ pub struct Pending {
     items: BTreeMap<SessionId, Vec<Item>>,
     noticed: u64,
     recipients: BTreeMap<Recipient, Progress>,
+    /// The agents who have devices.
+    subscribers: Vec<AgentId>,
+    /// The conversations in the latest digests for devices.
+    pushed: BTreeMap<AgentId, Vec<(SessionId, Reason)>>,
 }
 
 /// What a conversation needs, and since when.
@@ -103,15 +112,27 @@ impl Recipient {
         agents.map(|(name, _)| Self::Agent(name.clone())).chain(webhooks).collect()
     }
 
+    pub(super) const fn agent(&self) -> Option<&AgentId> {
+        match self {
+            Self::Agent(name) | Self::Devices(name) => Some(name),
+            Self::Slack | Self::Teams => None,
+        }
+    }
+
+    /// This time, or the shorter one of push notifications.
+    const fn delay(&self, of_digests: u64) -> u64 {
+        if matches!(self, Self::Devices(_)) { PUSH_AFTER } else { of_digests }
+    }
+
     fn is_away(&self, center: &Center, now: Time) -> bool {
-        let Self::Agent(name) = self else { return false };
+        let Some(name) = self.agent() else { return false };
         center.agents.get(name).and_then(Agent::returns_at).is_some_and(|at| at > now)
     }
 
     pub(super) fn url<'a>(&self, center: &'a Center) -> Option<&'a str> {
         let rules = center.accounts.as_ref()?;
         let url = match self {
-            Self::Agent(_) => None,
+            Self::Agent(_) | Self::Devices(_) => None,
             Self::Slack => rules.slack_url.as_deref(),
             Self::Teams => rules.teams_url.as_deref(),
         };
@@ -120,8 +141,11 @@ impl Recipient {
 
     /// The audiences that it belongs to.
     fn audiences<'a>(&'a self, center: &'a Center) -> Vec<Audience<'a>> {
-        let Self::Agent(name) = self else { return vec![Audience::Webhooks] };
+        let Some(name) = self.agent() else { return vec![Audience::Webhooks] };
         let Some(account) = center.agents.get(name) else { return Vec::new() };
+        if matches!(self, Self::Devices(_)) {
+            return account.units.iter().map(|unit| Audience::Agent(unit, name)).collect();
+        }
         let mut all = Vec::new();
         for unit in &account.units {
             all.extend([Audience::Agent(unit, name), Audience::Team(unit, None)]);
@@ -183,11 +207,22 @@ impl Pending {
             let same = known.iter().find(|item| item.topic == topic && (is_lasting || item.at == at));
             self.noticed += u64::from(same.is_none());
             let (at, number) = same.map_or((at, self.noticed), |item| (item.at, item.number));
-            items.push(Item { topic, at, number });
+            items.push(Item { session, topic, at, number });
         }
         if !items.is_empty() {
             self.items.insert(session, items);
         }
+    }
+
+    /// Sets the agents whose devices get push notifications.
+    pub fn set_subscribers(&mut self, agents: Vec<AgentId>) {
+        self.subscribers = agents;
+    }
+
+    /// The conversations in the latest digest for an agent's devices, each with one of its reasons.
+    #[must_use]
+    pub fn conversations_of(&self, agent: &AgentId) -> &[(SessionId, Reason)] {
+        self.pushed.get(agent).map_or(&[], Vec::as_slice)
     }
 
     /// The digests that may be sent now. One is returned again until [`Self::sent`] is called.
@@ -195,24 +230,33 @@ impl Pending {
         self.expire(now);
         let known = std::mem::take(&mut self.recipients);
         let resume = |to: Recipient| (to.clone(), known.get(&to).copied().unwrap_or_default());
-        let present = Recipient::all(center).into_iter().filter(|to| !to.is_away(center, now));
+        let devices = self.subscribers.iter().cloned().map(Recipient::Devices);
+        let present = Recipient::all(center).into_iter().chain(devices).filter(|to| !to.is_away(center, now));
         self.recipients = present.map(resume).collect();
         let covered = self.covered();
         let mut topics = BTreeMap::<&Topic, Vec<&Item>>::new();
         for item in self.items.values().flatten().filter(|item| item.number > covered) {
             topics.entry(&item.topic).or_default().push(item);
         }
+        topics.values_mut().for_each(|items| items.sort_unstable_by_key(|item| item.number));
         let index = by_audience(center, topics.keys().copied());
+        self.pushed.clear();
         let mut digests = Vec::new();
         for (to, progress) in self.recipients.iter_mut().filter(|(_, it)| it.not_before <= now) {
             let mut digest = Digest { to: to.clone(), counts: BTreeMap::new(), is_overdue: false };
             let audiences = to.audiences(center);
             for topic in audiences.iter().filter_map(|audience| index.get(audience)).flatten() {
-                let mut new = topics[topic].iter().filter(|item| item.number > progress.covered);
-                let count = new.clone().count();
-                if count > 0 {
-                    digest.counts.insert((*topic).clone(), count);
-                    digest.is_overdue |= new.any(|item| now.since(item.at) >= GRACE);
+                let items = &topics[topic];
+                let new = &items[items.partition_point(|item| item.number <= progress.covered)..];
+                if !new.is_empty() {
+                    digest.counts.insert((*topic).clone(), new.len());
+                    digest.is_overdue |= new.iter().any(|item| now.since(item.at) >= to.delay(GRACE));
+                }
+                if let Recipient::Devices(agent) = to {
+                    let work = self.pushed.entry(agent.clone()).or_default();
+                    work.extend(new.iter().map(|item| (item.session, topic.1.clone())));
+                    work.sort();
+                    work.dedup_by_key(|(session, _)| *session);
                 }
             }
             if digest.counts.is_empty() {
@@ -230,7 +274,7 @@ impl Pending {
         if needs_retry {
             progress.not_before = now.plus(RETRY_AFTER);
         } else {
-            *progress = Progress { covered: self.noticed, not_before: now.plus(INTERVAL) };
+            *progress = Progress { covered: self.noticed, not_before: now.plus(to.delay(INTERVAL)) };
         }
     }
 

@@ -6,6 +6,7 @@ mod credentials;
 mod exchange;
 mod gms;
 mod services;
+pub mod staff;
 pub(super) mod unread;
 
 use std::time::Duration;

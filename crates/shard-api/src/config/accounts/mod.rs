@@ -1,7 +1,8 @@
 //! Stored state of staff accounts, in partitions of the `config` table. Earlier releases never read these
-//! partitions, so all except those of [`security`] are written at every storage level.
+//! partitions, so bindings and revocations are written at every storage level.
 
 pub mod bindings;
+pub mod preferences;
 pub mod revocations;
 pub mod security;
 
@@ -18,21 +19,25 @@ pub(super) const CONTENDED: RequestError = RequestError::Busy { retry_ms: 1_000 
 /// One row of the `config` table.
 struct Cell {
     partition: Bytes,
-    key: u8,
+    key: Bytes,
 }
 
 impl Cell {
     /// The only row of a partition.
     fn single(partition: impl Into<Bytes>) -> Self {
-        Self { partition: partition.into(), key: 0 }
+        Self::numbered(partition, 0)
+    }
+
+    fn numbered(partition: impl Into<Bytes>, number: u8) -> Self {
+        Self { partition: partition.into(), key: vec![number].into() }
     }
 
     fn slice(&self) -> Slice {
         Slice {
             table: Table::Config,
             partition: self.partition.clone(),
-            from: vec![self.key].into(),
-            to: Some(vec![self.key, 0].into()),
+            from: self.key.clone(),
+            to: Some([&self.key[..], &[0]].concat().into()),
             limit: 1,
             bytes: usize::MAX,
             reverse: false,
@@ -45,7 +50,7 @@ impl Cell {
 
     /// Compare-and-set; `false` if the row does not hold `old`.
     async fn swap(&self, rows: &dyn Rows, old: Option<Bytes>, new: Vec<u8>) -> Result<bool, RequestError> {
-        let key = (self.partition.clone(), vec![self.key].into());
+        let key = (self.partition.clone(), self.key.clone());
         swapped(rows.compare_and_set(Table::Config, key, old, new.into()).await)
     }
 }

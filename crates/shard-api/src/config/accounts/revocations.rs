@@ -19,7 +19,7 @@ use holdfast_store::store::revisions::{BUCKET_LEVEL, REVOCATIONS};
 use holdfast_store::store::rows::{ReadError, Row, Rows, Table};
 use xxhash_rust::xxh3::xxh3_64;
 
-use super::{ATTEMPTS, CONTENDED, Cell, unreadable};
+use super::{ATTEMPTS, CONTENDED, Cell, preferences, unreadable};
 use crate::api::RequestError;
 use crate::api::access::Access;
 
@@ -69,7 +69,7 @@ pub async fn load_committed(
         return apply(access, &all.await?);
     };
     let reads: Vec<_> =
-        buckets.into_iter().map(|key| rows.read_committed(Cell { partition: LIST, key }.slice())).collect();
+        buckets.into_iter().map(|key| rows.read_committed(Cell::numbered(LIST, key).slice())).collect();
     try_join_all(reads).await?.iter().try_for_each(|page| apply(access, &page.rows))
 }
 
@@ -93,7 +93,7 @@ pub fn bucket_of(agent: &AgentId) -> u8 {
     agent.0.bytes().fold(0_u8, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte)) % BUCKETS
 }
 
-/// Stores a revocation and applies it on this node.
+/// Stores a revocation, applies it on this node, and ends the push notifications of its devices.
 ///
 /// # Errors
 /// The outcome is unknown or the write was rejected; a retry is safe.
@@ -105,7 +105,17 @@ pub async fn put(
     level: u32,
 ) -> Result<(), RequestError> {
     let _writer = access.writer.lock().await;
+    // A revoked token cannot retry its sign-out, so this comes first. Its failure must not keep the token
+    // valid.
+    let is_revoked =
+        |device: &preferences::PushDevice| new.device.as_ref().is_none_or(|it| *it == device.name);
+    let unsubscribed = if level >= preferences::LEVEL {
+        preferences::unsubscribe(rows, &new.agent, is_revoked).await
+    } else {
+        Ok(())
+    };
     access.add(append(rows, new, now).await?);
+    unsubscribed?;
     if level >= BUCKET_LEVEL {
         return Ok(());
     }
@@ -137,7 +147,7 @@ pub(crate) async fn end_disabled(
 
 /// Returns the bucket's entries.
 async fn append(rows: &dyn Rows, new: &Revocation, now: Time) -> Result<Vec<Revocation>, RequestError> {
-    let bucket = Cell { partition: LIST, key: bucket_of(&new.agent) };
+    let bucket = Cell::numbered(LIST, bucket_of(&new.agent));
     for _ in 0..ATTEMPTS {
         // A stale read is harmless: the compare-and-set then fails, and commits the current value for the
         // retry.

@@ -253,6 +253,8 @@ units = ["main"]
 share_sign_in = true
 # Emails agents about new work. It needs [mail], and staff_url for a link.
 notify = true
+# Agents can turn on push notifications for their phones. The staff pages need HTTPS for that.
+staff_push = true
 # Encrypts the secrets of authenticator apps. Every node needs this file in its secrets directory.
 {disabled}encryption_key = "file:{ENCRYPTION_KEY_FILE}"
 

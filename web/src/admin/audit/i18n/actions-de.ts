@@ -2,6 +2,7 @@ export default {
   sign_in: "Anmeldung",
   sign_out: "Abmeldung",
   config_change: "Konfiguration geändert",
+  view_change: "Gemeinsame Ansicht geändert",
   responses_change: "Standardantworten geändert",
   response_file_add: "Datei für Antworten hinzugefügt",
   response_import: "Standardantworten importiert",

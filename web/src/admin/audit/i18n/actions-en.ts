@@ -2,6 +2,7 @@ export default {
   sign_in: "Signed in",
   sign_out: "Signed out",
   config_change: "Changed the configuration",
+  view_change: "Changed a shared view",
   responses_change: "Changed the standard responses",
   response_file_add: "Added a file for responses",
   response_import: "Imported standard responses",

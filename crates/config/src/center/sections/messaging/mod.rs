@@ -13,7 +13,9 @@ pub use providers::{
     Apple, Instagram, Messenger, MetaApp, NativeContent, Open, OpenSignature, ReceiptIds, Smpp, SmsAlphabet,
     Telegram, Twilio, TwilioApiKey, Wechat, Whatsapp, X,
 };
-pub use push::{Apns, CustomPush, DeriveVapidKey, Fcm, PublicPush, Push, PushContent, WebPush};
+pub use push::{
+    Apns, BROWSER_SERVICES, CustomPush, DeriveVapidKey, Fcm, PublicPush, Push, PushContent, WebPush,
+};
 
 use crate::center::reader::{Format as _, Section};
 

@@ -67,7 +67,8 @@ pub struct WebPush {
     pub content: PushContent,
 }
 
-const BROWSER_SERVICES: [&str; 5] = [
+/// The push services of the browser vendors.
+pub const BROWSER_SERVICES: [&str; 5] = [
     "fcm.googleapis.com",
     "jmt17.google.com",
     "*.push.services.mozilla.com",

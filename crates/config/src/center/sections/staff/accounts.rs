@@ -38,6 +38,10 @@ pub struct AccountRules {
     /// 15 minutes. It needs a mail server.
     #[key(Flag)]
     pub notify: bool,
+    /// Lets agents get push notifications of their assignments and mentions. These pass through the push
+    /// service of the browser's vendor, and have no chat text or customer data.
+    #[key(Flag)]
+    pub staff_push: bool,
     /// The URL of a Slack incoming webhook, which gets the numbers of the whole team's new work.
     #[key(secret(limits::URL_BYTES, check_url), empty_if_unavailable)]
     pub slack_url: Option<Secret>,

@@ -35,8 +35,8 @@ impl Session {
 }
 
 impl DecisionBuilder<'_> {
-    /// Dismisses machine mail that staff have completed, or that a flow has closed without trying to reply. It
-    /// waits like any email until then, so that a misjudged customer is still seen.
+    /// Dismisses machine mail that staff have completed, or that a flow has closed without trying to reply.
+    /// It waits like any email until then, so that a misjudged customer is still seen.
     pub(in crate::session::decide) fn file_machine_mail(&mut self) {
         let Some(closed) = self.state.closed else { return };
         let has_tried = self.state.messaging.email.as_ref().is_some_and(|email| email.has_skipped);

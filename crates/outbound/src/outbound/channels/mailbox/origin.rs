@@ -93,8 +93,8 @@ impl Arrival<'_> {
         Some(Origin { sender, relays, forward, is_anonymous, is_verified, kind, token })
     }
 
-    /// Whether it is a newsletter or a no-reply notice, and has no sign of a customer behind it. A help desk or
-    /// a marketplace also marks its users' email as generated, so that header is not enough.
+    /// Whether it is a newsletter or a no-reply notice, and has no sign of a customer behind it. A help desk
+    /// or a marketplace also marks its users' email as generated, so that header is not enough.
     pub(super) fn is_machine_mail(&self, email: &Email, origin: &Origin<'_>) -> bool {
         let headers = &email.headers;
         let address = &origin.sender.address;

@@ -25,7 +25,8 @@ impl World {
     /// A completion dismisses the customer when it closes the conversation, which may be later.
     pub(super) fn note_dismissal(&mut self, before: Seq) {
         // The system dismisses only machine mail, which excuses no request.
-        let mut events = self.play.events.iter().filter(|event| event.seq > before && event.by != Actor::System);
+        let mut events =
+            self.play.events.iter().filter(|event| event.seq > before && event.by != Actor::System);
         if events.any(|event| matches!(event.what, EventKind::FollowUpResolved(_))) {
             self.resolve_earlier(false);
             self.note(Kind::Dismissal, Seq(0), true);

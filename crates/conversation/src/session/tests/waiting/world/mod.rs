@@ -216,7 +216,11 @@ impl World {
                 ChannelMessage { text: text.unwrap_or_default().into(), files, ..ChannelMessage::default() };
             let machine = (kind == Kind::PossibleRequest).then(|| (MACHINE.to_owned(), String::new()));
             let facts = machine.into_iter().collect();
-            self.receive(ChannelEvent { birth, facts, ..self.channel_event(ChannelEventKind::Message(message)) });
+            self.receive(ChannelEvent {
+                birth,
+                facts,
+                ..self.channel_event(ChannelEventKind::Message(message))
+            });
         } else if let Some(birth) = birth {
             self.act(by, Act::Create { birth, customer: Some("Ann".into()), text: text.map(str::to_owned) });
         } else if let Some(text) = text {

@@ -1,0 +1,70 @@
+//! Saved views and notification settings. A view has only filters, so the lists decide what it shows.
+
+use holdfast_channels::push::web::VapidKey;
+use holdfast_conversation::session::Refusal;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::preferences::{self, LEVEL, NotificationSettings, StoredView, ViewOwner};
+
+use super::{Caller, Permission};
+
+impl Caller {
+    /// The caller's own views, and then those of each of their units.
+    pub async fn saved_views(&self) -> Result<Vec<(Option<&str>, StoredView)>, Problem> {
+        let (agent, _) = self.agent()?;
+        let rows = self.router.journals().rows();
+        let mut all = Vec::new();
+        if self.shared.center().level >= LEVEL {
+            all.extend(ViewOwner::Agent(agent).views(&*rows).await?.into_iter().map(|view| (None, view)));
+            for unit in self.units() {
+                let views = ViewOwner::Unit(unit).views(&*rows).await?;
+                all.extend(views.into_iter().map(|view| (Some(unit.as_str()), view)));
+            }
+        }
+        Ok(all)
+    }
+
+    /// Changes the caller's own views, or those of a unit whose standard responses they may edit.
+    pub async fn change_views(
+        &self,
+        unit: Option<&str>,
+        change: impl Fn(&mut Vec<StoredView>) -> Result<(), Problem>,
+    ) -> Result<(), Problem> {
+        let (agent, _) = self.agent()?;
+        let may_share = |unit: &str| {
+            self.units().iter().any(|own| own == unit) && self.rights().may(Permission::EditResponses)
+        };
+        if unit.is_some_and(|unit| !may_share(unit)) {
+            let detail = "Only a supervisor or admin of a unit can change its shared views.";
+            return Err(Problem::field(Code::NotAllowed, "unit", detail));
+        }
+        self.require_preferences()?;
+        let rows = self.router.journals().rows();
+        let Some(unit) = unit else { return ViewOwner::Agent(agent).update(&*rows, change).await? };
+        let work = async { ViewOwner::Unit(unit).update(&*rows, change).await? };
+        self.shared.audit_change(self.event("view_change").object(unit), work).await
+    }
+
+    /// Reads or changes the caller's notification settings.
+    pub async fn notifications<T>(
+        &self,
+        change: impl Fn(&mut NotificationSettings) -> T,
+    ) -> Result<T, Problem> {
+        let (agent, _) = self.agent()?;
+        self.require_preferences()?;
+        let rows = self.router.journals().rows();
+        Ok(preferences::update_notifications(&*rows, agent, change).await?)
+    }
+
+    /// The public key with which the browsers of staff subscribe.
+    pub fn push_key(&self) -> Option<String> {
+        VapidKey::derive(&self.router.secret()).ok().map(|key| key.public_key().to_owned())
+    }
+
+    fn require_preferences(&self) -> Result<(), Problem> {
+        if self.shared.center().level < LEVEL {
+            return Err(RequestError::from(Refusal::LevelTooLow { required: LEVEL }).into());
+        }
+        Ok(())
+    }
+}
