@@ -15,6 +15,8 @@ const RELEASED: &str = "0.5.0";
 /// The types that could not avoid growing since that release, and why. The changelog must name each.
 const GROWN: &[(&str, &str)] = &[
     ("config Mailbox", "a section of the configuration, which only its reader builds, has a new key"),
+    ("api Claim", "a rating link is a new kind of token"),
+    ("outbound Link", "an email has rating links"),
     ("conversation Head", "the backlog needs a snoozed customer's wait; `Session::head` builds it"),
     ("conversation Act", "it carries the corrections, which are variants of the new `Correction`"),
     ("conversation EmailLinks", "a head stores its merges; its `Default` still works"),

@@ -6,6 +6,7 @@ mod events;
 pub mod files;
 pub(super) mod notifications;
 pub mod ops;
+mod rating;
 mod services;
 pub mod sessions;
 mod socket;
@@ -23,5 +24,6 @@ pub fn routes() -> Routes {
         .merge(socket::routes())
         .merge(files::routes())
         .merge(notifications::routes())
+        .merge(rating::routes())
         .merge(super::acts::routes(Surface::Public))
 }

@@ -244,6 +244,6 @@ pub(crate) async fn ask(
     shared.sessions().ask(customer(party), session, request).await.map(drop)
 }
 
-const fn customer(party: PartyId) -> Principal {
+pub(super) const fn customer(party: PartyId) -> Principal {
     Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new() }
 }

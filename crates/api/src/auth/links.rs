@@ -21,6 +21,7 @@ pub fn seal(secret: &[u8; 32], link: Link, expires: Time) -> String {
             Claim::Emailed { session, party, address, purpose: Purpose::Unsubscribe }
         }
         Link::Unsubscribe(session, party) => Claim::Unsubscribe { session, party },
+        Link::Rating(session, party, address) => Claim::Rating { session, party, address },
     };
     Signer::new(secret).seal(&claim, expires)
 }

@@ -56,6 +56,8 @@ pub enum Claim {
     Unsubscribe { session: SessionId, party: PartyId },
     /// A token that is bound to an email's recipient. `address` is the hash of the recipient's address.
     Emailed { session: SessionId, party: PartyId, address: u64, purpose: Purpose },
+    /// The right to rate a conversation while its email address has this hash, which is 0 for no address.
+    Rating { session: SessionId, party: PartyId, address: u64 },
 }
 
 /// The kind of claim that a [`Claim::Emailed`] stands for. The discriminant is encoded in the token.
@@ -98,6 +100,7 @@ impl Claim {
             Self::Resumed { .. } => Credential::Resumed,
             Self::Unsubscribe { .. } => Credential::Unsubscribe,
             Self::Emailed { .. } => Credential::Emailed,
+            Self::Rating { .. } => Credential::Rating,
         }
     }
 }
@@ -313,6 +316,11 @@ fn write(out: &mut Vec<u8>, claim: &Claim) {
             out.extend_from_slice(&address.to_be_bytes());
             out.push(*purpose as u8);
         }
+        Claim::Rating { session, party, address } => {
+            out.extend_from_slice(&session.0);
+            out.extend_from_slice(&party.0.to_be_bytes());
+            out.extend_from_slice(&address.to_be_bytes());
+        }
         Claim::Staff { agent, device, password, until } => {
             out.extend_from_slice(&password.to_be_bytes());
             text(out, &agent.0);
@@ -400,6 +408,11 @@ fn read(kind: Credential, mut rest: &[u8]) -> Option<(Claim, Time)> {
                 [2] => Purpose::Unsubscribe,
                 [_] => return None,
             },
+        },
+        Credential::Rating => Claim::Rating {
+            session: SessionId(take(&mut rest)?),
+            party: PartyId(u32::from_be_bytes(take(&mut rest)?)),
+            address: u64::from_be_bytes(take(&mut rest)?),
         },
         Credential::Staff => Claim::Staff {
             password: u64::from_be_bytes(take(&mut rest)?),

@@ -29,7 +29,9 @@ pub fn from_plain(text: &str) -> String {
     with_links(text).replace('\n', "<br>\n")
 }
 
-pub(super) fn escape(text: &str) -> String {
+/// Text as the content of an element or of an attribute in double quotes.
+#[must_use]
+pub fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 

@@ -83,6 +83,15 @@ pub const STARTED_BY: &str = "system.started_by";
 /// The id of the only creation in which a customer has these two keys. A client's id has no space.
 #[doc(hidden)]
 pub const CONTINUE_ID: &str = "continue chat";
+/// The id of a customer's message with the score from a rating page.
+#[doc(hidden)]
+pub const RATING_ID: &str = "page rating";
+/// The same if a comment follows.
+#[doc(hidden)]
+pub const RATING_BEFORE_COMMENT_ID: &str = "page rating before comment";
+/// The id of that comment.
+#[doc(hidden)]
+pub const RATING_COMMENT_ID: &str = "page comment";
 /// The fact of a received email with its topic. It is not stored with the message.
 pub const TOPIC: &str = "email.topic";
 /// The fact of an email that may answer one in another person's thread: the conversation that a reply token

@@ -60,6 +60,8 @@ signed! {
     File = b'f', 85;
     /// An invitation into a chat.
     Invitation = b'i', 57;
+    /// A link that can only rate a conversation.
+    Rating = b'g', 69;
     Resumed = b'm', 61;
     Resume = b'r', 61;
     Staff = b's', 54;

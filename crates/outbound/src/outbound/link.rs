@@ -14,6 +14,8 @@ pub enum Link {
     Emailed(SessionId, PartyId, u64),
     /// Like `Unsubscribe`, with the same condition.
     UnsubscribeAddress(SessionId, PartyId, u64),
+    /// Rate one conversation, with the same condition. Requires level 6.
+    Rating(SessionId, PartyId, u64),
 }
 
 /// Signs a link's token with the cluster's secret, valid until the given time.

@@ -201,32 +201,6 @@ impl Session {
         builder.finish()
     }
 
-    /// After the close, the customer may only answer the flow's question, or say goodbye.
-    fn answer_after_chat<'a>(
-        &'a self,
-        request: &ActRequest,
-        rules: &'a DecisionContext<'a>,
-        now: Time,
-    ) -> Result<Option<DecisionBuilder<'a>>, Refusal> {
-        let (Actor::Party(party), Act::Send { text, rich, audience: Audience::All, reply_to }) =
-            (&request.by, &request.act)
-        else {
-            return Ok(None);
-        };
-        let answers = self.is_surveyed(*party, rules) && self.may_answer(request, rules);
-        let is_goodbye = rich.is_none() && self.takes_goodbye(*party, text, rules);
-        if !answers && !is_goodbye {
-            return Ok(None);
-        }
-        validate::text("text", text)?;
-        let rich = rich.as_ref().map(|rich| self.storable_rich(rich, rules)).transpose()?.flatten();
-        let mut builder = DecisionBuilder::new(self, rules, now);
-        let message = EventKind::Message { text: text.clone(), rich, meta: self.quote(*reply_to)? };
-        builder.push(request.by.clone(), Audience::All, message);
-        builder.on_answer(text);
-        Ok(Some(builder))
-    }
-
     /// Decides an act that changes neither parties nor routing, without `settle` and the copy of the state.
     #[expect(clippy::wildcard_enum_match_arm, reason = "`dispatch` matches all other acts")]
     fn decide_directly(

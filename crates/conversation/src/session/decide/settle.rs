@@ -320,6 +320,7 @@ impl DecisionBuilder<'_> {
             self.system(Audience::All, EventKind::Joined(party));
             id
         });
+        let audience = if self.is_survey_shown_elsewhere() { Audience::Nobody } else { audience };
         self.push(Actor::Party(party), audience, what);
     }
 

@@ -75,6 +75,9 @@ pub struct Completing {
     /// Set if it was sent with a reply: its author's messages after this event. An undo cancels them.
     #[store(3)]
     pub reply_after: Option<Seq>,
+    /// The waiting message whose email asks for the rating, so that the survey sends none of its own.
+    #[store(10)]
+    pub rating_with: Option<Seq>,
 }
 
 /// Another conversation belongs to this one.

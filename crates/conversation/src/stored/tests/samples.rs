@@ -234,7 +234,8 @@ fn inbox() -> [(&'static str, Event); 3] {
 fn corrections() -> [(&'static str, Event); 3] {
     let link =
         Linked { session: SessionId([2; 16]), kind: LinkKind::MergedFrom, waiting_since: Some(Time(5)) };
-    let completing = Completing { closes_at: Time(99), outcome: CompleteAs::Spam, reply_after: None };
+    let completing =
+        Completing { closes_at: Time(99), outcome: CompleteAs::Spam, reply_after: None, rating_with: None };
     [
         ("completing", sample(EventKind::Completing(completing))),
         ("completion-canceled", sample(EventKind::CompletionCanceled)),

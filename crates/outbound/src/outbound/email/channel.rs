@@ -3,13 +3,14 @@
 use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_channels::{ErrorClass, OutgoingFile, Reason};
 use holdfast_config::center::messaging::Mailbox;
+use holdfast_config::center::{Center, Service};
 use holdfast_conversation::session::content::Rich;
 use holdfast_mail::{REMOVED_ID, ReplyToken, ServiceHash, Thread};
 use lettre::message::header::{ContentTransferEncoding, ContentType};
 use lettre::message::{Attachment, Body, Message, MultiPart, SinglePart};
 
 use super::server::{Auth, Server};
-use super::{ATTEMPT_MAX, AUTH, Progress, exchange, message, sender, smtp};
+use super::{ATTEMPT_MAX, AUTH, Progress, exchange, message, sender, smtp, template};
 use crate::outbound::{Failure, Shared};
 
 /// A longer subject without spaces could exceed the length of a line.
@@ -22,8 +23,7 @@ pub(in crate::outbound) struct Reply {
     pub token: String,
     pub parent: Parent,
     pub cc: Vec<String>,
-    pub paragraphs: message::Paragraphs,
-    pub has_html: bool,
+    pub body: template::Body,
     pub files: Vec<(OutgoingFile, Vec<u8>)>,
     pub by_agent: bool,
 }
@@ -51,6 +51,16 @@ pub(in crate::outbound) fn token(
     ReplyToken { thread, session: session.0, seq, issued, service: service.map(ServiceHash::of), topic: None }
 }
 
+/// The template of a service's emails, which name the mailbox's sender.
+pub(in crate::outbound) fn brand(
+    center: &Center,
+    service: &Service,
+    mailbox: &Mailbox,
+    language: &str,
+) -> template::Brand {
+    template::Brand::new(center, service, language, sender(&mailbox.mail).ok().and_then(|from| from.name))
+}
+
 /// The mailbox's signature for an agent, whose name is empty in an automatic email.
 pub(in crate::outbound) fn signature(mailbox: &Mailbox, agent: &str) -> Option<String> {
     let text = mailbox.signature.as_ref()?.replace("{{agent}}", "{{ agent }}");
@@ -59,7 +69,7 @@ pub(in crate::outbound) fn signature(mailbox: &Mailbox, agent: &str) -> Option<S
         *piece = piece.trim_start_matches([' ', ',', '|', '-', '–', '—', '·', '/']);
     }
     let text = pieces.join(agent);
-    (!text.trim().is_empty()).then(|| format!("-- \n{}", text.trim()))
+    (!text.trim().is_empty()).then(|| text.trim().to_owned())
 }
 
 /// A question whose choices are consecutive numbers, without a line for each. `None` for any other message.
@@ -212,12 +222,12 @@ fn build(mailbox: &Mailbox, reply: Reply) -> Result<Message, Failure> {
         builder = builder.raw_header(message::automatic("auto-replied"));
     }
     let invalid = || Failure::invalid_request("cannot build the email");
-    let text = SinglePart::plain(reply.paragraphs.plain.join("\n\n"));
-    let mut parts = match (reply.has_html, reply.files.is_empty()) {
+    let text = SinglePart::plain(reply.body.plain.join("\n\n"));
+    let mut parts = match (reply.body.has_html(), reply.files.is_empty()) {
         (false, true) => return builder.singlepart(text).map_err(|_| invalid()),
         (false, false) => MultiPart::mixed().singlepart(text),
-        (true, true) => reply.paragraphs.alternatives(),
-        (true, false) => MultiPart::mixed().multipart(reply.paragraphs.alternatives()),
+        (true, true) => reply.body.alternatives(),
+        (true, false) => MultiPart::mixed().multipart(reply.body.alternatives()),
     };
     for (file, content) in reply.files {
         let mime = ContentType::parse(&file.mime).map_err(|_| invalid())?;

@@ -4,35 +4,14 @@
 use std::fmt::Write as _;
 
 use holdfast_base::types::Role;
-use holdfast_channels::render::html;
 use holdfast_conversation::session::outbound::Email;
 use jiff::Timestamp;
 use lettre::Address;
 use lettre::message::header::{ContentType, HeaderName, HeaderValue};
-use lettre::message::{Mailbox, Message, MessageBuilder, MultiPart};
+use lettre::message::{Mailbox, Message, MessageBuilder};
 
 use super::server::ascii_domain;
 use crate::outbound::{Failure, transcript};
-
-/// The paragraphs of an email, as text and as HTML.
-#[derive(Clone, Default)]
-pub(in crate::outbound) struct Paragraphs {
-    pub plain: Vec<String>,
-    pub html: Vec<String>,
-}
-
-impl Paragraphs {
-    pub(in crate::outbound) fn push_plain(&mut self, text: String) {
-        self.html.push(html::from_plain(&text));
-        self.plain.push(text);
-    }
-
-    pub(super) fn alternatives(&self) -> MultiPart {
-        let body = self.html.join("</div><br>\n<div dir=\"auto\">");
-        let html = format!("<!DOCTYPE html>\n<html><body><div dir=\"auto\">{body}</div></body></html>");
-        MultiPart::alternative_plain_html(self.plain.join("\n\n"), html)
-    }
-}
 
 pub(super) fn build(id: &str, from: Mailbox, email: &Email) -> Result<Message, Failure> {
     headers(id, from, email)?

@@ -7,6 +7,7 @@ pub(super) mod resume;
 mod server;
 mod smtp;
 mod staff;
+pub(super) mod template;
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -2,20 +2,19 @@
 //! The links need a configured public URL, because a customer could forge the host of a request.
 
 use holdfast_base::types::{Role, Seq, Time};
-use holdfast_channels::Markup;
-use holdfast_channels::render::{html, markdown};
+use holdfast_config::center::flow::steps::StepAction;
 use holdfast_config::center::flow::survey;
 use holdfast_config::center::integrations::Mail;
 use holdfast_config::center::{Center, Service, ServiceText, messaging};
-use holdfast_conversation::session::event::{DeliveryReason, EventKind, StepState};
+use holdfast_conversation::session::event::{DeliveryReason, Event, EventKind, StepState};
 use holdfast_conversation::session::outbound::{Email, EntryKind, TranscriptEntry};
 use holdfast_mail::Thread;
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Cause, Notification, Outcome, Sent};
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, Message};
 
-use super::message::Paragraphs;
 use super::server::Server;
+use super::template::{self, Body, Brand};
 use super::{ATTEMPT_MAX, ascii_address, channel, message};
 use crate::outbound::channels::Channels;
 use crate::outbound::link::Link;
@@ -27,7 +26,7 @@ const UNSUBSCRIBE_LINK: u64 = 365 * 24 * 3_600_000;
 
 enum Content {
     Transcript(String),
-    Reply(Paragraphs),
+    Reply(Box<Body>),
 }
 
 /// The absolute URLs in an email.
@@ -60,22 +59,30 @@ pub(in crate::outbound) async fn send(
     let id = token.unwrap_or_else(|| {
         shared.unique_id(&format!("{}.{}-{}", attempt.session, first.seq, last.seq), last.at)
     });
-    let language = notification.conversation.language();
+    let (first_seq, language) = (first.seq, notification.conversation.language());
     let email = Email {
         by: mail.clone(),
         to: notification.target.address.clone(),
-        subject: subject(center, service, mail, language),
+        subject: subject(center, service, language),
         text: String::new(),
         transcript,
     };
     let links = center.public_url().map(|base| Links::new(shared, base, attempt, notification));
-    let footer = links
-        .as_ref()
-        .map(|it| footer(service, language, [it.resume.as_str(), it.unsubscribe_page.as_str()]))
-        .unwrap_or_default();
     let body = if center.features(service).inbox {
-        Content::Reply(as_reply(&email.transcript, reply_to, footer))
+        let mut body = Body::new(Some(brand(center, service, language)));
+        push_entries(&mut body, (shared, center.as_ref(), reply_to), notification, &email.transcript);
+        links.iter().for_each(|links| body.push_resume_link(&links.resume));
+        // Without an agent's decision, the customer's words could be spam for an address that is not theirs.
+        if email.transcript.iter().any(|entry| matches!(entry.role, Role::Agent | Role::Supervisor)) {
+            let Ok(history) = channels.history(attempt.session, first_seq).await else {
+                return Outcome::retry(DeliveryReason::Unavailable);
+            };
+            body.push_quote(&history);
+        }
+        links.iter().for_each(|links| body.push_unsubscribe_link(&links.unsubscribe_page));
+        Content::Reply(Box::new(body))
     } else {
+        let footer = links.as_ref().map(|links| footer(service, language, links)).unwrap_or_default();
         Content::Transcript(format!("{}\n{footer}", message::body(&email)))
     };
     match deliver(shared, &email, reply_to.map(|mailbox| &mailbox.mail), &id, links.as_ref(), body).await {
@@ -84,38 +91,53 @@ pub(in crate::outbound) async fn send(
     }
 }
 
+/// The template of a service's resume emails.
+pub(in crate::outbound) fn brand(center: &Center, service: &Service, language: &str) -> Brand {
+    let name = service.title.clone().or_else(|| super::sender(center.mail.as_ref()?).ok()?.name);
+    Brand::new(center, service, language, name)
+}
+
 /// A reply names the business. The customer's own words could be spam for an address that is not theirs.
-fn subject(center: &Center, service: &Service, mail: &Mail, language: &str) -> String {
+fn subject(center: &Center, service: &Service, language: &str) -> String {
     let is_reply = center.features(service).inbox && !service.is_customized(ServiceText::ResumeSubject);
-    let title = service.title.clone().or_else(|| super::sender(mail).ok()?.name);
-    let title = title.or_else(|| Some(center.units.get(&service.unit)?.title.clone()));
-    match title.filter(|title| is_reply && !title.is_empty()) {
-        Some(title) => format!("Re: {title}"),
-        None => service.localized(ServiceText::ResumeSubject, language).to_owned(),
+    let company = brand(center, service, language).name;
+    if is_reply && !company.is_empty() {
+        template::subject(&company, language)
+    } else {
+        service.localized(ServiceText::ResumeSubject, language).to_owned()
     }
 }
 
-/// The messages as a person would write them, each agent's followed by their name.
-fn as_reply(entries: &[TranscriptEntry], mailbox: Option<&messaging::Mailbox>, footer: String) -> Paragraphs {
-    let mut paragraphs = Paragraphs::default();
+/// Adds the messages as a person would write them, each agent's followed by their name.
+fn push_entries(
+    body: &mut Body,
+    (shared, center, mailbox): (&Shared, &Center, Option<&messaging::Mailbox>),
+    notification: &Notification,
+    entries: &[TranscriptEntry],
+) {
+    let conversation = &notification.conversation;
     for run in entries.chunk_by(|one, next| one.party == next.party) {
-        for text in run.iter().map(entry_text) {
-            paragraphs.html.push(html::from_markdown(&text));
-            paragraphs.plain.push(markdown::convert(&text, Markup::Plain));
+        for entry in run {
+            body.push_markdown(&entry_text(entry));
+            if conversation.asks_rating_in(&[entry.seq]) {
+                let rater =
+                    (unread::customer(notification), notification.target.recipient(conversation.id()));
+                let url = template::rating_url(shared, (center, &notification.secret), conversation, rater);
+                // A reply cannot rate a web conversation.
+                url.iter().for_each(|url| body.push_scores(Some(url.as_str())));
+            }
         }
         let Some(author) = run.first().filter(|it| it.role != Role::Flow && !it.nick.is_empty()) else {
             continue;
         };
-        let signature = mailbox
-            .filter(|_| author.role != Role::Customer)
-            .and_then(|it| channel::signature(it, &author.nick));
-        // Mail programs hide what follows the usual separator, which here includes the link.
-        let signature = signature.as_deref().unwrap_or_default().trim_start_matches("-- \n");
+        let first = notification.events.iter().find(|event| event.seq == author.seq);
+        let personal = first.and_then(|event| Some(event.what.envelope()?.signature.clone()));
+        let shared_signature =
+            || channel::signature(mailbox.filter(|_| author.role != Role::Customer)?, &author.nick);
+        let signature = personal.or_else(shared_signature).unwrap_or_default();
         let name = if signature.contains(&author.nick) { "" } else { author.nick.as_str() };
-        paragraphs.push_plain(format!("{name}\n{signature}").trim().to_owned());
+        body.push_markdown(format!("{name}\n{signature}").trim());
     }
-    paragraphs.push_plain(footer);
-    paragraphs
 }
 
 fn entry_text(entry: &TranscriptEntry) -> String {
@@ -153,6 +175,7 @@ fn reply_path<'a>(
 /// The messages of the next email; empty if none is needed.
 fn entries(center: &Center, service: &Service, notification: &Notification) -> Vec<TranscriptEntry> {
     let mut entries = unread::entries(notification);
+    entries.retain(|entry| entry.role != Role::Flow || !is_chat_text(center, service, notification, entry));
     let emailed = notification.conversation.last_emailed();
     // The survey is answered through a link, which the email with the reply already has.
     if center.public_url().is_none() || entries.iter().any(|entry| entry.seq <= emailed) {
@@ -162,6 +185,36 @@ fn entries(center: &Center, service: &Service, notification: &Notification) -> V
         entries.retain(|entry| entry.seq > emailed);
     }
     entries
+}
+
+/// Whether a flow's message makes sense only in a live chat: the idle alert, and with `inbox` also the texts
+/// about agents, the queue and the form.
+fn is_chat_text(
+    center: &Center,
+    service: &Service,
+    notification: &Notification,
+    entry: &TranscriptEntry,
+) -> bool {
+    use ServiceText::{Again, AskEmail, Closing, EmailSaved, LeaveMessage, Nobody, Unavailable};
+    let is_alert = |event: &Event| event.at == entry.at && matches!(event.what, EventKind::IdleAlert { .. });
+    let language = notification.conversation.language();
+    let texts = [Again, AskEmail, Closing, EmailSaved, LeaveMessage, Nobody, Unavailable];
+    let steps = center.flow_of(service).into_iter().flat_map(|(_, flow)| &flow.steps);
+    let announcements = steps.filter_map(|step| match &step.verb {
+        StepAction::Queue(line) => Some(line.announce.text([language])),
+        _ => None,
+    });
+    let mut sources = texts.into_iter().map(|which| service.localized(which, language)).chain(announcements);
+    notification.events.iter().any(|event| is_alert(event))
+        || center.features(service).inbox && sources.any(|source| starts_like(&entry.text, source))
+}
+
+/// Whether a text starts with a template, whose placeholders may stand for anything.
+fn starts_like(text: &str, source: &str) -> bool {
+    let mut pieces = source.trim().split("{{").map(|piece| piece.rsplit("}}").next().unwrap_or_default());
+    let rest = pieces.next().and_then(|first| text.trim_start().strip_prefix(first));
+    let rest = rest.and_then(|rest| pieces.try_fold(rest, |rest, piece| Some(rest.split_once(piece)?.1)));
+    rest.is_some_and(|rest| rest.len() < text.trim_start().len())
 }
 
 /// Whether a question of the built-in survey is open at this event.
@@ -187,17 +240,17 @@ impl Links {
         let token = (shared.seal)(&notification.secret, link, shared.runtime.now().plus(UNSUBSCRIBE_LINK));
         Self {
             resume: format!("{base}/{}", resume_path(shared, attempt, notification)),
-            unsubscribe_page: format!("{base}/{}&unsubscribe={token}", page_path(attempt, notification)),
+            unsubscribe_page: format!("{base}/{}&unsubscribe={token}", page_path(&notification.conversation)),
             one_click: format!("{base}/v1/sessions/{}/unsubscribe?token={token}", attempt.session),
         }
     }
 }
 
 /// The end of the email, with the links to resume and to unsubscribe.
-pub(in crate::outbound) fn footer(service: &Service, language: &str, links: [&str; 2]) -> String {
+fn footer(service: &Service, language: &str, links: &Links) -> String {
     let resume = service.localized(ServiceText::ResumeLink, language);
     let unsubscribe = service.localized(ServiceText::ResumeUnsubscribe, language);
-    format!("{resume}\n{}\n\n{unsubscribe}\n{}\n", links[0], links[1])
+    format!("{resume}\n{}\n\n{unsubscribe}\n{}\n", links.resume, links.unsubscribe_page)
 }
 
 async fn deliver(
@@ -228,7 +281,7 @@ async fn deliver(
     }
     let built = match body {
         Content::Transcript(text) => headers.body(text),
-        Content::Reply(paragraphs) => headers.multipart(paragraphs.alternatives()),
+        Content::Reply(body) => headers.multipart(body.alternatives()),
     };
     let message: Message =
         built.map_err(|error| Failure::InvalidRequest(format!("cannot build the email: {error}")))?;

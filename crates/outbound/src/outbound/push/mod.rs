@@ -16,6 +16,7 @@ use holdfast_channels::push::{self, web::VapidKey};
 pub(super) use self::check::check;
 pub(super) use self::credentials::Credentials;
 use holdfast_config::center::messaging::{Push, PushContent};
+use holdfast_conversation::session::Session;
 use holdfast_conversation::session::event::{DeliveryReason, FOLLOW_UP_LEVEL};
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Notification, Outcome};
 
@@ -47,20 +48,20 @@ pub(super) fn resume_path(shared: &Shared, attempt: &Attempt, notification: &Not
         None => Link::Resume(session, party),
     };
     let token = (shared.seal)(&notification.secret, link, shared.runtime.now().plus(RESUME_LINK));
-    format!("{}&resume={token}", page_path(attempt, notification))
+    format!("{}&resume={token}", page_path(&notification.conversation))
 }
 
 /// Tokens follow in the fragment, which stays out of access logs.
-pub(super) fn page_path(attempt: &Attempt, notification: &Notification) -> String {
+pub(super) fn page_path(conversation: &Session) -> String {
     let mut query = form_urlencoded::Serializer::new(String::new());
-    query.append_pair("service", &attempt.service);
-    let language = notification.conversation.language();
+    query.append_pair("service", conversation.service());
+    let language = conversation.language();
     // The customer chose it, and the link must fit into a push payload.
     if (2..=35).contains(&language.len()) && language.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-')
     {
         query.append_pair("language", language);
     }
-    format!("chat?{}#session={}", query.finish(), attempt.session)
+    format!("chat?{}#session={}", query.finish(), conversation.id())
 }
 
 pub(super) async fn send(shared: &Shared, attempt: &Attempt, notification: &Notification) -> Outcome {

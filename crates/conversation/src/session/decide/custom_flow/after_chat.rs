@@ -16,7 +16,7 @@ const MINUTE: u64 = 60_000;
 const SURVEY_WAIT: u64 = 10 * MINUTE;
 /// The same on a channel, where customers read their messages later.
 const CHANNEL_SURVEY_WAIT: u64 = 24 * 60 * MINUTE;
-/// The same for a customer who returns by a resume link, which works this long.
+/// The same for a customer who returns by a resume or rating link, which works this long.
 const ABSENT_SURVEY_WAIT: u64 = 7 * 24 * 60 * MINUTE;
 /// How long a goodbye is accepted after the built-in survey.
 const GOODBYE_WAIT: u64 = 60 * MINUTE;
@@ -61,6 +61,7 @@ impl Session {
             && self.data.get(survey::ASK_KEY).is_none_or(|value| value != "false")
             && !is_blocked
             && !self.is_forward()
+            && !self.is_unsolicited_email(rules)
             && self.was_served()
             && !self.waits.has_closed_waiting
     }
@@ -92,7 +93,8 @@ impl Session {
     pub(in crate::session::decide) fn long_survey_wait(&self, rules: &DecisionContext<'_>) -> Option<u64> {
         let is_built_in = rules.features().ask_rating;
         if self.channel().is_some() {
-            return is_built_in.then_some(CHANNEL_SURVEY_WAIT);
+            let has_links = self.rates_in_email(rules) && rules.center.public_url().is_some();
+            return is_built_in.then_some(if has_links { ABSENT_SURVEY_WAIT } else { CHANNEL_SURVEY_WAIT });
         }
         let is_notified = self.messaging.notify.customers.iter().any(|customer| customer.is_away);
         (self.is_left_message() || is_built_in && is_notified).then_some(ABSENT_SURVEY_WAIT)

@@ -7,6 +7,7 @@ mod after_chat;
 mod answer_bot;
 mod outbound;
 mod questions;
+mod rating;
 mod render;
 mod step_transfer;
 mod template_context;

@@ -39,10 +39,12 @@ impl DecisionBuilder<'_> {
         let is_dismissed = outcome == CompleteAs::Done && self.state.is_forward();
         let outcome = if is_dismissed { CompleteAs::Dismissed } else { outcome };
         let closes_at = self.now.plus(UNDO_WITHIN.max(self.state.email_delay().unwrap_or(0)));
+        let rating_with =
+            if outcome == CompleteAs::Done { self.reply_before_survey(caller.by_name()) } else { None };
         self.push(
             caller.by_name(),
             Audience::Staff,
-            EventKind::Completing(Completing { closes_at, outcome, reply_after }),
+            EventKind::Completing(Completing { closes_at, outcome, reply_after, rating_with }),
         );
         Ok(())
     }

@@ -46,9 +46,7 @@ impl Channels {
             parent: Parent { subject: TEST_SUBJECT.to_owned(), is_missing: true, ..Parent::default() },
             ..Reply::default()
         };
-        email
-            .paragraphs
-            .push_plain("This email tests that the account may send. You can delete it.".to_owned());
+        email.body.push_plain("This email tests that the account may send. You can delete it.".to_owned());
         match channel::send(shared, mailbox, email, &mut Progress::default()).await {
             Ok(()) => Ok(Finding::passed("The SMTP server accepted a test email to the mailbox itself.")),
             // A relay may serve only outside recipients.

@@ -16,12 +16,14 @@
 //! | `refresh` | Stores a replaced refresh token |
 //! | `download` | Fetches an attachment |
 //! | `send` | Collects the content of a reply |
+//! | `frame` | Adds the template's parts: HTML, signature, rating links and the quote |
 //! | `check` | The connection test |
 
 mod check;
 mod connect;
 mod download;
 mod envelope;
+mod frame;
 mod imap;
 mod origin;
 mod others;

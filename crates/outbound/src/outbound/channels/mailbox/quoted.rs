@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{Audience, Role, Seq, SessionId};
-use holdfast_channels::render::{self, markdown};
-use holdfast_channels::{Markup, Outgoing, PartBody};
+use holdfast_channels::{Outgoing, PartBody, render};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::session::content::Rich;
 use holdfast_conversation::session::event::{Actor, EventKind, Notice};
@@ -16,10 +15,11 @@ use holdfast_shard_api::api::{EventPage, RequestError};
 use super::capabilities;
 use crate::outbound::channels::outgoing::content;
 use crate::outbound::channels::{Channels, system};
+use crate::outbound::email::template::{Brand, to_plain};
 use crate::outbound::email::{channel, resume};
 
 /// Events before the answered email that are read.
-const EARLIER_EVENTS: u64 = 300;
+pub(super) const EARLIER_EVENTS: u64 = 300;
 /// A customer may well write a shorter message twice.
 const REPEATED_BYTES: usize = 60;
 
@@ -36,19 +36,26 @@ impl Channels {
         let Some((token, body)) = token.zip(body) else { return Some(email) };
         let session = SessionId(token.session);
         let from = u64::from(token.seq).saturating_sub(EARLIER_EVENTS);
-        let page = match self.router.page(system(), session, Seq(from), PAGE_EVENTS).await {
-            Ok(page) => page,
+        let read = async {
+            let page = self.router.page(system(), session, Seq(from), PAGE_EVENTS).await?;
+            let brand = self.brand_of(session, Some(mailbox).filter(|_| token.thread != Thread::Web)).await?;
+            Ok::<_, RequestError>((page, brand, self.history(session, Seq(token.seq.into())).await?))
+        };
+        let (page, brand, history) = match read.await {
+            Ok(read) => read,
             Err(RequestError::Refused(_)) => return Some(email),
             Err(_) => {
                 body.unfold();
                 return Some(email);
             }
         };
-        let footer = if token.thread == Thread::Web { self.resume_footer(session).await } else { None };
         let mailbox = mailbox.clone();
         let compare = move || {
-            let mut known = known_texts(&page, &mailbox);
-            known.extend(footer);
+            let mut known = brand.as_ref().map(Brand::known_opening).unwrap_or_default();
+            known.extend(known_texts(&page, &mailbox));
+            known.extend(brand.iter().flat_map(|brand| brand.known_ending(&history)));
+            // A rating's signature follows its links.
+            known.extend(channel::signature(&mailbox, "").map(|it| to_plain(&it, "")));
             if let Ok(body) = &mut email.body {
                 body.compare_quote(&known, &email.headers);
             }
@@ -57,12 +64,20 @@ impl Channels {
         self.blocking(compare).await
     }
 
-    async fn resume_footer(&self, session: SessionId) -> Option<String> {
-        let summary = self.router.summary(system(), session).await.ok()?;
+    /// The template of a conversation's emails from this mailbox, or else of its resume emails.
+    async fn brand_of(
+        &self,
+        session: SessionId,
+        mailbox: Option<&Mailbox>,
+    ) -> Result<Option<Brand>, RequestError> {
+        let summary = self.router.summary(system(), session).await?;
         let center = self.router.center();
-        let service = center.services.get(&summary.head.service)?;
         let language = summary.data.get("customer.language").or_else(|| summary.head.contact.get("language"));
-        Some(resume::footer(service, language.map_or("", String::as_str), ["https://link"; 2]))
+        let language = language.map_or("", String::as_str);
+        Ok(center.services.get(&summary.head.service).map(|service| match mailbox {
+            Some(mailbox) => channel::brand(&center, service, mailbox, language),
+            None => resume::brand(&center, service, language),
+        }))
     }
 }
 
@@ -70,11 +85,12 @@ impl Channels {
 fn known_texts(page: &EventPage, mailbox: &Mailbox) -> Vec<String> {
     let mut parties: BTreeMap<_, _> =
         page.voices.iter().map(|it| (it.party, (it.role, it.nick.as_str()))).collect();
-    let mut known = Vec::new();
+    let (mut known, mut personal) = (Vec::new(), None);
     for event in &page.events {
         if let EventKind::Joined(party) = &event.what {
             parties.insert(party.id, (party.role, party.nick.as_str()));
         }
+        personal = event.what.envelope().map(|it| it.signature.clone()).or(personal);
         let author = if let Actor::Party(party) = &event.by { parties.get(party).copied() } else { None };
         let (role, nick) = author.unwrap_or((Role::Flow, ""));
         let texts = if event.audience == Audience::All { renderings(&event.what) } else { Vec::new() };
@@ -84,20 +100,21 @@ fn known_texts(page: &EventPage, mailbox: &Mailbox) -> Vec<String> {
             known.push(nick.to_owned());
             known.extend(texts);
             known.push(nick.to_owned());
-            known.extend(channel::signature(mailbox, nick));
+            let signatures = personal.clone().into_iter().chain(channel::signature(mailbox, nick));
+            known.extend(signatures.map(|it| to_plain(&it, "")));
         }
     }
-    known.extend(channel::signature(mailbox, ""));
+    known.extend(channel::signature(mailbox, "").map(|it| to_plain(&it, "")));
     known
 }
 
 /// The forms that an event has in the different kinds of email.
 fn renderings(what: &EventKind) -> Vec<String> {
     if let EventKind::Message { text, rich, .. } = what {
-        let plain = markdown::convert(text, Markup::Plain);
-        let mut all = vec![text.clone(), plain.clone()];
+        let plain = to_plain(text, "");
+        let mut all = vec![text.clone(), plain.clone(), to_plain(text, "image: ")];
         let (own, quoted) = forward::split(text);
-        all.extend((!quoted.is_empty()).then(|| markdown::convert(own, Markup::Plain) + quoted));
+        all.extend((!quoted.is_empty()).then(|| to_plain(own, "") + quoted));
         if let Some(Rich::Content(shown)) = rich.as_deref() {
             let outgoing = Outgoing { text: plain, content: Some(content(shown)), ..Outgoing::default() };
             let text_of = |body: PartBody| if let PartBody::Text(text) = body { Some(text) } else { None };

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use futures_util::TryStreamExt as _;
 use holdfast_base::text::email::is_recipient;
 use holdfast_base::types::{MessageId, Seq, SessionId};
-use holdfast_channels::{Fallback, Markup, Outgoing, OutgoingFile, PartBody, render};
+use holdfast_channels::{Fallback, OutgoingFile, PartBody, render};
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::{ChannelKind, Mailbox};
 use holdfast_conversation::contact::ChannelAddress;
@@ -19,10 +19,10 @@ use holdfast_shard_api::api::messaging::delivery::{Outcome, OutgoingMessage, Sen
 use parking_lot::Mutex;
 use xxhash_rust::xxh3::xxh3_64;
 
-use super::capabilities;
 use super::receive::is_same;
+use super::{capabilities, frame};
 use crate::outbound::channels::activity::ErrorSource;
-use crate::outbound::channels::outgoing::{file_copy, own_and_quoted};
+use crate::outbound::channels::outgoing::file_copy;
 use crate::outbound::channels::send::outcome;
 use crate::outbound::channels::{Account, Channels, Topic, system};
 use crate::outbound::email::channel::{self, Parent, Reply};
@@ -69,15 +69,10 @@ impl Channels {
         mailbox: &Mailbox,
         (center, message): (&Center, &OutgoingMessage),
     ) -> Outcome {
-        let (mut reply, fallback) = match self.compose(account, center, message).await {
+        let (reply, fallback) = match self.compose((account, mailbox), center, message).await {
             Ok(composed) => composed,
             Err(outcome) => return outcome,
         };
-        let agent =
-            message.author.as_ref().filter(|_| message.by_agent).map_or("", |author| author.nick.as_str());
-        if let Some(signature) = channel::signature(mailbox, agent) {
-            reply.paragraphs.push_plain(signature);
-        }
         let Ok(shared) = self.shared() else { return unavailable() };
         let id = message.correlation_id();
         let deferrals = self.cc_deferrals.take(&id);
@@ -116,14 +111,14 @@ impl Channels {
     /// The email and whether it simplifies any content, or else the outcome of the attempt.
     async fn compose(
         &self,
-        account: &Account,
+        (account, mailbox): (&Account, &Mailbox),
         center: &Center,
         message: &OutgoingMessage,
     ) -> Result<(Reply, bool), Outcome> {
         let conversation = &message.conversation;
         let (to, is_verified) = ChannelAddress::split_email(&message.address);
-        let has_inbox =
-            center.services.get(conversation.service()).is_some_and(|it| center.features(it).inbox);
+        let body = frame::start(center, mailbox, conversation);
+        let has_inbox = body.has_html();
         let list = message.event.what.meta().and_then(|meta| meta.cc.as_deref());
         let thread = match (is_verified, list.is_some()) {
             (true, false) => Thread::Verified,
@@ -154,7 +149,7 @@ impl Channels {
             cc: cc.map(ascii_address).collect(),
             token: self.reply_key(&account.name).seal(&token, to),
             parent,
-            has_html: has_inbox,
+            body,
             by_agent: message.by_agent,
             ..Reply::default()
         };
@@ -168,7 +163,7 @@ impl Channels {
             fallback |=
                 self.add_content(&mut reply, account, &OutgoingMessage { event, ..message.clone() }).await?;
         }
-        if reply.paragraphs.plain.is_empty() && reply.files.is_empty() {
+        if reply.body.plain.is_empty() && reply.files.is_empty() {
             return Err(Outcome::Skipped(DeliveryReason::Cancelled));
         }
         let is_over_limit = if !has_inbox {
@@ -182,6 +177,7 @@ impl Channels {
         if is_over_limit {
             return Err(Outcome::Skipped(DeliveryReason::AutomaticLimit));
         }
+        self.frame(&mut reply.body, (center, mailbox), message).await.ok_or_else(unavailable)?;
         Ok((reply, fallback))
     }
 
@@ -210,9 +206,7 @@ impl Channels {
             Err(Outcome::Skipped(_)) => return Ok(false),
             outgoing => outgoing?,
         };
-        if reply.has_html {
-            reply.paragraphs.html.extend(formatted(&mut outgoing, message));
-        }
+        frame::add_html(&mut reply.body, &mut outgoing, message);
         let parts = render::split(&outgoing, &capabilities());
         let fallback = parts.first().and_then(|part| part.fallback);
         if fallback == Some(Fallback::FileLink) && account.public_url.is_empty() {
@@ -221,7 +215,7 @@ impl Channels {
         // The capabilities allow no other parts.
         for part in parts {
             if let PartBody::Text(text) = part.body {
-                reply.paragraphs.plain.push(text);
+                reply.body.plain.push(text);
             } else if let PartBody::File { file, .. } = part.body {
                 let content = self.file_content(&file).await.ok_or_else(unavailable)?;
                 reply.files.push((file, content));
@@ -264,25 +258,6 @@ impl Channels {
         let page = self.router.page(system(), session, Seq(seq.0.saturating_sub(1)), 1).await?;
         page.events.into_iter().find(|event| event.seq == seq).ok_or(RequestError::Unknown)
     }
-}
-
-/// The HTML of a message. It also reduces a rating to one sentence.
-fn formatted(outgoing: &mut Outgoing, message: &OutgoingMessage) -> Vec<String> {
-    let mut source = outgoing.text.clone();
-    let mut quote = None;
-    if let EventKind::Message { text, rich, .. } = &message.event.what {
-        let (own, quoted) = own_and_quoted(&message.conversation, text);
-        own.clone_into(&mut source);
-        quote = (!quoted.is_empty()).then(|| render::html::from_plain(quoted.trim_start()));
-        if let Some(sentence) = channel::rating_sentence(text, rich.as_deref()) {
-            (outgoing.text, outgoing.content) = (render::markdown::convert(&sentence, Markup::Plain), None);
-            source = sentence;
-        }
-    }
-    let parts = render::split(&Outgoing { text: source, ..outgoing.clone() }, &capabilities());
-    let html =
-        |body| if let PartBody::Text(text) = body { Some(render::html::from_markdown(&text)) } else { None };
-    parts.into_iter().filter_map(|part| html(part.body)).chain(quote).collect()
 }
 
 fn parent_from(facts: &BTreeMap<String, String>, data: &BTreeMap<String, String>) -> Parent {

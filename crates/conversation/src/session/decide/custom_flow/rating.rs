@@ -1,0 +1,136 @@
+//! A customer's answers after the chat, and the rating that an email asks for. The built-in survey runs as on
+//! any channel, but does not send the texts that the email or the rating page shows instead.
+
+use holdfast_base::types::{Audience, MessageId, PartyId, Seq, Time};
+use holdfast_config::center::flow::survey;
+
+use crate::session::decide::DecisionBuilder;
+use crate::session::email::{RATING_BEFORE_COMMENT_ID, RATING_COMMENT_ID, RATING_ID, STARTED_BY};
+use crate::session::event::{Actor, CloseWhy, ENVELOPE_LEVEL, EventKind};
+use crate::session::input::{Act, ActRequest};
+use crate::session::sanitize::validate;
+use crate::session::{DecisionContext, Refusal, Session};
+
+impl Session {
+    /// After the close, the customer may only answer the flow's question, or say goodbye.
+    pub(in crate::session::decide) fn answer_after_chat<'a>(
+        &'a self,
+        request: &ActRequest,
+        rules: &'a DecisionContext<'a>,
+        now: Time,
+    ) -> Result<Option<DecisionBuilder<'a>>, Refusal> {
+        let (Actor::Party(party), Act::Send { text, rich, audience: Audience::All, reply_to }) =
+            (&request.by, &request.act)
+        else {
+            return Ok(None);
+        };
+        if [RATING_ID, RATING_BEFORE_COMMENT_ID, RATING_COMMENT_ID].contains(&request.id.0.as_str()) {
+            return self.answer_by_link(*party, (&request.id, text.as_str()), rules, now).map(Some);
+        }
+        let answers = self.is_surveyed(*party, rules) && self.may_answer(request, rules);
+        let is_goodbye = rich.is_none() && self.takes_goodbye(*party, text, rules);
+        if !answers && !is_goodbye {
+            return Ok(None);
+        }
+        validate::text("text", text)?;
+        let rich = rich.as_ref().map(|rich| self.storable_rich(rich, rules)).transpose()?.flatten();
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        let message = EventKind::Message { text: text.clone(), rich, meta: self.quote(*reply_to)? };
+        builder.push(request.by.clone(), Audience::All, message);
+        builder.on_answer(text);
+        Ok(Some(builder))
+    }
+
+    /// Decides the score or the comment from a rating page. Each answers only its own question.
+    fn answer_by_link<'a>(
+        &'a self,
+        party: PartyId,
+        (id, text): (&MessageId, &str),
+        rules: &'a DecisionContext<'a>,
+        now: Time,
+    ) -> Result<DecisionBuilder<'a>, Refusal> {
+        let step = if id.0 == RATING_COMMENT_ID { survey::COMMENT } else { survey::STARS };
+        if !self.is_surveyed(party, rules) || !self.is_at_step(step) {
+            return Err(Refusal::Closed);
+        }
+        validate::text("text", text)?;
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        builder.push(Actor::Party(party), Audience::All, EventKind::message(text));
+        builder.drafts[0].id = Some(id.clone());
+        builder.on_answer(text);
+        builder.settle();
+        // Otherwise the customer's next email would be taken for a comment.
+        if id.0 != RATING_BEFORE_COMMENT_ID && builder.state.is_at_step(survey::COMMENT) {
+            builder.end_step("timeout");
+        }
+        Ok(builder)
+    }
+
+    fn is_at_step(&self, step: &str) -> bool {
+        self.flow.as_ref().is_some_and(|at| at.begun && at.step == step)
+    }
+
+    /// Whether one of these messages is the survey's open question for the rating.
+    #[doc(hidden)]
+    pub fn asks_rating_in(&self, messages: &[Seq]) -> bool {
+        self.is_at_step(survey::STARS) && self.question().is_some_and(|it| messages.contains(&it.seq))
+    }
+
+    /// Whether the email with these messages asks for the rating in place of that question.
+    #[doc(hidden)]
+    pub fn adds_rating_to(&self, messages: &[Seq]) -> bool {
+        let last = || Some(self.channel_target().filter(|_| self.is_at_step(survey::STARS))?.pending_seq);
+        self.completing_reply().or_else(last).is_some_and(|seq| messages.contains(&seq))
+            && !self.asks_rating_in(messages)
+    }
+
+    fn completing_reply(&self) -> Option<Seq> {
+        self.corrections.as_ref()?.completion.as_ref()?.plan.rating_with
+    }
+
+    pub(super) fn rates_in_email(&self, rules: &DecisionContext<'_>) -> bool {
+        self.is_inbox_email(rules) && rules.has_level(ENVELOPE_LEVEL)
+    }
+
+    /// Whether staff wrote the first email, so that the recipient has asked for nothing.
+    pub(super) fn is_unsolicited_email(&self, rules: &DecisionContext<'_>) -> bool {
+        let is_by_staff = self.birth.as_ref().is_some_and(|birth| matches!(birth.creator, Actor::Staff(_)));
+        (is_by_staff || self.data.contains_key(STARTED_BY)) && self.rates_in_email(rules)
+    }
+}
+
+impl DecisionBuilder<'_> {
+    /// The last message of a person's email that no owner can have sent yet, and that only the customer gets.
+    fn reply_for_rating(&self) -> Option<Seq> {
+        let state = &self.state;
+        if !state.rates_in_email(self.rules) || state.automatic_email_pause(self.now).is_some() {
+            return None;
+        }
+        let outbox = state.messaging.delivery.outbox.as_deref()?;
+        let joined = state.joined_messages(self.rules.center).map_or(0, |further| further.len());
+        let started = if outbox.head.is_started { 1 + joined } else { 0 };
+        let last = outbox.queue.back().filter(|_| outbox.queue.len() > started)?;
+        (last.author.is_some() && last.cc.is_none() && last.position == last.message).then_some(last.message)
+    }
+
+    /// That message, if closing the conversation now would start the survey.
+    pub(in crate::session::decide) fn reply_before_survey(&self, by: Actor) -> Option<Seq> {
+        let reply = self.reply_for_rating()?;
+        let mut closed = DecisionBuilder::new(&self.state, self.rules, self.now);
+        closed.push(by, Audience::All, EventKind::Closed { why: CloseWhy::Asked, verdict: None });
+        closed.settle();
+        closed.state.is_at_step(survey::STARS).then_some(reply)
+    }
+
+    /// Whether the flow is in the survey, and the customer gets its text in a reply or on the rating page.
+    pub(in crate::session::decide) fn is_survey_shown_elsewhere(&self) -> bool {
+        let Some(at) = self.state.flow.as_ref().filter(|at| survey::text(&at.step).is_some()) else {
+            return false;
+        };
+        if at.step == survey::STARS {
+            return self.state.completing_reply().or_else(|| self.reply_for_rating()).is_some();
+        }
+        let id = self.drafts.first().and_then(|draft| draft.id.as_ref());
+        id.is_some_and(|id| [RATING_ID, RATING_BEFORE_COMMENT_ID, RATING_COMMENT_ID].contains(&id.0.as_str()))
+    }
+}

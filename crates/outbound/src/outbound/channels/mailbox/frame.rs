@@ -1,0 +1,178 @@
+//! Puts the messages of an email into the template, and selects the history that it quotes.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::types::{Audience, Role, Seq, SessionId};
+use holdfast_channels::{ContentKind, Fallback, Outgoing, PartBody, render};
+use holdfast_config::center::Center;
+use holdfast_config::center::messaging::Mailbox;
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::amendments::Amendments;
+use holdfast_conversation::session::event::{Actor, DeliveryOutcome, EventKind};
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::messaging::delivery::OutgoingMessage;
+
+use super::capabilities;
+use super::quoted::EARLIER_EVENTS;
+use crate::outbound::channels::outgoing::own_and_quoted;
+use crate::outbound::channels::{Channels, system};
+use crate::outbound::email::channel;
+use crate::outbound::email::template::{self, Body, Quoted};
+
+/// An empty email, which has HTML in a service with `inbox`.
+pub(super) fn start(center: &Center, mailbox: &Mailbox, conversation: &Session) -> Body {
+    let service = center.services.get(conversation.service()).filter(|it| center.features(it).inbox);
+    Body::new(service.map(|service| channel::brand(center, service, mailbox, conversation.language())))
+}
+
+/// Adds the HTML of a message. In `outgoing`, it names pasted pictures and reduces a rating to one sentence.
+pub(super) fn add_html(body: &mut Body, outgoing: &mut Outgoing, message: &OutgoingMessage) {
+    if !body.has_html() {
+        return;
+    }
+    let mut shown = outgoing.clone();
+    let mut forwarded = "";
+    if let EventKind::Message { text, rich, .. } = &message.event.what {
+        let (own, quoted) = own_and_quoted(&message.conversation, text);
+        (shown.text, forwarded) = (own.to_owned(), quoted);
+        if let Some(sentence) = channel::rating_sentence(text, rich.as_deref()) {
+            (shown.text, shown.content, outgoing.content) = (sentence, None, None);
+        }
+        outgoing.text = template::to_plain(&shown.text, "") + forwarded;
+    }
+    let is_link = |it: &holdfast_channels::Content| {
+        it.kind == ContentKind::Link && it.items.iter().all(|item| item.url.is_some() && item.text.is_none())
+    };
+    let links = shown.content.take_if(|it| is_link(it)).into_iter().flat_map(|it| it.items);
+    let mut buttons: Vec<_> = links.filter_map(|item| Some((item.title, item.url?))).collect();
+    if render::split(&shown, &capabilities()).first().and_then(|it| it.fallback) == Some(Fallback::FileLink) {
+        buttons.extend(shown.file.take().map(|file| (file.name, file.url)));
+    }
+    for part in render::split(&shown, &capabilities()) {
+        if let PartBody::Text(text) = part.body {
+            body.html.extend(template::to_html(&text));
+        }
+    }
+    buttons.iter().for_each(|(label, url)| body.push_html_button(label, url));
+    body.html.extend((!forwarded.is_empty()).then(|| render::html::from_plain(forwarded.trim_start())));
+}
+
+impl Channels {
+    /// Adds what follows the messages. `None` if the conversation cannot be read now.
+    pub(super) async fn frame(
+        &self,
+        body: &mut Body,
+        (center, mailbox): (&Center, &Mailbox),
+        message: &OutgoingMessage,
+    ) -> Option<()> {
+        let conversation = &message.conversation;
+        let envelope = message.event.what.envelope();
+        let agent = message.author.as_ref().filter(|_| message.by_agent).map_or("", |it| it.nick.as_str());
+        let signature =
+            envelope.map(|it| it.signature.clone()).or_else(|| channel::signature(mailbox, agent));
+        if !body.has_html() {
+            body.plain.extend(signature.filter(|it| !it.is_empty()).map(|it| format!("-- \n{it}")));
+            return Some(());
+        }
+        let mut messages = conversation.joined_messages(center).unwrap_or_default();
+        messages.push(message.event.seq);
+        if conversation.asks_rating_in(&messages) {
+            body.push_scores(self.rating_url(center, conversation).as_deref());
+        }
+        // Without the usual separator, because mail programs hide what follows it.
+        body.push_markdown(&signature.unwrap_or_default());
+        if conversation.adds_rating_to(&messages) {
+            body.push_rating_question();
+            body.push_scores(self.rating_url(center, conversation).as_deref());
+        }
+        // A forger could use the quote of an automatic email to send spam.
+        if envelope.map_or(message.by_agent, |it| it.has_quote) {
+            body.push_quote(&self.history(conversation.id(), message.event.seq).await.ok()?);
+        }
+        Some(())
+    }
+
+    fn rating_url(&self, center: &Center, conversation: &Session) -> Option<String> {
+        let shared = self.shared().ok()?;
+        let rotated = shared.status.get().and_then(|it| it.get().customer_keys.signing(self.runtime.now()));
+        let secret = rotated.unwrap_or_else(|| self.router.secret());
+        let party = conversation.channel_target()?.target.party?;
+        template::rating_url(&shared, (center, &secret), conversation, (party, conversation.address_hash()))
+    }
+
+    /// The public messages before an event as they are now, the newest first. A conversation that continues
+    /// another, and in which the customer has not written, has that one's too.
+    pub(in crate::outbound) async fn history(
+        &self,
+        session: SessionId,
+        before: Seq,
+    ) -> Result<Vec<Quoted>, RequestError> {
+        let (mut history, previous) = self.public_messages(session, before).await?;
+        if let Some(previous) = previous.filter(|_| !history.iter().any(|it| it.by_customer)) {
+            let earlier = match self.router.summary(system(), previous).await {
+                Ok(summary) => self.public_messages(previous, summary.seq.next()).await,
+                Err(error) => Err(error),
+            };
+            match earlier {
+                Ok((earlier, _)) => history.extend(earlier),
+                // It was erased.
+                Err(RequestError::Refused(_)) => {}
+                Err(error) => return Err(error),
+            }
+        }
+        Ok(history)
+    }
+
+    /// Also returns the conversation that this one continues.
+    async fn public_messages(
+        &self,
+        session: SessionId,
+        before: Seq,
+    ) -> Result<(Vec<Quoted>, Option<SessionId>), RequestError> {
+        let (mut amendments, mut unsent) = (Amendments::default(), BTreeSet::new());
+        let (mut parties, mut messages, mut previous) = (BTreeMap::new(), Vec::new(), None);
+        let mut from = Some(Seq(before.0.saturating_sub(EARLIER_EVENTS)));
+        while let Some(start) = from {
+            let page = self.router.page(system(), session, start, PAGE_EVENTS).await?;
+            from = (page.more && page.next > start).then_some(page.next);
+            parties.extend(page.voices.into_iter().map(|it| (it.party, (it.role, it.nick))));
+            for event in page.events {
+                amendments.collect(&event);
+                match &event.what {
+                    EventKind::Created(birth) if birth.creator == Actor::System => {
+                        previous = birth.reopened.as_ref().map(|it| it.reopens);
+                    }
+                    EventKind::Joined(party) => {
+                        _ = parties.insert(party.id, (party.role, party.nick.clone()))
+                    }
+                    EventKind::DeliveryRecorded(it) if it.outcome == DeliveryOutcome::Skipped => {
+                        unsent.insert(it.seq);
+                    }
+                    EventKind::Message { .. } if event.audience == Audience::All && event.seq < before => {
+                        messages.push(event.clone());
+                    }
+                    _ => {}
+                }
+            }
+        }
+        let center = self.router.center();
+        let quoted =
+            messages.iter().rev().filter(|it| !amendments.is_retracted(it.seq)).filter_map(|event| {
+                let (role, author) = match &event.by {
+                    Actor::Party(party) => parties.get(party)?.clone(),
+                    Actor::Staff(id) => {
+                        (Role::Agent, center.agents.get(id).map(|it| it.nick.clone()).unwrap_or_default())
+                    }
+                    Actor::Integration(_) => (Role::Agent, String::new()),
+                    Actor::System => return None,
+                };
+                let by_customer = role == Role::Customer;
+                let is_shown =
+                    by_customer || !matches!(role, Role::Flow | Role::System) && !unsent.contains(&event.seq);
+                let current = amendments.apply(event).filter(|_| is_shown)?;
+                Some(Quoted { author, at: event.at, text: current.what.new_text()?.to_owned(), by_customer })
+            });
+        Ok((quoted.collect(), previous))
+    }
+}

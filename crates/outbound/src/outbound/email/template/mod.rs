@@ -1,0 +1,225 @@
+//! The one template of all emails to customers, as text and as HTML: replies, automatic messages, answers to
+//! web customers, and ratings. A reply to it may quote all of it without marks, so [`Brand::known_opening`] and
+//! [`Brand::known_ending`] must list whatever it adds to the messages.
+
+mod brand;
+mod words;
+
+use holdfast_base::types::{PartyId, Time};
+use holdfast_channels::Markup;
+use holdfast_channels::render::{html, markdown};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::ENVELOPE_LEVEL;
+use jiff::Timestamp;
+use lettre::message::{MultiPart, SinglePart};
+
+pub(in crate::outbound) use self::brand::Brand;
+use self::brand::{LOGO_ID, MUTED};
+pub(in crate::outbound) use self::words::subject;
+use crate::outbound::Shared;
+use crate::outbound::link::Link;
+use crate::outbound::push::page_path;
+
+/// The messages that an email quotes, and the bytes of each. Together they stay within 8 KiB.
+const QUOTED: (usize, usize) = (3, 2_600);
+/// How long a rating link works, in milliseconds.
+const RATING_LINK: u64 = 7 * 24 * 3_600_000;
+/// Stands for any URL in a known text.
+const ANY_URL: &str = "https://link";
+
+/// The content of an email. Without a brand, it is only text.
+#[derive(Clone, Default)]
+pub(in crate::outbound) struct Body {
+    /// The paragraphs of the text.
+    pub plain: Vec<String>,
+    /// Those of the HTML.
+    pub html: Vec<String>,
+    /// The pictures that the HTML shows.
+    pub inline: Vec<SinglePart>,
+    brand: Option<Brand>,
+}
+
+/// An earlier public message.
+pub(in crate::outbound) struct Quoted {
+    pub author: String,
+    pub at: Time,
+    pub text: String,
+    /// A customer's text is not Markdown.
+    pub by_customer: bool,
+}
+
+impl Body {
+    pub(in crate::outbound) fn new(brand: Option<Brand>) -> Self {
+        Self { brand, ..Self::default() }
+    }
+
+    pub(in crate::outbound) const fn has_html(&self) -> bool {
+        self.brand.is_some()
+    }
+
+    pub(in crate::outbound) fn push_plain(&mut self, text: String) {
+        self.html.push(html::from_plain(&text));
+        self.plain.push(text);
+    }
+
+    pub(in crate::outbound) fn push_markdown(&mut self, text: &str) {
+        if !text.trim().is_empty() {
+            self.html.extend(to_html(text));
+            self.plain.push(to_plain(text, ""));
+        }
+    }
+
+    pub(in crate::outbound) fn push_button(&mut self, label: &str, url: &str) {
+        self.push_html_button(label, url);
+        self.plain.push(format!("{label}:\n{url}"));
+    }
+
+    /// For a link that the text already has.
+    pub(in crate::outbound) fn push_html_button(&mut self, label: &str, url: &str) {
+        self.html.extend(self.brand.as_ref().map(|it| it.buttons(&[(label.to_owned(), url.to_owned())])));
+    }
+
+    /// The question for a rating, where the survey's own message does not ask it.
+    pub(in crate::outbound) fn push_rating_question(&mut self) {
+        let Some(question) = self.brand.as_ref().map(|it| it.rating_question.clone()) else { return };
+        let rule = "padding-top:16px;border-top:1px solid #d1d5db";
+        self.html.push(format!(r#"<div style="{rule}">{}</div>"#, html::from_markdown(&question)));
+        self.plain.push(to_plain(&question, ""));
+    }
+
+    /// A link for each score, or else how to rate in a reply.
+    pub(in crate::outbound) fn push_scores(&mut self, url: Option<&str>) {
+        let Some(brand) = &self.brand else { return };
+        if let Some(url) = url {
+            let links: Vec<_> = (1..=5).map(|it| (it.to_string(), format!("{url}&score={it}"))).collect();
+            let lines: Vec<_> = links.iter().map(|(score, url)| format!("{score}: {url}")).collect();
+            self.html.push(brand.buttons(&links));
+            self.plain.push(lines.join("\n"));
+        } else {
+            let hint = words::reply_with_number(&brand.language);
+            self.push_plain(hint.to_owned());
+        }
+    }
+
+    pub(in crate::outbound) fn push_resume_link(&mut self, url: &str) {
+        let Some(label) = self.brand.as_ref().map(|it| it.resume_label.clone()) else { return };
+        self.push_button(&label, url);
+    }
+
+    pub(in crate::outbound) fn push_unsubscribe_link(&mut self, url: &str) {
+        let Some(label) = self.brand.as_ref().map(|it| &it.unsubscribe_label) else { return };
+        let link = format!(r#"<a href="{}" style="{MUTED}">{}</a>"#, html::escape(url), html::escape(label));
+        self.html.push(link);
+        self.plain.push(format!("{label}:\n{url}"));
+    }
+
+    /// Quotes the first messages of a history that starts with the newest.
+    pub(in crate::outbound) fn push_quote(&mut self, history: &[Quoted]) {
+        for (heading, text) in history.iter().take(QUOTED.0).map(Quoted::render) {
+            self.html.push(format!(
+                r#"<div style="{MUTED}">{}<blockquote type="cite" dir="auto" style="margin:4px 0;padding:0 12px;border-left:2px solid #d1d5db;{MUTED}">{}</blockquote></div>"#,
+                html::escape(&heading),
+                html::from_plain(&text),
+            ));
+            self.plain.push(marked(&heading, &text));
+        }
+    }
+
+    /// The text and the HTML with its pictures.
+    pub(in crate::outbound) fn alternatives(&self) -> MultiPart {
+        let (html, logo) = self.brand.as_ref().map(|it| it.document(&self.html)).unwrap_or_default();
+        let text = MultiPart::alternative().singlepart(SinglePart::plain(self.plain.join("\n\n")));
+        if logo.is_none() && self.inline.is_empty() {
+            return text.singlepart(SinglePart::html(html));
+        }
+        let page = MultiPart::related().singlepart(SinglePart::html(html));
+        text.multipart(logo.into_iter().chain(self.inline.iter().cloned()).fold(page, MultiPart::singlepart))
+    }
+}
+
+impl Quoted {
+    /// The heading has no words, so it fits every language.
+    fn render(&self) -> (String, String) {
+        let at = Timestamp::from_millisecond(self.at.0.cast_signed()).unwrap_or_default();
+        let heading = format!("{}, {}:", self.author, at.strftime("%Y-%m-%d %H:%M UTC"));
+        let mut text = if self.by_customer { self.text.clone() } else { to_plain(&self.text, "") };
+        holdfast_mail::credentials::remove(&mut text);
+        if text.len() > QUOTED.1 {
+            text.truncate(text.floor_char_boundary(QUOTED.1));
+            text.push('…');
+        }
+        (heading.trim_start_matches([',', ' ']).to_owned(), text.trim().to_owned())
+    }
+}
+
+fn marked(heading: &str, text: &str) -> String {
+    format!("{heading}\n> {}", text.replace('\n', "\n> "))
+}
+
+impl Brand {
+    /// How mail programs write the heading as text.
+    pub(in crate::outbound) fn known_opening(&self) -> Vec<String> {
+        vec![format!("[image: {}]", self.name), self.name.clone(), format!("[cid:{LOGO_ID}]")]
+    }
+
+    /// What may follow the signature, in its order. The scores are one text, so that a typed score is new.
+    pub(in crate::outbound) fn known_ending(&self, history: &[Quoted]) -> Vec<String> {
+        let scores = |url: &str| (1..=5).map(|it| format!("{it}: {url}")).collect::<Vec<_>>().join("\n");
+        let hint = words::reply_with_number(&self.language).to_owned();
+        let mut known = vec![to_plain(&self.rating_question, ""), scores(ANY_URL), scores(""), hint];
+        known.extend([self.resume_label.clone(), ANY_URL.to_owned()]);
+        for (heading, text) in history.iter().take(QUOTED.0 * 2).map(Quoted::render) {
+            known.extend([marked(&heading, &text), format!("{heading}\n{text}")]);
+        }
+        known.extend([self.unsubscribe_label.clone(), ANY_URL.to_owned()]);
+        known
+    }
+}
+
+/// The rating page's URL without a score; `None` if it has no public URL or a node may not know the token.
+pub(in crate::outbound) fn rating_url(
+    shared: &Shared,
+    (center, secret): (&Center, &[u8; 32]),
+    conversation: &Session,
+    (party, address): (PartyId, Option<u64>),
+) -> Option<String> {
+    let base = center.public_url().filter(|_| center.level >= ENVELOPE_LEVEL)?;
+    let link = Link::Rating(conversation.id(), party, address.unwrap_or(0));
+    let token = (shared.seal)(secret, link, shared.runtime.now().plus(RATING_LINK));
+    Some(format!("{base}/{}&rate={token}", page_path(conversation)))
+}
+
+/// The Markdown before the first `![name](file:N)`, its name and number, and the rest.
+fn split_picture(text: &str) -> Option<(&str, &str, u8, &str)> {
+    text.match_indices("](file:").find_map(|(at, marker)| {
+        let (before, name) = text[..at].rsplit_once("![").filter(|(_, name)| !name.contains('\n'))?;
+        let (number, rest) = text[at + marker.len()..].split_once(')')?;
+        Some((before, name, number.parse().ok()?, rest))
+    })
+}
+
+/// Markdown as text. A pasted picture becomes its name in brackets, after `prefix`.
+pub(in crate::outbound) fn to_plain(mut text: &str, prefix: &str) -> String {
+    let mut plain = String::new();
+    while let Some((before, name, _, rest)) = split_picture(text) {
+        plain.extend([markdown::convert(before, Markup::Plain), format!("[{prefix}{name}]")]);
+        text = rest;
+    }
+    plain + &markdown::convert(text, Markup::Plain)
+}
+
+/// Markdown as paragraphs of HTML. Each pasted picture is one of them.
+pub(in crate::outbound) fn to_html(mut text: &str) -> Vec<String> {
+    let mut paragraphs = Vec::new();
+    while let Some((before, name, number, rest)) = split_picture(text) {
+        let name = html::escape(name);
+        let picture =
+            format!(r#"<img src="cid:file-{number}@holdfast" alt="{name}" style="max-width:100%">"#);
+        paragraphs.extend([html::from_markdown(before.trim_end()), picture]);
+        text = rest.trim_start();
+    }
+    paragraphs.push(html::from_markdown(text));
+    paragraphs.retain(|html| !html.is_empty());
+    paragraphs
+}
