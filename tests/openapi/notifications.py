@@ -15,6 +15,15 @@ async = true
 resume_email = true
 timers = { absent_after = "1s" }
 
+[service.rated]
+unit = "demo"
+queue = "support"
+async = true
+inbox = true
+resume_email = true
+ask_rating = true
+timers = { absent_after = "1s" }
+
 [mail]
 smtp = "smtp://127.0.0.1:PORT?tls=none"
 from = "chat@example.com"
@@ -37,11 +46,11 @@ def receive_email(server):
         connection.sendall(b"354 go ahead\r\n")
         message = b"".join(iter(lines.readline, b".\r\n"))
         connection.sendall(b"250 queued\r\n")
-    return email.message_from_bytes(message, policy=email.policy.default).get_content()
+    return email.message_from_bytes(message, policy=email.policy.default).get_body(["plain"]).get_content()
 
 
 def tour(documents):
-    """Registers and removes a device, and follows both links of a resume email."""
+    """Registers and removes a device, and follows the links of resume emails."""
     with socket.create_server(("127.0.0.1", 0)) as server:
         server.settimeout(TIMEOUT)
         with node(documents, CONFIGURATION.replace("PORT", str(server.getsockname()[1]))) as listeners:
@@ -57,3 +66,12 @@ def tour(documents):
             public.request(f"GET {path}/unsubscribe?token={tokens['unsubscribe']}", status=303)
             public.request(f"POST {path}/unsubscribe?token={tokens['unsubscribe']}", status=204)
             staff.request(f"GET {path}/events?from=0", KEY)
+
+            created = public.request("POST /v1/sessions", status=201, json=body | {"service": "rated"}).json()
+            path = f"/v1/sessions/{created['session']}"
+            staff.request(f"POST {path}/messages", KEY, json={"text": "It has shipped."})
+            receive_email(server)
+            staff.request(f"POST {path}/messages", KEY, json={"text": "It has arrived."})
+            staff.request(f"POST {path}/close", KEY, json={})
+            token = re.search(r"&rate=([^&]+)", receive_email(server))[1]
+            public.request(f"POST {path}/rating", status=204, json={"token": token, "score": 5})

@@ -223,8 +223,9 @@ impl Run {
 
     /// Puts an email into the mailbox, and waits until the node has stored it with its files.
     async fn deliver(&self, email: &str) -> Response {
-        self.mocks.state.lock().mailbox.push(("INBOX".to_owned(), email.replace('\n', "\r\n")));
-        let is_moved = || self.mocks.state.lock().mailbox.iter().all(|(folder, _)| folder != "INBOX");
+        let inbox = if email.contains("X-Folder: Rated") { "Rated" } else { "INBOX" };
+        self.mocks.state.lock().mailbox.push((inbox.to_owned(), email.replace('\n', "\r\n")));
+        let is_moved = || self.mocks.state.lock().mailbox.iter().all(|(folder, _)| folder != inbox);
         until("the email to be moved", || ready(is_moved().then_some(()))).await;
         Response { status: 200, body: String::new(), headers: String::new() }
     }

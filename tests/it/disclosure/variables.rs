@@ -1,5 +1,6 @@
 //! Fills in the variables of a line.
 
+use std::future::ready;
 use std::sync::LazyLock;
 
 use holdfast_mail::credentials::Credential;
@@ -12,6 +13,7 @@ use super::lines::Line;
 use super::oracle::TABLE;
 use super::run::Run;
 use crate::support::http::ask;
+use crate::support::wait::until;
 
 const CUSTOMERS: usize = 2;
 /// Events that every reader of a conversation receives, and at which a socket can therefore stop.
@@ -136,6 +138,15 @@ impl Run {
                     MessageParser::default().parse(&email.text)?.message_id().map(str::to_owned)
                 });
                 id.map(|id| format!("In-Reply-To: <{id}>\\n")).unwrap_or_default()
+            }
+            "rating_token" => {
+                let marker = format!("session={}&rate=", conversation.session);
+                let find = || {
+                    let state = self.mocks.state.lock();
+                    let rest = state.sent.iter().find_map(|sent| sent.text.split_once(&marker))?.1;
+                    rest.split('&').next().map(str::to_owned)
+                };
+                if self.is_scripted { until("a rating link", || ready(find())).await } else { find()? }
             }
             "same_subject" => {
                 draft.words.push((self.subject(index)?, "subject".to_owned()));

@@ -28,6 +28,9 @@ export const asked = {
   invited: invitation && session ? { invitation, session } : null,
   resume: link("resume"),
   unsubscribe: link("unsubscribe"),
+  rate: link("rate"),
+  /** The score that a rating link preselects. */
+  score: Number(hash.get("score")),
   /** Whether a widget opened this window to ask for the permission to notify. */
   notify: hash.has("notify"),
 } as const;

@@ -16,7 +16,7 @@ function forgetIfUnreachable(key: string): void {
 export function takeFragment(): URLSearchParams {
   const given = new URLSearchParams(location.hash.slice(1));
   const session = given.get("session") ?? "";
-  const kind = ["invitation", "resume", "unsubscribe"].find((name) => given.has(name));
+  const kind = ["invitation", "resume", "unsubscribe", "rate"].find((name) => given.has(name));
   const key: string | undefined = kind ? `link.invited.${session}/${kind}` : history.state?.link;
   if (!key) return given;
   window.addEventListener("pageshow", ({ persisted }) => {

@@ -11,6 +11,7 @@ import { Chat } from "./chat.ts";
 import { Prompt } from "./notify/Prompt.tsx";
 import { loadPush } from "./notify/push.ts";
 import { Locked, Page } from "./Page.tsx";
+import { Rating } from "./Rating.tsx";
 import { describe, followPreview } from "./service.ts";
 import { continueWithoutToken, followSite, isReady, resets } from "./site/customer.ts";
 import { tellSite } from "./site/host.ts";
@@ -75,6 +76,7 @@ function startChat(page: HTMLElement): void {
   effect(() => tellSite("kept", { on: chat.isKept.value }));
 }
 
-if (page && (asked.notify || asked.unsubscribe)) render(<Prompt service={service} />, page);
+if (page && asked.rate) render(<Rating link={asked.rate} service={service} />, page);
+else if (page && (asked.notify || asked.unsubscribe)) render(<Prompt service={service} />, page);
 else if (page) isReady.subscribe((isOn) => (isOn ? startChat(page) : render(<Locked />, page)));
 void followSite();

@@ -5,6 +5,7 @@ mod corrections;
 mod forwards;
 mod history;
 mod limits;
+mod template;
 
 use std::collections::BTreeMap;
 use std::future::ready;

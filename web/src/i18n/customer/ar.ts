@@ -79,6 +79,8 @@ const ar: CustomerTexts = {
   "reply.change": "تغيير البريد الإلكتروني",
   "survey.rating": "تقييمك",
   "survey.comment": "تعليقك",
+  "survey.done": "شكرًا على تقييمك.",
+  "survey.used": "تم تقييم هذه المحادثة من قبل، أو لا يمكن تقييمها الآن.",
   "survey.skip": "تخطٍّ",
   "survey.stars": "{count} من {all} نجوم",
   "idle.left": {

@@ -80,6 +80,8 @@ const de: CustomerTexts = {
   "reply.change": "E-Mail-Adresse ändern",
   "survey.rating": "Ihre Bewertung",
   "survey.comment": "Ihr Kommentar",
+  "survey.done": "Vielen Dank für Ihre Bewertung.",
+  "survey.used": "Diese Unterhaltung wurde schon bewertet oder kann gerade nicht bewertet werden.",
   "survey.skip": "Überspringen",
   "survey.stars": "{count} von {all} Sternen",
   "idle.left": {

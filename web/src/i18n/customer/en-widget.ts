@@ -36,6 +36,8 @@ export default {
   "reply.change": "Change email address",
   "survey.rating": "Your rating",
   "survey.comment": "Your comment",
+  "survey.done": "Thank you for your rating.",
+  "survey.used": "This conversation has already been rated, or cannot be rated now.",
   "survey.skip": "Skip",
   "survey.stars": "{count} of {all} stars",
   "idle.left": {

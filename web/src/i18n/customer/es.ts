@@ -79,6 +79,8 @@ const es: CustomerTexts = {
   "reply.change": "Cambiar el correo",
   "survey.rating": "Su valoración",
   "survey.comment": "Su comentario",
+  "survey.done": "Gracias por su valoración.",
+  "survey.used": "Esta conversación ya se ha valorado o no se puede valorar ahora.",
   "survey.skip": "Omitir",
   "survey.stars": "{count} de {all} estrellas",
   "idle.left": {

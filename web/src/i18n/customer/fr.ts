@@ -80,6 +80,8 @@ const fr: CustomerTexts = {
   "reply.change": "Modifier l’adresse e-mail",
   "survey.rating": "Votre note",
   "survey.comment": "Votre commentaire",
+  "survey.done": "Merci pour votre note.",
+  "survey.used": "Cette conversation a déjà été notée ou ne peut pas l’être maintenant.",
   "survey.skip": "Passer",
   "survey.stars": "{count} sur {all} étoiles",
   "idle.left": {

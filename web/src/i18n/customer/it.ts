@@ -79,6 +79,8 @@ const it: CustomerTexts = {
   "reply.change": "Cambia indirizzo e-mail",
   "survey.rating": "La sua valutazione",
   "survey.comment": "Il suo commento",
+  "survey.done": "Grazie per la sua valutazione.",
+  "survey.used": "Questa conversazione è già stata valutata o non può essere valutata ora.",
   "survey.skip": "Salta",
   "survey.stars": "{count} su {all} stelle",
   "idle.left": {

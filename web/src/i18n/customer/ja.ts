@@ -79,6 +79,8 @@ const ja: CustomerTexts = {
   "reply.change": "メールアドレスを変更",
   "survey.rating": "評価",
   "survey.comment": "コメント",
+  "survey.done": "評価をありがとうございました。",
+  "survey.used": "この会話は評価済みか、現在は評価できません。",
   "survey.skip": "スキップ",
   "survey.stars": "星{all}つ中{count}つ",
   "idle.left": { other: "まだいらっしゃいますか？ 入力がない場合、このチャットは{count}秒後に終了します。" },

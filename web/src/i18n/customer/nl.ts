@@ -79,6 +79,8 @@ const nl: CustomerTexts = {
   "reply.change": "E-mailadres wijzigen",
   "survey.rating": "Uw beoordeling",
   "survey.comment": "Uw opmerking",
+  "survey.done": "Bedankt voor uw beoordeling.",
+  "survey.used": "Dit gesprek is al beoordeeld of kan nu niet worden beoordeeld.",
   "survey.skip": "Overslaan",
   "survey.stars": "{count} van {all} sterren",
   "idle.left": {

@@ -80,6 +80,8 @@ const pl: CustomerTexts = {
   "reply.change": "Zmień adres e-mail",
   "survey.rating": "Twoja ocena",
   "survey.comment": "Twój komentarz",
+  "survey.done": "Dziękujemy za ocenę.",
+  "survey.used": "Ta rozmowa została już oceniona lub nie można jej teraz ocenić.",
   "survey.skip": "Pomiń",
   "survey.stars": "{count} z {all} gwiazdek",
   "idle.left": {

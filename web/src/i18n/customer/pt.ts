@@ -79,6 +79,8 @@ const pt: CustomerTexts = {
   "reply.change": "Alterar o e-mail",
   "survey.rating": "Sua avaliação",
   "survey.comment": "Seu comentário",
+  "survey.done": "Agradecemos a sua avaliação.",
+  "survey.used": "Esta conversa já foi avaliada ou não pode ser avaliada agora.",
   "survey.skip": "Pular",
   "survey.stars": "{count} de {all} estrelas",
   "idle.left": {

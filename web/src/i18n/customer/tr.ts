@@ -79,6 +79,8 @@ const tr: CustomerTexts = {
   "reply.change": "E-posta adresini değiştir",
   "survey.rating": "Puanınız",
   "survey.comment": "Yorumunuz",
+  "survey.done": "Puanınız için teşekkürler.",
+  "survey.used": "Bu görüşme zaten puanlandı veya şu anda puanlanamıyor.",
   "survey.skip": "Atla",
   "survey.stars": "{all} üzerinden {count} yıldız",
   "idle.left": {

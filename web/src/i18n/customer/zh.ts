@@ -79,6 +79,8 @@ const zh: CustomerTexts = {
   "reply.change": "更改电子邮箱",
   "survey.rating": "您的评分",
   "survey.comment": "您的意见",
+  "survey.done": "感谢您的评分。",
+  "survey.used": "此对话已评分，或目前无法评分。",
   "survey.skip": "跳过",
   "survey.stars": "{count} 星（共 {all} 星）",
   "idle.left": { other: "您还在吗？如果您不输入，聊天将在 {count} 秒后关闭。" },

@@ -6,7 +6,7 @@ use holdfast_config::center::flow::steps::StepAction;
 use holdfast_config::center::flow::survey;
 use holdfast_config::center::integrations::Mail;
 use holdfast_config::center::{Center, Service, ServiceText, messaging};
-use holdfast_conversation::session::event::{DeliveryReason, Event, EventKind, StepState};
+use holdfast_conversation::session::event::{DeliveryReason, ENVELOPE_LEVEL, Event, EventKind, StepState};
 use holdfast_conversation::session::outbound::{Email, EntryKind, TranscriptEntry};
 use holdfast_mail::Thread;
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Cause, Notification, Outcome, Sent};
@@ -178,8 +178,15 @@ fn entries(center: &Center, service: &Service, notification: &Notification) -> V
     entries.retain(|entry| entry.role != Role::Flow || !is_chat_text(center, service, notification, entry));
     let emailed = notification.conversation.last_emailed();
     // The survey is answered through a link, which the email with the reply already has.
-    if center.public_url().is_none() || entries.iter().any(|entry| entry.seq <= emailed) {
-        entries.retain(|entry| entry.role != Role::Flow || !is_in_survey(notification, entry.seq));
+    let is_survey =
+        |entry: &TranscriptEntry| entry.role == Role::Flow && is_in_survey(notification, entry.seq);
+    // The template adds rating links to an email that is sent anyway.
+    let has_rating_links = center.features(service).inbox
+        && center.level >= ENVELOPE_LEVEL
+        && entries.iter().any(|entry| entry.seq > emailed && !is_survey(entry));
+    if center.public_url().is_none() || !has_rating_links && entries.iter().any(|entry| entry.seq <= emailed)
+    {
+        entries.retain(|entry| !is_survey(entry));
     }
     if !center.is_resume_only(service) || entries.iter().all(|entry| entry.seq <= emailed) {
         entries.retain(|entry| entry.seq > emailed);

@@ -1,0 +1,140 @@
+//! What customers receive: the quote, the rating links, and no chat texts.
+
+use serde_json::{Value, json};
+
+use super::{Shop, act, decoded, session_of};
+use crate::admin::support::admin;
+use crate::support::Customer;
+use crate::support::http::{Answer, ask};
+use crate::support::wait::until;
+
+const CLEO: &str = "cleo@example.org";
+const PUBLIC_URL: &str = "[messaging]\npublic_url = 'https://chat.example.com'\n";
+
+fn rating_token(email: &str) -> String {
+    email.split("&rate=").nth(1).and_then(|rest| rest.split('&').next()).expect("a rating link").to_owned()
+}
+
+impl Shop {
+    async fn rate(&self, session: &str, token: &str, mut body: Value) -> Answer {
+        body["token"] = json!(token);
+        ask("POST", &format!("{}/v1/sessions/{session}/rating", self.node.public())).json(&body).send().await
+    }
+
+    fn all_sent(&self) -> Vec<String> {
+        self.smtp.record.lock().messages.iter().map(|it| decoded(it)).collect()
+    }
+
+    async fn say(&self, session: &str, text: &str) -> Value {
+        act(&self.ann, session, "messages", json!({ "text": text })).await["seq"].clone()
+    }
+}
+
+#[tokio::test]
+async fn a_completing_reply_has_rating_links_that_work_once_and_allow_nothing_else() {
+    let shop = Shop::start_with_delay("rated", PUBLIC_URL, "6s").await;
+    let session = shop.receive(CLEO, "Subject: Lid", "Where is the lid").await;
+    shop.say(&session, "It arrives today.").await;
+    act(&shop.ann, &session, "conclude", json!({})).await;
+    let email = shop.sent("It arrives today.").await;
+    assert!((1..=5).all(|score| email.contains(&format!("&score={score}"))), "{email}");
+    let token = rating_token(&email);
+
+    let path = format!("{}/v1/sessions/{session}", shop.node.public());
+    assert_eq!(ask("GET", &format!("{path}/events")).bearer(&token).send().await.status, 401);
+    let resumed = ask("POST", &format!("{path}/resume")).json(&json!({ "token": token })).send().await;
+    assert_eq!(resumed.status, 401);
+    let other = shop.receive("max@example.org", "Subject: Cup", "Where is the cup").await;
+    assert_eq!(shop.rate(&other, &token, json!({"score": 1})).await.code(), "wrong_session");
+    for body in
+        [json!({"score": 6}), json!({"comment": "a"}), json!({"score": 1, "comment": "a".repeat(1001)})]
+    {
+        assert_eq!(shop.rate(&session, &token, body).await.status, 422);
+    }
+    assert_eq!(shop.rate(&session, &token, json!({})).await.status, 204);
+
+    for _ in 0..2 {
+        assert_eq!(shop.rate(&session, &token, json!({"score": 4, "comment": "Quick"})).await.status, 204);
+    }
+    for body in [json!({}), json!({"score": 1}), json!({"score": 4, "comment": "Slow"})] {
+        assert_eq!(shop.rate(&session, &token, body).await.code(), "session_closed");
+    }
+    let status = shop.get(&format!("/v1/sessions/{session}")).await;
+    assert_eq!([&status["data"]["customer.stars"], &status["data"]["customer.comment"]], ["4", "Quick"]);
+    let events = shop.events(&session).await;
+    let public = events.iter().filter(|it| it["type"] == "message" && it["audience"] == "all");
+    let texts: Vec<_> = public.filter_map(|it| it["text"].as_str()).collect();
+    assert_eq!(texts, ["Where is the lid", "It arrives today.", "4", "Quick"]);
+}
+
+#[tokio::test]
+async fn without_a_public_url_the_rating_asks_for_a_number_but_not_where_staff_wrote_first() {
+    let shop = Shop::start("rated").await;
+    let started =
+        session_of(&shop.write(&shop.ann, "max@example.org", "Offer", json!({"subject": "A"})).await);
+    shop.sent("Offer").await;
+    act(&shop.ann, &started, "conclude", json!({})).await;
+    shop.record_in(&started, "stopped").await;
+
+    let session = shop.receive(CLEO, "Subject: Your email", "Where is the lid").await;
+    shop.say(&session, "It arrives today.").await;
+    shop.sent("It arrives today.").await;
+    act(&shop.ann, &session, "conclude", json!({})).await;
+    let question = shop.sent("Please reply with a number from 1 to 5.").await;
+    assert!(!question.contains("Where is the lid"), "{question}");
+    assert_eq!(shop.all_sent().len(), 3);
+    assert_eq!(shop.answer(CLEO, "with a number", "5").await, session);
+    shop.sent("add a comment").await;
+}
+
+#[tokio::test]
+async fn a_reply_quotes_the_last_three_public_messages_as_they_are_now() {
+    let shop = Shop::start("team").await;
+    let session = shop.receive(CLEO, "Subject: Your email", "First question").await;
+    shop.say(&session, "First **answer**").await;
+    assert!(shop.sent("First answer").await.contains("> First question"));
+    shop.answer(CLEO, "First answer", "My code is swordfish").await;
+    act(&shop.ann, &session, "notes", json!({"text": "A note"})).await;
+    act(&shop.ann, &session, "messages", json!({"text": "A whisper", "audience": "staff"})).await;
+    let events = shop.events(&session).await;
+    let seq = &events.iter().find(|it| it["text"] == "My code is swordfish").expect("the message")["seq"];
+    let redaction = admin(&shop.node, "POST", &format!("/v1/sessions/{session}/messages/{seq}/redact"));
+    redaction.json(&json!({"ranges": [{"start": 11, "end": 20}]})).send().await.good();
+    shop.answer(CLEO, "First answer", "Any news").await;
+    shop.say(&session, "Second answer").await;
+    let email = shop.sent("Second answer").await;
+    let quoted: Vec<&str> = email.lines().filter_map(|line| line.strip_prefix("> ")).collect();
+    assert_eq!(quoted, ["Any news", "My code is *********", "First answer"]);
+    assert!(["A note", "A whisper", "swordfish"].iter().all(|text| !email.contains(text)), "{email}");
+}
+
+#[tokio::test]
+async fn the_answer_to_a_left_message_has_the_question_and_no_idle_alert_follows() {
+    let shop = Shop::start("team").await;
+    let tables = format!(
+        "{PUBLIC_URL}[mail]\nsmtp = 'smtp://127.0.0.1:{}?tls=none'\nfrom = 'Shop <chat@example.com>'\n\
+         [service.web]\nunit = 'demo'\nqueue = 'support'\ninbox = true\nleave_message = true\nasync = true\n\
+         timers = {{ absent_after = '1s', idle_alert_after = '3s', idle_close_after = '1s' }}\n",
+        shop.smtp.port
+    );
+    let node = crate::admin::support::start(&tables).await;
+    let body = json!({
+        "service": "web", "text": "Wo ist mein Paket?",
+        "contact": {"email": CLEO}, "data": {"customer.language": "de"},
+    });
+    let session = Customer::create_with(&node, &body).await.session;
+    crate::messaging::push::wait_for(&node, &session, "away", 1).await;
+    let ann = crate::support::Agent::sign_in(&node, "ann").await;
+    act(&ann, &session, "messages", json!({"text": "Es kommt heute."})).await;
+    let email = shop.sent("Es kommt heute.").await;
+    for text in ["Subject: Ihre Nachricht an Shop", "> Wo ist mein Paket?", ">Unterhaltung fortsetzen</a>"] {
+        assert!(email.contains(text), "{text}: {email}");
+    }
+    crate::messaging::push::wait_for(&node, &session, "idle_alert", 1).await;
+    let path = format!("/v1/sessions/{session}");
+    until("the stop", || async {
+        (admin(&node, "GET", &path).send().await.good()["state"] == "stopped").then_some(())
+    })
+    .await;
+    assert_eq!(shop.all_sent().len(), 1);
+}
