@@ -1,6 +1,6 @@
 //! What makes consecutive events one email. Only staff see it.
 
-use holdfast_base::codec::{Redacted, Row, not_redacted};
+use holdfast_base::codec::{Redacted, Row};
 
 use super::CHANNEL_OPAQUE_BYTES;
 use crate::session::event::{EventKind, Notice};
@@ -60,8 +60,6 @@ pub enum HtmlOmitted {
     /// The conversation has a redaction.
     #[row(5)] Redacted,
 }
-
-not_redacted!(HtmlOmitted);
 
 impl Envelope {
     /// Its texts, under the names that redactions store.
