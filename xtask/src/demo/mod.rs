@@ -110,9 +110,9 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         std::fs::remove_dir_all(&data).with_context(|| format!("{} cannot be removed", data.display()))?;
     }
     let mut node = Command::new(binary);
-    // The simulator's credentials are public. Suppress the resulting warnings, so that the URLs are easy to
+    // The mocks' credentials are public. Suppress the resulting warnings, so that the URLs are easy to
     // find in the output.
-    let level = if args.channels { "warn,holdfast_core::shard::config::versions=error" } else { "warn" };
+    let level = if args.flows { "warn" } else { "warn,holdfast_core::shard::config::versions=error" };
     node.args(["serve", "--log-format", "text", "--log-level", level, "--data"]);
     node.arg(&data);
     if args.channels {
@@ -142,7 +142,10 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 /// Starts the mock mail server, which ends with this process. Returns the file with its channel's tables.
 fn start_mailbox(args: &Args, is_new: bool) -> anyhow::Result<PathBuf> {
     let mut command = Command::new("python3");
-    command.arg(step::root().join("config/demo-mailbox/server.py")).arg(args.phone_port.to_string());
+    command
+        .arg("-B")
+        .arg(step::root().join("config/demo-mailbox/server.py"))
+        .arg(args.phone_port.to_string());
     command.arg(format!("http://{}", listener(args, "--public", 7080))).args(is_new.then_some("--fill"));
     let mut server = command.stdout(Stdio::piped()).spawn().context("it needs python3")?;
     let tables = std::io::read_to_string(server.stdout.take().context("no output")?)?;
