@@ -4,15 +4,25 @@ use std::ops::Range;
 
 use htmd::node::Node;
 
-use crate::quotes::{HtmlQuote, header_block};
+use crate::quotes::{FROM_LABELS, HtmlQuote, SUBJECT_LABELS, has_label, header_block, is_prose};
 
 /// Blocks of headers that are examined in one email.
-const CANDIDATES_MAX: usize = 8;
+const CANDIDATES_MAX: usize = 16;
 /// Ids, classes and names of containers whose text gets no `>`, because their content can be edited.
 const CONTAINERS: [&str; 6] =
     ["quote", "ik_mail_quote", "isReplyContent", "origbody", "reply139content", "ntes-pcmail-quote"];
 /// The block of headers in Outlook on the web and on phones. One `div` with the email follows it.
 const WEB_HEADERS: &str = "divRplyFwdMsg";
+/// Other elements that start with the headers of the previous email, in Outlook and GMX.
+const HEADERS: [&str; 4] = [
+    "OutlookMessageHeader",
+    "mail-editor-reference-message-container",
+    "OLK_SRC_BODY_SECTION",
+    "sub-body-container",
+];
+/// The attribution in Gmail, Thunderbird, Roundcube and Yahoo.
+const ATTRIBUTIONS: [&str; 4] = ["gmail_attr", "moz-cite-prefix", "reply-intro", "yahoo-quoted-begin"];
+const ATTRIBUTION_BYTES: usize = 300;
 
 // The line above the headers in Outlook and Windows Mail.
 pattern!(BORDER = r"(?i)border.*(#e1e1e1|#b5c4df|rgb\((181, ?196, ?223|225, ?225, ?225|229, ?229, ?229)\))");
@@ -27,6 +37,10 @@ pub(super) enum Marker {
     Container,
     /// A quote starts at it.
     Headers,
+    /// Any line above an element. A quote starts at it only if the headers are in a known language.
+    Rule,
+    /// It encloses the line that introduces a [`Self::Container`].
+    Attribution,
     /// It encloses the text below [`WEB_HEADERS`].
     Body,
     /// Somebody may have typed it into a quote.
@@ -42,7 +56,7 @@ impl Marker {
         if super::is_quote(node) || tag == "div" && CONTAINERS.into_iter().any(is) {
             Some(Self::Container)
         } else if is(WEB_HEADERS)
-            || is("OutlookMessageHeader")
+            || HEADERS.into_iter().any(is)
             || tag == "hr" && (is("stopSpelling") || is("zwchr") || attribute("tabindex") == "-1")
             || tag == "div" && BORDER.is_match(&attribute("style").replace(['\r', '\n'], " "))
         {
@@ -51,8 +65,12 @@ impl Marker {
             || ["style", "color"].into_iter().any(|name| ANSWER_COLOR.is_match(&attribute(name)))
         {
             Some(Self::Edit)
+        } else if tag == "div" && follows_web_headers(node) {
+            Some(Self::Body)
+        } else if ATTRIBUTIONS.into_iter().any(is) {
+            Some(Self::Attribution)
         } else {
-            (tag == "div" && follows_web_headers(node)).then_some(Self::Body)
+            (matches!(tag, "div" | "hr") && attribute("style").contains("border-top")).then_some(Self::Rule)
         }
     }
 }
@@ -78,10 +96,14 @@ pub(super) fn find(text: &str, mut markers: Vec<(Marker, Range<usize>)>) -> Opti
             // Apple Mail puts the attribution into a container of its own.
             let above = quote.filter(|above| !has_text(&text[above.end..bytes.start]));
             quote = Some(above.map_or(bytes.start, |above| above.start)..bytes.end);
-        } else if *marker == Marker::Headers && candidates < CANDIDATES_MAX {
+        } else if *marker == Marker::Attribution && introduces(text, bytes, &markers[at..]) {
+            quote = Some(bytes.clone());
+        } else if matches!(marker, Marker::Headers | Marker::Rule) && candidates < CANDIDATES_MAX {
             candidates += 1;
             let lines: Vec<&str> = text[bytes.start..].lines().skip_while(|it| !has_text(it)).collect();
-            if header_block(&lines).is_some() {
+            let has = |length: usize, labels: &str| lines[..length].iter().any(|it| has_label(it, labels));
+            let is_known = |length: usize| has(length, FROM_LABELS) && has(length, SUBJECT_LABELS);
+            if header_block(&lines).is_some_and(|length| *marker == Marker::Headers || is_known(length)) {
                 quote = below_headers(text, bytes.start, &markers[at..]);
                 break;
             }
@@ -93,6 +115,20 @@ pub(super) fn find(text: &str, mut markers: Vec<(Marker, Range<usize>)>) -> Opti
         first_line: text[quote.clone()].lines().find(|line| has_text(line))?.to_owned(),
         below: text[quote.end..].to_owned(),
     })
+}
+
+/// Whether these bytes are one dated line directly above a quote. Thunderbird lets people type into its element.
+fn introduces(text: &str, bytes: &Range<usize>, markers: &[(Marker, Range<usize>)]) -> bool {
+    let line = text[bytes.clone()].trim();
+    let is_below = |(marker, next): &(Marker, Range<usize>)| {
+        *marker == Marker::Container && text.get(bytes.end..next.start).is_some_and(|gap| !has_text(gap))
+    };
+    line.len() <= ATTRIBUTION_BYTES
+        && line.ends_with([':', '：'])
+        && line.contains(char::is_numeric)
+        && !line.contains(['\n', '?', '!'])
+        && markers.iter().take(CANDIDATES_MAX).any(is_below)
+        && !is_prose(line)
 }
 
 /// The bytes of the email whose headers are at `start`; `None` if it seems to be edited.

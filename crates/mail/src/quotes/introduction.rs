@@ -44,7 +44,8 @@ pattern!(
 pattern!(ANY_TIME = r"\d[:.h]\d\d(\D|$)");
 pattern!(ANY_YEAR = r"(^|\D)\d{4}(\D|$)|\d[./-]\d{1,2}[./-]\d");
 pattern!(BRACKETED = r"[<(\[] ?(?:mailto:)?([^ <>()\[\]@]+@[^ <>()\[\]]+)");
-pattern!(DISPLAY_NAME = r#"("[^"]*" ?|(\p{Lu}[^ ]* ){1,5})<"#);
+// What only looks like prose in an attribution: a name such as "Your Shop", and the Slavic "je".
+pattern!(NAME = r#"("[^"]*" ?|(\p{Lu}[^ ]* ){1,5})<|, (\p{Lu}[^ ]* ){1,5}wrote:| je (oseba|napisa)"#);
 // Samsung's app writes the previous email's headers and text on the line of its separator.
 pattern!(JOINED_HEADERS = r"^-{8} [^-]{5,40} -{8}[^ :]{2,12} ?: [^@]{1,100}@");
 pattern!(GROUPWISE = r"^ ?>>> [^>].{0,150}[0-9]:[0-9]{2}.{0,6} >>> *$");
@@ -117,15 +118,19 @@ pub(super) fn above_marks(lines: &[&str], headers: &Headers) -> Option<usize> {
     let has_year = ANY_YEAR.is_match(&undated);
     let has_verb = WROTE.is_match(&text);
     let words = plain_words(&WROTE.replace(&text, ""));
-    // A name such as "Your Shop" reads like prose.
-    let unnamed = DISPLAY_NAME.replace(&text, if has_year { "<" } else { "$0" });
     let is_attribution = match address {
-        _ if !ends_with_colon(&text) || PROSE.is_match(&unnamed) || super::FORWARD.is_match(&text) => false,
+        _ if !ends_with_colon(&text) || is_prose(&text) || super::FORWARD.is_match(&text) => false,
         Some(_) if has_year && (has_time || has_verb || is_recipient) => words <= 6,
         Some(_) => (is_recipient || has_verb) && words <= 2,
         None => has_verb && (has_year || has_time || OPENING.is_match(&text)) && words <= 4,
     };
     (is_attribution && is_one_line(&lines[..count])).then_some(length)
+}
+
+/// Whether a possible attribution has words of the sender.
+pub(crate) fn is_prose(line: &str) -> bool {
+    let is_dated = ANY_YEAR.is_match(&BRACKETED.replace_all(line, ""));
+    PROSE.is_match(&NAME.replacen(line, 2, if is_dated { "<" } else { "$0" }))
 }
 
 /// Whether these lines are one wrapped attribution, and the first is not the sender's.

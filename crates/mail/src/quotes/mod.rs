@@ -15,7 +15,7 @@ use holdfast_tokens::salutation::opens_salutation;
 use self::ending::is_choice;
 pub(crate) use self::folding::Structure;
 use self::introduction::Introduction;
-pub(crate) use self::introduction::header_block;
+pub(crate) use self::introduction::{header_block, is_prose};
 pub(crate) use self::marked::HtmlQuote;
 use self::signature::DEVICE;
 use crate::Headers;

@@ -46,6 +46,26 @@ fn a_quote_that_the_html_marks_is_folded_in_any_language() {
 }
 
 #[test]
+fn an_attribution_or_a_rule_in_the_html_marks_a_quote_unless_it_is_the_senders() {
+    let read =
+        |page: String| body(&format!("{REPLY}Content-Type: text/html\n"), format!("<p>Thanks</p>{page}"));
+    let old = html(OLD);
+    let cited = |line: &str| format!("<div class=moz-cite-prefix>{line}</div><blockquote>{old}</blockquote>");
+    let ruled = |head: &str| format!("<div style='border-top:solid windowtext'>{}</div><p>{old}", html(head));
+    let contained = format!("<span id=OLK_SRC_BODY_SECTION><p>{}<p>{old}</span>", html(GREEK));
+    for page in [cited("Ku-4 Januwari u-Shop ubhale wathi:"), ruled(HEADERS), contained] {
+        assert_eq!(read(page.clone()).new_text(), "Thanks", "{page}");
+    }
+    for page in [
+        cited("NEW<br>Ku-4 Januwari u-Shop ubhale wathi:"),
+        cited("NEW, I ordered 2 of these:"),
+        ruled("Order: NEW\nDate: 4 January 2027\nTotal: 20"),
+    ] {
+        assert!(read(page.clone()).new_text().contains("NEW"), "{page}");
+    }
+}
+
+#[test]
 fn a_marked_quote_is_shown_when_in_doubt() {
     let forward = "References: <a@b>\nSubject: ΠΡΘ: Order\n";
     for (headers, above, old) in [
@@ -97,6 +117,8 @@ fn an_attribution_above_quote_marks_is_folded_in_any_form() {
         "Nhar it-Tnejn, 4 ta' Jannar 2027, Shop <help@shop.example> kiteb:",
         "On Mon, 4 Jan 2027, Your Shop <help@shop.example> wrote:",
         "On Monday morning, the Shop team wrote:",
+        "On 04/01/2027 10:15, Your Shop wrote:",
+        "V V pon., 4. jan. 2027 ob 10:15 je oseba Shop <help@shop.example>\nnapisala:",
         "Shop kirjutas 04.01.2027 kell 10:15:",
     ] {
         assert_eq!(body(REPLY, format!("New\n\n{attribution}\n\n> Old\n> Older")).new_text(), "New");
