@@ -189,6 +189,7 @@ class LargeResponses(unittest.TestCase):
         ):
             yield f"staff POST /v1/admin/config/{path}?dry_run=true", body, "3"
         yield "staff POST /v1/admin/flows/night/trial", {}
+        yield "staff POST /v1/admin/rules/backtest", {"from": "2020-01-01", "to": "2999-01-01"}
         yield "staff POST /v1/admin/flows/night/convert", {"toml": CONFIGURATION[CONFIGURATION.index("[[") :]}
         yield "ops POST /v1/admin/config/retention-estimate", self.center.encode()
         for path in ("config", "config/1", "responses", "responses/1"):

@@ -20,6 +20,7 @@ const EXEMPT: &[(&str, &str)] = &[
     ("CompleteAs", "part of an event of level 6"),
     ("Linked", "part of an event of level 6"),
     ("LinkKind", "part of an event of level 6"),
+    ("RuleApplied", "part of an event of level 6"),
     ("CorrectionState", "part of Session 160, which has level 6"),
     ("Completion", "part of Session 160, which has level 6"),
     ("Session 140", "a checkpoint field; it is derived again after 0.5.0 has dropped it"),

@@ -41,6 +41,9 @@ const GROWN: &[(&str, &str)] = &[
     ("tools Subject", "it is part of that report"),
     ("store StoredFlags", "an address stores its spam mark; its `Default` still works"),
     ("holdfast SampleOptions", "the command line has a new flag; its `Default` still works"),
+    ("config Center", "the configuration has rules; its `Default` still works"),
+    ("config Variables", "the templates of rules have their own variables"),
+    ("holdfast Command", "the command line, which callers parse, has `rules`"),
     ("store Restore", "only the metrics registry builds it"),
 ];
 

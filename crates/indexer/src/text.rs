@@ -187,6 +187,7 @@ fn texts(event: &EventKind) -> Vec<&str> {
         | EventKind::Completing(_)
         | EventKind::CompletionCanceled
         | EventKind::Linked(_)
+        | EventKind::RuleApplied(_)
         | EventKind::DeliveryTargetAdded(_)
         | EventKind::DeliveryTargetRemoved(_)
         | EventKind::DeliveryRecorded(_)

@@ -13,6 +13,7 @@ mod process;
 mod remote;
 mod responses;
 pub(super) mod routing;
+mod rules;
 mod schema;
 mod serve;
 mod statistics;
@@ -92,6 +93,9 @@ pub enum Command {
     /// Simulate routing with recorded traffic or a CSV file.
     #[command(subcommand)]
     Routing(routing::Routing),
+    /// Test inbox rules on past conversations.
+    #[command(subcommand)]
+    Rules(rules::RulesCommand),
     /// Check, rebuild and export the statistics behind the reports.
     #[command(subcommand)]
     Statistics(statistics::Command),
@@ -337,6 +341,7 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         Command::Channel(command) => channel::run(&command),
         Command::Flow(command) => flow::run(command),
         Command::Routing(command) => routing::run(&command),
+        Command::Rules(command) => rules::run(&command),
         Command::Statistics(command) => statistics::run(&command),
         Command::Erasure(command) => admin::erasure::run(&command),
         Command::Import(options) => admin::import::run(&options),

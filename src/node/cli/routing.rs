@@ -74,11 +74,11 @@ pub struct Replay {
 
 const TIME_FORMAT: &str = "expected a date or time such as 2026-03-02 or 2026-03-02T08:00+01:00";
 
-fn start(text: &str) -> Result<Time, &'static str> {
+pub(super) fn start(text: &str) -> Result<Time, &'static str> {
     time::parse(text).ok_or(TIME_FORMAT)
 }
 
-fn end(text: &str) -> Result<Time, &'static str> {
+pub(super) fn end(text: &str) -> Result<Time, &'static str> {
     time::parse_end(text).ok_or(TIME_FORMAT)
 }
 

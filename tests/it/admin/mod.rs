@@ -18,5 +18,6 @@ mod provenance;
 mod records;
 mod redacted_copies;
 mod redaction;
+mod rules;
 mod staffing;
 pub mod support;

@@ -30,6 +30,7 @@ pub static EXPORTS: Limiter = Limiter::new("exports", 2, READ_WAIT);
 pub static IMPORTS: Limiter = Limiter::new("imports", 2, CHANGE_WAIT);
 /// Imports of large spreadsheets run one at a time, because the rows of one can take hundreds of megabytes.
 pub static LARGE_IMPORTS: Limiter = Limiter::new("large imports", 1, CHANGE_WAIT);
+static BACKTESTS: Limiter = Limiter::new("backtests", 2, READ_WAIT);
 static DOCUMENTS: Limiter = Limiter::new("large reads", 4, READ_WAIT);
 static CONFIGURATION: Limiter = Limiter::new("configuration changes", 4, CHANGE_WAIT);
 
@@ -53,6 +54,7 @@ fn limiter_of(request: &Request) -> Option<&'static Limiter> {
         | "/v1/admin/flows/{name}/convert"
         | "/v1/admin/flows/{name}/trial" => Some(&CONFIGURATION),
         "/v1/admin/knowledge/import" | "/v1/knowledge/import" | "/v1/knowledge/restore" => Some(&IMPORTS),
+        "/v1/admin/rules/backtest" => Some(&BACKTESTS),
         _ => None,
     }
 }

@@ -124,6 +124,7 @@ impl Xml {
             | EventKind::Completing(_)
             | EventKind::CompletionCanceled
             | EventKind::Linked(_)
+            | EventKind::RuleApplied(_)
             | holdfast_conversation::session::event::messaging_event!()
             | EventKind::Unknown(_) => Ok(()),
         }

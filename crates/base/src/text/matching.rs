@@ -85,21 +85,24 @@ pub fn contains_phrase(text: &str, phrase: &str) -> bool {
         return !phrase.is_empty() && fold(text).contains(&phrase);
     }
     let text = search_key(text);
+    text.match_indices(&wanted).any(|(at, _)| is_whole_phrase(&text, at, &wanted))
+}
+
+/// Whether the phrase that starts at byte `at` of a search key is not part of a longer word.
+pub(super) fn is_whole_phrase(text: &str, at: usize, wanted: &str) -> bool {
     let is_boundary = |outer: Option<char>, inner: Option<char>| {
         outer.is_none_or(|c| c == ' ' || is_unspaced(c)) || inner.is_some_and(is_unspaced)
     };
     let is_affix = |all: &str, part: Option<&str>| all.split(',').any(|affix| Some(affix) == part);
-    text.match_indices(&wanted).any(|(at, _)| {
-        let before = &text[..at];
-        let after = &text[at + wanted.len()..];
-        // An affix has a few letters, so the search for it need not cross a long word.
-        let start = before.char_indices().rev().nth(5).map_or(0, |(start, _)| start);
-        let end = after.char_indices().nth(5).map_or(after.len(), |(end, _)| end);
-        (is_boundary(before.chars().next_back(), wanted.chars().next())
-            || is_affix(PREFIXES, before[start..].rsplit(' ').next()))
-            && (is_boundary(after.chars().next(), wanted.chars().next_back())
-                || is_affix(SUFFIXES, after[..end].split(' ').next()))
-    })
+    let before = &text[..at];
+    let after = &text[at + wanted.len()..];
+    // An affix has a few letters, so the search for it need not cross a long word.
+    let start = before.char_indices().rev().nth(5).map_or(0, |(start, _)| start);
+    let end = after.char_indices().nth(5).map_or(after.len(), |(end, _)| end);
+    (is_boundary(before.chars().next_back(), wanted.chars().next())
+        || is_affix(PREFIXES, before[start..].rsplit(' ').next()))
+        && (is_boundary(after.chars().next(), wanted.chars().next_back())
+            || is_affix(SUFFIXES, after[..end].split(' ').next()))
 }
 
 /// The result of comparing an answer with a list of choices.

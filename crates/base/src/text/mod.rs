@@ -17,6 +17,7 @@ pub mod number;
 #[doc(hidden)]
 pub mod own_address;
 pub mod phone;
+pub mod phrases;
 #[doc(hidden)]
 pub mod salutation;
 #[doc(hidden)]

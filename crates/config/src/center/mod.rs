@@ -8,7 +8,7 @@
 //! | `values`, `templates` | Durations, sizes, names, secrets and other values; the template language |
 //! | `reader` | Reads, writes and describes any table; documents `#[derive(Section)]` |
 //! | `sections` | [`Center`], and one file for each table of `center.toml` |
-//! | `lookup`, `consistency`, `advice`, `secrets` | Queries, rules and warnings that span sections; resolves secret references |
+//! | `lookup`, `consistency`, `rule_checks`, `advice`, `secrets` | Queries, checks and warnings that span sections; resolves secrets |
 //! | `parse`, `export`, `diff` | Text to configuration and back; differences |
 //! | `level`, `catalog` | Which releases can read a configuration; the description of all keys |
 //! | `version` | The row of a stored version: author, time and the hash of its text |
@@ -23,6 +23,7 @@ pub mod level;
 mod lookup;
 mod parse;
 mod reader;
+mod rule_checks;
 mod secrets;
 mod sections;
 pub mod templates;
@@ -51,6 +52,7 @@ pub use sections::routing::inbox::INBOX_LEVEL;
 pub use sections::routing::queue::{Overflow, Queue};
 pub use sections::routing::skill::{SKILL_LEVEL_MAX, Skill, SkillLevels};
 pub use sections::routing::workbin::Workbin;
+pub use sections::rule::{Assignment, RULES_LEVEL, RULES_PER_SERVICE_MAX, Rule, Rules, SenderKind, Trigger};
 pub use sections::service::appearance::{Appearance, Side};
 pub use sections::service::asynchronous::{Asynchronous, PARK_FOR_MAX};
 pub use sections::service::features::{FeatureKeys, Features};

@@ -103,6 +103,7 @@ fn check_across_files(center: &Center, findings: &mut Findings) {
     flow::check(&center.flows, findings);
     findings.errors.extend(findings.references.check());
     findings.errors.extend(consistency::check(center, findings));
+    super::rule_checks::check(center, findings);
     findings.warnings.extend(consistency::warnings(center, findings));
     findings.warnings.extend(super::advice::warnings(center, findings));
     let unused = findings.references.tables("mask").filter(|(name, _)| !center.uses_mask(name));

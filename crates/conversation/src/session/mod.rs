@@ -11,6 +11,7 @@
 //! | `properties` | What other modules need to know about each kind of act and event |
 //! | `sanitize` | Normalizes, validates and masks an act |
 //! | `decide` | Decides an input |
+//! | [`rules`] | Which configured rules match; their backtest |
 //! | `state`, `apply` | The state, and how each event changes it |
 //! | `effects` | What the state needs from the matchmaker, agents' journals and external systems |
 //! | `waiting` | Whether the customer waits, and since when |
@@ -43,6 +44,8 @@ pub mod lookup;
 mod properties;
 pub mod redaction;
 pub mod refusal;
+#[deny(clippy::wildcard_enum_match_arm)]
+pub mod rules;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod sanitize;
 mod state;

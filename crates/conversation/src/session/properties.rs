@@ -125,6 +125,7 @@ impl EventKind {
             | Self::Completing(_)
             | Self::CompletionCanceled
             | Self::Linked(_)
+            | Self::RuleApplied(_)
             | Self::ReplyDeadlineMissed(_) => (true, None),
             // A question in place of a survey answer lists the conversation for a follow-up.
             Self::Step { state, .. } => (matches!(state, StepState::Done(result) if result == OTHER), None),

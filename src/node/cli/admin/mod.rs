@@ -5,6 +5,6 @@ pub mod erasure;
 pub mod import;
 pub mod init;
 pub mod records;
-mod retry;
+pub mod retry;
 pub mod secrets;
 pub mod store;

@@ -14,7 +14,7 @@ pub(super) fn code(error: &anyhow::Error) -> &str {
     error.downcast_ref::<ErrorResponse>().map_or("", |response| &response.code)
 }
 
-pub(super) fn is_temporary(error: &anyhow::Error) -> bool {
+pub(in crate::node::cli) fn is_temporary(error: &anyhow::Error) -> bool {
     match (error.downcast_ref::<ErrorResponse>(), code(error)) {
         (None, _) => error.is::<reqwest::Error>(),
         (_, "store_full" | "no_file_store") => false,
@@ -25,7 +25,7 @@ pub(super) fn is_temporary(error: &anyhow::Error) -> bool {
     }
 }
 
-pub(super) async fn with_retries<T, F: Future<Output = anyhow::Result<T>>>(
+pub(in crate::node::cli) async fn with_retries<T, F: Future<Output = anyhow::Result<T>>>(
     is_retried: impl Fn(&anyhow::Error) -> bool,
     request: impl Fn() -> F,
 ) -> anyhow::Result<T> {

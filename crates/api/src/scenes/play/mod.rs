@@ -3,6 +3,7 @@
 
 mod agents;
 mod contact;
+mod email;
 pub mod trial;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,7 +12,7 @@ use holdfast_base::masking::Masks;
 use holdfast_base::types::{Audience, MessageId, PartyId, Role, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::event::{
-    Actor, CloseWhy, Event, EventKind, LeaveReason, Notice, SessionInit, StepState, TagScope,
+    Actor, CloseWhy, Event, EventKind, InboxWhy, LeaveReason, Notice, SessionInit, StepState, TagScope,
 };
 use holdfast_conversation::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
 use holdfast_conversation::session::outbound::OutboundRequest;
@@ -21,6 +22,7 @@ use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 
 use self::contact::Contact;
+use self::email::Sender;
 use super::scene::{Line, Scene, What as Written, flat, stamp, unfold};
 
 /// The maximum number of timer wake-ups between two lines of a scene. The limit stops a flow that loops
@@ -64,6 +66,8 @@ struct Play<'a> {
     /// The last outbound request that was added to the output.
     last_outbound: Option<OutboundId>,
     contact: Contact,
+    /// Set if the customer writes by email.
+    sender: Option<Sender>,
     events: Vec<Event>,
     template_errors: BTreeSet<String>,
 }
@@ -128,6 +132,7 @@ impl<'a> Play<'a> {
             events: Vec::new(),
             template_errors: BTreeSet::new(),
             contact: Contact::at_begin(center, scene)?,
+            sender: None,
         };
         let under = |space: &str| {
             let of = |(key, value): &(String, String)| {
@@ -154,8 +159,11 @@ impl<'a> Play<'a> {
             channel: None,
             has_excerpt: false,
         };
-        let customer = Some(scene.with("customer").unwrap_or("Customer").to_owned());
-        play.ask(Actor::System, Act::Create { birth: Box::new(birth), customer, text: None })?;
+        play.sender = Sender::at_begin(center, scene, &birth)?;
+        if play.sender.is_none() {
+            let customer = Some(scene.with("customer").unwrap_or("Customer").to_owned());
+            play.ask(Actor::System, Act::Create { birth: Box::new(birth), customer, text: None })?;
+        }
         Ok(play)
     }
 
@@ -240,6 +248,9 @@ impl<'a> Play<'a> {
     fn settle(&mut self) -> Result<(), String> {
         if let Some(covers) = self.session.pending_identification() {
             return self.identify(covers);
+        }
+        if let Some(sent) = self.send_email() {
+            return sent;
         }
         for effect in self.session.effects() {
             match effect.what {
@@ -335,6 +346,9 @@ impl<'a> Play<'a> {
         if is_external {
             return self.respond_externally(name, &what[name.len()..]);
         }
+        if let Some(received) = self.receive_email(what) {
+            return received;
+        }
         if let Some((who, text)) = what.split_once(": ")
             && let Some(by) = self.party(who)
         {
@@ -404,14 +418,21 @@ impl<'a> Play<'a> {
                 self.steps.insert((entered.flow.clone(), step.clone()));
                 None
             }
+            EventKind::Note { text, mentions } if event.by == Actor::System => {
+                let mentions: String = mentions.iter().map(|agent| format!(" @{}", agent.0)).collect();
+                Some(format!("note{mentions}: {}", flat(text)))
+            }
+            EventKind::InboxChanged(it) if it.why == InboxWhy::Assigned && event.by == Actor::System => {
+                it.assignee.as_ref().map(|agent| format!("assigned {}", agent.0))
+            }
             other => self.describe(other),
         };
         let at = self.now.since(self.began);
         self.seen.extend(line.map(|line| (at, line)));
     }
 
-    /// The output line for an event about tags, deadlines, consultations or parking; `None` for any other
-    /// event.
+    /// The output line for an event about tags, deadlines, consultations, parking or rules; `None` for any
+    /// other event.
     fn describe(&self, what: &EventKind) -> Option<String> {
         Some(match what {
             EventKind::TagsChanged(change) => {
@@ -430,6 +451,8 @@ impl<'a> Play<'a> {
                 let workbin = parked.workbin.as_ref().map(|workbin| format!(" in {workbin}"));
                 format!("parked{} until {}", workbin.unwrap_or_default(), stamp(parked.due.since(self.began)))
             }
+            EventKind::RuleApplied(it) if it.skipped.is_empty() => format!("rule {}", it.rule),
+            EventKind::RuleApplied(it) => format!("rule {} skipped {}", it.rule, it.skipped.join(" ")),
             EventKind::Unparked(woken) => format!("unparked {}", UnparkReasonJson::from(woken.why).as_str()),
             _ => return None,
         })

@@ -9,6 +9,7 @@ pub mod messaging;
 pub mod privacy;
 pub mod reports;
 pub mod routing;
+pub mod rule;
 pub mod service;
 pub mod staff;
 pub mod storage;
@@ -102,6 +103,9 @@ pub struct Center {
     /// A tag that staff, flows and bots can set on conversations and contacts.
     #[key(named(), name = "tag")]
     pub tags: BTreeMap<String, tag::Tag>,
+    /// A rule that tags, assigns or answers conversations automatically. All of its conditions must hold.
+    #[key(rule::RuleTables, name = "rule")]
+    pub rules: rule::Rules,
     /// A link from the contact panel to another system.
     #[key(named(), name = "crm_link")]
     pub crm_links: BTreeMap<String, crm_link::CrmLink>,

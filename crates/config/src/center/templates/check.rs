@@ -26,6 +26,8 @@ pub enum Variables {
     Flow,
     /// Standard responses.
     Response,
+    /// Rules. They lack the live figures of queues, which a backtest could not reproduce.
+    Rule,
 }
 
 impl Variables {
@@ -34,6 +36,10 @@ impl Variables {
             Self::Flow => {
                 "nick identity service language disposition last_agent last_nick why result now open queue \
                  session contact_id previous tags contact_tags position wait_minutes"
+            }
+            Self::Rule => {
+                "nick identity service language disposition last_agent last_nick now open session contact_id \
+                 previous tags contact_tags channel assignee bulk"
             }
             Self::Response => "nick first_name agent identity service",
         };
@@ -64,6 +70,14 @@ pub fn check_text(text: &str, variables: Variables, budget: &mut Budget) -> Resu
 /// The first mistake.
 pub fn check_condition(condition: &str, budget: &mut Budget) -> Result<(), TemplateError> {
     check(&Program::condition(condition)?, Variables::Flow, budget)
+}
+
+/// Checks the condition of a rule.
+///
+/// # Errors
+/// The first mistake.
+pub fn check_rule_condition(condition: &str, budget: &mut Budget) -> Result<(), TemplateError> {
+    check(&Program::condition(condition)?, Variables::Rule, budget)
 }
 
 /// The literal names that a template or condition passes to a function, such as `office` in `open('office')`.

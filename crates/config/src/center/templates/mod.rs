@@ -12,7 +12,7 @@ mod tests;
 mod url;
 mod values;
 
-pub use check::{Variables, arguments_of, check_condition, check_text};
+pub use check::{Variables, arguments_of, check_condition, check_rule_condition, check_text};
 pub use minijinja::value::Value;
 
 use std::collections::BTreeMap;
@@ -128,8 +128,15 @@ impl Context {
     /// # Errors
     /// As [`Self::render`].
     pub fn holds(&self, condition: &str) -> Result<bool, TemplateError> {
-        let program = Program::condition(condition)?;
-        Ok(program.run(&Environments::get().text, self, &mut Budget::default())?.is_true)
+        self.holds_within(condition, &mut Budget::default())
+    }
+
+    /// Evaluates one of many conditions that share a budget.
+    ///
+    /// # Errors
+    /// As [`Self::render`].
+    pub fn holds_within(&self, condition: &str, budget: &mut Budget) -> Result<bool, TemplateError> {
+        Ok(Program::condition(condition)?.run(&Environments::get().text, self, budget)?.is_true)
     }
 }
 

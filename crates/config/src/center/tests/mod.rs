@@ -13,6 +13,7 @@ mod mistakes;
 mod opening;
 mod reports;
 mod round_trip;
+mod rules;
 mod secrets;
 mod snapshots;
 mod spellings;

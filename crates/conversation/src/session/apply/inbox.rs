@@ -35,6 +35,9 @@ impl Session {
         let mark = Mark { at: event.at, seq: event.seq };
         if let EventKind::Note { mentions, .. } = &event.what {
             mentions.iter().for_each(|agent| self.add_mention(agent, mark));
+        } else if let EventKind::RuleApplied(applied) = &event.what {
+            self.inbox.rule_replies.extend(applied.has_replied.then(|| applied.rule.clone()));
+            self.inbox.deferred_rules.extend(applied.is_deferred.then(|| applied.rule.clone()));
         } else if let EventKind::Seen(seen) = &event.what {
             self.inbox.mentions.retain(|it| it.agent != seen.agent || it.mark.seq > seen.through);
         } else if let EventKind::InboxChanged(changed) = &event.what {
@@ -42,12 +45,14 @@ impl Session {
             if changed.has_entered() {
                 self.apply_inbox_changed(changed, mark);
             } else if changed.why == InboxWhy::WithBot {
+                self.inbox.deferred_rules.clear();
                 self.inbox.with_bot = Some(Box::new(Inbox::of_bot(with_bot.as_deref(), changed.wait, mark)));
             }
             return;
         } else if matches!(event.what, EventKind::Transferred(Target::Step { .. }) | EventKind::Closed { .. })
         {
             self.inbox.with_bot = None;
+            self.inbox.deferred_rules.clear();
         }
         let after = self.inbox_facts();
         let Some(mut inbox) = self.inbox.current.take() else { return };

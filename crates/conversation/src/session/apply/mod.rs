@@ -79,6 +79,7 @@ impl Session {
             | EventKind::Completing(_)
             | EventKind::CompletionCanceled
             | EventKind::Linked(_)
+            | EventKind::RuleApplied(_)
             | messaging_event!()
             | EventKind::Unknown(_) => {}
             EventKind::FileGone { file, .. } => self.files.retain(|shared| shared.seq != *file),

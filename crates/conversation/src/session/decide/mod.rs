@@ -179,7 +179,7 @@ impl Session {
         } else if self.may_answer(request, rules) && self.paused().is_none() {
             self.with_answer(decision, rules, now)
         } else {
-            decision
+            self.with_rules(decision, rules, now)
         }
     }
 
@@ -462,7 +462,7 @@ impl<'a> DecisionBuilder<'a> {
     fn finish(mut self) -> Decision {
         self.add_webhooks_if_created();
         self.fail_excess_attachments();
-        self.settle();
+        self.settle_with_rules();
         let Self { drafts, receipt, template_failures, .. } = self;
         Decision { drafts, receipt, template_failures, ..Decision::default() }
     }

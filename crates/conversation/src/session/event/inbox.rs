@@ -86,4 +86,24 @@ pub struct Seen {
     pub through: Seq,
 }
 
-not_redacted!(InboxChanged, Seen);
+/// A rule has acted. The events of its effects follow.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub struct RuleApplied {
+    #[store(1)]
+    pub rule: String,
+    /// Its title at that time.
+    #[store(2)]
+    pub title: String,
+    /// The effects that were not possible.
+    #[store(3)]
+    pub skipped: Vec<String>,
+    /// Whether it sent its reply, which it does once in a conversation.
+    #[store(4)]
+    pub has_replied: bool,
+    /// Whether it only records that the effects in the inbox must wait, because the flow waits for the contact
+    /// directory. Nobody sees such an event.
+    #[store(5)]
+    pub is_deferred: bool,
+}
+
+not_redacted!(InboxChanged, RuleApplied, Seen);

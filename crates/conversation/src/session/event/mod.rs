@@ -4,6 +4,7 @@
 //! that it does not know: a new kind that affects the conversation's behavior needs a `level`. A field number
 //! has one meaning across all kinds.
 
+mod assignment;
 mod consult;
 mod contact;
 mod correction;
@@ -22,6 +23,7 @@ use holdfast_base::types::routing::{Reasons, Requirements};
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time, Via};
 
 use crate::session::content::Rich;
+pub use assignment::*;
 pub use consult::*;
 pub use contact::*;
 pub use correction::*;
@@ -223,6 +225,8 @@ pub enum EventKind {
     CompletionCanceled,
     #[store(162, level = 6)]
     Linked(#[store(60)] Linked),
+    #[store(170, level = 6)]
+    RuleApplied(#[store(60)] Box<RuleApplied>),
     #[store(249, level = 3)]
     MessageRedacted(#[store(60)] MessageRedacted),
     /// An event of a newer release. It does not affect the state.
@@ -420,32 +424,6 @@ pub struct Entered {
     pub bot: Option<String>,
 }
 
-/// Why an offer ended.
-#[rustfmt::skip]
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub enum OfferEnd {
-    #[store(0)] Declined,
-    #[store(1)] TimedOut,
-    /// The session no longer needs an agent.
-    #[store(2)] Withdrawn,
-    /// The agent signed out or gave up the reservation.
-    #[store(3)] AgentGone,
-}
-
-/// Why an agent's assignment ended.
-#[rustfmt::skip]
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub enum ConcludeWhy {
-    /// The agent concluded it.
-    #[store(0)] Done,
-    #[store(1)] Transferred,
-    /// The agent left the session or was removed.
-    #[store(2)] Left,
-    /// `wrap_up_max` or `post_max` expired.
-    #[store(3)] TooLong,
-    #[store(60, level = 3)] Parked,
-}
-
 /// The destination of a transfer.
 #[derive(Clone, Redacted, PartialEq, Eq)]
 pub enum Target {
@@ -487,13 +465,4 @@ pub enum StopWhy {
     #[store(0)] Done,
     /// `post_max` expired.
     #[store(1)] TooLong,
-}
-
-/// A session's command to an agent's journal, retried until it is acknowledged.
-#[rustfmt::skip]
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
-pub enum ReservationCommand {
-    /// The offer was accepted, so the reservation is in use.
-    #[row(0)] Engage,
-    #[row(1)] Release,
 }

@@ -54,6 +54,8 @@ pub struct CopyFinder<'a> {
     originals: &'a [Planned],
     /// The parties of flows and bots.
     programs: BTreeSet<PartyId>,
+    /// When a rule last acted. Its note has the same time, and no author.
+    rule_at: Option<Time>,
     /// The removed texts, in lower case.
     secrets: BTreeSet<String>,
     /// The redacted message and its time, while the next event may be a question saving it.
@@ -79,6 +81,7 @@ impl<'a> CopyFinder<'a> {
             state,
             originals,
             programs,
+            rule_at: None,
             secrets,
             answer: None,
             is_same_turn: false,
@@ -98,13 +101,15 @@ impl<'a> CopyFinder<'a> {
         if self.originals.first().is_some_and(|original| original.redaction.seq == event.seq) {
             return self.read_original(event);
         }
-        let is_program = matches!(event.by, Actor::Party(party) if self.programs.contains(&party));
+        let is_program = matches!(event.by, Actor::Party(party) if self.programs.contains(&party))
+            || event.by == Actor::System && self.rule_at == Some(event.at);
         self.answer.take_if(|(_, at)| {
             event.id.is_some() || event.at != *at || matches!(event.what, EventKind::Step { .. })
         });
         match &event.what {
             EventKind::Data { .. } => self.search_userdata(event),
             EventKind::Step { .. } => self.search(event),
+            EventKind::RuleApplied(_) => self.rule_at = Some(event.at),
             EventKind::DeliveryTargetAdded(added) => {
                 if self.is_extracted(&added.target.address) {
                     self.learn(&added.target.address);

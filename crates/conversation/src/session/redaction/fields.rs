@@ -103,6 +103,7 @@ impl EventKind {
             | Self::Completing(_)
             | Self::CompletionCanceled
             | Self::Linked(_)
+            | Self::RuleApplied(_)
             | Self::DeliveryTargetRemoved(_)
             | Self::DeliveryRecorded(_)
             | Self::DeliveryStatus(_)

@@ -66,6 +66,7 @@ impl EventKind {
             | Self::Completing(_)
             | Self::CompletionCanceled
             | Self::Linked(_)
+            | Self::RuleApplied(_)
             | Self::DeliveryTargetAdded(_)
             | Self::DeliveryTargetRemoved(_)
             | Self::DeliveryRecorded(_)

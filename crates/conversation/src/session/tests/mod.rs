@@ -13,6 +13,7 @@ mod messaging;
 pub(crate) mod play;
 mod property;
 mod refusals;
+mod rules;
 mod talk;
 mod views;
 mod waiting;

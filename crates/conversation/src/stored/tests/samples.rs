@@ -243,6 +243,13 @@ fn corrections() -> [(&'static str, Event); 3] {
     ]
 }
 
+fn rule_applied() -> (&'static str, Event) {
+    let (rule, title) = ("refunds".into(), "Tag refunds".into());
+    let applied =
+        RuleApplied { rule, title, skipped: vec!["assign".into()], has_replied: true, is_deferred: true };
+    ("rule-applied", sample(EventKind::RuleApplied(Box::new(applied))))
+}
+
 /// Every sample. Add new ones here: `samples` also builds the golden checkpoint, and must not change.
 fn all_samples() -> Vec<(String, Event)> {
     let plain = samples()
@@ -252,6 +259,7 @@ fn all_samples() -> Vec<(String, Event)> {
         .chain(follow_up())
         .chain(inbox())
         .chain(corrections())
+        .chain([rule_applied()])
         .chain(super::messaging::events());
     plain.map(|(name, event)| (name.to_owned(), event)).chain(rich()).collect()
 }

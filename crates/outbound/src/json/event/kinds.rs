@@ -53,6 +53,9 @@ impl<'a> EventKindJson<'a> {
             EventKind::Completing(it) => it.into(),
             EventKind::CompletionCanceled => Self::CompletionCanceled,
             EventKind::Linked(it) => it.into(),
+            EventKind::RuleApplied(it) => {
+                Self::RuleApplied { rule: &it.rule, title: &it.title, skipped: &it.skipped }
+            }
             EventKind::IdleAlert { closes_at } => Self::IdleAlert { closes_at: Moment(*closes_at) },
             EventKind::Closed { why, .. } => Self::Closed { why: (*why).into() },
             EventKind::Stopped { why } => Self::Stopped { why: (*why).into() },

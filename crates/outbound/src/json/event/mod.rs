@@ -366,6 +366,14 @@ enum EventKindJson<'a> {
         #[schema(nullable = false)]
         waiting_since: Option<Moment>,
     },
+    /// A rule has acted. The events of its effects follow.
+    RuleApplied {
+        rule: &'a str,
+        title: &'a str,
+        /// What was not possible: `tags`, `set`, `mention`, `assign`, `queue`, `say` or `dismiss`. With `limit`,
+        /// neither this rule nor a later one ran.
+        skipped: &'a [String],
+    },
     DeliveryTargetAdded(#[schema(inline)] messaging::DeliveryTargetAddedJson<'a>),
     DeliveryTargetRemoved(#[schema(inline)] messaging::DeliveryTargetRemovedJson),
     DeliveryRecorded(#[schema(inline)] messaging::DeliveryRecordedJson<'a>),

@@ -233,6 +233,7 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
         | EventKind::Completing(_)
         | EventKind::CompletionCanceled
         | EventKind::Linked(_)
+        | EventKind::RuleApplied(_)
         | holdfast_conversation::session::event::messaging_event!()
         | EventKind::Unknown(_) => return None,
     })

@@ -232,6 +232,7 @@ impl TranscriptBuilder {
             | EventKind::Completing(_)
             | EventKind::CompletionCanceled
             | EventKind::Linked(_)
+            | EventKind::RuleApplied(_)
             | holdfast_conversation::session::event::messaging_event!()
             | EventKind::Unknown(_) => return None,
         };

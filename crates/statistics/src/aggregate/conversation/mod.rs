@@ -211,6 +211,7 @@ impl<'a> Tracker<'a> {
             | EventKind::Completing(_)
             | EventKind::CompletionCanceled
             | EventKind::Linked(_)
+            | EventKind::RuleApplied(_)
             | EventKind::Unknown(_) => {}
         }
     }

@@ -27,6 +27,7 @@ export default {
   records_export: "Archiv exportiert",
   records_import: "Archiv importiert",
   records_compare: "Archiv verglichen",
+  rules_backtest: "Regeln an früheren Gesprächen getestet",
   hold_place: "Löschsperre gesetzt",
   hold_release: "Löschsperre aufgehoben",
   message_redact: "Nachricht geschwärzt",

@@ -27,6 +27,7 @@ export default {
   records_export: "Exported an archive",
   records_import: "Imported an archive",
   records_compare: "Compared an archive",
+  rules_backtest: "Tested rules on past conversations",
   hold_place: "Placed a legal hold",
   hold_release: "Released a legal hold",
   message_redact: "Redacted a message",

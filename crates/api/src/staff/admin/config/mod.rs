@@ -1,6 +1,7 @@
 //! The configuration as the console reads and edits it. `holdfast_editor` does the work; this module stores
 //! the result, caches parsed versions, and keeps parsing off the async threads.
 
+mod backtest;
 mod changes;
 mod entries;
 mod flows;
@@ -36,7 +37,11 @@ const JOBS_RUNNING: usize = 2;
 const JOBS_WAITING: usize = 64;
 
 pub(super) fn routes() -> Routes {
-    entries::routes().merge(flows::routes()).merge(history::routes()).merge(changes::routes())
+    entries::routes()
+        .merge(flows::routes())
+        .merge(history::routes())
+        .merge(changes::routes())
+        .merge(backtest::routes())
 }
 
 /// What the admin console may do.

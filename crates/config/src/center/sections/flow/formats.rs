@@ -39,7 +39,7 @@ pub(super) fn email_text() -> impl Format<Value = Label> {
 }
 
 /// Whether a key belongs to one of the namespaces of userdata.
-pub(super) fn is_userdata_key(key: &str) -> bool {
+pub(in crate::center) fn is_userdata_key(key: &str) -> bool {
     let namespaces = ["customer", "staff", "system"];
     key.split_once('.').is_some_and(|(namespace, name)| namespaces.contains(&namespace) && !name.is_empty())
 }

@@ -23,7 +23,7 @@ pub const CUSTOMER_EVENT_TYPES: [&str; 18] = [
 ];
 
 /// The types that only staff see.
-pub const STAFF_EVENT_TYPES: [&str; 32] = [
+pub const STAFF_EVENT_TYPES: [&str; 33] = [
     "assigned",
     "completing",
     "completion_canceled",
@@ -50,6 +50,7 @@ pub const STAFF_EVENT_TYPES: [&str; 32] = [
     "parked",
     "reply_deadline_missed",
     "resend_requested",
+    "rule_applied",
     "seen",
     "stopped",
     "superseded",

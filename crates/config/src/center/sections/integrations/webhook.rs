@@ -54,7 +54,7 @@ impl Subscription {
         {
             if matches!(name, "inbox_changed" | "seen") {
                 table.at("events").require_level(crate::center::INBOX_LEVEL);
-            } else if matches!(name, "completing" | "completion_canceled" | "linked") {
+            } else if matches!(name, "completing" | "completion_canceled" | "linked" | "rule_applied") {
                 table.at("events").require_level(6);
             }
             if !STAFF_EVENT_TYPES.contains(&name) {

@@ -46,6 +46,7 @@ impl Session {
         }
         let state = self.messaging.email.get_or_insert_default();
         state.is_unattended = meta.facts.get(email::KIND).is_some_and(|kind| kind == email::UNATTENDED);
+        state.is_machine = meta.facts.contains_key(email::MACHINE);
         (state.has_skipped, state.is_handed_over) = (false, false);
         if let EventKind::AttachmentPending(pending) = &event.what {
             state.pictures.extend(pending.media.details.get(email::PICTURE).cloned());

@@ -1,6 +1,7 @@
 //! The team inbox: when a conversation enters it, and the timers that keep it from being forgotten.
 
 mod acts;
+mod automation;
 mod bots;
 mod completion;
 mod corrections;

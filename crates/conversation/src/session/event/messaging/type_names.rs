@@ -44,6 +44,7 @@ impl EventKind {
             Self::Completing(_) => "completing",
             Self::CompletionCanceled => "completion_canceled",
             Self::Linked(_) => "linked",
+            Self::RuleApplied(_) => "rule_applied",
             Self::DeliveryTargetAdded(_) => "delivery_target_added",
             Self::DeliveryTargetRemoved(_) => "delivery_target_removed",
             Self::DeliveryRecorded(_) => "delivery_recorded",

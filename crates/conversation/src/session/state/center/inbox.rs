@@ -78,6 +78,12 @@ pub(crate) struct InboxState {
     /// How it is listed while its flow or a bot has it.
     #[store(8, level = 6)]
     pub(crate) with_bot: Option<Box<Inbox>>,
+    /// The rules that have sent their reply.
+    #[store(12, level = 6)]
+    pub(crate) rule_replies: Vec<String>,
+    /// The rules that act when it enters the inbox, unless a bot gets it first.
+    #[store(13, level = 6)]
+    pub(crate) deferred_rules: Vec<String>,
 }
 
 not_redacted!(Mark, Inbox, Mentioned);

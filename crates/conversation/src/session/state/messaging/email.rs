@@ -35,6 +35,9 @@ pub(crate) struct EmailState {
     /// Whether an email has arrived since an agent last wrote.
     #[store(5)]
     pub(crate) awaits_agent: bool,
+    /// Whether the latest email has the fact [`email::MACHINE`].
+    #[store(12, level = 6)]
+    pub(crate) is_machine: bool,
 }
 
 /// Consecutive messages that are sent as one email.
@@ -82,6 +85,12 @@ impl Session {
     #[doc(hidden)]
     pub fn is_on_email(&self) -> bool {
         self.email_delay().is_some()
+    }
+
+    /// Whether the latest email is a newsletter or a no-reply notice.
+    #[must_use]
+    pub fn is_machine_mail(&self) -> bool {
+        self.messaging.email.as_ref().is_some_and(|state| state.is_machine)
     }
 
     /// Whether the next request is an email that no owner can have sent yet (rule D7).

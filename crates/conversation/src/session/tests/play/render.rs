@@ -80,6 +80,7 @@ fn what(what: &EventKind) -> String {
         EventKind::Completing(it) => format!("completing {:?} at {}", it.outcome, stamp(it.closes_at)),
         EventKind::CompletionCanceled => "completion canceled".into(),
         EventKind::Linked(it) => format!("linked {:?}", it.kind),
+        EventKind::RuleApplied(it) => format!("rule {} {:?}", it.rule, it.skipped),
         messaging_event!() => messaging(what),
         EventKind::Unknown(_) => "later".into(),
     }

@@ -19,6 +19,7 @@ pub(super) const INBOX: Setup = Setup {
     has_inbox: true,
     is_async: true,
     takes_messages: false,
+    has_rules: false,
 };
 
 pub(super) fn played(setup: Setup, steps: &[Step]) -> World {

@@ -45,6 +45,7 @@ fn setups() -> impl Strategy<Value = Setup> {
             has_inbox,
             is_async: is_async || channel == Some("mail"),
             takes_messages,
+            has_rules: false,
         }
     })
 }
@@ -198,12 +199,24 @@ fn play(world: &mut World, history: &[Move], mut observe: impl FnMut(&World)) ->
 
 #[test]
 fn every_view_agrees_with_the_customer_on_whether_they_wait() {
-    let cases = if std::env::var_os("FULL_SWEEPS").is_some() { 10_000 } else { 400 };
+    let places = check_histories(setups(), 400);
+    assert_eq!(places.len(), 5, "every place must occur");
+}
+
+#[test]
+fn rules_neither_start_nor_end_a_wait() {
+    let setups = setups().prop_map(|setup| Setup { level: 6, has_inbox: true, has_rules: true, ..setup });
+    assert!(check_histories(setups, 120).contains(&Place::Snoozed));
+}
+
+/// Returns the places in which a customer was shown.
+fn check_histories(setups: impl Strategy<Value = Setup>, cases: u32) -> BTreeSet<Place> {
+    let cases = if std::env::var_os("FULL_SWEEPS").is_some() { 25 * cases } else { cases };
     let rng_seed = RngSeed::Fixed(14);
     let failure_persistence = None;
     let config = ProptestConfig { cases, rng_seed, failure_persistence, ..ProptestConfig::default() };
     let places = RefCell::new(BTreeSet::new());
-    let result = TestRunner::new(config).run(&(setups(), histories()), |(setup, history)| {
+    let result = TestRunner::new(config).run(&(setups, histories()), |(setup, history)| {
         let mut world = World::new(setup);
         let observe =
             |world: &World| places.borrow_mut().extend(shown(world).iter().map(|(place, _)| *place));
@@ -215,5 +228,5 @@ fn every_view_agrees_with_the_customer_on_whether_they_wait() {
         Ok(())
     });
     result.unwrap_or_else(|failure| panic!("{failure}"));
-    assert_eq!(places.into_inner().len(), 5, "every place must occur");
+    places.into_inner()
 }

@@ -25,6 +25,15 @@ imap = "imaps://mail.example.com"
 smtp = "smtp://mail.example.com:587"
 password = "file:a"
 since = "2027-03-01T09:00:00Z"
+[agent]
+eve = { nick = "Eve", units = ["main"], roles = ["agent"], password_hash = "$argon2id$v=19$m=1$c2FsdA$b25l" }
+adam = { nick = "Adam", units = ["main"], roles = ["agent"], password_hash = "$argon2id$v=19$m=1$c2FsdA$b25l" }
+[rule]
+parcel = { when = "message", words = ["parcel"], set = { "staff.topic" = "parcel" }, say = "Good day." }
+thanks = { when = "message", words = ["thanks"], snooze = "1h" }
+share = { when = "entered", assign = ["eve", "adam"] }
+relieve = { when = "unattended", assign = ["eve", "adam"] }
+late = { when = "overdue", queue = "support", mention = ["adam"], say = "Sorry." }
 "#;
 
 #[derive(Clone, Copy, Debug)]
@@ -37,6 +46,7 @@ pub struct Setup {
     pub has_inbox: bool,
     pub is_async: bool,
     pub takes_messages: bool,
+    pub has_rules: bool,
 }
 
 pub fn new_play(setup: Setup) -> Play {
@@ -46,6 +56,9 @@ pub fn new_play(setup: Setup) -> Play {
     let center = &mut play.center;
     (center.channels, center.flows) = (PARSED.channels.clone(), PARSED.flows.clone());
     (center.bots, center.level) = (PARSED.bots.clone(), setup.level);
+    if setup.has_rules {
+        center.rules = PARSED.rules.clone();
+    }
     let service = &mut play.service;
     if setup.is_async {
         service.timers = PARSED.services["chat"].timers.clone();

@@ -97,6 +97,7 @@ impl World {
     pub fn pass(&mut self, pause: u64) {
         let before = self.play.session.seq();
         self.play.pass(self.play.now.plus(pause));
+        self.has_snoozed |= self.setup.has_rules && self.play.session.is_parked();
         self.note_outcomes(before);
         self.note_dismissal(before);
     }

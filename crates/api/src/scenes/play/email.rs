@@ -1,0 +1,74 @@
+//! The mailbox of a scene that begins with `channel=NAME`. It accepts every email at once.
+
+use std::collections::BTreeMap;
+
+use holdfast_config::center::Center;
+use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::session::event::{
+    Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, DeliveryOutcome, DeliveryRecorded,
+    SessionInit,
+};
+use holdfast_conversation::session::input::Act;
+use holdfast_conversation::session::{Phase, email};
+
+use super::super::scene::{Scene, unfold};
+use super::Play;
+
+/// What all of the customer's emails have in common.
+pub(super) struct Sender(ChannelEvent);
+
+impl Sender {
+    /// Reads the keys of `begin`. `None` for a web chat.
+    pub(super) fn at_begin(
+        center: &Center,
+        scene: &Scene,
+        birth: &SessionInit,
+    ) -> Result<Option<Self>, String> {
+        let Some(name) = scene.with("channel") else { return Ok(None) };
+        if center.channels.get(name).is_none_or(|channel| channel.mailbox().is_none()) {
+            return Err(format!("there is no email channel `{name}`"));
+        }
+        let from = scene.with("from").unwrap_or("customer@example.org");
+        let address = ChannelAddress::of_email(from, scene.with("verified") == Some("true"));
+        let facts: &[(&str, &str)] = match scene.with("sender") {
+            None | Some("person") => &[(email::KIND, email::PERSONAL)],
+            Some("machine") => &[(email::KIND, email::UNATTENDED), (email::MACHINE, "")],
+            Some(other) => return Err(format!("expected sender=person or sender=machine, not `{other}`")),
+        };
+        let origin =
+            ChannelOrigin { name: name.to_owned(), address: address.clone(), ..ChannelOrigin::default() };
+        let subject = scene.with("subject").map(|subject| (email::SUBJECT.to_owned(), subject.to_owned()));
+        Ok(Some(Self(ChannelEvent {
+            address,
+            nick: Some(scene.with("customer").unwrap_or("Customer").to_owned()),
+            facts: facts.iter().map(|(fact, value)| ((*fact).to_owned(), (*value).to_owned())).collect(),
+            birth: Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..birth.clone() })),
+            is_checked: true,
+            data: BTreeMap::from_iter(subject),
+            ..ChannelEvent::new(name, ChannelEventKind::Probe)
+        })))
+    }
+}
+
+impl Play<'_> {
+    /// Receives `NICK: words` as an email, if the nickname is the sender's.
+    pub(super) fn receive_email(&mut self, line: &str) -> Option<Result<(), String>> {
+        let (who, text) = line.split_once(": ")?;
+        let mut event = self.sender.as_ref().filter(|it| it.0.nick.as_deref() == Some(who))?.0.clone();
+        event.kind = ChannelEventKind::Message(ChannelMessage {
+            text: unfold(text),
+            files: Vec::new(),
+            reply_to: None,
+            envelope: None,
+        });
+        event.birth.take_if(|_| self.session.phase() != Phase::Unborn);
+        Some(self.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event))))
+    }
+
+    /// Records the next outgoing email as sent, if there is one.
+    pub(super) fn send_email(&mut self) -> Option<Result<(), String>> {
+        let next = self.session.next_send().filter(|_| self.sender.is_some())?;
+        let record = DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Sent);
+        Some(self.ask(Actor::System, Act::RecordDelivery(record)))
+    }
+}

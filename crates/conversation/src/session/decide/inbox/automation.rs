@@ -1,0 +1,357 @@
+//! Runs the configured rules inside the decision that triggers them, so their effects are stored with their
+//! cause, exactly once. The triggers are collected before the effects that could follow, so rules cannot loop.
+
+use std::collections::BTreeMap;
+
+use holdfast_base::types::{AgentId, Audience, Seq, Time, WorkbinId};
+use holdfast_config::center::templates::{Budget, TemplateError, is_template};
+use holdfast_config::center::{RULES_LEVEL, RULES_PER_SERVICE_MAX, Rule, Trigger};
+use xxhash_rust::xxh3::xxh3_64;
+
+use crate::session::decide::{DecisionBuilder, validate};
+use crate::session::event::{
+    Actor, CloseWhy, EventKind, InboxWhy, OnDue, Parked, RuleApplied, TagChange, TagScope, Target, UnparkWhy,
+};
+use crate::session::state::center::inbox::MENTIONS_MAX;
+use crate::session::{Decision, DecisionContext, Draft, Phase, Session, TemplateFailure};
+
+/// No further rule starts once the rules of a decision have this many events.
+const EVENTS_MAX: usize = 64;
+/// The events that are set aside for each effect in the inbox.
+const EVENTS_PER_EFFECT: usize = 3;
+/// The disposition of a dismissed conversation. A service need not list it.
+const DISMISSED: &str = "rule";
+
+/// What the rules of one decision share.
+#[derive(Default)]
+struct Allowance {
+    budget: Budget,
+    events: usize,
+    is_exceeded: bool,
+}
+
+/// A rule that has matched.
+struct Run<'a> {
+    rule: &'a Rule,
+    report: RuleApplied,
+    /// The position of the report among the drafts, once the rule has done something.
+    position: Option<usize>,
+}
+
+impl<'a> Run<'a> {
+    fn new(name: &str, rule: &'a Rule) -> Self {
+        let title = rule.title.as_deref().unwrap_or(name).to_owned();
+        let report = RuleApplied { rule: name.to_owned(), title, ..RuleApplied::default() };
+        Self { rule, report, position: None }
+    }
+
+    fn skip(&mut self, effect: &str) {
+        self.report.skipped.push(effect.to_owned());
+    }
+}
+
+impl DecisionContext<'_> {
+    fn has_rules(&self) -> bool {
+        !self.center.rules.all().is_empty() && self.has_level(RULES_LEVEL)
+    }
+}
+
+impl Session {
+    /// Leaves the fast path only if a rule may match the decision's message.
+    pub(in crate::session::decide) fn with_rules(
+        &self,
+        decision: Decision,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Decision {
+        let may_match = |position: usize| {
+            let (_, rule) = &rules.center.rules.all()[position];
+            !rule.disabled && self.fits_rule(rule)
+        };
+        if !rules.has_rules() || !self.triggered(&decision.drafts, true, rules).into_iter().any(may_match) {
+            return decision;
+        }
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        for Draft { by, audience, what, .. } in decision.drafts {
+            builder.push(by, audience, what);
+        }
+        builder.finish()
+    }
+
+    /// The candidates for the messages among these drafts, or for their other triggers, in order.
+    fn triggered(&self, drafts: &[Draft], by_message: bool, rules: &DecisionContext<'_>) -> Vec<usize> {
+        let mut positions = Vec::new();
+        for Draft { by, audience, what, .. } in drafts {
+            if let Some(trigger) = self.trigger_of(by, *audience, what)
+                && (trigger == Trigger::Message) == by_message
+            {
+                positions.extend(self.candidate_rules(rules.center, trigger, what));
+            }
+        }
+        positions.sort_unstable();
+        positions.dedup();
+        positions
+    }
+}
+
+impl<'a> DecisionBuilder<'a> {
+    /// A message's rules set their tags and userdata first, so that the flow can route by them.
+    pub(in crate::session::decide) fn settle_with_rules(&mut self) {
+        if !self.rules.has_rules() {
+            return self.settle();
+        }
+        let mut allowance = Allowance::default();
+        let mut runs = Vec::new();
+        for position in self.state.triggered(&self.drafts, true, self.rules) {
+            runs.extend(self.start_rule(position, &mut allowance));
+        }
+        self.settle();
+        let later = self.state.triggered(&self.drafts, false, self.rules);
+        self.carry_to_inbox(&mut runs);
+        for run in &mut runs {
+            self.act_in_inbox(run, &mut allowance.budget);
+        }
+        for position in later {
+            if let Some(mut run) = self.start_rule(position, &mut allowance) {
+                self.act_in_inbox(&mut run, &mut allowance.budget);
+                runs.push(run);
+            }
+        }
+        // Last, because the snoozed conversation stays with the assignee that any rule has chosen.
+        for run in &mut runs {
+            if let Some(duration) = run.rule.snooze.filter(|_| self.is_in_inbox() && !self.state.is_parked())
+            {
+                self.reported(run, |builder, _| builder.snooze_by_rule(duration));
+            }
+        }
+        if !runs.is_empty() {
+            self.settle();
+        }
+    }
+
+    /// A new conversation's flow may first wait for the contact directory, and so enter the inbox with a later
+    /// decision. Remembers the rules of its message until then, and adds them to `runs` at that point.
+    fn carry_to_inbox(&mut self, runs: &mut Vec<Run<'a>>) {
+        let rules: &'a DecisionContext<'a> = self.rules;
+        let deferred = self.state.inbox.deferred_rules.clone();
+        let enters =
+            |it: &Draft| self.state.trigger_of(&it.by, it.audience, &it.what) == Some(Trigger::Entered);
+        if !deferred.is_empty() && self.drafts.iter().any(enters) {
+            for (name, rule) in rules.center.rules.all() {
+                let is_due = deferred.contains(name) && runs.iter().all(|run| run.report.rule != *name);
+                runs.extend((is_due && !rule.disabled).then(|| Run::new(name, rule)));
+            }
+        } else if !runs.is_empty()
+            && self.state.is_bound_for_inbox(rules)
+            && self.state.contact_deadline(rules).is_some()
+        {
+            let is_new =
+                |run: &&Run<'a>| run.rule.inbox_effects() > 0 && !deferred.contains(&run.report.rule);
+            for run in runs.iter().filter(is_new) {
+                let report = RuleApplied { is_deferred: true, ..run.report.clone() };
+                self.system(Audience::Nobody, EventKind::RuleApplied(Box::new(report)));
+            }
+        }
+    }
+
+    /// Evaluates a candidate, and sets its tags and userdata if it matches.
+    fn start_rule(&mut self, position: usize, allowance: &mut Allowance) -> Option<Run<'a>> {
+        let rules: &'a DecisionContext<'a> = self.rules;
+        let (name, rule) = &rules.center.rules.all()[position];
+        if rule.disabled || allowance.is_exceeded || self.state.phase != Phase::Online {
+            return None;
+        }
+        let matches = self.state.matches_rule(rule, rules, self.now, &mut allowance.budget);
+        self.or_failure(name, matches).filter(|matches| *matches)?;
+        let mut run = Run::new(name, rule);
+        if allowance.events >= EVENTS_MAX {
+            allowance.is_exceeded = true;
+            let error = TemplateError::Limit(format!("the rules of one decision exceed {EVENTS_MAX} events"));
+            self.or_failure::<()>(name, Err(error));
+            self.reported(&mut run, |_, run| run.skip("limit"));
+            return None;
+        }
+        let before = self.drafts.len();
+        self.reported(&mut run, |builder, run| builder.label(run, &mut allowance.budget));
+        allowance.events += self.drafts.len() - before + EVENTS_PER_EFFECT * rule.inbox_effects();
+        Some(run)
+    }
+
+    /// Performs effects after the rule's event, which is taken back if they neither change nor skip anything.
+    fn reported(&mut self, run: &mut Run<'a>, effects: impl FnOnce(&mut Self, &mut Run<'a>)) {
+        let position = run.position.unwrap_or(self.drafts.len());
+        if run.position.is_none() {
+            self.system(Audience::Staff, EventKind::RuleApplied(Box::new(run.report.clone())));
+        }
+        effects(self, run);
+        if run.position.is_none() && self.drafts.len() == position + 1 && run.report.skipped.is_empty() {
+            self.drafts.pop();
+            let state = self.state.to_mut();
+            state.seq = Seq(state.seq.0 - 1);
+        } else {
+            run.position = Some(position);
+            self.drafts[position].what = EventKind::RuleApplied(Box::new(run.report.clone()));
+        }
+    }
+
+    fn or_failure<T>(&mut self, rule: &str, result: Result<T, TemplateError>) -> Option<T> {
+        match result {
+            Ok(value) => Some(value),
+            Err(error) => {
+                self.template_failures.push(TemplateFailure { template: format!("rule.{rule}"), error });
+                None
+            }
+        }
+    }
+
+    fn rule_text(&mut self, run: &Run<'_>, template: &str, budget: &mut Budget) -> Option<String> {
+        if !is_template(template) {
+            return Some(template.to_owned());
+        }
+        let text = self.state.rule_context(self.rules, self.now).render_within(template, budget);
+        self.or_failure(&run.report.rule, text)
+    }
+
+    fn label(&mut self, run: &mut Run<'_>, budget: &mut Budget) {
+        let rule = run.rule;
+        let (add, remove) = (rule.add_tags.clone(), rule.remove_tags.clone());
+        self.tag_automatically(Actor::System, &TagChange { of: TagScope::Conversation, add, remove });
+        if !rule.add_tags.iter().all(|tag| self.state.tags.names.contains(tag)) {
+            run.skip("tags");
+        }
+        let mut values = BTreeMap::new();
+        for (key, template) in &rule.set {
+            values.extend(self.rule_text(run, template, budget).map(|value| (key.clone(), value)));
+        }
+        self.keep(values.clone());
+        let data = &self.state.data;
+        let stored = values.iter().filter(|(key, value)| data.get(*key).map_or("", String::as_str) == *value);
+        if stored.count() < rule.set.len() {
+            run.skip("set");
+        }
+    }
+
+    /// A conversation that an agent has just completed is left to them.
+    fn is_in_inbox(&self) -> bool {
+        self.state.inbox().is_some() && self.state.completion().is_none()
+    }
+
+    fn act_in_inbox(&mut self, run: &mut Run<'a>, budget: &mut Budget) {
+        if self.is_in_inbox() && run.rule.inbox_effects() > 0 {
+            self.reported(run, |builder, run| {
+                builder.write_note(run, budget);
+                builder.distribute(run);
+                builder.reply_by_rule(run, budget);
+                builder.dismiss_by_rule(run);
+            });
+        }
+    }
+
+    fn write_note(&mut self, run: &mut Run<'_>, budget: &mut Budget) {
+        let rule = run.rule;
+        if rule.note.is_none() && rule.mention.is_empty() {
+            return;
+        }
+        let mut mentions = rule.mention.clone();
+        mentions.retain(|agent| self.require_team_member(agent).is_ok());
+        let others = self.state.mentions().iter().filter(|it| !mentions.contains(&it.agent)).count();
+        if others + mentions.len() > MENTIONS_MAX {
+            mentions.clear();
+        }
+        if mentions.len() < rule.mention.len() {
+            run.skip("mention");
+        }
+        let text = rule.note.as_ref().and_then(|note| self.rule_text(run, note, budget));
+        let text = text.filter(|text| is_storable(text)).unwrap_or_else(|| run.report.title.clone());
+        self.system(Audience::Staff, EventKind::Note { text, mentions });
+    }
+
+    /// Assigns the conversation, or moves it to a queue. Neither counts as a transfer.
+    fn distribute(&mut self, run: &mut Run<'_>) {
+        let rule = run.rule;
+        let current = self.state.inbox_assignee().cloned();
+        if current.is_some() && !rule.escalates() {
+            return;
+        }
+        if let Some(queue) = &rule.queue {
+            if current.is_none() && self.state.place() == Some(queue.as_str()) {
+                return;
+            }
+            let Ok((queue, priority)) = self.destination(&Target::Queue(queue.clone())) else {
+                return run.skip("queue");
+            };
+            let queued = EventKind::Queued { queue, priority, since: self.now, requirements: None };
+            self.unpark(&Actor::System, UnparkWhy::Due);
+            self.system(Audience::Staff, queued);
+            self.assign_in_inbox(Actor::System, None, InboxWhy::Assigned);
+        } else if let Some(agent) = self.pick(&rule.assign, current.as_ref()) {
+            self.unpark(&Actor::System, UnparkWhy::Due);
+            self.assign_in_inbox(Actor::System, Some(agent), InboxWhy::Assigned);
+        } else if rule.assign.iter().any(|agent| Some(agent) != current.as_ref()) {
+            run.skip("assign");
+        }
+    }
+
+    /// Conversations are decided on different nodes and share no counter, so a hash spreads them.
+    fn pick(&self, agents: &[AgentId], current: Option<&AgentId>) -> Option<AgentId> {
+        let is_at_work = |agent: &AgentId| self.rules.center.is_at_work(agent, self.state.unit(), self.now);
+        let available: Vec<&AgentId> =
+            agents.iter().filter(|agent| Some(*agent) != current && is_at_work(agent)).collect();
+        let position = xxh3_64(&self.state.id.0).checked_rem(available.len() as u64)?;
+        Some(available[position as usize].clone())
+    }
+
+    fn reply_by_rule(&mut self, run: &mut Run<'_>, budget: &mut Budget) {
+        let rule = run.rule;
+        let Some(label) = &rule.say else { return };
+        let state = &self.state;
+        let replies = &state.inbox.rule_replies;
+        let is_unwanted = replies.contains(&run.report.rule)
+            || replies.len() >= RULES_PER_SERVICE_MAX
+            || state.is_forward()
+            || state.messaging.email.as_ref().is_some_and(|email| email.is_unattended);
+        if is_unwanted {
+            return;
+        }
+        let template = label.text([state.language()]);
+        let is_sendable = |builder: &Self, text: &str| {
+            let message = EventKind::message(text);
+            is_storable(text)
+                && builder.fit_to_channel(&Actor::System, Audience::All, message.clone()) == message
+        };
+        match self.rule_text(run, template, budget) {
+            Some(text) if text.trim().is_empty() => {}
+            Some(text) if is_sendable(self, &text) => {
+                run.report.has_replied = true;
+                self.say(&text);
+            }
+            Some(_) | None => run.skip("say"),
+        }
+    }
+
+    /// The exception to promise P14. It never closes a conversation in which a person has written.
+    fn dismiss_by_rule(&mut self, run: &mut Run<'_>) {
+        if !run.rule.dismiss {
+            return;
+        }
+        if self.state.first_reply().is_some() || self.state.is_forward() {
+            return run.skip("dismiss");
+        }
+        self.system(Audience::Staff, EventKind::Disposition { code: DISMISSED.to_owned() });
+        self.system(Audience::All, EventKind::Closed { why: CloseWhy::Asked, verdict: None });
+        self.drop_follow_up(Actor::System, None);
+    }
+
+    fn snooze_by_rule(&mut self, duration: u64) {
+        let assignee = self.state.inbox_assignee().cloned();
+        let is_usable = |workbin: &WorkbinId| self.rules.center.has_workbin(workbin, self.state.unit());
+        let workbin = assignee.clone().map(WorkbinId::Agent).filter(is_usable);
+        let parked = Parked { workbin, due: self.now.plus(duration), on_due: OnDue::Route };
+        self.park_as(&Actor::System, parked);
+        self.assign_in_inbox(Actor::System, assignee, InboxWhy::Snoozed);
+    }
+}
+
+fn is_storable(text: &str) -> bool {
+    !text.trim().is_empty() && validate::text("text", text).is_ok()
+}

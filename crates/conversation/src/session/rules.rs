@@ -1,0 +1,166 @@
+//! Which rules an event triggers, and whether their conditions hold. Decisions and the backtest share this;
+//! `decide/inbox/automation.rs` has the effects.
+
+use holdfast_base::masking::Masks;
+use holdfast_base::types::{Audience, SessionId, Time};
+use holdfast_config::center::templates::{Budget, Context, TemplateError};
+use holdfast_config::center::{Assignment, Center, Rule, SenderKind, Trigger};
+
+use crate::contact::ChannelAddress;
+use crate::session::event::{Actor, Event, EventKind, InboxWhy, TAGS_MAX};
+use crate::session::{DecisionContext, Phase, Session, email};
+
+impl Session {
+    /// What an event triggers in this state. A conversation that staff bring into the inbox is theirs already.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other events trigger only as a customer's message")]
+    pub(super) fn trigger_of(&self, by: &Actor, audience: Audience, what: &EventKind) -> Option<Trigger> {
+        let trigger = match what {
+            EventKind::InboxChanged(changed) if *by == Actor::System => match changed.why {
+                InboxWhy::Entered => Trigger::Entered,
+                InboxWhy::Unattended => Trigger::Unattended,
+                _ => return None,
+            },
+            EventKind::ReplyDeadlineMissed(_) if self.inbox().is_some() => Trigger::Overdue,
+            EventKind::Reaction(_) => return None,
+            _ if audience == Audience::All && self.is_customer_writing(by, what) => Trigger::Message,
+            _ => return None,
+        };
+        (self.phase == Phase::Online).then_some(trigger)
+    }
+
+    /// The positions of the rules whose trigger and `words` fit an event.
+    pub(super) fn candidate_rules(&self, center: &Center, trigger: Trigger, what: &EventKind) -> Vec<usize> {
+        let subject = self.data.get(email::SUBJECT).map(String::as_str);
+        center.rules.candidates(trigger, what.main_text().into_iter().chain(subject))
+    }
+
+    /// Whether a rule's conditions hold, apart from `words` and `if`.
+    pub(super) fn fits_rule(&self, rule: &Rule) -> bool {
+        let has_any = |tags: &[String]| tags.iter().any(|tag| self.tags.names.contains(tag));
+        let origin = self.channel();
+        let sender = origin.filter(|_| self.is_on_email()).map(|it| ChannelAddress::split_email(&it.address));
+        let is_verified = match sender {
+            Some((_, is_verified)) => is_verified,
+            None => self.birth.as_ref().is_some_and(|birth| birth.identity.is_some()),
+        };
+        let is_from = |pattern: &String| sender.is_some_and(|(address, _)| is_sent_from(address, pattern));
+        let is_assigned = self.inbox_assignee().is_some();
+        rule.covers(self.service())
+            && (rule.from.is_empty() || rule.from.iter().any(is_from))
+            && (is_verified || !rule.verified)
+            && (rule.channels.is_empty() || origin.is_some_and(|it| rule.channels.contains(&it.name)))
+            && (rule.has_tags.is_empty() || has_any(&rule.has_tags))
+            && !has_any(&rule.lacks_tags)
+            && rule.assignment != if is_assigned { Assignment::Unassigned } else { Assignment::Assigned }
+            && rule.sender != if self.is_machine_mail() { SenderKind::Person } else { SenderKind::Machine }
+    }
+
+    /// Whether all conditions of a candidate hold.
+    pub(super) fn matches_rule(
+        &self,
+        rule: &Rule,
+        rules: &DecisionContext<'_>,
+        now: Time,
+        budget: &mut Budget,
+    ) -> Result<bool, TemplateError> {
+        match &rule.condition {
+            _ if !self.fits_rule(rule) => Ok(false),
+            Some(condition) => self.rule_context(rules, now).holds_within(condition, budget),
+            None => Ok(true),
+        }
+    }
+
+    /// The variables of a rule's templates. None has the text of a message.
+    pub(super) fn rule_context(&self, rules: &DecisionContext<'_>, now: Time) -> Context {
+        let mut context = self.template_context(rules, now);
+        context.put("channel", self.channel().map_or("", |origin| origin.name.as_str()));
+        context.put("assignee", self.inbox_assignee().map_or("", |agent| agent.0.as_str()));
+        context.put("bulk", self.is_machine_mail());
+        context
+    }
+}
+
+/// `pattern` is an address or a domain in lower case.
+fn is_sent_from(address: &str, pattern: &str) -> bool {
+    let address = address.to_lowercase();
+    let Some(rest) = address.strip_suffix(pattern) else { return false };
+    if pattern.contains('@') { rest.is_empty() } else { rest.ends_with(['@', '.']) }
+}
+
+/// Finds the rules that would have matched a stored conversation. Its events stay as they were recorded, so
+/// only the tags and userdata of a rule reach later ones.
+#[derive(Debug)]
+pub struct RuleReplay {
+    session: Session,
+    matched: Vec<usize>,
+}
+
+impl RuleReplay {
+    /// Starts before the first event.
+    #[must_use]
+    pub fn new(id: SessionId) -> Self {
+        Self { session: Session::new(id), matched: Vec::new() }
+    }
+
+    /// The positions of the rules that have matched so far, including disabled ones.
+    #[must_use]
+    pub fn matched(&self) -> &[usize] {
+        &self.matched
+    }
+
+    /// Takes the next event. No rule matches in a service that `center` lacks.
+    pub fn apply(&mut self, center: &Center, event: &Event) {
+        self.session.apply(event);
+        let Some(trigger) = self.session.trigger_of(&event.by, event.audience, &event.what) else { return };
+        let Some(service) = center.services.get(self.session.service()) else { return };
+        let Some(queue) = center.queues.get(&service.queue) else { return };
+        let masks = Masks::default();
+        let rules = DecisionContext {
+            service,
+            queue,
+            open: true,
+            closed_at: Time(0),
+            restored_at: None,
+            staffed: true,
+            waiting: 0,
+            center,
+            queues: &(),
+            masks: &masks,
+        };
+        let mut budget = Budget::default();
+        for position in self.session.candidate_rules(center, trigger, &event.what) {
+            let (_, rule) = &center.rules.all()[position];
+            if self.session.matches_rule(rule, &rules, event.at, &mut budget) != Ok(true) {
+                continue;
+            }
+            if !self.matched.contains(&position) {
+                self.matched.push(position);
+            }
+            if !rule.disabled {
+                self.label(rule, &rules, event.at, &mut budget);
+            }
+        }
+    }
+
+    fn label(&mut self, rule: &Rule, rules: &DecisionContext<'_>, now: Time, budget: &mut Budget) {
+        let session = &mut self.session;
+        session.tags.names.retain(|tag| !rule.remove_tags.contains(tag));
+        for tag in &rule.add_tags {
+            let is_allowed = rules.center.tags.get(tag).is_some_and(|known| known.is_for(session.unit()));
+            if is_allowed && !session.tags.names.contains(tag) && session.tags.names.len() < TAGS_MAX {
+                session.tags.names.push(tag.clone());
+            }
+        }
+        if rule.set.is_empty() {
+            return;
+        }
+        let context = session.rule_context(rules, now);
+        for (key, template) in &rule.set {
+            match context.render_within(template, budget) {
+                Ok(value) if value.is_empty() => drop(session.data.remove(key)),
+                Ok(value) => drop(session.data.insert(key.clone(), value)),
+                Err(_) => {}
+            }
+        }
+    }
+}
