@@ -16,6 +16,9 @@ const RELEASED: u32 = 5;
 /// Declarations without a higher level that were added since that release, and why each is safe. An entry is
 /// a type, or a type and a field number.
 const EXEMPT: &[(&str, &str)] = &[
+    ("Envelope", "stored only in fields of level 6"),
+    ("HtmlOmitted", "part of an envelope"),
+    ("AccountSecurity 10", "the signature, which is written only from level 6"),
     ("Completing", "part of an event of level 6"),
     ("CompleteAs", "part of an event of level 6"),
     ("Linked", "part of an event of level 6"),

@@ -20,6 +20,8 @@ const GROWN: &[(&str, &str)] = &[
     ("conversation Head", "the backlog needs a snoozed customer's wait; `Session::head` builds it"),
     ("conversation Act", "it carries the corrections, which are variants of the new `Correction`"),
     ("conversation EmailLinks", "a head stores its merges; its `Default` still works"),
+    ("conversation StartOnChannel", "the first message may be a whole email"),
+    ("shard-api AccountSecurity", "it holds the agent's signature; its `Default` still works"),
     ("conversation MessageMeta", "an email's first event has its envelope; its `Default` still works"),
     ("conversation ChannelMessage", "it carries an email's envelope; its `Default` still works"),
     ("shard-api InboundMessage", "it carries an email's envelope; its `Default` still works"),

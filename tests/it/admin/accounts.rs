@@ -135,6 +135,7 @@ fn the_stored_row_matches_its_golden_line() {
         link_generation: 7,
         language: Some("de".into()),
         removed_with: None,
+        signature: None,
     };
     let golden = std::fs::read_to_string("tests/golden/account_security_v1.hex").unwrap();
     let rows = [row.clone(), AccountSecurity { removed_with: Some(9), ..row }];

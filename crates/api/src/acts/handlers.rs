@@ -25,6 +25,7 @@ use crate::http::{Body, Key};
 use crate::policy::{Caller, Permission};
 use crate::resource::SharedState;
 use crate::staff::lookup::resolve_target;
+use crate::staff::sessions::email::OrEmail;
 
 type Result<T = Response> = std::result::Result<T, Problem>;
 
@@ -72,6 +73,22 @@ pub async fn perform<const STAFF: bool, B: ActBody>(
             Ok(Json(Written::new(&id, None, &receipt)).into_response())
         }
         (result, _) => result,
+    }
+}
+
+/// Staff send a message as JSON, or a whole email as a form.
+pub(super) async fn staff_send(
+    shared: SharedState,
+    author: Author<true>,
+    key: Key,
+    body: OrEmail<bodies::Send>,
+) -> Result {
+    match body {
+        OrEmail::Json(body) => perform::<true, bodies::Send>(shared, author, key, Body(body)).await,
+        OrEmail::Email(email) => {
+            let caller = author.staff.ok_or(Code::NotAllowed)?;
+            Box::pin(email.reply(caller, author.session, key)).await
+        }
     }
 }
 
@@ -144,6 +161,8 @@ pub async fn end_consult(
 }
 
 /// Send a failed message to the channel again
+///
+/// The first event of a whole email stands for all of its parts.
 #[utoipa::path(post, path = "/v1/sessions/{session}/messages/{seq}/resend", tag = "work",
     request_body = bodies::Bare, params(("seq" = u64, Path, description = "The seq of the message.")),
     responses((status = 200, body = Written), (status = 404, description = "no_message or no_channel"),
@@ -162,7 +181,8 @@ pub async fn resend(
 
 /// Retract one of your own messages
 ///
-/// On a messaging channel, this cancels a message from any author that is still waiting to be sent.
+/// On a messaging channel, this cancels a message from any author that is still waiting to be sent. The first
+/// event of a whole email stands for all of its parts, and for the completion or snooze that came with it.
 #[utoipa::path(post, path = "/v1/sessions/{session}/messages/{seq}/retract", tag = "work",
     request_body = bodies::Bare, params(("seq" = u64, Path, description = "The seq of the message.")),
     responses((status = 200, body = Written), (status = 404, description = "no_message"),

@@ -25,17 +25,21 @@ use super::http::body;
 use super::http::boxed::boxed;
 use super::http::layers::Surface;
 use super::resource::Routes;
+use super::staff::sessions::email::EmailForm;
 pub use socket::{describe_sockets, parse_frame};
 
 /// Each line has the operation ID, which is also the socket's `op`; the path below `/v1/sessions/{session}/`;
 /// and the summary, optionally followed by a blank line and a description.
 pub const ACTS: &[ActRoute] = &[
-    for_everyone::<bodies::Send>(
-        "send",
-        "messages",
-        "Send a message\n\nThe response is sent once the message is durable and published. If there is no \
-         response, retry with the same ID and the same `after`.",
-    ),
+    ActRoute {
+        takes_email: true,
+        ..for_everyone::<bodies::Send>(
+            "send",
+            "messages",
+            "Send a message\n\nThe response is sent once the message is durable and published. If there is no \
+             response, retry with the same ID and the same `after`.",
+        )
+    },
     for_everyone::<bodies::Notice>("notice", "notices", "Send a notice"),
     for_everyone::<bodies::Data>("data", "data", "Change userdata"),
     for_everyone::<bodies::Leave>("leave", "leave", "Leave the session"),
@@ -102,6 +106,8 @@ pub struct ActRoute {
     path: &'static str,
     doc: &'static str,
     staff_only: bool,
+    /// Whether staff may send a whole email instead of the JSON body.
+    takes_email: bool,
     handler: fn(Surface) -> MethodRouter<Arc<ApiState>>,
     register: fn(&mut Schemas) -> String,
     parse: fn(&[u8]) -> Result<CheckedAct, Problem>,
@@ -117,6 +123,7 @@ const fn for_staff<B: ActBody>(op: &'static str, path: &'static str, doc: &'stat
         path,
         doc,
         staff_only: true,
+        takes_email: false,
         handler: |surface| match surface {
             Surface::Public => post(boxed(handlers::perform::<false, B>)),
             Surface::Staff => post(boxed(handlers::perform::<true, B>)),
@@ -135,8 +142,14 @@ impl ActRoute {
         let mut schemas = Schemas::new();
         let mut paths = Paths::new();
         let content = Content::new(Some(Ref::from_schema_name((self.register)(&mut schemas))));
-        let body =
+        let mut body =
             RequestBodyBuilder::new().content("application/json", content).required(Some(Required::True));
+        let mut handler = (self.handler)(surface);
+        if self.takes_email && surface == Surface::Staff {
+            let form = Ref::from_schema_name(schema::register::<EmailForm>(&mut schemas));
+            body = body.content("multipart/form-data", Content::new(Some(form)));
+            handler = post(boxed(handlers::staff_send));
+        }
         let mut doc = self.doc.splitn(2, "\n\n").map(str::to_owned);
         let mut operation = handlers::__path_perform::operation();
         operation.operation_id = Some(self.op.to_owned());
@@ -145,6 +158,6 @@ impl ActRoute {
         operation.request_body = Some(body.build().into());
         let path = format!("/v1/sessions/{{session}}/{}", self.path);
         paths.add_path_operation(path, vec![HttpMethod::Post], operation);
-        (schemas.into_iter().collect(), paths, (self.handler)(surface))
+        (schemas.into_iter().collect(), paths, handler)
     }
 }

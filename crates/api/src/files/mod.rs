@@ -4,6 +4,7 @@
 
 mod contents;
 pub(crate) mod converted;
+pub(crate) mod email;
 pub mod import;
 pub mod relay;
 mod serve;
@@ -69,16 +70,23 @@ struct Admission {
 
 impl Admission {
     fn new(shared: &ApiState, summary: &Summary) -> Self {
+        let served = summary.head.parking.is_some()
+            || summary.parties.iter().any(|party| matches!(party.role, Role::Agent | Role::Supervisor));
+        let unused = Self::of_service(shared, &summary.head.service, summary.head.channel.is_some());
+        Self { sent: summary.files, served, ..unused }
+    }
+
+    /// For a conversation that has no files and no agent yet.
+    fn of_service(shared: &ApiState, service: &str, is_on_channel: bool) -> Self {
         let center = shared.center();
-        let service = center.services.get(&summary.head.service);
+        let service = center.services.get(service);
         let configured = service.and_then(|service| service.files.as_ref());
-        let mut rules = FileRules::or_default(configured, summary.head.channel.is_some());
+        let mut rules = FileRules::or_default(configured, is_on_channel);
         if let Some(files) = &shared.files {
             rules.largest = rules.largest.min(files.backend.max_file_size());
         }
-        let served = summary.head.parking.is_some()
-            || summary.parties.iter().any(|party| matches!(party.role, Role::Agent | Role::Supervisor));
-        Self { rules, sent: summary.files, served, repeats: false, is_guarded: false, is_from_channel: false }
+        let sent = FilesSent::default();
+        Self { rules, sent, served: false, repeats: false, is_guarded: false, is_from_channel: false }
     }
 }
 

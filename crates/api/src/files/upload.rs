@@ -58,6 +58,12 @@ pub(super) struct Received {
     pub(super) start: Vec<u8>,
 }
 
+impl Received {
+    pub(super) fn notice(&self, id: FileId, name: String) -> Notice {
+        Notice::File { file: id.to_string(), name, bytes: self.bytes, mime: self.mime.to_owned(), meta: None }
+    }
+}
+
 /// Stores a file and shares it in the conversation. The upload runs to completion even if the request is
 /// canceled.
 ///
@@ -155,10 +161,6 @@ async fn admit(
 ) -> Result<(Admission, Slot), Problem> {
     let files = store(shared)?;
     file.name = plain_name(&file.name)?;
-    if file.name.trim().is_empty() || file.name.chars().count() > limits::NAME_CHARS {
-        let detail = format!("The file name must have 1 to {} characters.", limits::NAME_CHARS);
-        return Err(Problem::field(Code::Malformed, "name", detail));
-    }
     let summary = shared.sessions().summary(file.who.clone(), file.session).await?;
     let repeats = matches!(file.who.by, Actor::Party(_)) && is_repeat(shared, file, summary.seq).await?;
     match summary.head.state {
@@ -176,14 +178,19 @@ async fn admit(
 /// Rejects a file name that has a `..` component. Keeps only the last component of an absolute path, because
 /// some apps send such paths for photos. These checks protect clients that save a download under this name.
 /// The server never uses the name as a path.
-fn plain_name(name: &str) -> Result<String, Problem> {
+pub(super) fn plain_name(name: &str) -> Result<String, Problem> {
     const BETWEEN: [char; 2] = ['/', '\\'];
     if name.split(BETWEEN).any(|part| part.trim() == "..") {
         let detail = "The file name is a path that contains `..`. Send only the name, such as `photo.png`.";
         return Err(Problem::field(Code::Malformed, "name", detail));
     }
     let last = name.rsplit(BETWEEN).next().filter(|_| name.trim_start().starts_with(BETWEEN));
-    Ok(last.unwrap_or(name).to_owned())
+    let name = last.unwrap_or(name);
+    if name.trim().is_empty() || name.chars().count() > limits::NAME_CHARS {
+        let detail = format!("The file name must have 1 to {} characters.", limits::NAME_CHARS);
+        return Err(Problem::field(Code::Malformed, "name", detail));
+    }
+    Ok(name.to_owned())
 }
 
 /// Whether this upload is a retry, which means that the sender recently shared a file under the same message
@@ -234,13 +241,7 @@ async fn share_upload(
     received: Received,
 ) -> Result<Receipt, Problem> {
     let id = FileId { key: upload.copy.key, sha256: received.sha256, scanned: received.scanned };
-    let notice = Notice::File {
-        file: id.to_string(),
-        name: file.name.clone(),
-        bytes: received.bytes,
-        mime: received.mime.to_owned(),
-        meta: None,
-    };
+    let notice = received.notice(id, file.name.clone());
     let by = file.who.by.clone();
     let after = file.after.map(Seq);
     let act = if admission.is_guarded {

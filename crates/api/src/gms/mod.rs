@@ -7,7 +7,7 @@ mod attributes;
 mod chat;
 mod comet;
 mod files;
-mod form;
+pub(crate) mod form;
 pub mod fuzzed;
 mod operations;
 mod payload;

@@ -93,6 +93,11 @@ impl Forwarded {
         self.source
     }
 
+    /// The stored copy, name and size of each file.
+    pub(crate) fn files(&self) -> Vec<(FileCopy, String, u64)> {
+        self.files.clone()
+    }
+
     /// The events as the customer sees them now, with the names of their authors.
     async fn select(&self, who: Principal, seqs: &[u64]) -> Result<Vec<(String, Event)>, Problem> {
         let mut amendments = Amendments::default();

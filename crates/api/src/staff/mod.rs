@@ -12,7 +12,7 @@ pub mod lookup;
 pub mod records;
 mod responses;
 pub mod search;
-mod sessions;
+pub(crate) mod sessions;
 pub mod sign_in;
 pub mod statistics;
 mod threads;

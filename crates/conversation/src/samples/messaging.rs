@@ -129,8 +129,15 @@ pub fn acts() -> Vec<(&'static str, Act)> {
     let reservation = Some(PullReservation { id: ReservationId(7), deadline: Time(99) });
     let birth = Box::new(birth());
     let nick = "Kim".into();
-    let start =
-        StartOnChannel { birth, nick, text: "x".into(), rich: template(), reservation, is_follow_up: false };
+    let start = StartOnChannel {
+        birth,
+        nick,
+        text: "x".into(),
+        rich: template(),
+        reservation,
+        is_follow_up: false,
+        email: None,
+    };
     let text = String::new();
     let audience = Audience::All;
     let reply_to = Some(SEQ);

@@ -138,6 +138,12 @@ pub fn addresses(list: &str) -> impl Iterator<Item = &str> {
     list.split(',').map(str::trim).filter(|address| !address.is_empty())
 }
 
+/// The files that a whole email's text displays with `![name](file:N)`, counted from 1.
+#[must_use]
+pub fn pictures(text: &str) -> Vec<usize> {
+    text.split("](file:").skip(1).filter_map(|rest| rest.split_once(')')?.0.parse().ok()).collect()
+}
+
 /// Whether this userdata names a conversation, so that masking must leave it intact.
 pub(super) fn is_link(key: &str, value: &str) -> bool {
     [FORWARDED_TO, CONTINUES].contains(&key) && SessionId::parse(value).is_some()

@@ -14,7 +14,7 @@ use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Seq, Time,
 use crate::session::content::{Rich, Template};
 use crate::session::event::{
     Actor, Consult, Correction, Event, EventKind, LinkKind, Notice, OfferEnd, SessionInit, StartOnChannel,
-    TagChange,
+    TagChange, WholeEmail,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
@@ -79,7 +79,7 @@ pub fn answer(request: &ActRequest, event: &Event) -> Result<Receipt, Refusal> {
         if !is_holder(request, event) {
             return Err(Refusal::InvitationUsed);
         }
-    } else if !same_content(&request.act, event) {
+    } else if !is_same_act(&request.act, event) {
         return Err(reused(request));
     }
     let by_customer =
@@ -145,6 +145,24 @@ fn same_notice(a: &Notice, b: &Notice) -> bool {
 
 fn same_redaction(redaction: &crate::session::event::MessageRedacted, kind: &EventKind) -> bool {
     matches!(kind, EventKind::MessageRedacted(stored) if stored.includes(redaction) && redaction.includes(stored))
+}
+
+fn is_same_act(act: &Act, event: &Event) -> bool {
+    act.email().map_or_else(|| same_content(act, event), |(text, email)| same_email(text, email, event))
+}
+
+/// A request that only searches for the conversation of an earlier attempt has no files.
+fn same_email(text: &str, email: &WholeEmail, event: &Event) -> bool {
+    let Some(stored) = event.what.envelope() else { return false };
+    let parts = usize::from(!text.is_empty()) + email.files.len();
+    let has_same_start = match &event.what {
+        EventKind::Notice(first) => {
+            text.is_empty()
+                && (event.masked > 0 || email.files.first().is_none_or(|file| same_notice(file, first)))
+        }
+        _ => same_message(text, None, event),
+    };
+    has_same_start && (email.files.is_empty() || stored.parts as usize == parts)
 }
 
 /// Whether `event` can be the first event of `act`. If something in the event was masked, the original text

@@ -11,6 +11,7 @@ use crate::session::event::{
     Actor, AfterLeave, AttachmentFailed, AttachmentStored, ChannelEvent, Consult, Correction,
     DeliveryRecorded, DeliveryTarget, Event, FollowUpResolved, Identified, MessageRedacted, Notice, Park,
     Pull, RemoveDeliveryTarget, ReservationCommand, SessionInit, StartOnChannel, TagChange, Target,
+    WholeEmail,
 };
 
 /// An input of the session's state machine.
@@ -181,6 +182,8 @@ pub enum Act {
         #[peer(140)] cc: Option<String>,
         /// Whether it is sent even if a colleague has replied since `after`.
         #[peer(141)] is_unguarded: bool,
+        /// Needs level 6. It replaces `rich`, `reply_to` and `cc`.
+        #[peer(170)] email: Option<Box<WholeEmail>>,
     },
     /// Adds a note that waits for these colleagues.
     #[peer(131)]

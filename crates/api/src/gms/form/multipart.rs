@@ -103,6 +103,17 @@ impl Parser {
         Ok(bytes)
     }
 
+    /// The next chunk of a file.
+    pub async fn chunk(&mut self, file: &mut FilePart) -> Result<Option<Bytes>, Problem> {
+        self.input.content(file).await
+    }
+
+    /// Takes the unread rest of the request, unless it has ended.
+    pub fn take_rest(&mut self) -> Option<BodyDataStream> {
+        let has_ended = self.input.inbox.lock().has_ended;
+        (!has_ended).then(|| std::mem::replace(&mut self.input.body, Body::empty().into_data_stream()))
+    }
+
     /// Streams a file. The stream fails if the form ends before the file does.
     pub fn stream(self, file: FilePart) -> Body {
         let chunks = stream::try_unfold((self.input, file), |(mut input, mut file)| async move {

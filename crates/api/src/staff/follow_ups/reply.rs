@@ -24,10 +24,11 @@ use super::reach::{self, Via};
 use super::{resolved, service};
 use crate::ApiState;
 use crate::auth::Session;
-use crate::http::{Body, Key};
+use crate::http::Key;
 use crate::policy::{Caller, ListedConversation, Permission, ThreadEnd};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::staff::sessions::compose::EmailThread;
+use crate::staff::sessions::email::{EmailForm, OrEmail, Route};
 use crate::staff::sessions::start::{Request, Started, located};
 
 /// The attributes and userdata keys that hold an email address.
@@ -61,7 +62,8 @@ struct FollowUpReplied {
 ///
 /// The reply starts the next conversation of the thread, which is assigned to the caller. The caller must be
 /// signed in and have free capacity. With an `Idempotency-Key`, a retry returns the same conversation.
-#[utoipa::path(post, path = "/v1/follow-ups/{session}/reply", tag = "follow-ups", request_body = FollowUpReply,
+#[utoipa::path(post, path = "/v1/follow-ups/{session}/reply", tag = "follow-ups",
+    request_body(content((FollowUpReply = "application/json"), (EmailForm = "multipart/form-data"))),
     params(("Idempotency-Key" = Option<String>, Header)),
     responses((status = 201, body = FollowUpReplied), (status = 404, description = "no_session, no_channel, no_service"),
         (status = 409, description = "follow_up_resolved or session_open (`Location` names the conversation), \
@@ -71,11 +73,11 @@ async fn reply_to_follow_up(
     caller: Caller,
     Session(session): Session,
     key: Key,
-    Body(body): Body<FollowUpReply>,
+    body: OrEmail<FollowUpReply>,
 ) -> Result<Response, Problem> {
     let listed = caller.listed(session).await?;
     let center = shared.center();
-    let request = prepare(&shared, &caller, listed.summary(), &key, body)?;
+    let request = prepare(&shared, &caller, listed.summary(), &key, body).await?;
     if request.silent_tags.is_some() {
         return Err(Problem::malformed("text", "A reply needs `text` or `template`."));
     }
@@ -93,7 +95,8 @@ async fn reply_to_follow_up(
 ///
 /// It works like the reply to a follow-up, for any closed conversation that the caller served or supervises.
 /// Without `text` and `template`, nothing is sent, and the new conversation inherits the tags and the wait.
-#[utoipa::path(post, path = "/v1/records/{session}/reopen", tag = "follow-ups", request_body = FollowUpReply,
+#[utoipa::path(post, path = "/v1/records/{session}/reopen", tag = "follow-ups",
+    request_body(content((FollowUpReply = "application/json"), (EmailForm = "multipart/form-data"))),
     params(("Idempotency-Key" = Option<String>, Header)),
     responses((status = 201, body = FollowUpReplied), (status = 404, description = "no_session, no_channel, no_service"),
         (status = 409, description = "session_open, reply_window_closed, opted_out or level_too_low")))]
@@ -102,11 +105,11 @@ async fn reopen_record(
     caller: Caller,
     Session(session): Session,
     key: Key,
-    Body(body): Body<FollowUpReply>,
+    body: OrEmail<FollowUpReply>,
 ) -> Result<Response, Problem> {
     let closed = caller.reopenable(session).await?;
     let center = shared.center();
-    let mut request = prepare(&shared, &caller, closed.summary(), &key, body)?;
+    let mut request = prepare(&shared, &caller, closed.summary(), &key, body).await?;
     if request.silent_tags.is_some() && center.level < CORRECTIONS_LEVEL {
         return Err(Code::LevelTooLow.into());
     }
@@ -122,12 +125,12 @@ async fn reopen_record(
     shared.audit_change(caller.event("record_reopen").object(session), work).await
 }
 
-fn prepare<'a>(
+async fn prepare<'a>(
     shared: &'a Arc<ApiState>,
     caller: &Caller,
     summary: &Summary,
     key: &Key,
-    body: FollowUpReply,
+    body: OrEmail<FollowUpReply>,
 ) -> Result<Request<'a>, Problem> {
     if caller.rights().account().is_none() {
         let detail = "A reply is assigned to its sender, so an API key cannot send one.";
@@ -135,10 +138,21 @@ fn prepare<'a>(
     }
     let who = caller.acting(Permission::Write)?;
     let id = key.id(shared, None)?;
+    let (body, outgoing) = match body {
+        OrEmail::Json(body) => (body, None),
+        OrEmail::Email(email) => {
+            let body = FollowUpReply { text: Some(email.text()), template: None, values: None };
+            (body, Some(email.prepare(caller, Route::Reopen, summary.head.channel.as_deref()).await?))
+        }
+    };
     let silent_tags = (body.text.is_none() && body.template.is_none()).then(|| summary.head.tags.clone());
     let start = first_message(&shared.center(), caller, summary, body)?;
     let waiting_since = summary.head.open_follow_up().map(|entry| entry.since);
-    Ok(Request { shared, who, id, may_be_retry: key.0.is_some(), start, waiting_since, silent_tags })
+    let may_be_retry = key.0.is_some();
+    let mut request =
+        Request { shared, who, id, may_be_retry, start, waiting_since, silent_tags, files: None };
+    outgoing.into_iter().for_each(|outgoing| request.send_as(outgoing));
+    Ok(request)
 }
 
 async fn reply(
@@ -260,7 +274,8 @@ fn first_message(
     });
     let nick = if customer.nick.trim().is_empty() { "Customer".to_owned() } else { customer.nick.clone() };
     let text = body.text.unwrap_or_default();
-    let start = StartOnChannel { birth, nick, text, rich, reservation: None, is_follow_up: true };
+    let start =
+        StartOnChannel { birth, nick, text, rich, reservation: None, is_follow_up: true, email: None };
     Act::StartOnChannel(Box::new(start.clone())).normalized().check_size()?;
     Ok(start)
 }

@@ -2,6 +2,7 @@
 
 pub(super) mod channel;
 pub(super) mod compose;
+pub(crate) mod email;
 mod events;
 mod files;
 mod html;
@@ -27,6 +28,7 @@ use holdfast_outbound::json::responses::{Invited, Written};
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::api::Receipt;
 
+use self::email::{EmailForm, OrEmail};
 use super::join_act;
 use crate::ApiState;
 use crate::api::ops;
@@ -39,6 +41,7 @@ use crate::resource::{Routes, SharedState, handlers};
 pub(super) fn routes() -> Routes {
     handlers![create, invite, join, show]
         .merge(channel::routes())
+        .merge(email::routes())
         .merge(events::routes())
         .merge(files::routes())
         .merge(html::routes())
@@ -51,7 +54,8 @@ pub(super) fn routes() -> Routes {
 ///
 /// A web chat returns an invitation unless `invite` is false. With an `Idempotency-Key`, a retry returns the
 /// same session.
-#[utoipa::path(post, path = "/v1/sessions", tag = "sessions", request_body = bodies::StaffCreate,
+#[utoipa::path(post, path = "/v1/sessions", tag = "sessions",
+    request_body(content((bodies::StaffCreate = "application/json"), (EmailForm = "multipart/form-data"))),
     params(("Idempotency-Key" = Option<String>, Header)), responses((status = 201, body = Invited),
         (status = 409, description = "session_open (`Location` names the session), reply_window_closed or opted_out")))]
 async fn create(
@@ -59,10 +63,16 @@ async fn create(
 
     caller: Caller,
     key: Key,
-    Body(body): Body<bodies::StaffCreate>,
+    body: OrEmail<bodies::StaffCreate>,
 ) -> Result<Response, Problem> {
+    let body = match body {
+        OrEmail::Json(body) => body,
+        OrEmail::Email(email) => {
+            return Box::pin(start::on_channel(&shared, caller, &key, email.as_start(), Some(*email))).await;
+        }
+    };
     if start::is_requested(&body) {
-        return Box::pin(start::on_channel(&shared, caller, &key, body)).await;
+        return Box::pin(start::on_channel(&shared, caller, &key, body, None)).await;
     }
     let center = shared.center();
     let missing = || Problem::field(Code::MalformedJson, "service", "missing field `service`");

@@ -11,6 +11,7 @@ use holdfast_config::center::Center;
 use holdfast_config::center::messaging::{Channel, ChannelKind};
 use holdfast_conversation::contact::{ChannelAddress, InvalidIdentifier, Policy};
 use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::email::REPLY_CC;
 use holdfast_conversation::session::event::{
     ChannelOrigin, Correction, MESSAGING_LEVEL, Reopened, SessionInit, StartOnChannel,
 };
@@ -22,10 +23,12 @@ use holdfast_shard_api::api::messaging::inbound::{ChannelInbox, ThreadState};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 
 use super::compose::{self, EmailThread};
+use super::email::{EmailRequest, Outgoing, Route};
 use super::invited;
 use crate::ApiState;
+use crate::files::email::EmailFiles;
 use crate::http::Key;
-use crate::policy::{Caller, Permission};
+use crate::policy::{Caller, Forwarded, Permission};
 
 /// Whether the request has any field of a conversation on a channel.
 pub(super) const fn is_requested(body: &StaffCreate) -> bool {
@@ -46,6 +49,7 @@ pub(super) async fn on_channel(
     caller: Caller,
     key: &Key,
     mut body: StaffCreate,
+    email: Option<EmailRequest>,
 ) -> Result<Response, Problem> {
     let who = caller.acting(Permission::Write)?;
     let center = shared.center();
@@ -55,9 +59,13 @@ pub(super) async fn on_channel(
     let name = required("channel", body.channel.clone())?;
     let (channel, unit) = find_channel(&center, &who, &name)?;
     let mut address = address(&center, channel, &required("to", body.to.clone())?)?;
+    let outgoing = match email {
+        Some(email) => Some(email.prepare(&caller, Route::Start, Some(&name)).await?),
+        None => None,
+    };
     let thread = compose::prepare(&caller, &center, &name, channel, &mut address, &mut body).await?;
     let start = parse(body, channel, unit, &who)?;
-    let request = Request {
+    let mut request = Request {
         shared,
         who,
         id: key.id(shared, None)?,
@@ -65,9 +73,17 @@ pub(super) async fn on_channel(
         start,
         waiting_since: None,
         silent_tags: None,
+        files: None,
     };
+    if let Some(mut outgoing) = outgoing {
+        // The decision stores the Cc addresses without the Bcc.
+        request.start.birth.data.remove(REPLY_CC);
+        outgoing.files.forwarded = thread.forward.as_ref().map(Forwarded::files).unwrap_or_default();
+        request.send_as(outgoing);
+    }
     let started = request.on_channel(caller.inbox(unit)?, (&name, channel), &address, &thread).await?;
     if let (Started::New(session, _), Some(forward)) = (&started, &thread.forward)
+        && request.files.is_none()
         && let Err(problem) = forward.copy_files(&request.who, *session).await
     {
         return Ok(located(*session, problem));
@@ -145,7 +161,8 @@ fn parse(
     });
     let nick = body.nick.filter(|nick| !nick.trim().is_empty()).unwrap_or_else(|| "Customer".to_owned());
     let text = body.text.unwrap_or_default();
-    let start = StartOnChannel { birth, nick, text, rich, reservation: None, is_follow_up: false };
+    let start =
+        StartOnChannel { birth, nick, text, rich, reservation: None, is_follow_up: false, email: None };
     Act::StartOnChannel(Box::new(start.clone())).normalized().check_size()?;
     Ok(start)
 }
@@ -200,9 +217,16 @@ pub(in crate::staff) struct Request<'a> {
     pub waiting_since: Option<holdfast_base::types::Time>,
     /// Set if it reopens a conversation without a message: the tags of that one.
     pub silent_tags: Option<Vec<String>>,
+    /// Set for a whole email.
+    pub files: Option<EmailFiles>,
 }
 
 impl Request<'_> {
+    /// Makes the first message a whole email.
+    pub fn send_as(&mut self, Outgoing { email, files }: Outgoing) {
+        (self.start.email, self.files) = (Some(email), Some(files));
+    }
+
     /// Starts the next conversation in the thread of an address.
     pub async fn on_channel(
         &self,
@@ -261,7 +285,17 @@ impl Request<'_> {
         if let Some(reopened) = &mut start.birth.reopened {
             reopened.waiting_since = reopened.waiting_since.into_iter().chain(self.waiting_since).min();
         }
-        match self.ask(session, start).await {
+        let mut attached = None;
+        if let (Some(files), Some(email)) = (&self.files, &mut start.email) {
+            let stored = Box::pin(files.store(&self.who, session, &start.birth.service)).await?;
+            email.files.clone_from(&stored.notices);
+            attached = Some(stored);
+        }
+        let result = self.ask(session, start).await;
+        if let Some(attached) = attached {
+            attached.settle(&result).await;
+        }
+        match result {
             Err(RequestError::Refused(Refusal::SessionOpen)) => Ok(Started::Open(session)),
             result => Ok(Started::New(session, result?)),
         }

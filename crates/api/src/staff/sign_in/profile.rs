@@ -1,10 +1,12 @@
-//! The state of an account, and its language.
+//! The state of an account, its language and its signature.
 
 use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
+use holdfast_base::text::normalize::lines;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Agent, Center};
+use holdfast_conversation::session::event::ENVELOPE_LEVEL;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::account_security::{AccountSecurity, LEVEL};
 use serde::{Deserialize, Serialize};
@@ -15,8 +17,10 @@ use crate::http::Body;
 use crate::policy::{Caller, Roster};
 use crate::resource::{Routes, SharedState, handlers};
 
+const SIGNATURE_BYTES: usize = 2_000;
+
 pub(super) fn routes() -> Routes {
-    handlers![show_own_account, set_language]
+    handlers![show_own_account, set_language, set_signature]
 }
 
 pub(super) fn admin_routes() -> Routes {
@@ -65,6 +69,9 @@ struct StaffAccount {
     /// Null if the browser decides.
     #[schema(required)]
     language: Option<StaffLanguage>,
+    /// The Markdown below the agent's whole emails; null if they have the mailbox's signature.
+    #[schema(required)]
+    signature: Option<String>,
     password: PasswordState,
     /// Whether the account has an authenticator app.
     second_factor: bool,
@@ -100,6 +107,7 @@ async fn describe(roster: &Roster, name: &str) -> Result<Json<StaffAccount>, Pro
     Ok(Json(StaffAccount {
         email: known.email_address(agent).map(str::to_owned),
         language: StaffLanguage::of(&row),
+        signature: row.signature.clone(),
         password: match (center.takes_password(known), known.must_change_password()) {
             (false, _) => PasswordState::None,
             (true, true) => PasswordState::Temporary,
@@ -136,6 +144,37 @@ async fn set_language(
     require_level(&shared.center())?;
     let code = body.language.map(StaffLanguage::code);
     roster.update_security(agent, |row| row.language = code.map(str::to_owned)).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// A personal signature.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct SignaturePreference {
+    /// Markdown of up to 2,000 bytes. Null selects the mailbox's signature, and an empty text none.
+    signature: Option<String>,
+}
+
+/// Set the signature of the caller's whole emails
+///
+/// Requires storage level 6.
+#[utoipa::path(put, path = "/v1/agents/me/signature", tag = "agents", request_body = SignaturePreference,
+    responses((status = 204), (status = 409, description = "level_too_low")))]
+async fn set_signature(
+    shared: SharedState,
+    roster: Roster,
+    caller: Caller,
+    Body(body): Body<SignaturePreference>,
+) -> Result<StatusCode, Problem> {
+    let (agent, _) = caller.agent()?;
+    if shared.center().level < ENVELOPE_LEVEL {
+        return Err(Code::LevelTooLow.into());
+    }
+    let signature = body.signature.map(|text| lines(&text).trim().to_owned());
+    if signature.as_ref().is_some_and(|text| text.len() > SIGNATURE_BYTES) {
+        return Err(Problem::malformed("signature", "`signature` must have at most 2,000 bytes."));
+    }
+    roster.update_security(agent, |row| row.signature.clone_from(&signature)).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 

@@ -214,7 +214,7 @@ impl Session {
             Act::Send { text, rich, audience, reply_to } => {
                 self.send(caller, (text.as_str(), rich.as_deref(), *reply_to), *audience, rules, now)
             }
-            Act::Reply { text, rich, reply_to, .. } => {
+            Act::Reply { text, rich, reply_to, email: None, .. } => {
                 self.send(caller, (text.as_str(), rich.as_deref(), *reply_to), Audience::All, rules, now)
             }
             Act::Notice { notice, audience } => self
@@ -288,9 +288,9 @@ impl Session {
             Act::AttachmentFailed(failed) => builder.attachment_failed(caller, failed)?,
             Act::Retract { seq } => builder.retract(caller, *seq)?,
             Act::Correct(correction) => builder.correct(caller, correction, request.after)?,
+            Act::Reply { .. } => builder.reply_by_email(request)?,
             // Decided earlier.
             Act::Send { .. }
-            | Act::Reply { .. }
             | Act::Notice { .. }
             | Act::GuardedNotice { .. }
             | Act::Typing { .. }

@@ -9,8 +9,8 @@ use super::validate::Sizes;
 use super::{Text, TextField};
 use crate::session::content::Rich;
 use crate::session::event::{
-    CHANNEL_EMOJI_CHARS, CHANNEL_FILES, CHANNEL_OPAQUE_BYTES, CHANNEL_TEXT_BYTES, ChannelEvent,
-    ChannelEventKind, ChannelMessage, DeliveryTarget, Envelope, StartOnChannel,
+    AfterSending, CHANNEL_EMOJI_CHARS, CHANNEL_FILES, CHANNEL_OPAQUE_BYTES, CHANNEL_TEXT_BYTES, ChannelEvent,
+    ChannelEventKind, ChannelMessage, DeliveryTarget, Envelope, StartOnChannel, WholeEmail,
 };
 use crate::session::{Refusal, email};
 
@@ -65,11 +65,25 @@ impl Envelope {
 
 impl StartOnChannel {
     pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
-        let Self { birth, nick, text, rich, reservation: _, is_follow_up: _ } = self;
+        let Self { birth, nick, text, rich, email, reservation: _, is_follow_up: _ } = self;
         birth.texts_mut(visit);
         visit(TextField::Party, Text::Line(nick));
-        visit(TextField::Message, Text::Lines(text));
-        rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
+        super::message_texts_mut(text, rich, visit);
+        email.iter_mut().for_each(|email| email.texts_mut(visit));
+    }
+}
+
+impl WholeEmail {
+    /// A recipient whom a mask would hide is rejected instead.
+    pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
+        let Self { files, then, envelope: _ } = self;
+        for file in files {
+            file.texts_mut(|text| visit(TextField::Notice, text));
+        }
+        if let Some(AfterSending::Complete { disposition, note }) = then {
+            disposition.iter_mut().for_each(|code| visit(TextField::Disposition, Text::Line(code)));
+            note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
+        }
     }
 }
 
@@ -113,6 +127,18 @@ impl Sizes {
         self.name("nick", &start.nick, limits::NICK_CHARS)?;
         self.text("text", &start.text)?;
         start.rich.iter().try_for_each(|rich| self.rich(rich))
+    }
+
+    pub(super) fn email(&self, email: &WholeEmail) -> Result<(), Refusal> {
+        let Envelope { cc, bcc, signature, .. } = &email.envelope;
+        self.at_most("cc", cc.len() + bcc.len(), CHANNEL_OPAQUE_BYTES)?;
+        self.at_most("signature", signature.len(), limits::TEXT_BYTES)?;
+        self.at_most("file", email.files.len(), CHANNEL_FILES)?;
+        if let Some(AfterSending::Complete { disposition, note }) = &email.then {
+            disposition.iter().try_for_each(|code| self.name("disposition", code, limits::NAME_CHARS))?;
+            note.iter().try_for_each(|note| self.text("note", note))?;
+        }
+        email.files.iter().try_for_each(|file| self.notice(file))
     }
 
     fn channel_message(&self, message: &ChannelMessage) -> Result<(), Refusal> {

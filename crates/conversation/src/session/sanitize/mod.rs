@@ -78,10 +78,10 @@ impl Act {
             Self::Join { nick, role: _, agent: _, audience: _, holder: _ } => {
                 visit(TextField::Party, Text::Line(nick))
             }
-            Self::Send { text, rich, audience: _, reply_to: _ }
-            | Self::Reply { text, rich, reply_to: _, cc: _, is_unguarded: _ } => {
-                visit(TextField::Message, Text::Lines(text));
-                rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
+            Self::Send { text, rich, audience: _, reply_to: _ } => message_texts_mut(text, rich, &mut visit),
+            Self::Reply { text, rich, email, reply_to: _, cc: _, is_unguarded: _ } => {
+                message_texts_mut(text, rich, &mut visit);
+                email.iter_mut().for_each(|email| email.texts_mut(&mut visit));
             }
             Self::Notice { notice, audience: _ } | Self::GuardedNotice { notice } => {
                 notice.texts_mut(|text| visit(TextField::Notice, text));
@@ -141,6 +141,15 @@ impl Act {
             | Self::RemoveFile { file: _ } => {}
         }
     }
+}
+
+fn message_texts_mut(
+    text: &mut String,
+    rich: &mut Option<Box<Rich>>,
+    visit: &mut impl FnMut(TextField, Text<'_>),
+) {
+    visit(TextField::Message, Text::Lines(text));
+    rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
 }
 
 fn bot_texts_mut(act: &mut BotAct, visit: &mut impl FnMut(TextField, Text<'_>)) {

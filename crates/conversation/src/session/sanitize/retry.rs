@@ -24,6 +24,9 @@ impl ActRequest {
 /// Compares the texts that are also compared for an event without hidden values.
 #[expect(clippy::wildcard_enum_match_arm, reason = "no text of another act is compared")]
 fn agrees(act: &Act, stored: &EventKind) -> bool {
+    if let Some(("", email)) = act.email() {
+        return email.files.first().is_none_or(|file| same_notice(file, stored));
+    }
     match act {
         Act::Send { text, rich, .. } | Act::Reply { text, rich, .. } => {
             same_message(text, rich.as_deref(), stored)

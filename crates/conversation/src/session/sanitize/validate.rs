@@ -61,6 +61,7 @@ pub(super) struct Sizes {
 
 impl Sizes {
     fn act(&self, act: &Act) -> Result<(), Refusal> {
+        act.email().iter().try_for_each(|(_, email)| self.email(email))?;
         match act {
             Act::Create { birth, customer, text } => {
                 customer.iter().try_for_each(|nick| self.name("nick", nick, limits::NICK_CHARS))?;
@@ -138,7 +139,7 @@ impl Sizes {
         self.data(&birth.data)
     }
 
-    fn notice(&self, notice: &Notice) -> Result<(), Refusal> {
+    pub(super) fn notice(&self, notice: &Notice) -> Result<(), Refusal> {
         match notice {
             Notice::Url(url) => self.at_most("url", url.len(), limits::URL_BYTES),
             Notice::Custom { name, data } => {

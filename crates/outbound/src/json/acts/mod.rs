@@ -73,6 +73,7 @@ fn with_options(send: Act, is_guarded: bool, cc: Option<&[String]>) -> Result<Ac
         rich,
         reply_to,
         cc: cc.map(messaging::cc_list).transpose()?,
+        email: None,
         is_unguarded: !is_guarded,
     })
 }

@@ -1,4 +1,4 @@
-//! An account's second factor, link state and language, in one row. It is never cached and changes only by
+//! An account's second factor, link state and preferences, in one row. It is never cached and changes only by
 //! compare-and-set, so a code is used once and guesses are counted across all nodes.
 
 use futures_util::future::try_join_all;
@@ -47,6 +47,9 @@ pub struct AccountSecurity {
     /// While the agent is removed: the fingerprint of the password hash that was last configured.
     #[store(9)]
     pub removed_with: Option<u64>,
+    /// The Markdown below the agent's whole emails, instead of the mailbox's signature.
+    #[store(10)]
+    pub signature: Option<String>,
 }
 
 impl AccountSecurity {
@@ -63,7 +66,7 @@ impl AccountSecurity {
         Fields::<Store>::read(VERSION, bytes)?.flatten()
     }
 
-    /// Takes an exported row's second factor if it is newer, and its language if this row has none. Returns
+    /// Takes an exported row's second factor if it is newer, and the preferences that this row lacks. Returns
     /// whether anything changed.
     pub fn merge(&mut self, exported: &Self) -> bool {
         let old = self.clone();
@@ -71,6 +74,7 @@ impl AccountSecurity {
             *self = Self { link_generation: old.link_generation, ..exported.clone() };
         }
         self.language = old.language.clone().or_else(|| exported.language.clone());
+        self.signature = old.signature.clone().or_else(|| exported.signature.clone());
         *self != old
     }
 

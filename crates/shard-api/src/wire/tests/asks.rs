@@ -181,7 +181,14 @@ fn inbox_acts() -> [(&'static str, Act); 5] {
     [
         (
             "guarded-reply",
-            Act::Reply { text: text(), rich: None, reply_to: Some(Seq(4)), cc: None, is_unguarded: false },
+            Act::Reply {
+                text: text(),
+                rich: None,
+                reply_to: Some(Seq(4)),
+                cc: None,
+                is_unguarded: false,
+                email: None,
+            },
         ),
         ("mention", Act::Mention { text: text(), agents: vec![ann()] }),
         ("dismiss", Act::Dismiss { disposition: Some("solved".into()), note: Some(text()), is_spam: true }),

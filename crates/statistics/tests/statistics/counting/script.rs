@@ -263,6 +263,7 @@ impl<'a> Chat<'a> {
                 rich: None,
                 reservation: None,
                 is_follow_up: self.init.reopened.is_some(),
+                email: None,
             };
             if verb == "reopens" {
                 return Act::Correct(Correction::Reopen { start: start.into(), tags: Vec::new() });

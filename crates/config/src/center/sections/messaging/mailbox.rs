@@ -100,6 +100,17 @@ impl Mailbox {
         }
     }
 
+    /// The signature for an agent, whose name is empty in an automatic email.
+    #[must_use]
+    pub fn signature_for(&self, agent: &str) -> Option<String> {
+        let text = self.signature.as_ref()?.replace("{{agent}}", "{{ agent }}");
+        let mut pieces: Vec<&str> = text.split("{{ agent }}").collect();
+        for piece in pieces.iter_mut().skip(1).filter(|_| agent.is_empty()) {
+            *piece = piece.trim_start_matches([' ', ',', '|', '-', '–', '—', '·', '/']);
+        }
+        Some(pieces.join(agent).trim().to_owned()).filter(|text| !text.is_empty())
+    }
+
     /// The mailbox's address, without its display name.
     #[must_use]
     pub fn address(&self) -> &str {

@@ -127,7 +127,13 @@ impl Session {
                 state.sent_seq = Seq(event.seq.0.saturating_sub(1));
             }
             (TargetKind::Channel, Some(outbox)) => {
-                outbox.enqueue(event, QueuedMessage { joinable_bytes, author, ..QueuedMessage::of(event) });
+                let mut queued = QueuedMessage { joinable_bytes, author, ..QueuedMessage::of(event) };
+                let previous = outbox.queue.back();
+                if let Some(part) = previous.filter(|it| it.email.is_some_and(|(_, last)| event.seq <= last))
+                {
+                    (queued.email, queued.cc) = (part.email, part.cc);
+                }
+                outbox.enqueue(event, queued);
             }
             (TargetKind::Channel | TargetKind::Webhook | TargetKind::Push | TargetKind::Email, _) => {}
         }
@@ -197,6 +203,7 @@ impl Session {
             queued.part = tracked.failed_part.unwrap_or(0);
             queued.retries = if event.by == Actor::System { tracked.retries.saturating_add(1) } else { 0 };
             queued.was_unknown = tracked.unknown_until.is_some();
+            queued.email = tracked.email;
         }
         outbox.tracked.retain(|tracked| tracked.message != message);
         outbox.enqueue(event, queued);
@@ -318,6 +325,7 @@ impl Outbox {
             unknown_until: None,
             is_split: false,
             joined_to: None,
+            email: queued.email,
         });
         &mut self.tracked[index]
     }
@@ -325,7 +333,10 @@ impl Outbox {
 
 impl QueuedMessage {
     fn of(event: &Event) -> Self {
-        let cc = event.what.meta().and_then(|meta| meta.cc.as_ref()).map(|cc| xxh3_64(cc.as_bytes()));
+        let envelope = event.what.envelope();
+        let bcc = envelope.map(|it| &it.bcc).filter(|bcc| !bcc.is_empty());
+        let cc = event.what.meta().and_then(|meta| meta.cc.as_ref()).or(bcc).map(|cc| xxh3_64(cc.as_bytes()));
+        let email = envelope.map(|it| (event.seq, Seq(event.seq.0 + u64::from(it.parts.saturating_sub(1)))));
         let message = event.seq;
         let position = event.seq;
         let at = event.at;
@@ -339,6 +350,7 @@ impl QueuedMessage {
             was_unknown: false,
             cc,
             author: None,
+            email,
         }
     }
 }

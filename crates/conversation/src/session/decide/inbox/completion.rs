@@ -14,7 +14,7 @@ const UNDO_WITHIN: u64 = 10_000;
 
 impl DecisionBuilder<'_> {
     /// Outside the inbox a customer may be watching, so it completes at once.
-    pub(super) fn complete(
+    pub(in crate::session::decide) fn complete(
         &mut self,
         caller: &Caller<'_>,
         disposition: Option<&str>,

@@ -36,6 +36,7 @@ impl Session {
     ) -> Result<(), Refusal> {
         let is_person = || matches!(&request.by, Actor::Staff(agent) if rules.center.agents.get(agent).is_some_and(|it| !it.is_bot));
         let list = match &request.act {
+            act if act.email().is_some() => None,
             Act::StartOnChannel(start)
                 if start.birth.channel.as_ref().is_some_and(|it| it.topic.is_some()) =>
             {
@@ -82,7 +83,7 @@ impl Session {
         Ok(())
     }
 
-    fn remember_cc(&self, list: &str) -> Result<Option<Draft>, Refusal> {
+    pub(super) fn remember_cc(&self, list: &str) -> Result<Option<Draft>, Refusal> {
         if self.data.get(REPLY_CC).map_or("", String::as_str) == list {
             return Ok(None);
         }
@@ -99,7 +100,7 @@ impl Session {
     }
 
     /// The list in order, without duplicates, the customer, and masked or redacted addresses.
-    fn recipients(&self, list: &str) -> String {
+    pub(super) fn recipients(&self, list: &str) -> String {
         let customer = self.channel().map_or("", |origin| ChannelAddress::split_email(&origin.address).0);
         let usable = addresses(list).filter(|it| is_recipient(it) && !it.eq_ignore_ascii_case(customer));
         let distinct: BTreeMap<String, &str> =

@@ -18,7 +18,7 @@ const TARGETS_MAX: usize = 8;
 /// The most webhooks among those targets.
 const WEBHOOKS_MAX: usize = 4;
 /// Messages that may wait for the channel. Further ones fail at once.
-const QUEUED_MESSAGES_MAX: usize = 1_000;
+pub(super) const QUEUED_MESSAGES_MAX: usize = 1_000;
 
 impl Session {
     /// Handles the worker's report of a delivery attempt. The report may arrive after `Stopped`, and changes
@@ -298,7 +298,7 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// Sends a failed message to the channel again.
+    /// Sends a failed message, or all parts of a whole email, to the channel again.
     pub(in crate::session::decide) fn resend(
         &mut self,
         caller: &Caller<'_>,
@@ -310,15 +310,24 @@ impl DecisionBuilder<'_> {
         else {
             return Err(Refusal::NoChannel);
         };
-        let is_queued = self.state.is_queued(seq);
-        match outbox.find(seq) {
-            Some(tracked) if tracked.failed_part.is_some() && !is_queued => {}
-            None if !is_queued => return Err(Refusal::NoMessage),
-            Some(_) | None => return Err(Refusal::NotFailed),
+        let parts = self.state.email_parts(seq)?.unwrap_or_else(|| vec![seq]);
+        for part in &parts {
+            let is_queued = self.state.is_queued(*part);
+            match outbox.find(*part) {
+                Some(tracked) if tracked.failed_part.is_some() && !is_queued => {}
+                None if !is_queued => return Err(Refusal::NoMessage),
+                Some(_) | None => return Err(Refusal::NotFailed),
+            }
         }
         self.state.require_resendable(&caller.by, seq, self.rules, self.now)?;
-        let resend = ResendRequested { target: state.id, seq };
-        self.push(caller.by.clone(), Audience::Staff, EventKind::ResendRequested(resend));
+        let target = state.id;
+        for seq in parts {
+            self.push(
+                caller.by.clone(),
+                Audience::Staff,
+                EventKind::ResendRequested(ResendRequested { target, seq }),
+            );
+        }
         Ok(())
     }
 

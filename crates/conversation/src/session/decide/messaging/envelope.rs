@@ -1,16 +1,178 @@
 //! Makes an email one decision, whose first event has the envelope.
 
-use crate::session::decide::DecisionBuilder;
+use holdfast_base::text::email::is_recipient;
+use holdfast_base::types::{Audience, Seq};
+use holdfast_config::center::messaging::Channel;
+
+use super::delivery::QUEUED_MESSAGES_MAX;
+use crate::contact::ChannelAddress;
+use crate::session::decide::{Caller, DecisionBuilder, Rank};
+use crate::session::email::{CC_MAX, SUBJECT, addresses};
 use crate::session::event::{
-    ChannelEvent, ChannelEventKind, ENVELOPE_LEVEL, Envelope, EventKind, MessageMeta,
+    AfterSending, ChannelEvent, ChannelEventKind, CompleteAs, ENVELOPE_LEVEL, Envelope, EventKind,
+    MessageMeta, Notice, Park, UnparkWhy, WholeEmail,
 };
-use crate::session::{DecisionContext, Draft};
+use crate::session::input::ActRequest;
+use crate::session::state::messaging::moderation::RETRACTIONS_MAX;
+use crate::session::state::messaging::sending::Sender;
+use crate::session::{DecisionContext, Draft, Refusal, Session};
+
+const UNSUPPORTED: Refusal =
+    Refusal::Malformed { field: "email", wants: "needs an email conversation in a service with `inbox`" };
 
 fn has_envelopes(rules: &DecisionContext<'_>) -> bool {
     rules.has_level(ENVELOPE_LEVEL) && rules.features().inbox
 }
 
+impl Session {
+    /// The envelope of an outgoing email, without the number of its parts.
+    fn outgoing_envelope(&self, asked: &Envelope, rules: &DecisionContext<'_>) -> Result<Envelope, Refusal> {
+        if !rules.has_level(ENVELOPE_LEVEL) {
+            return Err(Refusal::LevelTooLow { required: ENVELOPE_LEVEL });
+        }
+        let target = &self.channel_target().filter(|_| self.is_inbox_email(rules)).ok_or(UNSUPPORTED)?.target;
+        let mailbox = rules.center.configured_channel(&target.name).and_then(Channel::mailbox);
+        let mut count = 0;
+        for (field, list) in [("cc", &asked.cc), ("bcc", &asked.bcc)] {
+            count += addresses(list).count();
+            if count > CC_MAX || !addresses(list).all(is_recipient) || !rules.masks.hide(list).hits.is_empty()
+            {
+                let wants =
+                    "must be email addresses that no masking rule hides, at most 10 in `cc` and `bcc`";
+                return Err(Refusal::Malformed { field, wants });
+            }
+        }
+        let is_hidden = |address: &&str| !addresses(&asked.cc).any(|it| it.eq_ignore_ascii_case(address));
+        let bcc: Vec<&str> = addresses(&asked.bcc).filter(is_hidden).collect();
+        Ok(Envelope {
+            from: mailbox.ok_or(Refusal::NoChannel)?.address().to_owned(),
+            to: rules.masks.hide(ChannelAddress::split_email(&target.address).0).text.into_owned(),
+            cc: self.recipients(&asked.cc),
+            bcc: self.recipients(&bcc.join(",")),
+            subject: self.data.get(SUBJECT).cloned().unwrap_or_default(),
+            signature: asked.signature.clone(),
+            has_quote: asked.has_quote,
+            ..Envelope::default()
+        })
+    }
+
+    /// The text and the files, each under the rules of a separate message, and then what else they cause.
+    fn email_drafts(
+        &self,
+        caller: &Caller<'_>,
+        (text, email): (&str, &WholeEmail),
+        rules: &DecisionContext<'_>,
+    ) -> Result<(Vec<Draft>, Option<Draft>), Refusal> {
+        let mut drafts = Vec::new();
+        if !text.is_empty() || email.files.is_empty() {
+            drafts = self.message(caller, (text, None, None), Audience::All, rules)?.drafts;
+        }
+        for file in &email.files {
+            if !matches!(file, Notice::File { .. }) {
+                return Err(Refusal::NotAllowed);
+            }
+            drafts.extend(self.notice(caller, file, Audience::All, rules)?.drafts);
+        }
+        let (mut returns, parts): (Vec<Draft>, Vec<Draft>) =
+            drafts.into_iter().partition(|draft| matches!(draft.what, EventKind::Back(_)));
+        let is_staff = caller.rank != Rank::Customer && self.sender(&caller.by) != Sender::Automatic;
+        if !is_staff || parts.iter().any(|part| part.audience != Audience::All) {
+            return Err(Refusal::NotAllowed);
+        }
+        // Its last parts would otherwise fail alone.
+        let queued = self.messaging.delivery.outbox.as_ref().map_or(0, |outbox| outbox.queue.len());
+        if queued + parts.len() > QUEUED_MESSAGES_MAX {
+            return Err(Refusal::TooLarge { field: "waiting messages", limit: QUEUED_MESSAGES_MAX as u64 });
+        }
+        Ok((parts, returns.pop()))
+    }
+
+    /// The events of the whole email that starts with this one; `None` if it is part of none.
+    pub(super) fn email_parts(&self, seq: Seq) -> Result<Option<Vec<Seq>>, Refusal> {
+        let Some(outbox) = self.messaging.delivery.outbox.as_deref() else { return Ok(None) };
+        let queued = outbox.queue.iter().find(|it| it.message == seq).map(|it| it.email);
+        match queued.or_else(|| outbox.find(seq).map(|it| it.email)).flatten() {
+            None => Ok(None),
+            Some((first, last)) if first == seq => Ok(Some((first.0..=last.0).map(Seq).collect())),
+            Some(_) => {
+                Err(Refusal::Malformed { field: "seq", wants: "must be the first event of its email" })
+            }
+        }
+    }
+}
+
 impl DecisionBuilder<'_> {
+    pub(in crate::session::decide) fn reply_by_email(&mut self, request: &ActRequest) -> Result<(), Refusal> {
+        let first = self.push_email(request)?;
+        self.after_sending(request, first)
+    }
+
+    /// Adds the request's whole email, if it has one, and returns its first event.
+    pub(super) fn push_email(&mut self, request: &ActRequest) -> Result<Option<Seq>, Refusal> {
+        let Some((text, email)) = request.act.email() else { return Ok(None) };
+        let caller = self.state.caller(&request.by, self.rules)?;
+        let envelope = self.state.outgoing_envelope(&email.envelope, self.rules)?;
+        let (mut parts, back) = self.state.email_drafts(&caller, (text, email), self.rules)?;
+        self.state.require_sendable(&caller.by, false, self.rules, self.now)?;
+        let is_person = self.state.sender(&caller.by) == Sender::Agent;
+        let cc_change = if is_person { self.state.remember_cc(&envelope.cc)? } else { None };
+        let count = parts.len() as u32;
+        if let Some(first) = parts.first_mut() {
+            if let EventKind::Message { meta, .. } | EventKind::Notice(Notice::File { meta, .. }) =
+                &mut first.what
+            {
+                meta.get_or_insert_default().cc = Some(envelope.cc.clone()).filter(|cc| !cc.is_empty());
+            }
+            first.what.set_envelope(Envelope { parts: count, ..envelope });
+        }
+        let (first, position) = (self.state.seq.next(), self.drafts.len());
+        for draft in parts.into_iter().chain(back).chain(cc_change) {
+            self.push(draft.by, draft.audience, draft.what);
+        }
+        self.drafts[position].id = Some(request.id.clone());
+        Ok(Some(first))
+    }
+
+    /// Completes or snoozes the conversation as the email that starts with `first` asks.
+    pub(super) fn after_sending(&mut self, request: &ActRequest, first: Option<Seq>) -> Result<(), Refusal> {
+        let then = request.act.email().and_then(|(_, email)| email.then.as_ref());
+        let Some((then, first)) = then.zip(first) else { return Ok(()) };
+        if request.after.is_some_and(|after| self.state.park.customer_wrote > after) {
+            return Err(Refusal::UnreadMessages);
+        }
+        self.settle();
+        let state = Session::clone(&self.state);
+        let caller = state.caller(&request.by, self.rules)?;
+        match then {
+            AfterSending::Complete { disposition, note } => {
+                let before = Some(Seq(first.0 - 1));
+                self.complete(&caller, disposition.as_deref(), note.as_deref(), CompleteAs::Done, before)
+            }
+            AfterSending::Snooze { due } => {
+                self.park(&caller, &Park { due: Some(*due), ..Park::default() }, None)
+            }
+        }
+    }
+
+    /// Cancels all parts of an email, and a snooze that followed it. A retraction also ends a completion.
+    pub(super) fn undo_email(&mut self, caller: &Caller<'_>, parts: &[Seq]) -> Result<(), Refusal> {
+        let Some(first) = parts.first().copied() else { return Ok(()) };
+        let is_next = self.state.next_send().is_some_and(|next| next.message == first);
+        if !self.state.is_queued(first) || is_next && !self.state.has_unstarted_email() {
+            return Err(Refusal::AlreadySent);
+        }
+        if self.state.messaging.moderation.retractions.len() >= RETRACTIONS_MAX {
+            return Err(Refusal::RetractExpired);
+        }
+        for part in parts {
+            self.cancel(caller, *part)?;
+        }
+        if self.state.inbox().is_some() && self.state.paused().is_some_and(|parking| parking.seq > first) {
+            self.unpark(&caller.by_name(), UnparkWhy::Pull);
+        }
+        Ok(())
+    }
+
     /// Adds the envelope of a received email to its first event. The state does not depend on it.
     pub(super) fn attach_received_envelope(&mut self, event: &ChannelEvent) {
         let (ChannelEventKind::Message(message) | ChannelEventKind::Echo { message, .. }) = &event.kind

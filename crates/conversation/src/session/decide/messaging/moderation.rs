@@ -17,6 +17,9 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         seq: Seq,
     ) -> Result<(), Refusal> {
+        if let Some(parts) = self.state.email_parts(seq)? {
+            return self.undo_email(caller, &parts);
+        }
         let retractions = &self.state.messaging.moderation.retractions;
         if self.state.is_queued(seq) && retractions.len() < RETRACTIONS_MAX {
             return self.cancel(caller, seq);

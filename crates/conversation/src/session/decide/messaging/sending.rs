@@ -70,7 +70,7 @@ impl Session {
         self.require_sendable(by, seq == self.messaging.sending.last_template, rules, now)
     }
 
-    fn require_sendable(
+    pub(super) fn require_sendable(
         &self,
         by: &Actor,
         is_template: bool,

@@ -44,8 +44,11 @@ impl Session {
         if let (Actor::Staff(agent), true) = (&request.by, start.is_follow_up) {
             builder.join_as_staff(agent, Audience::All);
         }
+        let mut sent = None;
         if let Act::Correct(Correction::Reopen { tags, .. }) = &request.act {
             builder.resume_previous(&request.by, tags);
+        } else if start.email.is_some() {
+            sent = builder.push_email(request)?;
         } else {
             builder.first_message(request, start)?;
         }
@@ -55,6 +58,7 @@ impl Session {
             let due = now.plus(rules.service.asynchronous.park_for);
             builder.park_as(&request.by, Parked { workbin: None, due, on_due: OnDue::Close });
         }
+        builder.after_sending(request, sent)?;
         Ok(builder.finish())
     }
 }

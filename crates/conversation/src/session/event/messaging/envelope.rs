@@ -1,9 +1,11 @@
 //! What makes consecutive events one email. Only staff see it.
 
 use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::Time;
 
 use super::CHANNEL_OPAQUE_BYTES;
 use crate::session::event::{EventKind, Notice};
+use crate::session::input::Act;
 
 /// The storage level of envelopes and personal signatures.
 pub const ENVELOPE_LEVEL: u32 = 6;
@@ -61,6 +63,41 @@ pub enum HtmlOmitted {
     #[row(5)] Redacted,
 }
 
+/// What makes a reply, or the first message of a conversation, a whole email.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub struct WholeEmail {
+    /// The sender sets `cc`, `bcc`, `signature` and `has_quote`, and the session the rest.
+    #[peer(1)]
+    pub envelope: Envelope,
+    /// The notices of its files, which follow the text. With any, the text may be empty.
+    #[peer(2)]
+    pub files: Vec<Notice>,
+    #[peer(3)]
+    pub then: Option<AfterSending>,
+}
+
+/// What the author of an email does with its conversation. An undo of the email reverses it.
+#[rustfmt::skip]
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+#[peer(tag = 1)]
+pub enum AfterSending {
+    #[peer(1)]
+    Complete { #[peer(2)] disposition: Option<String>, #[peer(3)] note: Option<String> },
+    #[peer(2)]
+    Snooze { #[peer(4)] due: Time },
+}
+
+impl Act {
+    /// The whole email that it sends, and its text.
+    pub(crate) fn email(&self) -> Option<(&str, &WholeEmail)> {
+        match self {
+            Self::Reply { text, email, .. } => Some((text.as_str(), email.as_deref()?)),
+            Self::StartOnChannel(start) => Some((start.text.as_str(), start.email.as_deref()?)),
+            _ => None,
+        }
+    }
+}
+
 impl Envelope {
     /// Its texts, under the names that redactions store.
     pub(crate) fn fields_mut(&mut self) -> [(&'static str, &mut String); 7] {
@@ -107,8 +144,8 @@ impl EventKind {
         }
     }
 
-    /// Makes a message, file or note the first event of an email.
-    pub(crate) fn set_envelope(&mut self, envelope: Envelope) {
+    /// Sets or removes the envelope of a message, file or note.
+    pub fn set_envelope(&mut self, envelope: impl Into<Option<Envelope>>) {
         let slot = match self {
             Self::Note { envelope, .. } => envelope,
             Self::Message { meta, .. } | Self::Notice(Notice::File { meta, .. }) => {
@@ -117,6 +154,6 @@ impl EventKind {
             Self::AttachmentPending(pending) => &mut pending.meta.envelope,
             _ => return,
         };
-        *slot = Some(Box::new(envelope));
+        *slot = envelope.into().map(Box::new);
     }
 }

@@ -4,7 +4,7 @@ use holdfast_base::codec::{Redacted, Row, not_redacted};
 use holdfast_base::types::Time;
 use holdfast_config::center::messaging::ReplyWindow;
 
-use super::DeliveryReason;
+use super::{DeliveryReason, WholeEmail};
 use crate::session::content::Rich;
 use crate::session::event::{EventKind, PullReservation, SessionInit};
 
@@ -92,4 +92,7 @@ pub struct StartOnChannel {
     /// Whether the initial data comes from a listed conversation. The system then counts as the creator.
     #[peer(100)]
     pub is_follow_up: bool,
+    /// Needs level 6. It replaces `rich`.
+    #[peer(170)]
+    pub email: Option<Box<WholeEmail>>,
 }

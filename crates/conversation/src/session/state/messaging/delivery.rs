@@ -101,12 +101,15 @@ pub(crate) struct QueuedMessage {
     /// Whether it is resent after a request with an unknown outcome.
     #[store(141)]
     pub(crate) was_unknown: bool,
-    /// A hash of its Cc addresses. Only messages with the same ones share an email.
+    /// A hash of its Cc or Bcc addresses. Only messages with the same ones share an email.
     #[store(142, level = 5)]
     pub(crate) cc: Option<u64>,
     /// With `inbox`, a hash of the agent or API key that wrote it. An email has one author.
     #[store(143, level = 5)]
     pub(crate) author: Option<u64>,
+    /// The first and the last event of the whole email that it is part of.
+    #[store(170, level = 6)]
+    pub(crate) email: Option<(Seq, Seq)>,
 }
 
 /// What is recorded about the next request.
@@ -161,6 +164,9 @@ pub(crate) struct TrackedMessage {
     /// The position of the earlier message whose request it shared.
     #[store(143)]
     pub(crate) joined_to: Option<Seq>,
+    /// As in [`QueuedMessage`].
+    #[store(170, level = 6)]
+    pub(crate) email: Option<(Seq, Seq)>,
 }
 
 /// The next request of the channel target.

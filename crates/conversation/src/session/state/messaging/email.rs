@@ -40,13 +40,14 @@ pub(crate) struct EmailState {
     pub(crate) is_machine: bool,
 }
 
-/// Consecutive messages that are sent as one email.
+/// Consecutive messages that are sent as one email: the parts of a whole email, or those within the send delay.
 #[derive(Clone, Copy)]
 pub(crate) struct Batch {
     until: Time,
     bytes: u32,
     cc: Option<u64>,
     author: Option<u64>,
+    whole: Option<(Seq, Seq)>,
     pub(crate) messages: usize,
 }
 
@@ -54,18 +55,22 @@ impl Batch {
     fn start(first: &QueuedMessage, delay: u64) -> Option<Self> {
         Some(Self {
             until: first.at.plus(delay),
-            bytes: first.joinable_bytes?,
+            bytes: first.joinable_bytes.or(first.email.map(|_| 0))?,
             cc: first.cc,
             author: first.author,
+            whole: first.email,
             messages: 1,
         })
     }
 
     fn is_open(self, at: Time) -> bool {
-        at <= self.until && self.messages < BATCH_MESSAGES
+        self.whole.is_none() && at <= self.until && self.messages < BATCH_MESSAGES
     }
 
     fn with(self, next: &QueuedMessage) -> Option<Self> {
+        if self.whole.is_some() || next.email.is_some() {
+            return (self.whole == next.email).then_some(Self { messages: self.messages + 1, ..self });
+        }
         let bytes = self.bytes.saturating_add(next.joinable_bytes?);
         let fits = self.is_open(next.at)
             && (next.cc, next.author) == (self.cc, self.author)
@@ -109,7 +114,7 @@ impl Session {
         waiting.filter(|it| it.author == Some(author) && it.message > after).map(|it| it.message).collect()
     }
 
-    /// The further messages of the next email; `None` if the next message is skipped or resent.
+    /// The further messages of the next email; `None` if the next message is skipped, or resent alone.
     pub(super) fn next_batch(&self) -> Option<Vec<Seq>> {
         let mut queue = self.messaging.delivery.outbox.as_ref()?.queue.iter();
         let mut batch = Batch::start(queue.next()?, self.email_delay()?)?;

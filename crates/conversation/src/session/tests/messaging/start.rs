@@ -21,6 +21,7 @@ fn start(channel: &str, text: &str, rich: Option<Box<Rich>>) -> Act {
         rich,
         reservation: None,
         is_follow_up: false,
+        email: None,
     }))
 }
 

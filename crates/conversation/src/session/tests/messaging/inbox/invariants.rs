@@ -183,7 +183,7 @@ proptest! {
         let mut agents = STAFF.to_vec();
         agents.rotate_left(first);
         if play.session.inbox().is_some() {
-            let reply = Act::Reply { text: REPLY.into(), rich: None, reply_to: None, cc: None, is_unguarded: false };
+            let reply = Act::Reply { text: REPLY.into(), rich: None, reply_to: None, cc: None, is_unguarded: false, email: None };
             prop_assert_eq!(race(&mut play, &agents, &reply), 1);
             if play.session.channel().is_none() {
                 let link = Act::GuardedNotice { notice: Notice::Url("https://example.org/a".into()) };

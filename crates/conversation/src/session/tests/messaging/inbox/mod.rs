@@ -109,7 +109,8 @@ fn an_agent_starts_a_conversation_without_capacity() {
     let birth = birth_on("sms", SendHistory::default());
     let nick = "Ann".into();
     let text = "Hello".into();
-    let start = StartOnChannel { birth, nick, text, rich: None, reservation: None, is_follow_up: false };
+    let start =
+        StartOnChannel { birth, nick, text, rich: None, reservation: None, is_follow_up: false, email: None };
     play.ask(play.by("eve"), Act::StartOnChannel(Box::new(start)));
     assert_eq!((assignee(&play), inbox(&play).wait, inbox(&play).unread), (Some("eve"), None, None));
 }

@@ -47,7 +47,15 @@ impl World {
         let birth = Box::new(self.continue_thread());
         let nick = "Ann".into();
         let text = String::new();
-        let start = StartOnChannel { birth, nick, text, rich: None, reservation: None, is_follow_up: true };
+        let start = StartOnChannel {
+            birth,
+            nick,
+            text,
+            rich: None,
+            reservation: None,
+            is_follow_up: true,
+            email: None,
+        };
         let reopen = Correction::Reopen { start: Box::new(start), tags: Vec::new() };
         assert!(self.staff(Act::Correct(reopen)), "{}", self.play.output);
         self.is_connected = self.setup.channel.is_some();

@@ -338,9 +338,14 @@ impl World {
             _ => (Some(ANSWER), Kind::Answer),
         };
         let act = match text {
-            Some(text) if step == Step::Answer && pick.is_multiple_of(2) => {
-                Act::Reply { text: text.into(), rich: None, reply_to: None, cc: None, is_unguarded: true }
-            }
+            Some(text) if step == Step::Answer && pick.is_multiple_of(2) => Act::Reply {
+                text: text.into(),
+                rich: None,
+                reply_to: None,
+                cc: None,
+                is_unguarded: true,
+                email: None,
+            },
             Some(text) => Act::say(text, Audience::All),
             None if pick.is_multiple_of(2) => Act::GuardedNotice { notice: file() },
             None => Act::Notice { notice: file(), audience: Audience::All },
@@ -475,6 +480,7 @@ impl World {
             rich: None,
             reservation: None,
             is_follow_up: true,
+            email: None,
         };
         assert!(self.staff(Act::StartOnChannel(Box::new(start))), "{}", self.play.output);
         self.is_connected = self.setup.channel.is_some();

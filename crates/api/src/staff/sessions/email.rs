@@ -1,0 +1,278 @@
+//! A whole email: one multipart request, on any of the routes that write to a customer.
+
+use std::sync::Arc;
+
+use axum::Json;
+use axum::extract::{FromRequest, Path, Request};
+use axum::response::{IntoResponse, Response};
+use holdfast_base::limits::WIRE_BYTES;
+use holdfast_base::text::normalize::lines;
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_config::center::messaging::Channel;
+use holdfast_conversation::session::email::CC_MAX;
+use holdfast_conversation::session::event::{self, AfterSending, ENVELOPE_LEVEL, Envelope};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_outbound::json::acts::messaging::email_address;
+use holdfast_outbound::json::bodies::{Forward, StaffCreate};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::Written;
+use holdfast_outbound::json::time;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::ApiState;
+use crate::files::email::EmailFiles;
+use crate::gms::form::multipart;
+use crate::http::json_limits::JsonLimits;
+use crate::http::{Key, body};
+use crate::policy::{Caller, Permission};
+use crate::resource::{Binary, Routes, SharedState, handlers};
+
+pub(super) fn routes() -> Routes {
+    handlers![show_email_channel]
+}
+
+/// One email with its files. It needs storage level 6, and an email channel whose service has `inbox`.
+#[derive(ToSchema)]
+#[expect(dead_code, reason = "only a schema, because the files are streamed")]
+pub(crate) struct EmailForm {
+    email: WholeEmail,
+    /// Up to 32 parts with a file name. They must follow `email`.
+    file: Option<Vec<Binary>>,
+}
+
+/// The text, recipients and options of an email.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct WholeEmail {
+    /// Markdown, in which `![name](file:1)` displays the first file. It may be empty if there are files.
+    text: Option<String>,
+    /// Further recipients; up to ten together with `bcc`.
+    cc: Option<Vec<String>>,
+    /// Recipients who appear in no header.
+    bcc: Option<Vec<String>>,
+    /// Whether to quote the history; `true` by default.
+    quote: Option<bool>,
+    /// Whether to add the caller's signature, or else the mailbox's; `true` by default.
+    signature: Option<bool>,
+    complete: Option<EmailCompletion>,
+    /// An RFC 3339 time until which the conversation is snoozed.
+    snooze_until: Option<String>,
+    /// In a reply: the last seq that the caller has read.
+    after: Option<u64>,
+    /// In a reply: reject it if a colleague has replied since `after`.
+    unless_answered: Option<bool>,
+    /// In a new conversation: the email channel.
+    channel: Option<String>,
+    /// In a new conversation: the customer's address.
+    to: Option<String>,
+    /// In a new conversation. By default the service's title.
+    subject: Option<String>,
+    /// In a new conversation: the customer's name.
+    nick: Option<String>,
+    forward: Option<Forward>,
+}
+
+/// Completes the conversation, unless the email is undone or the customer writes first.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct EmailCompletion {
+    /// A disposition code of the service.
+    disposition: Option<String>,
+    /// A wrap-up note.
+    note: Option<String>,
+}
+
+/// The body of a route that takes JSON or a whole email.
+pub(crate) enum OrEmail<T> {
+    Json(T),
+    Email(Box<EmailRequest>),
+}
+
+/// An email whose files are still unread.
+pub(crate) struct EmailRequest {
+    shared: Arc<ApiState>,
+    fields: WholeEmail,
+    files: EmailFiles,
+}
+
+/// The route on which an email arrived.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::staff) enum Route {
+    Reply,
+    Start,
+    Reopen,
+}
+
+/// A checked email.
+pub(in crate::staff) struct Outgoing {
+    pub email: Box<event::WholeEmail>,
+    pub files: EmailFiles,
+}
+
+impl<T: DeserializeOwned> FromRequest<Arc<ApiState>> for OrEmail<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, shared: &Arc<ApiState>) -> Result<Self, Problem> {
+        let Some(boundary) = multipart::boundary(request.headers()) else {
+            return body::read_json(request, WIRE_BYTES).await.map(Self::Json);
+        };
+        let (json, files) = Box::pin(EmailFiles::read(shared.clone(), boundary, request.into_body())).await?;
+        let fields = body::decode(json.as_bytes(), true, JsonLimits::DEFAULT)?;
+        Ok(Self::Email(Box::new(EmailRequest { shared: shared.clone(), fields, files })))
+    }
+}
+
+impl WholeEmail {
+    fn check_route(&self, route: Route) -> Result<(), Problem> {
+        let given = [
+            ("after", Route::Reply, self.after.is_some()),
+            ("unless_answered", Route::Reply, self.unless_answered.is_some()),
+            ("channel", Route::Start, self.channel.is_some()),
+            ("to", Route::Start, self.to.is_some()),
+            ("subject", Route::Start, self.subject.is_some()),
+            ("nick", Route::Start, self.nick.is_some()),
+            ("forward", Route::Start, self.forward.is_some()),
+        ];
+        let misplaced = given.into_iter().find(|(_, own, is_given)| *is_given && *own != route);
+        misplaced.map_or(Ok(()), |(field, ..)| {
+            Err(Problem::malformed(field, "This route does not take this field."))
+        })
+    }
+
+    fn envelope(&self) -> Result<Envelope, Problem> {
+        let [cc, bcc] = [&self.cc, &self.bcc].map(|list| list.as_deref().unwrap_or_default());
+        if cc.len() + bcc.len() > CC_MAX {
+            let field = if bcc.is_empty() { "cc" } else { "bcc" };
+            return Err(Problem::malformed(field, "`cc` and `bcc` must have at most 10 addresses together."));
+        }
+        let has_quote = self.quote != Some(false);
+        Ok(Envelope { cc: list("cc", cc)?, bcc: list("bcc", bcc)?, has_quote, ..Envelope::default() })
+    }
+
+    fn then(&mut self) -> Result<Option<AfterSending>, Problem> {
+        match (self.complete.take(), self.snooze_until.as_deref().map(time::parse)) {
+            (None, None) => Ok(None),
+            (Some(EmailCompletion { disposition, note }), None) => {
+                Ok(Some(AfterSending::Complete { disposition, note }))
+            }
+            (None, Some(Some(due))) => Ok(Some(AfterSending::Snooze { due })),
+            (_, Some(_)) => Err(Problem::malformed(
+                "snooze_until",
+                "`snooze_until` must be an RFC 3339 time, and cannot be combined with `complete`.",
+            )),
+        }
+    }
+}
+
+fn list(field: &'static str, typed: &[String]) -> Result<String, Problem> {
+    Ok(typed.iter().map(|it| email_address(field, it)).collect::<Result<Vec<_>, _>>()?.join(", "))
+}
+
+impl EmailRequest {
+    /// The normalized text; empty if it is blank.
+    pub(in crate::staff) fn text(&self) -> String {
+        let text = lines(self.fields.text.as_deref().unwrap_or_default());
+        if text.trim().is_empty() { String::new() } else { text.into_owned() }
+    }
+
+    /// The body that starts the same conversation. Its `cc` includes the Bcc, which decides the thread too.
+    pub(super) fn as_start(&self) -> StaffCreate {
+        let WholeEmail { channel, to, subject, nick, forward, cc, bcc, .. } = &self.fields;
+        let copy = |it: &Forward| Forward { session: it.session.clone(), messages: it.messages.clone() };
+        StaffCreate {
+            service: None,
+            channel: channel.clone(),
+            to: to.clone(),
+            text: Some(self.text()),
+            template: None,
+            values: None,
+            subject: subject.clone(),
+            cc: Some(cc.iter().chain(bcc).flatten().cloned().collect()),
+            forward: forward.as_ref().map(copy),
+            nick: nick.clone(),
+            contact: None,
+            data: None,
+            invite: None,
+        }
+    }
+
+    /// Checks the fields, and adds the signature for this channel.
+    pub(in crate::staff) async fn prepare(
+        mut self,
+        caller: &Caller,
+        route: Route,
+        channel: Option<&str>,
+    ) -> Result<Outgoing, Problem> {
+        let center = self.shared.center();
+        if center.level < ENVELOPE_LEVEL {
+            return Err(Code::LevelTooLow.into());
+        }
+        self.fields.check_route(route)?;
+        let mailbox = channel.and_then(|name| center.configured_channel(name)).and_then(Channel::mailbox);
+        let mailbox =
+            mailbox.ok_or_else(|| Problem::malformed("email", "An email needs an email channel."))?;
+        let mut envelope = self.fields.envelope()?;
+        if self.fields.signature != Some(false) {
+            envelope.signature = caller.signature(mailbox).await?;
+        }
+        self.files.pictures = holdfast_conversation::session::email::pictures(&self.text());
+        let email = event::WholeEmail { envelope, files: Vec::new(), then: self.fields.then()? };
+        Ok(Outgoing { email: Box::new(email), files: self.files })
+    }
+
+    /// Sends it in an open conversation.
+    pub(crate) async fn reply(
+        self,
+        caller: Caller,
+        session: SessionId,
+        key: Key,
+    ) -> Result<Response, Problem> {
+        let (shared, text) = (self.shared.clone(), self.text());
+        let (after, is_unguarded) = (self.fields.after.map(Seq), self.fields.unless_answered != Some(true));
+        let who = caller.acting(Permission::Write)?;
+        let id = key.id(&shared, None)?;
+        let summary = shared.sessions().summary(who.clone(), session).await?;
+        let Outgoing { mut email, files } =
+            self.prepare(&caller, Route::Reply, summary.head.channel.as_deref()).await?;
+        let attached = files.store(&who, session, &summary.head.service).await?;
+        email.files.clone_from(&attached.notices);
+        let act = Act::Reply { text, rich: None, reply_to: None, cc: None, is_unguarded, email: Some(email) };
+        let request = ActRequest { by: who.by.clone(), id: id.clone(), after, act };
+        let result = shared.sessions().perform(who, session, request).await;
+        attached.settle(&result).await;
+        Ok(Json(Written::new(&id, None, &result?)).into_response())
+    }
+}
+
+/// How the caller's emails are sent on a channel.
+#[derive(Serialize, ToSchema)]
+struct EmailChannel {
+    /// Whether it takes whole emails, which need storage level 6 and `inbox`.
+    whole: bool,
+    /// The mailbox's address.
+    from: String,
+    /// The Markdown below the caller's emails; may be empty.
+    signature: String,
+}
+
+/// Get the sender and signature of the caller's emails on a channel
+#[utoipa::path(get, path = "/v1/channels/{name}/email", tag = "channels",
+    responses((status = 200, body = EmailChannel), (status = 404, description = "no_channel")))]
+async fn show_email_channel(
+    shared: SharedState,
+    caller: Caller,
+    Path(name): Path<String>,
+) -> Result<Json<EmailChannel>, Problem> {
+    let center = shared.center();
+    let channel = center.configured_channel(&name).ok_or(Code::NoChannel)?;
+    let service = center.services.get(&channel.service).ok_or(Code::NoChannel)?;
+    let is_visible = caller.rights().covers(Permission::SeeChannels, &service.unit, false);
+    let mailbox = channel.mailbox().filter(|_| is_visible).ok_or(Code::NoChannel)?;
+    Ok(Json(EmailChannel {
+        whole: center.level >= ENVELOPE_LEVEL && center.features(service).inbox,
+        from: mailbox.address().to_owned(),
+        signature: caller.signature(mailbox).await?,
+    }))
+}
