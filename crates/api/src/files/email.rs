@@ -28,8 +28,8 @@ pub(crate) struct EmailFiles {
     form: Arc<Form>,
     /// The positions of those that the text displays, counted from 1.
     pub pictures: Vec<usize>,
-    /// The stored copy, name and size of each forwarded file. They follow the request's own.
-    pub forwarded: Vec<(FileCopy, String, u64)>,
+    /// The stored copy, name and size of the files of a response or a forward. They follow the request's own.
+    pub copied: Vec<(FileCopy, String, u64)>,
 }
 
 struct Form {
@@ -103,7 +103,7 @@ impl EmailFiles {
         let mut fields = std::mem::take(&mut form.parser.lock().await.fields);
         match fields.pop() {
             Some((name, email)) if name == "email" && fields.is_empty() => {
-                Ok((email, Self { form, pictures: Vec::new(), forwarded: Vec::new() }))
+                Ok((email, Self { form, pictures: Vec::new(), copied: Vec::new() }))
             }
             _ => Err(misplaced()),
         }
@@ -141,7 +141,7 @@ impl EmailFiles {
         if !self.form.parser.lock().await.fields.is_empty() {
             return Err(misplaced());
         }
-        for (copy, name, bytes) in self.forwarded.clone() {
+        for (copy, name, bytes) in self.copied.clone() {
             // The file leaves the system, so it is cleaned whatever its type.
             let content = text_for_staff(store(&self.form.shared)?.clone(), copy, (0, bytes), bytes);
             attached.add(name, Some(bytes), content).await?;

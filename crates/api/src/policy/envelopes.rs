@@ -1,15 +1,16 @@
-//! The signature of a caller's emails, and who reads envelopes.
+//! What a caller's emails take from the account and from standard responses, and who reads envelopes.
 
 use std::sync::Arc;
 
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::session::event::{Actor, Envelope, Event};
-use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::files::FileCopy;
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::account_security;
 use holdfast_shard_api::api::Principal;
 
 use super::Caller;
-use crate::ApiState;
+use crate::{ApiState, files};
 
 impl Caller {
     /// The caller's own signature, or else the mailbox's; empty if there is none.
@@ -22,6 +23,15 @@ impl Caller {
         let center = self.shared.center();
         let name = center.agents.get(agent).map_or("", |known| known.nick.as_str());
         Ok(own.or_else(|| mailbox.signature_for(name)).unwrap_or_default())
+    }
+
+    /// The stored copy, name and size of the file of a standard response that the caller may use.
+    pub(crate) async fn response_file(&self, response: &str) -> Result<(FileCopy, String, u64), Problem> {
+        let latest = self.shared.responses.of(&self.router.responses());
+        let response = latest.1.get(response).filter(|response| response.is_for(self.units()));
+        let (name, stored) = response.and_then(|response| response.file.clone()).ok_or(Code::NoFile)?;
+        let is_stored = files::store(&self.shared)?.has(stored.copy()).await?;
+        if is_stored { Ok((stored.copy(), name, stored.bytes)) } else { Err(Code::NoFile.into()) }
     }
 }
 

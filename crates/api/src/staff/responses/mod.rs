@@ -193,24 +193,16 @@ async fn apply(
         (status = 503, description = "unknown: retry with the same id")))]
 async fn send_file(
     shared: SharedState,
-    roster: Roster,
     caller: Caller,
     Session(session): Session,
     key: Key,
     params: Params,
 ) -> Result<Response, Problem> {
     let who = caller.acting(Permission::Write)?;
-    let latest = shared.responses.of(&roster.responses());
-    let response = params.words("response").and_then(|name| latest.1.get(name));
-    let response = response.filter(|response| response.is_for(caller.units()));
-    let (name, stored) = response.and_then(|response| response.file.clone()).ok_or(Code::NoFile)?;
-    let store = files::store(&shared)?;
-    if !store.has(stored.copy()).await? {
-        return Err(Code::NoFile.into());
-    }
-    let body = Body::from_stream(store.read(stored.copy(), (0, stored.bytes)));
+    let (copy, name, bytes) = caller.response_file(params.words("response").ok_or(Code::NoFile)?).await?;
+    let body = Body::from_stream(files::store(&shared)?.read(copy, (0, bytes)));
     let id = key.id(&shared, params.text("id"))?;
-    let length = Some(stored.bytes);
+    let length = Some(bytes);
     let after = params.number("after")?;
     let file = NewFile { who, session, id: id.clone(), after, name, audience: Audience::All, length };
     let receipt = files::upload_as_asked(&shared, file, &params, body).await?;

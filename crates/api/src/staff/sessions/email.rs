@@ -57,8 +57,9 @@ struct WholeEmail {
     /// Whether to add the caller's signature, or else the mailbox's; `true` by default.
     signature: Option<bool>,
     complete: Option<EmailCompletion>,
-    /// An RFC 3339 time until which the conversation is snoozed.
-    snooze_until: Option<String>,
+    snooze: Option<EmailSnooze>,
+    /// The name of a standard response, whose file follows the request's own.
+    response: Option<String>,
     /// In a reply: the last seq that the caller has read.
     after: Option<u64>,
     /// In a reply: reject it if a colleague has replied since `after`.
@@ -82,6 +83,14 @@ struct EmailCompletion {
     disposition: Option<String>,
     /// A wrap-up note.
     note: Option<String>,
+}
+
+/// Snoozes the conversation, unless the email is undone.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct EmailSnooze {
+    /// An RFC 3339 time up to 30 days ahead; the service's `park_for` from now by default.
+    due: Option<String>,
 }
 
 /// The body of a route that takes JSON or a whole email.
@@ -152,16 +161,19 @@ impl WholeEmail {
     }
 
     fn then(&mut self) -> Result<Option<AfterSending>, Problem> {
-        match (self.complete.take(), self.snooze_until.as_deref().map(time::parse)) {
+        match (self.complete.take(), self.snooze.take()) {
             (None, None) => Ok(None),
             (Some(EmailCompletion { disposition, note }), None) => {
                 Ok(Some(AfterSending::Complete { disposition, note }))
             }
-            (None, Some(Some(due))) => Ok(Some(AfterSending::Snooze { due })),
-            (_, Some(_)) => Err(Problem::malformed(
-                "snooze_until",
-                "`snooze_until` must be an RFC 3339 time, and cannot be combined with `complete`.",
-            )),
+            (None, Some(EmailSnooze { due })) => {
+                let invalid = || Problem::malformed("due", "`due` must be an RFC 3339 time.");
+                let due = due.map(|due| time::parse(&due).ok_or_else(invalid)).transpose()?;
+                Ok(Some(AfterSending::Snooze { due }))
+            }
+            (Some(_), Some(_)) => {
+                Err(Problem::malformed("snooze", "`snooze` cannot be combined with `complete`."))
+            }
         }
     }
 }
@@ -216,6 +228,9 @@ impl EmailRequest {
         let mut envelope = self.fields.envelope()?;
         if self.fields.signature != Some(false) {
             envelope.signature = caller.signature(mailbox).await?;
+        }
+        if let Some(response) = self.fields.response.as_deref() {
+            self.files.copied.push(caller.response_file(response).await?);
         }
         self.files.pictures = holdfast_conversation::session::email::pictures(&self.text());
         let email = event::WholeEmail { envelope, files: Vec::new(), then: self.fields.then()? };

@@ -78,7 +78,7 @@ pub(super) async fn on_channel(
     if let Some(mut outgoing) = outgoing {
         // The decision stores the Cc addresses without the Bcc.
         request.start.birth.data.remove(REPLY_CC);
-        outgoing.files.forwarded = thread.forward.as_ref().map(Forwarded::files).unwrap_or_default();
+        outgoing.files.copied.extend(thread.forward.iter().flat_map(Forwarded::files));
         request.send_as(outgoing);
     }
     let started = request.on_channel(caller.inbox(unit)?, (&name, channel), &address, &thread).await?;

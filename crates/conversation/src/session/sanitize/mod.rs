@@ -112,9 +112,8 @@ impl Act {
                 note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
             }
             Self::ReceiveChannelEvent(event) => event.texts_mut(&mut visit),
-            Self::StartOnChannel(start) | Self::Correct(Correction::Reopen { start, tags: _ }) => {
-                start.texts_mut(&mut visit);
-            }
+            Self::StartOnChannel(start) => start.texts_mut(&mut visit),
+            Self::Correct(Correction::Reopen { start, tags: _ }) => start.texts_mut(&mut visit),
             Self::AttachmentStored(stored) => visit(TextField::Notice, Text::Line(&mut stored.name)),
             Self::AddDeliveryTarget(_)
             | Self::RemoveDeliveryTarget(_)

@@ -22,10 +22,42 @@ pub(in crate::outbound) struct Reply {
     pub to: String,
     pub token: String,
     pub parent: Parent,
+    /// All further recipients.
     pub cc: Vec<String>,
+    /// Those of them who appear in no header.
+    pub bcc: Vec<String>,
     pub body: template::Body,
     pub files: Vec<(OutgoingFile, Vec<u8>)>,
     pub by_agent: bool,
+}
+
+impl Reply {
+    /// Adds the file at this position of a whole email: inside the HTML if that displays it, or else attached.
+    pub(in crate::outbound) fn add_file(
+        &mut self,
+        position: usize,
+        file: OutgoingFile,
+        content: Vec<u8>,
+    ) -> Option<()> {
+        let id = format!("file-{position}@holdfast");
+        let source = format!("src=\"cid:{id}\"");
+        if self.body.html.iter().any(|paragraph| paragraph.contains(&source)) {
+            self.body.inline.push(file_part(
+                Attachment::new_inline_with_name(id, file.name),
+                &file.mime,
+                content,
+            )?);
+        } else {
+            self.files.push((file, content));
+        }
+        Some(())
+    }
+}
+
+/// Any encoding but Base64 would change the line breaks of a text file.
+fn file_part(attachment: Attachment, mime: &str, content: Vec<u8>) -> Option<SinglePart> {
+    let body = Body::new_with_encoding(content, ContentTransferEncoding::Base64).ok()?;
+    Some(attachment.body(body, ContentType::parse(mime).ok()?))
 }
 
 /// The email that it answers. Any of the values may be empty.
@@ -59,17 +91,6 @@ pub(in crate::outbound) fn brand(
     language: &str,
 ) -> template::Brand {
     template::Brand::new(center, service, language, sender(&mailbox.mail).ok().and_then(|from| from.name))
-}
-
-/// The mailbox's signature for an agent, whose name is empty in an automatic email.
-pub(in crate::outbound) fn signature(mailbox: &Mailbox, agent: &str) -> Option<String> {
-    let text = mailbox.signature.as_ref()?.replace("{{agent}}", "{{ agent }}");
-    let mut pieces: Vec<&str> = text.split("{{ agent }}").collect();
-    for piece in pieces.iter_mut().skip(1).filter(|_| agent.is_empty()) {
-        *piece = piece.trim_start_matches([' ', ',', '|', '-', '–', '—', '·', '/']);
-    }
-    let text = pieces.join(agent);
-    (!text.trim().is_empty()).then(|| text.trim().to_owned())
 }
 
 /// A question whose choices are consecutive numbers, without a line for each. `None` for any other message.
@@ -213,10 +234,13 @@ fn build(mailbox: &Mailbox, reply: Reply) -> Result<Message, Failure> {
         builder = builder.in_reply_to(id);
     }
     for address in &reply.cc {
+        let is_hidden = reply.bcc.contains(address);
         let address = address
             .parse::<lettre::Address>()
             .map_err(|_| Failure::invalid_request("a Cc recipient is not a valid email address"))?;
-        builder = builder.cc(message::with_ascii_domain(address.into()));
+        let recipient = message::with_ascii_domain(address.into());
+        // The library drops the Bcc header once it has made the SMTP envelope.
+        builder = if is_hidden { builder.bcc(recipient) } else { builder.cc(recipient) };
     }
     if !reply.by_agent {
         builder = builder.raw_header(message::automatic("auto-replied"));
@@ -230,11 +254,8 @@ fn build(mailbox: &Mailbox, reply: Reply) -> Result<Message, Failure> {
         (true, false) => MultiPart::mixed().multipart(reply.body.alternatives()),
     };
     for (file, content) in reply.files {
-        let mime = ContentType::parse(&file.mime).map_err(|_| invalid())?;
-        // Any other encoding would change the line breaks of a text file.
-        let body =
-            Body::new_with_encoding(content, ContentTransferEncoding::Base64).map_err(|_| invalid())?;
-        parts = parts.singlepart(Attachment::new(file.name).body(body, mime));
+        parts =
+            parts.singlepart(file_part(Attachment::new(file.name), &file.mime, content).ok_or_else(invalid)?);
     }
     builder.multipart(parts).map_err(|_| invalid())
 }

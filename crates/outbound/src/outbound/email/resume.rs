@@ -133,7 +133,7 @@ fn push_entries(
         let first = notification.events.iter().find(|event| event.seq == author.seq);
         let personal = first.and_then(|event| Some(event.what.envelope()?.signature.clone()));
         let shared_signature =
-            || channel::signature(mailbox.filter(|_| author.role != Role::Customer)?, &author.nick);
+            || mailbox.filter(|_| author.role != Role::Customer)?.signature_for(&author.nick);
         let signature = personal.or_else(shared_signature).unwrap_or_default();
         let name = if signature.contains(&author.nick) { "" } else { author.nick.as_str() };
         body.push_markdown(format!("{name}\n{signature}").trim());

@@ -148,9 +148,7 @@ impl DecisionBuilder<'_> {
                 let before = Some(Seq(first.0 - 1));
                 self.complete(&caller, disposition.as_deref(), note.as_deref(), CompleteAs::Done, before)
             }
-            AfterSending::Snooze { due } => {
-                self.park(&caller, &Park { due: Some(*due), ..Park::default() }, None)
-            }
+            AfterSending::Snooze { due } => self.park(&caller, &Park { due: *due, ..Park::default() }, None),
         }
     }
 

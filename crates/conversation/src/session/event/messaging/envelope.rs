@@ -83,8 +83,9 @@ pub struct WholeEmail {
 pub enum AfterSending {
     #[peer(1)]
     Complete { #[peer(2)] disposition: Option<String>, #[peer(3)] note: Option<String> },
+    /// The default follows from the service's `park_for`.
     #[peer(2)]
-    Snooze { #[peer(4)] due: Time },
+    Snooze { #[peer(4)] due: Option<Time> },
 }
 
 impl Act {

@@ -40,7 +40,7 @@ pub(crate) struct EmailState {
     pub(crate) is_machine: bool,
 }
 
-/// Consecutive messages that are sent as one email: the parts of a whole email, or those within the send delay.
+/// The parts of a whole email, or consecutive messages that are sent as one.
 #[derive(Clone, Copy)]
 pub(crate) struct Batch {
     until: Time,

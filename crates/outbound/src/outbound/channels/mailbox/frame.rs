@@ -69,8 +69,7 @@ impl Channels {
         let conversation = &message.conversation;
         let envelope = message.event.what.envelope();
         let agent = message.author.as_ref().filter(|_| message.by_agent).map_or("", |it| it.nick.as_str());
-        let signature =
-            envelope.map(|it| it.signature.clone()).or_else(|| channel::signature(mailbox, agent));
+        let signature = envelope.map(|it| it.signature.clone()).or_else(|| mailbox.signature_for(agent));
         if !body.has_html() {
             body.plain.extend(signature.filter(|it| !it.is_empty()).map(|it| format!("-- \n{it}")));
             return Some(());

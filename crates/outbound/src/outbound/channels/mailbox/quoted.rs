@@ -55,7 +55,7 @@ impl Channels {
             known.extend(known_texts(&page, &mailbox));
             known.extend(brand.iter().flat_map(|brand| brand.known_ending(&history)));
             // A rating's signature follows its links.
-            known.extend(channel::signature(&mailbox, "").map(|it| to_plain(&it, "")));
+            known.extend(mailbox.signature_for("").map(|it| to_plain(&it, "")));
             if let Ok(body) = &mut email.body {
                 body.compare_quote(&known, &email.headers);
             }
@@ -100,11 +100,11 @@ fn known_texts(page: &EventPage, mailbox: &Mailbox) -> Vec<String> {
             known.push(nick.to_owned());
             known.extend(texts);
             known.push(nick.to_owned());
-            let signatures = personal.clone().into_iter().chain(channel::signature(mailbox, nick));
+            let signatures = personal.clone().into_iter().chain(mailbox.signature_for(nick));
             known.extend(signatures.map(|it| to_plain(&it, "")));
         }
     }
-    known.extend(channel::signature(mailbox, "").map(|it| to_plain(&it, "")));
+    known.extend(mailbox.signature_for("").map(|it| to_plain(&it, "")));
     known
 }
 

@@ -94,14 +94,20 @@ impl Channels {
         }
     }
 
-    /// A note can be redacted, unlike the delivery record.
+    /// A note can be redacted, unlike the delivery record. Bots and webhooks read it, so it only numbers a Bcc.
     async fn note_skipped_cc(&self, message: &OutgoingMessage, addresses: &[String]) {
         if addresses.is_empty() {
             return;
         }
+        let bcc = message.event.what.envelope().map_or("", |envelope| envelope.bcc.as_str());
+        let name = |address: &String| {
+            let position =
+                email::addresses(bcc).position(|it| ascii_address(it).eq_ignore_ascii_case(address));
+            position.map_or_else(|| address.clone(), |index| format!("Bcc recipient {}", index + 1))
+        };
         let text = format!(
             "The email was not sent to {}, which the mail server rejected. It was sent to the other recipients.",
-            addresses.join(", ")
+            addresses.iter().map(name).collect::<Vec<_>>().join(", ")
         );
         let id = MessageId(format!("rejected cc {}", message.position));
         let request = ActRequest { by: Actor::System, id, after: None, act: Act::Note { text } };
@@ -119,8 +125,10 @@ impl Channels {
         let (to, is_verified) = ChannelAddress::split_email(&message.address);
         let body = frame::start(center, mailbox, conversation);
         let has_inbox = body.has_html();
-        let list = message.event.what.meta().and_then(|meta| meta.cc.as_deref());
-        let thread = match (is_verified, list.is_some()) {
+        let envelope = message.event.what.envelope();
+        let cc = message.event.what.meta().and_then(|meta| meta.cc.as_deref());
+        let bcc = envelope.map(|it| it.bcc.as_str()).filter(|bcc| !bcc.is_empty());
+        let thread = match (is_verified, cc.or(bcc).is_some()) {
             (true, false) => Thread::Verified,
             (false, false) => Thread::Unverified,
             (true, true) => Thread::VerifiedWithCc,
@@ -142,30 +150,24 @@ impl Channels {
             Ok(None) | Err(RequestError::Refused(_)) => parent_from(&BTreeMap::new(), conversation.data()),
             Err(_) => return Err(unavailable()),
         };
-        // An address may have been redacted since.
-        let cc = email::addresses(list.unwrap_or_default()).filter(|it| is_recipient(it) && !is_same(it, to));
+        let bcc = recipients(bcc, to);
         let mut reply = Reply {
             to: to.to_owned(),
-            cc: cc.map(ascii_address).collect(),
+            cc: [recipients(cc, to), bcc.clone()].concat(),
+            bcc,
             token: self.reply_key(&account.name).seal(&token, to),
             parent,
             body,
             by_agent: message.by_agent,
             ..Reply::default()
         };
-        let mut fallback = self.add_content(&mut reply, account, message).await?;
-        let is_from_key = |event: &Event| matches!(event.by, Actor::Integration(_));
-        let is_resent = message.position != message.event.seq;
-        let mut is_limited = !(message.by_agent || is_resent || is_from_key(&message.event));
+        let mut events = vec![message.event.clone()];
         for seq in conversation.joined_messages(center).unwrap_or_default() {
-            let event = self.event(conversation.id(), seq).await.map_err(|_| unavailable())?;
-            is_limited &= !is_from_key(&event);
-            fallback |=
-                self.add_content(&mut reply, account, &OutgoingMessage { event, ..message.clone() }).await?;
+            events.push(self.event(conversation.id(), seq).await.map_err(|_| unavailable())?);
         }
-        if reply.body.plain.is_empty() && reply.files.is_empty() {
-            return Err(Outcome::Skipped(DeliveryReason::Cancelled));
-        }
+        let is_from_key = events.iter().any(|event| matches!(event.by, Actor::Integration(_)));
+        let is_limited = !(message.by_agent || message.position != message.event.seq || is_from_key);
+        let fallback = self.add_events(&mut reply, account, message, events).await?;
         let is_over_limit = if !has_inbox {
             is_limited && self.exceeds_limit(account, message).await.map_err(|_| unavailable())?
         } else if message.by_agent || is_limited && conversation.limits_automatic_email() {
@@ -194,6 +196,47 @@ impl Channels {
         Ok(message.conversation.exceeds_email_limit(history, self.runtime.now()))
     }
 
+    /// Returns whether any was simplified. A whole email fails unless it has all of its parts.
+    async fn add_events(
+        &self,
+        reply: &mut Reply,
+        account: &Account,
+        first: &OutgoingMessage,
+        events: Vec<Arc<Event>>,
+    ) -> Result<bool, Outcome> {
+        let parts = first.event.what.envelope().map(|envelope| envelope.parts as usize);
+        if parts.is_some_and(|parts| parts != events.len()) {
+            return Err(unsendable());
+        }
+        let (mut fallback, mut position, mut room) = (false, 0, u64::from(email::CONTENT_BYTES));
+        for event in events {
+            let message = OutgoingMessage { event, ..first.clone() };
+            if parts.is_none() || matches!(message.event.what, EventKind::Message { .. }) {
+                fallback |= self.add_content(reply, account, &message).await?;
+                continue;
+            }
+            let file = match self.outgoing(account, &message).await {
+                Err(Outcome::Skipped(_)) => return Err(unsendable()),
+                outgoing => outgoing?.file.ok_or_else(unsendable)?,
+            };
+            position += 1;
+            if file.size <= room {
+                room -= file.size;
+                let content = self.file_content(&file).await.ok_or_else(unavailable)?;
+                reply.add_file(position, file, content).ok_or_else(unsendable)?;
+            } else if account.public_url.is_empty() {
+                return Err(unsendable());
+            } else {
+                reply.body.push_button(&file.name, &file.url);
+                fallback = true;
+            }
+        }
+        if reply.body.plain.is_empty() && reply.files.is_empty() {
+            return Err(Outcome::Skipped(DeliveryReason::Cancelled));
+        }
+        Ok(fallback)
+    }
+
     /// Returns whether the message was simplified.
     async fn add_content(
         &self,
@@ -210,7 +253,7 @@ impl Channels {
         let parts = render::split(&outgoing, &capabilities());
         let fallback = parts.first().and_then(|part| part.fallback);
         if fallback == Some(Fallback::FileLink) && account.public_url.is_empty() {
-            return Err(Outcome::failed(DeliveryReason::Unsupported));
+            return Err(unsendable());
         }
         // The capabilities allow no other parts.
         for part in parts {
@@ -269,6 +312,16 @@ fn parent_from(facts: &BTreeMap<String, String>, data: &BTreeMap<String, String>
         references: fact(email::REFERENCES),
         is_missing: false,
     }
+}
+
+/// An address may have been redacted since the email was written.
+fn recipients(list: Option<&str>, to: &str) -> Vec<String> {
+    let usable = email::addresses(list.unwrap_or_default()).filter(|it| is_recipient(it) && !is_same(it, to));
+    usable.map(ascii_address).collect()
+}
+
+fn unsendable() -> Outcome {
+    Outcome::failed(DeliveryReason::Unsupported)
 }
 
 fn unavailable() -> Outcome {
