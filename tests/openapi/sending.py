@@ -1,5 +1,6 @@
 """Starting a conversation on a channel and reading its rules, checked against the documents."""
 
+import json
 import socket
 import socketserver
 import threading
@@ -99,6 +100,15 @@ def merge(staff):
         staff.request(f"GET /v1/sessions/{session}/events", KEY)
 
 
+def whole_email(staff):
+    assert staff.request("GET /v1/channels/mail/email", KEY).json()["whole"]
+    email = {"channel": "mail", "to": "kim@example.org", "text": "Hello", "bcc": ["lee@example.org"]}
+    form = {"data": {"email": json.dumps(email)}, "files": {"file": ("a.txt", b"Text")}}
+    session = staff.request("POST /v1/sessions", KEY, 201, **form).json()["session"]
+    events = staff.request(f"GET /v1/sessions/{session}/events", KEY).json()["events"]
+    assert [it["envelope"]["parts"] for it in events if "envelope" in it] == [2], events
+
+
 def channel_status(documents):
     imap = socketserver.ThreadingTCPServer(("127.0.0.1", 0), DamagedMailbox)
     threading.Thread(target=imap.serve_forever, daemon=True).start()
@@ -109,6 +119,7 @@ def channel_status(documents):
         junk = listeners["staff"].request("GET /v1/channels/mail/review", KEY).json()["emails"][-1]
         listeners["staff"].request(f"POST /v1/channels/mail/review/{junk['id']}/release", KEY, 204)
         merge(listeners["staff"])
+        whole_email(listeners["staff"])
         imap.shutdown()
         channel, _ = listeners["staff"].request("GET /v1/channels", KEY).json()["channels"]
         assert (channel["name"], channel["status"]) == ("bot", "ok"), channel

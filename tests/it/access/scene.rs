@@ -120,10 +120,15 @@ fn is_complete(request: &Request, body: &str) -> bool {
 }
 
 pub async fn http(url: &str, request: &Request, token: &str) -> Response {
+    let is_multipart = request.body.starts_with("--form");
+    let text = if is_multipart { request.body.replace('\n', "\r\n") } else { request.body.clone() };
     let mut call = match request.method.as_str() {
         "FORM" => ask("POST", url).header("content-type", "application/x-www-form-urlencoded"),
         method if request.body.starts_with('{') => {
             ask(method, url).header("content-type", "application/json")
+        }
+        method if is_multipart => {
+            ask(method, url).header("content-type", "multipart/form-data; boundary=form")
         }
         method => ask(method, url),
     };
@@ -133,7 +138,7 @@ pub async fn http(url: &str, request: &Request, token: &str) -> Response {
     for (name, value) in request.option("header").into_iter().map(split_word) {
         call = call.header(name, value);
     }
-    let (status, headers, bytes) = call.text(&request.body).raw().await;
+    let (status, headers, bytes) = call.text(text).raw().await;
     let bytes = if bytes.starts_with(b"PK\x03\x04") { unzip(&bytes) } else { bytes };
     let body = String::from_utf8_lossy(&bytes).into_owned();
     let is_gms_error =

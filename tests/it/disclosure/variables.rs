@@ -56,6 +56,10 @@ impl Run {
         let step = self.history.len();
         Some(match name {
             "address" => self.address(draft),
+            "bcc" => {
+                let address = format!("{}@example.org", self.plant(name, draft));
+                draft.cc.insert(address).clone()
+            }
             _ if TABLE.rows.iter().any(|row| row == name) => self.plant(name, draft),
             // It is not in the table, and only the log and the metrics are searched for it.
             "unlogged" => self.plant(name, draft),

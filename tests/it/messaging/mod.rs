@@ -25,3 +25,4 @@ mod team_inbox;
 mod unread;
 mod waiting;
 mod webhooks;
+mod whole_email;

@@ -61,6 +61,7 @@ def second_factor(staff):
     codes = staff.request("POST /v1/sign-in/second-factor/enable", json=ANN | app).json()["recovery_codes"]
     token = staff.request("POST /v1/sign-in/second-factor", json=ANN | {"code": codes[0]}).json()["token"]
     staff.request("PUT /v1/agents/me/language", token, 204, json={"language": "de"})
+    staff.request("PUT /v1/agents/me/signature", token, 204, json={"signature": "**Ann**"})
     staff.request("PUT /v1/agents/me/away", token, 204, json={"until": None})
     preferences(staff, token)
     assert staff.request("GET /v1/agents/me/account", token).json()["recovery_codes"] == 9

@@ -217,6 +217,17 @@ fn corrections() -> [(&'static str, Act); 4] {
     .map(|(name, correction)| (name, Act::Correct(correction)))
 }
 
+fn whole_email() -> (&'static str, Act) {
+    use holdfast_conversation::session::event::{AfterSending, Envelope, WholeEmail};
+
+    let envelope = Envelope { bcc: "b@example.org".into(), has_quote: true, ..Envelope::default() };
+    let file = Notice::File { file: "f".into(), name: "a".into(), bytes: 1, mime: "m".into(), meta: None };
+    let then = Some(AfterSending::Snooze { due: Some(Time(99)) });
+    let email = Some(Box::new(WholeEmail { envelope, files: vec![file], then }));
+    let text = "x".into();
+    ("whole-email", Act::Reply { text, rich: None, reply_to: None, cc: None, is_unguarded: true, email })
+}
+
 pub(super) fn an_ask(act: Act) -> ActRequest {
     ActRequest { by: Actor::Party(PartyId(1)), id: MessageId("m-1".into()), after: Some(Seq(8)), act }
 }
@@ -228,6 +239,7 @@ pub(super) fn asks() -> Vec<(String, ActRequest)> {
         .chain(contact_center_acts())
         .chain(inbox_acts())
         .chain(corrections())
+        .chain([whole_email()])
         .chain(holdfast_conversation::samples::messaging::acts())
         .map(|(name, act)| (format!("ask-{name}"), an_ask(act)))
         .collect();

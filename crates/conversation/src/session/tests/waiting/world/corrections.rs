@@ -2,7 +2,7 @@
 
 use holdfast_base::types::{MessageId, Seq, SessionId, Time};
 
-use super::{Entry, Kind, World};
+use super::{ANSWER, Entry, Kind, World, file};
 use crate::session::Phase;
 use crate::session::event::*;
 use crate::session::input::{Act, ActRequest, Input};
@@ -35,8 +35,30 @@ impl World {
 
     pub(super) fn undo(&mut self) {
         if self.play.session.completion().is_some() {
+            let before = self.play.session.seq();
             self.staff(Act::Pull(Pull::default()));
+            for event in self.play.events.iter().filter(|event| event.seq > before) {
+                if let EventKind::MessageDeleted(deleted) = &event.what {
+                    self.oracle.take_back((self.earlier.len(), deleted.seq));
+                }
+            }
         }
+    }
+
+    /// The oracle knows only the text, whose fate the file shares.
+    pub(super) fn send_email(&mut self, pick: usize) {
+        let before = self.play.session.seq();
+        let then = match pick % 4 {
+            0 => Some(AfterSending::Complete { disposition: None, note: None }),
+            1 => Some(AfterSending::Snooze { due: None }),
+            _ => None,
+        };
+        let email = Some(Box::new(WholeEmail { files: vec![file()], then, ..WholeEmail::default() }));
+        let text = ANSWER.into();
+        let reply = Act::Reply { text, rich: None, reply_to: None, cc: None, is_unguarded: true, email };
+        self.has_snoozed |= self.staff(reply) && pick % 4 == 1;
+        self.note_reply(before, Some(ANSWER), Kind::Answer);
+        self.note_dismissal(before);
     }
 
     pub(super) fn reopen(&mut self) {
