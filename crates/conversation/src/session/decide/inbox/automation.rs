@@ -263,7 +263,7 @@ impl<'a> DecisionBuilder<'a> {
         }
         let text = rule.note.as_ref().and_then(|note| self.rule_text(run, note, budget));
         let text = text.filter(|text| is_storable(text)).unwrap_or_else(|| run.report.title.clone());
-        self.system(Audience::Staff, EventKind::Note { text, mentions });
+        self.system(Audience::Staff, EventKind::Note { text, mentions, envelope: None });
     }
 
     /// Assigns the conversation, or moves it to a queue. Neither counts as a transfer.
