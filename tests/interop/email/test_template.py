@@ -120,7 +120,7 @@ class Template(unittest.TestCase):
         node.act(session, "notes", shop.ann, text="A difficult customer")
         shop.send(session, text="It **arrives** today.", complete={})
         sent = shop.received("one", "It arrives today.")
-        node.wait(session, type="step", step="survey.stars")
+        node.wait(session, type="flow", step="survey.stars")
         html = html_of(sent)
         for expected in ("<strong>Ann</strong>", "#a33b20", "cid:logo@", "Where is &lt;my&gt; *blanket*?"):
             self.assertIn(expected, html)

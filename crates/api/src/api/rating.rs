@@ -3,7 +3,9 @@
 use axum::http::StatusCode;
 use holdfast_base::types::{Audience, MessageId};
 use holdfast_conversation::session::Refusal;
-use holdfast_conversation::session::email::{RATING_BEFORE_COMMENT_ID, RATING_COMMENT_ID, RATING_ID};
+use holdfast_conversation::session::email::{
+    RATING_BEFORE_COMMENT_ID, RATING_CHECK_ID, RATING_COMMENT_ID, RATING_ID,
+};
 use holdfast_conversation::session::event::Actor;
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_outbound::json::errors::{Code, Problem};
@@ -13,6 +15,7 @@ use utoipa::ToSchema;
 
 use super::notifications::customer;
 use crate::auth::Session;
+use crate::auth::links::Recipient;
 use crate::auth::token::Claim;
 use crate::http::Body;
 use crate::resource::{Routes, SharedState, handlers};
@@ -57,28 +60,26 @@ async fn rate(
     if session != addressed {
         return Err(Code::WrongSession.into());
     }
-    let summary = shared.sessions().summary(customer(party), session).await?;
-    if summary.address_hash.unwrap_or(0) != address {
-        return Err(Code::TokenExpired.into());
+    if address != 0 {
+        Recipient { session, party, address }.check(&shared).await?;
     }
     let comment = body.comment.as_deref().map(str::trim).filter(|comment| !comment.is_empty());
     if comment.is_some_and(|comment| comment.chars().count() > COMMENT_CHARS) {
         return Err(Problem::malformed("comment", "The comment must have at most 1,000 characters."));
     }
-    let score = match body.score {
-        Some(score @ 1..=5) => score.to_string(),
-        None if comment.is_none() && summary.asks => return Ok(StatusCode::NO_CONTENT),
-        None if comment.is_none() => return Err(Code::SessionClosed.into()),
+    let first = match (body.score, comment) {
+        (Some(score @ 1..=5), None) => (RATING_ID, score.to_string()),
+        (Some(score @ 1..=5), Some(_)) => (RATING_BEFORE_COMMENT_ID, score.to_string()),
+        (None, None) => (RATING_CHECK_ID, "0".to_owned()),
         _ => return Err(Problem::malformed("score", "The score must be from 1 to 5.")),
     };
-    let first = (if comment.is_some() { RATING_BEFORE_COMMENT_ID } else { RATING_ID }, score);
     let answers = [Some(first), comment.map(|comment| (RATING_COMMENT_ID, comment.to_owned()))];
     for (id, text) in answers.into_iter().flatten() {
         let act = Act::Send { text, rich: None, audience: Audience::All, reply_to: None };
         let request = ActRequest { by: Actor::Party(party), id: MessageId(id.to_owned()), after: None, act };
         match shared.sessions().ask(customer(party), session, request).await {
             Ok(_) => {}
-            Err(RequestError::Refused(Refusal::IdReused | Refusal::Stopped)) => {
+            Err(RequestError::Refused(Refusal::IdReused | Refusal::Stopped | Refusal::NoSession)) => {
                 return Err(Code::SessionClosed.into());
             }
             Err(error) => return Err(error.into()),

@@ -56,7 +56,7 @@ pub enum Claim {
     Unsubscribe { session: SessionId, party: PartyId },
     /// A token that is bound to an email's recipient. `address` is the hash of the recipient's address.
     Emailed { session: SessionId, party: PartyId, address: u64, purpose: Purpose },
-    /// The right to rate a conversation while its email address has this hash, which is 0 for no address.
+    /// The right to rate a conversation while its email address has this hash, or with 0 on an email channel.
     Rating { session: SessionId, party: PartyId, address: u64 },
 }
 

@@ -92,6 +92,11 @@ pub const RATING_BEFORE_COMMENT_ID: &str = "page rating before comment";
 /// The id of that comment.
 #[doc(hidden)]
 pub const RATING_COMMENT_ID: &str = "page comment";
+/// The id of a message that stores nothing, and is rejected if a score would be.
+#[doc(hidden)]
+pub const RATING_CHECK_ID: &str = "page check";
+pub(super) const RATING_IDS: [&str; 4] =
+    [RATING_ID, RATING_BEFORE_COMMENT_ID, RATING_COMMENT_ID, RATING_CHECK_ID];
 /// The fact of a received email with its topic. It is not stored with the message.
 pub const TOPIC: &str = "email.topic";
 /// The fact of an email that may answer one in another person's thread: the conversation that a reply token

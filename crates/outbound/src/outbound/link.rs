@@ -14,7 +14,7 @@ pub enum Link {
     Emailed(SessionId, PartyId, u64),
     /// Like `Unsubscribe`, with the same condition.
     UnsubscribeAddress(SessionId, PartyId, u64),
-    /// Rate one conversation, with the same condition. Requires level 6.
+    /// Rate one conversation, with the same condition unless the hash is 0. Requires level 6.
     Rating(SessionId, PartyId, u64),
 }
 

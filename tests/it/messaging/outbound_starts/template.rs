@@ -3,10 +3,10 @@
 use serde_json::{Value, json};
 
 use super::{Shop, act, decoded, session_of};
-use crate::admin::support::admin;
-use crate::support::Customer;
+use crate::admin::support::{admin, start};
+use crate::messaging::push::wait_for;
 use crate::support::http::{Answer, ask};
-use crate::support::wait::until;
+use crate::support::{Agent, Customer};
 
 const CLEO: &str = "cleo@example.org";
 const PUBLIC_URL: &str = "[messaging]\npublic_url = 'https://chat.example.com'\n";
@@ -74,7 +74,7 @@ async fn without_a_public_url_the_rating_asks_for_a_number_but_not_where_staff_w
         session_of(&shop.write(&shop.ann, "max@example.org", "Offer", json!({"subject": "A"})).await);
     shop.sent("Offer").await;
     act(&shop.ann, &started, "conclude", json!({})).await;
-    shop.record_in(&started, "stopped").await;
+    shop.event(&started, "closed").await;
 
     let session = shop.receive(CLEO, "Subject: Your email", "Where is the lid").await;
     shop.say(&session, "It arrives today.").await;
@@ -83,6 +83,7 @@ async fn without_a_public_url_the_rating_asks_for_a_number_but_not_where_staff_w
     let question = shop.sent("Please reply with a number from 1 to 5.").await;
     assert!(!question.contains("Where is the lid"), "{question}");
     assert_eq!(shop.all_sent().len(), 3);
+    assert!(shop.events(&started).await.iter().all(|it| it["step"] != "survey.stars"));
     assert_eq!(shop.answer(CLEO, "with a number", "5").await, session);
     shop.sent("add a comment").await;
 }
@@ -99,7 +100,7 @@ async fn a_reply_quotes_the_last_three_public_messages_as_they_are_now() {
     let events = shop.events(&session).await;
     let seq = &events.iter().find(|it| it["text"] == "My code is swordfish").expect("the message")["seq"];
     let redaction = admin(&shop.node, "POST", &format!("/v1/sessions/{session}/messages/{seq}/redact"));
-    redaction.json(&json!({"ranges": [{"start": 11, "end": 20}]})).send().await.good();
+    redaction.json(&json!({"field": "text", "ranges": [{"start": 11, "end": 20}]})).send().await.good();
     shop.answer(CLEO, "First answer", "Any news").await;
     shop.say(&session, "Second answer").await;
     let email = shop.sent("Second answer").await;
@@ -117,24 +118,21 @@ async fn the_answer_to_a_left_message_has_the_question_and_no_idle_alert_follows
          timers = {{ absent_after = '1s', idle_alert_after = '3s', idle_close_after = '1s' }}\n",
         shop.smtp.port
     );
-    let node = crate::admin::support::start(&tables).await;
+    let node = start(&tables).await;
     let body = json!({
         "service": "web", "text": "Wo ist mein Paket?",
         "contact": {"email": CLEO}, "data": {"customer.language": "de"},
     });
     let session = Customer::create_with(&node, &body).await.session;
-    crate::messaging::push::wait_for(&node, &session, "away", 1).await;
-    let ann = crate::support::Agent::sign_in(&node, "ann").await;
+    wait_for(&node, &session, "away", 1).await;
+    let ann = Agent::sign_in(&node, "ann").await;
+    act(&ann, &session, "pull", json!({})).await;
     act(&ann, &session, "messages", json!({"text": "Es kommt heute."})).await;
     let email = shop.sent("Es kommt heute.").await;
     for text in ["Subject: Ihre Nachricht an Shop", "> Wo ist mein Paket?", ">Unterhaltung fortsetzen</a>"] {
         assert!(email.contains(text), "{text}: {email}");
     }
-    crate::messaging::push::wait_for(&node, &session, "idle_alert", 1).await;
-    let path = format!("/v1/sessions/{session}");
-    until("the stop", || async {
-        (admin(&node, "GET", &path).send().await.good()["state"] == "stopped").then_some(())
-    })
-    .await;
+    let events = wait_for(&node, &session, "delivery_recorded", 2).await;
+    assert!(events.iter().any(|event| event["type"] == "idle_alert"));
     assert_eq!(shop.all_sent().len(), 1);
 }

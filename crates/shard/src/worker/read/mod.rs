@@ -375,7 +375,7 @@ impl Worker {
 
 /// Whether staff or an integration belongs to the session's unit; a customer's token names the session
 /// itself. Staff must identify by name, never as a party, because anyone with only the customer key can forge
-/// a party number. For the same reason nobody may be a channel's customer.
+/// a party number. For the same reason nobody may be a channel's customer, except to rate an email.
 pub(super) fn in_units(session: &Session, who: &Principal) -> bool {
     match who.by {
         Actor::Party(party) => !session.is_of_staff(party) && session.channel_party() != Some(party),

@@ -128,7 +128,7 @@ impl Worker {
         if journal.gauge.is_quarantined() {
             return reply.give(Err(RequestError::Quarantined));
         }
-        if let Err(refusal) = Self::admit(journal, &who) {
+        if let Err(refusal) = Self::admit(journal, &who, &request) {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(refusal)));
         }
         if request.after.is_some_and(|after| after > journal.window.last()) {
@@ -164,9 +164,12 @@ impl Worker {
     }
 
     /// Rejects a caller from another unit.
-    fn admit(journal: &OpenJournal, who: &Principal) -> Result<(), RequestError> {
+    fn admit(journal: &OpenJournal, who: &Principal, request: &ActRequest) -> Result<(), RequestError> {
         let Some(session) = journal.session() else { return Err(RequestError::Closing) };
-        if session.phase() != Phase::Unborn && !super::read::in_units(session, who) {
+        if session.phase() != Phase::Unborn
+            && !super::read::in_units(session, who)
+            && !session.is_email_rating(request)
+        {
             return Err(Refusal::NoSession.into());
         }
         Ok(())

@@ -5,7 +5,9 @@ use holdfast_base::types::{Audience, MessageId, PartyId, Seq, Time};
 use holdfast_config::center::flow::survey;
 
 use crate::session::decide::DecisionBuilder;
-use crate::session::email::{RATING_BEFORE_COMMENT_ID, RATING_COMMENT_ID, RATING_ID, STARTED_BY};
+use crate::session::email::{
+    RATING_BEFORE_COMMENT_ID, RATING_CHECK_ID, RATING_COMMENT_ID, RATING_IDS, STARTED_BY,
+};
 use crate::session::event::{Actor, CloseWhy, ENVELOPE_LEVEL, EventKind};
 use crate::session::input::{Act, ActRequest};
 use crate::session::sanitize::validate;
@@ -24,7 +26,7 @@ impl Session {
         else {
             return Ok(None);
         };
-        if [RATING_ID, RATING_BEFORE_COMMENT_ID, RATING_COMMENT_ID].contains(&request.id.0.as_str()) {
+        if RATING_IDS.contains(&request.id.0.as_str()) {
             return self.answer_by_link(*party, (&request.id, text.as_str()), rules, now).map(Some);
         }
         let answers = self.is_surveyed(*party, rules) && self.may_answer(request, rules);
@@ -53,8 +55,14 @@ impl Session {
         if !self.is_surveyed(party, rules) || !self.is_at_step(step) {
             return Err(Refusal::Closed);
         }
-        validate::text("text", text)?;
         let mut builder = DecisionBuilder::new(self, rules, now);
+        if id.0 == RATING_CHECK_ID {
+            return Ok(builder);
+        }
+        validate::text("text", text)?;
+        if step == survey::STARS && !self.fits_question(text, rules) {
+            return Err(Refusal::Malformed { field: "score", wants: "must be from 1 to 5" });
+        }
         builder.push(Actor::Party(party), Audience::All, EventKind::message(text));
         builder.drafts[0].id = Some(id.clone());
         builder.on_answer(text);
@@ -64,6 +72,16 @@ impl Session {
             builder.end_step("timeout");
         }
         Ok(builder)
+    }
+
+    /// Whether the customer of an email sends this from a rating page. It is their only request, and can only
+    /// answer the survey.
+    #[doc(hidden)]
+    pub fn is_email_rating(&self, request: &ActRequest) -> bool {
+        RATING_IDS.contains(&request.id.0.as_str())
+            && matches!(request.act, Act::Send { audience: Audience::All, .. })
+            && self.is_on_email()
+            && self.channel_party().is_some_and(|party| request.by == Actor::Party(party))
     }
 
     fn is_at_step(&self, step: &str) -> bool {
@@ -131,6 +149,6 @@ impl DecisionBuilder<'_> {
             return self.state.completing_reply().or_else(|| self.reply_for_rating()).is_some();
         }
         let id = self.drafts.first().and_then(|draft| draft.id.as_ref());
-        id.is_some_and(|id| [RATING_ID, RATING_BEFORE_COMMENT_ID, RATING_COMMENT_ID].contains(&id.0.as_str()))
+        id.is_some_and(|id| RATING_IDS.contains(&id.0.as_str()))
     }
 }

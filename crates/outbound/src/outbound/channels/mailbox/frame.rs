@@ -97,7 +97,7 @@ impl Channels {
         let rotated = shared.status.get().and_then(|it| it.get().customer_keys.signing(self.runtime.now()));
         let secret = rotated.unwrap_or_else(|| self.router.secret());
         let party = conversation.channel_target()?.target.party?;
-        template::rating_url(&shared, (center, &secret), conversation, (party, conversation.address_hash()))
+        template::rating_url(&shared, (center, &secret), conversation, (party, None))
     }
 
     /// The public messages before an event as they are now, the newest first. A conversation that continues

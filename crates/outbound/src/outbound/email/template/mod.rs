@@ -142,7 +142,9 @@ impl Quoted {
     /// The heading has no words, so it fits every language.
     fn render(&self) -> (String, String) {
         let at = Timestamp::from_millisecond(self.at.0.cast_signed()).unwrap_or_default();
-        let heading = format!("{}, {}:", self.author, at.strftime("%Y-%m-%d %H:%M UTC"));
+        // The default nickname is English.
+        let author = if self.author == "Customer" { "" } else { self.author.as_str() };
+        let heading = format!("{author}, {}:", at.strftime("%Y-%m-%d %H:%M UTC"));
         let mut text = if self.by_customer { self.text.clone() } else { to_plain(&self.text, "") };
         holdfast_mail::credentials::remove(&mut text);
         if text.len() > QUOTED.1 {
