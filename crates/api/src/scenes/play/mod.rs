@@ -418,7 +418,7 @@ impl<'a> Play<'a> {
                 self.steps.insert((entered.flow.clone(), step.clone()));
                 None
             }
-            EventKind::Note { text, mentions } if event.by == Actor::System => {
+            EventKind::Note { text, mentions, .. } if event.by == Actor::System => {
                 let mentions: String = mentions.iter().map(|agent| format!(" @{}", agent.0)).collect();
                 Some(format!("note{mentions}: {}", flat(text)))
             }
