@@ -6,6 +6,7 @@ import re
 import unittest
 import urllib.request
 import uuid
+from html import escape
 from pathlib import Path
 
 from harness import Customers, Node, channel, compose, new_text, quoted, text_of, until
@@ -88,6 +89,7 @@ class Shop:
         body = {"service": "team", "nick": "Cora Lind", "text": text, "contact": contact}
         session = self.node.call("/v1/sessions", body, None, "public")["session"]
         self.node.wait(session, type="away")
+        self.node.act(session, "pull", self.ann)
         return session
 
 
@@ -105,7 +107,7 @@ def answer_in_outlook(name, sent, text, mailbox="help"):
     """Replies above an unmarked quote, once as text and once as HTML. Returns what is not folded of each."""
     as_text = compose(name, f"{text} (text){quoted(sent)}", parent=sent)
     as_html = compose(name, "", parent=sent)
-    head = f"<p>From: {sent['From'].addresses[0].display_name}<br>Sent: Monday<br>Subject: {sent['Subject']}</p>"
+    head = f"<p>From: {escape(sent['From'])}<br>Sent: Monday<br>Subject: {sent['Subject']}</p>"
     as_html.set_content(f"<p>{text} (HTML)</p>{head}{html_of(sent)}", "html")
     for reply in (as_text, as_html):
         shop.servers.place(mailbox, reply)
@@ -145,6 +147,7 @@ class Template(unittest.TestCase):
         sent = shop.received("three", "Thank you for your email.")
         self.assertIn("<strong>one working day</strong>", html_of(sent))
         self.assertNotIn("pills", html_of(sent) + text_of(sent))
+        self.assertNotIn("*", text_of(sent))
         self.assertEqual(answer_in_outlook("three", sent, "Any news?", "polite"), ["Any news?"] * 2)
 
     def test_the_answer_to_a_left_message_has_its_question_and_folds(self):

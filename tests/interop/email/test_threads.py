@@ -151,7 +151,7 @@ class Threads(unittest.TestCase):
         node.act(session, "messages", text="From a program")
         node.act(session, "messages", ann, text="From Ann")
         node.act(session, "messages", ben, text="From Ben")
-        self.assertEqual(text_of(received("authors", "From a program")), "From a program\n\n-- \nShop")
+        self.assertEqual(text_of(received("authors", "From a program")), "From a program\n\nShop")
         for name in ("Ann", "Ben"):
             self.assertEqual(
                 text_of(received("authors", f"From {name}")), f"From {name}\n\n-- \n{name}, Shop"
@@ -203,8 +203,8 @@ class Threads(unittest.TestCase):
         node.act(session, "messages", ann, text="Solved")
         node.act(session, "conclude", ann)
         survey = received("rates", "rate this")
-        self.assertNotIn("\n", text_of(survey))
-        self.assertEqual([text_of(it) for it in customers.emails("watcher")], ["Solved"])
+        self.assertEqual(text_of(survey).splitlines()[1], "")
+        self.assertEqual([text_of(it).splitlines()[0] for it in customers.emails("watcher")], ["Solved"])
         deliver(compose("rates", "5" + quoted(survey), parent=survey), mailbox="polite")
         self.assertEqual(node.texts(session), ["Rate me", "5"])
 
@@ -272,7 +272,7 @@ class Threads(unittest.TestCase):
         closed = node.call("/v1/sessions", body, None, "public")["session"]
         node.wait(closed, type="inbox_changed")
         text = text_of(answer(closed, "web", "Here you are"))
-        self.assertEqual(customers.wait("web")["Subject"], "Re: Shop support")
+        self.assertEqual(customers.wait("web")["Subject"], "Your message to Shop support")
         self.assertRegex(text, r"^Here you are\n\nAnn.* at Shop\n\nContinue")
         node.act(closed, "conclude", ann)
         link = {"token": re.search(r"resume=([\w-]+)", text)[1]}

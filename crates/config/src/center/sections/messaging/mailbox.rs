@@ -103,7 +103,11 @@ impl Mailbox {
     /// The signature for an agent, whose name is empty in an automatic email.
     #[must_use]
     pub fn signature_for(&self, agent: &str) -> Option<String> {
-        let text = self.signature.as_ref()?.replace("{{agent}}", "{{ agent }}");
+        let mut text = self.signature.as_ref()?.replace("{{agent}}", "{{ agent }}");
+        // Emphasis around nothing would show its markers.
+        for marker in ["*", "*", "*", "_", "_"].into_iter().filter(|_| agent.is_empty()) {
+            text = text.replace(&format!("{marker}{{{{ agent }}}}{marker}"), "{{ agent }}");
+        }
         let mut pieces: Vec<&str> = text.split("{{ agent }}").collect();
         for piece in pieces.iter_mut().skip(1).filter(|_| agent.is_empty()) {
             *piece = piece.trim_start_matches([' ', ',', '|', '-', '–', '—', '·', '/']);
