@@ -44,20 +44,39 @@ def tiles():
         return struct.pack(">I", len(data)) + kind + data + struct.pack(">I", zlib.crc32(kind + data))
 
     def pixel(x, y):
-        return b"\xee\xee\xe6" if min(x % 40, y % 40) < 3 else bytes([40, 100 + (x // 40 + y // 40) % 3 * 20, 170])
+        return (
+            b"\xee\xee\xe6"
+            if min(x % 40, y % 40) < 3
+            else bytes([40, 100 + (x // 40 + y // 40) % 3 * 20, 170])
+        )
 
     rows = b"".join(b"\0" + b"".join(pixel(x, y) for x in range(240)) for y in range(120))
     header = struct.pack(">IIBBBBB", 240, 120, 8, 2, 0, 0, 0)
-    return b"\x89PNG\r\n\x1a\n" + chunk(b"IHDR", header) + chunk(b"IDAT", zlib.compress(rows)) + chunk(b"IEND", b"")
+    return (
+        b"\x89PNG\r\n\x1a\n"
+        + chunk(b"IHDR", header)
+        + chunk(b"IDAT", zlib.compress(rows))
+        + chunk(b"IEND", b"")
+    )
 
 
 def emails():
     """Each email with its folder."""
-    order = compose("Elena Rossi <elena@example.com>", "Revised order 48311", "", ORDER, "Marco Bianchi <marco@example.com>")
+    order = compose(
+        "Elena Rossi <elena@example.com>",
+        "Revised order 48311",
+        "",
+        ORDER,
+        "Marco Bianchi <marco@example.com>",
+    )
     order.add_attachment("Deliver on weekdays from 9 to 11, at the back door.\n", filename="delivery.txt")
     color = compose("Noah Fischer <noah.fischer@example.org>", "Which color goes with my kitchen?", "", COLOR)
-    color.add_related(tiles(), "image", "png", cid="<tiles@example.org>", filename="tiles.png", disposition="inline")
+    color.add_related(
+        tiles(), "image", "png", cid="<tiles@example.org>", filename="tiles.png", disposition="inline"
+    )
     prize = compose("Prize Office <prizes@example.net>", "You have won", "Claim your prize today!")
     prize["X-Spam-Flag"] = "YES"
-    voucher = compose("Yuki Tanaka <yuki.tanaka@example.net>", "My voucher does not work", "The code SPRING20 is rejected.")
+    voucher = compose(
+        "Yuki Tanaka <yuki.tanaka@example.net>", "My voucher does not work", "The code SPRING20 is rejected."
+    )
     return [("INBOX", order), ("INBOX", color), ("INBOX", prize), ("Junk", voucher)]

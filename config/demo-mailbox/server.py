@@ -39,7 +39,9 @@ class Imap(StreamRequestHandler):
     def handle(self):
         self.wfile.write(b"* OK ready\r\n")
         for line in self.rfile:
-            tag, verb, *words = [it.strip('"') for it in re.findall(r'"[^"]*"|\S+', line.decode().replace(" UID ", " ", 1))]
+            tag, verb, *words = [
+                it.strip('"') for it in re.findall(r'"[^"]*"|\S+', line.decode().replace(" UID ", " ", 1))
+            ]
             if verb == "APPEND":
                 self.wfile.write(b"+ continue\r\n")
                 store(self.rfile.read(int(words[-1].strip("{}"))), words[0], at=1)
@@ -92,7 +94,9 @@ class Smtp(StreamRequestHandler):
                 lines = iter(lambda: self.rfile.readline() or b".\r\n", b".\r\n")
                 raw = b"".join(it.removeprefix(b".") for it in lines)
                 sent.append((email.message_from_bytes(raw, policy=email.policy.default), recipients))
-            self.wfile.write({b"EHLO": b"250-ready\r\n250 AUTH PLAIN", b"AUTH": b"235 ok"}.get(verb, b"250 ok") + b"\r\n")
+            self.wfile.write(
+                {b"EHLO": b"250-ready\r\n250 AUTH PLAIN", b"AUTH": b"235 ok"}.get(verb, b"250 ok") + b"\r\n"
+            )
 
 
 def data_url(part):
@@ -160,7 +164,11 @@ class Page(BaseHTTPRequestHandler):
 def main():
     parent = os.getppid()
     ThreadingTCPServer.allow_reuse_address = ThreadingTCPServer.daemon_threads = True
-    for server, offset, handler in [(ThreadingHTTPServer, 0, Page), (ThreadingTCPServer, 2, Imap), (ThreadingTCPServer, 3, Smtp)]:
+    for server, offset, handler in [
+        (ThreadingHTTPServer, 0, Page),
+        (ThreadingTCPServer, 2, Imap),
+        (ThreadingTCPServer, 3, Smtp),
+    ]:
         listener = server(("127.0.0.1", PORT + offset), handler)
         # The node's connections break when it is killed.
         listener.handle_error = lambda *_: None
