@@ -3,7 +3,7 @@
  * /chat is pages/chat.html, and / is pages/desk.html.
  */
 
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import type { Plugin } from "vite";
 
 const read = (name: string): string => readFileSync(new URL(name, import.meta.url), "utf8");
@@ -49,6 +49,11 @@ export function pages(names: readonly string[]): Plugin {
       // the main build emits that file. The separate build of the API reference (`docs`) shares it.
       if (!names.includes("docs")) {
         this.emitFile({ type: "asset", fileName: "assets/again.js", source: read("./again.js") });
+      }
+      // The manifest, icons and service worker of the installable inbox. The worker's scope is its folder.
+      const app = new URL("../app/", import.meta.url);
+      for (const fileName of names.includes("desk") ? readdirSync(app) : []) {
+        this.emitFile({ type: "asset", fileName, source: readFileSync(new URL(fileName, app)) });
       }
       for (const name of names.flatMap((page) => OLDER[page] ?? [])) {
         if (bundle[`assets/${name}.js`])

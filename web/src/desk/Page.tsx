@@ -8,6 +8,7 @@ import { ContactDialog } from "../contacts/index.ts";
 import { asked } from "../staff/address.ts";
 import { isLarge } from "../staff/choices.ts";
 import { Frame, me, SignIn } from "../staff/index.ts";
+import { browserStore } from "../staff/me.ts";
 import { beginAlarm } from "./alarm/index.ts";
 import { type Command, commands, type Page as PageActs, press } from "./commands/commands.ts";
 import { commandOf } from "./commands/keys.ts";
@@ -33,6 +34,7 @@ export function Page() {
   useEffect(() => {
     if (!desk) return;
     desk.start();
+    if (!only && browserStore.get("push")) void import("./preferences/push.ts").then(({ resumePush }) => resumePush());
     // An embedded conversation leaves ringing to its host.
     const endAlarm = only ? undefined : beginAlarm(desk);
     return () => {

@@ -22,6 +22,7 @@ const de: DeskTexts = {
   "away.day": "Erster Tag nach der Rückkehr",
   "away.save": "Speichern",
   "away.end": "Ich bin zurück",
+  "own.notifications": "Benachrichtigungen…",
   "own.signOut": "Abmelden",
   "reason.break": "Pause",
   "reason.lunch": "Mittag",

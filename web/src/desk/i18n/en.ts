@@ -19,6 +19,7 @@ const en = {
   "away.day": "First day back",
   "away.save": "Save",
   "away.end": "I am back",
+  "own.notifications": "Notifications…",
   "own.signOut": "Sign out",
   "reason.break": "Break",
   "reason.lunch": "Lunch",

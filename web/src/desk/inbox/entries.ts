@@ -54,7 +54,11 @@ export function fromRecord(head: RecordHead): InboxEntry {
   return { ...BLANK, session, service, queue, channel, tags, at, status, agent, nick: head.contact["name"] ?? "" };
 }
 
-export const FILTERS = ["state", "queue", "service", "channel", "agent", "unit"] as const;
+export const FILTERS = ["state", "queue", "service", "channel", "agent", "unit", "tag"] as const;
+
+/** The filters among the parameters, without the typed text. */
+export const filtersOf = (wanted: Asked): Asked =>
+  Object.fromEntries(FILTERS.flatMap((name) => (wanted[name] ? [[name, wanted[name]]] : [])));
 
 export const isFiltered = (wanted: Asked): boolean => [...FILTERS, "text"].some((name) => wanted[name]);
 
@@ -64,7 +68,8 @@ export function matches(entry: InboxEntry, wanted: Asked): boolean {
   const isLate = wanted["state"] === "late" && entry.status === "waiting" && waitOf(entry.at).heat === "hot";
   const isOverdue = wanted["state"] === "overdue" && entry.overdue;
   const state = isLate || isOverdue ? wanted["state"] : entry.status;
-  const values = { state, queue, service, agent, channel: entry.channel ?? "web", unit: serviceOf(service)?.unit };
+  const tag = tags.find((one) => one === wanted["tag"]);
+  const values = { tag, state, queue, service, agent, channel: entry.channel ?? "web", unit: serviceOf(service)?.unit };
   const text = [nick, subject, preview?.text, queue && queueTitle(queue), agent && agentName(agent), ...tags.map(tagTitle)];
   const words = fold(wanted["text"] ?? "").split(/\s+/);
   return (

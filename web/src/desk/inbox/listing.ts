@@ -5,10 +5,11 @@ import type { InboxEntry } from "../../api/index.ts";
 import { callStaff } from "../../staff/index.ts";
 import { Resource } from "../../staff/requests.ts";
 import { Problem } from "../../transport/index.ts";
+import { LIST_POLL_MS } from "../state/polling.ts";
 
 const PAGE_ENTRIES = 50;
-/** The most pages that one read skips because they hold only other units' entries. */
-const EMPTY_PAGES_MAX = 20;
+/** The most pages that are read to fill one, if they hold other units' entries or few matches. */
+const PAGES_READ_MAX = 20;
 
 export interface Query {
   view: string;
@@ -16,9 +17,16 @@ export interface Query {
   queue?: string;
 }
 
-async function read(query: Query, pages: number) {
+interface Scan {
+  /** Further pages are read until the entries that it accepts fill one. */
+  filter?: ((entry: InboxEntry) => boolean) | undefined;
+  /** Each further page delays the next poll, so that a filtered list costs no more than another. */
+  notBefore: number;
+}
+
+async function read(query: Query, pages: number, scan: Scan) {
   const all = { entries: [] as InboxEntry[], cursor: "", partial: false };
-  for (let filled = 0, requests = 0; filled < pages && requests < pages * EMPTY_PAGES_MAX; requests += 1) {
+  for (let filled = 0, requests = 0; filled < pages && requests < pages * PAGES_READ_MAX; requests += 1) {
     const page = await callStaff("GET /v1/inbox", { query: { ...query, cursor: all.cursor, limit: PAGE_ENTRIES } }).catch(
       (problem) => {
         // During a rolling upgrade, a node of the previous release lacks the views of the team inbox.
@@ -30,7 +38,8 @@ async function read(query: Query, pages: number) {
     all.partial ||= page.partial;
     all.cursor = page.cursor ?? "";
     if (!all.cursor) break;
-    if (page.entries.length > 0) filled += 1;
+    if (scan.filter) scan.notBefore += LIST_POLL_MS;
+    filled += scan.filter ? page.entries.filter(scan.filter).length / PAGE_ENTRIES : Math.sign(page.entries.length);
   }
   return all;
 }
@@ -38,10 +47,16 @@ async function read(query: Query, pages: number) {
 export class Listing extends Resource<Awaited<ReturnType<typeof read>>[]> {
   readonly entries = computed(() => this.data.value?.flatMap(({ entries }) => entries) ?? []);
   readonly showMore: () => void;
+  readonly scan: Scan;
 
   constructor(queries: readonly Query[], firstPages = 1) {
     let pages = firstPages;
-    super(() => Promise.all(queries.map((query) => read(query, pages))));
+    const scan: Scan = { notBefore: 0 };
+    super(() => {
+      scan.notBefore = Date.now();
+      return Promise.all(queries.map((query) => read(query, pages, scan)));
+    });
+    this.scan = scan;
     this.showMore = () => {
       pages += 1;
       void this.load();

@@ -13,7 +13,7 @@ import { deferred } from "../../staff/parts/deferred.tsx";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { problemText } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
-import { fromBoard, grouped, isFiltered, matches } from "../inbox/entries.ts";
+import { filtersOf, fromBoard, grouped, isFiltered, matches } from "../inbox/entries.ts";
 import { tInbox as t } from "../inbox/i18n.ts";
 import { Listing, type Query } from "../inbox/listing.ts";
 import type { Desk } from "../state/desk.ts";
@@ -57,11 +57,14 @@ function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
   const listing = useMemo(() => (isOwn ? desk.lists.mine : new Listing(queries)), [JSON.stringify(queries)]);
   const count = useComputed(() => counts(desk)[view]).value;
   // Skip the reload while rows are selected, so that no row moves during a selection.
-  const reload = () => isOwn || desk.bulk.selected.peek().length > 0 || void listing.load();
+  const reload = () =>
+    isOwn || desk.bulk.selected.peek().length > 0 || Date.now() < listing.scan.notBefore || void listing.load();
+  const filters = isOwn ? {} : filtersOf(asked.value);
   useEffect(() => {
+    listing.scan.filter = isFiltered(filters) ? (entry) => matches(entry, filters) : undefined;
     void listing.load();
     return isOwn ? undefined : () => listing.cancel();
-  }, [listing, isOwn || desk.lists.revision.value]);
+  }, [listing, isOwn || desk.lists.revision.value, JSON.stringify(filters)]);
   useEffect(() => {
     // Reload when the view's conversation count changes. The count of a busy view changes constantly, so skip
     // most reloads while the user is idle. The exceptions are the Follow-up view, a count of zero and an
@@ -109,6 +112,8 @@ export function List({ desk, view, calm: { order, handlers } }: { desk: Desk; vi
   const isWanted = (entry: InboxEntry) => matches(entry, wanted);
   const board = view === "open" && isSupervisor.value ? desk.board.value : null;
   const onBoard = board ? fromBoard(board).filter(isWanted) : [];
+  // The board has no tags, so its chats cannot be checked for one.
+  const untagged = board && wanted["tag"] ? fromBoard(board).length : 0;
   const loaded = [...onBoard.slice(0, boardRows.value), ...(isOwn ? assigned : listing.entries.value)];
   const live = LIVE_PARTS.flatMap((part) => order[part]);
   const isListed = (entry: InboxEntry) => isWanted(entry) && !live.includes(entry.session);
@@ -148,7 +153,7 @@ export function List({ desk, view, calm: { order, handlers } }: { desk: Desk; vi
         listing={listing}
         view={view}
         isEmpty={all.length === 0 && !hasMore && !hasLive}
-        omitted={board ? board.more.waiting + board.more.open : 0}
+        omitted={board ? board.more.waiting + board.more.open + untagged : 0}
       />
       {view === "follow_up" && <Review />}
     </div>
@@ -161,6 +166,7 @@ function Remarks({ listing, view, isEmpty, omitted }: { listing: Listing; view: 
   if (problem) return <ErrorLine text={servesCustomers() ? problemText(problem) : ""} />;
   const texts = [
     isEmpty && t(!pages ? "loading" : isFiltered(asked.value) ? "empty.filtered" : `empty.${view}`),
+    isFiltered(asked.value) && pages?.some(({ cursor }) => cursor) && t("checked", { count: listing.entries.value.length }),
     pages?.some(({ partial }) => partial) && t("partial"),
     omitted > 0 && t("omitted", { count: omitted }),
   ];

@@ -1,12 +1,13 @@
 /** Narrows the list while the user types. Enter searches the text of all conversations. */
 
 import { ask, asked } from "../../staff/address.ts";
-import { agentName, channelTitle, choices, isLarge, queueTitle, serviceTitle } from "../../staff/choices.ts";
+import { agentName, availableTags, channelTitle, choices, hasCorrections, isLarge, queueTitle, serviceTitle, tagTitle } from "../../staff/choices.ts";
 import { ColleagueField, colleagueLabel } from "../../staff/colleagues.tsx";
 import { duration, isSupervisor } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { limit } from "../../staff/waitLimit.ts";
 import { Button, CloseIcon, Field, SearchIcon, SlidersIcon } from "../../ui/index.tsx";
+import { SaveView } from "../deferred.ts";
 import { FILTERS } from "../inbox/entries.ts";
 import { tInbox as t } from "../inbox/i18n.ts";
 import { toView, view } from "../state/view.ts";
@@ -26,6 +27,7 @@ function options(): Record<(typeof FILTERS)[number], { value: string; label: str
     ],
     agent: hasColleagues ? agents.map((one) => ({ value: one.agent, label: colleagueLabel(one) })) : [],
     unit: units.map(({ unit, title }) => ({ value: unit, label: title || unit })),
+    tag: availableTags().map((value) => ({ value, label: tagTitle(value) })),
   };
 }
 
@@ -48,7 +50,7 @@ export function ListFilter() {
         />
         <Menu label={t("filter")} icon={SlidersIcon} class="bare" form lazy>
           <form>
-            {FILTERS.filter((name) => all[name].length > 1).map((name) =>
+            {FILTERS.filter((name) => all[name].length > (name === "tag" ? 0 : 1)).map((name) =>
               name === "agent" && isLarge.value ? (
                 <ColleagueField
                   key={name}
@@ -89,6 +91,7 @@ export function ListFilter() {
             </button>
           );
         })}
+        {hasCorrections() && FILTERS.some((name) => wanted[name]) && <SaveView />}
         {text !== "" && (
           <Button small icon={SearchIcon} onClick={searchAll}>
             {t("search.all")}

@@ -4,14 +4,14 @@
  */
 
 import { useSignal } from "@preact/signals";
-import { choices, colleague, hasInbox } from "../../staff/choices.ts";
+import { choices, colleague, hasCorrections, hasInbox } from "../../staff/choices.ts";
 import { awayText } from "../../staff/colleagues.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, DownIcon, EditIcon, SearchIcon } from "../../ui/index.tsx";
 import { allowNotifications } from "../alarm/index.ts";
 import { newMessageCommands } from "../commands/center.ts";
 import { keyOf } from "../commands/keys.ts";
-import { AwayDialog } from "../deferred.ts";
+import { AwayDialog, NotificationsDialog } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 
@@ -43,6 +43,7 @@ export function Own({ desk, onCommands }: { desk: Desk; onCommands: () => void }
   const absence = account ? awayText(account) : "";
   const name = (!isReady && absence) || `${state}${reason}`;
   const isSettingAbsence = useSignal(false);
+  const isSettingNotifications = useSignal(false);
   const toggle = () => {
     allowNotifications();
     void desk.go(isReady ? "not_ready" : "ready");
@@ -68,9 +69,15 @@ export function Own({ desk, onCommands }: { desk: Desk; onCommands: () => void }
               {absence || tDesk("away.go")}
             </Button>
           )}
+          {hasCorrections() && (
+            <Button bare onClick={() => (isSettingNotifications.value = true)}>
+              {tDesk("own.notifications")}
+            </Button>
+          )}
         </Menu>
       </span>
       {isSettingAbsence.value && <AwayDialog agent={desk.agent} onClose={() => (isSettingAbsence.value = false)} />}
+      {isSettingNotifications.value && <NotificationsDialog onClose={() => (isSettingNotifications.value = false)} />}
       <span class="grow" />
       {newMessageCommands(desk).map(({ label, run }) => (
         <Button key={label} bare small icon={EditIcon} iconLabel={tDesk("list.compose")} onClick={run} />

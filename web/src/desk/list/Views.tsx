@@ -2,9 +2,10 @@
 
 import type { WaitingRow } from "../../api/index.ts";
 import { linkTo } from "../../staff/address.ts";
-import { choices, hasInbox } from "../../staff/choices.ts";
+import { choices, hasCorrections, hasInbox } from "../../staff/choices.ts";
 import { isSupervisor } from "../../staff/index.ts";
 import { BubbleIcon, ClockIcon, PersonIcon, ReplyIcon, SearchIcon, TrayIcon } from "../../ui/index.tsx";
+import { SavedViews } from "../deferred.ts";
 import { tInbox as t } from "../inbox/i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import { toView, VIEWS, type View, view } from "../state/view.ts";
@@ -48,6 +49,7 @@ export function Views({ desk }: { desk: Desk }) {
           </a>
         );
       })}
+      {hasCorrections() && <SavedViews />}
     </nav>
   );
 }

@@ -104,6 +104,8 @@ const de: InboxTexts = {
   "filter.channel": "Kanal",
   "filter.agent": "Agent",
   "filter.unit": "Bereich",
+  "filter.tag": "Tag",
+  checked: "Nur die ersten {count} Gespräche wurden geprüft. Laden Sie mehr, um die nächsten zu prüfen.",
   "filter.web": "Webchat",
   "filter.any": "Alle",
   "filter.remove": "Filter entfernen: {label}",

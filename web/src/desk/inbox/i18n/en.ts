@@ -103,6 +103,8 @@ const en = {
   "filter.channel": "Channel",
   "filter.agent": "Agent",
   "filter.unit": "Unit",
+  "filter.tag": "Tag",
+  checked: "Only the first {count} conversations were checked. Show more checks the next ones.",
   "filter.web": "Web chat",
   "filter.any": "Any",
   "filter.remove": "Remove filter: {label}",
