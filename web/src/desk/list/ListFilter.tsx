@@ -1,7 +1,17 @@
 /** Narrows the list while the user types. Enter searches the text of all conversations. */
 
 import { ask, asked } from "../../staff/address.ts";
-import { agentName, availableTags, channelTitle, choices, hasCorrections, isLarge, queueTitle, serviceTitle, tagTitle } from "../../staff/choices.ts";
+import {
+  agentName,
+  availableTags,
+  channelTitle,
+  choices,
+  hasCorrections,
+  isLarge,
+  queueTitle,
+  serviceTitle,
+  tagTitle,
+} from "../../staff/choices.ts";
 import { ColleagueField, colleagueLabel } from "../../staff/colleagues.tsx";
 import { duration, isSupervisor } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
