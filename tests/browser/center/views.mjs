@@ -48,7 +48,7 @@ const STEPS = {
     await ann.page.route(/\/v1\/inbox\?/, (route) => route.continue({ url: route.request().url().replace("limit=50", "limit=1") }));
     await ann.reload();
     await ann.page.getByRole("link", { name: "Our <VIPs> & more" }).click();
-    await ann.row(last.nick).waitFor();
+    await expect(ann.page.locator(".entries .name > b")).toHaveText([last.nick]);
     await inspect(ann, "phone");
     await ann.page.unrouteAll({ behavior: "wait" });
 
