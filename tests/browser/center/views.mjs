@@ -26,7 +26,8 @@ function stubPush(subscription) {
 /** Runs in the service worker: delivers a push message, and taps its notification. */
 function pushAndTap(payload) {
   const dispatch = (type, fields) => self.dispatchEvent(Object.assign(new Event(type), { waitUntil() {}, ...fields }));
-  self.registration.showNotification = (_, options) => dispatch("notificationclick", { notification: { ...options, close() {} } });
+  self.registration.showNotification = (_, options) =>
+    dispatch("notificationclick", { notification: { ...options, close() {} } });
   dispatch("push", { data: { json: () => payload } });
 }
 
@@ -45,7 +46,9 @@ const STEPS = {
     await expect(sue.page.getByRole("link", { name: "Our <VIPs> & more" })).toHaveAttribute("aria-current", "true");
     await inspect(sue, "saved");
 
-    await ann.page.route(/\/v1\/inbox\?/, (route) => route.continue({ url: route.request().url().replace("limit=50", "limit=1") }));
+    await ann.page.route(/\/v1\/inbox\?/, (route) =>
+      route.continue({ url: route.request().url().replace("limit=50", "limit=1") }),
+    );
     await ann.reload();
     await ann.page.getByRole("link", { name: "Our <VIPs> & more" }).click();
     await expect(ann.page.locator(".entries .name > b")).toHaveText([last.nick]);
