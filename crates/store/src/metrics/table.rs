@@ -177,8 +177,8 @@ metrics! {
     FLOW_STEPS = Counter "holdfast_flow_steps_total" ["flow", "step"] "steps"
         "Steps entered in custom flows.";
     TEMPLATE_FAILURES = Counter "holdfast_template_failures_total" ["source"] "failures"
-        "Templates and conditions that failed at run time, by source: `flow` (including service texts), \
-         `response`.";
+        "Templates and conditions that failed at run time, by source: `flow` (including service texts \
+         and rules), `response`.";
     OFFERS = Counter "holdfast_offers_total" ["outcome"] "offers"
         "Offers to agents, by outcome: `accepted`, `declined`, `expired`, `withdrawn`.";
     CONSULTS = Counter "holdfast_consults_total" ["mode", "result"] "invitations"

@@ -1,0 +1,72 @@
+"""Inbox rules on email that has passed through real mail servers."""
+
+import unittest
+
+from harness import Customers, Node, channel, compose, having, text_of
+from servers import MailServers
+
+TABLES = """
+[service.team]
+unit = "demo"
+queue = "support"
+async = true
+inbox = true
+[tag.money]
+[tag.partner]
+[rule.refunds]
+when = "message"
+services = ["team"]
+words = ["refund"]
+add_tags = ["money"]
+assign = ["ann"]
+[rule.partners]
+when = "entered"
+from = ["partner.test"]
+verified = true
+add_tags = ["partner"]
+[rule.newsletters]
+when = "entered"
+sender = "machine"
+dismiss = true
+[rule.labels]
+when = "message"
+words = ["label"]
+say = "Print it at shop.test/returns."
+"""
+SIGNED = "Where is my parcel?\n\n-- \nSid Lee\nRefund department\n+49 30 123456"
+QUOTED = "Where is my parcel?\n\nOn Monday, 1 March 2027, Shop <help@shop.test> wrote:\n> Ask us for a refund."
+
+
+class Rules(unittest.TestCase):
+    def test_rules_read_only_what_a_real_sender_wrote(self):
+        away = {"Auto_Submitted": "auto-replied"}
+        newsletter = {"List_Unsubscribe": "<https://news.test/stop>", "Precedence": "bulk"}
+        emails = {
+            "plain@customer.test": (compose("plain", "I want a refund."), ["refunds"]),
+            "quote@customer.test": (compose("quote", QUOTED), []),
+            "signature@customer.test": (compose("signature", SIGNED), []),
+            "news@news.test": (compose("news@news.test", "Ten offers", **newsletter), ["newsletters"]),
+            "pat@partner.test": (compose("pat@partner.test", "The price list, please"), ["partners"]),
+            "eve@partner.test": (compose("eve@partner.test", "The price list, please", dmarc="fail"), []),
+            "away@customer.test": (compose("away", "No label can reach me.", "Out of office", **away), []),
+            "cora@customer.test": (compose("cora", "Where is the label?"), ["labels"]),
+        }
+        with MailServers(["help"]) as servers:
+            node = servers.enter_context(Node(servers, TABLES + channel(servers, "help", service="team")))
+            servers.send("help", *(message for message, _ in emails.values()))
+            events = {}
+            for sender, (_, rules) in emails.items():
+                node.wait(node.session(sender), type="inbox_changed")
+                events[sender] = node.events(node.session(sender))
+                applied = [it["rule"] for it in having(events[sender], type="rule_applied")]
+                self.assertEqual(applied, rules, events[sender])
+
+            self.assertEqual(having(events["plain@customer.test"], type="inbox_changed")[-1]["assignee"], "ann")
+            for kind in ("closed", "follow_up_resolved"):
+                self.assertTrue(having(events["news@news.test"], type=kind), events["news@news.test"])
+            filed = node.call("/v1/records?disposition=rule")["records"]
+            self.assertEqual([it["session"] for it in filed], [node.session("news@news.test")])
+            customers = Customers(servers)
+            self.assertIn("Print it at", text_of(customers.wait("cora")))
+            self.assertEqual(len(having(events["away@customer.test"], type="message")), 1)
+            self.assertEqual(customers.emails("away"), [])
