@@ -50,7 +50,6 @@ limits = { events_per_second = 1000, burst = 1000 }
 unit = "demo"
 limit = 100000
 """
-UNLIMITED = {"HOLDFAST_LIMITS__CREATIONS_PER_ADDRESS": "0"}
 WORDS = "refund,card,money back,top up,exchange rate,PIN,return,cancel,thank you,£,wrong size,transfer".split(",")
 
 
@@ -63,10 +62,10 @@ def word_rules(lists):
 class PlainNode(Node):
     """A node without mail servers."""
 
-    def __init__(self, directory, tables=None, flags=(), settings=UNLIMITED):
+    def __init__(self, directory, tables=None, flags=()):
         if tables is not None:
             (directory / "center.toml").write_text(CENTER + CHAT + tables)
-        launcher.Node.__init__(self, [BINARY], directory, settings, flags, seconds=3600)
+        launcher.Node.__init__(self, [BINARY], directory, None, flags, seconds=3600)
 
     def chat(self):
         return self.call("/v1/sessions", {"service": "chat", "nick": "Cora"}, None, "public")
@@ -107,7 +106,7 @@ def run_drill(count=1000):
         assert len(sessions) == count and cluster.kills["readers"], (len(sessions), cluster.kills)
         shares, marked = collections.Counter(), set()
         for session in sessions:
-            events = cluster.ask(session, lambda node, it=session: drill.outcomes(all := node.events(it)) and all)
+            events = cluster.ask(session, lambda node, it=session: drill.outcomes(found := node.events(it)) and found)
             assert sorted(it["rule"] for it in having(events, type="rule_applied")) == ["share", "thanks"], events
             (assigned,) = having(events, type="inbox_changed", why="assigned")
             (_reply,) = having(events, type="message", text="We have your email.")
@@ -163,13 +162,12 @@ def is_idle(node):
 
 
 def added_memory(count):
-    # The store's cache would otherwise grow with the data that is read.
-    settings = {"HOLDFAST_STORE__CACHE": "16MiB"}
-    with plain_node(flags=["--sample-data", "--sample-conversations", count], settings=settings) as node:
+    with plain_node(flags=["--sample-data", "--sample-conversations", count]) as node:
         launcher.until("statistics and the index", lambda: is_idle(node), 3600)
         node.stop()
         node.start()
-        token = node.call("/v1/agents/sign-in", {"agent": "sue", "password": "holdfast-demo"}, None)["token"]
+        sue = {"agent": "sue", "password": "holdfast-demo", "device": "test"}
+        token = node.call("/v1/sign-in", sue, None)["token"]
         launcher.until("an idle node", lambda: is_idle(node), 3600)
         Path(f"/proc/{node.process.pid}/clear_refs").write_text("5")
         before, start = megabytes(node, "VmRSS"), time.monotonic()

@@ -8,6 +8,7 @@
 #   run.sh samples DIRECTORY    classifies and folds the emails that its expected.jsonl lists
 #   run.sh roundcube DIRECTORY  saves pictures of our emails in Roundcube, and checks that its replies fold; needs
 #                               roundcube-core, roundcube-sqlite3, php-cli and the packages of tests/browser
+#   run.sh rules CHECK          inbox rules: drill, cpu, memory or samples; without CHECK, it describes them
 #
 # HOLDFAST_BIN names the binary (default: target/debug/holdfast).
 set -euo pipefail
