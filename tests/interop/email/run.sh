@@ -18,9 +18,9 @@ export HOLDFAST_BIN PATH=$PATH:/usr/sbin PYTHONPATH=$here/../..
 
 case ${1:-test} in
   test) exec python3 -B -m unittest discover --start-directory "$here" "${@:2}" ;;
-  drill | backlog | samples | roundcube | serve) exec python3 -B "$here/$1.py" "${@:2}" ;;
+  drill | backlog | samples | roundcube | rules | serve) exec python3 -B "$here/$1.py" "${@:2}" ;;
   *)
-    echo "usage: $0 [test | drill [EMAILS] | backlog [EMAILS...] | samples DIRECTORY | roundcube DIRECTORY]" >&2
+    echo "usage: $0 [test | drill [EMAILS] | backlog [EMAILS...] | samples DIRECTORY | roundcube DIRECTORY | rules CHECK]" >&2
     exit 2
     ;;
 esac
