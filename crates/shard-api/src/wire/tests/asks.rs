@@ -197,7 +197,7 @@ fn inbox_acts() -> [(&'static str, Act); 5] {
     ]
 }
 
-fn corrections() -> [(&'static str, Act); 4] {
+fn corrections() -> [(&'static str, Act); 5] {
     use holdfast_conversation::session::event::{CompleteAs, Correction, LinkKind, Linked, Merge};
 
     let session = holdfast_base::types::SessionId([2; 16]);
