@@ -146,6 +146,28 @@ class Threads(unittest.TestCase):
         self.assertEqual(start(compose("two", "Which room?", parent=late)), find("It is extended"))
         self.assertEqual(len(customers.emails("two")), 3, "nobody is told that no agent is available")
 
+    def test_only_machine_mail_is_completed_without_a_follow_up(self):
+        leave = {"List_Unsubscribe": "<mailto:leave@lists.test>"}
+        machines = [
+            compose("no-reply@carrier.test", "Your statement is ready"),
+            compose("news@paper.test", "Ten tips for winter", Precedence="bulk", **leave),
+        ]
+        people = [
+            compose("no-reply@market.test", "A buyer asks for the size", Reply_To="buyer@customer.test"),
+            compose("no-reply@builder.test", "Name: Cora\nEmail: cora@customer.test\nMessage: Call me"),
+            compose("no-reply@shop.test", "A visitor wants a call"),
+            compose("desk@client.test", "Our order is late", Auto_Submitted="auto-generated"),
+            compose("member@club.test", "Who has a lid?", List_Post="<mailto:all@club.test>", **leave),
+            compose("forged", "Where is my refund?", dmarc="fail"),
+        ]
+        for email in machines + people:
+            with self.subTest(text_of(email)):
+                session = start(email)
+                node.act(session, "conclude", ann)
+                node.wait(session, type="closed")
+                status = "closed" if email in machines else "follow_up"
+                self.assertEqual(node.call(f"/v1/inbox/{session}")["status"], status)
+
     def test_different_authors_do_not_share_an_email(self):
         session, ben = start(compose("authors", "Who helps?"), "slow"), sign_in("ben")
         node.act(session, "messages", text="From a program")
