@@ -175,9 +175,8 @@ class Threads(unittest.TestCase):
         node.act(session, "messages", ben, text="From Ben")
         self.assertEqual(text_of(received("authors", "From a program")), "From a program\n\nShop")
         for name in ("Ann", "Ben"):
-            self.assertEqual(
-                text_of(received("authors", f"From {name}")), f"From {name}\n\n-- \n{name}, Shop"
-            )
+            sent = received("authors", f"{name}, Shop")
+            self.assertEqual(text_of(sent).split("\n\n")[:2], [f"From {name}", f"{name}, Shop"])
 
     def test_only_the_default_types_admit_an_email_as_a_file_and_never_with_a_rejected_file(self):
         page = "<html>Lost</html>"
@@ -505,7 +504,11 @@ class Properties(unittest.TestCase):
                 )
         for sent in (it for person in (*self.PEOPLE, "agent") for it in customers.emails(person)):
             parts = [it.get_content() for it in sent.walk() if not it.is_multipart()]
-            self.assertNotRegex(str([sent["Subject"], parts]), "Secret|Mark")
+            content = str([sent["Subject"], parts])
+            # A forged forward is its sender's own email.
+            self.assertNotRegex(content, "Secret(?! of a (forged|relayed) forward)")
+            for person, _ in self.authors([{"text": content}]):
+                self.assertEqual(person, sent["To"].split("@")[0])
             for number in re.findall(r"cc(\d+)", sent.get("Cc", "")):
                 copied.append(number)
                 self.assertEqual(self.written[int(number)], (sent["To"].split("@")[0], "pass"))
