@@ -84,7 +84,8 @@ def start_roundcube(stack, servers):
 def score_html(stack, servers, emails):
     web, smtp = servers.reserve_port(), servers.reserve_port()
     command = ["mailpit", "-l", f"127.0.0.1:{web}", "-s", f"127.0.0.1:{smtp}", "--disable-version-check"]
-    url = serve(stack, [*command, "-d", servers.root / "mailpit.db"], smtp, stdout=subprocess.DEVNULL)
+    url = serve(stack, [*command, "-d", servers.root / "mailpit.db"], web, stdout=subprocess.DEVNULL)
+    until("Mailpit", lambda: is_listening(smtp))
     for message in emails:
         with smtplib.SMTP("127.0.0.1", smtp, "shop.test") as client:
             client.send_message(message)

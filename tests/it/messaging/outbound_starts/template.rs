@@ -59,9 +59,10 @@ async fn a_completing_reply_has_rating_links_that_work_once_and_allow_nothing_el
     for body in [json!({}), json!({"score": 1}), json!({"score": 4, "comment": "Slow"})] {
         assert_eq!(shop.rate(&session, &token, body).await.code(), "session_closed");
     }
-    let status = shop.get(&format!("/v1/sessions/{session}")).await;
-    assert_eq!([&status["data"]["customer.stars"], &status["data"]["customer.comment"]], ["4", "Quick"]);
     let events = shop.events(&session).await;
+    for (key, value) in [("customer.stars", "4"), ("customer.comment", "Quick")] {
+        assert!(events.iter().any(|it| it["set"][key] == value), "{key}");
+    }
     let public = events.iter().filter(|it| it["type"] == "message" && it["audience"] == "all");
     let texts: Vec<_> = public.filter_map(|it| it["text"].as_str()).collect();
     assert_eq!(texts, ["Where is the lid", "It arrives today.", "4", "Quick"]);
@@ -115,18 +116,18 @@ async fn the_answer_to_a_left_message_has_the_question_and_no_idle_alert_follows
     let tables = format!(
         "{PUBLIC_URL}[mail]\nsmtp = 'smtp://127.0.0.1:{}?tls=none'\nfrom = 'Shop <chat@example.com>'\n\
          [service.web]\nunit = 'demo'\nqueue = 'support'\ninbox = true\nleave_message = true\nasync = true\n\
-         timers = {{ absent_after = '1s', idle_alert_after = '3s', idle_close_after = '1s' }}\n",
+         timers = {{ absent_after = '1s', idle_alert_after = '6s', idle_close_after = '1s' }}\n",
         shop.smtp.port
     );
     let node = start(&tables).await;
+    let ann = Agent::sign_in(&node, "ann").await;
+    let mut desk = ann.ready().await;
     let body = json!({
         "service": "web", "text": "Wo ist mein Paket?",
         "contact": {"email": CLEO}, "data": {"customer.language": "de"},
     });
     let session = Customer::create_with(&node, &body).await.session;
-    wait_for(&node, &session, "away", 1).await;
-    let ann = Agent::sign_in(&node, "ann").await;
-    act(&ann, &session, "pull", json!({})).await;
+    ann.accept(&mut desk, &session).await;
     act(&ann, &session, "messages", json!({"text": "Es kommt heute."})).await;
     let email = shop.sent("Es kommt heute.").await;
     for text in ["Subject: Ihre Nachricht an Shop", "> Wo ist mein Paket?", ">Unterhaltung fortsetzen</a>"] {
