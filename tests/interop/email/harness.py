@@ -41,6 +41,7 @@ step = "wait"
 queue = "support"
 announce = "You are in the queue."
 """
+PNG = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR"
 
 # The servers are in process groups of their own, and must be stopped in any case.
 signal.signal(signal.SIGTERM, signal.default_int_handler)
@@ -124,6 +125,19 @@ def having(events, **fields):
     return [event for event in events if fields.items() <= event.items()]
 
 
+def form(fields, files):
+    """The pieces of a whole email's request. `files` maps names to contents."""
+    part = "--form\r\nContent-Disposition: form-data; name="
+    pieces = [f"{part}email\r\n\r\n{json.dumps(fields)}\r\n".encode()]
+    for name, content in files.items():
+        pieces += [f'{part}file; filename="{name}"\r\n\r\n'.encode(), content, b"\r\n"]
+    return [*pieces, b"--form--\r\n"]
+
+
+def files_of(message):
+    return {it.get_filename(): it.get_payload(decode=True) for it in message.walk() if it.get_filename()}
+
+
 class Node(launcher.Node):
     def __init__(self, servers, tables, settings=None):
         directory = Path(tempfile.mkdtemp(dir=servers.root))
@@ -151,6 +165,13 @@ class Node(launcher.Node):
         except urllib.error.HTTPError as error:
             error.add_note(f"{path}: {error.read().decode()}")
             raise
+
+    def send_email(self, path, key, pieces, token=KEY):
+        headers = {"Content-Type": "multipart/form-data; boundary=form", "Idempotency-Key": key}
+        headers["Authorization"] = f"Bearer {token}"
+        request = urllib.request.Request(self.addresses["staff"] + path, pieces, headers)
+        with urllib.request.urlopen(request, timeout=30) as response:
+            return json.load(response)
 
     def act(self, session, name, token=KEY, **body):
         return self.call(f"/v1/sessions/{session}/{name}", {"id": uuid.uuid4().hex} | body, token)

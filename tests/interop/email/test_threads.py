@@ -8,7 +8,22 @@ import unittest
 import urllib.error
 import zipfile
 
-from harness import DEMO, Customers, Node, attach, channel, compose, having, parent_of, quoted, text_of, until
+from harness import (
+    DEMO,
+    PNG,
+    Customers,
+    Node,
+    attach,
+    channel,
+    compose,
+    files_of,
+    form,
+    having,
+    parent_of,
+    quoted,
+    text_of,
+    until,
+)
 from servers import MailServers
 
 TABLES = """
@@ -54,11 +69,12 @@ INTERNAL = {"internal": True}
 
 def setUpModule():
     global servers, node, customers, ann
-    servers = unittest.enterModuleContext(MailServers(["help", "polite", "plain", "slow"]))
+    servers = unittest.enterModuleContext(MailServers(["help", "polite", "plain", "slow", "undo"]))
     tables = TABLES.replace("PORT", str(servers.ports["smtp"])) + re.search("password_hash.*\n", DEMO)[0]
     keys = {"signature": "{{ agent }} at Shop", "forms": ["form@shop.test"], "rate": 100}
     tables += channel(servers, "help", service="team", **keys)
     tables += channel(servers, "polite", service="polite", send_delay="500ms", rate=100)
+    tables += channel(servers, "undo", service="team", send_delay="2s")
     tables += channel(servers, "plain", service="team", authentication_server=None)
     tables += channel(servers, "slow", service="brief", send_delay="3s", signature="{{ agent }}, Shop")
     node, customers = unittest.enterModuleContext(Node(servers, tables)), Customers(servers)
@@ -122,6 +138,26 @@ def addressed(message, to):
 
 def forwarded_block(sender, subject):
     return f"---------- Forwarded message ---------\nFrom: {sender}\nSubject: {subject}\nTo: ann@shop.test"
+
+
+class WholeEmails(unittest.TestCase):
+    def test_an_undone_email_is_not_sent_and_the_next_arrives_whole_with_a_hidden_bcc(self):
+        session = start(compose("whole", "Which lid fits?", "Lid"), "undo")
+        path, files = f"/v1/sessions/{session}/messages", {"lid.png": PNG, "sizes.txt": b"20\n24\r\n"}
+        draft = node.send_email(path, "draft", form({"text": "Wrong", "complete": {}}, files), ann)
+        node.act(session, f"messages/{draft['seq']}/retract", ann)
+        self.assertTrue(node.events(session, type="completion_canceled"))
+        bcc = ["hidden@customer.test", "rejected@customer.test"]
+        node.send_email(path, "final", form({"text": "This: ![lid](file:1)", "bcc": bcc}, files), ann)
+        reply, copy = received("whole", "This: [lid]"), received("hidden", "This: [lid]")
+        self.assertEqual((files_of(reply), files_of(copy), len(customers.emails("whole"))), (files, files, 1))
+        self.assertNotIn("hidden@", reply.as_string())
+        picture = next(it for it in reply.walk() if it.get_filename() == "lid.png")
+        self.assertIn(f'"cid:{picture["Content-ID"].strip("<>")}"', reply.get_body(("html",)).get_content())
+        self.assertIn("Bcc recipient 2", node.wait(session, type="note")[0]["text"])
+        # Whoever has a copy has the reply token, so it cannot verify the customer's address.
+        forged = start(compose("whole", "Send it elsewhere", "Lid", dmarc="none", parent=copy), "undo")
+        self.assertEqual(address(forged), "unverified:whole@customer.test")
 
 
 class Threads(unittest.TestCase):
