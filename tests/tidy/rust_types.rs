@@ -41,6 +41,7 @@ const GROWN: &[(&str, &str)] = &[
     ("holdfast Convert", "the command line, which callers parse, has new subcommands"),
     ("tools Report", "the drill's report is in a private module"),
     ("tools Subject", "it is part of that report"),
+    ("outbound Unread", "it is hidden from the documentation, and its `Default` still works"),
     ("store StoredFlags", "an address stores its spam mark; its `Default` still works"),
     ("holdfast SampleOptions", "the command line has a new flag; its `Default` still works"),
     ("config Center", "the configuration has rules; its `Default` still works"),

@@ -5,6 +5,7 @@ export const CC = "system.cc";
 export const REPLY_CC = "staff.email_cc";
 export const WRITTEN_TO = "system.written_to";
 export const FORWARDED_TO = "system.forwarded_to";
+export const SPAM_SUSPECTED = "system.spam_suspected";
 export const CONTINUES = "system.continues";
 
 /** The addresses in a stored or typed list, without the names before `<…>`. */

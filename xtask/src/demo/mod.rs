@@ -127,7 +127,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         node.arg("--demo");
     } else {
         node.args(["--sample-data", "--sample-inbox"]);
-        match start_mailbox(args, !data.exists()) {
+        let has_store = std::fs::read_dir(&data).is_ok_and(|mut files| files.next().is_some());
+        match start_mailbox(args, !has_store) {
             Ok(tables) => {
                 node.arg("--sample-tables").arg(tables);
                 println!("\n  Read and write email as a customer   http://127.0.0.1:{}/", args.phone_port);

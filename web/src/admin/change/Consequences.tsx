@@ -6,6 +6,7 @@ import { tAdmin as t } from "../i18n.ts";
 import type { Finding, Outcome } from "../model/api.ts";
 import { entrySchema, isSingle } from "../model/center.ts";
 import type { EntryId } from "../model/edits.ts";
+import { withoutPlainSecrets } from "../model/plainSecrets.ts";
 import type { Path } from "../model/values.ts";
 import { isTechnical } from "../model/view.ts";
 import { entryName, entryTitle, pathLabel, valueText } from "../model/words.ts";
@@ -38,7 +39,7 @@ export function Consequences({ outcome, entries = [] }: { outcome: Outcome; entr
           <Bounded items={regained_access}>{(one) => `${entryTitle(one)} (${one.roles.join(", ")})`}</Bounded>
         </Notice>
       )}
-      <Findings kind="warning" findings={warnings} entries={entries} />
+      <Findings kind="warning" findings={withoutPlainSecrets(warnings)} entries={entries} />
     </>
   );
 }

@@ -10,6 +10,7 @@ import { tAdmin as t } from "../i18n.ts";
 import { activeVersion, entrySchema, isReadOnly, level } from "../model/center.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
 import { type EntryDraft, pathsOf } from "../model/edits.ts";
+import { withoutPlainSecrets } from "../model/plainSecrets.ts";
 import { schemaAt } from "../model/schema.ts";
 import { type Path, tomlKey, valueAt } from "../model/values.ts";
 import { entryTitle, errorText, isImplied, pathLabel, valueText } from "../model/words.ts";
@@ -184,7 +185,9 @@ function verdict(draft: Draft) {
   if (problem) return { Icon: WarningIcon, text: errorText(problem.details) };
   if (draft.hasConflicts.value) return { Icon: WarningIcon, text: t("change.conflicts") };
   const errors = draft.errors.value.length;
-  const warnings = outcome ? outcome.warnings.length + outcome.retention.length + Number(outcome.removes_own_access) : 0;
+  const warnings = outcome
+    ? withoutPlainSecrets(outcome.warnings).length + outcome.retention.length + Number(outcome.removes_own_access)
+    : 0;
   if (errors > 0) return { Icon: WarningIcon, text: t("change.errors", { count: errors }) };
   if (outcome?.errors.length) return { Icon: EditIcon, text: t("change.incomplete"), isIncomplete: true };
   return { Icon: CheckIcon, text: warnings > 0 ? t("change.warnings", { count: warnings }) : t("change.valid"), isValid: true };

@@ -5,6 +5,7 @@ import { asked } from "../../staff/address.ts";
 import { WarningIcon } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
 import { level } from "../model/center.ts";
+import { isPlainSecret, withoutPlainSecrets } from "../model/plainSecrets.ts";
 import { isSecret, type Key, keysOf, type Schema, variantOf } from "../model/schema.ts";
 import { child, isEmpty, type Path, same, type Value, type Values, withKey } from "../model/values.ts";
 import { isTechnical } from "../model/view.ts";
@@ -79,15 +80,17 @@ const withVariantHelp = (tag: Schema, variant: Schema | undefined): Schema => ({
 /** The findings and the help below a control. */
 function Notes({ id, schema, path, hasFields }: { id: string; schema: Schema; path: Path; hasFields: boolean }) {
   const { section, name, errors, warnings } = useContext(FormContext);
+  const findings = findingsAt([...errors, ...warnings], path, !hasFields);
   return (
     <div id={id} class="admin-notes">
-      {findingsAt([...errors, ...warnings], path, !hasFields).map((finding) => (
+      {withoutPlainSecrets(findings).map((finding) => (
         <p key={finding.message} class={errors.includes(finding) ? "error" : "warning"}>
           <WarningIcon size="small" />
           <Prose text={finding.message} section={section} name={name} path={path} />
         </p>
       ))}
       <Help section={section} path={path} schema={schema} />
+      {findings.some(isPlainSecret) && <p class="soft">{t("secret.plain")}</p>}
       {(schema["x-level"] ?? 0) > level.value && <p>{t("form.level", { level: schema["x-level"] ?? 0 })}</p>}
     </div>
   );

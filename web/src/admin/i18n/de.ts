@@ -128,6 +128,7 @@ export default {
   "skill.level": "Stufe {level}",
   "skill.levelOf": "Stufe von {skill}",
   "secret.stored": "Gespeichert, wird nie angezeigt",
+  "secret.plain": "Der Wert wird unverschlüsselt auf dem Server gespeichert und ist in Sicherungen und Exporten enthalten.",
   "secret.unchanged": "Unverändert",
   "secret.replace": "Ersetzen",
   "secret.replaceLabel": "{label} ersetzen",

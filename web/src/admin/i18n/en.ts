@@ -126,6 +126,7 @@ export default {
   "skill.level": "Level {level}",
   "skill.levelOf": "Level of {skill}",
   "secret.stored": "Stored, and never shown",
+  "secret.plain": "It is saved unencrypted on the server, and is part of backups and exports.",
   "secret.unchanged": "Unchanged",
   "secret.replace": "Replace",
   "secret.replaceLabel": "Replace {label}",

@@ -23,7 +23,14 @@ import { Questions } from "./Questions.tsx";
 const CONTROLS = { ...APPEARANCE_CONTROLS, fields: Questions, hours: Hours, answer_bot: AnswerBot };
 const DEFAULTS = { section: "service_defaults", name: "" };
 
-export default function ServicePage({ stored, values }: { stored: StoredEntry; values: Values }) {
+interface ServicePageProps {
+  stored: StoredEntry;
+  values: Values;
+  /** Shows just these keys, and no widget. */
+  only?: string[];
+}
+
+export default function ServicePage({ stored, values, only }: ServicePageProps) {
   const pending = useDraft().find(DEFAULTS);
   return (
     <Loaded resource={useStored(DEFAULTS)}>
@@ -36,6 +43,7 @@ export default function ServicePage({ stored, values }: { stored: StoredEntry; v
           ...(pending ? pending.values : base),
         };
         const inherited = { with_flow: values["leave_message"] ?? defaults.leave_message, ...defaults };
+        if (only) return <EntryForm stored={stored} only={only} inherited={inherited} controls={CONTROLS} />;
         return (
           <div class="service-columns">
             <div>

@@ -112,6 +112,8 @@ const de: ChannelTexts = {
   "email.remove": "{address} entfernen",
   "email.badCc": "Cc erlaubt bis zu zehn Adressen wie ann@example.com.",
   "email.forward": "Per E-Mail weiterleiten",
+  "email.spam": "Spamverdacht",
+  "email.spamWhy": "Der Mailserver hat die letzte E-Mail als Spam markiert. Sie wurde daher nicht automatisch beantwortet.",
   "email.forwarded": "Per E-Mail weitergeleitet",
   "linked.merged_from": "Zusammengeführt: {subject}",
   "linked.forward_answered": "Weiterleitung, für den Kunden nicht sichtbar: {subject}",

@@ -108,6 +108,8 @@ const en = {
   "email.remove": "Remove {address}",
   "email.badCc": "Cc takes up to ten addresses, such as ann@example.com.",
   "email.forward": "Forward by email",
+  "email.spam": "Possible spam",
+  "email.spamWhy": "The mail server marked the latest email as spam, so it got no automatic reply.",
   "email.forwarded": "Forwarded by email",
   "linked.merged_from": "Merged: {subject}",
   "linked.forward_answered": "Forward, not visible to the customer: {subject}",

@@ -1,10 +1,11 @@
-/** The emails that a mailbox could not read, each with its reason. */
+/** The emails that a mailbox could not read or that count as spam, each with its reason. */
 
 import { useSignal } from "@preact/signals";
 import { dayAndTime } from "../../i18n/index.ts";
 import { createTranslator } from "../../i18n/translate.ts";
 import { callStaff } from "../../staff/index.ts";
-import { useResource } from "../../staff/requests.ts";
+import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
+import { useAction, useResource } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
 import en from "./en.ts";
 
@@ -50,11 +51,12 @@ function Page({ name, cursor }: { name: string; cursor?: string }) {
     <>
       {!cursor && <p class="soft">{t(page.emails.length > 0 ? "help" : "none")}</p>}
       <ul>
-        {page.emails.map(({ reason, folder, received_at, from, subject }, index) => (
+        {page.emails.map(({ id, reason, folder, received_at, from, subject }, index) => (
           <li key={index}>
             <b>{t(Object.hasOwn(en, reason) ? (reason as "unreadable") : "unreadable")}</b>
             <p dir="auto">{[from, subject].filter(Boolean).join(" · ")}</p>
             <p class="soft">{[received_at && dayAndTime(received_at), t("folder", { folder })].filter(Boolean).join(" · ")}</p>
+            {id && <Release name={name} id={id} email={[from, subject].filter(Boolean).join(", ")} />}
           </li>
         ))}
       </ul>
@@ -66,6 +68,29 @@ function Page({ name, cursor }: { name: string; cursor?: string }) {
             {t("more")}
           </Button>
         ))}
+    </>
+  );
+}
+
+function Release({ name, id, email }: { name: string; id: string; email: string }) {
+  const isDone = useSignal(false);
+  const { busy, error, run } = useAction((problem) => t(problem.status === 404 ? "gone" : "failed"));
+  const release = async () => {
+    await callStaff("POST /v1/channels/{name}/review/{id}/release", { path: { name, id }, timeoutMs: TIMEOUT_MS });
+    isDone.value = true;
+  };
+  return (
+    <>
+      <Button
+        small
+        aria-label={t("releaseWhat", { email })}
+        aria-disabled={busy.value || isDone.value}
+        onClick={() => isDone.value || run(release)}
+      >
+        {t("release")}
+      </Button>
+      <p role="status">{isDone.value && t("released")}</p>
+      <ErrorLine text={error.value} />
     </>
   );
 }

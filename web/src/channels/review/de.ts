@@ -1,13 +1,19 @@
 /** German texts of the list of unreadable email. */
 
 export default {
-  title: "Nach nicht lesbaren E-Mails suchen: {title}",
-  help: "Öffnen Sie diese in einem Mailprogramm. Was Sie dort verschieben oder löschen, verschwindet aus der Liste.",
+  title: "Nach Spam und nicht lesbaren E-Mails suchen: {title}",
+  help: "Supervisoren können E-Mails freigeben, die kein Spam sind. Öffnen Sie die übrigen in einem Mailprogramm, und verschieben oder löschen Sie sie dort.",
   none: "Es gibt nichts zu prüfen.",
   loading: "Das Postfach wird geprüft …",
   failed: "Das Postfach ist nicht erreichbar. Versuchen Sie es später erneut.",
   more: "Ältere E-Mails anzeigen",
   folder: "Ordner: {folder}",
+  release: "Freigeben",
+  releaseWhat: "{email} freigeben",
+  released: "Freigegeben. Sie kommt wie eine neue E-Mail an.",
+  gone: "Sie ist nicht mehr in diesem Ordner.",
+  spam: "Der Absender wurde als Spam markiert",
+  junk: "Vom Mailserver aussortiert",
   too_large: "Größer als 40 MB",
   too_complex: "Zu viele Teile",
   malformed: "Beschädigt",

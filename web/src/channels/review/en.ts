@@ -1,13 +1,19 @@
 /** English texts of the list of unreadable email. */
 
 export default {
-  title: "Check for unreadable email: {title}",
-  help: "Open these in a mail program. To remove one from this list, move or delete it there.",
+  title: "Check for spam and unreadable email: {title}",
+  help: "A supervisor can release email that is not spam. Open the rest in a mail program, and move or delete it there.",
   none: "There is nothing to check.",
   loading: "Checking the mailbox…",
   failed: "The mailbox cannot be reached. Try again later.",
   more: "Show older email",
   folder: "Folder: {folder}",
+  release: "Release",
+  releaseWhat: "Release {email}",
+  released: "Released. It will arrive like a new email.",
+  gone: "It is no longer in this folder.",
+  spam: "Its sender was marked as spam",
+  junk: "Sorted out by the mail server",
   too_large: "Larger than 40 MB",
   too_complex: "Too many parts",
   malformed: "Damaged",

@@ -5,12 +5,15 @@ import type { ConversationView } from "../../conversation/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { channelOf } from "../../staff/choices.ts";
 import { authorOf } from "../../staff/describe.ts";
-import { CC, FORWARDED_TO, REPLY_CC, SUBJECT, WRITTEN_TO } from "../email.ts";
+import { CC, FORWARDED_TO, REPLY_CC, SPAM_SUSPECTED, SUBJECT, WRITTEN_TO } from "../email.ts";
 import { tChannel } from "../i18n.ts";
 import { viewOf } from "./view.ts";
 
 /** The userdata of an entry point, the most informative first. */
 const ENTRY_KEYS = ["referral_title", "referral_text", "referral_ref", "intent", "group", "referral_type", "referral_id"];
+
+/** The userdata that the header and the editor show. */
+const UNLISTED = [REPLY_CC, SPAM_SUSPECTED, "system.asked_by"];
 
 /** Returns `undefined` for other events, and null for those that get no line. */
 export function describeMessaging(event: Event, model: ConversationView): string | null | undefined {
@@ -20,11 +23,12 @@ export function describeMessaging(event: Event, model: ConversationView): string
     case "attachment_pending":
       return event.name || tChannel("file.unnamed");
     case "data": {
+      if (event.set["system.asked_by"]) return null;
       const cc = event.set[CC];
       if (cc) return `Cc: ${isolate(cc)}`;
       if (event.set[FORWARDED_TO]) return tChannel("email.forwarded");
       if (event.set[WRITTEN_TO]) return tChannel("email.writtenTo", { address: isolate(event.set[WRITTEN_TO]) });
-      if (REPLY_CC in event.set || event.removed?.includes(REPLY_CC)) return null;
+      if (UNLISTED.some((key) => key in event.set || event.removed?.includes(key))) return null;
       const subject = event.set[SUBJECT];
       if (subject && channelOf(viewOf(model).peek().channel)?.kind === "email")
         return tChannel("email.subject", { subject: isolate(subject) });

@@ -14,6 +14,7 @@ export default {
   agent_state: "Verfügbarkeit eines Agenten geändert",
   customer_block: "Kunden gesperrt",
   customer_unblock: "Kunden entsperrt",
+  email_release: "E-Mail aus dem Spam freigegeben",
   record_amend: "Archiviertes Gespräch um Notiz oder Tag ergänzt",
   record_merge: "Zwei Gespräche zusammengeführt",
   record_reopen: "Gespräch wieder geöffnet",

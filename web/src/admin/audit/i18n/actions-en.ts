@@ -14,6 +14,7 @@ export default {
   agent_state: "Changed an agent's availability",
   customer_block: "Blocked a customer",
   customer_unblock: "Unblocked a customer",
+  email_release: "Released an email from spam",
   record_amend: "Added a note or tag to an archived conversation",
   record_merge: "Merged two conversations",
   record_reopen: "Reopened a conversation",

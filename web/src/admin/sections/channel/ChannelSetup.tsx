@@ -1,4 +1,4 @@
-/** A channel's page: the steps from its account to a received test message. */
+/** A channel's page: the steps from its account to a received test message, and its hours and bot. */
 
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
@@ -12,12 +12,13 @@ import { Account } from "./Account.tsx";
 import { Connect } from "./Connect.tsx";
 import { tChannel as t } from "./i18n.ts";
 import { providerOf } from "./providers.ts";
+import { Service } from "./Service.tsx";
 import { Templates } from "./Templates.tsx";
 import { TestMessage } from "./TestMessage.tsx";
 
 import "./channel.css";
 
-const STEPS = ["account", "connect", "templates", "test"] as const;
+const STEPS = ["account", "connect", "templates", "test", "service"] as const;
 
 interface ChannelSetupProps {
   stored: StoredEntry;
@@ -60,6 +61,7 @@ export default function ChannelSetup({ stored, values, status }: ChannelSetupPro
         {step === "connect" && <Connect name={stored.name} provider={provider} onEdit={() => open("account")} />}
         {step === "templates" && <Templates stored={stored} values={values} />}
         {step === "test" && <TestMessage name={stored.name} isEmail={provider === "email"} />}
+        {step === "service" && <Service channel={stored.name} name={String(values["service"])} />}
         {isNew ? (
           <p class="soft">{t("applyFirst")}</p>
         ) : (

@@ -6,6 +6,10 @@ export default {
   "service.new": "Der neue Service „{name}“",
   "service.about":
     "Anders als ein Website-Chat hält er Gespräche tagelang offen. Wählen Sie Ihren Ablauf, um auch hier zu fragen und zu verteilen; sonst landen alle Kunden in dieser Warteschlange.",
+  "service.belongs": "Diese Einstellungen gehören zum Service „{name}“ und gelten auch für dessen Website-Chat.",
+  "service.shared": "Diese Kanäle teilen sie: {channels}.",
+  "service.open": "Alle Einstellungen des Service",
+  "step.service": "Zeiten und Bot",
   steps: "Schritte der Einrichtung",
   "step.account": "Konto",
   "step.connect": "Verbinden",

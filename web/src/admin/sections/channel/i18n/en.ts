@@ -4,6 +4,10 @@ export default {
   "service.new": "The new service “{name}”",
   "service.about":
     "Unlike a website chat, it keeps conversations open for days. Choose your flow to ask and route here too; otherwise only the agents of this queue get these customers.",
+  "service.belongs": "These settings belong to the service “{name}”, and also apply to its website chat.",
+  "service.shared": "These channels share them: {channels}.",
+  "service.open": "All settings of the service",
+  "step.service": "Hours and bot",
   steps: "Set-up steps",
   "step.account": "Account",
   "step.connect": "Connect",
