@@ -1,7 +1,8 @@
 """The mock mail server of `cargo xtask demo`, with a page on which you read and write email as a customer.
 
-Usage: server.py PORT PUBLIC_URL [--fill]. It prints the tables for center.toml, and then serves the page on PORT,
-IMAP on PORT + 2 and SMTP on PORT + 3, on loopback, until its parent ends. It stores and relays nothing.
+Usage: server.py PORT PUBLIC_URL [--fill]. It prints the tables for center.toml, and then serves the page on
+PORT, IMAP on PORT + 2 and SMTP on PORT + 3, until its parent ends. With 0, it chooses free ports. It listens on
+loopback, and neither saves nor relays email.
 """
 
 import base64
@@ -13,7 +14,7 @@ import re
 import sys
 import threading
 import time
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 from socketserver import StreamRequestHandler, ThreadingTCPServer
 from urllib.parse import parse_qsl
@@ -164,19 +165,16 @@ class Page(BaseHTTPRequestHandler):
 def main():
     parent = os.getppid()
     ThreadingTCPServer.allow_reuse_address = ThreadingTCPServer.daemon_threads = True
-    for server, offset, handler in [
-        (ThreadingHTTPServer, 0, Page),
-        (ThreadingTCPServer, 2, Imap),
-        (ThreadingTCPServer, 3, Smtp),
-    ]:
-        listener = server(("127.0.0.1", PORT + offset), handler)
+    tables = (HERE / "tables.toml").read_text("utf-8").replace("PUBLIC_URL", sys.argv[2])
+    for offset, handler in [(0, Page), (2, Imap), (3, Smtp)]:
+        server = ThreadingTCPServer(("127.0.0.1", PORT and PORT + offset), handler)
         # The node's connections break when it is killed.
-        listener.handle_error = lambda *_: None
-        threading.Thread(target=listener.serve_forever, daemon=True).start()
+        server.handle_error = lambda *_: None
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        tables = tables.replace(f"{handler.__name__.upper()}_PORT", str(server.server_address[1]))
     for folder, message in samples.emails() if "--fill" in sys.argv else []:
         store(message, folder)
-    tables = (HERE / "tables.toml").read_text("utf-8").replace("PUBLIC_URL", sys.argv[2])
-    print(tables.replace("IMAP_PORT", str(PORT + 2)).replace("SMTP_PORT", str(PORT + 3)), flush=True)
+    print(tables, flush=True)
     os.dup2(os.open(os.devnull, os.O_WRONLY), 1)
     try:
         while os.getppid() == parent:

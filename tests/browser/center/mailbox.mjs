@@ -48,8 +48,17 @@ test("a mailbox is set up in the console", async ({ startNode, person }) => {
   await expect(sue.field("Colleagues forward customer email")).toBeChecked();
   await sue.field("Check for email every").fill("1");
   await sue.checked();
+  await sue.page.getByText("It is saved unencrypted").waitFor();
+  await expect(sue.page.getByText(/warning|secrets\.directory/)).toHaveCount(0);
   await sue.apply(2);
   await sue.page.getByText("A test email was moved").waitFor();
+  await sue.press("Hours and bot");
+  await sue.press("New opening hours");
+  await sue.field("Answer bot").check();
+  await sue.checked();
+  await look(sue.page, "mailbox-hours");
+  await sue.press("Discard");
+  await sue.press("Discard all edits?");
   await sue.go("Mail server");
   await expect(sue.field("Sender")).toHaveValue("Shop <help@shop.test>");
 
