@@ -21,7 +21,7 @@ case ${1:-test} in
   test) exec python3 -B -m unittest discover --start-directory "$here" "${@:2}" ;;
   drill | sends | backlog | samples | roundcube | rules | serve) exec python3 -B "$here/$1.py" "${@:2}" ;;
   *)
-    echo "usage: $0 [test | drill [EMAILS] | backlog [EMAILS...] | samples DIRECTORY | roundcube DIRECTORY | rules CHECK]" >&2
+    echo "usage: $0 [test | drill [EMAILS] | sends [EMAILS] | backlog [EMAILS...] | samples DIRECTORY | roundcube DIRECTORY | rules CHECK]" >&2
     exit 2
     ;;
 esac

@@ -119,6 +119,12 @@ async fn an_email_fails_and_is_resent_as_a_whole_with_its_bcc_in_no_header() {
     office.wait_for(&path, "sent", 3).await;
     assert_eq!(office.post(&format!("{path}/messages/{seq}/retract")).await.code(), "already_sent");
 
+    let redact = format!("{path}/messages/{seq}/redact");
+    let sue = Agent::sign_in(&office.node, "sue").await;
+    sue.ask("POST", &redact).json(&json!({})).send().await.good();
+    let redacted = office.events(&path, "type", json!("message")).await.remove(0);
+    assert_eq!(redacted["envelope"]["to"], json!(["kim@example.org"]));
+
     let forward = json!({"session": path.rsplit('/').next(), "messages": [seq + 1]});
     office.start("fast", json!({"subject": "Forward", "forward": forward}), &[PICTURE]).await;
     assert_eq!(file_names(&office.email(1).await), ["shot.png", "notes.txt"]);

@@ -48,7 +48,7 @@ struct Redaction {
     /// 1 to 16 parts of the text. Without it, the whole text is removed.
     ranges: Option<Vec<TextRange>>,
     /// Selects one text of an event that has several, such as `data.customer.pin` or `contact.email`. Without
-    /// it, all are removed; `created` requires it.
+    /// it, all are removed; `created` and an email's headers, such as `envelope.bcc`, require it.
     field: Option<String>,
 }
 
@@ -137,7 +137,9 @@ impl Selection {
     fn new(event: Arc<Event>, body: Redaction) -> Result<Self, Problem> {
         let mut fields = event.what.text_fields();
         let needs_field = matches!(event.what, EventKind::Created(_));
-        fields.retain(|(name, _)| body.field.as_ref().map_or(!needs_field, |field| field == name));
+        let is_default = |name: &str| !needs_field && !name.starts_with("envelope.");
+        fields
+            .retain(|(name, _)| body.field.as_ref().map_or_else(|| is_default(name), |field| field == name));
         let ranges = match &fields[..] {
             [] => return Err(Code::NoMessage.into()),
             [(_, text)] => checked_ranges(body.ranges, text.chars().count())?,
