@@ -39,6 +39,21 @@ impl Known {
         Self { context, languages: languages.into_iter().flatten().cloned().collect() }
     }
 
+    /// For the first message of a conversation, whose customer is still unknown.
+    #[must_use]
+    pub fn of_first_message(service: &str, agent: &str) -> Self {
+        let mut context = Context::default();
+        let texts =
+            [("nick", ""), ("first_name", ""), ("identity", ""), ("agent", agent), ("service", service)];
+        for (name, text) in texts {
+            context.put(name, text);
+        }
+        for space in ["contact", "customer", "staff", "system"] {
+            context.put_all(space, std::iter::empty::<(String, String)>());
+        }
+        Self { context, languages: Vec::new() }
+    }
+
     /// The variables, for another kind of template.
     #[must_use]
     pub fn into_context(self) -> Context {

@@ -47,10 +47,12 @@ struct FoundResponses {
 /// Search standard responses, or read the responses document
 ///
 /// With `session`: the responses that the caller may use, rendered in the customer's language. `q` is the query
-/// and `limit` the maximum number of results. Without `session`: the TOML document, with its version in `ETag`.
-/// Admins get all of it. Supervisors get the shared responses and those of their units.
+/// and `limit` the maximum number of results. With `channel` instead: the same for a new conversation there.
+/// Without either: the TOML document, with its version in `ETag`. Admins get all of it. Supervisors get
+/// the shared responses and those of their units.
 #[utoipa::path(get, path = "/v1/responses", tag = "responses",
-    params(("session" = Option<String>, Query), ("q" = Option<String>, Query), ("limit" = Option<usize>, Query)),
+    params(("session" = Option<String>, Query), ("channel" = Option<String>, Query),
+        ("q" = Option<String>, Query), ("limit" = Option<usize>, Query)),
     responses((status = 200, content((FoundResponses = "application/json"), (inline(Binary) = "application/toml")),
         headers(("ETag" = String))),
         (status = 403, description = "not_allowed")))]
@@ -61,7 +63,8 @@ async fn list(
     params: Params,
 ) -> Result<Response, Problem> {
     let document = roster.responses();
-    let Some(session) = params.text("session") else {
+    let (session, channel) = (params.text("session"), params.text("channel"));
+    if session.is_none() && channel.is_none() {
         caller.rights().require(Permission::EditResponses)?;
         let headers = [
             (header::CONTENT_TYPE, "application/toml; charset=utf-8".to_owned()),
@@ -74,17 +77,31 @@ async fn list(
             visible_text(&document.text, &latest.1, caller.units()).ok_or(Code::Internal)?
         };
         return Ok((headers, text).into_response());
-    };
-    let session = SessionId::parse(session).ok_or(Code::NoSession)?;
+    }
+    let session = session.map(|session| SessionId::parse(session).ok_or(Code::NoSession)).transpose()?;
     let (max, default) = limits::PAGE_RESPONSES;
     let limit = params.number("limit")?.unwrap_or(default).clamp(1, max);
-    let conversation = caller.conversation(session).await?;
+    let conversation = match session {
+        Some(session) => Some(caller.conversation(session).await?),
+        None => None,
+    };
     let center = shared.center();
     let nick = match caller.actor() {
         Actor::Staff(agent) => center.agents.get(agent).map(|agent| agent.nick.as_str()),
         _ => None,
     };
-    let known = Known::of(conversation.summary(), nick.unwrap_or_default());
+    let known = if let Some(conversation) = &conversation {
+        Known::of(conversation.summary(), nick.unwrap_or_default())
+    } else {
+        let channel = channel.and_then(|name| center.configured_channel(name)).ok_or(Code::NoChannel)?;
+        let service = center.services.get(&channel.service);
+        if !service
+            .is_some_and(|service| caller.rights().covers(Permission::SeeChannels, &service.unit, false))
+        {
+            return Err(Code::NoChannel.into());
+        }
+        Known::of_first_message(channel.service.as_str(), nick.unwrap_or_default())
+    };
     let latest = shared.responses.of(&document);
     let query = params.text("q").unwrap_or_default();
     let listing = find(&latest.1, caller.units(), query, (&known, limit));
