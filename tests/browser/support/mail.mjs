@@ -27,11 +27,11 @@ export async function mailServer() {
 }
 
 /** Starts the Postfix and Dovecot of tests/interop/email. Returns a channel's table and a node's environment. */
-export async function mailboxServers(test, binary) {
+export async function mailboxServers(test, binary, ...services) {
   const hasServers = ["/usr/sbin/postfix", "/usr/lib/dovecot/imap"].every(existsSync);
   test.skip(!hasServers || process.getuid() !== 0, "needs Postfix, Dovecot and root");
   const options = { stdio: ["pipe", "pipe", "inherit"], env: { ...process.env, HOLDFAST_BIN: binary } };
-  const servers = spawn(path.join(import.meta.dirname, "../../interop/email/run.sh"), ["serve"], options);
+  const servers = spawn(path.join(import.meta.dirname, "../../interop/email/run.sh"), ["serve", ...services], options);
   const { table, root } = JSON.parse(await once(servers.stdout, "data"));
   return {
     table,

@@ -3,6 +3,7 @@
 export const SUBJECT = "customer.subject";
 export const CC = "system.cc";
 export const REPLY_CC = "staff.email_cc";
+export const ASKED_BY = "system.asked_by";
 export const WRITTEN_TO = "system.written_to";
 export const FORWARDED_TO = "system.forwarded_to";
 export const SPAM_SUSPECTED = "system.spam_suspected";

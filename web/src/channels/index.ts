@@ -1,7 +1,6 @@
 /** Messaging channels, blocking and retraction on the staff pages. The customer's page imports none of it. */
 
 export { ChannelBadge, ChannelIcon } from "./Badge.tsx";
-export { replyCc } from "./composer/Cc.tsx";
 export { EmailHeader } from "./composer/EmailHeader.tsx";
 export { fallbackOf } from "./composer/fallback.ts";
 export { ChannelNotice, ChannelStatus, FallbackPreview } from "./composer/Hints.tsx";
@@ -9,7 +8,6 @@ export { filledTemplate, TemplateDialog, TemplateFields } from "./composer/Templ
 export { BlockControl } from "./contact/Block.tsx";
 export { NewMessageButton } from "./contact/NewMessageButton.tsx";
 export { type Recipient, startableChannels } from "./contact/recipient.ts";
-export { NewMessageDialog } from "./deferred.ts";
 export { bareAddress } from "./email.ts";
 export { tChannel } from "./i18n.ts";
 export { RedactDataMenu } from "./redaction/RedactDataMenu.tsx";

@@ -12,12 +12,11 @@ import { browserStore } from "../staff/me.ts";
 import { beginAlarm } from "./alarm/index.ts";
 import { type Command, commands, type Page as PageActs, press } from "./commands/commands.ts";
 import { commandOf } from "./commands/keys.ts";
-import { Directory, ItemSheet, KeyList, Palette } from "./deferred.ts";
+import { Directory, ItemSheet, KeyList, NewMessage, Palette } from "./deferred.ts";
 import { Embedded, embeddedSession } from "./embedded/Embedded.tsx";
 import { Lines } from "./list/Lines.tsx";
 import { Status } from "./list/Status.tsx";
 import { Empty, Unopened } from "./sheet/Empty.tsx";
-import { NewMessage } from "./sheet/NewMessage.tsx";
 import { Sheet } from "./sheet/Sheet.tsx";
 import { Trouble } from "./sheet/Trouble.tsx";
 import { Side } from "./side/Side.tsx";
@@ -163,7 +162,7 @@ function Work({ desk }: { desk: Desk }) {
           onClose={() => (contact.value = null)}
         />
       )}
-      <NewMessage desk={desk} />
+      {desk.newMessage.value && <NewMessage desk={desk} recipient={desk.newMessage.value} />}
       {isKeys.value && <KeyList onClose={() => (isKeys.value = false)} />}
     </Frame>
   );

@@ -1,12 +1,12 @@
 /** The recipients and subject of a reply by email. */
 
+import type { ComponentChildren } from "preact";
 import type { SessionChannel } from "../../api/index.ts";
 import type { ConversationModel } from "../../conversation/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { inboxAddress } from "../../staff/index.ts";
 import { bareAddress, CC, CONTINUES, FORWARDED_TO, isUnverified, SUBJECT } from "../email.ts";
 import { tChannel } from "../i18n.ts";
-import { Cc } from "./Cc.tsx";
 
 import "../channels.css";
 
@@ -14,10 +14,12 @@ interface EmailHeaderProps {
   model: ConversationModel;
   channel: SessionChannel | null;
   data: Readonly<Record<string, string>>;
+  /** The Cc and Bcc fields. */
+  children?: ComponentChildren;
 }
 
 /** A web customer's reply to a resume email can have Cc recipients too. */
-export function EmailHeader({ model, channel, data }: EmailHeaderProps) {
+export function EmailHeader({ model, channel, data, children }: EmailHeaderProps) {
   const address = channel?.kind === "email" ? channel.address : "";
   const [subject, cc] = [data[SUBJECT], data[CC]];
   const { value: events } = model.events;
@@ -34,7 +36,7 @@ export function EmailHeader({ model, channel, data }: EmailHeaderProps) {
       {source && <a href={inboxAddress({ open: source })}>{tChannel("email.source")}</a>}
       {data[FORWARDED_TO] && <a href={inboxAddress({ open: data[FORWARDED_TO] })}>{tChannel("email.copy")}</a>}
       {isUnverified(address) && <span class="caution">{tChannel("email.unverified")}</span>}
-      {channel?.cc && <Cc model={model} data={data} />}
+      {children}
       {cc && !channel?.cc && (
         <span class="caution cut" title={cc}>
           {tChannel("email.cc", { addresses: isolate(cc) })}

@@ -3,7 +3,7 @@
 import { inMarkup, loadMarkdown } from "../../conversation/index.ts";
 
 export function textOnChannel(text: string, kind: string): string {
-  if (kind === "open") return text;
+  if (kind === "open" || kind === "email") return text;
   void loadMarkdown();
   return inMarkup(text, kind === "whatsapp" ? "whatsapp" : "plain");
 }

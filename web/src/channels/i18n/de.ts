@@ -110,7 +110,7 @@ const de: ChannelTexts = {
   "email.addCc": "Adresse hinzufügen",
   "email.add": "{address} hinzufügen",
   "email.remove": "{address} entfernen",
-  "email.badCc": "Cc erlaubt bis zu zehn Adressen wie ann@example.com.",
+  "email.badCc": "Cc und Bcc erlauben zusammen bis zu zehn Adressen wie ann@example.com.",
   "email.forward": "Per E-Mail weiterleiten",
   "email.spam": "Spamverdacht",
   "email.spamWhy": "Der Mailserver hat die letzte E-Mail als Spam markiert. Sie wurde daher nicht automatisch beantwortet.",

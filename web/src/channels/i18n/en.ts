@@ -106,7 +106,7 @@ const en = {
   "email.addCc": "Add an address",
   "email.add": "Add {address}",
   "email.remove": "Remove {address}",
-  "email.badCc": "Cc takes up to ten addresses, such as ann@example.com.",
+  "email.badCc": "Cc and Bcc take up to ten addresses together, such as ann@example.com.",
   "email.forward": "Forward by email",
   "email.spam": "Possible spam",
   "email.spamWhy": "The mail server marked the latest email as spam, so it got no automatic reply.",

@@ -4,9 +4,9 @@ import { signal, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { AsOf } from "../../staff/Frame.tsx";
 import { isCurrent, keepTime } from "../../staff/time.ts";
+import { NewMessage } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import { Offer } from "../list/Offer.tsx";
-import { NewMessage } from "../sheet/NewMessage.tsx";
 import { Sheet } from "../sheet/Sheet.tsx";
 import { Trouble } from "../sheet/Trouble.tsx";
 import { Side } from "../side/Side.tsx";
@@ -48,7 +48,7 @@ export function Embedded({ desk, session }: { desk: Desk; session: string }) {
         )}
         <Trouble desk={desk} />
       </main>
-      <NewMessage desk={desk} />
+      {desk.newMessage.value && <NewMessage desk={desk} recipient={desk.newMessage.value} />}
       <footer class={`status ${isCurrent.value ? "" : "lost"}`}>
         <h1 class="unseen">Holdfast</h1>
         <span class="grow" />

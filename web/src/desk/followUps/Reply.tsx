@@ -3,24 +3,25 @@
 import type { TargetedSubmitEvent } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { FollowUpReach, ProblemDetails } from "../../api/index.ts";
-import { filledTemplate, TemplateFields } from "../../channels/index.ts";
-import { draft } from "../../conversation/index.ts";
-
-import { staffErrorText } from "../../i18n/staff/errors.ts";
-
+import { addressesIn, isAddress, REPLY_CC } from "../../channels/email.ts";
+import { EmailHeader, filledTemplate, TemplateFields, useSessionChannel } from "../../channels/index.ts";
+import { channelOf } from "../../staff/choices.ts";
 import { callStaff } from "../../staff/index.ts";
 import { useAction } from "../../staff/requests.ts";
-import { uid } from "../../transport/index.ts";
-import { Button, Field } from "../../ui/index.tsx";
+import { Button } from "../../ui/index.tsx";
+import type { Draft } from "../email/draft.ts";
+import { Editor, start } from "../email/Editor.tsx";
+import { Recipients } from "../email/Recipients.tsx";
+import { explain as explainEmail, settings } from "../email/send.ts";
 import { tDesk } from "../i18n.ts";
-
+import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 
 import "./followUps.css";
 
-function explain(problem: ProblemDetails): string {
+function explain(problem: ProblemDetails, draft: Draft): string {
   if (problem.code === "follow_up_resolved") return tDesk("followUp.gone");
-  return problem.code === "session_open" ? tDesk("followUp.session_open") : staffErrorText(problem);
+  return problem.code === "session_open" ? tDesk("followUp.session_open") : explainEmail(problem, draft);
 }
 
 function describeReach({ via, obstacle }: FollowUpReach): string {
@@ -30,7 +31,7 @@ function describeReach({ via, obstacle }: FollowUpReach): string {
 
 interface ReplyProps {
   desk: Desk;
-  session: string;
+  one: Conversation;
   /** Absent while it is loading, and once the entry is resolved. */
   reach: FollowUpReach | undefined;
   /** Why it is listed. */
@@ -41,37 +42,35 @@ interface ReplyProps {
   onClose: () => void;
 }
 
-export function Reply({ desk, session, reach, title, problem, isReopening, onClose }: ReplyProps) {
-  const status = problem ? explain(problem) : "";
+export function Reply({ desk, one, reach, title, problem, isReopening, onClose }: ReplyProps) {
+  const { session, model } = one;
+  // What was being written when a colleague completed the conversation is still there.
+  const draft = one.written("all");
+  const status = problem ? explain(problem, draft) : "";
   const form = useRef<HTMLFormElement>(null);
   useLayoutEffect(() => {
-    if (isReopening) form.current?.querySelector<HTMLElement>("textarea, select, button")?.focus();
+    if (isReopening)
+      form.current?.querySelector<HTMLElement>(reach?.via === "channel" ? "textarea" : "textarea, select, button")?.focus();
   }, []);
-  const { busy, error, run } = useAction(explain);
-  // What was being written when a colleague completed the conversation is still there.
-  const text = draft(desk.store, `session.${session}.draft.all`);
-  /** A request whose outcome is unknown keeps its key, so that sending it again cannot reply twice. */
-  const attempt = useRef({ body: "", key: "" });
-  const resolved = () => {
-    text.value = "";
-    desk.lists.refresh();
-  };
+  const { busy, error, run } = useAction((details) => explain(details, draft));
+  const { channel, data } = one.facts.value;
+  const mailbox = reach?.via === "channel" && channelOf(channel)?.kind === "email" ? channel : "";
+  const details = useSessionChannel(model);
+  // The routes take Cc only with a whole email.
+  const cc = settings.value[mailbox]?.whole && (draft.options.cc ?? addressesIn(data[REPLY_CC]).filter(isAddress));
   const send = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    const fields = new FormData(event.currentTarget);
-    const body = fields.has("template") ? filledTemplate(fields) : { text: text.value.trim() };
-    if (attempt.current.body !== JSON.stringify(body)) attempt.current = { body: JSON.stringify(body), key: uid() };
-    const header = { "Idempotency-Key": attempt.current.key };
+    const form = new FormData(event.currentTarget);
+    const fields = form.has("template") ? filledTemplate(form) : { ...(cc && { cc }) };
     void run(async () => {
       const route = isReopening ? "POST /v1/records/{session}/reopen" : "POST /v1/follow-ups/{session}/reply";
-      const reply = await callStaff(route, { path: { session }, header, body });
-      resolved();
-      desk.showAssigned(reply.session, session);
+      desk.showAssigned(await start(desk, draft, { route, session, channel: mailbox, fields }), session);
     });
   };
   const dismiss = async () => {
     await callStaff("POST /v1/follow-ups/{session}/dismiss", { path: { session } });
-    resolved();
+    draft.clear();
+    desk.lists.refresh();
     if (desk.chosen.peek() === session) onClose();
   };
   const canReply = !!reach && reach.via !== "none";
@@ -81,14 +80,20 @@ export function Reply({ desk, session, reach, title, problem, isReopening, onClo
       <p role="status">{reach ? describeReach(reach) : status}</p>
       {reach?.via === "template" && <TemplateFields templates={reach.templates} />}
       {canReply && reach.via !== "template" && (
-        <Field
+        <Editor
+          draft={draft}
           label={tDesk("followUp.text")}
-          lines={3}
-          dir="auto"
-          required
-          value={text.value}
-          onInput={({ currentTarget }) => (text.value = currentTarget.value)}
-        />
+          channel={mailbox}
+          session={session}
+          customer={one.name}
+          isBusy={busy.value}
+        >
+          {cc && (
+            <EmailHeader model={model} channel={details ?? null} data={data}>
+              <Recipients draft={draft} channel={mailbox} cc={cc} onCc={(cc) => draft.change({ cc })} data={data} />
+            </EmailHeader>
+          )}
+        </Editor>
       )}
       {error.value && error.value !== status && (
         <p class="trouble" role="alert">

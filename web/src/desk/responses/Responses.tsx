@@ -52,7 +52,7 @@ function Preview({
       {!isReplaced && (
         <div class="message mine last">
           <div class="what">
-            <Text text={content ? introText(text, content) : text} markdown={!channel} />
+            <Text text={content ? introText(text, content) : text} markdown={!channel || channel.kind === "email"} />
             {content && <ContentView content={content} />}
             {file && <FileName name={file} />}
           </div>

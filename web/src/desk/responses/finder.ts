@@ -21,11 +21,14 @@ export class Finder {
   readonly found = signal<readonly StandardResponse[] | null>(null);
   readonly at = signal(0);
   private readonly session: string;
+  private readonly channel: string;
   private typed: string | null = null;
   private answer: Promise<void> = Promise.resolve();
 
-  constructor(session: string) {
+  /** A conversation that has not started has only a channel. */
+  constructor(session: string, channel = "") {
     this.session = session;
+    this.channel = channel;
   }
 
   /** Searches for the given text. Passing null ends the search. Results are not cached. */
@@ -44,7 +47,7 @@ export class Finder {
   }
 
   private async ask(typed: string): Promise<void> {
-    const asked = callStaff("GET /v1/responses", { query: { session: this.session, q: typed } });
+    const asked = callStaff("GET /v1/responses", { query: { session: this.session, channel: this.channel, q: typed } });
     const { responses } = await asked.catch(() => ({ responses: [] }));
     if (typed === this.typed) this.found.value = responses;
   }

@@ -22,8 +22,9 @@ interface Search {
 export function useSearch(
   session: string,
   { text, shown, file, isOn }: { text: Signal<string>; shown: Signal<string>; file: Signal<string>; isOn: boolean },
+  channel = "",
 ): Search {
-  const finder = useMemo(() => new Finder(session), [session]);
+  const finder = useMemo(() => new Finder(session, channel), [session, channel]);
   const typed = isOn ? typedIn(text.value) : null;
   useEffect(() => finder.look(typed), [finder, typed]);
   const onPick = useMemo(() => {

@@ -74,7 +74,7 @@ function Closed({ desk, one }: DoneProps) {
     return (
       <Reply
         desk={desk}
-        {...path}
+        one={one}
         title={tDesk(`followUp.${data.value.entry.reason}`)}
         reach={problem.value ? undefined : data.value.reach}
         problem={problem.value?.details}
@@ -89,7 +89,7 @@ function Closed({ desk, one }: DoneProps) {
       </Footer>
     );
   }
-  if (reach.value) return <Reply desk={desk} {...path} reach={reach.value} isReopening onClose={() => (reach.value = null)} />;
+  if (reach.value) return <Reply desk={desk} one={one} reach={reach.value} isReopening onClose={() => (reach.value = null)} />;
   const reopen = async () => (reach.value = await callStaff("GET /v1/records/{session}/reach", { path }));
   return (
     <Footer

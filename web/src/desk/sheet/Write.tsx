@@ -20,13 +20,13 @@ import { Attach, Composer, Held, isSend } from "../../conversation/index.ts";
 import { isolate, t } from "../../i18n/index.ts";
 import { agentName, serviceOf } from "../../staff/choices.ts";
 import { useColleagues } from "../../staff/colleagues.tsx";
-import { filesIn, keepFile, listing } from "../../staff/draftFiles.ts";
+import { sweepFiles } from "../../staff/draftFiles.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { Button, CloseIcon, EyeOffIcon, FileIcon, ListIcon, SendIcon, SlashIcon } from "../../ui/index.tsx";
 import { mentionedIn, mentionSearches, teamOf } from "../collaboration/mentions.ts";
 import { Replying, useMentions } from "../collaboration/Together.tsx";
 import { commandOf, keyOf } from "../commands/keys.ts";
-import { AssistBar } from "../deferred.ts";
+import { AssistBar, EmailTools, ReplyRecipients } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import { Attached } from "../responses/Attached.tsx";
 import { Beside } from "../responses/Beside.tsx";
@@ -36,7 +36,7 @@ import { RESPONSES, useSearch } from "../responses/search.ts";
 import type { Conversation, To } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { isNarrow } from "../state/view.ts";
-import { guardOf, sendFiles, sendReply } from "./reply.ts";
+import { guardOf, mailboxOf, sendFiles, sendReply } from "./reply.ts";
 
 interface WriteProps {
   desk: Desk;
@@ -52,7 +52,7 @@ interface WriteProps {
  */
 function useDraftStart(one: Conversation): () => number {
   const began = one.draft("began");
-  const hasDraft = one.draft("all").value.trim() !== "" || one.draft("files.all").value !== "";
+  const hasDraft = one.draft("all").value.trim() !== "" || one.written("all").files.length > 0;
   useLayoutEffect(() => {
     began.value = hasDraft ? began.value || String(one.lastShown) : "";
   });
@@ -67,6 +67,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   const to: To = isCoach ? "staff" : one.to.value;
   const isWhisper = to === "staff";
   const isEmail = channel?.kind === "email" && !isWhisper;
+  const isSending = isEmail && one.isSending.value;
   const customer = isolate(name);
   const choosing = useSignal(false);
   const text = one.draft(to);
@@ -74,8 +75,8 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   const { finder, list, onKey } = useSearch(one.session, { text, shown, file, isOn: !isWhisper });
   const found = finder.found.value;
   const quote = one.draft("quote");
-  const held = one.draft(`files.${to}`);
-  const files = filesIn(held.value);
+  const draft = one.written(to);
+  const { files } = draft;
   const channelObstacle = useObstacle(channel);
   const obstacle = isWhisper ? null : channelObstacle;
   const onTemplate = channel?.templates.length && !isWhisper ? () => (one.dialog.value = "template") : undefined;
@@ -108,10 +109,10 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     // A note needs no party, so writing one neither joins nor takes the conversation.
     if (said && (inbox || isGuest || mentions.length > 0)) one.model.thread.post({ op: "note", text: said, mentions });
     else if (said) one.model.send(said, { audience: to });
-    void sendFiles(one, to);
+    if (files.length) void sendFiles(one, draft, to).then(sweepFiles);
   };
   const hold = (more: File[]) => {
-    held.value = listing([...files, ...more.map(keepFile)]);
+    draft.addFiles(more);
     document.getElementById("write")?.focus();
   };
   // A consultant can be made visible at any moment. The rest of a half-typed note must not go to the customer.
@@ -153,6 +154,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
               : t("write.hint")
         }
         hasFiles={files.length > 0}
+        readOnly={isSending}
         onSend={send}
         onTyping={(on) => {
           if (!isWhisper) desk.socket.send({ op: "typing", session: one.session, on });
@@ -172,7 +174,11 @@ export function Write({ desk, one, name, channel }: WriteProps) {
                 </span>
               )}
             </div>
-            {!isWhisper && <EmailHeader model={one.model} channel={channel} data={one.facts.value.data} />}
+            {!isWhisper && (
+              <EmailHeader model={one.model} channel={channel} data={one.facts.value.data}>
+                {channel?.cc && <ReplyRecipients one={one} />}
+              </EmailHeader>
+            )}
             {quote.value && !isWhisper && (
               <div class="row quoting">
                 <Quote model={one.model} seq={Number(quote.value)} />
@@ -185,9 +191,20 @@ export function Write({ desk, one, name, channel }: WriteProps) {
           <>
             {!isWhisper && <Beside shown={shown} lines={lines} isOpen={choosing} />}
             {!isWhisper && <Attached file={file} />}
-            <Held files={files} onRemove={(gone) => (held.value = listing(files.filter((_, at) => at !== gone)))} />
+            {isEmail ? (
+              <EmailTools
+                draft={draft}
+                channel={mailboxOf(one)}
+                model={one.model}
+                isReply
+                isSending={isSending}
+                onRemove={() => (one.trouble.value = "")}
+              />
+            ) : (
+              <Held files={files} onRemove={(at) => draft.removeFile(at)} />
+            )}
             <ErrorLine text={one.trouble.value} />
-            {channel && !isWhisper && !obstacle && (
+            {channel && !isWhisper && !isEmail && !obstacle && (
               <>
                 <FallbackPreview
                   channel={channel}
@@ -199,8 +216,8 @@ export function Write({ desk, one, name, channel }: WriteProps) {
               </>
             )}
             <div class="row tools">
-              {!obstacle && !isGuest && <Attach model={one.model} onFiles={hold} low />}
-              {!isWhisper && obstacle !== "optedOut" && (
+              {!obstacle && !isGuest && !isEmail && <Attach model={one.model} onFiles={hold} low />}
+              {!isWhisper && !isEmail && obstacle !== "optedOut" && (
                 <>
                   <Button
                     bare
@@ -239,7 +256,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
                 </Button>
               )}
               <Button type="submit" primary small class="send" disabled={obstacle !== null}>
-                {isWhisper ? tDesk("write.whisper") : t("write.send")} <SendIcon mirror />
+                {isWhisper ? tDesk("write.whisper") : t(isSending ? "talk.sending" : "write.send")} <SendIcon mirror />
               </Button>
             </div>
           </>

@@ -1,14 +1,15 @@
 /** Sends the draft of a reply or a note, with its files. */
 
 import type { SessionChannel } from "../../api/index.ts";
-import { replyCc } from "../../channels/index.ts";
+import { addressesIn, isAddress, REPLY_CC } from "../../channels/email.ts";
 import type { Guard } from "../../conversation/files/files.ts";
 import { isolate } from "../../i18n/index.ts";
-import { filesIn, readFile, sweepFiles } from "../../staff/draftFiles.ts";
+import { readFile, sweepFiles } from "../../staff/draftFiles.ts";
+import { type Draft, keepUntilSent } from "../email/draft.ts";
 import { tDesk } from "../i18n.ts";
 import { attached } from "../responses/Attached.tsx";
 import { beside, withChoices } from "../responses/choices.ts";
-import type { Conversation, To } from "../state/conversation.ts";
+import type { Conversation } from "../state/conversation.ts";
 
 export interface Reply {
   text: string;
@@ -22,18 +23,44 @@ export interface Reply {
 export const guardOf = (one: Conversation, after: number) =>
   one.facts.peek().inbox ? { unless_answered: true, after } : undefined;
 
+/** The channel to ask about whole emails. Empty outside the team inbox, which has none. */
+export const mailboxOf = ({ facts }: Conversation): string => (facts.value.inbox ? facts.value.channel : "");
+
+/** An email's Cc is stored with the conversation. This includes a change that the server has not confirmed yet. */
+export function replyCc({ model, facts }: Conversation): string[] {
+  const pending = model.outbox.value.flatMap(({ frame, state }) =>
+    frame.op === "data" && state !== "refused" ? (frame.set?.[REPLY_CC] ?? []) : [],
+  );
+  return addressesIn(pending.at(-1) ?? facts.value.data[REPLY_CC]).filter(isAddress);
+}
+
 /** Every reply to the customer passes here. If a part of it is rejected, the conversation stays open. */
 export async function sendReply(one: Conversation, reply: Reply): Promise<void> {
-  const isStored = await sendParts(one, reply);
+  const whole = reply.channel?.kind === "email" ? await sendWhole(one, reply) : null;
+  const isStored = whole ?? (await sendParts(one, reply));
   if (!isStored) return;
-  if (reply.next) one.finishAfterReply(reply.next, reply.after);
+  if (reply.next && !whole) one.finishAfterReply(reply.next, reply.after);
+}
+
+/** Resolves to null if the email must be sent in parts. The text stays in its box until the server has stored it. */
+async function sendWhole(one: Conversation, reply: Reply): Promise<boolean | null> {
+  one.draft("all").value = reply.text;
+  if (one.isSending.peek()) return false;
+  one.isSending.value = true;
+  try {
+    return await (await import("../email/index.ts")).sendWholeReply(one, reply);
+  } finally {
+    one.isSending.value = false;
+  }
 }
 
 /** Sends the text and each file as a message of its own. */
 async function sendParts(one: Conversation, { text, channel, after }: Reply): Promise<boolean> {
-  const [quote, file, guard] = [one.draft("quote").value, one.draft("file").value, guardOf(one, after)];
+  const [quote, draft, guard] = [one.draft("quote").value, one.written("all"), guardOf(one, after)];
+  const hasFiles = draft.files.length > 0;
+  const sent = { after: one.lastShown, parts: draft.parts };
   const content = beside(one.draft("content").value, one.draft("choices").value);
-  const cc = channel?.kind === "email" && channel.cc ? { cc: replyCc(one.model, one.facts.value.data) } : {};
+  const cc = channel?.kind === "email" && channel.cc ? { cc: replyCc(one) } : {};
   const more = {
     audience: "all" as const,
     ...(quote && { reply_to: Number(quote) }),
@@ -42,27 +69,27 @@ async function sendParts(one: Conversation, { text, channel, after }: Reply): Pr
     ...(content && { content }),
   };
   const message = withChoices(text, content).trimStart() && one.model.send(withChoices(text, content), more);
-  if (file) one.model.files?.addFromResponse(...attached(file), guard);
-  for (const what of ["began", "quote", "file", "content", "choices"] as const) one.draft(what).value = "";
-  const isStored = one.whenStored(message);
-  return (await sendFiles(one, "all", guard)) && (await isStored) && one.whenStored("");
+  for (const what of ["all", "began", "quote", "content", "choices"] as const) one.draft(what).value = "";
+  const isStored = (await Promise.all([sendFiles(one, draft, "all", guard), one.whenStored(message)])).every(Boolean);
+  if (isStored && channel?.kind === "email") keepUntilSent(one, sent);
+  if (hasFiles) void sweepFiles();
+  return isStored;
 }
 
-/** Starts the uploads. Resolves to false if the browser has lost a file. */
-export async function sendFiles(one: Conversation, to: To, guard?: Guard): Promise<boolean> {
-  const draft = one.draft(`files.${to}`);
-  const listed = filesIn(draft.value);
-  if (!listed.length) return true;
-  const reading = Promise.all(listed.map(readFile));
-  draft.value = "";
-  const files = await reading;
+/** Uploads the files of a draft. Resolves to whether all are stored. */
+export async function sendFiles(one: Conversation, draft: Draft, audience = "all", guard?: Guard): Promise<boolean> {
+  if (audience === "all" && draft.file.value) {
+    one.model.files?.addFromResponse(...attached(draft.file.value), guard);
+    draft.file.value = "";
+  }
+  const listed = draft.takeFiles();
+  const files = await Promise.all(listed.map(readFile));
   const lost = listed.find((_, at) => !files[at]);
-  one.trouble.value = lost ? tDesk("write.lostFile", { file: isolate(lost.name) }) : "";
+  if (lost) one.trouble.value = tDesk("write.lostFile", { file: isolate(lost.name) });
   one.model.files?.add(
     files.filter((file) => !!file),
-    to,
+    audience,
     guard,
   );
-  void sweepFiles();
-  return !lost;
+  return (await one.whenStored("")) && !lost;
 }

@@ -10,6 +10,7 @@ import { mayBeErasure } from "../../staff/erasures.ts";
 import { callStaff, type StaffSocket } from "../../staff/index.ts";
 import { readEvents, recordModel } from "../../staff/record.ts";
 import { clock, type OutboxEntry, type Store, uid } from "../../transport/index.ts";
+import { settleSent, Draft as Written } from "../email/draft.ts";
 import { type Facts, follow, isActive, isServing, NOTHING, withAccess, withWait } from "./facts.ts";
 import type { Rechecks } from "./recheck.ts";
 import { CustomerWait, mayChangeWait } from "./wait.ts";
@@ -22,7 +23,19 @@ export type To = "all" | "staff";
 
 /** `began` is the last `seq` that was shown when the agent began the reply. */
 type Draft =
-  To | `files.${To}` | "began" | "quote" | "choices" | "content" | "file" | "finish" | "result" | "transfer" | "invite" | "park";
+  | To
+  | "attempt"
+  | "sent"
+  | "began"
+  | "quote"
+  | "choices"
+  | "content"
+  | "file"
+  | "finish"
+  | "result"
+  | "transfer"
+  | "invite"
+  | "park";
 type ParkOptions = Omit<Extract<Operation, { op: "park" }>, "op">;
 
 type CompleteOptions = Omit<Extract<Operation, { op: "conclude" }>, "op">;
@@ -68,12 +81,13 @@ export class Conversation {
   readonly dialog = signal<"invite" | "park" | "template" | "routing" | "merge" | "note" | null>(null);
   /** Why the draft was not sent. */
   readonly trouble = signal("");
+  readonly isSending = signal(false);
   readonly source: Signal<Source>;
   /** Further rows that the timeline renders, to reach a match of the search. */
   readonly pinned = signal(0);
-  private readonly agent: string;
+  readonly agent: string;
   private reportedSeen = 0;
-  private readonly store: Store;
+  readonly store: Store;
   private readonly seen = signal(0);
   private next: Facts = NOTHING;
 
@@ -117,6 +131,7 @@ export class Conversation {
     computed(() => !!this.facts.value.inbox && this.facts.value.mention).subscribe((mention) => {
       if (mention && !this.draft("all").peek()) this.to.value = "staff";
     });
+    for (const changed of [this.model.events, this.isSending]) changed.subscribe(() => settleSent(this));
     this.unread = computed(() => this.news().length);
   }
 
@@ -138,14 +153,20 @@ export class Conversation {
     return isActive(facts) && (!facts.inbox || facts.inbox.assignee === this.agent) ? this.session : "";
   }
 
-  /** Whether a write or a file is under way, or was rejected. */
+  /** Whether a write, a file or an email is under way, or was rejected. */
   get hasPendingWrites(): boolean {
+    if (this.isSending.value || this.draft("sent").value) return true;
     return this.model.outbox.value.some(({ frame }) => frame.kind !== "read") || !!this.model.files?.uploads.value.length;
   }
 
   /** Replies and internal notes have separate drafts, so that neither is sent to the wrong audience. */
   draft(what: Draft): Signal<string> {
     return draft(this.store, `session.${this.session}.draft.${what}`);
+  }
+
+  /** The draft with its files. */
+  written(to: To): Written {
+    return new Written(this.store, `session.${this.session}.draft`, to);
   }
 
   /** The draft of a reply, or else of an internal note. */

@@ -13,12 +13,14 @@ export interface FormDialogProps {
   error?: string;
   /** There is nothing left to cancel, so only the submit button is shown. */
   isFinal?: boolean;
+  /** A further button. */
+  extra?: ComponentChildren;
   onSubmit?: (fields: FormData) => void;
   onClose: () => void;
   children: ComponentChildren;
 }
 
-export function FormDialog({ title, action, disabled, error, isFinal, onSubmit, onClose, children }: FormDialogProps) {
+export function FormDialog({ title, action, disabled, error, isFinal, extra, onSubmit, onClose, children }: FormDialogProps) {
   return (
     <Dialog label={title} class="form-dialog" onClose={onClose}>
       <form
@@ -31,6 +33,7 @@ export function FormDialog({ title, action, disabled, error, isFinal, onSubmit, 
         {children}
         <ErrorLine text={error} />
         <div class="row actions">
+          {extra}
           {!isFinal && <Button onClick={onClose}>{tStaff(action ? "form.cancel" : "form.close")}</Button>}
           {action && (
             <Button type="submit" primary disabled={disabled}>

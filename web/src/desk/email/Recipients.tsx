@@ -1,0 +1,127 @@
+/** The Cc and Bcc addresses of an email, and warnings about who gets it. */
+
+import { useEffect } from "preact/hooks";
+import { ASKED_BY, addressesIn, CC, isAddress, REPLY_CC, WRITTEN_TO } from "../../channels/email.ts";
+import { tChannel } from "../../channels/index.ts";
+import { isolate } from "../../i18n/index.ts";
+import { callStaff } from "../../staff/me.ts";
+import { Resource } from "../../staff/requests.ts";
+import { Button, CloseIcon, PlusIcon } from "../../ui/index.tsx";
+import { mailboxOf, replyCc } from "../sheet/reply.ts";
+import type { Conversation } from "../state/conversation.ts";
+import type { Draft } from "./draft.ts";
+import { tEmail } from "./i18n.ts";
+import { settings } from "./send.ts";
+
+/** Cc and Bcc together. */
+const COPIES_MAX = 10;
+
+const mailboxes = new Resource(() => callStaff("GET /v1/channels", {}));
+
+export function ReplyRecipients({ one }: { one: Conversation }) {
+  const { data } = one.facts.value;
+  const store = (cc: string[]) => one.model.thread.post({ op: "data", set: { [REPLY_CC]: cc.join(", ") } });
+  return <Recipients draft={one.written("all")} channel={mailboxOf(one)} cc={replyCc(one)} onCc={store} data={data} />;
+}
+
+interface RecipientsProps {
+  draft: Draft;
+  channel: string;
+  to?: string;
+  cc: string[];
+  onCc: (addresses: string[]) => void;
+  /** The userdata of the conversation that is answered. */
+  data?: Readonly<Record<string, string>>;
+}
+
+export function Recipients({ draft, channel, to = "", cc, onCc, data = {} }: RecipientsProps) {
+  const { bcc = [] } = draft.options;
+  const free = COPIES_MAX - cc.length - bcc.length;
+  const all = [...addressesIn(to), ...cc, ...bcc].map((address) => address.toLowerCase());
+  const isMissing = (address: string) => isAddress(address) && !all.includes(address.toLowerCase());
+  const writer = data[ASKED_BY] ?? "";
+  const known = [writer, ...addressesIn(data[WRITTEN_TO])];
+  const suggested = addressesIn(data[CC]).filter((address) => isMissing(address) && !known.includes(address));
+  const hasRecipients = all.length > 0;
+  useEffect(() => void (hasRecipients && !mailboxes.data.peek() && mailboxes.load()), [hasRecipients]);
+  const ours = mailboxes.data.value?.channels.find(
+    (one) => one.name !== channel && all.includes(one.account?.toLowerCase() ?? ""),
+  );
+  return (
+    <>
+      <Addresses name="Cc" label={tChannel("email.addCc")} chosen={cc} suggested={suggested} free={free} onChange={onCc} />
+      {settings.value[channel]?.whole && (
+        <Addresses name="Bcc" label={tEmail("addBcc")} chosen={bcc} free={free} onChange={(bcc) => draft.change({ bcc })} />
+      )}
+      {isMissing(writer) && (
+        <p class="caution" role="status">
+          {tEmail("missing", { address: isolate(writer) })}{" "}
+          <Button small disabled={free < 1} onClick={() => onCc([...cc, writer])}>
+            {tEmail("add")}
+          </Button>
+        </p>
+      )}
+      {ours && (
+        <p class="caution" role="status">
+          {tEmail("ours", { address: isolate(ours.account ?? ""), title: isolate(ours.title) })}
+        </p>
+      )}
+    </>
+  );
+}
+
+interface AddressesProps {
+  name: string;
+  label: string;
+  chosen: string[];
+  suggested?: string[];
+  /** How many more addresses are allowed. */
+  free: number;
+  onChange: (addresses: string[]) => void;
+}
+
+function Addresses({ name, label, chosen, suggested = [], free, onChange }: AddressesProps) {
+  /** Invalid text stays in the field, which then keeps the form from sending. */
+  const addTyped = (field: HTMLInputElement) => {
+    const all = [...new Set([...chosen, ...addressesIn(field.value)])];
+    if (all.length > chosen.length + free || !all.every(isAddress)) return field.setCustomValidity(tChannel("email.badCc"));
+    if (all.length > chosen.length) onChange(all);
+    field.value = "";
+  };
+  return (
+    <fieldset class="email-cc" aria-label={name}>
+      {name}:
+      {chosen.map((address) => (
+        <span key={address} class="chip">
+          <bdi class="cut">{address}</bdi>
+          <Button
+            bare
+            small
+            icon={CloseIcon}
+            iconLabel={tChannel("email.remove", { address })}
+            onClick={() => onChange(chosen.filter((other) => other !== address))}
+          />
+        </span>
+      ))}
+      {suggested.slice(0, Math.max(free, 0)).map((address) => (
+        <Button key={address} bare small icon={PlusIcon} onClick={() => onChange([...chosen, address])}>
+          <span class="cut">{tChannel("email.add", { address })}</span>
+        </Button>
+      ))}
+      <input
+        inputMode="email"
+        autocomplete="off"
+        aria-label={label}
+        placeholder={label}
+        onInput={({ currentTarget }) => currentTarget.setCustomValidity("")}
+        onBlur={({ currentTarget }) => addTyped(currentTarget)}
+        onKeyDown={(key) => {
+          if (key.key !== "Enter" || key.isComposing) return;
+          key.preventDefault();
+          addTyped(key.currentTarget);
+          key.currentTarget.reportValidity();
+        }}
+      />
+    </fieldset>
+  );
+}

@@ -1,0 +1,23 @@
+/** English texts of the email editor. */
+const en = {
+  bold: "Bold",
+  italic: "Italic",
+  link: "Link",
+  bullets: "Bulleted list",
+  numbers: "Numbered list",
+  preview: "Preview",
+  quote: "Quote",
+  signature: "Signature",
+  editSignature: "Edit your signature",
+  ownSignature: "Your signature, for all your emails",
+  saveSignature: "Save",
+  defaultSignature: "Use the mailbox's",
+  discard: "Discard the draft",
+  addBcc: "Add a hidden recipient",
+  missing: "{address} wrote the latest email and will not get this reply.",
+  add: "Add",
+  ours: "{address} is our mailbox {title}, which gets a conversation of its own. To hand over a conversation, assign or transfer it instead.",
+  unknown: "The server did not confirm the email. Send it again unchanged, and it will go out only once.",
+};
+
+export default en;

@@ -1,0 +1,95 @@
+/** Sends a draft as one email, in one request. */
+
+import { signal } from "@preact/signals";
+import type { EmailChannel, ProblemDetails, Route, WholeEmail, Written } from "../../api/index.ts";
+import { tChannel } from "../../channels/index.ts";
+import { isolate } from "../../i18n/index.ts";
+import { staffErrorText } from "../../i18n/staff/errors.ts";
+import { readFile } from "../../staff/draftFiles.ts";
+import { callStaff, me } from "../../staff/me.ts";
+import { problemText } from "../../staff/requests.ts";
+import { Problem, request, withRetry } from "../../transport/index.ts";
+import { tDesk } from "../i18n.ts";
+import { attached } from "../responses/Attached.tsx";
+import { guardOf, mailboxOf, type Reply, replyCc } from "../sheet/reply.ts";
+import type { Conversation } from "../state/conversation.ts";
+import { type Draft, replyStored } from "./draft.ts";
+import { tEmail } from "./i18n.ts";
+
+/** Automatic retries of a request whose outcome is unknown. */
+const RETRIES = 2;
+/** A request fails after this time without progress. It includes the virus scan. */
+const TIMEOUT_MS = 120_000;
+
+/** By channel. Null for a node of an earlier release. */
+export const settings = signal<Record<string, EmailChannel | null>>({});
+
+export async function readSettings(channel: string): Promise<EmailChannel | null> {
+  const read = await callStaff("GET /v1/channels/{name}/email", { path: { name: channel } }).catch((problem: Problem) => {
+    if (problem.status !== 404) throw problem;
+    return null;
+  });
+  settings.value = { ...settings.value, [channel]: read };
+  return read;
+}
+
+export const isWhole = async (channel: string): Promise<boolean> =>
+  !!channel && !!(channel in settings.value ? settings.value[channel] : await readSettings(channel))?.whole;
+
+export async function sendWhole<T>(route: Route<"staff">, session: string, draft: Draft, fields: WholeEmail): Promise<T> {
+  const { bcc, quote, signature } = draft.options;
+  const response = draft.file.value ? attached(draft.file.value)[0] : undefined;
+  const form = new FormData();
+  form.append("email", JSON.stringify({ text: draft.text.value.trim(), bcc, quote, signature, response, ...fields }));
+  for (const listed of draft.files) {
+    const file = await readFile(listed);
+    if (!file) throw tDesk("write.lostFile", { file: isolate(listed.name) });
+    form.append("file", file, listed.name || "file");
+  }
+  const options = {
+    path: { session },
+    header: draft.header(),
+    file: form as unknown as Blob,
+    timeoutMs: TIMEOUT_MS,
+    onProgress() {},
+  };
+  let retries = 0;
+  return withRetry(
+    () => request(route, { ...options, token: me.peek()?.token }) as Promise<T>,
+    (problem) => {
+      if (problem.code === "no_file_store" || problem.status === 429) throw problem;
+      if (retries++ >= RETRIES) throw tEmail("unknown");
+    },
+  );
+}
+
+/** Names the file or field that the server rejected. */
+export function explain(problem: ProblemDetails, { files }: Draft): string {
+  const file = files[Number(problem.field?.match(/^file\.(\d+)$/)?.[1]) - 1];
+  if (file) return `${isolate(file.name)}: ${staffErrorText({ ...problem, field: "text" })}`;
+  return problem.status === 422 && /^b?cc$/.test(problem.field ?? "") ? tChannel("email.badCc") : staffErrorText(problem);
+}
+
+/** Resolves to whether the server has stored the reply, or to null if it must be sent in parts. Until then, the draft stays. */
+export async function sendWholeReply(one: Conversation, { after, next }: Reply): Promise<boolean | null> {
+  const draft = one.written("all");
+  try {
+    if (!(await isWhole(mailboxOf(one)))) return null;
+    const limit = one.model.files?.limits.peek()?.largest ?? Number.POSITIVE_INFINITY;
+    const large = draft.files.findIndex(({ size }) => size > limit) + 1;
+    if (large) throw new Problem(413, { code: "file_too_large", field: `file.${large}`, limit });
+    const { seq } = await sendWhole<Written>("POST /v1/sessions/{session}/messages", one.session, draft, {
+      cc: replyCc(one),
+      ...guardOf(one, after),
+      ...(next === "park" && { snooze: {} }),
+      ...(next === "conclude" && { complete: {} }),
+    });
+    replyStored(one, seq);
+    return true;
+  } catch (problem) {
+    one.trouble.value = problemText(problem, (details) => explain(details, draft));
+    // The agent now knows of the message that held the reply back, so the next Send succeeds.
+    if (problem instanceof Problem && problem.status === 409) one.draft("began").value = "";
+    return false;
+  }
+}
