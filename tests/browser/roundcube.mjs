@@ -25,7 +25,8 @@ for (let uid = 1; uid <= Number(count); uid += 1) {
   await page.setViewportSize({ width: 1280, height: 800 });
   for (const isHtml of [false, true]) {
     const reply = `Can you check number ${uid} ${isHtml ? "for me" : "again"}?`;
-    await page.goto(`${url}/?_task=mail&_action=compose&_mbox=INBOX&_reply_uid=${uid}&_html=${Number(isHtml)}`);
+    await page.context().addCookies([{ name: "html", value: `${Number(isHtml)}`, url }]);
+    await page.goto(`${url}/?_task=mail&_action=compose&_mbox=INBOX&_reply_uid=${uid}`);
     const editor = isHtml ? page.frameLocator("#composebody_ifr").locator("body > p").first() : page.locator("#composebody");
     await editor.click();
     await page.keyboard.press("Control+Home");

@@ -25,7 +25,7 @@ $config = [
   'db_dsnw' => 'sqlite:///{home}/db', 'temp_dir' => '{home}', 'log_dir' => '{home}', 'plugins' => [],
   'imap_host' => '127.0.0.1:{imap}', 'smtp_host' => '127.0.0.1:{smtp}', 'smtp_user' => '', 'smtp_pass' => '',
   'des_key' => 'only-used-in-this-test-1', 'sent_mbox' => '', 'drafts_mbox' => '', 'reply_mode' => 1,
-  'htmleditor' => 0,
+  'htmleditor' => (int) ($_COOKIE['html'] ?? 0),
 ];
 """
 
@@ -101,7 +101,12 @@ with contextlib.ExitStack() as stack:
     url = start_roundcube(stack, shop.servers)
     script = HERE.parents[1] / "browser/roundcube.mjs"
     command = ["node", script, url, CORA, PASSWORD, str(len(emails)), sys.argv[1]]
-    for reply in subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout.splitlines():
-        _, event = shop.find(reply)
-        assert new_text(event) == reply, event
-        print("folded:", reply, event.get("envelope", {}).get("html_omitted", ""))
+    replies = subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout.splitlines()
+    events = [shop.find(reply)[1] for reply in replies]
+    for number, path in enumerate(shop.servers.files("help", "Processed")):
+        shutil.copy(path, f"{sys.argv[1]}/received-{number}.eml")
+
+unfolded = [new_text(event) for event in events if new_text(event) not in replies]
+lost = [event["envelope"]["html_omitted"] for event in events if "html_omitted" in event["envelope"]]
+print(f"{len(events) - len(unfolded)} of {len(events)} replies fold. HTML omitted: {lost}", *unfolded, sep="\n====\n")
+sys.exit(bool(unfolded))
