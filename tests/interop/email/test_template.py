@@ -18,7 +18,7 @@ TABLES = f"""
 public_url = "https://chat.shop.test"
 [mail]
 smtp = "smtp://127.0.0.1:PORT"
-from = "Shop <help@shop.test>"
+from = "Northwind Wool <help@shop.test>"
 [service.team]
 title = "Northwind Wool"
 unit = "demo"

@@ -45,6 +45,8 @@ pattern!(
 pattern!(MARK = r"^\s*(\||>|[A-Z][A-Za-z]{0,11}>)");
 pattern!(OMISSION = r"^ *[\[<(] *(\.\.+|…|(?i:snip(ped)?|cut)) *[\]>)] *$");
 pattern!(ARMOR = "^(-----BEGIN PGP SIGNED MESSAGE-----|Hash: SHA[0-9]+)$");
+pattern!(FOOTNOTE = r"^\[[0-9]+( <[^ ]+>)?\] +[^ ]+( <[^ ]+>)?$");
+pattern!(FOOTNOTE_MARK = r" \[[0-9]+\]");
 // These read lower case.
 pattern!(
     PASTED = "pasted|copied|the following|(got|received|sent( me)?|found|see|at) this|here('s| is) (the|what|their|your)|folgende|\
@@ -75,6 +77,7 @@ pub(crate) fn new_lines(text: &str, headers: &Headers) -> Option<Range<usize>> {
     {
         return None;
     }
+    fold_link_list(lines, &mut is_folded);
     fold_signatures(lines, headers, &mut is_folded);
     let is_new = |at: &usize| !is_folded[*at] && !is_blank(lines[*at]);
     let has_fold = lines.len() < all.len() || is_folded.contains(&true);
@@ -275,6 +278,16 @@ fn has_answer(lines: &[&str], body: usize, is_bare: bool, headers: &Headers) -> 
                 .any(|it| it.contains(['?', '？']) && !it.contains("://")))
         || paragraphs.iter().skip(usize::from(!is_bare)).rev().take(2).any(|it| ANSWER.is_match(it))
         || last_lines.any(|line| !is_quoted(line) && signature::is_sender(line, headers))
+}
+
+/// Roundcube lists the targets of all links at the end. They are part of the quote if no other line has one.
+fn fold_link_list(lines: &[&str], is_folded: &mut [bool]) {
+    let Some(start) = lines.windows(2).rposition(|pair| pair == ["Links:", "------"]) else { return };
+    let is_list = lines[start + 2..].iter().all(|line| is_blank(line) || FOOTNOTE.is_match(line));
+    let mut marked = (0..start).filter(|at| FOOTNOTE_MARK.is_match(lines[*at])).peekable();
+    if is_list && marked.peek().is_some() && marked.all(|at| is_folded[at]) {
+        is_folded[start..].fill(true);
+    }
 }
 
 /// People also separate paragraphs with two hyphens, so without the space they count only below a quote, or

@@ -61,7 +61,7 @@ impl Brand {
         };
         let paragraphs: Vec<String> = paragraphs
             .iter()
-            .map(|html| format!(r#"<div dir="auto" style="margin:16px 0">{html}</div>"#))
+            .map(|html| format!(r#"<div dir="auto" style="margin:20px 0;text-align:start">{html}</div>"#))
             .collect();
         let html = format!(
             r#"<!DOCTYPE html>

@@ -83,7 +83,7 @@ impl Body {
     /// The question for a rating, where the survey's own message does not ask it.
     pub(in crate::outbound) fn push_rating_question(&mut self) {
         let Some(question) = self.brand.as_ref().map(|it| it.rating_question.clone()) else { return };
-        let rule = "padding-top:16px;border-top:1px solid #d1d5db";
+        let rule = "padding-top:20px;border-top:1px solid #d1d5db";
         self.html.push(format!(r#"<div style="{rule}">{}</div>"#, html::from_markdown(&question)));
         self.plain.push(to_plain(&question, ""));
     }
@@ -109,7 +109,11 @@ impl Body {
 
     pub(in crate::outbound) fn push_unsubscribe_link(&mut self, url: &str) {
         let Some(label) = self.brand.as_ref().map(|it| &it.unsubscribe_label) else { return };
-        let link = format!(r#"<a href="{}" style="{MUTED}">{}</a>"#, html::escape(url), html::escape(label));
+        let link = format!(
+            r#"<a href="{}" style="{MUTED};text-decoration:underline">{}</a>"#,
+            html::escape(url),
+            html::escape(label)
+        );
         self.html.push(link);
         self.plain.push(format!("{label}:\n{url}"));
     }
@@ -118,7 +122,7 @@ impl Body {
     pub(in crate::outbound) fn push_quote(&mut self, history: &[Quoted]) {
         for (heading, text) in history.iter().take(QUOTED.0).map(Quoted::render) {
             self.html.push(format!(
-                r#"<div style="{MUTED}">{}<blockquote type="cite" dir="auto" style="margin:4px 0;padding:0 12px;border-left:2px solid #d1d5db;{MUTED}">{}</blockquote></div>"#,
+                r#"<div style="{MUTED}">{}<blockquote type="cite" dir="auto" style="margin:4px 0;padding:0 12px;border:0;border-left:2px solid #d1d5db;{MUTED}">{}</blockquote></div>"#,
                 html::escape(&heading),
                 html::from_plain(&text),
             ));
