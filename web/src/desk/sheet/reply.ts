@@ -1,5 +1,6 @@
 /** Sends the draft of a reply or a note, with its files. */
 
+import { effect } from "@preact/signals";
 import type { SessionChannel } from "../../api/index.ts";
 import { addressesIn, isAddress, REPLY_CC } from "../../channels/email.ts";
 import type { Guard } from "../../conversation/files/files.ts";
@@ -70,7 +71,7 @@ async function sendParts(one: Conversation, { text, channel, after }: Reply): Pr
   };
   const message = withChoices(text, content).trimStart() && one.model.send(withChoices(text, content), more);
   for (const what of ["all", "began", "quote", "content", "choices"] as const) one.draft(what).value = "";
-  const isStored = (await Promise.all([sendFiles(one, draft, "all", guard), one.whenStored(message)])).every(Boolean);
+  const isStored = (await Promise.all([sendFiles(one, draft, "all", guard), whenStored(one, message)])).every(Boolean);
   if (isStored && channel?.kind === "email") keepUntilSent(one, sent);
   if (hasFiles) void sweepFiles();
   return isStored;
@@ -91,5 +92,22 @@ export async function sendFiles(one: Conversation, draft: Draft, audience = "all
     audience,
     guard,
   );
-  return (await one.whenStored("")) && !lost;
+  return (await whenStored(one, "")) && !lost;
+}
+
+/** Resolves to true once the message, if any, and all files are stored, and to false if one is rejected. */
+function whenStored({ model }: Conversation, message: string): Promise<boolean> {
+  const find = () => model.thread.outbox.find(({ frame }) => frame.id === message);
+  const queued = find();
+  return new Promise((resolve) => {
+    const end = effect(() => {
+      model.outbox.value;
+      const [entry, uploads] = [find(), model.files?.uploads.value ?? []];
+      const isCanceled = !entry && !!queued && !queued.tried;
+      const hasFailed = isCanceled || entry?.state === "refused" || uploads.some(({ error }) => error);
+      if (!hasFailed && (entry || uploads.length > 0)) return;
+      queueMicrotask(() => end());
+      resolve(!hasFailed);
+    });
+  });
 }

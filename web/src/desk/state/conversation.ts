@@ -228,23 +228,6 @@ export class Conversation {
     this.model.flush();
   }
 
-  /** Resolves to true once the message, if any, and all files are stored, and to false if one is rejected. */
-  whenStored(message: string): Promise<boolean> {
-    const find = () => this.model.thread.outbox.find(({ frame }) => frame.id === message);
-    const queued = find();
-    return new Promise((resolve) => {
-      const end = effect(() => {
-        this.model.outbox.value;
-        const [entry, uploads] = [find(), this.model.files?.uploads.value ?? []];
-        const isCanceled = !entry && !!queued && !queued.tried;
-        const hasFailed = isCanceled || entry?.state === "refused" || uploads.some(({ error }) => error);
-        if (!hasFailed && (entry || uploads.length > 0)) return;
-        queueMicrotask(() => end());
-        resolve(!hasFailed);
-      });
-    });
-  }
-
   finishAfterReply(op: "park" | "conclude", after: number): void {
     if (this.model.thread.outbox.some(({ frame, state }) => frame.op === op && state !== "refused")) return;
     if (op === "park") this.park({ after });
