@@ -28,8 +28,10 @@ impl Channels {
         mailbox: &Mailbox,
     ) -> Result<CheckReport, Reason> {
         let shared = self.shared()?;
-        let imap = self.timeout(SERVER_TIMEOUT, self.check_imap(mailbox));
-        let (imap, smtp) = join(imap, self.timeout(SERVER_TIMEOUT, self.check_smtp(&shared, mailbox))).await;
+        // Unboxed, these futures are copied into each caller's frame, which overflows a debug build's stack.
+        let imap = self.timeout(SERVER_TIMEOUT, Box::pin(self.check_imap(mailbox)));
+        let smtp = self.timeout(SERVER_TIMEOUT, Box::pin(self.check_smtp(&shared, mailbox)));
+        let (imap, smtp) = join(imap, smtp).await;
         let mut findings = imap.ok_or_else(timed_out)??;
         findings.insert(1, smtp.ok_or_else(|| channel::reason(Failure::NoResponse))??);
         Ok(CheckReport { findings, templates: Vec::new() })

@@ -74,7 +74,7 @@ impl Channels {
             let next = (u64::from(next_junk) << 32) | u64::from(next);
             Ok::<_, Reason>((emails, (next > 0).then_some(next)))
         };
-        self.timeout(TIMEOUT, listing).await.ok_or_else(timed_out)?
+        self.timeout(TIMEOUT, Box::pin(listing)).await.ok_or_else(timed_out)?
     }
 
     /// Builds the list entry for one email. To find the reason for the review, this function parses the start

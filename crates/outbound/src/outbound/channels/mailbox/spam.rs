@@ -75,7 +75,7 @@ impl Channels {
             imap.move_to(&[uid], &mailbox.folder).await?;
             Ok::<_, Reason>(true)
         };
-        self.timeout(TIMEOUT, release).await.ok_or_else(timed_out)?
+        self.timeout(TIMEOUT, Box::pin(release)).await.ok_or_else(timed_out)?
     }
 }
 
