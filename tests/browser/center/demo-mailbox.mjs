@@ -15,7 +15,9 @@ const SERVER = path.join(import.meta.dirname, "../../../config/demo-mailbox/serv
 
 test("the demo's mailbox sends, receives and releases email", async ({ folder, startNode, person }) => {
   // It ends with this process.
-  const server = spawn("python3", ["-B", SERVER, "0", "http://127.0.0.1:7080", "--fill"], { stdio: ["ignore", "pipe", "ignore"] });
+  const server = spawn("python3", ["-B", SERVER, "0", "http://127.0.0.1:7080", "--fill"], {
+    stdio: ["ignore", "pipe", "ignore"],
+  });
   server.unref();
   const [tables, file] = [await text(server.stdout), path.join(folder, "tables.toml")];
   await writeFile(file, `${tables}send_delay = "0s"\n`);
@@ -35,7 +37,10 @@ test("the demo's mailbox sends, receives and releases email", async ({ folder, s
   await sue.open("Jonas Keller");
 
   const session = await sue.panel().getAttribute("data-session");
-  await (await Staff.signIn(node, "sue")).call("POST", `sessions/${session}/messages`, { id: "reply", text: "Ja, **kostenlos**." });
+  await (await Staff.signIn(node, "sue")).call("POST", `sessions/${session}/messages`, {
+    id: "reply",
+    text: "Ja, **kostenlos**.",
+  });
   const jonas = await person(LAPTOP);
   await jonas.goto(/read their email at (.*)/.exec(tables)[1]);
   await expect(jonas.frameLocator("iframe").getByText("kostenlos").first()).toBeVisible();

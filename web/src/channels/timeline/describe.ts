@@ -5,7 +5,7 @@ import type { ConversationView } from "../../conversation/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { channelOf } from "../../staff/choices.ts";
 import { authorOf } from "../../staff/describe.ts";
-import { CC, FORWARDED_TO, REPLY_CC, SPAM_SUSPECTED, SUBJECT, WRITTEN_TO } from "../email.ts";
+import { ASKED_BY, CC, FORWARDED_TO, REPLY_CC, SPAM_SUSPECTED, SUBJECT, WRITTEN_TO } from "../email.ts";
 import { tChannel } from "../i18n.ts";
 import { viewOf } from "./view.ts";
 
@@ -13,7 +13,7 @@ import { viewOf } from "./view.ts";
 const ENTRY_KEYS = ["referral_title", "referral_text", "referral_ref", "intent", "group", "referral_type", "referral_id"];
 
 /** The userdata that the header and the editor show. */
-const UNLISTED = [REPLY_CC, SPAM_SUSPECTED, "system.asked_by"];
+const UNLISTED = [REPLY_CC, SPAM_SUSPECTED, ASKED_BY];
 
 /** Returns `undefined` for other events, and null for those that get no line. */
 export function describeMessaging(event: Event, model: ConversationView): string | null | undefined {
@@ -23,7 +23,7 @@ export function describeMessaging(event: Event, model: ConversationView): string
     case "attachment_pending":
       return event.name || tChannel("file.unnamed");
     case "data": {
-      if (event.set["system.asked_by"]) return null;
+      if (event.set[ASKED_BY]) return null;
       const cc = event.set[CC];
       if (cc) return `Cc: ${isolate(cc)}`;
       if (event.set[FORWARDED_TO]) return tChannel("email.forwarded");

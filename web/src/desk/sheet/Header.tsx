@@ -1,7 +1,7 @@
 /** The conversation's header: the customer, the subject and the actions. */
 
 import { useMemo } from "preact/hooks";
-import { SPAM_SUSPECTED, SUBJECT } from "../../channels/email.ts";
+import { SUBJECT } from "../../channels/email.ts";
 import { startableChannels, tChannel } from "../../channels/index.ts";
 import { channelName } from "../../channels/session.ts";
 import { openingOf } from "../../channels/timeline/opening.ts";
@@ -50,11 +50,6 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
           {one.name}
         </h2>
         <p class="topic cut" dir="auto" title={topic}>
-          {data[SPAM_SUSPECTED] && (
-            <b class="suspected" title={tChannel("email.spamWhy")}>
-              {tChannel("email.spam")}
-            </b>
-          )}
           {topic}
         </p>
       </div>

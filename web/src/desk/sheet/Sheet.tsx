@@ -2,7 +2,15 @@
 
 import { useEffect } from "preact/hooks";
 import type { ProblemDetails, SessionChannel } from "../../api/index.ts";
-import { bareAddress, ChannelBadge, describeMessageWrite, StaffTimeline, useSessionChannel } from "../../channels/index.ts";
+import { SPAM_SUSPECTED } from "../../channels/email.ts";
+import {
+  bareAddress,
+  ChannelBadge,
+  describeMessageWrite,
+  StaffTimeline,
+  tChannel,
+  useSessionChannel,
+} from "../../channels/index.ts";
 import { Pending, TypingIndicator, Uploads } from "../../conversation/index.ts";
 import { clockTime, dayAndTime, isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
@@ -91,6 +99,11 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
       <div class="about">
         <ChannelBadge channel={one.facts.value.channel} />
         {channel?.kind === "email" && <bdi class="address cut">{bareAddress(channel.address)}</bdi>}
+        {data[SPAM_SUSPECTED] && (
+          <b class="suspected" title={tChannel("email.spamWhy")}>
+            {tChannel("email.spam")}
+          </b>
+        )}
         {isLeftMessage(data) && <span class="left-message">{tDesk("sheet.leftMessage")}</span>}
         <span class="soft cut">{where.join(", ")}</span>
         <ConversationTags desk={desk} one={one} />
