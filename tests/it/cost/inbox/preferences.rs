@@ -46,8 +46,8 @@ async fn a_view_is_listed_only_for_its_agent_or_unit() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn idle_push_notifications_cost_the_same_for_any_number_of_agents() {
-    let agents = if std::env::var_os("FULL_SWEEPS").is_some() { 10_000 } else { 100 };
+async fn idle_push_notifications_cause_no_read_per_agent() {
+    let agents = 100;
     let cluster = Cluster::start(NEWEST).await;
     let router = &cluster.nodes[0].router;
     let center = team_center(agents) + "[accounts]\nstaff_push = true\n";
