@@ -50,7 +50,9 @@ limits = { events_per_second = 1000, burst = 1000 }
 unit = "demo"
 limit = 100000
 """
-WORDS = "refund,card,money back,top up,exchange rate,PIN,return,cancel,thank you,£,wrong size,transfer".split(",")
+WORDS = "refund,card,money back,top up,exchange rate,PIN,return,cancel,thank you,£,wrong size,transfer".split(
+    ","
+)
 
 
 def word_rules(lists):
@@ -73,15 +75,30 @@ class PlainNode(Node):
     def backtest(self, rules, key=KEY):
         """The number of conversations, and the matches by rule."""
         (self.directory / "new.toml").write_text(CENTER + CHAT + rules)
-        command = [BINARY, "rules", "test", "--from", "2020-01-01", "--to", "2999-01-01", "--center", "new.toml"]
+        command = [
+            BINARY,
+            "rules",
+            "test",
+            "--from",
+            "2020-01-01",
+            "--to",
+            "2999-01-01",
+            "--center",
+            "new.toml",
+        ]
         settings = launcher.environment({"HOLDFAST_OPS_URL": self.addresses["ops"], "HOLDFAST_KEY": key})
         output = subprocess.check_output(command, cwd=self.directory, env=settings, text=True)
-        return int(output.split()[0]), {name: int(count) for name, count in re.findall(r"(\S+): (\d+) m", output)}
+        return int(output.split()[0]), {
+            name: int(count) for name, count in re.findall(r"(\S+): (\d+) m", output)
+        }
 
 
 @contextlib.contextmanager
 def plain_node(*arguments, **options):
-    with tempfile.TemporaryDirectory() as directory, PlainNode(Path(directory), *arguments, **options) as node:
+    with (
+        tempfile.TemporaryDirectory() as directory,
+        PlainNode(Path(directory), *arguments, **options) as node,
+    ):
         yield node
 
 
@@ -106,8 +123,12 @@ def run_drill(count=1000):
         assert len(sessions) == count and cluster.kills["readers"], (len(sessions), cluster.kills)
         shares, marked = collections.Counter(), set()
         for session in sessions:
-            events = cluster.ask(session, lambda node, it=session: drill.outcomes(found := node.events(it)) and found)
-            assert sorted(it["rule"] for it in having(events, type="rule_applied")) == ["share", "thanks"], events
+            events = cluster.ask(
+                session, lambda node, it=session: drill.outcomes(found := node.events(it)) and found
+            )
+            assert sorted(it["rule"] for it in having(events, type="rule_applied")) == ["share", "thanks"], (
+                events
+            )
             (assigned,) = having(events, type="inbox_changed", why="assigned")
             (_reply,) = having(events, type="message", text="We have your email.")
             (record,) = drill.outcomes(events)
@@ -117,7 +138,9 @@ def run_drill(count=1000):
                 marked.add(f"c{having(events, email=True)[0]['text'].split()[-1][:-1]}@customer.test")
         queues = [servers.root / "queue" / name for name in ("incoming", "active")]
         drill.until("Postfix's queue", lambda: not any(any(queue.iterdir()) for queue in queues))
-        replies = [it for it in map(parse, servers.files("customers")) if "We have your email." in text_of(it)]
+        replies = [
+            it for it in map(parse, servers.files("customers")) if "We have your email." in text_of(it)
+        ]
         copies = collections.Counter(str(it["Delivered-To"]) for it in replies)
         twice = {address for address, number in copies.items() if number > 1}
         assert len(copies) == count and twice <= marked, (len(copies), twice - marked)
@@ -126,7 +149,10 @@ def run_drill(count=1000):
 
 
 def cpu_of_sends(node, count):
-    chats, text = [node.chat() for _ in range(20)], "I ordered a blue jacket last week, and it has not arrived yet."
+    chats, text = (
+        [node.chat() for _ in range(20)],
+        "I ordered a blue jacket last week, and it has not arrived yet.",
+    )
     connection = http.client.HTTPConnection(node.addresses["public"].split("//")[1])
     before = cpu_seconds(node)
     for number in range(count):
@@ -141,7 +167,9 @@ def cpu_of_sends(node, count):
 
 def run_cpu(count=20_000):
     phrases = word_rules([f"jacket size {rule} {at}" for at in range(100)] for rule in range(100))
-    condition = '[rule.r{0}]\nwhen = "message"\nif = "customer.plan == \'{0}\'"\nset = {{ "staff.rule" = "{0}" }}\n'
+    condition = (
+        '[rule.r{0}]\nwhen = "message"\nif = "customer.plan == \'{0}\'"\nset = {{ "staff.rule" = "{0}" }}\n'
+    )
     setups = {"no rules": "", "100 rules of 100 phrases": phrases}
     setups["100 rules with only an `if`"] = "".join(map(condition.format, range(100)))
     count, seconds = int(count) // 4, collections.Counter()
@@ -173,7 +201,9 @@ def added_memory(count):
         before, start = megabytes(node, "VmRSS"), time.monotonic()
         conversations, _ = node.backtest(word_rules([word] for word in WORDS), token)
         added = megabytes(node, "VmHWM") - before
-    print(f"{conversations} conversations: {time.monotonic() - start:.1f} s, {added:.0f} MB added", flush=True)
+    print(
+        f"{conversations} conversations: {time.monotonic() - start:.1f} s, {added:.0f} MB added", flush=True
+    )
     return added
 
 

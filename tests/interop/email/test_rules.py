@@ -34,7 +34,9 @@ words = ["label"]
 say = "Print it at shop.test/returns."
 """
 SIGNED = "Where is my parcel?\n\n-- \nSid Lee\nRefund department\n+49 30 123456"
-QUOTED = "Where is my parcel?\n\nOn Monday, 1 March 2027, Shop <help@shop.test> wrote:\n> Ask us for a refund."
+QUOTED = (
+    "Where is my parcel?\n\nOn Monday, 1 March 2027, Shop <help@shop.test> wrote:\n> Ask us for a refund."
+)
 
 
 class Rules(unittest.TestCase):
@@ -47,7 +49,10 @@ class Rules(unittest.TestCase):
             "signature@customer.test": (compose("signature", SIGNED), []),
             "news@news.test": (compose("news@news.test", "Ten offers", **newsletter), ["newsletters"]),
             "pat@partner.test": (compose("pat@partner.test", "The price list, please"), ["partners"]),
-            "eve@partner.test": (compose("eve@partner.test", "The price list, please", dmarc="fail"), []),
+            "unverified:eve@partner.test": (
+                compose("eve@partner.test", "The price list, please", dmarc="fail"),
+                [],
+            ),
             "away@customer.test": (compose("away", "No label can reach me.", "Out of office", **away), []),
             "cora@customer.test": (compose("cora", "Where is the label?"), ["labels"]),
         }
@@ -61,7 +66,9 @@ class Rules(unittest.TestCase):
                 applied = [it["rule"] for it in having(events[sender], type="rule_applied")]
                 self.assertEqual(applied, rules, events[sender])
 
-            self.assertEqual(having(events["plain@customer.test"], type="inbox_changed")[-1]["assignee"], "ann")
+            self.assertEqual(
+                having(events["plain@customer.test"], type="inbox_changed")[-1]["assignee"], "ann"
+            )
             for kind in ("closed", "follow_up_resolved"):
                 self.assertTrue(having(events["news@news.test"], type=kind), events["news@news.test"])
             filed = node.call("/v1/records?disposition=rule")["records"]

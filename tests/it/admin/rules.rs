@@ -65,7 +65,7 @@ async fn a_rule_acts_once_for_staff_only_and_a_backtest_counts_saved_and_unsaved
     assert_eq!(backtest(&node, json!({"edits": [rule]})).await.code(), "invalid_config");
     assert_eq!(backtest(&node, json!({"center": "[rule"})).await.code(), "invalid_config");
     for wrong in [json!({"from": "last month"}), json!({"to": "2019-01-01"}), json!({"cursor": "x"})] {
-        assert_eq!(backtest(&node, wrong).await.code(), "malformed");
+        assert_eq!(backtest(&node, wrong).await.code(), "malformed_field");
     }
 
     let output = node.command_line(&["rules", "test", "--from", "2020-01-01", "--to", "2999-01-01"]).await;

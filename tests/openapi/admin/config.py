@@ -31,7 +31,9 @@ def tour(documents):
         assert staff.request("POST /v1/admin/flows/night/trial", KEY, json={"edits": edits}).json()["entries"]
         period = {"from": "2020-01-01", "to": "2999-01-01"}
         rule = {"section": "rule", "name": "all", "create": True, "set": {"when": "message", "note": "Hello"}}
-        assert staff.request("POST /v1/admin/rules/backtest", KEY, json={"edits": [rule], **period}).json()["rules"]
+        assert staff.request("POST /v1/admin/rules/backtest", KEY, json={"edits": [rule], **period}).json()[
+            "rules"
+        ]
         assert post("changes", 1, edits=edits, note="Nights")["retention"]
         assert staff.request("GET /v1/admin/config/flow/night", key["key"]).json()["graph"]
         ops.request("PUT /v1/config", KEY, headers={"If-Match": "2"}, content=original)
