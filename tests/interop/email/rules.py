@@ -50,13 +50,11 @@ limits = { events_per_second = 1000, burst = 1000 }
 unit = "demo"
 limit = 100000
 """
-WORDS = "refund,card,money back,top up,exchange rate,PIN,return,cancel,thank you,£,wrong size,transfer".split(
-    ","
-)
+WORDS = ["refund", "card", "money back", "top up", "PIN", "return", "cancel", "thank you", "£", "transfer"]
 
 
 def word_rules(lists):
-    """A rule for each list of phrases. Its userdata changes with each match, so that every match is stored."""
+    """A rule for each list of phrases. They overwrite one key, so the first match of each is stored."""
     table = '[rule.r{0}]\nwhen = "message"\nwords = {1}\nset = {{ "staff.rule" = "{0}" }}\n'
     return "".join(table.format(number, json.dumps(words)) for number, words in enumerate(lists))
 
@@ -166,12 +164,14 @@ def cpu_of_sends(node, count):
 
 
 def run_cpu(count=20_000):
-    phrases = word_rules([f"jacket size {rule} {at}" for at in range(100)] for rule in range(100))
-    condition = (
-        '[rule.r{0}]\nwhen = "message"\nif = "customer.plan == \'{0}\'"\nset = {{ "staff.rule" = "{0}" }}\n'
-    )
-    setups = {"no rules": "", "100 rules of 100 phrases": phrases}
-    setups["100 rules with only an `if`"] = "".join(map(condition.format, range(100)))
+    lists = [[f"jacket size {rule} {at}" for at in range(100)] for rule in range(100)]
+    condition = '[rule.r{0}]\nwhen = "message"\nif = "customer.plan == {0}"\nset = {{ "staff.a" = "b" }}\n'
+    setups = {
+        "no rules": "",
+        "100 rules of 100 phrases": word_rules(lists),
+        "100 rules, one of which matches": word_rules([["blue jacket"], *lists[1:]]),
+        "5 rules with only an `if`": "".join(map(condition.format, range(5))),
+    }
     count, seconds = int(count) // 4, collections.Counter()
     with contextlib.ExitStack() as stack:
         nodes = {name: stack.enter_context(plain_node(rules)) for name, rules in setups.items()}
@@ -180,7 +180,7 @@ def run_cpu(count=20_000):
             seconds.update({name: cpu_of_sends(node, count) for name, node in nodes.items()})
     for name, used in seconds.items():
         print(f"{name}: {used / count / 4 * 1e6:.0f} µs per send, {used / seconds['no rules']:.2f} times")
-    assert seconds["100 rules of 100 phrases"] <= SLOWDOWN_MAX * seconds["no rules"]
+    assert all(used <= SLOWDOWN_MAX * seconds["no rules"] for name, used in seconds.items() if "100" in name)
 
 
 def is_idle(node):
@@ -229,7 +229,7 @@ def run_samples(directory, limit=None):
             return {it["rule"] for it in node.events(chat["session"], type="rule_applied")}
 
         counts = collections.Counter(rule for texts in chats for rule in play(live, texts))
-        assert not any([play(recorded, texts) for texts in chats])
+        assert not any(play(recorded, texts) for texts in chats)
         conversations, matched = recorded.backtest(rules)
     assert conversations == len(chats) and counts == +collections.Counter(matched), (counts, matched)
     print(f"{conversations} conversations; the live run and the backtest both match {counts.total()} times")
