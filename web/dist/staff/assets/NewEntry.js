@@ -1,4 +1,4 @@
-import{En as e,Et as t,Ur as n,ft as r,k as i,yt as a}from"./shared.js";import{B as o,D as s,I as c,O as l,S as u,U as d,a as f,lt as p,n as m,x as h}from"./words.js";import{a as g,n as _}from"./Link.js";var v=64
+import{En as e,Et as t,Yr as n,ft as r,k as i,yt as a}from"./shared.js";import{B as o,D as s,I as c,O as l,S as u,U as d,a as f,lt as p,n as m,x as h}from"./words.js";import{a as g,n as _}from"./Link.js";var v=64
 ;function y(e,t){let n=e===`agent`?/[^a-z0-9._@'+#-]+/g:/[^a-z0-9-]+/g
 ;return i(t).replace(n,`-`).replace(/^-+|-+$/g,``).slice(0,v)}
 async function b(e,t){let{entries:n}=await l(t,{limit:2})

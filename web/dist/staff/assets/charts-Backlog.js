@@ -1,4 +1,4 @@
-import{En as e,Z as t,ct as n,ii as r}from"./shared.js";import{C as i,T as a,i as o,n as s}from"./figures.js";import{t as c}from"./Chart.js";var l=[[`queued`,`team`],[`inbox`,`open`],[`snoozed`,`snoozed`],[`follow_up`,`follow_up`]]
+import{En as e,Z as t,ct as n,ui as r}from"./shared.js";import{C as i,T as a,i as o,n as s}from"./figures.js";import{t as c}from"./Chart.js";var l=[[`queued`,`team`],[`inbox`,`open`],[`snoozed`,`snoozed`],[`follow_up`,`follow_up`]]
 ,u=e=>({value:e,text:i(e,`count`)})
 ;function d({view:i,backlog:{ages:d,total:f}}){let p=i.column(`backlog`)
 ,m=d.map(({from_hours:e},t)=>{let[r,i]=[e,d[t+1]?.from_hours].map(e=>e&&n(e*3600))

@@ -1,4 +1,4 @@
-import{C as e,En as t,S as n,ii as r}from"./shared.js";import{S as i,T as a,d as o,g as s,h as c,m as l,r as u,y as d}from"./figures.js";import{t as f}from"./Chart.js";var p={"15m":[4,8,12,24,48,96],hour:[1,2,3,4,6,12,24],day:[1,2,7],week:[1],month:[1,2,3,6,12]}
+import{C as e,En as t,S as n,ui as r}from"./shared.js";import{S as i,T as a,d as o,g as s,h as c,m as l,r as u,y as d}from"./figures.js";import{t as f}from"./Chart.js";var p={"15m":[4,8,12,24,48,96],hour:[1,2,3,4,6,12,24],day:[1,2,7],week:[1],month:[1,2,3,6,12]}
 ,m=[`first`,`second`,`third`]
 ,h={value:null,text:`–`}
 ,g=e=>(e?.rows??[]).map(e=>({row:e,start:Date.parse(e.start??``),end:Date.parse(e.end??``)}))

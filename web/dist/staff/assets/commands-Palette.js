@@ -1,4 +1,4 @@
-import{En as e,Ln as t,O as n,Ur as r,an as i,dn as a,k as o,xt as s}from"./shared.js";import{t as c}from"./contacts.js";import{n as l,t as u}from"./labels.js";import{D as d,k as f}from"./work.js";var p=[`here`,`self`,`others`,`contacts`]
+import{En as e,Ln as t,O as n,Yr as r,an as i,dn as a,k as o,xt as s}from"./shared.js";import{t as c}from"./contacts.js";import{n as l,t as u}from"./labels.js";import{G as d,q as f}from"./work.js";var p=[`here`,`self`,`others`,`contacts`]
 ,m={all:8,found:12}
 ;function h(e,t){let n=o(t).split(/\s+/).filter(Boolean)
 ;return e.filter(({label:e})=>{let t=o(e).split(/[^\p{L}\p{N}]+/u)

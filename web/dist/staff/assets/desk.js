@@ -1,2 +1,2 @@
-import{En as e,Sr as t,Vr as n,ai as r}from"./shared.js";import{t as i}from"./work.js";var a=document.getElementById(`page`)
-;await n(navigator.languages,t),a&&r(e(i,{}),a);
+import{En as e,Or as t,di as n,qr as r}from"./shared.js";import{n as i,t as a}from"./work.js";var o=document.getElementById(`page`)
+;window.parent===window&&a(),await r(navigator.languages,t),o&&n(e(i,{}),o);

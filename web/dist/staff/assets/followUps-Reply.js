@@ -1,25 +1,25 @@
-import{$r as e,En as t,Et as n,Tt as r,Xn as i,ei as a,ft as o,lr as s,mt as c,vr as l}from"./shared.js";import{E as u,T as d}from"./channels.js";import"./talk.js";import{k as f}from"./work.js";function p(e){return e.code===`follow_up_resolved`?f(`followUp.gone`):e.code===`session_open`?f(`followUp.session_open`):c(e)}
-function m({via:e,obstacle:t}){return f(e===`template`?`followUp.template`:t?`followUp.${t}`:e===`email`?`followUp.email`:`followUp.channel`)}
-function h({desk:c,session:h,reach:g,title:_,problem:v,isReopening:y,onClose:b}){let x=v?p(v):``
-,S=e(null)
-;a(()=>{y&&S.current?.querySelector(`textarea, select, button`)?.focus()
+import{En as e,Tt as t,Xn as n,ai as r,ft as i,jn as a,oi as o}from"./shared.js";import{F as s,G as c,T as l,U as u,p as d,w as f}from"./channels.js";import{c as p,i as m,o as h,r as g,t as _}from"./Recipients.js";import{q as v}from"./work.js";function y(e,t){return e.code===`follow_up_resolved`?v(`followUp.gone`):e.code===`session_open`?v(`followUp.session_open`):h(e,t)}
+function b({via:e,obstacle:t}){return v(e===`template`?`followUp.template`:t?`followUp.${t}`:e===`email`?`followUp.email`:`followUp.channel`)}
+function x({desk:h,one:x,reach:S,title:C,problem:w,isReopening:T,onClose:E}){let{session:D,model:O}=x
+,k=x.written(`all`)
+,A=w?y(w,k):``
+,j=r(null)
+;o(()=>{T&&j.current?.querySelector(S?.via===`channel`?`textarea`:`textarea, select, button`)?.focus()
 },[]);
-let{busy:C,error:w,run:T}=o(p)
-,E=s(c.store,`session.${h}.draft.all`)
-,D=e({body:``,key:``})
-,O=()=>{E.value=``,c.lists.refresh()
-}
-,k=e=>{e.preventDefault();
+let{busy:M,error:N,run:P}=i(e=>y(e,k))
+,{channel:F,data:I}=x.facts.value
+,L=S?.via===`channel`&&a(F)?.kind===`email`?F:``
+,R=d(O)
+,z=p.value[L]?.whole&&(k.options.cc??u(I[`staff.email_cc`]).filter(c))
+,B=e=>{e.preventDefault();
 let t=new FormData(e.currentTarget)
-,n=t.has(`template`)?u(t):{text:E.value.trim()}
-;D.current.body!==JSON.stringify(n)&&(D.current={body:JSON.stringify(n),key:l()});
-let r={"Idempotency-Key":D.current.key}
-;T(async()=>{let e=await i(y?`POST /v1/records/{session}/reopen`:`POST /v1/follow-ups/{session}/reply`,{path:{session:h},header:r,body:n})
-;O(),c.showAssigned(e.session,h)
+,n=t.has(`template`)?l(t):{...z&&{cc:z}}
+;P(async()=>{let e=T?`POST /v1/records/{session}/reopen`:`POST /v1/follow-ups/{session}/reply`
+;h.showAssigned(await m(h,k,{route:e,session:D,channel:L,fields:n}),D)
 })
 }
-,A=async()=>{await i(`POST /v1/follow-ups/{session}/dismiss`,{path:{session:h}}),O(),c.chosen.peek()===h&&b()
+,V=async()=>{await n(`POST /v1/follow-ups/{session}/dismiss`,{path:{session:D}}),k.clear(),h.lists.refresh(),h.chosen.peek()===D&&E()
 }
-,j=!!g&&g.via!==`none`
-;return t(`form`,{ref:S,class:`done follow-up`,onSubmit:k,children:[_&&t(`b`,{children:_}),t(`p`,{role:`status`,children:g?m(g):x}),g?.via===`template`&&t(d,{templates:g.templates}),j&&g.via!==`template`&&t(n,{label:f(`followUp.text`),lines:3,dir:`auto`,required:!0,value:E.value,onInput:({currentTarget:e})=>E.value=e.value}),w.value&&w.value!==x&&t(`p`,{class:`trouble`,role:`alert`,children:w.value}),t(`div`,{class:`row`,children:[j&&t(r,{type:`submit`,primary:!0,disabled:C.value,children:f(`followUp.send`)}),g&&!y&&t(r,{disabled:C.value,onClick:()=>void T(A),children:f(`followUp.dismiss`)}),t(`span`,{class:`grow`}),t(r,{onClick:b,children:f(`followUp.close`)})]})]})}
-export{h as Reply};
+,H=!!S&&S.via!==`none`
+;return e(`form`,{ref:j,class:`done follow-up`,onSubmit:B,children:[C&&e(`b`,{children:C}),e(`p`,{role:`status`,children:S?b(S):A}),S?.via===`template`&&e(f,{templates:S.templates}),H&&S.via!==`template`&&e(g,{draft:k,label:v(`followUp.text`),channel:L,session:D,customer:x.name,isBusy:M.value,children:z&&e(s,{model:O,channel:R??null,data:I,children:e(_,{draft:k,channel:L,cc:z,onCc:e=>k.change({cc:e}),data:I})})}),N.value&&N.value!==A&&e(`p`,{class:`trouble`,role:`alert`,children:N.value}),e(`div`,{class:`row`,children:[H&&e(t,{type:`submit`,primary:!0,disabled:M.value,children:v(`followUp.send`)}),S&&!T&&e(t,{disabled:M.value,onClick:()=>void P(V),children:v(`followUp.dismiss`)}),e(`span`,{class:`grow`}),e(t,{onClick:E,children:v(`followUp.close`)})]})]})}
+export{x as Reply};

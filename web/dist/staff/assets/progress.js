@@ -1,4 +1,4 @@
-import{Jr as e,Yr as t}from"./shared.js";import{L as n}from"./words.js";var r=[`company`,`team`,`widget`,`test`]
+import{ei as e,ti as t}from"./shared.js";import{L as n}from"./words.js";var r=[`company`,`team`,`widget`,`test`]
 ,i=t(r.find(e=>e===n.get(`step`))??null)
 ;e(()=>void n.set(`step`,i.value));
 export{i as n,r as t};

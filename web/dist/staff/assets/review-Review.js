@@ -1,11 +1,16 @@
-import{Dr as e,En as t,Lr as n,Rr as r,Tt as i,Ur as a,Xn as o,ii as s,pt as c}from"./shared.js";var l={title:`Check for unreadable email: {title}`,help:`Open these in a mail program. To remove one from this list, move or delete it there.`,none:`There is nothing to check.`,loading:`Checking the mailbox…`,failed:`The mailbox cannot be reached. Try again later.`,more:`Show older email`,folder:`Folder: {folder}`,too_large:`Larger than 40 MB`,too_complex:`Too many parts`,malformed:`Damaged`,unreadable:`Damaged, or too many parts`,no_sender:`No sender address`,own_address:`Sent from your own address`,unknown_bounce:`Delivery report for an unknown email`,rejected:`Could not be stored`,unavailable:`The mail server cannot open it`}
-,u=r(l,{de:()=>n(()=>import(`./review-de.js`),[],import.meta.url)})
-,d=3e4
-;function f({name:e}){let n=c(()=>o(`GET /v1/channels`,{}),`channels`).data.value?.channels.filter(t=>t.kind===`email`&&(!e||t.name===e))
-;return t(s,{children:n?.map(e=>t(p,{name:e.name,title:e.title},e.name))})}
-function p({name:e,title:n}){let r=a(!1)
-;return t(`details`,{class:`email-review`,onToggle:({currentTarget:e})=>r.value=e.open,children:[t(`summary`,{children:u(`title`,{title:n})}),r.value&&t(m,{name:e})]})}
-function m({name:n,cursor:r}){let f=a(!1)
-,p=c(()=>o(`GET /v1/channels/{name}/review`,{path:{name:n},query:{cursor:r},timeoutMs:d}).catch(()=>`failed`),n).data.value
-;return!p||p===`failed`?t(`p`,{role:`status`,children:u(p??`loading`)}):t(s,{children:[!r&&t(`p`,{class:`soft`,children:u(p.emails.length>0?`help`:`none`)}),t(`ul`,{children:p.emails.map(({reason:n,folder:r,received_at:i,from:a,subject:o},s)=>t(`li`,{children:[t(`b`,{children:u(Object.hasOwn(l,n)?n:`unreadable`)}),t(`p`,{dir:`auto`,children:[a,o].filter(Boolean).join(` · `)}),t(`p`,{class:`soft`,children:[i&&e(i),u(`folder`,{folder:r})].filter(Boolean).join(` · `)})]},s))}),p.cursor&&(f.value?t(m,{name:n,cursor:p.cursor}):t(i,{small:!0,onClick:()=>f.value=!0,children:u(`more`)}))]})}
-export{f as default};
+import{En as e,Nr as t,Tt as n,Ur as r,Wr as i,Xn as a,Yr as o,ft as s,pt as c,ui as l,vt as u}from"./shared.js";var d={title:`Check for spam and unreadable email: {title}`,help:`A supervisor can release email that is not spam. Open the rest in a mail program, and move or delete it there.`,none:`There is nothing to check.`,loading:`Checking the mailbox…`,failed:`The mailbox cannot be reached. Try again later.`,more:`Show older email`,folder:`Folder: {folder}`,release:`Release`,releaseWhat:`Release {email}`,released:`Released. It will arrive like a new email.`,gone:`It is no longer in this folder.`,spam:`Its sender was marked as spam`,junk:`Sorted out by the mail server`,too_large:`Larger than 40 MB`,too_complex:`Too many parts`,malformed:`Damaged`,unreadable:`Damaged, or too many parts`,no_sender:`No sender address`,own_address:`Sent from your own address`,unknown_bounce:`Delivery report for an unknown email`,rejected:`Could not be stored`,unavailable:`The mail server cannot open it`}
+,f=i(d,{de:()=>r(()=>import(`./review-de.js`),[],import.meta.url)})
+,p=3e4
+;function m({name:t}){let n=c(()=>a(`GET /v1/channels`,{}),`channels`).data.value?.channels.filter(e=>e.kind===`email`&&(!t||e.name===t))
+;return e(l,{children:n?.map(t=>e(h,{name:t.name,title:t.title},t.name))})}
+function h({name:t,title:n}){let r=o(!1)
+;return e(`details`,{class:`email-review`,onToggle:({currentTarget:e})=>r.value=e.open,children:[e(`summary`,{children:f(`title`,{title:n})}),r.value&&e(g,{name:t})]})}
+function g({name:r,cursor:i}){let s=o(!1)
+,u=c(()=>a(`GET /v1/channels/{name}/review`,{path:{name:r},query:{cursor:i},timeoutMs:p}).catch(()=>`failed`),r).data.value
+;return!u||u===`failed`?e(`p`,{role:`status`,children:f(u??`loading`)}):e(l,{children:[!i&&e(`p`,{class:`soft`,children:f(u.emails.length>0?`help`:`none`)}),e(`ul`,{children:u.emails.map(({id:n,reason:i,folder:a,received_at:o,from:s,subject:c},l)=>e(`li`,{children:[e(`b`,{children:f(Object.hasOwn(d,i)?i:`unreadable`)}),e(`p`,{dir:`auto`,children:[s,c].filter(Boolean).join(` · `)}),e(`p`,{class:`soft`,children:[o&&t(o),f(`folder`,{folder:a})].filter(Boolean).join(` · `)}),n&&e(_,{name:r,id:n,email:[s,c].filter(Boolean).join(`, `)})]},l))}),u.cursor&&(s.value?e(g,{name:r,cursor:u.cursor}):e(n,{small:!0,onClick:()=>s.value=!0,children:f(`more`)}))]})}
+function _({name:t,id:r,email:i}){let c=o(!1)
+,{busy:d,error:m,run:h}=s(e=>f(e.status===404?`gone`:`failed`))
+,g=async()=>{await a(`POST /v1/channels/{name}/review/{id}/release`,{path:{name:t,id:r},timeoutMs:p}),c.value=!0
+}
+;return e(l,{children:[e(n,{small:!0,"aria-label":f(`releaseWhat`,{email:i}),"aria-disabled":d.value||c.value,onClick:()=>c.value||h(g),children:f(`release`)}),e(`p`,{role:`status`,children:c.value&&f(`released`)}),e(u,{text:m.value})]})}
+export{m as default};

@@ -44,7 +44,7 @@ function T(){try{for(var t
 ,u
 ,d
 ,p=1
-;r.length;)if(e.__k&&e.__k(),r.length>p&&r.sort(o),t=r.shift(),p=r.length,t&&8&t.__g&&(l=t.__P)&&(c=(n=t.__v).__e,u=[],d=[],(s=v({constructor:f},n)).__v=n.__v+1,e.vnode&&e.vnode(s),se(l,s,n,t.__n,l.namespaceURI,32&n.__u?[c]:null,u,c||ee(n),32&n.__u,d),s.__v=n.__v,s.__.__k[s.__i]=s,D(u,s,d),n.__=n.__e=null,s.__e!=c))for(;(s=s.__)&&s.__c&&!s.props.__P;)s.__e=null,s.__k.some(function(e){return e&&(s.__e=e.__e)})
+;r.length;)if(e.__k&&e.__k(),r.length>p&&r.sort(o),t=r.shift(),p=r.length,t&&8&t.__g&&(l=t.__P)&&(c=(n=t.__v).__e,u=[],d=[],(s=v({constructor:f},n)).__v=n.__v+1,e.vnode&&e.vnode(s),ce(l,s,n,t.__n,l.namespaceURI,32&n.__u?[c]:null,u,c||ee(n),32&n.__u,d),s.__v=n.__v,s.__.__k[s.__i]=s,E(u,s,d),n.__=n.__e=null,s.__e!=c))for(;(s=s.__)&&s.__c&&!s.props.__P;)s.__e=null,s.__k.some(function(e){return e&&(s.__e=e.__e)})
 }finally{(a=r.length)&&(i||queueMicrotask)(T)
 }}
 function te(e,t,n,r,i,a,o,s,c,l,u){var d
@@ -55,7 +55,7 @@ function te(e,t,n,r,i,a,o,s,c,l,u){var d
 ,y
 ,b
 ,x=r.__k||m
-;for(g(t)||(t=[t]),c=ne(n,t,x,c,y=t.length),d=0;d<y;d++)(h=n.__k[d])!=null&&(f=~h.__i&&x[h.__i]||p,h.__i=d,b=se(e,h,f,i,a,o,s,c,l,u),_=h.__e,(f.ref!=h.ref||8&f.__u)&&(f.ref&&O(f.ref,null,h,f),h.ref&&u.push(h.ref,h.__c||_,h)),v||=_,!(4&h.__u)||h.__v&&c&&c==f.__e&&typeof h.type==`function`?typeof h.type==`function`&&b!==void 0?c=b:_&&(c=_.nextSibling):c=E(h,c,e,!f.__v),f.__&&(f.__=f.__e=null),h.__u&=-21);
+;for(g(t)||(t=[t]),c=ne(n,t,x,c,y=t.length),d=0;d<y;d++)(h=n.__k[d])!=null&&(f=~h.__i&&x[h.__i]||p,h.__i=d,b=ce(e,h,f,i,a,o,s,c,l,u),_=h.__e,(f.ref!=h.ref||8&f.__u)&&(f.ref&&D(f.ref,null,h,f),h.ref&&u.push(h.ref,h.__c||_,h)),v||=_,!(4&h.__u)||h.__v&&c&&c==f.__e&&typeof h.type==`function`?typeof h.type==`function`&&b!==void 0?c=b:_&&(c=_.nextSibling):c=re(h,c,e,!f.__v),f.__&&(f.__=f.__e=null),h.__u&=-21);
 return n.__e=v,c}
 function ne(e,t,n,r,i){var a
 ,o
@@ -71,42 +71,42 @@ function ne(e,t,n,r,i){var a
 ,v=0
 ,y=0
 ,b=e.__k=Array(i)
-;for(a=0;a<i;a++)(o=t[a])!=null&&typeof o!=`boolean`&&typeof o!=`function`?(typeof o!=`object`||o.constructor===String?o=b[a]=x(null,o):g(o)?o=b[a]=x(S,{children:o}):o.constructor===f&&o.__b?o=b[a]=x(o.type,o.props,o.key,o.ref,o.__v):b[a]=o,c=a+v,o.__=e,o.__b=e.__b+1,s=null,~(l=o.__i=re(o,n,c,_))&&(_--,(s=n[l])&&(s.__u|=2)),s&&s.__v?(o.__u|=16,l==c-1?v--:l==c+1?v++:l!=c&&(l>c?v--:v++,y=1)):(~l||(i>h?v--:i<h&&v++),typeof o.type!=`function`&&(o.__u|=4))):b[a]=null;
+;for(a=0;a<i;a++)(o=t[a])!=null&&typeof o!=`boolean`&&typeof o!=`function`?(typeof o!=`object`||o.constructor===String?o=b[a]=x(null,o):g(o)?o=b[a]=x(S,{children:o}):o.constructor===f&&o.__b?o=b[a]=x(o.type,o.props,o.key,o.ref,o.__v):b[a]=o,c=a+v,o.__=e,o.__b=e.__b+1,s=null,~(l=o.__i=ie(o,n,c,_))&&(_--,(s=n[l])&&(s.__u|=2)),s&&s.__v?(o.__u|=16,l==c-1?v--:l==c+1?v++:l!=c&&(l>c?v--:v++,y=1)):(~l||(i>h?v--:i<h&&v++),typeof o.type!=`function`&&(o.__u|=4))):b[a]=null;
 if(y){for(u=[],d=[],a=0;a<i;a++)if((o=b[a])&&16&o.__u){for(v=0,p=u.length;v<p;)u[m=v+p>>1]<o.__i?v=m+1:p=m;
 u[v]=o.__i,d[a]=v+1
 }for(v=u.length;a--;)d[a]&&(d[a]==v?v--:b[a].__u|=4)
-}if(_)for(a=0;a<h;a++)!(s=n[a])||2&s.__u||(s.__e==r&&(r=ee(s)),de(s,s));
+}if(_)for(a=0;a<h;a++)!(s=n[a])||2&s.__u||(s.__e==r&&(r=ee(s)),fe(s,s));
 return r}
-function E(e,t,n,r){var i
+function re(e,t,n,r){var i
 ,a
 ,o
 ,s
 ,c
-;if(typeof e.type==`function`){if(e.props.__P)return t;if(i=e.__k)for(a=0;a<i.length;a++)(o=i[a])&&(o.__=e,t=E(o,t,n,!1));
+;if(typeof e.type==`function`){if(e.props.__P)return t;if(i=e.__k)for(a=0;a<i.length;a++)(o=i[a])&&(o.__=e,t=re(o,t,n,!1));
 return t}for(t&&!t.parentNode&&(t=ee(e))&&!t.parentNode&&(t=null),s=e.__e,c=t;c&&c.nodeType==8;)c=c.nextSibling;
 for(s!=c&&(!r&&n.moveBefore&&s.parentNode?n.moveBefore(s,t):n.insertBefore(s,t||null)),t=s;(t&&=t.nextSibling)&&t.nodeType==8&&!t.data.startsWith(`$s`););return t}
-function re(e,t,n,r){var i
+function ie(e,t,n,r){var i
 ,a=e.key
 ,o=e.type
 ,s=t[n]
 ,c=s&&!(2&s.__u)
 ;if(s===null&&a==null||c&&a==s.key&&o==s.type)return n;if(r>+!!c){for(i=n-1;i>=0;i--)if((s=t[i])&&!(2&s.__u)&&a==s.key&&o==s.type)return i;for(i=n+1;i<t.length;i++)if((s=t[i])&&!(2&s.__u)&&a==s.key&&o==s.type)return i}return-1}
-function ie(e,t,n){n??=``,t[0]==`-`?e.setProperty(t,n):e[t]=n
+function ae(e,t,n){n??=``,t[0]==`-`?e.setProperty(t,n):e[t]=n
 }
-function ae(e,t,n,r,i){var a
+function oe(e,t,n,r,i){var a
 ,o
 ;if(t==`style`){if(typeof n==`string`)e.style.cssText=n;
-else{if(typeof r==`string`&&(e.style.cssText=r=``),r)for(t in r)n&&t in n||ie(e.style,t);
-if(n)for(t in n)r&&n[t]===r[t]||ie(e.style,t,n[t])
-}}else if(t[0]==`o`&&t[1]==`n`)typeof n!=`function`&&(n=null),(e.__e||={})[t]=n,n&&typeof r==`function`||(o=u[t]||(u[t]=oe(t)),(e.__a||={})[t]=l,a=t!=(t=t.replace(c,`$1`)),(t=t.slice(2))[0]<`a`&&(t=t.toLowerCase()),n?e.addEventListener(t,o,a):e.removeEventListener(t,o,a));
+else{if(typeof r==`string`&&(e.style.cssText=r=``),r)for(t in r)n&&t in n||ae(e.style,t);
+if(n)for(t in n)r&&n[t]===r[t]||ae(e.style,t,n[t])
+}}else if(t[0]==`o`&&t[1]==`n`)typeof n!=`function`&&(n=null),(e.__e||={})[t]=n,n&&typeof r==`function`||(o=u[t]||(u[t]=se(t)),(e.__a||={})[t]=l,a=t!=(t=t.replace(c,`$1`)),(t=t.slice(2))[0]<`a`&&(t=t.toLowerCase()),n?e.addEventListener(t,o,a):e.removeEventListener(t,o,a));
 else{if(i==`http://www.w3.org/2000/svg`)t=t.replace(/xlink(H|:h)/,`h`).replace(/sName$/,`s`);
 else if(t!=`width`&&t!=`height`&&t!=`href`&&t!=`list`&&t!=`form`&&t!=`tabIndex`&&t!=`download`&&t!=`rowSpan`&&t!=`colSpan`&&t!=`role`&&t!=`popover`&&t in e)try{e[t]=n??``;
 return}catch{}if(typeof n==`function`)return;n==null||!1===n&&t[4]!=`-`?e.removeAttribute(t):e.setAttribute(t,t==`popover`&&n==1?``:n)
 }}
-function oe(t){return function(n){var r=this.__e
+function se(t){return function(n){var r=this.__e
 ;if(r){if(r=r[t],n[s]==null)n[s]=l++;
 else if(n[s]<this.__a[t])return;return r(e.event?e.event(n):n)}}}
-function se(t,n,r,i,a,o,s,c,l,u){var d
+function ce(t,n,r,i,a,o,s,c,l,u){var d
 ,p
 ,h
 ,g
@@ -116,51 +116,51 @@ function se(t,n,r,i,a,o,s,c,l,u){var d
 ,w
 ,T
 ,ne
-,E
 ,re
 ,ie
 ,ae
 ,oe
 ,se
+,ce
+,E
 ,D
-,O
-,k=n.type
-;if(n.constructor!==f)return null;128&r.__u&&(l=32&r.__u,d=r.__c.__z)&&(n.__u|=l,p=o=[],d.nodeType==8?c=ce(d,o):o.push(d),c=o[0]||c),(d=e.__b)&&d(n);
-e:if(typeof k==`function`){h=s.length;
-try{if(w=n.props,T=(d=k.prototype)&&d.render,ne=(d=k.contextType)&&i[d.__c],E=d?ne?ne.props.value:d.__:i,(g=r.__c)?(n.__c=g,2&g.__g&&(g.__g|=1)):(T?n.__c=g=new k(w,E):(n.__c=g=new C(w,E),g.constructor=k,g.render=fe),ne&&ne.sub(g),g.state||(g.state={}),g.__n=i,g.__g|=8,g.__h=[],g.__k=[]),T&&(g.__s||(g.__s=g.state),k.getDerivedStateFromProps&&(g.__s==g.state&&(g.__s=v({},g.__s)),v(g.__s,k.getDerivedStateFromProps(w,g.__s)))),_=g.props,b=g.state,g.__v=n,r.__c){if(w!==_&&T&&!k.getDerivedStateFromProps&&g.componentWillReceiveProps&&g.componentWillReceiveProps(w,E),n.__v==r.__v&&!(8&g.__g)||!(4&g.__g)&&g.shouldComponentUpdate&&!1===g.shouldComponentUpdate(w,g.__s,E)){n.__v!=r.__v&&(g.props=w,g.state=g.__s,g.__g&=-9),n.__e=r.__e,n.__k=r.__k,n.__k.some(function(e){e&&(e.__=n)
+,O=n.type
+;if(n.constructor!==f)return null;128&r.__u&&(l=32&r.__u,d=r.__c.__z)&&(n.__u|=l,p=o=[],d.nodeType==8?c=le(d,o):o.push(d),c=o[0]||c),(d=e.__b)&&d(n);
+e:if(typeof O==`function`){h=s.length;
+try{if(w=n.props,T=(d=O.prototype)&&d.render,ne=(d=O.contextType)&&i[d.__c],re=d?ne?ne.props.value:d.__:i,(g=r.__c)?(n.__c=g,2&g.__g&&(g.__g|=1)):(T?n.__c=g=new O(w,re):(n.__c=g=new C(w,re),g.constructor=O,g.render=pe),ne&&ne.sub(g),g.state||(g.state={}),g.__n=i,g.__g|=8,g.__h=[],g.__k=[]),T&&(g.__s||(g.__s=g.state),O.getDerivedStateFromProps&&(g.__s==g.state&&(g.__s=v({},g.__s)),v(g.__s,O.getDerivedStateFromProps(w,g.__s)))),_=g.props,b=g.state,g.__v=n,r.__c){if(w!==_&&T&&!O.getDerivedStateFromProps&&g.componentWillReceiveProps&&g.componentWillReceiveProps(w,re),n.__v==r.__v&&!(8&g.__g)||!(4&g.__g)&&g.shouldComponentUpdate&&!1===g.shouldComponentUpdate(w,g.__s,re)){n.__v!=r.__v&&(g.props=w,g.state=g.__s,g.__g&=-9),n.__e=r.__e,n.__k=r.__k,n.__k.some(function(e){e&&(e.__=n)
 }),m.push.apply(g.__h,g.__k),g.__k=[],g.__h.length&&s.push(g),c=ee(r);
-break e}g.componentWillUpdate&&g.componentWillUpdate(w,g.__s,E),T&&g.componentDidUpdate&&g.__h.push(function(){g.componentDidUpdate(_,b,x)
+break e}g.componentWillUpdate&&g.componentWillUpdate(w,g.__s,re),T&&g.componentDidUpdate&&g.__h.push(function(){g.componentDidUpdate(_,b,x)
 })
-}else T&&!k.getDerivedStateFromProps&&g.componentWillMount&&g.componentWillMount(),T&&g.componentDidMount&&g.__h.push(g.componentDidMount);
-g.context=E,g.props=w,g.__P=t,g.__g&=-5,re=e.__r,ie=T?1:25;
-do g.__g&=-9,re&&re(n),d=g.render(g.props,g.state=g.__s,g.context);
-while(8&g.__g&&--ie);T&&(m.push.apply(g.__h,g.__k),g.__k=[]),g.state=g.__s,g.getChildContext&&(i=v({},i,g.getChildContext())),T&&r.__c&&g.getSnapshotBeforeUpdate&&(x=g.getSnapshotBeforeUpdate(_,b)),ae=d&&d.type===S&&d.key==null?d.props.children:d,w.__P&&(d=c,a=(t=w.__P).namespaceURI,l=o=null,r.props&&r.props.__P!=t&&(r.__k.some(function(e){e&&de(e,e)
-}),r.__k=null),c=r.__k&&ee(r,0)),c=te(t,ae,n,r,i,a,o,s,c,l,u),w.__P&&(n.__e=null,c=d),n.__u&=-161,p&&p.some(y),g.__h.length&&s.push(g),1&g.__g&&(g.__g&=-4)
-}catch(t){if(s.length=h,n.__v=null,l||o){if(t&&t.then){if(n.__u|=128|l,o){for(~(D=o.indexOf(c||void 0))||(D=o.length);(O=o[D-1])&&O.nodeType==8;)D--;
-for(;D<o.length;D++)if(O=o[D]){if(o[D]=null,oe){if(O==se)break}else{if(O.nodeType!=8)break;O.data.startsWith(`$s`)&&(se=ce(oe=O))
-}}}if(!oe){for(;c&&c.nodeType==8&&c.nextSibling;)c=c.nextSibling;
-oe=c
-}(d=ce(oe=n.__c.__z||(n.__c.__z=oe)))?(n.__e=oe,c=d):n.__e=c,c&&=c.nextSibling
+}else T&&!O.getDerivedStateFromProps&&g.componentWillMount&&g.componentWillMount(),T&&g.componentDidMount&&g.__h.push(g.componentDidMount);
+g.context=re,g.props=w,g.__P=t,g.__g&=-5,ie=e.__r,ae=T?1:25;
+do g.__g&=-9,ie&&ie(n),d=g.render(g.props,g.state=g.__s,g.context);
+while(8&g.__g&&--ae);T&&(m.push.apply(g.__h,g.__k),g.__k=[]),g.state=g.__s,g.getChildContext&&(i=v({},i,g.getChildContext())),T&&r.__c&&g.getSnapshotBeforeUpdate&&(x=g.getSnapshotBeforeUpdate(_,b)),oe=d&&d.type===S&&d.key==null?d.props.children:d,w.__P&&(d=c,a=(t=w.__P).namespaceURI,l=o=null,r.props&&r.props.__P!=t&&(r.__k.some(function(e){e&&fe(e,e)
+}),r.__k=null),c=r.__k&&ee(r,0)),c=te(t,oe,n,r,i,a,o,s,c,l,u),w.__P&&(n.__e=null,c=d),n.__u&=-161,p&&p.some(y),g.__h.length&&s.push(g),1&g.__g&&(g.__g&=-4)
+}catch(t){if(s.length=h,n.__v=null,l||o){if(t&&t.then){if(n.__u|=128|l,o){for(~(E=o.indexOf(c||void 0))||(E=o.length);(D=o[E-1])&&D.nodeType==8;)E--;
+for(;E<o.length;E++)if(D=o[E]){if(o[E]=null,se){if(D==ce)break}else{if(D.nodeType!=8)break;D.data.startsWith(`$s`)&&(ce=le(se=D))
+}}}if(!se){for(;c&&c.nodeType==8&&c.nextSibling;)c=c.nextSibling;
+se=c
+}(d=le(se=n.__c.__z||(n.__c.__z=se)))?(n.__e=se,c=d):n.__e=c,c&&=c.nextSibling
 }else o&&o.some(y)
 }else n.__e=r.__e;
 n.__k||=r.__k||[],n.__k.some(function(e){e&&(e.__=n)
-}),t&&t.then||le(n),(d=r.__c)&&d.__v!=n&&((n.__c=d).__v=n),e.__e(t,n,r)
-}}else c=n.__e=ue(r.__e,n,r,i,a,o,s,l,u,t);
+}),t&&t.then||ue(n),(d=r.__c)&&d.__v!=n&&((n.__c=d).__v=n),e.__e(t,n,r)
+}}else c=n.__e=de(r.__e,n,r,i,a,o,s,l,u,t);
 return(d=e.diffed)&&d(n),c}
-function ce(e,t){if(e&&e.nodeType==8&&e.data.startsWith(`$s`))for(var n=1
+function le(e,t){if(e&&e.nodeType==8&&e.data.startsWith(`$s`))for(var n=1
 ;e=e.nextSibling;){if(e.nodeType==8){if(e.data.startsWith(`$s`))n++;
 else if(e.data.startsWith(`/$s`)&&!--n)return e}t&&t.push(e)
 }}
-function le(e){e&&(e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(le))
+function ue(e){e&&(e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(ue))
 }
-function D(t,n,r){for(var i=0
-;i<r.length;)O(r[i++],r[i++],r[i++]);
+function E(t,n,r){for(var i=0
+;i<r.length;)D(r[i++],r[i++],r[i++]);
 e.__c&&e.__c(n,t),t.some(function(n){try{t=n.__h,n.__h=[],t.some(function(e){e.call(n)
 })
 }catch(t){e.__e(t,n.__v)
 }})
 }
-function ue(t,n,r,i,a,o,s,c,l,u){var d
+function de(t,n,r,i,a,o,s,c,l,u){var d
 ,f
 ,m
 ,g
@@ -174,32 +174,32 @@ function ue(t,n,r,i,a,o,s,c,l,u){var d
 ;if(T==`svg`?a=`http://www.w3.org/2000/svg`:T==`math`?a=`http://www.w3.org/1998/Math/MathML`:a||=`http://www.w3.org/1999/xhtml`,o){for(d=0;d<o.length;d++)if((v=o[d])&&(T?v.localName==T:v.nodeType==3)){t=v,o[d]=null;
 break}}if(!t){if(S=u.ownerDocument||document,!T)return S.createTextNode(w);t=S.createElementNS(a,T,w.is?w:u),c&&=(e.__m&&e.__m(n,o),!1),o=null
 }if(T){if(u=T==`template`&&t.content||t,o=T==`textarea`&&w.defaultValue!=null?null:o&&_.call(u.childNodes),!c&&o)for(C={},d=0;d<t.attributes.length;d++)C[(v=t.attributes[d]).name]=v.value;
-for(d in C)v=C[d],d==`dangerouslySetInnerHTML`?m=v:d==`children`||d in w||d==`value`&&`defaultValue`in w||d==`checked`&&`defaultChecked`in w||ae(t,d,null,v,a);
-for(d in w)v=w[d],d==`children`?g=v:d==`dangerouslySetInnerHTML`?f=v:d==`value`?b=v:d==`checked`?x=v:c&&typeof v!=`function`||C[d]===v||ae(t,d,v,C[d],a);
-f?(c||m&&(f.__html==m.__html||f.__html==t.innerHTML)||(t.innerHTML=f.__html),n.__k=[]):(m&&(t.textContent=``),(T==`foreignObject`||a==`http://www.w3.org/1998/Math/MathML`&&h.test(T))&&(a=`http://www.w3.org/1999/xhtml`),te(u,g,n,r,i,a,o,s,o?o[0]:r.__k&&ee(r,0),c,l),o&&o.some(y)),c&&T!=`textarea`||(d=`value`,T==`progress`&&b==null?t.removeAttribute(d):b==null||b===t[d]&&(T!=`progress`||b)||ae(t,d,b,C[d],a),d=`checked`,x!=null&&x!=t[d]&&ae(t,d,x,C[d],a))
+for(d in C)v=C[d],d==`dangerouslySetInnerHTML`?m=v:d==`children`||d in w||d==`value`&&`defaultValue`in w||d==`checked`&&`defaultChecked`in w||oe(t,d,null,v,a);
+for(d in w)v=w[d],d==`children`?g=v:d==`dangerouslySetInnerHTML`?f=v:d==`value`?b=v:d==`checked`?x=v:c&&typeof v!=`function`||C[d]===v||oe(t,d,v,C[d],a);
+f?(c||m&&(f.__html==m.__html||f.__html==t.innerHTML)||(t.innerHTML=f.__html),n.__k=[]):(m&&(t.textContent=``),(T==`foreignObject`||a==`http://www.w3.org/1998/Math/MathML`&&h.test(T))&&(a=`http://www.w3.org/1999/xhtml`),te(u,g,n,r,i,a,o,s,o?o[0]:r.__k&&ee(r,0),c,l),o&&o.some(y)),c&&T!=`textarea`||(d=`value`,T==`progress`&&b==null?t.removeAttribute(d):b==null||b===t[d]&&(T!=`progress`||b)||oe(t,d,b,C[d],a),d=`checked`,x!=null&&x!=t[d]&&oe(t,d,x,C[d],a))
 }else C===w||c&&t.data==w||(t.data=w);
 return t}
-function O(t,n,r,i){try{typeof t==`function`?n?n.__x=t(n)||1:(i&&=i.__c||i.__e)&&(n=i.__x)&&(i.__x=null,typeof n==`function`?n():t(null)):t.current=n
+function D(t,n,r,i){try{typeof t==`function`?n?n.__x=t(n)||1:(i&&=i.__c||i.__e)&&(n=i.__x)&&(i.__x=null,typeof n==`function`?n():t(null)):t.current=n
 }catch(t){e.__e(t,r)
 }}
-function de(t,n,r){var i
+function fe(t,n,r){var i
 ,a
 ,o
 ,s
-;if(e.unmount&&e.unmount(t),!(i=t.ref)||i.current&&i.current!=t.__e||O(i,null,n,t),i=t.__c){if(i.componentWillUnmount)try{i.componentWillUnmount()
+;if(e.unmount&&e.unmount(t),!(i=t.ref)||i.current&&i.current!=t.__e||D(i,null,n,t),i=t.__c){if(i.componentWillUnmount)try{i.componentWillUnmount()
 }catch(t){e.__e(t,n)
 }i.__P=i.__n=null
-}if(i=t.__k)for(s=0;s<i.length;s++)i[s]&&de(i[s],n,typeof t.type!=`function`||r&&!t.props.__P);
-r||((i=t.__c)&&(i=i.__z)&&(a=ce(i,o=[]))&&(i==t.__e&&o.some(y),y(a),y(i)),y(t.__e)),t.__e=t.__c=t.__=null
+}if(i=t.__k)for(s=0;s<i.length;s++)i[s]&&fe(i[s],n,typeof t.type!=`function`||r&&!t.props.__P);
+r||((i=t.__c)&&(i=i.__z)&&(a=le(i,o=[]))&&(i==t.__e&&o.some(y),y(a),y(i)),y(t.__e)),t.__e=t.__c=t.__=null
 }
-function fe(e,t,n){return this.constructor(e,n)}
-function k(t,n){var r
+function pe(e,t,n){return this.constructor(e,n)}
+function O(t,n){var r
 ,i
 ,a
 ,o
-;e.__&&e.__(t,n),n.nodeType==9&&(n=n.documentElement),i=(r=t&&32&t.__u)?null:n.__k,n.__k=x(S,{children:[t]}),a=[],o=[],se(n,n.__k,i||p,p,n.namespaceURI,i?null:n.firstChild?_.call(n.childNodes):null,a,i?i.__e:n.firstChild,r,o),D(a,n.__k,o),n.__k.props.children=null
+;e.__&&e.__(t,n),n.nodeType==9&&(n=n.documentElement),i=(r=t&&32&t.__u)?null:n.__k,n.__k=x(S,{children:[t]}),a=[],o=[],ce(n,n.__k,i||p,p,n.namespaceURI,i?null:n.firstChild?_.call(n.childNodes):null,a,i?i.__e:n.firstChild,r,o),E(a,n.__k,o),n.__k.props.children=null
 }
-function pe(e){function t(e){var n
+function me(e){function t(e){var n
 ,r
 ;return this.getChildContext||(n=new Set,(r={})[t.__c]=this,this.getChildContext=function(){return r},this.shouldComponentUpdate=function(e){this.props.value!=e.value&&n.forEach(function(e){e.__g|=4,w(e)
 })
@@ -218,225 +218,225 @@ try{if((s=(o=i.constructor)&&o.getDerivedStateFromError)&&i.setState(o.getDerive
 ;n&&n!=this.state||(n=this.__s=v({},this.state)),typeof e==`function`&&(e=e(v({},n),this.props)),e&&(v(n,e),this.__v&&(t&&this.__k.push(t),w(this)))
 },C.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.push(e),w(this))
 },C.prototype.render=S,r=[],a=0,o=function(e,t){return e.__v.__b-t.__v.__b},s=Symbol(),c=/(PointerCapture)$|Capture$/i,l=0,u={},d=0;
-var me={"talk.messages":`Messages`,"talk.pending":`Unsent messages`,"talk.you":`You`,"talk.someone":`Someone`,"talk.earlier":`Show earlier messages`,"talk.new":`New`,"talk.typing":`{name} is typing`,"talk.sent":`Sent`,"talk.read":`Read`,"talk.sending":`Sending…`,"talk.takeBack":`Edit`,"talk.throwAway":`Discard`,"talk.joined":`{name} joined the chat`,"talk.left":`{name} left the chat`,"talk.away":`{name} is away`,"talk.back":`{name} is back`,"talk.renamed":`Name changed to {name}`,"talk.shared":`{name} shared a link`,"talk.file":`{name} sent the file {file}`,"talk.retracted":`Message retracted`,"talk.ended":`The chat has ended`,"talk.endedEmpty":`The chat has ended because everyone left`,"talk.endedWait":`The chat has ended because no agent was available`,"talk.endedIdle":`The chat has ended due to inactivity`,"write.label":`Message`,"write.hint":`Type a message`,"write.send":`Send`,"file.send":`Send a file`,"file.pending":`Uploads in progress`,"file.progress":`Upload progress of {file}`,"file.sent":`{sent} of {all}`,"file.cancel":`Cancel upload of {file}`,"file.again":`Retry`,"file.open":`Open {file}`,"file.save":`Download`,"file.options":`Options for {file}`,"file.sure":`Delete for everyone?`,"file.gone":`{file} was deleted`,"file.trouble":`This file cannot be opened right now.`,"form.optional":`optional`,"form.choose":`Select an option`,"refused.tooLong":`This message is too long. Shorten it and try again.`,"refused.text":`This text contains characters that cannot be sent. Edit it and try again.`,"refused.ended":`Not sent because the chat has ended.`,"refused.gone":`This chat is no longer available. Please start a new one.`,"refused.busy":`Too many requests. Please wait a moment and try again.`,"refused.service":`Chat is not available here. Please contact us another way.`,"refused.signIn":`Please sign in on this website first, then open the chat again.`,"refused.invitation":`This invitation has expired or was already used. Please ask for a new one.`,"refused.link":`This link is no longer valid. Please start a new chat.`,"refused.fileLarge":`This file is too large. The maximum size is {size}.`,"refused.fileFull":`Not sent because this chat has reached its file limit.`,"refused.fileType":`This file type is not allowed.`,"refused.fileHarmful":`This file was blocked by the virus scanner.`,"refused.fileEarly":`You can send files once an agent has joined.`,"refused.files":`File uploads are not available in this chat.`,"refused.other":`Something went wrong. Please try again.`}
-,he
-,A
+var he={"talk.messages":`Messages`,"talk.pending":`Unsent messages`,"talk.you":`You`,"talk.someone":`Someone`,"talk.earlier":`Show earlier messages`,"talk.new":`New`,"talk.typing":`{name} is typing`,"talk.sent":`Sent`,"talk.read":`Read`,"talk.sending":`Sending…`,"talk.takeBack":`Edit`,"talk.throwAway":`Discard`,"talk.joined":`{name} joined the chat`,"talk.left":`{name} left the chat`,"talk.away":`{name} is away`,"talk.back":`{name} is back`,"talk.renamed":`Name changed to {name}`,"talk.shared":`{name} shared a link`,"talk.file":`{name} sent the file {file}`,"talk.retracted":`Message retracted`,"talk.ended":`The chat has ended`,"talk.endedEmpty":`The chat has ended because everyone left`,"talk.endedWait":`The chat has ended because no agent was available`,"talk.endedIdle":`The chat has ended due to inactivity`,"write.label":`Message`,"write.hint":`Type a message`,"write.send":`Send`,"file.send":`Attach a file`,"file.pending":`Uploads in progress`,"file.progress":`Upload progress of {file}`,"file.sent":`{sent} of {all}`,"file.cancel":`Do not send {file}`,"file.again":`Retry`,"file.open":`Open {file}`,"file.save":`Download`,"file.options":`Options for {file}`,"file.sure":`Delete for everyone?`,"file.gone":`{file} was deleted`,"file.trouble":`This file cannot be opened right now.`,"form.optional":`optional`,"form.choose":`Select an option`,"refused.tooLong":`This message is too long. Shorten it and try again.`,"refused.text":`This text contains characters that cannot be sent. Edit it and try again.`,"refused.ended":`Not sent because the chat has ended.`,"refused.gone":`This chat is no longer available. Please start a new one.`,"refused.busy":`Too many requests. Please wait a moment and try again.`,"refused.service":`Chat is not available here. Please contact us another way.`,"refused.signIn":`Please sign in on this website first, then open the chat again.`,"refused.invitation":`This invitation has expired or was already used. Please ask for a new one.`,"refused.link":`This link is no longer valid. Please start a new chat.`,"refused.fileLarge":`This file is too large. The maximum size is {size}.`,"refused.fileFull":`Not sent because this chat has reached its file limit.`,"refused.fileType":`This file type is not allowed.`,"refused.fileHarmful":`This file was blocked by the virus scanner.`,"refused.fileEarly":`You can send files once an agent has joined.`,"refused.files":`File uploads are not available in this chat.`,"refused.other":`Something went wrong. Please try again.`}
 ,ge
-,_e=Object.is
-,et=0
-,tt=[]
+,k
+,_e
+,et=Object.is
+,tt=0
 ,nt=[]
-,j=e
-,rt=j.__r
-,it=j.diffed
-,at=j.__c
-,ot=j.unmount
-;function st(e){var t=he++
-;j.__h&&j.__h(A,t,et||e),et=0;
-var n=A.__H||(A.__H={__:[],__h:[]})
+,rt=[]
+,A=e
+,it=A.__r
+,at=A.diffed
+,ot=A.__c
+,st=A.unmount
+;function ct(e){var t=ge++
+;A.__h&&A.__h(k,t,tt||e),tt=0;
+var n=k.__H||(k.__H={__:[],__h:[]})
 ;return n.__[t]||(n.__[t]={})}
-function ct(e){return et=1,lt(sn,e)}
-function lt(e,t,n){var r
-,i=st(2)
-;return i.t=e,i.__c||(i.__=[n?n(t):sn(void 0,t),function(e){var t=(i.__N||i.__)[0]
+function lt(e){return tt=1,ut(cn,e)}
+function ut(e,t,n){var r
+,i=ct(2)
+;return i.t=e,i.__c||(i.__=[n?n(t):cn(void 0,t),function(e){var t=(i.__N||i.__)[0]
 ,n=i.t(t,e)
-;_e(t,n)||(i.__N=[n,i.__[1]],i.__c.setState({}))
-}],i.__c=A,A.__f||(A.__f=!0,A.shouldComponentUpdate=(r=A.shouldComponentUpdate,function(e,t,n){var i=this.__H
+;et(t,n)||(i.__N=[n,i.__[1]],i.__c.setState({}))
+}],i.__c=k,k.__f||(k.__f=!0,k.shouldComponentUpdate=(r=k.shouldComponentUpdate,function(e,t,n){var i=this.__H
 ;if(!i)return!0;var a=!1
 ,o=this.props!=e
-;if(i.__.some(function(e){e.__N&&(a=!0,_e(e.__[0],e.__N[0])||(o=!0))
+;if(i.__.some(function(e){e.__N&&(a=!0,et(e.__[0],e.__N[0])||(o=!0))
 }),r){var s=r.call(this,e,t,n)
 ;return a?s||o:s}return!a||o}))),i.__}
-function M(e,t){var n=st(3)
-;!j.__s&&on(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,A.__H.__h.push(n))
+function j(e,t){var n=ct(3)
+;!A.__s&&sn(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,k.__H.__h.push(n))
 }
-function ut(e,t){var n=st(4)
-;!j.__s&&on(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,A.__h.push(n))
+function dt(e,t){var n=ct(4)
+;!A.__s&&sn(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,k.__h.push(n))
 }
-function dt(e){return et=5,ft(function(){return{current:e}},[])}
-function ft(e,t){var n=st(7)
-;return on(n.__H,t)&&(n.__=e(),n.__H=t),n.__}
-function pt(e,t){return et=8,ft(function(){return e},t)}
-function mt(e){var t=A.context[e.__c]
-,n=st(9)
-;return n.c=e,t?(n.__??(n.__=!0,t.sub(A)),t.props.value):e.__}
-function ht(){for(var e=st(11)
-,t=A.__v
+function ft(e){return tt=5,pt(function(){return{current:e}},[])}
+function pt(e,t){var n=ct(7)
+;return sn(n.__H,t)&&(n.__=e(),n.__H=t),n.__}
+function mt(e,t){return tt=8,pt(function(){return e},t)}
+function ht(e){var t=k.context[e.__c]
+,n=ct(9)
+;return n.c=e,t?(n.__??(n.__=!0,t.sub(k)),t.props.value):e.__}
+function gt(){for(var e=ct(11)
+,t=k.__v
 ;!e.__;){var n=t.__c||t
 ,r=n.__m||!t.__&&(n.__m=[`P0`,0])
 ;r&&(e.__=r[0]+`-`+r[1]++),t=t.__
 }return e.__}
-function gt(e){for(var t
+function _t(e){for(var t
 ,n=[]
-,r=function(){try{rn(t)
-}catch(r){e?j.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=function(){throw r},n.push(t))
+,r=function(){try{an(t)
+}catch(r){e?A.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=function(){throw r},n.push(t))
 }}
-;t=nt.shift();)r();
-nt=n
+;t=rt.shift();)r();
+rt=n
 }
-function _t(){var e
-;do for(gt(1);e=tt.shift();){var t=e.__H
-;if(e.__P&&t)try{t.__h.some(rn),t.__h.some(an),t.__h=[]
-}catch(n){t.__h=[],j.__e(n,e.__v)
-}}while(nt.length)}
-j.__k=gt,j.__r=function(e){rt&&rt(e);
+function en(){var e
+;do for(_t(1);e=nt.shift();){var t=e.__H
+;if(e.__P&&t)try{t.__h.some(an),t.__h.some(on),t.__h=[]
+}catch(n){t.__h=[],A.__e(n,e.__v)
+}}while(rt.length)}
+A.__k=_t,A.__r=function(e){it&&it(e);
 var t=e.__c
 ,n=t.__H
-;n&&(A==t?t.__h=[]:(n.__h.some(rn),n.__h.some(an)),n.__h=[],n.__.some(function(e){e.__N&&(e.__=e.__N),e.u=e.__N=void 0
-})),A=t,he=0
-},j.diffed=function(e){it&&it(e);
+;n&&(k==t?t.__h=[]:(n.__h.some(an),n.__h.some(on)),n.__h=[],n.__.some(function(e){e.__N&&(e.__=e.__N),e.u=e.__N=void 0
+})),k=t,ge=0
+},A.diffed=function(e){at&&at(e);
 var t=e.__c
-;t&&t.__H&&(t.__H.__h.length&&nn(tt.push(t)),t.__H.__.some(function(e){e.u&&(e.__H=e.u)
-})),A=null
-},j.__c=function(e,t){t.some(function(e){try{e.__h.some(rn),e.__h=e.__h.filter(function(e){return!e.__||an(e)})
+;t&&t.__H&&(t.__H.__h.length&&rn(nt.push(t)),t.__H.__.some(function(e){e.u&&(e.__H=e.u)
+})),k=null
+},A.__c=function(e,t){t.some(function(e){try{e.__h.some(an),e.__h=e.__h.filter(function(e){return!e.__||on(e)})
 }catch(t){e.__h=[function(){throw t}]
-}}),at&&at(e,t)
-},j.unmount=function(e){ot&&ot(e);
+}}),ot&&ot(e,t)
+},A.unmount=function(e){st&&st(e);
 var t
 ,n
 ,r=e.__c
 ;r&&r.__H&&(r.__H.__.some(function(r){try{if(r.__P&&r.__c){if(n===void 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;
 n&&=n.__c
-}r.__P=n,nn(nt.push(r))
-}else rn(r)
+}r.__P=n,rn(rt.push(r))
+}else an(r)
 }catch(e){t=e
-}}),r.__H=void 0,t&&j.__e(t,r.__v))
+}}),r.__H=void 0,t&&A.__e(t,r.__v))
 };
-var en=typeof requestAnimationFrame==`function`
-;function tn(e){var t=function(){clearTimeout(n),en&&cancelAnimationFrame(r),setTimeout(e)
+var tn=typeof requestAnimationFrame==`function`
+;function nn(e){var t=function(){clearTimeout(n),tn&&cancelAnimationFrame(r),setTimeout(e)
 }
 ,n=setTimeout(t,35)
-,r=en&&requestAnimationFrame(t)
+,r=tn&&requestAnimationFrame(t)
 }
-function nn(e){e!=1&&ge==j.requestAnimationFrame||((ge=j.requestAnimationFrame)||tn)(_t)
+function rn(e){e!=1&&_e==A.requestAnimationFrame||((_e=A.requestAnimationFrame)||nn)(en)
 }
-function rn(e){var t=e.__c
+function an(e){var t=e.__c
 ;typeof t==`function`&&(e.__c=void 0,t())
 }
-function an(e){e.__c=e.__()
+function on(e){e.__c=e.__()
 }
-function on(e,t){return!e||e.length!=t.length||t.some(function(t,n){return!_e(t,e[n])})}
-function sn(e,t){return typeof t==`function`?t(e):t}
-var cn=Symbol.for(`preact-signals`)
-;function ln(){if(P>1)P--;
+function sn(e,t){return!e||e.length!=t.length||t.some(function(t,n){return!et(t,e[n])})}
+function cn(e,t){return typeof t==`function`?t(e):t}
+var ln=Symbol.for(`preact-signals`)
+;function un(){if(N>1)N--;
 else{var e
 ,t=!1
-;for((function(){var e=_n
-;for(_n=void 0;e!==void 0;){var t=e.S
+;for((function(){var e=er
+;for(er=void 0;e!==void 0;){var t=e.S
 ;if(t.v===e.v)for(var n=t.t
 ;n!==void 0;n=n.x)n.i===e.i&&(n.i=t.i);
 e=e.o
-}})();pn!==void 0;){var n=pn
-;for(pn=void 0,mn++;n!==void 0;){var r=n.u
-;if(n.u=void 0,n.f&=-3,!(8&n.f)&&nr(n))try{n.c()
+}})();mn!==void 0;){var n=mn
+;for(mn=void 0,hn++;n!==void 0;){var r=n.u
+;if(n.u=void 0,n.f&=-3,!(8&n.f)&&rr(n))try{n.c()
 }catch(n){t||=(e=n,!0)
 }n=r
-}}if(mn=0,P--,t)throw e}}
-function un(e){if(P>0)return e();gn=++hn,P++;
-try{return e()}finally{ln()
+}}if(hn=0,N--,t)throw e}}
+function dn(e){if(N>0)return e();_n=++gn,N++;
+try{return e()}finally{un()
 }}
-var dn
-,N=void 0
-;function fn(e){var t=N
-,n=dn
-;dn=N=void 0;
-try{return e()}finally{N=t,dn=n
+var fn
+,M=void 0
+;function pn(e){var t=M
+,n=fn
+;fn=M=void 0;
+try{return e()}finally{M=t,fn=n
 }}
-var pn=void 0
-,P=0
-,mn=0
+var mn=void 0
+,N=0
 ,hn=0
 ,gn=0
-,_n=void 0
-,er=0
-;function tr(e){if(N!==void 0){var t=e.n
-;if(t===void 0||t.t!==N)return t={i:0,S:e,p:N.s,n:void 0,t:N,e:void 0,x:void 0,r:t},N.s!==void 0&&(N.s.n=t),N.s=t,e.n=t,32&N.f&&e.S(t),t;if(t.i===-1)return t.i=0,t.n!==void 0&&(t.n.p=t.p,t.p!==void 0&&(t.p.n=t.n),t.p=N.s,t.n=void 0,N.s.n=t,N.s=t),t}}
-function F(e,t){this.v=e,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=t?.watched,this.Z=t?.unwatched,this.name=t?.name
+,_n=0
+,er=void 0
+,tr=0
+;function nr(e){if(M!==void 0){var t=e.n
+;if(t===void 0||t.t!==M)return t={i:0,S:e,p:M.s,n:void 0,t:M,e:void 0,x:void 0,r:t},M.s!==void 0&&(M.s.n=t),M.s=t,e.n=t,32&M.f&&e.S(t),t;if(t.i===-1)return t.i=0,t.n!==void 0&&(t.n.p=t.p,t.p!==void 0&&(t.p.n=t.n),t.p=M.s,t.n=void 0,M.s.n=t,M.s=t),t}}
+function P(e,t){this.v=e,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=t?.watched,this.Z=t?.unwatched,this.name=t?.name
 }
-F.prototype.brand=cn,F.prototype.h=function(){return!0},F.prototype.S=function(e){var t=this
+P.prototype.brand=ln,P.prototype.h=function(){return!0},P.prototype.S=function(e){var t=this
 ,n=this.t
-;n!==e&&e.e===void 0&&(e.x=n,this.t=e,n===void 0?fn(function(){var e
+;n!==e&&e.e===void 0&&(e.x=n,this.t=e,n===void 0?pn(function(){var e
 ;(e=t.W)==null||e.call(t)
 }):n.e=e)
-},F.prototype.U=function(e){var t=this
+},P.prototype.U=function(e){var t=this
 ;if(this.t!==void 0){var n=e.e
 ,r=e.x
-;n!==void 0&&(n.x=r,e.e=void 0),r!==void 0&&(r.e=n,e.x=void 0),e===this.t&&(this.t=r,r===void 0&&fn(function(){var e
+;n!==void 0&&(n.x=r,e.e=void 0),r!==void 0&&(r.e=n,e.x=void 0),e===this.t&&(this.t=r,r===void 0&&pn(function(){var e
 ;(e=t.Z)==null||e.call(t)
 }))
-}},F.prototype.subscribe=function(e){var t=this
-;return ur(function(){var n=t.value
-;fn(function(){return e(n)})
-},{name:`sub`})},F.prototype.valueOf=function(){return this.value},F.prototype.toString=function(){return this.value+``},F.prototype.toJSON=function(){return this.value},F.prototype.peek=function(){var e=this
-;return fn(function(){return e.value})},Object.defineProperty(F.prototype,"value",{get:function(){var e=tr(this)
-;return e!==void 0&&(e.i=this.i),this.v},set:function(e){if(e!==this.v){if(mn>100)throw Error(`Cycle detected`);{let e=this
-;P!==0&&mn===0&&e.l!==gn&&(e.l=gn,_n={S:e,v:e.v,i:e.i,o:_n})
-}this.v=e,this.i++,er++,P++;
+}},P.prototype.subscribe=function(e){var t=this
+;return L(function(){var n=t.value
+;pn(function(){return e(n)})
+},{name:`sub`})},P.prototype.valueOf=function(){return this.value},P.prototype.toString=function(){return this.value+``},P.prototype.toJSON=function(){return this.value},P.prototype.peek=function(){var e=this
+;return pn(function(){return e.value})},Object.defineProperty(P.prototype,"value",{get:function(){var e=nr(this)
+;return e!==void 0&&(e.i=this.i),this.v},set:function(e){if(e!==this.v){if(hn>100)throw Error(`Cycle detected`);{let e=this
+;N!==0&&hn===0&&e.l!==_n&&(e.l=_n,er={S:e,v:e.v,i:e.i,o:er})
+}this.v=e,this.i++,tr++,N++;
 try{for(var t=this.t
 ;t!==void 0;t=t.x)t.t.N()
-}finally{ln()
+}finally{un()
 }}}});
-function I(e,t){return new F(e,t)}
-function nr(e){for(var t=e.s
-;t!==void 0;t=t.n)if(t.S.i!==t.i||!t.S.h()||t.S.i!==t.i)return!0;return!1}
+function F(e,t){return new P(e,t)}
 function rr(e){for(var t=e.s
+;t!==void 0;t=t.n)if(t.S.i!==t.i||!t.S.h()||t.S.i!==t.i)return!0;return!1}
+function ir(e){for(var t=e.s
 ;t!==void 0;t=t.n){var n=t.S.n
 ;if(n!==void 0&&(t.r=n),t.S.n=t,t.i=-1,t.n===void 0){e.s=t;
 break}}}
-function ir(e){for(var t=e.s
+function ar(e){for(var t=e.s
 ,n=void 0
 ;t!==void 0;){var r=t.p
 ;t.i===-1?(t.S.U(t),r!==void 0&&(r.n=t.n),t.n!==void 0&&(t.n.p=r)):n=t,t.S.n=t.r,t.r!==void 0&&(t.r=void 0),t=r
 }e.s=n
 }
-function ar(e,t){F.call(this,void 0,t),this.x=e,this.s=void 0,this.g=er-1,this.f=4
+function or(e,t){P.call(this,void 0,t),this.x=e,this.s=void 0,this.g=tr-1,this.f=4
 }
-ar.prototype=new F,ar.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===er))return!0;if(this.g=er,this.f|=1,this.i>0&&!nr(this))return this.f&=-2,!0;var e=N
-;try{rr(this),N=this;
+or.prototype=new P,or.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===tr))return!0;if(this.g=tr,this.f|=1,this.i>0&&!rr(this))return this.f&=-2,!0;var e=M
+;try{ir(this),M=this;
 var t=this.x()
 ;(16&this.f||this.v!==t||this.i===0)&&(this.v=t,this.f&=-17,this.i++)
 }catch(e){this.v=e,this.f|=16,this.i++
-}return N=e,ir(this),this.f&=-2,!0},ar.prototype.S=function(e){if(this.t===void 0){this.f|=36;
+}return M=e,ar(this),this.f&=-2,!0},or.prototype.S=function(e){if(this.t===void 0){this.f|=36;
 for(var t=this.s
 ;t!==void 0;t=t.n)t.S.S(t)
-}F.prototype.S.call(this,e)
-},ar.prototype.U=function(e){if(this.t!==void 0&&(F.prototype.U.call(this,e),this.t===void 0)){this.f&=-33;
+}P.prototype.S.call(this,e)
+},or.prototype.U=function(e){if(this.t!==void 0&&(P.prototype.U.call(this,e),this.t===void 0)){this.f&=-33;
 for(var t=this.s
 ;t!==void 0;t=t.n)t.S.U(t)
-}},ar.prototype.N=function(){if(!(2&this.f)){this.f|=6;
+}},or.prototype.N=function(){if(!(2&this.f)){this.f|=6;
 for(var e=this.t
 ;e!==void 0;e=e.x)e.t.N()
-}},Object.defineProperty(ar.prototype,"value",{get:function(){if(1&this.f)throw Error(`Cycle detected`);var e=tr(this)
+}},Object.defineProperty(or.prototype,"value",{get:function(){if(1&this.f)throw Error(`Cycle detected`);var e=nr(this)
 ;if(this.h(),e!==void 0&&(e.i=this.i),16&this.f)throw this.v;return this.v}});
-function L(e,t){return new ar(e,t)}
-function or(e){var t=e.j
-;if(e.j=void 0,typeof t==`function`){P++;
-var n=N
-;N=void 0;
+function I(e,t){return new or(e,t)}
+function sr(e){var t=e.j
+;if(e.j=void 0,typeof t==`function`){N++;
+var n=M
+;M=void 0;
 try{t()
-}catch(t){throw e.x=void 0,e.f&=-2,e.f|=8,sr(e),t}finally{N=n,ln()
+}catch(t){throw e.x=void 0,e.f&=-2,e.f|=8,cr(e),t}finally{M=n,un()
 }}}
-function sr(e){for(var t=e.s
+function cr(e){for(var t=e.s
 ;t!==void 0;t=t.n)t.S.U(t);
-e.s=void 0,or(e)
+e.s=void 0,sr(e)
 }
-function cr(e){if(N!==this)throw Error(`Out-of-order effect`);ir(this),N=e,this.f&=-2;
-try{8&this.f&&sr(this)
-}finally{ln()
+function lr(e){if(M!==this)throw Error(`Out-of-order effect`);ar(this),M=e,this.f&=-2;
+try{8&this.f&&cr(this)
+}finally{un()
 }}
-function lr(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,dn&&dn.push(this)
+function ur(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,fn&&fn.push(this)
 }
-lr.prototype.c=function(){var e=this.S()
+ur.prototype.c=function(){var e=this.S()
 ;try{if(8&this.f||this.x===void 0)return;var t=this.x()
 ;typeof t==`function`&&(this.j=t)
 }finally{e()
-}},lr.prototype.S=function(){if(1&this.f)throw Error(`Cycle detected`);this.f|=1,this.f&=-9,or(this),rr(this),P++;
-var e=N
-;return N=this,cr.bind(this,e)},lr.prototype.N=function(){2&this.f||(this.f|=2,this.u=pn,pn=this)
-},lr.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||sr(this)
-},lr.prototype.dispose=function(){this.d()
+}},ur.prototype.S=function(){if(1&this.f)throw Error(`Cycle detected`);this.f|=1,this.f&=-9,sr(this),ir(this),N++;
+var e=M
+;return M=this,lr.bind(this,e)},ur.prototype.N=function(){2&this.f||(this.f|=2,this.u=mn,mn=this)
+},ur.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||cr(this)
+},ur.prototype.dispose=function(){this.d()
 };
-function ur(e,t){var n=new lr(e,t)
+function L(e,t){var n=new ur(e,t)
 ;try{n.c()
 }catch(e){throw n.d(),e}var r=n.d.bind(n)
 ;return r[Symbol.dispose]=r,r}
@@ -446,7 +446,7 @@ var dr
 ,mr=typeof window<`u`&&!!window.__PREACT_SIGNALS_DEVTOOLS__
 ,hr=[]
 ,gr=[]
-;ur(function(){dr=this.N
+;L(function(){dr=this.N
 })();
 function _r(t,n){e[t]=n.bind(null,e[t]||function(){})
 }
@@ -458,13 +458,13 @@ function ti(e){var t=this
 ,r=e.data
 ,i=R(r)
 ;i.name=`ReactiveDom`,i.value=r;
-var a=ft(function(){for(var e=t
+var a=pt(function(){for(var e=t
 ,r=t.__v
 ;r=r.__;)if(r.__c){r.__c.__$f|=4;
-break}var a=L(function(){var e=i.value.value
+break}var a=I(function(){var e=i.value.value
 ;return e===0?0:!0===e?``:e||``})
-,o=L(function(){return!Array.isArray(a.value)&&!n(a.value)})
-,s=ur(function(){if(this.N=li,o.value){var t=a.value
+,o=I(function(){return!Array.isArray(a.value)&&!n(a.value)})
+,s=L(function(){if(this.N=li,o.value){var t=a.value
 ;e.__v&&e.__v.__e&&e.__v.__e.nodeType===3&&(e.__v.__e.data=t)
 }})
 ,c=t.__$u.d
@@ -473,18 +473,18 @@ break}var a=L(function(){var e=i.value.value
 ,o=a[0]
 ,s=a[1]
 ;return o.value?s.peek():s.value}
-ti.displayName=`ReactiveTextNode`,Object.defineProperties(F.prototype,{constructor:{configurable:!0,value:b(S,null).constructor},type:{configurable:!0,value:ti},props:{configurable:!0,get:function(){var e=this
+ti.displayName=`ReactiveTextNode`,Object.defineProperties(P.prototype,{constructor:{configurable:!0,value:b(S,null).constructor},type:{configurable:!0,value:ti},props:{configurable:!0,get:function(){var e=this
 ;return{data:{get value(){return e.value}}}}},__b:{configurable:!0,value:1}}),_r(`__b`,function(e,t){if(ei(),fr=void 0,typeof t.type==`string`){var n
 ,r=t.props
 ;for(var i
  in r)if(i!==`children`){var a=r[i]
-;a instanceof F&&(n||(t.__np=n={}),n[i]=a,r[i]=a.peek())
+;a instanceof P&&(n||(t.__np=n={}),n[i]=a,r[i]=a.peek())
 }}e(t)
 }),_r(`__r`,function(e,t){if(e(t),t.type!==S){ei();
 var n
 ,r=t.__c
 ;r&&(r.__$f&=-2,(n=r.__$u)===void 0&&(r.__$u=n=function(e,t){var n
-;return ur(function(){n=this
+;return L(function(){n=this
 },{name:t}),n.c=e,n}(function(e){return function(){var t
 ;mr&&((t=this.y)==null||t.call(this)),e.__$f|=1,e.setState({})
 }}(r),typeof t.type==`function`?t.type.displayName||t.type.name:``))),fr=r,ei(n)
@@ -504,9 +504,9 @@ var n
 }}e(t)
 });
 function ni(e,t,n,r){var i=t in e&&e.ownerSVGElement===void 0
-,a=I(n)
+,a=F(n)
 ;return{o:function(e,t){a.value=e,r=t
-},d:ur(function(){this.N=li;
+},d:L(function(){this.N=li;
 var n=a.value.value
 ;r[t]!==n&&(r[t]=n,i?e[t]=n:n!=null&&(!1!==n||t[4]===`-`)?e.setAttribute(t,n):e.removeAttribute(t))
 })}}
@@ -529,7 +529,7 @@ var d=l.__$m
 for(var f
 ;f=d.pop();)f[Symbol.dispose]&&f[Symbol.dispose]()
 }}}e(t)
-}),_r(`__k`,function(e){return fn(e)}),_r(`__h`,function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)
+}),_r(`__k`,function(e){return pn(e)}),_r(`__h`,function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)
 }),C.prototype.shouldComponentUpdate=function(e,t){if(this.__R)return!0;var n=this.__$u
 ,r=n&&n.s!==void 0
 ;for(var i
@@ -537,9 +537,9 @@ for(var f
 ;if(!(r||a||4&this.__$f)||1&this.__$f)return!0}else if(!(r||4&this.__$f)||3&this.__$f)return!0;for(var o
  in e)if(o!==`__source`&&e[o]!==this.props[o])return!0;for(var s
  in this.props)if(!(s in e))return!0;return!1};
-function R(e,t){return ft(function(){return I(e,t)},[])}
-function ri(e,t){var n=dt(e)
-;return n.current=e,fr.__$f|=4,ft(function(){return L(function(){return n.current()},t)},[])}
+function R(e,t){return pt(function(){return F(e,t)},[])}
+function ri(e,t){var n=ft(e)
+;return n.current=e,fr.__$f|=4,pt(function(){return I(function(){return n.current()},t)},[])}
 var ii=typeof requestAnimationFrame>`u`?setTimeout:function(e){var t=function(){clearTimeout(n),cancelAnimationFrame(r),e()
 }
 ,n=setTimeout(t,35)
@@ -548,30 +548,30 @@ var ii=typeof requestAnimationFrame>`u`?setTimeout:function(e){var t=function(){
 ,ai=function(e){queueMicrotask(function(){queueMicrotask(e)
 })
 }
-;function oi(){un(function(){for(var e
+;function oi(){dn(function(){for(var e
 ;e=hr.shift();)dr.call(e)
 })
 }
 function si(){hr.push(this)===1&&(e.requestAnimationFrame||ii)(oi)
 }
-function ci(){un(function(){for(var e
+function ci(){dn(function(){for(var e
 ;e=gr.shift();)dr.call(e)
 })
 }
 function li(){gr.push(this)===1&&(e.requestAnimationFrame||ai)(ci)
 }
-function ui(e,t){var n=dt(e)
+function ui(e,t){var n=ft(e)
 ;n.current=e;
 var r=fr
-;M(function(){return ur(function(){if(this.N=si,!(r&&8&r.__$f))return n.current()},t)},[])
+;j(function(){return L(function(){if(this.N=si,!(r&&8&r.__$f))return n.current()},t)},[])
 }
-var z=I(`en`)
-,di=I(null)
+var z=F(`en`)
+,di=F(null)
 ,fi=[`ar`,`fa`,`he`,`ur`]
 ,pi=`en`
 ,mi=[]
 ,hi=e=>`⁨${e}⁩`
-;function gi(e,t={}){let n=I({code:`en`,texts:e})
+;function gi(e,t={}){let n=F({code:`en`,texts:e})
 ,r=async r=>{let i=t[r]
 ;n.value=i?{code:r,texts:(await i()).default}:{code:`en`,texts:e}
 }
@@ -627,7 +627,7 @@ return r.then(t=>{for(let e
 return e().catch(i)})}
 ,ca={ar:()=>B(()=>import(`./customer-ar.js`),[],import.meta.url),de:()=>B(()=>import(`./customer-de.js`),[],import.meta.url),es:()=>B(()=>import(`./customer-es.js`),[],import.meta.url),fr:()=>B(()=>import(`./customer-fr.js`),[],import.meta.url),it:()=>B(()=>import(`./customer-it.js`),[],import.meta.url),ja:()=>B(()=>import(`./customer-ja.js`),[],import.meta.url),nl:()=>B(()=>import(`./customer-nl.js`),[],import.meta.url),pl:()=>B(()=>import(`./customer-pl.js`),[],import.meta.url),pt:()=>B(()=>import(`./customer-pt.js`),[],import.meta.url),tr:()=>B(()=>import(`./customer-tr.js`),[],import.meta.url),zh:()=>B(()=>import(`./customer-zh.js`),[],import.meta.url)}
 ,la=[`en`,...Object.keys(ca)]
-,ua=gi(me,ca)
+,ua=gi(he,ca)
 ,da=[`byte`,`kilobyte`,`megabyte`,`gigabyte`]
 ;function fa(e){let t=e<1e3?0:Math.min(3,Math.floor(Math.log2(e)/10)||1)
 ,n=e/1024**t
@@ -972,273 +972,290 @@ handle(e){let t=this.announced.get(e)
 ,nl=new W(`sessionStorage`,`holdfast.tab.`)
 ;function rl(e,t){let n=e.prefix+t
 ,r=tl.get(n)
-;if(r)return r;let i=I(nl.get(n)??e.get(t)??``)
-;return ur(()=>{nl.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
+;if(r)return r;let i=F(nl.get(n)??e.get(t)??``)
+;return L(()=>{nl.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
 }),tl.set(n,i),i}
 function il(e){for(let[t,n]
 of tl)e(t)&&(n.value=``);
 for(let t
  of nl.keys(``).filter(e))nl.remove(t)
 }
-function al(){let e=new URLSearchParams(globalThis.location?.hash.slice(1))
+var al=new Map
+,ol
+,sl=e=>new Promise((t,n)=>{e.onsuccess=()=>t(e.result),e.onerror=n
+})
+;async function cl(e){try{if(!ol){let e=indexedDB.open(`holdfast.drafts`)
+;e.onupgradeneeded=()=>e.result.createObjectStore(`files`),ol=sl(e)
+}return await sl(e((await ol).transaction(`files`,`readwrite`).objectStore(`files`)))}catch{}}
+var ll=e=>JSON.parse(e||`[]`)
+,ul=e=>e.length?JSON.stringify(e):``
+;function dl(e){let t=H()
+;return al.set(t,e),cl(n=>n.put(e,t)),{id:t,name:e.name,size:e.size}}
+var fl=async({id:e})=>al.get(e)??cl(t=>t.get(e))
+;async function pl(){let e=[...al.keys(),...await cl(e=>e.getAllKeys())??[]].map(String)
+,t=[`localStorage`,`sessionStorage`].map(e=>new W(e,`holdfast.`)).flatMap(e=>e.keys(``).map(t=>e.get(t))).join()
+;for(let n
+ of e.filter(e=>!t.includes(e)))al.delete(n),await cl(e=>e.delete(n))
+}
+function ml(){let e=new URLSearchParams(globalThis.location?.hash.slice(1))
 ,t=e.get(`account`)
 ;return t?{kind:`link`,link:{account:t,key:e.get(`key`)??``,expires:Number(e.get(`expires`))||0}}:null}
-var ol=I(al())
-;globalThis.addEventListener?.(`hashchange`,()=>al()&&location.reload());
-function sl(){let e=new URLSearchParams(globalThis.location?.search)
+var hl=F(ml())
+;globalThis.addEventListener?.(`hashchange`,()=>ml()&&location.reload());
+function gl(){let e=new URLSearchParams(globalThis.location?.search)
 ;return e.has(`state`)&&(e.has(`code`)||e.has(`error`))}
 var G=new W(`sessionStorage`,`holdfast.desk.`)
 ,K=new W(`localStorage`,`holdfast.`)
-,cl=new W(`localStorage`,`holdfast.desk.`)
-,ll=typeof window<`u`&&window.parent===window
-;function ul(){let[,e,t]=ll&&/\bholdfast_open=(\w{32})(\w{32})/.exec(document.cookie)||[]
+,_l=new W(`localStorage`,`holdfast.desk.`)
+,eu=typeof window<`u`&&window.parent===window
+;function tu(){let[,e,t]=eu&&/\bholdfast_open=(\w{32})(\w{32})/.exec(document.cookie)||[]
 ;return e&&t?{id:e,mask:t}:null}
-function dl(e,t){let n=e.length-t.length
+function nu(e,t){let n=e.length-t.length
 ,r=[...t].map((t,r)=>e.charCodeAt(n+r)^Number.parseInt(t,16))
 ;return e.slice(0,n)+String.fromCharCode(...r)}
-function fl(){let[e,t]=[cl.get(`me`),ul()]
-;if(!e||!t||e.session!==t.id)return null;let n=dl(e.token,t.mask)
-;return n.slice(-12)===cl.get(`rejected`)?null:{...e,token:n}}
-function pl(e){let t=ul()
-;return t&&cl.set(`me`,{...e,token:dl(e.token,t.mask),session:t.id}),fl()?.token===e.token}
-var ml=()=>G.get(`me`)
-,hl=()=>ml()??fl()
-,gl=()=>!ml()&&ul()?cl:G
-;function _l(e,t,n){typeof window<`u`&&(window.addEventListener(`storage`,({key:r})=>(r===null||r===e.prefix+t)&&n()),window.addEventListener(`pageshow`,({persisted:e})=>e&&n()))
+function ru(){let[e,t]=[_l.get(`me`),tu()]
+;if(!e||!t||e.session!==t.id)return null;let n=nu(e.token,t.mask)
+;return n.slice(-12)===_l.get(`rejected`)?null:{...e,token:n}}
+function iu(e){let t=tu()
+;return t&&_l.set(`me`,{...e,token:nu(e.token,t.mask),session:t.id}),ru()?.token===e.token}
+var au=()=>G.get(`me`)
+,ou=()=>au()??ru()
+,su=()=>!au()&&tu()?_l:G
+;function cu(e,t,n){typeof window<`u`&&(window.addEventListener(`storage`,({key:r})=>(r===null||r===e.prefix+t)&&n()),window.addEventListener(`pageshow`,({persisted:e})=>e&&n()))
 }
-var eu=()=>ol.peek()!==null||sl()
-,q=I(eu()?null:hl())
-,tu=L(()=>q.value?.roles?.includes(`supervisor`)??q.value!==null)
-,nu=L(()=>q.value?.roles?.includes(`admin`)??!1)
-,ru=I()
-,iu=(e,t)=>el(e,{token:q.peek()?.token,...t})
-,J=iu
-,au=((e,t)=>ls(()=>iu(e,t)))
-;function ou(){let e=K.get(`device`)??`desk-${H().slice(0,8)}`
+var lu=()=>hl.peek()!==null||gl()
+,q=F(lu()?null:ou())
+,uu=I(()=>q.value?.roles?.includes(`supervisor`)??q.value!==null)
+,du=I(()=>q.value?.roles?.includes(`admin`)??!1)
+,fu=F()
+,pu=(e,t)=>el(e,{token:q.peek()?.token,...t})
+,J=pu
+,mu=((e,t)=>ls(()=>pu(e,t)))
+;function hu(){let e=K.get(`device`)??`desk-${H().slice(0,8)}`
 ;return K.set(`device`,e),e}
-async function su(e,t,n){let r={agent:e,password:t,device:ou()}
-;try{cu(await(n?J(`POST /v1/sign-in/second-factor`,{body:{...r,code:n}}):J(`POST /v1/sign-in`,{body:r})),t)
+async function gu(e,t,n){let r={agent:e,password:t,device:hu()}
+;try{_u(await(n?J(`POST /v1/sign-in/second-factor`,{body:{...r,code:n}}):J(`POST /v1/sign-in`,{body:r})),t)
 }catch(n){let r=n instanceof U&&n.code
-;if(r!==`second_factor_required`&&r!==`second_factor_setup_required`)throw n;ol.value={kind:r===`second_factor_required`?`code`:`setup`,credentials:{agent:e,password:t}}
+;if(r!==`second_factor_required`&&r!==`second_factor_setup_required`)throw n;hl.value={kind:r===`second_factor_required`?`code`:`setup`,credentials:{agent:e,password:t}}
 }}
-function cu(e,t){let{agent:n,token:r,must_change_password:i}=e
-;i?ol.value={kind:`temporary`,credentials:{agent:n,password:t},token:r}:pu(e)
+function _u(e,t){let{agent:n,token:r,must_change_password:i}=e
+;i?hl.value={kind:`temporary`,credentials:{agent:n,password:t},token:r}:id(e)
 }
-function lu(){ol.value=null,du()
+function ed(){hl.value=null,nd()
 }
 var Y={done:0,pending:null}
-;async function uu(e){let t=e.then(e=>{Y.done+=1,pu(e)
+;async function td(e){let t=e.then(e=>{Y.done+=1,id(e)
 })
 ;Y.pending=t.catch(()=>{}).then(()=>Y.pending=null),await t
 }
-function du(){let e=hl()
-;eu()||e?.token===q.peek()?.token||(Y.done+=1,ru.value=void 0,q.value=e)
+function nd(){let e=ou()
+;lu()||e?.token===q.peek()?.token||(Y.done+=1,fu.value=void 0,q.value=e)
 }
-_l(cl,`me`,du);
-function fu({token:e,agent:t,nick:n,roles:r,expires_at:i}){let a=JSON.parse(JSON.stringify({token:e,agent:t,nick:n,roles:r,expires_at:i}))
-;return function(e,t){t&&G.remove(`preferences`),(t||ml()||!pl(e))&&G.set(`me`,e)
+cu(_l,`me`,nd);
+function rd({token:e,agent:t,nick:n,roles:r,expires_at:i}){let a=JSON.parse(JSON.stringify({token:e,agent:t,nick:n,roles:r,expires_at:i}))
+;return function(e,t){t&&G.remove(`preferences`),(t||au()||!iu(e))&&G.set(`me`,e)
 }(a,q.peek()?.agent!==t),a}
-function pu(e){let t=fu(e)
-;ru.value=void 0,ol.value=null,q.value=t
+function id(e){let t=rd(e)
+;fu.value=void 0,hl.value=null,q.value=t
 }
-function mu(e){let t=q.peek()
-;t&&function(e){gl()===G?G.remove(`me`):cl.set(`rejected`,e.slice(-12))
-}(t.token),ru.value=e,q.value=null
+function ad(e){let t=q.peek()
+;t&&function(e){su()===G?G.remove(`me`):_l.set(`rejected`,e.slice(-12))
+}(t.token),fu.value=e,q.value=null
 }
-var hu=`sign_out_unconfirmed`
-,gu=6
-,_u=new hc(`staff`,e=>{let t=[`desk.${e}.session.`,`admin.${e}.`,`articles.${e}.`,`responses.${e}.`]
+var od=`sign_out_unconfirmed`
+,sd=6
+,cd=new hc(`staff`,e=>{let t=[`desk.${e}.session.`,`admin.${e}.`,`articles.${e}.`,`responses.${e}.`]
 ;(q.peek()?.agent??e)===e&&t.push(`watch.session.`,`unanswered.`);
 let n=new W(`sessionStorage`,`holdfast.`)
 ;for(let e
  of t)il(t=>t.startsWith(n.prefix+e)),n.clear(e)
 })
-;async function ed(){let{value:e}=q
-,t=gl()
-;if(mu(),t.remove(`me`),K.set(`signedOut`,!0),e){cl.clear(`${e.agent}.session.`),_u.announce(e.agent);
+;async function ld(){let{value:e}=q
+,t=su()
+;if(ad(),t.remove(`me`),K.set(`signedOut`,!0),e){_l.clear(`${e.agent}.session.`),cd.announce(e.agent),pl();
 for(let t=0
-;t<gu&&!q.peek();t+=1)try{await J(`POST /v1/sign-out`,{token:e.token,body:{}});
+;t<sd&&!q.peek();t+=1)try{await J(`POST /v1/sign-out`,{token:e.token,body:{}});
 return}catch(e){if(e instanceof U&&e.status===401)return;await ho(mo(t))
-}q.peek()||(ru.value=hu)
+}q.peek()||(fu.value=od)
 }}
-var td=100
-,nd=50
-,rd=1e3
-,id=5e3
-,ad=3e4
-,X=I(null)
-,od=I(!1)
-,sd=I(void 0)
-,cd=L(()=>new Map(X.value?.agents.map(e=>[e.agent,e])))
-,ld={requested:new Set,next:[]}
-,ud
-;async function dd(){return(!ud||Date.now()-ud.at>ad)&&(ud={at:Date.now(),loaded:J(`GET /v1/choices`,{})}),{agents:(await ud.loaded)?.agents??[],cursor:null}}
-var fd=e=>J(`GET /v1/colleagues`,{query:{limit:td,...e},timeoutMs:id}).catch(e=>e instanceof U&&e.status===404?dd():Promise.reject(e))
-;function pd(e,t=[]){let n=X.peek()
+var ud=100
+,dd=50
+,fd=1e3
+,pd=5e3
+,md=3e4
+,X=F(null)
+,hd=F(!1)
+,gd=F(void 0)
+,_d=I(()=>new Map(X.value?.agents.map(e=>[e.agent,e])))
+,ef={requested:new Set,next:[]}
+,tf
+;async function nf(){return(!tf||Date.now()-tf.at>md)&&(tf={at:Date.now(),loaded:J(`GET /v1/choices`,{})}),{agents:(await tf.loaded)?.agents??[],cursor:null}}
+var rf=e=>J(`GET /v1/colleagues`,{query:{limit:ud,...e},timeoutMs:pd}).catch(e=>e instanceof U&&e.status===404?nf():Promise.reject(e))
+;function af(e,t=[]){let n=X.peek()
 ;if(!n)return;let r=new Map([...t,...n.agents,...e].map(e=>[e.agent,e]))
 ;X.value={...n,agents:[...r.values()]}
 }
-async function md(e){let{agents:t,cursor:n,available:r}=await fd(e)
-;return pd(t,t),e.availability&&(sd.value=r),n!==null}
-async function hd(){let[e,t]=[ld.next.splice(0),[]]
-;try{if(e.length>rd)return pd((await dd()).agents);for(let n=0
-;n<e.length;n+=nd)t.push(...(await fd({agent:e.slice(n,n+nd).join(`,`)})).agents);
-pd(t)
-}catch{await ho(id);
+async function of(e){let{agents:t,cursor:n,available:r}=await rf(e)
+;return af(t,t),e.availability&&(gd.value=r),n!==null}
+async function sf(){let[e,t]=[ef.next.splice(0),[]]
+;try{if(e.length>fd)return af((await nf()).agents);for(let n=0
+;n<e.length;n+=dd)t.push(...(await rf({agent:e.slice(n,n+dd).join(`,`)})).agents);
+af(t)
+}catch{await ho(pd);
 for(let t
- of e)ld.requested.delete(t);
-pd(t)
+ of e)ef.requested.delete(t);
+af(t)
 }}
-function gd(e){let t=cd.value.get(e)
-;return!t&&e&&od.value&&!ld.requested.has(e)&&(ld.requested.add(e),ld.next.push(e)===1&&setTimeout(hd)),t}
-async function _d(){try{let e=X.peek()
-,t=await J(`GET /v1/choices`,{query:e&&!od.peek()?{}:{agents:`none`,unless:e?.revision??``}})
-;if(!t)return!0;let{agents:n,cursor:r}=t.revision?await fd({}):{...t,cursor:null}
-;if(t.revision&&t.revision===X.peek()?.revision)return!0;ud=void 0,ld.requested.clear(),un(()=>{od.value=r!==null||n.length>td,X.value={...t,agents:n}
+function cf(e){let t=_d.value.get(e)
+;return!t&&e&&hd.value&&!ef.requested.has(e)&&(ef.requested.add(e),ef.next.push(e)===1&&setTimeout(sf)),t}
+async function lf(){try{let e=X.peek()
+,t=await J(`GET /v1/choices`,{query:e&&!hd.peek()?{}:{agents:`none`,unless:e?.revision??``}})
+;if(!t)return!0;let{agents:n,cursor:r}=t.revision?await rf({}):{...t,cursor:null}
+;if(t.revision&&t.revision===X.peek()?.revision)return!0;tf=void 0,ef.requested.clear(),dn(()=>{hd.value=r!==null||n.length>ud,X.value={...t,agents:n}
 })
 }catch(e){e instanceof U&&e.status===404&&(X.value=null)
 }return X.value!==null}
-var ef=e=>fo(e,X.value?.queues.find(t=>t.queue===e)?.title)
-,tf=e=>fo(e,X.value?.services.find(t=>t.service===e)?.title)
-,nf=e=>gd(e)?.nick||e
-,rf=e=>fo(e)
-,af=e=>X.value?.services.find(t=>t.service===e)
-,of=()=>X.value?.contacts===!0
-,sf=()=>X.value?.redact_fields===!0
-,cf=()=>X.value?.corrections===!0
-,lf=e=>X.value?.channels?.find(t=>t.channel===e)
-,uf=new Map([[`sms`,`SMS`],[`whatsapp`,`WhatsApp`]])
-;function df(e){let t=lf(e)?.title
-;return fo(e,t&&t!==e?t:uf.get(e))}
-var ff=(e,t)=>fo(e,af(t)?.steps?.find(t=>t.step===e)?.title)
-,pf=e=>fo(e,X.value?.tags?.find(t=>t.tag===e)?.title)
-,mf=e=>(X.value?.tags??[]).filter(({units:t})=>!e||t.includes(e)).map(({tag:e})=>e)
-,hf=(e={})=>Object.entries(e).map(([e,t])=>`${fo(e)} ${t}`).join(`, `)
-,gf=I([])
-;function _f(e){let t=e.match(/^agent:(.*)/)?.[1]
-;return t===void 0?fo(e,gf.value.find(t=>t.workbin===e)?.title):t===q.value?.agent?V(`workbin.own`):V(`workbin.personal`,{name:nf(t)})}
-var ep=e=>e.async||e.leave_message
-,tp=()=>X.value?.services.some(({inbox:e})=>e)??!1
-,np=Symbol.for(`pv`)
-,rp=0
+var uf=e=>fo(e,X.value?.queues.find(t=>t.queue===e)?.title)
+,df=e=>fo(e,X.value?.services.find(t=>t.service===e)?.title)
+,ff=e=>cf(e)?.nick||e
+,pf=e=>fo(e)
+,mf=e=>X.value?.services.find(t=>t.service===e)
+,hf=()=>X.value?.contacts===!0
+,gf=()=>X.value?.redact_fields===!0
+,_f=()=>X.value?.corrections===!0
+,ep=e=>X.value?.channels?.find(t=>t.channel===e)
+,tp=new Map([[`sms`,`SMS`],[`whatsapp`,`WhatsApp`]])
+;function np(e){let t=ep(e)?.title
+;return fo(e,t&&t!==e?t:tp.get(e))}
+var rp=(e,t)=>fo(e,mf(t)?.steps?.find(t=>t.step===e)?.title)
+,ip=e=>fo(e,X.value?.tags?.find(t=>t.tag===e)?.title)
+,ap=e=>(X.value?.tags??[]).filter(({units:t})=>!e||t.includes(e)).map(({tag:e})=>e)
+,op=(e={})=>Object.entries(e).map(([e,t])=>`${fo(e)} ${t}`).join(`, `)
+,sp=F([])
+;function cp(e){let t=e.match(/^agent:(.*)/)?.[1]
+;return t===void 0?fo(e,sp.value.find(t=>t.workbin===e)?.title):t===q.value?.agent?V(`workbin.own`):V(`workbin.personal`,{name:ff(t)})}
+var lp=e=>e.async||e.leave_message
+,up=()=>X.value?.services.some(({inbox:e})=>e)??!1
+,dp=Symbol.for(`pv`)
+,fp=0
 ;function Z(t,n,r,i,a,o){n||={};
 var s
 ,c
 ,l=n
 ;if(`ref`in l&&typeof t!=`function`)for(c in l={},n)c==`ref`?s=n[c]:l[c]=n[c];
-var u={type:t,props:l,key:r,ref:s,__k:null,__:null,__b:0,__e:null,__c:null,constructor:np,__v:--rp,__i:-1,__u:0}
+var u={type:t,props:l,key:r,ref:s,__k:null,__:null,__b:0,__e:null,__c:null,constructor:dp,__v:--fp,__i:-1,__u:0}
 ;return(a||o)&&(u.__source=a,u.__self=o),e.vnode&&e.vnode(u),u}
-var ip=`M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18`
+var pp=`M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18`
 ,Q=e=>({size:t,mirror:n,class:r})=>Z(`svg`,{class:`icon ${t??``} ${n?`turn`:``} ${r??``}`,viewBox:`0 0 16 16`,"aria-hidden":`true`,children:e()})
-,ap=Q(()=>Z(`path`,{d:ip,transform:`scale(0.667)`,"stroke-width":`1.7`}))
-,op=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`2.5`,width:`12`,height:`11`,rx:`2`}),Z(`path`,{d:`M6 2.5v11M8.5 6h3M8.5 9h3`})]}))
-,sp=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 12.5a6.2 6.2 0 1 1 10 0`}),Z(`path`,{d:`M8 9.5 10.3 6M8 9.5h0`})]}))
-,cp=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5`}),Z(`path`,{d:`M2.5 2.5v3h3M8 5v3.2l2 1.3`})]}))
-,lp=Q(()=>Z(`path`,{d:`M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5`}))
-,up=Q(()=>Z(S,{children:[Z(`path`,{d:`M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14`}),Z(`circle`,{cx:`9.8`,cy:`5`,r:`1.8`}),Z(`circle`,{cx:`6`,cy:`11`,r:`1.8`})]}))
-,dp=Q(()=>Z(`path`,{d:`M4.5 6.3 8 9.8l3.5-3.5`}))
-,fp=Q(()=>Z(S,{children:[Z(`circle`,{cx:`7`,cy:`7`,r:`4.5`}),Z(`path`,{d:`M10.4 10.4 14 14`})]}))
-,pp=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z`}),Z(`path`,{d:`M6 6c0 2.3 1.7 4 4 4`})]}))
-,mp=Q(()=>Z(S,{children:[Z(`path`,{d:`M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z`}),Z(`path`,{d:`M5.3 7h0M8 7h0M10.7 7h0`})]}))
-,hp=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3`,width:`12`,height:`10`,rx:`2`}),Z(`path`,{d:`M2 6.3h12`})]}))
-,gp=Q(()=>Z(S,{children:[Z(`path`,{d:`M14 2.5 2 7.2l4.3 1.9L8.5 13.5z`}),Z(`path`,{d:`M14 2.5 6.3 9.1`})]}))
-,_p=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`3`}),Z(`circle`,{cx:`8`,cy:`8`,r:`2.4`}),Z(`path`,{d:`M11.2 4.8h0`})]}))
-,em=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3.5`,width:`12`,height:`9`,rx:`1.5`}),Z(`path`,{d:`M2.5 4.5 8 8.7l5.5-4.2`})]}))
-,tm=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`3.4`,r:`1.4`}),Z(`path`,{d:`M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7`})]}))
-,nm=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 10V8a5 5 0 0 1 10 0v2`}),Z(`rect`,{x:`2`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`}),Z(`rect`,{x:`11.4`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`})]}))
-,rm=Q(()=>Z(`path`,{d:`M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4`}))
-,im=Q(()=>Z(`path`,{d:`M3.5 8h0M8 8h0M12.5 8h0`,"stroke-width":`2`}))
-,am=Q(()=>Z(S,{children:[Z(`path`,{d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}),Z(`path`,{d:`M5.8 8l1.6 1.6 3-3.4`})]}))
-,om=Q(()=>Z(`path`,{d:`M3.3 8.6l3 3 6.4-7.2`}))
-,sm=Q(()=>Z(`path`,{d:`M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11`}))
-,cm=Q(()=>Z(S,{children:[Z(`path`,{d:`M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z`}),Z(`circle`,{cx:`8`,cy:`8`,r:`1.7`})]}))
-,lm=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`8`,height:`8`,rx:`1.5`}),Z(`path`,{d:`M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6`})]}))
-,um=Q(()=>Z(`path`,{d:`M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4`}))
-,dm=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M8 4.8V8l2.2 1.4`})]}))
-,fm=Q(()=>Z(`path`,{d:`M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11`}))
-,pm=Q(()=>Z(`path`,{d:`M6.3 4.5 9.8 8l-3.5 3.5`}))
-,mm=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`2.5`}),Z(`path`,{d:`M9.3 5.3l-2.6 5.4`})]}))
-,hm=Q(()=>Z(`path`,{d:`M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5`}))
-,gm=Q(()=>Z(`path`,{d:`M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0`}))
-,_m=Q(()=>Z(`path`,{d:`M3 8h9.5M8.5 4l4 4-4 4`}))
-,eh=Q(()=>Z(`path`,{"stroke-dasharray":`2 2.2`,d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}))
-,th=Q(()=>Z(S,{children:[Z(`circle`,{cx:`6.5`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4`})]}))
-,nh=Q(()=>Z(`path`,{d:`M8 3v10M3 8h10`}))
-,rh=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`3.5`,width:`11`,height:`10`,rx:`2`}),Z(`path`,{d:`M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5`})]}))
-,ih=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6`})]}))
-,ah=Q(()=>Z(`path`,{d:`M8 2.5v7M5 6.8l3 3 3-3M3 13h10`}))
-,oh=Q(()=>Z(`path`,{d:`M4 4l8 8M12 4l-8 8`}))
-,sh=Q(()=>Z(`path`,{d:`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`}))
-,ch=Q(()=>Z(`path`,{d:`M8 13V3.5M4 7.5l4-4 4 4`}))
-,lh=Q(()=>Z(S,{children:[Z(`rect`,{x:`3`,y:`5.5`,width:`10`,height:`7.5`,rx:`2`}),Z(`path`,{d:`M8 5.5V2.8M6 9.2h0M10 9.2h0`})]}))
-,uh=Q(()=>Z(`path`,{d:`M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5`}))
-,dh=Q(()=>Z(`path`,{d:`M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z`}))
-,fh=Q(()=>Z(`path`,{d:`M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0`}))
-,ph=Q(()=>Z(`path`,{d:`M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2`}))
-,mh=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`6`}),Z(`path`,{d:`M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0`})]}))
-,hh=Q(()=>Z(`path`,{d:`M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0`}))
-,gh=Q(()=>Z(`path`,{d:`M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5`}))
-,_h=Q(()=>Z(`path`,{d:`M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14`}))
-,eg=Q(()=>Z(`path`,{d:`M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5`}))
-,tg=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4`})]}))
-,ng=Q(()=>Z(`path`,{d:`M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5`}))
-,rg=Q(()=>Z(`path`,{d:`M3.5 2.5v2L8 9v4.5M12.5 2.5v2L8 9M5.5 11 8 13.5l2.5-2.5`}))
-,ig=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.75`}),Z(`path`,{d:`m4 4 8 8`})]}))
+,mp=Q(()=>Z(`path`,{d:pp,transform:`scale(0.667)`,"stroke-width":`1.7`}))
+,hp=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`2.5`,width:`12`,height:`11`,rx:`2`}),Z(`path`,{d:`M6 2.5v11M8.5 6h3M8.5 9h3`})]}))
+,gp=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 12.5a6.2 6.2 0 1 1 10 0`}),Z(`path`,{d:`M8 9.5 10.3 6M8 9.5h0`})]}))
+,_p=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5`}),Z(`path`,{d:`M2.5 2.5v3h3M8 5v3.2l2 1.3`})]}))
+,em=Q(()=>Z(`path`,{d:`M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5`}))
+,tm=Q(()=>Z(S,{children:[Z(`path`,{d:`M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14`}),Z(`circle`,{cx:`9.8`,cy:`5`,r:`1.8`}),Z(`circle`,{cx:`6`,cy:`11`,r:`1.8`})]}))
+,nm=Q(()=>Z(`path`,{d:`M4.5 6.3 8 9.8l3.5-3.5`}))
+,rm=Q(()=>Z(S,{children:[Z(`circle`,{cx:`7`,cy:`7`,r:`4.5`}),Z(`path`,{d:`M10.4 10.4 14 14`})]}))
+,im=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z`}),Z(`path`,{d:`M6 6c0 2.3 1.7 4 4 4`})]}))
+,am=Q(()=>Z(S,{children:[Z(`path`,{d:`M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z`}),Z(`path`,{d:`M5.3 7h0M8 7h0M10.7 7h0`})]}))
+,om=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3`,width:`12`,height:`10`,rx:`2`}),Z(`path`,{d:`M2 6.3h12`})]}))
+,sm=Q(()=>Z(S,{children:[Z(`path`,{d:`M14 2.5 2 7.2l4.3 1.9L8.5 13.5z`}),Z(`path`,{d:`M14 2.5 6.3 9.1`})]}))
+,cm=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`3`}),Z(`circle`,{cx:`8`,cy:`8`,r:`2.4`}),Z(`path`,{d:`M11.2 4.8h0`})]}))
+,lm=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3.5`,width:`12`,height:`9`,rx:`1.5`}),Z(`path`,{d:`M2.5 4.5 8 8.7l5.5-4.2`})]}))
+,um=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`3.4`,r:`1.4`}),Z(`path`,{d:`M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7`})]}))
+,dm=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 10V8a5 5 0 0 1 10 0v2`}),Z(`rect`,{x:`2`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`}),Z(`rect`,{x:`11.4`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`})]}))
+,fm=Q(()=>Z(`path`,{d:`M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4`}))
+,pm=Q(()=>Z(`path`,{d:`M3.5 8h0M8 8h0M12.5 8h0`,"stroke-width":`2`}))
+,mm=Q(()=>Z(S,{children:[Z(`path`,{d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}),Z(`path`,{d:`M5.8 8l1.6 1.6 3-3.4`})]}))
+,hm=Q(()=>Z(`path`,{d:`M3.3 8.6l3 3 6.4-7.2`}))
+,gm=Q(()=>Z(`path`,{d:`M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11`}))
+,_m=Q(()=>Z(S,{children:[Z(`path`,{d:`M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z`}),Z(`circle`,{cx:`8`,cy:`8`,r:`1.7`})]}))
+,eh=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`8`,height:`8`,rx:`1.5`}),Z(`path`,{d:`M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6`})]}))
+,th=Q(()=>Z(`path`,{d:`M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4`}))
+,nh=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M8 4.8V8l2.2 1.4`})]}))
+,rh=Q(()=>Z(`path`,{d:`M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11`}))
+,ih=Q(()=>Z(`path`,{d:`M6.3 4.5 9.8 8l-3.5 3.5`}))
+,ah=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`2.5`}),Z(`path`,{d:`M9.3 5.3l-2.6 5.4`})]}))
+,oh=Q(()=>Z(`path`,{d:`M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5`}))
+,sh=Q(()=>Z(`path`,{d:`M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0`}))
+,ch=Q(()=>Z(`path`,{d:`M3 8h9.5M8.5 4l4 4-4 4`}))
+,lh=Q(()=>Z(`path`,{"stroke-dasharray":`2 2.2`,d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}))
+,uh=Q(()=>Z(S,{children:[Z(`circle`,{cx:`6.5`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4`})]}))
+,dh=Q(()=>Z(`path`,{d:`M8 3v10M3 8h10`}))
+,fh=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`3.5`,width:`11`,height:`10`,rx:`2`}),Z(`path`,{d:`M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5`})]}))
+,ph=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6`})]}))
+,mh=Q(()=>Z(`path`,{d:`M8 2.5v7M5 6.8l3 3 3-3M3 13h10`}))
+,hh=Q(()=>Z(`path`,{d:`M4 4l8 8M12 4l-8 8`}))
+,gh=Q(()=>Z(`path`,{d:`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`}))
+,_h=Q(()=>Z(`path`,{d:`M8 13V3.5M4 7.5l4-4 4 4`}))
+,eg=Q(()=>Z(S,{children:[Z(`rect`,{x:`3`,y:`5.5`,width:`10`,height:`7.5`,rx:`2`}),Z(`path`,{d:`M8 5.5V2.8M6 9.2h0M10 9.2h0`})]}))
+,tg=Q(()=>Z(`path`,{d:`M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5`}))
+,ng=Q(()=>Z(`path`,{d:`M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z`}))
+,rg=Q(()=>Z(`path`,{d:`M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0`}))
+,ig=Q(()=>Z(`path`,{d:`M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2`}))
+,ag=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`6`}),Z(`path`,{d:`M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0`})]}))
+,og=Q(()=>Z(`path`,{d:`M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0`}))
+,sg=Q(()=>Z(`path`,{d:`M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5`}))
+,cg=Q(()=>Z(`path`,{d:`M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14`}))
+,lg=Q(()=>Z(`path`,{d:`M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5`}))
+,ug=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4`})]}))
+,dg=Q(()=>Z(`path`,{d:`M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5`}))
+,fg=Q(()=>Z(`path`,{d:`M3.5 2.5v2L8 9v4.5M12.5 2.5v2L8 9M5.5 11 8 13.5l2.5-2.5`}))
+,pg=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.75`}),Z(`path`,{d:`m4 4 8 8`})]}))
 ;function $({primary:e,bare:t,small:n,icon:r,iconLabel:i,children:a,class:o,...s}){let c=[e&&`main`,t&&`bare`,n&&`low`,i&&`only`,o].filter(Boolean).join(` `)
 ,l=i?{"aria-label":i,title:i}:{}
 ;return Z(`button`,{type:`button`,class:`button ${c}`,...l,...s,children:[r&&Z(r,{}),a]})}
-function ag({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=ht()
+function mg({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=gt()
 ,u=o??l
 ,d=n?`${u}-trouble`:void 0
 ,f={id:u,class:`field ${s??``}`,"aria-describedby":d,"aria-invalid":n?!0:void 0}
 ;return Z(`div`,{class:`labelled`,children:[Z(`label`,{class:`label`,for:u,children:[e,` `,t&&Z(`span`,{class:`soft`,children:t})]}),i?Z(`select`,{...f,...c,children:[a!==void 0&&Z(`option`,{value:``,children:a}),i.map(e=>Z(`option`,{value:e.value,children:e.label},e.value))]}):r?Z(`textarea`,{rows:r,dir:`auto`,...f,...c}):Z(`input`,{dir:`auto`,...f,...c}),n&&Z(`p`,{class:`trouble`,id:d,children:n})]})}
-function og({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
+function hg({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
 ;return Z(`span`,{class:`face ${t?`ours`:``} ${r??``}`,"aria-hidden":`true`,children:n?Z(n,{}):i})}
-var sg=()=>gl().get(`preferences`)
-,cg=()=>(sg()??{language:K.get(`language`)}).language
-;async function lg(e){e!==di.peek()&&(di.value=e,await ta(navigator.languages,uo))
+var gg=()=>su().get(`preferences`)
+,_g=()=>(gg()??{language:K.get(`language`)}).language
+;async function e_(e){e!==di.peek()&&(di.value=e,await ta(navigator.languages,uo))
 }
-function ug(e){return gl().set(`preferences`,{language:e}),K.set(`language`,e),lg(e)}
-di.value=cg(),_l(cl,`preferences`,()=>void lg(cg()));
-async function dg(){if(sg())return;let e=q.peek()?.agent
-,t=await au(`GET /v1/agents/me/account`,{}).catch(()=>null)
-;t&&q.peek()?.agent===e&&(t.share_sign_in&&function(){let e=ml()
-;e&&ll&&(ul()||(document.cookie=`holdfast_open=${H()}${H()}; Path=/; SameSite=Lax`),pl(e)&&G.remove(`me`))
-}(),await ug(t.language))
+function t_(e){return su().set(`preferences`,{language:e}),K.set(`language`,e),e_(e)}
+di.value=_g(),cu(_l,`preferences`,()=>void e_(_g()));
+async function n_(){if(gg())return;let e=q.peek()?.agent
+,t=await mu(`GET /v1/agents/me/account`,{}).catch(()=>null)
+;t&&q.peek()?.agent===e&&(t.share_sign_in&&function(){let e=au()
+;e&&eu&&(tu()||(document.cookie=`holdfast_open=${H()}${H()}; Path=/; SameSite=Lax`),iu(e)&&G.remove(`me`))
+}(),await t_(t.language))
 }
-var fg=Promise.resolve()
-;async function pg(e){let t=()=>ug(e).then(()=>J(`PUT /v1/agents/me/language`,{body:{language:e}}))
-;await(fg=fg.then(t,t)).catch(e=>{if(!(e instanceof U)||e.code!==`level_too_low`)throw e})
+var r_=Promise.resolve()
+;async function i_(e){let t=()=>t_(e).then(()=>J(`PUT /v1/agents/me/language`,{body:{language:e}}))
+;await(r_=r_.then(t,t)).catch(e=>{if(!(e instanceof U)||e.code!==`level_too_low`)throw e})
 }
-var mg=()=>document.documentElement.lang.startsWith(`de`)?`de`:`en`
-;function hg({label:e,class:t,onClose:n,children:r}){let i=dt(null)
-,a=dt(!0)
-;return ut(()=>{let{current:e}=i
+var a_=()=>document.documentElement.lang.startsWith(`de`)?`de`:`en`
+;function o_({label:e,class:t,onClose:n,children:r}){let i=ft(null)
+,a=ft(!0)
+;return dt(()=>{let{current:e}=i
 ;return e?.showModal(),()=>{a.current=!1,e?.close()
 }},[]),Z(`dialog`,{ref:i,class:t,"aria-label":e,onClose:()=>a.current&&n(),onClick:({target:e,currentTarget:t})=>{e===t&&n()
 },children:r})}
-function gg({title:e,action:t,disabled:n,error:r,isFinal:i,onSubmit:a,onClose:o,children:s}){return Z(hg,{label:e,class:`form-dialog`,onClose:o,children:Z(`form`,{onSubmit:e=>{e.preventDefault(),n||a?.(new FormData(e.currentTarget))
-},children:[Z(`h2`,{children:e}),s,Z(_g,{text:r}),Z(`div`,{class:`row actions`,children:[!i&&Z($,{onClick:o,children:V(t?`form.cancel`:`form.close`)}),t&&Z($,{type:`submit`,primary:!0,disabled:n,children:t})]})]})})}
-var _g=({text:e})=>e?Z(`p`,{class:`error-line`,role:`alert`,children:e}):null
-;function e_({onSelect:e,detail:t,status:n,children:r,...i}){return Z(`label`,{class:`option`,children:[Z(`input`,{type:`radio`,...i,onChange:e}),Z(`span`,{class:`grow`,children:[Z(`span`,{class:`cut`,dir:`auto`,children:r}),t&&Z(`span`,{class:`small-text soft`,children:t})]}),n&&Z(`span`,{class:`small-text soft`,children:n})]})}
-var t_=600
-,n_=e=>e.replace(/[\\^$.*+?()[\]{}|]/g,`\\$&`)
-;function r_(e){let t=Object.entries(e).sort(([e],[t])=>t.length-e.length).map(([e,t])=>({pattern:RegExp(`^${e.split(`{}`).map(n_).join(`(.*?)`)}$`,`s`),text:t}))
-;return function e(n){if(n.length>t_)return n;for(let{pattern:r,text:i}
+function s_({title:e,action:t,disabled:n,error:r,isFinal:i,extra:a,onSubmit:o,onClose:s,children:c}){return Z(o_,{label:e,class:`form-dialog`,onClose:s,children:Z(`form`,{onSubmit:e=>{e.preventDefault(),n||o?.(new FormData(e.currentTarget))
+},children:[Z(`h2`,{children:e}),c,Z(c_,{text:r}),Z(`div`,{class:`row actions`,children:[a,!i&&Z($,{onClick:s,children:V(t?`form.cancel`:`form.close`)}),t&&Z($,{type:`submit`,primary:!0,disabled:n,children:t})]})]})})}
+var c_=({text:e})=>e?Z(`p`,{class:`error-line`,role:`alert`,children:e}):null
+;function l_({onSelect:e,detail:t,status:n,children:r,...i}){return Z(`label`,{class:`option`,children:[Z(`input`,{type:`radio`,...i,onChange:e}),Z(`span`,{class:`grow`,children:[Z(`span`,{class:`cut`,dir:`auto`,children:r}),t&&Z(`span`,{class:`small-text soft`,children:t})]}),n&&Z(`span`,{class:`small-text soft`,children:n})]})}
+var u_=600
+,d_=e=>e.replace(/[\\^$.*+?()[\]{}|]/g,`\\$&`)
+;function f_(e){let t=Object.entries(e).sort(([e],[t])=>t.length-e.length).map(([e,t])=>({pattern:RegExp(`^${e.split(`{}`).map(d_).join(`(.*?)`)}$`,`s`),text:t}))
+;return function e(n){if(n.length>u_)return n;for(let{pattern:r,text:i}
 of t){let t=r.exec(n)?.slice(1)
 ;if(t)return i.replace(/\{([*-]?)\}/g,(n,r)=>{let i=t.shift()??``
 ;return r===`*`?e(i):r?``:i})}return n}}
-var i_=I(e=>e)
-,a_=()=>z.value.toLowerCase().startsWith(`de`)
-;ur(()=>{a_()&&B(()=>import(`./server-de.js`).then(e=>i_.value=r_(e.default),()=>{}),[],import.meta.url)
+var p_=F(e=>e)
+,m_=()=>z.value.toLowerCase().startsWith(`de`)
+;L(()=>{m_()&&B(()=>import(`./server-de.js`).then(e=>p_.value=f_(e.default),()=>{}),[],import.meta.url)
 });
-var o_=e=>a_()?i_.value(e):e
-,s_=e=>o_(e)===e?`en`:z.value
-,c_={offer_over:`refused.offerOver`,not_assigned:`refused.notAssigned`,not_in_session:`refused.notAssigned`,not_signed_in:`refused.signedOut`,token_missing:`refused.signedOut`,token_bad:`refused.signedOut`,token_expired:`refused.signedOut`,sign_in_failed:`refused.signIn`,too_many_attempts:`refused.attempts`,agent_state:`refused.state`,no_target:`refused.target`,no_disposition:`refused.disposition`,not_allowed:`refused.notAllowed`,at_capacity:`refused.atCapacity`,already_assigned:`refused.alreadyAssigned`,already_answered:`refused.alreadyAnswered`,already_closed:`refused.alreadyClosed`,different_customer:`refused.differentCustomer`,already_invited:`refused.alreadyInvited`,no_consult:`refused.noConsult`,not_async:`refused.notAsync`,unread_messages:`refused.unreadMessages`,no_tag:`refused.noTag`,no_contact:`refused.noContact`,same_contact:`refused.sameContact`,not_merged:`refused.notMerged`,version_conflict:`refused.versionConflict`,reply_window_closed:`refused.replyWindowClosed`,opted_out:`refused.optedOut`,no_channel:`refused.noChannel`,no_template:`refused.noTemplate`,no_message:`refused.noMessage`,not_failed:`refused.notFailed`,already_sent:`refused.alreadySent`,retract_expired:`refused.retractExpired`,no_identifier:`refused.noIdentifier`,on_hold:`refused.onHold`,session_erased:`refused.erased`,level_too_low:`refused.levelTooLow`}
-;function l_(e){let t=e.code&&c_[e.code]
-;return t?V(t):(e.code===`malformed_field`||e.code===`too_large`)&&e.field&&e.field!==`text`&&o_(e.detail??``)||ma(e)}
-var u_=(e,t=l_)=>e instanceof U?t(e.details):String(e)
-,d_=class{constructor(e){this.data=I(null),this.problem=I(null),this.generation=0,this.read=e
+var h_=e=>m_()?p_.value(e):e
+,g_=e=>h_(e)===e?`en`:z.value
+,__={offer_over:`refused.offerOver`,not_assigned:`refused.notAssigned`,not_in_session:`refused.notAssigned`,not_signed_in:`refused.signedOut`,token_missing:`refused.signedOut`,token_bad:`refused.signedOut`,token_expired:`refused.signedOut`,sign_in_failed:`refused.signIn`,too_many_attempts:`refused.attempts`,agent_state:`refused.state`,no_target:`refused.target`,no_disposition:`refused.disposition`,not_allowed:`refused.notAllowed`,at_capacity:`refused.atCapacity`,already_assigned:`refused.alreadyAssigned`,already_answered:`refused.alreadyAnswered`,already_closed:`refused.alreadyClosed`,different_customer:`refused.differentCustomer`,already_invited:`refused.alreadyInvited`,no_consult:`refused.noConsult`,not_async:`refused.notAsync`,unread_messages:`refused.unreadMessages`,no_tag:`refused.noTag`,no_contact:`refused.noContact`,same_contact:`refused.sameContact`,not_merged:`refused.notMerged`,version_conflict:`refused.versionConflict`,reply_window_closed:`refused.replyWindowClosed`,opted_out:`refused.optedOut`,no_channel:`refused.noChannel`,no_template:`refused.noTemplate`,no_message:`refused.noMessage`,not_failed:`refused.notFailed`,already_sent:`refused.alreadySent`,retract_expired:`refused.retractExpired`,no_identifier:`refused.noIdentifier`,on_hold:`refused.onHold`,session_erased:`refused.erased`,level_too_low:`refused.levelTooLow`}
+;function e1(e){let t=e.code&&__[e.code]
+;return t?V(t):(e.code===`malformed_field`||e.code===`too_large`)&&e.field&&e.field!==`text`&&h_(e.detail??``)||ma(e)}
+var t1=(e,t=e1)=>e instanceof U?t(e.details):String(e)
+,n1=class{constructor(e){this.data=F(null),this.problem=F(null),this.generation=0,this.read=e
 }
 async load(){this.generation+=1;
 let{generation:e}=this
@@ -1251,149 +1268,149 @@ return}await ho(Math.max(n.retryAfterMs,mo(t)))
 cancel(){this.generation+=1
 }
 }
-;function f_(e,t,n=null){let r=ft(()=>new d_(e),[t])
-;return M(()=>(r.load(),()=>r.cancel()),[r,n]),r}
-function p_(e=l_){let t=R(!1)
+;function r1(e,t,n=null){let r=pt(()=>new n1(e),[t])
+;return j(()=>(r.load(),()=>r.cancel()),[r,n]),r}
+function i1(e=e1){let t=R(!1)
 ,n=R(``)
 ;return{busy:t,error:n,run:async r=>{if(t.peek())return!1;t.value=!0,n.value=``;
-try{return await r(),!0}catch(t){return n.value=u_(t,e),!1}finally{t.value=!1
+try{return await r(),!0}catch(t){return n.value=t1(t,e),!1}finally{t.value=!1
 }}}}
-function m_(e){let t=I(null)
+function a1(e){let t=F(null)
 ,n=!1
 ,r=()=>{n||(n=!0,e().then(e=>t.value=e,()=>t.value=`failed`))
 }
 ;return setTimeout(r),e=>{r();
 let{value:n}=t
 ;return n===`failed`?Z(`p`,{class:`error-line`,role:`alert`,children:V(`part.failed`)}):n&&Z(n,{...e})}}
-var h_=m_(async()=>(await B(async()=>{let{Step:e}=await import(`./account-forms.js`)
+var o1=a1(async()=>(await B(async()=>{let{Step:e}=await import(`./account-forms.js`)
 ;return{Step:e}},__vite__mapDeps([0,1]),import.meta.url)).Step)
-,g_=m_(async()=>(await B(async()=>{let{PasswordDialog:e}=await import(`./account-forms.js`)
+,s1=a1(async()=>(await B(async()=>{let{PasswordDialog:e}=await import(`./account-forms.js`)
 ;return{PasswordDialog:e}},__vite__mapDeps([0,1]),import.meta.url)).PasswordDialog)
-,__=m_(async()=>(await B(async()=>{let{SecondFactorDialog:e}=await import(`./account-forms.js`)
+,c1=a1(async()=>(await B(async()=>{let{SecondFactorDialog:e}=await import(`./account-forms.js`)
 ;return{SecondFactorDialog:e}},__vite__mapDeps([0,1]),import.meta.url)).SecondFactorDialog)
-;function e1(){let e=q.value?.nick??q.value?.agent??``
+;function l1(){let e=q.value?.nick??q.value?.agent??``
 ,t=R(!1)
 ,n=R(null)
 ,r=()=>n.value=null
-;return M(()=>void dg(),[]),Z(`div`,{class:`self`,children:[Z(`button`,{type:`button`,popovertarget:`self`,"aria-label":V(`self.menu`,{name:e}),title:e,children:Z(og,{name:e,highlighted:!0})}),Z(`div`,{id:`self`,popover:`auto`,class:`menu`,onBeforeToggle:({newState:e})=>t.value=e===`open`,children:[Z(`p`,{children:Z(`b`,{dir:`auto`,children:e})}),t.value&&Z(t1,{}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`password`,children:V(`password.change`)}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`secondFactor`,children:V(`self.secondFactor`)}),Z($,{small:!0,onClick:()=>void ed(),children:V(`self.signOut`)})]}),n.value===`password`&&Z(g_,{onClose:r}),n.value===`secondFactor`&&Z(__,{onClose:r})]})}
-function t1(){let e=R(``)
-,t=t=>{e.value=``,pg(t||null).catch(t=>e.value=u_(t))
+;return j(()=>void n_(),[]),Z(`div`,{class:`self`,children:[Z(`button`,{type:`button`,popovertarget:`self`,"aria-label":V(`self.menu`,{name:e}),title:e,children:Z(hg,{name:e,highlighted:!0})}),Z(`div`,{id:`self`,popover:`auto`,class:`menu`,onBeforeToggle:({newState:e})=>t.value=e===`open`,children:[Z(`p`,{children:Z(`b`,{dir:`auto`,children:e})}),t.value&&Z(u1,{}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`password`,children:V(`password.change`)}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`secondFactor`,children:V(`self.secondFactor`)}),Z($,{small:!0,onClick:()=>void ld(),children:V(`self.signOut`)})]}),n.value===`password`&&Z(s1,{onClose:r}),n.value===`secondFactor`&&Z(c1,{onClose:r})]})}
+function u1(){let e=R(``)
+,t=t=>{e.value=``,i_(t||null).catch(t=>e.value=t1(t))
 }
 ,n=e=>new Intl.DisplayNames(e,{type:`language`}).of(e)??e
-;return Z(S,{children:[Z(ag,{label:V(`self.language`),emptyLabel:V(`self.browserLanguage`),choices:uo.map(e=>({value:e,label:n(e)})),value:di.value??``,onChange:({currentTarget:{value:e}})=>t(e)}),Z(_g,{text:e.value})]})}
-var n1=5e3
-,r1=I(_c.now())
-,i1=I(!0)
-,a1=I(_c.now())
-;function o1(e){let t=Date.now()
+;return Z(S,{children:[Z(mg,{label:V(`self.language`),emptyLabel:V(`self.browserLanguage`),choices:uo.map(e=>({value:e,label:n(e)})),value:di.value??``,onChange:({currentTarget:{value:e}})=>t(e)}),Z(c_,{text:e.value})]})}
+var d1=5e3
+,f1=F(_c.now())
+,p1=F(!0)
+,m1=F(_c.now())
+;function h1(e){let t=Date.now()
 ,n=()=>{let n=e()
-;i1.value=Date.now()-(n||t)<n1,n&&(a1.value=n+_c.skew),i1.value&&(r1.value=_c.now())
+;p1.value=Date.now()-(n||t)<d1,n&&(m1.value=n+_c.skew),p1.value&&(f1.value=_c.now())
 }
 ;n();
 let r=setInterval(n,1e3)
 ;return()=>clearInterval(r)}
-var s1=e=>Math.max(0,Math.floor((r1.value-Date.parse(e))/1e3))
-,c1=[[`days`,86400],[`hours`,3600],[`minutes`,60]]
-;function l1(e){let[t,n]=c1.find(([,t])=>e>=t)??[`seconds`,1]
+var g1=e=>Math.max(0,Math.floor((f1.value-Date.parse(e))/1e3))
+,_1=[[`days`,86400],[`hours`,3600],[`minutes`,60]]
+;function e0(e){let[t,n]=_1.find(([,t])=>e>=t)??[`seconds`,1]
 ;return V(`wait.${t}`,{count:Math.max(0,Math.floor(e/n))})}
-function u1(e){let t=c1.findIndex(([,t])=>e>=t)
-,[n,r]=[c1[t],c1[t+1]]
-;return!n||!r||e%n[1]<r[1]?l1(e):`${l1(e)} ${l1(e%n[1])}`}
-function d1(e){let t=Math.round(e)>=3600
+function t0(e){let t=_1.findIndex(([,t])=>e>=t)
+,[n,r]=[_1[t],_1[t+1]]
+;return!n||!r||e%n[1]<r[1]?e0(e):`${e0(e)} ${e0(e%n[1])}`}
+function n0(e){let t=Math.round(e)>=3600
 ,[n,r]=t?[`hours`,`minutes`]:[`minutes`,`seconds`]
 ,i=Math.max(0,Math.round(t?e/60:e))
 ,[a,o]=[V(`wait.${n}`,{count:Math.floor(i/60)}),V(`wait.${r}`,{count:i%60})]
 ;return i<60?o:i%60?`${a} ${o}`:a}
-var f1=e=>e===`inbox`||e===`contacts`
-,p1=()=>tu.value||!!q.value?.roles?.includes(`agent`)
-,m1=[{page:`inbox`,icon:_h,word:`page.inbox`},{page:`contacts`,icon:tg,word:`page.contacts`,isShown:p1},{page:`watch`,icon:sp,word:`page.watch`,isShown:()=>tu.value},{page:`reports`,icon:lp,word:`page.reports`},{page:`responses`,icon:mm,word:`page.responses`,isShown:()=>tu.value||nu.value},{page:`admin`,icon:up,word:`page.admin`,isShown:()=>nu.value}]
-,h1=e=>new URL(e||`.`,mc).href
-,g1=e=>`${h1(``)}?${new URLSearchParams(e)}`
-,_1=`holdfast-desk`
-,e0=`holdfast-beside`
-;function t0(){try{return window.opener?.name===_1}catch{return!1}}
-function n0(e,t,n=!0){return f1(t)?f1(e)?{href:`#${t}`,target:void 0}:{href:`${h1(``)}#${t}`,target:n||t0()?_1:void 0,onClick:({currentTarget:e})=>{t0()&&(e.search=window.opener.location.search)
-}}:{href:h1(t),target:f1(e)&&n?e0:void 0}}
-function r0({page:e,socket:t,status:n,onKeys:r,isServing:i=!1,class:a,children:o}){return M(()=>o1(()=>t.lastReceivedAt),[t]),M(()=>{f1(e)&&(window.name=_1)
-},[e]),Z(`div`,{class:`staff ${a??``}`,children:[Z(`nav`,{class:`rail`,"aria-label":V(`page.all`),children:[Z(ap,{class:`mark`}),m1.filter(({isShown:e})=>e?.()??!0).map(({page:t,icon:n,word:r})=>Z(`a`,{...n0(e,t,i),"aria-current":t===e?`page`:void 0,children:[Z(n,{size:`large`}),Z(`span`,{children:V(r)})]},t)),Z(e1,{})]}),o,Z(`footer`,{class:`status ${i1.value?``:`lost`}`,children:[n,Z(`span`,{class:`grow`}),r&&Z(`button`,{type:`button`,class:`keys`,onClick:r,children:[V(`status.keys`),` `,Z(`kbd`,{children:`?`})]}),Z(i0,{state:t.state.value})]})]})}
-function i0({state:e}){let t=no(a1.value)
-;return Z(S,{children:[Z(`span`,{id:`line`,"data-state":e,class:`row as-of`,children:[Z(`span`,{class:`dot ${i1.value?`on`:``}`}),V(i1.value?`status.current`:`status.lost`,{time:t})]}),Z(`span`,{class:`unseen`,role:`status`,children:i1.value?``:V(`status.away`)})]})}
-var a0=`popup-`
-,o0=500
-,s0=()=>window.parent!==window
-,c0=()=>window.open(``,`_blank`,`popup,width=520,height=680`)
-;function l0(e){return new Promise(t=>{let n=n=>{clearInterval(i),removeEventListener(`message`,r),e.close(),t(n)
+var r0=e=>e===`inbox`||e===`contacts`
+,i0=()=>uu.value||!!q.value?.roles?.includes(`agent`)
+,a0=[{page:`inbox`,icon:cg,word:`page.inbox`},{page:`contacts`,icon:ug,word:`page.contacts`,isShown:i0},{page:`watch`,icon:gp,word:`page.watch`,isShown:()=>uu.value},{page:`reports`,icon:em,word:`page.reports`},{page:`responses`,icon:ah,word:`page.responses`,isShown:()=>uu.value||du.value},{page:`admin`,icon:tm,word:`page.admin`,isShown:()=>du.value}]
+,o0=e=>new URL(e||`.`,mc).href
+,s0=e=>`${o0(``)}?${new URLSearchParams(e)}`
+,c0=`holdfast-desk`
+,l0=`holdfast-beside`
+;function u0(){try{return window.opener?.name===c0}catch{return!1}}
+function d0(e,t,n=!0){return r0(t)?r0(e)?{href:`#${t}`,target:void 0}:{href:`${o0(``)}#${t}`,target:n||u0()?c0:void 0,onClick:({currentTarget:e})=>{u0()&&(e.search=window.opener.location.search)
+}}:{href:o0(t),target:r0(e)&&n?l0:void 0}}
+function f0({page:e,socket:t,status:n,onKeys:r,isServing:i=!1,class:a,children:o}){return j(()=>h1(()=>t.lastReceivedAt),[t]),j(()=>{r0(e)&&(window.name=c0)
+},[e]),Z(`div`,{class:`staff ${a??``}`,children:[Z(`nav`,{class:`rail`,"aria-label":V(`page.all`),children:[Z(mp,{class:`mark`}),a0.filter(({isShown:e})=>e?.()??!0).map(({page:t,icon:n,word:r})=>Z(`a`,{...d0(e,t,i),"aria-current":t===e?`page`:void 0,children:[Z(n,{size:`large`}),Z(`span`,{children:V(r)})]},t)),Z(l1,{})]}),o,Z(`footer`,{class:`status ${p1.value?``:`lost`}`,children:[n,Z(`span`,{class:`grow`}),r&&Z(`button`,{type:`button`,class:`keys`,onClick:r,children:[V(`status.keys`),` `,Z(`kbd`,{children:`?`})]}),Z(p0,{state:t.state.value})]})]})}
+function p0({state:e}){let t=no(m1.value)
+;return Z(S,{children:[Z(`span`,{id:`line`,"data-state":e,class:`row as-of`,children:[Z(`span`,{class:`dot ${p1.value?`on`:``}`}),V(p1.value?`status.current`:`status.lost`,{time:t})]}),Z(`span`,{class:`unseen`,role:`status`,children:p1.value?``:V(`status.away`)})]})}
+var m0=`popup-`
+,h0=500
+,g0=()=>window.parent!==window
+,_0=()=>window.open(``,`_blank`,`popup,width=520,height=680`)
+;function ev(e){return new Promise(t=>{let n=n=>{clearInterval(i),removeEventListener(`message`,r),e.close(),t(n)
 }
 ,r=({source:t,origin:r,data:i})=>{t===e&&r===location.origin&&typeof i?.sso==`string`&&n(new URLSearchParams(i.sso))
 }
-,i=setInterval(()=>e.closed&&n(null),o0)
+,i=setInterval(()=>e.closed&&n(null),h0)
 ;addEventListener(`message`,r)
 })}
-var u0=45e3
-,d0=1e3
-,f0=()=>J(`GET /v1/sign-in`,{timeoutMs:u0})
-;async function p0(e){let t=new Uint8Array(await crypto.subtle.digest(`SHA-256`,new TextEncoder().encode(e)))
+var tv=45e3
+,nv=1e3
+,rv=()=>J(`GET /v1/sign-in`,{timeoutMs:tv})
+;async function iv(e){let t=new Uint8Array(await crypto.subtle.digest(`SHA-256`,new TextEncoder().encode(e)))
 ;return btoa(String.fromCharCode(...t)).replaceAll(`+`,`-`).replaceAll(`/`,`_`).replaceAll(`=`,``)}
-async function m0(e){if(!isSecureContext)return{reason:`insecure`};if(s0())return h0(e);let t=await g0(e,H())
+async function av(e){if(!isSecureContext)return{reason:`insecure`};if(g0())return ov(e);let t=await sv(e,H())
 ;return`reason`in t?t:(G.set(`sso`,t.pending),location.assign(t.url),null)}
-async function h0(e){let t=c0()
-;if(!t)return{reason:`blocked`};let n=await g0(e,a0+H())
+async function ov(e){let t=_0()
+;if(!t)return{reason:`blocked`};let n=await sv(e,m0+H())
 ;if(`reason`in n)return t.close(),n;t.location.href=n.url.href;
-let r=await l0(t)
-;return r?ev(r,n.pending,pu):{reason:`denied`}}
-async function g0(e,t){let n=await f0().catch(()=>null)
+let r=await ev(t)
+;return r?lv(r,n.pending,id):{reason:`denied`}}
+async function sv(e,t){let n=await rv().catch(()=>null)
 ;if(!n)return{reason:`silent`};let r=n.providers.find(t=>t.provider===e)
 ;if(!r?.authorize||!/^https?:\/\/[^/]/.test(r.authorize))return{reason:`unavailable`};let[i,a]=[H(),H()+H()]
 ,o={provider:e,issuer:r.issuer,state:t,nonce:i,verifier:a,page:location.href}
 ,s=new URL(r.authorize)
-,c={response_type:`code`,client_id:r.client,redirect_uri:mc.href,scope:r.scope,state:t,nonce:i,code_challenge:await p0(a),code_challenge_method:`S256`,...K.get(`signedOut`)?{max_age:`0`}:{}}
+,c={response_type:`code`,client_id:r.client,redirect_uri:mc.href,scope:r.scope,state:t,nonce:i,code_challenge:await iv(a),code_challenge_method:`S256`,...K.get(`signedOut`)?{max_age:`0`}:{}}
 ;for(let[e,t]
 of Object.entries(c))s.searchParams.set(e,t);
 return{url:s,pending:o}}
-async function _0(){let e=new URLSearchParams(location.search)
+async function cv(){let e=new URLSearchParams(location.search)
 ;if(function(e){let t=window.opener
 ;return!t||!e.get(`state`)?.startsWith(`popup-`)?!1:(t.postMessage({sso:e.toString()},location.origin),!0)}(e))return;let t=G.get(`sso`)
 ;G.remove(`sso`),history.replaceState(null,``,t?.page??mc.href);
-let n=await ev(e,t,fu)
+let n=await lv(e,t,rd)
 ;n&&G.set(`ssoFailure`,n),location.reload()
 }
-async function ev(e,t,n){if(!t||t.state!==e.get(`state`))return{reason:`stale`};let{provider:r,issuer:i,verifier:a,nonce:o}=t
+async function lv(e,t,n){if(!t||t.state!==e.get(`state`))return{reason:`stale`};let{provider:r,issuer:i,verifier:a,nonce:o}=t
 ,[s,c]=[e.get(`iss`),e.get(`code`)]
-;if(s&&i&&s.replace(/\/+$/,``)!==i.replace(/\/+$/,``))return{reason:`stale`};if(!c)return{reason:`denied`,detail:[e.get(`error`),e.get(`error_description`)].filter(Boolean).join(`: `).slice(0,d0)};try{return n(await J(`POST /v1/sign-in`,{body:{provider:r,code:c,verifier:a,nonce:o,redirect:mc.href,device:ou()},timeoutMs:u0})),K.remove(`signedOut`),null}catch(e){return!(e instanceof U)||e.status===0?{reason:`silent`}:e.code===`provider_away`?{reason:`unavailable`}:{reason:e.code===`no_group`?`noGroup`:`rejected`,detail:po(e.message)}}}
-var tv={continue:`Continue with {title}`,admins:`Administrator sign-in`,or:`or use a password`,finishing:`Signing you in…`,insecure:`Single sign-on requires HTTPS. Open this page at its https:// address.`,unavailable:`The identity provider is unavailable. Try again in a moment.`,stale:`This sign-in has expired or was started in another tab. Please try again.`,blocked:`The browser blocked the sign-in window. Allow pop-ups for this site and try again.`,denied:`The identity provider did not sign you in.`,noGroup:`Your account has no access to Holdfast.`,rejected:`Sign-in failed.`,silent:`The server is not responding. Try again in a moment.`,unconfirmed:`The server did not confirm the sign-out. To be sure, sign in and out again.`}
-,nv={continue:`Weiter mit {title}`,admins:`Anmeldung für Administratoren`,or:`oder mit Passwort`,finishing:`Sie werden angemeldet…`,insecure:`Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.`,unavailable:`Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.`,stale:`Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.`,blocked:`Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.`,denied:`Der Identitätsanbieter hat Sie nicht angemeldet.`,noGroup:`Ihr Konto hat keinen Zugriff auf Holdfast.`,rejected:`Die Anmeldung ist fehlgeschlagen.`,silent:`Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.`,unconfirmed:`Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab.`}
-,rv=gi(tv,{de:async()=>({default:nv})})
-,iv=e=>e&&{text:rv(e.reason),detail:e.detail}
-;function av(){let e=ol.value
-;return Z(`main`,{class:`sign-in`,children:Z(`div`,{class:`methods`,children:[Z(ap,{class:`mark`}),!e&&Z(`h1`,{children:V(`signIn.title`)}),e?Z(h_,{step:e}):Z(ov,{})]})})}
-function ov(){let{value:e}=R(sl())
-;return M(()=>{e&&_0()
-},[e]),e?Z(`p`,{role:`status`,children:rv(`finishing`)}):Z(sv,{})}
-function sv(){let e=R(K.get(`methods`))
+;if(s&&i&&s.replace(/\/+$/,``)!==i.replace(/\/+$/,``))return{reason:`stale`};if(!c)return{reason:`denied`,detail:[e.get(`error`),e.get(`error_description`)].filter(Boolean).join(`: `).slice(0,nv)};try{return n(await J(`POST /v1/sign-in`,{body:{provider:r,code:c,verifier:a,nonce:o,redirect:mc.href,device:hu()},timeoutMs:tv})),K.remove(`signedOut`),null}catch(e){return!(e instanceof U)||e.status===0?{reason:`silent`}:e.code===`provider_away`?{reason:`unavailable`}:{reason:e.code===`no_group`?`noGroup`:`rejected`,detail:po(e.message)}}}
+var uv={continue:`Continue with {title}`,admins:`Administrator sign-in`,or:`or use a password`,finishing:`Signing you in…`,insecure:`Single sign-on requires HTTPS. Open this page at its https:// address.`,unavailable:`The identity provider is unavailable. Try again in a moment.`,stale:`This sign-in has expired or was started in another tab. Please try again.`,blocked:`The browser blocked the sign-in window. Allow pop-ups for this site and try again.`,denied:`The identity provider did not sign you in.`,noGroup:`Your account has no access to Holdfast.`,rejected:`Sign-in failed.`,silent:`The server is not responding. Try again in a moment.`,unconfirmed:`The server did not confirm the sign-out. To be sure, sign in and out again.`}
+,dv={continue:`Weiter mit {title}`,admins:`Anmeldung für Administratoren`,or:`oder mit Passwort`,finishing:`Sie werden angemeldet…`,insecure:`Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.`,unavailable:`Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.`,stale:`Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.`,blocked:`Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.`,denied:`Der Identitätsanbieter hat Sie nicht angemeldet.`,noGroup:`Ihr Konto hat keinen Zugriff auf Holdfast.`,rejected:`Die Anmeldung ist fehlgeschlagen.`,silent:`Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.`,unconfirmed:`Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab.`}
+,fv=gi(uv,{de:async()=>({default:dv})})
+,pv=e=>e&&{text:fv(e.reason),detail:e.detail}
+;function mv(){let e=hl.value
+;return Z(`main`,{class:`sign-in`,children:Z(`div`,{class:`methods`,children:[Z(mp,{class:`mark`}),!e&&Z(`h1`,{children:V(`signIn.title`)}),e?Z(o1,{step:e}):Z(hv,{})]})})}
+function hv(){let{value:e}=R(gl())
+;return j(()=>{e&&cv()
+},[e]),e?Z(`p`,{role:`status`,children:fv(`finishing`)}):Z(gv,{})}
+function gv(){let e=R(K.get(`methods`))
 ,t=R(null)
-;M(()=>{t.value=iv(function(){let e=G.get(`ssoFailure`)
-;return G.remove(`ssoFailure`),e}()),ls(f0).then(t=>{K.set(`methods`,t),e.value=t
+;j(()=>{t.value=pv(function(){let e=G.get(`ssoFailure`)
+;return G.remove(`ssoFailure`),e}()),ls(rv).then(t=>{K.set(`methods`,t),e.value=t
 },()=>e.value=null)
 },[e,t]);
 let n=e.value?.providers??[]
-,r=ru.value
-,i=r&&(r===`sign_out_unconfirmed`?rv(`unconfirmed`):l_({code:r}))
-,a=Z(cv,{onForgot:async()=>{ol.value={kind:`forgot`,byEmail:!!(await f0().catch(()=>e.peek()))?.password_reset}
+,r=fu.value
+,i=r&&(r===`sign_out_unconfirmed`?fv(`unconfirmed`):e1({code:r}))
+,a=Z(_v,{onForgot:async()=>{hl.value={kind:`forgot`,byEmail:!!(await rv().catch(()=>e.peek()))?.password_reset}
 },isMain:n.length===0,onTrouble:e=>t.value={text:e}})
 ,o=e.value?.passwords===`admins`
-;return Z(S,{children:[Z(`p`,{class:`trouble`,role:`alert`,children:[t.value?.text??i,t.value?.detail&&Z(`small`,{dir:`auto`,children:t.value.detail})]}),n.map(({provider:e,title:n},r)=>Z($,{primary:r===0,onClick:async()=>t.value=iv(await m0(e)),children:rv(`continue`,{title:n})},e)),n.length>0&&!o&&Z(`p`,{class:`or soft`,children:rv(`or`)}),o?Z(`details`,{children:[Z(`summary`,{class:`soft`,children:rv(`admins`)}),a]}):a]})}
-function cv({isMain:e,onForgot:t,onTrouble:n}){let r=R(!1)
+;return Z(S,{children:[Z(`p`,{class:`trouble`,role:`alert`,children:[t.value?.text??i,t.value?.detail&&Z(`small`,{dir:`auto`,children:t.value.detail})]}),n.map(({provider:e,title:n},r)=>Z($,{primary:r===0,onClick:async()=>t.value=pv(await av(e)),children:fv(`continue`,{title:n})},e)),n.length>0&&!o&&Z(`p`,{class:`or soft`,children:fv(`or`)}),o?Z(`details`,{children:[Z(`summary`,{class:`soft`,children:fv(`admins`)}),a]}):a]})}
+function _v({isMain:e,onForgot:t,onTrouble:n}){let r=R(!1)
 ,i=async e=>{let t=new FormData(e)
 ,i=e=>String(t.get(e)??``)
 ;r.value=!0;
-try{await su(i(`agent`).trim(),i(`password`))
-}catch(e){n(!(e instanceof U)||e.status===0?V(`signIn.silent`):l_(e.details)),r.value=!1
+try{await gu(i(`agent`).trim(),i(`password`))
+}catch(e){n(!(e instanceof U)||e.status===0?V(`signIn.silent`):e1(e.details)),r.value=!1
 }}
 ;return Z(`form`,{id:`sign-in`,onSubmit:e=>{e.preventDefault(),i(e.currentTarget)
-},children:[Z(ag,{label:V(`signIn.name`),id:`agent`,name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0,autofocus:e}),Z(ag,{label:V(`signIn.password`),id:`password`,name:`password`,type:`password`,autocomplete:`current-password`,required:!0}),Z($,{type:`submit`,primary:e,disabled:r.value,children:V(`signIn.go`)}),Z($,{bare:!0,onClick:t,children:V(`signIn.forgot`)})]})}
-var lv=4
-,uv=24e4
-,dv=class{constructor(e,t,n=``){this.uploads=I([]),this.limits=I(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
+},children:[Z(mg,{label:V(`signIn.name`),id:`agent`,name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0,autofocus:e}),Z(mg,{label:V(`signIn.password`),id:`password`,name:`password`,type:`password`,autocomplete:`current-password`,required:!0}),Z($,{type:`submit`,primary:e,disabled:r.value,children:V(`signIn.go`)}),Z($,{bare:!0,onClick:t,children:V(`signIn.forgot`)})]})}
+var ey=4
+,ty=24e4
+,ny=class{constructor(e,t,n=``){this.uploads=F([]),this.limits=F(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
 }
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
@@ -1411,7 +1428,7 @@ retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:H(),sent:0})),this.ru
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
 ,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),mc).href}))
-;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+uv}),i}
+;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+ty}),i}
 remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
 update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 }
@@ -1419,15 +1436,15 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
 ,a=e=>this.update(t,t=>({...t,sent:e}))
-,o=e=>{if(i++>=lv&&e.status)throw e;a(0)
+,o=e=>{if(i++>=ey&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
 }
-,fv=(e,t)=>({call:gc.request,token:t,upload:({file:n,audience:r,response:i,guard:a},o,s)=>{let c=`POST /v1/sessions/{session}/${i?`response-files`:`files`}`
+,ry=(e,t)=>({call:gc.request,token:t,upload:({file:n,audience:r,response:i,guard:a},o,s)=>{let c=`POST /v1/sessions/{session}/${i?`response-files`:`files`}`
 ,l={...i?{response:i}:{audience:r,name:o},...a&&{unless_answered:!0,...a}}
 ;return gc.upload(c,()=>({token:t(),path:{session:e},query:l,file:n}),s)}})
-,pv=class extends fc{constructor(e){super({...e,onChange:()=>this.publish()}),this.events=I([]),this.parties=I(new Map),this.outbox=I([]),this.typists=I(new Map),this.answers=I(new Map),this.originals=I(new Map),this.read=I(0),this.files=e.token?new dv(this.session,fv(this.session,e.token),e.through):null,this.outbox.value=[...this.thread.outbox]
+,iy=class extends fc{constructor(e){super({...e,onChange:()=>this.publish()}),this.events=F([]),this.parties=F(new Map),this.outbox=F([]),this.typists=F(new Map),this.answers=F(new Map),this.originals=F(new Map),this.read=F(0),this.files=e.token?new ny(this.session,ry(this.session,e.token),e.through):null,this.outbox.value=[...this.thread.outbox]
 }
 receive(e){return e.typing?(this.setTyping(e.typing),!0):lc(this.thread,e)}
 send(e,t={}){return this.thread.post({op:`send`,text:e,...t})}
@@ -1438,15 +1455,15 @@ withdraw(e){return this.thread.remove(e),e.frame.text??``}
 resend(e){let{id:t,after:n,...r}=e.frame
 ;this.thread.remove(e),this.thread.post(r)
 }
-publish(){un(()=>{this.parties.value=this.partyMap,this.typists.value=this.typingMap,this.read.value=this.readUpTo,this.answers.value=this.answerMap,this.events.value.length===this.eventList.length&&this.eventList.length||(this.events.value=[...this.eventList]),this.outbox.value=this.thread.outbox.map(e=>({...e}))
+publish(){dn(()=>{this.parties.value=this.partyMap,this.typists.value=this.typingMap,this.read.value=this.readUpTo,this.answers.value=this.answerMap,this.events.value.length===this.eventList.length&&this.eventList.length||(this.events.value=[...this.eventList]),this.outbox.value=this.thread.outbox.map(e=>({...e}))
 })
 }
 }
-,mv=9e5
-;function hv(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?es(i,n):i]))
+,ay=9e5
+;function oy(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?es(i,n):i]))
 ;if(t===`cc`&&`cc`in e)return{...e,cc:es(e.cc?.join(`, `)??``,n).split(`, `)};if(e.type===`message`&&t!==`text`){let{template:t,attributes:n,...r}=e
 ;return r}return e.type===`joined`?{...e,party:{...e.party,nick:es(e.party.nick,n)}}:e.type===`data`?{...e,set:r(`data`,e.set)}:e.type===`created`?{...e,contact:r(`contact`,e.contact),data:r(`data`,e.data)}:e}
-var gv=class extends pv{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=I({})
+var sy=class extends iy{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=F({})
 }
 receive(e){return e.typing?.agent&&!e.typing.party?(this.composing.value={...this.composing.value,[e.typing.agent]:e.typing.on?_c.now():0},!0):e.original?(this.showOriginal(e.original),e.typing&&this.setTyping(e.typing),!0):super.receive(e)}
 showRedaction(e){let t={...e,type:`message_redacted`,seq:0,at:``,audience:`staff`}
@@ -1459,61 +1476,62 @@ dispose(){for(let e
  of this.originalTimers.values())clearTimeout(e);
 super.dispose()
 }
-redact(e){e.field!==`cc`&&super.redact(e),this.eventList=this.eventList.map(t=>t.seq===e.of?hv(t,e):t);
+redact(e){e.field!==`cc`&&super.redact(e),this.eventList=this.eventList.map(t=>t.seq===e.of?oy(t,e):t);
 for(let t
  of e.field===`nick`?this.eventList:[])t.type===`joined`&&this.addParty(t.party),t.type===`notice`&&this.applyNotice(t);
 this.hideOriginal(e.of)
 }
 showOriginal(e){let{seq:t,until:n}=e
-,r=Math.min(Date.parse(n)-Date.now(),mv)
+,r=Math.min(Date.parse(n)-Date.now(),ay)
 ;r>0&&(clearTimeout(this.originalTimers.get(t)),this.originals.value=new Map(this.originals.value).set(t,e),this.originalTimers.set(t,setTimeout(()=>this.hideOriginal(t),r)))
 }
 hideOriginal(e){let t=new Map(this.originals.value)
 ;t.delete(e)&&(this.originals.value=t)
 }
 }
-,_v=`erased`
-,ey=6e4
-,ty=5e3
-,ny=/\.session\.([^.]+)\.(?:draft|out)\./
-,ry=[K,new W(`sessionStorage`,K.prefix)]
-,iy=new Set
-,ay=0
-;function oy(e){return iy.add(e),()=>void iy.delete(e)}
-function sy(e){let t=t=>t.includes(`.session.${e}.`)
+,cy=`erased`
+,ly=6e4
+,uy=5e3
+,dy=/\.session\.([^.]+)\.(?:draft|out)\./
+,fy=[K,new W(`sessionStorage`,K.prefix)]
+,py=new Set
+,my=0
+;function hy(e){return py.add(e),()=>void py.delete(e)}
+function gy(e){let t=t=>t.includes(`.session.${e}.`)
 ;for(let t
- of iy)t(e);
+ of py)t(e);
 il(t);
 for(let e
- of ry)for(let n
- of e.keys(``).filter(t))e.remove(n)
+ of fy)for(let n
+ of e.keys(``).filter(t))e.remove(n);
+pl()
 }
-function cy(e){sy(e),K.set(_v,e),K.remove(_v)
+function _y(e){gy(e),K.set(cy,e),K.remove(cy)
 }
-globalThis.addEventListener?.(`storage`,({key:e,newValue:t})=>{e===K.prefix+_v&&t&&sy(JSON.parse(t))
+globalThis.addEventListener?.(`storage`,({key:e,newValue:t})=>{e===K.prefix+cy&&t&&gy(JSON.parse(t))
 });
-var ly=e=>e.type===`closed`&&e.why===`asked`&&e.by===void 0
-,uy=e=>e instanceof U&&e.code===`session_erased`
-;async function dy(e){await J(`GET /v1/sessions/{session}`,{path:{session:e}}).catch(t=>uy(t)&&cy(e))
+var e2=e=>e.type===`closed`&&e.why===`asked`&&e.by===void 0
+,t2=e=>e instanceof U&&e.code===`session_erased`
+;async function n2(e){await J(`GET /v1/sessions/{session}`,{path:{session:e}}).catch(t=>t2(t)&&_y(e))
 }
-function fy(){let e=e=>/(^|\.)desk\./.test(e)&&!e.includes(`desk.${q.peek()?.agent}.session.`)
-,t=ry.flatMap(t=>t.keys(``).filter(n=>!e(n)&&t.get(n)))
-;return new Set(t.flatMap(e=>ny.exec(e)?.[1]??[]))}
-async function py(){ay=Date.now();
+function r2(){let e=e=>/(^|\.)desk\./.test(e)&&!e.includes(`desk.${q.peek()?.agent}.session.`)
+,t=fy.flatMap(t=>t.keys(``).filter(n=>!e(n)&&t.get(n)))
+;return new Set(t.flatMap(e=>dy.exec(e)?.[1]??[]))}
+async function i2(){my=Date.now();
 for(let e
- of fy())q.peek()&&await dy(e)
+ of r2())q.peek()&&await n2(e)
 }
-globalThis.addEventListener?.(`focus`,()=>Date.now()-ay>=ey&&py());
-var my={before:18e5,retry:6e4}
-,hy=1e3
-,gy=2**31-1
-,_y=class{constructor(e,t){this.state=I(`connecting`),this.models=I(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=Y.done,this.socket=this.createSocket()
+globalThis.addEventListener?.(`focus`,()=>Date.now()-my>=ly&&i2());
+var a2={before:18e5,retry:6e4}
+,o2=1e3
+,s2=2**31-1
+,c2=class{constructor(e,t){this.state=F(`connecting`),this.models=F(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=Y.done,this.socket=this.createSocket()
 }
 createSocket(){return new tc({network:gc,path:()=>`v1/agents/me/ws?watches=${this.models.value.size-this.resumedByServer.size}`,token:()=>(this.tokenChangesAtAttempt=Y.done,q.value?.token??this.who.token),onFrame:e=>this.receive(e),onConnect:()=>this.onConnect(),onDisconnect:()=>{for(let e
  of this.models.value.values())e.thread.disconnected();
 this.state.value=`reconnecting`
-},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:hy})}
-start(){this.socket.start(),this.scheduleRenewal(),py()
+},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:o2})}
+start(){this.socket.start(),this.scheduleRenewal(),i2()
 }
 stop(){clearTimeout(this.renewTimer),this.socket.stop();
 for(let e
@@ -1525,7 +1543,7 @@ send(e){return this.socket.send(e)}
 probe(){this.socket.probe()
 }
 open(e,{serverStarts:t,serverResumes:n,...r}={}){let i=this.models.value.get(e)
-;if(i)return i;let a=new gv({session:e,store:this.options.store,isMe:e=>e.agent===q.value?.agent,token:()=>q.peek()?.token??``,transmit:t=>void this.socket.send({...t,session:e}),reconnect:()=>this.socket.reconnect(),probe:()=>this.socket.probe(),...r})
+;if(i)return i;let a=new sy({session:e,store:this.options.store,isMe:e=>e.agent===q.value?.agent,token:()=>q.peek()?.token??``,transmit:t=>void this.socket.send({...t,session:e}),reconnect:()=>this.socket.reconnect(),probe:()=>this.socket.probe(),...r})
 ;return this.models.value=new Map(this.models.value).set(e,a),n&&this.resumedByServer.add(e),this.unopened.delete(e)&&!t&&!n&&this.socket.send({op:`unwatch`,session:e}),(t||n?this.socket.open:this.socket.send({op:`watch`,session:e,from:a.thread.resume()}))&&a.thread.connected(),a}
 adopt(e){this.resumedByServer.delete(e)
 }
@@ -1544,34 +1562,34 @@ for(let{thread:e}
 of this.models.value.values())e.connected();
 this.options.onConnect?.()
 }
-receive(e){e.token&&q.value?.agent===this.who.agent&&(pu({...q.value,...e.token}),this.scheduleRenewal());
+receive(e){e.token&&q.value?.agent===this.who.agent&&(id({...q.value,...e.token}),this.scheduleRenewal());
 let t=e.session??e.ack?.session??e.refused?.session
 ,n=t?this.models.value.get(t):void 0
-;if(t&&e.refused?.code===`session_erased`)cy(t);
+;if(t&&e.refused?.code===`session_erased`)_y(t);
 else if(n?.receive(e))return;t&&e.event&&this.unopened.add(t),this.options.onFrame(e)
 }
 async isStillSignedIn(e){if(this.state.value=`reconnecting`,e%3!=0)return!0;try{await J(`GET /v1/agents/me`,{})
 }catch(e){return!(e instanceof U)||e.status!==401||(this.end(e.code),!1)}return!0}
-end(e){Y.pending?Y.pending.then(()=>this.state.peek()!==`ended`&&this.end(e)):Y.done===this.tokenChangesAtConnect?(this.stop(),mu(e)):(this.tokenChangesAtConnect=Y.done,this.socket.stop(),this.socket=this.createSocket(),this.start())
+end(e){Y.pending?Y.pending.then(()=>this.state.peek()!==`ended`&&this.end(e)):Y.done===this.tokenChangesAtConnect?(this.stop(),ad(e)):(this.tokenChangesAtConnect=Y.done,this.socket.stop(),this.socket=this.createSocket(),this.start())
 }
 scheduleRenewal(){clearTimeout(this.renewTimer);
 let e=Date.parse(q.value?.expires_at??``)
 ;if(Number.isNaN(e))return;let t=e-Date.now()
-,n=Math.min(gy,Math.max(0,t-Math.min(my.before,t/2)))
+,n=Math.min(s2,Math.max(0,t-Math.min(a2.before,t/2)))
 ;this.renewTimer=setTimeout(()=>void this.renew(),n)
 }
 async renew(){let{value:e}=q
 ;if(e){try{let t=await J(`POST /v1/agents/me/token`,{body:{}})
-;q.peek()===e&&pu({...e,...t})
-}catch(e){if(!(e instanceof U)||!e.retryable)return;await ho(my.retry)
+;q.peek()===e&&id({...e,...t})
+}catch(e){if(!(e instanceof U)||!e.retryable)return;await ho(a2.retry)
 }this.scheduleRenewal()
 }}
 }
-,e2=8
-;function t2(e={}){let{isOpen:t=!1,side:n=`below`,gap:r=4,hasAnchorWidth:i}=e
-,a=dt(null)
-,o=dt(null)
-,s=dt(!1)
+,l2=8
+;function u2(e={}){let{isOpen:t=!1,side:n=`below`,gap:r=4,hasAnchorWidth:i}=e
+,a=ft(null)
+,o=ft(null)
+,s=ft(!1)
 ,c=()=>{let e=a.current?.getBoundingClientRect()
 ;if(!e||!o.current)return;let{style:t}=o.current
 ;i&&(t.width=`${e.width}px`);
@@ -1579,167 +1597,167 @@ let{offsetWidth:s,offsetHeight:c}=o.current
 ,l=getComputedStyle(o.current).direction===`rtl`?e.right-s:e.left
 ,u=e.top-r-c
 ,d=e.bottom+r
-,f=n===`below`?d+c<=innerHeight-e2:u<=e2
-;t.left=`${Math.max(e2,Math.min(l,innerWidth-s-e2))}px`,t.top=`${f?d:Math.max(e2,u)}px`
+,f=n===`below`?d+c<=innerHeight-l2:u<=l2
+;t.left=`${Math.max(l2,Math.min(l,innerWidth-s-l2))}px`,t.top=`${f?d:Math.max(l2,u)}px`
 }
-;return ut(()=>{(t||s.current)&&o.current?.togglePopover(t),s.current=t,t&&c()
+;return dt(()=>{(t||s.current)&&o.current?.togglePopover(t),s.current=t,t&&c()
 }),{anchor:a,box:o,place:c}}
-function n2({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=R(!1)
-,d=ht()
+function d2({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=R(!1)
+,d=gt()
 ,f=i??`menu-${d}`
-,p=t2()
+,p=u2()
 ;return Z(S,{children:[Z(`span`,{ref:p.anchor,class:`opener`,children:Z($,{small:!0,bare:!!n,popovertarget:f,...n?{}:{iconLabel:e},title:e,class:a,children:[Z(t,{...n?{}:{size:`small`}}),n&&Z(`span`,{class:`word`,children:s??e})]})}),Z(`div`,{ref:p.box,id:f,popover:`auto`,role:`group`,"aria-label":e,class:`menu`,onBeforeToggle:({newState:e})=>u.value=e===`open`,onToggle:e=>{let t=e.currentTarget
-;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(p.place(),r2(t))
+;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(p.place(),f2(t))
 },onClick:e=>{!r&&e.target.closest(`button`)&&e.currentTarget.hidePopover()
 },onKeyDown:e=>{if(r||![`ArrowDown`,`ArrowUp`].includes(e.key))return;let t=[...e.currentTarget.querySelectorAll(`button`)]
 ;t[(t.indexOf(document.activeElement)+(e.key===`ArrowDown`?1:-1)+t.length)%t.length]?.focus(),e.preventDefault()
 },children:(!o||u.value)&&l})]})}
-function r2(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
+function f2(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
 }
-var i2=e=>{let t=document.getElementById(e)
-;t?.togglePopover()&&r2(t)
+var p2=e=>{let t=document.getElementById(e)
+;t?.togglePopover()&&f2(t)
 }
-,a2=e=>e&&e!==`Customer`?e:``
-,o2=(e,t)=>a2(e)||V(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
-,s2=`system.deferred`
-,c2=[`closed`,`unstaffed`,`full`,`slow`]
-,l2=e=>c2.find(t=>t===e[s2])
-,u2=e=>l2(e)!==void 0
-;function d2(e){let t=l2(e)
+,m2=e=>e&&e!==`Customer`?e:``
+,h2=(e,t)=>m2(e)||V(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
+,g2=`system.deferred`
+,_2=[`closed`,`unstaffed`,`full`,`slow`]
+,e4=e=>_2.find(t=>t===e[g2])
+,t4=e=>e4(e)!==void 0
+;function n4(e){let t=e4(e)
 ;return t?V(`deferred.${t}`):null}
-var f2={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
-,p2=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>f2[e]??e).trim()
-,m2=new Map([[`ArrowDown`,1],[`ArrowUp`,-1]])
-,h2=({key:e})=>m2.has(e)
-,g2=e=>e.key===`Enter`&&!e.isComposing
-;function _2(e){let t=R(0)
+var r4={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
+,i4=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>r4[e]??e).trim()
+,a4=new Map([[`ArrowDown`,1],[`ArrowUp`,-1]])
+,o4=({key:e})=>a4.has(e)
+,s4=e=>e.key===`Enter`&&!e.isComposing
+;function c4(e){let t=R(0)
 ,n=R(0)
-,{id:r,count:i,at:a=t,picks:o=g2,onPick:s,onDismiss:c,followsPointer:l}=e
+,{id:r,count:i,at:a=t,picks:o=s4,onPick:s,onDismiss:c,followsPointer:l}=e
 ,u=e=>Math.max(0,Math.min(e,i-1))
 ,d=e=>`${r}-${e}`
 ,f=u(a.value)
-;return M(()=>void document.getElementById(d(f))?.scrollIntoView({block:`nearest`}),[f,n.value]),{active:f,activeId:i>0?d(f):void 0,moveTo(e){a.value=e,n.value+=1
+;return j(()=>void document.getElementById(d(f))?.scrollIntoView({block:`nearest`}),[f,n.value]),{active:f,activeId:i>0?d(f):void 0,moveTo(e){a.value=e,n.value+=1
 },onKey(e){let t=u(a.peek())
-,n=m2.get(e.key)
+,n=a4.get(e.key)
 ;if(n)a.value=(t+n+i)%Math.max(1,i);
 else if(o(e))s(t,e);
 else if(e.key===`Escape`&&c)c();
 else return!1;return e.preventDefault(),!0},option:e=>({id:d(e),role:`option`,tabIndex:-1,"aria-selected":e===f,onPointerMove:l?()=>a.value=e:void 0,onPointerDown:e=>e.preventDefault(),onClick:()=>{a.value=e,s(e)
 }})}}
-var e4=50
-;function t4(e,t){let n=p2(t).split(/\s+/)
-,r=e.filter(({label:e,hint:t=``,value:r})=>{let i=p2(`${e} ${t} ${r}`)
+var l4=50
+;function u4(e,t){let n=i4(t).split(/\s+/)
+,r=e.filter(({label:e,hint:t=``,value:r})=>{let i=i4(`${e} ${t} ${r}`)
 ;return n.every(e=>i.includes(e))})
 ,[i=``]=n
-,a=p2(t)
-,o=({label:e})=>p2(e)===a?0:1
-,s=({label:e})=>+!p2(e).startsWith(i)
+,a=i4(t)
+,o=({label:e})=>i4(e)===a?0:1
+,s=({label:e})=>+!i4(e).startsWith(i)
 ;return r.sort((e,t)=>o(e)-o(t)||(e.group===t.group?s(e)-s(t):0))}
-var n4=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>p2(e)===p2(t)))
-;function r4({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=ht()
+var d4=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>i4(e)===i4(t)))
+;function f4({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=gt()
 ,u=R(!1)
-,{anchor:d,box:f}=t2({isOpen:u.value,hasAnchorWidth:!0})
+,{anchor:d,box:f}=u2({isOpen:u.value,hasAnchorWidth:!0})
 ,p=R(!1)
-,m=!p.value&&n4(n,r)!==void 0
-,h=t4(n,m?``:r)
-,g=h.slice(0,e4)
+,m=!p.value&&d4(n,r)!==void 0
+,h=u4(n,m?``:r)
+,g=h.slice(0,l4)
 ,_=e=>{let t=d.current?.value??r
-;return t===r?g[e]:t4(n,t)[0]}
+;return t===r?g[e]:u4(n,t)[0]}
 ,v=e=>{e&&i(e.label),e&&s?.(e),p.value=!1,u.value=!1
 }
-;ut(()=>{d.current&&d.current.value!==r&&(d.current.value=r)
+;dt(()=>{d.current&&d.current.value!==r&&(d.current.value=r)
 },[r]);
-let y=_2({id:`${l}-list`,count:g.length,picks:({key:e})=>e===`Enter`&&_(0)!==void 0,onPick:(e,t)=>v(t?_(e):g[e]),onDismiss:()=>u.value=!1})
+let y=c4({id:`${l}-list`,count:g.length,picks:({key:e})=>e===`Enter`&&_(0)!==void 0,onPick:(e,t)=>v(t?_(e):g[e]),onDismiss:()=>u.value=!1})
 ,b=e=>{u.value=e&&n.length>0,y.moveTo(Math.max(0,m?g.findIndex(({label:e})=>e===r):0))
 }
 ;return Z(`div`,{class:`labelled choose`,children:[Z(`label`,{class:`label`,for:l,children:t}),Z(`input`,{ref:d,id:l,name:e,class:`field`,role:`combobox`,autocomplete:`off`,dir:`auto`,placeholder:a,"aria-expanded":u.value,"aria-controls":`${l}-list`,"aria-autocomplete":`list`,"aria-activedescendant":u.value?y.activeId:void 0,"aria-invalid":o?!0:void 0,"aria-describedby":o?`${l}-trouble`:void 0,onInput:({currentTarget:e})=>{p.value=!0,i(e.value),b(!0),y.moveTo(0)
 },onClick:()=>{p.value=!1,b(!0)
-},onBlur:()=>b(!1),onKeyDown:e=>{(u.value?!y.onKey(e):!h2(e))||(h2(e)&&!u.value&&b(!0),e.preventDefault(),e.stopPropagation())
-}}),Z(`div`,{id:`${l}-list`,ref:f,popover:`manual`,role:`listbox`,"aria-label":t,class:`menu choices`,children:[g.map((e,t)=>Z(`div`,{...y.option(t),"data-value":e.value,children:[Z(`span`,{class:`cut`,dir:`auto`,children:e.label}),Z(`span`,{class:`soft small-text cut`,children:e.status||(e.hint??e.group)})]},e.value+e.group)),(g.length===0||h.length>e4)&&Z(`div`,{tabIndex:-1,class:`soft`,role:`option`,"aria-selected":`false`,"aria-disabled":`true`,children:g.length>0?V(`choose.more`):c??V(`choose.none`)})]}),o&&Z(`p`,{class:`trouble`,id:`${l}-trouble`,role:`alert`,children:o})]})}
-function i4(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
+},onBlur:()=>b(!1),onKeyDown:e=>{(u.value?!y.onKey(e):!o4(e))||(o4(e)&&!u.value&&b(!0),e.preventDefault(),e.stopPropagation())
+}}),Z(`div`,{id:`${l}-list`,ref:f,popover:`manual`,role:`listbox`,"aria-label":t,class:`menu choices`,children:[g.map((e,t)=>Z(`div`,{...y.option(t),"data-value":e.value,children:[Z(`span`,{class:`cut`,dir:`auto`,children:e.label}),Z(`span`,{class:`soft small-text cut`,children:e.status||(e.hint??e.group)})]},e.value+e.group)),(g.length===0||h.length>l4)&&Z(`div`,{tabIndex:-1,class:`soft`,role:`option`,"aria-selected":`false`,"aria-disabled":`true`,children:g.length>0?V(`choose.more`):c??V(`choose.none`)})]}),o&&Z(`p`,{class:`trouble`,id:`${l}-trouble`,role:`alert`,children:o})]})}
+function p4(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
 ;return Object.fromEntries(e)}
-var a4=I(i4())
-;addEventListener(`popstate`,()=>a4.value=i4());
-function o4(e,{step:t=!1}={}){let n=Object.entries({...a4.peek(),...e}).filter(([,e])=>e!==``)
+var m4=F(p4())
+;addEventListener(`popstate`,()=>m4.value=p4());
+function h4(e,{step:t=!1}={}){let n=Object.entries({...m4.peek(),...e}).filter(([,e])=>e!==``)
 ,r=new URLSearchParams(n).toString()
 ,i=`${location.pathname}${r&&`?${r}`}`
-;t?history.pushState(null,``,i):history.replaceState(null,``,i),a4.value=Object.fromEntries(n)
+;t?history.pushState(null,``,i):history.replaceState(null,``,i),m4.value=Object.fromEntries(n)
 }
-function s4(e,t=()=>o4(e,{step:!0})){let n=Object.entries({...a4.value,...e}).filter(([,e])=>e!==``)
+function g4(e,t=()=>h4(e,{step:!0})){let n=Object.entries({...m4.value,...e}).filter(([,e])=>e!==``)
 ;return{href:`?${new URLSearchParams(n)}`,onClick:e=>{e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefault(),t())
 }}}
-var c4=100
-,l4=3e3
-,u4=L(()=>{let e=new Map
+var _4=100
+,e3=3e3
+,t3=I(()=>{let e=new Map
 ;for(let{nick:t}
 of X.value?.agents??[])e.set(t,(e.get(t)??0)+1);
 return e})
-,d4=({agent:e,nick:t})=>(u4.value.get(t)??0)>1?`${t} (${e})`:t||e
-,f4=({away_until:e})=>e&&Date.parse(e)>_c.now()?V(`colleague.away`,{day:so(e)}):``
-;function p4(e){let t=gd(e)
-;return[nf(e),t&&f4(t)].filter(Boolean).join(` · `)}
-function m4(){let e=new AbortController
+,n3=({agent:e,nick:t})=>(t3.value.get(t)??0)>1?`${t} (${e})`:t||e
+,r3=({away_until:e})=>e&&Date.parse(e)>_c.now()?V(`colleague.away`,{day:so(e)}):``
+;function i3(e){let t=cf(e)
+;return[ff(e),t&&r3(t)].filter(Boolean).join(` · `)}
+function a3(){let e=new AbortController
 ,t=e=>{e instanceof KeyboardEvent&&(e.key!==`Enter`||e.isComposing)||(e.preventDefault(),e.stopPropagation())
 }
 ;for(let n
  of[`keydown`,`submit`])addEventListener(n,t,{capture:!0,signal:e.signal});
 return()=>e.abort()}
-function h4(e,t=``,n=!1){let r=ft(()=>I(new Map),[ri(()=>X.value?.revision).value,t,n])
-,i=od.value?[...new Set(e(e=>r.value.get(e)===!0))]:[]
-;M(()=>{if(i.length===0)return;let e=async e=>{if(!n&&typeof r.peek().get(e)==`boolean`)return;let i=await md({q:e,unit:t,availability:n}).catch(()=>null)
+function o3(e,t=``,n=!1){let r=pt(()=>F(new Map),[ri(()=>X.value?.revision).value,t,n])
+,i=hd.value?[...new Set(e(e=>r.value.get(e)===!0))]:[]
+;j(()=>{if(i.length===0)return;let e=async e=>{if(!n&&typeof r.peek().get(e)==`boolean`)return;let i=await of({q:e,unit:t,availability:n}).catch(()=>null)
 ;r.value=new Map(r.peek()).set(e,i)
 }
-,a=setTimeout(()=>i.map(e),c4)
-,o=setInterval(()=>i.map(e),l4)
+,a=setTimeout(()=>i.map(e),_4)
+,o=setInterval(()=>i.map(e),e3)
 ;return()=>{clearTimeout(a),clearInterval(o)
 }},[JSON.stringify(i),r]);
 let a=i.some(e=>e!==``&&!r.value.has(e))
-;ut(()=>a?m4():void 0,[a]);
+;dt(()=>a?a3():void 0,[a]);
 let o=i.some(e=>r.value.get(e)===null)
 ;return V(a?`choose.searching`:o?`choose.failed`:`choose.none`)}
-function g4(e,t=!0,n=``){return M(()=>{if(!t)return;_d();
-let e=setInterval(()=>od.peek()||_d(),l4)
-;return()=>clearInterval(e)},[t]),h4(()=>t?[e.trim()]:[],n,t)}
-function _4({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=R(null)
-,o=h4(()=>a.value===null?[]:[a.value.trim()],i)
-;return Z(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Z(r4,{name:`colleague`,label:e,hint:V(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
+function s3(e,t=!0,n=``){return j(()=>{if(!t)return;lf();
+let e=setInterval(()=>hd.peek()||lf(),e3)
+;return()=>clearInterval(e)},[t]),o3(()=>t?[e.trim()]:[],n,t)}
+function c3({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=R(null)
+,o=o3(()=>a.value===null?[]:[a.value.trim()],i)
+;return Z(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Z(f4,{name:`colleague`,label:e,hint:V(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
 },onChoose:({value:e})=>{a.value=null,r(e)
 }})})}
-var e3=[30,60,120,300,600,1800]
-,t3=new W(`localStorage`,`holdfast.watch.`)
-,n3=I(t3.get(`limit`)??120)
-,r3=L(()=>{let e=Number(a4.value.limit)
-;return e>0?e:n3.value})
-;function i3(e){n3.value=e,t3.set(`limit`,e)
+var l3=[30,60,120,300,600,1800]
+,u3=new W(`localStorage`,`holdfast.watch.`)
+,d3=F(u3.get(`limit`)??120)
+,f3=I(()=>{let e=Number(m4.value.limit)
+;return e>0?e:d3.value})
+;function p3(e){d3.value=e,u3.set(`limit`,e)
 }
-function a3(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((r1.value-Date.parse(e))/1e3))
-;return{seconds:t,part:Math.min(1,t/r3.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,r3.value)}}
-function o3(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
+function m3(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((f1.value-Date.parse(e))/1e3))
+;return{seconds:t,part:Math.min(1,t/f3.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,f3.value)}}
+function h3(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
 ;return n>100?`hot`:n>0?`warm`:``}
-function s3(e){return new Set(e).size===1?e[0]??null:null}
-var c3=new W(`sessionStorage`,`holdfast.unanswered.`)
-;function l3(e,t){c3.clear(``),c3.set(`session.${e}.draft.question`,t.replace(/\s+/g,` `))
+function g3(e){return new Set(e).size===1?e[0]??null:null}
+var _3=new W(`sessionStorage`,`holdfast.unanswered.`)
+;function e6(e,t){_3.clear(``),_3.set(`session.${e}.draft.question`,t.replace(/\s+/g,` `))
 }
-function u3(){let[e=``]=c3.keys(``)
-,t=c3.get(e)??``
-;return c3.clear(``),t}
-function d3(e,t){let n=URL.createObjectURL(new Blob([e],{type:`application/octet-stream`}))
+function t6(){let[e=``]=_3.keys(``)
+,t=_3.get(e)??``
+;return _3.clear(``),t}
+function n6(e,t){let n=URL.createObjectURL(new Blob([e],{type:`application/octet-stream`}))
 ;Object.assign(document.createElement(`a`),{href:n,download:t}).click(),setTimeout(()=>URL.revokeObjectURL(n),6e4)
 }
-function f3(e,t){let n=new Intl.NumberFormat(z.peek()).format(.5).includes(`,`)?`;`:`,`
+function r6(e,t){let n=new Intl.NumberFormat(z.peek()).format(.5).includes(`,`)?`;`:`,`
 ,r=e=>{let t=e.replace(/^[=+@-]/,`'$&`)
 ;return/[",;\r\n]/.test(t)?`"${t.replaceAll(`"`,`""`)}"`:t}
-;d3(`﻿${t.map(e=>`${e.map(r).join(n)}\r
+;n6(`﻿${t.map(e=>`${e.map(r).join(n)}\r
 `).join(``)}`,e)
 }
-var p3=e=>f3(`passwords.csv`,[[`name`,`password`],...e.map(({name:e,password:t})=>[e,t])])
-;function m3(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
+var i6=e=>r6(`passwords.csv`,[[`name`,`password`],...e.map(({name:e,password:t})=>[e,t])])
+;function a6(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
 ,n=t?.match(t.length===3?/./g:/../g)
 ;return n?n.map(e=>Number.parseInt(e.repeat(3-e.length),16)):null}
-var h3=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
-;function g3(e){let[t,n,r]=e.map(e=>{let t=e/255
+var o6=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
+;function s6(e){let[t,n,r]=e.map(e=>{let t=e/255
 ;return t<=.04045?t/12.92:((t+.055)/1.055)**2.4})
 ;return .2126*t+.7152*n+.0722*r}
-var _3=e=>g3(e)>.179?`#000`:`#fff`
-,e6=`_preview`
-;export{p1 as $,cu as $n,dt as $r,cp as $t,s2 as A,sf as An,_a as Ar,ig as At,dy as B,ep as Bn,z as Br,lm as Bt,a4 as C,fh as Cn,V as Cr,dg as Ct,n4 as D,nf as Dn,co as Dr,th as Dt,t4 as E,Z as En,oo as Er,ag as Et,n2 as F,cf as Fn,la as Fr,om as Ft,oy as G,hf as Gn,fn as Gr,eg as Gt,cy as H,rf as Hn,ri as Hr,dp as Ht,i2 as I,tp as In,ua as Ir,um as It,av as J,_f as Jn,ur as Jr,uh as Jt,gv as K,ff as Kn,un as Kr,cm as Kt,t2 as L,of as Ln,B as Lr,hm as Lt,u2 as M,df as Mn,to as Mr,sh as Mt,o2 as N,X as Nn,ma as Nr,rh as Nt,_2 as O,sd as On,io as Or,tm as Ot,a2 as P,gd as Pn,fa as Pr,_p as Pt,h1 as Q,ou as Qn,mt as Qr,mh as Qt,_y as R,od as Rn,gi as Rr,dm as Rt,o4 as S,am as Sn,uo as Sr,mg as St,r4 as T,ip as Tn,no as Tr,$ as Tt,uy as U,af as Un,R as Ur,ah as Ut,py as V,ef as Vn,ta as Vr,op as Vt,ly as W,tf as Wn,ui as Wr,gh as Wt,r0 as X,J as Xn,ft as Xr,ih as Xt,i0 as Y,gf as Yn,I as Yr,sp as Yt,g1 as Z,lu as Zn,pt as Zr,nm as Zt,f4 as _,hh as _n,mo as _r,o_ as _t,f3 as a,k as ai,tg as an,su as ar,r1 as at,g4 as b,eh as bn,fo as br,e_ as bt,l3 as c,nh as cn,fl as cr,l1 as ct,o3 as d,fp as dn,el as dr,u_ as dt,ut as ei,gm as en,nu as er,n0 as et,e3 as f,_m as fn,mc as fr,p_ as ft,_4 as g,dh as gn,es as gr,s_ as gt,a3 as h,mp as hn,ls as hr,a_ as ht,h3 as i,S as ii,fm as in,au as ir,o1 as it,d2 as j,lf as jn,so as jr,lh as jt,p2 as k,mf as kn,ro as kr,ph as kt,u3 as l,ng as ln,rl as lr,m_ as lt,i3 as m,up as mn,U as mr,l_ as mt,m3 as n,ct as ni,rg as nn,q as nr,d1 as nt,p3 as o,pe as oi,pp as on,ed as or,s1 as ot,r3 as p,mm as pn,W as pr,f_ as pt,pv as q,pf as qn,L as qr,sm as qt,_3 as r,M as ri,im as rn,uu as rr,i1 as rt,d3 as s,b as si,gp as sn,mu as sr,u1 as st,e6 as t,ht as ti,em as tn,tu as tr,a1 as tt,s3 as u,pm as un,_c as ur,d_ as ut,d4 as v,rm as vn,H as vr,_g as vt,s4 as w,hp as wn,eo as wr,og as wt,h4 as x,ch as xn,po as xr,hg as xt,p4 as y,_h as yn,ho as yr,gg as yt,ty as z,_d as zn,hi as zr,oh as zt};
+var c6=e=>s6(e)>.179?`#000`:`#fff`
+,l6=`_preview`
+;export{i0 as $,_u as $n,I as $r,_p as $t,g2 as A,gf as An,eo as Ar,pg as At,n2 as B,lp as Bn,fa as Br,eh as Bt,m4 as C,rg as Cn,mo as Cr,n_ as Ct,d4 as D,ff as Dn,po as Dr,uh as Dt,u4 as E,Z as En,fo as Er,mg as Et,d2 as F,_f as Fn,ro as Fr,hm as Ft,hy as G,op as Gn,hi as Gr,lg as Gt,_y as H,pf as Hn,ua as Hr,nm as Ht,p2 as I,up as In,_a as Ir,th as It,mv as J,cp as Jn,ri as Jr,tg as Jt,sy as K,rp as Kn,z as Kr,_m as Kt,u2 as L,hf as Ln,so as Lr,oh as Lt,t4 as M,np as Mn,oo as Mr,gh as Mt,h2 as N,X as Nn,co as Nr,fh as Nt,c4 as O,gd as On,uo as Or,um as Ot,m2 as P,cf as Pn,io as Pr,cm as Pt,o0 as Q,hu as Qn,dn as Qr,ag as Qt,c2 as R,hd as Rn,to as Rr,nh as Rt,h4 as S,mm as Sn,es as Sr,a_ as St,f4 as T,pp as Tn,ho as Tr,$ as Tt,t2 as U,mf as Un,B as Ur,mh as Ut,i2 as V,uf as Vn,la as Vr,hp as Vt,e2 as W,df as Wn,gi as Wr,sg as Wt,f0 as X,J as Xn,ui as Xr,ph as Xt,p0 as Y,sp as Yn,R as Yr,gp as Yt,s0 as Z,ed as Zn,pn as Zr,dm as Zt,r3 as _,og as _n,el as _r,h_ as _t,r6 as a,ft as ai,ug as an,gu as ar,f1 as at,s3 as b,lh as bn,U as br,l_ as bt,e6 as c,lt as ci,dh as cn,K as cr,e0 as ct,h3 as d,O as di,rm as dn,dl as dr,t1 as dt,L as ei,sh as en,du as er,d0 as et,l3 as f,me as fi,ch as fn,ul as fr,i1 as ft,c3 as g,ng as gn,_c as gr,g_ as gt,m3 as h,am as hn,rl as hr,m_ as ht,o6 as i,ht as ii,rh as in,mu as ir,h1 as it,n4 as j,ep as jn,no as jr,eg as jt,i4 as k,ap as kn,V as kr,ig as kt,t6 as l,j as li,dg as ln,ru as lr,a1 as lt,p3 as m,tm as mn,pl as mr,e1 as mt,a6 as n,pt as ni,fg as nn,q as nr,n0 as nt,i6 as o,dt as oi,im as on,ld as or,g1 as ot,f3 as p,b as pi,ah as pn,fl as pr,r1 as pt,iy as q,ip as qn,ta as qr,gm as qt,c6 as r,mt as ri,pm as rn,td as rr,p1 as rt,n6 as s,gt as si,sm as sn,ad as sr,t0 as st,l6 as t,F as ti,lm as tn,uu as tr,m1 as tt,g3 as u,S as ui,ih as un,ll as ur,n1 as ut,n3 as v,fm as vn,mc as vr,c_ as vt,g4 as w,om as wn,H as wr,hg as wt,o3 as x,_h as xn,ls as xr,o_ as xt,i3 as y,cg as yn,W as yr,s_ as yt,uy as z,lf as zn,ma as zr,hh as zt};
