@@ -197,7 +197,7 @@ fn a_known_quote_is_compared_below_a_banner() {
 fn roundcubes_list_of_links_is_folded_unless_the_new_text_needs_it() {
     let quote =
         "On 2027-01-04 10:15, Shop wrote:\n> Follow it [1].\n\nLinks:\n------\n[1] https://shop.example/1";
-    assert_eq!(body(REPLY, &format!("Thanks\n\n{quote}")).new_text(), "Thanks");
+    assert_eq!(body(REPLY, format!("Thanks\n\n{quote}")).new_text(), "Thanks");
     for text in
         [format!("See this [2]\n\n{quote}\n[2] https://a.example"), format!("Thanks\n\n{quote}\nIt is late")]
     {

@@ -10,6 +10,10 @@ impl EventKind {
         if let Some(envelope) = self.envelope_mut() {
             envelope.texts_mut(&mut visit);
         }
+        self.own_texts_mut(visit);
+    }
+
+    fn own_texts_mut(&mut self, mut visit: impl FnMut(TextField, Text<'_>)) {
         match self {
             Self::Created(birth) => birth.texts_mut(&mut visit),
             Self::Joined(party) => visit(TextField::Party, Text::Line(&mut party.nick)),
