@@ -12,6 +12,7 @@ import contacts
 import delivery
 import knowledge
 import notifications
+import received
 import reports
 import sending
 from harness import KEY, PASSWORD, RELEASE, Document, documents, node, until
@@ -213,6 +214,7 @@ class Documents(unittest.TestCase):
         asynchronous.tour(all_documents)
         notifications.tour(all_documents)
         sending.tour(all_documents)
+        received.tour(all_documents)
         reports.tour(all_documents)
         admin.tour(all_documents)
         for name, document in all_documents.items():

@@ -14,6 +14,12 @@ function redactNested(event: Event, { field, ranges }: EventOf<"message_redacted
     Object.fromEntries(
       Object.entries(values).map(([key, value]) => [key, `${group}.${key}` === field ? redactText(value, ranges) : value]),
     );
+  if (field?.startsWith("envelope.") && "envelope" in event && event.envelope) {
+    const name = field.slice("envelope.".length) as "subject" | "to";
+    const value = event.envelope[name];
+    const text = redactText([value].flat().join(", "), ranges);
+    return { ...event, envelope: { ...event.envelope, [name]: Array.isArray(value) ? text.split(", ") : text } };
+  }
   if (field === "cc" && "cc" in event) return { ...event, cc: redactText(event.cc?.join(", ") ?? "", ranges).split(", ") };
   if (event.type === "message" && field !== "text") {
     const { template, attributes, ...plain } = event;
@@ -23,6 +29,12 @@ function redactNested(event: Event, { field, ranges }: EventOf<"message_redacted
   if (event.type === "data") return { ...event, set: hide("data", event.set) };
   return event.type === "created" ? { ...event, contact: hide("contact", event.contact), data: hide("data", event.data) } : event;
 }
+
+/** Any redaction removes the HTML of all emails, because replies quote each other. */
+const withoutHtml = (event: Event): Event =>
+  "envelope" in event && event.envelope?.html
+    ? { ...event, envelope: { ...event.envelope, html: false, html_omitted: "redacted" } }
+    : event;
 
 export class StaffConversationModel extends ConversationModel {
   private readonly originalTimers = new Map<number, ReturnType<typeof setTimeout>>();
@@ -63,8 +75,9 @@ export class StaffConversationModel extends ConversationModel {
   }
 
   protected override redact(redaction: EventOf<"message_redacted">): void {
-    if (redaction.field !== "cc") super.redact(redaction);
+    if (!/^(cc$|envelope\.)/.test(redaction.field ?? "")) super.redact(redaction);
     this.eventList = this.eventList.map((event) => (event.seq === redaction.of ? redactNested(event, redaction) : event));
+    if (redaction.of > 0) this.eventList = this.eventList.map(withoutHtml);
     for (const event of redaction.field === "nick" ? this.eventList : []) {
       if (event.type === "joined") this.addParty(event.party);
       if (event.type === "notice") this.applyNotice(event);

@@ -1,7 +1,7 @@
 /** A row of the staff timeline: the message or file, its quote above, and its reactions and status below. */
 
-import { useSignal } from "@preact/signals";
-import { type ComponentType, createContext } from "preact";
+import { type Signal, useSignal } from "@preact/signals";
+import { type ComponentChildren, type ComponentType, createContext } from "preact";
 import { useContext, useEffect } from "preact/hooks";
 import type { Event, FileNoticeEvent } from "../../api/index.ts";
 import { SharedFile } from "../../conversation/files/SharedFile.tsx";
@@ -20,7 +20,7 @@ import { targetOf } from "../redaction/targets.ts";
 import type { Amendment } from "./amendments.ts";
 import { authorOrApp } from "./describe.ts";
 import { PendingFile, Player } from "./Files.tsx";
-import { FoldButton, foldedAbove, hasFoldedText, unfolded } from "./Fold.tsx";
+import { foldedAbove, unfolded } from "./Fold.tsx";
 import { EarlierQuote, Quote } from "./Quote.tsx";
 import { DeliveryStatus } from "./Status.tsx";
 import { viewOf } from "./view.ts";
@@ -32,6 +32,8 @@ export interface EntryOptions {
   onQuote?: ((seq: number) => void) | undefined;
   /** Shown below each of the customer's entries. */
   Below?: ComponentType<{ model: ConversationView; event: Event }> | undefined;
+  /** Shows emails as text, in which the page can mark the words of a search. */
+  prefersText?: boolean | undefined;
   lacksReceipts?: boolean;
   hasSendDelay?: boolean;
   /** Absent if the user may not redact. */
@@ -40,10 +42,19 @@ export interface EntryOptions {
 
 export const EntryContext = createContext<EntryOptions>({});
 
-export function Entry(props: RowProps) {
+/** How a card shows a part of its email. The card has the recipients and the status. */
+export interface InCard {
+  isUnfolded: Signal<boolean>;
+  /** Whether the email's HTML is shown instead. */
+  isReplaced?: boolean;
+  /** Replaces the row's message. */
+  body?: ComponentChildren;
+}
+
+export function Entry({ card, ...props }: RowProps & { card?: InCard }) {
   const { row, model } = props;
   const options = useContext(EntryContext);
-  const isUnfolded = useSignal(false);
+  const isUnfolded = card?.isUnfolded ?? { value: false };
   if (row.kind === "line" && row.folded) return <Routine {...props} rows={row.folded} />;
   const isPlaceholder = row.kind === "line" && (row.event.type === "attachment_pending" || row.event.type === "message_deleted");
   if (
@@ -59,8 +70,8 @@ export function Entry(props: RowProps) {
   const isCustomer = model.party(event.by)?.role === "customer" && !("external" in event && event.external);
   const file = row.kind === "file" ? row.event : amendment.file;
   const isOnChannel = channel !== "" && event.audience === "all";
-  const cc = "cc" in event ? event.cc : undefined;
-  const isFoldable = event.type === "message" && hasFoldedText(event);
+  const below = options.Below && isCustomer && <options.Below model={model} event={event} />;
+  if (card?.isReplaced) return <div class="entry">{below}</div>;
   const classes = [
     "entry",
     isCustomer ? "inbound" : "outbound",
@@ -77,7 +88,7 @@ export function Entry(props: RowProps) {
         ) : isPlaceholder ? (
           <Placeholder event={event} model={model} amendment={amendment} />
         ) : (
-          <TimelineRow {...props} row={isUnfolded.value ? unfolded(row) : row} />
+          card?.body || <TimelineRow {...props} row={isUnfolded.value ? unfolded(row) : row} />
         )}
         {options.onQuote && isOnChannel && !isUnsent && (
           <Button
@@ -97,23 +108,30 @@ export function Entry(props: RowProps) {
         )}
       </div>
       {amendment.caption && <Caption text={amendment.caption} />}
-      {options.Below && isCustomer && <options.Below model={model} event={event} />}
-      <div class="entry-notes">
-        <Notes event={event} amendment={amendment} />
-        {!channel && event.type === "message" && event.email && <span>{tChannel("email.by")}</span>}
-        {!!cc?.length && <bdi>Cc: {cc.join(", ")}</bdi>}
-        {isFoldable && <FoldButton isUnfolded={isUnfolded} />}
-        {delivery && (
-          <DeliveryStatus
-            delivery={delivery}
-            lacksReceipts={options.lacksReceipts === true}
-            hasSendDelay={options.hasSendDelay === true}
-            onResend={options.canWrite ? () => request(model, "resend", event.seq) : undefined}
-            onCancel={options.canWrite ? () => request(model, "retract", event.seq) : undefined}
-          />
-        )}
-      </div>
+      {below}
+      {!card && (
+        <div class="entry-notes">
+          <Notes event={event} amendment={amendment} />
+          <Status model={model} seq={event.seq} />
+        </div>
+      )}
     </div>
+  );
+}
+
+/** The delivery state of a message or an email, if it is sent to a channel. */
+export function Status({ model, seq }: { model: ConversationView; seq: number }) {
+  const options = useContext(EntryContext);
+  const delivery = viewOf(model).value.deliveries.get(seq);
+  if (!delivery) return null;
+  return (
+    <DeliveryStatus
+      delivery={delivery}
+      lacksReceipts={options.lacksReceipts === true}
+      hasSendDelay={options.hasSendDelay === true}
+      onResend={options.canWrite ? () => request(model, "resend", seq) : undefined}
+      onCancel={options.canWrite ? () => request(model, "retract", seq) : undefined}
+    />
   );
 }
 

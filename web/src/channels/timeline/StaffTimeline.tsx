@@ -2,7 +2,7 @@
 
 import { computed, useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useCallback, useMemo } from "preact/hooks";
+import { useCallback, useContext, useMemo } from "preact/hooks";
 import { type ConversationModel, type DescribeEvent, Timeline } from "../../conversation/index.ts";
 import { originalNotice, whisperLabel } from "../../conversation/staff.ts";
 import type { StaffConversationModel } from "../../conversation/staffModel.ts";
@@ -11,12 +11,14 @@ import { displayTitle } from "../../i18n/names.ts";
 import { describeWithNames } from "../../staff/describe.ts";
 import { useResource } from "../../staff/requests.ts";
 import type { OutboxEntry } from "../../transport/index.ts";
+import { Card } from "../cards/Card.tsx";
+import { type EmailRow, groupEmails } from "../cards/emails.ts";
 import { tChannel } from "../i18n.ts";
 import { mayRedact, type Redactable, RedactDialog } from "../redaction/RedactDialog.tsx";
 import { readChannel } from "../session.ts";
 import { authorOrApp, describeMessaging } from "./describe.ts";
 import { Entry, EntryContext, type EntryOptions } from "./Entry.tsx";
-import { type LinkedRow, useLinked, withLinked } from "./linked.ts";
+import { useLinked, withLinked } from "./linked.ts";
 import { foldRoutine } from "./routine.ts";
 import { viewOf } from "./view.ts";
 
@@ -40,6 +42,7 @@ export function StaffTimeline({
   canWrite,
   onQuote,
   Below,
+  prefersText,
   through = "",
   ...rest
 }: StaffTimelineProps) {
@@ -60,13 +63,14 @@ export function StaffTimeline({
   const redacting = useSignal<{ model: StaffConversationModel; message: Redactable } | null>(null);
   const onRedact = mayRedact(model) ? (message: Redactable) => (redacting.value = { model, message }) : undefined;
   return (
-    <EntryContext.Provider value={{ canWrite, onQuote, Below, lacksReceipts, hasSendDelay, onRedact }}>
+    <EntryContext.Provider value={{ canWrite, onQuote, Below, prefersText, lacksReceipts, hasSendDelay, onRedact }}>
       <Timeline
         {...rest}
         model={model}
         events={events}
         Row={OwnOrLinked}
-        fold={(rows) => foldRoutine(withLinked(rows, linked.value))}
+        fold={(rows) => foldRoutine(groupEmails(withLinked(rows, linked.value), model))}
+        limit={topOfLatestEmail}
         describe={describeAll}
         author={authorOrApp}
         whisper={(row, of) => whisperLabel(row.event, of)}
@@ -77,16 +81,24 @@ export function StaffTimeline({
   );
 }
 
+/** A long email is read from its start, unless an answer or a note follows it. */
+function topOfLatestEmail(scroller: HTMLElement): number | undefined {
+  const latest = [...scroller.querySelectorAll("article.email-card, .message:not(.email-card *)")].at(-1);
+  if (!latest?.matches(".email-card:not(.sent)")) return undefined;
+  return scroller.scrollTop + latest.getBoundingClientRect().top - scroller.getBoundingClientRect().top - 8;
+}
+
 /** A linked conversation is only read here. */
 function OwnOrLinked(props: RowProps) {
-  const { linked }: LinkedRow = props.row;
-  if (!linked) return <Entry {...props} />;
+  const { linked, parts }: EmailRow = props.row;
+  const { prefersText } = useContext(EntryContext);
+  const { model } = linked ?? props;
+  const entry = parts ? <Card {...props} model={model} parts={parts} /> : <Entry {...props} model={model} />;
+  if (!linked) return entry;
   return (
     <div class="linked-entry">
       {linked.label && <p class="small-text soft">{linked.label}</p>}
-      <EntryContext.Provider value={{}}>
-        <Entry {...props} model={linked.model} />
-      </EntryContext.Provider>
+      <EntryContext.Provider value={{ prefersText }}>{entry}</EntryContext.Provider>
     </div>
   );
 }

@@ -4,6 +4,7 @@ import type { Event, MessagingEvent } from "../../api/index.ts";
 import type { ConversationView } from "../../conversation/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { channelOf } from "../../staff/choices.ts";
+import { DEFERRED } from "../../staff/deferral.ts";
 import { authorOf } from "../../staff/describe.ts";
 import { ASKED_BY, CC, FORWARDED_TO, REPLY_CC, SPAM_SUSPECTED, SUBJECT, WRITTEN_TO } from "../email.ts";
 import { tChannel } from "../i18n.ts";
@@ -12,26 +13,29 @@ import { viewOf } from "./view.ts";
 /** The userdata of an entry point, the most informative first. */
 const ENTRY_KEYS = ["referral_title", "referral_text", "referral_ref", "intent", "group", "referral_type", "referral_id"];
 
-/** The userdata that the header and the editor show. */
-const UNLISTED = [REPLY_CC, SPAM_SUSPECTED, ASKED_BY];
+/** The userdata that the header, the cards and the editor show. */
+const UNLISTED = [CC, WRITTEN_TO, REPLY_CC, SPAM_SUSPECTED, ASKED_BY];
+/** These describe a chat, in which people come and go. */
+const CHAT_EVENTS: readonly Event["type"][] = ["joined", "left", "away", "back", "idle_alert", "closed"];
+/** Userdata that the cards of emails show, or that only concerns a chat. */
+const EMAIL_KEYS = [SUBJECT, DEFERRED];
+
+function isShownWithEmails(event: Event): boolean {
+  if (event.type === "data") return !EMAIL_KEYS.some((key) => key in event.set || event.removed?.includes(key));
+  return !CHAT_EVENTS.includes(event.type) && !(event.type === "notice" && event.kind === "nick");
+}
 
 /** Returns `undefined` for other events, and null for those that get no line. */
 export function describeMessaging(event: Event, model: ConversationView): string | null | undefined {
+  if (viewOf(model).peek().isEmail && !isShownWithEmails(event)) return null;
   switch (event.type) {
     case "message_deleted":
       return tChannel("message.unsent");
     case "attachment_pending":
       return event.name || tChannel("file.unnamed");
     case "data": {
-      if (event.set[ASKED_BY]) return null;
-      const cc = event.set[CC];
-      if (cc) return `Cc: ${isolate(cc)}`;
       if (event.set[FORWARDED_TO]) return tChannel("email.forwarded");
-      if (event.set[WRITTEN_TO]) return tChannel("email.writtenTo", { address: isolate(event.set[WRITTEN_TO]) });
       if (UNLISTED.some((key) => key in event.set || event.removed?.includes(key))) return null;
-      const subject = event.set[SUBJECT];
-      if (subject && channelOf(viewOf(model).peek().channel)?.kind === "email")
-        return tChannel("email.subject", { subject: isolate(subject) });
       const entry = ENTRY_KEYS.flatMap((key) => event.set[`system.${key}`] ?? []).slice(0, 2);
       return entry.length > 0 ? tChannel("event.entry", { entry: entry.map(isolate).join(" · ") }) : undefined;
     }

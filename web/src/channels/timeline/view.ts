@@ -2,12 +2,15 @@
 
 import { computed, type ReadonlySignal } from "@preact/signals";
 import type { ConversationView } from "../../conversation/index.ts";
+import { channelOf } from "../../staff/choices.ts";
 import { channelName } from "../session.ts";
 import { type Amended, amend } from "./amendments.ts";
 import { type Delivery, deliveriesOf } from "./delivery.ts";
 
 interface View extends Amended {
   channel: string;
+  /** Whether that is an email channel. */
+  isEmail: boolean;
   service: string;
   deliveries: ReadonlyMap<number, Delivery>;
 }
@@ -20,7 +23,9 @@ export function viewOf(model: ConversationView): ReadonlySignal<View> {
     computed(() => {
       const { value: events } = model.events;
       const service = events[0]?.type === "created" ? events[0].service : "";
-      return { ...amend(events), channel: channelName(events), service, deliveries: deliveriesOf(events) };
+      const channel = channelName(events);
+      const isEmail = !!channel && (channelOf(channel)?.kind === "email" || events.some((it) => it.type === "message" && it.email));
+      return { ...amend(events), channel, isEmail, service, deliveries: deliveriesOf(events) };
     });
   views.set(model, view);
   return view;

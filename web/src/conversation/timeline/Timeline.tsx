@@ -32,6 +32,8 @@ interface TimelineProps {
   Row?: ComponentType<RowProps>;
   /** Combines rows. */
   fold?: (rows: Row[]) => Row[];
+  /** How far it may scroll when it follows the end. */
+  limit?: (scroller: HTMLElement) => number | undefined;
   /** Describes events other than messages. Defaults to the customer's texts. */
   describe?: DescribeEvent;
   /** Labels internal messages: `whisperLabel` on staff pages. */
@@ -57,6 +59,7 @@ export function Timeline({
   events = model.events,
   Row = TimelineRow,
   fold = (all) => all,
+  limit,
   describe = tellCustomer,
   whisper,
   author,
@@ -88,7 +91,7 @@ export function Timeline({
   const hasMore = list.length < all.value.length;
   const toEnd = () => {
     const { current } = scroller;
-    if (current && atEnd.current && !pinned) current.scrollTop = current.scrollHeight;
+    if (current && atEnd.current && !pinned) current.scrollTop = Math.max(current.scrollTop, limit?.(current) ?? current.scrollHeight);
   };
   const earlier = () => {
     const { current } = scroller;

@@ -5,6 +5,7 @@ import { SUBJECT } from "../../channels/email.ts";
 import { startableChannels, tChannel } from "../../channels/index.ts";
 import { channelName } from "../../channels/session.ts";
 import { openingOf } from "../../channels/timeline/opening.ts";
+import { viewOf } from "../../channels/timeline/view.ts";
 import { channelOf, choices, hasCorrections, hasLevel3 } from "../../staff/choices.ts";
 import { isSupervisor } from "../../staff/index.ts";
 import { AddPersonIcon, BlockIcon, Button, DeskIcon, MailIcon, MergeIcon, RightIcon } from "../../ui/index.tsx";
@@ -36,6 +37,7 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
   const serves = isServing(one.facts.value);
   const { value: events } = one.model.events;
   const topic = useMemo(() => data[SUBJECT] || openingOf(events).text, [events]);
+  const hasSubject = viewOf(one.model).value.isEmail && !!data[SUBJECT];
   const forward = {
     name: "",
     identifiers: [],
@@ -49,10 +51,17 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
         <h2 class="cut" dir="auto">
           {one.name}
         </h2>
-        <p class="topic cut" dir="auto" title={topic}>
+        {!hasSubject && (
+          <p class="topic cut" dir="auto" title={topic}>
+            {topic}
+          </p>
+        )}
+      </div>
+      {hasSubject && (
+        <p class="topic subject" dir="auto" title={topic}>
           {topic}
         </p>
-      </div>
+      )}
       <div class="actions">
         {serves && !inbox && hasLevel3() && (
           <Button

@@ -121,6 +121,7 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
           canWrite={canWrite || !!one.facts.value.completing}
           onQuote={canWrite && channel?.capabilities?.quotes ? quote : undefined}
           Below={one.hasModel ? Translation : undefined}
+          prefersText={!!q}
           unread={one.fresh.value}
           pinned={one.pinned.value}
           through={one.through}
