@@ -60,7 +60,8 @@ class Html(unittest.TestCase):
 
     def test_a_redaction_rewrites_every_part_of_an_archived_conversation(self):
         session, first = self.receive("archived", "<b>First</b>")
-        for _ in range(12):
+        # A part of a record has 1 MiB.
+        for _ in range(36):
             self.node.act(session, "notes", text="word " * 6000)
         _, last = self.receive("archived", "<b>Last</b>")
         self.archive(session)
