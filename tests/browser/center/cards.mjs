@@ -75,9 +75,11 @@ test("an HTML email is one card, and runs and loads nothing", async ({ startNode
   await sue.open("Mal Lory");
   await body.getByText("Nothing happens here").waitFor();
   await body.getByText("Press").click();
-  assert.deepEqual(sue.errors, []);
+  assert.deepEqual([connections, sue.errors], [0, []]);
   // The frame's policy holds without the sanitizer too, as for an imported conversation.
-  await page.route("**/messages/*/html*", (route) => route.fulfill({ json: { html: `Unsanitized${hostile(remote)}` } }), { times: 1 });
+  await page.route("**/messages/*/html*", (route) => route.fulfill({ json: { html: `Unsanitized${hostile(remote)}` } }), {
+    times: 1,
+  });
   await page.reload();
   await body.getByText("Unsanitized").waitFor();
   assert.equal(await page.evaluate(() => window.ran), undefined);

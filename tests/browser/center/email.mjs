@@ -36,11 +36,7 @@ test("email on the desk", async ({ startNode, person }) => {
   await ann.accept();
 
   await expect(ann.page.locator(".sheet .topic")).toHaveText("Order <b>1042</b>");
-  await ann.log().locator("details.events", { hasText: "Subject:" }).locator("summary").click();
-  await ann
-    .log()
-    .getByText(/Subject: .Order <b>1042/)
-    .waitFor();
+  await expect(ann.log().locator(".email-card.received")).toContainText("Cc: max@customer.test");
   await ann.log().getByText("The lid is broken.").waitFor();
   await expect(ann.log()).not.toContainText("has shipped");
   await ann.button("Show quoted text").click();

@@ -10,7 +10,6 @@ import { Text } from "../../conversation/text/Text.tsx";
 import type { RowProps } from "../../conversation/timeline/Timeline.tsx";
 import { fullTime, time } from "../../i18n/index.ts";
 import { callStaff } from "../../staff/me.ts";
-import { deferred } from "../../staff/parts/deferred.tsx";
 import { useResource } from "../../staff/requests.ts";
 import { Button, EyeOffIcon } from "../../ui/index.tsx";
 import { SUBJECT } from "../email.ts";
@@ -21,12 +20,10 @@ import { Entry, EntryContext, type InCard, Status } from "../timeline/Entry.tsx"
 import { FoldButton, hasFoldedText } from "../timeline/Fold.tsx";
 import { viewOf } from "../timeline/view.ts";
 import { dataAt, envelopeOf, headersOf, isReceived, OTHER_SENDER, type Part } from "./emails.ts";
-import type { Shown } from "./Frame.tsx";
+import { Frame, type Shown } from "./Frame.tsx";
 import type { Folded } from "./fold.ts";
 
 import "./cards.css";
-
-const Frame = deferred(async () => (await import("./Frame.tsx")).Frame);
 
 /** A long text is stored in several messages, each with its share of the new part. */
 function foldedText(parts: Part[]): Folded | undefined {
@@ -44,8 +41,8 @@ function foldedText(parts: Part[]): Folded | undefined {
 function useHtml(model: ConversationView, { seq }: Event, isWanted: boolean) {
   const request = { path: { session: model.session, seq }, query: { through: model.files?.through ?? "" } };
   const read = async () => (isWanted ? callStaff("GET /v1/sessions/{session}/messages/{seq}/html", request) : null);
-  const { data, error } = useResource(read, `${model.session} ${seq} ${isWanted}`);
-  return { html: isWanted ? data.value?.html : undefined, hasFailed: isWanted && !!error.value };
+  const { data, problem } = useResource(read, `${model.session} ${seq} ${isWanted}`);
+  return { html: isWanted ? data.value?.html : undefined, hasFailed: isWanted && !!problem.value };
 }
 
 /** A later release may send a reason that this page does not know. */
@@ -87,7 +84,13 @@ export function Card({ parts, ...props }: RowProps & { parts: [Part, ...Part[]] 
     <>
       {html !== undefined && !isText && (
         <div class="email-html" data-seq={framed ? event.seq : undefined}>
-          <Frame html={html} model={model} folded={isUnfolded.value ? undefined : folded} showsRemote={showsRemote.value} shown={shown} />
+          <Frame
+            html={html}
+            model={model}
+            folded={isUnfolded.value ? undefined : folded}
+            showsRemote={showsRemote.value}
+            shown={shown}
+          />
         </div>
       )}
       <div class={framed ? "email-text replaced" : "email-text"}>
@@ -100,7 +103,7 @@ export function Card({ parts, ...props }: RowProps & { parts: [Part, ...Part[]] 
       </div>
       {files.length > 0 && <div class="email-files">{files.map((part) => entry(part))}</div>}
       <div class="entry-notes">
-        {folded && <FoldButton isUnfolded={isUnfolded} />}
+        {folded && (framed?.isFolded !== false || isUnfolded.value) && <FoldButton isUnfolded={isUnfolded} />}
         {html !== undefined && (
           <Button bare small onClick={() => (wantsText.value = !isText)}>
             {tChannel(isText ? "card.formatted" : "card.text")}
@@ -111,7 +114,9 @@ export function Card({ parts, ...props }: RowProps & { parts: [Part, ...Part[]] 
             {tChannel("card.pictures")}
           </Button>
         )}
-        {(hasFailed || envelope?.html_omitted) && <span>{whyText(envelope?.html_omitted) || tChannel("card.why.unavailable")}</span>}
+        {(hasFailed || envelope?.html_omitted) && (
+          <span>{whyText(envelope?.html_omitted) || tChannel("card.why.unavailable")}</span>
+        )}
         <Status model={model} seq={event.seq} />
       </div>
     </>

@@ -12,6 +12,7 @@ import { type Folded, fold } from "./fold.ts";
 
 /** What a filled frame shows. */
 export interface Shown {
+  isFolded: boolean;
   hasRemotePictures: boolean;
   /** The `seq` of each file that appears as a picture. */
   files: number[];
@@ -23,6 +24,8 @@ const HEIGHT_MAX = 20_000;
 const ZOOM_MIN = 0.6;
 /** An email with colors of its own was designed for white paper. */
 const COLORED = '[color], [bgcolor], [style*="color"], [style*="background"], img[src]';
+/** The server removes these, but not from an import. Browsers open connections for them despite the policy. */
+const CONNECTING = "link, meta, base, iframe, object, embed, form";
 const STYLE = `
   html { color-scheme: light dark; color: light-dark(#132023, #e4eced); font: 14px/1.45 system-ui, sans-serif; }
   html.paper { color-scheme: only light; background: #fff; }
@@ -73,7 +76,7 @@ function markMissing(picture: HTMLImageElement): void {
   picture.replaceWith(...(isPixel ? [] : [mark]));
 }
 
-function fit(frame: HTMLIFrameElement, { body, documentElement: root }: Document): void {
+function resize(frame: HTMLIFrameElement, { body, documentElement: root }: Document): void {
   body.style.zoom = "";
   body.style.zoom = `${Math.max(ZOOM_MIN, Math.min(1, root.clientWidth / root.scrollWidth || 1))}`;
   const scrollbar = root.scrollWidth > root.clientWidth ? frame.clientHeight - root.clientHeight : 0;
@@ -89,7 +92,9 @@ export function Frame({ html, model, folded, showsRemote, shown }: FrameProps) {
   const { value: events } = model.events;
   const gone = new Set(events.flatMap((event) => (event.type === "file_gone" ? [event.of] : [])));
   // A file's id contains its hash. A repeated picture is only in the first email that had it.
-  const files = events.flatMap((event) => (event.type === "notice" && event.kind === "file" && !gone.has(event.seq) ? [event] : []));
+  const files = events.flatMap((event) =>
+    event.type === "notice" && event.kind === "file" && !gone.has(event.seq) ? [event] : [],
+  );
   const src = new URL(showsRemote ? "email-frame-with-pictures" : "email-frame", base).href;
 
   useEffect(() => {
@@ -99,31 +104,37 @@ export function Frame({ html, model, folded, showsRemote, shown }: FrameProps) {
     // The content of a template loads nothing.
     const template = Object.assign(inner.createElement("template"), { innerHTML: html });
     const { content } = template;
-    const now: Shown = { hasRemotePictures: false, files: [] };
-    if (folded) fold(content, folded);
+    for (const element of content.querySelectorAll(CONNECTING)) element.remove();
+    const now: Shown = { isFolded: !!folded && fold(content, folded), hasRemotePictures: false, files: [] };
     for (const link of content.querySelectorAll("a")) Object.assign(link, { target: "_blank", title: link.href });
     for (const body of content.querySelectorAll<HTMLElement>("div[bgcolor]"))
       body.style.backgroundColor ||= body.getAttribute("bgcolor") ?? "";
     inner.documentElement.className = content.querySelector(COLORED) ? "paper" : "";
     for (const picture of content.querySelectorAll("img")) {
       const [, hash, remote] = /^(?:cid:(\w{64})|https?:(.+))$/is.exec(picture.getAttribute("src")?.trim() ?? "") ?? [];
-      const file = hash ? files.findLast(({ file, mime }) => file.includes(hash) && /^image\/(png|jpeg|gif|webp)$/.test(mime)) : undefined;
+      const file = hash
+        ? files.findLast(({ file, mime }) => file.includes(hash) && /^image\/(png|jpeg|gif|webp)$/.test(mime))
+        : undefined;
       picture.removeAttribute("src");
       now.hasRemotePictures ||= !!remote;
       if (remote && showsRemote) Object.assign(picture, { referrerPolicy: "no-referrer", src: `https:${remote}` });
       else if (!file) markMissing(picture);
-      else void pictureUrl(file.seq).then((url) => (url ? (picture.src = url) : markMissing(picture)));
+      else void pictureUrl(file.seq).then((url) => (url ? picture.setAttribute("src", url) : markMissing(picture)));
       if (file) now.files.push(file.seq);
     }
-    inner.head.replaceChildren(Object.assign(inner.createElement("style"), { textContent: STYLE }));
+    inner.head.replaceChildren(
+      // Looking up a link's host would tell its owner that the email was opened.
+      Object.assign(inner.createElement("meta"), { httpEquiv: "x-dns-prefetch-control", content: "off" }),
+      Object.assign(inner.createElement("style"), { textContent: STYLE }),
+    );
     inner.body.dir = "auto";
     inner.body.replaceChildren(content);
-    fit(current, inner);
+    resize(current, inner);
     shown.value = now;
     let request = 0;
     const observer = new ResizeObserver(() => {
       cancelAnimationFrame(request);
-      request = requestAnimationFrame(() => fit(current, inner));
+      request = requestAnimationFrame(() => resize(current, inner));
     });
     observer.observe(current);
     observer.observe(inner.documentElement);
@@ -132,7 +143,12 @@ export function Frame({ html, model, folded, showsRemote, shown }: FrameProps) {
       observer.disconnect();
     };
   }, [page.value, html, folded?.join("\0"), files.map(({ seq }) => seq).join()]);
-  useEffect(() => () => void (shown.value = null), []);
+  useEffect(
+    () => () => {
+      shown.value = null;
+    },
+    [],
+  );
 
   return (
     <iframe

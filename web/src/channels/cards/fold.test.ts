@@ -11,7 +11,9 @@ function folded(html: string, text: Folded): string {
 
 test("the HTML is cut where the text is folded, whatever marks the text has", () => {
   const link = '<p>See <a href="https://a.example">this</a>.</p>';
-  expect(folded(`${link}<hr><p>From: Shop</p>Old`, ["", "See this <https://a.example>.", "\n\n____\nFrom: Shop\nOld"])).toBe(link);
+  expect(folded(`${link}<hr><p>From: Shop</p>Old`, ["", "See this <https://a.example>.", "\n\n____\nFrom: Shop\nOld"])).toBe(
+    link,
+  );
   expect(folded("<p>[EXTERNAL]</p><p>“Yes”</p>", ["[EXTERNAL]\n\n", "“Yes”", ""])).toBe("<p>“Yes”</p>");
 });
 

@@ -6,10 +6,10 @@
 /** The text of an email: its folded start, its new part and its folded end. */
 export type Folded = readonly [above: string, shown: string, below: string];
 
-/** Letters on either side by which a place is recognized. */
-const CONTEXT = 24;
-/** What only the text has: link targets, marks for pictures, and the numbers of a list. */
-const MARKS = /<(https?|mailto|tel|cid):[^>]*>|\[(image|cid|mailto|removed)[^\]]*\]|\[crossed out:|^[> ]*\d+\. /gm;
+/** The letters before and after a place by which it is recognized. */
+const CONTEXT = { before: 24, after: 12 };
+/** What only the text has: link targets, marks for pictures, the numbers of a list, and words in a rule. */
+const MARKS = /<[^ <>]+>|\(https?:[^ )]*\)|\[(image|cid|mailto|removed)[^\]]*\]|\[crossed out:|^[> ]*\d+\. |^--.*-- *$/gm;
 const LETTER = /[\p{L}\p{N}]/gu;
 const VISIBLE = /[\p{L}\p{N}\p{Extended_Pictographic}]/u;
 
@@ -18,12 +18,12 @@ const lettersOf = (text: string): string => text.match(LETTER)?.join("") ?? "";
 const readings = (text: string): string[] => [text.replace(MARKS, ""), text].map(lettersOf);
 
 /** The offset in `letters` between these texts. Of several, the one nearest to the expected one. */
-export function findJoint(letters: string, before: string, after: string): number | undefined {
+function findJoint(letters: string, before: string, after: string): number | undefined {
   const found: { at: number; distance: number }[] = [];
   for (const left of readings(before)) {
     for (const right of readings(after).filter(Boolean)) {
-      const tail = left.slice(-CONTEXT);
-      const joint = tail + right.slice(0, CONTEXT);
+      const tail = left.slice(-CONTEXT.before);
+      const joint = tail + right.slice(0, CONTEXT.after);
       for (let at = letters.indexOf(joint); at >= 0 && tail; at = letters.indexOf(joint, at + 1))
         found.push({ at: at + tail.length, distance: Math.abs(at + tail.length - left.length) });
     }

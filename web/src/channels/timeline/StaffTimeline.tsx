@@ -9,9 +9,9 @@ import type { StaffConversationModel } from "../../conversation/staffModel.ts";
 import type { RowProps } from "../../conversation/timeline/Timeline.tsx";
 import { displayTitle } from "../../i18n/names.ts";
 import { describeWithNames } from "../../staff/describe.ts";
+import { deferred } from "../../staff/parts/deferred.tsx";
 import { useResource } from "../../staff/requests.ts";
 import type { OutboxEntry } from "../../transport/index.ts";
-import { Card } from "../cards/Card.tsx";
 import { type EmailRow, groupEmails } from "../cards/emails.ts";
 import { tChannel } from "../i18n.ts";
 import { mayRedact, type Redactable, RedactDialog } from "../redaction/RedactDialog.tsx";
@@ -23,6 +23,8 @@ import { foldRoutine } from "./routine.ts";
 import { viewOf } from "./view.ts";
 
 import "./timeline.css";
+
+const Card = deferred(async () => (await import("../cards/Card.tsx")).Card);
 
 interface StaffTimelineProps extends Omit<EntryOptions, "lacksReceipts" | "hasSendDelay" | "onRedact"> {
   model: ConversationModel;

@@ -24,7 +24,8 @@ export function viewOf(model: ConversationView): ReadonlySignal<View> {
       const { value: events } = model.events;
       const service = events[0]?.type === "created" ? events[0].service : "";
       const channel = channelName(events);
-      const isEmail = !!channel && (channelOf(channel)?.kind === "email" || events.some((it) => it.type === "message" && it.email));
+      const isEmail =
+        !!channel && (channelOf(channel)?.kind === "email" || events.some((it) => it.type === "message" && it.email));
       return { ...amend(events), channel, isEmail, service, deliveries: deliveriesOf(events) };
     });
   views.set(model, view);

@@ -91,7 +91,8 @@ export function Timeline({
   const hasMore = list.length < all.value.length;
   const toEnd = () => {
     const { current } = scroller;
-    if (current && atEnd.current && !pinned) current.scrollTop = Math.max(current.scrollTop, limit?.(current) ?? current.scrollHeight);
+    if (current && atEnd.current && !pinned)
+      current.scrollTop = Math.max(current.scrollTop, limit?.(current) ?? current.scrollHeight);
   };
   const earlier = () => {
     const { current } = scroller;
