@@ -20,6 +20,7 @@ import { ConversationRetention } from "./Retention.tsx";
 
 const FlowEditor = lazy(() => import("./flow/FlowEditor.tsx"));
 const ChannelSetup = lazy(() => import("./channel/ChannelSetup.tsx"));
+const RuleEditor = lazy(() => import("../rules/RuleEditor.tsx"));
 const ServicePage = lazy(() => import("../service/ServicePage.tsx"));
 
 export function Entry({ section, name }: EntryId) {
@@ -80,14 +81,17 @@ function Content({ stored }: { stored: StoredEntry }) {
     </>
   );
   if (section === "channel") return <ChannelSetup stored={stored} values={values} status={status} />;
+  const Form = section === "service" ? ServicePage : section === "rule" ? RuleEditor : PlainForm;
   return (
     <>
       {status}
       {(section === "queue" || (section === "unit" && !hasOneUnit.value)) && <Members section={section} name={name} />}
-      {section === "service" ? <ServicePage stored={stored} values={values} /> : <EntryForm stored={stored} />}
+      <Form stored={stored} values={values} />
     </>
   );
 }
+
+const PlainForm = ({ stored }: { stored: StoredEntry }) => <EntryForm stored={stored} />;
 
 /** An entry that is to be deleted, does not exist, or is not set up. */
 function Absent({ stored }: { stored: StoredEntry }) {

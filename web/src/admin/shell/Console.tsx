@@ -36,6 +36,7 @@ import "./shell.css";
 import "../parts/parts.css";
 
 const LAZY_PAGES = new Map(PAGES.map(({ name, title, load }) => [name, lazy(load, title)]));
+const Rules = lazy(() => import("../rules/Rules.tsx"));
 
 export function Console() {
   const who = me.value;
@@ -110,6 +111,7 @@ function Page() {
   if (page === "integrations") return <Integrations />;
   if (page === "versions") return version ? <Version key={version} version={Number(version)} /> : <Versions />;
   if (!section || !sectionSchema(section)["x-kind"]) return <Home />;
+  if (!name && section === "rule") return <Rules />;
   if (!name && !isSingle(section)) return <List key={section} section={section} />;
   return <Entry key={`${section} ${name} ${generation}`} section={section} name={isSingle(section) ? "" : name} />;
 }

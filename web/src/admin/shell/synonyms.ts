@@ -3,6 +3,7 @@ export const SYNONYMS: Partial<Record<string, string>> = {
   unit: "business units divisions departments subsidiary tenants Geschäftsbereich Einheiten Abteilung Mandant",
   queue: "departments groups Abteilung Gruppe",
   workbin: "workbins snoozed parked",
+  rule: "triggers automations assign distribute round robin escalate filter Auslöser verteilen",
   flow: "menu buttons workflow chatbot Menü",
   agent: "users staff colleagues invite Benutzer Mitarbeiter einladen",
   hours: "business working office schedule Geschäftszeiten",

@@ -1,0 +1,90 @@
+/** One rule as when, if and then. It shows only the conditions and actions that the rule uses. */
+
+import { useSignal } from "@preact/signals";
+import { ask, asked } from "../../staff/address.ts";
+import { Button, PlusIcon } from "../../ui/index.tsx";
+import { RemoveButton } from "../form/Collections.tsx";
+import { EntryForm } from "../form/EntryForm.tsx";
+import { useCatalog } from "../model/catalog.ts";
+import { useDraft } from "../model/draft.ts";
+import type { StoredEntry } from "../model/edits.ts";
+import { type Values, withKey } from "../model/values.ts";
+import { isTechnical } from "../model/view.ts";
+import { keyLabel } from "../model/words.ts";
+import { Backtest } from "./Backtest.tsx";
+import { CommaList, TagList } from "./controls.tsx";
+import { tRules as t } from "./i18n.ts";
+import { ACTIONS, CONDITIONS, NAMED, sentence } from "./sentence.ts";
+
+import "./rules.css";
+
+const CONTROLS = { words: CommaList, from: CommaList, add_tags: TagList };
+/** What adding a part sets. The others start empty. */
+const FIRST_VALUES: Record<string, Values> = {
+  verified: { verified: true },
+  sender: { sender: "machine" },
+  assignment: { assignment: "unassigned" },
+  snooze: { snooze: "1d" },
+  dismiss: { dismiss: true, when: "entered" },
+};
+
+interface RuleProps {
+  stored: StoredEntry;
+  values: Values;
+}
+
+export default function RuleEditor({ stored, values }: RuleProps) {
+  const catalog = useCatalog(...NAMED);
+  return (
+    <div class="rule-editor">
+      <div class="rule-summary">
+        <p dir="auto">{catalog && sentence(values, catalog)}</p>
+        <Backtest name={stored.name} rule={values} />
+      </div>
+      <EntryForm stored={stored} only={["title", "when"]} />
+      <Parts kind="if" keys={CONDITIONS} stored={stored} values={values} />
+      <Parts kind="do" keys={ACTIONS} stored={stored} values={values} />
+      <EntryForm stored={stored} only={isTechnical.value ? ["disabled", "order"] : ["disabled"]} />
+    </div>
+  );
+}
+
+function Parts({ kind, keys, stored, values }: RuleProps & { kind: "if" | "do"; keys: string[] }) {
+  const draft = useDraft();
+  // A part stays while it is emptied. The address names the part that has the focus.
+  const kept = useSignal<string[]>([]);
+  const shown = keys.filter((key) => key in values || key === asked.value["field"] || kept.value.includes(key));
+  if (shown.some((key) => !kept.value.includes(key))) kept.value = shown;
+  const isOffered = (key: string) =>
+    key === "words" ? values["when"] === "message" : isTechnical.value || (key !== "if" && key !== "set");
+  const add = (key: string) => {
+    draft.put(stored, { ...values, ...FIRST_VALUES[key] });
+    ask({ field: key });
+  };
+  const remove = (key: string) => {
+    draft.put(stored, withKey(values, key, undefined));
+    ask({ field: "" });
+    kept.value = shown.filter((other) => other !== key);
+  };
+  return (
+    <section>
+      <h2>{t(kind)}</h2>
+      {(kind === "do" || shown.length === 0) && <p class="soft">{t(kind === "do" ? "do.help" : "if.none")}</p>}
+      {shown.map((key) => (
+        <div key={key} class="rule-part">
+          <EntryForm stored={stored} only={[key]} controls={CONTROLS} />
+          <RemoveButton label={keyLabel("rule", [key])} onRemove={() => remove(key)} />
+        </div>
+      ))}
+      <div class="row wrap" role="group" aria-label={t(`${kind}.add`)}>
+        {keys
+          .filter((key) => !shown.includes(key) && isOffered(key))
+          .map((key) => (
+            <Button key={key} small icon={PlusIcon} onClick={() => add(key)}>
+              {keyLabel("rule", [key])}
+            </Button>
+          ))}
+      </div>
+    </section>
+  );
+}

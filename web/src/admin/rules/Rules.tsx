@@ -1,0 +1,109 @@
+/** The rules as sentences, in the order in which they run, and examples to start from. */
+
+import { useSignal } from "@preact/signals";
+import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
+import { useAction, useResource } from "../../staff/requests.ts";
+import { BellIcon, Button, CloseIcon, DownIcon, PersonIcon, PlusIcon, TagIcon, TrayIcon, UpIcon } from "../../ui/index.tsx";
+import { catalogOf, type Listed, useCatalog } from "../model/catalog.ts";
+import { activeVersion, listEntries, sectionSchema } from "../model/center.ts";
+import { useDraft } from "../model/draft.ts";
+import type { StoredEntry } from "../model/edits.ts";
+import { asFlag, type Values } from "../model/values.ts";
+import { errorText, sectionTitle } from "../model/words.ts";
+import { go, Link } from "../parts/Link.tsx";
+import { Loaded } from "../parts/Loaded.tsx";
+import { Help } from "../parts/Prose.tsx";
+import { Sheet } from "../parts/Sheet.tsx";
+import { Tile } from "../parts/Tile.tsx";
+import { NewEntry, nameFrom, unusedEntry } from "../sections/NewEntry.tsx";
+import { Backtest } from "./Backtest.tsx";
+import { splitList, tagNamed } from "./controls.tsx";
+import { tRules as t } from "./i18n.ts";
+import { NAMED, sentence } from "./sentence.ts";
+
+import "./rules.css";
+
+const section = "rule";
+/** `field` is the part that the manager fills in. */
+const EXAMPLES = [
+  { id: "refunds", icon: TagIcon, field: "assign", values: { when: "message" } },
+  { id: "share", icon: PersonIcon, field: "assign", values: { when: "entered" } },
+  { id: "overdue", icon: BellIcon, field: "mention", values: { when: "overdue" } },
+  { id: "notices", icon: TrayIcon, field: "from", values: { when: "entered", dismiss: true } },
+] as const;
+
+const orderOf = ({ values }: Listed) => Number(values["order"] ?? 100);
+
+async function readRules(cursor?: string): Promise<StoredEntry[]> {
+  const page = await listEntries(section, { cursor });
+  const rules = page.entries.map(({ name, values }) => ({ section, name, version: page.version, base: values as Values }));
+  return page.cursor ? [...rules, ...(await readRules(page.cursor))] : rules;
+}
+
+export default function Rules() {
+  const draft = useDraft();
+  const stored = useResource(readRules, "", activeVersion.value);
+  const catalog = useCatalog(...NAMED);
+  const isNaming = useSignal(false);
+  const { error, run } = useAction(errorText);
+  const all = catalogOf(stored.data.value ?? [], draft.entries.value)(section);
+  const rules = all.toSorted((one, other) => orderOf(one) - orderOf(other) || (one.name < other.name ? -1 : 1));
+  const order = Math.max(0, ...rules.map(orderOf)) + 10;
+  const start = async ({ id, field, values }: (typeof EXAMPLES)[number]) => {
+    const title = t(`example.${id}`);
+    const entry = await unusedEntry(draft, section, nameFrom(section, title));
+    const tags = id === "refunds" && [await tagNamed(draft, t("example.refunds.tag"))];
+    draft.put(entry, { title, order, ...values, ...(tags && { words: splitList(t("example.refunds.words")), add_tags: tags }) });
+    go({ section, name: entry.name, field });
+  };
+  const move = (rule: Listed, to: number) => {
+    const moved = rules.filter((other) => other !== rule).toSpliced(to, 0, rule);
+    for (const [index, one] of moved.entries()) draft.put(one, { ...one.values, order: 10 * (index + 1) });
+  };
+  const row = (rule: Listed, index: number) => {
+    const { name, title, values } = rule;
+    const action = { bare: true, small: true };
+    return (
+      <li key={name}>
+        <div class="row">
+          <Link to={{ section, name }} class="cut" dir="auto">
+            {title}
+          </Link>
+          <span class="grow soft">{asFlag(values["disabled"]) && t("off")}</span>
+          <Button {...action} icon={UpIcon} iconLabel={t("up", { title })} disabled={index === 0} onClick={() => move(rule, index - 1)} />
+          <Button {...action} icon={DownIcon} iconLabel={t("down", { title })} disabled={index === rules.length - 1} onClick={() => move(rule, index + 1)} />
+          <Button {...action} icon={CloseIcon} iconLabel={t("delete", { title })} onClick={() => draft.put(rule, undefined)} />
+        </div>
+        <p dir="auto">{catalog && sentence(values, catalog)}</p>
+        <Backtest name={name} rule={values} />
+      </li>
+    );
+  };
+  const add = (
+    <Button small icon={PlusIcon} onClick={() => (isNaming.value = true)}>
+      {t("new")}
+    </Button>
+  );
+  return (
+    <Sheet title={sectionTitle(section)} actions={add}>
+      <Help section={section} path={[]} schema={sectionSchema(section)} />
+      <Loaded resource={stored}>
+        {() => (
+          <>
+            {rules.length > 0 && <ol class="rule-list">{rules.map(row)}</ol>}
+            <h2>{t("examples")}</h2>
+            <div class="admin-choice-tiles">
+              {EXAMPLES.map((one) => (
+                <Tile key={one.id} icon={one.icon} title={t(`example.${one.id}`)} detail={t(`example.${one.id}.detail`)} onSelect={() => run(() => start(one))} />
+              ))}
+            </div>
+          </>
+        )}
+      </Loaded>
+      <ErrorLine text={error.value} />
+      {isNaming.value && (
+        <NewEntry section={section} preset={{ title: "", values: async () => ({ when: "message", order }) }} onClose={() => (isNaming.value = false)} />
+      )}
+    </Sheet>
+  );
+}

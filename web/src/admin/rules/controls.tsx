@@ -1,0 +1,85 @@
+/** The controls of a rule that differ from the generated ones. */
+
+import { useSignal } from "@preact/signals";
+import { fold } from "../../i18n/fold.ts";
+import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
+import { useAction } from "../../staff/requests.ts";
+import { Button } from "../../ui/index.tsx";
+import { listChange } from "../form/Collections.tsx";
+import type { ControlProps } from "../form/context.ts";
+import { ReferenceList } from "../form/References.tsx";
+import { catalogOf, listStored } from "../model/catalog.ts";
+import { type Draft, useDraft } from "../model/draft.ts";
+import { asList, same } from "../model/values.ts";
+import { errorText } from "../model/words.ts";
+import { nameFrom, unusedEntry } from "../sections/NewEntry.tsx";
+import { tRules as t } from "./i18n.ts";
+
+export const splitList = (text: string): string[] =>
+  text
+    .split(/[,;，、]/)
+    .map((item) => item.trim())
+    .filter(Boolean);
+
+/** A list in one line, separated by commas. */
+export function CommaList(props: ControlProps) {
+  const typed = useSignal("");
+  const items = asList(props.value);
+  return (
+    <input
+      {...props.input}
+      class="field"
+      dir="auto"
+      autocomplete="off"
+      aria-label={props.label}
+      value={same(splitList(typed.value), items) ? typed.value : items.join(", ")}
+      onInput={({ currentTarget }) => {
+        typed.value = currentTarget.value;
+        listChange(props, splitList(currentTarget.value));
+      }}
+    />
+  );
+}
+
+/** The name of the tag with this title. If there is none, it is added to the draft. */
+export async function tagNamed(draft: Draft, title: string): Promise<string> {
+  const stem = nameFrom("tag", title);
+  const stored = await Promise.all([title, stem].map((q) => listStored("tag", { q })));
+  const known = catalogOf(stored.flat(), draft.entries.peek())("tag").find((tag) => fold(tag.title) === fold(title));
+  if (known) return known.name;
+  const entry = await unusedEntry(draft, "tag", stem || "tag");
+  draft.put(entry, { title });
+  return entry.name;
+}
+
+/** The existing tags, and a field that creates another. */
+export function TagList(props: ControlProps) {
+  const draft = useDraft();
+  const typed = useSignal("");
+  const { error, run } = useAction(errorText);
+  const add = () =>
+    typed.value.trim() &&
+    run(async () => {
+      const tag = await tagNamed(draft, typed.value.trim());
+      props.onChange([...new Set([...asList(props.value), tag])]);
+      typed.value = "";
+    });
+  return (
+    <div class="admin-rows rule-tags">
+      <ReferenceList {...props} />
+      <div class="row">
+        <input
+          class="field"
+          dir="auto"
+          aria-label={t("tag.new")}
+          placeholder={t("tag.new")}
+          value={typed.value}
+          onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
+          onKeyDown={({ key, isComposing }) => key === "Enter" && !isComposing && add()}
+        />
+        <Button onClick={add}>{t("tag.add")}</Button>
+      </div>
+      <ErrorLine text={error.value} />
+    </div>
+  );
+}
