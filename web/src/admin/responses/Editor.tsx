@@ -4,33 +4,22 @@
 
 import { type Signal, useSignal } from "@preact/signals";
 import type { Wording } from "../../api/index.ts";
-import { quoteNames } from "../../i18n/names.ts";
-import { serverText } from "../../i18n/server/index.ts";
-import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { choices } from "../../staff/choices.ts";
+import { stepsOf } from "../../staff/macros.ts";
 import { isAdmin } from "../../staff/me.ts";
-import { Problem } from "../../transport/index.ts";
 import { Button, ClipIcon, CloseIcon, Field, ListIcon } from "../../ui/index.tsx";
 import { Fields } from "./Fields.tsx";
 import { tResponses as t } from "./i18n.ts";
-import { type Draft, type Library, NEW } from "./library.ts";
+import { type Draft, type Library, NEW, reason } from "./library.ts";
 import { preview } from "./placeholders.ts";
 
-/**
- * Returns the text to show for an error. For an invalid template, returns the server's description of the
- * mistake.
- */
-export function reason(problem: unknown): string {
-  if (!(problem instanceof Problem)) throw problem;
-  return problem.code === "malformed_field" ? quoteNames(serverText(problem.message)) : staffErrorText(problem.details);
-}
-
 /** Drops blank texts, and replaces a blank shortcut or category with null. */
-const trimmed = ({ shortcut, category, units, text }: Wording): Wording => ({
+const trimmed = ({ shortcut, category, units, text, effects }: Wording): Wording => ({
   shortcut: shortcut?.trim().replace(/^\//, "") || null,
   category: category?.trim() || null,
   units,
   text: Object.fromEntries(Object.entries(text).filter(([, one]) => one.trim())),
+  effects,
 });
 
 const blank = (): Wording => ({
@@ -53,7 +42,7 @@ interface EditorProps {
  * text, or "" on success.
  */
 async function store({ library, name, open, saved }: EditorProps, draft: Draft, to: Wording | null): Promise<string> {
-  if (to && Object.keys(to.text).length === 0) return t("text.needed");
+  if (to && Object.keys(to.text).length === 0 && stepsOf(to.effects).length === 0) return t("text.needed");
   if (to && !to.units?.length && !isAdmin.value) return t("units.needed");
   const called = name === NEW ? draft.name.trim() : name;
   if (await library.change(called, draft.from, to)) {

@@ -6,9 +6,10 @@
 import { useId } from "preact/hooks";
 import type { Wording } from "../../api/index.ts";
 import { languageName } from "../../i18n/index.ts";
-import { choices } from "../../staff/choices.ts";
+import { choices, hasCorrections } from "../../staff/choices.ts";
 import { isAdmin } from "../../staff/me.ts";
 import { Button, Field, PlusIcon } from "../../ui/index.tsx";
+import { Effects } from "./Effects.tsx";
 import { tResponses as t } from "./i18n.ts";
 import { placeholderName, toPlaceholders, toTemplate, unknownPlaceholders, VARIABLES } from "./placeholders.ts";
 
@@ -46,6 +47,8 @@ export function Fields({ wording, onChange }: FieldsProps) {
         </select>
         <p class="soft small-text grow">{t("placeholder.help", { name: placeholderName("nick") })}</p>
       </div>
+      {/* Macros need the same storage level as corrections. */}
+      {hasCorrections() && <Effects effects={wording.effects ?? {}} onChange={(change) => onChange({ effects: { ...wording.effects, ...change } })} />}
       <div class="pair">
         <Field
           label={t("shortcut")}

@@ -7,12 +7,13 @@ import { fold } from "../../i18n/fold.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { learnChoices } from "../../staff/choices.ts";
 import { Frame, type Me, me, SignIn, StaffSocket } from "../../staff/index.ts";
+import { stepLabel, stepsOf } from "../../staff/macros.ts";
 import { deferred } from "../../staff/parts/deferred.tsx";
 import { Store } from "../../transport/index.ts";
 import { Button, PlusIcon } from "../../ui/index.tsx";
-import { Editor, reason } from "./Editor.tsx";
+import { Editor } from "./Editor.tsx";
 import { tResponses as t } from "./i18n.ts";
-import { Library, NEW } from "./library.ts";
+import { Library, NEW, reason } from "./library.ts";
 import { preview } from "./placeholders.ts";
 
 import "./responses.css";
@@ -147,6 +148,7 @@ function List({ library, open }: { library: Library; open: Signal<string | null>
               <span class="soft cut" dir="auto">
                 {preview(wording.text[""] ?? wording.text["en"] ?? Object.values(wording.text)[0] ?? "")}
               </span>
+              {wording.effects && <span class="soft small-text cut">{stepsOf(wording.effects).map(stepLabel).join(" · ")}</span>}
             </button>
           </li>
         ))}

@@ -5,7 +5,11 @@
 
 import { signal } from "@preact/signals";
 import type { ResponseEntries, ResponseEntry, Wording } from "../../api/index.ts";
+import { quoteNames } from "../../i18n/names.ts";
+import { serverText } from "../../i18n/server/index.ts";
+import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { callStaff } from "../../staff/index.ts";
+import { stepsOf } from "../../staff/macros.ts";
 import { backoff, Problem, Store, wait } from "../../transport/index.ts";
 
 export interface Draft {
@@ -23,8 +27,17 @@ export const NEW = "";
  */
 const TRIES = 6;
 
+/**
+ * Returns the text to show for an error. For an invalid template, returns the server's description of the
+ * mistake.
+ */
+export function reason(problem: unknown): string {
+  if (!(problem instanceof Problem)) throw problem;
+  return problem.code === "malformed_field" ? quoteNames(serverText(problem.message)) : staffErrorText(problem.details);
+}
+
 const spelled = (one: Wording | null) =>
-  JSON.stringify(one && [one.shortcut, one.category, one.units, Object.entries(one.text).sort()]);
+  JSON.stringify(one && [one.shortcut, one.category, one.units, Object.entries(one.text).sort(), stepsOf(one.effects)]);
 
 export class Library {
   readonly entries = signal<ResponseEntries | null>(null);

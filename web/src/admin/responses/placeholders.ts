@@ -2,7 +2,7 @@
 
 import { tResponses as t } from "./i18n.ts";
 
-export const VARIABLES = ["nick", "agent", "contact.email", "contact.phone"] as const;
+export const VARIABLES = ["first_name", "nick", "agent", "contact.email", "contact.phone"] as const;
 
 export const placeholderName = (variable: (typeof VARIABLES)[number]): string => t(`placeholder.${variable}`);
 

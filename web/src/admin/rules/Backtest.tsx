@@ -2,7 +2,8 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { pageAddress, retryStaff } from "../../staff/index.ts";
+import { inboxAddress } from "../../staff/Frame.tsx";
+import { retryStaff } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { clock } from "../../transport/index.ts";
 import { Button, HistoryIcon } from "../../ui/index.tsx";
@@ -71,7 +72,7 @@ export function Backtest({ name, rule }: { name: string; rule: Values }) {
       </div>
       <div class="row wrap">
         {examples.map((open, index) => (
-          <a key={open} href={`${pageAddress("desk")}?view=all&open=${open}`} target="_blank" rel="noopener">
+          <a key={open} href={inboxAddress({ view: "all", open })} target="_blank" rel="noopener">
             {t("test.example", { number: index + 1 })}
           </a>
         ))}

@@ -12,7 +12,8 @@ import { catalogOf, listStored } from "../model/catalog.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
 import { asList, same } from "../model/values.ts";
 import { errorText } from "../model/words.ts";
-import { nameFrom, unusedEntry } from "../sections/NewEntry.tsx";
+import { nameFrom } from "../model/name.ts";
+import { unusedEntry } from "../sections/NewEntry.tsx";
 import { tRules as t } from "./i18n.ts";
 
 export const splitList = (text: string): string[] =>

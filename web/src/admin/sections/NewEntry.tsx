@@ -1,7 +1,6 @@
 /** Asks for the name of a new entry, and adds it to the draft with useful first values. */
 
 import { useSignal } from "@preact/signals";
-import { fold } from "../../i18n/fold.ts";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
 import { Field } from "../../ui/index.tsx";
@@ -9,24 +8,16 @@ import { tAdmin as t } from "../i18n.ts";
 import { entrySchema, findEntry, level, listEntries } from "../model/center.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
 import type { StoredEntry } from "../model/edits.ts";
+import { NAME_MAX, nameFrom } from "../model/name.ts";
 import { entryOf, keysOf } from "../model/schema.ts";
 import type { Values } from "../model/values.ts";
 import { isTechnical } from "../model/view.ts";
 import { entryKind, errorText } from "../model/words.ts";
 import { go } from "../parts/Link.tsx";
 
-const NAME_MAX = 64;
 /** Concurrent chats of a new agent. The key's default of one leaves agents waiting for customers to type. */
 export const NEW_CAPACITY = 3;
 
-/** "Customer support" becomes `customer-support`. An agent's name may be an email address. */
-export function nameFrom(section: string, typed: string): string {
-  const invalid = section === "agent" ? /[^a-z0-9._@'+#-]+/g : /[^a-z0-9-]+/g;
-  return fold(typed)
-    .replace(invalid, "-")
-    .replace(/^-+|-+$/g, "")
-    .slice(0, NAME_MAX);
-}
 
 /** The only entry of a section, if it has exactly one. */
 async function onlyEntry(draft: Draft, section: string): Promise<string | undefined> {

@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import { tStaff } from "../../i18n/staff.ts";
 import { Button, CloseIcon, TagIcon } from "../../ui/index.tsx";
 import { tagTitle } from "../choices.ts";
-import { find } from "./Choose.tsx";
+import { find, meant } from "./Choose.tsx";
 import { Menu } from "./Menu.tsx";
 
 /** Tags that the picker lists at once; typing finds the others. */
@@ -19,21 +19,26 @@ interface TagsProps {
   available: readonly string[];
   /** Without it, the tags are read-only. */
   onChange?: ((change: { add?: string[]; remove?: string[] }) => void) | undefined;
+  /** Offers to create a tag with the typed title. */
+  onCreate?: ((title: string) => void) | undefined;
   /** The id of the picker, for `toggleMenu`. */
   id?: string;
 }
 
-export function Tags({ label, addLabel, tags, available, onChange, id }: TagsProps) {
+export function Tags({ label, addLabel, tags, available, onChange, onCreate, id }: TagsProps) {
   const text = useSignal("");
   const unused = available.filter((tag) => !tags.includes(tag)).map((tag) => ({ value: tag, label: tagTitle(tag) }));
-  const canAdd = onChange && unused.length > 0;
+  const canAdd = onChange && (unused.length > 0 || onCreate);
   if (tags.length === 0 && !canAdd) return null;
   const found = find(unused, text.value).slice(0, SHOWN);
+  const all = available.map((tag) => ({ value: tag, label: tagTitle(tag) }));
+  const title = onCreate && !meant(all, text.value.trim()) ? text.value.trim() : "";
   const add = (tag: string | undefined, inside: Element) => {
-    if (!tag) return;
+    if (!tag && !title) return;
     inside.closest<HTMLElement>("[popover]")?.hidePopover();
     text.value = "";
-    onChange?.({ add: [tag] });
+    if (tag) onChange?.({ add: [tag] });
+    else onCreate?.(title);
   };
   return (
     <div class="tags" role="group" aria-label={label}>
@@ -70,7 +75,12 @@ export function Tags({ label, addLabel, tags, available, onChange, id }: TagsPro
               {title}
             </Button>
           ))}
-          {found.length === 0 && <p class="soft">{tStaff("choose.none")}</p>}
+          {title && (
+            <Button bare small onClick={({ currentTarget }) => add(undefined, currentTarget)}>
+              {tStaff("tags.create", { tag: title })}
+            </Button>
+          )}
+          {found.length === 0 && !title && <p class="soft">{tStaff("choose.none")}</p>}
         </Menu>
       )}
     </div>

@@ -1,0 +1,105 @@
+/** The fields that make a response a macro. */
+
+import { useSignal } from "@preact/signals";
+import type { ResponseEffects } from "../../api/index.ts";
+import { agentName, availableTags, choices, isLarge, learnChoices, queueTitle } from "../../staff/choices.ts";
+import { ColleagueField, colleagueLabel } from "../../staff/colleagues.tsx";
+import { retryStaff } from "../../staff/index.ts";
+import { stepLabel } from "../../staff/macros.ts";
+import { isAdmin } from "../../staff/me.ts";
+import { Tags } from "../../staff/parts/Tags.tsx";
+import { uid } from "../../transport/index.ts";
+import { Field } from "../../ui/index.tsx";
+import { nameFrom } from "../model/name.ts";
+import { tResponses as t } from "./i18n.ts";
+import { reason } from "./library.ts";
+
+const SNOOZE_HOURS = [1, 4, 24, 48, 72, 168, 336];
+
+/** Adds a tag to the configuration, and returns its name. */
+async function createTag(title: string): Promise<string> {
+  await learnChoices();
+  const stem = nameFrom("tag", title);
+  const name = stem && !availableTags().includes(stem) ? stem : `tag-${Date.now()}`;
+  await retryStaff("POST /v1/admin/config/changes", {
+    header: { "If-Match": String(choices.peek()?.version), "Idempotency-Key": uid() },
+    body: { edits: [{ section: "tag", name, create: true, set: { title } }] },
+  });
+  await learnChoices();
+  return name;
+}
+
+export function Effects({ effects, onChange }: { effects: ResponseEffects; onChange: (change: ResponseEffects) => void }) {
+  const { queue, agent, then, snooze_hours } = effects;
+  const trouble = useSignal("");
+  const tags = (key: "add_tags" | "remove_tags") => {
+    const own = effects[key] ?? [];
+    const change = ({ add = [], remove = [] }: { add?: string[]; remove?: string[] }) => {
+      trouble.value = "";
+      onChange({ [key]: [...own.filter((tag) => !remove.includes(tag)), ...add] });
+    };
+    const create = (title: string) =>
+      createTag(title).then(
+        (tag) => change({ add: [tag] }),
+        (problem) => (trouble.value = reason(problem)),
+      );
+    const onCreate = isAdmin.value && key === "add_tags" ? create : undefined;
+    return <Tags label={t(key)} addLabel={t(key)} tags={own} available={availableTags()} onChange={change} onCreate={onCreate} />;
+  };
+  const { queues = [], agents = [] } = choices.value ?? {};
+  const chosen = queue ? `queue ${queue}` : agent ? `agent ${agent}` : "";
+  const title = queue ? t("assign.queue", { name: queueTitle(queue) }) : agent ? agentName(agent) : "";
+  const known = [
+    ...queues.map((one) => ({ value: `queue ${one.queue}`, label: t("assign.queue", { name: queueTitle(one.queue) }) })),
+    ...agents.map((one) => ({ value: `agent ${one.agent}`, label: colleagueLabel(one) })),
+  ];
+  const targets = chosen && !known.some(({ value }) => value === chosen) ? [{ value: chosen, label: title }, ...known] : known;
+  const assign = (target: string) => {
+    const [kind, name = null] = target.split(" ");
+    onChange({ queue: kind === "queue" ? name : null, agent: kind === "agent" ? name : null });
+  };
+  const hours = [...new Set([...SNOOZE_HOURS, snooze_hours ?? 1])].map(String);
+  return (
+    <fieldset>
+      <legend>
+        <b>{t("effects")}</b> <span class="soft">{t("effects.hint")}</span>
+      </legend>
+      {tags("add_tags")}
+      {tags("remove_tags")}
+      {trouble.value && (
+        <p class="refusal" role="alert">
+          {trouble}
+        </p>
+      )}
+      <div class="row wraps" role="radiogroup" aria-label={t("ending")}>
+        {([null, "snooze", "complete"] as const).map((then) => (
+          <label key={then} class="row">
+            <input
+              type="radio"
+              name="then"
+              checked={(effects.then ?? null) === then}
+              onChange={() => onChange({ then, snooze_hours: null, ...(then === "complete" && { queue: null, agent: null }) })}
+            />
+            {t(`ending.${then ?? "open"}`)}
+          </label>
+        ))}
+      </div>
+      <div class="pair">
+        {then === "complete" ? null : isLarge.value ? (
+          <ColleagueField label={t("assign")} choices={targets} chosen={title} onChange={assign} />
+        ) : (
+          <Field label={t("assign")} choices={targets} emptyLabel={t("assign.none")} value={chosen} onChange={({ currentTarget }) => assign(currentTarget.value)} />
+        )}
+        {then === "snooze" && (
+          <Field
+            label={t("snooze")}
+            choices={hours.map((value) => ({ value, label: stepLabel({ kind: "snooze", value }) }))}
+            emptyLabel={t("snooze.default")}
+            value={snooze_hours ?? ""}
+            onChange={({ currentTarget }) => onChange({ snooze_hours: Number(currentTarget.value) || null })}
+          />
+        )}
+      </div>
+    </fieldset>
+  );
+}
