@@ -14,12 +14,19 @@ export function stepsOf({ add_tags = [], remove_tags = [], queue, agent, then, s
   const steps = (kind: Step["kind"], values: (string | null | undefined)[]) =>
     values.flatMap((value) => (value ? [{ kind, value }] : []));
   const last = then ? [{ kind: then, value: String(snooze_hours ?? "") }] : [];
-  return [...steps("add", add_tags), ...steps("remove", remove_tags), ...steps("queue", [queue]), ...steps("agent", [agent]), ...last];
+  return [
+    ...steps("add", add_tags),
+    ...steps("remove", remove_tags),
+    ...steps("queue", [queue]),
+    ...steps("agent", [agent]),
+    ...last,
+  ];
 }
 
 export function stepLabel({ kind, value }: Step): string {
   const hours = Number(value);
-  if (kind === "snooze" && hours) return hours % 24 ? tStaff("macro.hours", { count: hours }) : tStaff("macro.days", { count: hours / 24 });
+  if (kind === "snooze" && hours)
+    return hours % 24 ? tStaff("macro.hours", { count: hours }) : tStaff("macro.days", { count: hours / 24 });
   const title = kind === "queue" ? queueTitle : kind === "agent" ? agentName : tagTitle;
   return tStaff(`macro.${kind}`, { name: title(value) });
 }

@@ -72,12 +72,14 @@ export default {
   "help.rule.if": "Eine Bedingung wie in einem Ablauf.",
   "help.rule.add_tags": "Spätere Regeln sehen diese Tags.",
   "help.rule.remove_tags": "Andere Tags bleiben.",
-  "help.rule.assign": "Alle erhalten etwa gleich viele, Abwesende werden übersprungen. Eine Zuweisung bleibt, außer die Antwort ist spät.",
+  "help.rule.assign":
+    "Alle erhalten etwa gleich viele, Abwesende werden übersprungen. Eine Zuweisung bleibt, außer die Antwort ist spät.",
   "help.rule.queue": "Das Team der Warteschlange sieht das Gespräch dann.",
   "help.rule.mention": "Sie werden in einer internen Notiz erwähnt.",
   "help.rule.note": "Nur Mitarbeitende sehen sie.",
   "help.rule.say": "Wird einmal je Gespräch gesendet, nie an eine Maschine. Der Kunde gilt weiter als wartend.",
   "help.rule.snooze": "Das Gespräch kehrt nach dieser Zeit zurück, oder wenn der Kunde schreibt.",
-  "help.rule.dismiss": "Für Mitteilungen, die keine Antwort brauchen. Erfordert einen Absender oder die Bedingung, dass eine Maschine schreibt.",
+  "help.rule.dismiss":
+    "Für Mitteilungen, die keine Antwort brauchen. Erfordert einen Absender oder die Bedingung, dass eine Maschine schreibt.",
   "help.rule.set": "Gesprächsdaten, die Abläufe und Integrationen lesen können.",
 } as const;

@@ -69,7 +69,8 @@ export default {
   "help.rule.if": "A condition as in a flow.",
   "help.rule.add_tags": "Later rules see these tags.",
   "help.rule.remove_tags": "Other tags stay.",
-  "help.rule.assign": "Each gets about the same number, and colleagues who are away are skipped. An assignee stays, unless the reply is late.",
+  "help.rule.assign":
+    "Each gets about the same number, and colleagues who are away are skipped. An assignee stays, unless the reply is late.",
   "help.rule.queue": "The queue’s team then sees the conversation.",
   "help.rule.mention": "They are mentioned in an internal note.",
   "help.rule.note": "Only staff see it.",

@@ -88,7 +88,13 @@ export function Effects({ effects, onChange }: { effects: ResponseEffects; onCha
         {then === "complete" ? null : isLarge.value ? (
           <ColleagueField label={t("assign")} choices={targets} chosen={title} onChange={assign} />
         ) : (
-          <Field label={t("assign")} choices={targets} emptyLabel={t("assign.none")} value={chosen} onChange={({ currentTarget }) => assign(currentTarget.value)} />
+          <Field
+            label={t("assign")}
+            choices={targets}
+            emptyLabel={t("assign.none")}
+            value={chosen}
+            onChange={({ currentTarget }) => assign(currentTarget.value)}
+          />
         )}
         {then === "snooze" && (
           <Field

@@ -48,7 +48,12 @@ export function Fields({ wording, onChange }: FieldsProps) {
         <p class="soft small-text grow">{t("placeholder.help", { name: placeholderName("nick") })}</p>
       </div>
       {/* Macros need the same storage level as corrections. */}
-      {hasCorrections() && <Effects effects={wording.effects ?? {}} onChange={(change) => onChange({ effects: { ...wording.effects, ...change } })} />}
+      {hasCorrections() && (
+        <Effects
+          effects={wording.effects ?? {}}
+          onChange={(change) => onChange({ effects: { ...wording.effects, ...change } })}
+        />
+      )}
       <div class="pair">
         <Field
           label={t("shortcut")}

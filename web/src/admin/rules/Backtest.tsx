@@ -41,7 +41,10 @@ export function Backtest({ name, rule }: { name: string; rule: Values }) {
       for (result.value = START; result.value?.isDone === false; ) {
         const page = await retryStaff("POST /v1/admin/rules/backtest", { body, timeoutMs: TIMEOUT_MS });
         if (run !== runs.current) return;
-        const [sum, own]: [typeof START, (typeof page.rules)[number]?] = [result.value, page.rules.find((one) => one.name === name)];
+        const [sum, own]: [typeof START, (typeof page.rules)[number]?] = [
+          result.value,
+          page.rules.find((one) => one.name === name),
+        ];
         body.cursor = page.cursor ?? null;
         result.value = {
           total: sum.total + page.conversations,
@@ -55,7 +58,9 @@ export function Backtest({ name, rule }: { name: string; rule: Values }) {
     } catch (problem) {
       if (run !== runs.current) return;
       result.value = null;
-      error.value = problemText(problem, (details) => (details.code === "invalid_config" ? t("test.invalid") : errorText(details)));
+      error.value = problemText(problem, (details) =>
+        details.code === "invalid_config" ? t("test.invalid") : errorText(details),
+      );
     }
   };
   const { total, matched, answered, examples, progress, isDone } = result.value ?? START;

@@ -8,6 +8,7 @@ import { catalogOf, type Listed, useCatalog } from "../model/catalog.ts";
 import { activeVersion, listEntries, sectionSchema } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import type { StoredEntry } from "../model/edits.ts";
+import { nameFrom } from "../model/name.ts";
 import { asFlag, type Values } from "../model/values.ts";
 import { errorText, sectionTitle } from "../model/words.ts";
 import { go, Link } from "../parts/Link.tsx";
@@ -15,7 +16,6 @@ import { Loaded } from "../parts/Loaded.tsx";
 import { Help } from "../parts/Prose.tsx";
 import { Sheet } from "../parts/Sheet.tsx";
 import { Tile } from "../parts/Tile.tsx";
-import { nameFrom } from "../model/name.ts";
 import { NewEntry, unusedEntry } from "../sections/NewEntry.tsx";
 import { Backtest } from "./Backtest.tsx";
 import { splitList, tagNamed } from "./controls.tsx";
@@ -71,8 +71,20 @@ export default function Rules() {
             {title}
           </Link>
           <span class="grow soft">{asFlag(values["disabled"]) && t("off")}</span>
-          <Button {...action} icon={UpIcon} iconLabel={t("up", { title })} disabled={index === 0} onClick={() => move(rule, index - 1)} />
-          <Button {...action} icon={DownIcon} iconLabel={t("down", { title })} disabled={index === rules.length - 1} onClick={() => move(rule, index + 1)} />
+          <Button
+            {...action}
+            icon={UpIcon}
+            iconLabel={t("up", { title })}
+            disabled={index === 0}
+            onClick={() => move(rule, index - 1)}
+          />
+          <Button
+            {...action}
+            icon={DownIcon}
+            iconLabel={t("down", { title })}
+            disabled={index === rules.length - 1}
+            onClick={() => move(rule, index + 1)}
+          />
           <Button {...action} icon={CloseIcon} iconLabel={t("delete", { title })} onClick={() => draft.put(rule, undefined)} />
         </div>
         <p dir="auto">{catalog && sentence(values, catalog)}</p>
@@ -95,7 +107,13 @@ export default function Rules() {
             <h2>{t("examples")}</h2>
             <div class="admin-choice-tiles">
               {EXAMPLES.map((one) => (
-                <Tile key={one.id} icon={one.icon} title={t(`example.${one.id}`)} detail={t(`example.${one.id}.detail`)} onSelect={() => run(() => start(one))} />
+                <Tile
+                  key={one.id}
+                  icon={one.icon}
+                  title={t(`example.${one.id}`)}
+                  detail={t(`example.${one.id}.detail`)}
+                  onSelect={() => run(() => start(one))}
+                />
               ))}
             </div>
           </>
@@ -103,7 +121,11 @@ export default function Rules() {
       </Loaded>
       <ErrorLine text={error.value} />
       {isNaming.value && (
-        <NewEntry section={section} preset={{ title: "", values: async () => ({ when: "message", order }) }} onClose={() => (isNaming.value = false)} />
+        <NewEntry
+          section={section}
+          preset={{ title: "", values: async () => ({ when: "message", order }) }}
+          onClose={() => (isNaming.value = false)}
+        />
       )}
     </Sheet>
   );

@@ -10,9 +10,9 @@ import type { ControlProps } from "../form/context.ts";
 import { ReferenceList } from "../form/References.tsx";
 import { catalogOf, listStored } from "../model/catalog.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
+import { nameFrom } from "../model/name.ts";
 import { asList, same } from "../model/values.ts";
 import { errorText } from "../model/words.ts";
-import { nameFrom } from "../model/name.ts";
 import { unusedEntry } from "../sections/NewEntry.tsx";
 import { tRules as t } from "./i18n.ts";
 

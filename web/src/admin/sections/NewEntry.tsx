@@ -18,7 +18,6 @@ import { go } from "../parts/Link.tsx";
 /** Concurrent chats of a new agent. The key's default of one leaves agents waiting for customers to type. */
 export const NEW_CAPACITY = 3;
 
-
 /** The only entry of a section, if it has exactly one. */
 async function onlyEntry(draft: Draft, section: string): Promise<string | undefined> {
   const { entries } = await listEntries(section, { limit: 2 });

@@ -5,10 +5,10 @@ import { Button, PlusIcon } from "../../ui/index.tsx";
 import { Item, listChange } from "../form/Collections.tsx";
 import type { ControlProps } from "../form/context.ts";
 import { Fields } from "../form/Fields.tsx";
+import { nameFrom } from "../model/name.ts";
 import { entryOf } from "../model/schema.ts";
 import { asList, asTable, child, type Value, type Values, withKey } from "../model/values.ts";
 import { isTechnical } from "../model/view.ts";
-import { nameFrom } from "../sections/NewEntry.tsx";
 import { tService as t } from "./i18n.ts";
 import { textOf } from "./shown.ts";
 

@@ -3,6 +3,8 @@
 import type { SessionChannel, StandardResponse } from "../../api/index.ts";
 import { FallbackPreview, fallbackOf } from "../../channels/index.ts";
 import { ContentView, introText, Text } from "../../conversation/index.ts";
+import { tStaff } from "../../i18n/staff.ts";
+import { stepLabel, stepsOf } from "../../staff/macros.ts";
 import type { Suggestions } from "../../staff/parts/suggestions.ts";
 import { tDesk } from "../i18n.ts";
 import { FileName } from "./Attached.tsx";
@@ -18,6 +20,8 @@ interface ResponsesProps {
   channel: SessionChannel | null;
 }
 
+const stepList = ({ effects }: StandardResponse) => stepsOf(effects).map(stepLabel).join(" · ");
+
 export function Responses({ found, list, customer, channel }: ResponsesProps) {
   const chosen = found[list.active];
   return (
@@ -29,7 +33,7 @@ export function Responses({ found, list, customer, channel }: ResponsesProps) {
               {one.shortcut ?? one.name}
             </b>
             <span class="cut soft" dir="auto">
-              {one.text}
+              {one.text || stepList(one)}
             </span>
           </div>
         ))}
@@ -40,16 +44,13 @@ export function Responses({ found, list, customer, channel }: ResponsesProps) {
   );
 }
 
-function Preview({
-  one: { text, content, file },
-  customer,
-  channel,
-}: { one: StandardResponse } & Pick<ResponsesProps, "customer" | "channel">) {
+function Preview({ one, customer, channel }: { one: StandardResponse } & Pick<ResponsesProps, "customer" | "channel">) {
+  const { text, content, file, effects } = one;
   const isReplaced = channel?.capabilities && fallbackOf(text, content, channel.capabilities);
   return (
     <div class="preview">
-      <p class="small-text soft">{tDesk("responses.seen", { name: customer })}</p>
-      {!isReplaced && (
+      {text && <p class="small-text soft">{tDesk("responses.seen", { name: customer })}</p>}
+      {text && !isReplaced && (
         <div class="message mine last">
           <div class="what">
             <Text text={content ? introText(text, content) : text} markdown={!channel || channel.kind === "email"} />
@@ -59,6 +60,7 @@ function Preview({
         </div>
       )}
       {channel && <FallbackPreview channel={channel} text={text} content={content} hasFile={!!file} />}
+      {effects && <p class="small-text">{`${tStaff("macro.also")} ${stepList(one)}`}</p>}
       <p class="small-text soft how">
         <kbd>↑</kbd> <kbd>↓</kbd> {tDesk("commands.choose")} <kbd>Enter</kbd> {tDesk("responses.take")}
       </p>

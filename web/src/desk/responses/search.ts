@@ -3,6 +3,7 @@
 import type { Signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { isSend } from "../../conversation/index.ts";
+import { stepsOf } from "../../staff/macros.ts";
 import { type Suggestions, useSuggestions } from "../../staff/parts/suggestions.ts";
 import { Finder, typedIn, withResponse } from "./finder.ts";
 
@@ -15,15 +16,18 @@ interface Search {
   onKey: (key: KeyboardEvent) => boolean;
 }
 
-/**
- * Connects the search to the composer. The signals hold the draft's text (`text`), structured content
- * (`shown`) and attachment (`file`). The search runs only if `isOn` is true.
- */
-export function useSearch(
-  session: string,
-  { text, shown, file, isOn }: { text: Signal<string>; shown: Signal<string>; file: Signal<string>; isOn: boolean },
-  channel = "",
-): Search {
+interface Drafts {
+  text: Signal<string>;
+  /** The structured content. */
+  shown: Signal<string>;
+  file: Signal<string>;
+  /** The steps of a macro. Without it, a macro only inserts its text. */
+  macro?: Signal<string>;
+  isOn: boolean;
+}
+
+/** Connects the search to the composer's draft. The search runs only if `isOn` is true. */
+export function useSearch(session: string, { text, shown, file, macro, isOn }: Drafts, channel = ""): Search {
   const finder = useMemo(() => new Finder(session, channel), [session, channel]);
   const typed = isOn ? typedIn(text.value) : null;
   useEffect(() => finder.look(typed), [finder, typed]);
@@ -41,6 +45,7 @@ export function useSearch(
         text.value = withResponse(text.peek(), response.text);
         shown.value = response.content ? JSON.stringify(response.content) : "";
         if (response.file) file.value = JSON.stringify([response.name, response.file]);
+        if (macro && response.effects) macro.value = JSON.stringify(stepsOf(response.effects));
       }
       if (response && sends) setTimeout(() => document.querySelector<HTMLTextAreaElement>("#write")?.form?.requestSubmit());
       isTaking = false;

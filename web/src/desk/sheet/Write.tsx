@@ -31,6 +31,7 @@ import { tDesk } from "../i18n.ts";
 import { Attached } from "../responses/Attached.tsx";
 import { Beside } from "../responses/Beside.tsx";
 import { beside } from "../responses/choices.ts";
+import { Macro, waitingSteps } from "../responses/Macro.tsx";
 import { Responses } from "../responses/Responses.tsx";
 import { RESPONSES, useSearch } from "../responses/search.ts";
 import type { Conversation, To } from "../state/conversation.ts";
@@ -72,7 +73,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   const choosing = useSignal(false);
   const text = one.draft(to);
   const [shown, lines, file] = [one.draft("content"), one.draft("choices"), one.draft("file")];
-  const { finder, list, onKey } = useSearch(one.session, { text, shown, file, isOn: !isWhisper });
+  const { finder, list, onKey } = useSearch(one.session, { text, shown, file, macro: one.draft("macro"), isOn: !isWhisper });
   const found = finder.found.value;
   const quote = one.draft("quote");
   const draft = one.written(to);
@@ -153,7 +154,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
               ? tChannel("email.hint")
               : t("write.hint")
         }
-        hasFiles={files.length > 0}
+        hasFiles={files.length > 0 || (!isWhisper && waitingSteps(one).length > 0)}
         readOnly={isSending}
         onSend={send}
         onTyping={(on) => {
@@ -191,6 +192,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
           <>
             {!isWhisper && <Beside shown={shown} lines={lines} isOpen={choosing} />}
             {!isWhisper && <Attached file={file} />}
+            {!isWhisper && <Macro one={one} />}
             {isEmail ? (
               <EmailTools
                 draft={draft}

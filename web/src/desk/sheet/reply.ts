@@ -10,6 +10,7 @@ import { type Draft, keepUntilSent } from "../email/draft.ts";
 import { tDesk } from "../i18n.ts";
 import { attached } from "../responses/Attached.tsx";
 import { beside, withChoices } from "../responses/choices.ts";
+import { runMacro, waitingSteps } from "../responses/Macro.tsx";
 import type { Conversation } from "../state/conversation.ts";
 
 export interface Reply {
@@ -37,10 +38,15 @@ export function replyCc({ model, facts }: Conversation): string[] {
 
 /** Every reply to the customer passes here. If a part of it is rejected, the conversation stays open. */
 export async function sendReply(one: Conversation, reply: Reply): Promise<void> {
+  await (waitingSteps(one).length > 0 ? runMacro(one, reply, deliver) : deliver(one, reply));
+}
+
+/** Resolves to whether the server has stored the whole reply. */
+async function deliver(one: Conversation, reply: Reply): Promise<boolean> {
   const whole = reply.channel?.kind === "email" ? await sendWhole(one, reply) : null;
   const isStored = whole ?? (await sendParts(one, reply));
-  if (!isStored) return;
-  if (reply.next && !whole) one.finishAfterReply(reply.next, reply.after);
+  if (isStored && reply.next && !whole) one.finishAfterReply(reply.next, reply.after);
+  return isStored;
 }
 
 /** Resolves to null if the email must be sent in parts. The text stays in its box until the server has stored it. */

@@ -30,6 +30,7 @@ type Draft =
   | "quote"
   | "choices"
   | "content"
+  | "macro"
   | "file"
   | "finish"
   | "result"

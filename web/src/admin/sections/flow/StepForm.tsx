@@ -3,8 +3,8 @@
 import { useSignal } from "@preact/signals";
 import { Button, Field, UpIcon } from "../../../ui/index.tsx";
 import type { Finding } from "../../model/api.ts";
+import { nameFrom } from "../../model/name.ts";
 import { Fold } from "../../parts/Fold.tsx";
-import { nameFrom } from "../NewEntry.tsx";
 import { Answers, Branches } from "./Branches.tsx";
 import { remove, rename, skippable } from "./edit.ts";
 import { tFlow as t } from "./i18n.ts";
