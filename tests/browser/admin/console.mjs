@@ -147,6 +147,7 @@ async function openEverySection(ann, cluster) {
     await ann.page.locator(`.admin-nav a[href="?section=${name}"][aria-current]`).waitFor();
     const { entries } = await cluster.ask("staff", `/v1/admin/config/${name}`);
     if (kind === "single" && entries.length === 0) await ann.press("Set up");
+    else if (name === "rule") await ann.create("Rules", "First", "New rule");
     else if (kind === "named" && entries.length > 0) await ann.page.getByRole("table").getByRole("link").first().click();
     else if (kind === "named") await ann.create(await ann.page.getByRole("heading", { level: 1 }).textContent(), "First");
     await ann.form();

@@ -22,6 +22,7 @@ export type CenterEvent =
   | "completing"
   | "completion_canceled"
   | "linked"
+  | "rule_applied"
   | "seen"
   | "tags_changed"
   | "follow_up_resolved"

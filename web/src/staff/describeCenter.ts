@@ -6,6 +6,8 @@ import { dayAndTime, isolate } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { agentName, queueTitle, tagTitle, workbinTitle } from "./choices.ts";
 
+const SKIPPED = ["tags", "set", "mention", "assign", "queue", "say", "dismiss", "limit"] as const;
+
 /** Returns `undefined` for other events, and null for those that get no line. */
 export function describeCenter(event: Event, model: ConversationView): string | null | undefined {
   switch (event.type) {
@@ -45,6 +47,15 @@ export function describeCenter(event: Event, model: ConversationView): string | 
     case "tags_changed": {
       const changes = [...event.added.map((tag) => `+${tagTitle(tag)}`), ...event.removed.map((tag) => `−${tagTitle(tag)}`)];
       return tStaff(event.of === "contact" ? "event.contactTags" : "event.tags", { changes: changes.join(", ") });
+    }
+    case "rule_applied": {
+      const skipped = SKIPPED.filter((effect) => event.skipped.includes(effect)).map((effect) =>
+        tStaff(`event.skipped.${effect}`),
+      );
+      return tStaff(skipped.length ? "event.ruleSkipped" : "event.rule", {
+        title: isolate(event.title),
+        skipped: skipped.join(", "),
+      });
     }
     case "reply_deadline_missed":
       return tStaff(event.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");

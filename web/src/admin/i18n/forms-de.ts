@@ -63,7 +63,7 @@ export default {
   "help.rule.words": "Trennen Sie Wörter oder Wendungen mit Kommas. Eines muss vollständig in Nachricht oder Betreff vorkommen.",
   "help.rule.from": "E-Mail-Adressen oder Domains, durch Kommas getrennt, etwa news@example.com, example.org.",
   "help.rule.verified": "Absenderadressen lassen sich fälschen. Dies verlangt einen Nachweis.",
-  "help.rule.sender": "Newsletter, Mitteilungen und automatische Antworten gelten als maschinell verfasst.",
+  "help.rule.sender": "Newsletter und Mitteilungen von No-Reply-Adressen gelten als maschinell verfasst.",
   "help.rule.services": "Einer dieser Services.",
   "help.rule.channels": "Einer dieser Kanäle.",
   "help.rule.has_tags": "Mindestens eines dieser Tags.",

@@ -60,7 +60,7 @@ export default {
   "help.rule.words": "Separate words or phrases with commas. One must occur as whole words in the message or subject.",
   "help.rule.from": "Email addresses or domains, separated by commas, such as news@example.com, example.org.",
   "help.rule.verified": "Anyone can forge a sender’s address. This requires proof.",
-  "help.rule.sender": "Newsletters, notices and automatic replies count as written by a machine.",
+  "help.rule.sender": "Newsletters and notices from no-reply addresses count as written by a machine.",
   "help.rule.services": "One of these services.",
   "help.rule.channels": "One of these channels.",
   "help.rule.has_tags": "At least one of these tags.",

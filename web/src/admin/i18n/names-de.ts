@@ -130,7 +130,7 @@ export default {
   "=genesys-cloud": "Genesys Cloud",
   "=message": "Ein Kunde schreibt",
   "=entered": "Ein Gespräch kommt in den Posteingang",
-  "=unattended": "Die halbe Antwortzeit ist vergangen",
+  "=unattended": "Zugewiesen, und die halbe Antwortzeit ist um",
   "=overdue": "Eine Antwort ist überfällig",
   "=any": "Beliebig",
   "=machine": "Maschine",

@@ -130,7 +130,7 @@ export default {
   "=genesys-cloud": "Genesys Cloud",
   "=message": "A customer writes",
   "=entered": "A conversation enters the inbox",
-  "=unattended": "Half of the reply time has passed",
+  "=unattended": "The assignee has used half the reply time",
   "=overdue": "A reply is overdue",
   "=any": "Any",
   "=machine": "A machine",

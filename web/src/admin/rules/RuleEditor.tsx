@@ -19,6 +19,8 @@ import { ACTIONS, CONDITIONS, NAMED, sentence } from "./sentence.ts";
 import "./rules.css";
 
 const CONTROLS = { words: CommaList, from: CommaList, add_tags: TagList };
+/** The parts that only some triggers allow. */
+const TRIGGERS: Record<string, string[]> = { words: ["message"], snooze: ["message", "entered"] };
 /** What adding a part sets. The others start empty. */
 const FIRST_VALUES: Record<string, Values> = {
   verified: { verified: true },
@@ -56,7 +58,7 @@ function Parts({ kind, keys, stored, values }: RuleProps & { kind: "if" | "do"; 
   const shown = keys.filter((key) => key in values || key === asked.value["field"] || kept.value.includes(key));
   if (shown.some((key) => !kept.value.includes(key))) kept.value = shown;
   const isOffered = (key: string) =>
-    key === "words" ? values["when"] === "message" : isTechnical.value || (key !== "if" && key !== "set");
+    TRIGGERS[key]?.includes(String(values["when"])) ?? (isTechnical.value || (key !== "if" && key !== "set"));
   const add = (key: string) => {
     draft.put(stored, { ...values, ...FIRST_VALUES[key] });
     ask({ field: key });

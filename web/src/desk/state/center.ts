@@ -81,6 +81,7 @@ export function centerChanges(facts: CenterFacts, event: EventOf<CenterEvent>, m
     case "completion_canceled":
       return { completing: null };
     case "linked":
+    case "rule_applied":
       return event.relation === "merged_into" ? { mergedInto: event.linked_session } : {};
     case "tags_changed": {
       if (event.of === "contact") return {};
