@@ -113,7 +113,10 @@ async function useMacro(ben, kim, name) {
     await user.view("Open");
     await user.open(name);
   }
-  await ben.log().getByText(/Rule “\W?Tag and share refunds\W?” ran/).waitFor();
+  await ben
+    .log()
+    .getByText(/Rule “\W?Tag and share refunds\W?” ran/)
+    .waitFor();
   await ben.box().fill("/paid");
   await ben.page.getByRole("option", { name: /paid it back/ }).click();
   await expect(ben.box()).toHaveValue("We have paid it back, Lena.");
