@@ -8,10 +8,12 @@ import type { Wording } from "../../api/index.ts";
 import { languageName } from "../../i18n/index.ts";
 import { choices, hasCorrections } from "../../staff/choices.ts";
 import { isAdmin } from "../../staff/me.ts";
+import { deferred } from "../../staff/parts/deferred.tsx";
 import { Button, Field, PlusIcon } from "../../ui/index.tsx";
-import { Effects } from "./Effects.tsx";
 import { tResponses as t } from "./i18n.ts";
 import { placeholderName, toPlaceholders, toTemplate, unknownPlaceholders, VARIABLES } from "./placeholders.ts";
+
+const Effects = deferred(async () => (await import("./Effects.tsx")).Effects);
 
 /**
  * The chat widget's languages. This form offers only these languages. A response from a configuration file

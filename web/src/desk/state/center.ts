@@ -81,12 +81,12 @@ export function centerChanges(facts: CenterFacts, event: EventOf<CenterEvent>, m
     case "completion_canceled":
       return { completing: null };
     case "linked":
-    case "rule_applied":
       return event.relation === "merged_into" ? { mergedInto: event.linked_session } : {};
     case "tags_changed": {
       if (event.of === "contact") return {};
       return { tags: [...new Set([...facts.tags, ...event.added])].filter((tag) => !event.removed.includes(tag)) };
     }
+    case "rule_applied":
     case "follow_up_resolved":
       return {};
     case "reply_deadline_missed":
