@@ -131,12 +131,12 @@ async function useMacro(ben, kim, name) {
   await ben.button("Send anyway").click();
   // A step that was wrongly queued would have been stored before this reply.
   await kim.sees("We have paid it back, Lena.");
-  await expect(kim.panel()).not.toContainText("Paid back");
+  await expect(kim.button("Remove tag Paid back")).toHaveCount(0);
   await kim.phase("open");
 
   await ben.box().press("Enter");
   await ben.phase("done");
-  await kim.page.getByRole("group", { name: "Tags" }).getByText("Paid back").first().waitFor();
+  await kim.button("Remove tag Paid back").waitFor();
 }
 
 test("rules and macros take at most ten clicks each", async ({ folder, startNode, person }) => {

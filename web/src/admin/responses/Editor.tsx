@@ -5,7 +5,7 @@
 import { type Signal, useSignal } from "@preact/signals";
 import type { Wording } from "../../api/index.ts";
 import { choices } from "../../staff/choices.ts";
-import { stepsOf } from "../../staff/macros.ts";
+import { stepsOf } from "../../staff/macros/steps.ts";
 import { isAdmin } from "../../staff/me.ts";
 import { Button, ClipIcon, CloseIcon, Field, ListIcon } from "../../ui/index.tsx";
 import { Fields } from "./Fields.tsx";

@@ -5,7 +5,7 @@ import type { ResponseEffects } from "../../api/index.ts";
 import { agentName, availableTags, choices, isLarge, learnChoices, queueTitle } from "../../staff/choices.ts";
 import { ColleagueField, colleagueLabel } from "../../staff/colleagues.tsx";
 import { retryStaff } from "../../staff/index.ts";
-import { stepLabel } from "../../staff/macros.ts";
+import { stepLabel } from "../../staff/macros/steps.ts";
 import { isAdmin } from "../../staff/me.ts";
 import { Tags } from "../../staff/parts/Tags.tsx";
 import { uid } from "../../transport/index.ts";

@@ -7,7 +7,7 @@ import { fold } from "../../i18n/fold.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { learnChoices } from "../../staff/choices.ts";
 import { Frame, type Me, me, SignIn, StaffSocket } from "../../staff/index.ts";
-import { stepLabel, stepsOf } from "../../staff/macros.ts";
+import { stepLabel, stepsOf } from "../../staff/macros/steps.ts";
 import { deferred } from "../../staff/parts/deferred.tsx";
 import { Store } from "../../transport/index.ts";
 import { Button, PlusIcon } from "../../ui/index.tsx";

@@ -9,7 +9,7 @@ import { quoteNames } from "../../i18n/names.ts";
 import { serverText } from "../../i18n/server/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { callStaff } from "../../staff/index.ts";
-import { stepsOf } from "../../staff/macros.ts";
+import { stepsOf } from "../../staff/macros/steps.ts";
 import { backoff, Problem, Store, wait } from "../../transport/index.ts";
 
 export interface Draft {

@@ -4,8 +4,8 @@
  */
 
 import { signal } from "@preact/signals";
-import { tStaff } from "../../i18n/staff.ts";
-import { isUnknown, type Step, stepLabel } from "../../staff/macros.ts";
+import { tMacro } from "../../staff/macros/i18n.ts";
+import { isUnknown, type Step, stepLabel } from "../../staff/macros/steps.ts";
 import { clock } from "../../transport/index.ts";
 import { CloseIcon } from "../../ui/index.tsx";
 import type { Reply } from "../sheet/reply.ts";
@@ -74,8 +74,8 @@ export function Macro({ one }: { one: Conversation }) {
     const isImpossible = isUnknown(step, one.facts.value.unit) || (step.kind === "snooze" && !one.canPark);
     return (
       <span key={label} class={`chip ${isImpossible ? "impossible" : ""}`}>
-        <span class="cut">{isImpossible ? tStaff("macro.impossible", { step: label }) : label}</span>
-        <button type="button" aria-label={tStaff("macro.drop", { step: label })} onClick={() => drop(one, step)}>
+        <span class="cut">{isImpossible ? tMacro("macro.impossible", { step: label }) : label}</span>
+        <button type="button" aria-label={tMacro("macro.drop", { step: label })} onClick={() => drop(one, step)}>
           <CloseIcon size="small" />
         </button>
       </span>
@@ -83,7 +83,7 @@ export function Macro({ one }: { one: Conversation }) {
   };
   return (
     <div key={hasFailed} class="tags macro" role={hasFailed ? "alert" : "status"}>
-      <span class={`small-text ${hasFailed ? "failed" : "soft"}`}>{tStaff(hasFailed ? "macro.notDone" : "macro.also")}</span>
+      <span class={`small-text ${hasFailed ? "failed" : "soft"}`}>{tMacro(hasFailed ? "macro.notDone" : "macro.also")}</span>
       {steps.map(chip)}
     </div>
   );

@@ -3,8 +3,8 @@
 import type { SessionChannel, StandardResponse } from "../../api/index.ts";
 import { FallbackPreview, fallbackOf } from "../../channels/index.ts";
 import { ContentView, introText, Text } from "../../conversation/index.ts";
-import { tStaff } from "../../i18n/staff.ts";
-import { stepLabel, stepsOf } from "../../staff/macros.ts";
+import { tMacro } from "../../staff/macros/i18n.ts";
+import { stepLabel, stepsOf } from "../../staff/macros/steps.ts";
 import type { Suggestions } from "../../staff/parts/suggestions.ts";
 import { tDesk } from "../i18n.ts";
 import { FileName } from "./Attached.tsx";
@@ -60,7 +60,7 @@ function Preview({ one, customer, channel }: { one: StandardResponse } & Pick<Re
         </div>
       )}
       {channel && <FallbackPreview channel={channel} text={text} content={content} hasFile={!!file} />}
-      {effects && <p class="small-text">{`${tStaff("macro.also")} ${stepList(one)}`}</p>}
+      {effects && <p class="small-text">{`${tMacro("macro.also")} ${stepList(one)}`}</p>}
       <p class="small-text soft how">
         <kbd>↑</kbd> <kbd>↓</kbd> {tDesk("commands.choose")} <kbd>Enter</kbd> {tDesk("responses.take")}
       </p>

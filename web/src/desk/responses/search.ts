@@ -3,7 +3,7 @@
 import type { Signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { isSend } from "../../conversation/index.ts";
-import { stepsOf } from "../../staff/macros.ts";
+import { stepsOf } from "../../staff/macros/steps.ts";
 import { type Suggestions, useSuggestions } from "../../staff/parts/suggestions.ts";
 import { Finder, typedIn, withResponse } from "./finder.ts";
 

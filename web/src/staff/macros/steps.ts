@@ -1,8 +1,8 @@
 /** The effects of a standard response as single steps, in the order in which the desk takes them. */
 
-import type { ResponseEffects } from "../api/index.ts";
-import { tStaff } from "../i18n/staff.ts";
-import { agentName, availableTags, choices, colleague, isLarge, queueTitle, tagTitle } from "./choices.ts";
+import type { ResponseEffects } from "../../api/index.ts";
+import { agentName, availableTags, choices, colleague, isLarge, queueTitle, tagTitle } from "../choices.ts";
+import { tMacro } from "./i18n.ts";
 
 export interface Step {
   kind: "add" | "remove" | "queue" | "agent" | "snooze" | "complete";
@@ -26,9 +26,9 @@ export function stepsOf({ add_tags = [], remove_tags = [], queue, agent, then, s
 export function stepLabel({ kind, value }: Step): string {
   const hours = Number(value);
   if (kind === "snooze" && hours)
-    return hours % 24 ? tStaff("macro.hours", { count: hours }) : tStaff("macro.days", { count: hours / 24 });
+    return hours % 24 ? tMacro("macro.hours", { count: hours }) : tMacro("macro.days", { count: hours / 24 });
   const title = kind === "queue" ? queueTitle : kind === "agent" ? agentName : tagTitle;
-  return tStaff(`macro.${kind}`, { name: title(value) });
+  return tMacro(`macro.${kind}`, { name: title(value) });
 }
 
 /** Whether a step names a tag, queue or colleague that the unit does not have. */
