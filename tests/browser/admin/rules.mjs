@@ -117,6 +117,7 @@ async function useMacro(ben, kim, name) {
     .log()
     .getByText(/Rule “\W?Tag and share refunds\W?” ran/)
     .waitFor();
+  await expect(ben.page.locator(".assign")).toHaveText(/^(Ben|Kim)/);
   await ben.box().fill("/paid");
   await ben.page.getByRole("option", { name: /paid it back/ }).click();
   await expect(ben.box()).toHaveValue("We have paid it back, Lena.");
@@ -128,6 +129,7 @@ async function useMacro(ben, kim, name) {
   await ben.box().press("Enter");
   await expect(steps).toHaveText(/Not done.*Tag Paid back\s*Complete/);
   if (process.env.INSPECT_ALL) await look(ben.page, "macro-held");
+  await ben.box().press("Enter");
   await ben.button("Send anyway").click();
   // A step that was wrongly queued would have been stored before this reply.
   await kim.sees("We have paid it back, Lena.");

@@ -56,7 +56,7 @@ export default {
   "help.channel.username": "Nur nötig, wenn er von der Absenderadresse abweicht.",
   "help.channel.password": "Das Passwort des Kontos bei Ihrem Anbieter.",
   "help.rule": "Regeln taggen, verteilen und eskalieren Gespräche für Sie. Sie laufen von oben nach unten.",
-  "help.rule.when": "Die Antwortzeit ist das Ziel der Warteschlange des Gesprächs.",
+  "help.rule.when": "Das Ereignis, das die Regel auslöst. Antwortzeiten legen Sie in der Warteschlange fest.",
   "help.rule.title": "Agenten sehen ihn im Gespräch, wenn die Regel eingreift.",
   "help.rule.order": "Regeln mit kleineren Zahlen laufen zuerst.",
   "help.rule.disabled": "Die Regel läuft nicht, lässt sich aber testen.",

@@ -53,7 +53,7 @@ export default {
   "help.channel.username": "Only needed if it differs from the sender's address.",
   "help.channel.password": "The account's password at your provider.",
   "help.rule": "Rules tag, assign and escalate conversations for you. They run from top to bottom.",
-  "help.rule.when": "The reply time is the target of the conversation’s queue.",
+  "help.rule.when": "The event that starts the rule. Reply times are set in the queue.",
   "help.rule.title": "Agents see it in the conversation when the rule acts.",
   "help.rule.order": "Rules with lower numbers run first.",
   "help.rule.disabled": "The rule does not run, but you can still try it.",

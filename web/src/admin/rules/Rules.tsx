@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction, useResource } from "../../staff/requests.ts";
-import { BellIcon, Button, CloseIcon, DownIcon, PersonIcon, PlusIcon, TagIcon, TrayIcon, UpIcon } from "../../ui/index.tsx";
+import { BellIcon, Button, CloseIcon, PersonIcon, PlusIcon, TagIcon, TrayIcon, UpIcon } from "../../ui/index.tsx";
 import { catalogOf, type Listed, useCatalog } from "../model/catalog.ts";
 import { activeVersion, listEntries, sectionSchema } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
@@ -80,7 +80,8 @@ export default function Rules() {
           />
           <Button
             {...action}
-            icon={DownIcon}
+            icon={UpIcon}
+            class="down"
             iconLabel={t("down", { title })}
             disabled={index === rules.length - 1}
             onClick={() => move(rule, index + 1)}

@@ -13,6 +13,8 @@ import type { Conversation } from "../state/conversation.ts";
 
 type Drafted = Step & { isTried?: boolean };
 
+type Send = (one: Conversation, reply: Reply) => Promise<boolean>;
+
 const HOUR_MS = 3_600_000;
 /** The steps that this page is taking now. */
 const running = signal<readonly string[]>([]);
@@ -26,6 +28,9 @@ const drop = (one: Conversation, step: Step) =>
     drafted(one).filter((other) => idOf(one, other) !== idOf(one, step)),
   );
 const isLast = ({ kind }: Step) => kind === "snooze" || kind === "complete";
+
+const isHeldBack = ({ model }: Conversation) =>
+  model.outbox.value.some(({ frame, state }) => frame.op === "send" && state === "refused");
 
 /** The steps that the next Send takes. */
 export const waitingSteps = (one: Conversation): Drafted[] =>
@@ -43,19 +48,21 @@ function take(one: Conversation, { kind, value }: Step, after: number, hasReply:
 }
 
 /** Sends the reply, if there is one, and then takes the steps until one fails. */
-export async function runMacro(one: Conversation, reply: Reply, send: (reply: Reply) => Promise<boolean>): Promise<void> {
+export async function runMacro(one: Conversation, reply: Reply, send: Send): Promise<void> {
   // "Send and snooze" and "Send and complete" replace the macro's own last step.
   const ending: Step[] = reply.next ? [{ kind: reply.next === "park" ? "snooze" : "complete", value: "" }] : [];
   const steps = [...waitingSteps(one).filter((step) => !(reply.next && isLast(step))), ...ending];
   const ids = steps.map((step) => idOf(one, step));
-  const hasReply = reply.text.trim() !== "" || one.draft("files.all").value !== "";
+  const hasReply = reply.text.trim() !== "" || one.written("all").files.length > 0;
+  // A second Enter must not complete a conversation whose reply was just held back.
+  if (!hasReply && isHeldBack(one)) return;
   running.value = [...running.value, ...ids];
   keep(
     one,
     steps.map((step) => ({ ...step, isTried: true })),
   );
   try {
-    if (hasReply && !(await send({ ...reply, next: null }))) return;
+    if (hasReply && !(await send(one, { ...reply, next: null }))) return;
     for (const step of steps) {
       if (!(await take(one, step, reply.after, hasReply))) return;
       drop(one, step);
@@ -83,7 +90,9 @@ export function Macro({ one }: { one: Conversation }) {
   };
   return (
     <div key={hasFailed} class="tags macro" role={hasFailed ? "alert" : "status"}>
-      <span class={`small-text ${hasFailed ? "failed" : "soft"}`}>{tMacro(hasFailed ? "macro.notDone" : "macro.also")}</span>
+      <span class={`small-text ${hasFailed ? "failed" : "soft"}`}>
+        {tMacro(!hasFailed ? "macro.also" : isHeldBack(one) ? "macro.held" : "macro.notDone")}
+      </span>
       {steps.map(chip)}
     </div>
   );

@@ -18,11 +18,13 @@ interface ResponsesProps {
   customer: string;
   /** Null for a web chat. */
   channel: SessionChannel | null;
+  /** Whether the composer takes the steps of a macro. Otherwise only its text is offered. */
+  hasSteps?: boolean;
 }
 
 const stepList = ({ effects }: StandardResponse) => stepsOf(effects).map(stepLabel).join(" · ");
 
-export function Responses({ found, list, customer, channel }: ResponsesProps) {
+export function Responses({ found, list, customer, channel, hasSteps }: ResponsesProps) {
   const chosen = found[list.active];
   return (
     <div class="responses">
@@ -33,13 +35,13 @@ export function Responses({ found, list, customer, channel }: ResponsesProps) {
               {one.shortcut ?? one.name}
             </b>
             <span class="cut soft" dir="auto">
-              {one.text || stepList(one)}
+              {one.text || (hasSteps && stepList(one))}
             </span>
           </div>
         ))}
         {!found.length && <p class="soft">{tDesk("responses.none")}</p>}
       </div>
-      {chosen && <Preview one={chosen} customer={customer} channel={channel} />}
+      {chosen && <Preview one={hasSteps ? chosen : { ...chosen, effects: undefined }} customer={customer} channel={channel} />}
     </div>
   );
 }

@@ -124,7 +124,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     <div class="writes">
       {obstacle && <ChannelNotice obstacle={obstacle} onTemplate={onTemplate} />}
       {one.hasModel && !found && !isGuest && <AssistBar one={one} onSend={isWhisper || obstacle ? undefined : send} />}
-      {found && <Responses found={found} list={list} customer={customer} channel={channel} />}
+      {found && <Responses found={found} list={list} customer={customer} channel={channel} hasSteps />}
       <Replying one={one} me={desk.agent} />
       {mention.suggestions}
       <Composer

@@ -22,21 +22,8 @@ const readWait = async (session: string): Promise<string | null> =>
 export type To = "all" | "staff";
 
 /** `began` is the last `seq` that was shown when the agent began the reply. */
-type Draft =
-  | To
-  | "attempt"
-  | "sent"
-  | "began"
-  | "quote"
-  | "choices"
-  | "content"
-  | "macro"
-  | "file"
-  | "finish"
-  | "result"
-  | "transfer"
-  | "invite"
-  | "park";
+type Draft = To | "attempt" | "sent" | "began" | "quote" | "choices" | "content" | "macro" | "file" | FormDraft;
+type FormDraft = "finish" | "result" | "transfer" | "invite" | "park";
 type ParkOptions = Omit<Extract<Operation, { op: "park" }>, "op">;
 
 type CompleteOptions = Omit<Extract<Operation, { op: "conclude" }>, "op">;

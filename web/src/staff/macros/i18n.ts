@@ -2,6 +2,7 @@ import { createTranslator } from "../../i18n/translate.ts";
 
 const en = {
   "macro.also": "Send will also:",
+  "macro.held": "Not done, because the reply was not sent:",
   "macro.notDone": "Not done. Send again to do it:",
   "macro.impossible": "{step} (not available here)",
   "macro.drop": "Skip: {step}",
@@ -17,6 +18,7 @@ const en = {
 
 const de = {
   "macro.also": "Beim Senden außerdem:",
+  "macro.held": "Nicht erledigt, weil die Antwort nicht gesendet wurde:",
   "macro.notDone": "Nicht erledigt. Erneutes Senden holt es nach:",
   "macro.impossible": "{step} (hier nicht verfügbar)",
   "macro.drop": "Auslassen: {step}",
