@@ -78,7 +78,8 @@ async function makeRules(ann, within) {
   });
   await link("Automation");
   const sentences = [
-    /^When a customer writes, if the message contains “refund”, .*: tag it Refund and assign it to Ben or Kim\.$/,
+    /^When a customer writes, if the message contains “refund”, .*: tag it Refund\.$/,
+    "When a conversation enters the inbox, if it is tagged Refund: assign it to Ben or Kim.",
     "When a reply is overdue: notify Sue.",
     "When a conversation enters the inbox, if it is from news@carrier.example or parcels.example: close it without a reply.",
   ];
@@ -90,7 +91,7 @@ async function makeRules(ann, within) {
   await ann.press("Delete Report overdue replies");
   await ann.press("Move Carrier notices up");
   await ann.apply(5);
-  await expect(page.locator(".rule-list > li > p")).toHaveText([sentences[2], sentences[0]]);
+  await expect(page.locator(".rule-list > li > p")).toHaveText([sentences[0], sentences[3], sentences[1]]);
 }
 
 async function makeMacro(ann) {
@@ -115,7 +116,7 @@ async function useMacro(ben, kim, name) {
   }
   await ben
     .log()
-    .getByText(/Rule “\W?Tag and share refunds\W?” ran/)
+    .getByText(/Rule “\W?Share refunds\W?” ran/)
     .waitFor();
   await expect(ben.page.locator(".assign")).toHaveText(/^(Ben|Kim)/);
   await ben.box().fill("/paid");

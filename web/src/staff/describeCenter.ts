@@ -5,6 +5,7 @@ import type { ConversationView } from "../conversation/index.ts";
 import { dayAndTime, isolate } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { agentName, queueTitle, tagTitle, workbinTitle } from "./choices.ts";
+import { tMacro } from "./macros/i18n.ts";
 
 const SKIPPED = ["tags", "set", "mention", "assign", "queue", "say", "dismiss", "limit"] as const;
 
@@ -50,9 +51,9 @@ export function describeCenter(event: Event, model: ConversationView): string | 
     }
     case "rule_applied": {
       const skipped = SKIPPED.filter((effect) => event.skipped.includes(effect)).map((effect) =>
-        tStaff(`event.skipped.${effect}`),
+        tMacro(`event.skipped.${effect}`),
       );
-      return tStaff(skipped.length ? "event.ruleSkipped" : "event.rule", {
+      return tMacro(skipped.length ? "event.ruleSkipped" : "event.rule", {
         title: isolate(event.title),
         skipped: skipped.join(", "),
       });

@@ -27,7 +27,7 @@ import "./rules.css";
 const section = "rule";
 /** `field` is the part that the manager fills in. */
 const EXAMPLES = [
-  { id: "refunds", icon: TagIcon, field: "assign", values: { when: "message" } },
+  { id: "refunds", icon: TagIcon, field: "assign", values: {} },
   { id: "share", icon: PersonIcon, field: "assign", values: { when: "entered" } },
   { id: "overdue", icon: BellIcon, field: "mention", values: { when: "overdue" } },
   { id: "notices", icon: TrayIcon, field: "from", values: { when: "entered", dismiss: true } },
@@ -50,13 +50,19 @@ export default function Rules() {
   const all = catalogOf(stored.data.value ?? [], draft.entries.value)(section);
   const rules = all.toSorted((one, other) => orderOf(one) - orderOf(other) || (one.name < other.name ? -1 : 1));
   const order = Math.max(0, ...rules.map(orderOf)) + 10;
-  const start = async ({ id, field, values }: (typeof EXAMPLES)[number]) => {
-    const title = t(`example.${id}`);
+  const create = async (title: string, values: Values) => {
     const entry = await unusedEntry(draft, section, nameFrom(section, title));
-    const tags = id === "refunds" && [await tagNamed(draft, t("example.refunds.tag"))];
-    draft.put(entry, { title, order, ...values, ...(tags && { words: splitList(t("example.refunds.words")), add_tags: tags }) });
-    go({ section, name: entry.name, field });
+    draft.put(entry, { title, order, ...values });
+    return entry.name;
   };
+  // A left message or a bot's conversation enters the inbox after its message, so sharing needs a second rule.
+  const createRefunds = async () => {
+    const tags = [await tagNamed(draft, t("example.refunds.tag"))];
+    await create(t("example.refunds.first"), { when: "message", words: splitList(t("example.refunds.words")), add_tags: tags });
+    return create(t("example.refunds.second"), { when: "entered", has_tags: tags, order: order + 10 });
+  };
+  const start = async ({ id, field, values }: (typeof EXAMPLES)[number]) =>
+    go({ section, name: await (id === "refunds" ? createRefunds() : create(t(`example.${id}`), values)), field });
   const move = (rule: Listed, to: number) => {
     const moved = rules.filter((other) => other !== rule).toSpliced(to, 0, rule);
     for (const [index, one] of moved.entries()) draft.put(one, { ...one.values, order: 10 * (index + 1) });

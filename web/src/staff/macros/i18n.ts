@@ -1,6 +1,18 @@
+/** The texts of macros and of rules in the thread. Pages that show neither do not load them. */
+
 import { createTranslator } from "../../i18n/translate.ts";
 
 const en = {
+  "event.rule": "Rule “{title}” ran",
+  "event.ruleSkipped": "Rule “{title}” ran, but skipped: {skipped}",
+  "event.skipped.tags": "tags",
+  "event.skipped.set": "setting data",
+  "event.skipped.mention": "notifying a colleague",
+  "event.skipped.assign": "assigning (nobody is at work)",
+  "event.skipped.queue": "moving to the queue",
+  "event.skipped.say": "the automatic reply",
+  "event.skipped.dismiss": "closing",
+  "event.skipped.limit": "all actions and later rules (too many changes at once)",
   "macro.also": "Send will also:",
   "macro.held": "Not done, because the reply was not sent:",
   "macro.notDone": "Not done. Send again to do it:",
@@ -17,6 +29,16 @@ const en = {
 };
 
 const de = {
+  "event.rule": "Regel „{title}“ ausgeführt",
+  "event.ruleSkipped": "Regel „{title}“ ausgeführt, übersprungen: {skipped}",
+  "event.skipped.tags": "Tags",
+  "event.skipped.set": "Daten setzen",
+  "event.skipped.mention": "Benachrichtigung",
+  "event.skipped.assign": "Zuweisung (niemand ist da)",
+  "event.skipped.queue": "Wechsel der Warteschlange",
+  "event.skipped.say": "automatische Antwort",
+  "event.skipped.dismiss": "Schließen",
+  "event.skipped.limit": "alle Aktionen und spätere Regeln (zu viele Änderungen auf einmal)",
   "macro.also": "Beim Senden außerdem:",
   "macro.held": "Nicht erledigt, weil die Antwort nicht gesendet wurde:",
   "macro.notDone": "Nicht erledigt. Erneutes Senden holt es nach:",
