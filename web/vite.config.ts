@@ -65,9 +65,10 @@ const codeSplitting = {
   groups: [
     {
       name: "shared",
-      test: /node_modules|client\/src|src\/(i18n|transport|ui)\/|src\/staff\/(?!describe|record|parts\/(Choose|suggestions|Tags|FormDialog|Dialog))/,
+      test: /node_modules|client\/src|src\/(i18n|transport|ui)\/|src\/staff\/(?!describe|record|macros|parts\/(Choose|suggestions|Tags|FormDialog|Dialog))/,
       minShareCount: 2,
     },
+    { name: "macros", test: /src\/staff\/macros\//, minShareCount: 2 },
     { name: "talk", test: /src\/(conversation|staff)\//, minShareCount: 2 },
     { name: "board", test: /src\/watch\/(board|i18n)/, minShareCount: 2 },
     // Some modules are imported both by a page and by a component that loads on demand. Without these groups,

@@ -8,12 +8,10 @@ import { tMacro } from "../../staff/macros/i18n.ts";
 import { isUnknown, type Step, stepLabel } from "../../staff/macros/steps.ts";
 import { clock } from "../../transport/index.ts";
 import { CloseIcon } from "../../ui/index.tsx";
-import type { Reply } from "../sheet/reply.ts";
+import { type Reply, sendReply, whenStored } from "../sheet/reply.ts";
 import type { Conversation } from "../state/conversation.ts";
 
 type Drafted = Step & { isTried?: boolean };
-
-type Send = (one: Conversation, reply: Reply) => Promise<boolean>;
 
 const HOUR_MS = 3_600_000;
 /** The steps that this page is taking now. */
@@ -44,11 +42,11 @@ function take(one: Conversation, { kind, value }: Step, after: number, hasReply:
   else if (kind === "snooze")
     one.park({ after, ...(value && { due: new Date(clock.now() + Number(value) * HOUR_MS - 60_000).toISOString() }) });
   else one.request({ op: "transfer", [kind]: value });
-  return one.whenStored(one.model.thread.outbox.at(-1)?.frame.id ?? "");
+  return whenStored(one, one.model.thread.outbox.at(-1)?.frame.id ?? "");
 }
 
 /** Sends the reply, if there is one, and then takes the steps until one fails. */
-export async function runMacro(one: Conversation, reply: Reply, send: Send): Promise<void> {
+export async function runMacro(one: Conversation, reply: Reply): Promise<void> {
   // "Send and snooze" and "Send and complete" replace the macro's own last step.
   const ending: Step[] = reply.next ? [{ kind: reply.next === "park" ? "snooze" : "complete", value: "" }] : [];
   const steps = [...waitingSteps(one).filter((step) => !(reply.next && isLast(step))), ...ending];
@@ -62,7 +60,7 @@ export async function runMacro(one: Conversation, reply: Reply, send: Send): Pro
     steps.map((step) => ({ ...step, isTried: true })),
   );
   try {
-    if (hasReply && !(await send(one, { ...reply, next: null }))) return;
+    if (hasReply && !(await sendReply(one, { ...reply, next: null }))) return;
     for (const step of steps) {
       if (!(await take(one, step, reply.after, hasReply))) return;
       drop(one, step);

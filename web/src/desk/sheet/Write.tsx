@@ -31,7 +31,7 @@ import { tDesk } from "../i18n.ts";
 import { Attached } from "../responses/Attached.tsx";
 import { Beside } from "../responses/Beside.tsx";
 import { beside } from "../responses/choices.ts";
-import { Macro, waitingSteps } from "../responses/Macro.tsx";
+import { Macro, runMacro, waitingSteps } from "../responses/Macro.tsx";
 import { Responses } from "../responses/Responses.tsx";
 import { RESPONSES, useSearch } from "../responses/search.ts";
 import type { Conversation, To } from "../state/conversation.ts";
@@ -74,6 +74,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   const text = one.draft(to);
   const [shown, lines, file] = [one.draft("content"), one.draft("choices"), one.draft("file")];
   const { finder, list, onKey } = useSearch(one.session, { text, shown, file, macro: one.draft("macro"), isOn: !isWhisper });
+  const hasSteps = !isWhisper && waitingSteps(one).length > 0;
   const found = finder.found.value;
   const quote = one.draft("quote");
   const draft = one.written(to);
@@ -105,7 +106,8 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     one.fresh.value = undefined;
     one.trouble.value = "";
     choosing.value = false;
-    if (!isWhisper) return void sendReply(one, { text: said, channel, after: draftStart(), next: next.current });
+    if (!isWhisper)
+      return void (hasSteps ? runMacro : sendReply)(one, { text: said, channel, after: draftStart(), next: next.current });
     const mentions = mentionedIn(said, team);
     // A note needs no party, so writing one neither joins nor takes the conversation.
     if (said && (inbox || isGuest || mentions.length > 0)) one.model.thread.post({ op: "note", text: said, mentions });
@@ -154,7 +156,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
               ? tChannel("email.hint")
               : t("write.hint")
         }
-        hasFiles={files.length > 0 || (!isWhisper && waitingSteps(one).length > 0)}
+        hasFiles={files.length > 0 || hasSteps}
         readOnly={isSending}
         onSend={send}
         onTyping={(on) => {

@@ -10,7 +10,6 @@ import { type Draft, keepUntilSent } from "../email/draft.ts";
 import { tDesk } from "../i18n.ts";
 import { attached } from "../responses/Attached.tsx";
 import { beside, withChoices } from "../responses/choices.ts";
-import { runMacro, waitingSteps } from "../responses/Macro.tsx";
 import type { Conversation } from "../state/conversation.ts";
 
 export interface Reply {
@@ -37,12 +36,7 @@ export function replyCc({ model, facts }: Conversation): string[] {
 }
 
 /** Every reply to the customer passes here. If a part of it is rejected, the conversation stays open. */
-export async function sendReply(one: Conversation, reply: Reply): Promise<void> {
-  await (waitingSteps(one).length > 0 ? runMacro(one, reply, deliver) : deliver(one, reply));
-}
-
-/** Resolves to whether the server has stored the whole reply. */
-async function deliver(one: Conversation, reply: Reply): Promise<boolean> {
+export async function sendReply(one: Conversation, reply: Reply): Promise<boolean> {
   const whole = reply.channel?.kind === "email" ? await sendWhole(one, reply) : null;
   const isStored = whole ?? (await sendParts(one, reply));
   if (isStored && reply.next && !whole) one.finishAfterReply(reply.next, reply.after);
@@ -102,7 +96,7 @@ export async function sendFiles(one: Conversation, draft: Draft, audience = "all
 }
 
 /** Resolves to true once the message, if any, and all files are stored, and to false if one is rejected. */
-function whenStored({ model }: Conversation, message: string): Promise<boolean> {
+export function whenStored({ model }: Conversation, message: string): Promise<boolean> {
   const find = () => model.thread.outbox.find(({ frame }) => frame.id === message);
   const queued = find();
   return new Promise((resolve) => {
