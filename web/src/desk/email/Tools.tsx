@@ -90,7 +90,8 @@ export function Tools({ draft, channel, model, isReply, isSending, onRemove }: T
     box().focus();
     for (const [at, { name, type }] of files.entries()) {
       const isInline = isPasted && whole && /^image\/(png|jpeg|gif|webp)$/.test(type);
-      if (isInline) replace(box(), `![${name.replace(/[[\]\\]/g, "")}](file:${first + at})\n`);
+      const isMidLine = /.$/.test(box().value.slice(0, box().selectionStart));
+      if (isInline) replace(box(), `${isMidLine ? "\n" : ""}![${name.replace(/[[\]\\]/g, "")}](file:${first + at})\n`);
     }
   };
   return (
@@ -127,7 +128,7 @@ export function Tools({ draft, channel, model, isReply, isSending, onRemove }: T
         </Button>
         <span class="grow" />
         {whole && isReply && <Choice draft={draft} name="quote" />}
-        {whole && <Signature draft={draft} channel={channel} signature={signature} />}
+        {whole && <Signature draft={draft} signature={signature} />}
       </div>
     </>
   );
@@ -144,13 +145,13 @@ const Choice = ({ draft, name }: { draft: Draft; name: "quote" | "signature" }) 
   </label>
 );
 
-function Signature({ draft, channel, signature }: { draft: Draft; channel: string; signature: string }) {
+function Signature({ draft, signature }: { draft: Draft; signature: string }) {
   const edited = useSignal<string | null>(null);
   const { busy, error, run } = useAction();
   const save = (signature: string | null) =>
     run(async () => {
       await callStaff("PUT /v1/agents/me/signature", { body: { signature } });
-      await readSettings(channel);
+      await Promise.all(Object.keys(settings.value).map(readSettings));
       edited.value = null;
     });
   return (
