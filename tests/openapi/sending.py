@@ -100,13 +100,20 @@ def merge(staff):
         staff.request(f"GET /v1/sessions/{session}/events", KEY)
 
 
-def whole_email(staff):
+def whole_email(staff, ops):
+    file = ops.request("POST /v1/response-files", KEY, content=b"Terms").text
+    responses = f'files = {{ "terms.txt" = "{file}" }}\n[response.terms]\ntext = "Terms"\nfile = "terms.txt"'
+    version = {"If-Match": staff.request("GET /v1/responses", KEY).headers["etag"]}
+    staff.request("PUT /v1/responses", KEY, 200, version, content=responses)
     assert staff.request("GET /v1/channels/mail/email", KEY).json()["whole"]
     email = {"channel": "mail", "to": "kim@example.org", "text": "Hello", "bcc": ["lee@example.org"]}
-    form = {"data": {"email": json.dumps(email)}, "files": {"file": ("a.txt", b"Text")}}
+    form = {
+        "data": {"email": json.dumps(email | {"response": "terms"})},
+        "files": {"file": ("a.txt", b"Text")},
+    }
     session = staff.request("POST /v1/sessions", KEY, 201, **form).json()["session"]
     events = staff.request(f"GET /v1/sessions/{session}/events", KEY).json()["events"]
-    assert [it["envelope"]["parts"] for it in events if "envelope" in it] == [2], events
+    assert [it["envelope"]["parts"] for it in events if "envelope" in it] == [3], events
 
 
 def channel_status(documents):
@@ -119,7 +126,7 @@ def channel_status(documents):
         junk = listeners["staff"].request("GET /v1/channels/mail/review", KEY).json()["emails"][-1]
         listeners["staff"].request(f"POST /v1/channels/mail/review/{junk['id']}/release", KEY, 204)
         merge(listeners["staff"])
-        whole_email(listeners["staff"])
+        whole_email(listeners["staff"], listeners["ops"])
         imap.shutdown()
         channel, _ = listeners["staff"].request("GET /v1/channels", KEY).json()["channels"]
         assert (channel["name"], channel["status"]) == ("bot", "ok"), channel
