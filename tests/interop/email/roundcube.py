@@ -56,7 +56,10 @@ def write_emails(shop):
 
     ask("Opening hours", "Are you open on Sunday?", "polite")
     shop.received("cora", "Thank you for your email")
-    for language, question, answer in (("de", "Gibt es sie in Blau?", "Ja, ab Montag."), ("ar", "أين طلبي؟", "يصل غدًا.")):
+    for language, question, answer in (
+        ("de", "Gibt es sie in Blau?", "Ja, ab Montag."),
+        ("ar", "أين طلبي؟", "يصل غدًا."),
+    ):
         shop.node.act(shop.leave_message("cora", question, language), "messages", shop.ann, text=answer)
         shop.received("cora", answer)
     return shop.customers.emails("cora")
@@ -108,5 +111,9 @@ with contextlib.ExitStack() as stack:
 
 unfolded = [new_text(event) for event in events if new_text(event) not in replies]
 lost = [event["envelope"]["html_omitted"] for event in events if "html_omitted" in event["envelope"]]
-print(f"{len(events) - len(unfolded)} of {len(events)} replies fold. HTML omitted: {lost}", *unfolded, sep="\n====\n")
+print(
+    f"{len(events) - len(unfolded)} of {len(events)} replies fold. HTML omitted: {lost}",
+    *unfolded,
+    sep="\n====\n",
+)
 sys.exit(bool(unfolded))
