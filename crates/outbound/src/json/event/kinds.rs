@@ -3,10 +3,10 @@
 use holdfast_base::types::{AgentId, PartyId, Via};
 use holdfast_conversation::session::content::Rich;
 use holdfast_conversation::session::event::{
-    AfterLeave, EventKind, LeaveReason, SessionInit, StepState, Target,
+    AfterLeave, EventKind, LeaveReason, RuleApplied, SessionInit, StepState, Target,
 };
 
-use super::center::{ReasonsJson, RequirementsJson};
+use super::center::RequirementsJson;
 use super::messaging::MessageMetaJson;
 use super::notice::NoticeJson;
 use super::{EventKindJson, FlowStepState, PartyJson, TransferTarget};
@@ -31,9 +31,8 @@ impl<'a> EventKindJson<'a> {
                 Self::Queued { queue, priority: *priority, since: Moment(*since), requirements }
             }
             EventKind::Offered { reservation, agent, queue, deadline, reasons } => {
-                let (reservation, deadline) = (reservation.to_string(), Moment(*deadline));
-                let reasons = reasons.as_deref().map(ReasonsJson::from);
-                Self::Offered { reservation, agent: &agent.0, queue, deadline, reasons }
+                let (reservation, reasons) = (reservation.to_string(), reasons.as_deref().map(Into::into));
+                Self::Offered { reservation, agent: &agent.0, queue, deadline: Moment(*deadline), reasons }
             }
             EventKind::OfferEnded { reservation, why } => {
                 Self::OfferEnded { reservation: reservation.to_string(), why: (*why).into() }
@@ -53,9 +52,7 @@ impl<'a> EventKindJson<'a> {
             EventKind::Completing(it) => it.into(),
             EventKind::CompletionCanceled => Self::CompletionCanceled,
             EventKind::Linked(it) => it.into(),
-            EventKind::RuleApplied(it) => {
-                Self::RuleApplied { rule: &it.rule, title: &it.title, skipped: &it.skipped }
-            }
+            EventKind::RuleApplied(it) => Self::rule_applied(it),
             EventKind::IdleAlert { closes_at } => Self::IdleAlert { closes_at: Moment(*closes_at) },
             EventKind::Closed { why, .. } => Self::Closed { why: (*why).into() },
             EventKind::Stopped { why } => Self::Stopped { why: (*why).into() },
@@ -87,6 +84,10 @@ impl<'a> EventKindJson<'a> {
             EventKind::Settled { .. } => Self::Settled,
             EventKind::Unknown(_) => Self::Later,
         }
+    }
+
+    fn rule_applied(it: &'a RuleApplied) -> Self {
+        Self::RuleApplied { rule: &it.rule, title: &it.title, skipped: &it.skipped }
     }
 
     fn left(party: PartyId, reason: LeaveReason, then: AfterLeave) -> Self {
