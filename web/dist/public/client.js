@@ -560,9 +560,9 @@ update(e,t){let{stored:n}=this
 ;Object.assign(e,t),n?.session===e.session&&this.store.set(this.key,{...n,...t})
 }
 open(e,t){let n=t?{...e,...t,issued:Date.now()}:e
-;if((this.stored??n).key===n.key&&this.store.set(this.key,n),!t&&this.current?.session===n.session)return this.current;this.current&&this.stop(),e.session!==n.session&&this.store.clear(`session.${e.session}.`);
+;if(JSON.stringify(this.stored)!==JSON.stringify(n)&&(this.stored??n).key===n.key&&this.store.set(this.key,n),!t&&this.current?.session===n.session)return this.current;this.current&&this.stop(),e.session!==n.session&&this.store.clear(`session.${e.session}.`);
 let[i,a]=[new le(this,n),this.watch()]
-,o=()=>{if(a())return i.recount();this.stop(),i.clear()
+,o=()=>{if(a())return i.recount();this.forget(n),i.clear()
 }
 ,s=r([`storage`,`pageshow`],o)
 ;return Q.add(o),this.stopListening=()=>Q.delete(o)&&s(),this.current=i,i}

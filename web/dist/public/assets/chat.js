@@ -223,43 +223,43 @@ var k
 var n=pe.__H||(pe.__H={__:[],__h:[]})
 ;return n.__[t]||(n.__[t]={})}
 function ot(e,t){var n=at(3)
-;!A.__s&&_t(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,pe.__H.__h.push(n))
+;!A.__s&&en(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,pe.__H.__h.push(n))
 }
 function st(e,t){var n=at(4)
-;!A.__s&&_t(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,pe.__h.push(n))
+;!A.__s&&en(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,pe.__h.push(n))
 }
-function j(e){return ge=5,ct(function(){return{current:e}},[])}
-function ct(e,t){var n=at(7)
-;return _t(n.__H,t)&&(n.__=e(),n.__H=t),n.__}
-function lt(){for(var e=at(11)
+function ct(e){return ge=5,lt(function(){return{current:e}},[])}
+function lt(e,t){var n=at(7)
+;return en(n.__H,t)&&(n.__=e(),n.__H=t),n.__}
+function ut(){for(var e=at(11)
 ,t=pe.__v
 ;!e.__;){var n=t.__c||t
 ,r=n.__m||!t.__&&(n.__m=[`P0`,0])
 ;r&&(e.__=r[0]+`-`+r[1]++),t=t.__
 }return e.__}
-function ut(e){for(var t
+function dt(e){for(var t
 ,n=[]
-,r=function(){try{ht(t)
+,r=function(){try{gt(t)
 }catch(r){e?A.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=function(){throw r},n.push(t))
 }}
 ;t=et.shift();)r();
 et=n
 }
-function dt(){var e
-;do for(ut(1);e=_e.shift();){var t=e.__H
-;if(e.__P&&t)try{t.__h.some(ht),t.__h.some(gt),t.__h=[]
+function ft(){var e
+;do for(dt(1);e=_e.shift();){var t=e.__H
+;if(e.__P&&t)try{t.__h.some(gt),t.__h.some(_t),t.__h=[]
 }catch(n){t.__h=[],A.__e(n,e.__v)
 }}while(et.length)}
-A.__k=ut,A.__r=function(e){tt&&tt(e);
+A.__k=dt,A.__r=function(e){tt&&tt(e);
 var t=e.__c
 ,n=t.__H
-;n&&(pe==t?t.__h=[]:(n.__h.some(ht),n.__h.some(gt)),n.__h=[],n.__.some(function(e){e.__N&&(e.__=e.__N),e.u=e.__N=void 0
+;n&&(pe==t?t.__h=[]:(n.__h.some(gt),n.__h.some(_t)),n.__h=[],n.__.some(function(e){e.__N&&(e.__=e.__N),e.u=e.__N=void 0
 })),pe=t,k=0
 },A.diffed=function(e){nt&&nt(e);
 var t=e.__c
-;t&&t.__H&&(t.__H.__h.length&&mt(_e.push(t)),t.__H.__.some(function(e){e.u&&(e.__H=e.u)
+;t&&t.__H&&(t.__H.__h.length&&ht(_e.push(t)),t.__H.__.some(function(e){e.u&&(e.__H=e.u)
 })),pe=null
-},A.__c=function(e,t){t.some(function(e){try{e.__h.some(ht),e.__h=e.__h.filter(function(e){return!e.__||gt(e)})
+},A.__c=function(e,t){t.some(function(e){try{e.__h.some(gt),e.__h=e.__h.filter(function(e){return!e.__||_t(e)})
 }catch(t){e.__h=[function(){throw t}]
 }}),rt&&rt(e,t)
 },A.unmount=function(e){it&&it(e);
@@ -268,27 +268,27 @@ var t
 ,r=e.__c
 ;r&&r.__H&&(r.__H.__.some(function(r){try{if(r.__P&&r.__c){if(n===void 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;
 n&&=n.__c
-}r.__P=n,mt(et.push(r))
-}else ht(r)
+}r.__P=n,ht(et.push(r))
+}else gt(r)
 }catch(e){t=e
 }}),r.__H=void 0,t&&A.__e(t,r.__v))
 };
-var ft=typeof requestAnimationFrame==`function`
-;function pt(e){var t=function(){clearTimeout(n),ft&&cancelAnimationFrame(r),setTimeout(e)
+var pt=typeof requestAnimationFrame==`function`
+;function mt(e){var t=function(){clearTimeout(n),pt&&cancelAnimationFrame(r),setTimeout(e)
 }
 ,n=setTimeout(t,35)
-,r=ft&&requestAnimationFrame(t)
+,r=pt&&requestAnimationFrame(t)
 }
-function mt(e){e!=1&&me==A.requestAnimationFrame||((me=A.requestAnimationFrame)||pt)(dt)
+function ht(e){e!=1&&me==A.requestAnimationFrame||((me=A.requestAnimationFrame)||mt)(ft)
 }
-function ht(e){var t=e.__c
+function gt(e){var t=e.__c
 ;typeof t==`function`&&(e.__c=void 0,t())
 }
-function gt(e){e.__c=e.__()
+function _t(e){e.__c=e.__()
 }
-function _t(e,t){return!e||e.length!=t.length||t.some(function(t,n){return!he(t,e[n])})}
-var en=Symbol.for(`preact-signals`)
-;function tn(){if(sn>1)sn--;
+function en(e,t){return!e||e.length!=t.length||t.some(function(t,n){return!he(t,e[n])})}
+var tn=Symbol.for(`preact-signals`)
+;function nn(){if(M>1)M--;
 else{var e
 ,t=!1
 ;for((function(){var e=dn
@@ -296,55 +296,55 @@ else{var e
 ;if(t.v===e.v)for(var n=t.t
 ;n!==void 0;n=n.x)n.i===e.i&&(n.i=t.i);
 e=e.o
-}})();on!==void 0;){var n=on
-;for(on=void 0,cn++;n!==void 0;){var r=n.u
+}})();sn!==void 0;){var n=sn
+;for(sn=void 0,cn++;n!==void 0;){var r=n.u
 ;if(n.u=void 0,n.f&=-3,!(8&n.f)&&mn(n))try{n.c()
 }catch(n){t||=(e=n,!0)
 }n=r
-}}if(cn=0,sn--,t)throw e}}
-function nn(e){if(sn>0)return e();un=++ln,sn++;
-try{return e()}finally{tn()
+}}if(cn=0,M--,t)throw e}}
+function rn(e){if(M>0)return e();un=++ln,M++;
+try{return e()}finally{nn()
 }}
-var rn
-,M=void 0
-;function an(e){var t=M
-,n=rn
-;rn=M=void 0;
-try{return e()}finally{M=t,rn=n
+var an
+,j=void 0
+;function on(e){var t=j
+,n=an
+;an=j=void 0;
+try{return e()}finally{j=t,an=n
 }}
-var on=void 0
-,sn=0
+var sn=void 0
+,M=0
 ,cn=0
 ,ln=0
 ,un=0
 ,dn=void 0
 ,fn=0
-;function pn(e){if(M!==void 0){var t=e.n
-;if(t===void 0||t.t!==M)return t={i:0,S:e,p:M.s,n:void 0,t:M,e:void 0,x:void 0,r:t},M.s!==void 0&&(M.s.n=t),M.s=t,e.n=t,32&M.f&&e.S(t),t;if(t.i===-1)return t.i=0,t.n!==void 0&&(t.n.p=t.p,t.p!==void 0&&(t.p.n=t.n),t.p=M.s,t.n=void 0,M.s.n=t,M.s=t),t}}
+;function pn(e){if(j!==void 0){var t=e.n
+;if(t===void 0||t.t!==j)return t={i:0,S:e,p:j.s,n:void 0,t:j,e:void 0,x:void 0,r:t},j.s!==void 0&&(j.s.n=t),j.s=t,e.n=t,32&j.f&&e.S(t),t;if(t.i===-1)return t.i=0,t.n!==void 0&&(t.n.p=t.p,t.p!==void 0&&(t.p.n=t.n),t.p=j.s,t.n=void 0,j.s.n=t,j.s=t),t}}
 function N(e,t){this.v=e,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=t?.watched,this.Z=t?.unwatched,this.name=t?.name
 }
-N.prototype.brand=en,N.prototype.h=function(){return!0},N.prototype.S=function(e){var t=this
+N.prototype.brand=tn,N.prototype.h=function(){return!0},N.prototype.S=function(e){var t=this
 ,n=this.t
-;n!==e&&e.e===void 0&&(e.x=n,this.t=e,n===void 0?an(function(){var e
+;n!==e&&e.e===void 0&&(e.x=n,this.t=e,n===void 0?on(function(){var e
 ;(e=t.W)==null||e.call(t)
 }):n.e=e)
 },N.prototype.U=function(e){var t=this
 ;if(this.t!==void 0){var n=e.e
 ,r=e.x
-;n!==void 0&&(n.x=r,e.e=void 0),r!==void 0&&(r.e=n,e.x=void 0),e===this.t&&(this.t=r,r===void 0&&an(function(){var e
+;n!==void 0&&(n.x=r,e.e=void 0),r!==void 0&&(r.e=n,e.x=void 0),e===this.t&&(this.t=r,r===void 0&&on(function(){var e
 ;(e=t.Z)==null||e.call(t)
 }))
 }},N.prototype.subscribe=function(e){var t=this
 ;return I(function(){var n=t.value
-;an(function(){return e(n)})
+;on(function(){return e(n)})
 },{name:`sub`})},N.prototype.valueOf=function(){return this.value},N.prototype.toString=function(){return this.value+``},N.prototype.toJSON=function(){return this.value},N.prototype.peek=function(){var e=this
-;return an(function(){return e.value})},Object.defineProperty(N.prototype,"value",{get:function(){var e=pn(this)
+;return on(function(){return e.value})},Object.defineProperty(N.prototype,"value",{get:function(){var e=pn(this)
 ;return e!==void 0&&(e.i=this.i),this.v},set:function(e){if(e!==this.v){if(cn>100)throw Error(`Cycle detected`);{let e=this
-;sn!==0&&cn===0&&e.l!==un&&(e.l=un,dn={S:e,v:e.v,i:e.i,o:dn})
-}this.v=e,this.i++,fn++,sn++;
+;M!==0&&cn===0&&e.l!==un&&(e.l=un,dn={S:e,v:e.v,i:e.i,o:dn})
+}this.v=e,this.i++,fn++,M++;
 try{for(var t=this.t
 ;t!==void 0;t=t.x)t.t.N()
-}finally{tn()
+}finally{nn()
 }}}});
 function P(e,t){return new N(e,t)}
 function mn(e){for(var t=e.s
@@ -361,12 +361,12 @@ function gn(e){for(var t=e.s
 }
 function _n(e,t){N.call(this,void 0,t),this.x=e,this.s=void 0,this.g=fn-1,this.f=4
 }
-_n.prototype=new N,_n.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===fn))return!0;if(this.g=fn,this.f|=1,this.i>0&&!mn(this))return this.f&=-2,!0;var e=M
-;try{hn(this),M=this;
+_n.prototype=new N,_n.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===fn))return!0;if(this.g=fn,this.f|=1,this.i>0&&!mn(this))return this.f&=-2,!0;var e=j
+;try{hn(this),j=this;
 var t=this.x()
 ;(16&this.f||this.v!==t||this.i===0)&&(this.v=t,this.f&=-17,this.i++)
 }catch(e){this.v=e,this.f|=16,this.i++
-}return M=e,gn(this),this.f&=-2,!0},_n.prototype.S=function(e){if(this.t===void 0){this.f|=36;
+}return j=e,gn(this),this.f&=-2,!0},_n.prototype.S=function(e){if(this.t===void 0){this.f|=36;
 for(var t=this.s
 ;t!==void 0;t=t.n)t.S.S(t)
 }N.prototype.S.call(this,e)
@@ -380,29 +380,29 @@ for(var e=this.t
 ;if(this.h(),e!==void 0&&(e.i=this.i),16&this.f)throw this.v;return this.v}});
 function F(e,t){return new _n(e,t)}
 function er(e){var t=e.j
-;if(e.j=void 0,typeof t==`function`){sn++;
-var n=M
-;M=void 0;
+;if(e.j=void 0,typeof t==`function`){M++;
+var n=j
+;j=void 0;
 try{t()
-}catch(t){throw e.x=void 0,e.f&=-2,e.f|=8,tr(e),t}finally{M=n,tn()
+}catch(t){throw e.x=void 0,e.f&=-2,e.f|=8,tr(e),t}finally{j=n,nn()
 }}}
 function tr(e){for(var t=e.s
 ;t!==void 0;t=t.n)t.S.U(t);
 e.s=void 0,er(e)
 }
-function nr(e){if(M!==this)throw Error(`Out-of-order effect`);gn(this),M=e,this.f&=-2;
+function nr(e){if(j!==this)throw Error(`Out-of-order effect`);gn(this),j=e,this.f&=-2;
 try{8&this.f&&tr(this)
-}finally{tn()
+}finally{nn()
 }}
-function rr(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,rn&&rn.push(this)
+function rr(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,an&&an.push(this)
 }
 rr.prototype.c=function(){var e=this.S()
 ;try{if(8&this.f||this.x===void 0)return;var t=this.x()
 ;typeof t==`function`&&(this.j=t)
 }finally{e()
-}},rr.prototype.S=function(){if(1&this.f)throw Error(`Cycle detected`);this.f|=1,this.f&=-9,er(this),hn(this),sn++;
-var e=M
-;return M=this,nr.bind(this,e)},rr.prototype.N=function(){2&this.f||(this.f|=2,this.u=on,on=this)
+}},rr.prototype.S=function(){if(1&this.f)throw Error(`Cycle detected`);this.f|=1,this.f&=-9,er(this),hn(this),M++;
+var e=j
+;return j=this,nr.bind(this,e)},rr.prototype.N=function(){2&this.f||(this.f|=2,this.u=sn,sn=this)
 },rr.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||tr(this)
 },rr.prototype.dispose=function(){this.d()
 };
@@ -426,7 +426,7 @@ function ur(e){var t=this
 ,r=e.data
 ,i=L(r)
 ;i.name=`ReactiveDom`,i.value=r;
-var a=ct(function(){for(var e=t
+var a=lt(function(){for(var e=t
 ,r=t.__v
 ;r=r.__;)if(r.__c){r.__c.__$f|=4;
 break}var a=F(function(){var e=i.value.value
@@ -497,7 +497,7 @@ var d=l.__$m
 for(var f
 ;f=d.pop();)f[Symbol.dispose]&&f[Symbol.dispose]()
 }}}e(t)
-}),cr(`__k`,function(e){return an(e)}),cr(`__h`,function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)
+}),cr(`__k`,function(e){return on(e)}),cr(`__h`,function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)
 }),S.prototype.shouldComponentUpdate=function(e,t){if(this.__R)return!0;var n=this.__$u
 ,r=n&&n.s!==void 0
 ;for(var i
@@ -505,17 +505,17 @@ for(var f
 ;if(!(r||a||4&this.__$f)||1&this.__$f)return!0}else if(!(r||4&this.__$f)||3&this.__$f)return!0;for(var o
  in e)if(o!==`__source`&&e[o]!==this.props[o])return!0;for(var s
  in this.props)if(!(s in e))return!0;return!1};
-function L(e,t){return ct(function(){return P(e,t)},[])}
+function L(e,t){return lt(function(){return P(e,t)},[])}
 var fr=function(e){queueMicrotask(function(){queueMicrotask(e)
 })
 }
-;function pr(){nn(function(){for(var e
+;function pr(){rn(function(){for(var e
 ;e=sr.shift();)ir.call(e)
 })
 }
 function mr(){sr.push(this)===1&&(e.requestAnimationFrame||fr)(pr)
 }
-var hr={"talk.messages":`Messages`,"talk.pending":`Unsent messages`,"talk.you":`You`,"talk.someone":`Someone`,"talk.earlier":`Show earlier messages`,"talk.new":`New`,"talk.typing":`{name} is typing`,"talk.sent":`Sent`,"talk.read":`Read`,"talk.sending":`Sending…`,"talk.takeBack":`Edit`,"talk.throwAway":`Discard`,"talk.joined":`{name} joined the chat`,"talk.left":`{name} left the chat`,"talk.away":`{name} is away`,"talk.back":`{name} is back`,"talk.renamed":`Name changed to {name}`,"talk.shared":`{name} shared a link`,"talk.file":`{name} sent the file {file}`,"talk.retracted":`Message retracted`,"talk.ended":`The chat has ended`,"talk.endedEmpty":`The chat has ended because everyone left`,"talk.endedWait":`The chat has ended because no agent was available`,"talk.endedIdle":`The chat has ended due to inactivity`,"write.label":`Message`,"write.hint":`Type a message`,"write.send":`Send`,"file.send":`Send a file`,"file.pending":`Uploads in progress`,"file.progress":`Upload progress of {file}`,"file.sent":`{sent} of {all}`,"file.cancel":`Cancel upload of {file}`,"file.again":`Retry`,"file.open":`Open {file}`,"file.save":`Download`,"file.options":`Options for {file}`,"file.sure":`Delete for everyone?`,"file.gone":`{file} was deleted`,"file.trouble":`This file cannot be opened right now.`,"form.optional":`optional`,"form.choose":`Select an option`,"refused.tooLong":`This message is too long. Shorten it and try again.`,"refused.text":`This text contains characters that cannot be sent. Edit it and try again.`,"refused.ended":`Not sent because the chat has ended.`,"refused.gone":`This chat is no longer available. Please start a new one.`,"refused.busy":`Too many requests. Please wait a moment and try again.`,"refused.service":`Chat is not available here. Please contact us another way.`,"refused.signIn":`Please sign in on this website first, then open the chat again.`,"refused.invitation":`This invitation has expired or was already used. Please ask for a new one.`,"refused.link":`This link is no longer valid. Please start a new chat.`,"refused.fileLarge":`This file is too large. The maximum size is {size}.`,"refused.fileFull":`Not sent because this chat has reached its file limit.`,"refused.fileType":`This file type is not allowed.`,"refused.fileHarmful":`This file was blocked by the virus scanner.`,"refused.fileEarly":`You can send files once an agent has joined.`,"refused.files":`File uploads are not available in this chat.`,"refused.other":`Something went wrong. Please try again.`}
+var hr={"talk.messages":`Messages`,"talk.pending":`Unsent messages`,"talk.you":`You`,"talk.someone":`Someone`,"talk.earlier":`Show earlier messages`,"talk.new":`New`,"talk.typing":`{name} is typing`,"talk.sent":`Sent`,"talk.read":`Read`,"talk.sending":`Sending…`,"talk.takeBack":`Edit`,"talk.throwAway":`Discard`,"talk.joined":`{name} joined the chat`,"talk.left":`{name} left the chat`,"talk.away":`{name} is away`,"talk.back":`{name} is back`,"talk.renamed":`Name changed to {name}`,"talk.shared":`{name} shared a link`,"talk.file":`{name} sent the file {file}`,"talk.retracted":`Message retracted`,"talk.ended":`The chat has ended`,"talk.endedEmpty":`The chat has ended because everyone left`,"talk.endedWait":`The chat has ended because no agent was available`,"talk.endedIdle":`The chat has ended due to inactivity`,"write.label":`Message`,"write.hint":`Type a message`,"write.send":`Send`,"file.send":`Attach a file`,"file.pending":`Uploads in progress`,"file.progress":`Upload progress of {file}`,"file.sent":`{sent} of {all}`,"file.cancel":`Do not send {file}`,"file.again":`Retry`,"file.open":`Open {file}`,"file.save":`Download`,"file.options":`Options for {file}`,"file.sure":`Delete for everyone?`,"file.gone":`{file} was deleted`,"file.trouble":`This file cannot be opened right now.`,"form.optional":`optional`,"form.choose":`Select an option`,"refused.tooLong":`This message is too long. Shorten it and try again.`,"refused.text":`This text contains characters that cannot be sent. Edit it and try again.`,"refused.ended":`Not sent because the chat has ended.`,"refused.gone":`This chat is no longer available. Please start a new one.`,"refused.busy":`Too many requests. Please wait a moment and try again.`,"refused.service":`Chat is not available here. Please contact us another way.`,"refused.signIn":`Please sign in on this website first, then open the chat again.`,"refused.invitation":`This invitation has expired or was already used. Please ask for a new one.`,"refused.link":`This link is no longer valid. Please start a new chat.`,"refused.fileLarge":`This file is too large. The maximum size is {size}.`,"refused.fileFull":`Not sent because this chat has reached its file limit.`,"refused.fileType":`This file type is not allowed.`,"refused.fileHarmful":`This file was blocked by the virus scanner.`,"refused.fileEarly":`You can send files once an agent has joined.`,"refused.files":`File uploads are not available in this chat.`,"refused.other":`Something went wrong. Please try again.`}
 ,R=P(`en`)
 ,gr=P(null)
 ,_r=[`ar`,`fa`,`he`,`ur`]
@@ -1184,9 +1184,9 @@ update(e,t){let{stored:n}=this
 ;Object.assign(e,t),n?.session===e.session&&this.store.set(this.key,{...n,...t})
 }
 open(e,t){let n=t?{...e,...t,issued:Date.now()}:e
-;if((this.stored??n).key===n.key&&this.store.set(this.key,n),!t&&this.current?.session===n.session)return this.current;this.current&&this.stop(),e.session!==n.session&&this.store.clear(`session.${e.session}.`);
+;if(JSON.stringify(this.stored)!==JSON.stringify(n)&&(this.stored??n).key===n.key&&this.store.set(this.key,n),!t&&this.current?.session===n.session)return this.current;this.current&&this.stop(),e.session!==n.session&&this.store.clear(`session.${e.session}.`);
 let[r,i]=[new _c(this,n),this.watch()]
-,a=()=>{if(i())return r.recount();this.stop(),r.clear()
+,a=()=>{if(i())return r.recount();this.forget(n),r.clear()
 }
 ,o=no([`storage`,`pageshow`],a)
 ;return dl.add(a),this.stopListening=()=>dl.delete(a)&&o(),this.current=r,r}
@@ -1228,7 +1228,7 @@ unregister(){for(let e
 var eu=new URLSearchParams(location.search)
 ,tu=function(){let e=new URLSearchParams(location.hash.slice(1))
 ,t=e.get(`session`)??``
-,n=[`invitation`,`resume`,`unsubscribe`].find(t=>e.has(t))
+,n=[`invitation`,`resume`,`unsubscribe`,`rate`].find(t=>e.has(t))
 ,r=n?`link.invited.${t}/${n}`:history.state?.link
 ;if(!r)return e;if(window.addEventListener(`pageshow`,({persisted:e})=>{e&&_l(r),e&&!hl.get(r)&&(document.body.replaceChildren(),location.reload())
 }),n)return hl.set(r,`${e}`),history.replaceState({link:r},``,`${location.pathname}${location.search}#${new URLSearchParams({session:t})}`),e;let[i]=performance.getEntriesByType(`navigation`)
@@ -1237,7 +1237,7 @@ var eu=new URLSearchParams(location.search)
 ,ru=tu.get(`session`)
 ;function iu(e){let t=tu.get(e)
 ;return ru&&t?{session:ru,token:t}:null}
-var U={service:eu.get(`service`)?.trim()||`support`,title:eu.get(`title`)??``,language:eu.get(`language`)??``,accent:eu.get(`accent`)??``,theme:eu.get(`theme`)??``,invited:nu&&ru?{invitation:nu,session:ru}:null,resume:iu(`resume`),unsubscribe:iu(`unsubscribe`),notify:tu.has(`notify`)}
+var U={service:eu.get(`service`)?.trim()||`support`,title:eu.get(`title`)??``,language:eu.get(`language`)??``,accent:eu.get(`accent`)??``,theme:eu.get(`theme`)??``,invited:nu&&ru?{invitation:nu,session:ru}:null,resume:iu(`resume`),unsubscribe:iu(`unsubscribe`),rate:iu(`rate`),score:Number(tu.get(`score`)),notify:tu.has(`notify`)}
 ,au=[U.language.replace(`_`,`-`),...navigator.languages].filter(Boolean)
 ,ou=window.parent!==window
 ,su=ou?void 0:window.HoldfastHost
@@ -1272,7 +1272,7 @@ var G=e=>({size:t,mirror:n,class:r})=>W(`svg`,{class:`icon ${t??``} ${n?`turn`:`
 ;function K({primary:e,bare:t,small:n,icon:r,iconLabel:i,children:a,class:o,...s}){let c=[e&&`main`,t&&`bare`,n&&`low`,i&&`only`,o].filter(Boolean).join(` `)
 ,l=i?{"aria-label":i,title:i}:{}
 ;return W(`button`,{type:`button`,class:`button ${c}`,...l,...s,children:[r&&W(r,{}),a]})}
-function ud({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=lt()
+function ud({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=ut()
 ,u=o??l
 ,d=n?`${u}-trouble`:void 0
 ,f={id:u,class:`field ${s??``}`,"aria-describedby":d,"aria-invalid":n?!0:void 0}
@@ -1292,19 +1292,19 @@ send(e){this.isOn=!0,this.sentAt=performance.now(),this.notify(!0,e)
 }
 ,hd=typeof CSS<`u`&&CSS.supports?.(`field-sizing`,`content`)
 ;function gd(e){let{draft:t,onSend:n,onTyping:r,onKey:i,before:a,after:o,focus:s}=e
-,c=j(null)
-,l=j(r)
+,c=ct(null)
+,l=ct(r)
 ;l.current=r;
-let u=ct(()=>new md((e,t)=>l.current?.(e,t)),[])
+let u=lt(()=>new md((e,t)=>l.current?.(e,t)),[])
 ,d=t.value
 ;st(()=>{let{current:e}=c
 ;e&&(e.value!==d&&(e.value=d),hd||(e.style.height=`auto`,e.style.height=`${e.scrollHeight}px`))
 },[d]),ot(()=>(s&&c.current?.focus(),()=>u.stop()),[]);
-let f=()=>{let e=c.current?.value.trimEnd()??``
-;e.trim()&&(t.value=``,u.stop(),n(e),c.current?.focus())
+let f=()=>{let r=c.current?.value.trimEnd()??``
+;(r.trim()||e.hasFiles)&&(t.value=``,u.stop(),n(r),c.current?.focus())
 }
 ;return W(`form`,{id:e.formId,class:`composer ${e.class??``}`,onSubmit:e=>{e.preventDefault(),f()
-},children:[a,W(`textarea`,{ref:c,id:e.id,name:e.name??`text`,rows:1,disabled:e.disabled,dir:`auto`,"aria-label":e.label??B(`write.label`),placeholder:e.hint??B(`write.hint`),enterkeyhint:`send`,...e.list?{"aria-autocomplete":`list`,"aria-controls":e.list.id,"aria-activedescendant":e.list.row}:{},onInput:({currentTarget:e})=>{t.value=e.value,u.typed(e.value)
+},children:[a,W(`textarea`,{ref:c,id:e.id,name:e.name??`text`,rows:1,disabled:e.disabled,readOnly:e.readOnly,dir:`auto`,"aria-label":e.label??B(`write.label`),placeholder:e.hint??B(`write.hint`),enterkeyhint:`send`,...e.list?{"aria-autocomplete":`list`,"aria-controls":e.list.id,"aria-activedescendant":e.list.row}:{},onInput:({currentTarget:e})=>{t.value=e.value,u.typed(e.value)
 },onKeyDown:e=>{i?.(e)||e.key!==`Enter`||e.shiftKey||e.isComposing||e.keyCode===229||(e.preventDefault(),f())
 }}),o??W(K,{type:`submit`,primary:!0,iconLabel:B(`write.send`),icon:ad,class:`send`})]})}
 var _d=new Map
@@ -1324,39 +1324,39 @@ function af(e){return e.type===`message`?cf(e):e.type===`notice`&&e.kind===`file
 var of={url:!0,custom:!0,file:!0,nick:!1,read:!1}
 ,sf=({kind:e})=>of[e]??!0
 ;function cf({text:e,new_text:t}){return t?[...e].slice(t.start,t.end).join(``):e}
-function lf({model:e,audience:t=`all`,low:n=!1,guard:r}){let{files:i}=e
-,a=j(null)
-,o=!!i?.limits.value?.allowed
-,s=j(void 0)
-,c=j(void 0)
-;return c.current=e=>i?.add(e,t,r?.()),ot(()=>void i?.loadLimits(),[i]),ot(()=>{let e=a.current?.closest(`section`)
-;if(i&&e&&o)return df(e,e=>c.current?.(e))},[i,o]),!i||!o?null:W(x,{children:[W(`input`,{ref:a,type:`file`,hidden:!0,multiple:!0,accept:i.limits.value?.types.join(`,`),onClick:()=>s.current=r?.(),onChange:({currentTarget:e})=>{i.add(e.files??[],t,s.current),e.value=``
-}}),W(K,{bare:!0,small:n,class:`attach`,iconLabel:B(`file.send`),icon:ed,onClick:()=>a.current?.click()})]})}
+function lf({model:e,low:t=!1,onFiles:n}){let r=e?.files
+,i=ct(null)
+,a=!e||!!r?.limits.value?.allowed
+,o=ct(n)
+;return o.current=n,ot(()=>void r?.loadLimits(),[r]),ot(()=>{let e=i.current?.closest(`section, dialog`)
+;return e?df(e,o):void 0},[r,a]),a?W(x,{children:[W(`input`,{ref:i,type:`file`,hidden:!0,multiple:!0,accept:r?.limits.value?.types.join(`,`),onChange:({currentTarget:e})=>{n(uf(e)),e.value=``
+}}),W(K,{bare:!0,small:t,class:`attach`,iconLabel:B(`file.send`),icon:ed,onClick:()=>i.current?.click()})]}):null}
 var uf=e=>[...e?.files??[]]
 ;function df(e,t){let n=new AbortController
 ,r=(t,r)=>e.addEventListener(t,r,{signal:n.signal})
 ,i=t=>e.classList.toggle(`drops`,t)
 ;return r(`paste`,e=>{let n=uf(e.clipboardData)
-;n.length&&!e.clipboardData?.types.includes(`text/plain`)&&(e.preventDefault(),t(n))
+;n.length&&!e.clipboardData?.types.includes(`text/plain`)&&(e.preventDefault(),t.current(n,!0))
 }),r(`dragover`,e=>{e.dataTransfer?.types.includes(`Files`)&&(e.preventDefault(),i(!0))
 }),r(`dragleave`,t=>{e.contains(t.relatedTarget)||i(!1)
 }),r(`drop`,e=>{i(!1);
 let n=uf(e.dataTransfer)
-;n.length&&(e.preventDefault(),t(n))
+;n.length&&(e.preventDefault(),t.current(n))
 }),()=>{i(!1),n.abort()
 }}
-var ff=[410,413,415,422]
-;function pf({model:e,explain:t}){let{files:n}=e
-;return n?.uploads.value.length?W(`div`,{class:`pending files`,role:`group`,"aria-label":B(`file.pending`),children:n.uploads.value.map(n=>W(mf,{upload:n,model:e,explain:t},n.id))}):null}
-function mf({upload:{id:e,file:t,sent:n,audience:r,error:i},model:a,explain:o=_i}){let s=ni(t.name)
+function ff({files:e,onRemove:t}){return W(`div`,{class:`held`,"aria-live":`polite`,children:e.map((e,n)=>W(`span`,{class:`chip`,children:[W(`bdi`,{class:`cut`,children:e.name}),hi(e.size),W(K,{bare:!0,small:!0,icon:rd,iconLabel:B(`file.cancel`,{file:ni(e.name)}),onClick:()=>t(n)})]},n))})}
+var pf=[410,413,415,422]
+;function mf({model:e,explain:t}){let{files:n}=e
+;return n?.uploads.value.length?W(`div`,{class:`pending files`,role:`group`,"aria-label":B(`file.pending`),children:n.uploads.value.map(n=>W(hf,{upload:n,model:e,explain:t},n.id))}):null}
+function hf({upload:{id:e,file:t,sent:n,audience:r,error:i},model:a,explain:o=_i}){let s=ni(t.name)
 ,c=()=>a.files?.cancel(e)
-;return W(`div`,{class:`message mine last ${i?`refused`:`sending`} ${r===`all`?``:`hushed`}`,children:[W(`div`,{class:`what file`,children:[W(sd,{size:`large`}),W(`span`,{class:`cut grow`,dir:`auto`,children:t.name}),!i&&W(K,{bare:!0,small:!0,class:`drop`,iconLabel:B(`file.cancel`,{file:s}),icon:rd,onClick:c}),!i&&W(`progress`,{max:t.size||1,value:n,"aria-label":B(`file.progress`,{file:s})})]}),i?W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:o(i)}),!ff.includes(i.status??0)&&W(K,{onClick:()=>a.files?.retry(e),children:B(`file.again`)}),W(K,{bare:!0,onClick:c,children:B(`talk.throwAway`)})]}):W(`span`,{class:`at`,children:t.size>0&&B(`file.sent`,{sent:hi(n),all:hi(t.size)})})]})}
-function hf({type:e,items:t}){return(e===`cards`?t.flatMap(({actions:e=[]})=>e.filter(({url:e})=>!e)):t).map(({id:e=``,title:t=``})=>({id:e,title:t}))}
-function gf(e,{picked:t=[],values:n={}}){let r=hf(e).filter(({id:e})=>t.includes(e))
+;return W(`div`,{class:`message mine last ${i?`refused`:`sending`} ${r===`all`?``:`hushed`}`,children:[W(`div`,{class:`what file`,children:[W(sd,{size:`large`}),W(`span`,{class:`cut grow`,dir:`auto`,children:t.name}),!i&&W(K,{bare:!0,small:!0,class:`drop`,iconLabel:B(`file.cancel`,{file:s}),icon:rd,onClick:c}),!i&&W(`progress`,{max:t.size||1,value:n,"aria-label":B(`file.progress`,{file:s})})]}),i?W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:o(i)}),!pf.includes(i.status??0)&&W(K,{onClick:()=>a.files?.retry(e),children:B(`file.again`)}),W(K,{bare:!0,onClick:c,children:B(`talk.throwAway`)})]}):W(`span`,{class:`at`,children:t.size>0&&B(`file.sent`,{sent:hi(n),all:hi(t.size)})})]})}
+function gf({type:e,items:t}){return(e===`cards`?t.flatMap(({actions:e=[]})=>e.filter(({url:e})=>!e)):t).map(({id:e=``,title:t=``})=>({id:e,title:t}))}
+function _f(e,{picked:t=[],values:n={}}){let r=gf(e).filter(({id:e})=>t.includes(e))
 ,i=e.items.filter(({id:e})=>e&&n[e])
 ;return[...r.length?[r.map(({title:e})=>e).join(`, `)]:[],...i.map(({id:e=``,title:t=``})=>`${t}: ${n[e]}`)].join(`
 `)}
-function _f(e,{items:t}){let n=new Set(t.map(({title:e})=>e?.trim().toLowerCase()).filter(Boolean))
+function ep(e,{items:t}){let n=new Set(t.map(({title:e})=>e?.trim().toLowerCase()).filter(Boolean))
 ,r=e.split(`
 `)
 ,i=e=>{let t=e.trim().toLowerCase()
@@ -1364,164 +1364,164 @@ function _f(e,{items:t}){let n=new Set(t.map(({title:e})=>e?.trim().toLowerCase(
 ,a=r.findLastIndex(e=>!i(e))
 ;return a<0?e:r.slice(0,a+1).join(`
 `)}
-function ep(e,t){let n=[]
+function tp(e,t){let n=[]
 ;for(let r
  of e){let e=t(r)
 ,i=n.at(-1)
 ;i?.[0]===e?i[1].push(r):n.push([e,[r]])
 }return n}
-var tp=import.meta.url
-,np=new URL(`..`,tp)
-,rp=String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`
-,ip=String.raw`\p{sc=Latin}\d`
-,ap=`[${ip}-]{1,63}`
-,op=String.raw`[${ip}][${ip}._%+'-]{0,63}@(?:${ap}\.){1,8}\p{sc=Latin}{2,24}`
-,sp=RegExp(`(${rp})|${op}`,`giu`)
-,cp=String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`
-,lp=new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${cp}`,`iu`)
-,up=200
-,dp={")":`(`,"]":`[`,"}":`{`}
-;function fp(e){let t=lp.exec(e)
+var np=import.meta.url
+,rp=new URL(`..`,np)
+,ip=String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`
+,ap=String.raw`\p{sc=Latin}\d`
+,op=`[${ap}-]{1,63}`
+,sp=String.raw`[${ap}][${ap}._%+'-]{0,63}@(?:${op}\.){1,8}\p{sc=Latin}{2,24}`
+,cp=RegExp(`(${ip})|${sp}`,`giu`)
+,lp=String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`
+,up=new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${lp}`,`iu`)
+,dp=200
+,fp={")":`(`,"]":`[`,"}":`{`}
+;function pp(e){let t=up.exec(e)
 ,n=t?t.index+t[0].replace(/[^!-~]+$/,``).length:e.length
 ,r=e.search(/[,;|](?:https?:\/\/|www\.)/i)
 ;r>=0&&(n=Math.min(n,r));
 let i=[]
 ;for(let t=0
 ;t<n;t+=1){let r=e.charAt(t)
-;`([{`.includes(r)?i.push({bracket:r,at:t}):dp[r]&&i.pop()?.bracket!==dp[r]&&(n=t)
+;`([{`.includes(r)?i.push({bracket:r,at:t}):fp[r]&&i.pop()?.bracket!==fp[r]&&(n=t)
 }for(n=Math.min(n,i[0]?.at??n);n>0&&`.,:;!?'*`.includes(e.charAt(n-1));)--n;
 return e.slice(0,n)}
-function pp(e){try{let t=new URL(/^www\./i.test(e)?`https://${e}`:e)
+function mp(e){try{let t=new URL(/^www\./i.test(e)?`https://${e}`:e)
 ;return[`http:`,`https:`,`mailto:`].includes(t.protocol)&&!t.username&&!t.password?t.href:null}catch{return null}}
-var mp=/(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu
-,hp=/^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/
-,gp=e=>new URL(pp(e)??`about:blank`).hostname.replace(/^www\./,``)
-;function _p(e,t){let{protocol:n,pathname:r}=new URL(t)
+var hp=/(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu
+,gp=/^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/
+,_p=e=>new URL(mp(e)??`about:blank`).hostname.replace(/^www\./,``)
+;function em(e,t){let{protocol:n,pathname:r}=new URL(t)
 ,i=n===`mailto:`
 ,a=e.normalize(`NFKC`).replace(/\p{Cf}/gu,``).toLowerCase()
 ,o=r.toLowerCase()
-;if(i&&a.match(new RegExp(op,`gu`))?.some(e=>e!==o))return!0;let s=gp(i?`https://${o.split(`@`).at(-1)}`:t)
-;return!i&&em(a).some(e=>typeof e!=`string`&&gp(e.href)!==s)?!0:((i?a.replaceAll(o,` `):a).replace(/(\.\p{L}{2,24})\/\S*/gu,`$1`).match(mp)??[]).some(e=>!hp.test(e)&&!`.${s}`.endsWith(`.${gp(`https://${e}`)}`))}
-function em(e){let t=[]
+;if(i&&a.match(new RegExp(sp,`gu`))?.some(e=>e!==o))return!0;let s=_p(i?`https://${o.split(`@`).at(-1)}`:t)
+;return!i&&tm(a).some(e=>typeof e!=`string`&&_p(e.href)!==s)?!0:((i?a.replaceAll(o,` `):a).replace(/(\.\p{L}{2,24})\/\S*/gu,`$1`).match(hp)??[]).some(e=>!gp.test(e)&&!`.${s}`.endsWith(`.${_p(`https://${e}`)}`))}
+function tm(e){let t=[]
 ,n=0
-;sp.lastIndex=0;
+;cp.lastIndex=0;
 for(let r=0
-;r<up;r+=1){let r=sp.exec(e)
-;if(!r)break;let i=r[1]?fp(r[1]):r[0]
-,a=/^www/i.test(r[1]??``)&&(/\w/.test(e.charAt(r.index-1))||!/\..+\../.test(i))?null:pp(r[1]?i:`mailto:${i.replaceAll(`%`,`%25`)}`)
-;a&&(t.push(e.slice(n,r.index),{text:i,href:a}),n=r.index+i.length,sp.lastIndex=n)
+;r<dp;r+=1){let r=cp.exec(e)
+;if(!r)break;let i=r[1]?pp(r[1]):r[0]
+,a=/^www/i.test(r[1]??``)&&(/\w/.test(e.charAt(r.index-1))||!/\..+\../.test(i))?null:mp(r[1]?i:`mailto:${i.replaceAll(`%`,`%25`)}`)
+;a&&(t.push(e.slice(n,r.index),{text:i,href:a}),n=r.index+i.length,cp.lastIndex=n)
 }return[...t,e.slice(n)].filter(Boolean)}
-var tm=P(null)
-,nm=8
-,rm
-;async function im(){for(let e=0
-;e<nm&&!tm.peek();e+=1){let t=new URL(`assets/markdown.js${e?`?retry=${Date.now()}`:``}`,np).href
-;try{tm.value=await import(t)
+var nm=P(null)
+,rm=8
+,im
+;async function am(){for(let e=0
+;e<rm&&!nm.peek();e+=1){let t=new URL(`assets/markdown.js${e?`?retry=${Date.now()}`:``}`,rp).href
+;try{nm.value=await import(t)
 }catch{await new Promise(t=>setTimeout(t,50*2**e))
-}}rm=void 0
+}}im=void 0
 }
-function am({href:e,dir:t,children:n}){return W(`a`,{href:e,title:e,dir:t,target:`_blank`,rel:`noopener noreferrer nofollow`,children:n})}
-function om({text:e}){return W(x,{children:ct(()=>em(e),[e]).map((e,t)=>typeof e==`string`?e:W(am,{href:e.href,dir:`ltr`,children:e.text},t))})}
-function sm(e,t=!1){if(typeof e==`string`)return t?e:W(om,{text:e});let{tag:n,children:r,value:i}=e
-,a=n===`a`&&!t?pp(e.href??``):null
-;if(n===`hr`)return W(`hr`,{});if(a&&_p(lm(e),a)){let t=W(am,{href:a,dir:`ltr`,children:a.replace(/^mailto:/,``)})
-;return[lm(e),` (`,t,`)`]}let o=r.map(e=>sm(e,t||a!==null))
-;return a?W(am,{href:a,children:o}):n===`a`?t||!e.href||e.href===lm(e)?o:[o,` (${e.href})`]:y(n,n===`code`||n===`pre`?{dir:`ltr`}:{value:i},o)}
-function cm({text:e,markdown:t}){let n=t?tm.value?.parse:void 0
-;return W(`div`,{class:`text`,dir:`auto`,children:ct(()=>n?.(e)?.map(e=>sm(e))??W(om,{text:e}),[e,n])})}
-var lm=e=>typeof e==`string`?e:e.children.map(lm).join(``)+([`p`,`li`,`pre`].includes(e.tag)?` `:``)
-,um=e=>tm.value?.parse(e)?.map(lm).join(``).trim()??e
-;function dm({model:e,onEdit:t,explain:n=_i,describeWrite:r=()=>``,actions:i,id:a}){let o=e.outbox.value.filter(({frame:e,state:t})=>e.op===`send`||e.op===`note`||t===`refused`&&e.kind!==`read`)
+function om({href:e,dir:t,children:n}){return W(`a`,{href:e,title:e,dir:t,target:`_blank`,rel:`noopener noreferrer nofollow`,children:n})}
+function sm({text:e}){return W(x,{children:lt(()=>tm(e),[e]).map((e,t)=>typeof e==`string`?e:W(om,{href:e.href,dir:`ltr`,children:e.text},t))})}
+function cm(e,t=!1){if(typeof e==`string`)return t?e:W(sm,{text:e});let{tag:n,children:r,value:i}=e
+,a=n===`a`&&!t?mp(e.href??``):null
+;if(n===`hr`)return W(`hr`,{});if(a&&em(um(e),a)){let t=W(om,{href:a,dir:`ltr`,children:a.replace(/^mailto:/,``)})
+;return[um(e),` (`,t,`)`]}let o=r.map(e=>cm(e,t||a!==null))
+;return a?W(om,{href:a,children:o}):n===`a`?t||!e.href||e.href===um(e)?o:[o,` (${e.href})`]:y(n,n===`code`||n===`pre`?{dir:`ltr`}:{value:i},o)}
+function lm({text:e,markdown:t}){let n=t?nm.value?.parse:void 0
+;return W(`div`,{class:`text`,dir:`auto`,children:lt(()=>n?.(e)?.map(e=>cm(e))??W(sm,{text:e}),[e,n])})}
+var um=e=>typeof e==`string`?e:e.children.map(um).join(``)+([`p`,`li`,`pre`].includes(e.tag)?` `:``)
+,dm=e=>nm.value?.parse(e)?.map(um).join(``).trim()??e
+;function fm({model:e,onEdit:t,explain:n=_i,describeWrite:r=()=>``,actions:i,id:a}){let o=e.outbox.value.filter(({frame:e,state:t})=>e.op===`send`||e.op===`note`||t===`refused`&&e.kind!==`read`)
 ;return W(`div`,{class:`pending`,id:a,role:`group`,"aria-label":B(`talk.pending`),children:o.map(a=>{let o=a.frame.text??r(a)
 ,s=a.state===`refused`
-;return W(`div`,{class:`message mine last ${a.state}`,"data-id":a.frame.id,children:[W(`div`,{class:`what`,...s?{tabIndex:0}:{},children:W(`p`,{class:`text`,dir:`auto`,children:W(om,{text:a.frame.content?_f(o,a.frame.content):o})})}),s?W(fm,{entry:a,reason:n(a.refusal??{},a),model:e,onEdit:t}):W(`span`,{class:`at state`,children:[W(gu,{size:`small`}),B(`talk.sending`)]}),i?.(a)]},a.frame.id)})})}
-function fm({entry:e,reason:t,model:n,onEdit:r}){return W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:t}),e.frame.text!==void 0&&W(K,{class:`take-back`,onClick:()=>r(n.withdraw(e),e),children:B(`talk.takeBack`)}),W(K,{bare:!0,class:`throw-away`,onClick:()=>n.withdraw(e),children:B(`talk.throwAway`)})]})}
-var pm={empty:`talk.endedEmpty`,longest_wait:`talk.endedWait`,idle:`talk.endedIdle`}
-;function mm(e){return ni(e?.nick||B(`talk.someone`))}
-var hm=(e,t)=>{let n=(e,n)=>{let r=t.party(n)
-;return t.isMine(n)||!r||r.role===`flow`?null:B(e,{name:mm(r)})}
-;switch(e.type){case`joined`:return n(`talk.joined`,e.party.party);case`left`:return e.reason===`closed`?null:n(`talk.left`,e.party);case`away`:return n(`talk.away`,e.party);case`back`:return n(`talk.back`,e.party);case`message_deleted`:return B(`talk.retracted`);case`closed`:return B(pm[e.why]??`talk.ended`);case`notice`:return e.kind===`nick`?B(`talk.renamed`,{name:ni(e.nick)}):e.kind===`file`?B(`talk.file`,{name:mm(t.party(e.by)),file:ni(e.name)}):(e.kind,null);default:return e.type,null}}
-;function gm({model:e}){return W(`div`,{class:`writing`,children:[...e.typists.value].map(([t,n])=>{let r=e.parties.value.get(t)
-;return W(`div`,{class:`message theirs last`,children:[W(dd,{name:r?.nick??``,highlighted:r?.role!==`customer`}),W(`div`,{class:`what`,children:[W(`span`,{class:`unseen`,children:B(`talk.typing`,{name:mm(r)})}),n?W(`span`,{class:`preview`,dir:`auto`,children:n}):W(`span`,{class:`dots`,"aria-hidden":`true`,children:[W(`i`,{}),W(`i`,{}),W(`i`,{})]})]})]},t)})})}
-function _m({label:e,by:t,model:n}){return e?W(`p`,{class:`author`,children:e}):W(`span`,{class:`unseen`,children:[n.isMine(t)?B(`talk.you`):mm(n.parties.value.get(t??0)),`: `]})}
-function eh({content:e,given:t,pick:n}){let{type:r,items:i,multiple:a,button:o}=e
-,s=ep(i,({section:e=``})=>e)
+;return W(`div`,{class:`message mine last ${a.state}`,"data-id":a.frame.id,children:[W(`div`,{class:`what`,...s?{tabIndex:0}:{},children:W(`p`,{class:`text`,dir:`auto`,children:W(sm,{text:a.frame.content?ep(o,a.frame.content):o})})}),s?W(pm,{entry:a,reason:n(a.refusal??{},a),model:e,onEdit:t}):W(`span`,{class:`at state`,children:[W(gu,{size:`small`}),B(`talk.sending`)]}),i?.(a)]},a.frame.id)})})}
+function pm({entry:e,reason:t,model:n,onEdit:r}){return W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:t}),e.frame.text!==void 0&&W(K,{class:`take-back`,onClick:()=>r(n.withdraw(e),e),children:B(`talk.takeBack`)}),W(K,{bare:!0,class:`throw-away`,onClick:()=>n.withdraw(e),children:B(`talk.throwAway`)})]})}
+var mm={empty:`talk.endedEmpty`,longest_wait:`talk.endedWait`,idle:`talk.endedIdle`}
+;function hm(e){return ni(e?.nick||B(`talk.someone`))}
+var gm=(e,t)=>{let n=(e,n)=>{let r=t.party(n)
+;return t.isMine(n)||!r||r.role===`flow`?null:B(e,{name:hm(r)})}
+;switch(e.type){case`joined`:return n(`talk.joined`,e.party.party);case`left`:return e.reason===`closed`?null:n(`talk.left`,e.party);case`away`:return n(`talk.away`,e.party);case`back`:return n(`talk.back`,e.party);case`message_deleted`:return B(`talk.retracted`);case`closed`:return B(mm[e.why]??`talk.ended`);case`notice`:return e.kind===`nick`?B(`talk.renamed`,{name:ni(e.nick)}):e.kind===`file`?B(`talk.file`,{name:hm(t.party(e.by)),file:ni(e.name)}):(e.kind,null);default:return e.type,null}}
+;function _m({model:e}){return W(`div`,{class:`writing`,children:[...e.typists.value].map(([t,n])=>{let r=e.parties.value.get(t)
+;return W(`div`,{class:`message theirs last`,children:[W(dd,{name:r?.nick??``,highlighted:r?.role!==`customer`}),W(`div`,{class:`what`,children:[W(`span`,{class:`unseen`,children:B(`talk.typing`,{name:hm(r)})}),n?W(`span`,{class:`preview`,dir:`auto`,children:n}):W(`span`,{class:`dots`,"aria-hidden":`true`,children:[W(`i`,{}),W(`i`,{}),W(`i`,{})]})]})]},t)})})}
+function eh({label:e,by:t,model:n}){return e?W(`p`,{class:`author`,children:e}):W(`span`,{class:`unseen`,children:[n.isMine(t)?B(`talk.you`):hm(n.parties.value.get(t??0)),`: `]})}
+function th({content:e,given:t,pick:n}){let{type:r,items:i,multiple:a,button:o}=e
+,s=tp(i,({section:e=``})=>e)
 ,c=e=>s.map(([t,n])=>W(`div`,{class:`picks ${r}`,...t?{role:`group`,"aria-label":t}:{},children:[t&&W(`b`,{class:`section`,children:t}),n.map(e)]},t))
 ;return n?a?W(`form`,{class:`rich`,onSubmit:e=>{e.preventDefault();
 let t=new FormData(e.currentTarget).getAll(`picked`).map(String)
-;t.length&&rh(()=>n({picked:t}))(e)
-},children:[c(e=>W(`label`,{class:`reply`,children:[W(`input`,{type:`checkbox`,name:`picked`,value:e.id}),W(th,{item:e})]},e.id)),W(K,{type:`submit`,primary:!0,children:o||B(`write.send`)})]}):W(`div`,{class:`rich`,children:c(e=>W(`button`,{type:`button`,class:`reply`,onClick:rh(()=>n({picked:[e.id??``]})),children:[W(th,{item:e}),W(_u,{mirror:!0})]},e.id))}):W(x,{children:c(e=>W(nh,{item:e,isPicked:!!t?.picked?.includes(e.id??``)},e.id))})}
-var th=({item:{title:e,text:t}})=>W(`span`,{class:`grow`,dir:`auto`,children:[W(`b`,{children:e}),t&&W(`span`,{class:`soft`,children:t})]})
-;function nh({item:e,isPicked:t}){return W(`span`,{class:`reply ${t?`picked`:``}`,dir:`auto`,title:e.text,children:[t&&W(pu,{size:`small`}),e.title]})}
-var rh=e=>({currentTarget:t})=>{let n=t instanceof Element?t.closest(`.roll`):null
+;t.length&&ih(()=>n({picked:t}))(e)
+},children:[c(e=>W(`label`,{class:`reply`,children:[W(`input`,{type:`checkbox`,name:`picked`,value:e.id}),W(nh,{item:e})]},e.id)),W(K,{type:`submit`,primary:!0,children:o||B(`write.send`)})]}):W(`div`,{class:`rich`,children:c(e=>W(`button`,{type:`button`,class:`reply`,onClick:ih(()=>n({picked:[e.id??``]})),children:[W(nh,{item:e}),W(_u,{mirror:!0})]},e.id))}):W(x,{children:c(e=>W(rh,{item:e,isPicked:!!t?.picked?.includes(e.id??``)},e.id))})}
+var nh=({item:{title:e,text:t}})=>W(`span`,{class:`grow`,dir:`auto`,children:[W(`b`,{children:e}),t&&W(`span`,{class:`soft`,children:t})]})
+;function rh({item:e,isPicked:t}){return W(`span`,{class:`reply ${t?`picked`:``}`,dir:`auto`,title:e.text,children:[t&&W(pu,{size:`small`}),e.title]})}
+var ih=e=>({currentTarget:t})=>{let n=t instanceof Element?t.closest(`.roll`):null
 ;e(),n?.focus({preventScroll:!0})
 }
-;function ih({content:e,pictures:t}){return W(`div`,{class:`rich`,children:e.items.map(({title:n,text:r,image:i,url:a,file:o},s)=>W(`div`,{class:`slide`,children:[t&&W(ch,{url:i??(e.type===`media`?a:void 0)}),a?W(sh,{url:a,title:n||oh(a)}):W(ah,{title:n,file:o}),r&&W(`span`,{class:`soft`,dir:`auto`,children:W(om,{text:r})})]},s))})}
-var ah=({title:e,file:t})=>W(`span`,{class:`row`,"data-file":t,children:[W(sd,{}),W(`b`,{dir:`auto`,children:e})]})
-,oh=e=>{let t=pp(e)
+;function ah({content:e,pictures:t}){return W(`div`,{class:`rich`,children:e.items.map(({title:n,text:r,image:i,url:a,file:o},s)=>W(`div`,{class:`slide`,children:[t&&W(lh,{url:i??(e.type===`media`?a:void 0)}),a?W(ch,{url:a,title:n||sh(a)}):W(oh,{title:n,file:o}),r&&W(`span`,{class:`soft`,dir:`auto`,children:W(sm,{text:r})})]},s))})}
+var oh=({title:e,file:t})=>W(`span`,{class:`row`,"data-file":t,children:[W(sd,{}),W(`b`,{dir:`auto`,children:e})]})
+,sh=e=>{let t=mp(e)
 ;return t?new URL(t).host:e}
-;function sh({url:e,title:t}){return/^https:\/\//i.test(e)?W(`a`,{class:`reply`,href:e,target:`_blank`,rel:`noopener noreferrer nofollow`,title:e,children:[W(td,{size:`small`}),W(`span`,{class:`grow`,dir:`auto`,children:t}),W(_u,{mirror:!0})]}):W(`span`,{dir:`auto`,children:t})}
-function ch({url:e}){return!e||!/^https:\/\//i.test(e)?null:W(`img`,{src:e,alt:``,loading:`lazy`,referrerpolicy:`no-referrer`,onError:({currentTarget:e})=>{e.hidden=!0
+;function ch({url:e,title:t}){return/^https:\/\//i.test(e)?W(`a`,{class:`reply`,href:e,target:`_blank`,rel:`noopener noreferrer nofollow`,title:e,children:[W(td,{size:`small`}),W(`span`,{class:`grow`,dir:`auto`,children:t}),W(_u,{mirror:!0})]}):W(`span`,{dir:`auto`,children:t})}
+function lh({url:e}){return!e||!/^https:\/\//i.test(e)?null:W(`img`,{src:e,alt:``,loading:`lazy`,referrerpolicy:`no-referrer`,onError:({currentTarget:e})=>{e.hidden=!0
 }})}
-var lh={email:`email`,phone:`tel`,date:`date`}
-,uh={email:`email`,phone:`tel`}
-,dh=({at:e=``,minutes:t})=>t?`${V(e)} – ${V(Date.parse(e)+t*6e4)}`:V(e)
-,fh={quick_replies:eh,list:eh,time:function({content:e,given:t,pick:n}){return W(`div`,{class:`rich`,children:ep(e.items,({at:e=``})=>aa(e)).map(([e,r])=>W(`div`,{class:`picks times`,role:`group`,"aria-label":e,children:[W(`b`,{class:`section`,children:e}),r.map(e=>n?W(`button`,{type:`button`,class:`reply`,title:ra(e.at??``),onClick:rh(()=>n({picked:[e.id??``]})),children:dh(e)},e.id):W(nh,{item:{title:dh(e)},isPicked:!!t?.picked?.includes(e.id??``)},e.id))]},e))})},cards:function({content:e,given:t,pick:n,pictures:r}){return W(`ul`,{class:`deck`,children:e.items.map(({title:e,text:i,image:a,actions:o=[]},s)=>W(`li`,{class:`slide`,children:[r&&W(ch,{url:a}),W(`b`,{dir:`auto`,children:e}),i&&W(`span`,{class:`soft`,dir:`auto`,children:W(om,{text:i})}),o.map(({id:e=``,title:r=``,url:i})=>i?W(sh,{url:i,title:r},r):n?W(`button`,{type:`button`,class:`reply`,onClick:rh(()=>n({picked:[e]})),children:r},e):W(nh,{item:{title:r},isPicked:!!t?.picked?.includes(e)},e))]},s))})},form:function({content:e,given:t,pick:n}){let{items:r,button:i}=e
+var uh={email:`email`,phone:`tel`,date:`date`}
+,dh={email:`email`,phone:`tel`}
+,fh=({at:e=``,minutes:t})=>t?`${V(e)} – ${V(Date.parse(e)+t*6e4)}`:V(e)
+,ph={quick_replies:th,list:th,time:function({content:e,given:t,pick:n}){return W(`div`,{class:`rich`,children:tp(e.items,({at:e=``})=>aa(e)).map(([e,r])=>W(`div`,{class:`picks times`,role:`group`,"aria-label":e,children:[W(`b`,{class:`section`,children:e}),r.map(e=>n?W(`button`,{type:`button`,class:`reply`,title:ra(e.at??``),onClick:ih(()=>n({picked:[e.id??``]})),children:fh(e)},e.id):W(rh,{item:{title:fh(e)},isPicked:!!t?.picked?.includes(e.id??``)},e.id))]},e))})},cards:function({content:e,given:t,pick:n,pictures:r}){return W(`ul`,{class:`deck`,children:e.items.map(({title:e,text:i,image:a,actions:o=[]},s)=>W(`li`,{class:`slide`,children:[r&&W(lh,{url:a}),W(`b`,{dir:`auto`,children:e}),i&&W(`span`,{class:`soft`,dir:`auto`,children:W(sm,{text:i})}),o.map(({id:e=``,title:r=``,url:i})=>i?W(ch,{url:i,title:r},r):n?W(`button`,{type:`button`,class:`reply`,onClick:ih(()=>n({picked:[e]})),children:r},e):W(rh,{item:{title:r},isPicked:!!t?.picked?.includes(e)},e))]},s))})},form:function({content:e,given:t,pick:n}){let{items:r,button:i}=e
 ;return n?W(`form`,{class:`rich slide`,onSubmit:e=>{e.preventDefault();
 let t=[...new FormData(e.currentTarget)].map(([e,t])=>[e,String(t).trim()])
 ,r=Object.fromEntries(t.filter(([,e])=>e))
-;Object.keys(r).length&&rh(()=>n({values:r}))(e)
-},children:[r.map(({id:e=``,title:t,text:n,input:r=`text`,required:i=!1,choices:a})=>W(ud,{name:e,label:t,hint:n??(i?void 0:B(`form.optional`)),required:i,type:lh[r]??`text`,inputMode:r===`number`?`decimal`:void 0,autocomplete:uh[r]??`on`,choices:r===`choice`?a?.map(e=>({value:e,label:e})):void 0,emptyLabel:B(`form.choose`)},e)),W(K,{type:`submit`,primary:!0,children:i||B(`write.send`)})]}):W(`dl`,{class:`filled`,children:r.map(({id:e=``,title:n})=>W(`div`,{children:[W(`dt`,{dir:`auto`,children:n}),W(`dd`,{dir:`auto`,children:t?.values?.[e]??`…`})]},e))})},link:ih,media:ih}
-;function ph({content:e,given:t,pick:n,pictures:r=!1}){let i=fh[e.type]
+;Object.keys(r).length&&ih(()=>n({values:r}))(e)
+},children:[r.map(({id:e=``,title:t,text:n,input:r=`text`,required:i=!1,choices:a})=>W(ud,{name:e,label:t,hint:n??(i?void 0:B(`form.optional`)),required:i,type:uh[r]??`text`,inputMode:r===`number`?`decimal`:void 0,autocomplete:dh[r]??`on`,choices:r===`choice`?a?.map(e=>({value:e,label:e})):void 0,emptyLabel:B(`form.choose`)},e)),W(K,{type:`submit`,primary:!0,children:i||B(`write.send`)})]}):W(`dl`,{class:`filled`,children:r.map(({id:e=``,title:n})=>W(`div`,{children:[W(`dt`,{dir:`auto`,children:n}),W(`dd`,{dir:`auto`,children:t?.values?.[e]??`…`})]},e))})},link:ah,media:ah}
+;function mh({content:e,given:t,pick:n,pictures:r=!1}){let i=ph[e.type]
 ;return i?W(i,{content:e,given:t,pick:n,pictures:r}):null}
-function mh({event:e,model:t,customer:n}){let{content:r,seq:i}=e
+function hh({event:e,model:t,customer:n}){let{content:r,seq:i}=e
 ;if(!r)return null;let a=t.outbox.value.find(({frame:e,state:t})=>e.answer?.to===i&&t!==`refused`)
 ,o=t.answers.value.get(i)??a?.frame.answer
-;if(!n)return W(ph,{content:r,given:o});let s=n===`over`||!!o||r.type===`quick_replies`&&t.events.value.some(e=>e.seq>i&&e.type===`message`&&t.isMine(e.by))
-;return s&&![`cards`,`link`,`media`].includes(r.type)?null:W(ph,{content:r,given:o,pick:s?void 0:e=>n(gf(r,e),{to:i,...e}),pictures:!0})}
-var hh=/^(📎 [^\n]*|[^\n]*(\n>[^\n]*)+)$/
-;function gh(e){let t=e.split(`
+;if(!n)return W(mh,{content:r,given:o});let s=n===`over`||!!o||r.type===`quick_replies`&&t.events.value.some(e=>e.seq>i&&e.type===`message`&&t.isMine(e.by))
+;return s&&![`cards`,`link`,`media`].includes(r.type)?null:W(mh,{content:r,given:o,pick:s?void 0:e=>n(_f(r,e),{to:i,...e}),pictures:!0})}
+var gh=/^(📎 [^\n]*|[^\n]*(\n>[^\n]*)+)$/
+;function _h(e){let t=e.split(`
 
 `)
 ,n=[]
-;for(;hh.test(t.at(-1)??``);)n.unshift(...t.splice(-1));
+;for(;gh.test(t.at(-1)??``);)n.unshift(...t.splice(-1));
 return[t.join(`
 
 `),n.join(`
 
 `)]}
-var _h=/((?:^[^\t\n]*\t.*(?:\n|$)){2,})/m
-;function eg({text:e}){let t=e=>W(`tr`,{children:e.match(/[^\t]*\t|[^\t]+/g)?.map((e,t)=>W(`td`,{children:W(om,{text:e})},t))})
-;return W(`div`,{class:`text`,dir:`auto`,children:e.split(_h).map((e,n)=>n%2==1&&/\S\t/.test(e)?W(`table`,{children:W(`tbody`,{children:e.match(/[^\n]*\n|[^\n]+/g)?.map(t)})},n):W(om,{text:e},n))})}
-function tg({event:e,model:t,original:n,shown:r=e.text}){let i=n&&t.originals.value.get(e.seq)
+var eg=/((?:^[^\t\n]*\t.*(?:\n|$)){2,})/m
+;function tg({text:e}){let t=e=>W(`tr`,{children:e.match(/[^\t]*\t|[^\t]+/g)?.map((e,t)=>W(`td`,{children:W(sm,{text:e})},t))})
+;return W(`div`,{class:`text`,dir:`auto`,children:e.split(eg).map((e,n)=>n%2==1&&/\S\t/.test(e)?W(`table`,{children:W(`tbody`,{children:e.match(/[^\n]*\n|[^\n]+/g)?.map(t)})},n):W(sm,{text:e},n))})}
+function ng({event:e,model:t,original:n,shown:r=e.text}){let i=n&&t.originals.value.get(e.seq)
 ,a=t.party(e.by)?.role
 ,o=e.by===void 0||a!==void 0&&a!==`customer`
 ,s=e.type===`message`&&e.email
 ,c=i?i.text:r||(s?`…`:``)
 ,l=t.events.peek()[0]
-,[u,d]=o&&l?.type===`created`&&l.channel&&l.data[`customer.subject`]?gh(c):[c,``]
-;return W(x,{children:[s&&!o?W(eg,{text:c}):W(cm,{text:u,markdown:o}),d&&W(cm,{text:d,markdown:!1}),i&&W(`p`,{class:`original`,children:n(i.until)})]})}
-var ng=({at:e})=>W(`time`,{dateTime:e,title:ra(e),children:V(e)})
-;function rg({row:e,model:t,customer:n,whisper:r,author:i,original:a}){let{event:o,mine:s,last:c}=e
-;if(r!==null)return W(ag,{event:o,to:r,model:t,original:a});let l=t.parties.value.get(o.by??0)
+,[u,d]=o&&l?.type===`created`&&l.channel&&l.data[`customer.subject`]?_h(c):[c,``]
+;return W(x,{children:[s&&!o?W(tg,{text:c}):W(lm,{text:u,markdown:o}),d&&W(lm,{text:d,markdown:!1}),i&&W(`p`,{class:`original`,children:n(i.until)})]})}
+var rg=({at:e})=>W(`time`,{dateTime:e,title:ra(e),children:V(e)})
+;function ig({row:e,model:t,customer:n,whisper:r,author:i,original:a}){let{event:o,mine:s,last:c}=e
+;if(r!==null)return W(og,{event:o,to:r,model:t,original:a});let l=t.parties.value.get(o.by??0)
 ,u=o.type===`message`?o.content:void 0
-,d=o.type===`message`&&W(mh,{event:o,model:t,customer:n})
+,d=o.type===`message`&&W(hh,{event:o,model:t,customer:n})
 ,f=!l||l.role===`bot`||l.role===`flow`
-;return W(`div`,{class:`message ${s?`mine`:`theirs ${!l||l.role===`flow`?`system`:l.role}`} ${c?`last`:``}`,"data-seq":o.seq,"data-id":o.id,children:[!s&&(c?W(dd,{name:l?.nick??``,highlighted:!f,...f?{icon:od}:{}}):W(`span`,{class:`face none`})),W(`div`,{class:`what`,children:[W(_m,{label:i,by:o.by,model:t}),W(tg,{event:o,model:t,original:a,shown:u?_f(o.text,u):cf(o)}),!n&&d]}),n&&d,W(`span`,{class:`at`,children:[s&&W(ig,{seq:o.seq,model:t}),W(ng,{at:o.at})]})]})}
-function ig({seq:e,model:t}){let n=t.read.value>=e
+;return W(`div`,{class:`message ${s?`mine`:`theirs ${!l||l.role===`flow`?`system`:l.role}`} ${c?`last`:``}`,"data-seq":o.seq,"data-id":o.id,children:[!s&&(c?W(dd,{name:l?.nick??``,highlighted:!f,...f?{icon:od}:{}}):W(`span`,{class:`face none`})),W(`div`,{class:`what`,children:[W(eh,{label:i,by:o.by,model:t}),W(ng,{event:o,model:t,original:a,shown:u?ep(o.text,u):cf(o)}),!n&&d]}),n&&d,W(`span`,{class:`at`,children:[s&&W(ag,{seq:o.seq,model:t}),W(rg,{at:o.at})]})]})}
+function ag({seq:e,model:t}){let n=t.read.value>=e
 ;return W(x,{children:[W(n?hu:pu,{size:`small`}),W(`span`,{class:`mark`,children:B(n?`talk.read`:`talk.sent`)})]})}
-function ag({event:e,to:t,...n}){return W(`div`,{class:`message whisper ${e.type}`,"data-seq":e.seq,"data-id":e.id,children:[W(mu,{}),W(`div`,{class:`what`,children:[W(`b`,{children:t}),W(tg,{event:e,...n})]}),W(`span`,{class:`at`,children:W(ng,{at:e.at})})]})}
-function og({event:e,model:t}){let{url:n}=e
-;return W(`p`,{class:`event`,"data-seq":e.seq,children:[B(`talk.shared`,{name:t.isMine(e.by)?B(`talk.you`):mm(t.parties.value.get(e.by??0))}),` `,/^https?:\/\//i.test(n)?W(`a`,{href:n,target:`_blank`,rel:`noopener noreferrer nofollow`,dir:`auto`,children:n}):W(`span`,{dir:`auto`,children:n})]})}
-var sg=[`image/png`,`image/jpeg`,`image/gif`,`image/webp`]
-;function cg({event:e,model:t,isGone:n,whisper:r,author:i,isStaff:a,children:o}){let{name:s,bytes:c,mime:l,seq:u,by:d,at:f}=e
+function og({event:e,to:t,...n}){return W(`div`,{class:`message whisper ${e.type}`,"data-seq":e.seq,"data-id":e.id,children:[W(mu,{}),W(`div`,{class:`what`,children:[W(`b`,{children:t}),W(ng,{event:e,...n})]}),W(`span`,{class:`at`,children:W(rg,{at:e.at})})]})}
+function sg({event:e,model:t}){let{url:n}=e
+;return W(`p`,{class:`event`,"data-seq":e.seq,children:[B(`talk.shared`,{name:t.isMine(e.by)?B(`talk.you`):hm(t.parties.value.get(e.by??0))}),` `,/^https?:\/\//i.test(n)?W(`a`,{href:n,target:`_blank`,rel:`noopener noreferrer nofollow`,dir:`auto`,children:n}):W(`span`,{dir:`auto`,children:n})]})}
+var cg=[`image/png`,`image/jpeg`,`image/gif`,`image/webp`]
+;function lg({event:e,model:t,isGone:n,whisper:r,author:i,isStaff:a,children:o}){let{name:s,bytes:c,mime:l,seq:u,by:d,at:f}=e
 ,p=t.isMine(d)
 ,m=L(!1)
 ,h=()=>t.files?.link(u,!0).then(({url:e})=>{m.value=!1,location.assign(`${e}?download=1`)
 },()=>m.value=!0)
-,g=sg.includes(l)&&!!t.files&&!m.value
-;return W(`div`,{class:`message shared last ${r?`whisper`:p?`mine`:`theirs ${t.party(d)?.role??``}`}`,"data-seq":u,"data-id":e.id,children:[r&&W(mu,{}),!r&&!p&&W(dd,{name:t.party(d)?.nick??``,highlighted:!0}),W(`div`,{class:`what ${g&&!n?`picture`:`file`}`,children:[r?W(`b`,{children:r}):W(_m,{label:i,by:d,model:t}),n?W(`p`,{class:`soft`,children:B(`file.gone`,{file:ni(s)})}):g?W(lg,{seq:u,name:s,model:t,onError:()=>m.value=!0}):W(`button`,{type:`button`,class:`open`,onClick:h,disabled:!t.files,children:[W(sd,{size:`large`}),W(`span`,{class:`cut`,dir:`auto`,children:s}),W(`span`,{class:`soft`,children:hi(c)}),t.files&&W(nd,{}),t.files&&W(`span`,{class:`unseen`,children:B(`file.save`)})]}),o,m.value&&!n&&W(`p`,{class:`trouble`,children:B(`file.trouble`)})]}),W(`span`,{class:`at`,children:[p&&!r&&!n&&W(ig,{seq:u,model:t}),W(`time`,{dateTime:f,title:ra(f),children:V(f)}),!n&&t.files?.through===``&&(p||a)&&W(ug,{seq:u,name:s,model:t})]})]})}
-function lg({seq:e,name:t,model:n,onError:r}){let i=L(``)
+,g=cg.includes(l)&&!!t.files&&!m.value
+;return W(`div`,{class:`message shared last ${r?`whisper`:p?`mine`:`theirs ${t.party(d)?.role??``}`}`,"data-seq":u,"data-id":e.id,children:[r&&W(mu,{}),!r&&!p&&W(dd,{name:t.party(d)?.nick??``,highlighted:!0}),W(`div`,{class:`what ${g&&!n?`picture`:`file`}`,children:[r?W(`b`,{children:r}):W(eh,{label:i,by:d,model:t}),n?W(`p`,{class:`soft`,children:B(`file.gone`,{file:ni(s)})}):g?W(ug,{seq:u,name:s,model:t,onError:()=>m.value=!0}):W(`button`,{type:`button`,class:`open`,onClick:h,disabled:!t.files,children:[W(sd,{size:`large`}),W(`span`,{class:`cut`,dir:`auto`,children:s}),W(`span`,{class:`soft`,children:hi(c)}),t.files&&W(nd,{}),t.files&&W(`span`,{class:`unseen`,children:B(`file.save`)})]}),o,m.value&&!n&&W(`p`,{class:`trouble`,children:B(`file.trouble`)})]}),W(`span`,{class:`at`,children:[p&&!r&&!n&&W(ag,{seq:u,model:t}),W(`time`,{dateTime:f,title:ra(f),children:V(f)}),!n&&t.files?.through===``&&(p||a)&&W(dg,{seq:u,name:s,model:t})]})]})}
+function ug({seq:e,name:t,model:n,onError:r}){let i=L(``)
 ,a=L(0)
 ,o=t=>n.files?.link(e,t).then(e=>i.value=e.url,r)
 ;ot(()=>void o(!1),[e]);
@@ -1533,141 +1533,141 @@ let i=window.open(`about:blank`)
 ,c=()=>n.files?.link(e).then(e=>i.value=e.url,()=>{})
 ;return W(`a`,{href:i.value||void 0,target:`_blank`,rel:`noopener noreferrer`,onClick:s,onAuxClick:s,onPointerEnter:c,onFocus:c,"aria-label":B(`file.open`,{file:ni(t)}),children:W(`img`,{src:i.value||void 0,alt:t,onLoad:()=>a.value=0,onError:()=>{i.value&&(a.value+=1,a.value>1?r():o(!0))
 }})})}
-function ug({seq:e,name:t,model:n}){let r=L(!1)
+function dg({seq:e,name:t,model:n}){let r=L(!1)
 ,i=()=>r.value=!1
 ;return W(x,{children:[W(K,{bare:!0,small:!0,iconLabel:B(`file.options`,{file:ni(t)}),icon:fu,"aria-expanded":r.value,onClick:()=>r.value=!r.value}),r.value&&W(K,{small:!0,class:`delete`,onClick:()=>n.files?.remove(e).catch(i),children:B(`file.sure`)})]})}
-var dg=P(Date.now())
-;setInterval(()=>{new Date().getDate()!==new Date(dg.value).getDate()&&(dg.value=Date.now())
+var fg=P(Date.now())
+;setInterval(()=>{new Date().getDate()!==new Date(fg.value).getDate()&&(fg.value=Date.now())
 },3e4);
-function fg({at:e}){return W(`p`,{class:`day`,children:aa(e,dg.value)})}
-var pg=e=>`e${e.seq}`
-;function mg(e,{model:t,describe:n,unread:r}){let i=[]
+function pg({at:e}){return W(`p`,{class:`day`,children:aa(e,fg.value)})}
+var mg=e=>`e${e.seq}`
+;function hg(e,{model:t,describe:n,unread:r}){let i=[]
 ,a=new Set(e.flatMap(e=>e.type===`file_gone`?[e.of]:[]))
 ,o
 ;for(let s
- of e){let e=hg(s,t,n,a)
-;e&&(o&&ia(o.at,s.at)===0||i.push({kind:`day`,key:`d${s.seq}`,at:s.at}),r!==void 0&&s.seq>=r&&(o?.seq??0)<r&&i.push({kind:`new`,key:`new`}),gg(i.at(-1),e),i.push(e),o=s)
+ of e){let e=gg(s,t,n,a)
+;e&&(o&&ia(o.at,s.at)===0||i.push({kind:`day`,key:`d${s.seq}`,at:s.at}),r!==void 0&&s.seq>=r&&(o?.seq??0)<r&&i.push({kind:`new`,key:`new`}),_g(i.at(-1),e),i.push(e),o=s)
 }return i}
-function hg(e,t,n,r){if(e.type===`message`||e.type===`note`)return{kind:`message`,key:pg(e),event:e,mine:t.isMine(e.by),last:!0};if(e.type===`notice`&&e.kind===`url`)return{kind:`link`,key:pg(e),event:e};if(e.type===`notice`&&e.kind===`file`&&(e.here||r.has(e.seq)))return{kind:`file`,key:pg(e),event:e,isGone:r.has(e.seq)};let i=n(e)
-;return i===null?null:{kind:`line`,key:pg(e),event:e,text:i}}
-function gg(e,t){if(e?.kind!==`message`||t.kind!==`message`)return;let n=e.event.by===t.event.by&&e.event.audience===t.event.audience
+function gg(e,t,n,r){if(e.type===`message`||e.type===`note`)return{kind:`message`,key:mg(e),event:e,mine:t.isMine(e.by),last:!0};if(e.type===`notice`&&e.kind===`url`)return{kind:`link`,key:mg(e),event:e};if(e.type===`notice`&&e.kind===`file`&&(e.here||r.has(e.seq)))return{kind:`file`,key:mg(e),event:e,isGone:r.has(e.seq)};let i=n(e)
+;return i===null?null:{kind:`line`,key:mg(e),event:e,text:i}}
+function _g(e,t){if(e?.kind!==`message`||t.kind!==`message`)return;let n=e.event.by===t.event.by&&e.event.audience===t.event.audience
 ,r=Date.parse(t.event.at)-Date.parse(e.event.at)<6e4
 ;n&&r&&(e.last=!1)
 }
-var _g=120
-,e_=80
-;function t_({model:e,events:t=e.events,Row:n=n_,fold:r=e=>e,describe:i=hm,whisper:a,author:o,original:s,customer:c,unread:l,pinned:u=0,id:d,children:f}){let p=j(null)
-,m=j(!0)
-,h=j(0)
-,g=j(0)
-,_=L(_g)
-,v=ct(()=>F(()=>(e.parties.value,r(mg(t.value,{model:e,describe:t=>i(t,e),unread:l})))),[e,t,i,l])
-,y=ct(()=>F(()=>e.outbox.value.findLast(({frame:e})=>e.op===`send`)?.n),[e]).value
-,b=v.value.slice(-_.value-u)
-,x=b.length<v.value.length
-,S=()=>{let{current:e}=p
-;e&&m.current&&!u&&(e.scrollTop=e.scrollHeight)
+var e_=120
+,t_=80
+;function n_({model:e,events:t=e.events,Row:n=r_,fold:r=e=>e,limit:i,describe:a=gm,whisper:o,author:s,original:c,customer:l,unread:u,pinned:d=0,id:f,children:p}){let m=ct(null)
+,h=ct(!0)
+,g=ct(0)
+,_=ct(0)
+,v=L(e_)
+,y=lt(()=>F(()=>(e.parties.value,r(hg(t.value,{model:e,describe:t=>a(t,e),unread:u})))),[e,t,a,u])
+,b=lt(()=>F(()=>e.outbox.value.findLast(({frame:e})=>e.op===`send`)?.n),[e]).value
+,x=y.value.slice(-v.value-d)
+,S=x.length<y.value.length
+,ee=()=>{let{current:e}=m
+;e&&h.current&&!d&&(e.scrollTop=Math.max(e.scrollTop,i?.(e)??e.scrollHeight))
 }
-,ee=()=>{let{current:e}=p
-;e&&x&&(g.current=e.scrollHeight-e.scrollTop,_.value+=_g)
+,C=()=>{let{current:e}=m
+;e&&S&&(_.current=e.scrollHeight-e.scrollTop,v.value+=e_)
 }
-;return st(()=>{p.current&&g.current&&(p.current.scrollTop=p.current.scrollHeight-g.current),g.current=0
-},[_.value]),st(()=>{y&&(m.current=!0)
-},[y]),st(S),st(()=>void(tm.peek()?Promise.resolve():rm??=im()),[]),ot(()=>{let{current:e}=p
-;if(!e)return;let t=new ResizeObserver(S)
+;return st(()=>{m.current&&_.current&&(m.current.scrollTop=m.current.scrollHeight-_.current),_.current=0
+},[v.value]),st(()=>{b&&(h.current=!0)
+},[b]),st(ee),st(()=>void(nm.peek()?Promise.resolve():im??=am()),[]),ot(()=>{let{current:e}=m
+;if(!e)return;let t=new ResizeObserver(ee)
 ;t.observe(e);
 for(let n
  of e.children)t.observe(n);
-return()=>t.disconnect()},[u]),W(`section`,{class:`roll`,ref:p,onScroll:()=>{let{current:e}=p
-;if(!e)return;let t=e.scrollTop<h.current
-;h.current=e.scrollTop;
-let n=e.scrollHeight-e.scrollTop-e.clientHeight<e_
-;m.current=n||m.current&&!t,e.scrollTop<e_?ee():m.current&&_.value>_g&&(_.value=_g)
-},tabIndex:0,role:`group`,"aria-label":B(`talk.messages`),children:W(`div`,{class:o?`flow authored`:`flow`,children:[x&&W(`button`,{type:`button`,class:`button bare earlier`,onClick:ee,children:B(`talk.earlier`)}),W(`div`,{class:`log`,id:d,role:`log`,"aria-label":B(`talk.messages`),"aria-relevant":`additions`,children:b.map(t=>W(n,{row:t,model:e,whisper:a,author:o,original:s,customer:c},t.key))}),f]})})}
-function n_({row:e,model:t,whisper:n,author:r,original:i,customer:a}){switch(e.kind){case`day`:return W(fg,{at:e.at});case`new`:return W(`p`,{class:`fresh`,children:B(`talk.new`)});case`line`:return W(`p`,{class:`event ${e.event.type}`,"data-seq":e.event.seq,children:e.text});case`link`:return W(og,{event:e.event,model:t});case`file`:return W(cg,{event:e.event,isGone:e.isGone,model:t,isStaff:!!n,author:r?.(e.event,t),whisper:n?.(e,t)??null});case`message`:return W(rg,{row:e,model:t,customer:a,whisper:n?.(e,t)??null,author:r?.(e.event,t),original:i})}}
-var r_={"form.hello":`How can we help?`,"form.question":`Your question`,"form.name":`Your name`,"form.missing":`This field is required`,"form.email":`Enter a valid email address`,"form.start":`Start chat`,"form.address":`Your email address`,"form.leave":`Leave us a message`,"form.send":`Send message`,"form.closed":`We are currently closed`,"form.opens":`We open again on {day} at {time}`,"form.opensToday":`We open again today at {time}`,"line.connecting":`Connecting…`,"line.connected":`Connected`,"line.reconnecting":`Connection lost. Your messages will be sent when it is restored.`,"line.ended":`Ended`,"line.here":`online`,"wait.place":`You are number {count} in the queue`,"wait.estimate":`Estimated wait: about {count} min`,"wait.moment":`One moment, please`,"wait.more":`You keep your position if you close this page. You can add details while you wait.`,"wait.limit":`If you close this page, return within {time} to keep your position.`,"wait.details":`You can add details while you wait.`,"reply.soon":`We will reply as soon as we can`,"reply.today":`We will reply today from {time}`,"reply.tomorrow":`We will reply tomorrow from {time}`,"reply.day":`We will reply on {day} from {time}`,"reply.here":`You can close this page. Our reply will be here when you return.`,"reply.email":`You can close this page. If you are away, we will email our reply to {email}.`,"reply.ask":`Get our reply by email`,"reply.save":`Save`,"reply.within":`We aim to reply within {time}`,"reply.change":`Change email address`,"survey.rating":`Your rating`,"survey.comment":`Your comment`,"survey.skip":`Skip`,"survey.stars":`{count} of {all} stars`,"idle.left":{one:`Are you still there? This chat will close in {count} second unless you reply.`,other:`Are you still there? This chat will close in {count} seconds unless you reply.`},"idle.over":`This chat is closing.`,"menu.open":`Menu`,"menu.close":`Close`,"menu.save":`Download transcript`,"menu.sound":`Sound`,"menu.end":`End chat`,"menu.new":`Start a new chat`,"locked.signIn":`To continue your chat, sign in or go back to the page where you started it.`,"peek.open":`Open chat`,"copy.title":`Chat transcript, {day}`,"notify.button":`Notify me`,"notify.ask":`Get a notification when we reply while you are away.`,"notify.done":`Notifications are on.`,"notify.failed":`Notifications could not be turned on. Check your browser settings.`,"emails.button":`Unsubscribe`,"emails.ask":`Stop emails about new messages in this chat?`,"emails.done":`You will get no more emails about this chat.`,"emails.failed":`This link is no longer valid.`}
-,q=ri({...hr,...r_},fi)
-,i_=512
-,a_=5e3
-,o_=P(!cu)
-,s_=P(null)
-,c_=P(!1)
+return()=>t.disconnect()},[d]),W(`section`,{class:`roll`,ref:m,onScroll:()=>{let{current:e}=m
+;if(!e)return;let t=e.scrollTop<g.current
+;g.current=e.scrollTop;
+let n=e.scrollHeight-e.scrollTop-e.clientHeight<t_
+;h.current=n||h.current&&!t,e.scrollTop<t_?C():h.current&&v.value>e_&&(v.value=e_)
+},tabIndex:0,role:`group`,"aria-label":B(`talk.messages`),children:W(`div`,{class:s?`flow authored`:`flow`,children:[S&&W(`button`,{type:`button`,class:`button bare earlier`,onClick:C,children:B(`talk.earlier`)}),W(`div`,{class:`log`,id:f,role:`log`,"aria-label":B(`talk.messages`),"aria-relevant":`additions`,children:x.map(t=>W(n,{row:t,model:e,whisper:o,author:s,original:c,customer:l},t.key))}),p]})})}
+function r_({row:e,model:t,whisper:n,author:r,original:i,customer:a}){switch(e.kind){case`day`:return W(pg,{at:e.at});case`new`:return W(`p`,{class:`fresh`,children:B(`talk.new`)});case`line`:return W(`p`,{class:`event ${e.event.type}`,"data-seq":e.event.seq,children:e.text});case`link`:return W(sg,{event:e.event,model:t});case`file`:return W(lg,{event:e.event,isGone:e.isGone,model:t,isStaff:!!n,author:r?.(e.event,t),whisper:n?.(e,t)??null});case`message`:return W(ig,{row:e,model:t,customer:a,whisper:n?.(e,t)??null,author:r?.(e.event,t),original:i})}}
+var i_={"form.hello":`How can we help?`,"form.question":`Your question`,"form.name":`Your name`,"form.missing":`This field is required`,"form.email":`Enter a valid email address`,"form.start":`Start chat`,"form.address":`Your email address`,"form.leave":`Leave us a message`,"form.send":`Send message`,"form.closed":`We are currently closed`,"form.opens":`We open again on {day} at {time}`,"form.opensToday":`We open again today at {time}`,"line.connecting":`Connecting…`,"line.connected":`Connected`,"line.reconnecting":`Connection lost. Your messages will be sent when it is restored.`,"line.ended":`Ended`,"line.here":`online`,"wait.place":`You are number {count} in the queue`,"wait.estimate":`Estimated wait: about {count} min`,"wait.moment":`One moment, please`,"wait.more":`You keep your position if you close this page. You can add details while you wait.`,"wait.limit":`If you close this page, return within {time} to keep your position.`,"wait.details":`You can add details while you wait.`,"reply.soon":`We will reply as soon as we can`,"reply.today":`We will reply today from {time}`,"reply.tomorrow":`We will reply tomorrow from {time}`,"reply.day":`We will reply on {day} from {time}`,"reply.here":`You can close this page. Our reply will be here when you return.`,"reply.email":`You can close this page. If you are away, we will email our reply to {email}.`,"reply.ask":`Get our reply by email`,"reply.save":`Save`,"reply.within":`We aim to reply within {time}`,"reply.change":`Change email address`,"survey.rating":`Your rating`,"survey.comment":`Your comment`,"survey.done":`Thank you for your rating.`,"survey.used":`This conversation has already been rated, or cannot be rated now.`,"survey.skip":`Skip`,"survey.stars":`{count} of {all} stars`,"idle.left":{one:`Are you still there? This chat will close in {count} second unless you reply.`,other:`Are you still there? This chat will close in {count} seconds unless you reply.`},"idle.over":`This chat is closing.`,"menu.open":`Menu`,"menu.close":`Close`,"menu.save":`Download transcript`,"menu.sound":`Sound`,"menu.end":`End chat`,"menu.new":`Start a new chat`,"locked.signIn":`To continue your chat, sign in or go back to the page where you started it.`,"peek.open":`Open chat`,"copy.title":`Chat transcript, {day}`,"notify.button":`Notify me`,"notify.ask":`Get a notification when we reply while you are away.`,"notify.done":`Notifications are on.`,"notify.failed":`Notifications could not be turned on. Check your browser settings.`,"emails.button":`Unsubscribe`,"emails.ask":`Stop emails about new messages in this chat?`,"emails.done":`You will get no more emails about this chat.`,"emails.failed":`This link is no longer valid.`}
+,q=ri({...hr,...i_},fi)
+,a_=512
+,o_=5e3
+,s_=P(!cu)
+,c_=P(null)
+,l_=P(!1)
 ,J=P({})
-,l_=P({})
-,u_=P(``)
+,u_=P({})
+,d_=P(``)
 ;function Y(e,t={}){let n={holdfast:e,service:U.service,...t}
 ;ou&&window.parent.postMessage(n,`*`),su?.postMessage(JSON.stringify(n))
 }
-function d_(e){window.addEventListener(`message`,({source:t,data:n})=>cu&&t===window.parent&&n&&e(n))
+function f_(e){window.addEventListener(`message`,({source:t,data:n})=>cu&&t===window.parent&&n&&e(n))
 }
-d_(e=>{e.holdfast===`shown`&&(o_.value=e.on),e.holdfast===`device`&&su&&(s_.value={kind:e.kind,token:e.token}),e.holdfast===`downloads`&&su&&(c_.value=e.on),e.holdfast===`page`&&(u_.value=String(e.page).slice(0,i_))
+f_(e=>{e.holdfast===`shown`&&(s_.value=e.on),e.holdfast===`device`&&su&&(c_.value={kind:e.kind,token:e.token}),e.holdfast===`downloads`&&su&&(l_.value=e.on),e.holdfast===`page`&&(d_.value=String(e.page).slice(0,a_))
 });
-async function f_(e){let t=e instanceof H&&e.code
+async function p_(e){let t=e instanceof H&&e.code
 ;if(!su||t!==`identity_bad`&&t!==`identity_required`)return!1;let n=J.peek().token
 ;return new Promise(e=>{let r=J.subscribe(({token:t})=>{t!==n&&e(!!t&&(!n||il(t)===il(n)))
 })
 ;setTimeout(()=>{r(),e(!1)
-},a_),Y(`identity_needed`,{code:t})
+},o_),Y(`identity_needed`,{code:t})
 })}
-var p_=e=>Object.fromEntries(Object.entries(e??{}).flatMap(([e,t])=>t==null?[]:[[e,String(t)]]))
-,m_=e=>Object.fromEntries(Object.entries(e).filter(e=>!!e[1]))
-,h_=e=>Object.fromEntries(Object.entries(e).map(([e,t])=>[e.startsWith(`customer.`)?e:`customer.${e}`,t]))
-,g_=()=>R.value.startsWith(`en`)&&au[0]||R.value
-;function __(e,t){let{name:n,email:r,phone:i}=J.value
-,a={...m_({name:n,email:r,phone:i}),...e.contact}
-,o={"customer.language":g_(),...m_({"customer.page":u_.value}),...h_(l_.value),...e.data}
-;return{...m_({nick:e.nick||n,text:e.text}),...Object.keys(a).length&&!t?{contact:a}:{},...Object.keys(o).length&&!t?{data:o}:{},...t&&U.invited?{invitation:U.invited.invitation,invited:U.invited.session}:{}}}
-function e1({resume:e,invitation:t},n){return n instanceof H?e?q(`refused.link`):t&&[401,403,404,410].includes(n.status)?q(`refused.invitation`):_i(n.details):_i({})}
-var t1=`push.${U.service}`
-,n1=P(null)
-;async function r1(e){e?.vapid_key&&`PushManager`in window&&(n1.value=await z(()=>import(`./notify-subscription.js`),[],import.meta.url))
+var m_=e=>Object.fromEntries(Object.entries(e??{}).flatMap(([e,t])=>t==null?[]:[[e,String(t)]]))
+,h_=e=>Object.fromEntries(Object.entries(e).filter(e=>!!e[1]))
+,g_=e=>Object.fromEntries(Object.entries(e).map(([e,t])=>[e.startsWith(`customer.`)?e:`customer.${e}`,t]))
+,__=()=>R.value.startsWith(`en`)&&au[0]||R.value
+;function e1(e,t){let{name:n,email:r,phone:i}=J.value
+,a={...h_({name:n,email:r,phone:i}),...e.contact}
+,o={"customer.language":__(),...h_({"customer.page":d_.value}),...g_(u_.value),...e.data}
+;return{...h_({nick:e.nick||n,text:e.text}),...Object.keys(a).length&&!t?{contact:a}:{},...Object.keys(o).length&&!t?{data:o}:{},...t&&U.invited?{invitation:U.invited.invitation,invited:U.invited.session}:{}}}
+function t1({resume:e,invitation:t},n){return n instanceof H?e?q(`refused.link`):t&&[401,403,404,410].includes(n.status)?q(`refused.invitation`):_i(n.details):_i({})}
+var n1=`push.${U.service}`
+,r1=P(null)
+;async function i1(e){e?.vapid_key&&`PushManager`in window&&(r1.value=await z(()=>import(`./notify-subscription.js`),[],import.meta.url))
 }
-var i1=class{constructor(e,t){this.choice=P(null),this.hasFailed=P(!1),this.key=``,this.conversation=null,this.store=e,this.choice.value=e.get(t1),I(()=>{this.key=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.key&&this.choose(null)
+var a1=class{constructor(e,t){this.choice=P(null),this.hasFailed=P(!1),this.key=``,this.conversation=null,this.store=e,this.choice.value=e.get(n1),I(()=>{this.key=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.key&&this.choose(null)
 })
 }
 follow(e){this.conversation=e;
 let t=this.choice.peek()
 ;t&&this.send(t,!0)
 }
-reset(){this.conversation=null,this.choice.value=this.store.get(t1),this.hasFailed.value=!1
+reset(){this.conversation=null,this.choice.value=this.store.get(n1),this.hasFailed.value=!1
 }
-async toggle(){let[e,t,{key:n}]=[this.choice.value,n1.value,this]
+async toggle(){let[e,t,{key:n}]=[this.choice.value,r1.value,this]
 ;if(this.hasFailed.value=!1,e)return this.choose(null),this.send(e,!1);try{let e=await(ou?t?.subscribeInWindow():t?.subscribe(n))
 ;e&&this.choose({device:_a(),key:n,subscription:e}),this.conversation&&this.follow(this.conversation)
 }catch{this.hasFailed.value=!0
 }}
-choose(e){this.choice.value=e,e?this.store.set(t1,e):this.store.remove(t1)
+choose(e){this.choice.value=e,e?this.store.set(n1,e):this.store.remove(n1)
 }
 send({device:e,subscription:t},n){this.conversation?.registerDevice(n?{kind:`web`,...t}:null,e).catch(({status:e})=>{e===422&&(this.choose(null),this.hasFailed.value=!0)
 })
 }
 }
-;function a1(e){let t=new Map
+;function o1(e){let t=new Map
 ;for(let n
  of e.events.value)n.type===`joined`&&[`agent`,`supervisor`].includes(n.party.role)&&t.set(n.party.party,!1),(n.type===`away`||n.type===`back`)&&t.has(n.party)&&t.set(n.party,n.type===`away`),n.type===`left`&&n.reason!==`closed`&&t.delete(n.party);
 let n=[...t].at(-1)
 ;return n?{nick:e.party(n[0])?.nick??``,isAway:n[1]}:null}
 var X=new rl(`localStorage`,`holdfast.`)
-,o1=e=>fl({urls:[np.href],service:U.service,storage:X.area,...e})
-,Z=o1()
+,s1=e=>fl({urls:[rp.href],service:U.service,storage:X.area,...e})
+,Z=s1()
 ,Q=(e=U.service)=>Z.visits().get(e)??null
-,s1=e=>/^field\.[^/]+$/.test(e)?U.service:/^(?:link|owner|question|draft|field|page|push)\.([^/]+)/.exec(e)?.[1]
-;function c1(e){let t=X.keys(``)
-,n=[...new Set([...Z.visits().keys(),...t.flatMap(e=>s1(e)??[])])].filter(e)
+,c1=e=>/^field\.[^/]+$/.test(e)?U.service:/^(?:link|owner|question|draft|field|page|push)\.([^/]+)/.exec(e)?.[1]
+;function l1(e){let t=X.keys(``)
+,n=[...new Set([...Z.visits().keys(),...t.flatMap(e=>c1(e)??[])])].filter(e)
 ;Z.reset(n);
 for(let e
- of t)n.includes(s1(e)??``)&&X.remove(e);
+ of t)n.includes(c1(e)??``)&&X.remove(e);
 return n}
-var l1=5e3
-,u1=100
-,d1=class{constructor(e){this.key=`page.${U.service}`,this.store=e
+var u1=5e3
+,d1=100
+,f1=class{constructor(e){this.key=`page.${U.service}`,this.store=e
 }
 created(e,t){this.store.set(this.key,{session:e,page:t,count:1,at:Date.now()})
 }
 report({session:e,access:t},n){this.stop();
 let r=this.store.get(this.key)
 ,i=r?.session===e?r:{session:e,page:``,count:0,at:0}
-;if(i.page===n||i.count>=u1)return;let a=Math.min(i.at+l1-Date.now(),l1)
+;if(i.page===n||i.count>=d1)return;let a=Math.min(i.at+u1-Date.now(),u1)
 ;this.timer=setTimeout(()=>{let e={...i,count:i.count+1,at:Date.now()}
 ;this.store.set(this.key,e);
 let r={id:_a(),set:{"customer.page":n}}
@@ -1677,7 +1677,7 @@ let r={id:_a(),set:{"customer.page":n}}
 stop(){clearTimeout(this.timer)
 }
 }
-,f1=class{constructor(e,t){this.announced=new rl(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new rl(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
+,p1=class{constructor(e,t){this.announced=new rl(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new rl(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
 for(let e
  of[`storage`,`pageshow`])globalThis.addEventListener?.(e,()=>this.check());
 this.check()
@@ -1691,83 +1691,83 @@ handle(e){let t=this.announced.get(e)
 ;this.handled.set(e,t),this.handledByTab.set(e,t),this.clearTab(e)
 }
 }
-,p1=`*`
-,m1=5e3
-,h1=`owner.${U.service}`
-,g1=P(!1)
+,m1=`*`
+,h1=5e3
+,g1=`owner.${U.service}`
+,_1=P(!1)
 ,$=P(``)
-,_1=P(0)
-,e0=window.name===`holdfast-loader`||!!su
-,t0=!!su
-,n0=!0
-,r0=0
-,i0=e=>e?il(e):``
-,a0=()=>i0(J.peek().token)
-,o0=e=>Q(e)?.subject||(X.get(`owner.${e}`)?.hash??``)
-,s0=(e,t=0)=>e<t&&t<=Date.now()
-,c0=e=>/^holdfast\.(question|draft|field)\./.test(e)&&s1(e.slice(X.prefix.length))===U.service
-;function l0(){let e=Q()
-;return(e?e.subject||!X.get(h1)?.hasGuest:nf(X,c0))&&o0(U.service)!==a0()?o0(U.service):``}
-function u0(){n0&&($.value=$.peek()||l0())
+,e0=P(0)
+,t0=window.name===`holdfast-loader`||!!su
+,n0=!!su
+,r0=!0
+,i0=0
+,a0=e=>e?il(e):``
+,o0=()=>a0(J.peek().token)
+,s0=e=>Q(e)?.subject||(X.get(`owner.${e}`)?.hash??``)
+,c0=(e,t=0)=>e<t&&t<=Date.now()
+,l0=e=>/^holdfast\.(question|draft|field)\./.test(e)&&c1(e.slice(X.prefix.length))===U.service
+;function u0(){let e=Q()
+;return(e?e.subject||!X.get(g1)?.hasGuest:nf(X,l0))&&s0(U.service)!==o0()?s0(U.service):``}
+function d0(){r0&&($.value=$.peek()||u0())
 }
-function d0(){let e=X.get(h1)
-;e&&!a0()&&X.set(h1,{...e,hasGuest:!0})
+function f0(){let e=X.get(g1)
+;e&&!o0()&&X.set(g1,{...e,hasGuest:!0})
 }
-var f0=U.invited??U.resume
-,p0=f0&&l0()?`invited.${f0.session}`:U.service
-,m0=({subject:e})=>!a0()||e===``||e===a0()
-;function h0(){J.value={},l_.value={}
+var p0=U.invited??U.resume
+,m0=p0&&u0()?`invited.${p0.session}`:U.service
+,h0=({subject:e})=>!o0()||e===``||e===o0()
+;function g0(){J.value={},u_.value={}
 }
-var g0=new f1(`customer`,e=>{let t=t=>!!t&&[p1,t].includes(e)
-;rf(e=>t(s1(e.slice(X.prefix.length)))),t(U.service)&&(a0()&&a0()===o0(U.service)||h0(),_1.value+=1,$.peek()&&($.value=l0()))
+var _0=new p1(`customer`,e=>{let t=t=>!!t&&[m1,t].includes(e)
+;rf(e=>t(c1(e.slice(X.prefix.length)))),t(U.service)&&(o0()&&o0()===s0(U.service)||g0(),e0.value+=1,$.peek()&&($.value=u0()))
 })
-;function _0(e,t){let[n,r]=[i0(e.token),o0(U.service)]
+;function ev(e,t){let[n,r]=[a0(e.token),s0(U.service)]
 ,i=n&&r&&n!==r
-,a=X.get(h1)?.at??0
-;if(i&&s0(t,a))return r0=a,h0();if(n&&a0()&&n!==a0()&&h0(),J.value={...J.value,...e},!n)return;let o=i?c1(e=>o0(e)===r||e.startsWith(`invited.`)):[]
-;X.set(h1,{hash:n,at:s0(t,a)?a:t});
+,a=X.get(g1)?.at??0
+;if(i&&c0(t,a))return i0=a,g0();if(n&&o0()&&n!==o0()&&g0(),J.value={...J.value,...e},!n)return;let o=i?l1(e=>s0(e)===r||e.startsWith(`invited.`)):[]
+;X.set(g1,{hash:n,at:c0(t,a)?a:t});
 for(let e
- of o)g0.announce(e);
+ of o)_0.announce(e);
 n===$.peek()&&($.value=``)
 }
-function ev(){e0||g1.peek()||(f0||u0(),g1.value=!0)
+function tv(){t0||_1.peek()||(p0||d0(),_1.value=!0)
 }
-function tv(){c1(e=>e===U.service||e.startsWith(`invited.`));
-let e=[J.value,l_.value]
-;g0.announce(U.service),[J.value,l_.value]=e
+function nv(){l1(e=>e===U.service||e.startsWith(`invited.`));
+let e=[J.value,u_.value]
+;_0.announce(U.service),[J.value,u_.value]=e
 }
-var nv=P(X.get(`sound`)??!0)
-;I(()=>X.set(`sound`,nv.value));
-var rv=null
-;function iv(){if(nv.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{rv??=new AudioContext;
+var rv=P(X.get(`sound`)??!0)
+;I(()=>X.set(`sound`,rv.value));
+var iv=null
+;function av(){if(rv.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{iv??=new AudioContext;
 for(let[e,t]
-of[[0,660],[.12,880]])av(rv,rv.currentTime+e,t)
+of[[0,660],[.12,880]])ov(iv,iv.currentTime+e,t)
 }catch{}}
-function av(e,t,n){let r=e.createOscillator()
+function ov(e,t,n){let r=e.createOscillator()
 ,i=e.createGain()
 ;r.frequency.value=n,i.gain.setValueAtTime(1e-4,t),i.gain.exponentialRampToValueAtTime(.12,t+.02),i.gain.exponentialRampToValueAtTime(1e-4,t+.3),r.connect(i).connect(e.destination),r.start(t),r.stop(t+.32)
 }
-var ov=6e4
-,sv=1e3
-,cv=({at:e})=>Z.clock.now()-Date.parse(e)<ov
-,lv=()=>o_.value&&!$.value&&document.visibilityState===`visible`
-,uv=()=>lv()&&(!!su||document.hasFocus())
-,dv=class{constructor(){this.count=P(0),this.preview=P(void 0),this.first=P(void 0),this.counted=0,this.appearedAt=0
+var sv=6e4
+,cv=1e3
+,lv=({at:e})=>Z.clock.now()-Date.parse(e)<sv
+,uv=()=>s_.value&&!$.value&&document.visibilityState===`visible`
+,dv=()=>uv()&&(!!su||document.hasFocus())
+,fv=class{constructor(){this.count=P(0),this.preview=P(void 0),this.first=P(void 0),this.counted=0,this.appearedAt=0
 }
 noteAppearance(){this.appearedAt=Z.clock.now()
 }
-isSeen(e){return uv()||lv()&&e.length>0&&e.every(({at:e})=>Date.parse(e)<this.appearedAt+sv)}
+isSeen(e){return dv()||uv()&&e.length>0&&e.every(({at:e})=>Date.parse(e)<this.appearedAt+cv)}
 show(e){let t=e.at(-1)
-,n=t&&t.seq>this.counted&&cv(t)
+,n=t&&t.seq>this.counted&&lv(t)
 ,r=n?t.seq:this.preview.peek()?.seq
-;this.counted=Math.max(this.counted,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&iv()
+;this.counted=Math.max(this.counted,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&av()
 }
 clear(){this.counted=0,this.first.value=void 0,this.show([])
 }
 }
-,fv=4
-,pv=24e4
-,mv=class{constructor(e,t,n=``){this.uploads=P([]),this.limits=P(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
+,pv=4
+,mv=24e4
+,hv=class{constructor(e,t,n=``){this.uploads=P([]),this.limits=P(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
 }
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
@@ -1784,8 +1784,8 @@ retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:_a(),sent:0})),this.r
 }
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
-,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),np).href}))
-;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+pv}),i}
+,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),rp).href}))
+;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+mv}),i}
 remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
 update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 }
@@ -1793,18 +1793,18 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
 ,a=e=>this.update(t,t=>({...t,sent:e}))
-,o=e=>{if(i++>=fv&&e.status)throw e;a(0)
+,o=e=>{if(i++>=pv&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
 }
-;function hv(e){let{session:t,subscribe:n,getSnapshot:r}=e
+;function gv(e){let{session:t,subscribe:n,getSnapshot:r}=e
 ,i=P(r())
 ,a=e=>F(()=>i.value[e])
-;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:P(new Map),files:new mv(t,{call:Z.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e}}
-function gv(e,t){if(!e)return t?q(`reply.within`,{time:sa(t)}):q(`reply.soon`);let n=ia(Date.now(),e)
+;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:P(new Map),files:new hv(t,{call:Z.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e,held:P([])}}
+function _v(e,t){if(!e)return t?q(`reply.within`,{time:sa(t)}):q(`reply.soon`);let n=ia(Date.now(),e)
 ;return q(n<1?`reply.today`:n===1?`reply.tomorrow`:`reply.day`,{day:aa(e),time:V(e)})}
-var _v=class{constructor(){this.left=P(null)
+var ey=class{constructor(){this.left=P(null)
 }
 count(e){this.over();
 let t=()=>{this.left.value=Z.clock.secondsUntil(e)
@@ -1814,16 +1814,16 @@ let t=()=>{this.left.value=Z.clock.secondsUntil(e)
 over(){clearInterval(this.timer),this.left.value=null
 }
 }
-,ey=[`customer`,`agent`,`supervisor`,`bot`]
-;function ty(e,t){return e.type===`message`?ey.includes(t.party(e.by)?.role??``):e.type===`notice`?sf(e):e.type===`closed`}
-var ny=6e4
-,ry=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
-,iy=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
-,ay=class{constructor(e){this.view=P(`form`),this.model=P(null),this.conversation=F(()=>this.model.value?.conversation),this.state=F(()=>this.model.value?.state.value),this.request=P(``),this.line=F(()=>this.request.value||(this.state.value?.connection??``)),this.ended=F(()=>this.state.value?.ended??``),this.step=P(``),this.survey=F(()=>this.ended.value?iy.get(this.step.value):void 0),this.asks=F(()=>this.step.value!==``&&!this.survey.value),this.trouble=P(``),this.unread=new dv,this.idle=new _v,this.question=tf(X,`question.${p0}`),this.text=tf(X,`draft.${p0}`),this.partner=F(()=>this.model.value?a1(this.model.value):null),this.canReopen=F(()=>this.ended.value===`over`&&(this.keepsThread||!!(U.resume&&this.service.value?.continue))),this.isKept=F(()=>this.ended.value!==`token`&&(!!this.model.value||ry(Q()))),this.unreadEvents=F(()=>this.state.value?.unread??[]),this.pages=new d1(X),this.email=``,this.name=U.service,this.service=e,this.push=new i1(X,e);
+,ty=[`customer`,`agent`,`supervisor`,`bot`]
+;function ny(e,t){return e.type===`message`?ty.includes(t.party(e.by)?.role??``):e.type===`notice`?sf(e):e.type===`closed`}
+var ry=6e4
+,iy=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
+,ay=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
+,oy=class{constructor(e){this.view=P(`form`),this.model=P(null),this.conversation=F(()=>this.model.value?.conversation),this.state=F(()=>this.model.value?.state.value),this.request=P(``),this.line=F(()=>this.request.value||(this.state.value?.connection??``)),this.ended=F(()=>this.state.value?.ended??``),this.step=P(``),this.survey=F(()=>this.ended.value?ay.get(this.step.value):void 0),this.asks=F(()=>this.step.value!==``&&!this.survey.value),this.trouble=P(``),this.unread=new fv,this.idle=new ey,this.question=tf(X,`question.${m0}`),this.text=tf(X,`draft.${m0}`),this.partner=F(()=>this.model.value?o1(this.model.value):null),this.canReopen=F(()=>this.ended.value===`over`&&(this.keepsThread||!!(U.resume&&this.service.value?.continue))),this.isKept=F(()=>this.ended.value!==`token`&&(!!this.model.value||iy(Q()))),this.unreadEvents=F(()=>this.state.value?.unread??[]),this.pages=new f1(X),this.email=``,this.name=U.service,this.service=e,this.push=new a1(X,e);
 let t=Q()
-,n=ry(t)&&t?.session===U.resume?.session?null:U.resume
+,n=iy(t)&&t?.session===U.resume?.session?null:U.resume
 ,r=U.invited??n
-;r&&(this.name=`invited.${r.session}`),n&&!ry(Q(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
+;r&&(this.name=`invited.${r.session}`),n&&!iy(Q(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
 let i=Q(this.name)?.session
 ;window.addEventListener(`storage`,()=>{let e=i
 ;(i=Q(this.name)?.session)!==e&&this.elsewhere()
@@ -1831,16 +1831,16 @@ let i=Q(this.name)?.session
 let{token:a}=J.peek()
 ;J.subscribe(e=>{let t=$.peek()
 ;e.token&&e.token!==a&&queueMicrotask(()=>t?this.enterIdentified():this.elsewhere(!0)),a=e.token
-}),F(()=>this.state.value?.step??``).subscribe(e=>this.step.value=e),I(()=>this.updateUnread()),I(()=>{let[e,t]=[u_.value,this.conversation.value]
+}),F(()=>this.state.value?.step??``).subscribe(e=>this.step.value=e),I(()=>this.updateUnread()),I(()=>{let[e,t]=[d_.value,this.conversation.value]
 ;e&&t&&!$.value&&this.line.value===`connected`?this.pages.report(t,e):this.pages.stop()
-}),I(()=>{s_.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(s_.value).catch(console.error)
+}),I(()=>{c_.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(c_.value).catch(console.error)
 }),I(()=>{this.ended.value&&this.idle.over(),this.findReply()
-}),setInterval(()=>o_.value&&this.findReply(),ny),document.addEventListener(`visibilitychange`,()=>{this.unread.noteAppearance(),this.updateUnread(),this.findReply()
+}),setInterval(()=>s_.value&&this.findReply(),ry),document.addEventListener(`visibilitychange`,()=>{this.unread.noteAppearance(),this.updateUnread(),this.findReply()
 }),window.addEventListener(`focus`,()=>this.updateUnread())
 }
 get isInvited(){return this.name!==U.service}
 get keepsThread(){return!this.isInvited&&!!this.service.value?.reopen}
-begin(e){this.isInvited||d0(),this.enter(__(e,this.isInvited))
+begin(e){this.isInvited||f0(),this.enter(e1(e,this.isInvited))
 }
 say(e){let t=this.conversation.value
 ;this.unread.first.value=void 0,!t||!this.canReopen.value||this.asks.value?t?.send(e):this.keepsThread?this.reopen(t,e):this.enter({text:e,invited:t.session,continues:t.access.token})
@@ -1861,24 +1861,24 @@ let n=e.getSnapshot().events.some(e=>e.type===`flow`&&e.step===`survey.comment`&
 async enter(e,t=!0){let n=Q(this.name)
 ,r=e??(n?.session?null:n)
 ;this.client?.stop();
-let i=o1({name:this.name,identity:J.peek().token&&!this.isInvited?()=>J.peek().token:void 0,isBackground:()=>!lv(),onRetry:()=>this.request.value&&=`reconnecting`})
+let i=s1({name:this.name,identity:J.peek().token&&!this.isInvited?()=>J.peek().token:void 0,isBackground:()=>!uv(),onRetry:()=>this.request.value&&=`reconnecting`})
 ;this.client=i,r&&(this.view.value=`starting`,this.trouble.value=``,this.request.value=`connecting`);
 try{let t=await(e?i.start(e):i.resume({preferStored:!0,anyOwner:!0}))
 ;if(!t||this.client!==i)return;r?this.pages.created(t.session,r.data?.[`customer.page`]??``):n||(this.text.value||=this.question.value),(r||!n)&&(this.question.value=``),this.open(t);
 let a=n&&!r&&J.peek().token&&await i.resume()
 ;a&&a!==t&&this.client===i&&this.open(a)
-}catch(e){let n=t&&this.client===i&&await f_(e)
-;if(this.client!==i||!r)return;if(n)return this.enter(r,!1);r.resume&&(this.name=U.service),e instanceof H&&(this.question.value||=r.text??``),this.trouble.value=e1(r,e),this.show(null)
+}catch(e){let n=t&&this.client===i&&await p_(e)
+;if(this.client!==i||!r)return;if(n)return this.enter(r,!1);r.resume&&(this.name=U.service),e instanceof H&&(this.question.value||=r.text??``),this.trouble.value=t1(r,e),this.show(null)
 }}
 enterIdentified(){this.show(null),this.enter()
 }
 open(e){e.onEvent(t=>this.happened(t,e)),this.email=Q(this.name)?.email??``,this.push.follow(e),this.show(e)
 }
-show(e){nn(()=>{this.idle.over(),this.unread.clear(),this.unread.noteAppearance(),this.model.value=e&&hv(e),this.request.value=``,this.view.value=e?`talk`:`form`
+show(e){rn(()=>{this.idle.over(),this.unread.clear(),this.unread.noteAppearance(),this.model.value=e&&gv(e),this.request.value=``,this.view.value=e?`talk`:`form`
 })
 }
 happened(e,t){let n=this.model.value
-;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),ty(e,n)&&this.idle.over(),af(e)!==null&&cv(e)&&uv()&&t.markRead())
+;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),ny(e,n)&&this.idle.over(),af(e)!==null&&lv(e)&&dv()&&t.markRead())
 }
 async findReply(){if(this.ended.value!==`over`||document.hidden)return;let e=await this.conversation.value?.followUp().catch(()=>null)
 ;e&&this.open(e)
@@ -1886,109 +1886,112 @@ async findReply(){if(this.ended.value!==`over`||document.hidden)return;let e=awa
 leave(){this.conversation.value?.forget(),this.client?.stop(),this.client=void 0,this.name=U.service,this.show(null)
 }
 elsewhere(e=!1){let t=Q(this.name)
-;this.view.value===`form`&&(t?t.session&&m0(t):e)&&(t&&!this.isInvited&&!J.peek().token&&u0(),this.enter(void 0,!e))
+;this.view.value===`form`&&(t?t.session&&h0(t):e)&&(t&&!this.isInvited&&!J.peek().token&&d0(),this.enter(void 0,!e))
 }
 updateUnread(){let[e,t]=[this.unreadEvents.value,this.conversation.value]
 ,n=this.unread.isSeen(e)
 ;n&&e[0]&&(this.unread.first.value=e[0].seq),this.unread.show(n?[]:e),n&&t?.markRead(),t?.checkBackground()
 }
 }
-;function oy(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
+;function sy(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
 ;return n.charAt(0).toLocaleUpperCase()+n.slice(1)}
-var sy=e=>e.replace(/[\u2066-\u2069]/g,``)
-;function cy(e){let t=t=>e.isMine(t)?q(`talk.you`):e.party(t)?.nick||q(`talk.someone`)
-;return e.events.value.flatMap(n=>{if(n.type===`message`)return[`${V(n.at)} ${t(n.by)}: ${n.text}`];if(n.type===`notice`&&n.kind===`url`)return[`${V(n.at)} ${t(n.by)}: ${n.url}`];let r=hm(n,e)
-;return r?[`${V(n.at)} ${sy(r)}`]:[]})}
-function ly(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
-,r=[t,ra(n),``,...cy(e),``].join(`\r
+var cy=e=>e.replace(/[\u2066-\u2069]/g,``)
+;function ly(e){let t=t=>e.isMine(t)?q(`talk.you`):e.party(t)?.nick||q(`talk.someone`)
+;return e.events.value.flatMap(n=>{if(n.type===`message`)return[`${V(n.at)} ${t(n.by)}: ${n.text}`];if(n.type===`notice`&&n.kind===`url`)return[`${V(n.at)} ${t(n.by)}: ${n.url}`];let r=gm(n,e)
+;return r?[`${V(n.at)} ${cy(r)}`]:[]})}
+function uy(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
+,r=[t,ra(n),``,...ly(e),``].join(`\r
 `)
-,i=`${q(`copy.title`,{day:sy(aa(n))})}.txt`
-;if(c_.value)return Y(`download`,{name:i,text:r});let a=document.createElement(`a`)
+,i=`${q(`copy.title`,{day:cy(aa(n))})}.txt`
+;if(l_.value)return Y(`download`,{name:i,text:r});let a=document.createElement(`a`)
 ;a.href=URL.createObjectURL(new Blob([`﻿`,r],{type:`text/plain;charset=utf-8`})),a.download=i,a.click(),setTimeout(()=>URL.revokeObjectURL(a.href),1e4)
 }
-var uy=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
-;function dy({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
+var dy=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
+;function fy({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
 ,n=e.outbox.value.some(({frame:e,state:t})=>e.answer&&t!==`refused`)
 ;if(!t?.content||n||e.answers.value.has(t.seq))return null;let{items:r}=t.content
-,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),uy()
+,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),dy()
 }
 ;return W(`div`,{class:`stars`,role:`group`,"aria-label":q(`survey.rating`),children:r.map(({id:e=``,title:t=``},n)=>W(K,{bare:!0,icon:cd,iconLabel:q(`survey.stars`,{count:n+1,all:r.length}),onClick:()=>i(e,t)},e))})}
-function fy({chat:e,model:t}){let n=()=>{e.step.value=``,uy()
+function py({chat:e,model:t}){let n=()=>{e.step.value=``,dy()
 }
 ;return W(`form`,{class:`comment`,onSubmit:e=>{e.preventDefault();
 let r=String(new FormData(e.currentTarget).get(`comment`)).trim()
 ;r&&t.send(r),n()
 },children:[W(ud,{label:q(`survey.comment`),hint:q(`form.optional`),name:`comment`,lines:2,maxLength:1e3}),W(`div`,{class:`row`,children:[W(K,{type:`submit`,primary:!0,class:`grow`,children:q(`write.send`)}),W(K,{bare:!0,onClick:n,children:q(`survey.skip`)})]})]})}
-var py=e=>e?.open===!1&&!!(e.leave_message||e.async)
-,my=()=>Z.service(U.language||navigator.language).catch(()=>null)
-,hy=[`name`,`email`,`phone`]
-,gy={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
-,_y={name:`name`,email:`email`,phone:`tel`}
-;function e2(e){let t=e?.fields??[]
+var my=e=>e?.open===!1&&!!(e.leave_message||e.async)
+,hy=()=>Z.service(U.language||navigator.language).catch(()=>null)
+,gy=[`name`,`email`,`phone`]
+,_y={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
+,e2={name:`name`,email:`email`,phone:`tel`}
+;function t2(e){let t=e?.fields??[]
 ,n=e=>t.some(({name:t})=>t===e.name)?[]:[{...e,choices:[]}]
 ,r=n({name:`name`,label:q(`form.name`),kind:`text`,required:t.length===0})
 ,i=n({name:`email`,label:q(`form.address`),kind:`email`,required:!1})
-;return[...r,...py(e)&&e?.reply_by_email?i:[],...t]}
-var t2=e=>/^\S+@\S+\.\S+$/.test(e)
-;function n2(e,t){let n={}
+;return[...r,...my(e)&&e?.reply_by_email?i:[],...t]}
+var n2=e=>/^\S+@\S+\.\S+$/.test(e)
+;function r2(e,t){let n={}
 ;for(let{name:r,kind:i,required:a}
 of e){let e=t[r]?.trim()??``
-;a&&!e?n[r]=q(`form.missing`):i===`email`&&e&&!t2(e)&&(n[r]=q(`form.email`))
+;a&&!e?n[r]=q(`form.missing`):i===`email`&&e&&!n2(e)&&(n[r]=q(`form.email`))
 }return n}
-function r2({chat:e,service:t,hidden:n}){let r=L({})
-,i=e2(t)
+function i2({chat:e,service:t,hidden:n}){let r=L({})
+,i=t2(t)
 ,a=e.view.value===`starting`
 ;return W(`form`,{id:`welcome`,class:`form`,hidden:n,onSubmit:t=>{if(t.preventDefault(),a)return;let n=t.currentTarget
 ,o=new FormData(n)
 ,s=e=>String(o.get(e)??``)
 ,c=Object.fromEntries(i.map(({name:e})=>[e,s(`field.${e}`)]))
 ,l=s(`first`)
-;e.question.value=l,r.value=n2(i,c);
+;e.question.value=l,r.value=r2(i,c);
 let u=Object.keys(r.value)[0]
 ;if(u)return n.querySelector(`[name="field.${u}"]`)?.focus();let d=Object.entries(c).flatMap(([e,t])=>t.trim()?[[e,t.trim()]]:[])
 ,f=c.name?.trim()
-;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>hy.includes(e))),data:Object.fromEntries(d.filter(([e])=>!hy.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
+;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>gy.includes(e))),data:Object.fromEntries(d.filter(([e])=>!gy.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
 },noValidate:!0,children:[W(ud,{label:q(`form.question`),id:`first`,name:`first`,lines:3,value:e.question.value,onInput:({currentTarget:t})=>{e.question.value=t.value
-}}),i.map(e=>W(i2,{field:e,trouble:r.value[e.name]},e.name)),W(`p`,{id:`trouble`,class:e.trouble.value?`trouble`:`unseen`,role:`alert`,children:e.trouble.value||Object.values(r.value)[0]}),W(K,{type:`submit`,primary:!0,"aria-disabled":a,children:q(a?`line.connecting`:py(t)?`form.send`:`form.start`)})]})}
-function i2({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
-,s=tf(X,`field.${p0}/${n}`)
+}}),i.map(e=>W(a2,{field:e,trouble:r.value[e.name]},e.name)),W(`p`,{id:`trouble`,class:e.trouble.value?`trouble`:`unseen`,role:`alert`,children:e.trouble.value||Object.values(r.value)[0]}),W(K,{type:`submit`,primary:!0,"aria-disabled":a,children:q(a?`line.connecting`:my(t)?`form.send`:`form.start`)})]})}
+function a2({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
+,s=tf(X,`field.${m0}/${n}`)
 ,c=J.value[n]
-;return W(ud,{label:r,hint:a?``:q(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:gy[i],autocomplete:_y[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:q(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
+;return W(ud,{label:r,hint:a?``:q(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:_y[i],autocomplete:e2[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:q(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
 }})}
-function a2({chat:e}){let t=e.conversation.value
+function o2({chat:e}){let t=e.conversation.value
 ,n=e.partner.value||e.ended.value?null:e.state.value?.status??null
 ,r=!!n&&ic(n)
 ,i=!e.partner.value&&!!e.state.value?.queue
-;return W(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[W(`div`,{role:`status`,children:r?W(s2,{status:n,email:c2(e)}):i&&W(o2,{status:n})}),r&&t&&W(l2,{status:n,conversation:t,known:c2(e)},t.session)]})}
-function o2({status:e}){let{position:t,wait_s:n}=e?.queue??{}
+;return W(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[W(`div`,{role:`status`,children:r?W(c2,{status:n,email:l2(e)}):i&&W(s2,{status:n})}),r&&t&&W(u2,{status:n,conversation:t,known:l2(e)},t.session)]})}
+function s2({status:e}){let{position:t,wait_s:n}=e?.queue??{}
 ;if(!t)return W(`b`,{children:q(`wait.moment`)});let r=e?.reply?.leave_after_s
 ,i=!r&&(e?.reply||e?.async)
 ;return W(x,{children:[W(`b`,{children:q(`wait.place`,{count:t})}),n!==void 0&&W(`p`,{children:q(`wait.estimate`,{count:Math.max(1,Math.round(n/60))})}),W(`p`,{class:`soft`,children:[r&&`${q(`wait.limit`,{time:sa(r)})} `,q(i?`wait.more`:`wait.details`)]})]})}
-function s2({status:{reply:e={},queue:t},email:n}){let r=gv(e.opens_at,e.within_s)
+function c2({status:{reply:e={},queue:t},email:n}){let r=_v(e.opens_at,e.within_s)
 ;return e.needs_message?W(x,{children:[W(`b`,{children:q(`form.leave`)}),W(`p`,{children:r})]}):W(x,{children:[W(`b`,{children:r}),e.deferred===`slow`&&!e.opens_at&&t.position&&W(`p`,{children:q(`wait.place`,{count:t.position})}),W(`p`,{class:`soft`,children:e.by_email&&n?q(`reply.email`,{email:ni(n)}):q(`reply.here`)})]})}
-function c2({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
-function l2({status:{reply:e={}},conversation:t,known:n}){let r=L(!1)
+function l2({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
+function u2({status:{reply:e={}},conversation:t,known:n}){let r=L(!1)
 ,i=L(``)
 ;return!e.asks_email&&!r.value?e.by_email&&n&&!e.needs_message?W(K,{bare:!0,class:`change`,onClick:()=>r.value=!0,children:q(`reply.change`)}):null:W(`form`,{class:`address`,onSubmit:a=>{a.preventDefault();
 let o=String(new FormData(a.currentTarget).get(`email`)).trim()
-,s=t2(o)&&!(e.asks_email&&o===n)
-;i.value=s?``:q(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,uy())
+,s=n2(o)&&!(e.asks_email&&o===n)
+;i.value=s?``:q(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,dy())
 },noValidate:!0,children:[W(ud,{label:q(`reply.ask`),name:`email`,type:`email`,dir:`ltr`,autocomplete:`email`,maxLength:254,defaultValue:n,error:i.value}),W(K,{type:`submit`,children:q(`reply.save`)})]})}
-function u2({chat:e,title:t}){let n=e.model.value
+function d2({chat:e,title:t}){let n=e.model.value
 ,r=e.ended.value!==``
 ,i=r&&!e.asks.value
 ,a=e.survey.value
 ,o=!i||e.canReopen.value&&a!==`comment`
-;return W(`section`,{id:`chat`,hidden:!n,"aria-label":t,children:[n&&W(t_,{model:n,id:`log`,unread:e.unread.first.value,customer:i?`over`:(e,t)=>n.send(e,{answer:t}),children:[a===`stars`&&W(dy,{model:n}),W(gm,{model:n}),W(dm,{model:n,id:`pending`,onEdit:t=>e.text.value=f2(e.text.value,t)}),W(pf,{model:n}),e.ended.value===`token`&&W(`p`,{class:`event`,children:q(`refused.gone`)})]},n.session),W(a2,{chat:e}),W(d2,{chat:e}),n&&a===`comment`&&W(fy,{chat:e,model:n}),n&&o&&W(gd,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!i&&W(lf,{model:n}),onSend:t=>e.say(t),onTyping:(t,n)=>e.conversation.value?.typing(t,n)}),W(`div`,{id:`after`,hidden:!r||e.canReopen.value||a===`comment`,children:[W(K,{primary:!a,id:`again`,icon:id,onClick:()=>e.again(),children:q(`menu.new`)}),W(K,{icon:nd,onClick:()=>n&&ly(n,t),children:q(`menu.save`)})]})]})}
-function d2({chat:e}){let t=e.idle.left.value
+,s=!i&&n?.held.value||[]
+;return W(`section`,{id:`chat`,hidden:!n,"aria-label":t,children:[n&&W(n_,{model:n,id:`log`,unread:e.unread.first.value,customer:i?`over`:(e,t)=>n.send(e,{answer:t}),children:[a===`stars`&&W(fy,{model:n}),W(_m,{model:n}),W(fm,{model:n,id:`pending`,onEdit:t=>e.text.value=p2(e.text.value,t)}),W(mf,{model:n}),e.ended.value===`token`&&W(`p`,{class:`event`,children:q(`refused.gone`)})]},n.session),W(o2,{chat:e}),W(f2,{chat:e}),n&&a===`comment`&&W(py,{chat:e,model:n}),n&&W(ff,{files:s,onRemove:e=>n.held.value=s.filter((t,n)=>n!==e)}),n&&o&&W(gd,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!i&&W(lf,{model:n,onFiles:e=>{n&&(n.held.value=[...s,...e]),document.getElementById(`text`)?.focus()
+}}),hasFiles:s.length>0,onSend:t=>{t&&e.say(t),n.files?.add(s),n.held.value=[]
+},onTyping:(t,n)=>e.conversation.value?.typing(t,n)}),W(`div`,{id:`after`,hidden:!r||e.canReopen.value||a===`comment`,children:[W(K,{primary:!a,id:`again`,icon:id,onClick:()=>e.again(),children:q(`menu.new`)}),W(K,{icon:nd,onClick:()=>n&&uy(n,t),children:q(`menu.save`)})]})]})}
+function f2({chat:e}){let t=e.idle.left.value
 ;return W(x,{children:[W(`p`,{id:`idle`,class:`notice`,role:`alert`,hidden:t===null,children:t?q(`idle.left`,{count:t}):q(`idle.over`)}),W(`p`,{class:`notice`,role:`status`,hidden:e.line.value!==`reconnecting`,children:q(`line.reconnecting`)}),e.push.hasFailed.value&&W(`p`,{id:`notify-failed`,class:`notice`,role:`alert`,children:q(`notify.failed`)})]})}
-var f2=(e,t)=>e.trim()?`${t}
+var p2=(e,t)=>e.trim()?`${t}
 ${e}`:t
-;function p2({chat:e,title:t,logo:n}){let r=e.partner.value
+;function m2({chat:e,title:t,logo:n}){let r=e.partner.value
 ,i=e.line.value
-;return W(`header`,{children:[r?W(dd,{name:r.nick??``,highlighted:!0}):n&&W(`img`,{class:`logo`,src:n,alt:``}),W(`div`,{class:`grow`,children:[W(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:r?.nick||t}),W(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":i,children:i===`connected`&&r&&!r.isAway?`${t}, ${q(`line.here`)}`:i&&i!==`reconnecting`?q(`line.${i}`):``})]}),e.model.value&&W(m2,{chat:e,title:t}),cu&&W(K,{bare:!0,iconLabel:q(`menu.close`),icon:du,onClick:()=>Y(`close`)})]})}
-function m2({chat:e,title:t}){let n=L(!1)
-,r=j(null)
+;return W(`header`,{children:[r?W(dd,{name:r.nick??``,highlighted:!0}):n&&W(`img`,{class:`logo`,src:n,alt:``}),W(`div`,{class:`grow`,children:[W(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:r?.nick||t}),W(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":i,children:i===`connected`&&r&&!r.isAway?`${t}, ${q(`line.here`)}`:i&&i!==`reconnecting`?q(`line.${i}`):``})]}),e.model.value&&W(h2,{chat:e,title:t}),cu&&W(K,{bare:!0,iconLabel:q(`menu.close`),icon:du,onClick:()=>Y(`close`)})]})}
+function h2({chat:e,title:t}){let n=L(!1)
+,r=ct(null)
 ,i=e.model.value
 ,a=!!e.push.choice.value
 ;ot(()=>{let e=e=>{r.current?.contains(e.target)||(n.value=!1)
@@ -1999,77 +2002,87 @@ let o=e=>()=>{n.value=!1,e()
 }
 ;return W(`div`,{class:`menu`,ref:r,onKeyDown:e=>{e.key===`Escape`&&n.value&&(e.stopPropagation(),n.value=!1,r.current?.querySelector(`button`)?.focus())
 },children:[W(K,{bare:!0,iconLabel:q(`menu.open`),icon:fu,"aria-expanded":n.value,onClick:()=>{n.value=!n.value
-}}),W(`div`,{class:`items`,hidden:!n.value,children:[W(K,{bare:!0,icon:nd,onClick:o(()=>i&&ly(i,t)),children:q(`menu.save`)}),W(K,{bare:!0,icon:ld,"aria-pressed":nv.value,onClick:()=>{nv.value=!nv.value
-},children:[q(`menu.sound`),nv.value?W(pu,{}):null]}),n1.value&&!e.ended.value&&W(K,{bare:!0,id:`notify`,icon:id,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[q(`notify.button`),a?W(pu,{}):null]}),e.ended.value?W(K,{bare:!0,icon:id,onClick:o(()=>e.again()),children:q(`menu.new`)}):W(K,{bare:!0,id:`end`,icon:rd,onClick:o(()=>e.conversation.value?.close()),children:q(`menu.end`)})]})]})}
-function h2({chat:e,service:{value:t}}){let n=U.title||oy(U.service,t?.title)
+}}),W(`div`,{class:`items`,hidden:!n.value,children:[W(K,{bare:!0,icon:nd,onClick:o(()=>i&&uy(i,t)),children:q(`menu.save`)}),W(K,{bare:!0,icon:ld,"aria-pressed":rv.value,onClick:()=>{rv.value=!rv.value
+},children:[q(`menu.sound`),rv.value?W(pu,{}):null]}),r1.value&&!e.ended.value&&W(K,{bare:!0,id:`notify`,icon:id,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[q(`notify.button`),a?W(pu,{}):null]}),e.ended.value?W(K,{bare:!0,icon:id,onClick:o(()=>e.again()),children:q(`menu.new`)}):W(K,{bare:!0,id:`end`,icon:rd,onClick:o(()=>e.conversation.value?.close()),children:q(`menu.end`)})]})]})}
+function g2({chat:e,service:{value:t}}){let n=U.title||sy(U.service,t?.title)
 ,r=e.view.value!==`talk`
 ,i=e.unread.count.value
 ;document.title=i?`(${i}) ${n}`:n;
 let a=e.unread.preview.value
-,o=a&&!o_.value&&!$.value&&af(a)
+,o=a&&!s_.value&&!$.value&&af(a)
 ;return ot(()=>Y(`unread`,{count:i}),[i]),ot(()=>{document.documentElement.classList.toggle(`peeks`,!!o),Y(`peek`,{on:!!o})
-},[!!o]),$.value?W(_2,{chat:e}):o?W(e4,{name:e.model.value?.party(a.by)?.nick??``,text:o,onClose:()=>e.unread.preview.value=void 0}):W(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&Y(`close`)
-},children:[W(p2,{chat:e,title:n,logo:t?.appearance?.logo}),r&&W(t4,{service:t}),W(r2,{chat:e,service:t,hidden:!r}),W(u2,{chat:e,title:n})]})}
-var g2=P(!cu)
-;setTimeout(()=>g2.value=!0,3e3);
-function _2({chat:e}){let t=e&&g2.value
-;return W(`main`,{class:`chat prompt`,children:[W(`p`,{role:`status`,children:q(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&W(K,{onClick:tv,children:q(`menu.new`)}),cu&&W(K,{onClick:()=>Y(`close`),children:q(`menu.close`)})]})}
-function e4({name:e,text:t,onClose:n}){return W(`div`,{class:`peek`,children:[W(dd,{name:e,highlighted:!0}),W(`button`,{type:`button`,class:`said`,"aria-label":q(`peek.open`),onClick:()=>Y(`open`),children:[W(`b`,{dir:`auto`,children:e}),W(`span`,{dir:`auto`,children:um(t)})]}),W(K,{bare:!0,iconLabel:q(`menu.close`),icon:rd,onClick:n})]})}
-function t4({service:e}){var t
+},[!!o]),$.value?W(e4,{chat:e}):o?W(t4,{name:e.model.value?.party(a.by)?.nick??``,text:o,onClose:()=>e.unread.preview.value=void 0}):W(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&Y(`close`)
+},children:[W(m2,{chat:e,title:n,logo:t?.appearance?.logo}),r&&W(n4,{service:t}),W(i2,{chat:e,service:t,hidden:!r}),W(d2,{chat:e,title:n})]})}
+var _2=P(!cu)
+;setTimeout(()=>_2.value=!0,3e3);
+function e4({chat:e}){let t=e&&_2.value
+;return W(`main`,{class:`chat prompt`,children:[W(`p`,{role:`status`,children:q(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&W(K,{onClick:nv,children:q(`menu.new`)}),cu&&W(K,{onClick:()=>Y(`close`),children:q(`menu.close`)})]})}
+function t4({name:e,text:t,onClose:n}){return W(`div`,{class:`peek`,children:[W(dd,{name:e,highlighted:!0}),W(`button`,{type:`button`,class:`said`,"aria-label":q(`peek.open`),onClick:()=>Y(`open`),children:[W(`b`,{dir:`auto`,children:e}),W(`span`,{dir:`auto`,children:dm(t)})]}),W(K,{bare:!0,iconLabel:q(`menu.close`),icon:rd,onClick:n})]})}
+function n4({service:e}){var t
 ;let n=e?.open===!1
-,r=py(e)
-;return W(`div`,{class:`hello`,children:[W(`h2`,{dir:`auto`,children:r?q(`form.leave`):n?(t=e.opens_at)?ia(Date.now(),t)===0?q(`form.opensToday`,{time:V(t)}):q(`form.opens`,{day:aa(t),time:V(t)}):q(`form.closed`):e?.appearance?.headline||q(`form.hello`)}),r&&W(`p`,{children:gv(e?.opens_at)}),e?.greeting&&!n&&W(`p`,{dir:`auto`,children:e.greeting}),W(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:W(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
-function n4(e){let t=this.length-1
+,r=my(e)
+;return W(`div`,{class:`hello`,children:[W(`h2`,{dir:`auto`,children:r?q(`form.leave`):n?(t=e.opens_at)?ia(Date.now(),t)===0?q(`form.opensToday`,{time:V(t)}):q(`form.opens`,{day:aa(t),time:V(t)}):q(`form.closed`):e?.appearance?.headline||q(`form.hello`)}),r&&W(`p`,{children:_v(e?.opens_at)}),e?.greeting&&!n&&W(`p`,{dir:`auto`,children:e.greeting}),W(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:W(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
+var r4=[1,2,3,4,5]
+;function i4(e){let t=this.length-1
 ;for(;t>=0&&!e(this[t],t,this);)--t;
 return t}
-function r4(e){return this[this.findLastIndex(e)]}
+function a4(e){return this[this.findLastIndex(e)]}
 for(let[e,t]
-of Object.entries({findLast:r4,findLastIndex:n4}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
-var i4=P(null)
-,a4=document.documentElement
-;a4.classList.toggle(`framed`,cu),[`light`,`dark`].includes(U.theme)&&a4.classList.add(U.theme);
-function o4(){let e=U.theme?U.theme===`dark`:s4.matches
-,t=U.accent||i4.value?.appearance?.accent||``
-;a4.style.cssText=``;
+of Object.entries({findLast:a4,findLastIndex:i4}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
+var o4=P(null)
+,s4=document.documentElement
+;s4.classList.toggle(`framed`,cu),[`light`,`dark`].includes(U.theme)&&s4.classList.add(U.theme);
+function c4(){let e=U.theme?U.theme===`dark`:l4.matches
+,t=U.accent||o4.value?.appearance?.accent||``
+;s4.style.cssText=``;
 for(let[n,r]
-of Object.entries(ga(t,e)??{}))a4.style.setProperty(n,r)
+of Object.entries(ga(t,e)??{}))s4.style.setProperty(n,r)
 }
-var s4=matchMedia(`(prefers-color-scheme: dark)`)
-;s4.addEventListener(`change`,o4),I(o4);
-var c4=document.getElementById(`page`)
-,l4=async function(e,t){let n=ai([gr.peek()??``,...e],t)
+var l4=matchMedia(`(prefers-color-scheme: dark)`)
+;l4.addEventListener(`change`,c4),I(c4);
+var u4=document.getElementById(`page`)
+,d4=async function(e,t){let n=ai([gr.peek()??``,...e],t)
 ;ei=n;
 try{await Promise.all(ti.map(e=>e(n)))
 }catch{await Promise.all(ti.map(e=>e(`en`)))
 }R.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=R.value,document.documentElement.dir=_r.includes(n)?`rtl`:`ltr`
 }(au,pi)
-,u4=e=>{i4.value=e,e?.track_page&&Y(`track`),r1(e)
+,f4=e=>{o4.value=e,e?.track_page&&Y(`track`),i1(e)
 }
-,d4=U.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>ou&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
+,p4=U.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>ou&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
 },!0)
-}(u4):my().then(u4)
-;a4.classList.add(`early`),Promise.race([Promise.all([l4,d4]),new Promise(e=>setTimeout(e,500))]).then(()=>a4.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
-var f4=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first`)]:[]).find(e=>e.offsetParent)?.focus()
+}(f4):hy().then(f4)
+;s4.classList.add(`early`),Promise.race([Promise.all([d4,p4]),new Promise(e=>setTimeout(e,500))]).then(()=>s4.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
+var m4=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first`)]:[]).find(e=>e.offsetParent)?.focus()
 }
-;window.addEventListener(`focus`,f4);
-function p4(e){let[t,n]=[new ay(i4),_1.peek()]
-;_1.subscribe(r=>{r>n&&t.reset(),O(W(h2,{chat:t,service:i4},r),e),f4()
-}),i4.subscribe(e=>e&&!e.resume_by_identity&&(setTimeout(()=>{(n0=t0||!!a0())||($.value=``)
-},cu?m1:0),void 0)),I(()=>Y(`talking`,{on:!!t.model.value&&!t.ended.value})),I(()=>Y(`kept`,{on:t.isKept.value}))
+;window.addEventListener(`focus`,m4);
+function h4(e){let[t,n]=[new oy(o4),e0.peek()]
+;e0.subscribe(r=>{r>n&&t.reset(),O(W(g2,{chat:t,service:o4},r),e),m4()
+}),o4.subscribe(e=>e&&!e.resume_by_identity&&(setTimeout(()=>{(r0=n0||!!o0())||($.value=``)
+},cu?h1:0),void 0)),I(()=>Y(`talking`,{on:!!t.model.value&&!t.ended.value})),I(()=>Y(`kept`,{on:t.isKept.value}))
 }
-c4&&(U.notify||U.unsubscribe)?O(W(function({service:{value:e}}){let t=L(`ask`)
+u4&&U.rate?O(W(function({link:{session:e,token:t},service:{value:n}}){let r=L(``)
+,i=L(r4.find(e=>e===U.score))
+,a=L(!1)
+,o=n=>fo(()=>Z.call(`POST /v1/sessions/{session}/rating`,{path:{session:e},body:{token:t,...n}}))
+,s=e=>{r.value||=e instanceof H&&e.code===`session_closed`?`survey.used`:`emails.failed`
+}
+;return ot(()=>void o({}).catch(s),[]),document.title=U.title||sy(U.service,n?.title),W(`main`,{class:`chat prompt`,children:[W(`h1`,{dir:`auto`,children:document.title}),W(`p`,{role:`status`,children:q(r.value||`survey.rating`)}),!r.value&&W(`form`,{class:`comment`,onSubmit:e=>{if(e.preventDefault(),!i.value)return;a.value=!0;
+let t=String(new FormData(e.currentTarget).get(`comment`))
+;o({score:i.value,comment:t}).then(()=>r.value=`survey.done`,s)
+},children:[W(`div`,{class:`stars`,role:`group`,"aria-label":q(`survey.rating`),children:r4.map(e=>W(K,{bare:!0,icon:cd,iconLabel:q(`survey.stars`,{count:e,all:r4.length}),"aria-pressed":e===i.value,onClick:()=>i.value=e},e))}),W(ud,{label:q(`survey.comment`),hint:q(`form.optional`),name:`comment`,lines:3,maxLength:1e3}),W(K,{type:`submit`,primary:!0,disabled:!i.value||a.value,children:q(`write.send`)})]})]})},{link:U.rate,service:o4}),u4):u4&&(U.notify||U.unsubscribe)?O(W(function({service:{value:e}}){let t=L(`ask`)
 ,{unsubscribe:n}=U
 ,r=n?`emails`:`notify`
-,i=U.title||oy(U.service,e?.title)
-,a=async()=>{if(!n)return n1.value?.subscribeForOpener(e?.vapid_key??``);let{session:t,token:r}=n
+,i=U.title||sy(U.service,e?.title)
+,a=async()=>{if(!n)return r1.value?.subscribeForOpener(e?.vapid_key??``);let{session:t,token:r}=n
 ;await fo(()=>Z.call(`POST /v1/sessions/{session}/unsubscribe`,{path:{session:t},query:{token:r}}))
 }
-;return document.title=i,W(`main`,{class:`chat prompt`,children:[W(`h1`,{dir:`auto`,children:i}),W(`p`,{role:`status`,children:q(`${r}.${t.value}`)}),W(K,{primary:!0,hidden:t.value===`done`,disabled:!n&&!n1.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:q(`${r}.button`)})]})},{service:i4}),c4):c4&&g1.subscribe(e=>e?p4(c4):O(W(_2,{}),c4)),async function(){cu&&gl();
+;return document.title=i,W(`main`,{class:`chat prompt`,children:[W(`h1`,{dir:`auto`,children:i}),W(`p`,{role:`status`,children:q(`${r}.${t.value}`)}),W(K,{primary:!0,hidden:t.value===`done`,disabled:!n&&!r1.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:q(`${r}.button`)})]})},{service:o4}),u4):u4&&_1.subscribe(e=>e?h4(u4):O(W(e4,{}),u4)),async function(){cu&&gl();
 let e=Z.owner()
-;d_(async t=>{await e,g0.check();
+;f_(async t=>{await e,_0.check();
 let n=`at`in t&&t.at||Date.now()
-,r=!s0(n,r0)&&!s0(n,X.get(`resetAt`)??0)
-;t.holdfast===`shown`&&([e0,t0]=[!1,t0||!!t.identifies]),t.holdfast===`reset`&&function(e){h0(),e!==X.get(`resetAt`)&&(c1(()=>!0),X.set(`resetAt`,e),g0.announce(p1)),Y(`reset`)
-}(n),t.holdfast===`identify`&&r&&_0(p_(t.known),n),t.holdfast===`set`&&r&&(l_.value={...l_.value,...p_(t.data)}),t.holdfast===`reset`&&Y(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&Y(`customer`,{hash:i0(`${t.known.token}`)}),ev()
-}),Y(`ready`),await e,ev()
+,r=!c0(n,i0)&&!c0(n,X.get(`resetAt`)??0)
+;t.holdfast===`shown`&&([t0,n0]=[!1,n0||!!t.identifies]),t.holdfast===`reset`&&function(e){g0(),e!==X.get(`resetAt`)&&(l1(()=>!0),X.set(`resetAt`,e),_0.announce(m1)),Y(`reset`)
+}(n),t.holdfast===`identify`&&r&&ev(m_(t.known),n),t.holdfast===`set`&&r&&(u_.value={...u_.value,...m_(t.data)}),t.holdfast===`reset`&&Y(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&Y(`customer`,{hash:a0(`${t.known.token}`)}),tv()
+}),Y(`ready`),await e,tv()
 }();

@@ -1,4 +1,4 @@
-import{En as e,Ir as t,Kr as n,Tt as r,Ur as i,Vr as a,Wr as o,Xn as s,Xt as c,Yr as l,ai as u,dt as d,ft as f,li as p,mt as m,ni as h,pt as g,qt as _,ti as v,vt as y,zt as b}from"./shared.js";import{l as x}from"./channels.js";import{O as S,S as C}from"./talk.js";var w=o({articles:`Articles`,"articles.search":`Search articles`,"articles.none":`No article matches.`,internal:`Internal`,insert:`Insert into reply`,waiting:`Waiting for the model…`,check:`Generated text. Please check it.`,failed:`The model gave no usable result.`,retry:`Try again`,discard:`Discard`,draft:`Draft`,"draft.go":`Draft a reply`,"draft.confirm":`Insert into reply`,"draft.empty":`The public articles do not answer this question.`,summary:`Summary`,"summary.go":`Summarize`,"summary.confirm":`Save as note`,"summary.empty":`The customer has not written yet.`,"summary.cut":`(This covers only the end of a long conversation.)`,incoming:`Translate incoming`,translation:`Translation`,"translation.go":`Translate to`,"translation.language":`Language of the reply`,"translation.confirm":`Send translation`,"translation.empty":`There is nothing to translate.`,"translation.note":`Before translation: {text}`},{de:()=>i(()=>import(`./assist-de.js`),[],import.meta.url)})
+import{En as e,Ir as t,Kr as n,Tt as r,Ur as i,Vr as a,Wr as o,Xn as s,Xt as c,Yr as l,ai as u,dt as d,ft as f,li as p,mt as m,ni as h,pt as g,qt as _,ti as v,vt as y,zt as b}from"./shared.js";import{b as x}from"./channels.js";import{C as S,k as C}from"./talk.js";var w=o({articles:`Articles`,"articles.search":`Search articles`,"articles.none":`No article matches.`,internal:`Internal`,insert:`Insert into reply`,waiting:`Waiting for the model…`,check:`Generated text. Please check it.`,failed:`The model gave no usable result.`,retry:`Try again`,discard:`Discard`,draft:`Draft`,"draft.go":`Draft a reply`,"draft.confirm":`Insert into reply`,"draft.empty":`The public articles do not answer this question.`,summary:`Summary`,"summary.go":`Summarize`,"summary.confirm":`Save as note`,"summary.empty":`The customer has not written yet.`,"summary.cut":`(This covers only the end of a long conversation.)`,incoming:`Translate incoming`,translation:`Translation`,"translation.go":`Translate to`,"translation.language":`Language of the reply`,"translation.confirm":`Send translation`,"translation.empty":`There is nothing to translate.`,"translation.note":`Before translation: {text}`},{de:()=>i(()=>import(`./assist-de.js`),[],import.meta.url)})
 ,T=31e4
 ,E=3
 ,D=()=>({suggestion:v(null),translatesIncoming:v(!1),target:v(``),incoming:new Map})
@@ -32,7 +32,7 @@ var z=8
 ,{data:f,problem:p}=g(async()=>c?s(`POST /v1/sessions/{session}/assist/articles`,u):null,JSON.stringify(u))
 ;return e(`section`,{class:`assist-articles`,"aria-label":w(`articles`),children:[e(`h2`,{children:w(`articles`)}),e(`input`,{type:`search`,class:`field`,"aria-label":w(`articles.search`),placeholder:w(`articles.search`),onChange:({currentTarget:e})=>n.value=e.value.trim(),onInput:({currentTarget:e})=>{e.value||(n.value=``)
 }}),f.value?.articles.map(n=>e(V,{article:n,children:n.message&&a===`all`&&e(r,{small:!0,onClick:()=>R(t,n.message??``),children:w(`insert`)})},n.id)),f.value?.articles.length===0&&e(`p`,{class:`soft`,children:w(`articles.none`)}),p.value&&e(y,{text:d(p.value)})]})}
-function V({article:t,children:n}){return e(`details`,{class:`assist-article`,children:[e(`summary`,{children:[e(`bdi`,{children:t.title}),` `,t.internal&&e(`span`,{class:`chip`,children:[e(_,{size:`small`}),w(`internal`)]})]}),e(S,{text:t.text,markdown:!0}),n]})}
+function V({article:t,children:n}){return e(`details`,{class:`assist-article`,children:[e(`summary`,{children:[e(`bdi`,{children:t.title}),` `,t.internal&&e(`span`,{class:`chip`,children:[e(_,{size:`small`}),w(`internal`)]})]}),e(C,{text:t.text,markdown:!0}),n]})}
 var H=`bg bn cs da el fa fi he hi hr hu id ko nb ro ru sk sv th uk ur vi`.split(` `)
 ;function U({one:t,onSend:i}){let{suggestion:a,target:o,translatesIncoming:s}=k(t.model)
 ,{data:c,contact:l}=t.facts.value
@@ -56,7 +56,7 @@ function W({chosen:n,onChoose:r}){let i=h(()=>[...new Set([n,...a,...H])].map(e=
 function G({one:t,onSend:n,shown:{kind:i,text:a,error:o,sources:s,original:c=``}}){let l=()=>k(t.model).suggestion.value=null
 ,u=e=>{if(l(),i===`draft`)return R(t,e);t.model.thread.post({op:`note`,text:i===`summary`?e:w(`translation.note`,{text:c.trim()})}),i!==`summary`&&(t.draft(`all`).value=``,n?.(e),document.getElementById(`write`)?.focus())
 }
-;return e(`section`,{class:`assist-card`,"aria-label":w(i),children:[e(`div`,{class:`row`,children:[e(`b`,{children:w(i)}),e(`span`,{class:`grow soft small-text`,role:`status`,children:!o&&w(a===void 0?`waiting`:a?`check`:`${i}.empty`)}),a&&e(r,{small:!0,onClick:()=>u(a),children:w(`${i}.confirm`)}),e(r,{bare:!0,small:!0,icon:b,iconLabel:w(`discard`),onClick:l})]}),e(y,{text:o}),a&&e(S,{text:a,markdown:!0}),s?.map(t=>e(V,{article:t},t.id))]})}
+;return e(`section`,{class:`assist-card`,"aria-label":w(i),children:[e(`div`,{class:`row`,children:[e(`b`,{children:w(i)}),e(`span`,{class:`grow soft small-text`,role:`status`,children:!o&&w(a===void 0?`waiting`:a?`check`:`${i}.empty`)}),a&&e(r,{small:!0,onClick:()=>u(a),children:w(`${i}.confirm`)}),e(r,{bare:!0,small:!0,icon:b,iconLabel:w(`discard`),onClick:l})]}),e(y,{text:o}),a&&e(C,{text:a,markdown:!0}),s?.map(t=>e(V,{article:t},t.id))]})}
 function K({session:t,note:n,isAutomatic:i,isTemporary:a}){let{busy:o,error:s,run:c}=f(N)
 ,l=u({isShown:!0,text:``}).current
 ,d=async e=>{let r=await M(()=>l.isShown,()=>F(t))
@@ -67,7 +67,7 @@ function K({session:t,note:n,isAutomatic:i,isTemporary:a}){let{busy:o,error:s,ru
 },[i]),p(()=>()=>{l.isShown=!1,a&&n.peek()===l.text&&(n.value=``)
 },[]),e(`div`,{class:`row assist-summary`,children:[e(`span`,{class:`grow soft small-text`,role:`status`,children:o.value?w(`waiting`):s.value||l.text&&w(`check`)}),e(r,{bare:!0,small:!0,disabled:o.value,onClick:()=>void c(()=>d(!0)),children:w(`summary.go`)})]})}
 function q({model:t,event:n}){let{translatesIncoming:r,incoming:i}=k(t)
-,a=n.type===`message`&&n.audience===`all`?C(n):``
+,a=n.type===`message`&&n.audience===`all`?S(n):``
 ;return i.get(n.seq)?.source!==a&&i.delete(n.seq),!r.value||!/\p{L}/u.test(a)?null:e(J,{model:t,seq:n.seq,source:a},a)}
 function J({model:t,seq:i,source:a}){let{incoming:o}=k(t)
 ,{busy:s,error:l,run:d}=f(N)

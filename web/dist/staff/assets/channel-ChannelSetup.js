@@ -1,5 +1,5 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./service-ServicePage.js`,`./shared.js`,`./shared.css`,`./Fields.js`,`./words.js`,`./Fold.js`,`./Link.js`,`./Fields.css`,`./EntryForm.js`,`./Loaded.js`,`./Notice.js`,`./NewEntry.js`,`./catalog.js`,`./edit.js`,`./templates.js`,`./Preview.js`,`./Copy.js`,`./Preview.css`]))=>i.map(i=>d[i])
-;import{C as e,Cn as t,En as n,Er as r,Et as i,Ft as a,Rt as o,S as s,Tt as c,Ur as l,Xn as u,Yr as d,ai as f,ft as p,k as m,li as h,pt as g,si as ee,ui as _,vt as v}from"./shared.js";import{a as y,t as b}from"./Link.js";import{t as x}from"./Notice.js";import{n as te,r as ne,t as S}from"./EntryForm.js";import{I as C,J as w,U as T,X as E,Z as D,_ as O,a as k,at as A,b as re,g as ie,nt as ae,r as j,st as oe,t as M,x as N}from"./words.js";import{t as P}from"./Fold.js";import{n as F,r as I}from"./providers.js";import{n as L}from"./Copy.js";import{n as R,t as z}from"./Advice.js";import{i as B}from"./catalog.js";import{t as V}from"./Loaded.js";import{c as H,s as U}from"./Fields.js";var W=[`gmail`,`microsoft`,`other`]
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./service-ServicePage.js`,`./shared.js`,`./shared.css`,`./Fields.js`,`./words.js`,`./Fold.js`,`./Link.js`,`./Fields.css`,`./EntryForm.js`,`./Loaded.js`,`./Notice.js`,`./NewEntry.js`,`./name.js`,`./catalog.js`,`./edit.js`,`./templates.js`,`./Preview.js`,`./Copy.js`,`./Preview.css`]))=>i.map(i=>d[i])
+;import{C as e,Cn as t,En as n,Er as r,Et as i,Ft as a,Rt as o,S as s,Tt as c,Ur as l,Xn as u,Yr as d,ai as f,ft as p,k as m,li as h,pt as g,si as ee,ui as _,vt as v}from"./shared.js";import{a as y,t as b}from"./Link.js";import{t as x}from"./Notice.js";import{n as te,r as ne,t as S}from"./EntryForm.js";import{I as C,J as w,U as T,X as E,Z as D,_ as O,a as k,at as A,b as re,g as ie,nt as ae,r as j,st as oe,t as M,x as N}from"./words.js";import{t as P}from"./Fold.js";import{n as F,r as I}from"./providers.js";import{n as L}from"./Copy.js";import{n as R,t as z}from"./Advice.js";import{i as B}from"./catalog.js";import{t as V}from"./Loaded.js";import{c as H,l as U}from"./Fields.js";var W=[`gmail`,`microsoft`,`other`]
 ,G=[`oauth_token_url`,`oauth_client_id`,`oauth_client_secret`,`oauth_scope`]
 ,K=[`smtp`,`from`,`username`,`password`,`connections`,...G]
 ,q=/^https:\/\/login\.microsoftonline\.com\/([^/]*)\/oauth2\/v2\.0\/token$/
@@ -47,7 +47,7 @@ function et({name:e,provider:t,onEdit:r}){let{data:i,problem:a}=g(()=>X(e),`${e}
 ;return n(`div`,{class:`channel-columns`,children:[n(`div`,{children:[n(`h2`,{children:I(`check`)}),n(`div`,{class:`admin-rows`,role:`status`,children:[u?.findings.map(({text:e,fix:t})=>n(Z,{state:t?`failed`:`passed`,children:[n(z,{text:e}),t&&n(`p`,{class:`soft`,children:n(z,{text:t})})]},e)),f&&n(Z,{state:`pending`,children:I(`checking`)})]}),n(v,{text:s.value||(!u&&a.value?k(a.value.details):``)}),n(`div`,{class:`row wrap`,children:[n(c,{...m(!1),children:I(`check.again`)}),u?.usable===!1&&n(c,{onClick:r,children:I(`check.edit`)})]})]}),u?.webhook&&n(`div`,{children:[n(`h2`,{children:I(`webhook`)}),d&&n(`div`,{class:`admin-rows`,children:[n(c,{...m(!0),children:I(`register`)}),n(`p`,{class:`soft`,children:I(`register.${d}`)})]}),d!==`telegram`&&n(tt,{...u.webhook})]})]})}
 function tt({url:e,verify_token:t,fields:r,instructions:i}){let a=[[I(`webhook.url`),e],[I(`webhook.token`),t],[I(`webhook.fields`),r.join(`, `)]]
 ;return n(_,{children:[n(`p`,{children:n(z,{text:i})}),a.map(([e,t])=>t&&n(`div`,{class:`labelled`,children:[n(`span`,{class:`soft`,children:e}),n(L,{text:t,label:e})]},e))]})}
-var nt=R(()=>l(()=>import(`./service-ServicePage.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17]),import.meta.url))
+var nt=R(()=>l(()=>import(`./service-ServicePage.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17,18]),import.meta.url))
 ,rt=[`queue`,`hours`,`greeting`,`reply_target`,`answer_bot`,`flow`]
 ;function it({channel:e,name:t}){let r={section:`service`,name:t}
 ,i=y().find(r)
@@ -57,7 +57,7 @@ var Q=30
 ;function $(e){let t=g(()=>X(e.stored.name),e.stored.name)
 ,i=d(``)
 ;return n(V,{resource:t,children:({usable:t,findings:a,templates:o})=>{if(!t)return n(x,{kind:`error`,children:n(z,{text:a[0]?.text??``})});let s=o.filter(({name:e,text:t})=>m(`${e} ${r(e)} ${t}`).includes(m(i.value)))
-;return n(_,{children:[n(`p`,{children:I(o.length>0?`templates.help`:`templates.none`)}),o.length>Q&&n(`div`,{class:`row wrap admin-search`,children:[n(U,{label:I(`templates.search`),onSearch:e=>i.value=e}),n(`span`,{class:`soft`,role:`status`,children:I(`templates.shown`,{shown:Math.min(Q,s.length),count:o.length})})]}),s.slice(0,Q).map(t=>n(at,{...e,template:t},t.key))]})}})}
+;return n(_,{children:[n(`p`,{children:I(o.length>0?`templates.help`:`templates.none`)}),o.length>Q&&n(`div`,{class:`row wrap admin-search`,children:[n(H,{label:I(`templates.search`),onSearch:e=>i.value=e}),n(`span`,{class:`soft`,role:`status`,children:I(`templates.shown`,{shown:Math.min(Q,s.length),count:o.length})})]}),s.slice(0,Q).map(t=>n(at,{...e,template:t},t.key))]})}})}
 function at({stored:e,values:t,template:a}){let o=y()
 ,{name:s,language:c,text:l,parameters:u,header:d}=a
 ,f=e=>Object.entries(w(e?.template)).find(([e,t])=>(E(t,`name`)??e)===s&&(E(t,`language`)??`en`)===c)
@@ -70,7 +70,7 @@ function at({stored:e,values:t,template:a}){let o=y()
 ;E(t.template,e);n+=1)e=`${a.key}-${n}`;
 h(e,m?.[1]??{name:s,language:c,text:l,...u.length>0&&{parameters:u},...d&&{header:d}})
 }
-;return n(`div`,{class:`channel-template`,children:[n(H,{checked:p!==void 0,onToggle:()=>p?h(p[0],void 0):g(),children:[n(`b`,{children:r(s)}),` (`,c.replace(`_`,`-`),`)`]}),n(`p`,{class:`soft`,dir:`auto`,children:l.replace(/\{\{(\d+)\}\}/g,(e,t)=>I(`templates.value`,{number:t}))}),p&&d&&n(i,{label:I(`templates.header`),type:`url`,value:String(E(p[1],`header_url`)??``),onInput:({currentTarget:e})=>h(p[0],A(p[1],`header_url`,e.value||void 0))})]})}
+;return n(`div`,{class:`channel-template`,children:[n(U,{checked:p!==void 0,onToggle:()=>p?h(p[0],void 0):g(),children:[n(`b`,{children:r(s)}),` (`,c.replace(`_`,`-`),`)`]}),n(`p`,{class:`soft`,dir:`auto`,children:l.replace(/\{\{(\d+)\}\}/g,(e,t)=>I(`templates.value`,{number:t}))}),p&&d&&n(i,{label:I(`templates.header`),type:`url`,value:String(E(p[1],`header_url`)??``),onInput:({currentTarget:e})=>h(p[0],A(p[1],`header_url`,e.value||void 0))})]})}
 var ot=1e3
 ,st=600
 ;function ct(e){let t=d(0)

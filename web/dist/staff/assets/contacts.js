@@ -1,5 +1,5 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./dialogs-ContactDialog.js`,`./shared.js`,`./shared.css`,`./labels.js`,`./dialogs-EditDialog.js`,`./dialogs-FindDialog.js`,`./dialogs-MergeDialog.js`]))=>i.map(i=>d[i])
-;import{Cn as e,Dn as t,En as n,F as r,Fr as i,Gr as a,Gt as o,Hn as s,Ir as c,Jt as l,Ln as u,Lr as d,Sn as f,Tt as p,Ur as m,Wn as h,Wt as ee,Xn as g,Yr as _,Zt as v,ai as y,bn as b,br as x,cn as S,dt as C,er as w,et as T,ft as E,ir as D,kn as te,kr as ne,li as O,lt as k,ni as re,oi as ie,pt as ae,tn as oe,ui as A,ut as j,vt as M,wr as N,wt as se,zt as ce}from"./shared.js";import{D as P,O as le,t as ue}from"./talk.js";import{i as F,n as I,r as L,t as de}from"./labels.js";import{J as R,q as z}from"./channels.js";var B=k(async()=>(await m(async()=>{let{ContactDialog:e}=await import(`./dialogs-ContactDialog.js`)
+;import{Cn as e,Dn as t,En as n,F as r,Fr as i,Gr as a,Gt as o,Hn as s,Ir as c,Jt as l,Ln as u,Lr as d,Sn as f,Tt as p,Ur as m,Wn as h,Wt as ee,Xn as g,Yr as _,Zt as v,ai as y,bn as b,br as x,cn as S,dt as C,er as w,et as T,ft as E,ir as D,kn as te,kr as ne,li as O,lt as k,ni as re,oi as ie,pt as ae,tn as oe,ui as A,ut as j,vt as M,wr as N,wt as se,zt as ce}from"./shared.js";import{O as P,k as le,t as ue}from"./talk.js";import{i as F,n as I,r as L,t as de}from"./labels.js";import{at as R,ot as z}from"./channels.js";var B=k(async()=>(await m(async()=>{let{ContactDialog:e}=await import(`./dialogs-ContactDialog.js`)
 ;return{ContactDialog:e}},__vite__mapDeps([0,1,2,3]),import.meta.url)).ContactDialog)
 ,V=k(async()=>(await m(async()=>{let{EditDialog:e}=await import(`./dialogs-EditDialog.js`)
 ;return{EditDialog:e}},__vite__mapDeps([4,1,2,3]),import.meta.url)).EditDialog)
@@ -82,7 +82,7 @@ var dt=4
 },children:F(`showMore`)}),n(M,{text:s.value})]})}
 function tn({entry:e,record:r,selected:i,onOpen:o}){let{session:c,service:l,disposition:u,last_agent:d,channel:f,subject:p}=r
 ,m=[p?a(p):h(l),u&&s(u),d&&t(d)].filter(Boolean).join(`, `)
-;return n(`button`,{type:`button`,"aria-current":i===c?`true`:void 0,title:m,onClick:()=>o(r),children:[n(R,{channel:f,size:`small`}),n(`span`,{class:`cut`,children:[K(e)&&n(`b`,{children:[F(`history.open`),` `]}),!p&&n(z,{channel:f,bare:!0}),` `,m]}),n(X,{at:e.at})]})}
+;return n(`button`,{type:`button`,"aria-current":i===c?`true`:void 0,title:m,onClick:()=>o(r),children:[n(z,{channel:f,size:`small`}),n(`span`,{class:`cut`,children:[K(e)&&n(`b`,{children:[F(`history.open`),` `]}),!p&&n(R,{channel:f,bare:!0}),` `,m]}),n(X,{at:e.at})]})}
 var nn=new Map([[`call`,v],[`email`,oe]])
 ;function rn({at:e,item:{kind:t,title:r,text:i,url:a}}){let o=_(!1)
 ,s=nn.get(t)??l

@@ -1,4 +1,4 @@
-import{Cn as e,Dr as t,En as n,Er as r,Et as i,F as a,Ft as o,Ht as s,Ir as c,Kr as l,Mt as u,Qt as d,Rt as f,Tt as p,Vr as m,Xn as h,Xt as g,Yr as _,Zt as v,_n as y,_t as b,ai as x,cn as S,fn as C,gt as w,ii as T,jt as ee,li as te,ln as ne,oi as E,pt as D,si as re,tn as ie,ui as O,vn as ae,xn as oe,yt as se}from"./shared.js";import{c as ce,i as le,m as k,p as A,r as ue,u as de}from"./Fields.js";import{B as et,W as tt,X as nt,_ as rt,a as it,at as j,et as at,f as ot,g as st,lt as ct,nt as M,x as lt}from"./words.js";import{i as ut,r as dt}from"./catalog.js";import{a as N,c as en}from"./Link.js";import{t as P}from"./Notice.js";import{C as tn,D as nn,E as F,O as rn,S as I,T as L,_ as an,a as on,b as sn,c as R,d as cn,f as ln,g as un,h as dn,k as z,l as B,m as er,o as tr,p as V,r as H,s as U,t as nr,u as rr,v as W,w as G,y as K}from"./templates.js";import{t as ir}from"./Tile.js";import{a as ar,c as q,i as or,l as sr,n as cr,o as lr,r as ur,s as dr,t as ei}from"./edit.js";import{r as ti,t as ni}from"./Fold.js";import{r as J}from"./NewEntry.js";var ri={say:u,ask:d,queue:v,pass:ae,close:o,bot:ee,set:y,wait:f,call:g,mail:ie}
+import{Cn as e,Dr as t,En as n,Er as r,Et as i,F as a,Ft as o,Ht as s,Ir as c,Kr as l,Mt as u,Qt as d,Rt as f,Tt as p,Vr as m,Xn as h,Xt as g,Yr as _,Zt as v,_n as y,_t as b,ai as x,cn as S,fn as C,gt as w,ii as T,jt as ee,li as te,ln as ne,oi as E,pt as D,si as re,tn as ie,ui as O,vn as ae,xn as oe,yt as se}from"./shared.js";import{d as ce,h as k,i as le,l as ue,m as A,r as de}from"./Fields.js";import{B as et,W as tt,X as nt,_ as rt,a as it,at as j,et as at,f as ot,g as st,lt as ct,nt as M,x as lt}from"./words.js";import{i as ut,r as dt}from"./catalog.js";import{a as N,c as en}from"./Link.js";import{t as P}from"./Notice.js";import{C as tn,D as nn,E as F,O as rn,S as I,T as L,_ as an,a as on,b as sn,c as R,d as cn,f as ln,g as un,h as dn,k as z,l as B,m as er,o as tr,p as V,r as H,s as U,t as nr,u as rr,v as W,w as G,y as K}from"./templates.js";import{t as ir}from"./Tile.js";import{a as ar,c as q,i as or,l as sr,n as cr,o as lr,r as ur,s as dr,t as ei}from"./edit.js";import{t as J}from"./name.js";import{r as ti,t as ni}from"./Fold.js";var ri={say:u,ask:d,queue:v,pass:ae,close:o,bot:ee,set:y,wait:f,call:g,mail:ie}
 ,ii=20
 ,ai=28
 ,oi=7
@@ -65,7 +65,7 @@ var ra={save:`customer.`,set:`system.`,keep:`system.`}
 ;h(at(m)?Object.fromEntries(Object.entries(m).map(([e,n])=>[e,t(n)])):t(m))
 }
 ,_=Z(a)
-;return n(Q,{...e,isGroup:!le(s,c),children:e=>n(`div`,{class:`admin-rows flow-control`,children:[n(ue,{schema:s,path:c,value:m,base:void 0,label:_,required:a===W(i),input:e,onChange:h}),(s[`x-kind`]===`localized`||a===`mail`)&&n(`select`,{class:`field fit quiet`,"aria-label":z(`placeholder.label`,{label:_}),value:``,onChange:({currentTarget:e})=>g(e.value),children:[n(`option`,{value:``,children:z(`placeholder`)}),[...d.keys()].map(e=>n(`option`,{children:e},e))]})]})})}
+;return n(Q,{...e,isGroup:!le(s,c),children:e=>n(`div`,{class:`admin-rows flow-control`,children:[n(de,{schema:s,path:c,value:m,base:void 0,label:_,required:a===W(i),input:e,onChange:h}),(s[`x-kind`]===`localized`||a===`mail`)&&n(`select`,{class:`field fit quiet`,"aria-label":z(`placeholder.label`,{label:_}),value:``,onChange:({currentTarget:e})=>g(e.value),children:[n(`option`,{value:``,children:z(`placeholder`)}),[...d.keys()].map(e=>n(`option`,{children:e},e))]})]})})}
 var $=`?`
 ;function sa(e){let{flow:t,step:r,onChange:i}=e
 ,[a,o]=[tr(t),String(r.if??``)]
@@ -98,7 +98,7 @@ function to(e){let{step:t,onChange:r}=e
 ,s=e=>{a.value=e,r(q(t,e))
 }
 ,c=o.at(-1)?.text===``||o.length>=ca?o:[...o,{text:``}]
-;return n(Q,{...e,name:`choices`,isGroup:!0,children:()=>n(`div`,{class:`admin-rows`,children:c.map((e,t)=>n(`div`,{class:`row`,children:[n(`input`,{class:`field`,dir:`auto`,"aria-label":z(`answer`,{number:t+1}),placeholder:z(`answer.new`),value:e.text,onInput:({currentTarget:n})=>s(o.toSpliced(t,1,{...e,text:n.value}))}),e.text&&n(de,{label:e.text,onRemove:()=>s(o.toSpliced(t,1))})]},t))})})}
+;return n(Q,{...e,name:`choices`,isGroup:!0,children:()=>n(`div`,{class:`admin-rows`,children:c.map((e,t)=>n(`div`,{class:`row`,children:[n(`input`,{class:`field`,dir:`auto`,"aria-label":z(`answer`,{number:t+1}),placeholder:z(`answer.new`),value:e.text,onInput:({currentTarget:n})=>s(o.toSpliced(t,1,{...e,text:n.value}))}),e.text&&n(ce,{label:e.text,onRemove:()=>s(o.toSpliced(t,1))})]},t))})})}
 var no=[`choices`,`expect`,`save`,`announce`,`add_tags`,`send`,`keep`,`subject`]
 ,ro=[`step`,`if`,`on`,`next`]
 ;function io(e){let t=X().anyOf?.find(({title:t})=>t===W(e))
@@ -219,5 +219,5 @@ function ss({name:t,catalog:r}){let i=N()
 ,c=o.filter(({values:e})=>e.flow===t)
 ,l=c.length>0?z(`usedBy`,{services:c.map(({title:e})=>e).join(`, `)}):z(`unused`)
 ;return n(`div`,{class:c.length>0?void 0:`flow-unused`,children:n(a,{label:l,icon:c.length>0?s:e,worded:!0,form:!0,children:n(`div`,{class:`admin-rows flow-services`,children:[n(`p`,{class:`soft`,children:z(`usedBy.help`)}),o.map(e=>{let r=e.base?.flow===t?void 0:e.base?.flow
-;return n(ce,{checked:c.includes(e),onToggle:()=>i.put(e,j(e.values,`flow`,c.includes(e)?r:t)),children:e.title},e.name)})]})})})}
+;return n(ue,{checked:c.includes(e),onToggle:()=>i.put(e,j(e.values,`flow`,c.includes(e)?r:t)),children:e.title},e.name)})]})})})}
 export{os as default};

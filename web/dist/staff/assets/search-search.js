@@ -1,4 +1,4 @@
-import{C as e,D as t,Dn as n,En as r,Er as i,Et as a,F as o,Gr as s,Gt as c,Hn as l,Ht as u,Kr as d,Ln as f,Mn as p,Mr as m,Nn as h,Nr as g,Qt as ee,Rr as te,S as _,T as ne,Tr as re,Tt as v,Ur as ie,Ut as y,Vn as b,Wn as x,Wr as ae,Xn as S,Yr as C,ai as oe,an as se,br as w,cn as ce,ct as T,dn as le,ft as ue,kn as de,kr as et,li as E,ni as tt,nr as nt,nt as rt,oi as D,pt as it,qn as O,sr as at,ti as k,tr as A,ui as j,un as ot,v as st,vr as ct,vt as lt,w as ut,x as dt,xr as en,zt as tn}from"./shared.js";import{a as nn,h as rn,i as an,m as on,r as sn}from"./channels.js";import{A as cn,N as M,d as ln,f as un,z as dn}from"./work.js";import{f as N,l as er,t as tr}from"./contacts.js";import{n as nr,r as P,t as rr}from"./labels.js";import{D as ir}from"./talk.js";function ar(e,t,n){if(e.startsWith(`longest_`))return t.numerator>=n.numerator?t:n;let r=t.numerator+n.numerator
+import{C as e,D as t,Dn as n,En as r,Er as i,Et as a,F as o,Gr as s,Gt as c,Hn as l,Ht as u,Kr as d,Ln as f,Mn as p,Mr as m,Nn as h,Nr as g,Qt as ee,Rr as te,S as _,T as ne,Tr as re,Tt as v,Ur as ie,Ut as y,Vn as b,Wn as x,Wr as ae,Xn as S,Yr as C,ai as oe,an as se,br as w,cn as ce,ct as T,dn as le,ft as ue,kn as de,kr as et,li as E,ni as tt,nr as nt,nt as rt,oi as D,pt as it,qn as O,sr as at,ti as k,tr as A,ui as j,un as ot,v as st,vr as ct,vt as lt,w as ut,x as dt,xr as en,zt as tn}from"./shared.js";import{E as nn,T as rn,a as an,i as on,r as sn}from"./channels.js";import{A as cn,N as M,d as ln,f as un,z as dn}from"./work.js";import{f as N,l as er,t as tr}from"./contacts.js";import{n as nr,r as P,t as rr}from"./labels.js";import{O as ir}from"./talk.js";function ar(e,t,n){if(e.startsWith(`longest_`))return t.numerator>=n.numerator?t:n;let r=t.numerator+n.numerator
 ,i=(t.denominator??0)+(n.denominator??0)
 ;return t.denominator===void 0&&n.denominator===void 0?{numerator:r}:{numerator:r,denominator:i}}
 function or({numerator:e,denominator:t=1},n){let r=e/t
@@ -206,7 +206,7 @@ function ns(){return r(`fieldset`,{class:`switch views`,children:[r(`legend`,{cl
 function rs(t){let n=tt(()=>new ci,[])
 ;return E(()=>(G.value=n,()=>{G.value=null
 }),[]),E(()=>{n.state.peek()!==`asks`&&n.reload()
-},[e.value.q?rn.value:0,t.bulk.total.value&&t.lists.revision.value]),E(()=>{W(e.value)||n.search(e.value)
+},[e.value.q?nn.value:0,t.bulk.total.value&&t.lists.revision.value]),E(()=>{W(e.value)||n.search(e.value)
 },[e.value]),E(()=>un(()=>t.bulk.selected.peek().length>0||void n.refresh(),ln),[]),D(()=>{t.lists.viewRows.value=n.results.value.flatMap(e=>`head`in e?[M(e.head)]:[])
 },[n.results.value]),n}
 function is({desk:t}){let n=rs(t)
@@ -215,7 +215,7 @@ function is({desk:t}){let n=rs(t)
 ,o=I(e.value)
 ,s=function(e){let t=it(async()=>e?S(`GET /v1/statistics/metrics`,{}):null,e).data.value
 ;return t?[...t.metrics,...t.breakdowns].find(({name:t})=>t===e)?.unit:void 0}(e.value.metric??``)
-;return r(`section`,{class:`finder`,"aria-label":K(`finds.title`),children:[r(o===`figure`?aa:as,{}),r(`div`,{class:`count-line`,children:[r(`span`,{role:`status`,children:i&&ss(n)}),a.length>0&&o===`conversations`&&r(ts,{})]}),r(`div`,{role:`status`,children:[an.value&&r(`p`,{class:`notice`,children:K(`sample`)}),n.completeFrom.value&&r(`p`,{class:`notice`,children:K(`finds.incomplete`,{time:g(n.completeFrom.value)})}),n.unlisted.value>0&&r(`p`,{class:`notice`,children:K(`figure.unlisted`,{count:n.unlisted.value})})]}),r(`div`,{class:`roll-list`,children:[r(cs,{finds:n}),r(`ul`,{children:a.map(e=>`head`in e?r(ro,{desk:t,head:e.head,contribution:e.share&&or(e.share,s)},e.id):r(io,{found:e.found},e.id))}),i&&n.state.value===`more`&&r(ls,{finds:n})]})]})}
+;return r(`section`,{class:`finder`,"aria-label":K(`finds.title`),children:[r(o===`figure`?aa:as,{}),r(`div`,{class:`count-line`,children:[r(`span`,{role:`status`,children:i&&ss(n)}),a.length>0&&o===`conversations`&&r(ts,{})]}),r(`div`,{role:`status`,children:[on.value&&r(`p`,{class:`notice`,children:K(`sample`)}),n.completeFrom.value&&r(`p`,{class:`notice`,children:K(`finds.incomplete`,{time:g(n.completeFrom.value)})}),n.unlisted.value>0&&r(`p`,{class:`notice`,children:K(`figure.unlisted`,{count:n.unlisted.value})})]}),r(`div`,{class:`roll-list`,children:[r(cs,{finds:n}),r(`ul`,{children:a.map(e=>`head`in e?r(ro,{desk:t,head:e.head,contribution:e.share&&or(e.share,s)},e.id):r(io,{found:e.found},e.id))}),i&&n.state.value===`more`&&r(ls,{finds:n})]})]})}
 function as(){let{q:t,contact:n}=e.value
 ,i=I(e.value)===`items`
 ;return r(j,{children:[r(ui,{}),(i||f()&&A.value)&&r(ns,{}),f()&&!i&&r(ia,{text:n??t??``}),r(`div`,{class:`chips`,children:[r(ra,{}),r(ca,{})]})]})}
@@ -310,9 +310,9 @@ var $=(e,t)=>Math.max(0,Math.round((Date.parse(t)-Date.parse(e))/1e3))
 ;e===`customer`&&(t.nick||=n),i&&s===`all`?(r||=o.at,a(t.agents,i)):i&&s===`staff`&&a(t.coaches,i)
 }o.type===`closed`&&(i=o.at),o.type===`disposition`&&(t.result=o.code),o.type===`note`&&t.notes.push(o.text)
 }let o=i||e.at(-1)?.at||``
-;return n&&(t.waited=$(n,r||o)),r&&(t.talked=$(r,o)),nn(e)?{...t,talked:$(e[0]?.at??o,o)||null,coaches:[]}:{...t,coaches:t.coaches.filter(e=>!t.agents.includes(e))}}
+;return n&&(t.waited=$(n,r||o)),r&&(t.talked=$(r,o)),an(e)?{...t,talked:$(e[0]?.at??o,o)||null,coaches:[]}:{...t,coaches:t.coaches.filter(e=>!t.agents.includes(e))}}
 function tl({one:{session:e,model:t,facts:n}}){let{error:i,run:a}=ue()
-;return r(`section`,{class:`record`,children:[r(`h2`,{children:[K(`sheet.title`),sn(t.events.value)&&r(`span`,{class:`chip sample`,children:K(`sample`)})]}),n.value.isClosed&&r(nl,{all:el(t.events.value)}),r(`div`,{class:`contact-actions`,children:[r(o,{label:K(`save.title`),icon:y,worded:!0,children:[`json`,`xml`].map(t=>r(v,{bare:!0,onClick:()=>void a(()=>es(e,t)),children:K(`save.one`,{kind:t.toUpperCase()})},t))}),r(er,{of:{session:e}}),r(on,{model:t})]}),r(lt,{text:i.value})]})}
+;return r(`section`,{class:`record`,children:[r(`h2`,{children:[K(`sheet.title`),sn(t.events.value)&&r(`span`,{class:`chip sample`,children:K(`sample`)})]}),n.value.isClosed&&r(nl,{all:el(t.events.value)}),r(`div`,{class:`contact-actions`,children:[r(o,{label:K(`save.title`),icon:y,worded:!0,children:[`json`,`xml`].map(t=>r(v,{bare:!0,onClick:()=>void a(()=>es(e,t)),children:K(`save.one`,{kind:t.toUpperCase()})},t))}),r(er,{of:{session:e}}),r(rn,{model:t})]}),r(lt,{text:i.value})]})}
 function nl({all:e}){let t=e=>e.map(e=>s(n(e))).join(`, `)
 ,[i,a]=[t(e.agents),t(e.coaches)]
 ,o=[[K(`sum.waited`),e.waited!==null&&T(e.waited)],[K(`sum.talked`),e.talked!==null&&T(e.talked)],[K(`sum.result`),l(e.result)],[K(`sum.by`),a?K(`sum.coached`,{agents:i,coaches:a}):i]].filter(([,e])=>e)

@@ -1,69 +1,69 @@
-import{En as e,Tt as t,Xn as n,ai as r,cn as i,ft as a,ii as o,pt as s,vt as c}from"./shared.js";import{a as l,d as u,l as d,o as f,p,t as m}from"./Fields.js";import{r as h,t as g}from"./EntryForm.js";import{a as _,t as v}from"./Link.js";import{B as y,I as b,J as x,K as S,S as C,X as w,_ as ee,a as T,at as E,nt as D,q as O}from"./words.js";import{t as k}from"./Fold.js";import{t as A}from"./Loaded.js";import{a as j,i as M,r as N}from"./NewEntry.js";import{i as P}from"./catalog.js";import{a as F,i as I,t as L}from"./edit.js";import{C as R,E as z,T as B,r as V,v as H,w as U}from"./templates.js";import{c as W,n as G,o as K,r as q,s as te}from"./Preview.js";var J=(e,t)=>e.findIndex(e=>H(e)===`bot`&&t.includes(String(e.bot)))
-,ne=e=>![`queue`,`bot`,`close`].includes(H(e))&&!(`on`in e||`next`in e)&&z(e)!==`closed`
+import{En as e,Tt as t,Xn as n,ai as r,cn as i,ft as a,ii as o,pt as s,vt as c}from"./shared.js";import{a as l,f as u,m as d,o as f,t as p,u as m}from"./Fields.js";import{r as h,t as g}from"./EntryForm.js";import{a as _,t as v}from"./Link.js";import{B as y,I as b,J as x,K as S,S as C,X as w,_ as ee,a as T,at as E,nt as D,q as O}from"./words.js";import{t as k}from"./Fold.js";import{t as A}from"./Loaded.js";import{i as j,r as M}from"./NewEntry.js";import{i as N}from"./catalog.js";import{a as P,i as F,t as I}from"./edit.js";import{C as L,E as R,T as z,r as B,v as V,w as H}from"./templates.js";import{c as U,n as W,o as G,r as K,s as q}from"./Preview.js";import{t as te}from"./name.js";var J=(e,t)=>e.findIndex(e=>V(e)===`bot`&&t.includes(String(e.bot)))
+,ne=e=>![`queue`,`bot`,`close`].includes(V(e))&&!(`on`in e||`next`in e)&&R(e)!==`closed`
 ;function re(e,t,n,r){let i=e.findIndex(e=>!ne(e))
 ,a=i<0?e.length:i
-,o=i<0||z(e[a])===`closed`?[I(e,{queue:n})]:[]
-;return L(e.toSpliced(a,0,I(e,{bot:t}),...o),a,r)}
+,o=i<0||R(e[a])===`closed`?[F(e,{queue:n})]:[]
+;return I(e.toSpliced(a,0,F(e,{bot:t}),...o),a,r)}
 function Y(e,t){let n=J(e,t)
 ,r=e[n]
 ;if(!r)return e;let i=w(r.on,`agent`)??r.next
-,a=U(e,w(r.on,`solved`))
-,o=e.with(n,E({step:z(r)},`next`,i))
-,s=a<=0||o.some((e,t)=>R(o,t).some(({to:e})=>e===a))||H(e[a]??{})!==`close`?o:o.toSpliced(a,1)
-,c=U(s,z(r))
-;return Y(i!==void 0&&i!==z(s[c+1])&&i!==z(r)?s:F(s.with(c,{step:z(r)}),c),t)}
+,a=H(e,w(r.on,`solved`))
+,o=e.with(n,E({step:R(r)},`next`,i))
+,s=a<=0||o.some((e,t)=>L(o,t).some(({to:e})=>e===a))||V(e[a]??{})!==`close`?o:o.toSpliced(a,1)
+,c=H(s,R(r))
+;return Y(i!==void 0&&i!==R(s[c+1])&&i!==R(r)?s:P(s.with(c,{step:R(r)}),c),t)}
 var X={kind:`knowledge`,nick:`Assistant`,answer_within:`20s`}
-;function ie({name:t,...r}){let[i,a,u]=[_(),o(p),P(`bot`,`service`)]
-,d={section:`flow`,name:t}
-,f=i.find(d)
-,m=f?.values?.toml===f?.base?.toml?void 0:f?.values?.toml
-,{data:h,problem:g}=s(async()=>{let[e,r]=await Promise.all([C(d),j(i,`bot`,`answers`)])
+;function ie({name:t,...r}){let[i,a,u]=[_(),o(d),N(`bot`,`service`)]
+,f={section:`flow`,name:t}
+,p=i.find(f)
+,m=p?.values?.toml===p?.base?.toml?void 0:p?.values?.toml
+,{data:h,problem:g}=s(async()=>{let[e,r]=await Promise.all([C(f),j(i,`bot`,`answers`)])
 ,a=String(m??e.base?.toml??``)
 ;return{stored:e,newBot:r,toml:a,written:(a?await n(`POST /v1/admin/flows/{name}/convert`,{path:{name:t},body:{toml:a}}):null)?.steps??[]}},JSON.stringify([t,m,ee.value]))
 ;if(g.value)return e(c,{text:T(g.value.details)});if(!h.value||!u)return e(`input`,{...r.input,type:`checkbox`,class:`toggle`,disabled:!0});let{stored:y,newBot:b,toml:x,written:w}=h.value
 ,O={...a.inherited,...a.values}
-,k=f?.values?.steps??w
-;if(B(k,0)&&S(O.with_flow))return e(l,{...r});let A=u(`bot`).flatMap(e=>e.values.kind===X.kind?[e.name]:[])
+,k=p?.values?.steps??w
+;if(z(k,0)&&S(O.with_flow))return e(l,{...r});let A=u(`bot`).flatMap(e=>e.values.kind===X.kind?[e.name]:[])
 ,M=J(k,A)>=0
-,N=()=>{let e=J(w,A)>=0&&D(k,Y(w,A))?w:re(k,A[0]??b.name,String(O.queue),V(!1))
+,P=()=>{let e=J(w,A)>=0&&D(k,Y(w,A))?w:re(k,A[0]??b.name,String(O.queue),B(!1))
 ,t=M?Y(k,A):e
 ;r.onChange(S(r.value)?void 0:r.value),A.length===0?i.put(b,X):M&&i.revert(b,[]),i.put(y,E({toml:x},`steps`,D(t,w)?void 0:t))
 }
 ,F=u(`service`).filter(e=>e.name!==a.name&&e.values.flow===t)
-;return e(`div`,{class:`admin-rows`,children:[e(`input`,{...r.input,type:`checkbox`,class:`toggle`,checked:M,onChange:N}),e(`p`,{class:`soft small-text`,children:[W(`answers.inFlow`),` `,F.length>0&&W(`answers.shared`,{services:F.map(({title:e})=>e).join(`, `)}),` `,e(v,{to:d,children:W(`answers.open`)})]})]})}
+;return e(`div`,{class:`admin-rows`,children:[e(`input`,{...r.input,type:`checkbox`,class:`toggle`,checked:M,onChange:P}),e(`p`,{class:`soft small-text`,children:[U(`answers.inFlow`),` `,F.length>0&&U(`answers.shared`,{services:F.map(({title:e})=>e).join(`, `)}),` `,e(v,{to:f,children:U(`answers.open`)})]})]})}
 var ae=60
-;function Z(e,t){let n=N(`service`,K(e,``)).slice(0,ae)||`question`
+;function Z(e,t){let n=te(`service`,G(e,``)).slice(0,ae)||`question`
 ;for(let e=1
 ;;e+=1){let r=e===1?n:`${n}-${e}`
 ;if(!t.some(e=>e.name===r))return r}}
-var Q={...te,fields:function(n){let{schema:a,path:o,value:s,base:c}=n
+var Q={...q,fields:function(n){let{schema:a,path:o,value:s,base:c}=n
 ,l=r(null)
-,f=O(s).map(x)
-,p=e=>O(c).find(t=>w(t,`name`)===e.name)
+,d=O(s).map(x)
+,f=e=>O(c).find(t=>w(t,`name`)===e.name)
 ,h=e=>String(e.kind).toLowerCase()===`choice`
-,g=(e,t)=>{let r=[...f.filter(t=>t!==e),...O(c).map(x)]
-,i=!p(e)&&t.name===Z(e.label,r)?{...t,name:Z(t.label,r)}:t
-;u(n,f.with(f.indexOf(e),h(i)?i:E(i,`choices`,void 0)))
+,g=(e,t)=>{let r=[...d.filter(t=>t!==e),...O(c).map(x)]
+,i=!f(e)&&t.name===Z(e.label,r)?{...t,name:Z(t.label,r)}:t
+;u(n,d.with(d.indexOf(e),h(i)?i:E(i,`choices`,void 0)))
 }
-,_=(e,t=Z(e,[...f,...O(c).map(x)]),r=`text`)=>{u(n,[...f,{name:t,label:e,kind:r}]),requestAnimationFrame(()=>l.current?.children[f.length]?.querySelector(`textarea`)?.select())
+,_=(e,t=Z(e,[...d,...O(c).map(x)]),r=`text`)=>{u(n,[...d,{name:t,label:e,kind:r}]),requestAnimationFrame(()=>l.current?.children[d.length]?.querySelector(`textarea`)?.select())
 }
-,v=[`email`,`phone`].filter(e=>!f.some(t=>t.name===e))
-;return e(`div`,{class:`admin-rows service-questions`,ref:l,children:[f.map((t,r)=>e(d,{title:W(`question.number`,{number:r+1}),onRemove:()=>u(n,f.toSpliced(r,1)),onMoveUp:r>0?()=>u(n,f.toSpliced(r,1).toSpliced(r-1,0,t)):void 0,children:e(m,{schema:y(a),path:[...o,String(r+1)],only:b.value?void 0:[`label`,`kind`,`required`,...h(t)?[`choices`]:[]],value:t,base:p(t)??t,onChange:e=>g(t,e)})},r)),f.length<(a.maxItems??0)&&e(`div`,{class:`row wrap`,children:[e(t,{icon:i,onClick:()=>_(W(`question.new`)),children:W(`question.add`)}),v.map(n=>e(t,{icon:i,onClick:()=>_(W(`question.${n}`),n,n),children:W(`question.${n}`)},n))]})]})},hours:function(n){let s=_()
-,{name:l=``}=o(p)
-,{error:u,run:d}=a(T)
+,v=[`email`,`phone`].filter(e=>!d.some(t=>t.name===e))
+;return e(`div`,{class:`admin-rows service-questions`,ref:l,children:[d.map((t,r)=>e(m,{title:U(`question.number`,{number:r+1}),onRemove:()=>u(n,d.toSpliced(r,1)),onMoveUp:r>0?()=>u(n,d.toSpliced(r,1).toSpliced(r-1,0,t)):void 0,children:e(p,{schema:y(a),path:[...o,String(r+1)],only:b.value?void 0:[`label`,`kind`,`required`,...h(t)?[`choices`]:[]],value:t,base:f(t)??t,onChange:e=>g(t,e)})},r)),d.length<(a.maxItems??0)&&e(`div`,{class:`row wrap`,children:[e(t,{icon:i,onClick:()=>_(U(`question.new`)),children:U(`question.add`)}),v.map(n=>e(t,{icon:i,onClick:()=>_(U(`question.${n}`),n,n),children:U(`question.${n}`)},n))]})]})},hours:function(n){let s=_()
+,{name:l=``}=o(d)
+,{error:u,run:p}=a(T)
 ,m=r(n.onChange)
 ;m.current=n.onChange;
 let h=async()=>{let e=await j(s,`hours`,l)
 ;s.put(e,M()),m.current(e.name),document.getElementById(n.input.id??``)?.focus()
 }
-;return e(`div`,{class:`admin-rows`,children:[e(f,{...n,noneLabel:W(`hours.always`)}),n.value===void 0?e(t,{icon:i,onClick:()=>void d(h),children:W(`hours.new`)}):e(se,{name:String(n.value)}),e(c,{text:u.value})]})},answer_bot:function(t){let n=o(p).values?.flow
+;return e(`div`,{class:`admin-rows`,children:[e(f,{...n,noneLabel:U(`hours.always`)}),n.value===void 0?e(t,{icon:i,onClick:()=>void p(h),children:U(`hours.new`)}):e(se,{name:String(n.value)}),e(c,{text:u.value})]})},answer_bot:function(t){let n=o(d).values?.flow
 ;return n===void 0?e(l,{...t}):e(ie,{...t,name:String(n)})}}
 ,$={section:`service_defaults`,name:``}
 ;function oe({stored:t,values:n,only:r}){let i=_().find($)
 ;return e(A,{resource:h($),children:({base:a})=>{let o={leave_message:!1,ask_rating:!1,inbox:!1,resume_by_identity:!1,...i?i.values:a}
 ,s={with_flow:n.leave_message??o.leave_message,...o}
-;return r?e(g,{stored:t,only:r,inherited:s,controls:Q}):e(`div`,{class:`service-columns`,children:[e(`div`,{children:[t.base&&e(q,{service:t.name}),e(g,{stored:t,inherited:s,controls:Q})]}),e(G,{name:t.name,values:{...s,...n}})]})}})}
+;return r?e(g,{stored:t,only:r,inherited:s,controls:Q}):e(`div`,{class:`service-columns`,children:[e(`div`,{children:[t.base&&e(K,{service:t.name}),e(g,{stored:t,inherited:s,controls:Q})]}),e(W,{name:t.name,values:{...s,...n}})]})}})}
 function se({name:t}){let n={section:`hours`,name:t}
 ,r=h(n)
-;return e(k,{title:W(`hours.edit`),reveal:_().find(n)!==void 0,children:[e(`p`,{class:`soft`,children:W(`hours.shared`)}),e(A,{resource:r,children:t=>e(g,{stored:t})})]})}
+;return e(k,{title:U(`hours.edit`),reveal:_().find(n)!==void 0,children:[e(`p`,{class:`soft`,children:U(`hours.shared`)}),e(A,{resource:r,children:t=>e(g,{stored:t})})]})}
 export{oe as default};

@@ -659,7 +659,7 @@ function so(e,t=Date.now()){let n=new Date(e).getFullYear()===new Date(t).getFul
 ;return ga(n?`short`:`shortYear`,n?r:{...r,year:`numeric`}).format(new Date(e))}
 function co(e,t=Date.now()){let n=io(t,e)
 ;return n===0?to(e):Math.abs(n)===1?`${ao(n)} ${to(e)}`:`${n>0&&n<7?ga(`weekday`,{weekday:`short`}).format(new Date(e)):so(e,t)} ${to(e)}`}
-var lo={"event.queued":`In queue: {queue}`,"event.offered":`Offered to {agent}`,"event.offerEnded":`{agent} did not accept the offer`,"event.assigned":`Assigned to {agent}`,"event.concluded":`{agent} completed wrap-up`,"event.transferred":`Transferred to {to}`,"event.disposition":`Outcome: {code}`,"event.note":`Note`,"talk.original":`Masked in the transcript. Visible to you until {time}.`,"event.customerData":`{name} (customer)`,"event.data":`Saved: {data}`,"event.idle":`The chat is inactive and will close soon`,"event.stopped":`Conversation completed`,"event.toColleagues":`Internal note from {name}`,"event.toSupervisors":`{name} to supervisors`,"event.toOne":`{name} to {only}`,"event.identified":`Linked to a contact (unverified)`,"event.identifiedVerified":`Linked to a contact (verified)`,"event.relinked":`Linked to another contact`,"event.invited.consult":`{from} asked {to} for a consult`,"event.invited.conference":`{from} invited {to} to a conference`,"event.invitationDeclined":`{name} declined the invitation`,"event.invitationTimedOut":`The invitation to {name} expired`,"event.invitationUnavailable":`{name} is unavailable for the invitation`,"event.invitationCancelled":`The invitation to {name} was canceled`,"event.consultBegan":`{name} joined as a consultant, hidden from the customer`,"event.consultEnded":`The consult with {name} ended`,"event.warmTransfer":`Warm transfer to {name}`,"event.taken":`{name} took the conversation`,"event.parked":`Snoozed until {due}`,"event.parkedToClose":`Snoozed; closes on {due}`,"event.unparked":`Resumed`,"event.unparked.message":`Open again: the customer wrote`,"event.unparked.due":`Open again: it is due, a reply failed, or a related email arrived`,"event.tags":`Tags: {changes}`,"event.contactTags":`Contact tags: {changes}`,"event.completing":`{name} completed this conversation`,"event.completingSpam":`{name} marked this conversation as spam`,"event.undone":`{name} undid that`,"event.keptOpen":`It stays open, because something changed before it closed`,"event.linked.merged_from":`{name} merged another conversation into this one`,"event.linked.merged_into":`{name} merged this conversation into another one`,"event.linked.forward_answered":`The forward was answered`,"event.linked.reopens":`{name} reopened this conversation`,"event.followedUp":`Followed up in a later conversation`,"event.followUpDismissed":`{name} dismissed the follow-up`,"event.missedFirstReply":`The deadline for the first reply was missed`,"event.missedNextReply":`The deadline for the next reply was missed`,"workbin.own":`Me`,"workbin.personal":`{name}`,"tags.find":`Find a tag`,"tags.remove":`Remove tag {tag}`,"part.failed":`This part of the page did not load. Please reload the page.`,"form.cancel":`Cancel`,"form.close":`Close`,"deferred.closed":`Asked to leave a message: outside opening hours`,"deferred.unstaffed":`Asked to leave a message: no agent was signed in`,"deferred.full":`Asked to leave a message: the queue was full`,"deferred.slow":`Asked to leave a message: the wait was long`,"customer.numbered":`Customer {number}`,"customer.visitor":`Visitor {code}`,"role.customer":`Customer`,"role.recipient":`Recipient`,"role.agent":`Agent`,"role.supervisor":`Supervisor`,"role.bot":`Bot`,"role.flow":`Automated message`,"role.system":`System`,"role.integration":`Integration`,"page.all":`Pages`,"page.inbox":`Inbox`,"page.contacts":`Contacts`,"page.watch":`Monitor`,"page.responses":`Responses`,"page.reports":`Reports`,"page.admin":`Admin`,"self.menu":`{name}: account and sign out`,"self.language":`Language`,"self.browserLanguage":`Same as browser`,"self.secondFactor":`Two-step verification`,"self.signOut":`Sign out`,"password.change":`Change password`,"password.choose":`Choose a password`,"password.temporary":`Your password is temporary. Choose your own to continue.`,"password.current":`Current password`,"password.new":`New password`,"password.hint":`at least {length} characters`,"password.again":`Repeat the new password`,"password.save":`Save password`,"password.done":`Your password has been changed. Your other devices are signed out.`,"password.short":`The new password must have at least {length} characters.`,"password.differs":`The two entries of the new password differ.`,"password.same":`The new password must differ from the current one.`,"password.wrong":`The current password is incorrect.`,"password.none":`You sign in with your company account. Change your password there.`,"status.keys":`Shortcuts:`,"status.current":`Updated {time}`,"status.lost":`Offline. Last updated {time}`,"status.away":`Offline. Reconnecting…`,"choose.colleague":`Find a colleague`,"choose.more":`Type to find more`,"choose.searching":`Searching…`,"choose.failed":`The search is unavailable. Trying again…`,"choose.none":`No matches`,"signIn.title":`Sign in to Holdfast`,"signIn.name":`Name or email`,"signIn.forgot":`Forgot password?`,"signIn.password":`Password`,"signIn.go":`Sign in`,"signIn.silent":`The server is not responding. Try again in a moment.`,"refused.offerOver":`The offer expired or was accepted by another agent.`,"refused.notAssigned":`This conversation is not assigned to you. Accept or join it first.`,"refused.signedOut":`You were signed out. Sign in again to continue your conversations.`,"refused.signIn":`Incorrect name or password.`,"refused.attempts":`Too many attempts. Try again in a minute.`,"refused.state":`This action is not possible in your current status.`,"refused.target":`This queue or agent no longer exists. Choose another.`,"refused.disposition":`This outcome no longer exists. Choose another.`,"refused.notAllowed":`You do not have permission to do this.`,"refused.atCapacity":`You do not have enough free capacity. Complete or snooze a conversation first.`,"refused.alreadyAssigned":`Another agent has already taken this conversation.`,"refused.alreadyInvited":`This colleague or queue is already invited or taking part.`,"refused.noConsult":`This invitation or consult has already ended.`,"refused.notAsync":`Conversations of this service cannot be snoozed.`,"refused.unreadMessages":`Still open: the customer has just written. Read the new message first.`,"refused.noTag":`This tag no longer exists. Choose another.`,"refused.noContact":`This contact does not exist or belongs to another unit.`,"refused.sameContact":`These are already the same contact.`,"refused.notMerged":`These contacts are no longer merged.`,"refused.versionConflict":`The contact was changed in the meantime. Save again to apply your changes to the new version.`,"refused.replyWindowClosed":`The reply window is closed. Send a template, or wait until the customer writes.`,"refused.optedOut":`The customer has opted out of messages on this channel.`,"refused.noChannel":`This channel is no longer configured.`,"refused.noTemplate":`This template is no longer configured.`,"refused.noMessage":`This message is no longer available.`,"refused.notFailed":`This message has already been sent again.`,"refused.alreadySent":`A message to a channel cannot be retracted.`,"refused.retractExpired":`It is too late to retract this message.`,"refused.noIdentifier":`This visitor cannot be blocked, because they gave no email address, phone number or customer number.`,"refused.onHold":`A legal hold protects this data. An admin must release it first.`,"refused.erased":`This conversation was erased.`,"refused.levelTooLow":`This feature is not enabled on the server.`,"refused.alreadyClosed":`The conversation is already closed. You can reopen it.`,"refused.differentCustomer":`Not merged: these conversations may belong to different people.`,"refused.alreadyAnswered":`Not sent: a colleague has just replied. Read their reply first.`,"colleague.away":`Away until {day}`,"event.waitReturned":`The previous conversation needs a reply again. An answer may not have been delivered.`,"event.inInbox":`Waiting for the team`,"event.folded":`{count} events`,"wait.seconds":`{count} s`,"wait.minutes":`{count} min`,"wait.hours":`{count} h`,"wait.days":`{count} d`}
+var lo={"event.queued":`In queue: {queue}`,"event.offered":`Offered to {agent}`,"event.offerEnded":`{agent} did not accept the offer`,"event.assigned":`Assigned to {agent}`,"event.concluded":`{agent} completed wrap-up`,"event.transferred":`Transferred to {to}`,"event.disposition":`Outcome: {code}`,"event.note":`Note`,"talk.original":`Masked in the transcript. Visible to you until {time}.`,"event.customerData":`{name} (customer)`,"event.data":`Saved: {data}`,"event.idle":`The chat is inactive and will close soon`,"event.stopped":`Conversation completed`,"event.toColleagues":`Internal note from {name}`,"event.toSupervisors":`{name} to supervisors`,"event.toOne":`{name} to {only}`,"event.identified":`Linked to a contact (unverified)`,"event.identifiedVerified":`Linked to a contact (verified)`,"event.relinked":`Linked to another contact`,"event.invited.consult":`{from} asked {to} for a consult`,"event.invited.conference":`{from} invited {to} to a conference`,"event.invitationDeclined":`{name} declined the invitation`,"event.invitationTimedOut":`The invitation to {name} expired`,"event.invitationUnavailable":`{name} is unavailable for the invitation`,"event.invitationCancelled":`The invitation to {name} was canceled`,"event.consultBegan":`{name} joined as a consultant, hidden from the customer`,"event.consultEnded":`The consult with {name} ended`,"event.warmTransfer":`Warm transfer to {name}`,"event.taken":`{name} took the conversation`,"event.parked":`Snoozed until {due}`,"event.parkedToClose":`Snoozed; closes on {due}`,"event.unparked":`Resumed`,"event.unparked.message":`Open again: the customer wrote`,"event.unparked.due":`Open again: it is due, a reply failed, or a related email arrived`,"event.tags":`Tags: {changes}`,"event.contactTags":`Contact tags: {changes}`,"event.completing":`{name} completed this conversation`,"event.completingSpam":`{name} marked this conversation as spam`,"event.undone":`{name} undid that`,"event.keptOpen":`It stays open, because something changed before it closed`,"event.linked.merged_from":`{name} merged another conversation into this one`,"event.linked.merged_into":`{name} merged this conversation into another one`,"event.linked.forward_answered":`The forward was answered`,"event.linked.reopens":`{name} reopened this conversation`,"event.followedUp":`Followed up in a later conversation`,"event.followUpDismissed":`{name} dismissed the follow-up`,"event.missedFirstReply":`The deadline for the first reply was missed`,"event.missedNextReply":`The deadline for the next reply was missed`,"workbin.own":`Me`,"workbin.personal":`{name}`,"tags.find":`Find a tag`,"tags.create":`Create the tag “{tag}”`,"tags.remove":`Remove tag {tag}`,"part.failed":`This part of the page did not load. Please reload the page.`,"form.cancel":`Cancel`,"form.close":`Close`,"deferred.closed":`Asked to leave a message: outside opening hours`,"deferred.unstaffed":`Asked to leave a message: no agent was signed in`,"deferred.full":`Asked to leave a message: the queue was full`,"deferred.slow":`Asked to leave a message: the wait was long`,"customer.numbered":`Customer {number}`,"customer.visitor":`Visitor {code}`,"role.customer":`Customer`,"role.recipient":`Recipient`,"role.agent":`Agent`,"role.supervisor":`Supervisor`,"role.bot":`Bot`,"role.flow":`Automated message`,"role.system":`System`,"role.integration":`Integration`,"page.all":`Pages`,"page.inbox":`Inbox`,"page.contacts":`Contacts`,"page.watch":`Monitor`,"page.responses":`Responses`,"page.reports":`Reports`,"page.admin":`Admin`,"self.menu":`{name}: account and sign out`,"self.language":`Language`,"self.browserLanguage":`Same as browser`,"self.secondFactor":`Two-step verification`,"self.signOut":`Sign out`,"password.change":`Change password`,"password.choose":`Choose a password`,"password.temporary":`Your password is temporary. Choose your own to continue.`,"password.current":`Current password`,"password.new":`New password`,"password.hint":`at least {length} characters`,"password.again":`Repeat the new password`,"password.save":`Save password`,"password.done":`Your password has been changed. Your other devices are signed out.`,"password.short":`The new password must have at least {length} characters.`,"password.differs":`The two entries of the new password differ.`,"password.same":`The new password must differ from the current one.`,"password.wrong":`The current password is incorrect.`,"password.none":`You sign in with your company account. Change your password there.`,"status.keys":`Shortcuts:`,"status.current":`Updated {time}`,"status.lost":`Offline. Last updated {time}`,"status.away":`Offline. Reconnecting…`,"choose.colleague":`Find a colleague`,"choose.more":`Type to find more`,"choose.searching":`Searching…`,"choose.failed":`The search is unavailable. Trying again…`,"choose.none":`No matches`,"signIn.title":`Sign in to Holdfast`,"signIn.name":`Name or email`,"signIn.forgot":`Forgot password?`,"signIn.password":`Password`,"signIn.go":`Sign in`,"signIn.silent":`The server is not responding. Try again in a moment.`,"refused.offerOver":`The offer expired or was accepted by another agent.`,"refused.notAssigned":`This conversation is not assigned to you. Accept or join it first.`,"refused.signedOut":`You were signed out. Sign in again to continue your conversations.`,"refused.signIn":`Incorrect name or password.`,"refused.attempts":`Too many attempts. Try again in a minute.`,"refused.state":`This action is not possible in your current status.`,"refused.target":`This queue or agent no longer exists. Choose another.`,"refused.disposition":`This outcome no longer exists. Choose another.`,"refused.notAllowed":`You do not have permission to do this.`,"refused.atCapacity":`You do not have enough free capacity. Complete or snooze a conversation first.`,"refused.alreadyAssigned":`Another agent has already taken this conversation.`,"refused.alreadyInvited":`This colleague or queue is already invited or taking part.`,"refused.noConsult":`This invitation or consult has already ended.`,"refused.notAsync":`Conversations of this service cannot be snoozed.`,"refused.unreadMessages":`Still open: the customer has just written. Read the new message first.`,"refused.noTag":`This tag no longer exists. Choose another.`,"refused.noContact":`This contact does not exist or belongs to another unit.`,"refused.sameContact":`These are already the same contact.`,"refused.notMerged":`These contacts are no longer merged.`,"refused.versionConflict":`The contact was changed in the meantime. Save again to apply your changes to the new version.`,"refused.replyWindowClosed":`The reply window is closed. Send a template, or wait until the customer writes.`,"refused.optedOut":`The customer has opted out of messages on this channel.`,"refused.noChannel":`This channel is no longer configured.`,"refused.noTemplate":`This template is no longer configured.`,"refused.noMessage":`This message is no longer available.`,"refused.notFailed":`This message has already been sent again.`,"refused.alreadySent":`A message to a channel cannot be retracted.`,"refused.retractExpired":`It is too late to retract this message.`,"refused.noIdentifier":`This visitor cannot be blocked, because they gave no email address, phone number or customer number.`,"refused.onHold":`A legal hold protects this data. An admin must release it first.`,"refused.erased":`This conversation was erased.`,"refused.levelTooLow":`This feature is not enabled on the server.`,"refused.alreadyClosed":`The conversation is already closed. You can reopen it.`,"refused.differentCustomer":`Not merged: these conversations may belong to different people.`,"refused.alreadyAnswered":`Not sent: a colleague has just replied. Read their reply first.`,"colleague.away":`Away until {day}`,"event.waitReturned":`The previous conversation needs a reply again. An answer may not have been delivered.`,"event.inInbox":`Waiting for the team`,"event.folded":`{count} events`,"wait.seconds":`{count} s`,"wait.minutes":`{count} min`,"wait.hours":`{count} h`,"wait.days":`{count} d`}
 ,uo=[`en`,`de`]
 ,V=gi(lo,{de:()=>B(()=>import(`./staff-de.js`),[],import.meta.url)})
 ;function fo(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
@@ -1461,9 +1461,13 @@ publish(){dn(()=>{this.parties.value=this.partyMap,this.typists.value=this.typin
 }
 ,ay=9e5
 ;function oy(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?es(i,n):i]))
-;if(t===`cc`&&`cc`in e)return{...e,cc:es(e.cc?.join(`, `)??``,n).split(`, `)};if(e.type===`message`&&t!==`text`){let{template:t,attributes:n,...r}=e
+;if(t?.startsWith(`envelope.`)&&`envelope`in e&&e.envelope){let r=t.slice(9)
+,i=e.envelope[r]
+,a=es([i].flat().join(`, `),n)
+;return{...e,envelope:{...e.envelope,[r]:Array.isArray(i)?a.split(`, `):a}}}if(t===`cc`&&`cc`in e)return{...e,cc:es(e.cc?.join(`, `)??``,n).split(`, `)};if(e.type===`message`&&t!==`text`){let{template:t,attributes:n,...r}=e
 ;return r}return e.type===`joined`?{...e,party:{...e.party,nick:es(e.party.nick,n)}}:e.type===`data`?{...e,set:r(`data`,e.set)}:e.type===`created`?{...e,contact:r(`contact`,e.contact),data:r(`data`,e.data)}:e}
-var sy=class extends iy{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=F({})
+var sy=e=>`envelope`in e&&e.envelope?.html?{...e,envelope:{...e.envelope,html:!1,html_omitted:`redacted`}}:e
+,cy=class extends iy{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=F({})
 }
 receive(e){return e.typing?.agent&&!e.typing.party?(this.composing.value={...this.composing.value,[e.typing.agent]:e.typing.on?_c.now():0},!0):e.original?(this.showOriginal(e.original),e.typing&&this.setTyping(e.typing),!0):super.receive(e)}
 showRedaction(e){let t={...e,type:`message_redacted`,seq:0,at:``,audience:`staff`}
@@ -1476,7 +1480,7 @@ dispose(){for(let e
  of this.originalTimers.values())clearTimeout(e);
 super.dispose()
 }
-redact(e){e.field!==`cc`&&super.redact(e),this.eventList=this.eventList.map(t=>t.seq===e.of?oy(t,e):t);
+redact(e){/^(cc$|envelope\.)/.test(e.field??``)||super.redact(e),this.eventList=this.eventList.map(t=>t.seq===e.of?oy(t,e):t),e.of>0&&(this.eventList=this.eventList.map(sy));
 for(let t
  of e.field===`nick`?this.eventList:[])t.type===`joined`&&this.addParty(t.party),t.type===`notice`&&this.applyNotice(t);
 this.hideOriginal(e.of)
@@ -1489,49 +1493,49 @@ hideOriginal(e){let t=new Map(this.originals.value)
 ;t.delete(e)&&(this.originals.value=t)
 }
 }
-,cy=`erased`
-,ly=6e4
-,uy=5e3
-,dy=/\.session\.([^.]+)\.(?:draft|out)\./
-,fy=[K,new W(`sessionStorage`,K.prefix)]
-,py=new Set
-,my=0
-;function hy(e){return py.add(e),()=>void py.delete(e)}
-function gy(e){let t=t=>t.includes(`.session.${e}.`)
+,ly=`erased`
+,uy=6e4
+,dy=5e3
+,fy=/\.session\.([^.]+)\.(?:draft|out)\./
+,py=[K,new W(`sessionStorage`,K.prefix)]
+,my=new Set
+,hy=0
+;function gy(e){return my.add(e),()=>void my.delete(e)}
+function _y(e){let t=t=>t.includes(`.session.${e}.`)
 ;for(let t
- of py)t(e);
+ of my)t(e);
 il(t);
 for(let e
- of fy)for(let n
+ of py)for(let n
  of e.keys(``).filter(t))e.remove(n);
 pl()
 }
-function _y(e){gy(e),K.set(cy,e),K.remove(cy)
+function e2(e){_y(e),K.set(ly,e),K.remove(ly)
 }
-globalThis.addEventListener?.(`storage`,({key:e,newValue:t})=>{e===K.prefix+cy&&t&&gy(JSON.parse(t))
+globalThis.addEventListener?.(`storage`,({key:e,newValue:t})=>{e===K.prefix+ly&&t&&_y(JSON.parse(t))
 });
-var e2=e=>e.type===`closed`&&e.why===`asked`&&e.by===void 0
-,t2=e=>e instanceof U&&e.code===`session_erased`
-;async function n2(e){await J(`GET /v1/sessions/{session}`,{path:{session:e}}).catch(t=>t2(t)&&_y(e))
+var t2=e=>e.type===`closed`&&e.why===`asked`&&e.by===void 0
+,n2=e=>e instanceof U&&e.code===`session_erased`
+;async function r2(e){await J(`GET /v1/sessions/{session}`,{path:{session:e}}).catch(t=>n2(t)&&e2(e))
 }
-function r2(){let e=e=>/(^|\.)desk\./.test(e)&&!e.includes(`desk.${q.peek()?.agent}.session.`)
-,t=fy.flatMap(t=>t.keys(``).filter(n=>!e(n)&&t.get(n)))
-;return new Set(t.flatMap(e=>dy.exec(e)?.[1]??[]))}
-async function i2(){my=Date.now();
+function i2(){let e=e=>/(^|\.)desk\./.test(e)&&!e.includes(`desk.${q.peek()?.agent}.session.`)
+,t=py.flatMap(t=>t.keys(``).filter(n=>!e(n)&&t.get(n)))
+;return new Set(t.flatMap(e=>fy.exec(e)?.[1]??[]))}
+async function a2(){hy=Date.now();
 for(let e
- of r2())q.peek()&&await n2(e)
+ of i2())q.peek()&&await r2(e)
 }
-globalThis.addEventListener?.(`focus`,()=>Date.now()-my>=ly&&i2());
-var a2={before:18e5,retry:6e4}
-,o2=1e3
-,s2=2**31-1
-,c2=class{constructor(e,t){this.state=F(`connecting`),this.models=F(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=Y.done,this.socket=this.createSocket()
+globalThis.addEventListener?.(`focus`,()=>Date.now()-hy>=uy&&a2());
+var o2={before:18e5,retry:6e4}
+,s2=1e3
+,c2=2**31-1
+,l2=class{constructor(e,t){this.state=F(`connecting`),this.models=F(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=Y.done,this.socket=this.createSocket()
 }
 createSocket(){return new tc({network:gc,path:()=>`v1/agents/me/ws?watches=${this.models.value.size-this.resumedByServer.size}`,token:()=>(this.tokenChangesAtAttempt=Y.done,q.value?.token??this.who.token),onFrame:e=>this.receive(e),onConnect:()=>this.onConnect(),onDisconnect:()=>{for(let e
  of this.models.value.values())e.thread.disconnected();
 this.state.value=`reconnecting`
-},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:o2})}
-start(){this.socket.start(),this.scheduleRenewal(),i2()
+},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:s2})}
+start(){this.socket.start(),this.scheduleRenewal(),a2()
 }
 stop(){clearTimeout(this.renewTimer),this.socket.stop();
 for(let e
@@ -1543,7 +1547,7 @@ send(e){return this.socket.send(e)}
 probe(){this.socket.probe()
 }
 open(e,{serverStarts:t,serverResumes:n,...r}={}){let i=this.models.value.get(e)
-;if(i)return i;let a=new sy({session:e,store:this.options.store,isMe:e=>e.agent===q.value?.agent,token:()=>q.peek()?.token??``,transmit:t=>void this.socket.send({...t,session:e}),reconnect:()=>this.socket.reconnect(),probe:()=>this.socket.probe(),...r})
+;if(i)return i;let a=new cy({session:e,store:this.options.store,isMe:e=>e.agent===q.value?.agent,token:()=>q.peek()?.token??``,transmit:t=>void this.socket.send({...t,session:e}),reconnect:()=>this.socket.reconnect(),probe:()=>this.socket.probe(),...r})
 ;return this.models.value=new Map(this.models.value).set(e,a),n&&this.resumedByServer.add(e),this.unopened.delete(e)&&!t&&!n&&this.socket.send({op:`unwatch`,session:e}),(t||n?this.socket.open:this.socket.send({op:`watch`,session:e,from:a.thread.resume()}))&&a.thread.connected(),a}
 adopt(e){this.resumedByServer.delete(e)
 }
@@ -1565,7 +1569,7 @@ this.options.onConnect?.()
 receive(e){e.token&&q.value?.agent===this.who.agent&&(id({...q.value,...e.token}),this.scheduleRenewal());
 let t=e.session??e.ack?.session??e.refused?.session
 ,n=t?this.models.value.get(t):void 0
-;if(t&&e.refused?.code===`session_erased`)_y(t);
+;if(t&&e.refused?.code===`session_erased`)e2(t);
 else if(n?.receive(e))return;t&&e.event&&this.unopened.add(t),this.options.onFrame(e)
 }
 async isStillSignedIn(e){if(this.state.value=`reconnecting`,e%3!=0)return!0;try{await J(`GET /v1/agents/me`,{})
@@ -1575,18 +1579,18 @@ end(e){Y.pending?Y.pending.then(()=>this.state.peek()!==`ended`&&this.end(e)):Y.
 scheduleRenewal(){clearTimeout(this.renewTimer);
 let e=Date.parse(q.value?.expires_at??``)
 ;if(Number.isNaN(e))return;let t=e-Date.now()
-,n=Math.min(s2,Math.max(0,t-Math.min(a2.before,t/2)))
+,n=Math.min(c2,Math.max(0,t-Math.min(o2.before,t/2)))
 ;this.renewTimer=setTimeout(()=>void this.renew(),n)
 }
 async renew(){let{value:e}=q
 ;if(e){try{let t=await J(`POST /v1/agents/me/token`,{body:{}})
 ;q.peek()===e&&id({...e,...t})
-}catch(e){if(!(e instanceof U)||!e.retryable)return;await ho(a2.retry)
+}catch(e){if(!(e instanceof U)||!e.retryable)return;await ho(o2.retry)
 }this.scheduleRenewal()
 }}
 }
-,l2=8
-;function u2(e={}){let{isOpen:t=!1,side:n=`below`,gap:r=4,hasAnchorWidth:i}=e
+,u2=8
+;function d2(e={}){let{isOpen:t=!1,side:n=`below`,gap:r=4,hasAnchorWidth:i}=e
 ,a=ft(null)
 ,o=ft(null)
 ,s=ft(!1)
@@ -1597,167 +1601,167 @@ let{offsetWidth:s,offsetHeight:c}=o.current
 ,l=getComputedStyle(o.current).direction===`rtl`?e.right-s:e.left
 ,u=e.top-r-c
 ,d=e.bottom+r
-,f=n===`below`?d+c<=innerHeight-l2:u<=l2
-;t.left=`${Math.max(l2,Math.min(l,innerWidth-s-l2))}px`,t.top=`${f?d:Math.max(l2,u)}px`
+,f=n===`below`?d+c<=innerHeight-u2:u<=u2
+;t.left=`${Math.max(u2,Math.min(l,innerWidth-s-u2))}px`,t.top=`${f?d:Math.max(u2,u)}px`
 }
 ;return dt(()=>{(t||s.current)&&o.current?.togglePopover(t),s.current=t,t&&c()
 }),{anchor:a,box:o,place:c}}
-function d2({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=R(!1)
+function f2({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=R(!1)
 ,d=gt()
 ,f=i??`menu-${d}`
-,p=u2()
+,p=d2()
 ;return Z(S,{children:[Z(`span`,{ref:p.anchor,class:`opener`,children:Z($,{small:!0,bare:!!n,popovertarget:f,...n?{}:{iconLabel:e},title:e,class:a,children:[Z(t,{...n?{}:{size:`small`}}),n&&Z(`span`,{class:`word`,children:s??e})]})}),Z(`div`,{ref:p.box,id:f,popover:`auto`,role:`group`,"aria-label":e,class:`menu`,onBeforeToggle:({newState:e})=>u.value=e===`open`,onToggle:e=>{let t=e.currentTarget
-;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(p.place(),f2(t))
+;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(p.place(),p2(t))
 },onClick:e=>{!r&&e.target.closest(`button`)&&e.currentTarget.hidePopover()
 },onKeyDown:e=>{if(r||![`ArrowDown`,`ArrowUp`].includes(e.key))return;let t=[...e.currentTarget.querySelectorAll(`button`)]
 ;t[(t.indexOf(document.activeElement)+(e.key===`ArrowDown`?1:-1)+t.length)%t.length]?.focus(),e.preventDefault()
 },children:(!o||u.value)&&l})]})}
-function f2(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
+function p2(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
 }
-var p2=e=>{let t=document.getElementById(e)
-;t?.togglePopover()&&f2(t)
+var m2=e=>{let t=document.getElementById(e)
+;t?.togglePopover()&&p2(t)
 }
-,m2=e=>e&&e!==`Customer`?e:``
-,h2=(e,t)=>m2(e)||V(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
-,g2=`system.deferred`
-,_2=[`closed`,`unstaffed`,`full`,`slow`]
-,e4=e=>_2.find(t=>t===e[g2])
-,t4=e=>e4(e)!==void 0
-;function n4(e){let t=e4(e)
+,h2=`system.deferred`
+,g2=[`closed`,`unstaffed`,`full`,`slow`]
+,_2=e=>g2.find(t=>t===e[h2])
+,e4=e=>_2(e)!==void 0
+;function t4(e){let t=_2(e)
 ;return t?V(`deferred.${t}`):null}
-var r4={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
-,i4=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>r4[e]??e).trim()
-,a4=new Map([[`ArrowDown`,1],[`ArrowUp`,-1]])
-,o4=({key:e})=>a4.has(e)
-,s4=e=>e.key===`Enter`&&!e.isComposing
-;function c4(e){let t=R(0)
+var n4=e=>e&&e!==`Customer`?e:``
+,r4=(e,t)=>n4(e)||V(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
+,i4={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
+,a4=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>i4[e]??e).trim()
+,o4=new Map([[`ArrowDown`,1],[`ArrowUp`,-1]])
+,s4=({key:e})=>o4.has(e)
+,c4=e=>e.key===`Enter`&&!e.isComposing
+;function l4(e){let t=R(0)
 ,n=R(0)
-,{id:r,count:i,at:a=t,picks:o=s4,onPick:s,onDismiss:c,followsPointer:l}=e
+,{id:r,count:i,at:a=t,picks:o=c4,onPick:s,onDismiss:c,followsPointer:l}=e
 ,u=e=>Math.max(0,Math.min(e,i-1))
 ,d=e=>`${r}-${e}`
 ,f=u(a.value)
 ;return j(()=>void document.getElementById(d(f))?.scrollIntoView({block:`nearest`}),[f,n.value]),{active:f,activeId:i>0?d(f):void 0,moveTo(e){a.value=e,n.value+=1
 },onKey(e){let t=u(a.peek())
-,n=a4.get(e.key)
+,n=o4.get(e.key)
 ;if(n)a.value=(t+n+i)%Math.max(1,i);
 else if(o(e))s(t,e);
 else if(e.key===`Escape`&&c)c();
 else return!1;return e.preventDefault(),!0},option:e=>({id:d(e),role:`option`,tabIndex:-1,"aria-selected":e===f,onPointerMove:l?()=>a.value=e:void 0,onPointerDown:e=>e.preventDefault(),onClick:()=>{a.value=e,s(e)
 }})}}
-var l4=50
-;function u4(e,t){let n=i4(t).split(/\s+/)
-,r=e.filter(({label:e,hint:t=``,value:r})=>{let i=i4(`${e} ${t} ${r}`)
+var u4=50
+;function d4(e,t){let n=a4(t).split(/\s+/)
+,r=e.filter(({label:e,hint:t=``,value:r})=>{let i=a4(`${e} ${t} ${r}`)
 ;return n.every(e=>i.includes(e))})
 ,[i=``]=n
-,a=i4(t)
-,o=({label:e})=>i4(e)===a?0:1
-,s=({label:e})=>+!i4(e).startsWith(i)
+,a=a4(t)
+,o=({label:e})=>a4(e)===a?0:1
+,s=({label:e})=>+!a4(e).startsWith(i)
 ;return r.sort((e,t)=>o(e)-o(t)||(e.group===t.group?s(e)-s(t):0))}
-var d4=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>i4(e)===i4(t)))
-;function f4({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=gt()
+var f4=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>a4(e)===a4(t)))
+;function p4({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=gt()
 ,u=R(!1)
-,{anchor:d,box:f}=u2({isOpen:u.value,hasAnchorWidth:!0})
+,{anchor:d,box:f}=d2({isOpen:u.value,hasAnchorWidth:!0})
 ,p=R(!1)
-,m=!p.value&&d4(n,r)!==void 0
-,h=u4(n,m?``:r)
-,g=h.slice(0,l4)
+,m=!p.value&&f4(n,r)!==void 0
+,h=d4(n,m?``:r)
+,g=h.slice(0,u4)
 ,_=e=>{let t=d.current?.value??r
-;return t===r?g[e]:u4(n,t)[0]}
+;return t===r?g[e]:d4(n,t)[0]}
 ,v=e=>{e&&i(e.label),e&&s?.(e),p.value=!1,u.value=!1
 }
 ;dt(()=>{d.current&&d.current.value!==r&&(d.current.value=r)
 },[r]);
-let y=c4({id:`${l}-list`,count:g.length,picks:({key:e})=>e===`Enter`&&_(0)!==void 0,onPick:(e,t)=>v(t?_(e):g[e]),onDismiss:()=>u.value=!1})
+let y=l4({id:`${l}-list`,count:g.length,picks:({key:e})=>e===`Enter`&&_(0)!==void 0,onPick:(e,t)=>v(t?_(e):g[e]),onDismiss:()=>u.value=!1})
 ,b=e=>{u.value=e&&n.length>0,y.moveTo(Math.max(0,m?g.findIndex(({label:e})=>e===r):0))
 }
 ;return Z(`div`,{class:`labelled choose`,children:[Z(`label`,{class:`label`,for:l,children:t}),Z(`input`,{ref:d,id:l,name:e,class:`field`,role:`combobox`,autocomplete:`off`,dir:`auto`,placeholder:a,"aria-expanded":u.value,"aria-controls":`${l}-list`,"aria-autocomplete":`list`,"aria-activedescendant":u.value?y.activeId:void 0,"aria-invalid":o?!0:void 0,"aria-describedby":o?`${l}-trouble`:void 0,onInput:({currentTarget:e})=>{p.value=!0,i(e.value),b(!0),y.moveTo(0)
 },onClick:()=>{p.value=!1,b(!0)
-},onBlur:()=>b(!1),onKeyDown:e=>{(u.value?!y.onKey(e):!o4(e))||(o4(e)&&!u.value&&b(!0),e.preventDefault(),e.stopPropagation())
-}}),Z(`div`,{id:`${l}-list`,ref:f,popover:`manual`,role:`listbox`,"aria-label":t,class:`menu choices`,children:[g.map((e,t)=>Z(`div`,{...y.option(t),"data-value":e.value,children:[Z(`span`,{class:`cut`,dir:`auto`,children:e.label}),Z(`span`,{class:`soft small-text cut`,children:e.status||(e.hint??e.group)})]},e.value+e.group)),(g.length===0||h.length>l4)&&Z(`div`,{tabIndex:-1,class:`soft`,role:`option`,"aria-selected":`false`,"aria-disabled":`true`,children:g.length>0?V(`choose.more`):c??V(`choose.none`)})]}),o&&Z(`p`,{class:`trouble`,id:`${l}-trouble`,role:`alert`,children:o})]})}
-function p4(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
+},onBlur:()=>b(!1),onKeyDown:e=>{(u.value?!y.onKey(e):!s4(e))||(s4(e)&&!u.value&&b(!0),e.preventDefault(),e.stopPropagation())
+}}),Z(`div`,{id:`${l}-list`,ref:f,popover:`manual`,role:`listbox`,"aria-label":t,class:`menu choices`,children:[g.map((e,t)=>Z(`div`,{...y.option(t),"data-value":e.value,children:[Z(`span`,{class:`cut`,dir:`auto`,children:e.label}),Z(`span`,{class:`soft small-text cut`,children:e.status||(e.hint??e.group)})]},e.value+e.group)),(g.length===0||h.length>u4)&&Z(`div`,{tabIndex:-1,class:`soft`,role:`option`,"aria-selected":`false`,"aria-disabled":`true`,children:g.length>0?V(`choose.more`):c??V(`choose.none`)})]}),o&&Z(`p`,{class:`trouble`,id:`${l}-trouble`,role:`alert`,children:o})]})}
+function m4(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
 ;return Object.fromEntries(e)}
-var m4=F(p4())
-;addEventListener(`popstate`,()=>m4.value=p4());
-function h4(e,{step:t=!1}={}){let n=Object.entries({...m4.peek(),...e}).filter(([,e])=>e!==``)
+var h4=F(m4())
+;addEventListener(`popstate`,()=>h4.value=m4());
+function g4(e,{step:t=!1}={}){let n=Object.entries({...h4.peek(),...e}).filter(([,e])=>e!==``)
 ,r=new URLSearchParams(n).toString()
 ,i=`${location.pathname}${r&&`?${r}`}`
-;t?history.pushState(null,``,i):history.replaceState(null,``,i),m4.value=Object.fromEntries(n)
+;t?history.pushState(null,``,i):history.replaceState(null,``,i),h4.value=Object.fromEntries(n)
 }
-function g4(e,t=()=>h4(e,{step:!0})){let n=Object.entries({...m4.value,...e}).filter(([,e])=>e!==``)
+function _4(e,t=()=>g4(e,{step:!0})){let n=Object.entries({...h4.value,...e}).filter(([,e])=>e!==``)
 ;return{href:`?${new URLSearchParams(n)}`,onClick:e=>{e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefault(),t())
 }}}
-var _4=100
-,e3=3e3
-,t3=I(()=>{let e=new Map
+var e3=100
+,t3=3e3
+,n3=I(()=>{let e=new Map
 ;for(let{nick:t}
 of X.value?.agents??[])e.set(t,(e.get(t)??0)+1);
 return e})
-,n3=({agent:e,nick:t})=>(t3.value.get(t)??0)>1?`${t} (${e})`:t||e
-,r3=({away_until:e})=>e&&Date.parse(e)>_c.now()?V(`colleague.away`,{day:so(e)}):``
-;function i3(e){let t=cf(e)
-;return[ff(e),t&&r3(t)].filter(Boolean).join(` · `)}
-function a3(){let e=new AbortController
+,r3=({agent:e,nick:t})=>(n3.value.get(t)??0)>1?`${t} (${e})`:t||e
+,i3=({away_until:e})=>e&&Date.parse(e)>_c.now()?V(`colleague.away`,{day:so(e)}):``
+;function a3(e){let t=cf(e)
+;return[ff(e),t&&i3(t)].filter(Boolean).join(` · `)}
+function o3(){let e=new AbortController
 ,t=e=>{e instanceof KeyboardEvent&&(e.key!==`Enter`||e.isComposing)||(e.preventDefault(),e.stopPropagation())
 }
 ;for(let n
  of[`keydown`,`submit`])addEventListener(n,t,{capture:!0,signal:e.signal});
 return()=>e.abort()}
-function o3(e,t=``,n=!1){let r=pt(()=>F(new Map),[ri(()=>X.value?.revision).value,t,n])
+function s3(e,t=``,n=!1){let r=pt(()=>F(new Map),[ri(()=>X.value?.revision).value,t,n])
 ,i=hd.value?[...new Set(e(e=>r.value.get(e)===!0))]:[]
 ;j(()=>{if(i.length===0)return;let e=async e=>{if(!n&&typeof r.peek().get(e)==`boolean`)return;let i=await of({q:e,unit:t,availability:n}).catch(()=>null)
 ;r.value=new Map(r.peek()).set(e,i)
 }
-,a=setTimeout(()=>i.map(e),_4)
-,o=setInterval(()=>i.map(e),e3)
+,a=setTimeout(()=>i.map(e),e3)
+,o=setInterval(()=>i.map(e),t3)
 ;return()=>{clearTimeout(a),clearInterval(o)
 }},[JSON.stringify(i),r]);
 let a=i.some(e=>e!==``&&!r.value.has(e))
-;dt(()=>a?a3():void 0,[a]);
+;dt(()=>a?o3():void 0,[a]);
 let o=i.some(e=>r.value.get(e)===null)
 ;return V(a?`choose.searching`:o?`choose.failed`:`choose.none`)}
-function s3(e,t=!0,n=``){return j(()=>{if(!t)return;lf();
-let e=setInterval(()=>hd.peek()||lf(),e3)
-;return()=>clearInterval(e)},[t]),o3(()=>t?[e.trim()]:[],n,t)}
-function c3({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=R(null)
-,o=o3(()=>a.value===null?[]:[a.value.trim()],i)
-;return Z(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Z(f4,{name:`colleague`,label:e,hint:V(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
+function c3(e,t=!0,n=``){return j(()=>{if(!t)return;lf();
+let e=setInterval(()=>hd.peek()||lf(),t3)
+;return()=>clearInterval(e)},[t]),s3(()=>t?[e.trim()]:[],n,t)}
+function l3({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=R(null)
+,o=s3(()=>a.value===null?[]:[a.value.trim()],i)
+;return Z(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Z(p4,{name:`colleague`,label:e,hint:V(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
 },onChoose:({value:e})=>{a.value=null,r(e)
 }})})}
-var l3=[30,60,120,300,600,1800]
-,u3=new W(`localStorage`,`holdfast.watch.`)
-,d3=F(u3.get(`limit`)??120)
-,f3=I(()=>{let e=Number(m4.value.limit)
-;return e>0?e:d3.value})
-;function p3(e){d3.value=e,u3.set(`limit`,e)
+var u3=[30,60,120,300,600,1800]
+,d3=new W(`localStorage`,`holdfast.watch.`)
+,f3=F(d3.get(`limit`)??120)
+,p3=I(()=>{let e=Number(h4.value.limit)
+;return e>0?e:f3.value})
+;function m3(e){f3.value=e,d3.set(`limit`,e)
 }
-function m3(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((f1.value-Date.parse(e))/1e3))
-;return{seconds:t,part:Math.min(1,t/f3.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,f3.value)}}
-function h3(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
+function h3(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((f1.value-Date.parse(e))/1e3))
+;return{seconds:t,part:Math.min(1,t/p3.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,p3.value)}}
+function g3(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
 ;return n>100?`hot`:n>0?`warm`:``}
-function g3(e){return new Set(e).size===1?e[0]??null:null}
-var _3=new W(`sessionStorage`,`holdfast.unanswered.`)
-;function e6(e,t){_3.clear(``),_3.set(`session.${e}.draft.question`,t.replace(/\s+/g,` `))
+function _3(e){return new Set(e).size===1?e[0]??null:null}
+var e6=new W(`sessionStorage`,`holdfast.unanswered.`)
+;function t6(e,t){e6.clear(``),e6.set(`session.${e}.draft.question`,t.replace(/\s+/g,` `))
 }
-function t6(){let[e=``]=_3.keys(``)
-,t=_3.get(e)??``
-;return _3.clear(``),t}
-function n6(e,t){let n=URL.createObjectURL(new Blob([e],{type:`application/octet-stream`}))
+function n6(){let[e=``]=e6.keys(``)
+,t=e6.get(e)??``
+;return e6.clear(``),t}
+function r6(e,t){let n=URL.createObjectURL(new Blob([e],{type:`application/octet-stream`}))
 ;Object.assign(document.createElement(`a`),{href:n,download:t}).click(),setTimeout(()=>URL.revokeObjectURL(n),6e4)
 }
-function r6(e,t){let n=new Intl.NumberFormat(z.peek()).format(.5).includes(`,`)?`;`:`,`
+function i6(e,t){let n=new Intl.NumberFormat(z.peek()).format(.5).includes(`,`)?`;`:`,`
 ,r=e=>{let t=e.replace(/^[=+@-]/,`'$&`)
 ;return/[",;\r\n]/.test(t)?`"${t.replaceAll(`"`,`""`)}"`:t}
-;n6(`﻿${t.map(e=>`${e.map(r).join(n)}\r
+;r6(`﻿${t.map(e=>`${e.map(r).join(n)}\r
 `).join(``)}`,e)
 }
-var i6=e=>r6(`passwords.csv`,[[`name`,`password`],...e.map(({name:e,password:t})=>[e,t])])
-;function a6(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
+var a6=e=>i6(`passwords.csv`,[[`name`,`password`],...e.map(({name:e,password:t})=>[e,t])])
+;function o6(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
 ,n=t?.match(t.length===3?/./g:/../g)
 ;return n?n.map(e=>Number.parseInt(e.repeat(3-e.length),16)):null}
-var o6=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
-;function s6(e){let[t,n,r]=e.map(e=>{let t=e/255
+var s6=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
+;function c6(e){let[t,n,r]=e.map(e=>{let t=e/255
 ;return t<=.04045?t/12.92:((t+.055)/1.055)**2.4})
 ;return .2126*t+.7152*n+.0722*r}
-var c6=e=>s6(e)>.179?`#000`:`#fff`
-,l6=`_preview`
-;export{i0 as $,_u as $n,I as $r,_p as $t,g2 as A,gf as An,eo as Ar,pg as At,n2 as B,lp as Bn,fa as Br,eh as Bt,m4 as C,rg as Cn,mo as Cr,n_ as Ct,d4 as D,ff as Dn,po as Dr,uh as Dt,u4 as E,Z as En,fo as Er,mg as Et,d2 as F,_f as Fn,ro as Fr,hm as Ft,hy as G,op as Gn,hi as Gr,lg as Gt,_y as H,pf as Hn,ua as Hr,nm as Ht,p2 as I,up as In,_a as Ir,th as It,mv as J,cp as Jn,ri as Jr,tg as Jt,sy as K,rp as Kn,z as Kr,_m as Kt,u2 as L,hf as Ln,so as Lr,oh as Lt,t4 as M,np as Mn,oo as Mr,gh as Mt,h2 as N,X as Nn,co as Nr,fh as Nt,c4 as O,gd as On,uo as Or,um as Ot,m2 as P,cf as Pn,io as Pr,cm as Pt,o0 as Q,hu as Qn,dn as Qr,ag as Qt,c2 as R,hd as Rn,to as Rr,nh as Rt,h4 as S,mm as Sn,es as Sr,a_ as St,f4 as T,pp as Tn,ho as Tr,$ as Tt,t2 as U,mf as Un,B as Ur,mh as Ut,i2 as V,uf as Vn,la as Vr,hp as Vt,e2 as W,df as Wn,gi as Wr,sg as Wt,f0 as X,J as Xn,ui as Xr,ph as Xt,p0 as Y,sp as Yn,R as Yr,gp as Yt,s0 as Z,ed as Zn,pn as Zr,dm as Zt,r3 as _,og as _n,el as _r,h_ as _t,r6 as a,ft as ai,ug as an,gu as ar,f1 as at,s3 as b,lh as bn,U as br,l_ as bt,e6 as c,lt as ci,dh as cn,K as cr,e0 as ct,h3 as d,O as di,rm as dn,dl as dr,t1 as dt,L as ei,sh as en,du as er,d0 as et,l3 as f,me as fi,ch as fn,ul as fr,i1 as ft,c3 as g,ng as gn,_c as gr,g_ as gt,m3 as h,am as hn,rl as hr,m_ as ht,o6 as i,ht as ii,rh as in,mu as ir,h1 as it,n4 as j,ep as jn,no as jr,eg as jt,i4 as k,ap as kn,V as kr,ig as kt,t6 as l,j as li,dg as ln,ru as lr,a1 as lt,p3 as m,tm as mn,pl as mr,e1 as mt,a6 as n,pt as ni,fg as nn,q as nr,n0 as nt,i6 as o,dt as oi,im as on,ld as or,g1 as ot,f3 as p,b as pi,ah as pn,fl as pr,r1 as pt,iy as q,ip as qn,ta as qr,gm as qt,c6 as r,mt as ri,pm as rn,td as rr,p1 as rt,n6 as s,gt as si,sm as sn,ad as sr,t0 as st,l6 as t,F as ti,lm as tn,uu as tr,m1 as tt,g3 as u,S as ui,ih as un,ll as ur,n1 as ut,n3 as v,fm as vn,mc as vr,c_ as vt,g4 as w,om as wn,H as wr,hg as wt,o3 as x,_h as xn,ls as xr,o_ as xt,i3 as y,cg as yn,W as yr,s_ as yt,uy as z,lf as zn,ma as zr,hh as zt};
+var l6=e=>c6(e)>.179?`#000`:`#fff`
+,u6=`_preview`
+;export{i0 as $,_u as $n,I as $r,_p as $t,r4 as A,gf as An,eo as Ar,pg as At,r2 as B,lp as Bn,fa as Br,eh as Bt,h4 as C,rg as Cn,mo as Cr,n_ as Ct,f4 as D,ff as Dn,po as Dr,uh as Dt,d4 as E,Z as En,fo as Er,mg as Et,f2 as F,_f as Fn,ro as Fr,hm as Ft,gy as G,op as Gn,hi as Gr,lg as Gt,e2 as H,pf as Hn,ua as Hr,nm as Ht,m2 as I,up as In,_a as Ir,th as It,mv as J,cp as Jn,ri as Jr,tg as Jt,cy as K,rp as Kn,z as Kr,_m as Kt,d2 as L,hf as Ln,so as Lr,oh as Lt,h2 as M,np as Mn,oo as Mr,gh as Mt,t4 as N,X as Nn,co as Nr,fh as Nt,l4 as O,gd as On,uo as Or,um as Ot,e4 as P,cf as Pn,io as Pr,cm as Pt,o0 as Q,hu as Qn,dn as Qr,ag as Qt,l2 as R,hd as Rn,to as Rr,nh as Rt,g4 as S,mm as Sn,es as Sr,a_ as St,p4 as T,pp as Tn,ho as Tr,$ as Tt,n2 as U,mf as Un,B as Ur,mh as Ut,a2 as V,uf as Vn,la as Vr,hp as Vt,t2 as W,df as Wn,gi as Wr,sg as Wt,f0 as X,J as Xn,ui as Xr,ph as Xt,p0 as Y,sp as Yn,R as Yr,gp as Yt,s0 as Z,ed as Zn,pn as Zr,dm as Zt,i3 as _,og as _n,el as _r,h_ as _t,i6 as a,ft as ai,ug as an,gu as ar,f1 as at,c3 as b,lh as bn,U as br,l_ as bt,t6 as c,lt as ci,dh as cn,K as cr,e0 as ct,g3 as d,O as di,rm as dn,dl as dr,t1 as dt,L as ei,sh as en,du as er,d0 as et,u3 as f,me as fi,ch as fn,ul as fr,i1 as ft,l3 as g,ng as gn,_c as gr,g_ as gt,h3 as h,am as hn,rl as hr,m_ as ht,s6 as i,ht as ii,rh as in,mu as ir,h1 as it,n4 as j,ep as jn,no as jr,eg as jt,a4 as k,ap as kn,V as kr,ig as kt,n6 as l,j as li,dg as ln,ru as lr,a1 as lt,m3 as m,tm as mn,pl as mr,e1 as mt,o6 as n,pt as ni,fg as nn,q as nr,n0 as nt,a6 as o,dt as oi,im as on,ld as or,g1 as ot,p3 as p,b as pi,ah as pn,fl as pr,r1 as pt,iy as q,ip as qn,ta as qr,gm as qt,l6 as r,mt as ri,pm as rn,td as rr,p1 as rt,r6 as s,gt as si,sm as sn,ad as sr,t0 as st,u6 as t,F as ti,lm as tn,uu as tr,m1 as tt,_3 as u,S as ui,ih as un,ll as ur,n1 as ut,r3 as v,fm as vn,mc as vr,c_ as vt,_4 as w,om as wn,H as wr,hg as wt,s3 as x,_h as xn,ls as xr,o_ as xt,a3 as y,cg as yn,W as yr,s_ as yt,dy as z,lf as zn,ma as zr,hh as zt};

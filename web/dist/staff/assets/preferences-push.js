@@ -1,0 +1,1 @@
+export{i as resumePush}from"./push.js";

@@ -1,0 +1,16 @@
+import{Xn as e,cr as t,nr as n}from"./shared.js";var r=()=>`serviceWorker`in navigator&&`PushManager`in window&&`Notification`in window
+,i=()=>r()&&Notification.permission===`granted`&&t.get(`push`)===n.peek()?.agent
+;async function a(r){if(await Notification.requestPermission()!==`granted`)throw Error(`notifications are not allowed`);await navigator.serviceWorker.register(`worker.js`);
+let{pushManager:i}=await navigator.serviceWorker.ready
+,a=()=>i.subscribe({userVisibleOnly:!0,applicationServerKey:r})
+,{endpoint:s=``,keys:c={}}=(await a().catch(()=>o().then(a))).toJSON()
+;await e(`PUT /v1/agents/me/push`,{body:{endpoint:s,p256dh:c.p256dh??``,auth:c.auth??``}}),t.set(`push`,n.peek()?.agent)
+}
+async function o(){await(await(await navigator.serviceWorker.getRegistration())?.pushManager.getSubscription())?.unsubscribe()
+}
+async function s(){await e(`DELETE /v1/agents/me/push`,{}),t.remove(`push`),await o()
+}
+async function c(){try{if(!i())return await s();let{push_key:t}=await e(`GET /v1/agents/me/notifications`,{})
+;t&&await a(t)
+}catch{}}
+export{a,c as i,s as n,i as r,r as t};
