@@ -25,7 +25,7 @@ class Html(unittest.TestCase):
         self.servers.send("help", message)
         session = self.node.session(sender)
         self.counts[sender] = count = self.counts.get(sender, 0) + 1
-        emails = lambda: [it for it in self.node.events(session) if "envelope" in it]  # noqa: E731
+        emails = lambda: [it for it in self.node.events(session) if "envelope" in it]
         return session, until("the email", lambda: emails()[count - 1 :])[0]
 
     def setUp(self):
@@ -39,7 +39,12 @@ class Html(unittest.TestCase):
             return None
 
     def test_a_masked_value_or_the_size_leaves_only_the_text(self):
-        noise = random.Random(1).randbytes(60_000).hex(" ", 2).translate(str.maketrans("0123456789", "ghijklmnop"))
+        noise = (
+            random.Random(1)
+            .randbytes(60_000)
+            .hex(" ", 2)
+            .translate(str.maketrans("0123456789", "ghijklmnop"))
+        )
         for sender, html, why in [
             ("cells", "<table><tr><td>41<b>11</b> 1111<td>1111 &#49;111</table>", "sensitive"),
             ("attribute", '<p title="4111 1111 1111 1111">Hello', "sensitive"),

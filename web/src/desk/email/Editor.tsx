@@ -88,7 +88,7 @@ export async function start(desk: Desk, draft: Draft, { route, session = "", cha
     ? sendWhole(route, session, draft, body)
     : request(route, { token: me.peek()?.token, path: { session }, header: draft.header(body), body }))) as { session: string };
   const one = desk.open(started.session, "own");
-  if (channel) keepUntilSent(one, { after: 0, parts: draft.parts, scope: fields.forward && draft.scope });
+  if (channel) keepUntilSent(one, { after: 0, parts: draft.parts, scope: fields.forward ? draft.scope : undefined });
   if (channel && !whole) void sendFiles(one, draft);
   draft.clear();
   return started.session;
