@@ -79,7 +79,7 @@ async function nn(e,t,{route:n,session:r=``,channel:i,fields:a}){let o=await H(i
 ,s=a.template?a:{text:t.text.value.trim(),...a}
 ,c=await(o?U(n,r,t,s):u(n,{token:v.peek()?.token,path:{session:r},header:t.header(s),body:s}))
 ,l=e.open(c.session,`own`)
-;return i&&rt(l,{after:0,parts:t.parts,scope:a.forward&&t.scope}),i&&!o&&j(l,t),t.clear(),c.session}
+;return i&&rt(l,{after:0,parts:t.parts,scope:a.forward?t.scope:void 0}),i&&!o&&j(l,t),t.clear(),c.session}
 var X=10
 ,Z=new S(()=>c(`GET /v1/channels`,{}))
 ;function rn({one:t}){let{data:n}=t.facts.value
