@@ -6,6 +6,7 @@
 #   run.sh drill [EMAILS]       kills nodes and Dovecot under load (default: 2000); needs HOLDFAST_CASSANDRA
 #   run.sh sends [EMAILS]       kills nodes during whole emails (default: 200); needs HOLDFAST_CASSANDRA
 #   run.sh backlog [EMAILS...]  time and memory to drain each backlog (default: 500 5000)
+#   run.sh markup [SHAPE...]    time and memory of HTML emails at a usual size and at ten times that size
 #   run.sh samples DIRECTORY    classifies and folds the emails that its expected.jsonl lists
 #   run.sh roundcube DIRECTORY  saves pictures of our emails in Roundcube, and checks that its replies fold; needs
 #                               roundcube-core, roundcube-sqlite3, php-cli and the packages of tests/browser
@@ -19,9 +20,9 @@ export HOLDFAST_BIN PATH=$PATH:/usr/sbin PYTHONPATH=$here/../..
 
 case ${1:-test} in
   test) exec python3 -B -m unittest discover --start-directory "$here" "${@:2}" ;;
-  drill | sends | backlog | samples | roundcube | rules | serve) exec python3 -B "$here/$1.py" "${@:2}" ;;
+  drill | sends | backlog | markup | samples | roundcube | rules | serve) exec python3 -B "$here/$1.py" "${@:2}" ;;
   *)
-    echo "usage: $0 [test | drill [EMAILS] | sends [EMAILS] | backlog [EMAILS...] | samples DIRECTORY | roundcube DIRECTORY | rules CHECK]" >&2
+    echo "usage: $0 [test | drill [EMAILS] | sends [EMAILS] | backlog [EMAILS...] | markup | samples DIRECTORY | roundcube DIRECTORY | rules CHECK]" >&2
     exit 2
     ;;
 esac

@@ -3,9 +3,10 @@
 use super::markdown::prose;
 use crate::tidy::tree::{File, Tree, expect_none};
 
-/// The link targets of a document, outside code blocks.
+/// The link targets of a document, outside code.
 fn targets(file: &File) -> impl Iterator<Item = &str> {
-    prose(file).flat_map(|(_, line)| line.split("](").skip(1).filter_map(|rest| rest.split(')').next()))
+    let texts = prose(file).flat_map(|(_, line)| line.split('`').step_by(2));
+    texts.flat_map(|text| text.split("](").skip(1).filter_map(|rest| rest.split(')').next()))
 }
 
 /// The path of `target` from the repository's root; `None` if it leaves the repository.

@@ -31,26 +31,7 @@ fn extended() -> Vec<(&'static str, EventKind)> {
     let name = "a.pdf".into();
     let mime = "application/pdf".into();
     let of_file = Some(Box::new(MessageMeta { attachment: Some(Seq(6)), ..meta() }));
-    let envelope = Envelope {
-        from: "f".into(),
-        from_name: "n".into(),
-        to: "t".into(),
-        cc: "c".into(),
-        bcc: "b".into(),
-        subject: "s".into(),
-        signature: "g".into(),
-        has_quote: true,
-        parts: 2,
-        html: Some(vec![1, 2].into()),
-        html_omitted: Some(HtmlOmitted::Redacted),
-        ..Envelope::default()
-    };
-    let [mut email, mut note] = [message(None, None), EventKind::note("x")];
-    email.set_envelope(envelope.clone());
-    note.set_envelope(envelope);
     vec![
-        ("message-with-envelope", email),
-        ("note-with-envelope", note),
         ("created-on-channel", EventKind::Created(birth())),
         ("channel-message", message(None, Some(meta()))),
         ("channel-template", message(template(), None)),
@@ -112,6 +93,34 @@ pub(super) fn events() -> Vec<(&'static str, Event)> {
     ];
     let all = extended().into_iter().chain(deliveries()).chain(others);
     all.map(|(name, what)| (name, sample(what))).collect()
+}
+
+pub(super) fn envelopes() -> [(&'static str, Event); 2] {
+    let envelope = Envelope {
+        from: "f".into(),
+        from_name: "n".into(),
+        to: "t".into(),
+        cc: "c".into(),
+        bcc: "b".into(),
+        subject: "s".into(),
+        signature: "g".into(),
+        has_quote: true,
+        parts: 2,
+        html: Some(vec![1, 2].into()),
+        html_omitted: Some(HtmlOmitted::Redacted),
+        ..Envelope::default()
+    };
+    let [mut email, mut note] = [message(None, None), EventKind::note("x")];
+    email.set_envelope(envelope.clone());
+    note.set_envelope(envelope);
+    [("email-with-envelope", sample(email)), ("note-with-envelope", sample(note))]
+}
+
+#[test]
+fn an_envelope_requires_level_6() {
+    for (name, event) in envelopes() {
+        assert_eq!(event.what.level(), 6, "{name}");
+    }
 }
 
 #[test]

@@ -260,7 +260,8 @@ fn all_samples() -> Vec<(String, Event)> {
         .chain(inbox())
         .chain(corrections())
         .chain([rule_applied()])
-        .chain(super::messaging::events());
+        .chain(super::messaging::events())
+        .chain(super::messaging::envelopes());
     plain.map(|(name, event)| (name.to_owned(), event)).chain(rich()).collect()
 }
 
