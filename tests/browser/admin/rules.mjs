@@ -13,6 +13,7 @@ import { BINARY, test } from "../support/fixtures.mjs";
 import { Admin, account, LAPTOP, PASSWORD } from "./support.mjs";
 
 const CLICKS_MAX = 10;
+const INCOMPLETE = "Some required fields are still empty";
 /** What the first-run checklist adds. There are no tags. With nobody available, a customer leaves a message. */
 const TEAM = `
 [queue.desk]
@@ -22,6 +23,7 @@ pull = true
 unit = "main"
 queue = "desk"
 async = true
+reply_target = "4h"
 timers = { absent_after = "1s", leave_after = "2s" }
 ${account("Ben", "agent") + account("Kim", "agent") + account("Sue", "supervisor")}`
   .replaceAll('"shop"', '"main"')
@@ -51,6 +53,8 @@ async function makeRules(ann, within) {
   const example = async (title) => {
     await link("Automation");
     await ann.press(title);
+    await expect(page.locator(".verdict")).toHaveText(INCOMPLETE);
+    await expect(page.locator(".admin-notes .error")).toHaveCount(0);
   };
   await within("tag and share refunds", async () => {
     await example("Tag and share refunds");
@@ -66,6 +70,8 @@ async function makeRules(ann, within) {
     await ann.select("Notify", "Sue");
     await ann.apply(3);
   });
+  await page.getByRole("link", { name: /^support: 4 hours$/i }).click();
+  await expect(page.getByLabel("Reply target in the inbox").first()).toBeFocused();
   await within("file notices, without an example", async () => {
     await link("Automation");
     await ann.press("New rule");
@@ -78,9 +84,9 @@ async function makeRules(ann, within) {
   });
   await link("Automation");
   const sentences = [
-    /^When a customer writes, if the message contains “refund”, .*: tag it Refund\.$/,
+    /^When a customer writes, if the message contains “refund”, .*: tag it Refund and assign it to Ben or Kim\.$/,
     "When a conversation enters the inbox, if it is tagged Refund: assign it to Ben or Kim.",
-    "When a reply is overdue: notify Sue.",
+    "When a reply is overdue: notify Sue and add a note.",
     "When a conversation enters the inbox, if it is from news@carrier.example or parcels.example: close it without a reply.",
   ];
   await expect(page.locator(".rule-list > li > p")).toHaveText(sentences);
@@ -92,6 +98,18 @@ async function makeRules(ann, within) {
   await ann.press("Move Carrier notices up");
   await ann.apply(5);
   await expect(page.locator(".rule-list > li > p")).toHaveText([sentences[0], sentences[3], sentences[1]]);
+
+  await link("Share refunds");
+  await ann.press("Reply automatically");
+  const reply = page.getByRole("textbox", { name: "Reply automatically" });
+  await reply.fill("Hello {Frist name}");
+  await page.getByText("{Frist name} is not a placeholder").waitFor();
+  await reply.fill("Hello ");
+  await ann.press("First name");
+  await reply.pressSequentially(", we are on it.");
+  await expect(reply).toHaveValue("Hello {First name}, we are on it.");
+  await ann.checkpoint("rule-reply");
+  await ann.apply(6);
 }
 
 async function makeMacro(ann) {
@@ -118,6 +136,7 @@ async function useMacro(ben, kim, name) {
     .log()
     .getByText(/Rule “\W?Share refunds\W?” ran/)
     .waitFor();
+  await ben.sees("Hello Lena, we are on it.");
   await expect(ben.page.locator(".assign")).toHaveText(/^(Ben|Kim)/);
   await ben.box().fill("/paid");
   await ben.page.getByRole("option", { name: /paid it back/ }).click();

@@ -66,6 +66,7 @@ const STEPS = {
     assert.deepEqual([errors, JSON.parse(data).display], [[], "standalone"]);
     await ann.page.locator(".own .opener button").click();
     await ann.button("Notifications…").click();
+    await ann.dialog().getByText("your account has no email address").waitFor();
     await ann.dialog().getByLabel("Notify this device").check();
     await ann.dialog().getByLabel("Quiet hours").check();
     await inspect(ann, "notifications");

@@ -1,7 +1,7 @@
 //! The variables of standard responses. Customer input is only ever a value, never template source.
 
 use holdfast_base::types::Role;
-use holdfast_config::center::flow::templates::{Budget, Context, TemplateError};
+use holdfast_config::center::flow::templates::{Budget, Context, TemplateError, first_name};
 use holdfast_shard_api::api::Summary;
 
 /// What a response may know about a session.
@@ -61,24 +61,6 @@ impl Known {
     }
 
     pub(super) fn render(&self, template: &str, budget: &mut Budget) -> Result<String, TemplateError> {
-        self.context.render_within(template, budget)
+        self.context.render_message(template, budget)
     }
-}
-
-/// Words before a name. Unless a given name follows, as in "Ms Li", the first name is unknown.
-const TITLES: [&str; 10] = ["mr", "mrs", "ms", "miss", "mx", "dr", "prof", "herr", "frau", "mme"];
-
-/// "Anna" for "Anna Li", "Li, Anna" and "Dr. Anna Li". `None` for an address, a number or an initial.
-pub(super) fn first_name(name: &str) -> Option<&str> {
-    let is_title =
-        |word: &&str| TITLES.iter().any(|title| word.trim_end_matches('.').eq_ignore_ascii_case(title));
-    let inverted = name.split_once(',').filter(|(last, _)| !last.trim().contains(' '));
-    let words = inverted.map_or(name, |(_, given)| given).split_whitespace();
-    let has_title = words.clone().any(|word| is_title(&word));
-    let mut words = words.skip_while(is_title);
-    let first = words.next()?.trim_end_matches(',');
-    let is_last_name = has_title && inverted.is_none() && words.next().is_none();
-    let is_word =
-        first.contains(char::is_alphabetic) && !first.contains(|c: char| c.is_numeric() || "@._".contains(c));
-    (is_word && !is_last_name).then_some(first)
 }

@@ -1,5 +1,6 @@
 //! Tests of parsing, searching, rendering and editing standard responses.
 
+use holdfast_config::center::templates::first_name;
 use holdfast_shard_api::api::Summary;
 
 use super::*;
@@ -53,6 +54,21 @@ fn customer_input_is_never_evaluated_as_a_template() {
     assert_eq!(written(&summary), "Dear {{ 7 * 7 }}, 4711.");
     summary.parties.clear();
     assert_eq!(written(&summary), "Dear customer, 4711.");
+}
+
+#[test]
+fn a_greeting_without_a_name_has_no_gap_and_no_address() {
+    let responses =
+        read("a", "response.a.text = 'Hello {{ first_name }}, dear {{nick}}!'").expect("a response");
+    let mut summary = summary();
+    for (nick, text) in [
+        ("Anna Li", "Hello Anna, dear Anna Li!"),
+        ("Customer", "Hello, dear!"),
+        ("anna@example.com", "Hello, dear!"),
+    ] {
+        summary.parties[0].nick = nick.into();
+        assert_eq!(find(&responses, &[], "", (&Known::of(&summary, "Ann"), 1)).found[0].text, text);
+    }
 }
 
 fn summary() -> Summary {
@@ -161,9 +177,9 @@ fn an_edit_round_trips_in_every_toml_style() {
 #[test]
 fn the_first_name_is_found_or_unknown() {
     for name in ["Anna", "Anna Li", "Li, Anna", "Dr. Anna Li", "Li, Dr. Anna", "Anna Li, PhD"] {
-        assert_eq!(fill::first_name(name), Some("Anna"), "{name}");
+        assert_eq!(first_name(name), Some("Anna"), "{name}");
     }
     for name in ["", "anna@example.com", "+49 171 1", "A. Li", "Ms Li", "anna_88"] {
-        assert_eq!(fill::first_name(name), None, "{name}");
+        assert_eq!(first_name(name), None, "{name}");
     }
 }

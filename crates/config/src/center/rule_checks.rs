@@ -110,7 +110,12 @@ fn warn_of_inbox(center: &Center, rule: &Rule) -> Option<String> {
         })
     };
     let (name, _) = covered(center, rule).find(|(_, service)| has_inbox(service) && talks_first(service))?;
-    (rule.trigger == Trigger::Message).then(|| {
+    let is_continued = center.rules.all().iter().any(|(_, other)| {
+        other.trigger == Trigger::Entered
+            && other.has_tags.iter().any(|tag| rule.add_tags.contains(tag))
+            && other.inbox_effects() >= rule.inbox_effects()
+    });
+    (rule.trigger == Trigger::Message && !is_continued).then(|| {
         format!(
             "while the bot or question of service `{name}` has a conversation, only tags and `set` take \
              effect; add a tag here, and move the other effects to a rule with when = \"entered\" and `has_tags`"

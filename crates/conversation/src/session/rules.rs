@@ -3,11 +3,12 @@
 
 use holdfast_base::masking::Masks;
 use holdfast_base::types::{Audience, SessionId, Time};
-use holdfast_config::center::templates::{Budget, Context, TemplateError};
+use holdfast_config::center::templates::{Budget, Context, TemplateError, first_name};
 use holdfast_config::center::{Assignment, Center, Rule, SenderKind, Trigger};
 
 use crate::contact::ChannelAddress;
 use crate::session::event::{Actor, Event, EventKind, InboxWhy, TAGS_MAX};
+use crate::session::state::messaging::inbound::DEFAULT_NICK;
 use crate::session::{DecisionContext, Phase, Session, email};
 
 impl Session {
@@ -76,6 +77,10 @@ impl Session {
         context.put("channel", self.channel().map_or("", |origin| origin.name.as_str()));
         context.put("assignee", self.inbox_assignee().map_or("", |agent| agent.0.as_str()));
         context.put("bulk", self.is_machine_mail());
+        let nick = Some(self.customer_nick()).filter(|nick| !matches!(*nick, "" | DEFAULT_NICK));
+        let name = nick.or_else(|| self.birth.as_ref()?.contact.get("name").map(String::as_str));
+        context.put("nick", nick.unwrap_or_default());
+        context.put("first_name", name.and_then(first_name).unwrap_or_default());
         context
     }
 }

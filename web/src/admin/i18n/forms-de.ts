@@ -55,8 +55,12 @@ export default {
   "help.channel.smtp": "Der Server für ausgehende E-Mails.",
   "help.channel.username": "Nur nötig, wenn er von der Absenderadresse abweicht.",
   "help.channel.password": "Das Passwort des Kontos bei Ihrem Anbieter.",
+  "help.queue.first_reply":
+    "Zeit vom Eintritt in die Warteschlange bis zur ersten Antwort, in Öffnungsstunden. Sie hat Vorrang vor dem Wert des Service. Für den Posteingang und seine Regeln gilt stattdessen `reply_target` im Service oder Kanal.",
+  "help.queue.next_reply":
+    "Zeit von einer späteren Kundennachricht bis zur Antwort, in Öffnungsstunden. Sie hat Vorrang vor dem Wert des Service. Für den Posteingang und seine Regeln gilt stattdessen `reply_target` im Service oder Kanal.",
   "help.rule": "Regeln taggen, verteilen und eskalieren Gespräche für Sie. Sie laufen von oben nach unten.",
-  "help.rule.when": "Das Ereignis, das die Regel auslöst. Antwortzeiten legen Sie in der Warteschlange fest.",
+  "help.rule.when": "Das Ereignis, das die Regel auslöst.",
   "help.rule.title": "Agenten sehen ihn im Gespräch, wenn die Regel eingreift.",
   "help.rule.order": "Regeln mit kleineren Zahlen laufen zuerst.",
   "help.rule.disabled": "Die Regel läuft nicht, lässt sich aber testen.",

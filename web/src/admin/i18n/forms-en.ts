@@ -52,8 +52,12 @@ export default {
   "help.channel.smtp": "The server for outgoing email.",
   "help.channel.username": "Only needed if it differs from the sender's address.",
   "help.channel.password": "The account's password at your provider.",
+  "help.queue.first_reply":
+    "Time from entering the queue to the first reply, in opening hours. It overrides the service’s value. The inbox and its rules use the service’s or channel’s `reply_target` instead.",
+  "help.queue.next_reply":
+    "Time from a later customer message to the reply, in opening hours. It overrides the service’s value. The inbox and its rules use the service’s or channel’s `reply_target` instead.",
   "help.rule": "Rules tag, assign and escalate conversations for you. They run from top to bottom.",
-  "help.rule.when": "The event that starts the rule. Reply times are set in the queue.",
+  "help.rule.when": "The event that starts the rule.",
   "help.rule.title": "Agents see it in the conversation when the rule acts.",
   "help.rule.order": "Rules with lower numbers run first.",
   "help.rule.disabled": "The rule does not run, but you can still try it.",

@@ -45,12 +45,15 @@ export const isSameEntry = (one: EntryId, other: EntryId): boolean => one.sectio
 
 export const pathsOf = ({ base, values }: EntryDraft): Path[] => (values ? changedPaths(base ?? {}, values) : []);
 
+/** The errors that say that something is missing, including a rule's action or its sender. */
+const MISSING = /^(is missing|the rule has no effect|requires `from`)/;
+
 /** Whether an error is only about a field that the admin has not reached yet. */
 export function isUnfilled({ key, message }: Finding, { section, base, values }: EntryDraft): boolean {
   if (!key || section === "flow") return false;
   const path = (section === "agent" && key === "password" ? PASSWORD : key).split(".");
   if (valueAt(base, path) !== undefined) return false;
-  return message.startsWith("is missing") || (!base && valueAt(values, path.slice(0, 1)) === undefined);
+  return MISSING.test(message) || (!base && valueAt(values, path.slice(0, 1)) === undefined);
 }
 
 export function toEdit(draft: EntryDraft): Edit {

@@ -9,9 +9,10 @@ import { languageName } from "../../i18n/index.ts";
 import { choices, hasCorrections } from "../../staff/choices.ts";
 import { isAdmin } from "../../staff/me.ts";
 import { deferred } from "../../staff/parts/deferred.tsx";
-import { Button, Field, PlusIcon } from "../../ui/index.tsx";
+import { Field } from "../../ui/index.tsx";
 import { tResponses as t } from "./i18n.ts";
-import { placeholderName, toPlaceholders, toTemplate, unknownPlaceholders, VARIABLES } from "./placeholders.ts";
+import { PlaceholderButtons } from "./PlaceholderButtons.tsx";
+import { placeholderName, toPlaceholders, toTemplate, unknownPlaceholders } from "./placeholders.ts";
 
 const Effects = deferred(async () => (await import("./Effects.tsx")).Effects);
 
@@ -78,12 +79,6 @@ export function Fields({ wording, onChange }: FieldsProps) {
 function Template({ code, template, onChange }: { code: string; template: string; onChange: (template: string) => void }) {
   const id = useId();
   const [unknown] = unknownPlaceholders(template);
-  const insert = (name: string) => {
-    const field = document.getElementById(id) as HTMLTextAreaElement;
-    field.setRangeText(`{${name}}`, field.selectionStart, field.selectionEnd, "end");
-    field.focus();
-    onChange(toTemplate(field.value));
-  };
   return (
     <div>
       <Field
@@ -94,13 +89,7 @@ function Template({ code, template, onChange }: { code: string; template: string
         error={unknown && t("placeholder.unknown", { text: unknown })}
         onInput={({ currentTarget }) => onChange(toTemplate(currentTarget.value))}
       />
-      <div class="row wraps placeholders" role="group" aria-label={t("placeholder.insert")}>
-        {VARIABLES.map(placeholderName).map((name) => (
-          <Button key={name} bare small icon={PlusIcon} onClick={() => insert(name)}>
-            {name}
-          </Button>
-        ))}
-      </div>
+      <PlaceholderButtons id={id} />
     </div>
   );
 }

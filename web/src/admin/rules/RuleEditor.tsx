@@ -5,20 +5,23 @@ import { ask, asked } from "../../staff/address.ts";
 import { Button, PlusIcon } from "../../ui/index.tsx";
 import { RemoveButton } from "../form/Collections.tsx";
 import { EntryForm } from "../form/EntryForm.tsx";
-import { useCatalog } from "../model/catalog.ts";
+import { type Catalog, useCatalog } from "../model/catalog.ts";
+import { entrySchema } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import type { StoredEntry } from "../model/edits.ts";
+import { schemaAt } from "../model/schema.ts";
 import { type Values, withKey } from "../model/values.ts";
 import { isTechnical } from "../model/view.ts";
-import { keyLabel } from "../model/words.ts";
+import { keyLabel, valueText } from "../model/words.ts";
+import { Link } from "../parts/Link.tsx";
 import { Backtest } from "./Backtest.tsx";
-import { CommaList, TagList } from "./controls.tsx";
+import { Assignees, CommaList, Reply, TagList } from "./controls.tsx";
 import { tRules as t } from "./i18n.ts";
 import { ACTIONS, CONDITIONS, NAMED, sentence } from "./sentence.ts";
 
 import "./rules.css";
 
-const CONTROLS = { words: CommaList, from: CommaList, add_tags: TagList };
+const CONTROLS = { words: CommaList, from: CommaList, add_tags: TagList, assign: Assignees, say: Reply };
 /** The parts that only some triggers allow. */
 const TRIGGERS: Record<string, string[]> = { words: ["message"], snooze: ["message", "entered"] };
 /** What adding a part sets. The others start empty. */
@@ -29,6 +32,8 @@ const FIRST_VALUES: Record<string, Values> = {
   snooze: { snooze: "1d" },
   dismiss: { dismiss: true, when: "entered" },
 };
+
+const TARGETS_MAX = 10;
 
 interface RuleProps {
   stored: StoredEntry;
@@ -44,10 +49,28 @@ export default function RuleEditor({ stored, values }: RuleProps) {
         <Backtest name={stored.name} rule={values} />
       </div>
       <EntryForm stored={stored} only={["title", "when"]} />
+      {catalog && ["overdue", "unattended"].includes(String(values["when"])) && <ReplyTargets catalog={catalog} />}
       <Parts kind="if" keys={CONDITIONS} stored={stored} values={values} />
       <Parts kind="do" keys={ACTIONS} stored={stored} values={values} />
       <EntryForm stored={stored} only={isTechnical.value ? ["disabled", "order"] : ["disabled"]} />
     </div>
+  );
+}
+
+/** Links to the settings that make a reply late: those of the services, and of the channels that have their own. */
+function ReplyTargets({ catalog }: { catalog: Catalog }) {
+  const field = "reply_target";
+  const owners = [...catalog("service"), ...catalog("channel").filter(({ values }) => field in values)];
+  const link = ({ section, name, title, values }: (typeof owners)[number]) => (
+    <Link key={`${section} ${name}`} to={{ section, name, field }}>
+      {title}: {field in values ? valueText(schemaAt(entrySchema(section), [field]), values[field]) : t("target.default")}
+    </Link>
+  );
+  return (
+    <section>
+      <p class="soft">{t("target", { label: keyLabel("service", [field]) })}</p>
+      <div class="row wrap">{owners.slice(0, TARGETS_MAX).map(link)}</div>
+    </section>
   );
 }
 

@@ -61,8 +61,10 @@ export default function Rules() {
     await create(t("example.refunds.first"), { when: "message", words: splitList(t("example.refunds.words")), add_tags: tags });
     return create(t("example.refunds.second"), { when: "entered", has_tags: tags, order: order + 10 });
   };
-  const start = async ({ id, field, values }: (typeof EXAMPLES)[number]) =>
-    go({ section, name: await (id === "refunds" ? createRefunds() : create(t(`example.${id}`), values)), field });
+  const start = async ({ id, field, values }: (typeof EXAMPLES)[number]) => {
+    const preset = { ...values, ...(id === "overdue" && { note: t("example.overdue.note") }) };
+    go({ section, name: await (id === "refunds" ? createRefunds() : create(t(`example.${id}`), preset)), field });
+  };
   const move = (rule: Listed, to: number) => {
     const moved = rules.filter((other) => other !== rule).toSpliced(to, 0, rule);
     for (const [index, one] of moved.entries()) draft.put(one, { ...one.values, order: 10 * (index + 1) });

@@ -1,18 +1,22 @@
 /** The controls of a rule that differ from the generated ones. */
 
 import { useSignal } from "@preact/signals";
+import { useContext } from "preact/hooks";
 import { fold } from "../../i18n/fold.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
-import { listChange } from "../form/Collections.tsx";
-import type { ControlProps } from "../form/context.ts";
+import { Localized, listChange } from "../form/Collections.tsx";
+import { type ControlProps, FormContext } from "../form/context.ts";
 import { ReferenceList } from "../form/References.tsx";
 import { catalogOf, listStored } from "../model/catalog.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
 import { nameFrom } from "../model/name.ts";
-import { asList, same } from "../model/values.ts";
+import { asList, isTable, same, type Value, withKey } from "../model/values.ts";
 import { errorText } from "../model/words.ts";
+import { tResponses } from "../responses/i18n.ts";
+import { PlaceholderButtons } from "../responses/PlaceholderButtons.tsx";
+import { toPlaceholders, toTemplate, unknownPlaceholders } from "../responses/placeholders.ts";
 import { unusedEntry } from "../sections/NewEntry.tsx";
 import { tRules as t } from "./i18n.ts";
 
@@ -40,6 +44,41 @@ export function CommaList(props: ControlProps) {
       }}
     />
   );
+}
+
+/** Converts a text, or each of its translations. */
+function converted(value: Value | undefined, convert: (text: string) => string): Value | undefined {
+  if (!isTable(value)) return value === undefined ? value : convert(String(value));
+  return Object.fromEntries(Object.entries(value).map(([code, text]) => [code, convert(String(text))]));
+}
+
+/** An automatic reply, with the placeholders of standard responses. */
+export function Reply(props: ControlProps) {
+  const { value, input, onChange } = props;
+  const [unknown] = unknownPlaceholders((isTable(value) ? Object.values(value) : [value]).join("\n"));
+  return (
+    <div class="admin-rows rule-reply">
+      <Localized {...props} value={converted(value, toPlaceholders)} onChange={(next) => onChange(converted(next, toTemplate))} />
+      <PlaceholderButtons id={input.id ?? ""} without="agent" />
+      <ErrorLine text={unknown ? tResponses("placeholder.unknown", { text: unknown }) : ""} />
+    </div>
+  );
+}
+
+/** The colleagues. Until the refund example is applied, one choice fills in both of its rules. */
+export function Assignees(props: ControlProps) {
+  const draft = useDraft();
+  const { isNew, values } = useContext(FormContext);
+  const titles: unknown[] = [t("example.refunds.first"), t("example.refunds.second")];
+  const onChange = (assign: Value | undefined) => {
+    props.onChange(assign);
+    if (!isNew || !titles.includes(values?.["title"])) return;
+    for (const entry of draft.entries.peek()) {
+      const isPart = entry.section === "rule" && !entry.base && titles.includes(entry.values?.["title"]);
+      if (isPart) draft.put(entry, withKey(entry.values, "assign", assign));
+    }
+  };
+  return <ReferenceList {...props} onChange={onChange} />;
 }
 
 /** The name of the tag with this title. If there is none, it is added to the draft. */

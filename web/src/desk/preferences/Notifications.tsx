@@ -35,6 +35,7 @@ export function NotificationsDialog({ onClose }: { onClose: () => void }) {
 
 function Settings({ current: { push_key, quiet_hours }, onClose }: { current: OwnNotifications; onClose: () => void }) {
   const { busy, error, run } = useAction();
+  const account = useResource(() => callStaff("GET /v1/agents/me/account", {}), "").data.value;
   const isQuiet = useSignal(!!quiet_hours);
   const save = async (fields: FormData) => {
     // The permission prompt must follow the click at once. Its failure must not lose the quiet hours.
@@ -62,6 +63,7 @@ function Settings({ current: { push_key, quiet_hours }, onClose }: { current: Ow
         <Check name="push" label={t("push")} defaultChecked={!!push_key && hasPush()} disabled={!push_key || !canPush()} />
         <p class="soft">{t(!push_key ? "push.off" : canPush() ? "push.hint" : "push.unsupported")}</p>
       </div>
+      {account && !account.email && <p>{t("email.none")}</p>}
       <div>
         <Check label={t("quiet")} checked={isQuiet.value} onChange={() => (isQuiet.value = !isQuiet.value)} />
         <p class="soft">{t("quiet.hint")}</p>

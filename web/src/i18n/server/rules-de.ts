@@ -12,6 +12,8 @@ export default {
   "`{}` and `{}`": "`{}` und `{}`",
   "has no effect with a `flow`; add a step with a bot that answers from articles, or use the console's switch":
     "wirkt nicht zusammen mit einem Ablauf; fügen Sie dort einen Bot hinzu, der aus Artikeln antwortet, oder nutzen Sie den Schalter",
+  "the rule has no effect: choose an action, such as `assign`, `mention`, `add_tags` or `say`":
+    "die Regel bewirkt nichts: Wählen Sie eine Aktion, etwa `assign`, `mention`, `add_tags` oder `say`",
   "has no effect unless `assist` is on": "wirkt nur, wenn `assist` eingeschaltet ist",
   "outside these hours a chat ends without reaching an agent; set leave_message = true (or false to keep it so)":
     "außerhalb dieser Zeiten endet ein Chat, ohne einen Agenten zu erreichen; schalten Sie `leave_message` ein",

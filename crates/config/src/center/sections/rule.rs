@@ -181,8 +181,7 @@ impl Rule {
             (
                 "when",
                 !has_labels && self.inbox_effects() == 0,
-                "the rule has no effect: expected one of add_tags, remove_tags, set, note, mention, assign, \
-                 queue, say, snooze, dismiss",
+                "the rule has no effect: choose an action, such as `assign`, `mention`, `add_tags` or `say`",
             ),
             (
                 "words",

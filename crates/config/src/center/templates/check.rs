@@ -39,7 +39,7 @@ impl Variables {
             }
             Self::Rule => {
                 "nick identity service language disposition last_agent last_nick now open session contact_id \
-                 previous tags contact_tags channel assignee bulk"
+                 previous tags contact_tags channel assignee bulk first_name"
             }
             Self::Response => "nick first_name agent identity service",
         };

@@ -5,6 +5,7 @@
 mod check;
 mod guards;
 mod link;
+mod names;
 mod program;
 mod syntax;
 #[cfg(test)]
@@ -14,6 +15,7 @@ mod values;
 
 pub use check::{Variables, arguments_of, check_condition, check_rule_condition, check_text};
 pub use minijinja::value::Value;
+pub use names::first_name;
 
 use std::collections::BTreeMap;
 

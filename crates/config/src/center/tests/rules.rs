@@ -89,3 +89,13 @@ fn effects_that_would_not_happen_get_a_warning() {
         assert!(warnings.iter().any(|warning| warning.message.contains(expected)), "{keys}: {warnings:?}");
     }
 }
+
+#[test]
+fn a_rule_whose_tag_carries_its_effect_past_a_question_gets_no_warning() {
+    let text = format!(
+        "{BASE}rule.a = {{ when = 'message', add_tags = ['refund'], note = 'x' }}
+        rule.b = {{ when = 'entered', has_tags = ['refund'], note = 'x' }}"
+    );
+    let warnings = read(&[Source { name: "c.toml", text: &text }], Origin::New).unwrap().warnings;
+    assert!(!warnings.iter().any(|warning| warning.message.contains("other effects")), "{warnings:?}");
+}

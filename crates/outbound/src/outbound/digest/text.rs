@@ -41,9 +41,13 @@ impl Text {
         let nick =
             |agent: &AgentId| center.agents.get(agent).filter(|_| !is_email).map(|it| it.nick.as_str());
         let title = |queue: &String| center.queues.get(queue).and_then(|it| it.title.as_deref());
+        // A line without a queue would read as the total of the others, so it becomes the total.
+        let is_total =
+            digest.counts.keys().any(|(_, it)| matches!(it, Reason::Unattended { queue: None, .. }));
         let mut counts = BTreeMap::<(bool, &str, Option<&str>), usize>::new();
         for ((_, reason), count) in &digest.counts {
             let key = match reason {
+                Reason::Unattended { .. } if is_total => (false, team, None),
                 Reason::Unattended { queue, .. } => {
                     (false, team, queue.as_ref().and_then(title).or(queue.as_deref()))
                 }
@@ -88,5 +92,20 @@ impl Text {
         let card = json!({ "type": "AdaptiveCard", "version": "1.2", "body": body, "actions": actions });
         let attachment = json!({ "contentType": "application/vnd.microsoft.card.adaptive", "content": card });
         json!({ "type": "message", "attachments": [attachment] })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn work_without_a_queue_makes_one_total() {
+        let topic = |queue: Option<&str>| {
+            ("shop".to_owned(), Reason::Unattended { queue: queue.map(str::to_owned), assignee: None })
+        };
+        let counts = BTreeMap::from([(topic(None), 1), (topic(Some("support")), 2)]);
+        let digest = Digest { to: Recipient::Slack, counts, is_overdue: false };
+        assert_eq!(Text::new(&digest, &Center::default(), None).plain(), "Waiting for the team: 3");
     }
 }

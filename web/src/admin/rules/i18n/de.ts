@@ -4,7 +4,8 @@ export default {
   new: "Neue Regel",
   examples: "Mit einem Beispiel beginnen",
   "example.refunds": "Erstattungen taggen und verteilen",
-  "example.refunds.detail": "Zwei Regeln: Eine taggt nach Wörtern, die andere verteilt, was das Tag hat.",
+  "example.refunds.detail":
+    "Zwei Regeln: Eine taggt und verteilt nach Wörtern, die andere verteilt, was später in den Posteingang kommt.",
   "example.refunds.first": "Erstattungen taggen",
   "example.refunds.second": "Erstattungen verteilen",
   "example.refunds.words": "Erstattung, Rückerstattung, Geld zurück",
@@ -13,6 +14,8 @@ export default {
   "example.share.detail": "Weist jedes neue Gespräch im Posteingang einer von mehreren Personen zu.",
   "example.overdue": "Überfällige Antworten melden",
   "example.overdue.detail": "Benachrichtigt die Teamleitung, wenn ein Kunde zu lange wartet.",
+  "example.overdue.note":
+    "Die Antwort an diesen Kunden ist überfällig. Bitte antworten Sie, oder weisen Sie das Gespräch neu zu.",
   "example.notices": "Mitteilungen eines Absenders ablegen",
   "example.notices.detail": "Schließt E-Mails, die keine Antwort brauchen. Sie bleiben im Verlauf.",
   up: "{title} nach oben",
@@ -25,6 +28,9 @@ export default {
   do: "Dann",
   "do.add": "Aktion hinzufügen",
   "do.help": "Tags wirken in jedem Gespräch. Die anderen Aktionen wirken im Team-Posteingang, nicht in Live-Chats.",
+  target:
+    "Wann eine Antwort überfällig ist, bestimmt „{label}“ im Service oder Kanal. Standard sind 8 Stunden, bei Messengern und SMS 1 Stunde.",
+  "target.default": "Standard",
   "tag.new": "Neues Tag",
   "tag.add": "Hinzufügen",
   "when.message": "Wenn ein Kunde schreibt",

@@ -17,6 +17,7 @@ const en = {
   "push.unsupported":
     "Push notifications need an https address. On an iPhone, first choose Share › Add to Home Screen, and open Holdfast from there.",
   "push.failed": "This device cannot be notified. Allow notifications for Holdfast in its settings, and try again.",
+  "email.none": "You get no emails about new work, because your account has no email address. An admin can add one under Team.",
   quiet: "Quiet hours",
   "quiet.hint": "Push notifications and emails about new work wait until they end.",
   "quiet.from": "From",

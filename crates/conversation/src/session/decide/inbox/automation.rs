@@ -319,7 +319,8 @@ impl<'a> DecisionBuilder<'a> {
             is_storable(text)
                 && builder.fit_to_channel(&Actor::System, Audience::All, message.clone()) == message
         };
-        match self.rule_text(run, template, budget) {
+        let text = state.rule_context(self.rules, self.now).render_message(template, budget);
+        match self.or_failure(&run.report.rule, text) {
             Some(text) if text.trim().is_empty() => {}
             Some(text) if is_sendable(self, &text) => {
                 run.report.has_replied = true;
