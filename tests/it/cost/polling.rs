@@ -79,7 +79,7 @@ async fn sign_outs_are_followed_without_paxos() {
     assert_revoked_within_a_second(&cluster, "desk").await;
     let reads = store.take_reads().into_iter().filter(|slice| slice.partition.starts_with(b"revocations"));
     let (whole, buckets): (Vec<_>, Vec<_>) = reads.partition(|slice| slice.to.is_none());
-    assert_eq!(buckets.len(), store.committed_reads() - committed);
+    assert_eq!(buckets.len() + 1, store.committed_reads() - committed, "and one for the push devices");
     assert!((3..=6).contains(&whole.len()), "{} serial reads on three nodes", whole.len());
 
     let agent = |number: u32| AgentId(format!("agent{number}"));
