@@ -86,7 +86,7 @@ async function makeRules(ann, within) {
   const sentences = [
     /^When a customer writes, if the message contains “refund”, .*: tag it Refund and assign it to Ben or Kim\.$/,
     "When a conversation enters the inbox, if it is tagged Refund: assign it to Ben or Kim.",
-    "When a reply is overdue: notify Sue and add a note.",
+    "When a reply is overdue: notify Sue.",
     "When a conversation enters the inbox, if it is from news@carrier.example or parcels.example: close it without a reply.",
   ];
   await expect(page.locator(".rule-list > li > p")).toHaveText(sentences);
@@ -94,7 +94,7 @@ async function makeRules(ann, within) {
   await expect(page.getByRole("link", { name: "Example 1" })).toHaveAttribute("href", /open=[\w-]+$/);
   await ann.checkpoint("rules");
   await ann.press("Move Carrier notices up");
-  await ann.press("Delete Report overdue replies");
+  await ann.press("Delete The reply to this customer is overdue");
   await ann.press("Move Carrier notices up");
   await ann.apply(5);
   await expect(page.locator(".rule-list > li > p")).toHaveText([sentences[0], sentences[3], sentences[1]]);

@@ -62,8 +62,9 @@ export default function Rules() {
     return create(t("example.refunds.second"), { when: "entered", has_tags: tags, order: order + 10 });
   };
   const start = async ({ id, field, values }: (typeof EXAMPLES)[number]) => {
-    const preset = { ...values, ...(id === "overdue" && { note: t("example.overdue.note") }) };
-    go({ section, name: await (id === "refunds" ? createRefunds() : create(t(`example.${id}`), preset)), field });
+    // The title is also the note that the supervisor gets.
+    const title = t(id === "overdue" ? "example.overdue.title" : `example.${id}`);
+    go({ section, name: await (id === "refunds" ? createRefunds() : create(title, values)), field });
   };
   const move = (rule: Listed, to: number) => {
     const moved = rules.filter((other) => other !== rule).toSpliced(to, 0, rule);

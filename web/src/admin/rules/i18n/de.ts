@@ -14,8 +14,7 @@ export default {
   "example.share.detail": "Weist jedes neue Gespräch im Posteingang einer von mehreren Personen zu.",
   "example.overdue": "Überfällige Antworten melden",
   "example.overdue.detail": "Benachrichtigt die Teamleitung, wenn ein Kunde zu lange wartet.",
-  "example.overdue.note":
-    "Die Antwort an diesen Kunden ist überfällig. Bitte antworten Sie, oder weisen Sie das Gespräch neu zu.",
+  "example.overdue.title": "Die Antwort an diesen Kunden ist überfällig",
   "example.notices": "Mitteilungen eines Absenders ablegen",
   "example.notices.detail": "Schließt E-Mails, die keine Antwort brauchen. Sie bleiben im Verlauf.",
   up: "{title} nach oben",

@@ -11,7 +11,7 @@ export default {
   "example.share.detail": "Gives each new conversation in the inbox to one of several colleagues.",
   "example.overdue": "Report overdue replies",
   "example.overdue.detail": "Notifies a supervisor when a customer has waited too long.",
-  "example.overdue.note": "The reply to this customer is overdue. Please answer or reassign the conversation.",
+  "example.overdue.title": "The reply to this customer is overdue",
   "example.notices": "File a sender’s notices",
   "example.notices.detail": "Closes email that needs no reply. It stays in the history.",
   up: "Move {title} up",
