@@ -110,7 +110,7 @@ pub(super) fn envelopes() -> [(&'static str, Event); 2] {
         html_omitted: Some(HtmlOmitted::Redacted),
         ..Envelope::default()
     };
-    let [mut email, mut note] = [message(None, None), EventKind::note("x")];
+    let [mut email, mut note] = [EventKind::message("in words"), EventKind::note("x")];
     email.set_envelope(envelope.clone());
     note.set_envelope(envelope);
     [("email-with-envelope", sample(email)), ("note-with-envelope", sample(note))]
