@@ -233,7 +233,8 @@ async fn the_report_lists_unanswered_questions_until_they_are_redacted_or_erased
 
 #[tokio::test]
 async fn it_answers_and_hands_over_on_every_channel() {
-    let harness = &Harness::builder(&Kind::ALL).service_keys("answer_bot = true").start().await;
+    let keys = "answer_bot = true\nannounce_bots = true";
+    let harness = &Harness::builder(&Kind::ALL).service_keys(keys).start().await;
     put(&harness.node, "returns", json!({"title": "Returns", "text": RETURNS, "questions": [QUESTION]}))
         .await;
     let conversation = |kind| async move {
@@ -243,7 +244,16 @@ async fn it_answers_and_hands_over_on_every_channel() {
             harness.received(&phone, |message| message.text.contains(expected)).await;
         }
         harness.received(&phone, |message| message.text.contains(RETURNS)).await;
+        harness.received(&phone, |message| message.text.contains("automated assistant, not a person")).await;
     };
     join_all(Kind::ALL.map(conversation)).await;
     assert_eq!(harness.simulator.rejections(), [""; 0]);
+}
+
+#[tokio::test]
+async fn the_welcome_does_not_repeat_the_notice() {
+    let node = start("announce_bots = true").await;
+    let customer = chat(&node, "Hello").await;
+    await_text(&customer, "What is your question?").await;
+    assert_eq!(everything_seen(&customer).await.matches("automated assistant").count(), 1);
 }

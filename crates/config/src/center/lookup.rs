@@ -184,6 +184,12 @@ impl Center {
         }
     }
 
+    /// Whether a service tells its customers that a bot is automated.
+    #[must_use]
+    pub fn announces_bots(&self, service: &Service) -> bool {
+        self.feature_keys(service).announce_bots == Some(true)
+    }
+
     /// Whether a signed identity opens the customer's current conversation of a service.
     #[must_use]
     pub fn resumes_by_identity(&self, service: &Service) -> bool {

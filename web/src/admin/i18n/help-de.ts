@@ -185,6 +185,7 @@ export default {
   "knowledge.texts.handover": "Wird bei der Übergabe gesendet.",
   "knowledge.texts.solved": "Wird gesendet, wenn die Frage beantwortet ist.",
   "knowledge.texts.source": "Steht vor den Quellen einer generierten Antwort.",
+  "*.announce_bots": "Weist Kunden darauf hin, dass ein Bot antwortet und kein Mensch.",
   "service.answer_bot": "Ein Bot antwortet vor der Warteschlange aus Ihren öffentlichen Artikeln, auch ohne Modell.",
   "service.answer_model": "Formuliert die Antworten des Bots. Ohne Modell bietet er die Artikel selbst an.",
   "service.assist": "Schlägt Agenten Artikel vor und lässt sie darin suchen.",

@@ -229,6 +229,8 @@ impl Service {
             ServiceText::ResumeSubject => Some(&self.texts.resume_subject),
             ServiceText::ResumeLink => Some(&self.texts.resume_link),
             ServiceText::ResumeUnsubscribe => Some(&self.texts.resume_unsubscribe),
+            ServiceText::Automated => Some(&self.texts.automated),
+            ServiceText::ReplyForTeam => Some(&self.texts.reply_for_team),
         }
     }
 

@@ -127,6 +127,12 @@ pub struct Texts {
     /// The line above the unsubscribe link in a resume email.
     #[key(Translatable(Text(limits::SAID_MAX)), default = "Stop these emails:")]
     pub resume_unsubscribe: Label,
+    /// Sent with `announce_bots` when a bot joins, and in each of its emails.
+    #[key(message(), default = "This is an automated assistant, not a person.")]
+    pub automated: Label,
+    /// Follows `automated` in the answer bot's email.
+    #[key(message(), default = "If this does not help, reply to this email to reach our team.")]
+    pub reply_for_team: Label,
 }
 
 /// The format of the greeting and of each text.
@@ -198,6 +204,10 @@ pub enum ServiceText {
     ResumeLink,
     /// `texts.resume_unsubscribe`
     ResumeUnsubscribe,
+    /// `texts.automated`
+    Automated,
+    /// `texts.reply_for_team`
+    ReplyForTeam,
 }
 
 impl ServiceText {
@@ -230,6 +240,8 @@ impl ServiceText {
             Self::ResumeSubject => "texts.resume_subject",
             Self::ResumeLink => "texts.resume_link",
             Self::ResumeUnsubscribe => "texts.resume_unsubscribe",
+            Self::Automated => "texts.automated",
+            Self::ReplyForTeam => "texts.reply_for_team",
         }
     }
 

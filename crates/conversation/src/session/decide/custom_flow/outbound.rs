@@ -124,6 +124,7 @@ impl DecisionBuilder<'_> {
         checked?;
         let by = Actor::Party(party);
         self.push(by.clone(), Audience::All, EventKind::Notice(Notice::Read(seq)));
+        self.announce_emailing_bot(acts);
         for act in acts {
             match act {
                 BotAct::Say(text) => self.push(by.clone(), Audience::All, EventKind::message(text)),
