@@ -38,8 +38,8 @@ pub struct AccountRules {
     /// 15 minutes. It needs a mail server.
     #[key(Flag)]
     pub notify: bool,
-    /// Lets agents get push notifications of their assignments and mentions. These pass through the push
-    /// service of the browser's vendor, and have no chat text or customer data.
+    /// Lets agents get push notifications of assignments and mentions, through the browser vendor's
+    /// service. They have no chat text or customer data.
     #[key(Flag)]
     pub staff_push: bool,
     /// The URL of a Slack incoming webhook, which gets the numbers of the whole team's new work.
