@@ -131,6 +131,23 @@ async fn an_email_fails_and_is_resent_as_a_whole_with_its_bcc_in_no_header() {
 }
 
 #[tokio::test]
+async fn a_forward_formats_our_messages_and_names_their_pictures() {
+    let office = office().await;
+    let path = office.start("slow", json!({"text": "We are **sorry**.\n![shot](file:1)"}), &[PICTURE]).await;
+    let seq = office.events(&path, "type", json!("message")).await[0]["seq"].clone();
+    let forward = json!({"session": path.rsplit('/').next(), "messages": [seq]});
+    office.start("fast", json!({"subject": "Forward", "text": "See", "forward": forward}), &[]).await;
+    let sent = office.email(0).await;
+    let parsed = MessageParser::default().parse(&sent).expect("an email");
+    let (html, text) = (parsed.body_html(0).expect("HTML"), parsed.body_text(0).expect("text"));
+    assert!(html.contains("<strong>sorry</strong>") && html.contains("[shot]"), "{html}");
+    assert!(text.contains("> We are sorry."), "{text}");
+    for raw in ["**", "file:1", "&gt;", "↩"] {
+        assert!(!html.contains(raw) && !text.contains(raw), "{raw}: {html}\n{text}");
+    }
+}
+
+#[tokio::test]
 async fn an_undo_cancels_all_parts_and_what_was_sent_with_them() {
     let office = office().await;
     let path = office.start("slow", json!({"text": "Hello"}), &[]).await;

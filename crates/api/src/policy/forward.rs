@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::file::FileId;
-use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
+use holdfast_base::types::{Audience, MessageId, Role, Seq, SessionId};
 use holdfast_config::center::{Files, Service};
 use holdfast_conversation::session::amendments::Amendments;
 use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
@@ -32,6 +32,9 @@ pub struct Forwarded {
     /// The stored copy, name and size of each file.
     files: Vec<(FileCopy, String, u64)>,
 }
+
+/// The role and the name of a message's sender.
+type Author = (Role, String);
 
 fn invalid() -> Problem {
     Problem::malformed("forward", "`forward` must name 1 to 100 messages or files that the customer can see.")
@@ -71,7 +74,7 @@ impl Caller {
         let mut forwarded =
             Forwarded { caller: self.clone(), source, text: String::new(), files: Vec::new() };
         for (author, event) in forwarded.select(conversation.reader().who, &asked.messages).await? {
-            forwarded.add(&author, &event, service).await?;
+            forwarded.add(author, &event, service).await?;
         }
         Ok(forwarded)
     }
@@ -98,10 +101,10 @@ impl Forwarded {
         self.files.clone()
     }
 
-    /// The events as the customer sees them now, with the names of their authors.
-    async fn select(&self, who: Principal, seqs: &[u64]) -> Result<Vec<(String, Event)>, Problem> {
+    /// The events as the customer sees them now, with their authors.
+    async fn select(&self, who: Principal, seqs: &[u64]) -> Result<Vec<(Author, Event)>, Problem> {
         let mut amendments = Amendments::default();
-        let mut nicks = BTreeMap::new();
+        let mut authors = BTreeMap::new();
         let mut from = Some(Seq(0));
         let mut selected: Vec<Arc<Event>> = Vec::new();
         while let Some(start) = from {
@@ -110,7 +113,7 @@ impl Forwarded {
             for event in page.events {
                 amendments.collect(&event);
                 if let EventKind::Joined(party) = &event.what {
-                    nicks.insert(party.id, party.nick.clone());
+                    authors.insert(party.id, (party.role, party.nick.clone()));
                 } else if event.audience == Audience::All && seqs.contains(&event.seq.0) {
                     selected.push(event);
                 }
@@ -118,13 +121,17 @@ impl Forwarded {
         }
         let current =
             selected.iter().filter(|event| !amendments.is_retracted(event.seq)).filter_map(|event| {
-                let nick = if let Actor::Party(party) = &event.by { nicks.get(party).cloned() } else { None };
-                Some((nick.unwrap_or_default(), amendments.apply(event)?.into_owned()))
+                let author = if let Actor::Party(party) = &event.by {
+                    authors.get(party).cloned().unwrap_or((Role::Customer, String::new()))
+                } else {
+                    (Role::Agent, String::new())
+                };
+                Some((author, amendments.apply(event)?.into_owned()))
             });
         Some(current.collect::<Vec<_>>()).filter(|all| all.len() == seqs.len()).ok_or_else(invalid)
     }
 
-    async fn add(&mut self, author: &str, event: &Event, service: &Service) -> Result<(), Problem> {
+    async fn add(&mut self, (role, author): Author, event: &Event, service: &Service) -> Result<(), Problem> {
         if let EventKind::Notice(Notice::File { file, name, bytes, mime, .. }) = &event.what {
             let copy = FileCopy { session: self.source, key: FileId::parse(file).ok_or_else(invalid)?.key };
             let rules = Files::or_default(service.files.as_ref(), true);
@@ -136,9 +143,14 @@ impl Forwarded {
             self.text += &forward::quote_file(&name);
             self.files.push((copy, name, *bytes));
         } else if let EventKind::Message { text, .. } | EventKind::Notice(Notice::Url(text)) = &event.what {
-            let day = format!("{:.10}", Moment(event.at).to_string());
+            // The text is stored as typed, so that redaction finds it. An earlier forward quotes a customer.
+            let is_markdown = role != Role::Customer
+                && matches!(event.what, EventKind::Message { .. })
+                && forward::split(text).1.is_empty();
+            let mark = if is_markdown { forward::OURS } else { "" };
+            let day = format!("{mark}{:.10}", Moment(event.at).to_string());
             self.text +=
-                &forward::quote_message(&day, &without_credentials(author), &without_credentials(text));
+                &forward::quote_message(&day, &without_credentials(&author), &without_credentials(text));
         } else {
             return Err(invalid());
         }

@@ -1,11 +1,13 @@
 //! The text of a forward: the agent's remark in Markdown, and then a paragraph for each quoted message and
-//! file. The quoted part is another person's text, so it is never formatted. Stored forwards have no other
-//! marker, so the layout must not change. `web/src/conversation/text/forward.ts` reads it too.
+//! file. Only the quotes with [`OURS`] are Markdown, so a customer's text is never formatted. Stored forwards
+//! have no other marker, so the layout must not change. `web/src/conversation/text/forward.ts` reads it too.
 
 use holdfast_base::text::normalize::{line, lines};
 
 const PARAGRAPH: &str = "\n\n";
 const FILE: &str = "📎 ";
+/// Precedes the day in the heading of a message from our side. No name or quoted line can stand there.
+pub const OURS: &str = "↩ ";
 
 /// The paragraph for a message, with its leading empty line.
 #[must_use]

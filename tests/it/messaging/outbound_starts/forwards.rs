@@ -89,8 +89,10 @@ async fn only_the_remark_of_a_forward_is_formatted() {
     let (plain, html) = email.split_once("<!DOCTYPE html>").expect("an HTML part");
     let quoted = format!("{NICK}\n> {}\n\n📎 _my_ `list`.txt", TYPED.replace('\n', "\n> "));
     assert!(plain.contains(&quoted), "{plain}");
-    let escaped = quoted.replace('<', "&lt;").replace('>', "&gt;").replace('\n', "<br>\n");
-    assert!(html.contains(&escaped) && html.contains("<strong>Please</strong>"), "{html}");
+    let escaped = TYPED.replace('<', "&lt;").replace('>', "&gt;").replace('\n', "<br>\n");
+    for expected in [NICK, &escaped, "📎 _my_ `list`.txt", "<strong>Please</strong>"] {
+        assert!(html.contains(expected), "{expected}: {html}");
+    }
 }
 
 #[tokio::test]

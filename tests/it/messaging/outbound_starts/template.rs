@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Shop, act, decoded, session_of};
+use super::{Shop, act, decoded, post, session_of};
 use crate::admin::support::{admin, start};
 use crate::messaging::push::wait_for;
 use crate::support::http::{Answer, ask};
@@ -38,6 +38,7 @@ async fn a_completing_reply_has_rating_links_that_work_once_and_allow_nothing_el
     act(&shop.ann, &session, "conclude", json!({})).await;
     let email = shop.sent("It arrives today.").await;
     assert!((1..=5).all(|score| email.contains(&format!("&score={score}"))), "{email}");
+    assert!(email.contains("&title=") && !email.contains("&title=#"), "{email}");
     let token = rating_token(&email);
 
     let path = format!("{}/v1/sessions/{session}", shop.node.public());
@@ -66,6 +67,12 @@ async fn a_completing_reply_has_rating_links_that_work_once_and_allow_nothing_el
     let public = events.iter().filter(|it| it["type"] == "message" && it["audience"] == "all");
     let texts: Vec<_> = public.filter_map(|it| it["text"].as_str()).collect();
     assert_eq!(texts, ["Where is the lid", "It arrives today.", "4", "Quick"]);
+
+    let reopened = post(&shop.ann, &format!("/v1/records/{session}/reopen"), json!({})).await;
+    shop.say(&session_of(&reopened), "Has it arrived?").await;
+    let email = shop.sent("Has it arrived?").await;
+    let quoted: Vec<&str> = email.lines().filter_map(|line| line.strip_prefix("> ")).collect();
+    assert_eq!(quoted, ["It arrives today.", "Where is the lid"]);
 }
 
 #[tokio::test]

@@ -36,6 +36,7 @@ test.each([
     "<p>x (javascript:alert(1)) y (data:text/html,y) z (/v1/records) w (JaVaScRiPt:1)</p>",
   ],
   ["**a** <img src=x onerror=alert(1)>", "<p><strong>a</strong> &lt;img src=x onerror=alert(1)&gt;</p>"],
+  ["See ![image.png](file:1)", "<p>See [image.png]</p>"],
   ["\\*not italic\\*", "<p>*not italic*</p>"],
   ["Call [us](tel:+4930123456)", "<p>Call us (tel:+4930123456)</p>"],
   ['[a](https://example.com/ "Terms")', '<p><a href="https://example.com/">a</a> (Terms)</p>'],

@@ -76,6 +76,8 @@ function show(node: Node, inLink = false): ComponentChildren {
   }
   const inner = children.map((child) => show(child, inLink || href !== null));
   if (href) return <Link href={href}>{inner}</Link>;
+  // A picture that was pasted into an email is one of its files.
+  if (/^file:\d+$/.test(node.href ?? "")) return ["[", inner, "]"];
   // A target that cannot be a link, such as a phone number, stays readable.
   if (tag === "a") return inLink || !node.href || node.href === flatten(node) ? inner : [inner, ` (${node.href})`];
   return h(tag as "li", tag === "code" || tag === "pre" ? { dir: "ltr" } : { value }, inner);

@@ -8,3 +8,16 @@ export function splitForward(text: string): [remark: string, quoted: string] {
   while (QUOTED.test(remark.at(-1) ?? "")) quoted.unshift(...remark.splice(-1));
   return [remark.join("\n\n"), quoted.join("\n\n")];
 }
+
+/** Marks the heading of a message from our side, which is Markdown. */
+const OURS = "↩ ";
+
+/** The heading and the text of each forwarded message. A file has only a heading. */
+export function forwarded(quoted: string): { heading: string; text: string; markdown: boolean }[] {
+  return (quoted ? quoted.split("\n\n") : []).map((paragraph) => {
+    const [heading = "", ...lines] = paragraph.split("\n");
+    const markdown = heading.startsWith(OURS);
+    const text = lines.map((line) => line.replace(/^> ?/, "")).join("\n");
+    return { heading: heading.slice(markdown ? OURS.length : 0), text, markdown };
+  });
+}

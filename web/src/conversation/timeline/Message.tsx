@@ -7,7 +7,7 @@ import { introText } from "../content/answers.ts";
 import { type Reply, RichContent } from "../content/RichContent.tsx";
 import { newText } from "../events.ts";
 import type { ConversationView } from "../model.ts";
-import { splitForward } from "../text/forward.ts";
+import { forwarded, splitForward } from "../text/forward.ts";
 import { TextWithTables } from "../text/Tables.tsx";
 import { Text } from "../text/Text.tsx";
 import { Author } from "./Author.tsx";
@@ -47,7 +47,12 @@ function Body({
   return (
     <>
       {isEmail && !markdown ? <TextWithTables text={text} /> : <Text text={own} markdown={markdown} />}
-      {quoted && <Text text={quoted} markdown={false} />}
+      {forwarded(quoted).map(({ heading, ...quote }, at) => (
+        <div key={at} class="forwarded">
+          <Text text={heading} markdown={false} />
+          {quote.text && <Text {...quote} />}
+        </div>
+      ))}
       {typed && <p class="original">{original(typed.until)}</p>}
     </>
   );

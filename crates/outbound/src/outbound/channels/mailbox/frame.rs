@@ -39,7 +39,7 @@ pub(super) fn add_html(body: &mut Body, outgoing: &mut Outgoing, message: &Outgo
         if let Some(sentence) = channel::rating_sentence(text, rich.as_deref()) {
             (shown.text, shown.content, outgoing.content) = (sentence, None, None);
         }
-        outgoing.text = template::to_plain(&shown.text, "") + forwarded;
+        outgoing.text = template::to_plain(&shown.text, "") + &template::forward_to_plain(forwarded);
     }
     let is_link = |it: &holdfast_channels::Content| {
         it.kind == ContentKind::Link && it.items.iter().all(|item| item.url.is_some() && item.text.is_none())
@@ -55,7 +55,7 @@ pub(super) fn add_html(body: &mut Body, outgoing: &mut Outgoing, message: &Outgo
         }
     }
     buttons.iter().for_each(|(label, url)| body.push_html_button(label, url));
-    body.html.extend((!forwarded.is_empty()).then(|| render::html::from_plain(forwarded.trim_start())));
+    body.html.extend(template::forward_to_html(forwarded));
 }
 
 impl Channels {
@@ -131,6 +131,7 @@ impl Channels {
     ) -> Result<(Vec<Quoted>, Option<SessionId>), RequestError> {
         let (mut amendments, mut unsent) = (Amendments::default(), BTreeSet::new());
         let (mut parties, mut messages, mut previous) = (BTreeMap::new(), Vec::new(), None);
+        let mut is_closed = false;
         let mut from = Some(Seq(before.0.saturating_sub(EARLIER_EVENTS)));
         while let Some(start) = from {
             let page = self.router.page(system(), session, start, PAGE_EVENTS).await?;
@@ -148,6 +149,12 @@ impl Channels {
                     EventKind::DeliveryRecorded(it) if it.outcome == DeliveryOutcome::Skipped => {
                         unsent.insert(it.seq);
                     }
+                    EventKind::Closed { .. } => is_closed = true,
+                    // After the close, a customer can only answer the survey or say goodbye.
+                    EventKind::Message { .. }
+                        if is_closed
+                            && matches!(&event.by, Actor::Party(party)
+                                if parties.get(party).is_some_and(|(role, _)| *role == Role::Customer)) => {}
                     EventKind::Message { .. } if event.audience == Audience::All && event.seq < before => {
                         messages.push(event.clone());
                     }

@@ -15,7 +15,7 @@ use holdfast_shard_api::api::{EventPage, RequestError};
 use super::capabilities;
 use crate::outbound::channels::outgoing::content;
 use crate::outbound::channels::{Channels, system};
-use crate::outbound::email::template::{Brand, to_plain};
+use crate::outbound::email::template::{Brand, forward_to_plain, to_plain};
 use crate::outbound::email::{channel, resume};
 
 /// Events before the answered email that are read.
@@ -114,7 +114,11 @@ fn renderings(what: &EventKind) -> Vec<String> {
         let plain = to_plain(text, "");
         let mut all = vec![text.clone(), plain.clone(), to_plain(text, "image: ")];
         let (own, quoted) = forward::split(text);
-        all.extend((!quoted.is_empty()).then(|| to_plain(own, "") + quoted));
+        if !quoted.is_empty() {
+            let marked = forward_to_plain(quoted);
+            let in_html = marked.replace("\n> ", "\n");
+            all.extend([marked, in_html].map(|quoted| to_plain(own, "") + &quoted));
+        }
         if let Some(Rich::Content(shown)) = rich.as_deref() {
             let outgoing = Outgoing { text: plain, content: Some(content(shown)), ..Outgoing::default() };
             let text_of = |body: PartBody| if let PartBody::Text(text) = body { Some(text) } else { None };

@@ -3,6 +3,7 @@
 //! [`Brand::known_ending`] must list whatever it adds to the messages.
 
 mod brand;
+mod forward;
 mod words;
 
 use holdfast_base::types::{PartyId, Time};
@@ -16,6 +17,7 @@ use lettre::message::{MultiPart, SinglePart};
 
 pub(in crate::outbound) use self::brand::Brand;
 use self::brand::{LOGO_ID, MUTED};
+pub(in crate::outbound) use self::forward::{forward_to_html, forward_to_plain};
 pub(in crate::outbound) use self::words::subject;
 use crate::outbound::Shared;
 use crate::outbound::link::Link;
@@ -23,6 +25,7 @@ use crate::outbound::push::page_path;
 
 /// The messages that an email quotes, and the bytes of each. Together they stay within 8 KiB.
 const QUOTED: (usize, usize) = (3, 2_600);
+const QUOTE: &str = "margin:4px 0;padding:0 12px;border:0;border-left:2px solid #d1d5db";
 /// How long a rating link works, in milliseconds.
 const RATING_LINK: u64 = 7 * 24 * 3_600_000;
 /// Stands for any URL in a known text.
@@ -92,6 +95,9 @@ impl Body {
     pub(in crate::outbound) fn push_scores(&mut self, url: Option<&str>) {
         let Some(brand) = &self.brand else { return };
         if let Some(url) = url {
+            // Otherwise the page is headed with the service's title, which may be an internal one.
+            let title: String = form_urlencoded::byte_serialize(brand.name.as_bytes()).collect();
+            let url = url.replacen('#', &format!("&title={title}#"), 1);
             let links: Vec<_> = (1..=5).map(|it| (it.to_string(), format!("{url}&score={it}"))).collect();
             let lines: Vec<_> = links.iter().map(|(score, url)| format!("{score}: {url}")).collect();
             self.html.push(brand.buttons(&links));
@@ -122,7 +128,7 @@ impl Body {
     pub(in crate::outbound) fn push_quote(&mut self, history: &[Quoted]) {
         for (heading, text) in history.iter().take(QUOTED.0).map(Quoted::render) {
             self.html.push(format!(
-                r#"<div style="{MUTED}">{}<blockquote type="cite" dir="auto" style="margin:4px 0;padding:0 12px;border:0;border-left:2px solid #d1d5db;{MUTED}">{}</blockquote></div>"#,
+                r#"<div style="{MUTED}">{}<blockquote type="cite" dir="auto" style="{QUOTE};{MUTED}">{}</blockquote></div>"#,
                 html::escape(&heading),
                 html::from_plain(&text),
             ));
