@@ -105,17 +105,26 @@ test("the email editor", async ({ startNode, person }) => {
   });
 
   await test.step("undo returns the whole draft, also after Send and complete", async () => {
+    await ann.box().fill(`${await ann.box().inputValue()}\nPay to DE89 3704 0044 0532 0130 00`);
     for (const [send, undo] of [
       ["Send", "Cancel sending"],
       ["Send and complete", "Undo"],
     ]) {
       await ann.button(send).click();
       await expect(files).toHaveCount(0);
+      await expect(ann.log().getByRole("alert").getByText("A part of this email is masked")).toBeInViewport();
       await ann.button(undo, page.locator(".sheet")).first().click();
       await expect(ann.box()).toHaveValue(/^\*\*Hello\*\*\n!\[shot.png\]\(file:1\)/);
       await expect(files).toHaveText(["shot.png"]);
       await ann.button("Remove boss@customer.test").waitFor();
     }
+  });
+
+  await test.step("a Bcc recipient who replies is offered only as Bcc", async () => {
+    await ann.button("Remove boss@customer.test").click();
+    servers.deliver(email("Boss", "Subject: Re: Broken lid\nIn-Reply-To: <lid@customer.test>", "Replace it."));
+    await ann.button("Add as Bcc").click();
+    await ann.button("Remove boss@customer.test", page.getByRole("group", { name: "Bcc" })).waitFor();
   });
 
   await test.step("a new message outlasts Escape, and leaves once although its response is lost", async () => {
@@ -132,6 +141,12 @@ test("the email editor", async ({ startNode, person }) => {
     await text.fill("/sorry");
     await dialog.getByRole("option", { name: /sorry/ }).click();
     await expect(text).toHaveValue("We are sorry.");
+    // Undo removes only the picture, which is then not sent.
+    await text.pressSequentially(" See:");
+    await paste(text, png);
+    await text.press("ControlOrMeta+z");
+    await expect(text).toHaveValue("We are sorry. See:");
+    await expect(dialog.locator(".held bdi")).toHaveCount(0);
     await paste(text, png);
     await attach(dialog, "invoice.txt", "4711");
     await page.keyboard.press("Escape");

@@ -9,6 +9,8 @@ export interface DraftFile {
   id: string;
   name: string;
   size: number;
+  /** A pasted picture, which is sent only while the text shows it. */
+  isInline?: boolean;
 }
 
 /** Where IndexedDB is forbidden or full, a file lasts until a reload. */

@@ -66,6 +66,7 @@ export function Card({ parts, ...props }: RowProps & { parts: [Part, ...Part[]] 
   const isInbound = isReceived(event, model);
   const isAutomatic = event.type === "note" ? /^Automatic reply: /m.test(event.text) : role === "flow" || role === "bot";
   const status = deliveries.get(event.seq)?.status;
+  const isMasked = !isInbound && status !== "skipped" && parts.some((part) => "masked" in part.event);
   const texts = parts.filter(({ kind }) => kind === "message");
   const files = parts.filter(
     (part) => part.kind !== "message" && !framed?.files.includes(amendments.get(part.event.seq)?.file?.seq ?? 0),
@@ -119,6 +120,11 @@ export function Card({ parts, ...props }: RowProps & { parts: [Part, ...Part[]] 
         )}
         <Status model={model} seq={event.seq} />
       </div>
+      {isMasked && (
+        <p class="caution" role={status === "sending" ? "alert" : undefined}>
+          {tChannel("card.masked")}
+        </p>
+      )}
     </>
   );
   const side = event.audience !== "all" ? "internal" : isInbound ? "received" : "sent";

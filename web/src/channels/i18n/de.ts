@@ -108,6 +108,8 @@ const de: ChannelTexts = {
   "card.cc": "Cc",
   "card.bcc": "Bcc",
   "card.internal": "Nur Mitarbeitende sehen diese E-Mail.",
+  "card.masked":
+    "Ein Teil dieser E-Mail ist maskiert, etwa eine IBAN, und auch für den Empfänger nicht lesbar. Damit Sie die eigene Kontonummer senden können, muss ein Admin sie in den Maskierungen als Ausnahme anlegen.",
   "card.automatic": "Automatische E-Mail",
   "card.automaticSkipped": "Automatische E-Mail, nicht gesendet",
   "card.frame": "Inhalt der E-Mail",

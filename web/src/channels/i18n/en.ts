@@ -104,6 +104,8 @@ const en = {
   "card.cc": "Cc",
   "card.bcc": "Bcc",
   "card.internal": "Only staff can see this email.",
+  "card.masked":
+    "A part of this email is masked, such as an IBAN, and the recipient cannot read it either. To send your own account number, ask an admin to add it to the masks as an exception.",
   "card.automatic": "Automatic email",
   "card.automaticSkipped": "Automatic email, not sent",
   "card.frame": "Content of the email",

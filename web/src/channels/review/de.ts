@@ -20,7 +20,7 @@ export default {
   unreadable: "Beschädigt oder zu viele Teile",
   no_sender: "Keine Absenderadresse",
   own_address: "Von Ihrer eigenen Adresse gesendet",
-  unknown_bounce: "Zustellbericht zu einer unbekannten E-Mail",
+  unknown_bounce: "Zustellbericht zu einer unbekannten E-Mail oder zu Cc oder Bcc eines abgeschlossenen Gesprächs",
   rejected: "Konnte nicht gespeichert werden",
   unavailable: "Der Mailserver kann sie nicht öffnen",
 };

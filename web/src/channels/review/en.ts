@@ -20,7 +20,7 @@ export default {
   unreadable: "Damaged, or too many parts",
   no_sender: "No sender address",
   own_address: "Sent from your own address",
-  unknown_bounce: "Delivery report for an unknown email",
+  unknown_bounce: "Delivery report for an unknown email, or for a Cc or Bcc of a completed conversation",
   rejected: "Could not be stored",
   unavailable: "The mail server cannot open it",
 } as const;

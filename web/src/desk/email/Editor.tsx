@@ -48,7 +48,7 @@ export function Editor({ draft, label, channel, session = "", customer, isOption
           dir="auto"
           rows={4}
           readOnly={isBusy}
-          required={!isOptional && !draft.files.length}
+          required={!isOptional && draft.files.length === draft.deleted.length}
           placeholder={channel && !isNarrow() ? tChannel("email.hint") : undefined}
           value={text.value}
           {...(list.activeId && {
@@ -83,6 +83,7 @@ interface Start {
 /** Sends the draft, and resolves to the conversation that this starts. */
 export async function start(desk: Desk, draft: Draft, { route, session = "", channel, fields }: Start): Promise<string> {
   const whole = await isWhole(channel);
+  draft.dropDeleted();
   const body = fields.template ? fields : { text: draft.text.value.trim(), ...fields };
   const started = (await (whole
     ? sendWhole(route, session, draft, body)

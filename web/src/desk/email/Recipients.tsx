@@ -21,7 +21,9 @@ const mailboxes = new Resource(() => callStaff("GET /v1/channels", {}));
 export function ReplyRecipients({ one }: { one: Conversation }) {
   const { data } = one.facts.value;
   const store = (cc: string[]) => one.model.thread.post({ op: "data", set: { [REPLY_CC]: cc.join(", ") } });
-  return <Recipients draft={one.written("all")} channel={mailboxOf(one)} cc={replyCc(one)} onCc={store} data={data} />;
+  const hidden = one.model.events.value.flatMap((event) => ("envelope" in event && event.envelope?.bcc) || []);
+  const draft = one.written("all");
+  return <Recipients draft={draft} channel={mailboxOf(one)} cc={replyCc(one)} onCc={store} data={data} hidden={hidden} />;
 }
 
 interface RecipientsProps {
@@ -32,16 +34,21 @@ interface RecipientsProps {
   onCc: (addresses: string[]) => void;
   /** The userdata of the conversation that is answered. */
   data?: Readonly<Record<string, string>>;
+  /** The Bcc of its earlier emails. They are offered only as Bcc. */
+  hidden?: string[];
 }
 
-export function Recipients({ draft, channel, to = "", cc, onCc, data = {} }: RecipientsProps) {
+export function Recipients({ draft, channel, to = "", cc, onCc, data = {}, hidden = [] }: RecipientsProps) {
   const { bcc = [] } = draft.options;
   const free = COPIES_MAX - cc.length - bcc.length;
   const all = [...addressesIn(to), ...cc, ...bcc].map((address) => address.toLowerCase());
   const isMissing = (address: string) => isAddress(address) && !all.includes(address.toLowerCase());
   const writer = data[ASKED_BY] ?? "";
   const known = [writer, ...addressesIn(data[WRITTEN_TO])];
-  const suggested = addressesIn(data[CC]).filter((address) => isMissing(address) && !known.includes(address));
+  const wasHidden = (address: string) => hidden.some((one) => one.toLowerCase() === address.toLowerCase());
+  const others = addressesIn(data[CC]).filter((address) => isMissing(address) && !known.includes(address));
+  const suggested = others.filter((address) => !wasHidden(address));
+  const onBcc = (bcc: string[]) => draft.change({ bcc });
   const hasRecipients = all.length > 0;
   useEffect(() => void (hasRecipients && !mailboxes.data.peek() && mailboxes.load()), [hasRecipients]);
   const ours = mailboxes.data.value?.channels.find(
@@ -51,13 +58,20 @@ export function Recipients({ draft, channel, to = "", cc, onCc, data = {} }: Rec
     <>
       <Addresses name="Cc" label={tChannel("email.addCc")} chosen={cc} suggested={suggested} free={free} onChange={onCc} />
       {settings.value[channel]?.whole && (
-        <Addresses name="Bcc" label={tEmail("addBcc")} chosen={bcc} free={free} onChange={(bcc) => draft.change({ bcc })} />
+        <Addresses
+          name="Bcc"
+          label={tEmail("addBcc")}
+          chosen={bcc}
+          suggested={others.filter(wasHidden)}
+          free={free}
+          onChange={onBcc}
+        />
       )}
       {isMissing(writer) && (
         <p class="caution" role="status">
           {tEmail("missing", { address: isolate(writer) })}{" "}
-          <Button small disabled={free < 1} onClick={() => onCc([...cc, writer])}>
-            {tEmail("add")}
+          <Button small disabled={free < 1} onClick={() => (wasHidden(writer) ? onBcc([...bcc, writer]) : onCc([...cc, writer]))}>
+            {tEmail(wasHidden(writer) ? "addHidden" : "add")}
           </Button>
         </p>
       )}

@@ -23,7 +23,11 @@ const TEXT_ONLY = { quick_replies: null, list: null, time: null, files: [] } as 
 /** Replaces the selection as typing would, so that the browser can undo it. */
 function replace(box: HTMLTextAreaElement, text: string): void {
   box.focus();
+  // Setting the selection ends an undo step. Otherwise the browser would undo the typing around it too.
+  const endStep = () => box.setSelectionRange(box.selectionStart, box.selectionEnd);
+  endStep();
   document.execCommand("insertText", false, text);
+  endStep();
 }
 
 /** Markdown ignores marks beside a space, so they go inside the selection's spaces. */
@@ -77,27 +81,30 @@ export function Tools({ draft, channel, model, isReply, isSending, onRemove }: T
   }, [draft.content.value]);
   const { whole, signature = "" } = settings.value[channel] ?? {};
   const { options } = draft;
-  const remove = (at: number) => {
-    if (isSending) return;
-    draft.removeFile(at);
+  const { files: listed, deleted } = draft;
+  const held = listed.map((file, at) => ({ ...file, at })).filter(({ at }) => !deleted.includes(at));
+  const remove = (position: number) => {
+    const file = held[position];
+    if (isSending || !file) return;
+    draft.removeFile(file.at);
     onRemove?.();
     box().focus();
   };
   const add = (files: File[], isPasted?: boolean) => {
     if (isSending) return;
     const first = draft.files.length + 1;
-    draft.addFiles(files);
+    const isInline = ({ type }: File) => !!isPasted && !!whole && /^image\/(png|jpeg|gif|webp)$/.test(type);
+    draft.addFiles(files, isInline);
     box().focus();
-    for (const [at, { name, type }] of files.entries()) {
-      const isInline = isPasted && whole && /^image\/(png|jpeg|gif|webp)$/.test(type);
+    for (const [at, file] of files.entries()) {
       const isMidLine = /.$/.test(box().value.slice(0, box().selectionStart));
-      if (isInline) replace(box(), `${isMidLine ? "\n" : ""}![${name.replace(/[[\]\\]/g, "")}](file:${first + at})\n`);
+      if (isInline(file)) replace(box(), `${isMidLine ? "\n" : ""}![${file.name.replace(/[[\]\\]/g, "")}](file:${first + at})\n`);
     }
   };
   return (
     <>
       {isPreviewing.value && <Preview draft={draft} signature={options.signature === false ? "" : signature} />}
-      <Held files={draft.files} onRemove={remove} />
+      <Held files={held} onRemove={remove} />
       <div ref={bar} class="row email-tools">
         {FORMATS.map(([name, path, apply]) => (
           <Button key={name} bare small iconLabel={tEmail(name)} onClick={() => apply(box())}>

@@ -85,8 +85,19 @@ export class Draft {
     this.chosen.value = JSON.stringify({ ...this.options, ...options });
   }
 
-  addFiles(files: File[]): void {
-    this.listed.value = listing([...this.files, ...files.map(keepFile)]);
+  addFiles(files: File[], isInline?: (file: File) => boolean): void {
+    const added = files.map((file) => ({ ...keepFile(file), ...(isInline?.(file) && { isInline: true }) }));
+    this.listed.value = listing([...this.files, ...added]);
+  }
+
+  /** The indexes of the pasted pictures that the text no longer shows. They stay until Send, so that redo works. */
+  get deleted(): number[] {
+    const shown = [...this.text.value.matchAll(PICTURE)].map(([, , number]) => Number(number) - 1);
+    return this.files.flatMap(({ isInline }, at) => (isInline && !shown.includes(at) ? at : []));
+  }
+
+  dropDeleted(): void {
+    for (const at of this.deleted.reverse()) this.removeFile(at);
   }
 
   removeFile(index: number): void {

@@ -73,6 +73,7 @@ export function explain(problem: ProblemDetails, { files }: Draft): string {
 /** Resolves to whether the server has stored the reply, or to null if it must be sent in parts. Until then, the draft stays. */
 export async function sendWholeReply(one: Conversation, { after, next }: Reply): Promise<boolean | null> {
   const draft = one.written("all");
+  draft.dropDeleted();
   try {
     if (!(await isWhole(mailboxOf(one)))) return null;
     const limit = one.model.files?.limits.peek()?.largest ?? Number.POSITIVE_INFINITY;

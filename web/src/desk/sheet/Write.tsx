@@ -156,7 +156,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
               ? tChannel("email.hint")
               : t("write.hint")
         }
-        hasFiles={files.length > 0 || hasSteps}
+        hasFiles={files.length > draft.deleted.length || hasSteps}
         readOnly={isSending}
         onSend={send}
         onTyping={(on) => {

@@ -17,6 +17,7 @@ const de: EmailTexts = {
   addBcc: "Verborgenen Empfänger hinzufügen",
   missing: "{address} hat die letzte E-Mail geschrieben und erhält diese Antwort nicht.",
   add: "Hinzufügen",
+  addHidden: "Als Bcc hinzufügen",
   ours: "{address} ist unser Postfach {title}, das ein eigenes Gespräch erhält. Um ein Gespräch abzugeben, weisen Sie es zu oder übergeben Sie es.",
   unknown: "Der Server hat die E-Mail nicht bestätigt. Senden Sie sie unverändert erneut; sie geht nur einmal hinaus.",
 };

@@ -16,6 +16,7 @@ const en = {
   addBcc: "Add a hidden recipient",
   missing: "{address} wrote the latest email and will not get this reply.",
   add: "Add",
+  addHidden: "Add as Bcc",
   ours: "{address} is our mailbox {title}, which gets a conversation of its own. To hand over a conversation, assign or transfer it instead.",
   unknown: "The server did not confirm the email. Send it again unchanged, and it will go out only once.",
 };
