@@ -61,6 +61,7 @@ async function firstChat(ann, act) {
   await tab.locator('#ready[aria-pressed="true"]').waitFor();
   await act(page.bringToFront());
   await expect(widget.locator(".logo")).toHaveJSProperty("naturalHeight", 72);
+  await expect(widget.locator(".logo")).toHaveAttribute("src", /^data:image\/png/);
   await act(widget.getByLabel("Your question").fill("Where is my order?"));
   await act(widget.getByLabel("Your name").fill("Maria"));
   await act(widget.getByRole("button", { name: "Start chat" }).click());

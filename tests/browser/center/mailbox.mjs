@@ -75,6 +75,10 @@ test("a mailbox is set up in the console", async ({ startNode, person }) => {
   await sue.edit("Channels", "help");
   await sue.page.getByText("Unreadable email").click();
   await sue.page.getByText("No sender address").waitFor();
+  await sue.press("Replace Password");
+  await sue.field("Password").fill("corrected");
+  await expect(sue.field("Change it for the mail server too")).toBeChecked();
+  await expect(sue.change()).toContainText(/Review 2 changes.*no errors/);
   assert.deepEqual([...sue.errors, ...ann.errors], []);
   await stop();
 });

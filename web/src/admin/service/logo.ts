@@ -30,8 +30,8 @@ export async function shrink(file: File): Promise<string> {
     if (!context) throw new Error("the browser provides no canvas");
     context.imageSmoothingQuality = "high";
     context.drawImage(image, 0, 0, canvas.width, canvas.height);
-    // A browser that cannot write WebP writes PNG.
-    const url = canvas.toDataURL("image/webp", 0.92);
+    // Emails have the logo too, and Outlook cannot show WebP.
+    const url = canvas.toDataURL(file.type === "image/jpeg" ? file.type : "image/png", 0.92);
     if (url.length <= URL_BYTES_MAX) return url;
   }
 }

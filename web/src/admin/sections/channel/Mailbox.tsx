@@ -2,12 +2,13 @@
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useEffect, useId } from "preact/hooks";
+import { useEffect, useId, useRef } from "preact/hooks";
+import { useResource } from "../../../staff/requests.ts";
 import { EntryForm, findingsOf } from "../../form/EntryForm.tsx";
-import { countOf } from "../../model/center.ts";
+import { countOf, readEntry } from "../../model/center.ts";
 import { useDraft } from "../../model/draft.ts";
 import type { StoredEntry } from "../../model/edits.ts";
-import { same, type Values, withKey } from "../../model/values.ts";
+import { same, type Value, type Values, withKey } from "../../model/values.ts";
 import { tChannel as t } from "./i18n.ts";
 
 const HOSTS = ["gmail", "microsoft", "other"] as const;
@@ -116,6 +117,7 @@ export function Mailbox({ stored, values, keys }: { stored: StoredEntry; values:
       </div>
       <EntryForm stored={stored} only={asks} />
       {!stored.base && countOf("mail") === 0 && <AsMailServer version={stored.version} values={values} />}
+      {stored.base && countOf("mail") > 0 && <SamePassword base={stored.base} password={values["password"]} />}
       <EntryForm stored={stored} only={rest} />
     </>
   );
@@ -148,6 +150,32 @@ function AsMailServer({ version, values }: { version: number; values: Values }) 
             checked={isOn.value}
             onChange={({ currentTarget }) => toggle(currentTarget.checked)}
           />
+        )}
+      </Row>
+    </div>
+  );
+}
+
+/** Offers a mailbox's new password to `[mail]`, if that has the same login. The page cannot compare the servers. */
+function SamePassword({ base, password }: { base: Values; password: Value | undefined }) {
+  const draft = useDraft();
+  const mail = useResource(() => readEntry({ section: "mail", name: "" }), "mail").data.value;
+  const isSameLogin = mail?.base?.["password"] && ["from", "username"].every((key) => mail.base?.[key] === base[key]);
+  const isOffered = !!isSameLogin && !!password && password !== base["password"];
+  const isOn = useSignal(true);
+  const hasCopied = useRef(false);
+  useEffect(() => {
+    const copies = isOffered && isOn.value;
+    if (mail && (copies || hasCopied.current))
+      draft.put(mail, withKey(draft.find(mail)?.values ?? mail.base, "password", copies ? password : mail.base?.["password"]));
+    hasCopied.current = copies;
+  }, [isOffered, isOn.value, password]);
+  if (!isOffered) return null;
+  return (
+    <div class="admin-fields">
+      <Row label={t("mailbox.samePassword")} help={t("mailbox.samePassword.help")}>
+        {(input) => (
+          <input {...input} type="checkbox" class="toggle" checked={isOn.value} onChange={() => (isOn.value = !isOn.value)} />
         )}
       </Row>
     </div>

@@ -99,6 +99,8 @@ export default {
   "mailbox.other.help": "Ihr Anbieter nennt seine Server in der Anleitung für Mailprogramme.",
   "mailbox.tenant": "Verzeichnis-ID (Mandant)",
   "mailbox.tenant.help": "Sie steht mit der Client-ID auf der Übersichtsseite der App.",
+  "mailbox.samePassword": "Auch für den Mailserver ändern",
+  "mailbox.samePassword.help": "Der Mailserver meldet sich mit demselben Konto an.",
   "mailbox.share": "Alle E-Mails über dieses Postfach senden",
   "mailbox.share.help": "Auch Einladungen, Gesprächsprotokolle und Antworten an Kunden, die einen Chat verlassen haben.",
 } satisfies ChannelTexts;

@@ -93,6 +93,8 @@ export default {
   "mailbox.other.help": "Your provider lists its servers in its instructions for mail programs.",
   "mailbox.tenant": "Directory (tenant) ID",
   "mailbox.tenant.help": "It is on the app's overview page, with the client ID.",
+  "mailbox.samePassword": "Change it for the mail server too",
+  "mailbox.samePassword.help": "The mail server signs in with the same account.",
   "mailbox.share": "Send all email from this mailbox",
   "mailbox.share.help": "Also invitations, transcripts, and replies to customers who have left a chat.",
 } as const;
