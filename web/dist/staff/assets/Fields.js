@@ -261,4 +261,4 @@ function ro({isAlone:e,...t}){let{section:n,isNew:i,errors:a,inherited:o}=m(W)
 ,M=S&&!i&&!C
 ,N=[`admin-field`,C&&`wide`,M&&`changed`,_&&`linked`].filter(Boolean).join(` `)
 ;return r(`div`,{ref:v,class:N,tabIndex:_?-1:void 0,"data-key":u.join(`.`),...k,children:[r(`div`,{class:e&&y===V(l[`x-group`]??``)&&!j.value?`unseen`:`name`,children:[r(D,{id:`${g}-label`,...E&&{for:g},children:y}),j.value&&r(`code`,{class:`soft`,children:u.at(-1)}),p&&r(`span`,{class:`soft small-text`,children:R(`form.required`)})]}),r(`div`,{children:[r(`div`,{class:`control`,children:r(Q,{...c,label:y,input:{id:g,...O,"aria-invalid":w||void 0}})}),M&&r(`p`,{class:`was`,children:A(l)&&f!==void 0?R(`form.wasSecret`):R(`form.was`,{value:ce(l,f)})}),T]})]})}
-export{oi as a,lr as c,Y as d,q as f,G as h,na as i,J as l,W as m,la as n,ti as o,K as p,Q as r,ni as s,$ as t,X as u};
+export{oi as a,lr as c,nn as d,Y as f,G as g,W as h,na as i,J as l,K as m,la as n,ti as o,q as p,Q as r,ni as s,$ as t,X as u};

@@ -1,9 +1,10 @@
 import{$r as e,C as t,Cr as n,En as r,Qr as i,S as a,Tr as o,Xn as s,br as c,ei as l,fi as u,ii as d,ti as f,wr as p,xr as m,yr as h}from"./shared.js";import{$ as g,J as _,Q as v,S as y,T as b,V as x,W as S,Y as C,_ as w,et as T,g as E,it as D,k as O,nt as k,ot as A,rt as j,tt as M,v as N,x as P}from"./words.js";var F=`password_hash`
 ,I=(e,t)=>e.section===t.section&&e.name===t.name
 ,L=({base:e,values:t})=>t?C(e??{},t):[]
-;function R({key:e,message:t},{section:n,base:r,values:i}){if(!e||n===`flow`)return!1;let a=(n===`agent`&&e===`password`?F:e).split(`.`)
-;return D(r,a)===void 0?t.startsWith(`is missing`)||!r&&D(i,a.slice(0,1))===void 0:!1}
-function z(e){let{section:t,name:n,base:r,values:i}=e
+,R=/^(is missing|the rule has no effect|requires `from`)/
+;function z({key:e,message:t},{section:n,base:r,values:i}){if(!e||n===`flow`)return!1;let a=(n===`agent`&&e===`password`?F:e).split(`.`)
+;return D(r,a)===void 0?R.test(t)||!r&&D(i,a.slice(0,1))===void 0:!1}
+function B(e){let{section:t,name:n,base:r,values:i}=e
 ,a=n?{section:t,name:n}:{section:t}
 ;if(!i)return{...a,delete:!0};let o=n&&!r?{...a,create:!0}:a
 ;if(t===`flow`){let{toml:e,...t}=i
@@ -11,37 +12,37 @@ function z(e){let{section:t,name:n,base:r,values:i}=e
  of L(e)){let[e,r]=[j(n),D(i,n)]
 ;r===void 0?o.unset=[...o.unset??[],e]:t===`agent`&&e===`password_hash`?o.password=String(r):o.set={...o.set,[e]:r}
 }return o}
-function B(e,t){return{...e,values:A(e.values,t,D(e.base,t))}}
-function V(e,t){let n=e=>e!==void 0&&!T(e)
+function V(e,t){return{...e,values:A(e.values,t,D(e.base,t))}}
+function H(e,t){let n=e=>e!==void 0&&!T(e)
 ,r=t.findIndex((r,i)=>n(D(e,t.slice(0,i+1))))
 ;return r<0?t:t.slice(0,r+1)}
-function H(e,t,n){let r={...e,version:t.version,base:t.base}
+function U(e,t,n){let r={...e,version:t.version,base:t.base}
 ;if(!e.values||e.base&&!t.base||e.section===`flow`){let i=!k(e.base,t.base)||n.length>0
 ;return{...r,conflicts:i?[[]]:e.conflicts}}let i=t.base??{}
 ,a=new Map(e.conflicts.map(e=>[j(e),e]))
 ;for(let r
- of L(e)){let o=V(t.base,r)
+ of L(e)){let o=H(t.base,r)
 ,[s,c,l]=[e.base,t.base,e.values].map(e=>D(e,o))
 ;!n.some(e=>M(e,j(o)))&&k(s,c)||k(c,l)||a.set(j(o),o),i=A(i,o,l)
 }return{...r,values:_(i),conflicts:[...a.values()]}}
-function U(e,t){let n=e=>!g(e)&&!v(e)
+function W(e,t){let n=e=>!g(e)&&!v(e)
 ;return L(e).filter(r=>{let i=D(e.values,r)
-;return j(r)===`password_hash`?i!==void 0:x(S(t,r),i,n)}).reduce(B,e)}
-var W=300
-,G=e=>e instanceof c&&e.status===412
-,K=class{constructor(t){this.entries=f([]),this.note=f(``),this.lostSecrets=f(!1),this.intervening=f(null),this.applying=f(`no`),this.applyProblem=f(null),this.applied=f(null),this.generation=f(0),this.check=f(null),this.base=e(()=>Math.min(...this.entries.value.map(({version:e})=>e))),this.edits=e(()=>this.entries.value.map(z)),this.input=e(()=>JSON.stringify([this.base.value,w.value,this.edits.value])),this.isChecked=e(()=>this.check.value?.input===this.input.value),this.hasConflicts=e(()=>this.entries.value.some(({conflicts:e})=>e.length>0)),this.hasSecrets=e(()=>this.entries.value.some(e=>U(e,P(e.section))!==e)),this.showsMissing=f(!1),this.errors=e(()=>{let{outcome:e,entries:t=[]}=this.check.value??{}
+;return j(r)===`password_hash`?i!==void 0:x(S(t,r),i,n)}).reduce(V,e)}
+var G=300
+,K=e=>e instanceof c&&e.status===412
+,q=class{constructor(t){this.entries=f([]),this.note=f(``),this.lostSecrets=f(!1),this.intervening=f(null),this.applying=f(`no`),this.applyProblem=f(null),this.applied=f(null),this.generation=f(0),this.check=f(null),this.base=e(()=>Math.min(...this.entries.value.map(({version:e})=>e))),this.edits=e(()=>this.entries.value.map(B)),this.input=e(()=>JSON.stringify([this.base.value,w.value,this.edits.value])),this.isChecked=e(()=>this.check.value?.input===this.input.value),this.hasConflicts=e(()=>this.entries.value.some(({conflicts:e})=>e.length>0)),this.hasSecrets=e(()=>this.entries.value.some(e=>W(e,P(e.section))!==e)),this.showsMissing=f(!1),this.errors=e(()=>{let{outcome:e,entries:t=[]}=this.check.value??{}
 ;return(e?.errors??[]).filter(e=>{let n=t[e.edit??-1]
-;return this.showsMissing.value||b.value||!n||!R(e,n)})}),this.newKeys=new Map,this.isChecking=!1,this.isStopped=!1,this.store=new h(`sessionStorage`,`holdfast.admin.${t}.`);
+;return this.showsMissing.value||b.value||!n||!z(e,n)})}),this.newKeys=new Map,this.isChecking=!1,this.isStopped=!1,this.store=new h(`sessionStorage`,`holdfast.admin.${t}.`);
 let n=this.store.get(`draft`)
 ;this.entries.value=n?.entries??[],this.note.value=n?.note??``,this.lostSecrets.value=n?.hadSecrets??!1
 }
-start(){let e=l(()=>{let e=this.entries.value.map(e=>U(e,P(e.section)))
+start(){let e=l(()=>{let e=this.entries.value.map(e=>W(e,P(e.section)))
 ;N.value=e.some(({section:e,base:t})=>e===`unit`&&!t);
 let t=this.lostSecrets.value&&e.length>0||this.hasSecrets.value
 ,n=e.filter(({base:e,values:t})=>!k(e,t))
 ;this.store.set(`draft`,{entries:n,note:this.note.value,hadSecrets:t})
 })
-,t=l(()=>{if(this.isChecked.value||this.applying.value!==`no`||!this.input.value)return;let e=setTimeout(()=>void this.validate(),W)
+,t=l(()=>{if(this.isChecked.value||this.applying.value!==`no`||!this.input.value)return;let e=setTimeout(()=>void this.validate(),G)
 ;return()=>clearTimeout(e)})
 ;return()=>{this.isStopped=!0,e(),t()
 }}
@@ -49,7 +50,7 @@ find(e){return this.entries.value.find(t=>I(t,e))}
 put({section:e,name:t,version:n,base:r},i){this.replace({...this.find({section:e,name:t})??{section:e,name:t,version:n,base:r,conflicts:[]},values:i})
 }
 revert(e,t){let n=this.find(e)
-;n&&this.replace(B(n,t))
+;n&&this.replace(V(n,t))
 }
 keep(e,t){let n=this.find(e)
 ;n&&this.replace({...n,conflicts:n.conflicts.filter(e=>e!==t)})
@@ -89,23 +90,23 @@ let e=()=>!this.isStopped&&this.entries.peek().length>0&&!this.isChecked.peek()
 }}this.isChecking=!1
 }
 async dryRun(){let e=this.base.peek()
-;try{return await s(`POST /v1/admin/config/changes`,{query:{dry_run:!0},header:{"If-Match":String(e)},body:{edits:this.edits.peek()},timeoutMs:E})}catch(t){if(!G(t))throw t;await this.rebase(t.details,e)
+;try{return await s(`POST /v1/admin/config/changes`,{query:{dry_run:!0},header:{"If-Match":String(e)},body:{edits:this.edits.peek()},timeoutMs:E})}catch(t){if(!K(t))throw t;await this.rebase(t.details,e)
 }}
 async rebase({version:e,changes:t,conflicts:n},r){O(e);
 let a=await Promise.all(this.entries.peek().map(y))
 ,o=this.entries.peek().map(r=>{let i=a.find(e=>I(e,r))
 ,o=[...n,...t].filter(e=>e.secret&&I(e,r)).map(({key:e=``})=>e)
-;return i?H(r,{...i,version:Math.min(e,i.version)},o):r})
+;return i?U(r,{...i,version:Math.min(e,i.version)},o):r})
 ;i(()=>{e>r&&(this.intervening.value={version:e,changes:[...this.intervening.peek()?.changes??[],...t]}),this.setEntries(o)
 })
 }
 }
-,q=u(null)
-;function J(){let e=d(q)
+,J=u(null)
+;function Y(){let e=d(J)
 ;if(!e)throw Error(`useDraft needs a DraftContext`);return e}
-function Y(e){let n=Object.fromEntries(Object.keys(t.peek()).map(e=>[e,``]))
+function X(e){let n=Object.fromEntries(Object.keys(t.peek()).map(e=>[e,``]))
 ;a({...n,...e},{step:!0})
 }
-function X({to:e,children:t,...n}){return r(`a`,{...n,href:typeof e==`string`?e:`?${new URLSearchParams(e)}`,onClick:t=>{typeof e==`string`||t.ctrlKey||t.metaKey||t.shiftKey||(t.preventDefault(),Y(e))
+function Z({to:e,children:t,...n}){return r(`a`,{...n,href:typeof e==`string`?e:`?${new URLSearchParams(e)}`,onClick:t=>{typeof e==`string`||t.ctrlKey||t.metaKey||t.shiftKey||(t.preventDefault(),X(e))
 },children:t})}
-export{J as a,z as c,q as i,Y as n,I as o,K as r,L as s,X as t};
+export{Y as a,B as c,J as i,X as n,I as o,q as r,L as s,Z as t};

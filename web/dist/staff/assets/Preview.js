@@ -1,4 +1,4 @@
-import{En as e,Er as t,Kr as n,Mt as r,Ur as i,Wr as a,Yr as o,ai as s,i as c,li as l,n as u,oi as d,r as f,t as p,ui as m,vt as h}from"./shared.js";import{J as g,K as _,b as v,et as y,it as b,j as x,q as S,y as C}from"./words.js";import{a as w,t as T}from"./Link.js";import{n as E}from"./Copy.js";import{t as D}from"./Notice.js";import{d as O,l as k}from"./Fields.js";var A=a({snippet:`Widget snippet`,"snippet.explain":`Paste this line into each page that should offer the chat.`,"snippet.open":`Try it in a new tab`,"snippet.local":`This address works only on the computer that runs Holdfast. For your website, ask the person who installed it for a public one.`,"snippet.setUrl":`Enter the public URL`,"preview.applyFirst":`The preview returns when you apply or discard your change.`,noPublicUrl:`Set the public URL to see the widget and get the snippet for your website`,preview:`Live preview`,"preview.closed":`While closed`,"preview.loading":`Loading the widget from {url}. If it does not appear, check the public URL.`,"logo.choose":`Choose an image`,"logo.replace":`Replace`,"logo.current":`The current logo`,"logo.tooLarge":`The file is larger than 5 MB. Choose a smaller one.`,"logo.invalid":`This file is not an image. Choose a PNG, JPEG, WebP or SVG file.`,"color.pick":`Pick a color`,"question.number":`Question {number}`,"question.add":`Add a question`,"question.new":`New question`,"question.email":`Email address`,"question.phone":`Phone number`,"answers.inFlow":`This adds or removes the bot's step in the service's flow.`,"answers.shared":`The change also applies to {services}.`,"answers.open":`Open the flow`,"hours.always":`Always open`,"hours.new":`New opening hours`,"hours.edit":`Edit these hours`,"hours.shared":`Changes apply to every service and flow that uses these hours.`},{de:()=>i(()=>import(`./service-de.js`),[],import.meta.url)})
+import{En as e,Er as t,Kr as n,Mt as r,Ur as i,Wr as a,Yr as o,ai as s,i as c,li as l,n as u,oi as d,r as f,t as p,ui as m,vt as h}from"./shared.js";import{J as g,K as _,b as v,et as y,it as b,j as x,q as S,y as C}from"./words.js";import{a as w,t as T}from"./Link.js";import{n as E}from"./Copy.js";import{t as D}from"./Notice.js";import{f as O,l as k}from"./Fields.js";var A=a({snippet:`Widget snippet`,"snippet.explain":`Paste this line into each page that should offer the chat.`,"snippet.open":`Try it in a new tab`,"snippet.local":`This address works only on the computer that runs Holdfast. For your website, ask the person who installed it for a public one.`,"snippet.setUrl":`Enter the public URL`,"preview.applyFirst":`The preview returns when you apply or discard your change.`,noPublicUrl:`Set the public URL to see the widget and get the snippet for your website`,preview:`Live preview`,"preview.closed":`While closed`,"preview.loading":`Loading the widget from {url}. If it does not appear, check the public URL.`,"logo.choose":`Choose an image`,"logo.replace":`Replace`,"logo.current":`The current logo`,"logo.tooLarge":`The file is larger than 5 MB. Choose a smaller one.`,"logo.invalid":`This file is not an image. Choose a PNG, JPEG, WebP or SVG file.`,"color.pick":`Pick a color`,"question.number":`Question {number}`,"question.add":`Add a question`,"question.new":`New question`,"question.email":`Email address`,"question.phone":`Phone number`,"answers.inFlow":`This adds or removes the bot's step in the service's flow.`,"answers.shared":`The change also applies to {services}.`,"answers.open":`Open the flow`,"hours.always":`Always open`,"hours.new":`New opening hours`,"hours.edit":`Edit these hours`,"hours.shared":`Changes apply to every service and flow that uses these hours.`},{de:()=>i(()=>import(`./service-de.js`),[],import.meta.url)})
 ,j=16384
 ,[M,N]=[240,72]
 ,P=e=>new Promise((t,n)=>{let r=new FileReader
@@ -7,12 +7,12 @@ import{En as e,Er as t,Kr as n,Mt as r,Ur as i,Wr as a,Yr as o,ai as s,i as c,li
 ;async function F(e){let t=new Image
 ;t.src=await P(e),await t.decode();
 let n=t.naturalWidth/t.naturalHeight||1
-;for(let e=Math.min(N,M/n)
-;;e*=.8){let r=Object.assign(document.createElement(`canvas`),{width:Math.ceil(e*n),height:Math.ceil(e)})
-,i=r.getContext(`2d`)
-;if(!i)throw Error(`the browser provides no canvas`);i.imageSmoothingQuality=`high`,i.drawImage(t,0,0,r.width,r.height);
-let a=r.toDataURL(`image/webp`,.92)
-;if(a.length<=j)return a}}
+;for(let r=Math.min(N,M/n)
+;;r*=.8){let i=Object.assign(document.createElement(`canvas`),{width:Math.ceil(r*n),height:Math.ceil(r)})
+,a=i.getContext(`2d`)
+;if(!a)throw Error(`the browser provides no canvas`);a.imageSmoothingQuality=`high`,a.drawImage(t,0,0,i.width,i.height);
+let o=i.toDataURL(e.type===`image/jpeg`?e.type:`image/png`,.92)
+;if(o.length<=j)return o}}
 var I=`#0b5f74`
 ,L={"appearance.logo":function({value:t,label:n,input:r,onChange:i}){let a=o(``)
 ,c=s(i)

@@ -114,14 +114,15 @@ var Q=e=>e&&`card.why.${e}`in _&&O(`card.why.${e}`)
 ,F=v(c,o)
 ,I=c.type===`note`?/^Automatic reply: /m.test(c.text):P===`flow`||P===`bot`
 ,L=j.get(c.seq)?.status
-,R=t.filter(({kind:e})=>e===`message`)
-,z=t.filter(e=>e.kind!==`message`&&!N?.files.includes(A.get(e.event.seq)?.file?.seq??0))
-,B=(t,n={})=>e(b,{...i,row:t,card:{isUnfolded:u,...n}},t.key)
-,V=({event:t})=>t.type===`note`&&e(`div`,{class:`message`,"data-seq":t.seq,children:e(h,{text:t.text.replace(D,``)})})
-,H=e(f,{children:[C!==void 0&&!S&&e(`div`,{class:`email-html`,"data-seq":N?c.seq:void 0,children:e(Y,{html:C,model:o,folded:u.value?void 0:M,showsRemote:p.value,shown:m})}),e(`div`,{class:N?`email-text replaced`:`email-text`,children:[R.map(e=>B(e,{isReplaced:!!N,body:V(e)})),_?.signature&&e(`div`,{class:`message signature`,children:e(g,{text:_.signature,markdown:!0})})]}),z.length>0&&e(`div`,{class:`email-files`,children:z.map(e=>B(e))}),e(`div`,{class:`entry-notes`,children:[M&&(N?.isFolded!==!1||u.value)&&e(x,{isUnfolded:u}),C!==void 0&&e(r,{bare:!0,small:!0,onClick:()=>d.value=!S,children:O(S?`card.formatted`:`card.text`)}),N?.hasRemotePictures&&!p.value&&e(r,{bare:!0,small:!0,title:O(`card.picturesHint`),onClick:()=>p.value=!0,children:O(`card.pictures`)}),(E||_?.html_omitted)&&e(`span`,{children:Q(_?.html_omitted)||O(`card.why.unavailable`)}),e(k,{model:o,seq:c.seq})]})]})
-,U=c.audience===`all`?F?`received`:`sent`:`internal`
-,W=e(ee,{event:c,model:o})
-;return I&&L!==`failed`&&L!==`retrying`&&!l?e(`details`,{class:`email-card automatic ${U}`,children:[e(`summary`,{children:[e(`b`,{children:O(L===`skipped`?`card.automaticSkipped`:`card.automatic`)}),e(`bdi`,{class:`cut`,children:`text`in c?c.text.replace(D,``).slice(0,200):``}),e(`time`,{dateTime:c.at,children:n(c.at)})]}),W,H]}):e(`article`,{class:`email-card ${U}`,"data-status":L,children:[W,H]})}
+,R=!F&&L!==`skipped`&&t.some(e=>`masked`in e.event)
+,z=t.filter(({kind:e})=>e===`message`)
+,B=t.filter(e=>e.kind!==`message`&&!N?.files.includes(A.get(e.event.seq)?.file?.seq??0))
+,V=(t,n={})=>e(b,{...i,row:t,card:{isUnfolded:u,...n}},t.key)
+,H=({event:t})=>t.type===`note`&&e(`div`,{class:`message`,"data-seq":t.seq,children:e(h,{text:t.text.replace(D,``)})})
+,U=e(f,{children:[C!==void 0&&!S&&e(`div`,{class:`email-html`,"data-seq":N?c.seq:void 0,children:e(Y,{html:C,model:o,folded:u.value?void 0:M,showsRemote:p.value,shown:m})}),e(`div`,{class:N?`email-text replaced`:`email-text`,children:[z.map(e=>V(e,{isReplaced:!!N,body:H(e)})),_?.signature&&e(`div`,{class:`message signature`,children:e(g,{text:_.signature,markdown:!0})})]}),B.length>0&&e(`div`,{class:`email-files`,children:B.map(e=>V(e))}),e(`div`,{class:`entry-notes`,children:[M&&(N?.isFolded!==!1||u.value)&&e(x,{isUnfolded:u}),C!==void 0&&e(r,{bare:!0,small:!0,onClick:()=>d.value=!S,children:O(S?`card.formatted`:`card.text`)}),N?.hasRemotePictures&&!p.value&&e(r,{bare:!0,small:!0,title:O(`card.picturesHint`),onClick:()=>p.value=!0,children:O(`card.pictures`)}),(E||_?.html_omitted)&&e(`span`,{children:Q(_?.html_omitted)||O(`card.why.unavailable`)}),e(k,{model:o,seq:c.seq})]}),R&&e(`p`,{class:`caution`,role:L===`sending`?`alert`:void 0,children:O(`card.masked`)})]})
+,W=c.audience===`all`?F?`received`:`sent`:`internal`
+,G=e(ee,{event:c,model:o})
+;return I&&L!==`failed`&&L!==`retrying`&&!l?e(`details`,{class:`email-card automatic ${W}`,children:[e(`summary`,{children:[e(`b`,{children:O(L===`skipped`?`card.automaticSkipped`:`card.automatic`)}),e(`bdi`,{class:`cut`,children:`text`in c?c.text.replace(D,``).slice(0,200):``}),e(`time`,{dateTime:c.at,children:n(c.at)})]}),G,U]}):e(`article`,{class:`email-card ${W}`,"data-status":L,children:[G,U]})}
 function ee({event:r,model:i}){let{from:a,from_name:o,subject:s,...c}=C(r,i)
 ,l=r.audience!==`all`
 ,u=r.type===`note`&&D.exec(r.text)?.[2]

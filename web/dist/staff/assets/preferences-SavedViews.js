@@ -1,4 +1,4 @@
-import{$r as e,C as t,En as n,Et as r,Nn as i,Tt as a,Xn as o,Yr as s,en as c,er as l,ft as u,gn as d,ir as f,li as p,tr as m,ui as h,ut as g,w as _,yt as v}from"./shared.js";import{B as y,M as b,f as x,j as S,z as C}from"./work.js";import{t as w}from"./i18n.js";var T=3e5
+import{$r as e,C as t,En as n,Et as r,Nn as i,Tt as a,Xn as o,Yr as s,en as c,er as l,ft as u,gn as d,ir as f,li as p,tr as m,ui as h,ut as g,w as _,yt as v}from"./shared.js";import{B as y,M as b,f as x,j as S,z as C}from"./work.js";import{t as w}from"./i18n2.js";var T=3e5
 ,E=new g(async()=>(await o(`GET /v1/agents/me/views`,{})).views)
 ,D=e(()=>E.data.value?.find(({filters:e})=>(e.view??`mine`)===y.value&&S.every(n=>e[n]===t.value[n])))
 ,O=()=>m.value||l.value

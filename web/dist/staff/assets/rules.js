@@ -1,56 +1,68 @@
-import{$t as e,En as t,Kr as n,Tt as r,Ur as i,Wr as a,Yr as o,Z as s,ai as c,dt as l,ft as u,gr as d,ir as f,k as p,li as m,vt as h}from"./shared.js";import{B as g,K as _,W as v,a as y,f as b,g as x,nt as S,q as C,x as w}from"./words.js";import{a as T,c as E}from"./Link.js";import{t as D}from"./Notice.js";import{f as O,s as k}from"./Fields.js";import{n as A,r as j,t as M}from"./catalog.js";import{t as N}from"./name.js";import{i as P}from"./NewEntry.js";var F={new:`New rule`,examples:`Start from an example`,"example.refunds":`Tag and share refunds`,"example.refunds.detail":`Two rules: one tags by words, and one shares what has the tag.`,"example.refunds.first":`Tag refunds`,"example.refunds.second":`Share refunds`,"example.refunds.words":`refund, refunds, money back`,"example.refunds.tag":`Refund`,"example.share":`Share new conversations`,"example.share.detail":`Gives each new conversation in the inbox to one of several colleagues.`,"example.overdue":`Report overdue replies`,"example.overdue.detail":`Notifies a supervisor when a customer has waited too long.`,"example.notices":`File a sender’s notices`,"example.notices.detail":`Closes email that needs no reply. It stays in the history.`,up:`Move {title} up`,down:`Move {title} down`,delete:`Delete {title}`,off:`Off`,if:`If`,"if.none":`Without conditions, the rule always applies.`,"if.add":`Add a condition`,do:`Then`,"do.add":`Add an action`,"do.help":`Tags work in every conversation. The other actions work in the team inbox, and not in live chats.`,"tag.new":`New tag`,"tag.add":`Add`,"when.message":`When a customer writes`,"when.entered":`When a conversation enters the inbox`,"when.unattended":`When the assignee has not replied in half the reply time`,"when.overdue":`When a reply is overdue`,sentence:`{when}: {actions}.`,"sentence.if":`{when}, if {conditions}: {actions}.`,"says.nothing":`do nothing yet`,"says.words":`the message contains {value}`,"says.from":`it is from {value}`,"says.verified":`the sender is verified`,"says.sender.machine":`it is a newsletter or a no-reply notice`,"says.sender.person":`a person wrote it`,"says.services":`the service is {value}`,"says.channels":`the channel is {value}`,"says.has_tags":`it is tagged {value}`,"says.lacks_tags":`it is not tagged {value}`,"says.assignment.assigned":`it is assigned`,"says.assignment.unassigned":`it is unassigned`,"says.if":`the custom condition holds`,"says.add_tags":`tag it {value}`,"says.remove_tags":`untag {value}`,"says.assign":`assign it to {value}`,"says.queue":`move it to {value}`,"says.mention":`notify {value}`,"says.note":`add a note`,"says.say":`send an automatic reply`,"says.snooze":`snooze it for {value}`,"says.dismiss":`close it without a reply`,"says.set":`set conversation data`,test:`Try on last month`,"test.stop":`Stop`,"test.running":`{matched} of {total} conversations so far…`,"test.done":{one:`It would have matched {matched} of {count} conversation in the last 30 days.`,other:`It would have matched {matched} of {count} conversations in the last 30 days.`},"test.invalid":`Correct the errors in your changes first.`,"test.answered":{one:`A colleague answered {count} of them, which this rule would have closed.`,other:`Colleagues answered {count} of them, which this rule would have closed.`},"test.example":`Example {number}`}
-,I=a(F,{de:()=>i(()=>import(`./rules-de.js`),[],import.meta.url)})
-,L=2592e6
-,R=10
-,z={total:0,matched:0,answered:0,examples:[],progress:0,isDone:!1}
-;function B({name:n,rule:i}){let a=T()
+import{$t as e,En as t,Kr as n,Tt as r,Ur as i,Wr as a,Yr as o,Z as s,ai as c,dt as l,ft as u,gr as ee,ii as d,ir as te,k as f,li as p,vt as m}from"./shared.js";import{t as h}from"./i18n.js";import{a as g,i as _,o as v,t as y}from"./PlaceholderButtons.js";import{B as b,K as x,W as S,a as C,at as w,et as T,f as E,g as D,nt as O,q as k,x as A}from"./words.js";import{a as j,c as ne}from"./Link.js";import{t as M}from"./Notice.js";import{d as re,h as ie,p as ae,s as N}from"./Fields.js";import{n as P,r as F,t as I}from"./catalog.js";import{t as L}from"./name.js";import{i as R}from"./NewEntry.js";var z={new:`New rule`,examples:`Start from an example`,"example.refunds":`Tag and share refunds`,"example.refunds.detail":`Two rules: one tags and shares by words, and one shares what reaches the inbox later.`,"example.refunds.first":`Tag refunds`,"example.refunds.second":`Share refunds`,"example.refunds.words":`refund, refunds, money back`,"example.refunds.tag":`Refund`,"example.share":`Share new conversations`,"example.share.detail":`Gives each new conversation in the inbox to one of several colleagues.`,"example.overdue":`Report overdue replies`,"example.overdue.detail":`Notifies a supervisor when a customer has waited too long.`,"example.overdue.title":`The reply to this customer is overdue`,"example.notices":`File a sender’s notices`,"example.notices.detail":`Closes email that needs no reply. It stays in the history.`,up:`Move {title} up`,down:`Move {title} down`,delete:`Delete {title}`,off:`Off`,if:`If`,"if.none":`Without conditions, the rule always applies.`,"if.add":`Add a condition`,do:`Then`,"do.add":`Add an action`,"do.help":`Tags work in every conversation. The other actions work in the team inbox, and not in live chats.`,target:`A reply is overdue after the “{label}” of its service or channel. The default is 8 hours, or 1 hour on messengers and SMS.`,"target.default":`default`,"tag.new":`New tag`,"tag.add":`Add`,"when.message":`When a customer writes`,"when.entered":`When a conversation enters the inbox`,"when.unattended":`When the assignee has not replied in half the reply time`,"when.overdue":`When a reply is overdue`,sentence:`{when}: {actions}.`,"sentence.if":`{when}, if {conditions}: {actions}.`,"says.nothing":`do nothing yet`,"says.words":`the message contains {value}`,"says.from":`it is from {value}`,"says.verified":`the sender is verified`,"says.sender.machine":`it is a newsletter or a no-reply notice`,"says.sender.person":`a person wrote it`,"says.services":`the service is {value}`,"says.channels":`the channel is {value}`,"says.has_tags":`it is tagged {value}`,"says.lacks_tags":`it is not tagged {value}`,"says.assignment.assigned":`it is assigned`,"says.assignment.unassigned":`it is unassigned`,"says.if":`the custom condition holds`,"says.add_tags":`tag it {value}`,"says.remove_tags":`untag {value}`,"says.assign":`assign it to {value}`,"says.queue":`move it to {value}`,"says.mention":`notify {value}`,"says.note":`add a note`,"says.say":`send an automatic reply`,"says.snooze":`snooze it for {value}`,"says.dismiss":`close it without a reply`,"says.set":`set conversation data`,test:`Try on last month`,"test.stop":`Stop`,"test.running":`{matched} of {total} conversations so far…`,"test.done":{one:`It would have matched {matched} of {count} conversation in the last 30 days.`,other:`It would have matched {matched} of {count} conversations in the last 30 days.`},"test.invalid":`Correct the errors in your changes first.`,"test.answered":{one:`A colleague answered {count} of them, which this rule would have closed.`,other:`Colleagues answered {count} of them, which this rule would have closed.`},"test.example":`Example {number}`}
+,B=a(z,{de:()=>i(()=>import(`./rules-de.js`),[],import.meta.url)})
+,V=2592e6
+,H=10
+,U={total:0,matched:0,answered:0,examples:[],progress:0,isDone:!1}
+;function W({name:n,rule:i}){let a=j()
 ,u=o(null)
-,p=o(``)
-,h=c(0)
-,g=()=>{h.current+=1,u.value=null,p.value=``
+,d=o(``)
+,f=c(0)
+,m=()=>{f.current+=1,u.value=null,d.value=``
 }
-;m(()=>g,[JSON.stringify(i)]);
-let v=async()=>{g();
-let e=h.current
-,[t=``,r=``]=[L,0].map(e=>new Date(d.now()-e).toISOString())
-,i={edits:a.entries.peek().map(E),from:t,to:r,cursor:null}
-;try{for(u.value=z;u.value?.isDone===!1;){let t=await f(`POST /v1/admin/rules/backtest`,{body:i,timeoutMs:x})
-;if(e!==h.current)return;let[r,a]=[u.value,t.rules.find(e=>e.name===n)]
-;i.cursor=t.cursor??null,u.value={total:r.total+t.conversations,matched:r.matched+(a?.matched??0),answered:r.answered+(a?.answered??0),examples:[...r.examples,...a?.examples??[]].slice(0,R),progress:t.progress,isDone:!t.cursor}
-}}catch(t){if(e!==h.current)return;u.value=null,p.value=l(t,e=>e.code===`invalid_config`?I(`test.invalid`):y(e))
+;p(()=>m,[JSON.stringify(i)]);
+let h=async()=>{m();
+let e=f.current
+,[t=``,r=``]=[V,0].map(e=>new Date(ee.now()-e).toISOString())
+,i={edits:a.entries.peek().map(ne),from:t,to:r,cursor:null}
+;try{for(u.value=U;u.value?.isDone===!1;){let t=await te(`POST /v1/admin/rules/backtest`,{body:i,timeoutMs:D})
+;if(e!==f.current)return;let[r,a]=[u.value,t.rules.find(e=>e.name===n)]
+;i.cursor=t.cursor??null,u.value={total:r.total+t.conversations,matched:r.matched+(a?.matched??0),answered:r.answered+(a?.answered??0),examples:[...r.examples,...a?.examples??[]].slice(0,H),progress:t.progress,isDone:!t.cursor}
+}}catch(t){if(e!==f.current)return;u.value=null,d.value=l(t,e=>e.code===`invalid_config`?B(`test.invalid`):C(e))
 }}
-,{total:b,matched:S,answered:C,examples:w,progress:O,isDone:k}=u.value??z
-,A=u.value!==null&&!k
-;return t(`div`,{class:`rule-test`,children:[t(`div`,{class:`row wrap`,children:[t(r,{small:!0,icon:e,onClick:A?g:v,children:I(A?`test.stop`:`test`)}),A&&t(`progress`,{"aria-label":I(`test`),value:O}),A&&t(`span`,{class:`soft`,children:I(`test.running`,{matched:S,total:b})}),t(`span`,{role:`status`,children:k&&I(`test.done`,{matched:S,count:b})})]}),t(`div`,{class:`row wrap`,children:w.map((e,n)=>t(`a`,{href:s({view:`all`,open:e}),target:`_blank`,rel:`noopener`,children:I(`test.example`,{number:n+1})},e))}),C>0&&_(i.dismiss)&&t(D,{kind:`warning`,children:I(`test.answered`,{count:C})}),p.value&&t(D,{kind:`error`,children:p})]})}
-var V=e=>e.split(/[,;，、]/).map(e=>e.trim()).filter(Boolean)
-;function H(e){let n=o(``)
-,r=C(e.value)
-;return t(`input`,{...e.input,class:`field`,dir:`auto`,autocomplete:`off`,"aria-label":e.label,value:S(V(n.value),r)?n.value:r.join(`, `),onInput:({currentTarget:t})=>{n.value=t.value,O(e,V(t.value))
+,{total:g,matched:_,answered:v,examples:y,progress:b,isDone:S}=u.value??U
+,w=u.value!==null&&!S
+;return t(`div`,{class:`rule-test`,children:[t(`div`,{class:`row wrap`,children:[t(r,{small:!0,icon:e,onClick:w?m:h,children:B(w?`test.stop`:`test`)}),w&&t(`progress`,{"aria-label":B(`test`),value:b}),w&&t(`span`,{class:`soft`,children:B(`test.running`,{matched:_,total:g})}),t(`span`,{role:`status`,children:S&&B(`test.done`,{matched:_,count:g})})]}),t(`div`,{class:`row wrap`,children:y.map((e,n)=>t(`a`,{href:s({view:`all`,open:e}),target:`_blank`,rel:`noopener`,children:B(`test.example`,{number:n+1})},e))}),v>0&&x(i.dismiss)&&t(M,{kind:`warning`,children:B(`test.answered`,{count:v})}),d.value&&t(M,{kind:`error`,children:d})]})}
+var G=e=>e.split(/[,;，、]/).map(e=>e.trim()).filter(Boolean)
+;function K(e){let n=o(``)
+,r=k(e.value)
+;return t(`input`,{...e.input,class:`field`,dir:`auto`,autocomplete:`off`,"aria-label":e.label,value:O(G(n.value),r)?n.value:r.join(`, `),onInput:({currentTarget:t})=>{n.value=t.value,ae(e,G(t.value))
 }})}
-async function U(e,t){let n=N(`tag`,t)
-,r=await Promise.all([t,n].map(e=>A(`tag`,{q:e})))
-,i=M(r.flat(),e.entries.peek())(`tag`).find(e=>p(e.title)===p(t))
-;if(i)return i.name;let a=await P(e,`tag`,n||`tag`)
+function q(e,t){return T(e)?Object.fromEntries(Object.entries(e).map(([e,n])=>[e,t(String(n))])):e===void 0?e:t(String(e))}
+function oe(e){let{value:n,input:r,onChange:i}=e
+,[a]=v((T(n)?Object.values(n):[n]).join(`
+`))
+;return t(`div`,{class:`admin-rows rule-reply`,children:[t(re,{...e,value:q(n,_),onChange:e=>i(q(e,g))}),t(y,{id:r.id??``,without:`agent`}),t(m,{text:a?h(`placeholder.unknown`,{text:a}):``})]})}
+function se(e){let n=j()
+,{isNew:r,values:i}=d(ie)
+,a=[B(`example.refunds.first`),B(`example.refunds.second`)]
+,o=t=>{if(e.onChange(t),r&&a.includes(i?.title))for(let e
+ of n.entries.peek())e.section===`rule`&&!e.base&&a.includes(e.values?.title)&&n.put(e,w(e.values,`assign`,t))
+}
+;return t(N,{...e,onChange:o})}
+async function J(e,t){let n=L(`tag`,t)
+,r=await Promise.all([t,n].map(e=>P(`tag`,{q:e})))
+,i=I(r.flat(),e.entries.peek())(`tag`).find(e=>f(e.title)===f(t))
+;if(i)return i.name;let a=await R(e,`tag`,n||`tag`)
 ;return e.put(a,{title:t}),a.name}
-function W(e){let n=T()
+function ce(e){let n=j()
 ,i=o(``)
-,{error:a,run:s}=u(y)
-,c=()=>i.value.trim()&&s(async()=>{let t=await U(n,i.value.trim())
-;e.onChange([...new Set([...C(e.value),t])]),i.value=``
+,{error:a,run:s}=u(C)
+,c=()=>i.value.trim()&&s(async()=>{let t=await J(n,i.value.trim())
+;e.onChange([...new Set([...k(e.value),t])]),i.value=``
 })
-;return t(`div`,{class:`admin-rows rule-tags`,children:[t(k,{...e}),t(`div`,{class:`row`,children:[t(`input`,{class:`field`,dir:`auto`,"aria-label":I(`tag.new`),placeholder:I(`tag.new`),value:i.value,onInput:({currentTarget:e})=>i.value=e.value,onKeyDown:({key:e,isComposing:t})=>e===`Enter`&&!t&&c()}),t(r,{onClick:c,children:I(`tag.add`)})]}),t(h,{text:a.value})]})}
-var G=`words from verified sender services channels has_tags lacks_tags assignment if`.split(` `)
-,K=`add_tags remove_tags assign queue mention note say snooze dismiss set`.split(` `)
-,q=[`tag`,`agent`,`queue`,`channel`,`service`]
-,J=(e,t)=>new Intl.ListFormat(n.value,{type:t}).format(e)
-,Y=(...e)=>e.find(e=>Object.hasOwn(F,e))
-;function X(e,t,n){let r=v(w(`rule`),[e])
+;return t(`div`,{class:`admin-rows rule-tags`,children:[t(N,{...e}),t(`div`,{class:`row`,children:[t(`input`,{class:`field`,dir:`auto`,"aria-label":B(`tag.new`),placeholder:B(`tag.new`),value:i.value,onInput:({currentTarget:e})=>i.value=e.value,onKeyDown:({key:e,isComposing:t})=>e===`Enter`&&!t&&c()}),t(r,{onClick:c,children:B(`tag.add`)})]}),t(m,{text:a.value})]})}
+var Y=`words from verified sender services channels has_tags lacks_tags assignment if`.split(` `)
+,X=`add_tags remove_tags assign queue mention note say snooze dismiss set`.split(` `)
+,le=[`tag`,`agent`,`queue`,`channel`,`service`]
+,Z=(e,t)=>new Intl.ListFormat(n.value,{type:t}).format(e)
+,Q=(...e)=>e.find(e=>Object.hasOwn(z,e))
+;function $(e,t,n){let r=S(A(`rule`),[e])
 ,i=t[e]
-,a=Y(`says.${e}`,`says.${e}.${String(i).toLowerCase()}`)
-;if(!a||C(i).length===0||r[`x-kind`]===`boolean`&&!_(i))return[];let o=g(r)[`x-section`]
-;return[I(a,{value:J(C(i).map(t=>o?j(n,o,String(t)):e===`words`?`“${t}”`:b(g(r),t)),G.includes(e)||e===`assign`?`disjunction`:`conjunction`)})]}
-function Z(e,t){let n=n=>J(n.flatMap(n=>X(n,e,t)),`conjunction`)
-,r=n(G)
-,i=I(Y(`when.${String(e.when).toLowerCase()}`)??`when.message`)
-;return I(r?`sentence.if`:`sentence`,{when:i,conditions:r,actions:n(K)||I(`says.nothing`)})}
-export{H as a,U as c,Z as i,B as l,G as n,W as o,q as r,V as s,K as t,I as u};
+,a=Q(`says.${e}`,`says.${e}.${String(i).toLowerCase()}`)
+;if(!a||k(i).length===0||r[`x-kind`]===`boolean`&&!x(i))return[];let o=b(r)[`x-section`]
+;return[B(a,{value:Z(k(i).map(t=>o?F(n,o,String(t)):e===`words`?`“${t}”`:E(b(r),t)),Y.includes(e)||e===`assign`?`disjunction`:`conjunction`)})]}
+function ue(e,t){let n=n=>Z(n.flatMap(n=>$(n,e,t)),`conjunction`)
+,r=n(Y)
+,i=B(Q(`when.${String(e.when).toLowerCase()}`)??`when.message`)
+;return B(r?`sentence.if`:`sentence`,{when:i,conditions:r,actions:n(X)||B(`says.nothing`)})}
+export{se as a,ce as c,W as d,B as f,ue as i,G as l,Y as n,K as o,le as r,oe as s,X as t,J as u};

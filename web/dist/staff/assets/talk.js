@@ -76,7 +76,7 @@ function rr(e,t=!1){if(typeof e==`string`)return t?e:a(G,{text:e});let{tag:n,chi
 ,o=n===`a`&&!t?V(e.href??``):null
 ;if(n===`hr`)return a(`hr`,{});if(o&&ln(q(e),o)){let t=a(W,{href:o,dir:`ltr`,children:o.replace(/^mailto:/,``)})
 ;return[q(e),` (`,t,`)`]}let s=r.map(e=>rr(e,t||o!==null))
-;return o?a(W,{href:o,children:s}):n===`a`?t||!e.href||e.href===q(e)?s:[s,` (${e.href})`]:se(n,n===`code`||n===`pre`?{dir:`ltr`}:{value:i},s)}
+;return o?a(W,{href:o,children:s}):/^file:\d+$/.test(e.href??``)?[`[`,s,`]`]:n===`a`?t||!e.href||e.href===q(e)?s:[s,` (${e.href})`]:se(n,n===`code`||n===`pre`?{dir:`ltr`}:{value:i},s)}
 function K({text:e,markdown:t}){let n=t?U.value?.parse:void 0
 ,r=M(()=>n?.(e)?.map(e=>rr(e))??a(G,{text:e}),[e,n])
 ;return a(`div`,{class:`text`,dir:`auto`,children:r})}
@@ -201,39 +201,48 @@ return[t.join(`
 `),n.join(`
 
 `)]}
-var co=/((?:^[^\t\n]*\t.*(?:\n|$)){2,})/m
-;function lo({text:e}){let t=e=>a(`tr`,{children:e.match(/[^\t]*\t|[^\t]+/g)?.map((e,t)=>a(`td`,{children:a(G,{text:e})},t))})
-;return a(`div`,{class:`text`,dir:`auto`,children:e.split(co).map((e,n)=>n%2==1&&/\S\t/.test(e)?a(`table`,{children:a(`tbody`,{children:e.match(/[^\n]*\n|[^\n]+/g)?.map(t)})},n):a(G,{text:e},n))})}
-function uo({event:e,model:t,original:n,shown:r=e.text}){let i=n&&t.originals.value.get(e.seq)
-,o=t.party(e.by)?.role
-,s=e.by===void 0||o!==void 0&&o!==`customer`
-,c=e.type===`message`&&e.email
-,l=i?i.text:r||(c?`…`:``)
-,u=t.events.peek()[0]
-,[d,f]=s&&u?.type===`created`&&u.channel&&u.data[`customer.subject`]?so(l):[l,``]
-;return a(F,{children:[c&&!s?a(lo,{text:l}):a(K,{text:d,markdown:s}),f&&a(K,{text:f,markdown:!1}),i&&a(`p`,{class:`original`,children:n(i.until)})]})}
-var es=({at:e})=>a(`time`,{dateTime:e,title:l(e),children:w(e)})
-;function ts({row:e,model:t,customer:n,whisper:r,author:i,original:o}){let{event:s,mine:c,last:l}=e
-;if(r!==null)return a(rs,{event:s,to:r,model:t,original:o});let u=t.parties.value.get(s.by??0)
+var co=`↩ `
+,lo=/((?:^[^\t\n]*\t.*(?:\n|$)){2,})/m
+;function uo({text:e}){let t=e=>a(`tr`,{children:e.match(/[^\t]*\t|[^\t]+/g)?.map((e,t)=>a(`td`,{children:a(G,{text:e})},t))})
+;return a(`div`,{class:`text`,dir:`auto`,children:e.split(lo).map((e,n)=>n%2==1&&/\S\t/.test(e)?a(`table`,{children:a(`tbody`,{children:e.match(/[^\n]*\n|[^\n]+/g)?.map(t)})},n):a(G,{text:e},n))})}
+function es({event:e,model:t,original:n,shown:r=e.text}){var i
+;let o=n&&t.originals.value.get(e.seq)
+,s=t.party(e.by)?.role
+,c=e.by===void 0||s!==void 0&&s!==`customer`
+,l=e.type===`message`&&e.email
+,u=o?o.text:r||(l?`…`:``)
+,d=t.events.peek()[0]
+,[f,p]=c&&d?.type===`created`&&d.channel&&d.data[`customer.subject`]?so(u):[u,``]
+;return a(F,{children:[l&&!c?a(uo,{text:u}):a(K,{text:f,markdown:c}),((i=p)?i.split(`
+
+`):[]).map(e=>{let[t=``,...n]=e.split(`
+`)
+,r=t.startsWith(co)
+,i=n.map(e=>e.replace(/^> ?/,``)).join(`
+`)
+;return{heading:t.slice(r?2:0),text:i,markdown:r}}).map(({heading:e,...t},n)=>a(`div`,{class:`forwarded`,children:[a(K,{text:e,markdown:!1}),t.text&&a(K,{...t})]},n)),o&&a(`p`,{class:`original`,children:n(o.until)})]})}
+var ts=({at:e})=>a(`time`,{dateTime:e,title:l(e),children:w(e)})
+;function ns({row:e,model:t,customer:n,whisper:r,author:i,original:o}){let{event:s,mine:c,last:l}=e
+;if(r!==null)return a(is,{event:s,to:r,model:t,original:o});let u=t.parties.value.get(s.by??0)
 ,d=s.type===`message`?s.content:void 0
 ,f=s.type===`message`&&a(si,{event:s,model:t,customer:n})
 ,p=!u||u.role===`bot`||u.role===`flow`
 ,m=c?`mine`:`theirs ${!u||u.role===`flow`?`system`:u.role}`
-;return a(`div`,{class:`message ${m} ${l?`last`:``}`,"data-seq":s.seq,"data-id":s.id,children:[!c&&(l?a(I,{name:u?.nick??``,highlighted:!p,...p?{icon:ae}:{}}):a(`span`,{class:`face none`})),a(`div`,{class:`what`,children:[a(ao,{label:i,by:s.by,model:t}),a(uo,{event:s,model:t,original:o,shown:d?R(s.text,d):oa(s)}),!n&&f]}),n&&f,a(`span`,{class:`at`,children:[c&&a(ns,{seq:s.seq,model:t}),a(es,{at:s.at})]})]})}
-function ns({seq:e,model:t}){let n=t.read.value>=e
+;return a(`div`,{class:`message ${m} ${l?`last`:``}`,"data-seq":s.seq,"data-id":s.id,children:[!c&&(l?a(I,{name:u?.nick??``,highlighted:!p,...p?{icon:ae}:{}}):a(`span`,{class:`face none`})),a(`div`,{class:`what`,children:[a(ao,{label:i,by:s.by,model:t}),a(es,{event:s,model:t,original:o,shown:d?R(s.text,d):oa(s)}),!n&&f]}),n&&f,a(`span`,{class:`at`,children:[c&&a(rs,{seq:s.seq,model:t}),a(ts,{at:s.at})]})]})}
+function rs({seq:e,model:t}){let n=t.read.value>=e
 ;return a(F,{children:[a(n?m:u,{size:`small`}),a(`span`,{class:`mark`,children:p(n?`talk.read`:`talk.sent`)})]})}
-function rs({event:e,to:t,...n}){return a(`div`,{class:`message whisper ${e.type}`,"data-seq":e.seq,"data-id":e.id,children:[a(ce,{}),a(`div`,{class:`what`,children:[a(`b`,{children:t}),a(uo,{event:e,...n})]}),a(`span`,{class:`at`,children:a(es,{at:e.at})})]})}
-function is({event:e,model:t}){let{url:n}=e
+function is({event:e,to:t,...n}){return a(`div`,{class:`message whisper ${e.type}`,"data-seq":e.seq,"data-id":e.id,children:[a(ce,{}),a(`div`,{class:`what`,children:[a(`b`,{children:t}),a(es,{event:e,...n})]}),a(`span`,{class:`at`,children:a(ts,{at:e.at})})]})}
+function as({event:e,model:t}){let{url:n}=e
 ;return a(`p`,{class:`event`,"data-seq":e.seq,children:[p(`talk.shared`,{name:t.isMine(e.by)?p(`talk.you`):Y(t.parties.value.get(e.by??0))}),` `,/^https?:\/\//i.test(n)?a(`a`,{href:n,target:`_blank`,rel:`noopener noreferrer nofollow`,dir:`auto`,children:n}):a(`span`,{dir:`auto`,children:n})]})}
-var as=[`image/png`,`image/jpeg`,`image/gif`,`image/webp`]
-;function os({event:e,model:n,isGone:r,whisper:i,author:o,isStaff:s,children:c}){let{name:u,bytes:f,mime:m,seq:h,by:_,at:v}=e
+var os=[`image/png`,`image/jpeg`,`image/gif`,`image/webp`]
+;function ss({event:e,model:n,isGone:r,whisper:i,author:o,isStaff:s,children:c}){let{name:u,bytes:f,mime:m,seq:h,by:_,at:v}=e
 ,y=n.isMine(_)
 ,b=O(!1)
 ,x=()=>n.files?.link(h,!0).then(({url:e})=>{b.value=!1,location.assign(`${e}?download=1`)
 },()=>b.value=!0)
-,S=as.includes(m)&&!!n.files&&!b.value
-;return a(`div`,{class:`message shared last ${i?`whisper`:y?`mine`:`theirs ${n.party(_)?.role??``}`}`,"data-seq":h,"data-id":e.id,children:[i&&a(ce,{}),!i&&!y&&a(I,{name:n.party(_)?.nick??``,highlighted:!0}),a(`div`,{class:`what ${S&&!r?`picture`:`file`}`,children:[i?a(`b`,{children:i}):a(ao,{label:o,by:_,model:n}),r?a(`p`,{class:`soft`,children:p(`file.gone`,{file:d(u)})}):S?a(ss,{seq:h,name:u,model:n,onError:()=>b.value=!0}):a(`button`,{type:`button`,class:`open`,onClick:x,disabled:!n.files,children:[a(g,{size:`large`}),a(`span`,{class:`cut`,dir:`auto`,children:u}),a(`span`,{class:`soft`,children:t(f)}),n.files&&a(D,{}),n.files&&a(`span`,{class:`unseen`,children:p(`file.save`)})]}),c,b.value&&!r&&a(`p`,{class:`trouble`,children:p(`file.trouble`)})]}),a(`span`,{class:`at`,children:[y&&!i&&!r&&a(ns,{seq:h,model:n}),a(`time`,{dateTime:v,title:l(v),children:w(v)}),!r&&n.files?.through===``&&(y||s)&&a(cs,{seq:h,name:u,model:n})]})]})}
-function ss({seq:e,name:t,model:n,onError:r}){let i=O(``)
+,S=os.includes(m)&&!!n.files&&!b.value
+;return a(`div`,{class:`message shared last ${i?`whisper`:y?`mine`:`theirs ${n.party(_)?.role??``}`}`,"data-seq":h,"data-id":e.id,children:[i&&a(ce,{}),!i&&!y&&a(I,{name:n.party(_)?.nick??``,highlighted:!0}),a(`div`,{class:`what ${S&&!r?`picture`:`file`}`,children:[i?a(`b`,{children:i}):a(ao,{label:o,by:_,model:n}),r?a(`p`,{class:`soft`,children:p(`file.gone`,{file:d(u)})}):S?a(cs,{seq:h,name:u,model:n,onError:()=>b.value=!0}):a(`button`,{type:`button`,class:`open`,onClick:x,disabled:!n.files,children:[a(g,{size:`large`}),a(`span`,{class:`cut`,dir:`auto`,children:u}),a(`span`,{class:`soft`,children:t(f)}),n.files&&a(D,{}),n.files&&a(`span`,{class:`unseen`,children:p(`file.save`)})]}),c,b.value&&!r&&a(`p`,{class:`trouble`,children:p(`file.trouble`)})]}),a(`span`,{class:`at`,children:[y&&!i&&!r&&a(rs,{seq:h,model:n}),a(`time`,{dateTime:v,title:l(v),children:w(v)}),!r&&n.files?.through===``&&(y||s)&&a(ls,{seq:h,name:u,model:n})]})]})}
+function cs({seq:e,name:t,model:n,onError:r}){let i=O(``)
 ,o=O(0)
 ,s=t=>n.files?.link(e,t).then(e=>i.value=e.url,r)
 ;j(()=>void s(!1),[e]);
@@ -245,35 +254,35 @@ let i=window.open(`about:blank`)
 ,l=()=>n.files?.link(e).then(e=>i.value=e.url,()=>{})
 ;return a(`a`,{href:i.value||void 0,target:`_blank`,rel:`noopener noreferrer`,onClick:c,onAuxClick:c,onPointerEnter:l,onFocus:l,"aria-label":p(`file.open`,{file:d(t)}),children:a(`img`,{src:i.value||void 0,alt:t,onLoad:()=>o.value=0,onError:()=>{i.value&&(o.value+=1,o.value>1?r():s(!0))
 }})})}
-function cs({seq:e,name:t,model:n}){let r=O(!1)
+function ls({seq:e,name:t,model:n}){let r=O(!1)
 ,i=()=>r.value=!1
 ;return a(F,{children:[a(E,{bare:!0,small:!0,iconLabel:p(`file.options`,{file:d(t)}),icon:le,"aria-expanded":r.value,onClick:()=>r.value=!r.value}),r.value&&a(E,{small:!0,class:`delete`,onClick:()=>n.files?.remove(e).catch(i),children:p(`file.sure`)})]})}
-var ls=ue(Date.now())
-;setInterval(()=>{new Date().getDate()!==new Date(ls.value).getDate()&&(ls.value=Date.now())
+var us=ue(Date.now())
+;setInterval(()=>{new Date().getDate()!==new Date(us.value).getDate()&&(us.value=Date.now())
 },3e4);
-function us({at:e}){return a(`p`,{class:`day`,children:b(e,ls.value)})}
+function ds({at:e}){return a(`p`,{class:`day`,children:b(e,us.value)})}
 var X=e=>`e${e.seq}`
-;function ds(e,{model:t,describe:n,unread:r}){let i=[]
+;function ec(e,{model:t,describe:n,unread:r}){let i=[]
 ,a=new Set(e.flatMap(e=>e.type===`file_gone`?[e.of]:[]))
 ,o
 ;for(let s
- of e){let e=ec(s,t,n,a)
-;e&&(o&&C(o.at,s.at)===0||i.push({kind:`day`,key:`d${s.seq}`,at:s.at}),r!==void 0&&s.seq>=r&&(o?.seq??0)<r&&i.push({kind:`new`,key:`new`}),tc(i.at(-1),e),i.push(e),o=s)
+ of e){let e=tc(s,t,n,a)
+;e&&(o&&C(o.at,s.at)===0||i.push({kind:`day`,key:`d${s.seq}`,at:s.at}),r!==void 0&&s.seq>=r&&(o?.seq??0)<r&&i.push({kind:`new`,key:`new`}),nc(i.at(-1),e),i.push(e),o=s)
 }return i}
-function ec(e,t,n,r){if(e.type===`message`||e.type===`note`)return{kind:`message`,key:X(e),event:e,mine:t.isMine(e.by),last:!0};if(e.type===`notice`&&e.kind===`url`)return{kind:`link`,key:X(e),event:e};if(e.type===`notice`&&e.kind===`file`&&(e.here||r.has(e.seq)))return{kind:`file`,key:X(e),event:e,isGone:r.has(e.seq)};let i=n(e)
+function tc(e,t,n,r){if(e.type===`message`||e.type===`note`)return{kind:`message`,key:X(e),event:e,mine:t.isMine(e.by),last:!0};if(e.type===`notice`&&e.kind===`url`)return{kind:`link`,key:X(e),event:e};if(e.type===`notice`&&e.kind===`file`&&(e.here||r.has(e.seq)))return{kind:`file`,key:X(e),event:e,isGone:r.has(e.seq)};let i=n(e)
 ;return i===null?null:{kind:`line`,key:X(e),event:e,text:i}}
-function tc(e,t){if(e?.kind!==`message`||t.kind!==`message`)return;let n=e.event.by===t.event.by&&e.event.audience===t.event.audience
+function nc(e,t){if(e?.kind!==`message`||t.kind!==`message`)return;let n=e.event.by===t.event.by&&e.event.audience===t.event.audience
 ,r=Date.parse(t.event.at)-Date.parse(e.event.at)<6e4
 ;n&&r&&(e.last=!1)
 }
 var Z=120
-,nc=80
-;function rc({model:t,events:n=t.events,Row:r=ic,fold:i=e=>e,limit:o,describe:s=li,whisper:c,author:l,original:u,customer:d,unread:f,pinned:m=0,id:h,children:g}){let _=k(null)
+,rc=80
+;function ic({model:t,events:n=t.events,Row:r=ac,fold:i=e=>e,limit:o,describe:s=li,whisper:c,author:l,original:u,customer:d,unread:f,pinned:m=0,id:h,children:g}){let _=k(null)
 ,v=k(!0)
 ,y=k(0)
 ,b=k(0)
 ,x=O(Z)
-,S=M(()=>e(()=>(t.parties.value,i(ds(n.value,{model:t,describe:e=>s(e,t),unread:f})))),[t,n,s,f])
+,S=M(()=>e(()=>(t.parties.value,i(ec(n.value,{model:t,describe:e=>s(e,t),unread:f})))),[t,n,s,f])
 ,C=M(()=>e(()=>t.outbox.value.findLast(({frame:e})=>e.op===`send`)?.n),[t]).value
 ,w=S.value.slice(-x.value-m)
 ,T=w.length<S.value.length
@@ -293,69 +302,69 @@ for(let n
 return()=>t.disconnect()},[m]),a(`section`,{class:`roll`,ref:_,onScroll:()=>{let{current:e}=_
 ;if(!e)return;let t=e.scrollTop<y.current
 ;y.current=e.scrollTop;
-let n=e.scrollHeight-e.scrollTop-e.clientHeight<nc
-;v.current=n||v.current&&!t,e.scrollTop<nc?D():v.current&&x.value>Z&&(x.value=Z)
+let n=e.scrollHeight-e.scrollTop-e.clientHeight<rc
+;v.current=n||v.current&&!t,e.scrollTop<rc?D():v.current&&x.value>Z&&(x.value=Z)
 },tabIndex:0,role:`group`,"aria-label":p(`talk.messages`),children:a(`div`,{class:l?`flow authored`:`flow`,children:[T&&a(`button`,{type:`button`,class:`button bare earlier`,onClick:D,children:p(`talk.earlier`)}),a(`div`,{class:`log`,id:h,role:`log`,"aria-label":p(`talk.messages`),"aria-relevant":`additions`,children:w.map(e=>a(r,{row:e,model:t,whisper:c,author:l,original:u,customer:d},e.key))}),g]})})}
-function ic({row:e,model:t,whisper:n,author:r,original:i,customer:o}){switch(e.kind){case`day`:return a(us,{at:e.at});case`new`:return a(`p`,{class:`fresh`,children:p(`talk.new`)});case`line`:return a(`p`,{class:`event ${e.event.type}`,"data-seq":e.event.seq,children:e.text});case`link`:return a(is,{event:e.event,model:t});case`file`:return a(os,{event:e.event,isGone:e.isGone,model:t,isStaff:!!n,author:r?.(e.event,t),whisper:n?.(e,t)??null});case`message`:return a(ts,{row:e,model:t,customer:o,whisper:n?.(e,t)??null,author:r?.(e.event,t),original:i})}}
-var ac=(e,t)=>{switch(e.type){case`queued`:return A(`event.queued`,{queue:e.queue});case`offered`:return A(`event.offered`,{agent:e.agent});case`assigned`:return A(`event.assigned`,{agent:e.agent});case`concluded`:return A(`event.concluded`,{agent:e.agent});case`transferred`:return A(`event.transferred`,{to:Object.values(e.to).join()});case`disposition`:return A(`event.disposition`,{code:e.code});case`data`:return A(`event.data`,{data:sc(e.set)});case`idle_alert`:return A(`event.idle`);case`stopped`:return A(`event.stopped`);default:return e.type,li(e,t)}}
-;function oc(e){let t=o(e.replace(/^(customer|system)\./,``).replace(/[.-]/g,` `))
+function ac({row:e,model:t,whisper:n,author:r,original:i,customer:o}){switch(e.kind){case`day`:return a(ds,{at:e.at});case`new`:return a(`p`,{class:`fresh`,children:p(`talk.new`)});case`line`:return a(`p`,{class:`event ${e.event.type}`,"data-seq":e.event.seq,children:e.text});case`link`:return a(as,{event:e.event,model:t});case`file`:return a(ss,{event:e.event,isGone:e.isGone,model:t,isStaff:!!n,author:r?.(e.event,t),whisper:n?.(e,t)??null});case`message`:return a(ns,{row:e,model:t,customer:o,whisper:n?.(e,t)??null,author:r?.(e.event,t),original:i})}}
+var oc=(e,t)=>{switch(e.type){case`queued`:return A(`event.queued`,{queue:e.queue});case`offered`:return A(`event.offered`,{agent:e.agent});case`assigned`:return A(`event.assigned`,{agent:e.agent});case`concluded`:return A(`event.concluded`,{agent:e.agent});case`transferred`:return A(`event.transferred`,{to:Object.values(e.to).join()});case`disposition`:return A(`event.disposition`,{code:e.code});case`data`:return A(`event.data`,{data:cc(e.set)});case`idle_alert`:return A(`event.idle`);case`stopped`:return A(`event.stopped`);default:return e.type,li(e,t)}}
+;function sc(e){let t=o(e.replace(/^(customer|system)\./,``).replace(/[.-]/g,` `))
 ;return e.startsWith(`customer.`)?A(`event.customerData`,{name:d(t)}):t}
-var sc=(e={})=>Object.entries(e).map(([e,t])=>`${oc(e)} = ${d(String(t))}`).join(`, `)
-,cc=e=>A(`talk.original`,{time:w(e)})
-;function lc(e,t){let n=t.party(e.by)
+var cc=(e={})=>Object.entries(e).map(([e,t])=>`${sc(e)} = ${d(String(t))}`).join(`, `)
+,lc=e=>A(`talk.original`,{time:w(e)})
+;function uc(e,t){let n=t.party(e.by)
 ,i=e.by_staff??e.by_integration
 ,a=!n&&i?d(e.by_staff?r(i):i):Y(n)
 ;return e.type===`note`?n||i?A(`event.toColleagues`,{name:a}):A(`event.note`):typeof e.audience==`object`?A(`event.toOne`,{name:a,only:Y(t.party(e.audience.only))}):e.audience===`staff`?A(`event.toColleagues`,{name:a}):e.audience===`supervisors`?A(`event.toSupervisors`,{name:a}):null}
-var uc=[`tags`,`set`,`mention`,`assign`,`queue`,`say`,`dismiss`,`limit`]
-;function dc(e,t){switch(e.type){case`identified`:return al(e,t);case`consult_requested`:{let n=Q(e,t)
-,r=A(`event.invited.${e.mode}`,{from:n,to:tl(e.target)})
-;return e.note?`${r}: ${d(e.note)}`:r}case`consult_offered`:case`consult_offer_ended`:return null;case`consult_accepted`:return nl(e,t)?.mode===`consult`?A(`event.consultBegan`,{name:r(e.agent)}):null;case`consult_ended`:return sl(e,t);case`parked`:{let t=A(e.on_due===`close`?`event.parkedToClose`:`event.parked`,{due:S(e.due)})
+var dc=[`tags`,`set`,`mention`,`assign`,`queue`,`say`,`dismiss`,`limit`]
+;function el(e,t){switch(e.type){case`identified`:return ol(e,t);case`consult_requested`:{let n=Q(e,t)
+,r=A(`event.invited.${e.mode}`,{from:n,to:nl(e.target)})
+;return e.note?`${r}: ${d(e.note)}`:r}case`consult_offered`:case`consult_offer_ended`:return null;case`consult_accepted`:return rl(e,t)?.mode===`consult`?A(`event.consultBegan`,{name:r(e.agent)}):null;case`consult_ended`:return cl(e,t);case`parked`:{let t=A(e.on_due===`close`?`event.parkedToClose`:`event.parked`,{due:S(e.due)})
 ;return e.workbin&&!e.workbin.startsWith(`agent:`)?`${t} (${h(e.workbin)})`:t}case`unparked`:return e.why===`pull`?null:A(e.why===`message`||e.why===`due`?`event.unparked.${e.why}`:`event.unparked`);case`inbox_changed`:return e.why!==`entered`&&e.why!==`assigned`?null:e.assignee?A(`event.assigned`,{agent:r(e.assignee)}):A(`event.inInbox`);case`seen`:return null;case`completing`:return A(e.outcome===`spam`?`event.completingSpam`:`event.completing`,{name:Q(e,t)});case`completion_canceled`:return e.by_staff?A(`event.undone`,{name:Q(e,t)}):A(`event.keptOpen`);case`linked`:return e.relation===`redirected`?null:A(`event.linked.${e.relation}`,{name:Q(e,t)});case`tags_changed`:{let t=[...e.added.map(e=>`+${P(e)}`),...e.removed.map(e=>`−${P(e)}`)]
-;return A(e.of===`contact`?`event.contactTags`:`event.tags`,{changes:t.join(`, `)})}case`rule_applied`:{let t=uc.filter(t=>e.skipped.includes(t)).map(e=>it(`event.skipped.${e}`))
-;return it(t.length?`event.ruleSkipped`:`event.rule`,{title:d(e.title),skipped:t.join(`, `)})}case`reply_deadline_missed`:return A(e.kind===`next_reply`?`event.missedNextReply`:`event.missedFirstReply`);case`follow_up_resolved`:return e.replied_in?A(`event.followedUp`):A(`event.followUpDismissed`,{name:Q(e,t)});default:return e.type,el(e,t)}}
-function el(e,t){if(e.type===`assigned`&&e.via)return A(e.via===`warm`?`event.warmTransfer`:`event.taken`,{name:r(e.agent)});if(e.type===`concluded`&&(e.why===`parked`||e.why===`transferred`&&rl(e,t))||e.type===`joined`&&il(e.party,t)||e.type===`left`&&il(t.party(e.party),t))return null}
-var tl=e=>d(`agent`in e?r(e.agent):ee(e.queue))
+;return A(e.of===`contact`?`event.contactTags`:`event.tags`,{changes:t.join(`, `)})}case`rule_applied`:{let t=dc.filter(t=>e.skipped.includes(t)).map(e=>it(`event.skipped.${e}`))
+;return it(t.length?`event.ruleSkipped`:`event.rule`,{title:d(e.title),skipped:t.join(`, `)})}case`reply_deadline_missed`:return A(e.kind===`next_reply`?`event.missedNextReply`:`event.missedFirstReply`);case`follow_up_resolved`:return e.replied_in?A(`event.followedUp`):A(`event.followUpDismissed`,{name:Q(e,t)});default:return e.type,tl(e,t)}}
+function tl(e,t){if(e.type===`assigned`&&e.via)return A(e.via===`warm`?`event.warmTransfer`:`event.taken`,{name:r(e.agent)});if(e.type===`concluded`&&(e.why===`parked`||e.why===`transferred`&&il(e,t))||e.type===`joined`&&al(e.party,t)||e.type===`left`&&al(t.party(e.party),t))return null}
+var nl=e=>d(`agent`in e?r(e.agent):ee(e.queue))
 ;function Q({by:e,by_staff:t,by_integration:n},i){return d(i.party(e)?.nick||(t?r(t):n)||A(`role.system`))}
 function $(e,t,n){return e.events.peek().findLast(e=>e.type===t&&n(e))}
-var nl=({consult:e},t)=>$(t,`consult_requested`,({seq:t})=>t===e)
-,rl=({seq:e},t)=>$(t,`assigned`,t=>t.seq===e+1)?.via!==void 0
-,il=(e,t)=>e?.audience===`staff`&&$(t,`consult_accepted`,({agent:t})=>t===e.agent)!==void 0
-;function al(e,t){let n=$(t,`identified`,({seq:t})=>t<e.seq)
+var rl=({consult:e},t)=>$(t,`consult_requested`,({seq:t})=>t===e)
+,il=({seq:e},t)=>$(t,`assigned`,t=>t.seq===e+1)?.via!==void 0
+,al=(e,t)=>e?.audience===`staff`&&$(t,`consult_accepted`,({agent:t})=>t===e.agent)!==void 0
+;function ol(e,t){let n=$(t,`identified`,({seq:t})=>t<e.seq)
 ;return n?n.contact_id===e.contact_id?null:A(`event.relinked`):A(e.verified?`event.identifiedVerified`:`event.identified`)}
-var ol={declined:`event.invitationDeclined`,timed_out:`event.invitationTimedOut`,unavailable:`event.invitationUnavailable`}
-;function sl(e,t){let n=nl(e,t)
+var sl={declined:`event.invitationDeclined`,timed_out:`event.invitationTimedOut`,unavailable:`event.invitationUnavailable`}
+;function cl(e,t){let n=rl(e,t)
 ;if(!n||e.why===`assigned`||e.why===`replaced`)return null;let i=$(t,`consult_accepted`,({consult:t})=>t===e.consult)
-;return i?n.mode===`consult`?A(`event.consultEnded`,{name:r(i.agent)}):null:A(ol[e.why]??`event.invitationCancelled`,{name:tl(n.target)})}
-var cl=({events:e})=>e.peek().find(e=>e.type===`created`)?.service??``
-;function ll(e,t){switch(e.type){case`queued`:return{...e,queue:ee(e.queue)};case`offered`:case`assigned`:case`concluded`:return{...e,agent:r(e.agent)};case`transferred`:{let{to:n}=e
-;return`step`in n?{...e,to:{step:v(n.step,cl(t))}}:{...e,to:`agent`in n?{agent:r(n.agent)}:{queue:ee(n.queue)}}}case`disposition`:return{...e,code:f(e.code)};default:return e}}
-var ul=[`offered`,`assigned`]
-,dl=(e,t)=>{let n=dc(e,t)
-;return n===void 0?e.type===`data`&&e.set?.[`system.deferred`]?x(e.set):e.type===`data`&&e.set?.[`system.knowledge`]?null:e.type===`data`&&e.set?.[`system.returned_wait`]?A(`event.waitReturned`):ul.includes(e.type)?null:ac(ll(e,t),t):n}
-;function eu({events:e}){let[t]=e.peek()
+;return i?n.mode===`consult`?A(`event.consultEnded`,{name:r(i.agent)}):null:A(sl[e.why]??`event.invitationCancelled`,{name:nl(n.target)})}
+var ll=({events:e})=>e.peek().find(e=>e.type===`created`)?.service??``
+;function ul(e,t){switch(e.type){case`queued`:return{...e,queue:ee(e.queue)};case`offered`:case`assigned`:case`concluded`:return{...e,agent:r(e.agent)};case`transferred`:{let{to:n}=e
+;return`step`in n?{...e,to:{step:v(n.step,ll(t))}}:{...e,to:`agent`in n?{agent:r(n.agent)}:{queue:ee(n.queue)}}}case`disposition`:return{...e,code:f(e.code)};default:return e}}
+var dl=[`offered`,`assigned`]
+,eu=(e,t)=>{let n=el(e,t)
+;return n===void 0?e.type===`data`&&e.set?.[`system.deferred`]?x(e.set):e.type===`data`&&e.set?.[`system.knowledge`]?null:e.type===`data`&&e.set?.[`system.returned_wait`]?A(`event.waitReturned`):dl.includes(e.type)?null:oc(ul(e,t),t):n}
+;function tu({events:e}){let[t]=e.peek()
 ;return A(t?.type===`created`&&t.forwarded_from?`role.recipient`:`role.customer`)}
-function tu({by:e,by_staff:t,by_integration:n},i){let a=i.parties.value.get(e??0)
+function nu({by:e,by_staff:t,by_integration:n},i){let a=i.parties.value.get(e??0)
 ,o=a?.role??(t?`agent`:n?`integration`:`flow`)
 ,s=a?.nick||(t?r(t):n)
 ,c=o!==`flow`&&(o!==`customer`||ie(s))
-,l=o===`customer`?eu(i):A(`role.${o}`)
+,l=o===`customer`?tu(i):A(`role.${o}`)
 ;return[c&&s&&d(s),l].filter(Boolean).join(` · `)}
-async function nu(e,t=``){return(await te(`GET /v1/records/{session}/transcript`,{path:{session:e},query:{through:t},timeoutMs:6e4})).events}
-var ru=(e,t)=>new _({session:e,store:new nt(`sessionStorage`,`holdfast.past.`),isMe:e=>e.agent===oe.peek()?.agent,token:()=>oe.peek()?.token??``,transmit:()=>{},reconnect:()=>{},...t})
-;async function iu(e,t=``){let n=await nu(e,t)
-,r=ru(e,{through:t})
+async function ru(e,t=``){return(await te(`GET /v1/records/{session}/transcript`,{path:{session:e},query:{through:t},timeoutMs:6e4})).events}
+var iu=(e,t)=>new _({session:e,store:new nt(`sessionStorage`,`holdfast.past.`),isMe:e=>e.agent===oe.peek()?.agent,token:()=>oe.peek()?.token??``,transmit:()=>{},reconnect:()=>{},...t})
+;async function au(e,t=``){let n=await ru(e,t)
+,r=iu(e,{through:t})
 ;for(let e
  of n)r.receive({event:e});
 return r.flush(),r}
-var au=12
-;function ou({label:e,addLabel:t,tags:r,available:o,onChange:s,onCreate:l,id:u}){let d=O(``)
+var ou=12
+;function su({label:e,addLabel:t,tags:r,available:o,onChange:s,onCreate:l,id:u}){let d=O(``)
 ,f=o.filter(e=>!r.includes(e)).map(e=>({value:e,label:P(e)}))
 ,p=s&&(f.length>0||l)
-;if(r.length===0&&!p)return null;let m=i(f,d.value).slice(0,au)
+;if(r.length===0&&!p)return null;let m=i(f,d.value).slice(0,ou)
 ,h=o.map(e=>({value:e,label:P(e)}))
 ,g=l&&!n(h,d.value.trim())?d.value.trim():``
 ,_=(e,t)=>{(e||g)&&(t.closest(`[popover]`)?.hidePopover(),d.value=``,e?s?.({add:[e]}):l?.(g))
 }
 ;return a(`div`,{class:`tags`,role:`group`,"aria-label":e,children:[r.map(e=>a(`span`,{class:`chip`,children:[P(e),s&&a(`button`,{type:`button`,"aria-label":A(`tags.remove`,{tag:P(e)}),onClick:()=>s({remove:[e]}),children:a(L,{size:`small`})})]},e)),p&&a(c,{...u?{id:u}:{},label:t,icon:re,worded:!0,children:[a(`input`,{class:`field`,"aria-label":A(`tags.find`),placeholder:A(`tags.find`),value:d.value,onInput:({currentTarget:e})=>d.value=e.value,onKeyDown:e=>{e.key!==`Enter`||e.isComposing||(e.preventDefault(),_(i(f,e.currentTarget.value)[0]?.value,e.currentTarget))
 }}),m.map(({value:e,label:t})=>a(E,{bare:!0,small:!0,onClick:({currentTarget:t})=>_(e,t),children:t},e)),g&&a(E,{bare:!0,small:!0,onClick:({currentTarget:e})=>_(void 0,e),children:A(`tags.create`,{tag:g})}),m.length===0&&!g&&a(`p`,{class:`soft`,children:A(`choose.none`)})]})]})}
-export{ar as A,oa as C,oi as D,Y as E,st as F,ir as M,lt as N,G as O,R as P,ra as S,na as T,io as _,tu as a,ua as b,tl as c,lc as d,rc as f,lo as g,os as h,ru as i,nr as j,K as k,oc as l,ds as m,nu as n,eu as o,ic as p,iu as r,dl as s,ou as t,cc as u,no as v,aa as w,sa as x,eo as y};
+export{ar as A,oa as C,oi as D,Y as E,st as F,ir as M,lt as N,G as O,R as P,ra as S,na as T,io as _,nu as a,ua as b,nl as c,uc as d,ic as f,uo as g,ss as h,iu as i,nr as j,K as k,sc as l,ec as m,ru as n,tu as o,ac as p,au as r,eu as s,su as t,lc as u,no as v,aa as w,sa as x,eo as y};
