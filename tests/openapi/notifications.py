@@ -5,7 +5,7 @@ import email.policy
 import re
 import socket
 
-from harness import KEY, TIMEOUT, node
+from harness import KEY, PASSWORD, TIMEOUT, node
 
 CONFIGURATION = """
 [service.messages]
@@ -67,11 +67,15 @@ def tour(documents):
             public.request(f"POST {path}/unsubscribe?token={tokens['unsubscribe']}", status=204)
             staff.request(f"GET {path}/events?from=0", KEY)
 
-            created = public.request("POST /v1/sessions", status=201, json=body | {"service": "rated"}).json()
+            body |= {"service": "rated", "text": "Where is it?"}
+            created = public.request("POST /v1/sessions", status=201, json=body).json()
             path = f"/v1/sessions/{created['session']}"
-            staff.request(f"POST {path}/messages", KEY, json={"text": "It has shipped."})
+            credentials = {"agent": "sue", "password": PASSWORD}
+            sue = staff.request("POST /v1/sign-in", json=credentials).json()["token"]
+            staff.request(f"POST {path}/pull", sue, json={})
+            staff.request(f"POST {path}/messages", sue, json={"text": "It has shipped."})
             receive_email(server)
-            staff.request(f"POST {path}/messages", KEY, json={"text": "It has arrived."})
-            staff.request(f"POST {path}/close", KEY, json={})
+            staff.request(f"POST {path}/messages", sue, json={"text": "It has arrived."})
+            staff.request(f"POST {path}/conclude", sue, json={})
             token = re.search(r"&rate=([^&]+)", receive_email(server))[1]
             public.request(f"POST {path}/rating", status=204, json={"token": token, "score": 5})

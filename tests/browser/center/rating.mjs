@@ -36,11 +36,12 @@ async function call(url, token, body) {
 test("only the button of the rating page stores a rating", async ({ startNode, person }) => {
   const { url, emails } = await mailServer();
   const demo = await readFile(path.join(import.meta.dirname, "../../../config/demo.toml"), "utf8");
-  const node = await startNode(demo + tables(url));
+  const node = await startNode(demo.replace("[queue.support]", "[queue.support]\npull = true") + tables(url));
   const { token } = await call(`${node.staff}/v1/sign-in`, "", { agent: "ann", password: "holdfast-demo", device: "test" });
   const question = { service: "rated", text: "Where is it?", contact: { email: "cora@example.com" } };
   const { session } = await call(`${node.public}/v1/sessions`, "", question);
   const staff = (route, body) => call(`${node.staff}/v1/sessions/${session}${route}`, token, body);
+  await staff("/pull", {});
   await staff("/messages", { text: "It has shipped." });
   await expect.poll(() => emails.length).toBe(1);
   await staff("/messages", { text: "It arrives today." });

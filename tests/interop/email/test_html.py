@@ -47,7 +47,7 @@ class Html(unittest.TestCase):
         )
         for sender, html, why in [
             ("cells", "<table><tr><td>41<b>11</b> 1111<td>1111 &#49;111</table>", "sensitive"),
-            ("attribute", '<p title="4111 1111 1111 1111">Hello', "sensitive"),
+            ("attribute", '<font face="4111 1111 1111 1111">Hello', "sensitive"),
             ("large", f"<p>{noise}", "too_large"),
         ]:
             session, event = self.receive(sender, html)

@@ -15,6 +15,7 @@ use holdfast_outbound::json::bodies;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::schema::{self, Schemas};
 use utoipa::Path as _;
+use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
 use utoipa::openapi::request_body::RequestBodyBuilder;
 use utoipa::openapi::{Content, HttpMethod, Paths, Ref, Required};
 use utoipa_axum::router::UtoipaMethodRouter;
@@ -145,13 +146,18 @@ impl ActRoute {
         let mut body =
             RequestBodyBuilder::new().content("application/json", content).required(Some(Required::True));
         let mut handler = (self.handler)(surface);
+        let mut operation = handlers::__path_perform::operation();
         if self.takes_email && surface == Surface::Staff {
             let form = Ref::from_schema_name(schema::register::<EmailForm>(&mut schemas));
             body = body.content("multipart/form-data", Content::new(Some(form)));
             handler = post(boxed(handlers::staff_send));
+            let key = ParameterBuilder::from(Parameter::new("Idempotency-Key"))
+                .parameter_in(ParameterIn::Header)
+                .required(Required::False)
+                .schema(Some(<String as utoipa::PartialSchema>::schema()));
+            operation.parameters.get_or_insert_default().push(key.build().into());
         }
         let mut doc = self.doc.splitn(2, "\n\n").map(str::to_owned);
-        let mut operation = handlers::__path_perform::operation();
         operation.operation_id = Some(self.op.to_owned());
         operation.tags = Some(vec![if self.staff_only { "work" } else { "writing" }.to_owned()]);
         (operation.summary, operation.description) = (doc.next(), doc.next());
