@@ -36,13 +36,11 @@ class ChatPage {
     await until(`${this.name} sees "${text}"`, PATIENCE, async () => (await this.messages()).some((m) => m.text === text));
   }
 
-  /** Chooses a file in the dialog that the button opens, and sends it. */
+  /** Chooses a file in the dialog that the button opens. */
   async attach(name, mimeType, buffer) {
     const asked = this.page.waitForEvent("filechooser");
     await this.panel().getByRole("button", { name: "Attach a file" }).click();
     await (await asked).setFiles({ name, mimeType, buffer });
-    await this.panel().locator(".held").getByText(name).waitFor();
-    await this.box().press("Enter");
   }
 
   /** The names of the files in the log. */
@@ -115,6 +113,12 @@ export class Agent extends ChatPage {
   log() { return this.panel().locator(".log:not(.pending)"); }
 
   box() { return this.panel().locator('textarea[name="text"]'); }
+
+  async attach(name, mimeType, buffer) {
+    await super.attach(name, mimeType, buffer);
+    await this.panel().locator(".held").getByText(name).waitFor();
+    await this.box().press("Enter");
+  }
 
   async signIn(url, agent, password, { ready = true } = {}) {
     await this.page.goto(url);

@@ -19,7 +19,9 @@ export function Conversation({ chat, title }: { chat: Chat; title: string }) {
   const survey = chat.survey.value;
   const canWrite = !isOver || (chat.canReopen.value && survey !== "comment");
   const held = (!isOver && model?.held.value) || [];
-  const hold = (files: File[]) => {
+  // A paste can be an accident, so only its files wait for Send.
+  const addFiles = (files: File[], isPasted = false) => {
+    if (!isPasted) return model?.files?.add(files);
     if (model) model.held.value = [...held, ...files];
     document.getElementById("text")?.focus();
   };
@@ -50,7 +52,7 @@ export function Conversation({ chat, title }: { chat: Chat; title: string }) {
           formId="composer"
           draft={chat.text}
           focus={document.hasFocus()}
-          before={!isOver && <Attach model={model} onFiles={hold} />}
+          before={!isOver && <Attach model={model} onFiles={addFiles} />}
           hasFiles={held.length > 0}
           onSend={(text) => {
             if (text) chat.say(text);
