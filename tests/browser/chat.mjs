@@ -8,7 +8,7 @@ import { PICTURES } from "./support/browser.mjs";
 import { embed } from "./support/embed.mjs";
 import { test } from "./support/fixtures.mjs";
 import { until } from "./support/node.mjs";
-import { Agent, Customer } from "./support/pages.mjs";
+import { Agent, Customer, paste } from "./support/pages.mjs";
 
 const said = [];
 const step = (text) => console.log(`browser: ${text}`);
@@ -63,6 +63,8 @@ async function files(customer, agent) {
   await agent.attach("notes.txt", "text/plain", Buffer.from("Is she right?"));
   await agent.log().locator(".whisper.shared").waitFor();
   await agent.panel().getByRole("radio", { name: /^Reply to/ }).check();
+  await paste(customer.box(), photo);
+  await customer.panel().getByRole("button", { name: /^Do not send .shot.png/ }).click();
   assert.deepEqual(await customer.files(), ["the lid.png", "a new one.png", "form.txt"]);
   await customer.attach("photo.png", "image/png", Buffer.from("MZ\x90\0\x03\0 no picture"));
   await customer.panel().getByText("This file type is not allowed.").waitFor();

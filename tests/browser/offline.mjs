@@ -140,7 +140,7 @@ test("a message left at night is answered by email and rated", async ({ folder, 
 
   const email = await until("the reply's email", 30_000, () => smtp.emails.find(({ text }) => text.includes(REPLY)));
   assert.equal(email.to.text, "chloe@example.com");
-  assert.equal(email.subject, "Re: Support");
+  assert.equal(email.subject, "Votre message à Support");
   assert.match(email.text, /Poursuivre la conversation/);
   await returnAndRate(await morning.open(LAPTOP, { locale: "fr-FR" }), email.text.match(/http\S+resume=\S+/)[0]);
 

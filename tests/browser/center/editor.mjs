@@ -6,6 +6,7 @@ import { expect } from "@playwright/test";
 import { look } from "../support/browser.mjs";
 import { BINARY, test } from "../support/fixtures.mjs";
 import { mailboxServers, mailServer } from "../support/mail.mjs";
+import { paste } from "../support/pages.mjs";
 import { DeskUser } from "./setup.mjs";
 
 const service = (name) => `[service.${name}]\nunit = "demo"\nqueue = "support"\nasync = true\ninbox = true\n`;
@@ -32,16 +33,6 @@ To: help@shop.test
 ${headers}
 
 ${text}`;
-
-const paste = (box, bytes) =>
-  box.evaluate(
-    (target, png) => {
-      const clipboardData = new DataTransfer();
-      clipboardData.items.add(new File([Uint8Array.from(png)], "shot.png", { type: "image/png" }));
-      target.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
-    },
-    [...bytes],
-  );
 
 const storedFiles = (page) =>
   page.evaluate(async () => {

@@ -78,6 +78,17 @@ class ChatPage {
   }
 }
 
+/** Pastes a picture named shot.png. */
+export const paste = (box, bytes) =>
+  box.evaluate(
+    (target, png) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.items.add(new File([Uint8Array.from(png)], "shot.png", { type: "image/png" }));
+      target.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+    },
+    [...bytes],
+  );
+
 export class Customer extends ChatPage {
   panel() { return this.page.locator("#chat"); }
 
