@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { expect } from "@playwright/test";
 import jsQR from "jsqr";
 import { Admin, PASSWORD } from "../admin/support.mjs";
-import { activate, look } from "../support/browser.mjs";
+import { activate, IS_BRIEF, look } from "../support/browser.mjs";
 import { test } from "../support/fixtures.mjs";
 import { mailServer } from "../support/mail.mjs";
 import { authenticator, center, nextEmail } from "./support.mjs";
@@ -177,6 +177,8 @@ async function shareComputer({ cluster, staff, sue, page }) {
   await heading(tab, "Sign in");
   assert.deepEqual(await page.context().cookies(), []);
 }
+
+test.skip(IS_BRIEF, "a long walkthrough; needs FULL_SWEEPS=1");
 
 test("an agent is invited, adds an app, forgets the password and loses the phone", async ({ startCluster, person }) => {
   const mail = await mailServer();

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import http from "node:http";
 import { expect } from "@playwright/test";
-import { look } from "../support/browser.mjs";
+import { IS_BRIEF, look } from "../support/browser.mjs";
 import { listen, SHOP } from "../support/cluster.mjs";
 import { test } from "../support/fixtures.mjs";
 import { Admin, account, PASSWORD } from "./support.mjs";
@@ -269,6 +269,8 @@ async function readOnly(browser, cluster) {
   assert.equal(await page.getByRole("button", { name: /anwenden/ }).count(), 0);
   await look(page, "admin-read-only");
 }
+
+test.skip(IS_BRIEF, "a long walkthrough; needs FULL_SWEEPS=1");
 
 test("the admin console", async ({ startCluster, person }) => {
   hook = await listen(http.createServer((_, response) => response.end(JSON.stringify({ call: ++hookCalls }))));

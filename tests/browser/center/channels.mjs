@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { look, PICTURES } from "../support/browser.mjs";
+import { IS_BRIEF, look, PICTURES } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
 import { BINARY, test } from "../support/fixtures.mjs";
 import { until } from "../support/node.mjs";
@@ -285,6 +285,8 @@ const TESTS = {
     await ann.row("Customer 1").getByText("Not delivered").waitFor();
   },
 };
+
+test.skip(IS_BRIEF, "a long walkthrough; needs FULL_SWEEPS=1");
 
 test("channels on the desk", async ({ startNode, person }) => {
   ({ url: providers, control } = await startSimulator(BINARY));

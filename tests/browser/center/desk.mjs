@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { Conversation } from "../flows/outside.mjs";
-import { look as checkPage } from "../support/browser.mjs";
+import { look as checkPage, IS_BRIEF } from "../support/browser.mjs";
 import { KEY } from "../support/cluster.mjs";
 import { test } from "../support/fixtures.mjs";
 import { center, DeskUser } from "./setup.mjs";
@@ -177,6 +177,8 @@ const TESTS = {
     assert.equal(await ann.page.locator("#ready").getAttribute("aria-pressed"), "true");
   },
 };
+
+test.skip(IS_BRIEF, "a long walkthrough; needs FULL_SWEEPS=1");
 
 test("contacts, consults and workbins", async ({ startCluster, person: open }) => {
   const cluster = await startCluster(await center());

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import { look } from "../support/browser.mjs";
+import { IS_BRIEF, look } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
 import { test } from "../support/fixtures.mjs";
 import { DeskUser } from "./setup.mjs";
@@ -131,6 +131,8 @@ async function mergeWithChosenValues(sue) {
   const merged = await api("GET", `/${other}`);
   assert.deepEqual([merged.contact_id, merged.attributes], [own, { city: "Bonn", plan: "Basic" }]);
 }
+
+test.skip(IS_BRIEF, "a long walkthrough; needs FULL_SWEEPS=1");
 
 test("routing reasons and takeover", async ({ startNode, person }) => {
   node = await startNode(CENTER);

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { expect } from "@playwright/test";
 import { Staff } from "../screenshots/shop.mjs";
-import { activate, hold, LAPTOP, look } from "../support/browser.mjs";
+import { activate, hold, IS_BRIEF, LAPTOP, look } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
 import { test } from "../support/fixtures.mjs";
 import { DeskUser } from "./setup.mjs";
@@ -225,6 +225,8 @@ const STEPS = {
     await expect(page.locator("kbd:visible")).toHaveCount(0);
   },
 };
+
+test.skip(IS_BRIEF, "a long walkthrough; needs FULL_SWEEPS=1");
 
 test("the team's workspace", async ({ startNode, person }) => {
   const node = await startNode(null, {}, ["--sample-inbox"]);

@@ -12,7 +12,7 @@ const PHONE = { width: 390, height: 780 };
 export const LAPTOP = { width: 1366, height: 768 };
 const WINDOW = process.env.INSPECT_ALL ? LAPTOP : { width: 1280, height: 860 };
 /** The whole suite leaves the dark theme and the screenshots to the nightly run. */
-const IS_BRIEF = process.env.BRIEF_LOOKS && !process.env.FULL_SWEEPS && !process.env.INSPECT_ALL;
+export const IS_BRIEF = Boolean(process.env.BRIEF_LOOKS && !process.env.FULL_SWEEPS && !process.env.INSPECT_ALL);
 const AXE = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 const DISABLED_FEATURES = [
