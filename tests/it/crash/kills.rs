@@ -44,7 +44,8 @@ async fn twenty_kills_under_load_lose_nothing() {
     while hits.len() < KILLS {
         let remaining = KILLS - hits.len();
         let period = TIME_PER_KILL * u32::try_from(remaining).expect("expected at most twenty kills");
-        let options = Options { duration: Some(period + SPARED), ..options(&node) };
+        // Each kill waits for sends, so a higher minimum would only test the speed of the machine.
+        let options = Options { duration: Some(period + SPARED), expect: FLOWING.into(), ..options(&node) };
         let history = options.history.clone();
         let (report, killed) =
             tokio::join!(load::run(options), kills(&mut node, &mut rng, remaining, period));
