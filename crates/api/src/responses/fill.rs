@@ -61,6 +61,11 @@ impl Known {
     }
 
     pub(super) fn render(&self, template: &str, budget: &mut Budget) -> Result<String, TemplateError> {
-        self.context.render_message(template, budget)
+        // Responses of earlier releases have no first name, and may use an address in `nick` on purpose.
+        if template.contains("first_name") {
+            self.context.render_message(template, budget)
+        } else {
+            self.context.render_within(template, budget)
+        }
     }
 }

@@ -71,6 +71,15 @@ fn a_greeting_without_a_name_has_no_gap_and_no_address() {
     }
 }
 
+#[test]
+fn a_response_of_an_earlier_release_keeps_an_address_as_the_name() {
+    let responses = read("a", "response.a.text = 'You are {{ nick }}.'").expect("a response");
+    let mut summary = summary();
+    summary.parties[0].nick = "anna@example.com".into();
+    let found = find(&responses, &[], "", (&Known::of(&summary, "Ann"), 1)).found;
+    assert_eq!(found[0].text, "You are anna@example.com.");
+}
+
 fn summary() -> Summary {
     use holdfast_base::types::{Audience, PartyId, Role, Seq, SessionId};
     use holdfast_conversation::session::event::Party;
