@@ -9,6 +9,10 @@ use serde_json::{Value, json};
 use crate::support::node::{Plan, center};
 use crate::support::{Agent, Customer, Socket};
 
+/// Fields of the board that are read from the store in the background, so that they may miss its first frames.
+/// The tests of reports and of follow-ups cover them.
+const LATE_FIELDS: [&str; 3] = ["today", "follow_ups", "unattended"];
+
 /// A socket, and the frames recorded from it.
 struct Recorder {
     reader: &'static str,
@@ -45,7 +49,6 @@ impl Recorder {
 }
 
 /// Replaces the values that differ between runs, and the error texts, which are not part of the contract.
-/// The board's `today` arrives with a later frame; the tests of reports cover it.
 fn normalized(value: Value) -> Value {
     let field = |(key, value): (String, Value)| {
         let value = match (key.as_str(), value) {
@@ -58,7 +61,9 @@ fn normalized(value: Value) -> Value {
         (key, value)
     };
     match value {
-        Value::Object(fields) => fields.into_iter().filter(|(key, _)| key != "today").map(field).collect(),
+        Value::Object(fields) => {
+            fields.into_iter().filter(|(key, _)| !LATE_FIELDS.contains(&key.as_str())).map(field).collect()
+        }
         Value::Array(items) => items.into_iter().map(normalized).collect(),
         other => other,
     }
