@@ -1,6 +1,7 @@
 //! End-to-end tests. They run the real binary as a process, and connect to its listeners as clients would.
 
 mod access;
+mod actions;
 mod admin;
 mod api;
 mod bad;

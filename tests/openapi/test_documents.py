@@ -5,6 +5,7 @@ import re
 import socket
 import unittest
 
+import actions
 import admin
 import asynchronous
 import collaboration
@@ -214,6 +215,7 @@ class Documents(unittest.TestCase):
         asynchronous.tour(all_documents)
         notifications.tour(all_documents)
         sending.tour(all_documents)
+        actions.tour(all_documents)
         received.tour(all_documents)
         reports.tour(all_documents)
         admin.tour(all_documents)

@@ -47,6 +47,8 @@ const GROWN: &[(&str, &str)] = &[
     ("config Center", "the configuration has rules; its `Default` still works"),
     ("config Variables", "the templates of rules have their own variables"),
     ("holdfast Command", "the command line, which callers parse, has `rules`"),
+    ("store Shard", "only the metrics registry builds it"),
+    ("outbound Failure", "an action must know whether a connection was made"),
     ("store Restore", "only the metrics registry builds it"),
 ];
 

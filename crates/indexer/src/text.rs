@@ -188,6 +188,7 @@ fn texts(event: &EventKind) -> Vec<&str> {
         | EventKind::CompletionCanceled
         | EventKind::Linked(_)
         | EventKind::RuleApplied(_)
+        | EventKind::Action(_)
         | EventKind::DeliveryTargetAdded(_)
         | EventKind::DeliveryTargetRemoved(_)
         | EventKind::DeliveryRecorded(_)

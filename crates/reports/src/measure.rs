@@ -208,6 +208,9 @@ measures! {
     163 FirstReplyTime "first_reply_ms" Timed,
     /// The part of `Started` and `Closed` that was counted with the four measures above, which need level 6.
     164 Classified "classified" Sum,
+
+    /// Actions that ended, by outcome.
+    180 ActionOutcomes "action_outcomes" Labeled,
 }
 
 /// The histogram of answered waits: each class with its inclusive upper bound in seconds. A wait counts only

@@ -21,7 +21,8 @@ const ENUMS: [(&str, &str); 5] = [
     ("Feature", "crates/outbound/src/outbound/model/mod.rs"),
 ];
 /// A source file with one of these sends to another system.
-const SENDERS: [&str; 4] = ["http::send(", "smtp::deliver(", "email_staff(", "LazyClient::new("];
+const SENDERS: [&str; 5] =
+    ["http::send(", "http::start", "smtp::deliver(", "email_staff(", "LazyClient::new("];
 
 pub static OPERATIONS: LazyLock<Vec<Line>> = LazyLock::new(|| lines("operations.txt"));
 pub static OUTPUTS: LazyLock<Vec<Line>> = LazyLock::new(|| lines("outputs.txt"));

@@ -63,6 +63,8 @@ fn http(path: &str, text: String, state: &Mutex<State>) -> axum::Json<Value> {
         // The model repeats its prompt, so the caller of assist also reads what it received.
         "/model/chat/completions" => completion(&text),
         "/llm/chat/completions" => completion("One moment."),
+        // The result repeats the arguments.
+        "/action" => json!({"refunded": body["arguments"]}),
         _ => json!({}),
     };
     state.lock().sent.push(Sent { path: path.to_owned(), recipient, text });

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use holdfast_config::center::messaging::Mailbox;
-use holdfast_conversation::session::event::{Actor, Envelope, Event};
+use holdfast_conversation::session::event::{ActionStep, Actor, Envelope, Event, EventKind};
 use holdfast_outbound::files::FileCopy;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::account_security;
@@ -35,15 +35,22 @@ impl Caller {
     }
 }
 
-/// Whether the event has an envelope that this reader must not get, because it is a bot's account.
+/// Whether the event has an envelope or bound arguments that this reader must not get, because it is a bot's
+/// account.
 pub(crate) fn hides_envelope(shared: &ApiState, who: &Principal, event: &Event) -> bool {
-    event.what.envelope().is_some()
+    (event.what.envelope().is_some() || matches!(event.what, EventKind::Action(_)))
         && matches!(&who.by, Actor::Staff(agent) if shared.center().agents.get(agent).is_some_and(|it| it.is_bot))
 }
 
-/// Removes such an envelope.
+/// Removes them.
 pub(crate) fn hide_envelope(shared: &ApiState, who: &Principal, event: &mut Arc<Event>) {
     if hides_envelope(shared, who, event) {
-        Arc::make_mut(event).what.set_envelope(None::<Envelope>);
+        let what = &mut Arc::make_mut(event).what;
+        what.set_envelope(None::<Envelope>);
+        if let EventKind::Action(action) = what
+            && let ActionStep::Proposed(proposal) = &mut action.step
+        {
+            proposal.bound.clear();
+        }
     }
 }

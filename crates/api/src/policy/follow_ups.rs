@@ -132,10 +132,14 @@ impl Caller {
 
     /// A blocked customer gets no follow-up. The caller has checked the right to block.
     pub(super) async fn dismiss_blocked(&self, session: SessionId) -> Result<(), Problem> {
-        if self.shared.center().level >= FOLLOW_UP_LEVEL {
-            self.resolve(session, None).await?;
+        if self.shared.center().level < FOLLOW_UP_LEVEL {
+            return Ok(());
         }
-        Ok(())
+        match self.resolve(session, None).await {
+            // An unknown outcome still needs a person.
+            Ok(()) | Err(RequestError::Refused(Refusal::ActionUnresolved)) => Ok(()),
+            Err(error) => Err(error.into()),
+        }
     }
 
     async fn resolve(&self, session: SessionId, replied_in: Option<SessionId>) -> Result<(), RequestError> {

@@ -7,6 +7,7 @@
 //! The released ways around the policy stay public, but are deprecated, which is an error in the rest of `edge`.
 #![expect(deprecated, reason = "only the policy uses the raw router and the caller's roles")]
 
+mod actions;
 mod articles;
 mod backlog;
 mod blocks;

@@ -125,6 +125,7 @@ impl Xml {
             | EventKind::CompletionCanceled
             | EventKind::Linked(_)
             | EventKind::RuleApplied(_)
+            | EventKind::Action(_)
             | holdfast_conversation::session::event::messaging_event!()
             | EventKind::Unknown(_) => Ok(()),
         }

@@ -4,9 +4,9 @@ use holdfast_base::types::{Audience, ConsultMode, InboxAlert, PartyId, Role, Via
 use holdfast_config::center::StaffRole;
 use holdfast_conversation::session::content::{FieldInput, Kind};
 use holdfast_conversation::session::event::{
-    AfterLeave, AttachmentFailure, CloseWhy, CompleteAs, ConcludeWhy, ConsultEnd, DeadlineKind,
-    DeliveryOutcome, DeliveryReason, GoneWhy, HtmlOmitted, InboxWhy, LeaveReason, LinkKind, OfferEnd, OnDue,
-    ReceiptStatus, StopWhy, TagScope, TargetKind, TargetRemoval, UnparkWhy,
+    ActionEffect, ActionEnd, ActionOutcome, AfterLeave, AttachmentFailure, CloseWhy, CompleteAs, ConcludeWhy,
+    ConsultEnd, DeadlineKind, DeliveryOutcome, DeliveryReason, GoneWhy, HtmlOmitted, InboxWhy, LeaveReason,
+    LinkKind, OfferEnd, OnDue, ReceiptStatus, StopWhy, TagScope, TargetKind, TargetRemoval, UnparkWhy,
 };
 use holdfast_conversation::session::{Phase, RecordState};
 use serde::{Deserialize, Serialize};
@@ -45,6 +45,18 @@ macro_rules! json_enums {
 }
 
 json_enums! {
+    /// Whether an action changes anything, and whether its receiver deduplicates.
+    ActionEffectJson(ActionEffect) as ActionEffect { Read = "read", Idempotent = "idempotent", Write = "write" }
+    /// How an action ended. With `unknown`, it may have taken effect.
+    ActionOutcomeJson(ActionOutcome) as ActionOutcome {
+        Ok = "ok", Refused = "refused", Declined = "declined", Expired = "expired", Unknown = "unknown"
+    }
+    /// Why an action ended.
+    ActionEndJson(ActionEnd) as ActionEndReason {
+        Response = "response", Invalid = "invalid", NotSent = "not_sent", NoResponse = "no_response",
+        Customer = "customer", OtherMessage = "other_message", Staff = "staff", Abandoned = "abandoned",
+        Changed = "changed", Restored = "restored"
+    }
     /// Why the HTML of an email is not stored.
     HtmlOmittedJson(HtmlOmitted) as HtmlOmitted {
         TooLarge = "too_large", Sensitive = "sensitive", Account = "account", Differs = "differs",

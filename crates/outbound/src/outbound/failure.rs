@@ -28,7 +28,10 @@ pub enum Failure {
     /// The OAuth token endpoint issued no token.
     #[error("OAuth token request: {0}")]
     Token(Box<Failure>),
-    /// A network or TLS error, or a dependency that is unavailable.
+    /// No connection was made, so the request did not arrive.
+    #[error("{0}")]
+    NotConnected(String),
+    /// Any other network or TLS error, or a dependency that is unavailable.
     #[error("{0}")]
     Unavailable(String),
     /// The destination did not respond in time.
@@ -75,7 +78,11 @@ impl Failure {
             Self::Http { status, .. } => matches!(status, 300..=399 | 408 | 425 | 429 | 500..=599),
             Self::Smtp { status, .. } => *status < 500,
             Self::Token(cause) => cause.is_transient(),
-            Self::Unavailable(_) | Self::NoResponse | Self::Saturated | Self::CircuitOpen => true,
+            Self::NotConnected(_)
+            | Self::Unavailable(_)
+            | Self::NoResponse
+            | Self::Saturated
+            | Self::CircuitOpen => true,
             Self::InvalidRequest(_) | Self::InvalidResponse(_) | Self::EmptyResponse(_) => false,
         }
     }

@@ -7,11 +7,11 @@ use reqwest::Url;
 use reqwest::header::{CONTENT_TYPE, HeaderMap, HeaderName, HeaderValue, RETRY_AFTER};
 use serde_json::Value;
 
-use super::http_client::describe;
+use super::http_client::{LazyClient, describe};
 use super::{Failure, Shared};
 
 /// The largest response body that is read, in bytes.
-const RESPONSE_BYTES: usize = 1024 * 1024;
+pub(super) const RESPONSE_BYTES: usize = 1024 * 1024;
 /// The longest error code that is logged, in bytes.
 const ERROR_CODE_BYTES: usize = 48;
 /// Where OpenAI, Google, OAuth servers, Rasa and others put the error code, most specific first.
@@ -82,21 +82,45 @@ pub(super) fn parse_json(body: &[u8]) -> Result<Value, Failure> {
 
 /// Has no timeout of its own: the retry loop cancels it.
 pub(super) async fn send(shared: &Shared, post: Post) -> Result<Response, Failure> {
-    let client = shared.client.get().map_err(|error| Failure::InvalidRequest(error.to_string()))?;
-    let unavailable = |error| Failure::Unavailable(describe(error));
-    let request = client.post(post.url.clone()).headers(post.headers.clone()).body(post.body.clone());
-    let mut response = request.send().await.map_err(unavailable)?;
+    let mut response = start(shared, &post).await?;
     let status = response.status();
     let body = read_body(&mut response).await;
     if status.is_success() {
-        return Ok(Response { status: status.as_u16(), body: body.map_err(unavailable)? });
+        return Ok(Response { status: status.as_u16(), body: body.map_err(network_failure)? });
     }
     let body = body.ok().flatten().unwrap_or_default();
-    Err(Failure::Http {
-        status: status.as_u16(),
-        code: error_code(&post, response.headers(), &body),
-        retry_after: retry_after(response.headers(), shared.runtime.now()),
-    })
+    Err(failure(shared, &post, status.as_u16(), response.headers(), &body))
+}
+
+/// Sends a request, and returns the head of its response, whatever the status is.
+pub(super) async fn start(shared: &Shared, post: &Post) -> Result<reqwest::Response, Failure> {
+    start_with(&shared.client, post).await
+}
+
+pub(super) async fn start_with(client: &LazyClient, post: &Post) -> Result<reqwest::Response, Failure> {
+    let client = client.get().map_err(|error| Failure::InvalidRequest(error.to_string()))?;
+    let request = client.post(post.url.clone()).headers(post.headers.clone()).body(post.body.clone());
+    request.send().await.map_err(network_failure)
+}
+
+pub(super) fn network_failure(error: reqwest::Error) -> Failure {
+    if error.is_connect() {
+        Failure::NotConnected(describe(error))
+    } else {
+        Failure::Unavailable(describe(error))
+    }
+}
+
+/// The failure for a response with an error status.
+pub(super) fn failure(
+    shared: &Shared,
+    post: &Post,
+    status: u16,
+    headers: &HeaderMap,
+    body: &[u8],
+) -> Failure {
+    let retry_after = retry_after(headers, shared.runtime.now());
+    Failure::Http { status, code: error_code(post, headers, body), retry_after }
 }
 
 pub(super) async fn read_body(response: &mut reqwest::Response) -> reqwest::Result<Option<Vec<u8>>> {

@@ -3,6 +3,7 @@
 //! decides how to act on a response. A conversation never determines a request's host, except among the
 //! allowed Web Push services and a channel's media hosts.
 
+pub mod actions;
 pub mod bots;
 pub mod channels;
 mod circuit_breaker;
@@ -16,6 +17,8 @@ pub mod http_client;
 #[doc(hidden)]
 pub mod knowledge;
 pub mod link;
+#[doc(hidden)]
+pub mod mcp;
 #[doc(hidden)]
 pub mod model;
 pub mod push;
@@ -34,10 +37,10 @@ use parking_lot::Mutex;
 pub use self::email::ascii_address;
 pub use self::failure::Failure;
 use holdfast_base::types::{MessageId, SessionId, Time};
-use holdfast_conversation::session::event::{TargetId, TargetKind};
+use holdfast_conversation::session::event::{CallOutcome, TargetId, TargetKind};
 use holdfast_conversation::session::outbound::OutboundRequest;
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, TypingIndicator};
-use holdfast_shard_api::api::outbound::{Answer, Download, OutboundPort, Request};
+use holdfast_shard_api::api::outbound::{ActionCall, Answer, Download, OutboundPort, Request};
 use holdfast_store::metrics;
 use holdfast_store::runtime::{Runtime, watch};
 use holdfast_store::store::rows::Pending;
@@ -61,6 +64,7 @@ pub struct Outbound(Arc<Shared>);
 struct Shared {
     runtime: Arc<dyn Runtime>,
     client: LazyClient,
+    write_client: LazyClient,
     channels: channels::ChannelsSlot,
     destinations: Mutex<HashMap<DestinationKey, Arc<Destination>>>,
     deliveries: delivery::Destinations,
@@ -97,6 +101,7 @@ impl Outbound {
             health: HealthLog::new(runtime.clone()),
             runtime,
             client: LazyClient::new(|builder| builder.connect_timeout(CONNECT_TIMEOUT)),
+            write_client: LazyClient::new(actions::configure_write_client),
             channels: channels::ChannelsSlot::default(),
             destinations: Mutex::default(),
             decisions: OnceLock::new(),
@@ -144,6 +149,11 @@ impl OutboundPort for Outbound {
     fn ask(&self, request: Request) -> Pending<Answer> {
         let shared = self.0.clone();
         Box::pin(async move { shared.send(&request).await })
+    }
+
+    fn run_action(&self, call: ActionCall) -> Pending<(CallOutcome, String)> {
+        let shared = self.0.clone();
+        Box::pin(async move { actions::run(&shared, &call).await })
     }
 
     fn deliver(&self, attempt: Attempt) -> Pending<Outcome> {
@@ -219,6 +229,10 @@ impl Shared {
             OutboundRequest::Turn(turn) => (Kind::Bot, turn.name.as_str(), HTTP_CONCURRENCY),
             OutboundRequest::Email(email) => (Kind::Mail, health::MAIL, email.by.connections as usize),
         };
+        self.named_destination(kind, name, concurrency)
+    }
+
+    fn named_destination(&self, kind: Kind, name: &str, concurrency: usize) -> Arc<Destination> {
         let key = DestinationKey { kind, name: name.to_owned(), concurrency };
         let create = || Arc::new(Destination::new(kind, name, concurrency));
         self.destinations.lock().entry(key).or_insert_with(create).clone()

@@ -139,6 +139,19 @@ impl Call<'_> {
     where
         F: Future<Output = Result<T, Failure>>,
     {
+        self.retry_while(attempt_max, || true, attempt).await
+    }
+
+    /// Like [`Self::retry`], but a failure is also final if `may_retry` is false after it.
+    pub(super) async fn retry_while<T, F>(
+        &self,
+        attempt_max: Duration,
+        may_retry: impl Fn() -> bool,
+        attempt: impl Fn() -> F,
+    ) -> Result<T, Failure>
+    where
+        F: Future<Output = Result<T, Failure>>,
+    {
         let Self { shared, destination, within } = *self;
         let started = shared.clock();
         let elapsed = || shared.clock().saturating_sub(started);
@@ -165,7 +178,7 @@ impl Call<'_> {
             };
             let retry_after = failure.retry_after();
             attempts += 1;
-            let is_final = !failure.is_transient() || attempts >= destination.attempts_max;
+            let is_final = !failure.is_transient() || attempts >= destination.attempts_max || !may_retry();
             if is_final || retry_after.is_some_and(|wait| wait >= remaining()) {
                 return Err(failure);
             }

@@ -257,4 +257,6 @@ pub static BREAKDOWNS: &[Breakdown] = &[
         "Masked values by the sender's role."),
     breakdown("bot_lookups", "Article lookups", Count, Parts::Labeled(BotLookups),
         "The questions that answer bots looked up, by what became of them."),
+    breakdown("action_outcomes", "Action outcomes", Count, Parts::Labeled(ActionOutcomes),
+        "Actions that ended, by outcome. An unknown outcome stays unknown after a person has resolved it."),
 ];

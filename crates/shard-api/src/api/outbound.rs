@@ -2,10 +2,15 @@
 //! gets a response or the deadline passes, and logs a failure. It never decides what follows.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::types::{MessageId, Seq, SessionId};
-use holdfast_conversation::session::event::{Actor, DeliveryReason, MediaRef, TargetId, TargetKind};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::ActionRequest;
+use holdfast_conversation::session::event::{
+    Actor, CallOutcome, DeliveryReason, MediaRef, TargetId, TargetKind,
+};
 use holdfast_conversation::session::input::BotAct;
 use holdfast_conversation::session::outbound::OutboundRequest;
 use holdfast_store::store::rows::Pending;
@@ -22,6 +27,11 @@ pub trait OutboundPort: Send + Sync + 'static {
 
     /// Sends a request and returns its outcome.
     fn ask(&self, request: Request) -> Pending<Answer>;
+
+    /// Sends a started action, with the retries that its effect allows. Returns the outcome and the result.
+    fn run_action(&self, _call: ActionCall) -> Pending<(CallOutcome, String)> {
+        Box::pin(std::future::ready((CallOutcome::NotSent, String::new())))
+    }
 
     /// Makes one attempt for a delivery target, without retries. By default there is no such destination.
     fn deliver(&self, _attempt: Attempt) -> Pending<Outcome> {
@@ -62,6 +72,20 @@ pub struct Request {
     /// How long to try.
     pub within: Duration,
     pub what: OutboundRequest,
+}
+
+/// The request of a started action.
+#[derive(Clone)]
+pub struct ActionCall {
+    /// The same in every attempt, on every node.
+    pub id: String,
+    pub session: SessionId,
+    pub service: String,
+    /// The configuration that names its receiver.
+    pub center: Arc<Center>,
+    pub request: ActionRequest,
+    /// Whether an earlier owner may have sent it. Never set for a `write`, which is not sent again.
+    pub may_have_arrived: bool,
 }
 
 /// The outcome of a request.

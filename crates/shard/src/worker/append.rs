@@ -69,6 +69,7 @@ impl Worker {
             {
                 self.shared.outside.unsubscribed(session.id(), state.target.kind, state.id);
             }
+            journal.action.observe(&event);
             session.apply(&event);
             let mut body = Vec::with_capacity(160);
             codec::encode_event(&event, &mut body);
@@ -280,6 +281,7 @@ pub(super) fn record_metrics(session: &Session, event: &Event) {
         EventKind::DeliveryStatus(receipt) => {
             super::effects::delivery::record_receipt_metrics(session, receipt);
         }
+        EventKind::Action(action) => super::effects::action::record_metrics(session, action),
         EventKind::Parked(_) => shard.parked.inc(),
         EventKind::Unparked(unparked) => {
             shard.unparked.with_label_values(&[unparked.why.label()]).inc();

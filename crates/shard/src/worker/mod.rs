@@ -42,7 +42,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::OutboundId;
-use holdfast_conversation::session::event::Identified;
+use holdfast_conversation::session::event::{CallOutcome, Identified};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messages::{Msg, ToMatchmaker, ToSession};
 use holdfast_shard_api::api::outbound::Answer;
@@ -131,6 +131,8 @@ enum Completion {
     Downloaded(Key, Seq),
     /// An outbound request ended, with or without a response.
     Outbound(Key, OutboundId, Answer),
+    /// The request of the action with this proposal ended.
+    Action(Key, Seq, CallOutcome, String),
     /// An attempt for a delivery target ended.
     Delivery(Key, Box<effects::delivery::Finished>),
     /// A request to the contact directory ended, with or without a result.
@@ -385,7 +387,9 @@ impl Worker {
             Completion::Outbound(key, outbound, answer) => {
                 self.on_outbound_response(journals, key, outbound, answer)
             }
-
+            Completion::Action(key, proposal, call, result) => {
+                self.on_action_finished(journals, &key, proposal, call, result)
+            }
             Completion::Identified(key, result) => self.on_identified(journals, key, result),
             Completion::ChannelSearch(search) => self.on_channel_search(journals, *search),
             Completion::IdSearch(search) => self.on_id_search(journals, search),

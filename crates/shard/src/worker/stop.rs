@@ -47,7 +47,7 @@ impl Worker {
 
     pub(super) fn is_stopped(&self, journals: &mut Journals) -> bool {
         let is_done = |journal: &mut OpenJournal| {
-            journal.is_settled() && !(self.is_draining && journal.deliveries.has_unrecorded_request())
+            journal.is_settled() && !(self.is_draining && journal.has_unrecorded_request())
         };
         self.stopping.is_some() && (self.stop_now || journals.all_open().all(is_done))
     }

@@ -53,6 +53,8 @@ pub struct Shard {
     pub looks_shared: IntCounter,
     /// Timers that fired.
     pub timers_fired_total: IntCounter,
+    /// Actions that ended, by name and outcome.
+    pub actions: IntCounterVec,
     pub parked: IntCounter,
     pub unparked: IntCounterVec,
     pub follow_ups: IntGaugeVec,
@@ -230,6 +232,7 @@ impl Shard {
             look_seconds: histogram(registry, table::LOOK_SECONDS),
             looks_shared: counter(registry, table::LOOKS_SHARED),
             timers_fired_total: counter(registry, table::TIMERS_FIRED),
+            actions: counters(registry, table::ACTIONS),
             parked: counter(registry, table::PARKED),
             unparked,
             follow_ups: gauges(registry, table::FOLLOW_UPS),

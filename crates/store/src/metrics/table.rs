@@ -173,7 +173,7 @@ metrics! {
          `missed` (later, or the chat became a left message).";
     OUTSIDE_SECONDS = Histogram "holdfast_outside_seconds" ["to", "result"] "seconds"
         "Duration of calls to external systems, including retries, by bot or webhook name (`mail` for \
-         email) and result: `ok`, `refused`, `timeout`.";
+         email, `mcp:NAME` for an MCP server) and result: `ok`, `refused`, `timeout`.";
     FLOW_STEPS = Counter "holdfast_flow_steps_total" ["flow", "step"] "steps"
         "Steps entered in custom flows.";
     TEMPLATE_FAILURES = Counter "holdfast_template_failures_total" ["source"] "failures"
@@ -271,6 +271,8 @@ metrics! {
         "Unix time at which the last backup or repair was recorded; 0 if none has been recorded.";
     AUDIT_DROPPED = Counter "holdfast_audit_dropped_total" [] "entries"
         "Audit entries about access that were dropped because the queue was full.";
+    ACTIONS = Counter "holdfast_actions_total" ["action", "outcome"] "actions"
+        "Actions that ended, by name and outcome: `ok`, `refused`, `declined`, `expired`, `unknown`.";
     PARKED = Counter "holdfast_parked_total" [] "conversations"
         "Times that a conversation was parked.";
     UNPARKED = Counter "holdfast_unparked_total" ["why"] "conversations"

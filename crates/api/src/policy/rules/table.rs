@@ -87,4 +87,5 @@ permissions! {
     ReadInternal     [Unit Unit No   Unit All   Unit Unit All ] "Read internal articles"
     ExportRecords    [Own  Own  Own  Unit No    No   Unit No  ] "Export records"
     ListInbox        [Unit Unit No   Unit No    No   Unit No  ] "List and count the team inbox"
+    RunActions       [Own  Own  No   Unit No    No   No   No  ] "Run and approve actions"
 }

@@ -56,12 +56,14 @@ struct FollowUpItem<'a> {
 }
 
 /// `unanswered`: no agent or bot dealt with a question. `undelivered`: a reply did not reach the customer.
+/// `action`: the outcome of an action is unknown, and must be recorded.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = FollowUpReason)]
 enum ReasonJson {
     Unanswered,
     Undelivered,
+    Action,
 }
 
 /// A conversation that needs a follow-up, and how a reply would reach its customer.
@@ -132,7 +134,7 @@ async fn show_reach(
 /// It also succeeds if the follow-up is already resolved.
 #[utoipa::path(post, path = "/v1/follow-ups/{session}/dismiss", tag = "follow-ups",
     responses((status = 204, description = "Dismissed"), (status = 404, description = "no_session"),
-        (status = 409, description = "level_too_low")))]
+        (status = 409, description = "action_unresolved or level_too_low")))]
 async fn dismiss_follow_up(caller: Caller, Session(session): Session) -> Result<StatusCode, Problem> {
     caller.listed(session).await?.dismiss().await?;
     Ok(StatusCode::NO_CONTENT)
@@ -147,6 +149,7 @@ fn item(head: &Head) -> Option<FollowUpItem<'_>> {
         reason: match entry.reason {
             FollowUpReason::Unanswered => ReasonJson::Unanswered,
             FollowUpReason::Undelivered => ReasonJson::Undelivered,
+            FollowUpReason::Action => ReasonJson::Action,
         },
         since: Moment(entry.since),
         head: RecordHead::new(head.id, head),

@@ -1,5 +1,6 @@
 //! Sessions for staff: creating one, inviting a customer, joining, and the status.
 
+mod actions;
 pub(super) mod channel;
 pub(super) mod compose;
 pub(crate) mod email;
@@ -40,6 +41,7 @@ use crate::resource::{Routes, SharedState, handlers};
 
 pub(super) fn routes() -> Routes {
     handlers![create, invite, join, show]
+        .merge(actions::routes())
         .merge(channel::routes())
         .merge(email::routes())
         .merge(events::routes())

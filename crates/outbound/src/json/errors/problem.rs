@@ -240,6 +240,13 @@ impl From<Refusal> for Problem {
             Refusal::Erased => Code::SessionErased,
             Refusal::Rewound => Code::Rewound,
             Refusal::InvitationUsed => Code::InvitationUsed,
+            Refusal::NoAction => Code::NoAction,
+            Refusal::InvalidArguments { problem } => {
+                return Self::field(Code::InvalidArguments, "arguments", problem);
+            }
+            Refusal::ActionOpen => Code::ActionOpen,
+            Refusal::ActionUnresolved => Code::ActionUnresolved,
+            Refusal::NoProposal => Code::NoProposal,
         };
         code.into()
     }

@@ -52,6 +52,7 @@ impl<'a> EventKindJson<'a> {
             EventKind::Completing(it) => it.into(),
             EventKind::CompletionCanceled => Self::CompletionCanceled,
             EventKind::Linked(it) => it.into(),
+            EventKind::Action(it) => Self::Action(it.as_ref().into()),
             EventKind::RuleApplied(it) => Self::rule_applied(it),
             EventKind::IdleAlert { closes_at } => Self::IdleAlert { closes_at: Moment(*closes_at) },
             EventKind::Closed { why, .. } => Self::Closed { why: (*why).into() },

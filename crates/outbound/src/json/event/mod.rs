@@ -3,6 +3,7 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+mod action;
 pub mod center;
 mod envelope;
 mod kinds;
@@ -374,6 +375,7 @@ enum EventKindJson<'a> {
         /// neither this rule nor a later one ran.
         skipped: &'a [String],
     },
+    Action(#[schema(inline)] action::ActionJson<'a>),
     DeliveryTargetAdded(#[schema(inline)] messaging::DeliveryTargetAddedJson<'a>),
     DeliveryTargetRemoved(#[schema(inline)] messaging::DeliveryTargetRemovedJson),
     DeliveryRecorded(#[schema(inline)] messaging::DeliveryRecordedJson<'a>),
@@ -469,7 +471,10 @@ impl<'a> EventJson<'a> {
 
     /// The event as bots and webhooks get it.
     #[must_use]
-    pub fn without_envelope(self) -> Self {
+    pub fn without_envelope(mut self) -> Self {
+        if let EventKindJson::Action(action) = &mut self.kind {
+            action.hide_bound();
+        }
         Self { envelope: None, ..self }
     }
 }

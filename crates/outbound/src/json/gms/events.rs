@@ -234,6 +234,7 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
         | EventKind::CompletionCanceled
         | EventKind::Linked(_)
         | EventKind::RuleApplied(_)
+        | EventKind::Action(_)
         | holdfast_conversation::session::event::messaging_event!()
         | EventKind::Unknown(_) => return None,
     })

@@ -64,6 +64,7 @@ impl From<Failure> for TestFailure {
             Failure::Smtp { stage: email::AUTH, .. } => Stage::Authentication,
             Failure::Http { .. } => Stage::Request,
             Failure::Smtp { .. }
+            | Failure::NotConnected(_)
             | Failure::Unavailable(_)
             | Failure::NoResponse
             | Failure::Saturated
@@ -96,8 +97,19 @@ impl Outbound {
             kind: EntryKind::Message(None),
         };
         let (data, transcript) = (BTreeMap::new(), vec![message]);
-        let turn =
-            Turn { name: name.to_owned(), bot, party: PartyId(2), seq, nick, waiting: 0, data, transcript };
+        let (party, actions, language) = (PartyId(2), Vec::new(), String::new());
+        let turn = Turn {
+            name: name.to_owned(),
+            bot,
+            party,
+            seq,
+            nick,
+            waiting: 0,
+            data,
+            transcript,
+            actions,
+            language,
+        };
         let request = Request {
             id: self.test_id(),
             session: SessionId(runtime.random().to_be_bytes()),

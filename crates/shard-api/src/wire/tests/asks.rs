@@ -217,6 +217,23 @@ fn corrections() -> [(&'static str, Act); 5] {
     .map(|(name, correction)| (name, Act::Correct(correction)))
 }
 
+fn action_commands() -> [(&'static str, Act); 5] {
+    use holdfast_conversation::session::event::{ActionCommand, CallOutcome};
+
+    let proposal = Seq(7);
+    [
+        ("action-run", ActionCommand::Run { action: "refund".into(), arguments: "{}".into() }),
+        ("action-approve", ActionCommand::Approve { proposal }),
+        ("action-decline", ActionCommand::Decline { proposal }),
+        ("action-resolve", ActionCommand::Resolve { proposal, happened: true }),
+        (
+            "action-report",
+            ActionCommand::Report { proposal, call: CallOutcome::MaybeSent, result: "a".into() },
+        ),
+    ]
+    .map(|(name, command)| (name, Act::Action(command)))
+}
+
 fn whole_email() -> (&'static str, Act) {
     use holdfast_conversation::session::event::{AfterSending, Envelope, WholeEmail};
 
@@ -240,6 +257,7 @@ pub(super) fn asks() -> Vec<(String, ActRequest)> {
         .chain(inbox_acts())
         .chain(corrections())
         .chain([whole_email()])
+        .chain(action_commands())
         .chain(holdfast_conversation::samples::messaging::acts())
         .map(|(name, act)| (format!("ask-{name}"), an_ask(act)))
         .collect();

@@ -105,6 +105,11 @@ pub(super) fn refusals() -> Vec<Refusal> {
             reopened: Reopened::new(SessionId([1; 16]), SessionId([2; 16])),
             history: SendHistory { sent: 2, ..SendHistory::default() },
         })),
+        Refusal::NoAction,
+        Refusal::InvalidArguments { problem: "a".into() },
+        Refusal::ActionOpen,
+        Refusal::ActionUnresolved,
+        Refusal::NoProposal,
     ]
 }
 

@@ -214,6 +214,7 @@ impl PeerRights {
             | Act::Mention { .. }
             | Act::Dismiss { .. }
             | Act::Correct(_)
+            | Act::Action(_)
             | Act::Seen
             | Act::GuardedNotice { .. }
             | Act::Disposition { .. }

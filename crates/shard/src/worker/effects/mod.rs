@@ -1,6 +1,7 @@
 //! Performs the state machines' effects once the events behind them are published, and resends them until
 //! they are answered. Effects are always derived from the state, so a takeover loses none.
 
+pub(super) mod action;
 mod agents;
 mod attachments;
 pub(super) mod delivery;
@@ -102,6 +103,7 @@ impl Worker {
                     has_outbound = true;
                     self.send_outbound(journal, outbound);
                 }
+                Effect::Action(proposal) => self.run_action(journal, proposal),
                 Effect::Download(attachment) => self.download(journal, attachment),
                 Effect::Archive => self.archive(journal),
             }

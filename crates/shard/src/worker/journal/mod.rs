@@ -34,6 +34,7 @@ use holdfast_store::store::rows::Batch;
 
 use crate::worker::Key;
 use crate::worker::archive::{FeedStatus, Projection};
+use crate::worker::effects::action::ActionRun;
 use crate::worker::effects::delivery::Deliveries;
 use crate::worker::effects::routing::Registrations;
 use crate::worker::read::Originals;
@@ -292,6 +293,7 @@ pub struct OpenJournal {
     /// The last turn that a bot accepted with status 202.
     pub deferred: Option<OutboundId>,
     pub deliveries: Deliveries,
+    pub action: ActionRun,
 }
 
 impl OpenJournal {
@@ -342,6 +344,7 @@ impl OpenJournal {
             outbound: None,
             deferred: None,
             deliveries: Deliveries::default(),
+            action: ActionRun::None,
         }
     }
 
@@ -434,6 +437,11 @@ impl OpenJournal {
             Machine::Session(session, _) => Some(session),
             Machine::Agent(..) => None,
         }
+    }
+
+    /// Whether the outcome of a request would be unknown if this owner ended now.
+    pub(super) fn has_unrecorded_request(&self) -> bool {
+        self.deliveries.has_unrecorded_request() || !matches!(self.action, ActionRun::None)
     }
 
     /// Whether it has no followers and no work in progress.

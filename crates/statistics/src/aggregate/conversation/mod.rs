@@ -18,7 +18,9 @@ use std::collections::BTreeMap;
 
 use holdfast_base::types::{AgentId, Audience, SessionId, Time};
 use holdfast_conversation::messaging_event;
-use holdfast_conversation::session::event::{Actor, CloseWhy, Event, EventKind, SessionInit, StepState};
+use holdfast_conversation::session::event::{
+    ActionStep, Actor, CloseWhy, Event, EventKind, SessionInit, StepState,
+};
 use holdfast_conversation::session::{Session, WaitHistory};
 use holdfast_reports::{IntervalRow, Measure, Quarter};
 
@@ -194,6 +196,7 @@ impl<'a> Tracker<'a> {
             EventKind::ConsultEnded(ended) => self.on_consult_ended(ended.consult),
             EventKind::Parked(_) => self.on_parked(),
             EventKind::Unparked(_) => self.end_parking(),
+            EventKind::Action(action) => self.on_action(&action.step),
             messaging_event!() => self.on_content(event, by),
             names::kept_event!()
             | EventKind::Note { .. }
@@ -240,6 +243,13 @@ impl<'a> Tracker<'a> {
                     _ => {}
                 }
             }
+        }
+    }
+
+    fn on_action(&mut self, step: &ActionStep) {
+        if let ActionStep::Ended { outcome, .. } = step {
+            let cell = Cell { queue: self.queue, agent: None, bot: None };
+            self.ledger.at(self.now, cell).add_labeled(Measure::ActionOutcomes, outcome.name(), 1);
         }
     }
 

@@ -1,5 +1,6 @@
 //! The health of bots, webhooks, the mail server, channels, push services and identity providers, and their tests.
 
+mod actions;
 mod channels;
 mod health;
 mod test;
@@ -11,7 +12,7 @@ use crate::resource::Routes;
 pub use health::publish;
 
 pub(super) fn routes() -> Routes {
-    health::routes().merge(test::routes()).merge(channels::routes())
+    health::routes().merge(test::routes()).merge(channels::routes()).merge(actions::routes())
 }
 
 /// The active integrations. Of those whose secret files this node cannot read, only channels and identity

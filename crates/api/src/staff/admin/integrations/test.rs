@@ -19,7 +19,7 @@ use crate::auth::Staff;
 use crate::resource::{Routes, SharedState, handlers};
 
 /// The longest test.
-const TIMEOUT: Duration = Duration::from_secs(20);
+pub(super) const TIMEOUT: Duration = Duration::from_secs(20);
 /// The tests that a node runs at once.
 pub(super) static RUNNING: Semaphore = Semaphore::const_new(8);
 

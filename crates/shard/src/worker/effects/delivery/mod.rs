@@ -129,7 +129,7 @@ fn removal(state: &TargetState, why: TargetRemoval) -> Box<Input> {
     report(Act::RemoveDeliveryTarget(remove), None)
 }
 
-fn report(act: Act, id: Option<MessageId>) -> Box<Input> {
+pub(super) fn report(act: Act, id: Option<MessageId>) -> Box<Input> {
     let id = id.unwrap_or_else(|| MessageId(String::new()));
     Box::new(Input::Request(ActRequest { by: Actor::System, id, after: None, act }))
 }
@@ -241,7 +241,7 @@ impl Worker {
 
     /// Decides and appends a report, bypassing the queue of inputs: it must neither be dropped when the store
     /// is busy, nor count as a duplicate. Returns false if that is not possible now.
-    fn append_report(&mut self, journal: &mut OpenJournal, report: &Input) -> bool {
+    pub(super) fn append_report(&mut self, journal: &mut OpenJournal, report: &Input) -> bool {
         if !Self::accepts_changes(journal) || journal.stage.is_leaving() {
             return false;
         }
@@ -297,7 +297,7 @@ impl Worker {
     /// the release may take to wait for in-flight requests.
     pub(crate) fn begin_draining(&mut self, journals: &mut Journals) -> Duration {
         journals.all_open().for_each(|journal| self.run_deliveries(journal));
-        if !journals.all_open().any(|journal| journal.deliveries.has_unrecorded_request()) {
+        if !journals.all_open().any(|journal| journal.has_unrecorded_request()) {
             return Duration::ZERO;
         }
         self.is_draining = true;

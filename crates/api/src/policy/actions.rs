@@ -1,0 +1,41 @@
+//! Runs and decides actions. The session's owner checks that the caller may change the conversation.
+
+use holdfast_base::types::{MessageId, SessionId};
+use holdfast_conversation::session::event::{ACTIONS_LEVEL, ActionCommand};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::Receipt;
+
+use super::{Caller, Permission};
+
+impl Caller {
+    /// Submits a command, and audits it without its arguments.
+    pub async fn command_action(
+        &self,
+        session: SessionId,
+        id: MessageId,
+        command: ActionCommand,
+    ) -> Result<Receipt, Problem> {
+        let center = self.shared.center();
+        let (action, detail) = match &command {
+            // Any other name is the caller's own text.
+            ActionCommand::Run { action, .. } => {
+                ("action_run", center.actions.get_key_value(action).map(|(name, _)| name.clone()))
+            }
+            ActionCommand::Approve { proposal } => ("action_approve", Some(format!("seq {proposal}"))),
+            ActionCommand::Decline { proposal } => ("action_decline", Some(format!("seq {proposal}"))),
+            ActionCommand::Resolve { proposal, .. } => ("action_resolve", Some(format!("seq {proposal}"))),
+            ActionCommand::Report { .. } => return Err(Code::NotAllowed.into()),
+        };
+        let work = async {
+            let who = self.acting(Permission::RunActions)?;
+            if center.level < ACTIONS_LEVEL {
+                return Err(Code::LevelTooLow.into());
+            }
+            let request = ActRequest { by: who.by.clone(), id, after: None, act: Act::Action(command) };
+            Ok(self.shared.sessions().ask(who, session, request).await?)
+        };
+        let event = self.event(action).object(session).detail(detail.unwrap_or_default());
+        self.shared.audit_change(event, work).await
+    }
+}

@@ -1,0 +1,122 @@
+//! Sends a started action once its `Started` event is published, and appends the outcome (protocol rules X1
+//! to X3). A new owner resumes from the journal alone.
+
+use holdfast_base::types::Seq;
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::{
+    ActionCommand, ActionEvent, ActionOutcome, ActionStep, CallOutcome, Event, EventKind,
+};
+use holdfast_conversation::session::input::{Act, Input};
+use holdfast_shard_api::api::outbound::ActionCall;
+use holdfast_store::metrics;
+
+use super::delivery::report;
+use crate::worker::journal::{Journals, OpenJournal};
+use crate::worker::{Completion, Key, Worker};
+
+/// What this owner has done about the session's started action. It may be lost.
+#[derive(Debug)]
+pub enum ActionRun {
+    /// No action is started, or the journal was loaded with one, which may therefore have been sent.
+    None,
+    /// This owner decided the start, so no other can have sent it.
+    Unsent,
+    /// The request of this proposal is running.
+    InFlight(Seq),
+    /// The outcome waits for room in the window.
+    Finished(Box<Input>),
+}
+
+impl ActionRun {
+    /// Call for each event that this owner appends, and never for an adopted one.
+    pub fn observe(&mut self, event: &Event) {
+        let EventKind::Action(action) = &event.what else { return };
+        match action.step {
+            ActionStep::Started => *self = Self::Unsent,
+            ActionStep::Ended { .. } => *self = Self::None,
+            ActionStep::Proposed(_)
+            | ActionStep::Confirmed
+            | ActionStep::Approved
+            | ActionStep::Resolved { .. } => {}
+        }
+    }
+
+    fn finished(proposal: Seq, call: CallOutcome, result: String) -> Self {
+        Self::Finished(report(
+            Act::Action(ActionCommand::Report { proposal, call, result }).normalized(),
+            None,
+        ))
+    }
+}
+
+impl Worker {
+    /// Takes the next step for a started action whose event is published.
+    pub(super) fn run_action(&mut self, journal: &mut OpenJournal, proposal: Seq) {
+        if matches!(journal.action, ActionRun::None | ActionRun::Unsent) {
+            self.send_action(journal, proposal);
+        }
+        if let ActionRun::Finished(outcome) = &journal.action {
+            // If it cannot be appended now, the pending effect brings the worker back here.
+            self.append_report(journal, &outcome.clone());
+        }
+    }
+
+    fn send_action(&mut self, journal: &mut OpenJournal, proposal: Seq) {
+        let Some(call) = self.action_call(journal) else { return };
+        let is_forbidden = call.may_have_arrived && !call.request.action.effect.may_resend();
+        if is_forbidden || self.shared.status.get().is_held() {
+            let outcome = if call.may_have_arrived { CallOutcome::MaybeSent } else { CallOutcome::NotSent };
+            journal.action = ActionRun::finished(proposal, outcome, String::new());
+            return;
+        }
+        journal.action = ActionRun::InFlight(proposal);
+        let key = journal.key();
+        let running = self.shared.outside.run_action(call);
+        self.wait(async move {
+            let (call, result) = running.await;
+            Completion::Action(key, proposal, call, result)
+        });
+    }
+
+    /// `None` if the session's clock is about to end the action.
+    fn action_call(&self, journal: &OpenJournal) -> Option<ActionCall> {
+        let session = journal.session()?;
+        let place = self.shared.centers.place(session.service(), false, self.wall_clock())?;
+        let request =
+            session.action_request(&self.rules(&place, journal.clock_offset), self.time_of(journal))?;
+        let id = format!("{}.action.{}", session.id(), request.proposal.0);
+        Some(ActionCall {
+            id: self.shared.status.get().unique_id(&id, request.started_at),
+            session: session.id(),
+            service: session.service().to_owned(),
+            center: self.shared.centers.current(),
+            request,
+            may_have_arrived: !matches!(journal.action, ActionRun::Unsent),
+        })
+    }
+
+    pub(crate) fn on_action_finished(
+        &mut self,
+        journals: &mut Journals,
+        key: &Key,
+        proposal: Seq,
+        call: CallOutcome,
+        result: String,
+    ) {
+        let Some(journal) = journals.get_open(key) else { return };
+        if matches!(journal.action, ActionRun::InFlight(running) if running == proposal) {
+            journal.action = ActionRun::finished(proposal, call, result);
+            self.run_action(journal, proposal);
+            self.after_change(journal);
+        }
+    }
+}
+
+/// Counts an action that has ended, and logs an unknown outcome.
+pub(crate) fn record_metrics(session: &Session, event: &ActionEvent) {
+    let ActionStep::Ended { outcome, .. } = event.step else { return };
+    metrics::shard().actions.with_label_values(&[event.action.as_str(), outcome.name()]).inc();
+    if outcome == ActionOutcome::Unknown {
+        tracing::warn!(outside = event.action, session = %session.id(), "the outcome of an action is unknown");
+    }
+}

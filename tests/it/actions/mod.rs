@@ -1,0 +1,195 @@
+//! Declared actions, against a receiver on loopback that follows each request's script.
+#![expect(clippy::disallowed_methods, reason = "the receiver runs as a task of the test")]
+
+mod routes;
+mod sending;
+
+use std::sync::Arc;
+
+use axum::body::Body;
+use axum::http::{HeaderMap, StatusCode};
+use axum::response::{IntoResponse as _, Response};
+use holdfast_testkit::ports::Reserved;
+use parking_lot::Mutex;
+use serde_json::{Value, json};
+use tokio::net::TcpListener;
+use tokio::sync::watch;
+
+use crate::api::outbound::SECRET;
+use crate::support::http::Answer;
+use crate::support::node::{Plan, center};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer, Node};
+
+/// The argument `script` lists the responses to an action's attempts: a status, `hang`, `break`, `binary` or
+/// `large`. The last one repeats. It is also the bot, which proposes a `write` for the message `refund`.
+struct Receiver {
+    port: Reserved,
+    requests: Arc<Mutex<Vec<(HeaderMap, String)>>>,
+    /// Lets the requests that hang succeed.
+    release: watch::Sender<bool>,
+}
+
+impl Receiver {
+    /// It refuses connections until it listens.
+    fn new() -> Self {
+        Self { port: Reserved::loopback(), requests: Arc::default(), release: watch::Sender::new(false) }
+    }
+
+    async fn listen(&self) {
+        let (requests, release) = (self.requests.clone(), self.release.subscribe());
+        let handler = move |headers, body| respond(requests.clone(), release.clone(), headers, body);
+        let listener = TcpListener::bind(self.port.address()).await.expect("the reserved port");
+        tokio::spawn(axum::serve(listener, axum::Router::new().fallback(handler)).into_future());
+    }
+
+    /// The ids of a conversation's requests.
+    fn ids(&self, customer: &Customer) -> Vec<String> {
+        let requests = self.requests.lock();
+        let own = requests.iter().filter(|(_, body)| body.contains(&customer.session));
+        own.map(|(headers, _)| headers["webhook-id"].to_str().expect("ASCII").to_owned()).collect()
+    }
+
+    async fn wait_for(&self, customer: &Customer) {
+        until("the request", || std::future::ready(self.ids(customer).pop())).await;
+    }
+
+    /// Each effect has an action of its name, and one with the prefix `brief_` and the shortest deadline.
+    fn plan(&self) -> Plan {
+        let keys = format!("url = 'http://{}'\nsecret = '{SECRET}'\n", self.port.address());
+        let parameters =
+            json!({"type": "object", "properties": {"script": {"type": "string"}}, "required": ["script"]});
+        let mut text = format!(
+            "{}\n[webhook.shop]\n{keys}[bot.shop]\n{keys}actions = ['write']\n\
+             [service.shop]\nunit = 'demo'\nqueue = 'support'\nflow = 'shop'\nidentity_key = '{SECRET}'\n\
+             [service.desk]\nunit = 'demo'\nqueue = 'support'\nidentity_key = '{SECRET}'\n\
+             [[flow.shop]]\nstep = 'agent'\nqueue = 'support'\nbot = 'shop'\n",
+            center()
+        );
+        for effect in ["read", "idempotent", "write"] {
+            for (prefix, within) in [("", "2m"), ("brief_", "2s")] {
+                text += &format!(
+                    "[action.{prefix}{effect}]\nwebhook = 'shop'\nunits = ['demo']\ndescription = 'Tests.'\n\
+                     effect = '{effect}'\nwithin = '{within}'\nparameters = '{parameters}'\n"
+                );
+                if effect == "write" {
+                    text += "confirm = 'Run {{ args.script }}?'\napprove_if = 'true'\n";
+                }
+                text += "bind = { customer = 'identity' }\n";
+            }
+        }
+        Plan::new().center(&text)
+    }
+}
+
+async fn respond(
+    requests: Arc<Mutex<Vec<(HeaderMap, String)>>>,
+    mut release: watch::Receiver<bool>,
+    headers: HeaderMap,
+    body: String,
+) -> Response {
+    let request: Value = serde_json::from_str(&body).expect("JSON");
+    if request["type"] != "action.call" {
+        let proposal = json!({"acts": [{"action": "write", "arguments": {"script": "200"}}]});
+        return axum::Json(if request["event"]["text"] == "refund" { proposal } else { json!({}) })
+            .into_response();
+    }
+    let earlier =
+        requests.lock().iter().filter(|(known, _)| known["webhook-id"] == headers["webhook-id"]).count();
+    requests.lock().push((headers, body));
+    let script = request["arguments"]["script"].as_str().expect("a script");
+    match script.split(' ').take(earlier + 1).last().expect("a response") {
+        "hang" => {
+            release.wait_for(|is_released| *is_released).await.map(|_| "late").unwrap_or("").into_response()
+        }
+        "break" => {
+            let parts = [Ok("{"), Err(std::io::Error::other("broken"))];
+            Body::from_stream(futures_util::stream::iter(parts)).into_response()
+        }
+        "binary" => b"\x00\x1b\xff".as_slice().into_response(),
+        "large" => "é".repeat(1 << 20).into_response(),
+        status => {
+            (status.parse::<StatusCode>().expect("a status"), "card 4111 1111 1111 1111").into_response()
+        }
+    }
+}
+
+/// A node with its receiver, and a supervisor.
+struct Shop {
+    node: Node,
+    receiver: Receiver,
+    sue: Agent,
+}
+
+impl Shop {
+    async fn start() -> Self {
+        let shop = Self::without_receiver().await;
+        shop.receiver.listen().await;
+        shop
+    }
+
+    async fn without_receiver() -> Self {
+        let receiver = Receiver::new();
+        let node = receiver.plan().start().await;
+        Self { sue: Agent::sign_in(&node, "sue").await, node, receiver }
+    }
+
+    /// A conversation of the signed-in customer `c-1`.
+    async fn chat(&self, service: &str) -> Customer {
+        let key = jsonwebtoken::EncodingKey::from_secret(SECRET.as_bytes());
+        let claims = json!({"sub": "c-1", "exp": 9_999_999_999_u64});
+        let identity =
+            jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
+        Customer::create_with(&self.node, &json!({"service": service, "identity": identity})).await
+    }
+
+    async fn post(&self, customer: &Customer, below: &str, body: &Value) -> Answer {
+        self.sue
+            .ask("POST", &format!("/v1/sessions/{}/actions{below}", customer.session))
+            .json(body)
+            .send()
+            .await
+    }
+
+    async fn run(&self, customer: &Customer, action: &str, script: &str) -> Answer {
+        self.post(customer, "", &json!({"action": action, "arguments": {"script": script}})).await
+    }
+
+    /// Runs an action in a new conversation.
+    async fn begin(&self, action: &str, script: &str) -> Customer {
+        let customer = self.chat("desk").await;
+        self.run(&customer, action, script).await.good();
+        customer
+    }
+
+    /// Waits for an event, and returns the last such one.
+    async fn event(&self, customer: &Customer, is_wanted: impl Fn(&Value) -> bool) -> Value {
+        let path = format!("/v1/sessions/{}/transcript", customer.session);
+        until("an event", || async {
+            let transcript = self.sue.ask("GET", &path).send().await.good();
+            transcript["events"].as_array()?.iter().rfind(|event| is_wanted(event)).cloned()
+        })
+        .await
+    }
+
+    async fn step(&self, customer: &Customer, step: &str) -> Value {
+        self.event(customer, |event| event["type"] == "action" && event["step"] == step).await
+    }
+
+    /// Waits for the end, and returns its outcome, its reason and the number of requests.
+    async fn end(&self, customer: &Customer) -> String {
+        let ended = self.step(customer, "ended").await;
+        let ids = self.receiver.ids(customer);
+        assert!(ids.iter().all(|id| *id == ids[0]), "{ids:?}");
+        format!("{} {} {}", ended["outcome"], ended["why"], ids.len()).replace('"', "")
+    }
+
+    /// A conversation in which the bot's write is confirmed and waits for approval, and that proposal.
+    async fn confirmed(&self) -> (Customer, Value) {
+        let customer = self.chat("shop").await;
+        customer.send("m1", "refund").await.good();
+        let proposal = self.step(&customer, "proposed").await["proposal"].take();
+        customer.send("m2", "Yes").await.good();
+        (customer, proposal)
+    }
+}

@@ -1,0 +1,153 @@
+//! What staff and admins do with actions.
+
+use aws_lc_rs::hmac;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::{Value, json};
+
+use super::Shop;
+use crate::admin::support::audit_entries;
+use crate::api::outbound::SECRET;
+use crate::reports::support::around_now;
+use crate::support::wait::until;
+use crate::support::{Agent, Customer};
+
+#[tokio::test]
+async fn an_agents_action_is_signed_sent_once_masked_and_counted() {
+    let shop = Shop::start().await;
+    let customer = shop.chat("desk").await;
+    let listed =
+        shop.sue.ask("GET", &format!("/v1/sessions/{}/actions", customer.session)).send().await.good();
+    assert_eq!(
+        json!([listed["actions"][5]["name"], listed["actions"][5]["bound"]]),
+        json!(["write", ["customer"]])
+    );
+
+    let run = json!({"id": "a1", "action": "write", "arguments": {"script": "200"}});
+    let first = shop.post(&customer, "", &run).await.good();
+    let ended = shop.step(&customer, "ended").await;
+    let retry = shop.post(&customer, "", &run).await.good();
+    assert_eq!(
+        json!([retry["repeated"], retry["seq"], ended["proposal"]]),
+        json!([true, first["seq"], first["seq"]])
+    );
+    assert_eq!(shop.end(&customer).await, "ok response 1");
+    let result = ended["result"].as_str().unwrap();
+    assert!(result.starts_with("card ") && !result.contains("4111 1111"), "{result}");
+    assert!(customer.events().await.iter().all(|event| event["type"] != "action"));
+
+    let (headers, body) = shop.receiver.requests.lock()[0].clone();
+    let header = |name: &str| headers[name].to_str().unwrap();
+    let key = hmac::Key::new(hmac::HMAC_SHA256, &STANDARD.decode(&SECRET["whsec_".len()..]).unwrap());
+    let signed = format!("{}.{}.{body}", header("webhook-id"), header("webhook-timestamp"));
+    assert_eq!(
+        header("webhook-signature"),
+        format!("v1,{}", STANDARD.encode(hmac::sign(&key, signed.as_bytes())))
+    );
+    let expected = json!({
+        "type": "action.call", "id": header("webhook-id"), "action": "write", "effect": "write",
+        "session": customer.session, "service": "desk", "arguments": {"script": "200", "customer": "c-1"},
+    });
+    assert_eq!(serde_json::from_str::<Value>(&body).unwrap(), expected);
+
+    let metrics = shop.node.admin("GET", "/metrics").send().await.text;
+    assert!(metrics.contains("holdfast_actions_total{action=\"write\",outcome=\"ok\"} 1\n"));
+    assert_eq!(audit_entries(&shop.node, "action=action_run").await[0]["detail"], "write");
+    customer.ask("POST", "/close").json(&json!({})).send().await.good();
+    let report = format!("/v1/statistics?metrics=action_outcomes&{}", around_now());
+    until("the report", || async {
+        shop.sue.ask("GET", &report).send().await.good().to_string().contains(r#"{"ok":1}"#).then_some(())
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn bad_input_sends_nothing_and_a_large_result_is_cut() {
+    let shop = Shop::start().await;
+    let customer = shop.chat("desk").await;
+    for (action, arguments, code) in [
+        ("absent", json!({}), "no_action"),
+        ("write", json!({}), "invalid_arguments"),
+        ("write", json!({"script": 200}), "invalid_arguments"),
+        ("write", json!({"script": "200", "customer": "another"}), "invalid_arguments"),
+        ("write", json!({"script": "200 4111111111111111"}), "invalid_arguments"),
+        ("write", json!({"script": "200 ".repeat(2_048)}), "invalid_arguments"),
+        ("write", json!([]), "malformed_json"),
+    ] {
+        let response = shop.post(&customer, "", &json!({"action": action, "arguments": arguments})).await;
+        assert_eq!(response.code(), code, "{arguments}: {}", response.text);
+    }
+    let anonymous = Customer::create(&shop.node, "support").await;
+    assert_eq!(shop.run(&anonymous, "read", "200").await.code(), "invalid_arguments");
+    assert_eq!(shop.post(&customer, "/first/approve", &json!({})).await.code(), "no_proposal");
+
+    shop.run(&customer, "read", "large").await.good();
+    assert_eq!(shop.end(&customer).await, "ok response 1");
+    let ended = shop.step(&customer, "ended").await;
+    assert!(ended["is_cut"] == true && ended["result"] == "é".repeat(8 * 1024));
+    shop.run(&customer, "read", "hang").await.good();
+    assert_eq!(shop.run(&customer, "read", "200").await.code(), "action_open");
+}
+
+#[tokio::test]
+async fn a_bots_write_runs_once_after_its_approval() {
+    let shop = Shop::start().await;
+    for (decision, end) in [("approve", "ok response 1"), ("decline", "declined staff 0")] {
+        let (customer, proposal) = shop.confirmed().await;
+        shop.step(&customer, "confirmed").await;
+        assert!(shop.receiver.ids(&customer).is_empty());
+        shop.post(&customer, &format!("/{proposal}/{decision}"), &json!({})).await.good();
+        let second = shop.post(&customer, &format!("/{proposal}/approve"), &json!({})).await;
+        assert_eq!((second.status, second.code().as_str()), (409, "no_proposal"));
+        assert_eq!(shop.end(&customer).await, end);
+    }
+}
+
+#[tokio::test]
+async fn the_consoles_test_sends_a_read_and_only_previews_a_write() {
+    let shop = Shop::start().await;
+    let test = async |action: &str, body: &Value| {
+        shop.sue.ask("POST", &format!("/v1/admin/actions/{action}/test")).json(body).send().await
+    };
+    let body = json!({"arguments": {"script": "404"}, "bound": {"customer": "c-1"}});
+    for action in ["idempotent", "write"] {
+        let preview = test(action, &body).await.good();
+        assert_eq!(preview["request"]["arguments"], json!({"script": "404", "customer": "c-1"}));
+        assert_eq!(preview["sent"], false);
+    }
+    let preview = test("write", &body).await.good();
+    assert_eq!(json!([preview["confirmation"], preview["needs_approval"]]), json!(["Run 404?", true]));
+    assert_eq!(test("read", &json!({"arguments": body["arguments"]})).await.json()["field"], "bound");
+    assert_eq!(test("read", &json!({"bound": body["bound"]})).await.json()["field"], "arguments");
+    assert_eq!(test("absent", &body).await.status, 404);
+    assert!(shop.receiver.requests.lock().is_empty());
+
+    let read = test("read", &body).await.good();
+    assert_eq!(json!([read["outcome"], read["request"]["test"]]), json!(["refused", true]));
+    assert_eq!(shop.receiver.requests.lock()[0].1, read["request"].to_string());
+}
+
+#[tokio::test]
+async fn an_unknown_outcome_stays_a_follow_up_until_an_agent_records_it() {
+    let shop = Shop::start().await;
+    let customer = shop.begin("write", "500").await;
+    let proposal = shop.step(&customer, "ended").await["proposal"].take();
+    let ann = Agent::sign_in(&shop.node, "ann").await;
+    let outcome = format!("/v1/sessions/{}/actions/{proposal}/outcome", customer.session);
+    let record = async || ann.ask("POST", &outcome).json(&json!({"id": "r1", "happened": true})).send().await;
+    assert!(record().await.status >= 400, "she does not hold the open conversation");
+
+    let close = format!("/v1/sessions/{}/close", customer.session);
+    shop.sue.ask("POST", &close).json(&json!({})).send().await.good();
+    shop.event(&customer, |event| event["type"] == "stopped").await;
+    let is_listed = async || ann.ask("GET", "/v1/follow-ups").send().await.good()["entries"][0].is_object();
+    until("the follow-up", || async { is_listed().await.then_some(()) }).await;
+    let dismiss =
+        async || ann.ask("POST", &format!("/v1/follow-ups/{}/dismiss", customer.session)).send().await;
+    // The first dismissal may only settle the customer's own wait.
+    dismiss().await;
+    assert_eq!(dismiss().await.code(), "action_unresolved");
+    record().await.good();
+    assert_eq!(record().await.good()["repeated"], true);
+    until("its removal", || async { (!is_listed().await).then_some(()) }).await;
+}
