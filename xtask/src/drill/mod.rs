@@ -1,6 +1,7 @@
 //! `cargo xtask drill`: starts a cluster, and injects faults while clients chat. `holdfast load` verifies the
 //! messages. The crate `holdfast-pauses` evaluates pauses and failures, both here and in `holdfast drill`.
 
+mod actions;
 mod address;
 mod channels;
 mod cut;
@@ -13,6 +14,7 @@ pub mod report;
 mod reports;
 mod scenario;
 pub mod scene;
+mod server;
 mod silent;
 mod site;
 pub mod soak;
@@ -50,6 +52,8 @@ enum What {
     Site(site::Args),
     /// Verify messaging channels and event webhooks while nodes are killed and providers misbehave
     Channels(channels::Args),
+    /// Verify that no action runs twice or unapproved while its owner fails, or after a restore; needs root
+    Actions(actions::Args),
     /// Kill nodes during conversations, then verify reports, exports and search
     Reports(reports::Args),
     /// Erase a contact while nodes are killed, then search every store, index and export for the contact's
@@ -151,6 +155,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Takeover(args) => takeover(args)?,
         What::Site(args) => return site::run(args),
         What::Channels(args) => channels::run(args)?,
+        What::Actions(args) => actions::run(args)?,
         What::Reports(args) => reports::run(args)?,
         What::Erasure(args) => erasure::run(args)?,
         What::Move(args) => records::run(args)?,

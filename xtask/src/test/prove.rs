@@ -39,6 +39,7 @@ fn parts(args: &Args) -> Vec<(&'static str, String)> {
             ("erasure on Cassandra", "xtask drill erasure".to_owned()),
             ("erasure on the embedded store", "xtask drill erasure --embedded".to_owned()),
             // A fixed seed, so that a failure is reproducible.
+            ("actions", "xtask drill actions".to_owned()),
             ("random fault injection", "xtask nemesis --minutes 3 --seed 1 --cassandra 3".to_owned()),
         ];
     }

@@ -122,6 +122,15 @@ pub const BOARD: Board = Board {
                     &[("max by (name, reason) (holdfast_delivery_failing)", "{{name}} {{reason}}")],
                 )
                 .quiet("no destination has needed attention"),
+                stack(
+                    ("Actions", "cpm"),
+                    "Actions that ended per minute, by outcome. A person must resolve each `unknown` one.",
+                    &[(
+                        "sum by (action, outcome) (rate(holdfast_actions_total[$__rate_interval])) * 60",
+                        "{{action}} {{outcome}}",
+                    )],
+                )
+                .quiet("no action has ended"),
             ],
         },
     ],

@@ -172,12 +172,17 @@ impl Server {
 
     /// Runs `nodetool` against this server, and returns the exit code.
     pub fn nodetool(self, arguments: &[String]) -> anyhow::Result<i32> {
-        let java = artifacts::java().context("Java 17 is missing")?;
+        let command = self.nodetool_command()?;
+        let mut tool = sites::command(self.site(), &command[0]);
+        Ok(tool.args(&command[1..]).args(arguments).stdin(Stdio::null()).status()?.code().unwrap_or(1))
+    }
+
+    /// The program and arguments that run `nodetool` against this server.
+    pub fn nodetool_command(self) -> anyhow::Result<[String; 6]> {
+        let java = artifacts::java().context("Java 17 is missing")?.display().to_string();
+        let arguments = format!("@{}", std::path::absolute(self.folder().join("nodetool.args"))?.display());
         let jmx = self.layout.jmx(self.node);
-        let mut tool = sites::command(self.site(), java);
-        tool.arg(format!("@{}", std::path::absolute(self.folder().join("nodetool.args"))?.display()));
-        tool.args(["-h", &jmx.ip().to_string(), "-p", &jmx.port().to_string()]).args(arguments);
-        Ok(tool.stdin(Stdio::null()).status()?.code().unwrap_or(1))
+        Ok([java, arguments, "-h".into(), jmx.ip().to_string(), "-p".into(), jmx.port().to_string()])
     }
 
     /// The last errors in the server's log, or the last lines if the log has no errors.

@@ -96,7 +96,11 @@ impl Side {
 
     /// The ports of 127.0.0.1 that the nodes must reach.
     pub fn ports(&self) -> impl Iterator<Item = u16> {
-        self.simulator.iter().map(|simulator| simulator.address.port()).chain([self.bot.address.port()])
+        self.simulator.iter().map(|simulator| simulator.address.port()).chain([self
+            .bot
+            .server
+            .address
+            .port()])
     }
 
     fn enable(&mut self, kind: Kind, tables: &str, binary: &Path, file: &Path) -> anyhow::Result<()> {

@@ -1,0 +1,173 @@
+//! `cargo xtask drill actions`: checks promise P15. In each round, a group of conversations with one owner
+//! reaches the same step of an action, and that owner fails. The journals are then compared with the
+//! receiver's own log.
+
+mod order;
+mod restore;
+mod shop;
+mod verdict;
+
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::control::Cluster;
+use holdfast_testkit::cluster::ready;
+use holdfast_testkit::wait::{Wait, pause};
+
+use self::order::{Clients, Kind, Order};
+use self::shop::{STAGGER, Shop, Step};
+use super::cut::{Cuts, From};
+use super::observe::owners::Owners;
+use super::{folder, testbed};
+use crate::cluster::Program;
+use crate::load::center;
+use crate::report::Report;
+
+const NODES: u8 = 3;
+/// With the other orders of a round, this stays within the 64 concurrent requests to one bot or receiver.
+const ROUND_WRITES_MAX: u32 = 50;
+const FAULTS: [Fault; 3] = [Fault::Kill, Fault::Freeze, Fault::Partition];
+/// How long a fault lasts after the takeover, so that the new owner acts before the old one returns.
+const AFTER_TAKEOVER: Duration = Duration::from_secs(3);
+/// The longest wait for a step. A debug build on a busy machine is slow.
+const WAIT: Wait = Wait::within(Duration::from_secs(240));
+
+/// Kill, freeze and partition the owner at every step of an action, and restore a backup with open actions.
+#[derive(Debug, clap::Args)]
+#[command(
+    after_help = "The drill needs root for its partitions, and starts its own Cassandra. The node logs, and the evidence
+of a failed run, are in target/drill/actions. Exits with 1 if a write arrived twice or unapproved, or if a
+journal disagrees with the receiver's log.
+
+Examples:
+  cargo xtask drill actions
+  cargo xtask drill actions --writes 150 --debug"
+)]
+pub struct Args {
+    /// The least number of approved writes
+    #[arg(long, default_value_t = 1000, value_parser = clap::value_parser!(u32).range(1..))]
+    writes: u32,
+    #[command(flatten)]
+    program: Program,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Fault {
+    Kill,
+    Freeze,
+    /// From the other nodes. It still reaches the store and the receiver.
+    Partition,
+}
+
+/// What the rounds share.
+struct Drill<'a> {
+    cluster: &'a Cluster,
+    cuts: &'a Cuts,
+    /// An admin's API key.
+    key: &'a str,
+    shop: &'a Shop,
+    clients: Clients,
+    orders: Vec<Order>,
+}
+
+pub fn run(args: &Args) -> anyhow::Result<Report> {
+    let binary = args.program.get()?;
+    let home = folder().join("actions");
+    std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
+    let (store, cassandra) = testbed::store(1, Duration::ZERO)?;
+    let cassandra = cassandra.context("the restore needs a server of its own: unset HOLDFAST_CASSANDRA")?;
+    store.prepare(&binary, true)?;
+    let shop = Shop::start()?;
+    let file = home.join("center.toml");
+    std::fs::write(&file, shop.configuration(&center::hash(&binary)?))?;
+    let mut plan = testbed::draw(home.join("cluster"), (binary, store), NODES)?;
+    plan.apart = true;
+    let cuts = Cuts::begin(&plan)?;
+    let (guard, key) = testbed::settle(plan, &file)?;
+    let clients = Clients::sign_in(&guard.0)?;
+    let mut drill =
+        Drill { cluster: &guard.0, cuts: &cuts, key: &key, shop: &shop, clients, orders: Vec::new() };
+
+    let cases: Vec<_> = Step::ALL.into_iter().flat_map(|step| FAULTS.map(|fault| (step, fault))).collect();
+    let writes = args.writes.div_ceil(u32::try_from(cases.len())?).min(ROUND_WRITES_MAX);
+    let rounds = cases.len().max(usize::try_from(args.writes.div_ceil(writes))?);
+    for (round, (step, fault)) in cases.into_iter().cycle().take(rounds).enumerate() {
+        // Three faults on three nodes: the offset gives each fault every victim.
+        let victim = 1 + u8::try_from((round + round / FAULTS.len()) % usize::from(NODES))?;
+        eprintln!("--- round {} of {rounds}: {fault:?} node {victim} at {step:?}", round + 1);
+        drill.round(writes, step, fault, victim).with_context(|| format!("{fault:?} at {step:?}"))?;
+    }
+    let mut evidence = drill.evidence()?;
+    drill.restore(&cassandra, &home.join("backup")).context("in the restore")?;
+    evidence.extend(drill.evidence()?);
+    // A request may have arrived late, or again after the restore.
+    evidence.iter_mut().for_each(|order| order.requests = shop.requests(order.number));
+
+    let mut report = Report::new("actions");
+    report.headline("faults", rounds as f64, "faults");
+    verdict::evaluate(&evidence, args.writes, &mut report);
+    if report.is_missed() {
+        std::fs::write(home.join("evidence.txt"), format!("{evidence:#?}"))?;
+    }
+    report.finish(&folder(), false)?;
+    Ok(report)
+}
+
+impl Drill<'_> {
+    fn round(&mut self, writes: u32, step: Step, fault: Fault, victim: u8) -> anyhow::Result<()> {
+        let others = [(Kind::Idempotent, writes.div_ceil(5)), (Kind::Unconfirmed, 2), (Kind::Unapproved, 2)];
+        let kinds = [(Kind::Write, writes)].into_iter().chain(others);
+        let kinds = kinds.flat_map(|(kind, count)| (0..count).map(move |_| kind));
+        let owners = self.owners(victim)?;
+        let open =
+            |kind| Order::open(&self.clients, self.shop, kind, |shard| owners.owner(shard) == Some(victim));
+        let orders = kinds.map(open).collect::<anyhow::Result<Vec<_>>>()?;
+        self.shop.hold_at(step);
+        std::thread::scope(|scope| {
+            let (clients, shop) = (&self.clients, self.shop);
+            let run = |order| scope.spawn(move || Order::run(order, clients, shop));
+            let threads: Vec<_> = orders.iter().map(run).collect();
+            let injected = self.inject(orders.len(), step, fault, victim);
+            self.shop.release();
+            let mut results =
+                threads.into_iter().map(|thread| thread.join().expect("an order does not panic"));
+            injected.and(results.try_for_each(|result| result))
+        })?;
+        self.orders.extend(orders);
+        ready::wait(self.cluster).map(drop)
+    }
+
+    /// Waits until all orders are at the step, and fails their owner as they pass it.
+    fn inject(&self, orders: usize, step: Step, fault: Fault, victim: u8) -> anyhow::Result<()> {
+        WAIT.until("all orders to reach the step", || Ok((self.shop.held() >= orders).then_some(())))?;
+        if step != Step::Request {
+            self.shop.release();
+            pause(STAGGER / 2);
+        }
+        let node = self.cluster.node(victim)?;
+        match fault {
+            Fault::Kill => node.kill()?,
+            Fault::Freeze => node.stop()?,
+            Fault::Partition => self.cuts.cut(&self.cluster.plan, victim, &[From::Peers])?,
+        }
+        WAIT.retry("the takeover", || {
+            let owners = self.owners(victim % NODES + 1)?;
+            ensure!(owners.all().iter().all(|owner| owner.is_some_and(|owner| owner != victim)), "not yet");
+            Ok(())
+        })?;
+        pause(AFTER_TAKEOVER);
+        self.shop.release();
+        self.cuts.heal()?;
+        self.cluster.start_all()
+    }
+
+    fn owners(&self, asked: u8) -> anyhow::Result<Owners> {
+        WAIT.retry("the owners", || Owners::fetch(self.cluster.plan.slot(asked)?.ops(), self.key))
+    }
+
+    /// Takes the finished orders, and reads their journals.
+    fn evidence(&mut self) -> anyhow::Result<Vec<verdict::Evidence>> {
+        eprintln!("--- reading {} journals", self.orders.len());
+        std::mem::take(&mut self.orders).iter().map(|order| order.evidence(&self.clients)).collect()
+    }
+}

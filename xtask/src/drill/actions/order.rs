@@ -1,0 +1,150 @@
+//! One conversation, in which a customer asks the bot for one action, and a supervisor decides it.
+
+use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::control::Cluster;
+use serde_json::{Value, json};
+
+use super::WAIT;
+use super::shop::{Shop, Step};
+use super::verdict::Evidence;
+use crate::drill::Staff;
+use crate::drill::channels::{items, text};
+use crate::drill::observe::owners::shard;
+use crate::load::center::PASSWORD;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Write,
+    Idempotent,
+    /// A write that the customer declines.
+    Unconfirmed,
+    /// A write that the supervisor declines.
+    Unapproved,
+    /// A write that is open in a backup, and runs before the backup is restored.
+    Restored,
+}
+
+/// Both retry at the next node.
+pub struct Clients {
+    public: Staff,
+    supervisor: Staff,
+}
+
+impl Clients {
+    pub fn sign_in(cluster: &Cluster) -> anyhow::Result<Self> {
+        let nodes = &cluster.plan.nodes;
+        let public = Staff::new(nodes.iter().map(|node| node.public()).collect(), String::new());
+        let staff = Staff::new(nodes.iter().map(|node| node.staff()).collect(), String::new());
+        let signed_in = anonymous(
+            &staff,
+            "/v1/sign-in",
+            &json!({"agent": "sue", "password": PASSWORD, "device": "drill"}),
+        )?;
+        Ok(Self { public, supervisor: staff.with_key(text(&signed_in["token"])) })
+    }
+}
+
+fn anonymous(client: &Staff, path: &str, body: &Value) -> anyhow::Result<Value> {
+    let response = client.call("POST", path, &[], Some(&body.to_string()))?;
+    ensure!(response.status < 300, "POST {path}: {} {}", response.status, response.body);
+    Ok(serde_json::from_str(&response.body)?)
+}
+
+pub struct Order {
+    pub number: u32,
+    kind: Kind,
+    /// `/v1/sessions/ID`.
+    path: String,
+    customer: Staff,
+}
+
+impl Order {
+    /// Creates conversations until one is in a wanted shard.
+    pub fn open(
+        clients: &Clients,
+        shop: &Shop,
+        kind: Kind,
+        is_wanted: impl Fn(usize) -> bool,
+    ) -> anyhow::Result<Self> {
+        loop {
+            let created =
+                anonymous(&clients.public, "/v1/sessions", &json!({"service": "shop", "nick": "Cleo"}))?;
+            let session = text(&created["session"]);
+            let (path, customer) =
+                (format!("/v1/sessions/{session}"), clients.public.with_key(text(&created["token"])));
+            if is_wanted(shard(session).context("an invalid session id")?) {
+                return Ok(Self { number: shop.new_order(), kind, path, customer });
+            }
+            customer.post(&format!("{path}/close"), &json!({"id": "close"}))?;
+        }
+    }
+
+    /// Takes the action from the customer's wish to its end.
+    pub fn run(&self, clients: &Clients, shop: &Shop) -> anyhow::Result<()> {
+        let steps = || {
+            let proposal = self.propose(clients)?;
+            shop.pass(self.number, Step::Confirmation);
+            self.confirm()?;
+            if self.kind != Kind::Unconfirmed {
+                shop.pass(self.number, Step::Approval);
+                let (status, body) = self.decide(clients, shop, proposal)?;
+                ensure!(status == 200, "the decision failed: {status} {body}");
+            }
+            self.wait_for(clients, "ended")?;
+            // The drill's conversations would otherwise fill the queue.
+            self.customer.post(&format!("{}/close", self.path), &json!({"id": "close"})).map(drop)
+        };
+        let result = steps().with_context(|| format!("order {} in {}", self.number, self.path));
+        shop.note_ended(self.number);
+        result
+    }
+
+    /// Returns the proposal's seq.
+    pub fn propose(&self, clients: &Clients) -> anyhow::Result<u64> {
+        let action = if self.kind == Kind::Idempotent { "credit" } else { "refund" };
+        self.write("wish", &format!("{action} {}", self.number))?;
+        self.wait_for(clients, "proposed")
+    }
+
+    pub fn confirm(&self) -> anyhow::Result<()> {
+        self.write("answer", if self.kind == Kind::Unconfirmed { "No" } else { "Yes" })
+    }
+
+    /// Approves or declines, and returns the response.
+    pub fn decide(&self, clients: &Clients, shop: &Shop, proposal: u64) -> anyhow::Result<(u16, Value)> {
+        let decision = if self.kind == Kind::Unapproved { "decline" } else { "approve" };
+        if self.kind != Kind::Unapproved {
+            shop.note_agreed(self.number);
+        }
+        let path = format!("{}/actions/{proposal}/{decision}", self.path);
+        clients.supervisor.request(&path, Some(&json!({"id": "decision"})))
+    }
+
+    fn write(&self, id: &str, message: &str) -> anyhow::Result<()> {
+        self.customer.post(&format!("{}/messages", self.path), &json!({"id": id, "text": message})).map(drop)
+    }
+
+    /// Waits for a step of the action, and returns its seq.
+    pub fn wait_for(&self, clients: &Clients, step: &str) -> anyhow::Result<u64> {
+        let mut from = 0;
+        WAIT.until(&format!("the step `{step}`"), || {
+            let page = clients.supervisor.get(&format!("{}/events?from={from}&wait=5", self.path))?;
+            from = page["next"].as_u64().context("a page of events has no `next`")?;
+            let found = items(&page["events"])
+                .iter()
+                .find(|event| event["type"] == "action" && event["step"] == step);
+            Ok(found.and_then(|event| event["seq"].as_u64()))
+        })
+    }
+
+    pub fn evidence(&self, clients: &Clients) -> anyhow::Result<Evidence> {
+        let transcript = clients.supervisor.get(&format!("{}/transcript", self.path))?;
+        let events = items(&transcript["events"]).iter().filter(|event| event["type"] == "action");
+        let name = |event: &Value| match event["outcome"].as_str() {
+            Some(outcome) => format!("{outcome}:{}", text(&event["why"])),
+            None => text(&event["step"]).to_owned(),
+        };
+        let steps = events.map(name).collect::<Vec<_>>().join(" ");
+        Ok(Evidence { number: self.number, kind: self.kind, steps, requests: Vec::new() })
+    }
+}

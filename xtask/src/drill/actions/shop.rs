@@ -1,0 +1,171 @@
+//! The bot that proposes actions, and their receiver, which logs every request.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use holdfast_testkit::wait::pause;
+use serde_json::{Value, json};
+
+use crate::drill::channels::text;
+use crate::drill::server::JsonServer;
+
+/// Released orders pass their step spread over this time, so that a fault meets each part of it.
+pub const STAGGER: Duration = Duration::from_millis(320);
+
+/// Where a round's orders wait for its fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Step {
+    /// The bot's response.
+    Proposal,
+    /// The customer's answer.
+    Confirmation,
+    /// The agent's decision, and so the start.
+    Approval,
+    /// The receiver has the request, and responds only after the takeover.
+    Request,
+    /// The receiver's response.
+    Response,
+}
+
+impl Step {
+    pub const ALL: [Self; 5] =
+        [Self::Proposal, Self::Confirmation, Self::Approval, Self::Request, Self::Response];
+}
+
+/// A request in the receiver's log.
+#[derive(Clone, Debug)]
+pub struct Request {
+    pub id: String,
+    /// Whether the drill had sent both the confirmation and the approval before it arrived.
+    pub was_agreed: bool,
+}
+
+#[derive(Default)]
+struct State {
+    last_order: u32,
+    step: Option<Step>,
+    /// The orders that wait at `step`, or have ended before it.
+    held: BTreeSet<u32>,
+    agreed: BTreeSet<u32>,
+    log: BTreeMap<u32, Vec<Request>>,
+}
+
+#[derive(Default)]
+struct Shared {
+    state: Mutex<State>,
+    released: Condvar,
+}
+
+pub struct Shop {
+    shared: Arc<Shared>,
+    server: JsonServer,
+}
+
+impl Shop {
+    pub fn start() -> anyhow::Result<Self> {
+        let shared = Arc::<Shared>::default();
+        let serving = shared.clone();
+        Ok(Self { shared, server: JsonServer::start(move |request| serving.respond(request))? })
+    }
+
+    /// The contact center. Its deadlines outlast every fault.
+    pub fn configuration(&self, password_hash: &str) -> String {
+        let keys = self.server.keys();
+        let action = |name, effect| {
+            format!(
+                "[action.{name}]\nwebhook = 'shop'\nunits = ['drill']\neffect = '{effect}'\nwithin = '5m'\n\
+                 description = 'Pays an order back.'\nconfirm = 'Order {{{{ args.order }}}}?'\n\
+                 approve_if = 'args.order > 0'\nparameters = '{}'\n",
+                json!({"type": "object", "properties": {"order": {"type": "integer"}}, "required": ["order"]})
+            )
+        };
+        format!(
+            "[unit.drill]\ntitle = 'Drill'\n[queue.drill]\nunit = 'drill'\nlimit = 100000\n\
+             [service.shop]\nunit = 'drill'\nqueue = 'drill'\nflow = 'shop'\nasync = true\n\
+             [[flow.shop]]\nstep = 'agent'\nqueue = 'drill'\nbot = 'shop'\n\
+             [bot.shop]\n{keys}answer_within = '5m'\nactions = ['refund', 'credit']\n[webhook.shop]\n{keys}{}{}\
+             [agent.sue]\nnick = 'Sue'\nunits = ['drill']\nroles = ['supervisor']\npassword_hash = '{password_hash}'\n",
+            action("refund", "write"),
+            action("credit", "idempotent"),
+        )
+    }
+
+    pub fn new_order(&self) -> u32 {
+        let mut state = self.shared.lock();
+        state.last_order += 1;
+        state.last_order
+    }
+
+    /// From now on, orders wait at this step.
+    pub fn hold_at(&self, step: Step) {
+        let mut state = self.shared.lock();
+        state.step = Some(step);
+        state.held.clear();
+    }
+
+    pub fn release(&self) {
+        self.shared.lock().step = None;
+        self.shared.released.notify_all();
+    }
+
+    /// The number of orders that wait, or have ended.
+    pub fn held(&self) -> usize {
+        self.shared.lock().held.len()
+    }
+
+    /// Returns when the order may take this step.
+    pub fn pass(&self, order: u32, step: Step) {
+        self.shared.pass(order, step);
+    }
+
+    pub fn note_ended(&self, order: u32) {
+        self.shared.lock().held.insert(order);
+    }
+
+    /// Call before the approval of a confirmed order is sent.
+    pub fn note_agreed(&self, order: u32) {
+        self.shared.lock().agreed.insert(order);
+    }
+
+    pub fn requests(&self, order: u32) -> Vec<Request> {
+        self.shared.lock().log.get(&order).cloned().unwrap_or_default()
+    }
+}
+
+impl Shared {
+    fn lock(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn pass(&self, order: u32, step: Step) {
+        let mut state = self.lock();
+        if state.step == Some(step) {
+            state.held.insert(order);
+            drop(self.released.wait_while(state, |state| state.step == Some(step)));
+            pause(STAGGER * (order % 32) / 32);
+        }
+    }
+
+    fn respond(&self, request: &Value) -> Value {
+        if request["type"] == "action.call" {
+            let order = request["arguments"]["order"].as_u64().and_then(|order| order.try_into().ok());
+            let order = order.unwrap_or_default();
+            let mut state = self.lock();
+            let logged =
+                Request { id: text(&request["id"]).to_owned(), was_agreed: state.agreed.contains(&order) };
+            state.log.entry(order).or_default().push(logged);
+            drop(state);
+            self.pass(order, Step::Request);
+            self.pass(order, Step::Response);
+            return json!({"paid": order});
+        }
+        // The customer writes the action and the order, such as `refund 7`.
+        let wish = text(&request["event"]["text"]).split_once(' ');
+        let Some((action, Ok(order))) = wish.map(|(action, order)| (action, order.parse())) else {
+            return json!({});
+        };
+        self.pass(order, Step::Proposal);
+        json!({"acts": [{"action": action, "arguments": {"order": order}}]})
+    }
+}
