@@ -23,6 +23,7 @@ export type CenterEvent =
   | "completion_canceled"
   | "linked"
   | "rule_applied"
+  | "action"
   | "seen"
   | "tags_changed"
   | "follow_up_resolved"

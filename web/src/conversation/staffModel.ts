@@ -25,6 +25,7 @@ function redactNested(event: Event, { field, ranges }: EventOf<"message_redacted
     const { template, attributes, ...plain } = event;
     return plain;
   }
+  if (event.type === "action" && event.step === "proposed") return { ...event, bound: hide("bound", event.bound) };
   if (event.type === "joined") return { ...event, party: { ...event.party, nick: redactText(event.party.nick, ranges) } };
   if (event.type === "data") return { ...event, set: hide("data", event.set) };
   return event.type === "created" ? { ...event, contact: hide("contact", event.contact), data: hide("data", event.data) } : event;

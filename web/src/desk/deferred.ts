@@ -7,6 +7,8 @@ export const Articles = deferred(async () => (await import("./assist/index.ts"))
 export const AssistBar = deferred(async () => (await import("./assist/index.ts")).AssistBar);
 export const Summary = deferred(async () => (await import("./assist/index.ts")).Summary);
 export const Translation = deferred(async () => (await import("./assist/index.ts")).Translation);
+export const ActionCards = deferred(async () => (await import("./actions/index.ts")).ActionCards);
+export const ActionPanel = deferred(async () => (await import("./actions/index.ts")).ActionPanel);
 export const EmailTools = deferred(async () => (await import("./email/index.ts")).Tools);
 export const NewMessage = deferred(async () => (await import("./email/index.ts")).NewMessage);
 export const ReplyRecipients = deferred(async () => (await import("./email/index.ts")).ReplyRecipients);

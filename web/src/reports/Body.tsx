@@ -40,9 +40,12 @@ export function Body({ view, isBusy }: { view: View; isBusy: boolean }) {
 /** Cards are half as wide as the page and come in pairs: a breakdown takes the place of a missing chart. */
 function Figures({ view }: { view: View }) {
   const { volume, trends, heatMap, tables, breakdowns } = view.tab;
-  const beside = trends.length && !volume ? 1 : 0;
-  const below = breakdowns.slice(beside).filter((metric) => !metric.startsWith("bot_"));
   const { selection, total, backlog } = view.data;
+  const hasActions = Object.keys(total.breakdowns["action_outcomes"] ?? {}).length > 0;
+  const beside = trends.length && !volume ? 1 : 0;
+  const below = breakdowns
+    .slice(beside)
+    .filter((metric) => !metric.startsWith("bot_") && (metric !== "action_outcomes" || hasActions));
   const sharesRow = selection.tab === "satisfaction";
   return (
     <>

@@ -21,6 +21,8 @@ export const resultName = (result: string): string =>
 
 export const lookupName = (outcome: string): string => builtIn(`lookup.${outcome}`);
 
+export const outcomeName = (outcome: string): string => builtIn(`action.${outcome}`);
+
 const NAMES: Record<Dimension, (id: string) => string> = {
   unit: (id) => displayTitle(id, choices.value?.units.find(({ unit }) => unit === id)?.title),
   service: serviceTitle,

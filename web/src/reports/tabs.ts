@@ -6,7 +6,7 @@ export const DIMENSIONS = ["unit", "service", "queue", "channel", "agent", "bot"
 export type Dimension = (typeof DIMENSIONS)[number];
 
 export type BreakdownName =
-  "wait_histogram" | "dispositions" | "survey_scores" | "bot_results" | "bot_lookups" | "not_ready_reasons";
+  "wait_histogram" | "dispositions" | "survey_scores" | "bot_results" | "bot_lookups" | "action_outcomes" | "not_ready_reasons";
 
 export interface TableLayout {
   title: Key;
@@ -59,7 +59,7 @@ const tabs = {
     trends: MAIN_TRENDS,
     heatMap: ["received", "first_reply_time"],
     tables: [CHANNELS],
-    breakdowns: [],
+    breakdowns: ["action_outcomes"],
   },
   queues: {
     filters: COMMON,

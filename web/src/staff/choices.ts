@@ -180,6 +180,9 @@ export const stepTitle = (step: string, service: string): string =>
 
 export const tagTitle = (tag: string): string => displayTitle(tag, choices.value?.tags?.find((one) => one.tag === tag)?.title);
 
+export const actionTitle = (action: string): string =>
+  displayTitle(action, choices.value?.actions?.find((one) => one.action === action)?.title);
+
 /** The tags that can be set in `unit`. Without a unit, returns the tags of all the user's units. */
 export const availableTags = (unit?: string): string[] =>
   (choices.value?.tags ?? []).filter(({ units }) => !unit || units.includes(unit)).map(({ tag }) => tag);

@@ -4,6 +4,7 @@ import type { CenterEvent, ConsultEndReason, Event, EventOf, Party } from "../ap
 import type { ConversationView } from "../conversation/index.ts";
 import { dayAndTime, isolate } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
+import { describeAction } from "./actionLines.ts";
 import { agentName, queueTitle, tagTitle, workbinTitle } from "./choices.ts";
 import { tMacro } from "./macros/i18n.ts";
 
@@ -58,6 +59,8 @@ export function describeCenter(event: Event, model: ConversationView): string | 
         skipped: skipped.join(", "),
       });
     }
+    case "action":
+      return describeAction(event, actorName(event, model));
     case "reply_deadline_missed":
       return tStaff(event.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
     case "follow_up_resolved":

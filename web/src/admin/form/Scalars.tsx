@@ -32,6 +32,7 @@ export function TextInput({ schema, path, value, base, input, onChange }: Contro
     onInput: ({ currentTarget: { value: text } }: { currentTarget: { value: string } }) =>
       onChange(isInteger && /^(0|-?[1-9]\d{0,14})$/.test(text) ? Number(text) : text || undefined),
   };
+  if (path.at(-1) === "parameters") return <textarea rows={10} spellcheck={false} {...shared} />;
   if (["prompt", "signature", "text"].includes(path.at(-1) ?? "") || String(base).includes("\n"))
     return <textarea rows={4} {...shared} />;
   if (suggestions.length === 0) return <input autocomplete="off" {...shared} />;

@@ -55,6 +55,18 @@ export default {
   "help.channel.smtp": "Der Server für ausgehende E-Mails.",
   "help.channel.username": "Nur nötig, wenn er von der Absenderadresse abweicht.",
   "help.channel.password": "Das Passwort des Kontos bei Ihrem Anbieter.",
+  "help.action": "Bots und Agenten fragen Daten in Ihren anderen Systemen ab oder ändern sie, etwa für eine Erstattung.",
+  "help.action.title": "Agenten sehen ihn neben dem Gespräch.",
+  "help.action.webhook": "Wählen Sie entweder einen Webhook oder einen MCP-Server.",
+  "help.action.tool": "Nötig, wenn der MCP-Server einen anderen Namen dafür hat.",
+  "help.action.parameters": "Was ein Bot oder Agent ausfüllt. Der `title` einer Eigenschaft wird zu ihrer Beschriftung.",
+  "help.action.bind":
+    "Holdfast ergänzt diese Werte, und niemand kann sie ändern. Für nicht verifizierte Kunden läuft die Aktion nicht.",
+  "help.action.effect":
+    "Holdfast wiederholt eine Anfrage nur, wenn das sicher ist. Sonst fragt es einen Menschen, was geschehen ist.",
+  "help.action.confirm": "Ein Bot fragt dies zuerst, etwa `{{ args.amount }} erstatten?`.",
+  "help.action.approve_if":
+    "Wann ein Agent die Anfrage eines Bots freigeben muss, etwa `args.amount > 50`, oder `true` für immer.",
   "help.rule": "Regeln taggen, verteilen und eskalieren Gespräche für Sie. Sie laufen von oben nach unten.",
   "help.rule.when": "Das Ereignis, das die Regel auslöst. Antwortzeiten legen Sie in der Warteschlange fest.",
   "help.rule.title": "Agenten sehen ihn im Gespräch, wenn die Regel eingreift.",

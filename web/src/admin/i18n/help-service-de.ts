@@ -36,6 +36,7 @@ export default {
   "texts.blocked": "Wird an einen gesperrten Besucher gesendet, bevor der Chat endet.",
   "texts.resume_subject": "Der Betreff einer Fortsetzungs-E-Mail.",
   "texts.resume_link": "Die Zeile über dem Link zum Gespräch.",
+  "texts.automated": "Wird gesendet, wenn ein Bot beitritt, und in jeder seiner E-Mails.",
   "texts.resume_unsubscribe": "Die Zeile über dem Abmeldelink.",
   "service.limits": "Die Ratenbegrenzung für jeden Teilnehmer eines Gesprächs.",
   "limits.events_per_second": "Dauerhafte Rate von Nachrichten und anderen Ereignissen. 0 schaltet die Grenze ab.",

@@ -20,6 +20,7 @@ import { ConversationRetention } from "./Retention.tsx";
 
 const FlowEditor = lazy(() => import("./flow/FlowEditor.tsx"));
 const ChannelSetup = lazy(() => import("./channel/ChannelSetup.tsx"));
+const ActionTest = lazy(() => import("./ActionTest.tsx"));
 const RuleEditor = lazy(() => import("../rules/RuleEditor.tsx"));
 const ServicePage = lazy(() => import("../service/ServicePage.tsx"));
 
@@ -71,6 +72,7 @@ function Content({ stored }: { stored: StoredEntry }) {
   const status = (
     <>
       {stored.base && <IntegrationStatus section={section} name={name} />}
+      {stored.base && section === "action" && <ActionTest name={name} base={stored.base} />}
       {findings.errors
         .filter(({ key }) => !key)
         .map(({ message }) => (

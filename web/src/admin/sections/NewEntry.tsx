@@ -18,6 +18,8 @@ import { go } from "../parts/Link.tsx";
 /** Concurrent chats of a new agent. The key's default of one leaves agents waiting for customers to type. */
 export const NEW_CAPACITY = 3;
 
+const EXAMPLE_PARAMETERS = { type: "object", properties: { order: { type: "string" } }, required: ["order"] };
+
 /** The only entry of a section, if it has exactly one. */
 async function onlyEntry(draft: Draft, section: string): Promise<string | undefined> {
   const { entries } = await listEntries(section, { limit: 2 });
@@ -52,6 +54,7 @@ export async function firstValues(draft: Draft, section: string, name: string, t
     if (only) values[key] = schema["x-kind"] === "list" ? [only] : only;
   }
   if (section === "hours") return officeHours();
+  if (section === "action") values["parameters"] = JSON.stringify(EXAMPLE_PARAMETERS, null, 2);
   if (section === "key") values["key_sha256"] = await draft.generateKey();
   // Otherwise the inbox shows agents no waiting conversations.
   if (section === "queue" && level.value >= 3) values["pull"] = true;

@@ -40,6 +40,7 @@ export default function ServicePage({ stored, values, only }: ServicePageProps) 
           ask_rating: false,
           inbox: false,
           resume_by_identity: false,
+          announce_bots: false,
           ...(pending ? pending.values : base),
         };
         const inherited = { with_flow: values["leave_message"] ?? defaults.leave_message, ...defaults };

@@ -26,9 +26,9 @@ const AREAS = [
   { name: "channels", Icon: PlaneIcon, ids: ["channel", "mail", "messaging"] },
   { name: "team", Icon: PersonIcon, ids: ["agent", "page:import", "accounts", "sign_in"] },
   { name: "routing", Icon: TransferIcon, ids: ["queue", "skill", "workbin", "routing"] },
-  { name: "automation", Icon: BotIcon, ids: ["rule", "flow", "bot", "model"] },
+  { name: "automation", Icon: BotIcon, ids: ["rule", "flow", "bot", "action", "model"] },
   { name: "content", Icon: TagIcon, ids: ["tag", "link:articles", "knowledge", "link:responses"] },
-  { name: "integrations", Icon: GlobeIcon, ids: ["page:integrations", "webhook", "key", "crm_link", "gms"] },
+  { name: "integrations", Icon: GlobeIcon, ids: ["page:integrations", "webhook", "mcp", "key", "crm_link", "gms"] },
   { name: "privacy", Icon: VerifiedIcon, ids: ["privacy", "page:privacy", "mask", "page:audit"] },
   { name: "settings", Icon: SlidersIcon, ids: ["page:versions", "unit", "contacts", "reports", "storage"] },
 ] as const;

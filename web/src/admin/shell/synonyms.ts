@@ -5,6 +5,7 @@ export const SYNONYMS: Partial<Record<string, string>> = {
   workbin: "workbins snoozed parked",
   rule: "triggers automations assign distribute round robin escalate filter Auslöser verteilen",
   flow: "menu buttons workflow chatbot Menü",
+  action: "tools functions refund order approval Werkzeuge Erstattung Bestellung Freigabe",
   agent: "users staff colleagues invite Benutzer Mitarbeiter einladen",
   hours: "business working office schedule Geschäftszeiten",
   service: "website snippet embed install code Webseite einbinden",

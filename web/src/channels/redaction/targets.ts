@@ -29,7 +29,7 @@ export function targetOf(event: Event, withFields: boolean, { edits = [], captio
   return event.kind === "file" ? own("name", event.name) : null;
 }
 
-/** The customer's nicknames, attributes and userdata that are still readable, including earlier values. */
+/** The customer's nicknames, attributes, userdata and actions' values that are still readable, including earlier ones. */
 export function dataTargets(events: readonly Event[]): Required<Target>[] {
   const values = (seq: number, prefix: string, map: Record<string, string> = {}) =>
     Object.entries(map).map(([key, text]) => ({ versions: [seq], text, field: prefix + key }));
@@ -38,6 +38,9 @@ export function dataTargets(events: readonly Event[]): Required<Target>[] {
     if (event.type === "created") return [...values(seq, "contact.", event.contact), ...values(seq, "data.", event.data)];
     if (event.type === "joined" && event.party.role === "customer") return values(seq, "", { nick: event.party.nick });
     if (event.type === "notice" && event.kind === "nick") return values(seq, "", { nick: event.nick });
+    if (event.type === "action" && event.step === "ended") return values(seq, "", { result: event.result });
+    if (event.type === "action" && event.step === "proposed")
+      return [...values(seq, "", { arguments: event.arguments }), ...values(seq, "bound.", event.bound)];
     if ("cc" in event && event.cc) return values(seq, "", { cc: event.cc.join(", ") });
     return event.type === "data" ? values(seq, "data.", event.set) : [];
   });

@@ -12,6 +12,7 @@ import { fullTime, time } from "../../i18n/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
 import { tStaff } from "../../i18n/staff.ts";
 import { canRedactFields, serviceOf } from "../../staff/choices.ts";
+import { deferred } from "../../staff/parts/deferred.tsx";
 import { clock } from "../../transport/index.ts";
 import { Button, EyeOffIcon, ReplyIcon } from "../../ui/index.tsx";
 import { tChannel } from "../i18n.ts";
@@ -24,6 +25,8 @@ import { foldedAbove, unfolded } from "./Fold.tsx";
 import { EarlierQuote, Quote } from "./Quote.tsx";
 import { DeliveryStatus } from "./Status.tsx";
 import { viewOf } from "./view.ts";
+
+const ActionLine = deferred(async () => (await import("../../actions/ActionLine.tsx")).ActionLine);
 
 export interface EntryOptions {
   /** Whether the user may write to the customer, and so resend, cancel and retract. */
@@ -56,6 +59,8 @@ export function Entry({ card, ...props }: RowProps & { card?: InCard }) {
   const options = useContext(EntryContext);
   const isUnfolded = card?.isUnfolded ?? { value: false };
   if (row.kind === "line" && row.folded) return <Routine {...props} rows={row.folded} />;
+  if (row.kind === "line" && row.event.type === "action" && row.event.step === "ended")
+    return <ActionLine model={model} proposal={row.event.proposal} text={row.text} />;
   const isPlaceholder = row.kind === "line" && (row.event.type === "attachment_pending" || row.event.type === "message_deleted");
   if (
     !("event" in row) ||

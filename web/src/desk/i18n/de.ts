@@ -246,6 +246,7 @@ const de: DeskTexts = {
   "park.send": "Senden und zurückstellen",
   "done.parked": "Zurückgestellt bis {due}.",
   "followUp.unanswered": "Nicht beantwortet",
+  "followUp.action": "Aktion prüfen",
   "followUp.undelivered": "Nicht zugestellt",
   "followUp.text": "Ihre Antwort",
   "followUp.send": "Antwort senden",

@@ -243,6 +243,7 @@ const en = {
   "park.send": "Send and snooze",
   "done.parked": "Snoozed until {due}.",
   "followUp.unanswered": "Not answered",
+  "followUp.action": "Check action",
   "followUp.undelivered": "Not delivered",
   "followUp.text": "Your reply",
   "followUp.send": "Send reply",

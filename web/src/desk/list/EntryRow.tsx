@@ -79,6 +79,7 @@ export function EntryRow({ desk, entry, found }: EntryRowProps) {
             )
           )}
           {entry.undelivered && <span class="overdue">{tDesk("followUp.undelivered")}</span>}
+          {entry.action_unknown && <span class="overdue">{tDesk("followUp.action")}</span>}
           {overdue && <span class="overdue">{tDesk("line.overdue")}</span>}
         </>
       }

@@ -68,9 +68,10 @@ function Closed({ desk, one }: DoneProps) {
   const { data, problem } = useResource(
     async () => (mayBeListed ? callStaff("GET /v1/follow-ups/{session}", { path }) : null),
     `${mayBeListed}`,
-    listed,
+    `${listed} ${one.model.events.value.length}`,
   );
-  if (data.value) {
+  // The action's own card asks for its outcome.
+  if (data.value && data.value.entry.reason !== "action") {
     return (
       <Reply
         desk={desk}

@@ -24,7 +24,7 @@ import { problemText } from "../../staff/requests.ts";
 import { type OutboxEntry, uid } from "../../transport/index.ts";
 import { Button, EyeOffIcon, MailIcon, OfflineIcon, WarningIcon } from "../../ui/index.tsx";
 import { colleagueErrorText } from "../collaboration/invitees.ts";
-import { InviteDialog, Matches, MergeDialog, ParkDialog, Routing, Translation } from "../deferred.ts";
+import { ActionCards, InviteDialog, Matches, MergeDialog, ParkDialog, Routing, Translation } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import { tInbox } from "../inbox/i18n.ts";
 import { Thread } from "../parking/Thread.tsx";
@@ -137,6 +137,7 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
           <Uploads model={model} explain={staffErrorText} />
         </StaffTimeline>
       )}
+      {!one.past.value && <ActionCards desk={desk} one={one} />}
       <Notices desk={desk} one={one} />
       {phase !== "open" && <Done desk={desk} one={one} />}
       {(phase === "open" || (wasMentioned && !isClosed)) && <WriteWhenReady desk={desk} one={one} channel={channel} />}

@@ -1,8 +1,8 @@
 /** The side panel: the customer, their earlier conversations and the participants. */
 
-import { hasLevel3, serviceOf } from "../../staff/choices.ts";
+import { choices, hasLevel3, serviceOf } from "../../staff/choices.ts";
 import { Button, CloseIcon } from "../../ui/index.tsx";
-import { Articles, Earlier, RecordDetails } from "../deferred.ts";
+import { ActionPanel, Articles, Earlier, RecordDetails } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
@@ -22,7 +22,7 @@ interface SideProps {
 }
 
 export function Side({ desk, one, isOpen, onClose }: SideProps) {
-  const { phase, isClosed, service } = one.facts.value;
+  const { phase, isClosed, service, audience } = one.facts.value;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard.
     <aside tabIndex={0} class={`side ${isOpen ? "open" : ""}`} aria-label={tDesk("person.title")}>
@@ -35,6 +35,7 @@ export function Side({ desk, one, isOpen, onClose }: SideProps) {
           {!hasLevel3() && <Earlier key={one.session} one={one} />}
         </>
       )}
+      {phase === "open" && audience === "all" && !!choices.value?.actions?.length && <ActionPanel key={one.session} one={one} />}
       {phase === "open" && serviceOf(service)?.assist && <Articles one={one} />}
       {!isClosed && <People one={one} />}
       {(!desk.isActive(one.session) || view.value === "all") && !desk.only && <RecordDetails one={one} />}

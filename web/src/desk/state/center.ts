@@ -87,6 +87,7 @@ export function centerChanges(facts: CenterFacts, event: EventOf<CenterEvent>, m
       return { tags: [...new Set([...facts.tags, ...event.added])].filter((tag) => !event.removed.includes(tag)) };
     }
     case "rule_applied":
+    case "action":
     case "follow_up_resolved":
       return {};
     case "reply_deadline_missed":

@@ -195,6 +195,7 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
     case "completion_canceled":
     case "linked":
     case "rule_applied":
+    case "action":
     case "tags_changed":
     case "follow_up_resolved":
     case "reply_deadline_missed":

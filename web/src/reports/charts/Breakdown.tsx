@@ -3,14 +3,18 @@
 import { t } from "../i18n.ts";
 import { formatValue } from "../logic/format.ts";
 import { type Cell, isAllOther } from "../logic/table.ts";
-import { lookupName, partName, resultName } from "../names.ts";
+import { lookupName, outcomeName, partName, resultName } from "../names.ts";
 import { Card } from "../parts/Card.tsx";
 import { Table } from "../parts/Table.tsx";
 import { type BreakdownName, WAIT_CLASSES } from "../tabs.ts";
 import type { View } from "../view.ts";
 import { Chart } from "./Chart.tsx";
 
-const NAMES: Partial<Record<BreakdownName, (key: string) => string>> = { bot_lookups: lookupName, bot_results: resultName };
+const NAMES: Partial<Record<BreakdownName, (key: string) => string>> = {
+  action_outcomes: outcomeName,
+  bot_lookups: lookupName,
+  bot_results: resultName,
+};
 
 const sum = (values: number[]): number => values.reduce((total, value) => total + value, 0);
 

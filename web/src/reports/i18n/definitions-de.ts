@@ -65,6 +65,7 @@ const de: Record<Exclude<Metric, "backlog" | "oldest_wait">, string> = {
   wait_histogram: "Angenommene Wartevorgänge nach ihrer Dauer. Jeder zählt in der ersten Klasse, in die er passt.",
   dispositions: "Beendete Gespräche nach ihrem letzten Ergebnis. Nicht konfigurierte Ergebnisse zählen als „Sonstige“.",
   survey_scores: "Gültige Bewertungen nach ihrem Wert.",
+  action_outcomes: "Beendete Aktionen nach ihrem Ausgang. Ein unklarer Ausgang zählt auch nach seiner Klärung als unklar.",
   bot_lookups: "Die Fragen, zu denen Antwort-Bots Artikel gesucht haben, nach ihrem Ausgang.",
   bot_results: "Beendete Einsätze von Bots nach ihrem Ergebnis.",
   not_ready_reasons: "Die Zeit „Nicht bereit“ nach ihrem Grund. Nicht konfigurierte Gründe zählen als „Sonstige“.",

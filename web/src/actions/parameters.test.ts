@@ -1,0 +1,43 @@
+import { expect, test } from "vitest";
+import { parametersOf, readArguments } from "./parameters.ts";
+
+const parameters = parametersOf({
+  type: "object",
+  required: ["orderId", "amount"],
+  properties: {
+    amount: { type: "number", title: "Amount in euros" },
+    items: { type: "array", items: { type: "string" } },
+    notify: { type: "boolean" },
+    orderId: { type: "string" },
+    priority: { enum: [1, 2] },
+    reason: { anyOf: [{ type: "string" }, { type: "null" }] },
+    ship_to: { type: "object" },
+  },
+});
+const read = (typed: Record<string, string>) => readArguments(parameters, (name) => typed[name] ?? "");
+
+test("a schema becomes labeled fields, the required ones first", () => {
+  expect(parameters.map(({ label, kind }) => `${label}: ${kind}`)).toEqual([
+    "Order id: text",
+    "Amount in euros: number",
+    "Items: lines",
+    "Notify: choice",
+    "Priority: choice",
+    "Reason: text",
+    "Ship to: json",
+  ]);
+  for (const odd of [null, true, { properties: 1, required: "a" }]) expect(parametersOf(odd)).toEqual([]);
+});
+
+test("arguments have the schema's types, and empty fields are omitted", () => {
+  expect(read({ orderId: " 007 ", amount: ".5", items: "a\n\n b", notify: "1", priority: "0", ship_to: '{"zip": "1"}' })).toEqual(
+    {
+      args: { orderId: "007", amount: 0.5, items: ["a", "b"], notify: false, priority: 1, ship_to: { zip: "1" } },
+      invalid: [],
+    },
+  );
+});
+
+test("invalid JSON and numbers that would be rounded are reported", () => {
+  expect(read({ amount: "9007199254740993", ship_to: "{zip" }).invalid).toEqual(["amount", "ship_to"]);
+});

@@ -1,0 +1,83 @@
+/** Turns an action's JSON Schema into form fields, and what was typed into arguments. The server validates them. */
+
+import { displayTitle } from "../i18n/names.ts";
+
+export type Json = Record<string, unknown>;
+
+export interface Parameter {
+  name: string;
+  label: string;
+  help: string;
+  isRequired: boolean;
+  /** `lines` is a list of texts. `json` is every schema that has no simpler control. */
+  kind: "text" | "number" | "choice" | "lines" | "json";
+  choices: unknown[];
+  schema: Json;
+}
+
+export const isObject = (value: unknown): value is Json => typeof value === "object" && value !== null && !Array.isArray(value);
+
+const asObject = (value: unknown): Json => (isObject(value) ? value : {});
+const asText = (value: unknown): string => (typeof value === "string" ? value : "");
+
+/** `order_id` and `orderId` become "Order id". */
+export const keyTitle = (key: string): string =>
+  displayTitle(key.replace(/([a-z])([A-Z])(?=[a-z])/g, (_, before, letter) => `${before} ${letter.toLowerCase()}`));
+
+/** Generators describe an optional value as a union with null. */
+function withoutNull(schema: Json): Json {
+  const { anyOf, type } = schema;
+  const options = Array.isArray(anyOf) ? anyOf.filter((option) => asObject(option)["type"] !== "null") : [];
+  if (options.length === 1) return { ...asObject(options[0]), ...schema };
+  const types = [type].flat().filter((one) => one !== "null");
+  return types.length === 1 ? { ...schema, type: types[0] } : schema;
+}
+
+function kindOf({ type, items }: Json): Parameter["kind"] {
+  if (type === "string") return "text";
+  if (type === "number" || type === "integer") return "number";
+  return type === "array" && asObject(items)["type"] === "string" ? "lines" : "json";
+}
+
+/** The required parameters come first, in the order of `required`, because the server may sort an object's keys. */
+export function parametersOf(parameters: unknown): Parameter[] {
+  const { properties: declared, required: listed } = asObject(parameters);
+  const properties = asObject(declared);
+  const required: string[] = Array.isArray(listed) ? listed : [];
+  return [...new Set([...required, ...Object.keys(properties)])].map((name) => {
+    const schema = withoutNull(asObject(properties[name]));
+    const choices = Array.isArray(schema["enum"]) ? schema["enum"] : schema["type"] === "boolean" ? [true, false] : [];
+    return {
+      name,
+      label: asText(schema["title"]) || keyTitle(name),
+      help: asText(schema["description"]),
+      isRequired: required.includes(name),
+      kind: choices.length > 0 ? "choice" : kindOf(schema),
+      choices,
+      schema,
+    };
+  });
+}
+
+/** Returns `undefined` for invalid JSON, and for a number that would be rounded. A choice is given by its index. */
+function parseField({ kind, choices }: Parameter, text: string): unknown {
+  if (kind === "text") return text;
+  if (kind === "choice") return choices[Number(text)];
+  if (kind === "lines") return text.split("\n").flatMap((line) => line.trim() || []);
+  try {
+    return JSON.parse(kind === "number" ? String(Number(text)) : text, (_, value) => {
+      if (typeof value === "number" && Math.abs(value) > Number.MAX_SAFE_INTEGER) throw new RangeError();
+      return value;
+    });
+  } catch {
+    return undefined;
+  }
+}
+
+/** Empty fields are omitted. `invalid` names the fields that cannot be read. */
+export function readArguments(parameters: Parameter[], typed: (name: string) => string): { args: Json; invalid: string[] } {
+  const entries = parameters
+    .filter(({ name }) => typed(name).trim())
+    .map((one) => [one.name, parseField(one, typed(one.name).trim())] as const);
+  return { args: Object.fromEntries(entries), invalid: entries.filter(([, value]) => value === undefined).map(([name]) => name) };
+}

@@ -1,0 +1,77 @@
+/** Above the composer: a card for each action that awaits an approval, or whose outcome is unknown. */
+
+import { t } from "../../actions/i18n.ts";
+import { Arguments } from "../../actions/RunDetails.tsx";
+import { type Run, runsOf } from "../../actions/runs.ts";
+import { fullTime, isolate } from "../../i18n/index.ts";
+import { actionTitle } from "../../staff/choices.ts";
+import { retryStaff } from "../../staff/index.ts";
+import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
+import { useAction } from "../../staff/requests.ts";
+import { uid } from "../../transport/index.ts";
+import { Button, HelpIcon, WarningIcon } from "../../ui/index.tsx";
+import type { Conversation } from "../state/conversation.ts";
+import type { Desk } from "../state/desk.ts";
+import { explain, useAvailable } from "./requests.ts";
+
+interface CardsProps {
+  desk: Desk;
+  one: Conversation;
+}
+
+export function ActionCards({ desk, one }: CardsProps) {
+  return runsOf(one.model.events.value)
+    .filter(({ stage }) => stage === "approval" || stage === "unknown")
+    .map((run) => <Card key={`${run.proposed.seq} ${run.stage}`} desk={desk} one={one} run={run} />);
+}
+
+function Card({ desk, one, run }: CardsProps & { run: Run }) {
+  const { seq: proposal, action, at, needs_confirmation, is_repeat } = run.proposed;
+  const { phase, audience, isClosed } = one.facts.value;
+  const schema = useAvailable(one.session).find(({ name }) => name === action)?.parameters;
+  const request = useAction(explain);
+  const isApproval = run.stage === "approval";
+  const path = { session: one.session, proposal };
+  const decide = async (isYes: boolean) => {
+    const id = uid();
+    if (isApproval) {
+      await retryStaff(`POST /v1/sessions/{session}/actions/{proposal}/${isYes ? "approve" : "decline"}`, { path, body: { id } });
+    } else {
+      await retryStaff("POST /v1/sessions/{session}/actions/{proposal}/outcome", { path, body: { id, happened: isYes } });
+    }
+    if (!isClosed) return;
+    await one.readLateEvents();
+    desk.lists.refresh();
+  };
+  const button = (isYes: boolean, label: Parameters<typeof t>[0]) => (
+    <Button aria-disabled={request.busy.value} onClick={() => void request.run(() => decide(isYes))}>
+      {t(label)}
+    </Button>
+  );
+  const title = t(isApproval ? "approval" : "unknown", { title: isolate(actionTitle(action)) });
+  return (
+    // The buttons scroll with the arguments, so that none is approved unseen.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard.
+    <section class="action-card" aria-label={title} tabIndex={0}>
+      <h3 class="row">
+        {isApproval ? <HelpIcon /> : <WarningIcon />}
+        <span class="grow">{title}</span>
+        <time class="soft small-text" dateTime={at}>
+          {fullTime(at)}
+        </time>
+      </h3>
+      <p>{t(!isApproval ? "unknown.hint" : needs_confirmation ? "approval.confirmed" : "approval.unconfirmed")}</p>
+      {isApproval && is_repeat && <b>{t("approval.repeat")}</b>}
+      <Arguments run={run} schema={schema} />
+      <ErrorLine text={request.error.value} />
+      {isClosed || (phase === "open" && audience === "all") ? (
+        <div class="row">
+          {button(true, isApproval ? "approve" : "happened")}
+          {button(false, isApproval ? "decline" : "notHappened")}
+        </div>
+      ) : (
+        <p class="soft">{t("notYours")}</p>
+      )}
+    </section>
+  );
+}
