@@ -28,6 +28,8 @@ Emails and CRM requests are printed here.
 /// The files in `config` from which `--channels` builds its configuration. The configuration also includes
 /// the simulator's TOML tables.
 const CHANNELS_CENTER: [&str; 4] = ["demo.toml", "demo-flow.toml", "demo-routing.toml", "demo-channels.toml"];
+/// Added to `--phone-port`. The mock mail server uses the ports between them.
+const SHOP_PORT_OFFSET: u16 = 4;
 /// A message template that is approved for the simulated WhatsApp account.
 const TEMPLATE: &str = r#"
 [channel.whatsapp.template.follow-up]
@@ -39,7 +41,7 @@ values = ["{{ nick }}"]
 /// Build Holdfast, start one node with demo agents, and print its URLs.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "A new store gets a sample inbox, a mock mailbox (needs Python) and two weeks of history.
+    after_help = "A new store gets a sample inbox, a mock mailbox and shop (they need Python) and two weeks of history.
 Conversations are kept across runs; --fresh deletes them.
 Arguments after -- are passed to `holdfast serve`.
 
@@ -128,32 +130,53 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     } else {
         node.args(["--sample-data", "--sample-inbox"]);
         let has_store = std::fs::read_dir(&data).is_ok_and(|mut files| files.next().is_some());
-        match start_mailbox(args, !has_store) {
-            Ok(tables) => {
-                node.arg("--sample-tables").arg(tables);
-                println!("\n  Read and write email as a customer   http://127.0.0.1:{}/", args.phone_port);
-            }
-            Err(error) => println!("\n  The demo has no mailbox: {error:#}"),
-        }
+        node.arg("--sample-tables").arg(start_mocks(args, !has_store)?);
     }
     node.args(&args.serve).current_dir(step::root());
     Err(node.exec()).context("the node cannot be started")
 }
 
-/// Starts the mock mail server, which ends with this process. Returns the file with its channel's tables.
-fn start_mailbox(args: &Args, is_new: bool) -> anyhow::Result<PathBuf> {
+/// Starts the mock mail server and the mock shop. Returns the file with the tables of those that started.
+fn start_mocks(args: &Args, is_new: bool) -> anyhow::Result<PathBuf> {
+    let port = args.phone_port;
+    let public = format!("http://{}", listener(args, "--public", 7080));
+    let mut mailbox = vec![port.to_string(), public.clone()];
+    mailbox.extend(is_new.then(|| "--fill".to_owned()));
+    let shop = vec![if port == 0 { 0 } else { port.saturating_add(SHOP_PORT_OFFSET) }.to_string()];
+    let mocks = [
+        (
+            "mailbox",
+            "server.py",
+            mailbox,
+            format!("Read and write email as a customer   http://127.0.0.1:{port}/"),
+        ),
+        ("shop", "shop.py", shop, format!("Ask about an order, get a refund     {public}/?service=shop")),
+    ];
+    let mut tables = String::new();
+    println!();
+    for (name, script, arguments, link) in mocks {
+        match start_mock(&step::root().join(format!("config/demo-{name}/{script}")), &arguments) {
+            Ok(own) => {
+                tables.push_str(&own);
+                println!("  {link}");
+            }
+            Err(error) => println!("  The demo has no {name}: {error:#}"),
+        }
+    }
+    let file = std::path::absolute(step::target().join("demo-mocks.toml"))?;
+    std::fs::create_dir_all(step::target())?;
+    std::fs::write(&file, tables).with_context(|| format!("cannot write {}", file.display()))?;
+    Ok(file)
+}
+
+/// Starts a script that ends with this process. Returns the tables that it prints.
+fn start_mock(script: &Path, arguments: &[String]) -> anyhow::Result<String> {
     let mut command = Command::new("python3");
-    command
-        .arg("-B")
-        .arg(step::root().join("config/demo-mailbox/server.py"))
-        .arg(args.phone_port.to_string());
-    command.arg(format!("http://{}", listener(args, "--public", 7080))).args(is_new.then_some("--fill"));
+    command.arg("-B").arg(script).args(arguments);
     let mut server = command.stdout(Stdio::piped()).spawn().context("it needs python3")?;
     let tables = std::io::read_to_string(server.stdout.take().context("no output")?)?;
     ensure!(!tables.is_empty(), "its server did not start; choose other ports with --phone-port");
-    let file = std::path::absolute(step::target().join("demo-mailbox.toml"))?;
-    std::fs::write(&file, tables).with_context(|| format!("cannot write {}", file.display()))?;
-    Ok(file)
+    Ok(tables)
 }
 
 /// Runs the node as a child process instead of calling `exec`, because the simulator stops when this process
