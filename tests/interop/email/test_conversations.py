@@ -50,6 +50,7 @@ unit = "demo"
 queue = "support"
 async = true
 answer_bot = true
+announce_bots = true
 inbox = true
 [service.survey]
 unit = "demo"
@@ -386,12 +387,12 @@ class AutomaticMail(unittest.TestCase):
         deliver(*questions, compose("lost", "My blanket never arrived.", "Blanket"), mailbox="sure")
         for sender, text in [("glad", "Thank you!"), ("asks", "Return an item that is used?")]:
             reply = customers.wait(sender)
-            self.assertIn("30 days", text_of(reply))
+            self.assertRegex(text_of(reply), "(?s)automated assistant.*30 days")
             node.wait(node.session(sender), type="inbox_changed", why="with_bot", unattended=True)
             deliver(compose(sender, quoting(text, reply), "Return an item", parent=reply), mailbox="sure")
         node.wait(node.session("glad"), type="closed")
         self.assertNotIn(node.session("glad"), json.dumps(node.call("/v1/follow-ups", token=ann)))
-        for sender, messages in [("asks", 3), ("lost", 1)]:
+        for sender, messages in [("asks", 4), ("lost", 1)]:
             node.wait(node.session(sender), type="inbox_changed", why="entered")
             self.assertEqual(len(node.events(node.session(sender), type="message")), messages)
 

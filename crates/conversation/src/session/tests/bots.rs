@@ -1,6 +1,6 @@
 //! Tests of a flow's bot steps and webhook calls, including duplicate, late and missing responses.
 
-use holdfast_base::types::{PartyId, Seq};
+use holdfast_base::types::{Audience, PartyId, Role, Seq};
 
 use super::flows::with;
 use crate::session::event::Actor;
@@ -209,4 +209,22 @@ fn a_file_from_the_customer_starts_a_turn_of_the_bot() {
     turn(&mut play, "Please send the receipt.", None);
     super::flows::questions::send_file(&mut play);
     assert!(matches!(asked(&play), Some(OutboundId::Turn(_, seq)) if seq == play.session.seq()));
+}
+
+#[test]
+fn a_bot_is_announced_in_the_customers_language_and_again_only_after_a_person() {
+    let notices = |play: &super::Play| play.view("customer").matches("automatischer Assistent").count();
+    for (setting, expected) in [(None, [0, 0, 0]), (Some(true), [1, 1, 2])] {
+        let mut play = with(FLOW);
+        play.service.features.announce_bots = setting;
+        play.script("0:00 customer creates\n0:01 customer sets customer.language de");
+        answer(&mut play, "ok", "gold");
+        let first = notices(&play);
+        turn(&mut play, "Hello", Some("agent"));
+        let second = notices(&play);
+        play.script("0:02 eve reserved support\n0:03 eve accepts");
+        let (role, audience) = (Role::Bot, Audience::All);
+        play.ask(play.by("crm"), Act::Join { role, nick: "Max".into(), agent: None, audience, holder: None });
+        assert_eq!([first, second, notices(&play)], expected, "{}", play.transcript());
+    }
 }

@@ -275,6 +275,8 @@ ask_rating = true
 inbox = true
 # A signed-in customer continues their chat on another device.
 resume_by_identity = true
+# Customers are told when a bot is answering.
+announce_bots = true
 
 # Retention periods go here and into each service. Nothing is deleted without one.
 [privacy]

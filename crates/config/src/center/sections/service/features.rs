@@ -27,6 +27,10 @@ pub struct FeatureKeys {
     /// from `[service_defaults]`.
     #[key(Flag, on_for_new, group = Identity)]
     pub resume_by_identity: Option<bool>,
+    /// Tells customers that a bot is automated, with `texts.automated`. Services inherit it from
+    /// `[service_defaults]`.
+    #[key(Flag, on_for_new, group = Automation)]
+    pub announce_bots: Option<bool>,
 }
 
 impl FeatureKeys {
@@ -39,6 +43,7 @@ impl FeatureKeys {
             ask_rating: self.ask_rating.or(defaults.ask_rating),
             inbox: self.inbox.or(defaults.inbox),
             resume_by_identity: self.resume_by_identity.or(defaults.resume_by_identity),
+            announce_bots: self.announce_bots.or(defaults.announce_bots),
         }
     }
 }

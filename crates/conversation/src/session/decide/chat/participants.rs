@@ -97,6 +97,7 @@ impl DecisionBuilder<'_> {
         let id = party.id;
         self.push(by.clone(), party.audience, EventKind::Joined(party));
         self.receipt = Receipt::Joined { party: id };
+        self.announce_joined_bot(id);
         id
     }
 

@@ -68,7 +68,9 @@ impl<'a> DecisionBuilder<'a> {
             .bot(bot, self.rules.service)
             .map_or_else(|| bot.to_owned(), |bot| bot.nick.clone());
         let party = self.new_party(Role::Bot, nick, None, Audience::All);
+        let id = party.id;
         self.system(Audience::All, EventKind::Joined(party));
+        self.announce_joined_bot(id);
     }
 
     fn call(&mut self, step: &str, call: &Call) -> BTreeMap<String, String> {

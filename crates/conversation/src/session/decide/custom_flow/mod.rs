@@ -5,6 +5,7 @@
 mod actions;
 mod after_chat;
 mod answer_bot;
+mod bot_notice;
 mod outbound;
 mod questions;
 mod rating;

@@ -78,7 +78,7 @@ pub(super) async fn take_turn(
 }
 
 /// A recovered conversation may need a turn while the node is still being assembled.
-async fn library(context: &Context<'_>) -> Result<Library, Failure> {
+pub(super) async fn library(context: &Context<'_>) -> Result<Library, Failure> {
     let mut slot = context.shared.knowledge.subscribe();
     loop {
         let started = slot.borrow_and_update().upgrade();
@@ -89,7 +89,7 @@ async fn library(context: &Context<'_>) -> Result<Library, Failure> {
     }
 }
 
-fn unavailable(error: impl ToString) -> Failure {
+pub(super) fn unavailable(error: impl ToString) -> Failure {
     Failure::Unavailable(error.to_string())
 }
 
@@ -316,7 +316,16 @@ impl Dialog<'_> {
     }
 
     fn welcome(&self) -> Reply {
-        Reply(vec![ask(self.texts.welcome, &[(PERSON, self.texts.person)])], None)
+        let center = &self.library.center;
+        let mut text = self.texts.welcome;
+        // The first sentence of the built-in text would repeat the service's notice.
+        if text == texts::built_in(&self.scope.language).welcome
+            && center.services.get(&self.context.request.service).is_some_and(|it| center.announces_bots(it))
+            && let Some((_, question)) = text.split_once(['.', '。'])
+        {
+            text = question.trim_start();
+        }
+        Reply(vec![ask(text, &[(PERSON, self.texts.person)])], None)
     }
 
     /// Asks once for more detail, unless the customer's next message is already waiting or there are no articles.
