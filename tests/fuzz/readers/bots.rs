@@ -5,16 +5,19 @@ use std::collections::BTreeMap;
 use holdfast::outbound::Failure;
 use holdfast::outbound::bots::{dialogflow, lex, llm, rasa, webhook};
 use holdfast::shard::api::outbound::Answer;
+use holdfast_outbound::outbound::mcp::response::{EventStream, Message};
 
 use super::Reader;
 
 pub const READERS: [(&str, Reader); 1] = [("bot-responses", |bytes| {
     let _ = webhook::parse(bytes).is_ok();
+    let _ = EventStream::default().push(bytes, 1).map(Message::tool_result).is_some();
     let ends = BTreeMap::from([("Goodbye".to_owned(), "solved".to_owned())]);
     // As the model's text, the input reaches the reasoning filter without having to be JSON.
     let completion =
         serde_json::json!({ "choices": [{ "message": { "content": String::from_utf8_lossy(bytes) } }] });
-    let outcomes: [Result<Answer, Failure>; 5] = [
+    let outcomes: [Result<Answer, Failure>; 6] = [
+        llm::read_response(bytes, true),
         llm::parse(bytes),
         llm::parse(completion.to_string().as_bytes()),
         rasa::parse(bytes),

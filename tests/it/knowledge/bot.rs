@@ -233,7 +233,8 @@ async fn the_report_lists_unanswered_questions_until_they_are_redacted_or_erased
 
 #[tokio::test]
 async fn it_answers_and_hands_over_on_every_channel() {
-    let harness = &Harness::builder(&Kind::ALL).service_keys("answer_bot = true").start().await;
+    let keys = "answer_bot = true\nannounce_bots = true";
+    let harness = &Harness::builder(&Kind::ALL).service_keys(keys).start().await;
     put(&harness.node, "returns", json!({"title": "Returns", "text": RETURNS, "questions": [QUESTION]}))
         .await;
     let conversation = |kind| async move {
@@ -243,7 +244,44 @@ async fn it_answers_and_hands_over_on_every_channel() {
             harness.received(&phone, |message| message.text.contains(expected)).await;
         }
         harness.received(&phone, |message| message.text.contains(RETURNS)).await;
+        harness.received(&phone, |message| message.text.contains("automated assistant, not a person")).await;
     };
     join_all(Kind::ALL.map(conversation)).await;
     assert_eq!(harness.simulator.rejections(), [""; 0]);
+}
+
+#[tokio::test]
+async fn a_language_model_searches_the_public_articles_a_few_times_in_a_turn() {
+    let mock = Mock::start(|request| {
+        let text = last_message(request);
+        if text.contains(RETURNS) {
+            return completion("Within 30 days.");
+        }
+        let function =
+            json!({"name": "search_articles", "arguments": {"query": text.replace("articles", "")}});
+        reply(200, &json!({"choices": [{"message": {"tool_calls": [{"function": function}]}}]}))
+    })
+    .await;
+    let node = start(&format!(
+        "flow = 'help'\n[flow]\nhelp = [{{ step = 'a', bot = 'm' }}, {{ step = 'b', close = 'Gave up' }}]\n\
+         [bot.m]\nkind = 'llm'\nurl = '{}'\nmodel = 'm'\nprompt = 'Help.'\nsearch_articles = true",
+        mock.url
+    ))
+    .await;
+    await_text(&chat(&node, QUESTION).await, "Within 30 days.").await;
+    let request = mock.requests("/")[1].json();
+    assert_eq!(request["tools"][0]["function"]["name"], "search_articles");
+    assert_eq!(request["messages"][2]["tool_calls"][0]["id"], request["messages"][3]["tool_call_id"]);
+    assert!(!request.to_string().contains("SECRET"), "{request}");
+
+    await_text(&chat(&node, "zebra").await, "Gave up").await;
+    assert_eq!(mock.requests("/").len(), 2 + 5);
+}
+
+#[tokio::test]
+async fn the_welcome_does_not_repeat_the_notice() {
+    let node = start("announce_bots = true").await;
+    let customer = chat(&node, "Hello").await;
+    await_text(&customer, "What is your question?").await;
+    assert_eq!(everything_seen(&customer).await.matches("automated assistant").count(), 1);
 }

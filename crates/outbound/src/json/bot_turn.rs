@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_conversation::session::event::{TagChange, TagScope};
+use holdfast_conversation::session::event::{ARGUMENTS_BYTES_MAX, BotProposal, TagChange, TagScope};
 use holdfast_conversation::session::input;
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -37,16 +37,21 @@ pub struct BotAct {
     pub remove_tags: Option<Vec<String>>,
     /// What is tagged; `conversation` by default. `contact` has an effect only if the link is verified.
     pub of: Option<TagScopeJson>,
+    /// Proposes this one of the bot's `actions`. Its result is the bot's next turn.
+    pub action: Option<String>,
+    /// The arguments of `action`.
+    pub arguments: Option<BTreeMap<String, serde_json::Value>>,
 }
 
 impl BotTurn {
     /// Converts the response to session input.
     ///
     /// # Errors
-    /// The content is invalid or has no text.
+    /// The content is invalid or has no text, or arguments have no action.
     pub fn acts(self) -> Result<(Vec<input::BotAct>, Option<String>), Malformed> {
         let mut acts = Vec::new();
-        for BotAct { say, content, set, add_tags, remove_tags, of } in self.acts.into_iter().flatten() {
+        for act in self.acts.into_iter().flatten() {
+            let BotAct { say, content, set, add_tags, remove_tags, of, action, arguments } = act;
             match (say, rich(content, None)?) {
                 (Some(text), Some(rich)) => acts.push(input::BotAct::Show(text, rich)),
                 (None, Some(_)) => {
@@ -65,9 +70,24 @@ impl BotTurn {
                 let of = of.map_or(TagScope::Conversation, Into::into);
                 acts.push(input::BotAct::Tags(TagChange { of, add, remove }));
             }
+            if let Some(action) = action {
+                let arguments = serde_json::json!(arguments.unwrap_or_default()).to_string();
+                acts.push(input::BotAct::Propose(Box::new(proposal(action, arguments, String::new()))));
+            } else if arguments.is_some() {
+                return Err(Malformed::new("action", "`arguments` requires the name of an `action`"));
+            }
         }
         Ok((acts, self.done))
     }
+}
+
+/// A proposal that fits into a request between nodes. The session rejects a part that was cut, as too large.
+pub(crate) fn proposal(action: String, arguments: String, extra: String) -> BotProposal {
+    let [action, arguments, extra] = [action, arguments, extra].map(|mut text| {
+        text.truncate(text.floor_char_boundary(4 * ARGUMENTS_BYTES_MAX));
+        text
+    });
+    BotProposal { action, arguments, extra }
 }
 
 /// Converts a JSON value to a userdata value.

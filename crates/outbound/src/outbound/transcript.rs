@@ -8,7 +8,7 @@ use holdfast_conversation::session::outbound::{EntryKind, TranscriptEntry};
 pub(super) fn plain_text(entry: &TranscriptEntry) -> String {
     let rich = match &entry.kind {
         EntryKind::File { .. } => return format!("📎 {}", entry.text),
-        EntryKind::Url | EntryKind::Message(None) => return entry.text.clone(),
+        EntryKind::Url | EntryKind::Action(_) | EntryKind::Message(None) => return entry.text.clone(),
         EntryKind::Message(Some(rich)) => &**rich,
     };
     let details: Vec<String> = match rich {

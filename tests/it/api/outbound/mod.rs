@@ -4,10 +4,12 @@
 mod bots;
 mod digests;
 mod email;
+mod mcp;
 mod parsers;
 mod redaction;
 mod secrets;
 pub mod smtp_server;
+mod tools;
 mod webhooks;
 
 use std::sync::Arc;

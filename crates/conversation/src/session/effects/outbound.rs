@@ -4,12 +4,14 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use holdfast_base::codec::Redacted;
 use holdfast_base::masking::Masks;
 use holdfast_base::types::{PartyId, Role, Seq, Time};
 use holdfast_config::center::flow::steps::{Step, StepAction};
-use holdfast_config::center::integrations::{Bot, BotProtocol, Mail, Webhook};
+use holdfast_config::center::integrations::{Action, Bot, BotProtocol, Mail, Webhook};
 
 use crate::session::content::{Answer, Rich};
+use crate::session::event::{ActionEnd, ActionOutcome};
 use crate::session::{DecisionContext, OutboundId, Session};
 
 /// A bot counts as failed if it has more unanswered turns than this.
@@ -53,7 +55,7 @@ pub struct Turn {
     pub bot: Bot,
     /// Its party in the session.
     pub party: PartyId,
-    /// The event to respond to: a message, or the bot's own invitation.
+    /// The event to respond to: a message, the end of the bot's action, or its own invitation.
     pub seq: Seq,
     /// The customer's nickname.
     pub nick: String,
@@ -63,6 +65,10 @@ pub struct Turn {
     pub data: BTreeMap<String, String>,
     /// The conversation up to and including `seq`.
     pub transcript: Vec<TranscriptEntry>,
+    /// The actions that the bot may propose in this conversation, with their names.
+    pub actions: Vec<(String, Action)>,
+    /// The customer's language; empty if it is unknown.
+    pub language: String,
 }
 
 /// A transcript email.
@@ -106,6 +112,30 @@ pub enum EntryKind {
     },
     /// A shared page.
     Url,
+    /// An action that the reading bot proposed. The entry's `seq` is the event that ended it.
+    Action(Box<EndedAction>),
+}
+
+/// What a bot may know of its own action. The bound arguments are not part of it.
+#[derive(Clone, Redacted, PartialEq, Eq)]
+pub struct EndedAction {
+    /// The event that proposed it.
+    pub proposal: Seq,
+    #[show]
+    pub name: String,
+    /// A JSON object, unless it was redacted.
+    pub arguments: String,
+    /// Opaque data that a model needs back with its call.
+    pub extra: String,
+    /// Whether the customer was asked to confirm it.
+    pub was_asked: bool,
+    #[show]
+    pub outcome: ActionOutcome,
+    #[show]
+    pub why: ActionEnd,
+    pub result: String,
+    /// Whether the result is incomplete.
+    pub is_cut: bool,
 }
 
 impl TranscriptEntry {
@@ -120,8 +150,14 @@ impl TranscriptEntry {
     pub fn answer(&self) -> Option<&Answer> {
         match &self.kind {
             EntryKind::Message(rich) => rich.as_deref()?.answer(),
-            EntryKind::File { .. } | EntryKind::Url => None,
+            EntryKind::File { .. } | EntryKind::Url | EntryKind::Action(_) => None,
         }
+    }
+
+    /// The action whose end it reports.
+    #[must_use]
+    pub fn action(&self) -> Option<&EndedAction> {
+        if let EntryKind::Action(action) = &self.kind { Some(action) } else { None }
     }
 }
 
@@ -135,6 +171,12 @@ impl Turn {
         last.filter(|entry| entry.seq == self.seq || entry.role == Role::Customer)
     }
 
+    /// The action whose result this turn brings.
+    #[must_use]
+    pub fn ended_action(&self) -> Option<&EndedAction> {
+        self.transcript.last().filter(|entry| entry.seq == self.seq)?.action()
+    }
+
     /// Masks what staff may read but bots may not.
     pub fn hide(&mut self, masks: &Masks) {
         let hide = |text: &mut String| {
@@ -145,6 +187,10 @@ impl Turn {
         for entry in &mut self.transcript {
             hide(&mut entry.text);
             hide(&mut entry.nick);
+            if let EntryKind::Action(action) = &mut entry.kind {
+                hide(&mut action.arguments);
+                hide(&mut action.result);
+            }
             let EntryKind::Message(Some(rich)) = &mut entry.kind else { continue };
             match &mut **rich {
                 // Leave the ids unmasked, because the bot generated them and must recognize them.
@@ -187,7 +233,11 @@ impl Session {
                     data.insert(ANSWERS_EMAIL.to_owned(), String::new());
                 }
             }
+            let offered =
+                |name: &String| Some((name.clone(), rules.center.action(name, &rules.service.unit)?.clone()));
             let turn = Turn {
+                actions: bot.actions.iter().filter_map(offered).collect(),
+                language: self.language().to_owned(),
                 name: at.name.clone(),
                 bot,
                 party,

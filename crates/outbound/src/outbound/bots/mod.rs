@@ -1,6 +1,7 @@
 //! Bots. An adapter translates between a turn and one API; retries and the circuit breaker are common to all.
 //! Each adapter's `parse` is a pure function of the response body.
 
+mod article_search;
 mod buttons;
 pub mod dialogflow;
 #[doc(hidden)]
@@ -8,6 +9,7 @@ pub mod knowledge;
 pub mod lex;
 pub mod llm;
 pub mod rasa;
+mod tools;
 pub mod webhook;
 
 use holdfast_base::text::normalize::is_invisible;
@@ -34,12 +36,9 @@ pub(super) async fn take_turn(context: &Context<'_>, turn: &Turn) -> Result<Answ
     match (&turn.bot.protocol, turn.message()) {
         (BotProtocol::Webhook(secrets), _) => exchange(context, &webhook::Adapter { secrets, turn }).await,
         (BotProtocol::Knowledge(bot), _) => knowledge::take_turn(context, bot, turn).await,
+        (BotProtocol::Llm(llm), _) => llm::take_turn(context, llm, turn).await,
         // The other APIs have no invitation: they only respond to a message.
         (_, None) => Ok(Answer::Turn(Vec::new(), None)),
-        (BotProtocol::Llm(llm), Some(message)) => match llm::answer_without_model(llm, turn, message) {
-            Some(answer) => Ok(answer),
-            None => exchange(context, &llm::Adapter { llm, turn }).await,
-        },
         (BotProtocol::Rasa, Some(message)) => exchange(context, &rasa::Adapter { turn, message }).await,
         (BotProtocol::Dialogflow(agent), Some(message)) => {
             exchange(context, &dialogflow::Adapter { agent, turn, message }).await
@@ -96,6 +95,7 @@ fn entry_json(entry: &TranscriptEntry) -> Value {
             json["file"] = json!({ "name": entry.text, "bytes": bytes, "mime": mime });
         }
         EntryKind::Url => json["url"] = json!(entry.text),
+        EntryKind::Action(action) => json["action"] = webhook::action_json(action),
     }
     json
 }

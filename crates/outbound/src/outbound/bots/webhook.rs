@@ -1,8 +1,10 @@
 //! Holdfast's own bot protocol: a signed POST per turn.
 
+use holdfast_base::types::Role;
 use holdfast_config::center::integrations::SigningSecrets;
 use holdfast_conversation::session::content::Rich;
-use holdfast_conversation::session::outbound::{EntryKind, Turn};
+use holdfast_conversation::session::event::ActionEnd;
+use holdfast_conversation::session::outbound::{EndedAction, EntryKind, TranscriptEntry, Turn};
 use holdfast_shard_api::api::outbound::{Answer, Request};
 use serde_json::{Value, json};
 
@@ -58,10 +60,16 @@ fn body(request: &Request, turn: &Turn) -> Value {
             EntryKind::Message(rich) => add_structure(&mut event, rich.as_deref()),
             EntryKind::File { .. } => event["file"] = entry_json(message)["file"].take(),
             EntryKind::Url => {}
+            EntryKind::Action(action) => event = result_event(message, action, earlier),
         }
     }
-    json!({
-        "type": if message.is_some() { "bot.message" } else { "bot.invited" },
+    let kind = match message {
+        Some(entry) if entry.action().is_some() => "bot.action_result",
+        Some(_) => "bot.message",
+        None => "bot.invited",
+    };
+    let mut body = json!({
+        "type": kind,
         "bot": turn.name,
         "session": request.session.to_string(),
         "party": turn.party.0,
@@ -71,6 +79,36 @@ fn body(request: &Request, turn: &Turn) -> Value {
         "event": event,
         "data": turn.data,
         "transcript": earlier.iter().map(entry_json).collect::<Vec<_>>(),
+    });
+    if !turn.actions.is_empty() {
+        let offers = turn.actions.iter().map(|(name, action)| {
+            json!({
+                "name": name, "description": action.description, "effect": action.effect.name(),
+                "parameters": action.parameters.json(),
+            })
+        });
+        body["actions"] = offers.collect();
+    }
+    body
+}
+
+/// The message that cancels a proposal has no turn of its own, so the event has its text.
+fn result_event(entry: &TranscriptEntry, action: &EndedAction, earlier: &[TranscriptEntry]) -> Value {
+    let mut event = json!({ "seq": entry.seq.0, "at": Moment(entry.at), "type": "action", "action": action_json(action) });
+    if action.why == ActionEnd::OtherMessage
+        && let Some(message) = earlier.iter().rfind(|entry| entry.role == Role::Customer)
+    {
+        event["text"] = json!(message.text);
+    }
+    event
+}
+
+pub(super) fn action_json(action: &EndedAction) -> Value {
+    json!({
+        "name": action.name, "proposal": action.proposal.0,
+        "arguments": serde_json::from_str(&action.arguments).unwrap_or_else(|_| json!({})),
+        "outcome": action.outcome.name(), "why": action.why.name(),
+        "result": action.result, "is_cut": action.is_cut,
     })
 }
 

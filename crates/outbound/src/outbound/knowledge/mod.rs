@@ -223,6 +223,10 @@ fn is_used(center: &Center) -> bool {
     embeddings::is_configured(center)
         || center.services.values().any(|service| service.answer_bot || service.assist)
         || center.bots.values().any(|bot| matches!(bot.protocol, BotProtocol::Knowledge(_)))
+        || center
+            .bots
+            .values()
+            .any(|bot| matches!(&bot.protocol, BotProtocol::Llm(llm) if llm.search_articles))
 }
 
 async fn follow(knowledge: Weak<Knowledge>, runtime: Arc<dyn Runtime>, part: Part) {

@@ -48,22 +48,88 @@ fn default_key_header(url: &Url) -> &'static str {
     if url.query_pairs().any(|(name, _)| name == "api-version") { "api-key" } else { "authorization" }
 }
 
+/// A part of the conversation that a model receives.
+pub(in crate::outbound) enum Part {
+    /// A role and its text.
+    Text(&'static str, String),
+    Call(ToolCall),
+}
+
+/// A tool call and its result, which a model accepts only together.
+#[derive(Clone)]
+pub(in crate::outbound) struct ToolCall {
+    pub(in crate::outbound) id: String,
+    pub(in crate::outbound) name: String,
+    pub(in crate::outbound) arguments: String,
+    /// The call's `extra_content` as JSON text, which Gemini requires back; empty if it had none.
+    pub(in crate::outbound) extra: String,
+    pub(in crate::outbound) result: String,
+}
+
+impl Part {
+    pub(in crate::outbound) fn chars(&self) -> usize {
+        match self {
+            Self::Text(_, text) => text.chars().count(),
+            Self::Call(call) => call.arguments.chars().count() + call.result.chars().count(),
+        }
+    }
+}
+
+impl ToolCall {
+    /// The call, with the text that the model wrote before it, and the result.
+    pub(in crate::outbound) fn messages(&self, text: &Value) -> [Value; 2] {
+        // Servers parse the arguments, which a redaction may have broken.
+        let is_object = serde_json::from_str::<Value>(&self.arguments).is_ok_and(|json| json.is_object());
+        let function =
+            json!({ "name": self.name, "arguments": if is_object { self.arguments.as_str() } else { "{}" } });
+        let mut call = json!({ "id": self.id, "type": "function", "function": function });
+        if let Ok(extra) = serde_json::from_str(&self.extra) {
+            call["extra_content"] = extra;
+        }
+        [
+            json!({ "role": "assistant", "content": text, "tool_calls": [call] }),
+            json!({ "role": "tool", "tool_call_id": self.id, "content": self.result }),
+        ]
+    }
+}
+
+/// The messages of a conversation without tool calls.
+pub fn messages(system: String, history: History) -> Vec<Value> {
+    messages_with_calls(system, history.into_iter().map(|(role, text)| Part::Text(role, text)).collect())
+}
+
 /// Many chat templates require that roles alternate, starting and ending with the user. So neighbors of one
 /// role are merged, and a greeting moves into the system message.
-pub fn messages(mut system: String, mut history: History) -> Vec<Value> {
-    history.dedup_by(|(role, text), (earlier_role, earlier)| {
-        let same_role = role == earlier_role;
-        if same_role {
+pub(in crate::outbound) fn messages_with_calls(mut system: String, mut parts: Vec<Part>) -> Vec<Value> {
+    parts.dedup_by(|part, earlier| match (part, earlier) {
+        (Part::Text(role, text), Part::Text(earlier_role, earlier)) if role == earlier_role => {
             earlier.push_str("\n\n");
             earlier.push_str(text);
+            true
         }
-        same_role
+        _ => false,
     });
-    if history.first().is_some_and(|(role, _)| *role == "assistant") {
-        system.push_str(&format!("\n\nThe customer has already been told:\n{}", history.remove(0).1));
+    if let Some(Part::Text("assistant", greeting)) = parts.first() {
+        system.push_str(&format!("\n\nThe customer has already been told:\n{greeting}"));
+        parts.remove(0);
     }
-    let all = [("system", system)].into_iter().chain(history);
-    all.map(|(role, content)| json!({ "role": role, "content": content })).collect()
+    let mut messages = vec![json!({ "role": "system", "content": system })];
+    for part in parts {
+        match part {
+            Part::Text(role, text) => {
+                // Mistral's template requires a reply between a result and the user.
+                if role == "user" && messages.last().is_some_and(|last| last["role"] == "tool") {
+                    messages.push(json!({ "role": "assistant", "content": "…" }));
+                }
+                messages.push(json!({ "role": role, "content": text }));
+            }
+            Part::Call(call) => {
+                let before = messages.pop_if(|last| last["role"] == "assistant").unwrap_or_default();
+                messages.extend(call.messages(&before["content"]));
+            }
+        }
+    }
+    messages
 }
 
 /// Roles and texts up to the customer's last entry, as many of the newest as fit into `max_chars`.

@@ -6,9 +6,11 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, JournalId, MessageId, PartyId, Role, Seq, Time};
-use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
+use holdfast_conversation::session::event::{
+    ActionEvent, ActionStep, Actor, Event, EventKind, Notice, Proposal,
+};
 use holdfast_conversation::session::input::Act;
-use holdfast_conversation::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry};
+use holdfast_conversation::session::outbound::{EndedAction, EntryKind, OutboundRequest, TranscriptEntry};
 use holdfast_conversation::session::redaction::Redactions;
 use holdfast_conversation::session::{OutboundId, Session};
 use holdfast_shard_api::api::outbound::{Answer, Request};
@@ -22,6 +24,8 @@ use crate::worker::{Completion, Key, Worker};
 
 /// Events before a bot's turn that are searched for its transcript.
 const TURN_EVENTS: u64 = 200;
+/// The same for a bot with actions, each of which takes up to eight events.
+const ACTION_TURN_EVENTS: u64 = 600;
 /// Events that a transcript email covers.
 const EMAIL_EVENTS: usize = 20_000;
 /// Bytes of text after which a transcript ends. Mail servers accept no more.
@@ -157,11 +161,15 @@ fn log_failure(session: &Session, error: &str) {
 }
 
 /// Turns events into transcript entries, and tracks who is who on the way.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 struct TranscriptBuilder {
     authors: BTreeMap<PartyId, (Role, String)>,
     /// The party whose direct messages are included.
     reader: Option<PartyId>,
+    /// The bot whose actions are included.
+    bot: Option<PartyId>,
+    /// Its latest proposal.
+    proposal: Option<(Seq, Proposal)>,
 }
 
 impl TranscriptBuilder {
@@ -172,7 +180,33 @@ impl TranscriptBuilder {
         // An email is for the customer whose chat this is, who must not get an invited guest's direct
         // messages.
         let customer = authors.iter().find(|(_, (role, _))| *role == Role::Customer).map(|(id, _)| *id);
-        Self { authors, reader: customer.filter(|_| matches!(request, OutboundRequest::Email(_))) }
+        let reader = customer.filter(|_| matches!(request, OutboundRequest::Email(_)));
+        let bot = if let OutboundRequest::Turn(turn) = request { Some(turn.party) } else { None };
+        Self { authors, reader, bot, proposal: None }
+    }
+
+    /// Action events are for staff. A bot reads only its own actions, without their bound arguments.
+    fn action_entry(&mut self, event: &Event, action: &ActionEvent) -> Option<TranscriptEntry> {
+        if let ActionStep::Proposed(proposal) = &action.step
+            && event.by == Actor::Party(self.bot?)
+        {
+            self.proposal = Some((event.seq, proposal.clone()));
+        }
+        let ActionStep::Ended { outcome, why, result, is_cut } = action.step.clone() else { return None };
+        let (proposal, Proposal { arguments, extra, needs_confirmation: was_asked, .. }) =
+            self.proposal.take_if(|(seq, _)| *seq == action.proposal)?;
+        let name = action.action.clone();
+        let ended = EndedAction { proposal, name, arguments, extra, was_asked, outcome, why, result, is_cut };
+        let (nick, text, kind) = (String::new(), String::new(), EntryKind::Action(Box::new(ended)));
+        Some(TranscriptEntry {
+            seq: event.seq,
+            at: event.at,
+            party: None,
+            role: Role::System,
+            nick,
+            text,
+            kind,
+        })
     }
 
     /// A bot gets an email without its salutation and sign-off.
@@ -196,6 +230,7 @@ impl TranscriptBuilder {
                 self.authors.insert(joined.id, (joined.role, joined.nick.clone()));
                 return None;
             }
+            EventKind::Action(action) => return self.action_entry(event, action),
             EventKind::Notice(Notice::Custom { .. } | Notice::Read(_))
             | EventKind::Created(_)
             | EventKind::Left { .. }
@@ -291,7 +326,8 @@ async fn read_transcript(
     let (transcript, mut at, max_events, max_entries) = match request {
         OutboundRequest::Call { .. } => return Ok(()),
         OutboundRequest::Turn(turn) => {
-            let from = Seq(to.0.saturating_sub(TURN_EVENTS));
+            let events = if turn.actions.is_empty() { TURN_EVENTS } else { ACTION_TURN_EVENTS };
+            let from = Seq(to.0.saturating_sub(events));
             let max_entries = 1 + turn.bot.context as usize;
             (&mut turn.transcript, from, usize::MAX, max_entries)
         }
@@ -311,7 +347,10 @@ async fn read_transcript(
         }
     }
     let mut entries = amended.entries;
-    entries.drain(..entries.len().saturating_sub(max_entries));
+    // Actions do not count, or a run of them would displace the message that caused it.
+    let counted = entries.iter().enumerate().filter(|(_, entry)| entry.action().is_none());
+    let first = counted.rev().nth(max_entries - 1).map_or(0, |(index, _)| index);
+    entries.drain(..first);
     *transcript = entries;
     Ok(())
 }
@@ -334,7 +373,7 @@ mod tests {
     #[test]
     fn an_unsent_file_is_omitted_also_if_its_download_ends_later() {
         let unsend = |seq| EventKind::MessageDeleted(MessageDeleted { seq: Seq(seq), retracted: false });
-        let mut builder = TranscriptBuilder { authors: BTreeMap::new(), reader: None };
+        let mut builder = TranscriptBuilder::default();
         let mut transcript = Transcript::default();
         for (seq, what) in (4..).map(Seq).zip([notice(1), unsend(1), unsend(2), notice(2), notice(3)]) {
             let by = Actor::Party(PartyId(1));
