@@ -9,6 +9,7 @@ mod doctor;
 mod flow;
 mod knowledge;
 mod mask;
+mod mcp;
 mod process;
 mod remote;
 mod responses;
@@ -87,6 +88,9 @@ pub enum Command {
     /// Set up and test messaging channels such as WhatsApp.
     #[command(subcommand)]
     Channel(channel::Command),
+    /// List the tools of an MCP server, to declare them as actions.
+    #[command(subcommand)]
+    Mcp(mcp::Command),
     /// Test flows before you apply them.
     #[command(subcommand)]
     Flow(flow::Flow),
@@ -339,6 +343,7 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         Command::Responses(command) => responses::run(&command),
         Command::Knowledge(command) => knowledge::run(&command),
         Command::Channel(command) => channel::run(&command),
+        Command::Mcp(command) => mcp::run(&command),
         Command::Flow(command) => flow::run(command),
         Command::Routing(command) => routing::run(&command),
         Command::Rules(command) => rules::run(&command),

@@ -1,4 +1,4 @@
-"""Downloads SmolLM2-135M-Instruct and writes it as the GGUF file named by the first argument."""
+"""Downloads SmolLM2-Instruct and writes it as a GGUF file. Arguments: the file, and a size other than 135M."""
 
 import json
 import sys
@@ -9,7 +9,8 @@ import numpy as np
 from huggingface_hub import snapshot_download
 
 FILES = ["config.json", "tokenizer.json", "model.safetensors"]
-folder = Path(snapshot_download("HuggingFaceTB/SmolLM2-135M-Instruct", allow_patterns=FILES))
+size = sys.argv[2] if sys.argv[2:] else "135M"
+folder = Path(snapshot_download(f"HuggingFaceTB/SmolLM2-{size}-Instruct", allow_patterns=FILES))
 config, tokenizer = (json.loads((folder / name).read_bytes()) for name in FILES[:2])
 
 writer = gguf.GGUFWriter(sys.argv[1], "llama")
