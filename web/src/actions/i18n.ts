@@ -1,4 +1,4 @@
-/** Translations of the forms and cards of actions. Their timeline lines are in `src/staff/actionLines.ts`. */
+/** Translations of actions. */
 
 import { createTranslator, type Texts } from "../i18n/translate.ts";
 import en from "./i18n/en.ts";

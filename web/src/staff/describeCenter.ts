@@ -4,8 +4,7 @@ import type { CenterEvent, ConsultEndReason, Event, EventOf, Party } from "../ap
 import type { ConversationView } from "../conversation/index.ts";
 import { dayAndTime, isolate } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
-import { describeAction } from "./actionLines.ts";
-import { agentName, queueTitle, tagTitle, workbinTitle } from "./choices.ts";
+import { actionTitle, agentName, queueTitle, tagTitle, workbinTitle } from "./choices.ts";
 import { tMacro } from "./macros/i18n.ts";
 
 const SKIPPED = ["tags", "set", "mention", "assign", "queue", "say", "dismiss", "limit"] as const;
@@ -60,7 +59,8 @@ export function describeCenter(event: Event, model: ConversationView): string | 
       });
     }
     case "action":
-      return describeAction(event, actorName(event, model));
+      // `ActionLine`, which loads after the first view, adds the step.
+      return event.step === "started" ? null : actionTitle(event.action);
     case "reply_deadline_missed":
       return tStaff(event.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
     case "follow_up_resolved":
@@ -86,7 +86,7 @@ function describeRelated(event: Event, model: ConversationView): string | null |
 export const inviteeName = (target: EventOf<"consult_requested">["target"]): string =>
   isolate("agent" in target ? agentName(target.agent) : queueTitle(target.queue));
 
-function actorName({ by, by_staff, by_integration }: Event, model: ConversationView): string {
+export function actorName({ by, by_staff, by_integration }: Event, model: ConversationView): string {
   return isolate(model.party(by)?.nick || (by_staff ? agentName(by_staff) : by_integration) || tStaff("role.system"));
 }
 

@@ -59,8 +59,7 @@ export function Entry({ card, ...props }: RowProps & { card?: InCard }) {
   const options = useContext(EntryContext);
   const isUnfolded = card?.isUnfolded ?? { value: false };
   if (row.kind === "line" && row.folded) return <Routine {...props} rows={row.folded} />;
-  if (row.kind === "line" && row.event.type === "action" && row.event.step === "ended")
-    return <ActionLine model={model} proposal={row.event.proposal} text={row.text} />;
+  if (row.kind === "line" && row.event.type === "action") return <ActionLine model={model} event={row.event} />;
   const isPlaceholder = row.kind === "line" && (row.event.type === "attachment_pending" || row.event.type === "message_deleted");
   if (
     !("event" in row) ||

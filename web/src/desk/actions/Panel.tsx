@@ -5,13 +5,13 @@ import type { TargetedSubmitEvent } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { ArgumentFields, argumentsIn } from "../../actions/ArgumentFields.tsx";
 import { t } from "../../actions/i18n.ts";
+import { outcomeText } from "../../actions/lines.ts";
 import { parametersOf } from "../../actions/parameters.ts";
 import { Result } from "../../actions/RunDetails.tsx";
 import { type Run, runsOf } from "../../actions/runs.ts";
 import type { ActionChoice } from "../../api/index.ts";
 import { dayAndTime } from "../../i18n/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
-import { outcomeText, tAction } from "../../staff/actionLines.ts";
 import { retryStaff } from "../../staff/index.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
@@ -60,7 +60,7 @@ function Item({ session, action, latest }: ItemProps & { latest: Run | undefined
       {isOpen.value && <Form session={session} action={action} onClose={close} />}
       <p role="status" class="soft small-text">
         {latest &&
-          `${dayAndTime((ended ?? latest.proposed).at)} · ${ended && ended.outcome === stage ? outcomeText(ended) : tAction(`stage.${latest.stage}`)}`}
+          `${dayAndTime((ended ?? latest.proposed).at)} · ${ended && ended.outcome === stage ? outcomeText(ended) : t(`stage.${latest.stage}`)}`}
       </p>
       {latest && <Result run={latest} />}
     </div>
