@@ -49,6 +49,17 @@ const GROWN: &[(&str, &str)] = &[
     ("holdfast Command", "the command line, which callers parse, has `rules`"),
     ("store Shard", "only the metrics registry builds it"),
     ("outbound Failure", "an action must know whether a connection was made"),
+    ("config FeatureKeys", "a section of the configuration has a new key; its `Default` still works"),
+    ("config Llm", "a section of the configuration has a new key; its `Default` still works"),
+    ("config Texts", "a section of the configuration has new keys; its `Default` still works"),
+    ("config ServiceText", "it names the new texts"),
+    ("conversation Turn", "only a session builds it, and a bot gets its actions"),
+    ("conversation EntryKind", "a bot's transcript has its actions"),
+    ("outbound BotAct", "a bot can propose an action; only the JSON parser builds it"),
+    ("config Bot", "a section of the configuration has a new key; its `Default` still works"),
+    ("conversation BotAct", "a bot can propose an action"),
+    ("conversation Effect", "a session asks for a started action to be sent"),
+    ("conversation FollowUpReason", "an unknown outcome lists a conversation"),
     ("store Restore", "only the metrics registry builds it"),
 ];
 

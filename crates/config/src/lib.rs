@@ -13,3 +13,6 @@
 
 pub mod center;
 pub mod flow;
+
+// The derive macros expand to `crate::codec`.
+use holdfast_base::codec;

@@ -38,6 +38,7 @@ pub(super) fn check(center: &Center, findings: &Findings) -> Vec<Problem> {
         }));
     }
     problems.extend(check_step_templates(center, findings));
+    problems.extend(check_consent(center, findings));
     problems
 }
 
@@ -76,6 +77,21 @@ fn warn_of_kept_contacts(center: &Center, findings: &Findings) -> Option<Problem
         "deletes conversations, but their customers' contact profiles are kept forever; set `contacts_keep` \
          in [privacy]",
     ))
+}
+
+/// A bot must not write without anybody's consent.
+fn check_consent(center: &Center, findings: &Findings) -> Vec<Problem> {
+    let problems = findings.references.tables("action").filter_map(|(name, at)| {
+        let action = center.actions.get(name)?;
+        let (bot, _) = center.bots.iter().find(|(_, bot)| bot.actions.contains(name))?;
+        (action.effect.is_write() && action.confirm.is_none() && action.approve_if.is_none()).then(|| {
+            at.problem(format!(
+                "is a write that bot `{bot}` may propose, so it needs `confirm` or `approve_if`; if it changes \
+                 nothing, set effect = \"read\""
+            ))
+        })
+    });
+    problems.collect()
 }
 
 fn check_step_templates(center: &Center, findings: &Findings) -> Vec<Problem> {

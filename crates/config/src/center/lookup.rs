@@ -184,6 +184,18 @@ impl Center {
         }
     }
 
+    /// Whether a service tells its customers that a bot is automated.
+    #[must_use]
+    pub fn announces_bots(&self, service: &Service) -> bool {
+        self.feature_keys(service).announce_bots == Some(true)
+    }
+
+    /// An action, if it is available in the unit.
+    #[must_use]
+    pub fn action(&self, name: &str, unit: &str) -> Option<&super::integrations::Action> {
+        self.actions.get(name).filter(|action| action.units.iter().any(|own| own == unit))
+    }
+
     /// Whether a signed identity opens the customer's current conversation of a service.
     #[must_use]
     pub fn resumes_by_identity(&self, service: &Service) -> bool {

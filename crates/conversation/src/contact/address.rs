@@ -131,7 +131,7 @@ impl ChannelAddress {
     }
 
     /// The identifiers that it stands for on this channel.
-    pub(super) fn identifiers(&self, channel: &str) -> impl Iterator<Item = Identifier> + use<> {
+    pub(crate) fn identifiers(&self, channel: &str) -> impl Iterator<Item = Identifier> + use<> {
         let phone = self.is_phone.then(|| Identifier::provider_phone(&self.key));
         let (address, is_verified) = Self::split_email(&self.key);
         let email = self.is_email.then(|| Identifier::normalize(IdentifierKind::Email, address, None).ok());

@@ -59,7 +59,7 @@ impl Row<Peer> for Target {
 
 /// Uses the field numbers of an act. The variant follows from the keys that are present.
 impl Row<Peer> for BotAct {
-    const KEYS: Keys = Keys::of(&[10, 20, 28, 29, 30, 31, 65]);
+    const KEYS: Keys = Keys::of(&[10, 20, 28, 29, 30, 31, 65, 181]);
 
     fn write(&self, row: &mut Writer<'_>) {
         match self {
@@ -70,10 +70,14 @@ impl Row<Peer> for BotAct {
             }
             Self::Set(set) => row.put(20, set),
             Self::Tags(change) => row.put(65, change),
+            Self::Propose(proposal) => row.put(181, proposal),
         }
     }
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
+        if let Some(proposal) = row.get(181)? {
+            return Ok(Self::Propose(proposal));
+        }
         if let Some(change) = row.get(65)? {
             return Ok(Self::Tags(change));
         }

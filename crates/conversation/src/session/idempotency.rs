@@ -10,14 +10,16 @@ use holdfast_base::masking::Masks;
 use holdfast_base::text::normalize::{fold, line, lines};
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Seq, Time, Via};
+use holdfast_config::center::integrations::parse_arguments;
 
 use crate::session::content::{Rich, Template};
 use crate::session::event::{
-    Actor, Consult, Correction, Event, EventKind, LinkKind, Notice, OfferEnd, SessionInit, StartOnChannel,
-    TagChange, WholeEmail,
+    ActionCommand, ActionEnd, ActionEvent, ActionStep, Actor, Consult, Correction, Event, EventKind,
+    LinkKind, Notice, OfferEnd, SessionInit, StartOnChannel, TagChange, WholeEmail,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
+use crate::session::sanitize::canonical_arguments;
 
 /// The result of an act, returned only after it is published (promise P1).
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
@@ -240,12 +242,33 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::StopForErasure => true,
         Act::StartOnChannel(start) => same_start(start, event),
         Act::Correct(correction) => same_correction(correction, event),
+        Act::Action(command) => matches!(kind, Kind::Action(stored) if same_action(command, stored, masked)),
         // The node derives these ids itself, and a provider may change the content of a redelivery.
         Act::ReceiveChannelEvent(_)
         | Act::RecordDelivery(_)
         | Act::AttachmentStored(_)
         | Act::AttachmentFailed(_) => true,
     }
+}
+
+fn same_action(command: &ActionCommand, stored: &ActionEvent, masked: bool) -> bool {
+    let (proposal, is_same_step) = match command {
+        ActionCommand::Run { action, arguments } => {
+            let arguments = parse_arguments(arguments).map(canonical_arguments).unwrap_or_default();
+            let is_same =
+                matches!(&stored.step, ActionStep::Proposed(it) if masked || it.arguments == arguments);
+            return is_same && *action == stored.action;
+        }
+        ActionCommand::Approve { proposal } => (proposal, stored.step == ActionStep::Approved),
+        ActionCommand::Decline { proposal } => {
+            (proposal, matches!(stored.step, ActionStep::Ended { why: ActionEnd::Staff, .. }))
+        }
+        ActionCommand::Resolve { proposal, happened } => {
+            (proposal, stored.step == ActionStep::Resolved { happened: *happened })
+        }
+        ActionCommand::Report { proposal, .. } => (proposal, true),
+    };
+    is_same_step && *proposal == stored.proposal
 }
 
 fn same_correction(correction: &Correction, event: &Event) -> bool {

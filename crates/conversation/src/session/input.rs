@@ -8,10 +8,10 @@ use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId,
 
 use crate::session::content::Rich;
 use crate::session::event::{
-    Actor, AfterLeave, AttachmentFailed, AttachmentStored, ChannelEvent, Consult, Correction,
-    DeliveryRecorded, DeliveryTarget, Event, FollowUpResolved, Identified, MessageRedacted, Notice, Park,
-    Pull, RemoveDeliveryTarget, ReservationCommand, SessionInit, StartOnChannel, TagChange, Target,
-    WholeEmail,
+    ActionCommand, Actor, AfterLeave, AttachmentFailed, AttachmentStored, BotProposal, ChannelEvent, Consult,
+    Correction, DeliveryRecorded, DeliveryTarget, Event, FollowUpResolved, Identified, MessageRedacted,
+    Notice, Park, Pull, RemoveDeliveryTarget, ReservationCommand, SessionInit, StartOnChannel, TagChange,
+    Target, WholeEmail,
 };
 
 /// An input of the session's state machine.
@@ -203,6 +203,8 @@ pub enum Act {
     GuardedNotice { #[peer(18)] notice: Notice },
     #[peer(160)]
     Correct(#[peer(160)] Correction),
+    #[peer(180)]
+    Action(#[peer(180)] ActionCommand),
     /// Ends the conversation at once, because it is about to be erased.
     #[peer(244)]
     StopForErasure,
@@ -223,6 +225,8 @@ pub enum BotAct {
     Set(BTreeMap<String, String>),
     /// Adds and removes tags.
     Tags(TagChange),
+    /// Proposes an action, after the other acts of the turn. Only the first proposal counts.
+    Propose(Box<BotProposal>),
 }
 
 impl Act {

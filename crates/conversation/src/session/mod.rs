@@ -61,10 +61,11 @@ pub use decide::outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, R
 pub use decide::presence::LastSeen;
 pub use decide::presence::Presence;
 pub use decide::routing::request::requirements;
-pub use effects::{Effect, OutboundId, PendingEffect, outbound};
+pub use effects::{ActionRequest, Effect, OutboundId, PendingEffect, outbound};
 pub use follow_up::{FollowUp, FollowUpReason, Recipient};
 pub use refusal::Refusal;
 pub use sanitize::mask::Hidden;
+pub use state::action::{ActionStage, OpenAction};
 pub use state::center::consult::{Colleague, OpenConsult};
 pub use state::center::deferral::{DEFERRED, Deferral, ReplyOutlook};
 pub use state::center::inbox::{Inbox, Mark, Mentioned, SPAM};

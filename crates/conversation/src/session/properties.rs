@@ -3,7 +3,10 @@
 
 use holdfast_config::center::flow::steps::OTHER;
 
-use crate::session::event::{Correction, DeliveryOutcome, EventKind, Notice, ReceiptStatus, StepState};
+use crate::session::event::{
+    ActionCommand, ActionOutcome, ActionStep, Correction, DeliveryOutcome, EventKind, Notice, ReceiptStatus,
+    StepState,
+};
 use crate::session::input::Act;
 use crate::session::sanitize::TextField;
 
@@ -46,6 +49,7 @@ impl Act {
     #[doc(hidden)]
     pub fn may_follow_stop(&self) -> bool {
         matches!(self, Self::Redact { .. } | Self::ResolveFollowUp(_) | Self::Seen)
+            || matches!(self, Self::Action(ActionCommand::Resolve { .. }))
             || matches!(self, Self::Notice { notice: Notice::Read(_), .. })
             || matches!(self, Self::Correct(Correction::LateNote { .. } | Correction::LateTags(_)))
             || matches!(self, Self::Correct(Correction::LinkCopy { .. }))
@@ -61,6 +65,7 @@ impl Act {
             Self::Resend { .. } | Self::Retract { .. } | Self::AddDeliveryTarget(_) => {
                 (AfterClose::Rejected, Some(RateBucket::Events))
             }
+            Self::Action(ActionCommand::Run { .. }) => (AfterClose::Rejected, Some(RateBucket::Events)),
             Self::Data { .. } | Self::Tags(_) => (AfterClose::Allowed, Some(RateBucket::Events)),
             Self::Accept { .. } | Self::Decline { .. } | Self::Pull(_) => (AfterClose::DuringFollowUp, None),
             Self::Note { .. }
@@ -73,6 +78,7 @@ impl Act {
             )
             | Self::Correct(Correction::LinkCopy { .. })
             | Self::Seen
+            | Self::Action(_)
             | Self::Answer { .. }
             | Self::Turn { .. }
             | Self::Identified(_)
@@ -129,6 +135,12 @@ impl EventKind {
             | Self::ReplyDeadlineMissed(_) => (true, None),
             // A question in place of a survey answer lists the conversation for a follow-up.
             Self::Step { state, .. } => (matches!(state, StepState::Done(result) if result == OTHER), None),
+            // An unknown outcome lists a closed conversation, until it is resolved.
+            Self::Action(action) => {
+                let is_unknown =
+                    matches!(action.step, ActionStep::Ended { outcome: ActionOutcome::Unknown, .. });
+                (is_unknown || matches!(action.step, ActionStep::Resolved { .. }), None)
+            }
             // The change row follows the head, so the search index drops the text promptly.
             Self::MessageRedacted(_) => (true, None),
             Self::DeliveryRecorded(record) => (record.outcome == DeliveryOutcome::Failed, None),

@@ -145,6 +145,22 @@ pub enum Refusal {
     #[error("the conversation has closed, so it is too late for that")]
     #[peer(160)]
     AlreadyClosed,
+    #[error("there is no such action")]
+    #[peer(180)]
+    NoAction,
+    /// `problem` quotes no value.
+    #[error("{problem}")]
+    #[peer(181)]
+    InvalidArguments { #[peer(180)] problem: String },
+    #[error("another action of this conversation has not ended")]
+    #[peer(182)]
+    ActionOpen,
+    #[error("a person must first record the outcome of an earlier action")]
+    #[peer(183)]
+    ActionUnresolved,
+    #[error("this action does not wait for that decision")]
+    #[peer(184)]
+    NoProposal,
     #[error("the conversation was erased")]
     #[peer(244)]
     Erased,

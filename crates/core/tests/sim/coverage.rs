@@ -6,7 +6,7 @@ use std::sync::Arc;
 use parking_lot::Mutex;
 
 /// The situations that a full set of seeds must cover.
-pub const WANTED: [&str; 20] = [
+pub const WANTED: [&str; 23] = [
     "a write had an unknown outcome",
     "a write with an unknown outcome was adopted",
     "a claim was partly stored",
@@ -27,6 +27,9 @@ pub const WANTED: [&str; 20] = [
     "a proposal to the log had an unknown outcome",
     "an archived journal was still on the active list",
     "a clock was set",
+    "an approved action succeeded",
+    "an action arrived, and its outcome was unknown",
+    "an idempotent action was sent again after a takeover",
 ];
 
 /// Shared coverage counters.

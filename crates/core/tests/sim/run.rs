@@ -17,7 +17,7 @@ use crate::oracle::Oracle;
 use crate::oracle::feed::Consumer;
 use crate::people::customer::Behavior;
 use crate::people::words::{self, AGENTS};
-use crate::people::{ClientEnv, agent, customer};
+use crate::people::{ClientEnv, agent, customer, shopper};
 use crate::world::{FOREVER, Rng, World};
 
 /// The numbers of quick and slow customers.
@@ -74,6 +74,7 @@ pub fn play(seed: u64, breaks: Breaks) -> Outcome {
     let names = names[..3 + rng.index(3)].to_vec();
     let stage = prepare(seed, world, &rng, breaks, &names);
     stage.talk(SESSIONS.0 + SESSIONS.1);
+    (0..shopper::SHOPPERS).for_each(|number| stage.shop(number));
     stage.inject_faults((&rng, breaks), names);
     stage.finish(seed)
 }
@@ -162,6 +163,15 @@ impl Simulation {
         }
     }
 
+    fn shop(&self, number: u64) {
+        let (person, talking) = (self.ground.person(), self.talking.clone());
+        talking.fetch_add(1, Ordering::Relaxed);
+        self.ground.spawn(async move {
+            shopper::live(person, number).await;
+            talking.fetch_sub(1, Ordering::Relaxed);
+        });
+    }
+
     fn is_silent(&self) -> bool {
         self.talking.load(Ordering::Relaxed) == 0
     }
@@ -205,6 +215,11 @@ impl Simulation {
             if open.is_empty() {
                 self.forget();
                 self.await_consumer();
+                self.oracle.audit_actions(
+                    self.cluster.store(),
+                    &self.cluster.arrivals(),
+                    &self.ground.coverage,
+                );
                 return self.oracle.audit(self.cluster.store());
             }
         }

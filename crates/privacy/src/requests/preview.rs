@@ -316,6 +316,12 @@ fn integrations_of(center: &Center, service: &str) -> Vec<String> {
     let webhooks = subscribed.map(|(name, _)| format!("webhook.{name}"));
     let mut all: Vec<String> =
         webhooks.chain(steps).chain(shared.into_iter().flatten().map(str::to_owned)).collect();
+    let unit = center.services.get(service).map(|service| &service.unit);
+    for action in
+        center.actions.values().filter(|action| unit.is_some_and(|unit| action.units.contains(unit)))
+    {
+        all.push(format!("{}.{}", if action.mcp.is_some() { "mcp" } else { "webhook" }, action.receiver()));
+    }
     let models = center.services.get(service).map(|service| models_of(center, service, &all));
     all.extend(models.unwrap_or_default());
     all
@@ -326,8 +332,12 @@ fn models_of(center: &Center, service: &Service, integrations: &[String]) -> Vec
     let of_flow = integrations.iter().filter_map(|name| name.strip_prefix("bot."));
     let mut models = Vec::from_iter(service.assist.then_some(service.assist_model.as_ref()));
     for name in of_flow.chain(service.answer_bot.then_some(answers::BOT)) {
-        if let Some(BotProtocol::Knowledge(bot)) = center.bot(name, service).map(|bot| &bot.protocol) {
+        let protocol = center.bot(name, service).map(|bot| &bot.protocol);
+        if let Some(BotProtocol::Knowledge(bot)) = protocol {
             models.push(bot.answer_model.as_ref().or(service.answer_model.as_ref()));
+        } else if matches!(protocol, Some(BotProtocol::Llm(llm)) if llm.search_articles) {
+            // Its searches reach only the embedding model.
+            models.push(None);
         }
     }
     if !models.is_empty() {

@@ -21,7 +21,9 @@ use super::world::{DAY, World, by, center, contact_hold, of_contact, of_session,
 async fn a_request_erases_what_was_confirmed_and_nothing_else() {
     let world = World::new().await;
     let webhook = "[webhook.crm]\nurl = 'https://crm.example.com'\nevents = ['closed']\nservices = ['sales']\n\
-                   secret = 'whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY='";
+                   secret = 'whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY='\n\
+                   [mcp.shop]\nurl = 'https://shop.example.com'\n\
+                   [action.refund]\ndescription = 'Refunds'\nmcp = 'shop'\nunits = ['demo']";
     let closed = world.chat("support", "ada").await;
     world.wait(1).await;
     let excluded = world.chat("support", "ada").await;
@@ -60,7 +62,7 @@ async fn a_request_erases_what_was_confirmed_and_nothing_else() {
     assert_eq!((statement.conversations, statement.excluded_conversations), (2, 1));
     assert_eq!(
         (statement.residual_period.as_deref(), &statement.integrations[..]),
-        (Some("45d"), &["webhook.crm".to_owned()][..])
+        (Some("45d"), &["mcp.shop".to_owned(), "webhook.crm".to_owned()][..])
     );
     assert!(statement.events >= 6 && statement.search_pending.is_empty(), "{statement:?}");
     world.wait(30).await;

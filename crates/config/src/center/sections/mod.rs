@@ -24,7 +24,7 @@ use self::flow::Flows;
 use self::flow::steps::Flow;
 use super::reader::Section;
 use super::reader::formats::{named, nested};
-use super::values::AGENT_NAME;
+use super::values::{ACTION_NAME, AGENT_NAME};
 
 /// One version of the configuration. An interaction remembers the version that it began with.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -80,6 +80,12 @@ pub struct Center {
     /// An endpoint that flow steps can call, or that receives the events of conversations.
     #[key(named(), name = "webhook")]
     pub webhooks: BTreeMap<String, integrations::Webhook>,
+    /// An MCP server whose tools can be declared as actions.
+    #[key(named())]
+    pub mcp: BTreeMap<String, integrations::McpServer>,
+    /// A request that reads or changes data in another system. Bots propose it, and agents run it.
+    #[key(named().names(Some(ACTION_NAME)), name = "action")]
+    pub actions: BTreeMap<String, integrations::Action>,
     /// The SMTP server through which flow steps send transcripts.
     #[key(nested::<integrations::Mail>())]
     pub mail: Option<integrations::Mail>,

@@ -10,7 +10,7 @@ use super::program::{Environments, Program};
 use super::{Budget, Context, FUEL_MAX, TemplateError, is_template};
 
 /// Names that the template language defines.
-const BUILT_IN: [&str; 4] = ["range", "dict", "namespace", "loop"];
+pub(super) const BUILT_IN: [&str; 4] = ["range", "dict", "namespace", "loop"];
 /// Variables whose keys are free.
 const MAPS: [&str; 4] = ["contact", "customer", "staff", "system"];
 /// Variables that are called with a name.
@@ -125,7 +125,7 @@ fn check(program: &Program<'_>, variables: Variables, budget: &mut Budget) -> Re
     }
 }
 
-fn unknown_operation(program: &Program<'_>) -> Option<String> {
+pub(super) fn unknown_operation(program: &Program<'_>) -> Option<String> {
     let state = Environments::get().text.empty_state();
     program.instructions.iter().find_map(|instruction| match instruction {
         Instruction::ApplyFilter(name, ..) if !is_filter(&state, name) => {

@@ -2,6 +2,7 @@
 //! depth, work and value size. A missing value is empty and false. Customer input is only ever a value, never
 //! template source.
 
+pub(super) mod arguments;
 mod check;
 mod guards;
 mod link;

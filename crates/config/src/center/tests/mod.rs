@@ -1,5 +1,6 @@
 //! Tests of the configuration: text in, the value or the errors out.
 
+mod actions;
 mod catalog;
 mod contact_center;
 mod example;

@@ -9,6 +9,8 @@ pub struct NameRule(&'static str);
 
 /// Units, services, queues and most other tables.
 pub const NAME: NameRule = NameRule("-");
+/// Actions, whose names are those of a model's tools.
+pub const ACTION_NAME: NameRule = NameRule("_-");
 /// Agents, up to level 2.
 pub const LEVEL_2_AGENT_NAME: NameRule = NameRule("._@-");
 /// Agents: also the other characters that are common in email addresses and user principal names.
@@ -31,7 +33,11 @@ impl NameRule {
 
     /// The error for an invalid name, with a suggestion.
     pub fn explain(self, name: &str) -> String {
-        let more = if self.allows_char('@') { " and . _ @" } else { "" };
+        let more = match (self.allows_char('@'), self.allows_char('_')) {
+            (true, _) => " and . _ @",
+            (false, true) => " and _",
+            (false, false) => "",
+        };
         let expected = format!("must be a name of 1 to 64 characters a-z, 0-9, -{more}");
         if let Some(lookalike) = Lookalike::within(name) {
             return format!("{expected}; {lookalike}");

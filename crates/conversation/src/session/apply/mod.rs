@@ -1,6 +1,7 @@
 //! How each event changes the state. This never rejects an event or panics, whatever the order of events,
 //! because an old journal must open in every later release.
 
+mod action;
 mod center;
 mod chat;
 mod corrections;
@@ -20,6 +21,7 @@ impl Session {
         self.after_leave = AfterLeave::Keep;
         self.apply_excerpt(event);
         self.apply_kind(event);
+        self.apply_action_dialog(event);
         self.apply_center(event);
         self.apply_messaging(event);
         self.apply_corrections(event);
@@ -61,6 +63,7 @@ impl Session {
             EventKind::Settled { reservation, errand } => {
                 self.line.outbox.retain(|entry| (entry.reservation, entry.errand) != (*reservation, *errand));
             }
+            EventKind::Action(action) => self.apply_action(event, action),
             EventKind::Disposition { code } => self.tally.disposition = Some(code.clone()),
             EventKind::Note { .. }
             | EventKind::Identified(_)

@@ -1,6 +1,7 @@
 //! Decides what an input causes: identifies the caller, dispatches the act, and works out the consequences on
 //! a copy of the state. A plain message needs no copy. Never changes the session itself.
 
+mod action;
 mod center;
 mod chat;
 mod custom_flow;
@@ -170,7 +171,9 @@ impl Session {
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Decision {
-        if self.is_woken_by(&decision) {
+        if let Some(reply) = self.read_reply(request, &decision) {
+            self.with_reply(decision, reply, rules, now)
+        } else if self.is_woken_by(&decision) {
             self.with_wake(decision, rules, now)
         } else if self.completes_message(&decision, rules) && !self.asks(rules.center)
             || self.listing().is_some() && !decision.drafts.is_empty()
@@ -288,6 +291,7 @@ impl Session {
             Act::AttachmentFailed(failed) => builder.attachment_failed(caller, failed)?,
             Act::Retract { seq } => builder.retract(caller, *seq)?,
             Act::Correct(correction) => builder.correct(caller, correction, request.after)?,
+            Act::Action(command) => builder.action_command(caller, command)?,
             Act::Reply { .. } => builder.reply_by_email(request)?,
             // Decided earlier.
             Act::Send { .. }

@@ -11,6 +11,7 @@ use holdfast_config::center::flow::steps::{Step, StepAction};
 use holdfast_config::center::{Monitoring, ServiceText};
 use holdfast_config::flow::{self, Command};
 
+use super::action::ActionMove;
 use super::center::consult::ConsultMove;
 use super::center::wake::WakeMove;
 use super::inbox::InboxMove;
@@ -30,6 +31,7 @@ const FLOW_NICK: &str = "Service";
 
 /// One change that the current state requires.
 pub(super) enum Next<'a> {
+    Action(ActionMove),
     Close(CloseWhy),
     /// The assigned agent is not present, so their assignment ends.
     Lose(Work),
@@ -60,6 +62,9 @@ impl Session {
     /// The next change that the state requires. If a decision was only partly stored, a session may need
     /// changes even without new input.
     pub(super) fn next_move<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
+        if let Some(next) = self.action_move(rules) {
+            return Some(Next::Action(next));
+        }
         let rule = match self.phase {
             Phase::Unborn | Phase::Stopped => return None,
             Phase::Online => self
@@ -220,6 +225,7 @@ impl DecisionBuilder<'_> {
             self.file_machine_mail();
             let Some(next) = self.state.next_move(self.rules) else { return };
             match next {
+                Next::Action(next) => self.move_action(next),
                 Next::Close(why) => self.system(Audience::All, EventKind::Closed { why, verdict: None }),
                 Next::Lose(Work { reservation, agent }) => {
                     let why = ConcludeWhy::Left;
@@ -363,6 +369,7 @@ impl Session {
             deferred: self.deferral().is_some(),
             needs_message: self.needs_message(),
             settled: self.line.outbox.is_empty()
+                && (self.phase == Phase::Online || self.open_action().is_none())
                 && (self.phase == Phase::Online || !self.awaits_deliveries())
                 && (self.phase == Phase::Online || self.stop_delayed_until(rules).is_none())
                 && (self.phase == Phase::Online || !self.has_pending_attachments())

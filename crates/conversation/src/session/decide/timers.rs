@@ -46,6 +46,8 @@ enum Due {
     Announce,
     /// The flow's bot did not respond in time.
     Bot,
+    /// The worker has not reported on the started action.
+    Action,
     Consult,
     Park,
     Inbox(InboxMove),
@@ -88,6 +90,7 @@ impl Session {
             && !flows
             && all_here
             && due.is_none()
+            && self.open_action().is_none()
             && self.inbox_deadline(rules).is_none()
             && self.completion().is_none()
     }
@@ -115,6 +118,9 @@ impl Session {
         };
         if self.next_move(rules).is_some() {
             each(self.last_at, Due::Settle);
+        }
+        if let Some(at) = self.action_due() {
+            each(at, Due::Action);
         }
         match self.phase {
             Phase::Unborn | Phase::Stopped => {}
@@ -298,7 +304,9 @@ impl Session {
         if let Some((at, result)) = self.step_deadline(rules) {
             each(at, Due::Step(result));
         }
-        if !self.follows_up(rules) && (self.line.work.is_some() || !self.awaits_directory(rules)) {
+        let is_awaiting =
+            self.open_action().is_some() || self.line.work.is_none() && self.awaits_directory(rules);
+        if !self.follows_up(rules) && !is_awaiting {
             let survey = self.long_survey_wait(rules).unwrap_or(0);
             each(closed.max(self.last_talk).plus(survey).plus(timers.post_max).plus(grace), Due::PostMax);
         }
@@ -352,6 +360,7 @@ impl DecisionBuilder<'_> {
             Due::Contact => self.end_contact_wait(),
             Due::Announce => self.announce_again(),
             Due::Bot => self.fail_bot(),
+            Due::Action => self.abandon_action(),
             Due::Consult => self.on_consult_due(),
             Due::Park => self.on_park_due(),
             Due::Inbox(next) => self.move_inbox(next),

@@ -1,6 +1,7 @@
 //! What a session needs from others. Effects are derived from the state after every change and takeover, so
 //! nothing about earlier requests must be remembered. The worker performs them.
 
+mod action;
 mod consults;
 mod identify;
 pub mod outbound;
@@ -8,6 +9,7 @@ pub mod outbound;
 use holdfast_base::types::routing::RoutingRequest;
 use holdfast_base::types::{AgentId, Alert, Invitation, PartyId, ReservationId, Seq};
 
+pub use self::action::ActionRequest;
 use crate::session::Session;
 use crate::session::event::ReservationCommand;
 
@@ -32,6 +34,8 @@ pub enum Effect {
     Alert { agent: AgentId, alert: Alert },
     /// A request to an external system.
     Outbound(OutboundId),
+    /// Send the request of the action that this event proposed.
+    Action(Seq),
     /// Download the file of this `AttachmentPending` event.
     Download(Seq),
     /// Archive the session as a record.
@@ -65,7 +69,11 @@ impl Session {
             },
         });
         let routing = commands.chain(self.seek()).chain(self.consult_effects()).chain(self.alert());
-        routing.chain(self.outbound_effect()).chain(self.download_effects()).collect()
+        routing
+            .chain(self.outbound_effect())
+            .chain(self.action_effect())
+            .chain(self.download_effects())
+            .collect()
     }
 
     /// Whether its journal is complete: an owner may have begun to build the record from it.
@@ -90,7 +98,7 @@ impl Session {
     }
 
     fn outbound_effect(&self) -> Option<PendingEffect> {
-        let own = self.flow.as_ref().filter(|at| at.begun)?.own.as_ref()?;
+        let own = self.flow.as_ref().filter(|at| at.begun && !self.is_bot_held())?.own.as_ref()?;
         let turn = own.bot.as_ref().and_then(|bot| Some((bot.party, *bot.turns.front()?)));
         let (after, id) = match turn {
             Some((party, seq)) => (seq, OutboundId::Turn(party, seq)),

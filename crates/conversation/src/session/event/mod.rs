@@ -4,6 +4,7 @@
 //! that it does not know: a new kind that affects the conversation's behavior needs a `level`. A field number
 //! has one meaning across all kinds.
 
+mod action;
 mod assignment;
 mod consult;
 mod contact;
@@ -23,6 +24,7 @@ use holdfast_base::types::routing::{Reasons, Requirements};
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time, Via};
 
 use crate::session::content::Rich;
+pub use action::*;
 pub use assignment::*;
 pub use consult::*;
 pub use contact::*;
@@ -227,6 +229,8 @@ pub enum EventKind {
     Linked(#[store(60)] Linked),
     #[store(170, level = 6)]
     RuleApplied(#[store(60)] Box<RuleApplied>),
+    #[store(180, level = 6)]
+    Action(#[store(60)] Box<ActionEvent>),
     #[store(249, level = 3)]
     MessageRedacted(#[store(60)] MessageRedacted),
     /// An event of a newer release. It does not affect the state.

@@ -1,7 +1,7 @@
 //! What events mean for the fold in `waiting`, apart from the messages whose wording `track_content` reads.
 
 use holdfast_base::text::bot_reply::BotReply;
-use holdfast_base::types::{Audience, Seq, Time};
+use holdfast_base::types::{Audience, PartyId, Seq, Time};
 
 use super::bots::BotAnswer;
 use super::wording::Wording;
@@ -11,6 +11,20 @@ use crate::session::waiting::{Loss, RETURNED_WAIT, Trust, TurnKind, returned_wai
 use crate::session::{Phase, Session, email};
 
 impl Session {
+    /// The customer whose conversation it is.
+    pub(in crate::session) const fn first_customer(&self) -> Option<PartyId> {
+        self.follow_up.customer
+    }
+
+    pub(super) fn is_listed_for_action(&self) -> bool {
+        self.phase != Phase::Online && self.unresolved_action().is_some()
+    }
+
+    /// Its entry, if a reply or a dismissal would resolve it.
+    pub(in crate::session) fn dismissible_follow_up(&self) -> Option<&FollowUp> {
+        self.open_follow_up().filter(|entry| entry.reason != FollowUpReason::Action)
+    }
+
     /// Whether the event is a person's message, file or URL to the customer.
     pub(in crate::session) fn is_persons_reply(&self, event: &Event) -> bool {
         let is_content = matches!(
@@ -199,7 +213,7 @@ impl Session {
                 && self.closed.is_some_and(|closed| closed.at < self.last_at)
                 && (entry.reason == FollowUpReason::Undelivered || self.is_final_on_channel())
         };
-        self.open_follow_up().filter(is_late)
+        self.dismissible_follow_up().filter(is_late)
     }
 
     /// The time by which the list shows and sorts the wait, from level 6 on. The conversation that it was inherited

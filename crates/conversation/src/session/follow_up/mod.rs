@@ -71,6 +71,8 @@ pub struct FollowUp {
 pub enum FollowUpReason {
     #[store(0)] Unanswered,
     #[store(1)] Undelivered,
+    /// The outcome of an action is unknown. Only recording it resolves the entry.
+    #[store(2)] Action,
 }
 
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
@@ -253,7 +255,8 @@ impl Session {
             self.follow_up.verdict =
                 Some(if is_unanswered { ClosedAs::Unanswered } else { ClosedAs::Answered });
         }
-        let reason = self.follow_up_reason();
+        let reason =
+            self.follow_up_reason().or_else(|| self.is_listed_for_action().then_some(FollowUpReason::Action));
         let since = self.listed_since();
         match (reason, self.follow_up.entry.as_deref_mut().filter(|entry| entry.is_open)) {
             (Some(reason), Some(entry)) => {
@@ -295,6 +298,7 @@ impl Session {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events neither ask nor answer")]
     fn track_exchange(&mut self, event: &Event) {
         let is_takeover = event.audience == Audience::Staff && self.with_bot().is_some();
+        let needs_person = self.action_needs_person();
         let state = &mut self.follow_up;
         match &event.what {
             EventKind::Joined(party) if party.role == Role::Customer && state.customer.is_none() => {
@@ -337,7 +341,7 @@ impl Session {
             EventKind::Step { state: StepState::Done(result), .. } => match result.as_str() {
                 "agent" | "failed" | "full" => self.pass_to_agent(event),
                 HANDED_OVER => state.exchange.is_handed_over = true,
-                "solved" => {
+                "solved" if !needs_person => {
                     state.exchange.awaits_agent = false;
                     self.waits.cancel_handover();
                 }
@@ -482,9 +486,9 @@ impl Session {
         } else if let EventKind::FollowUpResolved(resolved) = &event.what {
             let entry = self.follow_up.entry.take();
             let entry = entry.unwrap_or_else(|| self.new_entry(event, FollowUpReason::Unanswered));
+            let is_open = self.is_listed_for_action();
             let state = &mut self.follow_up;
-            state.entry =
-                Some(Box::new(FollowUp { is_open: false, replied_in: resolved.continuation(), ..*entry }));
+            state.entry = Some(Box::new(FollowUp { is_open, replied_in: resolved.continuation(), ..*entry }));
             (state.verdict, state.has_email_failed) = (Some(ClosedAs::Answered), false);
             (state.has_unseen_reply, state.exchange.file) = (false, None);
             state.failed.clear();

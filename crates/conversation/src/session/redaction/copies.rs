@@ -1,15 +1,17 @@
-//! Finds the copies that programs made of a text: in userdata, in a flow's requests, and in what flows and bots
-//! wrote. Nothing records how a template or a bot used a value, so copies are found by their content.
+//! Finds the copies that programs made of a text: in userdata, in a flow's requests, in actions, and in what
+//! flows and bots wrote. Nothing records how a template or a bot used a value, so copies are found by their
+//! content.
 
 use std::collections::BTreeSet;
 
 use holdfast_base::masking::decoded_characters;
 use holdfast_base::types::{Audience, PartyId, Role, Time};
 use holdfast_config::center::Center;
+use serde_json::Value;
 
 use super::{CONTENT, FIELD_REDACTIONS_MAX, Inheritable, RANGES_MAX, may_hide};
 use crate::contact::Conversation;
-use crate::session::event::{Actor, CharRange, Event, EventKind, MessageRedacted};
+use crate::session::event::{ActionStep, Actor, CharRange, Event, EventKind, MessageRedacted};
 use crate::session::{Session, forward};
 
 /// Shorter texts would match by chance, and are removed only from a saved answer.
@@ -109,6 +111,12 @@ impl<'a> CopyFinder<'a> {
         match &event.what {
             EventKind::Data { .. } => self.search_userdata(event),
             EventKind::Step { .. } => self.search(event),
+            EventKind::Action(action) => {
+                if let ActionStep::Proposed(proposal) = &action.step {
+                    self.learn_arguments(&serde_json::from_str(&proposal.arguments).unwrap_or_default());
+                }
+                self.search(event);
+            }
             EventKind::RuleApplied(_) => self.rule_at = Some(event.at),
             EventKind::DeliveryTargetAdded(added) => {
                 if self.is_extracted(&added.target.address) {
@@ -206,6 +214,20 @@ impl<'a> CopyFinder<'a> {
                 self.learn(&value);
             }
             self.search_field(event, &name, &value);
+        }
+    }
+
+    /// Learns the arguments that a proposer took out of the removed text.
+    fn learn_arguments(&mut self, value: &Value) {
+        let text = match value {
+            Value::Object(members) => return members.values().for_each(|it| self.learn_arguments(it)),
+            Value::Array(items) => return items.iter().for_each(|it| self.learn_arguments(it)),
+            Value::Null | Value::Bool(_) => return,
+            Value::Number(number) => number.to_string(),
+            Value::String(text) => text.clone(),
+        };
+        if self.is_extracted(&text) {
+            self.learn(&text);
         }
     }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::TEXT;
 use crate::session::Session;
 use crate::session::event::{
-    DeliveryTarget, Envelope, EventKind, MessageMeta, Notice, StepState, TargetKind,
+    ActionStep, DeliveryTarget, Envelope, EventKind, MessageMeta, Notice, Proposal, StepState, TargetKind,
 };
 
 type Fields<'a> = Vec<(String, &'a mut String)>;
@@ -34,6 +34,13 @@ fn values<'a>(prefix: &str, map: &'a mut BTreeMap<String, String>) -> Fields<'a>
 /// Only an email address is typed. Providers supply the addresses of channels and devices.
 fn address(target: &mut DeliveryTarget) -> Option<(String, &mut String)> {
     (target.kind == TargetKind::Email).then(|| one("address", &mut target.address))
+}
+
+fn arguments(proposal: &mut Proposal) -> Fields<'_> {
+    let mut fields = vec![one("arguments", &mut proposal.arguments)];
+    fields.extend(values("bound", &mut proposal.bound));
+    fields.extend((!proposal.extra.is_empty()).then(|| one("extra", &mut proposal.extra)));
+    fields
 }
 
 fn owned(fields: Fields<'_>) -> Vec<(String, String)> {
@@ -72,6 +79,14 @@ impl EventKind {
             Self::DeliveryTargetAdded(added) => address(&mut added.target).into_iter().collect(),
             Self::Disposition { code } => vec![one("code", code)],
             Self::Step { state: StepState::Entered(entered), .. } => values("request", &mut entered.request),
+            Self::Action(action) => match &mut action.step {
+                ActionStep::Proposed(proposal) => arguments(proposal),
+                ActionStep::Ended { result, .. } => vec![one("result", result)],
+                ActionStep::Confirmed
+                | ActionStep::Approved
+                | ActionStep::Started
+                | ActionStep::Resolved { .. } => Vec::new(),
+            },
             Self::Notice(Notice::Read(_))
             | Self::Left { .. }
             | Self::Away { .. }
@@ -136,6 +151,9 @@ impl Session {
         if let Some(step) = self.flow.as_mut().and_then(|flow| flow.own.as_deref_mut()) {
             fields.extend(values("request", &mut step.request));
             fields.push(one("nick.flow", &mut step.nick));
+        }
+        if let Some(open) = self.actions.as_mut().and_then(|actions| actions.open.as_mut()) {
+            fields.extend(arguments(&mut open.proposal));
         }
         for here in &mut self.present {
             fields.push((format!("nick.{}", here.party.id.0), &mut here.party.nick));

@@ -162,12 +162,15 @@ impl Session {
     #[doc(hidden)]
     pub fn redact_state(&mut self, redaction: &MessageRedacted) -> bool {
         self.forget_topics();
+        let had_digest = self.redact_actions(redaction);
         for (name, text) in self.text_fields_mut() {
             if redaction.state.contains(&name) {
                 redaction.hide(text);
             }
         }
-        (redaction.drops_content() && self.forget_question(redaction.seq)) || !redaction.state.is_empty()
+        (redaction.drops_content() && self.forget_question(redaction.seq))
+            || !redaction.state.is_empty()
+            || had_digest
     }
 
     /// Drops the state's copy of the choices of message `seq`. Returns whether it had one.

@@ -2,7 +2,7 @@
 
 use super::{Text, TextField};
 use crate::session::email;
-use crate::session::event::{EventKind, StepState};
+use crate::session::event::{ActionStep, EventKind, StepState};
 
 impl EventKind {
     /// Visits the texts that an act would have had masked.
@@ -39,6 +39,17 @@ impl EventKind {
             Self::AttachmentPending(pending) => {
                 pending.media.name.iter_mut().for_each(|name| visit(TextField::Notice, Text::Line(name)));
             }
+            Self::Action(action) => match &mut action.step {
+                ActionStep::Proposed(proposal) => {
+                    visit(TextField::Other, Text::Data(&mut proposal.arguments));
+                    visit(TextField::Other, Text::Attributes(&mut proposal.bound));
+                }
+                ActionStep::Ended { result, .. } => visit(TextField::Other, Text::Data(result)),
+                ActionStep::Confirmed
+                | ActionStep::Approved
+                | ActionStep::Started
+                | ActionStep::Resolved { .. } => {}
+            },
             Self::Left { .. }
             | Self::Away { .. }
             | Self::Back(_)

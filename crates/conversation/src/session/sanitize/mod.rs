@@ -11,8 +11,9 @@ pub(super) mod validate;
 
 use std::collections::BTreeMap;
 
+pub(super) use self::normalize::{canonical_arguments, storable};
 use crate::session::content::Rich;
-use crate::session::event::{Consult, Correction, Notice, Park, SessionInit};
+use crate::session::event::{ActionCommand, Consult, Correction, Notice, Park, SessionInit};
 use crate::session::input::{Act, BotAct};
 
 /// A part of an act that contains text. Every variant is masked; the variant decides how it is normalized.
@@ -115,7 +116,10 @@ impl Act {
             Self::StartOnChannel(start) => start.texts_mut(&mut visit),
             Self::Correct(Correction::Reopen { start, tags: _ }) => start.texts_mut(&mut visit),
             Self::AttachmentStored(stored) => visit(TextField::Notice, Text::Line(&mut stored.name)),
-            Self::AddDeliveryTarget(_)
+            Self::Action(ActionCommand::Report { result, .. }) => visit(TextField::Other, Text::Data(result)),
+            // Arguments that need masking are rejected.
+            Self::Action(_)
+            | Self::AddDeliveryTarget(_)
             | Self::RemoveDeliveryTarget(_)
             | Self::RecordDelivery(_)
             | Self::Resend { seq: _ }
@@ -159,7 +163,7 @@ fn bot_texts_mut(act: &mut BotAct, visit: &mut impl FnMut(TextField, Text<'_>)) 
             visit(TextField::Other, Text::Rich(rich));
         }
         BotAct::Set(set) => visit(TextField::Userdata, Text::Userdata(set)),
-        BotAct::Tags(_) => {}
+        BotAct::Tags(_) | BotAct::Propose(_) => {}
     }
 }
 

@@ -6,6 +6,7 @@ use std::borrow::Cow;
 
 use holdfast_base::masking::is_json;
 use holdfast_base::text::normalize::{line, lines};
+use serde_json::{Map, Value};
 
 use super::Text;
 use super::validate::forbidden;
@@ -83,8 +84,15 @@ fn rewrite(text: &mut String, with: impl Fn(&str) -> Cow<'_, str>) {
     }
 }
 
+/// The stored text of an action's parsed arguments.
+pub(in crate::session) fn canonical_arguments(arguments: Map<String, Value>) -> String {
+    let mut text = Value::Object(arguments).to_string();
+    storable(&mut text);
+    text
+}
+
 /// Replaces the control characters that cannot be stored. In JSON they are escaped, so its value is the same.
-fn storable(data: &mut String) {
+pub(in crate::session) fn storable(data: &mut String) {
     if !forbidden(data) {
         return;
     }

@@ -7,7 +7,9 @@ use holdfast_base::limits;
 
 use crate::session::Refusal;
 use crate::session::content::Rich;
-use crate::session::event::{Actor, Consult, Correction, Notice, Park, SessionInit, TAGS_MAX, TagChange};
+use crate::session::event::{
+    ActionCommand, Actor, Consult, Correction, Notice, Park, SessionInit, TAGS_MAX, TagChange,
+};
 use crate::session::input::{Act, ActRequest, BotAct};
 use crate::session::outbound::BOT_ACTS;
 use crate::session::sanitize::is_shared;
@@ -17,6 +19,9 @@ const CONTROLS: &str = "contains control characters";
 
 /// How many times its limit an input may be and still be normalized, which can shorten it.
 const NORMALIZED_UP_TO: usize = 8;
+
+/// The size of an action's arguments or result before the decision rejects or cuts it.
+const ACTION_INPUT_BYTES_MAX: usize = 256 * 1024;
 
 impl Act {
     /// Checks sizes only, without reading the content, so that it can run before anything that does.
@@ -97,6 +102,7 @@ impl Sizes {
                     BotAct::Show(text, rich) => self.text("say", text).and_then(|()| self.rich(rich)),
                     BotAct::Set(set) => self.data(set),
                     BotAct::Tags(change) => self.tags(change),
+                    BotAct::Propose(it) => self.action("arguments", &[&it.action, &it.arguments, &it.extra]),
                 })
             }
             Act::Consult(Consult { note, .. }) | Act::Park(Park { note, .. }) => {
@@ -109,7 +115,12 @@ impl Sizes {
                 self.start_on_channel(start)
             }
             Act::AttachmentStored(stored) => self.name("name", &stored.name, limits::NAME_CHARS),
-            Act::RemoveDeliveryTarget(_)
+            Act::Action(ActionCommand::Run { action, arguments }) => {
+                self.action("arguments", &[action, arguments])
+            }
+            Act::Action(ActionCommand::Report { result, .. }) => self.action("result", &[result]),
+            Act::Action(_)
+            | Act::RemoveDeliveryTarget(_)
             | Act::RecordDelivery(_)
             | Act::Resend { .. }
             | Act::AttachmentFailed(_)
@@ -159,6 +170,10 @@ impl Sizes {
         self.at_most("data", set.len(), limits::DATA_KEYS)?;
         set.keys().try_for_each(|key| self.at_most("data key", key.len(), limits::DATA_KEY_BYTES))?;
         self.at_most("data", measure(set.iter()).1, limits::DATA_BYTES)
+    }
+
+    fn action(&self, field: &'static str, texts: &[&String]) -> Result<(), Refusal> {
+        self.at_most(field, texts.iter().map(|text| text.len()).sum(), ACTION_INPUT_BYTES_MAX)
     }
 
     fn tags(&self, change: &TagChange) -> Result<(), Refusal> {

@@ -10,7 +10,7 @@ use super::messaging::delivery::Undelivered;
 use super::{Excerpt, Phase, Session};
 use crate::session::email::EmailLinks;
 use crate::session::event::Reopened;
-use crate::session::{FollowUp, Inbox, Mentioned};
+use crate::session::{FollowUp, FollowUpReason, Inbox, Mentioned};
 
 /// The state of a record.
 #[rustfmt::skip]
@@ -161,7 +161,10 @@ impl Head {
     pub fn continuation(&self) -> Reopened {
         Reopened {
             last_agent: self.last_agent.clone(),
-            waiting_since: self.open_follow_up().map(|entry| entry.since),
+            waiting_since: self
+                .open_follow_up()
+                .filter(|it| it.reason != FollowUpReason::Action)
+                .map(|it| it.since),
             ..Reopened::new(self.thread.unwrap_or(self.id), self.id)
         }
     }

@@ -1,6 +1,7 @@
 //! The state of a session, and its field numbers in a checkpoint (see [`holdfast_base::codec`]). It is derived from
 //! events only, and holds no transcript.
 
+pub(crate) mod action;
 pub(crate) mod center;
 mod excerpt;
 mod flow;
@@ -136,6 +137,9 @@ pub struct Session {
     #[store(160, level = 6)]
     #[show]
     pub(crate) corrections: Option<Box<center::corrections::CorrectionState>>,
+    #[store(180, level = 6)]
+    #[show]
+    pub(crate) actions: Option<Box<action::ActionState>>,
 }
 
 /// The idle times of one chat, in milliseconds.
@@ -258,6 +262,7 @@ impl Session {
             excerpt: None,
             waits: Waits::default(),
             corrections: None,
+            actions: None,
         }
     }
 

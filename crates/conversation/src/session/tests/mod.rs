@@ -1,5 +1,6 @@
 //! Tests of the session's state machine. Each runs a written or random script, and checks the transcript.
 
+mod actions;
 mod bots;
 mod center;
 mod content;

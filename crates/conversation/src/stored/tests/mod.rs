@@ -1,6 +1,7 @@
 //! Stored rows round-trip, damaged rows never cause a panic, and the rows in `tests/golden` stay readable and
 //! are written identically.
 
+mod actions;
 mod agent;
 mod codes;
 mod head;

@@ -260,6 +260,7 @@ fn all_samples() -> Vec<(String, Event)> {
         .chain(inbox())
         .chain(corrections())
         .chain([rule_applied()])
+        .chain(super::actions::events())
         .chain(super::messaging::events());
     plain.map(|(name, event)| (name.to_owned(), event)).chain(rich()).collect()
 }

@@ -2,6 +2,7 @@
 //! log and store connection.
 
 pub mod faults;
+pub mod shop;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -10,13 +11,13 @@ use std::time::Duration;
 
 use holdfast_core::center::level::NEWEST;
 use holdfast_core::runtime::Runtime;
-use holdfast_core::shard::api::outbound::NoOutbound;
 use holdfast_core::shard::fence::CheckPace;
 use holdfast_core::shard::takeovers::TakeoverLog;
 use holdfast_core::shard::{Many, NodeIdentity, Ports, generation, start_many};
 use holdfast_ownership::{Addresses, Command, Join, NodeName, Nonce, Reason};
 use parking_lot::Mutex;
 
+use self::shop::{Arrival, Shop};
 use crate::breaks::Breaks;
 use crate::coverage::Coverage;
 use crate::log::{Log, LogClient};
@@ -40,6 +41,7 @@ struct Inner {
     log: Log,
     net: Net,
     nodes: Nodes,
+    shop: Arc<Shop>,
     coverage: Coverage,
     secret: [u8; 32],
     groups: AtomicU64,
@@ -63,6 +65,7 @@ impl Cluster {
             log,
             net: Net::new(world, rng),
             nodes: Nodes::default(),
+            shop: Shop::new(world, rng.fork()),
             coverage: coverage.clone(),
             secret: born.secret,
             groups: AtomicU64::new(1),
@@ -74,6 +77,11 @@ impl Cluster {
 
     pub fn store(&self) -> &Store {
         &self.0.store
+    }
+
+    /// The log of the actions' receiver.
+    pub fn arrivals(&self) -> Vec<Arrival> {
+        self.0.shop.arrivals.lock().clone()
     }
 
     pub fn coverage(&self) -> &Coverage {
@@ -154,7 +162,7 @@ impl Cluster {
 
     fn ports(&self, name: &str, process: &Arc<Process>, seat: &Arc<LogClient>) -> Ports {
         let peers = PeerLinks::new(&self.0.net, &self.0.nodes, name);
-        let outside = Arc::new(NoOutbound);
+        let outside = self.0.shop.clone();
         Ports {
             ownership_log: seat.clone(),
             peers,

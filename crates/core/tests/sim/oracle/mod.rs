@@ -14,8 +14,10 @@
 //! | `capacity` | P9: agents stay within capacity |
 //! | `replay` | P10: replaying the events reproduces the state |
 //! | `bounds` | P11: writes in flight are bounded |
+//! | `actions` | P15: a write arrives only as agreed, and at most once |
 //! | `feed` | A consumer of the change feed misses no journal |
 
+mod actions;
 mod bounds;
 mod capacity;
 mod durable;

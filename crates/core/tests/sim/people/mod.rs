@@ -4,6 +4,7 @@
 pub mod agent;
 pub mod customer;
 pub mod follower;
+pub mod shopper;
 pub mod words;
 
 use std::sync::Arc;

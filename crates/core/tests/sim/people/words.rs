@@ -8,7 +8,8 @@ use holdfast_core::session::input::{Act, ActRequest};
 use holdfast_core::shard::api::Principal;
 use holdfast_core::types::{AgentId, Audience, MessageId, PartyId, Seq, SessionId};
 
-/// Two services: `quick` for active customers, and `slow` for those whose sessions become dormant.
+/// Three services: `quick` for active customers, `slow` for those whose sessions become dormant, and `shop` for
+/// actions.
 const CENTER: &str = r#"
 [unit.demo]
 title = "Demo"
@@ -42,7 +43,42 @@ idle_alert_after = "240s"
 idle_close_after = "120s"
 wrap_up_max = "120s"
 post_max = "200s"
+[queue.shop]
+unit = "demo"
+[service.shop]
+unit = "demo"
+queue = "shop"
+flow = "shop"
+timers = { absent_after = "5s", leave_after = "40s", longest_wait = "60s", post_max = "60s" }
+[flow]
+shop = [{ step = "bot", bot = "shop" }, { step = "agent", queue = "shop" }]
+[bot.shop]
+url = "https://bot.example.com"
+secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+answer_within = "30s"
+actions = ["refund", "credit"]
+[webhook.shop]
+url = "https://shop.example.com"
+secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+[agent.sue]
+nick = "sue"
+units = ["demo"]
+roles = ["supervisor"]
+password_hash = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAA"
 "#;
+
+/// The keys that both actions have.
+const ACTION: &str = r#"
+description = "Pays money back."
+webhook = "shop"
+units = ["demo"]
+parameters = '{"type": "object", "properties": {"order": {}, "amount": {}}}'
+confirm = "Pay {{ args.amount }} back?"
+approve_if = "args.amount > 50"
+"#;
+
+/// The supervisor who approves actions.
+pub const SUPERVISOR: &str = "sue";
 
 /// Agents with the queue that they serve and their capacity.
 pub const AGENTS: [(&str, &str, u32); 7] = [
@@ -64,7 +100,8 @@ pub fn center() -> String {
              capacity = {capacity}\npassword_hash = \"{hash}\"\n"
         )
     };
-    format!("{CENTER}{}", AGENTS.iter().map(agent).collect::<String>())
+    let actions = format!("[action.refund]{ACTION}[action.credit]{ACTION}effect = \"idempotent\"\n");
+    format!("{CENTER}{actions}{}", AGENTS.iter().map(agent).collect::<String>())
 }
 
 /// Derives a session id from the run's seed and the session's number.

@@ -10,7 +10,8 @@ use super::knowledge::KnowledgeBot;
 use super::request_fields::RequestField;
 use super::webhook::SigningSecrets;
 use crate::center::reader::formats::{
-    Duration, HOUR, Integer, List, Map, SECOND, Scalar, TITLE, Text, Verbatim, or_default, secret,
+    Duration, Flag, HOUR, Integer, List, Map, Reference, SECOND, Scalar, TITLE, Text, Verbatim, or_default,
+    secret,
 };
 use crate::center::reader::{Format as _, Input, Section, Table};
 use crate::center::values::Secret;
@@ -38,6 +39,9 @@ pub struct Bot {
     /// Number of earlier transcript entries that are sent with each turn.
     #[key(Integer(0..=200), default = 40, always)]
     pub context: u32,
+    /// The actions that a `webhook` or `llm` bot may propose. A write needs `confirm` or `approve_if`.
+    #[key(List(Reference("action")), group = Basics)]
+    pub actions: Vec<String>,
 }
 
 /// The API that the bot implements. Each kind has further keys.
@@ -86,6 +90,9 @@ pub struct Llm {
     /// Maximum size of the conversation in a request, in characters. Older messages are dropped.
     #[key(Integer(100..=1_000_000), default = 24_000)]
     pub context_chars: u32,
+    /// Gives the model a tool that searches the public articles. The model must support tool calls.
+    #[key(Flag)]
+    pub search_articles: bool,
     /// Extra fields of each request, such as a limit on reasoning or tokens. Write an object or a
     /// list as JSON text.
     #[key(Map(RequestField))]
@@ -148,6 +155,10 @@ impl Bot {
                 let expected = format!("must be at least {KNOWLEDGE_CONTEXT_MIN} for a `knowledge` bot");
                 table.at("context").error(expected);
             }
+        }
+        if !self.actions.is_empty() && !matches!(self.protocol, BotProtocol::Webhook(_) | BotProtocol::Llm(_))
+        {
+            table.at("actions").error("requires a bot of the kind `webhook` or `llm`");
         }
         let is_draft = !self.url.is_empty() && !self.url.contains("/environments/");
         if is_draft && matches!(self.protocol, BotProtocol::Dialogflow(_)) {

@@ -1,17 +1,21 @@
-//! The sections that configure external systems: bots, webhooks, the SMTP server and Genesys clients.
+//! The sections that configure external systems: bots, webhooks, actions, the SMTP server and Genesys clients.
 
+mod action;
 mod bot;
 pub(in crate::center) mod credentials;
 mod event_types;
 pub(in crate::center) mod gms;
 mod knowledge;
 mod mail;
+mod parameters;
 mod request_fields;
 mod webhook;
 
+pub use action::{ACTIONS_LEVEL, Action, ActionEffect, BindSource, McpServer};
 pub use bot::{AwsKey, Bot, BotProtocol, Dialogflow, Lex, Llm};
 pub use event_types::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
 pub use knowledge::{AnswerTexts, KnowledgeBot, KnowledgeSettings, Model};
 pub use mail::{Mail, OAuthClient};
+pub use parameters::{ARGUMENTS_BYTES_MAX, Parameters, parse_arguments};
 pub(in crate::center) use webhook::{RETRY_FOR, RETRY_FOR_DEFAULT};
 pub use webhook::{SigningSecrets, Subscription, Webhook};

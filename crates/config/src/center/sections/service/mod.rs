@@ -229,6 +229,9 @@ impl Service {
             ServiceText::ResumeSubject => Some(&self.texts.resume_subject),
             ServiceText::ResumeLink => Some(&self.texts.resume_link),
             ServiceText::ResumeUnsubscribe => Some(&self.texts.resume_unsubscribe),
+            ServiceText::Automated => Some(&self.texts.automated),
+            ServiceText::ConfirmYes => Some(&self.texts.confirm_yes),
+            ServiceText::ConfirmNo => Some(&self.texts.confirm_no),
         }
     }
 

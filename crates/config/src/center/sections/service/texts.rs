@@ -127,6 +127,15 @@ pub struct Texts {
     /// The line above the unsubscribe link in a resume email.
     #[key(Translatable(Text(limits::SAID_MAX)), default = "Stop these emails:")]
     pub resume_unsubscribe: Label,
+    /// Sent with `announce_bots` when a bot joins, and in each of its emails.
+    #[key(message(), default = "This is an automated assistant, not a person.")]
+    pub automated: Label,
+    /// The choice with which a customer confirms an action.
+    #[key(Translatable(Text(limits::NICK_CHARS)), default = "Yes")]
+    pub confirm_yes: Label,
+    /// The choice with which a customer declines an action.
+    #[key(Translatable(Text(limits::NICK_CHARS)), default = "No")]
+    pub confirm_no: Label,
 }
 
 /// The format of the greeting and of each text.
@@ -198,6 +207,12 @@ pub enum ServiceText {
     ResumeLink,
     /// `texts.resume_unsubscribe`
     ResumeUnsubscribe,
+    /// `texts.automated`
+    Automated,
+    /// `texts.confirm_yes`
+    ConfirmYes,
+    /// `texts.confirm_no`
+    ConfirmNo,
 }
 
 impl ServiceText {
@@ -230,6 +245,9 @@ impl ServiceText {
             Self::ResumeSubject => "texts.resume_subject",
             Self::ResumeLink => "texts.resume_link",
             Self::ResumeUnsubscribe => "texts.resume_unsubscribe",
+            Self::Automated => "texts.automated",
+            Self::ConfirmYes => "texts.confirm_yes",
+            Self::ConfirmNo => "texts.confirm_no",
         }
     }
 

@@ -25,7 +25,11 @@ impl Session {
             Phase::Offline | Phase::Stopped => {}
         }
         let known = self.follow_up.entry.as_ref().and_then(|entry| entry.replied_in);
-        if self.open_follow_up().is_none() && (resolved.continuation().is_none() || known.is_some()) {
+        let is_dismissible = self.dismissible_follow_up().is_some();
+        if !is_dismissible && self.open_follow_up().is_some() && resolved.replied_in.is_none() {
+            return Err(Refusal::ActionUnresolved);
+        }
+        if !is_dismissible && (resolved.continuation().is_none() || known.is_some()) {
             return Ok(Decision::default());
         }
         let mut builder = DecisionBuilder::new(self, rules, now);

@@ -10,7 +10,7 @@ use holdfast_config::center::flow::steps::StepAction;
 
 use crate::session::decide::messages::may_write;
 use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
-use crate::session::event::{Actor, AfterLeave, EventKind, LeaveReason, Notice, OfferEnd};
+use crate::session::event::{ACTIONS_LEVEL, Actor, AfterLeave, EventKind, LeaveReason, Notice, OfferEnd};
 use crate::session::input::BotAct;
 use crate::session::outbound::{BOT_ACTS, BOT_TURNS};
 use crate::session::{DecisionContext, OutboundId, Refusal, Session};
@@ -24,6 +24,7 @@ impl Session {
         let bot = self.flow.as_ref().filter(|at| at.begun)?.own.as_ref()?.bot.as_ref()?;
         let known = rules.center.bot(&bot.name, rules.service).filter(|_| bot.turns.len() <= BOT_TURNS);
         match known {
+            Some(_) if self.is_bot_held() => None,
             Some(known) => (!bot.turns.is_empty()).then(|| bot.since.plus(known.answer_within)),
             None => Some(self.last_at),
         }
@@ -44,6 +45,16 @@ impl Session {
                 }
                 BotAct::Set(_) => return Err(Refusal::WrongNamespace),
                 BotAct::Tags(change) => self.check_tags(change, center)?,
+                BotAct::Propose(_) if center.level < ACTIONS_LEVEL => {
+                    return Err(Refusal::LevelTooLow { required: ACTIONS_LEVEL });
+                }
+                BotAct::Propose(_) if done.is_some() => {
+                    return Err(Refusal::Malformed {
+                        field: "done",
+                        wants: "cannot be combined with an action",
+                    });
+                }
+                BotAct::Propose(_) => {}
             }
         }
         done.map_or(Ok(()), |done| validate::name("done", done, limits::NICK_CHARS))
@@ -110,7 +121,7 @@ impl DecisionBuilder<'_> {
             return Err(Refusal::NotAllowed);
         }
         let own = self.state.flow.as_ref().filter(|at| at.begun).and_then(|at| at.own.as_ref());
-        let bot = own.and_then(|own| own.bot.as_ref());
+        let bot = own.and_then(|own| own.bot.as_ref()).filter(|_| !self.state.is_bot_held());
         if !bot.is_some_and(|bot| bot.party == party && bot.turns.front() == Some(&seq)) {
             return Ok(());
         }
@@ -124,6 +135,8 @@ impl DecisionBuilder<'_> {
         checked?;
         let by = Actor::Party(party);
         self.push(by.clone(), Audience::All, EventKind::Notice(Notice::Read(seq)));
+        self.announce_emailing_bot(acts);
+        let mut proposal = None;
         for act in acts {
             match act {
                 BotAct::Say(text) => self.push(by.clone(), Audience::All, EventKind::message(text)),
@@ -134,7 +147,11 @@ impl DecisionBuilder<'_> {
                 }
                 BotAct::Set(set) => self.keep(set.clone()),
                 BotAct::Tags(change) => self.tag_automatically(by.clone(), change),
+                BotAct::Propose(asked) => proposal = proposal.or(Some(asked)),
             }
+        }
+        if let Some(proposal) = proposal {
+            self.propose_action(party, proposal);
         }
         if let Some(done) = done {
             self.end_bot(done);
@@ -148,7 +165,7 @@ impl DecisionBuilder<'_> {
 
     /// Ends the bot's step. A queued customer stays in the queue without the bot, unless the step has a
     /// branch for the result.
-    fn end_bot(&mut self, result: &str) {
+    pub(in crate::session::decide) fn end_bot(&mut self, result: &str) {
         let step = self.state.custom_step(self.rules);
         if step.is_some_and(|step| matches!(step.verb, StepAction::Queue(_)) && !step.on.contains_key(result))
         {

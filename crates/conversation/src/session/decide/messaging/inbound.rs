@@ -106,11 +106,14 @@ impl DecisionBuilder<'_> {
         let by = Actor::Party(self.open_on_channel(&Actor::Party(PartyId(1)), event)?);
         self.update_profile(event);
         let meta = MessageMeta { address: Some(event.address.clone()), ..meta_of(event) };
+        let reply = self.state.read_channel_reply(event, answer.as_ref());
         let rich = answer.map(|answer| Box::new(Rich::Answer(answer)));
         let mut events = content(&text, rich, &self.new_files(&text, files), meta);
         mark_new_text(&mut events, event, &text);
         self.push_content(&by, id, events)?;
-        if self.state.is_parked() {
+        if let Some(reply) = reply {
+            self.on_confirmation_reply(reply);
+        } else if self.state.is_parked() {
             self.wake_by_message();
         } else if may_answer && !meaning.trim().is_empty() {
             self.on_answer(clip(&meaning));

@@ -16,7 +16,7 @@ mod start;
 
 use holdfast_base::types::Time;
 
-use crate::session::event::{Actor, EventKind, RemoveDeliveryTarget};
+use crate::session::event::{ActionCommand, Actor, EventKind, RemoveDeliveryTarget};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, DecisionContext, Refusal, Session};
 
@@ -60,6 +60,8 @@ impl Session {
             Some(self.stop_notifying(&request.by, removal, rules, now))
         } else if let Act::ResolveFollowUp(resolved) = &request.act {
             Some(self.resolve_follow_up(&request.by, *resolved, rules, now))
+        } else if let Act::Action(ActionCommand::Resolve { proposal, happened }) = &request.act {
+            Some(self.resolve_action(&request.by, (*proposal, *happened), rules, now))
         } else if let Act::Seen = &request.act {
             Some(self.mark_seen(request, rules, now))
         } else if let Act::StopForErasure = &request.act {

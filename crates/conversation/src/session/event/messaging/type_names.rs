@@ -58,7 +58,7 @@ impl EventKind {
             Self::MessageRedacted(_) => "message_redacted",
             Self::OptOutChanged(_) => "opt_out_changed",
             Self::Superseded => "superseded",
-            Self::Settled { .. } | Self::Unknown(_) => return None,
+            Self::Action(_) | Self::Settled { .. } | Self::Unknown(_) => return None,
         })
     }
 

@@ -31,6 +31,7 @@ pub(super) fn with(flow: &str) -> Play {
     play.center.flows = center.flows;
     play.center.hours = center.hours;
     play.center.bots = center.bots;
+    play.center.actions = center.actions;
     play.center.webhooks = center.webhooks;
     play.service.flow = Some("main".into());
     play

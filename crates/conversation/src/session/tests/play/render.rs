@@ -81,6 +81,7 @@ fn what(what: &EventKind) -> String {
         EventKind::CompletionCanceled => "completion canceled".into(),
         EventKind::Linked(it) => format!("linked {:?}", it.kind),
         EventKind::RuleApplied(it) => format!("rule {} {:?}", it.rule, it.skipped),
+        EventKind::Action(it) => format!("action {} {:?}", it.action, it.step),
         messaging_event!() => messaging(what),
         EventKind::Unknown(_) => "later".into(),
     }

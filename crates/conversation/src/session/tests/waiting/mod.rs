@@ -20,6 +20,7 @@ use proptest::sample::select;
 use proptest::test_runner::{RngSeed, TestRunner};
 
 use self::oracle::Expected;
+pub(super) use self::setup::channels;
 use self::setup::{LIVE_DEADLINE, REPLY_TARGET, Setup};
 use self::steps::{STEPS, Step};
 use self::world::World;
@@ -50,8 +51,8 @@ fn setups() -> impl Strategy<Value = Setup> {
     })
 }
 
-fn histories() -> impl Strategy<Value = Vec<Move>> {
-    let steps: Vec<_> = STEPS.iter().flat_map(|(step, weight)| vec![*step; *weight]).collect();
+fn histories(more: &[(Step, usize)]) -> impl Strategy<Value = Vec<Move>> + use<> {
+    let steps: Vec<_> = STEPS.iter().chain(more).flat_map(|(step, weight)| vec![*step; *weight]).collect();
     let pause = prop_oneof![30 => Just(1_000), 4 => Just(40_000), 2 => Just(3 * HOUR), 1 => Just(200 * HOUR)];
     vec((select(steps), pause, 0..52_usize), 0..30)
 }
@@ -68,7 +69,7 @@ enum Place {
 
 fn shown(world: &World) -> Vec<(Place, Time)> {
     let all = world.earlier.iter().chain([&world.play]);
-    let listed = all.filter_map(|play| play.session.head().open_follow_up().map(|entry| entry.since));
+    let listed = all.filter_map(|play| play.session.dismissible_follow_up().map(|entry| entry.since));
     let mut shown: Vec<_> = listed.map(|since| (Place::FollowUp, since)).collect();
     let session = &world.play.session;
     let on_desk = session.waiting_since(&world.play.service);
@@ -86,6 +87,12 @@ fn shown(world: &World) -> Vec<(Place, Time)> {
 }
 
 fn check_lists(world: &World) -> Result<(), &'static str> {
+    let mut all = world.earlier.iter().chain([&world.play]).map(|play| &play.session);
+    if all.any(|it| {
+        it.unresolved_action().is_some() && it.phase() != Phase::Online && it.open_follow_up().is_none()
+    }) {
+        return Err("an unknown outcome is in no list");
+    }
     let Expected { earliest, latest } = world.oracle.wait();
     let Some((place, since)) = shown(world).into_iter().min_by_key(|(_, since)| *since) else {
         return if latest.is_some() { Err("a waiting customer is in no list") } else { Ok(()) };
@@ -199,24 +206,34 @@ fn play(world: &mut World, history: &[Move], mut observe: impl FnMut(&World)) ->
 
 #[test]
 fn every_view_agrees_with_the_customer_on_whether_they_wait() {
-    let places = check_histories(setups(), 400);
+    let places = check_histories(setups(), &[], 400);
     assert_eq!(places.len(), 5, "every place must occur");
 }
 
 #[test]
 fn rules_neither_start_nor_end_a_wait() {
     let setups = setups().prop_map(|setup| Setup { level: 6, has_inbox: true, has_rules: true, ..setup });
-    assert!(check_histories(setups, 120).contains(&Place::Snoozed));
+    assert!(check_histories(setups, &[], 120).contains(&Place::Snoozed));
+}
+
+#[test]
+fn no_step_of_an_action_ends_a_wait_and_every_unknown_outcome_is_listed() {
+    let setups = setups().prop_map(|setup| Setup { level: 6, has_bot: true, ..setup });
+    check_histories(setups, &[(Step::BotProposes, 60), (Step::Action, 50)], 120);
 }
 
 /// Returns the places in which a customer was shown.
-fn check_histories(setups: impl Strategy<Value = Setup>, cases: u32) -> BTreeSet<Place> {
+fn check_histories(
+    setups: impl Strategy<Value = Setup>,
+    more: &[(Step, usize)],
+    cases: u32,
+) -> BTreeSet<Place> {
     let cases = if std::env::var_os("FULL_SWEEPS").is_some() { 25 * cases } else { cases };
     let rng_seed = RngSeed::Fixed(14);
     let failure_persistence = None;
     let config = ProptestConfig { cases, rng_seed, failure_persistence, ..ProptestConfig::default() };
     let places = RefCell::new(BTreeSet::new());
-    let result = TestRunner::new(config).run(&(setups, histories()), |(setup, history)| {
+    let result = TestRunner::new(config).run(&(setups, histories(more)), |(setup, history)| {
         let mut world = World::new(setup);
         let observe =
             |world: &World| places.borrow_mut().extend(shown(world).iter().map(|(place, _)| *place));

@@ -15,6 +15,11 @@ service.chat = { unit = "main", queue = "support", async = true }
 bot.faq.url = "https://example.com/faq"
 bot.faq.secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
 bot.faq.answer_within = "2m"
+bot.faq.actions = ["credit", "refund", "cancel"]
+webhook.shop = { url = "https://example.com/shop", secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA" }
+action.credit = { description = "Credit", webhook = "shop", units = ["main"], approve_if = "false" }
+action.refund = { description = "Refund", webhook = "shop", units = ["main"], approve_if = "true" }
+action.cancel = { description = "Cancel", webhook = "shop", units = ["main"], confirm = "Cancel the order?" }
 flow.main = [{ step = "robin", bot = "faq" }, { step = "agent", queue = "support" }]
 channel.sms = { kind = "twilio", service = "chat", account_sid = "AC1", auth_token = "file:a", from = "+15550100123" }
 [channel.mail]
@@ -56,6 +61,7 @@ pub fn new_play(setup: Setup) -> Play {
     let center = &mut play.center;
     (center.channels, center.flows) = (PARSED.channels.clone(), PARSED.flows.clone());
     (center.bots, center.level) = (PARSED.bots.clone(), setup.level);
+    center.actions = PARSED.actions.clone();
     if setup.has_rules {
         center.rules = PARSED.rules.clone();
     }
@@ -73,4 +79,9 @@ pub fn new_play(setup: Setup) -> Play {
     (service.deadlines.first_reply, service.deadlines.next_reply) =
         (Some(LIVE_DEADLINE), Some(LIVE_DEADLINE));
     play
+}
+
+/// The channels `sms` and `mail`.
+pub fn channels() -> std::collections::BTreeMap<String, holdfast_config::center::messaging::Channel> {
+    parse(&[Source { name: "center.toml", text: CENTER }]).unwrap().channels
 }

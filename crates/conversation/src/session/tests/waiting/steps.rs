@@ -23,6 +23,8 @@ steps! {
     Absent: 2, CompleteLater: 4, Undo: 3, Reopen: 2, MergeIn: 2, MergeAway: 1, WholeEmail: 5,
     // Programs.
     BotAnswers: 3, BotMisses: 3, BotHandsOver: 3, KeyAnswers: 1,
+    // Only the histories with actions have these.
+    BotProposes: 0, Action: 0,
     // The provider and the cluster.
     Deliver: 8, Fail: 3, FailLate: 3, FailEarlier: 3, HoursChange: 1, Takeover: 2,
 }
@@ -66,6 +68,7 @@ pub const fn step_of(act: &Act) -> Result<Step, &'static str> {
         | Act::Redact { .. } => Step::Housekeep,
         Act::StartOnChannel(_) => Step::FollowUp,
         Act::Turn { .. } => Step::BotAnswers,
+        Act::Action(_) => Step::Action,
         Act::RecordDelivery(_) => Step::Deliver,
         Act::Answer { .. } => return Err("it only selects the flow's next step"),
         Act::AddDeliveryTarget(_) | Act::RemoveDeliveryTarget(_) => {

@@ -1,6 +1,7 @@
 //! One customer's thread, with a mock provider and the nodes' part in continuing it. It tells the oracle what the
 //! customer sends and receives.
 
+mod actions;
 mod corrections;
 mod surroundings;
 
@@ -81,6 +82,8 @@ impl World {
             Step::BotAnswers => self.bot_turn(ANSWER, self.programs_answer(), None),
             Step::BotMisses => self.bot_turn("What is your order number?", Kind::Filler, None),
             Step::BotHandsOver => self.bot_turn("One moment", Kind::Filler, Some("agent")),
+            Step::BotProposes => self.propose(pick),
+            Step::Action => self.advance_action(pick),
             Step::Deliver => self.deliver(DeliveryOutcome::Sent),
             Step::Fail => self.deliver([DeliveryOutcome::Failed, DeliveryOutcome::Skipped][pick % 4 / 3]),
             Step::FailEarlier => self.fail_earlier(),

@@ -1,0 +1,176 @@
+//! The JSON Schema of an action's arguments, and their canonical form.
+
+use boon::{Compiler, ErrorKind, SchemaIndex, Schemas, SchemeUrlLoader, ValidationError};
+use serde_json::{Map, Value};
+
+use crate::center::reader::formats::Text;
+use crate::center::reader::{Format, Input, Shape, Written};
+
+/// The size of a proposer's arguments, as JSON text.
+pub const ARGUMENTS_BYTES_MAX: usize = 8 * 1024;
+const SCHEMA_BYTES_MAX: usize = 16 * 1024;
+/// The size of a message about a mistake.
+const PROBLEM_BYTES_MAX: usize = 512;
+/// Up to here, a floating-point number represents every integer.
+const EXACT_INTEGER_MAX: f64 = (1u64 << 53) as f64;
+const SCHEMA_URL: &str = "holdfast:///parameters";
+
+/// The schema of an object.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Parameters {
+    text: String,
+    json: Value,
+}
+
+/// The format of [`Parameters`].
+pub(super) struct Schema;
+
+impl Format for Schema {
+    type Value = Parameters;
+
+    fn read(&self, input: &mut Input<'_>) -> Option<Parameters> {
+        let text = Text(SCHEMA_BYTES_MAX).read(input)?;
+        Parameters::parse(text).map_or_else(|problem| input.invalid(clip(problem)), Some)
+    }
+
+    fn write(&self, value: &Parameters) -> Written {
+        Written::text(&value.text)
+    }
+
+    fn shape(&self) -> Shape {
+        Text(SCHEMA_BYTES_MAX).shape()
+    }
+}
+
+impl Default for Parameters {
+    fn default() -> Self {
+        let json = serde_json::json!({"properties": {}, "type": "object"});
+        Self { text: json.to_string(), json }
+    }
+}
+
+impl Parameters {
+    fn parse(text: String) -> Result<Self, String> {
+        let json: Value = serde_json::from_str(&text).map_err(|error| format!("is invalid JSON: {error}"))?;
+        if json["type"] != "object" {
+            return Err("must be a JSON Schema with \"type\": \"object\"".to_owned());
+        }
+        compile(&json)?;
+        Ok(Self { text, json })
+    }
+
+    /// The schema as it is configured.
+    #[must_use]
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+
+    /// The schema without the bound arguments.
+    #[must_use]
+    pub const fn json(&self) -> &Value {
+        &self.json
+    }
+
+    pub(super) fn names(&self) -> impl Iterator<Item = &str> {
+        self.json["properties"].as_object().into_iter().flatten().map(|(name, _)| name.as_str())
+    }
+
+    pub(super) fn remove(&mut self, name: &str) {
+        if let Some(Value::Object(properties)) = self.json.get_mut("properties") {
+            properties.retain(|own, _| own != name);
+        }
+        if let Some(Value::Array(required)) = self.json.get_mut("required") {
+            required.retain(|own| own != name);
+        }
+    }
+
+    /// An undeclared argument is always rejected, because nobody would be asked to confirm it.
+    pub(super) fn check(&self, arguments: &Map<String, Value>) -> Result<(), String> {
+        if !arguments.keys().all(|name| self.names().any(|known| known == name)) {
+            let names: Vec<_> = self.names().collect();
+            return Err(clip(format!("unknown argument; expected only [{}]", names.join(", "))));
+        }
+        let (schemas, index) = compile(&self.json).map_err(|problem| format!("the schema {problem}"))?;
+        let instance = Value::Object(arguments.clone());
+        schemas.validate(&instance, index).map_err(|error| {
+            let mut problems = Vec::new();
+            describe(&error, &mut problems);
+            // The validator's order is random.
+            problems.sort();
+            problems.dedup();
+            clip(problems.join("; "))
+        })
+    }
+}
+
+fn compile(schema: &Value) -> Result<(Schemas, SchemaIndex), String> {
+    let mut compiler = Compiler::new();
+    // The default loader would read the files that a `$ref` names.
+    compiler.use_loader(Box::new(SchemeUrlLoader::new()));
+    let mut schemas = Schemas::new();
+    let index = compiler
+        .add_resource(SCHEMA_URL, schema.clone())
+        .and_then(|()| compiler.compile(SCHEMA_URL, &mut schemas))
+        .map_err(|error| {
+            let detail = format!("{error:#}").split_whitespace().collect::<Vec<_>>().join(" ");
+            format!("must be a valid JSON Schema without external references: {detail}")
+        })?;
+    Ok((schemas, index))
+}
+
+/// Lists the innermost errors. The validator's own message is used only where it quotes no value.
+fn describe(error: &ValidationError<'_, '_>, problems: &mut Vec<String>) {
+    if !error.causes.is_empty() {
+        return error.causes.iter().for_each(|cause| describe(cause, problems));
+    }
+    let problem = match &error.kind {
+        ErrorKind::Required { .. } | ErrorKind::Type { .. } | ErrorKind::Enum { .. } => {
+            error.kind.to_string()
+        }
+        other => match other.keyword_path() {
+            Some(path) => format!("violates `{}` of the schema", path.keyword),
+            None => "does not match the schema".to_owned(),
+        },
+    };
+    problems.push(format!("arguments{}: {problem}", error.instance_location));
+}
+
+fn clip(mut problem: String) -> String {
+    problem.truncate(problem.floor_char_boundary(PROBLEM_BYTES_MAX));
+    problem
+}
+
+/// Parses arguments into their canonical form, in which equal values have the same text: keys are sorted and
+/// unique, and `20.0` is `20`. A blank text has no arguments.
+///
+/// # Errors
+/// If the text is too long, or is not a JSON object.
+pub fn parse_arguments(json: &str) -> Result<Map<String, Value>, String> {
+    if json.len() > ARGUMENTS_BYTES_MAX {
+        return Err(format!("the arguments must be at most {ARGUMENTS_BYTES_MAX} bytes, not {}", json.len()));
+    }
+    let mut value =
+        serde_json::from_str(if json.trim().is_empty() { "{}" } else { json }).unwrap_or_default();
+    normalize(&mut value);
+    match value {
+        Value::Object(arguments) => Ok(arguments),
+        _ => Err("the arguments must be a JSON object".to_owned()),
+    }
+}
+
+fn normalize(value: &mut Value) {
+    match value {
+        Value::Object(members) => {
+            members.sort_keys();
+            members.values_mut().for_each(normalize);
+        }
+        Value::Array(items) => items.iter_mut().for_each(normalize),
+        Value::Number(number) if number.is_f64() => {
+            let whole = number.as_f64().filter(|it| it.fract() == 0.0 && it.abs() < EXACT_INTEGER_MAX);
+            if let Some(whole) = whole {
+                *number = (whole as i64).into();
+            }
+        }
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
+    }
+}

@@ -1,0 +1,90 @@
+//! The templates and conditions of actions. Their only variable is `args`.
+
+use holdfast_base::limits;
+use holdfast_base::text::normalize::line;
+use minijinja::UndefinedBehavior;
+use minijinja::machinery::Instruction;
+use serde_json::{Map, Value as Json};
+
+use super::check::{BUILT_IN, unknown_operation};
+use super::program::{Environments, Program};
+use super::{Budget, Context, TemplateError, Value, map};
+
+const ARGS: &str = "args";
+
+/// Checks a template or condition, and returns the arguments that it names.
+pub fn check(source: &str, is_condition: bool, budget: &mut Budget) -> Result<Vec<String>, TemplateError> {
+    let program = if is_condition { Program::condition(source)? } else { Program::template(source)? };
+    let unknown = program.variables().into_iter().find(|name| *name != ARGS && !BUILT_IN.contains(name));
+    let unknown = unknown.map(|name| format!("unknown variable `{name}` (available: {ARGS})"));
+    if let Some(message) = unknown.or_else(|| unknown_operation(&program)) {
+        return Err(TemplateError::UnknownName(message));
+    }
+    if let Err(error @ (TemplateError::Limit(_) | TemplateError::Unsupported(_))) =
+        program.run(&Environments::get().text, &context(&Map::new(), str::to_owned), budget)
+    {
+        return Err(error);
+    }
+    let named = program.instructions.windows(2).filter_map(|pair| match pair {
+        [Instruction::Lookup(ARGS), Instruction::GetAttr(name)] => Some((*name).to_owned()),
+        _ => None,
+    });
+    Ok(named.collect())
+}
+
+/// Renders a message to the customer. A value cannot add lines or Markdown to it.
+pub fn render(template: &str, arguments: &Map<String, Json>) -> Result<String, TemplateError> {
+    let text = context(arguments, literal).render(template)?;
+    if text.trim().is_empty() || text.len() > limits::TEXT_BYTES / 2 {
+        return Err(TemplateError::Limit("the message is empty or too long".to_owned()));
+    }
+    Ok(text)
+}
+
+/// Evaluates a condition. Comparing an absent argument is an error, so that omitting an optional amount does
+/// not avoid a limit on it.
+pub fn holds(condition: &str, arguments: &Map<String, Json>) -> Result<bool, TemplateError> {
+    let mut environment = Environments::get().text.clone();
+    environment.set_undefined_behavior(UndefinedBehavior::SemiStrict);
+    let context = context(arguments, str::to_owned);
+    Ok(Program::condition(condition)?.run(&environment, &context, &mut Budget::default())?.is_true)
+}
+
+fn context(arguments: &Map<String, Json>, text: fn(&str) -> String) -> Context {
+    let mut context = Context::default();
+    context.put(ARGS, object(arguments, text));
+    context
+}
+
+/// A member that is `null` counts as absent.
+fn object(members: &Map<String, Json>, text: fn(&str) -> String) -> Value {
+    map(members.iter().filter(|(_, json)| !json.is_null()).map(|(key, json)| (text(key), value(json, text))))
+}
+
+fn value(json: &Json, text: fn(&str) -> String) -> Value {
+    match json {
+        Json::Null => Value::UNDEFINED,
+        Json::Bool(flag) => (*flag).into(),
+        Json::Number(number) => {
+            number.as_i128().map_or_else(|| number.as_f64().unwrap_or_default().into(), Value::from)
+        }
+        Json::String(string) => text(string).into(),
+        Json::Array(items) => items.iter().map(|item| value(item, text)).collect::<Vec<_>>().into(),
+        Json::Object(members) => object(members, text),
+    }
+}
+
+/// The text on one line, with its Markdown escaped and without the characters that reorder a line.
+fn literal(text: &str) -> String {
+    let reorders = |c: &char| matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    let chars: Vec<char> = line(text).chars().filter(|c| !reorders(c)).collect();
+    let is_word = |at: usize| chars.get(at).is_some_and(|c| c.is_alphanumeric());
+    let mut escaped = String::new();
+    for (at, c) in chars.iter().enumerate() {
+        if "\\*`[]".contains(*c) || *c == '_' && !(at > 0 && is_word(at - 1) && is_word(at + 1)) {
+            escaped.push('\\');
+        }
+        escaped.push(*c);
+    }
+    escaped
+}

@@ -1,0 +1,133 @@
+//! Applies the steps of actions, and the messages that concern them.
+
+use std::collections::VecDeque;
+
+use holdfast_base::types::Audience;
+
+use crate::session::event::{
+    ActionEnd, ActionEvent, ActionOutcome, ActionStep, Actor, Event, EventKind, MessageRedacted, Proposal,
+};
+use crate::session::state::action::{ActionState, PastWrite, WRITES_MAX, digest};
+use crate::session::{ActionStage, OpenAction, Session};
+
+impl Session {
+    pub(super) fn apply_action(&mut self, event: &Event, action: &ActionEvent) {
+        let bot = self.flow_bot();
+        let is_held = self.is_bot_held();
+        let state = self.actions.get_or_insert_default();
+        let open = state.open.as_mut().filter(|open| open.seq == action.proposal);
+        match (&action.step, open) {
+            (ActionStep::Proposed(proposal), _) => {
+                let bot = bot.filter(|bot| event.by == Actor::Party(*bot));
+                state.proposals = state.proposals.saturating_add(u32::from(bot.is_some()));
+                if !proposal.receiver.is_empty() {
+                    state.open = Some(OpenAction { bot, ..OpenAction::new(event, &action.action, proposal) });
+                }
+            }
+            (ActionStep::Confirmed, Some(open)) if open.proposal.needs_approval => {
+                open.stage = ActionStage::Approval;
+            }
+            (ActionStep::Confirmed | ActionStep::Approved, Some(open)) => open.stage = ActionStage::Ready,
+            (ActionStep::Started, Some(open)) => {
+                (open.stage, open.started) = (ActionStage::Started, Some((event.at, event.seq)));
+            }
+            (ActionStep::Ended { outcome, .. }, Some(_)) => {
+                state.end(*outcome);
+                if is_held {
+                    self.give_result(event);
+                }
+            }
+            (ActionStep::Ended { why: ActionEnd::Invalid, .. }, None) => {
+                state.mistakes = state.mistakes.saturating_add(1);
+                self.give_result(event);
+            }
+            (ActionStep::Resolved { happened }, _) => {
+                let write = state.unresolved.take_if(|write| write.seq == action.proposal);
+                state.remember(write.filter(|_| *happened));
+            }
+            (
+                ActionStep::Confirmed | ActionStep::Approved | ActionStep::Started | ActionStep::Ended { .. },
+                None,
+            ) => {}
+        }
+    }
+
+    /// The result is the bot's next turn. Its transcript has the messages of the turns that it replaces.
+    fn give_result(&mut self, event: &Event) {
+        if let Some(bot) = self.bot() {
+            (bot.turns, bot.since) = (VecDeque::from([event.seq]), event.at);
+        }
+    }
+
+    /// Tracks the question of a confirmation, and resets the bots' limits when the customer writes.
+    pub(super) fn apply_action_dialog(&mut self, event: &Event) {
+        let is_customers = self.actions.is_some() && self.is_customer_writing(&event.by, &event.what);
+        let Some(state) = self.actions.as_deref_mut() else { return };
+        if is_customers {
+            (state.proposals, state.mistakes) = (0, 0);
+        } else if let EventKind::Message { meta, .. } = &event.what
+            && matches!(event.audience, Audience::All | Audience::Only(_))
+            && let Some(open) = state.open.as_mut().filter(|open| open.stage == ActionStage::Confirmation)
+        {
+            let is_sent = meta.as_ref().is_none_or(|meta| meta.skip.is_none());
+            if open.question.is_none() && is_sent && open.bot.map(Actor::Party).as_ref() == Some(&event.by) {
+                open.question = Some((event.at, event.seq));
+            } else {
+                open.is_interrupted = open.question.is_some();
+            }
+        }
+    }
+
+    /// Drops what was derived from redacted arguments. Returns whether there was anything.
+    pub(in crate::session) fn redact_actions(&mut self, redaction: &MessageRedacted) -> bool {
+        let Some(state) = self.actions.as_deref_mut() else { return false };
+        if let Some(open) = &mut state.open {
+            let names = |field: &String| field == "arguments" || field.starts_with("bound.");
+            open.is_redacted |= open.seq == redaction.seq || redaction.state.iter().any(names);
+        }
+        let mut writes = state.succeeded.iter_mut().chain(&mut state.unresolved);
+        writes.find(|write| write.seq == redaction.seq).is_some_and(|write| write.digest.take().is_some())
+    }
+}
+
+impl OpenAction {
+    fn new(event: &Event, name: &str, proposal: &Proposal) -> Self {
+        Self {
+            seq: event.seq,
+            name: name.to_owned(),
+            // Only the bot's transcript needs `extra`.
+            proposal: Proposal { extra: String::new(), ..proposal.clone() },
+            stage: match (proposal.needs_confirmation, proposal.needs_approval) {
+                (true, _) => ActionStage::Confirmation,
+                (false, true) => ActionStage::Approval,
+                (false, false) => ActionStage::Ready,
+            },
+            proposed_at: event.at,
+            bot: None,
+            question: None,
+            is_interrupted: false,
+            started: None,
+            is_redacted: false,
+        }
+    }
+}
+
+impl ActionState {
+    fn end(&mut self, outcome: ActionOutcome) {
+        let write = self.open.take().filter(|open| open.proposal.effect.is_write()).map(|open| PastWrite {
+            seq: open.seq,
+            digest: (!open.is_redacted).then(|| digest(&open.proposal.arguments)),
+            name: open.name,
+        });
+        match outcome {
+            ActionOutcome::Ok => self.remember(write),
+            ActionOutcome::Unknown => self.unresolved = write,
+            ActionOutcome::Refused | ActionOutcome::Declined | ActionOutcome::Expired => {}
+        }
+    }
+
+    fn remember(&mut self, write: Option<PastWrite>) {
+        let has_room = self.succeeded.len() < WRITES_MAX;
+        self.succeeded.extend(write.filter(|_| has_room));
+    }
+}

@@ -1,0 +1,135 @@
+//! Asks the customer to confirm an action, and reads the answer. No bot takes part in either.
+
+use holdfast_base::text::matching::{Match, match_choice};
+use holdfast_base::types::{Audience, PartyId, Time};
+use holdfast_config::center::ServiceText;
+
+use crate::session::content::{Answer, Content, Question, Rich};
+use crate::session::decide::DecisionBuilder;
+use crate::session::event::{
+    ActionEnd, ActionOutcome, ActionStep, Actor, ChannelEvent, ChannelEventKind, EventKind, Notice,
+};
+use crate::session::input::ActRequest;
+use crate::session::{ActionStage, Decision, DecisionContext, Draft, Session};
+
+/// The ids of the two choices.
+const CONFIRM: &str = "confirm";
+const DECLINE: &str = "decline";
+/// Milliseconds by which a provider's time of a message may be too early.
+const SENT_AT_TOLERANCE: u64 = 2_000;
+
+/// What a customer's message means for the confirmation.
+#[derive(Clone, Copy)]
+pub(in crate::session::decide) enum Reply {
+    Yes,
+    No,
+    Other,
+}
+
+impl Reply {
+    fn of(answer: &Answer) -> Self {
+        match answer.picked.as_slice() {
+            [id] if id == CONFIRM => Self::Yes,
+            [id] if id == DECLINE => Self::No,
+            _ => Self::Other,
+        }
+    }
+}
+
+impl Session {
+    /// The question of the open confirmation, while the customer can answer it.
+    pub(super) fn confirmation(&self) -> Option<&Question> {
+        let open = self.open_action().filter(|open| open.stage == ActionStage::Confirmation)?;
+        let (_, asked) = open.question.filter(|_| self.is_bot_held() && self.paused().is_none())?;
+        self.question().filter(|question| question.seq == asked)
+    }
+
+    /// When the question was asked, if typed text can only refer to it.
+    fn last_asked_at(&self) -> Option<Time> {
+        Some(self.open_action().filter(|open| !open.is_interrupted)?.question?.0)
+    }
+
+    /// Reads the request of a web customer. `None` if it has no effect, like a button of an earlier question.
+    pub(in crate::session::decide) fn read_reply(
+        &self,
+        request: &ActRequest,
+        decision: &Decision,
+    ) -> Option<Reply> {
+        let question = self.confirmation()?;
+        let Draft { by, what, .. } = decision.drafts.first().filter(|it| it.audience == Audience::All)?;
+        if !self.is_customer_writing(by, what) {
+            return None;
+        }
+        let EventKind::Message { text, rich, .. } = what else {
+            return matches!(what, EventKind::Notice(Notice::File { .. } | Notice::Url(_)))
+                .then_some(Reply::Other);
+        };
+        let reply = if let Some(answer) = rich.as_deref().and_then(Rich::answer) {
+            (answer.to == question.seq).then(|| Reply::of(answer))?
+        } else {
+            let has_seen = request.after.is_none_or(|after| after >= question.seq);
+            let titles: Vec<&str> = question.choices.iter().map(|(_, title)| title.as_str()).collect();
+            match match_choice(text, &titles) {
+                _ if !has_seen || self.last_asked_at().is_none() => Reply::Other,
+                Match::One(0) => Reply::Yes,
+                Match::One(_) => Reply::No,
+                Match::Ambiguous | Match::None => Reply::Other,
+            }
+        };
+        // An invited guest cannot agree for the customer.
+        Some(if self.first_customer().map(Actor::Party).as_ref() == Some(by) { reply } else { Reply::Other })
+    }
+
+    /// Reads a message on a channel. `answer` is its interpretation as an answer to the latest question.
+    pub(in crate::session::decide) fn read_channel_reply(
+        &self,
+        event: &ChannelEvent,
+        answer: Option<&Answer>,
+    ) -> Option<Reply> {
+        self.confirmation()?;
+        if matches!(event.kind, ChannelEventKind::Choice { .. }) {
+            return answer.map(Reply::of);
+        }
+        let follows = |asked| event.sent_at.is_none_or(|sent| sent.plus(SENT_AT_TOLERANCE) >= asked);
+        Some(answer.filter(|_| self.last_asked_at().is_some_and(follows)).map_or(Reply::Other, Reply::of))
+    }
+
+    /// Extends the decision on a customer's message with its effect on the confirmation.
+    pub(in crate::session::decide) fn with_reply(
+        &self,
+        decision: Decision,
+        reply: Reply,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Decision {
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        for Draft { by, audience, what, .. } in decision.drafts {
+            builder.push(by, audience, what);
+        }
+        builder.on_confirmation_reply(reply);
+        builder.finish()
+    }
+}
+
+impl DecisionBuilder<'_> {
+    pub(super) fn ask_confirmation(&mut self, bot: PartyId, question: &str) {
+        let title = |which| self.rules.service.localized(which, self.state.language()).to_owned();
+        let (yes, no) = (title(ServiceText::ConfirmYes), title(ServiceText::ConfirmNo));
+        // The last lines are for clients that cannot show buttons.
+        let text = format!("{question}\n{yes}\n{no}");
+        let content = Content::quick_replies([(CONFIRM.to_owned(), yes), (DECLINE.to_owned(), no)]);
+        let rich = Some(Box::new(Rich::Content(content)));
+        self.push(Actor::Party(bot), Audience::All, EventKind::Message { text, rich, meta: None });
+    }
+
+    pub(in crate::session::decide) fn on_confirmation_reply(&mut self, reply: Reply) {
+        let by = self.state.first_customer().map_or(Actor::System, Actor::Party);
+        match reply {
+            Reply::Yes => self.step_action(by, ActionStep::Confirmed),
+            Reply::No => self.end_action(by, ActionOutcome::Declined, ActionEnd::Customer, ""),
+            Reply::Other => {
+                self.end_action(Actor::System, ActionOutcome::Declined, ActionEnd::OtherMessage, "")
+            }
+        }
+    }
+}

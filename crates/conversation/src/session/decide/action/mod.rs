@@ -1,0 +1,173 @@
+//! The lifecycle of an action (promise P15): proposed, confirmed, approved, started and ended. `Started` has
+//! one source, [`ActionMove::Start`], which requires every earlier step in the state.
+
+mod confirmation;
+mod proposal;
+
+use holdfast_base::types::{Audience, Seq, Time};
+
+use super::{Caller, DecisionBuilder, Rank};
+use crate::session::event::{
+    ActionCommand, ActionEnd, ActionEvent, ActionOutcome, ActionStep, Actor, CallOutcome, EventKind,
+    RESULT_BYTES_MAX,
+};
+use crate::session::sanitize::storable;
+use crate::session::{ActionStage, Decision, DecisionContext, Phase, Refusal, Session};
+
+/// Milliseconds after an action's deadline in which the worker's report is still awaited.
+const REPORT_GRACE: u64 = 5_000;
+
+/// The next change that the open action requires.
+#[derive(Clone, Copy)]
+pub(super) enum ActionMove {
+    Start,
+    /// Its bot must make way for the person who approves it.
+    HandOver,
+    End(ActionOutcome, ActionEnd),
+}
+
+impl Session {
+    pub(super) fn action_move(&self, rules: &DecisionContext<'_>) -> Option<ActionMove> {
+        let open = self.open_action().filter(|_| self.phase != Phase::Stopped)?;
+        let expire = |why| Some(ActionMove::End(ActionOutcome::Expired, why));
+        match open.stage {
+            _ if open.is_restored(rules) && open.proposal.effect.is_write() => {
+                Some(ActionMove::End(ActionOutcome::Unknown, ActionEnd::Restored))
+            }
+            _ if open.is_restored(rules) => expire(ActionEnd::Restored),
+            ActionStage::Started => None,
+            _ if self.phase != Phase::Online => expire(ActionEnd::Abandoned),
+            _ if self.unchanged_action(rules).is_none() => expire(ActionEnd::Changed),
+            ActionStage::Confirmation if self.confirmation().is_none() => expire(ActionEnd::Abandoned),
+            ActionStage::Confirmation => None,
+            ActionStage::Approval => self.is_bot_held().then_some(ActionMove::HandOver),
+            ActionStage::Ready => Some(ActionMove::Start),
+        }
+    }
+
+    /// When the started action ends without the worker's report.
+    pub(super) fn action_due(&self) -> Option<Time> {
+        let open = self.open_action()?;
+        Some(open.started?.0.plus(open.proposal.within).plus(REPORT_GRACE))
+    }
+
+    /// Records an unknown outcome, also in an archived conversation. As with the follow-up list, the API decides
+    /// who may do so after the close.
+    pub(super) fn resolve_action(
+        &self,
+        by: &Actor,
+        (proposal, happened): (Seq, bool),
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Result<Decision, Refusal> {
+        let caller = self.caller(by, rules)?;
+        let by = caller.as_person(rules)?;
+        if self.phase == Phase::Online {
+            self.may_edit(&caller)?;
+        }
+        let write = self.actions.as_ref().and_then(|actions| actions.unresolved.as_ref());
+        let action = write.filter(|write| write.seq == proposal).ok_or(Refusal::NoProposal)?.name.clone();
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        builder.push_action(by, ActionEvent { proposal, action, step: ActionStep::Resolved { happened } });
+        Ok(builder.finish())
+    }
+}
+
+impl Caller<'_> {
+    /// The author of a person's step. All staff see it, so a silent supervisor cannot take one.
+    fn as_person(&self, rules: &DecisionContext<'_>) -> Result<Actor, Refusal> {
+        let is_person = matches!(self.rank, Rank::Agent | Rank::Supervisor)
+            && self.agent.is_some_and(|agent| !rules.is_bot(agent))
+            && self.staff_audience() == Audience::Staff;
+        is_person.then(|| self.by_name()).ok_or(Refusal::NotAllowed)
+    }
+}
+
+impl DecisionBuilder<'_> {
+    pub(super) fn action_command(
+        &mut self,
+        caller: &Caller<'_>,
+        command: &ActionCommand,
+    ) -> Result<(), Refusal> {
+        let person = caller.as_person(self.rules).and_then(|by| self.state.may_edit(caller).map(|()| by));
+        let is_at = |proposal: &Seq, stage| {
+            self.state.open_action().is_some_and(|open| (open.seq, open.stage) == (*proposal, stage))
+        };
+        match command {
+            ActionCommand::Run { action, arguments } => self.run_action(person?, action, arguments)?,
+            ActionCommand::Approve { proposal } | ActionCommand::Decline { proposal }
+                if !is_at(proposal, ActionStage::Approval) =>
+            {
+                return person.and(Err(Refusal::NoProposal));
+            }
+            ActionCommand::Approve { .. } => self.step_action(person?, ActionStep::Approved),
+            ActionCommand::Decline { .. } => {
+                self.end_action(person?, ActionOutcome::Declined, ActionEnd::Staff, "");
+            }
+            ActionCommand::Report { .. } if caller.by != Actor::System => return Err(Refusal::NotAllowed),
+            ActionCommand::Report { proposal, call, result } if is_at(proposal, ActionStage::Started) => {
+                self.report_action(*call, result);
+            }
+            // A late report, or decided earlier.
+            ActionCommand::Report { .. } | ActionCommand::Resolve { .. } => {}
+        }
+        Ok(())
+    }
+
+    pub(super) fn move_action(&mut self, next: ActionMove) {
+        match next {
+            ActionMove::Start => self.step_action(Actor::System, ActionStep::Started),
+            ActionMove::HandOver => self.hand_over_bot(),
+            ActionMove::End(outcome, why) => self.end_action(Actor::System, outcome, why, ""),
+        }
+    }
+
+    /// Ends the open action without waiting any longer.
+    pub(super) fn abandon_action(&mut self) {
+        match self.state.open_action().map(|open| open.stage) {
+            Some(ActionStage::Started) => self.report_action(CallOutcome::MaybeSent, ""),
+            Some(_) => self.end_action(Actor::System, ActionOutcome::Expired, ActionEnd::Abandoned, ""),
+            None => {}
+        }
+    }
+
+    fn report_action(&mut self, call: CallOutcome, result: &str) {
+        let is_write = self.state.open_action().is_some_and(|open| open.proposal.effect.is_write());
+        let (outcome, why) = match call {
+            CallOutcome::Ok => (ActionOutcome::Ok, ActionEnd::Response),
+            CallOutcome::Refused => (ActionOutcome::Refused, ActionEnd::Response),
+            CallOutcome::NotSent => (ActionOutcome::Refused, ActionEnd::NotSent),
+            CallOutcome::MaybeSent if is_write => (ActionOutcome::Unknown, ActionEnd::NoResponse),
+            CallOutcome::MaybeSent => (ActionOutcome::Refused, ActionEnd::NoResponse),
+        };
+        self.end_action(Actor::System, outcome, why, result);
+    }
+
+    fn end_action(&mut self, by: Actor, outcome: ActionOutcome, why: ActionEnd, result: &str) {
+        let mut result = result.to_owned();
+        storable(&mut result);
+        let is_cut = result.len() > RESULT_BYTES_MAX;
+        result.truncate(result.floor_char_boundary(RESULT_BYTES_MAX));
+        self.step_action(by, ActionStep::Ended { outcome, why, result, is_cut });
+        if outcome == ActionOutcome::Unknown {
+            self.hand_over_bot();
+        }
+    }
+
+    /// Ends the flow's bot, if there is one, with the result `agent`.
+    fn hand_over_bot(&mut self) {
+        if self.state.phase == Phase::Online && self.state.flow_bot().is_some() {
+            self.end_bot("agent");
+        }
+    }
+
+    fn step_action(&mut self, by: Actor, step: ActionStep) {
+        if let Some((proposal, action)) = self.state.open_action().map(|open| (open.seq, open.name.clone())) {
+            self.push_action(by, ActionEvent { proposal, action, step });
+        }
+    }
+
+    fn push_action(&mut self, by: Actor, event: ActionEvent) {
+        self.push(by, Audience::Staff, EventKind::Action(Box::new(event)));
+    }
+}

@@ -1,0 +1,178 @@
+//! Checks a proposal, and fixes its final arguments.
+
+use std::collections::BTreeMap;
+
+use holdfast_base::types::PartyId;
+use holdfast_config::center::Center;
+use holdfast_config::center::integrations::{Action, BindSource, parse_arguments};
+use serde_json::{Map, Value};
+
+use crate::contact::{ChannelAddress, IdentifierKind, signed};
+use crate::session::decide::DecisionBuilder;
+use crate::session::event::{
+    ActionEnd, ActionEvent, ActionOutcome, ActionStep, Actor, BotProposal, Proposal, RESULT_BYTES_MAX,
+    UNKNOWN_ACTION,
+};
+use crate::session::sanitize::{canonical_arguments, storable};
+use crate::session::{DecisionContext, Refusal, Session};
+
+/// The proposals that bots may make for one message of the customer.
+const PROPOSALS_MAX: u32 = 32;
+/// The invalid proposal that hands over.
+const MISTAKES_MAX: u32 = 3;
+
+fn invalid(problem: impl Into<String>) -> Refusal {
+    Refusal::InvalidArguments { problem: problem.into() }
+}
+
+impl Session {
+    /// The value of a bound argument. Nothing that a customer, bot or agent has typed is a source.
+    fn bound_value(&self, source: BindSource, center: &Center) -> Option<String> {
+        let proven = |key: &str, kind: IdentifierKind| {
+            // Masking or a redaction may have changed a claim.
+            self.data.get(key).filter(|claim| !claim.contains('*')).cloned().or_else(|| {
+                let channel = self.channel()?;
+                ChannelAddress::new(center.configured_channel(&channel.name)?.kind(), &channel.address)?
+                    .identifiers(&channel.name)
+                    .find(|identifier| identifier.verified && identifier.kind == kind)
+                    .map(|identifier| identifier.value)
+            })
+        };
+        let value = match source {
+            BindSource::Identity => self.birth.as_ref()?.identity.clone(),
+            BindSource::ContactId => self
+                .contact
+                .link
+                .as_ref()
+                .filter(|link| link.verified)
+                .map(|link| link.contact_id.to_string()),
+            BindSource::ProvenEmail => proven(signed::EMAIL, IdentifierKind::Email),
+            BindSource::ProvenPhone => proven(signed::PHONE, IdentifierKind::Phone),
+            BindSource::ProvenCustomer => proven(signed::CUSTOMER, IdentifierKind::Customer),
+        };
+        value.filter(|value| !value.trim().is_empty())
+    }
+
+    /// The proposal as if nobody had to agree, and its parsed arguments.
+    fn check_proposal(
+        &self,
+        (name, action): (&str, &Action),
+        json: &str,
+        rules: &DecisionContext<'_>,
+    ) -> Result<(Proposal, Map<String, Value>), Refusal> {
+        if self.open_action().is_some() {
+            return Err(Refusal::ActionOpen);
+        }
+        if action.effect.is_write() && self.unresolved_action().is_some() {
+            return Err(Refusal::ActionUnresolved);
+        }
+        // First, because another error could name a key that must be masked.
+        let arguments = storable_arguments(json, rules)?;
+        let parsed = action.check_arguments(json).map_err(invalid)?;
+        let mut bound = BTreeMap::new();
+        for (argument, source) in &action.bind {
+            let value = self.bound_value(*source, rules.center).ok_or_else(|| {
+                invalid(format!("the customer is not verified: the action needs their `{}`", source.name()))
+            })?;
+            if !rules.masks.hide_value(argument, &value).hits.is_empty() {
+                return Err(invalid(format!("the service masks the customer's `{}`", source.name())));
+            }
+            bound.insert(argument.clone(), value);
+        }
+        let proposal = Proposal {
+            is_repeat: action.effect.is_write() && self.has_written(name, &arguments),
+            arguments,
+            bound,
+            effect: action.effect,
+            receiver: action.receiver().to_owned(),
+            fingerprint: action.fingerprint(),
+            within: action.within,
+            ..Proposal::default()
+        };
+        Ok((proposal, parsed))
+    }
+
+    /// A bot's proposal, and the question that the customer must confirm.
+    fn check_bot_proposal(
+        &self,
+        (name, action): (&str, &Action),
+        json: &str,
+        rules: &DecisionContext<'_>,
+    ) -> Result<(Proposal, Option<String>), Refusal> {
+        let (proposal, arguments) = self.check_proposal((name, action), json, rules)?;
+        let question = action.confirmation(&arguments, self.language()).transpose();
+        let question = question.map_err(|error| invalid(format!("no confirmation can be shown: {error}")))?;
+        let needs_approval = proposal.is_repeat || action.needs_approval(&arguments);
+        Ok((Proposal { needs_confirmation: question.is_some(), needs_approval, ..proposal }, question))
+    }
+}
+
+/// The text to store. Masking it would send something other than what was proposed.
+fn storable_arguments(json: &str, rules: &DecisionContext<'_>) -> Result<String, Refusal> {
+    let text = canonical_arguments(parse_arguments(json).map_err(invalid)?);
+    if rules.masks.hide(&text).hits.is_empty() {
+        Ok(text)
+    } else {
+        Err(invalid("the arguments contain a value that must not be stored, such as a card number"))
+    }
+}
+
+impl DecisionBuilder<'_> {
+    /// A person's own proposal needs neither confirmation nor approval.
+    pub(super) fn run_action(&mut self, by: Actor, name: &str, arguments: &str) -> Result<(), Refusal> {
+        let action = self.rules.center.action(name, self.state.unit()).ok_or(Refusal::NoAction)?;
+        let (proposal, _) = self.state.check_proposal((name, action), arguments, self.rules)?;
+        self.push_proposal(by, name, proposal);
+        Ok(())
+    }
+
+    /// Stores the proposal of the flow's bot. An invalid one ends at once, so that the bot learns its mistake.
+    pub(in crate::session::decide) fn propose_action(&mut self, bot: PartyId, asked: &BotProposal) {
+        let (proposals, mistakes) =
+            self.state.actions.as_ref().map_or((0, 0), |it| (it.proposals, it.mistakes));
+        if proposals >= PROPOSALS_MAX {
+            return self.hand_over_bot();
+        }
+        let rules = self.rules;
+        let own = self.state.outbound_name().and_then(|name| rules.center.bot(name, rules.service));
+        let is_listed = own.is_some_and(|own| own.actions.contains(&asked.action));
+        let action = rules.center.action(&asked.action, self.state.unit()).filter(|_| is_listed);
+        let name = if action.is_some() { asked.action.as_str() } else { UNKNOWN_ACTION };
+        let checked = action
+            .ok_or(Refusal::NoAction)
+            .and_then(|action| self.state.check_bot_proposal((name, action), &asked.arguments, rules));
+        let mut extra = asked.extra.clone();
+        storable(&mut extra);
+        if extra.len() > RESULT_BYTES_MAX {
+            extra.clear();
+        }
+        match checked {
+            Ok((proposal, question)) => {
+                self.push_proposal(Actor::Party(bot), name, Proposal { extra, ..proposal });
+                question.iter().for_each(|question| self.ask_confirmation(bot, question));
+            }
+            Err(refusal) => {
+                let arguments =
+                    storable_arguments(&asked.arguments, rules).unwrap_or_else(|_| "{}".to_owned());
+                let effect = action.map(|action| action.effect).unwrap_or_default();
+                self.push_proposal(
+                    Actor::Party(bot),
+                    name,
+                    Proposal { arguments, effect, extra, ..Proposal::default() },
+                );
+                let (outcome, why) = (ActionOutcome::Refused, ActionEnd::Invalid);
+                let step = ActionStep::Ended { outcome, why, result: refusal.to_string(), is_cut: false };
+                let ended = ActionEvent { proposal: self.state.seq, action: name.to_owned(), step };
+                self.push_action(Actor::System, ended);
+                if mistakes >= MISTAKES_MAX - 1 {
+                    self.hand_over_bot();
+                }
+            }
+        }
+    }
+
+    fn push_proposal(&mut self, by: Actor, name: &str, proposal: Proposal) {
+        let step = ActionStep::Proposed(proposal);
+        self.push_action(by, ActionEvent { proposal: self.state.seq.next(), action: name.to_owned(), step });
+    }
+}

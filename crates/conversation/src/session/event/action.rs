@@ -1,0 +1,211 @@
+//! The event and the act of declared actions, which read or change data in other systems.
+
+use std::collections::BTreeMap;
+
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::Seq;
+pub use holdfast_config::center::integrations::{ACTIONS_LEVEL, ARGUMENTS_BYTES_MAX, ActionEffect};
+
+/// The size of a stored result, and of a proposal's `extra`.
+pub const RESULT_BYTES_MAX: usize = 16 * 1024;
+/// The stored name of an action that its proposer does not have.
+pub const UNKNOWN_ACTION: &str = "unknown";
+
+/// A step of an action.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct ActionEvent {
+    /// The event that proposed it, which may be this one.
+    #[store(1)]
+    pub proposal: Seq,
+    /// The action's configured name, or [`UNKNOWN_ACTION`].
+    #[store(2)]
+    #[show]
+    pub action: String,
+    #[store(3, flatten)]
+    #[show]
+    pub step: ActionStep,
+}
+
+/// What happened to an action.
+#[rustfmt::skip]
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+#[store(tag = 3)]
+pub enum ActionStep {
+    #[store(1)]
+    Proposed(#[store(4)] Proposal),
+    /// The customer agreed.
+    #[store(2)]
+    Confirmed,
+    /// The event's author agreed.
+    #[store(3)]
+    Approved,
+    /// The request may leave once this event is published.
+    #[store(4)]
+    Started,
+    #[store(5)]
+    Ended {
+        #[store(5)] #[show] outcome: ActionOutcome,
+        #[store(6)] #[show] why: ActionEnd,
+        /// The receiver's response, or the mistake in an invalid proposal.
+        #[store(7)] result: String,
+        /// Whether the result exceeded [`RESULT_BYTES_MAX`].
+        #[store(8)] #[show] is_cut: bool,
+    },
+    /// A person recorded whether an action with an unknown outcome took effect.
+    #[store(6)]
+    Resolved { #[store(9)] happened: bool },
+}
+
+/// What is to be done, and who must agree first.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub struct Proposal {
+    /// The proposer's arguments as a JSON object; `{}` if they could not be stored. A redaction may leave
+    /// text that is not JSON.
+    #[store(1)]
+    pub arguments: String,
+    /// The arguments that `bind` supplied. No bot may read them.
+    #[store(2)]
+    pub bound: BTreeMap<String, String>,
+    #[store(3)]
+    #[show]
+    pub effect: ActionEffect,
+    /// The name of the webhook or MCP server; empty if the proposal is invalid.
+    #[store(4)]
+    #[show]
+    pub receiver: String,
+    /// The fingerprint of the action's configuration.
+    #[store(5)]
+    pub fingerprint: u64,
+    #[store(6)]
+    pub needs_confirmation: bool,
+    #[store(7)]
+    pub needs_approval: bool,
+    /// Whether the same write has already succeeded in this conversation.
+    #[store(8)]
+    pub is_repeat: bool,
+    /// Opaque data that a model needs back with its call. Only that model may read it.
+    #[store(9)]
+    pub extra: String,
+    /// Milliseconds from its start to its deadline.
+    #[store(10, default)]
+    pub within: u64,
+}
+
+/// How an action ended.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
+pub enum ActionOutcome {
+    #[store(0)] Ok,
+    /// It was invalid, was never delivered, or the receiver rejected it. Also a read without a response.
+    #[store(1)] Refused,
+    /// The customer or an agent did not agree.
+    #[store(2)] Declined,
+    #[store(3)] Expired,
+    /// The write may have taken effect.
+    #[store(4)] Unknown,
+}
+
+/// Why an action ended.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub enum ActionEnd {
+    /// The receiver responded.
+    #[store(0)] Response,
+    /// A bot's proposal was invalid.
+    #[store(1)] Invalid,
+    /// No connection was made in time.
+    #[store(2)] NotSent,
+    /// The request may have arrived, but no valid response did.
+    #[store(3)] NoResponse,
+    /// The customer answered no.
+    #[store(4)] Customer,
+    /// The customer wrote something other than an answer.
+    #[store(5)] OtherMessage,
+    /// An agent declined.
+    #[store(6)] Staff,
+    /// The chat closed, or the bot left before the customer answered.
+    #[store(7)] Abandoned,
+    /// Its configuration changed, or its arguments were redacted.
+    #[store(8)] Changed,
+    /// It was open in a restored backup.
+    #[store(9)] Restored,
+}
+
+/// A request that concerns an action. `proposal` is the event that proposed it.
+#[rustfmt::skip]
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+#[peer(tag = 1)]
+pub enum ActionCommand {
+    /// An agent runs an action. `arguments` is a JSON object.
+    #[peer(1)]
+    Run { #[peer(2)] action: String, #[peer(3)] arguments: String },
+    #[peer(2)]
+    Approve { #[peer(4)] proposal: Seq },
+    #[peer(3)]
+    Decline { #[peer(4)] proposal: Seq },
+    /// Records whether an action with an unknown outcome took effect.
+    #[peer(4)]
+    Resolve { #[peer(4)] proposal: Seq, #[peer(5)] happened: bool },
+    /// The worker's report of a started action. A late one has no effect.
+    #[peer(5)]
+    Report { #[peer(4)] proposal: Seq, #[peer(6)] #[show] call: CallOutcome, #[peer(7)] result: String },
+}
+
+/// What the worker knows after its last attempt.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub enum CallOutcome {
+    #[peer(0)] Ok,
+    /// The receiver rejected it, and no earlier attempt may have arrived.
+    #[peer(1)] Refused,
+    /// No attempt of any owner can have arrived.
+    #[peer(2)] NotSent,
+    /// An attempt may have arrived.
+    #[peer(3)] MaybeSent,
+}
+
+/// A bot's proposal, before any check.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub struct BotProposal {
+    #[peer(1)]
+    pub action: String,
+    /// Expected to be a JSON object.
+    #[peer(2)]
+    pub arguments: String,
+    /// See [`Proposal::extra`].
+    #[peer(3)]
+    pub extra: String,
+}
+
+impl ActionOutcome {
+    /// Its name in the API and in reports.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Ok => "ok",
+            Self::Refused => "refused",
+            Self::Declined => "declined",
+            Self::Expired => "expired",
+            Self::Unknown => "unknown",
+        }
+    }
+}
+
+impl ActionEnd {
+    /// Its name in the API.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Response => "response",
+            Self::Invalid => "invalid",
+            Self::NotSent => "not_sent",
+            Self::NoResponse => "no_response",
+            Self::Customer => "customer",
+            Self::OtherMessage => "other_message",
+            Self::Staff => "staff",
+            Self::Abandoned => "abandoned",
+            Self::Changed => "changed",
+            Self::Restored => "restored",
+        }
+    }
+}

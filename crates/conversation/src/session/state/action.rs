@@ -1,0 +1,122 @@
+//! The actions' part of a session's state. It is apart from the flow's step, so that it outlives the bot.
+
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::{PartyId, Seq, Time};
+
+use crate::session::Session;
+use crate::session::event::Proposal;
+
+/// The successful writes that are remembered. Beyond that, every write counts as a repetition.
+pub(crate) const WRITES_MAX: usize = 64;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub(crate) struct ActionState {
+    #[store(1)]
+    pub(crate) open: Option<OpenAction>,
+    /// The write whose outcome is unknown. It blocks further writes, so there is only one.
+    #[store(2)]
+    pub(crate) unresolved: Option<PastWrite>,
+    #[store(3)]
+    pub(crate) succeeded: Vec<PastWrite>,
+    /// The bots' proposals since the customer's last message.
+    #[store(4, default)]
+    pub(crate) proposals: u32,
+    /// How many of them were invalid.
+    #[store(5, default)]
+    pub(crate) mistakes: u32,
+}
+
+/// An action that has not ended.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct OpenAction {
+    /// The event that proposed it.
+    #[store(1)]
+    pub seq: Seq,
+    #[store(2)]
+    #[show]
+    pub name: String,
+    #[store(3)]
+    #[show]
+    pub proposal: Proposal,
+    #[store(4)]
+    #[show]
+    pub stage: ActionStage,
+    #[store(5)]
+    pub proposed_at: Time,
+    /// The bot that proposed it.
+    #[store(6)]
+    pub(crate) bot: Option<PartyId>,
+    /// The message that asks for the confirmation.
+    #[store(7)]
+    pub(crate) question: Option<(Time, Seq)>,
+    /// Whether the customer has got another message since, to which a typed "yes" could refer.
+    #[store(9)]
+    pub(crate) is_interrupted: bool,
+    #[store(10)]
+    pub(crate) started: Option<(Time, Seq)>,
+    /// Whether the arguments are no longer those that were proposed.
+    #[store(12)]
+    pub(crate) is_redacted: bool,
+}
+
+/// What an open action waits for.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub enum ActionStage {
+    #[store(0)] Confirmation,
+    #[store(1)] Approval,
+    /// Nothing; the same decision starts it.
+    #[store(2)] Ready,
+    /// The receiver's response.
+    #[store(3)] Started,
+}
+
+/// A write that took effect, or may have.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub(crate) struct PastWrite {
+    #[store(1)]
+    pub(crate) seq: Seq,
+    #[store(2)]
+    #[show]
+    pub(crate) name: String,
+    /// The hash of the proposer's arguments. A redaction removes it, and any arguments then count as the same.
+    #[store(3)]
+    pub(crate) digest: Option<u64>,
+}
+
+pub(crate) fn digest(arguments: &str) -> u64 {
+    xxhash_rust::xxh3::xxh3_64(arguments.as_bytes())
+}
+
+impl Session {
+    /// The conversation's open action.
+    #[must_use]
+    pub fn open_action(&self) -> Option<&OpenAction> {
+        self.actions.as_ref()?.open.as_ref()
+    }
+
+    /// The proposal whose outcome is unknown, until a person records it.
+    #[must_use]
+    pub fn unresolved_action(&self) -> Option<Seq> {
+        Some(self.actions.as_ref()?.unresolved.as_ref()?.seq)
+    }
+
+    /// Whether an action waits for a person's approval or resolution.
+    pub(crate) fn action_needs_person(&self) -> bool {
+        self.unresolved_action().is_some()
+            || self.open_action().is_some_and(|open| open.stage == ActionStage::Approval)
+    }
+
+    /// Whether the flow's bot waits for the end of its action, and so gets no turn.
+    pub(crate) fn is_bot_held(&self) -> bool {
+        self.open_action().is_some_and(|open| open.bot.is_some() && open.bot == self.flow_bot())
+    }
+
+    /// Whether the same write has already succeeded.
+    pub(crate) fn has_written(&self, name: &str, arguments: &str) -> bool {
+        let writes = self.actions.as_ref().map_or(&[][..], |actions| &actions.succeeded);
+        let is_same =
+            |it: &PastWrite| it.name == name && it.digest.is_none_or(|own| own == digest(arguments));
+        writes.len() >= WRITES_MAX || writes.iter().any(is_same)
+    }
+}

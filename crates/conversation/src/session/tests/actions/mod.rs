@@ -1,0 +1,337 @@
+//! Tests of actions: the lifecycle, bound arguments, bad input and privacy.
+
+mod bad_input;
+mod privacy;
+mod property;
+
+use holdfast_base::types::{Audience, MessageId, PartyId, Seq};
+use holdfast_config::center::integrations::ActionEffect;
+
+use super::Play;
+use super::flows::with;
+use super::play::birth;
+use crate::contact::signed;
+use crate::session::content::{Answer, Rich};
+use crate::session::event::*;
+use crate::session::input::{Act, ActRequest, BotAct, Input};
+use crate::session::{ActionStage, Effect, FollowUpReason, OutboundId, Phase};
+
+const SHOP: &str = r#"
+webhook.shop = { url = "https://example.com/shop", secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA" }
+flow.main = [{ step = "robin", bot = "robin" }, { step = "agent", queue = "support" }]
+[bot.robin]
+url = "https://example.com/bot"
+secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+actions = ["order", "refund"]
+[action.order]
+description = "Looks up an order."
+webhook = "shop"
+units = ["main"]
+effect = "read"
+parameters = '{"type": "object", "properties": {"order": {"type": "string"}}}'
+[action.refund]
+description = "Refunds an order."
+webhook = "shop"
+units = ["main"]
+parameters = '''{"type": "object", "required": ["order", "customer"], "properties": {
+  "order": {"type": "string"}, "amount": {"type": "number", "maximum": 500}, "customer": {"type": "string"}}}'''
+bind = { customer = "identity" }
+confirm = "Refund {{ args.amount }} for order {{ args.order }}?"
+approve_if = "args.amount > 50"
+[action.delete]
+description = "Deletes the account."
+webhook = "shop"
+units = ["main"]
+"#;
+const SMALL: &str = r#"{"order": "A7", "amount": 20}"#;
+const LARGE: &str = r#"{"order": "A7", "amount": 80}"#;
+
+fn configured() -> Play {
+    let mut play = with(SHOP);
+    play.center.level = ACTIONS_LEVEL;
+    play
+}
+
+/// A conversation in which the bot has its first turn.
+fn shop_with(birth: SessionInit) -> Play {
+    let mut play = configured();
+    let text = Some("Can I get my money back?".into());
+    let act = Act::Create { birth: Box::new(birth), customer: Some("Ann".into()), text };
+    let id = MessageId(format!("{}1", signed::ID_PREFIX));
+    play.input(&Input::Request(ActRequest { by: play.by("customer"), id, after: None, act }));
+    play.identify();
+    play
+}
+
+fn shop() -> Play {
+    shop_with(SessionInit { identity: Some("ann".into()), ..birth() })
+}
+
+fn proposal(action: &str, arguments: &str) -> BotAct {
+    let (action, arguments) = (action.into(), arguments.into());
+    BotAct::Propose(Box::new(BotProposal { action, arguments, extra: String::new() }))
+}
+
+impl Play {
+    fn identify(&mut self) {
+        if let Some(covers) = self.session.pending_identification() {
+            self.ask(Actor::System, Act::Identified(Identified::unlinked(self.session.id(), covers)));
+        }
+    }
+
+    fn bot_turn(&self) -> Option<(PartyId, Seq)> {
+        self.session.effects().into_iter().find_map(|effect| match effect.what {
+            Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
+            _ => None,
+        })
+    }
+
+    fn bot_does(&mut self, acts: Vec<BotAct>) -> &mut Self {
+        let (party, seq) = self.bot_turn().expect("a turn of the bot");
+        self.ask(Actor::System, Act::Turn { party, seq, acts, done: None });
+        self
+    }
+
+    fn propose(&mut self, action: &str, arguments: &str) -> &mut Self {
+        self.bot_does(vec![proposal(action, arguments)])
+    }
+
+    fn pick(&mut self, to: Seq, id: &str) {
+        let answer = Answer { to, picked: vec![id.into()], values: Vec::new() };
+        let rich = Some(Box::new(Rich::Answer(answer)));
+        let act = Act::Send { text: "Yes".into(), rich, audience: Audience::All, reply_to: None };
+        self.ask(self.by("customer"), act);
+    }
+
+    /// Returns the rejection, if any.
+    fn command(&mut self, who: &str, command: ActionCommand) -> String {
+        self.output.clear();
+        self.ask(self.by(who), Act::Action(command));
+        self.output.split_once("refused: ").map_or("", |(_, why)| why.trim()).to_owned()
+    }
+
+    fn run(&mut self, who: &str, action: &str, arguments: &str) -> String {
+        self.command(who, ActionCommand::Run { action: action.into(), arguments: arguments.into() })
+    }
+
+    fn report(&mut self, call: CallOutcome, result: &str) -> &mut Self {
+        let proposal = self.open();
+        assert_eq!(
+            self.command("system", ActionCommand::Report { proposal, call, result: result.into() }),
+            ""
+        );
+        self
+    }
+
+    fn open(&self) -> Seq {
+        self.session.open_action().expect("an open action").seq
+    }
+
+    fn stage(&self) -> Option<ActionStage> {
+        self.session.open_action().map(|open| open.stage)
+    }
+
+    /// The arguments that the worker would send now.
+    fn sent(&self) -> Option<String> {
+        self.session.action_request(&self.rules(), self.now).map(|request| request.arguments)
+    }
+
+    /// The latest end of an action.
+    fn end(&self) -> (ActionOutcome, ActionEnd, &str) {
+        let end = self.events.iter().rev().find_map(|event| match &event.what {
+            EventKind::Action(action) => match &action.step {
+                ActionStep::Ended { outcome, why, result, .. } => Some((*outcome, *why, result.as_str())),
+                _ => None,
+            },
+            _ => None,
+        });
+        end.expect("an action that has ended")
+    }
+
+    fn is_handed_over(&self) -> bool {
+        self.session.flow_bot().is_none() && self.session.queue() == Some("support")
+    }
+
+    fn listed(&self) -> Option<FollowUpReason> {
+        self.session.head().open_follow_up().map(|entry| entry.reason)
+    }
+}
+
+#[test]
+fn a_write_starts_only_after_the_customer_confirms_it_and_its_result_is_the_bots_next_turn() {
+    let mut play = shop();
+    play.propose("refund", SMALL);
+    assert_eq!((play.stage(), play.sent(), play.bot_turn()), (Some(ActionStage::Confirmation), None, None));
+    assert!(play.view("customer").ends_with(": Refund 20 for order A7?\nYes\nNo\n"), "{}", play.transcript());
+    // Longer than the bot's own deadline.
+    play.script("0:20 customer says yes please\n0:21 customer says Is it done?");
+    assert_eq!(play.sent().unwrap(), r#"{"amount":20,"customer":"ann","order":"A7"}"#);
+    let effects = play.session.effects();
+    assert_eq!((effects.len(), &effects[0].what), (1, &Effect::Action(play.open())));
+    assert!(super::play::render(&play.events[effects[0].after.0 as usize - 1]).contains("Started"));
+    play.script("0:45 clock").report(CallOutcome::Ok, "done");
+    assert_eq!(play.end(), (ActionOutcome::Ok, ActionEnd::Response, "done"));
+    assert_eq!(play.bot_turn().unwrap().1, play.session.seq());
+    assert_eq!(play.bot_does(Vec::new()).bot_turn(), None);
+    assert!(!play.view("customer").contains("action"));
+}
+
+#[test]
+fn only_a_clear_answer_to_the_question_confirms() {
+    let ended = |answer: fn(&mut Play, Seq)| {
+        let mut play = shop();
+        let question = play.propose("refund", SMALL).session.seq();
+        answer(&mut play, question);
+        assert!(play.sent().is_none() && play.bot_turn().is_some(), "{}", play.transcript());
+        (play.end().0, play.end().1)
+    };
+    let other = (ActionOutcome::Declined, ActionEnd::OtherMessage);
+    assert_eq!(ended(|play, to| play.pick(to, "decline")), (ActionOutcome::Declined, ActionEnd::Customer));
+    assert_eq!(ended(|play, _| drop(play.script("+1s customer says yes, but only 10"))), other);
+    assert_eq!(ended(|play, _| drop(play.script("+1s crm says Still there?\n+1s customer says yes"))), other);
+    assert_eq!(ended(|play, _| drop(play.script("+1s crm invites\n+1s customer says yes"))), other);
+    let before_the_question = |play: &mut Play, question: Seq| {
+        let (by, id, after) = (play.by("customer"), MessageId("early".into()), Some(Seq(question.0 - 1)));
+        play.input(&Input::Request(ActRequest { by, id, after, act: Act::say("yes", Audience::All) }));
+    };
+    assert_eq!(ended(before_the_question), other);
+}
+
+#[test]
+fn a_channels_customer_confirms_by_text_and_is_bound_to_their_verified_address() {
+    let start = |address: &str| {
+        let mut play = configured();
+        play.center.channels = super::waiting::channels();
+        let bind = [("customer".to_owned(), holdfast_config::center::integrations::BindSource::ProvenEmail)];
+        play.center.actions.get_mut("refund").unwrap().bind = bind.into();
+        write(&mut play, address, "Can I get my money back?", 0);
+        play.script("0:30 clock").propose("refund", SMALL);
+        play
+    };
+    fn write(play: &mut Play, address: &str, text: &str, age: u64) {
+        let origin =
+            ChannelOrigin { name: "mail".into(), address: address.into(), ..ChannelOrigin::default() };
+        let message = ChannelMessage { text: text.into(), ..ChannelMessage::default() };
+        let event = ChannelEvent {
+            birth: Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..birth() })),
+            address: address.into(),
+            sent_at: Some(holdfast_base::types::Time(play.now.0 - age)),
+            is_checked: true,
+            ..ChannelEvent::new("mail", ChannelEventKind::Message(message))
+        };
+        play.center.bots.get_mut("robin").unwrap().answer_within = 60_000;
+        play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
+        play.identify();
+    }
+    let mut play = start("ann@example.org");
+    write(&mut play, "ann@example.org", "Yes", 0);
+    assert!(play.sent().unwrap().contains(r#""customer":"ann@example.org""#));
+    let mut play = start("ann@example.org");
+    write(&mut play, "ann@example.org", "Yes", 10_000);
+    assert_eq!(play.end().1, ActionEnd::OtherMessage, "it was written before the question");
+    assert!(start("unverified:ann@example.org").end().2.contains("not verified"));
+}
+
+#[test]
+fn an_approval_hands_over_and_only_a_person_in_the_conversation_gives_it() {
+    let mut play = shop();
+    play.propose("refund", LARGE).script("+1s customer says Yes");
+    assert!(play.is_handed_over() && play.sent().is_none());
+    play.take_over();
+    let approve = ActionCommand::Approve { proposal: play.open() };
+    play.center.agents.values_mut().filter(|agent| agent.nick == "ADAM").for_each(|it| it.is_bot = true);
+    for who in ["customer", "crm", "system", "adam", "eve"] {
+        assert_ne!(play.command(who, approve.clone()), "", "{who}");
+    }
+    play.script("+1s eve reserved\n+1s eve accepts");
+    assert_eq!(play.command("eve", approve.clone()), "");
+    assert!(play.transcript().contains("eve action refund Approved") && play.sent().is_some());
+    assert_eq!(play.command("sam", approve), "this action does not wait for that decision");
+    play.report(CallOutcome::Ok, "").script("+1s sam closes");
+    assert_eq!(play.listed(), Some(FollowUpReason::Unanswered), "nobody has told the customer");
+}
+
+#[test]
+fn a_repeated_write_and_a_condition_that_fails_need_approval() {
+    let stage_of = |play: &mut Play, arguments| {
+        play.propose("refund", arguments).script("+1s customer says Yes").stage()
+    };
+    assert_eq!(stage_of(&mut shop(), r#"{"order": "A7"}"#), Some(ActionStage::Approval));
+    let mut play = shop();
+    for (arguments, call) in [
+        (SMALL, CallOutcome::Refused),
+        (SMALL, CallOutcome::Ok),
+        (r#"{"order":"B","amount":20}"#, CallOutcome::Ok),
+    ] {
+        assert_eq!(stage_of(&mut play, arguments), Some(ActionStage::Started));
+        play.report(call, "");
+    }
+    assert_eq!(stage_of(&mut play, r#"{"amount":20.0,"order":"A7"}"#), Some(ActionStage::Approval));
+    assert_eq!(play.command("sam", ActionCommand::Decline { proposal: play.open() }), "");
+    assert_eq!(play.end(), (ActionOutcome::Declined, ActionEnd::Staff, ""));
+}
+
+#[test]
+fn an_unknown_outcome_blocks_writes_and_stays_listed_until_a_person_records_it() {
+    let mut play = shop();
+    let proposal = play.propose("refund", SMALL).script("+1s customer says Yes").open();
+    // The worker never reports.
+    play.script("+36s clock");
+    assert_eq!(play.end(), (ActionOutcome::Unknown, ActionEnd::NoResponse, ""));
+    assert!(play.is_handed_over());
+    play.script("+1s eve reserved\n+1s eve accepts\n+0s journals answer");
+    assert!(play.run("eve", "delete", "").contains("record the outcome"));
+    assert_eq!(play.run("eve", "order", "{}"), "");
+    assert_eq!(play.report(CallOutcome::MaybeSent, "").end().0, ActionOutcome::Refused);
+    play.script("+1s eve says It is refunded.\n+1s eve concludes\n+0s journals answer");
+    assert_eq!((play.session.phase(), play.listed()), (Phase::Stopped, Some(FollowUpReason::Action)));
+    for replied_in in [None, Some(play.session.id())] {
+        play.ask(
+            play.by("sam"),
+            Act::ResolveFollowUp(FollowUpResolved { replied_in, is_other_thread: false }),
+        );
+        assert_eq!(play.listed(), Some(FollowUpReason::Action));
+    }
+    let resolve = ActionCommand::Resolve { proposal, happened: true };
+    assert_ne!(play.command("crm", resolve.clone()), "");
+    assert_eq!((play.command("adam", resolve.clone()).as_str(), play.listed()), ("", None));
+    assert_ne!(play.command("adam", resolve), "");
+    assert!(play.session.has_written("refund", r#"{"amount":20,"order":"A7"}"#));
+}
+
+#[test]
+fn a_close_or_a_changed_configuration_expires_a_proposal_and_archiving_waits_for_a_started_one() {
+    let mut play = shop();
+    play.propose("refund", SMALL).script("+1s customer closes");
+    assert_eq!(play.end(), (ActionOutcome::Expired, ActionEnd::Abandoned, ""));
+
+    let mut play = shop();
+    play.propose("refund", SMALL);
+    play.center.actions.get_mut("refund").unwrap().effect = ActionEffect::Idempotent;
+    // The answer arrives before the clock notices the change.
+    play.ask(play.by("customer"), Act::say("Yes", Audience::All));
+    assert_eq!((play.end(), play.sent()), ((ActionOutcome::Expired, ActionEnd::Changed, ""), None));
+
+    let mut play = shop();
+    play.service.timers.post_max = 1_000;
+    play.propose("refund", SMALL).script("+1s customer says Yes\n+0s customer closes\n+20s clock");
+    assert!(play.session.phase() == Phase::Offline && play.sent().is_some());
+    assert_eq!(play.report(CallOutcome::MaybeSent, "").session.phase(), Phase::Stopped);
+    assert!(play.listed().is_some());
+}
+
+#[test]
+fn a_restore_never_starts_what_it_finds_open() {
+    for (action, arguments, outcome) in
+        [("refund", SMALL, ActionOutcome::Unknown), ("order", "{}", ActionOutcome::Expired)]
+    {
+        let mut play = shop();
+        play.propose(action, arguments).script("+1s clock");
+        play.restored_at = Some(play.now);
+        assert_eq!(play.sent(), None);
+        play.ask(play.by("customer"), Act::say("Yes", Audience::All));
+        assert_eq!((play.end(), play.stage()), ((outcome, ActionEnd::Restored, ""), None));
+        assert_eq!(play.run("sam", "order", "{}"), "");
+        assert!(play.sent().is_some(), "a later action is not affected");
+    }
+}

@@ -1,0 +1,53 @@
+//! Redaction and erasure reach actions.
+
+use super::*;
+use crate::session::redaction::{CopyFinder, Planned};
+use crate::stored::encode_session;
+
+#[test]
+fn redacting_a_message_reaches_the_arguments_and_results_and_expires_the_open_proposal() {
+    let mut play = shop();
+    play.bot_does(Vec::new()).script("+1s customer says It is order ZX-4711, I think");
+    let original =
+        Planned { redaction: MessageRedacted::new(play.session.seq(), Vec::new()), audience: Audience::All };
+    play.propose("order", r#"{"order": "ZX-4711"}"#)
+        .report(CallOutcome::Ok, r#"{"id": "ZX-4711", "paid": true}"#);
+    play.propose("refund", r#"{"order": "ZX-4711", "amount": 20}"#);
+    let originals = [original];
+    let mut finder = CopyFinder::new(&play.session, &originals);
+    play.events.iter().for_each(|event| finder.visit(event));
+    for Planned { redaction, audience } in finder.finish().0.into_iter().chain(originals) {
+        play.ask(play.by("sam"), Act::Redact { redaction, audience });
+    }
+    assert_eq!((play.end().0, play.stage()), (ActionOutcome::Expired, None));
+    let mut texts = String::new();
+    for mut event in play.events.clone() {
+        play.session.redactions().apply(&mut event);
+        texts.extend(event.what.text_fields().into_iter().map(|(_, text)| text));
+    }
+    assert!(!texts.contains("ZX-4711") && texts.contains(r#"{"id": "*******", "paid": true}"#), "{texts}");
+}
+
+#[test]
+fn redacted_arguments_are_never_sent_and_leave_nothing_in_the_state() {
+    let mut play = shop();
+    let seq = play.propose("refund", SMALL).script("+1s customer says Yes").open();
+    let event = play.events[seq.0 as usize - 1].clone();
+    let (field, text) = event.what.text_fields().remove(0);
+    let Planned { redaction, audience } =
+        Planned::of_field(&play.session, &event, (&field, &text), Vec::new());
+    play.ask(play.by("sam"), Act::Redact { redaction, audience });
+    let mut checkpoint = Vec::new();
+    encode_session(&play.session, &mut checkpoint);
+    assert!(play.sent().is_none() && !String::from_utf8_lossy(&checkpoint).contains("\"A7\""));
+    // Without a digest of the arguments, any refund may be a repetition.
+    assert!(play.report(CallOutcome::Ok, "").session.has_written("refund", "{}"));
+}
+
+#[test]
+fn an_erasure_does_not_wait_for_a_started_action() {
+    let mut play = shop();
+    play.propose("refund", SMALL).script("+1s customer says Yes").ask(Actor::System, Act::StopForErasure);
+    assert_eq!((play.end().0, play.sent()), (ActionOutcome::Unknown, None));
+    assert!(play.session.is_ready_for_archiving());
+}

@@ -1,0 +1,62 @@
+//! Actions in a customer's thread. None of their steps answers the customer.
+
+use holdfast_base::types::Seq;
+
+use super::{Kind, World};
+use crate::session::event::{ActionCommand, Actor, BotProposal, CallOutcome};
+use crate::session::input::{Act, BotAct};
+use crate::session::{ActionStage, Effect, OutboundId};
+
+impl World {
+    /// The bot proposes an action that starts at once, or one that needs approval, or one that needs confirmation.
+    pub(super) fn propose(&mut self, pick: usize) {
+        let turn = self.play.session.effects().into_iter().find_map(|effect| match effect.what {
+            Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
+            _ => None,
+        });
+        let (Some((party, seq)), before) = (turn, self.play.session.seq()) else { return };
+        let action = ["credit", "refund", "cancel"][pick % 3].into();
+        let acts = vec![BotAct::Propose(Box::new(BotProposal { action, ..BotProposal::default() }))];
+        self.act(Actor::System, Act::Turn { party, seq, acts, done: None });
+        self.note_reply(before, Some("Cancel the order?\nYes\nNo"), Kind::Filler);
+        self.note_handover();
+    }
+
+    /// Takes the next step of the open action, records an unknown outcome, or runs an action.
+    pub(super) fn advance_action(&mut self, pick: usize) {
+        let session = &self.play.session;
+        let command =
+            match (session.open_action().map(|open| (open.stage, open.seq)), session.unresolved_action()) {
+                (Some((ActionStage::Confirmation, _)), _) => {
+                    self.write(Some("Yes"), Kind::PossibleRequest);
+                    None
+                }
+                (Some((ActionStage::Started, proposal)), _) => {
+                    let call = [CallOutcome::Ok, CallOutcome::MaybeSent][pick % 2];
+                    self.act(
+                        Actor::System,
+                        Act::Action(ActionCommand::Report { proposal, call, result: String::new() }),
+                    );
+                    None
+                }
+                (Some((_, proposal)), _) if pick.is_multiple_of(3) => {
+                    Some(ActionCommand::Decline { proposal })
+                }
+                (Some((_, proposal)), _) => Some(ActionCommand::Approve { proposal }),
+                (None, Some(proposal)) => Some(ActionCommand::Resolve { proposal, happened: true }),
+                (None, None) => {
+                    Some(ActionCommand::Run { action: "credit".into(), arguments: String::new() })
+                }
+            };
+        if let Some(command) = command {
+            self.act(self.play.by("sam"), Act::Action(command));
+        }
+        self.note_handover();
+    }
+
+    fn note_handover(&mut self) {
+        if self.play.session.action_needs_person() && self.play.session.is_in_queue() {
+            self.note(Kind::PossibleRequest, Seq(0), true);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+//! Simulated customers who ask a bot for a refund, and the supervisor who approves the large ones.
+
+use holdfast_core::session::event::{ActionCommand, Actor};
+use holdfast_core::session::input::Act;
+use holdfast_core::shard::api::Principal;
+use holdfast_core::types::{AgentId, Audience, SessionId};
+
+use super::ClientEnv;
+use super::words::{self, SUPERVISOR, ask, birth, customer, message};
+
+/// The number of shoppers.
+pub const SHOPPERS: u64 = 3;
+/// The conversations of each.
+const VISITS: u64 = 6;
+/// The orders in each conversation. Only the last one needs approval, which ends the bot.
+const ORDERS: u64 = 3;
+
+/// Runs one shopper.
+pub async fn live(ground: ClientEnv, number: u64) {
+    for visit in 0..VISITS {
+        let session = words::session(ground.seed, 10_000 + number * VISITS + visit);
+        shop(&ground, session).await;
+    }
+}
+
+async fn shop(ground: &ClientEnv, session: SessionId) -> Option<()> {
+    let send = async |who: Principal, id: String, act: Act| {
+        let request = ask(&who, (&id, None), act);
+        ground.retry_until_final(&who, session, &request).await?.ok()
+    };
+    send(customer(), "create".into(), birth("shop")).await?;
+    super::follower::begin(ground, words::auditor(), session);
+    for order in 1..=ORDERS {
+        let action = if ground.rng.happens(700) { "refund" } else { "credit" };
+        let text = format!("{action} {order} {}", if order == ORDERS { 80 } else { 20 });
+        ground.pause((100, 2_000)).await;
+        send(customer(), format!("ask{order}"), message(&text, Audience::All)).await?;
+        ground.pause((500, 3_000)).await;
+        let answer = if ground.rng.happens(850) { "Yes" } else { "No" };
+        send(customer(), format!("answer{order}"), message(answer, Audience::All)).await?;
+        ground.pause((500, 3_000)).await;
+    }
+    if let Some(proposal) = ground.oracle.latest_proposal(session) {
+        let supervisor = Principal { by: Actor::Staff(AgentId(SUPERVISOR.into())), ..words::auditor() };
+        let is_approved = ground.rng.happens(800);
+        let command = if is_approved {
+            ActionCommand::Approve { proposal }
+        } else {
+            ActionCommand::Decline { proposal }
+        };
+        send(supervisor, "decision".into(), Act::Action(command)).await;
+    }
+    ground.pause((0, 2_000)).await;
+    send(customer(), "close".into(), Act::Close).await.map(drop)
+}
