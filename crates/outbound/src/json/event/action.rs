@@ -16,6 +16,7 @@ pub(super) struct ActionJson<'a> {
     /// The configured name, or `unknown` if a bot named an action that it does not have.
     action: &'a str,
     #[serde(flatten)]
+    #[schema(inline)]
     step: StepJson<'a>,
 }
 

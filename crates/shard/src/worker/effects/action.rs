@@ -56,8 +56,9 @@ impl Worker {
             self.send_action(journal, proposal);
         }
         if let ActionRun::Finished(outcome) = &journal.action {
+            let outcome = outcome.clone();
             // If it cannot be appended now, the pending effect brings the worker back here.
-            self.append_report(journal, &outcome.clone());
+            self.append_report(journal, &outcome);
         }
     }
 
