@@ -76,6 +76,7 @@ choices.value = {
   reasons: [],
   channels: [],
   tags: [],
+  actions: [],
   contacts: true,
   redact_fields: true,
   corrections: true,

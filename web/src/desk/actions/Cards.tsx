@@ -3,7 +3,7 @@
 import { t } from "../../actions/i18n.ts";
 import { Arguments } from "../../actions/RunDetails.tsx";
 import { type Run, runsOf } from "../../actions/runs.ts";
-import { fullTime, isolate } from "../../i18n/index.ts";
+import { dayAndTime, isolate } from "../../i18n/index.ts";
 import { actionTitle } from "../../staff/choices.ts";
 import { retryStaff } from "../../staff/index.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
@@ -57,7 +57,7 @@ function Card({ desk, one, run }: CardsProps & { run: Run }) {
         {isApproval ? <HelpIcon /> : <WarningIcon />}
         <span class="grow">{title}</span>
         <time class="soft small-text" dateTime={at}>
-          {fullTime(at)}
+          {dayAndTime(at)}
         </time>
       </h3>
       <p>{t(!isApproval ? "unknown.hint" : needs_confirmation ? "approval.confirmed" : "approval.unconfirmed")}</p>
