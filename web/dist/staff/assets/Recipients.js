@@ -1,27 +1,27 @@
-import{En as e,Et as t,Gr as n,Kt as r,Tt as i,Ur as a,Wr as o,Wt as s,Xn as c,Yr as l,_r as u,ai as d,br as f,cn as p,dt as m,ft as h,li as g,mt as _,nr as v,oi as ee,pn as y,pr as b,pt as te,si as ne,ti as re,ui as x,ut as S,vt as ie,xr as ae,zt as oe}from"./shared.js";import{G as se,X as ce,Z as le,et as ue,q as C,rt as w,tt as T}from"./channels.js";import{N as de,b as et,j as tt,k as E,x as nt}from"./talk.js";import{C as rt,E as it,R as D,S as O,T as k,_ as A,b as j,g as M,h as N,p as P,q as F,v as I,w as L,y as R}from"./work.js";var z=o({bold:`Bold`,italic:`Italic`,link:`Link`,bullets:`Bulleted list`,numbers:`Numbered list`,preview:`Preview`,quote:`Quote`,signature:`Signature`,editSignature:`Edit your signature`,ownSignature:`Your signature, for all your emails`,saveSignature:`Save`,defaultSignature:`Use the mailbox's`,discard:`Discard the draft`,addBcc:`Add a hidden recipient`,missing:`{address} wrote the latest email and will not get this reply.`,add:`Add`,ours:`{address} is our mailbox {title}, which gets a conversation of its own. To hand over a conversation, assign or transfer it instead.`,unknown:`The server did not confirm the email. Send it again unchanged, and it will go out only once.`},{de:()=>a(()=>import(`./email-de.js`),[],import.meta.url)})
+import{En as e,Et as t,Gr as n,Kr as r,Kt as i,Sr as a,Tt as o,Wr as s,Wt as c,Xr as l,Zn as u,ci as d,cn as f,di as p,dt as m,ft as h,mr as g,mt as _,ni as v,oi as y,pn as ee,pt as te,rr as b,si as ne,ui as x,ut as re,vr as S,vt as C,xr as w,zt as ie}from"./shared.js";import{G as ae,X as oe,Z as se,et as ce,q as T,rt as E,tt as D}from"./channels.js";import{A as O,M as le,P as ue,S as de,x as et}from"./talk.js";import{C as tt,E as nt,R as rt,S as it,T as k,_ as A,b as j,g as M,h as N,p as P,q as F,v as I,w as L,y as R}from"./work.js";var z=n({bold:`Bold`,italic:`Italic`,link:`Link`,bullets:`Bulleted list`,numbers:`Numbered list`,preview:`Preview`,quote:`Quote`,signature:`Signature`,editSignature:`Edit your signature`,ownSignature:`Your signature, for all your emails`,saveSignature:`Save`,defaultSignature:`Use the mailbox's`,discard:`Discard the draft`,addBcc:`Add a hidden recipient`,missing:`{address} wrote the latest email and will not get this reply.`,add:`Add`,ours:`{address} is our mailbox {title}, which gets a conversation of its own. To hand over a conversation, assign or transfer it instead.`,unknown:`The server did not confirm the email. Send it again unchanged, and it will go out only once.`},{de:()=>s(()=>import(`./email-de.js`),[],import.meta.url)})
 ,at=2
 ,ot=12e4
-,B=re({})
-;async function V(e){let t=await c(`GET /v1/channels/{name}/email`,{path:{name:e}}).catch(e=>{if(e.status!==404)throw e;return null})
+,B=v({})
+;async function V(e){let t=await u(`GET /v1/channels/{name}/email`,{path:{name:e}}).catch(e=>{if(e.status!==404)throw e;return null})
 ;return B.value={...B.value,[e]:t},t}
 var H=async e=>!!e&&!!(e in B.value?B.value[e]:await V(e))?.whole
-;async function U(e,t,r,i){let{bcc:a,quote:o,signature:s}=r.options
-,c=r.file.value?it(r.file.value)[0]:void 0
-,l=new FormData
-;l.append(`email`,JSON.stringify({text:r.text.value.trim(),bcc:a,quote:o,signature:s,response:c,...i}));
+;async function U(e,t,n,i){let{bcc:o,quote:s,signature:c}=n.options
+,l=n.file.value?nt(n.file.value)[0]:void 0
+,u=new FormData
+;u.append(`email`,JSON.stringify({text:n.text.value.trim(),bcc:o,quote:s,signature:c,response:l,...i}));
 for(let e
- of r.files){let t=await b(e)
-;if(!t)throw F(`write.lostFile`,{file:n(e.name)});l.append(`file`,t,e.name||`file`)
-}let d={path:{session:t},header:r.header(),file:l,timeoutMs:ot,onProgress(){}}
+ of n.files){let t=await g(e)
+;if(!t)throw F(`write.lostFile`,{file:r(e.name)});u.append(`file`,t,e.name||`file`)
+}let d={path:{session:t},header:n.header(),file:u,timeoutMs:ot,onProgress(){}}
 ,f=0
-;return ae(()=>u(e,{...d,token:v.peek()?.token}),e=>{if(e.code===`no_file_store`||e.status===429)throw e;if(f++>=at)throw z(`unknown`)})}
-function W(e,{files:t}){let r=t[Number(e.field?.match(/^file\.(\d+)$/)?.[1])-1]
-;return r?`${n(r.name)}: ${_({...e,field:`text`})}`:e.status===422&&/^b?cc$/.test(e.field??``)?C(`email.badCc`):_(e)}
+;return a(()=>S(e,{...d,token:b.peek()?.token}),e=>{if(e.code===`no_file_store`||e.status===429)throw e;if(f++>=at)throw z(`unknown`)})}
+function W(e,{files:t}){let n=t[Number(e.field?.match(/^file\.(\d+)$/)?.[1])-1]
+;return n?`${r(n.name)}: ${_({...e,field:`text`})}`:e.status===422&&/^b?cc$/.test(e.field??``)?T(`email.badCc`):_(e)}
 async function st(e,{after:t,next:n}){let r=e.written(`all`)
 ;try{if(!await H(I(e)))return null;let i=e.model.files?.limits.peek()?.largest??1/0
 ,a=r.files.findIndex(({size:e})=>e>i)+1
-;if(a)throw new f(413,{code:`file_too_large`,field:`file.${a}`,limit:i});let{seq:o}=await U(`POST /v1/sessions/{session}/messages`,e.session,r,{cc:R(e),...A(e,t),...n===`park`&&{snooze:{}},...n===`conclude`&&{complete:{}}})
-;return L(e,o),!0}catch(t){return e.trouble.value=m(t,e=>W(e,r)),t instanceof f&&t.status===409&&(e.draft(`began`).value=``),!1}}
+;if(a)throw new w(413,{code:`file_too_large`,field:`file.${a}`,limit:i});let{seq:o}=await U(`POST /v1/sessions/{session}/messages`,e.session,r,{cc:R(e),...A(e,t),...n===`park`&&{snooze:{}},...n===`conclude`&&{complete:{}}})
+;return L(e,o),!0}catch(t){return e.trouble.value=m(t,e=>W(e,r)),t instanceof w&&t.status===409&&(e.draft(`began`).value=``),!1}}
 var ct={quick_replies:null,list:null,time:null,files:[]}
 ;function G(e,t){e.focus(),document.execCommand(`insertText`,!1,t)
 }
@@ -36,68 +36,68 @@ let s=r.selectionEnd-o.length-(a?n??0:t.length)
 `))
 }
 ,lt=[[`bold`,`M4.5 8h4a2.5 2.5 0 0 0 0-5h-4v10H9a2.5 2.5 0 0 0 0-5`,K(`**`,`**`)],[`italic`,`M7 3h5M4 13h5M9.5 3l-3 10`,K(`*`,`*`)],[`link`,`M6.5 5h-2a3 3 0 0 0 0 6h2M9.5 5h2a3 3 0 0 1 0 6h-2M5.5 8h5`,K(`[`,`](https://)`,1)],[`bullets`,`M6 4h8M6 8h8M6 12h8M2.5 4h0M2.5 8h0M2.5 12h0`,q(()=>`-`)],[`numbers`,`M7.5 4.5H14M7.5 11.5H14M2.3 3l1.2-.7v4.2M2 10c1-1.2 3-.3 2 1.2L2.2 13.5h2.3`,q(e=>`${e+1}.`)]]
-;function J({draft:t,channel:n,model:a,isReply:o,isSending:s,onRemove:c}){let u=d(null)
-,f=()=>u.current?.parentElement?.querySelector(`:scope > textarea`)
-,p=l(!1)
-;te(async()=>n&&V(n),n),g(()=>void tt(),[]),ee(()=>{let{text:e,content:n}=t
-;n.value&&(e.value=se(e.value,JSON.parse(n.value),ct)?.text??e.value),n.value=``
+;function J({draft:t,channel:n,model:r,isReply:a,isSending:s,onRemove:c}){let u=y(null)
+,d=()=>u.current?.parentElement?.querySelector(`:scope > textarea`)
+,f=l(!1)
+;te(async()=>n&&V(n),n),x(()=>void le(),[]),ne(()=>{let{text:e,content:n}=t
+;n.value&&(e.value=ae(e.value,JSON.parse(n.value),ct)?.text??e.value),n.value=``
 },[t.content.value]);
 let{whole:m,signature:h=``}=B.value[n]??{}
-,{options:_}=t
-;return e(x,{children:[p.value&&e(dt,{draft:t,signature:_.signature===!1?``:h}),e(et,{files:t.files,onRemove:e=>{s||(t.removeFile(e),c?.(),f().focus())
-}}),e(`div`,{ref:u,class:`row email-tools`,children:[lt.map(([t,n,r])=>e(i,{bare:!0,small:!0,iconLabel:z(t),onClick:()=>r(f()),children:e(`svg`,{class:`icon`,viewBox:`0 0 16 16`,"aria-hidden":`true`,children:e(`path`,{d:n})})},t)),e(nt,{model:a,onFiles:(e,n)=>{if(s)return;let r=t.files.length+1
-;t.addFiles(e),f().focus();
+,{options:g}=t
+;return e(p,{children:[f.value&&e(dt,{draft:t,signature:g.signature===!1?``:h}),e(et,{files:t.files,onRemove:e=>{s||(t.removeFile(e),c?.(),d().focus())
+}}),e(`div`,{ref:u,class:`row email-tools`,children:[lt.map(([t,n,r])=>e(o,{bare:!0,small:!0,iconLabel:z(t),onClick:()=>r(d()),children:e(`svg`,{class:`icon`,viewBox:`0 0 16 16`,"aria-hidden":`true`,children:e(`path`,{d:n})})},t)),e(de,{model:r,onFiles:(e,n)=>{if(s)return;let r=t.files.length+1
+;t.addFiles(e),d().focus();
 for(let[t,{name:i,type:a}]
 of e.entries()){let e=n&&m&&/^image\/(png|jpeg|gif|webp)$/.test(a)
-,o=/.$/.test(f().value.slice(0,f().selectionStart))
-;e&&G(f(),`${o?`
+,o=/.$/.test(d().value.slice(0,d().selectionStart))
+;e&&G(d(),`${o?`
 `:``}![${i.replace(/[[\]\\]/g,``)}](file:${r+t})
 `)
-}},low:!0}),e(i,{bare:!0,small:!0,icon:y,iconLabel:F(`responses.open`),onClick:()=>{M(t.text.value)===null&&(t.text.value+=t.text.value?`
-/`:`/`),f().focus()
-}}),e(i,{bare:!0,small:!0,icon:r,"aria-pressed":p.value,onClick:()=>p.value=!p.value,children:z(`preview`)}),e(`span`,{class:`grow`}),m&&o&&e(Y,{draft:t,name:`quote`}),m&&e(ut,{draft:t,signature:h})]})]})}
+}},low:!0}),e(o,{bare:!0,small:!0,icon:ee,iconLabel:F(`responses.open`),onClick:()=>{M(t.text.value)===null&&(t.text.value+=t.text.value?`
+/`:`/`),d().focus()
+}}),e(o,{bare:!0,small:!0,icon:i,"aria-pressed":f.value,onClick:()=>f.value=!f.value,children:z(`preview`)}),e(`span`,{class:`grow`}),m&&a&&e(Y,{draft:t,name:`quote`}),m&&e(ut,{draft:t,signature:h})]})]})}
 var Y=({draft:t,name:n})=>e(`label`,{children:[e(`input`,{type:`checkbox`,checked:t.options[n]!==!1,onChange:({currentTarget:e})=>t.change({[n]:e.checked})}),z(n)]})
-;function ut({draft:n,signature:r}){let a=l(null)
-,{busy:o,error:u,run:d}=h()
-,f=e=>d(async()=>{await c(`PUT /v1/agents/me/signature`,{body:{signature:e}}),await Promise.all(Object.keys(B.value).map(V)),a.value=null
+;function ut({draft:n,signature:r}){let i=l(null)
+,{busy:a,error:s,run:d}=h()
+,f=e=>d(async()=>{await u(`PUT /v1/agents/me/signature`,{body:{signature:e}}),await Promise.all(Object.keys(B.value).map(V)),i.value=null
 })
-;return e(x,{children:[r&&e(Y,{draft:n,name:`signature`}),e(i,{bare:!0,small:!0,icon:s,iconLabel:r?z(`editSignature`):void 0,"aria-expanded":a.value!==null,onClick:()=>a.value=a.value===null?r:null,children:!r&&z(`signature`)}),a.value!==null&&e(`div`,{class:`email-signature`,children:[e(t,{label:z(`ownSignature`),lines:3,value:a.value,onInput:({currentTarget:e})=>a.value=e.value}),e(ie,{text:u.value}),e(`div`,{class:`row`,children:[e(i,{small:!0,disabled:o.value,onClick:()=>f(a.value),children:z(`saveSignature`)}),e(i,{bare:!0,small:!0,disabled:o.value,onClick:()=>f(null),children:z(`defaultSignature`)})]})]})]})}
-function dt({draft:t,signature:n}){let r=t.text.value.split(O)
-;return e(`div`,{class:`email-preview`,role:`group`,"aria-label":z(`preview`),tabIndex:0,children:[r.map((n,r)=>{if(r%3==0)return e(E,{text:n.trim(),markdown:!0},r);let i=r%3==2&&t.files[Number(n)-1]
-;return i&&e(en,{file:i},r)}),n&&e(E,{text:n,markdown:!0})]})}
+;return e(p,{children:[r&&e(Y,{draft:n,name:`signature`}),e(o,{bare:!0,small:!0,icon:c,iconLabel:r?z(`editSignature`):void 0,"aria-expanded":i.value!==null,onClick:()=>i.value=i.value===null?r:null,children:!r&&z(`signature`)}),i.value!==null&&e(`div`,{class:`email-signature`,children:[e(t,{label:z(`ownSignature`),lines:3,value:i.value,onInput:({currentTarget:e})=>i.value=e.value}),e(C,{text:s.value}),e(`div`,{class:`row`,children:[e(o,{small:!0,disabled:a.value,onClick:()=>f(i.value),children:z(`saveSignature`)}),e(o,{bare:!0,small:!0,disabled:a.value,onClick:()=>f(null),children:z(`defaultSignature`)})]})]})]})}
+function dt({draft:t,signature:n}){let r=t.text.value.split(it)
+;return e(`div`,{class:`email-preview`,role:`group`,"aria-label":z(`preview`),tabIndex:0,children:[r.map((n,r)=>{if(r%3==0)return e(O,{text:n.trim(),markdown:!0},r);let i=r%3==2&&t.files[Number(n)-1]
+;return i&&e(en,{file:i},r)}),n&&e(O,{text:n,markdown:!0})]})}
 function en({file:t}){let n=l()
-;return g(()=>{let e=new FileReader
-;e.onload=()=>n.value=String(e.result),b(t).then(t=>t&&e.readAsDataURL(t))
+;return x(()=>{let e=new FileReader
+;e.onload=()=>n.value=String(e.result),g(t).then(t=>t&&e.readAsDataURL(t))
 },[t.id]),e(`img`,{src:n.value,alt:t.name})}
-function tn({draft:t,label:n,channel:r,session:i=``,customer:a,isOptional:o,isBusy:s,children:c}){let l=ne()
-,{text:u,content:d,file:f}=t
-,{finder:p,list:m,onKey:h}=N(i,{text:u,shown:d,file:f,isOn:!!r},i?``:r)
-,g=p.found.value
-;return e(`div`,{class:`labelled editor`,children:[e(`label`,{class:`label`,for:l,children:n}),e(`div`,{class:`composer`,children:[c,e(`textarea`,{id:l,dir:`auto`,rows:4,readOnly:s,required:!o&&!t.files.length,placeholder:r&&!D()?C(`email.hint`):void 0,value:u.value,...m.activeId&&{"aria-autocomplete":`list`,"aria-controls":`responses`,"aria-activedescendant":m.activeId},onInput:({currentTarget:e})=>u.value=e.value,onKeyDown:e=>{!h(e)&&de(e)&&e.altKey&&(e.preventDefault(),e.currentTarget.form?.requestSubmit())
-}}),r&&e(k,{file:f}),r&&e(J,{draft:t,channel:r,isReply:!!i,isSending:s})]}),g&&e(P,{found:g,list:m,customer:a,channel:null})]})}
+function tn({draft:t,label:n,channel:r,session:i=``,customer:a,isOptional:o,isBusy:s,children:c}){let l=d()
+,{text:u,content:f,file:p}=t
+,{finder:m,list:h,onKey:g}=N(i,{text:u,shown:f,file:p,isOn:!!r},i?``:r)
+,_=m.found.value
+;return e(`div`,{class:`labelled editor`,children:[e(`label`,{class:`label`,for:l,children:n}),e(`div`,{class:`composer`,children:[c,e(`textarea`,{id:l,dir:`auto`,rows:4,readOnly:s,required:!o&&!t.files.length,placeholder:r&&!rt()?T(`email.hint`):void 0,value:u.value,...h.activeId&&{"aria-autocomplete":`list`,"aria-controls":`responses`,"aria-activedescendant":h.activeId},onInput:({currentTarget:e})=>u.value=e.value,onKeyDown:e=>{!g(e)&&ue(e)&&e.altKey&&(e.preventDefault(),e.currentTarget.form?.requestSubmit())
+}}),r&&e(k,{file:p}),r&&e(J,{draft:t,channel:r,isReply:!!i,isSending:s})]}),_&&e(P,{found:_,list:h,customer:a,channel:null})]})}
 async function nn(e,t,{route:n,session:r=``,channel:i,fields:a}){let o=await H(i)
 ,s=a.template?a:{text:t.text.value.trim(),...a}
-,c=await(o?U(n,r,t,s):u(n,{token:v.peek()?.token,path:{session:r},header:t.header(s),body:s}))
+,c=await(o?U(n,r,t,s):S(n,{token:b.peek()?.token,path:{session:r},header:t.header(s),body:s}))
 ,l=e.open(c.session,`own`)
-;return i&&rt(l,{after:0,parts:t.parts,scope:a.forward?t.scope:void 0}),i&&!o&&j(l,t),t.clear(),c.session}
+;return i&&tt(l,{after:0,parts:t.parts,scope:a.forward?t.scope:void 0}),i&&!o&&j(l,t),t.clear(),c.session}
 var X=10
-,Z=new S(()=>c(`GET /v1/channels`,{}))
+,Z=new re(()=>u(`GET /v1/channels`,{}))
 ;function rn({one:t}){let{data:n}=t.facts.value
-;return e(Q,{draft:t.written(`all`),channel:I(t),cc:R(t),onCc:e=>t.model.thread.post({op:`data`,set:{[le]:e.join(`, `)}}),data:n})}
-function Q({draft:t,channel:r,to:a=``,cc:o,onCc:s,data:c={}}){let{bcc:l=[]}=t.options
-,u=X-o.length-l.length
-,d=[...T(a),...o,...l].map(e=>e.toLowerCase())
-,f=e=>w(e)&&!d.includes(e.toLowerCase())
-,p=c[`system.asked_by`]??``
-,m=[p,...T(c[ue])]
-,h=T(c[ce]).filter(e=>f(e)&&!m.includes(e))
+;return e(Q,{draft:t.written(`all`),channel:I(t),cc:R(t),onCc:e=>t.model.thread.post({op:`data`,set:{[se]:e.join(`, `)}}),data:n})}
+function Q({draft:t,channel:n,to:i=``,cc:a,onCc:s,data:c={}}){let{bcc:l=[]}=t.options
+,u=X-a.length-l.length
+,d=[...D(i),...a,...l].map(e=>e.toLowerCase())
+,f=e=>E(e)&&!d.includes(e.toLowerCase())
+,m=c[`system.asked_by`]??``
+,h=[m,...D(c[ce])]
+,g=D(c[oe]).filter(e=>f(e)&&!h.includes(e))
 ,_=d.length>0
-;g(()=>void(_&&!Z.data.peek()&&Z.load()),[_]);
-let v=Z.data.value?.channels.find(e=>e.name!==r&&d.includes(e.account?.toLowerCase()??``))
-;return e(x,{children:[e($,{name:`Cc`,label:C(`email.addCc`),chosen:o,suggested:h,free:u,onChange:s}),B.value[r]?.whole&&e($,{name:`Bcc`,label:z(`addBcc`),chosen:l,free:u,onChange:e=>t.change({bcc:e})}),f(p)&&e(`p`,{class:`caution`,role:`status`,children:[z(`missing`,{address:n(p)}),` `,e(i,{small:!0,disabled:u<1,onClick:()=>s([...o,p]),children:z(`add`)})]}),v&&e(`p`,{class:`caution`,role:`status`,children:z(`ours`,{address:n(v.account??``),title:n(v.title)})})]})}
-function $({name:t,label:n,chosen:r,suggested:a=[],free:o,onChange:s}){let c=e=>{let t=[...new Set([...r,...T(e.value)])]
-;if(t.length>r.length+o||!t.every(w))return e.setCustomValidity(C(`email.badCc`));t.length>r.length&&s(t),e.value=``
+;x(()=>void(_&&!Z.data.peek()&&Z.load()),[_]);
+let v=Z.data.value?.channels.find(e=>e.name!==n&&d.includes(e.account?.toLowerCase()??``))
+;return e(p,{children:[e($,{name:`Cc`,label:T(`email.addCc`),chosen:a,suggested:g,free:u,onChange:s}),B.value[n]?.whole&&e($,{name:`Bcc`,label:z(`addBcc`),chosen:l,free:u,onChange:e=>t.change({bcc:e})}),f(m)&&e(`p`,{class:`caution`,role:`status`,children:[z(`missing`,{address:r(m)}),` `,e(o,{small:!0,disabled:u<1,onClick:()=>s([...a,m]),children:z(`add`)})]}),v&&e(`p`,{class:`caution`,role:`status`,children:z(`ours`,{address:r(v.account??``),title:r(v.title)})})]})}
+function $({name:t,label:n,chosen:r,suggested:i=[],free:a,onChange:s}){let c=e=>{let t=[...new Set([...r,...D(e.value)])]
+;if(t.length>r.length+a||!t.every(E))return e.setCustomValidity(T(`email.badCc`));t.length>r.length&&s(t),e.value=``
 }
-;return e(`fieldset`,{class:`email-cc`,"aria-label":t,children:[t,`:`,r.map(t=>e(`span`,{class:`chip`,children:[e(`bdi`,{class:`cut`,children:t}),e(i,{bare:!0,small:!0,icon:oe,iconLabel:C(`email.remove`,{address:t}),onClick:()=>s(r.filter(e=>e!==t))})]},t)),a.slice(0,Math.max(o,0)).map(t=>e(i,{bare:!0,small:!0,icon:p,onClick:()=>s([...r,t]),children:e(`span`,{class:`cut`,children:C(`email.add`,{address:t})})},t)),e(`input`,{inputMode:`email`,autocomplete:`off`,"aria-label":n,placeholder:n,onInput:({currentTarget:e})=>e.setCustomValidity(``),onBlur:({currentTarget:e})=>c(e),onKeyDown:e=>{e.key!==`Enter`||e.isComposing||(e.preventDefault(),c(e.currentTarget),e.currentTarget.reportValidity())
+;return e(`fieldset`,{class:`email-cc`,"aria-label":t,children:[t,`:`,r.map(t=>e(`span`,{class:`chip`,children:[e(`bdi`,{class:`cut`,children:t}),e(o,{bare:!0,small:!0,icon:ie,iconLabel:T(`email.remove`,{address:t}),onClick:()=>s(r.filter(e=>e!==t))})]},t)),i.slice(0,Math.max(a,0)).map(t=>e(o,{bare:!0,small:!0,icon:f,onClick:()=>s([...r,t]),children:e(`span`,{class:`cut`,children:T(`email.add`,{address:t})})},t)),e(`input`,{inputMode:`email`,autocomplete:`off`,"aria-label":n,placeholder:n,onInput:({currentTarget:e})=>e.setCustomValidity(``),onBlur:({currentTarget:e})=>c(e),onKeyDown:e=>{e.key!==`Enter`||e.isComposing||(e.preventDefault(),c(e.currentTarget),e.currentTarget.reportValidity())
 }})]})}
 export{J as a,B as c,nn as i,z as l,rn as n,W as o,tn as r,st as s,Q as t};

@@ -1,4 +1,4 @@
-import{C as e,En as t,S as n,Tt as r,Yr as i,cn as a}from"./shared.js";import{d as o}from"./Fields.js";import{t as s}from"./EntryForm.js";import{i as c}from"./catalog.js";import{a as l}from"./Link.js";import{I as u,at as d,l as f}from"./words.js";import{a as p,i as m,l as h,n as g,o as _,r as v,t as y,u as b}from"./rules.js";var x={words:p,from:p,add_tags:_}
+import{C as e,En as t,S as n,Tt as r,Xr as i,cn as a}from"./shared.js";import{d as o}from"./Fields.js";import{t as s}from"./EntryForm.js";import{i as c}from"./catalog.js";import{a as l}from"./Link.js";import{I as u,at as d,l as f}from"./words.js";import{a as p,i as m,l as h,n as g,o as _,r as v,t as y,u as b}from"./rules.js";var x={words:p,from:p,add_tags:_}
 ,S={words:[`message`],snooze:[`message`,`entered`]}
 ,C={verified:{verified:!0},sender:{sender:`machine`},assignment:{assignment:`unassigned`},snooze:{snooze:`1d`},dismiss:{dismiss:!0,when:`entered`}}
 ;function w({stored:e,values:n}){let r=c(...v)

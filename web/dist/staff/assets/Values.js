@@ -1,0 +1,33 @@
+import{Dr as e,En as t,Gr as n,Wr as r}from"./shared.js";var i=n({yes:`Yes`,no:`No`,optional:`optional`,"hint.lines":`one per line`,"hint.json":`as JSON`,"invalid.number":`This number is too large.`,"invalid.json":`Enter valid JSON, such as {"zip": "10115"}.`,bound:`Added by Holdfast`,result:`Response`,cut:`The response was too long. This is its beginning.`,"step.proposed":`Requested by {name}`,"step.confirmed":`Confirmed by the customer`,"step.approved":`Approved by {name}`,"step.happened":`{name} found that it went through`,"step.not_happened":`{name} found that it did not go through`,"stage.customer":`Waiting for the customer to confirm`,"stage.approval":`Waiting for approval`,"stage.running":`Waiting for the other system`,"stage.ok":`Done`,"stage.refused":`Failed`,"stage.declined":`Declined`,"stage.expired":`Expired`,"stage.unknown":`Unclear whether it went through`,"stage.happened":`Went through`,"stage.not_happened":`Did not go through`,"why.response":`the other system rejected it`,"why.invalid":`the bot’s request was invalid`,"why.not_sent":`the other system could not be reached`,"why.no_response":`no clear answer`,"why.customer":`the customer said no`,"why.other_message":`the customer wrote something else`,"why.staff":`not approved`,"why.abandoned":`nobody decided in time`,"why.changed":`its settings or data changed`,"why.restored":`a backup was restored`,actions:`Actions`,"run.read":`Look up`,"run.write":`Run now`,"run.warning":`This changes data in another system at once.`,"run.sending":`Sending…`,cancel:`Cancel`,approval:`Approval needed: {title}`,"approval.confirmed":`The customer has confirmed it. Nothing happens until you approve.`,"approval.unconfirmed":`A bot has proposed it. Nothing happens until you approve.`,"approval.repeat":`This was already done in this conversation. If you approve, it is done again.`,approve:`Approve`,decline:`Decline`,unknown:`Did it go through? {title}`,"unknown.hint":`The other system gave no clear answer, and Holdfast will not try again. Check there, and record what you find.`,happened:`It went through`,notHappened:`It did not go through`,notYours:`The agent who takes this conversation decides.`,"error.action_open":`Another action has not finished yet.`,"error.action_unresolved":`First record whether the earlier action went through.`,"error.no_proposal":`This has already been decided, or has expired.`,"error.no_action":`This action no longer exists.`,test:`Try this action`,"test.read":`This sends a real request, with the saved settings.`,"test.write":`This shows what would happen, with the saved settings. Nothing is sent.`,"test.bound":`{name} (normally added by Holdfast)`,"test.go":`Try`,"test.ok":`The other system answered in {time} ms.`,"test.refused":`The other system rejected the request.`,"test.failed":`The other system gave no clear answer: {error}`,"test.question":`A bot first asks the customer: “{question}”`,"test.approval":`A bot needs an agent’s approval for these values.`,"test.noApproval":`A bot needs no approval for these values.`,"test.request":`The request`},{de:()=>r(()=>import(`./actions-de.js`),[],import.meta.url)})
+,a=e=>typeof e==`object`&&!!e&&!Array.isArray(e)
+,o=e=>a(e)?e:{}
+,s=e=>typeof e==`string`?e:``
+,c=t=>e(t.replace(/([a-z])([A-Z])(?=[a-z])/g,(e,t,n)=>`${t} ${n.toLowerCase()}`))
+;function l(e){let{anyOf:t,type:n}=e
+,r=Array.isArray(t)?t.filter(e=>o(e).type!==`null`):[]
+;if(r.length===1)return{...o(r[0]),...e};let i=[n].flat().filter(e=>e!==`null`)
+;return i.length===1?{...e,type:i[0]}:e}
+function u({type:e,items:t}){return e===`string`?`text`:e===`number`||e===`integer`?`number`:e===`array`&&o(t).type===`string`?`lines`:`json`}
+function d(e){let{properties:t,required:n}=o(e)
+,r=o(t)
+,i=Array.isArray(n)?n:[]
+;return[...new Set([...i,...Object.keys(r)])].map(e=>{let t=l(o(r[e]))
+,n=Array.isArray(t.enum)?t.enum:t.type===`boolean`?[!0,!1]:[]
+;return{name:e,label:s(t.title)||c(e),help:s(t.description),isRequired:i.includes(e),kind:n.length>0?`choice`:u(t),choices:n,schema:t}})}
+function f({kind:e,choices:t},n){if(e===`text`)return n;if(e===`choice`)return t[Number(n)];if(e===`lines`)return n.split(`
+`).flatMap(e=>e.trim()||[]);try{return JSON.parse(e===`number`?String(Number(n)):n,(e,t)=>{if(typeof t==`number`&&Math.abs(t)>2**53-1)throw RangeError();return t})}catch{}}
+function p(e,t){let n=e.filter(({name:e})=>t(e).trim()).map(e=>[e.name,f(e,t(e.name).trim())])
+;return{args:Object.fromEntries(n),invalid:n.filter(([,e])=>e===void 0).map(([e])=>e)}}
+function m(e,{needs_approval:t}){switch(e.step){case`proposed`:return e.needs_confirmation?`customer`:t?`approval`:`running`;case`confirmed`:return t?`approval`:`running`;case`approved`:case`started`:return`running`;case`ended`:return e.outcome;case`resolved`:return e.happened?`happened`:`not_happened`}}
+function h(e){let t=new Map
+;for(let n
+ of e){if(n.type!==`action`)continue;let e=n.step===`proposed`?{proposed:n}:t.get(n.proposal)
+,r=e&&m(n,e.proposed)
+;r&&t.set(n.proposal,{...e,stage:r,...n.step===`ended`&&{ended:n}})
+}return[...t.values()]}
+function g(e){try{return JSON.parse(e,(e,t,n)=>typeof t==`number`?n?.source??t:t)}catch{return e}}
+var _=3
+;function v(e){return typeof e==`boolean`?i(e?`yes`:`no`):e===null||e===``?`–`:(typeof e==`string`?e:JSON.stringify(e)).replace(/[\u202a-\u202e\u2066-\u2069]/g,e=>`\\u${e.charCodeAt(0).toString(16)}`)}
+function y({value:e,labels:n,depth:r=0}){if(r>=_||!(a(e)||Array.isArray(e)))return t(`bdi`,{class:`action-value`,children:v(e)});if(Array.isArray(e))return t(`ul`,{class:`action-list`,children:e.map((e,n)=>t(`li`,{children:t(y,{value:e,depth:r+1})},n))});let i=[...new Set([...n?.keys()??[],...Object.keys(e)])].filter(t=>Object.hasOwn(e,t))
+;return t(`dl`,{class:`action-values`,children:i.map(i=>t(`div`,{children:[t(`dt`,{children:n?.get(i)??v(c(i))}),t(`dd`,{children:t(y,{value:e[i],depth:r+1})})]},i))})}
+export{c as a,i as c,h as i,v as n,d as o,g as r,p as s,y as t};
