@@ -14,10 +14,10 @@ TEMPLATE = """
 {%- else -%}{{ message.content or '' }}{%- endif -%}
 {%- if loop.first and tools -%}
 {{ '\n\nYou have access to the following tools:\n<tools>' + tools | tojson + '</tools>\n\n' }}
-{{- 'To call one, reply only with:\n<tool_call>\n{"name": "NAME", "arguments": {"KEY": "VALUE"}}\n</tool_call>' }}
+{{- 'To call one, reply only with:\n<tool_call>{"name": "NAME", "arguments": {"KEY": "VALUE"}}</tool_call>' }}
 {%- endif -%}
 {%- for call in message.tool_calls or [] -%}
-{{ '<tool_call>\n{"name": "' + call.function.name + '", "arguments": ' + call.function.arguments | tojson + '}\n</tool_call>' }}
+{{ '<tool_call>{"name": "' + call.function.name + '", "arguments": ' + call.function.arguments | tojson + '}</tool_call>' }}
 {%- endfor -%}
 {{ '<|im_end|>\n' }}
 {%- endfor -%}

@@ -20,7 +20,7 @@ fn server(request: &Received) -> Response {
         "server/discover" if request.uri == "/old" => reply(400, &json!({ "error": { "code": -32000 } })),
         "server/discover" => result(json!({ "supportedVersions": ["2026-07-28"] })),
         "initialize" => result(json!({ "protocolVersion": "2025-11-25" })),
-        "tools/call" => match body["params"]["arguments"]["then"].as_str().unwrap() {
+        "tools/call" => match body["params"]["arguments"]["then"].as_str().unwrap_or_default() {
             "ok" => result(json!({ "content": [{ "type": "text", "text": "done" }] })),
             "error" => result(json!({ "content": [], "isError": true })),
             "input" => result(json!({ "resultType": "input_required" })),
