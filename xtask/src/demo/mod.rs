@@ -41,7 +41,7 @@ values = ["{{ nick }}"]
 /// Build Holdfast, start one node with demo agents, and print its URLs.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "A new store gets a sample inbox, a mock mailbox and shop (they need Python) and two weeks of history.
+    after_help = "A new store gets a sample inbox, two weeks of history, and with Python a mailbox and shop.
 Conversations are kept across runs; --fresh deletes them.
 Arguments after -- are passed to `holdfast serve`.
 
