@@ -60,6 +60,7 @@ const GROWN: &[(&str, &str)] = &[
     ("conversation BotAct", "a bot can propose an action"),
     ("conversation Effect", "a session asks for a started action to be sent"),
     ("conversation FollowUpReason", "an unknown outcome lists a conversation"),
+    ("api Permission", "running and approving actions is a new permission"),
     ("store Restore", "only the metrics registry builds it"),
 ];
 
