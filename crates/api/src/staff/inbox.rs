@@ -76,6 +76,10 @@ struct InboxEntry<'a> {
     mentioned: bool,
     /// Whether it needs a follow-up because a reply did not reach the customer.
     undelivered: bool,
+    /// Present if it needs follow-up only because an action's outcome is unknown.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    action_unknown: bool,
     /// The first 120 characters of the subject, in a service with the team inbox.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -274,6 +278,7 @@ fn entry<'a>(row: &'a InboxRow, caller: &Caller, now: Time) -> InboxEntry<'a> {
         unread,
         mentioned: head.mentions.iter().any(|mention| caller.rights().account() == Some(&mention.agent)),
         undelivered: head.open_follow_up().is_some_and(|it| it.reason == FollowUpReason::Undelivered),
+        action_unknown: head.open_follow_up().is_some_and(|it| it.reason == FollowUpReason::Action),
         subject: excerpt.and_then(|excerpt| excerpt.subject.as_deref()),
         preview: preview.map(|it| InboxPreview { text: &it.text, from_customer: it.is_from_customer }),
         inbox: inbox.map(|inbox| InboxAttention {

@@ -44,6 +44,8 @@ struct Choices<'a> {
     agents: Vec<AgentChoice<'a>>,
     /// The tags that they may set.
     tags: Vec<TagChoice<'a>>,
+    /// The titles of their actions.
+    actions: Vec<ActionTitle<'a>>,
     /// Their services.
     services: Vec<ServiceChoice<'a>>,
     /// The messaging channels of those services.
@@ -73,6 +75,12 @@ struct TagChoice<'a> {
     title: &'a str,
     /// The caller's units that may set it.
     units: Vec<&'a str>,
+}
+
+#[derive(Serialize, ToSchema)]
+struct ActionTitle<'a> {
+    action: &'a str,
+    title: &'a str,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -220,12 +228,14 @@ fn choices<'a>(center: &'a Center, units: &[String]) -> Choices<'a> {
     let of_units = || center.units.iter().filter(|(name, _)| is_own_unit(name));
     let queues = center.queues.iter().filter(|(_, queue)| is_own_unit(&queue.unit));
     let services = center.services.iter().filter(|(_, service)| is_own_unit(&service.unit));
+    let actions = center.actions.iter().filter(|(_, action)| action.units.iter().any(is_own_unit));
     let reasons: BTreeSet<&str> =
         of_units().flat_map(|(_, unit)| unit.reasons.iter().map(String::as_str)).collect();
     Choices {
         version: center.version,
         revision: None,
         tags: tags(center, units),
+        actions: actions.map(|(action, known)| ActionTitle { action, title: &known.title }).collect(),
         contacts: center.level >= holdfast_conversation::contact::LEVEL,
         redact_fields: center.level >= holdfast_conversation::session::redaction::FIELD_LEVEL,
         corrections: center.level >= holdfast_conversation::session::event::CORRECTIONS_LEVEL,
