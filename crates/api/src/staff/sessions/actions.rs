@@ -1,5 +1,7 @@
 //! The actions of a conversation. Their outcomes arrive as `action` events.
 
+use std::sync::Arc;
+
 use axum::Json;
 use axum::extract::{FromRequestParts, RawPathParams};
 use axum::http::request::Parts;
@@ -159,7 +161,7 @@ async fn record_action_outcome(
 }
 
 async fn submit(
-    shared: &ApiState,
+    shared: &Arc<ApiState>,
     caller: &Caller,
     session: SessionId,
     (key, id): (Key, Option<String>),
