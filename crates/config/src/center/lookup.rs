@@ -190,6 +190,12 @@ impl Center {
         self.feature_keys(service).announce_bots == Some(true)
     }
 
+    /// An action, if it is available in the unit.
+    #[must_use]
+    pub fn action(&self, name: &str, unit: &str) -> Option<&super::integrations::Action> {
+        self.actions.get(name).filter(|action| action.units.iter().any(|own| own == unit))
+    }
+
     /// Whether a signed identity opens the customer's current conversation of a service.
     #[must_use]
     pub fn resumes_by_identity(&self, service: &Service) -> bool {

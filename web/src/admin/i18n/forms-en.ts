@@ -56,6 +56,16 @@ export default {
     "Time from entering the queue to the first reply, in opening hours. It overrides the service’s value. The inbox and its rules use the service’s or channel’s `reply_target` instead.",
   "help.queue.next_reply":
     "Time from a later customer message to the reply, in opening hours. It overrides the service’s value. The inbox and its rules use the service’s or channel’s `reply_target` instead.",
+  "help.action": "Bots and agents look things up or change them in your other systems, such as an order or a refund.",
+  "help.action.title": "Agents see it beside the conversation.",
+  "help.action.webhook": "Choose either a webhook or an MCP server.",
+  "help.action.tool": "Needed if the MCP server has another name for it.",
+  "help.action.parameters": "What a bot or agent fills in. A property’s `title` becomes its label.",
+  "help.action.bind":
+    "Holdfast adds these values, and nobody can change them. The action does not run for an unverified customer.",
+  "help.action.effect": "Holdfast retries a request only if that is safe. Otherwise it asks a person what happened.",
+  "help.action.confirm": "A bot asks this first, such as `Refund {{ args.amount }}?`.",
+  "help.action.approve_if": "When an agent must approve a bot’s request, such as `args.amount > 50`, or `true` for always.",
   "help.rule": "Rules tag, assign and escalate conversations for you. They run from top to bottom.",
   "help.rule.when": "The event that starts the rule.",
   "help.rule.title": "Agents see it in the conversation when the rule acts.",

@@ -21,6 +21,7 @@ export default {
   anonymous: "Anonyme Kunden zulassen",
   announce_bots: "Auf Bots hinweisen",
   automated: "Ein Bot antwortet",
+  search_articles: "Artikel durchsuchen",
   answer_bot: "Antwort-Bot",
   answer_model: "Modell für Antworten",
   assist: "Assistenz für Agenten",

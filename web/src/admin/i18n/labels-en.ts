@@ -21,6 +21,7 @@ export default {
   anonymous: "Allow anonymous customers",
   announce_bots: "Say that bots are automated",
   automated: "A bot is answering",
+  search_articles: "Search articles",
   answer_bot: "Answer bot",
   answer_model: "Model for answers",
   assist: "Agent assist",

@@ -231,6 +231,8 @@ impl Service {
             ServiceText::ResumeUnsubscribe => Some(&self.texts.resume_unsubscribe),
             ServiceText::Automated => Some(&self.texts.automated),
             ServiceText::ReplyForTeam => Some(&self.texts.reply_for_team),
+            ServiceText::ConfirmYes => Some(&self.texts.confirm_yes),
+            ServiceText::ConfirmNo => Some(&self.texts.confirm_no),
         }
     }
 

@@ -133,6 +133,12 @@ pub struct Texts {
     /// Follows `automated` in the answer bot's email.
     #[key(message(), default = "If this does not help, reply to this email to reach our team.")]
     pub reply_for_team: Label,
+    /// The choice with which a customer confirms an action.
+    #[key(Translatable(Text(limits::NICK_CHARS)), default = "Yes")]
+    pub confirm_yes: Label,
+    /// The choice with which a customer declines an action.
+    #[key(Translatable(Text(limits::NICK_CHARS)), default = "No")]
+    pub confirm_no: Label,
 }
 
 /// The format of the greeting and of each text.
@@ -208,6 +214,10 @@ pub enum ServiceText {
     Automated,
     /// `texts.reply_for_team`
     ReplyForTeam,
+    /// `texts.confirm_yes`
+    ConfirmYes,
+    /// `texts.confirm_no`
+    ConfirmNo,
 }
 
 impl ServiceText {
@@ -242,6 +252,8 @@ impl ServiceText {
             Self::ResumeUnsubscribe => "texts.resume_unsubscribe",
             Self::Automated => "texts.automated",
             Self::ReplyForTeam => "texts.reply_for_team",
+            Self::ConfirmYes => "texts.confirm_yes",
+            Self::ConfirmNo => "texts.confirm_no",
         }
     }
 

@@ -44,8 +44,12 @@ impl DecisionBuilder<'_> {
 
     /// Each email is read on its own, so each reply of a flow's bot begins with the notice.
     pub(super) fn announce_emailing_bot(&mut self, acts: &[BotAct]) {
+        let actions = &self.rules.center.actions;
         let writes = |act: &BotAct| match act {
             BotAct::Say(_) | BotAct::Show(..) => true,
+            BotAct::Propose(asked) => {
+                actions.get(&asked.action).is_some_and(|action| action.confirm.is_some())
+            }
             BotAct::Set(_) | BotAct::Tags(_) => false,
         };
         if self.state.is_on_email() && acts.iter().any(writes) {

@@ -78,7 +78,7 @@ pub(super) async fn take_turn(
 }
 
 /// A recovered conversation may need a turn while the node is still being assembled.
-async fn library(context: &Context<'_>) -> Result<Library, Failure> {
+pub(super) async fn library(context: &Context<'_>) -> Result<Library, Failure> {
     let mut slot = context.shared.knowledge.subscribe();
     loop {
         let started = slot.borrow_and_update().upgrade();
@@ -89,7 +89,7 @@ async fn library(context: &Context<'_>) -> Result<Library, Failure> {
     }
 }
 
-fn unavailable(error: impl ToString) -> Failure {
+pub(super) fn unavailable(error: impl ToString) -> Failure {
     Failure::Unavailable(error.to_string())
 }
 
