@@ -8,12 +8,13 @@ mod embedded;
 mod erasure;
 mod export;
 mod figures;
-mod files;
+pub(super) mod files;
 mod knowledge;
 #[cfg(test)]
 mod maps;
 mod pods;
 mod privacy;
+mod replica;
 pub(super) mod restore;
 mod sample;
 pub(super) mod unprepared;

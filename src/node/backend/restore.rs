@@ -10,14 +10,14 @@ use holdfast_api::files::repeat_removal;
 use holdfast_api::policy::contact_log::ContactLog;
 use holdfast_api::staff::repeat_redaction;
 use holdfast_audit::{Class, Event, Outcome};
-use holdfast_base::types::{MessageId, SessionId};
+use holdfast_base::types::{MessageId, SessionId, Time};
 use holdfast_conversation::contact::EntryId;
 use holdfast_conversation::session::event::{
     Actor, ChannelEvent, ChannelEventKind, RemoveDeliveryTarget, TargetRemoval,
 };
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_outbound::decisions::{
-    Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, StoreLog,
+    Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, REPLICATION_LEVEL, StoreLog,
 };
 use holdfast_outbound::files::FileCopy;
 use holdfast_outbound::files::backend::{Bucket, open_bucket_with, open_directory};
@@ -32,7 +32,7 @@ use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::status::{Phase, StatusCell, StoreStatus};
 
-use super::unprepared;
+use super::{replica, unprepared};
 use crate::node::config::{ExportAt, Settings, StoreKind};
 use crate::node::lifecycle::Lifecycle;
 
@@ -57,9 +57,18 @@ fn is_relative(settings: &Settings) -> bool {
     matches!(settings.decision_log.at(), Some(ExportAt::Directory(path)) if path.is_relative())
 }
 
+/// The warning for a replicated decision log on an older store.
+pub(in crate::node) const NOT_REPLICATED: &str =
+    "decision_log.replicated requires storage level 6; below it, each node has only its own entries";
+
+/// Whether each node keeps a full copy of the log.
+pub(in crate::node) fn is_replicated(settings: &Settings) -> bool {
+    settings.store.kind == StoreKind::Cassandra && settings.decision_log.replicated == Some(true)
+}
+
 /// Whether [`NOT_SHARED`] applies.
 pub(in crate::node) fn is_per_node(settings: &Settings) -> bool {
-    settings.store.kind == StoreKind::Cassandra && is_relative(settings)
+    settings.store.kind == StoreKind::Cassandra && is_relative(settings) && !is_replicated(settings)
 }
 
 /// Returns an error if the decision log's directory has an absolute path and does not exist, for example
@@ -113,7 +122,7 @@ pub(super) async fn logged(
         Ok(None) => return Ok((rows, None)),
         // `holdfast init` configures a relative path. A node with that setting must start even if only the
         // store's directory is writable.
-        Err(error) if is_relative(settings) => {
+        Err(error) if is_relative(settings) && !is_replicated(settings) => {
             let error = format!("{error:#}");
             tracing::error!(%error, "starting without a decision log; set decision_log.url to a writable location");
             return Ok((rows, None));
@@ -142,10 +151,20 @@ pub(super) fn connect(
     outbound.log_to(&log);
     shared.decisions.get_or_init(|| log.clone());
     let job = ReplayJob {
+        is_replicated: is_replicated(settings),
         log: log.connect(router),
         shared: Arc::downgrade(shared),
         router: Arc::downgrade(router),
     };
+    if job.is_replicated {
+        log.replicate();
+        if router.center().level < REPLICATION_LEVEL {
+            tracing::warn!("{NOT_REPLICATED}");
+        }
+        let copying =
+            replica::run((log.clone(), job.log.clone()), job.router.clone(), shared.runtime.clone());
+        shared.runtime.spawn(Box::pin(copying));
+    }
     router.maintain(Arc::new(job));
     let node = settings.node.name.clone();
     router.maintain(Arc::new(HeartbeatJob { log, node, runtime: shared.runtime.clone() }));
@@ -216,6 +235,7 @@ fn copy_metrics(status: &StoreStatus) {
 /// idempotent.
 #[derive(Clone)]
 struct ReplayJob {
+    is_replicated: bool,
     log: StoreLog,
     shared: Weak<ApiState>,
     router: Weak<dyn StaffRouter>,
@@ -229,7 +249,7 @@ impl MaintenanceJob for ReplayJob {
             let replay = Replay { status: router.journals().status(), shared, router };
             loop {
                 if replay.status.get().phase == Phase::Replaying
-                    && let Err(error) = replay.run(&job.log).await
+                    && let Err(error) = replay.run(&job.log, job.is_replicated).await
                 {
                     tracing::warn!(%error, "the replay of the decision log failed; retrying");
                 }
@@ -246,8 +266,11 @@ struct Replay {
 }
 
 impl Replay {
-    async fn run(&self, log: &StoreLog) -> anyhow::Result<()> {
+    async fn run(&self, log: &StoreLog, is_replicated: bool) -> anyhow::Result<()> {
         let rows = self.router.journals().rows();
+        if is_replicated {
+            log.pull(&*rows, Time(0)).await?;
+        }
         let backlog = Backlog::read(log, &*rows, self.status.get().replay_from).await?;
         let privacy = self.shared.privacy(&*self.router);
         privacy.extend_orphaned_holds(&additions(&backlog)).await?;

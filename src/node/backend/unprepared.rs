@@ -10,7 +10,7 @@ use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::status::StoreStatus;
 
-use super::restore::{is_per_node, location};
+use super::restore::{is_per_node, is_replicated, location};
 use crate::node::config::{ExportAt, Settings};
 use crate::node::lifecycle::Lifecycle;
 
@@ -46,6 +46,11 @@ pub(in crate::node) enum Unprepared {
          log, set it to an empty string (docs/runbook/backup.md#the-decision-log)"
     )]
     LogNotSet,
+    #[error(
+        "this node's copy of the decision log has entries that the restore lacked; stop all nodes, and run \
+         `holdfast store restore` on this machine too (docs/runbook/backup.md#without-shared-storage)"
+    )]
+    AheadOfRestore,
 }
 
 /// Compares the store with its decision log, and returns the reason why the node must not start, if any. An
@@ -99,10 +104,11 @@ async fn check_within(
 }
 
 /// Whether `found` prevents this node from starting. It always does, with one exception: the decision log is
-/// missing, each node stores its own part of that log, and this node is joining a cluster. The node may then
+/// missing, each node stores its own part or copy of it, and this node is joining a cluster. The node may then
 /// simply have a new disk.
 fn stops_a_member(settings: &Settings, found: &Unprepared) -> bool {
-    !(matches!(found, Unprepared::LogLost(_)) && is_per_node(settings) && !settings.cluster.join.is_empty())
+    let is_local = is_per_node(settings) || is_replicated(settings);
+    !(matches!(found, Unprepared::LogLost(_)) && is_local && !settings.cluster.join.is_empty())
 }
 
 /// Retries a failed [`check`] in the background, and stops the node if the store turns out to be an
@@ -182,6 +188,9 @@ async fn compare(settings: &Settings, rows: &dyn Rows) -> anyhow::Result<Option<
     let log = location.of_store(&cluster.secret);
     if !log.exists().await? {
         return Ok(lost);
+    }
+    if is_replicated(settings) && status.is_held() && log.is_ahead_of_restore(rows, &status).await? {
+        return Ok(Some(Unprepared::AheadOfRestore));
     }
     Ok(is_store_behind(&log, rows, &status).await?.then_some(Unprepared::Behind))
 }

@@ -23,11 +23,14 @@ pub struct Export {
     /// The file with the access key id and the secret key.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub key_file: Option<PathBuf>,
+    /// Whether each node has its own copy. Only the decision log has this setting.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub replicated: Option<bool>,
 }
 
 impl Default for Export {
     fn default() -> Self {
-        Self { url: None, endpoint: None, region: Files::default().region, key_file: None }
+        Self { url: None, endpoint: None, region: Files::default().region, key_file: None, replicated: None }
     }
 }
 
@@ -132,6 +135,9 @@ pub(super) fn check_decision_log(settings: &Settings, problems: &mut Vec<Problem
         }
         Some(ExportAt::Directory(path)) if ["store", "off"].iter().any(|word| path == Path::new(word)) => {
             "must be a directory or a bucket outside the store; to turn the log off, leave it empty"
+        }
+        Some(ExportAt::Bucket { .. }) | None if settings.decision_log.replicated == Some(true) => {
+            "must be a local directory, because decision_log.replicated is true"
         }
         Some(ExportAt::Directory(path))
             if settings.decision_log_directory(path).starts_with(settings.store_directory()) =>

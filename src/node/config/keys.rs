@@ -27,7 +27,7 @@ const PEM: &str = "path of a PEM file; certificate and key are set together";
 const FOR_CASSANDRA: &str = "path of a PEM file";
 
 /// All settings.
-pub const KEYS: [Key; 93] = [
+pub const KEYS: [Key; 94] = [
     key(
         "node.name",
         "\"holdfast\"",
@@ -417,6 +417,7 @@ pub const KEYS: [Key; 93] = [
         "path of a directory, s3://BUCKET, s3://BUCKET/PREFIX",
         "Shared log of changes, such as erasures, that must survive a restore. See docs/runbook/backup.md.",
     ),
+    key("decision_log.replicated", "false", "true, false", "Each node has a full copy in a local directory."),
     key("decision_log.endpoint", "", "an http:// or https:// URL", "S3 endpoint. The default is Amazon S3."),
     key(
         "decision_log.region",

@@ -27,7 +27,7 @@ pub struct Backlog {
     unlogged: usize,
 }
 
-async fn receipts(rows: &dyn Rows, day: &str) -> Result<BTreeSet<Name>, ReadError> {
+pub(super) async fn receipts(rows: &dyn Rows, day: &str) -> Result<BTreeSet<Name>, ReadError> {
     let found = reading::partition(rows, Table::Audit, receipts_partition(day), Bytes::new()).await?;
     Ok(found.iter().filter_map(|row| Name::parse(std::str::from_utf8(&row.clustering).ok()?)).collect())
 }

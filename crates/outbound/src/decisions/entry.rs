@@ -202,6 +202,12 @@ pub(super) fn receipts_partition(day: &str) -> Bytes {
 
 pub(super) const MARKER_PARTITION: Bytes = Bytes::from_static(b"decisions");
 
+/// Whether a partition describes the store's decision log.
+#[must_use]
+pub fn is_log_row(table: Table, partition: &[u8]) -> bool {
+    table == Table::Audit && (partition == MARKER_PARTITION || partition.starts_with(b"decisions:"))
+}
+
 /// The row that says that the store has a log, and when a node last served it. It follows an entry, so an empty
 /// log has then been lost.
 pub(super) fn marker(now: Time) -> Mutation {

@@ -4,6 +4,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
+use bytes::Bytes;
 use futures_util::TryStreamExt as _;
 use holdfast_encryption::cipher::SingleUseCipher;
 use holdfast_store::store::contacts::Hasher;
@@ -108,23 +109,32 @@ impl StoreLog {
         Ok(listed.objects.iter().filter_map(|object| Name::parse(object.location.filename()?)).collect())
     }
 
-    pub(super) async fn put(&self, name: Name, content: Vec<u8>) -> Result<(), LogError> {
+    pub(super) fn encrypt(&self, name: Name, content: &[u8]) -> Bytes {
+        self.cipher(name).encrypt(content).into()
+    }
+
+    pub(super) async fn put_object(&self, name: Name, object: Bytes) -> Result<(), LogError> {
         let has_checksum = self.root.sends_checksums.load(Relaxed);
         let objects = if has_checksum { &self.root.with_checksums } else { &self.root.objects };
-        let result = objects.put(&self.key(name), self.cipher(name).encrypt(&content).into()).await;
+        let result = objects.put(&self.key(name), object.into()).await;
         result.inspect_err(|_| self.root.sends_checksums.store(!has_checksum, Relaxed))?;
         Ok(())
     }
 
-    pub(super) async fn get(&self, name: Name) -> Result<Decision, LogError> {
+    pub(super) async fn object(&self, name: Name) -> Result<Bytes, LogError> {
         let key = self.key(name);
-        let damaged = || LogError::Damaged(key.to_string());
         let object = self.root.objects.get(&key).await?;
         if object.meta.size > ENTRY_BYTES {
-            return Err(damaged());
+            return Err(LogError::Damaged(key.to_string()));
         }
-        let content = object.bytes().await?;
-        let plain = self.cipher(name).decrypt(&content).ok_or_else(damaged)?;
+        let object = object.bytes().await?;
+        // A damaged entry must not spread to other nodes.
+        self.cipher(name).decrypt(&object).map(|_| object).ok_or_else(|| LogError::Damaged(key.to_string()))
+    }
+
+    pub(super) async fn get(&self, name: Name) -> Result<Decision, LogError> {
+        let damaged = || LogError::Damaged(self.key(name).to_string());
+        let plain = self.cipher(name).decrypt(&self.object(name).await?).ok_or_else(damaged)?;
         Decision::from_bytes(&plain).map_err(|_| damaged())
     }
 

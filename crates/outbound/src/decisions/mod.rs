@@ -6,18 +6,21 @@
 //! | `entry` | A decision, its name and its receipt |
 //! | `location` | The encrypted objects in a directory or bucket |
 //! | `writer` | Writes entries, and retries in the background |
+//! | `replica` | Copies entries between the nodes' disks |
 //! | `rows` | A store that logs its compare-and-set writes |
 //! | `backlog` | Finds the decisions that a restored store lacks, and writes their rows back |
 
 mod backlog;
 mod entry;
 mod location;
+mod replica;
 mod rows;
 mod writer;
 
 pub use backlog::{Backlog, forget_receipts, is_store_behind, last_served};
-pub use entry::{ContactChange, Decision, LoggedTable, Redaction, RowChange};
+pub use entry::{ContactChange, Decision, LoggedTable, Redaction, RowChange, is_log_row};
 pub use location::{Location, StoreLog};
+pub use replica::REPLICATION_LEVEL;
 pub use writer::DecisionLog;
 #[doc(hidden)]
 pub use writer::report_loss;

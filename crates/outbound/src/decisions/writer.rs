@@ -14,6 +14,7 @@ use holdfast_store::store::status::{self, StatusCell};
 use parking_lot::Mutex;
 
 use super::entry::{Decision, Name, marker};
+use super::replica::{REPLICATION_LEVEL, share};
 use super::{Location, LogError, StoreLog, last_served};
 
 /// How long a caller waits for its entry.
@@ -38,6 +39,7 @@ pub(super) struct Shared {
     is_slow: AtomicBool,
     has_marker: AtomicBool,
     is_suspended: AtomicBool,
+    is_replicated: AtomicBool,
     /// Closes when the last ordered entry is written, so that a crash leaves none without those before it.
     last_ordered: Mutex<Option<oneshot::Receiver<()>>>,
 }
@@ -64,6 +66,7 @@ impl DecisionLog {
             is_slow,
             has_marker: AtomicBool::new(false),
             is_suspended: AtomicBool::new(false),
+            is_replicated: AtomicBool::new(false),
             last_ordered: Mutex::default(),
         }))
     }
@@ -85,6 +88,17 @@ impl DecisionLog {
     /// While it is suspended, entries wait as they do during an outage.
     pub fn set_suspended(&self, is_suspended: bool) {
         self.0.is_suspended.store(is_suspended, Relaxed);
+    }
+
+    /// Shares later entries with the other nodes, once the store's level allows it.
+    pub fn replicate(&self) {
+        self.0.is_replicated.store(true, Relaxed);
+    }
+
+    /// Whether entries are shared now.
+    #[must_use]
+    pub fn is_replicating(&self) -> bool {
+        self.0.is_replicating()
     }
 
     /// Advances [`last_served`].
@@ -159,6 +173,13 @@ impl DecisionLog {
 }
 
 impl Shared {
+    fn is_replicating(&self) -> bool {
+        let router = self.node.get().and_then(|node| node.router.upgrade());
+        self.is_replicated.load(Relaxed)
+            && !self.is_suspended.load(Relaxed)
+            && router.is_some_and(|router| router.center().level >= REPLICATION_LEVEL)
+    }
+
     async fn write(&self, log: &StoreLog, name: Name, content: &[u8]) {
         let mut pause = RETRY.0;
         let mut has_receipt = false;
@@ -187,7 +208,11 @@ impl Shared {
             self.rows.write(Batch { mutations: vec![name.receipt(1)] }).await?;
             *has_receipt = true;
         }
-        log.put(name, content.to_vec()).await?;
+        let object = log.encrypt(name, content);
+        if self.is_replicating() {
+            share(&*self.rows, name, object.clone()).await?;
+        }
+        log.put_object(name, object).await?;
         if !self.has_marker.load(Relaxed) {
             self.rows.write(Batch { mutations: vec![marker(self.runtime.now())] }).await?;
             self.has_marker.store(true, Relaxed);

@@ -6,7 +6,7 @@ use holdfast_api::auth::token::random_secret;
 use holdfast_base::types::Time;
 use holdfast_core::shard::restore::Reconciler;
 use holdfast_core::shard::{generation, stored_level};
-use holdfast_outbound::decisions::{Backlog, Location, forget_receipts};
+use holdfast_outbound::decisions::{Backlog, Location, REPLICATION_LEVEL, forget_receipts};
 use holdfast_outbound::json::time;
 use holdfast_outbound::outbound::knowledge::drop_lost_articles;
 use holdfast_store::runtime::Real;
@@ -14,7 +14,9 @@ use holdfast_store::store::rows::Rows;
 use holdfast_store::store::status::{self, BackupPause, LostPeriod, StatusCell, StoreStatus};
 
 use super::{Local, backup, with_store};
-use crate::node::backend::restore::{NOT_SHARED, is_per_node, location, missing_directory};
+use crate::node::backend::restore::{
+    NOT_REPLICATED, NOT_SHARED, is_per_node, is_replicated, location, missing_directory,
+};
 use crate::node::cli::Wrong;
 use crate::node::config::{Settings, StoreKind};
 use crate::node::encryption::OpenStore;
@@ -121,6 +123,14 @@ impl Restore {
                     "the decision log has no entry of this store; check decision_log.url, or pass --without-log"
                 );
             }
+            if is_replicated(settings) {
+                let has_level = stored_level(rows).await? >= REPLICATION_LEVEL;
+                ensure!(
+                    has_level || self.incomplete_log,
+                    "{NOT_REPLICATED}; merge them, and pass --incomplete-log"
+                );
+                log.pull(rows, Time(0)).await?;
+            }
             let replay_from = StoreStatus::read(rows).await?.replay_from;
             if replay_from > Time(0) {
                 eprintln!(
@@ -140,6 +150,9 @@ impl Restore {
                 backlog.unlogged()
             );
             print_summary(&backlog, backlog.restore_rows(rows).await?);
+            if is_replicated(settings) {
+                log.push(rows, true).await?;
+            }
             stored_level(rows).await.context(
                 "the log's newest configuration cannot be read; put the backup in place again, and run this \
                  command with the complete log or with --without-log",

@@ -1,0 +1,39 @@
+//! Keeps this node's copy of a replicated decision log complete.
+
+use std::sync::{Arc, Weak};
+use std::time::Duration;
+
+use holdfast_base::types::Time;
+use holdfast_outbound::decisions::{DecisionLog, StoreLog};
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_store::runtime::Runtime;
+
+const POLL: Duration = Duration::from_secs(1);
+/// A poll reads the entries of this many milliseconds. Older ones wait for the next full comparison.
+const RECENT: u64 = 10 * 60_000;
+/// The polls between two full comparisons. One also follows the start, and each failure.
+const POLLS_PER_COMPARISON: u32 = 900;
+
+/// Runs until the router is dropped.
+pub(super) async fn run(
+    (writer, log): (DecisionLog, StoreLog),
+    router: Weak<dyn StaffRouter>,
+    runtime: Arc<dyn Runtime>,
+) {
+    let (mut polls, mut is_failing) = (0, false);
+    while router.strong_count() > 0 {
+        if writer.is_replicating() {
+            let from = if polls == 0 { 0 } else { runtime.now().0.saturating_sub(RECENT) };
+            let mut result = log.pull(&writer, Time(from)).await;
+            if polls == 0 {
+                result = result.and(log.push(&writer, false).await);
+            }
+            if let (Err(error), false) = (&result, is_failing) {
+                tracing::warn!(%error, "this node's copy of the decision log may be incomplete; retrying");
+            }
+            is_failing = result.is_err();
+            polls = if is_failing { 0 } else { (polls + 1) % POLLS_PER_COMPARISON };
+        }
+        runtime.sleep(if is_failing { POLL * 5 } else { POLL }).await;
+    }
+}
