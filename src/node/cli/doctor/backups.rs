@@ -4,13 +4,15 @@ use std::path::Path;
 use std::time::Duration;
 
 use holdfast_base::types::Time;
+use holdfast_core::shard::stored_level;
+use holdfast_outbound::decisions::{REPLICATION_LEVEL, last_served};
 use holdfast_store::runtime::Real;
 use holdfast_store::store::rows::Table;
 use holdfast_store::store::status::{self, StoreStatus};
 
 use crate::cassandra::preflight::Finding;
 use crate::cassandra::preflight::gather::RowReader;
-use crate::node::backend::restore::{NOT_SHARED, is_per_node, location};
+use crate::node::backend::restore::{NOT_REPLICATED, NOT_SHARED, is_per_node, is_replicated, location};
 use crate::node::backend::unprepared;
 use crate::node::cli::schema::store;
 use crate::node::config::{ExportAt, Settings};
@@ -75,8 +77,13 @@ pub(super) async fn unprepared_backup(settings: &Settings) -> Option<Finding> {
         opened = store(settings) => opened.ok()?.rows,
         () = runtime.sleep(LIST_TIMEOUT) => return None,
     };
-    let found = unprepared::check(settings, &*runtime, &*rows).await.ok()??;
-    Some(Finding::refuse("decision_log", found.to_string()).on_page(PAGE))
+    if let Some(found) = unprepared::check(settings, &*runtime, &*rows).await.ok()? {
+        return Some(Finding::refuse("decision_log", found.to_string()).on_page(PAGE));
+    }
+    let is_used = last_served(&*rows).await.ok()?.is_some();
+    let is_partial =
+        is_replicated(settings) && is_used && stored_level(&*rows).await.ok()? < REPLICATION_LEVEL;
+    is_partial.then(|| Finding::warn("decision_log", NOT_REPLICATED).on_page(PAGE))
 }
 
 /// There are no findings if the store cannot be read, which other checks report.

@@ -94,7 +94,9 @@ fn findings(settings: &Settings, copies: Result<usize, KeyError>) -> Vec<Finding
         Ok(count) => Finding::ok(CODE, format!("the store is encrypted, and {count} keys open it")),
         Err(KeyError::Settings(problem)) => Finding::refuse(CODE, problem),
         Err(error @ KeyError::Store(_)) => Finding::warn(CODE, error.to_string()),
-        Err(error @ (KeyError::Damaged(_) | KeyError::Vault(_))) => Finding::refuse(CODE, error.to_string()),
+        Err(error @ (KeyError::Damaged(_) | KeyError::Vault(_) | KeyError::UnfinishedCopy)) => {
+            Finding::refuse(CODE, error.to_string())
+        }
     };
     let index = settings.search.index.then(|| {
         let directory = settings.search_directory();

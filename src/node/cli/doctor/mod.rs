@@ -5,6 +5,7 @@ mod backfill;
 mod backups;
 mod configuration;
 mod encryption;
+mod keyspaces;
 mod machine;
 mod sites;
 #[cfg(test)]
@@ -116,6 +117,8 @@ async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
             findings
                 .extend(found.into_iter().map(|it| if it.code == sized.code { sized.clone() } else { it }));
             findings.push(placement(settings).check(&session, &facts));
+            let has_login = settings.store.cassandra.username.is_some();
+            findings.extend(keyspaces::of_cassandra(&session, &facts, has_login).await);
         }
         Err(error) => findings.push(Finding::refuse("connection", error.to_string())),
     }
