@@ -15,6 +15,12 @@ const CHUNK_BYTES: usize = 64 * 1024;
 /// The stored size of such a chunk.
 pub const STORED_CHUNK_BYTES: usize = CHUNK_BYTES + TAG_BYTES;
 
+/// The size of the content of an encrypted file.
+#[must_use]
+pub const fn plain_size(stored: u64) -> u64 {
+    stored.saturating_sub(stored.div_ceil(STORED_CHUNK_BYTES as u64) * TAG_BYTES as u64)
+}
+
 /// The number of a chunk that failed authentication.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("chunk {0} of an encrypted file is altered or missing")]

@@ -24,10 +24,23 @@ pub(super) fn open(
     holds: Arc<dyn Holds>,
     keys: Option<Keys>,
 ) -> anyhow::Result<Option<Files>> {
+    let Some(backend) = backend(settings, runtime, rows.clone())? else { return Ok(None) };
     let rows = RetryingStore::new(rows, runtime.clone());
+    let scanner = settings.files.scanner.as_deref();
+    let scanner = scanner.map(|at| Scanner::new(Daemon::parse(at), runtime.clone()));
+    let files = Files::new(runtime.clone(), (backend, Ledger::new(rows)), scanner, holds);
+    Ok(Some(files.encrypted_with(keys.as_ref().map(|keys| &keys.data_key))))
+}
+
+/// Where the contents of files are stored, if anywhere.
+pub(in crate::node) fn backend(
+    settings: &Settings,
+    runtime: &Arc<dyn Runtime>,
+    rows: Arc<dyn Rows>,
+) -> anyhow::Result<Option<FileBackend>> {
     let backend = match settings.files_at() {
         FilesAt::Nowhere => return Ok(None),
-        FilesAt::Store => FileBackend::store(rows.clone()),
+        FilesAt::Store => FileBackend::store(RetryingStore::new(rows, runtime.clone())),
         FilesAt::Directory(path) => FileBackend::directory(&path)
             .with_context(|| format!("cannot store files in {} (files.url)", path.display()))?,
         FilesAt::Bucket(name) => {
@@ -37,8 +50,5 @@ pub(super) fn open(
             FileBackend::bucket(&bucket).context("cannot use the file bucket (files.url)")?
         }
     };
-    let scanner = settings.files.scanner.as_deref();
-    let scanner = scanner.map(|at| Scanner::new(Daemon::parse(at), runtime.clone()));
-    let files = Files::new(runtime.clone(), (backend, Ledger::new(rows)), scanner, holds);
-    Ok(Some(files.encrypted_with(keys.as_ref().map(|keys| &keys.data_key))))
+    Ok(Some(backend))
 }

@@ -32,13 +32,18 @@ pub(super) enum KeyError {
     Damaged(String),
     #[error("cannot read or write the store's keys: {0}")]
     Store(String),
+    #[error("a copy into this store is unfinished; run `holdfast store copy` again (docs/runbook/copy.md)")]
+    UnfinishedCopy,
     #[error("cannot use the key in Vault: {0}")]
     Vault(String),
 }
 
-const NOT_ENCRYPTED: &str = "an encryption key is set, but this store is not encrypted and cannot be \
-     converted. Start it without the key and run `holdfast records export`; then start an empty store with the \
-     key and run `holdfast records import`";
+const NOT_ENCRYPTED: &str = "an encryption key is set, but this store is not encrypted; start it \
+     without the key, or make an encrypted copy with `holdfast store copy`";
+
+/// The start of the cluster row while `store copy` fills the store. To the checks that run before the store
+/// is opened, and to earlier releases, it looks encrypted.
+pub(super) const UNFINISHED_COPY: &[u8] = b"\xE1unfinished copy";
 
 /// The keys of an encrypted store.
 pub(super) struct Keys {
@@ -102,7 +107,11 @@ pub(super) async fn open_for_node(
     }
 }
 
-async fn open_or_create(settings: &Encryption, store: &Arc<dyn Rows>) -> Result<OpenStore, KeyError> {
+/// Opens a store, and creates its data key if it is empty.
+pub(super) async fn open_or_create(
+    settings: &Encryption,
+    store: &Arc<dyn Rows>,
+) -> Result<OpenStore, KeyError> {
     loop {
         let opened = open(settings, store.clone()).await?;
         let (None, Some(source)) = (&opened.keys, KeySource::of(settings)?) else { return Ok(opened) };
@@ -115,7 +124,7 @@ async fn open_or_create(settings: &Encryption, store: &Arc<dyn Rows>) -> Result<
 /// Opens a store without writing to it. An empty store has no keys yet.
 pub(super) async fn open(settings: &Encryption, store: Arc<dyn Rows>) -> Result<OpenStore, KeyError> {
     // The key row is written before the cluster row, so read the cluster row first.
-    let cluster = value(store.read(slice(cluster::KEY)).await)?;
+    let cluster = cluster_row(&*store).await?;
     let is_plain = cluster.as_ref().is_some_and(|row| Cluster::read(row).is_ok());
     let mut key_row = if is_plain { None } else { value(store.read(slice(ROW_KEY)).await)? };
     if key_row.is_none() && !is_plain && settings.is_on() {
@@ -129,6 +138,23 @@ pub(super) async fn open(settings: &Encryption, store: Arc<dyn Rows>) -> Result<
     Ok(OpenStore { rows: Encrypted::around(store, keys.as_ref().map(Keys::cipher)), keys })
 }
 
+/// Opens the target of an unfinished copy.
+pub(super) async fn open_unfinished(
+    settings: &Encryption,
+    store: Arc<dyn Rows>,
+) -> Result<OpenStore, KeyError> {
+    let keys = unlock(settings, None, value(store.read(slice(ROW_KEY)).await)?).await?;
+    if keys.is_none() && settings.is_on() {
+        return Err(KeyError::Settings("this copy began without encryption; use an empty target".into()));
+    }
+    Ok(OpenStore { rows: Encrypted::around(store, keys.as_ref().map(Keys::cipher)), keys })
+}
+
+/// The cluster row's stored value.
+pub(super) async fn cluster_row(store: &dyn Rows) -> Result<Option<Bytes>, KeyError> {
+    value(store.read(slice(cluster::KEY)).await)
+}
+
 /// Checks the settings against the stored values of the cluster row and the key row.
 pub(super) async fn unlock(
     settings: &Encryption,
@@ -137,6 +163,7 @@ pub(super) async fn unlock(
 ) -> Result<Option<Keys>, KeyError> {
     let source = KeySource::of(settings)?;
     let stored = match (&cluster, key_row) {
+        (Some(row), _) if row.starts_with(UNFINISHED_COPY) => return Err(KeyError::UnfinishedCopy),
         (Some(row), _) if source.is_none() && row.first() != Some(&MARKER) => return Ok(None),
         (Some(row), _) if Cluster::read(row).is_ok() => return Err(KeyError::Settings(NOT_ENCRYPTED.into())),
         (_, Some(stored)) => stored,

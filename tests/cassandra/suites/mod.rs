@@ -2,6 +2,7 @@
 
 mod backup;
 mod compose;
+mod copy;
 mod doctor;
 mod documents;
 mod fresh;
@@ -10,6 +11,7 @@ mod monthly;
 mod node;
 mod released;
 mod remnants;
+mod replicated_log;
 mod rows;
 mod schema;
 pub mod shards;

@@ -80,7 +80,7 @@ async fn a_plain_store_rejects_a_key_and_ignores_a_stray_key_row() {
     node.stop().await;
     assert_eq!(first_rows(&node, Vec::new()).await.len(), 1);
     first_rows(&node, vec![put(Table::Cluster, &Bytes::from("encryption"), b"", b"stray")]).await;
-    fails_to_start(&mut node, "encryption.key_file = '1.key'", 2, "holdfast records export").await;
+    fails_to_start(&mut node, "encryption.key_file = '1.key'", 2, "holdfast store copy").await;
     configure(node.scratch(), "");
     // An installation may already have a variable of its own with such a name.
     let mut serve = holdfast();

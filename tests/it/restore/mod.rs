@@ -1,6 +1,8 @@
-//! Restores on the embedded store, the decision log, `holdfast store verify` and key rotation.
+//! Restores and copies of the embedded store, the decision log, `store verify` and key rotation.
 
 mod continuation;
+mod copy;
+mod copy_story;
 mod formats;
 mod keys;
 mod log;
@@ -17,6 +19,7 @@ use holdfast_simulator::Simulator;
 use serde_json::json;
 
 use self::story::{Round, chat, closed_chat, get, hold, post};
+use crate::api::outbound::smtp_server;
 use crate::support::node::{KEY, Plan, holdfast, run};
 use crate::support::wait::until;
 use crate::support::{self, Agent, Node};

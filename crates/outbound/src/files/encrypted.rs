@@ -16,38 +16,46 @@ impl Files {
     /// Uses the store's data key, if it has one.
     #[must_use]
     pub fn encrypted_with(self, data_key: Option<&Key>) -> Self {
-        let cipher = match self.backend {
-            FileBackend::Directory(..) | FileBackend::Bucket(_) => data_key.map(FileCipher::new),
-            FileBackend::Store(_) => None,
-        };
-        Self { cipher, ..self }
+        Self { cipher: cipher_of(&self.backend, data_key), ..self }
     }
 
     pub(super) fn writer(&self, copy: FileCopy) -> FileWriter {
-        let encryptor = self.cipher.as_ref().map(|cipher| cipher.encryptor(copy.session, copy.key));
-        FileWriter { backend: self.backend.write(copy), encryptor, is_finished: false }
+        writer(&self.backend, self.cipher.as_ref(), copy)
     }
+}
 
-    pub(super) fn reader(
-        &self,
-        copy: FileCopy,
-        range: Range<u64>,
-    ) -> BoxStream<'static, Result<Bytes, FilesError>> {
-        let Some(cipher) = &self.cipher else { return self.backend.read(copy, range) };
-        let (mut decryptor, stored) = cipher.decryptor(copy.session, copy.key, range);
-        let pieces = self.backend.read(copy, stored).map(Some).chain(stream::iter([None]));
-        let plain = pieces.map(move |piece| -> Result<Bytes, FilesError> {
-            let plain = match piece {
-                Some(stored) => decryptor.push(&stored?),
-                None => decryptor.finish(),
-            };
-            plain.map_err(|error| {
-                tracing::error!(session = %copy.session, %error, "a file failed authentication");
-                FilesError::Away(error.to_string())
-            })
-        });
-        plain.try_filter(|bytes| ready(!bytes.is_empty())).boxed()
+pub(super) fn cipher_of(backend: &FileBackend, data_key: Option<&Key>) -> Option<FileCipher> {
+    match backend {
+        FileBackend::Directory(..) | FileBackend::Bucket(_) => data_key.map(FileCipher::new),
+        FileBackend::Store(_) => None,
     }
+}
+
+pub(super) fn writer(backend: &FileBackend, cipher: Option<&FileCipher>, copy: FileCopy) -> FileWriter {
+    let encryptor = cipher.map(|cipher| cipher.encryptor(copy.session, copy.key));
+    FileWriter { backend: backend.write(copy), encryptor, is_finished: false }
+}
+
+pub(super) fn reader(
+    backend: &FileBackend,
+    cipher: Option<&FileCipher>,
+    copy: FileCopy,
+    range: Range<u64>,
+) -> BoxStream<'static, Result<Bytes, FilesError>> {
+    let Some(cipher) = cipher else { return backend.read(copy, range) };
+    let (mut decryptor, stored) = cipher.decryptor(copy.session, copy.key, range);
+    let pieces = backend.read(copy, stored).map(Some).chain(stream::iter([None]));
+    let plain = pieces.map(move |piece| -> Result<Bytes, FilesError> {
+        let plain = match piece {
+            Some(stored) => decryptor.push(&stored?),
+            None => decryptor.finish(),
+        };
+        plain.map_err(|error| {
+            tracing::error!(session = %copy.session, %error, "a file failed authentication");
+            FilesError::Away(error.to_string())
+        })
+    });
+    plain.try_filter(|bytes| ready(!bytes.is_empty())).boxed()
 }
 
 /// A file that is being written.

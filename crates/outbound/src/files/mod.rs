@@ -11,6 +11,7 @@
 //! | [`ledger`] | the copies that a sweep must check |
 //! | [`sweep`] | deletes unreferenced and expired copies |
 //! | [`library`] | files of standard responses |
+//! | [`transfer`] | copies files to another store |
 //! | [`slots`] | limits the number of concurrent uploads |
 //! | [`kind`] | detects the media type from the content |
 //! | [`scanner`] | scans files for viruses with clamd |
@@ -28,6 +29,7 @@ pub mod slots;
 pub mod sweep;
 #[cfg(test)]
 mod tests;
+pub mod transfer;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -42,6 +44,7 @@ use holdfast_encryption::files::FileCipher;
 use holdfast_shard_api::api::background::erasure::Holds;
 use holdfast_store::runtime::{Runtime, oneshot};
 use ledger::Ledger;
+pub use parts::is_file_row;
 use scanner::Scanner;
 use slots::Slots;
 
@@ -131,7 +134,7 @@ impl Files {
         copy: FileCopy,
         (from, to): (u64, u64),
     ) -> BoxStream<'static, Result<Bytes, FilesError>> {
-        self.reader(copy, from..to)
+        encrypted::reader(&self.backend, self.cipher.as_ref(), copy, from..to)
     }
 
     /// Overwrites private links in a chunk of a file. An example is the link with which a customer resumes

@@ -120,6 +120,12 @@ fn partition(copy: FileCopy) -> Bytes {
     [b"f", &copy.session.0[..], &copy.key.to_be_bytes()].concat().into()
 }
 
+/// Whether a partition holds the parts of a file.
+#[must_use]
+pub fn is_file_row(table: Table, partition: &[u8]) -> bool {
+    table == Table::Records && partition.starts_with(b"f")
+}
+
 async fn read_part(rows: &RetryingStore, copy: FileCopy, part: u32) -> Result<Option<Bytes>, FilesError> {
     let slice = Slice {
         table: Table::Records,

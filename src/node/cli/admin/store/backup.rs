@@ -66,20 +66,25 @@ impl Backup {
     }
 }
 
+/// The first and the last token of each range.
+pub(super) fn token_ranges() -> impl Iterator<Item = (i64, i64)> {
+    let width = i64::MAX / (RANGES / 2) + 1;
+    (-RANGES / 2..RANGES / 2).map(move |range| (range * width, range * width + (width - 1)))
+}
+
 /// Reconciles every journal on Cassandra. It scans the tables, because the lists may be incomplete.
 pub(super) async fn reconcile(settings: &Settings, reconciler: &Reconciler<'_>) -> anyhow::Result<()> {
     const FAILED: &str = "cannot reconcile the backup; run this again when every Cassandra server is up";
     let options = options(settings);
     let session = connect::upkeep(&options).await?;
     let mut journals = BTreeSet::new();
-    let width = i64::MAX / (RANGES / 2) + 1;
     for (table, key) in [(Table::Heads, "journal"), (Table::Journal, "segment")] {
         let name = format!("{}.{}", options.keyspace, table.name());
         let text = format!("SELECT DISTINCT {key} FROM {name} WHERE token({key}) >= ? AND token({key}) <= ?");
         let mut query = session.prepare(Statement::new(text)).await.context(FAILED)?;
         query.set_consistency(Consistency::All);
-        for first in (-RANGES / 2..RANGES / 2).map(|range| range * width) {
-            let pages = session.execute_iter(query.clone(), (first, first + (width - 1))).await;
+        for range in token_ranges() {
+            let pages = session.execute_iter(query.clone(), range).await;
             let mut partitions = pages.context(FAILED)?.rows_stream::<(Vec<u8>,)>()?;
             while let Some((partition,)) = partitions.try_next().await.context(FAILED)? {
                 // No owner reads a partition whose key names no journal.

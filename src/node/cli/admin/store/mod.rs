@@ -1,6 +1,7 @@
-//! `holdfast store`: restores, verification, keys and compaction.
+//! `holdfast store`: restores, copies, verification, keys and compaction.
 
 mod backup;
+mod copy;
 mod encryption;
 mod restore;
 mod verify;
@@ -34,6 +35,8 @@ pub enum Command {
     Backup(backup::Backup),
     /// Prepare a restored backup, so that it undoes no erasure, opt-out or revocation. Stop all nodes first.
     Restore(restore::Restore),
+    /// Copy a stopped store with its files: to a cluster, or into an encrypted store.
+    Copy(copy::CopyStore),
     /// List, add and remove the keys of an encrypted store.
     Encryption(encryption::Encryption),
     /// Have a running node read every conversation. Exits with 1 if any is damaged or incompletely erased.
@@ -137,6 +140,7 @@ pub fn run(command: Command) -> anyhow::Result<Exit> {
         Command::Compact(Compact { local }) => compact(&local.settings()?),
         Command::Backup(backup) => block_on(backup.run()),
         Command::Restore(restore) => block_on(restore.run()),
+        Command::Copy(copy) => block_on(copy.run()),
         Command::Encryption(command) => block_on(command.run()),
         Command::Verify { repair, node } => block_on(verify::run(&node, repair)),
         Command::Status(node) => {

@@ -50,6 +50,7 @@ mod writer;
 mod tests;
 
 pub use self::file::compact::{CompactError, Compacted, compact};
+pub use self::file::untouched::{ScannedRow, Untouched};
 pub use self::file::{Die, EXIT_STORE_FAILED, Place, die};
 pub use self::stats::{COMMIT_BUCKETS_MICROS, Stats};
 

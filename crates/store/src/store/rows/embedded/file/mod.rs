@@ -15,6 +15,7 @@ pub(super) mod compact;
 pub(super) mod database;
 pub(super) mod directory;
 pub(super) mod space;
+pub(super) mod untouched;
 pub(super) mod wal;
 
 /// Exit code of a process whose store failed to sync, or turned out to be damaged while running.

@@ -1,0 +1,69 @@
+//! `holdfast store copy` between embedded stores. `tests/cassandra` copies to and from Cassandra.
+
+use std::fs;
+
+use super::copy_story::{ENCRYPTED, PHRASE, Work, configure, contents, copy, interrupt, plan, target};
+use super::smtp_server::{Behavior, SmtpServer};
+use super::{back_up, put_back};
+use crate::support::node::Plan;
+
+#[tokio::test]
+async fn a_killed_copy_into_an_encrypted_store_is_repeated_and_all_work_continues() {
+    let smtp = SmtpServer::start(Behavior::PlainOnly).await;
+    let plan = plan(&smtp);
+    configure(&plan.data().with_file_name(""), "");
+    let (mut old, mut new) = tokio::join!(plan.start(), target(ENCRYPTED));
+    let work = Work::begin(&old, &smtp, "first").await;
+    // After a crash, the newest rows are only in the write-ahead log.
+    old.kill();
+    let before = contents(old.scratch());
+
+    interrupt(&old, &mut new, "Copying files").await;
+    copy(&old, &new, 0, "and 2 files").await;
+    copy(&old, &new, 0, "already complete").await;
+    assert!(contents(old.scratch()) == before, "the source has changed");
+    let is_readable = |bytes: &Vec<u8>| {
+        let text = String::from_utf8_lossy(bytes);
+        text.contains(PHRASE) || text.contains("Answer first")
+    };
+    assert!(before.values().filter(|bytes| is_readable(bytes)).count() >= 3);
+    assert!(!contents(&new.data()).values().any(is_readable));
+
+    new.start_again().await;
+    work.continues(&new, &smtp).await;
+    assert!(new.stop().await.success());
+    copy(&old, &new, 1, "the target is not empty").await;
+}
+
+#[tokio::test]
+async fn a_copy_that_would_lose_or_overwrite_data_is_rejected() {
+    let plan = Plan::new();
+    configure(&plan.data().with_file_name(""), "");
+    let (mut old, mut new) = tokio::join!(plan.start(), target(ENCRYPTED));
+    copy(&old, &new, 1, "is in use by process").await;
+    back_up(&mut old, "backup").await;
+    assert!(old.stop().await.success());
+    copy(&old, &old, 2, "must be outside the source's").await;
+    let files = format!("files.url = '{}/files'", old.data().display());
+    for (settings, error) in
+        [(files.as_str(), "needs its own files.url"), ("files.url = 'off'", "not be off")]
+    {
+        configure(new.scratch(), &format!("{ENCRYPTED}{settings}"));
+        copy(&old, &new, 2, error).await;
+    }
+    let same_log = format!("decision_log.url = '{}/decisions'", old.scratch().display());
+    fs::write(new.scratch().join("holdfast.toml"), same_log).unwrap();
+    copy(&old, &new, 1, "needs a new location").await;
+
+    // The first copy could keep rows that the source has erased since.
+    configure(new.scratch(), ENCRYPTED);
+    interrupt(&old, &mut new, "Copying rows").await;
+    old.start_again().await;
+    super::chat(&old, "support", "quokka").await;
+    assert!(old.stop().await.success());
+    copy(&old, &new, 1, "the source has changed").await;
+
+    old.start_again().await;
+    put_back(&mut old, "backup");
+    copy(&old, &new, 1, "run `holdfast store restore`").await;
+}

@@ -1,0 +1,198 @@
+//! Unfinished work that must continue after `holdfast store copy`, on the embedded store and on Cassandra.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::future::ready;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use serde_json::{Value, json};
+use tokio::io::{AsyncBufReadExt as _, BufReader};
+
+use super::smtp_server::SmtpServer;
+use super::story::{get, post, text};
+use super::support::customer::texts;
+use super::support::http::ask;
+use super::support::node::{KEY, Plan, center, holdfast, run};
+use super::support::wait::until;
+use super::support::{Agent, Customer, Node};
+
+/// Every file contains it.
+pub const PHRASE: &str = "a confidential line. ";
+/// The settings that turn encryption on.
+pub const ENCRYPTED: &str = "encryption.key_file = 'store.key'\n";
+
+/// A node with an inbox and resume emails.
+pub fn plan(smtp: &SmtpServer) -> Plan {
+    Plan::new().center(&format!(
+        "{}[service.inbox]\nunit = 'demo'\nqueue = 'support'\nasync = true\ninbox = true\nresume_email = true\n\
+         timers = {{ absent_after = '1s' }}\n[mail]\nsmtp = 'smtp://127.0.0.1:{}?tls=none'\n\
+         from = 'chat@example.com'\n[messaging]\npublic_url = 'https://chat.example.com'\n",
+        center(),
+        smtp.port
+    ))
+}
+
+/// Writes a node's `holdfast.toml`, with absolute paths so that another node's command can read it.
+pub fn configure(home: &Path, settings: &str) {
+    fs::write(home.join("store.key"), "BwcHBwcHBwcHBwcHBwcHBwcHBwcHBwcHBwcHBwcHBwc=").expect("written");
+    let settings = settings.replace("store.key", &home.join("store.key").display().to_string());
+    let text = format!(
+        "store.directory = '{}/data'\ndecision_log.url = '{0}/decisions'\n{settings}",
+        home.display()
+    );
+    fs::write(home.join("holdfast.toml"), text).expect("written");
+}
+
+/// A stopped node without a store.
+pub async fn target(settings: &str) -> Node {
+    let mut node = Node::start().await;
+    node.kill();
+    fs::remove_dir_all(node.data()).expect("removed");
+    configure(node.scratch(), settings);
+    node
+}
+
+fn command(from: &Node, to: &Node) -> Command {
+    let mut command = holdfast();
+    command.args(["store", "copy", "--from"]).arg(from.scratch().join("holdfast.toml"));
+    command.current_dir(to.scratch());
+    command
+}
+
+/// Runs the copy, and checks its exit code and output.
+pub async fn copy(from: &Node, to: &Node, code: i32, expected: &str) {
+    let output = run(command(from, to)).await;
+    let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    assert!(output.status.code() == Some(code) && text.contains(expected), "{}\n{text}", output.status);
+}
+
+/// Kills the copy when it reports `stage`, and checks that no node starts on its target.
+pub async fn interrupt(from: &Node, to: &mut Node, stage: &str) {
+    let mut command = tokio::process::Command::from(command(from, to));
+    let mut child = command.stderr(Stdio::piped()).kill_on_drop(true).spawn().expect("started");
+    let mut lines = BufReader::new(child.stderr.take().expect("a pipe")).lines();
+    let mut seen = String::new();
+    while !seen.contains(stage) {
+        seen += &lines.next_line().await.expect("a line").unwrap_or_else(|| panic!("it ended: {seen}"));
+    }
+    child.kill().await.expect("killed");
+    to.spawn();
+    assert!(!to.ended().await.success() && to.log().contains("is unfinished"), "{}", to.log());
+}
+
+/// The contents of all files below a path.
+pub fn contents(path: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
+    match fs::read_dir(path) {
+        Ok(entries) => entries.flat_map(|entry| contents(&entry.expect("an entry").path())).collect(),
+        Err(_) => [(path.to_owned(), fs::read(path).expect("a file"))].into(),
+    }
+}
+
+/// Spans several encrypted chunks, and two parts in the store.
+fn attachment() -> String {
+    PHRASE.repeat(60_000)
+}
+
+async fn download(node: &Node, customer: &Customer, seq: &Value) -> String {
+    let link = customer.ask("GET", &format!("/files/{seq}")).send().await.good();
+    ask("GET", &format!("{}{}", node.public(), text(&link["url"]))).send().await.text
+}
+
+async fn email(smtp: &SmtpServer, words: &str) -> String {
+    let find = || {
+        let all = smtp.record.lock().messages.clone();
+        let mut decoded = all.iter().map(|it| it.replace("=\n", "").replace("=3D", "="));
+        ready(decoded.find(|it| it.contains(words)))
+    };
+    until(words, find).await
+}
+
+async fn wait_until_listed(agent: &Agent, list: &str, session: &str) {
+    until(list, || async { agent.ask("GET", list).send().await.text.contains(session).then_some(()) }).await;
+}
+
+/// An open, a snoozed and an unanswered conversation, and what their customers hold.
+pub struct Work {
+    round: &'static str,
+    open: Customer,
+    file: Value,
+    link: String,
+    snoozed: Customer,
+    follow_up: String,
+    ann: String,
+}
+
+impl Work {
+    pub async fn begin(node: &Node, smtp: &SmtpServer, round: &'static str) -> Self {
+        let start = async |service: &str, name: &str| {
+            let contact = json!({"email": format!("{name}.{round}@example.com")});
+            Customer::create_with(node, &json!({"service": service, "text": "Help", "contact": contact}))
+                .await
+        };
+        let ann = Agent::sign_in(node, "ann").await;
+        let open = start("inbox", "open").await;
+        let upload = open.ask("POST", "/files?name=notes.txt").text(attachment());
+        let file = upload.send().await.good()["seq"].take();
+        let answer = format!("Answer {round}");
+        post(node, &format!("sessions/{}/messages", open.session), json!({"text": answer})).await.good();
+
+        let snoozed = start("inbox", "snoozed").await;
+        wait_until_listed(&ann, "/v1/inbox?view=all", &snoozed.session).await;
+        ann.ask("POST", &format!("/v1/sessions/{}/park", snoozed.session))
+            .json(&json!({}))
+            .send()
+            .await
+            .good();
+
+        let unanswered = start("support", "unanswered").await;
+        unanswered.ask("POST", "/leave").json(&json!({})).send().await.good();
+        wait_until_listed(&ann, "/v1/follow-ups", &unanswered.session).await;
+
+        fs::write(node.scratch().join("terms.txt"), PHRASE).expect("written");
+        let responses = "[response.terms]\ntext = 'Our terms'\nfile = 'terms.txt'\n";
+        fs::write(node.scratch().join("responses.toml"), responses).expect("written");
+        assert!(node.command_line(&["responses", "apply", "responses.toml"]).await.status.success());
+
+        let email = email(smtp, &answer).await;
+        let link = email.lines().find_map(|line| Some(line.split_once("&resume=")?.1)).expect("a link");
+        let link = link.split(['"', '>', ' ']).next().unwrap_or_default().to_owned();
+        Self { round, open, file, link, snoozed, follow_up: unanswered.session, ann: ann.token }
+    }
+
+    /// Continues each conversation on the copy, with the tokens from before.
+    pub async fn continues(&self, node: &Node, smtp: &SmtpServer) {
+        let [open, snoozed] =
+            [&self.open, &self.snoozed].map(|old| Customer::known(node, &old.session, old.party, &old.token));
+        let ann = Agent::with_token(node, &self.ann);
+        open.send("after", "Still there?").await.good();
+        let answer = format!("Answer {}", self.round);
+        let texts = texts(&open.events().await);
+        assert!(texts.contains(&answer) && texts.contains(&"Still there?".into()), "{texts:?}");
+        assert!(download(node, &open, &self.file).await == attachment());
+        let url = format!("{}/v1/sessions/{}/resume", node.public(), open.session);
+        assert_eq!(
+            ask("POST", &url).json(&json!({"token": self.link})).send().await.good()["party"],
+            open.party
+        );
+        let url = format!("{}/v1/sessions/{}/response-files?response=terms&id=t", node.staff(), open.session);
+        let sent = ask("POST", &url).bearer(KEY).send().await.good();
+        assert_eq!(download(node, &open, &sent["seq"]).await, PHRASE);
+
+        wait_until_listed(&ann, "/v1/inbox?view=snoozed", &snoozed.session).await;
+        snoozed.send("after", "Any news?").await.good();
+        wait_until_listed(&ann, "/v1/inbox?view=mine", &snoozed.session).await;
+
+        wait_until_listed(&ann, "/v1/follow-ups", &self.follow_up).await;
+        let late = format!("Late reply {}", self.round);
+        let reply = ann.ask("POST", &format!("/v1/follow-ups/{}/reply", self.follow_up));
+        reply.header("Idempotency-Key", self.round).json(&json!({"text": late})).send().await.good();
+        email(smtp, &late).await;
+
+        until("the search index", || async {
+            get(node, "records?q=news").await.text.contains(&snoozed.session).then_some(())
+        })
+        .await;
+        assert!(node.command_line(&["store", "verify"]).await.status.success());
+    }
+}
