@@ -153,11 +153,10 @@ impl LoadArgs {
     pub fn options(&self) -> Result<Options> {
         let (content, all) = self.content()?;
         ensure!(self.sessions > 0, "--sessions must be at least 1");
-        let plain = |url: &String| url.starts_with("http://");
-        let all_plain = self.urls.iter().chain(&self.staff_urls).chain(&self.ops_urls).all(plain);
+        let is_http = |url: &String| url.starts_with("http://") || url.starts_with("https://");
         ensure!(
-            all_plain,
-            "--url, --staff-url and --ops-url must begin with http://: the load tool does not support TLS"
+            self.urls.iter().chain(&self.staff_urls).chain(&self.ops_urls).all(is_http),
+            "--url, --staff-url and --ops-url must begin with http:// or https://"
         );
         let duration = self.duration.map(Duration::try_from_secs_f64).transpose().context("--duration")?;
         Ok(Options {

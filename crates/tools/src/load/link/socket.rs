@@ -2,16 +2,22 @@
 
 use std::collections::VecDeque;
 use std::future::poll_fn;
+use std::sync::{Arc, LazyLock};
 use std::task::{Context, Poll, ready};
 
 use futures_util::{SinkExt, StreamExt};
+use rustls::ClientConfig;
+use rustls_platform_verifier::ConfigVerifierExt as _;
 use tokio::net::TcpStream;
 use tokio::time::timeout;
+use tokio_rustls::TlsConnector;
+use tokio_rustls::client::TlsStream;
 use tokio_tungstenite::tungstenite::client::IntoClientRequest;
 use tokio_tungstenite::tungstenite::http::HeaderValue;
 use tokio_tungstenite::tungstenite::protocol::{CloseFrame, WebSocketConfig};
 use tokio_tungstenite::tungstenite::{Error, Message};
 use tokio_tungstenite::{WebSocketStream, client_async_with_config};
+use tokio_util::either::Either;
 
 use super::wire::{Op, json};
 use super::{Connection, Got, Refusal};
@@ -21,9 +27,16 @@ use holdfast_base::limits::LOAD_CONNECT_WAIT;
 /// to several frames in one system call.
 const READS_PER_FLUSH: u32 = 16;
 
+/// Trusts the system's root certificates, as the HTTP client does. `None` if there are none.
+static TLS: LazyLock<Option<TlsConnector>> =
+    LazyLock::new(|| Some(Arc::new(ClientConfig::with_platform_verifier().ok()?).into()));
+
+/// Boxed, so that plain connections stay small.
+type Stream = Either<TcpStream, Box<TlsStream<TcpStream>>>;
+
 /// A WebSocket.
 pub(in super::super) struct SocketLink {
-    stream: WebSocketStream<TcpStream>,
+    stream: WebSocketStream<Stream>,
     /// The number that identifies this connection in the history file.
     pub number: u32,
     /// Frames to send at the next flush. The client's limit on unacknowledged writes bounds this queue.
@@ -42,7 +55,7 @@ impl SocketLink {
         Ok(Self { stream, number, queue: VecDeque::new(), unflushed_reads: None, writes: 0 })
     }
 
-    async fn open(base: &str, path: &str, token: &str) -> Result<WebSocketStream<TcpStream>, Refusal> {
+    async fn open(base: &str, path: &str, token: &str) -> Result<WebSocketStream<Stream>, Refusal> {
         let url = reqwest::Url::parse(base).map_err(|_| Refusal::Temporary)?;
         let host = url.host_str().unwrap_or_default();
         let port = url.port_or_known_default().unwrap_or(80);
@@ -50,12 +63,19 @@ impl SocketLink {
         let Ok(tcp) = TcpStream::connect((host, port)).await else { return Err(Refusal::Temporary) };
         // Nagle's algorithm would delay small frames. Failing to disable it only adds latency.
         let _ = tcp.set_nodelay(true);
+        let stream = if url.scheme() == "https" {
+            let name = host.to_owned().try_into().map_err(|_| Refusal::Temporary)?;
+            let tls = Box::pin(TLS.as_ref().ok_or(Refusal::Temporary)?.connect(name, tcp)).await;
+            Either::Right(Box::new(tls.map_err(|_| Refusal::Temporary)?))
+        } else {
+            Either::Left(tcp)
+        };
         let address = format!("{}{path}", base.replacen("http", "ws", 1));
         let mut request = address.into_client_request().map_err(|_| Refusal::Temporary)?;
         let bearer = HeaderValue::from_str(&format!("Bearer {token}")).map_err(|_| Refusal::Denied)?;
         request.headers_mut().insert("authorization", bearer);
         let config = WebSocketConfig::default().read_buffer_size(8 * 1024).write_buffer_size(4 * 1024);
-        match client_async_with_config(request, tcp, Some(config)).await {
+        match client_async_with_config(request, stream, Some(config)).await {
             Ok((stream, _)) => Ok(stream),
             Err(Error::Http(response)) => Err(Refusal::of(response.status().as_u16())),
             Err(_) => Err(Refusal::Temporary),

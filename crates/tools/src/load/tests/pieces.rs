@@ -95,7 +95,7 @@ fn invalid_options_are_rejected() {
     assert!(parse("load --corpus x --synthetic").is_err());
     assert!(why("load --synthetic --password x").contains("--duration"));
     assert!(why("load --synthetic --duration 1").contains("--password"));
-    assert!(why("load --synthetic --duration 1 --password x --url https://a").contains("http://"));
+    assert!(why("load --synthetic --duration 1 --password x --url ws://a").contains("http://"));
     assert!(why("load --synthetic --duration 1 --password x --rate 0").contains("--rate"));
     let good = parse("load --synthetic --duration 1 --password x --sessions 7 --agents-count 2").unwrap();
     let options = good.options().unwrap();
