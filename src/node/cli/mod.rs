@@ -15,6 +15,7 @@ mod responses;
 pub(super) mod routing;
 mod rules;
 mod schema;
+mod schema_setup;
 mod serve;
 mod statistics;
 

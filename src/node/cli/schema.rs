@@ -38,6 +38,16 @@ pub enum Schema {
         #[command(flatten)]
         at: At,
     },
+    /// Create the role, the keyspace and its tables on the new Cassandra servers of `init --cluster`.
+    #[command(after_help = SETUP)]
+    Setup {
+        /// The statements to run as Cassandra's default superuser, one per line
+        #[arg(value_name = "FILE", default_value = "/etc/holdfast-cassandra/setup.cql")]
+        file: PathBuf,
+        /// The options that select the Cassandra cluster.
+        #[command(flatten)]
+        at: At,
+    },
     /// List each schema step: whether it is applied, by which release, by whom and when.
     Status(At),
     /// Check that the schema supports this release. If the check fails, prints what to do and exits with 1.
@@ -62,6 +72,9 @@ new schema. Apply the schema first, then upgrade the nodes.
 Examples:
   holdfast schema apply --replication \"dc1:3\"    # First installation
   holdfast schema apply                          # Upgrade";
+
+const SETUP: &str = "\
+Waits until all servers are up. Safe to interrupt and rerun. See docs/runbook/three-machines.md";
 
 const ACCEPT: &str = "\
 Use this command after changing the replication factor or the datacenter. First stop all nodes, alter the
@@ -110,6 +123,11 @@ impl At {
 pub fn run(command: Schema) -> anyhow::Result<Exit> {
     match command {
         Schema::Apply { replication, at } => block_on(apply(at.settings()?, replication)),
+        Schema::Setup { file, at } => block_on(async move {
+            let settings = at.settings()?;
+            super::schema_setup::run(&options(&settings), &file).await?;
+            apply(settings, None).await
+        }),
         Schema::Status(at) => block_on(status(at.settings()?)),
         Schema::Check(at) => block_on(check(at.settings()?)),
         Schema::Accept { replication, at } => block_on(accept(at.settings()?, replication)),

@@ -11,6 +11,7 @@ mod erased;
 mod flows;
 mod import;
 mod init;
+mod init_cluster;
 mod integrations;
 mod passwords;
 pub mod privacy;

@@ -1,8 +1,9 @@
 //! `init`: writes the files of a new contact center. It never overwrites a file.
 
-use std::fs::{DirBuilder, OpenOptions};
-use std::io::{IsTerminal as _, Write as _};
-use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
+mod cluster;
+mod files;
+
+use std::io::IsTerminal as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, bail};
@@ -13,6 +14,8 @@ use holdfast_config::center::{self, Source, quoted};
 use holdfast_encryption::keys::Key;
 use secrecy::ExposeSecret as _;
 
+use self::cluster::Cluster;
+use self::files::{Files, PRIVATE};
 use super::secrets;
 use crate::node::cli::Wrong;
 use crate::node::config::{DEFAULT_FILE, Flags, Sources, load};
@@ -37,7 +40,8 @@ missing. Otherwise the admin is named `admin`, and the password is read from sta
 
 Examples:
   holdfast init
-  holdfast init /srv/holdfast --admin ann@example.com --password-file password.txt --phone-region DE")]
+  holdfast init /srv/holdfast --admin ann@example.com --password-file password.txt --phone-region DE
+  holdfast init cluster --cluster 10.0.0.1,10.0.0.2,10.0.0.3 --address 10.0.0.10 --interface eth0")]
 pub struct Init {
     /// Directory for the files; it is created if necessary
     #[arg(value_name = "DIR", default_value = ".")]
@@ -57,17 +61,22 @@ pub struct Init {
     /// Encrypt the store and uploaded files with a new key, encryption.key; this cannot be turned on later
     #[arg(long)]
     encrypt: bool,
+    #[command(flatten)]
+    cluster: cluster::Options,
 }
 
 /// Writes and validates the files, and prints the next steps.
 pub fn run(options: &Init) -> anyhow::Result<Exit> {
     let directory = &options.directory;
+    let cluster = options.cluster.cluster()?;
     // An existing script may copy the three files elsewhere, or have a secrets directory of its own.
     let is_interactive = options.password_file.is_none() && std::io::stdin().is_terminal();
-    let has_key = options.encryption_key || (is_interactive && !options.encrypt);
+    let has_key = options.encryption_key || cluster.is_some() || (is_interactive && !options.encrypt);
     let mut names = vec![DEFAULT_FILE, CENTER_FILE, KEY_FILE, DATA_DIRECTORY];
     names.extend(has_key.then_some(SECRET_DIRECTORY));
     names.extend(options.encrypt.then_some(STORE_KEY_FILE));
+    let names =
+        cluster.as_ref().map_or_else(|| names.into_iter().map(String::from).collect(), Cluster::names);
     if let Some(path) =
         names.iter().map(|name| directory.join(name)).find(|path| path.symlink_metadata().is_ok())
     {
@@ -82,38 +91,45 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
         center_text(&admin, &secrets::hash_new(&password(options)?)?, &key_hash, has_key) + &contacts;
     check(&center)?;
     std::fs::create_dir_all(directory).with_context(|| format!("cannot create {}", directory.display()))?;
-    let secret_directory = directory.canonicalize()?.join(SECRET_DIRECTORY);
-    let settings = if has_key { settings_text(&secret_directory) } else { SETTINGS.to_owned() };
-    let store_key = options.encrypt.then(|| secret_directory.with_file_name(STORE_KEY_FILE));
-    let mut files = vec![
-        (
-            directory.join(DEFAULT_FILE),
-            settings + store_key.as_deref().map(encryption_text).unwrap_or_default().as_str(),
-        ),
-        (directory.join(CENTER_FILE), center),
-        (directory.join(KEY_FILE), format!("{key}\n")),
-    ];
-    files.extend(store_key.map(|path| (path, format!("{}\n", Key::generate().to_base64().expose_secret()))));
-    if has_key {
-        files.push((secret_directory.join(ENCRYPTION_KEY_FILE), format!("{}\n", secrets::random_hex()?)));
-        let cannot = || format!("cannot create {}", secret_directory.display());
-        DirBuilder::new().mode(0o700).create(&secret_directory).with_context(cannot)?;
+    let mut common = vec![(CENTER_FILE.into(), center), (KEY_FILE.into(), format!("{key}\n"))];
+    if options.encrypt {
+        common.push((STORE_KEY_FILE.into(), format!("{}\n", Key::generate().to_base64().expose_secret())));
     }
-    let mut written = Vec::new();
-    let result = files.iter().try_for_each(|(path, text)| write_new(path, text, &mut written));
-    let settings = result.and_then(|()| {
-        let sources = Sources::of_process(Some(directory.join(DEFAULT_FILE)), Flags::new());
-        Ok(load(&sources).map_err(|findings| Wrong(format!("the settings are invalid\n{findings}")))?)
-    });
-    // A second attempt must not find half of the files.
-    let settings = settings.inspect_err(|_| {
-        for path in &written {
-            drop(std::fs::remove_file(path));
+    match cluster {
+        Some(cluster) => {
+            cluster.write(directory, common, options.encrypt)?;
+            cluster.print_next_steps(directory, &admin);
         }
-        if has_key {
-            drop(std::fs::remove_dir(&secret_directory));
-        }
-    })?;
+        None => write_single(options, common, has_key, &admin)?,
+    }
+    Ok(Exit::Stopped)
+}
+
+fn write_single(
+    options: &Init,
+    mut common: Vec<(PathBuf, String)>,
+    has_key: bool,
+    admin: &str,
+) -> anyhow::Result<()> {
+    let directory = &options.directory;
+    let secret_directory = directory.canonicalize()?.join(SECRET_DIRECTORY);
+    let mut settings = if has_key { settings_text(&secret_directory) } else { SETTINGS.to_owned() };
+    if options.encrypt {
+        settings += &encryption_text(&secret_directory.with_file_name(STORE_KEY_FILE));
+    }
+    common.push((DEFAULT_FILE.into(), settings));
+    let mut files = Files::default();
+    if has_key {
+        files.private_directory(&secret_directory)?;
+        common.push((secret_directory.join(ENCRYPTION_KEY_FILE), format!("{}\n", secrets::random_hex()?)));
+    }
+    for (name, text) in &common {
+        files.write(&directory.join(name), PRIVATE, text)?;
+    }
+    let sources = Sources::of_process(Some(directory.join(DEFAULT_FILE)), Flags::new());
+    let settings =
+        load(&sources).map_err(|findings| Wrong(format!("the settings are invalid\n{findings}")))?;
+    files.keep();
     println!("Created {DEFAULT_FILE}, {CENTER_FILE} and {KEY_FILE}. Start the server:\n");
     if directory != Path::new(".") {
         println!("  cd {}", shell_word(directory));
@@ -121,7 +137,7 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     println!("  holdfast serve --center {CENTER_FILE}\n");
     println!("Then open http://{}/admin and sign in as {admin}.", settings.listen.staff.address);
     print_key_advice(options, has_key);
-    Ok(Exit::Stopped)
+    Ok(())
 }
 
 fn print_key_advice(options: &Init, has_key: bool) {
@@ -292,14 +308,6 @@ fn check(text: &str) -> Result<(), Wrong> {
         let first = problems.first().map(|problem| problem.message.as_str()).unwrap_or_default();
         Wrong(format!("the admin's name is invalid: {first}"))
     })
-}
-
-fn write_new(path: &Path, text: &str, written: &mut Vec<PathBuf>) -> anyhow::Result<()> {
-    let cannot = || format!("cannot write {}", path.display());
-    let mut file =
-        OpenOptions::new().write(true).create_new(true).mode(0o600).open(path).with_context(cannot)?;
-    written.push(path.to_owned());
-    file.write_all(text.as_bytes()).and_then(|()| file.sync_all()).with_context(cannot)
 }
 
 /// A path as an argument in a POSIX shell.

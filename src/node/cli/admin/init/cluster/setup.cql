@@ -1,0 +1,8 @@
+-- `holdfast schema setup` runs this file once, as Cassandra's default superuser.
+ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE KEYSPACE IF NOT EXISTS holdfast WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE ROLE IF NOT EXISTS holdfast WITH LOGIN = true AND PASSWORD = '%PASSWORD%';
+GRANT ALL PERMISSIONS ON KEYSPACE holdfast TO holdfast;
+GRANT SELECT ON KEYSPACE system_views TO holdfast;
+-- This comes last, so that an interrupted setup can be repeated. Only this file has the new password.
+ALTER ROLE cassandra WITH PASSWORD = '%SUPERUSER_PASSWORD%';

@@ -1,0 +1,56 @@
+//! Creates new files, and removes them again after an error, so that a second attempt finds none of them.
+
+use std::fs::{DirBuilder, OpenOptions};
+use std::io::Write as _;
+use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
+use std::path::{Path, PathBuf};
+
+use anyhow::Context as _;
+
+pub(super) const PRIVATE: u32 = 0o600;
+pub(super) const PUBLIC: u32 = 0o644;
+
+/// The files and directories that were created. Unless they are kept, they are removed on drop.
+#[derive(Default)]
+pub(super) struct Files(Vec<PathBuf>);
+
+impl Files {
+    pub(super) fn private_directory(&mut self, path: &Path) -> anyhow::Result<()> {
+        self.directory(path, 0o700)
+    }
+
+    fn directory(&mut self, path: &Path, mode: u32) -> anyhow::Result<()> {
+        self.parent(path)?;
+        let created = DirBuilder::new().mode(mode).create(path);
+        created.with_context(|| format!("cannot create {}", path.display()))?;
+        self.0.push(path.to_owned());
+        Ok(())
+    }
+
+    fn parent(&mut self, path: &Path) -> anyhow::Result<()> {
+        let missing = path.parent().filter(|parent| !parent.exists());
+        missing.map_or(Ok(()), |parent| self.directory(parent, 0o755))
+    }
+
+    /// Fails if the file exists.
+    pub(super) fn write(&mut self, path: &Path, mode: u32, text: &str) -> anyhow::Result<()> {
+        self.parent(path)?;
+        let cannot = || format!("cannot write {}", path.display());
+        let mut file =
+            OpenOptions::new().write(true).create_new(true).mode(mode).open(path).with_context(cannot)?;
+        self.0.push(path.to_owned());
+        file.write_all(text.as_bytes()).and_then(|()| file.sync_all()).with_context(cannot)
+    }
+
+    pub(super) fn keep(mut self) {
+        self.0.clear();
+    }
+}
+
+impl Drop for Files {
+    fn drop(&mut self) {
+        for path in self.0.iter().rev() {
+            drop(std::fs::remove_file(path).or_else(|_| std::fs::remove_dir(path)));
+        }
+    }
+}

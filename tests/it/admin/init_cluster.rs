@@ -1,0 +1,81 @@
+//! `holdfast init --cluster`. `tests/interop/machines` runs its files on three machines.
+
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::Path;
+use std::process::{Command, Output};
+
+use crate::support::node::{holdfast, run};
+
+const PAGE: &str = include_str!("../../../docs/runbook/three-machines.md");
+
+/// Runs the page's command, with `old` replaced by `new`.
+async fn init(directory: &Path, old: &str, new: &str) -> Output {
+    let line = PAGE.lines().find(|line| line.starts_with("holdfast init")).expect("the page runs `init`");
+    std::fs::write(directory.join("password.txt"), "a long password").expect("written");
+    let mut command = holdfast();
+    command.args(&shlex::split(&line.replacen(old, new, 1)).expect("a command line")[1..]);
+    command.args(["--password-file", "password.txt"]).current_dir(directory);
+    run(command).await
+}
+
+#[tokio::test]
+async fn each_machine_gets_valid_settings_and_private_keys() {
+    let scratch = tempfile::tempdir().expect("a directory");
+    let output = init(scratch.path(), "eth0", "lo,eth1,eth2 --encrypt").await;
+    assert!(output.status.success(), "{output:?}");
+    let etc = |number: u8| scratch.path().join(format!("10.0.0.{number}/etc"));
+    let read = |number, name: &str| std::fs::read_to_string(etc(number).join(name)).expect(name);
+    for (name, is_shared) in [
+        ("holdfast/admin.key", true),
+        ("holdfast/cluster.secret", true),
+        ("holdfast/encryption.key", true),
+        ("holdfast/holdfast-secrets/accounts-key", true),
+        ("holdfast-cassandra/setup.cql", true),
+        ("haproxy/holdfast.pem", true),
+        ("holdfast/peer.key", false),
+        ("holdfast-cassandra/server.pem", false),
+    ] {
+        assert_eq!(read(1, name) == read(3, name), is_shared, "{name}");
+        assert_eq!(etc(2).join(name).metadata().expect(name).permissions().mode() & 0o777, 0o600, "{name}");
+    }
+    assert!(read(3, "keepalived/keepalived.conf").contains("interface eth2\n"));
+    assert!(read(1, "holdfast-cassandra/setup.cql").contains(read(2, "holdfast/cassandra.password").trim()));
+    let mut grep = Command::new("grep");
+    grep.args(["-rE", "%[A-Z_]+%"]).arg(scratch.path());
+    assert_eq!(String::from_utf8_lossy(&run(grep).await.stdout), "", "a placeholder is left");
+
+    // The paths of an installed machine are moved into its folder.
+    let moved = |name: &str| {
+        let text = read(1, name).replace("/etc/", &format!("{}/", etc(1).display()));
+        std::fs::write(etc(1).join(name), text).expect("written");
+        etc(1).join(name)
+    };
+    let mut check = holdfast();
+    check.args(["config", "check", "--config"]).arg(moved("holdfast/holdfast.toml"));
+    check.arg(etc(1).join("holdfast/center.toml"));
+    let output = run(check).await;
+    assert!(output.status.success(), "{output:?}");
+}
+
+#[tokio::test]
+async fn bad_input_names_its_cause_and_writes_nothing() {
+    let scratch = tempfile::tempdir().expect("a directory");
+    std::fs::create_dir(scratch.path().join("10.0.0.3")).expect("created");
+    for (old, new, cause) in [
+        (",10.0.0.3", "", "expected three addresses, separated by commas, but found 2"),
+        ("10.0.0.3", "10.0.0.1", "must differ"),
+        ("10.0.0.3", "chat3.example.com", "`chat3.example.com` must be an IPv4 address"),
+        ("10.0.0.3", "127.0.0.1", "other machines can reach"),
+        ("10.0.0.10", "10.0.0.10/24", "prefix length"),
+        ("10.0.0.10", "10.0.0.2", "belongs to a machine"),
+        ("--address 10.0.0.10", "", "--address"),
+        ("eth0", "'eth0 }'", "interface name"),
+        ("eth0", "eth0,eth1", "or three names"),
+        ("", "", "10.0.0.3 already exists"),
+    ] {
+        let output = init(scratch.path(), old, new).await;
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.code() == Some(2) && error.contains(cause), "{new}: {output:?}");
+        assert_eq!(scratch.path().read_dir().expect("listed").count(), 2, "{new}");
+    }
+}
