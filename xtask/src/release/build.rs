@@ -1,4 +1,4 @@
-//! Builds the release files of one architecture: the binary's archive, its SBOM and its image.
+//! Builds the release files of one architecture: the binary's archive, its Debian package, its SBOM and its image.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -6,7 +6,7 @@ use std::process::Command;
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::step;
 
-use super::{Output, VERSION, demo, optimize, stem, write};
+use super::{Output, VERSION, debian, demo, optimize, stem, write};
 use crate::k8s::image::archive::{self, Entry};
 use crate::k8s::image::elf::{Architecture, Elf};
 use crate::k8s::image::program;
@@ -52,7 +52,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let image = program::make(&program::Args::of_binary(&binary, name, &args.output.image(architecture)))?;
     std::fs::rename(image.with_extension("cdx.json"), &sbom)
         .with_context(|| format!("cannot write {}", sbom.display()))?;
-    for file in [archive, sbom, image] {
+    for file in [archive, debian::build(&binary, &args.output)?, sbom, image] {
         println!("{}", file.display());
     }
     Ok(())

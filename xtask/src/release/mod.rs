@@ -2,6 +2,7 @@
 
 mod build;
 mod changelog;
+mod debian;
 mod demo;
 mod install;
 mod optimize;
@@ -52,8 +53,15 @@ enum Action {
         #[arg(long, default_value = "127.0.0.1:7081")]
         staff: SocketAddr,
     },
-    /// Build the static binary, run the demo with it, and write its archive, SBOM and image
+    /// Build the static binary, run the demo with it, and write its archive, Debian package, SBOM and image
     Build(build::Args),
+    /// Write only the Debian package of a binary
+    Deb {
+        /// The binary to package
+        binary: PathBuf,
+        #[command(flatten)]
+        output: Output,
+    },
     /// Write the checksums and release notes, and push the multi-architecture image and the chart
     Publish(publish::Args),
 }
@@ -72,6 +80,10 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         Action::CheckInstall(args) => install::run(args),
         Action::CheckDemo { public, staff } => demo::check_running(*public, *staff),
         Action::Build(args) => build::run(args),
+        Action::Deb { binary, output } => {
+            println!("{}", debian::build(binary, output)?.display());
+            Ok(())
+        }
         Action::Publish(args) => publish::run(args),
     }
 }
@@ -116,6 +128,10 @@ impl Output {
 
     fn archive(&self, architecture: Architecture) -> PathBuf {
         self.assets().join(format!("{}.tar.gz", stem(architecture)))
+    }
+
+    fn package(&self, architecture: Architecture) -> PathBuf {
+        self.assets().join(format!("holdfast_{VERSION}_{}.deb", architecture.name()))
     }
 
     fn sbom(&self, architecture: Architecture) -> PathBuf {

@@ -50,7 +50,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let source = args.source.trim_end_matches('/');
     let mut assets = Vec::new();
     for architecture in Architecture::ALL {
-        let files = [output.archive(architecture), output.sbom(architecture)];
+        let files = [output.archive(architecture), output.package(architecture), output.sbom(architecture)];
         for file in files.iter().chain([&output.image(architecture)]) {
             let name = architecture.name();
             ensure!(
@@ -80,7 +80,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let changes = changelog::page(&changelog, VERSION)?.notes(&format!("{source}/blob/v{VERSION}"));
     let notes = format!(
         "{changes}\n## Installation\n\n\
-         - Static Linux binaries are attached, with their SBOMs and `SHA256SUMS`.\n\
+         - Static Linux binaries and Debian packages are attached, with their SBOMs and `SHA256SUMS`.\n\
          - Image for x86-64 and ARM64: `{image}`\n\
          - Kubernetes: `helm install holdfast {charts}/holdfast --version {VERSION}`\n"
     );
