@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        parts: [tools cluster, tools prove, tools soak, docs]
+        parts: [tools cluster, tools prove, tools soak, tools machines, docs]
     uses: ./.github/workflows/parts.yml
     with:
       parts: ${{ matrix.parts }}

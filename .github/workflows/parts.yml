@@ -68,5 +68,6 @@ jobs:
             target/browser
             target/cassandra/**/*.log
             target/drill/**/*.log
+            target/machines/*.log
             target/nemesis/ledger.jsonl
           retention-days: 7

@@ -3,7 +3,7 @@
 
 use anyhow::Context as _;
 use holdfast_testkit::cassandra::cql::Consistency;
-use holdfast_testkit::cassandra::{Cluster, ClusterLayout, Cut, Settings, external};
+use holdfast_testkit::cassandra::{Cluster, ClusterLayout, Cut, Settings, Version, ensure, external};
 use holdfast_testkit::process::State;
 use holdfast_testkit::wait::now;
 
@@ -39,6 +39,8 @@ enum What {
         #[arg(long)]
         fresh: bool,
     },
+    /// Download the jars of Cassandra 5.0 if necessary, and print their directory
+    Jars,
     /// Stop all nodes and keep their data
     Down {
         /// Also delete the data
@@ -96,6 +98,10 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     };
     match &args.what {
         What::Up { settings, fresh } => up(layout, settings, *fresh),
+        What::Jars => {
+            println!("{}", ensure(Version::V5_0)?.1.display());
+            Ok(())
+        }
         What::Down { erase } => down(layout, *erase),
         What::Status => status(&Cluster::find(layout)?),
         What::Kill(nodes) => each(nodes, Cluster::kill),
