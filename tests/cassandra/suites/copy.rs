@@ -1,6 +1,5 @@
 //! `holdfast store copy` from one machine to a cluster, and from there into an encrypted keyspace.
 
-#[expect(dead_code, reason = "the end-to-end tests use the rest")]
 #[path = "../../it/restore/copy_story.rs"]
 mod copy_story;
 #[expect(dead_code, reason = "the end-to-end tests use the rest")]

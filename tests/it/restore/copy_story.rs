@@ -179,7 +179,7 @@ impl Work {
         let sent = ask("POST", &url).bearer(KEY).send().await.good();
         assert_eq!(download(node, &open, &sent["seq"]).await, PHRASE);
 
-        wait_until_listed(&ann, "/v1/inbox?view=snoozed", &snoozed.session).await;
+        wait_until_listed(&ann, "/v1/inbox?view=parked", &snoozed.session).await;
         snoozed.send("after", "Any news?").await.good();
         wait_until_listed(&ann, "/v1/inbox?view=mine", &snoozed.session).await;
 

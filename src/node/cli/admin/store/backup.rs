@@ -22,7 +22,7 @@ use crate::node::config::Settings;
 use crate::node::exit::Exit;
 
 /// A table is scanned in this many token ranges, so that no query meets too many tombstones.
-const RANGES: i64 = 256;
+pub(super) const RANGES: i64 = 256;
 /// Journals that are reconciled at once.
 const CONCURRENCY: usize = 16;
 
@@ -66,10 +66,10 @@ impl Backup {
     }
 }
 
-/// The first and the last token of each range.
-pub(super) fn token_ranges() -> impl Iterator<Item = (i64, i64)> {
-    let width = i64::MAX / (RANGES / 2) + 1;
-    (-RANGES / 2..RANGES / 2).map(move |range| (range * width, range * width + (width - 1)))
+/// The first and the last token of each range. `count` is a power of two, at least 4.
+pub(super) fn token_ranges(count: i64) -> impl Iterator<Item = (i64, i64)> {
+    let width = i64::MAX / (count / 2) + 1;
+    (-count / 2..count / 2).map(move |range| (range * width, range * width + (width - 1)))
 }
 
 /// Reconciles every journal on Cassandra. It scans the tables, because the lists may be incomplete.
@@ -83,7 +83,7 @@ pub(super) async fn reconcile(settings: &Settings, reconciler: &Reconciler<'_>) 
         let text = format!("SELECT DISTINCT {key} FROM {name} WHERE token({key}) >= ? AND token({key}) <= ?");
         let mut query = session.prepare(Statement::new(text)).await.context(FAILED)?;
         query.set_consistency(Consistency::All);
-        for range in token_ranges() {
+        for range in token_ranges(RANGES) {
             let pages = session.execute_iter(query.clone(), range).await;
             let mut partitions = pages.context(FAILED)?.rows_stream::<(Vec<u8>,)>()?;
             while let Some((partition,)) = partitions.try_next().await.context(FAILED)? {

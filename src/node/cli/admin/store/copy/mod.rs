@@ -7,7 +7,6 @@ mod locations;
 mod stores;
 
 use std::path::PathBuf;
-use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
@@ -20,7 +19,7 @@ use holdfast_encryption::rows::RowCipher;
 use holdfast_outbound::decisions::is_log_row;
 use holdfast_outbound::files::transfer::Contents;
 use holdfast_outbound::files::{FileCopy, is_file_row};
-use holdfast_store::runtime::{Real, Runtime};
+use holdfast_store::runtime::Real;
 use holdfast_store::store::codec::cluster::{Cluster, KEY};
 use holdfast_store::store::rows::embedded::ScannedRow;
 use holdfast_store::store::rows::{Batch, Mutation, Refused, Rows, Swap, Table};
@@ -188,8 +187,7 @@ async fn swap_cluster_row(rows: &dyn Rows, old: Option<Bytes>, new: Bytes) -> an
 }
 
 fn contents(settings: &Settings, store: &OpenStore) -> anyhow::Result<Option<Contents>> {
-    let runtime: Arc<dyn Runtime> = Real::start();
-    let backend = files::backend(settings, &runtime, store.rows.clone())?;
+    let backend = files::backend(settings, &Real::start(), store.rows.clone())?;
     Ok(backend.map(|backend| Contents::new(backend, store.keys.as_ref().map(|keys| &keys.data_key))))
 }
 

@@ -12,7 +12,7 @@ use holdfast_store::store::rows::{Rows, Table};
 use scylla::client::session::Session;
 use scylla::statement::Consistency;
 
-use super::super::backup::token_ranges;
+use super::super::backup::{RANGES, token_ranges};
 use crate::cassandra::statements::columns;
 use crate::cassandra::{Cassandra, connect, schema, unchecked};
 use crate::node::backend::cassandra::options;
@@ -96,9 +96,17 @@ async fn scan<'a>(
     query.set_is_idempotent(true);
     // These tables have rows of a megabyte.
     query.set_page_size(if matches!(table, Table::Records | Table::Config) { 8 } else { 200 });
-    let ranges = stream::iter(token_ranges()).map(move |range| {
+    let is_mostly_deleted = matches!(
+        table,
+        Table::Heads | Table::Journal | Table::ActiveSessions | Table::Wakeups | Table::Workbins
+    );
+    let ranges = stream::iter(token_ranges(if is_mostly_deleted { RANGES } else { 16 })).map(move |range| {
         let pages = session.execute_iter(query.clone(), range);
-        async move { anyhow::Ok(pages.await?.rows_stream::<(Vec<u8>, Vec<u8>, Vec<u8>, i64)>()?.err_into()) }
+        async move {
+            anyhow::Ok(
+                pages.await?.rows_stream::<(Vec<u8>, Vec<u8>, Vec<u8>, i64)>()?.err_into::<anyhow::Error>(),
+            )
+        }
     });
     let rows = ranges.buffer_unordered(CONCURRENCY).try_flatten().map_ok(|(p, c, value, timestamp)| {
         ScannedRow { partition: p.into(), clustering: c.into(), value: value.into(), timestamp }
