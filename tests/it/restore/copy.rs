@@ -32,6 +32,7 @@ async fn a_killed_copy_into_an_encrypted_store_is_repeated_and_all_work_continue
     new.start_again().await;
     work.continues(&new, &smtp).await;
     assert!(new.stop().await.success());
+    fs::remove_dir_all(new.scratch().join("decisions")).unwrap();
     copy(&old, &new, 1, "the target is not empty").await;
 }
 

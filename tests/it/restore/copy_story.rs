@@ -25,7 +25,8 @@ pub const ENCRYPTED: &str = "encryption.key_file = 'store.key'\n";
 /// A node with an inbox and resume emails.
 pub fn plan(smtp: &SmtpServer) -> Plan {
     Plan::new().center(&format!(
-        "{}[service.inbox]\nunit = 'demo'\nqueue = 'support'\nasync = true\ninbox = true\nresume_email = true\n\
+        "{}[service.inbox]\nunit = 'demo'\nqueue = 'support'\nasync = true\ninbox = true\n\
+         [service.later]\nunit = 'demo'\nqueue = 'support'\nasync = true\nresume_email = true\n\
          timers = {{ absent_after = '1s' }}\n[mail]\nsmtp = 'smtp://127.0.0.1:{}?tls=none'\n\
          from = 'chat@example.com'\n[messaging]\npublic_url = 'https://chat.example.com'\n",
         center(),
@@ -131,19 +132,17 @@ impl Work {
                 .await
         };
         let ann = Agent::sign_in(node, "ann").await;
-        let open = start("inbox", "open").await;
+        let open = start("later", "open").await;
         let upload = open.ask("POST", "/files?name=notes.txt").text(attachment());
         let file = upload.send().await.good()["seq"].take();
         let answer = format!("Answer {round}");
         post(node, &format!("sessions/{}/messages", open.session), json!({"text": answer})).await.good();
 
         let snoozed = start("inbox", "snoozed").await;
-        wait_until_listed(&ann, "/v1/inbox?view=all", &snoozed.session).await;
-        ann.ask("POST", &format!("/v1/sessions/{}/park", snoozed.session))
-            .json(&json!({}))
-            .send()
+        post(node, &format!("sessions/{}/park", snoozed.session), json!({"workbin": "agent:ann"}))
             .await
             .good();
+        wait_until_listed(&ann, "/v1/inbox?view=parked", &snoozed.session).await;
 
         let unanswered = start("support", "unanswered").await;
         unanswered.ask("POST", "/leave").json(&json!({})).send().await.good();
@@ -181,7 +180,7 @@ impl Work {
 
         wait_until_listed(&ann, "/v1/inbox?view=parked", &snoozed.session).await;
         snoozed.send("after", "Any news?").await.good();
-        wait_until_listed(&ann, "/v1/inbox?view=mine", &snoozed.session).await;
+        wait_until_listed(&ann, "/v1/inbox?view=waiting", &snoozed.session).await;
 
         wait_until_listed(&ann, "/v1/follow-ups", &self.follow_up).await;
         let late = format!("Late reply {}", self.round);
