@@ -19,7 +19,7 @@ rm -rf --one-file-system "$home"
 mkdir -p "$home"
 "$here/image.sh" "$image" "$("$xtask" cassandra jars)" >"$home/image.log"
 strip -o "$home/holdfast" "$binary"
-package=$("$xtask" release deb "$home/holdfast" --dist "$home")
+package=$(DPKG_DEB_COMPRESSOR_LEVEL=1 "$xtask" release deb "$home/holdfast" --dist "$home" | tail -n 1)
 
 # The mounts, networks and processes end with the test's namespaces.
 PYTHONPATH=$root/tests exec unshare --net --mount --pid --fork --kill-child=TERM --mount-proc \
