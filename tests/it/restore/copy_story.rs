@@ -133,8 +133,6 @@ impl Work {
         };
         let ann = Agent::sign_in(node, "ann").await;
         let open = start("later", "open").await;
-        let upload = open.ask("POST", "/files?name=notes.txt").text(attachment());
-        let file = upload.send().await.good()["seq"].take();
         let answer = format!("Answer {round}");
         post(node, &format!("sessions/{}/messages", open.session), json!({"text": answer})).await.good();
 
@@ -156,6 +154,9 @@ impl Work {
         let email = email(smtp, &answer).await;
         let link = email.lines().find_map(|line| Some(line.split_once("&resume=")?.1)).expect("a link");
         let link = link.split(['"', '>', ' ']).next().unwrap_or_default().to_owned();
+        // A request would delay the email, because the customer then counts as present.
+        let upload = open.ask("POST", "/files?name=notes.txt").text(attachment());
+        let file = upload.send().await.good()["seq"].take();
         Self { round, open, file, link, snoozed, follow_up: unanswered.session, ann: ann.token }
     }
 
@@ -180,7 +181,11 @@ impl Work {
 
         wait_until_listed(&ann, "/v1/inbox?view=parked", &snoozed.session).await;
         snoozed.send("after", "Any news?").await.good();
-        wait_until_listed(&ann, "/v1/inbox?view=waiting", &snoozed.session).await;
+        let path = format!("sessions/{}", snoozed.session);
+        until("the wake-up", || async {
+            (get(node, &path).await.json()["queue"]["state"] == "waiting").then_some(())
+        })
+        .await;
 
         wait_until_listed(&ann, "/v1/follow-ups", &self.follow_up).await;
         let late = format!("Late reply {}", self.round);
