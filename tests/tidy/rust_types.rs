@@ -39,7 +39,6 @@ const GROWN: &[(&str, &str)] = &[
     ("conversation Verdict", "the close stores the start of the wait"),
     ("shard-api Staffing", "only a conversation's owner builds it; its `Default` still works"),
     ("holdfast Convert", "the command line, which callers parse, has new subcommands"),
-    ("holdfast Init", "its fields are private"),
     ("holdfast Schema", "the command line, which callers parse, has a new subcommand"),
     ("holdfast Export", "the decision log has a new setting; its `Default` still works"),
     ("tools Report", "the drill's report is in a private module"),

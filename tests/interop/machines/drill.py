@@ -328,7 +328,7 @@ def restore(machines, chats):
 
 def single_node(machine):
     """Removes the package, and installs it again for one node with the files of a plain `init`."""
-    machine.run("apt purge -y holdfast; ! pgrep -x holdfast; test -e /etc/holdfast/admin.key")
+    machine.run("apt purge -y holdfast; pgrep -x holdfast && exit 1; test -e /etc/holdfast/admin.key")
     machine.run("rm -r /etc/holdfast /var/lib/holdfast*; apt install -y ./holdfast_*.deb")
     machine.run("holdfast init /etc/holdfast --encrypt; systemctl enable --now holdfast", typed=PASSWORD)
     export = "holdfast export --key-file /etc/holdfast/admin.key"

@@ -28,9 +28,11 @@ if [ ! -e "$image.ready" ]; then
   # From now on, apt ignores all other sources.
   echo 'deb [trusted=yes] file:/srv/packages ./' >"$image/etc/apt/sources.list"
   echo 'Dir::Etc::SourceParts "/dev/null";' >"$image/etc/apt/apt.conf.d/local"
-  inside ssh-keygen -q -t ed25519 -N '' -f /root/.ssh/id_ed25519
-  cp "$image/root/.ssh/id_ed25519.pub" "$image/root/.ssh/authorized_keys"
-  echo "* $(cat "$image/etc/ssh/ssh_host_ed25519_key.pub")" >"$image/root/.ssh/known_hosts"
+  ssh=$image$(inside sh -c 'echo ~root')/.ssh
+  mkdir -p "$ssh"
+  inside ssh-keygen -q -t ed25519 -N '' -f "${ssh#"$image"}/id_ed25519"
+  cp "$ssh/id_ed25519.pub" "$ssh/authorized_keys"
+  echo "* $(cat "$image/etc/ssh/ssh_host_ed25519_key.pub")" >"$ssh/known_hosts"
   : >"$image/etc/machine-id"
   touch "$image.ready"
 fi
