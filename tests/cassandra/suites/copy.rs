@@ -40,7 +40,8 @@ async fn work_continues_after_killed_copies_to_a_cluster_and_into_an_encrypted_k
         copy(&old, &new, 0, "Copied and verified").await;
         new.start_again().await;
         work.continues(&new, &smtp).await;
-        assert_eq!(story::get(&new, "admin/store").await.good()["encrypted"], keys == ENCRYPTED);
+        let status = new.admin("GET", "/v1/admin/store").send().await.good();
+        assert_eq!(status["encrypted"], keys == ENCRYPTED);
         old = new;
     }
 }
