@@ -147,7 +147,7 @@ async fn prepare<'a>(
     };
     let silent_tags = (body.text.is_none() && body.template.is_none()).then(|| summary.head.tags.clone());
     let start = first_message(&shared.center(), caller, summary, body)?;
-    let waiting_since = summary.head.open_follow_up().map(|entry| entry.since);
+    let waiting_since = summary.head.follow_up_wait();
     let may_be_retry = key.0.is_some();
     let mut request =
         Request { shared, who, id, may_be_retry, start, waiting_since, silent_tags, files: None };

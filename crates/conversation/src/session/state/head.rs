@@ -161,10 +161,7 @@ impl Head {
     pub fn continuation(&self) -> Reopened {
         Reopened {
             last_agent: self.last_agent.clone(),
-            waiting_since: self
-                .open_follow_up()
-                .filter(|it| it.reason != FollowUpReason::Action)
-                .map(|it| it.since),
+            waiting_since: self.follow_up_wait(),
             ..Reopened::new(self.thread.unwrap_or(self.id), self.id)
         }
     }
@@ -174,8 +171,16 @@ impl Head {
     #[must_use]
     pub fn listed_wait(&self) -> Option<Time> {
         let in_inbox = self.inbox.as_ref().and_then(|inbox| inbox.wait).filter(|wait| wait.is_customers);
-        let follow_up = self.open_follow_up().map(|entry| entry.since);
-        [self.waiting_since, in_inbox.map(|wait| wait.since), follow_up].into_iter().flatten().min()
+        [self.waiting_since, in_inbox.map(|wait| wait.since), self.follow_up_wait()]
+            .into_iter()
+            .flatten()
+            .min()
+    }
+
+    /// Since when its customer waits in the follow-ups. An action's unknown outcome is listed without a wait.
+    #[must_use]
+    pub fn follow_up_wait(&self) -> Option<Time> {
+        self.open_follow_up().filter(|entry| entry.reason != FollowUpReason::Action).map(|entry| entry.since)
     }
 
     /// Its entry, if it is listed as needing a follow-up.
