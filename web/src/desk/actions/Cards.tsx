@@ -43,8 +43,9 @@ function Card({ desk, one, run }: CardsProps & { run: Run }) {
     await one.readLateEvents();
     desk.lists.refresh();
   };
+  // The second click of a double click is ignored: by then, the next card may be under the pointer.
   const button = (isYes: boolean, label: Parameters<typeof t>[0]) => (
-    <Button aria-disabled={request.busy.value} onClick={() => void request.run(() => decide(isYes))}>
+    <Button aria-disabled={request.busy.value} onClick={({ detail }) => detail < 2 && void request.run(() => decide(isYes))}>
       {t(label)}
     </Button>
   );
