@@ -11,7 +11,7 @@ use super::layers::SECRETS;
 
 /// The environment variables, other than settings, that commands and tests read. The names are listed without
 /// the prefix `HOLDFAST_`.
-pub const OTHERS: [&str; 50] = [
+pub const OTHERS: [&str; 51] = [
     "ADAPTER_TESTS",
     "ADMIN_KEY",
     "BENCH_AGAIN",
@@ -58,6 +58,7 @@ pub const OTHERS: [&str; 50] = [
     "SIM_SEED",
     "SIM_SEEDS",
     "SMS_SEGMENTS",
+    "STAFF_URL",
     "STORM",
     "TEST_KEY_FILE",
     "TEST_SEED",

@@ -1,8 +1,8 @@
 //! `holdfast store copy` from one machine to a cluster, and from there into an encrypted keyspace.
 
-#[expect(dead_code, reason = "the end-to-end tests use the rest")]
 #[path = "../../it/restore/copy_story.rs"]
 mod copy_story;
+#[expect(dead_code, reason = "the end-to-end tests use the rest")]
 #[path = "../../it/api/outbound/smtp_server.rs"]
 mod smtp_server;
 

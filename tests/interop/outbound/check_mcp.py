@@ -71,7 +71,7 @@ async def check_recipe(started):
     request(f"{customer.url}/close", {}, customer.token)
     until("the index", lambda: session in json.dumps(request(f"{staff}/v1/records?q=zebra", token=KEY)))
     recipe = str(HERE.parents[2] / "docs/recipes/mcp_server.py")
-    environment = {"HOLDFAST_URL": staff, "HOLDFAST_KEY": KEY}
+    environment = {"HOLDFAST_STAFF_URL": staff, "HOLDFAST_KEY": KEY}
     async with Client(
         StdioServerParameters(command=sys.executable, args=[recipe], env=environment)
     ) as client:

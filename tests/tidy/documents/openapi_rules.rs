@@ -12,6 +12,8 @@ use crate::tidy::tree::expect_none;
 const RELEASED: &str = include_str!("../../golden/openapi_names.txt");
 /// Statuses whose responses have no body.
 const EMPTY: [&str; 4] = ["101", "204", "416", "303"];
+/// Fields whose shape the configuration of an action decides.
+const FREE_FORM: [&str; 2] = ["ActionChoice.parameters.", "ActionTest.request."];
 
 fn entries(value: &Value) -> impl Iterator<Item = (&String, &Value)> {
     value.as_object().into_iter().flatten()
@@ -78,7 +80,7 @@ fn check_responses(document: &Value) -> Vec<String> {
         }
     }
     for (at, schema) in &sent {
-        if is_untyped(schema) {
+        if is_untyped(schema) && !FREE_FORM.iter().any(|field| at.starts_with(field)) {
             findings.push(format!("{at}: the schema is missing or a bare object; use a struct"));
         }
         // Serde either always omits `None` or always writes null. Only a client may do both.

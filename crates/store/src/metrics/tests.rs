@@ -26,6 +26,7 @@ fn every_declared_metric_is_scraped() {
     messaging().set_oldest_email("mail", 1);
     messaging().count_email_review("mail", "malformed");
     messaging().requests.with_label_values(&["wa", "ok"]).inc();
+    shard().actions.with_label_values(&["refund", "ok"]).inc();
     messaging().billable.with_label_values(&["wa"]).inc();
     messaging().deliveries.with_label_values(&["channel", "wa", "sent"]).inc();
     drop(messaging().enter_backlog("channel", "wa", 1));

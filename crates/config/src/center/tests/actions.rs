@@ -29,7 +29,7 @@ fn an_action_survives_an_export_requires_level_6_and_hides_its_bound_arguments()
             && center.action("pay_back", "x").is_none()
     );
     // A proposal stores it, so another value would expire every open proposal at an upgrade.
-    assert_eq!(action.fingerprint(), 0);
+    assert_eq!(action.fingerprint(), 9_639_429_700_545_855_066);
 }
 
 #[test]

@@ -17,8 +17,11 @@ use crate::session::input::{Act, ActRequest, BotAct, Input};
 use crate::session::{ActionStage, Effect, FollowUpReason, OutboundId, Phase};
 
 const SHOP: &str = r#"
-webhook.shop = { url = "https://example.com/shop", secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA" }
-flow.main = [{ step = "robin", bot = "robin" }, { step = "agent", queue = "support" }]
+[webhook.shop]
+url = "https://example.com/shop"
+secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+[flow]
+main = [{ step = "robin", bot = "robin" }, { step = "agent", queue = "support" }]
 [bot.robin]
 url = "https://example.com/bot"
 secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
@@ -187,9 +190,9 @@ fn only_a_clear_answer_to_the_question_confirms() {
     };
     let other = (ActionOutcome::Declined, ActionEnd::OtherMessage);
     assert_eq!(ended(|play, to| play.pick(to, "decline")), (ActionOutcome::Declined, ActionEnd::Customer));
-    assert_eq!(ended(|play, _| drop(play.script("+1s customer says yes, but only 10"))), other);
-    assert_eq!(ended(|play, _| drop(play.script("+1s crm says Still there?\n+1s customer says yes"))), other);
-    assert_eq!(ended(|play, _| drop(play.script("+1s crm invites\n+1s customer says yes"))), other);
+    assert_eq!(ended(|play, _| _ = play.script("+1s customer says yes, but only 10")), other);
+    assert_eq!(ended(|play, _| _ = play.script("+1s crm says Still there?\n+1s customer says yes")), other);
+    assert_eq!(ended(|play, _| _ = play.script("+1s crm invites\n+1s customer says yes")), other);
     let before_the_question = |play: &mut Play, question: Seq| {
         let (by, id, after) = (play.by("customer"), MessageId("early".into()), Some(Seq(question.0 - 1)));
         play.input(&Input::Request(ActRequest { by, id, after, act: Act::say("yes", Audience::All) }));
