@@ -12,7 +12,7 @@ function M({desk:t,one:n,run:r}){let{seq:i,action:c,at:d,needs_confirmation:f,is
 ,O=async e=>{let r=h()
 ;E?await y(`POST /v1/sessions/{session}/actions/{proposal}/${e?`approve`:`decline`}`,{path:D,body:{id:r}}):await y(`POST /v1/sessions/{session}/actions/{proposal}/outcome`,{path:D,body:{id:r,happened:e}}),S&&(await n.readLateEvents(),t.lists.refresh())
 }
-,j=(t,n)=>l(g,{"aria-disabled":w.busy.value,onClick:()=>void w.run(()=>O(t)),children:e(n)})
+,j=(t,n)=>l(g,{"aria-disabled":w.busy.value,onClick:({detail:e})=>e<2&&void w.run(()=>O(t)),children:e(n)})
 ,M=e(E?`approval`:`unknown`,{title:u(s(c))})
 ;return l(`section`,{class:`action-card`,"aria-label":M,tabIndex:0,children:[l(`h3`,{class:`row`,children:[l(E?m:o,{}),l(`span`,{class:`grow`,children:M}),l(`time`,{class:`soft small-text`,dateTime:d,children:p(d)})]}),l(`p`,{children:e(E?f?`approval.confirmed`:`approval.unconfirmed`:`unknown.hint`)}),E&&_&&l(`b`,{children:e(`approval.repeat`)}),l(a,{run:r,schema:C}),l(T,{text:w.error.value}),S||v===`open`&&x===`all`?l(`div`,{class:`row`,children:[j(!0,E?`approve`:`happened`),j(!1,E?`decline`:`notHappened`)]}):l(`p`,{class:`soft`,children:e(`notYours`)})]})}
 function N({one:n}){let r=A(n.session)

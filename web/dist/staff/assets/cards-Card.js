@@ -1,4 +1,4 @@
-import{En as e,Fr as t,Rr as n,Tt as r,Xn as i,Yr as a,ai as o,ii as s,li as c,ni as l,pt as u,qt as d,ui as f,vr as p}from"./shared.js";import{C as m,g as h,k as g}from"./talk.js";import{J as _,_ as v,b as y,c as b,d as x,f as S,g as C,h as w,l as T,m as E,p as D,q as O,u as k,y as A}from"./channels.js";var j={before:24,after:12}
+import{En as e,Ir as t,Tt as n,Xr as r,Zn as i,ai as a,di as o,oi as s,pt as c,qt as l,ri as u,ui as d,yr as f,zr as p}from"./shared.js";import{A as m,_ as h,w as g}from"./talk.js";import{J as _,_ as v,b as y,c as b,d as x,f as S,g as C,h as w,l as T,m as E,p as D,q as O,u as k,y as A}from"./channels.js";var j={before:24,after:12}
 ,M=/<[^ <>]+>|\(https?:[^ )]*\)|\[(image|cid|mailto|removed)[^\]]*\]|\[crossed out:|^[> ]*\d+\. |^--.*-- *$/gm
 ,N=/[\p{L}\p{N}]/gu
 ,P=/[\p{L}\p{N}\p{Extended_Pictographic}]/u
@@ -42,8 +42,8 @@ var V=2e4
   blockquote:not([style]) { margin: 4px 0; padding-inline-start: 10px; border-inline-start: 2px solid #76878a; }
   .missing { display: inline-block; padding: 1px 6px; border: 1px dashed #76878a; border-radius: 4px;
     font: 12px/1.45 system-ui, sans-serif; }`
-;function K(e){let t=l(()=>new Map,[e])
-;c(()=>()=>{for(let e
+;function K(e){let t=u(()=>new Map,[e])
+;d(()=>()=>{for(let e
  of t.values())e.then(e=>e&&URL.revokeObjectURL(e))
 },[t]);
 let n=async t=>{let n=await e.files?.link(t)
@@ -60,58 +60,58 @@ let r=n.scrollWidth>n.clientWidth?e.clientHeight-n.clientHeight:0
 ,i=Math.ceil(n.getBoundingClientRect().height)+r
 ;n.style.overflowY=i>V?`auto`:`hidden`,e.style.height=`${Math.min(i,V)}px`
 }
-function Y({html:t,model:n,folded:r,showsRemote:i,shown:s}){let l=o(null)
-,u=a(null)
-,d=K(n)
-,{value:f}=n.events
-,m=new Set(f.flatMap(e=>e.type===`file_gone`?[e.of]:[]))
-,h=f.flatMap(e=>e.type===`notice`&&e.kind===`file`&&!m.has(e.seq)?[e]:[])
-,g=new URL(i?`email-frame-with-pictures`:`email-frame`,p).href
-;return c(()=>{let{current:e}=l
-,{value:n}=u
-;if(!e||n?.URL!==g)return;let{content:a}=Object.assign(n.createElement(`template`),{innerHTML:t})
+function Y({html:t,model:n,folded:i,showsRemote:a,shown:o}){let c=s(null)
+,l=r(null)
+,u=K(n)
+,{value:p}=n.events
+,m=new Set(p.flatMap(e=>e.type===`file_gone`?[e.of]:[]))
+,h=p.flatMap(e=>e.type===`notice`&&e.kind===`file`&&!m.has(e.seq)?[e]:[])
+,g=new URL(a?`email-frame-with-pictures`:`email-frame`,f).href
+;return d(()=>{let{current:e}=c
+,{value:n}=l
+;if(!e||n?.URL!==g)return;let{content:r}=Object.assign(n.createElement(`template`),{innerHTML:t})
 ;for(let e
- of a.querySelectorAll(W))e.remove();
-let o={isFolded:!!r&&B(a,r),hasRemotePictures:!1,files:[]}
+ of r.querySelectorAll(W))e.remove();
+let s={isFolded:!!i&&B(r,i),hasRemotePictures:!1,files:[]}
 ;for(let e
- of a.querySelectorAll(`a`))Object.assign(e,{target:`_blank`,title:e.href});
+ of r.querySelectorAll(`a`))Object.assign(e,{target:`_blank`,title:e.href});
 for(let e
- of a.querySelectorAll(`div[bgcolor]`))e.style.backgroundColor||=e.getAttribute(`bgcolor`)??``;
-n.documentElement.className=a.querySelector(U)?`paper`:``;
+ of r.querySelectorAll(`div[bgcolor]`))e.style.backgroundColor||=e.getAttribute(`bgcolor`)??``;
+n.documentElement.className=r.querySelector(U)?`paper`:``;
 for(let e
- of a.querySelectorAll(`img`)){let[,t,n]=/^(?:cid:(\w{64})|https?:(.+))$/is.exec(e.getAttribute(`src`)?.trim()??``)??[]
+ of r.querySelectorAll(`img`)){let[,t,n]=/^(?:cid:(\w{64})|https?:(.+))$/is.exec(e.getAttribute(`src`)?.trim()??``)??[]
 ,r=t?h.findLast(({file:e,mime:n})=>e.includes(t)&&/^image\/(png|jpeg|gif|webp)$/.test(n)):void 0
-;e.removeAttribute(`src`),o.hasRemotePictures||=!!n,n&&i?Object.assign(e,{referrerPolicy:`no-referrer`,src:`https:${n}`}):r?d(r.seq).then(t=>t?e.setAttribute(`src`,t):q(e)):q(e),r&&o.files.push(r.seq)
-}n.head.replaceChildren(Object.assign(n.createElement(`meta`),{httpEquiv:`x-dns-prefetch-control`,content:`off`}),Object.assign(n.createElement(`style`),{textContent:G})),n.body.dir=`auto`,n.body.replaceChildren(a),J(e,n),s.value=o;
-let c=0
-,f=new ResizeObserver(()=>{cancelAnimationFrame(c),c=requestAnimationFrame(()=>J(e,n))
+;e.removeAttribute(`src`),s.hasRemotePictures||=!!n,n&&a?Object.assign(e,{referrerPolicy:`no-referrer`,src:`https:${n}`}):r?u(r.seq).then(t=>t?e.setAttribute(`src`,t):q(e)):q(e),r&&s.files.push(r.seq)
+}n.head.replaceChildren(Object.assign(n.createElement(`meta`),{httpEquiv:`x-dns-prefetch-control`,content:`off`}),Object.assign(n.createElement(`style`),{textContent:G})),n.body.dir=`auto`,n.body.replaceChildren(r),J(e,n),o.value=s;
+let d=0
+,f=new ResizeObserver(()=>{cancelAnimationFrame(d),d=requestAnimationFrame(()=>J(e,n))
 })
-;return f.observe(e),f.observe(n.documentElement),()=>{cancelAnimationFrame(c),f.disconnect()
-}},[u.value,t,r?.join(`\0`),h.map(({seq:e})=>e).join()]),c(()=>()=>{s.value=null
-},[]),e(`iframe`,{ref:l,class:`email-frame`,title:O(`card.frame`),src:g,sandbox:`allow-same-origin allow-popups allow-popups-to-escape-sandbox`,referrerpolicy:`no-referrer`,onLoad:({currentTarget:e})=>u.value=e.contentDocument},g)}
+;return f.observe(e),f.observe(n.documentElement),()=>{cancelAnimationFrame(d),f.disconnect()
+}},[l.value,t,i?.join(`\0`),h.map(({seq:e})=>e).join()]),d(()=>()=>{o.value=null
+},[]),e(`iframe`,{ref:c,class:`email-frame`,title:O(`card.frame`),src:g,sandbox:`allow-same-origin allow-popups allow-popups-to-escape-sandbox`,referrerpolicy:`no-referrer`,onLoad:({currentTarget:e})=>l.value=e.contentDocument},g)}
 function X(e){let t=e.flatMap(({event:e})=>e.type===`message`?[e]:[])
-;if(!t.some(S))return;let n=t.findIndex(e=>m(e)!==``)
-,[r,i]=[t.map(({text:e,new_text:t},r)=>r<n?e:[...e].slice(0,r===n?t?.start??0:0).join(``)).join(``),t.map(m).join(``)]
+;if(!t.some(S))return;let n=t.findIndex(e=>g(e)!==``)
+,[r,i]=[t.map(({text:e,new_text:t},r)=>r<n?e:[...e].slice(0,r===n?t?.start??0:0).join(``)).join(``),t.map(g).join(``)]
 ;return[r,i,t.map(({text:e})=>e).join(``).slice(r.length+i.length)]}
 function Z(e,{seq:t},n){let r={path:{session:e.session,seq:t},query:{through:e.files?.through??``}}
-,{data:a,problem:o}=u(async()=>n?i(`GET /v1/sessions/{session}/messages/{seq}/html`,r):null,`${e.session} ${t} ${n}`)
+,{data:a,problem:o}=c(async()=>n?i(`GET /v1/sessions/{session}/messages/{seq}/html`,r):null,`${e.session} ${t} ${n}`)
 ;return{html:n?a.value?.html:void 0,hasFailed:n&&!!o.value}}
 var Q=e=>e&&`card.why.${e}`in _&&O(`card.why.${e}`)
-;function $({parts:t,...i}){let{model:o}=i
+;function $({parts:t,...i}){let{model:s}=i
 ,[{event:c}]=t
-,{prefersText:l=!1}=s(T)
-,u=a(!1)
-,d=a(null)
-,p=a(!1)
-,m=a(null)
+,{prefersText:l=!1}=a(T)
+,u=r(!1)
+,d=r(null)
+,f=r(!1)
+,g=r(null)
 ,_=w(c)
 ,S=d.value??l
-,{html:C,hasFailed:E}=Z(o,c,_?.html===!0)
-,{amendments:A,deliveries:j}=y(o).value
+,{html:C,hasFailed:E}=Z(s,c,_?.html===!0)
+,{amendments:A,deliveries:j}=y(s).value
 ,M=X(t)
-,N=C!==void 0&&!S?m.value:null
-,P=o.party(c.by)?.role??(c.by_staff||c.by_integration?`agent`:`flow`)
-,F=v(c,o)
+,N=C!==void 0&&!S?g.value:null
+,P=s.party(c.by)?.role??(c.by_staff||c.by_integration?`agent`:`flow`)
+,F=v(c,s)
 ,I=c.type===`note`?/^Automatic reply: /m.test(c.text):P===`flow`||P===`bot`
 ,L=j.get(c.seq)?.status
 ,R=!F&&L!==`skipped`&&t.some(e=>`masked`in e.event)
@@ -119,14 +119,14 @@ var Q=e=>e&&`card.why.${e}`in _&&O(`card.why.${e}`)
 ,B=t.filter(e=>e.kind!==`message`&&!N?.files.includes(A.get(e.event.seq)?.file?.seq??0))
 ,V=(t,n={})=>e(b,{...i,row:t,card:{isUnfolded:u,...n}},t.key)
 ,H=({event:t})=>t.type===`note`&&e(`div`,{class:`message`,"data-seq":t.seq,children:e(h,{text:t.text.replace(D,``)})})
-,U=e(f,{children:[C!==void 0&&!S&&e(`div`,{class:`email-html`,"data-seq":N?c.seq:void 0,children:e(Y,{html:C,model:o,folded:u.value?void 0:M,showsRemote:p.value,shown:m})}),e(`div`,{class:N?`email-text replaced`:`email-text`,children:[z.map(e=>V(e,{isReplaced:!!N,body:H(e)})),_?.signature&&e(`div`,{class:`message signature`,children:e(g,{text:_.signature,markdown:!0})})]}),B.length>0&&e(`div`,{class:`email-files`,children:B.map(e=>V(e))}),e(`div`,{class:`entry-notes`,children:[M&&(N?.isFolded!==!1||u.value)&&e(x,{isUnfolded:u}),C!==void 0&&e(r,{bare:!0,small:!0,onClick:()=>d.value=!S,children:O(S?`card.formatted`:`card.text`)}),N?.hasRemotePictures&&!p.value&&e(r,{bare:!0,small:!0,title:O(`card.picturesHint`),onClick:()=>p.value=!0,children:O(`card.pictures`)}),(E||_?.html_omitted)&&e(`span`,{children:Q(_?.html_omitted)||O(`card.why.unavailable`)}),e(k,{model:o,seq:c.seq})]}),R&&e(`p`,{class:`caution`,role:L===`sending`?`alert`:void 0,children:O(`card.masked`)})]})
+,U=e(o,{children:[C!==void 0&&!S&&e(`div`,{class:`email-html`,"data-seq":N?c.seq:void 0,children:e(Y,{html:C,model:s,folded:u.value?void 0:M,showsRemote:f.value,shown:g})}),e(`div`,{class:N?`email-text replaced`:`email-text`,children:[z.map(e=>V(e,{isReplaced:!!N,body:H(e)})),_?.signature&&e(`div`,{class:`message signature`,children:e(m,{text:_.signature,markdown:!0})})]}),B.length>0&&e(`div`,{class:`email-files`,children:B.map(e=>V(e))}),e(`div`,{class:`entry-notes`,children:[M&&(N?.isFolded!==!1||u.value)&&e(x,{isUnfolded:u}),C!==void 0&&e(n,{bare:!0,small:!0,onClick:()=>d.value=!S,children:O(S?`card.formatted`:`card.text`)}),N?.hasRemotePictures&&!f.value&&e(n,{bare:!0,small:!0,title:O(`card.picturesHint`),onClick:()=>f.value=!0,children:O(`card.pictures`)}),(E||_?.html_omitted)&&e(`span`,{children:Q(_?.html_omitted)||O(`card.why.unavailable`)}),e(k,{model:s,seq:c.seq})]}),R&&e(`p`,{class:`caution`,role:L===`sending`?`alert`:void 0,children:O(`card.masked`)})]})
 ,W=c.audience===`all`?F?`received`:`sent`:`internal`
-,G=e(ee,{event:c,model:o})
-;return I&&L!==`failed`&&L!==`retrying`&&!l?e(`details`,{class:`email-card automatic ${W}`,children:[e(`summary`,{children:[e(`b`,{children:O(L===`skipped`?`card.automaticSkipped`:`card.automatic`)}),e(`bdi`,{class:`cut`,children:`text`in c?c.text.replace(D,``).slice(0,200):``}),e(`time`,{dateTime:c.at,children:n(c.at)})]}),G,U]}):e(`article`,{class:`email-card ${W}`,"data-status":L,children:[G,U]})}
-function ee({event:r,model:i}){let{from:a,from_name:o,subject:s,...c}=C(r,i)
-,l=r.audience!==`all`
-,u=r.type===`note`&&D.exec(r.text)?.[2]
-,f=l?o:A(r,i)
-,p=s!==E(i)[`customer.subject`]||!y(i).peek().isEmail
-;return e(`div`,{class:`email-head`,children:[e(`p`,{children:[f&&e(`b`,{children:f}),` `,a&&!f.includes(a)&&e(`bdi`,{children:a})]}),e(`time`,{dateTime:r.at,title:t(r.at),children:n(r.at)}),e(`p`,{class:`recipients`,children:[!y(i).peek().channel&&e(`span`,{children:O(`email.by`)}),[`to`,`cc`,`bcc`].map(t=>c[t].length>0&&e(`span`,{children:[O(`card.${t}`),`: `,e(`bdi`,{children:c[t].join(`, `)}),` `]},t))]}),l&&e(`p`,{class:`only-staff`,children:[e(d,{size:`small`}),` `,O(`card.internal`),` `,u&&O(`email.unverified`)]}),s&&p&&e(`p`,{class:`subject`,dir:`auto`,children:s})]})}
+,G=e(ee,{event:c,model:s})
+;return I&&L!==`failed`&&L!==`retrying`&&!l?e(`details`,{class:`email-card automatic ${W}`,children:[e(`summary`,{children:[e(`b`,{children:O(L===`skipped`?`card.automaticSkipped`:`card.automatic`)}),e(`bdi`,{class:`cut`,children:`text`in c?c.text.replace(D,``).slice(0,200):``}),e(`time`,{dateTime:c.at,children:p(c.at)})]}),G,U]}):e(`article`,{class:`email-card ${W}`,"data-status":L,children:[G,U]})}
+function ee({event:n,model:r}){let{from:i,from_name:a,subject:o,...s}=C(n,r)
+,c=n.audience!==`all`
+,u=n.type===`note`&&D.exec(n.text)?.[2]
+,d=c?a:A(n,r)
+,f=o!==E(r)[`customer.subject`]||!y(r).peek().isEmail
+;return e(`div`,{class:`email-head`,children:[e(`p`,{children:[d&&e(`b`,{children:d}),` `,i&&!d.includes(i)&&e(`bdi`,{children:i})]}),e(`time`,{dateTime:n.at,title:t(n.at),children:p(n.at)}),e(`p`,{class:`recipients`,children:[!y(r).peek().channel&&e(`span`,{children:O(`email.by`)}),[`to`,`cc`,`bcc`].map(t=>s[t].length>0&&e(`span`,{children:[O(`card.${t}`),`: `,e(`bdi`,{children:s[t].join(`, `)}),` `]},t))]}),c&&e(`p`,{class:`only-staff`,children:[e(l,{size:`small`}),` `,O(`card.internal`),` `,u&&O(`email.unverified`)]}),o&&f&&e(`p`,{class:`subject`,dir:`auto`,children:o})]})}
 export{$ as Card};

@@ -1,4 +1,4 @@
-import{Er as e,pt as t}from"./shared.js";import{O as n,_ as r}from"./words.js";import{a as i}from"./Link.js";async function a(e,t){let{version:r,entries:i}=await n(e,t)
+import{Dr as e,pt as t}from"./shared.js";import{O as n,_ as r}from"./words.js";import{a as i}from"./Link.js";async function a(e,t){let{version:r,entries:i}=await n(e,t)
 ;return i.map(({name:t,values:n})=>({section:e,name:t,version:r,base:n}))}
 function o(...e){let n=i().entries.value
 ,o=t(async()=>(await Promise.all(e.map(e=>a(e)))).flat(),``,r.value).data.value

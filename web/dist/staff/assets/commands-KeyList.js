@@ -1,7 +1,7 @@
-import{Bn as e,En as t,In as n,Ln as r,Nn as i,Tt as a,Yr as o,kn as s,xt as c}from"./shared.js";import{G as l,H as u,K as d,U as f,W as p,q as m}from"./work.js";var h={commands:`commands.title`,keys:`keys.title`,accept:`keys.accept`,decline:`keys.decline`,ready:`own.toggle`,next:`keys.next`,previous:`keys.previous`,nth:`keys.nth`,whisper:`write.toColleagues`,transfer:`transfer.long`,person:`person.long`,finish:`finish.long`,part:`keys.part`,write:`keys.write`,invite:`invite.long`,tag:`tags.add`,park:`park.long`,sendAndPark:`park.send`,sendAndComplete:`finish.send`}
-;function g(t){return t===`park`||t===`sendAndPark`?i.value?.services.some(e)??!1:t===`sendAndComplete`?n():t===`tag`?s().length>0:t!==`invite`||r()}
-function _({onClose:e}){let n=o(null)
-,r=o(``)
+import{An as e,En as t,Ln as n,Pn as r,Rn as i,Tt as a,Vn as o,Xr as s,xt as c}from"./shared.js";import{G as l,H as u,K as d,U as f,W as p,q as m}from"./work.js";var h={commands:`commands.title`,keys:`keys.title`,accept:`keys.accept`,decline:`keys.decline`,ready:`own.toggle`,next:`keys.next`,previous:`keys.previous`,nth:`keys.nth`,whisper:`write.toColleagues`,transfer:`transfer.long`,person:`person.long`,finish:`finish.long`,part:`keys.part`,write:`keys.write`,invite:`invite.long`,tag:`tags.add`,park:`park.long`,sendAndPark:`park.send`,sendAndComplete:`finish.send`}
+;function g(t){return t===`park`||t===`sendAndPark`?r.value?.services.some(o)??!1:t===`sendAndComplete`?n():t===`tag`?e().length>0:t!==`invite`||i()}
+function _({onClose:e}){let n=s(null)
+,r=s(``)
 ,i=(e,t)=>{if(n.value!==t||[`Control`,`Alt`,`Shift`,`Meta`,`Tab`].includes(e.key))return;e.preventDefault(),e.stopPropagation();
 let i=e.key===`Escape`?null:d(e)
 ,a=i===null||/^(Ctrl|Alt) |^F\d+$/.test(i)

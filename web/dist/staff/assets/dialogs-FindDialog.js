@@ -1,4 +1,4 @@
-import{En as e,Et as t,Yr as n,bt as r,ft as i,yt as a}from"./shared.js";import{i as o,n as s,t as c}from"./labels.js";import{t as l}from"./contacts.js";function u({title:u,hint:d,action:f,except:p,onSelect:m,onClose:h}){let g=n(``)
+import{En as e,Et as t,Xr as n,bt as r,ft as i,yt as a}from"./shared.js";import{i as o,n as s,t as c}from"./labels.js";import{t as l}from"./contacts.js";function u({title:u,hint:d,action:f,except:p,onSelect:m,onClose:h}){let g=n(``)
 ,_=n(``)
 ,{busy:v,error:y,run:b}=i()
 ,x=l(g.value)

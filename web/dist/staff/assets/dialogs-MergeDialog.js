@@ -1,4 +1,4 @@
-import{En as e,Yr as t,bt as n,ft as r,yt as i}from"./shared.js";import{i as a,n as o,r as s,t as c}from"./labels.js";import{s as l}from"./contacts.js";function u({contact:u,profile:d,other:f,onClose:p}){let m=t(!1)
+import{En as e,Xr as t,bt as n,ft as r,yt as i}from"./shared.js";import{i as a,n as o,r as s,t as c}from"./labels.js";import{s as l}from"./contacts.js";function u({contact:u,profile:d,other:f,onClose:p}){let m=t(!1)
 ,h=t(new Map)
 ,{busy:g,error:_,run:v}=r()
 ,[y,b]=m.value?[f,d]:[d,f]

@@ -1,39 +1,39 @@
-import{A as e,C as t,Cn as n,D as r,En as i,Et as a,Ft as o,Hn as s,Nn as c,T as l,Tt as u,Un as d,Yr as f,_ as p,ai as m,b as h,ci as g,kn as _,oi as v,qn as y,ui as b,yt as x,zt as S}from"./shared.js";import{B as C,L as w,P as T,V as E,a as D,c as O,i as k,l as A,o as j,q as M,r as N,s as P,u as F}from"./work.js";var I=[1,4,24]
+import{A as e,An as t,C as n,Cn as r,D as i,En as a,Et as o,Ft as s,Jn as c,Pn as l,T as u,Tt as d,Un as f,Wn as p,Xr as m,_ as h,b as g,di as _,li as v,oi as y,si as b,yt as x,zt as S}from"./shared.js";import{B as C,L as w,P as T,V as E,a as D,c as O,i as k,l as A,o as j,q as M,r as N,s as P,u as F}from"./work.js";var I=[1,4,24]
 ,L=36e5
-;function R({desk:e}){let{bulk:n}=e
+;function R({desk:e}){let{bulk:t}=e
 ,{value:r}=e.lists.listed
-,a=r.filter(({session:e})=>n.selected.value.includes(e))
-;v(()=>{a.length<n.selected.peek().length&&(n.selected.value=a.map(({session:e})=>e))
+,i=r.filter(({session:e})=>t.selected.value.includes(e))
+;b(()=>{i.length<t.selected.peek().length&&(t.selected.value=i.map(({session:e})=>e))
 },[r]);
-let o=r.map(({session:e})=>e).filter(n=>C.value===`mine`&&!T(t.value)||!e.isActive(n))
-,[s,c]=g(null)
-,l=async t=>{c(null),await n.run(s?.entries??a,C.peek()===`all`?P(t):t),e.lists.refresh()
+let o=r.map(({session:e})=>e).filter(t=>C.value===`mine`&&!T(n.value)||!e.isActive(t))
+,[s,c]=v(null)
+,l=async n=>{c(null),await t.run(s?.entries??i,C.peek()===`all`?P(n):n),e.lists.refresh()
 }
-;return i(b,{children:[a.length>0&&i(`div`,{class:`list-tools`,children:[i(`div`,{class:`row`,children:[i(`b`,{class:`grow`,children:E(`selected`,{count:a.length})}),i(u,{bare:!0,small:!0,onClick:()=>n.select(o,!0),children:E(`select.all`)}),i(u,{bare:!0,small:!0,icon:S,iconLabel:E(`select.none`),onClick:()=>n.clear()})]}),i(z,{entries:a,isBusy:n.isRunning,onRun:l,onOpen:e=>c({Dialog:e,entries:a})})]}),s&&i(s.Dialog,{entries:s.entries,onRun:l,onClose:()=>c(null)}),i(U,{bulk:n,onChange:()=>e.lists.refresh()})]})}
-function z({entries:e,isBusy:t,onRun:n,onOpen:r}){let a=!t&&e.some(({status:e})=>e!==`closed`)
-,o=!t&&e.some(({status:e})=>e!==`closed`&&e!==`follow_up`)
-;return i(`div`,{class:`row`,role:`group`,"aria-label":E(`actions`),children:[i(u,{small:!0,disabled:!o,onClick:()=>n(A),children:E(`take`)}),i(u,{small:!0,disabled:!o,onClick:()=>r(B),children:E(`assign`)}),_().length>0&&i(u,{small:!0,disabled:!o,onClick:()=>r(V),children:E(`tag`)}),i(u,{small:!0,disabled:!a,onClick:()=>r(H),children:E(`close`)}),e.every(({inbox:e})=>e)&&i(u,{small:!0,disabled:!a,onClick:()=>n(j),children:E(`spam`)})]})}
-function B({entries:e,onRun:t,onClose:n}){let o=f(``)
-,s=h(o.value)
-,u=w(c.value)
-,d=r(u,o.value)
-,m=c.value?.agents.find(e=>d&&`agent`in d.target&&e.agent===d.target.agent)
-,g=e.filter(({inbox:e})=>!e)
-,_=g.filter(({status:e})=>e!==`parked`).length
-,v=f(0)
-,y=m&&_>0?v.value:0
-,b=m?p(m):``
-;return i(x,{title:E(`assign.title`,{count:e.length}),action:E(`assign`),disabled:!d,onSubmit:()=>d&&t(k(d,y*L)),onClose:n,children:[i(l,{name:`target`,label:M(`transfer.to`),empty:s,choices:u,text:o.value,onText:e=>o.value=e}),m&&_>0&&i(a,{label:E(`assign.how`),value:String(y),choices:[0,...I].map(e=>({value:String(e),label:E(e?`assign.keep`:`assign.offer`,{count:e})})),onChange:({currentTarget:e})=>v.value=Number(e.value)}),y>0&&i(`p`,{class:`soft`,children:E(`assign.kept`)}),m&&_<g.length&&i(`p`,{class:`soft`,children:E(`assign.hint`)}),i(`p`,{class:`availability`,role:`status`,children:b||g.length>0&&(!m||_>0&&y===0)&&d?.warning})]})}
-function V({entries:e,onRun:t,onClose:n}){return i(x,{title:E(`tag.title`,{count:e.length}),action:M(`tags.add`),onSubmit:e=>t(N(String(e.get(`tag`)))),onClose:n,children:i(a,{name:`tag`,label:E(`tag.name`),choices:_().map(e=>({value:e,label:y(e)}))})})}
-function H({entries:e,onRun:t,onClose:n}){let r=e.filter(({status:e})=>e!==`follow_up`).map(({service:e})=>d(e)?.dispositions??[])
-,o=[...new Set(r.flat())].filter(e=>r.every(t=>t.length===0||t.includes(e)))
-;return i(x,{title:E(`close.title`,{count:e.length}),action:E(`close`),onSubmit:e=>t(D(String(e.get(`disposition`)??``))),onClose:n,children:[i(`p`,{children:E(`close.hint`)}),o.length>0&&i(a,{name:`disposition`,label:M(`finish.result`),emptyLabel:E(`close.none`),choices:o.map(e=>({value:e,label:s(e)}))})]})}
-function U({bulk:t,onChange:r}){let a=m(null)
-,[s,c]=[t.total.value,t.results.value]
-,[l,d]=[c.filter(({isDone:e})=>e),c.filter(({isDone:e})=>!e)]
+;return a(_,{children:[i.length>0&&a(`div`,{class:`list-tools`,children:[a(`div`,{class:`row`,children:[a(`b`,{class:`grow`,children:E(`selected`,{count:i.length})}),a(d,{bare:!0,small:!0,onClick:()=>t.select(o,!0),children:E(`select.all`)}),a(d,{bare:!0,small:!0,icon:S,iconLabel:E(`select.none`),onClick:()=>t.clear()})]}),a(z,{entries:i,isBusy:t.isRunning,onRun:l,onOpen:e=>c({Dialog:e,entries:i})})]}),s&&a(s.Dialog,{entries:s.entries,onRun:l,onClose:()=>c(null)}),a(U,{bulk:t,onChange:()=>e.lists.refresh()})]})}
+function z({entries:e,isBusy:n,onRun:r,onOpen:i}){let o=!n&&e.some(({status:e})=>e!==`closed`)
+,s=!n&&e.some(({status:e})=>e!==`closed`&&e!==`follow_up`)
+;return a(`div`,{class:`row`,role:`group`,"aria-label":E(`actions`),children:[a(d,{small:!0,disabled:!s,onClick:()=>r(A),children:E(`take`)}),a(d,{small:!0,disabled:!s,onClick:()=>i(B),children:E(`assign`)}),t().length>0&&a(d,{small:!0,disabled:!s,onClick:()=>i(V),children:E(`tag`)}),a(d,{small:!0,disabled:!o,onClick:()=>i(H),children:E(`close`)}),e.every(({inbox:e})=>e)&&a(d,{small:!0,disabled:!o,onClick:()=>r(j),children:E(`spam`)})]})}
+function B({entries:e,onRun:t,onClose:n}){let r=m(``)
+,s=g(r.value)
+,c=w(l.value)
+,d=i(c,r.value)
+,f=l.value?.agents.find(e=>d&&`agent`in d.target&&e.agent===d.target.agent)
+,p=e.filter(({inbox:e})=>!e)
+,_=p.filter(({status:e})=>e!==`parked`).length
+,v=m(0)
+,y=f&&_>0?v.value:0
+,b=f?h(f):``
+;return a(x,{title:E(`assign.title`,{count:e.length}),action:E(`assign`),disabled:!d,onSubmit:()=>d&&t(k(d,y*L)),onClose:n,children:[a(u,{name:`target`,label:M(`transfer.to`),empty:s,choices:c,text:r.value,onText:e=>r.value=e}),f&&_>0&&a(o,{label:E(`assign.how`),value:String(y),choices:[0,...I].map(e=>({value:String(e),label:E(e?`assign.keep`:`assign.offer`,{count:e})})),onChange:({currentTarget:e})=>v.value=Number(e.value)}),y>0&&a(`p`,{class:`soft`,children:E(`assign.kept`)}),f&&_<p.length&&a(`p`,{class:`soft`,children:E(`assign.hint`)}),a(`p`,{class:`availability`,role:`status`,children:b||p.length>0&&(!f||_>0&&y===0)&&d?.warning})]})}
+function V({entries:e,onRun:n,onClose:r}){return a(x,{title:E(`tag.title`,{count:e.length}),action:M(`tags.add`),onSubmit:e=>n(N(String(e.get(`tag`)))),onClose:r,children:a(o,{name:`tag`,label:E(`tag.name`),choices:t().map(e=>({value:e,label:c(e)}))})})}
+function H({entries:e,onRun:t,onClose:n}){let r=e.filter(({status:e})=>e!==`follow_up`).map(({service:e})=>p(e)?.dispositions??[])
+,i=[...new Set(r.flat())].filter(e=>r.every(t=>t.length===0||t.includes(e)))
+;return a(x,{title:E(`close.title`,{count:e.length}),action:E(`close`),onSubmit:e=>t(D(String(e.get(`disposition`)??``))),onClose:n,children:[a(`p`,{children:E(`close.hint`)}),i.length>0&&a(o,{name:`disposition`,label:M(`finish.result`),emptyLabel:E(`close.none`),choices:i.map(e=>({value:e,label:f(e)}))})]})}
+function U({bulk:t,onChange:n}){let i=y(null)
+,[o,c]=[t.total.value,t.results.value]
+,[l,u]=[c.filter(({isDone:e})=>e),c.filter(({isDone:e})=>!e)]
 ,f=c.find(e=>e.remedy)?.remedy
-;return v(()=>{document.activeElement?.matches(`body, .list-tools button`)&&a.current?.focus()
-},[c]),s===0?null:i(`section`,{ref:a,class:`bulk-results`,"aria-label":E(`results`),tabIndex:-1,children:[i(`div`,{class:`row`,children:[i(`b`,{class:`grow`,role:`status`,children:t.isRunning?E(`results.running`,{number:c.length+1,total:s}):E(`results.done`,{done:l.length,total:s})}),f&&i(u,{small:!0,disabled:t.isRunning,onClick:()=>{let e=c.filter(e=>e.remedy===f).map(({entry:e})=>e)
-;t.run(e,f===`undo`?F:O).then(r)
-},children:E(f)}),i(u,{bare:!0,small:!0,icon:S,iconLabel:E(`results.hide`),disabled:t.isRunning,onClick:()=>t.total.value=0})]}),i(`ul`,{children:[...d,...l].map(({entry:{session:t,nick:r},isDone:a,text:s})=>i(`li`,{class:a?``:`failed`,children:[i(a?o:n,{}),i(`span`,{children:[i(`bdi`,{children:e(r,t)}),`: `,s]})]},t))})]})}
+;return b(()=>{document.activeElement?.matches(`body, .list-tools button`)&&i.current?.focus()
+},[c]),o===0?null:a(`section`,{ref:i,class:`bulk-results`,"aria-label":E(`results`),tabIndex:-1,children:[a(`div`,{class:`row`,children:[a(`b`,{class:`grow`,role:`status`,children:t.isRunning?E(`results.running`,{number:c.length+1,total:o}):E(`results.done`,{done:l.length,total:o})}),f&&a(d,{small:!0,disabled:t.isRunning,onClick:()=>{let e=c.filter(e=>e.remedy===f).map(({entry:e})=>e)
+;t.run(e,f===`undo`?F:O).then(n)
+},children:E(f)}),a(d,{bare:!0,small:!0,icon:S,iconLabel:E(`results.hide`),disabled:t.isRunning,onClick:()=>t.total.value=0})]}),a(`ul`,{children:[...u,...l].map(({entry:{session:t,nick:n},isDone:i,text:o})=>a(`li`,{class:i?``:`failed`,children:[a(i?s:r,{}),a(`span`,{children:[a(`bdi`,{children:e(n,t)}),`: `,o]})]},t))})]})}
 export{R as BulkBar};

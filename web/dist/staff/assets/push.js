@@ -1,4 +1,4 @@
-import{Xn as e,cr as t,nr as n}from"./shared.js";var r=()=>`serviceWorker`in navigator&&`PushManager`in window&&`Notification`in window
+import{Zn as e,lr as t,rr as n}from"./shared.js";var r=()=>`serviceWorker`in navigator&&`PushManager`in window&&`Notification`in window
 ,i=()=>r()&&Notification.permission===`granted`&&t.get(`push`)===n.peek()?.agent
 ;async function a(r){if(await Notification.requestPermission()!==`granted`)throw Error(`notifications are not allowed`);await navigator.serviceWorker.register(`worker.js`);
 let{pushManager:i}=await navigator.serviceWorker.ready

@@ -1,23 +1,23 @@
-import{Dn as e,En as t,Et as n,Nn as r,Rn as i,Vn as a,Yr as o,er as s,g as c,ir as l,kn as u,v as d,wr as f,zn as p}from"./shared.js";import{n as m}from"./macros.js";import{t as h}from"./talk.js";import{t as g}from"./name.js";import{t as _}from"./i18n.js";import{n as v}from"./library.js";var y=[1,4,24,48,72,168,336]
-;async function b(e){await p();
-let t=g(`tag`,e)
-,n=t&&!u().includes(t)?t:`tag-${Date.now()}`
-;return await l(`POST /v1/admin/config/changes`,{header:{"If-Match":String(r.peek()?.version),"Idempotency-Key":f()},body:{edits:[{section:`tag`,name:n,create:!0,set:{title:e}}]}}),await p(),n}
-function x({effects:l,onChange:f}){let{queue:p,agent:g,then:x,snooze_hours:S}=l
-,C=o(``)
-,w=e=>{let n=l[e]??[]
-,r=({add:t=[],remove:r=[]})=>{C.value=``,f({[e]:[...n.filter(e=>!r.includes(e)),...t]})
+import{An as e,Bn as t,En as n,Et as r,Hn as i,On as a,Pn as o,Tr as s,Xr as c,ar as l,g as u,tr as d,v as f,zn as p}from"./shared.js";import{n as m}from"./macros.js";import{t as h}from"./talk.js";import{t as g}from"./name.js";import{t as _}from"./i18n.js";import{n as v}from"./library.js";var y=[1,4,24,48,72,168,336]
+;async function b(n){await t();
+let r=g(`tag`,n)
+,i=r&&!e().includes(r)?r:`tag-${Date.now()}`
+;return await l(`POST /v1/admin/config/changes`,{header:{"If-Match":String(o.peek()?.version),"Idempotency-Key":s()},body:{edits:[{section:`tag`,name:i,create:!0,set:{title:n}}]}}),await t(),i}
+function x({effects:t,onChange:s}){let{queue:l,agent:g,then:x,snooze_hours:S}=t
+,C=c(``)
+,w=r=>{let i=t[r]??[]
+,a=({add:e=[],remove:t=[]})=>{C.value=``,s({[r]:[...i.filter(e=>!t.includes(e)),...e]})
 }
-,i=s.value&&e===`add_tags`?e=>b(e).then(e=>r({add:[e]}),e=>C.value=v(e)):void 0
-;return t(h,{label:_(e),addLabel:_(e),tags:n,available:u(),onChange:r,onCreate:i})}
-,{queues:T=[],agents:E=[]}=r.value??{}
-,D=p?`queue ${p}`:g?`agent ${g}`:``
-,O=p?_(`assign.queue`,{name:a(p)}):g?e(g):``
-,k=[...T.map(e=>({value:`queue ${e.queue}`,label:_(`assign.queue`,{name:a(e.queue)})})),...E.map(e=>({value:`agent ${e.agent}`,label:d(e)}))]
+,o=d.value&&r===`add_tags`?e=>b(e).then(e=>a({add:[e]}),e=>C.value=v(e)):void 0
+;return n(h,{label:_(r),addLabel:_(r),tags:i,available:e(),onChange:a,onCreate:o})}
+,{queues:T=[],agents:E=[]}=o.value??{}
+,D=l?`queue ${l}`:g?`agent ${g}`:``
+,O=l?_(`assign.queue`,{name:i(l)}):g?a(g):``
+,k=[...T.map(e=>({value:`queue ${e.queue}`,label:_(`assign.queue`,{name:i(e.queue)})})),...E.map(e=>({value:`agent ${e.agent}`,label:f(e)}))]
 ,A=D&&!k.some(({value:e})=>e===D)?[{value:D,label:O},...k]:k
 ,j=e=>{let[t,n=null]=e.split(` `)
-;f({queue:t===`queue`?n:null,agent:t===`agent`?n:null})
+;s({queue:t===`queue`?n:null,agent:t===`agent`?n:null})
 }
 ,M=[...new Set([...y,S??1])].map(String)
-;return t(`fieldset`,{children:[t(`legend`,{children:[t(`b`,{children:_(`effects`)}),` `,t(`span`,{class:`soft`,children:_(`effects.hint`)})]}),w(`add_tags`),w(`remove_tags`),C.value&&t(`p`,{class:`refusal`,role:`alert`,children:C}),t(`div`,{class:`row wraps`,role:`radiogroup`,"aria-label":_(`ending`),children:[null,`snooze`,`complete`].map(e=>t(`label`,{class:`row`,children:[t(`input`,{type:`radio`,name:`then`,checked:(l.then??null)===e,onChange:()=>f({then:e,snooze_hours:null,...e===`complete`&&{queue:null,agent:null}})}),_(`ending.${e??`open`}`)]},e))}),t(`div`,{class:`pair`,children:[x===`complete`?null:i.value?t(c,{label:_(`assign`),choices:A,chosen:O,onChange:j}):t(n,{label:_(`assign`),choices:A,emptyLabel:_(`assign.none`),value:D,onChange:({currentTarget:e})=>j(e.value)}),x===`snooze`&&t(n,{label:_(`snooze`),choices:M.map(e=>({value:e,label:m({kind:`snooze`,value:e})})),emptyLabel:_(`snooze.default`),value:S??``,onChange:({currentTarget:e})=>f({snooze_hours:Number(e.value)||null})})]})]})}
+;return n(`fieldset`,{children:[n(`legend`,{children:[n(`b`,{children:_(`effects`)}),` `,n(`span`,{class:`soft`,children:_(`effects.hint`)})]}),w(`add_tags`),w(`remove_tags`),C.value&&n(`p`,{class:`refusal`,role:`alert`,children:C}),n(`div`,{class:`row wraps`,role:`radiogroup`,"aria-label":_(`ending`),children:[null,`snooze`,`complete`].map(e=>n(`label`,{class:`row`,children:[n(`input`,{type:`radio`,name:`then`,checked:(t.then??null)===e,onChange:()=>s({then:e,snooze_hours:null,...e===`complete`&&{queue:null,agent:null}})}),_(`ending.${e??`open`}`)]},e))}),n(`div`,{class:`pair`,children:[x===`complete`?null:p.value?n(u,{label:_(`assign`),choices:A,chosen:O,onChange:j}):n(r,{label:_(`assign`),choices:A,emptyLabel:_(`assign.none`),value:D,onChange:({currentTarget:e})=>j(e.value)}),x===`snooze`&&n(r,{label:_(`snooze`),choices:M.map(e=>({value:e,label:m({kind:`snooze`,value:e})})),emptyLabel:_(`snooze.default`),value:S??``,onChange:({currentTarget:e})=>s({snooze_hours:Number(e.value)||null})})]})]})}
 export{x as Effects};

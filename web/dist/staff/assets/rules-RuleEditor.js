@@ -1,4 +1,4 @@
-import{C as e,En as t,S as n,Tt as r,Yr as i,cn as a}from"./shared.js";import{f as o}from"./Fields.js";import{t as s}from"./EntryForm.js";import{i as c}from"./catalog.js";import{I as l,W as u,at as d,f,l as p,x as m}from"./words.js";import{a as h,t as g}from"./Link.js";import{a as _,c as v,d as y,f as b,i as x,n as S,o as C,r as w,s as T,t as E}from"./rules.js";var D={words:C,from:C,add_tags:v,assign:_,say:T}
+import{C as e,En as t,S as n,Tt as r,Xr as i,cn as a}from"./shared.js";import{f as o}from"./Fields.js";import{t as s}from"./EntryForm.js";import{i as c}from"./catalog.js";import{I as l,W as u,at as d,f,l as p,x as m}from"./words.js";import{a as h,t as g}from"./Link.js";import{a as _,c as v,d as y,f as b,i as x,n as S,o as C,r as w,s as T,t as E}from"./rules.js";var D={words:C,from:C,add_tags:v,assign:_,say:T}
 ,O={words:[`message`],snooze:[`message`,`entered`]}
 ,k={verified:{verified:!0},sender:{sender:`machine`},assignment:{assignment:`unassigned`},snooze:{snooze:`1d`},dismiss:{dismiss:!0,when:`entered`}}
 ,A=10

@@ -365,7 +365,7 @@ P.prototype.brand=ln,P.prototype.h=function(){return!0},P.prototype.S=function(e
 ;(e=t.Z)==null||e.call(t)
 }))
 }},P.prototype.subscribe=function(e){var t=this
-;return L(function(){var n=t.value
+;return dr(function(){var n=t.value
 ;pn(function(){return e(n)})
 },{name:`sub`})},P.prototype.valueOf=function(){return this.value},P.prototype.toString=function(){return this.value+``},P.prototype.toJSON=function(){return this.value},P.prototype.peek=function(){var e=this
 ;return pn(function(){return e.value})},Object.defineProperty(P.prototype,"value",{get:function(){var e=nr(this)
@@ -436,27 +436,27 @@ var e=M
 },ur.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||cr(this)
 },ur.prototype.dispose=function(){this.d()
 };
-function L(e,t){var n=new ur(e,t)
+function dr(e,t){var n=new ur(e,t)
 ;try{n.c()
 }catch(e){throw n.d(),e}var r=n.d.bind(n)
 ;return r[Symbol.dispose]=r,r}
-var dr
-,fr
+var fr
 ,pr
-,mr=typeof window<`u`&&!!window.__PREACT_SIGNALS_DEVTOOLS__
-,hr=[]
+,mr
+,hr=typeof window<`u`&&!!window.__PREACT_SIGNALS_DEVTOOLS__
 ,gr=[]
-;L(function(){dr=this.N
+,_r=[]
+;dr(function(){fr=this.N
 })();
-function _r(t,n){e[t]=n.bind(null,e[t]||function(){})
+function ei(t,n){e[t]=n.bind(null,e[t]||function(){})
 }
-function ei(e){if(pr){var t=pr
-;pr=void 0,t()
-}pr=e&&e.S()
+function ti(e){if(mr){var t=mr
+;mr=void 0,t()
+}mr=e&&e.S()
 }
-function ti(e){var t=this
+function ni(e){var t=this
 ,r=e.data
-,i=R(r)
+,i=L(r)
 ;i.name=`ReactiveDom`,i.value=r;
 var a=pt(function(){for(var e=t
 ,r=t.__v
@@ -464,7 +464,7 @@ var a=pt(function(){for(var e=t
 break}var a=I(function(){var e=i.value.value
 ;return e===0?0:!0===e?``:e||``})
 ,o=I(function(){return!Array.isArray(a.value)&&!n(a.value)})
-,s=L(function(){if(this.N=li,o.value){var t=a.value
+,s=dr(function(){if(this.N=ui,o.value){var t=a.value
 ;e.__v&&e.__v.__e&&e.__v.__e.nodeType===3&&(e.__v.__e.data=t)
 }})
 ,c=t.__$u.d
@@ -473,23 +473,23 @@ break}var a=I(function(){var e=i.value.value
 ,o=a[0]
 ,s=a[1]
 ;return o.value?s.peek():s.value}
-ti.displayName=`ReactiveTextNode`,Object.defineProperties(P.prototype,{constructor:{configurable:!0,value:b(S,null).constructor},type:{configurable:!0,value:ti},props:{configurable:!0,get:function(){var e=this
-;return{data:{get value(){return e.value}}}}},__b:{configurable:!0,value:1}}),_r(`__b`,function(e,t){if(ei(),fr=void 0,typeof t.type==`string`){var n
+ni.displayName=`ReactiveTextNode`,Object.defineProperties(P.prototype,{constructor:{configurable:!0,value:b(S,null).constructor},type:{configurable:!0,value:ni},props:{configurable:!0,get:function(){var e=this
+;return{data:{get value(){return e.value}}}}},__b:{configurable:!0,value:1}}),ei(`__b`,function(e,t){if(ti(),pr=void 0,typeof t.type==`string`){var n
 ,r=t.props
 ;for(var i
  in r)if(i!==`children`){var a=r[i]
 ;a instanceof P&&(n||(t.__np=n={}),n[i]=a,r[i]=a.peek())
 }}e(t)
-}),_r(`__r`,function(e,t){if(e(t),t.type!==S){ei();
+}),ei(`__r`,function(e,t){if(e(t),t.type!==S){ti();
 var n
 ,r=t.__c
 ;r&&(r.__$f&=-2,(n=r.__$u)===void 0&&(r.__$u=n=function(e,t){var n
-;return L(function(){n=this
+;return dr(function(){n=this
 },{name:t}),n.c=e,n}(function(e){return function(){var t
-;mr&&((t=this.y)==null||t.call(this)),e.__$f|=1,e.setState({})
-}}(r),typeof t.type==`function`?t.type.displayName||t.type.name:``))),fr=r,ei(n)
-}}),_r(`__e`,function(e,t,n,r){ei(),fr=void 0,e(t,n,r)
-}),_r(`diffed`,function(e,t){ei(),fr=void 0;
+;hr&&((t=this.y)==null||t.call(this)),e.__$f|=1,e.setState({})
+}}(r),typeof t.type==`function`?t.type.displayName||t.type.name:``))),pr=r,ti(n)
+}}),ei(`__e`,function(e,t,n,r){ti(),pr=void 0,e(t,n,r)
+}),ei(`diffed`,function(e,t){ti(),pr=void 0;
 var n
 ;if(typeof t.type==`string`&&(n=t.__e)){var r=t.__np
 ,i=t.props
@@ -500,17 +500,17 @@ var n
 }if(r)for(var c
  in a||(a={},n.U=a),r){var l=a[c]
 ,u=r[c]
-;l===void 0?(l=ni(n,c,u,i),a[c]=l):l.o(u,i)
+;l===void 0?(l=ri(n,c,u,i),a[c]=l):l.o(u,i)
 }}e(t)
 });
-function ni(e,t,n,r){var i=t in e&&e.ownerSVGElement===void 0
+function ri(e,t,n,r){var i=t in e&&e.ownerSVGElement===void 0
 ,a=F(n)
 ;return{o:function(e,t){a.value=e,r=t
-},d:L(function(){this.N=li;
+},d:dr(function(){this.N=ui;
 var n=a.value.value
 ;r[t]!==n&&(r[t]=n,i?e[t]=n:n!=null&&(!1!==n||t[4]===`-`)?e.setAttribute(t,n):e.removeAttribute(t))
 })}}
-_r(`unmount`,function(e,t){if(typeof t.type==`string`){var n=t.__e
+ei(`unmount`,function(e,t){if(typeof t.type==`string`){var n=t.__e
 ;if(n){var r=n.U
 ;if(r)for(var i
  in n.U=void 0,r){var a=r[i]
@@ -529,7 +529,7 @@ var d=l.__$m
 for(var f
 ;f=d.pop();)f[Symbol.dispose]&&f[Symbol.dispose]()
 }}}e(t)
-}),_r(`__k`,function(e){return pn(e)}),_r(`__h`,function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)
+}),ei(`__k`,function(e){return pn(e)}),ei(`__h`,function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)
 }),C.prototype.shouldComponentUpdate=function(e,t){if(this.__R)return!0;var n=this.__$u
 ,r=n&&n.s!==void 0
 ;for(var i
@@ -537,86 +537,86 @@ for(var f
 ;if(!(r||a||4&this.__$f)||1&this.__$f)return!0}else if(!(r||4&this.__$f)||3&this.__$f)return!0;for(var o
  in e)if(o!==`__source`&&e[o]!==this.props[o])return!0;for(var s
  in this.props)if(!(s in e))return!0;return!1};
-function R(e,t){return pt(function(){return F(e,t)},[])}
-function ri(e,t){var n=ft(e)
-;return n.current=e,fr.__$f|=4,pt(function(){return I(function(){return n.current()},t)},[])}
-var ii=typeof requestAnimationFrame>`u`?setTimeout:function(e){var t=function(){clearTimeout(n),cancelAnimationFrame(r),e()
+function L(e,t){return pt(function(){return F(e,t)},[])}
+function ii(e,t){var n=ft(e)
+;return n.current=e,pr.__$f|=4,pt(function(){return I(function(){return n.current()},t)},[])}
+var ai=typeof requestAnimationFrame>`u`?setTimeout:function(e){var t=function(){clearTimeout(n),cancelAnimationFrame(r),e()
 }
 ,n=setTimeout(t,35)
 ,r=requestAnimationFrame(t)
 }
-,ai=function(e){queueMicrotask(function(){queueMicrotask(e)
+,oi=function(e){queueMicrotask(function(){queueMicrotask(e)
 })
 }
-;function oi(){dn(function(){for(var e
-;e=hr.shift();)dr.call(e)
+;function si(){dn(function(){for(var e
+;e=gr.shift();)fr.call(e)
 })
 }
-function si(){hr.push(this)===1&&(e.requestAnimationFrame||ii)(oi)
+function ci(){gr.push(this)===1&&(e.requestAnimationFrame||ai)(si)
 }
-function ci(){dn(function(){for(var e
-;e=gr.shift();)dr.call(e)
+function li(){dn(function(){for(var e
+;e=_r.shift();)fr.call(e)
 })
 }
-function li(){gr.push(this)===1&&(e.requestAnimationFrame||ai)(ci)
+function ui(){_r.push(this)===1&&(e.requestAnimationFrame||oi)(li)
 }
-function ui(e,t){var n=ft(e)
+function di(e,t){var n=ft(e)
 ;n.current=e;
-var r=fr
-;j(function(){return L(function(){if(this.N=si,!(r&&8&r.__$f))return n.current()},t)},[])
+var r=pr
+;j(function(){return dr(function(){if(this.N=ci,!(r&&8&r.__$f))return n.current()},t)},[])
 }
-var z=F(`en`)
-,di=F(null)
-,fi=[`ar`,`fa`,`he`,`ur`]
-,pi=`en`
-,mi=[]
-,hi=e=>`⁨${e}⁩`
-;function gi(e,t={}){let n=F({code:`en`,texts:e})
+var R=F(`en`)
+,fi=F(null)
+,pi=[`ar`,`fa`,`he`,`ur`]
+,mi=`en`
+,hi=[]
+,gi=e=>`⁨${e}⁩`
+;function _i(e,t={}){let n=F({code:`en`,texts:e})
 ,r=async r=>{let i=t[r]
 ;n.value=i?{code:r,texts:(await i()).default}:{code:`en`,texts:e}
 }
-;return mi.push(r),pi!==`en`&&r(pi).catch(()=>{}),(t,r={})=>{let{code:i,texts:a}=n.value
+;return hi.push(r),mi!==`en`&&r(mi).catch(()=>{}),(t,r={})=>{let{code:i,texts:a}=n.value
 ,o=a[t]??e[t]
 ;return function(e,t,n){return e.replace(/\{(\w+)\}/g,(e,r)=>{let i=t[r]
-;return typeof i==`number`?new Intl.NumberFormat(n).format(i):i??e})}(typeof o==`object`?_i(o,i,r):String(o),r,i)}}
-function _i(e,t,{count:n=0}){return e[new Intl.PluralRules(t).select(Number(n))]??e.other}
-function ea(e,t){for(let n
+;return typeof i==`number`?new Intl.NumberFormat(n).format(i):i??e})}(typeof o==`object`?ea(o,i,r):String(o),r,i)}}
+function ea(e,t,{count:n=0}){return e[new Intl.PluralRules(t).select(Number(n))]??e.other}
+function ta(e,t){for(let n
  of e){let e=n.toLowerCase().split(/[-_]/)[0]??``
 ;if(t.includes(e))return e}return`en`}
-async function ta(e,t){let n=ea([di.peek()??``,...e],t)
-;pi=n;
-try{await Promise.all(mi.map(e=>e(n)))
-}catch{await Promise.all(mi.map(e=>e(`en`)))
-}z.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=z.value,document.documentElement.dir=fi.includes(n)?`rtl`:`ltr`
+async function na(e,t){let n=ta([fi.peek()??``,...e],t)
+;mi=n;
+try{await Promise.all(hi.map(e=>e(n)))
+}catch{await Promise.all(hi.map(e=>e(`en`)))
+}R.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=R.value,document.documentElement.dir=pi.includes(n)?`rtl`:`ltr`
 }
-var na=(function(){let e=typeof document<`u`&&document.createElement(`link`).relList
+var ra=(function(){let e=typeof document<`u`&&document.createElement(`link`).relList
 ;return e&&e.supports&&e.supports(`modulepreload`)?`modulepreload`:`preload`})()
-,ra=function(e,t){return new URL(e,t).href}
-,ia={}
+,ia=function(e,t){return new URL(e,t).href}
 ,aa={}
-,oa=function(e){return e.pathname.endsWith(`.css`)}
-,sa=function(e,t,n){if(t in e)return e[t];let r=n()
+,oa={}
+,sa=function(e){return e.pathname.endsWith(`.css`)}
+,ca=function(e,t,n){if(t in e)return e[t];let r=n()
 ;if(!r){e[t]=void 0;
 return}let i=r.then(()=>{e[t]=void 0
 },n=>{throw delete e[t],n})
 ;return e[t]=i,i}
-,B=function(e,t,n){let r=Promise.resolve()
+,z=function(e,t,n){let r=Promise.resolve()
 ;if(t&&t.length>0){let e
 ,i=document.querySelector(`meta[property=csp-nonce]`)
 ,a=i?.nonce||i?.getAttribute(`nonce`)
 ;r=function(e){return Promise.all(e.map(e=>Promise.resolve(e).then(e=>({status:`fulfilled`,value:e}),e=>({status:`rejected`,reason:e}))))}(t.map(t=>{var r
-;t=ra(t,n);
+;t=ia(t,n);
 let i=(r=t,import.meta.resolve?new URL(import.meta.resolve(r)):new URL(r,import.meta.url))
-,o=oa(i)
-;return sa(ia,i.href,()=>{if(e===void 0){e={all:new Set,styles:new Set};
+,o=sa(i)
+;return ca(aa,i.href,()=>{if(e===void 0){e={all:new Set,styles:new Set};
 let t=document.getElementsByTagName(`link`)
 ;for(let n=t.length-1
 ;n>=0;n--){let r=t[n]
 ;e.all.add(r.href),r.rel===`stylesheet`&&e.styles.add(r.href)
 }}let t=o?e.styles:e.all
-,n=o?aa[i.href]:void 0
+,n=o?oa[i.href]:void 0
 ;if(!n&&t.has(i.href))return;let r=document.createElement(`link`)
-;if(r.rel=o?`stylesheet`:na,o||(r.as=`script`),r.crossOrigin=``,r.href=i.href,a&&r.setAttribute(`nonce`,a),n&&delete aa[i.href],n?.isConnected?n.replaceWith(r):document.head.appendChild(r),o)return new Promise((e,t)=>{let n=a=>{r.removeEventListener(`load`,n),r.removeEventListener(`error`,n),a.type===`error`?(aa[i.href]=r,t(Error(`Unable to preload CSS for ${i}`))):e(a)
+;if(r.rel=o?`stylesheet`:ra,o||(r.as=`script`),r.crossOrigin=``,r.href=i.href,a&&r.setAttribute(`nonce`,a),n&&delete oa[i.href],n?.isConnected?n.replaceWith(r):document.head.appendChild(r),o)return new Promise((e,t)=>{let n=a=>{r.removeEventListener(`load`,n),r.removeEventListener(`error`,n),a.type===`error`?(oa[i.href]=r,t(Error(`Unable to preload CSS for ${i}`))):e(a)
 }
 ;r.addEventListener(`load`,n),r.addEventListener(`error`,n)
 })})}).filter(e=>e!==void 0))
@@ -625,44 +625,44 @@ let t=document.getElementsByTagName(`link`)
 return r.then(t=>{for(let e
  of t||[])e.status===`rejected`&&i(e.reason);
 return e().catch(i)})}
-,ca={ar:()=>B(()=>import(`./customer-ar.js`),[],import.meta.url),de:()=>B(()=>import(`./customer-de.js`),[],import.meta.url),es:()=>B(()=>import(`./customer-es.js`),[],import.meta.url),fr:()=>B(()=>import(`./customer-fr.js`),[],import.meta.url),it:()=>B(()=>import(`./customer-it.js`),[],import.meta.url),ja:()=>B(()=>import(`./customer-ja.js`),[],import.meta.url),nl:()=>B(()=>import(`./customer-nl.js`),[],import.meta.url),pl:()=>B(()=>import(`./customer-pl.js`),[],import.meta.url),pt:()=>B(()=>import(`./customer-pt.js`),[],import.meta.url),tr:()=>B(()=>import(`./customer-tr.js`),[],import.meta.url),zh:()=>B(()=>import(`./customer-zh.js`),[],import.meta.url)}
-,la=[`en`,...Object.keys(ca)]
-,ua=gi(he,ca)
-,da=[`byte`,`kilobyte`,`megabyte`,`gigabyte`]
-;function fa(e){let t=e<1e3?0:Math.min(3,Math.floor(Math.log2(e)/10)||1)
+,la={ar:()=>z(()=>import(`./customer-ar.js`),[],import.meta.url),de:()=>z(()=>import(`./customer-de.js`),[],import.meta.url),es:()=>z(()=>import(`./customer-es.js`),[],import.meta.url),fr:()=>z(()=>import(`./customer-fr.js`),[],import.meta.url),it:()=>z(()=>import(`./customer-it.js`),[],import.meta.url),ja:()=>z(()=>import(`./customer-ja.js`),[],import.meta.url),nl:()=>z(()=>import(`./customer-nl.js`),[],import.meta.url),pl:()=>z(()=>import(`./customer-pl.js`),[],import.meta.url),pt:()=>z(()=>import(`./customer-pt.js`),[],import.meta.url),tr:()=>z(()=>import(`./customer-tr.js`),[],import.meta.url),zh:()=>z(()=>import(`./customer-zh.js`),[],import.meta.url)}
+,ua=[`en`,...Object.keys(la)]
+,da=_i(he,la)
+,fa=[`byte`,`kilobyte`,`megabyte`,`gigabyte`]
+;function pa(e){let t=e<1e3?0:Math.min(3,Math.floor(Math.log2(e)/10)||1)
 ,n=e/1024**t
 ,r=t?`short`:`long`
-,i={style:`unit`,unit:da[t]??`byte`,unitDisplay:r,maximumFractionDigits:+(n<10)}
-;return new Intl.NumberFormat(z.value,i).format(n)}
-var pa={too_large:`refused.tooLong`,malformed_field:`refused.text`,session_closed:`refused.ended`,session_stopped:`refused.ended`,not_in_session:`refused.gone`,wrong_session:`refused.gone`,no_session:`refused.gone`,token_missing:`refused.gone`,token_bad:`refused.gone`,token_expired:`refused.gone`,too_fast:`refused.busy`,too_many:`refused.busy`,too_many_sessions:`refused.busy`,no_service:`refused.service`,identity_required:`refused.signIn`,identity_bad:`refused.signIn`,file_too_large:`refused.fileLarge`,files_full:`refused.fileFull`,too_many_files:`refused.fileFull`,file_type:`refused.fileType`,file_harmful:`refused.fileHarmful`,no_agent_yet:`refused.fileEarly`,files_off:`refused.files`,no_file_store:`refused.files`}
-,ma=({code:e,limit:t=0})=>ua(e&&pa[e]||`refused.other`,{size:fa(t)})
-,ha=new Map
-;function ga(e,t){let n=`${z.value} ${e}`
-,r=ha.get(n)
-;if(r)return r;let i=new Intl.DateTimeFormat(z.value,t)
-;return ha.set(n,i),i}
-function _a(e){try{return new Intl.DisplayNames([z.value],{type:`language`}).of(e)??e}catch{return e}}
-var eo={hour:`numeric`,minute:`2-digit`}
-,to=e=>ga(`time`,eo).format(new Date(e))
-,no=e=>ga(`clock`,{...eo,second:`2-digit`}).format(new Date(e))
-,ro=e=>ga(`full`,{dateStyle:`full`,timeStyle:`short`}).format(new Date(e))
-;function io(e,t){let n=e=>new Date(e).setHours(12,0,0,0)
+,i={style:`unit`,unit:fa[t]??`byte`,unitDisplay:r,maximumFractionDigits:+(n<10)}
+;return new Intl.NumberFormat(R.value,i).format(n)}
+var ma={too_large:`refused.tooLong`,malformed_field:`refused.text`,session_closed:`refused.ended`,session_stopped:`refused.ended`,not_in_session:`refused.gone`,wrong_session:`refused.gone`,no_session:`refused.gone`,token_missing:`refused.gone`,token_bad:`refused.gone`,token_expired:`refused.gone`,too_fast:`refused.busy`,too_many:`refused.busy`,too_many_sessions:`refused.busy`,no_service:`refused.service`,identity_required:`refused.signIn`,identity_bad:`refused.signIn`,file_too_large:`refused.fileLarge`,files_full:`refused.fileFull`,too_many_files:`refused.fileFull`,file_type:`refused.fileType`,file_harmful:`refused.fileHarmful`,no_agent_yet:`refused.fileEarly`,files_off:`refused.files`,no_file_store:`refused.files`}
+,ha=({code:e,limit:t=0})=>da(e&&ma[e]||`refused.other`,{size:pa(t)})
+,ga=new Map
+;function _a(e,t){let n=`${R.value} ${e}`
+,r=ga.get(n)
+;if(r)return r;let i=new Intl.DateTimeFormat(R.value,t)
+;return ga.set(n,i),i}
+function eo(e){try{return new Intl.DisplayNames([R.value],{type:`language`}).of(e)??e}catch{return e}}
+var to={hour:`numeric`,minute:`2-digit`}
+,no=e=>_a(`time`,to).format(new Date(e))
+,ro=e=>_a(`clock`,{...to,second:`2-digit`}).format(new Date(e))
+,io=e=>_a(`full`,{dateStyle:`full`,timeStyle:`short`}).format(new Date(e))
+;function ao(e,t){let n=e=>new Date(e).setHours(12,0,0,0)
 ;return Math.round((n(t)-n(e))/864e5)}
-function ao(e){let t=new Intl.RelativeTimeFormat(z.value,{numeric:`auto`}).format(e,`day`)
-;return t.charAt(0).toLocaleUpperCase(z.value)+t.slice(1)}
-function oo(e,t=Date.now()){let n=io(e,t)
-;if(n===0||n===1)return ao(-n);let r=new Date(e).getFullYear()===new Date(t).getFullYear()
+function oo(e){let t=new Intl.RelativeTimeFormat(R.value,{numeric:`auto`}).format(e,`day`)
+;return t.charAt(0).toLocaleUpperCase(R.value)+t.slice(1)}
+function so(e,t=Date.now()){let n=ao(e,t)
+;if(n===0||n===1)return oo(-n);let r=new Date(e).getFullYear()===new Date(t).getFullYear()
 ,i={weekday:`long`,day:`numeric`,month:`long`}
-;return ga(r?`day`:`year`,r?i:{...i,year:`numeric`}).format(new Date(e))}
-function so(e,t=Date.now()){let n=new Date(e).getFullYear()===new Date(t).getFullYear()
+;return _a(r?`day`:`year`,r?i:{...i,year:`numeric`}).format(new Date(e))}
+function co(e,t=Date.now()){let n=new Date(e).getFullYear()===new Date(t).getFullYear()
 ,r={day:`numeric`,month:`short`}
-;return ga(n?`short`:`shortYear`,n?r:{...r,year:`numeric`}).format(new Date(e))}
-function co(e,t=Date.now()){let n=io(t,e)
-;return n===0?to(e):Math.abs(n)===1?`${ao(n)} ${to(e)}`:`${n>0&&n<7?ga(`weekday`,{weekday:`short`}).format(new Date(e)):so(e,t)} ${to(e)}`}
-var lo={"event.queued":`In queue: {queue}`,"event.offered":`Offered to {agent}`,"event.offerEnded":`{agent} did not accept the offer`,"event.assigned":`Assigned to {agent}`,"event.concluded":`{agent} completed wrap-up`,"event.transferred":`Transferred to {to}`,"event.disposition":`Outcome: {code}`,"event.note":`Note`,"talk.original":`Masked in the transcript. Visible to you until {time}.`,"event.customerData":`{name} (customer)`,"event.data":`Saved: {data}`,"event.idle":`The chat is inactive and will close soon`,"event.stopped":`Conversation completed`,"event.toColleagues":`Internal note from {name}`,"event.toSupervisors":`{name} to supervisors`,"event.toOne":`{name} to {only}`,"event.identified":`Linked to a contact (unverified)`,"event.identifiedVerified":`Linked to a contact (verified)`,"event.relinked":`Linked to another contact`,"event.invited.consult":`{from} asked {to} for a consult`,"event.invited.conference":`{from} invited {to} to a conference`,"event.invitationDeclined":`{name} declined the invitation`,"event.invitationTimedOut":`The invitation to {name} expired`,"event.invitationUnavailable":`{name} is unavailable for the invitation`,"event.invitationCancelled":`The invitation to {name} was canceled`,"event.consultBegan":`{name} joined as a consultant, hidden from the customer`,"event.consultEnded":`The consult with {name} ended`,"event.warmTransfer":`Warm transfer to {name}`,"event.taken":`{name} took the conversation`,"event.parked":`Snoozed until {due}`,"event.parkedToClose":`Snoozed; closes on {due}`,"event.unparked":`Resumed`,"event.unparked.message":`Open again: the customer wrote`,"event.unparked.due":`Open again: it is due, a reply failed, or a related email arrived`,"event.tags":`Tags: {changes}`,"event.contactTags":`Contact tags: {changes}`,"event.completing":`{name} completed this conversation`,"event.completingSpam":`{name} marked this conversation as spam`,"event.undone":`{name} undid that`,"event.keptOpen":`It stays open, because something changed before it closed`,"event.linked.merged_from":`{name} merged another conversation into this one`,"event.linked.merged_into":`{name} merged this conversation into another one`,"event.linked.forward_answered":`The forward was answered`,"event.linked.reopens":`{name} reopened this conversation`,"event.followedUp":`Followed up in a later conversation`,"event.followUpDismissed":`{name} dismissed the follow-up`,"event.missedFirstReply":`The deadline for the first reply was missed`,"event.missedNextReply":`The deadline for the next reply was missed`,"workbin.own":`Me`,"workbin.personal":`{name}`,"tags.find":`Find a tag`,"tags.create":`Create the tag “{tag}”`,"tags.remove":`Remove tag {tag}`,"part.failed":`This part of the page did not load. Please reload the page.`,"form.cancel":`Cancel`,"form.close":`Close`,"deferred.closed":`Asked to leave a message: outside opening hours`,"deferred.unstaffed":`Asked to leave a message: no agent was signed in`,"deferred.full":`Asked to leave a message: the queue was full`,"deferred.slow":`Asked to leave a message: the wait was long`,"customer.numbered":`Customer {number}`,"customer.visitor":`Visitor {code}`,"role.customer":`Customer`,"role.recipient":`Recipient`,"role.agent":`Agent`,"role.supervisor":`Supervisor`,"role.bot":`Bot`,"role.flow":`Automated message`,"role.system":`System`,"role.integration":`Integration`,"page.all":`Pages`,"page.inbox":`Inbox`,"page.contacts":`Contacts`,"page.watch":`Monitor`,"page.responses":`Responses`,"page.reports":`Reports`,"page.admin":`Admin`,"self.menu":`{name}: account and sign out`,"self.language":`Language`,"self.browserLanguage":`Same as browser`,"self.secondFactor":`Two-step verification`,"self.signOut":`Sign out`,"password.change":`Change password`,"password.choose":`Choose a password`,"password.temporary":`Your password is temporary. Choose your own to continue.`,"password.current":`Current password`,"password.new":`New password`,"password.hint":`at least {length} characters`,"password.again":`Repeat the new password`,"password.save":`Save password`,"password.done":`Your password has been changed. Your other devices are signed out.`,"password.short":`The new password must have at least {length} characters.`,"password.differs":`The two entries of the new password differ.`,"password.same":`The new password must differ from the current one.`,"password.wrong":`The current password is incorrect.`,"password.none":`You sign in with your company account. Change your password there.`,"status.keys":`Shortcuts:`,"status.current":`Updated {time}`,"status.lost":`Offline. Last updated {time}`,"status.away":`Offline. Reconnecting…`,"choose.colleague":`Find a colleague`,"choose.more":`Type to find more`,"choose.searching":`Searching…`,"choose.failed":`The search is unavailable. Trying again…`,"choose.none":`No matches`,"signIn.title":`Sign in to Holdfast`,"signIn.name":`Name or email`,"signIn.forgot":`Forgot password?`,"signIn.password":`Password`,"signIn.go":`Sign in`,"signIn.silent":`The server is not responding. Try again in a moment.`,"refused.offerOver":`The offer expired or was accepted by another agent.`,"refused.notAssigned":`This conversation is not assigned to you. Accept or join it first.`,"refused.signedOut":`You were signed out. Sign in again to continue your conversations.`,"refused.signIn":`Incorrect name or password.`,"refused.attempts":`Too many attempts. Try again in a minute.`,"refused.state":`This action is not possible in your current status.`,"refused.target":`This queue or agent no longer exists. Choose another.`,"refused.disposition":`This outcome no longer exists. Choose another.`,"refused.notAllowed":`You do not have permission to do this.`,"refused.atCapacity":`You do not have enough free capacity. Complete or snooze a conversation first.`,"refused.alreadyAssigned":`Another agent has already taken this conversation.`,"refused.alreadyInvited":`This colleague or queue is already invited or taking part.`,"refused.noConsult":`This invitation or consult has already ended.`,"refused.notAsync":`Conversations of this service cannot be snoozed.`,"refused.unreadMessages":`Still open: the customer has just written. Read the new message first.`,"refused.noTag":`This tag no longer exists. Choose another.`,"refused.noContact":`This contact does not exist or belongs to another unit.`,"refused.sameContact":`These are already the same contact.`,"refused.notMerged":`These contacts are no longer merged.`,"refused.versionConflict":`The contact was changed in the meantime. Save again to apply your changes to the new version.`,"refused.replyWindowClosed":`The reply window is closed. Send a template, or wait until the customer writes.`,"refused.optedOut":`The customer has opted out of messages on this channel.`,"refused.noChannel":`This channel is no longer configured.`,"refused.noTemplate":`This template is no longer configured.`,"refused.noMessage":`This message is no longer available.`,"refused.notFailed":`This message has already been sent again.`,"refused.alreadySent":`A message to a channel cannot be retracted.`,"refused.retractExpired":`It is too late to retract this message.`,"refused.noIdentifier":`This visitor cannot be blocked, because they gave no email address, phone number or customer number.`,"refused.onHold":`A legal hold protects this data. An admin must release it first.`,"refused.erased":`This conversation was erased.`,"refused.levelTooLow":`This feature is not enabled on the server.`,"refused.alreadyClosed":`The conversation is already closed. You can reopen it.`,"refused.differentCustomer":`Not merged: these conversations may belong to different people.`,"refused.alreadyAnswered":`Not sent: a colleague has just replied. Read their reply first.`,"colleague.away":`Away until {day}`,"event.waitReturned":`The previous conversation needs a reply again. An answer may not have been delivered.`,"event.inInbox":`Waiting for the team`,"event.folded":`{count} events`,"wait.seconds":`{count} s`,"wait.minutes":`{count} min`,"wait.hours":`{count} h`,"wait.days":`{count} d`}
-,uo=[`en`,`de`]
-,V=gi(lo,{de:()=>B(()=>import(`./staff-de.js`),[],import.meta.url)})
-;function fo(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
+;return _a(n?`short`:`shortYear`,n?r:{...r,year:`numeric`}).format(new Date(e))}
+function lo(e,t=Date.now()){let n=ao(t,e)
+;return n===0?no(e):Math.abs(n)===1?`${oo(n)} ${no(e)}`:`${n>0&&n<7?_a(`weekday`,{weekday:`short`}).format(new Date(e)):co(e,t)} ${no(e)}`}
+var uo={"event.queued":`In queue: {queue}`,"event.offered":`Offered to {agent}`,"event.offerEnded":`{agent} did not accept the offer`,"event.assigned":`Assigned to {agent}`,"event.concluded":`{agent} completed wrap-up`,"event.transferred":`Transferred to {to}`,"event.disposition":`Outcome: {code}`,"event.note":`Note`,"talk.original":`Masked in the transcript. Visible to you until {time}.`,"event.customerData":`{name} (customer)`,"event.data":`Saved: {data}`,"event.idle":`The chat is inactive and will close soon`,"event.stopped":`Conversation completed`,"event.toColleagues":`Internal note from {name}`,"event.toSupervisors":`{name} to supervisors`,"event.toOne":`{name} to {only}`,"event.identified":`Linked to a contact (unverified)`,"event.identifiedVerified":`Linked to a contact (verified)`,"event.relinked":`Linked to another contact`,"event.invited.consult":`{from} asked {to} for a consult`,"event.invited.conference":`{from} invited {to} to a conference`,"event.invitationDeclined":`{name} declined the invitation`,"event.invitationTimedOut":`The invitation to {name} expired`,"event.invitationUnavailable":`{name} is unavailable for the invitation`,"event.invitationCancelled":`The invitation to {name} was canceled`,"event.consultBegan":`{name} joined as a consultant, hidden from the customer`,"event.consultEnded":`The consult with {name} ended`,"event.warmTransfer":`Warm transfer to {name}`,"event.taken":`{name} took the conversation`,"event.parked":`Snoozed until {due}`,"event.parkedToClose":`Snoozed; closes on {due}`,"event.unparked":`Resumed`,"event.unparked.message":`Open again: the customer wrote`,"event.unparked.due":`Open again: it is due, a reply failed, or a related email arrived`,"event.tags":`Tags: {changes}`,"event.contactTags":`Contact tags: {changes}`,"event.completing":`{name} completed this conversation`,"event.completingSpam":`{name} marked this conversation as spam`,"event.undone":`{name} undid that`,"event.keptOpen":`It stays open, because something changed before it closed`,"event.linked.merged_from":`{name} merged another conversation into this one`,"event.linked.merged_into":`{name} merged this conversation into another one`,"event.linked.forward_answered":`The forward was answered`,"event.linked.reopens":`{name} reopened this conversation`,"event.followedUp":`Followed up in a later conversation`,"event.followUpDismissed":`{name} dismissed the follow-up`,"event.missedFirstReply":`The deadline for the first reply was missed`,"event.missedNextReply":`The deadline for the next reply was missed`,"workbin.own":`Me`,"workbin.personal":`{name}`,"tags.find":`Find a tag`,"tags.create":`Create the tag “{tag}”`,"tags.remove":`Remove tag {tag}`,"part.failed":`This part of the page did not load. Please reload the page.`,"form.cancel":`Cancel`,"form.close":`Close`,"deferred.closed":`Asked to leave a message: outside opening hours`,"deferred.unstaffed":`Asked to leave a message: no agent was signed in`,"deferred.full":`Asked to leave a message: the queue was full`,"deferred.slow":`Asked to leave a message: the wait was long`,"customer.numbered":`Customer {number}`,"customer.visitor":`Visitor {code}`,"role.customer":`Customer`,"role.recipient":`Recipient`,"role.agent":`Agent`,"role.supervisor":`Supervisor`,"role.bot":`Bot`,"role.flow":`Automated message`,"role.system":`System`,"role.integration":`Integration`,"page.all":`Pages`,"page.inbox":`Inbox`,"page.contacts":`Contacts`,"page.watch":`Monitor`,"page.responses":`Responses`,"page.reports":`Reports`,"page.admin":`Admin`,"self.menu":`{name}: account and sign out`,"self.language":`Language`,"self.browserLanguage":`Same as browser`,"self.secondFactor":`Two-step verification`,"self.signOut":`Sign out`,"password.change":`Change password`,"password.choose":`Choose a password`,"password.temporary":`Your password is temporary. Choose your own to continue.`,"password.current":`Current password`,"password.new":`New password`,"password.hint":`at least {length} characters`,"password.again":`Repeat the new password`,"password.save":`Save password`,"password.done":`Your password has been changed. Your other devices are signed out.`,"password.short":`The new password must have at least {length} characters.`,"password.differs":`The two entries of the new password differ.`,"password.same":`The new password must differ from the current one.`,"password.wrong":`The current password is incorrect.`,"password.none":`You sign in with your company account. Change your password there.`,"status.keys":`Shortcuts:`,"status.current":`Updated {time}`,"status.lost":`Offline. Last updated {time}`,"status.away":`Offline. Reconnecting…`,"choose.colleague":`Find a colleague`,"choose.more":`Type to find more`,"choose.searching":`Searching…`,"choose.failed":`The search is unavailable. Trying again…`,"choose.none":`No matches`,"signIn.title":`Sign in to Holdfast`,"signIn.name":`Name or email`,"signIn.forgot":`Forgot password?`,"signIn.password":`Password`,"signIn.go":`Sign in`,"signIn.silent":`The server is not responding. Try again in a moment.`,"refused.offerOver":`The offer expired or was accepted by another agent.`,"refused.notAssigned":`This conversation is not assigned to you. Accept or join it first.`,"refused.signedOut":`You were signed out. Sign in again to continue your conversations.`,"refused.signIn":`Incorrect name or password.`,"refused.attempts":`Too many attempts. Try again in a minute.`,"refused.state":`This action is not possible in your current status.`,"refused.target":`This queue or agent no longer exists. Choose another.`,"refused.disposition":`This outcome no longer exists. Choose another.`,"refused.notAllowed":`You do not have permission to do this.`,"refused.atCapacity":`You do not have enough free capacity. Complete or snooze a conversation first.`,"refused.alreadyAssigned":`Another agent has already taken this conversation.`,"refused.alreadyInvited":`This colleague or queue is already invited or taking part.`,"refused.noConsult":`This invitation or consult has already ended.`,"refused.notAsync":`Conversations of this service cannot be snoozed.`,"refused.unreadMessages":`Still open: the customer has just written. Read the new message first.`,"refused.noTag":`This tag no longer exists. Choose another.`,"refused.noContact":`This contact does not exist or belongs to another unit.`,"refused.sameContact":`These are already the same contact.`,"refused.notMerged":`These contacts are no longer merged.`,"refused.versionConflict":`The contact was changed in the meantime. Save again to apply your changes to the new version.`,"refused.replyWindowClosed":`The reply window is closed. Send a template, or wait until the customer writes.`,"refused.optedOut":`The customer has opted out of messages on this channel.`,"refused.noChannel":`This channel is no longer configured.`,"refused.noTemplate":`This template is no longer configured.`,"refused.noMessage":`This message is no longer available.`,"refused.notFailed":`This message has already been sent again.`,"refused.alreadySent":`A message to a channel cannot be retracted.`,"refused.retractExpired":`It is too late to retract this message.`,"refused.noIdentifier":`This visitor cannot be blocked, because they gave no email address, phone number or customer number.`,"refused.onHold":`A legal hold protects this data. An admin must release it first.`,"refused.erased":`This conversation was erased.`,"refused.levelTooLow":`This feature is not enabled on the server.`,"refused.alreadyClosed":`The conversation is already closed. You can reopen it.`,"refused.differentCustomer":`Not merged: these conversations may belong to different people.`,"refused.alreadyAnswered":`Not sent: a colleague has just replied. Read their reply first.`,"colleague.away":`Away until {day}`,"event.waitReturned":`The previous conversation needs a reply again. An answer may not have been delivered.`,"event.inInbox":`Waiting for the team`,"event.folded":`{count} events`,"wait.seconds":`{count} s`,"wait.minutes":`{count} min`,"wait.hours":`{count} h`,"wait.days":`{count} d`}
+,fo=[`en`,`de`]
+,B=_i(uo,{de:()=>z(()=>import(`./staff-de.js`),[],import.meta.url)})
+;function V(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
 ;return n.charAt(0).toLocaleUpperCase()+n.slice(1)}
 var po=e=>e.replace(/`([^`]*)`/g,`“$1”`)
 ;function H(e=crypto){return Array.from(e.getRandomValues(new Uint8Array(16)),e=>e.toString(16).padStart(2,`0`)).join(``)}
@@ -973,7 +973,7 @@ handle(e){let t=this.announced.get(e)
 ;function rl(e,t){let n=e.prefix+t
 ,r=tl.get(n)
 ;if(r)return r;let i=F(nl.get(n)??e.get(t)??``)
-;return L(()=>{nl.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
+;return dr(()=>{nl.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
 }),tl.set(n,i),i}
 function il(e){for(let[t,n]
 of tl)e(t)&&(n.value=``);
@@ -1115,10 +1115,10 @@ async function lf(){try{let e=X.peek()
 })
 }catch(e){e instanceof U&&e.status===404&&(X.value=null)
 }return X.value!==null}
-var uf=e=>fo(e,X.value?.queues.find(t=>t.queue===e)?.title)
-,df=e=>fo(e,X.value?.services.find(t=>t.service===e)?.title)
+var uf=e=>V(e,X.value?.queues.find(t=>t.queue===e)?.title)
+,df=e=>V(e,X.value?.services.find(t=>t.service===e)?.title)
 ,ff=e=>cf(e)?.nick||e
-,pf=e=>fo(e)
+,pf=e=>V(e)
 ,mf=e=>X.value?.services.find(t=>t.service===e)
 ,hf=()=>X.value?.contacts===!0
 ,gf=()=>X.value?.redact_fields===!0
@@ -1126,136 +1126,137 @@ var uf=e=>fo(e,X.value?.queues.find(t=>t.queue===e)?.title)
 ,ep=e=>X.value?.channels?.find(t=>t.channel===e)
 ,tp=new Map([[`sms`,`SMS`],[`whatsapp`,`WhatsApp`]])
 ;function np(e){let t=ep(e)?.title
-;return fo(e,t&&t!==e?t:tp.get(e))}
-var rp=(e,t)=>fo(e,mf(t)?.steps?.find(t=>t.step===e)?.title)
-,ip=e=>fo(e,X.value?.tags?.find(t=>t.tag===e)?.title)
-,ap=e=>(X.value?.tags??[]).filter(({units:t})=>!e||t.includes(e)).map(({tag:e})=>e)
-,op=(e={})=>Object.entries(e).map(([e,t])=>`${fo(e)} ${t}`).join(`, `)
-,sp=F([])
-;function cp(e){let t=e.match(/^agent:(.*)/)?.[1]
-;return t===void 0?fo(e,sp.value.find(t=>t.workbin===e)?.title):t===q.value?.agent?V(`workbin.own`):V(`workbin.personal`,{name:ff(t)})}
-var lp=e=>e.async||e.leave_message
-,up=()=>X.value?.services.some(({inbox:e})=>e)??!1
-,dp=Symbol.for(`pv`)
-,fp=0
+;return V(e,t&&t!==e?t:tp.get(e))}
+var rp=(e,t)=>V(e,mf(t)?.steps?.find(t=>t.step===e)?.title)
+,ip=e=>V(e,X.value?.tags?.find(t=>t.tag===e)?.title)
+,ap=e=>V(e,X.value?.actions?.find(t=>t.action===e)?.title)
+,op=e=>(X.value?.tags??[]).filter(({units:t})=>!e||t.includes(e)).map(({tag:e})=>e)
+,sp=(e={})=>Object.entries(e).map(([e,t])=>`${V(e)} ${t}`).join(`, `)
+,cp=F([])
+;function lp(e){let t=e.match(/^agent:(.*)/)?.[1]
+;return t===void 0?V(e,cp.value.find(t=>t.workbin===e)?.title):t===q.value?.agent?B(`workbin.own`):B(`workbin.personal`,{name:ff(t)})}
+var up=e=>e.async||e.leave_message
+,dp=()=>X.value?.services.some(({inbox:e})=>e)??!1
+,fp=Symbol.for(`pv`)
+,pp=0
 ;function Z(t,n,r,i,a,o){n||={};
 var s
 ,c
 ,l=n
 ;if(`ref`in l&&typeof t!=`function`)for(c in l={},n)c==`ref`?s=n[c]:l[c]=n[c];
-var u={type:t,props:l,key:r,ref:s,__k:null,__:null,__b:0,__e:null,__c:null,constructor:dp,__v:--fp,__i:-1,__u:0}
+var u={type:t,props:l,key:r,ref:s,__k:null,__:null,__b:0,__e:null,__c:null,constructor:fp,__v:--pp,__i:-1,__u:0}
 ;return(a||o)&&(u.__source=a,u.__self=o),e.vnode&&e.vnode(u),u}
-var pp=`M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18`
+var mp=`M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18`
 ,Q=e=>({size:t,mirror:n,class:r})=>Z(`svg`,{class:`icon ${t??``} ${n?`turn`:``} ${r??``}`,viewBox:`0 0 16 16`,"aria-hidden":`true`,children:e()})
-,mp=Q(()=>Z(`path`,{d:pp,transform:`scale(0.667)`,"stroke-width":`1.7`}))
-,hp=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`2.5`,width:`12`,height:`11`,rx:`2`}),Z(`path`,{d:`M6 2.5v11M8.5 6h3M8.5 9h3`})]}))
-,gp=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 12.5a6.2 6.2 0 1 1 10 0`}),Z(`path`,{d:`M8 9.5 10.3 6M8 9.5h0`})]}))
-,_p=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5`}),Z(`path`,{d:`M2.5 2.5v3h3M8 5v3.2l2 1.3`})]}))
-,em=Q(()=>Z(`path`,{d:`M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5`}))
-,tm=Q(()=>Z(S,{children:[Z(`path`,{d:`M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14`}),Z(`circle`,{cx:`9.8`,cy:`5`,r:`1.8`}),Z(`circle`,{cx:`6`,cy:`11`,r:`1.8`})]}))
-,nm=Q(()=>Z(`path`,{d:`M4.5 6.3 8 9.8l3.5-3.5`}))
-,rm=Q(()=>Z(S,{children:[Z(`circle`,{cx:`7`,cy:`7`,r:`4.5`}),Z(`path`,{d:`M10.4 10.4 14 14`})]}))
-,im=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z`}),Z(`path`,{d:`M6 6c0 2.3 1.7 4 4 4`})]}))
-,am=Q(()=>Z(S,{children:[Z(`path`,{d:`M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z`}),Z(`path`,{d:`M5.3 7h0M8 7h0M10.7 7h0`})]}))
-,om=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3`,width:`12`,height:`10`,rx:`2`}),Z(`path`,{d:`M2 6.3h12`})]}))
-,sm=Q(()=>Z(S,{children:[Z(`path`,{d:`M14 2.5 2 7.2l4.3 1.9L8.5 13.5z`}),Z(`path`,{d:`M14 2.5 6.3 9.1`})]}))
-,cm=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`3`}),Z(`circle`,{cx:`8`,cy:`8`,r:`2.4`}),Z(`path`,{d:`M11.2 4.8h0`})]}))
-,lm=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3.5`,width:`12`,height:`9`,rx:`1.5`}),Z(`path`,{d:`M2.5 4.5 8 8.7l5.5-4.2`})]}))
-,um=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`3.4`,r:`1.4`}),Z(`path`,{d:`M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7`})]}))
-,dm=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 10V8a5 5 0 0 1 10 0v2`}),Z(`rect`,{x:`2`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`}),Z(`rect`,{x:`11.4`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`})]}))
-,fm=Q(()=>Z(`path`,{d:`M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4`}))
-,pm=Q(()=>Z(`path`,{d:`M3.5 8h0M8 8h0M12.5 8h0`,"stroke-width":`2`}))
-,mm=Q(()=>Z(S,{children:[Z(`path`,{d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}),Z(`path`,{d:`M5.8 8l1.6 1.6 3-3.4`})]}))
-,hm=Q(()=>Z(`path`,{d:`M3.3 8.6l3 3 6.4-7.2`}))
-,gm=Q(()=>Z(`path`,{d:`M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11`}))
-,_m=Q(()=>Z(S,{children:[Z(`path`,{d:`M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z`}),Z(`circle`,{cx:`8`,cy:`8`,r:`1.7`})]}))
-,eh=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`8`,height:`8`,rx:`1.5`}),Z(`path`,{d:`M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6`})]}))
-,th=Q(()=>Z(`path`,{d:`M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4`}))
-,nh=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M8 4.8V8l2.2 1.4`})]}))
-,rh=Q(()=>Z(`path`,{d:`M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11`}))
-,ih=Q(()=>Z(`path`,{d:`M6.3 4.5 9.8 8l-3.5 3.5`}))
-,ah=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`2.5`}),Z(`path`,{d:`M9.3 5.3l-2.6 5.4`})]}))
-,oh=Q(()=>Z(`path`,{d:`M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5`}))
-,sh=Q(()=>Z(`path`,{d:`M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0`}))
-,ch=Q(()=>Z(`path`,{d:`M3 8h9.5M8.5 4l4 4-4 4`}))
-,lh=Q(()=>Z(`path`,{"stroke-dasharray":`2 2.2`,d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}))
-,uh=Q(()=>Z(S,{children:[Z(`circle`,{cx:`6.5`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4`})]}))
-,dh=Q(()=>Z(`path`,{d:`M8 3v10M3 8h10`}))
-,fh=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`3.5`,width:`11`,height:`10`,rx:`2`}),Z(`path`,{d:`M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5`})]}))
-,ph=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6`})]}))
-,mh=Q(()=>Z(`path`,{d:`M8 2.5v7M5 6.8l3 3 3-3M3 13h10`}))
-,hh=Q(()=>Z(`path`,{d:`M4 4l8 8M12 4l-8 8`}))
-,gh=Q(()=>Z(`path`,{d:`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`}))
-,_h=Q(()=>Z(`path`,{d:`M8 13V3.5M4 7.5l4-4 4 4`}))
-,eg=Q(()=>Z(S,{children:[Z(`rect`,{x:`3`,y:`5.5`,width:`10`,height:`7.5`,rx:`2`}),Z(`path`,{d:`M8 5.5V2.8M6 9.2h0M10 9.2h0`})]}))
-,tg=Q(()=>Z(`path`,{d:`M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5`}))
-,ng=Q(()=>Z(`path`,{d:`M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z`}))
-,rg=Q(()=>Z(`path`,{d:`M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0`}))
-,ig=Q(()=>Z(`path`,{d:`M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2`}))
-,ag=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`6`}),Z(`path`,{d:`M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0`})]}))
-,og=Q(()=>Z(`path`,{d:`M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0`}))
-,sg=Q(()=>Z(`path`,{d:`M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5`}))
-,cg=Q(()=>Z(`path`,{d:`M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14`}))
-,lg=Q(()=>Z(`path`,{d:`M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5`}))
-,ug=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4`})]}))
-,dg=Q(()=>Z(`path`,{d:`M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5`}))
-,fg=Q(()=>Z(`path`,{d:`M3.5 2.5v2L8 9v4.5M12.5 2.5v2L8 9M5.5 11 8 13.5l2.5-2.5`}))
-,pg=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.75`}),Z(`path`,{d:`m4 4 8 8`})]}))
+,hp=Q(()=>Z(`path`,{d:mp,transform:`scale(0.667)`,"stroke-width":`1.7`}))
+,gp=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`2.5`,width:`12`,height:`11`,rx:`2`}),Z(`path`,{d:`M6 2.5v11M8.5 6h3M8.5 9h3`})]}))
+,_p=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 12.5a6.2 6.2 0 1 1 10 0`}),Z(`path`,{d:`M8 9.5 10.3 6M8 9.5h0`})]}))
+,em=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5`}),Z(`path`,{d:`M2.5 2.5v3h3M8 5v3.2l2 1.3`})]}))
+,tm=Q(()=>Z(`path`,{d:`M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5`}))
+,nm=Q(()=>Z(S,{children:[Z(`path`,{d:`M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14`}),Z(`circle`,{cx:`9.8`,cy:`5`,r:`1.8`}),Z(`circle`,{cx:`6`,cy:`11`,r:`1.8`})]}))
+,rm=Q(()=>Z(`path`,{d:`M4.5 6.3 8 9.8l3.5-3.5`}))
+,im=Q(()=>Z(S,{children:[Z(`circle`,{cx:`7`,cy:`7`,r:`4.5`}),Z(`path`,{d:`M10.4 10.4 14 14`})]}))
+,am=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z`}),Z(`path`,{d:`M6 6c0 2.3 1.7 4 4 4`})]}))
+,om=Q(()=>Z(S,{children:[Z(`path`,{d:`M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z`}),Z(`path`,{d:`M5.3 7h0M8 7h0M10.7 7h0`})]}))
+,sm=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3`,width:`12`,height:`10`,rx:`2`}),Z(`path`,{d:`M2 6.3h12`})]}))
+,cm=Q(()=>Z(S,{children:[Z(`path`,{d:`M14 2.5 2 7.2l4.3 1.9L8.5 13.5z`}),Z(`path`,{d:`M14 2.5 6.3 9.1`})]}))
+,lm=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`3`}),Z(`circle`,{cx:`8`,cy:`8`,r:`2.4`}),Z(`path`,{d:`M11.2 4.8h0`})]}))
+,um=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3.5`,width:`12`,height:`9`,rx:`1.5`}),Z(`path`,{d:`M2.5 4.5 8 8.7l5.5-4.2`})]}))
+,dm=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`3.4`,r:`1.4`}),Z(`path`,{d:`M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7`})]}))
+,fm=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 10V8a5 5 0 0 1 10 0v2`}),Z(`rect`,{x:`2`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`}),Z(`rect`,{x:`11.4`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`})]}))
+,pm=Q(()=>Z(`path`,{d:`M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4`}))
+,mm=Q(()=>Z(`path`,{d:`M3.5 8h0M8 8h0M12.5 8h0`,"stroke-width":`2`}))
+,hm=Q(()=>Z(S,{children:[Z(`path`,{d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}),Z(`path`,{d:`M5.8 8l1.6 1.6 3-3.4`})]}))
+,gm=Q(()=>Z(`path`,{d:`M3.3 8.6l3 3 6.4-7.2`}))
+,_m=Q(()=>Z(`path`,{d:`M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11`}))
+,eh=Q(()=>Z(S,{children:[Z(`path`,{d:`M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z`}),Z(`circle`,{cx:`8`,cy:`8`,r:`1.7`})]}))
+,th=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`8`,height:`8`,rx:`1.5`}),Z(`path`,{d:`M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6`})]}))
+,nh=Q(()=>Z(`path`,{d:`M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4`}))
+,rh=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M8 4.8V8l2.2 1.4`})]}))
+,ih=Q(()=>Z(`path`,{d:`M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11`}))
+,ah=Q(()=>Z(`path`,{d:`M6.3 4.5 9.8 8l-3.5 3.5`}))
+,oh=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`2.5`}),Z(`path`,{d:`M9.3 5.3l-2.6 5.4`})]}))
+,sh=Q(()=>Z(`path`,{d:`M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5`}))
+,ch=Q(()=>Z(`path`,{d:`M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0`}))
+,lh=Q(()=>Z(`path`,{d:`M3 8h9.5M8.5 4l4 4-4 4`}))
+,uh=Q(()=>Z(`path`,{"stroke-dasharray":`2 2.2`,d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}))
+,dh=Q(()=>Z(S,{children:[Z(`circle`,{cx:`6.5`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4`})]}))
+,fh=Q(()=>Z(`path`,{d:`M8 3v10M3 8h10`}))
+,ph=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`3.5`,width:`11`,height:`10`,rx:`2`}),Z(`path`,{d:`M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5`})]}))
+,mh=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6`})]}))
+,hh=Q(()=>Z(`path`,{d:`M8 2.5v7M5 6.8l3 3 3-3M3 13h10`}))
+,gh=Q(()=>Z(`path`,{d:`M4 4l8 8M12 4l-8 8`}))
+,_h=Q(()=>Z(`path`,{d:`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`}))
+,eg=Q(()=>Z(`path`,{d:`M8 13V3.5M4 7.5l4-4 4 4`}))
+,tg=Q(()=>Z(S,{children:[Z(`rect`,{x:`3`,y:`5.5`,width:`10`,height:`7.5`,rx:`2`}),Z(`path`,{d:`M8 5.5V2.8M6 9.2h0M10 9.2h0`})]}))
+,ng=Q(()=>Z(`path`,{d:`M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5`}))
+,rg=Q(()=>Z(`path`,{d:`M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z`}))
+,ig=Q(()=>Z(`path`,{d:`M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0`}))
+,ag=Q(()=>Z(`path`,{d:`M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2`}))
+,og=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`6`}),Z(`path`,{d:`M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0`})]}))
+,sg=Q(()=>Z(`path`,{d:`M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0`}))
+,cg=Q(()=>Z(`path`,{d:`M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5`}))
+,lg=Q(()=>Z(`path`,{d:`M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14`}))
+,ug=Q(()=>Z(`path`,{d:`M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5`}))
+,dg=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4`})]}))
+,fg=Q(()=>Z(`path`,{d:`M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5`}))
+,pg=Q(()=>Z(`path`,{d:`M3.5 2.5v2L8 9v4.5M12.5 2.5v2L8 9M5.5 11 8 13.5l2.5-2.5`}))
+,mg=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.75`}),Z(`path`,{d:`m4 4 8 8`})]}))
 ;function $({primary:e,bare:t,small:n,icon:r,iconLabel:i,children:a,class:o,...s}){let c=[e&&`main`,t&&`bare`,n&&`low`,i&&`only`,o].filter(Boolean).join(` `)
 ,l=i?{"aria-label":i,title:i}:{}
 ;return Z(`button`,{type:`button`,class:`button ${c}`,...l,...s,children:[r&&Z(r,{}),a]})}
-function mg({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=gt()
+function hg({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=gt()
 ,u=o??l
 ,d=n?`${u}-trouble`:void 0
 ,f={id:u,class:`field ${s??``}`,"aria-describedby":d,"aria-invalid":n?!0:void 0}
 ;return Z(`div`,{class:`labelled`,children:[Z(`label`,{class:`label`,for:u,children:[e,` `,t&&Z(`span`,{class:`soft`,children:t})]}),i?Z(`select`,{...f,...c,children:[a!==void 0&&Z(`option`,{value:``,children:a}),i.map(e=>Z(`option`,{value:e.value,children:e.label},e.value))]}):r?Z(`textarea`,{rows:r,dir:`auto`,...f,...c}):Z(`input`,{dir:`auto`,...f,...c}),n&&Z(`p`,{class:`trouble`,id:d,children:n})]})}
-function hg({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
+function gg({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
 ;return Z(`span`,{class:`face ${t?`ours`:``} ${r??``}`,"aria-hidden":`true`,children:n?Z(n,{}):i})}
-var gg=()=>su().get(`preferences`)
-,_g=()=>(gg()??{language:K.get(`language`)}).language
-;async function e_(e){e!==di.peek()&&(di.value=e,await ta(navigator.languages,uo))
+var _g=()=>su().get(`preferences`)
+,e_=()=>(_g()??{language:K.get(`language`)}).language
+;async function t_(e){e!==fi.peek()&&(fi.value=e,await na(navigator.languages,fo))
 }
-function t_(e){return su().set(`preferences`,{language:e}),K.set(`language`,e),e_(e)}
-di.value=_g(),cu(_l,`preferences`,()=>void e_(_g()));
-async function n_(){if(gg())return;let e=q.peek()?.agent
+function n_(e){return su().set(`preferences`,{language:e}),K.set(`language`,e),t_(e)}
+fi.value=e_(),cu(_l,`preferences`,()=>void t_(e_()));
+async function r_(){if(_g())return;let e=q.peek()?.agent
 ,t=await mu(`GET /v1/agents/me/account`,{}).catch(()=>null)
 ;t&&q.peek()?.agent===e&&(t.share_sign_in&&function(){let e=au()
 ;e&&eu&&(tu()||(document.cookie=`holdfast_open=${H()}${H()}; Path=/; SameSite=Lax`),iu(e)&&G.remove(`me`))
-}(),await t_(t.language))
+}(),await n_(t.language))
 }
-var r_=Promise.resolve()
-;async function i_(e){let t=()=>t_(e).then(()=>J(`PUT /v1/agents/me/language`,{body:{language:e}}))
-;await(r_=r_.then(t,t)).catch(e=>{if(!(e instanceof U)||e.code!==`level_too_low`)throw e})
+var i_=Promise.resolve()
+;async function a_(e){let t=()=>n_(e).then(()=>J(`PUT /v1/agents/me/language`,{body:{language:e}}))
+;await(i_=i_.then(t,t)).catch(e=>{if(!(e instanceof U)||e.code!==`level_too_low`)throw e})
 }
-var a_=()=>document.documentElement.lang.startsWith(`de`)?`de`:`en`
-;function o_({label:e,class:t,onClose:n,children:r}){let i=ft(null)
+var o_=()=>document.documentElement.lang.startsWith(`de`)?`de`:`en`
+;function s_({label:e,class:t,onClose:n,children:r}){let i=ft(null)
 ,a=ft(!0)
 ;return dt(()=>{let{current:e}=i
 ;return e?.showModal(),()=>{a.current=!1,e?.close()
 }},[]),Z(`dialog`,{ref:i,class:t,"aria-label":e,onClose:()=>a.current&&n(),onClick:({target:e,currentTarget:t})=>{e===t&&n()
 },children:r})}
-function s_({title:e,action:t,disabled:n,error:r,isFinal:i,extra:a,onSubmit:o,onClose:s,children:c}){return Z(o_,{label:e,class:`form-dialog`,onClose:s,children:Z(`form`,{onSubmit:e=>{e.preventDefault(),n||o?.(new FormData(e.currentTarget))
-},children:[Z(`h2`,{children:e}),c,Z(c_,{text:r}),Z(`div`,{class:`row actions`,children:[a,!i&&Z($,{onClick:s,children:V(t?`form.cancel`:`form.close`)}),t&&Z($,{type:`submit`,primary:!0,disabled:n,children:t})]})]})})}
-var c_=({text:e})=>e?Z(`p`,{class:`error-line`,role:`alert`,children:e}):null
-;function l_({onSelect:e,detail:t,status:n,children:r,...i}){return Z(`label`,{class:`option`,children:[Z(`input`,{type:`radio`,...i,onChange:e}),Z(`span`,{class:`grow`,children:[Z(`span`,{class:`cut`,dir:`auto`,children:r}),t&&Z(`span`,{class:`small-text soft`,children:t})]}),n&&Z(`span`,{class:`small-text soft`,children:n})]})}
-var u_=600
-,d_=e=>e.replace(/[\\^$.*+?()[\]{}|]/g,`\\$&`)
-;function f_(e){let t=Object.entries(e).sort(([e],[t])=>t.length-e.length).map(([e,t])=>({pattern:RegExp(`^${e.split(`{}`).map(d_).join(`(.*?)`)}$`,`s`),text:t}))
-;return function e(n){if(n.length>u_)return n;for(let{pattern:r,text:i}
+function c_({title:e,action:t,disabled:n,error:r,isFinal:i,extra:a,onSubmit:o,onClose:s,children:c}){return Z(s_,{label:e,class:`form-dialog`,onClose:s,children:Z(`form`,{onSubmit:e=>{e.preventDefault(),n||o?.(new FormData(e.currentTarget))
+},children:[Z(`h2`,{children:e}),c,Z(l_,{text:r}),Z(`div`,{class:`row actions`,children:[a,!i&&Z($,{onClick:s,children:B(t?`form.cancel`:`form.close`)}),t&&Z($,{type:`submit`,primary:!0,disabled:n,children:t})]})]})})}
+var l_=({text:e})=>e?Z(`p`,{class:`error-line`,role:`alert`,children:e}):null
+;function u_({onSelect:e,detail:t,status:n,children:r,...i}){return Z(`label`,{class:`option`,children:[Z(`input`,{type:`radio`,...i,onChange:e}),Z(`span`,{class:`grow`,children:[Z(`span`,{class:`cut`,dir:`auto`,children:r}),t&&Z(`span`,{class:`small-text soft`,children:t})]}),n&&Z(`span`,{class:`small-text soft`,children:n})]})}
+var d_=600
+,f_=e=>e.replace(/[\\^$.*+?()[\]{}|]/g,`\\$&`)
+;function p_(e){let t=Object.entries(e).sort(([e],[t])=>t.length-e.length).map(([e,t])=>({pattern:RegExp(`^${e.split(`{}`).map(f_).join(`(.*?)`)}$`,`s`),text:t}))
+;return function e(n){if(n.length>d_)return n;for(let{pattern:r,text:i}
 of t){let t=r.exec(n)?.slice(1)
 ;if(t)return i.replace(/\{([*-]?)\}/g,(n,r)=>{let i=t.shift()??``
 ;return r===`*`?e(i):r?``:i})}return n}}
-var p_=F(e=>e)
-,m_=()=>z.value.toLowerCase().startsWith(`de`)
-;L(()=>{m_()&&B(()=>import(`./server-de.js`).then(e=>p_.value=f_(e.default),()=>{}),[],import.meta.url)
+var m_=F(e=>e)
+,h_=()=>R.value.toLowerCase().startsWith(`de`)
+;dr(()=>{h_()&&z(()=>import(`./server-de.js`).then(e=>m_.value=p_(e.default),()=>{}),[],import.meta.url)
 });
-var h_=e=>m_()?p_.value(e):e
-,g_=e=>h_(e)===e?`en`:z.value
-,__={offer_over:`refused.offerOver`,not_assigned:`refused.notAssigned`,not_in_session:`refused.notAssigned`,not_signed_in:`refused.signedOut`,token_missing:`refused.signedOut`,token_bad:`refused.signedOut`,token_expired:`refused.signedOut`,sign_in_failed:`refused.signIn`,too_many_attempts:`refused.attempts`,agent_state:`refused.state`,no_target:`refused.target`,no_disposition:`refused.disposition`,not_allowed:`refused.notAllowed`,at_capacity:`refused.atCapacity`,already_assigned:`refused.alreadyAssigned`,already_answered:`refused.alreadyAnswered`,already_closed:`refused.alreadyClosed`,different_customer:`refused.differentCustomer`,already_invited:`refused.alreadyInvited`,no_consult:`refused.noConsult`,not_async:`refused.notAsync`,unread_messages:`refused.unreadMessages`,no_tag:`refused.noTag`,no_contact:`refused.noContact`,same_contact:`refused.sameContact`,not_merged:`refused.notMerged`,version_conflict:`refused.versionConflict`,reply_window_closed:`refused.replyWindowClosed`,opted_out:`refused.optedOut`,no_channel:`refused.noChannel`,no_template:`refused.noTemplate`,no_message:`refused.noMessage`,not_failed:`refused.notFailed`,already_sent:`refused.alreadySent`,retract_expired:`refused.retractExpired`,no_identifier:`refused.noIdentifier`,on_hold:`refused.onHold`,session_erased:`refused.erased`,level_too_low:`refused.levelTooLow`}
-;function e1(e){let t=e.code&&__[e.code]
-;return t?V(t):(e.code===`malformed_field`||e.code===`too_large`)&&e.field&&e.field!==`text`&&h_(e.detail??``)||ma(e)}
-var t1=(e,t=e1)=>e instanceof U?t(e.details):String(e)
-,n1=class{constructor(e){this.data=F(null),this.problem=F(null),this.generation=0,this.read=e
+var g_=e=>h_()?m_.value(e):e
+,__=e=>g_(e)===e?`en`:R.value
+,e1={offer_over:`refused.offerOver`,not_assigned:`refused.notAssigned`,not_in_session:`refused.notAssigned`,not_signed_in:`refused.signedOut`,token_missing:`refused.signedOut`,token_bad:`refused.signedOut`,token_expired:`refused.signedOut`,sign_in_failed:`refused.signIn`,too_many_attempts:`refused.attempts`,agent_state:`refused.state`,no_target:`refused.target`,no_disposition:`refused.disposition`,not_allowed:`refused.notAllowed`,at_capacity:`refused.atCapacity`,already_assigned:`refused.alreadyAssigned`,already_answered:`refused.alreadyAnswered`,already_closed:`refused.alreadyClosed`,different_customer:`refused.differentCustomer`,already_invited:`refused.alreadyInvited`,no_consult:`refused.noConsult`,not_async:`refused.notAsync`,unread_messages:`refused.unreadMessages`,no_tag:`refused.noTag`,no_contact:`refused.noContact`,same_contact:`refused.sameContact`,not_merged:`refused.notMerged`,version_conflict:`refused.versionConflict`,reply_window_closed:`refused.replyWindowClosed`,opted_out:`refused.optedOut`,no_channel:`refused.noChannel`,no_template:`refused.noTemplate`,no_message:`refused.noMessage`,not_failed:`refused.notFailed`,already_sent:`refused.alreadySent`,retract_expired:`refused.retractExpired`,no_identifier:`refused.noIdentifier`,on_hold:`refused.onHold`,session_erased:`refused.erased`,level_too_low:`refused.levelTooLow`}
+;function t1(e){let t=e.code&&e1[e.code]
+;return t?B(t):(e.code===`malformed_field`||e.code===`too_large`)&&e.field&&e.field!==`text`&&g_(e.detail??``)||ha(e)}
+var n1=(e,t=t1)=>e instanceof U?t(e.details):String(e)
+,r1=class{constructor(e){this.data=F(null),this.problem=F(null),this.generation=0,this.read=e
 }
 async load(){this.generation+=1;
 let{generation:e}=this
@@ -1268,149 +1269,149 @@ return}await ho(Math.max(n.retryAfterMs,mo(t)))
 cancel(){this.generation+=1
 }
 }
-;function r1(e,t,n=null){let r=pt(()=>new n1(e),[t])
+;function i1(e,t,n=null){let r=pt(()=>new r1(e),[t])
 ;return j(()=>(r.load(),()=>r.cancel()),[r,n]),r}
-function i1(e=e1){let t=R(!1)
-,n=R(``)
+function a1(e=t1){let t=L(!1)
+,n=L(``)
 ;return{busy:t,error:n,run:async r=>{if(t.peek())return!1;t.value=!0,n.value=``;
-try{return await r(),!0}catch(t){return n.value=t1(t,e),!1}finally{t.value=!1
+try{return await r(),!0}catch(t){return n.value=n1(t,e),!1}finally{t.value=!1
 }}}}
-function a1(e){let t=F(null)
+function o1(e){let t=F(null)
 ,n=!1
 ,r=()=>{n||(n=!0,e().then(e=>t.value=e,()=>t.value=`failed`))
 }
 ;return setTimeout(r),e=>{r();
 let{value:n}=t
-;return n===`failed`?Z(`p`,{class:`error-line`,role:`alert`,children:V(`part.failed`)}):n&&Z(n,{...e})}}
-var o1=a1(async()=>(await B(async()=>{let{Step:e}=await import(`./account-forms.js`)
+;return n===`failed`?Z(`p`,{class:`error-line`,role:`alert`,children:B(`part.failed`)}):n&&Z(n,{...e})}}
+var s1=o1(async()=>(await z(async()=>{let{Step:e}=await import(`./account-forms.js`)
 ;return{Step:e}},__vite__mapDeps([0,1]),import.meta.url)).Step)
-,s1=a1(async()=>(await B(async()=>{let{PasswordDialog:e}=await import(`./account-forms.js`)
+,c1=o1(async()=>(await z(async()=>{let{PasswordDialog:e}=await import(`./account-forms.js`)
 ;return{PasswordDialog:e}},__vite__mapDeps([0,1]),import.meta.url)).PasswordDialog)
-,c1=a1(async()=>(await B(async()=>{let{SecondFactorDialog:e}=await import(`./account-forms.js`)
+,l1=o1(async()=>(await z(async()=>{let{SecondFactorDialog:e}=await import(`./account-forms.js`)
 ;return{SecondFactorDialog:e}},__vite__mapDeps([0,1]),import.meta.url)).SecondFactorDialog)
-;function l1(){let e=q.value?.nick??q.value?.agent??``
-,t=R(!1)
-,n=R(null)
+;function u1(){let e=q.value?.nick??q.value?.agent??``
+,t=L(!1)
+,n=L(null)
 ,r=()=>n.value=null
-;return j(()=>void n_(),[]),Z(`div`,{class:`self`,children:[Z(`button`,{type:`button`,popovertarget:`self`,"aria-label":V(`self.menu`,{name:e}),title:e,children:Z(hg,{name:e,highlighted:!0})}),Z(`div`,{id:`self`,popover:`auto`,class:`menu`,onBeforeToggle:({newState:e})=>t.value=e===`open`,children:[Z(`p`,{children:Z(`b`,{dir:`auto`,children:e})}),t.value&&Z(u1,{}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`password`,children:V(`password.change`)}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`secondFactor`,children:V(`self.secondFactor`)}),Z($,{small:!0,onClick:()=>void ld(),children:V(`self.signOut`)})]}),n.value===`password`&&Z(s1,{onClose:r}),n.value===`secondFactor`&&Z(c1,{onClose:r})]})}
-function u1(){let e=R(``)
-,t=t=>{e.value=``,i_(t||null).catch(t=>e.value=t1(t))
+;return j(()=>void r_(),[]),Z(`div`,{class:`self`,children:[Z(`button`,{type:`button`,popovertarget:`self`,"aria-label":B(`self.menu`,{name:e}),title:e,children:Z(gg,{name:e,highlighted:!0})}),Z(`div`,{id:`self`,popover:`auto`,class:`menu`,onBeforeToggle:({newState:e})=>t.value=e===`open`,children:[Z(`p`,{children:Z(`b`,{dir:`auto`,children:e})}),t.value&&Z(d1,{}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`password`,children:B(`password.change`)}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`secondFactor`,children:B(`self.secondFactor`)}),Z($,{small:!0,onClick:()=>void ld(),children:B(`self.signOut`)})]}),n.value===`password`&&Z(c1,{onClose:r}),n.value===`secondFactor`&&Z(l1,{onClose:r})]})}
+function d1(){let e=L(``)
+,t=t=>{e.value=``,a_(t||null).catch(t=>e.value=n1(t))
 }
 ,n=e=>new Intl.DisplayNames(e,{type:`language`}).of(e)??e
-;return Z(S,{children:[Z(mg,{label:V(`self.language`),emptyLabel:V(`self.browserLanguage`),choices:uo.map(e=>({value:e,label:n(e)})),value:di.value??``,onChange:({currentTarget:{value:e}})=>t(e)}),Z(c_,{text:e.value})]})}
-var d1=5e3
-,f1=F(_c.now())
-,p1=F(!0)
-,m1=F(_c.now())
-;function h1(e){let t=Date.now()
+;return Z(S,{children:[Z(hg,{label:B(`self.language`),emptyLabel:B(`self.browserLanguage`),choices:fo.map(e=>({value:e,label:n(e)})),value:fi.value??``,onChange:({currentTarget:{value:e}})=>t(e)}),Z(l_,{text:e.value})]})}
+var f1=5e3
+,p1=F(_c.now())
+,m1=F(!0)
+,h1=F(_c.now())
+;function g1(e){let t=Date.now()
 ,n=()=>{let n=e()
-;p1.value=Date.now()-(n||t)<d1,n&&(m1.value=n+_c.skew),p1.value&&(f1.value=_c.now())
+;m1.value=Date.now()-(n||t)<f1,n&&(h1.value=n+_c.skew),m1.value&&(p1.value=_c.now())
 }
 ;n();
 let r=setInterval(n,1e3)
 ;return()=>clearInterval(r)}
-var g1=e=>Math.max(0,Math.floor((f1.value-Date.parse(e))/1e3))
-,_1=[[`days`,86400],[`hours`,3600],[`minutes`,60]]
-;function e0(e){let[t,n]=_1.find(([,t])=>e>=t)??[`seconds`,1]
-;return V(`wait.${t}`,{count:Math.max(0,Math.floor(e/n))})}
-function t0(e){let t=_1.findIndex(([,t])=>e>=t)
-,[n,r]=[_1[t],_1[t+1]]
-;return!n||!r||e%n[1]<r[1]?e0(e):`${e0(e)} ${e0(e%n[1])}`}
-function n0(e){let t=Math.round(e)>=3600
+var _1=e=>Math.max(0,Math.floor((p1.value-Date.parse(e))/1e3))
+,e0=[[`days`,86400],[`hours`,3600],[`minutes`,60]]
+;function t0(e){let[t,n]=e0.find(([,t])=>e>=t)??[`seconds`,1]
+;return B(`wait.${t}`,{count:Math.max(0,Math.floor(e/n))})}
+function n0(e){let t=e0.findIndex(([,t])=>e>=t)
+,[n,r]=[e0[t],e0[t+1]]
+;return!n||!r||e%n[1]<r[1]?t0(e):`${t0(e)} ${t0(e%n[1])}`}
+function r0(e){let t=Math.round(e)>=3600
 ,[n,r]=t?[`hours`,`minutes`]:[`minutes`,`seconds`]
 ,i=Math.max(0,Math.round(t?e/60:e))
-,[a,o]=[V(`wait.${n}`,{count:Math.floor(i/60)}),V(`wait.${r}`,{count:i%60})]
+,[a,o]=[B(`wait.${n}`,{count:Math.floor(i/60)}),B(`wait.${r}`,{count:i%60})]
 ;return i<60?o:i%60?`${a} ${o}`:a}
-var r0=e=>e===`inbox`||e===`contacts`
-,i0=()=>uu.value||!!q.value?.roles?.includes(`agent`)
-,a0=[{page:`inbox`,icon:cg,word:`page.inbox`},{page:`contacts`,icon:ug,word:`page.contacts`,isShown:i0},{page:`watch`,icon:gp,word:`page.watch`,isShown:()=>uu.value},{page:`reports`,icon:em,word:`page.reports`},{page:`responses`,icon:ah,word:`page.responses`,isShown:()=>uu.value||du.value},{page:`admin`,icon:tm,word:`page.admin`,isShown:()=>du.value}]
-,o0=e=>new URL(e||`.`,mc).href
-,s0=e=>`${o0(``)}?${new URLSearchParams(e)}`
-,c0=`holdfast-desk`
-,l0=`holdfast-beside`
-;function u0(){try{return window.opener?.name===c0}catch{return!1}}
-function d0(e,t,n=!0){return r0(t)?r0(e)?{href:`#${t}`,target:void 0}:{href:`${o0(``)}#${t}`,target:n||u0()?c0:void 0,onClick:({currentTarget:e})=>{u0()&&(e.search=window.opener.location.search)
-}}:{href:o0(t),target:r0(e)&&n?l0:void 0}}
-function f0({page:e,socket:t,status:n,onKeys:r,isServing:i=!1,class:a,children:o}){return j(()=>h1(()=>t.lastReceivedAt),[t]),j(()=>{r0(e)&&(window.name=c0)
-},[e]),Z(`div`,{class:`staff ${a??``}`,children:[Z(`nav`,{class:`rail`,"aria-label":V(`page.all`),children:[Z(mp,{class:`mark`}),a0.filter(({isShown:e})=>e?.()??!0).map(({page:t,icon:n,word:r})=>Z(`a`,{...d0(e,t,i),"aria-current":t===e?`page`:void 0,children:[Z(n,{size:`large`}),Z(`span`,{children:V(r)})]},t)),Z(l1,{})]}),o,Z(`footer`,{class:`status ${p1.value?``:`lost`}`,children:[n,Z(`span`,{class:`grow`}),r&&Z(`button`,{type:`button`,class:`keys`,onClick:r,children:[V(`status.keys`),` `,Z(`kbd`,{children:`?`})]}),Z(p0,{state:t.state.value})]})]})}
-function p0({state:e}){let t=no(m1.value)
-;return Z(S,{children:[Z(`span`,{id:`line`,"data-state":e,class:`row as-of`,children:[Z(`span`,{class:`dot ${p1.value?`on`:``}`}),V(p1.value?`status.current`:`status.lost`,{time:t})]}),Z(`span`,{class:`unseen`,role:`status`,children:p1.value?``:V(`status.away`)})]})}
-var m0=`popup-`
-,h0=500
-,g0=()=>window.parent!==window
-,_0=()=>window.open(``,`_blank`,`popup,width=520,height=680`)
-;function ev(e){return new Promise(t=>{let n=n=>{clearInterval(i),removeEventListener(`message`,r),e.close(),t(n)
+var i0=e=>e===`inbox`||e===`contacts`
+,a0=()=>uu.value||!!q.value?.roles?.includes(`agent`)
+,o0=[{page:`inbox`,icon:lg,word:`page.inbox`},{page:`contacts`,icon:dg,word:`page.contacts`,isShown:a0},{page:`watch`,icon:_p,word:`page.watch`,isShown:()=>uu.value},{page:`reports`,icon:tm,word:`page.reports`},{page:`responses`,icon:oh,word:`page.responses`,isShown:()=>uu.value||du.value},{page:`admin`,icon:nm,word:`page.admin`,isShown:()=>du.value}]
+,s0=e=>new URL(e||`.`,mc).href
+,c0=e=>`${s0(``)}?${new URLSearchParams(e)}`
+,l0=`holdfast-desk`
+,u0=`holdfast-beside`
+;function d0(){try{return window.opener?.name===l0}catch{return!1}}
+function f0(e,t,n=!0){return i0(t)?i0(e)?{href:`#${t}`,target:void 0}:{href:`${s0(``)}#${t}`,target:n||d0()?l0:void 0,onClick:({currentTarget:e})=>{d0()&&(e.search=window.opener.location.search)
+}}:{href:s0(t),target:i0(e)&&n?u0:void 0}}
+function p0({page:e,socket:t,status:n,onKeys:r,isServing:i=!1,class:a,children:o}){return j(()=>g1(()=>t.lastReceivedAt),[t]),j(()=>{i0(e)&&(window.name=l0)
+},[e]),Z(`div`,{class:`staff ${a??``}`,children:[Z(`nav`,{class:`rail`,"aria-label":B(`page.all`),children:[Z(hp,{class:`mark`}),o0.filter(({isShown:e})=>e?.()??!0).map(({page:t,icon:n,word:r})=>Z(`a`,{...f0(e,t,i),"aria-current":t===e?`page`:void 0,children:[Z(n,{size:`large`}),Z(`span`,{children:B(r)})]},t)),Z(u1,{})]}),o,Z(`footer`,{class:`status ${m1.value?``:`lost`}`,children:[n,Z(`span`,{class:`grow`}),r&&Z(`button`,{type:`button`,class:`keys`,onClick:r,children:[B(`status.keys`),` `,Z(`kbd`,{children:`?`})]}),Z(m0,{state:t.state.value})]})]})}
+function m0({state:e}){let t=ro(h1.value)
+;return Z(S,{children:[Z(`span`,{id:`line`,"data-state":e,class:`row as-of`,children:[Z(`span`,{class:`dot ${m1.value?`on`:``}`}),B(m1.value?`status.current`:`status.lost`,{time:t})]}),Z(`span`,{class:`unseen`,role:`status`,children:m1.value?``:B(`status.away`)})]})}
+var h0=`popup-`
+,g0=500
+,_0=()=>window.parent!==window
+,ev=()=>window.open(``,`_blank`,`popup,width=520,height=680`)
+;function tv(e){return new Promise(t=>{let n=n=>{clearInterval(i),removeEventListener(`message`,r),e.close(),t(n)
 }
 ,r=({source:t,origin:r,data:i})=>{t===e&&r===location.origin&&typeof i?.sso==`string`&&n(new URLSearchParams(i.sso))
 }
-,i=setInterval(()=>e.closed&&n(null),h0)
+,i=setInterval(()=>e.closed&&n(null),g0)
 ;addEventListener(`message`,r)
 })}
-var tv=45e3
-,nv=1e3
-,rv=()=>J(`GET /v1/sign-in`,{timeoutMs:tv})
-;async function iv(e){let t=new Uint8Array(await crypto.subtle.digest(`SHA-256`,new TextEncoder().encode(e)))
+var nv=45e3
+,rv=1e3
+,iv=()=>J(`GET /v1/sign-in`,{timeoutMs:nv})
+;async function av(e){let t=new Uint8Array(await crypto.subtle.digest(`SHA-256`,new TextEncoder().encode(e)))
 ;return btoa(String.fromCharCode(...t)).replaceAll(`+`,`-`).replaceAll(`/`,`_`).replaceAll(`=`,``)}
-async function av(e){if(!isSecureContext)return{reason:`insecure`};if(g0())return ov(e);let t=await sv(e,H())
+async function ov(e){if(!isSecureContext)return{reason:`insecure`};if(_0())return sv(e);let t=await cv(e,H())
 ;return`reason`in t?t:(G.set(`sso`,t.pending),location.assign(t.url),null)}
-async function ov(e){let t=_0()
-;if(!t)return{reason:`blocked`};let n=await sv(e,m0+H())
+async function sv(e){let t=ev()
+;if(!t)return{reason:`blocked`};let n=await cv(e,h0+H())
 ;if(`reason`in n)return t.close(),n;t.location.href=n.url.href;
-let r=await ev(t)
-;return r?lv(r,n.pending,id):{reason:`denied`}}
-async function sv(e,t){let n=await rv().catch(()=>null)
+let r=await tv(t)
+;return r?uv(r,n.pending,id):{reason:`denied`}}
+async function cv(e,t){let n=await iv().catch(()=>null)
 ;if(!n)return{reason:`silent`};let r=n.providers.find(t=>t.provider===e)
 ;if(!r?.authorize||!/^https?:\/\/[^/]/.test(r.authorize))return{reason:`unavailable`};let[i,a]=[H(),H()+H()]
 ,o={provider:e,issuer:r.issuer,state:t,nonce:i,verifier:a,page:location.href}
 ,s=new URL(r.authorize)
-,c={response_type:`code`,client_id:r.client,redirect_uri:mc.href,scope:r.scope,state:t,nonce:i,code_challenge:await iv(a),code_challenge_method:`S256`,...K.get(`signedOut`)?{max_age:`0`}:{}}
+,c={response_type:`code`,client_id:r.client,redirect_uri:mc.href,scope:r.scope,state:t,nonce:i,code_challenge:await av(a),code_challenge_method:`S256`,...K.get(`signedOut`)?{max_age:`0`}:{}}
 ;for(let[e,t]
 of Object.entries(c))s.searchParams.set(e,t);
 return{url:s,pending:o}}
-async function cv(){let e=new URLSearchParams(location.search)
+async function lv(){let e=new URLSearchParams(location.search)
 ;if(function(e){let t=window.opener
 ;return!t||!e.get(`state`)?.startsWith(`popup-`)?!1:(t.postMessage({sso:e.toString()},location.origin),!0)}(e))return;let t=G.get(`sso`)
 ;G.remove(`sso`),history.replaceState(null,``,t?.page??mc.href);
-let n=await lv(e,t,rd)
+let n=await uv(e,t,rd)
 ;n&&G.set(`ssoFailure`,n),location.reload()
 }
-async function lv(e,t,n){if(!t||t.state!==e.get(`state`))return{reason:`stale`};let{provider:r,issuer:i,verifier:a,nonce:o}=t
+async function uv(e,t,n){if(!t||t.state!==e.get(`state`))return{reason:`stale`};let{provider:r,issuer:i,verifier:a,nonce:o}=t
 ,[s,c]=[e.get(`iss`),e.get(`code`)]
-;if(s&&i&&s.replace(/\/+$/,``)!==i.replace(/\/+$/,``))return{reason:`stale`};if(!c)return{reason:`denied`,detail:[e.get(`error`),e.get(`error_description`)].filter(Boolean).join(`: `).slice(0,nv)};try{return n(await J(`POST /v1/sign-in`,{body:{provider:r,code:c,verifier:a,nonce:o,redirect:mc.href,device:hu()},timeoutMs:tv})),K.remove(`signedOut`),null}catch(e){return!(e instanceof U)||e.status===0?{reason:`silent`}:e.code===`provider_away`?{reason:`unavailable`}:{reason:e.code===`no_group`?`noGroup`:`rejected`,detail:po(e.message)}}}
-var uv={continue:`Continue with {title}`,admins:`Administrator sign-in`,or:`or use a password`,finishing:`Signing you in…`,insecure:`Single sign-on requires HTTPS. Open this page at its https:// address.`,unavailable:`The identity provider is unavailable. Try again in a moment.`,stale:`This sign-in has expired or was started in another tab. Please try again.`,blocked:`The browser blocked the sign-in window. Allow pop-ups for this site and try again.`,denied:`The identity provider did not sign you in.`,noGroup:`Your account has no access to Holdfast.`,rejected:`Sign-in failed.`,silent:`The server is not responding. Try again in a moment.`,unconfirmed:`The server did not confirm the sign-out. To be sure, sign in and out again.`}
-,dv={continue:`Weiter mit {title}`,admins:`Anmeldung für Administratoren`,or:`oder mit Passwort`,finishing:`Sie werden angemeldet…`,insecure:`Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.`,unavailable:`Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.`,stale:`Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.`,blocked:`Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.`,denied:`Der Identitätsanbieter hat Sie nicht angemeldet.`,noGroup:`Ihr Konto hat keinen Zugriff auf Holdfast.`,rejected:`Die Anmeldung ist fehlgeschlagen.`,silent:`Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.`,unconfirmed:`Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab.`}
-,fv=gi(uv,{de:async()=>({default:dv})})
-,pv=e=>e&&{text:fv(e.reason),detail:e.detail}
-;function mv(){let e=hl.value
-;return Z(`main`,{class:`sign-in`,children:Z(`div`,{class:`methods`,children:[Z(mp,{class:`mark`}),!e&&Z(`h1`,{children:V(`signIn.title`)}),e?Z(o1,{step:e}):Z(hv,{})]})})}
-function hv(){let{value:e}=R(gl())
-;return j(()=>{e&&cv()
-},[e]),e?Z(`p`,{role:`status`,children:fv(`finishing`)}):Z(gv,{})}
-function gv(){let e=R(K.get(`methods`))
-,t=R(null)
-;j(()=>{t.value=pv(function(){let e=G.get(`ssoFailure`)
-;return G.remove(`ssoFailure`),e}()),ls(rv).then(t=>{K.set(`methods`,t),e.value=t
+;if(s&&i&&s.replace(/\/+$/,``)!==i.replace(/\/+$/,``))return{reason:`stale`};if(!c)return{reason:`denied`,detail:[e.get(`error`),e.get(`error_description`)].filter(Boolean).join(`: `).slice(0,rv)};try{return n(await J(`POST /v1/sign-in`,{body:{provider:r,code:c,verifier:a,nonce:o,redirect:mc.href,device:hu()},timeoutMs:nv})),K.remove(`signedOut`),null}catch(e){return!(e instanceof U)||e.status===0?{reason:`silent`}:e.code===`provider_away`?{reason:`unavailable`}:{reason:e.code===`no_group`?`noGroup`:`rejected`,detail:po(e.message)}}}
+var dv={continue:`Continue with {title}`,admins:`Administrator sign-in`,or:`or use a password`,finishing:`Signing you in…`,insecure:`Single sign-on requires HTTPS. Open this page at its https:// address.`,unavailable:`The identity provider is unavailable. Try again in a moment.`,stale:`This sign-in has expired or was started in another tab. Please try again.`,blocked:`The browser blocked the sign-in window. Allow pop-ups for this site and try again.`,denied:`The identity provider did not sign you in.`,noGroup:`Your account has no access to Holdfast.`,rejected:`Sign-in failed.`,silent:`The server is not responding. Try again in a moment.`,unconfirmed:`The server did not confirm the sign-out. To be sure, sign in and out again.`}
+,fv={continue:`Weiter mit {title}`,admins:`Anmeldung für Administratoren`,or:`oder mit Passwort`,finishing:`Sie werden angemeldet…`,insecure:`Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.`,unavailable:`Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.`,stale:`Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.`,blocked:`Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.`,denied:`Der Identitätsanbieter hat Sie nicht angemeldet.`,noGroup:`Ihr Konto hat keinen Zugriff auf Holdfast.`,rejected:`Die Anmeldung ist fehlgeschlagen.`,silent:`Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.`,unconfirmed:`Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab.`}
+,pv=_i(dv,{de:async()=>({default:fv})})
+,mv=e=>e&&{text:pv(e.reason),detail:e.detail}
+;function hv(){let e=hl.value
+;return Z(`main`,{class:`sign-in`,children:Z(`div`,{class:`methods`,children:[Z(hp,{class:`mark`}),!e&&Z(`h1`,{children:B(`signIn.title`)}),e?Z(s1,{step:e}):Z(gv,{})]})})}
+function gv(){let{value:e}=L(gl())
+;return j(()=>{e&&lv()
+},[e]),e?Z(`p`,{role:`status`,children:pv(`finishing`)}):Z(_v,{})}
+function _v(){let e=L(K.get(`methods`))
+,t=L(null)
+;j(()=>{t.value=mv(function(){let e=G.get(`ssoFailure`)
+;return G.remove(`ssoFailure`),e}()),ls(iv).then(t=>{K.set(`methods`,t),e.value=t
 },()=>e.value=null)
 },[e,t]);
 let n=e.value?.providers??[]
 ,r=fu.value
-,i=r&&(r===`sign_out_unconfirmed`?fv(`unconfirmed`):e1({code:r}))
-,a=Z(_v,{onForgot:async()=>{hl.value={kind:`forgot`,byEmail:!!(await rv().catch(()=>e.peek()))?.password_reset}
+,i=r&&(r===`sign_out_unconfirmed`?pv(`unconfirmed`):t1({code:r}))
+,a=Z(ey,{onForgot:async()=>{hl.value={kind:`forgot`,byEmail:!!(await iv().catch(()=>e.peek()))?.password_reset}
 },isMain:n.length===0,onTrouble:e=>t.value={text:e}})
 ,o=e.value?.passwords===`admins`
-;return Z(S,{children:[Z(`p`,{class:`trouble`,role:`alert`,children:[t.value?.text??i,t.value?.detail&&Z(`small`,{dir:`auto`,children:t.value.detail})]}),n.map(({provider:e,title:n},r)=>Z($,{primary:r===0,onClick:async()=>t.value=pv(await av(e)),children:fv(`continue`,{title:n})},e)),n.length>0&&!o&&Z(`p`,{class:`or soft`,children:fv(`or`)}),o?Z(`details`,{children:[Z(`summary`,{class:`soft`,children:fv(`admins`)}),a]}):a]})}
-function _v({isMain:e,onForgot:t,onTrouble:n}){let r=R(!1)
+;return Z(S,{children:[Z(`p`,{class:`trouble`,role:`alert`,children:[t.value?.text??i,t.value?.detail&&Z(`small`,{dir:`auto`,children:t.value.detail})]}),n.map(({provider:e,title:n},r)=>Z($,{primary:r===0,onClick:async()=>t.value=mv(await ov(e)),children:pv(`continue`,{title:n})},e)),n.length>0&&!o&&Z(`p`,{class:`or soft`,children:pv(`or`)}),o?Z(`details`,{children:[Z(`summary`,{class:`soft`,children:pv(`admins`)}),a]}):a]})}
+function ey({isMain:e,onForgot:t,onTrouble:n}){let r=L(!1)
 ,i=async e=>{let t=new FormData(e)
 ,i=e=>String(t.get(e)??``)
 ;r.value=!0;
 try{await gu(i(`agent`).trim(),i(`password`))
-}catch(e){n(!(e instanceof U)||e.status===0?V(`signIn.silent`):e1(e.details)),r.value=!1
+}catch(e){n(!(e instanceof U)||e.status===0?B(`signIn.silent`):t1(e.details)),r.value=!1
 }}
 ;return Z(`form`,{id:`sign-in`,onSubmit:e=>{e.preventDefault(),i(e.currentTarget)
-},children:[Z(mg,{label:V(`signIn.name`),id:`agent`,name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0,autofocus:e}),Z(mg,{label:V(`signIn.password`),id:`password`,name:`password`,type:`password`,autocomplete:`current-password`,required:!0}),Z($,{type:`submit`,primary:e,disabled:r.value,children:V(`signIn.go`)}),Z($,{bare:!0,onClick:t,children:V(`signIn.forgot`)})]})}
-var ey=4
-,ty=24e4
-,ny=class{constructor(e,t,n=``){this.uploads=F([]),this.limits=F(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
+},children:[Z(hg,{label:B(`signIn.name`),id:`agent`,name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0,autofocus:e}),Z(hg,{label:B(`signIn.password`),id:`password`,name:`password`,type:`password`,autocomplete:`current-password`,required:!0}),Z($,{type:`submit`,primary:e,disabled:r.value,children:B(`signIn.go`)}),Z($,{bare:!0,onClick:t,children:B(`signIn.forgot`)})]})}
+var ty=4
+,ny=24e4
+,ry=class{constructor(e,t,n=``){this.uploads=F([]),this.limits=F(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
 }
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
@@ -1428,7 +1429,7 @@ retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:H(),sent:0})),this.ru
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
 ,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),mc).href}))
-;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+ty}),i}
+;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+ny}),i}
 remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
 update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 }
@@ -1436,15 +1437,15 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
 ,a=e=>this.update(t,t=>({...t,sent:e}))
-,o=e=>{if(i++>=ey&&e.status)throw e;a(0)
+,o=e=>{if(i++>=ty&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
 }
-,ry=(e,t)=>({call:gc.request,token:t,upload:({file:n,audience:r,response:i,guard:a},o,s)=>{let c=`POST /v1/sessions/{session}/${i?`response-files`:`files`}`
+,iy=(e,t)=>({call:gc.request,token:t,upload:({file:n,audience:r,response:i,guard:a},o,s)=>{let c=`POST /v1/sessions/{session}/${i?`response-files`:`files`}`
 ,l={...i?{response:i}:{audience:r,name:o},...a&&{unless_answered:!0,...a}}
 ;return gc.upload(c,()=>({token:t(),path:{session:e},query:l,file:n}),s)}})
-,iy=class extends fc{constructor(e){super({...e,onChange:()=>this.publish()}),this.events=F([]),this.parties=F(new Map),this.outbox=F([]),this.typists=F(new Map),this.answers=F(new Map),this.originals=F(new Map),this.read=F(0),this.files=e.token?new ny(this.session,ry(this.session,e.token),e.through):null,this.outbox.value=[...this.thread.outbox]
+,ay=class extends fc{constructor(e){super({...e,onChange:()=>this.publish()}),this.events=F([]),this.parties=F(new Map),this.outbox=F([]),this.typists=F(new Map),this.answers=F(new Map),this.originals=F(new Map),this.read=F(0),this.files=e.token?new ry(this.session,iy(this.session,e.token),e.through):null,this.outbox.value=[...this.thread.outbox]
 }
 receive(e){return e.typing?(this.setTyping(e.typing),!0):lc(this.thread,e)}
 send(e,t={}){return this.thread.post({op:`send`,text:e,...t})}
@@ -1459,15 +1460,15 @@ publish(){dn(()=>{this.parties.value=this.partyMap,this.typists.value=this.typin
 })
 }
 }
-,ay=9e5
-;function oy(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?es(i,n):i]))
+,oy=9e5
+;function sy(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?es(i,n):i]))
 ;if(t?.startsWith(`envelope.`)&&`envelope`in e&&e.envelope){let r=t.slice(9)
 ,i=e.envelope[r]
 ,a=es([i].flat().join(`, `),n)
 ;return{...e,envelope:{...e.envelope,[r]:Array.isArray(i)?a.split(`, `):a}}}if(t===`cc`&&`cc`in e)return{...e,cc:es(e.cc?.join(`, `)??``,n).split(`, `)};if(e.type===`message`&&t!==`text`){let{template:t,attributes:n,...r}=e
-;return r}return e.type===`joined`?{...e,party:{...e.party,nick:es(e.party.nick,n)}}:e.type===`data`?{...e,set:r(`data`,e.set)}:e.type===`created`?{...e,contact:r(`contact`,e.contact),data:r(`data`,e.data)}:e}
-var sy=e=>`envelope`in e&&e.envelope?.html?{...e,envelope:{...e.envelope,html:!1,html_omitted:`redacted`}}:e
-,cy=class extends iy{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=F({})
+;return r}return e.type===`action`&&e.step===`proposed`?{...e,bound:r(`bound`,e.bound)}:e.type===`joined`?{...e,party:{...e.party,nick:es(e.party.nick,n)}}:e.type===`data`?{...e,set:r(`data`,e.set)}:e.type===`created`?{...e,contact:r(`contact`,e.contact),data:r(`data`,e.data)}:e}
+var cy=e=>`envelope`in e&&e.envelope?.html?{...e,envelope:{...e.envelope,html:!1,html_omitted:`redacted`}}:e
+,ly=class extends ay{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=F({})
 }
 receive(e){return e.typing?.agent&&!e.typing.party?(this.composing.value={...this.composing.value,[e.typing.agent]:e.typing.on?_c.now():0},!0):e.original?(this.showOriginal(e.original),e.typing&&this.setTyping(e.typing),!0):super.receive(e)}
 showRedaction(e){let t={...e,type:`message_redacted`,seq:0,at:``,audience:`staff`}
@@ -1480,62 +1481,62 @@ dispose(){for(let e
  of this.originalTimers.values())clearTimeout(e);
 super.dispose()
 }
-redact(e){/^(cc$|envelope\.)/.test(e.field??``)||super.redact(e),this.eventList=this.eventList.map(t=>t.seq===e.of?oy(t,e):t),e.of>0&&(this.eventList=this.eventList.map(sy));
+redact(e){/^(cc$|envelope\.)/.test(e.field??``)||super.redact(e),this.eventList=this.eventList.map(t=>t.seq===e.of?sy(t,e):t),e.of>0&&(this.eventList=this.eventList.map(cy));
 for(let t
  of e.field===`nick`?this.eventList:[])t.type===`joined`&&this.addParty(t.party),t.type===`notice`&&this.applyNotice(t);
 this.hideOriginal(e.of)
 }
 showOriginal(e){let{seq:t,until:n}=e
-,r=Math.min(Date.parse(n)-Date.now(),ay)
+,r=Math.min(Date.parse(n)-Date.now(),oy)
 ;r>0&&(clearTimeout(this.originalTimers.get(t)),this.originals.value=new Map(this.originals.value).set(t,e),this.originalTimers.set(t,setTimeout(()=>this.hideOriginal(t),r)))
 }
 hideOriginal(e){let t=new Map(this.originals.value)
 ;t.delete(e)&&(this.originals.value=t)
 }
 }
-,ly=`erased`
-,uy=6e4
-,dy=5e3
-,fy=/\.session\.([^.]+)\.(?:draft|out)\./
-,py=[K,new W(`sessionStorage`,K.prefix)]
-,my=new Set
-,hy=0
-;function gy(e){return my.add(e),()=>void my.delete(e)}
-function _y(e){let t=t=>t.includes(`.session.${e}.`)
+,uy=`erased`
+,dy=6e4
+,fy=5e3
+,py=/\.session\.([^.]+)\.(?:draft|out)\./
+,my=[K,new W(`sessionStorage`,K.prefix)]
+,hy=new Set
+,gy=0
+;function _y(e){return hy.add(e),()=>void hy.delete(e)}
+function e2(e){let t=t=>t.includes(`.session.${e}.`)
 ;for(let t
- of my)t(e);
+ of hy)t(e);
 il(t);
 for(let e
- of py)for(let n
+ of my)for(let n
  of e.keys(``).filter(t))e.remove(n);
 pl()
 }
-function e2(e){_y(e),K.set(ly,e),K.remove(ly)
+function t2(e){e2(e),K.set(uy,e),K.remove(uy)
 }
-globalThis.addEventListener?.(`storage`,({key:e,newValue:t})=>{e===K.prefix+ly&&t&&_y(JSON.parse(t))
+globalThis.addEventListener?.(`storage`,({key:e,newValue:t})=>{e===K.prefix+uy&&t&&e2(JSON.parse(t))
 });
-var t2=e=>e.type===`closed`&&e.why===`asked`&&e.by===void 0
-,n2=e=>e instanceof U&&e.code===`session_erased`
-;async function r2(e){await J(`GET /v1/sessions/{session}`,{path:{session:e}}).catch(t=>n2(t)&&e2(e))
+var n2=e=>e.type===`closed`&&e.why===`asked`&&e.by===void 0
+,r2=e=>e instanceof U&&e.code===`session_erased`
+;async function i2(e){await J(`GET /v1/sessions/{session}`,{path:{session:e}}).catch(t=>r2(t)&&t2(e))
 }
-function i2(){let e=e=>/(^|\.)desk\./.test(e)&&!e.includes(`desk.${q.peek()?.agent}.session.`)
-,t=py.flatMap(t=>t.keys(``).filter(n=>!e(n)&&t.get(n)))
-;return new Set(t.flatMap(e=>fy.exec(e)?.[1]??[]))}
-async function a2(){hy=Date.now();
+function a2(){let e=e=>/(^|\.)desk\./.test(e)&&!e.includes(`desk.${q.peek()?.agent}.session.`)
+,t=my.flatMap(t=>t.keys(``).filter(n=>!e(n)&&t.get(n)))
+;return new Set(t.flatMap(e=>py.exec(e)?.[1]??[]))}
+async function o2(){gy=Date.now();
 for(let e
- of i2())q.peek()&&await r2(e)
+ of a2())q.peek()&&await i2(e)
 }
-globalThis.addEventListener?.(`focus`,()=>Date.now()-hy>=uy&&a2());
-var o2={before:18e5,retry:6e4}
-,s2=1e3
-,c2=2**31-1
-,l2=class{constructor(e,t){this.state=F(`connecting`),this.models=F(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=Y.done,this.socket=this.createSocket()
+globalThis.addEventListener?.(`focus`,()=>Date.now()-gy>=dy&&o2());
+var s2={before:18e5,retry:6e4}
+,c2=1e3
+,l2=2**31-1
+,u2=class{constructor(e,t){this.state=F(`connecting`),this.models=F(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=Y.done,this.socket=this.createSocket()
 }
 createSocket(){return new tc({network:gc,path:()=>`v1/agents/me/ws?watches=${this.models.value.size-this.resumedByServer.size}`,token:()=>(this.tokenChangesAtAttempt=Y.done,q.value?.token??this.who.token),onFrame:e=>this.receive(e),onConnect:()=>this.onConnect(),onDisconnect:()=>{for(let e
  of this.models.value.values())e.thread.disconnected();
 this.state.value=`reconnecting`
-},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:s2})}
-start(){this.socket.start(),this.scheduleRenewal(),a2()
+},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:c2})}
+start(){this.socket.start(),this.scheduleRenewal(),o2()
 }
 stop(){clearTimeout(this.renewTimer),this.socket.stop();
 for(let e
@@ -1547,7 +1548,7 @@ send(e){return this.socket.send(e)}
 probe(){this.socket.probe()
 }
 open(e,{serverStarts:t,serverResumes:n,...r}={}){let i=this.models.value.get(e)
-;if(i)return i;let a=new cy({session:e,store:this.options.store,isMe:e=>e.agent===q.value?.agent,token:()=>q.peek()?.token??``,transmit:t=>void this.socket.send({...t,session:e}),reconnect:()=>this.socket.reconnect(),probe:()=>this.socket.probe(),...r})
+;if(i)return i;let a=new ly({session:e,store:this.options.store,isMe:e=>e.agent===q.value?.agent,token:()=>q.peek()?.token??``,transmit:t=>void this.socket.send({...t,session:e}),reconnect:()=>this.socket.reconnect(),probe:()=>this.socket.probe(),...r})
 ;return this.models.value=new Map(this.models.value).set(e,a),n&&this.resumedByServer.add(e),this.unopened.delete(e)&&!t&&!n&&this.socket.send({op:`unwatch`,session:e}),(t||n?this.socket.open:this.socket.send({op:`watch`,session:e,from:a.thread.resume()}))&&a.thread.connected(),a}
 adopt(e){this.resumedByServer.delete(e)
 }
@@ -1569,7 +1570,7 @@ this.options.onConnect?.()
 receive(e){e.token&&q.value?.agent===this.who.agent&&(id({...q.value,...e.token}),this.scheduleRenewal());
 let t=e.session??e.ack?.session??e.refused?.session
 ,n=t?this.models.value.get(t):void 0
-;if(t&&e.refused?.code===`session_erased`)e2(t);
+;if(t&&e.refused?.code===`session_erased`)t2(t);
 else if(n?.receive(e))return;t&&e.event&&this.unopened.add(t),this.options.onFrame(e)
 }
 async isStillSignedIn(e){if(this.state.value=`reconnecting`,e%3!=0)return!0;try{await J(`GET /v1/agents/me`,{})
@@ -1579,18 +1580,18 @@ end(e){Y.pending?Y.pending.then(()=>this.state.peek()!==`ended`&&this.end(e)):Y.
 scheduleRenewal(){clearTimeout(this.renewTimer);
 let e=Date.parse(q.value?.expires_at??``)
 ;if(Number.isNaN(e))return;let t=e-Date.now()
-,n=Math.min(c2,Math.max(0,t-Math.min(o2.before,t/2)))
+,n=Math.min(l2,Math.max(0,t-Math.min(s2.before,t/2)))
 ;this.renewTimer=setTimeout(()=>void this.renew(),n)
 }
 async renew(){let{value:e}=q
 ;if(e){try{let t=await J(`POST /v1/agents/me/token`,{body:{}})
 ;q.peek()===e&&id({...e,...t})
-}catch(e){if(!(e instanceof U)||!e.retryable)return;await ho(o2.retry)
+}catch(e){if(!(e instanceof U)||!e.retryable)return;await ho(s2.retry)
 }this.scheduleRenewal()
 }}
 }
-,u2=8
-;function d2(e={}){let{isOpen:t=!1,side:n=`below`,gap:r=4,hasAnchorWidth:i}=e
+,d2=8
+;function f2(e={}){let{isOpen:t=!1,side:n=`below`,gap:r=4,hasAnchorWidth:i}=e
 ,a=ft(null)
 ,o=ft(null)
 ,s=ft(!1)
@@ -1601,167 +1602,167 @@ let{offsetWidth:s,offsetHeight:c}=o.current
 ,l=getComputedStyle(o.current).direction===`rtl`?e.right-s:e.left
 ,u=e.top-r-c
 ,d=e.bottom+r
-,f=n===`below`?d+c<=innerHeight-u2:u<=u2
-;t.left=`${Math.max(u2,Math.min(l,innerWidth-s-u2))}px`,t.top=`${f?d:Math.max(u2,u)}px`
+,f=n===`below`?d+c<=innerHeight-d2:u<=d2
+;t.left=`${Math.max(d2,Math.min(l,innerWidth-s-d2))}px`,t.top=`${f?d:Math.max(d2,u)}px`
 }
 ;return dt(()=>{(t||s.current)&&o.current?.togglePopover(t),s.current=t,t&&c()
 }),{anchor:a,box:o,place:c}}
-function f2({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=R(!1)
+function p2({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=L(!1)
 ,d=gt()
 ,f=i??`menu-${d}`
-,p=d2()
+,p=f2()
 ;return Z(S,{children:[Z(`span`,{ref:p.anchor,class:`opener`,children:Z($,{small:!0,bare:!!n,popovertarget:f,...n?{}:{iconLabel:e},title:e,class:a,children:[Z(t,{...n?{}:{size:`small`}}),n&&Z(`span`,{class:`word`,children:s??e})]})}),Z(`div`,{ref:p.box,id:f,popover:`auto`,role:`group`,"aria-label":e,class:`menu`,onBeforeToggle:({newState:e})=>u.value=e===`open`,onToggle:e=>{let t=e.currentTarget
-;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(p.place(),p2(t))
+;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(p.place(),m2(t))
 },onClick:e=>{!r&&e.target.closest(`button`)&&e.currentTarget.hidePopover()
 },onKeyDown:e=>{if(r||![`ArrowDown`,`ArrowUp`].includes(e.key))return;let t=[...e.currentTarget.querySelectorAll(`button`)]
 ;t[(t.indexOf(document.activeElement)+(e.key===`ArrowDown`?1:-1)+t.length)%t.length]?.focus(),e.preventDefault()
 },children:(!o||u.value)&&l})]})}
-function p2(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
+function m2(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
 }
-var m2=e=>{let t=document.getElementById(e)
-;t?.togglePopover()&&p2(t)
+var h2=e=>{let t=document.getElementById(e)
+;t?.togglePopover()&&m2(t)
 }
-,h2=`system.deferred`
-,g2=[`closed`,`unstaffed`,`full`,`slow`]
-,_2=e=>g2.find(t=>t===e[h2])
-,e4=e=>_2(e)!==void 0
-;function t4(e){let t=_2(e)
-;return t?V(`deferred.${t}`):null}
-var n4=e=>e&&e!==`Customer`?e:``
-,r4=(e,t)=>n4(e)||V(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
-,i4={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
-,a4=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>i4[e]??e).trim()
-,o4=new Map([[`ArrowDown`,1],[`ArrowUp`,-1]])
-,s4=({key:e})=>o4.has(e)
-,c4=e=>e.key===`Enter`&&!e.isComposing
-;function l4(e){let t=R(0)
-,n=R(0)
-,{id:r,count:i,at:a=t,picks:o=c4,onPick:s,onDismiss:c,followsPointer:l}=e
+,g2=`system.deferred`
+,_2=[`closed`,`unstaffed`,`full`,`slow`]
+,e4=e=>_2.find(t=>t===e[g2])
+,t4=e=>e4(e)!==void 0
+;function n4(e){let t=e4(e)
+;return t?B(`deferred.${t}`):null}
+var r4=e=>e&&e!==`Customer`?e:``
+,i4=(e,t)=>r4(e)||B(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
+,a4={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
+,o4=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>a4[e]??e).trim()
+,s4=new Map([[`ArrowDown`,1],[`ArrowUp`,-1]])
+,c4=({key:e})=>s4.has(e)
+,l4=e=>e.key===`Enter`&&!e.isComposing
+;function u4(e){let t=L(0)
+,n=L(0)
+,{id:r,count:i,at:a=t,picks:o=l4,onPick:s,onDismiss:c,followsPointer:l}=e
 ,u=e=>Math.max(0,Math.min(e,i-1))
 ,d=e=>`${r}-${e}`
 ,f=u(a.value)
 ;return j(()=>void document.getElementById(d(f))?.scrollIntoView({block:`nearest`}),[f,n.value]),{active:f,activeId:i>0?d(f):void 0,moveTo(e){a.value=e,n.value+=1
 },onKey(e){let t=u(a.peek())
-,n=o4.get(e.key)
+,n=s4.get(e.key)
 ;if(n)a.value=(t+n+i)%Math.max(1,i);
 else if(o(e))s(t,e);
 else if(e.key===`Escape`&&c)c();
 else return!1;return e.preventDefault(),!0},option:e=>({id:d(e),role:`option`,tabIndex:-1,"aria-selected":e===f,onPointerMove:l?()=>a.value=e:void 0,onPointerDown:e=>e.preventDefault(),onClick:()=>{a.value=e,s(e)
 }})}}
-var u4=50
-;function d4(e,t){let n=a4(t).split(/\s+/)
-,r=e.filter(({label:e,hint:t=``,value:r})=>{let i=a4(`${e} ${t} ${r}`)
+var d4=50
+;function f4(e,t){let n=o4(t).split(/\s+/)
+,r=e.filter(({label:e,hint:t=``,value:r})=>{let i=o4(`${e} ${t} ${r}`)
 ;return n.every(e=>i.includes(e))})
 ,[i=``]=n
-,a=a4(t)
-,o=({label:e})=>a4(e)===a?0:1
-,s=({label:e})=>+!a4(e).startsWith(i)
+,a=o4(t)
+,o=({label:e})=>o4(e)===a?0:1
+,s=({label:e})=>+!o4(e).startsWith(i)
 ;return r.sort((e,t)=>o(e)-o(t)||(e.group===t.group?s(e)-s(t):0))}
-var f4=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>a4(e)===a4(t)))
-;function p4({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=gt()
-,u=R(!1)
-,{anchor:d,box:f}=d2({isOpen:u.value,hasAnchorWidth:!0})
-,p=R(!1)
-,m=!p.value&&f4(n,r)!==void 0
-,h=d4(n,m?``:r)
-,g=h.slice(0,u4)
+var p4=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>o4(e)===o4(t)))
+;function m4({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=gt()
+,u=L(!1)
+,{anchor:d,box:f}=f2({isOpen:u.value,hasAnchorWidth:!0})
+,p=L(!1)
+,m=!p.value&&p4(n,r)!==void 0
+,h=f4(n,m?``:r)
+,g=h.slice(0,d4)
 ,_=e=>{let t=d.current?.value??r
-;return t===r?g[e]:d4(n,t)[0]}
+;return t===r?g[e]:f4(n,t)[0]}
 ,v=e=>{e&&i(e.label),e&&s?.(e),p.value=!1,u.value=!1
 }
 ;dt(()=>{d.current&&d.current.value!==r&&(d.current.value=r)
 },[r]);
-let y=l4({id:`${l}-list`,count:g.length,picks:({key:e})=>e===`Enter`&&_(0)!==void 0,onPick:(e,t)=>v(t?_(e):g[e]),onDismiss:()=>u.value=!1})
+let y=u4({id:`${l}-list`,count:g.length,picks:({key:e})=>e===`Enter`&&_(0)!==void 0,onPick:(e,t)=>v(t?_(e):g[e]),onDismiss:()=>u.value=!1})
 ,b=e=>{u.value=e&&n.length>0,y.moveTo(Math.max(0,m?g.findIndex(({label:e})=>e===r):0))
 }
 ;return Z(`div`,{class:`labelled choose`,children:[Z(`label`,{class:`label`,for:l,children:t}),Z(`input`,{ref:d,id:l,name:e,class:`field`,role:`combobox`,autocomplete:`off`,dir:`auto`,placeholder:a,"aria-expanded":u.value,"aria-controls":`${l}-list`,"aria-autocomplete":`list`,"aria-activedescendant":u.value?y.activeId:void 0,"aria-invalid":o?!0:void 0,"aria-describedby":o?`${l}-trouble`:void 0,onInput:({currentTarget:e})=>{p.value=!0,i(e.value),b(!0),y.moveTo(0)
 },onClick:()=>{p.value=!1,b(!0)
-},onBlur:()=>b(!1),onKeyDown:e=>{(u.value?!y.onKey(e):!s4(e))||(s4(e)&&!u.value&&b(!0),e.preventDefault(),e.stopPropagation())
-}}),Z(`div`,{id:`${l}-list`,ref:f,popover:`manual`,role:`listbox`,"aria-label":t,class:`menu choices`,children:[g.map((e,t)=>Z(`div`,{...y.option(t),"data-value":e.value,children:[Z(`span`,{class:`cut`,dir:`auto`,children:e.label}),Z(`span`,{class:`soft small-text cut`,children:e.status||(e.hint??e.group)})]},e.value+e.group)),(g.length===0||h.length>u4)&&Z(`div`,{tabIndex:-1,class:`soft`,role:`option`,"aria-selected":`false`,"aria-disabled":`true`,children:g.length>0?V(`choose.more`):c??V(`choose.none`)})]}),o&&Z(`p`,{class:`trouble`,id:`${l}-trouble`,role:`alert`,children:o})]})}
-function m4(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
+},onBlur:()=>b(!1),onKeyDown:e=>{(u.value?!y.onKey(e):!c4(e))||(c4(e)&&!u.value&&b(!0),e.preventDefault(),e.stopPropagation())
+}}),Z(`div`,{id:`${l}-list`,ref:f,popover:`manual`,role:`listbox`,"aria-label":t,class:`menu choices`,children:[g.map((e,t)=>Z(`div`,{...y.option(t),"data-value":e.value,children:[Z(`span`,{class:`cut`,dir:`auto`,children:e.label}),Z(`span`,{class:`soft small-text cut`,children:e.status||(e.hint??e.group)})]},e.value+e.group)),(g.length===0||h.length>d4)&&Z(`div`,{tabIndex:-1,class:`soft`,role:`option`,"aria-selected":`false`,"aria-disabled":`true`,children:g.length>0?B(`choose.more`):c??B(`choose.none`)})]}),o&&Z(`p`,{class:`trouble`,id:`${l}-trouble`,role:`alert`,children:o})]})}
+function h4(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
 ;return Object.fromEntries(e)}
-var h4=F(m4())
-;addEventListener(`popstate`,()=>h4.value=m4());
-function g4(e,{step:t=!1}={}){let n=Object.entries({...h4.peek(),...e}).filter(([,e])=>e!==``)
+var g4=F(h4())
+;addEventListener(`popstate`,()=>g4.value=h4());
+function _4(e,{step:t=!1}={}){let n=Object.entries({...g4.peek(),...e}).filter(([,e])=>e!==``)
 ,r=new URLSearchParams(n).toString()
 ,i=`${location.pathname}${r&&`?${r}`}`
-;t?history.pushState(null,``,i):history.replaceState(null,``,i),h4.value=Object.fromEntries(n)
+;t?history.pushState(null,``,i):history.replaceState(null,``,i),g4.value=Object.fromEntries(n)
 }
-function _4(e,t=()=>g4(e,{step:!0})){let n=Object.entries({...h4.value,...e}).filter(([,e])=>e!==``)
+function e3(e,t=()=>_4(e,{step:!0})){let n=Object.entries({...g4.value,...e}).filter(([,e])=>e!==``)
 ;return{href:`?${new URLSearchParams(n)}`,onClick:e=>{e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefault(),t())
 }}}
-var e3=100
-,t3=3e3
-,n3=I(()=>{let e=new Map
+var t3=100
+,n3=3e3
+,r3=I(()=>{let e=new Map
 ;for(let{nick:t}
 of X.value?.agents??[])e.set(t,(e.get(t)??0)+1);
 return e})
-,r3=({agent:e,nick:t})=>(n3.value.get(t)??0)>1?`${t} (${e})`:t||e
-,i3=({away_until:e})=>e&&Date.parse(e)>_c.now()?V(`colleague.away`,{day:so(e)}):``
-;function a3(e){let t=cf(e)
-;return[ff(e),t&&i3(t)].filter(Boolean).join(` · `)}
-function o3(){let e=new AbortController
+,i3=({agent:e,nick:t})=>(r3.value.get(t)??0)>1?`${t} (${e})`:t||e
+,a3=({away_until:e})=>e&&Date.parse(e)>_c.now()?B(`colleague.away`,{day:co(e)}):``
+;function o3(e){let t=cf(e)
+;return[ff(e),t&&a3(t)].filter(Boolean).join(` · `)}
+function s3(){let e=new AbortController
 ,t=e=>{e instanceof KeyboardEvent&&(e.key!==`Enter`||e.isComposing)||(e.preventDefault(),e.stopPropagation())
 }
 ;for(let n
  of[`keydown`,`submit`])addEventListener(n,t,{capture:!0,signal:e.signal});
 return()=>e.abort()}
-function s3(e,t=``,n=!1){let r=pt(()=>F(new Map),[ri(()=>X.value?.revision).value,t,n])
+function c3(e,t=``,n=!1){let r=pt(()=>F(new Map),[ii(()=>X.value?.revision).value,t,n])
 ,i=hd.value?[...new Set(e(e=>r.value.get(e)===!0))]:[]
 ;j(()=>{if(i.length===0)return;let e=async e=>{if(!n&&typeof r.peek().get(e)==`boolean`)return;let i=await of({q:e,unit:t,availability:n}).catch(()=>null)
 ;r.value=new Map(r.peek()).set(e,i)
 }
-,a=setTimeout(()=>i.map(e),e3)
-,o=setInterval(()=>i.map(e),t3)
+,a=setTimeout(()=>i.map(e),t3)
+,o=setInterval(()=>i.map(e),n3)
 ;return()=>{clearTimeout(a),clearInterval(o)
 }},[JSON.stringify(i),r]);
 let a=i.some(e=>e!==``&&!r.value.has(e))
-;dt(()=>a?o3():void 0,[a]);
+;dt(()=>a?s3():void 0,[a]);
 let o=i.some(e=>r.value.get(e)===null)
-;return V(a?`choose.searching`:o?`choose.failed`:`choose.none`)}
-function c3(e,t=!0,n=``){return j(()=>{if(!t)return;lf();
-let e=setInterval(()=>hd.peek()||lf(),t3)
-;return()=>clearInterval(e)},[t]),s3(()=>t?[e.trim()]:[],n,t)}
-function l3({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=R(null)
-,o=s3(()=>a.value===null?[]:[a.value.trim()],i)
-;return Z(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Z(p4,{name:`colleague`,label:e,hint:V(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
+;return B(a?`choose.searching`:o?`choose.failed`:`choose.none`)}
+function l3(e,t=!0,n=``){return j(()=>{if(!t)return;lf();
+let e=setInterval(()=>hd.peek()||lf(),n3)
+;return()=>clearInterval(e)},[t]),c3(()=>t?[e.trim()]:[],n,t)}
+function u3({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=L(null)
+,o=c3(()=>a.value===null?[]:[a.value.trim()],i)
+;return Z(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Z(m4,{name:`colleague`,label:e,hint:B(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
 },onChoose:({value:e})=>{a.value=null,r(e)
 }})})}
-var u3=[30,60,120,300,600,1800]
-,d3=new W(`localStorage`,`holdfast.watch.`)
-,f3=F(d3.get(`limit`)??120)
-,p3=I(()=>{let e=Number(h4.value.limit)
-;return e>0?e:f3.value})
-;function m3(e){f3.value=e,d3.set(`limit`,e)
+var d3=[30,60,120,300,600,1800]
+,f3=new W(`localStorage`,`holdfast.watch.`)
+,p3=F(f3.get(`limit`)??120)
+,m3=I(()=>{let e=Number(g4.value.limit)
+;return e>0?e:p3.value})
+;function h3(e){p3.value=e,f3.set(`limit`,e)
 }
-function h3(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((f1.value-Date.parse(e))/1e3))
-;return{seconds:t,part:Math.min(1,t/p3.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,p3.value)}}
-function g3(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
+function g3(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((p1.value-Date.parse(e))/1e3))
+;return{seconds:t,part:Math.min(1,t/m3.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,m3.value)}}
+function _3(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
 ;return n>100?`hot`:n>0?`warm`:``}
-function _3(e){return new Set(e).size===1?e[0]??null:null}
-var e6=new W(`sessionStorage`,`holdfast.unanswered.`)
-;function t6(e,t){e6.clear(``),e6.set(`session.${e}.draft.question`,t.replace(/\s+/g,` `))
+function e6(e){return new Set(e).size===1?e[0]??null:null}
+var t6=new W(`sessionStorage`,`holdfast.unanswered.`)
+;function n6(e,t){t6.clear(``),t6.set(`session.${e}.draft.question`,t.replace(/\s+/g,` `))
 }
-function n6(){let[e=``]=e6.keys(``)
-,t=e6.get(e)??``
-;return e6.clear(``),t}
-function r6(e,t){let n=URL.createObjectURL(new Blob([e],{type:`application/octet-stream`}))
+function r6(){let[e=``]=t6.keys(``)
+,t=t6.get(e)??``
+;return t6.clear(``),t}
+function i6(e,t){let n=URL.createObjectURL(new Blob([e],{type:`application/octet-stream`}))
 ;Object.assign(document.createElement(`a`),{href:n,download:t}).click(),setTimeout(()=>URL.revokeObjectURL(n),6e4)
 }
-function i6(e,t){let n=new Intl.NumberFormat(z.peek()).format(.5).includes(`,`)?`;`:`,`
+function a6(e,t){let n=new Intl.NumberFormat(R.peek()).format(.5).includes(`,`)?`;`:`,`
 ,r=e=>{let t=e.replace(/^[=+@-]/,`'$&`)
 ;return/[",;\r\n]/.test(t)?`"${t.replaceAll(`"`,`""`)}"`:t}
-;r6(`﻿${t.map(e=>`${e.map(r).join(n)}\r
+;i6(`﻿${t.map(e=>`${e.map(r).join(n)}\r
 `).join(``)}`,e)
 }
-var a6=e=>i6(`passwords.csv`,[[`name`,`password`],...e.map(({name:e,password:t})=>[e,t])])
-;function o6(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
+var o6=e=>a6(`passwords.csv`,[[`name`,`password`],...e.map(({name:e,password:t})=>[e,t])])
+;function s6(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
 ,n=t?.match(t.length===3?/./g:/../g)
 ;return n?n.map(e=>Number.parseInt(e.repeat(3-e.length),16)):null}
-var s6=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
-;function c6(e){let[t,n,r]=e.map(e=>{let t=e/255
+var c6=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
+;function l6(e){let[t,n,r]=e.map(e=>{let t=e/255
 ;return t<=.04045?t/12.92:((t+.055)/1.055)**2.4})
 ;return .2126*t+.7152*n+.0722*r}
-var l6=e=>c6(e)>.179?`#000`:`#fff`
-,u6=`_preview`
-;export{i0 as $,_u as $n,I as $r,_p as $t,r4 as A,gf as An,eo as Ar,pg as At,r2 as B,lp as Bn,fa as Br,eh as Bt,h4 as C,rg as Cn,mo as Cr,n_ as Ct,f4 as D,ff as Dn,po as Dr,uh as Dt,d4 as E,Z as En,fo as Er,mg as Et,f2 as F,_f as Fn,ro as Fr,hm as Ft,gy as G,op as Gn,hi as Gr,lg as Gt,e2 as H,pf as Hn,ua as Hr,nm as Ht,m2 as I,up as In,_a as Ir,th as It,mv as J,cp as Jn,ri as Jr,tg as Jt,cy as K,rp as Kn,z as Kr,_m as Kt,d2 as L,hf as Ln,so as Lr,oh as Lt,h2 as M,np as Mn,oo as Mr,gh as Mt,t4 as N,X as Nn,co as Nr,fh as Nt,l4 as O,gd as On,uo as Or,um as Ot,e4 as P,cf as Pn,io as Pr,cm as Pt,o0 as Q,hu as Qn,dn as Qr,ag as Qt,l2 as R,hd as Rn,to as Rr,nh as Rt,g4 as S,mm as Sn,es as Sr,a_ as St,p4 as T,pp as Tn,ho as Tr,$ as Tt,n2 as U,mf as Un,B as Ur,mh as Ut,a2 as V,uf as Vn,la as Vr,hp as Vt,t2 as W,df as Wn,gi as Wr,sg as Wt,f0 as X,J as Xn,ui as Xr,ph as Xt,p0 as Y,sp as Yn,R as Yr,gp as Yt,s0 as Z,ed as Zn,pn as Zr,dm as Zt,i3 as _,og as _n,el as _r,h_ as _t,i6 as a,ft as ai,ug as an,gu as ar,f1 as at,c3 as b,lh as bn,U as br,l_ as bt,t6 as c,lt as ci,dh as cn,K as cr,e0 as ct,g3 as d,O as di,rm as dn,dl as dr,t1 as dt,L as ei,sh as en,du as er,d0 as et,u3 as f,me as fi,ch as fn,ul as fr,i1 as ft,l3 as g,ng as gn,_c as gr,g_ as gt,h3 as h,am as hn,rl as hr,m_ as ht,s6 as i,ht as ii,rh as in,mu as ir,h1 as it,n4 as j,ep as jn,no as jr,eg as jt,a4 as k,ap as kn,V as kr,ig as kt,n6 as l,j as li,dg as ln,ru as lr,a1 as lt,m3 as m,tm as mn,pl as mr,e1 as mt,o6 as n,pt as ni,fg as nn,q as nr,n0 as nt,a6 as o,dt as oi,im as on,ld as or,g1 as ot,p3 as p,b as pi,ah as pn,fl as pr,r1 as pt,iy as q,ip as qn,ta as qr,gm as qt,l6 as r,mt as ri,pm as rn,td as rr,p1 as rt,r6 as s,gt as si,sm as sn,ad as sr,t0 as st,u6 as t,F as ti,lm as tn,uu as tr,m1 as tt,_3 as u,S as ui,ih as un,ll as ur,n1 as ut,r3 as v,fm as vn,mc as vr,c_ as vt,_4 as w,om as wn,H as wr,hg as wt,s3 as x,_h as xn,ls as xr,o_ as xt,a3 as y,cg as yn,W as yr,s_ as yt,dy as z,lf as zn,ma as zr,hh as zt};
+var u6=e=>l6(e)>.179?`#000`:`#fff`
+,d6=`_preview`
+;export{a0 as $,hu as $n,dn as $r,em as $t,i4 as A,op as An,B as Ar,mg as At,i2 as B,lf as Bn,ha as Br,th as Bt,g4 as C,ig as Cn,es as Cr,r_ as Ct,p4 as D,ap as Dn,V as Dr,dh as Dt,f4 as E,Z as En,ho as Er,hg as Et,p2 as F,cf as Fn,ao as Fr,gm as Ft,_y as G,df as Gn,_i as Gr,ug as Gt,t2 as H,uf as Hn,ua as Hr,rm as Ht,h2 as I,_f as In,io as Ir,nh as It,hv as J,ip as Jn,na as Jr,ng as Jt,ly as K,sp as Kn,gi as Kr,eh as Kt,f2 as L,dp as Ln,eo as Lr,sh as Lt,g2 as M,ep as Mn,ro as Mr,_h as Mt,n4 as N,np as Nn,so as Nr,ph as Nt,u4 as O,ff as On,po as Or,dm as Ot,t4 as P,X as Pn,lo as Pr,lm as Pt,s0 as Q,ed as Qn,pn as Qr,og as Qt,u2 as R,hf as Rn,co as Rr,rh as Rt,_4 as S,hm as Sn,ls as Sr,o_ as St,m4 as T,mp as Tn,H as Tr,$ as Tt,r2 as U,pf as Un,da as Ur,hh as Ut,o2 as V,up as Vn,pa as Vr,gp as Vt,n2 as W,mf as Wn,z as Wr,cg as Wt,p0 as X,cp as Xn,L as Xr,mh as Xt,m0 as Y,lp as Yn,ii as Yr,_p as Yt,c0 as Z,J as Zn,di as Zr,fm as Zt,a3 as _,sg as _n,_c as _r,g_ as _t,a6 as a,ht as ai,dg as an,mu as ar,p1 as at,l3 as b,uh as bn,W as br,u_ as bt,n6 as c,gt as ci,fh as cn,ad as cr,t0 as ct,_3 as d,S as di,im as dn,ll as dr,n1 as dt,I as ei,ch as en,_u as er,f0 as et,d3 as f,O as fi,lh as fn,dl as fr,a1 as ft,u3 as g,rg as gn,rl as gr,__ as gt,g3 as h,om as hn,pl as hr,h_ as ht,c6 as i,mt as ii,ih as in,td as ir,g1 as it,r4 as j,gf as jn,to as jr,tg as jt,o4 as k,gd as kn,fo as kr,ag as kt,r6 as l,lt as li,fg as ln,K as lr,o1 as lt,h3 as m,b as mi,nm as mn,fl as mr,t1 as mt,s6 as n,F as ni,pg as nn,uu as nr,r0 as nt,o6 as o,ft as oi,am as on,gu as or,_1 as ot,m3 as p,me as pi,oh as pn,ul as pr,i1 as pt,ay as q,rp as qn,R as qr,_m as qt,u6 as r,pt as ri,mm as rn,q as rr,m1 as rt,i6 as s,dt as si,cm as sn,ld as sr,n0 as st,d6 as t,dr as ti,um as tn,du as tr,h1 as tt,e6 as u,j as ui,ah as un,ru as ur,r1 as ut,i3 as v,pm as vn,el as vr,l_ as vt,e3 as w,sm as wn,mo as wr,gg as wt,c3 as x,eg as xn,U as xr,s_ as xt,o3 as y,lg as yn,mc as yr,c_ as yt,fy as z,hd as zn,no as zr,gh as zt};

@@ -1,59 +1,59 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./collaboration-InviteDialog.js`,`./shared.js`,`./shared.css`,`./assist-assist.js`,`./channels.js`,`./talk.js`,`./macros.js`,`./talk.css`,`./channels.css`,`./assist.css`,`./email-email.js`,`./Recipients.js`,`./Recipients.css`,`./commands-KeyList.js`,`./palette.css`,`./commands-Palette.js`,`./contacts.js`,`./labels.js`,`./contacts.css`,`./parking-ParkDialog.js`,`./list-AwayDialog.js`,`./inbox-BulkActions.js`,`./inbox.css`,`./followUps-Reply.js`,`./Reply.css`,`./corrections-AfterClose.js`,`./corrections.css`,`./corrections-MergeDialog.js`,`./routing-Routing.js`,`./Routing.js`,`./Routing.css`,`./search-search.js`,`./search.css`,`./inbox-Directory.js`,`./side-Earlier.js`,`./preferences-SavedViews.js`,`./i18n2.js`,`./preferences-Notifications.js`,`./push.js`,`./Notifications.css`,`./review-Review.js`,`./Review.css`,`./preferences-push.js`]))=>i.map(i=>d[i])
-;import{$ as e,$r as t,A as n,At as r,Bn as i,C as a,Cn as o,D as s,Dn as c,Dt as l,E as u,En as d,Et as f,F as p,Fn as m,Ft as h,G as g,Gn as _,Gr as v,H as y,Hn as b,Hr as x,Ht as S,I as C,In as w,J as ee,Jn as te,Jr as ne,Jt as re,K as ie,Ln as T,Lr as ae,Mn as oe,Mr as se,Mt as ce,Nn as E,Nr as D,Nt as le,O as ue,On as de,Ot as fe,P as pe,Pn as me,Qr as he,R as ge,Rn as O,Rr as _e,Rt as et,S as k,Sn as tt,Sr as nt,T as rt,Tn as it,Tr as at,Tt as A,U as ot,Un as j,Ur as M,V as st,Vn as N,Vt as ct,W as lt,Wn as ut,Wr as dt,Wt as ft,X as pt,Xn as P,Xr as mt,Y as ht,Yn as gt,Yr as F,Zr as _t,_ as en,_n as tn,ai as nn,an as rn,at as I,b as an,bn as on,br as sn,cr as cn,ct as ln,dn as un,dr as dn,dt as fn,ei as L,en as pn,et as mn,fn as hn,fr as gn,ft as _n,g as er,gr as tr,h as nr,hr as rr,in as ir,ir as R,it as ar,j as or,jn as sr,jr as cr,jt as lr,k as z,kn as ur,kt as dr,li as B,ln as fr,lt as V,mn as pr,mr,mt as hr,ni as H,nn as gr,nr as _r,nt as ei,oi as ti,or as ni,ot as ri,p as ii,pn as ai,pr as oi,pt as si,qn as ci,qt as li,rn as ui,rt as di,ti as U,tn as fi,tr as W,tt as pi,ui as G,un as mi,ur as hi,ut as gi,v as _i,vn as ea,vt as ta,w as na,wn as ra,wr as K,wt as ia,x as aa,xn as oa,y as sa,yn as ca,yr as la,z as ua,zn as da,zt as q}from"./shared.js";import{B as fa,C as pa,D as ma,E as ha,G as ga,K as _a,N as eo,P as to,S as no,V as ro,at as io,b as ao,i as oo,j as so,n as co,nt as lo,o as uo,ot as fo,q as po,rt as mo,s as ho,t as go,tt as _o,v as es,w as ts,x as ns,z as rs}from"./channels.js";import{C as is,D as as,F as os,M as ss,N as cs,P as ls,S as us,T as ds,_ as fs,b as ps,c as ms,i as hs,k as gs,n as _s,o as ec,r as tc,s as nc,t as rc,v as ic,w as ac,x as oc,y as sc}from"./talk.js";import{i as cc,n as lc,r as uc,t as dc}from"./macros.js";import{d as fc,f as pc,i as mc,n as hc,r as gc}from"./contacts.js";var J=dt({"title.calm":`Holdfast Inbox`,"title.offer":`{name} is waiting`,"title.unread":`({count}) Holdfast Inbox`,"notify.reply":`New message: {name}`,"notify.offer":`{name} is waiting for you`,"own.ready":`Available`,"own.notReady":`Unavailable`,"own.unsure":`{state} (not confirmed)`,"own.go":`Set to Available`,"own.rest":`Set to Unavailable`,"own.toggle":`Toggle availability`,"own.menu":`Set status`,"away.go":`Away until…`,"away.title":`Absence`,"away.hint":`Your conversations stay yours. Until you return, the team sees at once those that need a reply.`,"away.day":`First day back`,"away.save":`Save`,"away.end":`I am back`,"own.notifications":`Notifications…`,"own.signOut":`Sign out`,"reason.break":`Break`,"reason.lunch":`Lunch`,"reason.after":`After-call work`,"reason.training":`Training`,"sound.off":`Sound: off`,"sound.low":`Sound: low`,"sound.full":`Sound: on`,"offer.title":`Offers`,"offer.left":`seconds left`,"offer.waits":`Wait time {time}.`,"offer.before":`Previously offered to {names}.`,"offer.afterwards":`The chat has ended and needs follow-up.`,"offer.accept":`Accept`,"offer.decline":`Decline`,"offer.acceptWhom":`Accept {name}`,"offer.declineWhom":`Decline {name}`,"list.title":`Conversations`,"list.waiting":`Live: needs reply`,"list.answered":`Live: replied`,"list.filing":`Wrap-up`,"list.finished":`Completed`,"line.writes":`Typing…`,"line.taking":`Connecting…`,"line.draft":`Draft:`,"line.unread":{one:`unread message`,other:`unread messages`},"sheet.title":`Conversation with {name}`,"sheet.back":{one:`Back to list, {count} waiting`,other:`Back to list, {count} waiting`},"sheet.closes":`This chat is inactive and will close in {time} unless a message is sent.`,"sheet.leftMessage":`Left a message`,"sheet.awayEmail":`{name} is away and will get your reply by email, at {email}.`,"sheet.away":`{name} is away and will see your messages on return.`,"lost.since":`Offline since {time}.`,"lost.writeOn":`You can keep typing. Messages are sent when the connection is restored.`,"pending.anyway":`Send anyway`,"pending.again":`Retry`,"pending.back":`Cancel sending`,"write.to":`Message type`,"write.toCustomer":`Reply to {name}`,"write.toColleagues":`Internal note`,"write.unseen":`Not visible to {name}`,"write.whisper":`Add note`,"write.forwardUndone":`Your draft is back under Forward by email in the original conversation.`,"write.lostFile":`The browser no longer has {file}. Attach it again.`,"write.whisperHint":`Write an internal note`,"write.how":`{key}: internal note`,"write.back":`{key}: reply to customer`,"responses.open":`Responses`,"responses.title":`Responses`,"responses.seen":`Preview for {name}`,"responses.noFile":`Remove attachment`,"responses.take":`insert`,"responses.none":`No matching responses. Press Enter to send the text as typed.`,"choices.open":`Add quick replies`,"choices.lines":`Quick replies, one per line`,"choices.drop":`Remove quick replies`,"transfer.go":`Transfer`,"transfer.long":`Transfer to a queue or agent`,"transfer.to":`Queue or agent`,"transfer.kind":`Transfer to`,"transfer.queue":`Queue`,"transfer.colleague":`Agent`,"transfer.name":`Name`,"transfer.agentAway":`{name} cannot accept now. The customer will wait, or get another agent.`,"transfer.queueAway":`Nobody in this queue can accept now. The customer will wait.`,"transfer.note":`Transfer note`,"transfer.unknown":`No queue or agent is named {name}. Choose one of: {names}.`,"more.title":`More`,"more.close":`End chat and start wrap-up`,"more.leave":`Return to queue`,"more.leaveCoaching":`Leave conversation`,"done.taking":`Connecting to {name}…`,"done.file":`The chat has ended. Choose an outcome and complete it.`,"done.done":`Completed.`,"done.as":`Completed: {result}.`,"done.next":`Next: {name}`,"done.close":`Dismiss`,"person.title":`Customer`,"person.long":`Show customer details and history`,"person.close":`Close`,"person.proved":`Verified: {identity}`,"person.said":`Unverified`,"earlier.title":`Previous conversations`,"earlier.all":`Show all {count}`,"past.title":`Previous conversation: {service}, {day}`,"past.back":`Back to current conversation`,"past.loads":`Loading conversation…`,"notes.later":`Cancel`,"people.title":`Participants`,"people.you":`You`,"people.away":`Away`,"people.writes":`Typing`,"people.watches":`Monitoring`,"people.coaches":`Coaching`,"people.bot":`Bot`,"people.youAnswer":`Agent`,"people.answers":`Agent`,"finish.long":`Complete with an outcome`,"finish.result":`Outcome`,"finish.note":`Closing note`,"finish.go":`Complete`,"finish.unknown":`No outcome is named {name}. Choose one of: {names}.`,"embedded.notYours":`This conversation appears here when it is offered or assigned to you.`,"empty.title":`No open conversations`,"empty.nobody":`No customers waiting`,"empty.queued":{one:`{count} live chat in the queue`,other:`{count} live chats in the queue`},"empty.offer":`Select Accept or press {key}.`,"empty.some":`No conversation selected`,"empty.ready":`You are available. A sound plays when a live chat is offered to you.`,"empty.notReady":`You are unavailable, so no live chats are offered to you.`,"status.room":`of {capacity} live chats`,"status.line":{one:`{count} in queue, waiting {time}`,other:`{count} in queue, longest wait {time}`},"status.nobody":`0 in queue`,"status.unsent":{one:`{count} unsent message`,other:`{count} unsent messages`},"status.try":`Reconnect now`,"status.mute":`Click anywhere to enable sound`,"trouble.close":`Close`,"commands.title":`Commands`,"commands.find":`Search commands and conversations`,"commands.here":`Conversation with {name}`,"commands.self":`You`,"commands.others":`Conversations`,"commands.none":`No matches`,"commands.choose":`select`,"commands.do":`run`,"keys.title":`Keyboard shortcuts`,"keys.accept":`Accept offer`,"keys.decline":`Decline offer`,"keys.next":`Next conversation`,"keys.previous":`Previous conversation`,"keys.nth":`Go to conversation 1 to 9`,"keys.part":`Move between panels`,"keys.write":`Focus the message box`,"keys.change":`{command}, {key}: change shortcut`,"keys.press":`Press keys`,"keys.how":`To change a shortcut, select it and press the new keys. Escape restores the default.`,"keys.taken":`{key} is already in use.`,"keys.bare":`{key} is needed for typing. Combine it with Ctrl or Alt.`,"keys.close":`Close`,"reason.noAnswer":`No answer`,"own.noAnswer":`You are now unavailable because of missed offers.`,"status.load":`of {capacity} capacity in use`,"status.external":`External work: {names}`,"person.verified":`Verified`,"person.previous":`Last agent`,"commands.findContacts":`Search commands, conversations and contacts`,"commands.contacts":`Contacts`,"why.title":`Why me:`,"why.preferred":`You are this customer's preferred agent.`,"why.only":`You are the only eligible agent.`,"why.first":`Best match of {count} eligible agents, idle for {idle}.`,"why.skills":`Skills: {skills}.`,"why.expanded":`Routing was expanded to tier {tier}.`,"offer.consult":`{name} asks for a consult`,"offer.conference":`{name} invites you to a conference`,"offer.colleague":`A colleague`,"pull.takeWhom":`Take {name}`,"invite.go":`Invite`,"invite.long":`Invite a colleague`,"invite.find":`Search by name, skill or queue`,"invite.whom":`Colleague or queue`,"invite.load":`load {load} of {capacity}`,"invite.available":`{count} available`,"invite.signedOut":`Signed out`,"invite.mode":`Type`,"invite.consult":`Consult`,"invite.consultHint":`Hidden from {name}. The colleague writes only internal notes.`,"invite.conference":`Conference`,"invite.conferenceHint":`The colleague joins visibly and can write to {name}.`,"invite.note":`Note for the colleague`,"invite.notSignedIn":`This colleague is not signed in.`,"invite.atCapacity":`This colleague does not have enough free capacity.`,"people.consult":`Consulting`,"people.conference":`In conference`,"people.invited.consult":`Asked to consult`,"people.invited.conference":`Invited to conference`,"colleague.conference":`Add to conference`,"colleague.conferenceWhom":`Add {name} to the conference`,"colleague.transfer":`Transfer`,"colleague.transferWhom":`Transfer to {name}`,"colleague.remove":`Remove`,"colleague.removeWhom":`Remove {name}`,"colleague.cancelWhom":`Cancel the invitation to {name}`,"colleague.leave.consult":`Leave consult`,"colleague.leave.conference":`Leave conference`,"transfer.step":`Flow step`,"transfer.toOrStep":`Queue, agent or flow step`,"transfer.return":`Offer the conversation to me afterwards`,"park.go":`Snooze`,"park.long":`Snooze this conversation`,"park.hint":`Until the customer writes, or until:`,"park.until":`Snooze until {due}`,"park.options":`More options`,"park.due":`Until`,"park.workbin":`Keep for`,"park.onDue":`If the customer has not written by then`,"park.route":`Open it again`,"park.close":`Complete it`,"park.note":`Note for the next agent`,"park.send":`Send and snooze`,"done.parked":`Snoozed until {due}.`,"followUp.unanswered":`Not answered`,"followUp.undelivered":`Not delivered`,"followUp.text":`Your reply`,"followUp.send":`Send reply`,"followUp.dismiss":`Dismiss`,"followUp.close":`Close`,"followUp.gone":`A colleague has already replied to this conversation or dismissed it.`,"followUp.channel":`Your reply starts a new conversation on the customer's channel.`,"followUp.email":`The customer gets your reply by email and in the chat window.`,"followUp.template":`The reply window has closed. You can only send an approved template.`,"followUp.no_email_address":`There is no email address to write to. The customer sees your reply only if they return to the chat.`,"followUp.no_public_url":`This service sends no email without a public URL. The customer sees your reply only if they return to the chat.`,"followUp.no_mail_server":`Email is not set up. The customer sees your reply only if they return to the chat.`,"followUp.email_bounced":`The email address was rejected. The customer sees your reply only if they return to the chat.`,"followUp.email_failed":`The last email could not be sent. If your reply fails too, the conversation is listed again.`,"followUp.session_open":`A later conversation with this customer is open. Reply there.`,"followUp.unconfigured":`The customer cannot be reached: the channel no longer exists, or the unit has no service.`,"followUp.opted_out":`The customer cannot be reached: they have opted out of messages on this channel.`,"followUp.blocked":`The customer cannot be reached while they are blocked.`,"followUp.reply_window_closed":`The customer cannot be reached: the reply window has closed, and the channel has no template.`,"workbin.resume":`Resume`,"workbin.resumeWhom":`Resume {name}`,"thread.title":`Earlier in this thread`,"tags.title":`Conversation tags`,"tags.add":`Add tag`,"line.overdue":`Overdue`,"sheet.overdue":`The reply to {name} is overdue.`,"list.compose":`Start a conversation`,"list.rejected":`Not saved: {name}`,"done.why":`Why?`,"done.whyLong":`Routing details`,"done.coach":`Monitor or coach`,"finish.spam":`Mark as spam`,"finish.noReply":`No reply needed`,"finish.send":`Send and complete`,"assign.go":`Assign`,"assign.title":`Assign this conversation`,"assign.me":`Assign to me`,"assign.find":`Find a colleague or team`,"assign.queue":`Team, unassigned`,"mention.title":`Colleagues`,"mention.hint":`Write an internal note. Type @ to notify a colleague.`,"mention.notifies":`Notifies {names}`,"sheet.replying":{one:`{names} is replying…`,other:`{names} are replying…`},"sheet.replyDue":`Reply by {due}`},{de:()=>M(()=>import(`./desk-de.js`),[],import.meta.url)})
-,_c={commands:`Ctrl K`,keys:`?`,accept:`Alt A`,decline:`Alt N`,ready:`Alt R`,next:`Alt ↓`,previous:`Alt ↑`,nth:`Alt 1…9`,whisper:`Alt W`,transfer:`Alt T`,person:`Alt P`,finish:`Ctrl E`,part:`F6`,write:`Esc`,invite:`Alt I`,tag:`Alt G`,park:`Alt L`,sendAndPark:`Ctrl Enter`,sendAndComplete:`Ctrl Shift Enter`}
-,el=[`keys`,`nth`,`part`,`write`,`sendAndPark`,`sendAndComplete`]
-,tl=new la(`localStorage`,`holdfast.desk.`)
-,nl=U(tl.get(`keys`)??{})
-,Y=e=>nl.value[e]??_c[e]
-;function rl(e,t){let n=Object.keys(_c)
-;if(t&&n.some(n=>n!==e&&Y(n)===t))return!1;let{[e]:r,...i}=nl.value
-;return nl.value=t&&t!==_c[e]?{...i,[e]:t}:i,tl.set(`keys`,nl.value),!0}
-var il={ArrowDown:`↓`,ArrowUp:`↑`,Escape:`Esc`," ":`Space`}
-;function al({key:e,code:t,altKey:n,ctrlKey:r,metaKey:i,shiftKey:a}){if(n&&r)return null;let o=/^[a-z0-9]$/i.test(e)?e:t.match(/^(?:Key|Digit)(.)$/)?.[1]??e
-,s=il[e]??(n?o:e)
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./collaboration-InviteDialog.js`,`./shared.js`,`./shared.css`,`./assist-assist.js`,`./channels.js`,`./talk.js`,`./macros.js`,`./talk.css`,`./channels.css`,`./assist.css`,`./actions-actions.js`,`./Values.js`,`./Values.css`,`./RunDetails.js`,`./ArgumentFields.js`,`./email-email.js`,`./Recipients.js`,`./Recipients.css`,`./commands-KeyList.js`,`./palette.css`,`./commands-Palette.js`,`./contacts.js`,`./labels.js`,`./contacts.css`,`./parking-ParkDialog.js`,`./list-AwayDialog.js`,`./inbox-BulkActions.js`,`./inbox.css`,`./followUps-Reply.js`,`./Reply.css`,`./corrections-AfterClose.js`,`./corrections.css`,`./corrections-MergeDialog.js`,`./routing-Routing.js`,`./Routing.js`,`./Routing.css`,`./search-search.js`,`./search.css`,`./inbox-Directory.js`,`./side-Earlier.js`,`./preferences-SavedViews.js`,`./i18n2.js`,`./preferences-Notifications.js`,`./push.js`,`./Notifications.css`,`./review-Review.js`,`./Review.css`,`./preferences-push.js`]))=>i.map(i=>d[i])
+;import{$ as e,$r as t,A as n,An as r,At as i,Bn as a,C as o,Cn as s,Cr as c,D as l,Dt as u,E as d,En as f,Er as p,Et as m,F as h,Fn as g,Ft as _,G as v,Gn as y,Gr as b,H as x,Hn as S,Ht as C,I as w,In as T,J as ee,Jn as te,Jt as ne,K as E,Kn as re,Kr as D,Ln as ie,Mn as O,Mr as ae,Mt as oe,Nn as se,Nr as ce,Nt as le,O as ue,On as k,Ot as de,P as fe,Pn as A,Pr as j,Qr as pe,R as me,Rn as M,Rr as he,Rt as ge,S as N,Sn as _e,T as et,Tn as tt,Tr as nt,Tt as P,U as rt,Un as it,Ur as at,V as ot,Vn as st,Vt as ct,W as lt,Wn as F,Wr as I,Wt as ut,X as dt,Xn as ft,Xr as L,Y as pt,Yn as mt,Yr as ht,Zn as R,Zr as gt,_ as _t,_n as en,_r as tn,an as nn,ar as z,at as rn,b as an,bn as on,br as sn,ct as cn,di as B,dn as ln,dr as un,dt as dn,ei as V,en as fn,et as pn,fn as mn,fr as hn,ft as gn,g as _n,gr as er,h as tr,hr as nr,in as rr,it as ir,j as ar,jt as or,k as H,kn as sr,kt as cr,ln as lr,lr as ur,lt as U,mn as dr,mr as fr,mt as pr,ni as W,nn as mr,nr as G,nt as hr,oi as gr,ot as _r,p as ei,pn as ti,pr as ni,pt as ri,qt as ii,ri as ai,rn as oi,rr as si,rt as ci,si as li,sr as ui,ti as K,tn as di,tt as fi,ui as q,un as pi,ut as mi,v as hi,vn as gi,vt as _i,w as ea,wn as ta,wt as na,x as ra,xn as ia,xr as aa,y as oa,yn as sa,z as ca,zn as la,zr as ua,zt as J}from"./shared.js";import{B as da,C as fa,D as pa,E as ma,G as ha,K as ga,N as _a,P as eo,S as to,V as no,at as ro,b as io,i as ao,j as oo,n as so,nt as co,o as lo,ot as uo,q as fo,rt as po,s as mo,t as ho,tt as go,v as _o,w as es,x as ts,z as ns}from"./channels.js";import{A as rs,C as is,E as as,F as os,I as ss,N as cs,O as ls,P as us,S as ds,T as fs,b as ps,i as ms,l as hs,n as gs,o as _s,r as ec,s as tc,t as nc,v as rc,w as ic,x as ac,y as oc}from"./talk.js";import{i as sc,n as cc,r as lc,t as uc}from"./macros.js";import{d as dc,f as fc,i as pc,n as mc,r as hc}from"./contacts.js";var Y=b({"title.calm":`Holdfast Inbox`,"title.offer":`{name} is waiting`,"title.unread":`({count}) Holdfast Inbox`,"notify.reply":`New message: {name}`,"notify.offer":`{name} is waiting for you`,"own.ready":`Available`,"own.notReady":`Unavailable`,"own.unsure":`{state} (not confirmed)`,"own.go":`Set to Available`,"own.rest":`Set to Unavailable`,"own.toggle":`Toggle availability`,"own.menu":`Set status`,"away.go":`Away until…`,"away.title":`Absence`,"away.hint":`Your conversations stay yours. Until you return, the team sees at once those that need a reply.`,"away.day":`First day back`,"away.save":`Save`,"away.end":`I am back`,"own.notifications":`Notifications…`,"own.signOut":`Sign out`,"reason.break":`Break`,"reason.lunch":`Lunch`,"reason.after":`After-call work`,"reason.training":`Training`,"sound.off":`Sound: off`,"sound.low":`Sound: low`,"sound.full":`Sound: on`,"offer.title":`Offers`,"offer.left":`seconds left`,"offer.waits":`Wait time {time}.`,"offer.before":`Previously offered to {names}.`,"offer.afterwards":`The chat has ended and needs follow-up.`,"offer.accept":`Accept`,"offer.decline":`Decline`,"offer.acceptWhom":`Accept {name}`,"offer.declineWhom":`Decline {name}`,"list.title":`Conversations`,"list.waiting":`Live: needs reply`,"list.answered":`Live: replied`,"list.filing":`Wrap-up`,"list.finished":`Completed`,"line.writes":`Typing…`,"line.taking":`Connecting…`,"line.draft":`Draft:`,"line.unread":{one:`unread message`,other:`unread messages`},"sheet.title":`Conversation with {name}`,"sheet.back":{one:`Back to list, {count} waiting`,other:`Back to list, {count} waiting`},"sheet.closes":`This chat is inactive and will close in {time} unless a message is sent.`,"sheet.leftMessage":`Left a message`,"sheet.awayEmail":`{name} is away and will get your reply by email, at {email}.`,"sheet.away":`{name} is away and will see your messages on return.`,"lost.since":`Offline since {time}.`,"lost.writeOn":`You can keep typing. Messages are sent when the connection is restored.`,"pending.anyway":`Send anyway`,"pending.again":`Retry`,"pending.back":`Cancel sending`,"write.to":`Message type`,"write.toCustomer":`Reply to {name}`,"write.toColleagues":`Internal note`,"write.unseen":`Not visible to {name}`,"write.whisper":`Add note`,"write.forwardUndone":`Your draft is back under Forward by email in the original conversation.`,"write.lostFile":`The browser no longer has {file}. Attach it again.`,"write.whisperHint":`Write an internal note`,"write.how":`{key}: internal note`,"write.back":`{key}: reply to customer`,"responses.open":`Responses`,"responses.title":`Responses`,"responses.seen":`Preview for {name}`,"responses.noFile":`Remove attachment`,"responses.take":`insert`,"responses.none":`No matching responses. Press Enter to send the text as typed.`,"choices.open":`Add quick replies`,"choices.lines":`Quick replies, one per line`,"choices.drop":`Remove quick replies`,"transfer.go":`Transfer`,"transfer.long":`Transfer to a queue or agent`,"transfer.to":`Queue or agent`,"transfer.kind":`Transfer to`,"transfer.queue":`Queue`,"transfer.colleague":`Agent`,"transfer.name":`Name`,"transfer.agentAway":`{name} cannot accept now. The customer will wait, or get another agent.`,"transfer.queueAway":`Nobody in this queue can accept now. The customer will wait.`,"transfer.note":`Transfer note`,"transfer.unknown":`No queue or agent is named {name}. Choose one of: {names}.`,"more.title":`More`,"more.close":`End chat and start wrap-up`,"more.leave":`Return to queue`,"more.leaveCoaching":`Leave conversation`,"done.taking":`Connecting to {name}…`,"done.file":`The chat has ended. Choose an outcome and complete it.`,"done.done":`Completed.`,"done.as":`Completed: {result}.`,"done.next":`Next: {name}`,"done.close":`Dismiss`,"person.title":`Customer`,"person.long":`Show customer details and history`,"person.close":`Close`,"person.proved":`Verified: {identity}`,"person.said":`Unverified`,"earlier.title":`Previous conversations`,"earlier.all":`Show all {count}`,"past.title":`Previous conversation: {service}, {day}`,"past.back":`Back to current conversation`,"past.loads":`Loading conversation…`,"notes.later":`Cancel`,"people.title":`Participants`,"people.you":`You`,"people.away":`Away`,"people.writes":`Typing`,"people.watches":`Monitoring`,"people.coaches":`Coaching`,"people.bot":`Bot`,"people.youAnswer":`Agent`,"people.answers":`Agent`,"finish.long":`Complete with an outcome`,"finish.result":`Outcome`,"finish.note":`Closing note`,"finish.go":`Complete`,"finish.unknown":`No outcome is named {name}. Choose one of: {names}.`,"embedded.notYours":`This conversation appears here when it is offered or assigned to you.`,"empty.title":`No open conversations`,"empty.nobody":`No customers waiting`,"empty.queued":{one:`{count} live chat in the queue`,other:`{count} live chats in the queue`},"empty.offer":`Select Accept or press {key}.`,"empty.some":`No conversation selected`,"empty.ready":`You are available. A sound plays when a live chat is offered to you.`,"empty.notReady":`You are unavailable, so no live chats are offered to you.`,"status.room":`of {capacity} live chats`,"status.line":{one:`{count} in queue, waiting {time}`,other:`{count} in queue, longest wait {time}`},"status.nobody":`0 in queue`,"status.unsent":{one:`{count} unsent message`,other:`{count} unsent messages`},"status.try":`Reconnect now`,"status.mute":`Click anywhere to enable sound`,"trouble.close":`Close`,"commands.title":`Commands`,"commands.find":`Search commands and conversations`,"commands.here":`Conversation with {name}`,"commands.self":`You`,"commands.others":`Conversations`,"commands.none":`No matches`,"commands.choose":`select`,"commands.do":`run`,"keys.title":`Keyboard shortcuts`,"keys.accept":`Accept offer`,"keys.decline":`Decline offer`,"keys.next":`Next conversation`,"keys.previous":`Previous conversation`,"keys.nth":`Go to conversation 1 to 9`,"keys.part":`Move between panels`,"keys.write":`Focus the message box`,"keys.change":`{command}, {key}: change shortcut`,"keys.press":`Press keys`,"keys.how":`To change a shortcut, select it and press the new keys. Escape restores the default.`,"keys.taken":`{key} is already in use.`,"keys.bare":`{key} is needed for typing. Combine it with Ctrl or Alt.`,"keys.close":`Close`,"reason.noAnswer":`No answer`,"own.noAnswer":`You are now unavailable because of missed offers.`,"status.load":`of {capacity} capacity in use`,"status.external":`External work: {names}`,"person.verified":`Verified`,"person.previous":`Last agent`,"commands.findContacts":`Search commands, conversations and contacts`,"commands.contacts":`Contacts`,"why.title":`Why me:`,"why.preferred":`You are this customer's preferred agent.`,"why.only":`You are the only eligible agent.`,"why.first":`Best match of {count} eligible agents, idle for {idle}.`,"why.skills":`Skills: {skills}.`,"why.expanded":`Routing was expanded to tier {tier}.`,"offer.consult":`{name} asks for a consult`,"offer.conference":`{name} invites you to a conference`,"offer.colleague":`A colleague`,"pull.takeWhom":`Take {name}`,"invite.go":`Invite`,"invite.long":`Invite a colleague`,"invite.find":`Search by name, skill or queue`,"invite.whom":`Colleague or queue`,"invite.load":`load {load} of {capacity}`,"invite.available":`{count} available`,"invite.signedOut":`Signed out`,"invite.mode":`Type`,"invite.consult":`Consult`,"invite.consultHint":`Hidden from {name}. The colleague writes only internal notes.`,"invite.conference":`Conference`,"invite.conferenceHint":`The colleague joins visibly and can write to {name}.`,"invite.note":`Note for the colleague`,"invite.notSignedIn":`This colleague is not signed in.`,"invite.atCapacity":`This colleague does not have enough free capacity.`,"people.consult":`Consulting`,"people.conference":`In conference`,"people.invited.consult":`Asked to consult`,"people.invited.conference":`Invited to conference`,"colleague.conference":`Add to conference`,"colleague.conferenceWhom":`Add {name} to the conference`,"colleague.transfer":`Transfer`,"colleague.transferWhom":`Transfer to {name}`,"colleague.remove":`Remove`,"colleague.removeWhom":`Remove {name}`,"colleague.cancelWhom":`Cancel the invitation to {name}`,"colleague.leave.consult":`Leave consult`,"colleague.leave.conference":`Leave conference`,"transfer.step":`Flow step`,"transfer.toOrStep":`Queue, agent or flow step`,"transfer.return":`Offer the conversation to me afterwards`,"park.go":`Snooze`,"park.long":`Snooze this conversation`,"park.hint":`Until the customer writes, or until:`,"park.until":`Snooze until {due}`,"park.options":`More options`,"park.due":`Until`,"park.workbin":`Keep for`,"park.onDue":`If the customer has not written by then`,"park.route":`Open it again`,"park.close":`Complete it`,"park.note":`Note for the next agent`,"park.send":`Send and snooze`,"done.parked":`Snoozed until {due}.`,"followUp.unanswered":`Not answered`,"followUp.action":`Check action`,"followUp.undelivered":`Not delivered`,"followUp.text":`Your reply`,"followUp.send":`Send reply`,"followUp.dismiss":`Dismiss`,"followUp.close":`Close`,"followUp.gone":`A colleague has already replied to this conversation or dismissed it.`,"followUp.channel":`Your reply starts a new conversation on the customer's channel.`,"followUp.email":`The customer gets your reply by email and in the chat window.`,"followUp.template":`The reply window has closed. You can only send an approved template.`,"followUp.no_email_address":`There is no email address to write to. The customer sees your reply only if they return to the chat.`,"followUp.no_public_url":`This service sends no email without a public URL. The customer sees your reply only if they return to the chat.`,"followUp.no_mail_server":`Email is not set up. The customer sees your reply only if they return to the chat.`,"followUp.email_bounced":`The email address was rejected. The customer sees your reply only if they return to the chat.`,"followUp.email_failed":`The last email could not be sent. If your reply fails too, the conversation is listed again.`,"followUp.session_open":`A later conversation with this customer is open. Reply there.`,"followUp.unconfigured":`The customer cannot be reached: the channel no longer exists, or the unit has no service.`,"followUp.opted_out":`The customer cannot be reached: they have opted out of messages on this channel.`,"followUp.blocked":`The customer cannot be reached while they are blocked.`,"followUp.reply_window_closed":`The customer cannot be reached: the reply window has closed, and the channel has no template.`,"workbin.resume":`Resume`,"workbin.resumeWhom":`Resume {name}`,"thread.title":`Earlier in this thread`,"tags.title":`Conversation tags`,"tags.add":`Add tag`,"line.overdue":`Overdue`,"sheet.overdue":`The reply to {name} is overdue.`,"list.compose":`Start a conversation`,"list.rejected":`Not saved: {name}`,"done.why":`Why?`,"done.whyLong":`Routing details`,"done.coach":`Monitor or coach`,"finish.spam":`Mark as spam`,"finish.noReply":`No reply needed`,"finish.send":`Send and complete`,"assign.go":`Assign`,"assign.title":`Assign this conversation`,"assign.me":`Assign to me`,"assign.find":`Find a colleague or team`,"assign.queue":`Team, unassigned`,"mention.title":`Colleagues`,"mention.hint":`Write an internal note. Type @ to notify a colleague.`,"mention.notifies":`Notifies {names}`,"sheet.replying":{one:`{names} is replying…`,other:`{names} are replying…`},"sheet.replyDue":`Reply by {due}`},{de:()=>I(()=>import(`./desk-de.js`),[],import.meta.url)})
+,gc={commands:`Ctrl K`,keys:`?`,accept:`Alt A`,decline:`Alt N`,ready:`Alt R`,next:`Alt ↓`,previous:`Alt ↑`,nth:`Alt 1…9`,whisper:`Alt W`,transfer:`Alt T`,person:`Alt P`,finish:`Ctrl E`,part:`F6`,write:`Esc`,invite:`Alt I`,tag:`Alt G`,park:`Alt L`,sendAndPark:`Ctrl Enter`,sendAndComplete:`Ctrl Shift Enter`}
+,_c=[`keys`,`nth`,`part`,`write`,`sendAndPark`,`sendAndComplete`]
+,el=new sn(`localStorage`,`holdfast.desk.`)
+,tl=W(el.get(`keys`)??{})
+,X=e=>tl.value[e]??gc[e]
+;function nl(e,t){let n=Object.keys(gc)
+;if(t&&n.some(n=>n!==e&&X(n)===t))return!1;let{[e]:r,...i}=tl.value
+;return tl.value=t&&t!==gc[e]?{...i,[e]:t}:i,el.set(`keys`,tl.value),!0}
+var rl={ArrowDown:`↓`,ArrowUp:`↑`,Escape:`Esc`," ":`Space`}
+;function il({key:e,code:t,altKey:n,ctrlKey:r,metaKey:i,shiftKey:a}){if(n&&r)return null;let o=/^[a-z0-9]$/i.test(e)?e:t.match(/^(?:Key|Digit)(.)$/)?.[1]??e
+,s=rl[e]??(n?o:e)
 ,c=[(r||i)&&`Ctrl`,n&&`Alt`,a&&s.length>1&&`Shift`].filter(Boolean)
 ;return[...c,s.length===1&&c.length?s.toLocaleUpperCase(`en`):s].join(` `)}
-function ol(e){let t=al(e)
+function al(e){let t=il(e)
 ;if(!t)return null;let n=t.match(/^Alt ([1-9])$/)?.[1]
-;if(n)return{name:`nth`,nth:Number(n)};let r=Object.keys(_c).find(e=>Y(e)===t)
+;if(n)return{name:`nth`,nth:Number(n)};let r=Object.keys(gc).find(e=>X(e)===t)
 ;return r?{name:r}:null}
-function sl({tier:e,eligible:t,idle_s:n,levels:r}){if(e===0)return J(`why.preferred`);let i=_(r)
-;return[t>1?J(`why.first`,{count:t,idle:ln(n)}):J(`why.only`),i&&J(`why.skills`,{skills:i}),e>1&&J(`why.expanded`,{tier:e})].filter(Boolean).join(` `)}
-function cl({mode:e,from:t,nick:r,session:i},a){if(e)return J(`offer.${e}`,{name:t?v(c(t)):J(`offer.colleague`)});let o=n(r,i)
-;return J(a,{name:a===`title.offer`?o:v(o)})}
-function ll({offer:e,rings:t,onAccept:r,onDecline:i}){let{nick:a,service:o,queue:s,since:l,afterwards:u,agents:f=[],deadline:p,heard:m,mode:h,reasons:g,channel:_}=e
-,y=e.note||e.summary||e.first
-,b=Date.parse(p)
-,x=Math.max(0,Math.ceil((b-I.value)/1e3))
-,S=n(a,e.session)
-,C=[o&&ut(o),N(s)].filter((e,t,n)=>e&&n.indexOf(e)===t)
-,w=f.map(c).join(`, `)
-,ee=d(`span`,{class:`left`,children:[x,d(`span`,{class:`unseen`,children:[` `,J(`offer.left`)]})]})
-,te=d(`div`,{class:`tide`,style:{"--t":(b-I.value)/Math.max(1,b-m)}})
-;return t?d(`li`,{class:`offer rings ${h||g?`explained`:``}`,"data-reservation":e.reservation,children:[d(`div`,{class:`row`,children:[d(`div`,{class:`grow`,children:[d(`b`,{dir:`auto`,children:S}),d(`p`,{class:`row small-text soft`,children:[_?d(io,{channel:_}):d(ra,{size:`small`}),d(`span`,{class:`cut`,children:C.join(`, `)})]})]}),ee]}),h&&d(`b`,{children:cl(e,`title.offer`)}),y&&d(`p`,{class:`first`,dir:`auto`,title:y,children:y}),u&&d(`p`,{class:`small-text`,children:J(`offer.afterwards`)}),!u&&!h&&(l||w)&&d(`p`,{class:`small-text soft`,children:[l&&J(`offer.waits`,{time:ln(ri(l))}),` `,w&&J(`offer.before`,{names:v(w)})]}),g&&!h&&d(`p`,{class:`small-text soft why-me`,children:[d(`b`,{children:J(`why.title`)}),` `,sl(g)]}),d(`div`,{class:`row`,children:[d(A,{primary:!0,class:`grow`,onClick:r,children:[J(`offer.accept`),` `,d(`kbd`,{children:Y(`accept`)})]}),d(A,{onClick:i,children:J(`offer.decline`)})]}),te]}):d(`li`,{class:`offer brief`,"data-reservation":e.reservation,children:[d(`b`,{class:`cut grow`,dir:`auto`,title:[C.join(`, `),y].filter(Boolean).join(`
-`),children:h?`${J(`invite.${h}`)}: ${S}`:S}),d(io,{channel:_,bare:!0}),ee,d(A,{small:!0,"aria-label":J(`offer.acceptWhom`,{name:S}),onClick:r,children:J(`offer.accept`)}),d(A,{bare:!0,small:!0,iconLabel:J(`offer.declineWhom`,{name:S}),icon:q,onClick:i}),te]})}
-function ul(e,t,n){let r=e=>({consults:e,invitedAs:e.findLast(({agent:e})=>e===n)?.mode??null})
-;switch(t.type){case`identified`:return{link:t};case`consult_requested`:return r([...e.consults,{consult:t.seq,mode:t.mode,target:t.target,agent:``}]);case`consult_offered`:case`consult_offer_ended`:return{};case`consult_accepted`:return r(e.consults.map(e=>e.consult===t.consult?{...e,agent:t.agent}:e));case`consult_ended`:return r(e.consults.filter(({consult:e})=>e!==t.consult));case`parked`:return{parked:t,overdue:null};case`unparked`:return{parked:null};case`inbox_changed`:return t.why===`routed`?{inbox:null}:{inbox:t,...t.state===`open`&&{parked:null},...!t.waiting_since&&{overdue:null}};case`seen`:return t.agent===n&&t.through>=e.mention?{mention:0}:{};case`completing`:return{completing:t};case`completion_canceled`:return{completing:null};case`linked`:return t.relation===`merged_into`?{mergedInto:t.linked_session}:{};case`tags_changed`:return t.of===`contact`?{}:{tags:[...new Set([...e.tags,...t.added])].filter(e=>!t.removed.includes(e))};case`rule_applied`:case`follow_up_resolved`:return{};case`reply_deadline_missed`:return{overdue:t.kind}}}
-var dl={link:null,consults:[],invitedAs:null,parked:null,inbox:null,completing:null,mergedInto:``,mention:0,wasMentioned:!1,tags:[],overdue:null,phase:`taking`,isClosed:!1,service:``,channel:``,queue:``,unit:``,thread:``,assigned:``,customer:0,nick:``,contact:{},data:{},email:null,identity:``,me:0,audience:`all`,here:new Map,since:null,last:null,read:0,disposition:``,closesAt:null,doneAt:``}
-,X=({phase:e,audience:t,invitedAs:n})=>e===`open`&&t===`all`&&!n
+function ol({tier:e,eligible:t,idle_s:n,levels:r}){if(e===0)return Y(`why.preferred`);let i=re(r)
+;return[t>1?Y(`why.first`,{count:t,idle:cn(n)}):Y(`why.only`),i&&Y(`why.skills`,{skills:i}),e>1&&Y(`why.expanded`,{tier:e})].filter(Boolean).join(` `)}
+function sl({mode:e,from:t,nick:r,session:i},a){if(e)return Y(`offer.${e}`,{name:t?D(k(t)):Y(`offer.colleague`)});let o=n(r,i)
+;return Y(a,{name:a===`title.offer`?o:D(o)})}
+function cl({offer:e,rings:t,onAccept:r,onDecline:i}){let{nick:a,service:o,queue:s,since:c,afterwards:l,agents:u=[],deadline:d,heard:p,mode:m,reasons:h,channel:g}=e
+,_=e.note||e.summary||e.first
+,v=Date.parse(d)
+,b=Math.max(0,Math.ceil((v-rn.value)/1e3))
+,x=n(a,e.session)
+,C=[o&&y(o),S(s)].filter((e,t,n)=>e&&n.indexOf(e)===t)
+,w=u.map(k).join(`, `)
+,T=f(`span`,{class:`left`,children:[b,f(`span`,{class:`unseen`,children:[` `,Y(`offer.left`)]})]})
+,ee=f(`div`,{class:`tide`,style:{"--t":(v-rn.value)/Math.max(1,v-p)}})
+;return t?f(`li`,{class:`offer rings ${m||h?`explained`:``}`,"data-reservation":e.reservation,children:[f(`div`,{class:`row`,children:[f(`div`,{class:`grow`,children:[f(`b`,{dir:`auto`,children:x}),f(`p`,{class:`row small-text soft`,children:[g?f(ro,{channel:g}):f(ta,{size:`small`}),f(`span`,{class:`cut`,children:C.join(`, `)})]})]}),T]}),m&&f(`b`,{children:sl(e,`title.offer`)}),_&&f(`p`,{class:`first`,dir:`auto`,title:_,children:_}),l&&f(`p`,{class:`small-text`,children:Y(`offer.afterwards`)}),!l&&!m&&(c||w)&&f(`p`,{class:`small-text soft`,children:[c&&Y(`offer.waits`,{time:cn(_r(c))}),` `,w&&Y(`offer.before`,{names:D(w)})]}),h&&!m&&f(`p`,{class:`small-text soft why-me`,children:[f(`b`,{children:Y(`why.title`)}),` `,ol(h)]}),f(`div`,{class:`row`,children:[f(P,{primary:!0,class:`grow`,onClick:r,children:[Y(`offer.accept`),` `,f(`kbd`,{children:X(`accept`)})]}),f(P,{onClick:i,children:Y(`offer.decline`)})]}),ee]}):f(`li`,{class:`offer brief`,"data-reservation":e.reservation,children:[f(`b`,{class:`cut grow`,dir:`auto`,title:[C.join(`, `),_].filter(Boolean).join(`
+`),children:m?`${Y(`invite.${m}`)}: ${x}`:x}),f(ro,{channel:g,bare:!0}),T,f(P,{small:!0,"aria-label":Y(`offer.acceptWhom`,{name:x}),onClick:r,children:Y(`offer.accept`)}),f(P,{bare:!0,small:!0,iconLabel:Y(`offer.declineWhom`,{name:x}),icon:J,onClick:i}),ee]})}
+function ll(e,t,n){let r=e=>({consults:e,invitedAs:e.findLast(({agent:e})=>e===n)?.mode??null})
+;switch(t.type){case`identified`:return{link:t};case`consult_requested`:return r([...e.consults,{consult:t.seq,mode:t.mode,target:t.target,agent:``}]);case`consult_offered`:case`consult_offer_ended`:return{};case`consult_accepted`:return r(e.consults.map(e=>e.consult===t.consult?{...e,agent:t.agent}:e));case`consult_ended`:return r(e.consults.filter(({consult:e})=>e!==t.consult));case`parked`:return{parked:t,overdue:null};case`unparked`:return{parked:null};case`inbox_changed`:return t.why===`routed`?{inbox:null}:{inbox:t,...t.state===`open`&&{parked:null},...!t.waiting_since&&{overdue:null}};case`seen`:return t.agent===n&&t.through>=e.mention?{mention:0}:{};case`completing`:return{completing:t};case`completion_canceled`:return{completing:null};case`linked`:return t.relation===`merged_into`?{mergedInto:t.linked_session}:{};case`tags_changed`:return t.of===`contact`?{}:{tags:[...new Set([...e.tags,...t.added])].filter(e=>!t.removed.includes(e))};case`rule_applied`:case`action`:case`follow_up_resolved`:return{};case`reply_deadline_missed`:return{overdue:t.kind}}}
+var ul={link:null,consults:[],invitedAs:null,parked:null,inbox:null,completing:null,mergedInto:``,mention:0,wasMentioned:!1,tags:[],overdue:null,phase:`taking`,isClosed:!1,service:``,channel:``,queue:``,unit:``,thread:``,assigned:``,customer:0,nick:``,contact:{},data:{},email:null,identity:``,me:0,audience:`all`,here:new Map,since:null,last:null,read:0,disposition:``,closesAt:null,doneAt:``}
+,dl=({phase:e,audience:t,invitedAs:n})=>e===`open`&&t===`all`&&!n
 ,fl=({inbox:e,isClosed:t})=>e?.why===`with_bot`&&!t
-,pl=e=>e.overdue!==null&&X(e)
+,pl=e=>e.overdue!==null&&dl(e)
 ,ml=({phase:e})=>e!==`done`&&e!==`reading`
 ;function hl(e,t){return e.inbox?{...e,phase:e.isClosed||e.completing?`done`:`open`,audience:`all`,invitedAs:null}:t&&(e.phase===`taking`||e.phase===`done`)?{...e,phase:`reading`}:e}
 function gl(e,t){if(e.invitedAs===`consult`)return e;let n=e.inbox?e.inbox.waiting_since??null:t
 ;return{...e,since:e.isClosed||e.parked||!ml(e)?null:n}}
 function _l(e,t,n){switch(t.type){case`created`:{let{service:e,channel:n=``,contact:r={},data:i={},identity:a=``,unit:o=``,thread:s=``}=t
-;return{...dl,service:e,channel:n,unit:o,thread:s,contact:r,data:i,identity:a}}case`joined`:return au(e,t.party,n);case`left`:return ou(e,t,n);case`away`:case`back`:return{...e,here:uu(e.here,t.party,{away:t.type===`away`})};case`message`:return su(e,t);case`notice`:return lu(e,t);case`attachment_pending`:return su(e,{...t,type:`message`,text:t.name??``});case`message_edited`:return tu(e,t.of,t.text,t.seq);case`message_deleted`:return tu(e,t.of,``);case`message_redacted`:return t.field?e:nu(e,t);case`reaction`:return t.emoji?{...e,last:{seq:t.seq,text:t.emoji,at:t.at,by:t.by??0}}:e;case`data`:return{...e,data:du(e.data,t.set,t.removed)};case`delivery_target_added`:return t.kind===`email`?{...e,email:{target:t.target,address:t.address??``}}:e;case`delivery_target_removed`:return t.target===e.email?.target?{...e,email:null}:e;case`note`:return t.mentions?.includes(n)?{...e,mention:t.seq,wasMentioned:!0}:e;case`transferred`:return e.inbox&&`step`in t.to?eu({...e,inbox:null,parked:null},t.at):e;case`idle_alert`:return{...e,closesAt:t.closes_at};case`queued`:return{...e,queue:t.queue};case`assigned`:return ru(e,t,n);case`disposition`:return{...e,disposition:t.code};case`closed`:{let t=e.phase===`open`?`wrap-up`:e.phase
+;return{...ul,service:e,channel:n,unit:o,thread:s,contact:r,data:i,identity:a}}case`joined`:return au(e,t.party,n);case`left`:return ou(e,t,n);case`away`:case`back`:return{...e,here:uu(e.here,t.party,{away:t.type===`away`})};case`message`:return su(e,t);case`notice`:return lu(e,t);case`attachment_pending`:return su(e,{...t,type:`message`,text:t.name??``});case`message_edited`:return tu(e,t.of,t.text,t.seq);case`message_deleted`:return tu(e,t.of,``);case`message_redacted`:return t.field?e:nu(e,t);case`reaction`:return t.emoji?{...e,last:{seq:t.seq,text:t.emoji,at:t.at,by:t.by??0}}:e;case`data`:return{...e,data:du(e.data,t.set,t.removed)};case`delivery_target_added`:return t.kind===`email`?{...e,email:{target:t.target,address:t.address??``}}:e;case`delivery_target_removed`:return t.target===e.email?.target?{...e,email:null}:e;case`note`:return t.mentions?.includes(n)?{...e,mention:t.seq,wasMentioned:!0}:e;case`transferred`:return e.inbox&&`step`in t.to?eu({...e,inbox:null,parked:null},t.at):e;case`idle_alert`:return{...e,closesAt:t.closes_at};case`queued`:return{...e,queue:t.queue};case`assigned`:return ru(e,t,n);case`disposition`:return{...e,disposition:t.code};case`closed`:{let t=e.phase===`open`?`wrap-up`:e.phase
 ;return{...e,isClosed:!0,phase:t,since:null,closesAt:null,parked:null,overdue:null,completing:null}}case`concluded`:{let r=t.agent===e.assigned?{...e,assigned:``}:e
-;return t.agent===n?eu(r,t.at):r}case`stopped`:return eu(e,t.at);case`identified`:case`consult_requested`:case`consult_offered`:case`consult_offer_ended`:case`consult_accepted`:case`consult_ended`:case`parked`:case`unparked`:case`inbox_changed`:case`seen`:case`completing`:case`completion_canceled`:case`linked`:case`rule_applied`:case`tags_changed`:case`follow_up_resolved`:case`reply_deadline_missed`:return iu(e,t,n);default:return t.type,e}}
+;return t.agent===n?eu(r,t.at):r}case`stopped`:return eu(e,t.at);case`identified`:case`consult_requested`:case`consult_offered`:case`consult_offer_ended`:case`consult_accepted`:case`consult_ended`:case`parked`:case`unparked`:case`inbox_changed`:case`seen`:case`completing`:case`completion_canceled`:case`linked`:case`rule_applied`:case`action`:case`tags_changed`:case`follow_up_resolved`:case`reply_deadline_missed`:return iu(e,t,n);default:return t.type,e}}
 var eu=(e,t)=>e.phase===`done`?e:{...e,phase:`done`,since:null,closesAt:null,doneAt:t}
 ,tu=(e,t,n,r)=>e.last&&e.last.seq===t?{...e,last:{...e.last,text:n,...r&&{edit:r}}}:e
 ;function nu(e,{of:t,ranges:n}){let{last:r}=e
 ,i=r&&(r.edit??r.seq)===t
-;return{...e,last:i?{...r,text:nt(r.text,n)}:r}}
+;return{...e,last:i?{...r,text:c(r.text,n)}:r}}
 function ru(e,t,n){let r={...e,assigned:t.agent}
 ;return t.agent===n?{...r,phase:e.isClosed?`wrap-up`:`open`}:r}
-function iu(e,t,n){let r={...e,...ul(e,t,n)}
+function iu(e,t,n){let r={...e,...ll(e,t,n)}
 ;return t.type===`parked`?{...r,closesAt:null}:!e.invitedAs&&r.invitedAs===`consult`?{...r,since:t.at}:e.invitedAs&&!r.invitedAs&&e.assigned!==n?eu(r,t.at):r}
 function au(e,t,n){let r=new Map(e.here).set(t.party,t)
 ;return t.role===`customer`?{...e,here:r,customer:t.party,nick:t.nick??``}:t.agent===n?{...e,here:r,phase:`open`,me:t.party,audience:t.audience??`all`}:{...e,here:r}}
@@ -68,7 +68,7 @@ function cu(e,{seq:t,by:n=0,text:r,at:i,audience:a,external:o,new_text:s}){if(a!
 ,l={...e,closesAt:null,last:{seq:t,text:r,at:i,by:n,...s&&{new_text:s}}}
 ;return n===e.customer&&n?l:o||c?.role===`agent`||c?.role===`supervisor`?{...l,overdue:null}:e}
 function lu(e,t){let{by:n=0}=t
-;if(t.kind===`read`)return n===e.me&&n?{...e,read:Math.max(e.read,t.read)}:e;if(t.kind===`file`&&t.attachment)return e.last?.text?e:tu(e,t.attachment,t.name);if(t.kind===`file`)return su(e,{...t,type:`message`,text:t.name});if(t.kind!==`nick`)return ac(t)?{...e,closesAt:null}:e;let{nick:r}=t
+;if(t.kind===`read`)return n===e.me&&n?{...e,read:Math.max(e.read,t.read)}:e;if(t.kind===`file`&&t.attachment)return e.last?.text?e:tu(e,t.attachment,t.name);if(t.kind===`file`)return su(e,{...t,type:`message`,text:t.name});if(t.kind!==`nick`)return fs(t)?{...e,closesAt:null}:e;let{nick:r}=t
 ,i=uu(e.here,n,{nick:r})
 ;return{...e,here:i,nick:n===e.customer?r:e.nick}}
 function uu(e,t,n){let r=e.get(t)
@@ -77,7 +77,7 @@ function du(e,t={},n=[]){let r={...e,...t}
 ;for(let e
  of n)delete r[e];
 return r}
-var fu=U(document.hasFocus())
+var fu=W(document.hasFocus())
 ,pu=()=>{fu.value=document.hasFocus()
 }
 ;for(let e
@@ -89,7 +89,7 @@ var mu=null
 var hu=3
 ,gu=120
 ,_u=[[659,0],[880,.16]]
-,ed=U(!1)
+,ed=W(!1)
 ,Z=null
 ;function td(){if(!(Z??=typeof AudioContext>`u`?null:new AudioContext)||Z.state===`running`)return;let{state:e}=Z
 ;Z.resume().then(()=>{ed.value=!1
@@ -119,21 +119,21 @@ of n)r.some(t=>t.session===e)||(t?.close(),n.delete(e));
 let i=e.isSettled&&t.isFirst&&!t.isLookedAt
 ;for(let{session:e,name:t,count:a,open:o}
 of r){let r=n.get(e)
-,s=i&&a>(r?.count??0)?ad(J(`notify.reply`,{name:v(t)}),{tag:e},o):r?.note
+,s=i&&a>(r?.count??0)?ad(Y(`notify.reply`,{name:D(t)}),{tag:e},o):r?.note
 ;n.set(e,{count:a,note:s})
 }}
-,i=L(()=>{let t=od(e)
-;_t(()=>r(t))
+,i=K(()=>{let t=od(e)
+;pe(()=>r(t))
 })
 ;return()=>{i(),r([])
 }}
-var cd=(e,t,n=``)=>`data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${it}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`
+var cd=(e,t,n=``)=>`data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${tt}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`
 ,ld={calm:cd(`#0b5f74`,`#fff`),unread:cd(`#0b5f74`,`#fff`,`<circle cx="19" cy="5" r="5" fill="#f3b766"/>`),rings:cd(`#d23a2b`,`#fff`)}
 ;function ud(e,t){document.title!==t&&(document.title=t);
 let n=document.querySelector(`link[rel="icon"]`)
 ;n&&n.href!==ld[e]&&(n.href=ld[e])
 }
-var dd=class{constructor(e){this.isFirst=!navigator.locks,this.id=K(),this.looked=new Set,this.ended=new AbortController;
+var dd=class{constructor(e){this.isFirst=!navigator.locks,this.id=nt(),this.looked=new Set,this.ended=new AbortController;
 let t=`holdfast.desk.${e}`
 ,{signal:n}=this.ended
 ;this.channel=typeof BroadcastChannel>`u`?null:new BroadcastChannel(t),this.channel&&(this.channel.onmessage=({data:e})=>this.hear(e));
@@ -150,913 +150,917 @@ hear({tab:e,looked:t,asks:n}){t?this.looked.add(e):this.looked.delete(e),n&&this
 }
 }
 ,fd=1e4
-,pd=new la(`localStorage`,`holdfast.desk.`)
+,pd=new sn(`localStorage`,`holdfast.desk.`)
 ,md={off:0,low:.06,full:.25}
-,hd=U(pd.get(`loudness`)??`full`)
+,hd=W(pd.get(`loudness`)??`full`)
 ;function gd(){typeof Notification<`u`&&Notification.permission==="default"&&Notification.requestPermission()
 }
-function _d(e){let n=new dd(e.agent)
-,r=new Map
-,i=new AbortController
+function _d(e){let t=new dd(e.agent)
+,n=new Map
+,r=new AbortController
 ;for(let e
- of[`pointerdown`,`keydown`])window.addEventListener(e,td,{signal:i.signal});
-let a=t=>{let r=(Date.parse(t.deadline)-e.time())/1e3
-,i=n.isFirst?rd(r,md[hd.peek()]):()=>{}
-,a=n.isFirst&&!n.isLookedAt?ad(cl(t,`notify.offer`),{body:t.service??t.queue,tag:t.reservation}):null
+ of[`pointerdown`,`keydown`])window.addEventListener(e,td,{signal:r.signal});
+let i=n=>{let r=(Date.parse(n.deadline)-e.time())/1e3
+,i=t.isFirst?rd(r,md[hd.peek()]):()=>{}
+,a=t.isFirst&&!t.isLookedAt?ad(sl(n,`notify.offer`),{body:n.service??n.queue,tag:n.reservation}):null
 ;return()=>{i(),a?.close()
 }}
-,o=L(()=>{let t=e.offers.value
+,a=K(()=>{let t=e.offers.value
 ;for(let e
- of t)r.has(e.reservation)||r.set(e.reservation,a(e));
-for(let[e,n]
-of r)t.some(t=>t.reservation===e)||(n(),r.delete(e))
+ of t)n.has(e.reservation)||n.set(e.reservation,i(e));
+for(let[e,r]
+of n)t.some(t=>t.reservation===e)||(r(),n.delete(e))
 })
-,s=t(()=>e.held.value.filter(t=>!fu.value||t!==e.current.value).reduce((e,t)=>e+t.unread.value,e.lists.unread.value.length))
-,c=s.peek()
-,l=0
-,u=L(()=>{let t=s.value
-;t>c&&e.isSettled&&n.isFirst&&Date.now()-l>fd&&(l=Date.now(),id(md[hd.peek()])),c=t
+,o=V(()=>e.held.value.filter(t=>!fu.value||t!==e.current.value).reduce((e,t)=>e+t.unread.value,e.lists.unread.value.length))
+,s=o.peek()
+,c=0
+,l=K(()=>{let n=o.value
+;n>s&&e.isSettled&&t.isFirst&&Date.now()-c>fd&&(c=Date.now(),id(md[hd.peek()])),s=n
 })
-,d=sd(e,n)
-,f=t(()=>e.held.value.filter(({facts:e})=>pl(e.value)).length)
-,p=f.peek()
-,m=L(()=>{f.value>p&&e.isSettled&&n.isFirst&&id(md[hd.peek()]),p=f.value
+,u=sd(e,t)
+,d=V(()=>e.held.value.filter(({facts:e})=>pl(e.value)).length)
+,f=d.peek()
+,p=K(()=>{d.value>f&&e.isSettled&&t.isFirst&&id(md[hd.peek()]),f=d.value
 })
-,h=L(()=>{let[t]=e.offers.value
-;if(t)return ud(`rings`,cl(t,`title.offer`));let n=s.value
-;ud(n?`unread`:`calm`,n?J(`title.unread`,{count:n}):J(`title.calm`))
+,m=K(()=>{let[t]=e.offers.value
+;if(t)return ud(`rings`,sl(t,`title.offer`));let n=o.value
+;ud(n?`unread`:`calm`,n?Y(`title.unread`,{count:n}):Y(`title.calm`))
 })
 ;return()=>{for(let e
- of[o,u,d,m,h,...r.values()])e();
-i.abort(),n.stop()
+ of[a,l,u,p,m,...n.values()])e();
+r.abort(),t.stop()
 }}
-var Q=dt({views:`Views`,"view.mine":`Mine`,"view.follow_up":`Follow-up`,"view.all":`All`,"empty.mine":`Nothing is assigned to you. New work is under Team.`,"empty.follow_up":`No conversations need a follow-up.`,partial:`This list may be incomplete at the moment.`,"status.waiting":`Waiting`,"status.active":`Active`,"status.wrap_up":`Wrap-up`,"status.unassigned":`Unassigned`,"status.parked":`Snoozed`,"status.follow_up":`Needs follow-up`,"status.closed":`Completed`,select:`Select {name}`,"select.all":`Select all`,selected:`{count} selected`,actions:`Actions for the selection`,take:`Take`,assign:`Assign`,tag:`Tag`,close:`Complete`,"assign.title":{one:`Assign {count} conversation`,other:`Assign {count} conversations`},"assign.hint":`Snoozed conversations move to this agent and stay snoozed.`,"assign.how":`Handover`,"assign.offer":`Offer now, then to colleagues`,"assign.keep":{one:`Keep for them for {count} hour`,other:`Keep for them for {count} hours`},"assign.kept":`They return to the queue after that time, or when the customer writes. Reply deadlines stop. Live chats cannot wait, and are offered now.`,"tag.title":{one:`Tag {count} conversation`,other:`Tag {count} conversations`},"tag.name":`Tag`,"close.title":{one:`Complete {count} conversation`,other:`Complete {count} conversations`},"close.hint":`Open chats end for the customer too, and unanswered ones move to Needs follow-up. Selected follow-ups are dismissed. That cannot be undone, except in the team inbox.`,"close.none":`None`,results:`Results`,"results.running":`Working on {number} of {total}…`,"results.done":`{done} of {total} succeeded`,"results.hide":`Hide results`,"done.taken":`Taken`,"done.transferred":`Transferred to {name}`,"done.offered":`Queued for {name}, or else the next available agent`,"done.moved":`Kept for {name}`,"done.tagged":`Tagged {name}`,"done.closed":`Completed`,"done.dismissed":`Follow-up dismissed`,"done.left":`Still open, because a colleague is in it`,"failed.notYours":`Take this conversation first.`,"failed.taken":`{name} has taken this conversation in the meantime.`,"failed.woken":`This conversation is no longer snoozed.`,"failed.ended":`This conversation has already ended.`,"failed.target":`This queue or agent cannot serve the conversation.`,unreadable:`Take this conversation to read it.`,withBot:`With the bot`,"withBot.hint":`Your reply takes over.`,takeOver:`Take over`,reopen:`Reopen`,loading:`Loading…`,pages:`List pages`,page:`Page {number}`,"page.empty":`This page has no entries.`,previous:`Previous`,next:`Next`,"contacts.search":`Search`,"contacts.example":`Name, email, phone or customer number`,"contacts.count":{one:`{count} contact`,other:`{count} contacts`},"contacts.paged":`This list is unsorted, because there are too many contacts. Search to find a person.`,"contacts.first":`The first {count} matches. Type more to narrow them.`,"contacts.none":`No contacts match.`,"contacts.empty":`No contacts yet. Customers appear here when they identify themselves, or when an admin imports them.`,"contacts.type":`Type the start of a name, or an email address, phone number or customer number.`,"view.team":`Team`,"view.open":`Open`,"view.snoozed":`Snoozed`,"view.go":`Go to {name}`,"empty.team":`Nobody is waiting for the team.`,"empty.open":`No conversations are open.`,"empty.snoozed":`No conversations are snoozed.`,"empty.filtered":`Nothing in this list matches.`,omitted:`Live chats not shown: {count}.`,"group.queued":`In the queue`,"group.live":`Live chats`,"group.mentions":`Mentions`,"group.waiting":`Needs reply`,"group.bot":`With the bot`,"group.answered":`Replied`,"group.snoozed":`Snoozed`,"group.follow_up":`Needs follow-up`,"status.open":`Open`,"status.late":`Waiting over {time}`,"status.overdue":`Overdue`,mentioned:`Mentioned`,unread:`Unread`,more:`Show more`,search:`Search this list`,"search.all":`Search all conversations`,filter:`Filter`,"filter.state":`Status`,"filter.queue":`Queue`,"filter.service":`Service`,"filter.channel":`Channel`,"filter.agent":`Agent`,"filter.unit":`Unit`,"filter.tag":`Tag`,checked:`Only the first {count} conversations were checked. Show more checks the next ones.`,"filter.web":`Web chat`,"filter.any":`Any`,"filter.remove":`Remove filter: {label}`,"select.none":`Clear selection`,spam:`Spam`,"done.assigned":`Assigned to {name}`,undo:`Undo`,"done.undone":`Open again`,"done.merged":`Merged into another conversation`,"merge.open":`Open that conversation`,"reopen.silently":`Reopen without a message`,"note.add":`Add a note`,"note.text":`Internal note`,merge:`Merge`,"merge.title":`Merge into another email`,"merge.hint":`This conversation closes. Its messages and later replies appear in the one that you choose. A merge cannot be undone.`,"merge.none":`This customer has no other open email on this channel.`,"merge.confirm":`{source} and {target} are the same person. Replies go only to {target}.`,"merge.unverified":`{address} (not verified)`,"done.spam":`Marked as spam`,conversation:`Conversation`,gone:`This conversation does not exist, or you do not have access to it.`,erased:`This conversation was erased. Its messages and files no longer exist.`},{de:()=>M(()=>import(`./inbox-de.js`),[],import.meta.url)})
+var Q=b({views:`Views`,"view.mine":`Mine`,"view.follow_up":`Follow-up`,"view.all":`All`,"empty.mine":`Nothing is assigned to you. New work is under Team.`,"empty.follow_up":`No conversations need a follow-up.`,partial:`This list may be incomplete at the moment.`,"status.waiting":`Waiting`,"status.active":`Active`,"status.wrap_up":`Wrap-up`,"status.unassigned":`Unassigned`,"status.parked":`Snoozed`,"status.follow_up":`Needs follow-up`,"status.closed":`Completed`,select:`Select {name}`,"select.all":`Select all`,selected:`{count} selected`,actions:`Actions for the selection`,take:`Take`,assign:`Assign`,tag:`Tag`,close:`Complete`,"assign.title":{one:`Assign {count} conversation`,other:`Assign {count} conversations`},"assign.hint":`Snoozed conversations move to this agent and stay snoozed.`,"assign.how":`Handover`,"assign.offer":`Offer now, then to colleagues`,"assign.keep":{one:`Keep for them for {count} hour`,other:`Keep for them for {count} hours`},"assign.kept":`They return to the queue after that time, or when the customer writes. Reply deadlines stop. Live chats cannot wait, and are offered now.`,"tag.title":{one:`Tag {count} conversation`,other:`Tag {count} conversations`},"tag.name":`Tag`,"close.title":{one:`Complete {count} conversation`,other:`Complete {count} conversations`},"close.hint":`Open chats end for the customer too, and unanswered ones move to Needs follow-up. Selected follow-ups are dismissed. That cannot be undone, except in the team inbox.`,"close.none":`None`,results:`Results`,"results.running":`Working on {number} of {total}…`,"results.done":`{done} of {total} succeeded`,"results.hide":`Hide results`,"done.taken":`Taken`,"done.transferred":`Transferred to {name}`,"done.offered":`Queued for {name}, or else the next available agent`,"done.moved":`Kept for {name}`,"done.tagged":`Tagged {name}`,"done.closed":`Completed`,"done.dismissed":`Follow-up dismissed`,"done.left":`Still open, because a colleague is in it`,"failed.notYours":`Take this conversation first.`,"failed.taken":`{name} has taken this conversation in the meantime.`,"failed.woken":`This conversation is no longer snoozed.`,"failed.ended":`This conversation has already ended.`,"failed.target":`This queue or agent cannot serve the conversation.`,unreadable:`Take this conversation to read it.`,withBot:`With the bot`,"withBot.hint":`Your reply takes over.`,takeOver:`Take over`,reopen:`Reopen`,loading:`Loading…`,pages:`List pages`,page:`Page {number}`,"page.empty":`This page has no entries.`,previous:`Previous`,next:`Next`,"contacts.search":`Search`,"contacts.example":`Name, email, phone or customer number`,"contacts.count":{one:`{count} contact`,other:`{count} contacts`},"contacts.paged":`This list is unsorted, because there are too many contacts. Search to find a person.`,"contacts.first":`The first {count} matches. Type more to narrow them.`,"contacts.none":`No contacts match.`,"contacts.empty":`No contacts yet. Customers appear here when they identify themselves, or when an admin imports them.`,"contacts.type":`Type the start of a name, or an email address, phone number or customer number.`,"view.team":`Team`,"view.open":`Open`,"view.snoozed":`Snoozed`,"view.go":`Go to {name}`,"empty.team":`Nobody is waiting for the team.`,"empty.open":`No conversations are open.`,"empty.snoozed":`No conversations are snoozed.`,"empty.filtered":`Nothing in this list matches.`,omitted:`Live chats not shown: {count}.`,"group.queued":`In the queue`,"group.live":`Live chats`,"group.mentions":`Mentions`,"group.waiting":`Needs reply`,"group.bot":`With the bot`,"group.answered":`Replied`,"group.snoozed":`Snoozed`,"group.follow_up":`Needs follow-up`,"status.open":`Open`,"status.late":`Waiting over {time}`,"status.overdue":`Overdue`,mentioned:`Mentioned`,unread:`Unread`,more:`Show more`,search:`Search this list`,"search.all":`Search all conversations`,filter:`Filter`,"filter.state":`Status`,"filter.queue":`Queue`,"filter.service":`Service`,"filter.channel":`Channel`,"filter.agent":`Agent`,"filter.unit":`Unit`,"filter.tag":`Tag`,checked:`Only the first {count} conversations were checked. Show more checks the next ones.`,"filter.web":`Web chat`,"filter.any":`Any`,"filter.remove":`Remove filter: {label}`,"select.none":`Clear selection`,spam:`Spam`,"done.assigned":`Assigned to {name}`,undo:`Undo`,"done.undone":`Open again`,"done.merged":`Merged into another conversation`,"merge.open":`Open that conversation`,"reopen.silently":`Reopen without a message`,"note.add":`Add a note`,"note.text":`Internal note`,merge:`Merge`,"merge.title":`Merge into another email`,"merge.hint":`This conversation closes. Its messages and later replies appear in the one that you choose. A merge cannot be undone.`,"merge.none":`This customer has no other open email on this channel.`,"merge.confirm":`{source} and {target} are the same person. Replies go only to {target}.`,"merge.unverified":`{address} (not verified)`,"done.spam":`Marked as spam`,conversation:`Conversation`,gone:`This conversation does not exist, or you do not have access to it.`,erased:`This conversation was erased. Its messages and files no longer exist.`},{de:()=>I(()=>import(`./inbox-de.js`),[],import.meta.url)})
 ;function ef(e,{consult:t,mode:n,agent:r}){let i=e.facts.value.consults.some(e=>!e.agent&&`agent`in e.target&&e.target.agent===r)
-,a=(e,t)=>({name:e,label:J(`colleague.${e}Whom`,{name:c(r)}),run:t})
+,a=(e,t)=>({name:e,label:Y(`colleague.${e}Whom`,{name:k(r)}),run:t})
 ;return[...n===`consult`&&!i?[a(`conference`,()=>e.request({op:`consult`,agent:r,mode:`conference`}))]:[],a(`transfer`,()=>e.request({op:`transfer`,agent:r})),a(`remove`,()=>e.request({op:`end_consult`,consult:t}))]}
 function tf({one:e,consult:t}){let n=[`consult`,`transfer`,`end_consult`].some(t=>e.isPending(t))
-;return d(`div`,{class:`colleague-actions`,role:`group`,"aria-label":c(t.agent),children:ef(e,t).map(({name:e,label:t,run:r})=>d(A,{small:!0,title:t,disabled:n,onClick:r,children:J(`colleague.${e}`)},e))})}
-function nf({one:e,consult:{consult:t,mode:n,target:r}}){let i=ms(r)
-;return d(`li`,{children:[d(ia,{icon:et}),d(`span`,{class:`grow cut`,children:i}),d(`span`,{class:`small-text soft`,children:J(`people.invited.${n}`)}),X(e.facts.value)&&d(A,{bare:!0,small:!0,"aria-label":J(`colleague.cancelWhom`,{name:i}),onClick:()=>e.request({op:`end_consult`,consult:t}),children:J(`notes.later`)})]})}
-var rf=V(async()=>(await M(async()=>{let{InviteDialog:e}=await import(`./collaboration-InviteDialog.js`)
+;return f(`div`,{class:`colleague-actions`,role:`group`,"aria-label":k(t.agent),children:ef(e,t).map(({name:e,label:t,run:r})=>f(P,{small:!0,title:t,disabled:n,onClick:r,children:Y(`colleague.${e}`)},e))})}
+function nf({one:e,consult:{consult:t,mode:n,target:r}}){let i=hs(r)
+;return f(`li`,{children:[f(na,{icon:ge}),f(`span`,{class:`grow cut`,children:i}),f(`span`,{class:`small-text soft`,children:Y(`people.invited.${n}`)}),dl(e.facts.value)&&f(P,{bare:!0,small:!0,"aria-label":Y(`colleague.cancelWhom`,{name:i}),onClick:()=>e.request({op:`end_consult`,consult:t}),children:Y(`notes.later`)})]})}
+var rf=U(async()=>(await I(async()=>{let{InviteDialog:e}=await import(`./collaboration-InviteDialog.js`)
 ;return{InviteDialog:e}},__vite__mapDeps([0,1,2]),import.meta.url)).InviteDialog)
-,af=V(async()=>(await M(async()=>{let{Articles:e}=await import(`./assist-assist.js`)
+,af=U(async()=>(await I(async()=>{let{Articles:e}=await import(`./assist-assist.js`)
 ;return{Articles:e}},__vite__mapDeps([3,1,2,4,5,6,7,8,9]),import.meta.url)).Articles)
-,of=V(async()=>(await M(async()=>{let{AssistBar:e}=await import(`./assist-assist.js`)
+,of=U(async()=>(await I(async()=>{let{AssistBar:e}=await import(`./assist-assist.js`)
 ;return{AssistBar:e}},__vite__mapDeps([3,1,2,4,5,6,7,8,9]),import.meta.url)).AssistBar)
-,sf=V(async()=>(await M(async()=>{let{Summary:e}=await import(`./assist-assist.js`)
+,sf=U(async()=>(await I(async()=>{let{Summary:e}=await import(`./assist-assist.js`)
 ;return{Summary:e}},__vite__mapDeps([3,1,2,4,5,6,7,8,9]),import.meta.url)).Summary)
-,cf=V(async()=>(await M(async()=>{let{Translation:e}=await import(`./assist-assist.js`)
+,cf=U(async()=>(await I(async()=>{let{Translation:e}=await import(`./assist-assist.js`)
 ;return{Translation:e}},__vite__mapDeps([3,1,2,4,5,6,7,8,9]),import.meta.url)).Translation)
-,lf=V(async()=>(await M(async()=>{let{Tools:e}=await import(`./email-email.js`)
-;return{Tools:e}},__vite__mapDeps([10,1,2,4,5,6,7,8,11,12]),import.meta.url)).Tools)
-,uf=V(async()=>(await M(async()=>{let{NewMessage:e}=await import(`./email-email.js`)
-;return{NewMessage:e}},__vite__mapDeps([10,1,2,4,5,6,7,8,11,12]),import.meta.url)).NewMessage)
-,df=V(async()=>(await M(async()=>{let{ReplyRecipients:e}=await import(`./email-email.js`)
-;return{ReplyRecipients:e}},__vite__mapDeps([10,1,2,4,5,6,7,8,11,12]),import.meta.url)).ReplyRecipients)
-,ff=V(async()=>(await M(async()=>{let{KeyList:e}=await import(`./commands-KeyList.js`)
-;return{KeyList:e}},__vite__mapDeps([13,1,2,14]),import.meta.url)).KeyList)
-,pf=V(async()=>(await M(async()=>{let{Palette:e}=await import(`./commands-Palette.js`)
-;return{Palette:e}},__vite__mapDeps([15,1,2,16,5,6,7,17,4,8,18,14]),import.meta.url)).Palette)
-,mf=V(async()=>(await M(async()=>{let{ParkDialog:e}=await import(`./parking-ParkDialog.js`)
-;return{ParkDialog:e}},__vite__mapDeps([19,1,2]),import.meta.url)).ParkDialog)
-,hf=V(async()=>(await M(async()=>{let{AwayDialog:e}=await import(`./list-AwayDialog.js`)
-;return{AwayDialog:e}},__vite__mapDeps([20,1,2]),import.meta.url)).AwayDialog)
-,gf=V(async()=>(await M(async()=>{let{BulkBar:e}=await import(`./inbox-BulkActions.js`)
-;return{BulkBar:e}},__vite__mapDeps([21,1,2,22]),import.meta.url)).BulkBar)
-,_f=V(async()=>(await M(async()=>{let{Reply:e}=await import(`./followUps-Reply.js`)
-;return{Reply:e}},__vite__mapDeps([23,1,2,4,5,6,7,8,11,12,24]),import.meta.url)).Reply)
-,ep=V(async()=>(await M(async()=>{let{AfterClose:e}=await import(`./corrections-AfterClose.js`)
-;return{AfterClose:e}},__vite__mapDeps([25,1,2,26]),import.meta.url)).AfterClose)
-,tp=V(async()=>(await M(async()=>{let{MergeDialog:e}=await import(`./corrections-MergeDialog.js`)
-;return{MergeDialog:e}},__vite__mapDeps([27,1,2,4,5,6,7,8,26]),import.meta.url)).MergeDialog)
-,np=V(async()=>(await M(async()=>{let{Routing:e}=await import(`./routing-Routing.js`)
-;return{Routing:e}},__vite__mapDeps([28,29,1,2,30]),import.meta.url)).Routing)
-,rp=V(async()=>(await M(async()=>{let{Finder:e}=await import(`./search-search.js`)
-;return{Finder:e}},__vite__mapDeps([31,1,2,4,5,6,7,8,16,17,18,32]),import.meta.url)).Finder)
-,ip=V(async()=>(await M(async()=>{let{ItemSheet:e}=await import(`./search-search.js`)
-;return{ItemSheet:e}},__vite__mapDeps([31,1,2,4,5,6,7,8,16,17,18,32]),import.meta.url)).ItemSheet)
-,ap=V(async()=>(await M(async()=>{let{Matches:e}=await import(`./search-search.js`)
-;return{Matches:e}},__vite__mapDeps([31,1,2,4,5,6,7,8,16,17,18,32]),import.meta.url)).Matches)
-,op=V(async()=>(await M(async()=>{let{RecordDetails:e}=await import(`./search-search.js`)
-;return{RecordDetails:e}},__vite__mapDeps([31,1,2,4,5,6,7,8,16,17,18,32]),import.meta.url)).RecordDetails)
-,sp=V(async()=>(await M(async()=>{let{Directory:e}=await import(`./inbox-Directory.js`)
-;return{Directory:e}},__vite__mapDeps([33,1,2,16,5,6,7,17,4,8,18,22]),import.meta.url)).Directory)
-,cp=V(async()=>(await M(async()=>{let{Earlier:e}=await import(`./side-Earlier.js`)
-;return{Earlier:e}},__vite__mapDeps([34,1,2]),import.meta.url)).Earlier)
-,lp=V(async()=>(await M(async()=>{let{SavedViews:e}=await import(`./preferences-SavedViews.js`)
-;return{SavedViews:e}},__vite__mapDeps([35,1,2,36]),import.meta.url)).SavedViews)
-,up=V(async()=>(await M(async()=>{let{SaveView:e}=await import(`./preferences-SavedViews.js`)
-;return{SaveView:e}},__vite__mapDeps([35,1,2,36]),import.meta.url)).SaveView)
-,dp=V(async()=>(await M(async()=>{let{NotificationsDialog:e}=await import(`./preferences-Notifications.js`)
-;return{NotificationsDialog:e}},__vite__mapDeps([37,1,2,36,38,39]),import.meta.url)).NotificationsDialog)
-,fp=[`mine`,`team`,`open`,`snoozed`,`follow_up`,`all`]
-,$=t(()=>[...fp,`contacts`].find(e=>e===a.value.view)??`mine`)
-,pp=()=>matchMedia(`(max-width: 720px)`).matches
-;function mp(e){let t=Object.keys(a.peek()).filter(e=>e!==`open`||pp())
+,lf=U(async()=>(await I(async()=>{let{ActionCards:e}=await import(`./actions-actions.js`)
+;return{ActionCards:e}},__vite__mapDeps([10,11,1,2,12,13,14]),import.meta.url)).ActionCards)
+,uf=U(async()=>(await I(async()=>{let{ActionPanel:e}=await import(`./actions-actions.js`)
+;return{ActionPanel:e}},__vite__mapDeps([10,11,1,2,12,13,14]),import.meta.url)).ActionPanel)
+,df=U(async()=>(await I(async()=>{let{Tools:e}=await import(`./email-email.js`)
+;return{Tools:e}},__vite__mapDeps([15,1,2,4,5,6,7,8,16,17]),import.meta.url)).Tools)
+,ff=U(async()=>(await I(async()=>{let{NewMessage:e}=await import(`./email-email.js`)
+;return{NewMessage:e}},__vite__mapDeps([15,1,2,4,5,6,7,8,16,17]),import.meta.url)).NewMessage)
+,pf=U(async()=>(await I(async()=>{let{ReplyRecipients:e}=await import(`./email-email.js`)
+;return{ReplyRecipients:e}},__vite__mapDeps([15,1,2,4,5,6,7,8,16,17]),import.meta.url)).ReplyRecipients)
+,mf=U(async()=>(await I(async()=>{let{KeyList:e}=await import(`./commands-KeyList.js`)
+;return{KeyList:e}},__vite__mapDeps([18,1,2,19]),import.meta.url)).KeyList)
+,hf=U(async()=>(await I(async()=>{let{Palette:e}=await import(`./commands-Palette.js`)
+;return{Palette:e}},__vite__mapDeps([20,1,2,21,5,6,7,22,4,8,23,19]),import.meta.url)).Palette)
+,gf=U(async()=>(await I(async()=>{let{ParkDialog:e}=await import(`./parking-ParkDialog.js`)
+;return{ParkDialog:e}},__vite__mapDeps([24,1,2]),import.meta.url)).ParkDialog)
+,_f=U(async()=>(await I(async()=>{let{AwayDialog:e}=await import(`./list-AwayDialog.js`)
+;return{AwayDialog:e}},__vite__mapDeps([25,1,2]),import.meta.url)).AwayDialog)
+,ep=U(async()=>(await I(async()=>{let{BulkBar:e}=await import(`./inbox-BulkActions.js`)
+;return{BulkBar:e}},__vite__mapDeps([26,1,2,27]),import.meta.url)).BulkBar)
+,tp=U(async()=>(await I(async()=>{let{Reply:e}=await import(`./followUps-Reply.js`)
+;return{Reply:e}},__vite__mapDeps([28,1,2,4,5,6,7,8,16,17,29]),import.meta.url)).Reply)
+,np=U(async()=>(await I(async()=>{let{AfterClose:e}=await import(`./corrections-AfterClose.js`)
+;return{AfterClose:e}},__vite__mapDeps([30,1,2,31]),import.meta.url)).AfterClose)
+,rp=U(async()=>(await I(async()=>{let{MergeDialog:e}=await import(`./corrections-MergeDialog.js`)
+;return{MergeDialog:e}},__vite__mapDeps([32,1,2,4,5,6,7,8,31]),import.meta.url)).MergeDialog)
+,ip=U(async()=>(await I(async()=>{let{Routing:e}=await import(`./routing-Routing.js`)
+;return{Routing:e}},__vite__mapDeps([33,34,1,2,35]),import.meta.url)).Routing)
+,ap=U(async()=>(await I(async()=>{let{Finder:e}=await import(`./search-search.js`)
+;return{Finder:e}},__vite__mapDeps([36,1,2,4,5,6,7,8,21,22,23,37]),import.meta.url)).Finder)
+,op=U(async()=>(await I(async()=>{let{ItemSheet:e}=await import(`./search-search.js`)
+;return{ItemSheet:e}},__vite__mapDeps([36,1,2,4,5,6,7,8,21,22,23,37]),import.meta.url)).ItemSheet)
+,sp=U(async()=>(await I(async()=>{let{Matches:e}=await import(`./search-search.js`)
+;return{Matches:e}},__vite__mapDeps([36,1,2,4,5,6,7,8,21,22,23,37]),import.meta.url)).Matches)
+,cp=U(async()=>(await I(async()=>{let{RecordDetails:e}=await import(`./search-search.js`)
+;return{RecordDetails:e}},__vite__mapDeps([36,1,2,4,5,6,7,8,21,22,23,37]),import.meta.url)).RecordDetails)
+,lp=U(async()=>(await I(async()=>{let{Directory:e}=await import(`./inbox-Directory.js`)
+;return{Directory:e}},__vite__mapDeps([38,1,2,21,5,6,7,22,4,8,23,27]),import.meta.url)).Directory)
+,up=U(async()=>(await I(async()=>{let{Earlier:e}=await import(`./side-Earlier.js`)
+;return{Earlier:e}},__vite__mapDeps([39,1,2]),import.meta.url)).Earlier)
+,dp=U(async()=>(await I(async()=>{let{SavedViews:e}=await import(`./preferences-SavedViews.js`)
+;return{SavedViews:e}},__vite__mapDeps([40,1,2,41]),import.meta.url)).SavedViews)
+,fp=U(async()=>(await I(async()=>{let{SaveView:e}=await import(`./preferences-SavedViews.js`)
+;return{SaveView:e}},__vite__mapDeps([40,1,2,41]),import.meta.url)).SaveView)
+,pp=U(async()=>(await I(async()=>{let{NotificationsDialog:e}=await import(`./preferences-Notifications.js`)
+;return{NotificationsDialog:e}},__vite__mapDeps([42,1,2,41,43,44]),import.meta.url)).NotificationsDialog)
+,mp=[`mine`,`team`,`open`,`snoozed`,`follow_up`,`all`]
+,$=V(()=>[...mp,`contacts`].find(e=>e===o.value.view)??`mine`)
+,hp=()=>matchMedia(`(max-width: 720px)`).matches
+;function gp(e){let t=Object.keys(o.peek()).filter(e=>e!==`open`||hp())
 ;return{...Object.fromEntries(t.map(e=>[e,``])),view:e}}
-var hp={waiting:`team`,parked:`snoozed`}
-;function gp(){let[e,t=``,n]=location.hash.slice(1).split(`/`)
-;e===`contacts`&&k(mp(e)),e===`inbox`&&k({...mp(hp[t]??t),...n&&{open:n}})
+var _p={waiting:`team`,parked:`snoozed`}
+;function em(){let[e,t=``,n]=location.hash.slice(1).split(`/`)
+;e===`contacts`&&N(gp(e)),e===`inbox`&&N({...gp(_p[t]??t),...n&&{open:n}})
 }
-gp(),addEventListener(`hashchange`,gp);
-var _p={mine:rn,team:ca,open:ce,snoozed:et,follow_up:fr,all:un}
-,em=({queue:e})=>W.value||!!E.value?.queues.some(t=>t.pull&&t.queue===e)
-,tm=e=>e.board.value?.waiting.filter(t=>em(t)&&!e.isActive(t.session))??[]
-;function nm(e){let{queues:t=[],unattended:n=0,follow_ups:r=0}=e.board.value??{}
+em(),addEventListener(`hashchange`,em);
+var tm={mine:nn,team:sa,open:oe,snoozed:ge,follow_up:lr,all:ln}
+,nm=({queue:e})=>G.value||!!A.value?.queues.some(t=>t.pull&&t.queue===e)
+,rm=e=>e.board.value?.waiting.filter(t=>nm(t)&&!e.isActive(t.session))??[]
+;function im(e){let{queues:t=[],unattended:n=0,follow_ups:r=0}=e.board.value??{}
 ,{waiting:i,answered:a,filing:o}=e.order.value
 ,s=e.lists.assigned.value.filter(({status:e,unread:t,mentioned:n})=>e!==`parked`||t||n)
-;return{mine:i.length+a.length+o.length+s.length,team:t.filter(em).reduce((e,t)=>e+t.waiting,n),follow_up:r}}
-function rm({desk:e}){let t=nm(e)
+;return{mine:i.length+a.length+o.length+s.length,team:t.filter(nm).reduce((e,t)=>e+t.waiting,n),follow_up:r}}
+function am({desk:e}){let t=im(e)
 ,n=e.lists.unread.value.length>0||e.order.value.waiting.length>0
-,r=W.value||!!e.board.value?.unattended||w()
-;return d(`nav`,{class:`inbox-views`,"aria-label":Q(`views`),children:[fp.filter(e=>e!==`open`||r).map(e=>{let r=_p[e]
-;return d(`a`,{...na(mp(e)),"aria-current":e===$.value?`true`:void 0,children:[d(r,{}),d(`span`,{class:`cut`,children:Q(`view.${e}`)}),!!t[e]&&d(`span`,{class:e===`mine`&&n?`count`:`number`,children:t[e]})]},e)}),m()&&d(lp,{})]})}
-function im(e,t=``){let n=(e?.agents??[]).filter(({agent:e,disabled:n})=>e!==t&&!n)
-,r=(e?.queues??[]).map(({queue:e})=>um(e,n))
-;return n.sort((e,t)=>Number(om(e))-Number(om(t))),[...r.map(e=>({...e,status:`${e.hint} · ${e.status}`})),...n.map(cm)]}
-var am=({state:e,load:t,capacity:n})=>e===`ready`?t<n:e!==`not_ready`&&e!==`signed_out`
-,om=({state:e})=>e===`signed_out`
-;function sm(e,{unit:t,here:n},r){let i=[...n.values()].filter(({audience:e})=>e===`all`).map(({agent:e})=>e)
+,r=G.value||!!e.board.value?.unattended||ie()
+;return f(`nav`,{class:`inbox-views`,"aria-label":Q(`views`),children:[mp.filter(e=>e!==`open`||r).map(e=>{let r=tm[e]
+;return f(`a`,{...ea(gp(e)),"aria-current":e===$.value?`true`:void 0,children:[f(r,{}),f(`span`,{class:`cut`,children:Q(`view.${e}`)}),!!t[e]&&f(`span`,{class:e===`mine`&&n?`count`:`number`,children:t[e]})]},e)}),T()&&f(dp,{})]})}
+function om(e,t=``){let n=(e?.agents??[]).filter(({agent:e,disabled:n})=>e!==t&&!n)
+,r=(e?.queues??[]).map(({queue:e})=>fm(e,n))
+;return n.sort((e,t)=>Number(cm(e))-Number(cm(t))),[...r.map(e=>({...e,status:`${e.hint} · ${e.status}`})),...n.map(um)]}
+var sm=({state:e,load:t,capacity:n})=>e===`ready`?t<n:e!==`not_ready`&&e!==`signed_out`
+,cm=({state:e})=>e===`signed_out`
+;function lm(e,{unit:t,here:n},r){let i=[...n.values()].filter(({audience:e})=>e===`all`).map(({agent:e})=>e)
 ,a=(e?.agents??[]).filter(({agent:e,units:n,disabled:a})=>!a&&n.includes(t)&&![r,...i].includes(e))
 ,o=(e?.queues??[]).filter(e=>e.unit===t)
-;return[...a.filter(e=>!om(e)).map(cm),...o.map(({queue:e})=>um(e,a)),...a.filter(om).map(cm)]}
-function cm(e){let{agent:t,nick:n,skills:r,queues:i}=e
-;return{value:`agent ${t}`,label:_i(e),hint:[_(r),i.map(N).join(`, `)].filter(Boolean).join(` · `),target:{agent:t},status:en(e)||lm(e),disabled:om(e),warning:am(e)?``:J(`transfer.agentAway`,{name:v(n||t)})}}
-function lm({state:e,load:t,capacity:n}){return e===`signed_out`?J(`invite.signedOut`):e!==`ready`&&e!==`not_ready`?``:`${J(e===`ready`?`own.ready`:`own.notReady`)} · ${J(`invite.load`,{load:t,capacity:n})}`}
-function um(e,t){let n=O.value?de.value?.[e]:void 0
-,r=n??t.some(t=>t.queues.includes(e)&&am(t))
+;return[...a.filter(e=>!cm(e)).map(um),...o.map(({queue:e})=>fm(e,a)),...a.filter(cm).map(um)]}
+function um(e){let{agent:t,nick:n,skills:r,queues:i}=e
+;return{value:`agent ${t}`,label:hi(e),hint:[re(r),i.map(S).join(`, `)].filter(Boolean).join(` · `),target:{agent:t},status:_t(e)||dm(e),disabled:cm(e),warning:sm(e)?``:Y(`transfer.agentAway`,{name:D(n||t)})}}
+function dm({state:e,load:t,capacity:n}){return e===`signed_out`?Y(`invite.signedOut`):e!==`ready`&&e!==`not_ready`?``:`${Y(e===`ready`?`own.ready`:`own.notReady`)} · ${Y(`invite.load`,{load:t,capacity:n})}`}
+function fm(e,t){let n=la.value?sr.value?.[e]:void 0
+,r=n??t.some(t=>t.queues.includes(e)&&sm(t))
 ,i=n??t.filter(({state:t,queues:n})=>t===`ready`&&n.includes(e)).length
-;return{value:`queue ${e}`,label:N(e),hint:J(`transfer.queue`),target:{queue:e},status:J(`invite.available`,{count:i}),disabled:!1,warning:r?``:J(`transfer.queueAway`)}}
-function dm(e){return e.code===`not_signed_in`?J(`invite.notSignedIn`):e.code===`at_capacity`?J(`invite.atCapacity`):hr(e)}
-var fm=5
-;async function pm(e,t,n){let r=[]
+;return{value:`queue ${e}`,label:S(e),hint:Y(`transfer.queue`),target:{queue:e},status:Y(`invite.available`,{count:i}),disabled:!1,warning:r?``:Y(`transfer.queueAway`)}}
+function pm(e){return e.code===`not_signed_in`?Y(`invite.notSignedIn`):e.code===`at_capacity`?Y(`invite.atCapacity`):pr(e)}
+var mm=5
+;async function hm(e,t,n){let r=[]
 ,i=``
 ;for(let t=0
-;t<fm&&(t===0||i);t+=1){let t=await P(`GET /v1/threads/{thread}`,{path:{thread:e},query:{through:n,cursor:i}})
+;t<mm&&(t===0||i);t+=1){let t=await R(`GET /v1/threads/{thread}`,{path:{thread:e},query:{through:n,cursor:i}})
 ;r.push(...t.records),i=t.cursor??``
 }let a=r.findIndex(e=>e.session===t)
 ;return(a<0?r:r.slice(0,a)).reverse()}
-function mm({one:e,thread:t}){let{data:n}=si(()=>pm(t,e.session,e.through),e.session)
-;return n.value?.length?d(`nav`,{class:`thread row`,"aria-label":J(`thread.title`),children:[d(`span`,{class:`small-text soft`,children:J(`thread.title`)}),n.value.map(t=>d(A,{bare:!0,small:!0,"aria-current":e.past.value?.session===t.session?`true`:void 0,onClick:()=>e.past.value=t,children:[ae(t.started),` `,_e(t.started)]},t.session))]}):null}
-var hm={session:``,nick:``,status:`active`,at:``,service:``,queue:null,channel:null,agent:null,workbin:null,tags:[],overdue:!1,readable:!0,unread:!1,mentioned:!1,undelivered:!1}
-,gm=({status:e})=>e===`active`||e===`wrap_up`
-;function _m({mentioned:e,inbox:t,agent:n,unread:r},i){return!!(e||(t?t.unread&&(n??i)===i:r))}
-var eh=({status:e,at:t,inbox:n})=>e===`waiting`?t:n?.waiting_since??null
-,th=({at:e,inbox:t})=>t?.last_activity??e
-;function nh({waiting:e,open:t}){let n=t.filter(({state:e,agent:t})=>e===`online`||t).map(e=>({...e,status:e.state===`online`?e.agent?`active`:`unassigned`:`wrap_up`}))
-;return[...e.map(e=>({...e,status:`waiting`})),...n].map(e=>({...hm,...e,nick:e.nick??``,at:e.since,overdue:!!e.overdue}))}
-function rh(e){let{session:t,service:n,queue:r,channel:i=null,tags:a=[],started:o}=e
+function gm({one:e,thread:t}){let{data:n}=ri(()=>hm(t,e.session,e.through),e.session)
+;return n.value?.length?f(`nav`,{class:`thread row`,"aria-label":Y(`thread.title`),children:[f(`span`,{class:`small-text soft`,children:Y(`thread.title`)}),n.value.map(t=>f(P,{bare:!0,small:!0,"aria-current":e.past.value?.session===t.session?`true`:void 0,onClick:()=>e.past.value=t,children:[he(t.started),` `,ua(t.started)]},t.session))]}):null}
+var _m={session:``,nick:``,status:`active`,at:``,service:``,queue:null,channel:null,agent:null,workbin:null,tags:[],overdue:!1,readable:!0,unread:!1,mentioned:!1,undelivered:!1}
+,eh=({status:e})=>e===`active`||e===`wrap_up`
+;function th({mentioned:e,inbox:t,agent:n,unread:r},i){return!!(e||(t?t.unread&&(n??i)===i:r))}
+var nh=({status:e,at:t,inbox:n})=>e===`waiting`?t:n?.waiting_since??null
+,rh=({at:e,inbox:t})=>t?.last_activity??e
+;function ih({waiting:e,open:t}){let n=t.filter(({state:e,agent:t})=>e===`online`||t).map(e=>({...e,status:e.state===`online`?e.agent?`active`:`unassigned`:`wrap_up`}))
+;return[...e.map(e=>({...e,status:`waiting`})),...n].map(e=>({..._m,...e,nick:e.nick??``,at:e.since,overdue:!!e.overdue}))}
+function ah(e){let{session:t,service:n,queue:r,channel:i=null,tags:a=[],started:o}=e
 ,s=e.ended?e.state===`closed`?`closed`:`wrap_up`:e.parked?`parked`:`open`
 ,c=e.inbox?e.inbox.assignee:e.last_agent??e.agents.at(-1)??null
-;return{...hm,session:t,service:n,queue:r,channel:i,tags:a,at:o,status:s,agent:c,nick:e.contact.name??``}}
-var ih=[`state`,`queue`,`service`,`channel`,`agent`,`unit`,`tag`]
-,ah=e=>Object.fromEntries(ih.flatMap(t=>e[t]?[[t,e[t]]]:[]))
-,oh=e=>[...ih,`text`].some(t=>e[t])
-;function sh(e,t){let{nick:n,subject:r,preview:i,queue:a,service:o,tags:s}=e
-,l=e.agent??e.workbin?.match(/^agent:(.*)/)?.[1]
-,u=t.state===`late`&&e.status===`waiting`&&nr(e.at).heat===`hot`
-,d=t.state===`overdue`&&e.overdue
-,f=u||d?t.state:e.status
-,p={tag:s.find(e=>e===t.tag),state:f,queue:a,service:o,agent:l,channel:e.channel??`web`,unit:j(o)?.unit}
-,m=[n,r,i?.text,a&&N(a),l&&c(l),...s.map(ci)]
-,h=z(t.text??``).split(/\s+/)
-;return ih.every(e=>!t[e]||t[e]===p[e])&&h.every(e=>z(m.join(` `)).includes(e))}
-var ch=[`queued`,`live`,`mentions`,`waiting`,`bot`,`answered`,`snoozed`,`follow_up`]
-;function lh(e,t){return t&&e.mentioned?`mentions`:e.status===`open`?eh(e)?`waiting`:e.inbox?.with_bot?`bot`:`answered`:e.status===`parked`?t&&e.unread?`waiting`:`snoozed`:e.status===`follow_up`?`follow_up`:e.status===`waiting`?`queued`:`live`}
-function uh(e,t){let n=e=>Date.parse(eh(e)??e.inbox?.last_activity??``)||0
+;return{..._m,session:t,service:n,queue:r,channel:i,tags:a,at:o,status:s,agent:c,nick:e.contact.name??``}}
+var oh=[`state`,`queue`,`service`,`channel`,`agent`,`unit`,`tag`]
+,sh=e=>Object.fromEntries(oh.flatMap(t=>e[t]?[[t,e[t]]]:[]))
+,ch=e=>[...oh,`text`].some(t=>e[t])
+;function lh(e,t){let{nick:n,subject:r,preview:i,queue:a,service:o,tags:s}=e
+,c=e.agent??e.workbin?.match(/^agent:(.*)/)?.[1]
+,l=t.state===`late`&&e.status===`waiting`&&tr(e.at).heat===`hot`
+,u=t.state===`overdue`&&e.overdue
+,d=l||u?t.state:e.status
+,f={tag:s.find(e=>e===t.tag),state:d,queue:a,service:o,agent:c,channel:e.channel??`web`,unit:F(o)?.unit}
+,p=[n,r,i?.text,a&&S(a),c&&k(c),...s.map(te)]
+,m=H(t.text??``).split(/\s+/)
+;return oh.every(e=>!t[e]||t[e]===f[e])&&m.every(e=>H(p.join(` `)).includes(e))}
+var uh=[`queued`,`live`,`mentions`,`waiting`,`bot`,`answered`,`snoozed`,`follow_up`]
+;function dh(e,t){return t&&e.mentioned?`mentions`:e.status===`open`?nh(e)?`waiting`:e.inbox?.with_bot?`bot`:`answered`:e.status===`parked`?t&&e.unread?`waiting`:`snoozed`:e.status===`follow_up`?`follow_up`:e.status===`waiting`?`queued`:`live`}
+function fh(e,t){let n=e=>Date.parse(nh(e)??e.inbox?.last_activity??``)||0
 ,r=[...new Map(e.map(e=>[e.session,e])).values()].sort((e,t)=>n(e)-n(t))
-;return ch.map(e=>[e,r.filter(n=>lh(n,t)===e)]).filter(([,e])=>e.length>0)}
-var dh=3e5
-;function fh({desk:e,session:t,name:n,channel:r,class:i,badges:a,wait:o,time:s,children:c}){let l=e.chosen.value===t
-;return d(`li`,{class:`listed`,children:[d(`a`,{class:`line ${i} ${l?`here`:``}`,"aria-current":l?`true`:void 0,"data-session":t,...na({open:t},()=>e.choose(t)),children:[d(fo,{channel:r??void 0}),d(`span`,{class:`name`,children:[d(`b`,{class:`cut`,dir:`auto`,children:n}),a]}),o?d(ph,{...o}):d(`span`,{class:`time`,children:s}),c]}),d(`label`,{class:`select`,children:d(`input`,{type:`checkbox`,"aria-label":Q(`select`,{name:n}),checked:e.bulk.selected.value.includes(t),onChange:({currentTarget:n})=>e.bulk.select([t],n.checked)})})]})}
-function ph({since:e,due:t,isOverdue:n}){let r=Date.parse(e)
-,i=n?1:(I.value-r)/(t?Date.parse(t)-r:dh)
+;return uh.map(e=>[e,r.filter(n=>dh(n,t)===e)]).filter(([,e])=>e.length>0)}
+var ph=3e5
+;function mh({desk:e,session:t,name:n,channel:r,class:i,badges:a,wait:o,time:s,children:c}){let l=e.chosen.value===t
+;return f(`li`,{class:`listed`,children:[f(`a`,{class:`line ${i} ${l?`here`:``}`,"aria-current":l?`true`:void 0,"data-session":t,...ea({open:t},()=>e.choose(t)),children:[f(uo,{channel:r??void 0}),f(`span`,{class:`name`,children:[f(`b`,{class:`cut`,dir:`auto`,children:n}),a]}),o?f(hh,{...o}):f(`span`,{class:`time`,children:s}),c]}),f(`label`,{class:`select`,children:f(`input`,{type:`checkbox`,"aria-label":Q(`select`,{name:n}),checked:e.bulk.selected.value.includes(t),onChange:({currentTarget:n})=>e.bulk.select([t],n.checked)})})]})}
+function hh({since:e,due:t,isOverdue:n}){let r=Date.parse(e)
+,i=n?1:(rn.value-r)/(t?Date.parse(t)-r:ph)
 ,a=i>=1?`hot`:i>=2/3?`warm`:``
-;return d(G,{children:[d(`span`,{class:`time wait ${a}`,children:ln(ri(e))}),d(`span`,{class:`tide ${a}`,style:{"--t":i.toFixed(2)}})]})}
-var mh=({agent:e,workbin:t})=>e?sa(e):t?te(t):``
-;function hh({session:e,readable:t,status:n,preview:r}){let i=F(null)
-,a=t&&!r&&(n!==`follow_up`||W.value||w())
-;return B(()=>{let t=a
-;return go(e,()=>t).then(e=>{t&&(i.value=e),t&&e?.isSample&&(oo.value=!0)
+;return f(B,{children:[f(`span`,{class:`time wait ${a}`,children:cn(_r(e))}),f(`span`,{class:`tide ${a}`,style:{"--t":i.toFixed(2)}})]})}
+var gh=({agent:e,workbin:t})=>e?oa(e):t?mt(t):``
+;function _h({session:e,readable:t,status:n,preview:r}){let i=L(null)
+,a=t&&!r&&(n!==`follow_up`||G.value||ie())
+;return q(()=>{let t=a
+;return ho(e,()=>t).then(e=>{t&&(i.value=e),t&&e?.isSample&&(ao.value=!0)
 }),()=>{t=!1
-}},[e,a,n===`unassigned`,ha.value]),i.value}
-function gh({desk:e,entry:t,found:r}){let{session:i,status:a,queue:o,channel:s,preview:c,overdue:l}=t
-,u=hh(t)
-,f=t.subject||u?.subject
-,p=eh(t)
-,m=_m(t,e.agent)
+}},[e,a,n===`unassigned`,ma.value]),i.value}
+function eg({desk:e,entry:t,found:r}){let{session:i,status:a,queue:o,channel:s,preview:c,overdue:l}=t
+,u=_h(t)
+,d=t.subject||u?.subject
+,p=nh(t)
+,m=th(t,e.agent)
 ,h=e.chosen.value!==i&&e.store.get(`session.${i}.draft.all`)
-,g=[o?N(o):ut(t.service),...t.tags.map(ci)]
+,g=[o?S(o):y(t.service),...t.tags.map(te)]
 ,_=r?.result||t.inbox?.with_bot&&Q(`withBot`)||(r||a===`wrap_up`)&&Q(`status.${a}`)
-;return d(fh,{desk:e,session:i,name:n(or(t.nick)||or(u?.nick)||r?.alias,i),channel:s,class:`${m?`unread`:``} ${r?`hit`:``}`,wait:p?{since:p,due:t.inbox?.reply_by,isOverdue:l}:null,time:d(`time`,{dateTime:th(t),children:r?.time??D(th(t))}),badges:d(G,{children:[t.mentioned?d(`span`,{class:`count mention`,children:Q(`mentioned`)}):m&&d(`span`,{class:`dot on`,children:d(`span`,{class:`unseen`,children:Q(`unread`)})}),t.undelivered&&d(`span`,{class:`overdue`,children:J(`followUp.undelivered`)}),l&&d(`span`,{class:`overdue`,children:J(`line.overdue`)})]}),children:[f&&d(`span`,{class:`last subject cut`,dir:`auto`,children:f}),r?.snippets||t.readable&&d(`span`,{class:`last opening cut`,dir:`auto`,children:[h?d(`b`,{class:`draft`,children:[J(`line.draft`),` `]}):c?.from_customer===!1&&d(fr,{size:`small`}),h||(c??u)?.text]}),d(`span`,{class:`details`,children:[d(io,{channel:s??void 0,bare:!0}),d(`span`,{class:`cut grow`,children:g.filter(Boolean).join(` · `)}),d(`span`,{class:`cut end`,children:[_,($.value!==`mine`||t.agent!==e.agent)&&mh(t)].filter(Boolean).join(` · `)})]})]})}
-var _h=`finish`
-,eg=`finish-menu`
-;function tg({one:e}){return d(`span`,{class:`own complete`,children:[d(A,{small:!0,icon:h,"aria-label":J(`finish.go`),disabled:e.isPending(`conclude`),onClick:ng,children:d(`span`,{class:`word`,children:J(`finish.go`)})}),d(p,{id:eg,label:J(`finish.long`),icon:S,form:!0,children:d(rg,{one:e})})]})}
-var ng=()=>document.querySelector(`#${_h}`)?.requestSubmit()
-;function rg({one:e}){let{service:t,disposition:n,phase:i}=e.facts.value
-,a=F(``)
-,o=function(e){return(E.value?.services.find(t=>t.service===e)?.dispositions??[]).map(e=>({value:e,label:b(e)}))}(t)
-,c=e.draft(`result`)
-,l=e.draft(`finish`)
+;return f(mh,{desk:e,session:i,name:n(ar(t.nick)||ar(u?.nick)||r?.alias,i),channel:s,class:`${m?`unread`:``} ${r?`hit`:``}`,wait:p?{since:p,due:t.inbox?.reply_by,isOverdue:l}:null,time:f(`time`,{dateTime:rh(t),children:r?.time??j(rh(t))}),badges:f(B,{children:[t.mentioned?f(`span`,{class:`count mention`,children:Q(`mentioned`)}):m&&f(`span`,{class:`dot on`,children:f(`span`,{class:`unseen`,children:Q(`unread`)})}),t.undelivered&&f(`span`,{class:`overdue`,children:Y(`followUp.undelivered`)}),t.action_unknown&&f(`span`,{class:`overdue`,children:Y(`followUp.action`)}),l&&f(`span`,{class:`overdue`,children:Y(`line.overdue`)})]}),children:[d&&f(`span`,{class:`last subject cut`,dir:`auto`,children:d}),r?.snippets||t.readable&&f(`span`,{class:`last opening cut`,dir:`auto`,children:[h?f(`b`,{class:`draft`,children:[Y(`line.draft`),` `]}):c?.from_customer===!1&&f(lr,{size:`small`}),h||(c??u)?.text]}),f(`span`,{class:`details`,children:[f(ro,{channel:s??void 0,bare:!0}),f(`span`,{class:`cut grow`,children:g.filter(Boolean).join(` · `)}),f(`span`,{class:`cut end`,children:[_,($.value!==`mine`||t.agent!==e.agent)&&gh(t)].filter(Boolean).join(` · `)})]})]})}
+var tg=`finish`
+,ng=`finish-menu`
+;function rg({one:e}){return f(`span`,{class:`own complete`,children:[f(P,{small:!0,icon:_,"aria-label":Y(`finish.go`),disabled:e.isPending(`conclude`),onClick:ig,children:f(`span`,{class:`word`,children:Y(`finish.go`)})}),f(h,{id:ng,label:Y(`finish.long`),icon:C,form:!0,children:f(ag,{one:e})})]})}
+var ig=()=>document.querySelector(`#${tg}`)?.requestSubmit()
+;function ag({one:e}){let{service:t,disposition:n,phase:r}=e.facts.value
+,a=L(``)
+,o=function(e){return(A.value?.services.find(t=>t.service===e)?.dispositions??[]).map(e=>({value:e,label:it(e)}))}(t)
+,s=e.draft(`result`)
+,c=e.draft(`finish`)
 ,u=e.isPending(`conclude`)
-,p=t=>{let n=String(new FormData(t).get(`disposition`)??``).trim()
-,r=s(o,n)
-;if(t.closest(`[popover]`)?.togglePopover(!!n&&o.length>0&&!r),n&&o.length&&!r){let e=o.map(({label:e})=>v(e)).slice(0,8)
-;a.value=J(`finish.unknown`,{name:v(n),names:e.join(`, `)});
+,d=t=>{let n=String(new FormData(t).get(`disposition`)??``).trim()
+,r=l(o,n)
+;if(t.closest(`[popover]`)?.togglePopover(!!n&&o.length>0&&!r),n&&o.length&&!r){let e=o.map(({label:e})=>D(e)).slice(0,8)
+;a.value=Y(`finish.unknown`,{name:D(n),names:e.join(`, `)});
 return}let i=r?.value??n
-,c=String(new FormData(t).get(`note`)??``).trim()
-;e.complete({...i?{disposition:i}:{},...c?{note:c}:{}})
+,s=String(new FormData(t).get(`note`)??``).trim()
+;e.complete({...i?{disposition:i}:{},...s?{note:s}:{}})
 }
-;return d(`form`,{id:_h,class:`conclude`,hidden:i===`done`,onSubmit:e=>{e.preventDefault(),i!==`done`&&p(e.currentTarget)
-},children:[d(rt,{name:`disposition`,label:J(`finish.result`),choices:o,text:c.value,hint:n&&b(n),onText:e=>{c.value=e,a.value=``
-},trouble:a.value}),d(f,{label:J(`finish.note`),name:`note`,lines:2,value:l.value,onInput:({currentTarget:e})=>l.value=e.value}),e.hasModel&&d(sf,{session:e.session,note:l,isAutomatic:i===`wrap-up`}),d(A,{type:`submit`,primary:!0,icon:h,disabled:u,children:[u?x(`talk.sending`):J(`finish.go`),` `,d(`kbd`,{children:Y(`finish`)})]}),j(t)?.inbox&&d(`div`,{class:`row`,children:[d(A,{bare:!0,small:!0,disabled:u,popovertarget:`finish-menu`,onClick:()=>e.complete({dismiss:!0}),children:J(`finish.noReply`)}),d(A,{bare:!0,small:!0,icon:r,disabled:u,popovertarget:`finish-menu`,onClick:()=>e.complete({spam:!0}),children:J(`finish.spam`)})]})]})}
-function ig({desk:e,one:t}){let{phase:n,isClosed:r,audience:i,invitedAs:a,service:o,completing:s,inbox:c}=t.facts.value
-;return n===`taking`?d(`p`,{class:`done`,children:J(`done.taking`,{name:v(t.name)})}):n===`wrap-up`&&i===`all`&&!a?d(`div`,{class:`done wrap-up`,children:[d(`p`,{children:J(`done.file`)}),d(rg,{one:t})]}):s?d(sg,{desk:e,one:t,text:Q(s.outcome===`spam`?`done.spam`:`done.closed`),children:d(A,{disabled:e.pulling.value.has(t.session),onClick:()=>void e.pull(t.session,c?.assignee),children:Q(`undo`)})},`completing`):r?d(G,{children:[m()&&d(ep,{desk:e,one:t}),d(ag,{desk:e,one:t})]}):o?d(og,{desk:e,one:t}):null}
-function ag({desk:e,one:t}){let n={session:t.session}
+;return f(`form`,{id:tg,class:`conclude`,hidden:r===`done`,onSubmit:e=>{e.preventDefault(),r!==`done`&&d(e.currentTarget)
+},children:[f(et,{name:`disposition`,label:Y(`finish.result`),choices:o,text:s.value,hint:n&&it(n),onText:e=>{s.value=e,a.value=``
+},trouble:a.value}),f(m,{label:Y(`finish.note`),name:`note`,lines:2,value:c.value,onInput:({currentTarget:e})=>c.value=e.value}),e.hasModel&&f(sf,{session:e.session,note:c,isAutomatic:r===`wrap-up`}),f(P,{type:`submit`,primary:!0,icon:_,disabled:u,children:[u?at(`talk.sending`):Y(`finish.go`),` `,f(`kbd`,{children:X(`finish`)})]}),F(t)?.inbox&&f(`div`,{class:`row`,children:[f(P,{bare:!0,small:!0,disabled:u,popovertarget:`finish-menu`,onClick:()=>e.complete({dismiss:!0}),children:Y(`finish.noReply`)}),f(P,{bare:!0,small:!0,icon:i,disabled:u,popovertarget:`finish-menu`,onClick:()=>e.complete({spam:!0}),children:Y(`finish.spam`)})]})]})}
+function og({desk:e,one:t}){let{phase:n,isClosed:r,audience:i,invitedAs:a,service:o,completing:s,inbox:c}=t.facts.value
+;return n===`taking`?f(`p`,{class:`done`,children:Y(`done.taking`,{name:D(t.name)})}):n===`wrap-up`&&i===`all`&&!a?f(`div`,{class:`done wrap-up`,children:[f(`p`,{children:Y(`done.file`)}),f(ag,{one:t})]}):s?f(lg,{desk:e,one:t,text:Q(s.outcome===`spam`?`done.spam`:`done.closed`),children:f(P,{disabled:e.pulling.value.has(t.session),onClick:()=>void e.pull(t.session,c?.assignee),children:Q(`undo`)})},`completing`):r?f(B,{children:[T()&&f(np,{desk:e,one:t}),f(sg,{desk:e,one:t})]}):o?f(cg,{desk:e,one:t}):null}
+function sg({desk:e,one:t}){let n={session:t.session}
 ,{disposition:r,phase:i,mergedInto:a}=t.facts.value
-,{error:o,run:s}=_n()
-,c=F(null)
-,l=ne(()=>e.board.value?.follow_ups).value
+,{error:o,run:s}=gn()
+,c=L(null)
+,l=ht(()=>e.board.value?.follow_ups).value
 ,u=i===`reading`||$.value===`follow_up`
-,{data:f,problem:p}=si(async()=>u?P(`GET /v1/follow-ups/{session}`,{path:n}):null,`${u}`,l)
-;if(f.value)return d(_f,{desk:e,one:t,title:J(`followUp.${f.value.entry.reason}`),reach:p.value?void 0:f.value.reach,problem:p.value?.details,onClose:()=>e.choose(null)});if(a)return d(sg,{desk:e,one:t,text:Q(`done.merged`),children:!e.only&&d(A,{onClick:()=>e.choose(a),children:Q(`merge.open`)})});if(c.value)return d(_f,{desk:e,one:t,reach:c.value,isReopening:!0,onClose:()=>c.value=null});let m=async()=>c.value=await P(`GET /v1/records/{session}/reach`,{path:n})
-;return d(sg,{desk:e,one:t,text:r?J(`done.as`,{result:v(b(r))}):J(`done.done`),children:[!e.only&&d(A,{onClick:()=>void s(m),children:Q(`reopen`)}),d(ta,{text:o.value})]})}
-function og({desk:e,one:t}){let{session:n}=t
+,{data:d,problem:p}=ri(async()=>u?R(`GET /v1/follow-ups/{session}`,{path:n}):null,`${u}`,`${l} ${t.model.events.value.length}`)
+;if(d.value&&d.value.entry.reason!==`action`)return f(tp,{desk:e,one:t,title:Y(`followUp.${d.value.entry.reason}`),reach:p.value?void 0:d.value.reach,problem:p.value?.details,onClose:()=>e.choose(null)});if(a)return f(lg,{desk:e,one:t,text:Q(`done.merged`),children:!e.only&&f(P,{onClick:()=>e.choose(a),children:Q(`merge.open`)})});if(c.value)return f(tp,{desk:e,one:t,reach:c.value,isReopening:!0,onClose:()=>c.value=null});let m=async()=>c.value=await R(`GET /v1/records/{session}/reach`,{path:n})
+;return f(lg,{desk:e,one:t,text:r?Y(`done.as`,{result:D(it(r))}):Y(`done.done`),children:[!e.only&&f(P,{onClick:()=>void s(m),children:Q(`reopen`)}),f(_i,{text:o.value})]})}
+function cg({desk:e,one:t}){let{session:n}=t
 ,{parked:r,assigned:i,queue:a,phase:o}=t.facts.value
-,s=si(()=>P(`GET /v1/inbox/{session}`,{path:{session:n}}),n,`${r?.seq} ${i} ${a}`).data.value
-,c=s&&[Q(`status.${s.status}`),mh(s)].filter(Boolean).join(` · `)
+,s=ri(()=>R(`GET /v1/inbox/{session}`,{path:{session:n}}),n,`${r?.seq} ${i} ${a}`).data.value
+,c=s&&[Q(`status.${s.status}`),gh(s)].filter(Boolean).join(` · `)
 ,l=!!r||s?.status===`parked`
-,u=W.value&&!e.only&&(o===`reading`||$.value!==`mine`)
-,f=T()&&(l||u||s?.status===`waiting`&&em(s))
-,p=mn(`inbox`,`watch`,e.isServing)
-;return d(sg,{desk:e,one:t,text:r?J(`done.parked`,{due:D(r.due)}):c??``,children:[u&&d(G,{children:[d(A,{bare:!0,title:J(`done.whyLong`),onClick:()=>t.dialog.value=`routing`,children:J(`done.why`)}),d(`a`,{class:`button`,...p,href:`${p.href}?monitor=${n}`,children:J(`done.coach`)})]}),f&&d(A,{primary:o===`reading`,disabled:e.pulling.value.has(n),onClick:()=>void e.pull(n,i),children:l?J(`workbin.resume`):Q(i?`takeOver`:`take`)})]})}
-function sg({desk:e,one:t,text:n,children:r}){let i=nn(null)
+,u=G.value&&!e.only&&(o===`reading`||$.value!==`mine`)
+,d=M()&&(l||u||s?.status===`waiting`&&nm(s))
+,p=pn(`inbox`,`watch`,e.isServing)
+;return f(lg,{desk:e,one:t,text:r?Y(`done.parked`,{due:j(r.due)}):c??``,children:[u&&f(B,{children:[f(P,{bare:!0,title:Y(`done.whyLong`),onClick:()=>t.dialog.value=`routing`,children:Y(`done.why`)}),f(`a`,{class:`button`,...p,href:`${p.href}?monitor=${n}`,children:Y(`done.coach`)})]}),d&&f(P,{primary:o===`reading`,disabled:e.pulling.value.has(n),onClick:()=>void e.pull(n,i),children:l?Y(`workbin.resume`):Q(i?`takeOver`:`take`)})]})}
+function lg({desk:e,one:t,text:n,children:r}){let i=gr(null)
 ,a=t.facts.value.phase===`done`
-;return B(()=>{a&&document.activeElement===document.body&&i.current?.querySelector(`button`)?.focus()
-},[]),d(`div`,{ref:i,class:`done row`,children:[d(`span`,{class:`grow`,children:n}),a&&d(cg,{desk:e,one:t,primary:!0}),a&&d(A,{onClick:()=>e.close(t.session),children:J(`done.close`)}),r]})}
-function cg({desk:e,one:t,primary:r=!1}){let i=e.conversations.value.get(e.order.value.waiting[0]??``)
+;return q(()=>{a&&document.activeElement===document.body&&i.current?.querySelector(`button`)?.focus()
+},[]),f(`div`,{ref:i,class:`done row`,children:[f(`span`,{class:`grow`,children:n}),a&&f(ug,{desk:e,one:t,primary:!0}),a&&f(P,{onClick:()=>e.close(t.session),children:Y(`done.close`)}),r]})}
+function ug({desk:e,one:t,primary:r=!1}){let i=e.conversations.value.get(e.order.value.waiting[0]??``)
 ,a=e.lists.listed.value.filter(({session:e,status:n})=>e!==t.session&&n===`open`)
 ,o=a.find(({session:t})=>t===e.lists.near(1))??a[0]
 ,s=i??(o&&{session:o.session,name:n(o.nick,o.session)})
-;return!s||e.only?null:d(A,{primary:r,small:!r,class:`next`,onClick:()=>e.choose(s.session),children:d(`span`,{class:`cut`,children:J(`done.next`,{name:v(s.name)})})})}
-var lg=(e,t)=>{switch(e.type){case`queued`:case`offered`:case`away`:case`back`:case`stopped`:return null;case`identified`:return t.events.peek().find(({type:e})=>e===`identified`)?.seq===e.seq?null:nc(e,t);case`joined`:return e.party.role===`customer`?null:nc(e,t);case`concluded`:return e.agent===_r.value?.agent?null:nc(e,t);case`disposition`:return nc({...e,code:b(e.code)},t);default:return nc(e,t)}}
-,ug=36e5
-,dg=8
-,fg=720*ug
-;function pg(e){let t=new Date(e+2*ug-1).setMinutes(0,0,0)
+;return!s||e.only?null:f(P,{primary:r,small:!r,class:`next`,onClick:()=>e.choose(s.session),children:f(`span`,{class:`cut`,children:Y(`done.next`,{name:D(s.name)})})})}
+var dg=(e,t)=>{switch(e.type){case`queued`:case`offered`:case`away`:case`back`:case`stopped`:return null;case`identified`:return t.events.peek().find(({type:e})=>e===`identified`)?.seq===e.seq?null:tc(e,t);case`joined`:return e.party.role===`customer`?null:tc(e,t);case`concluded`:return e.agent===si.value?.agent?null:tc(e,t);case`disposition`:return tc({...e,code:it(e.code)},t);default:return tc(e,t)}}
+,fg=36e5
+,pg=8
+,mg=720*fg
+;function hg(e){let t=new Date(e+2*fg-1).setMinutes(0,0,0)
 ,n=t=>{let n=new Date(e)
-;return n.setDate(n.getDate()+t),n.setHours(dg,0,0,0)}
+;return n.setDate(n.getDate()+t),n.setHours(pg,0,0,0)}
 ,r=(8-new Date(e).getDay())%7
 ;return[t,n(1),n(r>1?r:r+7)]}
-var mg=e=>new Date(e-new Date(e).getTimezoneOffset()*6e4).toISOString().slice(0,16)
-;function hg({one:e}){return d(p,{label:J(`park.go`),icon:et,worded:!0,children:[d(`p`,{class:`small-text soft`,children:J(`park.hint`)}),pg(I.value).map((t,n)=>d(A,{bare:!0,disabled:e.isPending(`park`),"aria-label":J(`park.until`,{due:D(t,I.value)}),onClick:()=>e.park({due:new Date(t).toISOString()}),children:D(t,I.value)},n)),d(A,{bare:!0,icon:le,onClick:()=>e.dialog.value=`park`,children:J(`park.options`)})]})}
-var gg=e=>E.value?.agents.filter(({units:t,disabled:n})=>t.includes(e)&&!n)??[]
-;function _g({agent:e,nick:t},n){let r=n.some(n=>n.agent!==e&&[n.agent,n.nick].map(z).includes(z(t)))
+var gg=e=>new Date(e-new Date(e).getTimezoneOffset()*6e4).toISOString().slice(0,16)
+;function _g({one:e}){return f(h,{label:Y(`park.go`),icon:ge,worded:!0,children:[f(`p`,{class:`small-text soft`,children:Y(`park.hint`)}),hg(rn.value).map((t,n)=>f(P,{bare:!0,disabled:e.isPending(`park`),"aria-label":Y(`park.until`,{due:j(t,rn.value)}),onClick:()=>e.park({due:new Date(t).toISOString()}),children:j(t,rn.value)},n)),f(P,{bare:!0,icon:le,onClick:()=>e.dialog.value=`park`,children:Y(`park.options`)})]})}
+var e_=e=>A.value?.agents.filter(({units:t,disabled:n})=>t.includes(e)&&!n)??[]
+;function t_({agent:e,nick:t},n){let r=n.some(n=>n.agent!==e&&[n.agent,n.nick].map(H).includes(H(t)))
 ;return t&&!r?t:e}
-var e_=e=>e.split(/(?:^|[\s(,;])@(?=\S)/).slice(1)
-;function t_(e,t){let n=e_(e).map(z).flatMap(e=>{let n=t=>t!==``&&e.startsWith(z(t))&&!/^[-_.@]?[\p{L}\p{N}]/u.test(e.slice(z(t).length))
-;return t.filter(({agent:e,nick:t})=>n(e)||n(t)).flatMap(e=>[e.agent,_g(e,t)].filter(n).map(({length:t})=>({agent:e.agent,length:t}))).sort((e,t)=>t.length-e.length)[0]?.agent??[]})
+var n_=e=>e.split(/(?:^|[\s(,;])@(?=\S)/).slice(1)
+;function r_(e,t){let n=n_(e).map(H).flatMap(e=>{let n=t=>t!==``&&e.startsWith(H(t))&&!/^[-_.@]?[\p{L}\p{N}]/u.test(e.slice(H(t).length))
+;return t.filter(({agent:e,nick:t})=>n(e)||n(t)).flatMap(e=>[e.agent,t_(e,t)].filter(n).map(({length:t})=>({agent:e.agent,length:t}))).sort((e,t)=>t.length-e.length)[0]?.agent??[]})
 ;return[...new Set(n)]}
-var n_={mentions:20,words:5}
-,r_=(e,t)=>e_(e).slice(0,n_.mentions).flatMap(e=>{let n=e.match(/[\p{L}\p{M}\p{N}]+/gu)?.slice(0,n_.words)??[]
+var i_={mentions:20,words:5}
+,a_=(e,t)=>n_(e).slice(0,i_.mentions).flatMap(e=>{let n=e.match(/[\p{L}\p{M}\p{N}]+/gu)?.slice(0,i_.words)??[]
 ,r=n.map((e,t)=>n.slice(0,t+1).join(` `))
 ;return r.filter((e,n)=>r.slice(0,n).every(t))})
-,i_=e=>/(?:^|[\s(,;])@(\S*|\S+(?: [^\s@]*){1,4})$/.exec(e)?.[1]
-;function a_(e,t){if(!e.includes(` `))return t;let n=z(e)
-;return e.endsWith(` `)&&t.some(({agent:e,nick:t})=>e===n||z(t)===n)?[]:t.filter(({nick:t})=>` ${z(t)}`.includes(` ${n}${e.endsWith(` `)?` `:``}`))}
-var o_=`agent `
-,s_=`queue `
-,c_=`step `
-,l_=e=>(j(e)?.steps??[]).map(({step:e,title:t})=>({value:c_+e,label:t,group:J(`transfer.step`)}))
-,u_=`transfer`
-;function d_({one:e}){let t=F(``)
-,n=F(``)
+,o_=e=>/(?:^|[\s(,;])@(\S*|\S+(?: [^\s@]*){1,4})$/.exec(e)?.[1]
+;function s_(e,t){if(!e.includes(` `))return t;let n=H(e)
+;return e.endsWith(` `)&&t.some(({agent:e,nick:t})=>e===n||H(t)===n)?[]:t.filter(({nick:t})=>` ${H(t)}`.includes(` ${n}${e.endsWith(` `)?` `:``}`))}
+var c_=`agent `
+,l_=`queue `
+,u_=`step `
+,d_=e=>(F(e)?.steps??[]).map(({step:e,title:t})=>({value:u_+e,label:t,group:Y(`transfer.step`)}))
+,f_=`transfer`
+;function p_({one:e}){let t=L(``)
+,n=L(``)
 ,r=e.draft(`transfer`)
-,i=F(!0)
-,a=F(!1)
+,i=L(!0)
+,a=L(!1)
 ,o=an(t.value,a.value)
-,c=im(E.value,_r.value?.agent)
-,l=e=>c.filter(({value:t})=>t.startsWith(e))
-,u=[...l(s_),...l_(e.facts.value.service),...l(o_)]
-,m=u.some(({value:e})=>e.startsWith(c_))
-,h=a=>{let o=new FormData(a)
-,c=String(o.get(`target`)??``).trim()
-,l=s(u,c)??u.find(({value:e})=>e.slice(6).toLowerCase()===c.toLowerCase())
-;if(u.length&&!l){let e=u.map(({label:e})=>v(e)).slice(0,8)
-;n.value=J(`transfer.unknown`,{name:v(c),names:e.join(`, `)});
-return}let d=function(e,t){return e.startsWith(c_)?{step:e.slice(5),return:t}:e.startsWith(o_)?{agent:e.slice(6)}:{queue:e.slice(6)}}(l?.value??`${o.get(`kind`)} ${c}`,i.value)
+,s=om(A.value,si.value?.agent)
+,c=e=>s.filter(({value:t})=>t.startsWith(e))
+,u=[...c(l_),...d_(e.facts.value.service),...c(c_)]
+,d=u.some(({value:e})=>e.startsWith(u_))
+,p=a=>{let o=new FormData(a)
+,s=String(o.get(`target`)??``).trim()
+,c=l(u,s)??u.find(({value:e})=>e.slice(6).toLowerCase()===s.toLowerCase())
+;if(u.length&&!c){let e=u.map(({label:e})=>D(e)).slice(0,8)
+;n.value=Y(`transfer.unknown`,{name:D(s),names:e.join(`, `)});
+return}let d=function(e,t){return e.startsWith(u_)?{step:e.slice(5),return:t}:e.startsWith(c_)?{agent:e.slice(6)}:{queue:e.slice(6)}}(c?.value??`${o.get(`kind`)} ${s}`,i.value)
 ;e.forget(`transfer`),r.value.trim()&&e.model.thread.post({op:`note`,text:r.value.trim()}),e.model.thread.post({op:`transfer`,...d}),r.value=``,t.value=``,n.value=``,a.closest(`[popover]`)?.hidePopover()
 }
-;return d(p,{id:u_,label:J(`transfer.go`),icon:ea,worded:!0,form:!0,onToggle:e=>{a.value=e,e||([t.value,n.value]=[``,``])
-},children:d(`form`,{class:`transfer`,onSubmit:e=>{e.preventDefault(),h(e.currentTarget)
-},children:[!E.value&&d(f,{label:J(`transfer.kind`),name:`kind`,choices:[{value:`queue`,label:J(`transfer.queue`)},{value:`agent`,label:J(`transfer.colleague`)}]}),d(rt,{name:`target`,label:J(m?`transfer.toOrStep`:E.value?`transfer.to`:`transfer.name`),empty:o,choices:u,text:t.value,onText:e=>{t.value=e,n.value=``
-},trouble:n.value}),d(`p`,{class:`availability`,role:`status`,children:s(c,t.value)?.warning}),s(u,t.value)?.value.startsWith(c_)&&d(`label`,{class:`row`,children:[d(`input`,{type:`checkbox`,checked:i.value,onChange:({currentTarget:e})=>i.value=e.checked}),J(`transfer.return`)]}),d(f,{label:J(`transfer.note`),name:`word`,lines:2,value:r.value,onInput:({currentTarget:e})=>r.value=e.value}),e.hasModel&&a.value&&d(sf,{session:e.session,note:r,isAutomatic:!0,isTemporary:!0}),d(A,{type:`submit`,primary:!0,children:J(`transfer.go`)})]})})}
-var f_=30
-;function p_({inbox:e,unit:t,service:n},r){let i=e?.assignee
+;return f(h,{id:f_,label:Y(`transfer.go`),icon:gi,worded:!0,form:!0,onToggle:e=>{a.value=e,e||([t.value,n.value]=[``,``])
+},children:f(`form`,{class:`transfer`,onSubmit:e=>{e.preventDefault(),p(e.currentTarget)
+},children:[!A.value&&f(m,{label:Y(`transfer.kind`),name:`kind`,choices:[{value:`queue`,label:Y(`transfer.queue`)},{value:`agent`,label:Y(`transfer.colleague`)}]}),f(et,{name:`target`,label:Y(d?`transfer.toOrStep`:A.value?`transfer.to`:`transfer.name`),empty:o,choices:u,text:t.value,onText:e=>{t.value=e,n.value=``
+},trouble:n.value}),f(`p`,{class:`availability`,role:`status`,children:l(s,t.value)?.warning}),l(u,t.value)?.value.startsWith(u_)&&f(`label`,{class:`row`,children:[f(`input`,{type:`checkbox`,checked:i.value,onChange:({currentTarget:e})=>i.value=e.checked}),Y(`transfer.return`)]}),f(m,{label:Y(`transfer.note`),name:`word`,lines:2,value:r.value,onInput:({currentTarget:e})=>r.value=e.value}),e.hasModel&&a.value&&f(sf,{session:e.session,note:r,isAutomatic:!0,isTemporary:!0}),f(P,{type:`submit`,primary:!0,children:Y(`transfer.go`)})]})})}
+var m_=30
+;function h_({inbox:e,unit:t,service:n},r){let i=e?.assignee
 ,a=(e,t,n,r)=>({value:e,label:t,status:n,request:r})
-,o=gg(t).filter(({agent:e})=>e!==r&&e!==i)
-,s=E.value?.queues.filter(e=>e.unit===t)??[]
-;return[...i===r?[]:[a(r,J(`assign.me`),``,{op:`pull`,...i&&{from:i}})],...o.map(e=>a(e.agent,_i(e),en(e)||(e.state===`signed_out`?J(`invite.signedOut`):``),{op:`transfer`,agent:e.agent})),...s.map(({queue:e})=>a(e,N(e),J(`assign.queue`),{op:`transfer`,queue:e})),...(j(n)?.steps??[]).map(({step:e,title:t})=>a(e,t,J(`transfer.step`),{op:`transfer`,step:e}))]}
-function m_({one:e,me:t}){let n=F(``)
-,r=F(!1)
+,o=e_(t).filter(({agent:e})=>e!==r&&e!==i)
+,s=A.value?.queues.filter(e=>e.unit===t)??[]
+;return[...i===r?[]:[a(r,Y(`assign.me`),``,{op:`pull`,...i&&{from:i}})],...o.map(e=>a(e.agent,hi(e),_t(e)||(e.state===`signed_out`?Y(`invite.signedOut`):``),{op:`transfer`,agent:e.agent})),...s.map(({queue:e})=>a(e,S(e),Y(`assign.queue`),{op:`transfer`,queue:e})),...(F(n)?.steps??[]).map(({step:e,title:t})=>a(e,t,Y(`transfer.step`),{op:`transfer`,step:e}))]}
+function g_({one:e,me:t}){let n=L(``)
+,r=L(!1)
 ,i=an(n.value,r.value,e.facts.value.unit)
 ,a=e.facts.value.inbox?.assignee
-,o=p_(e.facts.value,t)
-,s=u(o,n.value).slice(0,f_)
-;return d(p,{id:u_,class:`assign`,label:J(`assign.title`),text:a?c(a):J(`assign.go`),icon:rn,worded:!0,onToggle:e=>{r.value=e,e||(n.value=``)
-},children:[d(`input`,{class:`field`,"aria-label":J(`assign.find`),placeholder:J(`assign.find`),value:n.value,onInput:({currentTarget:e})=>n.value=e.value,onKeyDown:t=>{let[n]=u(o,t.currentTarget.value)
-;t.key===`Enter`&&!t.isComposing&&n&&(t.preventDefault(),C(u_),e.request(n.request))
-}}),s.map(({label:t,status:n,request:r})=>d(A,{bare:!0,onClick:()=>e.request(r),children:[d(`bdi`,{class:`cut`,children:t}),` `,d(`span`,{class:`soft small-text`,children:n})]},JSON.stringify(r))),s.length===0&&d(`p`,{class:`soft`,children:i})]})}
-function h_({one:e,isServing:t}){return d(p,{label:J(`more.title`),icon:ui,children:[t&&d(A,{bare:!0,onClick:()=>e.model.thread.post({op:`close`}),children:J(`more.close`)}),d(A,{bare:!0,onClick:()=>e.leave(),children:J(t?`more.leave`:`more.leaveCoaching`)})]})}
-function g_({desk:e}){let t=e.order.value.waiting.length
-;return e.only?null:d(A,{bare:!0,small:!0,class:`back`,"aria-label":J(`sheet.back`,{count:t}),onClick:()=>e.choose(null,!1),children:[d(mi,{class:`back-arrow`}),t||``]})}
-function __({desk:e,one:t,onPerson:n}){let{phase:i,invitedAs:a,inbox:o,isClosed:s,data:c}=t.facts.value
-,u=X(t.facts.value)
-,{value:f}=t.model.events
-,p=H(()=>c[`customer.subject`]||co(f).text,[f])
-,h=ao(t.model).value.isEmail&&!!c[`customer.subject`]
-,g={name:``,identifiers:[],channel:ns(f),forward:{model:t.model,subject:c[`customer.subject`]??``}}
-;return d(`header`,{children:[d(g_,{desk:e}),d(`div`,{class:`grow`,children:[d(`h2`,{class:`cut`,dir:`auto`,children:t.name}),!h&&d(`p`,{class:`topic cut`,dir:`auto`,title:p,children:p})]}),h&&d(`p`,{class:`topic subject`,dir:`auto`,title:p,children:p}),d(`div`,{class:`actions`,children:[u&&!o&&T()&&d(A,{bare:!0,small:!0,icon:l,iconLabel:J(`invite.go`),title:J(`invite.long`),onClick:()=>t.dialog.value=`invite`}),u&&so(E.value?.channels,g).length>0&&d(A,{bare:!0,small:!0,icon:fi,iconLabel:po(`email.forward`),onClick:()=>e.newMessage.value=g}),u&&o&&m()&&sr(g.channel)?.kind===`email`&&d(A,{bare:!0,small:!0,icon:gr,iconLabel:Q(`merge`),title:Q(`merge.title`),onClick:()=>t.dialog.value=`merge`}),u&&o&&d(m_,{one:t,me:e.agent}),!o&&(u||i===`reading`&&!s&&W.value)&&d(d_,{one:t}),t.canPark&&d(hg,{one:t}),u&&o&&d(A,{bare:!0,small:!0,icon:r,"aria-label":J(`finish.spam`),onClick:()=>t.complete({spam:!0}),children:Q(`spam`)}),u&&d(tg,{one:t}),i===`open`&&a&&d(A,{small:!0,onClick:()=>t.leave(),children:J(`colleague.leave.${a}`)}),i===`open`&&!a&&!o&&d(h_,{one:t,isServing:u})]}),d(A,{small:!0,class:`fold`,icon:ct,iconLabel:J(`person.title`),onClick:n})]})}
-function e1({one:e,past:t}){return d(G,{children:[d(`p`,{class:`notice quiet`,children:[d(`span`,{class:`grow`,children:J(`past.title`,{service:ut(t.service),day:se(t.started)})}),d(A,{small:!0,onClick:()=>e.past.value=null,children:J(`past.back`)})]}),d(t1,{session:t.session,through:e.through},t.session)]})}
-function t1({session:e,through:t}){let n=F(null)
-,r=F(``)
-;return B(()=>(tc(e,t).then(e=>n.value=e,e=>r.value=e instanceof sn?hr(e.details):String(e)),()=>n.peek()?.dispose()),[e]),n.value?d(uo,{model:n.value,describe:lg,through:t}):d(`p`,{class:`roll waits`,role:`status`,children:r.value||J(`past.loads`)})}
-var n1=5
-,r1=8e3
-;function i1(e,t){let n=F(``)
+,o=h_(e.facts.value,t)
+,s=d(o,n.value).slice(0,m_)
+;return f(h,{id:f_,class:`assign`,label:Y(`assign.title`),text:a?k(a):Y(`assign.go`),icon:nn,worded:!0,onToggle:e=>{r.value=e,e||(n.value=``)
+},children:[f(`input`,{class:`field`,"aria-label":Y(`assign.find`),placeholder:Y(`assign.find`),value:n.value,onInput:({currentTarget:e})=>n.value=e.value,onKeyDown:t=>{let[n]=d(o,t.currentTarget.value)
+;t.key===`Enter`&&!t.isComposing&&n&&(t.preventDefault(),w(f_),e.request(n.request))
+}}),s.map(({label:t,status:n,request:r})=>f(P,{bare:!0,onClick:()=>e.request(r),children:[f(`bdi`,{class:`cut`,children:t}),` `,f(`span`,{class:`soft small-text`,children:n})]},JSON.stringify(r))),s.length===0&&f(`p`,{class:`soft`,children:i})]})}
+function __({one:e,isServing:t}){return f(h,{label:Y(`more.title`),icon:oi,children:[t&&f(P,{bare:!0,onClick:()=>e.model.thread.post({op:`close`}),children:Y(`more.close`)}),f(P,{bare:!0,onClick:()=>e.leave(),children:Y(t?`more.leave`:`more.leaveCoaching`)})]})}
+function e1({desk:e}){let t=e.order.value.waiting.length
+;return e.only?null:f(P,{bare:!0,small:!0,class:`back`,"aria-label":Y(`sheet.back`,{count:t}),onClick:()=>e.choose(null,!1),children:[f(pi,{class:`back-arrow`}),t||``]})}
+function t1({desk:e,one:t,onPerson:n}){let{phase:r,invitedAs:a,inbox:o,isClosed:s,data:c}=t.facts.value
+,l=dl(t.facts.value)
+,{value:d}=t.model.events
+,p=ai(()=>c[`customer.subject`]||so(d).text,[d])
+,m=io(t.model).value.isEmail&&!!c[`customer.subject`]
+,h={name:``,identifiers:[],channel:ts(d),forward:{model:t.model,subject:c[`customer.subject`]??``}}
+;return f(`header`,{children:[f(e1,{desk:e}),f(`div`,{class:`grow`,children:[f(`h2`,{class:`cut`,dir:`auto`,children:t.name}),!m&&f(`p`,{class:`topic cut`,dir:`auto`,title:p,children:p})]}),m&&f(`p`,{class:`topic subject`,dir:`auto`,title:p,children:p}),f(`div`,{class:`actions`,children:[l&&!o&&M()&&f(P,{bare:!0,small:!0,icon:u,iconLabel:Y(`invite.go`),title:Y(`invite.long`),onClick:()=>t.dialog.value=`invite`}),l&&oo(A.value?.channels,h).length>0&&f(P,{bare:!0,small:!0,icon:di,iconLabel:fo(`email.forward`),onClick:()=>e.newMessage.value=h}),l&&o&&T()&&O(h.channel)?.kind===`email`&&f(P,{bare:!0,small:!0,icon:mr,iconLabel:Q(`merge`),title:Q(`merge.title`),onClick:()=>t.dialog.value=`merge`}),l&&o&&f(g_,{one:t,me:e.agent}),!o&&(l||r===`reading`&&!s&&G.value)&&f(p_,{one:t}),t.canPark&&f(_g,{one:t}),l&&o&&f(P,{bare:!0,small:!0,icon:i,"aria-label":Y(`finish.spam`),onClick:()=>t.complete({spam:!0}),children:Q(`spam`)}),l&&f(rg,{one:t}),r===`open`&&a&&f(P,{small:!0,onClick:()=>t.leave(),children:Y(`colleague.leave.${a}`)}),r===`open`&&!a&&!o&&f(__,{one:t,isServing:l})]}),f(P,{small:!0,class:`fold`,icon:ct,iconLabel:Y(`person.title`),onClick:n})]})}
+function n1({one:e,past:t}){return f(B,{children:[f(`p`,{class:`notice quiet`,children:[f(`span`,{class:`grow`,children:Y(`past.title`,{service:y(t.service),day:ce(t.started)})}),f(P,{small:!0,onClick:()=>e.past.value=null,children:Y(`past.back`)})]}),f(r1,{session:t.session,through:e.through},t.session)]})}
+function r1({session:e,through:t}){let n=L(null)
+,r=L(``)
+;return q(()=>(ec(e,t).then(e=>n.value=e,e=>r.value=e instanceof aa?pr(e.details):String(e)),()=>n.peek()?.dispose()),[e]),n.value?f(lo,{model:n.value,describe:dg,through:t}):f(`p`,{class:`roll waits`,role:`status`,children:r.value||Y(`past.loads`)})}
+var i1=5
+,a1=8e3
+;function o1(e,t){let n=L(``)
 ,r=t.length>0?document.querySelector(`#write`):null
 ,i=r?.value===e.value?r.selectionStart:e.value.length
-,a=n.value===e.value?void 0:i_(e.value.slice(0,i))
-,o=a===void 0?[]:u(a_(a,t).map(e=>({...e,value:e.agent,label:e.nick||e.agent})),a).slice(0,n1)
-,s=n=>{r&&n&&(r.setRangeText(`${_g(n,t)} `,i-(a?.length??0),i,`end`),e.value=r.value,c.moveTo(0))
+,a=n.value===e.value?void 0:o_(e.value.slice(0,i))
+,o=a===void 0?[]:d(s_(a,t).map(e=>({...e,value:e.agent,label:e.nick||e.agent})),a).slice(0,i1)
+,s=n=>{r&&n&&(r.setRangeText(`${t_(n,t)} `,i-(a?.length??0),i,`end`),e.value=r.value,c.moveTo(0))
 }
 ,c=ue({id:`mentions`,count:o.length,picks:({key:e})=>e===`Enter`||e===`Tab`,onPick:e=>s(o[e]),onDismiss:()=>n.value=e.value})
-;return{onKey:e=>o.length>0&&!e.isComposing&&!e.altKey&&c.onKey(e),suggestions:o.length>0&&d(`div`,{id:`mentions`,class:`menu choices`,role:`listbox`,"aria-label":J(`mention.title`),children:o.map((e,t)=>d(`div`,{...c.option(t),children:[d(`bdi`,{children:e.label}),` `,d(`span`,{class:`soft small-text`,children:e.agent})]},e.agent))}),list:c.activeId?{id:`mentions`,row:c.activeId}:void 0}}
-function a1({one:{model:e},me:t}){let n=e instanceof ie?Object.entries(e.composing.value):[]
-,r=new Set([...n.filter(([,e])=>I.value-e<r1).map(([e])=>e),...[...e.typists.value.keys()].flatMap(t=>e.party(t)?.agent??[])])
+;return{onKey:e=>o.length>0&&!e.isComposing&&!e.altKey&&c.onKey(e),suggestions:o.length>0&&f(`div`,{id:`mentions`,class:`menu choices`,role:`listbox`,"aria-label":Y(`mention.title`),children:o.map((e,t)=>f(`div`,{...c.option(t),children:[f(`bdi`,{children:e.label}),` `,f(`span`,{class:`soft small-text`,children:e.agent})]},e.agent))}),list:c.activeId?{id:`mentions`,row:c.activeId}:void 0}}
+function s1({one:{model:e},me:t}){let n=e instanceof E?Object.entries(e.composing.value):[]
+,r=new Set([...n.filter(([,e])=>rn.value-e<a1).map(([e])=>e),...[...e.typists.value.keys()].flatMap(t=>e.party(t)?.agent??[])])
 ;r.delete(t);
-let i=[...r].map(e=>v(c(e))).join(`, `)
-;return d(`div`,{"aria-live":`polite`,children:i&&d(`p`,{class:`notice replying`,children:J(`sheet.replying`,{names:i,count:r.size})})})}
-var o1=e=>JSON.parse(e)
-;function s1({name:e}){return d(`p`,{class:`row grow`,children:[d(re,{}),d(`span`,{class:`cut`,dir:`auto`,children:e})]})}
-function c1({file:e}){return e.value?d(`div`,{class:`row attached`,children:[d(s1,{name:o1(e.value)[1]}),d(A,{bare:!0,small:!0,iconLabel:J(`responses.noFile`),icon:q,onClick:()=>e.value=``})]}):null}
-var l1={choices:5,letters:24}
-;function u1(e,t){if(e)return JSON.parse(e);let n=t.split(`
+let i=[...r].map(e=>D(k(e))).join(`, `)
+;return f(`div`,{"aria-live":`polite`,children:i&&f(`p`,{class:`notice replying`,children:Y(`sheet.replying`,{names:i,count:r.size})})})}
+var c1=e=>JSON.parse(e)
+;function l1({name:e}){return f(`p`,{class:`row grow`,children:[f(ne,{}),f(`span`,{class:`cut`,dir:`auto`,children:e})]})}
+function u1({file:e}){return e.value?f(`div`,{class:`row attached`,children:[f(l1,{name:c1(e.value)[1]}),f(P,{bare:!0,small:!0,iconLabel:Y(`responses.noFile`),icon:J,onClick:()=>e.value=``})]}):null}
+var d1={choices:5,letters:24}
+;function f1(e,t){if(e)return JSON.parse(e);let n=t.split(`
 `).map(e=>e.trim()).filter(Boolean)
-;if(n.length)return{type:n.length<=l1.choices&&n.every(e=>e.length<=l1.letters)?`quick_replies`:`list`,items:n.map((e,t)=>({id:String(t+1),title:e}))}}
-function d1(e,t){return!t||![`quick_replies`,`list`].includes(t.type)||ls(e,t)!==e?e:`${e}
-${os(t.items.map(({title:e=``})=>e))}`}
-function f1({shown:e,lines:t,isOpen:n}){let r=u1(e.value,t.value)
-;return!r&&!n.value?null:d(`div`,{class:`beside`,children:[e.value&&r?d(as,{content:r}):d(`textarea`,{name:`choices`,class:`field`,dir:`auto`,rows:3,"aria-label":J(`choices.lines`),placeholder:J(`choices.lines`),value:t.value,ref:e=>{e&&!t.peek()&&e.focus()
+;if(n.length)return{type:n.length<=d1.choices&&n.every(e=>e.length<=d1.letters)?`quick_replies`:`list`,items:n.map((e,t)=>({id:String(t+1),title:e}))}}
+function p1(e,t){return!t||![`quick_replies`,`list`].includes(t.type)||os(e,t)!==e?e:`${e}
+${ss(t.items.map(({title:e=``})=>e))}`}
+function m1({shown:e,lines:t,isOpen:n}){let r=f1(e.value,t.value)
+;return!r&&!n.value?null:f(`div`,{class:`beside`,children:[e.value&&r?f(ls,{content:r}):f(`textarea`,{name:`choices`,class:`field`,dir:`auto`,rows:3,"aria-label":Y(`choices.lines`),placeholder:Y(`choices.lines`),value:t.value,ref:e=>{e&&!t.peek()&&e.focus()
 },onInput:({currentTarget:e})=>{t.value=e.value
-}}),d(A,{bare:!0,small:!0,iconLabel:J(`choices.drop`),icon:q,onClick:()=>{e.value=``,t.value=``,n.value=!1
+}}),f(P,{bare:!0,small:!0,iconLabel:Y(`choices.drop`),icon:J,onClick:()=>{e.value=``,t.value=``,n.value=!1
 }})]})}
-var p1=/!\[([^\]\n]*)\]\(file:(\d+)\)/g
-,m1=(e,t)=>e.replace(p1,(e,n,r)=>t(Number(r))?`![${n}](file:${t(Number(r))})`:``)
-,h1=class{constructor(e,t,n=`all`){let r=n=>rr(e,`${t}.${n}`)
+var h1=/!\[([^\]\n]*)\]\(file:(\d+)\)/g
+,g1=(e,t)=>e.replace(h1,(e,n,r)=>t(Number(r))?`![${n}](file:${t(Number(r))})`:``)
+,_1=class{constructor(e,t,n=`all`){let r=n=>er(e,`${t}.${n}`)
 ;this.scope=t,this.text=r(n),this.listed=r(`files.${n}`),this.file=r(`file`),this.content=r(`content`),this.chosen=r(`email`),this.attempt=r(`attempt`)
 }
-get files(){return hi(this.listed.value)}
+get files(){return un(this.listed.value)}
 get options(){return JSON.parse(this.chosen.value||`{}`)}
 get parts(){return[this.text,this.listed,this.file,this.chosen].map(({value:e})=>e)}
 keyOf(e=null){let[t=``,n]=this.attempt.value.split(`
 `)
 ;return n===JSON.stringify([this.parts,e])?t:``}
-header(e=null){let t=this.keyOf(e)||K()
+header(e=null){let t=this.keyOf(e)||nt()
 ;return this.attempt.value=`${t}
 ${JSON.stringify([this.parts,e])}`,{"Idempotency-Key":t}}
 change(e){this.chosen.value=JSON.stringify({...this.options,...e})
 }
-addFiles(e,t){let n=e.map(e=>({...dn(e),...t?.(e)&&{isInline:!0}}))
-;this.listed.value=gn([...this.files,...n])
+addFiles(e,t){let n=e.map(e=>({...hn(e),...t?.(e)&&{isInline:!0}}))
+;this.listed.value=ni([...this.files,...n])
 }
-get deleted(){let e=[...this.text.value.matchAll(p1)].map(([,,e])=>Number(e)-1)
+get deleted(){let e=[...this.text.value.matchAll(h1)].map(([,,e])=>Number(e)-1)
 ;return this.files.flatMap(({isInline:t},n)=>t&&!e.includes(n)?n:[])}
 dropDeleted(){for(let e
  of this.deleted.reverse())this.removeFile(e)
 }
-removeFile(e){this.listed.value=gn(this.files.filter((t,n)=>n!==e)),this.text.value=m1(this.text.value,t=>t===e+1?0:t>e?t-1:t),mr()
+removeFile(e){this.listed.value=ni(this.files.filter((t,n)=>n!==e)),this.text.value=g1(this.text.value,t=>t===e+1?0:t>e?t-1:t),nr()
 }
 takeFiles(){let{files:e}=this
 ;return this.listed.value=``,e}
 clear(){for(let e
  of[this.text,this.listed,this.file,this.chosen,this.attempt])e.value=``
 }
-restore([e=``,t=``,n=``,r=``]){let i=hi(t)
-;this.text.value=[e,m1(this.text.value,e=>e+i.length)].filter(Boolean).join(`
-`),this.listed.value=gn([...i,...this.files]),this.file.value||=n,this.chosen.value||=r
+restore([e=``,t=``,n=``,r=``]){let i=un(t)
+;this.text.value=[e,g1(this.text.value,e=>e+i.length)].filter(Boolean).join(`
+`),this.listed.value=ni([...i,...this.files]),this.file.value||=n,this.chosen.value||=r
 }
 }
-;function g1(e,t){let n=e.written(`all`)
+;function e0(e,t){let n=e.written(`all`)
 ,{parts:r}=n
-;n.clear(),e.trouble.value=``,_1(e,{after:t-1,parts:r})
+;n.clear(),e.trouble.value=``,t0(e,{after:t-1,parts:r})
 }
-function _1(e,t){let n=e.draft(`sent`)
-;n.value=JSON.stringify([...JSON.parse(n.value||`[]`),t]),e0(e)
+function t0(e,t){let n=e.draft(`sent`)
+;n.value=JSON.stringify([...JSON.parse(n.value||`[]`),t]),n0(e)
 }
-function e0(e){let{model:t}=e
+function n0(e){let{model:t}=e
 ,n=e.draft(`attempt`).value&&!e.isSending.value&&e.written(`all`).keyOf()
 ,r=n&&t.events.value.find(({id:e})=>e===n)
-;r&&g1(e,r.seq);
+;r&&e0(e,r.seq);
 let i=e.draft(`sent`)
-;if(!i.value)return;let{deliveries:a}=ao(t).value
+;if(!i.value)return;let{deliveries:a}=io(t).value
 ,o=t.events.value.filter(({seq:n,by:r,by_staff:i})=>a.has(n)&&(i===e.agent||t.isMine(r)))
 ,s=JSON.parse(i.value).filter(({after:n,scope:r,parts:i})=>{let[s,...c]=o.filter(({seq:e})=>e>n)
 ,{status:l=`sending`,reason:u}=a.get(s?.seq??0)??{}
-;if(l!==`skipped`||u!==`cancelled`)return[`sending`,`retrying`].includes(l)&&!e.facts.value.isClosed;(r?new h1(e.store,r):e.written(`all`)).restore(i),e.to.value=`all`,r&&(e.trouble.value=J(`write.forwardUndone`));
-let d=s&&`envelope`in s?[]:c.slice(0,hi(i[1]??``).length+ +!!i[2])
+;if(l!==`skipped`||u!==`cancelled`)return[`sending`,`retrying`].includes(l)&&!e.facts.value.isClosed;(r?new _1(e.store,r):e.written(`all`)).restore(i),e.to.value=`all`,r&&(e.trouble.value=Y(`write.forwardUndone`));
+let d=s&&`envelope`in s?[]:c.slice(0,un(i[1]??``).length+ +!!i[2])
 ;for(let{seq:e}
 of d)a.get(e)?.status===`sending`&&t.thread.post({op:`retract`,seq:e});
 return!1})
 ,c=i.value
-;i.value=s.length?JSON.stringify(s):``,i.value!==c&&mr()
+;i.value=s.length?JSON.stringify(s):``,i.value!==c&&nr()
 }
-var t0=(e,t)=>e.facts.peek().inbox?{unless_answered:!0,after:t}:void 0
-,n0=({facts:e})=>e.value.inbox?e.value.channel:``
-;function r0({model:e,facts:t}){let n=e.outbox.value.flatMap(({frame:e,state:t})=>e.op===`data`&&t!==`refused`?e.set?.[`staff.email_cc`]??[]:[])
-;return _o(n.at(-1)??t.value.data[`staff.email_cc`]).filter(mo)}
-async function i0(e,t){let n=t.channel?.kind===`email`?await a0(e,t):null
-,r=n??await o0(e,t)
+var r0=(e,t)=>e.facts.peek().inbox?{unless_answered:!0,after:t}:void 0
+,i0=({facts:e})=>e.value.inbox?e.value.channel:``
+;function a0({model:e,facts:t}){let n=e.outbox.value.flatMap(({frame:e,state:t})=>e.op===`data`&&t!==`refused`?e.set?.[`staff.email_cc`]??[]:[])
+;return go(n.at(-1)??t.value.data[`staff.email_cc`]).filter(po)}
+async function o0(e,t){let n=t.channel?.kind===`email`?await s0(e,t):null
+,r=n??await c0(e,t)
 ;return r&&t.next&&!n&&e.finishAfterReply(t.next,t.after),r}
-async function a0(e,t){if(e.draft(`all`).value=t.text,e.isSending.peek())return!1;e.isSending.value=!0;
-try{return await(await M(async()=>{let{sendWholeReply:e}=await import(`./email-email.js`)
-;return{sendWholeReply:e}},__vite__mapDeps([10,1,2,4,5,6,7,8,11,12]),import.meta.url)).sendWholeReply(e,t)}finally{e.isSending.value=!1
+async function s0(e,t){if(e.draft(`all`).value=t.text,e.isSending.peek())return!1;e.isSending.value=!0;
+try{return await(await I(async()=>{let{sendWholeReply:e}=await import(`./email-email.js`)
+;return{sendWholeReply:e}},__vite__mapDeps([15,1,2,4,5,6,7,8,16,17]),import.meta.url)).sendWholeReply(e,t)}finally{e.isSending.value=!1
 }}
-async function o0(e,{text:t,channel:n,after:r}){let[i,a,o]=[e.draft(`quote`).value,e.written(`all`),t0(e,r)]
+async function c0(e,{text:t,channel:n,after:r}){let[i,a,o]=[e.draft(`quote`).value,e.written(`all`),r0(e,r)]
 ,s=a.files.length>0
 ,c={after:e.lastShown,parts:a.parts}
-,l=u1(e.draft(`content`).value,e.draft(`choices`).value)
-,u=n?.kind===`email`&&n.cc?{cc:r0(e)}:{}
+,l=f1(e.draft(`content`).value,e.draft(`choices`).value)
+,u=n?.kind===`email`&&n.cc?{cc:a0(e)}:{}
 ,d={audience:`all`,...i&&{reply_to:Number(i)},...o,...u,...l&&{content:l}}
-,f=d1(t,l).trimStart()&&e.model.send(d1(t,l),d)
+,f=p1(t,l).trimStart()&&e.model.send(p1(t,l),d)
 ;for(let t
  of[`all`,`began`,`quote`,`content`,`choices`])e.draft(t).value=``;
-let p=(await Promise.all([s0(e,a,`all`,o),c0(e,f)])).every(Boolean)
-;return p&&n?.kind===`email`&&_1(e,c),s&&mr(),p}
-async function s0(e,t,n=`all`,r){n===`all`&&t.file.value&&(e.model.files?.addFromResponse(...o1(t.file.value),r),t.file.value=``);
+let p=(await Promise.all([l0(e,a,`all`,o),u0(e,f)])).every(Boolean)
+;return p&&n?.kind===`email`&&t0(e,c),s&&nr(),p}
+async function l0(e,t,n=`all`,r){n===`all`&&t.file.value&&(e.model.files?.addFromResponse(...c1(t.file.value),r),t.file.value=``);
 let i=t.takeFiles()
-,a=await Promise.all(i.map(oi))
+,a=await Promise.all(i.map(fr))
 ,o=i.find((e,t)=>!a[t])
-;return o&&(e.trouble.value=J(`write.lostFile`,{file:v(o.name)})),e.model.files?.add(a.filter(e=>!!e),n,r),await c0(e,``)&&!o}
-function c0({model:e},t){let n=()=>e.thread.outbox.find(({frame:e})=>e.id===t)
+;return o&&(e.trouble.value=Y(`write.lostFile`,{file:D(o.name)})),e.model.files?.add(a.filter(e=>!!e),n,r),await u0(e,``)&&!o}
+function u0({model:e},t){let n=()=>e.thread.outbox.find(({frame:e})=>e.id===t)
 ,r=n()
-;return new Promise(t=>{let i=L(()=>{e.outbox.value;
+;return new Promise(t=>{let i=K(()=>{e.outbox.value;
 let[a,o]=[n(),e.files?.uploads.value??[]]
 ,s=!a&&!!r&&!r.tried||a?.state===`refused`||o.some(({error:e})=>e)
 ;!s&&(a||o.length>0)||(queueMicrotask(()=>i()),t(!s))
 })
 })}
-var l0=36e5
-,u0=U([])
-,d0=(e,{kind:t,value:n})=>`${e.session} ${t} ${n}`
-,f0=e=>JSON.parse(e.draft(`macro`).value||`[]`)
-,p0=(e,t)=>e.draft(`macro`).value=t.length?JSON.stringify(t):``
-,m0=(e,t)=>p0(e,f0(e).filter(n=>d0(e,n)!==d0(e,t)))
-,h0=({kind:e})=>e===`snooze`||e===`complete`
-,g0=({model:e})=>e.outbox.value.some(({frame:e,state:t})=>e.op===`send`&&t===`refused`)
-,_0=e=>f0(e).filter(t=>!u0.value.includes(d0(e,t)))
-;function ev(e,{kind:t,value:n},r,i){return t===`add`||t===`remove`?e.request({op:`tags`,[t]:[n]}):t===`complete`?e.complete({after:r,with_reply:i}):t===`snooze`?e.park({after:r,...n&&{due:new Date(tr.now()+Number(n)*l0-6e4).toISOString()}}):e.request({op:`transfer`,[t]:n}),c0(e,e.model.thread.outbox.at(-1)?.frame.id??``)}
-async function tv(e,t){let n=t.next?[{kind:t.next===`park`?`snooze`:`complete`,value:``}]:[]
-,r=[..._0(e).filter(e=>!(t.next&&h0(e))),...n]
-,i=r.map(t=>d0(e,t))
+var d0=36e5
+,f0=W([])
+,p0=(e,{kind:t,value:n})=>`${e.session} ${t} ${n}`
+,m0=e=>JSON.parse(e.draft(`macro`).value||`[]`)
+,h0=(e,t)=>e.draft(`macro`).value=t.length?JSON.stringify(t):``
+,g0=(e,t)=>h0(e,m0(e).filter(n=>p0(e,n)!==p0(e,t)))
+,_0=({kind:e})=>e===`snooze`||e===`complete`
+,ev=({model:e})=>e.outbox.value.some(({frame:e,state:t})=>e.op===`send`&&t===`refused`)
+,tv=e=>m0(e).filter(t=>!f0.value.includes(p0(e,t)))
+;function nv(e,{kind:t,value:n},r,i){return t===`add`||t===`remove`?e.request({op:`tags`,[t]:[n]}):t===`complete`?e.complete({after:r,with_reply:i}):t===`snooze`?e.park({after:r,...n&&{due:new Date(tn.now()+Number(n)*d0-6e4).toISOString()}}):e.request({op:`transfer`,[t]:n}),u0(e,e.model.thread.outbox.at(-1)?.frame.id??``)}
+async function rv(e,t){let n=t.next?[{kind:t.next===`park`?`snooze`:`complete`,value:``}]:[]
+,r=[...tv(e).filter(e=>!(t.next&&_0(e))),...n]
+,i=r.map(t=>p0(e,t))
 ,a=t.text.trim()!==``||e.written(`all`).files.length>0
-;if(a||!g0(e)){u0.value=[...u0.value,...i],p0(e,r.map(e=>({...e,isTried:!0})));
-try{if(a&&!await i0(e,{...t,next:null}))return;for(let n
- of r){if(!await ev(e,n,t.after,a))return;m0(e,n)
-}}finally{u0.value=u0.value.filter(e=>!i.includes(e))
+;if(a||!ev(e)){f0.value=[...f0.value,...i],h0(e,r.map(e=>({...e,isTried:!0})));
+try{if(a&&!await o0(e,{...t,next:null}))return;for(let n
+ of r){if(!await nv(e,n,t.after,a))return;g0(e,n)
+}}finally{f0.value=f0.value.filter(e=>!i.includes(e))
 }}}
-function nv({one:e}){let t=_0(e)
+function iv({one:e}){let t=tv(e)
 ;if(t.length===0)return null;let n=t.some(({isTried:e})=>e)
-;return d(`div`,{class:`tags macro`,role:n?`alert`:`status`,children:[d(`span`,{class:`small-text ${n?`failed`:`soft`}`,children:cc(n?g0(e)?`macro.held`:`macro.notDone`:`macro.also`)}),t.map(t=>{let n=lc(t)
-,r=dc(t,e.facts.value.unit)||t.kind===`snooze`&&!e.canPark
-;return d(`span`,{class:`chip ${r?`impossible`:``}`,children:[d(`span`,{class:`cut`,children:r?cc(`macro.impossible`,{step:n}):n}),d(`button`,{type:`button`,"aria-label":cc(`macro.drop`,{step:n}),onClick:()=>m0(e,t),children:d(q,{size:`small`})})]},n)})]},n)}
-var rv=e=>e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1]??null
-,iv=(e,t)=>e.replace(/\/[^\n/]*$/,()=>t)
-,av=class{constructor(e,t=``){this.found=U(null),this.at=U(0),this.typed=null,this.answer=Promise.resolve(),this.session=e,this.channel=t
+;return f(`div`,{class:`tags macro`,role:n?`alert`:`status`,children:[f(`span`,{class:`small-text ${n?`failed`:`soft`}`,children:sc(n?ev(e)?`macro.held`:`macro.notDone`:`macro.also`)}),t.map(t=>{let n=cc(t)
+,r=uc(t,e.facts.value.unit)||t.kind===`snooze`&&!e.canPark
+;return f(`span`,{class:`chip ${r?`impossible`:``}`,children:[f(`span`,{class:`cut`,children:r?sc(`macro.impossible`,{step:n}):n}),f(`button`,{type:`button`,"aria-label":sc(`macro.drop`,{step:n}),onClick:()=>g0(e,t),children:f(J,{size:`small`})})]},n)})]},n)}
+var av=e=>e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1]??null
+,ov=(e,t)=>e.replace(/\/[^\n/]*$/,()=>t)
+,sv=class{constructor(e,t=``){this.found=W(null),this.at=W(0),this.typed=null,this.answer=Promise.resolve(),this.session=e,this.channel=t
 }
 look(e){e!==this.typed&&(this.typed=e,this.at.value=0,e===null?this.found.value=null:this.answer=this.ask(e))
 }
 async take(){return await this.answer,this.found.value?.[this.at.value]}
-async ask(e){let{responses:t}=await P(`GET /v1/responses`,{query:{session:this.session,channel:this.channel,q:e}}).catch(()=>({responses:[]}))
+async ask(e){let{responses:t}=await R(`GET /v1/responses`,{query:{session:this.session,channel:this.channel,q:e}}).catch(()=>({responses:[]}))
 ;e===this.typed&&(this.found.value=t)
 }
 }
-,ov=`responses`
-;function sv(e,{text:t,shown:n,file:r,macro:i,isOn:a},o=``){let s=H(()=>new av(e,o),[e,o])
-,c=a?rv(t.value):null
-;B(()=>s.look(c),[s,c]);
-let l=H(()=>{let e=!1
+,cv=`responses`
+;function lv(e,{text:t,shown:n,file:r,macro:i,isOn:a},o=``){let s=ai(()=>new sv(e,o),[e,o])
+,c=a?av(t.value):null
+;q(()=>s.look(c),[s,c]);
+let l=ai(()=>{let e=!1
 ,a=!1
-,o=async()=>{e=!0,s.look(rv(t.peek()));
+,o=async()=>{e=!0,s.look(av(t.peek()));
 let o=await s.take()
-;o&&(t.value=iv(t.peek(),o.text),n.value=o.content?JSON.stringify(o.content):``,o.file&&(r.value=JSON.stringify([o.name,o.file])),i&&o.effects&&(i.value=JSON.stringify(uc(o.effects)))),o&&a&&setTimeout(()=>document.querySelector(`#write`)?.form?.requestSubmit()),e=!1,a=!1
+;o&&(t.value=ov(t.peek(),o.text),n.value=o.content?JSON.stringify(o.content):``,o.file&&(r.value=JSON.stringify([o.name,o.file])),i&&o.effects&&(i.value=JSON.stringify(lc(o.effects)))),o&&a&&setTimeout(()=>document.querySelector(`#write`)?.form?.requestSubmit()),e=!1,a=!1
 }
 ;return(t,n)=>{n&&e?a=!0:o()
 }},[s,t,n,r,a])
 ,u=s.found.value?.length??0
-,d=ue({id:ov,count:u,at:s.at,picks:cs,onPick:l,followsPointer:!0})
-;return{finder:s,list:d,onKey:e=>a&&rv(t.peek())!==null&&s.found.peek()?.length!==0&&d.onKey(e)}}
-var cv=({effects:e})=>uc(e).map(lc).join(` · `)
-;function lv({found:e,list:t,customer:n,channel:r,hasSteps:i}){let a=e[t.active]
-;return d(`div`,{class:`responses`,children:[d(`div`,{id:ov,role:`listbox`,"aria-label":J(`responses.title`),class:`found`,children:[e.map((e,n)=>d(`div`,{class:`response`,...t.option(n),children:[d(`b`,{class:`cut`,dir:`auto`,children:e.shortcut??e.name}),d(`span`,{class:`cut soft`,dir:`auto`,children:e.text||i&&cv(e)})]},e.name)),!e.length&&d(`p`,{class:`soft`,children:J(`responses.none`)})]}),a&&d(uv,{one:i?a:{...a,effects:void 0},customer:n,channel:r})]})}
-function uv({one:e,customer:t,channel:n}){let{text:r,content:i,file:a,effects:o}=e
-,s=n?.capabilities&&ga(r,i,n.capabilities)
-;return d(`div`,{class:`preview`,children:[r&&d(`p`,{class:`small-text soft`,children:J(`responses.seen`,{name:t})}),r&&!s&&d(`div`,{class:`message mine last`,children:d(`div`,{class:`what`,children:[d(gs,{text:i?ls(r,i):r,markdown:!n||n.kind===`email`}),i&&d(as,{content:i}),a&&d(s1,{name:a})]})}),n&&d(ro,{channel:n,text:r,content:i,hasFile:!!a}),o&&d(`p`,{class:`small-text`,children:`${cc(`macro.also`)} ${cv(e)}`}),d(`p`,{class:`small-text soft how`,children:[d(`kbd`,{children:`↑`}),` `,d(`kbd`,{children:`↓`}),` `,J(`commands.choose`),` `,d(`kbd`,{children:`Enter`}),` `,J(`responses.take`)]})]})}
-function dv({desk:e,one:t,name:n,channel:r}){let{audience:i,inbox:a,unit:o,service:s,phase:l}=t.facts.value
-,u=l!==`open`
-,f=u||i!==`all`
-,p=f?`staff`:t.to.value
-,m=p===`staff`
-,h=r?.kind===`email`&&!m
-,g=h&&t.isSending.value
-,_=v(n)
-,y=F(!1)
-,b=t.draft(p)
-,[S,C,w]=[t.draft(`content`),t.draft(`choices`),t.draft(`file`)]
-,{finder:ee,list:te,onKey:ne}=sv(t.session,{text:b,shown:S,file:w,macro:t.draft(`macro`),isOn:!m})
-,ie=!m&&_0(t).length>0
-,T=ee.found.value
-,ae=t.draft(`quote`)
-,oe=t.written(p)
-,{files:se}=oe
-,ce=pa(r)
-,E=m?null:ce
-,D=r?.templates.length&&!m?()=>t.dialog.value=`template`:void 0
-,le=m?void 0:u1(S.value,C.value)
-,ue=t.canPark&&!m&&!E
-,de=!!a&&ue
-,fe=m&&(a||j(s)?.inbox)
-;aa(e=>fe?[``,...r_(b.value,e)]:[],o);
-let pe=fe?gg(o).filter(({agent:t})=>t!==e.agent):[]
-,me=i1(b,pe)
-,he=t_(b.value,pe).map(c).join(`, `)
-,ge=nn(null)
-,O=e=>{ge.current=e,document.querySelector(`#write`)?.form?.requestSubmit(),ge.current=null
+,d=ue({id:cv,count:u,at:s.at,picks:us,onPick:l,followsPointer:!0})
+;return{finder:s,list:d,onKey:e=>a&&av(t.peek())!==null&&s.found.peek()?.length!==0&&d.onKey(e)}}
+var uv=({effects:e})=>lc(e).map(cc).join(` · `)
+;function dv({found:e,list:t,customer:n,channel:r,hasSteps:i}){let a=e[t.active]
+;return f(`div`,{class:`responses`,children:[f(`div`,{id:cv,role:`listbox`,"aria-label":Y(`responses.title`),class:`found`,children:[e.map((e,n)=>f(`div`,{class:`response`,...t.option(n),children:[f(`b`,{class:`cut`,dir:`auto`,children:e.shortcut??e.name}),f(`span`,{class:`cut soft`,dir:`auto`,children:e.text||i&&uv(e)})]},e.name)),!e.length&&f(`p`,{class:`soft`,children:Y(`responses.none`)})]}),a&&f(fv,{one:i?a:{...a,effects:void 0},customer:n,channel:r})]})}
+function fv({one:e,customer:t,channel:n}){let{text:r,content:i,file:a,effects:o}=e
+,s=n?.capabilities&&ha(r,i,n.capabilities)
+;return f(`div`,{class:`preview`,children:[r&&f(`p`,{class:`small-text soft`,children:Y(`responses.seen`,{name:t})}),r&&!s&&f(`div`,{class:`message mine last`,children:f(`div`,{class:`what`,children:[f(rs,{text:i?os(r,i):r,markdown:!n||n.kind===`email`}),i&&f(ls,{content:i}),a&&f(l1,{name:a})]})}),n&&f(no,{channel:n,text:r,content:i,hasFile:!!a}),o&&f(`p`,{class:`small-text`,children:`${sc(`macro.also`)} ${uv(e)}`}),f(`p`,{class:`small-text soft how`,children:[f(`kbd`,{children:`↑`}),` `,f(`kbd`,{children:`↓`}),` `,Y(`commands.choose`),` `,f(`kbd`,{children:`Enter`}),` `,Y(`responses.take`)]})]})}
+function pv({desk:e,one:t,name:n,channel:r}){let{audience:i,inbox:a,unit:o,service:s,phase:c}=t.facts.value
+,l=c!==`open`
+,u=l||i!==`all`
+,d=u?`staff`:t.to.value
+,p=d===`staff`
+,m=r?.kind===`email`&&!p
+,h=m&&t.isSending.value
+,g=D(n)
+,_=L(!1)
+,v=t.draft(d)
+,[y,b,x]=[t.draft(`content`),t.draft(`choices`),t.draft(`file`)]
+,{finder:S,list:C,onKey:w}=lv(t.session,{text:v,shown:y,file:x,macro:t.draft(`macro`),isOn:!p})
+,T=!p&&tv(t).length>0
+,ee=S.found.value
+,te=t.draft(`quote`)
+,E=t.written(d)
+,{files:re}=E
+,ie=fa(r)
+,O=p?null:ie
+,ae=r?.templates.length&&!p?()=>t.dialog.value=`template`:void 0
+,oe=p?void 0:f1(y.value,b.value)
+,se=t.canPark&&!p&&!O
+,ce=!!a&&se
+,le=p&&(a||F(s)?.inbox)
+;ra(e=>le?[``,...a_(v.value,e)]:[],o);
+let ue=le?e_(o).filter(({agent:t})=>t!==e.agent):[]
+,de=o1(v,ue)
+,fe=r_(v.value,ue).map(k).join(`, `)
+,A=gr(null)
+,j=e=>{A.current=e,document.querySelector(`#write`)?.form?.requestSubmit(),A.current=null
 }
-,_e=function(e){let t=e.draft(`began`)
+,pe=function(e){let t=e.draft(`began`)
 ,n=e.draft(`all`).value.trim()!==``||e.written(`all`).files.length>0
-;return ti(()=>{t.value=n?t.value||String(e.lastShown):``
+;return li(()=>{t.value=n?t.value||String(e.lastShown):``
 }),()=>Math.min(Number(t.value)||1/0,e.lastShown)}(t)
-,et=H(_e,[t.dialog.value])
-;ti(()=>{e.wantsToWrite&&document.getElementById(`write`)?.focus()
+,me=ai(pe,[t.dialog.value])
+;li(()=>{e.wantsToWrite&&document.getElementById(`write`)?.focus()
 },[]);
-let k=e=>{if(t.fresh.value=void 0,t.trouble.value=``,y.value=!1,!m)return void(ie?tv:i0)(t,{text:e,channel:r,after:_e(),next:ge.current});let n=t_(e,pe)
-;e&&(a||u||n.length>0)?t.model.thread.post({op:`note`,text:e,mentions:n}):e&&t.model.send(e,{audience:p}),se.length&&s0(t,oe,p).then(mr)
+let M=e=>{if(t.fresh.value=void 0,t.trouble.value=``,_.value=!1,!p)return void(T?rv:o0)(t,{text:e,channel:r,after:pe(),next:A.current});let n=r_(e,ue)
+;e&&(a||l||n.length>0)?t.model.thread.post({op:`note`,text:e,mentions:n}):e&&t.model.send(e,{audience:d}),re.length&&l0(t,E,d).then(nr)
 }
-;return ti(()=>{f&&(t.to.value=t.draft(`staff`).value?`staff`:`all`)
-},[f,b.value]),d(`div`,{class:`writes`,children:[E&&d(rs,{obstacle:E,onTemplate:D}),t.hasModel&&!T&&!u&&d(of,{one:t,onSend:m||E?void 0:k}),T&&d(lv,{found:T,list:te,customer:_,channel:r,hasSteps:!0}),d(a1,{one:t,me:e.agent}),me.suggestions,d(ds,{id:`write`,class:m?`whispers`:``,draft:b,onKey:e=>{if(me.onKey(e)||ne(e)||h&&!e.altKey&&!e.ctrlKey&&!e.metaKey)return!0;if(cs(e)&&(E||e.target.form?.reportValidity()===!1))return e.preventDefault(),!0;let t=e.isComposing?void 0:ol(e)?.name
-;return!(t===`sendAndPark`&&ue)&&!(t===`sendAndComplete`&&de)?!1:(e.preventDefault(),O(t===`sendAndPark`?`park`:`conclude`),!0)},list:te.activeId?{id:ov,row:te.activeId}:me.list,disabled:E===`optedOut`,hint:m?J(pe.length?`mention.hint`:`write.whisperHint`):h&&!pp()?po(`email.hint`):x(`write.hint`),hasFiles:se.length>oe.deleted.length||ie,readOnly:g,onSend:k,onTyping:n=>{m||e.socket.send({op:`typing`,session:t.session,on:n})
-},before:d(G,{children:[d(`div`,{class:`row`,children:[d(`fieldset`,{class:`switch`,children:[d(`legend`,{class:`unseen`,children:J(`write.to`)}),!f&&d(fv,{one:t,to:`all`,label:J(`write.toCustomer`,{name:_})}),d(fv,{one:t,to:`staff`,label:J(`write.toColleagues`),isOnly:f})]}),d(`span`,{class:`grow`}),m&&d(`span`,{class:`small-text soft cut`,children:he?J(`mention.notifies`,{names:he}):J(`write.unseen`,{name:_})})]}),!m&&d(_a,{model:t.model,channel:r,data:t.facts.value.data,children:r?.cc&&d(df,{one:t})}),ae.value&&!m&&d(`div`,{class:`row quoting`,children:[d(es,{model:t.model,seq:Number(ae.value)}),d(A,{bare:!0,small:!0,icon:q,iconLabel:po(`quote.drop`),onClick:()=>ae.value=``})]})]}),after:d(G,{children:[!m&&d(f1,{shown:S,lines:C,isOpen:y}),!m&&d(c1,{file:w}),!m&&d(nv,{one:t}),h?d(lf,{draft:oe,channel:n0(t),model:t.model,isReply:!0,isSending:g,onRemove:()=>t.trouble.value=``}):d(ps,{files:se,onRemove:e=>oe.removeFile(e)}),d(ta,{text:t.trouble.value}),r&&!m&&!h&&!E&&d(G,{children:[d(ro,{channel:r,text:b.value,content:le,hasFile:w.value!==``||se.length>0}),d(fa,{channel:r,text:b.value,content:le})]}),d(`div`,{class:`row tools`,children:[!E&&!u&&!h&&d(oc,{model:t.model,onFiles:e=>{oe.addFiles(e),document.getElementById(`write`)?.focus()
-},low:!0}),!m&&!h&&E!==`optedOut`&&d(G,{children:[d(A,{bare:!0,small:!0,icon:ai,iconLabel:J(`responses.open`),onClick:()=>{T||(b.value+=b.value?`
+;return li(()=>{u&&(t.to.value=t.draft(`staff`).value?`staff`:`all`)
+},[u,v.value]),f(`div`,{class:`writes`,children:[O&&f(ns,{obstacle:O,onTemplate:ae}),t.hasModel&&!ee&&!l&&f(of,{one:t,onSend:p||O?void 0:M}),ee&&f(dv,{found:ee,list:C,customer:g,channel:r,hasSteps:!0}),f(s1,{one:t,me:e.agent}),de.suggestions,f(as,{id:`write`,class:p?`whispers`:``,draft:v,onKey:e=>{if(de.onKey(e)||w(e)||m&&!e.altKey&&!e.ctrlKey&&!e.metaKey)return!0;if(us(e)&&(O||e.target.form?.reportValidity()===!1))return e.preventDefault(),!0;let t=e.isComposing?void 0:al(e)?.name
+;return!(t===`sendAndPark`&&se)&&!(t===`sendAndComplete`&&ce)?!1:(e.preventDefault(),j(t===`sendAndPark`?`park`:`conclude`),!0)},list:C.activeId?{id:cv,row:C.activeId}:de.list,disabled:O===`optedOut`,hint:p?Y(ue.length?`mention.hint`:`write.whisperHint`):m&&!hp()?fo(`email.hint`):at(`write.hint`),hasFiles:re.length>E.deleted.length||T,readOnly:h,onSend:M,onTyping:n=>{p||e.socket.send({op:`typing`,session:t.session,on:n})
+},before:f(B,{children:[f(`div`,{class:`row`,children:[f(`fieldset`,{class:`switch`,children:[f(`legend`,{class:`unseen`,children:Y(`write.to`)}),!u&&f(mv,{one:t,to:`all`,label:Y(`write.toCustomer`,{name:g})}),f(mv,{one:t,to:`staff`,label:Y(`write.toColleagues`),isOnly:u})]}),f(`span`,{class:`grow`}),p&&f(`span`,{class:`small-text soft cut`,children:fe?Y(`mention.notifies`,{names:fe}):Y(`write.unseen`,{name:g})})]}),!p&&f(ga,{model:t.model,channel:r,data:t.facts.value.data,children:r?.cc&&f(pf,{one:t})}),te.value&&!p&&f(`div`,{class:`row quoting`,children:[f(_o,{model:t.model,seq:Number(te.value)}),f(P,{bare:!0,small:!0,icon:J,iconLabel:fo(`quote.drop`),onClick:()=>te.value=``})]})]}),after:f(B,{children:[!p&&f(m1,{shown:y,lines:b,isOpen:_}),!p&&f(u1,{file:x}),!p&&f(iv,{one:t}),m?f(df,{draft:E,channel:i0(t),model:t.model,isReply:!0,isSending:h,onRemove:()=>t.trouble.value=``}):f(ac,{files:re,onRemove:e=>E.removeFile(e)}),f(_i,{text:t.trouble.value}),r&&!p&&!m&&!O&&f(B,{children:[f(no,{channel:r,text:v.value,content:oe,hasFile:x.value!==``||re.length>0}),f(da,{channel:r,text:v.value,content:oe})]}),f(`div`,{class:`row tools`,children:[!O&&!l&&!m&&f(ds,{model:t.model,onFiles:e=>{E.addFiles(e),document.getElementById(`write`)?.focus()
+},low:!0}),!p&&!m&&O!==`optedOut`&&f(B,{children:[f(P,{bare:!0,small:!0,icon:ti,iconLabel:Y(`responses.open`),onClick:()=>{ee||(v.value+=v.value?`
 /`:`/`),document.getElementById(`write`)?.focus()
-}}),d(A,{bare:!0,small:!0,iconLabel:J(`choices.open`),icon:pn,"aria-pressed":y.value,onClick:()=>y.value=!y.value})]}),D&&!E&&d(A,{bare:!0,small:!0,icon:re,iconLabel:po(`template.title`),onClick:D}),d(`span`,{class:`grow small-text soft cut key-hint`,children:!f&&!ue&&!E&&J(m?`write.back`:`write.how`,{key:Y(`whisper`)})}),ue&&d(A,{bare:!0,small:!0,class:`send-and-park`,title:Y(`sendAndPark`),onClick:()=>O(`park`),children:d(`span`,{class:`cut`,children:J(`park.send`)})}),de&&d(A,{bare:!0,small:!0,class:`send-and-park`,title:Y(`sendAndComplete`),onClick:()=>O(`conclude`),children:d(`span`,{class:`cut`,children:J(`finish.send`)})}),d(A,{type:`submit`,primary:!0,small:!0,class:`send`,disabled:E!==null,children:[m?J(`write.whisper`):x(g?`talk.sending`:`write.send`),` `,d(hn,{mirror:!0})]})]})]})}),r&&t.dialog.value===`template`&&d(to,{templates:r.templates,onSend:e=>t.model.thread.post({op:`send`,...e,...t0(t,et)}),onClose:()=>t.dialog.value=null})]})}
-function fv({one:e,to:t,label:n,isOnly:r}){return d(`label`,{children:[d(`input`,{type:`radio`,name:`audience`,value:t,checked:r||e.to.value===t,onChange:()=>e.to.value=t}),t===`staff`&&d(li,{size:`small`}),d(`span`,{class:`cut`,children:n})]})}
-var pv={transfer:`transfer.go`,conclude:`finish.go`,leave:`more.leave`,close:`more.close`,pull:`assign.me`,accept:`offer.accept`,consult:`invite.go`,end_consult:`colleague.remove`,park:`park.go`,tags:`tags.title`}
-,mv=(e,{frame:t})=>t.op===`consult`||t.op===`transfer`?dm(e):hr(e)
-;function hv(e){let t=pv[e.frame.op]
-;return ho(e)??(t?J(t):e.frame.op)}
-var gv=`conversation-tags`
-;function _v({desk:e,one:t,onPerson:n}){let{model:r}=t
-,{service:i,queue:o,phase:s,thread:c,audience:l,data:u,wasMentioned:f,isClosed:p}=t.facts.value
-,m=ts(r)
-;ty(t);
+}}),f(P,{bare:!0,small:!0,iconLabel:Y(`choices.open`),icon:fn,"aria-pressed":_.value,onClick:()=>_.value=!_.value})]}),ae&&!O&&f(P,{bare:!0,small:!0,icon:ne,iconLabel:fo(`template.title`),onClick:ae}),f(`span`,{class:`grow small-text soft cut key-hint`,children:!u&&!se&&!O&&Y(p?`write.back`:`write.how`,{key:X(`whisper`)})}),se&&f(P,{bare:!0,small:!0,class:`send-and-park`,title:X(`sendAndPark`),onClick:()=>j(`park`),children:f(`span`,{class:`cut`,children:Y(`park.send`)})}),ce&&f(P,{bare:!0,small:!0,class:`send-and-park`,title:X(`sendAndComplete`),onClick:()=>j(`conclude`),children:f(`span`,{class:`cut`,children:Y(`finish.send`)})}),f(P,{type:`submit`,primary:!0,small:!0,class:`send`,disabled:O!==null,children:[p?Y(`write.whisper`):at(h?`talk.sending`:`write.send`),` `,f(mn,{mirror:!0})]})]})]})}),r&&t.dialog.value===`template`&&f(eo,{templates:r.templates,onSend:e=>t.model.thread.post({op:`send`,...e,...r0(t,me)}),onClose:()=>t.dialog.value=null})]})}
+function mv({one:e,to:t,label:n,isOnly:r}){return f(`label`,{children:[f(`input`,{type:`radio`,name:`audience`,value:t,checked:r||e.to.value===t,onChange:()=>e.to.value=t}),t===`staff`&&f(ii,{size:`small`}),f(`span`,{class:`cut`,children:n})]})}
+var hv={transfer:`transfer.go`,conclude:`finish.go`,leave:`more.leave`,close:`more.close`,pull:`assign.me`,accept:`offer.accept`,consult:`invite.go`,end_consult:`colleague.remove`,park:`park.go`,tags:`tags.title`}
+,gv=(e,{frame:t})=>t.op===`consult`||t.op===`transfer`?pm(e):pr(e)
+;function _v(e){let t=hv[e.frame.op]
+;return mo(e)??(t?Y(t):e.frame.op)}
+var ey=`conversation-tags`
+;function ty({desk:e,one:t,onPerson:n}){let{model:r}=t
+,{service:i,queue:a,phase:s,thread:c,audience:l,data:u,wasMentioned:d,isClosed:p}=t.facts.value
+,m=es(r)
+;ry(t);
 let h=s===`open`&&l===`all`
 ,g=e=>{t.to.value=`all`,t.draft(`quote`).value=String(e),document.getElementById(`write`)?.focus()
 }
 ,{name:_}=t
-,v=X(t.facts.value)
-,y=v&&t.facts.value.inbox?.reply_due
-,b=()=>t.dialog.value=null
-,x=$.value===`all`&&!e.isActive(t.session)&&a.value.q
-,S=[i&&ut(i),o&&N(o)].filter((e,t,n)=>e&&n.indexOf(e)===t)
-;return d(`section`,{class:`sheet`,"aria-label":J(`sheet.title`,{name:_}),children:[d(__,{desk:e,one:t,onPerson:n}),d(`div`,{class:`about`,children:[d(io,{channel:t.facts.value.channel}),m?.kind===`email`&&d(`bdi`,{class:`address cut`,children:lo(m.address)}),u[`system.spam_suspected`]&&d(`b`,{class:`suspected`,title:po(`email.spamWhy`),children:po(`email.spam`)}),pe(u)&&d(`span`,{class:`left-message`,children:J(`sheet.leftMessage`)}),d(`span`,{class:`soft cut`,children:S.join(`, `)}),d(ny,{desk:e,one:t}),d(`span`,{class:`grow`}),y&&d(`span`,{class:`soft`,children:J(`sheet.replyDue`,{due:D(y)})})]}),x&&d(ap,{one:t,q:x}),c&&d(mm,{one:t,thread:c}),t.past.value?d(e1,{one:t,past:t.past.value}):d(uo,{model:r,describe:s===`reading`?nc:lg,canWrite:h||!!t.facts.value.completing,onQuote:h&&m?.capabilities?.quotes?g:void 0,Below:t.hasModel?cf:void 0,prefersText:!!x,unread:t.fresh.value,pinned:t.pinned.value,through:t.through,children:[d(fs,{model:r}),d(ic,{model:r,explain:mv,describeWrite:hv,onEdit:(e,n)=>t.writeAgain(e,n),actions:e=>d(iy,{one:t,entry:e})}),d(sc,{model:r,explain:hr})]}),d(ay,{desk:e,one:t}),s!==`open`&&d(ig,{desk:e,one:t}),(s===`open`||f&&!p)&&d(ey,{desk:e,one:t,channel:m}),s===`done`&&t.isHeld&&d(rg,{one:t}),v&&t.dialog.value===`invite`&&d(rf,{one:t,onClose:b}),v&&t.dialog.value===`park`&&d(mf,{one:t,onClose:b}),v&&m&&t.dialog.value===`merge`&&d(tp,{desk:e,one:t,address:m.address,onClose:b}),t.dialog.value===`routing`&&d(np,{session:t.session,name:_,onClose:b})]})}
-function ey({desk:e,one:t,channel:n}){let r=(sr(t.facts.value.channel)?.kind??`email`)===`email`
-;return n===void 0&&r?d(`p`,{class:`done`,children:Q(`loading`)}):d(dv,{desk:e,one:t,name:t.name,channel:n??null})}
-function ty(e){let{last:t,customer:n,inbox:r,channel:i}=e.facts.value
+,v=dl(t.facts.value)
+,b=v&&t.facts.value.inbox?.reply_due
+,x=()=>t.dialog.value=null
+,C=$.value===`all`&&!e.isActive(t.session)&&o.value.q
+,w=[i&&y(i),a&&S(a)].filter((e,t,n)=>e&&n.indexOf(e)===t)
+;return f(`section`,{class:`sheet`,"aria-label":Y(`sheet.title`,{name:_}),children:[f(t1,{desk:e,one:t,onPerson:n}),f(`div`,{class:`about`,children:[f(ro,{channel:t.facts.value.channel}),m?.kind===`email`&&f(`bdi`,{class:`address cut`,children:co(m.address)}),u[`system.spam_suspected`]&&f(`b`,{class:`suspected`,title:fo(`email.spamWhy`),children:fo(`email.spam`)}),fe(u)&&f(`span`,{class:`left-message`,children:Y(`sheet.leftMessage`)}),f(`span`,{class:`soft cut`,children:w.join(`, `)}),f(iy,{desk:e,one:t}),f(`span`,{class:`grow`}),b&&f(`span`,{class:`soft`,children:Y(`sheet.replyDue`,{due:j(b)})})]}),C&&f(sp,{one:t,q:C}),c&&f(gm,{one:t,thread:c}),t.past.value?f(n1,{one:t,past:t.past.value}):f(lo,{model:r,describe:s===`reading`?tc:dg,canWrite:h||!!t.facts.value.completing,onQuote:h&&m?.capabilities?.quotes?g:void 0,Below:t.hasModel?cf:void 0,prefersText:!!C,unread:t.fresh.value,pinned:t.pinned.value,through:t.through,children:[f(rc,{model:r}),f(oc,{model:r,explain:gv,describeWrite:_v,onEdit:(e,n)=>t.writeAgain(e,n),actions:e=>f(oy,{one:t,entry:e})}),f(ps,{model:r,explain:pr})]}),!t.past.value&&f(lf,{desk:e,one:t}),f(sy,{desk:e,one:t}),s!==`open`&&f(og,{desk:e,one:t}),(s===`open`||d&&!p)&&f(ny,{desk:e,one:t,channel:m}),s===`done`&&t.isHeld&&f(ag,{one:t}),v&&t.dialog.value===`invite`&&f(rf,{one:t,onClose:x}),v&&t.dialog.value===`park`&&f(gf,{one:t,onClose:x}),v&&m&&t.dialog.value===`merge`&&f(rp,{desk:e,one:t,address:m.address,onClose:x}),t.dialog.value===`routing`&&f(ip,{session:t.session,name:_,onClose:x})]})}
+function ny({desk:e,one:t,channel:n}){let r=(O(t.facts.value.channel)?.kind??`email`)===`email`
+;return n===void 0&&r?f(`p`,{class:`done`,children:Q(`loading`)}):f(pv,{desk:e,one:t,name:t.name,channel:n??null})}
+function ry(e){let{last:t,customer:n,inbox:r,channel:i}=e.facts.value
 ,a=(r||i)&&t?.by===n?t.seq:0
-;B(()=>{let t=requestAnimationFrame(()=>{let t=document.querySelector(`.sheet .log [data-seq="${a}"]`)
+;q(()=>{let t=requestAnimationFrame(()=>{let t=document.querySelector(`.sheet .log [data-seq="${a}"]`)
 ,n=t?.closest(`.roll`)
 ;!t||!n||e.pinned.peek()||t.clientHeight<n.clientHeight/2||t.getBoundingClientRect().top>=n.getBoundingClientRect().top||(n.dispatchEvent(new Event(`scroll`)),t.scrollIntoView(),n.dispatchEvent(new Event(`scroll`)))
 })
 ;return()=>cancelAnimationFrame(t)},[a])
 }
-function ny({desk:e,one:t}){let{tags:n,unit:r,phase:i,isClosed:a,completing:o}=t.facts.value
-,s=i===`open`||i===`wrap-up`||!!o
-;return d(rc,{id:gv,label:J(`tags.title`),addLabel:J(`tags.add`),tags:n,available:ur(r),onChange:s?e=>t.request({op:`tags`,...e}):a&&m()?n=>R(`POST /v1/sessions/{session}/tags`,{path:{session:t.session},body:{id:K(),...n}}).then(()=>t.readLateEvents()).catch(t=>e.trouble.value=fn(t)):void 0})}
-var ry=[410,413,422]
-;function iy({one:e,entry:t}){let{state:n,tried:r,frame:i,refusal:a}=t
-;return i.op===`send`?n===`refused`&&!ry.includes(a?.status??0)?d(A,{small:!0,onClick:()=>e.model.resend(t),children:J(a?.code===`already_answered`?`pending.anyway`:`pending.again`)}):n!==`sending`||r?null:d(A,{bare:!0,small:!0,onClick:()=>e.writeAgain(e.model.withdraw(t),t),children:J(`pending.back`)}):null}
-function ay({desk:e,one:t}){let{closesAt:n,phase:r,here:i,customer:a,email:s,inbox:c,parked:l}=t.facts.value
-,u=n?Math.max(0,(Date.parse(n)-I.value)/1e3):0
-;return di.value?r===`open`?c&&l?d(`p`,{class:`notice quiet`,children:[d(`span`,{class:`grow`,children:J(`done.parked`,{due:D(l.due)})}),d(A,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,c.assignee),children:J(`workbin.resume`)}),d(cg,{desk:e,one:t})]}):fl(t.facts.value)?d(`p`,{class:`notice quiet`,children:[d(`span`,{class:`grow`,children:[d(`b`,{children:[Q(`withBot`),`.`]}),` `,Q(`withBot.hint`)]}),d(A,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,null),children:Q(`takeOver`)})]}):pl(t.facts.value)?d(`p`,{class:`notice overdue`,children:[d(o,{}),J(`sheet.overdue`,{name:v(t.name)})]}):n?d(`p`,{class:`notice`,children:J(`sheet.closes`,{time:ln(u)})}):i.get(a)?.away?d(`p`,{class:`notice quiet`,children:[d(s?fi:li,{}),J(s?`sheet.awayEmail`:`sheet.away`,{name:v(t.name),email:v(s?.address??``)})]}):null:null:d(`p`,{class:`notice`,role:`status`,children:[d(ir,{}),d(`span`,{children:[d(`b`,{children:J(`lost.since`,{time:cr(pi.value)})}),` `,J(`lost.writeOn`)]})]})}
-function oy(e){let{value:t}=e.facts
-,n=X(t)&&T()&&!t.inbox
-,r=(t.phase===`open`||t.phase===`wrap-up`)&&ur(t.unit).length>0
-,i=n?t.consults.filter(({agent:e})=>e):[]
-;return[n&&{label:J(`invite.long`),icon:l,key:`invite`,run:()=>e.dialog.value=`invite`},e.canPark&&{label:J(`park.long`),icon:ca,key:`park`,run:()=>e.dialog.value=`park`},r&&{label:J(`tags.add`),icon:tn,key:`tag`,run:()=>C(`conversation-tags`)},...i.flatMap(t=>ef(e,t)).map(({label:e,run:t})=>({label:e,run:t,icon:rn}))].filter(e=>e!==!1).map(e=>({...e,group:`here`}))}
-function sy(e){let t={name:``,identifiers:[]}
-;return!T()||so(E.value?.channels,t).length===0?[]:[{group:`others`,label:po(`new.title`),icon:ce,run:()=>e.newMessage.value=t}]}
-var cy=[`break`,`lunch`,`after call work`,`training`]
-;function ly(e){let t={break:`reason.break`,lunch:`reason.lunch`,"after call work":`reason.after`,training:`reason.training`,no_answer:`reason.noAnswer`}
-;return Object.hasOwn(t,e)?J(t[e]):e}
-var uy=()=>E.value?.reasons.length?E.value.reasons:cy
-;function dy({desk:e,onCommands:t}){let{value:n}=e.own
+function iy({desk:e,one:t}){let{tags:n,unit:i,phase:a,isClosed:o,completing:s}=t.facts.value
+,c=a===`open`||a===`wrap-up`||!!s
+;return f(nc,{id:ey,label:Y(`tags.title`),addLabel:Y(`tags.add`),tags:n,available:r(i),onChange:c?e=>t.request({op:`tags`,...e}):o&&T()?n=>z(`POST /v1/sessions/{session}/tags`,{path:{session:t.session},body:{id:nt(),...n}}).then(()=>t.readLateEvents()).catch(t=>e.trouble.value=dn(t)):void 0})}
+var ay=[410,413,422]
+;function oy({one:e,entry:t}){let{state:n,tried:r,frame:i,refusal:a}=t
+;return i.op===`send`?n===`refused`&&!ay.includes(a?.status??0)?f(P,{small:!0,onClick:()=>e.model.resend(t),children:Y(a?.code===`already_answered`?`pending.anyway`:`pending.again`)}):n!==`sending`||r?null:f(P,{bare:!0,small:!0,onClick:()=>e.writeAgain(e.model.withdraw(t),t),children:Y(`pending.back`)}):null}
+function sy({desk:e,one:t}){let{closesAt:n,phase:r,here:i,customer:a,email:o,inbox:c,parked:l}=t.facts.value
+,u=n?Math.max(0,(Date.parse(n)-rn.value)/1e3):0
+;return ci.value?r===`open`?c&&l?f(`p`,{class:`notice quiet`,children:[f(`span`,{class:`grow`,children:Y(`done.parked`,{due:j(l.due)})}),f(P,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,c.assignee),children:Y(`workbin.resume`)}),f(ug,{desk:e,one:t})]}):fl(t.facts.value)?f(`p`,{class:`notice quiet`,children:[f(`span`,{class:`grow`,children:[f(`b`,{children:[Q(`withBot`),`.`]}),` `,Q(`withBot.hint`)]}),f(P,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,null),children:Q(`takeOver`)})]}):pl(t.facts.value)?f(`p`,{class:`notice overdue`,children:[f(s,{}),Y(`sheet.overdue`,{name:D(t.name)})]}):n?f(`p`,{class:`notice`,children:Y(`sheet.closes`,{time:cn(u)})}):i.get(a)?.away?f(`p`,{class:`notice quiet`,children:[f(o?di:ii,{}),Y(o?`sheet.awayEmail`:`sheet.away`,{name:D(t.name),email:D(o?.address??``)})]}):null:null:f(`p`,{class:`notice`,role:`status`,children:[f(rr,{}),f(`span`,{children:[f(`b`,{children:Y(`lost.since`,{time:ae(fi.value)})}),` `,Y(`lost.writeOn`)]})]})}
+function cy(e){let{value:t}=e.facts
+,n=dl(t)&&M()&&!t.inbox
+,i=(t.phase===`open`||t.phase===`wrap-up`)&&r(t.unit).length>0
+,a=n?t.consults.filter(({agent:e})=>e):[]
+;return[n&&{label:Y(`invite.long`),icon:u,key:`invite`,run:()=>e.dialog.value=`invite`},e.canPark&&{label:Y(`park.long`),icon:sa,key:`park`,run:()=>e.dialog.value=`park`},i&&{label:Y(`tags.add`),icon:en,key:`tag`,run:()=>w(`conversation-tags`)},...a.flatMap(t=>ef(e,t)).map(({label:e,run:t})=>({label:e,run:t,icon:nn}))].filter(e=>e!==!1).map(e=>({...e,group:`here`}))}
+function ly(e){let t={name:``,identifiers:[]}
+;return!M()||oo(A.value?.channels,t).length===0?[]:[{group:`others`,label:fo(`new.title`),icon:oe,run:()=>e.newMessage.value=t}]}
+var uy=[`break`,`lunch`,`after call work`,`training`]
+;function dy(e){let t={break:`reason.break`,lunch:`reason.lunch`,"after call work":`reason.after`,training:`reason.training`,no_answer:`reason.noAnswer`}
+;return Object.hasOwn(t,e)?Y(t[e]):e}
+var fy=()=>A.value?.reasons.length?A.value.reasons:uy
+;function py({desk:e,onCommands:t}){let{value:n}=e.own
 ,{value:r}=e.wanted
 ,i=n?.state===`ready`
 ,a=e.socket.state.value===`connected`&&!r
-,o=(r??n?.state)===`ready`?J(`own.ready`):J(`own.notReady`)
-,s=!i&&n?.reason&&!r?`: ${ly(n.reason)}`:``
-,c=w()?me(e.agent):void 0
-,l=c?en(c):``
+,o=(r??n?.state)===`ready`?Y(`own.ready`):Y(`own.notReady`)
+,s=!i&&n?.reason&&!r?`: ${dy(n.reason)}`:``
+,c=ie()?g(e.agent):void 0
+,l=c?_t(c):``
 ,u=!i&&l||`${o}${s}`
-,f=F(!1)
-,h=F(!1)
-;return d(`header`,{children:[d(`span`,{class:`own`,children:[d(A,{id:`ready`,small:!0,"aria-pressed":i,title:J(i?`own.rest`:`own.go`),onClick:()=>{gd(),e.go(i?`not_ready`:`ready`)
-},children:[d(`span`,{class:`dot ${i&&a?`on`:``}`}),d(`span`,{class:`cut`,children:a||!n?d(`b`,{children:u}):J(`own.unsure`,{state:u})})]}),d(p,{label:J(`own.menu`),icon:S,children:[d(A,{bare:!0,onClick:()=>void e.go(`ready`),children:J(`own.ready`)}),uy().map(t=>d(A,{bare:!0,onClick:()=>void e.go(`not_ready`,t),children:[J(`own.notReady`),`: `,ly(t)]},t)),c&&d(A,{bare:!0,onClick:()=>f.value=!0,children:l||J(`away.go`)}),m()&&d(A,{bare:!0,onClick:()=>h.value=!0,children:J(`own.notifications`)})]})]}),f.value&&d(hf,{agent:e.agent,onClose:()=>f.value=!1}),h.value&&d(dp,{onClose:()=>h.value=!1}),d(`span`,{class:`grow`}),sy(e).map(({label:e,run:t})=>d(A,{bare:!0,small:!0,icon:ft,iconLabel:J(`list.compose`),onClick:t},e)),d(A,{bare:!0,small:!0,class:`commands`,icon:un,onClick:t,children:[d(`span`,{class:`unseen`,children:J(`commands.title`)}),d(`kbd`,{children:Y(`commands`)})]})]})}
-function fy({desk:e}){let{state:t,reason:n}=e.own.value??{}
-;return t!==`not_ready`||n!==`no_answer`?null:d(`div`,{class:`no-answer`,role:`alert`,children:[d(`p`,{children:J(`own.noAnswer`)}),d(A,{small:!0,disabled:e.wanted.value!==null,onClick:()=>void e.go(`ready`),children:J(`own.go`)})]})}
-var py=()=>document.getElementById(`write`)?.focus()
-;function my(e,t){return[...hy(e,t),...gy(e,t),..._y(e),...sy(e),...function(e){let t=e.lists.assigned.value.filter(({status:e})=>e===`parked`)
-,r=(t,r)=>({session:i,nick:a})=>({group:`others`,label:J(t,{name:n(a,i)}),icon:r,run:()=>void e.pull(i)})
-;return[...t.map(r(`workbin.resumeWhom`,ca)),...tm(e).map(r(`pull.takeWhom`,et))]}(e)]}
-function hy(e,t){let{value:n}=e.current
-;if(!n)return[];let{phase:i,inbox:a}=n.facts.value
-,o=X(n.facts.value)
-;return[o&&{group:`here`,label:J(a?`assign.title`:`transfer.long`),icon:ea,key:`transfer`,run:()=>C(`transfer`)},o&&{group:`here`,label:J(`write.toColleagues`),icon:li,key:`whisper`,run:()=>function(e){let{value:t}=e.current
-;t&&(t.to.value=t.to.value===`staff`?`all`:`staff`),py()
-}(e)},(o||i===`wrap-up`)&&{group:`here`,label:J(`finish.long`),icon:h,key:`finish`,run:e2},...oy(n),o&&!!a&&{group:`here`,label:J(`finish.spam`),icon:r,run:()=>n.complete({spam:!0})},o&&!a&&{group:`here`,label:J(`more.close`),icon:q,run:()=>n.model.thread.post({op:`close`})},i===`open`&&!a&&{group:`here`,label:J(o?`more.leave`:`more.leaveCoaching`),icon:fe,run:()=>n.leave()},{group:`here`,label:J(`person.long`),icon:on,key:`person`,run:()=>t.showPerson()},i===`done`&&{group:`here`,label:J(`done.close`),icon:q,run:()=>e.close(n.session)}].filter(e=>e!==!1)}
-function gy(e,t){let[r]=e.offers.value
+,d=L(!1)
+,p=L(!1)
+;return f(`header`,{children:[f(`span`,{class:`own`,children:[f(P,{id:`ready`,small:!0,"aria-pressed":i,title:Y(i?`own.rest`:`own.go`),onClick:()=>{gd(),e.go(i?`not_ready`:`ready`)
+},children:[f(`span`,{class:`dot ${i&&a?`on`:``}`}),f(`span`,{class:`cut`,children:a||!n?f(`b`,{children:u}):Y(`own.unsure`,{state:u})})]}),f(h,{label:Y(`own.menu`),icon:C,children:[f(P,{bare:!0,onClick:()=>void e.go(`ready`),children:Y(`own.ready`)}),fy().map(t=>f(P,{bare:!0,onClick:()=>void e.go(`not_ready`,t),children:[Y(`own.notReady`),`: `,dy(t)]},t)),c&&f(P,{bare:!0,onClick:()=>d.value=!0,children:l||Y(`away.go`)}),T()&&f(P,{bare:!0,onClick:()=>p.value=!0,children:Y(`own.notifications`)})]})]}),d.value&&f(_f,{agent:e.agent,onClose:()=>d.value=!1}),p.value&&f(pp,{onClose:()=>p.value=!1}),f(`span`,{class:`grow`}),ly(e).map(({label:e,run:t})=>f(P,{bare:!0,small:!0,icon:ut,iconLabel:Y(`list.compose`),onClick:t},e)),f(P,{bare:!0,small:!0,class:`commands`,icon:ln,onClick:t,children:[f(`span`,{class:`unseen`,children:Y(`commands.title`)}),f(`kbd`,{children:X(`commands`)})]})]})}
+function my({desk:e}){let{state:t,reason:n}=e.own.value??{}
+;return t!==`not_ready`||n!==`no_answer`?null:f(`div`,{class:`no-answer`,role:`alert`,children:[f(`p`,{children:Y(`own.noAnswer`)}),f(P,{small:!0,disabled:e.wanted.value!==null,onClick:()=>void e.go(`ready`),children:Y(`own.go`)})]})}
+var hy=()=>document.getElementById(`write`)?.focus()
+;function gy(e,t){return[..._y(e,t),...e2(e,t),...t2(e),...ly(e),...function(e){let t=e.lists.assigned.value.filter(({status:e})=>e===`parked`)
+,r=(t,r)=>({session:i,nick:a})=>({group:`others`,label:Y(t,{name:n(a,i)}),icon:r,run:()=>void e.pull(i)})
+;return[...t.map(r(`workbin.resumeWhom`,sa)),...rm(e).map(r(`pull.takeWhom`,ge))]}(e)]}
+function _y(e,t){let{value:n}=e.current
+;if(!n)return[];let{phase:r,inbox:a}=n.facts.value
+,o=dl(n.facts.value)
+;return[o&&{group:`here`,label:Y(a?`assign.title`:`transfer.long`),icon:gi,key:`transfer`,run:()=>w(`transfer`)},o&&{group:`here`,label:Y(`write.toColleagues`),icon:ii,key:`whisper`,run:()=>function(e){let{value:t}=e.current
+;t&&(t.to.value=t.to.value===`staff`?`all`:`staff`),hy()
+}(e)},(o||r===`wrap-up`)&&{group:`here`,label:Y(`finish.long`),icon:_,key:`finish`,run:n2},...cy(n),o&&!!a&&{group:`here`,label:Y(`finish.spam`),icon:i,run:()=>n.complete({spam:!0})},o&&!a&&{group:`here`,label:Y(`more.close`),icon:J,run:()=>n.model.thread.post({op:`close`})},r===`open`&&!a&&{group:`here`,label:Y(o?`more.leave`:`more.leaveCoaching`),icon:de,run:()=>n.leave()},{group:`here`,label:Y(`person.long`),icon:on,key:`person`,run:()=>t.showPerson()},r===`done`&&{group:`here`,label:Y(`done.close`),icon:J,run:()=>e.close(n.session)}].filter(e=>e!==!1)}
+function e2(e,t){let[r]=e.offers.value
 ,i=r?n(r.nick,r.session):``
-;return[r!==void 0&&{group:`self`,label:J(`offer.acceptWhom`,{name:i}),icon:h,key:`accept`,run:()=>e.accept(r)},r!==void 0&&{group:`self`,label:J(`offer.declineWhom`,{name:i}),icon:q,key:`decline`,run:()=>e.decline(r)},{group:`self`,label:J(`own.toggle`),icon:et,key:`ready`,run:()=>function(e){e.go(e.own.value?.state===`ready`?`not_ready`:`ready`)
-}(e)},...uy().map(t=>({group:`self`,label:`${J(`own.notReady`)}: ${ly(t)}`,icon:et,run:()=>void e.go(`not_ready`,t)})),...Object.keys(md).filter(e=>e!==hd.value).map(e=>({group:`self`,label:J(`sound.${e}`),icon:dr,run:()=>function(e){hd.value=e,pd.set(`loudness`,e),id(md[e])
-}(e)})),{group:`self`,label:J(`keys.title`),icon:pn,key:`keys`,run:t.showKeys},{group:`self`,label:J(`own.signOut`),icon:hn,run:()=>void ni()}].filter(e=>e!==!1)}
-function _y(e){let t=t=>()=>{let n=e.lists.near(t)
+;return[r!==void 0&&{group:`self`,label:Y(`offer.acceptWhom`,{name:i}),icon:_,key:`accept`,run:()=>e.accept(r)},r!==void 0&&{group:`self`,label:Y(`offer.declineWhom`,{name:i}),icon:J,key:`decline`,run:()=>e.decline(r)},{group:`self`,label:Y(`own.toggle`),icon:ge,key:`ready`,run:()=>function(e){e.go(e.own.value?.state===`ready`?`not_ready`:`ready`)
+}(e)},...fy().map(t=>({group:`self`,label:`${Y(`own.notReady`)}: ${dy(t)}`,icon:ge,run:()=>void e.go(`not_ready`,t)})),...Object.keys(md).filter(e=>e!==hd.value).map(e=>({group:`self`,label:Y(`sound.${e}`),icon:cr,run:()=>function(e){hd.value=e,pd.set(`loudness`,e),id(md[e])
+}(e)})),{group:`self`,label:Y(`keys.title`),icon:fn,key:`keys`,run:t.showKeys},{group:`self`,label:Y(`own.signOut`),icon:mn,run:()=>void ui()}].filter(e=>e!==!1)}
+function t2(e){let t=t=>()=>{let n=e.lists.near(t)
 ;n&&e.choose(n)
 }
 ,r=e.held.value.map(t=>{let{last:n}=t.facts.value
 ,r=n?`, ${n.text.slice(0,60)}`:``
-;return{group:`others`,label:`${t.name}${r}`,icon:ra,run:()=>e.choose(t.session)}})
-;return[{group:`others`,label:J(`keys.next`),icon:S,key:`next`,run:t(1)},{group:`others`,label:J(`keys.previous`),icon:oa,key:`previous`,run:t(-1)},...r,...e.lists.assigned.value.map(({session:t,nick:r,subject:i})=>({group:`others`,label:[n(r,t),i].filter(Boolean).join(`, `),icon:ra,run:()=>e.choose(t)})),...fp.map(e=>({group:`others`,label:Q(`view.go`,{name:Q(`view.${e}`)}),icon:pn,run:()=>k(mp(e),{step:!0})}))]}
-function e2(){let e=document.getElementById(_h)
-;e?.contains(document.activeElement)?ng():e?.checkVisibility()?e.querySelector(`input`)?.focus():C(eg)
+;return{group:`others`,label:`${t.name}${r}`,icon:ta,run:()=>e.choose(t.session)}})
+;return[{group:`others`,label:Y(`keys.next`),icon:C,key:`next`,run:t(1)},{group:`others`,label:Y(`keys.previous`),icon:ia,key:`previous`,run:t(-1)},...r,...e.lists.assigned.value.map(({session:t,nick:r,subject:i})=>({group:`others`,label:[n(r,t),i].filter(Boolean).join(`, `),icon:ta,run:()=>e.choose(t)})),...mp.map(e=>({group:`others`,label:Q(`view.go`,{name:Q(`view.${e}`)}),icon:fn,run:()=>N(gp(e),{step:!0})}))]}
+function n2(){let e=document.getElementById(tg)
+;e?.contains(document.activeElement)?ig():e?.checkVisibility()?e.querySelector(`input`)?.focus():w(ng)
 }
-function t2({name:e,nth:t},n,r){let i={commands:r.showCommands,write:py,part:n2}
+function r2({name:e,nth:t},n,r){let i={commands:r.showCommands,write:hy,part:i2}
 ;if(i[e])return i[e](),!0;if(e===`nth`&&t){let e=n.lists.near(t,!0)
-;return e&&n.choose(e),e!==void 0}let a=my(n,r).find(({key:t})=>t===e)
+;return e&&n.choose(e),e!==void 0}let a=gy(n,r).find(({key:t})=>t===e)
 ;return a?.run(),a!==void 0}
-function n2(){let e=[document.querySelector(`.line.here`)?`.line.here`:`#ready`,`.roll`,`#write`,`.side button, .side input`].map(e=>document.querySelector(e)).filter(e=>e?.checkVisibility())
+function i2(){let e=[document.querySelector(`.line.here`)?`.line.here`:`#ready`,`.roll`,`#write`,`.side button, .side input`].map(e=>document.querySelector(e)).filter(e=>e?.checkVisibility())
 ;e[(e.findIndex(e=>e?.closest(`aside, .roll, .composer`)?.contains(document.activeElement))+1)%e.length]?.focus()
 }
-function r2({desk:e}){return e.trouble.value?d(`p`,{class:`toast`,role:`alert`,children:[e.trouble.value,d(A,{bare:!0,small:!0,icon:q,iconLabel:J(`trouble.close`),onClick:()=>e.trouble.value=``})]}):null}
-function i2({one:e}){let{nick:t,contact:n,data:r}=e.facts.value
+function a2({desk:e}){return e.trouble.value?f(`p`,{class:`toast`,role:`alert`,children:[e.trouble.value,f(P,{bare:!0,small:!0,icon:J,iconLabel:Y(`trouble.close`),onClick:()=>e.trouble.value=``})]}):null}
+function o2({one:e}){let{nick:t,contact:n,data:r}=e.facts.value
 ,{name:i}=e
 ,a=Object.entries(n).filter(([e,n])=>e!==`name`||n!==t)
-;return d(`section`,{class:`contact-section`,children:[d(`div`,{class:`row who`,children:[d(ia,{name:i,class:`big`}),d(`div`,{class:`grow`,children:[d(`h2`,{dir:`auto`,children:i}),d(a2,{facts:e.facts.value})]})]}),d(`dl`,{class:`facts`,children:[...a,...Object.entries(r)].map(([e,t])=>d(gc,{name:e,value:t},e))})]})}
-function a2({facts:{identity:e,link:t}}){let n=e!==``||t?.verified
-;return d(`p`,{class:`small-text soft row`,children:[n?d(tt,{size:`small`,class:`proved`}):d(on,{size:`small`}),d(`span`,{class:`cut`,children:e?J(`person.proved`,{identity:v(e)}):J(n?`person.verified`:`person.said`)})]})}
-function o2({desk:e,one:t}){let{link:n,nick:r,unit:i,contact:a,data:o,phase:s,channel:l,invitedAs:u,isClosed:f,inbox:p}=t.facts.value
-,{session:m}=t
-,h=t.through!==``
-,g=h||!W.value?m:``
-,_=fc(n?.contact_id??m,g,`${n?.seq} ${p?.assignee} ${s===`reading`}`)
-,v=n?.previous
-,{value:y}=_.profile.data
-,b=l!==``&&!y&&!!_.profile.problem.value
-,{data:x}=si(async()=>b?no(m):null,`${m} ${b}`)
-,S=x.value?.address
-,C=S?[{kind:`channel`,scope:l,value:S,verified:!1}]:[]
-,w={name:y?.attributes.name??r,identifiers:y?.identifiers??C,channel:l}
-;return d(hc,{contact:_,conversation:{session:m,name:t.name,unit:i,attributes:a,revision:JSON.stringify([n?.seq,_.profile.data.value?.version,o])},status:d(a2,{facts:t.facts.value}),actions:d(ma,{recipient:w,onOpen:t=>e.newMessage.value=t}),rareActions:!u&&(s!==`reading`||W.value)&&d(eo,{session:m,name:t.name,isOnChannel:l!==``,revision:f}),readOnly:!h&&!W.value,selected:t.past.value?.session,onOpen:n=>{g?t.past.value=n:e.choose(n.session)
-},children:[S&&d(gc,{name:`channel`,value:lo(S)}),Object.entries(o).map(([e,t])=>d(gc,{name:e,value:t},e)),v&&d(mc,{label:J(`person.previous`),children:[c(v.agent),`, `,ae(v.at)]})]})}
-function s2({one:e}){let{here:t,me:r,consults:i}=e.facts.value
+;return f(`section`,{class:`contact-section`,children:[f(`div`,{class:`row who`,children:[f(na,{name:i,class:`big`}),f(`div`,{class:`grow`,children:[f(`h2`,{dir:`auto`,children:i}),f(s2,{facts:e.facts.value})]})]}),f(`dl`,{class:`facts`,children:[...a,...Object.entries(r)].map(([e,t])=>f(hc,{name:e,value:t},e))})]})}
+function s2({facts:{identity:e,link:t}}){let n=e!==``||t?.verified
+;return f(`p`,{class:`small-text soft row`,children:[n?f(_e,{size:`small`,class:`proved`}):f(on,{size:`small`}),f(`span`,{class:`cut`,children:e?Y(`person.proved`,{identity:D(e)}):Y(n?`person.verified`:`person.said`)})]})}
+function c2({desk:e,one:t}){let{link:n,nick:r,unit:i,contact:a,data:o,phase:s,channel:c,invitedAs:l,isClosed:u,inbox:d}=t.facts.value
+,{session:p}=t
+,m=t.through!==``
+,h=m||!G.value?p:``
+,g=dc(n?.contact_id??p,h,`${n?.seq} ${d?.assignee} ${s===`reading`}`)
+,_=n?.previous
+,{value:v}=g.profile.data
+,y=c!==``&&!v&&!!g.profile.problem.value
+,{data:b}=ri(async()=>y?to(p):null,`${p} ${y}`)
+,x=b.value?.address
+,S=x?[{kind:`channel`,scope:c,value:x,verified:!1}]:[]
+,C={name:v?.attributes.name??r,identifiers:v?.identifiers??S,channel:c}
+;return f(mc,{contact:g,conversation:{session:p,name:t.name,unit:i,attributes:a,revision:JSON.stringify([n?.seq,g.profile.data.value?.version,o])},status:f(s2,{facts:t.facts.value}),actions:f(pa,{recipient:C,onOpen:t=>e.newMessage.value=t}),rareActions:!l&&(s!==`reading`||G.value)&&f(_a,{session:p,name:t.name,isOnChannel:c!==``,revision:u}),readOnly:!m&&!G.value,selected:t.past.value?.session,onOpen:n=>{h?t.past.value=n:e.choose(n.session)
+},children:[x&&f(hc,{name:`channel`,value:co(x)}),Object.entries(o).map(([e,t])=>f(hc,{name:e,value:t},e)),_&&f(pc,{label:Y(`person.previous`),children:[k(_.agent),`, `,he(_.at)]})]})}
+function l2({one:e}){let{here:t,me:r,consults:i}=e.facts.value
 ,a=[...t.values()].filter(({role:e})=>e!==`flow`)
 ;if(a.length===0)return null;let o=({role:t,nick:r})=>t===`customer`?n(r,e.session):r??``
-;return d(`section`,{children:[d(`h2`,{children:J(`people.title`)}),d(`ul`,{class:`people`,children:[a.map(t=>d(`li`,{class:c2(t)?`unseen-by-customer`:``,children:[d(ia,{name:o(t),highlighted:t.party===r,...t.role===`bot`?{icon:lr}:{}}),d(`span`,{class:`grow cut`,dir:`auto`,children:t.party===r?J(`people.you`):o(t)}),d(`span`,{class:`small-text soft`,children:l2(t,e)}),X(e.facts.value)&&i.filter(({agent:e})=>e===t.agent).map(t=>d(tf,{one:e,consult:t},t.consult))]},t.party)),i.filter(({agent:e})=>!e).map(t=>d(nf,{one:e,consult:t},`invitation ${t.consult}`))]})]})}
-var c2=({audience:e=`all`})=>e!==`all`
-;function l2(e,t){if(e.away)return J(`people.away`);if(t.model.typists.value.has(e.party))return J(`people.writes`);let n=t.facts.value.consults.find(({agent:t})=>t===e.agent)
-;return n?J(`people.${n.mode}`):e.audience===`supervisors`?J(`people.watches`):c2(e)?J(`people.coaches`):e.role===`customer`?ec(t.model):e.party===t.facts.value.me?J(`people.youAnswer`):J(e.role===`bot`?`people.bot`:`people.answers`)}
-function u2({desk:e,one:t,isOpen:n,onClose:r}){let{phase:i,isClosed:a,service:o}=t.facts.value
-;return d(`aside`,{tabIndex:0,class:`side ${n?`open`:``}`,"aria-label":J(`person.title`),children:[d(A,{bare:!0,small:!0,class:`fold`,icon:q,iconLabel:J(`person.close`),onClick:r}),T()&&i!==`taking`&&o?d(o2,{desk:e,one:t}):d(G,{children:[d(i2,{one:t}),!T()&&d(cp,{one:t},t.session)]}),i===`open`&&j(o)?.assist&&d(af,{one:t}),!a&&d(s2,{one:t}),(!e.isActive(t.session)||$.value===`all`)&&!e.only&&d(op,{one:t})]})}
-var d2=()=>new URLSearchParams(location.hash.slice(1)).get(`session`)?.trim().toLowerCase()||null
-,f2=U(d2())
-;addEventListener(`hashchange`,()=>f2.value=d2());
-function p2({desk:e,session:t}){B(()=>ar(()=>e.socket.lastReceivedAt),[e]);
-let n=F(!1)
+;return f(`section`,{children:[f(`h2`,{children:Y(`people.title`)}),f(`ul`,{class:`people`,children:[a.map(t=>f(`li`,{class:u2(t)?`unseen-by-customer`:``,children:[f(na,{name:o(t),highlighted:t.party===r,...t.role===`bot`?{icon:or}:{}}),f(`span`,{class:`grow cut`,dir:`auto`,children:t.party===r?Y(`people.you`):o(t)}),f(`span`,{class:`small-text soft`,children:d2(t,e)}),dl(e.facts.value)&&i.filter(({agent:e})=>e===t.agent).map(t=>f(tf,{one:e,consult:t},t.consult))]},t.party)),i.filter(({agent:e})=>!e).map(t=>f(nf,{one:e,consult:t},`invitation ${t.consult}`))]})]})}
+var u2=({audience:e=`all`})=>e!==`all`
+;function d2(e,t){if(e.away)return Y(`people.away`);if(t.model.typists.value.has(e.party))return Y(`people.writes`);let n=t.facts.value.consults.find(({agent:t})=>t===e.agent)
+;return n?Y(`people.${n.mode}`):e.audience===`supervisors`?Y(`people.watches`):u2(e)?Y(`people.coaches`):e.role===`customer`?_s(t.model):e.party===t.facts.value.me?Y(`people.youAnswer`):Y(e.role===`bot`?`people.bot`:`people.answers`)}
+function f2({desk:e,one:t,isOpen:n,onClose:r}){let{phase:i,isClosed:a,service:o,audience:s}=t.facts.value
+;return f(`aside`,{tabIndex:0,class:`side ${n?`open`:``}`,"aria-label":Y(`person.title`),children:[f(P,{bare:!0,small:!0,class:`fold`,icon:J,iconLabel:Y(`person.close`),onClick:r}),M()&&i!==`taking`&&o?f(c2,{desk:e,one:t}):f(B,{children:[f(o2,{one:t}),!M()&&f(up,{one:t},t.session)]}),i===`open`&&s===`all`&&!!A.value?.actions?.length&&f(uf,{one:t},t.session),i===`open`&&F(o)?.assist&&f(af,{one:t}),!a&&f(l2,{one:t}),(!e.isActive(t.session)||$.value===`all`)&&!e.only&&f(cp,{one:t})]})}
+var p2=()=>new URLSearchParams(location.hash.slice(1)).get(`session`)?.trim().toLowerCase()||null
+,m2=W(p2())
+;addEventListener(`hashchange`,()=>m2.value=p2());
+function h2({desk:e,session:t}){q(()=>ir(()=>e.socket.lastReceivedAt),[e]);
+let n=L(!1)
 ,{value:r}=e.current
 ,i=e.offers.value.find(e=>e.session===t)
-;return d(`div`,{class:`staff desk embedded`,children:[d(`main`,{children:[r&&!i?d(`div`,{class:`panel`,"data-phase":r.facts.value.phase,"data-session":t,children:[d(_v,{desk:e,one:r,onPerson:()=>n.value=!n.value}),d(u2,{desk:e,one:r,isOpen:n.value,onClose:()=>n.value=!1})]}):d(`section`,{class:`sheet wide`,"aria-label":J(`empty.title`),children:d(`div`,{class:`empty`,children:i?d(`ul`,{"aria-label":J(`offer.title`),children:d(ll,{offer:i,rings:!0,onAccept:()=>e.accept(i),onDecline:()=>e.decline(i)})}):d(`p`,{role:`status`,children:J(`embedded.notYours`)})})}),d(r2,{desk:e})]}),e.newMessage.value&&d(uf,{desk:e,recipient:e.newMessage.value}),d(`footer`,{class:`status ${di.value?``:`lost`}`,children:[d(`h1`,{class:`unseen`,children:`Holdfast`}),d(`span`,{class:`grow`}),d(ht,{state:e.socket.state.value})]})]})}
-var m2=5e3
-,h2=6e4
-,g2=[`pointermove`,`pointerdown`,`keydown`,`focus`]
-,_2=Date.now()
+;return f(`div`,{class:`staff desk embedded`,children:[f(`main`,{children:[r&&!i?f(`div`,{class:`panel`,"data-phase":r.facts.value.phase,"data-session":t,children:[f(ty,{desk:e,one:r,onPerson:()=>n.value=!n.value}),f(f2,{desk:e,one:r,isOpen:n.value,onClose:()=>n.value=!1})]}):f(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:f(`div`,{class:`empty`,children:i?f(`ul`,{"aria-label":Y(`offer.title`),children:f(cl,{offer:i,rings:!0,onAccept:()=>e.accept(i),onDecline:()=>e.decline(i)})}):f(`p`,{role:`status`,children:Y(`embedded.notYours`)})})}),f(a2,{desk:e})]}),e.newMessage.value&&f(ff,{desk:e,recipient:e.newMessage.value}),f(`footer`,{class:`status ${ci.value?``:`lost`}`,children:[f(`h1`,{class:`unseen`,children:`Holdfast`}),f(`span`,{class:`grow`}),f(pt,{state:e.socket.state.value})]})]})}
+var g2=5e3
+,_2=6e4
+,e4=[`pointermove`,`pointerdown`,`keydown`,`focus`]
+,t4=Date.now()
 ;for(let e
- of g2)addEventListener(e,()=>_2=Date.now());
-var e4=()=>!document.hidden&&Date.now()-_2<h2
-;function t4(e,t){_2=Date.now();
+ of e4)addEventListener(e,()=>t4=Date.now());
+var n4=()=>!document.hidden&&Date.now()-t4<_2
+;function r4(e,t){t4=Date.now();
 let n=!1
-,r=()=>{(n=!e4())||e()
+,r=()=>{(n=!n4())||e()
 }
 ,i=()=>{n&&r()
 }
 ,a=setInterval(r,t)
 ;for(let e
- of g2)addEventListener(e,i);
+ of e4)addEventListener(e,i);
 return()=>{clearInterval(a);
 for(let e
- of g2)removeEventListener(e,i)
+ of e4)removeEventListener(e,i)
 }}
-var n4=50
-,r4=20
-;async function i4(e,t,n){let r={entries:[],cursor:``,partial:!1}
+var i4=50
+,a4=20
+;async function o4(e,t,n){let r={entries:[],cursor:``,partial:!1}
 ;for(let i=0
 ,a=0
-;i<t&&a<t*r4;a+=1){let t=await P(`GET /v1/inbox`,{query:{...e,cursor:r.cursor,limit:n4}}).catch(e=>{if(!(e instanceof sn&&e.details.field===`view`))throw e})
-;if(!t||(r.entries.push(...t.entries),r.partial||=t.partial,r.cursor=t.cursor??``,!r.cursor))break;n.filter&&(n.notBefore+=m2),i+=n.filter?t.entries.filter(n.filter).length/n4:Math.sign(t.entries.length)
+;i<t&&a<t*a4;a+=1){let t=await R(`GET /v1/inbox`,{query:{...e,cursor:r.cursor,limit:i4}}).catch(e=>{if(!(e instanceof aa&&e.details.field===`view`))throw e})
+;if(!t||(r.entries.push(...t.entries),r.partial||=t.partial,r.cursor=t.cursor??``,!r.cursor))break;n.filter&&(n.notBefore+=g2),i+=n.filter?t.entries.filter(n.filter).length/i4:Math.sign(t.entries.length)
 }return r}
-var a4=class extends gi{constructor(e,n=1){let r=n
-,i={notBefore:0}
-;super(()=>(i.notBefore=Date.now(),Promise.all(e.map(e=>i4(e,r,i))))),this.entries=t(()=>this.data.value?.flatMap(({entries:e})=>e)??[]),this.scan=i,this.showMore=()=>{r+=1,this.load()
+var s4=class extends mi{constructor(e,t=1){let n=t
+,r={notBefore:0}
+;super(()=>(r.notBefore=Date.now(),Promise.all(e.map(e=>o4(e,n,r))))),this.entries=V(()=>this.data.value?.flatMap(({entries:e})=>e)??[]),this.scan=r,this.showMore=()=>{n+=1,this.load()
 }
 }
 }
-,o4=[`waiting`,`answered`,`filing`,`finished`]
-;function s4({phase:e,since:t}){return e===`done`?`finished`:e===`wrap-up`?`filing`:t||e===`taking`?`waiting`:`answered`}
-var c4={waiting:(e,t)=>l4(e.since??`~`,t.since??`~`),answered:(e,t)=>l4(t.last?.at??``,e.last?.at??``),filing:(e,t)=>l4(e.last?.at??``,t.last?.at??``),finished:(e,t)=>l4(t.doneAt,e.doneAt)}
-,l4=(e,t)=>e<t?-1:+(e>t)
-;function u4(e){let t=t=>e.filter(({facts:e})=>s4(e)===t).sort((e,n)=>c4[t](e.facts,n.facts)).map(({session:e})=>e)
+,c4=[`waiting`,`answered`,`filing`,`finished`]
+;function l4({phase:e,since:t}){return e===`done`?`finished`:e===`wrap-up`?`filing`:t||e===`taking`?`waiting`:`answered`}
+var u4={waiting:(e,t)=>d4(e.since??`~`,t.since??`~`),answered:(e,t)=>d4(t.last?.at??``,e.last?.at??``),filing:(e,t)=>d4(e.last?.at??``,t.last?.at??``),finished:(e,t)=>d4(t.doneAt,e.doneAt)}
+,d4=(e,t)=>e<t?-1:+(e>t)
+;function f4(e){let t=t=>e.filter(({facts:e})=>l4(e)===t).sort((e,n)=>u4[t](e.facts,n.facts)).map(({session:e})=>e)
 ;return{waiting:t(`waiting`),answered:t(`answered`),filing:t(`filing`),finished:t(`finished`)}}
-function d4(e){let n
-;return t(()=>{let t=e()
-;return n=n&&o4.every(e=>String(t[e])===String(n?.[e]))&&n?n:t})}
-function f4(e,t){let n=new Set(o4.flatMap(e=>t[e]))
-,r=new Set(o4.flatMap(t=>e[t]))
+function p4(e){let t
+;return V(()=>{let n=e()
+;return t=t&&c4.every(e=>String(n[e])===String(t?.[e]))&&t?t:n})}
+function m4(e,t){let n=new Set(c4.flatMap(e=>t[e]))
+,r=new Set(c4.flatMap(t=>e[t]))
 ,i=i=>[...e[i].filter(e=>n.has(e)),...t[i].filter(e=>!r.has(e))]
 ;return{waiting:i(`waiting`),answered:i(`answered`),filing:i(`filing`),finished:i(`finished`)}}
-function p4({desk:e,one:t,brief:n}){let{last:r,since:i,phase:a,customer:o,invitedAs:s,channel:c}=t.facts.value
+function h4({desk:e,one:t,brief:n}){let{last:r,since:i,phase:a,customer:o,invitedAs:s,channel:c}=t.facts.value
 ,{value:l}=t.unread
 ,{name:u}=t
-,f=t.model.typists.value.has(o)
+,d=t.model.typists.value.has(o)
 ,p=r?.by===t.facts.value.customer
-,m=H(()=>r?p?is(r):ss(r.text):``,[r,p])
+,m=ai(()=>r?p?ic(r):cs(r.text):``,[r,p])
 ,h=e.chosen.value===t.session||a===`done`?``:t.unsent
-,g=h||(f?J(`line.writes`):a===`taking`?J(`line.taking`):m)
-,_=d(`span`,{class:`last cut ${f?`writes`:``}`,dir:`auto`,children:[h&&d(`b`,{class:`draft`,children:[J(`line.draft`),` `]}),g]})
+,g=h||(d?Y(`line.writes`):a===`taking`?Y(`line.taking`):m)
+,_=f(`span`,{class:`last cut ${d?`writes`:``}`,dir:`auto`,children:[h&&f(`b`,{class:`draft`,children:[Y(`line.draft`),` `]}),g]})
 ,v=pl(t.facts.value)
-;return d(fh,{desk:e,session:t.session,name:u,channel:c,class:`${n?`brief`:``} ${l?`unread`:``}`,wait:i&&!n?{since:i,isOverdue:v}:null,time:r&&D(r.at),badges:d(G,{children:[l>0&&d(`span`,{class:`count`,children:[l,d(`span`,{class:`unseen`,children:[` `,J(`line.unread`,{count:l})]})]}),d(io,{channel:c,bare:!0}),v&&d(`span`,{class:`overdue`,children:J(`line.overdue`)}),s&&d(`span`,{class:`invited ${s}`,children:J(`invite.${s}`)}),n&&_]}),children:!n&&_})}
-function m4({title:e,class:t,children:n}){return n.length===0?null:d(`section`,{class:t,"aria-label":e,children:[d(`h2`,{children:[d(`b`,{children:e}),` `,n.length]}),d(`ul`,{children:n})]})}
-var h4=[`waiting`,`answered`,`filing`]
-,g4=8e3
-;function _4(e){let t=F(!1)
-,n=nn(e.order.peek())
-,r=nn(void 0)
+;return f(mh,{desk:e,session:t.session,name:u,channel:c,class:`${n?`brief`:``} ${l?`unread`:``}`,wait:i&&!n?{since:i,isOverdue:v}:null,time:r&&j(r.at),badges:f(B,{children:[l>0&&f(`span`,{class:`count`,children:[l,f(`span`,{class:`unseen`,children:[` `,Y(`line.unread`,{count:l})]})]}),f(ro,{channel:c,bare:!0}),v&&f(`span`,{class:`overdue`,children:Y(`line.overdue`)}),s&&f(`span`,{class:`invited ${s}`,children:Y(`invite.${s}`)}),n&&_]}),children:!n&&_})}
+function g4({title:e,class:t,children:n}){return n.length===0?null:f(`section`,{class:t,"aria-label":e,children:[f(`h2`,{children:[f(`b`,{children:e}),` `,n.length]}),f(`ul`,{children:n})]})}
+var _4=[`waiting`,`answered`,`filing`]
+,e3=8e3
+;function t3(e){let t=L(!1)
+,n=gr(e.order.peek())
+,r=gr(void 0)
 ,{value:i}=e.order
-;n.current=t.value?f4(n.current,i):i;
+;n.current=t.value?m4(n.current,i):i;
 let a=()=>{clearTimeout(r.current),t.value=!1
 }
-,o=()=>{clearTimeout(r.current),r.current=setTimeout(a,g4),t.value=!0
+,o=()=>{clearTimeout(r.current),r.current=setTimeout(a,e3),t.value=!0
 }
-;B(()=>a,[]);
+;q(()=>a,[]);
 let s={onPointerMove:o,onPointerLeave:a,onFocusIn:o,onFocusOut:a}
 ;return{order:n.current,handlers:s}}
-var e3=(e,t)=>t.flatMap(t=>e.conversations.value.get(t)??[])
-;function t3({session:e,name:t,facts:n}){let{service:r,queue:i,channel:a,assigned:o,tags:s,overdue:c,phase:l}=n.value
+var n3=(e,t)=>t.flatMap(t=>e.conversations.value.get(t)??[])
+;function r3({session:e,name:t,facts:n}){let{service:r,queue:i,channel:a,assigned:o,tags:s,overdue:c,phase:l}=n.value
 ,u=l===`done`?`closed`:l===`wrap-up`?`wrap_up`:`active`
-;return{...hm,session:e,nick:t,service:r,queue:i,status:u,channel:a||null,agent:o||null,tags:[...s],overdue:!!c}}
-function n3({desk:e,part:t,chats:n}){return d(m4,{class:t,title:J(`list.${t}`),children:n.map(n=>d(p4,{desk:e,one:n,brief:t!==`waiting`},n.session))})}
-function r3({desk:e,calm:{order:t,handlers:n}}){let r=h4.flatMap(n=>e3(e,t[n])).map(t3)
-;return ti(()=>{e.lists.liveRows.value=r
-}),d(`div`,{class:`live-chats`,...n,children:h4.map(n=>d(n3,{desk:e,part:n,chats:e3(e,t[n])},n))})}
-var i3=V(async()=>(await M(async()=>{let{default:e}=await import(`./review-Review.js`)
-;return{default:e}},__vite__mapDeps([40,1,2,41]),import.meta.url)).default)
-,a3=50
-;function o3(e,{agent:t=``,queue:n=``}){return{mine:[{view:e,agent:t}],team:[{view:`waiting`,queue:n},{view:`unattended`,queue:n}],open:[{view:e,agent:t,queue:n}],snoozed:[{view:`parked`,agent:t}],follow_up:[{view:e}]}[e]}
-function s3(e,t,n){let r=o3(t,a.value)
-,i=H(()=>n?e.lists.mine:new a4(r),[JSON.stringify(r)])
-,o=ne(()=>nm(e)[t]).value
+;return{..._m,session:e,nick:t,service:r,queue:i,status:u,channel:a||null,agent:o||null,tags:[...s],overdue:!!c}}
+function i3({desk:e,part:t,chats:n}){return f(g4,{class:t,title:Y(`list.${t}`),children:n.map(n=>f(h4,{desk:e,one:n,brief:t!==`waiting`},n.session))})}
+function a3({desk:e,calm:{order:t,handlers:n}}){let r=_4.flatMap(n=>n3(e,t[n])).map(r3)
+;return li(()=>{e.lists.liveRows.value=r
+}),f(`div`,{class:`live-chats`,...n,children:_4.map(n=>f(i3,{desk:e,part:n,chats:n3(e,t[n])},n))})}
+var o3=U(async()=>(await I(async()=>{let{default:e}=await import(`./review-Review.js`)
+;return{default:e}},__vite__mapDeps([45,1,2,46]),import.meta.url)).default)
+,s3=50
+;function c3(e,{agent:t=``,queue:n=``}){return{mine:[{view:e,agent:t}],team:[{view:`waiting`,queue:n},{view:`unattended`,queue:n}],open:[{view:e,agent:t,queue:n}],snoozed:[{view:`parked`,agent:t}],follow_up:[{view:e}]}[e]}
+function l3(e,t,n){let r=c3(t,o.value)
+,i=ai(()=>n?e.lists.mine:new s4(r),[JSON.stringify(r)])
+,a=ht(()=>im(e)[t]).value
 ,s=()=>n||e.bulk.selected.peek().length>0||Date.now()<i.scan.notBefore||void i.load()
-,c=n?{}:ah(a.value)
-;return B(()=>(i.scan.filter=oh(c)?e=>sh(e,c):void 0,i.load(),n?void 0:()=>i.cancel()),[i,n||e.lists.revision.value,JSON.stringify(c)]),B(()=>{let e=t===`follow_up`||!o||i.entries.peek().length===0
-;i.data.peek()&&(e4()||e&&!document.hidden)&&s()
-},[o]),B(()=>t4(s,m2),[i]),i}
-function c3({desk:e,view:t,calm:{order:n,handlers:r}}){let{value:i}=a
-,o=t===`mine`&&(i.agent??e.agent)===e.agent
-,s=s3(e,t,o)
-,c=function(e){let t=nn(void 0)
+,c=n?{}:sh(o.value)
+;return q(()=>(i.scan.filter=ch(c)?e=>lh(e,c):void 0,i.load(),n?void 0:()=>i.cancel()),[i,n||e.lists.revision.value,JSON.stringify(c)]),q(()=>{let e=t===`follow_up`||!a||i.entries.peek().length===0
+;i.data.peek()&&(n4()||e&&!document.hidden)&&s()
+},[a]),q(()=>r4(s,g2),[i]),i}
+function u3({desk:e,view:t,calm:{order:n,handlers:r}}){let{value:i}=o
+,a=t===`mine`&&(i.agent??e.agent)===e.agent
+,s=l3(e,t,a)
+,c=function(e){let t=gr(void 0)
 ,{value:n}=e.lists.assigned
 ;return t.current=[...n,t.current].find(t=>t?.mentioned&&t.session===e.chosen.value),t.current?[t.current,...n]:n}(e)
-,l=F(a3)
-,u=e=>sh(e,i)
-,f=t===`open`&&W.value?e.board.value:null
-,p=f?nh(f).filter(u):[]
-,m=f&&i.tag?nh(f).length:0
-,h=[...p.slice(0,l.value),...o?c:s.entries.value]
-,g=h4.flatMap(e=>n[e])
-,_=uh(function(e,t){let n=nn(t)
+,l=L(s3)
+,u=e=>lh(e,i)
+,d=t===`open`&&G.value?e.board.value:null
+,p=d?ih(d).filter(u):[]
+,m=d&&i.tag?ih(d).length:0
+,h=[...p.slice(0,l.value),...a?c:s.entries.value]
+,g=_4.flatMap(e=>n[e])
+,_=fh(function(e,t){let n=gr(t)
 ,r=[...t]
 ;return n.current.forEach((t,n)=>{e.bulk.selected.value.includes(t.session)&&!e.isActive(t.session)&&!r.some(({session:e})=>e===t.session)&&r.splice(n,0,t)
-}),n.current=r,r}(e,h).filter(e=>u(e)&&!g.includes(e.session)),o)
+}),n.current=r,r}(e,h).filter(e=>u(e)&&!g.includes(e.session)),a)
 ,v=_.flatMap(([,e])=>e)
-,y=e3(e,o?n.finished:[]).filter(e=>u(t3(e))&&!v.some(({session:t})=>t===e.session))
-,b=[...v,...y.map(t3)]
-;ti(()=>{e.lists.viewRows.value=b
+,y=n3(e,a?n.finished:[]).filter(e=>u(r3(e))&&!v.some(({session:t})=>t===e.session))
+,b=[...v,...y.map(r3)]
+;li(()=>{e.lists.viewRows.value=b
 });
-let x=(o||!!f)&&e3(e,g).some(e=>u(t3(e)))
+let x=(a||!!d)&&n3(e,g).some(e=>u(r3(e)))
 ,S=p.length>l.value||s.data.value?.some(({cursor:e})=>e)
-,C=()=>{l.value+=a3,s.showMore()
+,C=()=>{l.value+=s3,s.showMore()
 }
-;return d(`div`,{class:`scroll`,...r,children:[_.map(([t,n])=>d(m4,{class:`entries`,title:Q(`group.${t}`),children:n.map(t=>d(gh,{desk:e,entry:t},t.session))},t)),S&&d(A,{bare:!0,small:!0,class:`more`,onClick:C,children:Q(`more`)}),d(n3,{desk:e,part:`finished`,chats:y}),d(l3,{listing:s,view:t,isEmpty:b.length===0&&!S&&!x,omitted:f?f.more.waiting+f.more.open+m:0}),t===`follow_up`&&d(i3,{})]})}
-function l3({listing:t,view:n,isEmpty:r,omitted:i}){let[o,s]=[t.data.value,t.problem.value]
-;if(s)return d(ta,{text:e()?fn(s):``});let c=[r&&Q(o?oh(a.value)?`empty.filtered`:`empty.${n}`:`loading`),oh(a.value)&&o?.some(({cursor:e})=>e)&&Q(`checked`,{count:t.entries.value.length}),o?.some(({partial:e})=>e)&&Q(`partial`),i>0&&Q(`omitted`,{count:i})]
-;return d(`p`,{class:`remarks`,"aria-live":`polite`,children:c.filter(Boolean).join(` `)})}
-var u3=[`late`,`overdue`,`waiting`,`active`,`wrap_up`,`open`]
-;function d3(){let{queues:e=[],services:t=[],channels:n=[],agents:r=[],units:i=[]}=E.value??{}
-,a=$.value!==`mine`||W.value
-;return{state:u3.map(e=>({value:e,label:Q(`status.${e}`,{time:ei(ii.value)})})),queue:e.map(({queue:e})=>({value:e,label:N(e)})),service:t.map(({service:e})=>({value:e,label:ut(e)})),channel:[{value:`web`,label:Q(`filter.web`)},...n.map(({channel:e})=>({value:e,label:oe(e)}))],agent:a?r.map(e=>({value:e.agent,label:_i(e)})):[],unit:i.map(({unit:e,title:t})=>({value:e,label:t||e})),tag:ur().map(e=>({value:e,label:ci(e)}))}}
-function f3(){let[e,t]=[a.value,d3()]
+;return f(`div`,{class:`scroll`,...r,children:[_.map(([t,n])=>f(g4,{class:`entries`,title:Q(`group.${t}`),children:n.map(t=>f(eg,{desk:e,entry:t},t.session))},t)),S&&f(P,{bare:!0,small:!0,class:`more`,onClick:C,children:Q(`more`)}),f(i3,{desk:e,part:`finished`,chats:y}),f(d3,{listing:s,view:t,isEmpty:b.length===0&&!S&&!x,omitted:d?d.more.waiting+d.more.open+m:0}),t===`follow_up`&&f(o3,{})]})}
+function d3({listing:t,view:n,isEmpty:r,omitted:i}){let[a,s]=[t.data.value,t.problem.value]
+;if(s)return f(_i,{text:e()?dn(s):``});let c=[r&&Q(a?ch(o.value)?`empty.filtered`:`empty.${n}`:`loading`),ch(o.value)&&a?.some(({cursor:e})=>e)&&Q(`checked`,{count:t.entries.value.length}),a?.some(({partial:e})=>e)&&Q(`partial`),i>0&&Q(`omitted`,{count:i})]
+;return f(`p`,{class:`remarks`,"aria-live":`polite`,children:c.filter(Boolean).join(` `)})}
+var f3=[`late`,`overdue`,`waiting`,`active`,`wrap_up`,`open`]
+;function p3(){let{queues:e=[],services:t=[],channels:n=[],agents:i=[],units:a=[]}=A.value??{}
+,o=$.value!==`mine`||G.value
+;return{state:f3.map(e=>({value:e,label:Q(`status.${e}`,{time:hr(ei.value)})})),queue:e.map(({queue:e})=>({value:e,label:S(e)})),service:t.map(({service:e})=>({value:e,label:y(e)})),channel:[{value:`web`,label:Q(`filter.web`)},...n.map(({channel:e})=>({value:e,label:se(e)}))],agent:o?i.map(e=>({value:e.agent,label:hi(e)})):[],unit:a.map(({unit:e,title:t})=>({value:e,label:t||e})),tag:r().map(e=>({value:e,label:te(e)}))}}
+function m3(){let[e,t]=[o.value,p3()]
 ,n=e.text??``
-,r=()=>k({...mp(`all`),q:n.trim()},{step:!0})
-;return d(G,{children:[d(`div`,{class:`find`,role:`search`,children:[d(un,{}),d(`input`,{type:`search`,dir:`auto`,"aria-label":Q(`search`),placeholder:Q(`search`),value:n,onInput:({currentTarget:e})=>k({text:e.value}),onKeyDown:e=>e.key===`Enter`&&!e.isComposing&&r()}),d(p,{label:Q(`filter`),icon:pr,class:`bare`,form:!0,lazy:!0,children:d(`form`,{children:ih.filter(e=>t[e].length>(e===`tag`?0:1)).map(n=>n===`agent`&&O.value?d(er,{label:Q(`filter.agent`),choices:t.agent,chosen:c(e[n]??``),onChange:e=>k({agent:e})},n):d(f,{label:Q(`filter.${n}`),emptyLabel:Q(`filter.any`),choices:t[n],value:e[n]??``,onChange:({currentTarget:e})=>k({[n]:e.value})},n))})})]}),d(`div`,{class:`chips`,children:[ih.filter(t=>e[t]).map(n=>{let r=t[n].find(({value:t})=>t===e[n])?.label??(n===`agent`?c:String)(e[n]??``)
-;return d(`button`,{type:`button`,class:`chip`,"aria-label":Q(`filter.remove`,{label:r}),onClick:()=>k({[n]:``}),children:[r,d(q,{size:`small`})]},n)}),m()&&ih.some(t=>e[t])&&d(up,{}),n!==``&&d(A,{small:!0,icon:un,onClick:r,children:Q(`search.all`)})]})]})}
-function p3({desk:e,onCommands:t}){let n=$.value===`contacts`?`mine`:$.value
-;ti(()=>e.bulk.clear(),[n]);
+,r=()=>N({...gp(`all`),q:n.trim()},{step:!0})
+;return f(B,{children:[f(`div`,{class:`find`,role:`search`,children:[f(ln,{}),f(`input`,{type:`search`,dir:`auto`,"aria-label":Q(`search`),placeholder:Q(`search`),value:n,onInput:({currentTarget:e})=>N({text:e.value}),onKeyDown:e=>e.key===`Enter`&&!e.isComposing&&r()}),f(h,{label:Q(`filter`),icon:dr,class:`bare`,form:!0,lazy:!0,children:f(`form`,{children:oh.filter(e=>t[e].length>(e===`tag`?0:1)).map(n=>n===`agent`&&la.value?f(_n,{label:Q(`filter.agent`),choices:t.agent,chosen:k(e[n]??``),onChange:e=>N({agent:e})},n):f(m,{label:Q(`filter.${n}`),emptyLabel:Q(`filter.any`),choices:t[n],value:e[n]??``,onChange:({currentTarget:e})=>N({[n]:e.value})},n))})})]}),f(`div`,{class:`chips`,children:[oh.filter(t=>e[t]).map(n=>{let r=t[n].find(({value:t})=>t===e[n])?.label??(n===`agent`?k:String)(e[n]??``)
+;return f(`button`,{type:`button`,class:`chip`,"aria-label":Q(`filter.remove`,{label:r}),onClick:()=>N({[n]:``}),children:[r,f(J,{size:`small`})]},n)}),T()&&oh.some(t=>e[t])&&f(fp,{}),n!==``&&f(P,{small:!0,icon:ln,onClick:r,children:Q(`search.all`)})]})]})}
+function h3({desk:e,onCommands:t}){let n=$.value===`contacts`?`mine`:$.value
+;li(()=>e.bulk.clear(),[n]);
 let{value:r}=e.offers
-,i=_4(e)
-;return d(`aside`,{class:`lines`,"aria-label":J(`list.title`),children:[d(`h1`,{class:`unseen`,children:J(`list.title`)}),d(dy,{desk:e,onCommands:t}),d(`p`,{class:`unseen`,role:`alert`,children:r[0]&&cl(r[0],`notify.offer`)}),d(m3,{desk:e}),d(rm,{desk:e}),d(fy,{desk:e}),d(h3,{desk:e}),d(`ul`,{class:`offers`,"aria-label":J(`offer.title`),children:r.map((t,n)=>d(ll,{offer:t,rings:n===0,onAccept:()=>e.accept(t),onDecline:()=>e.decline(t)},t.reservation))}),d(r3,{desk:e,calm:i}),n===`all`?d(rp,{desk:e}):d(G,{children:[d(f3,{}),d(c3,{desk:e,view:n,calm:i},n)]}),d(gf,{desk:e})]})}
-function m3({desk:e}){let t=[...e.held.value.filter(({facts:e})=>pl(e.value)).map(({name:e})=>J(`sheet.overdue`,{name:v(e)})),...e.lists.unread.value.map(({nick:e,session:t})=>J(`notify.reply`,{name:v(n(e,t))}))]
-;return d(`p`,{class:`unseen`,"aria-live":`assertive`,children:t.join(` `)})}
-function h3({desk:e}){let t=({model:e})=>e.outbox.value.some(({state:e,frame:t})=>e===`refused`&&t.kind!==`read`)||e.files?.uploads.value.some(({error:e})=>e)
+,i=t3(e)
+;return f(`aside`,{class:`lines`,"aria-label":Y(`list.title`),children:[f(`h1`,{class:`unseen`,children:Y(`list.title`)}),f(py,{desk:e,onCommands:t}),f(`p`,{class:`unseen`,role:`alert`,children:r[0]&&sl(r[0],`notify.offer`)}),f(g3,{desk:e}),f(am,{desk:e}),f(my,{desk:e}),f(_3,{desk:e}),f(`ul`,{class:`offers`,"aria-label":Y(`offer.title`),children:r.map((t,n)=>f(cl,{offer:t,rings:n===0,onAccept:()=>e.accept(t),onDecline:()=>e.decline(t)},t.reservation))}),f(a3,{desk:e,calm:i}),n===`all`?f(ap,{desk:e}):f(B,{children:[f(m3,{}),f(u3,{desk:e,view:n,calm:i},n)]}),f(ep,{desk:e})]})}
+function g3({desk:e}){let t=[...e.held.value.filter(({facts:e})=>pl(e.value)).map(({name:e})=>Y(`sheet.overdue`,{name:D(e)})),...e.lists.unread.value.map(({nick:e,session:t})=>Y(`notify.reply`,{name:D(n(e,t))}))]
+;return f(`p`,{class:`unseen`,"aria-live":`assertive`,children:t.join(` `)})}
+function _3({desk:e}){let t=({model:e})=>e.outbox.value.some(({state:e,frame:t})=>e===`refused`&&t.kind!==`read`)||e.files?.uploads.value.some(({error:e})=>e)
 ,n=[...e.conversations.value.values()].filter(n=>!n.isHeld&&n!==e.current.value&&t(n))
-;return d(`div`,{class:`rejected`,"aria-live":`assertive`,children:n.map(({session:t,name:n})=>d(A,{small:!0,icon:o,onClick:()=>e.choose(t),children:d(`span`,{class:`cut`,children:J(`list.rejected`,{name:v(n)})})},t))})}
-var g3=2
-,_3=({frame:e})=>e.op===`send`||e.op===`note`
-;function e6({desk:e}){let{value:t}=e.own
+;return f(`div`,{class:`rejected`,"aria-live":`assertive`,children:n.map(({session:t,name:n})=>f(P,{small:!0,icon:s,onClick:()=>e.choose(t),children:f(`span`,{class:`cut`,children:Y(`list.rejected`,{name:D(n)})})},t))})}
+var e6=2
+,t6=({frame:e})=>e.op===`send`||e.op===`note`
+;function n6({desk:e}){let{value:t}=e.own
 ,n=t?.load??t?.busy??0
-,r=t?.work?.map(({work:e,weight:t})=>`${v(e)} (${t})`).join(`, `)
-,i=[...e.conversations.value.values()].reduce((e,{model:t})=>e+t.outbox.value.filter(_3).length,0)
-,a=[...e.board.value?.queues??[]].sort((e,t)=>t.waiting-e.waiting).slice(0,g3)
-;return d(G,{children:[t&&d(`span`,{children:[d(`b`,{children:n}),` `,J(n===t.busy?`status.room`:`status.load`,{capacity:t.capacity??0})]}),r&&d(`span`,{class:`cut`,children:J(`status.external`,{names:r})}),a.map(({queue:e,waiting:t,longest_since:n})=>d(`span`,{children:[N(e),`:`,` `,t?J(`status.line`,{count:t,time:n?ln(ri(n)):``}):J(`status.nobody`)]},e)),!di.value&&d(G,{children:[i>0&&d(`span`,{children:J(`status.unsent`,{count:i})}),d(`button`,{type:`button`,class:`keys`,onClick:()=>e.socket.probe(),children:J(`status.try`)})]}),ed.value&&hd.value!==`off`&&d(`span`,{class:`mute`,children:J(`status.mute`)})]})}
-function t6({desk:e}){let t=e.own.value?.state===`ready`
-,n=e.lists.listed.value.length>0||Object.values(nm(e)).some(Boolean)
+,r=t?.work?.map(({work:e,weight:t})=>`${D(e)} (${t})`).join(`, `)
+,i=[...e.conversations.value.values()].reduce((e,{model:t})=>e+t.outbox.value.filter(t6).length,0)
+,a=[...e.board.value?.queues??[]].sort((e,t)=>t.waiting-e.waiting).slice(0,e6)
+;return f(B,{children:[t&&f(`span`,{children:[f(`b`,{children:n}),` `,Y(n===t.busy?`status.room`:`status.load`,{capacity:t.capacity??0})]}),r&&f(`span`,{class:`cut`,children:Y(`status.external`,{names:r})}),a.map(({queue:e,waiting:t,longest_since:n})=>f(`span`,{children:[S(e),`:`,` `,t?Y(`status.line`,{count:t,time:n?cn(_r(n)):``}):Y(`status.nobody`)]},e)),!ci.value&&f(B,{children:[i>0&&f(`span`,{children:Y(`status.unsent`,{count:i})}),f(`button`,{type:`button`,class:`keys`,onClick:()=>e.socket.probe(),children:Y(`status.try`)})]}),ed.value&&hd.value!==`off`&&f(`span`,{class:`mute`,children:Y(`status.mute`)})]})}
+function r6({desk:e}){let t=e.own.value?.state===`ready`
+,n=e.lists.listed.value.length>0||Object.values(im(e)).some(Boolean)
 ,r=e.board.value?.queues.reduce((e,{waiting:t})=>e+t,0)
 ,[i]=e.offers.value
-;return i?d(`section`,{class:`sheet wide`,"aria-label":J(`empty.title`),children:d(`div`,{class:`empty`,children:[d(r6,{}),d(`h2`,{children:cl(i,`title.offer`)}),d(`p`,{children:J(`empty.offer`,{key:Y(`accept`)})})]})}):d(`section`,{class:`sheet wide`,"aria-label":J(`empty.title`),children:d(`div`,{class:`empty`,children:[d(r6,{}),d(`h2`,{children:r?J(`empty.queued`,{count:r}):J(n||r===void 0?`empty.some`:`empty.nobody`)}),d(`p`,{children:J(t?`empty.ready`:`empty.notReady`)}),!t&&e.own.value&&d(A,{primary:!0,onClick:()=>{gd(),e.go(`ready`)
-},children:J(`own.go`)})]})})}
-function n6({desk:e,session:t}){let{value:r}=e.visits.reading
+;return i?f(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:f(`div`,{class:`empty`,children:[f(a6,{}),f(`h2`,{children:sl(i,`title.offer`)}),f(`p`,{children:Y(`empty.offer`,{key:X(`accept`)})})]})}):f(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:f(`div`,{class:`empty`,children:[f(a6,{}),f(`h2`,{children:r?Y(`empty.queued`,{count:r}):Y(n||r===void 0?`empty.some`:`empty.nobody`)}),f(`p`,{children:Y(t?`empty.ready`:`empty.notReady`)}),!t&&e.own.value&&f(P,{primary:!0,onClick:()=>{gd(),e.go(`ready`)
+},children:Y(`own.go`)})]})})}
+function i6({desk:e,session:t}){let{value:r}=e.visits.reading
 ,i=r?.problem.value
 ,a=e.lists.entryOf(t)
 ,o=a?.readable===!1
 ,s=i?.code===`session_erased`?`erased`:`gone`
 ,c=a?n(a.nick,t):Q(`conversation`)
-;return d(`section`,{class:`sheet wide`,"aria-label":c,children:[d(`header`,{children:[d(g_,{desk:e}),d(`h2`,{class:`cut`,dir:`auto`,children:c})]}),d(`div`,{class:`empty`,children:[d(`p`,{role:`status`,children:Q(o?`unreadable`:i||!r?s:`loading`)}),o&&d(A,{primary:!0,disabled:e.pulling.value.has(t),onClick:()=>void e.pull(t),children:Q(`take`)})]})]})}
-var r6=()=>d(`svg`,{class:`kelp`,viewBox:`0 0 320 190`,width:`320`,height:`190`,"aria-hidden":`true`,children:[d(`path`,{class:`sea`,d:`M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5`}),d(`path`,{class:`leaf`,d:`M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z`}),d(`path`,{class:`rock`,d:`M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z`}),d(`path`,{class:`stem`,d:`M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58`}),d(`path`,{class:`stem`,d:`M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180`})]})
-,i6=5e3
-,a6=U(!1)
-,o6=t(()=>!O.value||a6.value||$.value===`open`||$.value===`all`)
-,s6=!1
-;function c6(e){s6=e.send({op:`follow`,what:`board`})
+;return f(`section`,{class:`sheet wide`,"aria-label":c,children:[f(`header`,{children:[f(e1,{desk:e}),f(`h2`,{class:`cut`,dir:`auto`,children:c})]}),f(`div`,{class:`empty`,children:[f(`p`,{role:`status`,children:Q(o?`unreadable`:i||!r?s:`loading`)}),o&&f(P,{primary:!0,disabled:e.pulling.value.has(t),onClick:()=>void e.pull(t),children:Q(`take`)})]})]})}
+var a6=()=>f(`svg`,{class:`kelp`,viewBox:`0 0 320 190`,width:`320`,height:`190`,"aria-hidden":`true`,children:[f(`path`,{class:`sea`,d:`M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5`}),f(`path`,{class:`leaf`,d:`M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z`}),f(`path`,{class:`rock`,d:`M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z`}),f(`path`,{class:`stem`,d:`M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58`}),f(`path`,{class:`stem`,d:`M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180`})]})
+,o6=5e3
+,s6=W(!1)
+,c6=V(()=>!la.value||s6.value||$.value===`open`||$.value===`all`)
+,l6=!1
+;function u6(e){l6=e.send({op:`follow`,what:`board`})
 }
-var l6=e=>o6.subscribe(()=>u6(e))
-;function u6(e){s6||e.state.peek()!==`connected`||e.send({op:`follow`,what:`board`,parts:o6.peek()?[`queues`,`waiting`,`open`]:[`queues`]})
+var d6=e=>c6.subscribe(()=>f6(e))
+;function f6(e){l6||e.state.peek()!==`connected`||e.send({op:`follow`,what:`board`,parts:c6.peek()?[`queues`,`waiting`,`open`]:[`queues`]})
 }
-var d6
-;async function f6(){let{services:e,revision:t}=E.peek()??{}
-;if(!e?.some(i)||t&&t===d6)return;let n=await P(`GET /v1/workbins`,{query:O.peek()?{agents:`none`}:{}}).catch(()=>null)
-;n&&([gt.value,d6]=[n.workbins,t])
+var p6
+;async function m6(){let{services:e,revision:t}=A.peek()??{}
+;if(!e?.some(st)||t&&t===p6)return;let n=await R(`GET /v1/workbins`,{query:la.peek()?{agents:`none`}:{}}).catch(()=>null)
+;n&&([ft.value,p6]=[n.workbins,t])
 }
-async function p6({socket:e,lists:t,board:n}){s6=!1;
-let r=O.peek()&&n.peek()!==null
-;r&&(u6(e),await at(Math.random()*i6),e.state.peek()!==`connected`)||(await da(),r||u6(e),await f6(),t.refresh(r?[0]:void 0))
+async function h6({socket:e,lists:t,board:n}){l6=!1;
+let r=la.peek()&&n.peek()!==null
+;r&&(f6(e),await p(Math.random()*o6),e.state.peek()!==`connected`)||(await a(),r||f6(e),await m6(),t.refresh(r?[0]:void 0))
 }
-function m6(e,t){let n=new Set([...E.peek()?.queues??[],...e.peek()?.queues??[]].map(({queue:e})=>e))
-;t.queues.some(({queue:e})=>!n.has(e))&&da(),e.value=t
+function g6(e,t){let n=new Set([...A.peek()?.queues??[],...e.peek()?.queues??[]].map(({queue:e})=>e))
+;t.queues.some(({queue:e})=>!n.has(e))&&a(),e.value=t
 }
-var h6=({session:e},t)=>({path:{session:e},body:{id:K(),...t}})
-,g6=async e=>(await R(`POST /v1/sessions/{session}/pull`,h6(e,e.agent?{from:e.agent}:{})),Q(`done.taken`))
-;async function _6({session:e,status:t,agent:n,readable:r}){if(!r||t===`follow_up`)return;let i=await P(`GET /v1/inbox/{session}`,{path:{session:e}})
-;if((i.status===`active`||i.inbox&&i.agent)&&i.agent!==n)throw new eb(Q(`failed.taken`,{name:v(c(i.agent??``))}));if(t===`parked`&&(i.status===`waiting`||i.status===`open`))throw new eb(Q(`failed.woken`))}
-var eb=class extends Error{}
-;async function tb(e,t,n){let r=n?{due:new Date(tr.now()+n).toISOString()}:null
-,i=e.status===`parked`?await db(e):r
-;if(!i)return!1;try{return await R(`POST /v1/sessions/{session}/park`,h6(e,{...i,workbin:`agent:${t}`})),!0}catch(e){if(e instanceof sn&&e.code===`not_async`)return!1;throw e}}
-var nb=({target:e,label:t},n)=>async r=>{let i=v(t)
-;return await _6(r),`agent`in e&&!r.inbox&&await tb(r,e.agent,n)?Q(`done.moved`,{name:i}):(await R(`POST /v1/sessions/{session}/transfer`,h6(r,e)),Q(`agent`in e?r.inbox?`done.assigned`:`done.offered`:`done.transferred`,{name:i}))}
-,rb=e=>async t=>(await R(`POST /v1/sessions/{session}/tags`,h6(t,{add:[e]})),Q(`done.tagged`,{name:ci(e)}))
-;async function ib(e,t){await _6(e);
-let n=!!e.inbox&&m()
-;return await R(`POST /v1/sessions/{session}/conclude`,h6(e,{...t,...n&&{undoable:n}})),n}
-var ab=e=>async t=>t.status===`follow_up`?(await R(`POST /v1/follow-ups/{session}/dismiss`,{path:{session:t.session}}),Q(`done.dismissed`)):await ib(t,e?{disposition:e}:{})?{text:Q(`done.closed`)}:Q((await ub(t).catch(()=>null))?.state===`online`?`done.left`:`done.closed`)
-,ob=async e=>e.status===`follow_up`?ab(``)(e):await ib(e,{spam:!0})?{text:Q(`done.spam`)}:Q(`done.spam`)
-,sb=async e=>(await R(`POST /v1/sessions/{session}/pull`,h6(e,{})),Q(`done.undone`))
-,cb=async({session:e})=>(await R(`POST /v1/records/{session}/reopen`,{path:{session:e},header:{"Idempotency-Key":K()},body:{}}),Q(`done.undone`))
-,lb=e=>async({session:t})=>e(await P(`GET /v1/inbox/{session}`,{path:{session:t}}))
-,ub=({session:e})=>P(`GET /v1/sessions/{session}`,{path:{session:e}})
-;async function db(e){let{seq:t}=await ub(e)
-,{parked:n}=await P(`GET /v1/records/{session}`,{path:{session:e.session}})
-;return n&&Date.parse(n.due)>tr.now()?{after:t,due:n.due,on_due:n.on_due}:null}
-function fb(e){let{code:t}=e
-;return t===`not_assigned`||t===`not_in_session`?Q(`failed.notYours`):t===`session_closed`||t===`session_stopped`?Q(`failed.ended`):t===`no_target`?Q(`failed.target`):hr(e)}
-var pb=class{constructor(){this.selected=U([]),this.results=U([]),this.total=U(0)
+var _6=({session:e},t)=>({path:{session:e},body:{id:nt(),...t}})
+,eb=async e=>(await z(`POST /v1/sessions/{session}/pull`,_6(e,e.agent?{from:e.agent}:{})),Q(`done.taken`))
+;async function tb({session:e,status:t,agent:n,readable:r}){if(!r||t===`follow_up`)return;let i=await R(`GET /v1/inbox/{session}`,{path:{session:e}})
+;if((i.status===`active`||i.inbox&&i.agent)&&i.agent!==n)throw new nb(Q(`failed.taken`,{name:D(k(i.agent??``))}));if(t===`parked`&&(i.status===`waiting`||i.status===`open`))throw new nb(Q(`failed.woken`))}
+var nb=class extends Error{}
+;async function rb(e,t,n){let r=n?{due:new Date(tn.now()+n).toISOString()}:null
+,i=e.status===`parked`?await pb(e):r
+;if(!i)return!1;try{return await z(`POST /v1/sessions/{session}/park`,_6(e,{...i,workbin:`agent:${t}`})),!0}catch(e){if(e instanceof aa&&e.code===`not_async`)return!1;throw e}}
+var ib=({target:e,label:t},n)=>async r=>{let i=D(t)
+;return await tb(r),`agent`in e&&!r.inbox&&await rb(r,e.agent,n)?Q(`done.moved`,{name:i}):(await z(`POST /v1/sessions/{session}/transfer`,_6(r,e)),Q(`agent`in e?r.inbox?`done.assigned`:`done.offered`:`done.transferred`,{name:i}))}
+,ab=e=>async t=>(await z(`POST /v1/sessions/{session}/tags`,_6(t,{add:[e]})),Q(`done.tagged`,{name:te(e)}))
+;async function ob(e,t){await tb(e);
+let n=!!e.inbox&&T()
+;return await z(`POST /v1/sessions/{session}/conclude`,_6(e,{...t,...n&&{undoable:n}})),n}
+var sb=e=>async t=>t.status===`follow_up`?(await z(`POST /v1/follow-ups/{session}/dismiss`,{path:{session:t.session}}),Q(`done.dismissed`)):await ob(t,e?{disposition:e}:{})?{text:Q(`done.closed`)}:Q((await fb(t).catch(()=>null))?.state===`online`?`done.left`:`done.closed`)
+,cb=async e=>e.status===`follow_up`?sb(``)(e):await ob(e,{spam:!0})?{text:Q(`done.spam`)}:Q(`done.spam`)
+,lb=async e=>(await z(`POST /v1/sessions/{session}/pull`,_6(e,{})),Q(`done.undone`))
+,ub=async({session:e})=>(await z(`POST /v1/records/{session}/reopen`,{path:{session:e},header:{"Idempotency-Key":nt()},body:{}}),Q(`done.undone`))
+,db=e=>async({session:t})=>e(await R(`GET /v1/inbox/{session}`,{path:{session:t}}))
+,fb=({session:e})=>R(`GET /v1/sessions/{session}`,{path:{session:e}})
+;async function pb(e){let{seq:t}=await fb(e)
+,{parked:n}=await R(`GET /v1/records/{session}`,{path:{session:e.session}})
+;return n&&Date.parse(n.due)>tn.now()?{after:t,due:n.due,on_due:n.on_due}:null}
+function mb(e){let{code:t}=e
+;return t===`not_assigned`||t===`not_in_session`?Q(`failed.notYours`):t===`session_closed`||t===`session_stopped`?Q(`failed.ended`):t===`no_target`?Q(`failed.target`):pr(e)}
+var hb=class{constructor(){this.selected=W([]),this.results=W([]),this.total=W(0)
 }
 get isRunning(){return this.results.value.length<this.total.value}
 clear(){this.selected.value=[],this.isRunning||(this.total.value=0)
@@ -1066,55 +1070,55 @@ select(e,t){let n=this.selected.value.filter(t=>!e.includes(t))
 }
 async run(e,t){this.results.value=[],this.total.value=e.length;
 for(let n
- of e){let e=await t(n).then(e=>typeof e==`string`?{entry:n,isDone:!0,text:e}:{entry:n,isDone:!0,...e,remedy:`undo`},e=>({entry:n,isDone:!1,remedy:e instanceof sn&&e.code===`already_closed`?`reopen`:void 0,text:e instanceof eb?e.message:fn(e,fb)}))
+ of e){let e=await t(n).then(e=>typeof e==`string`?{entry:n,isDone:!0,text:e}:{entry:n,isDone:!0,...e,remedy:`undo`},e=>({entry:n,isDone:!1,remedy:e instanceof aa&&e.code===`already_closed`?`reopen`:void 0,text:e instanceof nb?e.message:dn(e,mb)}))
 ;this.results.value=[...this.results.value,e],e.isDone&&this.select([n.session],!1)
 }}
 }
-,mb=30
-,hb=3e3
-,gb=5
-,_b=[`created`,`message`,`message_edited`,`message_deleted`,`attachment_pending`,`attachment_failed`,`delivery_recorded`,`delivery_status`,`resend_requested`,`queued`,`assigned`,`left`]
-,e8=e=>e.type===`notice`?e.kind===`file`||e.kind===`url`:_b.includes(e.type)
-,t8=class{constructor(e){this.since=U(null),this.isOutdated=!1,this.isReading=!1,this.read=e
+,gb=30
+,_b=3e3
+,e8=5
+,t8=[`created`,`message`,`message_edited`,`message_deleted`,`attachment_pending`,`attachment_failed`,`delivery_recorded`,`delivery_status`,`resend_requested`,`queued`,`assigned`,`left`]
+,n8=e=>e.type===`notice`?e.kind===`file`||e.kind===`url`:t8.includes(e.type)
+,r8=class{constructor(e){this.since=W(null),this.isOutdated=!1,this.isReading=!1,this.read=e
 }
 async refresh(){if(this.isOutdated=!0,!this.isReading){this.isReading=!0;
 for(let e=0
-;this.isOutdated&&e<=gb;){await new Promise(t=>setTimeout(t,e?hb:mb)),this.isOutdated=!1;
+;this.isOutdated&&e<=e8;){await new Promise(t=>setTimeout(t,e?_b:gb)),this.isOutdated=!1;
 try{this.since.value=await this.read(),e=0
 }catch{this.isOutdated=!0,e+=1
 }}this.isReading=!1
 }}
 }
-,n8=async e=>(await P(`GET /v1/sessions/{session}`,{path:{session:e}})).waiting_since??null
-,r8=[`inbox_changed`,`completing`,`completion_canceled`,`closed`,`parked`,`tags_changed`,`transferred`]
-,i8=class{constructor(e,n,r){this.to=U(`all`),this.fresh=U(void 0),this.past=U(null),this.dialog=U(null),this.trouble=U(``),this.isSending=U(!1),this.pinned=U(0),this.reportedSeen=0,this.seen=U(0),this.next=dl,this.session=e,this.store=n.store,this.agent=n.agent,this.source=U(r);
-let i=tr.now()
-,a=()=>r!==`record`&&!this.next.inbox&&!this.next.isClosed
-,o=()=>n.conversations?.peek().has(e)??!0
-,s=new t8(async()=>a()&&o()?(n.waitingSince??n8)(e):null)
-,c=t=>{r!==`record`&&Date.parse(t.at)>=i&&(r8.includes(t.type)&&n.lists?.refresh(),this.next.phase===`open`||this.next.phase===`wrap-up`)&&(this.source.value=`own`),lt(t)&&n.rechecks?.soon(e);
-let o=t.type===`message_redacted`&&t.field?this.model.eventList:[t]
-;this.next=o.reduce((e,t)=>_l(e,t,n.agent),this.next),a()&&e8(t)&&s.refresh()
+,i8=async e=>(await R(`GET /v1/sessions/{session}`,{path:{session:e}})).waiting_since??null
+,a8=[`inbox_changed`,`completing`,`completion_canceled`,`closed`,`parked`,`tags_changed`,`transferred`]
+,o8=class{constructor(e,t,n){this.to=W(`all`),this.fresh=W(void 0),this.past=W(null),this.dialog=W(null),this.trouble=W(``),this.isSending=W(!1),this.pinned=W(0),this.reportedSeen=0,this.seen=W(0),this.next=ul,this.session=e,this.store=t.store,this.agent=t.agent,this.source=W(n);
+let r=tn.now()
+,i=()=>n!==`record`&&!this.next.inbox&&!this.next.isClosed
+,a=()=>t.conversations?.peek().has(e)??!0
+,o=new r8(async()=>i()&&a()?(t.waitingSince??i8)(e):null)
+,s=a=>{n!==`record`&&Date.parse(a.at)>=r&&(a8.includes(a.type)&&t.lists?.refresh(),this.next.phase===`open`||this.next.phase===`wrap-up`)&&(this.source.value=`own`),lt(a)&&t.rechecks?.soon(e);
+let s=a.type===`message_redacted`&&a.field?this.model.eventList:[a]
+;this.next=s.reduce((e,n)=>_l(e,n,t.agent),this.next),i()&&n8(a)&&o.refresh()
 }
-;this.model=r===`record`?hs(e,{onEvent:c}):n.socket.open(e,{serverStarts:r===`assigned`,onEvent:c});
-let l=t(()=>this.model.events.value.length?this.next:dl)
-;this.facts=t(()=>r===`record`?{...l.value,phase:`reading`,isClosed:!0}:gl(hl(l.value,this.source.value===`visit`),s.since.value)),L(()=>{if(this.facts.value.phase===`done`)for(let e
+;this.model=n===`record`?ms(e,{onEvent:s}):t.socket.open(e,{serverStarts:n===`assigned`,onEvent:s});
+let c=V(()=>this.model.events.value.length?this.next:ul)
+;this.facts=V(()=>n===`record`?{...c.value,phase:`reading`,isClosed:!0}:gl(hl(c.value,this.source.value===`visit`),o.since.value)),K(()=>{if(this.facts.value.phase===`done`)for(let e
  of[`finish`,`result`,`park`])this.draft(e).value=``
-}),t(()=>!!this.facts.value.inbox&&this.facts.value.mention).subscribe(e=>{e&&!this.draft(`all`).peek()&&(this.to.value=`staff`)
+}),V(()=>!!this.facts.value.inbox&&this.facts.value.mention).subscribe(e=>{e&&!this.draft(`all`).peek()&&(this.to.value=`staff`)
 });
 for(let e
- of[this.model.events,this.isSending])e.subscribe(()=>e0(this));
-this.unread=t(()=>this.news().length)
+ of[this.model.events,this.isSending])e.subscribe(()=>n0(this));
+this.unread=V(()=>this.news().length)
 }
 get name(){let{nick:e,contact:t}=this.facts.value
-;return n(or(e)||t.name,this.session)}
+;return n(ar(e)||t.name,this.session)}
 get isHeld(){let{inbox:e,phase:t}=this.facts.value
 ;return!e&&t!==`reading`}
 get through(){let{value:e}=this.facts
 ;return ml(e)&&(!e.inbox||e.inbox.assignee===this.agent)?this.session:``}
 get hasPendingWrites(){return this.isSending.value||this.draft(`sent`).value?!0:this.model.outbox.value.some(({frame:e})=>e.kind!==`read`)||!!this.model.files?.uploads.value.length}
-draft(e){return rr(this.store,`session.${this.session}.draft.${e}`)}
-written(e){return new h1(this.store,`session.${this.session}.draft`,e)}
+draft(e){return er(this.store,`session.${this.session}.draft.${e}`)}
+written(e){return new _1(this.store,`session.${this.session}.draft`,e)}
 get unsent(){return this.draft(`all`).value.trim()||this.draft(`staff`).value.trim()}
 writeAgain(e,{frame:t}){this.to.value=t.audience===`staff`||t.op===`note`?`staff`:`all`;
 let n=this.draft(this.to.value)
@@ -1128,18 +1132,18 @@ forget(e){let{value:t}=this.model.outbox
 request(e){this.forget(e.op),this.model.thread.post(e)
 }
 isPending(e){return this.model.outbox.value.some(({frame:t,state:n})=>t.op===e&&n!==`refused`)}
-get hasModel(){return j(this.facts.value.service)?.assist_model===!0}
+get hasModel(){return F(this.facts.value.service)?.assist_model===!0}
 get canPark(){let{value:e}=this.facts
-,t=j(e.service)
-;return X(e)&&!!(e.inbox||t?.async||t?.leave_message&&e.data[`system.deferred`])}
+,t=F(e.service)
+;return dl(e)&&!!(e.inbox||t?.async||t?.leave_message&&e.data[`system.deferred`])}
 park(e={}){this.request({op:`park`,after:this.lastShown,...e})
 }
-complete({after:e=this.lastShown,with_reply:t,...n}={}){let r=m()&&{undoable:!0,...t&&{with_reply:t}}
+complete({after:e=this.lastShown,with_reply:t,...n}={}){let r=T()&&{undoable:!0,...t&&{with_reply:t}}
 ,i=this.facts.peek().inbox&&{after:e,...r}
 ;this.request({op:`conclude`,...i,...n})
 }
 async readLateEvents(){for(let e
- of await _s(this.session))e.seq>this.lastShown&&this.model.receive({event:e});
+ of await gs(this.session))e.seq>this.lastShown&&this.model.receive({event:e});
 this.model.flush()
 }
 finishAfterReply(e,t){this.model.thread.outbox.some(({frame:t,state:n})=>t.op===e&&n!==`refused`)||(e===`park`?this.park({after:t}):this.complete({after:t,with_reply:!0}))
@@ -1153,7 +1157,7 @@ let{here:e,me:t,phase:n}=this.facts.peek()
 }
 async markSeen(){let{inbox:e,mention:t,isClosed:n}=this.facts.peek()
 ,r=this.lastShown
-;return!(e?.unread&&e.assignee===this.agent&&!n||t)||r<=this.reportedSeen?!1:(await P(`POST /v1/sessions/{session}/seen`,{path:{session:this.session},body:{id:K(),after:r}}),this.reportedSeen=r,!0)}
+;return!(e?.unread&&e.assignee===this.agent&&!n||t)||r<=this.reportedSeen?!1:(await R(`POST /v1/sessions/{session}/seen`,{path:{session:this.session},body:{id:nt(),after:r}}),this.reportedSeen=r,!0)}
 open(){this.fresh.value=this.news().at(-1)
 }
 news(){let{customer:e,read:t,consults:n}=this.facts.value
@@ -1163,16 +1167,16 @@ news(){let{customer:e,read:t,consults:n}=this.facts.value
 ;for(let t=i.length-1
 ;t>=0;--t){let o=i[t]
 ;if(!o||o.seq<=r)break;let s=n.some(({consult:e})=>e<o.seq)&&o.audience===`staff`
-;(o.type===`attachment_pending`||us(o)!==null&&!(`attachment`in o))&&(o.by===e||s&&!this.model.isMine(o.by))&&a.push(o.seq)
+;(o.type===`attachment_pending`||is(o)!==null&&!(`attachment`in o))&&(o.by===e||s&&!this.model.isMine(o.by))&&a.push(o.seq)
 }return a}
 }
-,a8=[200,1500]
-,o8=3e4
-,s8=4
-,c8=class{constructor(e){this.mine=new a4([{view:`mine`}],s8),this.assigned=t(()=>this.mine.entries.value.filter(e=>!this.desk.isActive(e.session)&&(e.mentioned||!gm(e)))),this.unread=t(()=>this.assigned.value.filter(e=>_m(e,this.desk.agent))),this.liveRows=U([]),this.viewRows=U([]),this.listed=t(()=>{let e=new Set(this.liveRows.value.map(({session:e})=>e))
-;return[...this.liveRows.value,...this.viewRows.value.filter(({session:t})=>!e.has(t))]}),this.revision=U(0),this.refreshes=[],this.chosenRow=0,this.desk=e
+,s8=[200,1500]
+,c8=3e4
+,l8=4
+,u8=class{constructor(e){this.mine=new s4([{view:`mine`}],l8),this.assigned=V(()=>this.mine.entries.value.filter(e=>!this.desk.isActive(e.session)&&(e.mentioned||!eh(e)))),this.unread=V(()=>this.assigned.value.filter(e=>th(e,this.desk.agent))),this.liveRows=W([]),this.viewRows=W([]),this.listed=V(()=>{let e=new Set(this.liveRows.value.map(({session:e})=>e))
+;return[...this.liveRows.value,...this.viewRows.value.filter(({session:t})=>!e.has(t))]}),this.revision=W(0),this.refreshes=[],this.chosenRow=0,this.desk=e
 }
-start(){let e=t4(()=>void this.mine.load(),o8)
+start(){let e=r4(()=>void this.mine.load(),c8)
 ,t=this.desk.chosen.subscribe(e=>{let t=this.listed.peek().findIndex(({session:t})=>t===e)
 ;this.chosenRow=Math.max(0,t)
 })
@@ -1181,7 +1185,7 @@ for(let e
  of this.refreshes)clearTimeout(e);
 this.mine.cancel()
 }}
-refresh(e=a8){if(this.desk.only)return;for(let e
+refresh(e=s8){if(this.desk.only)return;for(let e
  of this.refreshes)clearTimeout(e);
 let t=()=>{this.revision.value+=1,this.mine.load()
 }
@@ -1193,72 +1197,72 @@ near(e,t=!1){let n=this.listed.value.map(({session:e})=>e)
 ,i=r<0?this.chosenRow+Math.min(0,e):r+e
 ;return t?n[e-1]:n[(i+n.length)%n.length]}
 }
-,l8=2e3
-,u8=class{constructor(){this.all=U([]),this.told=new Set
+,d8=2e3
+,f8=class{constructor(){this.all=W([]),this.told=new Set
 }
 add(e){this.told.add(e.reservation);
 let t=this.all.value.find(({reservation:t})=>t===e.reservation)
-,n=[...this.without(e.reservation),{...e,heard:t?.heard??tr.now()}]
-;this.all.value=n.sort((e,t)=>Date.parse(e.deadline)-Date.parse(t.deadline)),setTimeout(()=>this.end(e.reservation),Date.parse(e.deadline)-tr.now()+l8)
+,n=[...this.without(e.reservation),{...e,heard:t?.heard??tn.now()}]
+;this.all.value=n.sort((e,t)=>Date.parse(e.deadline)-Date.parse(t.deadline)),setTimeout(()=>this.end(e.reservation),Date.parse(e.deadline)-tn.now()+d8)
 }
 end(e){this.all.value.some(t=>t.reservation===e)&&(this.all.value=this.without(e))
 }
 proveAgain(){this.told=new Set,setTimeout(()=>{this.all.value=this.all.value.filter(({reservation:e})=>this.told.has(e))
-},l8)
+},d8)
 }
 without(e){return this.all.value.filter(t=>t.reservation!==e)}
 }
-,d8=300
-;function f8(e){return L(()=>{let{value:t}=e.current
+,p8=300
+;function m8(e){return K(()=>{let{value:t}=e.current
 ;if(!t||!fu.value||e.socket.state.value!==`connected`)return;t.model.events.value;
 let n=setTimeout(async()=>{t.look(),await t.markSeen().catch(()=>!1)&&e.lists.refresh()
-},d8)
+},p8)
 ;return()=>clearTimeout(n)})}
-var p8=500
-,m8=20
-,h8=6e4
-,g8=6e5
-;async function _8(e){let t={session:e.session}
+var h8=500
+,g8=20
+,_8=6e4
+,ex=6e5
+;async function tx(e){let t={session:e.session}
 ;try{for(let n=0
 ,r=0
-;n<m8;n+=1){let{events:n,more:i,next:a}=await P(`GET /v1/sessions/{session}/events`,{path:t,query:{from:r,limit:p8,wait:0}})
-;if(e instanceof ie&&e.showStored(n.filter(e=>`masked`in e)),!i)break;r=a
-}return!1}catch(e){return ot(e)}}
-var ex=class{constructor(e){this.allAt=Date.now(),this.desk=e
+;n<g8;n+=1){let{events:n,more:i,next:a}=await R(`GET /v1/sessions/{session}/events`,{path:t,query:{from:r,limit:h8,wait:0}})
+;if(e instanceof E&&e.showStored(n.filter(e=>`masked`in e)),!i)break;r=a
+}return!1}catch(e){return rt(e)}}
+var nx=class{constructor(e){this.allAt=Date.now(),this.desk=e
 }
-start(){return t4(()=>{this.allFinished(),st()
-},g8)}
+start(){return r4(()=>{this.allFinished(),ot()
+},ex)}
 async now(e){let t=this.desk.conversations.peek().get(e)
-;t&&t.source.peek()!==`record`&&!ml(t.facts.peek())&&await _8(t.model)&&y(e)
+;t&&t.source.peek()!==`record`&&!ml(t.facts.peek())&&await tx(t.model)&&x(e)
 }
-soon(e){setTimeout(()=>void this.now(e),ua)
+soon(e){setTimeout(()=>void this.now(e),ca)
 }
-allFinished(){if(!(Date.now()-this.allAt<h8)){this.allAt=Date.now();
+allFinished(){if(!(Date.now()-this.allAt<_8)){this.allAt=Date.now();
 for(let e
  of this.desk.order.peek().finished)this.now(e)
 }}
 }
-,tx=6048e5
-,nx=3e4
-;function rx(e,t){setTimeout(()=>{let n=e.get(`seen`)??{}
+,rx=6048e5
+,ix=3e4
+;function ax(e,t){setTimeout(()=>{let n=e.get(`seen`)??{}
 ,r=Date.now()
 ;for(let e
  of t())n[e]=r;
 for(let t
  of e.keys(`session.`)){let i=t.split(`.`)[1]??``
-;n[i]??=r,r-n[i]>tx&&e.remove(t)
+;n[i]??=r,r-n[i]>rx&&e.remove(t)
 }let i=new Set(e.keys(`session.`).map(e=>e.split(`.`)[1]))
-;e.set(`seen`,Object.fromEntries(Object.entries(n).filter(([e])=>i.has(e)))),mr()
-},nx)
+;e.set(`seen`,Object.fromEntries(Object.entries(n).filter(([e])=>i.has(e)))),nr()
+},ix)
 }
-var ix=3e3
-,ax=class{constructor(e){this.reading=U(null),this.released=new Set,this.idle=new Set,this.desk=e
+var ox=3e3
+,sx=class{constructor(e){this.reading=W(null),this.released=new Set,this.idle=new Set,this.desk=e
 }
 start(){let{desk:e}=this
 ;for(let t
  of e.store.keys(`session.`)){let[,n,r]=t.split(`.`)
 ;n&&r===`out`&&e.open(n,`visit`)
-}let t=setInterval(()=>this.releaseIdle(),ix)
+}let t=setInterval(()=>this.releaseIdle(),ox)
 ,n=e.chosen.subscribe(()=>this.load())
 ;return()=>{clearInterval(t),n(),this.reading.peek()?.cancel()
 }}
@@ -1266,15 +1270,15 @@ load(){let{desk:e}=this
 ,t=e.chosen.peek()??``
 ,n=e.conversations.peek().get(t)?.source.peek()
 ,r=t&&(n?n===`record`:e.lists.entryOf(t)?.readable!==!1)
-;this.reading.peek()?.cancel(),this.reading.value=r?new gi(()=>this.read(t)):null,this.reading.peek()?.load()
+;this.reading.peek()?.cancel(),this.reading.value=r?new mi(()=>this.read(t)):null,this.reading.peek()?.load()
 }
 async read(e){let{desk:t}=this
-,n=await P(`GET /v1/inbox/{session}`,{path:{session:e}}).catch(t=>{if(t instanceof sn&&t.retryable)throw t;ot(t)&&y(e)
+,n=await R(`GET /v1/inbox/{session}`,{path:{session:e}}).catch(t=>{if(t instanceof aa&&t.retryable)throw t;rt(t)&&x(e)
 })
-;t.chosen.peek()!==e||t.only&&!n?.inbox||(n&&n.status!==`closed`&&n.status!==`follow_up`?t.open(e,`visit`):this.showRecord(e,await _s(e)))
+;t.chosen.peek()!==e||t.only&&!n?.inbox||(n&&n.status!==`closed`&&n.status!==`follow_up`?t.open(e,`visit`):this.showRecord(e,await gs(e)))
 }
 showRecord(e,t){let{model:n,source:r}=this.desk.open(e,`record`)
-;if(r.peek()===`record`){n.thread.seq>0&&n instanceof ie&&n.showStored(t);
+;if(r.peek()===`record`){n.thread.seq>0&&n instanceof E&&n.showStored(t);
 for(let e
  of t)n.receive({event:e});
 n.flush()
@@ -1290,42 +1294,42 @@ for(let[e,r]
 of n)t.set(e,r)
 }
 }
-,ox=10
-,sx=3e3
-,cx=class{constructor(e,n=null){this.conversations=U(new Map),this.own=U(null),this.wanted=U(null),this.board=U(null),this.trouble=U(``),this.chosen=t(()=>this.only??a.value.open?.toLowerCase()??null),this.current=t(()=>$.value===`contacts`?null:this.conversations.value.get(this.chosen.value??``)??null),this.held=t(()=>[...this.conversations.value.values()].filter(({isHeld:e})=>e)),this.offered=new u8,this.offers=this.offered.all,this.lists=new c8(this),this.bulk=new pb,this.visits=new ax(this),this.newMessage=U(null),this.pulling=U(new Set),this.since=Date.now(),this.rechecks=new ex(this),this.ends=[],this.chosenFrom=!1,this.only=n,this.agent=e.agent,this.store=new la(`localStorage`,`holdfast.desk.${e.agent}.`),this.tab=new la(`sessionStorage`,`holdfast.desk.${e.agent}.`),this.socket=new ge(e,{store:this.store,onFrame:e=>this.receive(e),onConnect:()=>this.onConnect()}),this.order=d4(()=>u4(this.held.value.map(({session:e,facts:t})=>({session:e,facts:t.value}))));
+,cx=10
+,lx=3e3
+,ux=class{constructor(e,t=null){this.conversations=W(new Map),this.own=W(null),this.wanted=W(null),this.board=W(null),this.trouble=W(``),this.chosen=V(()=>this.only??o.value.open?.toLowerCase()??null),this.current=V(()=>$.value===`contacts`?null:this.conversations.value.get(this.chosen.value??``)??null),this.held=V(()=>[...this.conversations.value.values()].filter(({isHeld:e})=>e)),this.offered=new f8,this.offers=this.offered.all,this.lists=new u8(this),this.bulk=new hb,this.visits=new sx(this),this.newMessage=W(null),this.pulling=W(new Set),this.since=Date.now(),this.rechecks=new nx(this),this.ends=[],this.chosenFrom=!1,this.only=t,this.agent=e.agent,this.store=new sn(`localStorage`,`holdfast.desk.${e.agent}.`),this.tab=new sn(`sessionStorage`,`holdfast.desk.${e.agent}.`),this.socket=new me(e,{store:this.store,onFrame:e=>this.receive(e),onConnect:()=>this.onConnect()}),this.order=p4(()=>f4(this.held.value.map(({session:e,facts:t})=>({session:e,facts:t.value}))));
 for(let e
  of this.tab.get(`finished`)??[])this.open(e,`own`);
-this.ends.push(L(()=>this.keepFinished(this.order.value.finished)),f8(this),g(e=>this.closeErased(e)),fu.subscribe(e=>void(e&&this.rechecks.allFinished())),L(()=>{fu.value&&_t(()=>this.current.value?.unread.value&&this.current.value.open())
+this.ends.push(K(()=>this.keepFinished(this.order.value.finished)),m8(this),v(e=>this.closeErased(e)),fu.subscribe(e=>void(e&&this.rechecks.allFinished())),K(()=>{fu.value&&pe(()=>this.current.value?.unread.value&&this.current.value.open())
 }))
 }
-start(){this.ends.push(this.visits.start(),this.rechecks.start(),l6(this.socket)),this.socket.start(),this.only||this.ends.push(this.lists.start()),this.ends.push(this.chosen.subscribe(e=>void(e&&da()))),rx(this.store,()=>this.conversations.value.keys())
+start(){this.ends.push(this.visits.start(),this.rechecks.start(),d6(this.socket)),this.socket.start(),this.only||this.ends.push(this.lists.start()),this.ends.push(this.chosen.subscribe(e=>void(e&&a()))),ax(this.store,()=>this.conversations.value.keys())
 }
 stop(){for(let e
  of this.ends)e();
 this.socket.stop()
 }
-time(){return tr.now()}
-get isSettled(){return Date.now()-this.since>sx}
+time(){return tn.now()}
+get isSettled(){return Date.now()-this.since>lx}
 get isServing(){let{value:e}=this.own
 ;return e?.state!==`not_ready`||e.busy>0||this.wanted.value===`ready`}
 get wantsToWrite(){return this.chosenFrom!==!1&&(this.chosenFrom===mu||document.activeElement===document.body)}
-choose(e,t=!0){this.chosenFrom=t&&!pp()&&mu;
-let n=this.current.peek()
-;he(()=>{let n={open:e??``,...t&&{item:``},...t&&$.peek()===`contacts`&&{view:``}}
-;this.only||k(n,{step:t&&e!==this.chosen.peek()}),this.current.value?.open()
-}),n&&n.session!==e&&this.closeIfParked(n),e&&t&&this.rechecks.now(e)
+choose(e,n=!0){this.chosenFrom=n&&!hp()&&mu;
+let r=this.current.peek()
+;t(()=>{let t={open:e??``,...n&&{item:``},...n&&$.peek()===`contacts`&&{view:``}}
+;this.only||N(t,{step:n&&e!==this.chosen.peek()}),this.current.value?.open()
+}),r&&r.session!==e&&this.closeIfParked(r),e&&n&&this.rechecks.now(e)
 }
 isActive(e){let t=this.conversations.value.get(e)
 ;return!!t?.isHeld&&ml(t.facts.value)}
 async pull(e,t){if(this.pulling.value.has(e))return;this.pulling.value=new Set(this.pulling.value).add(e);
 let n=this.chosen.peek()
-;try{await R(`POST /v1/sessions/{session}/pull`,{path:{session:e},body:{id:K(),...t&&{from:t}}}),this.showAssigned(e,n)
-}catch(e){this.trouble.value=fn(e)
+;try{await z(`POST /v1/sessions/{session}/pull`,{path:{session:e},body:{id:nt(),...t&&{from:t}}}),this.showAssigned(e,n)
+}catch(e){this.trouble.value=dn(e)
 }finally{this.pulling.value=new Set([...this.pulling.value].filter(t=>t!==e)),this.lists.refresh()
 }}
 showAssigned(e,t=this.chosen.peek()){this.open(e,`own`),t===this.chosen.peek()&&this.choose(e),this.lists.refresh()
 }
-chooseLiveChat(e=o4.flatMap(e=>this.order.value[e])[0]){e&&!this.chosen.value&&$.value===`mine`&&!pp()&&this.choose(e,!1)
+chooseLiveChat(e=c4.flatMap(e=>this.order.value[e])[0]){e&&!this.chosen.value&&$.value===`mine`&&!hp()&&this.choose(e,!1)
 }
 accept({reservation:e,session:t}){this.offered.end(e);
 let{model:n}=this.open(t,`assigned`)
@@ -1333,14 +1337,14 @@ let{model:n}=this.open(t,`assigned`)
 }
 decline({reservation:e,session:t}){this.socket.send({op:`decline`,session:t,reservation:e,id:`decline-${e}`})&&this.offered.end(e)
 }
-async go(e,t=``){let n={id:K(),state:e,...t?{reason:t}:{}}
+async go(e,t=``){let n={id:nt(),state:e,...t?{reason:t}:{}}
 ;this.wanted.value=e;
-try{await R(`POST /v1/agents/me/state`,{body:n})
-}catch(e){e instanceof sn&&(this.trouble.value=hr(e.details))
+try{await z(`POST /v1/agents/me/state`,{body:n})
+}catch(e){e instanceof aa&&(this.trouble.value=pr(e.details))
 }finally{this.wanted.value=null
 }}
-close(e,t=!1){let n=new Map(this.conversations.value)
-;n.get(e)?.source.peek()===`record`&&n.get(e)?.model.dispose(),n.delete(e),he(()=>{this.conversations.value=n,this.chosen.value!==e||t||(this.choose(null,!1),this.chooseLiveChat())
+close(e,n=!1){let r=new Map(this.conversations.value)
+;r.get(e)?.source.peek()===`record`&&r.get(e)?.model.dispose(),r.delete(e),t(()=>{this.conversations.value=r,this.chosen.value!==e||n||(this.choose(null,!1),this.chooseLiveChat())
 }),this.socket.close(e)
 }
 closeErased(e){this.conversations.peek().has(e)&&(this.close(e,!0),this.chosen.peek()===e&&this.visits.load())
@@ -1351,16 +1355,16 @@ closeIfParked({session:e,facts:t,unsent:n,model:r}){let{phase:i,parked:a}=t.peek
 }
 open(e,t){let n=this.conversations.value.get(e)
 ;if(n&&(t===`assigned`||t===`own`)&&n.source.peek()===`visit`&&(n.source.value=t),n&&(t===`record`||n.source.peek()!==`record`))return n;this.visits.released.delete(e);
-let r=new i8(e,this,t)
+let r=new o8(e,this,t)
 ;return this.conversations.value=new Map(this.conversations.value).set(e,r),t===`assigned`&&this.watchRefusal(r),r}
-watchRefusal({session:e,model:t}){let n=L(()=>{let r=t.outbox.value.find(({frame:e,state:t})=>e.op===`accept`&&t===`refused`)
-;(t.events.value.length!==0||r)&&queueMicrotask(()=>{n(),r&&(this.trouble.value=hr(r.refusal??{}),t.withdraw(r),t.events.value.length===0&&this.close(e))
+watchRefusal({session:e,model:t}){let n=K(()=>{let r=t.outbox.value.find(({frame:e,state:t})=>e.op===`accept`&&t===`refused`)
+;(t.events.value.length!==0||r)&&queueMicrotask(()=>{n(),r&&(this.trouble.value=pr(r.refusal??{}),t.withdraw(r),t.events.value.length===0&&this.close(e))
 })
 })
 }
-onConnect(){this.since=Date.now(),this.offered.proveAgain(),p6(this);
+onConnect(){this.since=Date.now(),this.offered.proveAgain(),h6(this);
 let e=new Set(this.conversations.value.keys())
-;setTimeout(()=>this.settle(e),sx)
+;setTimeout(()=>this.settle(e),lx)
 }
 settle(e){if(this.socket.state.value===`connected`){for(let{session:t,model:n}
 of this.held.value)e.has(t)&&n.thread.seq===0&&n.thread.outbox.length===0&&this.close(t);
@@ -1369,60 +1373,60 @@ this.chooseLiveChat()
 receive(e){if((e.alert||e.agent&&e.agent.busy!==this.own.value?.busy)&&this.lists.refresh(),e.offer)this.offered.add(e.offer);
 else if(e.offer_ended)this.offered.end(e.offer_ended.reservation);
 else if(e.agent)this.own.value=e.agent;
-else if(e.board)m6(this.board,e.board);
-else if(e.refused?.field===`parts`)c6(this.socket);
+else if(e.board)g6(this.board,e.board);
+else if(e.refused?.field===`parts`)u6(this.socket);
 else if(e.event&&e.session){if(this.visits.released.has(e.session)&&e.event.seq>1)return;let t=this.open(e.session,`assigned`)
 ;this.chooseLiveChat(e.session),t.model.receive(e)
 }}
-keepFinished(e){this.tab.set(`finished`,e.slice(0,ox));
+keepFinished(e){this.tab.set(`finished`,e.slice(0,cx));
 for(let t
- of e.slice(ox))t!==this.chosen.peek()&&queueMicrotask(()=>this.close(t))
+ of e.slice(cx))t!==this.chosen.peek()&&queueMicrotask(()=>this.close(t))
 }
 }
-;function lx(){let e=_r.value?.agent
-,{value:t}=f2
-,n=H(()=>_r.value?new cx(_r.value,t):null,[e,t])
-;return B(()=>{if(!n)return;n.start(),!t&&cn.get(`push`)&&M(async()=>{let{resumePush:e}=await import(`./preferences-push.js`)
-;return{resumePush:e}},__vite__mapDeps([42,38,1,2]),import.meta.url).then(({resumePush:e})=>e());
+;function dx(){let e=si.value?.agent
+,{value:t}=m2
+,n=ai(()=>si.value?new ux(si.value,t):null,[e,t])
+;return q(()=>{if(!n)return;n.start(),!t&&ur.get(`push`)&&I(async()=>{let{resumePush:e}=await import(`./preferences-push.js`)
+;return{resumePush:e}},__vite__mapDeps([47,43,1,2]),import.meta.url).then(({resumePush:e})=>e());
 let e=t?void 0:_d(n)
 ;return()=>{e?.(),n.stop()
-}},[n]),n?t?d(p2,{desk:n,session:t},t):d(ux,{desk:n},e):d(ee,{})}
-function ux({desk:e}){let t=F(null)
-,n=F(!1)
-,r=F(null)
-,i=F(!1)
-,{value:o}=e.current
+}},[n]),n?t?f(h2,{desk:n,session:t},t):f(fx,{desk:n},e):f(ee,{})}
+function fx({desk:e}){let t=L(null)
+,n=L(!1)
+,r=L(null)
+,i=L(!1)
+,{value:a}=e.current
 ,{value:s}=e.chosen
 ,c=$.value===`contacts`
-,l=ne(()=>$.value===`all`&&!!a.value.item).value
+,l=ht(()=>$.value===`all`&&!!o.value.item).value
 ,u=!s&&!l&&!c
-,f=H(()=>({showCommands:()=>t.value=t.value?null:my(e,f),showKeys:()=>n.value=!0,showPerson:e=>i.value=e??!i.value}),[e])
-,p=ne(()=>O.value&&!!e.board.value?.waiting.length).value
-;mt(()=>{a6.value=t.value!==null
-}),B(()=>{p&&t.peek()&&(t.value=my(e,f))
-},[p]),B(()=>{let t=t=>{let n=t.target
+,d=ai(()=>({showCommands:()=>t.value=t.value?null:gy(e,d),showKeys:()=>n.value=!0,showPerson:e=>i.value=e??!i.value}),[e])
+,p=ht(()=>la.value&&!!e.board.value?.waiting.length).value
+;gt(()=>{s6.value=t.value!==null
+}),q(()=>{p&&t.peek()&&(t.value=gy(e,d))
+},[p]),q(()=>{let t=t=>{let n=t.target
 ,r=n.matches(`input, textarea, select`)
-,a=t.defaultPrevented||t.isComposing?null:ol(t)
+,a=t.defaultPrevented||t.isComposing?null:al(t)
 ;if(!a||a.name===`keys`&&r)return;let o=document.querySelector(`dialog[open], :popover-open`)!==null
 ,s=a.name===`finish`&&n.closest(`form.conclude`)
-;(!o||a.name===`commands`||s)&&(a.name===`write`&&(i.value=!1),t2(a,e,f)&&t.preventDefault())
+;(!o||a.name===`commands`||s)&&(a.name===`write`&&(i.value=!1),r2(a,e,d)&&t.preventDefault())
 }
 ;return window.addEventListener(`keydown`,t),()=>window.removeEventListener(`keydown`,t)},[e]);
-let m=nn(null)
-;return ti(()=>{i.value=!1,!s&&document.activeElement===document.body&&m.current?.focus(),m.current=document.querySelector(`.line[data-session="${CSS.escape(s??``)}"]`),m.current?.scrollIntoView({block:`nearest`})
-},[s]),B(()=>{ha.peek()&&s&&(e.visits.load(),e.lists.refresh(),e.rechecks.now(s))
-},[ha.value]),d(pt,{page:c?`contacts`:`inbox`,socket:e.socket,status:d(e6,{desk:e}),isServing:e.isServing,onKeys:f.showKeys,class:c||u?`desk`:`desk full-width`,children:[d(`main`,{class:u?`shows-list`:``,children:[d(p3,{desk:e,onCommands:f.showCommands}),l?d(ip,{}):c?d(sp,{opened:r}):o?d(`div`,{class:`panel`,"data-phase":o.facts.value.phase,"data-session":o.session,children:[d(_v,{desk:e,one:o,onPerson:()=>f.showPerson()}),d(u2,{desk:e,one:o,isOpen:i.value,onClose:()=>i.value=!1})]},o.session):s?d(n6,{desk:e,session:s}):d(t6,{desk:e}),d(r2,{desk:e})]}),t.value&&d(pf,{all:t.value,customer:o?.name??``,onContact:e=>{e.contact_id===o?.facts.value.link?.contact_id?f.showPerson(!0):r.value=e
-},onClose:()=>t.value=null}),r.value&&d(pc,{summary:r.value,conversation:o&&e.isActive(o.session)?{session:o.session,name:o.name}:void 0,actions:d(ma,{recipient:{name:r.value.names[0]??``,identifiers:r.value.identifiers},onOpen:t=>{r.value=null,e.newMessage.value=t
+let m=gr(null)
+;return li(()=>{i.value=!1,!s&&document.activeElement===document.body&&m.current?.focus(),m.current=document.querySelector(`.line[data-session="${CSS.escape(s??``)}"]`),m.current?.scrollIntoView({block:`nearest`})
+},[s]),q(()=>{ma.peek()&&s&&(e.visits.load(),e.lists.refresh(),e.rechecks.now(s))
+},[ma.value]),f(dt,{page:c?`contacts`:`inbox`,socket:e.socket,status:f(n6,{desk:e}),isServing:e.isServing,onKeys:d.showKeys,class:c||u?`desk`:`desk full-width`,children:[f(`main`,{class:u?`shows-list`:``,children:[f(h3,{desk:e,onCommands:d.showCommands}),l?f(op,{}):c?f(lp,{opened:r}):a?f(`div`,{class:`panel`,"data-phase":a.facts.value.phase,"data-session":a.session,children:[f(ty,{desk:e,one:a,onPerson:()=>d.showPerson()}),f(f2,{desk:e,one:a,isOpen:i.value,onClose:()=>i.value=!1})]},a.session):s?f(i6,{desk:e,session:s}):f(r6,{desk:e}),f(a2,{desk:e})]}),t.value&&f(hf,{all:t.value,customer:a?.name??``,onContact:e=>{e.contact_id===a?.facts.value.link?.contact_id?d.showPerson(!0):r.value=e
+},onClose:()=>t.value=null}),r.value&&f(fc,{summary:r.value,conversation:a&&e.isActive(a.session)?{session:a.session,name:a.name}:void 0,actions:f(pa,{recipient:{name:r.value.names[0]??``,identifiers:r.value.identifiers},onOpen:t=>{r.value=null,e.newMessage.value=t
 }}),onOpen:({session:t})=>{r.value=null,e.choose(t)
-},onClose:()=>r.value=null}),e.newMessage.value&&d(uf,{desk:e,recipient:e.newMessage.value}),n.value&&d(ff,{onClose:()=>n.value=!1})]})}
-var dx=520
-;function fx({height:e,scale:t}){let n=pp()&&e*t<dx
+},onClose:()=>r.value=null}),e.newMessage.value&&f(ff,{desk:e,recipient:e.newMessage.value}),n.value&&f(mf,{onClose:()=>n.value=!1})]})}
+var px=520
+;function mx({height:e,scale:t}){let n=hp()&&e*t<px
 ;document.body.classList.toggle(`short`,n),document.body.style.setProperty(`--visible-height`,n?`${e*t}px`:null),n&&t===1&&scrollTo(0,0)
 }
-function px(){let e=window.visualViewport
-;if(e){fx(e);
+function hx(){let e=window.visualViewport
+;if(e){mx(e);
 for(let t
- of[`resize`,`scroll`])e.addEventListener(t,()=>fx(e))
-}navigator.serviceWorker?.addEventListener(`message`,({data:e})=>k({...mp(`mine`),open:e.open},{step:!0}))
+ of[`resize`,`scroll`])e.addEventListener(t,()=>mx(e))
+}navigator.serviceWorker?.addEventListener(`message`,({data:e})=>N({...gp(`mine`),open:e.open},{step:!0}))
 }
-export{gh as A,$ as B,_1 as C,fg as D,o1 as E,dm as F,Y as G,el as H,sm as I,al as K,im as L,ah as M,rh as N,pg as O,oh as P,pp as R,p1 as S,c1 as T,_c as U,Q as V,rl as W,t0 as _,ab as a,s0 as b,cb as c,m2 as d,t4 as f,rv as g,sv as h,nb as i,ih as j,mg as k,g6 as l,ov as m,lx as n,ob as o,lv as p,J as q,rb as r,lb as s,px as t,sb as u,n0 as v,g1 as w,h1 as x,r0 as y,mp as z};
+export{eg as A,$ as B,t0 as C,mg as D,c1 as E,pm as F,X as G,_c as H,lm as I,il as K,om as L,sh as M,ah as N,hg as O,ch as P,hp as R,h1 as S,u1 as T,gc as U,Q as V,nl as W,r0 as _,sb as a,l0 as b,ub as c,g2 as d,r4 as f,av as g,lv as h,ib as i,oh as j,gg as k,eb as l,cv as m,dx as n,cb as o,dv as p,Y as q,ab as r,db as s,hx as t,lb as u,i0 as v,e0 as w,_1 as x,a0 as y,gp as z};
