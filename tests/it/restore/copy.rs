@@ -1,11 +1,21 @@
 //! `holdfast store copy` between embedded stores. `tests/cassandra` copies to and from Cassandra.
 
+use std::collections::BTreeMap;
 use std::fs;
+use std::path::{Path, PathBuf};
 
-use super::copy_story::{ENCRYPTED, PHRASE, Work, configure, contents, copy, interrupt, plan, target};
+use super::copy_story::{ENCRYPTED, PHRASE, Work, configure, copy, interrupt, plan, target};
 use super::smtp_server::{Behavior, SmtpServer};
 use super::{back_up, put_back};
 use crate::support::node::Plan;
+
+/// The contents of all files below a path.
+fn contents(path: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
+    match fs::read_dir(path) {
+        Ok(entries) => entries.flat_map(|entry| contents(&entry.expect("an entry").path())).collect(),
+        Err(_) => [(path.to_owned(), fs::read(path).expect("a file"))].into(),
+    }
+}
 
 #[tokio::test]
 async fn a_killed_copy_into_an_encrypted_store_is_repeated_and_all_work_continues() {

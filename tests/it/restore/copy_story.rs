@@ -1,9 +1,8 @@
 //! Unfinished work that must continue after `holdfast store copy`, on the embedded store and on Cassandra.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::future::ready;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
@@ -80,14 +79,6 @@ pub async fn interrupt(from: &Node, to: &mut Node, stage: &str) {
     child.kill().await.expect("killed");
     to.spawn();
     assert!(!to.ended().await.success() && to.log().contains("is unfinished"), "{}", to.log());
-}
-
-/// The contents of all files below a path.
-pub fn contents(path: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
-    match fs::read_dir(path) {
-        Ok(entries) => entries.flat_map(|entry| contents(&entry.expect("an entry").path())).collect(),
-        Err(_) => [(path.to_owned(), fs::read(path).expect("a file"))].into(),
-    }
 }
 
 /// Spans several encrypted chunks, and two parts in the store.
