@@ -200,9 +200,9 @@ def holders(machines):
 
 def outages(machines):
     load, windows, chats = start_load(machines[0]), {}, []
-    history = HOME / "history.jsonl"
-    launcher.until("the load", lambda: load.poll() or (history.exists() and len(pauses()) > 1000), 600, 2)
-    assert load.poll() is None, (HOME / "load.log").read_text()
+    log = HOME / "load.log"
+    launcher.until("the load", lambda: load.poll() or re.search(r"\d{4} ack", log.read_text()), 600, 2)
+    assert load.poll() is None, log.read_text()
     windows["no fault"], before = time.time(), [machine.cpu_seconds() for machine in machines]
     time.sleep(WINDOW)
     for machine, cpu in zip(machines, before, strict=True):
@@ -238,8 +238,8 @@ def outages(machines):
     windows["the package is upgraded"] = time.time()
     upgrade(machines)
     load.send_signal(signal.SIGINT)
-    assert load.wait(600) == 0, (HOME / "load.log").read_text()[-3000:]
-    report((HOME / "load.log").read_text().splitlines()[-1])
+    assert load.wait(600) == 0, log.read_text()[-3000:]
+    report(log.read_text().splitlines()[-1])
     print_pauses(windows)
     return chats
 

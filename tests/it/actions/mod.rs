@@ -16,6 +16,7 @@ use tokio::net::TcpListener;
 use tokio::sync::watch;
 
 use crate::api::outbound::SECRET;
+use crate::support::agent::PASSWORD_HASH;
 use crate::support::http::Answer;
 use crate::support::node::{Plan, center};
 use crate::support::wait::until;
@@ -63,7 +64,9 @@ impl Receiver {
             "{}\n[webhook.shop]\n{keys}[bot.shop]\n{keys}actions = ['write']\n\
              [service.shop]\nunit = 'demo'\nqueue = 'support'\nflow = 'shop'\nidentity_key = '{SECRET}'\n\
              [service.desk]\nunit = 'demo'\nqueue = 'support'\nidentity_key = '{SECRET}'\n\
-             [[flow.shop]]\nstep = 'agent'\nqueue = 'support'\nbot = 'shop'\n",
+             [[flow.shop]]\nstep = 'agent'\nqueue = 'support'\nbot = 'shop'\n\
+             [agent.robot]\nnick = 'Robot'\nroles = ['bot']\nunits = ['demo']\nqueues = ['support']\n\
+             password_hash = '{PASSWORD_HASH}'\n",
             center()
         );
         for effect in ["read", "idempotent", "write"] {

@@ -104,6 +104,22 @@ async fn a_bots_write_runs_once_after_its_approval() {
 }
 
 #[tokio::test]
+async fn a_bots_account_reads_no_bound_argument_and_runs_no_action() {
+    let shop = Shop::start().await;
+    let customer = shop.begin("read", "200").await;
+    assert_eq!(shop.step(&customer, "proposed").await["bound"], json!({"customer": "c-1"}));
+    let robot = Agent::sign_in(&shop.node, "robot").await;
+    let mut socket = robot.ready().await;
+    robot.accept(&mut socket, &customer.session).await;
+    let path = format!("/v1/sessions/{}", customer.session);
+    let transcript = robot.ask("GET", &format!("{path}/transcript")).send().await.good();
+    let proposed = transcript["events"].as_array().unwrap().iter().find(|it| it["step"] == "proposed");
+    assert!(!proposed.expect("the proposal").to_string().contains("c-1"), "{proposed:?}");
+    let run = json!({"action": "write", "arguments": {"script": "200"}});
+    assert_eq!(robot.ask("POST", &format!("{path}/actions")).json(&run).send().await.status, 403);
+}
+
+#[tokio::test]
 async fn the_consoles_test_sends_a_read_and_only_previews_a_write() {
     let shop = Shop::start().await;
     let test = async |action: &str, body: &Value| {

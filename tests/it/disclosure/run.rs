@@ -14,7 +14,7 @@ use super::oracle::{Conversation, Model, Reader, TABLE};
 use super::variables::Draft;
 use crate::access::scene::{self, Response};
 use crate::api::outbound::SECRET;
-use crate::support::agent::PASSWORD;
+use crate::support::agent::{PASSWORD, PASSWORD_HASH};
 use crate::support::http::{Ask, ask};
 use crate::support::node::Plan;
 use crate::support::wait::until;
@@ -29,8 +29,6 @@ const ACCOUNTS: [[&str; 3]; 6] = [
     ["robot", "bot", "north"],
     ["ada", "admin", "north"],
 ];
-/// The hash of [`PASSWORD`] at the lowest cost.
-const PASSWORD_HASH: &str = "$argon2id$v=19$m=8,t=1,p=1$pF1/ItL+OoA$yDqIFb9PzcqPlvZhtw7vpw";
 const ACTORS: [&str; 8] = ["ann", "ann", "ann", "ben", "ben", "sue", "sue", "crm"];
 
 pub struct Run {

@@ -7,6 +7,8 @@ use super::{Node, Socket};
 
 /// The password of every test agent.
 pub const PASSWORD: &str = "holdfast-demo";
+/// The hash of [`PASSWORD`] at the lowest cost.
+pub const PASSWORD_HASH: &str = "$argon2id$v=19$m=8,t=1,p=1$pF1/ItL+OoA$yDqIFb9PzcqPlvZhtw7vpw";
 
 /// A signed-in agent.
 #[derive(Clone, Debug)]
