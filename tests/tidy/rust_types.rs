@@ -15,6 +15,7 @@ const RELEASED: &str = "0.5.0";
 /// The types that could not avoid growing since that release, and why. The changelog must name each.
 const GROWN: &[(&str, &str)] = &[
     ("config Mailbox", "a section of the configuration, which only its reader builds, has a new key"),
+    ("privacy ErasureCandidate", "only the preview builds it, and it marks a forward"),
     ("api Claim", "a rating link is a new kind of token"),
     ("outbound Link", "an email has rating links"),
     ("conversation Head", "the backlog needs a snoozed customer's wait; `Session::head` builds it"),

@@ -106,6 +106,9 @@ pub struct ErasureCandidate {
     /// Whether a legal hold protects it.
     pub held: bool,
     pub excluded: bool,
+    /// Whether it forwards one of this customer's conversations, or answers such a forward. It then holds the
+    /// customer's data, although `supplied` names its recipient.
+    pub forward: bool,
 }
 
 /// The state of an erasure request.

@@ -100,6 +100,8 @@ test("an agent corrects mistakes", async ({ startNode, person }) => {
     await ann.dialog().getByRole("button", { name: "Send" }).click();
     await page.getByRole("link", { name: "Original conversation" }).waitFor();
     await ann.side().locator(".people").getByText("Recipient").waitFor();
+    await expect(ann.button("Forward by email", header)).toBeVisible();
+    await expect(ann.button("Merge", header)).toHaveCount(0);
     await visit(source);
     const forward = () => emails.find(({ to }) => to.text.includes("maker"));
     await expect.poll(forward).toBeTruthy();

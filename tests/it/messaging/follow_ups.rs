@@ -127,6 +127,25 @@ async fn a_held_reply_keeps_its_name_in_the_inbox_after_a_restart_and_without_th
 }
 
 #[tokio::test]
+async fn any_agent_may_reopen_a_listed_conversation_without_a_message() {
+    let node = Node::start().await;
+    let customer = abandoned(&node, json!({})).await;
+    let (ann, ben) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "ben").await);
+    listed(&ann, &[&customer.session]).await;
+    let reopen = async |agent: &Agent| {
+        let request = agent.ask("POST", &format!("/v1/records/{}/reopen", customer.session));
+        request.header("Idempotency-Key", "key").json(&json!({})).send().await
+    };
+    let next = reopen(&ann).await.good()["session"].as_str().unwrap().to_owned();
+    assert_eq!(reopen(&ann).await.good()["session"], next);
+    assert_eq!(ann.ask("GET", &format!("/v1/inbox/{next}")).send().await.good()["agent"], "ann");
+    listed(&ben, &[]).await;
+    ann.ask("POST", &format!("/v1/sessions/{next}/conclude")).json(&json!({})).send().await.good();
+    let late = reopen(&ben).await;
+    assert_eq!(late.status, 403, "{}", late.text);
+}
+
+#[tokio::test]
 async fn an_answered_web_chat_is_reopened_by_email_and_in_the_widget() {
     let smtp = SmtpServer::start(Behavior::PlainOnly).await;
     let mail =

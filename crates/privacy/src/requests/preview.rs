@@ -116,6 +116,7 @@ impl Privacy {
                 open: head.state != RecordState::Closed,
                 held,
                 excluded: *is_excluded,
+                forward: selection.forwards.contains(&head.id),
             }
         };
         Ok(ErasurePreview {

@@ -66,6 +66,46 @@ async fn a_forward_and_the_answers_to_it_are_only_in_the_internal_part_of_an_exp
 }
 
 #[tokio::test]
+async fn the_customer_of_the_source_is_no_default_recipient_in_a_forward() {
+    const CLEO: &str = "cleo@example.org";
+    for is_chat in [false, true] {
+        let shop = Shop::start("team").await;
+        let sue = Agent::sign_in(&shop.node, "sue").await;
+        let source = if is_chat {
+            shop.chat("Cleo", "The lid is broken").await.0.session.clone()
+        } else {
+            shop.receive(CLEO, "Subject: Lid", "The lid is broken").await
+        };
+        let events = shop.events(&source).await;
+        let seq = &events.iter().find(|it| it["text"] == "The lid is broken").expect("a message")["seq"];
+        let copy = session_of(&shop.forward(&sue, &source, &[seq], "She may be lying").await);
+        let headers = shop.reply_headers("She may be lying").await;
+        let headers = format!("{headers}\r\nCc: Cleo@example.org, lab@example.org");
+        assert_eq!(shop.receive(MAKER, &headers, "Wholesale is 4").await, copy);
+        act(&sue, &copy, "messages", json!({"text": "Send one"})).await;
+        let email = shop.sent("Send one").await.to_lowercase();
+        assert!(email.lines().any(|line| line == "cc: lab@example.org"), "{email}");
+        act(&sue, &copy, "messages", json!({"text": "Meet her", "cc": [CLEO]})).await;
+        assert!(shop.sent("Meet her").await.contains(&format!("Cc: {CLEO}")));
+    }
+}
+
+#[tokio::test]
+async fn the_preview_of_an_erasure_marks_a_forward_and_its_answers() {
+    let shop = Shop::start("team").await;
+    let (customer, seq) = shop.chat("Cleo", "The lid is broken").await;
+    let copy = session_of(&shop.forward(&shop.ann, &customer.session, &[&seq], "Look").await);
+    shop.sent("Look").await;
+    act(&shop.ann, &copy, "conclude", json!({"dismiss": true})).await;
+    shop.answer(MAKER, "Look", "Bulk is 3").await;
+    let request = admin(&shop.node, "POST", "/v1/admin/erasures?dry_run=true");
+    let preview = request.json(&json!({"session": customer.session})).send().await.good();
+    let listed = preview["conversations"].as_array().expect("conversations");
+    assert_eq!(listed.len(), 3, "{preview}");
+    assert!(listed.iter().all(|it| it["forward"] == (it["session"] != customer.session)), "{preview}");
+}
+
+#[tokio::test]
 async fn a_forwarded_file_has_no_private_link() {
     let shop = Shop::start("team").await;
     let (customer, _) = shop.chat("Cleo", "See the file").await;
@@ -139,5 +179,31 @@ async fn a_redaction_reaches_the_forwards_and_the_answers_that_quote_it() {
             admin(&shop.node, "GET", &format!("/v1/records/{session}/transcript")).send().await.text;
         assert!(transcript.contains(kept), "{transcript}");
         assert!(!transcript.contains("quokka") && !transcript.contains("numbat"), "{transcript}");
+    }
+}
+
+#[tokio::test]
+async fn a_redaction_reaches_the_later_emails_of_the_thread_and_their_forwards() {
+    let shop = Shop::start("team").await;
+    let (ann, kim) = (&shop.ann, "kim@example.org");
+    let first = shop.receive(kim, "Subject: Pot", "My password is quokka\n\nPlease help").await;
+    let seq = shop.event(&first, "message").await["seq"].clone();
+    act(ann, &first, "messages", json!({"text": "We are on it"})).await;
+    let quote = "\n\n> We are on it\n>\n>> My password\n>> is quokka\n>>\n>> Please help";
+    assert_eq!(shop.answer(kim, "We are on it", &format!("Delete that{quote}")).await, first);
+    act(ann, &first, "conclude", json!({})).await;
+    let later = shop.answer(kim, "We are on it", &format!("Any news{quote}")).await;
+    assert_ne!(later, first);
+    let email = shop.event(&later, "message").await["seq"].clone();
+    let copy = session_of(&shop.forward(ann, &later, &[&email], "Look").await);
+    until("the listed thread", || async {
+        shop.get(&format!("/v1/threads/{first}")).await.to_string().contains(&later).then_some(())
+    })
+    .await;
+    let sue = Agent::sign_in(&shop.node, "sue").await;
+    post(&sue, &format!("/v1/sessions/{first}/messages/{seq}/redact"), json!({})).await.good();
+    for (session, kept) in [(&first, "Delete that"), (&later, "Any news"), (&copy, "Any news")] {
+        let transcript = shop.get(&format!("/v1/records/{session}/transcript")).await.to_string();
+        assert!(transcript.contains(kept) && !transcript.contains("quokka"), "{transcript}");
     }
 }

@@ -45,6 +45,7 @@ function Request({ subject, onAccepted }: RequestProps) {
   return (
     <>
       <Preview preview={preview} />
+      {preview.excludesForward && <Notice kind="warning">{t("erasure.forwardExcluded")}</Notice>}
       {isHeld && <Notice kind="warning">{t("erasure.held")}</Notice>}
       {value && (
         <div>

@@ -2,6 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import type { ErasureCandidate, ErasurePreview } from "../../api/index.ts";
+import { bareAddress } from "../../channels/email.ts";
 import { callStaff } from "../../staff/me.ts";
 import { useResource } from "../../staff/requests.ts";
 import { hasOneUnit } from "../model/center.ts";
@@ -26,11 +27,16 @@ export function usePreview(subject: Subject) {
     if (!next.delete(session)) next.add(session);
     excluded.value = next;
   };
-  return { resource, excluded, exclude, toggle, count: sessions.length - exclude.length };
+  const excludesForward = resource.data.value?.conversations.some((it) => it.forward && excluded.value.has(it.session));
+  return { resource, excluded, exclude, excludesForward, toggle, count: sessions.length - exclude.length };
 }
 
-const marks = ({ verified, open, held }: ErasureCandidate): string =>
-  [t(verified ? "preview.verified" : "preview.unverified"), open && t("preview.open"), held && t("preview.held")]
+const marks = ({ forward, verified, open, held }: ErasureCandidate): string =>
+  [
+    t(forward ? "preview.forward" : verified ? "preview.verified" : "preview.unverified"),
+    open && t("preview.open"),
+    held && t("preview.held"),
+  ]
     .filter(Boolean)
     .join(", ");
 
@@ -68,7 +74,7 @@ export function Preview({ preview: { resource, excluded, toggle } }: { preview: 
                 <td>
                   <SessionLink session={session}>{dateTime(started)}</SessionLink>
                 </td>
-                <td dir="auto">{conversation.supplied?.join(", ")}</td>
+                <td dir="auto">{[...new Set(conversation.supplied?.map(bareAddress))].join(", ")}</td>
                 <td>{entryName({ section: "service", name: service })}</td>
                 {!hasOneUnit.value && <td>{entryName({ section: "unit", name: unit })}</td>}
                 <td>{marks(conversation)}</td>

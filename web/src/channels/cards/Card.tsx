@@ -19,7 +19,7 @@ import { authorOrApp } from "../timeline/describe.ts";
 import { Entry, EntryContext, type InCard, Status } from "../timeline/Entry.tsx";
 import { FoldButton, hasFoldedText } from "../timeline/Fold.tsx";
 import { viewOf } from "../timeline/view.ts";
-import { dataAt, envelopeOf, headersOf, isReceived, OTHER_SENDER, type Part } from "./emails.ts";
+import { dataAt, envelopeOf, headersOf, hiddenIn, isReceived, OTHER_SENDER, type Part } from "./emails.ts";
 import { Frame, type Shown } from "./Frame.tsx";
 import type { Folded } from "./fold.ts";
 
@@ -66,7 +66,8 @@ export function Card({ parts, ...props }: RowProps & { parts: [Part, ...Part[]] 
   const isInbound = isReceived(event, model);
   const isAutomatic = event.type === "note" ? /^Automatic reply: /m.test(event.text) : role === "flow" || role === "bot";
   const status = deliveries.get(event.seq)?.status;
-  const isMasked = !isInbound && status !== "skipped" && parts.some((part) => "masked" in part.event);
+  const contents = parts.map((part) => part.event);
+  const hidden = !isInbound && status !== "skipped" && hiddenIn(contents, model.events.value);
   const texts = parts.filter(({ kind }) => kind === "message");
   const files = parts.filter(
     (part) => part.kind !== "message" && !framed?.files.includes(amendments.get(part.event.seq)?.file?.seq ?? 0),
@@ -120,9 +121,9 @@ export function Card({ parts, ...props }: RowProps & { parts: [Part, ...Part[]] 
         )}
         <Status model={model} seq={event.seq} />
       </div>
-      {isMasked && (
+      {hidden && (
         <p class="caution" role={status === "sending" ? "alert" : undefined}>
-          {tChannel("card.masked")}
+          {tChannel(`card.${hidden}`)}
         </p>
       )}
     </>

@@ -54,6 +54,19 @@ export function groupEmails(rows: LinkedRow[], own: ConversationView): EmailRow[
   return out;
 }
 
+/**
+ * Why a part of an outgoing email is hidden, if one is. A redaction counts as `masked` too, and once the
+ * conversation has stopped, no event tells the two apart.
+ */
+export function hiddenIn(parts: readonly Event[], events: readonly Event[]): "masked" | "redacted" | "hidden" | undefined {
+  const concerns = (event: Event) => "of" in event && parts.some(({ seq }) => seq === event.of);
+  const redaction = events.find((event) => event.type === "message_redacted" && concerns(event));
+  const sending = events.find((event) => event.type === "delivery_recorded" && event.outcome === "sent" && concerns(event));
+  if (redaction) return sending && sending.seq < redaction.seq ? "redacted" : "hidden";
+  if (!parts.some((part) => "masked" in part)) return undefined;
+  return events.some(({ type }) => type === "stopped") ? "hidden" : "masked";
+}
+
 /** The userdata as it was after the decision that stored this event, or now. */
 export function dataAt(model: ConversationView, at?: string): Record<string, string> {
   const data: Record<string, string> = {};

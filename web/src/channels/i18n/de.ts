@@ -110,6 +110,9 @@ const de: ChannelTexts = {
   "card.internal": "Nur Mitarbeitende sehen diese E-Mail.",
   "card.masked":
     "Ein Teil dieser E-Mail ist maskiert, etwa eine IBAN, und auch für den Empfänger nicht lesbar. Damit Sie die eigene Kontonummer senden können, muss ein Admin sie in den Maskierungen als Ausnahme anlegen.",
+  "card.redacted": "Ein Teil dieser E-Mail wurde nach dem Senden geschwärzt. Der Empfänger hat das Original.",
+  "card.hidden":
+    "Ein Teil dieser E-Mail ist maskiert oder geschwärzt. Wurde er nach dem Senden geschwärzt, hat der Empfänger das Original.",
   "card.automatic": "Automatische E-Mail",
   "card.automaticSkipped": "Automatische E-Mail, nicht gesendet",
   "card.frame": "Inhalt der E-Mail",

@@ -106,6 +106,8 @@ const en = {
   "card.internal": "Only staff can see this email.",
   "card.masked":
     "A part of this email is masked, such as an IBAN, and the recipient cannot read it either. To send your own account number, ask an admin to add it to the masks as an exception.",
+  "card.redacted": "A part of this email was redacted after it was sent. The recipient has the original.",
+  "card.hidden": "A part of this email is masked or redacted. If it was redacted after sending, the recipient has the original.",
   "card.automatic": "Automatic email",
   "card.automaticSkipped": "Automatic email, not sent",
   "card.frame": "Content of the email",

@@ -19,10 +19,12 @@ import "./corrections.css";
 
 const TARGETS_MAX = 50;
 
-/** The contact's other open conversations on this channel. */
+/** The contact's other open conversations on this channel, except forwards, which cannot be merged. */
 async function readTargets({ session, facts }: Conversation): Promise<InboxEntry[]> {
   const { entries } = await callStaff("GET /v1/inbox", { query: { contact_of: session, limit: TARGETS_MAX } });
-  return entries.filter((other) => other.channel === facts.peek().channel);
+  const others = entries.filter((other) => other.channel === facts.peek().channel);
+  const channels = await Promise.all(others.map((other) => readChannel(other.session).catch(() => null)));
+  return others.filter((_, at) => !channels[at]?.forwarded_from);
 }
 
 function label(address: string): string {

@@ -38,6 +38,7 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
   const { value: events } = one.model.events;
   const topic = useMemo(() => data[SUBJECT] || openingOf(events).text, [events]);
   const hasSubject = viewOf(one.model).value.isEmail && !!data[SUBJECT];
+  const isForward = events[0]?.type === "created" && !!events[0].forwarded_from;
   const forward = {
     name: "",
     identifiers: [],
@@ -82,7 +83,7 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
             onClick={() => (desk.newMessage.value = forward)}
           />
         )}
-        {serves && inbox && hasCorrections() && channelOf(forward.channel)?.kind === "email" && (
+        {serves && inbox && !isForward && hasCorrections() && channelOf(forward.channel)?.kind === "email" && (
           <Button
             bare
             small

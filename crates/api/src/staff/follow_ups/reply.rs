@@ -107,11 +107,26 @@ async fn reopen_record(
     key: Key,
     body: OrEmail<FollowUpReply>,
 ) -> Result<Response, Problem> {
-    let closed = caller.reopenable(session).await?;
+    // Whoever may reply to a follow-up may also take it without a message.
+    let (closed, denial) = match caller.reopenable(session).await {
+        Err(denial) if matches!(denial.code, Code::NotAllowed | Code::NotInSession | Code::NoSession) => {
+            match caller.listed(session).await {
+                Ok(listed) => (listed, Some(denial)),
+                Err(_) => return Err(denial),
+            }
+        }
+        closed => (closed?, None),
+    };
     let center = shared.center();
     let mut request = prepare(&shared, &caller, closed.summary(), &key, body).await?;
     if request.silent_tags.is_some() && center.level < CORRECTIONS_LEVEL {
         return Err(Code::LevelTooLow.into());
+    }
+    if let Some(denial) = denial {
+        let work = Box::pin(reply(&center, &caller, &closed, &request));
+        let result = shared.audit_change(caller.event("record_reopen").object(session), work).await;
+        return result
+            .map_err(|problem| if problem.code == Code::FollowUpResolved { denial } else { problem });
     }
     let end = closed.thread_end().await?;
     if let Some(target) = closed.merge_target(&end).await? {

@@ -10,7 +10,7 @@ use holdfast_conversation::session::event::{Actor, CORRECTIONS_LEVEL, Correction
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::messaging::inbound::Acknowledged;
 use holdfast_shard_api::api::request::Request;
-use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_shard_api::api::{Principal, RequestError, Summary};
 use holdfast_shard_api::history::threads::successor;
 
 use super::Inbox;
@@ -20,6 +20,8 @@ use super::thread::{STEPS_MAX, Submission};
 
 /// The merges through which one email is passed on.
 const MERGES_MAX: usize = 32;
+/// The sources that are read for a forward of a forward.
+const SOURCES_MAX: usize = 32;
 
 impl Inbox {
     /// Stores an email for `source` in the thread of `target`, into which that was merged. `UNMATCHED` if the
@@ -39,6 +41,34 @@ impl Inbox {
                 None => Ok(UNMATCHED),
             }
         })
+    }
+
+    /// Keeps an answer to a forward from adding the customer of its source to the Cc of the next reply, which
+    /// would quote the whole exchange. That address remains a suggestion.
+    pub(super) async fn omit_source_customers(
+        &self,
+        mut source: SessionId,
+        message: &mut Submission,
+    ) -> Result<(), RequestError> {
+        let event = &mut message.event;
+        for _ in 0..SOURCES_MAX {
+            let has_cc = event.data.get(email::REPLY_CC).is_some_and(|list| !list.is_empty());
+            if !has_cc && !event.facts.contains_key(email::WAS_COPIED) {
+                break;
+            }
+            let summary = self.summary_of(source).await?;
+            // Anyone may be the customer of a source that has expired.
+            let is_customer = |address: &str| summary.as_ref().is_none_or(|it| has_address(it, address));
+            if let Some(list) = event.data.get_mut(email::REPLY_CC) {
+                *list = email::addresses(list).filter(|it| !is_customer(it)).collect::<Vec<_>>().join(", ");
+            }
+            if is_customer(ChannelAddress::split_email(&event.address).0) {
+                event.facts.remove(email::WAS_COPIED);
+            }
+            let Some(earlier) = summary.and_then(|it| it.head.forwarded_from()) else { break };
+            source = earlier;
+        }
+        Ok(())
     }
 
     /// Stores an answer in the forward's thread. `UNMATCHED` if that is the sender's own thread, or if this
@@ -111,6 +141,15 @@ impl Inbox {
         }
         Ok(())
     }
+}
+
+/// Whether its customer writes from this address or has entered it. The recipient of a forward is no customer.
+fn has_address(summary: &Summary, address: &str) -> bool {
+    let Summary { head, data, staffing, .. } = summary;
+    let sender = staffing.channel.as_ref().map(|state| ChannelAddress::split_email(&state.address).0);
+    let entered = data.iter().filter(|(key, _)| key.starts_with("customer.")).map(|(_, value)| value);
+    let mut known = head.contact.values().chain(entered).map(String::as_str).chain(sender);
+    head.forwarded_from().is_none() && known.any(|it| it.trim().eq_ignore_ascii_case(address))
 }
 
 fn redirected_note(mut message: Submission, meant_for: SessionId) -> Submission {

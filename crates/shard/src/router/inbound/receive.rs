@@ -104,6 +104,9 @@ impl Inbox {
             return Box::pin(self.receive_internal(customer, message, source)).await;
         }
         let parents = self.parents(&mut message).await?;
+        if let Some(source) = parents.iter().find_map(|parent| parent.source) {
+            Box::pin(self.omit_source_customers(source, &mut message)).await?;
+        }
         let answered = parents.first().filter(|_| !message.event.facts.contains_key(email::NO_CUSTOMER));
         let Some((forward, source)) = answered.and_then(|parent| Some((parent, parent.source?))) else {
             return self.store_message(customer, message, &parents).await;

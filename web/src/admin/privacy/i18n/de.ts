@@ -29,7 +29,7 @@ export default {
   "find.notAnId": "Eine Gesprächs-ID hat 36 Zeichen. Sie steht in der Adresse des geöffneten Gesprächs.",
   "preview.title": "Gespräche",
   "preview.hint":
-    "Schließen Sie Gespräche anderer Personen aus. Bei unbestätigten Gesprächen kann jeder die Adresse eingegeben haben.",
+    "Schließen Sie Gespräche anderer Personen aus. Bei unbestätigten Gesprächen kann jeder die Adresse eingegeben haben. Eine Weiterleitung nennt ihren Empfänger, enthält aber Daten dieses Kunden.",
   "preview.none": "Es gibt keine Gespräche.",
   "preview.merged": "Das umfasst {count} Profile dieser Person.",
   "preview.duplicates":
@@ -41,10 +41,13 @@ export default {
   "preview.unit": "Bereich",
   "preview.verified": "Bestätigt",
   "preview.unverified": "Unbestätigt",
+  "preview.forward": "Weiterleitung eines Gesprächs dieses Kunden oder Antwort darauf",
   "preview.open": "noch offen",
   "preview.held": "mit Löschsperre",
   "erasure.title": "Kontakt oder Gespräch löschen",
   "erasure.intro": "Die Löschung entfernt Nachrichten, Dateien und persönliche Angaben. Die Summen in Berichten bleiben.",
+  "erasure.forwardExcluded":
+    "Sie haben eine Weiterleitung ausgeschlossen. Die Kundendaten darin bleiben gespeichert und durchsuchbar.",
   "erasure.held": "Daten mit Löschsperre werden erst gelöscht, wenn die Sperre aufgehoben ist.",
   "erasure.start": "Löschen…",
   "erasure.confirm": "Löschung bestätigen",

@@ -25,7 +25,8 @@ export default {
   "find.history": "See all matches in the inbox",
   "find.notAnId": "A conversation ID has 36 characters. It is in the address of the open conversation.",
   "preview.title": "Conversations",
-  "preview.hint": "Exclude conversations of other people. Anyone could have typed the address of an unverified one.",
+  "preview.hint":
+    "Exclude conversations of other people: anyone could have typed the address of an unverified one. A forward names its recipient, but holds this customer's data.",
   "preview.none": "There are no conversations.",
   "preview.merged": "This covers {count} profiles of this person.",
   "preview.duplicates":
@@ -37,10 +38,12 @@ export default {
   "preview.unit": "Unit",
   "preview.verified": "Verified",
   "preview.unverified": "Unverified",
+  "preview.forward": "Forward of this customer's conversation, or an answer to it",
   "preview.open": "still open",
   "preview.held": "on legal hold",
   "erasure.title": "Erase a contact or conversation",
   "erasure.intro": "Erasure removes messages, files and personal details. Totals in reports stay.",
+  "erasure.forwardExcluded": "You have excluded a forward. The customer's data in it stays stored and searchable.",
   "erasure.held": "Data on legal hold is erased only after the hold is released.",
   "erasure.start": "Erase…",
   "erasure.confirm": "Confirm the erasure",
