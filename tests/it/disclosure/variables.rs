@@ -159,8 +159,16 @@ impl Run {
             }
             "count.session" => self.erasure_count(json!({"session": conversation.session})).await?,
             "count.contact" => self.erasure_count(json!({"contact_id": conversation.contact()})).await?,
+            "quoted_message" => self.quote(index, draft)?,
             _ => return self.select(name.strip_prefix("seq.").expect(name), index, draft),
         })
+    }
+
+    /// A message as a mail program quotes it, with one word in each line.
+    fn quote(&mut self, index: usize, draft: &mut Draft) -> Option<String> {
+        let seq: u64 = self.select("message", index, draft)?.parse().ok()?;
+        let event = self.model.conversations[index].events.iter().find(|event| event["seq"] == seq)?;
+        Some(format!(">> {}", event["text"].as_str()?.replace([' ', '\n'], "\\n>> ")))
     }
 
     /// The word in a conversation's subject, unless it is redacted.

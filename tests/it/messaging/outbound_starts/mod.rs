@@ -122,7 +122,7 @@ impl Shop {
 
     /// The same with any result of the DMARC check. The email may become a note.
     async fn receive_with(&self, dmarc: &str, from: &str, headers: &str, text: &str) -> String {
-        let id = text.replace(' ', ".");
+        let id = text.replace([' ', '\n', '>'], ".");
         let email = format!(
             "Authentication-Results: mx.example.com; dmarc={dmarc} header.from=example.org\r\nFrom: {from}\r\n\
              To: help@example.com\r\nMessage-ID: <{id}@example.org>\r\n{headers}\r\n\r\n{text}\r\n"

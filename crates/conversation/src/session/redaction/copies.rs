@@ -1,6 +1,6 @@
-//! Finds the copies that programs made of a text: in userdata, in a flow's requests, in actions, and in what
-//! flows and bots wrote. Nothing records how a template or a bot used a value, so copies are found by their
-//! content.
+//! Finds the copies that programs made of a text: in userdata, in a flow's requests, in actions, in what
+//! flows and bots wrote, and in the quotes of emails. Nothing records how a template or a bot used a value, so
+//! copies are found by their content.
 
 use std::collections::BTreeSet;
 
@@ -9,10 +9,10 @@ use holdfast_base::types::{Audience, PartyId, Role, Time};
 use holdfast_config::center::Center;
 use serde_json::Value;
 
-use super::{CONTENT, FIELD_REDACTIONS_MAX, Inheritable, RANGES_MAX, may_hide};
+use super::{CONTENT, FIELD_REDACTIONS_MAX, Inheritable, RANGES_MAX, TEXT, may_hide};
 use crate::contact::Conversation;
-use crate::session::event::{ActionStep, Actor, CharRange, Event, EventKind, MessageRedacted};
-use crate::session::{Session, forward};
+use crate::session::Session;
+use crate::session::event::{ActionStep, Actor, CharRange, Event, EventKind, MessageMeta, MessageRedacted};
 
 /// Shorter texts would match by chance, and are removed only from a saved answer.
 const SECRET_CHARS_MIN: usize = 3;
@@ -20,8 +20,6 @@ const SECRET_CHARS_MIN: usize = 3;
 const INSIDE_WORDS_FROM: usize = 8;
 /// The most texts that one redaction searches for.
 const SECRETS_MAX: usize = 64;
-/// How often a text may have been quoted, by a forward and the answers to it, and still be found.
-const QUOTE_DEPTH: usize = 4;
 
 /// A redaction, and who is notified of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,6 +58,7 @@ pub struct CopyFinder<'a> {
     rule_at: Option<Time>,
     /// The removed texts, in lower case.
     secrets: BTreeSet<String>,
+    quotes: QuoteFinder,
     /// The redacted message and its time, while the next event may be a question saving it.
     answer: Option<(String, Time)>,
     /// Whether no person has written since the redacted message.
@@ -85,6 +84,7 @@ impl<'a> CopyFinder<'a> {
             programs,
             rule_at: None,
             secrets,
+            quotes: QuoteFinder::default(),
             answer: None,
             is_same_turn: false,
             copies,
@@ -130,6 +130,11 @@ impl<'a> CopyFinder<'a> {
             EventKind::Message { .. } => self.is_same_turn = false,
             _ => {}
         }
+        if let Some(text) = QuoteFinder::email_text(event).filter(|_| !is_program) {
+            for ranges in self.quotes.find(text).chunks(RANGES_MAX) {
+                self.add(event, (TEXT, text), ranges.to_vec());
+            }
+        }
         if let Some(cc) = event.what.meta().and_then(|meta| meta.cc.as_ref()) {
             self.search_field(event, "cc", cc);
         }
@@ -174,6 +179,10 @@ impl<'a> CopyFinder<'a> {
                 }
                 None => others.push((name, text)),
             }
+        }
+        if let Some(Planned { redaction, .. }) = originals.first() {
+            let selected: Vec<_> = self.fields.iter().cloned().collect();
+            self.quotes = QuoteFinder::new(event, &selected, &redaction.ranges);
         }
         others.iter().for_each(|(name, text)| self.search_field(event, name, text));
         if let EventKind::Message { text, rich, .. } = &event.what {
@@ -267,26 +276,41 @@ impl<'a> CopyFinder<'a> {
     }
 }
 
-/// Finds a removed text in a forward, where its lines are marked as quoted.
+/// Finds a removed text in forwards and later emails, which may mark its lines as quoted and wrap them anew.
+#[derive(Default)]
 pub struct QuoteFinder {
     secrets: BTreeSet<String>,
 }
 
 impl QuoteFinder {
-    /// Searches for these ranges of each text, or without any for the whole texts.
+    /// Searches for these ranges of each of the event's texts, or without any for the whole texts.
     #[must_use]
-    pub fn new<'a>(texts: impl Iterator<Item = &'a str>, ranges: &[CharRange]) -> Self {
-        let parts = texts.flat_map(|text| removed_parts(text, ranges)).filter_map(|part| secret(&part));
-        let quoted = |part| std::iter::successors(Some(part), |it: &String| Some(forward::indent(it)));
-        Self {
-            secrets: parts.take(SECRETS_MAX).flat_map(|part| quoted(part).take(QUOTE_DEPTH + 1)).collect(),
-        }
+    pub fn new(event: &Event, fields: &[(String, String)], ranges: &[CharRange]) -> Self {
+        // Replies quote an email without its own quotes and signature.
+        let is_whole = ranges.is_empty() && fields.iter().any(|(name, _)| name == TEXT);
+        let new_text = event.what.new_text().filter(|_| is_whole).map(str::to_owned);
+        let parts = fields.iter().flat_map(|(_, text)| removed_parts(text, ranges)).chain(new_text);
+        let forms = parts.take(SECRETS_MAX).flat_map(|part| [Folded::unquoted(&part).text, part]);
+        Self { secrets: forms.filter_map(|form| secret(&form)).collect() }
     }
 
     /// The ranges of a text that quote it.
     #[must_use]
     pub fn find(&self, text: &str) -> Vec<CharRange> {
-        occurrences(&self.secrets, text)
+        let mut found = occurrences(&self.secrets, text);
+        let mut rewrapped = Folded::unquoted(text).find(&self.secrets);
+        for known in &found {
+            rewrapped.remove(&(known.start, known.end));
+        }
+        found.extend(rewrapped.into_iter().map(|(start, end)| CharRange { start, end }));
+        found
+    }
+
+    /// The text of an email; `None` for any other event.
+    #[must_use]
+    pub fn email_text(event: &Event) -> Option<&str> {
+        let is_received = event.what.meta().is_some_and(MessageMeta::is_email);
+        event.what.redactable_text().filter(|_| is_received || event.what.envelope().is_some())
     }
 }
 
@@ -299,12 +323,8 @@ fn removed_parts(text: &str, ranges: &[CharRange]) -> Vec<String> {
 fn occurrences(secrets: &BTreeSet<String>, text: &str) -> Vec<CharRange> {
     let literal = Folded::new(text.chars().map(|c| (1, c)));
     let decoded = Folded::new(decoded_characters(text).map(|(bytes, c)| (text[bytes].chars().count(), c)));
-    let mut found = BTreeSet::new();
-    for Folded { text, positions } in [literal, decoded] {
-        for secret in secrets {
-            found.extend(matches(&text, secret).map(|at| (positions[at], positions[at + secret.len()])));
-        }
-    }
+    let mut found = literal.find(secrets);
+    found.extend(decoded.find(secrets));
     found.into_iter().map(|(start, end)| CharRange { start, end }).collect()
 }
 
@@ -326,6 +346,29 @@ impl Folded {
         }
         positions.push(at);
         Self { text, positions }
+    }
+
+    /// Each run of white space, with the quote marks that begin its lines, becomes one space.
+    fn unquoted(text: &str) -> Self {
+        let mut characters: Vec<(usize, char)> = Vec::new();
+        let mut is_margin = true;
+        for character in text.chars() {
+            let is_gap = character.is_whitespace() || is_margin && character == '>';
+            is_margin = character == '\n' || is_margin && is_gap;
+            match characters.last_mut() {
+                Some((width, ' ')) if is_gap => *width += 1,
+                _ => characters.push((1, if is_gap { ' ' } else { character })),
+            }
+        }
+        Self::new(characters.into_iter())
+    }
+
+    /// The start and end of each secret in the original.
+    fn find(&self, secrets: &BTreeSet<String>) -> BTreeSet<(u32, u32)> {
+        let ranges = secrets.iter().flat_map(|secret| {
+            matches(&self.text, secret).map(|at| (self.positions[at], self.positions[at + secret.len()]))
+        });
+        ranges.collect()
     }
 }
 

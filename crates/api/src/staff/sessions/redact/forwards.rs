@@ -1,4 +1,5 @@
-//! Finds a redacted text in the forwards of its conversation, and in the answers that quote it there.
+//! Finds a redacted text in the forwards of its conversation, and in the emails of other conversations that
+//! quote it.
 
 use holdfast_conversation::session::email::SUBJECT;
 use holdfast_conversation::session::redaction::{QuoteFinder, RANGES_MAX, TEXT};
@@ -14,17 +15,23 @@ fn may_quote(field: &str) -> bool {
 }
 
 impl Redactor<'_> {
-    /// The fields of this forward that quote what is selected in its source. A legal hold keeps them.
-    pub(super) async fn find_quotes(&self, selection: &Selection) -> Result<Vec<Match>, Problem> {
+    /// The fields that quote what is selected in another conversation. Outside a forward, only the texts of
+    /// emails count. A legal hold keeps them.
+    pub(super) async fn find_quotes(
+        &self,
+        selection: &Selection,
+        is_forward: bool,
+    ) -> Result<Vec<Match>, Problem> {
         let mut matches = Vec::new();
         if self.permit.is_held(self.shared).await? {
             return Ok(matches);
         }
-        let finder =
-            QuoteFinder::new(selection.fields.iter().map(|(_, text)| text.as_str()), &selection.ranges);
+        let finder = QuoteFinder::new(&selection.event, &selection.fields, &selection.ranges);
         let scan = self.permit.scan().await?;
         let visits = scan.for_each(|event| {
-            for (field, text) in event.what.text_fields().into_iter().filter(|(field, _)| may_quote(field)) {
+            let is_email = QuoteFinder::email_text(event).is_some();
+            let counts = |field: &str| if is_forward { may_quote(field) } else { is_email && field == TEXT };
+            for (field, text) in event.what.text_fields().into_iter().filter(|(field, _)| counts(field)) {
                 for ranges in finder.find(&text).chunks(RANGES_MAX).take(MATCHES_MAX - matches.len()) {
                     matches.push(Match { seq: event.seq, field: field.clone(), ranges: ranges.to_vec() });
                 }

@@ -1,5 +1,5 @@
-//! Carries a redaction to the conversations that inherited or forwarded its text, and to those that it came
-//! from.
+//! Carries a redaction to the conversations that inherited, quoted or forwarded its text, and to those that it
+//! came from.
 
 use std::collections::BTreeMap;
 
@@ -34,12 +34,14 @@ impl Redactor<'_> {
         id: &MessageId,
     ) -> Result<Receipt, Problem> {
         let own = self.plan(selection, id).await?.inheritable;
-        let forwards = self.permit.forwards().await?;
-        let (mut others, later) =
-            if own.is_empty() { (Vec::new(), Vec::new()) } else { self.permit.thread_around().await? };
+        let mut forwards = self.permit.forwards().await?;
+        let (mut others, later) = self.permit.thread_around().await?;
         let sources = if Inheritable::may_be_in(&selection.event) { others.len() } else { 0 };
         others.truncate(sources);
-        others.extend(later);
+        others.extend(later.iter().cloned());
+        if own.is_empty() {
+            others.clear();
+        }
         let mut values = Values::from([(self.permit.session(), own)]);
         let mut found = Vec::new();
         for (position, permit) in others.iter().enumerate() {
@@ -50,9 +52,20 @@ impl Redactor<'_> {
                 matches => found.push((other, matches?)),
             }
         }
+        for permit in &later {
+            let other = Redactor { shared: self.shared, permit };
+            match other.find_quotes(selection, false).await {
+                Err(problem) if problem.code == Code::SessionErased => {}
+                Ok(matches) if matches.is_empty() => {}
+                matches => {
+                    found.push((other, matches?));
+                    forwards.extend(permit.forwards().await?);
+                }
+            }
+        }
         for permit in &forwards {
             let other = Redactor { shared: self.shared, permit };
-            match other.find_quotes(selection).await {
+            match other.find_quotes(selection, true).await {
                 Err(problem) if problem.code == Code::SessionErased => {}
                 matches => found.push((other, matches?)),
             }
