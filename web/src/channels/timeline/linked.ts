@@ -67,9 +67,13 @@ async function readLinked(own: ConversationModel, through: string): Promise<Link
 /** Milliseconds after which a new link is read again, because the second write of its merge follows it. */
 const CONFIRM_AFTER = 2000;
 
+const isRedaction = (event: Event): boolean => event.type === "message_redacted" || "masked" in event;
+
 export function useLinked(model: ConversationModel, through: string): ReadonlySignal<readonly LinkedJournal[]> {
   const journals = useSignal<readonly LinkedJournal[]>([]);
   const latest = model.events.value.findLast(isShown);
+  // The server redacts the linked copies before their source. A completed source changes without a new event.
+  const redactions = latest && JSON.stringify(model.events.value.filter(isRedaction));
   useEffect(() => {
     if (!latest) return;
     const resource = new Resource(() => readLinked(model, through));
@@ -84,7 +88,7 @@ export function useLinked(model: ConversationModel, through: string): ReadonlySi
       unsubscribe();
       resource.cancel();
     };
-  }, [model, through, latest?.seq]);
+  }, [model, through, latest?.seq, redactions]);
   return journals;
 }
 

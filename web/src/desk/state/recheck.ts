@@ -3,9 +3,10 @@
  * because the server sends no more events for a completed conversation.
  */
 
+import { effect } from "@preact/signals";
 import type { ConversationModel } from "../../conversation/index.ts";
 import { StaffConversationModel } from "../../conversation/staffModel.ts";
-import { checkStoredText, ERASED_AFTER_MS, forgetErased, isErased } from "../../staff/erasures.ts";
+import { checkErased, checkStoredText, ERASED_AFTER_MS, forgetErased, isErased } from "../../staff/erasures.ts";
 import { callStaff } from "../../staff/index.ts";
 import type { Desk } from "./desk.ts";
 import { isActive } from "./facts.ts";
@@ -48,10 +49,27 @@ export class Rechecks {
 
   /** Starts polling, and returns a function that stops the polling. */
   start(): () => void {
-    return pollWhileActive(() => {
+    const stopWatching = this.watchChosenRow();
+    const stopPolling = pollWhileActive(() => {
       this.allFinished();
       void checkStoredText();
     }, POLL_EVERY);
+    return () => {
+      stopWatching();
+      stopPolling();
+    };
+  }
+
+  /** When the completed conversation that is shown leaves the list, asks whether an erasure removed it. */
+  private watchChosenRow(): () => void {
+    const { desk } = this;
+    let listed: string | undefined;
+    return effect(() => {
+      const [before, one] = [listed, desk.current.value];
+      listed = one ? desk.lists.entryOf(one.session)?.session : undefined;
+      if (listed || !one || one.session !== before || !one.facts.peek().isClosed) return;
+      for (const delay of [0, ERASED_AFTER_MS]) setTimeout(() => void checkErased(one.session), delay);
+    });
   }
 
   async now(session: string): Promise<void> {
@@ -67,5 +85,8 @@ export class Rechecks {
     if (Date.now() - this.allAt < ALL_EVERY) return;
     this.allAt = Date.now();
     for (const session of this.desk.order.peek().finished) void this.now(session);
+    const shown = this.desk.current.peek();
+    if (shown?.source.peek() === "record") this.desk.visits.load();
+    else if (shown && !shown.isHeld && shown.facts.peek().isClosed) void this.now(shown.session);
   }
 }
