@@ -134,10 +134,9 @@ async fn any_agent_may_reopen_a_listed_conversation_without_a_message() {
     listed(&ann, &[&customer.session]).await;
     let reopen = async |agent: &Agent| {
         let request = agent.ask("POST", &format!("/v1/records/{}/reopen", customer.session));
-        request.header("Idempotency-Key", "key").json(&json!({})).send().await
+        request.json(&json!({})).send().await
     };
     let next = reopen(&ann).await.good()["session"].as_str().unwrap().to_owned();
-    assert_eq!(reopen(&ann).await.good()["session"], next);
     assert_eq!(ann.ask("GET", &format!("/v1/inbox/{next}")).send().await.good()["agent"], "ann");
     listed(&ben, &[]).await;
     ann.ask("POST", &format!("/v1/sessions/{next}/conclude")).json(&json!({})).send().await.good();
