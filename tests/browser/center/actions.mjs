@@ -63,6 +63,10 @@ test("from the demo's shop to a custom endpoint", async ({ folder, startNode, pe
     await sue.button("Refund", panel).click();
     await panel.getByLabel("Order number").fill(order);
     await panel.getByLabel("Amount in euros").fill(amount);
+    await sue.button("Review", panel).click();
+    await expect(panel).toContainText("Already done in this conversation:Order number1002Amount in euros89");
+    await expect(panel).toContainText(`another system:Order number${order}Amount in euros${amount.replace(",", ".")}`);
+    await look(page, "actions-review");
     await sue.button("Run now").click();
   };
 
@@ -80,6 +84,11 @@ test("from the demo's shop to a custom endpoint", async ({ folder, startNode, pe
     const card = page.getByRole("region", { name: /^Approval needed/ });
     await expect(card).toContainText("Order number1002Amount in euros89");
     await expect(panel).toContainText("Statusdelivered");
+    await cora.sees("our team will check this request");
+    await sue.button("Order status", panel).click();
+    await panel.getByLabel("Order number").fill("1001");
+    await sue.button("Look up").click();
+    await expect(panel).toContainText("Order1001");
     await look(page, "actions-approval");
     await sue.button("Approve").click();
     await expect(panel).toContainText("Refunded89");
@@ -87,9 +96,9 @@ test("from the demo's shop to a custom endpoint", async ({ folder, startNode, pe
   });
 
   await test.step("an unknown outcome blocks writes until it is recorded, also after the close", async () => {
-    await refund("1003", "35");
+    await refund("1003", "34,5");
     await sue.button("It went through").waitFor();
-    await refund("1003", "35");
+    await refund("1003", "34,5");
     await panel.getByText("First record whether").waitFor();
     await look(page, "actions-unknown");
     await sue.conclude("", "");

@@ -120,6 +120,27 @@ async fn a_bots_account_reads_no_bound_argument_and_runs_no_action() {
 }
 
 #[tokio::test]
+async fn an_unknown_outcome_withholds_writes_in_the_customers_other_conversations() {
+    let shop = Shop::start().await;
+    let first = shop.begin("write", "500").await;
+    let proposal = shop.step(&first, "ended").await["proposal"].take();
+    let close = format!("/v1/sessions/{}/close", first.session);
+    shop.sue.ask("POST", &close).json(&json!({})).send().await.good();
+    until("the follow-up", || async {
+        shop.sue.ask("GET", "/v1/follow-ups").send().await.text.contains(&first.session).then_some(())
+    })
+    .await;
+    assert_eq!(shop.end(&shop.begin("read", "200").await).await, "ok response 1");
+    assert_eq!(shop.end(&shop.begin("write", "200").await).await, "refused earlier_unknown 0");
+
+    shop.post(&first, &format!("/{proposal}/outcome"), &json!({"happened": false})).await.good();
+    until("a write", || async {
+        (shop.end(&shop.begin("write", "200").await).await == "ok response 1").then_some(())
+    })
+    .await;
+}
+
+#[tokio::test]
 async fn the_consoles_test_sends_a_read_and_only_previews_a_write() {
     let shop = Shop::start().await;
     let test = async |action: &str, body: &Value| {

@@ -13,12 +13,13 @@ export function argumentsIn(form: HTMLFormElement, parameters: Parameter[]) {
   return readArguments(parameters, (name) => String(fields.get(PREFIX + name) ?? ""));
 }
 
-function control({ kind, choices, schema: { type, format, minimum, maximum } }: Parameter): object {
+function control({ kind, choices, schema: { format } }: Parameter): object {
   switch (kind) {
     case "choice":
       return { emptyLabel: "", choices: choices.map((choice, index) => ({ value: String(index), label: plainText(choice) })) };
     case "number":
-      return { type: "number", step: type === "integer" ? 1 : "any", min: minimum, max: maximum };
+      // A browser's number field drops a comma, so "12,50" would become 1250.
+      return { inputMode: "decimal" };
     case "text":
       return { type: format === "date" || format === "email" ? format : "text" };
     case "lines":

@@ -41,3 +41,8 @@ test("arguments have the schema's types, and empty fields are omitted", () => {
 test("invalid JSON and numbers that would be rounded are reported", () => {
   expect(read({ amount: "9007199254740993", ship_to: "{zip" }).invalid).toEqual(["amount", "ship_to"]);
 });
+
+test("a decimal comma is read, and a possible separator of thousands is rejected", () => {
+  expect(["12,50", "12.5", "0,125"].map((amount) => read({ amount }).args["amount"])).toEqual([12.5, 12.5, 0.125]);
+  for (const amount of ["1,250", "1.250,00", "1 250", "12€", "0x10"]) expect(read({ amount }).invalid).toEqual(["amount"]);
+});

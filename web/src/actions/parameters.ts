@@ -59,13 +59,17 @@ export function parametersOf(parameters: unknown): Parameter[] {
   });
 }
 
+/** A point or a comma starts the decimals. "1,250" is rejected, because that comma may separate thousands. */
+const NUMBER = /^(?!-?[1-9]\d{0,2},\d{3}$)-?(\d+|\d*[.,]\d+)$/;
+
 /** Returns `undefined` for invalid JSON, and for a number that would be rounded. A choice is given by its index. */
 function parseField({ kind, choices }: Parameter, text: string): unknown {
   if (kind === "text") return text;
   if (kind === "choice") return choices[Number(text)];
   if (kind === "lines") return text.split("\n").flatMap((line) => line.trim() || []);
+  if (kind === "number" && !NUMBER.test(text)) return undefined;
   try {
-    return JSON.parse(kind === "number" ? String(Number(text)) : text, (_, value) => {
+    return JSON.parse(kind === "number" ? String(Number(text.replace(",", "."))) : text, (_, value) => {
       if (typeof value === "number" && Math.abs(value) > Number.MAX_SAFE_INTEGER) throw new RangeError();
       return value;
     });

@@ -157,6 +157,7 @@ fn head(identity: &str, disposition: &str, contact: &str) -> Head {
         missed_deadlines: 0,
         inbox: None,
         waiting_since: None,
+        has_unknown_action: false,
         mentions: Vec::new(),
         excerpt: None,
         undelivered: Vec::new(),

@@ -55,7 +55,7 @@ json_enums! {
     ActionEndJson(ActionEnd) as ActionEndReason {
         Response = "response", Invalid = "invalid", NotSent = "not_sent", NoResponse = "no_response",
         Customer = "customer", OtherMessage = "other_message", Staff = "staff", Abandoned = "abandoned",
-        Changed = "changed", Restored = "restored"
+        Changed = "changed", Restored = "restored", EarlierUnknown = "earlier_unknown"
     }
     /// Why the HTML of an email is not stored.
     HtmlOmittedJson(HtmlOmitted) as HtmlOmitted {

@@ -63,7 +63,7 @@ export default {
   "help.action.title": "Agenten sehen ihn neben dem Gespräch.",
   "help.action.webhook": "Wählen Sie entweder einen Webhook oder einen MCP-Server.",
   "help.action.tool": "Nötig, wenn der MCP-Server einen anderen Namen dafür hat.",
-  "help.action.parameters": "Was ein Bot oder Agent ausfüllt. Der `title` einer Eigenschaft wird zu ihrer Beschriftung.",
+  "help.action.parameters": "Was ein Bot oder Agent ausfüllt. Geben Sie jeder Eigenschaft einen Titel (title) als Beschriftung.",
   "help.action.bind":
     "Holdfast ergänzt diese Werte, und niemand kann sie ändern. Für nicht verifizierte Kunden läuft die Aktion nicht.",
   "help.action.effect":

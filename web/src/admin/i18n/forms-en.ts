@@ -60,7 +60,7 @@ export default {
   "help.action.title": "Agents see it beside the conversation.",
   "help.action.webhook": "Choose either a webhook or an MCP server.",
   "help.action.tool": "Needed if the MCP server has another name for it.",
-  "help.action.parameters": "What a bot or agent fills in. A property’s `title` becomes its label.",
+  "help.action.parameters": "What a bot or agent fills in. Give each property a title, which becomes its label.",
   "help.action.bind":
     "Holdfast adds these values, and nobody can change them. The action does not run for an unverified customer.",
   "help.action.effect": "Holdfast retries a request only if that is safe. Otherwise it asks a person what happened.",

@@ -26,6 +26,7 @@ export default {
   "action.within": "Auf Antwort warten",
   "bot.actions": "Aktionen, die er vorschlagen darf",
   "texts.confirm_yes": "Auswahl, die eine Aktion bestätigt",
+  "texts.action_review": "Ein Mensch prüft eine Aktion",
   "texts.confirm_no": "Auswahl, die eine Aktion ablehnt",
   "appearance.accent": "Farbe",
   "appearance.headline": "Überschrift",

@@ -26,6 +26,7 @@ export default {
   "action.within": "Wait for an answer",
   "bot.actions": "Actions that it may propose",
   "texts.confirm_yes": "Choice that confirms an action",
+  "texts.action_review": "A person will check an action",
   "texts.confirm_no": "Choice that declines an action",
   "appearance.accent": "Color",
   "appearance.headline": "Headline",

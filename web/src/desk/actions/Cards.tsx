@@ -27,7 +27,10 @@ export function ActionCards({ desk, one }: CardsProps) {
 
 function Card({ desk, one, run }: CardsProps & { run: Run }) {
   const { seq: proposal, action, at, needs_confirmation, is_repeat } = run.proposed;
-  const { phase, audience, isClosed } = one.facts.value;
+  const { phase, audience, isClosed, customer } = one.facts.value;
+  const events = one.model.events.value;
+  const agreed = events.findLast((event) => event.type === "action" && event.proposal === proposal)?.seq ?? proposal;
+  const hasWritten = events.some((event) => event.type === "message" && event.by === customer && event.seq > agreed);
   const schema = useAvailable(one.session).find(({ name }) => name === action)?.parameters;
   const request = useAction(explain);
   const isApproval = run.stage === "approval";
@@ -63,6 +66,7 @@ function Card({ desk, one, run }: CardsProps & { run: Run }) {
       </h3>
       <p>{t(!isApproval ? "unknown.hint" : needs_confirmation ? "approval.confirmed" : "approval.unconfirmed")}</p>
       {isApproval && is_repeat && <b>{t("approval.repeat")}</b>}
+      {isApproval && hasWritten && <b>{t("approval.since")}</b>}
       <Arguments run={run} schema={schema} />
       <ErrorLine text={request.error.value} />
       {isClosed || (phase === "open" && audience === "all") ? (

@@ -6,9 +6,10 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { ArgumentFields, argumentsIn } from "../../actions/ArgumentFields.tsx";
 import { t } from "../../actions/i18n.ts";
 import { outcomeText } from "../../actions/lines.ts";
-import { parametersOf } from "../../actions/parameters.ts";
-import { Result } from "../../actions/RunDetails.tsx";
+import { type Json, parametersOf } from "../../actions/parameters.ts";
+import { Arguments, Result } from "../../actions/RunDetails.tsx";
 import { type Run, runsOf } from "../../actions/runs.ts";
+import { Values } from "../../actions/Values.tsx";
 import type { ActionChoice } from "../../api/index.ts";
 import { dayAndTime } from "../../i18n/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
@@ -32,7 +33,7 @@ export function ActionPanel({ one }: { one: Conversation }) {
           key={action.name}
           session={one.session}
           action={action}
-          latest={runs.findLast(({ proposed }) => proposed.action === action.name)}
+          runs={runs.filter(({ proposed }) => proposed.action === action.name)}
         />
       ))}
     </section>
@@ -42,9 +43,12 @@ export function ActionPanel({ one }: { one: Conversation }) {
 interface ItemProps {
   session: string;
   action: ActionChoice;
+  /** Of this action, oldest first. */
+  runs: Run[];
 }
 
-function Item({ session, action, latest }: ItemProps & { latest: Run | undefined }) {
+function Item({ session, action, runs }: ItemProps) {
+  const latest = runs.at(-1);
   const isOpen = useSignal(false);
   const item = useRef<HTMLDivElement>(null);
   const close = () => {
@@ -57,7 +61,7 @@ function Item({ session, action, latest }: ItemProps & { latest: Run | undefined
       <Button small aria-expanded={isOpen.value} onClick={() => (isOpen.value = !isOpen.value)}>
         <span class="cut">{displayTitle(action.name, action.title)}</span>
       </Button>
-      {isOpen.value && <Form session={session} action={action} onClose={close} />}
+      {isOpen.value && <Form session={session} action={action} runs={runs} onClose={close} />}
       <p role="status" class="soft small-text">
         {latest &&
           `${dayAndTime((ended ?? latest.proposed).at)} · ${ended && ended.outcome === stage ? outcomeText(ended) : t(`stage.${latest.stage}`)}`}
@@ -67,9 +71,12 @@ function Item({ session, action, latest }: ItemProps & { latest: Run | undefined
   );
 }
 
-function Form({ session, action, onClose }: ItemProps & { onClose: () => void }) {
+function Form({ session, action, runs, onClose }: ItemProps & { onClose: () => void }) {
   const parameters = parametersOf(action.parameters);
   const invalid = useSignal<string[]>([]);
+  /** A write is sent only after its arguments were shown as they were read. */
+  const shown = useSignal<Json | null>(null);
+  const isRead = action.effect === "read";
   const { busy, error, run } = useAction(explain);
   const form = useRef<HTMLFormElement>(null);
   useLayoutEffect(() => {
@@ -81,20 +88,39 @@ function Form({ session, action, onClose }: ItemProps & { onClose: () => void })
     const typed = argumentsIn(event.currentTarget, parameters);
     invalid.value = typed.invalid;
     if (typed.invalid.length > 0) return;
+    if (!isRead && !shown.value) {
+      shown.value = typed.args;
+      return;
+    }
     // Retries keep the id, so a lost response cannot run the action twice.
     const body = { id: uid(), action: action.name, arguments: typed.args };
     if (await run(() => retryStaff("POST /v1/sessions/{session}/actions", { path: { session }, body }))) onClose();
   };
-  const isRead = action.effect === "read";
+  const done = runs.filter(({ stage }) => stage === "ok" || stage === "happened");
   return (
-    <form ref={form} class="action-form" onSubmit={(event) => void submit(event)}>
+    <form ref={form} class="action-form" onSubmit={(event) => void submit(event)} onInput={() => (shown.value = null)}>
       <p class="soft">{action.description}</p>
       <ArgumentFields parameters={parameters} invalid={invalid.value} />
-      {!isRead && <p>{t("run.warning")}</p>}
+      <div role="status">
+        {shown.value && done.length > 0 && (
+          <div class="action-details action-repeat">
+            <b>{t("run.repeat")}</b>
+            {done.map((earlier) => (
+              <Arguments key={earlier.proposed.seq} run={earlier} schema={action.parameters} />
+            ))}
+          </div>
+        )}
+        {shown.value && (
+          <div class="action-details">
+            <b>{t("run.warning")}</b>
+            <Values value={shown.value} labels={new Map(parameters.map(({ name, label }) => [name, label]))} />
+          </div>
+        )}
+      </div>
       <ErrorLine text={error.value} />
       <div class="row">
-        <Button type="submit" aria-disabled={busy.value}>
-          {t(isRead ? "run.read" : "run.write")}
+        <Button type="submit" aria-disabled={busy.value} onClick={(click) => click.detail > 1 && click.preventDefault()}>
+          {t(isRead ? "run.read" : shown.value ? "run.write" : "run.review")}
         </Button>
         {busy.value ? (
           <span class="soft">{t("run.sending")}</span>

@@ -21,7 +21,8 @@ impl Session {
                 let bot = bot.filter(|bot| event.by == Actor::Party(*bot));
                 state.proposals = state.proposals.saturating_add(u32::from(bot.is_some()));
                 if !proposal.receiver.is_empty() {
-                    state.open = Some(OpenAction { bot, ..OpenAction::new(event, &action.action, proposal) });
+                    let open = OpenAction { bot, ..OpenAction::new(event, &action.action, proposal) };
+                    state.paused = state.open.replace(open);
                 }
             }
             (ActionStep::Confirmed, Some(open)) if open.proposal.needs_approval => {
@@ -31,8 +32,12 @@ impl Session {
             (ActionStep::Started, Some(open)) => {
                 (open.stage, open.started) = (ActionStage::Started, Some((event.at, event.seq)));
             }
-            (ActionStep::Ended { outcome, .. }, Some(_)) => {
+            (ActionStep::Ended { outcome, .. }, Some(open)) => {
+                let is_undecided = (open.stage, *outcome) == (ActionStage::Approval, ActionOutcome::Expired);
                 state.end(*outcome);
+                if is_undecided {
+                    self.renew_wait(event);
+                }
                 if is_held {
                     self.give_result(event);
                 }
@@ -81,8 +86,10 @@ impl Session {
     /// Drops what was derived from redacted arguments. Returns whether there was anything.
     pub(in crate::session) fn redact_actions(&mut self, redaction: &MessageRedacted) -> bool {
         let Some(state) = self.actions.as_deref_mut() else { return false };
-        if let Some(open) = &mut state.open {
-            let names = |field: &String| field == "arguments" || field.starts_with("bound.");
+        for (prefix, open) in state.unended() {
+            let names = |field: &String| {
+                field.strip_prefix(prefix).is_some_and(|it| it == "arguments" || it.starts_with("bound."))
+            };
             open.is_redacted |= open.seq == redaction.seq || redaction.state.iter().any(names);
         }
         let mut writes = state.succeeded.iter_mut().chain(&mut state.unresolved);
@@ -113,8 +120,16 @@ impl OpenAction {
 }
 
 impl ActionState {
+    /// The open and the paused action, each with the prefix of its fields in a redaction.
+    pub(in crate::session) fn unended(&mut self) -> impl Iterator<Item = (&'static str, &mut OpenAction)> {
+        [("", &mut self.open), ("paused.", &mut self.paused)]
+            .into_iter()
+            .filter_map(|(prefix, action)| Some((prefix, action.as_mut()?)))
+    }
+
     fn end(&mut self, outcome: ActionOutcome) {
-        let write = self.open.take().filter(|open| open.proposal.effect.is_write()).map(|open| PastWrite {
+        let ended = std::mem::replace(&mut self.open, self.paused.take());
+        let write = ended.filter(|open| open.proposal.effect.is_write()).map(|open| PastWrite {
             seq: open.seq,
             digest: (!open.is_redacted).then(|| digest(&open.proposal.arguments)),
             name: open.name,

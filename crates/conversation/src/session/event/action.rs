@@ -129,6 +129,8 @@ pub enum ActionEnd {
     #[store(8)] Changed,
     /// It was open in a restored backup.
     #[store(9)] Restored,
+    /// Another conversation of the customer has an unknown outcome.
+    #[store(10)] EarlierUnknown,
 }
 
 /// A request that concerns an action. `proposal` is the event that proposed it.
@@ -162,6 +164,8 @@ pub enum CallOutcome {
     #[peer(2)] NotSent,
     /// An attempt may have arrived.
     #[peer(3)] MaybeSent,
+    /// It was not sent, because another conversation of the customer has an unknown outcome.
+    #[peer(4)] Withheld,
 }
 
 /// A bot's proposal, before any check.
@@ -206,6 +210,7 @@ impl ActionEnd {
             Self::Abandoned => "abandoned",
             Self::Changed => "changed",
             Self::Restored => "restored",
+            Self::EarlierUnknown => "earlier_unknown",
         }
     }
 }

@@ -20,6 +20,12 @@ impl Session {
         self.phase != Phase::Online && self.unresolved_action().is_some()
     }
 
+    /// Makes the customer wait for a person again, also if the chat has just closed.
+    pub(in crate::session) fn renew_wait(&mut self, event: &Event) {
+        self.follow_up.verdict = self.follow_up.verdict.and(Some(ClosedAs::Unanswered));
+        self.waits.demand_agent(event.at);
+    }
+
     /// Its entry, if a reply or a dismissal would resolve it.
     pub(in crate::session) fn dismissible_follow_up(&self) -> Option<&FollowUp> {
         self.open_follow_up().filter(|entry| entry.reason != FollowUpReason::Action)

@@ -464,8 +464,7 @@ impl Session {
                 self.track_customer_content(event, Some(text));
             }
         } else if self.follow_up.exchange.loses_file(event) {
-            self.follow_up.verdict = self.follow_up.verdict.and(Some(ClosedAs::Unanswered));
-            self.waits.demand_agent(event.at);
+            self.renew_wait(event);
         } else if let EventKind::Step { step, state: StepState::Done(result) } = &event.what {
             // The customer wrote a complaint, a request, or something other than an answer to the survey.
             let is_complaint = step == survey::COMMENT

@@ -152,8 +152,9 @@ impl Session {
             fields.extend(values("request", &mut step.request));
             fields.push(one("nick.flow", &mut step.nick));
         }
-        if let Some(open) = self.actions.as_mut().and_then(|actions| actions.open.as_mut()) {
-            fields.extend(arguments(&mut open.proposal));
+        for (prefix, open) in self.actions.iter_mut().flat_map(|actions| actions.unended()) {
+            let own = arguments(&mut open.proposal).into_iter();
+            fields.extend(own.map(|(name, text)| (format!("{prefix}{name}"), text)));
         }
         for here in &mut self.present {
             fields.push((format!("nick.{}", here.party.id.0), &mut here.party.nick));

@@ -24,6 +24,9 @@ pub(crate) struct ActionState {
     /// How many of them were invalid.
     #[store(5, default)]
     pub(crate) mistakes: u32,
+    /// The action that awaits approval while a read is open. It is the open one again afterward.
+    #[store(6)]
+    pub(crate) paused: Option<OpenAction>,
 }
 
 /// An action that has not ended.
@@ -95,6 +98,11 @@ impl Session {
         self.actions.as_ref()?.open.as_ref()
     }
 
+    /// The action whose approval must wait for the open read.
+    pub(crate) fn paused_action(&self) -> Option<&OpenAction> {
+        self.actions.as_ref()?.paused.as_ref()
+    }
+
     /// The proposal whose outcome is unknown, until a person records it.
     #[must_use]
     pub fn unresolved_action(&self) -> Option<Seq> {
@@ -104,6 +112,7 @@ impl Session {
     /// Whether an action waits for a person's approval or resolution.
     pub(crate) fn action_needs_person(&self) -> bool {
         self.unresolved_action().is_some()
+            || self.paused_action().is_some()
             || self.open_action().is_some_and(|open| open.stage == ActionStage::Approval)
     }
 

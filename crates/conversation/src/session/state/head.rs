@@ -108,6 +108,9 @@ pub struct Head {
     /// Since when its customer waits, while it is in the inbox or parked. Stored from level 6 on.
     #[store(160, level = 6)]
     pub waiting_since: Option<Time>,
+    /// Whether the outcome of an action is unknown, and no person has recorded it.
+    #[store(180, level = 6)]
+    pub has_unknown_action: bool,
     /// The mentions that their agents have not seen.
     #[store(131)]
     #[show]
@@ -236,6 +239,7 @@ impl Session {
             follow_up: self.follow_up.entry.clone(),
             inbox: self.listing().filter(|_| self.completion().is_none()).cloned().map(Box::new),
             waiting_since: self.head_wait(),
+            has_unknown_action: self.unresolved_action().is_some(),
             mentions: self.inbox.mentions.clone(),
             excerpt: self.head_excerpt(),
             erased: false,

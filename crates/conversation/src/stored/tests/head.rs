@@ -34,6 +34,7 @@ fn full() -> Head {
         missed_deadlines: 0,
         inbox: None,
         waiting_since: None,
+        has_unknown_action: false,
         mentions: Vec::new(),
         excerpt: None,
         undelivered: Vec::new(),

@@ -160,7 +160,7 @@ pub(super) async fn run(shared: &Shared, call: &ActionCall) -> (CallOutcome, Str
     };
     let label = match outcome {
         CallOutcome::Ok => "ok",
-        CallOutcome::Refused => "refused",
+        CallOutcome::Refused | CallOutcome::Withheld => "refused",
         CallOutcome::NotSent | CallOutcome::MaybeSent => "timeout",
     };
     let histogram = metrics::shard().outside_seconds.with_label_values(&[receiver.as_str(), label]);

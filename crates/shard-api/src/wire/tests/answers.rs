@@ -164,6 +164,7 @@ fn a_head() -> Head {
         missed_deadlines: 0,
         inbox: None,
         waiting_since: None,
+        has_unknown_action: false,
         mentions: Vec::new(),
         excerpt: None,
         undelivered: Vec::new(),

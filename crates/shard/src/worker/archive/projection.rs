@@ -36,6 +36,8 @@ pub struct Projection {
     hints: Box<[Hint]>,
     /// The customer's wait in the head that was last written or adopted.
     wait: Option<Time>,
+    /// Whether that head has an action with an unknown outcome.
+    has_unknown_action: bool,
     /// The hashed names of the record lists to which this owner has sent an entry. Entries never change.
     lists: Vec<u64>,
     /// How many of those, from the first, are known to be stored. They are not written again.
@@ -53,8 +55,9 @@ impl Projection {
         let confirmed = adopted.rows.iter().rev().find(vouches).map(|(_, _, row)| row.last_final);
         let entry = workbin_entry(journal).map(Box::new);
         let hints = journal.session().map(|session| Hint::of(&session.head())).unwrap_or_default().into();
-        let known =
-            Self { entry, hints, wait: journal.session().and_then(Session::head_wait), ..Self::default() };
+        let wait = journal.session().and_then(Session::head_wait);
+        let has_unknown_action = journal.session().and_then(Session::unresolved_action).is_some();
+        let known = Self { entry, hints, wait, has_unknown_action, ..Self::default() };
         match confirmed.filter(|upto| journal.recent_covers(*upto)) {
             Some(upto) => Self { upto, is_due: false, written: upto, is_stored: true, ..known },
             None => Self { upto: journal.checkpoint, is_due: true, ..known },
@@ -105,6 +108,7 @@ impl Worker {
         let stamp = self.head_stamp(&head);
         let hints = Hint::of(&head);
         journal.projection.wait = head.waiting_since;
+        journal.projection.has_unknown_action = head.has_unknown_action;
         let mut rows = self.stamped_rows(head, &lists, stamp, &[]);
         // Adopted rows may be newer than the previous owner's last write.
         let are_stored = journal.projection.is_stored && journal.projection.stored_lists > 0;
@@ -248,7 +252,10 @@ fn has_changed(journal: &OpenJournal) -> bool {
     if workbin_entry(journal).as_ref() != journal.projection.entry.as_deref() {
         return true;
     }
-    if journal.session().and_then(Session::head_wait) != journal.projection.wait {
+    if journal.session().and_then(Session::head_wait) != journal.projection.wait
+        || journal.session().and_then(Session::unresolved_action).is_some()
+            != journal.projection.has_unknown_action
+    {
         return true;
     }
     let since = journal.projection.upto;

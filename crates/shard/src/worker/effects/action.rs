@@ -1,16 +1,22 @@
 //! Sends a started action once its `Started` event is published, and appends the outcome (protocol rules X1
 //! to X3). A new owner resumes from the journal alone.
 
+use holdfast_base::limits;
 use holdfast_base::types::Seq;
-use holdfast_conversation::session::Session;
 use holdfast_conversation::session::event::{
     ActionCommand, ActionEvent, ActionOutcome, ActionStep, CallOutcome, Event, EventKind,
 };
 use holdfast_conversation::session::input::{Act, Input};
+use holdfast_conversation::session::{Head, Session};
+use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::outbound::ActionCall;
+use holdfast_shard_api::api::parking::Paging;
+use holdfast_shard_api::history::threads;
 use holdfast_store::metrics;
 
 use super::delivery::report;
+use super::follow_up::other_conversations;
+use crate::services::NodeServices;
 use crate::worker::journal::{Journals, OpenJournal};
 use crate::worker::{Completion, Key, Worker};
 
@@ -63,7 +69,7 @@ impl Worker {
     }
 
     fn send_action(&mut self, journal: &mut OpenJournal, proposal: Seq) {
-        let Some(call) = self.action_call(journal) else { return };
+        let Some(mut call) = self.action_call(journal) else { return };
         let is_forbidden = call.may_have_arrived && !call.request.action.effect.may_resend();
         if is_forbidden || self.shared.status.get().is_held() {
             let outcome = if call.may_have_arrived { CallOutcome::MaybeSent } else { CallOutcome::NotSent };
@@ -72,9 +78,22 @@ impl Worker {
         }
         journal.action = ActionRun::InFlight(proposal);
         let key = journal.key();
-        let running = self.shared.outside.run_action(call);
+        let (services, outside) = (self.shared.services.clone(), self.shared.outside.clone());
+        let is_new_write = call.request.action.effect.is_write() && !call.may_have_arrived;
+        let head = journal.session().filter(|_| is_new_write).map(Session::head);
         self.wait(async move {
-            let (call, result) = running.await;
+            let began = services.runtime.monotonic();
+            let is_withheld = match &head {
+                Some(head) => has_unknown_elsewhere(&services, head).await,
+                None => Ok(false),
+            };
+            let spent = (services.runtime.monotonic() - began) / 1_000_000;
+            call.request.within = call.request.within.saturating_sub(spent);
+            let (call, result) = match is_withheld {
+                Ok(true) => (CallOutcome::Withheld, String::new()),
+                Ok(false) if call.request.within > 0 => outside.run_action(call).await,
+                Ok(false) | Err(_) => (CallOutcome::NotSent, String::new()),
+            };
             Completion::Action(key, proposal, call, result)
         });
     }
@@ -111,6 +130,20 @@ impl Worker {
             self.after_change(journal);
         }
     }
+}
+
+/// Whether another conversation of the thread or of the verified customer has an unknown outcome, which a write
+/// could repeat.
+async fn has_unknown_elsewhere(services: &NodeServices, own: &Head) -> Result<bool, RequestError> {
+    let others = other_conversations(services, own.id, &own.unit).await;
+    let mut heads = others.map_err(|_| RequestError::Unknown)?;
+    if let Some(first) = own.thread {
+        let paging = Paging { limit: limits::RECORDS_PAGE, cursor: None };
+        let page =
+            threads::list((&*services.rows, &services.contacts()), &services.hasher, first, &paging).await?;
+        heads.extend(page.heads.into_iter().map(|(_, head)| head));
+    }
+    Ok(heads.iter().any(|head| head.has_unknown_action && head.id != own.id))
 }
 
 /// Counts an action that has ended, and logs an unknown outcome.

@@ -96,35 +96,13 @@ impl Reply {
 
     async fn resolve_history(&self) -> Result<(), RequestError> {
         let Some(at) = self.answered_at else { return Ok(()) };
-        for session in self.listed_in_history(at).await.map_err(|_| RequestError::Unknown)? {
-            self.resolve(session, true).await?;
+        let others = other_conversations(&self.services, self.session, &self.unit).await;
+        for head in others.map_err(|_| RequestError::Unknown)? {
+            if self.covers(&head, at) && head.topic() == self.topic.as_deref() {
+                self.resolve(head.id, true).await?;
+            }
         }
         Ok(())
-    }
-
-    /// The same customer's conversations in this unit that have been listed since `at` or earlier.
-    async fn listed_in_history(&self, at: Time) -> Result<Vec<SessionId>, ReadError> {
-        let reader = self.services.contacts();
-        let mut listed = Vec::new();
-        let Some(own) = reader.link(self.session).await? else { return Ok(listed) };
-        let Some(contact) = reader.stored_contact(own.contact).await? else { return Ok(listed) };
-        let history =
-            reader.listed_conversations(&contact, std::slice::from_ref(&self.unit), HISTORY_MAX).await?;
-        for (_, session) in history {
-            if session == self.session {
-                continue;
-            }
-            let (head, link) = reader.head_and_link(session).await?;
-            if head.as_ref().is_some_and(|head| self.covers(head, at))
-                && head.as_ref().and_then(Head::topic) == self.topic.as_deref()
-                && link.is_some_and(|link| {
-                    contact.profile(link.contact).is_some() && is_same_person(&own, &link)
-                })
-            {
-                listed.push(session);
-            }
-        }
-        Ok(listed)
     }
 
     async fn resolve(&self, session: SessionId, is_other_thread: bool) -> Result<(), RequestError> {
@@ -134,6 +112,28 @@ impl Reply {
         let request = ActRequest { by: Actor::System, id, after: None, act };
         self.services.local_shards.ask_session(session, request).await.map(drop)
     }
+}
+
+/// The same verified customer's other recent conversations in the unit.
+pub(super) async fn other_conversations(
+    services: &NodeServices,
+    session: SessionId,
+    unit: &str,
+) -> Result<Vec<Head>, ReadError> {
+    let reader = services.contacts();
+    let mut heads = Vec::new();
+    let Some(own) = reader.link(session).await? else { return Ok(heads) };
+    let Some(contact) = reader.stored_contact(own.contact).await? else { return Ok(heads) };
+    for (_, other) in reader.listed_conversations(&contact, &[unit.to_owned()], HISTORY_MAX).await? {
+        if other == session {
+            continue;
+        }
+        let (head, link) = reader.head_and_link(other).await?;
+        if link.is_some_and(|link| contact.profile(link.contact).is_some() && is_same_person(&own, &link)) {
+            heads.extend(head);
+        }
+    }
+    Ok(heads)
 }
 
 /// Whether two links to one contact rest on more than typed identifiers.

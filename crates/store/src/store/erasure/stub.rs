@@ -82,6 +82,7 @@ impl Stub {
             missed_deadlines: 0,
             inbox: None,
             waiting_since: None,
+            has_unknown_action: false,
             mentions: Vec::new(),
             excerpt: None,
             channel,

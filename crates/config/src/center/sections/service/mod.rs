@@ -233,6 +233,7 @@ impl Service {
             ServiceText::ReplyForTeam => Some(&self.texts.reply_for_team),
             ServiceText::ConfirmYes => Some(&self.texts.confirm_yes),
             ServiceText::ConfirmNo => Some(&self.texts.confirm_no),
+            ServiceText::ActionReview => Some(&self.texts.action_review),
         }
     }
 

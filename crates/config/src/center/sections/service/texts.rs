@@ -139,6 +139,12 @@ pub struct Texts {
     /// The choice with which a customer declines an action.
     #[key(Translatable(Text(limits::NICK_CHARS)), default = "No")]
     pub confirm_no: Label,
+    /// Sent when a bot hands over because its action needs approval or has an unknown outcome.
+    #[key(
+        message(),
+        default = "A member of our team will check this request. There is no need to repeat it."
+    )]
+    pub action_review: Label,
 }
 
 /// The format of the greeting and of each text.
@@ -218,6 +224,8 @@ pub enum ServiceText {
     ConfirmYes,
     /// `texts.confirm_no`
     ConfirmNo,
+    /// `texts.action_review`
+    ActionReview,
 }
 
 impl ServiceText {
@@ -254,6 +262,7 @@ impl ServiceText {
             Self::ReplyForTeam => "texts.reply_for_team",
             Self::ConfirmYes => "texts.confirm_yes",
             Self::ConfirmNo => "texts.confirm_no",
+            Self::ActionReview => "texts.action_review",
         }
     }
 

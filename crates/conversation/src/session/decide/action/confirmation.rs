@@ -36,6 +36,11 @@ impl Reply {
     }
 }
 
+/// Matching ignores punctuation, but "yes?" is no consent.
+fn is_question(text: &str) -> bool {
+    text.contains(['?', '？', '؟'])
+}
+
 impl Session {
     /// The question of the open confirmation, while the customer can answer it.
     pub(super) fn confirmation(&self) -> Option<&Question> {
@@ -70,7 +75,7 @@ impl Session {
             let has_seen = request.after.is_none_or(|after| after >= question.seq);
             let titles: Vec<&str> = question.choices.iter().map(|(_, title)| title.as_str()).collect();
             match match_choice(text, &titles) {
-                _ if !has_seen || self.last_asked_at().is_none() => Reply::Other,
+                _ if !has_seen || self.last_asked_at().is_none() || is_question(text) => Reply::Other,
                 Match::One(0) => Reply::Yes,
                 Match::One(_) => Reply::No,
                 Match::Ambiguous | Match::None => Reply::Other,

@@ -5,6 +5,7 @@ mod confirmation;
 mod proposal;
 
 use holdfast_base::types::{Audience, Seq, Time};
+use holdfast_config::center::ServiceText;
 
 use super::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
@@ -98,7 +99,8 @@ impl DecisionBuilder<'_> {
             ActionCommand::Approve { proposal } | ActionCommand::Decline { proposal }
                 if !is_at(proposal, ActionStage::Approval) =>
             {
-                return person.and(Err(Refusal::NoProposal));
+                let is_paused = self.state.paused_action().is_some_and(|paused| paused.seq == *proposal);
+                return person.and(Err(if is_paused { Refusal::ActionOpen } else { Refusal::NoProposal }));
             }
             ActionCommand::Approve { .. } => self.step_action(person?, ActionStep::Approved),
             ActionCommand::Decline { .. } => {
@@ -117,7 +119,7 @@ impl DecisionBuilder<'_> {
     pub(super) fn move_action(&mut self, next: ActionMove) {
         match next {
             ActionMove::Start => self.step_action(Actor::System, ActionStep::Started),
-            ActionMove::HandOver => self.hand_over_bot(),
+            ActionMove::HandOver => self.hand_over_for_review(),
             ActionMove::End(outcome, why) => self.end_action(Actor::System, outcome, why, ""),
         }
     }
@@ -137,6 +139,7 @@ impl DecisionBuilder<'_> {
             CallOutcome::Ok => (ActionOutcome::Ok, ActionEnd::Response),
             CallOutcome::Refused => (ActionOutcome::Refused, ActionEnd::Response),
             CallOutcome::NotSent => (ActionOutcome::Refused, ActionEnd::NotSent),
+            CallOutcome::Withheld => (ActionOutcome::Refused, ActionEnd::EarlierUnknown),
             CallOutcome::MaybeSent if is_write => (ActionOutcome::Unknown, ActionEnd::NoResponse),
             CallOutcome::MaybeSent => (ActionOutcome::Refused, ActionEnd::NoResponse),
         };
@@ -149,9 +152,17 @@ impl DecisionBuilder<'_> {
         let is_cut = result.len() > RESULT_BYTES_MAX;
         result.truncate(result.floor_char_boundary(RESULT_BYTES_MAX));
         self.step_action(by, ActionStep::Ended { outcome, why, result, is_cut });
-        if outcome == ActionOutcome::Unknown {
-            self.hand_over_bot();
+        if outcome == ActionOutcome::Unknown || why == ActionEnd::EarlierUnknown {
+            self.hand_over_for_review();
         }
+    }
+
+    /// Tells the customer why the bot leaves, so that they do not ask again.
+    fn hand_over_for_review(&mut self) {
+        if self.state.phase == Phase::Online && self.state.flow_bot().is_some() {
+            self.say_service_text(ServiceText::ActionReview);
+        }
+        self.hand_over_bot();
     }
 
     /// Ends the flow's bot, if there is one, with the result `agent`.

@@ -14,7 +14,7 @@ use crate::session::event::{
     UNKNOWN_ACTION,
 };
 use crate::session::sanitize::{canonical_arguments, storable};
-use crate::session::{DecisionContext, Refusal, Session};
+use crate::session::{ActionStage, DecisionContext, Refusal, Session};
 
 /// The proposals that bots may make for one message of the customer.
 const PROPOSALS_MAX: u32 = 32;
@@ -60,7 +60,9 @@ impl Session {
         json: &str,
         rules: &DecisionContext<'_>,
     ) -> Result<(Proposal, Map<String, Value>), Refusal> {
-        if self.open_action().is_some() {
+        // Whoever approves may need to look something up first.
+        let may_pause = !action.effect.is_write() && self.paused_action().is_none();
+        if self.open_action().is_some_and(|open| !may_pause || open.stage != ActionStage::Approval) {
             return Err(Refusal::ActionOpen);
         }
         if action.effect.is_write() && self.unresolved_action().is_some() {

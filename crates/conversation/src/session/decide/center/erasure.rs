@@ -45,7 +45,9 @@ impl DecisionBuilder<'_> {
             let verdict = self.rules.has_level(FOLLOW_UP_LEVEL).then_some(Verdict::Answered);
             self.system(Audience::All, EventKind::Closed { why: CloseWhy::Asked, verdict });
         }
-        self.abandon_action();
+        while self.state.open_action().is_some() {
+            self.abandon_action();
+        }
         self.withdraw(OfferEnd::Withdrawn);
         let consults: Vec<_> = self.state.consults().iter().map(|consult| consult.seq).collect();
         for consult in consults {

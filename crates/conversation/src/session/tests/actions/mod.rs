@@ -14,7 +14,7 @@ use crate::contact::signed;
 use crate::session::content::{Answer, Rich};
 use crate::session::event::*;
 use crate::session::input::{Act, ActRequest, BotAct, Input};
-use crate::session::{ActionStage, Effect, FollowUpReason, OutboundId, Phase};
+use crate::session::{ActionStage, Effect, FollowUpReason, OutboundId, Phase, Refusal};
 
 const SHOP: &str = r#"
 [webhook.shop]
@@ -193,6 +193,7 @@ fn only_a_clear_answer_to_the_question_confirms() {
     assert_eq!(ended(|play, _| _ = play.script("+1s customer says yes, but only 10")), other);
     assert_eq!(ended(|play, _| _ = play.script("+1s crm says Still there?\n+1s customer says yes")), other);
     assert_eq!(ended(|play, _| _ = play.script("+1s crm invites\n+1s customer says yes")), other);
+    assert_eq!(ended(|play, _| _ = play.script("+1s customer says yes?")), other);
     let before_the_question = |play: &mut Play, question: Seq| {
         let (by, id, after) = (play.by("customer"), MessageId("early".into()), Some(Seq(question.0 - 1)));
         play.input(&Input::Request(ActRequest { by, id, after, act: Act::say("yes", Audience::All) }));
@@ -252,6 +253,34 @@ fn an_approval_hands_over_and_only_a_person_in_the_conversation_gives_it() {
     assert_eq!(play.command("sam", approve), "this action does not wait for that decision");
     play.report(CallOutcome::Ok, "").script("+1s sam closes");
     assert_eq!(play.listed(), Some(FollowUpReason::Unanswered), "nobody has told the customer");
+}
+
+/// Eve has the conversation, in which a refund awaits approval.
+fn awaiting_approval() -> Play {
+    let mut play = shop();
+    play.propose("refund", LARGE).script("+1s customer says Yes");
+    assert!(play.view("customer").contains("our team will check this request"), "{}", play.transcript());
+    play.script("+1s eve reserved\n+1s eve accepts\n+0s journals answer");
+    play
+}
+
+#[test]
+fn an_agent_can_look_something_up_before_approving() {
+    let mut play = awaiting_approval();
+    let approve = ActionCommand::Approve { proposal: play.open() };
+    assert_ne!(play.run("eve", "delete", ""), "");
+    assert_eq!((play.run("eve", "order", "{}").as_str(), play.sent().as_deref()), ("", Some("{}")));
+    assert_eq!(play.command("eve", approve.clone()), Refusal::ActionOpen.to_string());
+    assert_eq!(play.report(CallOutcome::Ok, "").stage(), Some(ActionStage::Approval));
+    assert_eq!(play.command("eve", approve), "");
+    assert!(play.sent().unwrap().contains("80"));
+}
+
+#[test]
+fn an_approval_that_nobody_decides_needs_a_follow_up() {
+    let mut play = awaiting_approval();
+    play.script("+1s eve says Your refund is approved.\n+1s eve concludes\n+0s journals answer");
+    assert_eq!((play.end().0, play.listed()), (ActionOutcome::Expired, Some(FollowUpReason::Unanswered)));
 }
 
 #[test]

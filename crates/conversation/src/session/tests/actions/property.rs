@@ -44,7 +44,7 @@ fn check_journal(events: &[Event]) -> bool {
     let mut steps: BTreeMap<Seq, String> = BTreeMap::new();
     let mut is_unresolved = false;
     let mut succeeded = Vec::new();
-    let mut open = None;
+    let mut open = Vec::new();
     for event in events {
         let EventKind::Action(action) = &event.what else { continue };
         let so_far = steps.entry(action.proposal).or_default();
@@ -52,12 +52,14 @@ fn check_journal(events: &[Event]) -> bool {
         match &action.step {
             ActionStep::Proposed(it) if it.receiver.is_empty() => *so_far = "invalid".into(),
             ActionStep::Proposed(it) => {
-                assert!(open.replace((event, it)).is_none() && !(is_unresolved && it.effect.is_write()));
+                assert!(!it.effect.is_write() || open.is_empty() && !is_unresolved);
+                open.push((event, it));
             }
             ActionStep::Confirmed if event.by == Actor::Party(PartyId(1)) => so_far.push('c'),
             ActionStep::Approved if is_persons => so_far.push('a'),
             ActionStep::Started => {
-                let (proposed, it) = open.unwrap();
+                let (proposed, it) = open.last().unwrap();
+                assert_eq!(proposed.seq, action.proposal);
                 let needs_approval = it.arguments.contains("80") || succeeded.contains(&&it.arguments);
                 let is_free = matches!(proposed.by, Actor::Staff(_)) || action.action == "order";
                 assert_eq!(
@@ -74,7 +76,7 @@ fn check_journal(events: &[Event]) -> bool {
             }
             ActionStep::Ended { .. } if so_far == "invalid" => {}
             ActionStep::Ended { outcome, .. } => {
-                let (_, it) = open.take().unwrap();
+                let (_, it) = open.pop().unwrap();
                 assert!(*outcome != ActionOutcome::Ok || so_far.ends_with('s'));
                 is_unresolved |= *outcome == ActionOutcome::Unknown;
                 succeeded.extend((*outcome == ActionOutcome::Ok).then_some(&it.arguments));
@@ -90,7 +92,7 @@ fn check_journal(events: &[Event]) -> bool {
             step => panic!("{step:?} by {:?}", event.by),
         }
     }
-    assert!(open.is_none(), "every action ends");
+    assert!(open.is_empty(), "every action ends");
     is_unresolved
 }
 

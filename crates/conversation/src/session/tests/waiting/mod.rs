@@ -176,7 +176,9 @@ fn checked(world: &mut World, change: impl FnOnce(&mut World)) -> Result<(), &'s
     let was_served = session.has_customer()
         && !session.is_parked()
         && (session.assigned().is_some() || session.inbox().is_some());
+    let before = session.seq();
     change(world);
+    world.note_expiry(before);
     let is_open = world.play.session.phase() == Phase::Online;
     if was_open && !is_open {
         check_close(world, was_served)?;

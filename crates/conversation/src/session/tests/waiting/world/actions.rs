@@ -3,7 +3,9 @@
 use holdfast_base::types::Seq;
 
 use super::{Kind, World};
-use crate::session::event::{ActionCommand, Actor, BotProposal, CallOutcome};
+use crate::session::event::{
+    ActionCommand, ActionOutcome, ActionStep, Actor, BotProposal, CallOutcome, EventKind,
+};
 use crate::session::input::{Act, BotAct};
 use crate::session::{ActionStage, Effect, OutboundId};
 
@@ -52,6 +54,17 @@ impl World {
             self.act(self.play.by("sam"), Act::Action(command));
         }
         self.note_handover();
+    }
+
+    /// A customer whose request expired before its approval still needs a person.
+    pub(in crate::session::tests::waiting) fn note_expiry(&mut self, before: Seq) {
+        let has_expired = self.play.events.iter().filter(|event| event.seq > before).any(|event| {
+            matches!(&event.what, EventKind::Action(action)
+                if matches!(action.step, ActionStep::Ended { outcome: ActionOutcome::Expired, .. }))
+        });
+        if has_expired {
+            self.note(Kind::PossibleRequest, Seq(0), true);
+        }
     }
 
     fn note_handover(&mut self) {
