@@ -1,4 +1,4 @@
-import{En as e,Et as t,Gr as n,Kr as r,Kt as i,Sr as a,Tt as o,Wr as s,Wt as c,Xr as l,Zn as u,ci as d,cn as f,di as p,dt as m,ft as h,mr as g,mt as _,ni as v,oi as y,pn as b,pt as x,rr as S,si as ee,ui as C,ut as te,vr as w,vt as ne,xr as T,zt as re}from"./shared.js";import{G as E,X as D,Z as ie,et as ae,q as O,rt as k,tt as A}from"./channels.js";import{A as j,M as oe,P as se,S as ce,x as le}from"./talk.js";import{C as ue,E as de,R as et,S as tt,T as nt,_ as rt,b as it,g as M,h as N,p as P,q as F,v as I,w as L,y as R}from"./work.js";var z=n({bold:`Bold`,italic:`Italic`,link:`Link`,bullets:`Bulleted list`,numbers:`Numbered list`,preview:`Preview`,quote:`Quote`,signature:`Signature`,editSignature:`Edit your signature`,ownSignature:`Your signature, for all your emails`,saveSignature:`Save`,defaultSignature:`Use the mailbox's`,discard:`Discard the draft`,addBcc:`Add a hidden recipient`,missing:`{address} wrote the latest email and will not get this reply.`,add:`Add`,addHidden:`Add as Bcc`,ours:`{address} is our mailbox {title}, which gets a conversation of its own. To hand over a conversation, assign or transfer it instead.`,unknown:`The server did not confirm the email. Send it again unchanged, and it will go out only once.`},{de:()=>s(()=>import(`./email-de.js`),[],import.meta.url)})
+import{En as e,Et as t,Gr as n,Kr as r,Kt as i,Sr as a,Tt as o,Wr as s,Wt as c,Xr as l,Zn as u,ci as d,cn as f,di as p,dt as m,ft as h,mr as g,mt as _,ni as v,oi as y,pn as b,pt as x,rr as S,si as C,ui as w,ut as ee,vr as T,vt as te,xr as E,zt as ne}from"./shared.js";import{J as D,K as O,Q as re,Z as ie,it as k,nt as A,tt as ae}from"./channels.js";import{A as j,M as oe,P as se,S as ce,x as le}from"./talk.js";import{C as ue,E as de,R as et,S as tt,T as nt,_ as rt,b as it,g as M,h as N,p as P,q as F,v as I,w as L,y as R}from"./work.js";var z=n({bold:`Bold`,italic:`Italic`,link:`Link`,bullets:`Bulleted list`,numbers:`Numbered list`,preview:`Preview`,quote:`Quote`,signature:`Signature`,editSignature:`Edit your signature`,ownSignature:`Your signature, for all your emails`,saveSignature:`Save`,defaultSignature:`Use the mailbox's`,discard:`Discard the draft`,addBcc:`Add a hidden recipient`,missing:`{address} wrote the latest email and will not get this reply.`,add:`Add`,addHidden:`Add as Bcc`,ours:`{address} is our mailbox {title}, which gets a conversation of its own. To hand over a conversation, assign or transfer it instead.`,unknown:`The server did not confirm the email. Send it again unchanged, and it will go out only once.`},{de:()=>s(()=>import(`./email-de.js`),[],import.meta.url)})
 ,at=2
 ,ot=12e4
 ,B=v({})
@@ -14,15 +14,15 @@ for(let e
 ;if(!t)throw F(`write.lostFile`,{file:r(e.name)});u.append(`file`,t,e.name||`file`)
 }let d={path:{session:t},header:n.header(),file:u,timeoutMs:ot,onProgress(){}}
 ,f=0
-;return a(()=>w(e,{...d,token:S.peek()?.token}),e=>{if(e.code===`no_file_store`||e.status===429)throw e;if(f++>=at)throw z(`unknown`)})}
+;return a(()=>T(e,{...d,token:S.peek()?.token}),e=>{if(e.code===`no_file_store`||e.status===429)throw e;if(f++>=at)throw z(`unknown`)})}
 function W(e,{files:t}){let n=t[Number(e.field?.match(/^file\.(\d+)$/)?.[1])-1]
-;return n?`${r(n.name)}: ${_({...e,field:`text`})}`:e.status===422&&/^b?cc$/.test(e.field??``)?O(`email.badCc`):_(e)}
+;return n?`${r(n.name)}: ${_({...e,field:`text`})}`:e.status===422&&/^b?cc$/.test(e.field??``)?D(`email.badCc`):_(e)}
 async function st(e,{after:t,next:n}){let r=e.written(`all`)
 ;r.dropDeleted();
 try{if(!await H(I(e)))return null;let i=e.model.files?.limits.peek()?.largest??1/0
 ,a=r.files.findIndex(({size:e})=>e>i)+1
-;if(a)throw new T(413,{code:`file_too_large`,field:`file.${a}`,limit:i});let{seq:o}=await U(`POST /v1/sessions/{session}/messages`,e.session,r,{cc:R(e),...rt(e,t),...n===`park`&&{snooze:{}},...n===`conclude`&&{complete:{}}})
-;return L(e,o),!0}catch(t){return e.trouble.value=m(t,e=>W(e,r)),t instanceof T&&t.status===409&&(e.draft(`began`).value=``),!1}}
+;if(a)throw new E(413,{code:`file_too_large`,field:`file.${a}`,limit:i});let{seq:o}=await U(`POST /v1/sessions/{session}/messages`,e.session,r,{cc:R(e),...rt(e,t),...n===`park`&&{snooze:{}},...n===`conclude`&&{complete:{}}})
+;return L(e,o),!0}catch(t){return e.trouble.value=m(t,e=>W(e,r)),t instanceof E&&t.status===409&&(e.draft(`began`).value=``),!1}}
 var ct={quick_replies:null,list:null,time:null,files:[]}
 ;function G(e,t){e.focus();
 let n=()=>e.setSelectionRange(e.selectionStart,e.selectionEnd)
@@ -42,8 +42,8 @@ let s=r.selectionEnd-o.length-(a?n??0:t.length)
 ;function J({draft:t,channel:n,model:r,isReply:a,isSending:s,onRemove:c}){let u=y(null)
 ,d=()=>u.current?.parentElement?.querySelector(`:scope > textarea`)
 ,f=l(!1)
-;x(async()=>n&&V(n),n),C(()=>void oe(),[]),ee(()=>{let{text:e,content:n}=t
-;n.value&&(e.value=E(e.value,JSON.parse(n.value),ct)?.text??e.value),n.value=``
+;x(async()=>n&&V(n),n),w(()=>void oe(),[]),C(()=>{let{text:e,content:n}=t
+;n.value&&(e.value=O(e.value,JSON.parse(n.value),ct)?.text??e.value),n.value=``
 },[t.content.value]);
 let{whole:m,signature:h=``}=B.value[n]??{}
 ,{options:g}=t
@@ -67,30 +67,30 @@ var Y=({draft:t,name:n})=>e(`label`,{children:[e(`input`,{type:`checkbox`,checke
 ,{busy:a,error:s,run:d}=h()
 ,f=e=>d(async()=>{await u(`PUT /v1/agents/me/signature`,{body:{signature:e}}),await Promise.all(Object.keys(B.value).map(V)),i.value=null
 })
-;return e(p,{children:[r&&e(Y,{draft:n,name:`signature`}),e(o,{bare:!0,small:!0,icon:c,iconLabel:r?z(`editSignature`):void 0,"aria-expanded":i.value!==null,onClick:()=>i.value=i.value===null?r:null,children:!r&&z(`signature`)}),i.value!==null&&e(`div`,{class:`email-signature`,children:[e(t,{label:z(`ownSignature`),lines:3,value:i.value,onInput:({currentTarget:e})=>i.value=e.value}),e(ne,{text:s.value}),e(`div`,{class:`row`,children:[e(o,{small:!0,disabled:a.value,onClick:()=>f(i.value),children:z(`saveSignature`)}),e(o,{bare:!0,small:!0,disabled:a.value,onClick:()=>f(null),children:z(`defaultSignature`)})]})]})]})}
+;return e(p,{children:[r&&e(Y,{draft:n,name:`signature`}),e(o,{bare:!0,small:!0,icon:c,iconLabel:r?z(`editSignature`):void 0,"aria-expanded":i.value!==null,onClick:()=>i.value=i.value===null?r:null,children:!r&&z(`signature`)}),i.value!==null&&e(`div`,{class:`email-signature`,children:[e(t,{label:z(`ownSignature`),lines:3,value:i.value,onInput:({currentTarget:e})=>i.value=e.value}),e(te,{text:s.value}),e(`div`,{class:`row`,children:[e(o,{small:!0,disabled:a.value,onClick:()=>f(i.value),children:z(`saveSignature`)}),e(o,{bare:!0,small:!0,disabled:a.value,onClick:()=>f(null),children:z(`defaultSignature`)})]})]})]})}
 function dt({draft:t,signature:n}){let r=t.text.value.split(tt)
 ;return e(`div`,{class:`email-preview`,role:`group`,"aria-label":z(`preview`),tabIndex:0,children:[r.map((n,r)=>{if(r%3==0)return e(j,{text:n.trim(),markdown:!0},r);let i=r%3==2&&t.files[Number(n)-1]
 ;return i&&e(en,{file:i},r)}),n&&e(j,{text:n,markdown:!0})]})}
 function en({file:t}){let n=l()
-;return C(()=>{let e=new FileReader
+;return w(()=>{let e=new FileReader
 ;e.onload=()=>n.value=String(e.result),g(t).then(t=>t&&e.readAsDataURL(t))
 },[t.id]),e(`img`,{src:n.value,alt:t.name})}
 function tn({draft:t,label:n,channel:r,session:i=``,customer:a,isOptional:o,isBusy:s,children:c}){let l=d()
 ,{text:u,content:f,file:p}=t
 ,{finder:m,list:h,onKey:g}=N(i,{text:u,shown:f,file:p,isOn:!!r},i?``:r)
 ,_=m.found.value
-;return e(`div`,{class:`labelled editor`,children:[e(`label`,{class:`label`,for:l,children:n}),e(`div`,{class:`composer`,children:[c,e(`textarea`,{id:l,dir:`auto`,rows:4,readOnly:s,required:!o&&t.files.length===t.deleted.length,placeholder:r&&!et()?O(`email.hint`):void 0,value:u.value,...h.activeId&&{"aria-autocomplete":`list`,"aria-controls":`responses`,"aria-activedescendant":h.activeId},onInput:({currentTarget:e})=>u.value=e.value,onKeyDown:e=>{!g(e)&&se(e)&&e.altKey&&(e.preventDefault(),e.currentTarget.form?.requestSubmit())
+;return e(`div`,{class:`labelled editor`,children:[e(`label`,{class:`label`,for:l,children:n}),e(`div`,{class:`composer`,children:[c,e(`textarea`,{id:l,dir:`auto`,rows:4,readOnly:s,required:!o&&t.files.length===t.deleted.length,placeholder:r&&!et()?D(`email.hint`):void 0,value:u.value,...h.activeId&&{"aria-autocomplete":`list`,"aria-controls":`responses`,"aria-activedescendant":h.activeId},onInput:({currentTarget:e})=>u.value=e.value,onKeyDown:e=>{!g(e)&&se(e)&&e.altKey&&(e.preventDefault(),e.currentTarget.form?.requestSubmit())
 }}),r&&e(nt,{file:p}),r&&e(J,{draft:t,channel:r,isReply:!!i,isSending:s})]}),_&&e(P,{found:_,list:h,customer:a,channel:null})]})}
 async function nn(e,t,{route:n,session:r=``,channel:i,fields:a}){let o=await H(i)
 ;t.dropDeleted();
 let s=a.template?a:{text:t.text.value.trim(),...a}
-,c=await(o?U(n,r,t,s):w(n,{token:S.peek()?.token,path:{session:r},header:t.header(s),body:s}))
+,c=await(o?U(n,r,t,s):T(n,{token:S.peek()?.token,path:{session:r},header:t.header(s),body:s}))
 ,l=e.open(c.session,`own`)
 ;return i&&ue(l,{after:0,parts:t.parts,scope:a.forward?t.scope:void 0}),i&&!o&&it(l,t),t.clear(),c.session}
 var X=10
-,Z=new te(()=>u(`GET /v1/channels`,{}))
+,Z=new ee(()=>u(`GET /v1/channels`,{}))
 ;function rn({one:t}){let{data:n}=t.facts.value
-,r=e=>t.model.thread.post({op:`data`,set:{[ie]:e.join(`, `)}})
+,r=e=>t.model.thread.post({op:`data`,set:{[re]:e.join(`, `)}})
 ,i=t.model.events.value.flatMap(e=>`envelope`in e&&e.envelope?.bcc||[])
 ,a=t.written(`all`)
 ;return e(Q,{draft:a,channel:I(t),cc:R(t),onCc:r,data:n,hidden:i})}
@@ -101,16 +101,16 @@ function Q({draft:t,channel:n,to:i=``,cc:a,onCc:s,data:c={},hidden:l=[]}){let{bc
 ,h=c[`system.asked_by`]??``
 ,g=[h,...A(c[ae])]
 ,_=e=>l.some(t=>t.toLowerCase()===e.toLowerCase())
-,v=A(c[D]).filter(e=>m(e)&&!g.includes(e))
+,v=A(c[ie]).filter(e=>m(e)&&!g.includes(e))
 ,y=v.filter(e=>!_(e))
 ,b=e=>t.change({bcc:e})
 ,x=f.length>0
-;C(()=>void(x&&!Z.data.peek()&&Z.load()),[x]);
+;w(()=>void(x&&!Z.data.peek()&&Z.load()),[x]);
 let S=Z.data.value?.channels.find(e=>e.name!==n&&f.includes(e.account?.toLowerCase()??``))
-;return e(p,{children:[e($,{name:`Cc`,label:O(`email.addCc`),chosen:a,suggested:y,free:d,onChange:s}),B.value[n]?.whole&&e($,{name:`Bcc`,label:z(`addBcc`),chosen:u,suggested:v.filter(_),free:d,onChange:b}),m(h)&&e(`p`,{class:`caution`,role:`status`,children:[z(`missing`,{address:r(h)}),` `,e(o,{small:!0,disabled:d<1,onClick:()=>_(h)?b([...u,h]):s([...a,h]),children:z(_(h)?`addHidden`:`add`)})]}),S&&e(`p`,{class:`caution`,role:`status`,children:z(`ours`,{address:r(S.account??``),title:r(S.title)})})]})}
+;return e(p,{children:[e($,{name:`Cc`,label:D(`email.addCc`),chosen:a,suggested:y,free:d,onChange:s}),B.value[n]?.whole&&e($,{name:`Bcc`,label:z(`addBcc`),chosen:u,suggested:v.filter(_),free:d,onChange:b}),m(h)&&e(`p`,{class:`caution`,role:`status`,children:[z(`missing`,{address:r(h)}),` `,e(o,{small:!0,disabled:d<1,onClick:()=>_(h)?b([...u,h]):s([...a,h]),children:z(_(h)?`addHidden`:`add`)})]}),S&&e(`p`,{class:`caution`,role:`status`,children:z(`ours`,{address:r(S.account??``),title:r(S.title)})})]})}
 function $({name:t,label:n,chosen:r,suggested:i=[],free:a,onChange:s}){let c=e=>{let t=[...new Set([...r,...A(e.value)])]
-;if(t.length>r.length+a||!t.every(k))return e.setCustomValidity(O(`email.badCc`));t.length>r.length&&s(t),e.value=``
+;if(t.length>r.length+a||!t.every(k))return e.setCustomValidity(D(`email.badCc`));t.length>r.length&&s(t),e.value=``
 }
-;return e(`fieldset`,{class:`email-cc`,"aria-label":t,children:[t,`:`,r.map(t=>e(`span`,{class:`chip`,children:[e(`bdi`,{class:`cut`,children:t}),e(o,{bare:!0,small:!0,icon:re,iconLabel:O(`email.remove`,{address:t}),onClick:()=>s(r.filter(e=>e!==t))})]},t)),i.slice(0,Math.max(a,0)).map(t=>e(o,{bare:!0,small:!0,icon:f,onClick:()=>s([...r,t]),children:e(`span`,{class:`cut`,children:O(`email.add`,{address:t})})},t)),e(`input`,{inputMode:`email`,autocomplete:`off`,"aria-label":n,placeholder:n,onInput:({currentTarget:e})=>e.setCustomValidity(``),onBlur:({currentTarget:e})=>c(e),onKeyDown:e=>{e.key!==`Enter`||e.isComposing||(e.preventDefault(),c(e.currentTarget),e.currentTarget.reportValidity())
+;return e(`fieldset`,{class:`email-cc`,"aria-label":t,children:[t,`:`,r.map(t=>e(`span`,{class:`chip`,children:[e(`bdi`,{class:`cut`,children:t}),e(o,{bare:!0,small:!0,icon:ne,iconLabel:D(`email.remove`,{address:t}),onClick:()=>s(r.filter(e=>e!==t))})]},t)),i.slice(0,Math.max(a,0)).map(t=>e(o,{bare:!0,small:!0,icon:f,onClick:()=>s([...r,t]),children:e(`span`,{class:`cut`,children:D(`email.add`,{address:t})})},t)),e(`input`,{inputMode:`email`,autocomplete:`off`,"aria-label":n,placeholder:n,onInput:({currentTarget:e})=>e.setCustomValidity(``),onBlur:({currentTarget:e})=>c(e),onKeyDown:e=>{e.key!==`Enter`||e.isComposing||(e.preventDefault(),c(e.currentTarget),e.currentTarget.reportValidity())
 }})]})}
 export{J as a,B as c,nn as i,z as l,rn as n,W as o,tn as r,st as s,Q as t};

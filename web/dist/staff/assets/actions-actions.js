@@ -1,40 +1,47 @@
-import{c as e,i as t,o as n}from"./Values.js";import{i as r,n as i,t as a}from"./RunDetails.js";import{Cn as o,Dn as s,Dr as c,En as l,Kr as u,Or as d,Pn as f,Pr as p,Qt as m,Tr as h,Tt as g,Xr as _,Zn as v,ar as y,ft as b,mt as x,oi as S,pt as C,si as w,vt as T}from"./shared.js";import{n as E,t as D}from"./ArgumentFields.js";var O=[`action_open`,`action_unresolved`,`no_proposal`,`no_action`]
-;function k(t){let n=O.find(e=>e===t.code)
-;return n?e(`error.${n}`):t.code===`invalid_arguments`&&d(t.detail??``)||x(t)}
-function A(e){return C(()=>v(`GET /v1/sessions/{session}/actions`,{path:{session:e}}),e,f.value?.version).data.value?.actions??[]}
-function j({desk:e,one:n}){return t(n.model.events.value).filter(({stage:e})=>e===`approval`||e===`unknown`).map(t=>l(M,{desk:e,one:n,run:t},`${t.proposed.seq} ${t.stage}`))}
-function M({desk:t,one:n,run:r}){let{seq:i,action:c,at:d,needs_confirmation:f,is_repeat:_}=r.proposed
-,{phase:v,audience:x,isClosed:S}=n.facts.value
-,C=A(n.session).find(({name:e})=>e===c)?.parameters
-,w=b(k)
-,E=r.stage===`approval`
-,D={session:n.session,proposal:i}
-,O=async e=>{let r=h()
-;E?await y(`POST /v1/sessions/{session}/actions/{proposal}/${e?`approve`:`decline`}`,{path:D,body:{id:r}}):await y(`POST /v1/sessions/{session}/actions/{proposal}/outcome`,{path:D,body:{id:r,happened:e}}),S&&(await n.readLateEvents(),t.lists.refresh())
+import{c as e,i as t,o as n,t as r}from"./Values.js";import{i,n as a,t as o}from"./RunDetails.js";import{Cn as s,Dn as c,Dr as l,En as u,Kr as d,Or as f,Pn as p,Pr as m,Qt as h,Tr as g,Tt as _,Xr as v,Zn as y,ar as b,ft as x,mt as S,oi as C,pt as w,si as T,vt as E}from"./shared.js";import{n as D,t as O}from"./ArgumentFields.js";var k=[`action_open`,`action_unresolved`,`no_proposal`,`no_action`]
+;function A(t){let n=k.find(e=>e===t.code)
+;return n?e(`error.${n}`):t.code===`invalid_arguments`&&f(t.detail??``)||S(t)}
+function j(e){return w(()=>y(`GET /v1/sessions/{session}/actions`,{path:{session:e}}),e,p.value?.version).data.value?.actions??[]}
+function M({desk:e,one:n}){return t(n.model.events.value).filter(({stage:e})=>e===`approval`||e===`unknown`).map(t=>u(N,{desk:e,one:n,run:t},`${t.proposed.seq} ${t.stage}`))}
+function N({desk:t,one:n,run:r}){let{seq:i,action:a,at:l,needs_confirmation:f,is_repeat:p}=r.proposed
+,{phase:v,audience:y,isClosed:S,customer:C}=n.facts.value
+,w=n.model.events.value
+,T=w.findLast(e=>e.type===`action`&&e.proposal===i)?.seq??i
+,D=w.some(e=>e.type===`message`&&e.by===C&&e.seq>T)
+,O=j(n.session).find(({name:e})=>e===a)?.parameters
+,k=x(A)
+,M=r.stage===`approval`
+,N={session:n.session,proposal:i}
+,P=async e=>{let r=g()
+;M?await b(`POST /v1/sessions/{session}/actions/{proposal}/${e?`approve`:`decline`}`,{path:N,body:{id:r}}):await b(`POST /v1/sessions/{session}/actions/{proposal}/outcome`,{path:N,body:{id:r,happened:e}}),S&&(await n.readLateEvents(),t.lists.refresh())
 }
-,j=(t,n)=>l(g,{"aria-disabled":w.busy.value,onClick:({detail:e})=>e<2&&void w.run(()=>O(t)),children:e(n)})
-,M=e(E?`approval`:`unknown`,{title:u(s(c))})
-;return l(`section`,{class:`action-card`,"aria-label":M,tabIndex:0,children:[l(`h3`,{class:`row`,children:[l(E?m:o,{}),l(`span`,{class:`grow`,children:M}),l(`time`,{class:`soft small-text`,dateTime:d,children:p(d)})]}),l(`p`,{children:e(E?f?`approval.confirmed`:`approval.unconfirmed`:`unknown.hint`)}),E&&_&&l(`b`,{children:e(`approval.repeat`)}),l(a,{run:r,schema:C}),l(T,{text:w.error.value}),S||v===`open`&&x===`all`?l(`div`,{class:`row`,children:[j(!0,E?`approve`:`happened`),j(!1,E?`decline`:`notHappened`)]}):l(`p`,{class:`soft`,children:e(`notYours`)})]})}
-function N({one:n}){let r=A(n.session)
+,F=(t,n)=>u(_,{"aria-disabled":k.busy.value,onClick:({detail:e})=>e<2&&void k.run(()=>P(t)),children:e(n)})
+,I=e(M?`approval`:`unknown`,{title:d(c(a))})
+;return u(`section`,{class:`action-card`,"aria-label":I,tabIndex:0,children:[u(`h3`,{class:`row`,children:[u(M?h:s,{}),u(`span`,{class:`grow`,children:I}),u(`time`,{class:`soft small-text`,dateTime:l,children:m(l)})]}),u(`p`,{children:e(M?f?`approval.confirmed`:`approval.unconfirmed`:`unknown.hint`)}),M&&p&&u(`b`,{children:e(`approval.repeat`)}),M&&D&&u(`b`,{children:e(`approval.since`)}),u(o,{run:r,schema:O}),u(E,{text:k.error.value}),S||v===`open`&&y===`all`?u(`div`,{class:`row`,children:[F(!0,M?`approve`:`happened`),F(!1,M?`decline`:`notHappened`)]}):u(`p`,{class:`soft`,children:e(`notYours`)})]})}
+function P({one:n}){let r=j(n.session)
 ,i=t(n.model.events.value)
-;return r.length===0?null:l(`section`,{"aria-label":e(`actions`),children:[l(`h2`,{children:e(`actions`)}),r.map(e=>l(P,{session:n.session,action:e,latest:i.findLast(({proposed:t})=>t.action===e.name)},e.name))]})}
-function P({session:t,action:n,latest:a}){let o=_(!1)
-,s=S(null)
-,u=()=>{s.current?.contains(document.activeElement)&&s.current.querySelector(`button`)?.focus(),o.value=!1
+;return r.length===0?null:u(`section`,{"aria-label":e(`actions`),children:[u(`h2`,{children:e(`actions`)}),r.map(e=>u(F,{session:n.session,action:e,runs:i.filter(({proposed:t})=>t.action===e.name)},e.name))]})}
+function F({session:t,action:n,runs:r}){let o=r.at(-1)
+,s=v(!1)
+,c=C(null)
+,d=()=>{c.current?.contains(document.activeElement)&&c.current.querySelector(`button`)?.focus(),s.value=!1
 }
-,{ended:d,stage:f}=a??{}
-;return l(`div`,{ref:s,class:`action-item`,children:[l(g,{small:!0,"aria-expanded":o.value,onClick:()=>o.value=!o.value,children:l(`span`,{class:`cut`,children:c(n.name,n.title)})}),o.value&&l(F,{session:t,action:n,onClose:u}),l(`p`,{role:`status`,class:`soft small-text`,children:a&&`${p((d??a.proposed).at)} · ${d&&d.outcome===f?r(d):e(`stage.${a.stage}`)}`}),a&&l(i,{run:a})]})}
-function F({session:t,action:r,onClose:i}){let a=n(r.parameters)
-,o=_([])
-,{busy:s,error:c,run:u}=b(k)
-,d=S(null)
-;w(()=>{d.current?.querySelector(`.field`)?.focus(),d.current?.scrollIntoView({block:`nearest`})
+,{ended:f,stage:p}=o??{}
+;return u(`div`,{ref:c,class:`action-item`,children:[u(_,{small:!0,"aria-expanded":s.value,onClick:()=>s.value=!s.value,children:u(`span`,{class:`cut`,children:l(n.name,n.title)})}),s.value&&u(I,{session:t,action:n,runs:r,onClose:d}),u(`p`,{role:`status`,class:`soft small-text`,children:o&&`${m((f??o.proposed).at)} · ${f&&f.outcome===p?i(f):e(`stage.${o.stage}`)}`}),o&&u(a,{run:o})]})}
+function I({session:t,action:i,runs:a,onClose:s}){let c=n(i.parameters)
+,l=v([])
+,d=v(null)
+,f=i.effect===`read`
+,{busy:p,error:m,run:h}=x(A)
+,y=C(null)
+;T(()=>{y.current?.querySelector(`.field`)?.focus(),y.current?.scrollIntoView({block:`nearest`})
 },[]);
-let f=async e=>{e.preventDefault();
-let n=E(e.currentTarget,a)
-;if(o.value=n.invalid,n.invalid.length>0)return;let s={id:h(),action:r.name,arguments:n.args}
-;await u(()=>y(`POST /v1/sessions/{session}/actions`,{path:{session:t},body:s}))&&i()
+let S=async e=>{e.preventDefault();
+let n=D(e.currentTarget,c)
+;if(l.value=n.invalid,n.invalid.length>0)return;if(!f&&!d.value){d.value=n.args;
+return}let r={id:g(),action:i.name,arguments:n.args}
+;await h(()=>b(`POST /v1/sessions/{session}/actions`,{path:{session:t},body:r}))&&s()
 }
-,p=r.effect===`read`
-;return l(`form`,{ref:d,class:`action-form`,onSubmit:e=>void f(e),children:[l(`p`,{class:`soft`,children:r.description}),l(D,{parameters:a,invalid:o.value}),!p&&l(`p`,{children:e(`run.warning`)}),l(T,{text:c.value}),l(`div`,{class:`row`,children:[l(g,{type:`submit`,"aria-disabled":s.value,children:e(p?`run.read`:`run.write`)}),s.value?l(`span`,{class:`soft`,children:e(`run.sending`)}):l(g,{bare:!0,onClick:i,children:e(`cancel`)})]})]})}
-export{j as ActionCards,N as ActionPanel};
+,w=a.filter(({stage:e})=>e===`ok`||e===`happened`)
+;return u(`form`,{ref:y,class:`action-form`,onSubmit:e=>void S(e),onInput:()=>d.value=null,children:[u(`p`,{class:`soft`,children:i.description}),u(O,{parameters:c,invalid:l.value}),u(`div`,{role:`status`,children:[d.value&&w.length>0&&u(`div`,{class:`action-details action-repeat`,children:[u(`b`,{children:e(`run.repeat`)}),w.map(e=>u(o,{run:e,schema:i.parameters},e.proposed.seq))]}),d.value&&u(`div`,{class:`action-details`,children:[u(`b`,{children:e(`run.warning`)}),u(r,{value:d.value,labels:new Map(c.map(({name:e,label:t})=>[e,t]))})]})]}),u(E,{text:m.value}),u(`div`,{class:`row`,children:[u(_,{type:`submit`,"aria-disabled":p.value,onClick:e=>e.detail>1&&e.preventDefault(),children:e(f?`run.read`:d.value?`run.write`:`run.review`)}),p.value?u(`span`,{class:`soft`,children:e(`run.sending`)}):u(_,{bare:!0,onClick:s,children:e(`cancel`)})]})]})}
+export{M as ActionCards,P as ActionPanel};

@@ -1,4 +1,4 @@
-import{En as e,Xr as t,di as n}from"./shared.js";import{st as r}from"./channels.js";import{i}from"./catalog.js";import{K as a,_ as o,at as s,j as c,t as l,x as u}from"./words.js";import{a as d}from"./Link.js";import{t as f}from"./Tile.js";import{n as p,t as m}from"./NewEntry.js";import{n as h,r as g,t as _}from"./providers.js";async function v(e,t){let[n,r,i]=[t(`service`),`service`,`messaging`]
+import{En as e,Xr as t,di as n}from"./shared.js";import{ct as r}from"./channels.js";import{i}from"./catalog.js";import{K as a,_ as o,at as s,j as c,t as l,x as u}from"./words.js";import{a as d}from"./Link.js";import{t as f}from"./Tile.js";import{n as p,t as m}from"./NewEntry.js";import{n as h,r as g,t as _}from"./providers.js";async function v(e,t){let[n,r,i]=[t(`service`),`service`,`messaging`]
 ,s=n.find(({values:e})=>a(e.async))??n.find(e=>e.name===i)
 ,{unit:c,queue:l,hours:u,masks:d,dispositions:f}=n[0]?.values??{}
 ;if(s||!c||!l)return s?.name;let m={...await p(e,r,i,g(`service`)),unit:c,queue:l,async:!0}

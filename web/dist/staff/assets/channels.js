@@ -15,7 +15,7 @@ var di=`customer.subject`
 ,ra=e=>/^[^@<>()[\]:"*\\]+@[\p{L}\p{N}-]+(\.[\p{L}\p{N}-]+)+$/u.test(e)
 ,ia=e=>e.startsWith(`unverified:`)
 ,aa=e=>e.replace(/^(unverified:)?(service=.*:)?/,``)
-,F={"status.sending":`Sending`,"status.retrying":`Not sent yet, retrying`,"status.sent":`Sent`,"status.delivered":`Delivered`,"status.read":`Read`,"status.skipped":`Not sent`,"status.failed":`Failed`,"status.duplicated":`Possibly sent twice`,"status.fallback":`Simplified for this channel`,"status.final":`This channel does not report delivery or reading, so Sent is the final status.`,"status.code":`Provider code: {code}`,"status.resend":`Resend`,"status.cancel":`Cancel sending`,"reason.unavailable":`The provider is unavailable.`,"reason.rate_limited":`The provider's rate limit was reached.`,"reason.credentials":`The provider rejected our account. Tell an administrator.`,"reason.timeout":`The provider did not confirm the message, but it may have arrived.`,"reason.reply_window_closed":`The reply window was closed.`,"reason.quota_exceeded":`No messages were left until the customer writes again.`,"reason.opted_out":`The customer has opted out.`,"reason.unreachable":`The customer cannot be reached at this address.`,"reason.unsupported":`The channel cannot carry this content.`,"reason.template":`The provider rejected the template or its values.`,"reason.rejected":`The provider rejected the message.`,"reason.expired":`It could not be sent in time.`,"reason.unconfigured":`The channel is no longer configured.`,"reason.automatic_limit":`Automatic messages to this address are paused to prevent a loop.`,"reason.cancelled":`It was canceled or no longer needed.`,"message.edited":`Edited`,"message.unsent":`The customer unsent this message`,"message.retracted":`Retracted`,"message.retract":`Retract`,"message.retractSure":`Retract this message?`,"message.redact":`Redact`,"redact.title":`Redact a message`,"redact.titleField":`Redact a text`,"redact.wholeField":`Redact whole text`,"redact.data":`Redact customer data`,"redact.select":`Select the text to remove, or select nothing to remove all of it`,"redact.result":`Result`,"redact.selection":`Redact selection`,"redact.whole":`Redact whole message`,"redact.versions":`The message was edited. Its earlier versions are redacted completely.`,"redact.warning":`This cannot be undone. Copies that were already sent to other systems stay there.`,"message.reply":`Reply with a quote`,"message.reaction":`Reaction:`,"message.template":`Template: {name}`,"message.fromApp":`Sent from the {app} app`,"message.fromOtherApp":`Sent from another app`,"quote.label":`In reply to`,"quote.missing":`An earlier message`,"quote.drop":`Remove the quote`,"file.unnamed":`File`,"file.pending":`Receiving the file`,"file.failed.unavailable":`The file could not be downloaded. Ask the customer to send it again.`,"file.failed.too_large":`The file is too large and was not stored.`,"file.failed.type":`Files of this type are not accepted.`,"file.failed.infected":`The virus scanner rejected the file.`,"file.failed.not_allowed":`This conversation accepts no more files.`,"file.unplayable":`This browser cannot play the recording. Download it to listen.`,"event.optedOut":`The customer opted out of messages on this channel`,"event.optedIn":`The customer accepts messages again`,"event.entry":`The customer came from: {entry}`,"event.emailed":`Unread messages were emailed to the customer`,"event.emailDelayed":`The email to the customer is delayed and will be retried`,"event.emailBounced":`The mail server rejected the customer's email address`,"event.emailFailed":`Unread messages could not be emailed to the customer`,"window.days":`{count} days left to reply`,"window.hours":`{count} h left to reply`,"window.minutes":`{count} min left to reply`,"window.quota":`{left} of {limit} messages left`,"closed.window":`The reply window is closed.`,"closed.quota":`No messages are left.`,"closed.optedOut":`The customer has opted out. Nothing can be sent on this channel until they opt in again.`,"closed.useTemplate":`Until the customer writes, you can only send a template. Your draft is kept.`,"closed.wait":`You can reply when the customer writes again. Your draft is kept.`,"sms.segments":{one:`{count} SMS segment`,other:`{count} SMS segments`},"sms.ucs2":`{character} forces UCS-2, which has shorter segments`,"fallback.menu":`This channel shows the choices as a numbered menu:`,"fallback.cards":`This channel sends the cards one by one:`,"fallback.link":`This channel shows the link as text:`,"fallback.form":`This channel has no forms, and sends only the text:`,"fallback.markup":`WhatsApp receives the formatting in its own notation:`,"fallback.plain":`This channel has no formatting, and sends:`,"fallback.file":`This channel sends the file as a link.`,"template.open":`Template`,"template.choose":`Choose a template`,"template.title":`Send a template`,"template.value":`Value {number}`,"template.preview":`Preview`,"template.send":`Send template`,"new.title":`New message`,"new.channel":`Channel`,"new.phone":`Phone number`,"email.to":`To: {address}`,"email.subject":`Subject: {subject}`,"email.cc":`Cc recipients will not get your reply: {addresses}`,"email.unverified":`Unverified sender: someone else may have used this address.`,"email.hint":`Write an email. Alt+Enter sends it.`,"email.by":`By email`,"card.to":`To`,"card.cc":`Cc`,"card.bcc":`Bcc`,"card.internal":`Only staff can see this email.`,"card.masked":`A part of this email is masked, such as an IBAN, and the recipient cannot read it either. To send your own account number, ask an admin to add it to the masks as an exception.`,"card.automatic":`Automatic email`,"card.automaticSkipped":`Automatic email, not sent`,"card.frame":`Content of the email`,"card.text":`Show as text`,"card.formatted":`Show formatted`,"card.picture":`Picture`,"card.pictures":`Show pictures`,"card.picturesHint":`Loads pictures from the internet. The sender can then tell that you opened the email.`,"card.why.too_large":`Shown as text, because the formatted version is too large.`,"card.why.sensitive":`Shown as text, because it may contain sensitive data.`,"card.why.account":`Shown as text, because it may contain a sign-in link.`,"card.why.differs":`Shown as text, because the formatted version is incomplete.`,"card.why.redacted":`Shown as text, because this conversation was redacted.`,"card.why.unavailable":`Shown as text, because the formatted version is unavailable.`,"email.unfold":`Show quoted text`,"email.fold":`Hide quoted text`,"email.writtenTo":`Sent to {address}`,"email.addCc":`Add an address`,"email.add":`Add {address}`,"email.remove":`Remove {address}`,"email.badCc":`Cc and Bcc take up to ten addresses together, such as ann@example.com.`,"email.forward":`Forward by email`,"email.spam":`Possible spam`,"email.spamWhy":`The mail server marked the latest email as spam, so it got no automatic reply.`,"email.forwarded":`Forwarded by email`,"linked.merged_from":`Merged: {subject}`,"linked.forward_answered":`Forward, not visible to the customer: {subject}`,"linked.reopens":`Before reopening`,"linked.unreadable":`A linked conversation was erased, or you may not read it.`,"email.source":`Original conversation`,"email.copy":`Latest forward`,"redact.forwarded":`Messages were forwarded. The stored copies are redacted too, but not the sent emails.`,"new.to":`To`,"new.subject":`Subject`,"new.include":`Messages and files to include`,"new.openSubject":`This person already has an open conversation with this subject.`,"new.badAddress":`Enter one recipient's address, such as ann@example.com.`,"new.badSelection":`Select 1 to 100 messages or files.`,"new.address":`Address`,"new.name":`Customer's name`,"new.optional":`optional`,"new.kind":`Send`,"new.text":`Text`,"new.message":`Message`,"new.needsWindow":`This channel accepts text only if the customer has written recently.`,"new.send":`Send`,"new.open":`This customer already has an open conversation on this channel.`,"new.blocked":`This customer is blocked. Unblock them first.`,"block.open":`Block`,"block.title":`Block {name}?`,"block.channel":`This ends the conversation. New messages from this address are dropped until the block expires.`,"block.web":`This ends the conversation. New chats of this contact close at once until the block expires.`,"block.for":`Duration`,"block.days":{one:`{count} day`,other:`{count} days`},"block.until":`Blocked until {time}`,"block.lift":`Unblock`}
+,F={"status.sending":`Sending`,"status.retrying":`Not sent yet, retrying`,"status.sent":`Sent`,"status.delivered":`Delivered`,"status.read":`Read`,"status.skipped":`Not sent`,"status.failed":`Failed`,"status.duplicated":`Possibly sent twice`,"status.fallback":`Simplified for this channel`,"status.final":`This channel does not report delivery or reading, so Sent is the final status.`,"status.code":`Provider code: {code}`,"status.resend":`Resend`,"status.cancel":`Cancel sending`,"reason.unavailable":`The provider is unavailable.`,"reason.rate_limited":`The provider's rate limit was reached.`,"reason.credentials":`The provider rejected our account. Tell an administrator.`,"reason.timeout":`The provider did not confirm the message, but it may have arrived.`,"reason.reply_window_closed":`The reply window was closed.`,"reason.quota_exceeded":`No messages were left until the customer writes again.`,"reason.opted_out":`The customer has opted out.`,"reason.unreachable":`The customer cannot be reached at this address.`,"reason.unsupported":`The channel cannot carry this content.`,"reason.template":`The provider rejected the template or its values.`,"reason.rejected":`The provider rejected the message.`,"reason.expired":`It could not be sent in time.`,"reason.unconfigured":`The channel is no longer configured.`,"reason.automatic_limit":`Automatic messages to this address are paused to prevent a loop.`,"reason.cancelled":`It was canceled or no longer needed.`,"message.edited":`Edited`,"message.unsent":`The customer unsent this message`,"message.retracted":`Retracted`,"message.retract":`Retract`,"message.retractSure":`Retract this message?`,"message.redact":`Redact`,"redact.title":`Redact a message`,"redact.titleField":`Redact a text`,"redact.wholeField":`Redact whole text`,"redact.data":`Redact customer data`,"redact.select":`Select the text to remove, or select nothing to remove all of it`,"redact.result":`Result`,"redact.selection":`Redact selection`,"redact.whole":`Redact whole message`,"redact.versions":`The message was edited. Its earlier versions are redacted completely.`,"redact.warning":`This cannot be undone. Copies that were already sent to other systems stay there.`,"message.reply":`Reply with a quote`,"message.reaction":`Reaction:`,"message.template":`Template: {name}`,"message.fromApp":`Sent from the {app} app`,"message.fromOtherApp":`Sent from another app`,"quote.label":`In reply to`,"quote.missing":`An earlier message`,"quote.drop":`Remove the quote`,"file.unnamed":`File`,"file.pending":`Receiving the file`,"file.failed.unavailable":`The file could not be downloaded. Ask the customer to send it again.`,"file.failed.too_large":`The file is too large and was not stored.`,"file.failed.type":`Files of this type are not accepted.`,"file.failed.infected":`The virus scanner rejected the file.`,"file.failed.not_allowed":`This conversation accepts no more files.`,"file.unplayable":`This browser cannot play the recording. Download it to listen.`,"event.optedOut":`The customer opted out of messages on this channel`,"event.optedIn":`The customer accepts messages again`,"event.entry":`The customer came from: {entry}`,"event.emailed":`Unread messages were emailed to the customer`,"event.emailDelayed":`The email to the customer is delayed and will be retried`,"event.emailBounced":`The mail server rejected the customer's email address`,"event.emailFailed":`Unread messages could not be emailed to the customer`,"window.days":`{count} days left to reply`,"window.hours":`{count} h left to reply`,"window.minutes":`{count} min left to reply`,"window.quota":`{left} of {limit} messages left`,"closed.window":`The reply window is closed.`,"closed.quota":`No messages are left.`,"closed.optedOut":`The customer has opted out. Nothing can be sent on this channel until they opt in again.`,"closed.useTemplate":`Until the customer writes, you can only send a template. Your draft is kept.`,"closed.wait":`You can reply when the customer writes again. Your draft is kept.`,"sms.segments":{one:`{count} SMS segment`,other:`{count} SMS segments`},"sms.ucs2":`{character} forces UCS-2, which has shorter segments`,"fallback.menu":`This channel shows the choices as a numbered menu:`,"fallback.cards":`This channel sends the cards one by one:`,"fallback.link":`This channel shows the link as text:`,"fallback.form":`This channel has no forms, and sends only the text:`,"fallback.markup":`WhatsApp receives the formatting in its own notation:`,"fallback.plain":`This channel has no formatting, and sends:`,"fallback.file":`This channel sends the file as a link.`,"template.open":`Template`,"template.choose":`Choose a template`,"template.title":`Send a template`,"template.value":`Value {number}`,"template.preview":`Preview`,"template.send":`Send template`,"new.title":`New message`,"new.channel":`Channel`,"new.phone":`Phone number`,"email.to":`To: {address}`,"email.subject":`Subject: {subject}`,"email.cc":`Cc recipients will not get your reply: {addresses}`,"email.unverified":`Unverified sender: someone else may have used this address.`,"email.hint":`Write an email. Alt+Enter sends it.`,"email.by":`By email`,"card.to":`To`,"card.cc":`Cc`,"card.bcc":`Bcc`,"card.internal":`Only staff can see this email.`,"card.masked":`A part of this email is masked, such as an IBAN, and the recipient cannot read it either. To send your own account number, ask an admin to add it to the masks as an exception.`,"card.redacted":`A part of this email was redacted after it was sent. The recipient has the original.`,"card.hidden":`A part of this email is masked or redacted. If it was redacted after sending, the recipient has the original.`,"card.automatic":`Automatic email`,"card.automaticSkipped":`Automatic email, not sent`,"card.frame":`Content of the email`,"card.text":`Show as text`,"card.formatted":`Show formatted`,"card.picture":`Picture`,"card.pictures":`Show pictures`,"card.picturesHint":`Loads pictures from the internet. The sender can then tell that you opened the email.`,"card.why.too_large":`Shown as text, because the formatted version is too large.`,"card.why.sensitive":`Shown as text, because it may contain sensitive data.`,"card.why.account":`Shown as text, because it may contain a sign-in link.`,"card.why.differs":`Shown as text, because the formatted version is incomplete.`,"card.why.redacted":`Shown as text, because this conversation was redacted.`,"card.why.unavailable":`Shown as text, because the formatted version is unavailable.`,"email.unfold":`Show quoted text`,"email.fold":`Hide quoted text`,"email.writtenTo":`Sent to {address}`,"email.addCc":`Add an address`,"email.add":`Add {address}`,"email.remove":`Remove {address}`,"email.badCc":`Cc and Bcc take up to ten addresses together, such as ann@example.com.`,"email.forward":`Forward by email`,"email.spam":`Possible spam`,"email.spamWhy":`The mail server marked the latest email as spam, so it got no automatic reply.`,"email.forwarded":`Forwarded by email`,"linked.merged_from":`Merged: {subject}`,"linked.forward_answered":`Forward, not visible to the customer: {subject}`,"linked.reopens":`Before reopening`,"linked.unreadable":`A linked conversation was erased, or you may not read it.`,"email.source":`Original conversation`,"email.copy":`Latest forward`,"redact.forwarded":`Messages were forwarded. The stored copies are redacted too, but not the sent emails.`,"new.to":`To`,"new.subject":`Subject`,"new.include":`Messages and files to include`,"new.openSubject":`This person already has an open conversation with this subject.`,"new.badAddress":`Enter one recipient's address, such as ann@example.com.`,"new.badSelection":`Select 1 to 100 messages or files.`,"new.address":`Address`,"new.name":`Customer's name`,"new.optional":`optional`,"new.kind":`Send`,"new.text":`Text`,"new.message":`Message`,"new.needsWindow":`This channel accepts text only if the customer has written recently.`,"new.send":`Send`,"new.open":`This customer already has an open conversation on this channel.`,"new.blocked":`This customer is blocked. Unblock them first.`,"block.open":`Block`,"block.title":`Block {name}?`,"block.channel":`This ends the conversation. New messages from this address are dropped until the block expires.`,"block.web":`This ends the conversation. New chats of this contact close at once until the block expires.`,"block.for":`Duration`,"block.days":{one:`{count} day`,other:`{count} days`},"block.until":`Blocked until {time}`,"block.lift":`Unblock`}
 ,I=d(F,{de:()=>x(()=>import(`./channels-de.js`),[],import.meta.url)})
 ;function oa({model:e,channel:t,data:n,children:r}){let i=t?.kind===`email`?t.address:``
 ,[a,s]=[n[di],n[M]]
@@ -271,20 +271,24 @@ function od(e,t){let n=[]
 ,a=(i?.linked?.model??t)===e?i?.parts:void 0
 ;nd(r)?a&&ad(a,r.event,e)?a.push(r):n.push(id(r.event,e)?{...r,parts:[r]}:r):n.push(r)
 }return n}
-function sd(e,t){let n={}
+function sd(e,t){let n=t=>`of`in t&&e.some(({seq:e})=>e===t.of)
+,r=t.find(e=>e.type===`message_redacted`&&n(e))
+,i=t.find(e=>e.type===`delivery_recorded`&&e.outcome===`sent`&&n(e))
+;if(r)return i&&i.seq<r.seq?`redacted`:`hidden`;if(e.some(e=>`masked`in e))return t.some(({type:e})=>e===`stopped`)?`hidden`:`masked`}
+function cd(e,t){let n={}
 ;for(let r
  of e.events.peek()){if(t&&r.at>t)break;if(r.type===`created`&&Object.assign(n,r.data),r.type===`data`){Object.assign(n,r.set);
 for(let e
  of r.removed??[])delete n[e]
 }}return n}
-function cd(e,t){let n=Q(e)
+function ld(e,t){let n=Q(e)
 ;if(n)return n;let r={from:``,from_name:``,to:[],cc:[],bcc:[],subject:``}
-;if(e.type===`note`)return{...r,from:Z.exec(e.text)?.[1]??``};let i=sd(t,e.at)
+;if(e.type===`note`)return{...r,from:Z.exec(e.text)?.[1]??``};let i=cd(t,e.at)
 ,a=i[`customer.subject`]??``
 ;return rd(e,t)?{...r,subject:a,to:P(i[N]),cc:P(i[M])}:{...r,subject:a,cc:`cc`in e&&e.cc||[]}}
-function ld({event:e,failure:t}){let n=t&&(`file.failed.${t}`in F?t:`unavailable`)
+function ud({event:e,failure:t}){let n=t&&(`file.failed.${t}`in F?t:`unavailable`)
 ;return o(w,{children:[o(`p`,{class:`row`,children:[o(m,{size:`large`}),o(`span`,{class:`cut`,dir:`auto`,children:e.name||I(`file.unnamed`)}),e.bytes!==void 0&&o(`span`,{class:`soft`,children:ce(e.bytes)})]}),o(`p`,{class:`small-text ${n?`trouble`:`soft`}`,children:I(n?`file.failed.${n}`:`file.pending`)})]})}
-function ud({model:e,seq:t,name:n}){let r=S(``)
+function dd({model:e,seq:t,name:n}){let r=S(``)
 ,i=S(!1)
 ,a=O(null)
 ,s=n=>e.files?.link(t,n).then(e=>r.value=e.playable?`${e.url}${n?`#${Date.now()}`:``}`:``,()=>r.value=``)
@@ -292,25 +296,25 @@ function ud({model:e,seq:t,name:n}){let r=S(``)
 },onLoadedData:({currentTarget:e})=>{let t=a.current
 ;a.current=null,t&&(e.currentTime=t.time),t?.wasPlaying&&e.play().catch(()=>{})
 }}):null}
-var dd=e=>oi(e)!==e.text
-,ef=e=>e.type===`message`&&e.new_text?[...e.text].slice(0,e.new_text.start).join(``):``
-;function tf(e){if(e.kind!==`message`||e.event.type!==`message`)return e;let{new_text:t,...n}=e.event
+var ef=e=>oi(e)!==e.text
+,tf=e=>e.type===`message`&&e.new_text?[...e.text].slice(0,e.new_text.start).join(``):``
+;function nf(e){if(e.kind!==`message`||e.event.type!==`message`)return e;let{new_text:t,...n}=e.event
 ;return{...e,event:n}}
-function nf({isUnfolded:e}){return o(b,{bare:!0,small:!0,class:`quote-toggle`,"aria-expanded":e.value,onClick:()=>e.value=!e.value,children:I(e.value?`email.fold`:`email.unfold`)})}
-var rf={sending:oe,retrying:oe,sent:u,delivered:p,read:p,skipped:nr,failed:r}
-;function af({delivery:e,lacksReceipts:t,hasSendDelay:r,onResend:i,onCancel:a}){let{status:s,reached:c,reason:l,code:u,duplicated:d,fallback:f,isBlocked:p}=e
-,m=rf[s]
+function rf({isUnfolded:e}){return o(b,{bare:!0,small:!0,class:`quote-toggle`,"aria-expanded":e.value,onClick:()=>e.value=!e.value,children:I(e.value?`email.fold`:`email.unfold`)})}
+var af={sending:oe,retrying:oe,sent:u,delivered:p,read:p,skipped:nr,failed:r}
+;function of({delivery:e,lacksReceipts:t,hasSendDelay:r,onResend:i,onCancel:a}){let{status:s,reached:c,reason:l,code:u,duplicated:d,fallback:f,isBlocked:p}=e
+,m=af[s]
 ,h=s===`sent`&&t
 ,g=s===`failed`
 ,_=l&&`reason.${l}`in F?I(`reason.${l}`):``
 ;return o(w,{children:[f&&o(`span`,{children:I(`status.fallback`)}),d&&c&&o(`span`,{children:[o(n,{size:`small`}),` `,I(`status.duplicated`)]}),g&&c&&c!==`sent`&&o(`span`,{children:I(`status.${c}`)}),o(`span`,{class:`delivery ${s}`,title:h?I(`status.final`):u&&I(`status.code`,{code:u}),children:[o(m,{size:`small`}),` `,I(`status.${s}`),_&&`${s===`retrying`?`.`:`:`} ${_}`,h&&o(`span`,{class:`unseen`,children:[`. `,I(`status.final`)]})]}),g&&i&&o(b,{small:!0,onClick:i,children:I(`status.resend`)}),(s===`retrying`||p||r&&s===`sending`)&&a&&o(b,{small:!0,onClick:a,children:I(`status.cancel`)})]})}
-var of=st(async()=>(await x(async()=>{let{ActionLine:e}=await import(`./actions-ActionLine.js`)
+var sf=st(async()=>(await x(async()=>{let{ActionLine:e}=await import(`./actions-ActionLine.js`)
 ;return{ActionLine:e}},__vite__mapDeps([0,1,2,3,4,5,6,7,8]),import.meta.url)).ActionLine)
 ,$=dt({})
-;function sf({card:e,...t}){let{row:n,model:r}=t
+;function cf({card:e,...t}){let{row:n,model:r}=t
 ,i=et($)
 ,a=e?.isUnfolded??{value:!1}
-;if(n.kind===`line`&&n.folded)return o(lf,{...t,rows:n.folded});if(n.kind===`line`&&n.event.type===`action`)return o(of,{model:r,event:n.event});let s=n.kind===`line`&&(n.event.type===`attachment_pending`||n.event.type===`message_deleted`)
+;if(n.kind===`line`&&n.folded)return o(uf,{...t,rows:n.folded});if(n.kind===`line`&&n.event.type===`action`)return o(sf,{model:r,event:n.event});let s=n.kind===`line`&&(n.event.type===`attachment_pending`||n.event.type===`message_deleted`)
 ;if(!(`event`in n)||n.kind===`line`&&!s&&!(i.onRedact&&dc(n.event,D())))return o(ti,{...t});let{event:c}=n
 ,{amendments:l,deliveries:u,channel:d}=q(r).value
 ,f=c.type===`message_deleted`
@@ -321,55 +325,57 @@ var of=st(async()=>(await x(async()=>{let{ActionLine:e}=await import(`./actions-
 ,_=d!==``&&c.audience===`all`
 ,v=i.Below&&h&&o(i.Below,{model:r,event:c})
 ;if(e?.isReplaced)return o(`div`,{class:`entry`,children:v});let y=[`entry`,h?`inbound`:`outbound`,_&&`on-channel`,p.isRetracted&&`retracted`]
-;return o(`div`,{class:y.filter(Boolean).join(` `),"data-status":m?.status,children:[`reply_to`in c&&c.reply_to!==void 0&&o(X,{model:r,seq:c.reply_to}),`reply_to_id`in c&&c.reply_to_id&&o(ed,{model:r,id:c.reply_to_id}),o(`div`,{class:`entry-row`,children:[g?o(df,{file:g,model:r,isGone:p.isGone===!0}):s?o(tp,{event:c,model:r,amendment:p}):e?.body||o(ti,{...t,row:a.value?tf(n):n}),i.onQuote&&_&&!f&&o(b,{bare:!0,small:!0,class:`entry-action`,icon:ot,iconLabel:I(`message.reply`),onClick:()=>i.onQuote?.(c.seq)}),i.canWrite&&!d&&!p.isRetracted&&c.type===`message`&&r.isMine(c.by)&&o(ip,{event:c,model:r}),i.onRedact&&o(rp,{event:c,amendment:p,isUnfolded:a.value,onRedact:i.onRedact})]}),p.caption&&o(ep,{text:p.caption}),v,!e&&o(`div`,{class:`entry-notes`,children:[o(np,{event:c,amendment:p}),o(cf,{model:r,seq:c.seq})]})]})}
-function cf({model:e,seq:t}){let n=et($)
+;return o(`div`,{class:y.filter(Boolean).join(` `),"data-status":m?.status,children:[`reply_to`in c&&c.reply_to!==void 0&&o(X,{model:r,seq:c.reply_to}),`reply_to_id`in c&&c.reply_to_id&&o(ed,{model:r,id:c.reply_to_id}),o(`div`,{class:`entry-row`,children:[g?o(ep,{file:g,model:r,isGone:p.isGone===!0}):s?o(np,{event:c,model:r,amendment:p}):e?.body||o(ti,{...t,row:a.value?nf(n):n}),i.onQuote&&_&&!f&&o(b,{bare:!0,small:!0,class:`entry-action`,icon:ot,iconLabel:I(`message.reply`),onClick:()=>i.onQuote?.(c.seq)}),i.canWrite&&!d&&!p.isRetracted&&c.type===`message`&&r.isMine(c.by)&&o(ap,{event:c,model:r}),i.onRedact&&o(ip,{event:c,amendment:p,isUnfolded:a.value,onRedact:i.onRedact})]}),p.caption&&o(tp,{text:p.caption}),v,!e&&o(`div`,{class:`entry-notes`,children:[o(rp,{event:c,amendment:p}),o(lf,{model:r,seq:c.seq})]})]})}
+function lf({model:e,seq:t}){let n=et($)
 ,r=q(e).value.deliveries.get(t)
-;return r?o(af,{delivery:r,lacksReceipts:n.lacksReceipts===!0,hasSendDelay:n.hasSendDelay===!0,onResend:n.canWrite?()=>uf(e,`resend`,t):void 0,onCancel:n.canWrite?()=>uf(e,`retract`,t):void 0}):null}
-function lf({rows:t,...n}){return o(`details`,{class:`events`,children:[o(`summary`,{children:e(`event.folded`,{count:t.length})}),t.map(e=>o(sf,{...n,row:e},e.key))]})}
-function uf(e,t,n){if(!(e instanceof en))return;let r=e.thread.outbox.find(({frame:e})=>e.op===t&&e.seq===n)
+;return r?o(of,{delivery:r,lacksReceipts:n.lacksReceipts===!0,hasSendDelay:n.hasSendDelay===!0,onResend:n.canWrite?()=>df(e,`resend`,t):void 0,onCancel:n.canWrite?()=>df(e,`retract`,t):void 0}):null}
+function uf({rows:t,...n}){return o(`details`,{class:`events`,children:[o(`summary`,{children:e(`event.folded`,{count:t.length})}),t.map(e=>o(cf,{...n,row:e},e.key))]})}
+function df(e,t,n){if(!(e instanceof en))return;let r=e.thread.outbox.find(({frame:e})=>e.op===t&&e.seq===n)
 ;r&&r.state!==`refused`||(r&&e.withdraw(r),e.thread.post({op:t,seq:n}))
 }
-function df({file:e,model:t,isGone:n}){return o(lr,{event:e,model:t,isGone:n,isStaff:!0,author:J(e,t),whisper:cr(e,t),children:!n&&e.mime.startsWith(`audio/`)&&o(ud,{model:t,seq:e.seq,name:e.name})})}
-function ep({text:e}){return o(`div`,{class:`entry-row`,children:o(`div`,{class:`message theirs customer`,children:o(`div`,{class:`what`,children:o(`p`,{class:`text`,dir:`auto`,children:o(ei,{text:e})})})})})}
-function tp({event:e,model:t,amendment:n}){return o(`div`,{class:`message placeholder last theirs ${t.party(e.by)?.role??`system`}`,"data-seq":e.seq,children:[o(`div`,{class:`what`,children:e.type===`attachment_pending`?o(w,{children:[o(`p`,{class:`author`,children:J(e,t)}),o(ld,{event:e,failure:n.failure})]}):o(`p`,{class:`text soft`,children:I(`message.unsent`)})}),o(`span`,{class:`at`,children:o(`time`,{dateTime:e.at,title:f(e.at),children:tr(e.at)})})]})}
-function np({event:e,amendment:{reactions:t,isEdited:n,isRetracted:r}}){return o(w,{children:[[...t??[]].map(([e,t])=>o(`span`,{class:`reaction`,children:[o(`span`,{class:`unseen`,children:[I(`message.reaction`),` `]}),t]},e)),n&&o(`span`,{children:I(`message.edited`)}),r&&o(`span`,{children:I(`message.retracted`)}),e.type===`message`&&e.template&&o(`span`,{children:I(`message.template`,{name:a(e.template.key)})})]})}
-function rp({event:e,amendment:t,isUnfolded:n,onRedact:r}){let i=dc(e,D(),t)
-;return i?o(b,{bare:!0,small:!0,class:`entry-action`,icon:tn,iconLabel:I(`message.redact`),onMouseDown:e=>e.preventDefault(),onClick:({currentTarget:t})=>r({...i,selected:cc(t.closest(`.entry`),n?``:ef(e))})}):null}
-function ip({event:e,model:t}){let n=S(!1)
+function ep({file:e,model:t,isGone:n}){return o(lr,{event:e,model:t,isGone:n,isStaff:!0,author:J(e,t),whisper:cr(e,t),children:!n&&e.mime.startsWith(`audio/`)&&o(dd,{model:t,seq:e.seq,name:e.name})})}
+function tp({text:e}){return o(`div`,{class:`entry-row`,children:o(`div`,{class:`message theirs customer`,children:o(`div`,{class:`what`,children:o(`p`,{class:`text`,dir:`auto`,children:o(ei,{text:e})})})})})}
+function np({event:e,model:t,amendment:n}){return o(`div`,{class:`message placeholder last theirs ${t.party(e.by)?.role??`system`}`,"data-seq":e.seq,children:[o(`div`,{class:`what`,children:e.type===`attachment_pending`?o(w,{children:[o(`p`,{class:`author`,children:J(e,t)}),o(ud,{event:e,failure:n.failure})]}):o(`p`,{class:`text soft`,children:I(`message.unsent`)})}),o(`span`,{class:`at`,children:o(`time`,{dateTime:e.at,title:f(e.at),children:tr(e.at)})})]})}
+function rp({event:e,amendment:{reactions:t,isEdited:n,isRetracted:r}}){return o(w,{children:[[...t??[]].map(([e,t])=>o(`span`,{class:`reaction`,children:[o(`span`,{class:`unseen`,children:[I(`message.reaction`),` `]}),t]},e)),n&&o(`span`,{children:I(`message.edited`)}),r&&o(`span`,{children:I(`message.retracted`)}),e.type===`message`&&e.template&&o(`span`,{children:I(`message.template`,{name:a(e.template.key)})})]})}
+function ip({event:e,amendment:t,isUnfolded:n,onRedact:r}){let i=dc(e,D(),t)
+;return i?o(b,{bare:!0,small:!0,class:`entry-action`,icon:tn,iconLabel:I(`message.redact`),onMouseDown:e=>e.preventDefault(),onClick:({currentTarget:t})=>r({...i,selected:cc(t.closest(`.entry`),n?``:tf(e))})}):null}
+function ap({event:e,model:t}){let n=S(!1)
 ,r=S(0)
 ,i=le(q(t).peek().service)?.retract_within_s??0
 ,a=Date.parse(e.at)+i*1e3
 ,s=i>0&&r.value!==a?a-de.now():0
 ;return A(()=>{let e=s>0?setTimeout(()=>r.value=a,s):void 0
-;return()=>clearTimeout(e)},[a]),s<=0?null:o(b,{bare:!n.value,small:!0,class:`entry-action`,onClick:()=>{n.value&&uf(t,`retract`,e.seq),n.value=!n.value
+;return()=>clearTimeout(e)},[a]),s<=0?null:o(b,{bare:!n.value,small:!0,class:`entry-action`,onClick:()=>{n.value&&df(t,`retract`,e.seq),n.value=!n.value
 },onBlur:()=>n.value=!1,children:I(n.value?`message.retractSure`:`message.retract`)})}
-var ap=48
-,op=e=>e.type===`linked`&&e.relation!==`merged_into`&&e.relation!==`redirected`
-;async function sp(e,t){for(let n
+var op=48
+,sp=e=>e.type===`linked`&&e.relation!==`merged_into`&&e.relation!==`redirected`
+;async function cp(e,t){for(let n
  of new Set([``,t]))try{return await ri(e,n)}catch(e){if(!(e instanceof dn)||e.retryable)throw e}return null}
-async function cp(e,t){let n=[]
+async function lp(e,t){let n=[]
 ,r=new Set([e.session])
 ,i=[e]
 ;for(let{session:e,events:a}
 of i)for(let o
- of a.peek().filter(op)){if(r.has(o.linked_session)||r.size>ap)continue;let a=await sp(o.linked_session,t)
+ of a.peek().filter(sp)){if(r.has(o.linked_session)||r.size>op)continue;let a=await cp(o.linked_session,t)
 ,s=a?.events.peek().some(t=>t.type===`linked`&&t.relation===`merged_into`&&t.linked_session===e)
 ;(o.relation!==`merged_from`||s!==!1)&&(r.add(o.linked_session),n.push({link:o,model:a}),a&&i.push(a))
 }return n}
-var lp=2e3
-;function up(e,t){let n=S([])
-,r=e.events.value.findLast(op)
-;return A(()=>{if(!r)return;let i=new cn(()=>cp(e,t))
+var up=2e3
+,dp=e=>e.type===`message_redacted`||`masked`in e
+;function em(e,t){let n=S([])
+,r=e.events.value.findLast(sp)
+,i=r&&JSON.stringify(e.events.value.filter(dp))
+;return A(()=>{if(!r)return;let i=new cn(()=>lp(e,t))
 ,a=i.data.subscribe(e=>{e&&(n.value=e)
 })
 ,o=()=>!i.data.peek()?.some(({link:e})=>e.linked_session===r.linked_session)
-,s=setTimeout(()=>o()&&void i.load(),lp)
+,s=setTimeout(()=>o()&&void i.load(),up)
 ;return i.load(),()=>{clearTimeout(s),a(),i.cancel()
-}},[e,t,r?.seq]),n}
-function dp(e){return e.events.peek().map(e=>e.type===`data`?e.set:e.type===`created`?e.data:void 0).flatMap(e=>e?.[`customer.subject`]||[]).at(0)??``}
-function em({link:e,model:t}){if(!t)return[{kind:`line`,key:e.linked_session,event:e,text:I(`linked.unreadable`)}];let n=I(`linked.${e.relation}`,{subject:g(dp(t))})
+}},[e,t,r?.seq,i]),n}
+function tm(e){return e.events.peek().map(e=>e.type===`data`?e.set:e.type===`created`?e.data:void 0).flatMap(e=>e?.[`customer.subject`]||[]).at(0)??``}
+function nm({link:e,model:t}){if(!t)return[{kind:`line`,key:e.linked_session,event:e,text:I(`linked.unreadable`)}];let n=I(`linked.${e.relation}`,{subject:g(tm(t))})
 ;return ur(q(t).peek().events,{model:t,describe:e=>e.type===`attachment_pending`?e.name??``:null}).filter(({kind:e})=>e!==`day`).map(e=>({...e,key:`${t.session}.${e.key}`,linked:{model:t,label:n}}))}
-function tm(e,t){if(t.length===0)return e;let n=[...e.filter(({kind:e})=>e!==`day`),...t.flatMap(em)]
+function rm(e,t){if(t.length===0)return e;let n=[...e.filter(({kind:e})=>e!==`day`),...t.flatMap(nm)]
 ,r=e=>{let t=n[e]
 ;return t?`event`in t?t.event.at:r(e+1):``}
 ,i=n.map((e,t)=>({row:e,at:r(t)})).sort((e,t)=>Date.parse(e.at)-Date.parse(t.at))
@@ -378,16 +384,16 @@ function tm(e,t){if(t.length===0)return e;let n=[...e.filter(({kind:e})=>e!==`da
 ,{linked:o}=e
 ,s=o&&!a&&r.row.linked?.model===o.model?{...e,linked:{...o,label:``}}:e
 ;return a?[{kind:`day`,key:`d${e.key}`,at:t},s]:[s]})}
-var nm=[`data`,`identified`,`queued`,`joined`,`left`,`away`,`back`,`assigned`,`transferred`,`inbox_changed`,`parked`,`unparked`,`reply_deadline_missed`,`concluded`,`disposition`,`stopped`]
-,rm=e=>e?.kind===`line`&&nm.includes(e.event.type)
-;function im(e){let t=[]
+var im=[`data`,`identified`,`queued`,`joined`,`left`,`away`,`back`,`assigned`,`transferred`,`inbox_changed`,`parked`,`unparked`,`reply_deadline_missed`,`concluded`,`disposition`,`stopped`]
+,am=e=>e?.kind===`line`&&im.includes(e.event.type)
+;function om(e){let t=[]
 ;for(let n
  of e){let r=t.at(-1)
-;rm(r)&&rm(n)&&n!==e.at(-1)?t[t.length-1]={...r,folded:[...r.folded??[r],n]}:t.push(n)
+;am(r)&&am(n)&&n!==e.at(-1)?t[t.length-1]={...r,folded:[...r.folded??[r],n]}:t.push(n)
 }return t}
-var am=st(async()=>(await x(async()=>{let{Card:e}=await import(`./cards-Card.js`)
+var sm=st(async()=>(await x(async()=>{let{Card:e}=await import(`./cards-Card.js`)
 ;return{Card:e}},__vite__mapDeps([9,1,2,3,4,5,10]),import.meta.url)).Card)
-;function om({model:e,describe:t=ii,canWrite:n,onQuote:r,Below:i,prefersText:a,through:s=``,...c}){let{session:l}=e
+;function cm({model:e,describe:t=ii,canWrite:n,onQuote:r,Below:i,prefersText:a,through:s=``,...c}){let{session:l}=e
 ,{channel:u}=q(e).value
 ,d=nn(()=>T(()=>q(e).value.events),[e])
 ,f=at((e,n)=>{let r=su(e,n)
@@ -395,41 +401,41 @@ var am=st(async()=>(await x(async()=>{let{Card:e}=await import(`./cards-Card.js`
 ,{data:p}=k(async()=>u?W(l):null,`${l} ${u}`)
 ,m=p.value?.capabilities!=null&&!p.value.receipts
 ,h=p.value?.kind===`email`
-,g=up(e,s)
+,g=em(e,s)
 ,_=S(null)
 ,v=sc(e)?t=>_.value={model:e,message:t}:void 0
-;return o($.Provider,{value:{canWrite:n,onQuote:r,Below:i,prefersText:a,lacksReceipts:m,hasSendDelay:h,onRedact:v},children:[o(ni,{...c,model:e,events:d,Row:cm,fold:t=>im(od(tm(t,g.value),e)),limit:sm,describe:f,author:J,whisper:(e,t)=>cr(e.event,t),original:sr}),_.value&&o(uc,{..._.value,onClose:()=>_.value=null})]})}
-function sm(e){let t=[...e.querySelectorAll(`article.email-card, .message:not(.email-card *)`)].at(-1)
+;return o($.Provider,{value:{canWrite:n,onQuote:r,Below:i,prefersText:a,lacksReceipts:m,hasSendDelay:h,onRedact:v},children:[o(ni,{...c,model:e,events:d,Row:um,fold:t=>om(od(rm(t,g.value),e)),limit:lm,describe:f,author:J,whisper:(e,t)=>cr(e.event,t),original:sr}),_.value&&o(uc,{..._.value,onClose:()=>_.value=null})]})}
+function lm(e){let t=[...e.querySelectorAll(`article.email-card, .message:not(.email-card *)`)].at(-1)
 ;if(t?.matches(`.email-card:not(.sent)`))return e.scrollTop+t.getBoundingClientRect().top-e.getBoundingClientRect().top-8}
-function cm(e){let{linked:t,parts:n}=e.row
+function um(e){let{linked:t,parts:n}=e.row
 ,{prefersText:r}=et($)
 ,{model:i}=t??e
-,a=n?o(am,{...e,model:i,parts:n}):o(sf,{...e,model:i})
+,a=n?o(sm,{...e,model:i,parts:n}):o(cf,{...e,model:i})
 ;return t?o(`div`,{class:`linked-entry`,children:[t.label&&o(`p`,{class:`small-text soft`,children:t.label}),o($.Provider,{value:{prefersText:r},children:a})]}):a}
-function lm({frame:e}){return e.template?I(`message.template`,{name:a(e.template)}):e.op===`resend`?I(`status.resend`):e.op===`retract`?I(`message.retract`):void 0}
-function um([e]){return e?.type===`created`&&e.data?.[`import.source`]?e.data:void 0}
-var dm=`system.sample`
-,eh=ct(!1)
-,th=e=>e.some(e=>e.type===`created`&&dm in e.data||e.type===`data`&&dm in e.set)
-,nh=20
-,rh=5
-,ih=3
-,ah=200
-;function oh(e){let t=e.flatMap(e=>e.type===`joined`&&e.party.role===`customer`?[e.party]:[])
+function dm({frame:e}){return e.template?I(`message.template`,{name:a(e.template)}):e.op===`resend`?I(`status.resend`):e.op===`retract`?I(`message.retract`):void 0}
+function eh([e]){return e?.type===`created`&&e.data?.[`import.source`]?e.data:void 0}
+var th=`system.sample`
+,nh=ct(!1)
+,rh=e=>e.some(e=>e.type===`created`&&th in e.data||e.type===`data`&&th in e.set)
+,ih=20
+,ah=5
+,oh=3
+,sh=200
+;function ch(e){let t=e.flatMap(e=>e.type===`joined`&&e.party.role===`customer`?[e.party]:[])
 ,n=ol(e).events.filter(j)
 ,r=n.filter(e=>t.some(({party:t})=>t===e.by))
-,i=um(e)
+,i=eh(e)
 ,a=r.find(e=>!(`answer`in e&&e.answer))??(i&&n[0])
 ,o=e.map(e=>e.type===`created`?e.data:e.type===`data`?e.set:void 0).find(e=>e?.[`customer.subject`])?.[`customer.subject`]??i?.[`import.subject`]??``
-,s=((a&&j(a))??``).slice(0,ah)
-;return{nick:t[0]?.nick??``,subject:o,text:s,isSample:th(e)}}
-async function sh(e,t){let n=[]
+,s=((a&&j(a))??``).slice(0,sh)
+;return{nick:t[0]?.nick??``,subject:o,text:s,isSample:rh(e)}}
+async function lh(e,t){let n=[]
 ;for(let r=0
 ,i=0
-;r<rh&&t();r+=1){let t=await C(`GET /v1/sessions/{session}/events`,{path:{session:e},query:{from:i,limit:nh,wait:0}})
-;if(n.push(...t.events),!t.more||oh(n).text)break;i=t.next
-}return oh(n)}
-var ch=[]
-;function lh(e,t){let n=(ch.length<ih?Promise.resolve():ch.shift()??Promise.resolve()).then(()=>se(()=>sh(e,t))).catch(()=>null)
-;return ch.push(n),n}
-export{di as $,us as A,so as B,al as C,nc as D,oc as E,is as F,R as G,co as H,rs as I,F as J,oa as K,ns as L,H as M,cs as N,ec as O,as as P,na as Q,es as R,W as S,tl as T,B as U,lo as V,z as W,M as X,ta as Y,ea as Z,rd as _,um as a,ui as at,q as b,sf as c,nf as d,N as et,dd as f,cd as g,Q as h,eh as i,ia as it,ds as j,tc as k,$ as l,sd as m,oh as n,aa as nt,om as o,li as ot,Z as p,I as q,th as r,ra as rt,lm as s,ci as st,lh as t,P as tt,cf as u,X as v,il as w,U as x,J as y,oo as z};
+;r<ah&&t();r+=1){let t=await C(`GET /v1/sessions/{session}/events`,{path:{session:e},query:{from:i,limit:ih,wait:0}})
+;if(n.push(...t.events),!t.more||ch(n).text)break;i=t.next
+}return ch(n)}
+var uh=[]
+;function dh(e,t){let n=(uh.length<oh?Promise.resolve():uh.shift()??Promise.resolve()).then(()=>se(()=>lh(e,t))).catch(()=>null)
+;return uh.push(n),n}
+export{na as $,tc as A,oo as B,W as C,oc as D,tl as E,as as F,z as G,lo as H,is as I,I as J,R as K,rs as L,ds as M,H as N,nc as O,cs as P,ea as Q,ns as R,U as S,il as T,co as U,so as V,B as W,ta as X,F as Y,M as Z,sd as _,eh as a,ia as at,J as b,cf as c,ci as ct,rf as d,di as et,ef as f,ld as g,Q as h,nh as i,ra as it,us as j,ec as k,$ as l,cd as m,ch as n,P as nt,cm as o,ui as ot,Z as p,oa as q,rh as r,aa as rt,dm as s,li as st,dh as t,N as tt,lf as u,rd as v,al as w,q as x,X as y,es as z};

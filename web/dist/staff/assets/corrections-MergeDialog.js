@@ -1,6 +1,8 @@
-import{En as e,Gn as t,Kr as n,Tr as r,Xr as i,Zn as a,ar as o,bt as s,dt as c,ft as l,oi as u,pt as d,yt as f}from"./shared.js";import{S as p,it as m,nt as h}from"./channels.js";import{V as g}from"./work.js";var _=50
+import{En as e,Gn as t,Kr as n,Tr as r,Xr as i,Zn as a,ar as o,bt as s,dt as c,ft as l,oi as u,pt as d,yt as f}from"./shared.js";import{C as p,at as m,rt as h}from"./channels.js";import{V as g}from"./work.js";var _=50
 ;async function v({session:e,facts:t}){let{entries:n}=await a(`GET /v1/inbox`,{query:{contact_of:e,limit:_}})
-;return n.filter(e=>e.channel===t.peek().channel)}
+,r=n.filter(e=>e.channel===t.peek().channel)
+,i=await Promise.all(r.map(e=>p(e.session).catch(()=>null)))
+;return r.filter((e,t)=>!i[t]?.forwarded_from)}
 function y(e){let t=n(h(e))
 ;return m(e)?g(`merge.unverified`,{address:t}):t}
 function b({desk:n,one:a,address:m,onClose:_}){let{session:b}=a
