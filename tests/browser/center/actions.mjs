@@ -93,6 +93,7 @@ test("from the demo's shop to a custom endpoint", async ({ folder, startNode, pe
     await sue.button("Approve").click();
     await expect(panel).toContainText("Refunded89");
     await expect(card).toBeHidden();
+    await sue.say("I have refunded it.");
   });
 
   await test.step("an unknown outcome blocks writes until it is recorded, also after the close", async () => {
@@ -133,12 +134,12 @@ test("from the demo's shop to a custom endpoint", async ({ folder, startNode, pe
   });
 
   await test.step("reports count the outcomes", async () => {
-    await page.goto(`${node.staff}/reports?range=today`);
+    await page.goto(`${node.staff}/reports?range=7d`);
     await expect(async () => {
       await page.reload();
-      await expect(page.getByRole("table", { name: "Actions by outcome" })).toContainText(/Done2.*Unclear.*1/, { timeout: 3000 });
+      await expect(page.getByRole("group", { name: "Actions by outcome" })).toContainText(/Done3.*Unclear.*1/, { timeout: 3000 });
     }).toPass({ timeout: 60_000 });
-    await page.getByRole("table", { name: "Actions by outcome" }).scrollIntoViewIfNeeded();
+    await page.getByRole("group", { name: "Actions by outcome" }).scrollIntoViewIfNeeded();
     await look(page, "actions-report");
   });
   assert.deepEqual([...sue.errors, ...cora.errors], []);

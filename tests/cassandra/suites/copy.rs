@@ -3,6 +3,7 @@
 #[path = "../../it/restore/copy_story.rs"]
 mod copy_story;
 #[expect(dead_code, reason = "the end-to-end tests use the rest")]
+#[expect(clippy::disallowed_methods, reason = "the server runs as a task of the test")]
 #[path = "../../it/api/outbound/smtp_server.rs"]
 mod smtp_server;
 

@@ -61,8 +61,9 @@ async fn back_up(fresh: &Fresh) -> Vec<(Table, Vec<Row>)> {
     for table in Table::ALL.into_iter().rev() {
         let (name, p, c) = columns(table);
         let query = format!("SELECT {p}, {c}, body, WRITETIME(body) FROM {}.{name}", fresh.options.keyspace);
-        let rows = fresh.session.query_iter(query, ()).await.unwrap().rows_stream::<Row>().unwrap();
-        tables.push((table, rows.try_collect().await.unwrap()));
+        let rows =
+            fresh.session.query_iter(query, ()).await.expect("a query").rows_stream::<Row>().expect("rows");
+        tables.push((table, rows.try_collect().await.expect("all rows")));
     }
     tables
 }
@@ -74,9 +75,9 @@ async fn import(fresh: &Fresh, backup: Vec<(Table, Vec<Row>)>) {
         let (keyspace, (name, p, c)) = (&fresh.options.keyspace, columns(table));
         let text =
             format!("INSERT INTO {keyspace}.{name} ({p}, {c}, body) VALUES (?, ?, ?) USING TIMESTAMP ?");
-        let insert = fresh.session.prepare(text).await.unwrap();
+        let insert = fresh.session.prepare(text).await.expect("prepared");
         for row in rows {
-            fresh.session.execute_unpaged(&insert, row).await.unwrap();
+            fresh.session.execute_unpaged(&insert, row).await.expect("inserted");
         }
     }
 }

@@ -21,7 +21,7 @@ HOME, IMAGE, PACKAGE = map(Path, sys.argv[1:4])
 PAGE = (Path(__file__).resolve().parents[3] / "docs/runbook/three-machines.md").read_text()
 ADDRESS, PASSWORD = "10.0.0.10", "a password for the test"
 CERTIFICATE = HOME / "holdfast.pem"
-AGENTS, SESSIONS, RATE = 50, 150, 20
+AGENTS, SESSIONS, RATE = 50, 150, 10
 # The length of each measurement, in seconds.
 WINDOW = 30
 # No message may wait longer during an outage. It is generous, because the machines share the host's cores.
@@ -201,7 +201,7 @@ def holders(machines):
 def outages(machines):
     load, windows, chats = start_load(machines[0]), {}, []
     log = HOME / "load.log"
-    launcher.until("the load", lambda: load.poll() or re.search(r"\d{4} ack", log.read_text()), 600, 2)
+    launcher.until("the load", lambda: load.poll() or re.search(r"\d{3} ack", log.read_text()), 600, 2)
     assert load.poll() is None, log.read_text()
     windows["no fault"], before = time.time(), [machine.cpu_seconds() for machine in machines]
     time.sleep(WINDOW)

@@ -5,6 +5,8 @@ mod routes;
 mod sending;
 
 use std::sync::Arc;
+use std::sync::atomic::AtomicU32;
+use std::sync::atomic::Ordering::Relaxed;
 
 use axum::body::Body;
 use axum::http::{HeaderMap, StatusCode};
@@ -122,6 +124,7 @@ struct Shop {
     node: Node,
     receiver: Receiver,
     sue: Agent,
+    customers: AtomicU32,
 }
 
 impl Shop {
@@ -134,13 +137,17 @@ impl Shop {
     async fn without_receiver() -> Self {
         let receiver = Receiver::new();
         let node = receiver.plan().start().await;
-        Self { sue: Agent::sign_in(&node, "sue").await, node, receiver }
+        Self { sue: Agent::sign_in(&node, "sue").await, node, receiver, customers: AtomicU32::new(0) }
     }
 
-    /// A conversation of the signed-in customer `c-1`.
+    /// A conversation of a new signed-in customer. The first one is `c-1`.
     async fn chat(&self, service: &str) -> Customer {
+        self.chat_as(service, &format!("c-{}", self.customers.fetch_add(1, Relaxed) + 1)).await
+    }
+
+    async fn chat_as(&self, service: &str, subject: &str) -> Customer {
         let key = jsonwebtoken::EncodingKey::from_secret(SECRET.as_bytes());
-        let claims = json!({"sub": "c-1", "exp": 9_999_999_999_u64});
+        let claims = json!({"sub": subject, "exp": 9_999_999_999_u64});
         let identity =
             jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
         Customer::create_with(&self.node, &json!({"service": service, "identity": identity})).await

@@ -130,14 +130,25 @@ async fn an_unknown_outcome_withholds_writes_in_the_customers_other_conversation
         shop.sue.ask("GET", "/v1/follow-ups").send().await.text.contains(&first.session).then_some(())
     })
     .await;
-    assert_eq!(shop.end(&shop.begin("read", "200").await).await, "ok response 1");
-    assert_eq!(shop.end(&shop.begin("write", "200").await).await, "refused earlier_unknown 0");
+    let run_again = async |action: &str| {
+        let again = shop.chat_as("desk", "c-1").await;
+        shop.event(&again, |event| event["type"] == "identified").await;
+        shop.run(&again, action, "200").await.good();
+        let end = shop.end(&again).await;
+        again.ask("POST", "/close").json(&json!({})).send().await.good();
+        end
+    };
+    assert_eq!(run_again("read").await, "ok response 1");
+    assert_eq!(run_again("write").await, "refused earlier_unknown 0");
+    assert_eq!(shop.end(&shop.begin("write", "200").await).await, "ok response 1", "another customer");
 
     shop.post(&first, &format!("/{proposal}/outcome"), &json!({"happened": false})).await.good();
-    until("a write", || async {
-        (shop.end(&shop.begin("write", "200").await).await == "ok response 1").then_some(())
+    until("its head", || async {
+        let listed = shop.sue.ask("GET", "/v1/follow-ups").send().await.text;
+        (!listed.contains(&first.session)).then_some(())
     })
     .await;
+    assert_eq!(run_again("write").await, "ok response 1");
 }
 
 #[tokio::test]

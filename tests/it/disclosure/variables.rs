@@ -131,17 +131,10 @@ impl Run {
                     .map(|event| event["seq"].to_string())
                     .reduce(|all, seq| format!("{seq},{all}"))?
             }
-            "in_reply_to" => {
-                let (state, subject) = (self.mocks.state.lock(), self.subject(index)?);
-                let mut ours = state
-                    .sent
-                    .iter()
-                    .filter(|sent| sent.recipient.as_ref() == conversation.addresses.first());
-                let email = ours.rfind(|sent| sent.text.contains(&self.model.words[subject].text));
-                let id = email.and_then(|email| {
-                    MessageParser::default().parse(&email.text)?.message_id().map(str::to_owned)
-                });
-                id.map(|id| format!("In-Reply-To: <{id}>\\n")).unwrap_or_default()
+            "in_reply_to" => self.in_reply_to(index, self.subject(index)?).unwrap_or_default(),
+            "in_reply_to_sent" => {
+                let subject = self.subject(index)?;
+                until("our email", || ready(self.in_reply_to(index, subject))).await
             }
             "rating_token" => {
                 let marker = format!("session={}&rate=", conversation.session);
@@ -162,6 +155,14 @@ impl Run {
             "quoted_message" => self.quote(index, draft)?,
             _ => return self.select(name.strip_prefix("seq.").expect(name), index, draft),
         })
+    }
+
+    /// The header that answers our latest email with this subject, if we have sent one.
+    fn in_reply_to(&self, index: usize, subject: usize) -> Option<String> {
+        let (state, address) = (self.mocks.state.lock(), self.model.conversations[index].addresses.first());
+        let mut ours = state.sent.iter().filter(|sent| sent.recipient.as_ref() == address);
+        let email = ours.rfind(|sent| sent.text.contains(&self.model.words[subject].text))?;
+        Some(format!("In-Reply-To: <{}>\\n", MessageParser::default().parse(&email.text)?.message_id()?))
     }
 
     /// A message as a mail program quotes it, with one word in each line.

@@ -70,11 +70,8 @@ impl Xml {
                 Ok(())
             }
             EventKind::Joined(party) => {
-                let data = if party.role == Role::Customer {
-                    std::mem::take(&mut self.data)
-                } else {
-                    BTreeMap::new()
-                };
+                let is_customer = party.role == Role::Customer;
+                let data = if is_customer { std::mem::take(&mut self.data) } else { BTreeMap::new() };
                 new_party(xml, &common, party, (staff, &data))
             }
             EventKind::Message { text, rich, .. } => {

@@ -210,9 +210,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::Accept { reservation } => !masked && accepts(*reservation, kind),
         Act::Decline { reservation } => !masked && declines(*reservation, kind),
         Act::RemoveFile { file } => !masked && matches!(kind, Kind::FileGone { file: it, .. } if file == it),
-        Act::Remove { party } => {
-            !masked && matches!(kind, Kind::Left { party: stored, .. } if party == stored)
-        }
+        Act::Remove { party } => !masked && matches!(kind, Kind::Left { party: it, .. } if party == it),
         Act::Leave { .. } => !masked && matches!(kind, Kind::Left { .. }),
         Act::Close => !masked && matches!(kind, Kind::Closed { .. }),
         // A late response changed nothing, and all events of a timely one came from that response.

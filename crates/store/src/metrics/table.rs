@@ -172,8 +172,8 @@ metrics! {
         "Live chats that have finished waiting, by result: `in_time` (within the queue's `service_level`), \
          `missed` (later, or the chat became a left message).";
     OUTSIDE_SECONDS = Histogram "holdfast_outside_seconds" ["to", "result"] "seconds"
-        "Duration of calls to external systems, including retries, by bot or webhook name (`mail` for \
-         email, `mcp:NAME` for an MCP server) and result: `ok`, `refused`, `timeout`.";
+        "Duration of outbound calls with their retries, by bot or webhook name (or `mail`, `mcp:NAME`) and \
+         result: `ok`, `refused`, `timeout`.";
     FLOW_STEPS = Counter "holdfast_flow_steps_total" ["flow", "step"] "steps"
         "Steps entered in custom flows.";
     TEMPLATE_FAILURES = Counter "holdfast_template_failures_total" ["source"] "failures"

@@ -34,8 +34,7 @@ function I({session:t,action:i,runs:a,onClose:s}){let c=n(i.parameters)
 ,f=i.effect===`read`
 ,{busy:p,error:m,run:h}=x(A)
 ,y=C(null)
-;T(()=>{y.current?.querySelector(`.field`)?.focus(),y.current?.scrollIntoView({block:`nearest`})
-},[]);
+;T(()=>y.current?.querySelector(`.field`)?.focus(),[]),T(()=>void y.current?.scrollIntoView({block:`nearest`}),[d.value]);
 let S=async e=>{e.preventDefault();
 let n=D(e.currentTarget,c)
 ;if(l.value=n.invalid,n.invalid.length>0)return;if(!f&&!d.value){d.value=n.args;

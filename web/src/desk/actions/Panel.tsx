@@ -79,10 +79,8 @@ function Form({ session, action, runs, onClose }: ItemProps & { onClose: () => v
   const isRead = action.effect === "read";
   const { busy, error, run } = useAction(explain);
   const form = useRef<HTMLFormElement>(null);
-  useLayoutEffect(() => {
-    form.current?.querySelector<HTMLElement>(".field")?.focus();
-    form.current?.scrollIntoView({ block: "nearest" });
-  }, []);
+  useLayoutEffect(() => form.current?.querySelector<HTMLElement>(".field")?.focus(), []);
+  useLayoutEffect(() => void form.current?.scrollIntoView({ block: "nearest" }), [shown.value]);
   const submit = async (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     const typed = argumentsIn(event.currentTarget, parameters);

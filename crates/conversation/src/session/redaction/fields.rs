@@ -43,6 +43,16 @@ fn arguments(proposal: &mut Proposal) -> Fields<'_> {
     fields
 }
 
+fn action_step(step: &mut ActionStep) -> Fields<'_> {
+    match step {
+        ActionStep::Proposed(proposal) => arguments(proposal),
+        ActionStep::Ended { result, .. } => vec![one("result", result)],
+        ActionStep::Confirmed | ActionStep::Approved | ActionStep::Started | ActionStep::Resolved { .. } => {
+            Vec::new()
+        }
+    }
+}
+
 fn owned(fields: Fields<'_>) -> Vec<(String, String)> {
     fields.into_iter().map(|(name, text)| (name, std::mem::take(text))).collect()
 }
@@ -79,14 +89,7 @@ impl EventKind {
             Self::DeliveryTargetAdded(added) => address(&mut added.target).into_iter().collect(),
             Self::Disposition { code } => vec![one("code", code)],
             Self::Step { state: StepState::Entered(entered), .. } => values("request", &mut entered.request),
-            Self::Action(action) => match &mut action.step {
-                ActionStep::Proposed(proposal) => arguments(proposal),
-                ActionStep::Ended { result, .. } => vec![one("result", result)],
-                ActionStep::Confirmed
-                | ActionStep::Approved
-                | ActionStep::Started
-                | ActionStep::Resolved { .. } => Vec::new(),
-            },
+            Self::Action(action) => action_step(&mut action.step),
             Self::Notice(Notice::Read(_))
             | Self::Left { .. }
             | Self::Away { .. }

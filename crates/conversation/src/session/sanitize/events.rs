@@ -2,7 +2,33 @@
 
 use super::{Text, TextField};
 use crate::session::email;
-use crate::session::event::{ActionStep, EventKind, StepState};
+use crate::session::event::{ActionStep, EventKind, MessageMeta, StepState};
+
+/// Drops the recorded ranges of an email if its text changes length.
+fn visit_message(
+    text: &mut String,
+    meta: Option<&mut MessageMeta>,
+    visit: &mut impl FnMut(TextField, Text<'_>),
+) {
+    let length = text.chars().count();
+    visit(TextField::Message, Text::Lines(text));
+    if let Some(meta) = meta.filter(|_| text.chars().count() != length) {
+        meta.facts.retain(|fact, _| email::RANGES.iter().all(|(_, chars)| fact != chars));
+    }
+}
+
+impl ActionStep {
+    fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
+        match self {
+            Self::Proposed(proposal) => {
+                visit(TextField::Other, Text::Data(&mut proposal.arguments));
+                visit(TextField::Other, Text::Attributes(&mut proposal.bound));
+            }
+            Self::Ended { result, .. } => visit(TextField::Other, Text::Data(result)),
+            Self::Confirmed | Self::Approved | Self::Started | Self::Resolved { .. } => {}
+        }
+    }
+}
 
 impl EventKind {
     /// Visits the texts that an act would have had masked.
@@ -18,11 +44,7 @@ impl EventKind {
             Self::Created(birth) => birth.texts_mut(&mut visit),
             Self::Joined(party) => visit(TextField::Party, Text::Line(&mut party.nick)),
             Self::Message { text, rich, meta } => {
-                let length = text.chars().count();
-                visit(TextField::Message, Text::Lines(text));
-                if let Some(meta) = meta.as_mut().filter(|_| text.chars().count() != length) {
-                    meta.facts.retain(|fact, _| email::RANGES.iter().all(|(_, chars)| fact != chars));
-                }
+                visit_message(text, meta.as_deref_mut(), &mut visit);
                 rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
             }
             Self::Notice(notice) => notice.texts_mut(|text| visit(TextField::Notice, text)),
@@ -39,17 +61,7 @@ impl EventKind {
             Self::AttachmentPending(pending) => {
                 pending.media.name.iter_mut().for_each(|name| visit(TextField::Notice, Text::Line(name)));
             }
-            Self::Action(action) => match &mut action.step {
-                ActionStep::Proposed(proposal) => {
-                    visit(TextField::Other, Text::Data(&mut proposal.arguments));
-                    visit(TextField::Other, Text::Attributes(&mut proposal.bound));
-                }
-                ActionStep::Ended { result, .. } => visit(TextField::Other, Text::Data(result)),
-                ActionStep::Confirmed
-                | ActionStep::Approved
-                | ActionStep::Started
-                | ActionStep::Resolved { .. } => {}
-            },
+            Self::Action(action) => action.step.texts_mut(&mut visit),
             Self::Left { .. }
             | Self::Away { .. }
             | Self::Back(_)

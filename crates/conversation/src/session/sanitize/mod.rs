@@ -105,9 +105,7 @@ impl Act {
             | Self::Correct(Correction::LateNote { text }) => visit(TextField::Note, Text::Lines(text)),
             Self::Disposition { code } => visit(TextField::Disposition, Text::Line(code)),
             Self::Answer { keep, seq: _, result: _ } => visit(TextField::Userdata, Text::Userdata(keep)),
-            Self::Turn { acts, party: _, seq: _, done: _ } => {
-                acts.iter_mut().for_each(|act| bot_texts_mut(act, &mut visit))
-            }
+            Self::Turn { acts, party: _, seq: _, done: _ } => turn_texts_mut(acts, &mut visit),
             Self::Consult(Consult { note, target: _, mode: _, checked: _ })
             | Self::Park(Park { note, workbin: _, due: _, on_due: _ }) => {
                 note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
@@ -153,6 +151,10 @@ fn message_texts_mut(
 ) {
     visit(TextField::Message, Text::Lines(text));
     rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
+}
+
+fn turn_texts_mut(acts: &mut [BotAct], visit: &mut impl FnMut(TextField, Text<'_>)) {
+    acts.iter_mut().for_each(|act| bot_texts_mut(act, visit));
 }
 
 fn bot_texts_mut(act: &mut BotAct, visit: &mut impl FnMut(TextField, Text<'_>)) {

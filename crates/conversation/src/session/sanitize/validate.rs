@@ -97,13 +97,7 @@ impl Sizes {
             Act::Answer { keep, .. } => self.data(keep),
             Act::Turn { acts, .. } => {
                 self.at_most("acts", acts.len(), BOT_ACTS)?;
-                acts.iter().try_for_each(|act| match act {
-                    BotAct::Say(text) => self.text("say", text),
-                    BotAct::Show(text, rich) => self.text("say", text).and_then(|()| self.rich(rich)),
-                    BotAct::Set(set) => self.data(set),
-                    BotAct::Tags(change) => self.tags(change),
-                    BotAct::Propose(it) => self.action("arguments", &[&it.action, &it.arguments, &it.extra]),
-                })
+                acts.iter().try_for_each(|act| self.bot_act(act))
             }
             Act::Consult(Consult { note, .. }) | Act::Park(Park { note, .. }) => {
                 note.iter().try_for_each(|note| self.text("note", note))
@@ -170,6 +164,16 @@ impl Sizes {
         self.at_most("data", set.len(), limits::DATA_KEYS)?;
         set.keys().try_for_each(|key| self.at_most("data key", key.len(), limits::DATA_KEY_BYTES))?;
         self.at_most("data", measure(set.iter()).1, limits::DATA_BYTES)
+    }
+
+    fn bot_act(&self, act: &BotAct) -> Result<(), Refusal> {
+        match act {
+            BotAct::Say(text) => self.text("say", text),
+            BotAct::Show(text, rich) => self.text("say", text).and_then(|()| self.rich(rich)),
+            BotAct::Set(set) => self.data(set),
+            BotAct::Tags(change) => self.tags(change),
+            BotAct::Propose(it) => self.action("arguments", &[&it.action, &it.arguments, &it.extra]),
+        }
     }
 
     fn action(&self, field: &'static str, texts: &[&String]) -> Result<(), Refusal> {

@@ -1,6 +1,6 @@
 //! Maps each kind of event to its JSON.
 
-use holdfast_base::types::{AgentId, PartyId, Via};
+use holdfast_base::types::{AgentId, PartyId, ReservationId, Via};
 use holdfast_conversation::session::content::Rich;
 use holdfast_conversation::session::event::{
     AfterLeave, EventKind, LeaveReason, RuleApplied, SessionInit, StepState, Target,
@@ -37,10 +37,7 @@ impl<'a> EventKindJson<'a> {
             EventKind::OfferEnded { reservation, why } => {
                 Self::OfferEnded { reservation: reservation.to_string(), why: (*why).into() }
             }
-            EventKind::Assigned { reservation, agent, via } => {
-                let via = (*via != Via::Offer).then(|| (*via).into());
-                Self::Assigned { reservation: reservation.to_string(), agent: &agent.0, via }
-            }
+            EventKind::Assigned { reservation, agent, via } => Self::assigned(*reservation, agent, *via),
             EventKind::Concluded { reservation, agent, why } => {
                 Self::Concluded { reservation: reservation.to_string(), agent: &agent.0, why: (*why).into() }
             }
@@ -85,6 +82,11 @@ impl<'a> EventKindJson<'a> {
             EventKind::Settled { .. } => Self::Settled,
             EventKind::Unknown(_) => Self::Later,
         }
+    }
+
+    fn assigned(reservation: ReservationId, agent: &'a AgentId, via: Via) -> Self {
+        let via = (via != Via::Offer).then(|| via.into());
+        Self::Assigned { reservation: reservation.to_string(), agent: &agent.0, via }
     }
 
     fn rule_applied(it: &'a RuleApplied) -> Self {

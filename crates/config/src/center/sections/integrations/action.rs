@@ -60,7 +60,7 @@ pub struct Action {
     #[key(Schema, group = Basics)]
     pub parameters: Parameters,
     /// Arguments that come from the verified customer, such as `{ customer = "identity" }`. Nobody can set
-    /// them, and bots do not see them. Without a value, the action is refused.
+    /// them, and bots do not see them.
     #[key(Map(Choice(SOURCES)), group = Basics)]
     pub bind: BTreeMap<String, BindSource>,
     /// A `write` is sent at most once. An `idempotent` one is retried under the same ID, so its receiver must

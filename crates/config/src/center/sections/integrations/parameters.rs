@@ -108,13 +108,12 @@ fn compile(schema: &Value) -> Result<(Schemas, SchemaIndex), String> {
     // The default loader would read the files that a `$ref` names.
     compiler.use_loader(Box::new(SchemeUrlLoader::new()));
     let mut schemas = Schemas::new();
-    let index = compiler
-        .add_resource(SCHEMA_URL, schema.clone())
-        .and_then(|()| compiler.compile(SCHEMA_URL, &mut schemas))
-        .map_err(|error| {
-            let detail = format!("{error:#}").split_whitespace().collect::<Vec<_>>().join(" ");
-            format!("must be a valid JSON Schema without external references: {detail}")
-        })?;
+    let explain = |error: boon::CompileError| {
+        let detail = format!("{error:#}").split_whitespace().collect::<Vec<_>>().join(" ");
+        format!("must be a valid JSON Schema without external references: {detail}")
+    };
+    compiler.add_resource(SCHEMA_URL, schema.clone()).map_err(explain)?;
+    let index = compiler.compile(SCHEMA_URL, &mut schemas).map_err(explain)?;
     Ok((schemas, index))
 }
 

@@ -26,7 +26,7 @@ fn perform(play: &mut Play, step: u8, pick: usize) {
         }
         14..=15 => drop(play.command(who, ActionCommand::Approve { proposal })),
         16 => drop(play.command(who, ActionCommand::Decline { proposal })),
-        17 => drop(play.command(who, ActionCommand::Resolve { proposal, happened: pick % 2 == 0 })),
+        17 => drop(play.command(who, ActionCommand::Resolve { proposal, happened: pick.is_multiple_of(2) })),
         18 => drop(play.run(who, action, arguments)),
         19 => play.take_over(),
         _ => match pick % 6 {
