@@ -1,6 +1,8 @@
 //! HTTP requests for creating sessions, signing in and reading transcripts. Like a real client, the load
 //! generator retries each request at the next node until the response is final.
 
+use std::time::Duration;
+
 use anyhow::{Result, bail, ensure};
 use serde::Deserialize;
 use serde_json::json;
@@ -8,7 +10,11 @@ use serde_json::json;
 use super::super::options::Credential;
 use super::super::run::Run;
 use super::super::strew::canary;
+use crate::clock::Clock;
 use holdfast_base::limits::{LOAD_CREATE_WAIT, LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX};
+
+/// An account that was just added reaches the other nodes within a second or so.
+const NEW_ACCOUNT_DELAY: Duration = Duration::from_secs(3);
 
 /// A created session.
 #[derive(Debug, Deserialize)]
@@ -65,11 +71,12 @@ impl Run {
     /// Signs an agent in, and returns the token.
     pub async fn sign_in(&self, who: &Credential, index: usize) -> Result<String> {
         let body = json!({ "agent": who.agent, "password": who.password, "device": self.name });
-        let answer = self
-            .until_answered(&self.options.staff_urls, index, |base| {
-                self.http.post(format!("{base}/v1/sign-in")).json(&body)
-            })
-            .await?;
+        let ask = |base: &str| self.http.post(format!("{base}/v1/sign-in")).json(&body);
+        let mut answer = self.until_answered(&self.options.staff_urls, index, ask).await?;
+        if answer.status == 401 {
+            Clock::sleep(NEW_ACCOUNT_DELAY).await;
+            answer = self.until_answered(&self.options.staff_urls, index, ask).await?;
+        }
         ensure!(answer.status == 200, "agent {} cannot sign in: {}", who.agent, answer.describe());
         Ok(serde_json::from_str::<SignedIn>(&answer.body)?.token)
     }
