@@ -417,7 +417,7 @@ pub const KEYS: [Key; 94] = [
         "path of a directory, s3://BUCKET, s3://BUCKET/PREFIX",
         "Shared log of changes, such as erasures, that must survive a restore. See docs/runbook/backup.md.",
     ),
-    key("decision_log.replicated", "false", "true, false", "Each node has a full copy in a local directory."),
+    key("decision_log.replicated", "", "true, false", "If true, each node has a full copy on its disk."),
     key("decision_log.endpoint", "", "an http:// or https:// URL", "S3 endpoint. The default is Amazon S3."),
     key(
         "decision_log.region",

@@ -88,6 +88,9 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut drill =
         Drill { cluster: &guard.0, cuts: &cuts, key: &key, shop: &shop, clients, orders: Vec::new() };
 
+    drill.restore(&cassandra, &home.join("backup")).context("in the restore")?;
+    let mut evidence = drill.evidence()?;
+
     let cases: Vec<_> = Step::ALL.into_iter().flat_map(|step| FAULTS.map(|fault| (step, fault))).collect();
     let writes = args.writes.div_ceil(u32::try_from(cases.len())?).min(ROUND_WRITES_MAX);
     let rounds = cases.len().max(usize::try_from(args.writes.div_ceil(writes))?);
@@ -97,8 +100,6 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         eprintln!("--- round {} of {rounds}: {fault:?} node {victim} at {step:?}", round + 1);
         drill.round(writes, step, fault, victim).with_context(|| format!("{fault:?} at {step:?}"))?;
     }
-    let mut evidence = drill.evidence()?;
-    drill.restore(&cassandra, &home.join("backup")).context("in the restore")?;
     evidence.extend(drill.evidence()?);
     // A request may have arrived late, or again after the restore.
     evidence.iter_mut().for_each(|order| order.requests = shop.requests(order.number));

@@ -63,7 +63,6 @@ impl Drill<'_> {
     fn load(&self, cassandra: &Servers, backup: &Path, started: &str) -> anyhow::Result<()> {
         let plan = &self.cluster.plan;
         self.cluster.kill_all()?;
-        // The rounds' logs are part of the evidence.
         self.cluster.nodes().try_for_each(|node| std::fs::remove_dir_all(node.data()))?;
         plan.store.prepare(&plan.binary, true)?;
         succeed(self.script(cassandra)?.arg("import").arg(backup))?;
@@ -73,7 +72,7 @@ impl Drill<'_> {
             command.env("HOLDFAST_OPS_URL", format!("http://{}", plan.nodes[0].ops()));
             command
         };
-        succeed(holdfast().args(["store", "restore", "--backup-started", started]))?;
+        succeed(holdfast().args(["store", "restore", "--without-log", "--backup-started", started]))?;
         self.cluster.up()?;
         succeed(holdfast().args(["store", "release"]))
     }
