@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use holdfast::outbound::Failure;
 use holdfast::outbound::bots::{dialogflow, lex, llm, rasa, webhook};
+use holdfast::outbound::mcp::response::{EventStream, Message};
 use holdfast::shard::api::outbound::Answer;
-use holdfast_outbound::outbound::mcp::response::{EventStream, Message};
 
 use super::Reader;
 
