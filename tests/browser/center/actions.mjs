@@ -50,7 +50,9 @@ test("the guide's receiver acts once, and only on a fresh signature", async ({ f
 
 test("from the demo's shop to a custom endpoint", async ({ folder, startNode, person }) => {
   // It ends with this process.
-  const shop = spawn("python3", ["-B", path.join(ROOT, "config/demo-shop/shop.py"), "0"], { stdio: ["ignore", "pipe", "ignore"] });
+  const shop = spawn("python3", ["-B", path.join(ROOT, "config/demo-shop/shop.py"), "0"], {
+    stdio: ["ignore", "pipe", "ignore"],
+  });
   shop.unref();
   const tables = path.join(folder, "tables.toml");
   await writeFile(tables, await text(shop.stdout));
