@@ -136,7 +136,7 @@ pub(super) fn bare(text: &str) -> &str {
 pub(super) fn coerce(path: &str, text: &str) -> Value {
     let Some(key) = Key::find(path) else { return Value::from(text) };
     let word = fold(text);
-    if key.default.parse::<bool>().is_ok() {
+    if key.default.parse::<bool>().is_ok() || key.allowed == "true, false" {
         match word.as_str() {
             "true" | "yes" | "on" | "1" => return Value::from(true),
             "false" | "no" | "off" | "0" => return Value::from(false),

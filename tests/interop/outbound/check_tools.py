@@ -67,7 +67,8 @@ def shop(_path, body):
 
 with process(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL), serve(shop) as shop_url:
     until("llama-server", lambda: request(f"{url}/health"), 600)
-    keys = 'timers = { absent_after = "1h", idle_alert_after = "1h", idle_close_after = "1h" }\n'
+    timers = 'absent_after = "1h", leave_after = "2h", idle_alert_after = "1h", idle_close_after = "1h"'
+    keys = f"timers = {{ {timers} }}\n"
     with node(TABLES.format(shop=shop_url, url=url), ['bot = "model"'], keys) as public:
         customer = Customer(public, text="What is the status of order 4711?")
         texts = until("the answer", lambda: customer.texts()[1:], 1800)
