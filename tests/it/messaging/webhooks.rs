@@ -228,7 +228,8 @@ fn the_types_that_a_webhook_can_name_are_those_of_the_event_json() {
     };
     let mut documented: BTreeSet<_> =
         schemas["Event"]["oneOf"].as_array().unwrap().iter().filter_map(tag).collect();
-    documented.retain(|name| !["settled", "later"].contains(name));
+    // The disclosure table gives webhooks no actions.
+    documented.retain(|name| !["action", "settled", "later"].contains(name));
     assert_eq!(documented, CUSTOMER_EVENT_TYPES.into_iter().chain(STAFF_EVENT_TYPES).collect());
 
     for line in include_str!("../../golden/session_event_v1.hex").lines() {
