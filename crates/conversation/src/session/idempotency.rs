@@ -214,7 +214,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::Leave { .. } => !masked && matches!(kind, Kind::Left { .. }),
         Act::Close => !masked && matches!(kind, Kind::Closed { .. }),
         // A late response changed nothing, and all events of a timely one came from that response.
-        Act::Answer { .. } | Act::Turn { .. } => true,
+        Act::Answer { .. } | Act::Turn { .. } | Act::Action(ActionCommand::Report { .. }) => true,
         // Never stored.
         Act::Typing { .. } => false,
         Act::Identified(_) => matches!(kind, Kind::Identified(_)),

@@ -317,6 +317,7 @@ fn an_unknown_outcome_blocks_writes_and_stays_listed_until_a_person_records_it()
     assert_eq!(play.report(CallOutcome::MaybeSent, "").end().0, ActionOutcome::Refused);
     play.script("+1s eve says It is refunded.\n+1s eve concludes\n+0s journals answer");
     assert_eq!((play.session.phase(), play.listed()), (Phase::Stopped, Some(FollowUpReason::Action)));
+    assert_eq!(play.session.head().listed_wait(), None, "it is not in the backlog");
     for replied_in in [None, Some(play.session.id())] {
         play.ask(
             play.by("sam"),

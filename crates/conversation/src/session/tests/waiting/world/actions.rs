@@ -3,9 +3,8 @@
 use holdfast_base::types::Seq;
 
 use super::{Kind, World};
-use crate::session::event::{
-    ActionCommand, ActionOutcome, ActionStep, Actor, BotProposal, CallOutcome, EventKind,
-};
+use crate::session::event::ActionOutcome::{Expired, Unknown};
+use crate::session::event::{ActionCommand, ActionStep, Actor, BotProposal, CallOutcome, EventKind};
 use crate::session::input::{Act, BotAct};
 use crate::session::{ActionStage, Effect, OutboundId};
 
@@ -56,11 +55,12 @@ impl World {
         self.note_handover();
     }
 
-    /// A customer whose request expired before its approval still needs a person.
+    /// A customer whose request expired before its approval still needs a person. An entry for an unknown
+    /// outcome keeps its time if the customer writes later.
     pub(in crate::session::tests::waiting) fn note_expiry(&mut self, before: Seq) {
         let has_expired = self.play.events.iter().filter(|event| event.seq > before).any(|event| {
             matches!(&event.what, EventKind::Action(action)
-                if matches!(action.step, ActionStep::Ended { outcome: ActionOutcome::Expired, .. }))
+                if matches!(action.step, ActionStep::Ended { outcome: Expired | Unknown, .. }))
         });
         if has_expired {
             self.note(Kind::PossibleRequest, Seq(0), true);
