@@ -85,6 +85,7 @@ class Replay:
                 say("yes")
                 if call_of(message) in done:
                     # A repeated write waits for an agent. The rest is replayed as a conversation of its own.
+                    expect("A member of our team")
                     expect("result: agent")
                     self.rest = [{"role": "user", "content": "Please continue."}, *self.messages[index:]]
                     self.expected = exchanges(self.messages[:index])

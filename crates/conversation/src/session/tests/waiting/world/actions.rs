@@ -58,12 +58,13 @@ impl World {
     /// A customer whose request expired before its approval still needs a person. An entry for an unknown
     /// outcome keeps its time if the customer writes later.
     pub(in crate::session::tests::waiting) fn note_expiry(&mut self, before: Seq) {
-        let has_expired = self.play.events.iter().filter(|event| event.seq > before).any(|event| {
+        let ended = self.play.events.iter().filter(|event| event.seq > before).find(|event| {
             matches!(&event.what, EventKind::Action(action)
                 if matches!(action.step, ActionStep::Ended { outcome: Expired | Unknown, .. }))
         });
-        if has_expired {
+        if let Some(at) = ended.map(|event| event.at) {
             self.note(Kind::PossibleRequest, Seq(0), true);
+            self.oracle.entries.last_mut().expect("the new entry").at = at;
         }
     }
 
