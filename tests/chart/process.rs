@@ -10,7 +10,8 @@ use serde_json::Value;
 use super::support::{Pod, chart, each, for_each_shape, list, tools};
 
 /// Settings that the chart does not expose, with the reason.
-const NOT_EXPOSED: [(&str, &str); 4] = [
+const NOT_EXPOSED: [(&str, &str); 5] = [
+    ("decision_log.replicated", "a restore replaces the volumes of the nodes, and the log must outlive it"),
     ("node.role", "the chart passes the role as a command-line argument"),
     ("cluster.secret_file", "by default, the cluster secret is derived from a secret in the store"),
     ("listen.peer.connections", "the setting is unused"),
