@@ -47,7 +47,10 @@ impl Session {
     }
 
     fn has_asked(&self, service: &Service) -> bool {
-        self.waits.has_request || self.has_form_question(service, |_| true)
+        // Staff who continue a thread with a promise refer to an earlier request.
+        self.waits.has_request
+            || self.predecessor().is_some() && self.waits.has_only_promise()
+            || self.has_form_question(service, |_| true)
     }
 
     /// Whether the customer relies on a person's later reply, so that a bot's answer needs their confirmation.

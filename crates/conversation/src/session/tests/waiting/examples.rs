@@ -57,6 +57,13 @@ fn the_wait_keeps_its_time_until_an_answer_stands() {
 }
 
 #[test]
+fn a_promise_in_reply_to_the_follow_up_of_an_action_starts_a_wait() {
+    let setup = Setup { channel: None, has_bot: true, has_inbox: false, ..INBOX };
+    let history = [(Step::Action, 1_000, 0), (Step::RemoveCustomer, 40_000, 0), (FollowUp, 1_000, 1)];
+    assert_eq!(super::play(&mut World::new(setup), &history, |_| {}), Ok(()));
+}
+
+#[test]
 fn the_team_takes_over_from_the_bot_with_any_act_or_after_half_the_target() {
     let setup = Setup { has_bot: true, ..INBOX };
     for step in [Answer, AnswerWithFile, Take, Transfer, Snooze, Complete] {
