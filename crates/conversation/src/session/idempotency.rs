@@ -281,7 +281,9 @@ fn same_correction(correction: &Correction, event: &Event) -> bool {
         Correction::LateTags(change) => {
             matches!(kind, EventKind::TagsChanged(stored) if is_part_of(stored, change))
         }
-        Correction::Reopen { .. } => matches!(kind, EventKind::Created(_)),
+        Correction::Reopen { .. } => {
+            matches!(kind, EventKind::Linked(link) if link.kind == LinkKind::Reopens)
+        }
         Correction::Link(link) => matches!(kind, EventKind::Linked(stored) if stored.kind == link.kind),
         Correction::LinkCopy { .. } => matches!(kind, EventKind::Data { .. }),
         Correction::Merge(merge) => {

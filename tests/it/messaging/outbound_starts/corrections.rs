@@ -197,9 +197,11 @@ async fn reopening_without_a_message_restores_the_tags_and_a_dismissed_wait() {
     let since = shop.status(&session).await["waiting_since"].clone();
     act(&shop.ann, &session, "tags", json!({"add": ["refund"]})).await;
     act(&shop.ann, &session, "conclude", json!({"spam": true})).await;
-    let (status, _, reopened) = shop.reopen(&session).await;
-    assert_eq!(status, 201, "{reopened}");
+    let request = || shop.ann.ask("POST", &format!("/v1/records/{session}/reopen")).json(&json!({}));
+    let reopened = request().header("Idempotency-Key", "once").send().await.good();
     let next = reopened["session"].as_str().expect("a session");
+    let retried = request().header("Idempotency-Key", "once").send().await.good();
+    assert!(retried["session"] == next && retried["repeated"] == true, "{retried}");
     let head = &shop.status(next).await["head"];
     assert_eq!(
         (&head["tags"], &head["messages"], &head["subject"]),

@@ -107,7 +107,7 @@ async fn reopen_record(
     key: Key,
     body: OrEmail<FollowUpReply>,
 ) -> Result<Response, Problem> {
-    // Whoever may reply to a follow-up may also take it without a message.
+    // An agent who may reply to a follow-up may also take it without a message.
     let (closed, denial) = match caller.reopenable(session).await {
         Err(denial) if matches!(denial.code, Code::NotAllowed | Code::NotInSession | Code::NoSession) => {
             match caller.listed(session).await {

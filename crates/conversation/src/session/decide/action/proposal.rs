@@ -60,7 +60,7 @@ impl Session {
         json: &str,
         rules: &DecisionContext<'_>,
     ) -> Result<(Proposal, Map<String, Value>), Refusal> {
-        // Whoever approves may need to look something up first.
+        // The approver may need to look something up first.
         let may_pause = !action.effect.is_write() && self.paused_action().is_none();
         if self.open_action().is_some_and(|open| !may_pause || open.stage != ActionStage::Approval) {
             return Err(Refusal::ActionOpen);

@@ -120,10 +120,13 @@ impl DecisionBuilder<'_> {
     }
 
     /// Stands in for the first message of a conversation that is reopened without one.
-    pub(in crate::session::decide) fn resume_previous(&mut self, by: &Actor, tags: &[String]) {
+    pub(in crate::session::decide) fn resume_previous(&mut self, request: &ActRequest, tags: &[String]) {
+        let by = &request.by;
         if let Some(session) = self.state.predecessor() {
             let link = Linked { session, kind: LinkKind::Reopens, waiting_since: None };
             self.push(by.clone(), Audience::Staff, EventKind::Linked(link));
+            // A retry is looked up by its sender, who did not create the conversation.
+            self.drafts.last_mut().into_iter().for_each(|draft| draft.id = Some(request.id.clone()));
         }
         self.tag_automatically(by.clone(), &TagChange { add: tags.to_vec(), ..TagChange::default() });
     }

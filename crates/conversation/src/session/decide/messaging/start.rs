@@ -46,7 +46,7 @@ impl Session {
         }
         let mut sent = None;
         if let Act::Correct(Correction::Reopen { tags, .. }) = &request.act {
-            builder.resume_previous(&request.by, tags);
+            builder.resume_previous(request, tags);
         } else if start.email.is_some() {
             sent = builder.push_email(request)?;
         } else {
