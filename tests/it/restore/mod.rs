@@ -2,7 +2,7 @@
 
 mod continuation;
 mod copy;
-mod copy_story;
+pub mod copy_story;
 mod formats;
 mod keys;
 mod log;

@@ -1,6 +1,7 @@
 //! Conversations that staff start: what they open to the agent, and what becomes of a forward.
 
 mod answers;
+mod copied;
 mod corrections;
 mod forwards;
 mod history;
@@ -122,12 +123,21 @@ impl Shop {
 
     /// The same with any result of the DMARC check. The email may become a note.
     async fn receive_with(&self, dmarc: &str, from: &str, headers: &str, text: &str) -> String {
-        let id = text.replace([' ', '\n', '>'], ".");
+        self.deliver(dmarc, from, headers, text).await;
+        self.session_with(text).await
+    }
+
+    async fn deliver(&self, dmarc: &str, from: &str, headers: &str, text: &str) {
+        let id = text.replace([' ', '\n', '>', ',', ':'], ".");
         let email = format!(
             "Authentication-Results: mx.example.com; dmarc={dmarc} header.from=example.org\r\nFrom: {from}\r\n\
              To: help@example.com\r\nMessage-ID: <{id}@example.org>\r\n{headers}\r\n\r\n{text}\r\n"
         );
         assert_eq!(ask("POST", &self.inbox).json(&json!(email)).send().await.status, 200);
+    }
+
+    /// Waits for the conversation with a message that ends in this text.
+    async fn session_with(&self, text: &str) -> String {
         until(text, || async {
             for record in self.get("/v1/records").await["records"].as_array()? {
                 let session = record["session"].as_str()?;

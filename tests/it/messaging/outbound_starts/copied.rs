@@ -1,0 +1,23 @@
+//! Email after `holdfast store copy`.
+
+use serde_json::json;
+
+use super::{Shop, act, post};
+use crate::restore::copy_story::{ENCRYPTED, configure, copy, target};
+use crate::support::Agent;
+
+#[tokio::test]
+async fn the_follow_up_of_an_email_is_answered_from_a_copy_of_the_store() {
+    let mut shop = Shop::start("team").await;
+    let session = shop.receive("cleo@example.org", "Subject: Lid", "The lid is broken").await;
+    act(&shop.ann, &session, "conclude", json!({})).await;
+    shop.record_in(&session, "closed").await;
+    assert!(shop.node.stop().await.success());
+    configure(shop.node.scratch(), "");
+    let mut new = target(ENCRYPTED).await;
+    copy(&shop.node, &new, 0, "Copied and verified").await;
+    new.start_again().await;
+    let ann = Agent::with_token(&new, &shop.ann.token);
+    post(&ann, &format!("/v1/follow-ups/{session}/reply"), json!({"text": "It ships today"})).await.good();
+    assert!(shop.sent("It ships today").await.contains("In-Reply-To: <The.lid.is.broken@example.org>"));
+}
