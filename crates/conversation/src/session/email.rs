@@ -7,7 +7,7 @@ use std::ops::Range;
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_config::center::Files;
 
-use crate::session::event::{ChannelEvent, ChannelEventKind, EventKind, MediaRef, MessageMeta};
+use crate::session::event::{ChannelEvent, ChannelEventKind, EventKind, HtmlOmitted, MediaRef, MessageMeta};
 #[doc(hidden)]
 pub use crate::session::state::messaging::email::AUTOMATIC_EMAILS;
 use holdfast_base::text::salutation;
@@ -38,6 +38,8 @@ pub const MAIN_LINES: &str = "email.main_lines";
 const MAIN_CHARS: &str = "email.main";
 /// The facts with a range of the text: in an act, and in an event.
 pub(super) const RANGES: [(&str, &str); 2] = [(NEW_LINES, NEW_CHARS), (MAIN_LINES, MAIN_CHARS)];
+/// What stands in place of the quote of an erased conversation.
+const QUOTE_REMOVED: &str = "[Quote of an erased conversation removed]";
 /// The detail of an attached email that was read and has no files.
 pub const CONTAINER: &str = "email.container";
 /// The fact with the web conversation whose resume email it answers. That one is asked first.
@@ -200,6 +202,18 @@ impl ChannelEvent {
     #[doc(hidden)]
     pub fn is_note(&self) -> bool {
         self.facts.get(KIND).is_some_and(|kind| kind == NOTE)
+    }
+
+    /// Replaces what is folded in an email that answers an erased conversation, because it quotes that one.
+    #[doc(hidden)]
+    pub fn remove_quote(&mut self) {
+        let ChannelEventKind::Message(message) = &mut self.kind else { return };
+        let Some(new) = self.facts.get(NEW_LINES).and_then(|it| read_range(it)) else { return };
+        let kept: Vec<_> = message.text.split('\n').take(new.end).skip(new.start).collect();
+        self.facts.insert(NEW_LINES.to_owned(), write_range(&(0..kept.len())));
+        self.facts.retain(|fact, _| fact != MAIN_LINES || new.start == 0);
+        message.text = [kept, vec![QUOTE_REMOVED]].concat().join("\n");
+        message.envelope.iter_mut().for_each(|envelope| envelope.omit_html(HtmlOmitted::Redacted));
     }
 
     /// Whether it is an email that is no reply, or has another subject than the conversation with this userdata.

@@ -48,6 +48,9 @@ async fn every_answer_to_a_forward_is_erased_with_its_source() {
             410
         );
     }
+    let removed = "Sent\n[Quote of an erased conversation removed]";
+    shop.deliver("pass", MAKER, &headers, "Sent\n\nOn Monday, Ann wrote:\n> The lid is broken").await;
+    shop.session_with(removed).await;
 }
 
 #[tokio::test]

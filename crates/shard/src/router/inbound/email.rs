@@ -3,6 +3,7 @@
 use holdfast_base::types::SessionId;
 use holdfast_config::center::messaging::ChannelKind;
 use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::session::Refusal;
 use holdfast_conversation::session::email::{self, AUTOMATIC_EMAILS};
 use holdfast_conversation::session::event::{Actor, SendHistory};
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, DropReason};
@@ -71,10 +72,15 @@ impl Inbox {
 
     /// `None` if the conversation does not exist, or was erased.
     pub(super) async fn summary_of(&self, session: SessionId) -> Result<Option<Summary>, RequestError> {
+        Ok(self.look_up(session).await?.ok())
+    }
+
+    /// The summary, or why the conversation has none.
+    pub(super) async fn look_up(&self, session: SessionId) -> Result<Result<Summary, Refusal>, RequestError> {
         let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
         match (self.send)(Request::Summary { session, who }).await {
-            Err(RequestError::Refused(_)) => Ok(None),
-            response => response?.into_summary().map(Some),
+            Err(RequestError::Refused(refusal)) => Ok(Err(refusal)),
+            response => response?.into_summary().map(Ok),
         }
     }
 

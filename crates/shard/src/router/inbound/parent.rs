@@ -3,10 +3,10 @@
 use futures_util::future::try_join_all;
 use holdfast_base::types::SessionId;
 use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::email;
 use holdfast_conversation::session::event::ChannelEventKind;
-use holdfast_shard_api::api::RequestError;
+use holdfast_conversation::session::{Refusal, email};
 use holdfast_shard_api::api::messaging::inbound::Acknowledged;
+use holdfast_shard_api::api::{RequestError, Summary};
 
 use super::Inbox;
 use super::email::UNMATCHED;
@@ -22,6 +22,11 @@ pub(super) struct Parent {
 }
 
 impl Parent {
+    fn of(Summary { head, staffing, .. }: Summary) -> Option<Self> {
+        let (topic, source) = (head.topic().map(str::to_owned), head.forwarded_from());
+        Some(Self { session: head.id, address: staffing.channel?.address, topic, source })
+    }
+
     fn has_customer(&self, address: &str) -> bool {
         ChannelAddress::split_email(&self.address)
             .0
@@ -69,7 +74,7 @@ impl Inbox {
     }
 
     /// The conversation of the reply token. If the email may join another person's thread, those of its
-    /// references follow, latest first.
+    /// references follow, latest first. An answer to an erased conversation loses its quote.
     pub(super) async fn parents(&self, message: &mut Submission) -> Result<Vec<Parent>, RequestError> {
         let cited = message.event.facts.remove(email::CITES);
         let facts = &message.event.facts;
@@ -84,17 +89,18 @@ impl Inbox {
         sessions.dedup();
         let mut parents = Vec::new();
         for session in sessions {
-            parents.extend(self.parent(session).await?);
+            match self.look_up(session).await? {
+                Ok(summary) => parents.extend(Parent::of(summary)),
+                Err(Refusal::Erased) if parents.is_empty() => message.event.remove_quote(),
+                Err(_) => {}
+            }
         }
         Ok(parents)
     }
 
     /// `None` if the conversation does not exist, was erased or is not on a channel.
     pub(super) async fn parent(&self, session: SessionId) -> Result<Option<Parent>, RequestError> {
-        let Some(summary) = self.summary_of(session).await? else { return Ok(None) };
-        let topic = summary.head.topic().map(str::to_owned);
-        let source = summary.head.forwarded_from();
-        Ok(summary.staffing.channel.map(|state| Parent { session, address: state.address, topic, source }))
+        Ok(self.summary_of(session).await?.and_then(Parent::of))
     }
 
     async fn store_echo(&self, parent: &Parent, mut echo: Submission) -> Result<Acknowledged, RequestError> {
