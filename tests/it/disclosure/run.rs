@@ -196,7 +196,7 @@ impl Run {
     }
 
     /// Sends a line whose variables are filled in.
-    pub async fn send(&mut self, text: &str, token: &str) -> Response {
+    pub async fn send(&self, text: &str, token: &str) -> Response {
         let mut request = lines::parse(text);
         if request.url.starts_with("/channels/") {
             let tag =
@@ -344,9 +344,16 @@ impl Run {
         // The links in a file are for the customer alone, and notes for staff alone.
         let is_public = |content: &str| TABLE.allows(content, "agent") && TABLE.allows(content, "customer");
         self.model.copy(source, copy, |word, content| {
-            let is_author = content == "name" || content == "address";
-            (is_author || (draft.selected.contains(&word) && is_public(content))).then_some("forward")
+            (draft.selected.contains(&word) && is_public(content)).then_some("forward")
         });
+        // A quote names its author, who may have given that name earlier in the thread.
+        for earlier in 0..=source {
+            if self.model.conversations[earlier].thread() == self.model.conversations[source].thread() {
+                let is_author =
+                    |_, content: &str| ["name", "address"].contains(&content).then_some("forward");
+                self.model.copy(earlier, copy, is_author);
+            }
+        }
     }
 
     async fn erase(&mut self, index: usize, is_whole_contact: bool, request: &Value) {

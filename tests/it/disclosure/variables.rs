@@ -124,6 +124,8 @@ impl Run {
             // The latest messages and files that the customer can see.
             "public_seqs" => {
                 let posts = public().filter(|event| event["type"] == "message" || event["kind"] == "file");
+                // The words of a file are found by its name, which may be redacted.
+                let posts = posts.filter(|event| event["kind"] != "file" || !self.words_of(event).is_empty());
                 let posts: Vec<Value> = posts.rev().take(4).cloned().collect();
                 draft.selected = posts.iter().flat_map(|event| self.words_of(event)).collect();
                 posts
@@ -249,7 +251,8 @@ impl Run {
                     .expect("a kind"),
                 number,
             ),
-            _ => format!("qq{number}x"),
+            // A shorter word would appear by chance in Base64.
+            _ => format!("qq{number:04}x"),
         };
         draft.words.push((self.model.add_word(&word, content, self.history.len()), content.to_owned()));
         if content == "link_in_a_file" {
