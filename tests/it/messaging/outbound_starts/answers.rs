@@ -74,3 +74,14 @@ async fn an_answer_wakes_the_open_conversation_of_the_source() {
     act(&shop.ann, &copy, "conclude", json!({"undoable": true})).await;
     assert_eq!(shop.event(&copy, "completing").await["outcome"], "dismissed");
 }
+
+#[tokio::test]
+async fn an_answer_is_acknowledged_after_the_source_has_closed() {
+    let shop = Shop::start("team").await;
+    let (source, copy) = forwarded(&shop).await;
+    act(&shop.ann, &source, "conclude", json!({"dismiss": true})).await;
+    shop.record_in(&source, "closed").await;
+    assert_eq!(shop.answer(MAKER, "Please look", "We will replace it").await, copy);
+    // An email that is not acknowledged holds up the later ones of its sender.
+    assert_eq!(shop.answer(MAKER, "Please look", "It has shipped").await, copy);
+}

@@ -133,7 +133,8 @@ impl Inbox {
             let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
             match (self.send)(Request::Change { who, session: source, ask: request.clone() }).await {
                 Err(RequestError::Refused(Refusal::Closed | Refusal::Stopped | Refusal::Erased)) => {}
-                Ok(_) | Err(RequestError::Refused(Refusal::NoSession) | RequestError::Quarantined) => break,
+                // A retry would get the same rejection, and hold up the sender's later emails.
+                Ok(_) | Err(RequestError::Refused(_) | RequestError::Quarantined) => break,
                 Err(_) => return Err(RequestError::Unknown),
             }
             let target = self.summary_of(source).await?.and_then(|summary| summary.head.merged_into());
