@@ -88,7 +88,8 @@ async fn smtp(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
         if command == "DATA" {
             lines.get_mut().write_all(b"354 continue\r\n").await.ok()?;
             let mut email = String::new();
-            while let Some(line) = lines.next_line().await.ok()?.filter(|line| line != ".") {
+            // A node that is killed here has sent nothing.
+            while let Some(line) = Some(lines.next_line().await.ok()??).filter(|line| line != ".") {
                 email.extend([&line, "\r\n"]);
             }
             let sent = |to| Sent { path: "/".to_owned(), recipient: Some(to), text: decode(&email) };
