@@ -191,6 +191,20 @@ impl Model {
         }
     }
 
+    /// Like [`Self::copy`], for what a conversation may have inherited in its thread, such as a name.
+    pub fn copy_from_thread(
+        &mut self,
+        from: usize,
+        to: usize,
+        becomes: impl Fn(usize, &str) -> Option<&'static str>,
+    ) {
+        for earlier in 0..=from {
+            if self.conversations[earlier].thread() == self.conversations[from].thread() {
+                self.copy(earlier, to, &becomes);
+            }
+        }
+    }
+
     /// Whether each conversation is one of these, or a forward of one.
     fn with_forwards(&self, mut covered: Vec<bool>) -> Vec<bool> {
         for (index, conversation) in self.conversations.iter().enumerate() {

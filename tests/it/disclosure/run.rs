@@ -269,9 +269,9 @@ impl Run {
         match effect {
             None => {}
             Some("forward") => self.forward(draft, name, index).await,
-            Some("copy_names") => self
-                .model
-                .copy(draft.conversation?, index, |_, content| (content == "name").then_some("name")),
+            Some("copy_names") => self.model.copy_from_thread(draft.conversation?, index, |_, content| {
+                (content == "name").then_some("name")
+            }),
             Some("remove") => draft.selected.iter().for_each(|word| self.model.redact(*word, index)),
             Some(kind @ ("erase_thread" | "erase_contact")) => {
                 self.erase(index, kind == "erase_contact", &body).await
@@ -346,14 +346,8 @@ impl Run {
         self.model.copy(source, copy, |word, content| {
             (draft.selected.contains(&word) && is_public(content)).then_some("forward")
         });
-        // A quote names its author, who may have given that name earlier in the thread.
-        for earlier in 0..=source {
-            if self.model.conversations[earlier].thread() == self.model.conversations[source].thread() {
-                let is_author =
-                    |_, content: &str| ["name", "address"].contains(&content).then_some("forward");
-                self.model.copy(earlier, copy, is_author);
-            }
-        }
+        let is_author = |content: &str| ["name", "address"].contains(&content);
+        self.model.copy_from_thread(source, copy, |_, content| is_author(content).then_some("forward"));
     }
 
     async fn erase(&mut self, index: usize, is_whole_contact: bool, request: &Value) {
