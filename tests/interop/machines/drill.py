@@ -25,7 +25,7 @@ AGENTS, SESSIONS, RATE = 50, 150, 10
 # The length of each measurement, in seconds.
 WINDOW = 30
 # No message may wait longer during an outage. It is generous, because the machines share the host's cores.
-PAUSE_LIMIT = 30
+PAUSE_LIMIT = 15
 CENTER = """
 [queue.load]
 unit = "main"

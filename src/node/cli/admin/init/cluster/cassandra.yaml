@@ -27,6 +27,18 @@ authenticator: PasswordAuthenticator
 authorizer: CassandraAuthorizer
 # With the default of one replica, logins fail while the server that has the role is down.
 default_keyspace_rf: 3
+# By default, requests read these again every two seconds, and wait for a silent server. Now a change of a
+# role takes effect within a minute.
+auth_cache_warming_enabled: true
+credentials_validity: 1h
+credentials_update_interval: 30s
+credentials_cache_active_update: true
+permissions_validity: 1h
+permissions_update_interval: 30s
+permissions_cache_active_update: true
+roles_validity: 1h
+roles_update_interval: 30s
+roles_cache_active_update: true
 
 # Both ports accept only certificates of this cluster's CA. systemd provides the files.
 server_encryption_options:
