@@ -74,7 +74,7 @@ test("from the demo's shop to a custom endpoint", async ({ folder, startNode, pe
 
   await test.step("a customer asks for an order and confirms a refund, and an agent approves it", async () => {
     await sue.setReady(true);
-    await cora.page.goto(`${node.public}/?service=shop`);
+    await cora.page.goto(`${node.public}/?service=orders`);
     await cora.page.getByLabel("Your name").fill("Cora");
     await cora.page.getByLabel("Your question").fill("Where is order 1002?");
     await cora.button("Start chat").click();

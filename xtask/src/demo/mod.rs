@@ -150,7 +150,7 @@ fn start_mocks(args: &Args, is_new: bool) -> anyhow::Result<PathBuf> {
             mailbox,
             format!("Read and write email as a customer   http://127.0.0.1:{port}/"),
         ),
-        ("shop", "shop.py", shop, format!("Ask about an order, get a refund     {public}/?service=shop")),
+        ("shop", "shop.py", shop, format!("Ask about an order, get a refund     {public}/?service=orders")),
     ];
     let mut tables = String::new();
     println!();
@@ -210,4 +210,26 @@ fn listener(args: &Args, flag: &str, default: u16) -> SocketAddr {
     let mut words = args.serve.iter().flat_map(|argument| argument.split('='));
     let given = words.find(|word| *word == flag).and_then(|_| words.next()?.parse::<SocketAddr>().ok());
     (Ipv4Addr::LOCALHOST, given.map_or(default, |address| address.port())).into()
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+
+    /// The demo joins these files, and does not start if two of them define one table.
+    #[test]
+    fn the_files_of_the_demo_share_no_table() {
+        let mut seen = BTreeSet::new();
+        for file in
+            ["crates/sample/center.toml", "config/demo-mailbox/tables.toml", "config/demo-shop/tables.toml"]
+        {
+            let text = std::fs::read_to_string(step::root().join(file)).expect(file);
+            let headers = text.lines().filter(|line| line.starts_with('['));
+            for header in headers.map(str::to_owned).collect::<BTreeSet<_>>() {
+                assert!(seen.insert(header.clone()), "{file} repeats {header}");
+            }
+        }
+    }
 }
