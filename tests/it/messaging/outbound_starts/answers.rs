@@ -1,5 +1,8 @@
 //! The answers to a forward: they wake its source, and are erased with it, for any sender.
 
+use std::future::ready;
+
+use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::{Shop, act, session_of};
@@ -48,6 +51,9 @@ async fn every_answer_to_a_forward_is_erased_with_its_source() {
             410
         );
     }
+    // A mailbox dates an email in seconds, and one from before the erasure counts as a redelivery.
+    let erased_at = Timestamp::now().as_second();
+    until("the next second", || ready((Timestamp::now().as_second() > erased_at).then_some(()))).await;
     let removed = "Sent\n[Quote of an erased conversation removed]";
     shop.deliver("pass", MAKER, &headers, "Sent\n\nOn Monday, Ann wrote:\n> The lid is broken").await;
     shop.session_with(removed).await;
