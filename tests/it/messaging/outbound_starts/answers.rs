@@ -20,6 +20,26 @@ async fn forwarded(shop: &Shop) -> (String, String) {
     (source, copy)
 }
 
+/// Answers over a second later, because a mailbox dates an email in seconds, and one from before an erasure
+/// counts as a redelivery.
+async fn answer_with_quote(shop: &Shop, headers: &str) {
+    let due = Timestamp::now().as_millisecond() + 1_000;
+    until("the next second", || ready((Timestamp::now().as_millisecond() > due).then_some(()))).await;
+    shop.deliver("pass", MAKER, headers, "Sent\n\nOn Monday, Ann wrote:\n> The lid is broken").await;
+}
+
+#[tokio::test]
+async fn an_answer_keeps_its_quote_if_the_conversation_is_past_its_retention() {
+    let service =
+        "[service.brief]\nunit = 'demo'\nqueue = 'support'\nasync = true\ninbox = true\nkeep = '1s'\n";
+    let shop = Shop::start_with("brief", service).await;
+    let session = session_of(&shop.write(&shop.ann, MAKER, "Please look", json!({"subject": "Lid"})).await);
+    let headers = shop.reply_headers("Please look").await;
+    shop.erase(json!({"session": session}), 1).await;
+    answer_with_quote(&shop, &headers).await;
+    shop.session_with("> The lid is broken").await;
+}
+
 #[tokio::test]
 async fn every_answer_to_a_forward_is_erased_with_its_source() {
     let shop = Shop::start("team").await;
@@ -51,12 +71,8 @@ async fn every_answer_to_a_forward_is_erased_with_its_source() {
             410
         );
     }
-    // A mailbox dates an email in seconds, and one from before the erasure counts as a redelivery.
-    let erased_at = Timestamp::now().as_second();
-    until("the next second", || ready((Timestamp::now().as_second() > erased_at).then_some(()))).await;
-    let removed = "Sent\n[Quote of an erased conversation removed]";
-    shop.deliver("pass", MAKER, &headers, "Sent\n\nOn Monday, Ann wrote:\n> The lid is broken").await;
-    shop.session_with(removed).await;
+    answer_with_quote(&shop, &headers).await;
+    shop.session_with("Sent\n[Quote of an erased conversation removed]").await;
 }
 
 #[tokio::test]

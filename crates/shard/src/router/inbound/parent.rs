@@ -91,11 +91,21 @@ impl Inbox {
         for session in sessions {
             match self.look_up(session).await? {
                 Ok(summary) => parents.extend(Parent::of(summary)),
-                Err(Refusal::Erased) if parents.is_empty() => message.event.remove_quote(),
+                Err(Refusal::Erased) if parents.is_empty() && !self.has_expired(session).await? => {
+                    message.event.remove_quote();
+                }
                 Err(_) => {}
             }
         }
         Ok(parents)
+    }
+
+    /// Whether an erased conversation is past its service's `keep`. Staff then need the quote as context.
+    async fn has_expired(&self, session: SessionId) -> Result<bool, RequestError> {
+        let stub = self.node.contacts().stub(session).await.map_err(|_| RequestError::Unknown)?;
+        let center = self.node.centers.current();
+        let expiry = stub.and_then(|stub| Some(stub.ended?.plus(center.services.get(&stub.service)?.keep?)));
+        Ok(expiry.is_some_and(|expiry| expiry <= self.node.runtime.now()))
     }
 
     /// `None` if the conversation does not exist, was erased or is not on a channel.
