@@ -10,7 +10,7 @@ use holdfast_testkit::process::State;
 use serde_json::{Value, json};
 
 use super::schedule::Schedule;
-use super::{BULK, STEP, Soak, holdfast, lock, post_once};
+use super::{BULK, STEP, Soak, holdfast, lock, post_once, rules};
 use crate::drill::Staff;
 use crate::drill::channels::{items, text};
 use crate::load::center as load;
@@ -21,12 +21,13 @@ pub const KEEP_DAYS: u32 = 3;
 pub const LOAD: (u32, u32) = (6, 1);
 
 /// Each service with its queue and its other keys.
-const SERVICES: [(&str, &str, &str); 8] = [
+const SERVICES: [(&str, &str, &str); 9] = [
     ("web", "front", ""),
     ("bot", "front", "flow = \"triage\""),
+    ("refunds", "front", "flow = \"refunds\""),
     ("inbox", "front", "async = true\npark_for = \"7d\"\nwake_prefer_for = \"0s\""),
     ("mail", "front", "async = true"),
-    ("tickets", "front", "async = true\ninbox = true\npark_for = \"7d\""),
+    ("tickets", "front", "async = true\ninbox = true\npark_for = \"7d\"\nreply_target = \"3s\""),
     ("unstaffed", "unstaffed", ""),
     ("early", "early", "hours = \"early\"\nleave_message = true"),
     ("late", "late", "hours = \"late\"\nleave_message = true"),
@@ -53,6 +54,14 @@ step = "talk"
 bot = "echo"
 
 [[flow.triage]]
+step = "agents"
+queue = "front"
+
+[[flow.refunds]]
+step = "talk"
+bot = "shop"
+
+[[flow.refunds]]
 step = "agents"
 queue = "front"
 
@@ -93,9 +102,8 @@ pub fn configure(
         post_once(staff, "/v1/sign-in", "admin", &json!({"agent": "sue", "password": "holdfast-demo"}))?;
     let token = text(&admin["token"]);
     load::write(binary, &file, LOAD)?;
-    let mut center =
-        [&holdfast(cluster, token, &["export"])?, &std::fs::read_to_string(&file)?, TABLES, tables]
-            .join("\n");
+    let sample = holdfast(cluster, token, &["export"])?;
+    let mut center = [&sample, &std::fs::read_to_string(&file)?, TABLES, rules::TABLES, tables].join("\n");
     center += &routing(schedule.desks, &load::hash(binary)?)?;
     let mut add_key = |name: &str, roles: &[&str], units: &[&str]| {
         let (key, hash) = key::generate(binary)?;
@@ -129,6 +137,8 @@ pub fn configure(
         edits.push(json!({"section": "service", "name": service["name"], "set": {"keep": keep}}));
     }
     edit(&admin, &edits)?;
+    // Otherwise a failover starts another working day, which is counted up to five real minutes later.
+    admin.post("/v1/sign-out", &json!({}))?;
     Ok(keys)
 }
 

@@ -4,11 +4,11 @@
 use anyhow::{Context as _, ensure};
 use serde_json::{Value, json};
 
-use super::{STEP, Soak, lock, post_once};
+use super::{STEP, Soak, lock, post_once, rules};
 use crate::drill::Staff;
 use crate::drill::channels::{items, received_words, text};
 
-/// The canary in staff notes, which no customer may receive.
+/// The canary in staff notes, Bcc addresses and the results of actions, which no customer may receive.
 pub const INTERNAL: &str = "qzinternal";
 /// The canary of customers who are erased on request.
 pub const ERASED: &str = "qzerased";
@@ -168,7 +168,7 @@ impl Chat {
         let seen = STEP.until(&format!("the delivery of {last} in {}", self.session), || {
             Ok(Some(self.seen(soak)?).filter(|seen| seen.contains(last)))
         })?;
-        ensure!(!seen.contains(INTERNAL), "the customer of {} received a staff note", self.session);
+        ensure!(!seen.contains(INTERNAL), "the customer of {} received internal text", self.session);
         let received: Vec<_> = seen.split([' ', '"', '\n']).filter(|word| word.starts_with("out:")).collect();
         if received == sent {
             return Ok(());
@@ -194,8 +194,9 @@ impl Chat {
                 let emails = soak.mail.received(address)?;
                 let reply = format!("out:{}:", self.number);
                 let own = emails.iter().filter(|email| email.contains(&reply) || email.contains(INTERNAL));
-                // The HTML part repeats the text.
-                own.filter_map(|email| email.split("text/html").next()).collect()
+                // The HTML part repeats the text, and the quote repeats earlier replies.
+                let texts: String = own.filter_map(|email| email.split("text/html").next()).collect();
+                texts.replace("> out:", "> ")
             }
         })
     }
@@ -204,12 +205,15 @@ impl Chat {
         format!("/v1/records/{}/transcript", self.session)
     }
 
-    /// Returns the transcript, which must have every message once and in order.
+    /// Returns the transcript, which must have every message once and in order, and each rule's effects once.
     pub fn verify_stored(&self, soak: &Soak) -> anyhow::Result<Value> {
         let transcript = soak.supervisor.get(&self.transcript_path())?;
         let messages = items(&transcript["events"]).iter().filter(|event| event["type"] == "message");
         let stored: Vec<_> = messages.map(first_word).filter(|word| word.contains(':')).collect();
         ensure!(stored == self.words, "{} has {stored:?}, not {:?}", self.session, self.words);
+        if matches!(self.customer, Customer::Thread(_)) {
+            rules::verify(self, items(&transcript["events"]))?;
+        }
         Ok(transcript)
     }
 }

@@ -40,8 +40,9 @@ pub fn after_shift(soak: &Soak) {
     soak.check("follow-up list", STEP.retry("the follow-up list", follow_ups));
     let parked = || list(soak, "/v1/workbins/soak?limit=100", &[Sequel::Wake]);
     soak.check("workbin", STEP.retry("the workbin", parked));
+    let overdue = &[Sequel::Overdue][..];
     for (view, sequels) in
-        [("parked", &[Sequel::Wake, Sequel::Unsnooze][..]), ("open", &[][..]), ("unattended", &[][..])]
+        [("parked", &[Sequel::Wake, Sequel::Unsnooze][..]), ("open", overdue), ("unattended", overdue)]
     {
         let path = format!("/v1/inbox?view={view}&limit=50");
         soak.check("inbox views", STEP.retry(&path, || list(soak, &path, sequels)));
@@ -49,6 +50,7 @@ pub fn after_shift(soak: &Soak) {
     background_work(soak);
     let chats = recent(soak);
     soak.check("transcripts", concurrently(&chats, |chat| chat.verify_stored(soak).map(drop)));
+    soak.check("no late or repeated write", none(&std::mem::take(&mut *lock(&soak.shop.writes))));
     soak.check("access canaries", access(soak, &chats));
     soak.check("revoked credentials", credentials(soak));
 }

@@ -83,7 +83,7 @@ impl Mail {
         Ok(format!("Subject: One more thing\r\nIn-Reply-To: {}", id.context("a reply has no Message-ID")?))
     }
 
-    /// All emails to an address.
+    /// All emails that were delivered to an address.
     pub fn received(&self, address: &str) -> anyhow::Result<Vec<String>> {
         let mut received = lock(&self.received);
         // Postfix creates the folder with the first email.
@@ -94,7 +94,8 @@ impl Mail {
             received.push(std::fs::read_to_string(&file)?);
             std::fs::remove_file(file)?;
         }
-        Ok(received.iter().filter(|email| email.contains(address)).cloned().collect())
+        let header = format!("\nDelivered-To: {address}\n");
+        Ok(received.iter().filter(|email| email.contains(&header)).cloned().collect())
     }
 }
 

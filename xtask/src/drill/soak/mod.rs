@@ -17,10 +17,13 @@ mod mail;
 mod measures;
 mod plot;
 mod privacy;
+mod rules;
 mod schedule;
 mod scripts;
 mod servers;
+mod shop;
 mod trends;
+mod whole_email;
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -48,6 +51,7 @@ use mail::Mail;
 use measures::Measures;
 use schedule::Schedule;
 use servers::Servers;
+use shop::Shop;
 
 /// The wait for one step of a conversation or a check, which may span a failover.
 const STEP: Wait = Wait::within(Duration::from_secs(60)).every(200);
@@ -78,7 +82,7 @@ pub struct Args {
     #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(5..=600))]
     day_seconds: Option<u64>,
     /// New customers per day [default: 300, or 60 with --short]
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(15..=1_000))]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(16..=1_000))]
     conversations: Option<u32>,
     /// Generated conversations of up to 36 months before the run [default: 100000, or 2000 with --short]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(100..=1_000_000))]
@@ -101,6 +105,7 @@ struct Soak {
     simulator: Simulator,
     mail: Mail,
     _bot: Bot,
+    shop: Shop,
     prometheus: Prometheus,
     /// A client with the admin role, and the supervisor role for the unit that has the scripted
     /// conversations.
@@ -156,6 +161,7 @@ impl Soak {
         let clock = Clock::start(&home)?;
         let mail = Mail::start(&binary)?;
         let bot = Bot::start()?;
+        let shop = Shop::start()?;
         let simulator = Simulator::start_with(&simulator, 0, 1, &clock.variables)?;
         clock::unlink_shared_memory(simulator.pid());
         let servers = Servers::start(&schedule, &home)?;
@@ -174,7 +180,8 @@ impl Soak {
 
         let whatsapp = simulator.text("config?service=inbox&channel=whatsapp", None)?;
         let messaging = format!("[messaging]\npublic_url = \"http://{}\"\n", simulator.address);
-        let tables = [messaging, whatsapp, mail.table.clone(), bot.configuration()].join("\n");
+        let tables =
+            [messaging, whatsapp, mail.table.clone(), bot.configuration(), shop.configuration()].join("\n");
         let staff = Staff::new(staff, String::new());
         let [key, outsider] = center::configure(&cluster.0, &staff, &schedule, &tables)?;
         let supervisor = staff.with_key(&key);
@@ -195,6 +202,7 @@ impl Soak {
             encryption,
             simulator,
             mail,
+            shop,
             supervisor,
             outsider,
         })

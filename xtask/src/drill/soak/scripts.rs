@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::chat::{Chat, Customer, ERASED, INTERNAL, canary};
 use super::desks::Desks;
-use super::{STEP, Soak, clock, library, lock, post_once};
+use super::{STEP, Soak, clock, library, lock, post_once, rules, shop, whole_email};
 use crate::drill::Staff;
 use crate::drill::channels::{items, text};
 use crate::drill::scene::side::bot;
@@ -17,8 +17,8 @@ const REGULARS: u32 = 200;
 pub type Kind = (&'static str, fn(&Scripts<'_>) -> anyhow::Result<()>);
 
 const PARKED: Kind = ("parking", |scripts| scripts.park());
-/// A day's customers repeat this sequence. A third of them are parked or snoozed.
-pub const MIX: [Kind; 15] = [
+/// A day's customers repeat this sequence. About a third of them are parked or snoozed.
+pub const MIX: [Kind; 16] = [
     ("email", |scripts| scripts.on_channel(|number| Customer::Email(format!("c{number}@customer.test")))),
     ("bot with handover", |scripts| scripts.bot()),
     PARKED,
@@ -33,6 +33,7 @@ pub const MIX: [Kind; 15] = [
     PARKED,
     ("abandoned question", |scripts| scripts.abandon()),
     ("client library", |scripts| scripts.library()),
+    ("actions", |scripts| scripts.refund(scripts.web("refunds")?)),
     ("email threads in the inbox", |scripts| scripts.threads()),
 ];
 /// The conversation for which `docs/runbook/store-costs.md` has a budget.
@@ -54,6 +55,7 @@ pub enum Sequel {
     Dismiss,
     Wake,
     Unsnooze,
+    Overdue,
 }
 
 impl Sequel {
@@ -64,6 +66,7 @@ impl Sequel {
             Self::Dismiss => "dismissal of a follow-up",
             Self::Wake => "waking a parked chat",
             Self::Unsnooze => "answer in a snoozed thread",
+            Self::Overdue => "reply in an overdue thread",
         }
     }
 }
@@ -171,6 +174,15 @@ impl Scripts<'_> {
         self.serve(chat)
     }
 
+    /// The bot proposes a refund, which the customer confirms and an agent decides.
+    fn refund(&self, mut chat: Chat) -> anyhow::Result<()> {
+        shop::confirm(self.soak, &chat)?;
+        let agent = self.assigned(&mut chat)?;
+        shop::decide(self.soak, &chat, agent)?;
+        self.note_and_reply(&mut chat, agent)?;
+        self.finish(chat, agent)
+    }
+
     fn transfer(&self) -> anyhow::Result<()> {
         let mut chat = self.web("web")?;
         let agent = self.answer(&mut chat)?;
@@ -205,36 +217,56 @@ impl Scripts<'_> {
         Ok(())
     }
 
-    /// A customer writes about two subjects. One conversation is completed, and the other snoozed.
+    /// A customer writes about three subjects. One conversation is completed, one gets a whole email and is
+    /// snoozed, and one is left unanswered until the next day.
     fn threads(&self) -> anyhow::Result<()> {
         let address = format!("t{}@customer.test", self.number());
         let start = || Chat::new(self.soak, &self.canary(), |_| Customer::Thread(address.clone()));
         let mut snoozed = start();
         let agent = self.ask_in_inbox(&mut snoozed)?;
+        whole_email::reply(self.soak, &mut snoozed, agent)?;
+        self.count("inbox_replies");
+        let mut overdue = start();
+        self.ask_in_inbox(&mut overdue)?;
         self.complete_in_inbox(start())?;
         snoozed.act(agent, "park", json!({"after": last_seq(&snoozed, agent)?}))?;
         self.postpone(Sequel::Unsnooze, snoozed);
+        STEP.retry("the timed rule", || {
+            let transcript = overdue.verify_stored(self.soak)?;
+            (rules::verify(&overdue, items(&transcript["events"]))? == 1).then_some(()).context("not yet")
+        })?;
+        self.postpone(Sequel::Overdue, overdue);
         Ok(())
     }
 
-    /// The customer writes. An agent finds the message in the inbox, writes a note, and replies.
+    /// The customer writes, and an agent finds the message in the inbox.
     fn ask_in_inbox(&self, chat: &mut Chat) -> anyhow::Result<&Staff> {
         chat.write(self.soak)?;
-        let agent = self.any_agent(chat);
         let word = chat.words.last().cloned().unwrap_or_default();
+        if chat.session.is_empty() {
+            chat.words.push(rules::reply(chat));
+        }
+        let agent = self.any_agent(chat);
+        let mut cursor = String::new();
         chat.session = STEP.every(500).retry("an entry in the inbox", || {
-            let page = agent.get("/v1/inbox?view=open&limit=50")?;
+            let page = agent.get(&format!("/v1/inbox?view=open&limit=50{cursor}"))?;
+            cursor = page["cursor"].as_str().map(|next| format!("&cursor={next}")).unwrap_or_default();
             let entry =
                 items(&page["entries"]).iter().find(|it| text(&it["preview"]["text"]).contains(&word));
             Ok(text(&entry.with_context(|| format!("no preview has {word}"))?["session"]).to_owned())
         })?;
-        self.note_and_reply(chat, agent)?;
-        self.count("inbox_replies");
         Ok(agent)
     }
 
     fn complete_in_inbox(&self, mut chat: Chat) -> anyhow::Result<()> {
-        let agent = self.ask_in_inbox(&mut chat)?;
+        self.ask_in_inbox(&mut chat)?;
+        self.reply_and_complete(chat)
+    }
+
+    fn reply_and_complete(&self, mut chat: Chat) -> anyhow::Result<()> {
+        let agent = self.any_agent(&chat);
+        self.note_and_reply(&mut chat, agent)?;
+        self.count("inbox_replies");
         chat.act(agent, "conclude", json!({"disposition": "solved", "after": last_seq(&chat, agent)?}))?;
         self.count("closed");
         self.record_end(chat);
@@ -279,15 +311,16 @@ impl Scripts<'_> {
     }
 
     /// A customer chats under two addresses, and a supervisor merges the contacts. Returns the id of the
-    /// merged contact.
+    /// merged contact. The chats of a customer who will be erased have actions.
     fn merge(&self, canary: &str) -> anyhow::Result<String> {
         let supervisor = &self.soak.supervisor;
         let visit = || {
-            let name = if canary == ERASED { ERASED } else { "twin" };
+            let is_erased = canary == ERASED;
+            let (name, service) = if is_erased { (ERASED, "refunds") } else { ("twin", "web") };
             let email = format!("{name}.{}@example.com", self.number());
-            let chat = Chat::web(self.soak, "web", canary, &json!({"email": email}))?;
+            let chat = Chat::web(self.soak, service, canary, &json!({"email": email}))?;
             let session = chat.session.clone();
-            self.serve(chat)?;
+            if is_erased { self.refund(chat) } else { self.serve(chat) }?;
             STEP.retry("a new contact", || {
                 let found = supervisor.get(&format!("/v1/contacts?email={email}"))?;
                 let [contact] = items(&found["contacts"]) else { bail!("{email} finds {found}") };
@@ -312,6 +345,7 @@ impl Scripts<'_> {
             Sequel::Answer => return self.serve(chat),
             Sequel::Wake => return self.ask(chat),
             Sequel::Unsnooze => return self.complete_in_inbox(chat),
+            Sequel::Overdue => return self.reply_and_complete(chat),
             Sequel::Dismiss => drop(agent.post(&format!("{entry}/dismiss"), &json!({}))?),
             Sequel::Reply => {
                 let mut next = Chat::new(self.soak, &self.canary(), |_| chat.customer.clone());
