@@ -15,6 +15,8 @@ pub(super) const BYTES_MAX: usize = 16 << 20;
 pub(super) const DEPTH_MAX: usize = 32;
 /// The most elements and texts, which bounds the parser's memory.
 const NODES_MAX: u32 = 500_000;
+/// Attributes of one element. The search for duplicates among them takes quadratic time.
+const ATTRIBUTES_MAX: u32 = 1_000;
 /// Characters of a nested key that are kept. One that is this long is beyond the limit of userdata anyway.
 const KEY_CHARS: usize = 256;
 /// The characters that a spreadsheet keeps of a cell.
@@ -112,8 +114,11 @@ fn document(text: &str) -> Result<Document<'_>, TranscriptError> {
     if is_too_deep(text) {
         return Err(TranscriptError::TooDeep);
     }
-    let options =
-        roxmltree::ParsingOptions { nodes_limit: NODES_MAX, ..roxmltree::ParsingOptions::default() };
+    let options = roxmltree::ParsingOptions {
+        nodes_limit: NODES_MAX,
+        attributes_limit: ATTRIBUTES_MAX,
+        ..roxmltree::ParsingOptions::default()
+    };
     Document::parse_with_options(text, options).map_err(|error| match error {
         roxmltree::Error::DtdDetected => TranscriptError::Dtd,
         _ if CELL_CHARS.contains(&text.encode_utf16().count()) => TranscriptError::Truncated,

@@ -138,11 +138,30 @@ const LEVEL_5: [(&str, &str, &str); 9] = [
     ("privacy", "", "team_reading"),
 ];
 
+/// The keys that level 6 added.
+const LEVEL_6: [(&str, &str, &str); 15] = [
+    ("", "", "mcp action rule"),
+    ("service", "", "announce_bots"),
+    ("service.texts", "", "automated reply_for_team confirm_yes confirm_no action_review"),
+    ("service_defaults", "", "announce_bots"),
+    ("agent", "", "away_until disabled"),
+    ("accounts", "", "staff_push"),
+    ("bot", "", "actions"),
+    ("bot", "llm", "search_articles"),
+    ("mcp", "", "url key"),
+    ("action", "", "title description webhook mcp tool units parameters bind effect confirm approve_if"),
+    ("action", "", "within"),
+    ("rule", "", "title when order disabled services words from verified channels has_tags lacks_tags"),
+    ("rule", "", "assignment sender if add_tags remove_tags set note mention assign queue say snooze"),
+    ("rule", "", "dismiss"),
+    ("channel", "email", "behind_filter"),
+];
+
 /// The lowest level, from 2, that has a key. `table` is a path without names, such as `service.timers`.
 pub fn key_level(table: &str, variant: &str, key: &str) -> u32 {
     let lists_key = |(known, only, keys): &(&str, &str, &str)| {
         *known == table && (only.is_empty() || *only == variant) && keys.split(' ').any(|known| known == key)
     };
-    let released: [&[_]; 4] = [&LEVEL_2, &LEVEL_3, &LEVEL_4, &LEVEL_5];
+    let released: [&[_]; 5] = [&LEVEL_2, &LEVEL_3, &LEVEL_4, &LEVEL_5, &LEVEL_6];
     (2..).zip(released).find(|(_, keys)| keys.iter().any(lists_key)).map_or(NEWEST, |(level, _)| level)
 }

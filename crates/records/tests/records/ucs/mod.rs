@@ -191,6 +191,7 @@ fn an_invalid_transcript_is_rejected_with_its_cause() {
     for (file, expected) in [
         (format!("<!DOCTYPE a [<!ENTITY b 'c'>]>{}", transcript("")), "it has a DTD"),
         (transcript(&"<item key='/>'><!-- </a> -->".repeat(20_000)), "nested more than 32 deep"),
+        (format!("<a {}/>", String::from_iter((0..1_001).map(|n| format!("a{n}='' ")))), "attributes"),
         (COMPACT[..400].to_owned(), "not well-formed XML"),
         (format!("{:x<32767}", "<chatTranscript>"), "32,767 characters"),
         ("<email/>".to_owned(), "its root element is `email`"),
