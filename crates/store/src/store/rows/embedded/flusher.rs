@@ -2,17 +2,21 @@
 //! and reopens the database after an error. A *lap* is one pass over half of the write-ahead log. During a
 //! flush, the writer continues in the next lap.
 
+use std::collections::btree_map;
+use std::iter::Peekable;
+use std::ops::Bound;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
+use bytes::Bytes;
 use holdfast_base::limits;
 use parking_lot::{Condvar, Mutex};
-use redb::{Database, Durability, Error};
+use redb::{CursorError, CursorMut, Database, Durability, Error};
 
 use super::file::database;
 use super::memory::{Changes, Frozen};
-use super::{OpenError, Shared, now};
+use super::{OpenError, Shared, key, now};
 
 /// Passes finished laps from the writer to the flusher, one at a time.
 #[derive(Debug, Default)]
@@ -139,14 +143,34 @@ pub(super) fn write(database: &Database, changes: &Changes, lap: u64) -> Result<
     txn.set_durability(Durability::Immediate)?;
     {
         let mut rows = txn.open_table(database::ROWS)?;
-        for (key, change) in changes {
+        let mut changes = changes.iter().peekable();
+        while let Some((key, change)) = changes.next() {
             match change {
                 Some(value) => drop(rows.insert(&key[..], &value[..])?),
                 None => drop(rows.remove(&key[..])?),
             }
+            if changes.peek().is_some_and(|(next, value)| value.is_some() && key::is_in_journal(next)) {
+                insert_run(rows.lower_bound_mut(Bound::Excluded(&key[..]))?, &mut changes)?;
+            }
         }
     }
     database::checkpoint(txn, lap)
+}
+
+/// Inserts the next rows while they belong in the cursor's gap. A journal's new events usually do, and a cursor
+/// builds their pages at once instead of rewriting one for each row.
+fn insert_run(
+    mut cursor: CursorMut<'_, &'static [u8], &'static [u8]>,
+    changes: &mut Peekable<btree_map::Iter<'_, Bytes, Option<Bytes>>>,
+) -> Result<(), Error> {
+    while let Some((key, Some(value))) = changes.peek() {
+        match cursor.insert_before(&key[..], &value[..]) {
+            Ok(()) => drop(changes.next()),
+            Err(CursorError::UnorderedKey) => break,
+            Err(error) => return Err(error.into()),
+        }
+    }
+    Ok(cursor.close()?)
 }
 
 /// Reopens the database, retrying until that succeeds. Returns false if it is damaged or the store closes.

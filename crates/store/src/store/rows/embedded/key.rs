@@ -36,6 +36,11 @@ pub(super) const fn tag(table: Table) -> u8 {
     }
 }
 
+/// Whether this is the key of a journal's event.
+pub(super) fn is_in_journal(key: &[u8]) -> bool {
+    key.first() == Some(&tag(Table::Journal))
+}
+
 /// Whether a partition key can be stored; its length must fit in two bytes.
 pub(super) fn fits(partition: &[u8]) -> bool {
     u16::try_from(partition.len()).is_ok()
