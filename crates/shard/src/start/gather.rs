@@ -26,9 +26,9 @@ pub async fn keep_overview(services: NodeServices, search: Option<OwnerSearch>) 
             }
             let mut all = services.overviews.here();
             if let Some(search) = &search {
-                all = all.with(other_overviews(search, &Request::Overview.encode()).await);
+                all = all.with(other_overviews(search, &Request::Overview.encode()).await).in_order();
             }
-            (services.runtime.now(), all.in_order())
+            (services.runtime.now(), all)
         };
         services.overviews.refresh(collect).await;
         services.runtime.sleep(EVERY).await;

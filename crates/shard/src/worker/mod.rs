@@ -165,6 +165,8 @@ pub struct Worker {
     epoch: Epoch,
     /// The monotonic time behind timers and each journal's clock.
     steady: Steady,
+    /// What `steady` showed when the current work began. A message needs the time a dozen times.
+    now: Time,
     /// Milliseconds by which the wall clock is ahead of `steady`, because it was adjusted.
     clock_offset: i64,
     /// The configuration that has been applied to all open journals.
@@ -234,10 +236,12 @@ impl Worker {
     /// The worker of a shard that was just granted.
     #[must_use]
     pub fn new(shared: WorkerServices, shard: u16, epoch: Epoch, inbox: mpsc::Receiver<Msg>) -> Self {
+        let steady = Steady::new(shared.runtime.clone());
         Self {
             stamps: ListClock::new(epoch),
             center: shared.centers.current(),
-            steady: Steady::new(shared.runtime.clone()),
+            now: steady.now(),
+            steady,
             clock_offset: 0,
             matchmaker_moves: shared.local_shards.matchmaker_moves(),
             shared,
@@ -295,7 +299,7 @@ impl Worker {
         self.read_list(false);
         loop {
             let work = self.next_work().await;
-            self.detect_clock_change();
+            self.read_clocks();
             match work {
                 Work::Msgs(msgs) => msgs.into_iter().for_each(|msg| self.on_message(journals, msg)),
                 Work::Completions(done) => {

@@ -21,13 +21,13 @@ impl Worker {
         if self.sleep.as_ref().is_some_and(|(until, _)| *until == at) {
             return;
         }
-        let wait = at.since(self.now()).max(1);
+        let wait = at.since(self.steady.now()).max(1);
         self.sleep = Some((at, self.shared.runtime.sleep(Duration::from_millis(wait))));
     }
 
     /// The worker's monotonic time, for durations.
-    pub(super) fn now(&self) -> Time {
-        self.steady.now()
+    pub(super) const fn now(&self) -> Time {
+        self.now
     }
 
     /// The time for opening hours and stored wake-ups.
@@ -40,7 +40,9 @@ impl Worker {
         self.now().moved(journal.clock_offset)
     }
 
-    pub(super) fn detect_clock_change(&mut self) {
+    /// Advances the worker's time, and detects an adjustment of the wall clock.
+    pub(super) fn read_clocks(&mut self) {
+        self.now = self.steady.now();
         let offset = self.shared.runtime.now().ahead_of(self.now());
         if offset.abs_diff(self.clock_offset) > limits::CLOCK_NEAR {
             self.clock_offset = offset;
