@@ -1,6 +1,6 @@
 //! Compares what a customer's messages are about, without keeping their text.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 use std::sync::LazyLock;
 
 use super::matching::{is_unspaced, search_key};
@@ -32,7 +32,7 @@ const NAME_WORDS_MAX: usize = 3;
 #[doc(hidden)]
 pub const UNKNOWN: u128 = u128::MAX;
 
-static FILLER_KEYS: LazyLock<BTreeSet<String>> =
+static FILLER_KEYS: LazyLock<HashSet<String>> =
     LazyLock::new(|| words(&search_key(FILLERS)).into_iter().map(str::to_owned).collect());
 
 /// Splits a search key. In a script without spaces, each character counts as a word.
@@ -79,19 +79,27 @@ fn stem(word: &str) -> u128 {
 /// A Bloom filter of the significant words. It is 0 for a vague opener, a bare number or an address.
 #[doc(hidden)]
 pub fn of(text: &str) -> u128 {
-    if text.len() > TEXT_BYTES_MAX {
-        return UNKNOWN;
-    }
-    let mut stems = 0;
-    let mut endings = 0;
+    if text.len() > TEXT_BYTES_MAX { UNKNOWN } else { read(text).0 }
+}
+
+/// The results of [`of`] and [`is_detail`], from one pass over the text.
+#[doc(hidden)]
+pub fn read(text: &str) -> (u128, bool) {
+    let (mut stems, mut endings, mut all) = (0, 0, 0);
     for word in words(&key(text)) {
         if has_digit(word) {
             endings |= bits(word.chars().rev().take(NUMBER_CHARS));
         } else if !FILLER_KEYS.contains(word) {
             stems |= stem(word);
+            all += 1;
         }
     }
-    if stems == 0 { 0 } else { stems | endings }
+    let is_name = |word: &&str| word.starts_with(char::is_uppercase) && word.contains(char::is_lowercase);
+    let mut others = text.split_whitespace().filter(|word| !is_name(word));
+    let is_detail =
+        all <= 1 || all <= NAME_WORDS_MAX && others.all(|word| terms(&key(word)).next().is_none());
+    let topic = if stems == 0 { 0 } else { stems | endings };
+    (if text.len() > TEXT_BYTES_MAX { UNKNOWN } else { topic }, is_detail)
 }
 
 /// Whether `later` has every significant word of `earlier`.
@@ -113,9 +121,5 @@ pub fn addresses(reply: &str, request: u128) -> bool {
 /// Whether a text could be the value of a field: a name, or one word with any numbers.
 #[doc(hidden)]
 pub fn is_detail(text: &str) -> bool {
-    let is_name = |word: &&str| word.starts_with(char::is_uppercase) && word.contains(char::is_lowercase);
-    let count = |text: &str| terms(&key(text)).take(NAME_WORDS_MAX + 1).count();
-    let mut others = text.split_whitespace().filter(|word| !is_name(word));
-    let all = count(text);
-    all <= 1 || all <= NAME_WORDS_MAX && others.all(|word| count(word) == 0)
+    read(text).1
 }

@@ -2,6 +2,7 @@
 //! and every match starts and ends at an ASCII character.
 
 use std::ops::Range;
+use std::sync::LazyLock;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -19,6 +20,20 @@ const NESTING_MAX: usize = 8;
 /// After this many Base64 characters, a match is a chance pattern in an encoded picture or font.
 const BLOB_CHARS: usize = 64;
 
+/// The bytes with which a credential can start, also when it is percent-encoded.
+static MAY_START: LazyLock<[bool; 256]> = LazyLock::new(|| bytes_at(0, |byte| byte == b'%'));
+/// The bytes that can follow the first character: the second one, or the start of an escape or a gap.
+static MAY_FOLLOW: LazyLock<[bool; 256]> =
+    LazyLock::new(|| bytes_at(1, |byte| !byte.is_ascii_alphanumeric()));
+
+/// A table of the characters that credentials have at this position, and of the `others`.
+fn bytes_at(position: usize, others: fn(u8) -> bool) -> [bool; 256] {
+    let mut table = std::array::from_fn(|byte| others(byte as u8));
+    let prefixes = PREFIXED.map(|(prefix, _)| prefix.as_bytes()[position]);
+    SIGNED_START[position].bytes().chain(prefixes).for_each(|byte| table[usize::from(byte)] = true);
+    table
+}
+
 /// Reads the characters of a possible credential.
 struct Cursor<'a> {
     bytes: &'a [u8],
@@ -29,12 +44,11 @@ struct Cursor<'a> {
 
 /// The first credential at or after `from`.
 pub(super) fn find_plain(bytes: &[u8], from: usize) -> Option<Range<usize>> {
-    let mut may_start = [false; 256];
-    for byte in SIGNED_START[0].bytes().chain(PREFIXED.map(|(prefix, _)| prefix.as_bytes()[0])).chain([b'%'])
-    {
-        may_start[usize::from(byte)] = true;
-    }
-    (from..bytes.len()).filter(|at| may_start[usize::from(bytes[*at])]).find_map(|start| {
+    let (may_start, may_follow) = (&*MAY_START, &*MAY_FOLLOW);
+    let is_possible = |(pair, _): &(&[u8], usize)| {
+        may_start[usize::from(pair[0])] && (may_follow[usize::from(pair[1])] || pair[0] == b'%')
+    };
+    bytes.get(from..)?.windows(2).zip(from..).filter(is_possible).find_map(|(_, start)| {
         decoded(bytes, start).filter(|(byte, _)| may_start[usize::from(*byte)])?;
         let cursor = || Cursor { bytes, at: start, until_space: 0 };
         let prefixed = || PREFIXED.iter().find_map(|(prefix, length)| cursor().prefixed(prefix, *length));
@@ -51,12 +65,15 @@ pub(super) fn find_plain(bytes: &[u8], from: usize) -> Option<Range<usize>> {
 pub(super) fn find_encoded(bytes: &[u8], from: usize) -> Option<Range<usize>> {
     let is_base64 = |byte| is_token_char(byte) || matches!(byte, b'+' | b'/');
     let mut start = from;
-    let mut run = Vec::new();
+    let mut run = Vec::with_capacity(256);
     while let Some((first, next)) = decoded(bytes, start) {
         let mut cursor = Cursor { bytes, at: start, until_space: LINE_CHARS_MIN };
         run.clear();
         if is_base64(first) {
-            run.extend(std::iter::from_fn(|| cursor.take(is_base64)));
+            while let Some(byte) = cursor.take(is_base64) {
+                run.push(byte);
+                run.extend_from_slice(cursor.take_unbroken(is_base64));
+            }
         }
         if run.len() > encoded_length(SIGNED_BYTES_MIN) && encodes_credential(&mut run) {
             return Some(start..cursor.at);
@@ -67,13 +84,19 @@ pub(super) fn find_encoded(bytes: &[u8], from: usize) -> Option<Range<usize>> {
 }
 
 fn encodes_credential(run: &mut Vec<u8>) -> bool {
-    for byte in run.iter_mut().filter(|byte| !is_token_char(**byte)) {
-        *byte = if *byte == b'+' { b'-' } else { b'_' };
+    for byte in run.iter_mut() {
+        *byte = match *byte {
+            b'+' => b'-',
+            b'/' => b'_',
+            other => other,
+        };
     }
     run.extend(b"AAA");
+    let mut plain = vec![0; run.len()];
     (0..4).any(|start| {
-        let plain = URL_SAFE_NO_PAD.decode(&run[start..run.len() - (run.len() - start) % 4]);
-        plain.is_ok_and(|plain| find_plain(&plain, 0).is_some())
+        let length =
+            URL_SAFE_NO_PAD.decode_slice(&run[start..run.len() - (run.len() - start) % 4], &mut plain);
+        length.is_ok_and(|length| find_plain(&plain[..length], 0).is_some())
     })
 }
 
@@ -99,6 +122,14 @@ impl Cursor<'_> {
     /// Skips up to `count` characters of a token, and returns how many there were.
     fn skip(&mut self, count: usize) -> usize {
         std::iter::from_fn(|| self.take(is_token_char)).take(count).count()
+    }
+
+    /// Consumes the expected characters up to the next gap or escape, which is faster than one at a time.
+    fn take_unbroken(&mut self, is_expected: impl Fn(u8) -> bool) -> &[u8] {
+        let rest = &self.bytes[self.at..];
+        let count = rest.iter().take_while(|byte| is_expected(**byte)).count();
+        (self.at, self.until_space) = (self.at + count, self.until_space.saturating_sub(count));
+        &rest[..count]
     }
 
     /// Consumes the next character and any gap before it, if that character is expected.

@@ -89,14 +89,17 @@ impl Session {
         {
             return;
         }
-        let is_detail = wording < Wording::Question && text.is_some_and(topic::is_detail);
+        let (topic, is_detail) = match text {
+            Some(text) if wording < Wording::Question => topic::read(text),
+            _ => (topic::of(text.unwrap_or("attachment")), false),
+        };
         let text = text.unwrap_or("attachment");
         let is_choice = self.question().is_some_and(|question| question.understand(text).is_some())
             || matches!(&event.what, EventKind::Message { rich: Some(rich), .. } if matches!(**rich, Rich::Answer(_)));
         let is_courtesy = wording == Wording::Goodbye || self.is_greeting(text);
         let exchange = &mut self.follow_up.exchange;
         let adds_nothing = is_choice || is_courtesy || is_detail && exchange.bot.is_prompting;
-        let topic = if adds_nothing { 0 } else { topic::of(text) };
+        let topic = if adds_nothing { 0 } else { topic };
         let answer = exchange.bot.answer.filter(|_| exchange.pending < Some(Wording::Statement));
         exchange.bot.requests.get_or_insert_default().receive(topic, is_detail, answer);
     }
