@@ -276,3 +276,34 @@ async fn a_board_subscriber_gets_updates_only_for_the_parts_it_requested() {
         assert_eq!(json!([next["agents"], next["waiting"], next["today"]]), json!([[], [], null]));
     }
 }
+
+#[tokio::test]
+async fn a_teams_desks_follow_its_queues_after_a_colleague_leaves_and_the_team_changes() {
+    let node = Node::start().await;
+    let mut desks = Vec::new();
+    for name in ["ann", "ben"] {
+        let mut desk = Agent::sign_in(&node, name).await.socket().await.expect("a socket");
+        assert!(desk.send(&json!({"op": "follow", "what": "board", "parts": ["queues"]})).await);
+        desk.find(|frame| frame.get("board").cloned()).await;
+        desks.push(desk);
+    }
+    let waiting = |count: u32| {
+        move |frame: &Value| {
+            row(&frame["board"]["queues"], "queue", "sales").filter(|it| it["waiting"] == count)
+        }
+    };
+    Customer::create(&node, "sales").await;
+    for desk in &mut desks {
+        desk.find(waiting(1)).await;
+    }
+    let mut ben = desks.pop().expect("a desk");
+    drop(desks);
+    Customer::create(&node, "sales").await;
+    ben.find(waiting(2)).await;
+
+    let moved = node::center().replace(r#"queues = ["support", "sales"]"#, r#"queues = ["sales"]"#);
+    node.admin("PUT", "/v1/config").header("If-Match", "1").text(moved).send().await.good();
+    ben.find(|frame| frame["board"]["queues"].as_array().filter(|all| all.len() == 1).map(drop)).await;
+    Customer::create(&node, "sales").await;
+    ben.find(waiting(3)).await;
+}

@@ -4,7 +4,7 @@
 
 use std::collections::VecDeque;
 use std::pin::Pin;
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 use std::task::{Context, Poll};
 use std::time::Duration;
 
@@ -14,6 +14,7 @@ use holdfast_base::limits::{
     CLOSE_WITHIN, FLUSH_EVERY, GOODBYE_WITHIN, HELD_FRAMES, IN_FLIGHT, PING_EVERY, SILENT_AFTER,
 };
 use holdfast_base::types::{AgentId, MessageId, Seq, SessionId, Time};
+use holdfast_config::center::Center;
 use holdfast_conversation::session::input::ActRequest;
 use holdfast_outbound::json::errors::Code;
 use holdfast_outbound::json::frames::{CustomerServerFrame, RenewedToken, Resume, StaffServerFrame};
@@ -113,6 +114,8 @@ pub struct Connection {
     pub(super) out: Out,
     pub(super) malformed: u32,
     pub(super) leaving: Leaving,
+    /// The configuration under which the peer's grant was last checked.
+    granted_under: Weak<Center>,
 }
 
 /// A socket's stage in the node's shutdown.
@@ -186,6 +189,7 @@ pub fn serve(
             out: Out::default(),
             malformed: 0,
             leaving: Leaving::No,
+            granted_under: Weak::new(),
         };
         connection.begin(first);
         let end = connection.run(&mut socket, &mut inbox).await;
@@ -276,7 +280,8 @@ impl Connection {
     fn take(&mut self, turn: Turn, inbox: &mut Inbox, silent: u64) -> Result<(), End> {
         // `select!` picks randomly among ready branches, so another branch can win after the grant has
         // lapsed. Check the grant on every turn.
-        let lapse = self.peer.grant.as_ref().and_then(|grant| grant.check(&self.shared).err());
+        let grant = self.peer.grant.as_ref();
+        let lapse = grant.and_then(|grant| grant.recheck(&self.shared, &mut self.granted_under).err());
         match lapse.map_or(turn, Turn::Lapsed) {
             Turn::Delivery(first) => self.drain(first, inbox),
             Turn::Done(done) => self.done(*done),

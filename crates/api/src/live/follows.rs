@@ -21,7 +21,7 @@ use holdfast_store::runtime::watch;
 use super::connection::{AtWork, Connection};
 use super::jobs;
 use crate::auth::callers::actor_name;
-use crate::policy::{Permission, Rights, board_frame};
+use crate::policy::{Permission, Rights, board_frame, team_board_changed};
 use crate::staff;
 use crate::staff::admin::audit::{Event, Outcome};
 
@@ -152,10 +152,15 @@ impl Connection {
             let pause = self.shared.boards.pause_after(text.len(), self.shared.runtime.monotonic());
             self.out.frames.push(Message::Text(text));
             if let Some(pause) = pause {
-                return jobs::board_after(&self.jobs, &self.shared, number, seen, pause);
+                return jobs::board_after(&self.jobs, number, seen, self.shared.runtime.sleep(pause));
             }
         }
-        jobs::board(&self.jobs, number, seen, false);
+        let changed =
+            |shown| team_board_changed(&self.shared, &at.router, &self.peer.who, board.parts.as_ref(), shown);
+        match board.shown.and_then(changed) {
+            Some(changed) => jobs::board_after(&self.jobs, number, seen, changed),
+            None => jobs::board(&self.jobs, number, seen, false),
+        }
     }
 
     /// Handles an update of a followed agent's state. Joins the agent's new conversations, and leaves the

@@ -15,7 +15,7 @@ use holdfast_conversation::session::event::Demand;
 use holdfast_conversation::session::input::ActRequest;
 use holdfast_shard_api::api::overview::Seen;
 use holdfast_shard_api::api::{
-    AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, StaffRouter,
+    AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, StaffRouter, Wait,
 };
 use holdfast_store::runtime::{oneshot, watch};
 
@@ -185,16 +185,9 @@ pub fn board(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Seen>, is_first
 }
 
 /// Sleeps for `pause`, and then waits for an update of the board.
-pub(super) fn board_after(
-    jobs: &Jobs,
-    shared: &ApiState,
-    number: u64,
-    mut seen: watch::Receiver<Seen>,
-    pause: Duration,
-) {
-    let over = shared.runtime.sleep(pause);
+pub(super) fn board_after(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Seen>, pause: Wait<()>) {
     jobs.push(Box::pin(async move {
-        over.await;
+        pause.await;
         let _ = seen.changed().await;
         Done::Board(number, seen)
     }));

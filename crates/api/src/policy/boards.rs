@@ -1,16 +1,19 @@
 //! The board's frames. What followers have in common is computed once for each refresh of the overview.
 
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use axum::extract::ws::Utf8Bytes;
+use futures_util::FutureExt as _;
 use holdfast_config::center::{Center, StaffRole};
 use holdfast_outbound::json::frames::{BoardPart, StaffServerFrame};
 use holdfast_outbound::json::responses::board::Board;
 use holdfast_shard_api::api::overview::Seen;
 use holdfast_shard_api::api::queues::QueueStatus;
-use holdfast_shard_api::api::{Principal, StaffRouter};
+use holdfast_shard_api::api::{Principal, StaffRouter, Wait};
+use holdfast_store::runtime::watch;
 use parking_lot::Mutex;
 use xxhash_rust::xxh3::xxh3_64;
 
@@ -33,6 +36,8 @@ pub struct Boards {
     /// The monotonic time until which large frames have used the bandwidth.
     used_until: Mutex<u64>,
     is_paced: OnceLock<bool>,
+    /// The hash of each team's board, by the team's queues.
+    teams: Mutex<BTreeMap<(GroupKey, Vec<String>), watch::Sender<u64>>>,
 }
 
 /// One refresh of the overview, under one configuration.
@@ -44,12 +49,24 @@ pub(super) struct Snapshot {
     groups: Mutex<BTreeMap<GroupKey, Arc<Group>>>,
 }
 
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct GroupKey {
     roles: Vec<StaffRole>,
     units: Vec<String>,
     is_bot: bool,
     parts: Option<BTreeSet<BoardPart>>,
+}
+
+impl GroupKey {
+    fn of(view: &View<'_>) -> Self {
+        let is_bot = view.account().is_some_and(|(_, own)| own.is_bot);
+        Self {
+            roles: view.who.roles.clone(),
+            units: view.who.units.clone(),
+            is_bot,
+            parts: view.parts.cloned(),
+        }
+    }
 }
 
 /// What followers with equal rights and parts share.
@@ -106,9 +123,7 @@ pub fn board_frame(
 ) -> Option<(u64, Utf8Bytes)> {
     let snapshot = shared.boards.snapshot(router, seen);
     let view = View { center: &snapshot.center, who, parts };
-    let is_bot = view.account().is_some_and(|(_, own)| own.is_bot);
-    let key = GroupKey { roles: who.roles.clone(), units: who.units.clone(), is_bot, parts: parts.cloned() };
-    let group = Arc::clone(snapshot.groups.lock().entry(key).or_insert_with(|| {
+    let group = Arc::clone(snapshot.groups.lock().entry(GroupKey::of(&view)).or_insert_with(|| {
         Arc::new(Group {
             today: if view.shows(BoardPart::Today) { today::latest(shared, router, who) } else { None },
             follow_ups: latest_follow_up_count(router, who),
@@ -128,6 +143,63 @@ pub fn board_frame(
         Some((hash, text))
     };
     if view.is_shared() { group.frame.get_or_init(render).clone() } else { render() }
+}
+
+/// Completes when an agent's board may differ from the frame with the hash `shown`. A board of only queues is
+/// the same for a whole team, so one task renders it at each refresh, and the team's sockets sleep. Other boards
+/// get `None`.
+pub fn team_board_changed(
+    shared: &Arc<ApiState>,
+    router: &Arc<dyn StaffRouter>,
+    who: &Principal,
+    parts: Option<&BTreeSet<BoardPart>>,
+    shown: u64,
+) -> Option<Wait<()>> {
+    let parts = parts.filter(|parts| parts.iter().eq([&BoardPart::Queues]))?;
+    let mut teams = shared.boards.teams.lock();
+    let center = router.center();
+    let view = View { center: &center, who, parts: Some(parts) };
+    let key = (GroupKey::of(&view), view.account()?.1.queues.clone());
+    let mut hash = match teams.entry(key) {
+        Entry::Occupied(team) => team.get().subscribe(),
+        Entry::Vacant(team) => {
+            let (sender, receiver) = watch::channel(shown);
+            let task = render_for_team(shared.clone(), router.clone(), who.clone(), center, sender.clone());
+            let (shared, key) = (shared.clone(), team.key().clone());
+            team.insert(sender);
+            shared
+                .clone()
+                .runtime
+                .spawn(Box::pin(task.map(move |()| drop(shared.boards.teams.lock().remove(&key)))));
+            receiver
+        }
+    };
+    // The channel closes when the task ends, which also wakes the follower.
+    Some(Box::pin(async move { drop(hash.wait_for(|hash| *hash != shown).await) }))
+}
+
+/// Publishes the hash of a team's board, until nobody waits for it or the configuration changes the teams.
+async fn render_for_team(
+    shared: Arc<ApiState>,
+    router: Arc<dyn StaffRouter>,
+    who: Principal,
+    center: Arc<Center>,
+    sender: watch::Sender<u64>,
+) {
+    let parts = BTreeSet::from([BoardPart::Queues]);
+    let mut seen = router.overview();
+    loop {
+        let is_refreshed = tokio::select! {
+            refreshed = seen.changed() => refreshed.is_ok(),
+            () = sender.closed() => false,
+        };
+        if !is_refreshed || !Arc::ptr_eq(&center, &router.center()) {
+            return;
+        }
+        let now = seen.borrow().clone();
+        let Some((hash, _)) = board_frame(&shared, &*router, &now, &who, Some(&parts)) else { return };
+        sender.send_if_modified(|known| std::mem::replace(known, hash) != hash);
+    }
 }
 
 #[cfg(test)]

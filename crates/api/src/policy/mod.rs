@@ -41,7 +41,7 @@ mod sessions;
 pub mod through;
 
 pub(crate) use articles::ArticleEditor;
-pub(crate) use boards::{Boards, board_frame};
+pub(crate) use boards::{Boards, board_frame, team_board_changed};
 #[doc(hidden)]
 pub use caller::permits;
 pub(crate) use caller::{AdminAccess, Backend, Caller};

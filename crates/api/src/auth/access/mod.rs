@@ -3,11 +3,11 @@
 
 pub mod guard;
 
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use holdfast_base::types::{AgentId, Time};
-use holdfast_config::center::StaffRole;
+use holdfast_config::center::{Center, StaffRole};
 use holdfast_conversation::session::event::Actor;
 use holdfast_outbound::json::enums;
 use holdfast_shard_api::api::Principal;
@@ -41,16 +41,9 @@ impl Holder {
     pub fn who(&self, shared: &ApiState) -> Option<Principal> {
         let center = shared.center();
         match self {
-            Self::Agent { agent, device, renewal } => {
+            Self::Agent { .. } if self.is_revoked(shared) => None,
+            Self::Agent { agent, renewal, .. } => {
                 let known = center.agents.get(agent).filter(|known| renewal.counts(&center, known))?;
-                if shared
-                    .sessions()
-                    .access()?
-                    .cutoff(agent, device)
-                    .is_some_and(|cutoff| renewal.until <= cutoff)
-                {
-                    return None;
-                }
                 Some(Principal {
                     by: Actor::Staff(agent.clone()),
                     roles: known.roles.clone(),
@@ -66,6 +59,12 @@ impl Holder {
                 })
             }
         }
+    }
+
+    fn is_revoked(&self, shared: &ApiState) -> bool {
+        let Self::Agent { agent, device, renewal } = self else { return false };
+        let access = shared.sessions().access();
+        access.is_none_or(|access| access.cutoff(agent, device).is_some_and(|cutoff| renewal.until <= cutoff))
     }
 }
 
@@ -120,6 +119,18 @@ impl Grant {
         let is_current =
             self.rights == rights || self.rights == !rights && shared.center().has_team_reading();
         if is_current { Ok(()) } else { Err(Lapse::Changed) }
+    }
+
+    /// Like [`Self::check`], but cheap enough for every frame of a socket. `passed` remembers the configuration
+    /// of the last success; until that changes, only an expiry or a revocation can end the grant.
+    pub(crate) fn recheck(&self, shared: &ApiState, passed: &mut Weak<Center>) -> Result<(), Lapse> {
+        let center = shared.center();
+        if passed.as_ptr() != Arc::as_ptr(&center) || self.expires.is_some() || self.holder.is_revoked(shared)
+        {
+            self.check(shared)?;
+            *passed = Arc::downgrade(&center);
+        }
+        Ok(())
     }
 
     /// Completes when the grant is no longer valid.
