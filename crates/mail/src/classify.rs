@@ -32,6 +32,9 @@ pattern!(
     RESPONDER_SUBJECT = "^((automatic reply|auto[- ]?(reply|response)|automatische antwort|réponse automatique|\
                          respuesta automática) ?:|out of (the )?office)"
 );
+// A question about "out of office chairs" starts like a responder's subject.
+pattern!(OFFICE_PHRASE = r"^out of (the )?office [a-z]");
+pattern!(OFFICE_NOTICE = r"^out of (the )?office (auto|reply|notice|until|till|from|today)");
 pattern!(ROBOT_SENDER = r"(?i-u)^(mail[-_.]?(er)?[-_.]?d(ae|ea)mon|post[-_.]master|(double-)?bounces?)[-+@]");
 pattern!(
     ROBOT_TEXT = r"(?im-u)^ *((final-recipient|diagnostic-code|reporting-mta|feedback-type):|this is the mail system at)|(^|[ :])5[0-9]{2}[ -]#?5\.[0-7]\.[0-9]"
@@ -62,18 +65,22 @@ pub(crate) struct Wording {
     /// Whether nothing else tells it from a person's post to a group.
     pub(crate) decides_post: bool,
     pub(crate) has_responder_subject: bool,
+    /// Whether that subject could also be the start of a person's question.
+    pub(crate) is_subject_ambiguous: bool,
 }
 
 impl Wording {
     /// `kind` is the result of [`classify`].
     pub(crate) fn read(head: &Head, parts: &[&Part<'_>], kind: &Kind) -> Self {
         let has_robot_subject = has_robot_subject(head);
+        let subject = head.text("Subject").to_lowercase();
         Self {
             decides_kind: *kind == Kind::Message
                 && (has_robot_subject
                     || parts.first().is_some_and(|part| reads_like_report(&part.excerpt()))),
             decides_post: has_robot_subject && !is_generated(head),
-            has_responder_subject: RESPONDER_SUBJECT.is_match(&head.text("Subject").to_lowercase()),
+            has_responder_subject: RESPONDER_SUBJECT.is_match(&subject),
+            is_subject_ambiguous: OFFICE_PHRASE.is_match(&subject) && !OFFICE_NOTICE.is_match(&subject),
         }
     }
 }

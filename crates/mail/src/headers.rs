@@ -113,10 +113,11 @@ impl Headers {
         self.has_reply_prefix || !self.references.is_empty()
     }
 
-    /// Whether its subject starts like that of a vacation responder.
+    /// Whether it has a vacation responder's subject. An ambiguous one counts only in an answer to our email,
+    /// because a person's answer keeps our subject.
     #[must_use]
-    pub const fn has_responder_subject(&self) -> bool {
-        self.wording.has_responder_subject
+    pub const fn has_responder_subject(&self, answers_us: bool) -> bool {
+        self.wording.has_responder_subject && (answers_us || !self.wording.is_subject_ambiguous)
     }
 
     /// Whether it is an invitation or a password reset, or answers or forwards one.

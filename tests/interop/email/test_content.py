@@ -135,6 +135,14 @@ class Content(unittest.TestCase):
             self.assertIn("Which order?", text_of(customers.wait(name)))
         node.wait(node.session("unverified:it@shop.test"), outcome="sent")
 
+    def test_a_responder_without_headers_is_not_greeted(self):
+        subjects = {"gone": "Automatic reply: Order", "beach": "Out of Office", "trip": "Out of office until May"}
+        servers.send("ask", *(compose(name, "I am away", subject) for name, subject in subjects.items()))
+        for name in subjects:
+            session = node.session(f"{name}@customer.test")
+            node.wait(session, type="queued")
+            self.assertEqual((node.events(session, outcome="sent"), customers.emails(name)), ([], []))
+
     def test_a_container_with_a_rejected_file_is_not_stored(self):
         message = compose("smuggler", "See the emails")
         message.add_attachment(

@@ -113,6 +113,9 @@ class Answers(unittest.TestCase):
         self.assertEqual((reply["To"], reply["Cc"]), ("cora@customer.test", "max@customer.test"))
         deliver(compose("cora", "I am back", parent=reply))
         self.assertNotIn("system.asked_by", userdata(session))
+        answer(session, "cora", "For you only: 750", cc=[])
+        deliver(compose("max", "Any news?", parent=reply))
+        self.assertIsNone(answer(session, "cora", "Not yet")["Cc"])
 
 
 class Mailboxes(unittest.TestCase):

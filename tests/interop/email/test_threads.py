@@ -307,6 +307,16 @@ class Threads(unittest.TestCase):
         self.assertEqual(start(late), reopened := start(compose("echo", "XL then", parent=late)))
         node.wait(reopened, type="inbox_changed", state="open")
 
+    def test_a_reply_from_a_mail_program_is_not_rated(self):
+        question = compose("unrated", "Which wool?")
+        session = start(question, "polite")
+        reply = addressed(compose("polite@shop.test", "Merino", parent=question), "unrated@customer.test")
+        deliver(reply, mailbox="polite")
+        node.wait(session, external=True)
+        node.act(session, "conclude", ann)
+        node.wait(session, type="stopped")
+        self.assertEqual(node.events(session, step="survey.stars"), [])
+
     def test_an_answer_to_a_completed_chat_returns_to_its_agent(self):
         body = {"service": "team", "text": "Is it in stock?", "contact": {"email": "back@customer.test"}}
         chat = node.call("/v1/sessions", body, None, "public")["session"]

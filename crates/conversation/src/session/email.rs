@@ -67,7 +67,8 @@ pub const WRITTEN_TO: &str = "system.written_to";
 pub const REPLY_CC: &str = "staff.email_cc";
 /// The userdata with the person who wrote the latest email, unless that is the customer or staff.
 pub const ASKED_BY: &str = "system.asked_by";
-/// The fact of an email whose verified sender was in the Cc of the email that it answers.
+/// The fact of an email whose verified sender was in the Cc of the email that it answers. Its value is that
+/// email's conversation and Unix time in milliseconds, separated by a space.
 pub const WAS_COPIED: &str = "email.was_copied";
 /// The userdata that is set if a mail filter has marked the latest email as spam.
 pub const SPAM_SUSPECTED: &str = "system.spam_suspected";

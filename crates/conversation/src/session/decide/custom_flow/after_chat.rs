@@ -75,9 +75,12 @@ impl Session {
         let present = self.present.iter().map(|here| (here.party.role, here.party.agent.is_some()));
         let mut parties = present.chain(self.past.iter().map(|gone| (gone.role, gone.agent.is_some())));
         // A flow's bot that handed over to a queue has not dealt with anything.
-        let had_bot =
-            parties.any(|(role, is_agent)| role == Role::Bot && (is_agent || self.line.place.is_none()));
-        self.deadlines.replied
+        let had_bot = parties
+            .clone()
+            .any(|(role, is_agent)| role == Role::Bot && (is_agent || self.line.place.is_none()));
+        // A reply from a mail program or a provider's app ends the wait, but its author is not ours to rate.
+        let had_person = parties.any(|(role, _)| matches!(role, Role::Agent | Role::Supervisor));
+        self.deadlines.replied && had_person
             || self.last_human_agent().is_some()
                 && self.inbox.current.is_none()
                 && (why == Some(CloseWhy::Asked) || self.line.sent && !has_failed)

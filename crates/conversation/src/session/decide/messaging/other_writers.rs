@@ -17,7 +17,7 @@ const SUGGESTIONS_MAX: usize = 2 * CC_MAX;
 
 impl DecisionBuilder<'_> {
     /// Suggests the sender and the recipients of another person's email for the reply. Only a verified sender
-    /// whom staff have copied before joins its Cc, because anyone can cite a `Message-ID`.
+    /// whom the latest reply copied joins its Cc, because anyone can cite a `Message-ID`.
     pub(super) fn suggest_writer(&mut self, event: &ChannelEvent) {
         let customer = self.state.channel().map_or("", |it| ChannelAddress::split_email(&it.address).0);
         let is_other = |address: &&String| !address.is_empty() && !address.eq_ignore_ascii_case(customer);
@@ -26,7 +26,9 @@ impl DecisionBuilder<'_> {
         let recipients = event.data.get(CC).map_or("", String::as_str);
         let suggested = merged(&[writer.as_str(), recipients, known(CC)], customer, SUGGESTIONS_MAX);
         let mut data = BTreeMap::from([(ASKED_BY.to_owned(), writer.clone()), (CC.to_owned(), suggested)]);
-        if event.facts.contains_key(WAS_COPIED) {
+        // A later reply may have left them out on purpose, and the next one would quote it.
+        let latest = self.state.waits.replied_at().map(|at| format!("{} {}", self.state.id(), at.0));
+        if latest.is_some() && event.facts.get(WAS_COPIED) == latest.as_ref() {
             data.insert(REPLY_CC.to_owned(), merged(&[known(REPLY_CC), writer.as_str()], customer, CC_MAX));
         }
         self.keep(data);

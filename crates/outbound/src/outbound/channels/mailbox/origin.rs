@@ -112,8 +112,7 @@ impl Arrival<'_> {
     }
 
     /// Whether its sender is a colleague or authenticated, so that words alone must not make it a robot's
-    /// email. A responder's subject on an answer to our email is more than words: a person's reply keeps our
-    /// subject.
+    /// email. A responder's subject is the exception, because a greeting would start a loop.
     pub(super) fn outweighs_wording(&self, email: &Email, key: &TokenKey) -> bool {
         let Some(from) = &email.headers.from else { return false };
         let is_known = match super::dmarc(self.mailbox, &email.headers) {
@@ -125,7 +124,7 @@ impl Arrival<'_> {
                     || key.latest(&email.tokens, Some(&ascii_address(&from.address))).is_some()
             }
         };
-        is_known && !(email.headers.has_responder_subject() && self.answers_us(email, key))
+        is_known && !email.headers.has_responder_subject(self.answers_us(email, key))
     }
 
     /// The other person whom the author names: in a forward, in `Reply-To`, or in a field of a contact form.

@@ -59,9 +59,12 @@ impl Channels {
         let Some(writer) = answer.data.get(keys::ASKED_BY).filter(|it| !it.is_empty()) else { return };
         let before = Seq(u64::from(token.seq).saturating_sub(1));
         let Ok(page) = self.router.page(system(), SessionId(token.session), before, 1).await else { return };
-        let cc = page.events.first().and_then(|event| event.what.meta()?.cc.as_deref());
+        let Some(sent) = page.events.first() else { return };
+        let cc = sent.what.meta().and_then(|meta| meta.cc.as_deref());
         if keys::addresses(cc.unwrap_or_default()).any(|it| is_same(it, writer)) {
-            answer.facts.insert(keys::WAS_COPIED.to_owned(), String::new());
+            answer
+                .facts
+                .insert(keys::WAS_COPIED.to_owned(), format!("{} {}", SessionId(token.session), sent.at.0));
         }
     }
 }
