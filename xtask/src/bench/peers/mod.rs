@@ -20,6 +20,8 @@ use super::{existing_file, folder, holdfast, machine, sends};
 use crate::report::Report;
 use summary::Series;
 
+const BASELINES: [&str; 3] = ["Holdfast baseline", "Holdfast baseline 2", "Holdfast baseline 3"];
+
 /// Holdfast and other systems under the same workload.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Needs Debian's packages, but none of their services:
@@ -52,9 +54,9 @@ pub struct Args {
         default_value = "holdfast,postgres,redis,ejabberd"
     )]
     only: Vec<System>,
-    /// Also run this Holdfast binary, with the same load client. The target is to be at least as fast
+    /// Also run this Holdfast binary, with the same load client; up to three. The target is to be at least as fast
     #[arg(long, value_name = "FILE")]
-    baseline: Option<PathBuf>,
+    baseline: Vec<PathBuf>,
     /// An additional PostgreSQL setting, which also applies to ejabberd's database; repeatable
     #[arg(long = "postgres-setting", value_name = "NAME=VALUE")]
     postgres_settings: Vec<String>,
@@ -64,7 +66,7 @@ pub struct Args {
 enum System {
     Holdfast,
     #[value(skip)]
-    Baseline,
+    Baseline(usize),
     Postgres,
     Redis,
     Ejabberd,
@@ -74,7 +76,7 @@ impl System {
     const fn name(self) -> &'static str {
         match self {
             Self::Holdfast => "Holdfast",
-            Self::Baseline => "Holdfast baseline",
+            Self::Baseline(index) => BASELINES[index],
             Self::Postgres => "PostgreSQL",
             Self::Redis => "Redis streams",
             Self::Ejabberd => "ejabberd",
@@ -84,7 +86,7 @@ impl System {
     /// What the system does for one message.
     const fn work(self) -> &'static str {
         match self {
-            Self::Holdfast | Self::Baseline => {
+            Self::Holdfast | Self::Baseline(_) => {
                 "deduplicates, masks and syncs the message, then acknowledges and delivers it to both parties"
             }
             Self::Postgres => {
@@ -103,7 +105,7 @@ impl System {
         let unless = |is_installed: bool, packages| (!is_installed).then_some(packages);
         let database = unless(postgres::is_installed(), "postgresql");
         match self {
-            Self::Holdfast | Self::Baseline => Vec::new(),
+            Self::Holdfast | Self::Baseline(_) => Vec::new(),
             Self::Postgres => database.into_iter().collect(),
             Self::Redis => unless(redis::is_installed(), "redis-server").into_iter().collect(),
             Self::Ejabberd => database
@@ -117,7 +119,7 @@ impl System {
 impl Args {
     fn systems(&self) -> Vec<System> {
         let mut systems = self.only.clone();
-        systems.extend(self.baseline.is_some().then_some(System::Baseline));
+        systems.extend((0..self.baseline.len()).map(System::Baseline));
         systems.sort_unstable();
         systems.dedup();
         systems
@@ -139,7 +141,8 @@ impl Args {
 }
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
-    args.baseline.as_deref().map(existing_file).transpose()?;
+    ensure!(args.baseline.len() <= BASELINES.len(), "--baseline can be given at most three times");
+    args.baseline.iter().try_for_each(|file| existing_file(file).map(drop))?;
     let mut report = Report::new("peers");
     machine::note_load(&mut report)?;
     let workload =
@@ -186,10 +189,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 fn measure(system: System, args: &Args, workload: Workload) -> anyhow::Result<Round> {
     match system {
         System::Holdfast => node(system, &holdfast(), workload),
-        System::Baseline => {
-            let binary = existing_file(args.baseline.as_deref().context("--baseline is missing")?)?;
-            node(system, &binary, workload)
-        }
+        System::Baseline(index) => node(system, &existing_file(&args.baseline[index])?, workload),
         System::Postgres => postgres::round(workload, &args.postgres_settings),
         System::Redis => redis::round(workload),
         System::Ejabberd => ejabberd::round(workload, &args.postgres_settings),

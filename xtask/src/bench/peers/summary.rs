@@ -63,7 +63,7 @@ pub fn add_figures(report: &mut Report, all: &[Series]) {
         );
         let rate_target = match series.system {
             System::Postgres => POSTGRES_TARGET,
-            System::Baseline => BASELINE_TARGET,
+            System::Baseline(_) => BASELINE_TARGET,
             System::Holdfast | System::Redis | System::Ejabberd => Bound::None,
         };
         if let Some(ratio) = series.ratio(all, |round| round.rate) {
@@ -132,8 +132,8 @@ mod tests {
     fn targets_apply_to_the_rates_of_postgres_and_the_baseline() {
         assert!(!is_missed(&[holdfast(), series(System::Postgres, &[15_025.0], 1.0)]));
         assert!(is_missed(&[holdfast(), series(System::Postgres, &[15_100.0], 99.0)]));
-        assert!(!is_missed(&[holdfast(), series(System::Baseline, &[30_050.0], 1.0)]));
-        assert!(is_missed(&[holdfast(), series(System::Baseline, &[30_100.0], 99.0)]));
+        assert!(!is_missed(&[holdfast(), series(System::Baseline(0), &[30_050.0], 1.0)]));
+        assert!(is_missed(&[holdfast(), series(System::Baseline(0), &[30_100.0], 99.0)]));
         assert!(!is_missed(&[holdfast(), series(System::Redis, &[90_000.0], 1.0)]));
         assert!(!is_missed(&[series(System::Postgres, &[15_000.0], 1.0)]));
     }
