@@ -2,10 +2,13 @@
 
 #[path = "../../it/released/mail.rs"]
 mod mail;
+#[path = "../../it/released/receiver.rs"]
+mod receiver;
 #[path = "../../it/released/story.rs"]
 mod story;
 
 use std::fmt::Write as _;
+use std::future::ready;
 use std::path::{Path, PathBuf};
 
 use holdfast::cassandra::statements::columns;
@@ -18,6 +21,7 @@ use self::story::{
 use super::documents::store;
 use super::fresh::Fresh;
 use crate::support::node::Plan;
+use crate::support::wait::until;
 
 /// The file with one `INSERT` statement per row, in which `@` stands for the keyspace.
 const TABLES: &str = "tables.cql";
@@ -26,8 +30,27 @@ const LOG: &str = "decisions-cassandra.tar.gz";
 /// The ids and secrets of this recording, some of which differ from those of the embedded store.
 const NAMES: &str = "names-cassandra.json";
 
+fn has_replicated_log(folder: &Path) -> bool {
+    folder >= folder.with_file_name("format-6").as_path()
+}
+
+fn settings(folder: &Path, fresh: &Fresh) -> Vec<(&'static str, String)> {
+    let replicated = ("HOLDFAST_DECISION_LOG__REPLICATED", "true".to_owned());
+    store(fresh).into_iter().chain(has_replicated_log(folder).then_some(replicated)).collect()
+}
+
 fn plan_on(folder: &Path, fresh: &Fresh) -> Plan {
-    store(fresh).iter().fold(plan(folder), |plan, (name, value)| plan.set(name, value))
+    settings(folder, fresh).iter().fold(plan(folder), |plan, (name, value)| plan.set(name, value))
+}
+
+/// Deletes the newest entry of a decision log, and returns its path.
+fn remove_newest_entry(log: &Path) -> PathBuf {
+    let mut path = log.to_owned();
+    while let Ok(entries) = path.read_dir() {
+        path = entries.flatten().map(|entry| entry.path()).max().expect("the log should have an entry");
+    }
+    std::fs::remove_file(&path).expect("the entry should be removed");
+    path
 }
 
 /// Loads and opens a release's tables. Returns `None` if the test is skipped.
@@ -43,7 +66,11 @@ async fn open(folder: &Path, test: &str, story: &Story) -> Option<Responses> {
         extract(&folder.join(LOG), &log_beside(&plan.data()));
         known.extend(serde_json::from_str::<Names>(&read(folder, NAMES)).expect("a valid names file"));
     }
+    let removed = has_replicated_log(folder).then(|| remove_newest_entry(&log_beside(&plan.data())));
     let node = plan.start().await;
+    if let Some(entry) = removed {
+        until("the log entry from the tables", || ready(entry.exists().then_some(()))).await;
+    }
     Some(story.play(node.addresses(), &mut known).await)
 }
 
@@ -67,7 +94,7 @@ async fn record_tables() {
     let mut known = names();
     Story::read(&folder, "requests.jsonl").play(node.addresses(), &mut known).await;
     node.kill();
-    restore(&node.data(), &store(&fresh)).await;
+    restore(&node.data(), &settings(&folder, &fresh)).await;
     std::fs::remove_dir_all(node.data()).expect("the data directory should be removed");
     node.start_again().await;
     Story::read(&folder, "data.jsonl").play(node.addresses(), &mut known).await.expect_accepted();

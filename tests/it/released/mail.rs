@@ -2,7 +2,8 @@
 //! `GET /sent` returns the `Message-ID` of the last email to each recipient, by the address's local part.
 //! `GET /text` returns all sent emails. `POST /fault` takes `"downloads"`, which fails the download of
 //! attachments, or `"search"`, after which an email is found only by its UID. `POST /hook` serves as a
-//! webhook and as an OAuth token endpoint, and adds its body to the text.
+//! webhook and as an OAuth token endpoint, and adds its body to the text. `GET /rating` returns the `token`
+//! of the last rating link.
 
 use std::collections::BTreeMap;
 use std::future::ready;
@@ -36,6 +37,8 @@ pub fn start(names: &mut Names) {
     let texts = mail.clone();
     let faulty = mail.clone();
     let hooked = mail.clone();
+    let rated = mail.clone();
+    let rating = move || ready(serde_json::json!({"token": rating_token(&rated.lock().text)}).to_string());
     let text = move || ready(texts.lock().text.clone());
     let fault = move |body: String| {
         faulty.lock().fault = serde_json::from_str(&body).expect("a JSON string");
@@ -54,9 +57,15 @@ pub fn start(names: &mut Names) {
         ready(())
     };
     let routes = axum::Router::new().route("/inbox", post(deliver)).route("/sent", get(sent));
-    let routes = routes.route("/text", get(text)).route("/fault", post(fault));
+    let routes = routes.route("/text", get(text)).route("/fault", post(fault)).route("/rating", get(rating));
     let url = start_receiver(routes.route("/hook", post(hook)));
     names.insert("mail".into(), url.trim_end_matches('/').into());
+}
+
+/// `emails` is in the quoted-printable encoding.
+fn rating_token(emails: &str) -> Option<String> {
+    let decoded = emails.replace("=\n", "").replace("=3D", "=");
+    Some(decoded.rsplit_once("rate=")?.1.split_once('&')?.0.to_owned())
 }
 
 #[expect(clippy::disallowed_methods, reason = "the threads end with the test's process")]

@@ -9,6 +9,7 @@ mod first_release;
 mod job_rows;
 mod lists;
 pub mod mail;
+mod receiver;
 mod record;
 mod reports;
 mod restore;

@@ -9,7 +9,7 @@ use holdfast::node::addresses::Addresses;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use super::mail;
+use super::{mail, receiver};
 use crate::support::http::{Answer, ask};
 use crate::support::node::{self, KEY, Plan};
 use crate::support::wait::{PATIENCE, until_within};
@@ -91,8 +91,7 @@ pub async fn restore(data: &Path, variables: &[(&str, String)]) {
 
 /// The plan for a node with a release's configuration, secrets and decision log.
 pub fn plan(folder: &Path) -> Plan {
-    let routes = axum::Router::new().route("/embeddings", axum::routing::post(embeddings));
-    let plan = plan_with_receiver(folder, routes.fallback(|_body: axum::body::Bytes| async {}));
+    let plan = plan_with_receiver(folder, receiver::routes());
     if !folder.join(DECIDED).exists() {
         return plan;
     }
@@ -114,17 +113,6 @@ pub fn plan_with_receiver(folder: &Path, routes: axum::Router) -> Plan {
         std::fs::write(directory.join(name), value.replace("{receiver}", &receiver)).expect("a file");
     }
     plan.set("HOLDFAST_SECRETS__DIRECTORY", directory.to_str().expect("UTF-8"))
-}
-
-/// A mock embedding model with two vectors: one for texts about money, and one for all other texts.
-async fn embeddings(body: String) -> String {
-    let request: Value = serde_json::from_str(&body).expect("JSON");
-    let embed = |text: &Value| {
-        let is_money = ["refund", "money"].iter().any(|word| text.to_string().contains(*word));
-        serde_json::json!({"embedding": [u8::from(is_money), u8::from(!is_money)]})
-    };
-    let data: Vec<Value> = request["input"].as_array().expect("texts").iter().map(embed).collect();
-    serde_json::json!({"data": data}).to_string()
 }
 
 /// Starts an HTTP server with these routes, and returns its URL.
