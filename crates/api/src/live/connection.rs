@@ -246,7 +246,7 @@ impl Connection {
                 frame = socket.next(), if reading => Turn::Frame(frame),
                 turn = std::future::poll_fn(|cx| seldom.poll(cx, |cx| rare.poll(cx, was))) => turn,
             };
-            if matches!(turn, Turn::Delivery(_)) && self.watches.are_several() && inbox.is_empty() {
+            if matches!(turn, Turn::Delivery(_)) && self.watches.are_several() && inbox.len() < FLUSH_EVERY {
                 // One commit to the store may contain events of several shards. Yield while the other shards
                 // publish their events, so that one socket write carries them all.
                 tokio::task::yield_now().await;

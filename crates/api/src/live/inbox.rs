@@ -32,8 +32,8 @@ impl Inbox {
         self.receiver.try_recv().inspect(|delivery| self.queued.release(bytes(delivery)))
     }
 
-    pub(super) fn is_empty(&self) -> bool {
-        self.receiver.is_empty()
+    pub(super) fn len(&self) -> usize {
+        self.receiver.len()
     }
 }
 

@@ -71,7 +71,9 @@ pub(super) fn any_of(list: &str) -> Regex {
 }
 
 pub(super) fn padded(text: &str) -> String {
-    [" ", &search_key(text), " "].concat()
+    let mut key = search_key(text);
+    key.insert(0, ' ');
+    key + " "
 }
 
 pub(super) fn contains_any(text: &str, keys: &[String]) -> bool {

@@ -57,8 +57,9 @@ static IS_SEPARATOR: [bool; 256] = {
 /// The words of a text in comparable form, separated by single spaces: `¡ENVÍO nº ２!` becomes `envio no 2`.
 #[must_use]
 pub fn search_key(text: &str) -> String {
-    // This runs for every message, so only the words that need the Unicode tables use them.
-    let mut key = String::with_capacity(text.len());
+    // This runs for every message, so only the words that need the Unicode tables use them. Some callers
+    // add two spaces.
+    let mut key = String::with_capacity(text.len() + 2);
     let mut rest = text;
     while !rest.is_empty() {
         let end = rest.bytes().position(|byte| IS_SEPARATOR[usize::from(byte)]).unwrap_or(rest.len());

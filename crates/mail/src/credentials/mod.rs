@@ -107,8 +107,9 @@ pub fn remove(text: &mut String) {
 #[must_use]
 pub fn without_stored_links(text: &str) -> Cow<'_, str> {
     // How `Emailed`, `Resume` and `Unsubscribe` tokens start.
-    let has_link =
-        text.contains("AAA") && ["ZQAAA", "cgAAA", "dQAAA"].iter().any(|start| text.contains(start));
+    let has_link = text.contains('A')
+        && text.contains("AAA")
+        && ["ZQAAA", "cgAAA", "dQAAA"].iter().any(|start| text.contains(start));
     let mut text = Cow::Borrowed(text);
     if has_link {
         remove(text.to_mut());

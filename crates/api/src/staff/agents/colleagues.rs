@@ -151,9 +151,11 @@ impl Entries {
                 && words.iter().all(|word| entry.text.contains(*word))
         };
         let mut found: Vec<&Entry> = self.1.iter().filter(matches).collect();
-        found.sort_by_cached_key(|entry| {
-            (!entry.names.contains(&query), !entry.names.iter().any(|name| name.starts_with(&query)))
-        });
+        if !query.is_empty() {
+            found.sort_by_cached_key(|entry| {
+                (!entry.names.contains(&query), !entry.names.iter().any(|name| name.starts_with(&query)))
+            });
+        }
         found.into_iter().map(|entry| (&entry.id, entry.names.contains(&query))).collect()
     }
 }

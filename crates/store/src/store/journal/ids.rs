@@ -8,12 +8,14 @@ use xxhash_rust::xxh3::xxh3_64;
 /// The number of recent events whose ids are kept in memory.
 pub const WINDOW: usize = 1024;
 
-/// The id hashes of the last [`WINDOW`] events, in 8 KiB. A lookup is a linear scan. Compared with a map,
-/// this adds less than 0.1 µs per lookup and uses a fifth of the memory.
+/// The id hashes of the last [`WINDOW`] events, in 10 KiB. A lookup is a linear scan, which needs a quarter of
+/// the memory of a map.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ids {
     /// One entry per event up to `last`; 0 for an event without an id.
     hashes: VecDeque<u64>,
+    /// The low bits of each hash. Nearly every id is new, and these show that with a quarter of the reading.
+    tags: VecDeque<u16>,
     last: Seq,
 }
 
@@ -30,8 +32,14 @@ pub enum IdLookup {
 /// The hash of an id in the scope of its sender; never 0.
 #[must_use]
 pub fn hash(sender: &str, id: &str) -> u64 {
-    let text = [sender, "\0", id].concat();
-    xxh3_64(text.as_bytes()).max(1)
+    // Most fit on the stack.
+    let mut buffer = [0; 96];
+    let Some(text) = buffer.get_mut(..sender.len() + 1 + id.len()) else {
+        return xxh3_64([sender, "\0", id].concat().as_bytes()).max(1);
+    };
+    text[..sender.len()].copy_from_slice(sender.as_bytes());
+    text[sender.len() + 1..].copy_from_slice(id.as_bytes());
+    xxh3_64(text).max(1)
 }
 
 impl Ids {
@@ -49,9 +57,11 @@ impl Ids {
     pub fn push(&mut self, hash: u64) {
         if self.hashes.len() == WINDOW {
             self.hashes.pop_front();
+            self.tags.pop_front();
         }
         self.last = self.last.next();
         self.hashes.push_back(hash);
+        self.tags.push_back(hash as u16);
     }
 
     /// The seq of the oldest event in the window.
@@ -63,12 +73,8 @@ impl Ids {
     /// Looks an id up. `after` is the last seq that the sender knew when it first sent the message.
     #[must_use]
     pub fn look_up(&self, hash: u64, after: Option<Seq>) -> IdLookup {
-        let (early, late) = self.hashes.as_slices();
-        // Nearly every id is new, and `contains` compares several hashes at a time.
-        let find = |hashes: &[u64]| {
-            hashes.contains(&hash).then(|| hashes.iter().rposition(|known| *known == hash)).flatten()
-        };
-        let place = find(late).map(|at| at + early.len()).or_else(|| find(early));
+        let is_possible = self.tags.contains(&(hash as u16));
+        let place = is_possible.then(|| self.hashes.iter().rposition(|known| *known == hash)).flatten();
         match (place, after) {
             (Some(at), _) => IdLookup::Perhaps(Seq(self.first().0 + at as u64)),
             (None, Some(after)) if after.0 + 1 < self.first().0 => IdLookup::Before(after),
