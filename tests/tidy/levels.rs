@@ -11,47 +11,11 @@ use super::documents::generated::current;
 use super::tree::{Tree, expect_none};
 
 /// The level of the latest release.
-const RELEASED: u32 = 5;
+const RELEASED: u32 = 6;
 
 /// Declarations without a higher level that were added since that release, and why each is safe. An entry is
 /// a type, or a type and a field number.
-const EXEMPT: &[(&str, &str)] = &[
-    ("Envelope", "stored only in fields of level 6"),
-    ("HtmlOmitted", "part of an envelope"),
-    ("AccountSecurity 10", "the signature, which is written only from level 6"),
-    ("Completing", "part of an event of level 6"),
-    ("CompleteAs", "part of an event of level 6"),
-    ("Linked", "part of an event of level 6"),
-    ("LinkKind", "part of an event of level 6"),
-    ("RuleApplied", "part of an event of level 6"),
-    ("ActionEvent", "part of an event of level 6"),
-    ("ActionStep", "part of an event of level 6"),
-    ("Proposal", "part of an event of level 6"),
-    ("ActionEffect", "part of an event of level 6"),
-    ("ActionOutcome", "part of an event of level 6"),
-    ("ActionEnd", "part of an event of level 6"),
-    ("ActionState", "part of Session 180, which has level 6"),
-    ("OpenAction", "part of Session 180, which has level 6"),
-    ("ActionStage", "part of Session 180, which has level 6"),
-    ("PastWrite", "part of Session 180, which has level 6"),
-    ("FollowUpReason 2", "only an event of level 6 leads to it"),
-    ("CorrectionState", "part of Session 160, which has level 6"),
-    ("Completion", "part of Session 160, which has level 6"),
-    ("Session 140", "a checkpoint field; it is derived again after 0.5.0 has dropped it"),
-    ("Past 7", "a checkpoint field; without it, a duplicate read receipt is stored"),
-    ("Past 8", "a checkpoint field that counts for a limit"),
-    ("Waits", "part of Session 140"),
-    ("Turn", "part of Session 140"),
-    ("TurnKind", "part of Session 140"),
-    ("Loss", "part of Session 140"),
-    ("QuietTimes", "a staff preference, which is written only from level 6"),
-    ("PushDevice", "a staff preference, which is written only from level 6"),
-    ("NotificationSettings", "a staff preference, which is written only from level 6"),
-    ("StoredView", "a staff preference, which is written only from level 6"),
-    ("StoredViews", "a staff preference, which is written only from level 6"),
-    ("OwnAbsence", "a row that is written only from level 6"),
-    ("ClosedAs", "the numbers that a checkpoint stored as a `Verdict`"),
-];
+const EXEMPT: &[(&str, &str)] = &[];
 
 /// The members of each configuration table and stored type, as `NAME` or `NAME@LEVEL`.
 #[derive(Default)]

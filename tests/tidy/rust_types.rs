@@ -10,63 +10,10 @@ use super::documents::generated::current;
 use super::tree::{Tree, expect_none};
 
 /// The latest release. Blessing records its types once.
-const RELEASED: &str = "0.5.0";
+const RELEASED: &str = "0.6.0";
 
 /// The types that could not avoid growing since that release, and why. The changelog must name each.
-const GROWN: &[(&str, &str)] = &[
-    ("config Mailbox", "a section of the configuration, which only its reader builds, has a new key"),
-    ("privacy ErasureCandidate", "only the preview builds it, and it marks a forward"),
-    ("api Claim", "a rating link is a new kind of token"),
-    ("outbound Link", "an email has rating links"),
-    ("conversation Head", "the backlog needs a snoozed customer's wait; `Session::head` builds it"),
-    ("conversation Act", "it carries the corrections, which are variants of the new `Correction`"),
-    ("conversation EmailLinks", "a head stores its merges; its `Default` still works"),
-    ("conversation StartOnChannel", "the first message may be a whole email"),
-    ("shard-api AccountSecurity", "it holds the agent's signature; its `Default` still works"),
-    ("conversation MessageMeta", "an email's first event has its envelope; its `Default` still works"),
-    ("conversation ChannelMessage", "it carries an email's envelope; its `Default` still works"),
-    ("shard-api InboundMessage", "it carries an email's envelope; its `Default` still works"),
-    ("conversation EventKind", "the journal stores undoable completions and links"),
-    ("conversation Redirect", "a merged conversation sends its email to the target"),
-    ("conversation Refusal", "an undo can be too late"),
-    ("outbound Code", "undo and merge have their own errors"),
-    ("api Response", "only the reader builds it, and a macro has effects; its `Default` still works"),
-    ("api Found", "only `find` builds it, and it carries a macro's effects"),
-    ("config AccountRules", "a section of the configuration, which only its reader builds, has a new key"),
-    ("outbound Recipient", "an agent's devices get digests too"),
-    ("config Agent", "a section of the configuration has new keys; its `Default` still works"),
-    ("conversation InboxWhy", "an event reports that a conversation is with the bot"),
-    ("conversation Reopened", "the first event stores the inherited wait; `Reopened::new` builds it"),
-    ("conversation Verdict", "the close stores the start of the wait"),
-    ("shard-api Staffing", "only a conversation's owner builds it; its `Default` still works"),
-    ("holdfast Convert", "the command line, which callers parse, has new subcommands"),
-    ("holdfast Schema", "the command line, which callers parse, has a new subcommand"),
-    ("holdfast Export", "the decision log has a new setting; its `Default` still works"),
-    ("tools Report", "the drill's report is in a private module"),
-    ("tools Subject", "it is part of that report"),
-    ("outbound Unread", "it is hidden from the documentation, and its `Default` still works"),
-    ("store StoredFlags", "an address stores its spam mark; its `Default` still works"),
-    ("holdfast SampleOptions", "the command line has a new flag; its `Default` still works"),
-    ("config FeatureKeys", "a section of the configuration has a new key; its `Default` still works"),
-    ("config Texts", "a section of the configuration has new keys; its `Default` still works"),
-    ("config ServiceText", "it names the new texts"),
-    ("config Center", "the configuration has rules; its `Default` still works"),
-    ("config Variables", "the templates of rules have their own variables"),
-    ("holdfast Command", "the command line, which callers parse, has `rules`"),
-    ("store Shard", "only the metrics registry builds it"),
-    ("outbound Failure", "an action must know whether a connection was made"),
-    ("shard OpenJournal", "the worker's journal is in a private module"),
-    ("config Llm", "a section of the configuration has a new key; its `Default` still works"),
-    ("conversation Turn", "only a session builds it, and a bot gets its actions"),
-    ("conversation EntryKind", "a bot's transcript has its actions"),
-    ("outbound BotAct", "a bot can propose an action; only the JSON parser builds it"),
-    ("config Bot", "a section of the configuration has a new key; its `Default` still works"),
-    ("conversation BotAct", "a bot can propose an action"),
-    ("conversation Effect", "a session asks for a started action to be sent"),
-    ("conversation FollowUpReason", "an unknown outcome lists a conversation"),
-    ("api Permission", "running and approving actions is a new permission"),
-    ("store Restore", "only the metrics registry builds it"),
-];
+const GROWN: &[(&str, &str)] = &[];
 
 fn pattern(text: &str) -> Regex {
     Regex::new(text).expect("a valid pattern")
