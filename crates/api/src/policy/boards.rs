@@ -36,9 +36,12 @@ pub struct Boards {
     /// The monotonic time until which large frames have used the bandwidth.
     used_until: Mutex<u64>,
     is_paced: OnceLock<bool>,
-    /// The hash of each team's board, by the team's queues.
-    teams: Mutex<BTreeMap<(GroupKey, Vec<String>), watch::Sender<u64>>>,
+    /// The hash of each team's board.
+    teams: Mutex<BTreeMap<Team, watch::Sender<u64>>>,
 }
+
+/// Agents with the same rights and queues.
+type Team = (GroupKey, Vec<String>);
 
 /// One refresh of the overview, under one configuration.
 pub(super) struct Snapshot {
