@@ -1,5 +1,5 @@
 //! Reacts to cluster events. It keeps links and heartbeats in line with the map, proposes to evict suspected
-//! nodes, and starts an election early when the link to the leader is lost.
+//! nodes, and starts an election early when the leader is lost.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
@@ -111,14 +111,19 @@ impl Watcher {
 
     fn link(self: &Arc<Self>, peer: &PeerId, state: LinkState) {
         self.detector.link(peer, state);
-        let leader = self.cluster.status().leader;
-        let map = &self.cluster.map().map;
-        let me = self.identity.id();
         // Between sites, a lost connection usually indicates a network fault, so only a closed port counts as
         // the loss of the leader.
         let is_lost =
             if self.has_sites { state == LinkState::Refused } else { state != LinkState::Connected };
-        if is_lost && needs_election(map, &me, peer, leader.as_ref()) {
+        if is_lost {
+            self.replace_if_leader(peer);
+        }
+    }
+
+    /// Starts an election at once if this peer leads, instead of after its lease and a random timeout.
+    fn replace_if_leader(&self, peer: &PeerId) {
+        let leader = self.cluster.status().leader;
+        if needs_election(&self.cluster.map().map, &self.identity.id(), peer, leader.as_ref()) {
             let cluster = self.cluster.clone();
             self.runtime.spawn(Box::pin(async move { cluster.hurry_election().await }));
         }
@@ -153,6 +158,9 @@ impl Watcher {
                 self.takeover_log.found(Incarnation(*life));
                 tracing::warn!(peer = %peer.name, incarnation = *life, why = why.word(), "a node is to be deposed");
                 metrics::cluster().depositions.with_label_values(&[why.word()]).inc();
+                if *why == Suspected::Silent && !self.has_sites {
+                    self.replace_if_leader(peer);
+                }
                 self.depose(Incarnation(*life), *why);
             }
         }
