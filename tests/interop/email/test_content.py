@@ -136,7 +136,11 @@ class Content(unittest.TestCase):
         node.wait(node.session("unverified:it@shop.test"), outcome="sent")
 
     def test_a_responder_without_headers_is_not_greeted(self):
-        subjects = {"gone": "Automatic reply: Order", "beach": "Out of Office", "trip": "Out of office until May"}
+        subjects = {
+            "gone": "Automatic reply: Order",
+            "beach": "Out of Office",
+            "trip": "Out of office until May",
+        }
         servers.send("ask", *(compose(name, "I am away", subject) for name, subject in subjects.items()))
         for name in subjects:
             session = node.session(f"{name}@customer.test")
