@@ -1,7 +1,7 @@
 /** A button that shows a definition on hover and focus. */
 
 import type { ComponentChildren } from "preact";
-import { useEffect, useId, useState } from "preact/hooks";
+import { useId, useLayoutEffect, useState } from "preact/hooks";
 import { usePopover } from "../../staff/parts/popover.ts";
 
 interface DefinedProps {
@@ -16,7 +16,8 @@ export function Defined({ definition, onClick, children }: DefinedProps) {
   const open = () => setOpen(true);
   const close = () => setOpen(false);
   const tip = usePopover<HTMLButtonElement, HTMLSpanElement>({ isOpen, side: "above", gap: 0 });
-  useEffect(() => {
+  // An ordinary effect runs a frame after the tooltip shows, and would miss a quick Escape.
+  useLayoutEffect(() => {
     if (!isOpen) return;
     const listeners = new AbortController();
     addEventListener("keydown", ({ key }) => key === "Escape" && close(), { signal: listeners.signal });
