@@ -16,6 +16,7 @@ pattern!(
 // Microsoft's confidence levels from 5 on are spam.
 pattern!(SPAM_LEVEL = r"^\s*[5-9]\s*$|(^|[;\s])(SCL:[5-9]|SFV:(SPM|SKS|SKB))(;|\s*$)");
 
+pattern!(SCRIPT_MAILER = r"(?i-u)php|wordpress|wpmailsmtp|drupal|joomla|typo3|nodemailer");
 pattern!(DAEMON = r"(?i-u)^<?(mailer-daemon|mailer_daemon|postmaster)(@|>| |$)|<mailer-daemon>|<>");
 pattern!(ACTION = r"(?im-u)^action: *([a-z]+)");
 pattern!(STATUS = r"(?:^|[ :#(-])([45]\.[0-7]\.[0-9]{1,3})(?:$|[ \r\n),;])");
@@ -142,6 +143,12 @@ pub(crate) fn is_from_server(head: &Head) -> bool {
         || head.keyword("Return-Path") == "<>"
         || head.keyword("Content-Type") == "multipart/report"
         || ["From", "Return-Path"].iter().any(|name| head.value(name).to_ascii_lowercase().contains("daemon"))
+}
+
+pub(crate) fn is_from_script(head: &Head) -> bool {
+    head.has("X-PHP-Originating-Script")
+        || head.has("X-PHP-Script")
+        || SCRIPT_MAILER.is_match(&head.value("X-Mailer"))
 }
 
 /// A person who pastes a server's error writes about themselves first.

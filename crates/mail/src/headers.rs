@@ -57,6 +57,8 @@ pub struct Headers {
     has_several_authors: bool,
     is_spam: bool,
     is_marked_internal: bool,
+    is_from_script: bool,
+    is_from_mail_program: bool,
 }
 
 impl Headers {
@@ -102,6 +104,8 @@ impl Headers {
             wording: Wording::default(),
             has_several_authors: authors > 1 || head.values("From").count() > 1,
             is_spam: classify::is_spam(head),
+            is_from_script: classify::is_from_script(head),
+            is_from_mail_program: head.has("User-Agent") || head.has("Thread-Index"),
             is_marked_internal: head.values(EXCHANGE_ORIGIN).count() == 1
                 && head.keyword(EXCHANGE_ORIGIN) == "internal",
         }
@@ -111,6 +115,13 @@ impl Headers {
     #[must_use]
     pub fn is_reply(&self) -> bool {
         self.has_reply_prefix || !self.references.is_empty()
+    }
+
+    /// Whether a website may have sent it. With a `shared` sender such as `info@`, it is enough that no header
+    /// names a person's mail program.
+    #[must_use]
+    pub const fn may_be_from_site(&self, shared: bool) -> bool {
+        self.is_from_script || shared && !self.is_from_mail_program
     }
 
     /// Whether it has a vacation responder's subject. An ambiguous one counts only in an answer to our email,

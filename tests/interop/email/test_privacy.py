@@ -264,6 +264,19 @@ class Origins(unittest.TestCase):
         for address in ("hr@shop.test", "unverified:pr@shop.test"):
             node.wait(node.session(address), outcome="sent")
 
+    def test_an_unlisted_form_is_recognized_by_its_sender_or_its_mailer(self):
+        def form(sender, user, **headers):
+            return compose(sender, f"Name: Al\nEmail: {user}@customer.test\nMessage: Help", **headers)
+
+        deliver(
+            form("contact@shop.test", "shared"),
+            form("owner@shop.test", "script", X_Mailer="PHPMailer 6.9.1"),
+            form("hello@shop.test", "typed", User_Agent="Mozilla Thunderbird"),
+        )
+        for customer in ("unverified:shared", "unverified:script", "hello@shop.test"):
+            node.wait(node.session(customer), outcome="sent")
+        self.assertNotIn("unverified:typed@customer.test", node.addresses_by_session().values())
+
     def test_the_user_in_a_notice_of_our_site_gets_no_automatic_reply(self):
         deliver(compose("wordpress@shop.test", "New user\n\nUsername: reg\nEmail: reg@customer.test"))
         node.wait(node.session("unverified:reg"), outcome="skipped")

@@ -16,6 +16,8 @@ const SERVER_ACCOUNTS: &str = "wordpress www-data wwwrun";
 /// Further names that are no person's in our own domain.
 const SITE_ACCOUNTS: &str = "apache nginx httpd nobody www drupal joomla typo3 website webform form forms \
     contactform contact-form formular kontaktformular";
+/// Names that both forms and people send from.
+const SHARED_ACCOUNTS: &str = "info contact kontakt hello mail shop store site web webmaster";
 
 /// Who wrote an email, and how far that is proven.
 pub(super) struct Origin<'a> {
@@ -221,8 +223,8 @@ impl Arrival<'_> {
             || headers.relay.group.iter().any(|it| is_same(it, address))
     }
 
-    /// Whether a form sent it. A colleague may write such fields too, so they count only from a no-reply
-    /// address.
+    /// Whether a form sent it. A colleague may write such fields too, so the sender's address or a header
+    /// must also point to a website.
     fn is_form_email(&self, email: &Email, author: &str) -> bool {
         let is_filled_in = |body: &Body| {
             body.forwards.is_empty()
@@ -231,7 +233,7 @@ impl Arrival<'_> {
         };
         self.is_form(author)
             || self.is_internal(author)
-                && is_no_reply(author)
+                && (is_no_reply(author) || email.headers.may_be_from_site(is_among(author, SHARED_ACCOUNTS)))
                 && !self.is_staff(author)
                 && email.headers.references.is_empty()
                 && email.body.as_ref().is_ok_and(is_filled_in)
@@ -246,10 +248,9 @@ impl Arrival<'_> {
     }
 
     fn is_form(&self, address: &str) -> bool {
-        let local = address.split('@').next().unwrap_or_default();
-        let is_among = |names: &str| names.split(' ').any(|name| name.eq_ignore_ascii_case(local));
         self.is_listed_form(address)
-            || (is_among(SERVER_ACCOUNTS) || is_among(SITE_ACCOUNTS) && self.is_internal(address))
+            || (is_among(address, SERVER_ACCOUNTS)
+                || is_among(address, SITE_ACCOUNTS) && self.is_internal(address))
                 && !self.is_own(address)
     }
 
@@ -292,6 +293,11 @@ impl Arrival<'_> {
             .chain(self.center.mail.as_ref())
             .map(|mail| unwrapped(&mail.from))
     }
+}
+
+fn is_among(address: &str, accounts: &str) -> bool {
+    let local = address.split('@').next().unwrap_or_default();
+    accounts.split(' ').any(|name| name.eq_ignore_ascii_case(local))
 }
 
 fn domain(address: &str) -> Option<String> {
