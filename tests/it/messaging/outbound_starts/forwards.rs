@@ -124,7 +124,8 @@ async fn only_the_remark_of_a_forward_is_formatted() {
     let (customer, seq) = shop.chat(NICK, TYPED).await;
     let file = customer.ask("POST", "/files?name=_my_%20%60list%60.txt").text("Lids").send().await.good();
     let remark = "She wrote:\n> soon\n\n**Please** check";
-    shop.forward(&shop.ann, &customer.session, &[&seq, &file["seq"]], remark).await.good();
+    let forward =
+        session_of(&shop.forward(&shop.ann, &customer.session, &[&seq, &file["seq"]], remark).await);
     let email = shop.sent("Please check").await;
     let (plain, html) = email.split_once("<!DOCTYPE html>").expect("an HTML part");
     let quoted = format!("{NICK}\n> {}\n\n📎 _my_ `list`.txt", TYPED.replace('\n', "\n> "));
@@ -133,6 +134,9 @@ async fn only_the_remark_of_a_forward_is_formatted() {
     for expected in [NICK, &escaped, "📎 _my_ `list`.txt", "<strong>Please</strong>"] {
         assert!(html.contains(expected), "{expected}: {html}");
     }
+    act(&shop.ann, &forward, "messages", json!({"text": "Any news?"})).await;
+    let later = shop.sent("Any news?").await;
+    assert!(later.contains("> > __init__ and `ls`"), "{later}");
 }
 
 #[tokio::test]

@@ -131,7 +131,7 @@ impl Channels {
     ) -> Result<(Vec<Quoted>, Option<SessionId>), RequestError> {
         let (mut amendments, mut unsent) = (Amendments::default(), BTreeSet::new());
         let (mut parties, mut messages, mut previous) = (BTreeMap::new(), Vec::new(), None);
-        let mut is_closed = false;
+        let (mut is_closed, mut in_forward) = (false, false);
         let mut from = Some(Seq(before.0.saturating_sub(EARLIER_EVENTS)));
         while let Some(start) = from {
             let page = self.router.page(system(), session, start, PAGE_EVENTS).await?;
@@ -140,8 +140,10 @@ impl Channels {
             for event in page.events {
                 amendments.collect(&event);
                 match &event.what {
-                    EventKind::Created(birth) if birth.creator == Actor::System => {
-                        previous = birth.reopened.as_ref().map(|it| it.reopens);
+                    EventKind::Created(birth) => {
+                        let reopened = birth.reopened.as_ref().filter(|_| birth.creator == Actor::System);
+                        previous = reopened.map(|it| it.reopens);
+                        in_forward = birth.channel.as_ref().is_some_and(|it| it.forwarded_from.is_some());
                     }
                     EventKind::Joined(party) => {
                         _ = parties.insert(party.id, (party.role, party.nick.clone()))
@@ -177,7 +179,8 @@ impl Channels {
                 let is_shown =
                     by_customer || !matches!(role, Role::Flow | Role::System) && !unsent.contains(&event.seq);
                 let current = amendments.apply(event).filter(|_| is_shown)?;
-                Some(Quoted { author, at: event.at, text: current.what.new_text()?.to_owned(), by_customer })
+                let text = current.what.new_text()?.to_owned();
+                Some(Quoted { author, at: event.at, text, by_customer, in_forward })
             });
         Ok((quoted.collect(), previous))
     }

@@ -12,6 +12,7 @@ use holdfast_channels::render::{html, markdown};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::Session;
 use holdfast_conversation::session::event::ENVELOPE_LEVEL;
+use holdfast_conversation::session::forward::split;
 use jiff::Timestamp;
 use lettre::message::{MultiPart, SinglePart};
 
@@ -50,6 +51,8 @@ pub(in crate::outbound) struct Quoted {
     pub text: String,
     /// A customer's text is not Markdown.
     pub by_customer: bool,
+    /// Neither is what a forward quotes.
+    pub in_forward: bool,
 }
 
 impl Body {
@@ -155,7 +158,9 @@ impl Quoted {
         // The default nickname is English.
         let author = if self.author == "Customer" { "" } else { self.author.as_str() };
         let heading = format!("{author}, {}:", at.strftime("%Y-%m-%d %H:%M UTC"));
-        let mut text = if self.by_customer { self.text.clone() } else { to_plain(&self.text, "") };
+        let (own, quoted) = if self.in_forward { split(&self.text) } else { (self.text.as_str(), "") };
+        let mut text =
+            if self.by_customer { self.text.clone() } else { to_plain(own, "") + &forward_to_plain(quoted) };
         holdfast_mail::credentials::remove(&mut text);
         if text.len() > QUOTED.1 {
             text.truncate(text.floor_char_boundary(QUOTED.1));
