@@ -1,7 +1,7 @@
 /** Tries a rule, with the pending changes, on the conversations of the last 30 days. It changes nothing. */
 
 import { useSignal } from "@preact/signals";
-import { useEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { inboxAddress } from "../../staff/Frame.tsx";
 import { retryStaff } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
@@ -30,8 +30,8 @@ export function Backtest({ name, rule }: { name: string; rule: Values }) {
     result.value = null;
     error.value = "";
   };
-  // A result is about the rule as it was.
-  useEffect(() => stop, [JSON.stringify(rule)]);
+  // A result is about the rule as it was. A deferred effect would also stop a run that starts just after a change.
+  useLayoutEffect(() => stop, [JSON.stringify(rule)]);
   const start = async () => {
     stop();
     const run = runs.current;
