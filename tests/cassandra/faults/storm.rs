@@ -1,41 +1,34 @@
 //! Breaks connections repeatedly under many writers. Every write is eventually stored once, and a rejected
 //! write is never stored.
 
-use std::time::Duration;
-
 use bytes::Bytes;
-use futures_util::future::{join, join_all};
+use futures_util::future::join_all;
 use holdfast::store::rows::contract::put;
 use holdfast::store::rows::{Table, WriteError};
 
 use super::fixture::{Fixture, in_time, write};
+use crate::proxy::{Action, Hits, On};
 
 const WRITERS: u8 = 16;
 const ROWS: u8 = 40;
+const CUTS: usize = 12;
+/// The number of requests that a server gets between two cuts.
+const BETWEEN_CUTS: usize = 15;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn repeated_disconnects_lose_no_writes() {
     let Some(fixture) = Fixture::new().await else { return };
-    let (done, mut over) = tokio::sync::watch::channel(false);
-    let writing = async {
-        let keys = (0..WRITERS).map(|writer| fixture.key(&format!("storm/{writer}"))).collect::<Vec<_>>();
-        let repeats = in_time("all writers", join_all(keys.iter().map(|key| writer(&fixture, key)))).await;
-        done.send_replace(true);
-        (keys, repeats.into_iter().sum::<usize>())
-    };
-    let breaking = async {
-        let mut storms = 0;
-        while tokio::time::timeout(Duration::from_millis(80), over.wait_for(|over| *over)).await.is_err() {
-            fixture.proxies.iter().for_each(crate::proxy::Proxy::cut);
-            storms += 1;
-            if storms == 12 {
-                break;
-            }
+    // Requests trigger the cuts, so that they meet writes on a machine of any speed.
+    let mut cuts = Vec::new();
+    for proxy in &fixture.proxies {
+        for (cut, action) in (1..=CUTS).zip([Action::Cut, Action::CutAfter].into_iter().cycle()) {
+            cuts.push(proxy.rule(On::ours(), (cut * BETWEEN_CUTS, 1), action));
         }
-        storms
-    };
-    let ((keys, repeats), storms) = join(writing, breaking).await;
-    eprintln!("{repeats} retries after {storms} rounds of disconnects");
+    }
+    let keys = (0..WRITERS).map(|writer| fixture.key(&format!("storm/{writer}"))).collect::<Vec<_>>();
+    let repeats = in_time("all writers", join_all(keys.iter().map(|key| writer(&fixture, key)))).await;
+    let repeats = repeats.into_iter().sum::<usize>();
+    cuts.iter().for_each(Hits::end);
     assert!(repeats > 0, "the broken connections should cause retries");
     for key in keys {
         let rows = fixture.rows(Table::Journal, &key).await;
