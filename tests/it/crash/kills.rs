@@ -65,8 +65,10 @@ async fn kills(node: &mut Node, rng: &mut Rng, most: usize, period: Duration) ->
     let mut killed = Vec::new();
     let began = now_millis();
     while killed.len() < most && Duration::from_millis(now_millis().saturating_sub(began)) < period {
-        wait_for_sends(node).await;
+        wait_for_sends(node, FLOWING).await;
         sleep_millis(rng.below(SPAN)).await;
+        // On a fast machine, the resumed conversations may all end before routing assigns new ones.
+        wait_for_sends(node, acknowledged(node).await + FLOWING).await;
         killed.push(now_millis());
         node.kill();
         node.start_again().await;
@@ -74,14 +76,15 @@ async fn kills(node: &mut Node, rng: &mut Rng, most: usize, period: Duration) ->
     killed
 }
 
-/// Waits until the clients have reconnected and are sending.
-async fn wait_for_sends(node: &Node) {
-    until("the clients to resume sending", || async {
-        let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
-        let count = page.lines().find_map(|line| line.strip_prefix("holdfast_sends_acknowledged_total "));
-        count.and_then(|count| count.parse().ok()).filter(|count: &u64| *count >= FLOWING).map(drop)
-    })
-    .await;
+/// Waits until the node has acknowledged `count` messages since its start.
+async fn wait_for_sends(node: &Node, count: u64) {
+    until("the clients to send", || async { (acknowledged(node).await >= count).then_some(()) }).await;
+}
+
+async fn acknowledged(node: &Node) -> u64 {
+    let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let count = page.lines().find_map(|line| line.strip_prefix("holdfast_sends_acknowledged_total "));
+    count.map_or(0, |count| count.parse().expect("a count"))
 }
 
 pub fn options(node: &Node) -> Options {
