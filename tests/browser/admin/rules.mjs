@@ -61,8 +61,20 @@ async function makeRules(ann, within) {
     await ann.select("Share among", "Ben");
     await ann.select("Share among", "Kim");
     await ann.press("Try on last month");
-    await page.getByText("It would have matched 1 of 1 conversation in the last 30 days.").waitFor();
+    const result = page.getByText("It would have matched 1 of 1 conversation in the last 30 days.");
+    await result.waitFor();
     await ann.checkpoint("rule");
+    // A run that starts in the same frame as a change must finish too.
+    const kim = page.getByRole("group", { name: "Share among", exact: true }).getByRole("checkbox", { name: "Kim" });
+    const changeAndTry = async (checkbox) => {
+      checkbox.click();
+      await new Promise((resolve) => setTimeout(resolve));
+      document.querySelector(".rule-test button").click();
+    };
+    for (const _ of ["off", "on"]) {
+      await kim.evaluate(changeAndTry);
+      await result.waitFor();
+    }
     await ann.apply(2);
   });
   await within("report overdue replies", async () => {
