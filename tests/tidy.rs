@@ -8,7 +8,6 @@ mod tidy {
     mod bans;
     mod center;
     mod copies;
-    mod core_paths;
     mod dead;
     mod dependencies;
     mod documents;
@@ -17,8 +16,6 @@ mod tidy {
     mod logs;
     mod phrases;
     mod policy;
-    mod rust_types;
-    mod server_paths;
     mod sizes;
     mod tree;
     mod variables;

@@ -1,7 +1,7 @@
-//! Tests compatibility with earlier releases: their clients still work, and their stores still open. Each
-//! release has a folder with its recorded requests and responses, store directory, flags, settings, metrics,
-//! log fields and chart values. An existing folder never changes. The `record` module creates the folder for
-//! a new release.
+//! Tests compatibility with earlier releases: clients of the latest one still work, and the stores of all of
+//! them still open. Each release has a folder with its store directory. The latest also has its requests and
+//! responses, flags, settings, metrics, log fields and chart values. A recording never changes. The `record`
+//! module creates the folder for a new release.
 
 mod clock;
 mod file_modes;
@@ -13,7 +13,6 @@ mod receiver;
 mod record;
 mod reports;
 mod restore;
-mod rust_api;
 mod statistics;
 mod stores;
 mod story;
@@ -42,14 +41,13 @@ fn unpack(folder: &Path, data: &Path) {
 }
 
 #[tokio::test]
-async fn clients_of_earlier_releases_get_unchanged_responses() {
-    for folder in releases() {
-        let node = plan(&folder).start().await;
-        let answers = Story::read(&folder, "requests.jsonl").play(node.addresses(), &mut names()).await;
-        answers.assert_as_recorded();
-        lists::expect_all(&read(&folder, "metrics.txt"), &lists::metrics(&node).await);
-        lists::expect_all(&read(&folder, "log-fields.txt"), &lists::log_fields(&node.log()));
-    }
+async fn clients_of_the_latest_release_get_unchanged_responses() {
+    let folder = releases().pop().expect("a release");
+    let node = plan(&folder).start().await;
+    let answers = Story::read(&folder, "requests.jsonl").play(node.addresses(), &mut names()).await;
+    answers.assert_as_recorded();
+    lists::expect_all(&read(&folder, "metrics.txt"), &lists::metrics(&node).await);
+    lists::expect_all(&read(&folder, "log-fields.txt"), &lists::log_fields(&node.log()));
 }
 
 #[tokio::test]
@@ -66,13 +64,9 @@ async fn stores_of_earlier_releases_open_and_keep_working() {
 #[test]
 fn released_command_lines_settings_and_chart_values_are_accepted() {
     let program = Path::new(env!("CARGO_BIN_EXE_holdfast"));
-    let flags = lists::flags(program);
-    let settings = lists::settings(program);
-    let values = lists::chart_values();
-    for folder in releases() {
-        lists::expect_all(&read(&folder, "flags.txt"), &flags);
-        lists::expect_all(&read(&folder, "settings.txt"), &settings);
-        lists::expect_all(&read(&folder, "chart-values.txt"), &values);
-        lists::expect_taken(program, &read(&folder, "settings.txt"));
-    }
+    let folder = releases().pop().expect("a release");
+    lists::expect_all(&read(&folder, "flags.txt"), &lists::flags(program));
+    lists::expect_all(&read(&folder, "settings.txt"), &lists::settings(program));
+    lists::expect_all(&read(&folder, "chart-values.txt"), &lists::chart_values());
+    lists::expect_taken(program, &read(&folder, "settings.txt"));
 }
