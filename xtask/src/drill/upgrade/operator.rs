@@ -15,7 +15,7 @@ use super::NODES;
 use crate::drill::scene::snapshots;
 
 /// The sections that raise the storage level to the newest one, which the previous release does not support.
-const RAISE_LEVEL: &str = "\n[contacts]\n\n[reports]\nzone = \"UTC\"\n\n[storage]\nlevel = 6\n";
+const RAISE_LEVEL: &str = "\n[contacts]\n\n[reports]\nzone = \"UTC\"\n\n[storage]\nlevel = 7\n";
 /// What a release reports when the level is too high for it.
 const TOO_OLD: &str = "needs-a-later-release-of-holdfast";
 /// The longest wait for such a release to exit.

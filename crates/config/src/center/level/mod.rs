@@ -11,7 +11,7 @@ use super::sections::Center;
 use super::sections::service::timers::Timers;
 
 /// The highest level that this release understands.
-pub const NEWEST: u32 = 6;
+pub const NEWEST: u32 = 7;
 
 /// The lowest level at which a configuration can be stored.
 #[derive(Clone, Debug, PartialEq, Eq)]
