@@ -10,8 +10,13 @@ pub const TICK: Duration = Duration::from_millis(20);
 pub const STALL: Duration = Duration::from_millis(40);
 /// The minimum heartbeat timeout.
 pub const SUSPECT_AFTER: Duration = Duration::from_millis(500);
-/// Irregular heartbeats raise a peer's timeout up to this value. False alarms can raise it further.
-pub const SUSPECT_AT_MOST: Duration = Duration::from_secs(10);
+/// The maximum heartbeat timeout, after any irregular heartbeats and false alarms. A peer that is silent for
+/// longer is suspected even if the eviction budget is empty.
+pub const SUSPECT_AT_MOST: Duration = Duration::from_secs(4);
+/// A node stops its heartbeats when its worker threads have run no task for this long.
+pub const STUCK_AFTER: Duration = Duration::from_secs(3);
+/// The interval at which the worker threads show that they run.
+pub const PULSE_EVERY: Duration = Duration::from_millis(250);
 /// The timeout as a multiple of the p99 of recent heartbeat gaps.
 pub const GAPS: u32 = 8;
 /// The number of heartbeat gaps that are kept per peer. They span about 13 seconds.

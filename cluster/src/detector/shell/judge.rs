@@ -9,6 +9,7 @@ use parking_lot::Mutex;
 use tokio::sync::watch;
 use tokio::time::Instant;
 
+use crate::detector::limits;
 use crate::detector::suspicion::{Finding, Reason, Suspicion};
 use crate::link::{LinkState, PeerId};
 
@@ -58,6 +59,8 @@ pub(super) struct DetectorTask {
     suspicion: Mutex<Suspicion>,
     verdicts: watch::Sender<Verdicts>,
     counts: Counts,
+    /// When the node's worker threads last ran a task; `None` unless they are watched.
+    last_pulse: Mutex<Option<Instant>>,
     /// The peers that were logged as unreachable. They are keyed by name, because a peer usually returns as a
     /// new incarnation.
     unreachable: Mutex<BTreeSet<Arc<str>>>,
@@ -70,6 +73,7 @@ impl DetectorTask {
             suspicion: Mutex::new(Suspicion::new()),
             verdicts: watch::Sender::new(Verdicts::default()),
             counts: Counts::default(),
+            last_pulse: Mutex::default(),
             unreachable: Mutex::default(),
         }
     }
@@ -100,6 +104,14 @@ impl DetectorTask {
         if !self.verdicts.borrow().contains_key(&peer.incarnation) {
             self.log_reachable(peer);
         }
+    }
+
+    pub(super) fn pulse(&self) {
+        *self.last_pulse.lock() = Some(Instant::now());
+    }
+
+    pub(super) fn are_workers_stuck(&self) -> bool {
+        self.last_pulse.lock().is_some_and(|pulse| pulse.elapsed() > limits::STUCK_AFTER)
     }
 
     pub(super) fn sent(&self) {

@@ -52,6 +52,19 @@ impl Detector {
         Ok(Self { own, judge, peers, intake, stop, thread: Mutex::new(Some(thread)) })
     }
 
+    /// A task for the runtime that serves the node's shards. While that runtime does not run it, this node
+    /// sends no heartbeats, so that its peers evict it.
+    pub fn watch_workers(&self) -> impl Future<Output = ()> + Send + use<> {
+        let (judge, stop) = (Arc::clone(&self.judge), self.stop.clone());
+        async move {
+            let mut pulses = interval(limits::PULSE_EVERY);
+            pulses.set_missed_tick_behavior(MissedTickBehavior::Delay);
+            while stop.run_until_cancelled(pulses.tick()).await.is_some() {
+                judge.pulse();
+            }
+        }
+    }
+
     /// The channel to which the peer port passes incoming heartbeat connections.
     #[must_use]
     pub fn beats(&self) -> mpsc::Sender<Connection> {

@@ -70,14 +70,15 @@ async fn beat(dialer: Dialer, (name, addr): Destination, judge: Arc<DetectorTask
     }
 }
 
-/// Sends heartbeats until the connection fails, but none before this node has an incarnation.
+/// Sends heartbeats until the connection fails, but none before this node has an incarnation or while its
+/// workers are stuck.
 async fn send(mut pipe: Pipe, dialer: &Dialer, judge: &DetectorTask) {
     let mut beats = interval(limits::BEAT_EVERY);
     beats.set_missed_tick_behavior(MissedTickBehavior::Skip);
     loop {
         beats.tick().await;
         let incarnation = dialer.identity().incarnation();
-        if incarnation == 0 {
+        if incarnation == 0 || judge.are_workers_stuck() {
             continue;
         }
         if pipe.send(Heartbeat { incarnation }.frame()).await.is_err() {

@@ -9,7 +9,8 @@
 //! this node itself was stalled does not count.
 //!
 //! A token bucket limits how often timeouts cause a suspicion, so that an overload does not move all work to
-//! a few nodes. The outage of a whole zone costs one token.
+//! a few nodes. The outage of a whole zone costs one token. Neither history nor an empty bucket delays a
+//! suspicion beyond [`limits::SUSPECT_AT_MOST`].
 
 mod gaps;
 mod subject;
@@ -235,7 +236,7 @@ impl Suspicion {
     fn suspect_within_budget(&mut self, incarnation: u64, reason: Reason, now: Moment) -> Option<Finding> {
         let is_covered = self.zones.is_covered(self.subjects.get(&incarnation)?, &self.subjects);
         let subject = self.subjects.get_mut(&incarnation)?;
-        if !is_covered {
+        if !is_covered && now.saturating_sub(subject.silent_since()) <= limits::SUSPECT_AT_MOST {
             subject.token = Some(self.tokens.take()?);
             self.zones.charge(subject, now);
         }

@@ -95,8 +95,8 @@ impl Subject {
 
     /// The timeout after this many false alarms.
     pub(super) fn suspect_after(&self, false_alarms: u32) -> Duration {
-        let usual = (self.gaps.p99() * limits::GAPS).clamp(self.min_timeout, limits::SUSPECT_AT_MOST);
-        usual * 2_u32.pow(false_alarms.min(limits::WRONGS))
+        let usual = (self.gaps.p99() * limits::GAPS).max(self.min_timeout);
+        (usual * 2_u32.pow(false_alarms.min(limits::WRONGS))).min(limits::SUSPECT_AT_MOST)
     }
 
     /// When the longest possible timeout would expire. A heartbeat that arrives by then shows that a longer

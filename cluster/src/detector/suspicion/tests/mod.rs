@@ -309,6 +309,28 @@ fn suspicions_by_timeout_are_rate_limited() {
 }
 
 #[test]
+fn a_hang_after_flapping_is_suspected_within_the_longest_timeout() {
+    let mut world = World::of(2);
+    for _ in 0..12 {
+        world.run(2_000, |_| true);
+        world.run(3_000, |number| number == 1);
+    }
+    world.run(100, |_| true);
+    world.run(4_040, |number| number == 1);
+    assert!(world.suspicion.verdicts().contains_key(&2), "{:?}", world.suspicion.suspect_after());
+}
+
+#[test]
+fn an_empty_budget_delays_no_suspicion_beyond_the_longest_timeout() {
+    let mut world = World::of(6);
+    world.run(1_000, |_| true);
+    world.run(3_900, |number| number > 3);
+    assert_eq!(world.suspected.len(), 2);
+    world.run(140, |number| number > 3);
+    assert_eq!(world.suspected.len(), 3);
+}
+
+#[test]
 fn irregular_heartbeats_lengthen_the_timeout() {
     let mut world = World::of(1);
     for _ in 0..300 {
