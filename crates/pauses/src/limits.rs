@@ -74,6 +74,7 @@ fn operator(scenario: &str) -> Option<&'static [Check]> {
         "freeze" | "cut-peers" | "cut-store" => {
             &[P99(Affected, AboveBaseline(5_000.0)), P99(Unaffected, AboveTimeout(500.0))]
         }
+        "flap" | "stutter" | "stuck" | "slow-node" => &[P99(Affected, AboveBaseline(5_000.0))],
         // Ten times the injected latency.
         "slow-store" => &[P99(Affected, AboveBaseline(500.0))],
         // The store is full for ten seconds.

@@ -21,6 +21,14 @@ pub enum Scenario {
     KillTwo,
     /// Freeze a node for ten seconds
     Freeze,
+    /// Freeze a node for three of every five seconds, for half a minute
+    Flap,
+    /// Freeze a node for four fifths of every half second, for half a minute
+    Stutter,
+    /// Block a node's worker threads for ten seconds, while its heartbeat thread runs
+    Stuck,
+    /// Add 300 ms of store latency on one node for half a minute
+    SlowNode,
     /// Partition a node from its peers for ten seconds
     CutPeers,
     /// Partition a node from the store for ten seconds
@@ -87,6 +95,10 @@ impl Scenario {
             Self::Rolling => Whom::Each,
             Self::Kill
             | Self::Freeze
+            | Self::Flap
+            | Self::Stutter
+            | Self::Stuck
+            | Self::SlowNode
             | Self::CutPeers
             | Self::CutStore
             | Self::Clock
@@ -101,6 +113,10 @@ impl Scenario {
         Some(match self {
             Self::Kill | Self::KillLeader | Self::KillTwo => json!("kill"),
             Self::Freeze => json!("freeze"),
+            Self::Flap => json!({ "stutter": { "stall_ms": 3_000, "run_ms": 2_000 } }),
+            Self::Stutter => json!({ "stutter": { "stall_ms": 400, "run_ms": 100 } }),
+            Self::Stuck => json!("stuck_workers"),
+            Self::SlowNode => json!({ "slow_store": { "by_ms": 300 } }),
             Self::CutPeers => json!("cut_peers"),
             Self::CutStore => json!("silent_store"),
             Self::SlowStore => json!({ "slow_store": { "by_ms": STORE_DELAY_MS } }),
@@ -118,6 +134,7 @@ impl Scenario {
     pub fn lasts(self) -> Duration {
         match self {
             Self::Noop | Self::Kill | Self::KillLeader | Self::KillTwo | Self::Rolling => Duration::ZERO,
+            Self::Flap | Self::Stutter | Self::SlowNode => DRILL_LASTS * 3,
             _ => DRILL_LASTS,
         }
     }
@@ -129,6 +146,10 @@ impl Scenario {
             Self::Kill
             | Self::KillLeader
             | Self::Freeze
+            | Self::Flap
+            | Self::Stutter
+            | Self::Stuck
+            | Self::SlowNode
             | Self::CutPeers
             | Self::CutStore
             | Self::Drain

@@ -24,6 +24,10 @@ pub enum Fault {
     Clock { ahead_ms: i64 },
     /// Suspends all threads.
     Freeze,
+    /// Suspends all threads for `stall_ms`, then lets them run for `run_ms`, again and again.
+    Stutter { stall_ms: u64, run_ms: u64 },
+    /// Blocks the worker threads, but not those of Raft and the heartbeats.
+    StuckWorkers,
     /// Drops all traffic to and from other nodes.
     CutPeers,
     /// Delays every store request.
@@ -50,6 +54,9 @@ impl Fault {
             Self::SlowStore { by_ms } if by_ms > DRILL_SLOW_MS => {
                 Some(format!("by_ms must be at most {DRILL_SLOW_MS}"))
             }
+            Self::Stutter { stall_ms, run_ms } if stall_ms.max(run_ms) > DRILL_SLOW_MS => {
+                Some(format!("stall_ms and run_ms must be at most {DRILL_SLOW_MS}"))
+            }
             _ => None,
         }
     }
@@ -69,6 +76,12 @@ pub(super) async fn inject(
         Fault::Freeze => {
             halt::begin(runtime, duration).await.map_err(|reason| conflict("no_freezing", reason))?
         }
+        Fault::Stutter { stall_ms, run_ms } => {
+            let (stall, run) = (Duration::from_millis(stall_ms), Duration::from_millis(run_ms));
+            let began = halt::stutter(runtime, stall, run, duration).await;
+            began.map_err(|reason| conflict("no_freezing", reason))?;
+        }
+        Fault::StuckWorkers => halt::block_workers(runtime, duration),
         Fault::CutPeers if inside.cluster.is_none() => {
             return Err(conflict("no_cluster", "this node has no peers".to_owned()));
         }
@@ -85,11 +98,12 @@ pub(super) async fn inject(
     Ok(())
 }
 
-/// Clears the clock, network and store faults early. A frozen node cannot receive this request.
+/// Clears the clock, network, store and stutter faults early. A frozen node cannot receive this request.
 pub(super) fn clear_all(ops: &Ops) {
     clock::shift(0, Duration::ZERO);
     holdfast_cluster::link::cut_off(Duration::ZERO);
     store::end();
+    halt::end_stutter();
     let end = &metrics::cluster().drill_end;
     end.set(end.get().min(unix_seconds(ops, Duration::ZERO)));
 }

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use holdfast_base::limits::DRILL_SOON_MS;
@@ -36,6 +37,56 @@ pub(super) async fn begin(runtime: &Arc<dyn Runtime>, within: Duration) -> Resul
         let _ = helper.wait();
     }));
     receiver.await.unwrap_or_else(|_| Err("the node is shutting down".to_owned()))
+}
+
+/// When the repeated freezes end, in monotonic nanoseconds.
+static STUTTER_ENDS: AtomicU64 = AtomicU64::new(0);
+
+/// Freezes this process for `stall` and lets it run for `run`, until `within` has passed. Returns as [`begin`]
+/// does for the first freeze.
+pub(super) async fn stutter(
+    runtime: &Arc<dyn Runtime>,
+    stall: Duration,
+    run: Duration,
+    within: Duration,
+) -> Result<(), String> {
+    let ends = Duration::from_nanos(runtime.monotonic()) + within;
+    STUTTER_ENDS.store(u64::try_from(ends.as_nanos()).unwrap_or(u64::MAX), Ordering::Release);
+    begin(runtime, stall).await?;
+    let task = runtime.clone();
+    runtime.spawn(Box::pin(async move {
+        loop {
+            // The process also runs for `DRILL_SOON_MS` after each helper has attached.
+            task.sleep(stall + run.max(Duration::from_millis(DRILL_SOON_MS) + ATTACH_PAUSE)).await;
+            if task.monotonic() >= STUTTER_ENDS.load(Ordering::Acquire) || begin(&task, stall).await.is_err()
+            {
+                return;
+            }
+        }
+    }));
+    Ok(())
+}
+
+/// Starts no further freeze of [`stutter`].
+pub(super) fn end_stutter() {
+    STUTTER_ENDS.store(0, Ordering::Release);
+}
+
+/// Blocks every worker thread for the duration `within`, as a deadlock would.
+#[expect(clippy::disallowed_methods, reason = "blocking the threads is the fault")]
+pub(super) fn block_workers(runtime: &Arc<dyn Runtime>, within: Duration) {
+    let soon = Duration::from_millis(DRILL_SOON_MS);
+    let ends = Instant::now() + soon + within;
+    let task = runtime.clone();
+    runtime.spawn(Box::pin(async move {
+        task.sleep(soon).await;
+        // One more than the workers, because the last task stays with this thread.
+        for _ in 0..=tokio::runtime::Handle::current().metrics().num_workers() {
+            task.spawn(Box::pin(async move {
+                std::thread::sleep(ends.saturating_duration_since(Instant::now()))
+            }));
+        }
+    }));
 }
 
 /// Spawns the helper, and waits until it has attached.
