@@ -209,8 +209,16 @@ groups:
           summary: A site has no node in the cluster.
           description: Site {{ $labels.node_zone }} of {{ $labels.job }} is down or cut off. No further site may fail.
           runbook_url: docs/runbook/alerts.md#holdfastsitedown
+      - alert: HoldfastNodeSlow
+        expr: max_over_time(holdfast_slow[1m]) == 1
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: A node is much slower than its peers.
+          description: '{{ $labels.instance }} has given up its shards, and sends its clients elsewhere.'
+          runbook_url: docs/runbook/alerts.md#holdfastnodeslow
       - alert: HoldfastNodeIsolated
-        expr: holdfast_isolated == 1
+        expr: holdfast_isolated == 1 unless holdfast_slow == 1
         for: 2m
         labels: {severity: warning}
         annotations:

@@ -621,6 +621,21 @@ tests:
         eval_time: 18m
         exp_samples:
           - {labels: '{alertname="HoldfastSiteDown", job="bad", node_zone="b"}', value: 1}
+  - name: a slow node is named, and does not count as partitioned
+    interval: 30s
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x20}
+      - {series: 'holdfast_slow{job="bad",instance="2"}', values: 1+0x20}
+      - {series: 'holdfast_isolated{job="bad",instance="2"}', values: 1+0x20}
+      - {series: 'holdfast_slow{job="good",instance="1"}', values: 0+0x20}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="HoldfastNodeSlow", instance="2"}', value: 1}
+      - expr: count(ALERTS{alertname="HoldfastNodeIsolated"})
+        eval_time: 5m
+        exp_samples: []
   - name: an isolated node, and misplaced racks
     interval: 1m
     input_series:

@@ -320,13 +320,13 @@ fn drain(edges: Arc<holdfast_api::ApiState>, stop: Stop, deadline: Duration) -> 
     })
 }
 
-/// A node is unready only while it is partitioned from the nodes that took over its shards. It stays ready
+/// A node is unready only while other nodes serve its shards because it is partitioned or slow. It stays ready
 /// when the store is full or unreachable, because only writes fail and no other node would do better.
 fn ready(isolated: Option<&Isolated>) -> Result<(), String> {
     if isolated.is_some_and(|isolated| *isolated.borrow()) {
         return Err(
-            "partitioned from the other nodes, which took over its shards; it rejoins when they are \
-             reachable"
+            "partitioned from the other nodes or much slower than they are, so they took over its shards; it \
+             returns by itself"
                 .into(),
         );
     }

@@ -9,6 +9,7 @@
 //! |---|---|
 //! | `gate` | The tests with random faults |
 //! | `sites` | Scripted tests of nine nodes in three sites |
+//! | `slow` | Scripted tests of slow and flapping nodes |
 //! | `world` | The executor, clock and random numbers |
 //! | `store` | An unreliable store with three replicas |
 //! | `log` | The ownership log |
@@ -28,5 +29,6 @@ mod oracle;
 mod people;
 mod run;
 mod sites;
+mod slow;
 mod store;
 mod world;

@@ -80,13 +80,26 @@ pub fn play(seed: u64, breaks: Breaks) -> Outcome {
 }
 
 /// Runs a script instead of random faults, with the same checks.
-pub fn scripted(names: &[String], sessions: u64, script: impl FnOnce(&World, &Cluster)) -> Outcome {
-    let seed = 1;
+pub fn scripted(
+    seed: u64,
+    names: &[String],
+    sessions: u64,
+    script: impl FnOnce(&World, &Cluster),
+) -> Outcome {
     let rng = Rng::new(seed);
     let stage = prepare(seed, World::new(&rng), &rng, Breaks::default(), names);
     stage.talk(sessions);
     script(&stage.world, &stage.cluster);
     stage.finish(seed)
+}
+
+/// Advances the simulated clock until the condition holds, and returns whether it did.
+pub fn within(world: &World, seconds: u64, condition: impl Fn() -> bool) -> bool {
+    let end = world.now() + seconds * 1_000_000_000;
+    while !condition() && world.now() < end && !world.is_spinning() {
+        world.run_until(Duration::from_millis(100), || false);
+    }
+    condition()
 }
 
 fn prepare(seed: u64, world: World, rng: &Rng, breaks: Breaks, names: &[String]) -> Simulation {

@@ -5,7 +5,7 @@ use std::time::Duration;
 use holdfast_ownership::Reason;
 
 use crate::cluster::{Cluster, SHARDS};
-use crate::run::scripted;
+use crate::run::{scripted, within};
 use crate::world::World;
 
 pub const ROUND_TRIP: Duration = Duration::from_millis(40);
@@ -24,7 +24,7 @@ struct Sites<'a> {
 fn run(nodes_per_site: u8, sessions: u64, script: impl FnOnce(&Sites<'_>)) {
     let nodes = (0..nodes_per_site).flat_map(|number| ["a", "b", "c"].map(|site| format!("{site}-{number}")));
     let names: Vec<String> = nodes.collect();
-    let outcome = scripted(&names, sessions, |world, cluster| {
+    let outcome = scripted(1, &names, sessions, |world, cluster| {
         let sites = Sites { world, cluster, names: &names };
         assert!(sites.within(5, || sites.is_balanced()), "new nodes get shards without a delay");
         script(&sites);
@@ -55,13 +55,8 @@ impl Sites<'_> {
         self.names.iter().map(String::as_str).filter(|name| self.cluster.is_isolated(name)).collect()
     }
 
-    /// Advances the simulated clock until the condition holds, and returns whether it did.
     fn within(&self, seconds: u64, condition: impl Fn() -> bool) -> bool {
-        let end = self.world.now() + seconds * 1_000_000_000;
-        while !condition() && self.world.now() < end && !self.world.is_spinning() {
-            self.world.run_until(Duration::from_millis(100), || false);
-        }
-        condition()
+        within(self.world, seconds, condition)
     }
 
     fn cut(&self, from: &str, to: &str) {

@@ -9,6 +9,7 @@ pub mod backlog;
 pub mod capacity;
 pub mod contacts;
 mod corrections;
+pub mod health;
 mod mailbox;
 pub mod messages;
 pub mod messaging;

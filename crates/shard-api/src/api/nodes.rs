@@ -103,6 +103,8 @@ pub enum Timeout {
     StoreTurn,
     /// How long a router waits for the owner to confirm a new stream.
     StreamOpen,
+    /// A node whose store requests take less than this is never slow, however fast its peers are.
+    Slow,
 }
 
 impl Timeout {
@@ -115,6 +117,7 @@ impl Timeout {
             Self::StoreAsked => (limits::STORE_ASKED, 15),
             Self::StoreTurn => (limits::STORE_TURN, 10),
             Self::StreamOpen => (limits::OWNER_AGAIN * 10, 15),
+            Self::Slow => (100, 5),
         };
         Duration::from_millis(millis).max(peers.round_trip().unwrap_or_default() * round_trips)
     }

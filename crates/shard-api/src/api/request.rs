@@ -14,6 +14,7 @@ use holdfast_store::store::journal::epoch_start::Chain;
 
 use super::background::erasure::ErasureRequest;
 use super::background::import::{RecordImport, RecordImported};
+use super::health::HealthReport;
 use super::overview::Overview;
 use super::queues::QueueStatus;
 use super::{AgentSummary, EventPage, Principal, Receipt, RequestError, Summary, place};
@@ -67,6 +68,9 @@ pub enum Request {
     /// Whether the store responds; sent by a node that cannot reach it.
     #[peer(9)]
     StoreAnswers,
+    /// The delays of one node.
+    #[peer(11)]
+    Health,
     /// The conversations and agents of one node, for supervisors.
     #[peer(10)]
     Overview,
@@ -122,6 +126,7 @@ impl Request {
             | Self::WaitReport { .. }
             | Self::QueueStats
             | Self::StoreAnswers
+            | Self::Health
             | Self::Overview => place::shard_of_matchmaker(shards),
             Self::Import(import) => place::shard_of_journal(&import.journal, shards),
             Self::Contact(_) => place::shard_of_directory(shards),
@@ -161,6 +166,8 @@ pub enum Response {
     Yes,
     #[peer(9)]
     Overview(#[peer(14)] Box<Overview>),
+    #[peer(10)]
+    Health(#[peer(25)] HealthReport),
     /// The conversation that continues the thread.
     #[peer(220)]
     Reopened {
@@ -218,6 +225,8 @@ of_kind! {
     into_imported -> RecordImported: Self::Imported(imported) => imported;
     /// The marker of the erased journal.
     into_marker -> Marker: Self::Erased(marker) => marker;
+    /// A node's delays.
+    into_health -> HealthReport: Self::Health(report) => report;
     /// All queues.
     into_queues -> BTreeMap<String, QueueStatus>: Self::Queues(queues) => queues;
     /// Conversations and agents.

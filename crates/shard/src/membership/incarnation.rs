@@ -11,7 +11,7 @@ use std::time::Duration;
 use futures_util::FutureExt as _;
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
 use holdfast_base::limits;
-use holdfast_ownership::{Answer, Command, Epoch, Incarnation, Map, Reason, Shard, State, surplus};
+use holdfast_ownership::{Command, Epoch, Incarnation, Map, Shard, State, surplus};
 use holdfast_shard_api::api::Wait;
 use holdfast_shard_api::api::nodes::{Method, Peers};
 use holdfast_shard_api::api::ownership::OwnershipLog;
@@ -19,15 +19,21 @@ use holdfast_shard_api::api::place;
 use holdfast_shard_api::api::request::Request;
 use holdfast_store::runtime::{mpsc, watch};
 use holdfast_store::store::{journal, rows};
+use tokio::sync::Notify;
 
 use super::Drain;
 use super::fences::Fences;
+use super::shutdown::Shutdown;
 use super::sites::{PARALLEL_HANDOVERS, Probation};
 use super::store_probe::{StoreHistory, StoreProbe, StoreReachability};
 use crate::fence::{CheckPace, FenceChecks};
 use crate::services::NodeServices;
+use crate::services::health::Probe;
 use crate::worker::End;
 use crate::worker::workers::{Ended, ShardWorkers};
+
+/// The number of shards that a slow node hands over concurrently, because each handover is slow too.
+const SLOW_HANDOVERS: usize = 128;
 
 /// Why an incarnation ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,7 +71,7 @@ enum Done {
     /// A proposal whose result is not needed has finished.
     Proposed,
     /// The periodic fence check has finished.
-    Probed(StoreReachability),
+    Probed(StoreReachability, Probe),
     /// It is time to repeat the notification to workers that shard owners have changed.
     Paused { with_matchmaker: bool },
 }
@@ -93,14 +99,16 @@ pub(super) struct RunningIncarnation {
     leaving: BTreeMap<Shard, Epoch>,
     jobs: FuturesUnordered<Wait<Done>>,
     draining: Option<Drain>,
-    /// Whether an operator has drained this incarnation.
-    is_drained_by_operator: bool,
+    /// Whether this incarnation was drained by an operator, or because it is slow.
+    is_drained: bool,
     /// The sum of all epochs when workers were last notified. Any change of owner raises it.
     notified_epochs: u64,
     /// The epoch of the matchmaker's shard at that time.
     matchmaker_epoch: Option<Epoch>,
     pausing: bool,
     store_history: StoreHistory,
+    /// Notified after each probe of the store.
+    pub(super) probed: Arc<Notify>,
     probation: Probation,
     over: Option<EndReason>,
 }
@@ -128,11 +136,12 @@ impl RunningIncarnation {
             leaving: BTreeMap::new(),
             jobs: FuturesUnordered::new(),
             draining: None,
-            is_drained_by_operator: false,
+            is_drained: false,
             notified_epochs: 0,
             matchmaker_epoch: None,
             pausing: false,
             store_history: StoreHistory::default(),
+            probed: Arc::default(),
             probation: Probation::default(),
             over: None,
         }
@@ -173,6 +182,7 @@ impl RunningIncarnation {
                 .await;
         }
         workers.end();
+        holdfast_store::metrics::shard().shards_owned.set(0);
         if let Some(order) = draining {
             // The requester may have timed out.
             let _ = order.done.send(());
@@ -205,7 +215,7 @@ impl RunningIncarnation {
     fn apply_map(&mut self, map: &Arc<Map>) {
         self.services.takeover_log.saw(map, Some(self.me));
         self.services.list_writer.set_nodes(map.in_state(State::Up).count());
-        self.apply_operators_drain(map);
+        self.apply_drain(map);
         let granted: Vec<(Shard, Epoch)> = map.owned_by(self.me).collect();
         for (shard, epoch) in granted {
             let known = self.working.get(&shard) == Some(&epoch)
@@ -233,14 +243,10 @@ impl RunningIncarnation {
         self.hand_over(map);
     }
 
-    /// Detects a drain by an operator. The node then hands over all shards, but stays a member and keeps
-    /// serving its clients.
-    fn apply_operators_drain(&mut self, map: &Map) {
-        if self.draining.is_none()
-            && !self.is_drained_by_operator
-            && map.state(self.me) == Some(State::Draining)
-        {
-            self.is_drained_by_operator = true;
+    /// Detects a drain that is no shutdown. The node then hands over all shards, but stays a member.
+    fn apply_drain(&mut self, map: &Map) {
+        if self.draining.is_none() && !self.is_drained && map.state(self.me) == Some(State::Draining) {
+            self.is_drained = true;
             tracing::info!(
                 incarnation = self.me.0,
                 "draining: this node hands over its shards and accepts no new ones"
@@ -283,15 +289,17 @@ impl RunningIncarnation {
 
     /// Releases surplus shards, a few at a time.
     fn hand_over(&mut self, map: &Map) {
-        let now = Duration::from_nanos(self.services.runtime.monotonic());
-        let at_once = if self.peers.round_trip().is_some() {
+        let now = self.services.uptime();
+        let at_once = if self.services.health.lock().is_withdrawn() {
+            SLOW_HANDOVERS
+        } else if self.peers.round_trip().is_some() {
             self.probation.observe(map, now);
             PARALLEL_HANDOVERS
         } else {
             limits::HANDED_OVER_AT_ONCE
         };
         let room = at_once.saturating_sub(self.leaving.len());
-        let gives_all = self.draining.is_some() || self.is_drained_by_operator;
+        let gives_all = self.draining.is_some() || self.is_drained;
         if room == 0 || (!gives_all && !self.leaving.is_empty()) {
             return;
         }
@@ -366,8 +374,14 @@ impl RunningIncarnation {
                 self.pausing = false;
                 self.services.local_shards.shards_moved(with_matchmaker);
             }
-            Done::Probed(reach) => {
+            Done::Probed(reach, probe) => {
                 self.services.takeover_log.tell();
+                if reach == StoreReachability::Silent {
+                    self.services.health.lock().record_outage();
+                } else {
+                    self.services.health.lock().record_probe(probe, self.services.uptime());
+                }
+                self.probed.notify_one();
                 if self.store_history.is_cut(reach, self.services.runtime.monotonic()) {
                     self.over = Some(EndReason::Cut);
                 } else if reach == StoreReachability::Fenced {
@@ -380,9 +394,11 @@ impl RunningIncarnation {
     }
 
     /// Schedules the next periodic fence check. It detects an eviction or a lost store connection even on an
-    /// idle node, before a client's request runs into the failure.
+    /// idle node, before a client's request runs into the failure. It also measures the node's delays.
     fn probe_store(&mut self) {
-        let pause = self.services.runtime.sleep(Duration::from_millis(limits::IDLE_LOOK_MS));
+        let interval = Duration::from_millis(limits::IDLE_LOOK_MS);
+        let due = self.services.uptime() + interval;
+        let pause = self.services.runtime.sleep(interval);
         let map = self.ownership_log.view().map.clone();
         let others = map.in_state(State::Up).filter(|incarnation| *incarnation != self.me);
         let others = others.filter_map(|incarnation| {
@@ -397,7 +413,11 @@ impl RunningIncarnation {
         };
         self.jobs.push(Box::pin(async move {
             pause.await;
-            Done::Probed(probe.run().await)
+            let runtime = probe.runtime.clone();
+            let began = Duration::from_nanos(runtime.monotonic());
+            let reach = probe.run().await;
+            let store = Duration::from_nanos(runtime.monotonic()).saturating_sub(began);
+            Done::Probed(reach, Probe { stall: began.saturating_sub(due), store })
         }));
     }
 
@@ -436,39 +456,5 @@ impl RunningIncarnation {
         let alone = !map.in_state(State::Up).any(|incarnation| incarnation != self.me);
         let owns = map.owned_by(self.me).next().is_some();
         self.leaving.is_empty() && (alone || (self.working.is_empty() && !owns))
-    }
-}
-
-/// The last steps of a graceful shutdown.
-struct Shutdown {
-    services: NodeServices,
-    ownership_log: Arc<dyn OwnershipLog>,
-    me: Incarnation,
-    workers: Arc<ShardWorkers>,
-    /// The shards that no other node could take.
-    shards: Vec<Shard>,
-}
-
-impl Shutdown {
-    /// Stops the remaining workers, evicts this incarnation and stores its fence, so that successors do not
-    /// have to store it. Gives up after a timeout.
-    async fn run_with_timeout(self) {
-        let within = Duration::from_millis(limits::FAREWELL);
-        let late = self.services.runtime.sleep(within * 2);
-        futures_util::future::select(Box::pin(self.run_steps(within)), late).await;
-    }
-
-    async fn run_steps(&self, within: Duration) {
-        let incarnation = self.me;
-        let ownership_log = &self.ownership_log;
-        let of = rows::FenceKey { generation: ownership_log.view().map.generation(), number: incarnation.0 };
-        futures_util::future::join_all(self.shards.iter().map(|shard| self.workers.stop(shard.0, within)))
-            .await;
-        let deposed = ownership_log.propose(Command::Depose { incarnation, reason: Reason::Stopped }).await;
-        if matches!(deposed, Ok(Answer::Done | Answer::Unchanged))
-            && self.services.rows.fence(of).await.is_ok()
-        {
-            let _ = ownership_log.propose(Command::Fenced { incarnation }).await;
-        }
     }
 }

@@ -5,13 +5,17 @@
 //! |---|---|
 //! | `incarnation` | Runs one incarnation, from its join to its end |
 //! | `fences` | Holds shards back until the necessary fences are stored |
+//! | `health_watch` | Gives up the shards while this node is much slower than its peers |
+//! | `shutdown` | The last steps of a graceful shutdown |
 //! | `owners` | The router's view of the map |
 //! | `sites` | The additional rules of a cluster that spans sites |
 //! | `store_probe` | Distinguishes a store outage from a failure of this node's connection to it |
 
 mod fences;
+mod health_watch;
 mod incarnation;
 mod owners;
+mod shutdown;
 mod sites;
 mod store_probe;
 #[cfg(test)]
@@ -23,6 +27,7 @@ use std::time::Duration;
 use futures_util::future::{Either, select};
 use holdfast_ownership::{Answer, Command, Incarnation, Join, Nonce, Reason};
 
+pub use health_watch::HealthWatch;
 pub use owners::MapOwners;
 
 use holdfast_base::limits;
@@ -100,6 +105,17 @@ impl Membership {
         self.isolated.subscribe()
     }
 
+    /// The watch over this node's delays.
+    #[must_use]
+    pub fn health(&self) -> HealthWatch {
+        HealthWatch {
+            services: self.services.clone(),
+            ownership_log: self.ownership_log.clone(),
+            peers: self.peers.clone(),
+            name: self.me.node.clone(),
+        }
+    }
+
     /// Runs one incarnation after another, until a `Drain` arrives.
     pub async fn run(self) {
         let Some(reach) = self.reach() else { return self.run_incarnations().await };
@@ -125,12 +141,7 @@ impl Membership {
         while let Some(incarnation) = joined {
             let began = self.services.runtime.monotonic();
             self.owners.is_now(Some(incarnation));
-            let running = RunningIncarnation::begin(
-                (&self.services, &self.ownership_log, &self.peers),
-                incarnation,
-                self.fence_checks,
-            );
-            let over = running.run(&mut self.orders).await;
+            let over = self.run_incarnation(incarnation).await;
             self.owners.is_now(None);
             holdfast_store::metrics::shard().lives_ended.with_label_values(&[over.name()]).inc();
             match over {
@@ -152,6 +163,27 @@ impl Membership {
             let lasted = Duration::from_nanos(self.services.runtime.monotonic().saturating_sub(began));
             joined = self.join_again(rest.after(lasted)).await;
         }
+    }
+
+    async fn run_incarnation(&mut self, incarnation: Incarnation) -> EndReason {
+        let ports = (&self.services, &self.ownership_log, &self.peers);
+        let running = RunningIncarnation::begin(ports, incarnation, self.fence_checks);
+        let (health, probed) = (self.health(), running.probed.clone());
+        let watching = Box::pin(health.run(incarnation, &probed, &self.isolated));
+        let over = match select(Box::pin(running.run(&mut self.orders)), watching).await {
+            Either::Left((over, _)) => over,
+            Either::Right(((), running)) => running.await,
+        };
+        let was_planned =
+            over == EndReason::Stopped || self.end_reason(incarnation) == Some(Reason::Operator);
+        self.services.health.lock().record_end(was_planned, self.services.uptime());
+        holdfast_store::metrics::health().is_withdrawn.set(0);
+        self.isolated.set(Cause::Slow, false);
+        over
+    }
+
+    fn end_reason(&self, incarnation: Incarnation) -> Option<Reason> {
+        self.ownership_log.view().map.incarnations().get(&incarnation)?.ended
     }
 
     /// Rejoins. If that outlasts the grace period, the node is marked as isolated until it succeeds.
@@ -238,8 +270,10 @@ impl Membership {
     }
 
     fn deposed(&self, incarnation: Incarnation) {
-        let map = &self.ownership_log.view().map;
-        match map.incarnations().get(&incarnation).and_then(|info| info.ended) {
+        match self.end_reason(incarnation) {
+            Some(Reason::GaveUp) => {
+                tracing::info!(%incarnation, "this node ended its incarnation; rejoining")
+            }
             Some(Reason::Operator) => {
                 tracing::info!(%incarnation, "an operator ended this incarnation; rejoining");
             }

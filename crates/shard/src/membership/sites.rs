@@ -32,12 +32,14 @@ pub(super) enum Cause {
     Evicted,
     /// It reaches neither the store nor another site, so it cannot find out whether it was evicted.
     Minority,
+    /// It is much slower than its peers.
+    Slow,
 }
 
 /// Publishes whether any [`Cause`] applies.
 #[derive(Default)]
 pub(super) struct Isolation {
-    causes: Mutex<[bool; 2]>,
+    causes: Mutex<[bool; 3]>,
     published: watch::Sender<bool>,
 }
 

@@ -100,6 +100,7 @@ impl LocalCalls {
             // These requests involve no worker. The `server` module handles them.
             Request::QueueStats
             | Request::StoreAnswers
+            | Request::Health
             | Request::Overview
             | Request::PurgeSearch
             | Request::Continue { .. }

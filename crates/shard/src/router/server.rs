@@ -130,9 +130,10 @@ impl PeerServer {
     async fn answer(&self, request: Request) -> Answer {
         let shard = request.shard(self.search.local_shards.count());
         match &request {
-            // Any node can serve the requests in the first three arms, so those arms do not wait for a
+            // Any node can serve the requests in the first four arms, so those arms do not wait for a
             // worker.
             Request::StoreAnswers => return self.store().await,
+            Request::Health => return Answer(Ok(Response::Health(self.services.health_report()))),
             Request::PurgeSearch => return self.purge_search().await,
             closed @ (Request::Reopen { .. } | Request::Continue { .. }) => {
                 let search = self.search.clone();

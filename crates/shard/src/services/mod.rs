@@ -2,11 +2,13 @@
 //! which shards the node owns. They also outlive the node's incarnations (its periods of cluster membership).
 //! A `FenceChecks` value belongs to a single incarnation, so the workers receive that value separately.
 
+pub mod health;
 pub mod local;
 pub mod page_reads;
 pub mod recovery;
 
 use std::sync::{Arc, OnceLock};
+use std::time::Duration;
 
 use holdfast_base::types::{AgentId, PartyId, SessionId};
 use holdfast_config::center::Person;
@@ -15,6 +17,7 @@ use holdfast_conversation::session::Refusal;
 use holdfast_shard_api::api::access::Access;
 use holdfast_shard_api::api::background::erasure::ErasurePorts;
 use holdfast_shard_api::api::background::{MaintenanceJob, RecordFilter};
+use holdfast_shard_api::api::health::HealthReport;
 use holdfast_shard_api::api::outbound::OutboundPort;
 use holdfast_shard_api::api::overview::Overviews;
 use holdfast_shard_api::api::queues::QueueStats;
@@ -34,7 +37,9 @@ use holdfast_store::store::monthly::ListWriter;
 use holdfast_store::store::revisions::Revisions;
 use holdfast_store::store::rows::{ReadError, Rows};
 use holdfast_store::store::status::StatusCell;
+use parking_lot::Mutex;
 
+use crate::services::health::Health;
 use crate::services::local::LocalShards;
 use crate::services::recovery::RecoveryQueue;
 use crate::takeovers::TakeoverLog;
@@ -64,6 +69,8 @@ pub struct NodeServices {
     pub overviews: Arc<Overviews>,
     /// The takeovers that this node has observed.
     pub takeover_log: Arc<TakeoverLog>,
+    /// This node's recent delays; empty on a single node.
+    pub health: Arc<Mutex<Health>>,
     /// Throttles background reads after a takeover, so that client requests are served first.
     pub recovery: Arc<RecoveryQueue>,
     /// The client for external systems.
@@ -89,6 +96,15 @@ pub struct NodeServices {
 }
 
 impl NodeServices {
+    /// The time since the process started.
+    pub(crate) fn uptime(&self) -> Duration {
+        Duration::from_nanos(self.runtime.monotonic())
+    }
+
+    pub(crate) fn health_report(&self) -> HealthReport {
+        self.health.lock().report(self.uptime())
+    }
+
     /// Lists records. Any node can serve this request, because the records are read from the store.
     pub fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>> {
         let lists = self.record_lists(&query);

@@ -19,7 +19,7 @@ use holdfast_store::store::rows::Rows;
 
 use super::{LocalSettings, StartError, poll, services};
 use crate::fence::CheckPace;
-use crate::membership::{Drain, Isolated, MapOwners, Membership};
+use crate::membership::{Drain, HealthWatch, Isolated, MapOwners, Membership};
 use crate::router::edge::EdgeFeed;
 use crate::router::{ClusterRouter, OwnerSearch, PeerServer, PeerShards};
 use crate::services::NodeServices;
@@ -65,6 +65,8 @@ pub struct Many {
     pub edge_feed: EdgeFeed,
     /// Whether this node is cut off from the cluster.
     pub isolated: Isolated,
+    /// Collects the delays of all nodes.
+    pub health: HealthWatch,
     orders: mpsc::Sender<Drain>,
     runtime: Arc<dyn Runtime>,
 }
@@ -100,6 +102,7 @@ pub async fn start_many(
         member.fence_checks,
     );
     let isolated = membership.isolated();
+    let health = membership.health();
     runtime.spawn(Box::pin(seen.ring()));
     runtime.spawn(Box::pin(membership.run()));
     runtime.spawn(Box::pin(keep_board(services.clone(), search.clone())));
@@ -118,6 +121,7 @@ pub async fn start_many(
         router: Arc::new(ClusterRouter::on(search.clone(), services.clone())),
         serve: PeerServer::new(services, search),
         isolated,
+        health,
         orders,
         runtime,
     })

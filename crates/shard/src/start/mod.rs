@@ -203,6 +203,7 @@ pub async fn services(
         queue_stats: Arc::default(),
         overviews,
         takeover_log,
+        health: Arc::default(),
         recovery,
         outside: Arc::new(NoOutbound),
         hasher: Hasher::new(&secret),

@@ -94,6 +94,12 @@ impl Key {
 /// The error for a request that finds its queue full.
 const BUSY: RequestError = RequestError::Busy { retry_ms: limits::REPEAT_AFTER };
 
+/// Counts a request that is rejected because too much work is waiting, and returns its error.
+fn shed(reason: &'static str) -> RequestError {
+    holdfast_store::metrics::shed(reason);
+    BUSY
+}
+
 /// The result of an operation that the worker started.
 enum Completion {
     /// A journal was read. The `JournalId` is set if it came from the active list.

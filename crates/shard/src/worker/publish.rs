@@ -14,7 +14,7 @@ use holdfast_store::store::rows::FenceState;
 
 use super::journal::{AfterPublish, Follower, Item, Journals, Machine, OpenJournal};
 use super::read::needs_page;
-use super::{BUSY, Completion, Key, Worker};
+use super::{Completion, Key, Worker, shed};
 
 /// What a clean fence check allows.
 #[derive(Debug, Default)]
@@ -77,7 +77,7 @@ impl Worker {
         let refusal = if journal.window.last() > Seq(0) { Refusal::Rewound } else { Refusal::NoSession };
         let waiting: usize = self.checking.iter().map(|(_, covered)| covered.ahead.len()).sum();
         if waiting >= limits::SESSION_HELD {
-            return caller.reject(BUSY);
+            return caller.reject(shed("session_queue"));
         }
         match self.shared.fence_checks.now() {
             Some(FenceState::Clean) => caller.reject(refusal.into()),

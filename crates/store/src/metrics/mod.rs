@@ -8,6 +8,7 @@ mod cluster;
 mod contacts;
 mod copied;
 mod files;
+mod health;
 mod held;
 mod knowledge;
 mod messaging;
@@ -31,6 +32,7 @@ pub use cluster::Cluster;
 pub use contacts::Contacts;
 pub use copied::Copied;
 pub use files::Files;
+pub use health::Health;
 pub use held::{Edge, Listeners, Offers, Process, Shard, Store};
 pub use knowledge::Knowledge;
 pub use messaging::Messaging;
@@ -59,6 +61,7 @@ struct All {
     privacy: Privacy,
     restore: Restore,
     sites: Sites,
+    health: Health,
     process: Process,
     config_behind: IntGauge,
     store_reads: IntCounter,
@@ -85,6 +88,7 @@ static ALL: LazyLock<All> = LazyLock::new(|| {
         privacy: Privacy::register(&registry),
         restore: Restore::register(&registry),
         sites: Sites::register(&registry),
+        health: Health::register(&registry),
         process: Process::register(&registry),
         config_behind: held::gauge(&registry, table::CONFIG_BEHIND),
         store_reads: held::counter(&registry, table::STORE_READS),
@@ -198,6 +202,12 @@ pub fn reports() -> &'static Reports {
 #[must_use]
 pub fn privacy() -> &'static Privacy {
     &ALL.privacy
+}
+
+/// The delays by which a node compares itself with its peers.
+#[must_use]
+pub fn health() -> &'static Health {
+    &ALL.health
 }
 
 /// The metrics of zones and sites.

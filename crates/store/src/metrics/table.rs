@@ -118,7 +118,13 @@ metrics! {
     ROUND_TRIP_LIMIT = Gauge "holdfast_round_trip_limit_microseconds" [] "microseconds"
         "The value of `cluster.round_trip`; 0 if it is not set.";
     ISOLATED = Gauge "holdfast_isolated" [] "0 or 1"
-        "1 while this node is partitioned from its cluster and sends its clients elsewhere.";
+        "1 while this node is partitioned from its cluster or slow, and sends its clients elsewhere.";
+    SLOW = Gauge "holdfast_slow" [] "0 or 1"
+        "1 while this node has given up its shards because it is much slower than its peers, or flaps.";
+    PROBE_STORE = Gauge "holdfast_probe_store_milliseconds" [] "milliseconds"
+        "Median time of this node's last seven periodic fence checks.";
+    PROBE_STALL = Gauge "holdfast_probe_stall_milliseconds" [] "milliseconds"
+        "Median time for which those checks waited for a worker thread.";
     MAP_APPLIED = Gauge "holdfast_map_applied" [] "entries"
         "Index of the last Raft log entry applied to this node's ownership map.";
     PROPOSALS = Gauge "holdfast_proposals" ["outcome"] "proposals"

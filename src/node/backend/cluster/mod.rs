@@ -112,6 +112,7 @@ pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
     let apart = RaftThread::start(&**inputs.runtime).context("cannot start the Raft thread")?;
     let wires = wires((settings, apart), &secret, tls.as_deref())?;
     wires.port.serve(socket);
+    runtime.spawn(Box::pin(wires.detector.watch_workers()));
     let directory: PathBuf = settings.store.directory.join("raft");
     let config = raft_config(settings, &address);
     let transport = Arc::new(RaftTransport::new(wires.dialer.clone(), inputs.runtime.clone()));
@@ -137,20 +138,21 @@ pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
         me: me(settings, current_address(settings.cluster.ip, address.clone())),
         fence_checks: inputs.fence_checks,
     };
+    let outside = Arc::new(Outbound::new(inputs.runtime.clone(), holdfast_api::auth::links::seal));
+    let ports =
+        Ports { ownership_log, peers, takeover_log, outside: outside.clone(), local: settings.local() };
+    let many = founding.start_shards(ports.clone(), member).await?;
     let admin = Arc::new(RaftAdmin {
         name: settings.cluster.name.clone(),
         keyspace: settings.store.cassandra.keyspace.clone(),
         cluster: cluster.clone(),
         links: wires.links.clone(),
         port: wires.port.clone(),
-        takeover_log: takeover_log.clone(),
+        takeover_log: ports.takeover_log,
+        health: many.health.clone(),
         rows: inputs.rows.clone(),
         runtime: inputs.runtime.clone(),
     });
-    let outside = Arc::new(Outbound::new(inputs.runtime.clone(), holdfast_api::auth::links::seal));
-    let ports =
-        Ports { ownership_log, peers, takeover_log, outside: outside.clone(), local: settings.local() };
-    let many = founding.start_shards(ports, member).await?;
     watching.levels.set_stored(many.router.journals().center().level);
     wires.served.serves(many.serve.clone(), None);
     let edge_feed = many.edge_feed.clone().with_vapid_key(holdfast_outbound::outbound::push::vapid_key);

@@ -12,8 +12,20 @@ const TAKEOVERS_SHOWN: usize = 8;
 pub(super) fn render(report: &Report) -> String {
     let mut text = head(report);
     text.push('\n');
-    let rows: Vec<[String; 9]> = report.nodes.iter().map(|node| row(report, node)).collect();
-    let titles = ["NODE", "STATE", "ROLE", "SHARDS", "INCARNATION", "ZONE", "LINK", "LAG", "PEER"];
+    let rows: Vec<[String; 11]> = report.nodes.iter().map(|node| row(report, node)).collect();
+    let titles = [
+        "NODE",
+        "STATE",
+        "ROLE",
+        "SHARDS",
+        "INCARNATION",
+        "ZONE",
+        "LINK",
+        "LAG",
+        "PEER",
+        "STORE MS",
+        "STALL MS",
+    ];
     text.push_str(&columns(titles, &rows));
     text.push('\n');
     text.push_str(&shards(report));
@@ -61,7 +73,7 @@ fn head(report: &Report) -> String {
     text
 }
 
-fn row(report: &Report, node: &Node) -> [String; 9] {
+fn row(report: &Report, node: &Node) -> [String; 11] {
     let role = match (node.votes, node.learns) {
         (true, _) if node.leads => "leader",
         (true, _) => "voter",
@@ -70,6 +82,7 @@ fn row(report: &Report, node: &Node) -> [String; 9] {
     };
     let state = match &node.ended {
         Some(why) => format!("{} ({})", node.state, spaced(why)),
+        None if node.health.is_some_and(|health| health.slow) => format!("{} (slow)", node.state),
         None => node.state.clone(),
     };
     let link = match &node.link {
@@ -88,6 +101,8 @@ fn row(report: &Report, node: &Node) -> [String; 9] {
         link,
         node.lag.map_or_else(|| "-".to_owned(), |lag| lag.to_string()),
         dash(&node.peer),
+        node.health.map_or_else(|| "-".to_owned(), |health| health.store_ms.to_string()),
+        node.health.map_or_else(|| "-".to_owned(), |health| health.stall_ms.to_string()),
     ]
 }
 

@@ -21,7 +21,7 @@ use super::admin::admin;
 use super::trail::{self, Trail};
 use super::{Inside, Ops, Problem};
 
-pub use report::{Node, Phase, Raft, Report, Shard, Store, Takeover};
+pub use report::{Health, Node, Phase, Raft, Report, Shard, Store, Takeover};
 
 /// The operations on a cluster that are available to admins.
 pub trait ClusterAdmin: Send + Sync + 'static {

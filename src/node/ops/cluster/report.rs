@@ -102,6 +102,20 @@ pub struct Node {
     /// The state of the link from the reporting node to this node. The value is `None` for a node without a
     /// link and for the reporting node itself.
     pub link: Option<String>,
+    /// What this node measures about itself. It is set only in a report that was requested with `probe=true`,
+    /// and only if the node responds.
+    pub health: Option<Health>,
+}
+
+/// The delays of one node in the last seconds.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Health {
+    /// The median time of a store read, in milliseconds.
+    pub store_ms: u32,
+    /// The median time for which a task that was due had to wait for a thread, in milliseconds.
+    pub stall_ms: u32,
+    /// Whether the node gives up its shards because it is slower than its peers.
+    pub slow: bool,
 }
 
 /// One shard.

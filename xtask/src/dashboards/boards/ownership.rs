@@ -96,6 +96,26 @@ pub const BOARD: Board = Board {
             ],
         },
         Row {
+            title: "Slow nodes",
+            panels: &[
+                lines(
+                    ("Store latency by node", "s"),
+                    "One high line means that the node's path to Cassandra is slow. If all are high, Cassandra is.",
+                    &[("holdfast_probe_store_milliseconds / 1e3", "{{instance}}")],
+                ),
+                lines(
+                    ("Wait for a thread by node", "s"),
+                    "How long due work waits before it runs. It is high on an overloaded or stuttering machine.",
+                    &[("holdfast_probe_stall_milliseconds / 1e3", "{{instance}}")],
+                ),
+                times(
+                    "Slow nodes",
+                    "Nodes that have given up their shards until they are as fast as their peers.",
+                    &[("holdfast_slow", "{{instance}}")],
+                ),
+            ],
+        },
+        Row {
             title: "Sites",
             panels: &[
                 lines(

@@ -239,6 +239,7 @@ impl Cluster {
         for node in self.0.nodes.all() {
             node.seat.cut(false);
             node.port.cut(false);
+            node.port.slow_down(Duration::ZERO);
         }
     }
 

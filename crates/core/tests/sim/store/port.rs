@@ -20,6 +20,8 @@ use crate::world::Gate;
 pub struct Port {
     store: Store,
     cut: Gate,
+    /// The time that is added to each response.
+    delay: Mutex<Duration>,
     /// The previous fence check's key and result, for `Break::LookTooEarly`.
     previous_check: Arc<Mutex<Option<(FenceKey, FenceState)>>>,
     /// The newest incarnation that this process has tried to fence.
@@ -31,6 +33,7 @@ impl Port {
         Arc::new(Self {
             store: store.clone(),
             cut: Gate::default(),
+            delay: Mutex::default(),
             previous_check: Arc::default(),
             newest: Mutex::default(),
         })
@@ -46,11 +49,19 @@ impl Port {
         self.cut.shut(off);
     }
 
+    pub fn slow_down(&self, by: Duration) {
+        *self.delay.lock() = by;
+    }
+
     /// Delays a response until the partition ends.
     fn back<T: Send + 'static>(&self, answer: Pending<T>) -> Pending<T> {
         let cut = self.cut.clone();
+        let (world, delay) = (self.store.0.world.clone(), *self.delay.lock());
         Box::pin(async move {
             let answer = answer.await;
+            if !delay.is_zero() {
+                world.sleep(delay).await;
+            }
             cut.passes().await;
             answer
         })

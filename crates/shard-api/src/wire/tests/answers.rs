@@ -36,6 +36,7 @@ kinds!(kind, KINDS, Answer, {
     Answer(Err(_)) => "refused",
     Answer(Ok(Response::Imported(_))) => "imported",
     Answer(Ok(Response::Yes)) => "yes",
+    Answer(Ok(Response::Health(_))) => "health",
     Answer(Ok(Response::Overview(_))) => "overview",
     Answer(Ok(Response::Reopened { .. })) => "reopened",
     Answer(Ok(Response::Published(_))) => "published",
@@ -322,6 +323,10 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
         ("position-none", Response::Position(None, None)),
         ("queues", Response::Queues(a_board())),
         ("yes", Response::Yes),
+        (
+            "health",
+            Response::Health(crate::api::health::HealthReport { store_ms: 300, ..Default::default() }),
+        ),
         ("imported", Response::Imported(crate::api::background::import::RecordImported::Exists)),
         ("erased", Response::Erased(holdfast_store::store::erasure::Marker { events: 9, files: 2 })),
         ("published", Response::Published(vec![(holdfast_store::store::journal::Epoch(806), Seq(9))])),

@@ -88,6 +88,7 @@ pub(super) fn samples() -> Vec<(String, Request)> {
         ("queues", Request::QueueStats),
         ("recovered", Request::Recovered { shard: 171, epoch: Epoch(806) }),
         ("store", Request::StoreAnswers),
+        ("health", Request::Health),
         ("erase", Request::Erase(Box::new(erasure))),
         ("purge-search", Request::PurgeSearch),
         ("overview", Request::Overview),

@@ -50,7 +50,7 @@ impl PeerRights {
             Request::Recovered { .. } => Err(Denied("recovered")),
             Request::Published { .. } => Err(Denied("journal")),
             Request::Import(_) | Request::Erase(_) | Request::PurgeSearch => Err(Denied("journal")),
-            Request::StoreAnswers => Err(Denied("store")),
+            Request::StoreAnswers | Request::Health => Err(Denied("store")),
             Request::Overview => Err(Denied("overview")),
         }
     }
@@ -86,6 +86,7 @@ impl PeerRights {
             | Response::Contact(_)
             | Response::Imported(_)
             | Response::Yes
+            | Response::Health(_)
             | Response::Erased(_)
             | Response::Published(_)
             | Response::Overview(_)

@@ -17,7 +17,7 @@ use holdfast_store::store::journal::window::{Part, Window};
 use holdfast_store::store::rows::{Batch, ReadError, Rows};
 
 use super::journal::{JournalState, Journals, Machine, OpenJournal, PendingInput, WriteInFlight};
-use super::{BUSY, Completion, Key, Worker};
+use super::{Completion, Key, Worker, shed};
 use crate::services::recovery::RecoveryPermit;
 
 impl Worker {
@@ -38,7 +38,7 @@ impl Worker {
             }
             Some(JournalState::Loading(waiting) | JournalState::Queued(waiting)) => {
                 if waiting.len() >= limits::SESSION_HELD {
-                    return input.reject(BUSY);
+                    return input.reject(shed("session_queue"));
                 }
                 waiting.push(input);
             }

@@ -32,7 +32,7 @@ use self::contact_data::needs_page_after;
 use super::journal::{AfterPublish, Follower, Item, Machine, OpenJournal, PendingInput};
 use super::publish::CallerAhead;
 use super::requests::channel::Incoming;
-use super::{BUSY, Completion, Worker};
+use super::{Completion, Worker, shed};
 
 impl Worker {
     pub(super) fn query(&mut self, journal: &mut OpenJournal, who: Principal, query: Query) {
@@ -104,7 +104,7 @@ impl Worker {
     /// Holds a query until the next publication.
     fn hold_query(journal: &mut OpenJournal, who: Principal, query: Query) {
         if journal.held.len() >= limits::SESSION_HELD {
-            query.refuse(BUSY);
+            query.refuse(shed("session_queue"));
         } else {
             journal.held.push_back(PendingInput::Session(ToSession::Query(who, query)));
         }
@@ -127,7 +127,7 @@ impl Worker {
             return Err(RequestError::Behind);
         }
         if journal.followers.len() >= limits::SESSION_FOLLOWERS {
-            return Err(BUSY);
+            return Err(shed("followers"));
         }
         let Some(session) = journal.session() else { return Err(RequestError::Closing) };
         let id = session.id();
@@ -302,7 +302,7 @@ impl Worker {
         reply: oneshot::Sender<Result<(), RequestError>>,
     ) {
         if journal.followers.len() >= limits::SESSION_FOLLOWERS {
-            let _ = reply.send(Err(BUSY));
+            let _ = reply.send(Err(shed("followers")));
             return;
         }
         let now = self.time_of(journal);

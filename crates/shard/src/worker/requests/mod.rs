@@ -30,7 +30,7 @@ use super::center::report_template_failures;
 use super::effects::shift_deadline;
 use super::journal::{AfterPublish, Machine, OpenJournal, PendingInput, Trigger};
 use super::publish::CallerAhead;
-use super::{BUSY, Worker};
+use super::{BUSY, Worker, shed};
 use crate::worker::effects::routing::SessionQueues;
 
 /// A request with its sender and reply channel.
@@ -65,7 +65,7 @@ impl Worker {
 
     fn hold(journal: &mut OpenJournal, input: PendingInput) {
         if journal.held.len() >= limits::SESSION_HELD {
-            return input.reject(BUSY);
+            return input.reject(shed("session_queue"));
         }
         journal.held.push_back(input);
     }
@@ -214,7 +214,7 @@ impl Worker {
         match self.shared.rows.admits() {
             None => Ok(()),
             Some(Refused::Full) => Err(RequestError::Full),
-            Some(Refused::Busy) => Err(BUSY),
+            Some(Refused::Busy) => Err(shed("store")),
             Some(Refused::Closing) => Err(RequestError::Closing),
         }
     }

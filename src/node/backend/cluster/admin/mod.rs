@@ -14,13 +14,14 @@ use holdfast_cluster::link::{Links, Port};
 use holdfast_cluster::ownership::{Answer, Command, Incarnation, NodeName, Refusal};
 use holdfast_cluster::{Cluster, MemberError, ProposeError};
 use holdfast_core::shard::generation;
+use holdfast_core::shard::membership::HealthWatch;
 use holdfast_core::shard::takeovers::TakeoverLog;
 use holdfast_shard_api::api::Wait;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::{self, Refused, Rows};
 
 use super::figures;
-use crate::node::ops::cluster::{Act, ClusterAdmin, Report, Store, Unable};
+use crate::node::ops::cluster::{Act, ClusterAdmin, Health, Report, Store, Unable};
 
 const TIMEOUT: Duration = Duration::from_millis(limits::OPERATE_WITHIN);
 /// The longest wait for the test read.
@@ -37,6 +38,7 @@ pub(super) struct RaftAdmin {
     pub links: Arc<Links>,
     pub port: Arc<Port>,
     pub takeover_log: Arc<TakeoverLog>,
+    pub health: HealthWatch,
     pub rows: Arc<dyn Rows>,
     pub runtime: Arc<dyn Runtime>,
 }
@@ -72,7 +74,16 @@ impl ClusterAdmin for RaftAdmin {
                     store.error = Some(format!("a test read of Cassandra failed (see {RUNBOOK})"));
                 }
             }
-            Report { store: Some(store), ..admin.report() }
+            let health = admin.health.reports().await;
+            let mut report = Report { store: Some(store), ..admin.report() };
+            for node in &mut report.nodes {
+                node.health = health.get(&node.name).map(|health| Health {
+                    store_ms: health.store_ms,
+                    stall_ms: health.stall_ms,
+                    slow: health.is_withdrawing,
+                });
+            }
+            report
         })
     }
 

@@ -1,0 +1,133 @@
+//! Slow and flapping nodes. The test scripts act as the failure detector.
+
+use std::time::Duration;
+
+use holdfast_ownership::{Command, Reason, State};
+
+use crate::cluster::{Cluster, SHARDS};
+use crate::run::{scripted, within};
+use crate::world::{Rng, World};
+
+const NAMES: [&str; 5] = ["a", "b", "c", "d", "e"];
+
+struct Nodes<'a> {
+    world: &'a World,
+    cluster: &'a Cluster,
+    names: &'a [&'a str],
+}
+
+fn run(seed: u64, count: usize, sessions: u64, script: impl FnOnce(&Nodes<'_>)) {
+    let names = NAMES.map(String::from);
+    let outcome = scripted(seed, &names[..count], sessions, |world, cluster| {
+        let nodes = Nodes { world, cluster, names: &NAMES[..count] };
+        assert!(within(world, 5, || nodes.is_balanced()), "seed {seed}");
+        script(&nodes);
+    });
+    assert!(outcome.failures.is_empty(), "seed {seed}: {:#?}", outcome.failures);
+}
+
+impl Nodes<'_> {
+    fn shards(&self, name: &str) -> usize {
+        let log = self.cluster.log();
+        log.life(name).map_or(0, |incarnation| log.map().owned_by(incarnation).count())
+    }
+
+    fn is_balanced(&self) -> bool {
+        let share = usize::from(SHARDS) / self.names.len();
+        self.names.iter().all(|name| self.shards(name) >= share && !self.cluster.is_isolated(name))
+    }
+
+    fn is_withdrawn(&self, name: &str) -> bool {
+        self.shards(name) == 0 && self.cluster.is_isolated(name)
+    }
+
+    fn slow_down(&self, name: &str, millis: u64) {
+        self.cluster.nodes().get(name).expect("a running node").port.slow_down(Duration::from_millis(millis));
+    }
+}
+
+#[test]
+fn a_node_with_a_slow_store_link_hands_over_and_returns() {
+    run(1, 3, 4, |nodes| {
+        let incarnation = nodes.cluster.log().life("b");
+        nodes.slow_down("b", 300);
+        assert!(within(nodes.world, 8, || nodes.is_withdrawn("b")));
+        assert_eq!(nodes.cluster.log().life("b"), incarnation, "a handover needs no eviction");
+        assert!(!within(nodes.world, 30, || !nodes.is_withdrawn("b")));
+        nodes.slow_down("b", 0);
+        assert!(!within(nodes.world, 8, || !nodes.is_withdrawn("b")));
+        assert!(within(nodes.world, 8, || nodes.is_balanced()));
+    });
+}
+
+#[test]
+fn a_store_that_is_slow_for_all_moves_no_shard() {
+    run(1, 3, 0, |nodes| {
+        let changes = nodes.cluster.log().changes();
+        for millis in [300, 0] {
+            nodes.names.iter().for_each(|name| nodes.slow_down(name, millis));
+            assert!(!within(nodes.world, 30, || !nodes.is_balanced()));
+        }
+        assert_eq!(nodes.cluster.log().changes(), changes);
+    });
+}
+
+#[test]
+fn a_node_that_was_evicted_twice_gets_no_shards_until_it_is_steady() {
+    run(1, 3, 0, |nodes| {
+        nodes.cluster.depose("b", Reason::Silent);
+        assert!(within(nodes.world, 2, || nodes.is_balanced()), "one eviction costs no shards");
+        within(nodes.world, 4, || false);
+        nodes.cluster.depose("b", Reason::Silent);
+        assert!(within(nodes.world, 2, || nodes.is_withdrawn("b")));
+        assert!(!within(nodes.world, 7, || !nodes.is_withdrawn("b")));
+        assert!(within(nodes.world, 8, || nodes.is_balanced()));
+    });
+}
+
+#[test]
+fn a_withdrawn_node_returns_when_the_others_are_lost() {
+    run(1, 3, 0, |nodes| {
+        nodes.slow_down("b", 300);
+        assert!(within(nodes.world, 8, || nodes.is_withdrawn("b")));
+        for name in ["a", "c"] {
+            nodes.cluster.kill(name);
+            nodes.cluster.depose(name, Reason::PortRefuses);
+        }
+        assert!(within(nodes.world, 3, || nodes.shards("b") == usize::from(SHARDS)));
+    });
+}
+
+#[test]
+fn a_node_that_an_operator_drained_stays_drained_after_it_was_slow() {
+    run(1, 3, 0, |nodes| {
+        let incarnation = nodes.cluster.log().life("b").expect("an active node");
+        nodes.cluster.log().apply(&Command::Drain { incarnation }).expect("a valid command");
+        for millis in [300, 0] {
+            nodes.slow_down("b", millis);
+            assert!(!within(nodes.world, 20, || nodes.cluster.log().life("b") != Some(incarnation)));
+        }
+    });
+}
+
+#[test]
+fn of_several_slow_and_flapping_nodes_one_withdraws_at_a_time() {
+    let seeds = if std::env::var_os("FULL_SWEEPS").is_some() { 1_000 } else { 2 };
+    for seed in 1..=seeds {
+        run(seed, 5, 2, |nodes| {
+            let rng = Rng::new(seed);
+            let draining = || nodes.cluster.log().map().in_state(State::Draining).count();
+            ["a", "b"].iter().for_each(|name| nodes.slow_down(name, 300));
+            assert!(within(nodes.world, 10, || draining() > 0), "seed {seed}");
+            for _ in 0..8 {
+                assert!(!within(nodes.world, rng.between(2, 8), || draining() > 1), "seed {seed}");
+                let name = NAMES[rng.index(NAMES.len())];
+                match rng.below(3) {
+                    0 => nodes.cluster.depose(name, Reason::Silent),
+                    1 => nodes.slow_down(name, rng.between(100, 550)),
+                    _ => nodes.slow_down(name, 0),
+                }
+            }
+        });
+    }
+}

@@ -1,0 +1,119 @@
+//! Compares this node's delays with those of its peers, and carries out what [`Health`] decides. A slow node
+//! drains and sends its clients elsewhere. It returns by ending its incarnation, because a drain is final.
+//!
+//! [`Health`]: crate::services::health::Health
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::future::join_all;
+use holdfast_ownership::{Command, Incarnation, Map, NodeName, Reason, State};
+use holdfast_shard_api::api::health::HealthReport;
+use holdfast_shard_api::api::nodes::{Method, Peers, Timeout};
+use holdfast_shard_api::api::ownership::OwnershipLog;
+use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::wire::Answer;
+use holdfast_store::metrics;
+use tokio::sync::Notify;
+
+use super::sites::{Cause, Isolation};
+use crate::services::NodeServices;
+use crate::services::health::{Peer, Standing};
+
+/// The timeout of a request for a report. It spans a stall of the node that asks.
+const REPORT_WITHIN: Duration = Duration::from_secs(2);
+/// A slow node that still has shards after this time evicts itself.
+const DRAIN_WITHIN: Duration = Duration::from_secs(4);
+
+/// Watches how this node's speed compares with that of its peers.
+#[derive(Clone)]
+pub struct HealthWatch {
+    pub(super) services: NodeServices,
+    pub(super) ownership_log: Arc<dyn OwnershipLog>,
+    pub(super) peers: Arc<dyn Peers>,
+    pub(super) name: NodeName,
+}
+
+impl HealthWatch {
+    /// The reports of this node and of the active nodes that respond, by name.
+    pub async fn reports(&self) -> BTreeMap<String, HealthReport> {
+        let peers = self.ask_peers(&self.ownership_log.view().map.clone()).await;
+        let reports = peers.into_iter().filter_map(|(name, peer)| Some((name, peer.report?)));
+        reports.chain([(self.name.0.clone(), self.services.health_report())]).collect()
+    }
+
+    async fn ask_peers(&self, map: &Map) -> Vec<(String, Peer)> {
+        let mut calls = Vec::new();
+        for (name, node) in map.nodes().iter().filter(|(name, _)| **name != self.name) {
+            let Some(state) = map.state(node.incarnation).filter(|state| state.owns()) else { continue };
+            let name = name.0.clone();
+            let call = self.peers.call(&name, Method::Call, Request::Health.encode(), REPORT_WITHIN);
+            calls.push(async move {
+                let answer = call.await.ok().and_then(|answer| Answer::decode(&answer).ok()?.0.ok());
+                let report = answer.and_then(|response| response.into_health().ok());
+                (name, Peer { is_up: state == State::Up, report })
+            });
+        }
+        join_all(calls).await
+    }
+
+    /// Compares now and after each probe, until the future is dropped.
+    pub(super) async fn run(&self, me: Incarnation, probed: &Notify, isolation: &Isolation) {
+        let mut withdrawn_at = None;
+        loop {
+            match self.compare(me).await {
+                Standing::Serving => {}
+                Standing::Announced => continue,
+                Standing::Withdrawn => {
+                    let since = *withdrawn_at.get_or_insert_with(|| self.withdraw(isolation));
+                    self.drain(me, since).await;
+                }
+                Standing::Returning => self.give_up(me).await,
+            }
+            probed.notified().await;
+        }
+    }
+
+    async fn compare(&self, me: Incarnation) -> Standing {
+        let own = self.services.health_report();
+        metrics::health().store.set(own.store_ms.into());
+        metrics::health().stall.set(own.stall_ms.into());
+        let map = self.ownership_log.view().map.clone();
+        let slow_from = Timeout::Slow.on(&*self.peers);
+        // A node that an operator or a shutdown drains must not return by itself.
+        let is_eligible = map.state(me) == Some(State::Up) || self.services.health.lock().is_withdrawn();
+        let needs_peers = self.services.health.lock().needs_peers(slow_from, self.services.uptime());
+        let peers = if is_eligible && needs_peers { self.ask_peers(&map).await } else { Vec::new() };
+        let peers: Vec<Peer> = peers.into_iter().map(|(_, peer)| peer).collect();
+        self.services.health.lock().compare(&peers, slow_from, self.services.uptime())
+    }
+
+    /// Returns the current time.
+    fn withdraw(&self, isolation: &Isolation) -> Duration {
+        let own = self.services.health_report();
+        let why = if own.is_flapping { "flapping" } else { "slow" };
+        tracing::warn!(
+            why,
+            millis = own.delay_ms(),
+            "this node is slower than its peers; giving up its shards"
+        );
+        metrics::health().is_withdrawn.set(1);
+        isolation.set(Cause::Slow, true);
+        self.services.uptime()
+    }
+
+    /// A proposal that fails is repeated after the next probe.
+    async fn drain(&self, me: Incarnation, since: Duration) {
+        let map = self.ownership_log.view().map.clone();
+        if map.state(me) == Some(State::Up) {
+            let _ = self.ownership_log.propose(Command::Drain { incarnation: me }).await;
+        } else if self.services.uptime() > since + DRAIN_WITHIN && map.owned_by(me).next().is_some() {
+            self.give_up(me).await;
+        }
+    }
+
+    async fn give_up(&self, incarnation: Incarnation) {
+        let _ = self.ownership_log.propose(Command::Depose { incarnation, reason: Reason::GaveUp }).await;
+    }
+}

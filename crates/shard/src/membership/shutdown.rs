@@ -1,0 +1,46 @@
+//! Ends an incarnation that has handed over its shards.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use holdfast_base::limits;
+use holdfast_ownership::{Answer, Command, Incarnation, Reason, Shard};
+use holdfast_shard_api::api::ownership::OwnershipLog;
+use holdfast_store::store::rows;
+
+use crate::services::NodeServices;
+use crate::worker::workers::ShardWorkers;
+
+/// The last steps of a graceful shutdown.
+pub(super) struct Shutdown {
+    pub services: NodeServices,
+    pub ownership_log: Arc<dyn OwnershipLog>,
+    pub me: Incarnation,
+    pub workers: Arc<ShardWorkers>,
+    /// The shards that no other node could take.
+    pub shards: Vec<Shard>,
+}
+
+impl Shutdown {
+    /// Stops the remaining workers, evicts this incarnation and stores its fence, so that successors do not
+    /// have to store it. Gives up after a timeout.
+    pub(super) async fn run_with_timeout(self) {
+        let within = Duration::from_millis(limits::FAREWELL);
+        let late = self.services.runtime.sleep(within * 2);
+        futures_util::future::select(Box::pin(self.run_steps(within)), late).await;
+    }
+
+    async fn run_steps(&self, within: Duration) {
+        let incarnation = self.me;
+        let ownership_log = &self.ownership_log;
+        let of = rows::FenceKey { generation: ownership_log.view().map.generation(), number: incarnation.0 };
+        futures_util::future::join_all(self.shards.iter().map(|shard| self.workers.stop(shard.0, within)))
+            .await;
+        let deposed = ownership_log.propose(Command::Depose { incarnation, reason: Reason::Stopped }).await;
+        if matches!(deposed, Ok(Answer::Done | Answer::Unchanged))
+            && self.services.rows.fence(of).await.is_ok()
+        {
+            let _ = ownership_log.propose(Command::Fenced { incarnation }).await;
+        }
+    }
+}

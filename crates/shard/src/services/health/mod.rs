@@ -1,0 +1,190 @@
+//! Decides when this node gives up its shards because it is slow, and when it takes them back. It is pure:
+//! `membership::health_watch` supplies the time and the peers' reports.
+//!
+//! A node compares itself with its peers and not with a constant, so a slow store or saturated machines make
+//! no outlier. It announces its withdrawal first, and proceeds only if every peer then reports none of its own.
+//! Of two nodes, at least one therefore sees the other's announcement.
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::VecDeque;
+use std::time::Duration;
+
+use holdfast_shard_api::api::health::HealthReport;
+
+/// How many probes the medians cover.
+const PROBES: usize = 7;
+/// An outlier's delay is at least this multiple of its peers' median.
+const OUTLIER_RATIO: u32 = 5;
+/// Consecutive comparisons that must find an outlier. Peers that slow down too notice it meanwhile.
+const CONFIRMATIONS: u32 = 3;
+/// How many peers must be up to take the shards.
+const PEERS_NEEDED: usize = 2;
+/// A stall of this length is an incident, as an eviction is.
+const HANG: Duration = Duration::from_secs(1);
+/// Incidents this close together are one, such as a hang and the eviction that it causes.
+const SAME_INCIDENT: Duration = Duration::from_millis(1_500);
+/// A node flaps if an incident follows another within this time.
+const FLAPPING_WITHIN: Duration = Duration::from_secs(60);
+/// How long a node must be healthy before it returns. Each relapse doubles it.
+const PROBATION: Duration = Duration::from_secs(10);
+const MAX_DOUBLINGS: u32 = 5;
+/// A withdrawal is a relapse if it follows a return within this time.
+const RELAPSE_WITHIN: Duration = Duration::from_secs(600);
+
+/// The delays of one periodic fence check.
+#[derive(Clone, Copy, Debug)]
+pub struct Probe {
+    /// How late its timer fired.
+    pub stall: Duration,
+    /// How long the store took.
+    pub store: Duration,
+}
+
+/// Another active node.
+#[derive(Clone, Copy, Debug)]
+pub struct Peer {
+    /// Whether it accepts shards.
+    pub is_up: bool,
+    /// `None` if it did not respond.
+    pub report: Option<HealthReport>,
+}
+
+/// Whether this node serves shards.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Standing {
+    #[default]
+    Serving,
+    /// It has announced its withdrawal, and must compare itself once more.
+    Announced,
+    /// It gives up its shards, and accepts none.
+    Withdrawn,
+    /// Its probation is over, and its incarnation must end so that it can accept shards again.
+    Returning,
+}
+
+/// This node's recent delays and incidents. Times are durations since the process started.
+#[derive(Debug, Default)]
+pub struct Health {
+    probes: VecDeque<Probe>,
+    standing: Standing,
+    confirmations: u32,
+    last_incident: Option<Duration>,
+    flapped_at: Option<Duration>,
+    outlier_at: Option<Duration>,
+    returned_at: Option<Duration>,
+    relapses: u32,
+}
+
+impl Health {
+    /// Records a probe that the store answered.
+    pub fn record_probe(&mut self, probe: Probe, now: Duration) {
+        if self.probes.len() == PROBES {
+            self.probes.pop_front();
+        }
+        self.probes.push_back(probe);
+        if probe.stall >= HANG {
+            self.record_incident(now);
+        }
+    }
+
+    /// Forgets the probes after an outage of the store, from which nodes recover at different times.
+    pub fn record_outage(&mut self) {
+        self.probes.clear();
+    }
+
+    /// Records the end of an incarnation. The next one starts with shards, unless the node withdraws again.
+    pub fn record_end(&mut self, was_planned: bool, now: Duration) {
+        match std::mem::take(&mut self.standing) {
+            Standing::Returning => self.returned_at = Some(now),
+            _ if was_planned => {}
+            _ => self.record_incident(now),
+        }
+    }
+
+    fn record_incident(&mut self, now: Duration) {
+        let gap = self.last_incident.replace(now).map(|last| now.saturating_sub(last));
+        if gap.is_some_and(|gap| (SAME_INCIDENT..=FLAPPING_WITHIN).contains(&gap)) {
+            self.flapped_at = Some(now);
+        }
+    }
+
+    /// What this node tells its peers.
+    #[must_use]
+    pub fn report(&self, now: Duration) -> HealthReport {
+        HealthReport {
+            store_ms: self.median_ms(|probe| probe.store),
+            stall_ms: self.median_ms(|probe| probe.stall),
+            is_flapping: self.is_within_probation(self.flapped_at, now),
+            is_withdrawing: self.standing != Standing::Serving,
+        }
+    }
+
+    /// Missing probes count as instant, so that the first few decide nothing.
+    fn median_ms(&self, delay: impl Fn(&Probe) -> Duration) -> u32 {
+        let mut delays = [Duration::ZERO; PROBES];
+        delays.iter_mut().zip(&self.probes).for_each(|(slot, probe)| *slot = delay(probe));
+        delays.sort_unstable();
+        u32::try_from(delays[PROBES / 2].as_millis()).unwrap_or(u32::MAX)
+    }
+
+    fn is_within_probation(&self, since: Option<Duration>, now: Duration) -> bool {
+        since.is_some_and(|since| now < since + PROBATION * (1 << self.relapses))
+    }
+
+    /// Whether the peers' reports could change the standing. A healthy node sends no request.
+    #[must_use]
+    pub fn needs_peers(&self, slow_from: Duration, now: Duration) -> bool {
+        let own = self.report(now);
+        own.is_withdrawing || own.is_flapping || self.is_slow(&own, slow_from)
+    }
+
+    fn is_slow(&self, own: &HealthReport, slow_from: Duration) -> bool {
+        Duration::from_millis(own.delay_ms().into()) >= slow_from
+            && self.probes.back().is_some_and(|last| last.stall + last.store >= slow_from)
+    }
+
+    /// Compares this node with the reports that its peers gave after the previous call.
+    pub fn compare(&mut self, peers: &[Peer], slow_from: Duration, now: Duration) -> Standing {
+        let own = self.report(now);
+        let reports = || peers.iter().filter_map(|peer| peer.report);
+        let is_most = |count: usize| 2 * count > reports().count();
+        let faster = reports().filter(|peer| peer.delay_ms().saturating_mul(OUTLIER_RATIO) <= own.delay_ms());
+        if self.is_slow(&own, slow_from) && is_most(faster.count()) {
+            (self.confirmations, self.outlier_at) = (self.confirmations.saturating_add(1), Some(now));
+        } else {
+            self.confirmations = 0;
+        }
+        let flaps_alone = own.is_flapping && is_most(reports().filter(|peer| !peer.is_flapping).count());
+        let peers_up = peers.iter().filter(|peer| peer.is_up).count();
+        let may_withdraw = (flaps_alone || self.confirmations >= CONFIRMATIONS)
+            && peers_up >= PEERS_NEEDED
+            && peers.iter().all(|peer| peer.report.is_some_and(|report| !report.is_withdrawing));
+        let is_on_probation = flaps_alone || self.is_within_probation(self.outlier_at, now);
+        self.standing = match self.standing {
+            Standing::Serving if may_withdraw => Standing::Announced,
+            Standing::Announced if may_withdraw => {
+                self.count_relapse(now);
+                Standing::Withdrawn
+            }
+            Standing::Serving | Standing::Announced => Standing::Serving,
+            Standing::Withdrawn if is_on_probation && peers_up > 0 => Standing::Withdrawn,
+            Standing::Withdrawn | Standing::Returning => Standing::Returning,
+        };
+        self.standing
+    }
+
+    fn count_relapse(&mut self, now: Duration) {
+        if let Some(returned_at) = self.returned_at.take() {
+            let is_relapse = now < returned_at + RELAPSE_WITHIN;
+            self.relapses = if is_relapse { (self.relapses + 1).min(MAX_DOUBLINGS) } else { 0 };
+        }
+    }
+
+    /// Whether the node gives up its shards because it is slow.
+    #[must_use]
+    pub fn is_withdrawn(&self) -> bool {
+        matches!(self.standing, Standing::Withdrawn | Standing::Returning)
+    }
+}

@@ -1,0 +1,24 @@
+//! The delays by which a node compares itself with its peers.
+
+use prometheus::{IntGauge, Registry};
+
+use super::held::gauge;
+use super::table;
+
+/// The handles of those metrics.
+#[derive(Debug)]
+pub struct Health {
+    pub store: IntGauge,
+    pub stall: IntGauge,
+    pub is_withdrawn: IntGauge,
+}
+
+impl Health {
+    pub(super) fn register(registry: &Registry) -> Self {
+        Self {
+            store: gauge(registry, table::PROBE_STORE),
+            stall: gauge(registry, table::PROBE_STALL),
+            is_withdrawn: gauge(registry, table::SLOW),
+        }
+    }
+}
