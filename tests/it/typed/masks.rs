@@ -30,6 +30,50 @@ fn is_in(folder: &Path, wanted: &str) -> bool {
 }
 
 #[tokio::test]
+async fn the_rest_of_a_number_and_its_security_code_are_masked_in_later_messages() {
+    let node = Node::start().await;
+    let customer = Customer::create(&node, "support").await;
+    let messages = [
+        ("it is 5555 5555", "it is 5555 5555"),
+        ("5555 4444", "**** ****"),
+        ("737", "***"),
+        ("CVC 737", "CVC ***"),
+    ];
+    for (at, (typed, shown)) in messages.into_iter().enumerate() {
+        let id = format!("m{at}");
+        let first = customer.send(&id, typed).await.good();
+        assert_eq!(customer.send(&id, typed).await.good()["seq"], first["seq"], "a retry");
+        let events = customer.events().await;
+        assert_eq!(events.iter().find(|event| event["seq"] == first["seq"]).expect("it")["text"], shown);
+    }
+}
+
+#[tokio::test]
+async fn a_text_file_is_masked_before_it_is_stored() {
+    let mut node = Node::start().await;
+    let ann = Agent::sign_in(&node, "ann").await;
+    let mut desk = ann.ready().await;
+    let customer = Customer::create(&node, "support").await;
+    ann.accept(&mut desk, &customer.session).await;
+    let download = async |seq: &Value| {
+        let link = customer.ask("GET", &format!("/files/{seq}")).send().await.good();
+        ask("GET", &format!("{}{}", node.public(), link["url"].as_str().expect("a path"))).raw().await.2
+    };
+    // The card number crosses the edge of the first block.
+    let filler = format!("{PLAIN}{}\n", " ".repeat(65_520));
+    let file = |card: &str, iban: &str| format!("{filler}{card}\n{iban}\n{filler}").into_bytes();
+    let sent = customer.ask("POST", "/files?name=a.txt").text_body(file(CARD, IBAN)).send().await.good();
+    assert!(download(&sent["seq"]).await == file("************1111", &"*".repeat(IBAN.len())));
+
+    let own = "DE02120300000000202051";
+    let path = format!("/v1/sessions/{}/files?name=invoice.csv", customer.session);
+    let sent = ann.ask("POST", &path).text_body(file(CARD, own)).send().await.good();
+    assert!(download(&sent["seq"]).await == file("************1111", own));
+    assert!(node.stop().await.success());
+    assert!(is_in(&node.data(), PLAIN) && !is_in(&node.data(), CARD) && !is_in(&node.data(), IBAN));
+}
+
+#[tokio::test]
 async fn card_and_account_numbers_are_never_stored() {
     let mut node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;

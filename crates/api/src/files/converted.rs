@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use axum::body::Body;
+use holdfast_base::masking::Masks;
 use holdfast_base::types::{Audience, MessageId};
 use holdfast_conversation::session::event::Actor;
 use holdfast_outbound::files::Upload;
@@ -24,7 +25,9 @@ pub(crate) async fn receive(
     let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
     let session = copy.copy.session;
     let summary = shared.sessions().summary(who.clone(), session).await?;
-    let admission = Admission { is_from_channel: true, ..Admission::new(shared, &summary) };
+    // The imported event already has the hash of the content.
+    let admission =
+        Admission { is_from_channel: true, masks: Masks::default(), ..Admission::new(shared, &summary) };
     let id = MessageId(String::new());
     let file = NewFile { who, session, id, after: None, name, audience: Audience::All, length: Some(bytes) };
     let mut body = body.into_data_stream();

@@ -6,6 +6,7 @@ mod contents;
 pub(crate) mod converted;
 pub(crate) mod email;
 pub mod import;
+mod masking;
 pub mod relay;
 mod serve;
 mod upload;
@@ -22,6 +23,7 @@ pub use serve::{Link, download, link, remove};
 pub(crate) use upload::upload_as_asked;
 pub use upload::{NewFile, upload, upload_at_least};
 
+use holdfast_base::masking::Masks;
 use holdfast_base::types::{Role, SessionId};
 use holdfast_config::center::{Files as FileRules, FilesSent};
 use holdfast_conversation::session::RecordState;
@@ -55,6 +57,8 @@ pub struct FileLimits {
 /// The rules and conversation state against which an upload is checked.
 struct Admission {
     rules: FileRules,
+    /// The service's masks, for a file that is text.
+    masks: Masks,
     sent: FilesSent,
     /// Whether the conversation is parked or has an agent whom the customer can see.
     served: bool,
@@ -86,7 +90,8 @@ impl Admission {
             rules.largest = rules.largest.min(files.backend.max_file_size());
         }
         let sent = FilesSent::default();
-        Self { rules, sent, served: false, repeats: false, is_guarded: false, is_from_channel: false }
+        let masks = service.map(|service| center.masks_of(service)).unwrap_or_default();
+        Self { rules, masks, sent, served: false, repeats: false, is_guarded: false, is_from_channel: false }
     }
 }
 

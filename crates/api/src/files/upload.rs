@@ -25,6 +25,7 @@ use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 use holdfast_store::metrics;
 use holdfast_store::runtime::oneshot;
 
+use super::masking::MaskingBuffer;
 use super::{Admission, contents, store};
 use crate::ApiState;
 use crate::http::Params;
@@ -271,7 +272,7 @@ async fn share_upload(
     Ok(submitted?)
 }
 
-/// Streams the body to the file store while checking its size, type and content.
+/// Streams the body to the file store while checking its size, type and content, and masking it if it is text.
 pub(super) async fn receive(
     shared: &Arc<ApiState>,
     (files, upload): (&Files, &mut Upload),
@@ -282,13 +283,28 @@ pub(super) async fn receive(
     let mut hash = Context::new(&SHA256);
     let mut bytes = 0;
     let mut head = Head::default();
-    while let Some(part) = next(shared, body).await? {
-        bytes += part.len() as u64;
-        admission.admit(file, bytes)?;
-        head.see(&part, (file, admission))?;
-        hash.update(&part);
-        scan.feed(&part).await?;
-        upload.write(part).await?;
+    let is_from_customer = admission.is_from_channel || matches!(file.who.by, Actor::Party(_));
+    // Staff send invoices, whose account number must reach the customer.
+    let masks = admission.masks.clone();
+    let mut buffer = MaskingBuffer::new(if is_from_customer { masks } else { masks.only_cards() });
+    let mut is_complete = false;
+    while !is_complete {
+        let part = next(shared, body).await?;
+        is_complete = part.is_none();
+        if let Some(part) = &part {
+            bytes += part.len() as u64;
+            admission.admit(file, bytes)?;
+            head.see(part, (file, admission))?;
+            scan.feed(part).await?;
+        }
+        if is_complete || bytes >= limits::FILE_HEAD as u64 {
+            head.is_text.get_or_insert_with(|| head.detector.is_text(&file.name));
+        }
+        let masked = buffer.push(shared, part, head.is_text).await?;
+        if !masked.is_empty() {
+            hash.update(&masked);
+            upload.write(masked).await?;
+        }
     }
     if bytes == 0 {
         return Err(Problem::field(Code::Malformed, "file", "The file is empty."));
@@ -303,7 +319,7 @@ pub(super) async fn receive(
     sha256.copy_from_slice(hash.finish().as_ref());
     let received = Received { bytes, mime, sha256, scanned, start: head.start };
     // Staff uploads skip the content check, so that staff can forward files that they received elsewhere.
-    if admission.is_from_channel || matches!(file.who.by, Actor::Party(_)) {
+    if is_from_customer {
         contents::check(shared, upload.copy, &file.name, &received, &admission.rules).await?;
     }
     Ok(received)
@@ -314,6 +330,7 @@ pub(super) async fn receive(
 struct Head {
     detector: Detector,
     mime: Option<&'static str>,
+    is_text: Option<bool>,
     start: Vec<u8>,
 }
 

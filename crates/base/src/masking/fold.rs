@@ -35,7 +35,7 @@ pub(super) fn digit(c: char) -> Option<u8> {
 pub(super) const DASH_LETTERS: [char; 4] = ['\u{30fc}', '\u{ff70}', '\u{3161}', '\u{640}'];
 
 /// The normalized form of a character; `None` if the character is ignored.
-fn folded(c: char) -> Option<char> {
+pub(super) fn folded(c: char) -> Option<char> {
     match c {
         '\u{b}' | '\u{c}' => Some('\n'),
         _ if c.is_ascii() => Some(c),

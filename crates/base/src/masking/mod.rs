@@ -7,13 +7,15 @@
 //! | `fold`, `escapes` | normalize Unicode digits and separators; decode percent and backslash escapes |
 //! | `json` | mask the keys and values of a JSON text without breaking its syntax |
 //! | `numbers`, `labels` | split a text into groups of digits; read the label before a number |
-//! | `builtin` | cards, IBANs, phone numbers, national IDs |
+//! | `builtin` | cards and their security codes, IBANs, phone numbers, national IDs |
 //! | `patterns` | custom patterns and email addresses |
-//!
-//! A number that is spread over several messages is not found.
+//! | `continued` | what completes a number or a card of an earlier message |
+//! | `files` | mask a text file in place |
 
 mod builtin;
+mod continued;
 mod escapes;
+mod files;
 mod fold;
 mod json;
 mod labels;
@@ -27,7 +29,8 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use builtin::national::{self, National};
-use builtin::{card, iban, phone};
+use builtin::{card, iban, phone, security_code};
+pub use continued::{Earlier, may_continue};
 use escapes::Reading;
 use fold::Folded;
 pub use json::is_json;
@@ -38,8 +41,9 @@ pub use patterns::{BadPattern, Pattern};
 const HIDDEN: char = '*';
 /// Trailing digits of a card that stay readable.
 const CARD_VISIBLE_DIGITS: usize = 4;
-/// No built-in rule matches a number with fewer digits.
+/// No built-in rule matches a number with fewer digits, except for a security code.
 const FEWEST_DIGITS: usize = 5;
+const FEWEST_CODE_DIGITS: usize = 3;
 
 /// The rules that apply if a service's configuration names no rules.
 pub const DEFAULT: [&str; 2] = ["card", "iban"];
@@ -68,6 +72,14 @@ struct Named {
 pub struct Masks {
     rules: Vec<Named>,
 }
+
+impl PartialEq for Masks {
+    fn eq(&self, other: &Self) -> bool {
+        self.is_same(other)
+    }
+}
+
+impl Eq for Masks {}
 
 /// The result of masking a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -205,8 +217,7 @@ impl Masks {
     }
 
     fn hide_nested<'a>(&self, text: &'a str, key: &str, depth: usize) -> Masked<'a> {
-        let may_match = || may_hold_a_number(text) || text.contains(['@', '\u{ff20}', '%', '\\']);
-        if self.rules.is_empty() || !(self.has_custom() || may_match()) {
+        if !self.may_match(text, key) {
             return Masked::unchanged(text);
         }
         if depth < json::NESTING
@@ -214,7 +225,21 @@ impl Masks {
         {
             return self.hide_json(text, &tokens, depth);
         }
-        let hits = self.merged_hits(text, key);
+        self.covering(text, &self.merged_hits(text, key))
+    }
+
+    /// A check without allocations, which most texts fail.
+    fn may_match(&self, text: &str, key: &str) -> bool {
+        let has_number = || match count_digits(text) {
+            FEWEST_DIGITS.. => true,
+            FEWEST_CODE_DIGITS.. => security_code::is_named(text) || security_code::is_named(key),
+            _ => false,
+        };
+        !self.rules.is_empty()
+            && (self.has_custom() || has_number() || text.contains(['@', '\u{ff20}', '%', '\\']))
+    }
+
+    fn covering<'a>(&self, text: &'a str, hits: &[Hit]) -> Masked<'a> {
         if hits.is_empty() {
             return Masked::unchanged(text);
         }
@@ -244,11 +269,23 @@ impl Masks {
     }
 
     fn merged_hits(&self, text: &str, key: &str) -> Vec<Hit> {
+        self.merge(self.all_hits(text, key))
+    }
+
+    fn all_hits(&self, text: &str, key: &str) -> Vec<Hit> {
         let mut hits = self.hits(text, Reading::Literal, key);
         if escapes::has_escapes(text) {
             hits.extend(self.hits(text, Reading::Decoded, key));
         }
+        hits
+    }
+
+    fn merge(&self, hits: Vec<Hit>) -> Vec<Hit> {
         merge_hits(hits, |rule| self.rules[rule].live)
+    }
+
+    fn card_rule(&self) -> Option<usize> {
+        self.rules.iter().position(|named| matches!(named.rule, Rule::Card))
     }
 
     fn has_custom(&self) -> bool {
@@ -261,8 +298,19 @@ impl Masks {
         let scan = Scan { text: &folded.text, pieces: &pieces, key };
         let mut hits = Vec::new();
         for (at, Named { rule, .. }) in self.rules.iter().enumerate() {
-            let hit = |place| Hit { place: folded.original(&place), reading, cover: rule.cover(), rule: at };
-            hits.extend(rule.find(scan).into_iter().map(hit));
+            let hit = |place, cover| Hit { place: folded.original(place), reading, cover, rule: at };
+            let found = rule.find(scan);
+            let is_card = matches!(rule, Rule::Card);
+            let codes = is_card.then(|| security_code::find(scan, found.first().map(|card| card.end)));
+            // The last group of a card number may look like a code.
+            let is_apart = |code: &&Range<usize>| {
+                found
+                    .get(found.partition_point(|card| card.end < code.end))
+                    .is_none_or(|card| card.start > code.start)
+            };
+            hits.extend(found.iter().map(|place| hit(place, rule.cover())));
+            let codes = codes.iter().flatten().filter(is_apart);
+            hits.extend(codes.map(|place| hit(place, Cover::Stars { visible_digits: 0 })));
         }
         hits
     }
@@ -298,18 +346,25 @@ impl Cover {
             Self::Keep => return shown.push_str(hit),
             Self::Stars { visible_digits } => *visible_digits,
         };
-        let mut digits_left = reading.characters(hit).filter(|(_, c)| fold::digit(*c).is_some()).count();
-        for (place, c) in reading.characters(hit) {
-            let is_digit = fold::digit(c).is_some();
-            let stays = if is_digit {
-                digits_left <= visible_digits
-            } else {
-                !c.is_alphanumeric() || fold::DASH_LETTERS.contains(&c)
-            };
-            digits_left -= usize::from(is_digit);
-            if stays { shown.push_str(&hit[place]) } else { shown.push(HIDDEN) }
+        for (place, is_hidden) in stars(hit, reading, visible_digits) {
+            if is_hidden { shown.push(HIDDEN) } else { shown.push_str(&hit[place]) }
         }
     }
+}
+
+/// The characters of a match, and whether a star replaces each.
+fn stars(hit: &str, reading: Reading, visible_digits: usize) -> impl Iterator<Item = (Range<usize>, bool)> {
+    let mut digits_left = reading.characters(hit).filter(|(_, c)| fold::digit(*c).is_some()).count();
+    reading.characters(hit).map(move |(place, c)| {
+        let is_digit = fold::digit(c).is_some();
+        let is_hidden = if is_digit {
+            digits_left > visible_digits
+        } else {
+            c.is_alphanumeric() && !fold::DASH_LETTERS.contains(&c)
+        };
+        digits_left -= usize::from(is_digit);
+        (place, is_hidden)
+    })
 }
 
 /// The text with these matches masked.
@@ -358,9 +413,10 @@ fn merge_hits(mut hits: Vec<Hit>, live: impl Fn(usize) -> bool) -> Vec<Hit> {
     merged
 }
 
-/// Whether the text has enough digits for any built-in rule.
-fn may_hold_a_number(text: &str) -> bool {
-    let digits = text.bytes().filter(u8::is_ascii_digit).count();
-    digits >= FEWEST_DIGITS
-        || (!text.is_ascii() && text.chars().filter(|c| fold::digit(*c).is_some()).count() >= FEWEST_DIGITS)
+fn count_digits(text: &str) -> usize {
+    if text.is_ascii() {
+        text.bytes().filter(u8::is_ascii_digit).count()
+    } else {
+        text.chars().filter(|c| fold::digit(*c).is_some()).count()
+    }
 }

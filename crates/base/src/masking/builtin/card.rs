@@ -5,6 +5,7 @@
 use std::ops::Range;
 
 use super::networks::{Network, classify};
+use super::security_code::is_expiry;
 use crate::masking::labels::Label;
 use crate::masking::numbers::{Gap, Scan, has_form};
 
@@ -222,12 +223,7 @@ impl Candidate<'_> {
         let is_word = ["exp", "expires", "expiry", "cvv", "cvc"]
             .iter()
             .any(|word| scan.piece(next).eq_ignore_ascii_case(word));
-        let is_date = scan.digits(next).len() <= 2
-            && matches!(scan.value(next), Some(1..=12))
-            && scan.before(next + 1).trim() == "/"
-            && matches!(scan.value(next + 1), Some(20..=49 | 2020..=2049))
-            && scan.before(next + 2) != "/";
-        scan.gap(next) != Gap::Text && (is_word || is_date)
+        scan.gap(next) != Gap::Text && (is_word || is_expiry(scan, next))
     }
 
     /// How many groups of four continue the grouping on the left, up to two.

@@ -5,3 +5,4 @@ pub(super) mod iban;
 pub(super) mod national;
 mod networks;
 pub(super) mod phone;
+pub(super) mod security_code;

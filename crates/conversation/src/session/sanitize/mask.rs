@@ -5,12 +5,13 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::Redacted;
 use holdfast_base::limits;
-use holdfast_base::masking::{Keys, Masked, Masks};
+use holdfast_base::masking::{Earlier, Keys, Masked, Masks, may_continue};
+use holdfast_base::types::Audience;
 
 use super::{Text, TextField};
-use crate::session::event::{ChannelEventKind, Event, HtmlOmitted};
+use crate::session::event::{Actor, ChannelEventKind, Event, EventKind, HtmlOmitted};
 use crate::session::input::{Act, ActRequest};
-use crate::session::{Draft, email, waiting};
+use crate::session::{Draft, Session, email, waiting};
 
 /// What was masked in an event.
 #[derive(Clone, Redacted, Default, PartialEq, Eq)]
@@ -27,11 +28,16 @@ pub(crate) struct MaskReport(Vec<(TextField, Hidden)>);
 
 struct Masker<'a> {
     masks: &'a Masks,
+    earlier: &'a Earlier<'a>,
     report: MaskReport,
 }
 
 /// The request with its sensitive values masked.
-pub(crate) fn apply<'a>(request: &'a ActRequest, masks: &Masks) -> (Cow<'a, ActRequest>, MaskReport) {
+pub(crate) fn apply<'a>(
+    request: &'a ActRequest,
+    masks: &Masks,
+    earlier: &Earlier<'_>,
+) -> (Cow<'a, ActRequest>, MaskReport) {
     if masks.is_empty() {
         return (Cow::Borrowed(request), MaskReport::default());
     }
@@ -40,11 +46,47 @@ pub(crate) fn apply<'a>(request: &'a ActRequest, masks: &Masks) -> (Cow<'a, ActR
         && let ChannelEventKind::Message(message) | ChannelEventKind::Echo { message, .. } = &mut event.kind
         && let Some(envelope) = &mut message.envelope
     {
-        envelope.check_html(&message.text, masks);
+        envelope.check_html(&message.text, masks, earlier);
     }
-    let mut masker = Masker { masks, report: MaskReport::default() };
+    let mut masker = Masker { masks, earlier, report: MaskReport::default() };
     masked.act.texts_mut(|field, text| masker.visit(field, text));
     (Cow::Owned(masked), masker.report)
+}
+
+impl Session {
+    /// The public messages that the request's message may continue. `recent` has the newest event first.
+    pub(crate) fn earlier<'e>(
+        &self,
+        request: &ActRequest,
+        recent: &mut dyn Iterator<Item = &'e Event>,
+    ) -> Earlier<'e> {
+        let is_customer = |by: &Actor| matches!(by, Actor::Party(party) if !self.is_of_staff(*party));
+        let (text, is_from_customer) = if let Act::Send { text, .. } | Act::Reply { text, .. } = &request.act
+        {
+            (text.as_str(), is_customer(&request.by))
+        } else if let Act::ReceiveChannelEvent(event) = &request.act
+            && let ChannelEventKind::Message(message) = &event.kind
+        {
+            (message.text.as_str(), true)
+        } else {
+            ("", false)
+        };
+        let mut earlier = Earlier::default();
+        if !may_continue(text) {
+            return earlier;
+        }
+        for event in recent.filter(|event| event.audience == Audience::All) {
+            let EventKind::Message { text, .. } = &event.what else { continue };
+            if is_customer(&event.by) == is_from_customer {
+                if !earlier.push(text) {
+                    break;
+                }
+            } else if earlier.own().is_empty() {
+                earlier.question.get_or_insert(text);
+            }
+        }
+        earlier
+    }
 }
 
 impl Event {
@@ -55,7 +97,7 @@ impl Event {
             self.what.omit_html(HtmlOmitted::Sensitive);
             self.masked = self.masked.saturating_add(1);
         }
-        let mut masker = Masker { masks, report: MaskReport::default() };
+        let mut masker = Masker { masks, earlier: &Earlier::default(), report: MaskReport::default() };
         self.what.texts_mut(|field, text| masker.visit(field, text));
         self.masked = self.masked.saturating_add(masker.report.places());
     }
@@ -139,7 +181,10 @@ impl Masker<'_> {
     }
 
     fn text(&mut self, field: TextField, text: &mut String) {
-        if let Some(shown) = self.record(field, self.masks.hide(text)) {
+        let masks = self.masks;
+        let masked =
+            if field == TextField::Message { masks.hide_after(self.earlier, text) } else { masks.hide(text) };
+        if let Some(shown) = self.record(field, masked) {
             *text = shown;
         }
     }

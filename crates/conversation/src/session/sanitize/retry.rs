@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::masking::Masks;
+use holdfast_base::masking::{Earlier, Masks};
 
 use super::{mask, validate};
 use crate::session::content::Rich;
@@ -17,7 +17,9 @@ impl ActRequest {
         let request = Self { act: self.act.clone().normalized(), ..self.clone() };
         let Ok(request) = validate::bounded(&request) else { return false };
         agrees(&request.act, stored)
-            || masks.iter().any(|masks| agrees(&mask::apply(&request, masks).0.act, stored))
+            || masks
+                .iter()
+                .any(|masks| agrees(&mask::apply(&request, masks, &Earlier::default()).0.act, stored))
     }
 }
 

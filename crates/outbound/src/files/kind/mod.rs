@@ -45,6 +45,13 @@ impl Detector {
         self.head.len() >= FILE_HEAD && !self.head.starts_with(compound::SIGNATURE)
     }
 
+    /// Whether the file is text, apart from pictures and documents whose numbers are coordinates.
+    #[must_use]
+    pub fn is_text(&self, name: &str) -> bool {
+        let mime = self.media_types(name)[0];
+        mime.starts_with("text/") || mime == "application/json"
+    }
+
     /// The types that the file can be accepted as, the best first. Never empty.
     #[must_use]
     pub fn media_types(&self, name: &str) -> Vec<&'static str> {

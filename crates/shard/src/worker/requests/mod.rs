@@ -28,7 +28,7 @@ use self::id_search::Location;
 use self::senders::{authors, canonical, sender};
 use super::center::report_template_failures;
 use super::effects::shift_deadline;
-use super::journal::{AfterPublish, Machine, OpenJournal, PendingInput, Trigger};
+use super::journal::{AfterPublish, Item, Machine, OpenJournal, PendingInput, Trigger};
 use super::publish::CallerAhead;
 use super::{BUSY, Worker, shed};
 use crate::worker::effects::routing::SessionQueues;
@@ -320,7 +320,12 @@ impl Worker {
         };
         let queues = SessionQueues(&self.shared.queue_stats, &journal.registrations);
         let rules = DecisionContext { queues: &queues, ..self.rules(&place, journal.clock_offset) };
-        let decided = catch_unwind(AssertUnwindSafe(|| session.decide(presence, input, &rules, now)));
+        let recent = journal.recent.iter().rev().filter_map(|recent| match &recent.item {
+            Item::Session(event) => Some(&**event),
+            Item::Agent(_) => None,
+        });
+        let decide = || session.decide_after(recent, presence, input, &rules, now);
+        let decided = catch_unwind(AssertUnwindSafe(decide));
         let Ok(decision) = decided else {
             self.quarantine(journal, &"the state machine panicked on an input");
             return Err(RequestError::Quarantined);

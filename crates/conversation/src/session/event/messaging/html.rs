@@ -1,6 +1,6 @@
 //! The HTML of a received email. It is never edited: whatever would have to change it removes it.
 
-use holdfast_base::masking::Masks;
+use holdfast_base::masking::{Earlier, Masks};
 
 use super::{Envelope, HtmlOmitted};
 use crate::session::event::EventKind;
@@ -18,9 +18,11 @@ impl Envelope {
 
     /// Removes the HTML if a mask matches its probe, or the email's unmasked `text`, which may have a label
     /// that the HTML lacks.
-    pub(crate) fn check_html(&mut self, text: &str, masks: &Masks) {
+    pub(crate) fn check_html(&mut self, text: &str, masks: &Masks, earlier: &Earlier<'_>) {
         let probe = std::mem::take(&mut self.probe);
-        if self.html.is_some() && [text, &probe].iter().any(|it| !masks.hide(it).hits.is_empty()) {
+        if self.html.is_some()
+            && [text, &probe].iter().any(|it| !masks.hide_after(earlier, it).hits.is_empty())
+        {
             self.omit_html(HtmlOmitted::Sensitive);
         }
     }

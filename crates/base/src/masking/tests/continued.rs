@@ -1,0 +1,114 @@
+//! Security codes, numbers that are spread over messages, and files.
+
+use super::{Earlier, hides, leaves, masks};
+
+#[test]
+fn a_security_code_is_masked_in_each_language_of_the_widget() {
+    for text in [
+        "CVC 737",
+        "cvv2: 737",
+        "the CVC on the back is 737.",
+        "737 is my cvv",
+        "my security code is 737",
+        "card_cvc=737&x=y",
+        "Die Kartenprüfnummer lautet 737",
+        "CVC-Code 737",
+        "le cryptogramme visuel est 737",
+        "el código de seguridad es 737",
+        "il codice di sicurezza è 737",
+        "o código de segurança é 737",
+        "de beveiligingscode is 737",
+        "kod bezpieczeństwa to 737",
+        "güvenlik kodum 737",
+        "رمز الأمان هو 737",
+        "セキュリティコードは737です",
+        "安全码是737",
+        r#"{"securityCode": "737"}"#,
+    ] {
+        hides("card", text, &text.replace("737", "***"));
+    }
+    hides("card", "CVV：７３７３", "CVV：****");
+    hides("card", "3782 822463 10005, CID 7373", "**** ****** *0005, CID ****");
+    hides("card", "4111111111111111,12/2028,737\n", "************1111,12/2028,***\n");
+    hides("card", "4111 1111 1111 1111 737 12/28", "**** **** **** 1111 *** 12/28");
+    hides("card", "4111 1111 1111 1111 12/28", "**** **** **** 1111 12/28");
+    assert_eq!(masks(&["card"]).hide_value("customer.cvc", "737").text, "***");
+}
+
+#[test]
+fn other_short_numbers_are_no_security_codes() {
+    for text in [
+        "The CVC was rejected with error 402",
+        "I entered my CVC, and order 1234 failed",
+        "the security code of the gate is 4821",
+        "your security code is 482193",
+        "https://shop.example/?cid=123",
+        "the acid 500 ml",
+        "on 12/28 737",
+    ] {
+        leaves("card", text);
+    }
+    hides("card", "4111111111111111 on 12/28 250 EUR", "************1111 on 12/28 250 EUR");
+}
+
+/// The last of a customer's messages as it is stored.
+fn last_of(messages: &[&str], question: Option<&str>) -> String {
+    let masks = masks(&["card", "iban"]);
+    let mut stored: Vec<String> = Vec::new();
+    for text in messages {
+        let mut earlier = Earlier::default();
+        earlier.question = question;
+        let _ = stored.iter().rev().all(|message| earlier.push(message));
+        stored.push(masks.hide_after(&earlier, text).text.into_owned());
+    }
+    stored.pop().unwrap()
+}
+
+#[test]
+fn the_part_that_completes_a_number_is_masked() {
+    for (messages, shown) in [
+        (&["4111 1111", "1111 1111"][..], "**** ****"),
+        (&["it starts with 5555-5555,", "one moment", "then 5555-4444, thanks"], "then ****-****, thanks"),
+        (&["order 77", "4111", "1111", "1111", "1111"], "****"),
+        (&["41111111", "11111111"], "********"),
+        (&["DE89 3704 0044", "0532 0130 00"], "**** **** **"),
+        (&["4111 1111", "1111 1112"], "1111 1112"),
+        (&["from 26.06.2026", "to 17.06.2027"], "to 17.06.2027"),
+        (&["order 41111111", "11111111"], "11111111"),
+    ] {
+        assert_eq!(last_of(messages, None), shown, "{messages:?}");
+    }
+}
+
+#[test]
+fn a_code_on_its_own_is_masked_after_a_card_or_a_question() {
+    let card = "4111 1111 1111 1111";
+    for (messages, question, shown) in [
+        (&[card, "737"][..], None, "***"),
+        (&[card, "valid until 12/28", "737"], None, "***"),
+        (&[card, "12/28 737"], None, "12/28 ***"),
+        (&["4111 1111", "1111 1111", "737"], None, "***"),
+        (&["it is 737"], Some("And the CVC?"), "it is ***"),
+        (&["order 737"], Some("Never tell us your CVC."), "order 737"),
+        (&[card, "250 EUR"], None, "250 EUR"),
+        (&[card, "thanks", "737"], None, "737"),
+        (&["737"], Some("Which room?"), "737"),
+    ] {
+        assert_eq!(last_of(messages, question), shown, "{messages:?}");
+    }
+}
+
+#[test]
+fn a_file_keeps_its_size_and_encoding() {
+    let encodings: [fn(&str) -> Vec<u8>; 4] = [
+        |text| text.into(),
+        |text| text.chars().map(|c| c as u8).collect(),
+        |text| text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+        |text| text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+    ];
+    for encode in encodings {
+        let mut file = encode("Grüße\r\n4111\u{a0}1111 1111 1111, CVC 737\r\norder 48213");
+        masks(&["card"]).overwrite(&mut file);
+        assert_eq!(file, encode("Grüße\r\n****\u{a0}**** **** 1111, CVC ***\r\norder 48213"));
+    }
+}
