@@ -1,6 +1,7 @@
 //! Each kind of caller tries every operation on a store full of canaries. It must succeed exactly where
 //! `permissions.toml` permits it, and receive exactly the canaries listed there.
 
+mod bot_accounts;
 pub mod openapi;
 mod permissions;
 pub mod scene;

@@ -29,8 +29,10 @@ pub struct Scene {
 
 impl Scene {
     pub async fn start(plan: Plan, has_assist: bool, permissions: &Permissions) -> Self {
-        let team = if permissions.has_team_reading { "[privacy]\nteam_reading = true" } else { "" };
-        let center = script::read("center.toml") + team;
+        let team = if permissions.has_team_reading { "team_reading = true" } else { "" };
+        // The units share a contact, which an upgraded store does without the key.
+        let privacy = if has_assist { "[privacy]\nseparate_units = false\n" } else { "" };
+        let center = script::read("center.toml") + privacy + team;
         let lines: Vec<_> = center.lines().filter(|line| has_assist || !line.ends_with("# assist")).collect();
         let center = lines.join("\n").replace("{receiver}", &start_receiver().await);
         let now = Timestamp::now();

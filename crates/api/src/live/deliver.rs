@@ -19,7 +19,7 @@ use super::agent_side::{About, Follows, offer};
 use super::connection::{Connection, Leaving};
 use super::jobs::{self, Done};
 use super::socket::End;
-use crate::policy::hides_envelope;
+use crate::policy::Rights;
 
 /// The maximum number of consecutive failed attempts to subscribe to a session. After more failures, the
 /// client is told to reconnect.
@@ -55,7 +55,8 @@ impl Connection {
                 return self.follow(follows);
             }
             Delivery::Alert(woken) => {
-                if let Some(alert) = self.peer.agent.as_mut().and_then(|at| at.side.alert(&woken)) {
+                if let Some(mut alert) = self.peer.agent.as_mut().and_then(|at| at.side.alert(&woken)) {
+                    alert.nick.take_if(|_| Rights::new(&self.shared.center(), &self.peer.who).is_bot());
                     self.out.push_staff(&StaffServerFrame::Alert { alert });
                 }
             }
@@ -119,9 +120,7 @@ impl Connection {
             if let (EventKind::Stopped { .. }, Some(at)) = (&event.what, &mut self.peer.agent) {
                 at.side.stopped(session);
             }
-            let is_hidden = hides_envelope(&self.shared, &self.peer.who, event);
             let event = EventJson::new(event, self.is_staff());
-            let event = if is_hidden { event.without_envelope() } else { event };
             self.out.push(CustomerServerFrame::Event { event, session: self.named(session).map(Shown) });
         }
     }

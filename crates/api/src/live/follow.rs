@@ -13,7 +13,7 @@ use tokio_util::task::task_tracker::TaskTrackerToken;
 use super::inbox::Inbox;
 use super::paging;
 use crate::ApiState;
-use crate::policy::{client_page, hide_envelope};
+use crate::policy::client_page;
 
 /// An update from a followed session.
 #[derive(Debug)]
@@ -152,10 +152,9 @@ impl Follower {
         }
     }
 
-    fn keep(&mut self, mut event: Arc<Event>, events: &mut Vec<Arc<Event>>) {
+    fn keep(&mut self, event: Arc<Event>, events: &mut Vec<Arc<Event>>) {
         if event.seq > self.last {
             self.last = event.seq;
-            hide_envelope(&self.shared, &self.who, &mut event);
             events.push(event);
         }
     }

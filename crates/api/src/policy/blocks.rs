@@ -25,7 +25,8 @@ impl Caller {
     /// The block that applies to a conversation's customer.
     pub async fn block_of(&self, session: SessionId) -> Result<Option<Block>, Problem> {
         self.require_contact_features()?;
-        current_block(self, &self.conversation(session).await?.summary.head).await
+        let summary = self.with_addresses(self.conversation(session).await?.summary).await?;
+        current_block(self, &summary.head).await
     }
 
     /// Blocks the customer for `length` milliseconds and closes the chat, or without it lifts the block. Returns
@@ -43,7 +44,7 @@ async fn change_block(
     session: SessionId,
     until: Option<Time>,
 ) -> Result<Option<Block>, Problem> {
-    let head = own_summary(&caller.shared, caller, session).await?.0.head;
+    let head = caller.with_addresses(own_summary(&caller.shared, caller, session).await?.0).await?.head;
     if !caller.rights().covers_record(Permission::Block, &head) {
         let detail = "Only the conversation's agents and supervisors may block or unblock its customer.";
         return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
@@ -80,12 +81,16 @@ async fn current_block(caller: &Caller, head: &Head) -> Result<Option<Block>, Pr
     Ok(block.map(|block| Block { until: block.until, by: block.by.clone() }))
 }
 
+const fn system() -> Principal {
+    Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() }
+}
+
 /// The channel and address of a conversation, which only its first event holds; `None` for a web chat.
 async fn channel_origin(caller: &Caller, head: &Head) -> Result<Option<ChannelOrigin>, Problem> {
     if head.channel.is_none() {
         return Ok(None);
     }
-    let page = caller.shared.router.page(caller.who.clone(), head.id, Seq(0), 1).await?;
+    let page = caller.shared.router.page(system(), head.id, Seq(0), 1).await?;
     match page.events.first().map(|event| &event.what) {
         Some(EventKind::Created(init)) => Ok(init.channel.as_deref().cloned()),
         _ => Err(Code::Unknown.into()),
@@ -100,7 +105,7 @@ async fn close(caller: &Caller, session: SessionId) -> Result<(), Problem> {
     };
     let mut result = ask(caller.who.clone()).await;
     if matches!(result, Err(RequestError::Refused(Refusal::NotInSession | Refusal::NotAllowed))) {
-        result = ask(Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() }).await;
+        result = ask(system()).await;
     }
     match result {
         Ok(_) | Err(RequestError::Refused(Refusal::Closed | Refusal::Stopped)) => {}

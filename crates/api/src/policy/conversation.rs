@@ -128,6 +128,16 @@ impl Caller {
         self.issue(session, read, found)
     }
 
+    /// The state from which to decide for the caller. A bot account's own has no addresses, so the result must
+    /// not reach a response.
+    pub(super) async fn with_addresses(&self, own: Summary) -> Result<Summary, Problem> {
+        if !self.rights().is_bot() {
+            return Ok(own);
+        }
+        let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+        Ok(self.router.summary(system, own.head.id).await?)
+    }
+
     fn issue(
         &self,
         session: SessionId,
@@ -281,7 +291,7 @@ impl Conversation {
 
     /// The flags of the customer's address on the conversation's channel.
     pub async fn address_flags(&self) -> Result<AddressFlags, Problem> {
-        let Summary { head, staffing, .. } = &self.summary;
+        let Summary { head, staffing, .. } = self.caller.with_addresses(self.summary.clone()).await?;
         let (name, state) =
             head.channel.as_deref().zip(staffing.channel.as_deref()).ok_or(Code::NoChannel)?;
         Ok(self.caller.router.address_flags(name, &state.address).await?)

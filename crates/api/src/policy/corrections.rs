@@ -54,7 +54,7 @@ impl Caller {
     }
 
     async fn write_merge(&self, request: &MergeRequest) -> Result<Receipt, Problem> {
-        let source = self.conversation(request.source).await?.summary;
+        let source = self.with_addresses(self.conversation(request.source).await?.summary).await?;
         let waiting_since = source.staffing.waiting_since;
         let close_source = |is_dry_run| {
             let merge = Correction::Merge(Merge { into: request.target, waiting_since, is_dry_run });
@@ -64,7 +64,7 @@ impl Caller {
         if checked.repeated {
             return Ok(checked);
         }
-        let target = self.conversation(request.target).await?.summary;
+        let target = self.with_addresses(self.conversation(request.target).await?.summary).await?;
         self.check_pair(&source, &target, &request.confirmed).await?;
         // A retry links again under a new id, because the target may have closed or the wait changed.
         let link = Linked { session: request.source, kind: LinkKind::MergedFrom, waiting_since };

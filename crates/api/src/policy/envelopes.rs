@@ -1,16 +1,13 @@
-//! What a caller's emails take from the account and from standard responses, and who reads envelopes.
-
-use std::sync::Arc;
+//! What a caller's emails take from the account and from standard responses.
 
 use holdfast_config::center::messaging::Mailbox;
-use holdfast_conversation::session::event::{ActionStep, Actor, Envelope, Event, EventKind};
+use holdfast_conversation::session::event::Actor;
 use holdfast_outbound::files::FileCopy;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::account_security;
-use holdfast_shard_api::api::Principal;
 
 use super::Caller;
-use crate::{ApiState, files};
+use crate::files;
 
 impl Caller {
     /// The caller's own signature, or else the mailbox's; empty if there is none.
@@ -32,25 +29,5 @@ impl Caller {
         let (name, stored) = response.and_then(|response| response.file.clone()).ok_or(Code::NoFile)?;
         let is_stored = files::store(&self.shared)?.has(stored.copy()).await?;
         if is_stored { Ok((stored.copy(), name, stored.bytes)) } else { Err(Code::NoFile.into()) }
-    }
-}
-
-/// Whether the event has an envelope or bound arguments that this reader must not get, because it is a bot's
-/// account.
-pub(crate) fn hides_envelope(shared: &ApiState, who: &Principal, event: &Event) -> bool {
-    (event.what.envelope().is_some() || matches!(event.what, EventKind::Action(_)))
-        && matches!(&who.by, Actor::Staff(agent) if shared.center().agents.get(agent).is_some_and(|it| it.is_bot))
-}
-
-/// Removes them.
-pub(crate) fn hide_envelope(shared: &ApiState, who: &Principal, event: &mut Arc<Event>) {
-    if hides_envelope(shared, who, event) {
-        let what = &mut Arc::make_mut(event).what;
-        what.set_envelope(None::<Envelope>);
-        if let EventKind::Action(action) = what
-            && let ActionStep::Proposed(proposal) = &mut action.step
-        {
-            proposal.bound.clear();
-        }
     }
 }

@@ -134,6 +134,10 @@ impl Caller {
     /// The current row of a conversation that the caller may read.
     pub async fn inbox_row(&self, session: SessionId) -> Result<InboxRow, Problem> {
         let head = self.conversation(session).await?.summary.head;
+        // A row has the nickname of the lists, which is not masked.
+        if self.rights().is_bot() {
+            return Err(Code::NotAllowed.into());
+        }
         let page = RecordPage { heads: vec![(session, head)], cursor: None };
         self.with_live_state(page.into()).await.rows.pop().ok_or_else(|| Code::NoSession.into())
     }

@@ -93,8 +93,7 @@ pub async fn client_page(
     limit: usize,
 ) -> Result<EventPage, RequestError> {
     let agent = who.plain_agent().cloned();
-    let mut page = shared.sessions().page(who.clone(), session, from, limit).await?;
-    page.events.iter_mut().for_each(|event| super::hide_envelope(shared, &who, event));
+    let mut page = shared.sessions().page(who, session, from, limit).await?;
     let Some(agent) = agent.filter(|_| page.events.iter().any(|event| event.shows_contact_data())) else {
         return Ok(page);
     };

@@ -47,7 +47,6 @@ pub use caller::permits;
 pub(crate) use caller::{AdminAccess, Backend, Caller};
 pub(crate) use conversation::{Conversation, Read, Redactable, admit_reader};
 pub(crate) use corrections::MergeRequest;
-pub(crate) use envelopes::{hide_envelope, hides_envelope};
 pub(crate) use follow_ups::{ListedConversation, ThreadEnd, latest_follow_up_count};
 pub(crate) use forward::Forwarded;
 pub(crate) use inbox::{InboxRow, InboxView};

@@ -121,26 +121,26 @@ impl Index {
     }
 }
 
-fn waiting_row(line: &SessionOverview) -> WaitingRow<'_> {
+fn waiting_row(line: &SessionOverview, has_nick: bool) -> WaitingRow<'_> {
     WaitingRow {
         session: Shown(line.id),
         queue: line.queue.as_deref(),
         service: &line.service,
         channel: line.channel.as_deref(),
-        nick: line.nick.as_deref(),
+        nick: line.nick.as_deref().filter(|_| has_nick),
         since: Moment(line.waits.unwrap_or(line.since)),
         overdue: line.overdue.map(Into::into),
     }
 }
 
-fn open_row(line: &SessionOverview) -> OpenRow<'_> {
+fn open_row(line: &SessionOverview, has_nick: bool) -> OpenRow<'_> {
     OpenRow {
         session: Shown(line.id),
         service: &line.service,
         channel: line.channel.as_deref(),
         queue: line.queue.as_deref(),
         agent: line.agent.as_ref().map(|agent| agent.0.as_str()),
-        nick: line.nick.as_deref(),
+        nick: line.nick.as_deref().filter(|_| has_nick),
         since: Moment(line.since),
         state: if line.is_offline { SessionState::Offline } else { SessionState::Online },
         overdue: line.overdue.map(Into::into),
@@ -169,13 +169,15 @@ impl<'a> View<'a> {
         let (open, more_open) = self.sessions(all, index, BoardPart::Open, |totals| totals.open);
         let (agents, omitted) =
             if self.shows(BoardPart::Agents) { self.agents(all) } else { (Vec::new(), 0) };
+        // On a channel, a nickname may be the customer's address.
+        let has_nicks = !self.account().is_some_and(|(_, own)| own.is_bot);
         Board {
             at: Moment(seen.at),
             queues: if self.shows(BoardPart::Queues) { self.queues(index, queues) } else { Vec::new() },
             more: More { waiting: more_waiting, agents: omitted, open: more_open },
-            waiting: waiting.into_iter().map(waiting_row).collect(),
+            waiting: waiting.into_iter().map(|line| waiting_row(line, has_nicks)).collect(),
             agents,
-            open: open.into_iter().map(open_row).collect(),
+            open: open.into_iter().map(|line| open_row(line, has_nicks)).collect(),
             partial: !all.silent.is_empty(),
             follow_ups: None,
             unattended: None,

@@ -25,6 +25,7 @@
 pub mod amendments;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod apply;
+mod bot_view;
 pub mod content;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod decide;

@@ -2,12 +2,13 @@
 //! the session's state. After that, visibility depends only on an event's metadata, so live streams, resumed
 //! streams, the history and exports always show the same events.
 
+use holdfast_base::masking::Masks;
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq};
-use holdfast_config::center::Center;
+use holdfast_config::center::{Center, Service};
 
 use crate::session::event::{Actor, Event, EventKind, LeaveReason, Notice};
 use crate::session::state::messaging::moderation::Retraction;
-use crate::session::{Ephemeral, Phase, Refusal, Session};
+use crate::session::{Ephemeral, Phase, Refusal, Session, bot_view};
 
 /// How much a reader may see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,6 +31,8 @@ pub struct Reader {
     /// The retracted messages that are hidden from this reader. Empty unless the reader has the customer's
     /// view.
     withheld: Vec<Retraction>,
+    /// Set for a bot account.
+    pub(super) bot_masks: Option<Box<Masks>>,
 }
 
 impl Reader {
@@ -44,6 +47,7 @@ impl Reader {
             level,
             until: None,
             withheld: Vec::new(),
+            bot_masks: None,
         }
     }
 
@@ -70,6 +74,7 @@ impl Reader {
             _ if self.who == Actor::System => true,
             Audience::Nobody => false,
             audience if self.admits(audience) => true,
+            Audience::Staff if self.is_bot() && bot_view::is_routing(&event.what) => true,
             // Authors always see their own direct messages. Staff also see any other event that they wrote,
             // even if the event's audience excludes them.
             Audience::Only(_) => self.wrote(&event.by),
@@ -106,7 +111,13 @@ impl Reader {
     /// Whether the reader sees previews of the text being typed.
     #[must_use]
     pub fn may_preview(&self) -> bool {
-        self.level >= Level::Staff
+        self.admits(Audience::Staff)
+    }
+
+    /// Whether the reader is a bot account, which gets each event only as [`Self::shown`] returns it.
+    #[must_use]
+    pub const fn is_bot(&self) -> bool {
+        self.bot_masks.is_some()
     }
 
     /// How much this reader may see.
@@ -120,14 +131,14 @@ impl Reader {
     pub fn admits(&self, audience: Audience) -> bool {
         match audience {
             Audience::All => true,
-            Audience::Staff => self.level >= Level::Staff,
+            Audience::Staff => self.level >= Level::Staff && !self.is_bot(),
             Audience::Supervisors => self.level >= Level::Supervisor,
             Audience::Only(party) => self.parties.contains(&party),
             Audience::Nobody => false,
         }
     }
 
-    fn wrote(&self, by: &Actor) -> bool {
+    pub(super) fn wrote(&self, by: &Actor) -> bool {
         match by {
             Actor::Party(party) => self.parties.contains(party),
             Actor::Staff(_) | Actor::Integration(_) => *by == self.who,
@@ -160,18 +171,25 @@ impl Session {
             Actor::Party(_) | Actor::Staff(_) | Actor::Integration(_) | Actor::System => None,
         };
         let until = until.and_then(|gone| gone.until);
-        Ok(Reader { who: who.clone(), parties, level, until, withheld: self.withheld_from(level) })
+        Ok(Reader {
+            who: who.clone(),
+            parties,
+            level,
+            until,
+            withheld: self.withheld_from(level),
+            bot_masks: None,
+        })
     }
 
     /// Like [`Self::reader`], but admits more callers. Any agent is admitted if the conversation [is
     /// orphaned](Self::is_orphaned): its workbin no longer exists. A human agent of the conversation's unit
     /// is admitted in two more cases: the conversation is in the team inbox, or the configuration lets agents
-    /// read their team's conversations.
+    /// read their team's conversations. A bot account gets a bot's view.
     ///
     /// # Errors
     /// As for [`Self::reader`].
     pub fn reader_in(&self, center: &Center, who: &Actor, supervisor: bool) -> Result<Reader, Refusal> {
-        self.reader(who, supervisor).or_else(|refusal| {
+        let reader = self.reader(who, supervisor).or_else(|refusal| {
             let parties = Vec::new();
             let level = Level::Staff;
             let withheld = Vec::new();
@@ -179,9 +197,16 @@ impl Session {
                 if self.is_orphaned(center) || self.is_inbox_member(center, agent)
                     || center.has_team_reading() && center.is_team_member(agent, self.unit()));
             is_admitted
-                .then(|| Reader { who: who.clone(), parties, level, until: None, withheld })
+                .then(|| Reader { who: who.clone(), parties, level, until: None, withheld, bot_masks: None })
                 .ok_or(refusal)
-        })
+        })?;
+        let is_bot =
+            matches!(who, Actor::Staff(agent) if center.agents.get(agent).is_some_and(|it| it.is_bot));
+        let masks = || match center.services.get(self.service()) {
+            Some(service) => center.bot_masks_of(service),
+            None => center.bot_masks_of(&Service::default()),
+        };
+        Ok(Reader { bot_masks: is_bot.then(|| Box::new(masks())), ..reader })
     }
 
     /// The reader for an event webhook. A webhook with the customer's view does not receive retracted

@@ -4,6 +4,7 @@
 
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq, Time};
+use holdfast_config::center::Center;
 use holdfast_conversation::session::event::{Actor, EventKind};
 use holdfast_conversation::session::input::ReservationReply;
 use holdfast_conversation::session::{Presence, Refusal, Session};
@@ -196,7 +197,9 @@ impl Worker {
         match (item, machine) {
             (Item::Session(event), Machine::Session(session, presence)) => {
                 if matches!(event.what, EventKind::Joined(_)) {
-                    followers.iter_mut().for_each(|f| refresh_follower(f, session, presence, now));
+                    followers
+                        .iter_mut()
+                        .for_each(|f| refresh_follower(f, session, presence, &self.center, now));
                 }
                 let id = session.id();
                 followers.retain(|follower| {
@@ -211,8 +214,8 @@ impl Worker {
                         follower.note_gone(presence, before, now);
                         return false;
                     }
-                    let delivery = Delivery::Event { session: id, event: event.clone() };
-                    let mut stays = !reader.may_see(event) || follower.to.put(delivery);
+                    let delivery = || Delivery::Event { session: id, event: reader.shown(event) };
+                    let mut stays = !reader.may_see(event) || follower.to.put(delivery());
                     originals.show(session, (&follower.who, reader, &follower.to), (before, event.seq), now);
                     if stays && reader.ends_with(event) {
                         follower.to.put(Delivery::Ended { session: id, resume: false });
@@ -324,11 +327,17 @@ impl Worker {
 }
 
 /// A follower that has just joined also reads as its new party, and counts as connected.
-fn refresh_follower(follower: &mut Follower, session: &Session, presence: &mut Presence, now: Time) {
+fn refresh_follower(
+    follower: &mut Follower,
+    session: &Session,
+    presence: &mut Presence,
+    center: &Center,
+    now: Time,
+) {
     if follower.reader.is_none() {
         return;
     }
-    if let Ok(reader) = session.reader(&follower.who.by, follower.who.is_supervisor()) {
+    if let Ok(reader) = session.reader_in(center, &follower.who.by, follower.who.is_supervisor()) {
         follower.reader = Some(reader);
     }
     let party = match &follower.who.by {

@@ -38,6 +38,12 @@ impl<'a> Rights<'a> {
         Self { who, is_bot: true, has_team_reading: false }
     }
 
+    /// Whether the caller is a bot account.
+    #[must_use]
+    pub const fn is_bot(self) -> bool {
+        self.is_bot
+    }
+
     fn column(self, role: StaffRole) -> Option<Column> {
         Some(match (&self.who.by, role) {
             (Actor::Staff(_), StaffRole::Agent) if self.is_bot => Column::Bot,

@@ -240,7 +240,8 @@ pub async fn excerpts(
         &who.by,
         Rights::at_least(who).may(Permission::ReadRestricted),
     );
-    let Some(reader) = reader.ok().filter(|_| is_in_unit) else { return Ok(None) };
+    // A match would reveal what is masked for a bot.
+    let Some(reader) = reader.ok().filter(|reader| is_in_unit && !reader.is_bot()) else { return Ok(None) };
     readable(scan_excerpts(&*source, &scan, reader, query.clone()).await)
 }
 

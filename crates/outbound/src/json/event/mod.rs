@@ -469,7 +469,7 @@ impl<'a> EventJson<'a> {
         }
     }
 
-    /// The event as bots and webhooks get it.
+    /// The event as webhooks get it.
     #[must_use]
     pub fn without_envelope(mut self) -> Self {
         if let EventKindJson::Action(action) = &mut self.kind {

@@ -31,6 +31,7 @@ pub(super) fn add(page: &mut EventPage, journal: &OpenJournal, reader: &Reader, 
         page,
         recent.filter_map(|recent| if let Item::Session(event) = &recent.item { Some(event) } else { None }),
     );
+    page.voices.iter_mut().for_each(|voice| reader.hide_nick(&mut voice.nick));
 }
 
 fn voice(party: &Party, is_here: bool) -> PartyInfo {

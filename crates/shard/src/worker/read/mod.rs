@@ -6,11 +6,11 @@ mod contact_data;
 mod corrections;
 mod originals;
 mod published;
+mod summary;
 
 pub(super) use contact_data::needs_page;
 pub(super) use originals::Originals;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use holdfast_base::limits;
@@ -18,11 +18,10 @@ use holdfast_base::types::{JournalId, Seq};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::event::{Actor, Event, EventKind};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{Level, Phase, Reader, Refusal, Session};
+use holdfast_conversation::session::{Phase, Reader, Refusal, Session};
 use holdfast_shard_api::api::messages::{Query, ToSession};
-use holdfast_shard_api::api::staffing::Staffing;
 use holdfast_shard_api::api::{
-    AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError, Summary,
+    AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError,
 };
 use holdfast_store::runtime::oneshot;
 use holdfast_store::store::rows::ReadError;
@@ -66,7 +65,7 @@ impl Worker {
                 self.page(journal, reader, (from, limit), reply);
             }
             Query::Summary(reply) => {
-                let summary = summary(journal, &reader, &self.center);
+                let summary = summary::of_journal(journal, &reader, &self.center);
                 // The state includes the latest event, which must not be disclosed before it is published.
                 if journal.window.published() < journal.window.last() && !journal.gauge.is_quarantined() {
                     self.reply_when_published(journal, AfterPublish::Summary(reply, Box::new(summary)));
@@ -135,7 +134,7 @@ impl Worker {
             if let Item::Session(event) = &recent.item
                 && reader.may_see(event)
             {
-                to.put(Delivery::Event { session: id, event: event.clone() });
+                to.put(Delivery::Event { session: id, event: reader.shown(event) });
             }
         }
         let over = session.stopped_seq().is_some_and(|stopped| stopped <= published);
@@ -204,7 +203,7 @@ impl Worker {
                 Item::Session(event) => Some(event.clone()),
                 Item::Agent(_) => None,
             });
-            let mut page = visible_page(events.collect(), &reader, from, published, phase);
+            let mut page = visible_page(&events.collect::<Vec<_>>(), &reader, from, published, phase);
             authors::add(&mut page, journal, &reader, now);
             if !authors::lacks_names(&page, &reader) {
                 let _ = reply.send(Ok(page));
@@ -214,7 +213,7 @@ impl Worker {
             let named = async move { source.name(&mut page, &reader).await.map(|()| page) };
             return self.send_stored_page(journal.id.clone(), named, reply);
         }
-        let mut voices = visible_page(Vec::new(), &reader, from, published, phase);
+        let mut voices = visible_page(&[], &reader, from, published, phase);
         authors::add(&mut voices, journal, &reader, now);
         let source = self.published(journal);
         let page = async move { source.page(&reader, (from, limit), phase, voices.voices).await };
@@ -326,27 +325,7 @@ impl Worker {
                     (query, Err(refusal)) => query.refuse(refusal.into()),
                     (Query::Attach { reply, .. }, Ok(_)) => drop(reply.send(Err(Refusal::Stopped.into()))),
                     (Query::Summary(reply), Ok(reader)) => {
-                        let head = session.head();
-                        let seq = session.seq();
-                        let files = session.files_sent();
-                        let parties = Vec::new();
-                        let data = shown_data(&session, &reader);
-                        let summary = Summary {
-                            head,
-                            parties,
-                            seq,
-                            staffing: Staffing::of(&session, &reader),
-                            position: None,
-                            wait_s: None,
-                            data,
-                            files,
-                            asks: false,
-                            reply: None,
-                            recipient: session.recipient(&reader),
-                            address_hash: session.address_hash(),
-                            subject_hash: None,
-                        };
-                        self.send_summary(Ok(summary), &who.by, reply);
+                        self.send_summary(Ok(summary::of_record(&session, &reader)), &who.by, reply);
                     }
                     (Query::Page { from, limit, reply }, Ok(reader)) => {
                         let last = session.seq();
@@ -436,14 +415,15 @@ fn shown_phase(journal: &OpenJournal) -> Phase {
 
 /// The events that the reader may see. The next page starts after the last event examined, visible or not.
 fn visible_page(
-    events: Vec<Arc<Event>>,
+    events: &[Arc<Event>],
     reader: &Reader,
     from: Seq,
     published: Seq,
     phase: Phase,
 ) -> EventPage {
     let next = events.last().map_or(from, |event| event.seq);
-    let events = events.into_iter().filter(|event| reader.may_see(event)).collect();
+    let events =
+        events.iter().filter(|event| reader.may_see(event)).map(|event| reader.shown(event)).collect();
     EventPage { events, next, more: next < published, phase, voices: Vec::new() }
 }
 
@@ -457,37 +437,8 @@ impl Published {
         voices: Vec<PartyInfo>,
     ) -> Result<EventPage, ReadError> {
         let events = self.events(from, limit).await?;
-        let mut page = EventPage { voices, ..visible_page(events, reader, from, self.last, phase) };
+        let mut page = EventPage { voices, ..visible_page(&events, reader, from, self.last, phase) };
         self.name(&mut page, reader).await?;
         Ok(page)
     }
-}
-
-fn summary(journal: &OpenJournal, reader: &Reader, center: &Center) -> Result<Summary, RequestError> {
-    let session = journal.session().ok_or(RequestError::Closing)?;
-    let seq = if journal.gauge.is_quarantined() { journal.window.published() } else { session.seq() };
-    let parties = session.parties().map(|(party, _)| party);
-    let parties = parties.filter(|party| reader.admits(party.audience)).cloned().collect();
-    let data = shown_data(session, reader);
-    let files = session.files_sent();
-    Ok(Summary {
-        head: session.head(),
-        parties,
-        seq,
-        staffing: Staffing::with_wait(session, reader, center),
-        position: None,
-        wait_s: None,
-        data,
-        files,
-        asks: session.asks(center),
-        reply: session.reply_outlook(center),
-        recipient: session.recipient(reader),
-        address_hash: session.address_hash(),
-        subject_hash: None,
-    })
-}
-
-/// Userdata for staff; customers read their own in the events.
-fn shown_data(session: &Session, reader: &Reader) -> BTreeMap<String, String> {
-    if reader.level() == Level::Customer { BTreeMap::new() } else { session.data().clone() }
 }
