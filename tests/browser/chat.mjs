@@ -2,7 +2,7 @@
 // in mid-sentence. Both must show every message exactly once, in the same order.
 
 import assert from "node:assert/strict";
-import { cp, rename, rm } from "node:fs/promises";
+import { cp, readFile, rename, rm } from "node:fs/promises";
 import path from "node:path";
 import { PICTURES } from "./support/browser.mjs";
 import { embed } from "./support/embed.mjs";
@@ -179,7 +179,7 @@ async function story(node, person) {
   step("they send each other files");
   await files(customer, agent);
   await customer.write("x");
-  await agent.seesTyping("x");
+  await agent.seesTyping();
   await customer.page.keyboard.press("Backspace");
   step("each page is reloaded in mid-sentence");
   await reloads(customer, agent);
@@ -212,4 +212,21 @@ async function story(node, person) {
 test("a chat survives reloads and a restart", async ({ startNode, person }) => {
   const { seen } = await story(await startNode(), () => person({ width: 1100, height: 900 }));
   step(`${seen.length} messages, each once and in one order on both pages`);
+});
+
+test("a typing preview is labelled on the customer's side, and the customer is told", async ({ startNode, person }) => {
+  const demo = await readFile(new URL("../../config/demo.toml", import.meta.url), "utf8");
+  const node = await startNode(demo.replace("[service.support]", "[service.support]\ntyping_preview = true"));
+  const [customer, agent] = [new Customer(await person(), "the customer"), new Agent(await person(), "the agent")];
+  await customer.begin(node.public, "Maria", "Is anybody there?");
+  await agent.signIn(node.staff, "ann", "holdfast-demo");
+  await agent.accept();
+  await customer.page.getByText("Our team can see what you type").waitFor();
+  await customer.write("My parcel is");
+  await agent.seesTyping("My parcel is");
+  const box = (selector) => agent.panel().locator(selector).first().boundingBox();
+  assert.equal((await box(".writing .message")).x, (await box(".message.customer")).x);
+  assert.ok((await box(".writing .author")).width > 1);
+  await agent.page.screenshot({ path: `${PICTURES}/typing-preview-agent.png` });
+  await customer.page.screenshot({ path: `${PICTURES}/typing-preview-customer.png` });
 });

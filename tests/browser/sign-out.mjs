@@ -184,15 +184,26 @@ test("a page without identify keeps the chat connected and counts replies, but s
 test.describe("without resume_by_identity", () => {
   test.use({ centerText: CENTER.replace(", resume_by_identity = true", "") });
 
-  test("only a page that never identifies continues the chat without a token", async ({ tab }) => {
+  test("a page that never identifies does not show the chat either", async ({ tab }) => {
     await tab.page.clock.install();
     await aliceChats(tab);
-    await new Tab(tab.page, `${tab.site}/blog`).go();
-    await tab.sees("secret question");
-    await waitInVain(tab, "");
+    await waitInVain(tab, "/blog");
     await tab.call(BOB);
     await tab.neverSawAlice();
   });
+});
+
+test("a new chat starts with an empty form, also after a reload", async ({ node, tab }) => {
+  await tab.go(OPEN);
+  await tab.start("secret name");
+  const { session } = await tab.inFrame(() => JSON.parse(localStorage.getItem("holdfast.visit.help")));
+  const ann = await Staff.signIn(node, "ann");
+  await ann.call("POST", `sessions/${session}/pull`, {});
+  await ann.call("POST", `sessions/${session}/close`, {});
+  await tab.chat.locator("#again").click();
+  await tab.isEmpty("");
+  await tab.go(OPEN);
+  await tab.neverSawAlice("");
 });
 
 test("a guest's chat needs no token after a customer who stored nothing", async ({ tab }) => {

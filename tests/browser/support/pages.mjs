@@ -172,8 +172,9 @@ export class Agent extends ChatPage {
     await this.panel().getByRole("radio", { name: /^Reply to/ }).check();
   }
 
+  /** Without `text`, only the dots. */
   async seesTyping(text) {
-    await this.panel().locator(".preview", { hasText: text }).waitFor();
+    await this.panel().locator(text ? ".writing .customer .preview" : ".writing .customer .dots", { hasText: text }).waitFor();
   }
 
   /** Hands on to a colleague or a queue, with a word for them. */

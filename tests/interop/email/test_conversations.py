@@ -50,7 +50,6 @@ unit = "demo"
 queue = "support"
 async = true
 answer_bot = true
-announce_bots = true
 inbox = true
 [service.survey]
 unit = "demo"

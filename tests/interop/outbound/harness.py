@@ -32,6 +32,7 @@ unit = "shop"
 unit = "shop"
 queue = "desk"
 flow = "help"
+announce_bots = false
 """
 
 

@@ -132,7 +132,8 @@ async fn credentials_stay_hidden_in_a_trial_and_stay_with_a_renamed_step() {
         {"kind": "reject"},
     ]);
     let trial = post(&node, "flows/shop/trial", json!({"script": {"actions": actions}})).await.good();
-    assert_eq!(values(&trial, "message", "text"), ["gold (hidden)", "Beep"], "{trial}");
+    let notice = "This is an automated assistant, not a person.";
+    assert_eq!(values(&trial, "message", "text"), ["gold (hidden)", notice, "Beep"], "{trial}");
     assert_eq!(trial["played"], 3);
 
     let mut entry = admin(&node, "GET", "/v1/admin/config/flow/shop").send().await.good();

@@ -4,7 +4,8 @@
 use serde_json::{Value, json};
 
 use crate::support::customer::texts;
-use crate::support::http::sse_events;
+use crate::support::http::{ask, sse_events};
+use crate::support::node::{Plan, center};
 use crate::support::{Agent, Customer, Node};
 
 const TEXTS: [&str; 5] = [
@@ -118,16 +119,22 @@ async fn many_sends_in_flight_are_acknowledged_and_shown_in_order() {
 }
 
 #[tokio::test]
-async fn typing_reaches_the_agent_with_its_preview_and_is_not_stored() {
-    let node = Node::start().await;
-    let ann = Agent::sign_in(&node, "ann").await;
-    let mut desk = ann.ready().await;
-    let customer = Customer::create(&node, "support").await;
-    ann.accept(&mut desk, &customer.session).await;
-    let mut page = customer.socket(0).await.expect("a socket");
-    page.joined("customer").await;
-    assert!(page.send(&json!({"op": "typing", "on": true, "preview": "My par"})).await);
-    let typing = desk.find(|frame| frame.get("typing").cloned()).await;
-    assert_eq!(typing, json!({"party": customer.party, "on": true, "preview": "My par"}));
-    assert!(!format!("{:?}", customer.events().await).contains("My par"));
+async fn typing_reaches_the_agent_with_its_preview_only_if_the_service_chose_it() {
+    let text = center().replacen("[service.sales]", "[service.sales]\ntyping_preview = true", 1);
+    let node = Plan::new().center(&text).start().await;
+    for (service, has_preview) in [("support", false), ("sales", true)] {
+        let shown = ask("GET", &format!("{}/v1/services/{service}", node.public())).send().await.good();
+        assert_eq!(shown["typing_preview"] == true, has_preview, "{shown}");
+        let customer = Customer::create(&node, service).await;
+        let mut desk = Agent::sign_in(&node, "sue").await.socket().await.expect("a socket");
+        assert!(desk.send(&json!({"op": "watch", "session": customer.session, "from": 0})).await);
+        desk.joined("customer").await;
+        customer.ask("POST", "/typing").json(&json!({"on": true, "preview": "My par"})).send().await;
+        let typing = desk.find(|frame| frame.get("typing").cloned()).await;
+        assert_eq!(
+            (&typing["on"], typing["preview"].as_str()),
+            (&json!(true), has_preview.then_some("My par"))
+        );
+        assert!(!format!("{:?}", customer.events().await).contains("My par"));
+    }
 }

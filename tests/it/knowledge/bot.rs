@@ -280,7 +280,7 @@ async fn a_language_model_searches_the_public_articles_a_few_times_in_a_turn() {
 
 #[tokio::test]
 async fn the_welcome_does_not_repeat_the_notice() {
-    let node = start("announce_bots = true").await;
+    let node = start("").await;
     let customer = chat(&node, "Hello").await;
     await_text(&customer, "What is your question?").await;
     assert_eq!(everything_seen(&customer).await.matches("automated assistant").count(), 1);

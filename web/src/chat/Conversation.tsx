@@ -11,7 +11,7 @@ import { t } from "./i18n.ts";
 import { Comment, Stars } from "./Survey.tsx";
 import { Waiting } from "./Waiting.tsx";
 
-export function Conversation({ chat, title }: { chat: Chat; title: string }) {
+export function Conversation({ chat, title, hasPreview }: { chat: Chat; title: string; hasPreview: boolean }) {
   const model = chat.model.value;
   const hasEnded = chat.ended.value !== "";
   // A flow may still ask a question after the chat has ended.
@@ -46,6 +46,7 @@ export function Conversation({ chat, title }: { chat: Chat; title: string }) {
       <Notices chat={chat} />
       {model && survey === "comment" && <Comment chat={chat} model={model} />}
       {model && <Held files={held} onRemove={(gone) => (model.held.value = held.filter((_, at) => at !== gone))} />}
+      {model && hasPreview && !isOver && <p class="event">{t("talk.previewed")}</p>}
       {model && canWrite && (
         <Composer
           id="text"
@@ -59,7 +60,7 @@ export function Conversation({ chat, title }: { chat: Chat; title: string }) {
             model.files?.add(held);
             model.held.value = [];
           }}
-          onTyping={(on, text) => chat.conversation.value?.typing(on, text)}
+          onTyping={(on, text) => chat.conversation.value?.typing(on, hasPreview ? text : undefined)}
         />
       )}
       <div id="after" hidden={!hasEnded || chat.canReopen.value || survey === "comment"}>

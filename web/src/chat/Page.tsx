@@ -44,8 +44,9 @@ export function Page({ chat, service: { value: service } }: { chat: Chat; servic
     >
       <Header chat={chat} title={title} logo={service?.appearance?.logo} />
       {isForm && <Greeting service={service} />}
-      <Form chat={chat} service={service} hidden={!isForm} />
-      <Conversation chat={chat} title={title} />
+      {/* A new element also drops autofilled values. */}
+      <Form key={chat.model.value?.session} chat={chat} service={service} hidden={!isForm} />
+      <Conversation chat={chat} title={title} hasPreview={!!service?.typing_preview} />
     </main>
   );
 }

@@ -11,6 +11,7 @@ import {
   uid,
   type Visit,
 } from "../../client/src/index.ts";
+import { discardDrafts } from "../conversation/composer/draft.ts";
 import { draft, messageText } from "../conversation/view.ts";
 import { asked } from "./asked.ts";
 import { entryError, type FormValues, newVisit } from "./newVisit.ts";
@@ -28,6 +29,13 @@ import { calms, Idle } from "./waiting.ts";
 const REPLY_CHECK_MS = 60_000;
 
 const isUsable = (visit: Visit | null): boolean => !!visit?.session && !(Date.parse(visit.expires_at ?? "") < Date.now());
+
+/** Empties the form's fields, also in the stored draft from which another tab would start. */
+function discardFields(): void {
+  const prefix = `field.${draftScope}/`;
+  discardDrafts((name) => name.startsWith(store.prefix + prefix));
+  store.clear(prefix);
+}
 
 const SURVEY_STEPS = new Map<string, "stars" | "comment">([
   ["survey.stars", "stars"],
@@ -152,6 +160,7 @@ export class Chat {
     const unsent = this.state.value?.outbox.flatMap(({ frame }) => (frame.op === "send" && frame.text ? [frame.text] : [])) ?? [];
     const kept = [this.question.value, ...unsent, this.text.value].filter((text) => text.trim());
     this.leave();
+    discardFields();
     this.text.value = "";
     this.question.value = kept.join("\n\n");
     this.elsewhere();
@@ -212,6 +221,7 @@ export class Chat {
       if (creating) this.pages.created(conversation.session, creating.data?.["customer.page"] ?? "");
       else if (!stored) this.text.value ||= this.question.value;
       if (creating || !stored) this.question.value = "";
+      discardFields();
       this.open(conversation);
       // The stored chat appears at once, but may have ended while another device began the next.
       const next = stored && !creating && known.peek().token && (await own.resume());

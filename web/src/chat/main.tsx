@@ -13,7 +13,7 @@ import { loadPush } from "./notify/push.ts";
 import { Locked, Page } from "./Page.tsx";
 import { Rating } from "./Rating.tsx";
 import { describe, followPreview } from "./service.ts";
-import { continueWithoutToken, followSite, isReady, resets } from "./site/customer.ts";
+import { followSite, isReady, resets } from "./site/customer.ts";
 import { tellSite } from "./site/host.ts";
 
 import "./polyfills.ts";
@@ -71,7 +71,6 @@ function startChat(page: HTMLElement): void {
     render(<Page key={count} chat={chat} service={service} />, page);
     toWriting();
   });
-  service.subscribe((found) => found && !found.resume_by_identity && continueWithoutToken());
   effect(() => tellSite("talking", { on: !!chat.model.value && !chat.ended.value }));
   effect(() => tellSite("kept", { on: chat.isKept.value }));
 }

@@ -11,10 +11,10 @@ export function TypingIndicator({ model }: { model: ConversationView }) {
       {[...model.typists.value].map(([party, preview]) => {
         const who = model.parties.value.get(party);
         return (
-          <div key={party} class="message theirs last">
+          <div key={party} class={`message theirs last ${who?.role ?? ""}`}>
             <Avatar name={who?.nick ?? ""} highlighted={who?.role !== "customer"} />
             <div class="what">
-              <span class="unseen">{t("talk.typing", { name: nameOf(who) })}</span>
+              <div class={preview ? "author" : "unseen"}>{t("talk.typing", { name: nameOf(who) })}</div>
               {preview ? (
                 <span class="preview" dir="auto">
                   {preview}

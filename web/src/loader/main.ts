@@ -18,9 +18,6 @@ type Message = Record<string, unknown>;
 const RESET = "holdfast.site.reset";
 /** The hash of the last customer that a frame has confirmed. */
 const CUSTOMER = "holdfast.site.customer";
-/** The hashed paths of the latest 100 pages that passed a token, at 16 characters each. */
-const PAGES = "holdfast.site.pages";
-const PAGES_LENGTH_MAX = 1600;
 /** How often a tab without a running chat loads the hidden frame to look for unread replies. */
 const CHECK_EVERY_MS = 300_000;
 
@@ -136,7 +133,7 @@ function widget(settings: Settings) {
       postReset();
       told.forEach(post);
       // The frame shows nothing that it has stored before this message.
-      post({ holdfast: "shown", on: isOpen, identifies: stored("localStorage", PAGES).includes(subjectHash(location.pathname)) });
+      post({ holdfast: "shown", on: isOpen });
     },
     reset: () => {
       resetAt = stored("localStorage", RESET, "");
@@ -196,9 +193,6 @@ function widget(settings: Settings) {
     close: () => toggle(false),
     /** Identifies the visitor by a signed `{token}`, or prefills the form with `{name, email, phone}`. */
     identify: (known: Message) => {
-      const path = subjectHash(location.pathname);
-      const pages = path + stored("localStorage", PAGES).replace(path, "");
-      if (known?.["token"]) stored("localStorage", PAGES, pages.slice(0, PAGES_LENGTH_MAX));
       const last = stored("localStorage", CUSTOMER);
       if (last && known?.["token"] && last !== subjectHash(`${known["token"]}`)) changeCustomer();
       // The customer may have a chat on another device.

@@ -61,9 +61,12 @@ struct ServiceJson<'a> {
     /// Present if the reply to such a message is also sent to the customer's email address.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     reply_by_email: bool,
-    /// Present if a chat follows its customer's signed identity, and is shown only with it.
+    /// Present if a chat follows its customer's signed identity to other devices.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     resume_by_identity: bool,
+    /// Present if agents see the `preview` of a typing indicator. A client that sends one should say so.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    typing_preview: bool,
     /// Present if Web Push is available: the `applicationServerKey` to subscribe with, in base64url.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -148,6 +151,7 @@ async fn show(
         leave_message,
         reply_by_email: leave_message && center.can_email(),
         resume_by_identity: center.resumes_by_identity(service),
+        typing_preview: service.typing_preview,
         vapid_key: center.public_push(vapid_key).vapid_key,
     };
     Ok(Json(body).into_response())

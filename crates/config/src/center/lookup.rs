@@ -23,6 +23,8 @@ use super::sections::staff::agent::Agent;
 use super::sections::staff::roles::StaffRole;
 use super::sections::staff::sign_in::{Passwords, Person};
 
+/// The level from which `announce_bots` and `separate_units` are on by default. All nodes must agree on them.
+const PROTECTIVE_DEFAULTS_LEVEL: u32 = 7;
 /// The default of a service's `bot_masks`.
 const BOT_MASKS: [&str; 2] = ["email", "phone"];
 
@@ -187,7 +189,14 @@ impl Center {
     /// Whether a service tells its customers that a bot is automated.
     #[must_use]
     pub fn announces_bots(&self, service: &Service) -> bool {
-        self.feature_keys(service).announce_bots == Some(true)
+        self.feature_keys(service).announce_bots.unwrap_or(self.level >= PROTECTIVE_DEFAULTS_LEVEL)
+    }
+
+    /// Whether a customer has a separate contact in each unit.
+    #[must_use]
+    pub fn separates_units(&self) -> bool {
+        let written = self.privacy.as_ref().and_then(|privacy| privacy.separate_units);
+        written.unwrap_or(self.level >= PROTECTIVE_DEFAULTS_LEVEL)
     }
 
     /// An action, if it is available in the unit.

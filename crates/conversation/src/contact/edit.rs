@@ -181,7 +181,7 @@ impl ContactRow {
         let is_own = |contact: &&Contact| contact.is_visible_in(std::slice::from_ref(&self.unit));
         let readable = scope::readable_units(center, std::slice::from_ref(&self.unit));
         let is_shareable = |contact: &&Contact| {
-            (!scope::separates_units(center) || contact.is_visible_in(&readable)) && self.is_known_as(contact)
+            (!center.separates_units() || contact.is_visible_in(&readable)) && self.is_known_as(contact)
         };
         match self.find_among(candidates.iter().filter(is_own))? {
             Some(own) => Ok(Some(own)),

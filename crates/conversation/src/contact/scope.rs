@@ -44,11 +44,6 @@ pub fn is_agent(center: &Center, author: &str) -> bool {
     })
 }
 
-/// Whether the configuration sets `separate_units`.
-pub(super) fn separates_units(center: &Center) -> bool {
-    center.privacy.as_ref().is_some_and(|privacy| privacy.separate_units)
-}
-
 /// Who made a request.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Author {
@@ -76,7 +71,7 @@ pub struct Scope<'a> {
 impl<'a> Scope<'a> {
     /// The scope of a customer or a provider.
     pub fn of_customer(center: &Center, unit: &'a str) -> Self {
-        let author = Author::Customer { separates_units: separates_units(center) };
+        let author = Author::Customer { separates_units: center.separates_units() };
         Self { unit, units: readable_units(center, &[unit.to_owned()]), author, except: None }
     }
 

@@ -53,11 +53,14 @@ pub struct PublicService {
     pub track_page: bool,
     /// Whether a signed identity opens the customer's current conversation.
     pub resume_by_identity: bool,
+    /// Whether agents see what a customer is typing.
+    pub typing_preview: bool,
 }
 
 /// Older releases read only the default greeting (6), so translations have their own key (16).
 impl Row<Peer> for PublicService {
-    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 17, 110, 111, 112, 113, 114, 119, 140, 220]);
+    const KEYS: Keys =
+        Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 17, 110, 111, 112, 113, 114, 119, 121, 140, 220]);
 
     fn write(&self, row: &mut Writer<'_>) {
         row.put(1, &self.name);
@@ -79,6 +82,7 @@ impl Row<Peer> for PublicService {
         row.put(113, &self.ask_rating);
         row.put(114, &self.track_page);
         row.put(119, &self.resume_by_identity);
+        row.put(121, &self.typing_preview);
         row.put(140, &self.inbox);
         row.put(220, &self.reopen_within);
     }
@@ -103,6 +107,7 @@ impl Row<Peer> for PublicService {
             ask_rating: row.get(113)?,
             track_page: row.get(114)?,
             resume_by_identity: row.get(119)?,
+            typing_preview: row.get(121)?,
         })
     }
 }

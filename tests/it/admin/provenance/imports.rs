@@ -86,7 +86,7 @@ async fn a_row_joins_a_contact_of_another_unit_only_if_it_is_certainly_the_same_
 
 #[tokio::test]
 async fn separate_units_share_no_contact_through_an_import_or_a_channel() {
-    for (privacy, is_shared) in [("", true), ("[privacy]\nseparate_units = true\n", false)] {
+    for (privacy, is_shared) in [("[privacy]\nseparate_units = false\n", true), ("", false)] {
         let harness =
             Harness::builder(&[Kind::WhatsApp]).tables(&format!("{OTHER_UNIT}{privacy}")).start().await;
         let node = &harness.node;

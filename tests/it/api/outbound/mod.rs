@@ -92,7 +92,8 @@ pub fn service(name: &str, steps: &[&str]) -> String {
         format!("[[flow.{name}]]\nstep = \"s{index}\"\n{}\n", step.replace("; ", "\n"))
     };
     let flow: String = steps.iter().chain(&ending).enumerate().map(table).collect();
-    format!("[service.{name}]\nunit = \"demo\"\nqueue = \"support\"\nflow = \"{name}\"\n{flow}")
+    let keys = "unit = \"demo\"\nqueue = \"support\"\nannounce_bots = false";
+    format!("[service.{name}]\n{keys}\nflow = \"{name}\"\n{flow}")
 }
 
 fn plan(tables: &[String]) -> Plan {

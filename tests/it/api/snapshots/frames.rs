@@ -109,7 +109,9 @@ async fn exchange_messages(customer: &mut Recorder, agent: &mut Recorder, sessio
 
 #[tokio::test]
 async fn every_server_frame_matches_its_snapshot() {
-    let node = Plan::new().center(&format!("{}[mask.iban]\nlive = \"staff\"\n", center())).start().await;
+    let text = center().replacen("[service.support]", "[service.support]\ntyping_preview = true", 1)
+        + "[mask.iban]\nlive = \"staff\"\n";
+    let node = Plan::new().center(&text).start().await;
     let mut supervisor = Recorder::new("staff", Agent::sign_in(&node, "sue").await.socket().await);
     supervisor.send(json!({"op": "follow", "what": "board"})).await;
     supervisor.record("board", "/board/agents/0/state", "not_ready").await;

@@ -185,6 +185,7 @@ export default {
   "knowledge.texts.handover": "Wird bei der Übergabe gesendet.",
   "knowledge.texts.solved": "Wird gesendet, wenn die Frage beantwortet ist.",
   "knowledge.texts.source": "Steht vor den Quellen einer generierten Antwort.",
+  "*.typing_preview": "Zeigt Agenten schon vor dem Senden, was der Kunde schreibt. Das Chatfenster weist darauf hin.",
   "*.announce_bots": "Weist Kunden darauf hin, dass ein Bot antwortet und kein Mensch.",
   "bot.search_articles": "Das Modell kann öffentliche Artikel durchsuchen. Es muss Tool-Aufrufe unterstützen.",
   "service.answer_bot": "Ein Bot antwortet vor der Warteschlange aus Ihren öffentlichen Artikeln, auch ohne Modell.",

@@ -264,6 +264,7 @@ export default {
   token_expires: "Token läuft ab am",
   token_secret: "Token-Geheimnis",
   topic: "Bundle-ID",
+  typing_preview: "Ungesendeten Text zeigen",
   track_page: "Aktuelle Seite melden",
   turns: "Höchstzahl der Antworten",
   types: "Dateitypen",

@@ -264,6 +264,7 @@ export default {
   token_expires: "Token expires on",
   token_secret: "Token secret",
   topic: "Bundle ID",
+  typing_preview: "Show agents unsent text",
   track_page: "Report the current page",
   turns: "Most answers",
   types: "File types",

@@ -31,6 +31,8 @@ const appliedHere = signal(0);
 export const activeVersion = computed(() => Math.max(appliedHere.value, overview.data.value?.version ?? 0));
 export const isReadOnly = computed(() => overview.data.value?.mode === "read-only");
 export const level = computed(() => overview.data.value?.level ?? 0);
+/** The switches whose default depends on the storage level. */
+export const protectiveDefaults = computed(() => ({ announce_bots: level.value >= 7, separate_units: level.value >= 7 }));
 
 /** Records that this version exists, and reloads what depends on it. */
 export function noteVersion(version: number): void {

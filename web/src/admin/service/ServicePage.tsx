@@ -7,6 +7,7 @@ import { Button, PlusIcon } from "../../ui/index.tsx";
 import { type ControlProps, FormContext } from "../form/context.ts";
 import { EntryForm, useStored } from "../form/EntryForm.tsx";
 import { Reference } from "../form/References.tsx";
+import { protectiveDefaults } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import type { StoredEntry } from "../model/edits.ts";
 import type { Values } from "../model/values.ts";
@@ -40,7 +41,7 @@ export default function ServicePage({ stored, values, only }: ServicePageProps) 
           ask_rating: false,
           inbox: false,
           resume_by_identity: false,
-          announce_bots: false,
+          announce_bots: protectiveDefaults.value.announce_bots,
           ...(pending ? pending.values : base),
         };
         const inherited = { with_flow: values["leave_message"] ?? defaults.leave_message, ...defaults };

@@ -1,6 +1,6 @@
 /**
  * Shows a customer's stored chat only on a page that has identified that customer, and deletes it for another one.
- * A late token looks like none, so with `resume_by_identity` neither time nor a click reveals the chat.
+ * A late token looks like none, so neither time nor a click reveals the chat.
  */
 
 import { signal } from "@preact/signals";
@@ -13,7 +13,6 @@ import { client, deleteServices, serviceOf, store, storedVisit } from "../storag
 import { data, known, onSite, strings, tellSite } from "./host.ts";
 
 const ALL_SERVICES = "*";
-const IDENTIFY_WITHIN_MS = 5000;
 const OWNER = `owner.${asked.service}`;
 
 /** The customer whom the site identified last for a service. They also own its drafts and anonymous visit. */
@@ -33,9 +32,6 @@ export const resets = signal(0);
 
 /** The loader names its frame, and like an app sends `shown` after the queued calls. */
 let hasQueuedCalls = window.name === "holdfast-loader" || !!app;
-/** Whether this path has passed a token before. An app always passes one. */
-let expectsToken = !!app;
-let needsToken = true;
 /** This page's calls before this time were made for a previous customer. */
 let replacedAt = 0;
 
@@ -58,16 +54,7 @@ function otherOwner(): string {
 
 /** Call it before the page loads a stored chat. It never lifts the lock, because the chat stays in memory. */
 export function lockIfPrivate(): void {
-  if (needsToken) lockedFor.value = lockedFor.peek() || otherOwner();
-}
-
-/** Without `resume_by_identity`, a site may identify customers on only some pages. The others continue the chat. */
-export function continueWithoutToken(): void {
-  const unlock = () => {
-    needsToken = expectsToken || !!currentSubject();
-    if (!needsToken) lockedFor.value = "";
-  };
-  setTimeout(unlock, isHosted ? IDENTIFY_WITHIN_MS : 0);
+  lockedFor.value = lockedFor.peek() || otherOwner();
 }
 
 /** A chat that begins without a token needs none to continue. */
@@ -149,7 +136,7 @@ export async function followSite(): Promise<void> {
     signOuts.check();
     const at = ("at" in message && message.at) || Date.now();
     const isCurrent = !isBefore(at, replacedAt) && !isBefore(at, store.get<number>("resetAt") ?? 0);
-    if (message.holdfast === "shown") [hasQueuedCalls, expectsToken] = [false, expectsToken || !!message.identifies];
+    if (message.holdfast === "shown") hasQueuedCalls = false;
     if (message.holdfast === "reset") reset(at);
     if (message.holdfast === "identify" && isCurrent) identify(strings(message.known), at);
     if (message.holdfast === "set" && isCurrent) data.value = { ...data.value, ...strings(message.data) };

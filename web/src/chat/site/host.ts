@@ -23,7 +23,7 @@ export interface Known {
  */
 type FromSite =
   | { holdfast: "page"; page: string }
-  | { holdfast: "shown"; on: boolean; identifies?: boolean }
+  | { holdfast: "shown"; on: boolean }
   | { holdfast: "device"; kind: PushRegistration["kind"]; token: string }
   | { holdfast: "downloads"; on: boolean }
   | { holdfast: "identify"; known: Known; at?: number }

@@ -58,6 +58,7 @@ const ar: CustomerTexts = {
   "form.opensToday": "نعود اليوم الساعة {time}",
   "line.connecting": "جارٍ الاتصال…",
   "line.connected": "متصل",
+  "talk.previewed": "يرى فريقنا ما تكتبه قبل أن ترسله.",
   "line.reconnecting": "انقطع الاتصال. ما تكتبه سيُرسل حالما يعود.",
   "line.ended": "انتهت",
   "line.here": "متصل الآن",

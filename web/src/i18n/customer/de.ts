@@ -58,6 +58,7 @@ const de: CustomerTexts = {
   "form.opensToday": "Wir sind heute um {time} wieder da",
   "line.connecting": "Verbinden …",
   "line.connected": "Verbunden",
+  "talk.previewed": "Unser Team sieht schon vor dem Senden, was Sie schreiben.",
   "line.reconnecting": "Die Verbindung ist weg. Was Sie schreiben, geht hinaus, sobald sie wieder da ist.",
   "line.ended": "Beendet",
   "line.here": "gerade da",

@@ -15,6 +15,7 @@ export default {
 
   "line.connecting": "Connecting…",
   "line.connected": "Connected",
+  "talk.previewed": "Our team can see what you type before you send it.",
   "line.reconnecting": "Connection lost. Your messages will be sent when it is restored.",
   "line.ended": "Ended",
   "line.here": "online",

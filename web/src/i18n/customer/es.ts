@@ -58,6 +58,7 @@ const es: CustomerTexts = {
   "form.opensToday": "Volvemos hoy a las {time}",
   "line.connecting": "Conectando…",
   "line.connected": "Conectado",
+  "talk.previewed": "Nuestro equipo ve lo que escribe antes de que lo envíe.",
   "line.reconnecting": "Se ha perdido la conexión. Lo que escriba saldrá en cuanto vuelva.",
   "line.ended": "Terminado",
   "line.here": "en línea",

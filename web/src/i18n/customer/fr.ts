@@ -58,6 +58,7 @@ const fr: CustomerTexts = {
   "form.opensToday": "Nous serons de retour aujourd’hui à {time}",
   "line.connecting": "Connexion…",
   "line.connected": "Connecté",
+  "talk.previewed": "Notre équipe voit ce que vous écrivez avant l’envoi.",
   "line.reconnecting": "La connexion est coupée. Ce que vous écrivez partira dès son retour.",
   "line.ended": "Terminé",
   "line.here": "en ligne",

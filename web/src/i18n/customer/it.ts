@@ -58,6 +58,7 @@ const it: CustomerTexts = {
   "form.opensToday": "Torniamo oggi alle {time}",
   "line.connecting": "Connessione…",
   "line.connected": "Connesso",
+  "talk.previewed": "Il nostro team vede ciò che scrive prima dell’invio.",
   "line.reconnecting": "La connessione è caduta. Quello che scrive partirà appena torna.",
   "line.ended": "Terminata",
   "line.here": "ora in linea",

@@ -58,6 +58,7 @@ const ja: CustomerTexts = {
   "form.opensToday": "本日{time}に受付を再開します",
   "line.connecting": "接続中…",
   "line.connected": "接続済み",
+  "talk.previewed": "入力中の内容は、送信前でも担当者に表示されます。",
   "line.reconnecting": "接続が切れています。入力した内容は、接続が戻りしだい送信されます。",
   "line.ended": "終了",
   "line.here": "対応中",

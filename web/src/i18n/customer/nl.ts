@@ -58,6 +58,7 @@ const nl: CustomerTexts = {
   "form.opensToday": "We zijn er vandaag weer om {time}",
   "line.connecting": "Verbinden…",
   "line.connected": "Verbonden",
+  "talk.previewed": "Ons team ziet wat u typt voordat u het verstuurt.",
   "line.reconnecting": "De verbinding is weg. Wat u schrijft, vertrekt zodra die terug is.",
   "line.ended": "Beëindigd",
   "line.here": "nu aanwezig",

@@ -58,6 +58,7 @@ const pl: CustomerTexts = {
   "form.opensToday": "Wracamy dzisiaj o {time}",
   "line.connecting": "Łączenie…",
   "line.connected": "Połączono",
+  "talk.previewed": "Nasz zespół widzi, co piszesz, zanim to wyślesz.",
   "line.reconnecting": "Połączenie zostało przerwane. To, co napiszesz, wyjdzie, gdy tylko wróci.",
   "line.ended": "Zakończono",
   "line.here": "jest teraz online",

@@ -58,6 +58,7 @@ const pt: CustomerTexts = {
   "form.opensToday": "Voltamos hoje às {time}",
   "line.connecting": "Conectando…",
   "line.connected": "Conectado",
+  "talk.previewed": "Nossa equipe vê o que você digita antes do envio.",
   "line.reconnecting": "A conexão caiu. O que você escrever sairá assim que ela voltar.",
   "line.ended": "Terminado",
   "line.here": "on-line agora",

@@ -58,6 +58,7 @@ const tr: CustomerTexts = {
   "form.opensToday": "Bugün saat {time} itibarıyla buradayız",
   "line.connecting": "Bağlanıyor…",
   "line.connected": "Bağlandı",
+  "talk.previewed": "Ekibimiz yazdıklarınızı siz göndermeden önce görebilir.",
   "line.reconnecting": "Bağlantı koptu. Yazdıklarınız bağlantı gelir gelmez gönderilecek.",
   "line.ended": "Sona erdi",
   "line.here": "şu anda burada",

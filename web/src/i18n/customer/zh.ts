@@ -58,6 +58,7 @@ const zh: CustomerTexts = {
   "form.opensToday": "我们将于今天 {time} 恢复服务",
   "line.connecting": "正在连接…",
   "line.connected": "已连接",
+  "talk.previewed": "您输入的内容在发送前即对客服可见。",
   "line.reconnecting": "连接已断开。您输入的内容会在恢复后立即发出。",
   "line.ended": "已结束",
   "line.here": "在线",

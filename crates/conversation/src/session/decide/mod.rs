@@ -18,6 +18,7 @@ mod timers;
 
 use std::borrow::Cow;
 
+use holdfast_base::masking::Earlier;
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, Time};
 use holdfast_config::center::StaffRole;
 
@@ -79,9 +80,26 @@ impl Session {
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Refusal> {
+        self.decide_after(std::iter::empty(), presence, input, rules, now)
+    }
+
+    /// Like [`Self::decide`], and also masks what completes a number in the `recent` events, newest first.
+    ///
+    /// # Errors
+    /// As for [`Self::decide`].
+    pub fn decide_after<'e>(
+        &self,
+        mut recent: impl Iterator<Item = &'e Event>,
+        presence: &mut Presence,
+        input: &Input,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Result<Decision, Refusal> {
         let now = now.max(self.last_at);
         match input {
-            Input::Request(request) => self.decide_request(presence, request, rules, now),
+            Input::Request(request) => {
+                self.decide_request(presence, request, &self.earlier(request, &mut recent), rules, now)
+            }
             Input::Agent(from) => Ok(self.on_agent_message(from, rules, now)),
             Input::Clock => Ok(self.tick(presence, rules, now)),
         }
@@ -91,6 +109,7 @@ impl Session {
         &self,
         presence: &mut Presence,
         request: &ActRequest,
+        earlier: &Earlier<'_>,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Refusal> {
@@ -98,7 +117,7 @@ impl Session {
             return Ok(Decision::default());
         }
         let request = validate::bounded(request)?;
-        let (request, report) = mask::apply(&request, rules.masks);
+        let (request, report) = mask::apply(&request, rules.masks, earlier);
         let request = &*request;
         let mut decision = if let Some(builder) = self.answer_after_chat(request, rules, now)? {
             builder.finish()
@@ -226,7 +245,7 @@ impl Session {
             Act::GuardedNotice { notice } => self
                 .notice(caller, notice, Audience::All, rules)
                 .and_then(|decision| self.admit_to_channel(decision, rules, now)),
-            Act::Typing { on, preview } => self.typing(caller, *on, preview.as_deref()),
+            Act::Typing { on, preview } => self.typing(caller, *on, preview.as_deref(), rules),
             Act::Data { set, remove } => self.change_data(caller, set, remove),
             _ => return None,
         })

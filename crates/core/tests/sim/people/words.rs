@@ -49,6 +49,7 @@ unit = "demo"
 unit = "demo"
 queue = "shop"
 flow = "shop"
+announce_bots = false
 timers = { absent_after = "5s", leave_after = "40s", longest_wait = "60s", wrap_up_max = "60s", post_max = "60s" }
 [flow]
 shop = [{ step = "bot", bot = "shop" }, { step = "agent", queue = "shop" }]

@@ -127,6 +127,7 @@ fn public_center(center: &Center, vapid_key: DeriveVapidKey) -> PublicCenter {
         identity_claims: service.identity_claims == Some(true),
         ask_rating: center.features(service).ask_rating,
         track_page: service.track_page,
+        typing_preview: service.typing_preview,
         resume_by_identity: center.resumes_by_identity(service),
     });
     let push = center.push.is_some().then(|| center.public_push(vapid_key));

@@ -310,6 +310,7 @@ fn center(public: &PublicCenter) -> Center {
             fields: known.fields.clone(),
             gms: known.gms.clone(),
             track_page: known.track_page,
+            typing_preview: known.typing_preview,
             identity_claims: known.identity_claims.then_some(true),
             features: FeatureKeys {
                 leave_message: known.leave_message.then_some(true),

@@ -29,6 +29,7 @@ const FLOW: &str = r#"
 unit = "demo"
 queue = "support"
 flow = "shop"
+announce_bots = false
 limits = { events_per_second = 1000000, burst = 1000000 }
 [webhook.crm]
 url = "http://127.0.0.1:9/crm"

@@ -58,7 +58,7 @@ pub struct Init {
     /// Also write a key for authenticator secrets to holdfast-secrets/; the default if it asks for the password
     #[arg(long)]
     encryption_key: bool,
-    /// Encrypt the store and uploaded files with a new key, encryption.key; this cannot be turned on later
+    /// Encrypt the store and uploaded files with a new key, encryption.key; later, that takes `store copy`
     #[arg(long)]
     encrypt: bool,
     #[command(flatten)]
@@ -291,13 +291,9 @@ ask_rating = true
 inbox = true
 # A signed-in customer continues their chat on another device.
 resume_by_identity = true
-# Customers are told when a bot is answering.
-announce_bots = true
 
 # Retention periods go here and into each service. Nothing is deleted without one.
 [privacy]
-# A customer of two units has a contact in each.
-separate_units = true
 # Agents read and search the conversations of their colleagues.
 team_reading = true
 "#,

@@ -7,6 +7,7 @@ use super::{
     ADMIN_KEY, AUDIT_KEY, IDENTITY_KEY, OTHER_KEY, center, contact_of, create, customer, expect_history,
     finish, get, post,
 };
+use crate::admin::privacy::{erase, reaches};
 use crate::support::node::{KEY, Plan};
 use crate::support::{Agent, Customer, Node};
 
@@ -84,8 +85,7 @@ async fn an_address_that_a_customer_types_shows_nothing_that_another_unit_stored
 
 #[tokio::test]
 async fn separate_units_share_a_contact_only_by_a_common_realm_or_by_reads() {
-    let text = configuration() + "[privacy]\nseparate_units = true\n";
-    let node = Plan::new().center(&text).start().await;
+    let node = Plan::new().center(&configuration()).start().await;
     let [staff, other, audit] = supervisors(&node);
     let typed = json!({"email": "cleo@example.com"});
     let first = json!({"email": "ida@example.com"});
@@ -100,6 +100,34 @@ async fn separate_units_share_a_contact_only_by_a_common_realm_or_by_reads() {
     for (subject, is_shared) in [("eve", false), ("vera", true)] {
         let chat = signed(&node, "other-portal", subject, "vera@example.com").await;
         assert_eq!(contact_of(&other, &chat.session).await == vera, is_shared, "{subject}");
+    }
+}
+
+#[tokio::test]
+async fn a_contact_that_units_shared_before_level_7_is_still_found_and_erased() {
+    let at_level = |level: u32| format!("{}[storage]\nlevel = {level}\n", configuration());
+    let node = Plan::new().at_level_3().center(&at_level(6)).start().await;
+    let [staff, other, _] = supervisors(&node);
+    let contacts = async |address: &str| {
+        let typed = json!({"email": address});
+        let ours = contact_of(&staff, &customer(&node, "support", typed.clone()).await.session).await;
+        (ours, contact_of(&other, &customer(&node, "other", typed).await.session).await)
+    };
+    let (shared, same) = contacts("cleo@example.com").await;
+    assert_eq!(shared, same);
+
+    let version = node.admin("GET", "/v1/config").send().await.tag;
+    node.admin("PUT", "/v1/config").header("if-match", &version).text(at_level(7)).send().await.good();
+    let (ours, theirs) = contacts("ida@example.com").await;
+    assert_ne!(ours, theirs);
+    assert_eq!(contacts("cleo@example.com").await, (shared.clone(), shared.clone()));
+    for caller in [&staff, &other] {
+        assert_eq!(found(caller, "/v1/contacts", "cleo@example.com").await, [shared.as_str()]);
+    }
+    let request = erase(&node, json!({"contact_id": shared})).await;
+    reaches(&node, &request, "complete").await;
+    for caller in [&staff, &other] {
+        assert!(found(caller, "/v1/contacts", "cleo@example.com").await.is_empty());
     }
 }
 

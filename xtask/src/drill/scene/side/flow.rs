@@ -16,6 +16,7 @@ pub const CONFIGURATION: &str = r#"
 unit = "side"
 queue = "side"
 flow = "interview"
+announce_bots = false
 timers = { absent_after = "10m", leave_after = "20m" }
 
 [[flow.interview]]

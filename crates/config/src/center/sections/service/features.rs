@@ -1,5 +1,4 @@
-//! The switches that a service and `[service_defaults]` share. They are off in a configuration that was
-//! written for an earlier release, and on in a new one.
+//! The switches that a service and `[service_defaults]` share.
 
 use crate::center::reader::Section;
 use crate::center::reader::formats::Flag;
@@ -28,8 +27,8 @@ pub struct FeatureKeys {
     #[key(Flag, on_for_new, group = Identity)]
     pub resume_by_identity: Option<bool>,
     /// Tells customers that a bot is automated, with `texts.automated`. Services inherit it from
-    /// `[service_defaults]`.
-    #[key(Flag, on_for_new, group = Automation)]
+    /// `[service_defaults]`. It is on by default from storage level 7.
+    #[key(Flag, group = Automation)]
     pub announce_bots: Option<bool>,
 }
 

@@ -116,6 +116,9 @@ pub struct Service {
     /// `customer.page`.
     #[key(Flag, group = Privacy)]
     pub track_page: bool,
+    /// Shows agents what a customer is typing before it is sent. The widget tells the customer so.
+    #[key(Flag, group = Privacy)]
+    pub typing_preview: bool,
     /// How long an agent may retract their own message in web chat. `0s` disables it.
     #[key(Duration(0..=24 * HOUR), group = Messages)]
     pub retract_within: u64,

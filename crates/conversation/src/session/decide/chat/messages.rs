@@ -76,6 +76,7 @@ impl Session {
         caller: &Caller<'_>,
         on: bool,
         preview: Option<&str>,
+        rules: &DecisionContext<'_>,
     ) -> Result<Decision, Refusal> {
         let party = caller.typist().ok_or(Refusal::NotInSession)?;
         validate::preview(preview.unwrap_or_default())?;
@@ -84,7 +85,7 @@ impl Session {
             agent: caller.agent.filter(|_| caller.here.is_none()).cloned(),
             audience: self.effective_audience(caller, Audience::All)?,
             on,
-            preview: preview.map(str::to_owned),
+            preview: preview.filter(|_| rules.service.typing_preview).map(str::to_owned),
         };
         Ok(Decision { ephemeral: vec![ephemeral], ..Decision::default() })
     }

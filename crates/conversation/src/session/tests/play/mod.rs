@@ -66,6 +66,7 @@ pub fn service() -> Service {
         texts: Texts::default(),
         rate: holdfast_config::center::Rate::default(),
         identity_key: None,
+        typing_preview: true,
         ..Service::default()
     }
 }
