@@ -26,6 +26,8 @@ def message($conversation): {
   files: files($conversation)
 };
 
+def has_content: (.html // "") != "" or .files != [];
+
 (.conversations // [.])[]
 | if .state == null then error("expected conversations of the Intercom API") else . end
 | .id as $id
@@ -47,6 +49,10 @@ def message($conversation): {
         tags: [.tags.tags[]?.name],
         data: (.custom_attributes + {rating_comment: .conversation_rating.remark}),
         rating: .conversation_rating.rating,
-        messages: [$all[] | message($id) | select((.html // "") != "" or .files != [])]
+        unmapped: [
+          ($parts[] | select(message($id) | has_content | not) | "parts of the type \(.part_type)"),
+          (.ticket | objects | "the fields of a ticket")
+        ],
+        messages: [$all[] | message($id) | select(has_content)]
       }
   end

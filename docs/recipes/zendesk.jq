@@ -55,6 +55,10 @@ def message($ticket):
       data: (([.custom_fields[]? | {key: "field_\(.id)", value}] | from_entries)
         + {rating_comment: .satisfaction_rating.comment}),
       rating: {good: 5, bad: 1}[.satisfaction_rating.score // ""],
+      unmapped: [
+        (.via.channel? | select(IN("chat", "native_messaging")) | "the single messages of a chat"),
+        (.comments[] | select((.data.transcription_text? // "") != "") | "transcripts of calls")
+      ],
       messages: [.comments[] | message($ticket)]
     }
   end

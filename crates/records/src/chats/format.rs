@@ -39,6 +39,8 @@ pub(super) struct Chat {
     pub rating: Option<i64>,
     /// The outcome, as free text.
     pub disposition: Option<String>,
+    /// What the source has and this line lacks, with one entry for each occurrence. They are counted by name.
+    pub unmapped: Option<Vec<String>>,
 }
 
 /// An id that is unique in the source. 7 and "7" are the same.

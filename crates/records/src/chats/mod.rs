@@ -19,6 +19,7 @@ use std::{fs, io};
 
 use holdfast_base::types::{AgentId, SessionId};
 use holdfast_conversation::contact::SharedNumbers;
+use holdfast_spreadsheet::shorten;
 
 use self::events::Part;
 use self::format::Chat;
@@ -28,6 +29,9 @@ use crate::archive::{ArchiveError, ArchiveWriter, FileName, Origin, Render, cann
 pub use crate::convert::{ConvertError, Dropped, Summary};
 use crate::convert::{hashed_id, input_error, tables};
 use crate::entry::Section;
+
+/// The most kinds of unmapped content that a report names.
+const UNMAPPED_KINDS_MAX: usize = 100;
 
 /// How conversations are converted.
 #[derive(Clone, Debug)]
@@ -62,6 +66,8 @@ pub struct Report {
     pub missing_files: u64,
     /// HTML messages whose text was too long.
     pub cut_texts: u64,
+    /// How often each kind of content was not mapped, and the id of the first conversation with it.
+    pub unmapped: BTreeMap<String, (u64, String)>,
 }
 
 /// Why a line or a whole file was not converted.
@@ -179,6 +185,12 @@ impl Conversion<'_> {
         let messages = messages::read(chat, &self.settings, details)?;
         let parts = events::parts(chat, &messages, &self.settings, &mut details.summary)?;
         self.seen.insert(first);
+        let counts = &mut self.report.unmapped;
+        for kind in chat.unmapped.iter().flatten().map(|kind| shorten(kind)) {
+            let is_named = counts.len() < UNMAPPED_KINDS_MAX || counts.contains_key(&kind);
+            let kind = if is_named { kind } else { "further kinds of content".to_owned() };
+            counts.entry(kind).or_insert_with(|| (0, shorten(&chat.id.to_string()))).0 += 1;
+        }
         Ok(parts)
     }
 

@@ -36,7 +36,7 @@ fn commands(text: &str) -> &'static str {
 fn copy_recipe(desk: &Desk, recipe: &str) {
     let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/recipes").join(recipe));
     let text = text.expect("the recipe");
-    assert!(text.lines().count() <= 80 && PAGE.contains(&format!("{{{{#include ../recipes/{recipe}}}}}")));
+    assert!(text.lines().count() <= 130 && PAGE.contains(&format!("{{{{#include ../recipes/{recipe}}}}}")));
     write(desk, recipe, &text);
 }
 
@@ -128,10 +128,13 @@ async fn the_chatwoot_recipe_runs_on_postgresql() {
         "the conversation 42 is skipped: it is open",
         "the conversation 44 is skipped: it has only activity",
         "Skipped conversations: 2",
-        "Files: 1 added",
-        "the archive lacks them: 1",
+        "Files: 3 added",
+        "the archive lacks them: 3",
+        "Not mapped: deleted messages: 2, first in conversation 41",
+        "Not mapped: the message attribute cc_email: 1, first in conversation 45",
+        "Not mapped: the message attribute items: 1",
     ];
-    let [chat, _, anonymous, _] = follow(&desk, "chatwoot.sql", &texts).await.try_into().unwrap();
+    let [chat, _, anonymous, _, email] = follow(&desk, "chatwoot.sql", &texts).await.try_into().unwrap();
     let expected = [
         "customer: Grüße,\n\"a\\b\"",
         "system: Welcome",
@@ -151,6 +154,22 @@ async fn the_chatwoot_recipe_runs_on_postgresql() {
         json!(["2024-05-01T09:00:08.000Z", {"id": 1, "name": "Ann"}, "ab/cd/abcdef", null])
     );
     assert_eq!(messages(&anonymous), ["agent: Former agent"]);
+    let expected = [
+        "customer: See",
+        "bot: Which?",
+        "customer: Red",
+        "bot: Form",
+        "customer: size: 38",
+        "agent: From the app",
+        "bot internal: Not delivered:\nLost",
+        "customer: Home 52.5,13.4",
+        "system: Rate us",
+    ];
+    assert_eq!(messages(&email), expected);
+    let files = email["messages"][0]["files"].as_array().unwrap();
+    let pictures = files.iter().map(|file| (file["name"].as_str().unwrap(), file["path"].is_string()));
+    assert_eq!(pictures.collect::<Vec<_>>(), [("foreign.txt", false), ("new.txt", true), ("old.txt", true)]);
+    assert_eq!(email["subject"], "Error 4711");
     let in_bucket = "psql -X -q -v account=1 -v bucket=1 -f chatwoot.sql \"$CHATWOOT_DATABASE_URL\"";
     desk.runs(&format!(r#"{in_bucket} | grep '"path": "abcdef"'"#)).await;
 }
@@ -192,8 +211,12 @@ async fn the_intercom_recipe_reads_every_part_with_a_body_or_a_file() {
     let node = start("").await;
     let desk = desk(&node);
     write(&desk, "conversations.json", &all.map(|it| format!("{it:#}")).concat());
-    let texts =
-        [r#"the conversation "2" is skipped: it is snoozed"#, "Skipped conversations: 1", "Files: 1 added"];
+    let texts = [
+        r#"the conversation "2" is skipped: it is snoozed"#,
+        "Skipped conversations: 1",
+        "Files: 1 added",
+        "Not mapped: parts of the type assignment: 1",
+    ];
     let [chat, _, long] = follow(&desk, "intercom.jq", &texts).await.try_into().unwrap();
     let expected = [
         "agent: Start",
@@ -263,10 +286,12 @@ async fn the_zendesk_recipe_keeps_files_and_private_comments() {
         return;
     }
     let mock = Mock::start(|request| match request.header("authorization") {
-        "" => reply(401, &json!({})),
-        _ => "A receipt".into_response(),
+        "Bearer t0ken" => "A receipt".into_response(),
+        _ if request.uri == "/oauth/tokens" => reply(200, &json!({"access_token": "t0ken"})),
+        _ => reply(401, &json!({})),
     })
     .await;
+    let other_host = Mock::start(|_| "A call".into_response()).await;
     let url = |path: &str| format!("{}/{path}", mock.url);
     let images = ["attachments/token/a/?name=a.txt", "attachments/token/b/?name=b.txt", "elsewhere"].map(url);
     let pasted = images.each_ref().map(|image| format!(r#"<img src="{image}">"#)).concat();
@@ -287,17 +312,24 @@ async fn the_zendesk_recipe_keeps_files_and_private_comments() {
         comment(6, Some(true), &pasted),
     ]);
     comments[6]["attachments"] = json!([{"file_name": "a.txt", "content_url": images[0]}]);
+    comments[5]["data"] =
+        json!({"recording_url": format!("{}/call", other_host.url), "transcription_text": "Hi"});
     let too_large = json!([{"error": "MaximumCommentsSizeExceeded"}]);
     let all =
         [ticket(1, "solved", comments.clone()), ticket(2, "open", comments), ticket(3, "closed", too_large)];
     let node = start("").await;
-    let desk = desk(&node);
+    let desk =
+        desk(&node).set("ZENDESK_URL", &mock.url).set("ZENDESK_CLIENT", "c").set("ZENDESK_SECRET", "s");
     write(&desk, "tickets.json", &all.map(|it| it.to_string()).join("\n"));
-    write(&desk, "zendesk.netrc", "machine 127.0.0.1 login ann@example.com/token password secret\n");
-    let texts =
-        ["the conversation 2 is skipped: its status is open", "Files: 2 added", "the archive lacks them: 1"];
+    let texts = [
+        "the conversation 2 is skipped: its status is open",
+        "Files: 3 added",
+        "the archive lacks them: 1",
+        "Not mapped: transcripts of calls: 1",
+    ];
     let [chat, _, large] = follow(&desk, "zendesk.jq", &texts).await.try_into().unwrap();
-    assert_eq!(mock.requests("/").len(), 2);
+    assert_eq!(mock.requests("/attachments").len(), 2);
+    assert_eq!(other_host.requests("/")[0].header("authorization"), "");
     let expected = [
         "customer: Hi",
         "customer: Me too",

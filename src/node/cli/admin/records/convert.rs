@@ -126,7 +126,7 @@ fn fatal(error: ConvertError) -> anyhow::Error {
 }
 
 fn run_chats(options: &Chats) -> anyhow::Result<Exit> {
-    let Report { summary, parts, skipped, copied_files, missing_files, cut_texts } =
+    let Report { summary, parts, skipped, copied_files, missing_files, cut_texts, unmapped } =
         convert_chats(options).map_err(fatal)?;
     let (Summary { converted, failed, .. }, out) = (&summary, options.out.display());
     if skipped > 0 {
@@ -144,6 +144,10 @@ fn run_chats(options: &Chats) -> anyhow::Result<Exit> {
         ("HTML messages whose text was cut at 256 KiB", cut_texts),
     ];
     totals.iter().filter(|(_, count)| *count > 0).for_each(|(what, count)| println!("{what}: {count}"));
+    for (kind, (count, first)) in unmapped {
+        let line = format!("Not mapped: {kind}: {count}, first in conversation {first}");
+        println!("{}", holdfast_base::text::normalize::line(&line));
+    }
     let lacks_files = summary.dropped.contains_key(&Dropped::FileContent);
     let exit = print_details(summary, "Conversations");
     if lacks_files {
