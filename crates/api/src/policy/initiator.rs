@@ -6,8 +6,6 @@ use std::sync::Arc;
 
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{AgentId, Role, Seq, SessionId};
-use holdfast_config::center::Center;
-use holdfast_conversation::contact::{ChannelAddress, Policy};
 use holdfast_conversation::session::email;
 use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice, SessionInit};
 use holdfast_outbound::json::errors::Problem;
@@ -49,7 +47,7 @@ impl Initiator {
                 Actor::Staff(agent) => Some(agent),
                 Actor::System => None,
             };
-            if can_reply_confirm(&center, birth) && has_customer_written(shared, current).await? {
+            if birth.can_reply_confirm(&center) && has_customer_written(shared, current).await? {
                 return Ok(Self::NoAgent);
             }
             match (starter, earlier(birth)) {
@@ -109,18 +107,6 @@ pub async fn client_page(
         }
     }
     Ok(page)
-}
-
-/// Whether a message proves that the customer takes part. In a web chat it does not, because the creator
-/// holds the invitation. On a channel it proves only the address, and not an identifier that was typed beside
-/// it.
-fn can_reply_confirm(center: &Center, birth: &SessionInit) -> bool {
-    let Some(origin) = &birth.channel else { return false };
-    let (address, _) = ChannelAddress::split_email(&origin.address);
-    let policy = Policy::new(center, Some(&birth.service));
-    let data = birth.data.iter().filter_map(|(key, value)| Some((key.strip_prefix("customer.")?, value)));
-    let mut typed = birth.contact.iter().map(|(key, value)| (key.as_str(), value)).chain(data);
-    !typed.any(|(key, value)| policy.identifies(key, value) && !value.eq_ignore_ascii_case(address))
 }
 
 /// The conversation that decides for this one. Staff create only the first conversation of a web thread.

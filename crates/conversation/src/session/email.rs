@@ -107,6 +107,9 @@ pub const TOPIC: &str = "email.topic";
 pub const PARENT: &str = "email.parent";
 /// The fact with the conversation of an email's reply token, for any sender. It is not stored.
 pub const CITES: &str = "email.cites";
+/// The fact of a reply with the conversation and position of our email that it answers, separated by a space;
+/// empty if it answers no email of ours. It is not stored.
+pub const ANSWERS: &str = "email.answers";
 /// The fact of a note with the conversation that its email was meant for. Such a note needs an answer.
 pub const MEANT_FOR: &str = "email.meant_for";
 /// The fact of an email that belongs in its parent's thread or nowhere: [`OWN_COPY`] or empty.

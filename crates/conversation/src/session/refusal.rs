@@ -152,7 +152,7 @@ pub enum Refusal {
     #[error("{problem}")]
     #[peer(181)]
     InvalidArguments { #[peer(180)] problem: String },
-    #[error("another action of this conversation has not ended")]
+    #[error("an action of this conversation has not ended")]
     #[peer(182)]
     ActionOpen,
     #[error("a person must first record the outcome of an earlier action")]

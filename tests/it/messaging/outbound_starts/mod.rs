@@ -1,5 +1,6 @@
 //! Conversations that staff start: what they open to the agent, and what becomes of a forward.
 
+mod actions;
 mod answers;
 mod copied;
 mod corrections;

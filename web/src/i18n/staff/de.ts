@@ -131,6 +131,7 @@ const de: StaffTexts = {
   "refused.alreadyInvited": "Diese Person oder Warteschlange ist bereits eingeladen oder nimmt teil.",
   "refused.noConsult": "Diese Einladung oder Rücksprache ist bereits beendet.",
   "refused.notAsync": "Gespräche dieses Dienstes können nicht zurückgestellt werden.",
+  "refused.actionOpen": "Noch offen: Eine Aktion wartet auf Freigabe. Geben Sie sie zuerst frei oder lehnen Sie sie ab.",
   "refused.unreadMessages": "Noch offen: Der Kunde hat gerade geschrieben. Lesen Sie zuerst die neue Nachricht.",
   "refused.noTag": "Dieses Tag gibt es nicht mehr. Wählen Sie ein anderes.",
   "refused.noContact": "Dieser Kontakt existiert nicht oder gehört zu einer anderen Einheit.",

@@ -129,6 +129,7 @@ const en = {
   "refused.alreadyInvited": "This colleague or queue is already invited or taking part.",
   "refused.noConsult": "This invitation or consult has already ended.",
   "refused.notAsync": "Conversations of this service cannot be snoozed.",
+  "refused.actionOpen": "Still open: an action is waiting for approval. Approve or decline it first.",
   "refused.unreadMessages": "Still open: the customer has just written. Read the new message first.",
   "refused.noTag": "This tag no longer exists. Choose another.",
   "refused.noContact": "This contact does not exist or belongs to another unit.",

@@ -28,6 +28,7 @@ const KEYS: Partial<Record<ErrorCode, Parameters<typeof tStaff>[0]>> = {
   no_consult: "refused.noConsult",
   not_async: "refused.notAsync",
   unread_messages: "refused.unreadMessages",
+  action_open: "refused.actionOpen",
   no_tag: "refused.noTag",
   no_contact: "refused.noContact",
   same_contact: "refused.sameContact",

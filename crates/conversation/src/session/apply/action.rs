@@ -5,7 +5,8 @@ use std::collections::VecDeque;
 use holdfast_base::types::Audience;
 
 use crate::session::event::{
-    ActionEnd, ActionEvent, ActionOutcome, ActionStep, Actor, Event, EventKind, MessageRedacted, Proposal,
+    ActionEnd, ActionEvent, ActionOutcome, ActionStep, Actor, DeliveryOutcome, Event, EventKind,
+    MessageRedacted, Proposal,
 };
 use crate::session::state::action::{ActionState, PastWrite, WRITES_MAX, digest};
 use crate::session::{ActionStage, OpenAction, Session};
@@ -70,6 +71,12 @@ impl Session {
         let Some(state) = self.actions.as_deref_mut() else { return };
         if is_customers {
             (state.proposals, state.mistakes) = (0, 0);
+        } else if let EventKind::DeliveryRecorded(record) = &event.what
+            && let Some((at, question)) = state.open.as_mut().and_then(|open| open.question.as_mut())
+            && (record.seq, record.outcome, event.audience)
+                == (*question, DeliveryOutcome::Sent, Audience::Staff)
+        {
+            *at = event.at;
         } else if let EventKind::Message { meta, .. } = &event.what
             && matches!(event.audience, Audience::All | Audience::Only(_))
             && let Some(open) = state.open.as_mut().filter(|open| open.stage == ActionStage::Confirmation)

@@ -4,6 +4,7 @@
 mod action;
 mod center;
 mod chat;
+mod closing;
 mod custom_flow;
 mod deferral;
 mod inbox;
@@ -144,13 +145,14 @@ impl Session {
             }
             messages::check_rate(presence, &caller, &request.act, rules.service.rate, now)?;
             let unreached = self.unreached(presence, rules, now).filter(|_| caller.rank != Rank::Customer);
-            match caller.joining_for(&request.act) {
+            let decision = match caller.joining_for(&request.act) {
                 _ if self.is_taken_from_bot(&caller, &request.act) => {
                     self.take_from_bot(request, rules, now)?
                 }
                 Some(agent) => DecisionBuilder::new(self, rules, now).join_and_reply(agent, request)?,
                 None => self.dispatch(&caller, request, unreached, rules, now)?,
-            }
+            };
+            self.admit_close(&caller, decision)?
         };
         // An act on a channel may have given its events their ids itself, and the worker's reports have none.
         if decision.drafts.iter().all(|draft| draft.id.is_none())

@@ -3,10 +3,12 @@
 use holdfast_base::types::Seq;
 use holdfast_config::center::Center;
 
-use crate::contact::{ContactTags, Conversation, Identification, Identify, NAME_ATTRIBUTE, Policy, signed};
+use crate::contact::{
+    ChannelAddress, ContactTags, Conversation, Identification, Identify, NAME_ATTRIBUTE, Policy, signed,
+};
 use crate::session::Session;
 use crate::session::email::STARTED_BY;
-use crate::session::event::{Actor, Event, Identified};
+use crate::session::event::{Actor, Event, Identified, SessionInit};
 use crate::session::state::center::contact::IDENTIFYING;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
 
@@ -65,6 +67,21 @@ impl Session {
         let policy = Policy::new(center, Some(self.service()));
         let supplied = policy.conversation((self.id, self.unit(), self.born_at), &attributes, None);
         (supplied.name.is_some() || !supplied.identifiers.is_empty()).then_some(supplied)
+    }
+}
+
+impl SessionInit {
+    /// Whether a message proves that the customer takes part. In a web chat it does not, because the creator
+    /// holds the invitation. On a channel it proves only the address, and not an identifier that was typed
+    /// beside it.
+    #[doc(hidden)]
+    pub fn can_reply_confirm(&self, center: &Center) -> bool {
+        let Some(origin) = &self.channel else { return false };
+        let (address, _) = ChannelAddress::split_email(&origin.address);
+        let policy = Policy::new(center, Some(&self.service));
+        let data = self.data.iter().filter_map(|(key, value)| Some((key.strip_prefix("customer.")?, value)));
+        let mut typed = self.contact.iter().map(|(key, value)| (key.as_str(), value)).chain(data);
+        !typed.any(|(key, value)| policy.identifies(key, value) && !value.eq_ignore_ascii_case(address))
     }
 }
 

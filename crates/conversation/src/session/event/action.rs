@@ -6,8 +6,10 @@ use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::Seq;
 pub use holdfast_config::center::integrations::{ACTIONS_LEVEL, ARGUMENTS_BYTES_MAX, ActionEffect};
 
-/// The size of a stored result, and of a proposal's `extra`.
+/// The size of a stored result.
 pub const RESULT_BYTES_MAX: usize = 16 * 1024;
+/// The size of a proposal's `extra`, which may hold a model's reasoning.
+pub const EXTRA_BYTES_MAX: usize = 64 * 1024;
 /// The stored name of an action that its proposer does not have.
 pub const UNKNOWN_ACTION: &str = "unknown";
 
@@ -83,7 +85,7 @@ pub struct Proposal {
     /// Whether the same write has already succeeded in this conversation.
     #[store(8)]
     pub is_repeat: bool,
-    /// Opaque data that a model needs back with its call. Only that model may read it.
+    /// JSON that a model needs back with its call. Only that model may read it.
     #[store(9)]
     pub extra: String,
     /// Milliseconds from its start to its deadline.
@@ -115,7 +117,7 @@ pub enum ActionEnd {
     #[store(1)] Invalid,
     /// No connection was made in time.
     #[store(2)] NotSent,
-    /// The request may have arrived, but no valid response did.
+    /// The request may have arrived, but no response says what it did.
     #[store(3)] NoResponse,
     /// The customer answered no.
     #[store(4)] Customer,
@@ -123,7 +125,7 @@ pub enum ActionEnd {
     #[store(5)] OtherMessage,
     /// An agent declined.
     #[store(6)] Staff,
-    /// The chat closed, or the bot left before the customer answered.
+    /// The chat closed, the question could not be delivered, or the bot left before the customer answered.
     #[store(7)] Abandoned,
     /// Its configuration changed, or its arguments were redacted.
     #[store(8)] Changed,

@@ -261,6 +261,10 @@ impl<'a> CopyFinder<'a> {
     }
 
     fn search_field(&mut self, event: &Event, name: &str, text: &str) {
+        // A model's reasoning may reword any removed text, and no person can read it to check.
+        if name == "extra" && text.starts_with('{') && !self.secrets.is_empty() {
+            return self.add(event, (name, text), Vec::new());
+        }
         for ranges in occurrences(&self.secrets, text).chunks(RANGES_MAX) {
             self.add(event, (name, text), ranges.to_vec());
         }

@@ -49,7 +49,7 @@ pub struct OpenAction {
     /// The bot that proposed it.
     #[store(6)]
     pub(crate) bot: Option<PartyId>,
-    /// The message that asks for the confirmation.
+    /// The message that asks for the confirmation, and when it was written or, on a channel, sent.
     #[store(7)]
     pub(crate) question: Option<(Time, Seq)>,
     /// Whether the customer has got another message since, to which a typed "yes" could refer.
@@ -111,8 +111,11 @@ impl Session {
 
     /// Whether an action waits for a person's approval or resolution.
     pub(crate) fn action_needs_person(&self) -> bool {
-        self.unresolved_action().is_some()
-            || self.paused_action().is_some()
+        self.unresolved_action().is_some() || self.awaits_approval()
+    }
+
+    pub(crate) fn awaits_approval(&self) -> bool {
+        self.paused_action().is_some()
             || self.open_action().is_some_and(|open| open.stage == ActionStage::Approval)
     }
 

@@ -1,8 +1,8 @@
 //! Asks the customer to confirm an action, and reads the answer. No bot takes part in either.
 
 use holdfast_base::text::matching::{Match, match_choice};
-use holdfast_base::types::{Audience, PartyId, Time};
-use holdfast_config::center::ServiceText;
+use holdfast_base::types::{Audience, PartyId, Seq, Time};
+use holdfast_config::center::{Center, ServiceText};
 
 use crate::session::content::{Answer, Content, Question, Rich};
 use crate::session::decide::DecisionBuilder;
@@ -10,7 +10,7 @@ use crate::session::event::{
     ActionEnd, ActionOutcome, ActionStep, Actor, ChannelEvent, ChannelEventKind, EventKind, Notice,
 };
 use crate::session::input::ActRequest;
-use crate::session::{ActionStage, Decision, DecisionContext, Draft, Session};
+use crate::session::{ActionStage, Decision, DecisionContext, Draft, Session, email};
 
 /// The ids of the two choices.
 const CONFIRM: &str = "confirm";
@@ -46,7 +46,30 @@ impl Session {
     pub(super) fn confirmation(&self) -> Option<&Question> {
         let open = self.open_action().filter(|open| open.stage == ActionStage::Confirmation)?;
         let (_, asked) = open.question.filter(|_| self.is_bot_held() && self.paused().is_none())?;
-        self.question().filter(|question| question.seq == asked)
+        let may_arrive = self.channel().is_none() || self.is_queued(asked) || self.sent_with(asked).is_some();
+        self.question().filter(|question| question.seq == asked && may_arrive)
+    }
+
+    /// The position of the request in which the provider accepted a message, unless that has failed since.
+    fn sent_with(&self, message: Seq) -> Option<Seq> {
+        let tracked = self.messaging.delivery.outbox.as_ref()?.find(message)?;
+        tracked.follows_watermarks().then(|| tracked.joined_to.unwrap_or(tracked.position))
+    }
+
+    /// Whether a typed message can be the answer to this question. One that cites a message answers only that.
+    fn may_answer_question(&self, event: &ChannelEvent, question: Seq, center: &Center) -> bool {
+        if let Some(cited) = event.facts.get(email::ANSWERS) {
+            // A reply can overtake the record that its email was sent.
+            let is_joined = || self.joined_messages(center).is_some_and(|joined| joined.contains(&question));
+            let sending = self.next_send().filter(|next| next.message == question || is_joined());
+            let position = self.sent_with(question).or(sending.map(|next| next.position));
+            return position.is_some_and(|position| *cited == format!("{} {}", self.id, position.0));
+        }
+        if event.kind.refers_to().is_some() {
+            return event.referenced.is_some_and(|quoted| quoted.seq == question);
+        }
+        let follows = |asked| event.sent_at.is_none_or(|sent| sent.plus(SENT_AT_TOLERANCE) >= asked);
+        self.sent_with(question).is_some() && self.last_asked_at().is_some_and(follows)
     }
 
     /// When the question was asked, if typed text can only refer to it.
@@ -90,13 +113,14 @@ impl Session {
         &self,
         event: &ChannelEvent,
         answer: Option<&Answer>,
+        center: &Center,
     ) -> Option<Reply> {
-        self.confirmation()?;
+        let question = self.confirmation()?.seq;
         if matches!(event.kind, ChannelEventKind::Choice { .. }) {
             return answer.map(Reply::of);
         }
-        let follows = |asked| event.sent_at.is_none_or(|sent| sent.plus(SENT_AT_TOLERANCE) >= asked);
-        Some(answer.filter(|_| self.last_asked_at().is_some_and(follows)).map_or(Reply::Other, Reply::of))
+        let counts = self.last_asked_at().is_some() && self.may_answer_question(event, question, center);
+        Some(answer.filter(|_| counts).map_or(Reply::Other, Reply::of))
     }
 
     /// Extends the decision on a customer's message with its effect on the confirmation.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::masking::Masks;
 use holdfast_base::types::PartyId;
 use holdfast_config::center::Center;
 use holdfast_config::center::integrations::{Action, BindSource, parse_arguments};
@@ -10,11 +11,11 @@ use serde_json::{Map, Value};
 use crate::contact::{ChannelAddress, IdentifierKind, signed};
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    ActionEnd, ActionEvent, ActionOutcome, ActionStep, Actor, BotProposal, Proposal, RESULT_BYTES_MAX,
+    ActionEnd, ActionEvent, ActionOutcome, ActionStep, Actor, BotProposal, EXTRA_BYTES_MAX, Proposal,
     UNKNOWN_ACTION,
 };
 use crate::session::sanitize::{canonical_arguments, storable};
-use crate::session::{ActionStage, DecisionContext, Refusal, Session};
+use crate::session::{ActionStage, DecisionContext, Refusal, Session, email};
 
 /// The proposals that bots may make for one message of the customer.
 const PROPOSALS_MAX: u32 = 32;
@@ -26,6 +27,23 @@ fn invalid(problem: impl Into<String>) -> Refusal {
 }
 
 impl Session {
+    /// Whether the customer takes part. Staff can address anyone, so that proves nothing until they get a reply.
+    fn has_customer_confirmed(&self, source: BindSource, center: &Center) -> bool {
+        let Some(birth) = self.birth.as_deref() else { return false };
+        let is_agents_choice = match birth.creator {
+            Actor::Party(_) => return true,
+            Actor::Staff(_) => true,
+            Actor::System if self.data.contains_key(email::STARTED_BY) => true,
+            Actor::System if birth.reopened.is_some() => return true,
+            Actor::System | Actor::Integration(_) if birth.channel.is_none() => return true,
+            Actor::System | Actor::Integration(_) => false,
+        };
+        let has_written = self.last_inbound_message().is_some_and(|(id, _)| id.is_some())
+            && self.messaging.email.as_ref().is_none_or(|email| !email.is_unattended);
+        has_written
+            && (!is_agents_choice || source != BindSource::ContactId || birth.can_reply_confirm(center))
+    }
+
     /// The value of a bound argument. Nothing that a customer, bot or agent has typed is a source.
     fn bound_value(&self, source: BindSource, center: &Center) -> Option<String> {
         let proven = |key: &str, kind: IdentifierKind| {
@@ -73,6 +91,12 @@ impl Session {
         let parsed = action.check_arguments(json).map_err(invalid)?;
         let mut bound = BTreeMap::new();
         for (argument, source) in &action.bind {
+            if !self.has_customer_confirmed(*source, rules.center) {
+                let source = source.name();
+                return Err(invalid(format!(
+                    "the customer has not written yet: the action needs their `{source}`"
+                )));
+            }
             let value = self.bound_value(*source, rules.center).ok_or_else(|| {
                 invalid(format!("the customer is not verified: the action needs their `{}`", source.name()))
             })?;
@@ -119,6 +143,29 @@ fn storable_arguments(json: &str, rules: &DecisionContext<'_>) -> Result<String,
     }
 }
 
+/// `None` if it is not JSON, or too large.
+fn storable_extra(json: &str, masks: &Masks) -> Option<String> {
+    let mut extra = serde_json::from_str(json).ok()?;
+    mask_prose(&mut extra, masks);
+    let mut text = extra.to_string();
+    storable(&mut text);
+    (text.len() <= EXTRA_BYTES_MAX).then_some(text)
+}
+
+/// Masks a model's reasoning. Ids and signatures stay intact, because its server verifies them.
+fn mask_prose(value: &mut Value, masks: &Masks) {
+    let is_token = |text: &str| {
+        text.contains(char::is_alphabetic)
+            && text.chars().all(|c| c.is_ascii_alphanumeric() || "+/=_-".contains(c))
+    };
+    match value {
+        Value::String(text) if !is_token(text) => *text = masks.hide(text).text.into_owned(),
+        Value::Array(items) => items.iter_mut().for_each(|item| mask_prose(item, masks)),
+        Value::Object(fields) => fields.values_mut().for_each(|field| mask_prose(field, masks)),
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
+    }
+}
+
 impl DecisionBuilder<'_> {
     /// A person's own proposal needs neither confirmation nor approval.
     pub(super) fn run_action(&mut self, by: Actor, name: &str, arguments: &str) -> Result<(), Refusal> {
@@ -143,11 +190,7 @@ impl DecisionBuilder<'_> {
         let checked = action
             .ok_or(Refusal::NoAction)
             .and_then(|action| self.state.check_bot_proposal((name, action), &asked.arguments, rules));
-        let mut extra = asked.extra.clone();
-        storable(&mut extra);
-        if extra.len() > RESULT_BYTES_MAX {
-            extra.clear();
-        }
+        let extra = storable_extra(&asked.extra, rules.masks).unwrap_or_default();
         match checked {
             Ok((proposal, question)) => {
                 self.push_proposal(Actor::Party(bot), name, Proposal { extra, ..proposal });

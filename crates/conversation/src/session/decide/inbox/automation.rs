@@ -335,7 +335,10 @@ impl<'a> DecisionBuilder<'a> {
         if !run.rule.dismiss {
             return;
         }
-        if self.state.first_reply().is_some() || self.state.is_forward() {
+        if self.state.first_reply().is_some()
+            || self.state.is_forward()
+            || self.state.check_may_close().is_err()
+        {
             return run.skip("dismiss");
         }
         self.system(Audience::Staff, EventKind::Disposition { code: DISMISSED.to_owned() });

@@ -101,6 +101,7 @@ impl DecisionBuilder<'_> {
     fn merge(&mut self, caller: &Caller<'_>, merge: &Merge, after: Option<Seq>) -> Result<(), Refusal> {
         self.assignment_for(caller)?;
         self.state.check_mergeable(merge.into)?;
+        self.state.check_may_close()?;
         let own = self.state.waiting_since(self.rules.service);
         let has_moved = own.is_none_or(|own| merge.waiting_since.is_some_and(|moved| moved <= own));
         if !has_moved || self.state.park.customer_wrote > after.unwrap_or_default() {

@@ -106,7 +106,7 @@ impl DecisionBuilder<'_> {
         let by = Actor::Party(self.open_on_channel(&Actor::Party(PartyId(1)), event)?);
         self.update_profile(event);
         let meta = MessageMeta { address: Some(event.address.clone()), ..meta_of(event) };
-        let reply = self.state.read_channel_reply(event, answer.as_ref());
+        let reply = self.state.read_channel_reply(event, answer.as_ref(), self.rules.center);
         let rich = answer.map(|answer| Box::new(Rich::Answer(answer)));
         let mut events = content(&text, rich, &self.new_files(&text, files), meta);
         mark_new_text(&mut events, event, &text);
@@ -296,7 +296,7 @@ impl DecisionBuilder<'_> {
 
 fn meta_of(event: &ChannelEvent) -> MessageMeta {
     let mut facts = event.facts.clone();
-    facts.retain(|fact, _| email::RANGES.iter().all(|(lines, _)| fact != lines));
+    facts.retain(|fact, _| fact != email::ANSWERS && email::RANGES.iter().all(|(lines, _)| fact != lines));
     if let Some(quoted) = event.kind.refers_to().filter(|_| event.referenced.is_none()) {
         facts.insert(MessageMeta::QUOTED_ID.to_owned(), quoted.0.clone());
     }

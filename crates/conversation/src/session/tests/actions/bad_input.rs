@@ -55,7 +55,7 @@ fn only_the_first_proposal_of_a_turn_counts_and_it_follows_the_bots_messages() {
     play.bot_does(vec![proposal("refund", SMALL), proposal("order", "{}"), BotAct::Say("Say yes.".into())]);
     assert_eq!(play.transcript().matches("Proposed").count(), 1);
     assert!(play.view("customer").ends_with("for order A7?\nYes\nNo\n"));
-    assert_eq!(play.run("sam", "order", "{}"), "another action of this conversation has not ended");
+    assert_eq!(play.run("sam", "order", "{}"), "an action of this conversation has not ended");
 }
 
 #[test]

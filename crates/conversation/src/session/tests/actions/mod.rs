@@ -1,6 +1,7 @@
 //! Tests of actions: the lifecycle, bound arguments, bad input and privacy.
 
 mod bad_input;
+mod channels;
 mod privacy;
 mod property;
 
@@ -202,41 +203,6 @@ fn only_a_clear_answer_to_the_question_confirms() {
 }
 
 #[test]
-fn a_channels_customer_confirms_by_text_and_is_bound_to_their_verified_address() {
-    let start = |address: &str| {
-        let mut play = configured();
-        play.center.channels = super::waiting::channels();
-        let bind = [("customer".to_owned(), holdfast_config::center::integrations::BindSource::ProvenEmail)];
-        play.center.actions.get_mut("refund").unwrap().bind = bind.into();
-        write(&mut play, address, "Can I get my money back?", 0);
-        play.script("0:30 clock").propose("refund", SMALL);
-        play
-    };
-    fn write(play: &mut Play, address: &str, text: &str, age: u64) {
-        let origin =
-            ChannelOrigin { name: "mail".into(), address: address.into(), ..ChannelOrigin::default() };
-        let message = ChannelMessage { text: text.into(), ..ChannelMessage::default() };
-        let event = ChannelEvent {
-            birth: Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..birth() })),
-            address: address.into(),
-            sent_at: Some(holdfast_base::types::Time(play.now.0 - age)),
-            is_checked: true,
-            ..ChannelEvent::new("mail", ChannelEventKind::Message(message))
-        };
-        play.center.bots.get_mut("robin").unwrap().answer_within = 60_000;
-        play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
-        play.identify();
-    }
-    let mut play = start("ann@example.org");
-    write(&mut play, "ann@example.org", "Yes", 0);
-    assert!(play.sent().unwrap().contains(r#""customer":"ann@example.org""#));
-    let mut play = start("ann@example.org");
-    write(&mut play, "ann@example.org", "Yes", 10_000);
-    assert_eq!(play.end().1, ActionEnd::OtherMessage, "it was written before the question");
-    assert!(start("unverified:ann@example.org").end().2.contains("not verified"));
-}
-
-#[test]
 fn an_approval_hands_over_and_only_a_person_in_the_conversation_gives_it() {
     let mut play = shop();
     play.propose("refund", LARGE).script("+1s customer says Yes");
@@ -277,9 +243,24 @@ fn an_agent_can_look_something_up_before_approving() {
 }
 
 #[test]
-fn an_approval_that_nobody_decides_needs_a_follow_up() {
+fn staff_cannot_close_before_an_approval_and_one_that_nobody_decides_needs_a_follow_up() {
     let mut play = awaiting_approval();
-    play.script("+1s eve says Your refund is approved.\n+1s eve concludes\n+0s journals answer");
+    play.script("+1s eve says Your refund is approved.");
+    let complete =
+        Correction::Complete { disposition: None, note: None, outcome: CompleteAs::Done, reply_after: None };
+    for (who, act) in [
+        ("eve", Act::Conclude { disposition: None, note: None }),
+        ("eve", Act::Dismiss { disposition: None, note: None, is_spam: true }),
+        ("eve", Act::Correct(complete)),
+        ("eve", Act::Leave { then: AfterLeave::Close }),
+        ("sam", Act::Close),
+        ("crm", Act::Close),
+    ] {
+        play.output.clear();
+        play.ask(play.by(who), act);
+        assert!(play.output.contains(&Refusal::ActionOpen.to_string()), "{who}: {}", play.output);
+    }
+    play.script("+1s customer closes\n+1s eve concludes\n+0s journals answer");
     assert_eq!((play.end().0, play.listed()), (ActionOutcome::Expired, Some(FollowUpReason::Unanswered)));
 }
 

@@ -10,7 +10,8 @@ fn redacting_a_message_reaches_the_arguments_and_results_and_expires_the_open_pr
     play.bot_does(Vec::new()).script("+1s customer says It is order ZX-4711, I think");
     let original =
         Planned { redaction: MessageRedacted::new(play.session.seq(), Vec::new()), audience: Audience::All };
-    play.propose("order", r#"{"order": "ZX-4711"}"#)
+    let (arguments, extra) = (r#"{"order": "ZX-4711"}"#.into(), r#"{"reasoning": "Z, X and 4711"}"#.into());
+    play.bot_does(vec![BotAct::Propose(Box::new(BotProposal { action: "order".into(), arguments, extra }))])
         .report(CallOutcome::Ok, r#"{"id": "ZX-4711", "paid": true}"#);
     play.propose("refund", r#"{"order": "ZX-4711", "amount": 20}"#);
     let originals = [original];
@@ -25,7 +26,7 @@ fn redacting_a_message_reaches_the_arguments_and_results_and_expires_the_open_pr
         play.session.redactions().apply(&mut event);
         texts.extend(event.what.text_fields().into_iter().map(|(_, text)| text));
     }
-    assert!(!texts.contains("ZX-4711") && texts.contains(r#"{"id": "*******", "paid": true}"#), "{texts}");
+    assert!(!texts.contains("4711") && texts.contains(r#"{"id": "*******", "paid": true}"#), "{texts}");
 }
 
 #[test]
@@ -42,6 +43,20 @@ fn redacted_arguments_are_never_sent_and_leave_nothing_in_the_state() {
     assert!(play.sent().is_none() && !String::from_utf8_lossy(&checkpoint).contains("\"A7\""));
     // Without a digest of the arguments, any refund may be a repetition.
     assert!(play.report(CallOutcome::Ok, "").session.has_written("refund", "{}"));
+}
+
+#[test]
+fn a_models_reasoning_is_masked_and_its_signatures_are_not() {
+    let mut play = shop();
+    play.masks = holdfast_base::masking::Masks::new(holdfast_base::masking::DEFAULT, |_| None);
+    let extra =
+        r#"{"reasoning": ["So it is 4111 1111 1111 1111."], "signature": "a/4012888888881881/b"}"#.into();
+    let call = BotProposal { action: "order".into(), arguments: "{}".into(), extra };
+    play.bot_does(vec![BotAct::Propose(Box::new(call))]);
+    let texts: String =
+        play.events.iter().flat_map(|event| event.what.text_fields()).map(|it| it.1).collect();
+    assert!(!texts.contains("4111 1111") && texts.contains("So it is "), "{texts}");
+    assert!(texts.contains("a/4012888888881881/b"), "{texts}");
 }
 
 #[test]

@@ -283,8 +283,10 @@ impl Arrival<'_> {
         let forwarded = origin.forward.map(|forward| forward.text.as_str()).or(own_forward);
         let main_lines = forwarded.and_then(lines_below_headers).or_else(|| body?.main_lines.clone());
         let is_machine = self.center.level >= keys::MACHINE_LEVEL && self.is_machine_mail(email, origin);
+        let answers = origin.token.map(|token| format!("{} {}", SessionId(token.session), token.seq));
         present([
             (keys::KIND, Some(origin.kind.to_owned())),
+            (keys::ANSWERS, answers.or_else(|| (!email.headers.references.is_empty()).then(String::new))),
             (keys::MACHINE, is_machine.then(String::new)),
             (keys::MESSAGE_ID, Some(email.headers.message_id.clone().unwrap_or_default())),
             (keys::REFERENCES, Some(email.headers.references.join(" "))),

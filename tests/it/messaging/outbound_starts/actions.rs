@@ -1,0 +1,108 @@
+//! Actions in email conversations: who is bound, which reply confirms, and what an approval holds open.
+
+use serde_json::{Value, json};
+
+use super::{Shop, act, post, session_of};
+use crate::api::outbound::{Mock, Received, SECRET, reply};
+use crate::support::wait::until;
+
+const CLEO: &str = "cleo@example.org";
+
+/// The bot offers its catalog, and proposes a refund for a message with that word.
+fn respond(request: &Received) -> axum::response::Response {
+    let turn = request.json();
+    let last = turn["transcript"].as_array().and_then(|all| all.last()).cloned().unwrap_or_default();
+    let acts = match last["text"].as_str().unwrap_or_default() {
+        text if text.contains("refund") => json!([{"action": "refund"}]),
+        "Hello" => json!([{"say": "Shall I send you our catalog?"}]),
+        _ => json!([]),
+    };
+    reply(200, &json!({"acts": acts}))
+}
+
+async fn start(service: &str) -> (Mock, Shop) {
+    let mock = Mock::start(respond).await;
+    let keys = format!("url = '{}'\nsecret = '{SECRET}'\n", mock.url);
+    let action = |name: &str, keys: &str| {
+        format!("[action.{name}]\nwebhook = 'shop'\nunits = ['demo']\ndescription = 'Tests.'\n{keys}\n")
+    };
+    let tables = [
+        format!("[webhook.shop]\n{keys}[bot.shop]\n{keys}actions = ['refund']\n"),
+        action("refund", "confirm = 'Pay it back?'\napprove_if = 'true'"),
+        action("by_email", "effect = 'read'\nbind = { who = 'proven.email' }"),
+        action("by_contact", "effect = 'read'\nbind = { who = 'contact_id' }"),
+        "[service.shop]\nunit = 'demo'\nqueue = 'support'\nflow = 'shop'\nasync = true\ninbox = true\n\
+         [[flow.shop]]\nstep = 'bot'\nbot = 'shop'\n[[flow.shop]]\nstep = 'agent'\nqueue = 'support'\n"
+            .to_owned(),
+    ];
+    (mock, Shop::start_with(service, &tables.concat()).await)
+}
+
+/// Waits for the step that follows the last proposal.
+async fn next_step(shop: &Shop, session: &str) -> Value {
+    until("a step", || async {
+        let last = shop.events(session).await.into_iter().rfind(|event| event["type"] == "action");
+        last.filter(|event| event["step"] != "proposed")
+    })
+    .await
+}
+
+#[tokio::test]
+async fn nothing_is_bound_until_the_recipient_of_an_agents_email_writes() {
+    let (_mock, shop) = start("team").await;
+    let ann = &shop.ann;
+    let mut session = session_of(&shop.write(ann, CLEO, "Hello", json!({})).await);
+    let run = async |session: &str, action: &str| {
+        post(ann, &format!("/v1/sessions/{session}/actions"), json!({"action": action})).await
+    };
+    for text in ["Again", "Once more"] {
+        shop.event(&session, "identified").await;
+        for action in ["by_email", "by_contact"] {
+            let response = run(&session, action).await;
+            assert!(response.status == 422 && response.text.contains("has not written"), "{}", response.text);
+        }
+        act(ann, &session, "conclude", json!({})).await;
+        session =
+            session_of(&post(ann, &format!("/v1/records/{session}/reopen"), json!({"text": text})).await);
+    }
+    assert_eq!(shop.answer(CLEO, "Once more", "Here I am").await, session);
+    run(&session, "by_email").await.good();
+    assert_eq!(shop.event(&session, "action").await["bound"], json!({"who": CLEO}));
+    act(ann, &session, "conclude", json!({})).await;
+    let next = session_of(&post(ann, &format!("/v1/records/{session}/reopen"), json!({"text": "PS"})).await);
+    run(&next, "by_email").await.good();
+}
+
+#[tokio::test]
+async fn a_yes_to_an_earlier_email_confirms_nothing() {
+    let (_mock, shop) = start("shop").await;
+    let session = shop.receive(CLEO, "Subject: Lid", "Hello").await;
+    shop.answer(CLEO, "our catalog?", "I want a refund").await;
+    shop.sent("Pay it back?").await;
+    shop.answer(CLEO, "our catalog?", "Yes").await;
+    assert_eq!(next_step(&shop, &session).await["why"], "other_message");
+}
+
+#[tokio::test]
+async fn a_conversation_stays_open_until_its_approval_is_decided() {
+    let (_mock, shop) = start("shop").await;
+    let session = shop.receive(CLEO, "Subject: Lid", "I want a refund").await;
+    shop.answer(CLEO, "Pay it back?", "Yes").await;
+    let confirmed = next_step(&shop, &session).await;
+    assert_eq!(confirmed["step"], "confirmed");
+    let other = session_of(&shop.write(&shop.ann, CLEO, "News", json!({"subject": "News"})).await);
+    let after = act(&shop.ann, &session, "messages", json!({"text": "It is approved"})).await["seq"].take();
+    for (name, body) in [
+        ("conclude", json!({})),
+        ("conclude", json!({"undoable": true})),
+        ("conclude", json!({"spam": true})),
+        ("close", json!({})),
+        ("merge", json!({"into": other, "after": after})),
+    ] {
+        let response = post(&shop.ann, &format!("/v1/sessions/{session}/{name}"), body).await;
+        assert_eq!((response.status, response.code().as_str()), (409, "action_open"), "{name}");
+    }
+    assert!(shop.events(&other).await.iter().all(|event| event["type"] != "linked"));
+    act(&shop.ann, &session, &format!("actions/{}/decline", confirmed["proposal"]), json!({})).await;
+    act(&shop.ann, &session, "conclude", json!({})).await;
+}
