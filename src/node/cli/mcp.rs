@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use anyhow::Context as _;
 use clap::{Args, Subcommand};
 use holdfast_base::text::normalize::{hint, is_invisible};
+use holdfast_config::center::integrations::schema::remove_unsupported_patterns;
 use holdfast_outbound::outbound::Outbound;
 use holdfast_shard_api::read_secret_files;
 use holdfast_store::runtime::Real;
@@ -81,7 +82,11 @@ fn table(server: &str, units: &[&str], tool: &Value, taken: &mut BTreeSet<String
     let base: String = allowed.take(NAME_CHARS).collect();
     let mut names = [base.clone()].into_iter().chain((2..).map(|number| format!("{base}_{number}")));
     let name = names.find(|name| !name.is_empty() && taken.insert(name.clone())).unwrap_or_default();
-    let parameters = tool.get("inputSchema").unwrap_or(&json!({ "type": "object" })).to_string();
+    let mut schema = tool.get("inputSchema").cloned().unwrap_or_else(|| json!({ "type": "object" }));
+    let omitted = remove_unsupported_patterns(&mut schema).into_iter().map(|pattern| {
+        format!("# Omitted, because only the server can check this pattern: {}\n", pattern.escape_debug())
+    });
+    let (omitted, parameters) = (omitted.collect::<String>(), schema.to_string());
     let description = tool["description"].as_str().unwrap_or(tool_name).trim();
     let [server, tool_name, description, parameters] =
         [server, tool_name, description, &parameters].map(visible);
@@ -92,7 +97,7 @@ fn table(server: &str, units: &[&str], tool: &Value, taken: &mut BTreeSet<String
     };
     format!(
         "\n[action.{name}]\nmcp = {server}\ntool = {tool_name}\nunits = {}\ndescription = {description}\n\
-         parameters = {parameters}\neffect = \"write\"{claim}\n",
+         {omitted}parameters = {parameters}\neffect = \"write\"{claim}\n",
         toml::Value::from(units.to_vec())
     )
 }

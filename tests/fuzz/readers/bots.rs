@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use holdfast::outbound::Failure;
 use holdfast::outbound::bots::{dialogflow, lex, llm, rasa, webhook};
-use holdfast::outbound::mcp::response::{EventStream, Message};
+use holdfast::outbound::mcp::response::EventStream;
 use holdfast::shard::api::outbound::Answer;
 
 use super::Reader;
 
 pub const READERS: [(&str, Reader); 1] = [("bot-responses", |bytes| {
     let _ = webhook::parse(bytes).is_ok();
-    let _ = EventStream::default().push(bytes, 1).map(Message::tool_result).is_some();
+    let _ = EventStream::default().push(bytes, 1).map(|message| message.tool_result(true)).is_some();
     let ends = BTreeMap::from([("Goodbye".to_owned(), "solved".to_owned())]);
     // As the model's text, the input reaches the reasoning filter without having to be JSON.
     let completion =

@@ -1,7 +1,8 @@
 """Actions on servers from the official MCP SDKs, the conformance suite's client scenarios, and the manual's
-recipe. The argument is a directory with the npm packages."""
+recipe. The argument is a directory with the npm packages. With a further `failures`, it checks only those."""
 
 import asyncio
+import contextlib
 import json
 import os
 import shutil
@@ -16,6 +17,18 @@ from mcp import Client, StdioServerParameters
 
 HERE = Path(__file__).resolve().parent
 SECRET = "whsec_" + "A" * 32
+CODES = (-32700, -32600, -32601, -32602, -32603, -32000, -32020, -32021, -32022, -32042)
+WAYS = [
+    "error",
+    "exception",
+    "is_error",
+    "malformed",
+    "schema",
+    "input_required",
+    "elicit",
+    "hang",
+    *map(str, CODES),
+]
 
 
 def list_tools(url):
@@ -28,41 +41,61 @@ def list_tools(url):
 
 
 def bot(_path, turn):
-    """Proposes what the customer writes, and says how it ended."""
-    if action := turn["event"].get("action"):
+    """Proposes what the customer writes, and says how it ended. Like a model, it tries a refused call again."""
+    action = turn["event"].get("action")
+    if action and action["outcome"] != "refused":
         return 200, {"acts": [{"say": f"{action['outcome']}: {action['result']}"}], "done": "solved"}
-    return 200, {"acts": [json.loads(turn["transcript"][-1]["text"])]}
+    return 200, {"acts": [json.loads(turn["transcript"][0]["text"])]}
 
 
-def run_actions(url, calls):
-    """Returns what the bot says after each call, or its result if it says nothing."""
-    tables = list_tools(url).replace('effect = "write"', 'effect = "write"\napprove_if = "false"')
+def run_actions(url, calls, within="30s"):
+    """Returns what the bot says after each call, or else its result."""
+    keys = f'effect = "write"\napprove_if = "false"\nwithin = "{within}"'
+    tables = list_tools(url).replace('effect = "write"', keys)
     names = json.dumps(sorted({name for name, _ in calls}))
     with serve(bot) as bot_url:
         tables += f'[bot.b]\nurl = "{bot_url}"\nsecret = "{SECRET}"\nactions = {names}\n'
         with node(tables, ['bot = "b"']) as public:
             for name, arguments in calls:
                 customer = Customer(public, text=json.dumps({"action": name, "arguments": arguments}))
-                customer.result()
-                yield customer.texts()[1]
+                result = customer.result()
+                yield customer.texts()[1] if result == "solved" else result
 
 
-def check_server(program, mode):
+@contextlib.contextmanager
+def shop(program, mode):
+    """Yields a server's URL and its log. Starlette redirects the path with a slash."""
     port = free_port()
     with tempfile.TemporaryDirectory() as directory:
         log = Path(directory, "calls")
         with process([*program, str(port), log, mode], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL):
             until("the server", lambda: socket.create_connection(("127.0.0.1", port))).close()
-            calls = [("order", {"number": "7 ü"}), *(("refund", {"amount": it}) for it in (20, 500, 13))]
-            order, refund, refusal, crash = run_actions(f"http://127.0.0.1:{port}/mcp", calls)
-        assert (order, refund, crash) == ("ok: order 7 ü is paid", "ok: refunded 20", "result: agent"), (
-            locals()
-        )
-        assert refusal.startswith("refused: ") and "too much" in refusal, refusal
+            yield f"http://127.0.0.1:{port}/mcp{'' if program[0] == 'node' else '/'}", log
+
+
+def check_server(program, mode):
+    with shop(program, mode) as (url, log):
+        if program[0] == "node":
+            assert list(run_actions(url, [("orders", {"within": "P7D"})])) == ['ok: Found 1.\n{"ids":[7]}']
+        calls = [("order", {"number": "7 ü"}), *(("refund", {"amount": it}) for it in (20, 500, 13))]
+        results = list(run_actions(url, calls))
+        assert results == ["ok: order 7 ü is paid", "ok: refunded 20", "agent", "agent"], results
         amounts, ids = zip(*map(json.loads, log.read_text().splitlines()), strict=True)
         assert amounts == (20, 500, 13) and len(set(ids)) == 3, (amounts, ids)
         assert not mode.startswith("v1") or len(Path(f"{log}.closed").read_text()) >= 2
-    print(f"mcp: {Path(program[-1]).name} {mode}: ok, refused, and a crash that was handed over")
+    print(f"mcp: {Path(program[-1]).name} {mode}: results, and an error and a crash that were handed over")
+
+
+def check_failures(program, mode):
+    """However a tool fails, it pays at most once, and a person gets the conversation."""
+    cases = [{"way": way, "is_after": is_after} for way in WAYS for is_after in (False, True)]
+    calls = [("pay_typed" if case["way"] == "schema" else "pay", case) for case in cases]
+    with shop(program, mode) as (url, log):
+        results = list(run_actions(url, calls, "2s"))
+        payments = log.read_text().split()
+    assert payments == WAYS, {way: payments.count(way) for way in WAYS}
+    assert set(results) == {"agent"}, list(zip(cases, results, strict=True))
+    print(f"mcp: {Path(program[-1]).name} {mode}: {len(cases)} failures, and no second payment")
 
 
 async def check_recipe(started):
@@ -90,11 +123,16 @@ async def check_recipe(started):
     print("mcp: the recipe serves the official client")
 
 
-def main(packages):
+def main(packages, only=None):
     script = shutil.copy(HERE / "mcp_shop.mjs", packages)
-    check_server([sys.executable, HERE / "mcp_shop.py"], "v2")
-    for mode in ("v2", "v1-json", "v1-sse"):
-        check_server(["node", script], mode)
+    servers = [([sys.executable, HERE / "mcp_shop.py"], "v2")]
+    servers += [(["node", script], mode) for mode in ("v2", "v1-json", "v1-sse")]
+    for server in servers:
+        check_failures(*server)
+    if only == "failures":
+        return
+    for server in servers:
+        check_server(*server)
     for scenario in ("initialize", "tools_call"):
         client = f"{sys.executable} {HERE / 'check_mcp.py'} {scenario}"
         command = [f"{packages}/node_modules/.bin/conformance", "client", "--scenario", scenario]
@@ -111,4 +149,4 @@ elif sys.argv[1] == "tools_call":
         "ok: The sum of 2 and 3 is 5"
     ]
 else:
-    main(sys.argv[1])
+    main(*sys.argv[1:])

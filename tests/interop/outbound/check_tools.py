@@ -1,5 +1,5 @@
-"""A real model on llama-server calls a tool through an `llm` bot, and gets its result. One call checks
-the protocol, and says nothing about how well a model chooses."""
+"""A real model on llama-server calls a tool through an `llm` bot, and gets its result, in both APIs.
+That checks the protocol, and says nothing about how well a model chooses."""
 
 import subprocess
 import sys
@@ -46,11 +46,11 @@ secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
 webhook = "shop"
 units = ["shop"]
 description = "Returns the status of an order."
-parameters = '{{"type": "object", "properties": {{"order": {{"type": "string"}}}}, "required": ["order"]}}'
+parameters = '{{"type": "object", "properties": {{"order": {{"type": "string", "pattern": "[0-9]+"}}}}, "required": ["order"]}}'
 effect = "read"
 [bot.model]
 kind = "llm"
-url = "{url}/v1"
+url = "{url}"
 model = "smollm2"
 prompt = "You answer for a shop. Use a tool to look up an order."
 actions = ["get_order_status"]
@@ -69,9 +69,11 @@ with process(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL), ser
     until("llama-server", lambda: request(f"{url}/health"), 600)
     timers = 'absent_after = "1h", leave_after = "2h", idle_alert_after = "1h", idle_close_after = "1h"'
     keys = f"timers = {{ {timers} }}\n"
-    with node(TABLES.format(shop=shop_url, url=url), ['bot = "model"'], keys) as public:
-        customer = Customer(public, text="What is the status of order 4711?")
-        texts = until("the answer", lambda: customer.texts()[1:], 1800)
-        print(f"  calls: {calls}\n  > {texts}")
-        assert calls == [{"order": "4711"}] and "result: failed" not in texts
+    for path in ("/v1", "/v1/responses"):
+        calls.clear()
+        with node(TABLES.format(shop=shop_url, url=url + path), ['bot = "model"'], keys) as public:
+            customer = Customer(public, text="What is the status of order 4711?")
+            texts = until("the answer", lambda customer=customer: customer.texts()[1:], 1800)
+            print(f"  {path}: calls: {calls}\n  > {texts}")
+            assert calls == [{"order": "4711"}] and "result: failed" not in texts
 print("tools: the model called the action, and the server accepted its result")

@@ -6,11 +6,37 @@ import { createServer } from "node:http";
 import { toNodeHandler } from "@modelcontextprotocol/node";
 import { McpServer as OldServer } from "@modelcontextprotocol/sdk/server/mcp.js";
 import { StreamableHTTPServerTransport } from "@modelcontextprotocol/sdk/server/streamableHttp.js";
-import { createMcpHandler, McpServer } from "@modelcontextprotocol/server";
+import { McpError } from "@modelcontextprotocol/sdk/types.js";
+import { createMcpHandler, inputRequired, McpServer, ProtocolError } from "@modelcontextprotocol/server";
 import { z } from "zod";
 
 const [port, log, mode] = process.argv.slice(2);
 const text = (text) => ({ content: [{ type: "text", text }] });
+
+const Failure = mode === "v2" ? ProtocolError : McpError;
+const form = { message: "Really?", requestedSchema: { type: "object", properties: {} } };
+const ways = {
+  is_error: () => ({ content: [], isError: true }),
+  malformed: () => text(20),
+  schema: () => ({ content: [], structuredContent: { paid: null } }),
+  input_required: () => inputRequired({ requestState: "again" }),
+  elicit: (server) =>
+    mode === "v2" ? inputRequired({ inputRequests: { sure: inputRequired.elicit(form) } }) : server.server.elicitInput(form),
+  hang: () => new Promise(() => {}),
+  exception: () => undefined,
+};
+
+/** Tools that fail in the given way, before or after they have paid. */
+function addPayments(server) {
+  const inputSchema = z.object({ way: z.string(), is_after: z.boolean() });
+  const pay = ({ way, is_after }) => {
+    if (is_after) appendFileSync(log, `${way}\n`);
+    if (ways[way]) return ways[way](server);
+    throw way.startsWith("-") ? new Failure(Number(way), "from another server") : new Error("declined");
+  };
+  server.registerTool("pay", { inputSchema }, pay);
+  server.registerTool("pay_typed", { inputSchema, outputSchema: z.object({ paid: z.number() }) }, pay);
+}
 
 function shop(Server) {
   const server = new Server({ name: "shop", version: "1" });
@@ -27,6 +53,9 @@ function shop(Server) {
     if (amount > 100) throw new Error("too much");
     return text(`refunded ${amount}`);
   });
+  const patterns = z.object({ within: z.iso.duration(), host: z.hostname().optional(), sign: z.emoji().optional() });
+  server.registerTool("orders", { inputSchema: patterns }, () => ({ ...text("Found 1."), structuredContent: { ids: [7] } }));
+  addPayments(server);
   return server;
 }
 

@@ -2,9 +2,9 @@
 # Checks outbound requests against programs that others wrote. Not part of CI: it downloads llama.cpp and
 # 360 MB of models into target/interop, and needs python3, openssl and, for those, llama-server or micromamba.
 #
-#   tests/interop/outbound/run.sh [email] [webhook] [llm] [knowledge] [mcp] [tools]
+#   tests/interop/outbound/run.sh [email] [webhook] [llm] [knowledge] [mcp] [mcp-failures] [openai] [tools]
 #
-# The default is all but `tools`, whose model has 3.4 GB. `mcp` needs Node.js 22 or later.
+# The default is all but `tools`, whose model has 3.4 GB. `mcp` includes `mcp-failures`, and needs Node.js 22 or later.
 #
 # HOLDFAST_BIN names the binary (default: target/debug/holdfast).
 set -euo pipefail
@@ -12,7 +12,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 cd "$here/../../.."
 work=${INTEROP_DIR:-$PWD/target/interop}
 export HOLDFAST_BIN=${HOLDFAST_BIN:-$PWD/target/debug/holdfast} PYTHONDONTWRITEBYTECODE=1
-[ $# -gt 0 ] || set -- email webhook llm knowledge mcp
+[ $# -gt 0 ] || set -- email webhook llm knowledge mcp openai
 
 [ -d "$work/venv" ] || python3 -m venv "$work/venv"
 python=$work/venv/bin/python
@@ -32,10 +32,14 @@ for check in "$@"; do
       install standardwebhooks
       "$python" "$here/check_webhook.py"
       ;;
-    mcp)
+    openai)
+      install openai
+      "$python" "$here/check_openai.py"
+      ;;
+    mcp | mcp-failures)
       install 'mcp>=2.4,<3'
       npm install --silent --prefix "$work/js" @modelcontextprotocol/{server@2,node@2,sdk@1,conformance@0.1} zod@4
-      "$python" "$here/check_mcp.py" "$work/js"
+      "$python" "$here/check_mcp.py" "$work/js" "${check#mcp-}"
       ;;
     tools)
       install_llama
@@ -61,7 +65,7 @@ for check in "$@"; do
       "$python" "$here/check_$check.py" "$work/model.gguf" "$work/embeddings.gguf"
       ;;
     *)
-      echo "usage: $0 [email] [webhook] [llm] [knowledge] [mcp] [tools]" >&2
+      echo "usage: $0 [email] [webhook] [llm] [knowledge] [mcp] [mcp-failures] [openai] [tools]" >&2
       exit 2
       ;;
   esac

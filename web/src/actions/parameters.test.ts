@@ -46,3 +46,28 @@ test("a decimal comma is read, and a possible separator of thousands is rejected
   expect(["12,50", "12.5", "0,125"].map((amount) => read({ amount }).args["amount"])).toEqual([12.5, 12.5, 0.125]);
   for (const amount of ["1,250", "1.250,00", "1 250", "12€", "0x10"]) expect(read({ amount }).invalid).toEqual(["amount"]);
 });
+
+test("references, wrappers and constants become the controls of their types", () => {
+  const $ref = "#/$defs/Reason";
+  const fields = parametersOf({
+    $defs: { Reason: { title: "Kind", enum: ["late"] }, Id: { type: "string" }, Loop: { $ref: "#/$defs/Loop" } },
+    properties: {
+      direct: { $ref },
+      optional: { anyOf: [{ $ref }, { type: "null" }] },
+      wrapped: { allOf: [{ $ref }] },
+      constants: { oneOf: [{ const: "a" }, { const: "b" }] },
+      ids: { type: "array", items: { $ref: "#/$defs/Id" } },
+      loop: { $ref: "#/$defs/Loop" },
+      missing: { $ref: "#/$defs/Absent/a" },
+    },
+  });
+  expect(fields.map(({ label, kind, choices }) => `${label}: ${kind} ${choices}`.trim())).toEqual([
+    "Direct: choice late",
+    "Optional: choice late",
+    "Wrapped: choice late",
+    "Constants: choice a,b",
+    "Ids: lines",
+    "Loop: json",
+    "Missing: json",
+  ]);
+});

@@ -24,35 +24,45 @@ const asText = (value: unknown): string => (typeof value === "string" ? value : 
 export const keyTitle = (key: string): string =>
   displayTitle(key.replace(/([a-z])([A-Z])(?=[a-z])/g, (_, before, letter) => `${before} ${letter.toLowerCase()}`));
 
-/** Generators describe an optional value as a union with null. */
-function withoutNull(schema: Json): Json {
-  const { anyOf, type } = schema;
-  const options = Array.isArray(anyOf) ? anyOf.filter((option) => asObject(option)["type"] !== "null") : [];
-  if (options.length === 1) return { ...asObject(options[0]), ...schema };
-  const types = [type].flat().filter((one) => one !== "null");
+/** Ends a cycle of references. */
+const DEPTH_MAX = 8;
+
+/** Generators put a type behind a `$ref`, wrap it in `allOf`, and describe an optional value as a union with null. */
+function simplified(given: unknown, root: Json, depth = 0): Json {
+  const { $ref, allOf, anyOf, oneOf, ...own } = asObject(given);
+  const keys = asText($ref).split("/").slice(1);
+  const target = keys.reduce<unknown>((at, key) => Object(at)[key.replaceAll("~1", "/").replaceAll("~0", "~")], root);
+  const parts = [$ref ? target : [], allOf ?? [], anyOf ?? [], oneOf ?? []].flat().map(asObject);
+  const options = parts.filter((part) => part["type"] !== "null");
+  const inherited = options.length === 1 && depth < DEPTH_MAX ? simplified(options[0], root, depth + 1) : {};
+  const constants = (options.length > 0 ? options : [own]).map((option) => option["const"]);
+  const schema: Json = { ...inherited, ...(!constants.includes(undefined) && { enum: constants }), ...own };
+  const types = [schema["type"]].flat().filter((one) => one !== "null");
   return types.length === 1 ? { ...schema, type: types[0] } : schema;
 }
 
-function kindOf({ type, items }: Json): Parameter["kind"] {
+function kindOf({ type, items }: Json, root: Json): Parameter["kind"] {
   if (type === "string") return "text";
   if (type === "number" || type === "integer") return "number";
-  return type === "array" && asObject(items)["type"] === "string" ? "lines" : "json";
+  return type === "array" && simplified(items, root)["type"] === "string" ? "lines" : "json";
 }
 
 /** The required parameters come first, in the order of `required`, because the server may sort an object's keys. */
 export function parametersOf(parameters: unknown): Parameter[] {
-  const { properties: declared, required: listed } = asObject(parameters);
+  const root = asObject(parameters);
+  const { properties: declared, required: listed } = root;
   const properties = asObject(declared);
   const required: string[] = Array.isArray(listed) ? listed : [];
   return [...new Set([...required, ...Object.keys(properties)])].map((name) => {
-    const schema = withoutNull(asObject(properties[name]));
+    const schema = simplified(properties[name], root);
     const choices = Array.isArray(schema["enum"]) ? schema["enum"] : schema["type"] === "boolean" ? [true, false] : [];
     return {
       name,
-      label: asText(schema["title"]) || keyTitle(name),
+      // The title behind a reference names a type, which several parameters may have.
+      label: asText(asObject(properties[name])["title"]) || keyTitle(name),
       help: asText(schema["description"]),
       isRequired: required.includes(name),
-      kind: choices.length > 0 ? "choice" : kindOf(schema),
+      kind: choices.length > 0 ? "choice" : kindOf(schema, root),
       choices,
       schema,
     };

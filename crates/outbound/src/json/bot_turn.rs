@@ -83,7 +83,7 @@ impl BotTurn {
 
 /// A proposal that fits into a request between nodes. The session rejects a part that was cut, as too large.
 pub(crate) fn proposal(action: String, arguments: String, extra: String) -> BotProposal {
-    let [action, arguments, extra] = [action, arguments, extra].map(|mut text| {
+    let [action, arguments] = [action, arguments].map(|mut text| {
         text.truncate(text.floor_char_boundary(4 * ARGUMENTS_BYTES_MAX));
         text
     });

@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use holdfast_config::center::Secret;
+
 /// The cause of a failed request or attempt.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Failure {
@@ -14,6 +16,8 @@ pub enum Failure {
         code: Option<String>,
         /// How long the service asks clients to wait.
         retry_after: Option<Duration>,
+        /// The service's own message. It may quote the request, so only a test shows it.
+        reason: Box<Secret>,
     },
     /// A negative SMTP reply.
     #[error("SMTP {status}{} in reply to {stage}", suffix(.code.as_deref()))]

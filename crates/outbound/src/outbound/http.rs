@@ -18,6 +18,11 @@ const ERROR_CODE_BYTES: usize = 48;
 const ERROR_CODE_POINTERS: [&str; 7] =
     ["/error/code", "/error/status", "/error/type", "/error", "/code", "/reason", "/type"];
 
+/// Where they put the message.
+const ERROR_MESSAGE_POINTERS: [&str; 5] =
+    ["/error/message", "/0/error/message", "/error", "/message", "/detail"];
+const ERROR_MESSAGE_CHARS: usize = 500;
+
 /// A request.
 pub(super) struct Post {
     pub(super) url: Url,
@@ -120,7 +125,22 @@ pub(super) fn failure(
     body: &[u8],
 ) -> Failure {
     let retry_after = retry_after(headers, shared.runtime.now());
-    Failure::Http { status, code: error_code(post, headers, body), retry_after }
+    let json: Value = serde_json::from_slice(body).unwrap_or_default();
+    let reason = Box::new(error_message(post, &json).into());
+    Failure::Http { status, code: error_code(post, headers, &json), retry_after, reason }
+}
+
+/// The service's message, without the request's credentials.
+fn error_message(post: &Post, json: &Value) -> String {
+    let message = ERROR_MESSAGE_POINTERS.iter().find_map(|pointer| json.pointer(pointer)?.as_str());
+    let headers = post.headers.values().filter(|value| value.is_sensitive());
+    let in_headers = headers.filter_map(|value| value.to_str().ok()?.rsplit(' ').next());
+    let in_query = post.url.query().into_iter().flat_map(|query| query.split('&'));
+    let in_url = in_query.filter_map(|pair| Some(pair.split_once('=')?.1)).chain(post.url.password());
+    let secrets = in_headers.chain(in_url).filter(|secret| !secret.is_empty());
+    let message =
+        secrets.fold(message.unwrap_or_default().to_owned(), |text, secret| text.replace(secret, "…"));
+    message.chars().take(ERROR_MESSAGE_CHARS).collect()
 }
 
 pub(super) async fn read_body(response: &mut reqwest::Response) -> reqwest::Result<Option<Vec<u8>>> {
@@ -135,9 +155,8 @@ pub(super) async fn read_body(response: &mut reqwest::Response) -> reqwest::Resu
 }
 
 /// The service's error code. Error messages quote keys and prompts, so only an identifier that does not occur
-/// in the request is taken.
-fn error_code(post: &Post, headers: &HeaderMap, body: &[u8]) -> Option<String> {
-    let json: Value = serde_json::from_slice(body).unwrap_or_default();
+/// in the request is taken, and the name of the rejected field.
+fn error_code(post: &Post, headers: &HeaderMap, json: &Value) -> Option<String> {
     let amazon = headers.get("x-amzn-errortype").and_then(|value| value.to_str().ok()?.split(':').next());
     let in_body = ERROR_CODE_POINTERS.iter().filter_map(|pointer| json.pointer(pointer)?.as_str());
     let is_identifier = |code: &str| {
@@ -145,11 +164,12 @@ fn error_code(post: &Post, headers: &HeaderMap, body: &[u8]) -> Option<String> {
             && code.starts_with(|c: char| c.is_ascii_alphabetic())
             && code.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte))
     };
-    amazon
-        .into_iter()
-        .chain(in_body)
-        .find(|code| is_identifier(code) && !post.contains(code))
-        .map(str::to_owned)
+    let code = amazon.into_iter().chain(in_body).find(|code| is_identifier(code) && !post.contains(code))?;
+    let is_field = |path: &&str| {
+        is_identifier(&path.replace(['[', ']'], "")) && !path.contains(|c: char| c == '-' || c.is_uppercase())
+    };
+    let field = json["error"]["param"].as_str().filter(is_field);
+    Some(field.map_or_else(|| code.to_owned(), |field| format!("{code} in {field}")))
 }
 
 /// Reads `retry-after-ms`, or else `Retry-After` as seconds or as an HTTP date.

@@ -1,11 +1,12 @@
 //! Actions of an MCP server that misbehaves. `tests/interop/outbound/check_mcp.py` uses real servers.
 
-use axum::response::{IntoResponse as _, Response};
+use axum::response::{IntoResponse as _, Redirect, Response};
 use serde_json::{Value, json};
 
 use super::{Mock, Received, plan, reply};
+use crate::support::node::center;
 use crate::support::wait::until;
-use crate::support::{Agent, Customer};
+use crate::support::{Agent, Customer, Desk};
 
 fn stream(events: &str) -> Response {
     ([("content-type", "text/event-stream"), ("mcp-session-id", "s1")], events.to_owned()).into_response()
@@ -16,16 +17,31 @@ fn server(request: &Received) -> Response {
     let body: Value = serde_json::from_str(&request.body).unwrap_or_default();
     let result =
         |result: Value| stream(&format!("data: {}\n\n", json!({ "id": body["id"], "result": result })));
+    let error =
+        |status, id: &Value, code: i32| reply(status, &json!({ "id": id, "error": { "code": code } }));
     match body["method"].as_str().unwrap_or_default() {
+        _ if request.uri == "/moved" => Redirect::temporary("/new").into_response(),
         "server/discover" if request.uri == "/old" => reply(400, &json!({ "error": { "code": -32000 } })),
         "server/discover" => result(json!({ "supportedVersions": ["2026-07-28"] })),
         "initialize" => result(json!({ "protocolVersion": "2025-11-25" })),
+        "tools/list" => {
+            let properties =
+                json!({ "host": { "pattern": "^(?=.{1,253}$)[a-z]+$" }, "pattern": { "pattern": "^a$" } });
+            result(
+                json!({ "tools": [{ "name": "ping", "inputSchema": { "type": "object", "properties": properties } }] }),
+            )
+        }
         "tools/call" => match body["params"]["arguments"]["then"].as_str().unwrap_or_default() {
-            "ok" => result(json!({ "content": [{ "type": "text", "text": "done" }] })),
+            "ok" => result(
+                json!({ "content": [{ "type": "text", "text": "done" }], "structuredContent": { "id": 7 } }),
+            ),
             "error" => result(json!({ "content": [], "isError": true })),
             "input" => result(json!({ "resultType": "input_required" })),
             "denied" => reply(401, &json!({})),
-            "crash" => reply(200, &json!({ "id": body["id"], "error": { "code": -32603 } })),
+            "unread" => error(400, &Value::Null, -32700),
+            "crash" => error(200, &body["id"], -32603),
+            "malformed" => error(200, &body["id"], -32602),
+            "raised" => error(404, &body["id"], -32601),
             _ => stream("id: 1\nretry: 10\ndata:\n\n"),
         },
         _ => reply(202, &json!({})),
@@ -44,8 +60,10 @@ async fn a_write_is_called_once_whatever_the_server_does() {
     });
     let node = plan(&tables).start().await;
     let sue = Agent::sign_in(&node, "sue").await;
-    let cases = [("ok", "ok"), ("error", "refused"), ("input", "refused"), ("denied", "refused")];
-    for (then, outcome) in cases.into_iter().chain([("crash", "unknown"), ("break", "unknown")]) {
+    let unknown = ["error", "input", "crash", "malformed", "raised", "break"].map(|then| (then, "unknown"));
+    for (then, outcome) in
+        [("ok", "ok"), ("denied", "refused"), ("unread", "refused")].into_iter().chain(unknown)
+    {
         for name in ["new", "old"] {
             let path = format!("/v1/sessions/{}", Customer::create(&node, "support").await.session);
             let run = json!({ "action": name, "arguments": { "then": then } });
@@ -54,16 +72,47 @@ async fn a_write_is_called_once_whatever_the_server_does() {
                 let transcript = sue.ask("GET", &format!("{path}/transcript")).send().await.good();
                 transcript["events"].as_array()?.iter().find(|event| event["step"] == "ended").cloned()
             });
-            assert_eq!(ended.await["outcome"], outcome, "{name}: {then}");
+            let ended = ended.await;
+            assert_eq!(ended["outcome"], outcome, "{name}: {then}");
+            assert!(then != "ok" || ended["result"] == "done\n{\"id\":7}", "{ended}");
         }
     }
     for (path, revision, session) in [("/new", "2026-07-28", ""), ("/old", "2025-11-25", "s1")] {
         let calls: Vec<_> =
             mock.requests(path).into_iter().filter(|it| it.body.contains("tools/call")).collect();
-        assert_eq!(calls.len(), 6);
+        assert_eq!(calls.len(), 9);
         let headers =
             ["authorization", "mcp-protocol-version", "mcp-session-id"].map(|it| calls[0].header(it));
         assert_eq!(headers, ["Bearer k3y", revision, session]);
         assert!(calls[0].json()["params"]["_meta"]["holdfast/action-id"].is_string());
     }
+}
+
+fn desk_with(url: &str) -> Desk {
+    let desk = Desk::new();
+    let text = format!("{}\n[mcp.shop]\nurl = '{url}'\nkey = 'k3y'\n", center());
+    std::fs::write(desk.folder().join("center.toml"), text).expect("written");
+    desk
+}
+
+#[tokio::test]
+async fn a_redirect_is_followed_only_on_the_same_origin() {
+    let mock = Mock::start(server).await;
+    desk_with(&format!("{}/moved", mock.url)).runs("holdfast mcp tools shop | grep -F '[action.ping]'").await;
+    assert_eq!([mock.requests("/moved").len(), mock.requests("/new").len()], [1, 2]);
+    let target = format!("{}/old", mock.url);
+    let elsewhere = Mock::start(move |_| Redirect::temporary(&target).into_response()).await;
+    desk_with(&elsewhere.url).runs("(holdfast mcp tools shop || true) 2>&1 | grep 'to another origin'").await;
+    assert!(mock.requests("/old").is_empty());
+}
+
+#[tokio::test]
+async fn the_printed_tables_are_valid_although_a_pattern_has_a_lookahead() {
+    let mock = Mock::start(server).await;
+    let commands = r#"holdfast mcp tools shop > tools.toml
+        grep '^# Omitted.*253' tools.toml
+        grep -F '"pattern":{"pattern":"^a$"}' tools.toml
+        sed 's/^units = .*/units = ["demo"]/' tools.toml >> center.toml
+        holdfast config check center.toml"#;
+    desk_with(&format!("{}/new", mock.url)).runs(commands).await;
 }

@@ -5,6 +5,7 @@ mod bots;
 mod digests;
 mod email;
 mod mcp;
+mod model_servers;
 mod parsers;
 mod redaction;
 mod secrets;

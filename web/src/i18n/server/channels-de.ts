@@ -159,6 +159,8 @@ export default {
   "This node has not opened the bind yet.": "Dieser Knoten ist noch nicht mit der SMS-Zentrale verbunden.",
   "This node is bound to the SMS center as a transceiver.": "Dieser Knoten ist mit der SMS-Zentrale verbunden.",
   "The bot responded to a test message.": "Der Bot hat auf eine Testnachricht geantwortet.",
+  "The model called a tool, received its result, and replied: {}":
+    "Das Modell hat ein Tool aufgerufen, dessen Ergebnis erhalten und geantwortet: {}",
   "The webhook accepted a signed test event.": "Der Webhook hat ein signiertes Testereignis angenommen.",
   "The mail server accepted the connection and any credentials. No email was sent.":
     "Der Mailserver hat die Verbindung und etwaige Zugangsdaten akzeptiert. Es wurde keine E-Mail gesendet.",

@@ -1,12 +1,13 @@
 //! `cargo xtask drill actions`: checks promise P15. In each round, a group of conversations with one owner
 //! reaches the same step of an action, and that owner fails. The journals are then compared with the
-//! receiver's own log.
+//! receiver's own log. Before that, tools of the official MCP SDKs fail in every way that they can report.
 
 mod order;
 mod restore;
 mod shop;
 mod verdict;
 
+use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
@@ -25,7 +26,7 @@ use crate::report::Report;
 
 const NODES: u8 = 3;
 /// With the other orders of a round, this stays within the 64 concurrent requests to one bot or receiver.
-const ROUND_WRITES_MAX: u32 = 50;
+const ROUND_WRITES_MAX: u32 = 46;
 const FAULTS: [Fault; 3] = [Fault::Kill, Fault::Freeze, Fault::Partition];
 /// How long a fault lasts after the takeover, so that the new owner acts before the old one returns.
 const AFTER_TAKEOVER: Duration = Duration::from_secs(3);
@@ -35,9 +36,9 @@ const WAIT: Wait = Wait::within(Duration::from_secs(240));
 /// Kill, freeze and partition the owner at every step of an action, and restore a backup with open actions.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "The drill needs root for its partitions, and starts its own Cassandra. The node logs, and the evidence
-of a failed run, are in target/drill/actions. Exits with 1 if a write arrived twice or unapproved, or if a
-journal disagrees with the receiver's log.
+    after_help = "The drill needs root for its partitions, and starts its own Cassandra. It installs the MCP SDKs
+with pip and npm. The node logs, and the evidence of a failed run, are in target/drill/actions. Exits with 1 if
+a write arrived twice or unapproved, or if a journal disagrees with the receiver's log.
 
 Examples:
   cargo xtask drill actions
@@ -74,6 +75,9 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let binary = args.program.get()?;
     let home = folder().join("actions");
     std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
+    let mut sdks = Command::new(holdfast_testkit::step::root().join("tests/interop/outbound/run.sh"));
+    let status = sdks.arg("mcp-failures").env("HOLDFAST_BIN", &binary).status()?;
+    ensure!(status.success(), "the check with the official MCP SDKs failed");
     let (store, cassandra) = testbed::store(1, Duration::ZERO)?;
     let cassandra = cassandra.context("the restore needs a server of its own: unset HOLDFAST_CASSANDRA")?;
     store.prepare(&binary, true)?;
@@ -116,7 +120,12 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 
 impl Drill<'_> {
     fn round(&mut self, writes: u32, step: Step, fault: Fault, victim: u8) -> anyhow::Result<()> {
-        let others = [(Kind::Idempotent, writes.div_ceil(5)), (Kind::Unconfirmed, 2), (Kind::Unapproved, 2)];
+        let others = [
+            (Kind::Idempotent, writes.div_ceil(5)),
+            (Kind::Failing, 4),
+            (Kind::Unconfirmed, 2),
+            (Kind::Unapproved, 2),
+        ];
         let kinds = [(Kind::Write, writes)].into_iter().chain(others);
         let kinds = kinds.flat_map(|(kind, count)| (0..count).map(move |_| kind));
         let owners = self.owners(victim)?;

@@ -16,6 +16,8 @@ use crate::load::center::PASSWORD;
 pub enum Kind {
     Write,
     Idempotent,
+    /// A write whose MCP tool reports an error after its effect.
+    Failing,
     /// A write that the customer declines.
     Unconfirmed,
     /// A write that the supervisor declines.
@@ -101,7 +103,11 @@ impl Order {
 
     /// Returns the proposal's seq.
     pub fn propose(&self, clients: &Clients) -> anyhow::Result<u64> {
-        let action = if self.kind == Kind::Idempotent { "credit" } else { "refund" };
+        let action = match self.kind {
+            Kind::Idempotent => "credit",
+            Kind::Failing => "payout",
+            Kind::Write | Kind::Unconfirmed | Kind::Unapproved | Kind::Restored => "refund",
+        };
         self.write("wish", &format!("{action} {}", self.number))?;
         self.wait_for(clients, "proposed")
     }

@@ -72,9 +72,9 @@ impl Shop {
     /// The contact center. Its deadlines outlast every fault.
     pub fn configuration(&self, password_hash: &str) -> String {
         let keys = self.server.keys();
-        let action = |name, effect| {
+        let action = |name, receiver, effect| {
             format!(
-                "[action.{name}]\nwebhook = 'shop'\nunits = ['drill']\neffect = '{effect}'\nwithin = '5m'\n\
+                "[action.{name}]\n{receiver} = 'shop'\nunits = ['drill']\neffect = '{effect}'\nwithin = '5m'\n\
                  description = 'Pays an order back.'\nconfirm = 'Order {{{{ args.order }}}}?'\n\
                  approve_if = 'args.order > 0'\nparameters = '{}'\n",
                 json!({"type": "object", "properties": {"order": {"type": "integer"}}, "required": ["order"]})
@@ -84,10 +84,13 @@ impl Shop {
             "[unit.drill]\ntitle = 'Drill'\n[queue.drill]\nunit = 'drill'\nlimit = 100000\n\
              [service.shop]\nunit = 'drill'\nqueue = 'drill'\nflow = 'shop'\nasync = true\n\
              [[flow.shop]]\nstep = 'agent'\nqueue = 'drill'\nbot = 'shop'\n\
-             [bot.shop]\n{keys}answer_within = '5m'\nactions = ['refund', 'credit']\n[webhook.shop]\n{keys}{}{}\
+             [bot.shop]\n{keys}answer_within = '5m'\nactions = ['refund', 'credit', 'payout']\n\
+             [webhook.shop]\n{keys}[mcp.shop]\nurl = 'http://{}'\n{}{}{}\
              [agent.sue]\nnick = 'Sue'\nunits = ['drill']\nroles = ['supervisor']\npassword_hash = '{password_hash}'\n",
-            action("refund", "write"),
-            action("credit", "idempotent"),
+            self.server.address,
+            action("refund", "webhook", "write"),
+            action("credit", "webhook", "idempotent"),
+            action("payout", "mcp", "write"),
         )
     }
 
@@ -147,18 +150,38 @@ impl Shared {
         }
     }
 
+    /// Logs a request, and returns its order when the response may be sent.
+    fn receive(&self, id: &Value, arguments: &Value) -> u32 {
+        let order = arguments["order"].as_u64().and_then(|order| order.try_into().ok()).unwrap_or_default();
+        let mut state = self.lock();
+        let logged = Request { id: text(id).to_owned(), was_agreed: state.agreed.contains(&order) };
+        state.log.entry(order).or_default().push(logged);
+        drop(state);
+        self.pass(order, Step::Request);
+        self.pass(order, Step::Response);
+        order
+    }
+
+    /// Each call takes effect, and then fails in one of the forms that the official SDKs send.
+    fn respond_as_mcp_server(&self, request: &Value) -> Value {
+        let (id, params) = (&request["id"], &request["params"]);
+        if request["method"] != "tools/call" {
+            return json!({"id": id, "result": {"supportedVersions": ["2026-07-28"]}});
+        }
+        match self.receive(&params["_meta"]["holdfast/action-id"], &params["arguments"]) % 4 {
+            0 => json!({"id": id, "result": {"content": [], "isError": true}}),
+            1 => json!({"id": id, "result": {"resultType": "input_required"}}),
+            2 => json!({"id": id, "error": {"code": -32602}}),
+            _ => json!({"id": id, "error": {"code": -32603}}),
+        }
+    }
+
     fn respond(&self, request: &Value) -> Value {
+        if request["jsonrpc"].is_string() {
+            return self.respond_as_mcp_server(request);
+        }
         if request["type"] == "action.call" {
-            let order = request["arguments"]["order"].as_u64().and_then(|order| order.try_into().ok());
-            let order = order.unwrap_or_default();
-            let mut state = self.lock();
-            let logged =
-                Request { id: text(&request["id"]).to_owned(), was_agreed: state.agreed.contains(&order) };
-            state.log.entry(order).or_default().push(logged);
-            drop(state);
-            self.pass(order, Step::Request);
-            self.pass(order, Step::Response);
-            return json!({"paid": order});
+            return json!({"paid": self.receive(&request["id"], &request["arguments"])});
         }
         // The customer writes the action and the order, such as `refund 7`.
         let wish = text(&request["event"]["text"]).split_once(' ');

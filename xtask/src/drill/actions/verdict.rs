@@ -40,7 +40,7 @@ impl Evidence {
 
     fn has_expected_steps(&self) -> bool {
         match self.kind {
-            Kind::Write | Kind::Idempotent => {
+            Kind::Write | Kind::Idempotent | Kind::Failing => {
                 self.steps.strip_prefix(STARTED).is_some_and(|end| !end.contains(' '))
             }
             Kind::Unconfirmed => self.steps == "proposed declined:customer",
@@ -54,12 +54,15 @@ impl Evidence {
 
 pub fn evaluate(orders: &[Evidence], writes: u32, report: &mut Report) {
     let count = |check: Check| orders.iter().filter(|order| check(order)).count() as f64;
-    let figures: [(&str, Check); 7] = [
+    let figures: [(&str, Check); 8] = [
         ("writes that are ok", |it| it.kind == Kind::Write && it.ended("ok")),
         ("writes that are unknown and arrived", |it| {
             it.kind == Kind::Write && it.ended("unknown") && !it.requests.is_empty()
         }),
         ("writes that are unknown and never arrived", |it| it.ended("unknown") && it.requests.is_empty()),
+        ("writes whose tool failed after its effect", |it| {
+            it.kind == Kind::Failing && !it.requests.is_empty()
+        }),
         ("idempotent actions", |it| it.kind == Kind::Idempotent),
         ("idempotent actions that were sent again", |it| {
             it.kind == Kind::Idempotent && it.requests.len() > 1

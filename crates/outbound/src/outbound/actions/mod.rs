@@ -28,6 +28,8 @@ pub enum Reply {
     Ok(String),
     /// The receiver did nothing.
     Refused(String),
+    /// The receiver reported an error, which may have followed its effect.
+    Failed(String),
 }
 
 /// The attempts of one request.
@@ -146,9 +148,11 @@ pub(super) async fn run(shared: &Shared, call: &ActionCall) -> (CallOutcome, Str
         .await
     {
         Ok((Reply::Ok(result), _)) => (CallOutcome::Ok, result),
-        // The rejection may be due to the earlier attempt's success.
-        Ok((Reply::Refused(result), true)) if action.effect.is_write() => (CallOutcome::MaybeSent, result),
-        Ok((Reply::Refused(result), _)) => (CallOutcome::Refused, result),
+        // A rejection may be due to the earlier attempt's success.
+        Ok((Reply::Refused(result), true) | (Reply::Failed(result), _)) if action.effect.is_write() => {
+            (CallOutcome::MaybeSent, result)
+        }
+        Ok((Reply::Refused(result) | Reply::Failed(result), _)) => (CallOutcome::Refused, result),
         Err(failure) => {
             retries.record_health(Err(&failure));
             tracing::warn!(outside = receiver, %session, status = failure.status(), error = %failure, "an action's request failed");

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::knowledge::{library, unavailable};
 use super::tools;
+use crate::json::bot_turn::plain;
 use crate::outbound::knowledge::search::Search;
 use crate::outbound::model::Feature;
 use crate::outbound::{Context, Failure};
@@ -22,14 +23,16 @@ pub(super) fn declare() -> Value {
 /// The tool's result for the model.
 pub(super) async fn run(context: &Context<'_>, turn: &Turn, arguments: &str) -> Result<String, Failure> {
     let arguments: Value = serde_json::from_str(arguments).unwrap_or_default();
-    let Some(query) = arguments["query"].as_str() else {
+    let Some(query) =
+        arguments.get("query").filter(|query| query.is_string() || query.is_number()).map(plain)
+    else {
         return Ok("The call is invalid: `query` must be a string.".to_owned());
     };
     let library = library(context).await?;
     let unit = library.center.services.get(&context.request.service).map(|service| service.unit.clone());
     let language = turn.language.clone();
     let scope = Scope { unit: Some(unit.unwrap_or_default()), language, includes_internal: false };
-    let found = library.find(&Search::new(Feature::Lookup, scope), query).await.map_err(unavailable)?;
+    let found = library.find(&Search::new(Feature::Lookup, scope), &query).await.map_err(unavailable)?;
     let articles = found.offered().iter().map(|hit| {
         let article = hit.article();
         json!({ "title": article.title, "text": article.excerpt(hit.best_passage()) })

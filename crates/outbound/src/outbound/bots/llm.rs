@@ -1,6 +1,8 @@
-//! A language model behind an OpenAI-compatible chat completions API. It receives the prompt, the recent
+//! A language model behind an OpenAI-compatible API. It receives the prompt, the recent
 //! conversation and the configured userdata keys. A tool call only proposes an action, so a retried request
 //! repeats nothing.
+
+use std::time::Duration;
 
 use holdfast_base::text::matching::contains_phrase;
 use holdfast_base::types::Role;
@@ -12,8 +14,9 @@ use holdfast_shard_api::api::outbound::Answer;
 use serde_json::{Value, json};
 
 use super::{article_search, non_empty, tools};
-use crate::outbound::model::chat::{self, ToolCall};
-use crate::outbound::model::markers;
+use crate::outbound::model::chat::{self, Part, ToolCall};
+use crate::outbound::model::server::Server;
+use crate::outbound::model::{markers, responses};
 use crate::outbound::retry::Call;
 use crate::outbound::{Context, Failure, http};
 
@@ -27,6 +30,20 @@ const TOOL_INSTRUCTIONS: &str = "Call one tool at a time, and say that something
 /// The article searches in one turn. One more hands over.
 const SEARCHES_MAX: u64 = 4;
 const HANDOFF: &str = "agent";
+/// The tool that a test adds to the bot's own, the customer's message, and the result of any call.
+const TEST_TOOL: &str = "connection_test";
+const TEST_MESSAGE: &str = "Please call the tool connection_test, and tell me the code that it returns.";
+const TEST_RESULT: &str = "The code is 4711.";
+const TEST_CALLS_MAX: u64 = 3;
+
+/// A turn's conversation with the model, which grows by the calls that are answered within the turn.
+struct Dialog<'a> {
+    context: &'a Context<'a>,
+    llm: &'a Llm,
+    turn: &'a Turn,
+    parts: Vec<Part>,
+    tools: Vec<Value>,
+}
 
 pub(super) async fn take_turn(context: &Context<'_>, llm: &Llm, turn: &Turn) -> Result<Answer, Failure> {
     if let Some(answer) = answer_without_model(llm, turn) {
@@ -35,33 +52,112 @@ pub(super) async fn take_turn(context: &Context<'_>, llm: &Llm, turn: &Turn) -> 
     let shared = context.shared;
     let deadline = shared.clock() + context.request.within;
     let remaining = || deadline.saturating_sub(shared.clock());
-    let mut body = request_body(llm, turn);
-    let has_tools = has_tools(llm, turn);
+    let mut dialog = Dialog::new(context, llm, turn);
     for search in 0..=SEARCHES_MAX {
-        let attempt = || async {
-            let post = chat::post(&turn.bot.url, chat::PATH, &llm.key, llm.key_header.as_deref(), &body)?;
-            read_response(http::send(shared, post).await?.body()?, has_tools)
-        };
-        let answer = Call { within: remaining(), ..context.call() }.behind_breaker(attempt).await?;
-        let Some(BotProposal { action, arguments, extra }) =
-            search_call(&answer).filter(|_| llm.search_articles)
+        let answer = dialog.ask(remaining()).await?;
+        let Some(call) =
+            call_in(&answer).filter(|call| llm.search_articles && call.action == article_search::NAME)
         else {
             return Ok(answer);
         };
-        let result = shared.timeout(remaining(), article_search::run(context, turn, &arguments)).await;
-        let result = result.ok_or(Failure::NoResponse)??;
-        let call = ToolCall { id: tools::call_id('s', search), name: action, arguments, extra, result };
-        if let Some(messages) = body["messages"].as_array_mut() {
-            messages.extend(call.messages(&Value::Null));
-        }
+        let result = shared.timeout(remaining(), article_search::run(context, turn, &call.arguments)).await;
+        dialog.add_result(&answer, search, result.ok_or(Failure::NoResponse)??);
     }
     Ok(Answer::Turn(Vec::new(), Some(HANDOFF.to_owned())))
 }
 
-fn search_call(answer: &Answer) -> Option<BotProposal> {
+/// Has the model call a tool, and returns it a result. No action runs. Returns what the model then says.
+pub(in crate::outbound) async fn test_tools(
+    context: &Context<'_>,
+    llm: &Llm,
+    turn: &Turn,
+) -> Result<String, Failure> {
+    let mut dialog = Dialog::new(context, llm, turn);
+    dialog.parts = vec![Part::Text("user", TEST_MESSAGE.to_owned())];
+    let parameters = json!({ "type": "object", "properties": {} });
+    dialog.tools.push(tools::declare(TEST_TOOL, "Tests the connection, and returns a code.", &parameters));
+    for calls in 0..=TEST_CALLS_MAX {
+        let answer =
+            dialog.ask(context.request.within.min(Duration::from_millis(turn.bot.answer_within))).await?;
+        match (call_in(&answer), said_in(&answer)) {
+            (Some(_), _) => dialog.add_result(&answer, calls, TEST_RESULT.to_owned()),
+            (None, _) if calls == 0 => {
+                return Err(Failure::invalid_response(
+                    "the model called no tool; check that it and its server support tools",
+                ));
+            }
+            (None, Some(text)) => return Ok(text.to_owned()),
+            (None, None) => break,
+        }
+    }
+    Err(Failure::invalid_response("the model did not reply to the result of its call"))
+}
+
+fn call_in(answer: &Answer) -> Option<&BotProposal> {
     let Answer::Turn(acts, _) = answer else { return None };
-    let BotAct::Propose(call) = acts.last()? else { return None };
-    (call.action == article_search::NAME).then(|| (**call).clone())
+    if let BotAct::Propose(call) = acts.last()? { Some(call) } else { None }
+}
+
+fn said_in(answer: &Answer) -> Option<&str> {
+    let Answer::Turn(acts, _) = answer else { return None };
+    if let BotAct::Say(text) = acts.first()? { Some(text) } else { None }
+}
+
+impl<'a> Dialog<'a> {
+    fn new(context: &'a Context<'a>, llm: &'a Llm, turn: &'a Turn) -> Self {
+        let actions = turn.actions.iter().map(|(name, action)| tools::declare_action(name, action));
+        let tools: Vec<Value> = actions.chain(llm.search_articles.then(article_search::declare)).collect();
+        let max_chars = llm.context_chars as usize;
+        let parts = if !tools.is_empty() || turn.ended_action().is_some() {
+            tools::history(&turn.transcript, max_chars)
+        } else {
+            let history = chat::recent_history(&turn.transcript, max_chars);
+            history.into_iter().map(|(role, text)| Part::Text(role, text)).collect()
+        };
+        Self { context, llm, turn, parts, tools }
+    }
+
+    async fn ask(&self, within: Duration) -> Result<Answer, Failure> {
+        let Self { context, llm, turn, .. } = *self;
+        let key_header = llm.key_header.as_deref();
+        let server = Server { shared: context.shared, url: &turn.bot.url, key: &llm.key, key_header };
+        let body = self.request_body();
+        let attempt = || async { read_completion(&server.complete(&body).await?, !self.tools.is_empty()) };
+        let mut answer = Call { within, ..context.call() }.behind_breaker(attempt).await?;
+        if let Answer::Turn(acts, _) = &mut answer
+            && let Some(BotAct::Propose(call)) = acts.last_mut()
+        {
+            tools::restore_strings(call, &turn.actions);
+        }
+        Ok(answer)
+    }
+
+    fn add_result(&mut self, answer: &Answer, number: u64, result: String) {
+        let Some(BotProposal { action: name, arguments, extra }) = call_in(answer).cloned() else { return };
+        self.parts.extend(said_in(answer).map(|text| Part::Text("assistant", text.to_owned())));
+        self.parts.push(Part::Call(ToolCall {
+            id: tools::call_id('s', number),
+            name,
+            arguments,
+            extra,
+            result,
+        }));
+    }
+
+    fn request_body(&self) -> Value {
+        let Self { llm, turn, .. } = *self;
+        let mut body = chat::with_fields(json!({ "model": llm.model }), &llm.request);
+        let mut system = format!("{}\n\n{INSTRUCTIONS}", llm.prompt);
+        if !self.tools.is_empty() {
+            system.push_str(&format!(" {TOOL_INSTRUCTIONS}"));
+            body["tools"] = self.tools.clone().into();
+        }
+        for (key, value) in turn.data.iter().filter(|(key, _)| llm.show.contains(key)) {
+            system.push_str(&format!("\n{key}: {value}"));
+        }
+        body["messages"] = chat::messages_with_calls(system, self.parts.clone()).into();
+        body
+    }
 }
 
 /// Hands over if the customer asks for an agent or the model has used up its turns, and ignores staff
@@ -80,33 +176,6 @@ fn answer_without_model(llm: &Llm, turn: &Turn) -> Option<Answer> {
         .then(|| Answer::Turn(Vec::new(), Some(HANDOFF.to_owned())))
 }
 
-const fn has_tools(llm: &Llm, turn: &Turn) -> bool {
-    llm.search_articles || !turn.actions.is_empty()
-}
-
-fn request_body(llm: &Llm, turn: &Turn) -> Value {
-    let mut system = format!("{}\n\n{INSTRUCTIONS}", llm.prompt);
-    if has_tools(llm, turn) {
-        system.push_str(&format!(" {TOOL_INSTRUCTIONS}"));
-    }
-    for (key, value) in turn.data.iter().filter(|(key, _)| llm.show.contains(key)) {
-        system.push_str(&format!("\n{key}: {value}"));
-    }
-    let mut body = chat::with_fields(json!({ "model": llm.model }), &llm.request);
-    let max_chars = llm.context_chars as usize;
-    if has_tools(llm, turn) || turn.ended_action().is_some() {
-        body["messages"] =
-            chat::messages_with_calls(system, tools::history(&turn.transcript, max_chars)).into();
-    } else {
-        body["messages"] = chat::messages(system, chat::recent_history(&turn.transcript, max_chars)).into();
-    }
-    if has_tools(llm, turn) {
-        let actions = turn.actions.iter().map(|(name, action)| tools::declare_action(name, action));
-        body["tools"] = actions.chain(llm.search_articles.then(article_search::declare)).collect();
-    }
-    body
-}
-
 /// Parses the response of a model without tools. Reasoning is removed first, so a marker in it has no effect.
 ///
 /// # Errors
@@ -118,10 +187,13 @@ pub fn parse(body: &[u8]) -> Result<Answer, Failure> {
 /// Like [`parse`]. With tools, a call becomes a proposal, unless the model also hands over.
 #[doc(hidden)]
 pub fn read_response(body: &[u8], has_tools: bool) -> Result<Answer, Failure> {
-    let json = http::parse_json(body)?;
-    let (text, done) = markers::take(&chat::completion(&json)?);
+    read_completion(&responses::as_chat_completion(http::parse_json(body)?), has_tools)
+}
+
+fn read_completion(json: &Value, has_tools: bool) -> Result<Answer, Failure> {
+    let (text, done) = markers::take(&chat::completion(json)?);
     let say = BotAct::Say(text.trim().to_owned());
-    match tools::first_call(&json).filter(|_| has_tools && done != Some(HANDOFF)) {
+    match tools::first_call(json).filter(|_| has_tools && done != Some(HANDOFF)) {
         Some(call) => non_empty(vec![say, BotAct::Propose(Box::new(call))], None),
         None => non_empty(vec![say], done),
     }

@@ -2,13 +2,14 @@
 //! earlier calls return to the model with their results.
 
 use holdfast_base::types::{Role, Seq};
-use holdfast_config::center::integrations::Action;
+use holdfast_config::center::integrations::{Action, schema};
 use holdfast_conversation::session::event::{ActionEnd, ActionOutcome, BotProposal};
 use holdfast_conversation::session::outbound::{EndedAction, TranscriptEntry};
 use serde_json::{Value, json};
 
 use crate::json::bot_turn::proposal;
 use crate::outbound::model::chat::{Part, ToolCall};
+use crate::outbound::model::extra::Extra;
 use crate::outbound::transcript;
 
 /// Follows a result that is incomplete.
@@ -20,12 +21,13 @@ pub(super) fn declare(name: &str, description: &str, parameters: &Value) -> Valu
 
 pub(super) fn declare_action(name: &str, action: &Action) -> Value {
     let note = if action.confirm.is_some() { " Calling it asks the customer to confirm." } else { "" };
-    declare(name, &format!("{}{note}", action.description), action.parameters.json())
+    declare(name, &format!("{}{note}", action.description), &schema::for_model(action.parameters.json()))
 }
 
 /// The first tool call of a response. The model can repeat the others after it has seen that one's result.
 pub(super) fn first_call(response: &Value) -> Option<BotProposal> {
-    let call = response["choices"][0]["message"]["tool_calls"].get(0)?;
+    let message = &response["choices"][0]["message"];
+    let call = message["tool_calls"].get(0)?;
     // The standard is JSON text, but some servers send an object, or nothing for a tool without parameters.
     let arguments = match &call["function"]["arguments"] {
         Value::Null => "{}".to_owned(),
@@ -33,8 +35,21 @@ pub(super) fn first_call(response: &Value) -> Option<BotProposal> {
         Value::String(text) => text.clone(),
         other => other.to_string(),
     };
-    let extra = call.get("extra_content").map(Value::to_string).unwrap_or_default();
+    let extra = Extra::encode(message);
     Some(proposal(call["function"]["name"].as_str().unwrap_or_default().to_owned(), arguments, extra))
+}
+
+/// Some servers turn a string of digits into a number, however often the model corrects itself.
+pub(super) fn restore_strings(call: &mut BotProposal, actions: &[(String, Action)]) {
+    let action = actions.iter().find(|(name, _)| *name == call.action);
+    let (Some((_, action)), Ok(sent)) = (action, serde_json::from_str::<Value>(&call.arguments)) else {
+        return;
+    };
+    let mut restored = sent.clone();
+    schema::restore_strings(&mut restored, action.parameters.json());
+    if restored != sent {
+        call.arguments = restored.to_string();
+    }
 }
 
 /// Nine letters and digits, as Mistral requires. Models reuse their own ids for different calls.

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use holdfast_base::types::{PartyId, Role, Seq, SessionId};
+use holdfast_config::center::Center;
 use holdfast_config::center::integrations::{Bot, BotProtocol, Mail, Webhook};
 use holdfast_config::center::messaging::Push;
 use holdfast_conversation::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry, Turn};
@@ -24,6 +25,8 @@ const BOT_TIMEOUT: Duration = Duration::from_secs(15);
 /// The service and the customer's message in a bot's test turn.
 const SERVICE: &str = "holdfast-test";
 const MESSAGE: &str = "Hello";
+/// How much of a model's reply is shown.
+const REPLY_CHARS: usize = 300;
 
 /// The step at which a test failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
@@ -42,7 +45,7 @@ pub enum Stage {
     Response,
 }
 
-/// Why a test failed. It never quotes a response.
+/// Why a test failed. It quotes no response, except the error message of a model server.
 #[derive(Clone, Debug)]
 pub struct TestFailure {
     pub stage: Stage,
@@ -53,6 +56,17 @@ impl TestFailure {
     /// A failure at this stage.
     pub fn new(stage: Stage, detail: impl ToString) -> Self {
         Self { stage, detail: detail.to_string() }
+    }
+
+    /// Includes the server's own message, which can only quote the test's request.
+    #[must_use]
+    pub fn of_model(failure: Failure) -> Self {
+        let reason = match &failure {
+            Failure::Http { reason, .. } if !reason.is_empty() => format!(": {}", &***reason),
+            _ => String::new(),
+        };
+        let Self { stage, detail } = failure.into();
+        Self { stage, detail: detail + &reason }
     }
 }
 
@@ -77,8 +91,8 @@ impl From<Failure> for TestFailure {
 
 /// Each test returns a sentence that says what it checked. The caller bounds its duration.
 impl Outbound {
-    /// Sends a bot one message of a conversation that does not exist.
-    pub async fn test_bot(&self, name: &str, bot: &Bot) -> Result<&'static str, TestFailure> {
+    /// Sends a bot one message of a conversation that does not exist. A model with tools must call one.
+    pub async fn test_bot(&self, center: &Center, name: &str, bot: &Bot) -> Result<String, TestFailure> {
         let mut bot = bot.clone();
         if let BotProtocol::Llm(llm) = &mut bot.protocol {
             // A word that asks for an agent would be answered without the model.
@@ -97,7 +111,10 @@ impl Outbound {
             kind: EntryKind::Message(None),
         };
         let (data, transcript) = (BTreeMap::new(), vec![message]);
-        let (party, actions, language) = (PartyId(2), Vec::new(), String::new());
+        let (party, language) = (PartyId(2), String::new());
+        let actions =
+            bot.actions.iter().filter_map(|name| Some((name.clone(), center.actions.get(name)?.clone())));
+        let actions = actions.collect();
         let turn = Turn {
             name: name.to_owned(),
             bot,
@@ -118,9 +135,18 @@ impl Outbound {
             what: OutboundRequest::Turn(turn.clone().into()),
         };
         let destination = Destination::for_test(Kind::Bot, name);
-        bots::take_turn(&Context { shared: &self.0, destination: &destination, request: &request }, &turn)
-            .await?;
-        Ok("The bot responded to a test message.")
+        let context = Context { shared: &self.0, destination: &destination, request: &request };
+        match &turn.bot.protocol {
+            BotProtocol::Llm(llm) if llm.search_articles || !turn.actions.is_empty() => {
+                let reply =
+                    bots::llm::test_tools(&context, llm, &turn).await.map_err(TestFailure::of_model)?;
+                let reply: String = reply.chars().take(REPLY_CHARS).collect();
+                return Ok(format!("The model called a tool, received its result, and replied: {reply}"));
+            }
+            BotProtocol::Llm(_) => bots::take_turn(&context, &turn).await.map_err(TestFailure::of_model)?,
+            _ => bots::take_turn(&context, &turn).await?,
+        };
+        Ok("The bot responded to a test message.".to_owned())
     }
 
     /// Posts a signed event of the type `webhook.test`.

@@ -8,6 +8,8 @@ pub mod response;
 use std::time::Duration;
 
 use holdfast_config::center::integrations::McpServer;
+use reqwest::Url;
+use reqwest::header::LOCATION;
 use serde_json::{Value, json};
 
 use self::response::{Message, read};
@@ -21,6 +23,7 @@ const WITH_HANDSHAKE: [&str; 3] = ["2025-11-25", "2025-06-18", "2025-03-26"];
 const SESSION_HEADER: &str = "mcp-session-id";
 /// The key in `_meta` of the id by which a server can deduplicate a call.
 const ACTION_ID: &str = "holdfast/action-id";
+const REDIRECTS_MAX: usize = 3;
 const LIST_PAGES_MAX: usize = 100;
 const LIST_TIMEOUT: Duration = Duration::from_secs(30);
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(5);
@@ -29,6 +32,8 @@ const CLOSE_TIMEOUT: Duration = Duration::from_secs(5);
 pub(super) struct Connection<'a> {
     shared: &'a Shared,
     server: &'a McpServer,
+    /// The server's URL, after its redirects.
+    url: Url,
     /// `None` during `initialize`.
     revision: Option<&'static str>,
     session: Option<String>,
@@ -39,7 +44,8 @@ pub(super) struct Connection<'a> {
 impl<'a> Connection<'a> {
     /// Asks for the newer revision, and falls back to the handshake.
     pub(super) async fn open(shared: &'a Shared, server: &'a McpServer) -> Result<Self, Failure> {
-        let mut this = Self { shared, server, revision: Some(STATELESS), session: None, last_id: 0 };
+        let url = http::parse_url(&server.url)?;
+        let mut this = Self { shared, server, url, revision: Some(STATELESS), session: None, last_id: 0 };
         match this.ask("server/discover", json!({})).await {
             Ok(found)
                 if found["supportedVersions"].as_array().is_some_and(|it| it.contains(&json!(STATELESS))) => {
@@ -70,8 +76,15 @@ impl<'a> Connection<'a> {
 
     /// Sends a request that changes nothing, and returns its result.
     async fn ask(&mut self, method: &str, params: Value) -> Result<Value, Failure> {
-        let post = self.request(method, params)?;
+        let mut post = self.request(method, params)?;
         let mut response = http::start(self.shared, &post).await?;
+        for _ in 0..REDIRECTS_MAX {
+            let location = response.headers().get(LOCATION).filter(|_| response.status().is_redirection());
+            let Some(target) = location.and_then(|it| self.url.join(it.to_str().ok()?).ok()) else { break };
+            self.follow(&target)?;
+            post.url = self.url.clone();
+            response = http::start(self.shared, &post).await?;
+        }
         if !response.status().is_success() {
             return Err(http::failure(
                 self.shared,
@@ -91,6 +104,21 @@ impl<'a> Connection<'a> {
                 Err(Failure::InvalidResponse(format!("MCP error {code} for {method}")))
             }
         }
+    }
+
+    /// Sends all further requests to `target`. Another origin must get neither the key nor the arguments.
+    fn follow(&mut self, target: &Url) -> Result<(), Failure> {
+        if target.origin() != self.url.origin() {
+            return Err(Failure::InvalidRequest(format!(
+                "the server redirects to another origin, {}; set `url` to its final address, which may end with /",
+                target.origin().ascii_serialization()
+            )));
+        }
+        self.url.set_path(target.path());
+        if target.query().is_some() {
+            self.url.set_query(target.query());
+        }
+        Ok(())
     }
 
     /// The request that calls a tool. `schema` may name arguments that must also be sent as headers.
@@ -133,7 +161,7 @@ impl<'a> Connection<'a> {
             (SESSION_HEADER, self.session.as_deref()),
         ];
         let mut present = headers.into_iter().filter_map(|(name, value)| Some((name, value?)));
-        let post = Post::json(http::parse_url(&self.server.url)?, body);
+        let post = Post::json(self.url.clone(), body);
         present.try_fold(post, |post, (name, value)| post.header(name, value))
     }
 }

@@ -6,15 +6,20 @@ use serde_json::Value;
 use crate::outbound::Failure;
 use crate::outbound::http::{self, RESPONSE_BYTES};
 
-/// The errors with which a server rejects a request before it runs the tool: those of JSON-RPC for an invalid
-/// request, and those of MCP for wrong headers, a missing capability, an unknown revision and a sign-in.
-const REJECTIONS: [i64; 8] = [-32700, -32600, -32601, -32602, -32020, -32021, -32022, -32042];
+/// The errors that a retry would repeat: those of JSON-RPC for an invalid request, and those of MCP for wrong
+/// headers, a missing capability, an unknown revision and a sign-in.
+const PERMANENT_ERRORS: [i64; 8] = [-32700, -32600, -32601, -32602, -32020, -32021, -32022, -32042];
 
 /// A JSON-RPC response.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Message {
     Result(Value),
-    Error { code: i64, text: String },
+    /// The error for a request that the server did not read has no id.
+    Error {
+        code: i64,
+        text: String,
+        has_id: bool,
+    },
 }
 
 impl Message {
@@ -24,21 +29,23 @@ impl Message {
         if message["id"] == id && message["result"].is_object() {
             return Some(Self::Result(message["result"].take()));
         }
-        // The error for a request that could not be read has no id.
-        let code =
-            message["error"]["code"].as_i64().filter(|_| message["id"] == id || message["id"].is_null())?;
-        Some(Self::Error { code, text: message["error"]["message"].as_str().unwrap_or_default().to_owned() })
+        let has_id = message["id"] == id;
+        let code = message["error"]["code"].as_i64().filter(|_| has_id || message["id"].is_null())?;
+        let text = message["error"]["message"].as_str().unwrap_or_default().to_owned();
+        Some(Self::Error { code, text, has_id })
     }
 
-    /// Whether the tool succeeded, and the text of its result or of its refusal.
+    /// Whether the tool succeeded, and the text of its result or of its error.
     ///
     /// # Errors
-    /// The response does not say whether the tool has had an effect.
-    pub fn tool_result(self) -> Result<(bool, String), Failure> {
+    /// The result is invalid, or the error is worth a retry and `may_retry` is set.
+    pub fn tool_result(self, may_retry: bool) -> Result<(bool, String), Failure> {
         let result = match self {
             Self::Result(result) => result,
-            Self::Error { code, text } if REJECTIONS.contains(&code) => return Ok((false, text)),
-            Self::Error { code, .. } => return Err(Failure::Unavailable(format!("MCP error {code}"))),
+            Self::Error { code, .. } if may_retry && !PERMANENT_ERRORS.contains(&code) => {
+                return Err(Failure::Unavailable(format!("MCP error {code}")));
+            }
+            Self::Error { text, .. } => return Ok((false, text)),
         };
         let (content, structured) = (result["content"].as_array(), &result["structuredContent"]);
         match result["resultType"].as_str() {
@@ -47,16 +54,32 @@ impl Message {
             }
             None | Some("complete") if content.is_some() || !structured.is_null() => {
                 let parts = content.into_iter().flatten();
-                let texts: Vec<_> = parts
+                let mut texts: Vec<_> = parts
                     .filter_map(|part| part["text"].as_str().or(part["resource"]["text"].as_str()))
                     .collect();
-                let is_only_structured = texts.is_empty() && !structured.is_null();
-                let text = if is_only_structured { structured.to_string() } else { texts.join("\n") };
-                Ok((result["isError"] != true, text))
+                let json = structured.to_string();
+                if !structured.is_null() && !is_repeated_in(&texts, structured) {
+                    texts.push(&json);
+                }
+                Ok((result["isError"] != true, texts.join("\n")))
             }
             _ => Err(Failure::invalid_response("a tool's result must be complete and have `content`")),
         }
     }
+}
+
+/// Whether the texts hold all of a structured result. The Python SDK wraps a value that is not an object in
+/// `result`, and sends each item of a list as a text.
+fn is_repeated_in(texts: &[&str], structured: &Value) -> bool {
+    let is_text_of = |text: &str, value: &Value| {
+        value == text || serde_json::from_str::<Value>(text).is_ok_and(|parsed| parsed == *value)
+    };
+    let wrapped =
+        structured.as_object().filter(|fields| fields.len() == 1).and_then(|fields| fields.get("result"));
+    let items =
+        wrapped.and_then(Value::as_array).filter(|items| !texts.is_empty() && items.len() == texts.len());
+    texts.iter().any(|text| wrapped.into_iter().chain([structured]).any(|value| is_text_of(text, value)))
+        || items.is_some_and(|items| texts.iter().zip(items).all(|(text, item)| is_text_of(text, item)))
 }
 
 /// Finds a response in server-sent events.
@@ -135,16 +158,24 @@ mod tests {
     }
 
     #[test]
-    fn only_a_definite_response_counts_as_success_or_refusal() {
-        let of = |result: Value| Message::Result(result).tool_result().ok();
+    fn a_result_is_its_text_and_what_only_its_structure_has() {
+        let of = |result: Value| Message::Result(result).tool_result(true).ok();
         let text =
             json!([{ "type": "text", "text": "a" }, { "type": "image" }, { "type": "text", "text": "b" }]);
         assert_eq!(of(json!({ "content": text })), Some((true, "a\nb".to_owned())));
         assert_eq!(of(json!({ "content": text, "isError": true })), Some((false, "a\nb".to_owned())));
         assert_eq!(of(json!({ "content": [], "structuredContent": [1] })), Some((true, "[1]".to_owned())));
+        for (structured, expected) in [
+            (json!({ "orders": [7] }), "a\nb\n{\"orders\":[7]}"),
+            (json!({ "result": "a" }), "a\nb"),
+            (json!({ "result": ["a", "b"] }), "a\nb"),
+        ] {
+            assert_eq!(of(json!({ "content": text, "structuredContent": structured })).unwrap().1, expected);
+        }
         assert!(of(json!({ "resultType": "input_required" })).is_some_and(|(is_ok, _)| !is_ok));
         assert_eq!([of(json!({})), of(json!({ "resultType": "task", "content": [] }))], [None, None]);
-        let error = |code| Message::Error { code, text: "no".to_owned() }.tool_result().ok();
+        let error =
+            |code| Message::Error { code, text: "no".to_owned(), has_id: true }.tool_result(true).ok();
         assert_eq!([error(-32602), error(-32603)], [Some((false, "no".to_owned())), None]);
     }
 }

@@ -1,18 +1,18 @@
 //! The OpenAI-compatible wire format, for `llm` bots and `[model.NAME]` alike.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::Role;
 use holdfast_conversation::session::outbound::TranscriptEntry;
-use reqwest::Url;
 use serde_json::{Value, json};
 
+use super::extra::Extra;
 use super::reasoning;
-use crate::outbound::http::{self, Post};
 use crate::outbound::{Failure, transcript};
 
 /// The endpoint, below a model's `url`.
 pub const PATH: &str = "/chat/completions";
+const REASONING: &str = "reasoning_content";
 
 /// Roles and texts, oldest first.
 pub type History = Vec<(&'static str, String)>;
@@ -25,30 +25,8 @@ pub(in crate::outbound) fn with_fields(mut body: Value, fields: &BTreeMap<String
     body
 }
 
-/// A request with the API key, if there is one.
-pub(in crate::outbound) fn post(
-    base: &str,
-    path: &str,
-    key: &str,
-    header: Option<&str>,
-    body: &Value,
-) -> Result<Post, Failure> {
-    let url = http::endpoint(base, path)?;
-    let header = header.unwrap_or_else(|| default_key_header(&url));
-    let post = Post::json(url, body);
-    match key.trim() {
-        "" => Ok(post),
-        key if header.eq_ignore_ascii_case("authorization") => post.header(header, &format!("Bearer {key}")),
-        key => post.header(header, key),
-    }
-}
-
-/// An Azure OpenAI deployment URL is recognized by its `api-version` parameter.
-fn default_key_header(url: &Url) -> &'static str {
-    if url.query_pairs().any(|(name, _)| name == "api-version") { "api-key" } else { "authorization" }
-}
-
 /// A part of the conversation that a model receives.
+#[derive(Clone)]
 pub(in crate::outbound) enum Part {
     /// A role and its text.
     Text(&'static str, String),
@@ -58,10 +36,11 @@ pub(in crate::outbound) enum Part {
 /// A tool call and its result, which a model accepts only together.
 #[derive(Clone)]
 pub(in crate::outbound) struct ToolCall {
+    /// Used unless `extra` has an id that no earlier call has.
     pub(in crate::outbound) id: String,
     pub(in crate::outbound) name: String,
     pub(in crate::outbound) arguments: String,
-    /// The call's `extra_content` as JSON text, which Gemini requires back; empty if it had none.
+    /// An encoded [`Extra`].
     pub(in crate::outbound) extra: String,
     pub(in crate::outbound) result: String,
 }
@@ -77,19 +56,24 @@ impl Part {
 
 impl ToolCall {
     /// The call, with the text that the model wrote before it, and the result.
-    pub(in crate::outbound) fn messages(&self, text: &Value) -> [Value; 2] {
+    fn messages(&self, text: &Value, ids: &mut BTreeSet<String>) -> [Value; 2] {
+        let Extra { mut message, mut call, mut function } = Extra::decode(&self.extra);
+        let own_id = call
+            .get("id")
+            .and_then(Value::as_str)
+            .filter(|id| !id.is_empty() && ids.insert((*id).to_owned()));
+        let id = own_id.unwrap_or(&self.id).to_owned();
         // Servers parse the arguments, which a redaction may have broken.
         let is_object = serde_json::from_str::<Value>(&self.arguments).is_ok_and(|json| json.is_object());
-        let function =
-            json!({ "name": self.name, "arguments": if is_object { self.arguments.as_str() } else { "{}" } });
-        let mut call = json!({ "id": self.id, "type": "function", "function": function });
-        if let Ok(extra) = serde_json::from_str(&self.extra) {
-            call["extra_content"] = extra;
-        }
-        [
-            json!({ "role": "assistant", "content": text, "tool_calls": [call] }),
-            json!({ "role": "tool", "tool_call_id": self.id, "content": self.result }),
-        ]
+        let arguments = if is_object { self.arguments.as_str() } else { "{}" };
+        let field = |(name, value): (&str, Value)| (name.to_owned(), value);
+        function.extend([("name", json!(self.name)), ("arguments", json!(arguments))].map(field));
+        call.extend(
+            [("id", json!(id)), ("type", json!("function")), ("function", json!(function))].map(field),
+        );
+        message.entry("content").or_insert_with(|| text.clone());
+        message.extend([("role", json!("assistant")), ("tool_calls", json!([call]))].map(field));
+        [message.into(), json!({ "role": "tool", "tool_call_id": id, "content": self.result })]
     }
 }
 
@@ -114,6 +98,7 @@ pub(in crate::outbound) fn messages_with_calls(mut system: String, mut parts: Ve
         parts.remove(0);
     }
     let mut messages = vec![json!({ "role": "system", "content": system })];
+    let mut ids = BTreeSet::new();
     for part in parts {
         match part {
             Part::Text(role, text) => {
@@ -125,9 +110,14 @@ pub(in crate::outbound) fn messages_with_calls(mut system: String, mut parts: Ve
             }
             Part::Call(call) => {
                 let before = messages.pop_if(|last| last["role"] == "assistant").unwrap_or_default();
-                messages.extend(call.messages(&before["content"]));
+                messages.extend(call.messages(&before["content"], &mut ids));
             }
         }
+    }
+    // After a call with reasoning, DeepSeek requires the field in every message of the model.
+    if messages.iter().any(|message| message[REASONING].is_string()) {
+        let lacking = messages.iter_mut().filter(|it| it["role"] == "assistant" && it[REASONING].is_null());
+        lacking.for_each(|message| message[REASONING] = " ".into());
     }
     messages
 }

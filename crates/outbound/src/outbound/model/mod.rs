@@ -2,8 +2,11 @@
 //! indexing cannot starve bots. Prompts, replies and query vectors are neither logged nor kept.
 
 pub(super) mod chat;
+pub(super) mod extra;
 pub(super) mod markers;
 mod reasoning;
+pub(super) mod responses;
+pub(super) mod server;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,9 +18,10 @@ use holdfast_store::metrics;
 use serde_json::{Value, json};
 
 use self::chat::History;
+use self::server::Server;
 use super::health::Kind;
 use super::retry::{Call, Destination};
-use super::{Failure, HTTP_CONCURRENCY, Outbound, http};
+use super::{Failure, HTTP_CONCURRENCY, Outbound};
 
 /// Concurrent requests of one assist feature to one model.
 const ASSIST_CONCURRENCY: usize = 16;
@@ -141,8 +145,9 @@ impl Client {
 
     async fn attempt(&self, path: &str, body: &Value) -> Result<Value, Failure> {
         let Model { url, key, key_header, .. } = &self.model;
-        let post = chat::post(url, path, key, key_header.as_deref(), body)?;
-        let json = http::parse_json(http::send(&self.outbound.0, post).await?.body()?)?;
+        let server = Server { shared: &self.outbound.0, url, key, key_header: key_header.as_deref() };
+        let json =
+            if path == chat::PATH { server.complete(body).await? } else { server.send(path, body).await? };
         for (kind, field) in [("input", "prompt_tokens"), ("output", "completion_tokens")] {
             let tokens = json["usage"][field].as_u64().unwrap_or_default();
             metrics::knowledge().model_tokens.with_label_values(&[self.label, kind]).inc_by(tokens);

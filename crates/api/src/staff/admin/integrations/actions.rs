@@ -99,7 +99,9 @@ async fn test_action(
     test.duration_ms = shared.runtime.monotonic().saturating_sub(started) / 1_000_000;
     (test.outcome, test.result, test.error) = match reply {
         Ok(Reply::Ok(result)) => (Some(ActionOutcomeJson::Ok), Some(result), None),
-        Ok(Reply::Refused(result)) => (Some(ActionOutcomeJson::Refused), Some(result), None),
+        Ok(Reply::Refused(result) | Reply::Failed(result)) => {
+            (Some(ActionOutcomeJson::Refused), Some(result), None)
+        }
         Err(failure) => (None, None, Some(failure.to_string())),
     };
     Ok(Json(test))

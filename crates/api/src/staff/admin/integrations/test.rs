@@ -37,7 +37,7 @@ struct IntegrationTest {
     /// Where it failed; null if it passed.
     #[schema(required)]
     stage: Option<Stage>,
-    /// What was checked, or the error. It never quotes the body of a response.
+    /// What was checked, or the error. It quotes no response, except a model server's reply or error message.
     detail: String,
     /// What the check of a channel found.
     findings: Vec<IntegrationFinding>,
@@ -81,7 +81,7 @@ async fn test_integration(
         outbound.health().record(kind, &name, result.clone().map(drop).map_err(|failure| failure.detail));
     }
     let (stage, detail) = match result {
-        Ok(checked) => (None, checked.to_owned()),
+        Ok(checked) => (None, checked),
         Err(failure) => (Some(failure.stage), failure.detail),
     };
     Ok(Json(IntegrationTest {
@@ -121,11 +121,13 @@ async fn run(
     kind: Kind,
     name: &str,
     findings: &mut Vec<Finding>,
-) -> Result<&'static str, TestFailure> {
+) -> Result<String, TestFailure> {
     let unreadable = || TestFailure::new(Stage::Configuration, "this node cannot read the secret files");
-    match kind {
-        Kind::Bot => outbound.test_bot(name, center.bots.get(name).ok_or_else(unreadable)?).await,
-        Kind::Model => outbound.test_model(center, name).await.map_err(TestFailure::from),
+    let checked = match kind {
+        Kind::Bot => {
+            return outbound.test_bot(center, name, center.bots.get(name).ok_or_else(unreadable)?).await;
+        }
+        Kind::Model => outbound.test_model(center, name).await.map_err(TestFailure::of_model),
         Kind::Webhook => outbound.test_webhook(name, center.webhooks.get(name).ok_or_else(unreadable)?).await,
         Kind::Mail => outbound.test_mail(center.mail.as_ref().ok_or_else(unreadable)?).await,
         Kind::Push => outbound.test_push(name, center.push.as_ref().ok_or_else(unreadable)?).await,
@@ -142,7 +144,8 @@ async fn run(
                 None => Ok("The provider accepted the channel's credentials."),
             }
         }
-    }
+    };
+    checked.map(str::to_owned)
 }
 
 const fn stage_of(class: ErrorClass) -> Stage {

@@ -50,7 +50,8 @@ pub struct Bot {
 pub enum BotProtocol {
     /// A bot of your own that receives signed webhooks.
     Webhook(SigningSecrets),
-    /// A language model behind an OpenAI-compatible chat completions API.
+    /// A language model behind an OpenAI-compatible API: chat completions, or Responses if `url` ends with
+    /// `/responses`.
     Llm(Llm),
     /// The REST channel of Rasa.
     Rasa,

@@ -9,6 +9,7 @@ mod knowledge;
 mod mail;
 mod parameters;
 mod request_fields;
+pub mod schema;
 mod webhook;
 
 pub use action::{ACTIONS_LEVEL, Action, ActionEffect, BindSource, McpServer};
