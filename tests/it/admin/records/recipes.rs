@@ -312,6 +312,7 @@ async fn the_zendesk_recipe_keeps_files_and_private_comments() {
         comment(6, Some(true), &pasted),
     ]);
     comments[6]["attachments"] = json!([{"file_name": "a.txt", "content_url": images[0]}]);
+    comments[5]["id"] = json!(5);
     comments[5]["data"] =
         json!({"recording_url": format!("{}/call", other_host.url), "transcription_text": "Hi"});
     let too_large = json!([{"error": "MaximumCommentsSizeExceeded"}]);
