@@ -10,7 +10,7 @@ use super::{Caller, Permission};
 static LISTINGS: Semaphore = Semaphore::const_new(4);
 
 impl Caller {
-    /// One page and the cursor of the next. Senders and subjects are for those who may list the unit's records.
+    /// One page and the cursor of the next. Without the permission to review, it has only reasons and times.
     pub(crate) async fn unread_emails(
         &self,
         name: &str,
@@ -20,7 +20,7 @@ impl Caller {
         let center = self.shared.center();
         let channel = center.channels.get(name).ok_or(Code::NoChannel)?;
         let service = center.services.get(&channel.service).ok_or(Code::NoChannel)?;
-        let [is_visible, shows_headers] = [Permission::SeeChannels, Permission::ListRecords]
+        let [is_visible, shows_headers] = [Permission::SeeChannels, Permission::ReviewEmail]
             .map(|it| self.rights().covers(it, &service.unit, false));
         let mailbox = channel.mailbox().filter(|_| is_visible).ok_or(Code::NoChannel)?;
         let _permit = LISTINGS.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
@@ -36,13 +36,13 @@ impl Caller {
         Ok((emails, next))
     }
 
-    /// Returns a listed email to the inbox. That is for those who see its sender.
+    /// Returns a listed email to the inbox.
     pub(crate) async fn release_email(&self, name: &str, id: &str) -> Result<(), Problem> {
         let channels = self.shared.channels.get().ok_or(Code::NotFound)?;
         let center = self.shared.center();
         let channel = center.channels.get(name).ok_or(Code::NoChannel)?;
         let service = center.services.get(&channel.service).ok_or(Code::NoChannel)?;
-        let [is_visible, is_allowed] = [Permission::SeeChannels, Permission::ListRecords]
+        let [is_visible, is_allowed] = [Permission::SeeChannels, Permission::ReviewEmail]
             .map(|it| self.rights().covers(it, &service.unit, false));
         let mailbox = channel.mailbox().filter(|_| is_visible).ok_or(Code::NoChannel)?;
         let release = async {

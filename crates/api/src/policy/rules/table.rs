@@ -88,4 +88,5 @@ permissions! {
     ExportRecords    [Own  Own  No   Unit No    No   Unit No  ] "Export records"
     ListInbox        [Unit Unit No   Unit No    No   Unit No  ] "List and count the team inbox"
     RunActions       [Own  Own  No   Unit No    No   No   No  ] "Run and approve actions"
+    ReviewEmail      [No   No   No   Unit No    No   Unit No  ] "See who sent an email in review, and release it"
 }
