@@ -219,8 +219,9 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    async fn store(&mut self, intake: Intake) -> Progress {
-        let Intake { event, fallback, note, relays, review, unmatched, test_phrase, copy_of } = intake;
+    async fn store(&mut self, mut intake: Intake) -> Progress {
+        self.channels.describe_bounce(&mut intake).await;
+        let Intake { event, fallback, note, relays, review, unmatched, test_phrase, copy_of, .. } = intake;
         let Some(mut event) = event else { return self.finish(review) };
         let sender = event.addresses.clone();
         // Email from our own address is never spam.

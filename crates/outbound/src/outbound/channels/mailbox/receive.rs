@@ -51,6 +51,8 @@ pub(super) struct Intake {
     pub(super) test_phrase: Option<String>,
     /// Our email that a verified sender answers, although it was addressed to somebody else.
     pub(super) copy_of: Option<ReplyToken>,
+    /// Our email that a bounce reports on, and its failed recipients other than the customer.
+    pub(super) bounced: Option<(ReplyToken, Vec<String>)>,
 }
 
 /// Why an email goes to the review folder.
@@ -238,6 +240,7 @@ impl Arrival<'_> {
             review,
             test_phrase: test_phrase.map(str::to_owned),
             copy_of: self.copy_of(email, origin),
+            bounced: None,
         }
     }
 

@@ -16,10 +16,11 @@ use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_mail::{Thread, TokenKey};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::delivery::{Outcome, OutgoingMessage, Sent};
+use holdfast_shard_api::api::messaging::inbound::InboundKind;
 use parking_lot::Mutex;
 use xxhash_rust::xxh3::xxh3_64;
 
-use super::receive::is_same;
+use super::receive::{Intake, is_same};
 use super::{capabilities, frame};
 use crate::outbound::channels::activity::ErrorSource;
 use crate::outbound::channels::outgoing::file_copy;
@@ -94,24 +95,34 @@ impl Channels {
         }
     }
 
-    /// A note can be redacted, unlike the delivery record. Bots and webhooks read it, so it only numbers a Bcc.
+    /// A note can be redacted, unlike the delivery record.
     async fn note_skipped_cc(&self, message: &OutgoingMessage, addresses: &[String]) {
         if addresses.is_empty() {
             return;
         }
-        let bcc = message.event.what.envelope().map_or("", |envelope| envelope.bcc.as_str());
-        let name = |address: &String| {
-            let position =
-                email::addresses(bcc).position(|it| ascii_address(it).eq_ignore_ascii_case(address));
-            position.map_or_else(|| address.clone(), |index| format!("Bcc recipient {}", index + 1))
-        };
         let text = format!(
             "The email was not sent to {}, which the mail server rejected. It was sent to the other recipients.",
-            addresses.iter().map(name).collect::<Vec<_>>().join(", ")
+            name_recipients(Some(&message.event), addresses)
         );
         let id = MessageId(format!("rejected cc {}", message.position));
         let request = ActRequest { by: Actor::System, id, after: None, act: Act::Note { text } };
         let _ = self.router.ask(system(), message.conversation.id(), request).await;
+    }
+
+    /// Writes the note for a bounce of Cc or Bcc recipients.
+    pub(super) async fn describe_bounce(&self, intake: &mut Intake) {
+        let Some((token, addresses)) = &intake.bounced else { return };
+        let session = SessionId(token.session);
+        let mut sent = self.event(session, Seq(token.seq.into())).await.ok();
+        if let Some(EventKind::ResendRequested(resend)) = sent.as_ref().map(|event| &event.what) {
+            sent = self.event(session, resend.seq).await.ok();
+        }
+        let names = name_recipients(sent.as_deref(), addresses);
+        if let Some(InboundKind::Message(note)) =
+            intake.note.as_mut().or(intake.event.as_mut()).map(|event| &mut event.kind)
+        {
+            note.text = format!("The email could not be delivered to {names}.");
+        }
     }
 
     /// The email and whether it simplifies any content, or else the outcome of the attempt.
@@ -301,6 +312,19 @@ impl Channels {
         let page = self.router.page(system(), session, Seq(seq.0.saturating_sub(1)), 1).await?;
         page.events.into_iter().find(|event| event.seq == seq).ok_or(RequestError::Unknown)
     }
+}
+
+/// Webhooks read notes, so a note names only an address that is in the email's Cc. Any other may be a Bcc, the
+/// address to which a Bcc forwards, or redacted.
+fn name_recipients(sent: Option<&Event>, addresses: &[String]) -> String {
+    let cc = sent.and_then(|event| event.what.meta()?.cc.as_deref()).unwrap_or_default();
+    let bcc = sent.and_then(|event| event.what.envelope()).map_or("", |envelope| envelope.bcc.as_str());
+    let name = |address: &String| match email::addresses(bcc).position(|it| is_same(it, address)) {
+        Some(index) => format!("Bcc recipient {}", index + 1),
+        None if email::addresses(cc).any(|it| is_same(it, address)) => address.clone(),
+        None => "another recipient".to_owned(),
+    };
+    addresses.iter().map(name).collect::<Vec<_>>().join(", ")
 }
 
 fn parent_from(facts: &BTreeMap<String, String>, data: &BTreeMap<String, String>) -> Parent {

@@ -120,7 +120,8 @@ impl Arrival<'_> {
             || dmarc(self.mailbox, headers) == Dmarc::Pass
     }
 
-    /// The bounce of an email with Cc fails it only if it is about the customer. Other recipients are noted.
+    /// The bounce of an email with Cc fails it only if it is about the customer. Other recipients get a note,
+    /// whose text `describe_bounce` writes.
     pub(super) fn with_cc_bounces(&self, email: &Email, receipt: Option<InboundEvent>) -> Intake {
         let key = TokenKey::new(&self.secret, self.channel);
         let token = key
@@ -134,7 +135,6 @@ impl Arrival<'_> {
         let Some(token) = token.filter(|_| receipt.is_some() && !others.is_empty()) else {
             return Intake { event: receipt, ..Intake::default() };
         };
-        let text = format!("The email could not be delivered to {}.", others.join(", "));
         let note = Some(InboundEvent {
             addresses: vec![self.mailbox.address().to_owned()],
             facts: present([
@@ -142,10 +142,11 @@ impl Arrival<'_> {
                 (keys::PARENT, Some(SessionId(token.session).to_string())),
                 (keys::NO_CUSTOMER, Some(String::new())),
             ]),
-            ..self.event(email, InboundKind::Message(InboundMessage { text, ..InboundMessage::default() }))
+            ..self.event(email, InboundKind::Message(InboundMessage::default()))
         });
         let (event, note) = if customer.is_empty() { (note, None) } else { (receipt, note) };
-        Intake { event, note, unmatched: Some(Review::UnknownBounce), ..Intake::default() }
+        let bounced = Some((token, others.into_iter().map(str::to_owned).collect()));
+        Intake { event, note, bounced, unmatched: Some(Review::UnknownBounce), ..Intake::default() }
     }
 }
 
