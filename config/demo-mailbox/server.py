@@ -61,11 +61,14 @@ class Imap(StreamRequestHandler):
             yield b"OK [UIDVALIDITY %d] selected" % STARTED
         elif verb == "SEARCH":
             wanted = words[-1].encode() if "HEADER" in words else b""
-            yield b"SEARCH" + b"".join(b" %d" % uid for uid, (_, raw) in self.emails.items() if wanted in raw)
+            found = [uid for uid, (_, raw) in self.emails.items() if wanted in raw]
+            if "UID" in words:
+                found = [uid for uid in found if str(uid) in words[-1].split(",")]
+            yield b"SEARCH" + b"".join(b" %d" % uid for uid in found)
         elif verb in ("FETCH", "MOVE", "EXPUNGE"):
             for uid in [uid for uid in map(int, words[0].split(",")) if uid in self.emails]:
                 if verb == "FETCH":
-                    yield self.fetched(uid, re.search(r"<(\d+)\.(\d+)>", words[1]))
+                    yield self.fetched(uid, re.search(r"<(\d+)\.(\d+)>", words[-1]))
                 elif verb == "MOVE":
                     folders.setdefault(words[1], {})[next(uids)] = self.emails.pop(uid)
                 else:

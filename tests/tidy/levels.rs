@@ -15,7 +15,7 @@ const RELEASED: u32 = 6;
 
 /// Declarations without a higher level that were added since that release, and why each is safe. An entry is
 /// a type, or a type and a field number.
-const EXEMPT: &[(&str, &str)] = &[];
+const EXEMPT: &[(&str, &str)] = &[("EmailTrace", "its partitions are new, so no older release reads it")];
 
 /// The members of each configuration table and stored type, as `NAME` or `NAME@LEVEL`.
 #[derive(Default)]

@@ -52,7 +52,7 @@ use self::classify::Wording;
 pub use self::headers::{Headers, REMOVED_ID, Sender};
 pub use self::location::{DecodedFiles, FileLocation};
 pub use self::relay::{Forward, Relay, is_at_public_provider, is_no_reply, lines_below_headers};
-pub use self::token::{ReplyToken, ServiceHash, Thread, TokenKey, Topic};
+pub use self::token::{ReplyToken, ServiceHash, Thread, TokenKey, Topic, find as find_tokens};
 pub use self::unpack::{Contents, PackedFile};
 
 /// The largest email that is read.

@@ -84,7 +84,9 @@ impl ServiceHash {
 /// Signs and verifies the tokens of one channel.
 pub struct TokenKey(hmac::Key);
 
-pub(crate) fn find(text: &str) -> Vec<String> {
+/// What looks like a reply token in a text.
+#[must_use]
+pub fn find(text: &str) -> Vec<String> {
     CANDIDATE.find_iter(text).take(CANDIDATES_MAX).map(|found| found.as_str().to_owned()).collect()
 }
 

@@ -85,6 +85,8 @@ pub struct ErasurePreview {
     pub contact_held: bool,
     /// Newest first, including the excluded ones.
     pub conversations: Vec<ErasureCandidate>,
+    /// The email channels from whose mailboxes the emails of these conversations are deleted.
+    pub mailboxes: Vec<String>,
     /// The number of conversations that are not excluded. Held ones count: they are erased after the release.
     pub count: u64,
 }

@@ -33,7 +33,7 @@ pub(crate) const REMAINS: [&str; 6] = [
 
 /// What also remains if an email channel is configured.
 pub(crate) const MAILBOX_REMAINS: &str =
-    "Original emails in the mailboxes of email channels, until the operator deletes them";
+    "Emails in the mail server's backups and recovery folders, and in mailboxes that are not connected";
 
 /// The payload of a certificate. It contains no customer's name or address.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

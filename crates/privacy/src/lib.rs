@@ -50,7 +50,7 @@ use holdfast_store::store::contacts::{ContactReader, Hasher};
 pub use contact_holds::ContactHolds;
 pub use error::PrivacyError;
 pub use hold_list::HoldCache;
-pub use job::{JobEvent, JobPorts, PrivacyJob};
+pub use job::{JobEvent, JobPorts, Originals, PrivacyJob};
 pub use orphaned_holds::ContactAdditions;
 pub use requests::{Restore, Restored};
 pub use rows::{fuzzed as fuzz_row, has_decisions, request_to_repeat};
@@ -95,6 +95,13 @@ impl Privacy {
 
     fn contacts(&self) -> ContactReader {
         ContactReader::new(self.source.rows(), self.source.center(), Hasher::new(&self.secret))
+    }
+
+    /// The email channels that may have emails of a conversation on this channel. For a web chat, all may.
+    fn mailboxes_of(&self, channel: Option<&str>) -> Vec<String> {
+        let center = self.source.center();
+        let mailboxes = center.configured_channels().filter(|(_, it)| it.mailbox().is_some());
+        mailboxes.map(|(name, _)| name.clone()).filter(|name| channel.is_none_or(|it| it == name)).collect()
     }
 
     fn require_level(&self) -> Result<()> {

@@ -124,7 +124,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     }
     let audit_log = start_audit_log(settings, &*router);
     let statistics = MaintenanceTask::new(router.journals());
-    privacy::start(&*router, statistics.finalizer(), audit_log.clone());
+    let finalizer = statistics.finalizer();
     let jobs = [router.parked_copy_job(), router.absent_assignees_job()];
     jobs.into_iter().flatten().for_each(|job| router.maintain(job));
     router.maintain(Arc::new(statistics));
@@ -145,6 +145,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     outside.connect(&channels);
     channels.start_binds();
     router.maintain(channels.mailbox_job());
+    privacy::start(&*router, finalizer, audit_log.clone(), Arc::downgrade(&channels));
     router.maintain(Arc::new(DigestJob { router: Arc::downgrade(&router), outbound: (*outside).clone() }));
     shared.knowledge.get_or_init(|| knowledge::start(&*router, &outside));
     shared.outbound.get_or_init(|| outside.clone());

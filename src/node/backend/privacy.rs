@@ -1,13 +1,14 @@
-//! Connects the erasure job to the statistics and the audit log.
+//! Connects the erasure job to the statistics, the mailboxes and the audit log.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 
 use holdfast_api::staff::admin::privacy::privacy;
 use holdfast_audit::{AuditLog, Event};
 use holdfast_base::types::{JournalId, Time};
+use holdfast_outbound::outbound::channels::Channels;
 use holdfast_privacy::api::{ErasureStatus, RetentionPass};
-use holdfast_privacy::{JobEvent, JobPorts, PrivacyJob};
+use holdfast_privacy::{JobEvent, JobPorts, Originals, PrivacyJob};
 use holdfast_shard_api::api::{StaffRouter, Wait};
 use holdfast_statistics::maintenance::Finalizer;
 use holdfast_store::store::rows::Rows;
@@ -15,20 +16,31 @@ use holdfast_store::store::rows::Rows;
 use crate::node::logs;
 
 /// Registers the job that runs erasure requests and retention.
-pub(super) fn start(router: &dyn StaffRouter, statistics: Finalizer, audit_log: AuditLog) {
-    let ports = Ports { statistics, audit_log, rows: router.journals().rows() };
+pub(super) fn start(
+    router: &dyn StaffRouter,
+    statistics: Finalizer,
+    audit_log: AuditLog,
+    channels: Weak<Channels>,
+) {
+    let ports = Ports { statistics, audit_log, channels, rows: router.journals().rows() };
     router.maintain(Arc::new(PrivacyJob::new(privacy(router), router.eraser(), Arc::new(ports))));
 }
 
 struct Ports {
     statistics: Finalizer,
     audit_log: AuditLog,
+    channels: Weak<Channels>,
     rows: Arc<dyn Rows>,
 }
 
 impl JobPorts for Ports {
     fn finalize_statistics(&self, journals: Vec<JournalId>) -> Wait<BTreeSet<JournalId>> {
         Box::pin(self.statistics.clone().finalize(journals))
+    }
+
+    fn delete_originals(&self, originals: Originals) -> Wait<Result<(), String>> {
+        let channels = self.channels.upgrade();
+        Box::pin(async move { channels.ok_or("the node is stopping")?.delete_originals(&originals).await })
     }
 
     fn audit(&self, event: JobEvent) -> Wait<Result<(), String>> {

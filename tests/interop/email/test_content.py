@@ -194,7 +194,7 @@ class Content(unittest.TestCase):
             node.call(f"/v1/sessions/{session}/messages/{seq}/redact", body)
         erase(node.session("erased"))
         redacted = {(f"{name}@customer.test", f"*** {name}") for name in ("open", "closed")}
-        self.assertEqual(listed(), redacted | {(None, None), ("ask@shop.test", None)})
+        self.assertEqual(listed(), redacted | {("ask@shop.test", None)})
 
     def test_a_flow_reads_an_answer_without_its_signature(self):
         servers.send("ask", compose("cora", "Question"))

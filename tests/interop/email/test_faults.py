@@ -174,15 +174,16 @@ class Erasure(unittest.TestCase):
         until("the index", lambda: node.call("/v1/records?q=canary")["records"])
         for word in (b"canary subject", b"canary@", b"canary quote", b"canary file"):
             self.assertTrue(self.files_with(word), word)
+        until("the move", lambda: servers.count("ask") == 0)
+        originals = [(read_listed(it), it.stat().st_mtime) for it in servers.files("ask", "Processed")]
         request = {"contact_id": contact, "reference": "test", "confirmed_count": 2}
         path = f"/v1/admin/erasures/{node.call('/v1/admin/erasures', request)['id']}"
         until("the erasure", lambda: node.call(path)["status"] != "running")
         statement = node.call(f"{path}/certificate")["certificate"].split(".")[1]
         self.assertIn(b"mailboxes", base64.urlsafe_b64decode(statement + "=="))
-        # An email that is moved back must not restore anything.
-        until("the move", lambda: servers.count("ask") == 0)
-        for stored in servers.files("ask", "Processed"):
-            servers.place("ask", stored.read_bytes(), stored.stat().st_mtime)
+        # An email from the mail server's backup must not restore anything.
+        for original in originals:
+            servers.place("ask", *original)
         until("the second move", lambda: servers.count("ask") == 0)
         node.stop()
         self.addCleanup(node.start)

@@ -26,7 +26,7 @@ use holdfast::store::rows::doubles::{Faulty, Memory};
 use holdfast::types::{JournalId, Time};
 use holdfast_cluster::ownership::{Addresses, Answer, Command, Join, Map, NodeName, Nonce, apply};
 use holdfast_indexer::{IndexPeers, Indexer, Options};
-use holdfast_privacy::{JobEvent, JobPorts, Privacy, PrivacyJob};
+use holdfast_privacy::{JobEvent, JobPorts, Originals, Privacy, PrivacyJob};
 use holdfast_statistics::maintenance::{Finalizer, MaintenanceTask, ServiceLevelMetrics};
 use parking_lot::Mutex;
 use tempfile::TempDir;
@@ -151,6 +151,10 @@ struct Unaudited(Finalizer);
 impl JobPorts for Unaudited {
     fn finalize_statistics(&self, journals: Vec<JournalId>) -> Wait<BTreeSet<JournalId>> {
         Box::pin(self.0.clone().finalize(journals))
+    }
+
+    fn delete_originals(&self, _: Originals) -> Wait<Result<(), String>> {
+        Box::pin(ready(Ok(())))
     }
 
     fn audit(&self, _: JobEvent) -> Wait<Result<(), String>> {

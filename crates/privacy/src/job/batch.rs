@@ -160,6 +160,9 @@ impl Job {
     /// period.
     async fn prepare(&self, entry: &BatchEntry) -> Result<()> {
         self.stop(&entry.subject).await?;
+        if let Subject::Conversation { session } = entry.subject {
+            self.store_trace(session).await?;
+        }
         if let Subject::Conversation { session } = entry.subject
             && entry.cause == Cause::Retention
         {

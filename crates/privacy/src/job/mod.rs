@@ -4,12 +4,14 @@
 //! | Module | Purpose |
 //! |---|---|
 //! | `batch` | Commits what no hold covers, and erases it |
+//! | `originals` | Has the mailboxes delete the emails of erased conversations |
 //! | `queue` | Chooses the requests to run, and schedules their rechecks |
 //! | `request` | Runs one request, checks the result and signs the certificate |
 //! | `retention` | Follows the configured periods, and starts and finishes passes |
 //! | `pass` | Finds expired conversations, contacts and agents' days |
 
 mod batch;
+mod originals;
 mod pass;
 mod queue;
 mod request;
@@ -27,6 +29,7 @@ use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_store::metrics;
 use tokio::sync::Mutex;
 
+pub use self::originals::Originals;
 use crate::api::{Erasure, RetentionPass};
 use crate::{LEVEL, Privacy, PrivacyError};
 
@@ -46,10 +49,13 @@ pub enum JobEvent {
     PassFinished(RetentionPass),
 }
 
-/// What the job needs from the statistics and the audit log. An error is the cause as text.
+/// What the job needs from the statistics, the mailboxes and the audit log. An error is the cause as text.
 pub trait JobPorts: Send + Sync + 'static {
     /// Stores the final statistics of journals. Returns those for which that is done or can never be done.
     fn finalize_statistics(&self, journals: Vec<JournalId>) -> Wait<BTreeSet<JournalId>>;
+
+    /// Deletes emails from their mailboxes.
+    fn delete_originals(&self, originals: Originals) -> Wait<Result<(), String>>;
 
     /// Stores an audit entry.
     fn audit(&self, event: JobEvent) -> Wait<Result<(), String>>;

@@ -142,6 +142,8 @@ impl<'a> Walk<'a> {
                     |session: &SessionId| job.judge_conversation(&coverage, *session, service, cutoff);
                 let verdicts = concurrently(page.iter().map(judge).collect()).await;
                 self.apply(scope, verdicts).await?;
+                // After a failure the month is not finished, so the next pass finds the traces again.
+                job.delete_originals(&page, None).await.unwrap_or_else(|error| self.fail(&error));
                 has_rows = true;
             }
             // A list row is written a moment after its conversation began.

@@ -71,6 +71,16 @@ impl Job {
             )));
         }
         let is_contact_held = self.erase_contacts(turn, &mut request, &tally.held).await?;
+        // The customer's address may be shared with the people whose conversations are kept.
+        let is_whole = !request.contacts.is_empty() && request.excluded == 0 && tally.held.is_empty();
+        // A restore repeats a complete request, whose emails are gone already.
+        if !was_complete || self.privacy.source.status().get().phase == Phase::Normal {
+            self.delete_originals(
+                &sessions,
+                Some(request.requested_at).filter(|_| is_whole && !is_contact_held),
+            )
+            .await?;
+        }
         Ok(Checked { request, tally, is_contact_held })
     }
 
@@ -281,7 +291,7 @@ impl Job {
     fn statement(&self, request: &Request, tally: &Tally, search_pending: &[String]) -> Statement {
         let erasure = Erasure::from(request);
         let center = self.privacy.source.center();
-        let has_mailbox = center.configured_channels().any(|(_, channel)| channel.mailbox().is_some());
+        let has_mailbox = !self.privacy.mailboxes_of(None).is_empty();
         Statement {
             request: erasure.id,
             reference: erasure.reference,

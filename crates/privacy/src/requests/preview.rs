@@ -119,7 +119,10 @@ impl Privacy {
                 forward: selection.forwards.contains(&head.id),
             }
         };
+        let mailboxes: BTreeSet<String> =
+            selection.heads().flat_map(|head| self.mailboxes_of(head.channel.as_deref())).collect();
         Ok(ErasurePreview {
+            mailboxes: mailboxes.into_iter().collect(),
             contacts: selection.contacts.iter().map(ContactId::to_string).collect(),
             duplicates,
             contact_held,

@@ -12,6 +12,7 @@
 //! | `retention` | [`Scope`] | [`Rule`] |
 //! | `links` and a conversation's id | Empty | `ExpiredLinks`, from level 5 on |
 //! | `sources` and a contact's id | A conversation's id | Nothing, from level 5 on |
+//! | `emails` and a conversation's id | Empty | [`EmailTrace`] |
 
 mod request;
 mod rule;
@@ -22,7 +23,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast_base::codec::{DecodeError, Decoded, Fields, Row, Store, Writer};
 use holdfast_base::limits;
-use holdfast_base::types::SessionId;
+use holdfast_base::types::{SessionId, Time};
 use holdfast_conversation::contact::EntryId;
 use holdfast_store::store::revisions::Watch;
 use holdfast_store::store::rows::{self, Slice, Swap, Table, WriteError};
@@ -80,6 +81,35 @@ struct Listed {
     is_listed: bool,
 }
 
+/// What identifies the emails of an erased conversation. It is emptied once they are deleted.
+#[derive(Clone, Default, PartialEq, Eq, Row)]
+pub struct EmailTrace {
+    /// `None` for a web chat.
+    #[store(1)]
+    pub channel: Option<String>,
+    #[store(2)]
+    pub from: Time,
+    #[store(3)]
+    pub until: Time,
+    #[store(4, put = put_hashes, get = get_hashes)]
+    pub hashes: Vec<u128>,
+}
+
+impl EmailTrace {
+    /// The key of a conversation's trace.
+    pub fn key(session: SessionId) -> Key {
+        ([&b"emails"[..], &session.0].concat().into(), Bytes::new())
+    }
+}
+
+fn put_hashes(hashes: &[u128], row: &mut Writer<'_, Store>, key: u64) {
+    put_ids(row, key, hashes, u128::to_be_bytes);
+}
+
+fn get_hashes(row: &Fields<'_, Store>, key: u64) -> Decoded<Vec<u128>> {
+    get_ids(row, key, u128::from_be_bytes)
+}
+
 /// Encodes a row's value.
 pub fn encode(value: &impl Row<Store>) -> Bytes {
     let mut out = Vec::new();
@@ -108,6 +138,7 @@ pub fn fuzzed(bytes: &[u8]) {
     check::<SessionList>(bytes);
     check::<Rule>(bytes);
     check::<HoldChange>(bytes);
+    check::<EmailTrace>(bytes);
     check::<crate::forwards::ExpiredLinks>(bytes);
 }
 

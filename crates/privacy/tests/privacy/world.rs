@@ -14,7 +14,7 @@ use holdfast_conversation::session::event::{Actor, SessionInit};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_privacy::api::{Erasure, ErasureStatus, NewErasure, NewLegalHold, PlacedHold, RetentionPass};
 use holdfast_privacy::certificate::{self, Statement};
-use holdfast_privacy::{JobEvent, JobPorts, Privacy, PrivacyJob, Requester};
+use holdfast_privacy::{JobEvent, JobPorts, Originals, Privacy, PrivacyJob, Requester};
 use holdfast_shard::{Shards, start};
 use holdfast_shard_api::api::background::erasure::{ErasurePorts, FileDeleter, IndexPurger};
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
@@ -61,6 +61,10 @@ impl JobPorts for Ports {
         let done = &BTreeSet::from_iter(journals) - &self.stuck.lock();
         self.finalized.lock().extend(done.clone());
         Box::pin(ready(done))
+    }
+
+    fn delete_originals(&self, _: Originals) -> Wait<Result<(), String>> {
+        Box::pin(ready(Ok(())))
     }
 
     fn audit(&self, event: JobEvent) -> Wait<Result<(), String>> {

@@ -6,6 +6,7 @@ import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
 import { Problem } from "../../transport/index.ts";
 import { Button, Field } from "../../ui/index.tsx";
+import { entryName } from "../model/words.ts";
 import { Notice } from "../parts/Notice.tsx";
 import { ErasureList } from "./ErasureList.tsx";
 import { tPrivacy as t } from "./i18n.ts";
@@ -46,6 +47,9 @@ function Request({ subject, onAccepted }: RequestProps) {
     <>
       <Preview preview={preview} />
       {preview.excludesForward && <Notice kind="warning">{t("erasure.forwardExcluded")}</Notice>}
+      {!!value?.mailboxes?.length && (
+        <p>{t("erasure.mailboxes", { names: value.mailboxes.map((name) => entryName({ section: "channel", name })).join(", ") })}</p>
+      )}
       {isHeld && <Notice kind="warning">{t("erasure.held")}</Notice>}
       {value && (
         <div>

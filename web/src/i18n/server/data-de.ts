@@ -130,4 +130,6 @@ export default {
   "Mentions of the person in other conversations": "Erwähnungen der Person in anderen Gesprächen",
   "Original emails in the mailboxes of email channels, until the operator deletes them":
     "Original-E-Mails in den Postfächern der E-Mail-Kanäle, bis der Betreiber sie löscht",
+  "Emails in the mail server's backups and recovery folders, and in mailboxes that are not connected":
+    "E-Mails in den Sicherungen und Wiederherstellungsordnern des Mailservers sowie in nicht verbundenen Postfächern",
 };

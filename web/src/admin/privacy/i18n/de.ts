@@ -48,6 +48,7 @@ export default {
   "erasure.intro": "Die Löschung entfernt Nachrichten, Dateien und persönliche Angaben. Die Summen in Berichten bleiben.",
   "erasure.forwardExcluded":
     "Sie haben eine Weiterleitung ausgeschlossen. Die Kundendaten darin bleiben gespeichert und durchsuchbar.",
+  "erasure.mailboxes": "Die Original-E-Mails dieser Gespräche werden auch aus dem Postfach gelöscht: {names}",
   "erasure.held": "Daten mit Löschsperre werden erst gelöscht, wenn die Sperre aufgehoben ist.",
   "erasure.start": "Löschen…",
   "erasure.confirm": "Löschung bestätigen",

@@ -44,6 +44,7 @@ export default {
   "erasure.title": "Erase a contact or conversation",
   "erasure.intro": "Erasure removes messages, files and personal details. Totals in reports stay.",
   "erasure.forwardExcluded": "You have excluded a forward. The customer's data in it stays stored and searchable.",
+  "erasure.mailboxes": "The original emails of these conversations are also deleted from the mailbox: {names}",
   "erasure.held": "Data on legal hold is erased only after the hold is released.",
   "erasure.start": "Erase…",
   "erasure.confirm": "Confirm the erasure",

@@ -21,6 +21,10 @@ use crate::outbound::Shared;
 const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(30);
 /// Enough for the largest email at 3 Mbit/s.
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(120);
+/// The UIDs that fit the command line of any server.
+pub(super) const UIDS_MAX: usize = 500;
+/// The most that is fetched of an email's selected header fields.
+const FIELDS_BYTES: usize = 32 << 10;
 
 /// The usual names of a junk folder, for servers that do not flag it.
 const JUNK_NAMES: [&str; 7] =
@@ -114,6 +118,15 @@ impl Connection {
         Ok(found.into_iter().max().map(|(_, name)| name))
     }
 
+    /// Every folder, each with whether it is the trash: the channel's own first, and the trash last.
+    pub(super) async fn folders(&mut self) -> Result<Vec<(bool, String)>, Reason> {
+        let mut others = self.query("LIST \"\" \"*\"", folder).await?;
+        let own = [&self.mailbox.folder, &self.mailbox.processed_folder, &self.mailbox.review_folder];
+        others.retain(|(_, name)| own.iter().all(|it| self.path(it) != self.path(name)));
+        others.sort();
+        Ok(own.into_iter().map(|name| (false, name.clone())).chain(others).collect())
+    }
+
     fn path(&self, folder: &str) -> String {
         let prefix = if self.nested.iter().any(|it| it == folder) { "INBOX." } else { "" };
         format!("\"{prefix}{folder}\"")
@@ -128,7 +141,12 @@ impl Connection {
 
     /// The UIDs that match, oldest first.
     pub(super) async fn search(&mut self, criteria: &str) -> Result<Vec<u32>, Reason> {
-        let mut uids = self.query(&format!("UID SEARCH UNDELETED {criteria}"), found).await?.concat();
+        self.search_all(&format!("UNDELETED {criteria}")).await
+    }
+
+    /// Like [`Self::search`], including the emails that are only flagged as deleted.
+    pub(super) async fn search_all(&mut self, criteria: &str) -> Result<Vec<u32>, Reason> {
+        let mut uids = self.query(&format!("UID SEARCH {criteria}"), found).await?.concat();
         uids.sort_unstable();
         Ok(uids)
     }
@@ -142,6 +160,16 @@ impl Connection {
         let mut emails = unless_rejected(self.query(&command, listed).await)?;
         emails.sort_by_key(|email| email.uid);
         Ok(emails)
+    }
+
+    /// These header fields of each email.
+    pub(super) async fn headers(
+        &mut self,
+        uids: &[u32],
+        fields: &str,
+    ) -> Result<Vec<(Listed, Vec<u8>)>, Reason> {
+        let items = format!("INTERNALDATE RFC822.SIZE BODY.PEEK[HEADER.FIELDS ({fields})]<0.{FIELDS_BYTES}>");
+        self.query(&format!("UID FETCH {} ({items})", set(uids)), |it| listed(it).zip(content(it))).await
     }
 
     /// These bytes of an email, as far as it has them; `None` if it is gone.
@@ -191,9 +219,33 @@ impl Connection {
 
     /// Without UIDPLUS they are only flagged, because `EXPUNGE` would also remove what others have flagged.
     pub(super) async fn delete(&mut self, uids: &[u32]) -> Result<(), Reason> {
-        self.run(&format!("UID STORE {} +FLAGS.SILENT (\\Deleted)", set(uids))).await?;
+        self.flag_deleted(uids, '+').await?;
         if self.supports("UIDPLUS") {
             self.run(&format!("UID EXPUNGE {}", set(uids))).await?;
+        }
+        Ok(())
+    }
+
+    /// Deletes the emails for good, and checks that they are gone. Gmail does that only in its trash.
+    pub(super) async fn purge(&mut self, uids: &[u32], trash: Option<&str>) -> Result<(), Reason> {
+        if let Some(trash) = trash.filter(|it| self.supports("X-GM-EXT-1") && *it != self.selected.0) {
+            return self.move_to(uids, trash).await;
+        }
+        self.delete(uids).await?;
+        if !self.supports("UIDPLUS") {
+            // `EXPUNGE` removes every flagged email, so the others lose their flag meanwhile (RFC 4315).
+            let others = self.search_all(&format!("DELETED NOT UID {}", set(uids))).await?;
+            self.flag_deleted(&others, '-').await?;
+            self.run("EXPUNGE").await?;
+            self.flag_deleted(&others, '+').await?;
+        }
+        let left = self.search_all(&format!("UID {}", set(uids))).await?;
+        if left.is_empty() { Ok(()) } else { Err(rejection("EXPUNGE")) }
+    }
+
+    async fn flag_deleted(&mut self, uids: &[u32], sign: char) -> Result<(), Reason> {
+        for uids in uids.chunks(UIDS_MAX) {
+            self.run(&format!("UID STORE {} {sign}FLAGS.SILENT (\\Deleted)", set(uids))).await?;
         }
         Ok(())
     }
@@ -285,16 +337,25 @@ fn found(response: &Response<'_>) -> Option<Vec<u32>> {
     if let Response::MailboxData(MailboxDatum::Search(uids)) = response { Some(uids.clone()) } else { None }
 }
 
-/// Whether the folder is flagged as the junk folder and not only named so, and its name.
-fn junk(response: &Response<'_>) -> Option<(bool, String)> {
+/// A folder that can be selected: whether it has this attribute, and its name.
+fn selectable(response: &Response<'_>, attribute: &NameAttribute<'_>) -> Option<(bool, String)> {
     let Response::MailboxData(MailboxDatum::List(folder)) = response else { return None };
     let name: &str = &folder.name;
-    let short = name.strip_prefix("INBOX.").or_else(|| name.strip_prefix("INBOX/")).unwrap_or(name);
-    let is_flagged = folder.name_attributes.contains(&NameAttribute::Junk);
-    let is_junk = is_flagged || JUNK_NAMES.iter().any(|it| it.eq_ignore_ascii_case(short));
     let is_usable = !folder.name_attributes.contains(&NameAttribute::NoSelect)
         && name.chars().all(|c| matches!(c, ' '..='~') && !"\"\\".contains(c));
-    (is_junk && is_usable).then(|| (is_flagged, name.to_owned()))
+    is_usable.then(|| (folder.name_attributes.contains(attribute), name.to_owned()))
+}
+
+fn folder(response: &Response<'_>) -> Option<(bool, String)> {
+    selectable(response, &NameAttribute::Trash)
+}
+
+/// Whether the folder is flagged as the junk folder and not only named so, and its name.
+fn junk(response: &Response<'_>) -> Option<(bool, String)> {
+    selectable(response, &NameAttribute::Junk).filter(|(is_flagged, name)| {
+        let short = name.strip_prefix("INBOX.").or_else(|| name.strip_prefix("INBOX/")).unwrap_or(name);
+        *is_flagged || JUNK_NAMES.iter().any(|it| it.eq_ignore_ascii_case(short))
+    })
 }
 
 fn listed(response: &Response<'_>) -> Option<Listed> {

@@ -13,6 +13,7 @@
 //! | `review` | Lists what could not be read |
 //! | `spam` | Lists the junk folder, and releases spam |
 //! | `stored` | Finds what a conversation still shows of such an email |
+//! | `erasure` | Deletes the emails of erased conversations |
 //! | `refresh` | Stores a replaced refresh token |
 //! | `download` | Fetches an attachment |
 //! | `send` | Collects the content of a reply |
@@ -23,6 +24,7 @@ mod check;
 mod connect;
 mod download;
 mod envelope;
+mod erasure;
 mod frame;
 mod imap;
 mod origin;

@@ -411,6 +411,9 @@ async fn has_settled(channels: &Channels, name: &str, session: SessionId) -> boo
 
 /// A search compares days in the server's time zone, so it starts a day earlier.
 pub(super) fn since(start: Time) -> String {
-    let day = Timestamp::from_millisecond(start.0.saturating_sub(DAY).cast_signed()).unwrap_or_default();
-    day.strftime("SINCE %d-%b-%Y").to_string()
+    format!("SINCE {}", day(Time(start.0.saturating_sub(DAY))))
+}
+
+pub(super) fn day(at: Time) -> String {
+    Timestamp::from_millisecond(at.0.cast_signed()).unwrap_or_default().strftime("%d-%b-%Y").to_string()
 }

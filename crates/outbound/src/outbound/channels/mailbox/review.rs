@@ -9,10 +9,12 @@ use std::time::Duration;
 use holdfast_base::types::Time;
 use holdfast_channels::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Mailbox;
+use holdfast_conversation::contact::{ChannelAddress, Identifier, IdentifierKind};
 use holdfast_conversation::session::email as keys;
 use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES, Kind, REMOVED_ID};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{InboundKind, SpamStatus};
+use holdfast_store::store::contacts::{ContactReader, Hasher};
 
 use super::imap::{Connection, timed_out};
 use super::reader::since;
@@ -104,6 +106,9 @@ impl Channels {
         let intake = arrival.intake(&mut email);
         if self.was_diverted(channel, &intake).await? {
             let unread = Unread { reason: Review::Spam.label(), ..unread };
+            if !self.has_contact(&intake).await.map_err(store_failure)? {
+                return Ok(unread);
+            }
             return self.with_headers(unread, channel, email, Intake::default()).await;
         }
         let reason = match intake.review.or(intake.unmatched) {
@@ -122,6 +127,18 @@ impl Channels {
             return Ok(false);
         };
         Ok(self.router.spam_status(channel, event).await.map_err(store_failure)? != SpamStatus::NeverMarked)
+    }
+
+    /// A marked sender had a conversation, so without a contact they are erased or have expired.
+    async fn has_contact(&self, intake: &Intake) -> Result<bool, RequestError> {
+        let addresses = intake.event.iter().flat_map(|event| &event.addresses);
+        let identify = |it: &String| {
+            Identifier::normalize(IdentifierKind::Email, ChannelAddress::split_email(it).0, None).ok()
+        };
+        let identifiers: Vec<_> = addresses.filter_map(identify).collect();
+        let hasher = Hasher::new(&self.router.secret());
+        let contacts = ContactReader::new(self.router.journals().rows(), self.router.center(), hasher);
+        Ok(!contacts.holders(&identifiers).await.map_err(|_| RequestError::Unknown)?.is_empty())
     }
 
     /// Adds the sender and the subject, unless they may have been redacted or erased.

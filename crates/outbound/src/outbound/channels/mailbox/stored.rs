@@ -1,5 +1,5 @@
-//! Finds what a conversation still shows of an email. The mailbox keeps the original, which redaction,
-//! retention and erasure do not reach.
+//! Finds what a conversation still shows of an email. The mailbox keeps the original, which redaction does not
+//! reach.
 
 use std::collections::BTreeMap;
 
@@ -7,8 +7,8 @@ use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_config::center::messaging::ChannelKind;
 use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::email as keys;
 use holdfast_conversation::session::event::EventKind;
+use holdfast_conversation::session::{Refusal, email as keys};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::InboundEvent;
 use holdfast_shard_api::history::threads::successor;
@@ -31,7 +31,7 @@ impl Channels {
         channel: &str,
         event: &InboundEvent,
     ) -> Result<Option<Userdata>, RequestError> {
-        for session in self.latest_conversations(channel, event).await? {
+        for session in self.thread_of(channel, event).await?.into_iter().take(CONVERSATIONS_MAX) {
             match self.userdata_in(session, event).await {
                 Ok(None) | Err(RequestError::Refused(_)) => {}
                 result => return result,
@@ -40,12 +40,32 @@ impl Channels {
         Ok(None)
     }
 
-    /// Newest first.
-    async fn latest_conversations(
+    /// Whether any conversation that may have the email still exists: one of its sender's thread, or one that it
+    /// answers.
+    pub(super) async fn may_be_stored(
         &self,
         channel: &str,
         event: &InboundEvent,
-    ) -> Result<Vec<SessionId>, RequestError> {
+    ) -> Result<bool, RequestError> {
+        let mut sessions = self.thread_of(channel, event).await?;
+        let named = [keys::CITES, keys::PARENT, keys::WEB_SESSION].map(|fact| event.facts.get(fact));
+        sessions.extend(named.into_iter().filter_map(|id| SessionId::parse(id?)));
+        let book = AddressBook::new(self.router.journals().rows(), Hasher::new(&self.router.secret()));
+        for id in event.facts.get(keys::REFERENCES).map_or("", String::as_str).split_whitespace() {
+            sessions.extend(book.parent(channel, id).await?);
+        }
+        for session in sessions {
+            match self.router.summary(system(), session).await {
+                Err(RequestError::Refused(Refusal::Erased | Refusal::NoSession)) => {}
+                Ok(_) | Err(RequestError::Quarantined) => return Ok(true),
+                Err(error) => return Err(error),
+            }
+        }
+        Ok(false)
+    }
+
+    /// The conversations of the event's thread, newest first.
+    async fn thread_of(&self, channel: &str, event: &InboundEvent) -> Result<Vec<SessionId>, RequestError> {
         let hasher = Hasher::new(&self.router.secret());
         let mut book = AddressBook::new(self.router.journals().rows(), hasher.clone());
         book.set_topic(event.facts.get(keys::TOPIC).cloned());
@@ -53,8 +73,7 @@ impl Channels {
         let rows = book.read(channel, address.as_slice()).await?;
         let Some(latest) = rows.first().and_then(|rows| rows.latest) else { return Ok(Vec::new()) };
         let thread = std::iter::successors(Some(latest.thread), |it| Some(successor(&hasher, *it)));
-        let count = latest.position as usize + 1;
-        let mut sessions: Vec<_> = thread.take(count).skip(count.saturating_sub(CONVERSATIONS_MAX)).collect();
+        let mut sessions: Vec<_> = thread.take(latest.position as usize + 1).collect();
         sessions.reverse();
         Ok(sessions)
     }
