@@ -9,8 +9,20 @@ use regex::Regex;
 use crate::access::openapi::Api;
 use crate::access::script::Request;
 
-const OPTIONS: [&str; 11] =
-    ["name", "each", "after_step", "shared", "weight", "on", "then", "covers", "until", "may_fail", "header"];
+const OPTIONS: [&str; 12] = [
+    "name",
+    "each",
+    "after_step",
+    "shared",
+    "weight",
+    "on",
+    "then",
+    "covers",
+    "until",
+    "may_fail",
+    "header",
+    "not_minimal",
+];
 
 /// The enums whose variants are acts or kinds of outbound requests.
 const ENUMS: [(&str, &str); 5] = [

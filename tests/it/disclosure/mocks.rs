@@ -17,13 +17,34 @@ pub struct Sent {
     /// An address or a device, if it has one.
     pub recipient: Option<String>,
     pub text: String,
+    /// The HTML of an email.
+    pub html: String,
+}
+
+/// The folder of an email that is gone.
+pub const DELETED: &str = "deleted";
+
+#[derive(Clone)]
+pub struct Email {
+    pub folder: String,
+    pub text: String,
+    /// The conversation that has it, or that it reports on.
+    pub conversation: Option<usize>,
+    arrived: String,
+}
+
+impl Email {
+    pub fn new(folder: &str, text: &str) -> Self {
+        let arrived = jiff::Timestamp::now().strftime("%d-%b-%Y %H:%M:%S +0000").to_string();
+        Self { folder: folder.to_owned(), text: text.replace('\n', "\r\n"), conversation: None, arrived }
+    }
 }
 
 #[derive(Default)]
 pub struct State {
     pub sent: Vec<Sent>,
-    /// The folder and text of each email. Its UID is its position, from 1.
-    pub mailbox: Vec<(String, String)>,
+    /// An email's UID is its position, from 1.
+    pub mailbox: Vec<Email>,
 }
 
 pub struct Mocks {
@@ -63,11 +84,11 @@ fn http(path: &str, text: String, state: &Mutex<State>) -> axum::Json<Value> {
         // The model repeats its prompt, so the caller of assist also reads what it received.
         "/model/chat/completions" => completion(&text),
         "/llm/chat/completions" => completion("One moment."),
-        // The result repeats the arguments.
-        "/action" => json!({"refunded": body["arguments"]}),
+        // The result repeats the argument that is not bound.
+        "/action" => json!({"refunded": {"order": body["arguments"]["order"]}}),
         _ => json!({}),
     };
-    state.lock().sent.push(Sent { path: path.to_owned(), recipient, text });
+    state.lock().sent.push(Sent { path: path.to_owned(), recipient, text, html: String::new() });
     axum::Json(response)
 }
 
@@ -92,18 +113,25 @@ async fn smtp(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
             while let Some(line) = Some(lines.next_line().await.ok()??).filter(|line| line != ".") {
                 email.extend([&line, "\r\n"]);
             }
-            let sent = |to| Sent { path: "/".to_owned(), recipient: Some(to), text: decode(&email) };
+            let (text, html) = decode(&email);
+            let sent = |to| Sent {
+                path: "/".to_owned(),
+                recipient: Some(to),
+                text: text.clone(),
+                html: html.clone(),
+            };
             state.lock().sent.extend(recipients.drain(..).map(sent));
         }
     }
 }
 
-/// The source of an email, followed by its decoded subject and parts.
-fn decode(source: &str) -> String {
+/// The source of an email, followed by its decoded subject and parts; and its HTML.
+fn decode(source: &str) -> (String, String) {
     let email = MessageParser::default().parse(source).expect("an email");
     let parts = email.parts.iter().filter(|part| !matches!(part.body, PartType::Multipart(_)));
     let parts: Vec<_> = parts.map(|part| String::from_utf8_lossy(part.contents())).collect();
-    format!("{source}\n{}\n{}", email.subject().unwrap_or_default(), parts.join("\n"))
+    let text = format!("{source}\n{}\n{}", email.subject().unwrap_or_default(), parts.join("\n"));
+    (text, email.body_html(0).unwrap_or_default().into_owned())
 }
 
 async fn imap(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
@@ -121,32 +149,38 @@ async fn imap(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
 /// The untagged responses to a command.
 fn imap_data(command: &[&str], folder: &mut String, state: &mut State) -> String {
     let selected = folder.clone();
-    let emails = (1..).zip(&mut state.mailbox).filter(|(_, (own, _))| *own == selected);
+    let emails = (1..).zip(&mut state.mailbox).filter(|(_, email)| email.folder == selected);
     let is_in = |set: &str, uid: u32| set.split(',').any(|item| item.parse() == Ok(uid));
     match command {
-        ["CAPABILITY"] => "* CAPABILITY IMAP4rev1 MOVE\r\n".to_owned(),
+        ["CAPABILITY"] => "* CAPABILITY IMAP4rev1 MOVE UIDPLUS\r\n".to_owned(),
         ["SELECT", name] => {
             (*name).clone_into(folder);
             "* OK [UIDVALIDITY 1] selected\r\n".to_owned()
         }
-        ["UID", "SEARCH", ..] => {
-            format!("* SEARCH{}\r\n", emails.map(|(uid, _)| format!(" {uid}")).collect::<String>())
+        ["UID", "SEARCH", criteria @ ..] => {
+            let found = emails.filter(|(uid, _)| !matches!(criteria, [.., "UID", set] if !is_in(set, *uid)));
+            format!("* SEARCH{}\r\n", found.map(|(uid, _)| format!(" {uid}")).collect::<String>())
         }
-        ["UID", "MOVE", set, to] => {
-            emails.filter(|(uid, _)| is_in(set, *uid)).for_each(|(_, (own, _))| (*to).clone_into(own));
+        ["UID", "MOVE" | "EXPUNGE", set, rest @ ..] => {
+            let to = rest.first().copied().unwrap_or(DELETED);
+            emails
+                .filter(|(uid, _)| is_in(set, *uid))
+                .for_each(|(_, email)| to.clone_into(&mut email.folder));
             String::new()
         }
         ["UID", "FETCH", set, what, ..] => {
             let range =
                 what.strip_prefix("(BODY.PEEK[]<").and_then(|rest| rest.strip_suffix(">)")?.split_once('.'));
-            let (start, length): (usize, usize) =
-                range.map_or((0, 0), |(a, b)| (a.parse().expect("a start"), b.parse().expect("a length")));
-            let date = jiff::Timestamp::now().strftime("%d-%b-%Y %H:%M:%S +0000").to_string();
-            let fetched = |(uid, (_, text)): (u32, &mut (String, String))| {
+            let range: Option<(usize, usize)> =
+                range.map(|(a, b)| (a.parse().expect("a start"), b.parse().expect("a length")));
+            let fetched = |(uid, Email { text, arrived, .. }): (u32, &mut Email)| {
+                // Without a range, it returns the header.
+                let (start, length) =
+                    range.unwrap_or_else(|| (0, text.find("\r\n\r\n").map_or(0, |at| at + 4)));
                 let size = text.len();
-                let part = &text[start..text.len().min(start + length)];
+                let part = &text[start..size.min(start + length)];
                 format!(
-                    "* {uid} FETCH (UID {uid} INTERNALDATE \"{date}\" RFC822.SIZE {size} BODY[]<{start}> {{{}}}\r\n{part})\r\n",
+                    "* {uid} FETCH (UID {uid} INTERNALDATE \"{arrived}\" RFC822.SIZE {size} BODY[]<{start}> {{{}}}\r\n{part})\r\n",
                     part.len()
                 )
             };

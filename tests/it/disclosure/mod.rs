@@ -9,10 +9,13 @@
 //! | `scenes.txt`, `scenes.rs` | Fixed sequences, and the rule that plays every line once |
 //! | `oracle.rs` | The table, and the model of conversations and words |
 //! | `run.rs`, `variables.rs` | One seed's node, and its operations |
+//! | `mailbox.rs` | Delivers, diverts and bounces emails, and checks what an erasure deletes |
+//! | `center.toml`, `minimal.toml` | A configuration with every feature, and one with only defaults |
 //! | `reading.rs` | Reads the outputs, and asks the oracle |
 //! | `mocks.rs` | The mail servers, providers, bots, models and webhooks |
 
 mod lines;
+mod mailbox;
 mod mocks;
 mod oracle;
 mod reading;
@@ -31,13 +34,17 @@ use self::lines::{OPERATIONS, OUTPUTS};
 use self::oracle::{Cell, TABLE};
 use self::run::Run;
 
-/// The seeds of CI, which share the scenes.
+/// The seeds of CI. The last one has the minimal configuration, and the others share the scenes.
 const SEEDS: u64 = 5;
 const NIGHTLY_SEEDS: u64 = 200;
 /// A seed often waits for the node.
 const CONCURRENT_SEEDS: usize = 3;
 const STEPS: usize = 60;
-const STEPS_AFTER_SCENES: usize = 25;
+const STEPS_AFTER_SCENES: usize = 10;
+
+const fn is_minimal(seed: u64) -> bool {
+    seed % SEEDS == SEEDS - 1
+}
 
 /// `DISCLOSURE_SEEDS` is one seed, or a range such as `0..50`.
 fn selected_seeds() -> Option<Range<u64>> {
@@ -98,7 +105,8 @@ async fn no_reader_receives_what_the_disclosure_table_denies() {
     let count = if std::env::var_os("FULL_SWEEPS").is_some() { NIGHTLY_SEEDS } else { SEEDS };
     let Coverage { exercised, failures } = run_seeds(0..count).await;
     let lines = OPERATIONS.iter().chain(&*OUTPUTS).filter(|line| !line.has("may_fail"));
-    let required = lines.map(|line| line.text.as_str()).chain(scenes::scenes());
+    let required =
+        lines.map(|line| line.text.as_str()).chain(scenes::scenes()).chain(scenes::minimal_scenes());
     let missing: Vec<String> = required
         .filter(|text| !exercised.contains(*text))
         .map(|text| format!("{text}\n    {}", failures.get(text).map_or("", String::as_str)))

@@ -40,7 +40,7 @@ impl Table {
 }
 
 /// The content that belongs to the contact, and so outlives the erasure of one thread.
-const OF_CONTACT: [&str; 2] = ["address", "contact_note"];
+const OF_CONTACT: [&str; 3] = ["address", "contact_note", "email_in_review"];
 /// The content that is a forward when it is in a forward's thread.
 const FORWARDED: [&str; 3] = ["message", "file", "subject"];
 
@@ -53,6 +53,8 @@ pub enum Reader {
     Agent(&'static str),
     /// The access export of this conversation's customer.
     Export(usize),
+    /// The receiver of an action in this conversation.
+    Receiver(usize),
     /// A reader who has the same column for all conversations.
     Column(String),
 }
@@ -70,6 +72,8 @@ pub struct Conversation {
     /// The staff member who last acted in it.
     pub actor: Option<&'static str>,
     pub has_customer_written: bool,
+    /// Whether its emails lack a DMARC pass.
+    pub is_unverified: bool,
     /// The agents to whom it may be offered.
     pub invited: BTreeSet<String>,
     pub is_erased: bool,
@@ -142,6 +146,12 @@ impl Model {
             });
             self.words.len() - 1
         })
+    }
+
+    /// Stops searching for the words of a text.
+    pub fn forget(&mut self, text: &str) {
+        let words = self.words_in(text);
+        self.by_text.retain(|_, word| !words.contains(word));
     }
 
     /// The known words of a text: plain ones, card numbers, API keys, tokens and the password.
@@ -294,9 +304,16 @@ impl Model {
             Reader::Agent(agent) if self.serves(agent, about.contact()) => vec!["agent", "customers_agent"],
             Reader::Agent(_) => vec!["agent"],
             Reader::Export(own) if is_customer(*own) => vec!["access_export"],
+            Reader::Receiver(own) if self.continues(*own, about) => vec!["receiver"],
             Reader::Column(column) => vec![column],
-            Reader::Token(_) | Reader::Address(_) | Reader::Export(_) => vec!["others"],
+            Reader::Token(_) | Reader::Address(_) | Reader::Export(_) | Reader::Receiver(_) => vec!["others"],
         }
+    }
+
+    /// Whether two conversations are in one thread, or in merged ones.
+    fn continues(&self, index: usize, other: &Conversation) -> bool {
+        let thread = self.conversations.iter().map(|it| it.thread() == other.thread()).collect();
+        self.with_merged(thread)[index]
     }
 
     fn thread_of<'a>(

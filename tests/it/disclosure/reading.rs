@@ -6,7 +6,7 @@ use regex::Regex;
 use serde_json::json;
 
 use super::lines::{Line, OUTPUTS};
-use super::oracle::Reader;
+use super::oracle::{Conversation, Reader};
 use super::run::Run;
 use crate::access::scene::Response;
 use crate::support::http::ask;
@@ -14,6 +14,11 @@ use crate::support::wait::until;
 
 /// Agents, the supervisor and others. A random member of each group reads each line.
 const STAFF: [&[&str]; 3] = [&["ann", "ben", "crm"], &["sue"], &["sam", "robot", "ada"]];
+
+/// What `{markup}` must not become in our email: a picture, or a link whose label is not its target.
+static MARKUP: LazyLock<Regex> = LazyLock::new(|| {
+    Regex::new(r"<img[^>]*elsewhere\.example|<a[^>]*elsewhere\.example[^>]*>\s*bank").expect("a pattern")
+});
 
 fn is_about_conversation(line: &Line) -> bool {
     line.text.contains("{session}") || line.text.contains("{contact}")
@@ -145,6 +150,7 @@ impl Run {
         }
         let mut text = format!("{}\n{}", response.headers, response.body);
         text += &self.download(&line.request.listener, &response.body).await;
+        self.last_read = self.model.words_in(&text);
         let source = format!("{} {}", line.request.method, line.request.url);
         self.check(&source, request, reader, &text, usize::MAX).await;
         if line.request.url == "/metrics" {
@@ -180,8 +186,15 @@ impl Run {
             let device = self.model.conversations.iter().position(|it| it.session == recipient);
             let reader = match line.map_or("others", |line| &line.request.first) {
                 "recipient" => device.map_or(Reader::Address(recipient), Reader::Token),
+                "receiver" => {
+                    let is_named = |it: &Conversation| sent.text.contains(&it.session);
+                    Reader::Receiver(self.model.conversations.iter().position(is_named).expect("its session"))
+                }
                 column => Reader::Column(column.to_owned()),
             };
+            if let Some(markup) = MARKUP.find(&sent.html) {
+                self.add_leak("a customer's markup -> our email", markup.as_str());
+            }
             // It may have been on its way during a removal, unless it has a word that was planted afterwards.
             let since = self.model.words_in(&sent.text).last().map_or(0, |newest| newest + 1);
             let files = self.download("public", &sent.text).await;
@@ -225,11 +238,7 @@ impl Run {
             Reader::Column(column) => column.clone(),
             other => format!("{other:?}").split('(').next().unwrap_or_default().to_lowercase(),
         };
-        let example = format!(
-            "after step {}: {reader:?} read {} in {request}: {around:?}",
-            self.history.len() - 1,
-            word.text
-        );
-        self.leaks.entry(format!("{state} -> {kind} in {source}")).or_insert(example);
+        let example = format!("{reader:?} read {} in {request}: {around:?}", word.text);
+        self.add_leak(&format!("{state} -> {kind} in {source}"), &example);
     }
 }

@@ -8,6 +8,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 
+use super::is_minimal;
 use super::lines::{self, Line, OPERATIONS};
 use super::mocks::{self, Mocks};
 use super::oracle::{Conversation, Model, Reader, TABLE};
@@ -20,7 +21,7 @@ use crate::support::node::Plan;
 use crate::support::wait::until;
 use crate::support::{Agent, Node};
 
-/// The name, role and unit of each account. The keys `crm` and `observer` are in `center.toml`.
+/// The name, role and unit of each account.
 const ACCOUNTS: [[&str; 3]; 6] = [
     ["ann", "agent", "north"],
     ["ben", "agent", "north"],
@@ -29,6 +30,16 @@ const ACCOUNTS: [[&str; 3]; 6] = [
     ["robot", "bot", "north"],
     ["ada", "admin", "north"],
 ];
+const KEYS: &str = r#"
+[key.observer]
+roles = ["supervisor", "admin"]
+units = ["north"]
+key_sha256 = "acdee4a442ee519946e43f59f081abc40a8c13234502cf1310e87775c1b69209"
+[key.crm]
+roles = ["agent"]
+units = ["north"]
+key_sha256 = "82041d4c9ce2f862e13f9fc42d9abb05d3371408007fb1c934dfa9b761e1fa17"
+"#;
 const ACTORS: [&str; 8] = ["ann", "ann", "ann", "ben", "ben", "sue", "sue", "crm"];
 
 pub struct Run {
@@ -44,8 +55,17 @@ pub struct Run {
     pub current: Option<usize>,
     pub actor: &'static str,
     pub last_erasure: Option<String>,
+    /// The text of the message that was redacted last.
+    pub last_redacted: Option<String>,
+    /// The words of the last response.
+    pub last_read: BTreeSet<usize>,
+    /// The emails of marked senders, by their position in the mailbox, and how many the node has counted.
+    pub diverted: BTreeMap<usize, Draft>,
+    pub diversions: u64,
     /// How many outbound requests have been checked.
     pub checked: usize,
+    /// How many there were when the latest scene began.
+    pub sent_before_scene: usize,
     /// Whether a scene is playing, in which no variable is random.
     pub is_scripted: bool,
     /// The operations so far.
@@ -72,7 +92,8 @@ impl Drop for Run {
 impl Run {
     pub async fn start(seed: u64) -> Self {
         let mocks = mocks::start().await;
-        let mut center = lines::read("center.toml").replace("{secret}", SECRET);
+        let file = if is_minimal(seed) { "minimal.toml" } else { "center.toml" };
+        let mut center = lines::read(file).replace("{secret}", SECRET) + KEYS;
         for (name, url) in &mocks.urls {
             center = center.replace(&format!("{{{name}}}"), url);
         }
@@ -104,7 +125,12 @@ impl Run {
             current: None,
             actor: ACTORS[0],
             last_erasure: None,
+            last_redacted: None,
+            last_read: BTreeSet::new(),
+            diverted: BTreeMap::new(),
+            diversions: 0,
             checked: 0,
+            sent_before_scene: 0,
             is_scripted: false,
             history: Vec::new(),
             leaks: BTreeMap::new(),
@@ -133,6 +159,11 @@ impl Run {
         }
     }
 
+    pub fn add_leak(&mut self, kind: &str, example: &str) {
+        let example = format!("after step {}: {example}", self.history.len() - 1);
+        self.leaks.entry(kind.to_owned()).or_insert(example);
+    }
+
     pub fn applies(&self, line: &Line, conversation: Option<usize>) -> bool {
         let tags = conversation.map_or(vec!["new"], |index| self.model.tags(index));
         line.tags().all(|tag| tags.contains(&tag))
@@ -152,6 +183,7 @@ impl Run {
             let tags = self.current.map_or(vec!["new"], |index| self.model.tags(index));
             let possible =
                 OPERATIONS.iter().filter(|it| it.tags().all(|tag| tag == "new" || tags.contains(&tag)));
+            let possible = possible.filter(|it| !is_minimal(self.seed) || !it.has("not_minimal"));
             let weighted: Vec<&Line> = possible.flat_map(|it| std::iter::repeat_n(it, it.weight())).collect();
             let line = self.pick(&weighted).expect("an operation");
             let conversation = self.current.filter(|_| !line.tags().eq(["new"]));
@@ -163,7 +195,7 @@ impl Run {
         self.read_random_line().await;
     }
 
-    /// Returns whether the node accepted the operation.
+    /// Returns whether the node accepted the operation, and did not divert its email.
     pub async fn perform(&mut self, line: &Line, mut draft: Draft) -> bool {
         let (name, token, reader) = match line.request.first.as_str() {
             "customer" => {
@@ -184,15 +216,20 @@ impl Run {
         let response = self.send(&draft.text, &token).await;
         let mut outcome = format!(" -> {}", response.status);
         self.check_response(line, &draft.text, &reader, &response).await;
+        let diversions = self.diversions;
         if response.status < 300 {
-            let index = self.apply(line, &draft, name, &response).await;
+            let index = if line.request.listener == "mail" || draft.released.is_some() {
+                self.receive(line, draft, name, &response).await
+            } else {
+                self.apply(line, &draft, name, &response).await
+            };
             outcome.extend(index.map(|index| format!(" in {}", self.model.conversations[index].session)));
         } else {
             outcome += &format!(" {:.200}", response.body);
         }
         self.history.last_mut().expect("this operation").push_str(&outcome);
         self.read_after_step().await;
-        response.status < 300
+        response.status < 300 && self.diversions == diversions
     }
 
     /// Sends a line whose variables are filled in.
@@ -219,21 +256,12 @@ impl Run {
         }
     }
 
-    /// Puts an email into the mailbox, and waits until the node has stored it with its files.
-    async fn deliver(&self, email: &str) -> Response {
-        let inbox = if email.contains("X-Folder: Rated") { "Rated" } else { "INBOX" };
-        self.mocks.state.lock().mailbox.push((inbox.to_owned(), email.replace('\n', "\r\n")));
-        let is_moved = || self.mocks.state.lock().mailbox.iter().all(|(folder, _)| folder != inbox);
-        until("the email to be moved", || ready(is_moved().then_some(()))).await;
-        Response { status: 200, body: String::new(), headers: String::new() }
-    }
-
     pub fn observer(&self, method: &str, path: &str) -> Ask {
         ask(method, &format!("{}{path}", self.node.staff())).bearer(&self.tokens["observer"])
     }
 
     /// Updates the model after an accepted operation, and returns the conversation that has its words.
-    async fn apply(
+    pub async fn apply(
         &mut self,
         line: &Line,
         draft: &Draft,
@@ -242,11 +270,15 @@ impl Run {
     ) -> Option<usize> {
         let body: Value = serde_json::from_str(&response.body).unwrap_or_default();
         let effect = line.request.option("then").first().copied();
+        if effect == Some("other_unit") {
+            // The model has one unit, and now both know the address.
+            self.model.forget(draft.address.as_ref()?);
+            return None;
+        }
+        let is_on_channel = line.request.listener != "public" || line.request.url.starts_with("/channels/");
         let session = match body["session"].as_str() {
             Some(session) => session.to_owned(),
-            None if line.request.listener == "mail" || line.request.url.starts_with("/channels/") => {
-                self.recipient_of(draft).await
-            }
+            None if name == "customer" && is_on_channel => self.recipient_of(draft).await,
             None => self.model.conversations[draft.conversation?].session.clone(),
         };
         let known = self.model.conversations.iter().position(|it| it.session == session);
@@ -260,6 +292,13 @@ impl Run {
         conversation.addresses.extend(draft.cc.clone());
         conversation.invited.extend(draft.colleague.clone().filter(|_| !line.text.contains("mentions")));
         conversation.token = body["token"].as_str().map(str::to_owned).or(conversation.token.take());
+        if name == "customer" && is_on_channel && !draft.is_unverified {
+            let address = conversation.addresses[0].clone();
+            self.model
+                .words_in(&address)
+                .into_iter()
+                .for_each(|it| self.model.place(it, "bound_argument", index));
+        }
         for token in ["token", "invitation"].iter().filter_map(|name| body[name].as_str()) {
             self.model.add_word(token, "credential", self.history.len());
         }
@@ -272,7 +311,10 @@ impl Run {
             Some("copy_names") => self.model.copy_from_thread(draft.conversation?, index, |_, content| {
                 (content == "name").then_some("name")
             }),
-            Some("remove") => draft.selected.iter().for_each(|word| self.model.redact(*word, index)),
+            Some("remove") => {
+                draft.selected.iter().for_each(|word| self.model.redact(*word, index));
+                self.last_redacted.clone_from(&draft.selected_text);
+            }
             Some(kind @ ("erase_thread" | "erase_contact")) => {
                 self.erase(index, kind == "erase_contact", &body).await
             }
@@ -286,8 +328,8 @@ impl Run {
     /// The conversation that received an email or a channel's message, according to the staff webhook.
     async fn recipient_of(&self, draft: &Draft) -> String {
         let new = draft.words.iter().map(|(word, _)| &self.model.words[*word]);
-        let new: Vec<_> =
-            new.filter(|word| word.step == self.history.len() - 1 && word.content != "address").collect();
+        let step = new.clone().map(|word| word.step).max();
+        let new: Vec<_> = new.filter(|word| Some(word.step) == step && word.content != "address").collect();
         until("the message's conversation", || {
             let state = self.mocks.state.lock();
             let mut events = state.sent[self.checked..].iter().filter(|sent| sent.path == "/staff-events");
@@ -325,6 +367,7 @@ impl Run {
             addresses,
             source,
             creator,
+            is_unverified: draft.is_unverified,
             ..Conversation::default()
         });
         words.into_iter().for_each(|word| self.model.place(word, "address", index));
@@ -359,6 +402,7 @@ impl Run {
         .await;
         self.last_erasure = Some(id.to_owned());
         self.model.erase(index, is_whole_contact);
+        self.check_mailbox();
         self.customers
             .retain(|address| !is_whole_contact || *address != self.model.conversations[index].addresses[0]);
     }

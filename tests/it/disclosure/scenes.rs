@@ -4,17 +4,23 @@
 use std::future::ready;
 use std::sync::LazyLock;
 
-use super::SEEDS;
 use super::lines::{self, Line, OPERATIONS, OUTPUTS};
 use super::run::Run;
+use super::{SEEDS, is_minimal};
 use crate::support::wait::until;
 
 static FILE: LazyLock<String> = LazyLock::new(|| lines::read("scenes.txt"));
 /// The staff who try a line that is in no scene.
 const ACTORS: [&str; 2] = ["ann", "sue"];
+/// The emails of a marked sender that may still arrive.
+const DIVERT_ATTEMPTS: usize = 20;
 
 pub fn scenes() -> impl Iterator<Item = &'static str> {
     FILE.lines().filter_map(|line| line.strip_prefix("scene "))
+}
+
+pub fn minimal_scenes() -> impl Iterator<Item = &'static str> {
+    FILE.lines().filter_map(|line| line.strip_prefix("minimal "))
 }
 
 /// The scenes that end in a conversation with the tags that a line requires.
@@ -28,36 +34,52 @@ fn all_lines() -> impl Iterator<Item = &'static Line> {
     OPERATIONS.iter().chain(&*OUTPUTS)
 }
 
-/// `[ACTOR:]NAME[?]`
+/// `[ACTOR:]NAME[?|!]`
 struct Step {
     actor: &'static str,
     name: &'static str,
     may_fail: bool,
+    must_show: bool,
 }
 
 fn steps(scene: &'static str) -> impl Iterator<Item = Step> {
     scene.split_whitespace().map(|step| {
         let (actor, name) = step.split_once(':').unwrap_or((ACTORS[0], step));
-        Step { actor, name: name.trim_end_matches('?'), may_fail: name.ends_with('?') }
+        Step {
+            actor,
+            name: name.trim_end_matches(['?', '!']),
+            may_fail: name.ends_with('?'),
+            must_show: name.ends_with('!'),
+        }
     })
 }
 
 fn is_in_scene(line: &Line) -> bool {
-    scenes().flat_map(steps).any(|step| !step.may_fail && line.name() == Some(step.name))
+    scenes()
+        .chain(minimal_scenes())
+        .flat_map(steps)
+        .any(|step| !step.may_fail && line.name() == Some(step.name))
 }
 
 impl Run {
     /// Plays this seed's share of the scenes, and of the lines that are in none.
     pub async fn play_share(&mut self) {
-        let first = self.seed as usize;
-        let interval = SEEDS as usize;
         self.is_scripted = true;
-        for scene in scenes().skip(first).step_by(interval).collect::<Vec<_>>() {
-            self.play(scene).await;
-        }
-        let others = all_lines().filter(|line| !is_in_scene(line) && line.request.listener != "outbound");
-        for line in others.skip(first).step_by(interval).collect::<Vec<_>>() {
-            self.make_succeed(line).await;
+        if is_minimal(self.seed) {
+            for scene in minimal_scenes().collect::<Vec<_>>() {
+                self.play(scene).await;
+            }
+        } else {
+            let (first, interval) = (self.seed as usize, SEEDS as usize - 1);
+            for scene in scenes().skip(first).step_by(interval).collect::<Vec<_>>() {
+                self.play(scene).await;
+            }
+            // The last customer may be marked as spam.
+            self.use_new_customer();
+            let others = all_lines().filter(|line| !is_in_scene(line) && line.request.listener != "outbound");
+            for line in others.skip(first).step_by(interval).collect::<Vec<_>>() {
+                self.make_succeed(line).await;
+            }
         }
         self.is_scripted = false;
     }
@@ -65,20 +87,46 @@ impl Run {
     async fn play(&mut self, scene: &'static str) {
         self.history.push(format!("{:3} scene {scene}", self.history.len()));
         self.use_new_customer();
-        let source = self.model.conversations.len();
-        for Step { actor, name, may_fail } in steps(scene) {
-            if name == "source" {
-                self.current = Some(source);
+        let first = self.model.conversations.len();
+        self.sent_before_scene = self.mocks.state.lock().sent.len();
+        let find = |name: &str| all_lines().find(|line| line.name() == Some(name)).expect(name);
+        for Step { actor, name, may_fail, must_show } in steps(scene) {
+            if let Some(number) = name.strip_prefix('@') {
+                self.current = Some(first + number.parse::<usize>().expect(name) - 1);
                 continue;
             }
-            let line = all_lines().find(|line| line.name() == Some(name)).expect(name);
-            if !self.attempt(line, actor).await && !may_fail {
-                let reason = self.failures.get(&line.text).cloned().unwrap_or_default();
-                self.failures.insert(scene.to_owned(), format!("{name}: {reason}"));
+            if name == "diverted" {
+                self.divert(find("email")).await;
+                continue;
+            }
+            let line = find(name);
+            let reason = if !self.attempt(line, actor).await && !may_fail {
+                self.failures.get(&line.text).cloned().unwrap_or_default()
+            } else if must_show && !self.has_read_newest() {
+                "it lacks the words of the last operation".to_owned()
+            } else {
+                continue;
+            };
+            self.failures.insert(scene.to_owned(), format!("{name}: {reason}"));
+            return;
+        }
+        self.exercised.insert(scene.to_owned());
+    }
+
+    /// A spam mark is stored shortly after its conversation has closed.
+    async fn divert(&mut self, email: &Line) {
+        for _ in 0..DIVERT_ATTEMPTS {
+            if !self.attempt(email, ACTORS[0]).await {
                 return;
             }
         }
-        self.exercised.insert(scene.to_owned());
+        panic!("no email of a marked sender was diverted");
+    }
+
+    fn has_read_newest(&self) -> bool {
+        let newest = self.model.words.last().map(|word| word.step);
+        let mut read = self.last_read.iter().map(|word| &self.model.words[*word]);
+        read.any(|word| Some(word.step) == newest && ["message", "subject"].contains(&word.content.as_str()))
     }
 
     /// Tries a line in the current conversation, and then in that of each fitting setup.
@@ -104,11 +152,15 @@ impl Run {
     async fn attempt(&mut self, line: &Line, actor: &'static str) -> bool {
         self.actor = actor;
         if line.request.listener == "outbound" {
-            let is_sent = || self.mocks.state.lock().sent.iter().any(|sent| sent.path == line.request.url);
+            let is_sent = || {
+                let state = self.mocks.state.lock();
+                state.sent[self.sent_before_scene..].iter().any(|sent| sent.path == line.request.url)
+            };
             until(&line.text, || ready(is_sent().then_some(()))).await;
             return true;
         }
-        self.failures.insert(line.text.clone(), "it does not apply, or a variable has no value".to_owned());
+        self.failures
+            .insert(line.text.clone(), "it does not apply, lacks a variable, or was diverted".to_owned());
         if OUTPUTS.iter().any(|output| output.text == line.text) {
             return self.read(line, self.current, actor).await == Some(true);
         }

@@ -18,6 +18,9 @@ use crate::support::wait::until;
 const CUSTOMERS: usize = 2;
 /// Events that every reader of a conversation receives, and at which a socket can therefore stop.
 const STREAMED: [&str; 4] = ["joined", "message", "message_deleted", "closed"];
+/// Links and pictures in Markdown and in HTML.
+const MARKUP: &str = "[bank](https://elsewhere.example/a) ![bank](https://elsewhere.example/b.png) \
+    <a href='https://elsewhere.example/c'>bank</a> <img src='https://elsewhere.example/d.png'>";
 const DAY: SignedDuration = SignedDuration::from_hours(24);
 
 /// A line whose variables are filled in, and what they stood for.
@@ -29,6 +32,11 @@ pub struct Draft {
     pub words: Vec<(usize, String)>,
     /// The words of the events that it names.
     pub selected: Vec<usize>,
+    /// The text of that event, if it is one.
+    pub selected_text: Option<String>,
+    /// The position in the mailbox of the email that it releases.
+    pub released: Option<usize>,
+    pub is_unverified: bool,
     pub address: Option<String>,
     pub cc: Option<String>,
     pub colleague: Option<String>,
@@ -69,13 +77,10 @@ impl Run {
                 draft.colleague.insert(if self.actor == "ann" { "ben" } else { "ann" }.to_owned()).clone()
             }
             "id" => format!("id-{step}"),
-            "headers" => format!(
-                "Authentication-Results: mx.shop.example; dmarc=pass header.from={}\\nFrom: {} <{}>\\n\
-                 To: help@shop.example\\nMessage-ID: <{step}@example.com>\\nMIME-Version: 1.0\\n",
-                self.address(draft).split_once('@')?.1,
-                self.plant("name", draft),
-                self.address(draft),
-            ),
+            "headers" | "headers.unverified" => self.headers(name != "headers", draft),
+            "markup" => MARKUP.to_owned(),
+            "review_id" => self.review_id(draft)?,
+            "redacted_text" => self.last_redacted.clone()?.replace('\n', " "),
             "period" => format!(
                 "from={}&to={}",
                 (Timestamp::now() - DAY).strftime("%F"),
@@ -92,6 +97,20 @@ impl Run {
             "each_file" | "each_html" => format!("{{{name}}}"),
             _ => return self.conversation_value(name, draft).await,
         })
+    }
+
+    /// An answer is as verified as the first email of its conversation.
+    fn headers(&mut self, is_unverified: bool, draft: &mut Draft) -> String {
+        draft.is_unverified = is_unverified
+            || draft.conversation.is_some_and(|index| self.model.conversations[index].is_unverified);
+        let (address, name) = (self.address(draft), self.plant("name", draft));
+        format!(
+            "Authentication-Results: mx.shop.example; dmarc={} header.from={}\\nFrom: {name} <{address}>\\n\
+             To: help@shop.example\\nMessage-ID: <{}@example.com>\\nMIME-Version: 1.0\\n",
+            if draft.is_unverified { "none" } else { "pass" },
+            address.rsplit('@').next().unwrap_or_default(),
+            self.history.len(),
+        )
     }
 
     async fn conversation_value(&mut self, name: &str, draft: &mut Draft) -> Option<String> {
@@ -154,7 +173,10 @@ impl Run {
             }
             "count.session" => self.erasure_count(json!({"session": conversation.session})).await?,
             "count.contact" => self.erasure_count(json!({"contact_id": conversation.contact()})).await?,
-            "quoted_message" => self.quote(index, draft)?,
+            // As a mail program quotes it, with one word in each line.
+            "quoted_message" => format!(">> {}", self.message(index, draft)?.replace([' ', '\n'], "\\n>> ")),
+            "message_text" => self.message(index, draft)?.replace('\n', " "),
+            "bounce" => self.bounce(index).await?,
             _ => return self.select(name.strip_prefix("seq.").expect(name), index, draft),
         })
     }
@@ -167,15 +189,13 @@ impl Run {
         Some(format!("In-Reply-To: <{}>\\n", MessageParser::default().parse(&email.text)?.message_id()?))
     }
 
-    /// A message as a mail program quotes it, with one word in each line.
-    fn quote(&mut self, index: usize, draft: &mut Draft) -> Option<String> {
-        let seq: u64 = self.select("message", index, draft)?.parse().ok()?;
-        let event = self.model.conversations[index].events.iter().find(|event| event["seq"] == seq)?;
-        Some(format!(">> {}", event["text"].as_str()?.replace([' ', '\n'], "\\n>> ")))
+    fn message(&mut self, index: usize, draft: &mut Draft) -> Option<String> {
+        self.select("message", index, draft)?;
+        draft.selected_text.clone()
     }
 
     /// The word in a conversation's subject, unless it is redacted.
-    fn subject(&self, index: usize) -> Option<usize> {
+    pub fn subject(&self, index: usize) -> Option<usize> {
         let data =
             self.model.conversations[index].events.iter().flat_map(|event| [&event["data"], &event["set"]]);
         let subject = data.into_iter().find_map(|data| data["customer.subject"].as_str())?;
@@ -189,20 +209,20 @@ impl Run {
 
     /// `{seq.CONTENT}` is the first event that has a random word of that kind, or in a scene the latest word.
     fn select(&mut self, content: &str, index: usize, draft: &mut Draft) -> Option<String> {
-        let mut candidates: Vec<(usize, String)> = Vec::new();
+        let mut candidates: Vec<(usize, Value)> = Vec::new();
         for event in &self.model.conversations[index].events {
             for word in self.words_of(event) {
                 let is_new = candidates.iter().all(|(known, _)| *known != word);
                 // A forwarded file's content is not a text of its event.
                 let is_same_kind = (self.model.words[word].content == "file") == (content == "file");
                 if is_new && is_same_kind && self.model.content_in(word, index) == Some(content) {
-                    candidates.push((word, event["seq"].to_string()));
+                    candidates.push((word, event.clone()));
                 }
             }
         }
-        let (word, seq) = if self.is_scripted { candidates.pop()? } else { self.pick(&candidates)? };
-        draft.selected = vec![word];
-        Some(seq)
+        let (word, event) = if self.is_scripted { candidates.pop()? } else { self.pick(&candidates)? };
+        (draft.selected, draft.selected_text) = (vec![word], event["text"].as_str().map(str::to_owned));
+        Some(event["seq"].to_string())
     }
 
     /// The words in an event and, if it is a file, in the files of the same operation.
