@@ -9,11 +9,10 @@ use regex::Regex;
 use crate::access::openapi::Api;
 use crate::access::script::Request;
 
-const OPTIONS: [&str; 12] = [
+const OPTIONS: [&str; 11] = [
     "name",
     "each",
     "after_step",
-    "shared",
     "weight",
     "on",
     "then",

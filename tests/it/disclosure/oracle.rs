@@ -243,12 +243,10 @@ impl Model {
         covered
     }
 
-    /// Redacts a word or deletes its file. A forwarded file stays.
+    /// Redacts a word or deletes its file.
     pub fn redact(&mut self, word: usize, conversation: usize) {
-        let mut covered: Vec<bool> = (0..self.conversations.len()).map(|it| it == conversation).collect();
-        if self.words[word].content != "file" {
-            covered = self.with_forwards(covered);
-        }
+        let covered =
+            self.with_forwards((0..self.conversations.len()).map(|it| it == conversation).collect());
         self.remove(|index, place| index == word && covered[place.conversation]);
     }
 

@@ -124,17 +124,7 @@ impl Run {
         };
         let mut has_succeeded = false;
         for text in files.iter().map(|seq| text.replace("{each_file}", seq).replace("{each_html}", seq)) {
-            let response = until(&format!("removed words to leave {text}"), || async {
-                let response = self.send(&text, &token).await;
-                let is_removed = |word: &usize| {
-                    let may_read = |since| !self.model.permissions(*word, &reader, since).is_empty();
-                    may_read(0) && !may_read(usize::MAX)
-                };
-                let is_stale =
-                    line.has("shared") && self.model.words_in(&response.body).iter().any(is_removed);
-                (!is_stale).then_some(response)
-            })
-            .await;
+            let response = self.send(&text, &token).await;
             self.check_response(line, &text, &reader, &response).await;
             has_succeeded |= response.status < 300;
         }
