@@ -40,6 +40,7 @@ JSON = {"content-type": "application/json"}
 FORM = {"content-type": "application/x-www-form-urlencoded"}
 MULTIPART = {"content-type": "multipart/form-data; boundary=b"}
 FILE_PART = b'--b\r\ncontent-disposition: form-data; name="file"; filename="a.txt"\r\n\r\n'
+WEBHOOK = f'[webhook.limits]\nurl = "https://actions.invalid"\nsecret = "whsec_{"A" * 32}"\n'
 
 
 class Node(launcher.Node):
@@ -208,7 +209,49 @@ def internal_inputs(node):
         for name, body in toml_inputs(size):
             send = over_http(node, listener, f"PUT {path}", admin | {"if-match": version}, body)
             yield f"{listener} {path[4:]} TOML: {name}", send
+    yield from action_inputs(node)
     yield "ops: 1 MB header", over_http(node, "ops", "GET /livez", {"x": "x" * MIB}, b"")
+
+
+def schema_inputs():
+    """Each name with the `$defs` of a schema, of which `0` is that of the argument, and with the argument."""
+
+    def ref(number):
+        return {"$ref": f"#/$defs/{number}"}
+
+    def tree(leaf, depth):
+        return {"kind": "c", "of": [tree(leaf, depth - 1)]} if depth else leaf
+
+    def branch(kind):
+        return {"type": "object", "properties": {"kind": {"const": kind}, "of": {"items": ref(0)}}}
+
+    recursive = [{"anyOf": [branch(kind) for kind in "abc"]}]
+    yield "recursive", recursive, tree({"kind": "c"}, 14)
+    yield "recursive_invalid", recursive, tree(1, 14)
+    yield "fan_out", [{"allOf": [ref(it + 1)] * 2} for it in range(60)] + [{"type": "string"}], 1
+    yield "cycles", [{"anyOf": [ref(it) for it in range(16)]}] * 16, 1
+    chain = [ref(it + 1) for it in range(400)] + [{"items": ref(0)}]
+    yield "chain", chain, json.loads("[" * 100 + "]" * 100)
+    long_errors = [{"items": {"allOf": [ref(1)] * 50}}, {"enum": [f"value {it}" for it in range(1_000)]}]
+    yield "long_errors", long_errors, [1] * 4_000
+    yield "many_errors", [{"items": {"allOf": [{"type": "string"}] * 6}}], [1] * 4_000
+
+
+def action_tables():
+    tables = WEBHOOK
+    for name, definitions, _ in schema_inputs():
+        properties = {"a": {"$ref": "#/$defs/0"}}
+        schema = json.dumps({"type": "object", "properties": properties, "$defs": dict(enumerate(definitions))})
+        tables += f'[action.{name}]\nwebhook = "limits"\nunits = ["demo"]\ndescription = "A costly schema."\n'
+        tables += f"parameters = '{schema}'\n"
+    return tables
+
+
+def action_inputs(node):
+    headers = JSON | {"authorization": f"Bearer {node.key}"}
+    for name, _, argument in schema_inputs():
+        body = json.dumps({"arguments": {"a": argument}}).encode()
+        yield f"schema: {name}", over_http(node, "staff", f"POST /v1/admin/actions/{name}/test", headers, body)
 
 
 def peer_inputs(node):
@@ -302,9 +345,17 @@ def start(stack, binary, settings, key, tables=""):
     if settings.get("HOLDFAST_NODE__ROLE") != "edge":
         demo = Path(__file__).resolve().parents[2] / "config"
         center = (demo / "demo.toml").read_text() + (demo / "demo-flow.toml").read_text() + tables
+        center += action_tables()
         center += f'\n[gms]\n[key.limits]\nkey_sha256 = "{hashlib.sha256(key.encode()).hexdigest()}"\n'
         (directory / "center.toml").write_text(center + 'roles = ["supervisor", "admin"]\nunits = ["demo"]\n')
     return stack.enter_context(Node(binary, directory, settings, key))
+
+
+def run_schemas(stack, binary, cpu_limit):
+    node = start(stack, binary, {}, "hk_" + secrets.token_hex(32))
+    results = [measure(node, name, send, cpu_limit)[0] for name, send in action_inputs(node)]
+    print(f"peak memory {node.peak_mib()} MiB")
+    return all(results)
 
 
 def run_all(stack, binary, cpu_limit):
@@ -326,11 +377,12 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("binary", type=Path, help="path of the holdfast binary")
     parser.add_argument("--cpu-ms", type=float, default=50, help="CPU limit for one input (default: 50)")
+    parser.add_argument("--schemas", action="store_true", help="measure only the schemas of actions")
     arguments = parser.parse_args()
     _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     with contextlib.ExitStack() as stack:
-        ok = run_all(stack, arguments.binary.resolve(), arguments.cpu_ms)
+        ok = (run_schemas if arguments.schemas else run_all)(stack, arguments.binary.resolve(), arguments.cpu_ms)
     print("verdict:", "ok" if ok else "failed")
     return 0 if ok else 1
 

@@ -255,9 +255,10 @@ impl Collector {
             self.remark("The rest of this email is too long to be shown.");
         }
         if is_html {
-            html::read_email(&source).map_err(|_| Unreadable::TooComplex)
+            html::read_email(&source, &mut self.budget.html).map_err(|_| Unreadable::TooComplex)
         } else if part.mime == "text/enriched" {
-            html::read_email(&parts::enriched_to_html(&source)).map_err(|_| Unreadable::TooComplex)
+            html::read_email(&parts::enriched_to_html(&source), &mut self.budget.html)
+                .map_err(|_| Unreadable::TooComplex)
         } else if is("format", "flowed") {
             Ok((unflow(&source, is("delsp", "yes")), None))
         } else {

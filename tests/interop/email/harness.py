@@ -139,12 +139,12 @@ def files_of(message):
 
 
 class Node(launcher.Node):
-    def __init__(self, servers, tables, settings=None):
+    def __init__(self, servers, tables, settings=None, wrapper=()):
         directory = Path(tempfile.mkdtemp(dir=servers.root))
         (directory / "center.toml").write_text(CENTER + tables)
         self.threads = {}
         super().__init__(
-            [BINARY], directory, {"SSL_CERT_FILE": str(servers.root / "ca.pem")} | (settings or {})
+            [*wrapper, BINARY], directory, {"SSL_CERT_FILE": str(servers.root / "ca.pem")} | (settings or {})
         )
 
     def __exit__(self, failure, *_):

@@ -6,7 +6,8 @@
 #   run.sh drill [EMAILS]       kills nodes and Dovecot under load (default: 2000); needs HOLDFAST_CASSANDRA
 #   run.sh sends [EMAILS]       kills nodes during whole emails (default: 200); needs HOLDFAST_CASSANDRA
 #   run.sh backlog [EMAILS...]  time and memory to drain each backlog (default: 500 5000)
-#   run.sh markup [SHAPE...]    time and memory of HTML emails at a usual size and at ten times that size
+#   run.sh markup [SHAPE...]    time and memory of HTML emails at a usual size and at ten times that size; the
+#                               shape `hostile` is all HTML that multiplies the parser's work
 #   run.sh samples DIRECTORY    classifies and folds the emails that its expected.jsonl lists
 #   run.sh roundcube DIRECTORY  saves pictures of our emails in Roundcube, and checks that its replies fold; needs
 #                               roundcube-core, roundcube-sqlite3, php-cli and the packages of tests/browser

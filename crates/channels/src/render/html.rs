@@ -43,7 +43,8 @@ pub(super) fn link_start(url: &str) -> Option<String> {
 
 fn with_links(text: &str) -> String {
     let link = |word: &str| {
-        let ends = |c: char| ".,;:!?\"'>".contains(c) || c == ')' && !word.contains('(');
+        let has_opening = word.contains('(');
+        let ends = |c: char| ".,;:!?\"'>".contains(c) || c == ')' && !has_opening;
         let (url, rest) = word.split_at(word.trim_end().trim_end_matches(ends).len());
         link_start(url)
             .map_or_else(|| escape(word), |start| format!("{start}{}</a>{}", escape(url), escape(rest)))

@@ -48,7 +48,7 @@ fn html_is_bounded_but_sloppy_markup_passes() {
     {
         assert_eq!(check(&nested.repeat(20_000)), Err(HtmlError::TooDeep), "{nested}");
     }
-    assert_eq!(check(&format!("<p {}>", "a ".repeat(300))), Err(HtmlError::TooComplex));
+    assert_eq!(check(&format!("<p {}>", "a ".repeat(20_000))), Err(HtmlError::TooComplex));
     assert_eq!(check(&" ".repeat(html::BYTES_MAX + 1)), Err(HtmlError::TooLarge));
     for sloppy in
         ["<p>a<br>", "<ul><li>a<li>b</ul>", "<table><tr><td><font>a<td>b</table>", "<svg><path/></svg>"]
@@ -56,6 +56,27 @@ fn html_is_bounded_but_sloppy_markup_passes() {
         assert_eq!(check(&sloppy.repeat(300)), Ok(()), "{sloppy}");
     }
     assert_eq!(imported("deep.html", format!("<h1>Deep</h1>{}a", "<ul><li>".repeat(62))).1, "");
+}
+
+#[test]
+fn what_the_parser_and_the_converter_build_is_bounded() {
+    let attributes = "a ".repeat(20_000);
+    for html in [
+        format!("<p><b title='{}'>{}", "x".repeat(60_000), "<p>a".repeat(100)),
+        format!("<!-- --!><p {attributes}> -->"),
+        format!("</p =\"{attributes}\">"),
+    ] {
+        assert_eq!(html::parse(&html).map(drop), Err(HtmlError::TooComplex));
+    }
+    assert!(html::parse(&format!("<p title='{attributes}'><!-- {attributes} -->")).is_ok());
+    for body in [
+        format!("<table><tr>{}{}", "<th>a".repeat(2_000), "<tr><td>a".repeat(2_000)),
+        "<table><thead></thead><caption>".repeat(40),
+        format!("{}<pre>{}", "<ul><li>".repeat(60), "a\n".repeat(20_000)),
+    ] {
+        let skipped = imported("a.html", format!("<h1>A</h1>{body}")).1;
+        assert!(skipped.contains("too many elements"), "{skipped}");
+    }
 }
 
 #[test]

@@ -10,7 +10,7 @@ use aws_lc_rs::digest::{SHA256, digest};
 use flate2::Compression;
 use flate2::read::DeflateDecoder;
 use flate2::write::DeflateEncoder;
-use holdfast_knowledge::html::parse;
+use holdfast_knowledge::html::{Budget, parse};
 
 use super::{HIDDEN, read_email, to_text};
 use crate::mime::Part;
@@ -137,13 +137,13 @@ impl Body {
 }
 
 fn sanitize(source: &Source, text: &str) -> Result<SanitizedHtml, Withheld> {
-    parse(&source.markup).map_err(|_| Withheld::TooLarge)?;
+    Budget::default().admit_fragment(&source.markup).map_err(|_| Withheld::TooLarge)?;
     let html = Some(source.clean()).filter(|html| html.len() <= HTML_BYTES).ok_or(Withheld::TooLarge)?;
     let probe = probe(&html).filter(|probe| probe.len() <= HTML_BYTES).ok_or(Withheld::TooLarge)?;
     if credentials::occur_in(&probe) {
         return Err(Withheld::Credential);
     }
-    let (shown, _) = read_email(&html).map_err(|_| Withheld::TooLarge)?;
+    let (shown, _) = read_email(&html, &mut Budget::default()).map_err(|_| Withheld::TooLarge)?;
     let lacks_checkbox = text.contains("[x] ") && !shown.contains("[x] ");
     if lacks_checkbox
         || alternative::adds_to(&format!("{shown} {} [embedded content]", credentials::REMOVED), text)

@@ -33,11 +33,12 @@ pub(crate) enum Container {
     Saved,
 }
 
-/// What has been unpacked from one email.
+/// What has been unpacked and parsed of one email.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Budget {
     bytes: usize,
     parts: usize,
+    pub(crate) html: holdfast_knowledge::html::Budget,
 }
 
 pub(crate) struct Unpacked<'a> {

@@ -67,3 +67,25 @@ fn html_is_withheld_with_its_reason() {
         assert_eq!(sanitized(body), Err(why));
     }
 }
+
+#[test]
+fn html_that_is_harmless_only_as_a_document_is_withheld() {
+    let unclosed = format!("<p><b title='{}'>{}", "x".repeat(60_000), "<p>a".repeat(20_000));
+    let mut body = crate::alternatives("", "Hello", &format!("<frameset>{unclosed}"));
+    body.sanitize_html();
+    assert_eq!(body.text, "Hello");
+    assert!(matches!(body.html, Some(Err(holdfast_mail::html::Withheld::TooLarge))));
+}
+
+#[test]
+fn the_html_parts_of_an_email_share_one_budget() {
+    let part = format!(
+        "--b\nContent-Type: text/html\n\n<p><b title='{}'>{}\n",
+        "x".repeat(10_000),
+        "<p>a".repeat(100)
+    );
+    let read = |count| {
+        crate::email("Content-Type: multipart/mixed; boundary=b\n", part.repeat(count)).body.map(drop)
+    };
+    assert_eq!([read(1), read(10)], [Ok(()), Err(holdfast_mail::Unreadable::TooComplex)]);
+}

@@ -1,5 +1,7 @@
 //! Actions and MCP servers: what is accepted, and the mistakes that are named.
 
+use serde_json::{Value, json};
+
 use super::super::level::required;
 use super::super::{Origin, Source, export, read};
 use super::{good, mistakes};
@@ -71,4 +73,77 @@ fn a_schema_cannot_refer_to_a_file() {
     let found = mistakes(&BASE.replace("\"amount\": {}", &reference));
     std::fs::remove_file(path).unwrap();
     assert!(found.contains("without external references"), "{found}");
+}
+
+fn with_amount(schema: &Value) -> String {
+    BASE.replace("\"amount\": {}", &format!("\"amount\": {schema}"))
+}
+
+fn check_amount(schema: &Value, amount: &Value) -> Result<(), String> {
+    let center = good(&with_amount(schema));
+    let arguments = json!({"amount": amount}).to_string();
+    center.action("pay_back", "shop").unwrap().check_arguments(&arguments).map(drop)
+}
+
+fn nested(depth: usize, leaf: Value, wrap: fn(Value) -> Value) -> Value {
+    (0..depth).fold(leaf, |inner, _| wrap(inner))
+}
+
+#[test]
+fn validation_has_a_budget_however_a_schema_refers_to_itself() {
+    for (name, reference) in [
+        (json!({}), json!({"$ref": "#/properties/am%6Funt"})),
+        (json!({"$anchor": "own"}), json!({"$ref": "#own"})),
+        (json!({"$dynamicAnchor": "own"}), json!({"$dynamicRef": "#own"})),
+        (json!({"$id": "https://example.com/own"}), json!({"$ref": "own"})),
+    ] {
+        let branch = |kind| json!({"type": "object", "properties": {"kind": {"const": kind}, "of": {"items": reference}}});
+        let mut schema = name;
+        schema["anyOf"] = ["a", "b", "c"].map(branch).into();
+        let check =
+            |depth, leaf| check_amount(&schema, &nested(depth, leaf, |it| json!({"kind": "c", "of": [it]})));
+        assert_eq!(check(3, json!({})), Ok(()), "{schema}");
+        assert!(check(1, json!(1)).unwrap_err().contains("arguments/amount"), "{schema}");
+        assert!(check(14, json!(1)).unwrap_err().contains("too many steps"), "{schema}");
+    }
+}
+
+#[test]
+fn references_cannot_fan_out_or_overflow_the_stack() {
+    let to = |number: usize| json!({"$ref": format!("#/properties/amount/$defs/{number}")});
+    let schema = |count: usize, each: &dyn Fn(usize) -> Value, last: Value| {
+        let mut schema = to(0);
+        schema["$defs"] =
+            (0..count).map(each).chain([last]).enumerate().map(|(at, it)| (at.to_string(), it)).collect();
+        schema
+    };
+    let fan_out = schema(40, &|at| json!({"allOf": [to(at + 1), to(at + 1)]}), json!({}));
+    assert!(check_amount(&fan_out, &json!(1)).unwrap_err().contains("too many steps"));
+    let chain = schema(40, &|at| to(at + 1), json!({"items": to(0)}));
+    assert_eq!(check_amount(&chain, &json!([1])), Ok(()));
+    assert!(
+        check_amount(&chain, &nested(100, json!(1), |it| json!([it])))
+            .unwrap_err()
+            .contains("too many steps")
+    );
+    let list = json!({"items": {"anyOf": [{"type": "string"}, {"type": "null"}, {"type": "integer"}]}});
+    assert_eq!(check_amount(&list, &vec![1; 4_000].into()), Ok(()));
+}
+
+#[test]
+fn a_schema_that_is_too_costly_to_compile_is_rejected_and_a_stored_one_accepts_nothing() {
+    good(&with_amount(&json!({"pattern": "^[\\p{L} ]{1,40}\\w{1,200}$"})));
+    good(&with_amount(&nested(29, json!({}), |it| json!({"not": it}))));
+    for (schema, expected) in [
+        (json!({"allOf": vec![json!({"pattern": "(a{200}){200}"}); 400]}), "patterns that are too large"),
+        (json!({"pattern": "\\w".repeat(4_000)}), "patterns that are too large"),
+        (nested(120, json!({}), |it| json!({"not": it})), "at most 32 levels"),
+    ] {
+        let text = with_amount(&schema);
+        assert!(mistakes(&text).contains(expected), "{}", mistakes(&text));
+        let stored = read(&[Source { name: "c.toml", text: &text }], Origin::Stored).unwrap().center;
+        assert!(
+            stored.action("pay_back", "shop").unwrap().check_arguments("{}").unwrap_err().contains(expected)
+        );
+    }
 }

@@ -10,6 +10,7 @@ mod mail;
 mod parameters;
 mod request_fields;
 pub mod schema;
+mod schema_cost;
 mod webhook;
 
 pub use action::{ACTIONS_LEVEL, Action, ActionEffect, BindSource, McpServer};

@@ -3,6 +3,7 @@
 use boon::{Compiler, ErrorKind, SchemaIndex, Schemas, SchemeUrlLoader, ValidationError};
 use serde_json::{Map, Value};
 
+use super::schema_cost::{can_validate, check_schema};
 use crate::center::reader::formats::Text;
 use crate::center::reader::{Format, Input, Shape, Written};
 
@@ -20,6 +21,8 @@ const SCHEMA_URL: &str = "holdfast:///parameters";
 pub struct Parameters {
     text: String,
     json: Value,
+    /// Why a stored schema is not compiled. It then accepts no arguments.
+    excess: Option<String>,
 }
 
 /// The format of [`Parameters`].
@@ -30,7 +33,9 @@ impl Format for Schema {
 
     fn read(&self, input: &mut Input<'_>) -> Option<Parameters> {
         let text = Text(SCHEMA_BYTES_MAX).read(input)?;
-        Parameters::parse(text).map_or_else(|problem| input.invalid(clip(problem)), Some)
+        let parameters = Parameters::parse(text).map_or_else(|problem| input.invalid(clip(problem)), Some)?;
+        parameters.excess.iter().for_each(|problem| input.reject_if_new(problem));
+        Some(parameters)
     }
 
     fn write(&self, value: &Parameters) -> Written {
@@ -45,7 +50,7 @@ impl Format for Schema {
 impl Default for Parameters {
     fn default() -> Self {
         let json = serde_json::json!({"properties": {}, "type": "object"});
-        Self { text: json.to_string(), json }
+        Self { text: json.to_string(), json, excess: None }
     }
 }
 
@@ -55,8 +60,11 @@ impl Parameters {
         if json["type"] != "object" {
             return Err("must be a JSON Schema with \"type\": \"object\"".to_owned());
         }
-        compile(&json)?;
-        Ok(Self { text, json })
+        let excess = check_schema(&json).err();
+        if excess.is_none() {
+            compile(&json)?;
+        }
+        Ok(Self { text, json, excess })
     }
 
     /// The schema as it is configured.
@@ -90,8 +98,14 @@ impl Parameters {
             let names: Vec<_> = self.names().collect();
             return Err(clip(format!("unknown argument; expected only [{}]", names.join(", "))));
         }
-        let (schemas, index) = compile(&self.json).map_err(|problem| format!("the schema {problem}"))?;
+        let compiled = self.excess.clone().map_or_else(|| compile(&self.json), Err);
+        let (schemas, index) = compiled.map_err(|problem| format!("the schema {problem}"))?;
         let instance = Value::Object(arguments.clone());
+        if !can_validate(&self.json, &instance) {
+            return Err(
+                "the arguments take too many steps to validate; send fewer or flatter values".to_owned()
+            );
+        }
         schemas.validate(&instance, index).map_err(|error| {
             let mut problems = Vec::new();
             describe(&error, &mut problems);

@@ -1,5 +1,6 @@
-//! Converts untrusted HTML to Markdown. The parser's time grows with the square of the nesting depth, and the
-//! converter is recursive, so size and depth are checked first.
+//! Parses all untrusted HTML within limits, and converts articles to Markdown.
+
+mod budget;
 
 use holdfast_spreadsheet::shorten;
 use htmd::element_handler::{HandlerResult, Handlers};
@@ -8,6 +9,7 @@ use htmd::options::{BulletListMarker, Options};
 use htmd::{Element, HtmlToMarkdown};
 use url::Url;
 
+pub use self::budget::Budget;
 use crate::audience::{Evidence, Fields};
 use crate::hidden::{HiddenElements, VisibleHtml};
 use crate::{Concern, tables};
@@ -16,14 +18,12 @@ use crate::{Concern, tables};
 pub const BYTES_MAX: usize = 2 << 20;
 /// The deepest nesting of elements.
 const DEPTH_MAX: usize = 128;
-/// The same before parsing, when elements without an end tag count as open.
-const UNCLOSED_MAX: usize = 256;
-const TAGS_MAX: usize = 50_000;
-const ATTRIBUTES_MAX: usize = 256;
+/// The Markdown that the converter may build from one document.
+const MARKDOWN_BYTES_MAX: usize = 8 << 20;
+/// A longer URL is not copied into every relative link.
+const BASE_BYTES_MAX: usize = 2_048;
 
 pub(crate) const VOID: &str = "area base br col embed hr img input link meta param source track wbr";
-/// A start tag of one of these ends an open sibling.
-const OPTIONAL_END: &str = "p li dd dt td th tr option";
 const NEVER_TEXT: &str = "head script style noscript template svg img iframe object audio video canvas \
     datalist dialog textarea noembed";
 const NAVIGATION: [&str; 5] = ["nav", "aside", "footer", "select", "dialog"];
@@ -35,7 +35,7 @@ pub enum HtmlError {
     TooLarge,
     #[error("the HTML is nested more than {DEPTH_MAX} levels deep")]
     TooDeep,
-    #[error("the HTML has more than {TAGS_MAX} tags, or a tag with more than {ATTRIBUTES_MAX} attributes")]
+    #[error("the HTML has too many elements, attributes or unclosed tags")]
     TooComplex,
     #[error("the HTML cannot be converted")]
     Invalid,
@@ -43,7 +43,12 @@ pub enum HtmlError {
 
 /// Parses a document, if `htmd` can convert it quickly and within a thread's stack.
 pub fn parse(html: &str) -> Result<Tree, HtmlError> {
-    check_tags(html)?;
+    parse_within(html, &mut Budget::default())
+}
+
+/// Parses one of several documents that share a budget.
+pub fn parse_within(html: &str, budget: &mut Budget) -> Result<Tree, HtmlError> {
+    budget.admit_document(html)?;
     let tree = HtmlToMarkdown::new().html_to_tree(html).map_err(|_| HtmlError::Invalid)?;
     if is_deeper(&tree.root(), DEPTH_MAX) { Err(HtmlError::TooDeep) } else { Ok(tree) }
 }
@@ -54,84 +59,6 @@ fn is_deeper(node: &Node<'_>, depth: usize) -> bool {
 
 pub(crate) fn is_listed(list: &str, name: &str) -> bool {
     list.split(' ').any(|listed| listed == name)
-}
-
-/// Estimates the nesting in one pass.
-fn check_tags(html: &str) -> Result<(), HtmlError> {
-    if html.len() > BYTES_MAX {
-        return Err(HtmlError::TooLarge);
-    }
-    let html = html.to_ascii_lowercase();
-    let mut rest = html.as_str();
-    let mut open = Vec::new();
-    let mut tags = 0;
-    while let Some((_, after)) = rest.split_once('<') {
-        let tag = after.strip_prefix('/').unwrap_or(after);
-        if !tag.starts_with(|c: char| c.is_ascii_alphabetic()) {
-            rest = if after.starts_with("!--") { skip_to(after, "-->") } else { after };
-            continue;
-        }
-        let name = tag.split(|c: char| c.is_ascii_whitespace() || c == '/' || c == '>').next().unwrap_or(tag);
-        let inside;
-        (inside, rest) = tag.split_at(tag_length(tag)?);
-        if after.starts_with('/') {
-            close(&mut open, name);
-        } else if matches!(name, "script" | "style") {
-            rest = skip_to(rest, &format!("</{name}"));
-        } else if !(is_listed(VOID, name) || inside.ends_with('/') && open.contains(&"svg")) {
-            if name == "tr" {
-                open.pop_if(|last| matches!(*last, "td" | "th"));
-            }
-            open.pop_if(|last| *last == name && is_listed(OPTIONAL_END, name));
-            open.push(name);
-        }
-        tags += 1;
-        if open.len() > UNCLOSED_MAX {
-            return Err(HtmlError::TooDeep);
-        } else if tags > TAGS_MAX {
-            return Err(HtmlError::TooComplex);
-        }
-    }
-    Ok(())
-}
-
-fn skip_to<'a>(text: &'a str, end: &str) -> &'a str {
-    text.split_once(end).map_or("", |(_, rest)| rest)
-}
-
-/// Only the end of a table's part is certain to close what is open inside it.
-fn close(open: &mut Vec<&str>, name: &str) {
-    let Some(at) = open.iter().rposition(|open| *open == name) else { return };
-    let is_of_table = matches!(name, "td" | "th" | "tr" | "table") && open[..=at].contains(&"table");
-    if is_of_table || is_listed("ul ol dl select", name) && at + 2 == open.len() {
-        open.truncate(at);
-    } else {
-        open.remove(at);
-    }
-}
-
-/// The bytes before the `>` that ends a tag. The parser compares each attribute with all earlier ones.
-fn tag_length(tag: &str) -> Result<usize, HtmlError> {
-    let mut quote = None;
-    let mut last = 0;
-    let mut is_separated = false;
-    let mut attributes = 0;
-    for (at, byte) in tag.bytes().enumerate() {
-        match (quote, byte) {
-            (Some(open), _) if open == byte => (quote, last, is_separated) = (None, byte, true),
-            (Some(_), _) => {}
-            (None, b'>') => return Ok(at),
-            (None, b'"' | b'\'') if last == b'=' => quote = Some(byte),
-            (None, _) if byte.is_ascii_whitespace() || byte == b'/' => is_separated = true,
-            (None, _) => {
-                (attributes, last) = (attributes + usize::from(std::mem::take(&mut is_separated)), byte);
-            }
-        }
-        if attributes > ATTRIBUTES_MAX {
-            return Err(HtmlError::TooComplex);
-        }
-    }
-    Ok(tag.len())
 }
 
 /// The content of a web page.
@@ -200,6 +127,7 @@ fn add_fields(node: &Node<'_>, fields: &mut Fields) {
 
 /// An absolute URL that a chat may link to.
 pub(crate) fn resolve(target: &str, base: Option<&Url>) -> Option<Url> {
+    let base = base.filter(|base| base.as_str().len() <= BASE_BYTES_MAX);
     let url = Url::options().base_url(base).parse(target).ok()?;
     matches!(url.scheme(), "http" | "https" | "mailto" | "tel").then_some(url)
 }
@@ -225,7 +153,31 @@ fn convert_visible(
     convert(&parse(&visible.html)?.root(), skipped, base)
 }
 
+/// Estimates the Markdown that the converter builds, if each line is indented by `indent`.
+fn markdown_bytes(node: &Node<'_>, indent: usize) -> usize {
+    let tag = node.tag_name();
+    let indent = indent + if matches!(tag, Some("li" | "blockquote")) { 16 } else { 0 };
+    let inner =
+        node.children().iter().map(|child| markdown_bytes(&child, indent)).fold(0, usize::saturating_add);
+    inner.saturating_add(match tag {
+        // Every row gets as many cells as the longest.
+        Some("table") => {
+            let cells = |row: Node<'_>| row.children().iter().filter(|it| it.tag_name().is_some()).count();
+            let mut rows = Vec::new();
+            node.children().iter().for_each(|section| rows.extend(section.children().iter().map(cells)));
+            4 * rows.len() * rows.iter().max().unwrap_or(&0)
+        }
+        // That of an empty table is converted twice.
+        Some("caption") => inner,
+        Some(_) => 16 + indent,
+        None => node.text().map_or(0, |text| text.len() + text.lines().count() * indent),
+    })
+}
+
 fn convert(node: &Node<'_>, skipped: Vec<&str>, base: Option<&Url>) -> Result<String, HtmlError> {
+    if markdown_bytes(node, 0) > MARKDOWN_BYTES_MAX {
+        return Err(HtmlError::TooComplex);
+    }
     let base = base.cloned();
     let link = move |handlers: &dyn Handlers, element: &Element<'_>| {
         let text = handlers.walk_children_content(element.node, element.context);
