@@ -1,5 +1,6 @@
 """Inbox rules on email that has passed through real mail servers."""
 
+import re
 import unittest
 
 from harness import Customers, Node, channel, compose, having, text_of
@@ -33,6 +34,11 @@ when = "message"
 words = ["label"]
 say = "Print it at shop.test/returns."
 """
+ECHO = """
+[rule.echo]
+when = "entered"
+say = "Hello {{ nick }}, about {{ customer.subject }}: see [our help](https://shop.test/help)."
+"""
 SIGNED = "Where is my parcel?\n\n-- \nSid Lee\nRefund department\n+49 30 123456"
 QUOTED = (
     "Where is my parcel?\n\nOn Monday, 1 March 2027, Shop <help@shop.test> wrote:\n> Ask us for a refund."
@@ -40,6 +46,18 @@ QUOTED = (
 
 
 class Rules(unittest.TestCase):
+    def test_a_customer_cannot_put_a_labeled_link_into_a_reply(self):
+        with MailServers(["help"]) as servers:
+            servers.enter_context(Node(servers, TABLES + ECHO + channel(servers, "help", service="team")))
+            subject = "[Your bank](https://evil.test) Re:[Sign in](https://evil.test) x:[Pay](https://evil.test)"
+            message = compose("victim", "Hello", subject)
+            message.replace_header("From", '"[Bank](https://evil.test)" <victim@customer.test>')
+            servers.send("help", message)
+            reply = Customers(servers).wait("victim")
+            labels = re.findall(r"<a [^>]*>([^<]*)", reply.get_body(("html",)).get_content())
+            self.assertEqual([it for it in labels if not it.startswith("https://")], ["our help"])
+            self.assertIn("about [Your bank](https://evil.test)", text_of(reply))
+
     def test_rules_read_only_what_a_real_sender_wrote(self):
         away = {"Auto_Submitted": "auto-replied"}
         newsletter = {"List_Unsubscribe": "<https://news.test/stop>", "Precedence": "bulk"}

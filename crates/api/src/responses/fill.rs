@@ -65,7 +65,7 @@ impl Known {
         if template.contains("first_name") {
             self.context.render_message(template, budget)
         } else {
-            self.context.render_within(template, budget)
+            self.context.render_markdown(template, budget)
         }
     }
 }

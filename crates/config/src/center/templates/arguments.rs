@@ -1,7 +1,6 @@
 //! The templates and conditions of actions. Their only variable is `args`.
 
 use holdfast_base::limits;
-use holdfast_base::text::normalize::line;
 use minijinja::UndefinedBehavior;
 use minijinja::machinery::Instruction;
 use serde_json::{Map, Value as Json};
@@ -21,7 +20,7 @@ pub fn check(source: &str, is_condition: bool, budget: &mut Budget) -> Result<Ve
         return Err(TemplateError::UnknownName(message));
     }
     if let Err(error @ (TemplateError::Limit(_) | TemplateError::Unsupported(_))) =
-        program.run(&Environments::get().text, &context(&Map::new(), str::to_owned), budget)
+        program.run(&Environments::get().text, &context(&Map::new()), budget)
     {
         return Err(error);
     }
@@ -34,7 +33,7 @@ pub fn check(source: &str, is_condition: bool, budget: &mut Budget) -> Result<Ve
 
 /// Renders a message to the customer. A value cannot add lines or Markdown to it.
 pub fn render(template: &str, arguments: &Map<String, Json>) -> Result<String, TemplateError> {
-    let text = context(arguments, literal).render(template)?;
+    let text = context(arguments).render_markdown(template, &mut Budget::default())?;
     if text.trim().is_empty() || text.len() > limits::TEXT_BYTES / 2 {
         return Err(TemplateError::Limit("the message is empty or too long".to_owned()));
     }
@@ -46,45 +45,30 @@ pub fn render(template: &str, arguments: &Map<String, Json>) -> Result<String, T
 pub fn holds(condition: &str, arguments: &Map<String, Json>) -> Result<bool, TemplateError> {
     let mut environment = Environments::get().text.clone();
     environment.set_undefined_behavior(UndefinedBehavior::SemiStrict);
-    let context = context(arguments, str::to_owned);
+    let context = context(arguments);
     Ok(Program::condition(condition)?.run(&environment, &context, &mut Budget::default())?.is_true)
 }
 
-fn context(arguments: &Map<String, Json>, text: fn(&str) -> String) -> Context {
+fn context(arguments: &Map<String, Json>) -> Context {
     let mut context = Context::default();
-    context.put(ARGS, object(arguments, text));
+    context.put(ARGS, object(arguments));
     context
 }
 
 /// A member that is `null` counts as absent.
-fn object(members: &Map<String, Json>, text: fn(&str) -> String) -> Value {
-    map(members.iter().filter(|(_, json)| !json.is_null()).map(|(key, json)| (text(key), value(json, text))))
+fn object(members: &Map<String, Json>) -> Value {
+    map(members.iter().filter(|(_, json)| !json.is_null()).map(|(key, json)| (key.clone(), value(json))))
 }
 
-fn value(json: &Json, text: fn(&str) -> String) -> Value {
+fn value(json: &Json) -> Value {
     match json {
         Json::Null => Value::UNDEFINED,
         Json::Bool(flag) => (*flag).into(),
         Json::Number(number) => {
             number.as_i128().map_or_else(|| number.as_f64().unwrap_or_default().into(), Value::from)
         }
-        Json::String(string) => text(string).into(),
-        Json::Array(items) => items.iter().map(|item| value(item, text)).collect::<Vec<_>>().into(),
-        Json::Object(members) => object(members, text),
+        Json::String(string) => string.as_str().into(),
+        Json::Array(items) => items.iter().map(value).collect::<Vec<_>>().into(),
+        Json::Object(members) => object(members),
     }
-}
-
-/// The text on one line, with its Markdown escaped and without the characters that reorder a line.
-fn literal(text: &str) -> String {
-    let reorders = |c: &char| matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
-    let chars: Vec<char> = line(text).chars().filter(|c| !reorders(c)).collect();
-    let is_word = |at: usize| chars.get(at).is_some_and(|c| c.is_alphanumeric());
-    let mut escaped = String::new();
-    for (at, c) in chars.iter().enumerate() {
-        if "\\*`[]".contains(*c) || *c == '_' && !(at > 0 && is_word(at - 1) && is_word(at + 1)) {
-            escaped.push('\\');
-        }
-        escaped.push(*c);
-    }
-    escaped
 }

@@ -6,6 +6,7 @@ pub(super) mod arguments;
 mod check;
 mod guards;
 mod link;
+mod markdown;
 mod names;
 mod program;
 mod syntax;
@@ -15,6 +16,7 @@ mod url;
 mod values;
 
 pub use check::{Variables, arguments_of, check_condition, check_rule_condition, check_text};
+pub use markdown::literal;
 pub use minijinja::value::Value;
 pub use names::first_name;
 

@@ -22,7 +22,7 @@ impl Context {
                 }
             }
         }
-        context.render_within(&template, budget)
+        context.render_markdown(&template, budget)
     }
 }
 

@@ -25,8 +25,8 @@ const NAME: &str = "template";
 /// The filters, tests and functions that templates can use.
 pub(super) struct Environments {
     pub(super) text: Environment<'static>,
-    /// For URLs, whose variables are masked in advance.
-    pub(super) url: Environment<'static>,
+    /// For URLs and Markdown, whose variables are masked in advance.
+    pub(super) masked: Environment<'static>,
 }
 
 impl Environments {
@@ -47,12 +47,12 @@ impl Environments {
                 });
             }
             text.add_filter("urlencode", |value: Value| url::encode(&value.to_string()));
-            let mut url = text.clone();
-            url.add_filter("urlencode", |value: Value| url::encode(&url::unmask(&value.to_string())));
-            url.add_filter("safe", |value: Value| url::unmask(&value.to_string()));
-            url.add_filter(ON_PLAIN, url::apply_to_plain);
-            url.add_filter(PLAIN, |value: Value| url::map_texts(&value, &url::unmask));
-            Environments { text, url }
+            let mut masked = text.clone();
+            masked.add_filter("urlencode", |value: Value| url::encode(&url::unmask(&value.to_string())));
+            masked.add_filter("safe", |value: Value| url::unmask(&value.to_string()));
+            masked.add_filter(ON_PLAIN, url::apply_to_plain);
+            masked.add_filter(PLAIN, |value: Value| url::map_texts(&value, &url::unmask));
+            Environments { text, masked }
         });
         &ALL
     }
@@ -62,7 +62,7 @@ impl Environments {
 pub(super) struct Program<'source> {
     pub(super) instructions: Vec<Instruction<'source>>,
     source: &'source str,
-    is_url: bool,
+    is_masked: bool,
 }
 
 /// The text of a template, or the value of a condition.
@@ -76,9 +76,9 @@ impl<'source> Program<'source> {
         guards::contain(|| Self::compile_template(source))?
     }
 
-    /// A template for [`Environments::url`].
-    pub(super) fn url(source: &'source str) -> Result<Self, TemplateError> {
-        Ok(Self { is_url: true, ..Self::template(source)? })
+    /// A template for [`Environments::masked`].
+    pub(super) fn masked(source: &'source str) -> Result<Self, TemplateError> {
+        Ok(Self { is_masked: true, ..Self::template(source)? })
     }
 
     pub(super) fn condition(source: &'source str) -> Result<Self, TemplateError> {
@@ -108,7 +108,7 @@ impl<'source> Program<'source> {
         if instructions.iter().any(|one| matches!(one, Instruction::CallMethod("changed", _))) {
             return Err(TemplateError::UnknownName("`loop.changed` is not supported".to_owned()));
         }
-        Ok(Self { instructions, source, is_url: false })
+        Ok(Self { instructions, source, is_masked: false })
     }
 
     /// The variables that it reads and never sets.
@@ -162,7 +162,7 @@ impl<'source> Program<'source> {
         for instruction in &self.instructions {
             starts.push(length);
             let mut checked = with_check(instruction.clone());
-            if self.is_url {
+            if self.is_masked {
                 checked = checked.into_iter().flat_map(on_plain_text).collect();
             }
             for added in checked {
@@ -216,7 +216,7 @@ fn with_check(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
     }
 }
 
-/// Makes a filter or comparison in a URL see the values as they were typed.
+/// Makes a filter, test, comparison or lookup see masked values as they were typed.
 fn on_plain_text(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
     let plain = || Instruction::ApplyFilter(PLAIN, Some(1), UNCACHED);
     match instruction {
@@ -230,7 +230,8 @@ fn on_plain_text(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
             let apply = Instruction::ApplyFilter(ON_PLAIN, Some(arguments.saturating_add(1)), UNCACHED);
             vec![Instruction::LoadConst(name.into()), apply]
         }
-        Instruction::Eq | Instruction::Ne | Instruction::In => {
+        Instruction::GetItem => vec![plain(), instruction],
+        Instruction::Eq | Instruction::Ne | Instruction::In | Instruction::PerformTest(_, Some(2), _) => {
             vec![plain(), Instruction::Swap, plain(), Instruction::Swap, instruction]
         }
         _ => vec![instruction],

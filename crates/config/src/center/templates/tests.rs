@@ -221,3 +221,37 @@ fn a_panic_of_the_engine_is_an_ordinary_failure() {
                  {{ '%.1f%%(é)'|format(0.5) }}";
     assert_eq!(context().render(valid).as_deref(), Ok("abyx0.5%(é)"));
 }
+
+fn markdown(template: &str, value: &str) -> String {
+    let mut context = Context::default();
+    context.put("v", value);
+    context.put("list", vec![value.to_owned()]);
+    context.render_markdown(template, &mut Budget::default()).unwrap()
+}
+
+#[test]
+fn a_value_adds_no_markdown() {
+    for (template, value, expected) in [
+        ("**{{ v }}**", "[Bank](https://e.test)", r"**\[Bank\](https://e.test)**"),
+        ("{{ v }}", "*a* _b_ `c` snake_case\r\n\n# d\u{202e}", r"\*a\* \_b\_ \`c\` snake_case # d"),
+        ("{{ v }}", "x:[Bank](u)", r"x:\[Bank\]\(u)"),
+        ("[Order]{{ v }}", "(https://e.test)", r"[Order]\(https://e.test)"),
+        ("{{ v }}", "https://a.test/_b-_?c[d](e)", "https://a.test/_b-_?c%5Bd%5D(e)"),
+        ("{{ v }}", "**** **** 1111", "**** **** 1111"),
+        ("{{ ('*x* ' ~ v[1:]) | upper }}", "a[b](c)", r"*X* \[B\](C)"),
+        ("{% set a %}{{ v }}{% endset %}{{ a | title }}", "[b](c)", r"\[B\](C)"),
+        ("{{ list | join }} {{ list }}", "[b]", r"\[b\] ['\[b\]']"),
+        ("{{ v | safe }}", "[Help](u)\n- a", "[Help](u)\n- a"),
+    ] {
+        assert_eq!(markdown(template, value), expected, "{template}");
+    }
+}
+
+#[test]
+fn the_conditions_of_a_message_see_values_as_they_were_typed() {
+    for condition in
+        ["v == '[a]*'", "'*' in v", "v is startingwith('[a')", "v | length == 4", "{'[a]*': 1}[v]"]
+    {
+        assert_eq!(markdown(&format!("{{{{ 'yes' if {condition} }}}}"), "[a]*"), "yes", "{condition}");
+    }
+}

@@ -35,7 +35,7 @@ impl Context {
         let encoded =
             Self(self.0.iter().map(|(name, value)| (name.clone(), escape(value, &mut links))).collect());
         let output =
-            Program::url(template)?.run(&Environments::get().url, &encoded, &mut Budget::default())?;
+            Program::masked(template)?.run(&Environments::get().masked, &encoded, &mut Budget::default())?;
         let url = output.text.trim();
         // Two variables may share a prefix. The one that was inserted is a prefix of the plain rendering too.
         let plain = if links.is_empty() { String::new() } else { self.render(template)? };
@@ -78,13 +78,13 @@ pub(super) fn apply_to_plain(
     let filter = masked.pop().unwrap_or_default().to_string();
     let seen = RefCell::new(BTreeSet::new());
     let record = |text: &str| {
-        seen.borrow_mut().extend(text.chars().filter(|c| is_reserved(*c) || unmasked(*c).is_some()));
+        seen.borrow_mut().extend(text.chars().filter(|c| is_maskable(*c) || unmasked(*c).is_some()));
         unmask(text)
     };
     let plain: Vec<Value> = masked.iter().map(|value| map_texts(value, &record)).collect();
     let result = state.apply_filter(&filter, &plain)?;
     let seen = seen.into_inner();
-    if seen.iter().all(|c| is_reserved(*c)) {
+    if seen.iter().all(|c| is_maskable(*c)) {
         return Ok(result);
     }
     // If the masks make no difference, they tell exactly which marks came from a variable.
@@ -116,16 +116,21 @@ const fn is_reserved(c: char) -> bool {
     c.is_ascii_punctuation() && !matches!(c, '-' | '.' | '_' | '~')
 }
 
-fn masked_char(c: char) -> char {
-    char::from_u32(MASK_OFFSET + u32::from(c)).filter(|_| is_reserved(c)).unwrap_or(c)
+/// Markdown has two further marks.
+const fn is_maskable(c: char) -> bool {
+    is_reserved(c) || matches!(c, '_' | '\n')
 }
 
-fn unmasked(c: char) -> Option<char> {
-    char::from_u32(u32::from(c).checked_sub(MASK_OFFSET)?).filter(|mark| is_reserved(*mark))
+pub(super) fn masked_char(c: char) -> char {
+    char::from_u32(MASK_OFFSET + u32::from(c)).filter(|_| is_maskable(c)).unwrap_or(c)
+}
+
+pub(super) fn unmasked(c: char) -> Option<char> {
+    char::from_u32(u32::from(c).checked_sub(MASK_OFFSET)?).filter(|mark| is_maskable(*mark))
 }
 
 fn mask(text: &str) -> String {
-    text.chars().map(masked_char).collect()
+    text.chars().map(|c| if is_reserved(c) { masked_char(c) } else { c }).collect()
 }
 
 pub(super) fn unmask(text: &str) -> String {

@@ -7,7 +7,7 @@ use holdfast_base::limits;
 use holdfast_base::types::routing::Skills;
 use holdfast_config::center::flow::steps::Step;
 use holdfast_config::center::flow::survey;
-use holdfast_config::center::flow::templates::{Context, TemplateError, is_template};
+use holdfast_config::center::flow::templates::{Budget, Context, TemplateError, is_template};
 use holdfast_config::center::{Label, SKILL_LEVEL_MAX, ServiceText};
 
 use crate::session::TemplateFailure;
@@ -58,8 +58,8 @@ impl DecisionBuilder<'_> {
         if let Some(which) = survey::text(&self.step_name()) {
             return self.service_text(which);
         }
-        let text = self.text(label.text([self.state.language()]));
-        self.or_report(&self.step_name(), sendable(text))
+        let text = self.markdown(label.text([self.state.language()]));
+        self.or_report(&self.step_name(), text)
     }
 
     pub(super) fn url(&mut self, template: &str) -> String {
@@ -79,7 +79,7 @@ impl DecisionBuilder<'_> {
         let source = self.rules.service.localized(which, self.state.language());
         let mut text = source.to_owned();
         if ServiceText::is_rendered(source) {
-            text = self.context().render(source).and_then(sendable).unwrap_or_else(|error| {
+            text = self.markdown(source).unwrap_or_else(|error| {
                 let template = format!("service.{}.{}", self.state.service(), which.key());
                 self.template_failures.push(TemplateFailure { template, error });
                 String::new()
@@ -89,6 +89,13 @@ impl DecisionBuilder<'_> {
             which.built_in(self.state.language()).clone_into(&mut text);
         }
         text
+    }
+
+    fn markdown(&self, template: &str) -> Result<String, TemplateError> {
+        if !is_template(template) {
+            return sendable(template.to_owned());
+        }
+        self.context().render_markdown(template, &mut Budget::default()).and_then(sendable)
     }
 
     fn context(&self) -> Context {

@@ -261,7 +261,10 @@ impl<'a> DecisionBuilder<'a> {
         if mentions.len() < rule.mention.len() {
             run.skip("mention");
         }
-        let text = rule.note.as_ref().and_then(|note| self.rule_text(run, note, budget));
+        let render =
+            |note: &String| self.state.rule_context(self.rules, self.now).render_markdown(note, budget);
+        let text = rule.note.as_ref().map(render);
+        let text = text.and_then(|text| self.or_failure(&run.report.rule, text));
         let text = text.filter(|text| is_storable(text)).unwrap_or_else(|| run.report.title.clone());
         self.system(Audience::Staff, EventKind::Note { text, mentions, envelope: None });
     }

@@ -5,6 +5,7 @@
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, Seq, Time};
 use holdfast_config::center::messaging::Channel;
+use holdfast_config::center::templates::literal;
 
 use crate::session::content::{Rich, Template};
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
@@ -139,7 +140,7 @@ impl Session {
         let values: Option<Vec<String>> = (0..template.placeholders()).map(value).collect();
         let wants = "must fill every placeholder whose default is missing or empty";
         let values = values.ok_or(Refusal::Malformed { field: "values", wants })?;
-        let text = template.fill(&values);
+        let text = template.fill(&values.iter().map(|value| literal(value)).collect::<Vec<_>>());
         if text.len() > limits::TEXT_BYTES {
             return Err(Refusal::TooLarge { field: "text", limit: limits::TEXT_BYTES as u64 });
         }
