@@ -149,6 +149,20 @@ groups:
           summary: An email is waiting in a channel's inbox.
           description: 'The oldest email of {{ $labels.channel }} has waited {{ $value | humanizeDuration }}.'
           runbook_url: docs/runbook/alerts.md#holdfastemailwaiting
+      - alert: HoldfastEmailSetAside
+        # A new process counts the email before its first scrape, so increase() would miss it.
+        expr: |-
+          sum by (namespace, job, channel) (
+            holdfast_email_review_total{reason="fatal"} unless (
+              holdfast_email_review_total{reason="fatal"} == holdfast_email_review_total{reason="fatal"} offset 1h
+              unless on (namespace, job, instance) resets(process_cpu_seconds_total[1h]) > 0
+            )
+          ) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: An email was set aside, because two processes ended while they read it.
+          description: 'It is in the review folder of {{ $labels.channel }}, and no agent has seen it.'
+          runbook_url: docs/runbook/alerts.md#holdfastemailsetaside
       - alert: HoldfastUndeliverable
         expr: |-
           sum by (namespace, job, kind, name) (increase(holdfast_deliveries_total{outcome=~"failed|undelivered"}[30m])) >= 10

@@ -431,6 +431,22 @@ tests:
         eval_time: 20m
         exp_samples:
           - {labels: '{alertname="HoldfastEmailWaiting", severity="warning", job="bad"}', value: 1}
+  - name: an email is set aside for the first time, again after a restart, or long ago
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_email_review_total{channel="mail",reason="fatal",instance="1",job="first"}', values: _x100 1+0x30}
+      - {series: 'holdfast_email_review_total{channel="mail",reason="fatal",instance="1",job="again"}', values: 1+0x130}
+      - {series: 'process_cpu_seconds_total{instance="1",job="again"}', values: 0+1x100 0+1x30}
+      - {series: 'holdfast_email_review_total{channel="mail",reason="fatal",instance="1",job="good"}', values: 1+0x130}
+      - {series: 'holdfast_email_review_total{channel="mail",reason="spam",instance="1",job="good"}', values: 0+1x130}
+      - {series: 'process_cpu_seconds_total{instance="1",job="good"}', values: 0+1x130}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 110m
+        exp_samples:
+          - {labels: '{alertname="HoldfastEmailSetAside", severity="warning", job="first"}', value: 1}
+          - {labels: '{alertname="HoldfastEmailSetAside", severity="warning", job="again"}', value: 1}
   - name: a provider rejects many messages, a small share of them, or a few of very few
     interval: 1m
     input_series:

@@ -147,8 +147,8 @@ struct ReviewPage {
 #[derive(Serialize, ToSchema)]
 struct ReviewEmail {
     /// `too_large`, `too_complex`, `malformed`, `unreadable`, `no_sender`, `own_address`, `unknown_bounce`,
-    /// `rejected`, `unavailable`, `spam` (staff have marked its sender) or `junk` (the mail server has sorted
-    /// it out).
+    /// `rejected`, `unavailable`, `fatal` (it has twice ended the process that read it), `spam` (staff have
+    /// marked its sender) or `junk` (the mail server has sorted it out).
     reason: &'static str,
     /// Set if the caller may release it.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -213,7 +213,7 @@ metrics! {
          do not run the maintenance task.";
     EMAIL_REVIEW = Counter "holdfast_email_review_total" ["channel", "reason"] "emails"
         "Emails for the review folder, by reason: `too_large`, `too_complex`, `malformed`, `no_sender`, \
-         `own_address`, `unknown_bounce`, `rejected`, `spam`.";
+         `own_address`, `unknown_bounce`, `rejected`, `spam`, `fatal`.";
     DELIVERIES = Counter "holdfast_deliveries_total" ["kind", "name", "outcome"] "attempts"
         "Delivery attempts by kind (channel, webhook, push, email), name and outcome: sent, \
          possibly_duplicated, retrying, unknown, failed, skipped, undelivered.";

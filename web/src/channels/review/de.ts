@@ -21,6 +21,7 @@ export default {
   no_sender: "Keine Absenderadresse",
   own_address: "Von Ihrer eigenen Adresse gesendet",
   unknown_bounce: "Zustellbericht zu einer unbekannten E-Mail oder zu Cc oder Bcc eines abgeschlossenen Gesprächs",
+  fatal: "Zurückgestellt, weil der Server beim Lesen zweimal ausgefallen ist. Sie finden sie über die Eingangszeit.",
   rejected: "Konnte nicht gespeichert werden",
   unavailable: "Der Mailserver kann sie nicht öffnen",
 };

@@ -21,6 +21,7 @@ export default {
   no_sender: "No sender address",
   own_address: "Sent from your own address",
   unknown_bounce: "Delivery report for an unknown email, or for a Cc or Bcc of a completed conversation",
+  fatal: "Set aside, because the server stopped twice while reading it. Find it by its time of arrival.",
   rejected: "Could not be stored",
   unavailable: "The mail server cannot open it",
 } as const;

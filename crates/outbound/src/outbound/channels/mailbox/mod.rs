@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `connect`, `imap` | The IMAP connection and its commands |
 //! | `reader` | Polls one mailbox |
+//! | `tries` | Sets aside an email that ends its reader's process |
 //! | `origin` | Decides who wrote an email |
 //! | `quoted` | Collects the texts that a reply may quote |
 //! | `receive` | Decides where an email belongs, and converts it |
@@ -38,6 +39,7 @@ mod send;
 mod spam;
 mod stored;
 mod thread;
+mod tries;
 
 use std::sync::{Arc, Weak};
 use std::time::Duration;
@@ -61,6 +63,7 @@ use holdfast_conversation::session::event::CHANNEL_TEXT_BYTES;
 use holdfast_shard_api::api::Wait;
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_store::runtime::oneshot;
+use tokio::sync::RwLock;
 
 use super::Channels;
 use crate::outbound::Shared;
@@ -131,9 +134,10 @@ impl Channels {
 
     /// Never returns.
     async fn read_mailboxes(&self, mailboxes: &[(String, Mailbox)]) {
+        let turns = RwLock::new(());
         let mut readers = Vec::new();
         for (name, mailbox) in mailboxes {
-            readers.push(Reader::new(self, name, mailbox).run());
+            readers.push(Reader::new(self, name, mailbox, &turns).run());
         }
         join_all(readers).await;
         pending::<()>().await;

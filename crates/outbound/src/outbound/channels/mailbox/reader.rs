@@ -1,5 +1,5 @@
-//! Polls one mailbox. It holds one email in memory at a time. Everything that it remembers may be lost, because an
-//! email that is read again is a duplicate.
+//! Polls one mailbox. It holds one email in memory at a time. Except for its [tries](super::tries),
+//! everything that it remembers may be lost, because an email that is read again is a duplicate.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -17,10 +17,12 @@ use holdfast_shard_api::api::messaging::inbound::{
 };
 use holdfast_store::metrics;
 use jiff::Timestamp;
+use tokio::sync::RwLock;
 
 use super::envelope;
 use super::imap::{Connection, Listed, is_rejection};
 use super::receive::{Arrival, Intake, Review};
+use super::tries::{TRIES_MAX, Tries};
 use crate::outbound::channels::activity::report_disconnected;
 use crate::outbound::channels::{Channels, Topic, system};
 
@@ -64,6 +66,10 @@ pub(super) struct Reader<'a> {
     channels: &'a Channels,
     name: &'a str,
     mailbox: &'a Mailbox,
+    /// Shared by all readers. A second try runs alone, so that no other mailbox's email is blamed for it.
+    turns: &'a RwLock<()>,
+    /// `None` until the first email.
+    tries: Option<Tries>,
     validity: u32,
     /// By UID, with the time of arrival.
     emails: BTreeMap<u32, (Time, Progress)>,
@@ -77,13 +83,20 @@ pub(super) struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    pub(super) fn new(channels: &'a Channels, name: &'a str, mailbox: &'a Mailbox) -> Self {
+    pub(super) fn new(
+        channels: &'a Channels,
+        name: &'a str,
+        mailbox: &'a Mailbox,
+        turns: &'a RwLock<()>,
+    ) -> Self {
         let emails = BTreeMap::new();
         let delayed = BTreeSet::new();
         Self {
             channels,
             name,
             mailbox,
+            turns,
+            tries: None,
             validity: 0,
             emails,
             delayed,
@@ -123,13 +136,18 @@ impl<'a> Reader<'a> {
         let validity = imap.select(&self.mailbox.folder).await?;
         let uids = imap.search(&since(self.mailbox.starts_at())).await?;
         let mut next_move = Time(0);
-        for batch in self.begin_poll(validity, uids).chunks(BATCH) {
+        if self.tries.is_none() && !uids.is_empty() {
+            self.tries = Tries::load(self.channels, self.name).await;
+        }
+        'emails: for batch in self.begin_poll(validity, uids).chunks(BATCH) {
             let listing = if self.lists_singly { Ok(Vec::new()) } else { imap.list(batch).await };
             self.lists_singly |= listing.is_err();
             let listing = listing?;
             for &uid in batch {
                 let listed = listing.iter().find(|it| it.uid == uid).copied();
-                self.read(&mut imap, uid, listed).await?;
+                if !self.try_email(&mut imap, uid, listed).await? {
+                    break 'emails;
+                }
                 if self.channels.runtime.now() >= next_move {
                     next_move = self.save_progress(&mut imap).await?;
                 }
@@ -158,6 +176,7 @@ impl<'a> Reader<'a> {
     fn begin_poll(&mut self, validity: u32, mut uids: Vec<u32>) -> Vec<u32> {
         let is_same_folder = std::mem::replace(&mut self.validity, validity) == validity;
         self.emails.retain(|uid, _| is_same_folder && uids.binary_search(uid).is_ok());
+        self.tries.iter_mut().for_each(|tries| tries.retain(validity, &uids));
         self.delayed.clear();
         self.polls = (self.polls + 1) % RETRY_POLLS;
         uids.retain(|uid| match self.emails.get(uid).map(|(_, progress)| progress) {
@@ -168,21 +187,45 @@ impl<'a> Reader<'a> {
         uids
     }
 
-    /// An email that the server does not list or return keeps waiting.
-    async fn read(&mut self, imap: &mut Connection, uid: u32, listed: Option<Listed>) -> Result<(), Reason> {
+    /// An email that the server does not list or return keeps waiting. False if the store is unavailable.
+    async fn try_email(
+        &mut self,
+        imap: &mut Connection,
+        uid: u32,
+        listed: Option<Listed>,
+    ) -> Result<bool, Reason> {
         let seen = listed.map_or_else(|| self.channels.runtime.now(), |it| it.arrived);
         let entry = self.emails.entry(uid).or_insert((seen, Progress::Waiting { failed_fetches: 0 }));
         if let (_, Progress::Waiting { failed_fetches }) = entry {
             *failed_fetches = failed_fetches.saturating_add(1);
         }
         let listed = if listed.is_some() { listed } else { imap.list(&[uid]).await?.pop() };
-        let Some(listed @ Listed { arrived, size, .. }) = listed else { return Ok(()) };
+        let Some(listed @ Listed { arrived, .. }) = listed else { return Ok(true) };
         if arrived < self.mailbox.starts_at() {
             self.emails.insert(uid, (arrived, Progress::Old));
-            return Ok(());
+            return Ok(true);
         }
         // While the store fails, a batch takes minutes.
         self.report_oldest();
+        let (channels, name, turns) = (self.channels, self.name, self.turns);
+        let unfinished = self.tries.as_ref().map_or(0, |tries| tries.of(uid));
+        let _turn = if unfinished == 0 { Ok(turns.read().await) } else { Err(turns.write().await) };
+        if unfinished >= TRIES_MAX {
+            if channels.set_aside(name, listed).await {
+                self.emails.insert(uid, (arrived, self.finish(Some(Review::Fatal))));
+                return Ok(true);
+            }
+        } else if let Some(tries) = &mut self.tries
+            && let Some(_attempt) = tries.begin(channels, name, uid).await
+        {
+            return self.read(imap, listed).await.map(|()| true);
+        }
+        self.emails.insert(uid, (arrived, Progress::Waiting { failed_fetches: 0 }));
+        Ok(false)
+    }
+
+    async fn read(&mut self, imap: &mut Connection, listed: Listed) -> Result<(), Reason> {
+        let Listed { uid, arrived, size } = listed;
         let wanted = if size > EMAIL_BYTES { HEADER_BYTES } else { EMAIL_BYTES + 1 };
         let Some(raw) = imap.try_fetch(uid, 0..wanted).await? else { return Ok(()) };
         let read = if self.channels.router.center().level >= UNPACKING_LEVEL {

@@ -66,6 +66,8 @@ pub(super) enum Review {
     UnknownBounce,
     Rejected,
     Spam,
+    /// It has ended the processes that read it.
+    Fatal,
 }
 
 impl Review {
@@ -79,6 +81,7 @@ impl Review {
             Self::UnknownBounce => "unknown_bounce",
             Self::Rejected => "rejected",
             Self::Spam => "spam",
+            Self::Fatal => "fatal",
         }
     }
 }

@@ -92,6 +92,9 @@ impl Channels {
             Unread { reason: UNAVAILABLE, folder: mailbox.review_folder.clone(), ..Unread::default() };
         let Some(listed) = imap.list(&[uid]).await?.pop() else { return Ok(unread) };
         unread.arrived = Some(listed.arrived);
+        if self.is_set_aside(channel, listed).await? {
+            return Ok(Unread { reason: Review::Fatal.label(), ..unread });
+        }
         // For an oversized email, the mailbox reader derived the email's id from the first `HEADER_BYTES`
         // bytes. Fetch the same bytes, so that the id matches.
         let wanted = if listed.size > EMAIL_BYTES { HEADER_BYTES } else { 2 * HEADER_BYTES };

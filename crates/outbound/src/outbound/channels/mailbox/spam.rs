@@ -64,6 +64,9 @@ impl Channels {
                 return Ok(false);
             }
             let Some(listed) = imap.list(&[uid]).await?.pop() else { return Ok(false) };
+            if self.is_set_aside(channel, listed).await? {
+                return Ok(false);
+            }
             let Some(raw) = imap.fetch(uid, 0..2 * HEADER_BYTES).await? else { return Ok(false) };
             let email = self.blocking(move || Email::read(&raw, listed.size)).await;
             let (center, secret) = (self.router.center(), self.router.secret());
