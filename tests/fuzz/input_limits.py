@@ -241,7 +241,9 @@ def action_tables():
     tables = WEBHOOK
     for name, definitions, _ in schema_inputs():
         properties = {"a": {"$ref": "#/$defs/0"}}
-        schema = json.dumps({"type": "object", "properties": properties, "$defs": dict(enumerate(definitions))})
+        schema = json.dumps(
+            {"type": "object", "properties": properties, "$defs": dict(enumerate(definitions))}
+        )
         tables += f'[action.{name}]\nwebhook = "limits"\nunits = ["demo"]\ndescription = "A costly schema."\n'
         tables += f"parameters = '{schema}'\n"
     return tables
@@ -251,7 +253,10 @@ def action_inputs(node):
     headers = JSON | {"authorization": f"Bearer {node.key}"}
     for name, _, argument in schema_inputs():
         body = json.dumps({"arguments": {"a": argument}}).encode()
-        yield f"schema: {name}", over_http(node, "staff", f"POST /v1/admin/actions/{name}/test", headers, body)
+        yield (
+            f"schema: {name}",
+            over_http(node, "staff", f"POST /v1/admin/actions/{name}/test", headers, body),
+        )
 
 
 def peer_inputs(node):
@@ -382,7 +387,9 @@ def main():
     _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     with contextlib.ExitStack() as stack:
-        ok = (run_schemas if arguments.schemas else run_all)(stack, arguments.binary.resolve(), arguments.cpu_ms)
+        ok = (run_schemas if arguments.schemas else run_all)(
+            stack, arguments.binary.resolve(), arguments.cpu_ms
+        )
     print("verdict:", "ok" if ok else "failed")
     return 0 if ok else 1
 

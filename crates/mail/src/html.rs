@@ -8,8 +8,8 @@ mod sanitize;
 use std::collections::BTreeSet;
 
 pub use holdfast_knowledge::html::HtmlError;
-use holdfast_knowledge::html::{Budget, parse_within};
-use htmd::node::Node;
+use holdfast_knowledge::html::{Budget, parse, parse_within};
+use htmd::node::{Node, Tree};
 
 use self::history::Marker;
 pub(crate) use self::sanitize::Source;
@@ -79,19 +79,18 @@ pub struct PlainText {
 
 /// Converts a document or a fragment.
 pub fn to_text(html: &str) -> Result<PlainText, HtmlError> {
-    let writer = convert(html, Writer::default(), &mut Budget::default())?;
+    let writer = convert(&parse(html)?, Writer::default());
     Ok(PlainText { is_cut: writer.text.len() >= TEXT_BYTES, text: writer.text, images: writer.images })
 }
 
 /// The text of an email with a mark for whatever it omits, and the previous email within it.
 pub(crate) fn read_email(html: &str, budget: &mut Budget) -> Result<(String, Option<HtmlQuote>), HtmlError> {
-    let writer = convert(html, Writer { is_email: true, ..Writer::default() }, budget)?;
+    let writer = convert(&parse_within(html, budget)?, Writer { is_email: true, ..Writer::default() });
     let quote = history::find(&writer.text, writer.markers);
     Ok((writer.text, quote))
 }
 
-fn convert(html: &str, mut writer: Writer, budget: &mut Budget) -> Result<Writer, HtmlError> {
-    let tree = parse_within(html, budget)?;
+fn convert(tree: &Tree, mut writer: Writer) -> Writer {
     let mut stack = vec![Visit::Enter(tree.root())];
     while let Some(visit) = stack.pop().filter(|_| writer.text.len() < TEXT_BYTES) {
         match visit {
@@ -111,7 +110,7 @@ fn convert(html: &str, mut writer: Writer, budget: &mut Budget) -> Result<Writer
             }
         }
     }
-    Ok(writer)
+    writer
 }
 
 impl Writer {

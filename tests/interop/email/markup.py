@@ -39,7 +39,9 @@ HOSTILE = {
     "unclosed": lambda: [unclosed(49_000)],
     "copied-attribute": lambda: [f'<p><b title="{"x" * 60_000}">' + "<p>a" * 20_000],
     "copied-attributes": lambda: [f"<p><b {numbered('a{} ', 250)}>" + "<p>a" * 49_000],
-    "compared-attributes": lambda: [numbered(f"<b id={{}} {numbered('a{} ', 200)}>", 100) + "<b></b>" * 20_000],
+    "compared-attributes": lambda: [
+        numbered(f"<b id={{}} {numbered('a{} ', 200)}>", 100) + "<b></b>" * 20_000
+    ],
     "merged-attributes": lambda: [numbered("<body a{0} b{0} c{0} d{0}>", 45_000)],
     "after-comment": lambda: [f"<!-- --!><p {numbered('a{} ', 200_000)}> -->"],
     "end-tag": lambda: [f"""</p ="{numbered(" a{}", 200_000)}">"""],

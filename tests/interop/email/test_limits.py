@@ -70,7 +70,7 @@ class Limits(unittest.TestCase):
         with MailServers(["help"]) as servers, capped_node(servers) as node:
             for name in ("unclosed", "copied-attribute"):
                 receive_hostile(servers, node, name, HOSTILE[name]())
-                self.assertTrue(node.wait(node.session(name), type="notice"))
+                self.assertIn("email too complex", str(node.events(node.session(name))))
             listed = node.call("/v1/channels/help/review")["emails"]
             self.assertEqual([it["reason"] for it in listed], ["too_complex"] * 2)
 

@@ -49,7 +49,9 @@ class Rules(unittest.TestCase):
     def test_a_customer_cannot_put_a_labeled_link_into_a_reply(self):
         with MailServers(["help"]) as servers:
             servers.enter_context(Node(servers, TABLES + ECHO + channel(servers, "help", service="team")))
-            subject = "[Your bank](https://evil.test) Re:[Sign in](https://evil.test) x:[Pay](https://evil.test)"
+            subject = (
+                "[Your bank](https://evil.test) Re:[Sign in](https://evil.test) x:[Pay](https://evil.test)"
+            )
             message = compose("victim", "Hello", subject)
             message.replace_header("From", '"[Bank](https://evil.test)" <victim@customer.test>')
             servers.send("help", message)

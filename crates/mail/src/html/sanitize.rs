@@ -4,6 +4,8 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::io::{Read as _, Write as _};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 use ammonia::{Builder, UrlRelative};
 use aws_lc_rs::digest::{SHA256, digest};
@@ -11,13 +13,16 @@ use flate2::Compression;
 use flate2::read::DeflateDecoder;
 use flate2::write::DeflateEncoder;
 use holdfast_knowledge::html::{Budget, parse};
+use htmd::node::Tree;
 
-use super::{HIDDEN, read_email, to_text};
+use super::{HIDDEN, Writer, convert};
 use crate::mime::Part;
 use crate::{Body, alternative, credentials};
 
 /// The largest sanitized HTML, and the largest probe.
 const HTML_BYTES: usize = 256 << 10;
+/// The styles that are filtered. The parser can repeat one in every paragraph.
+const STYLE_BYTES: usize = 4 * HTML_BYTES;
 const ATTRIBUTES: &str =
     "style dir align valign bgcolor color face size border cellpadding cellspacing colspan rowspan width";
 const PROPERTIES: &str = "color background background-color font font-family font-size font-style font-weight \
@@ -83,11 +88,15 @@ impl Source {
     }
 
     /// The markup with only formatting, tables, links and pictures. An attached picture is `cid:` and its hash.
-    fn clean(&self) -> String {
+    /// `None` if it is too large.
+    fn clean(&self) -> Option<String> {
+        Budget::default().admit_fragment(&self.markup).ok()?;
+        let styles = Arc::new(AtomicUsize::new(0));
+        let counted = styles.clone();
         let pictures = self.pictures.clone();
         let own_attributes =
             [("a", "href"), ("img", "src alt height"), ("ol", "start type"), ("li", "value")];
-        Builder::default()
+        let html = Builder::default()
             .add_tags("address big font section tfoot".split(' '))
             .rm_tags("area details map summary".split(' '))
             .clean_content_tags(HIDDEN.into_iter().chain(["audio", "object", "video"]).collect())
@@ -100,9 +109,14 @@ impl Source {
             .filter_style_properties(PROPERTIES.split(' ').collect())
             .url_schemes(HashSet::from(["http", "https", "mailto", "tel", "cid"]))
             .url_relative(UrlRelative::Deny)
-            .attribute_filter(move |_, name, value| attribute(name, value, &pictures))
+            .attribute_filter(move |_, name, value| {
+                let before =
+                    counted.fetch_add(if name == "style" { value.len() } else { 0 }, Ordering::Relaxed);
+                if before > STYLE_BYTES { None } else { attribute(name, value, &pictures) }
+            })
             .clean(&self.markup)
-            .to_string()
+            .to_string();
+        (html.len() <= HTML_BYTES && styles.load(Ordering::Relaxed) <= STYLE_BYTES).then_some(html)
     }
 }
 
@@ -137,13 +151,13 @@ impl Body {
 }
 
 fn sanitize(source: &Source, text: &str) -> Result<SanitizedHtml, Withheld> {
-    Budget::default().admit_fragment(&source.markup).map_err(|_| Withheld::TooLarge)?;
-    let html = Some(source.clean()).filter(|html| html.len() <= HTML_BYTES).ok_or(Withheld::TooLarge)?;
-    let probe = probe(&html).filter(|probe| probe.len() <= HTML_BYTES).ok_or(Withheld::TooLarge)?;
+    let html = source.clean().ok_or(Withheld::TooLarge)?;
+    let tree = parse(&html).map_err(|_| Withheld::TooLarge)?;
+    let probe = Some(probe(&tree)).filter(|probe| probe.len() <= HTML_BYTES).ok_or(Withheld::TooLarge)?;
     if credentials::occur_in(&probe) {
         return Err(Withheld::Credential);
     }
-    let (shown, _) = read_email(&html, &mut Budget::default()).map_err(|_| Withheld::TooLarge)?;
+    let shown = convert(&tree, Writer { is_email: true, ..Writer::default() }).text;
     let lacks_checkbox = text.contains("[x] ") && !shown.contains("[x] ");
     if lacks_checkbox
         || alternative::adds_to(&format!("{shown} {} [embedded content]", credentials::REMOVED), text)
@@ -156,8 +170,7 @@ fn sanitize(source: &Source, text: &str) -> Result<SanitizedHtml, Withheld> {
 }
 
 /// Its text, its text nodes without separators, and its attribute values.
-fn probe(html: &str) -> Option<String> {
-    let tree = parse(html).ok()?;
+fn probe(tree: &Tree) -> String {
     let (mut joined, mut values) = (String::new(), BTreeSet::new());
     let mut stack = vec![tree.root()];
     while let Some(node) = stack.pop() {
@@ -170,8 +183,9 @@ fn probe(html: &str) -> Option<String> {
         }
         stack.extend(node.next_sibling().into_iter().chain(node.first_child()));
     }
-    let readings: Vec<String> = [to_text(html).ok()?.text, joined].into_iter().chain(values).collect();
-    Some(readings.join(PROBE_SEPARATOR))
+    let readings: Vec<String> =
+        [convert(tree, Writer::default()).text, joined].into_iter().chain(values).collect();
+    readings.join(PROBE_SEPARATOR)
 }
 
 /// The HTML in [`SanitizedHtml::deflated`]; `None` if the bytes are invalid.
