@@ -179,13 +179,14 @@ class LargeResponses(unittest.TestCase):
     def configuration_requests(self):
         edits = {"edits": [{"section": "agent", "name": "ann", "set": {"nick": "Annie"}}]}
         self.call("staff POST /v1/admin/config/changes", edits, "1")
-        self.call("ops PUT /v1/config", self.center.encode(), "2")
+        self.call("ops PUT /v1/config?force=changes", self.center.encode(), "2")
         self.call("ops PUT /v1/responses", b'[response.hello]\ntext = "Hello"\n', "0")
         for path, body in (
             ("changes", edits),
             ("password-resets", {"agents": ["ann"]}),
             ("reapply", {"version": 3}),
             ("rollback", {"version": 2}),
+            ("undo", {"version": 3}),
         ):
             yield f"staff POST /v1/admin/config/{path}?dry_run=true", body, "3"
         yield "staff POST /v1/admin/flows/night/trial", {}

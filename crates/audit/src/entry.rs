@@ -127,7 +127,8 @@ pub struct Entry {
     /// The id of the HTTP request.
     #[store(11, default)]
     pub request_id: String,
-    /// How many occurrences the entry stands for; in a `gap` entry, how many were lost.
+    /// How many occurrences the entry stands for; in a `gap` entry, how many were lost, or 0 if that is
+    /// unknown.
     #[store(12)]
     pub count: u64,
 }

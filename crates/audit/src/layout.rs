@@ -6,6 +6,7 @@
 //! | `access` + start of a quarter hour | Time and id | An entry |
 //! | `object` + session or contact id | Time and id | A copy of an entry that names this id |
 //! | `periods` + `change` or `access` | Start of a period | Nothing; it lists the partitions that have entries |
+//! | `running` + a node | Time and id | Nothing; the node has started and not stopped cleanly |
 
 use std::collections::BTreeSet;
 
@@ -84,6 +85,10 @@ pub(crate) fn object_partition(id: SessionId) -> Bytes {
     [b"object".as_slice(), &id.0].concat().into()
 }
 
+pub(crate) fn running_partition(node: &str) -> Bytes {
+    [b"running".as_slice(), node.as_bytes()].concat().into()
+}
+
 /// Up to `limit` rows with positions in `range`, newest first, and whether there are more.
 pub(crate) async fn read_newest(
     rows: &dyn Rows,
@@ -103,13 +108,6 @@ pub(crate) async fn read_newest(
 
 /// The rows of these entries, their copies and their periods. Writing it again changes nothing.
 pub(crate) fn batch(entries: &[Entry]) -> Batch {
-    let put = |partition, at, value| Mutation::Put {
-        table: Table::Audit,
-        partition,
-        clustering: key(at),
-        value,
-        timestamp: STAMP,
-    };
     let periods: BTreeSet<_> =
         entries.iter().map(|entry| (entry.class, entry.class.period(entry.at))).collect();
     let listed =
@@ -123,6 +121,10 @@ pub(crate) fn batch(entries: &[Entry]) -> Batch {
             .extend(partitions.map(|partition| put(partition, position(entry.at, entry.id), value.clone())));
     }
     Batch { mutations }
+}
+
+pub(crate) fn put(partition: Bytes, at: Position, value: Bytes) -> Mutation {
+    Mutation::Put { table: Table::Audit, partition, clustering: key(at), value, timestamp: STAMP }
 }
 
 pub(crate) fn delete(partition: Bytes, at: Position) -> Mutation {

@@ -4,11 +4,13 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use bytes::Bytes;
 use holdfast_base::types::Time;
 use holdfast_store::runtime::Runtime;
-use holdfast_store::store::rows::{Rows, WriteError};
+use holdfast_store::store::rows::{Batch, Rows, WriteError};
 use parking_lot::Mutex;
 
+use crate::layout::Position;
 use crate::queue::{QUEUE_ENTRIES, Queue};
 use crate::{Class, Entry, Event, Outcome, StoreError, layout};
 
@@ -31,7 +33,22 @@ struct Inner {
     /// Starts at a random number, so that nodes do not collide.
     next_id: AtomicU64,
     queue: Mutex<Queue>,
-    flushing: tokio::sync::Mutex<()>,
+    /// Held during a flush.
+    run: tokio::sync::Mutex<Option<Run>>,
+}
+
+/// The row that says that a node is running. If the next start finds it, the queue was lost.
+struct Run {
+    partition: Bytes,
+    /// What to store if an earlier run did not end. Its position is that of the row.
+    gap: Entry,
+    is_stored: bool,
+}
+
+impl Run {
+    const fn position(&self) -> Position {
+        layout::position(self.gap.at, self.gap.id)
+    }
 }
 
 impl AuditLog {
@@ -51,7 +68,7 @@ impl AuditLog {
             is_enabled: Box::new(is_enabled),
             next_id: AtomicU64::new(runtime.random() as u64 >> 1),
             queue: Mutex::default(),
-            flushing: tokio::sync::Mutex::default(),
+            run: tokio::sync::Mutex::default(),
         });
         let weak = Arc::downgrade(&inner);
         Arc::clone(&runtime).spawn(Box::pin(async move {
@@ -67,6 +84,18 @@ impl AuditLog {
             }
         }));
         Self(inner)
+    }
+
+    /// Marks the node as running until [`Self::close`], and records a `gap` if it still is. `identity` must be
+    /// the same after a restart. If the store fails, the next flush tries again.
+    pub async fn open(&self, identity: &str) {
+        let event = Event::new("system", "gap").detail("the node did not stop cleanly");
+        let gap = Entry { count: 0, ..self.entry(Class::Access, &event, Outcome::Done) };
+        let partition = layout::running_partition(identity);
+        *self.0.run.lock().await = Some(Run { partition, gap, is_stored: false });
+        if let Err(error) = self.flush().await {
+            tracing::warn!(%error, "cannot store audit entries; retrying every second");
+        }
     }
 
     /// The name of this node.
@@ -132,13 +161,42 @@ impl AuditLog {
     /// Stores the queue and the sums of the current minute, before the node stops.
     pub async fn close(&self) {
         self.0.queue.lock().close_tallies(Time(u64::MAX));
-        if let Err(error) = self.flush().await {
+        if let Err(error) = self.within_timeout(self.end_run()).await {
             tracing::warn!(%error, "the node stops with audit entries that are not stored");
         }
     }
 
+    async fn end_run(&self) -> Result<(), StoreError> {
+        self.write_queue().await?;
+        let Some(run) = self.0.run.lock().await.take().filter(|run| run.is_stored) else { return Ok(()) };
+        let mutations = vec![layout::delete(run.partition.clone(), run.position())];
+        Ok(self.0.rows.write(Batch { mutations }).await?)
+    }
+
+    /// A retry writes the same rows. Earlier runs are deleted last, so that an interruption loses no `gap`.
+    async fn begin_run(&self, run: &Run) -> Result<(), StoreError> {
+        let rows = &*self.0.rows;
+        let (found, _) =
+            layout::read_newest(rows, run.partition.clone(), 0..Position::MAX, BATCH_ENTRIES).await?;
+        let mut earlier = found.iter().map(layout::position_of).collect::<Result<Vec<_>, _>>()?;
+        earlier.retain(|at| *at != run.position());
+        let mutations = vec![layout::put(run.partition.clone(), run.position(), Bytes::new())];
+        rows.write(Batch { mutations }).await?;
+        if !earlier.is_empty() {
+            self.write(std::slice::from_ref(&run.gap)).await?;
+            let mutations = earlier.into_iter().map(|at| layout::delete(run.partition.clone(), at)).collect();
+            rows.write(Batch { mutations }).await?;
+        }
+        Ok(())
+    }
+
     async fn write_queue(&self) -> Result<(), StoreError> {
-        let _flushing = self.0.flushing.lock().await;
+        let mut run = self.0.run.lock().await;
+        let can_write = (self.0.is_enabled)() && self.0.rows.admits().is_none();
+        if let Some(run) = run.as_mut().filter(|run| !run.is_stored && can_write) {
+            self.begin_run(run).await?;
+            run.is_stored = true;
+        }
         // Bounded, because requests keep adding entries. The extra round stores a `gap` entry.
         for _ in 0..=QUEUE_ENTRIES / BATCH_ENTRIES {
             let entries = {

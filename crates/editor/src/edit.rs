@@ -141,6 +141,7 @@ impl Edit {
 }
 
 /// New values for a text.
+#[derive(Clone)]
 pub(crate) struct Draft<'a> {
     base: &'a Snapshot,
     pub values: Value,

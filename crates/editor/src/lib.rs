@@ -14,7 +14,7 @@
 //! | `redact`, `outline` | Hides secrets in values, comments and messages; a text with the positions of its secrets |
 //! | `snapshot`, `graph` | The entries of a version; the diagram of a flow |
 //! | `changes`, `diff` | The differences between versions, by key and by line |
-//! | `edit`, `restore`, `access` | Edits; rollbacks and overwritten changes; who gains or loses access |
+//! | `edit`, `restore`, `access` | Edits; rollbacks, undoing and overwritten changes; whether the caller loses access |
 //! | `flow` | Converts between the text of a flow and its steps |
 //! | `review`, `staffing` | Validates a proposal; finds the queues that it leaves without agents |
 
@@ -34,14 +34,14 @@ mod snapshot;
 mod staffing;
 mod values;
 
-pub use access::{Caller, RegainedAccess};
+pub use access::Caller;
 pub use changes::{Change, ChangeKind, Changes};
 pub use diff::{Diff, DiffLine, Hunk, LineKind};
 pub use edit::{Edit, Finding};
 pub use flow::FlowText;
 pub use graph::{Branch, BranchKind, Graph, GraphStep};
 pub use restore::Overwrite;
-pub use review::{Proposal, Report, Review, retention_delay_warning};
+pub use review::{Proposal, RegainedAccess, Report, Review, retention_delay_warning};
 pub use schema::SectionKind;
 pub use snapshot::{Entry, EntryDetail, EntryPage, SectionSummary, Snapshot};
 pub use values::ConfigTable;

@@ -1,17 +1,19 @@
-//! Returns to earlier values: a rollback, and console changes that an applied file overwrote.
+//! Returns to earlier values: a rollback, the undoing of one version, and console changes that an applied file
+//! overwrote. None of them restores access.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use holdfast_config::center;
+use holdfast_base::limits::PROBLEMS_MAX;
+use holdfast_config::center::{self, Origin};
 use serde_json::Value;
 
 use crate::changes::{Changes, Delta, deltas};
 use crate::edit::{Draft, Finding};
 use crate::redact::address;
 use crate::schema::{Node, entry_path};
-use crate::snapshot::Snapshot;
-use crate::values;
+use crate::snapshot::{Snapshot, read};
+use crate::values::{self, child_path};
 
 const PASSWORD: &str = "password_hash";
 /// Describes the password, and so stays with it.
@@ -50,6 +52,62 @@ fn keep_secrets(old: &mut Value, current: &Value, node: Node) {
             keep_secrets(value, current, node.child(key));
         }
     }
+}
+
+/// `current` without the changes from `before` to `after`, or an error for each that was changed again since.
+pub(crate) fn undo<'a>(
+    [before, after]: [&Snapshot; 2],
+    current: &'a Snapshot,
+) -> Result<Draft<'a>, Vec<Finding>> {
+    let mut draft = Draft::new(current);
+    let mut conflicts = Vec::new();
+    for delta in deltas(&after.outline.values, &before.outline.values) {
+        let now = values::get(&current.outline.values, &delta.path());
+        let has_entry =
+            values::get(&current.outline.values, &entry_path(delta.section, delta.name)).is_some();
+        if now == delta.from && (has_entry || delta.key.is_empty()) {
+            restore(&mut draft, &delta, before);
+        } else if now != delta.to {
+            let conflict =
+                Finding::new("conflicts with a later change; undo that one first, or edit the value");
+            conflicts.push(Finding { path: delta.path().join("."), ..conflict });
+        }
+    }
+    conflicts.truncate(PROBLEMS_MAX);
+    if conflicts.is_empty() { Ok(draft) } else { Err(conflicts) }
+}
+
+/// Sets the value that a delta leads to. A flow gets the comments that it has in `source`.
+fn restore(draft: &mut Draft<'_>, delta: &Delta<'_>, source: &Snapshot) {
+    let path = delta.path();
+    let flow = delta.to.filter(|steps| delta.key.is_empty() && steps.is_array());
+    match flow.and_then(|steps| Some((source.entry_text(&path)?, steps))) {
+        Some((text, steps)) => draft.put_flow(&path, text, steps.clone()),
+        None => draft.put(&path, delta.to.cloned()),
+    }
+}
+
+/// Keeps the value of `current` wherever the draft would grant more access, and returns a warning for each.
+pub(crate) fn withhold_access(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<Finding> {
+    // The review reports the errors of an invalid draft.
+    let Ok(parsed) = read(&draft.clone().write().text, Origin::Stored) else { return Vec::new() };
+    let value = |path: &[String]| values::get(&current.outline.values, path);
+    let mut warnings = Vec::new();
+    for grant in parsed.center.grants_beyond(current.center()) {
+        let is_whole = grant.key.is_empty() || value(&grant.table).is_none() && !grant.is_separable();
+        let path = if is_whole { grant.table.clone() } else { child_path(&grant.table, &grant.key) };
+        if values::get(&draft.values, &path) == value(&path) {
+            continue;
+        }
+        draft.put(&path, value(&path).cloned());
+        if !is_whole && grant.key == PASSWORD {
+            let flag = child_path(&grant.table, TEMPORARY);
+            draft.put(&flag, value(&flag).cloned());
+        }
+        let warning = Finding::new("is not restored, because that would give back access that was revoked");
+        warnings.push(Finding { path: path.join("."), ..warning });
+    }
+    warnings
 }
 
 /// Consecutive console versions, and the applied file that followed them.
@@ -99,11 +157,7 @@ impl Overwrite {
                 skipped.push(Finding { path: path.join("."), ..warning });
                 continue;
             }
-            let flow = delta.to.filter(|steps| delta.key.is_empty() && steps.is_array());
-            match flow.and_then(|steps| Some((self.console.entry_text(&path)?, steps))) {
-                Some((text, steps)) => draft.put_flow(&path, text, steps.clone()),
-                None => draft.put(&path, delta.to.cloned()),
-            }
+            restore(&mut draft, &delta, &self.console);
         }
         (draft, skipped)
     }

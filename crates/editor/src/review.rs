@@ -9,13 +9,13 @@ use holdfast_config::center::{self, Center, Difference, Origin, Problem, RETENTI
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::access::{Caller, RegainedAccess, regained};
+use crate::access::Caller;
 use crate::changes::{Change, Changes, Delta, deltas};
 use crate::diff::Diff;
 use crate::edit::{Draft, Edit, Edited, Finding};
 use crate::graph::Graph;
 use crate::outline::{Outline, scrubber};
-use crate::restore::{Overwrite, roll_back};
+use crate::restore::{Overwrite, roll_back, undo, withhold_access};
 use crate::snapshot::{Snapshot, read};
 use crate::{staffing, values};
 
@@ -25,6 +25,8 @@ pub enum Proposal {
     Edits(Vec<Edit>),
     /// The text of an earlier version, with the current secrets.
     Rollback(Arc<Snapshot>),
+    /// Reverts the changes from the first version to the second, and keeps later ones.
+    Undo([Arc<Snapshot>; 2]),
     /// The console changes that an applied file overwrote.
     Reapply(Overwrite),
 }
@@ -51,15 +53,23 @@ pub struct Report {
     pub graphs: BTreeMap<String, Graph>,
     /// Whether the caller would no longer be an admin.
     pub removes_own_access: bool,
-    /// Who regains access through a rollback or through restored changes.
+    /// Always empty, because no rollback restores access. Generated clients require the field.
     pub regained_access: Vec<RegainedAccess>,
+}
+
+/// An agent, key or sign-in provider with its roles.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
+pub struct RegainedAccess {
+    pub section: &'static str,
+    pub name: String,
+    pub roles: Vec<&'static str>,
 }
 
 impl Proposal {
     fn edits(&self) -> &[Edit] {
         match self {
             Self::Edits(edits) => edits,
-            Self::Rollback(_) | Self::Reapply(_) => &[],
+            Self::Rollback(_) | Self::Undo(_) | Self::Reapply(_) => &[],
         }
     }
 
@@ -68,6 +78,7 @@ impl Proposal {
     pub fn fingerprint(&self) -> String {
         match self {
             Self::Edits(edits) => text_hash(&serde_json::json!(edits).to_string()),
+            Self::Undo([before, after]) => text_hash(before.text()) + &text_hash(after.text()),
             Self::Rollback(version) | Self::Reapply(Overwrite { file: version, .. }) => {
                 text_hash(version.text())
             }
@@ -81,16 +92,25 @@ impl Proposal {
             .unwrap_or_else(|errors| Review { report: Report { errors, ..Report::default() }, result: None })
     }
 
-    fn try_review(&self, base: &Snapshot, caller: &Caller) -> Result<Review, Vec<Finding>> {
-        let (draft, mut warnings) = match self {
+    /// The new values, and a warning for each that is left out.
+    fn draft<'a>(&'a self, base: &'a Snapshot) -> Result<(Draft<'a>, Vec<Finding>), Vec<Finding>> {
+        let (mut draft, mut warnings) = match self {
             Self::Edits(edits) => {
                 let mut draft = Draft::new(base);
                 draft.apply(edits)?;
-                (draft, Vec::new())
+                return Ok((draft, Vec::new()));
             }
             Self::Rollback(old) => (roll_back(old, base), Vec::new()),
+            Self::Undo([before, after]) => (undo([before, after], base)?, Vec::new()),
             Self::Reapply(overwrite) => overwrite.reapply(base),
         };
+        warnings.extend(withhold_access(&mut draft, base));
+        warnings.truncate(PROBLEMS_MAX);
+        Ok((draft, warnings))
+    }
+
+    fn try_review(&self, base: &Snapshot, caller: &Caller) -> Result<Review, Vec<Finding>> {
+        let (draft, mut warnings) = self.draft(base)?;
         let edited = draft.write();
         if edited.text.len() > CENTER_BYTES {
             return Err(vec![Finding::new(format!(
@@ -112,7 +132,7 @@ impl Proposal {
             Err(errors) => {
                 let errors = locate(errors.iter().collect(), &outline);
                 return Ok(Review {
-                    report: Report { errors, changes, diff, ..Report::default() },
+                    report: Report { errors, warnings, changes, diff, ..Report::default() },
                     result: None,
                 });
             }
@@ -141,7 +161,7 @@ impl Proposal {
             diff,
             graphs: flows.filter_map(|edit| Some((edit.name.clone(), result.graph(&edit.name)?))).collect(),
             removes_own_access: caller.loses_access(old, new),
-            regained_access: if matches!(self, Self::Edits(_)) { Vec::new() } else { regained(old, new) },
+            regained_access: Vec::new(),
         };
         Ok(Review { report, result: Some(result) })
     }

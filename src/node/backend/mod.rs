@@ -9,6 +9,7 @@ mod erasure;
 mod export;
 mod figures;
 pub(super) mod files;
+mod initial;
 mod knowledge;
 #[cfg(test)]
 mod maps;
@@ -23,28 +24,26 @@ mod watch;
 use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::Context as _;
 use holdfast_api::http::address::Proxies;
 use holdfast_api::policy::{Permission, permits};
 use holdfast_api::staff::admin;
 use holdfast_api::{AuditLine, auth};
-use holdfast_audit::AuditLog;
-use holdfast_base::limits;
-use holdfast_config::center::version::{Provenance, VersionSource};
+use holdfast_audit::{AuditLog, Class, Event, Outcome};
+use holdfast_config::center::Center;
 use holdfast_core::shard::membership::Isolated;
 use holdfast_indexer::Indexer;
 use holdfast_outbound::decisions::DecisionLog;
 use holdfast_outbound::files::sweep::Sweeper;
 use holdfast_outbound::outbound::Outbound;
 use holdfast_outbound::outbound::digest::DigestJob;
-use holdfast_shard_api::api::{ApplyError, RequestError, StaffRouter, Wait};
+use holdfast_shard_api::api::{StaffRouter, Wait};
 use holdfast_statistics::maintenance::{MaintenanceTask, ServiceLevelMetrics};
 use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::{Pending, Rows};
 
 use super::assembly::{Build, Built, Peering, Within};
-use super::cli::demo::{self, Initial};
+use super::cli::demo::Initial;
 use super::config::{Create, Millis, Role, Settings, StoreKind};
 use super::encryption::Keys;
 use super::lifecycle::Lifecycle;
@@ -53,11 +52,10 @@ use super::ops::{self, Admit, ClusterAdmin, Person};
 
 /// Builds a node on the configured store.
 struct NodeBuilder {
-    /// Used if the store has no configuration.
     initial: Initial,
 }
 
-/// The builder for `role`. A node applies `initial` if its store has no configuration.
+/// The builder for `role`.
 #[must_use]
 pub fn build(role: Role, initial: Initial) -> Box<dyn Build> {
     match role {
@@ -100,9 +98,13 @@ impl Build for NodeBuilder {
                 StoreKind::Embedded => embedded::start(&settings, &runtime, &lifecycle).await?,
                 StoreKind::Cassandra => cassandra::start(&settings, &runtime, (&lifecycle, peer)).await?,
             };
-            initialize(running.router.as_ref(), &runtime, self.initial).await?;
+            let (router, before) = (running.router.clone(), running.router.center());
+            initial::initialize(&*router, &*runtime, settings.store.kind, self.initial).await?;
             let restored = (running.router.journals().status(), running.decisions.clone());
             let built = built(&settings, runtime.clone(), running)?;
+            if let Some(log) = built.within.as_ref().and_then(|within| within.ops.audit_log.as_ref()) {
+                open_audit_log(log, &settings, [&before, &router.center()]).await;
+            }
             restore::finish(&settings.node.name, restored, &*runtime, &lifecycle).await?;
             Ok(built)
         })
@@ -201,6 +203,17 @@ fn start_audit_log(settings: &Settings, router: &dyn StaffRouter) -> AuditLog {
     AuditLog::start(rows, runtime, &settings.node.name, is_enabled)
 }
 
+/// Also records what changed `--center` files did to the accounts.
+async fn open_audit_log(log: &AuditLog, settings: &Settings, [before, now]: [&Center; 2]) {
+    if before.version > 0 && now.version > before.version {
+        let event = Event::new("system", admin::audit::ACCOUNT_CHANGE);
+        let events = admin::audit::account_changes(&event, before, now);
+        events.iter().for_each(|event| log.record(Class::Change, event, Outcome::Done));
+    }
+    // A container may get a new name at each start.
+    log.open(if settings.store.kind == StoreKind::Embedded { "" } else { &settings.node.name }).await;
+}
+
 /// An unusable directory does not stop the node: the indexer logs the error and retries.
 fn start_indexer(
     settings: &Settings,
@@ -225,78 +238,6 @@ fn start_indexer(
 fn client_rules(settings: &Settings) -> (auth::creations::Bounds, Proxies) {
     let Create { per_address, per_node } = settings.create;
     (auth::creations::Bounds { per_address, per_node }, Proxies::new(settings.listen.proxies.0.clone()))
-}
-
-/// Fills a store that has no configuration yet.
-async fn initialize(
-    router: &dyn StaffRouter,
-    runtime: &Arc<dyn Runtime>,
-    initial: Initial,
-) -> anyhow::Result<()> {
-    let (is_demo, has_inbox, text) = match initial {
-        Initial::Center(text) => (text.as_deref() == Some(demo::CENTER), false, text),
-        Initial::Sample(options) => {
-            (true, options.sample_inbox, sample::center(&options, router, &**runtime).await?)
-        }
-    };
-    if apply_initial_center(router, runtime, text).await? && is_demo {
-        apply_demo_responses(router).await?;
-        knowledge::fill_demo(router).await?;
-        if has_inbox {
-            holdfast_sample::fill_inbox(router).await.context("cannot generate the sample inbox")?;
-        }
-    }
-    Ok(())
-}
-
-/// Applies the initial configuration if the store has none, and returns whether it did. Retries unknown
-/// outcomes, which occur while the store is starting.
-async fn apply_initial_center(
-    router: &dyn StaffRouter,
-    runtime: &Arc<dyn Runtime>,
-    initial: Option<String>,
-) -> anyhow::Result<bool> {
-    let Some(text) = initial else { return Ok(false) };
-    let is_left_from_demo =
-        |hash: &str| !hash.is_empty() && demo::CENTER.contains(hash) && !text.contains(hash);
-    if router.center().agents.values().any(|agent| is_left_from_demo(&agent.password)) {
-        tracing::warn!(
-            "the store has agents with the demo's public password, and --center is ignored because the store \
-             already has a configuration; run `holdfast apply`, or start with an empty store"
-        );
-    }
-    if let Ok(Some((version, active))) = router.center_text(None).await
-        && active != text
-    {
-        tracing::info!(
-            version,
-            "the initial configuration is ignored, because the store has a different one; change it in the \
-             console or with `holdfast apply`"
-        );
-    }
-    while router.center().version == 0 {
-        let seed = Provenance { source: VersionSource::Seed, ..Provenance::default() };
-        match router.apply_center_as(0, text.clone(), seed).await {
-            Ok(_) => return Ok(true),
-            // Another node was first, or an earlier attempt with an unknown outcome succeeded.
-            Err(ApplyError::Conflict { .. }) => break,
-            Err(ApplyError::Request(error @ RequestError::Unknown)) => {
-                tracing::warn!(%error, "the initial configuration may not be stored yet; retrying");
-                runtime.sleep(Duration::from_millis(limits::START_AGAIN_MS.0)).await;
-            }
-            Err(error) => return Err(error).context("the initial contact center configuration"),
-        }
-    }
-    Ok(false)
-}
-
-/// Stores the demo's standard responses. They are optional, so a conflict or a busy store does not fail
-/// startup.
-async fn apply_demo_responses(router: &dyn StaffRouter) -> anyhow::Result<()> {
-    match router.apply_responses(0, demo::RESPONSES.to_owned()).await {
-        Ok(_) | Err(ApplyError::Conflict { .. } | ApplyError::Request(_)) => Ok(()),
-        Err(error) => Err(error).context("the demo's standard responses"),
-    }
 }
 
 /// The first shutdown step: tells HTTP clients to use another node, while this one can still respond to them.

@@ -2,16 +2,18 @@
 //! running node. `apply` sends the number of the version on which its change is based. The node rejects the
 //! change if another version has become active.
 
-use std::io::IsTerminal as _;
 use std::path::PathBuf;
+use std::sync::Arc;
 
-use anyhow::{Context as _, bail};
+use anyhow::{Context as _, anyhow, bail};
 use holdfast_base::limits;
 use holdfast_base::text::encoding;
+use holdfast_config::center::version::Force;
 use holdfast_config::center::{self, Center, Origin, Parsed, Problem, Source};
+use holdfast_editor::{Caller, Finding, Proposal, Review, Snapshot};
 
 use super::super::exit::Exit;
-use super::admin::consequences::{confirm_overwrite, warn_of_overwritten, warn_of_retention};
+use super::admin::consequences::{confirm_discard, warn_of_overwritten, warn_of_retention};
 use super::remote::{CONFIG, Node, block_on};
 use super::{Apply, Diff, Export, Remote, Wrong};
 
@@ -43,7 +45,7 @@ pub fn read_for_store(
 /// configuration logs the same warnings.
 pub fn read_quietly(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
     // Use the lenient rules for stored configurations: an upgraded node must still start with a file that an
-    // earlier release accepted. The node applies the file only if the store is empty, and checks the file
+    // earlier release accepted. The node applies the file only if it is new to the store, and checks the file
     // against the current rules at that point.
     read_files(files, Origin::Stored).map(|(center, text, _)| (center, text))
 }
@@ -115,6 +117,18 @@ fn check_rollback(version: u64, text: String, is_encrypted: bool) -> Result<(Cen
     Ok((center, text))
 }
 
+/// The text that rolls `active` back to `old`, as the console does it.
+fn roll_back(old: &str, active: &str) -> anyhow::Result<String> {
+    let parse = |text| Snapshot::parse(text).map_err(|line| anyhow!("this release cannot read line {line}"));
+    let rollback = Proposal::Rollback(Arc::new(parse(old)?));
+    let Review { report, result } = rollback.review(&parse(active)?, &Caller::Key(String::new()));
+    let describe = |Finding { path, message, .. }: &Finding| format!("{path}: {message}");
+    let warnings = report.warnings.iter().filter(|warning| warning.message != Problem::LITERAL_SECRET);
+    warnings.for_each(|warning| eprintln!("warning: {}", describe(warning)));
+    let errors: Vec<_> = report.errors.iter().map(describe).collect();
+    Ok(result.ok_or_else(|| Wrong(errors.join("\n")))?.text().to_owned())
+}
+
 /// Runs `apply`, which activates either the given files or an earlier version.
 pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
@@ -123,24 +137,32 @@ pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
         Some(_) => None,
     };
     block_on(async {
-        let (current, _) = node.fetch(CONFIG, None).await?;
+        let (current, active) = node.fetch(CONFIG, None).await?;
         let base = options.base.unwrap_or(current);
         let (center, text) = match files {
             Some(read) => read,
             None => {
                 let (version, text) = node.fetch(CONFIG, options.version).await?;
-                check_rollback(version, text, has_encrypted_store(&node).await)?
+                let (center, text) = check_rollback(version, text, has_encrypted_store(&node).await)?;
+                (center, roll_back(&text, &active)?)
             }
         };
         warn_of_retention(&node, &center, &text).await;
-        let is_interactive = std::io::stdin().is_terminal() && std::io::stderr().is_terminal();
-        // Ask before discarding changes that were made in the console. Skip the prompt if `base` is not the
-        // active version, because the node then rejects the change anyway. The node also rejects the change
-        // if another version becomes active while the prompt is open.
-        if is_interactive && !options.yes && base == current {
-            confirm_overwrite(&node, current, &text).await?;
-        }
-        let version = node.apply(CONFIG, base, text).await?;
+        let send = async |force: Force| {
+            node.apply(&format!("{CONFIG}?force={}", force.name()), base, text.clone()).await
+        };
+        let force = match (options.force, options.yes) {
+            (true, _) => Force::All,
+            (false, true) => Force::Changes,
+            (false, false) => Force::Nothing,
+        };
+        let version = match send(force).await {
+            Ok(version) => version,
+            Err(error) => {
+                confirm_discard(error)?;
+                send(Force::Changes).await?
+            }
+        };
         println!("version {version} is active");
         if options.base.is_none() {
             warn_of_overwritten(&node, version).await;

@@ -40,11 +40,13 @@ fn parse_time(text: &str) -> Result<Time, &'static str> {
     holdfast_outbound::json::time::parse(text).ok_or("expected a time such as 2026-03-31T18:00:00Z")
 }
 
-/// The initial data that a node writes to a store that has no configuration.
+/// The initial data of a node. Only `Center` also changes a store that has a configuration.
 #[derive(Clone, Debug)]
 pub enum Initial {
     /// The text of a contact center configuration, or `None` if there is nothing to write.
     Center(Option<String>),
+    /// The demo.
+    Demo,
     /// Generated history, and the matching configuration.
     Sample(SampleOptions),
 }

@@ -225,8 +225,7 @@ pub struct Serve {
     /// Log format: json or text [log.format]
     #[arg(long, value_name = "FORMAT")]
     pub log_format: Option<String>,
-    /// Initial contact center files, used only if the store has no configuration; use `apply` for later
-    /// changes
+    /// Contact center files; they are applied if the store is empty or they have changed
     #[arg(long, value_name = "FILE", conflicts_with = "demo")]
     pub center: Vec<PathBuf>,
     /// Load the demo contact center if the store has no configuration, and print the demo's URLs
@@ -280,15 +279,18 @@ pub struct Apply {
     /// Contact center files; together they are the whole configuration
     #[arg(value_name = "FILES", required_unless_present = "version")]
     pub files: Vec<PathBuf>,
-    /// Roll back to this earlier version instead of applying files
+    /// Roll back to this earlier version instead of applying files; revoked access is not restored
     #[arg(long, value_name = "N", conflicts_with = "files")]
     pub version: Option<u64>,
     /// Fail unless this version is still active [default: the version active when the command starts]
     #[arg(long, value_name = "N")]
     pub base: Option<u64>,
-    /// Do not ask before discarding changes that were made in the console
+    /// Discard changes that were made in the console
     #[arg(long, short)]
     pub yes: bool,
+    /// Like --yes, and let the files restore revoked access, such as a deleted key or a disabled account
+    #[arg(long)]
+    pub force: bool,
     /// The node to ask.
     #[command(flatten)]
     pub node: Remote,

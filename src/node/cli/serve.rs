@@ -23,6 +23,8 @@ pub fn serve(options: &Serve, build: impl FnOnce(Role, Initial) -> Box<dyn Build
     }
     let initial = if has_samples {
         Initial::Sample(options.sample.clone())
+    } else if options.demo {
+        Initial::Demo
     } else {
         Initial::Center(initial(options)?)
     };
@@ -74,9 +76,6 @@ fn runtime(settings: &Settings) -> std::io::Result<tokio::runtime::Runtime> {
 
 /// The text of the initial contact center configuration.
 fn initial(options: &Serve) -> anyhow::Result<Option<String>> {
-    if options.demo {
-        return Ok(Some(demo::CENTER.to_owned()));
-    }
     if options.center.is_empty() {
         return Ok(None);
     }

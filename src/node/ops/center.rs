@@ -5,9 +5,12 @@ use axum::body::Bytes;
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use holdfast_api::http::Params;
 use holdfast_api::resource::{Binary, handlers};
+use holdfast_api::staff::admin::audit::{ACCOUNT_CHANGE, account_changes};
+use holdfast_audit::{Class, Outcome};
 use holdfast_base::text::encoding;
-use holdfast_config::center::version::Provenance;
+use holdfast_config::center::version::{Force, Provenance};
 use holdfast_outbound::json::responses::NewVersion;
 use holdfast_shard_api::api::{ApplyError, RequestError};
 use utoipa_axum::router::OpenApiRouter;
@@ -44,22 +47,33 @@ async fn get_config_version(
 }
 
 /// Apply a configuration that is based on the version in `If-Match`
+///
+/// It is rejected with 409 if it would discard changes of the console, unless `force` is `changes` or `all`, or
+/// if it would restore revoked access, unless `force` is `all`.
 #[utoipa::path(put, path = "/v1/config", tag = "config",
     request_body(content = inline(Binary), content_type = "application/toml"),
-    params(("If-Match" = String, Header)), responses((status = 200, body = NewVersion)))]
+    params(("If-Match" = String, Header), ("force" = Option<String>, Query)),
+    responses((status = 200, body = NewVersion), (status = 409, description = "discards_changes, restores_access")))]
 async fn apply_config(
     State(ops): State<Ops>,
     trail: Trail,
     headers: HeaderMap,
+    params: Params,
     body: Bytes,
 ) -> Result<Json<NewVersion>, Problem> {
     let (inside, person) = admin(&ops, &headers, REACH)?;
     let base = base(&headers)?;
-    let provenance = Provenance { author: person.name.clone(), ..Provenance::default() };
+    let force = force(params.text("force"))?;
+    let provenance = Provenance { author: person.name.clone(), force, ..Provenance::default() };
     let body = encoding::text(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
     let apply = async {
+        inside.router.look_for_center().await;
+        let old = inside.router.center();
         match inside.router.apply_center_as(base, body, provenance).await {
             Ok(version) => {
+                let events =
+                    account_changes(&trail.event(&person, ACCOUNT_CHANGE), &old, &inside.router.center());
+                events.iter().for_each(|event| trail.record(Class::Change, event, Outcome::Done));
                 audit(&person.name, "apply the configuration", &format!("version {version}"), "done");
                 Ok(Json(NewVersion { version, warnings: Vec::new() }))
             }
@@ -70,7 +84,16 @@ async fn apply_config(
         }
     };
     let event = trail.event(&person, "config_change").detail(format!("on version {base}"));
-    trail.change(event, apply, |applied| format!("version {}", applied.version)).await
+    let forced = if force == Force::Nothing { "" } else { " (forced)" };
+    trail.change(event, apply, |applied| format!("version {}{forced}", applied.version)).await
+}
+
+fn force(given: Option<&str>) -> Result<Force, Problem> {
+    let Some(given) = given else { return Ok(Force::Nothing) };
+    let known = [Force::Nothing, Force::Changes, Force::All].into_iter().find(|force| force.name() == given);
+    known.ok_or_else(|| {
+        Problem::new(StatusCode::BAD_REQUEST, "malformed_query", "`force` must be nothing, changes or all")
+    })
 }
 
 async fn read(ops: &Ops, headers: &HeaderMap, version: Option<u64>) -> Result<Response, Problem> {
@@ -122,6 +145,23 @@ pub(super) fn refused(error: ApplyError) -> Problem {
             "the configuration is invalid; nothing was applied",
         )
         .findings(findings),
+        ApplyError::NeedsForce { restored, discarded } => {
+            let (code, detail) = if restored.is_empty() {
+                (
+                    "discards_changes",
+                    "discard changes that were made in the console; keep them by starting from \
+                     `holdfast export`, or discard them with --yes (force=changes)",
+                )
+            } else {
+                (
+                    "restores_access",
+                    "restore access that was revoked; start from `holdfast export`, or restore it \
+                     with --force (force=all)",
+                )
+            };
+            let detail = format!("nothing was applied, because it would {detail}");
+            Problem::new(StatusCode::CONFLICT, code, detail).findings([restored, discarded].concat())
+        }
         ApplyError::Conflict { current } => {
             let detail = ApplyError::Conflict { current }.to_string();
             Problem::new(StatusCode::PRECONDITION_FAILED, "version_conflict", detail).version(current)

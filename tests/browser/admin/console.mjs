@@ -207,7 +207,7 @@ async function twoAdmins(ann, bob, stored) {
 
 async function overwriteAndReapply(ann, cluster, stored, older) {
   await writeFile(`${cluster.folder}/older.toml`, older);
-  await cluster.command(["apply", "older.toml"]);
+  await cluster.command(["apply", "--yes", "older.toml"]);
   await ann.page.goto(`${cluster.staff}/admin?page=versions&version=6`);
   await ann.press("Reapply the console's changes");
   await ann.press("Apply changes");

@@ -58,7 +58,7 @@ async fn a_reused_name_starts_without_a_second_factor_but_a_rollback_keeps_it() 
         ("new hire", with_password(2), Some(false)),
     ];
     for (base, (change, table, expected)) in (1_u64..).zip(changes) {
-        let apply = node.admin("PUT", "/v1/config").header("If-Match", &base.to_string());
+        let apply = node.admin("PUT", "/v1/config?force=all").header("If-Match", &base.to_string());
         apply.text(center() + table.as_str()).send().await.good();
         let state = admin(&node, "GET", "/v1/admin/agents/eva/account").send().await.json();
         assert_eq!(state["second_factor"].as_bool(), expected, "{change}");

@@ -143,10 +143,7 @@ CANARY-client'''
         answers.iter().map(|answer| answer.status).collect::<Vec<_>>(),
         [200, 422, 200, 200, 200, 412, 200]
     );
-    assert_eq!(
-        answers[6].json()["regained_access"],
-        json!([{ "section": "agent", "name": "ben", "roles": ["agent"] }])
-    );
+    assert!(answers[6].json()["warnings"].to_string().contains("agent.ben"), "{}", answers[6].text);
     let mut paths = Vec::from(["", "/schema", "/versions"].map(String::from));
     paths.extend((1..=4).map(|version| format!("/versions/{version}")));
     for section in get(&node, "").await["sections"].as_array().expect("sections") {
@@ -237,11 +234,12 @@ async fn apply_warns_of_overwritten_changes_and_of_retention() {
             .await;
     assert_eq!(preview.good()["retention"][0]["service"], "sales");
 
-    let warnings = async |command: &str| {
-        String::from_utf8_lossy(&node.command_line(&[command, "git.toml"]).await.stderr).into_owned()
+    let warnings = async |command: &[&str]| {
+        String::from_utf8_lossy(&node.command_line(&[command, &["git.toml"]].concat()).await.stderr)
+            .into_owned()
     };
-    let diff = warnings("diff").await;
-    let apply = warnings("apply").await;
+    let diff = warnings(&["diff"]).await;
+    let apply = warnings(&["apply", "--yes"]).await;
     for expected in
         ["service.short: keep = \"30d\" deletes existing conversations (estimate: up to 0)", "contacts_keep"]
     {
@@ -256,7 +254,7 @@ async fn apply_warns_of_overwritten_changes_and_of_retention() {
     let text = stored_text(&node).await;
     assert!(text.contains("Annie") && text.contains(keep));
     std::fs::write(node.scratch().join("git.toml"), text + "# Exported.\n").expect("written");
-    assert!(!warnings("apply").await.contains("overwrote"), "an export has the console's changes");
+    assert!(!warnings(&["apply"]).await.contains("console"), "an export has the console's changes");
 }
 
 /// Runs `holdfast apply` on a pseudo-terminal, at which `typed` is entered. Returns its success and output.
@@ -282,7 +280,7 @@ async fn at_a_terminal_apply_asks_before_it_discards_changes_of_the_console() {
     post(&node, "/changes", (1, "k"), &nick).await.good();
     for (arguments, typed) in [("git.toml", "n\n"), ("git.toml --base 2", "\n"), ("--version 1", "\x04")] {
         let (is_applied, output) = apply_at_terminal(&node, arguments, typed).await;
-        for expected in ["2 by key:tests", "Change nick of agent ann", QUESTION, "nothing was applied"] {
+        for expected in ["since version 1", "agent.ann.nick", QUESTION, "nothing was applied"] {
             assert!(!is_applied && output.contains(expected), "{output}");
         }
     }

@@ -19,6 +19,8 @@ mod provenance;
 mod records;
 mod redacted_copies;
 mod redaction;
+mod revoked;
 mod rules;
+mod seed;
 mod staffing;
 pub mod support;

@@ -25,7 +25,7 @@ fn center(rights: Option<&str>) -> String {
 
 async fn apply(node: &Node, text: String) {
     let version = node.admin("GET", "/v1/config").send().await.tag;
-    node.admin("PUT", "/v1/config").header("if-match", &version).text(text).send().await.good();
+    node.admin("PUT", "/v1/config?force=all").header("if-match", &version).text(text).send().await.good();
 }
 
 async fn status(agent: &Agent) -> u16 {

@@ -1,5 +1,7 @@
 //! Flows as clients and operators see them: surveys after the close, translated greetings, failing templates.
 
+use holdfast::store::rows::embedded::{self, Options};
+use holdfast::store::rows::{Rows as _, Table};
 use serde_json::json;
 
 use crate::support::customer::texts;
@@ -55,9 +57,17 @@ async fn a_flow_template_that_fails_is_logged_and_counted() {
 #[tokio::test]
 async fn a_node_restarts_with_an_initial_file_that_only_an_earlier_release_accepts() {
     let mut node = start().await;
-    node.kill();
-    let earlier = FLOW.replace("Bye.", "{{ 'x' * 1500000 }}");
-    std::fs::write(node.scratch().join("center.toml"), center() + &earlier).expect("written");
+    node.stop().await;
+    let earlier = center() + &FLOW.replace("Bye.", "{{ 'x' * 1500000 }}");
+    std::fs::write(node.scratch().join("center.toml"), &earlier).expect("written");
+    let store = embedded::open(Options { reserve_bytes: 0, ..Options::new(node.data()) }).expect("it opens");
+    for (version, text) in (2_u64..).zip([earlier, center() + FLOW]) {
+        let key = ("center".into(), version.to_be_bytes().to_vec().into());
+        let value = format!("needs-a-later-release-of-holdfast = 6\n{text}");
+        store.compare_and_set(Table::Config, key, None, value.into()).await.expect("stored");
+    }
+    store.close();
+    drop(store);
     node.start_again().await;
     assert!(texts(&Customer::create(&node, "shop").await.events().await).contains(&"Bye.".to_owned()));
 }

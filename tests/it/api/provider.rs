@@ -177,6 +177,9 @@ async fn provider_settings_apply_at_once_and_a_wrong_secret_is_logged() {
     let ann = Agent::sign_in(&node, "ann").await;
     let sue = Agent::sign_in(&node, "sue").await;
     let claims = |verified: Option<bool>| json!({"sub": "1", "email": "lea@example.com", "email_verified": verified, "groups": ["CC Support"]});
+    apply(center(&provider)).await;
+    let unproven = sign_in(&node, &provider, &claims(None), &json!({"sub": "1"})).await;
+    assert!(unproven.status == 401 && unproven.text.contains("not verified"), "{}", unproven.text);
     for (policy, statuses) in
         [("required", [200, 401, 401]), ("if_present", [200, 200, 401]), ("ignored", [200; 3])]
     {

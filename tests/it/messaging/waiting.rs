@@ -60,7 +60,7 @@ async fn entry_in(agent: &Agent, view: &str, session: &str) -> Value {
 async fn replace_in_center(harness: &Harness, old: &str, new: &str) -> Answer {
     let active = harness.node.admin("GET", "/v1/config").send().await;
     assert!(active.text.contains(old), "{}", active.text);
-    let request = harness.node.admin("PUT", "/v1/config").header("if-match", &active.tag);
+    let request = harness.node.admin("PUT", "/v1/config?force=all").header("if-match", &active.tag);
     request.text(active.text.replace(old, new)).send().await
 }
 

@@ -133,7 +133,7 @@ fn unpacked(name: &str, age: i64) -> Vec<(PathBuf, Plan)> {
         return found;
     }
     for folder in releases().into_iter().filter(|folder| archive(folder, name).exists()) {
-        let plan = plan(&folder);
+        let plan = plan(&folder).without_center();
         extract(&archive(&folder, name), &plan.data());
         let clock = clock::variables(&plan.data(), age);
         found.push((folder, clock.iter().fold(plan, |plan, (variable, value)| plan.set(variable, value))));

@@ -31,8 +31,9 @@ pub struct Plan {
     directory: tempfile::TempDir,
     flags: Vec<String>,
     variables: Vec<(String, String)>,
-    /// Whether to apply the configuration through the API after startup. A node ignores `--center` when its
-    /// store already has a configuration.
+    /// Whether to pass the configuration as `--center`.
+    passes_center: bool,
+    /// Whether to apply the configuration through the API after startup.
     applies_center: bool,
 }
 
@@ -41,7 +42,13 @@ impl Plan {
     pub fn new() -> Self {
         let directory = tempfile::tempdir().expect("a directory");
         std::fs::write(directory.path().join("center.toml"), center()).expect("the file must be writable");
-        Self { directory, flags: Vec::new(), variables: Vec::new(), applies_center: false }
+        Self {
+            directory,
+            flags: Vec::new(),
+            variables: Vec::new(),
+            passes_center: true,
+            applies_center: false,
+        }
     }
 
     /// Replaces the default test configuration with `text`.
@@ -70,6 +77,12 @@ impl Plan {
         std::fs::create_dir(self.data()).expect("a directory");
         let tar = Command::new("tar").arg("-xzf").arg(archive).arg("-C").arg(self.data()).status();
         assert!(tar.expect("tar must start").success());
+        self.without_center()
+    }
+
+    /// Starts without `--center`, which would replace the configuration of a prepared store.
+    pub fn without_center(mut self) -> Self {
+        self.passes_center = false;
         self
     }
 
@@ -96,17 +109,28 @@ impl Plan {
     fn command(&self) -> Command {
         let mut command = holdfast();
         command.arg("serve").arg("--data").arg(self.data()).current_dir(self.directory.path());
-        if !self.flags.iter().any(|flag| flag == SAMPLE_DATA) {
+        if self.passes_center && !self.flags.iter().any(|flag| flag == SAMPLE_DATA) {
             command.arg("--center").arg(self.directory.path().join("center.toml"));
         }
         command.args(&self.flags).envs(self.variables.iter().cloned());
         command
     }
 
+    /// Starts the demo instead of the default test configuration.
+    pub fn demo(mut self) -> Self {
+        self.flags.push("--demo".to_owned());
+        self.without_center()
+    }
+
+    /// The node, which is not started yet.
+    pub fn node(self) -> Node {
+        let process = node::Node::new(self.command(), self.directory.path().join("log"));
+        Node { process, plan: self, addresses: None }
+    }
+
     /// Starts the node, and waits until it is ready.
     pub async fn start(self) -> Node {
-        let process = node::Node::new(self.command(), self.directory.path().join("log"));
-        let mut node = Node { process, plan: self, addresses: None };
+        let mut node = self.node();
         node.start_again().await;
         if node.plan.applies_center {
             let text = std::fs::read_to_string(node.scratch().join("center.toml")).expect("a configuration");

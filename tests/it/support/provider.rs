@@ -69,7 +69,7 @@ impl Provider {
     /// Simulates a user's sign-in: registers an authorization code for these claims, and returns the code.
     pub fn signs_in(&self, code: &str, (verifier, nonce): (&str, &str), claims: &Value) -> String {
         let challenge = URL_SAFE_NO_PAD.encode(digest(&SHA256, verifier.as_bytes()));
-        let mut claims = claims.clone();
+        let mut claims = verified(claims);
         claims["iss"] = json!(self.url);
         claims["aud"] = json!(CLIENT.0);
         claims["exp"] = json!(jsonwebtoken::get_current_timestamp() + 300);
@@ -81,8 +81,17 @@ impl Provider {
     /// Sets the claims that the UserInfo endpoint returns after this code is exchanged. If a test does not
     /// call this method, the endpoint fails.
     pub fn describes(&self, code: &str, claims: &Value) {
-        self.inner.user_info.lock().insert(format!("Bearer {code}"), claims.clone());
+        self.inner.user_info.lock().insert(format!("Bearer {code}"), verified(claims));
     }
+}
+
+/// Marks an address as verified, unless the test has set the claim. Null stands for its absence.
+fn verified(claims: &Value) -> Value {
+    let mut claims = claims.clone();
+    if claims.get("email").is_some() && claims.get("email_verified").is_none() {
+        claims["email_verified"] = json!(true);
+    }
+    claims
 }
 
 async fn describe(State(provider): State<Provider>) -> Json<Value> {

@@ -121,17 +121,3 @@ async fn a_configuration_change_survives_a_kill_and_is_audited() {
         log.lines().find(|line| line.contains("\"target\":\"audit\"") && line.contains("version 2"));
     assert!(audited.is_some_and(|line| line.contains("key:tests")), "{log}");
 }
-
-#[tokio::test]
-async fn a_node_warns_if_demo_agents_are_in_the_store_but_not_in_the_center_file() {
-    const WARNING: &str = "the demo's public password";
-    let mut node = Node::start().await;
-    node.kill();
-    node.start_again().await;
-    assert!(!node.log().contains(WARNING), "expected no warning while the file defines the demo agents");
-    node.kill();
-    std::fs::write(node.scratch().join("center.toml"), "[unit.shop]\ntitle = \"Shop\"\n")
-        .expect("a writable file");
-    node.start_again().await;
-    assert!(node.log().contains(WARNING), "{}", node.log());
-}

@@ -36,11 +36,13 @@ def tour(documents):
         ]
         assert post("changes", 1, edits=edits, note="Nights")["retention"]
         assert staff.request("GET /v1/admin/config/flow/night", key["key"]).json()["graph"]
-        ops.request("PUT /v1/config", KEY, headers={"If-Match": "2"}, content=original)
+        ops.request("PUT /v1/config", KEY, 409, {"If-Match": "2"}, content=original)
+        ops.request("PUT /v1/config?force=changes", KEY, headers={"If-Match": "2"}, content=original)
         ops.request("POST /v1/admin/config/retention-estimate", KEY, content=original)
         assert staff.request("GET /v1/admin/config/versions/3", KEY).json()["overwritten"]
-        assert post("reapply", 3, version=3)["regained_access"]
+        assert post("reapply", 3, version=3)["warnings"]
         assert post("password-resets", 4, agents=["ann"])["passwords"]
-        post("rollback", 5, version=1)
+        assert post("undo", 5, version=4)["applied"]
+        post("rollback", 6, version=1)
         for path in ["", "/schema", "/versions?limit=1", "/agent?q=a&limit=1"]:
             staff.request(f"GET /v1/admin/config{path}", KEY)

@@ -14,6 +14,8 @@ export class ContactModel {
   readonly profile: Resource<Contact>;
   readonly history: Resource<ContactHistory>;
   readonly notes: Resource<ContactNotes>;
+  /** Whether the user may open the contact. The server would reject and audit each attempt. */
+  mayOpen = true;
   private readonly requestedId: string;
 
   constructor(id: string, through = "") {
@@ -31,7 +33,8 @@ export class ContactModel {
   }
 
   async load(): Promise<void> {
-    await Promise.all([this.profile.load(), this.history.load(), this.notes.load()]);
+    if (this.mayOpen) await Promise.all([this.profile.load(), this.history.load(), this.notes.load()]);
+    else if (!this.history.data.peek()) await this.history.load();
   }
 
   cancel(): void {
@@ -91,22 +94,27 @@ export class ContactModel {
   private readHistory(contact: string, cursor: string): Promise<ContactHistory> {
     const page = { cursor, limit: PAGE_ENTRIES };
     const query = { ...page, through: this.through };
-    return callStaff("GET /v1/contacts/{contact}/history", { path: { contact }, query }).catch(async (problem) => {
-      if (!(problem instanceof Problem) || problem.retryable || !this.through) throw problem;
-      // An agent who does not hold the conversation sees the records that they may list anyway.
+    // An agent who does not hold the conversation sees the records that they may list anyway.
+    const readRecords = async () => {
       const { records, cursor } = await callStaff("GET /v1/records", { query: { ...page, contact_id: contact } });
       return { cursor, entries: records.map((record) => ({ at: record.started, record })) };
+    };
+    if (!this.mayOpen) return readRecords();
+    return callStaff("GET /v1/contacts/{contact}/history", { path: { contact }, query }).catch((problem) => {
+      if (!(problem instanceof Problem) || problem.retryable || !this.through) throw problem;
+      return readRecords();
     });
   }
 }
 
 /** Loads a contact while the component is mounted, and again whenever `revision` changes. */
-export function useContact(id: string, through = "", revision: unknown = null): ContactModel {
+export function useContact(id: string, through = "", revision: unknown = null, mayOpen = true): ContactModel {
   const model = useMemo(() => new ContactModel(id, through), [id, through]);
   useEffect(() => {
+    model.mayOpen = mayOpen;
     void model.load();
     return () => model.cancel();
-  }, [model, revision]);
+  }, [model, revision, mayOpen]);
   return model;
 }
 

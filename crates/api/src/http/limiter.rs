@@ -51,6 +51,7 @@ fn limiter_of(request: &Request) -> Option<&'static Limiter> {
         | "/v1/admin/config/reapply"
         | "/v1/admin/config/retention-estimate"
         | "/v1/admin/config/rollback"
+        | "/v1/admin/config/undo"
         | "/v1/admin/flows/{name}/convert"
         | "/v1/admin/flows/{name}/trial" => Some(&CONFIGURATION),
         "/v1/admin/knowledge/import" | "/v1/knowledge/import" | "/v1/knowledge/restore" => Some(&IMPORTS),

@@ -81,6 +81,22 @@ pub fn diff(old: &Center, new: &Center) -> Vec<Change> {
     changes
 }
 
+/// The changes from `active` to `new` that touch what was changed between `start` and `active`.
+#[must_use]
+pub fn discarded(start: &Center, active: &Center, new: &Center) -> Vec<Change> {
+    fn with_tables(path: &str) -> impl Iterator<Item = &str> {
+        path.match_indices('.').map(|(at, _)| &path[..at]).chain([path])
+    }
+    let made = diff(start, active);
+    let paths: BTreeSet<&str> = made.iter().map(|change| change.path.as_str()).collect();
+    let tables: BTreeSet<&str> = paths.iter().flat_map(|path| with_tables(path)).collect();
+    let mut changes = diff(active, new);
+    changes.retain(|change| {
+        tables.contains(change.path.as_str()) || with_tables(&change.path).any(|path| paths.contains(path))
+    });
+    changes
+}
+
 fn changed_keys(path: &str, old: &Values, new: &Values) -> Vec<Change> {
     let added = new.iter().filter(|(key, _)| find(old, key).is_none());
     let changes = old.iter().chain(added).filter_map(|(key, _)| {

@@ -12,6 +12,7 @@
 //! | `parse`, `export`, `diff` | Text to configuration and back; differences |
 //! | `level`, `catalog` | Which releases can read a configuration; the description of all keys |
 //! | `version` | The row of a stored version: author, time and the hash of its text |
+//! | `grants` | The access that a configuration grants |
 
 mod advice;
 mod catalog;
@@ -19,6 +20,7 @@ mod consistency;
 mod diff;
 mod encoding;
 mod export;
+mod grants;
 pub mod level;
 mod lookup;
 mod parse;
@@ -33,8 +35,9 @@ mod values;
 pub mod version;
 
 pub use catalog::keys;
-pub use diff::{Change, Difference, diff};
+pub use diff::{Change, Difference, diff, discarded};
 pub use export::{export, with_current_header};
+pub use grants::Grant;
 pub use lookup::meant;
 pub use parse::{Parsed, Source, parse, read};
 pub use reader::{

@@ -63,7 +63,7 @@ fn covered<'a>(center: &'a Center, rule: &'a Rule) -> impl Iterator<Item = (&'a 
     center.services.iter().filter(|(name, _)| rule.covers(name))
 }
 
-/// A disabled agent passes, so that an account can be locked at once. Rules skip them.
+/// A disabled agent is only a warning, so that an account can be locked at once.
 fn check_agent(center: &Center, rule: &Rule, key: &'static str, name: &AgentId) -> Option<Finding> {
     let Some(agent) = center.agents.get(name) else {
         let hint = hint(&name.0, center.agents.keys().map(|known| known.0.as_str()));
@@ -81,7 +81,9 @@ fn check_agent(center: &Center, rule: &Rule, key: &'static str, name: &AgentId) 
     if agent.is_bot || agent.roles.iter().all(|role| *role == StaffRole::Admin) {
         return Some((key, format!("`{}` must be a person with the role agent or supervisor", name.0), true));
     }
-    check_units(center, rule, (key, &name.0), |unit| agent.units.iter().any(|own| own == unit))
+    check_units(center, rule, (key, &name.0), |unit| agent.units.iter().any(|own| own == unit)).or_else(
+        || agent.disabled.then(|| (key, format!("`{}` is disabled, so the rule skips them", name.0), false)),
+    )
 }
 
 /// A rule without `services` must still pass when another unit gets a service, so that is only a warning.

@@ -17,7 +17,7 @@ const TEXT_KEY: &str = "text-sha256";
 /// What stored a version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum VersionSource {
-    /// The `--center` files of a node that found the store empty.
+    /// The `--center` files of a starting node.
     Seed,
     /// `holdfast apply`, or another client that sent a whole text.
     #[default]
@@ -26,7 +26,7 @@ pub enum VersionSource {
     Console,
     /// A spreadsheet import.
     Import,
-    /// A rollback in the console.
+    /// A rollback in the console, or the undoing of one version.
     Rollback,
     /// The restoration of console changes that `holdfast apply` overwrote.
     Reapply,
@@ -59,6 +59,30 @@ impl VersionSource {
     }
 }
 
+/// What a whole text may do that is otherwise rejected. Each level includes those before it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Force {
+    /// Nothing.
+    #[default]
+    Nothing,
+    /// Discard changes that were made elsewhere.
+    Changes,
+    /// Restore access that was revoked.
+    All,
+}
+
+impl Force {
+    /// Its name in the API.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Nothing => "nothing",
+            Self::Changes => "changes",
+            Self::All => "all",
+        }
+    }
+}
+
 /// Who stores a version, and why. An empty string means that it is not known.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Provenance {
@@ -68,6 +92,8 @@ pub struct Provenance {
     pub note: String,
     /// A digest of the request and its idempotency key, by which a retry recognizes its version.
     pub request: String,
+    /// It is not stored.
+    pub force: Force,
 }
 
 /// The content of a version row.
@@ -106,7 +132,7 @@ impl VersionRow {
     /// The stored form.
     #[must_use]
     pub fn write(&self) -> String {
-        let Provenance { author, source, note, request } = &self.provenance;
+        let Provenance { author, source, note, request, force: _ } = &self.provenance;
         let mut text = level::line(self.level);
         let _ = writeln!(text, "{TEXT_KEY} = {}\ntime = {}", string(&self.text_hash), self.time.0);
         let keys = [("source", source.name()), ("author", author), ("note", note), ("request", request)];
@@ -133,6 +159,7 @@ impl VersionRow {
                 source: source.unwrap_or_default(),
                 note: text("note"),
                 request: text("request"),
+                force: Force::Nothing,
             },
         })
     }

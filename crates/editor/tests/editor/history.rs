@@ -17,6 +17,7 @@ fn a_version_row_is_small_and_stops_a_release_that_reads_it_as_a_configuration()
         source: VersionSource::Rollback,
         note: "“quoted” \"note\" \\ ".repeat(18),
         request: text_hash("request"),
+        ..Provenance::default()
     };
     let row =
         VersionRow { level: 3, text_hash: text_hash("text"), time: Time(1_800_000_000_000), provenance };
@@ -55,7 +56,7 @@ fn only_edits_of_the_same_key_conflict() {
 }
 
 #[test]
-fn a_rollback_keeps_current_secrets_and_lists_regained_access() {
+fn a_rollback_keeps_current_secrets_and_restores_no_access() {
     let webhook = |name: &str, url: &str, letter: &str| {
         format!("[webhook.{name}]\nurl = \"https://{url}\"\nsecret = \"whsec_{}\"\n", letter.repeat(32))
     };
@@ -73,16 +74,13 @@ fn a_rollback_keeps_current_secrets_and_lists_regained_access() {
         webhook("rotated", "example.com/?token=new", "b"),
     ];
     let outcome = review(&center(&current.concat()), &Proposal::Rollback(Arc::new(center(&old.concat()))));
-    let regained: Vec<_> =
-        outcome.report.regained_access.iter().map(|access| (access.name.as_str(), access.roles[0])).collect();
-    assert_eq!(regained, [("ann", "admin"), ("gone", "agent")]);
-    let expected = [
-        old[0].clone(),
-        agent("ann", "\"admin\"", &new_hash) + "temporary_password = true\n",
-        old[2].clone(),
-        webhook("moved", "right.example.com/", "b"),
-        current[2].clone(),
-    ];
+    let paths = outcome.report.warnings.iter().map(|warning| warning.path.as_str());
+    assert_eq!(
+        paths.filter(|path| path.starts_with("agent")).collect::<Vec<_>>(),
+        ["agent.ann.roles", "agent.gone"]
+    );
+    let expected =
+        [old[0].clone(), current[0].clone(), webhook("moved", "right.example.com/", "b"), current[2].clone()];
     assert_eq!(accepted(outcome).text(), center(&expected.concat()).text());
 }
 
@@ -103,4 +101,38 @@ fn overwritten_changes_are_found_and_reapplied() {
     let changed: Vec<_> = file.changes_to(&restored).changes.into_iter().map(|change| change.text).collect();
     assert_eq!(changed, ["Add flow f", "Set title of tag a to \"T\""]);
     assert!(restored.text().contains("# Mine."));
+}
+
+#[test]
+fn neither_a_rollback_nor_an_undo_restores_any_kind_of_access() {
+    let provider = "[sign_in.p]\nissuer = 'https://example.com'\nclient = 'c'\n";
+    let group = format!("{provider}[sign_in.p.group.g]\nunits = ['u']\nroles = ['agent']\n");
+    let service = "[service.s]\nunit = 'u'\nqueue = 'q'\n";
+    let channel = |secrets: &str| {
+        format!(
+            "{service}[channel.c]\nkind = 'open'\nservice = 's'\nurl = 'https://example.com'\nsecret = {secrets}\n"
+        )
+    };
+    let ann = agent("ann", "'agent'", HASH);
+    for (old, current) in [
+        (ann.clone(), ann.clone() + "disabled = true\n"),
+        (ann.clone(), ann.replace("aGFzaGhhc2g", "bmV3bmV3bmV3") + "temporary_password = true\n"),
+        (ann.clone() + "email = 'old@example.com'\n", ann.clone() + "email = 'new@example.com'\n"),
+        (format!("[key.k]\nkey_sha256 = '{}'\nroles = ['admin']\n", "b2".repeat(32)), String::new()),
+        (group.clone(), provider.to_owned()),
+        (group.clone(), String::new()),
+        (group.clone(), format!("{group}{ann}disabled = true\n")),
+        (String::new(), format!("{provider}passwords = 'admins'\n")),
+        (format!("{provider}email_verified = 'ignored'\n"), provider.to_owned()),
+        (String::new(), "[accounts]\nsecond_factor = 'all'\n".to_owned()),
+        (format!("{service}identity_key = 'file:leaked'\n"), service.to_owned()),
+        (channel("['file:new', 'file:leaked']"), channel("'file:new'")),
+        (channel("'file:leaked'"), service.to_owned()),
+    ] {
+        let [old, current] = [old, current].map(|text| Arc::new(center(&text)));
+        for proposal in [Proposal::Rollback(old.clone()), Proposal::Undo([old, current.clone()])] {
+            let result = accepted(review(&current, &proposal));
+            assert_eq!(result.center(), current.center(), "{}", result.text());
+        }
+    }
 }

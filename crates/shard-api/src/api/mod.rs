@@ -31,7 +31,7 @@ use futures_util::future::join;
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{AgentId, MessageId, PartyId, ReservationId, Role, Seq, SessionId, Time};
 pub use holdfast_config::center::version::Document;
-use holdfast_config::center::version::{Provenance, VersionInfo};
+use holdfast_config::center::version::{Force, Provenance, VersionInfo, VersionSource};
 use holdfast_config::center::{Center, FilesSent, Person, StaffRole};
 use holdfast_conversation::agent::event::{AgentAct, AgentEvent, Pull, WorkbinAlert};
 use holdfast_conversation::contact::{ChangeRequest, ContactRequest, Written};
@@ -416,14 +416,14 @@ pub trait StaffRouter:
     /// Validates and stores a new version of the configuration. `base` is the version that the caller edited.
     fn apply_center_as(&self, base: u64, text: String, by: Provenance) -> Wait<Result<u64, ApplyError>>;
 
-    /// Like [`Self::apply_center_as`], without an author.
+    /// Like [`Self::apply_center_as`], forced and without an author.
     fn apply_center(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>> {
-        self.apply_center_as(base, text, Provenance::default())
+        self.apply_center_as(base, text, Provenance { force: Force::All, ..Provenance::default() })
     }
 
     /// Runs this node's own checks on `center`, and returns the errors. `center` must already have passed the
     /// general validation.
-    fn check_center(&self, center: Center) -> Wait<Vec<String>>;
+    fn check_center(&self, center: Center, source: VersionSource) -> Wait<Result<Vec<String>, RequestError>>;
 
     /// Up to `limit` configuration versions whose number is less than `below`, newest first.
     fn center_history(&self, below: u64, limit: usize) -> Wait<Result<Vec<VersionInfo>, RequestError>>;
@@ -477,6 +477,9 @@ pub enum ApplyError {
     /// The configuration is invalid. The value has one line per problem.
     #[error("{}", .0.join("\n"))]
     Invalid(Vec<String>),
+    /// It would restore revoked access, or discard changes that were made elsewhere. Each has one line.
+    #[error("{}", [.restored.as_slice(), .discarded.as_slice()].concat().join("\n"))]
+    NeedsForce { restored: Vec<String>, discarded: Vec<String> },
     /// Another version was applied in the meantime.
     #[error("version {current} is now active: fetch it, compare, and apply again")]
     Conflict { current: u64 },

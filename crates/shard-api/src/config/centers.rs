@@ -8,7 +8,7 @@ use arc_swap::ArcSwap;
 use holdfast_base::masking::Masks;
 use holdfast_base::types::{AgentId, Time, WorkbinId};
 use holdfast_config::center::messaging::Messaging;
-use holdfast_config::center::{Center, Person, Queue, SecretFiles, Service};
+use holdfast_config::center::{Center, Grant, Person, Queue, SecretFiles, Service};
 use holdfast_store::runtime::watch;
 use parking_lot::Mutex;
 
@@ -36,8 +36,7 @@ pub struct Centers {
     secret_directory: SecretDirectory,
     /// The active standard responses.
     responses: ArcSwap<Document>,
-    /// Holds the number of the active version. Subscribers are notified when that number changes, and also
-    /// when an agent's absence changes.
+    /// The number of the active version. Subscribers are also notified when an agent's absence changes.
     renewed: watch::Sender<u64>,
     /// The latest check of each service's opening hours.
     hours: Mutex<BTreeMap<String, HoursCheck>>,
@@ -50,8 +49,7 @@ struct Known {
     /// The active version, extended with the resolved secrets and the single sign-on users.
     current: Arc<Center>,
     secret_files: Arc<SecretFiles>,
-    /// The messaging defaults from the process settings. They apply if the configuration has no `[messaging]`
-    /// table.
+    /// From the process settings. It applies if the configuration has no `[messaging]` table.
     default_messaging: Option<Messaging>,
     /// Maps the configuration key of each unavailable secret to the error.
     secret_errors: Arc<BTreeMap<String, String>>,
@@ -60,12 +58,10 @@ struct Known {
     mask_history: Arc<MaskHistory>,
     former: Arc<Former>,
     people: Arc<BTreeMap<AgentId, Person>>,
-    /// Changes to single sign-on users are stored as numbered rows. This is the number of the last row that
-    /// was applied to `people`.
+    /// The number of the last stored change that was applied to `people`.
     people_seen: u64,
     passwords: Arc<Overrides>,
-    /// Password changes are stored as numbered rows. This is the number of the last row that was applied to
-    /// `passwords`.
+    /// The number of the last stored change that was applied to `passwords`.
     passwords_seen: u64,
 }
 
@@ -186,6 +182,16 @@ impl Centers {
     #[must_use]
     pub fn current(&self) -> Arc<Center> {
         self.known.load().current.clone()
+    }
+
+    /// The active version as it was parsed: without secret files, chosen passwords and single sign-on users.
+    pub(super) fn declared(&self) -> Arc<Center> {
+        self.known.load().declared.clone()
+    }
+
+    /// The version that last revoked a grant, among those that this node has read.
+    pub(super) fn revoked_in(&self, grant: &Grant) -> Option<u64> {
+        self.known.load().former.grants.get(grant).map(|last| last + 1)
     }
 
     /// The active standard responses.

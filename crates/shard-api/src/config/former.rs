@@ -1,11 +1,12 @@
-//! What a node keeps of earlier configuration versions: the names of removed agents and workbins, and the rules
-//! of removed services. A node starts with the newest version only and reads earlier ones on demand.
+//! What a node keeps of earlier configuration versions: the names of removed agents and workbins, revoked
+//! access, and the rules of removed services. A node starts with the newest version only and reads earlier ones
+//! on demand.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use holdfast_base::types::{AgentId, WorkbinId};
-use holdfast_config::center::{Center, Service};
+use holdfast_config::center::{Center, Grant, Service};
 
 use super::centers::ServiceMasks;
 
@@ -16,7 +17,7 @@ pub enum Wanted {
     Service(String, u64),
     /// An agent who is signed in.
     Agent(AgentId),
-    /// The agents and workbins of all versions.
+    /// The agents, workbins and grants of all versions.
     AllAgents,
     /// The masks of this version and all later ones.
     MasksSince(u64),
@@ -29,6 +30,8 @@ pub(super) struct Former {
     /// The workbins that were removed, or that a unit lost.
     pub(super) workbins: BTreeSet<WorkbinId>,
     pub(super) services: BTreeMap<String, RemovedService>,
+    /// The last version that had each grant.
+    pub(super) grants: BTreeMap<Grant, u64>,
     /// The versions from 1 to below this one are not read yet.
     pub(super) unread_below: u64,
 }
@@ -45,6 +48,10 @@ impl Former {
     /// Keeps what `old` has and `active` lacks.
     pub(super) fn absorb(&mut self, old: &Center, active: &Center) {
         self.agents.extend(old.agents.keys().filter(|id| !active.agents.contains_key(*id)).cloned());
+        for grant in old.grants_beyond(active).into_iter().filter(|_| old.version > 0) {
+            let last = self.grants.entry(grant).or_default();
+            *last = old.version.max(*last);
+        }
         let personal = old.agents.keys().cloned().map(WorkbinId::Agent);
         let workbins = personal.chain(old.workbins.keys().cloned().map(WorkbinId::Group));
         self.workbins.extend(workbins.filter(|workbin| {

@@ -7,6 +7,7 @@ pub mod centers;
 mod centers_tests;
 pub mod documents;
 pub mod former;
+pub mod guard;
 pub mod levels;
 mod mask_history;
 mod metrics;

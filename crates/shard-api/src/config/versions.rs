@@ -6,7 +6,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_config::center::version::{Provenance, VersionInfo, VersionRow, text_hash};
-use holdfast_config::center::{self, Center, Origin, Parsed, Source, StaffRole, level};
+use holdfast_config::center::{self, Center, Origin, Parsed, Source, level};
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::journal::keys::number;
 use holdfast_store::store::reading;
@@ -15,11 +15,11 @@ use holdfast_store::store::rows::{ReadError, Row, Rows, Slice, Swap, Table, Writ
 use crate::api::access::Access;
 use crate::api::{ApplyError, RequestError};
 use crate::config::accounts::revocations;
-use crate::config::accounts::security::reset_reused_names;
+use crate::config::accounts::security::{end_links, reset_reused_names};
 use crate::config::centers::Centers;
 use crate::config::former::Wanted;
 use crate::config::levels::{Levels, TooEarly};
-use crate::config::{off_thread, people};
+use crate::config::{guard, off_thread, people};
 
 /// The partition of the `config` table that holds the contact center's configuration versions.
 pub const KIND: &[u8] = b"center";
@@ -194,7 +194,7 @@ pub fn text_partition(hash: &str) -> Bytes {
 }
 
 /// Parses a text of this size, on another thread if it is long. `None` if the node is stopping.
-async fn parse_beside<T: Send + 'static>(
+pub(super) async fn parse_beside<T: Send + 'static>(
     runtime: &dyn Runtime,
     bytes: usize,
     parse: impl FnOnce() -> T + Send + 'static,
@@ -202,7 +202,7 @@ async fn parse_beside<T: Send + 'static>(
     if bytes <= INLINE_PARSE_BYTES { Some(parse()) } else { off_thread(runtime, parse).await }
 }
 
-fn stopping() -> ReadError {
+pub(super) fn stopping() -> ReadError {
     ReadError("the node is stopping".to_owned())
 }
 
@@ -219,7 +219,7 @@ fn decode(&StoredText { version, level, ref text }: &StoredText) -> Result<Parse
 /// Stores a new version that is based on `base`, unless another one was stored first.
 ///
 /// # Errors
-/// When it is invalid, when another version is active, or when the outcome is unknown.
+/// When [`guard`] rejects it, when another version is active, or when the outcome is unknown.
 pub async fn apply(
     (rows, runtime): (&dyn Rows, &dyn Runtime),
     (centers, levels): (&Centers, &Levels),
@@ -237,14 +237,13 @@ pub async fn apply(
     if base != current {
         return Err(ApplyError::Conflict { current });
     }
-    let errors = check(centers, new.clone()).await;
-    if !errors.is_empty() {
-        return Err(ApplyError::Invalid(errors));
-    }
+    let new = Arc::new(new);
+    guard::admit((rows, runtime), centers, &new, &provenance).await?;
     let old = centers.current();
     let level = level_for(&old, required, levels).await?;
     // Before the commit, so that an interruption cannot leave a token that becomes valid again.
     revocations::end_disabled(rows, access, &old, &new, runtime.now()).await?;
+    end_links(rows, &centers.declared(), &new).await?;
     let is_ours = if level < SPLIT_LEVEL {
         let stored = level::stored(&text, &new, level);
         // If this version already exists with the same text, it came from our own earlier attempt or is
@@ -261,7 +260,7 @@ pub async fn apply(
             .await?
             .is_none_or(|found| VersionRow::read(&found).is_some_and(is_same))
     };
-    if is_ours && let Err(error) = reset_reused_names(rows, (&*old, &new), runtime.now()).await {
+    if is_ours && let Err(error) = reset_reused_names(rows, (&*old, &*new), runtime.now()).await {
         tracing::warn!(%error, "cannot update added and removed accounts; a reused name may keep its second factor");
     }
     let current = reload().await?;
@@ -316,26 +315,6 @@ async fn level_for(
 pub async fn text(rows: &dyn Rows, version: u64) -> Result<Option<String>, ReadError> {
     let Some(row) = last(rows, version, version.checked_add(1)).await? else { return Ok(None) };
     Ok(Some(stored_text(rows, &row).await??.text))
-}
-
-/// Why a valid configuration cannot follow the active one: it removes the last admin, or has references that
-/// this node cannot resolve. An error about one key starts with that key and a colon.
-pub async fn check(centers: &Centers, mut center: Center) -> Vec<String> {
-    if has_admin(&centers.current()) && !has_admin(&center) {
-        let why = "at least one agent, key or group must keep the admin role, which is required to apply a configuration";
-        return vec![why.to_owned()];
-    }
-    let files = centers.secret_directory().read(&center.secret_files()).await;
-    let errors = center.resolve_secrets(&files);
-    errors.iter().take(limits::PROBLEMS_MAX).map(|(key, why)| format!("{key}: {why}")).collect()
-}
-
-/// Whether somebody may change the configuration.
-fn has_admin(center: &Center) -> bool {
-    let agents = center.agents.values().filter(|agent| !agent.disabled).map(|agent| &agent.roles);
-    let groups = center.sign_in.values().flat_map(|way| way.group.values()).map(|group| &group.roles);
-    let mut roles = agents.chain(center.keys.values().map(|key| &key.roles)).chain(groups);
-    roles.any(|roles| roles.contains(&StaffRole::Admin))
 }
 
 fn read(text: &str, origin: Origin) -> Result<Parsed, Vec<String>> {

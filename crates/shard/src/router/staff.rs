@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use futures_util::future::try_join_all;
 use holdfast_base::types::{AgentId, SessionId, Time, WorkbinId};
-use holdfast_config::center::version::{Provenance, VersionInfo};
+use holdfast_config::center::version::{Provenance, VersionInfo, VersionSource};
 use holdfast_config::center::{Center, Person};
 use holdfast_conversation::agent::event::AgentEvent;
 use holdfast_conversation::session::event::INBOX_LEVEL;
@@ -22,7 +22,7 @@ use holdfast_shard_api::api::{
     StaffRouter, Wait,
 };
 use holdfast_shard_api::config::former::Wanted;
-use holdfast_shard_api::config::versions;
+use holdfast_shard_api::config::{guard, versions};
 use holdfast_shard_api::history::list_rows::List;
 use holdfast_shard_api::history::{agent_days, threads};
 use holdfast_store::runtime::watch;
@@ -111,9 +111,11 @@ for_node_routers!(impl StaffRouter for Router {
         self.services().apply_center(base, text, by)
     }
 
-    fn check_center(&self, center: Center) -> Wait<Vec<String>> {
+    fn check_center(&self, center: Center, source: VersionSource) -> Wait<Result<Vec<String>, RequestError>> {
+        let rows = self.services().rows.clone();
+        let runtime = self.services().runtime.clone();
         let centers = self.services().centers.clone();
-        Box::pin(async move { versions::check(&centers, center).await })
+        Box::pin(async move { guard::preview((&*rows, &*runtime), &centers, &Arc::new(center), source).await })
     }
 
     fn center_history(&self, below: u64, limit: usize) -> Wait<Result<Vec<VersionInfo>, RequestError>> {

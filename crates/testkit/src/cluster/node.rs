@@ -143,6 +143,8 @@ impl Node<'_> {
             command.arg("--center").arg(&plan.center);
         } else if founds {
             command.args(&plan.sample);
+        } else if !plan.sample.is_empty() {
+            command.arg("--demo");
         }
     }
 

@@ -57,7 +57,7 @@ function AccountDialog({ agent, onClose }: { agent: string; onClose: () => void 
       {account && (
         <div class="admin-account">
           <p class="grow">
-            <b>{t("account.password")}</b> {t(`password.${account.password}`)}
+            <b>{t("account.password")}</b> {t(account.disabled ? "password.disabled" : `password.${account.password}`)}
           </p>
           {account.password !== "none" && (
             <Button small onClick={() => void run(async () => (link.value = await createLink(agent)))}>

@@ -68,7 +68,7 @@ function Filter({ entry, by }: { entry: AuditEntry; by: "actor" | "action" | "ob
 }
 
 function Outcome({ entry: { action, outcome, count } }: { entry: AuditEntry }) {
-  if (action === "gap") return <span class="audit-outcome unknown">{t("lost", { number: count })}</span>;
+  if (action === "gap") return <span class="audit-outcome unknown">{count ? t("lost", { number: count }) : t("maybeLost")}</span>;
   return (
     <span class={`audit-outcome ${outcome}`}>
       {t(`outcome.${outcome}`)}

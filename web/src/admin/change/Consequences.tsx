@@ -18,7 +18,7 @@ const SHOWN = 20;
 
 /** `entries` are those that the findings' `edit` indexes refer to. */
 export function Consequences({ outcome, entries = [] }: { outcome: Outcome; entries?: EntryId[] }) {
-  const { errors, warnings, regained_access, retention } = outcome;
+  const { errors, warnings, retention } = outcome;
   return (
     <>
       <Findings kind="error" findings={errors} entries={entries} />
@@ -33,12 +33,6 @@ export function Consequences({ outcome, entries = [] }: { outcome: Outcome; entr
           {t(capped ? "retention.capped" : count > 0 ? "retention.estimate" : "retention.none", { count })}
         </Notice>
       ))}
-      {regained_access.length > 0 && (
-        <Notice kind="warning">
-          {t("change.regained", { count: regained_access.length })}
-          <Bounded items={regained_access}>{(one) => `${entryTitle(one)} (${one.roles.join(", ")})`}</Bounded>
-        </Notice>
-      )}
       <Findings kind="warning" findings={withoutPlainSecrets(warnings)} entries={entries} />
     </>
   );

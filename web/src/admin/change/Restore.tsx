@@ -1,4 +1,4 @@
-/** Previews and applies a rollback, or the return of overwritten console changes. */
+/** Previews and applies a rollback, the undoing of one version, or the return of overwritten console changes. */
 
 import { useSignal } from "@preact/signals";
 import { callStaff, retryStaff } from "../../staff/index.ts";
@@ -21,7 +21,7 @@ export function Restore({
   version: initial,
   onClose,
 }: {
-  kind: "rollback" | "reapply";
+  kind: "rollback" | "undo" | "reapply";
   version: number;
   onClose: () => void;
 }) {
@@ -54,7 +54,7 @@ export function Restore({
       onSubmit={() => void run(apply)}
       onClose={onClose}
     >
-      {kind === "rollback" && <p class="soft">{t("restore.explain")}</p>}
+      {kind !== "reapply" && <p class="soft">{t(`restore.explain.${kind}`)}</p>}
       <Loaded resource={preview}>
         {(data) => (
           <>

@@ -75,13 +75,20 @@ export function Versions() {
 
 export function Version({ version }: { version: number }) {
   const detail = useResource(() => readVersion(version), String(version));
-  const isRollingBack = useSignal(false);
+  const dialog = useSignal<"rollback" | "undo" | null>(null);
   const isActive = version === activeVersion.value;
   const target = isActive ? version - 1 : version;
   const action = detail.data.value && target > 0 && (
-    <Button small icon={HistoryIcon} onClick={() => (isRollingBack.value = true)}>
-      {t("restore.rollback", { version: target })}
-    </Button>
+    <>
+      {!isActive && version > 1 && (
+        <Button small onClick={() => (dialog.value = "undo")}>
+          {t("restore.undo", { version })}
+        </Button>
+      )}
+      <Button small icon={HistoryIcon} onClick={() => (dialog.value = "rollback")}>
+        {t("restore.rollback", { version: target })}
+      </Button>
+    </>
   );
   return (
     <Sheet
@@ -109,7 +116,9 @@ export function Version({ version }: { version: number }) {
           </>
         )}
       </Loaded>
-      {isRollingBack.value && <Restore kind="rollback" version={target} onClose={() => (isRollingBack.value = false)} />}
+      {dialog.value && (
+        <Restore kind={dialog.value} version={dialog.value === "undo" ? version : target} onClose={() => (dialog.value = null)} />
+      )}
     </Sheet>
   );
 }

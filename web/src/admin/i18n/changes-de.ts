@@ -32,7 +32,6 @@ export default {
   "change.lostSecrets":
     "Passwörter, Schlüssel und andere Geheimnisse in Ihren Änderungen wurden beim Neuladen nicht behalten. Geben Sie sie erneut ein.",
   "change.ownAccess": "Damit verlieren Sie Ihren eigenen Admin-Zugang und können die Änderung nicht selbst zurücknehmen.",
-  "change.regained": { one: "Dieser Eintrag erhält wieder Zugang:", other: "Diese Einträge erhalten wieder Zugang:" },
   "conflict.changed": "Jemand anderes hat „{label}“ ebenfalls geändert. Was soll gelten?",
   "conflict.deleted": "Jemand anderes hat „{label}“ gelöscht. Ihre Fassung würde den Eintrag neu anlegen.",
   "conflict.mine": "Meine Fassung",
@@ -63,8 +62,10 @@ export default {
   "source.rollback": "Zurückgesetzt",
   "source.reapply": "Erneut angewendet",
   "restore.rollback": "Auf Version {version} zurücksetzen",
-  "restore.explain":
-    "Die alte Konfiguration wird zu einer neuen Version. Noch vorhandene Einträge behalten ihre aktuellen Passwörter und Geheimnisse.",
+  "restore.explain.rollback":
+    "Die alte Konfiguration wird zu einer neuen Version. Noch vorhandene Einträge behalten ihre aktuellen Passwörter und Geheimnisse. Entzogener Zugang wird nicht wiederhergestellt.",
+  "restore.undo": "Nur Version {version} rückgängig machen",
+  "restore.explain.undo": "Nur die Änderungen dieser Version werden zurückgenommen, spätere bleiben. Entzogener Zugang wird nicht wiederhergestellt.",
   "restore.reapply": "Änderungen der Konsole erneut anwenden",
   "restore.overwritten": {
     one: "Version {version} stammt aus einer Datei und hat diese Änderungen von Version {versions} überschrieben:",

@@ -30,7 +30,6 @@ export default {
   "change.intervening": "Version {version} was applied while you were editing. Your change now builds on it.",
   "change.lostSecrets": "Passwords, keys and other secrets in your edits were not kept when the page reloaded. Enter them again.",
   "change.ownAccess": "This removes your own admin access. You will not be able to undo it yourself.",
-  "change.regained": { one: "This entry regains access:", other: "These entries regain access:" },
   "conflict.changed": "Someone else also changed “{label}”. Which should apply?",
   "conflict.deleted": "Someone else deleted “{label}”. Your version would create it again.",
   "conflict.mine": "Keep mine",
@@ -61,8 +60,10 @@ export default {
   "source.rollback": "Rollback",
   "source.reapply": "Reapplied",
   "restore.rollback": "Roll back to version {version}",
-  "restore.explain":
-    "The old configuration becomes a new version. Entries that still exist keep their current passwords and secrets.",
+  "restore.explain.rollback":
+    "The old configuration becomes a new version. Entries that still exist keep their current passwords and secrets. Revoked access is not restored.",
+  "restore.undo": "Undo only version {version}",
+  "restore.explain.undo": "Only the changes of this version are reverted, and later ones stay. Revoked access is not restored.",
   "restore.reapply": "Reapply the console's changes",
   "restore.overwritten": {
     one: "Version {version} came from a file and overwrote these changes of version {versions}:",

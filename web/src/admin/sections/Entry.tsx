@@ -71,6 +71,7 @@ function Content({ stored }: { stored: StoredEntry }) {
   if (section === "flow") return <FlowEditor stored={stored} values={values} {...findings} />;
   const status = (
     <>
+      {section === "agent" && stored.base?.["disabled"] === true && <Notice kind="warning">{t("agent.disabled")}</Notice>}
       {stored.base && <IntegrationStatus section={section} name={name} />}
       {stored.base && section === "action" && <ActionTest name={name} base={stored.base} />}
       {findings.errors

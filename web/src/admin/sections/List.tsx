@@ -151,6 +151,7 @@ function Table({ section, rows, selected }: { section: string; rows: Row[]; sele
               )}
               <th scope="row">
                 <Link to={{ section, name, ...(field && { field }) }}>{entryName(pending ?? { section, name, values })}</Link>{" "}
+                {values?.["disabled"] === true && <span class="chip">{t("state.disabled")}</span>}{" "}
                 {pending && <span class="chip">{draftState(pending)}</span>}
                 {section === "agent" && (
                   <p class="soft small-text">{[...new Set([name, values?.["email"] ?? name])].join(" · ")}</p>

@@ -17,12 +17,14 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
   // An agent reads a contact only through a conversation that is assigned to them.
   const isOwn = one.through !== "";
   const through = isOwn || !isSupervisor.value ? session : "";
+  const mayOpen = isSupervisor.value || (isOwn && !isClosed);
+  const revision = `${link?.seq} ${inbox?.assignee} ${phase === "reading"}`;
   // A conversation without a link is its own contact.
-  const contact = useContact(link?.contact_id ?? session, through, `${link?.seq} ${inbox?.assignee} ${phase === "reading"}`);
+  const contact = useContact(link?.contact_id ?? session, through, revision, mayOpen);
   const previous = link?.previous;
   const { value: profile } = contact.profile.data;
   // In a conversation that the agent started, the profile is hidden, but the address is not.
-  const needsAddress = channel !== "" && !profile && !!contact.profile.problem.value;
+  const needsAddress = channel !== "" && !profile && (!mayOpen || !!contact.profile.problem.value);
   const { data: onChannel } = useResource(async () => (needsAddress ? readChannel(session) : null), `${session} ${needsAddress}`);
   const address = onChannel.value?.address;
   const own = address ? [{ kind: "channel" as const, scope: channel, value: address, verified: false }] : [];

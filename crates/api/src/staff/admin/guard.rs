@@ -20,6 +20,7 @@ const WITH_DRY_RUN: &[&str] = &[
     "/v1/admin/config/password-resets",
     "/v1/admin/config/reapply",
     "/v1/admin/config/rollback",
+    "/v1/admin/config/undo",
     "/v1/admin/erasures",
     "/v1/admin/knowledge/import",
 ];

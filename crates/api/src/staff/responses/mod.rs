@@ -193,7 +193,9 @@ async fn apply(
     let result = match roster.apply_responses(base, text).await {
         Ok(version) => Ok(Json(NewVersion { version, warnings: Vec::new() })),
         Err(ApplyError::Conflict { current }) => Err(conflict(current)),
-        Err(ApplyError::Invalid(findings)) => Err(malformed(findings.join("\n"))),
+        Err(error @ (ApplyError::Invalid(_) | ApplyError::NeedsForce { .. })) => {
+            Err(malformed(error.to_string()))
+        }
         Err(ApplyError::Request(error)) => Err(error.into()),
     };
     change.finish(outcome(&result), None).await;

@@ -53,7 +53,7 @@ impl StaffLanguage {
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum PasswordState {
-    /// The account signs in only through an identity provider.
+    /// The account is disabled, or signs in only through an identity provider.
     None,
     /// The agent was invited or given a temporary password, and has not chosen one yet.
     Temporary,
@@ -73,6 +73,8 @@ struct StaffAccount {
     #[schema(required)]
     signature: Option<String>,
     password: PasswordState,
+    /// Whether every sign-in is rejected.
+    disabled: bool,
     /// Whether the account has an authenticator app.
     second_factor: bool,
     /// Whether the configuration requires one.
@@ -113,6 +115,7 @@ async fn describe(roster: &Roster, name: &str) -> Result<Json<StaffAccount>, Pro
             (true, true) => PasswordState::Temporary,
             (true, false) => PasswordState::Set,
         },
+        disabled: known.disabled,
         second_factor: row.secret.is_some(),
         second_factor_required: center.requires_second_factor(known),
         recovery_codes: row.recovery_codes.len(),

@@ -154,6 +154,24 @@ pub async fn restore(
     update(rows, agent, |row| row.merge(exported)).await
 }
 
+/// Ends the links of each account that `new` removes, disables, or gives another address or way to sign in.
+/// Otherwise they would work again when that is reversed.
+pub(crate) async fn end_links(rows: &dyn Rows, old: &Center, new: &Center) -> Result<(), RequestError> {
+    let state = |center: &Center, name: &AgentId| {
+        center.agents.get(name).map(|agent| (center.takes_password(agent), agent.email.clone()))
+    };
+    let changed: Vec<&AgentId> =
+        old.agents.keys().filter(|name| old.level >= LEVEL && state(old, name) != state(new, name)).collect();
+    for chunk in changed.chunks(CONCURRENT_UPDATES) {
+        let mut updates = Vec::new();
+        for agent in chunk {
+            updates.push(update(rows, agent, |row: &mut AccountSecurity| row.link_generation += 1));
+        }
+        try_join_all(updates).await?;
+    }
+    Ok(())
+}
+
 /// A name that is added again with another password hash is a new account, which inherits nothing. With the same
 /// hash, as after a rollback, the old password works again, so the second factor must stay.
 ///

@@ -6,6 +6,7 @@ export default {
   responses_change: "Standardantworten geändert",
   response_file_add: "Datei für Antworten hinzugefügt",
   response_import: "Standardantworten importiert",
+  account_change: "Konto oder Schlüssel geändert",
   account_link: "Einladung oder Link zum Zurücksetzen angefordert",
   second_factor_change: "Zweistufige Anmeldung geändert",
   password_change: "Eigenes Passwort geändert",

@@ -6,6 +6,7 @@ export default {
   responses_change: "Changed the standard responses",
   response_file_add: "Added a file for responses",
   response_import: "Imported standard responses",
+  account_change: "Changed an account or key",
   account_link: "Requested an invitation or reset link",
   second_factor_change: "Changed two-step verification",
   password_change: "Changed their password",

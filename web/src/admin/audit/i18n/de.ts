@@ -20,6 +20,7 @@ export default {
   "outcome.rejected": "Abgelehnt",
   "outcome.unknown": "Unbekannt",
   entries: "Protokolleinträge",
+  maybeLost: "Anzahl unbekannt",
   lost: "Verlorene Einträge: {number}",
   loading: "Wird geladen…",
   none: "Kein Eintrag passt.",

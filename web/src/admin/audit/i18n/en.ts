@@ -18,6 +18,7 @@ export default {
   "outcome.rejected": "Rejected",
   "outcome.unknown": "Unknown",
   entries: "Audit entries",
+  maybeLost: "Number unknown",
   lost: "Entries lost: {number}",
   loading: "Loading…",
   none: "No entry matches.",

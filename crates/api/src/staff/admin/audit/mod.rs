@@ -1,8 +1,10 @@
 //! The audit log: recording actions, and the route that reads them.
 
+mod accounts;
 mod read;
 mod record;
 
+pub use accounts::{ACCOUNT_CHANGE, account_changes};
 pub use holdfast_audit::{Event, Outcome};
 pub(super) use read::routes;
 pub use record::{AuditedChange, outcome};

@@ -27,7 +27,7 @@ const EDITS_MAX: usize = 20_000;
 const SMALL_BODY_BYTES: usize = 4_096;
 
 pub(super) fn routes() -> Routes {
-    handlers![change_config, roll_back_config, reapply_config, reset_passwords, generate_key]
+    handlers![change_config, roll_back_config, undo_config, reapply_config, reset_passwords, generate_key]
 }
 
 /// The routes that only the ops listener serves.
@@ -122,7 +122,7 @@ struct EarlierConfig {
 
 /// Apply the text of an earlier version as a new one
 ///
-/// Entries that still exist keep their current secrets. `regained_access` lists who could sign in again.
+/// Entries that still exist keep their current secrets. Revoked access is not restored, and listed in `warnings`.
 #[utoipa::path(post, path = "/v1/admin/config/rollback", tag = "admin", request_body = EarlierConfig,
     params(("If-Match" = String, Header), BaseVersion, IdempotencyKey),
     responses((status = 200, body = Outcome), (status = 409, description = "config_read_only"),
@@ -138,6 +138,29 @@ async fn roll_back_config(
     versions.info(version).await?.ok_or_else(|| no_version(version))?;
     let proposal = Proposal::Rollback(versions.get(version).await?);
     let note = if note.is_empty() { format!("Roll back to version {version}") } else { note };
+    let submission = base.submission(key, VersionSource::Rollback, proposal, note);
+    submit(&shared, router.as_ref(), &caller, submission).await.map(Json)
+}
+
+/// Undo the changes of one version, and keep later ones
+///
+/// Revoked access is not restored, and listed in `warnings`. Each value that was changed again since is one of
+/// the `errors`.
+#[utoipa::path(post, path = "/v1/admin/config/undo", tag = "admin", request_body = EarlierConfig,
+    params(("If-Match" = String, Header), BaseVersion, IdempotencyKey),
+    responses((status = 200, body = Outcome), (status = 409, description = "config_read_only"),
+        (status = 412, description = "version_conflict"), (status = 422, description = "invalid_config")))]
+async fn undo_config(
+    shared: SharedState,
+    router: AdminAccess,
+    caller: Staff,
+    (base, key): (BaseVersion, IdempotencyKey),
+    LargeBody(EarlierConfig { version, note }): LargeBody<EarlierConfig, SMALL_BODY_BYTES>,
+) -> Result<Json<Outcome>, ConfigError> {
+    let versions = Versions { shared: &shared, router: router.as_ref() };
+    versions.info(version).await?.ok_or_else(|| no_version(version))?;
+    let proposal = Proposal::Undo([versions.get(version - 1).await?, versions.get(version).await?]);
+    let note = if note.is_empty() { format!("Undo version {version}") } else { note };
     let submission = base.submission(key, VersionSource::Rollback, proposal, note);
     submit(&shared, router.as_ref(), &caller, submission).await.map(Json)
 }

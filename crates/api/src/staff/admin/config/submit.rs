@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
+use holdfast_audit::Class;
 use holdfast_base::text::normalize::line;
 use holdfast_config::center::Center;
 use holdfast_config::center::version::{Provenance, VersionSource, text_hash};
@@ -136,11 +137,11 @@ pub async fn submit(
     }
     let password_errors = match &mut proposal {
         Proposal::Edits(edits) => hash_passwords(shared, edits, dry_run).await?,
-        Proposal::Rollback(_) | Proposal::Reapply(_) => Vec::new(),
+        Proposal::Rollback(_) | Proposal::Undo(_) | Proposal::Reapply(_) => Vec::new(),
     };
     let proposal = Arc::new(proposal);
     let old = versions.get(base).await?;
-    let Review { mut report, result } = versions.review(&proposal, &old, caller).await?;
+    let Review { mut report, result } = versions.review(&proposal, &old, caller, provenance.source).await?;
     report.errors.splice(0..0, password_errors);
     if !dry_run && !report.errors.is_empty() {
         return Err(ConfigError::Invalid { errors: report.errors });
@@ -156,8 +157,12 @@ pub async fn submit(
         return Ok(outcome);
     }
     let change = shared.begin_change(event(caller, provenance.source, base, &outcome.report.changes)).await?;
+    let accounts = audit::account_changes(&caller.event(audit::ACCOUNT_CHANGE), old.center(), new.center());
     let result = versions.store((base, new), (proposal, &provenance), outcome).await;
     change.finish(audit::outcome(&result.as_ref().map_err(ConfigError::problem)), None).await;
+    if result.as_ref().is_ok_and(|outcome| !outcome.replayed) {
+        accounts.iter().for_each(|event| shared.audit_entry(Class::Change, event, audit::Outcome::Done));
+    }
     result
 }
 
@@ -170,7 +175,8 @@ impl Submission {
         }
         let request =
             json!([author, self.key, self.base, self.source.name(), note, self.proposal.fingerprint()]);
-        Ok(Provenance { author, source: self.source, note, request: text_hash(&request.to_string()) })
+        let request = text_hash(&request.to_string());
+        Ok(Provenance { author, source: self.source, note, request, ..Provenance::default() })
     }
 }
 
@@ -240,6 +246,7 @@ impl Versions<'_> {
         proposal: &Arc<Proposal>,
         old: &Arc<Snapshot>,
         caller: &Staff,
+        source: VersionSource,
     ) -> Result<Review, Problem> {
         let caller = match caller.actor() {
             Actor::Staff(agent) => Caller::Agent(agent.clone()),
@@ -254,7 +261,7 @@ impl Versions<'_> {
         });
         let (center, mut review) = review.await?;
         if let Some(center) = center {
-            review.report.errors = findings(proposal, self.router.check_center(center).await);
+            review.report.errors = findings(proposal, self.router.check_center(center, source).await?);
         }
         if self.router.journals().rows().is_encrypted() {
             review
@@ -282,7 +289,7 @@ impl Versions<'_> {
                 Ok(Outcome { applied: true, ..outcome })
             }
             Err(ApplyError::Conflict { .. }) => self.resolve_conflict(base, proposal, provenance).await,
-            Err(ApplyError::Invalid(errors)) => {
+            Err(ApplyError::Invalid(errors) | ApplyError::NeedsForce { restored: errors, .. }) => {
                 Err(ConfigError::Invalid { errors: findings(&proposal, errors) })
             }
             Err(ApplyError::Request(error)) => Err(error.into()),

@@ -46,19 +46,18 @@ pub(super) fn by_email(center: &Center, sheet: &Sheet, mut options: Options) -> 
     Some(options)
 }
 
-/// Skips the rows of inactive accounts, and adds the display name, queues, unit and role that a new agent's row
-/// leaves out. Returns warnings.
+/// Skips the rows of new accounts that are inactive, and adds the display name, queues, unit and role that a new
+/// agent's row leaves out. Returns warnings.
 pub(super) fn fill_defaults(center: &Center, rows: &mut Vec<Planned>, unit: &str) -> Vec<String> {
     let teams = teams(center);
     let mut warnings = Warnings::default();
-    for Planned { row, .. } in rows.extract_if(.., |planned| planned.row.is_inactive()) {
-        let exists = row.get("name").is_some_and(|name| center.agents.contains_key(&AgentId(fold(name))));
-        let advice = if exists {
-            "the agent exists and can still sign in, so remove them in the console"
-        } else {
-            "to create it anyway, ignore the status column"
-        };
-        warnings.add(row.number, format!("skipped, because the account is suspended or inactive; {advice}"));
+    let is_new =
+        |row: &Row| row.get("name").is_none_or(|name| !center.agents.contains_key(&AgentId(fold(name))));
+    for Planned { row, .. } in
+        rows.extract_if(.., |planned| planned.row.is_inactive() && is_new(&planned.row))
+    {
+        let why = "skipped, because the account is suspended or inactive; to create it anyway, ignore the status column";
+        warnings.add(row.number, why.to_owned());
     }
     for Planned { row, .. } in rows {
         if row.get("name").is_none_or(|name| center.agents.contains_key(&AgentId(fold(name)))) {

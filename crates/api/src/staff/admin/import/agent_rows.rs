@@ -26,16 +26,12 @@ struct Keys {
     skills: BTreeMap<String, u32>,
     capacity: Option<u32>,
     resume_allowance: Option<u32>,
+    disabled: bool,
 }
 
 impl Keys {
     fn of(agent: &Agent) -> Self {
-        let role = |role: &StaffRole| match role {
-            StaffRole::Agent if agent.is_bot => "bot",
-            StaffRole::Agent => "agent",
-            StaffRole::Supervisor => "supervisor",
-            StaffRole::Admin => "admin",
-        };
+        let role = |role: &StaffRole| if agent.is_bot { "bot" } else { role.name() };
         Self {
             nick: Some(agent.nick.clone()),
             units: agent.units.clone(),
@@ -44,6 +40,7 @@ impl Keys {
             skills: agent.skills.iter().map(|(skill, level)| (skill.clone(), u32::from(*level))).collect(),
             capacity: Some(agent.capacity),
             resume_allowance: Some(agent.resume_allowance),
+            disabled: agent.disabled,
         }
     }
 
@@ -54,6 +51,8 @@ impl Keys {
         self.units = row.list("units").unwrap_or(self.units);
         self.capacity = number("capacity").or(self.capacity);
         self.resume_allowance = number("resume_allowance").or(self.resume_allowance);
+        // A list may be outdated, so it never enables an account.
+        self.disabled |= row.is_inactive();
         for (names, list, family) in
             [(&mut self.roles, "roles", "role."), (&mut self.queues, "queues", "queue.")]
         {
@@ -74,7 +73,7 @@ impl Keys {
         self
     }
 
-    fn values(&self) -> [(&'static str, Value); 7] {
+    fn values(&self) -> [(&'static str, Value); 8] {
         [
             ("nick", json!(self.nick)),
             ("units", json!(self.units)),
@@ -83,6 +82,7 @@ impl Keys {
             ("capacity", json!(self.capacity)),
             ("skills", json!(self.skills)),
             ("resume_allowance", json!(self.resume_allowance)),
+            ("disabled", json!(self.disabled)),
         ]
     }
 

@@ -223,7 +223,9 @@ pub(super) async fn apply(
 fn problem(error: ApplyError) -> Problem {
     match error {
         ApplyError::Conflict { .. } => outdated(),
-        ApplyError::Invalid(findings) => Problem::field(Code::Malformed, "rows", findings.join("\n")),
+        ApplyError::Invalid(_) | ApplyError::NeedsForce { .. } => {
+            Problem::field(Code::Malformed, "rows", error.to_string())
+        }
         ApplyError::Request(error) => error.into(),
     }
 }

@@ -16,6 +16,18 @@ pub enum StaffRole {
     Admin,
 }
 
+impl StaffRole {
+    /// Its name in a configuration.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Agent => "agent",
+            Self::Supervisor => "supervisor",
+            Self::Admin => "admin",
+        }
+    }
+}
+
 pub(super) fn roles() -> impl Format<Value = Vec<StaffRole>> {
     use StaffRole::{Admin, Agent, Supervisor};
     NonEmpty(List(Choice(&[("agent", Agent), ("supervisor", Supervisor), ("admin", Admin)])), NO_ROLE)

@@ -86,9 +86,9 @@ pub enum Passwords {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum EmailVerified {
     /// The provider must state that it has verified the address.
+    #[default]
     Required,
     /// The provider must not state that it is unverified.
-    #[default]
     IfPresent,
     /// Always: for directories in which only admins can set addresses.
     Ignored,

@@ -1,0 +1,175 @@
+//! What a new version may do to the active one. Every way of storing a configuration passes [`admit`].
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use holdfast_base::limits::PROBLEMS_MAX;
+use holdfast_config::center::version::{Force, Provenance, VersionInfo, VersionSource};
+use holdfast_config::center::{self, Agent, Center, Grant, StaffRole};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::{ReadError, Rows};
+
+use super::centers::Centers;
+use super::former::Wanted;
+use super::versions::{self, parse_beside, stopping};
+use crate::api::{ApplyError, RequestError};
+
+const HISTORY_PAGE: usize = 100;
+/// The approximate size of an agent's table, from which the cost of a comparison is estimated.
+const AGENT_BYTES: usize = 256;
+
+type Store<'a> = (&'a dyn Rows, &'a dyn Runtime);
+
+/// Rejects a version that is invalid here or that, without being forced to, restores revoked access or
+/// discards changes that were made elsewhere.
+pub(super) async fn admit(
+    store: Store<'_>,
+    centers: &Centers,
+    new: &Arc<Center>,
+    by: &Provenance,
+) -> Result<(), ApplyError> {
+    let errors = errors(centers, new, by.source).await;
+    if !errors.is_empty() {
+        return Err(ApplyError::Invalid(errors));
+    }
+    let (mut restored, mut discarded) = (Vec::new(), Vec::new());
+    if by.force < Force::All {
+        restored = restored_access(store, centers, new, by.source).await.map_err(unknown)?;
+    }
+    if by.force < Force::Changes && !by.source.is_console() {
+        discarded = discarded_changes(store, centers, new, by.source).await.map_err(unknown)?;
+    }
+    if restored.is_empty() && discarded.is_empty() {
+        return Ok(());
+    }
+    restored.truncate(PROBLEMS_MAX);
+    discarded.truncate(PROBLEMS_MAX);
+    Err(ApplyError::NeedsForce { restored, discarded })
+}
+
+/// Why the console cannot store a valid configuration. An error about one key starts with that key and a colon.
+///
+/// # Errors
+/// When the store does not respond.
+pub async fn preview(
+    store: Store<'_>,
+    centers: &Centers,
+    new: &Arc<Center>,
+    source: VersionSource,
+) -> Result<Vec<String>, RequestError> {
+    let mut errors = errors(centers, new, source).await;
+    errors.extend(restored_access(store, centers, new, source).await.map_err(unknown)?);
+    Ok(errors)
+}
+
+fn unknown(_: ReadError) -> RequestError {
+    RequestError::Unknown
+}
+
+async fn errors(centers: &Centers, new: &Center, source: VersionSource) -> Vec<String> {
+    if let Some(why) = lockout(&centers.declared(), new, source) {
+        return vec![why.to_owned()];
+    }
+    let mut center = new.clone();
+    let files = centers.secret_directory().read(&center.secret_files()).await;
+    let errors = center.resolve_secrets(&files);
+    errors.iter().take(PROBLEMS_MAX).map(|(key, why)| format!("{key}: {why}")).collect()
+}
+
+/// A file may leave the administration to a key. Nobody can sign in to the console with one.
+fn lockout(old: &Center, new: &Center, source: VersionSource) -> Option<&'static str> {
+    let is_admin = |agent: &Agent| agent.roles.contains(&StaffRole::Admin);
+    let has_person = |center: &Center| {
+        let mut groups = center.sign_in.values().flat_map(|provider| provider.group.values());
+        center.agents.values().any(|agent| is_admin(agent) && !agent.disabled)
+            || groups.any(|group| group.roles.contains(&StaffRole::Admin))
+    };
+    let has_key = |center: &Center| center.keys.values().any(|key| key.roles.contains(&StaffRole::Admin));
+    if has_person(new) {
+        None
+    } else if has_person(old) && (source.is_console() || new.agents.values().any(is_admin)) {
+        Some(
+            "at least one enabled account or group must keep the admin role, or nobody can sign in to the console",
+        )
+    } else {
+        ((has_person(old) || has_key(old)) && !has_key(new)).then_some(
+            "at least one agent, key or group must keep the admin role, which is required to apply a configuration",
+        )
+    }
+}
+
+async fn restored_access(
+    store: Store<'_>,
+    centers: &Centers,
+    new: &Arc<Center>,
+    source: VersionSource,
+) -> Result<Vec<String>, ReadError> {
+    // An edit names the key that it sets, which is the explicit act.
+    if source == VersionSource::Console {
+        return Ok(Vec::new());
+    }
+    let (active, new) = (centers.declared(), new.clone());
+    let bytes = AGENT_BYTES * active.agents.len().max(new.agents.len());
+    let gained =
+        parse_beside(store.1, bytes, move || new.grants_beyond(&active)).await.ok_or_else(stopping)?;
+    if !gained.is_empty() {
+        versions::load_former(store, centers, &Wanted::AllAgents).await?;
+    }
+    let mut revocations = BTreeMap::new();
+    for grant in &gained {
+        // One line for each table.
+        if let Some(version) = centers.revoked_in(grant) {
+            revocations.entry(&grant.table).or_insert((version, grant));
+        }
+    }
+    if source == VersionSource::Import {
+        // An import cannot be forced, and must be able to replace one that was rolled back.
+        for version in revocations.values().map(|(version, _)| *version).collect::<BTreeSet<_>>() {
+            if is_rollback(&versions::history(store.0, version + 1, 3).await?) {
+                revocations.retain(|_, (own, _)| *own != version);
+            }
+        }
+    }
+    let describe = |(version, grant): (u64, &Grant)| {
+        format!("{}: restores access that version {version} revoked; grant it in the console", grant.path())
+    };
+    Ok(revocations.into_values().map(describe).collect())
+}
+
+/// Whether the first of these versions is a rollback, or a file that exactly reverts the import before it.
+fn is_rollback(newest_first: &[VersionInfo]) -> bool {
+    let rows: Vec<_> = newest_first.iter().map_while(|info| info.row.as_ref()).collect();
+    rows.first().is_some_and(|row| row.provenance.source == VersionSource::Rollback)
+        || matches!(rows[..], [file, import, before]
+            if import.provenance.source == VersionSource::Import && file.text_hash == before.text_hash)
+}
+
+/// What `new` does to the changes since the last version that came the same way, or from a seed file.
+async fn discarded_changes(
+    store: Store<'_>,
+    centers: &Centers,
+    new: &Arc<Center>,
+    source: VersionSource,
+) -> Result<Vec<String>, ReadError> {
+    let (active, new) = (centers.declared(), new.clone());
+    let is_elsewhere = |other: VersionSource| other != source && other != VersionSource::Seed;
+    let mut start = active.version;
+    while start > 1 {
+        let page = versions::history(store.0, start + 1, HISTORY_PAGE).await?;
+        let sources = page.iter().map(|info| info.row.as_ref().map(|row| row.provenance.source));
+        let count = sources.take_while(|source| source.is_some_and(is_elsewhere)).count();
+        if count == 0 {
+            break;
+        }
+        start = start.saturating_sub(count as u64).max(1);
+    }
+    if start == active.version {
+        return Ok(Vec::new());
+    }
+    let before = versions::version(store, centers, start).await?.unwrap_or_default();
+    let bytes = AGENT_BYTES * active.agents.len().max(new.agents.len());
+    let changes = parse_beside(store.1, bytes, move || center::discarded(&before, &active, &new));
+    let describe =
+        |change: center::Change| format!("{change} (discards a change made since version {start})");
+    Ok(changes.await.ok_or_else(stopping)?.into_iter().map(describe).collect())
+}

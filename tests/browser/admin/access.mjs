@@ -1,0 +1,93 @@
+// Undoing one version, disabled accounts, and what the desk adds to the audit log, in Chromium.
+
+import assert from "node:assert/strict";
+import { expect } from "@playwright/test";
+import { look } from "../support/browser.mjs";
+import { test } from "../support/fixtures.mjs";
+import { Agent } from "../support/pages.mjs";
+import { Admin, account, PASSWORD } from "./support.mjs";
+
+const CENTER = `
+[unit.shop]
+title = "Shop"
+[queue.desk]
+unit = "shop"
+pull = true
+[service.support]
+unit = "shop"
+queue = "desk"
+async = true
+inbox = true
+${account("ann", "admin")}${account("bob", "agent")}`;
+
+async function post(url, body, headers = {}) {
+  const response = await fetch(url, {
+    method: "POST",
+    headers: { "content-type": "application/json", ...headers },
+    body: JSON.stringify(body),
+  });
+  assert.ok(response.ok, `${url}: ${response.status}`);
+  return response.json();
+}
+
+test("one version is undone, and a disabled account stays disabled", async ({ startNode, person }) => {
+  const node = await startNode(CENTER);
+  const ann = await Admin.open(await person(), node.staff, "ann");
+  const { page } = ann;
+  const dialog = page.getByRole("dialog");
+  await ann.edit("Services", "support");
+  await ann.field("Greeting").fill("A mistake");
+  await ann.apply(2);
+  await ann.edit("Agents", "bob");
+  await ann.field("Disabled").check();
+  await ann.apply(3);
+  await page.getByText("This account is disabled, and cannot sign in.").waitFor();
+  await ann.press("Account access");
+  await dialog.getByText("The account is disabled").waitFor();
+  await look(page, "admin-disabled");
+
+  await page.goto(`${node.staff}/admin?page=versions&version=2`);
+  await ann.press("Undo only version 2");
+  await dialog.getByText("A mistake").first().waitFor();
+  await look(page, "admin-undo");
+  await ann.press("Apply changes");
+  await page.getByRole("heading", { level: 1, name: "Version 4" }).waitFor();
+  await page.goto(`${node.staff}/admin?page=versions&version=1`);
+  await ann.press("Roll back to version 1");
+  await dialog.getByText(/is not restored, because/).waitFor();
+  await look(page, "admin-withheld");
+  await page.keyboard.press("Escape");
+
+  await ann.edit("Services", "support");
+  await ann.field("Greeting").fill("Welcome");
+  await ann.apply(5);
+  await page.goto(`${node.staff}/admin?page=versions&version=4`);
+  await ann.press("Undo only version 4");
+  await dialog.getByText(/conflicts with a later change/).waitFor();
+  await look(page, "admin-undo-conflict");
+  await page.keyboard.press("Escape");
+  await ann.go("Agents");
+  await expect(page.getByRole("row", { name: /bob/ })).toContainText("disabled");
+  await look(page, "admin-disabled-list");
+});
+
+test("an agent's page does not ask for a contact that they may not open", async ({ startNode, person }) => {
+  const node = await startNode(CENTER);
+  const { session, token } = await post(`${node.public}/v1/sessions`, { service: "support", nick: "Cora" });
+  const message = { id: "m1", text: "Where is my parcel?" };
+  await post(`${node.public}/v1/sessions/${session}/messages`, message, { authorization: `Bearer ${token}` });
+  const page = await person();
+  await new Agent(page, "bob").signIn(`${node.staff}/`, "bob", PASSWORD, { ready: false });
+  const history = page.waitForResponse(/\/v1\/records\?.*contact_id=/);
+  await page.goto(`${node.staff}/?view=unassigned`);
+  await page.getByText(message.text).first().click();
+  await history;
+
+  const admin = await post(`${node.staff}/v1/sign-in`, { agent: "ann", password: PASSWORD });
+  const audit = await fetch(`${node.staff}/v1/admin/audit`, { headers: { authorization: `Bearer ${admin.token}` } });
+  const { entries } = await audit.json();
+  assert.deepEqual(
+    entries.filter(({ outcome }) => outcome === "rejected"),
+    [],
+  );
+});

@@ -1,0 +1,68 @@
+//! What a start does with changed `--center` files, and with a store that began as the demo.
+
+use holdfast::edge::auth::password::temporary;
+use serde_json::json;
+
+use super::revoked::{set, signs_in};
+use super::support::{account, audit_entries};
+use crate::support::Node;
+use crate::support::node::{Plan, center};
+
+fn write(node: &Node, text: &str) {
+    std::fs::write(node.scratch().join("center.toml"), text).expect("a writable file");
+}
+
+async fn version_after_restart(node: &mut Node, text: &str) -> String {
+    node.stop().await;
+    write(node, text);
+    node.start_again().await;
+    node.admin("GET", "/v1/config").send().await.tag
+}
+
+async fn start_fails(node: &mut Node, expected: &str) {
+    node.spawn();
+    assert_eq!(node.ended().await.code(), Some(2));
+    assert!(node.log().contains(expected), "{}", node.log());
+}
+
+#[tokio::test]
+async fn a_changed_file_is_applied_unless_it_discards_changes_or_restores_access() {
+    let mut node = Node::start().await;
+    let with_eva = center() + &account("eva", "agent", "demo");
+    assert_eq!(version_after_restart(&mut node, &with_eva).await, "2");
+    assert!(signs_in(&node, "eva").await);
+    assert_eq!(version_after_restart(&mut node, &center()).await, "3");
+    assert_eq!(audit_entries(&node, "action=account_change&object=agent:eva").await[0]["detail"], "deleted");
+
+    set(&node, "agent", "ann", json!({"nick": "Annie"})).await.good();
+    for outdated in [center(), center() + "# A comment.\n"] {
+        assert_eq!(version_after_restart(&mut node, &outdated).await, "4");
+    }
+    node.stop().await;
+    for (file, expected) in [(center() + "[tag.new]\n", "agent.ann.nick"), (with_eva, "agent.eva: restores")]
+    {
+        write(&node, &file);
+        start_fails(&mut node, expected).await;
+    }
+}
+
+#[tokio::test]
+async fn a_node_that_was_the_demo_does_not_keep_its_password() {
+    let mut demo = Plan::new().demo().start().await;
+    assert!(signs_in(&demo, "sue").await);
+    demo.stop().await;
+    let start_on_its_store = |plan: Plan| {
+        std::os::unix::fs::symlink(demo.data(), plan.data()).expect("a link");
+        plan.node()
+    };
+    start_fails(&mut start_on_its_store(Plan::new().without_center()), "its public password").await;
+
+    let mut node = start_on_its_store(Plan::new());
+    start_fails(&mut node, "ann, ben, sue still have its public password").await;
+    let own = format!("password_hash = '{}'", temporary(1).hash);
+    let file = center();
+    let lines = file.lines().map(|line| if line.starts_with("password_hash") { &own } else { line });
+    write(&node, &lines.collect::<Vec<_>>().join("\n"));
+    node.start_again().await;
+    assert!(!signs_in(&node, "sue").await && !signs_in(&node, "eva").await);
+}
