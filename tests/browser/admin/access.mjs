@@ -77,9 +77,10 @@ test("an agent's page does not ask for a contact that they may not open", async 
   const message = { id: "m1", text: "Where is my parcel?" };
   await post(`${node.public}/v1/sessions/${session}/messages`, message, { authorization: `Bearer ${token}` });
   const page = await person();
-  await new Agent(page, "bob").signIn(`${node.staff}/`, "bob", PASSWORD, { ready: false });
+  const bob = new Agent(page, "bob");
+  await bob.signIn(`${node.staff}/`, "bob", PASSWORD, { ready: false });
   const history = page.waitForResponse(/\/v1\/records\?.*contact_id=/);
-  await page.goto(`${node.staff}/?view=unassigned`);
+  await bob.view("Team");
   await page.getByText(message.text).first().click();
   await history;
 

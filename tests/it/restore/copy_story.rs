@@ -46,7 +46,7 @@ pub fn configure(home: &Path, settings: &str) {
 
 /// A stopped node without a store.
 pub async fn target(settings: &str) -> Node {
-    let mut node = Node::start().await;
+    let mut node = Plan::new().without_center().start().await;
     node.kill();
     fs::remove_dir_all(node.data()).expect("removed");
     configure(node.scratch(), settings);

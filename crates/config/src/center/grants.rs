@@ -12,7 +12,8 @@ use super::values::Secret;
 use super::version::text_hash;
 
 /// A channel's secrets that do not authenticate the requests that it receives.
-const OUTBOUND_SECRETS: [&str; 4] = ["url", "upstream", "api_key", "consumer_key"];
+const OUTBOUND_SECRETS: [&str; 7] =
+    ["url", "upstream", "password", "api_key", "api_secret", "consumer_key", "token_secret"];
 
 /// An account, credential, role or unit that gives access.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

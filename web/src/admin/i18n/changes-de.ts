@@ -65,7 +65,8 @@ export default {
   "restore.explain.rollback":
     "Die alte Konfiguration wird zu einer neuen Version. Noch vorhandene Einträge behalten ihre aktuellen Passwörter und Geheimnisse. Entzogener Zugang wird nicht wiederhergestellt.",
   "restore.undo": "Nur Version {version} rückgängig machen",
-  "restore.explain.undo": "Nur die Änderungen dieser Version werden zurückgenommen, spätere bleiben. Entzogener Zugang wird nicht wiederhergestellt.",
+  "restore.explain.undo":
+    "Nur die Änderungen dieser Version werden zurückgenommen, spätere bleiben. Entzogener Zugang wird nicht wiederhergestellt.",
   "restore.reapply": "Änderungen der Konsole erneut anwenden",
   "restore.overwritten": {
     one: "Version {version} stammt aus einer Datei und hat diese Änderungen von Version {versions} überschrieben:",
