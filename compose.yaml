@@ -56,21 +56,21 @@ services:
     <<: *node
     command: ["serve", "--demo"]
     environment: {<<: *settings, HOLDFAST_NODE__NAME: n1, HOLDFAST_CLUSTER__ADVERTISE: "n1:7083"}
-    volumes: ["n1:/var/lib/holdfast"]
+    volumes: ["n1:/var/lib/holdfast", "n1-decisions:/var/lib/holdfast-decisions"]
 
   n2:
     <<: *node
     command: ["serve", "--demo"]
     environment: {<<: *settings, HOLDFAST_NODE__NAME: n2, HOLDFAST_CLUSTER__ADVERTISE: "n2:7083"}
     ports: ["127.0.0.1:7180:7080", "127.0.0.1:7181:7081", "127.0.0.1:7182:7082"]
-    volumes: ["n2:/var/lib/holdfast"]
+    volumes: ["n2:/var/lib/holdfast", "n2-decisions:/var/lib/holdfast-decisions"]
 
   n3:
     <<: *node
     command: ["serve", "--demo"]
     environment: {<<: *settings, HOLDFAST_NODE__NAME: n3, HOLDFAST_CLUSTER__ADVERTISE: "n3:7083"}
     ports: ["127.0.0.1:7280:7080", "127.0.0.1:7281:7081", "127.0.0.1:7282:7082"]
-    volumes: ["n3:/var/lib/holdfast"]
+    volumes: ["n3:/var/lib/holdfast", "n3-decisions:/var/lib/holdfast-decisions"]
 
   balancer:
     image: haproxy:3.2
@@ -101,3 +101,6 @@ volumes:
   n1:
   n2:
   n3:
+  n1-decisions:
+  n2-decisions:
+  n3-decisions:

@@ -20,7 +20,8 @@ pub const LAYERS: [&str; 10] =
     ["base", "config", "conversation", "routing", "store", "shard-api", "outbound", "api", "shard", "core"];
 
 /// Folders that are skipped, because they hold generated or downloaded files.
-const FOREIGN: [&str; 5] = ["target", "node_modules", ".git", "holdfast-data", "holdfast-decisions"];
+const FOREIGN: [&str; 6] =
+    ["target", "node_modules", ".git", "holdfast-data", "holdfast-data-decisions", "holdfast-decisions"];
 
 static REPOSITORY: LazyLock<Tree> = LazyLock::new(|| {
     let mut files = Vec::new();

@@ -69,6 +69,12 @@ impl Key {
         Self::from_bytes(&Zeroizing::new(self.cipher(WRAPPING).decrypt(&[], wrapped)?))
     }
 
+    /// The cipher of the search index, if this is the store's data key.
+    #[must_use]
+    pub fn index_cipher(&self) -> DeterministicCipher {
+        self.cipher("holdfast search index")
+    }
+
     pub(crate) fn cipher(&self, purpose: &str) -> DeterministicCipher {
         DeterministicCipher::new(&self.derive(purpose))
     }

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use holdfast_base::types::{SessionId, Time};
 use holdfast_conversation::session::RecordState;
-use holdfast_search::{Index, IndexError, Page, Request};
+use holdfast_search::{Cipher, Index, IndexError, Page, Request};
 use holdfast_shard_api::api::background::{JournalSource, RecordFilter};
 use holdfast_shard_api::api::{RecordQuery, Wait};
 use holdfast_store::runtime::{Runtime, oneshot, watch};
@@ -32,6 +32,8 @@ pub struct Options {
     pub reserve: u64,
     /// The cluster's secret. The index stores a hash of it, to recognize its cluster.
     pub secret: [u8; 32],
+    /// Set if the store is encrypted.
+    pub cipher: Option<Cipher>,
 }
 
 /// A search of one kind of document in the caller's units.

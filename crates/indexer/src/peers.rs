@@ -162,14 +162,16 @@ impl Context {
             format!("{:032x}", self.applier.hasher.hash("search index", &[&FORMAT.to_be_bytes()]));
         // An index from before a restore lists lost conversations.
         owner.extend(self.applier.source.status().get().restored_at.map(|at| format!("-{}", at.0)));
+        owner.extend(self.options.cipher.as_ref().map(|_| "-encrypted"));
         owner
     }
 
     async fn open_local(&self) -> Result<(Index, Option<String>), IndexError> {
         let directory = self.options.directory.clone();
         let owner = self.owner();
+        let cipher = self.options.cipher.clone();
         let opening = self.applier.with_slot(move |slot| {
-            let Opened { writer, payload, discarded } = Writer::open(&directory, &owner)?;
+            let Opened { writer, payload, discarded } = Writer::open(&directory, &owner, cipher.as_ref())?;
             Ok((slot.insert(writer).index(), payload, discarded))
         });
         let (index, payload, discarded) = opening.await?;

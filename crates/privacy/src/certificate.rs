@@ -23,7 +23,7 @@ const SPKI_PREFIX: [u8; 12] = [0x30, 0x2a, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0
 
 /// What erasure does not remove. Every certificate states it.
 pub(crate) const REMAINS: [&str; 6] = [
-    "Copies in the store's files, until they are compacted",
+    "Copies in freed disk blocks, and in Cassandra's files until they are compacted",
     "Search index files of nodes that were down or are listed in search_pending, until those nodes catch up",
     "Backups, snapshots, bucket versions and disks of removed nodes, until the operator expires them",
     "Copies that integrations and earlier exports received, until their recipients delete them",

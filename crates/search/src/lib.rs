@@ -1,6 +1,6 @@
 //! The embedded full-text index. It has no chat logic.
 //!
-//! Workspace dependencies: only `tokens`. Start at `index/`.
+//! Workspace dependencies: only `tokens` and `encryption`. Start at `index/`.
 //!
 //! One tokenizer serves documents, queries and snippets. A [`Writer`] opens the index and replaces whole
 //! [`Document`]s, and an [`Index`] answers a [`Request`] with ids, newest first. The index stores no text, so
@@ -14,8 +14,8 @@ mod request;
 mod snippets;
 
 pub use index::{
-    Discarded, Document, Index, IndexError, Manifest, Opened, Replica, Writer, has_index, is_index_file,
-    read_chunk,
+    Cipher, Discarded, Document, Index, IndexError, Manifest, Opened, Replica, Writer, has_index,
+    is_index_file, read_chunk,
 };
 pub use phone::PhoneTerms;
 pub use query::{Query, QueryError};

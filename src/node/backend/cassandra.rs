@@ -128,6 +128,7 @@ pub(super) async fn start(
         rows,
         keys,
         decisions,
+        rewriter: None,
         cluster: Some(admin),
         isolated: Some(isolated),
         relay: Some(relay),

@@ -14,6 +14,7 @@ use holdfast_store::store::rows::embedded::{self, Embedded, Options};
 
 use super::super::config::Settings;
 use super::super::ops::drill::store::FaultyStore;
+use super::rewrite::Rewriter;
 use super::{Running, figures, restore};
 use crate::node::encryption::{OpenStore, key_row_file, open_for_node};
 use crate::node::lifecycle::Lifecycle;
@@ -40,6 +41,8 @@ pub(super) async fn start(
     let shards =
         shard::start_reaching(runtime.clone(), rows.clone(), pace, outside.clone(), settings.local());
     let shards = shards.await.context("cannot start the shards")?;
+    let rewriter = Rewriter { store: store.clone(), runtime: runtime.clone() };
+    runtime.spawn(Box::pin(rewriter.clone().run_weekly(directory.join("store.redb"))));
     let runtime = runtime.clone();
     let router = shards.router.clone();
     let stop = Box::new(move |deadline| -> Pending<()> { Box::pin(shards.stop(deadline)) });
@@ -49,6 +52,7 @@ pub(super) async fn start(
         rows,
         keys,
         decisions,
+        rewriter: Some(rewriter),
         cluster: None,
         isolated: None,
         relay: None,
@@ -69,7 +73,8 @@ async fn open(runtime: &Arc<dyn Runtime>, options: Options) -> anyhow::Result<Ar
     Ok(store)
 }
 
-async fn beside<T: Send + 'static>(
+/// Runs blocking work on a separate thread.
+pub(super) async fn beside<T: Send + 'static>(
     runtime: &Arc<dyn Runtime>,
     work: impl FnOnce() -> T + Send + 'static,
 ) -> anyhow::Result<T> {

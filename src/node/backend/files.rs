@@ -22,14 +22,14 @@ pub(super) fn open(
     runtime: &Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
     holds: Arc<dyn Holds>,
-    keys: Option<Keys>,
+    keys: Option<&Keys>,
 ) -> anyhow::Result<Option<Files>> {
     let Some(backend) = backend(settings, runtime, rows.clone())? else { return Ok(None) };
     let rows = RetryingStore::new(rows, runtime.clone());
     let scanner = settings.files.scanner.as_deref();
     let scanner = scanner.map(|at| Scanner::new(Daemon::parse(at), runtime.clone()));
     let files = Files::new(runtime.clone(), (backend, Ledger::new(rows)), scanner, holds);
-    Ok(Some(files.encrypted_with(keys.as_ref().map(|keys| &keys.data_key))))
+    Ok(Some(files.encrypted_with(keys.map(|keys| &keys.data_key))))
 }
 
 /// Where the contents of files are stored, if anywhere.

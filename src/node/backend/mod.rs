@@ -17,7 +17,9 @@ mod pods;
 mod privacy;
 mod replica;
 pub(super) mod restore;
+mod rewrite;
 mod sample;
+mod search;
 pub(super) mod unprepared;
 mod watch;
 
@@ -31,7 +33,6 @@ use holdfast_api::{AuditLine, auth};
 use holdfast_audit::{AuditLog, Class, Event, Outcome};
 use holdfast_config::center::Center;
 use holdfast_core::shard::membership::Isolated;
-use holdfast_indexer::Indexer;
 use holdfast_outbound::decisions::DecisionLog;
 use holdfast_outbound::files::sweep::Sweeper;
 use holdfast_outbound::outbound::Outbound;
@@ -44,7 +45,7 @@ use holdfast_store::store::rows::{Pending, Rows};
 
 use super::assembly::{Build, Built, Peering, Within};
 use super::cli::demo::Initial;
-use super::config::{Create, Millis, Role, Settings, StoreKind};
+use super::config::{Create, Role, Settings, StoreKind};
 use super::encryption::Keys;
 use super::lifecycle::Lifecycle;
 use super::logs;
@@ -72,7 +73,9 @@ struct Running {
     rows: Arc<dyn Rows>,
     /// `None` unless the store is encrypted.
     keys: Option<Keys>,
-    decisions: Option<DecisionLog>,
+    decisions: DecisionLog,
+    /// `None` on Cassandra.
+    rewriter: Option<rewrite::Rewriter>,
     cluster: Option<Arc<dyn ClusterAdmin>>,
     /// Whether this node is partitioned from its cluster. `None` on the embedded store.
     isolated: Option<Isolated>,
@@ -105,19 +108,19 @@ impl Build for NodeBuilder {
             if let Some(log) = built.within.as_ref().and_then(|within| within.ops.audit_log.as_ref()) {
                 open_audit_log(log, &settings, [&before, &router.center()]).await;
             }
-            restore::finish(&settings.node.name, restored, &*runtime, &lifecycle).await?;
+            restore::finish(&settings.node.name, restored, &*runtime, &lifecycle).await;
             Ok(built)
         })
     }
 }
 
 fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> anyhow::Result<Built> {
-    let deadline = settings.stop.deadline.duration();
-    let client_rules = client_rules(settings);
-    let Running { router, outside, rows, keys, decisions, cluster, isolated, relay, stop, close } = running;
+    let (deadline, client_rules) = (settings.stop.deadline.duration(), client_rules(settings));
+    let Running { router, outside, rows, keys, decisions, cluster, isolated, relay, stop, close, .. } =
+        running;
     let holds = Arc::new(admin::privacy::privacy(&*router));
-    let files = files::open(settings, &runtime, rows.clone(), holds, keys)?;
-    let indexer = settings.search.index.then(|| start_indexer(settings, &*router, relay.as_ref()));
+    let files = files::open(settings, &runtime, rows.clone(), holds, keys.as_ref())?;
+    let indexer = search::start(settings, &*router, relay.as_ref(), keys.as_ref());
     router.support_erasure(erasure::ports(&settings.node.name, files.clone(), indexer.clone()));
     let signer =
         auth::token::Signer::new(&router.secret()).rotating(router.journals().status(), runtime.clone());
@@ -147,7 +150,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     outside.connect(&channels);
     channels.start_binds();
     router.maintain(channels.mailbox_job());
-    privacy::start(&*router, finalizer, audit_log.clone(), Arc::downgrade(&channels));
+    privacy::start(&*router, finalizer, audit_log.clone(), Arc::downgrade(&channels), running.rewriter);
     router.maintain(Arc::new(DigestJob { router: Arc::downgrade(&router), outbound: (*outside).clone() }));
     shared.knowledge.get_or_init(|| knowledge::start(&*router, &outside));
     shared.outbound.get_or_init(|| outside.clone());
@@ -159,14 +162,11 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     if let Some(relay) = relay {
         relay.connect(&shared);
     }
+    let frame_ancestors = &settings.listen.staff.frame_ancestors.0;
     Ok(Built {
         public: holdfast_api::public(shared.clone()),
         within: Some(Within {
-            staff: holdfast_api::staff(
-                shared.clone(),
-                router.clone(),
-                &settings.listen.staff.frame_ancestors.0,
-            ),
+            staff: holdfast_api::staff(shared.clone(), router.clone(), frame_ancestors),
             ops: ops::Inside {
                 admin_api: holdfast_api::admin(shared.clone(), router.clone()),
                 audit_log: Some(audit_log),
@@ -212,26 +212,6 @@ async fn open_audit_log(log: &AuditLog, settings: &Settings, [before, now]: [&Ce
     }
     // A container may get a new name at each start.
     log.open(if settings.store.kind == StoreKind::Embedded { "" } else { &settings.node.name }).await;
-}
-
-/// An unusable directory does not stop the node: the indexer logs the error and retries.
-fn start_indexer(
-    settings: &Settings,
-    router: &dyn StaffRouter,
-    relay: Option<&cluster::peers::LinkedRelay>,
-) -> Indexer {
-    let options = holdfast_indexer::Options {
-        directory: settings.search_directory(),
-        max_age: settings.search.max_age.map(Millis::duration),
-        reserve: settings.store.reserve.0,
-        secret: router.secret(),
-    };
-    let indexer = match relay.map(|relay| relay.index_peers(settings.search.voters_only)) {
-        Some(peers) => Indexer::start_with_peers(options, router.journals(), peers),
-        None => Indexer::start(options, router.journals()),
-    };
-    router.filter_records_with(Arc::new(indexer.clone()));
-    indexer
 }
 
 /// The limits on anonymous session creation, and the proxies trusted to report client addresses.

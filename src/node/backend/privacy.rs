@@ -1,4 +1,4 @@
-//! Connects the erasure job to the statistics, the mailboxes and the audit log.
+//! Connects the erasure job to the statistics, the mailboxes, the audit log and the embedded store's files.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Weak};
@@ -13,6 +13,7 @@ use holdfast_shard_api::api::{StaffRouter, Wait};
 use holdfast_statistics::maintenance::Finalizer;
 use holdfast_store::store::rows::Rows;
 
+use super::rewrite::Rewriter;
 use crate::node::logs;
 
 /// Registers the job that runs erasure requests and retention.
@@ -21,8 +22,9 @@ pub(super) fn start(
     statistics: Finalizer,
     audit_log: AuditLog,
     channels: Weak<Channels>,
+    rewriter: Option<Rewriter>,
 ) {
-    let ports = Ports { statistics, audit_log, channels, rows: router.journals().rows() };
+    let ports = Ports { statistics, audit_log, channels, rows: router.journals().rows(), rewriter };
     router.maintain(Arc::new(PrivacyJob::new(privacy(router), router.eraser(), Arc::new(ports))));
 }
 
@@ -31,6 +33,7 @@ struct Ports {
     audit_log: AuditLog,
     channels: Weak<Channels>,
     rows: Arc<dyn Rows>,
+    rewriter: Option<Rewriter>,
 }
 
 impl JobPorts for Ports {
@@ -41,6 +44,21 @@ impl JobPorts for Ports {
     fn delete_originals(&self, originals: Originals) -> Wait<Result<(), String>> {
         let channels = self.channels.upgrade();
         Box::pin(async move { channels.ok_or("the node is stopping")?.delete_originals(&originals).await })
+    }
+
+    fn overwrite_erased(&self, is_index_purged: bool) -> Wait<Result<(), String>> {
+        let rewriter = self.rewriter.clone();
+        Box::pin(async move {
+            match rewriter {
+                None => Ok(()),
+                Some(rewriter) if is_index_purged => {
+                    rewriter.rewrite().await.map_err(|error| error.to_string())
+                }
+                Some(_) => {
+                    Err("the search index is not rewritten yet; check its free space and the log".into())
+                }
+            }
+        })
     }
 
     fn audit(&self, event: JobEvent) -> Wait<Result<(), String>> {

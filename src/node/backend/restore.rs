@@ -1,10 +1,11 @@
 //! Opens the decision log, and finishes a restore before the node serves clients.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
-use anyhow::{Context as _, anyhow, bail};
+use anyhow::{Context as _, bail};
 use holdfast_api::ApiState;
 use holdfast_api::files::repeat_removal;
 use holdfast_api::policy::contact_log::ContactLog;
@@ -17,7 +18,7 @@ use holdfast_conversation::session::event::{
 };
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_outbound::decisions::{
-    Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, REPLICATION_LEVEL, StoreLog,
+    Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, StoreLog,
 };
 use holdfast_outbound::files::FileCopy;
 use holdfast_outbound::files::backend::{Bucket, open_bucket_with, open_directory};
@@ -31,9 +32,10 @@ use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::status::{Phase, StatusCell, StoreStatus};
+use rustix::fs::Access;
 
 use super::{replica, unprepared};
-use crate::node::config::{ExportAt, Settings, StoreKind};
+use crate::node::config::{ExportAt, LogAt, Settings, StoreKind};
 use crate::node::lifecycle::Lifecycle;
 
 const HEARTBEAT: Duration = Duration::from_secs(60);
@@ -49,47 +51,50 @@ const WINDOW: usize = 100;
 /// requires the API to be available.
 const FAILING_POLLS: u32 = 600;
 
-/// The warning for a cluster whose decision log has a relative path.
-pub(in crate::node) const NOT_SHARED: &str = "decision_log.url is a relative path, so each node logs to its own \
-     disk; copy the entries of all nodes into one shared directory or bucket, and set its full path or URL";
-
-fn is_relative(settings: &Settings) -> bool {
-    matches!(settings.decision_log.at(), Some(ExportAt::Directory(path)) if path.is_relative())
-}
-
 /// The warning for a replicated decision log on an older store.
 pub(in crate::node) const NOT_REPLICATED: &str =
-    "decision_log.replicated requires storage level 6; below it, each node has only its own entries";
+    "a replicated decision log requires storage level 6; below it, each node has only its own entries";
 
-/// Whether each node keeps a full copy of the log.
+/// Whether each node keeps a full copy of the log. Only a bucket or an absolute path can be shared.
 pub(in crate::node) fn is_replicated(settings: &Settings) -> bool {
-    settings.store.kind == StoreKind::Cassandra && settings.decision_log.replicated == Some(true)
-}
-
-/// Whether [`NOT_SHARED`] applies.
-pub(in crate::node) fn is_per_node(settings: &Settings) -> bool {
-    settings.store.kind == StoreKind::Cassandra && is_relative(settings) && !is_replicated(settings)
-}
-
-/// Returns an error if the decision log's directory has an absolute path and does not exist, for example
-/// because a network share is not mounted.
-pub(in crate::node) fn missing_directory(settings: &Settings) -> Option<anyhow::Error> {
-    let Some(ExportAt::Directory(path)) = settings.decision_log.at() else { return None };
-    (path.is_absolute() && !path.exists()).then(|| {
-        anyhow!("the decision log {} does not exist; mount it, or pass --without-log", path.display())
-    })
-}
-
-/// Opens the decision log's configured location. Creates a missing directory, but does not contact a bucket.
-pub(in crate::node) fn location(settings: &Settings) -> anyhow::Result<Option<Location>> {
-    Ok(match settings.decision_log.at() {
-        None => None,
+    let is_local = match settings.decision_log.at() {
+        None => true,
         Some(ExportAt::Directory(path)) => {
-            let path = settings.decision_log_directory(path);
-            let cannot = || format!("cannot use {} (decision_log.url)", path.display());
-            Some(Location::new(open_directory(&path).with_context(cannot)?.0, ""))
+            path.is_relative() || settings.decision_log.replicated == Some(true)
         }
-        Some(ExportAt::Bucket { name, prefix }) => {
+        Some(ExportAt::Bucket { .. }) => false,
+    };
+    settings.store.kind == StoreKind::Cassandra && is_local
+}
+
+/// Fails unless this user can write to the log's directory, or create it.
+pub(in crate::node) fn check_writable(directory: &Path) -> anyhow::Result<()> {
+    let existing = directory.ancestors().find(|path| path.exists()).unwrap_or(directory);
+    let access = rustix::fs::access(existing, Access::WRITE_OK | Access::EXEC_OK);
+    access.map_err(std::io::Error::from).with_context(|| cannot_write(directory))
+}
+
+fn cannot_write(directory: &Path) -> String {
+    format!(
+        "cannot write the decision log to {}; create or mount that directory for the node's user, or set \
+         decision_log.url (docs/runbook/backup.md#the-decision-log)",
+        directory.display()
+    )
+}
+
+/// Like [`location`], but does not create a missing directory, which may be an unmounted network share.
+pub(in crate::node) fn existing_location(settings: &Settings) -> anyhow::Result<Option<Location>> {
+    let is_missing = matches!(settings.decision_log_at(), LogAt::Directory(path) if !path.is_dir());
+    (!is_missing).then(|| location(settings)).transpose()
+}
+
+/// Opens the decision log's location. Creates a missing directory, but does not contact a bucket.
+pub(super) fn location(settings: &Settings) -> anyhow::Result<Location> {
+    Ok(match settings.decision_log_at() {
+        LogAt::Directory(path) => {
+            Location::new(open_directory(&path).with_context(|| cannot_write(&path))?.0, "")
+        }
+        LogAt::Bucket { name, prefix } => {
             let endpoint = settings.decision_log.endpoint.clone();
             let region = settings.decision_log.region.clone();
             let bucket =
@@ -97,7 +102,7 @@ pub(in crate::node) fn location(settings: &Settings) -> anyhow::Result<Option<Lo
             let open = |checksum| {
                 open_bucket_with(&bucket, checksum).context("cannot use the bucket of decision_log.url")
             };
-            Some(Location::new(open(None)?, prefix).or_with_checksums(open(Some("sha256"))?))
+            Location::new(open(None)?, prefix).or_with_checksums(open(Some("sha256"))?)
         }
     })
 }
@@ -109,45 +114,33 @@ pub(super) async fn logged(
     runtime: &Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
     lifecycle: &Lifecycle,
-) -> anyhow::Result<(Arc<dyn Rows>, Option<DecisionLog>)> {
-    if is_per_node(settings) {
-        tracing::warn!("{NOT_SHARED}");
-    }
+) -> anyhow::Result<(Arc<dyn Rows>, DecisionLog)> {
     let checked = unprepared::check_at_start(settings, &**runtime, &*rows, lifecycle).await;
     if let Ok(Some(found)) = checked {
         return Err(found.into());
     }
-    let location = match location(settings) {
-        Ok(Some(location)) => location,
-        Ok(None) => return Ok((rows, None)),
-        // `holdfast init` configures a relative path. A node with that setting must start even if only the
-        // store's directory is writable.
-        Err(error) if is_relative(settings) && !is_replicated(settings) => {
-            let error = format!("{error:#}");
-            tracing::error!(%error, "starting without a decision log; set decision_log.url to a writable location");
-            return Ok((rows, None));
-        }
-        Err(error) => return Err(error),
-    };
-    let log = DecisionLog::new(location, rows, runtime.clone());
+    if let LogAt::Directory(directory) = settings.decision_log_at() {
+        check_writable(&directory)?;
+    }
+    let is_default = settings.decision_log.at().is_none();
+    let log = DecisionLog::new(location(settings)?, is_default, rows, runtime.clone());
     if let Err(error) = checked {
         tracing::warn!(%error, "cannot compare the store with the decision log; retrying in the background");
         unprepared::check_later(settings, runtime, &log);
     }
     let rows: Arc<dyn Rows> = Arc::new(log.clone());
-    Ok((rows, Some(log)))
+    Ok((rows, log))
 }
 
 /// Starts logging, and registers the job that replays the log.
 pub(super) fn connect(
     settings: &Settings,
-    log: Option<DecisionLog>,
+    log: DecisionLog,
     shared: &Arc<ApiState>,
     router: &Arc<dyn StaffRouter>,
     outbound: &Outbound,
 ) {
     outbound.follow_restores(router.journals().status());
-    let Some(log) = log else { return };
     outbound.log_to(&log);
     shared.decisions.get_or_init(|| log.clone());
     let job = ReplayJob {
@@ -158,9 +151,6 @@ pub(super) fn connect(
     };
     if job.is_replicated {
         log.replicate();
-        if router.center().level < REPLICATION_LEVEL {
-            tracing::warn!("{NOT_REPLICATED}");
-        }
         let copying =
             replica::run((log.clone(), job.log.clone()), job.router.clone(), shared.runtime.clone());
         shared.runtime.spawn(Box::pin(copying));
@@ -198,16 +188,13 @@ impl MaintenanceJob for HeartbeatJob {
 /// Completes when no logged decision is left to replay.
 pub(super) async fn finish(
     node: &str,
-    (status, log): (StatusCell, Option<DecisionLog>),
+    (status, log): (StatusCell, DecisionLog),
     runtime: &dyn Runtime,
     lifecycle: &Lifecycle,
-) -> anyhow::Result<()> {
+) {
     let scraped = status.clone();
     metrics::before_scrape(move || copy_metrics(&scraped.get()));
     while status.get().phase == Phase::Replaying {
-        if log.is_none() {
-            bail!("a restore is waiting for its decisions to be replayed; set decision_log.url");
-        }
         lifecycle.wait_for(Some("replaying the decision log after a restore".into()));
         runtime.sleep(POLL).await;
     }
@@ -215,12 +202,7 @@ pub(super) async fn finish(
     if status.get().is_held() {
         tracing::warn!("after a restore, deliveries and retention wait for `holdfast store release`");
     }
-    match log {
-        Some(log) if log.is_active() => log.record(&Decision::Started { node: node.to_owned() }).await,
-        Some(_) => tracing::warn!("the decision log is not written until the store has level 4"),
-        None => {}
-    }
-    Ok(())
+    log.record(&Decision::Started { node: node.to_owned() }).await;
 }
 
 fn copy_metrics(status: &StoreStatus) {

@@ -10,8 +10,8 @@ use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::status::StoreStatus;
 
-use super::restore::{is_per_node, is_replicated, location};
-use crate::node::config::{ExportAt, Settings};
+use super::restore::{existing_location, is_replicated};
+use crate::node::config::Settings;
 use crate::node::lifecycle::Lifecycle;
 
 /// How long startup waits for the first comparison of the store with its decision log.
@@ -35,17 +35,13 @@ pub(in crate::node) enum Unprepared {
     )]
     Behind,
     #[error(
-        "this store's decision log {0} is missing or empty; mount it or copy it there. If it is lost and the \
-         store is a backup, run `holdfast store restore --without-log`; erased data and removed staff then \
-         return. If the store is current, create the empty file {0}/new to begin a new log \
+        "this store's decision log {0} is missing or empty; mount it, copy it there, or set \
+         decision_log.url as before. If it is lost and the store is a backup, run `holdfast store restore \
+         --without-log`; erased data and removed staff then return. If the store is current, create the empty \
+         file {0}/new to begin a new log \
          (docs/runbook/backup.md#the-decision-log)"
     )]
     LogLost(String),
-    #[error(
-        "this store has a decision log, but decision_log.url is not set; set it as before. To run without the \
-         log, set it to an empty string (docs/runbook/backup.md#the-decision-log)"
-    )]
-    LogNotSet,
     #[error(
         "this node's copy of the decision log has entries that the restore lacked; stop all nodes, and run \
          `holdfast store restore` on this machine too (docs/runbook/backup.md#without-shared-storage)"
@@ -74,7 +70,6 @@ pub(super) async fn check_at_start(
 ) -> anyhow::Result<Option<Unprepared>> {
     let mut checked = check(settings, runtime, rows).await;
     while let Err(error) = &checked
-        && settings.decision_log.at().is_some()
         && !matches!(may_start_unchecked(runtime, rows).await, Ok(true))
     {
         if lifecycle.waits_for().as_deref() != Some(WAITING) {
@@ -104,11 +99,10 @@ async fn check_within(
 }
 
 /// Whether `found` prevents this node from starting. It always does, with one exception: the decision log is
-/// missing, each node stores its own part or copy of it, and this node is joining a cluster. The node may then
+/// missing, each node stores its own copy of it, and this node is joining a cluster. The node may then
 /// simply have a new disk.
 fn stops_a_member(settings: &Settings, found: &Unprepared) -> bool {
-    let is_local = is_per_node(settings) || is_replicated(settings);
-    !(matches!(found, Unprepared::LogLost(_)) && is_local && !settings.cluster.join.is_empty())
+    !(matches!(found, Unprepared::LogLost(_)) && is_replicated(settings) && !settings.cluster.join.is_empty())
 }
 
 /// Retries a failed [`check`] in the background, and stops the node if the store turns out to be an
@@ -170,21 +164,11 @@ async fn compare_within(
 async fn compare(settings: &Settings, rows: &dyn Rows) -> anyhow::Result<Option<Unprepared>> {
     let status = StoreStatus::read(rows).await?;
     let needs_log = needs_log(rows, &status).await?;
-    let (url, is_absent) = match settings.decision_log.at() {
-        None => {
-            return Ok((needs_log && settings.decision_log.url.is_none()).then_some(Unprepared::LogNotSet));
-        }
-        Some(ExportAt::Directory(path)) => {
-            let path = settings.decision_log_directory(path);
-            (path.display().to_string(), !path.is_dir())
-        }
-        Some(ExportAt::Bucket { name, prefix }) => (format!("s3://{name}/{prefix}"), false),
-    };
+    let url = settings.decision_log_at().to_string();
     let Some(cluster) = generation::stored(rows).await? else { return Ok(None) };
     let folder = format!("{}/{}", url.trim_end_matches('/'), Location::folder_of(&cluster.secret));
     let lost = needs_log.then_some(Unprepared::LogLost(folder));
-    // Do not open a missing directory. That would create it, although it may be an unmounted network share.
-    let Some(location) = (if is_absent { None } else { location(settings)? }) else { return Ok(lost) };
+    let Some(location) = existing_location(settings)? else { return Ok(lost) };
     let log = location.of_store(&cluster.secret);
     if !log.exists().await? {
         return Ok(lost);

@@ -12,7 +12,7 @@ use super::{Files, FilesAt, Settings};
 /// The location of the nightly export or of the decision log.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Export {
-    /// A directory or `s3://BUCKET/PREFIX`. Without it nothing is written.
+    /// A directory or `s3://BUCKET/PREFIX`. Without it there is no export, and the log has its default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub url: Option<String>,
     /// The server of a bucket that is not Amazon's.
@@ -45,6 +45,22 @@ pub enum ExportAt<'a> {
     },
 }
 
+/// Where the decision log is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LogAt<'a> {
+    Directory(PathBuf),
+    Bucket { name: &'a str, prefix: &'a str },
+}
+
+impl std::fmt::Display for LogAt<'_> {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Self::Directory(path) => write!(f, "{}", path.display()),
+            Self::Bucket { name, prefix } => write!(f, "s3://{name}/{prefix}"),
+        }
+    }
+}
+
 impl Export {
     /// The location, if there is one.
     #[must_use]
@@ -67,11 +83,24 @@ impl Settings {
         self.export.at()
     }
 
-    /// Resolves the decision log's directory. A relative one is beside the store's directory, because the
-    /// working directory is often that directory itself, and differs between a node and `store restore`.
-    pub(crate) fn decision_log_directory(&self, configured: &Path) -> PathBuf {
+    /// The location of the decision log. A relative directory is beside the store's, because the working
+    /// directory is often that directory itself, and differs between a node and `store restore`.
+    #[must_use]
+    pub fn decision_log_at(&self) -> LogAt<'_> {
         let store = self.store_directory();
-        store.parent().unwrap_or(&store).join(configured)
+        match self.decision_log.at() {
+            None => LogAt::Directory(self.beside_store("-decisions")),
+            Some(ExportAt::Directory(path)) => LogAt::Directory(store.parent().unwrap_or(&store).join(path)),
+            Some(ExportAt::Bucket { name, prefix }) => LogAt::Bucket { name, prefix },
+        }
+    }
+
+    /// The path of the store's directory with a suffix.
+    pub(super) fn beside_store(&self, suffix: &str) -> PathBuf {
+        // `components` removes a trailing slash.
+        let mut beside = self.store_directory().components().collect::<PathBuf>().into_os_string();
+        beside.push(suffix);
+        beside.into()
     }
 
     pub(super) fn store_directory(&self) -> PathBuf {
@@ -134,14 +163,12 @@ pub(super) fn check_decision_log(settings: &Settings, problems: &mut Vec<Problem
             "has an unsupported scheme"
         }
         Some(ExportAt::Directory(path)) if ["store", "off"].iter().any(|word| path == Path::new(word)) => {
-            "must be a directory or a bucket outside the store; to turn the log off, leave it empty"
+            "must be a directory or a bucket outside the store; the log cannot be turned off"
         }
-        Some(ExportAt::Bucket { .. }) | None if settings.decision_log.replicated == Some(true) => {
+        Some(ExportAt::Bucket { .. }) if settings.decision_log.replicated == Some(true) => {
             "must be a local directory, because decision_log.replicated is true"
         }
-        Some(ExportAt::Directory(path))
-            if settings.decision_log_directory(path).starts_with(settings.store_directory()) =>
-        {
+        _ if matches!(settings.decision_log_at(), LogAt::Directory(path) if path.starts_with(settings.store_directory())) => {
             "must be outside store.directory, which a restore replaces"
         }
         Some(_) | None => return,

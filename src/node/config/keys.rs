@@ -402,8 +402,7 @@ pub const KEYS: [Key; 94] = [
         "search.directory",
         "",
         "path of a directory",
-        "This node's search index, which is rebuilt if deleted. Default: `search` in `store.directory`; \
-         with an encrypted embedded store, that path plus `-search`.",
+        "This node's search index, which is rebuilt if deleted. Default: `search` in `store.directory`.",
     ),
     key(
         "search.max_age",
@@ -415,9 +414,10 @@ pub const KEYS: [Key; 94] = [
         "decision_log.url",
         "",
         "path of a directory, s3://BUCKET, s3://BUCKET/PREFIX",
-        "Shared log of changes, such as erasures, that must survive a restore. See docs/runbook/backup.md.",
+        "Log of changes, such as erasures, that must survive a restore. See docs/runbook/backup.md. \
+         Default: `store.directory` plus `-decisions`.",
     ),
-    key("decision_log.replicated", "", "true, false", "If true, each node has a full copy on its disk."),
+    key("decision_log.replicated", "", "true, false", "Whether an absolute path is a copy on each node."),
     key("decision_log.endpoint", "", "an http:// or https:// URL", "S3 endpoint. The default is Amazon S3."),
     key(
         "decision_log.region",

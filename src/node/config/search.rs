@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use serde::{Deserialize, Serialize};
 
 use super::validate::Problem;
-use super::{Millis, Settings, StoreKind};
+use super::{Millis, Settings};
 
 /// The shortest `max_age`. Anything less is probably a mistyped unit, such as `6m` for six months.
 const MAX_AGE_MIN: Millis = Millis(86_400_000);
@@ -36,18 +36,16 @@ impl Settings {
     /// The directory of the search index.
     #[must_use]
     pub fn search_directory(&self) -> PathBuf {
-        self.search.directory.clone().unwrap_or_else(|| self.default_search_directory())
+        self.search.directory.clone().unwrap_or_else(|| self.store.directory.join("search"))
     }
 
-    /// The index is not encrypted, and a backup of the embedded store is a copy of its whole directory.
-    fn default_search_directory(&self) -> PathBuf {
-        if !self.encryption.is_on() || self.store.kind == StoreKind::Cassandra {
-            return self.store.directory.join("search");
-        }
-        // `components` removes a trailing slash.
-        let mut beside = self.store_directory().components().collect::<PathBuf>().into_os_string();
-        beside.push("-search");
-        beside.into()
+    /// Where earlier settings may have left an index, which no erasure would reach. Up to release 0.6.0, that
+    /// of an encrypted embedded store was beside its directory.
+    pub(crate) fn unused_search_directories(&self) -> Vec<PathBuf> {
+        let used = self.search_directory().canonicalize().ok().filter(|_| self.search.index);
+        let beside = self.encryption.is_on().then(|| self.beside_store("-search"));
+        let known = [self.search_directory(), self.store.directory.join("search")].into_iter().chain(beside);
+        known.filter_map(|path| path.canonicalize().ok()).filter(|path| Some(path) != used.as_ref()).collect()
     }
 }
 

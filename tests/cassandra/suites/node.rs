@@ -34,12 +34,17 @@ struct Node {
 impl Node {
     /// Starts a node on the test's keyspace.
     fn start(fresh: &Fresh, points: &str) -> Self {
+        Self::with_log(fresh, points, "")
+    }
+
+    fn with_log(fresh: &Fresh, points: &str, decision_log: &str) -> Self {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let mut command = Command::new(env!("CARGO_BIN_EXE_holdfast"));
         command.args(["serve", "--demo", "--store", "cassandra", "--contact-points", points]);
         command.args(["--data", "data"]).current_dir(directory.path());
         command.env("HOLDFAST_STORE__CASSANDRA__DATACENTER", &fresh.options.datacenter);
         command.env("HOLDFAST_STORE__CASSANDRA__KEYSPACE", &fresh.options.keyspace);
+        command.env("HOLDFAST_DECISION_LOG__URL", decision_log);
         let mut process = node::Node::new(command, directory.path().join("log"));
         process.spawn().expect("the binary starts");
         Self { process, _directory: directory }
@@ -76,10 +81,12 @@ async fn second_node_stops_idle_first_node() {
     let Some(fresh) = Fresh::of("second").await else { return };
     fresh.tables().await;
     let points = fresh.options.contact_points.join(",");
-    let mut first = Node::start(&fresh, &points);
+    let log = tempfile::tempdir().expect("a temporary directory");
+    let log = log.path().to_str().expect("UTF-8");
+    let mut first = Node::with_log(&fresh, &points, log);
     first.ready();
     first.metric("holdfast_store_assumption{code=\"redundancy\"} 1");
-    let mut second = Node::start(&fresh, &points);
+    let mut second = Node::with_log(&fresh, &points, log);
     second.ready();
     assert_eq!(first.ended().code(), Some(holdfast::runtime::EXIT_GAVE_UP));
     assert!(second.process.stop(TIMEOUT).expect("the node should exit").success());

@@ -1,4 +1,6 @@
-"""Compares sends per second and bytes on disk with and without encryption. Fails below a ratio of 0.9."""
+"""Compares sends per second and bytes on disk with and without encryption, while the nodes index.
+Fails below a ratio of 0.9.
+"""
 
 import os
 import re
@@ -53,6 +55,8 @@ def report(name, pairs):
 
 with Installation(bool(CASSANDRA)) as plain, Installation(bool(CASSANDRA)) as encrypted:
     encrypted.key = encrypted.key_file("key")
+    for site in (plain, encrypted):
+        del site.settings["HOLDFAST_SEARCH__INDEX"]
     nodes = [Node(plain), Node(encrypted)]
     if CORPUS.exists():
         report("bytes on disk", [[stored_bytes(node) for node in nodes]])

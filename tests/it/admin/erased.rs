@@ -103,7 +103,7 @@ async fn an_erased_conversation_is_gone_from_the_api_and_from_every_file() {
         refused.status.code() == Some(1) && String::from_utf8_lossy(&refused.stderr).contains("is in use")
     );
     assert!(node.stop().await.success());
-    assert_ne!(containing(&node.data(), CANARY), Vec::<PathBuf>::new());
+    assert_eq!(containing(&node.data(), CANARY), Vec::<PathBuf>::new());
     let elsewhere = node.scratch().join("elsewhere").display().to_string();
     assert_eq!(node.command_line(&["store", "compact", "--data", &elsewhere]).await.status.code(), Some(2));
     let compacted = node.command_line(&["store", "compact", "--data", &data]).await;

@@ -213,6 +213,8 @@ async fn a_replay_erases_what_a_restored_backup_brought_back() {
     node.stop().await;
     std::fs::remove_dir_all(node.data()).unwrap();
     std::fs::rename(backup, node.data()).unwrap();
+    std::fs::remove_dir_all(node.scratch().join("data-decisions")).unwrap();
+    assert_eq!(run(&node, "store restore --without-log --data data").await.0, Some(0));
     node.start_again().await;
     let saved = std::fs::read_to_string(node.scratch().join("saved.jsonl")).unwrap();
     std::fs::write(node.scratch().join("cut.jsonl"), &saved[..saved.len() - 50]).expect("written");

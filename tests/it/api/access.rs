@@ -185,11 +185,16 @@ async fn an_agent_who_is_offline_can_sign_out() {
     let copy = node.scratch().join("copy");
     node.stop().await;
     copy_directory(&data, &copy);
+    // With the current decision log, the node would require a restore, which signs everyone out.
+    let [log, log_copy] = ["data-decisions", "log-copy"].map(|name| node.scratch().join(name));
+    copy_directory(&log, &log_copy);
     node.start_again().await;
     let ann = Agent::sign_in(&node, "ann").await;
     node.kill();
     std::fs::remove_dir_all(&data).expect("removed");
     std::fs::rename(&copy, &data).expect("restored");
+    std::fs::remove_dir_all(&log).expect("removed");
+    std::fs::rename(&log_copy, &log).expect("restored");
     node.start_again().await;
     assert_eq!(ann.ask("POST", "/v1/sign-out").send().await.status, 204);
     assert_eq!(status(&ann).await, 401);

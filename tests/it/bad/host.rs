@@ -77,8 +77,10 @@ async fn a_store_is_created_below_an_execute_only_directory() {
     let above = tempfile::tempdir().expect("a folder");
     std::fs::set_permissions(above.path(), std::fs::Permissions::from_mode(0o711)).expect("chmod");
     let data = above.path().join("data");
-    std::fs::create_dir(&data).expect("cannot create the directory");
-    chown(&data, Some(NOBODY), Some(NOBODY)).expect("chown");
+    for directory in [&data, &above.path().join("data-decisions")] {
+        std::fs::create_dir(directory).expect("cannot create the directory");
+        chown(directory, Some(NOBODY), Some(NOBODY)).expect("chown");
+    }
     let mut command = holdfast();
     command.uid(NOBODY).gid(NOBODY).current_dir("/");
     let node = start(command, &data).await;

@@ -139,8 +139,13 @@ fn start_jobs(router: &dyn StaffRouter, directory: &TempDir, peers: IndexLinks) 
     router.maintain(Arc::new(PrivacyJob::new(privacy, router.eraser(), ports)));
     router.maintain(Arc::new(statistics));
     router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
-    let options =
-        Options { directory: directory.path().join("search"), max_age: None, reserve: 0, secret: SECRET };
+    let options = Options {
+        directory: directory.path().join("search"),
+        max_age: None,
+        reserve: 0,
+        secret: SECRET,
+        cipher: None,
+    };
     let indexer = Indexer::start_with_peers(options, router.journals(), Arc::new(peers));
     router.filter_records_with(Arc::new(indexer.clone()));
     indexer

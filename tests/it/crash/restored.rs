@@ -21,6 +21,8 @@ async fn a_conversation_continues_after_an_older_backup_is_restored() {
     assert!(node.stop().await.success());
     std::fs::remove_dir_all(&data).expect("cannot remove the data directory");
     copy_directory(&backup, &data);
+    let restored = node.command_line(&["store", "restore", "--data", "data"]).await;
+    assert!(restored.status.success(), "{restored:?}");
     node.start_again().await;
 
     let refused = customer.ask("GET", &format!("/events?from={lost}")).send().await;

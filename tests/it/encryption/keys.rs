@@ -175,7 +175,7 @@ async fn keys_are_rotated_and_audited() {
     configure(node.scratch(), "encryption.key_file = '3.key'");
     node.start_again().await;
     assert!(texts(&customer.events().await).concat().contains("quokka"));
-    command(&node, "doctor", 0, "3 keys open it\nwarn   search_index").await;
+    command(&node, "doctor", 0, "3 keys open it").await;
     let audit = get(&node, "admin/audit").await.text;
     for action in ["encryption_key_add", "encryption_key_remove", "encryption_keys_list"] {
         assert!(audit.contains(action), "{action}: {audit}");
@@ -189,7 +189,6 @@ async fn init_writes_a_private_key_and_its_setting() {
     for (line, expected) in [
         ("init new --encrypt --password-file password", "Back up encryption.key"),
         ("init plain --encryption-key --password-file password", "Conversations are not encrypted"),
-        ("doctor --config new/holdfast.toml --data new/data/", "new/data-search is not encrypted"),
         ("doctor --config new/holdfast.toml", "the first start creates an encrypted store"),
     ] {
         let mut command = holdfast();

@@ -4,6 +4,7 @@
 mod damage;
 mod formats;
 mod keys;
+mod remnants;
 mod restartable;
 
 use std::fs;
@@ -17,9 +18,8 @@ use serde_json::json;
 
 use crate::files::copies;
 use crate::messaging::support::Harness;
-use crate::restore::story::{chat, closed_chat, contact_of, get, post, text};
+use crate::restore::story::{chat, closed_chat, contact_of, post, text};
 use crate::support::node::{Plan, center};
-use crate::support::wait::until;
 
 fn key(number: u8) -> Key {
     Key::from_bytes(&[number; 32]).expect("32 bytes")
@@ -98,16 +98,4 @@ async fn exchange(harness: &Harness, kind: Kind) -> String {
 async fn channel_addresses_are_on_disk_only_without_encryption() {
     assert_eq!(exposed_by_channels(Plan::new()).await.len(), Kind::ALL.len() + 2);
     assert_eq!(exposed_by_channels(encrypted(Plan::new())).await, [""; 0]);
-}
-
-#[tokio::test]
-async fn a_copy_of_the_data_directory_has_no_search_index() {
-    let node = encrypted(Plan::new()).start().await;
-    closed_chat(&node, "quokka").await;
-    until("the index", || async {
-        (get(&node, "records?q=quokka").await.json()["total"] == 1).then_some(())
-    })
-    .await;
-    assert!(!node.data().join("search").exists());
-    assert!(!copies(&node.data().with_file_name("data-search")).is_empty());
 }

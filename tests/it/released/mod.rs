@@ -3,7 +3,7 @@
 //! responses, flags, settings, metrics, log fields and chart values. A recording never changes. The `record`
 //! module creates the folder for a new release.
 
-mod clock;
+pub mod clock;
 mod file_modes;
 mod first_release;
 mod job_rows;

@@ -50,10 +50,7 @@ async fn fill(folder: &Path, name: &str, node: &mut Node, mut names: Names) {
     story.play(node.addresses(), &mut names).await.expect_accepted();
     node.kill();
     save_names(&node.data().join("names.json"), names);
-    // The index of an encrypted store is outside the data directory.
-    if name != ENCRYPTED {
-        std::fs::remove_dir_all(node.data().join("search")).expect("a search index");
-    }
+    std::fs::remove_dir_all(node.data().join("search")).expect("a search index");
 }
 
 /// Provides the secret `file:smtp`.

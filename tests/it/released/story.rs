@@ -99,7 +99,7 @@ pub fn plan(folder: &Path) -> Plan {
     plan.set(LOG_VARIABLE, log.to_str().expect("UTF-8"))
 }
 
-/// Like [`plan`], except that the node has no decision log and sends its deliveries to `routes`.
+/// Like [`plan`], except that the node has the default decision log and sends its deliveries to `routes`.
 pub fn plan_with_receiver(folder: &Path, routes: axum::Router) -> Plan {
     let plan = Plan::new().center(&read(folder, "center.toml"));
     if !folder.join(SECRETS).exists() {

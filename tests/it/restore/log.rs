@@ -13,7 +13,7 @@ use holdfast::store::rows::{Batch, Mutation, Rows as _, Table, embedded};
 use parking_lot::Mutex;
 use serde_json::json;
 
-use super::story::{closed_chat, get, put_article};
+use super::story::{closed_chat, get, put_article, text};
 use super::{LOG, LOG_VARIABLE, back_up, command, copy, has_metric, put_back};
 use crate::support::node::{KEY, Plan, center, holdfast, run};
 use crate::support::wait::until;
@@ -29,7 +29,7 @@ pub(super) async fn all_logged(node: &Node) {
 }
 
 #[tokio::test]
-async fn a_relative_log_is_beside_the_store_and_a_new_store_starts_without_it() {
+async fn a_relative_log_is_beside_the_store_and_no_node_starts_without_it() {
     let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
     for (url, expected) in [(LOG, "ok     decision_log"), ("data/log", "must be outside store.directory")] {
         let mut doctor = holdfast();
@@ -42,9 +42,49 @@ async fn a_relative_log_is_beside_the_store_and_a_new_store_starts_without_it() 
     node.kill();
     fs::remove_dir_all(node.scratch().join(LOG)).unwrap();
     fs::write(node.scratch().join(LOG), "not a directory").unwrap();
+    command(&node, "doctor", 1, "cannot write the decision log").await;
     fs::remove_dir_all(node.data()).unwrap();
+    node.spawn();
+    assert!(!node.ended().await.success() && node.log().contains("cannot write the decision log"));
+}
+
+#[tokio::test]
+async fn without_any_setting_a_restore_repeats_an_erasure() {
+    let mut node = Node::start().await;
+    let session = closed_chat(&node, "quokka").await.0.session;
+    back_up(&mut node, "backup").await;
+    let body = json!({"session": session, "reference": "case-1", "confirmed_count": 1});
+    let request = node.admin("POST", "/v1/admin/erasures").header("idempotency-key", &session).json(&body);
+    let request = format!("admin/erasures/{}", text(&request.send().await.good()["id"]));
+    until("the certificate", || async {
+        (get(&node, &request).await.good()["status"] == "complete").then_some(())
+    })
+    .await;
+    put_back(&mut node, "backup");
+    node.spawn();
+    assert!(!node.ended().await.success() && node.log().contains("run `holdfast store restore`"));
+    let restored = node.command_line(&["store", "restore", "--data", "data"]).await;
+    assert!(restored.status.success(), "{restored:?}");
     node.start_again().await;
-    assert_eq!(node.admin("GET", "/v1/admin/store").send().await.good()["decision_log"], false);
+    assert_eq!(get(&node, &format!("records/{session}")).await.status, 410);
+}
+
+/// Release 0.6.0 does not start without a setting on a store that is marked as having a log.
+#[tokio::test]
+async fn the_default_log_marks_the_store_only_from_level_7_on() {
+    let mut node = Plan::new().at_level_3().start().await;
+    for (level, is_marked) in [(6, false), (7, true)] {
+        let tag = node.admin("GET", "/v1/config").send().await.tag;
+        let raised = format!("{}\n[storage]\nlevel = {level}\n", center());
+        node.admin("PUT", "/v1/config").header("if-match", &tag).text(raised).send().await.good();
+        put_article(&node, &format!("at-{level}"), false).await;
+        all_logged(&node).await;
+        assert!(node.stop().await.success());
+        let rows = embedded::open(embedded::Options::new(node.data())).unwrap();
+        assert_eq!(holdfast::decisions::last_served(&*rows).await.unwrap().is_some(), is_marked);
+        drop(rows);
+        node.start_again().await;
+    }
 }
 
 #[tokio::test]
@@ -196,18 +236,18 @@ async fn age(node: &Node) {
 }
 
 #[tokio::test]
-async fn a_forgotten_setting_stops_the_start_and_an_empty_one_turns_the_log_off() {
+async fn a_forgotten_or_empty_setting_stops_the_start() {
     let plan = Plan::new();
     let settings = plan.data().with_file_name("holdfast.toml");
     fs::write(&settings, "decision_log.url = 'decisions'").unwrap();
     let mut node = plan.start().await;
     all_logged(&node).await;
     node.kill();
-    fs::remove_file(&settings).unwrap();
-    node.spawn();
-    assert!(!node.ended().await.success() && node.log().contains("decision_log.url is not set"));
-    fs::write(&settings, "decision_log.url = ''").unwrap();
-    node.start_again().await;
+    for text in ["", "decision_log.url = ''"] {
+        fs::write(&settings, text).unwrap();
+        node.spawn();
+        assert!(!node.ended().await.success() && node.log().contains("set decision_log.url as before"));
+    }
 }
 
 #[tokio::test]
@@ -248,16 +288,6 @@ async fn a_missing_share_stops_the_start_and_a_partial_log_stops_the_restore() {
     assert!(!node.ended().await.success() && !log.exists());
     assert!(node.log().contains("mount it"), "{}", node.log());
     command(&node, "store restore", 1, "the log lacks 1 entries").await;
-
-    let mut on_cassandra = holdfast();
-    on_cassandra.args(["store", "restore"]).current_dir(node.scratch()).envs([
-        (LOG_VARIABLE, LOG),
-        ("HOLDFAST_STORE__KIND", "cassandra"),
-        ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", node.ops().trim_start_matches("http://")),
-        ("HOLDFAST_STORE__CASSANDRA__DATACENTER", "dc1"),
-    ]);
-    let error = String::from_utf8(run(on_cassandra).await.stderr).unwrap();
-    assert!(error.contains("each node logs to its own disk"), "{error}");
 }
 
 #[tokio::test]

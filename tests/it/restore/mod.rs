@@ -135,6 +135,8 @@ async fn a_backup_does_not_start_until_its_log_is_replayed_or_abandoned() {
     command(&node, "store restore", 1, "is damaged").await;
     fs::remove_dir_all(node.scratch().join(LOG)).unwrap();
     command(&node, "doctor", 0, "warn   decision_log").await;
+    command(&node, "store restore", 1, "does not exist").await;
+    fs::create_dir(node.scratch().join(LOG)).unwrap();
     command(&node, "store restore", 1, "no entry of this store").await;
     command(&node, "store restore --without-log", 0, "signed out").await;
     node.start_again().await;

@@ -132,7 +132,7 @@ proptest! {
     #[test]
     fn no_reader_finds_hidden_text(plans in vec(vec(step(), 0..10), 1..30)) {
         let directory = tempfile::tempdir().unwrap();
-        let mut writer = Writer::open(directory.path(), "owner").unwrap().writer;
+        let mut writer = Writer::open(directory.path(), "owner", None).unwrap().writer;
         for (number, steps) in plans.iter().enumerate() {
             let phones = |typed: &str| vec![typed.trim_start_matches('0').to_owned()];
             writer.put(&play(number, steps).0.document(), &phones).unwrap();

@@ -136,6 +136,7 @@ impl Node {
             max_age: None,
             reserve: 0,
             secret: [1; 32],
+            cipher: None,
         };
         Self { source: Arc::new(source), options, indexer: None, _directory: directory }
     }

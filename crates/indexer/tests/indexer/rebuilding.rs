@@ -91,7 +91,7 @@ async fn an_index_that_is_deleted_while_open_is_rebuilt() {
 async fn an_unusable_directory_is_tried_again() {
     let mut node = Node::new();
     history(&node).await;
-    let holder = holdfast_search::Writer::open(&node.options.directory, "another process").unwrap();
+    let holder = holdfast_search::Writer::open(&node.options.directory, "another process", None).unwrap();
     node.start();
     let mut other = Node::new();
     other.start_and_complete().await;

@@ -24,6 +24,8 @@ pub(super) const RETRY: (Duration, Duration) = (Duration::from_millis(250), Dura
 /// The most bytes of unwritten entries, and the least that one of them counts for.
 const PENDING_BYTES: usize = 128 << 20;
 const ENTRY_WEIGHT: usize = 4 << 10;
+/// From this storage level on, every release that can open the store has a log by default.
+const DEFAULT_LOG_LEVEL: u32 = 7;
 
 /// A node's handle to the log.
 #[derive(Clone)]
@@ -33,6 +35,7 @@ pub(super) struct Shared {
     pub rows: Arc<dyn Rows>,
     pub runtime: Arc<dyn Runtime>,
     location: Location,
+    is_default: bool,
     node: OnceLock<Node>,
     pending_bytes: watch::Sender<usize>,
     /// While it is set, callers do not wait.
@@ -52,15 +55,16 @@ struct Node {
 }
 
 impl DecisionLog {
-    /// It writes nothing before [`Self::connect`].
+    /// It writes nothing before [`Self::connect`]. `is_default` means that no setting names the location.
     #[must_use]
-    pub fn new(location: Location, rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>) -> Self {
+    pub fn new(location: Location, is_default: bool, rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>) -> Self {
         let pending_bytes = watch::Sender::new(0);
         let is_slow = AtomicBool::new(false);
         Self(Arc::new(Shared {
             rows,
             runtime,
             location,
+            is_default,
             node: OnceLock::new(),
             pending_bytes,
             is_slow,
@@ -81,8 +85,7 @@ impl DecisionLog {
     /// Whether it is connected, and the store has the level of receipts.
     #[must_use]
     pub fn is_active(&self) -> bool {
-        let router = self.0.node.get().and_then(|node| node.router.upgrade());
-        router.is_some_and(|router| router.center().level >= status::LEVEL)
+        self.0.has_level(status::LEVEL)
     }
 
     /// While it is suspended, entries wait as they do during an outage.
@@ -173,11 +176,15 @@ impl DecisionLog {
 }
 
 impl Shared {
-    fn is_replicating(&self) -> bool {
+    fn has_level(&self, level: u32) -> bool {
         let router = self.node.get().and_then(|node| node.router.upgrade());
+        router.is_some_and(|router| router.center().level >= level)
+    }
+
+    fn is_replicating(&self) -> bool {
         self.is_replicated.load(Relaxed)
             && !self.is_suspended.load(Relaxed)
-            && router.is_some_and(|router| router.center().level >= REPLICATION_LEVEL)
+            && self.has_level(REPLICATION_LEVEL)
     }
 
     async fn write(&self, log: &StoreLog, name: Name, content: &[u8]) {
@@ -213,7 +220,8 @@ impl Shared {
             share(&*self.rows, name, object.clone()).await?;
         }
         log.put_object(name, object).await?;
-        if !self.has_marker.load(Relaxed) {
+        // With the marker, release 0.6.0 starts only if its settings name the log.
+        if !self.has_marker.load(Relaxed) && (!self.is_default || self.has_level(DEFAULT_LOG_LEVEL)) {
             self.rows.write(Batch { mutations: vec![marker(self.runtime.now())] }).await?;
             self.has_marker.store(true, Relaxed);
         }

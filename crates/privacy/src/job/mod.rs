@@ -57,6 +57,11 @@ pub trait JobPorts: Send + Sync + 'static {
     /// Deletes emails from their mailboxes.
     fn delete_originals(&self, originals: Originals) -> Wait<Result<(), String>>;
 
+    /// Removes erased rows from the files of an embedded store. Its certificates also wait for the index.
+    fn overwrite_erased(&self, _is_index_purged: bool) -> Wait<Result<(), String>> {
+        Box::pin(std::future::ready(Ok(())))
+    }
+
     /// Stores an audit entry.
     fn audit(&self, event: JobEvent) -> Wait<Result<(), String>>;
 

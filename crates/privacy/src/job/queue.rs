@@ -15,7 +15,7 @@ use crate::requests::OPEN_MAX;
 use crate::rows::{OpenRequest, Place, RECHECKS, Request, State, Status, after};
 use crate::{PrivacyError, Result};
 
-/// The most requests that share one purge of the search indexes.
+/// The most requests that share one purge of the search indexes and one rewrite of the store.
 const ROUND: usize = 20;
 /// How long the job leaves a reserved entry to the node that writes its request.
 const RESERVED_FOR: Duration = Duration::from_secs(10);
@@ -126,6 +126,10 @@ impl Job {
         drop(turn);
         let needs_purge = results.iter().flatten().any(Checked::needs_certificate);
         let search_pending = if needs_purge { self.purge_search().await } else { Vec::new() };
+        if needs_purge && let Err(cause) = self.ports.overwrite_erased(search_pending.is_empty()).await {
+            let waiting = results.iter_mut().filter(|it| it.as_ref().is_ok_and(Checked::needs_certificate));
+            waiting.for_each(|result| *result = Err(PrivacyError::Unavailable(cause.clone())));
+        }
         for (entry, checked) in due.iter().zip(results) {
             let result = match checked {
                 Ok(checked) => self.certify(checked, &search_pending, entry.is_recheck).await,

@@ -2,12 +2,14 @@
 //!
 //! `cargo bench -p holdfast-search -- [DIRECTORY [SMALL LARGE]]` keeps its indexes in the directory for later
 //! runs. It fails if the hits differ, or if the bounded p95 more than doubles. A document has six words.
+//! With `--encrypt`, the indexes are encrypted.
 
 use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
-use holdfast_search::{Document, Filter, Index, Opened, Page, Query, Request, Writer};
+use holdfast_encryption::keys::Key;
+use holdfast_search::{Cipher, Document, Filter, Index, Opened, Page, Query, Request, Writer};
 
 type Outcome<T> = Result<T, Box<dyn Error>>;
 
@@ -37,7 +39,10 @@ fn keys(number: u64) -> Vec<(String, String)> {
 }
 
 fn index(directory: &Path, size: u64) -> Outcome<Index> {
-    let Opened { mut writer, payload, .. } = Writer::open(&directory.join(size.to_string()), "bench")?;
+    let key = Key::from_bytes(&[1; 32]).filter(|_| std::env::args().any(|arg| arg == "--encrypt"));
+    let cipher = key.map(|key| Cipher::from(key.index_cipher()));
+    let directory = directory.join(format!("{size}{}", if cipher.is_some() { "-encrypted" } else { "" }));
+    let Opened { mut writer, payload, .. } = Writer::open(&directory, "bench", cipher.as_ref())?;
     for number in payload.map_or(Ok(0), |count| count.parse())?..size {
         let (id, text) = (u128::from(number).to_be_bytes(), vec![words(number).join(" ")]);
         writer.put(
@@ -103,7 +108,7 @@ fn measure(directory: &Path, size: u64) -> Outcome<f64> {
 }
 
 fn main() -> Outcome<()> {
-    let mut args = std::env::args().skip(1).filter(|arg| arg != "--bench");
+    let mut args = std::env::args().skip(1).filter(|arg| !arg.starts_with("--"));
     let directory =
         args.next().map_or_else(|| std::env::temp_dir().join("holdfast-first-page"), PathBuf::from);
     let small = measure(&directory, args.next().map_or(Ok(500_000), |size| size.parse())?)?;

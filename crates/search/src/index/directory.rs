@@ -4,9 +4,10 @@ use std::fs::{self, File, TryLockError};
 use std::path::Path;
 
 use serde::{Deserialize, Serialize};
-use tantivy::directory::MmapDirectory;
+use tantivy::directory::{Directory, MmapDirectory};
 use tantivy::{IndexSettings, TantivyError};
 
+use super::encrypted::{Cipher, EncryptedDirectory};
 use super::schema::{FORMAT, schema};
 use super::{IndexError, guarded};
 
@@ -23,7 +24,7 @@ pub enum Discarded {
     Damaged(String),
     #[error("it has another format")]
     OtherFormat,
-    #[error("it belongs to another cluster")]
+    #[error("it belongs to another cluster, or predates a restore or its encryption")]
     OtherOwner,
 }
 
@@ -53,7 +54,11 @@ pub fn has_index(directory: &Path) -> bool {
 }
 
 /// The index and its payload, after verifying every checksum. `None` if nothing was ever committed.
-pub fn existing(directory: &Path, owner: &str) -> Result<Option<(tantivy::Index, String)>, Discarded> {
+pub fn existing(
+    directory: &Path,
+    owner: &str,
+    cipher: Option<&Cipher>,
+) -> Result<Option<(tantivy::Index, String)>, Discarded> {
     if !has_index(directory) {
         return Ok(None);
     }
@@ -62,7 +67,7 @@ pub fn existing(directory: &Path, owner: &str) -> Result<Option<(tantivy::Index,
         other => Discarded::Damaged(other.to_string()),
     };
     let (index, label) = guarded(|| {
-        let index = tantivy::Index::open_in_dir(directory)?;
+        let index = tantivy::Index::open(files(directory, cipher)?)?;
         let label = index.load_metas()?.payload;
         Ok((index, label))
     })
@@ -102,11 +107,18 @@ pub(crate) fn retain(directory: &Path, keep: impl Fn(&str) -> bool) -> std::io::
 }
 
 /// Creates an empty index.
-pub fn create(directory: &Path) -> Result<tantivy::Index, IndexError> {
+pub fn create(directory: &Path, cipher: Option<&Cipher>) -> Result<tantivy::Index, IndexError> {
     retain(directory, |_| false)?;
     let settings = IndexSettings { docstore_compress_dedicated_thread: false, ..IndexSettings::default() };
-    let files = MmapDirectory::open(directory).map_err(TantivyError::from)?;
-    Ok(tantivy::Index::create(files, schema(), settings)?)
+    Ok(tantivy::Index::create(files(directory, cipher)?, schema(), settings)?)
+}
+
+fn files(directory: &Path, cipher: Option<&Cipher>) -> tantivy::Result<Box<dyn Directory>> {
+    let files = MmapDirectory::open(directory)?;
+    Ok(match cipher {
+        Some(cipher) => Box::new(EncryptedDirectory::new(files, cipher.clone())),
+        None => Box::new(files),
+    })
 }
 
 /// Whether a file of this name belongs to an index.

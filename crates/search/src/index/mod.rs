@@ -2,6 +2,7 @@
 
 mod directory;
 mod doc_set;
+mod encrypted;
 mod matching;
 mod replica;
 mod schema;
@@ -17,6 +18,7 @@ use tantivy::schema::IndexRecordOption;
 use tantivy::{DocSet as _, IndexReader, Searcher, SegmentReader, TERMINATED, Term};
 
 pub use self::directory::{Discarded, has_index, is_index_file};
+pub use self::encrypted::Cipher;
 pub use self::replica::{Manifest, Replica, read_chunk};
 pub use self::schema::Document;
 use self::schema::{Column, EXACT, ID_HIGH, ID_LOW, TIME, VERSION, id_term};

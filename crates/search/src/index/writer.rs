@@ -14,7 +14,7 @@ use tantivy::{FutureResult, IndexWriter, ReloadPolicy, Term};
 
 use super::directory::{self, Discarded, Label};
 use super::schema::{Analyzer, Document, EXACT, FORMAT, TIME, TOKENIZER, id_term};
-use super::{Index, IndexError, guarded};
+use super::{Cipher, Index, IndexError, guarded};
 use crate::{Id, PhoneTerms, Request};
 
 /// The buffer of the one indexing thread.
@@ -57,11 +57,11 @@ impl Writer {
     ///
     /// # Errors
     /// If the directory is in use or cannot be written.
-    pub fn open(directory: &Path, owner: &str) -> Result<Opened, IndexError> {
+    pub fn open(directory: &Path, owner: &str, cipher: Option<&Cipher>) -> Result<Opened, IndexError> {
         let lock = directory::lock(directory)?;
-        let (engine, payload, discarded) = match directory::existing(directory, owner) {
+        let (engine, payload, discarded) = match directory::existing(directory, owner, cipher) {
             Ok(Some((engine, payload))) => (engine, Some(payload), None),
-            unusable => (directory::create(directory)?, None, unusable.err()),
+            unusable => (directory::create(directory, cipher)?, None, unusable.err()),
         };
         engine.tokenizers().register(TOKENIZER, Analyzer::default());
         let reader = engine.reader_builder().reload_policy(ReloadPolicy::Manual).try_into()?;

@@ -3,7 +3,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use holdfast_search::{Discarded, Document, IndexError, Opened, Replica, Request, Writer, read_chunk};
+use holdfast_encryption::keys::Key;
+use holdfast_search::{
+    Cipher, Discarded, Document, IndexError, Opened, Replica, Request, Writer, read_chunk,
+};
 
 use crate::support::{Fixture, OWNER, document, id, phones};
 
@@ -21,7 +24,7 @@ fn discarded_after(owner: &str, change: impl FnOnce(&Path)) -> Option<Discarded>
     drop(writer);
     fs::write(directory.path().join("store.redb"), "other data").unwrap();
     change(directory.path());
-    let Opened { mut writer, payload, discarded } = Writer::open(directory.path(), owner).unwrap();
+    let Opened { mut writer, payload, discarded } = Writer::open(directory.path(), owner, None).unwrap();
     assert_eq!(payload, None);
     writer.put(&document(2, &["words"]), &phones).unwrap();
     writer.commit("new").unwrap();
@@ -35,9 +38,9 @@ fn only_committed_changes_survive_a_restart() {
     let Fixture { mut writer, directory } = Fixture::with([Document { version: 7, ..document(1, &["old"]) }]);
     writer.put(&Document { version: 8, ..document(1, &["new"]) }, &phones).unwrap();
     assert_eq!(writer.version(&id(1)).unwrap(), Some(8));
-    assert!(matches!(Writer::open(directory.path(), OWNER), Err(IndexError::Locked)));
+    assert!(matches!(Writer::open(directory.path(), OWNER, None), Err(IndexError::Locked)));
     drop(writer);
-    let Opened { writer, payload, discarded } = Writer::open(directory.path(), OWNER).unwrap();
+    let Opened { writer, payload, discarded } = Writer::open(directory.path(), OWNER, None).unwrap();
     assert_eq!((payload.as_deref(), discarded), (Some("position"), None));
     assert_eq!((writer.version(&id(1)).unwrap(), writer.version(&id(2)).unwrap()), (Some(7), None));
     assert_eq!(Fixture { writer, directory }.find("old"), [1]);
@@ -133,4 +136,33 @@ fn a_copy_reads_and_writes_only_the_files_of_segments() {
             "{name}"
         );
     }
+}
+
+#[test]
+fn an_encrypted_index_is_searched_purged_and_opened_only_with_its_key() {
+    let cipher = |number| Cipher::from(Key::from_bytes(&[number; 32]).unwrap().index_cipher());
+    let directory = tempfile::tempdir().unwrap();
+    let writer = Writer::open(directory.path(), OWNER, Some(&cipher(1))).unwrap().writer;
+    let mut fixture = Fixture { writer, directory };
+    // The files have many chunks.
+    let text =
+        |number: usize| (0..40).map(|at| format!("w{}", number * 7 + at)).collect::<Vec<_>>().join(" ");
+    fixture.add((0..600).map(|number| document(number, &[&text(number)])));
+    fixture.writer.delete(&id(500)).unwrap();
+    fixture.add([]);
+    fixture.writer.start_purge().unwrap();
+    while !fixture.writer.poll_purge().unwrap() {}
+    let Fixture { writer, directory } = fixture;
+    drop(writer);
+    assert!(file(directory.path(), "idx").metadata().unwrap().len() > 20_000);
+
+    let writer = Writer::open(directory.path(), OWNER, Some(&cipher(1))).unwrap().writer;
+    let fixture = Fixture { writer, directory };
+    let mut found = fixture.find("\"w3500 w3501\"");
+    found.sort_unstable();
+    assert_eq!(found, [495, 496, 497, 498, 499]);
+    let Fixture { writer, directory } = fixture;
+    drop(writer);
+    let opened = Writer::open(directory.path(), OWNER, Some(&cipher(2))).unwrap();
+    assert!(matches!(opened.discarded, Some(Discarded::Damaged(_))));
 }

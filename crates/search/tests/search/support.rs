@@ -40,7 +40,8 @@ pub struct Fixture {
 impl Fixture {
     pub fn with(documents: impl IntoIterator<Item = Document>) -> Self {
         let directory = tempfile::tempdir().unwrap();
-        let mut fixture = Self { writer: Writer::open(directory.path(), OWNER).unwrap().writer, directory };
+        let mut fixture =
+            Self { writer: Writer::open(directory.path(), OWNER, None).unwrap().writer, directory };
         fixture.add(documents);
         fixture
     }

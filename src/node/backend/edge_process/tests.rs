@@ -99,7 +99,8 @@ async fn node_at(
     Process::start(async move {
         let folder = TempDir::new().expect("a temporary directory");
         let mut settings = settings(name, &join);
-        settings.store.directory = folder.path().to_owned();
+        settings.store.directory = folder.path().join("data");
+        std::fs::create_dir(&settings.store.directory).expect("a directory");
         let socket = port(reserved.address()).await;
         let address = socket.local_addr().expect("the socket should be bound").to_string();
         let runtime = Real::start();
@@ -127,13 +128,17 @@ async fn node_at(
         .await
         .expect("the initial configuration should be applied");
         let admin = member.admin.clone();
+        let location = crate::node::backend::restore::location(settings).expect("a directory");
+        let decisions =
+            holdfast_outbound::decisions::DecisionLog::new(location, true, rows.clone(), runtime.clone());
         let running = Running {
             keys: None,
             relay: Some(member.relay),
             router: member.router,
             outside: member.outside,
             rows,
-            decisions: None,
+            decisions,
+            rewriter: None,
             cluster: Some(member.admin),
             isolated: Some(member.isolated),
             stop: member.stop,

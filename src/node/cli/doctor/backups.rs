@@ -12,10 +12,10 @@ use holdfast_store::store::status::{self, StoreStatus};
 
 use crate::cassandra::preflight::Finding;
 use crate::cassandra::preflight::gather::RowReader;
-use crate::node::backend::restore::{NOT_REPLICATED, NOT_SHARED, is_per_node, is_replicated, location};
+use crate::node::backend::restore::{NOT_REPLICATED, check_writable, existing_location, is_replicated};
 use crate::node::backend::unprepared;
 use crate::node::cli::schema::store;
-use crate::node::config::{ExportAt, Settings};
+use crate::node::config::{LogAt, Settings};
 
 const PAGE: &str = "docs/runbook/backup.md";
 const LIST_TIMEOUT: Duration = Duration::from_secs(5);
@@ -25,6 +25,13 @@ const BACKUP_AGE: u64 = 48;
 const REPAIR_AGE: u64 = 8 * 24;
 
 pub(super) async fn decision_log(settings: &Settings, test_write: bool) -> Finding {
+    // Elsewhere than beside a node's data, such as in a job, the directories say nothing about the nodes.
+    let has_data = ["store.redb", "raft"].iter().any(|name| settings.store.directory.join(name).exists());
+    if let LogAt::Directory(directory) = settings.decision_log_at()
+        && let (true, Err(error)) = (has_data, check_writable(&directory))
+    {
+        return Finding::refuse("decision_log", format!("{error:#}")).on_page(PAGE);
+    }
     let finding = match check_log(settings, test_write).await {
         Ok(()) => Finding::ok("decision_log", "it is outside the store and has entries"),
         Err(problem) => Finding::warn("decision_log", problem),
@@ -33,27 +40,17 @@ pub(super) async fn decision_log(settings: &Settings, test_write: bool) -> Findi
 }
 
 async fn check_log(settings: &Settings, test_write: bool) -> Result<(), String> {
-    if is_per_node(settings) {
-        return Err(NOT_SHARED.into());
-    }
     let empty = "it has no entries yet; running nodes write them from storage level 4 on";
     let resolved =
         |path: &Path| path.canonicalize().or_else(|_| std::path::absolute(path)).unwrap_or_default();
-    if let Some(ExportAt::Directory(path)) = settings.decision_log.at() {
-        let path = settings.decision_log_directory(path);
-        if resolved(&path).starts_with(resolved(&settings.store.directory)) {
-            return Err("it is inside store.directory, which a restore replaces".into());
-        }
-        if !path.exists() {
-            return Err(format!(
-                "{} does not exist; a starting node must be able to create it",
-                path.display()
-            ));
-        }
+    let at = settings.decision_log_at();
+    if matches!(&at, LogAt::Directory(path) if resolved(path).starts_with(resolved(&settings.store.directory)))
+    {
+        return Err("it is inside store.directory, which a restore replaces".into());
     }
-    let location = location(settings).map_err(|error| format!("{error:#}"))?.ok_or(
-        "decision_log.url is not set, so a restore would undo erasures, redactions, opt-outs and password changes",
-    )?;
+    let location = existing_location(settings)
+        .map_err(|error| format!("{error:#}"))?
+        .ok_or_else(|| format!("{at} does not exist; a starting node must be able to create it"))?;
     let runtime = Real::start();
     let check = async {
         if test_write {
@@ -71,7 +68,9 @@ async fn check_log(settings: &Settings, test_write: bool) -> Result<(), String> 
 /// The check that stops a node on Cassandra. Other findings report a store or log that cannot be read.
 pub(super) async fn unprepared_backup(settings: &Settings) -> Option<Finding> {
     // `doctor` is often given only Cassandra's address, and then knows nothing of the nodes' log.
-    settings.decision_log.at()?;
+    if settings.decision_log.at().is_none() {
+        existing_location(settings).ok()??;
+    }
     let runtime = Real::start();
     let rows = tokio::select! {
         opened = store(settings) => opened.ok()?.rows,

@@ -1,4 +1,4 @@
-//! Whether the configured key opens the store, whether it has a spare, and what stays unencrypted.
+//! Whether the configured key opens the store, and whether it has a spare.
 
 use holdfast_encryption::keys::{Key, ROW_KEY};
 use holdfast_encryption::rows::RowCipher;
@@ -98,10 +98,5 @@ fn findings(settings: &Settings, copies: Result<usize, KeyError>) -> Vec<Finding
             Finding::refuse(CODE, error.to_string())
         }
     };
-    let index = settings.search.index.then(|| {
-        let directory = settings.search_directory();
-        let advice = "is not encrypted; keep it on an encrypted volume, or set search.index = false";
-        Finding::warn("search_index", format!("the search index in {} {advice}", directory.display()))
-    });
-    std::iter::once(keys).chain(index).map(|finding| finding.on_page(PAGE)).collect()
+    vec![keys.on_page(PAGE)]
 }

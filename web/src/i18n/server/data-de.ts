@@ -118,6 +118,8 @@ export default {
   "the header has no column `{}`": "der Kopfzeile fehlt die Spalte „{}“",
   "the article `{}` does not belong only to your units; ask an admin":
     "der Artikel „{}“ gehört nicht nur zu Ihren Einheiten; fragen Sie einen Admin",
+  "Copies in freed disk blocks, and in Cassandra's files until they are compacted":
+    "Kopien in freigegebenen Datenträgerblöcken sowie in Cassandras Dateien, bis diese verdichtet werden",
   "Copies in the store's files, until they are compacted": "Kopien in den Dateien des Speichers, bis diese verdichtet werden",
   "Search index files of nodes that were down or are listed in search_pending, until those nodes catch up":
     "Suchindexdateien von Knoten, die ausgefallen waren oder oben genannt sind, bis diese aufgeholt haben",

@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 
 use super::channels::staff::Staff;
 use super::channels::text;
-use super::reports::{expect_none, restart, start, write_center};
+use super::reports::{expect_none, start, write_center};
 use super::{folder, testbed};
 use crate::cluster::Program;
 use crate::report::Report;
@@ -190,20 +190,9 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// Scans every place. The embedded store is compacted first, so that its files hold the live rows only.
+    /// Scans every place.
     fn check_gone(&self, name: &str, canaries: &[&str], report: &mut Report) -> anyhow::Result<()> {
         eprintln!("--- scan for {name}");
-        if self.cluster.plan.store == Store::embedded() {
-            let node = self.cluster.node(1)?;
-            node.end()?;
-            self.command(&[
-                "store",
-                "compact",
-                "--data",
-                &std::path::absolute(node.data())?.to_string_lossy(),
-            ])?;
-            restart(self.cluster, 1)?;
-        }
         let scanned = places::scan(self, canaries)?;
         report.note(format!("{name}: scanned {} places", scanned.len()));
         let found: Vec<_> = scanned.into_iter().filter(|place| place.hits > 0).collect();

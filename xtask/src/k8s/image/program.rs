@@ -104,6 +104,7 @@ pub fn make(args: &Args) -> anyhow::Result<PathBuf> {
         Entry::text("usr/share/holdfast/sbom.cdx.json", bill.clone()),
         Entry::file("usr/share/holdfast/LICENSE", &step::root().join("LICENSE")),
         Entry::data("var/lib/holdfast"),
+        Entry::data("var/lib/holdfast-decisions"),
         Entry::file(AUTHORITIES.trim_start_matches('/'), bundle),
     ]);
     if let Some(folder) = &args.folder {

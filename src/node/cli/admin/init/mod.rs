@@ -58,7 +58,7 @@ pub struct Init {
     /// Also write a key for authenticator secrets to holdfast-secrets/; the default if it asks for the password
     #[arg(long)]
     encryption_key: bool,
-    /// Encrypt the store and uploaded files with a new key, encryption.key; later, that takes `store copy`
+    /// Encrypt the store, uploads and index with a new key, encryption.key; later, that takes `store copy`
     #[arg(long)]
     encrypt: bool,
     #[command(flatten)]
@@ -151,7 +151,6 @@ fn print_key_advice(options: &Init, has_key: bool) {
         println!(
             "Back up {STORE_KEY_FILE} now, apart from the data. Without it, all data and backups are lost."
         );
-        println!("The search index in {DATA_DIRECTORY}-search/ is not encrypted. Keep it out of backups.");
     } else if options.encryption_key {
         println!("Conversations are not encrypted. For that, run `holdfast init --encrypt` instead.");
     }

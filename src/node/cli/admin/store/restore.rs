@@ -14,10 +14,7 @@ use holdfast_store::store::rows::Rows;
 use holdfast_store::store::status::{self, BackupPause, LostPeriod, StatusCell, StoreStatus};
 
 use super::{Local, backup, with_store};
-use crate::node::backend::restore::{
-    NOT_REPLICATED, NOT_SHARED, is_per_node, is_replicated, location, missing_directory,
-};
-use crate::node::cli::Wrong;
+use crate::node::backend::restore::{NOT_REPLICATED, existing_location, is_replicated};
 use crate::node::config::{Settings, StoreKind};
 use crate::node::encryption::OpenStore;
 use crate::node::exit::Exit;
@@ -49,17 +46,12 @@ fn parse_time(text: &str) -> Result<Time, String> {
 impl Restore {
     pub(super) async fn run(self) -> anyhow::Result<Exit> {
         let settings = self.local.settings()?;
-        if !self.without_log {
-            missing_directory(&settings).map_or(Ok(()), Err)?;
-            ensure!(self.incomplete_log || !is_per_node(&settings), "{NOT_SHARED}, or pass --incomplete-log");
-        }
-        let location = if self.without_log { None } else { location(&settings)? };
-        if location.is_none() && !self.without_log {
-            return Err(Wrong(
-                "decision_log.url is not set; set it as on the nodes, or pass --without-log".into(),
-            )
-            .into());
-        }
+        let missing = || {
+            let log = settings.decision_log_at();
+            format!("the decision log {log} does not exist; mount it, or pass --without-log")
+        };
+        let location =
+            if self.without_log { None } else { Some(existing_location(&settings)?.with_context(missing)?) };
         let prepare = async |OpenStore { rows, .. }: OpenStore| {
             let founded = self.prepare(&settings, &*rows, location).await?;
             if settings.store.kind == StoreKind::Cassandra {

@@ -110,15 +110,27 @@ pub type Peek = Box<dyn FnMut() + Send>;
 
 #[derive(Default)]
 struct State {
-    store: Bytes,
+    /// The database and the draft of a rewrite, which swap their roles.
+    stores: [Bytes; 2],
+    database: usize,
     log: Bytes,
     /// Accesses until the current process dies.
     left: u64,
     /// The number of the current process. Earlier ones may not write.
     process: u64,
-    /// The capacity for both files together.
+    /// The capacity for all files together.
     room: Option<usize>,
     on_death: Option<Arc<tokio::sync::Notify>>,
+}
+
+impl State {
+    fn file(&mut self, store: Option<usize>) -> &mut Bytes {
+        store.map_or(&mut self.log, |store| &mut self.stores[store])
+    }
+
+    fn used(&self) -> usize {
+        self.stores.iter().chain([&self.log]).map(|file| file.cached.len()).sum()
+    }
 }
 
 /// A simulated disk. Clones refer to the same disk.
@@ -146,6 +158,10 @@ impl Disk {
         disk
     }
 
+    fn file(&self, store: Option<usize>) -> File {
+        File { disk: self.clone(), store, process: self.state.lock().process }
+    }
+
     /// Makes the process die after this many more accesses.
     pub fn die_in(&self, accesses: u64) {
         self.state.lock().left = accesses;
@@ -170,7 +186,7 @@ impl Disk {
     /// otherwise to the database.
     pub fn lie(&self, log: bool) {
         let mut state = self.state.lock();
-        if log { state.log.lies = true } else { state.store.lies = true }
+        if log { state.log.lies = true } else { state.stores.iter_mut().for_each(|store| store.lies = true) }
     }
 
     /// Limits the available space, in bytes.
@@ -181,7 +197,7 @@ impl Disk {
     /// Simulates a power failure, which keeps all synced data and a random subset of the unsynced data.
     pub fn cut(&self, dice: &mut Dice) {
         let mut state = self.state.lock();
-        state.store.cut(dice);
+        state.stores.iter_mut().for_each(|store| store.cut(dice));
         state.log.cut(dice);
         state.left = u64::MAX;
         state.process += 1;
@@ -197,28 +213,48 @@ impl Disk {
 
 impl Place for Disk {
     fn database(&self) -> Result<Box<dyn StorageBackend>, OpenError> {
-        Ok(Box::new(File { disk: self.clone(), log: false, process: self.state.lock().process }))
+        let database = self.state.lock().database;
+        Ok(Box::new(self.file(Some(database))))
     }
 
     fn log(&self) -> Result<Box<dyn StorageBackend>, OpenError> {
-        Ok(Box::new(File { disk: self.clone(), log: true, process: self.state.lock().process }))
+        Ok(Box::new(self.file(None)))
     }
 
     fn free_bytes(&self) -> io::Result<u64> {
         let state = self.state.lock();
-        let used = state.store.cached.len() + state.log.cached.len();
-        Ok(state.room.map_or(u64::MAX, |room| room.saturating_sub(used) as u64))
+        Ok(state.room.map_or(u64::MAX, |room| room.saturating_sub(state.used()) as u64))
     }
 
     fn name(&self) -> String {
         "the disk in memory".into()
+    }
+
+    fn database_bytes(&self) -> io::Result<u64> {
+        let state = self.state.lock();
+        Ok(state.stores[state.database].cached.len() as u64)
+    }
+
+    fn create_draft(&self) -> io::Result<Box<dyn StorageBackend>> {
+        let draft = 1 - self.state.lock().database;
+        let file = self.file(Some(draft));
+        file.access(|bytes| *bytes = Bytes::default())?;
+        Ok(Box::new(file))
+    }
+
+    fn install_draft(&self) -> io::Result<()> {
+        let directory = self.file(None);
+        directory.access(|_| ())?;
+        self.state.lock().database ^= 1;
+        directory.access(|_| ())
     }
 }
 
 #[derive(Debug)]
 struct File {
     disk: Disk,
-    log: bool,
+    /// An index into `State::stores`; `None` for the log.
+    store: Option<usize>,
     process: u64,
 }
 
@@ -233,12 +269,12 @@ impl File {
             state.on_death.iter().for_each(|notify| notify.notify_one());
             return Err(io::Error::other("this process has just died"));
         }
-        Ok(act(if self.log { &mut state.log } else { &mut state.store }))
+        Ok(act(state.file(self.store)))
     }
 
     /// Runs the hook without the disk's lock, because the hook reads from the disk.
     fn peek(&self) {
-        if self.log {
+        if self.store.is_none() {
             let peek = self.disk.peek.lock().take();
             if let Some(mut peek) = peek {
                 peek();
@@ -248,10 +284,9 @@ impl File {
     }
 
     fn room_for(&self, end: usize) -> io::Result<()> {
-        let state = self.disk.state.lock();
-        let (mine, other) = if self.log { (&state.log, &state.store) } else { (&state.store, &state.log) };
-        let wanted = end.max(mine.cached.len()) + other.cached.len();
-        if state.room.is_some_and(|room| wanted > room && end > mine.cached.len()) {
+        let mut state = self.disk.state.lock();
+        let growth = end.saturating_sub(state.file(self.store).cached.len());
+        if state.room.is_some_and(|room| growth > 0 && state.used() + growth > room) {
             return Err(io::Error::from(io::ErrorKind::StorageFull));
         }
         Ok(())
@@ -260,16 +295,15 @@ impl File {
 
 impl StorageBackend for File {
     fn len(&self) -> io::Result<u64> {
-        let state = self.disk.state.lock();
-        Ok(if self.log { state.log.cached.len() } else { state.store.cached.len() } as u64)
+        Ok(self.disk.state.lock().file(self.store).cached.len() as u64)
     }
 
     fn read(&self, offset: u64, out: &mut [u8]) -> io::Result<()> {
-        let state = self.disk.state.lock();
+        let mut state = self.disk.state.lock();
         if state.process != self.process || state.left == 0 {
             return Err(io::Error::other("this process is dead"));
         }
-        let bytes = if self.log { &state.log.cached } else { &state.store.cached };
+        let bytes = &state.file(self.store).cached;
         let at = usize::try_from(offset).expect("the value fits in usize");
         let found = bytes.get(at..at + out.len()).ok_or(io::ErrorKind::UnexpectedEof)?;
         out.copy_from_slice(found);

@@ -16,6 +16,7 @@ use redb::{CursorError, CursorMut, Database, Durability, Error};
 
 use super::file::database;
 use super::memory::{Changes, Frozen};
+use super::rewrite::DraftSlot;
 use super::{OpenError, Shared, key, now};
 
 /// Passes finished laps from the writer to the flusher, one at a time.
@@ -49,7 +50,6 @@ impl Handover {
         state.lap.is_none()
     }
 
-    #[cfg(test)]
     pub(super) fn is_flushed(&self) -> bool {
         self.state.lock().lap.is_none()
     }
@@ -99,18 +99,21 @@ pub(super) fn run(shared: &Shared) {
 
 /// Flushes one lap or reopens the database. When the flusher must stop, wakes all waiters and returns false.
 pub(super) fn step_or_close(shared: &Shared) -> bool {
-    let on = match shared.handover.next() {
+    let task = shared.handover.next();
+    let mut draft = shared.draft.lock();
+    let on = match task {
         None => false,
-        Some(Task::Reopen) => reopen(shared),
-        Some(Task::Flush(lap)) => flush_until_stored(shared, &lap),
+        Some(Task::Reopen) => reopen(shared, &mut draft),
+        Some(Task::Flush(lap)) => flush_until_stored(shared, &lap, &mut draft),
     };
     if !on {
+        *draft = None;
         shared.handover.close();
     }
     on
 }
 
-fn flush_until_stored(shared: &Shared, lap: &Frozen) -> bool {
+fn flush_until_stored(shared: &Shared, lap: &Frozen, draft: &mut DraftSlot) -> bool {
     let began = now();
     let mut outage = None;
     while let Err(error) = flush(shared, lap) {
@@ -118,11 +121,12 @@ fn flush_until_stored(shared: &Shared, lap: &Frozen) -> bool {
             return false;
         }
         outage.get_or_insert_with(|| shared.outage(&error));
-        if !reopen(shared) {
+        if !reopen(shared, draft) {
             return false;
         }
     }
     drop(outage);
+    *draft = draft.take().map(|draft| draft.and_then(|draft| draft.follow(shared, lap).map(|()| draft)));
     // New database snapshots now include the lap, so its copy in memory can be dropped. A reader holds this
     // lock while it takes a snapshot and reads the in-memory changes, so it finds the lap in at least one of
     // them.
@@ -174,7 +178,9 @@ fn insert_run(
 }
 
 /// Reopens the database, retrying until that succeeds. Returns false if it is damaged or the store closes.
-fn reopen(shared: &Shared) -> bool {
+fn reopen(shared: &Shared, draft: &mut DraftSlot) -> bool {
+    // Opening the database removes the draft's file.
+    *draft = None;
     drop(shared.database.write().take());
     loop {
         // Closing interrupts the retries. That loses nothing, because the log has all unflushed changes.

@@ -13,6 +13,8 @@ use std::sync::Arc;
 use bytes::Bytes;
 use redb::{AccessGuard, ReadOnlyTable, StorageError};
 
+use super::file::wal::Half;
+
 /// Changes by database key. `None` is a delete.
 pub(super) type Changes = BTreeMap<Bytes, Option<Bytes>>;
 
@@ -21,6 +23,7 @@ pub(super) type Changes = BTreeMap<Bytes, Option<Bytes>>;
 pub(super) struct Frozen {
     pub(super) changes: Changes,
     pub(super) lap: u64,
+    pub(super) half: Half,
 }
 
 /// The layers over the database, newest first.

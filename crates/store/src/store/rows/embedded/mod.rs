@@ -4,12 +4,12 @@
 //! A write passes from the [`queue`] into a [`group`], and [`apply`] resolves its changes. The [`writer`]
 //! syncs them to the log ([`file::wal`]), adds them to the overlay in [`memory`], and acknowledges the write.
 //! The [`flusher`] later moves them to the database ([`file::database`]), whose layout [`key`] defines. A
-//! [`reader`] merges the overlay and the database.
+//! [`reader`] merges the overlay and the database. [`rewrite`] removes deleted rows from both files.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
+use std::sync::atomic::{AtomicU8, Ordering};
 use std::thread::JoinHandle;
 use std::time::Duration;
 
@@ -27,6 +27,7 @@ use self::group::{Job, weigh};
 use self::memory::{Changes, Layers};
 use self::queue::{Queue, Weight};
 use self::reader::Read;
+use self::rewrite::DraftSlot;
 use super::{
     Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
     WriteError, fences,
@@ -43,6 +44,7 @@ mod memory;
 mod pace;
 mod queue;
 mod reader;
+mod rewrite;
 mod stats;
 mod writer;
 
@@ -52,6 +54,7 @@ mod tests;
 pub use self::file::compact::{CompactError, Compacted, compact};
 pub use self::file::untouched::{ScannedRow, Untouched};
 pub use self::file::{Die, EXIT_STORE_FAILED, Place, die};
+pub use self::rewrite::RewriteError;
 pub use self::stats::{COMMIT_BUCKETS_MICROS, Stats};
 
 /// How to open a store.
@@ -165,6 +168,12 @@ struct Shared {
     /// The unflushed changes. Lock `database` first if both are needed.
     layers: RwLock<Layers>,
     handover: Handover,
+    /// Held for a whole rewrite.
+    rewriting: Mutex<()>,
+    /// Its lock is the right to write to the database or to replace it. Take it before `database`.
+    draft: Mutex<DraftSlot>,
+    /// The laps that must still end early and be overwritten in the log. It changes under the lock of `draft`.
+    laps_to_wipe: AtomicU8,
     /// A copy of all stored fences, for [`Rows::check_fence`].
     fences: RwLock<BTreeSet<FenceKey>>,
     writes: Queue<Job>,
@@ -203,6 +212,9 @@ impl Shared {
             stats: Arc::default(),
             layers: RwLock::default(),
             handover: Handover::default(),
+            rewriting: Mutex::default(),
+            draft: Mutex::default(),
+            laps_to_wipe: AtomicU8::new(0),
             closing: (Mutex::new(false), Condvar::new()),
             options,
         };
@@ -225,7 +237,7 @@ impl Shared {
         let log = self.guarded(self.place.log()?);
         let catch_up = || {
             let applied = database::applied(database)?;
-            let mut wal = Wal::open(Box::new(log), applied)?;
+            let mut wal = Wal::open(Arc::new(log), applied)?;
             let mut changes = Changes::new();
             // The lap that was being flushed, and the one that was being written.
             for _ in 0..2 {
@@ -335,6 +347,7 @@ impl Embedded {
             }
             let _ = thread.join();
         }
+        let _no_rewrite = self.shared.rewriting.lock();
         drop(self.shared.database.write().take());
     }
 }

@@ -106,6 +106,9 @@ impl Writer {
     /// Makes the group's changes durable and only then visible, so that a power failure cannot undo what a
     /// reader saw.
     fn store(&mut self) -> Result<(), Ended> {
+        if self.shared.laps_to_wipe.load(Ordering::SeqCst) > 0 && self.shared.handover.is_flushed() {
+            self.rotate_lap()?;
+        }
         let changes = self.decide()?;
         if changes.is_empty() {
             return Ok(());
@@ -162,7 +165,7 @@ impl Writer {
     fn rotate_lap(&mut self) -> Result<(), Ended> {
         self.wait_for_flusher()?;
         let mut layers = self.shared.layers.write();
-        let frozen = Arc::new(Frozen { changes: std::mem::take(&mut layers.active), lap: self.wal.lap() });
+        let frozen = self.freeze(std::mem::take(&mut layers.active));
         layers.flushing = Some(frozen.clone());
         drop(layers);
         self.shared.handover.put(frozen);
@@ -175,9 +178,13 @@ impl Writer {
     fn store_without_log(&mut self, changes: Changes) -> Result<(), Ended> {
         self.rotate_lap()?;
         self.wait_for_flusher()?;
-        self.shared.handover.put(Arc::new(Frozen { changes, lap: self.wal.lap() }));
+        self.shared.handover.put(self.freeze(changes));
         self.wal.begin_lap();
         self.wait_for_flusher()
+    }
+
+    fn freeze(&self, changes: Changes) -> Arc<Frozen> {
+        Arc::new(Frozen { changes, lap: self.wal.lap(), half: self.wal.half() })
     }
 
     fn wait_for_flusher(&self) -> Result<(), Ended> {

@@ -140,7 +140,7 @@ async fn check_source(from: &Settings, to: &Settings, rows: &dyn Rows) -> anyhow
     }
     let is_held = StoreStatus::read(rows).await?.is_held();
     ensure!(!is_held, "the source's restore is unfinished; start it, and run `holdfast store release`");
-    if let Some(location) = restore::location(to)? {
+    if let Some(location) = restore::existing_location(to)? {
         ensure!(
             !location.of_store(&cluster.secret).exists().await?,
             "the target's decision_log.url already has a log of this store; the copy needs a new location"

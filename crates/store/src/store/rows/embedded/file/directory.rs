@@ -3,20 +3,20 @@
 
 use std::fs::{File, OpenOptions, TryLockError};
 use std::io::{self, Read, Seek, Write};
-use std::os::unix::fs::OpenOptionsExt;
+use std::os::unix::fs::{MetadataExt, OpenOptionsExt, fchown};
 use std::path::{Path, PathBuf};
 
 use holdfast_base::limits;
+use redb::StorageBackend;
 use redb::backends::FileBackend;
-use redb::{Database, StorageBackend};
 
 use super::{Place, database};
 use crate::store::rows::embedded::OpenError;
 
 /// The database's file.
 pub(super) const STORE: &str = "store.redb";
-/// A database that is being created or compacted.
-pub(super) const DRAFT: &str = "store.redb.new";
+/// A database that is being created or rewritten.
+const DRAFT: &str = "store.redb.new";
 
 /// An exclusively locked store directory.
 #[derive(Debug)]
@@ -45,26 +45,12 @@ impl Directory {
     /// a log, therefore always means damage rather than an interrupted creation.
     fn create(&self) -> Result<(), OpenError> {
         self.create_log().map_err(|e| OpenError::io(&self.log_path(), e))?;
-        Self::install(&self.path, Self::draft(&self.path, 1 << 20)?)
-    }
-
-    /// Creates an empty database under a temporary name, and returns it with its file.
-    pub(super) fn draft(dir: &Path, cache: usize) -> Result<(File, Database), OpenError> {
-        let draft = dir.join(DRAFT);
+        let draft = self.path.join(DRAFT);
         let failed = |e| OpenError::io(&draft, e);
-        let file = new_file(&draft).map_err(failed)?;
-        let copy = backend(file.try_clone().map_err(failed)?, &draft)?;
-        Ok((file, database::open(copy, &draft.display().to_string(), cache)?))
-    }
-
-    /// Closes the draft, and makes it the store's database in one step.
-    pub(super) fn install(dir: &Path, (file, database): (File, Database)) -> Result<(), OpenError> {
-        let draft = dir.join(DRAFT);
-        let failed = |e| OpenError::io(&draft, e);
-        database.close().map_err(|e| database::explain(&draft.display().to_string(), &e))?;
-        file.sync_all().map_err(failed)?;
-        std::fs::rename(&draft, dir.join(STORE)).map_err(failed)?;
-        Self::sync(dir).map_err(failed)
+        let name = draft.display().to_string();
+        let database = database::open(backend(new_file(&draft).map_err(failed)?, &draft)?, &name, 1 << 20)?;
+        database.close().map_err(|e| database::explain(&name, &e))?;
+        self.install_draft().and_then(|()| Self::sync_parent(&self.path)).map_err(failed)
     }
 
     /// Fills the log with zeros, so that appends never allocate space or change the file's size.
@@ -76,9 +62,8 @@ impl Directory {
         file.sync_all()
     }
 
-    /// Syncs the directory and its parent, to make new names durable.
-    fn sync(dir: &Path) -> io::Result<()> {
-        File::open(dir)?.sync_all()?;
+    /// Makes the name of a new directory durable.
+    fn sync_parent(dir: &Path) -> io::Result<()> {
         let own = dir.canonicalize()?;
         match own.parent().map(File::open) {
             None => Ok(()),
@@ -125,13 +110,9 @@ impl Place for Directory {
         if !path.try_exists().map_err(|e| OpenError::io(&path, e))? {
             self.create()?;
         }
-        // Remove any draft left by an interrupted compaction, because it would keep copies of rows that are
-        // erased later.
-        let draft = self.path.join(DRAFT);
-        match std::fs::remove_file(&draft) {
-            Err(e) if e.kind() != io::ErrorKind::NotFound => Err(OpenError::io(&draft, e)),
-            Ok(()) | Err(_) => Ok(existing(&path)?),
-        }
+        // The draft of an interrupted rewrite would keep copies of rows that are erased later.
+        self.remove_draft().map_err(|e| OpenError::io(&self.path.join(DRAFT), e))?;
+        Ok(existing(&path)?)
     }
 
     fn log(&self) -> Result<Box<dyn StorageBackend>, OpenError> {
@@ -145,6 +126,33 @@ impl Place for Directory {
 
     fn name(&self) -> String {
         self.store().display().to_string()
+    }
+
+    fn database_bytes(&self) -> io::Result<u64> {
+        Ok(self.store().metadata()?.blocks() * 512)
+    }
+
+    fn create_draft(&self) -> io::Result<Box<dyn StorageBackend>> {
+        let (old, file) = (self.store().metadata()?, new_file(&self.path.join(DRAFT))?);
+        // The node must be able to open the file that root's `store compact` creates.
+        if file.metadata()?.uid() == 0 && old.uid() != 0 {
+            fchown(&file, Some(old.uid()), Some(old.gid()))?;
+        }
+        Ok(Box::new(FileBackend::new(file).map_err(io::Error::other)?))
+    }
+
+    fn install_draft(&self) -> io::Result<()> {
+        let draft = self.path.join(DRAFT);
+        File::open(&draft)?.sync_all()?;
+        std::fs::rename(draft, self.store())?;
+        File::open(&self.path)?.sync_all()
+    }
+
+    fn remove_draft(&self) -> io::Result<()> {
+        match std::fs::remove_file(self.path.join(DRAFT)) {
+            Err(e) if e.kind() == io::ErrorKind::NotFound => Ok(()),
+            result => result,
+        }
     }
 }
 

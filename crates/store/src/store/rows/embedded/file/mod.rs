@@ -55,6 +55,38 @@ pub trait Place: fmt::Debug + Send + Sync + 'static {
 
     /// The store's name in error messages.
     fn name(&self) -> String;
+
+    /// The disk space that the database occupies.
+    ///
+    /// # Errors
+    /// The file could not be queried.
+    fn database_bytes(&self) -> io::Result<u64> {
+        Ok(0)
+    }
+
+    /// Creates an empty file that can replace the database.
+    ///
+    /// # Errors
+    /// The file cannot be created, or the place is read-only.
+    fn create_draft(&self) -> io::Result<Box<dyn StorageBackend>> {
+        Err(io::ErrorKind::Unsupported.into())
+    }
+
+    /// Makes that file the database, atomically and durably.
+    ///
+    /// # Errors
+    /// It is unknown which of the two is the database.
+    fn install_draft(&self) -> io::Result<()> {
+        Err(io::ErrorKind::Unsupported.into())
+    }
+
+    /// Removes that file, if it exists.
+    ///
+    /// # Errors
+    /// The directory cannot be written.
+    fn remove_draft(&self) -> io::Result<()> {
+        Ok(())
+    }
 }
 
 /// A backend whose failed sync ends the process.

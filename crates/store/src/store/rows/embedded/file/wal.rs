@@ -13,6 +13,7 @@
 //! Each record is synced before the next is written, so only the last can be torn.
 
 use std::io;
+use std::sync::Arc;
 
 use bytes::Bytes;
 use redb::StorageBackend;
@@ -26,11 +27,13 @@ const HEAD: usize = 32;
 const PAGE: usize = 4096;
 /// The value length that encodes a delete.
 const DELETED: u32 = u32::MAX;
+/// The bytes that are overwritten between two syncs, because the writer's next sync waits for them too.
+const WIPE_BYTES: usize = 1 << 20;
 
 /// The log, open for appending.
 #[derive(Debug)]
 pub(in super::super) struct Wal {
-    backend: Box<dyn StorageBackend>,
+    backend: Arc<dyn StorageBackend>,
     half: u64,
     lap: u64,
     index: u64,
@@ -41,7 +44,7 @@ pub(in super::super) struct Wal {
 
 impl Wal {
     /// Opens the log, positioned at the start of `lap`.
-    pub(in super::super) fn open(backend: Box<dyn StorageBackend>, lap: u64) -> io::Result<Self> {
+    pub(in super::super) fn open(backend: Arc<dyn StorageBackend>, lap: u64) -> io::Result<Self> {
         // A killed process may have left records only in the page cache. Make them durable before replaying
         // them.
         backend.sync_data()?;
@@ -107,14 +110,10 @@ impl Wal {
         self.at = 0;
     }
 
-    /// Overwrites the log with zeros. All of its changes must already be durable in the database.
-    pub(in super::super) fn clear(&mut self) -> io::Result<()> {
-        let (length, zeros) = (self.backend.len()?, vec![0; 1 << 20]);
-        for offset in (0..length).step_by(zeros.len()) {
-            let rest = usize::try_from(length - offset).unwrap_or(usize::MAX);
-            self.backend.write(offset, &zeros[..zeros.len().min(rest)])?;
-        }
-        self.backend.sync_data()
+    /// The half of the lap that is being written.
+    pub(in super::super) fn half(&self) -> Half {
+        let start = (self.lap % 2) * self.half;
+        Half { backend: self.backend.clone(), range: start..start + self.half }
     }
 
     fn position(&self) -> u64 {
@@ -136,6 +135,26 @@ impl Wal {
         let mut payload = vec![0; length];
         self.backend.read(self.position() + HEAD as u64, &mut payload)?;
         Ok((hash(self.lap, self.index, &payload) == word(4)).then_some(payload))
+    }
+}
+
+/// The half of the log that holds one lap.
+#[derive(Debug)]
+pub(in super::super) struct Half {
+    backend: Arc<dyn StorageBackend>,
+    range: std::ops::Range<u64>,
+}
+
+impl Half {
+    /// Overwrites it with zeros. Its changes must already be durable in the database.
+    pub(in super::super) fn wipe(&self) -> io::Result<()> {
+        let zeros = vec![0; WIPE_BYTES];
+        for offset in self.range.clone().step_by(WIPE_BYTES) {
+            let rest = usize::try_from(self.range.end - offset).unwrap_or(usize::MAX);
+            self.backend.write(offset, &zeros[..WIPE_BYTES.min(rest)])?;
+            self.backend.sync_data()?;
+        }
+        Ok(())
     }
 }
 

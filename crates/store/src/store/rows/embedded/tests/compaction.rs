@@ -1,12 +1,13 @@
-//! Compaction, on real files.
+//! Rewrites of a stopped and of a running store.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use bytes::Bytes;
 
 use super::TempStore;
+use super::disk::Disk;
 use crate::store::reading;
-use crate::store::rows::embedded::{CompactError, OpenError, compact};
+use crate::store::rows::embedded::{CompactError, OpenError, Place, RewriteError, compact, open_at};
 use crate::store::rows::{Batch, Mutation, Rows, Table};
 
 const PARTITION: Bytes = Bytes::from_static(b"p");
@@ -71,4 +72,39 @@ async fn compaction_keeps_live_rows_and_no_deleted_byte() {
     // The timestamps have survived, and the log works again.
     home.write(vec![put("a", "older", 4), put("c", "new", 1)]).await;
     assert_eq!(home.values().await, ["kept", "replaced", "new"]);
+}
+
+#[tokio::test]
+async fn a_rewrite_keeps_the_changes_that_arrive_before_and_behind_its_position() {
+    let home = TempStore::new();
+    let key = |number: usize| format!("{number:03}");
+    home.write((0..30).map(|number| put(&key(number), "canary", 1)).collect()).await;
+    let store = home.open();
+    let mut expected = vec!["first".to_owned(); 30];
+    store.write(Batch { mutations: (0..30).map(|n| put(&key(n), "first", 2)).collect() }).await.unwrap();
+    let rewriting = store.clone();
+    let rewriter = std::thread::Builder::new().spawn(move || rewriting.rewrite()).unwrap();
+    // Long values end laps, so that flushes alternate with the copy.
+    for round in (3..10_000).take_while(|_| !rewriter.is_finished()) {
+        let number = round * 7 % 30;
+        expected[number] = format!("{round}{}", " ".repeat(300_000));
+        let mutations = vec![put(&key(number), &expected[number], i64::try_from(round).unwrap())];
+        store.write(Batch { mutations }).await.unwrap();
+    }
+    rewriter.join().unwrap().unwrap();
+    assert!(!home.has_bytes("canary"));
+    drop(store);
+    assert!(home.values().await == expected);
+}
+
+#[tokio::test]
+async fn a_rewrite_that_would_fill_the_disk_does_not_begin() {
+    let disk = Disk::new();
+    let store = open_at(Box::new(disk.clone()), super::powercut::options()).unwrap();
+    disk.set_room(Some(usize::try_from(disk.database_bytes().unwrap()).unwrap() * 3 / 2));
+    assert!(matches!(store.rewrite(), Err(RewriteError::NoSpace(_))));
+    store.write(Batch { mutations: vec![put("a", "kept", 1)] }).await.unwrap();
+    disk.set_room(None);
+    store.rewrite().unwrap();
+    assert_eq!(reading::partition(&*store, Table::Contacts, PARTITION, Bytes::new()).await.unwrap().len(), 1);
 }

@@ -2,6 +2,7 @@
 //! deliberately not determined by the seed.
 
 use std::cell::RefCell;
+use std::sync::atomic::AtomicU64;
 
 use futures_util::future::join_all;
 
@@ -43,17 +44,25 @@ impl Run {
         }
     }
 
-    async fn process(&self, dice: &mut Dice) {
+    async fn process(&self, dice: &mut Dice, rewrites: Option<&AtomicU64>) {
         let store = open_at(Box::new(self.disk.clone()), options()).unwrap();
         let death = Arc::new(tokio::sync::Notify::new());
         self.disk.on_death(death.clone());
-        self.disk.die_in(1 + dice.below(150));
+        self.disk.die_in(1 + dice.below(if rewrites.is_some() { 2_500 } else { 150 }));
         let writers = join_all((0..16).map(|writer| self.write(&store, writer)));
         let end = async {
             death.notified().await;
             store.close();
         };
+        let rewriter = rewrites.map(|_| {
+            let store = store.clone();
+            let rewrite = move || std::iter::from_fn(|| store.rewrite().ok()).count() as u64;
+            std::thread::Builder::new().spawn(rewrite).unwrap()
+        });
         tokio::join!(writers, self.read(&store), end);
+        if let (Some(rewrites), Some(rewriter)) = (rewrites, rewriter) {
+            rewrites.fetch_add(rewriter.join().unwrap(), Ordering::Relaxed);
+        }
     }
 
     async fn look(&self, seed: u64) {
@@ -69,11 +78,22 @@ impl Run {
 
 #[tokio::test]
 async fn power_failures_with_real_threads_lose_nothing() {
-    for seed in 0..20 {
+    cut_repeatedly(20, None).await;
+}
+
+#[tokio::test]
+async fn power_failures_during_rewrites_lose_nothing() {
+    let rewrites = AtomicU64::new(0);
+    cut_repeatedly(6, Some(&rewrites)).await;
+    assert!(rewrites.into_inner() > 0, "some rewrites must finish");
+}
+
+async fn cut_repeatedly(seeds: u64, rewrites: Option<&AtomicU64>) {
+    for seed in 0..seeds {
         let mut dice = Dice::new(seed);
         let run = Run { disk: Disk::new(), history: RefCell::default(), clock: RefCell::default() };
         for _ in 0..5 {
-            run.process(&mut dice).await;
+            run.process(&mut dice, rewrites).await;
             run.disk.cut(&mut dice);
             run.look(seed).await;
             run.disk.kill();

@@ -1,0 +1,52 @@
+//! Has the embedded store remove deleted rows from its files: for an erasure's certificate, and every week
+//! for what redactions and retention have deleted.
+
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::{Duration, UNIX_EPOCH};
+
+use holdfast_base::types::Time;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::embedded::Embedded;
+
+use super::embedded::beside;
+
+/// The most milliseconds between two rewrites.
+const REWRITE_EVERY: u64 = 7 * 86_400_000;
+const CHECK_EVERY: Duration = Duration::from_secs(3_600);
+
+/// Rewrites a node's embedded store.
+#[derive(Clone)]
+pub(super) struct Rewriter {
+    pub store: Arc<Embedded>,
+    pub runtime: Arc<dyn Runtime>,
+}
+
+impl Rewriter {
+    /// Completes when no file holds a row that was deleted before the call.
+    pub(super) async fn rewrite(&self) -> anyhow::Result<()> {
+        let began = self.runtime.monotonic();
+        let store = self.store.clone();
+        beside(&self.runtime, move || store.rewrite()).await??;
+        let millis = (self.runtime.monotonic() - began) / 1_000_000;
+        tracing::info!(millis, "deleted rows are removed from the store's files");
+        Ok(())
+    }
+
+    /// Each rewrite creates the `database` file anew, so its age counts across restarts.
+    pub(super) async fn run_weekly(self, database: PathBuf) {
+        let created = database.metadata().and_then(|file| file.created()).ok();
+        let created =
+            created.and_then(|at| u64::try_from(at.duration_since(UNIX_EPOCH).ok()?.as_millis()).ok());
+        let mut last = created.map_or_else(|| self.runtime.now(), Time);
+        loop {
+            if self.runtime.now().since(last) >= REWRITE_EVERY {
+                match self.rewrite().await {
+                    Ok(()) => last = self.runtime.now(),
+                    Err(error) => tracing::warn!(%error, "deleted rows stay in the store's files; retrying"),
+                }
+            }
+            self.runtime.sleep(CHECK_EVERY).await;
+        }
+    }
+}
