@@ -328,7 +328,9 @@ impl Collector {
         let is_text =
             part.mime.starts_with("text/") && self.source_bytes + part.content.len() <= SOURCE_BYTES / 2;
         let remarks = self.remarks.len();
+        std::mem::swap(&mut self.budget.html, &mut self.budget.html_files);
         let text = if is_text { self.read_text(part).ok().map(|(text, _)| text) } else { None };
+        std::mem::swap(&mut self.budget.html, &mut self.budget.html_files);
         self.remarks.truncate(remarks);
         let is_secret = self.concerns_account
             || credentials::may_occur_in_type(&part.mime) && credentials::occur_in(content)

@@ -39,6 +39,8 @@ pub(crate) struct Budget {
     bytes: usize,
     parts: usize,
     pub(crate) html: holdfast_knowledge::html::Budget,
+    /// For HTML files, which must not make the text unreadable.
+    pub(crate) html_files: holdfast_knowledge::html::Budget,
 }
 
 pub(crate) struct Unpacked<'a> {

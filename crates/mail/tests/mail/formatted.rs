@@ -89,3 +89,13 @@ fn the_html_parts_of_an_email_share_one_budget() {
     };
     assert_eq!([read(1), read(10)], [Ok(()), Err(holdfast_mail::Unreadable::TooComplex)]);
 }
+
+#[test]
+fn a_costly_html_file_leaves_the_text_readable() {
+    let file = format!("<p><b title='{}'>{}", "x".repeat(60_000), "<p>a".repeat(100));
+    let parts = format!(
+        "--b\nContent-Type: text/html; name=a.html\n\n{file}\n--b\nContent-Type: text/html\n\nHello\n--b--"
+    );
+    let body = crate::body("Content-Type: multipart/mixed; boundary=b\n", parts);
+    assert_eq!((body.text.as_str(), body.files.len()), ("Hello", 1));
+}
