@@ -102,6 +102,10 @@ impl Build for NodeBuilder {
                 StoreKind::Cassandra => cassandra::start(&settings, &runtime, (&lifecycle, peer)).await?,
             };
             let (router, before) = (running.router.clone(), running.router.center());
+            if before.version > 0 {
+                // A changed `--center` file is a decision too.
+                running.decisions.connect(&router);
+            }
             initial::initialize(&*router, &*runtime, settings.store.kind, self.initial).await?;
             let restored = (running.router.journals().status(), running.decisions.clone());
             let built = built(&settings, runtime.clone(), running)?;

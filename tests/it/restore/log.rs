@@ -69,6 +69,21 @@ async fn without_any_setting_a_restore_repeats_an_erasure() {
     assert_eq!(get(&node, &format!("records/{session}")).await.status, 410);
 }
 
+#[tokio::test]
+async fn a_changed_center_file_is_logged() {
+    let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
+    back_up(&mut node, "backup").await;
+    assert!(node.stop().await.success());
+    let changed = center() + "[service.later]\nunit = 'demo'\nqueue = 'support'\n";
+    fs::write(node.scratch().join("center.toml"), changed).unwrap();
+    node.start_again().await;
+    all_logged(&node).await;
+    put_back(&mut node, "backup");
+    command(&node, "store restore", 0, "signed out").await;
+    let rows = embedded::Untouched::open(&node.data()).unwrap().scan(Table::Config, None).unwrap();
+    assert!(rows.iter().any(|row| String::from_utf8_lossy(&row.value).contains("[service.later]")));
+}
+
 /// Release 0.6.0 does not start without a setting on a store that is marked as having a log.
 #[tokio::test]
 async fn the_default_log_marks_the_store_only_from_level_7_on() {
