@@ -1,5 +1,5 @@
-//! The peer port, which carries all traffic between nodes. Both sides authenticate with a shared secret,
-//! optionally over mutual TLS. Payloads are opaque, and are never resent.
+//! The peer port, which carries all traffic between nodes. Both sides authenticate with a shared secret. TLS
+//! uses configured certificates, or a key derived from that secret. Payloads are opaque, and are never resent.
 //!
 //! | Type | Purpose |
 //! |---|---|

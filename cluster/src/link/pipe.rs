@@ -67,6 +67,8 @@ impl Pipe {
     /// Receives the next frame. Cancel safe.
     pub async fn recv(&mut self) -> Result<Bytes, Broken> {
         match self.0.wire.next().await {
+            // A peer drops a pipe without ending its TLS session first.
+            Some(Err(error)) if error.kind() == io::ErrorKind::UnexpectedEof => Err(Broken::Closed),
             Some(frame) => Ok(frame?.freeze()),
             None => Err(Broken::Closed),
         }

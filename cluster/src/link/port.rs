@@ -21,7 +21,7 @@ use super::limits;
 use super::pipe::{Pipe, PipeHandler};
 use super::tasks::Tasks;
 use super::tunnel::{self, TunnelHandler};
-use super::wire::{Connection, Socket, unauthenticated, wants_tls};
+use super::wire::{Connection, Socket, is_encrypted, unauthenticated, wants_tls};
 use super::words::{ConnectionKind, PeerId};
 
 /// A callback that gets an authenticated peer and its source address.
@@ -141,7 +141,13 @@ impl Port {
         let port = Arc::clone(self);
         self.tasks.spawn(async move {
             match port.authenticate(stream, handshake).await {
-                Ok(connection) => port.host((connection, from.ip()), permit).await,
+                Ok(connection) => {
+                    let is_clear_text = !is_encrypted(&connection.wire);
+                    tokio::select! {
+                        () = port.host((connection, from.ip()), permit) => {}
+                        () = port.identity.clear_text.cancelled(), if is_clear_text => {}
+                    }
+                }
                 Err(error) => port.record_rejection(&error, from),
             }
         });

@@ -5,6 +5,7 @@
 mod calls;
 mod detector;
 mod edges;
+mod encryption;
 mod hello;
 mod outages;
 mod pipes;

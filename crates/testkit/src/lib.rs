@@ -10,6 +10,7 @@ pub mod node;
 pub mod ports;
 pub mod process;
 pub mod programs;
+pub mod relay;
 pub mod sites;
 pub mod step;
 pub mod tls;

@@ -392,7 +392,7 @@ impl Listen {
         [("public", &self.public), ("staff", &self.staff), ("ops", &self.ops), ("peer", &self.peer)]
     }
 
-    /// The settings of TLS between nodes; `None` if TLS between nodes is off.
+    /// The certificates for TLS between nodes; `None` if its key is derived from the secret.
     #[must_use]
     pub fn peer_tls(&self) -> Option<PeerTls> {
         let ListenerConfig { tls_certificate, tls_key, tls_ca, tls_name, .. } = self.peer.clone();

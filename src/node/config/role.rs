@@ -66,7 +66,7 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
     }
     let uses_edges = secret.is_some() || settings.node.role == Role::Edge;
     if uses_edges && settings.listen.peer_tls().is_none() && !is_loopback_only(settings) {
-        let why = "is missing: nodes send keys to edges, so TLS is required except on loopback";
+        let why = "is missing: nodes send keys to edges, so certificates are required except on loopback";
         problems.push(("listen.peer.tls_certificate", why.to_owned()));
     }
 }

@@ -272,7 +272,7 @@ fn peer_tls_requires_a_certificate_a_key_and_a_ca() {
     let found = wrong("[listen.peer]\ntls_ca = \"/nowhere\"\n");
     assert!(found[0].contains("tls_certificate: is missing, but tls_ca is set"), "{found:?}");
     let found = wrong("[listen.peer]\ntls_name = \"peer.holdfast\"\n");
-    assert!(found[0].contains("tls_name: is set, but TLS between nodes is not enabled"), "{found:?}");
+    assert!(found[0].contains("tls_name: is set, but the nodes have no certificates"), "{found:?}");
     let found = wrong("[listen.peer]\ntls_certificate = \"/nowhere\"\ntls_key = \"/nowhere\"\n");
     assert!(found.iter().any(|line| line.contains("tls_ca: is missing: nodes need a CA")), "{found:?}");
     let found = wrong("[listen.public]\ntls_ca = \"/nowhere\"\n");

@@ -86,7 +86,7 @@ fn check_peer_tls(peer: &ListenerConfig, problems: &mut Vec<Problem>) {
             problems.push((ca, "is missing: nodes need a CA to verify each other".to_owned()));
         }
         (None, None) if peer.tls_name.is_some() => {
-            problems.push((name, "is set, but TLS between nodes is not enabled: set tls_ca".to_owned()));
+            problems.push((name, "is set, but the nodes have no certificates: set tls_ca".to_owned()));
         }
         (None, None) => {}
     }

@@ -1,17 +1,21 @@
 //! Both sides of the three-message handshake. The caller applies the timeout.
 
-use aws_lc_rs::hmac;
 use bytes::Bytes;
 use futures_util::{SinkExt as _, StreamExt as _};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::Identity;
 use super::{
     Answer, Challenge, ConnectRequest, HelloError, Introduction, MAGIC, TlsFault, Transcript, Verdict,
 };
-use crate::link::wire::{Connection, Wire, begins_with_tls};
+use super::{CLEAR_TEXT_VERSION, Identity, Key, VERSION};
+use crate::link::wire::{Connection, Wire, begins_with_tls, is_encrypted};
 use crate::link::words::{Addressee, ConnectionKind, PeerId};
+
+/// The oldest version that this process accepts on a connection.
+fn oldest_version(wire: &Wire, identity: &Identity) -> u8 {
+    if is_encrypted(wire) || !identity.clear_text.is_cancelled() { CLEAR_TEXT_VERSION } else { VERSION }
+}
 
 /// The dialer's side.
 pub(crate) async fn ask(
@@ -28,7 +32,7 @@ pub(crate) async fn ask(
         return Err(HelloError::Foreign);
     }
     let key = identity.key(lane).ok_or(HelloError::Keyless)?;
-    let request = ConnectRequest::new(identity, challenge.common(), to, lane);
+    let request = ConnectRequest::new(identity, challenge.common(oldest_version(&wire, identity)), to, lane);
     let proof = Transcript::of_dialer(&challenge, &request).prove(key);
     write(&mut wire, &Introduction { request: request.clone(), proof }).await?;
     let (verdict, proof) = match read(&mut wire).await? {
@@ -38,10 +42,13 @@ pub(crate) async fn ask(
     if !Transcript::of_acceptor(&challenge, &request, &verdict).is_proved_by(key, &proof) {
         return Err(HelloError::Impostor);
     }
-    match verdict.refusal {
-        Some(refusal) => Err(HelloError::Refused(refusal)),
-        None => Ok(Connection::new(wire, PeerId::new(&verdict.node, verdict.incarnation), lane)),
+    if let Some(refusal) = verdict.refusal {
+        return Err(HelloError::Refused(refusal));
     }
+    if request.version != CLEAR_TEXT_VERSION {
+        wire = Box::pin(key.connect(wire, &proof)).await?;
+    }
+    Ok(Connection::new(wire, PeerId::new(&verdict.node, verdict.incarnation), lane))
 }
 
 /// The acceptor's side. `serves` selects the supported connection kinds.
@@ -50,7 +57,7 @@ pub(crate) async fn receive(
     identity: &Identity,
     serves: impl Fn(ConnectionKind) -> bool,
 ) -> Result<Connection, HelloError> {
-    let challenge = Challenge::fresh();
+    let challenge = Challenge::fresh(oldest_version(&wire, identity));
     write(&mut wire, &challenge).await?;
     if begins_with_tls(wire.get_ref()).await? {
         return Err(TlsFault::Wanted.into());
@@ -58,17 +65,20 @@ pub(crate) async fn receive(
     let Introduction { request, proof } = read(&mut wire).await?;
     // The connection kind selects the key and is covered by the proof, so an edge cannot authenticate as a
     // node.
-    let is_proved = |key: &&hmac::Key| Transcript::of_dialer(&challenge, &request).is_proved_by(key, &proof);
+    let is_proved = |key: &&Key| Transcript::of_dialer(&challenge, &request).is_proved_by(key, &proof);
     let Some(key) = identity.key(request.lane).filter(is_proved) else {
         write(&mut wire, &Answer::Stranger).await?;
         return Err(HelloError::Secret);
     };
-    let judged = request.validate(identity, serves);
+    let judged = request.validate(identity, challenge.oldest, serves);
     let me = identity.id();
     let verdict = Verdict { node: me.name.to_string(), incarnation: me.incarnation, refusal: judged.err() };
     let proof = Transcript::of_acceptor(&challenge, &request, &verdict).prove(key);
     write(&mut wire, &Answer::Verdict(verdict, proof)).await?;
     judged?;
+    if request.version != CLEAR_TEXT_VERSION {
+        wire = Box::pin(key.accept(wire, &proof)).await?;
+    }
     Ok(Connection::new(wire, PeerId::new(&request.from, request.incarnation), request.lane))
 }
 

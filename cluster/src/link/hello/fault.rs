@@ -7,11 +7,9 @@ use rustls::{CertificateError, Error};
 /// Why the TLS handshake with a peer failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TlsFault {
-    #[error("this node uses TLS and the other does not: all nodes need a certificate, its key and tls_ca")]
+    #[error("this node has a certificate and the other does not: all nodes need one, its key and tls_ca")]
     Plain,
-    #[error(
-        "the other node uses TLS and this one does not: all nodes need a certificate, its key and tls_ca"
-    )]
+    #[error("the other node has a certificate and this one does not: all nodes need one, its key and tls_ca")]
     Wanted,
     #[error("the other node's certificate is not signed by a CA in this node's tls_ca")]
     Issuer,

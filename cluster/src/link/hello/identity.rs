@@ -4,8 +4,9 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use aws_lc_rs::hmac;
+use tokio_util::sync::CancellationToken;
 
+use super::key::Key;
 use crate::link::limits;
 use crate::link::words::{ConnectionKind, PeerId};
 
@@ -29,9 +30,11 @@ pub struct Identity {
     pub(crate) name: Arc<str>,
     incarnation: AtomicU64,
     /// The key for connections between nodes. An edge has none.
-    node: Option<hmac::Key>,
+    node: Option<Key>,
     /// The key for connections from edges, if this process makes or accepts them.
-    edge: Option<hmac::Key>,
+    edge: Option<Key>,
+    /// Canceled once peers without TLS are rejected.
+    pub(crate) clear_text: CancellationToken,
 }
 
 impl Identity {
@@ -69,18 +72,18 @@ impl Identity {
         if node.into_iter().chain(edge).any(<[u8]>::is_empty) {
             return Err(IdentityError::Secret);
         }
-        let key = |secret| hmac::Key::new(hmac::HMAC_SHA256, secret);
         Ok(Arc::new(Self {
             cluster: cluster.to_owned(),
             name: name.into(),
             incarnation: AtomicU64::new(0),
-            node: node.map(key),
-            edge: edge.map(key),
+            node: node.map(Key::derive),
+            edge: edge.map(Key::derive),
+            clear_text: CancellationToken::new(),
         }))
     }
 
     /// The key for a connection kind, or `None` if this process neither opens nor accepts it.
-    pub(crate) fn key(&self, lane: ConnectionKind) -> Option<&hmac::Key> {
+    pub(crate) fn key(&self, lane: ConnectionKind) -> Option<&Key> {
         match lane {
             ConnectionKind::Edge | ConnectionKind::Tunnel => self.edge.as_ref(),
             ConnectionKind::Calls | ConnectionKind::Beats | ConnectionKind::Pipe(_) => self.node.as_ref(),
@@ -90,6 +93,11 @@ impl Identity {
     /// The connection kind that this process uses for its calls.
     pub(crate) fn calls(&self) -> ConnectionKind {
         if self.node.is_some() { ConnectionKind::Calls } else { ConnectionKind::Edge }
+    }
+
+    /// Rejects peers that cannot encrypt from now on, and closes the connections that they opened.
+    pub fn require_encryption(&self) {
+        self.clear_text.cancel();
     }
 
     /// Sets the incarnation that later handshakes and heartbeats carry.

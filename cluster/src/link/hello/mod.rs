@@ -8,18 +8,21 @@
 //! 3. acceptor → dialer: an [`Answer`] with a verdict and a proof, or a bare authentication failure
 //!
 //! A proof is an HMAC-SHA256 of the sender's role and all messages so far. This prevents replay, reflection,
-//! redirection to another node or connection kind, version downgrades and changes to the verdict. Later
-//! frames are not signed, so without TLS an on-path attacker can hijack an established connection.
+//! redirection to another node or connection kind, version downgrades and changes to the verdict.
+//!
+//! From version 2, a connection without TLS then starts it, with a [`Key`] derived from the same secret.
 
 mod exchange;
 mod fault;
 mod identity;
+mod key;
 #[cfg(test)]
 mod tests;
 
 use aws_lc_rs::{hmac, rand};
 use serde::{Deserialize, Serialize};
 
+use self::key::Key;
 use super::limits;
 use super::words::{Addressee, ConnectionKind};
 
@@ -29,8 +32,10 @@ pub use identity::{Identity, IdentityError};
 
 /// The first bytes of a challenge, which identify the protocol.
 pub(crate) const MAGIC: [u8; 4] = *b"HFP2";
-/// The oldest and newest supported versions of the protocol that follows the handshake.
-pub(crate) const VERSIONS: (u8, u8) = (1, 1);
+/// The version of the protocol that follows the handshake.
+const VERSION: u8 = 2;
+/// The version of release 0.6.0, which differs only in that it does not start TLS.
+const CLEAR_TEXT_VERSION: u8 = 1;
 
 /// 32 random bytes, which each side generates anew for every handshake.
 pub(crate) type Nonce = [u8; 32];
@@ -114,15 +119,15 @@ pub(crate) struct Challenge {
 }
 
 impl Challenge {
-    fn fresh() -> Self {
-        Self { magic: MAGIC, oldest: VERSIONS.0, newest: VERSIONS.1, nonce: nonce() }
+    fn fresh(oldest: u8) -> Self {
+        Self { magic: MAGIC, oldest, newest: VERSION, nonce: nonce() }
     }
 
     /// The newest version that both sides support. If there is none, returns this release's newest version,
     /// which the acceptor then rejects.
-    fn common(&self) -> u8 {
-        let newest = self.newest.min(VERSIONS.1);
-        if newest >= self.oldest.max(VERSIONS.0) { newest } else { VERSIONS.1 }
+    fn common(&self, oldest: u8) -> u8 {
+        let newest = self.newest.min(VERSION);
+        if newest >= self.oldest.max(oldest) { newest } else { VERSION }
     }
 }
 
@@ -155,6 +160,7 @@ impl ConnectRequest {
     fn validate(
         &self,
         identity: &Identity,
+        oldest: u8,
         serves: impl Fn(ConnectionKind) -> bool,
     ) -> Result<(), HelloRefusal> {
         let to_me = match &self.to {
@@ -162,7 +168,7 @@ impl ConnectRequest {
             Addressee::Node(name) => **name == *identity.name,
         };
         match () {
-            () if !(VERSIONS.0..=VERSIONS.1).contains(&self.version) => Err(HelloRefusal::Version),
+            () if !(oldest..=VERSION).contains(&self.version) => Err(HelloRefusal::Version),
             () if self.cluster != identity.cluster => Err(HelloRefusal::Cluster),
             () if !to_me => Err(HelloRefusal::Addressee),
             () if *self.from == *identity.name => Err(HelloRefusal::Itself),
@@ -223,15 +229,15 @@ impl<'a> Transcript<'a> {
         postcard::to_stdvec(self).expect("writing to memory does not fail")
     }
 
-    fn prove(&self, key: &hmac::Key) -> Proof {
+    fn prove(&self, key: &Key) -> Proof {
         let mut proof = [0; 32];
-        proof.copy_from_slice(hmac::sign(key, &self.bytes()).as_ref());
+        proof.copy_from_slice(hmac::sign(&key.proofs, &self.bytes()).as_ref());
         proof
     }
 
     /// Verifies the proof in constant time.
-    fn is_proved_by(&self, key: &hmac::Key, proof: &Proof) -> bool {
-        hmac::verify(key, &self.bytes(), proof).is_ok()
+    fn is_proved_by(&self, key: &Key, proof: &Proof) -> bool {
+        hmac::verify(&key.proofs, &self.bytes(), proof).is_ok()
     }
 }
 

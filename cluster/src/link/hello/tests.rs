@@ -38,7 +38,7 @@ fn variations(challenge: &Challenge, request: &ConnectRequest) -> Vec<(Challenge
 fn a_proof_covers_every_field_of_both_messages() {
     let me = identity("a", "s");
     let key = me.key(ConnectionKind::Calls).unwrap();
-    let (challenge, request) = (Challenge::fresh(), request("a", "b"));
+    let (challenge, request) = (Challenge::fresh(1), request("a", "b"));
     let proof = Transcript::of_dialer(&challenge, &request).prove(key);
     assert!(Transcript::of_dialer(&challenge, &request).is_proved_by(key, &proof));
     for (at, (challenge, request)) in variations(&challenge, &request).iter().enumerate() {
@@ -50,7 +50,7 @@ fn a_proof_covers_every_field_of_both_messages() {
 fn a_proof_depends_on_the_role_and_the_secret() {
     let me = identity("a", "s");
     let key = me.key(ConnectionKind::Calls).unwrap();
-    let (challenge, request) = (Challenge::fresh(), request("a", "b"));
+    let (challenge, request) = (Challenge::fresh(1), request("a", "b"));
     let verdict = Verdict { node: "b".to_owned(), incarnation: 7, refusal: None };
     let dialer = Transcript::of_dialer(&challenge, &request);
     let acceptor = Transcript::of_acceptor(&challenge, &request, &verdict);
@@ -63,7 +63,7 @@ fn a_proof_depends_on_the_role_and_the_secret() {
 fn a_verdict_cannot_be_changed() {
     let me = identity("a", "s");
     let key = me.key(ConnectionKind::Calls).unwrap();
-    let (challenge, request) = (Challenge::fresh(), request("a", "b"));
+    let (challenge, request) = (Challenge::fresh(1), request("a", "b"));
     let verdict = |node: &str, incarnation, refusal| Verdict { node: node.to_owned(), incarnation, refusal };
     let rejection = verdict("b", 7, Some(HelloRefusal::Lane));
     let proof = Transcript::of_acceptor(&challenge, &request, &rejection).prove(key);
@@ -79,14 +79,14 @@ fn a_verdict_cannot_be_changed() {
 
 #[test]
 fn nonces_are_fresh() {
-    assert_ne!(Challenge::fresh().nonce, Challenge::fresh().nonce);
+    assert_ne!(Challenge::fresh(1).nonce, Challenge::fresh(1).nonce);
     assert_ne!(request("a", "b").nonce, request("a", "b").nonce);
 }
 
 #[test]
 fn each_mismatch_has_its_own_rejection() {
     let me = identity("b", "s");
-    let validate = |request: ConnectRequest| request.validate(&me, |lane| lane == ConnectionKind::Calls);
+    let validate = |request: ConnectRequest| request.validate(&me, 1, |lane| lane == ConnectionKind::Calls);
     let with = |change: &dyn Fn(&mut ConnectRequest)| {
         let mut request = request("a", "b");
         change(&mut request);
@@ -94,7 +94,7 @@ fn each_mismatch_has_its_own_rejection() {
     };
     assert_eq!(with(&|_| {}), Ok(()));
     assert_eq!(with(&|s| s.to = Addressee::Any), Ok(()));
-    assert_eq!(with(&|s| s.version = VERSIONS.1 + 1), Err(HelloRefusal::Version));
+    assert_eq!(with(&|s| s.version = VERSION + 1), Err(HelloRefusal::Version));
     assert_eq!(with(&|s| s.cluster = "green".to_owned()), Err(HelloRefusal::Cluster));
     assert_eq!(with(&|s| s.to = Addressee::Node("c".to_owned())), Err(HelloRefusal::Addressee));
     assert_eq!(with(&|s| s.from = "b".to_owned()), Err(HelloRefusal::Itself));
@@ -104,10 +104,10 @@ fn each_mismatch_has_its_own_rejection() {
 
 #[test]
 fn the_newest_common_version_is_chosen() {
-    let of = |oldest, newest| Challenge { oldest, newest, ..Challenge::fresh() }.common();
+    let of = |oldest, newest| Challenge { oldest, newest, ..Challenge::fresh(1) }.common(1);
     assert_eq!(of(1, 1), 1);
-    assert_eq!(of(1, 9), VERSIONS.1);
-    assert_eq!(of(9, 9), VERSIONS.1, "without a common version, the newest is offered");
+    assert_eq!(of(1, 9), VERSION);
+    assert_eq!(of(9, 9), VERSION, "without a common version, the newest is offered");
 }
 
 #[test]
@@ -138,7 +138,7 @@ fn an_edge_can_authenticate_only_edge_connections() {
     let edge = Identity::of_edge("blue", "dmz", b"e").unwrap();
     assert!(edge.key(ConnectionKind::Calls).is_none() && edge.key(ConnectionKind::Beats).is_none());
     assert_eq!((edge.calls(), node.calls()), (ConnectionKind::Edge, ConnectionKind::Calls));
-    let challenge = Challenge::fresh();
+    let challenge = Challenge::fresh(1);
     for lane in [ConnectionKind::Calls, ConnectionKind::Beats, ConnectionKind::Edge] {
         let request = ConnectRequest::new(&edge, 1, Addressee::Any, lane);
         let transcript = Transcript::of_dialer(&challenge, &request);

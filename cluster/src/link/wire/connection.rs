@@ -22,6 +22,10 @@ pub(crate) fn unauthenticated(io: Io) -> Wire {
     Framed::with_capacity(io, codec(limits::HELLO_BYTES), limits::READ_BYTES)
 }
 
+pub(crate) fn is_encrypted(wire: &Wire) -> bool {
+    matches!(wire.get_ref(), Io::Right(_))
+}
+
 /// A mutually authenticated connection.
 #[derive(Debug)]
 pub struct Connection {

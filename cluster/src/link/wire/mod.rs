@@ -21,7 +21,7 @@ use super::limits;
 use gate::{DrillCut, Gated};
 
 pub use connection::Connection;
-pub(crate) use connection::{Wire, unauthenticated};
+pub(crate) use connection::{Wire, is_encrypted, unauthenticated};
 pub use gate::cut_off;
 
 /// TCP, or TLS over TCP.

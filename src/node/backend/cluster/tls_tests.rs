@@ -192,8 +192,8 @@ async fn join_without_trusted_certificate_fails_with_reason() {
     let plain = TestMember::start("b", None).await;
     let foreign = TestMember::start("c", Some(&Authority::new())).await;
     let (without_tls, untrusted) = tokio::join!(plain.join(&founder), foreign.join(&founder));
-    let why = without_tls.expect_err("a node without TLS is rejected").to_string();
-    assert!(why.contains("the other node uses TLS and this one does not"), "{why}");
+    let why = without_tls.expect_err("a node without a certificate is rejected").to_string();
+    assert!(why.contains("the other node has a certificate and this one does not"), "{why}");
     let why = untrusted.expect_err("an untrusted node is rejected").to_string();
     assert!(why.contains("not signed by a CA in this node's tls_ca"), "{why}");
     until("node a rejects both", || founder.wires.dialer.counters().figures().refused_tls >= 2).await;

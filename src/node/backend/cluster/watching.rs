@@ -19,6 +19,9 @@ use super::PeerNetwork;
 use super::levels::Levels;
 use super::sites;
 
+/// The storage level from which every member encrypts its peer traffic.
+const ENCRYPTED_FROM_LEVEL: u32 = 7;
+
 /// Forwards link state changes to the watcher, which is created after the links.
 #[derive(Default)]
 pub(super) struct LinkObserver(OnceLock<Arc<Watcher>>);
@@ -91,6 +94,9 @@ impl Watcher {
     /// Maintains links and heartbeats to every active node.
     fn on_map_change(&self, map: &Map) {
         self.levels.on_map_change(map);
+        if map.level() >= ENCRYPTED_FROM_LEVEL {
+            self.identity.require_encryption();
+        }
         let owns = |life: &Incarnation| map.state(*life).is_some_and(State::owns);
         let own = map.nodes().iter().find(|(name, _)| name.0 == *self.identity.id().name);
         if let Some((_, own)) = own.filter(|(_, own)| owns(&own.incarnation)) {

@@ -1,0 +1,99 @@
+//! The keys that are derived from one shared secret: one for the handshake's proofs, and one for the TLS
+//! session that follows it.
+
+use std::error::Error;
+use std::sync::Arc;
+
+use aws_lc_rs::hmac;
+use aws_lc_rs::signature::Ed25519KeyPair;
+use rustls::client::Resumption;
+use rustls::pki_types::{PrivateKeyDer, PrivatePkcs8KeyDer, ServerName};
+use rustls::server::WebPkiClientVerifier;
+use rustls::version::TLS13;
+use rustls::{ClientConfig, RootCertStore, ServerConfig};
+use tokio_rustls::{TlsAcceptor, TlsConnector};
+use tokio_util::either::Either;
+
+use super::{HelloError, Proof};
+use crate::link::wire::{Wire, unauthenticated};
+
+/// The name in the derived certificate.
+const NAME: &str = "peer.holdfast.invalid";
+/// No transcript begins with this text, so no proof reveals the TLS key.
+const TLS_KEY_LABEL: &[u8] = b"\0holdfast peer tls key";
+
+/// Every holder of the secret derives the same certificate, presents it, and trusts no other.
+pub(crate) struct Key {
+    pub(super) proofs: hmac::Key,
+    client: ClientConfig,
+    server: ServerConfig,
+}
+
+impl Key {
+    pub(super) fn derive(secret: &[u8]) -> Self {
+        let proofs = hmac::Key::new(hmac::HMAC_SHA256, secret);
+        let seed = hmac::sign(&proofs, TLS_KEY_LABEL);
+        let (client, server) = tls(seed.as_ref()).expect("any 32 bytes are an Ed25519 key");
+        Self { proofs, client, server }
+    }
+
+    /// Starts TLS as the dialer, unless the connection has it already. Both sides name the handshake's last
+    /// `proof` as their application protocol, so a session cannot be spliced onto another handshake.
+    pub(super) async fn connect(&self, wire: Wire, proof: &Proof) -> Result<Wire, HelloError> {
+        let socket = match wire.into_inner() {
+            Either::Left(socket) => socket,
+            tls @ Either::Right(_) => return Ok(unauthenticated(tls)),
+        };
+        let mut config = self.client.clone();
+        config.alpn_protocols = vec![proof.to_vec()];
+        let name = ServerName::try_from(NAME).expect("the name is valid");
+        let tls = TlsConnector::from(Arc::new(config)).connect(name, socket).await?;
+        Ok(unauthenticated(Either::Right(tls.into())))
+    }
+
+    /// The acceptor's side of [`Self::connect`].
+    pub(super) async fn accept(&self, wire: Wire, proof: &Proof) -> Result<Wire, HelloError> {
+        let socket = match wire.into_inner() {
+            Either::Left(socket) => socket,
+            tls @ Either::Right(_) => return Ok(unauthenticated(tls)),
+        };
+        let mut config = self.server.clone();
+        config.alpn_protocols = vec![proof.to_vec()];
+        let tls = TlsAcceptor::from(Arc::new(config)).accept(socket).await?;
+        Ok(unauthenticated(Either::Right(tls.into())))
+    }
+}
+
+fn tls(seed: &[u8]) -> Result<(ClientConfig, ServerConfig), Box<dyn Error>> {
+    let key = Ed25519KeyPair::from_seed_unchecked(seed)?.to_pkcs8v1()?;
+    let key = PrivatePkcs8KeyDer::from(key.as_ref().to_vec());
+    let signer = rcgen::KeyPair::from_pkcs8_der_and_sign_algo(&key, &rcgen::PKCS_ED25519)?;
+    let mut params = rcgen::CertificateParams::new([NAME.to_owned()])?;
+    // Other releases must derive the same issuer, whatever the library's default is.
+    params.distinguished_name = rcgen::DistinguishedName::new();
+    params.distinguished_name.push(rcgen::DnType::CommonName, NAME);
+    let certificate = params.self_signed(&signer)?.der().clone();
+    let mut roots = RootCertStore::empty();
+    roots.add(certificate.clone())?;
+    let (roots, key) = (Arc::new(roots), PrivateKeyDer::from(key));
+
+    let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
+    let mut client = ClientConfig::builder_with_provider(provider.clone())
+        .with_protocol_versions(&[&TLS13])?
+        .with_root_certificates(roots.clone())
+        .with_client_auth_cert(vec![certificate.clone()], key.clone_key())?;
+    client.resumption = Resumption::disabled();
+    let verifier = WebPkiClientVerifier::builder_with_provider(roots, provider.clone()).build()?;
+    let mut server = ServerConfig::builder_with_provider(provider)
+        .with_protocol_versions(&[&TLS13])?
+        .with_client_cert_verifier(verifier)
+        .with_single_cert(vec![certificate], key)?;
+    server.send_tls13_tickets = 0;
+    Ok((client, server))
+}
+
+impl std::fmt::Debug for Key {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Key").finish_non_exhaustive()
+    }
+}
