@@ -15,12 +15,14 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import launcher
+from capture import Capture
 from machines import network, shell
 
 HOME, IMAGE, PACKAGE = map(Path, sys.argv[1:4])
 PAGE = (Path(__file__).resolve().parents[3] / "docs/runbook/three-machines.md").read_text()
 ADDRESS, PASSWORD = "10.0.0.10", "a password for the test"
-CERTIFICATE = HOME / "holdfast.pem"
+CERTIFICATE = HOME / "ca.pem"
+TEXT = "a text that only its conversation may read"
 AGENTS, SESSIONS, RATE = 50, 150, 10
 # The length of each measurement, in seconds.
 WINDOW = 30
@@ -101,16 +103,16 @@ class Chat:
         self.id, self.token, self.file = (
             created["session"],
             created["token"],
-            os.urandom(2**20).hex().encode(),
+            (TEXT + os.urandom(2**20).hex())[: 2**21].encode(),
         )
         self.path = f"/v1/sessions/{self.id}"
-        call(443, f"{self.path}/messages", {"id": "m", "text": "Hello"}, self.token)
+        call(443, f"{self.path}/messages", {"id": "m", "text": TEXT}, self.token)
         self.seq = call(443, f"{self.path}/files?id=f&name=a.txt", self.file, self.token)["seq"]
 
     def check(self):
         link = call(443, f"{self.path}/files/{self.seq}", None, self.token)["url"]
         assert request(443, link) == (200, self.file)
-        call(443, f"{self.path}/messages", {"id": os.urandom(8).hex(), "text": "Again"}, self.token)
+        call(443, f"{self.path}/messages", {"id": os.urandom(8).hex(), "text": TEXT}, self.token)
 
 
 def sign_in():
@@ -118,9 +120,15 @@ def sign_in():
 
 
 def admin(machine):
-    return (
-        f"export HOLDFAST_OPS_URL=http://{machine.address}:7082 HOLDFAST_KEY=$(cat /etc/holdfast/admin.key)\n"
-    )
+    return f"""export HOLDFAST_OPS_URL=https://{machine.address}:7082 SSL_CERT_FILE=/etc/holdfast/ca.pem
+        export HOLDFAST_KEY=$(cat /etc/holdfast/admin.key)\n"""
+
+
+def start_capture(machines):
+    first = machines[0]
+    names = ("admin.key", "cluster.secret", "cassandra.password", "drill.password")
+    private = {name: first.run(f"cat {first.address}/etc/holdfast/{name}") for name in names}
+    return Capture(machines, private | {"password": PASSWORD, "message": TEXT, "any request": " HTTP/1."})
 
 
 def wait_until_whole(machines):
@@ -148,9 +156,10 @@ def install(machines):
     for commands in (create + each_machine, each_machine + setup + status + drill):
         assert commands.replace("\\\n", "").count("\n") <= 10, f"more than ten commands:\n{commands}"
     first.run(create, typed=PASSWORD)
+    capture = start_capture(machines)
     each(machines, lambda machine: machine.run(install_commands(machine)))
     third.run(setup)
-    shutil.copy(first.root / "etc/haproxy/holdfast.pem", CERTIFICATE)
+    shutil.copy(first.root / "etc/holdfast/ca.pem", CERTIFICATE)
     wait_until_whole(machines)
     assert "statements applied: 0" in third.run(setup)
     # On a busy host, the drill may fail its limit on pauses. Its verdict on the messages must hold.
@@ -163,6 +172,7 @@ def install(machines):
         assert machine.run("systemctl is-system-running; sync") == "running"
     wait_until_whole(machines)
     report("installed")
+    return capture
 
 
 def start_load(machine):
@@ -224,7 +234,7 @@ def outages(machines):
             other = next(other for other in machines if other.process)
             windows["a second node restarts"] = time.time()
             other.run("systemctl restart holdfast")
-            probe = f"curl -s http://{other.address}:7082/readyz"
+            probe = f"curl -s --cacert /etc/holdfast/ca.pem https://{other.address}:7082/readyz"
             launcher.until(
                 "the node", lambda m=other, p=probe: '"ready":true' in m.run(p, check=False), 300, 1
             )
@@ -340,10 +350,11 @@ def main():
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     with network(HOME, IMAGE) as machines:
         try:
-            install(machines)
+            capture = install(machines)
             chats = outages(machines)
             replace(machines, chats)
             restore(machines, chats)
+            report(f"nothing private is readable in {capture.check()} packets")
             single_node(machines[0])
         except Exception:
             if "--hold" in sys.argv:

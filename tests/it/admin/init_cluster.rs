@@ -4,7 +4,10 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use std::process::{Command, Output};
 
-use crate::support::node::{holdfast, run};
+use rustls::pki_types::CertificateDer;
+use rustls::pki_types::pem::PemObject as _;
+
+use crate::support::node::{Plan, holdfast, run};
 
 const PAGE: &str = include_str!("../../../docs/runbook/three-machines.md");
 
@@ -55,6 +58,42 @@ async fn each_machine_gets_valid_settings_and_private_keys() {
     check.arg(etc(1).join("holdfast/center.toml"));
     let output = run(check).await;
     assert!(output.status.success(), "{output:?}");
+}
+
+#[tokio::test]
+async fn haproxy_and_the_timers_reach_a_node_only_with_tls_and_trust_its_certificate() {
+    let scratch = tempfile::tempdir().expect("a directory");
+    assert!(init(scratch.path(), "", "").await.status.success());
+    let moved = |path: &str| format!("{}/10.0.0.1{path}", scratch.path().display());
+    let read = |path: &str| std::fs::read_to_string(moved(path)).expect(path);
+    for timer in ["backup", "repair"] {
+        assert!(
+            read(&format!("/etc/systemd/system/holdfast-{timer}.service")).contains("=https://10.0.0.1:7082")
+        );
+    }
+    let haproxy = read("/etc/haproxy/holdfast.cfg");
+    assert!(haproxy.contains("default-server check check-ssl"), "{haproxy}");
+    let (_, ca) = haproxy.split_once("default-server ssl verify required ca-file ").expect("verified TLS");
+    let mut roots = rustls::RootCertStore::empty();
+    let ca = CertificateDer::from_pem_file(moved(ca.lines().next().unwrap())).unwrap();
+    roots.add(ca).unwrap();
+    let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
+    let client = rustls::ClientConfig::builder().with_root_certificates(roots).with_no_client_auth();
+    let client = tokio_rustls::TlsConnector::from(std::sync::Arc::new(client));
+
+    let settings: toml::Table = read("/etc/holdfast/holdfast.toml").parse().unwrap();
+    let mut plan = Plan::new();
+    for listener in ["public", "staff", "ops"] {
+        for key in ["tls_certificate", "tls_key"] {
+            let variable = format!("HOLDFAST_LISTEN__{listener}__{key}").to_uppercase();
+            plan = plan.set(&variable, &moved(settings["listen"][listener][key].as_str().unwrap()));
+        }
+    }
+    let node = plan.start().await;
+    for url in [node.public(), node.staff(), node.ops()] {
+        let stream = tokio::net::TcpStream::connect(url.trim_start_matches("https://")).await.unwrap();
+        client.connect("10.0.0.1".try_into().unwrap(), stream).await.expect(&url);
+    }
 }
 
 #[tokio::test]

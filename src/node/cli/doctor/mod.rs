@@ -92,10 +92,13 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
 /// running there, or if the request fails.
 async fn scrape(settings: &Settings) -> Option<String> {
     let node = machine::running(&settings.store.directory)?;
-    let client =
-        holdfast_outbound::outbound::http_client::build(|builder| builder.timeout(SCRAPE_TIMEOUT).no_proxy())
-            .ok()?;
-    client.get(format!("{}/metrics", node.ops)).send().await.ok()?.text().await.ok()
+    // After `init --cluster`, the peers' CA also signs the ops listener's certificate.
+    let ca = settings.listen.peer.tls_ca.as_ref().and_then(|file| std::fs::read(file).ok());
+    let roots = reqwest::Certificate::from_pem_bundle(&ca.unwrap_or_default()).unwrap_or_default();
+    let client = holdfast_outbound::outbound::http_client::build(|builder| {
+        builder.timeout(SCRAPE_TIMEOUT).no_proxy().tls_certs_merge(roots.clone())
+    });
+    client.ok()?.get(format!("{}/metrics", node.ops)).send().await.ok()?.text().await.ok()
 }
 
 /// Checks that the Cassandra cluster meets Holdfast's requirements. Returns a single finding if Cassandra is

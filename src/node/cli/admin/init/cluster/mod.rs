@@ -129,8 +129,8 @@ impl Cluster {
         if encrypt {
             settings += &encryption_text(&Path::new("/").join(SETTINGS).join(STORE_KEY_FILE));
         }
-        let key = KeyPair::generate()?;
-        let temporary = subject(self.address)?.self_signed(&key)?.pem() + &key.serialize_pem();
+        let (key, certificate) = issue(self.address, &authority)?;
+        let temporary = certificate + &key;
 
         let mut files = Files::default();
         for (index, machine) in self.machines.into_iter().enumerate() {
@@ -156,6 +156,7 @@ impl Cluster {
             let (key, certificate) = issue(machine, &authority)?;
             files.write(&etc.join("holdfast-cassandra/server.pem"), PRIVATE, &(key + &certificate))?;
             files.write(&etc.join("haproxy/holdfast.pem"), PRIVATE, &temporary)?;
+            files.write(&etc.join("haproxy/holdfast-ca.pem"), PUBLIC, &authority.pem())?;
         }
         files.write(&directory.join(CA_KEY_FILE), PRIVATE, &authority.key().serialize_pem())?;
         files.keep();
