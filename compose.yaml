@@ -26,6 +26,8 @@ x-settings: &settings
   HOLDFAST_STORE__KIND: cassandra
   HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS: cassandra:9042
   HOLDFAST_STORE__CASSANDRA__DATACENTER: datacenter1
+  # The image syncs its commit log every ten seconds, so a power failure can lose messages.
+  HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG: "true"
   # The first node to start bootstraps the cluster, and the others join it.
   HOLDFAST_CLUSTER__JOIN: n1:7083,n2:7083,n3:7083
   HOLDFAST_CLUSTER__FOUND: once

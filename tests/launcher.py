@@ -33,6 +33,7 @@ def cassandra(binary, name):
         "HOLDFAST_STORE__KIND": "cassandra",
         "HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS": os.environ["HOLDFAST_CASSANDRA"],
         "HOLDFAST_STORE__CASSANDRA__DATACENTER": datacenter,
+        "HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG": "true",
         "HOLDFAST_STORE__CASSANDRA__KEYSPACE": f"hf_{name}_{os.urandom(4).hex()}",
     }
     command = [binary, "schema", "apply", "--replication", f"{datacenter}:1"]

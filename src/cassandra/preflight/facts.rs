@@ -15,6 +15,8 @@ pub struct ClusterConfig {
     pub keyspace: String,
     pub shards: u16,
     pub contact_points: Vec<String>,
+    /// Whether the operator accepts that a power failure can lose acknowledged messages.
+    pub allow_unsynced_commitlog: bool,
 }
 
 /// Everything that was observed in one run.

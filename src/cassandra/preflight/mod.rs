@@ -44,3 +44,12 @@ pub(crate) async fn check_with(
     let findings = checks::run(&facts);
     Ok((facts, findings))
 }
+
+/// Checks only that the servers sync their commit logs.
+pub(crate) async fn check_commitlog(
+    session: &Arc<Session>,
+    runtime: &Arc<dyn Runtime>,
+    config: ClusterConfig,
+) -> Finding {
+    checks::commitlog(&gather::servers_only(session, runtime, config).await)
+}

@@ -68,6 +68,7 @@ pub fn cluster_config(settings: &Settings) -> ClusterConfig {
         keyspace: given.keyspace.clone(),
         shards: limits::SHARDS,
         contact_points: given.contact_points.0.clone(),
+        allow_unsynced_commitlog: given.allow_unsynced_commitlog,
     }
 }
 

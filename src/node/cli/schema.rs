@@ -4,18 +4,19 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use anyhow::bail;
+use anyhow::{bail, ensure};
 use clap::{Args, Subcommand};
 use holdfast_core::shard::generation::{self, Change};
 use holdfast_store::runtime::{Real, Runtime};
 use scylla::client::session::Session;
 
-use super::super::backend::cassandra::options;
+use super::super::backend::cassandra::{cluster_config, options};
 use super::super::config::{Flags, Settings, Sources, load};
 use super::super::encryption::{self, KeyError, OpenStore};
 use super::super::exit::Exit;
 use super::Wrong;
 use super::remote::block_on;
+use crate::cassandra::preflight::{self, Severity};
 use crate::cassandra::schema::keyspace;
 use crate::cassandra::schema::notes::{Book, State};
 use crate::cassandra::schema::runner::{MigrationConfig, Progress, Runner};
@@ -67,7 +68,7 @@ pub enum Schema {
 const APPLY: &str = "\
 Safe to interrupt and rerun: each completed statement is recorded, and the next run skips the recorded
 statements. Only one run proceeds at a time; other runs wait. Nodes of the previous release also work with the
-new schema. Apply the schema first, then upgrade the nodes.
+new schema. Apply the schema first, then upgrade the nodes. Fails if Cassandra can lose acknowledged writes.
 
 Examples:
   holdfast schema apply --replication \"dc1:3\"    # First installation
@@ -155,7 +156,13 @@ pub(super) fn owner(settings: &Settings) -> String {
 }
 
 async fn apply(settings: Settings, replication: Option<Replication>) -> anyhow::Result<Exit> {
-    let session = session(&settings).await?;
+    let session = Arc::new(session(&settings).await?);
+    // An upgrade must stop here, while the previous release's nodes still serve.
+    let commitlog = preflight::check_commitlog(&session, &Real::start(), cluster_config(&settings)).await;
+    ensure!(
+        commitlog.severity != Severity::Refuse,
+        "nothing was applied: a node would not start\n{commitlog}"
+    );
     let config = MigrationConfig::new(&settings.store.cassandra.keyspace, replication, &owner(&settings));
     let runner = Runner::new(&session, Real::start(), config);
     let applied = runner.run(&mut |progress| eprintln!("{}", format_progress(&progress))).await?;

@@ -34,6 +34,8 @@ pub struct Cassandra {
     pub tls_key: Option<PathBuf>,
     /// Whether a server's certificate must match the server's address.
     pub tls_verify_host: bool,
+    /// Whether to run on servers that may acknowledge a write before it is on disk.
+    pub allow_unsynced_commitlog: bool,
     /// Connections to each server.
     pub connections: usize,
     /// The minimum interval between write requests, in milliseconds.
@@ -61,6 +63,7 @@ impl Default for Cassandra {
             tls_certificate: None,
             tls_key: None,
             tls_verify_host: true,
+            allow_unsynced_commitlog: false,
             connections: holdfast_base::limits::CASSANDRA_CONNECTIONS_PER_NODE,
             write_pace_ms: 0,
             look_pace_ms: 0,

@@ -27,7 +27,7 @@ const PEM: &str = "path of a PEM file; certificate and key are set together";
 const FOR_CASSANDRA: &str = "path of a PEM file";
 
 /// All settings.
-pub const KEYS: [Key; 94] = [
+pub const KEYS: [Key; 95] = [
     key(
         "node.name",
         "\"holdfast\"",
@@ -121,11 +121,12 @@ pub const KEYS: [Key; 94] = [
     ),
     key("store.cassandra.tls_certificate", "", PEM, "Client certificate."),
     key("store.cassandra.tls_key", "", PEM, "Private key of the certificate."),
+    key("store.cassandra.tls_verify_host", "true", "true, false", "Whether certificates must name servers."),
     key(
-        "store.cassandra.tls_verify_host",
-        "true",
+        "store.cassandra.allow_unsynced_commitlog",
+        "false",
         "true, false",
-        "Whether a server's certificate must match the server's address.",
+        "Start although `commitlog_sync` is periodic or unknown. A power failure can then lose messages.",
     ),
     key("store.cassandra.connections", "1", "an integer from 1 to 64", "Connections per server."),
     key(
@@ -206,12 +207,7 @@ pub const KEYS: [Key; 94] = [
     key("listen.ops.tls_key", "", PEM, "As for the public listener."),
     key("listen.peer.address", "\"127.0.0.1:7083\"", ADDRESS, "Listener for other nodes and for edges."),
     key("listen.peer.connections", "200", COUNT, "Unused: the peer listener has a fixed limit."),
-    key(
-        "listen.peer.tls_certificate",
-        "",
-        PEM,
-        "Certificate chain for mutual TLS, reloaded on change. Either all nodes or no nodes must use TLS.",
-    ),
+    key("listen.peer.tls_certificate", "", PEM, "Custom chain for mutual TLS. Set it on all nodes or none."),
     key("listen.peer.tls_key", "", PEM, "Private key of the certificate."),
     key(
         "listen.peer.tls_ca",
@@ -268,7 +264,7 @@ pub const KEYS: [Key; 94] = [
         "cluster.secret_file",
         "",
         "path of a file with at least 32 characters",
-        "Secret that authenticates nodes to each other. HOLDFAST_CLUSTER__SECRET overrides the file.",
+        "Secret that authenticates and encrypts peer traffic. HOLDFAST_CLUSTER__SECRET overrides the file.",
     ),
     key(
         "cluster.edge_secret_file",

@@ -71,6 +71,7 @@ export class Cluster {
       HOLDFAST_STORE__KIND: "cassandra",
       HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS: points,
       HOLDFAST_STORE__CASSANDRA__DATACENTER: datacenter,
+      HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG: "true",
       HOLDFAST_STORE__CASSANDRA__KEYSPACE: `hf_clients_${Date.now()}`,
     };
     if (store) await this.command(["schema", "apply", "--replication", `${datacenter}:1`], store);

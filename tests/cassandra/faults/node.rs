@@ -95,6 +95,7 @@ async fn start(options: &Options, proxies: &[Proxy]) -> Node {
     let plan = plan.set("HOLDFAST_STORE__KIND", "cassandra");
     let plan = plan.set("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", &points);
     let plan = plan.set("HOLDFAST_STORE__CASSANDRA__KEYSPACE", &options.keyspace);
+    let plan = plan.set("HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG", "true");
     plan.set("HOLDFAST_STORE__CASSANDRA__DATACENTER", &options.datacenter).start().await
 }
 

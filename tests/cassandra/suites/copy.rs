@@ -17,7 +17,8 @@ use crate::faults::node::support;
 /// The settings of a node on this keyspace.
 fn settings(fresh: &Fresh) -> String {
     let line = |(variable, value): (&str, String)| {
-        format!("{} = '{value}'\n", variable["HOLDFAST_".len()..].replace("__", ".").to_lowercase())
+        let value = if value == "true" { value } else { format!("'{value}'") };
+        format!("{} = {value}\n", variable["HOLDFAST_".len()..].replace("__", ".").to_lowercase())
     };
     store(fresh).map(line).concat() + "decision_log.replicated = true\n"
 }

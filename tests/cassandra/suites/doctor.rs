@@ -16,6 +16,7 @@ async fn diagnose(fresh: &Fresh, change: impl FnOnce(&mut ClusterConfig)) -> (Fa
         keyspace: fresh.options.keyspace.clone(),
         shards: 256,
         contact_points: fresh.options.contact_points.clone(),
+        allow_unsynced_commitlog: true,
     };
     change(&mut cluster_config);
     let looked = preflight::check(&fresh.session, &fresh.runtime, cluster_config).await;

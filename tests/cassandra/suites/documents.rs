@@ -7,12 +7,13 @@ use crate::faults::node::support::node::{KEY, Node, Plan};
 use crate::faults::node::support::wait::until;
 
 /// The environment variables that select this keyspace.
-pub fn store(fresh: &Fresh) -> [(&'static str, String); 4] {
+pub fn store(fresh: &Fresh) -> [(&'static str, String); 5] {
     let options = &fresh.options;
     [
         ("HOLDFAST_STORE__KIND", "cassandra".to_owned()),
         ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", options.contact_points.join(",")),
         ("HOLDFAST_STORE__CASSANDRA__DATACENTER", options.datacenter.clone()),
+        ("HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG", "true".to_owned()),
         ("HOLDFAST_STORE__CASSANDRA__KEYSPACE", options.keyspace.clone()),
     ]
 }

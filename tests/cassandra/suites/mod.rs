@@ -13,5 +13,6 @@ mod released;
 mod remnants;
 mod replicated_log;
 mod rows;
+mod safe_defaults;
 mod schema;
 pub mod shards;

@@ -43,6 +43,7 @@ impl Node {
         command.args(["serve", "--demo", "--store", "cassandra", "--contact-points", points]);
         command.args(["--data", "data"]).current_dir(directory.path());
         command.env("HOLDFAST_STORE__CASSANDRA__DATACENTER", &fresh.options.datacenter);
+        command.env("HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG", "true");
         command.env("HOLDFAST_STORE__CASSANDRA__KEYSPACE", &fresh.options.keyspace);
         command.env("HOLDFAST_DECISION_LOG__URL", decision_log);
         let mut process = node::Node::new(command, directory.path().join("log"));

@@ -124,6 +124,7 @@ class Drill:
             "HOLDFAST_STORE__KIND": "cassandra",
             "HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS": ",".join(f"{a}:9042" for a in self.servers.values()),
             "HOLDFAST_STORE__CASSANDRA__DATACENTER": "datacenter1",
+            "HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG": "true",
             "HOLDFAST_DECISION_LOG__URL": str(HOME / "decisions"),
             "HOLDFAST_SEARCH__INDEX": "false",
             "HOLDFAST_KEY": KEY,

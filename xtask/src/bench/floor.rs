@@ -174,6 +174,7 @@ impl Setup {
             ("HOLDFAST_STORE__KIND", "cassandra"),
             ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", &*points),
             ("HOLDFAST_STORE__CASSANDRA__DATACENTER", "datacenter1"),
+            ("HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG", "true"),
         ];
         let mut schema = Command::new(holdfast());
         schema.args(["schema", "apply", "--replication", &format!("datacenter1:{nodes}")]).envs(settings);

@@ -58,6 +58,7 @@ impl Store {
             ("HOLDFAST_STORE__KIND", "cassandra".to_owned()),
             ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", points),
             ("HOLDFAST_STORE__CASSANDRA__DATACENTER", datacenter),
+            ("HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG", "true".to_owned()),
             ("HOLDFAST_STORE__CASSANDRA__KEYSPACE", KEYSPACE.to_owned()),
         ];
         Self { cluster, settings }

@@ -123,6 +123,7 @@ impl Store {
             ("HOLDFAST_STORE__KIND", "cassandra".to_owned()),
             ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", self.points.clone()),
             ("HOLDFAST_STORE__CASSANDRA__DATACENTER", self.datacenter.clone()),
+            ("HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG", "true".to_owned()),
             ("HOLDFAST_STORE__CASSANDRA__KEYSPACE", self.keyspace.clone()),
         ];
         cassandra.into_iter().filter(|_| self.servers > 0).chain(crate::node::test_switches()).collect()

@@ -6,6 +6,7 @@ mod keyspace;
 mod servers;
 mod tables;
 
+pub(super) use self::servers::commitlog;
 pub(crate) use self::servers::thresholds;
 use super::facts::Facts;
 use super::finding::Finding;

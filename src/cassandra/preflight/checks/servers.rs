@@ -119,33 +119,37 @@ fn durability(info: &ServerInfo) -> Option<Durability> {
     }
 }
 
-fn commitlog(facts: &Facts) -> Finding {
+pub(in crate::cassandra::preflight) fn commitlog(facts: &Facts) -> Finding {
+    const SYNC: &str = "set `commitlog_sync: group` and `commitlog_sync_group_window: 5ms` in cassandra.yaml, \
+                        remove commitlog_sync_period, and restart the servers one at a time";
     let code = "commitlog";
     let found = group_servers(facts, durability);
-    if let Some(servers) = found.get(&Some(Durability::Buffered)) {
-        let message = format!(
-            "commitlog_sync is periodic with a compressed, encrypted or direct log (auto is direct on an SSD) on {}: a killed process \
-             loses what it acknowledged in the last period",
+    let risk = if let Some(servers) = found.get(&Some(Durability::Buffered)) {
+        format!(
+            "commitlog_sync is periodic with a compressed, encrypted or direct log (auto is direct on an SSD) \
+             on {}: a killed process loses what it acknowledged in the last period; {SYNC}",
             list(servers)
-        );
-        return Finding::warn(code, message);
-    }
-    if let Some(servers) = found.get(&Some(Durability::Cached)) {
-        let message = format!(
+        )
+    } else if let Some(servers) = found.get(&Some(Durability::Cached)) {
+        format!(
             "commitlog_sync is periodic on {}: acknowledged messages survive a process crash, but not a \
-             power failure on a quorum, or on one replica if another missed the write; use batch, or \
-             group with a window of a few milliseconds",
+             power failure; {SYNC}",
             list(servers)
-        );
-        return Finding::warn(code, message);
+        )
+    } else if let Some(servers) = found.get(&None) {
+        format!(
+            "commitlog_sync could not be read on {}: grant this role SELECT on the keyspace system_views",
+            list(servers)
+        )
+    } else if found.is_empty() {
+        return Finding::warn(code, "commitlog_sync could not be read on any server");
+    } else {
+        return Finding::ok(code, "acknowledged writes are on disk on a quorum");
+    };
+    if facts.config.allow_unsynced_commitlog {
+        return Finding::warn(code, risk);
     }
-    match found.get(&None) {
-        Some(servers) => {
-            Finding::warn(code, format!("commitlog_sync could not be read on {}", list(servers)))
-        }
-        None if found.is_empty() => Finding::warn(code, "commitlog_sync could not be read on any server"),
-        None => Finding::ok(code, "acknowledged writes are on disk on a quorum"),
-    }
+    Finding::refuse(code, format!("{risk}; or accept the risk with store.cassandra.allow_unsynced_commitlog"))
 }
 
 /// Parses a number with an optional size unit; sizes are converted to KiB.

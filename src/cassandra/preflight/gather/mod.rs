@@ -65,6 +65,17 @@ pub(super) async fn gather_with(
     Ok(Facts { config, schema, keyspace, tables, cluster: row, fences, servers, read_errors })
 }
 
+/// Reads only what the servers report about themselves, which needs no keyspace.
+pub(super) async fn servers_only(
+    session: &Arc<Session>,
+    runtime: &Arc<dyn Runtime>,
+    config: ClusterConfig,
+) -> Facts {
+    let servers = servers::query_all(session, runtime, &config.datacenter).await;
+    let (tables, read_errors) = (BTreeMap::new(), Vec::new());
+    Facts { config, schema: None, keyspace: None, tables, cluster: None, fences: None, servers, read_errors }
+}
+
 /// Returns the value, or appends the error to `read_errors`.
 fn ok_or_record<T>(read: Result<T, SchemaError>, read_errors: &mut Vec<String>) -> Option<T> {
     read.map_err(|error| read_errors.push(error.to_string())).ok()

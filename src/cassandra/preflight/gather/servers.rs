@@ -10,6 +10,7 @@ use futures_util::stream;
 use holdfast_store::runtime::Runtime;
 use scylla::client::session::Session;
 use scylla::cluster::Node;
+use scylla::errors::{DbError, ExecutionError, RequestAttemptError};
 use scylla::policies::load_balancing::{NodeIdentifier, SingleTargetLoadBalancingPolicy};
 use scylla::statement::{Consistency, Statement};
 use scylla::value::CqlTimestamp;
@@ -70,19 +71,24 @@ async fn read_info(session: &Session, runtime: &Arc<dyn Runtime>, node: &Arc<Nod
     let local_time = i64::try_from(sent.midpoint(received)).unwrap_or(i64::MAX);
     Some(ServerInfo {
         version,
-        settings: settings(session, node).await,
+        settings: settings(session, node).await?,
         ahead_ms: server_time.saturating_sub(local_time),
     })
 }
 
-/// The checked settings; empty if this role may not read them.
-async fn settings(session: &Session, node: &Arc<Node>) -> BTreeMap<String, String> {
+/// The checked settings; empty if this role may not read them, and `None` if the server does not respond.
+async fn settings(session: &Session, node: &Arc<Node>) -> Option<BTreeMap<String, String>> {
     let text = "SELECT name, value FROM system_views.settings";
-    let result = session.query_unpaged(targeted(node, text), ()).await.ok();
-    let Some(rows) = result.and_then(|result| result.into_rows_result().ok()) else { return BTreeMap::new() };
-    let Ok(rows) = rows.rows::<(String, Option<String>)>() else { return BTreeMap::new() };
-    let read = rows.filter_map(Result::ok).filter(|(name, _)| is_checked(name));
-    read.map(|(name, value)| (name, value.unwrap_or_else(|| "null".into()))).collect()
+    let rows = match session.query_unpaged(targeted(node, text), ()).await {
+        Err(ExecutionError::LastAttemptError(RequestAttemptError::DbError(
+            DbError::Unauthorized | DbError::Invalid,
+            _,
+        ))) => return Some(BTreeMap::new()),
+        result => result.ok()?.into_rows_result().ok()?,
+    };
+    let read = rows.rows::<(String, Option<String>)>().ok()?;
+    let read = read.filter_map(Result::ok).filter(|(name, _)| is_checked(name));
+    Some(read.map(|(name, value)| (name, value.unwrap_or_else(|| "null".into()))).collect())
 }
 
 /// Other settings are discarded, because some contain keystore passwords.

@@ -33,6 +33,7 @@ fn healthy() -> Facts {
             keyspace: "holdfast".into(),
             shards: 256,
             contact_points: vec!["10.0.0.1:9042".into(), "cassandra.example:9042".into()],
+            allow_unsynced_commitlog: false,
         },
         schema: Some(SchemaStatus::Current { step: 1 }),
         keyspace: Some(Keyspace { replication: "dc1:3".parse().expect("valid replication"), durable: true }),
@@ -219,6 +220,10 @@ fn server_versions_clocks_and_settings_are_checked() {
 #[test]
 fn commit_log_durability_is_checked() {
     assert_problem("commitlog", Severity::Warn, "not a power failure", |facts| {
+        set(facts, 1, "commitlog_sync", "periodic");
+        facts.config.allow_unsynced_commitlog = true;
+    });
+    assert_problem("commitlog", Severity::Refuse, "not a power failure", |facts| {
         set(facts, 1, "commitlog_sync", "periodic")
     });
     for (name, value) in [
@@ -229,14 +234,14 @@ fn commit_log_durability_is_checked() {
         // The value in Cassandra's own cassandra_latest.yaml.
         ("commitlog_disk_access_mode", "auto"),
     ] {
-        assert_problem("commitlog", Severity::Warn, "a killed process loses", |facts| {
+        assert_problem("commitlog", Severity::Refuse, "a killed process loses", |facts| {
             set(facts, 1, "commitlog_sync", "periodic");
             set(facts, 1, name, value);
         });
         let synced = problems_after(|facts| set(facts, 1, name, value));
         assert_eq!(synced, [], "this setting should not matter with group or batch sync");
     }
-    assert_problem("commitlog", Severity::Warn, "could not be read on 10.0.0.2", |facts| {
+    assert_problem("commitlog", Severity::Refuse, "could not be read on 10.0.0.2", |facts| {
         facts.servers[1].info.as_mut().expect("set by the fixture").settings.remove("commitlog_sync");
     });
 }

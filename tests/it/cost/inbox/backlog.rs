@@ -219,6 +219,7 @@ async fn inbox_benchmark() {
         ("HOLDFAST_STORE__KIND", "cassandra"),
         ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", server.as_str()),
         ("HOLDFAST_STORE__CASSANDRA__DATACENTER", "datacenter1"),
+        ("HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG", "true"),
         ("HOLDFAST_STORE__CASSANDRA__KEYSPACE", keyspace.as_str()),
         // The conversations have no journals to index.
         ("HOLDFAST_SEARCH__INDEX", "false"),
