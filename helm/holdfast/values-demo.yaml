@@ -2,8 +2,7 @@
 #
 #   helm install holdfast . -f values-demo.yaml
 #
-# Delete any node's pod while you chat. Do not use this in production: Cassandra has no replicas and no volume,
-# traffic between nodes is not encrypted, and the passwords are public.
+# Delete any node's pod while you chat. Do not use this in production: Cassandra has no replicas and no volume.
 store: cassandra
 cassandra:
   contactPoints: [demo-cassandra]
@@ -12,6 +11,8 @@ cassandra:
 # Cassandra is part of this release, so a pre-install hook could not reach it.
 schema: {hook: false}
 center: {demo: true}
+# The image syncs its commit log only every ten seconds.
+settings: {store: {cassandra: {allow_unsynced_commitlog: true}}}
 tls: {peer: {from: none}}
 nodes:
   persistence: {size: 1Gi}

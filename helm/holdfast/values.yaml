@@ -75,13 +75,16 @@ schema:
   # Timeout in seconds.
   deadline: 600
 
-# The initial contact center configuration: units, services, queues, agents. It is read only while the store
-# has none; make later changes with `holdfast apply`.
+# The contact center configuration: units, services, queues, agents. A node applies a changed file when it
+# starts, unless that would discard changes from the console or `holdfast apply`.
 center:
   # Secret with the key `center.toml`.
   secretName: ""
-  # Use the demo configuration, whose passwords are public. null: on the embedded store without secretName.
+  # Use the demo configuration. null: on the embedded store without secretName.
   demo: null
+  # A Secret with the first `password` of the demo's agents. Default: the chart generates one and keeps it,
+  # which Argo CD and `helm template` cannot.
+  passwordSecretName: ""
 
 # Secrets that center.toml references as "file:KEY": bot keys, webhook secrets, SMTP passwords and so on.
 secrets:
@@ -94,7 +97,6 @@ publicUrl: ""
 
 admin:
   # What the console at /admin may do: edit, read-only (a pipeline runs `holdfast apply`), or "off".
-  # In every mode, center.secretName only seeds an empty store.
   console: edit
 
 # Uploaded files. By default they are stored next to the embedded store, or in Cassandra (up to 10 MiB each).
@@ -116,9 +118,12 @@ search:
     size: 8Gi
     storageClass: ""
 
-# The log of erasures, opt-outs and credential changes that a restore must not undo. It is off until it has a
-# location; see docs/runbook/backup.md.
+# The log of erasures, opt-outs and credential changes that a restore must not undo; see
+# docs/runbook/backup.md. By default, the embedded store's log has its own volume, and each node of a cluster
+# keeps a copy in the volume of nodes.persistence.
 decisionLog:
+  # The size of the embedded store's log volume, which has the storage class of nodes.persistence.
+  size: 1Gi
   # For a bucket, set settings.decision_log.url, such as "s3://decisions/chat". This Secret is like files.secretName.
   secretName: ""
   # For a shared directory: a PersistentVolumeClaim that all nodes can mount (ReadWriteMany).
@@ -165,6 +170,8 @@ restore:
   enabled: false
   # The content of the file `started` from holdfast-backup. Not needed with Medusa.
   backupStarted: ""
+  # The number of the pod whose copy of a cluster's decision log is read. Choose one that was up until the end.
+  node: 0
   # Abandons all decisions since the backup.
   withoutLog: false
   # Use a log that is known to lack entries: the decisions that it lacks are undone.
@@ -308,7 +315,7 @@ learners:
   podLabels: {}
   podAnnotations: {}
 
-# Edges run only the public listener, without store, shards or vote. Requires Cassandra and peer TLS.
+# Edges run only the public listener, without store, shards or vote. Requires Cassandra and peer certificates.
 edges:
   enabled: false
   replicas: 2
@@ -353,7 +360,7 @@ services:
 tls:
   # Mutual TLS between nodes. Used only with Cassandra.
   peer:
-    # "certManager", "secret" or "none".
+    # Where certificates come from: "certManager", "secret", or "none" to derive the key from the cluster's secret.
     from: certManager
     # For "secret": a Secret with ca.crt, tls.crt and tls.key. The README gives the required name.
     secretName: ""
@@ -437,7 +444,7 @@ monitoring:
 # `helm test` runs conversations through the Services with `holdfast load`.
 tests:
   enabled: true
-  # Secret with the key `agents`: one sign-in name and password per line. Not needed for the demo.
+  # Secret with the key `agents`: one sign-in name and password per line. Not needed with a generated password.
   agentsSecretName: ""
   # A service that these agents serve, and one of its dispositions.
   service: support

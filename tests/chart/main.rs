@@ -6,6 +6,7 @@ mod support;
 
 mod conventions;
 mod corporate;
+mod defaults;
 mod monitoring;
 mod pods;
 mod process;

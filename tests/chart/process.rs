@@ -10,8 +10,7 @@ use serde_json::Value;
 use super::support::{Pod, chart, each, for_each_shape, list, tools};
 
 /// Settings that the chart does not expose, with the reason.
-const NOT_EXPOSED: [(&str, &str); 5] = [
-    ("decision_log.replicated", "a restore replaces the volumes of the nodes, and the log must outlive it"),
+const NOT_EXPOSED: [(&str, &str); 4] = [
     ("node.role", "the chart passes the role as a command-line argument"),
     ("cluster.secret_file", "by default, the cluster secret is derived from a secret in the store"),
     ("listen.peer.connections", "the setting is unused"),
@@ -136,6 +135,7 @@ fn every_setting_can_be_set_in_exactly_one_way() {
     });
     // `HOLDFAST_OPS_URL` is not a setting. It supplies the value of a command-line option.
     assert!(set_by_chart.remove("HOLDFAST_OPS_URL"), "the backup Job must set HOLDFAST_OPS_URL");
+    assert!(set_by_chart.remove("HOLDFAST_DEMO_PASSWORD"), "the demo must get its password");
     // The binary ignores unknown variables, so a misspelled name would go unnoticed.
     let known: BTreeSet<String> = KEYS.iter().map(holdfast::node::config::Key::variable).collect();
     assert_eq!(

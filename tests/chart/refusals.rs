@@ -6,7 +6,7 @@ const CLUSTER: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
 /// Invalid overrides to apply on top of `CLUSTER`, each with the expected error.
-const OF_A_CLUSTER: [(&str, &str); 40] = [
+const OF_A_CLUSTER: [(&str, &str); 41] = [
     ("encryption.secretname=key", "secretname"),
     ("encryption.vault.key=chat", "encryption.vault needs url"),
     (
@@ -20,7 +20,8 @@ const OF_A_CLUSTER: [(&str, &str); 40] = [
     ("center.demo=true", "either demo or secretName"),
     ("stop.notice=60", "stop.notice must be shorter"),
     ("edges.enabled=true", "openssl rand -hex 32"),
-    ("edges.enabled=true,edges.secretName=edge,tls.peer.from=none", "edges require TLS"),
+    ("edges.enabled=true,edges.secretName=edge,tls.peer.from=none", "edges require certificates"),
+    ("settings.decision_log.replicated=false", "replicated must be true"),
     (
         "edges.enabled=true,edges.secretName=edge,tls.peer.from=secret,tls.peer.secretName=a",
         "tls.peer.edgeSecretName",
@@ -68,13 +69,11 @@ const OF_A_CLUSTER: [(&str, &str); 40] = [
 ];
 
 /// Invalid overrides of the default values, each with the expected error.
-const ALONE: [(&str, &str); 10] = [
+const ALONE: [(&str, &str); 8] = [
     ("nodes.replicas=3", "the embedded store supports only one node"),
     ("learners.enabled=true", "need a cluster of nodes"),
     ("drill.enabled=true,drill.secretName=drill", "failover requires several nodes"),
     ("cassandra.contactPoints={db}", "store is embedded"),
-    ("services.public.type=LoadBalancer", "the demo's passwords are public"),
-    ("ingress.enabled=true", "the demo's passwords are public"),
     ("replicas=3", "replicas"),
     ("image.digest=latest", "digest"),
     ("store=postgres", "store"),

@@ -137,13 +137,3 @@ fn every_pod_with_a_store_has_an_account_and_a_token_for_vault() {
         }
     }
 }
-
-#[test]
-fn the_index_is_not_on_the_volume_of_an_encrypted_embedded_store() {
-    let Some(tools) = tools() else { return };
-    let objects =
-        tools.render(&["--set", "store=embedded,center.secretName=center,encryption.secretName=key"]);
-    let pod = &objects.one("StatefulSet", "chat-holdfast")["spec"]["template"]["spec"];
-    assert!(each(&pod["volumes"], "name").contains(&"search"));
-    assert!(each(&pod["containers"][0]["volumeMounts"], "name").contains(&"search"));
-}

@@ -3,6 +3,7 @@
 
 pub mod cassandra;
 mod cluster;
+mod demo_password;
 mod edge_process;
 mod embedded;
 mod erasure;
@@ -108,6 +109,7 @@ impl Build for NodeBuilder {
             }
             initial::initialize(&*router, &*runtime, settings.store.kind, self.initial).await?;
             let restored = (running.router.journals().status(), running.decisions.clone());
+            demo_password::replace(running.router.as_ref(), &*runtime).await?;
             let built = built(&settings, runtime.clone(), running)?;
             if let Some(log) = built.within.as_ref().and_then(|within| within.ops.audit_log.as_ref()) {
                 open_audit_log(log, &settings, [&before, &router.center()]).await;

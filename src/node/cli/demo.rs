@@ -57,19 +57,29 @@ pub fn sample_greeting(addresses: &Addresses) -> String {
     format!("To see the sample data, sign in as sue at {0}/reports or {0}/history\n", addresses.staff)
 }
 
+/// The password that replaces the public one, if the environment has one.
+#[must_use]
+pub fn private_password() -> Option<String> {
+    std::env::var("HOLDFAST_DEMO_PASSWORD").ok().filter(|password| !password.is_empty())
+}
+
 /// Returns the greeting, which lists the demo's URLs and accounts.
 #[must_use]
 pub fn greeting(addresses: &Addresses) -> String {
+    let (secrecy, password) = match private_password() {
+        Some(_) => ("private", "in HOLDFAST_DEMO_PASSWORD"),
+        None => ("public", "holdfast-demo"),
+    };
     format!(
         "
-Holdfast is ready. This is a demo: its passwords are public, and no email leaves this machine.
+Holdfast is ready. This is a demo: its passwords are {secrecy}, and no email leaves this machine.
 
   Chat as a customer   {public}/?service=support
   Chat with a flow     {public}/?service=webshop
   Ask the answer bot   {public}/?service=answers     try \"How do I return an item?\"
   Routing by skill     {public}/?service=contracts   enter an email address to be recognized next time
   Asynchronous chat    {public}/?service=messages    agents can park it
-  Answer as an agent   {staff}/   ann, ben, eva (contracts) or sue (supervisor), password holdfast-demo
+  Answer as an agent   {staff}/   ann, ben, eva (contracts) or sue (supervisor), password {password}
   Metrics and probes   {ops}/metrics  {ops}/readyz
   API documentation    {public}/docs  {staff}/docs
 

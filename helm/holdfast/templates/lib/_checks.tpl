@@ -22,9 +22,6 @@
 {{- $found = append $found "center.secretName is missing: without an initial configuration no admin can sign in. Write center.toml (config/center.example.toml explains it), then: kubectl create secret generic holdfast-center --from-file=center.toml" -}}
 {{- end -}}
 {{- end -}}
-{{- if and (include "holdfast.demo" .) (include "holdfast.exposed" .) -}}
-{{- $found = append $found "the demo's passwords are public, and gateway, ingress or a Service would expose it. Set center.secretName to your own configuration." -}}
-{{- end -}}
 {{- if and .Values.center.demo .Values.center.secretName -}}
 {{- $found = append $found "center: set either demo or secretName." -}}
 {{- end -}}
@@ -132,8 +129,10 @@ shared, because every node must see every file.
 {{- $logUrl := ((.Values.settings).decision_log).url | default "" | trim -}}
 {{- if and $logUrl (.Values.decisionLog).existingClaim -}}
 {{- $found = append $found "decisionLog: set either decisionLog.existingClaim or settings.decision_log.url." -}}
-{{- else if and $logUrl (not (hasPrefix "s3://" $logUrl)) -}}
-{{- $found = append $found "settings.decision_log.url must be an s3:// URL, because the log must outlive the nodes' volumes. For a shared directory, use decisionLog.existingClaim." -}}
+{{- else if and $logUrl (not (hasPrefix "s3://" $logUrl)) (ne $logUrl "/var/lib/holdfast-decisions") -}}
+{{- $found = append $found "settings.decision_log.url must be an s3:// URL, because another directory has no volume. Remove it to use the chart's volumes, or use decisionLog.existingClaim." -}}
+{{- else if and (eq .Values.store "cassandra") (eq (include "holdfast.decisionLog" .) "data") (eq (toString (dig "decision_log" "replicated" (empty $logUrl) (.Values.settings | default dict))) "false") -}}
+{{- $found = append $found "settings.decision_log.replicated must be true for a log in the nodes' volumes, or each would have only a part of it." -}}
 {{- end -}}
 {{- $vault := (.Values.encryption).vault | default dict -}}
 {{- if compact (values $vault) -}}
@@ -169,7 +168,7 @@ kind that the Kubernetes cluster lacks.
 {{- $found = append $found "edges.secretName is missing: edges and nodes authenticate with a shared secret. Create it with: kubectl create secret generic holdfast-edge --from-literal=secret=$(openssl rand -hex 32)" -}}
 {{- end -}}
 {{- if eq $peer.from "none" -}}
-{{- $found = append $found "tls.peer.from is none, but edges require TLS. Set it to certManager or secret." -}}
+{{- $found = append $found "tls.peer.from is none, but edges require certificates. Set it to certManager or secret." -}}
 {{- end -}}
 {{- if and (eq $peer.from "secret") (not $peer.edgeSecretName) -}}
 {{- $found = append $found "tls.peer.edgeSecretName is missing: edges need a certificate for client authentication only." -}}
@@ -191,7 +190,7 @@ kind that the Kubernetes cluster lacks.
 {{- /* Check for CRDs only on a live cluster. Under `helm template`, no kind is known, not even v1/Pod. */ -}}
 {{- if .Capabilities.APIVersions.Has "v1/Pod" -}}
 {{- $needs := dict
-  "cert-manager.io/v1/Certificate" (list (or $made (and (include "holdfast.mutual" .) (eq $peer.from "certManager"))) "cert-manager is not installed. Install it, or set tls.peer.from to secret (or to none on a trusted network)")
+  "cert-manager.io/v1/Certificate" (list (or $made (and (include "holdfast.mutual" .) (eq $peer.from "certManager"))) "cert-manager is not installed. Install it, or set tls.peer.from to secret (or to none, for a key derived from the cluster's secret)")
   "monitoring.coreos.com/v1/ServiceMonitor" (list (or .Values.monitoring.serviceMonitor.enabled .Values.monitoring.rules.enabled) "monitoring needs the Prometheus operator, which is not installed")
   "gateway.networking.k8s.io/v1/HTTPRoute" (list .Values.gateway.enabled "gateway needs the Gateway API, which is not installed")
 -}}

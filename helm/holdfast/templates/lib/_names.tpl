@@ -90,6 +90,11 @@ value. "" is accepted because Helm and Argo CD do not always pass null to the te
 {{- if $demo }}true{{ end -}}
 {{- end }}
 
+{{/* The Secret with the password of the demo's agents. */}}
+{{- define "holdfast.demoSecret" -}}
+{{- .Values.center.passwordSecretName | default (printf "%s-password" (include "holdfast.name" .)) -}}
+{{- end }}
+
 {{/* The Secret with a listener's certificate, or nothing if the listener uses plain HTTP. */}}
 {{- define "holdfast.doorSecret" -}}
 {{- $tls := index .root.Values.tls .door -}}

@@ -186,3 +186,32 @@ cassandra: {{ . }}
 cassandra-tls: {{ . }}
 {{- end -}}
 {{- end }}
+
+{{/*
+Where the decision log is: "bucket", "shared" (an existing claim), "claim" (the chart's own) or "data" (a
+directory in each node's volume). A cluster's backup contains only Cassandra, so a restore leaves the nodes'
+volumes alone; and Kubernetes would reject another volume claim template in an upgrade.
+*/}}
+{{- define "holdfast.decisionLog" -}}
+{{- if hasPrefix "s3://" (((.Values.settings).decision_log).url | default "" | trim) }}bucket
+{{- else if (.Values.decisionLog).existingClaim }}shared
+{{- else if and (eq .Values.store "embedded") .Values.nodes.persistence.enabled }}claim
+{{- else }}data
+{{- end -}}
+{{- end }}
+
+{{- define "holdfast.decisionLog.mount" -}}
+{{- $place := include "holdfast.decisionLog" . -}}
+{{- if eq $place "data" -}}
+- {name: data, subPath: decision-log, mountPath: /var/lib/holdfast-decisions}
+{{- else if ne $place "bucket" -}}
+- {name: decisions, mountPath: /var/lib/holdfast-decisions}
+{{- end -}}
+{{- end }}
+
+{{- define "holdfast.decisionLog.volume" -}}
+{{- if has (include "holdfast.decisionLog" .) (list "shared" "claim") -}}
+- name: decisions
+  persistentVolumeClaim: {claimName: {{ (.Values.decisionLog).existingClaim | default (printf "%s-decision-log" (include "holdfast.name" .)) }}}
+{{- end -}}
+{{- end }}

@@ -56,22 +56,18 @@ spec:
           resources: {{- toYaml .Values.nodes.resources | nindent 12 }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/holdfast}
-            {{- if (.Values.decisionLog).existingClaim }}
-            - {name: decisions, mountPath: /var/lib/holdfast-decisions}
-            {{- end }}
+            {{- with include "holdfast.decisionLog.mount" . }}{{ . | nindent 12 }}{{ end }}
             {{- with include "holdfast.mounts" $folders | trim }}{{ . | nindent 12 }}{{ end }}
             {{- with include "holdfast.outbound.mounts" $outbound | trim }}{{ . | nindent 12 }}{{ end }}
       volumes:
         - name: data
-          {{- if $isCluster }}
+          {{- $readsLog := and (eq (include "holdfast.decisionLog" .) "data") .Values.nodes.persistence.enabled (not .Values.restore.withoutLog) }}
+          {{- if and $isCluster (not $readsLog) }}
           emptyDir: {}
           {{- else }}
-          persistentVolumeClaim: {claimName: data-{{ include "holdfast.name" . }}-0}
+          persistentVolumeClaim: {claimName: data-{{ include "holdfast.name" . }}-{{ int .Values.restore.node }}}
           {{- end }}
-        {{- with (.Values.decisionLog).existingClaim }}
-        - name: decisions
-          persistentVolumeClaim: {claimName: {{ . }}}
-        {{- end }}
+        {{- with include "holdfast.decisionLog.volume" . }}{{ . | nindent 8 }}{{ end }}
         {{- with include "holdfast.volumes" $folders | trim }}{{ . | nindent 8 }}{{ end }}
         {{- with include "holdfast.outbound.volumes" $outbound | trim }}{{ . | nindent 8 }}{{ end }}
 {{- end }}

@@ -22,8 +22,6 @@
 {{- with (.Values.secrets).secretName }}{{ $_ := set $folders "secrets" . }}{{ end }}
 {{- $indexes := and (eq $pool "nodes") (ne (toString (.Values.search).enabled) "false") }}
 {{- $hasIndexVolume := and (eq $pool "nodes") ((.Values.search).persistence).enabled }}
-{{- /* The index is not encrypted, so it stays off the volume that is backed up. */}}
-{{- $hasScratchIndex := and $indexes (not $hasIndexVolume) (ne .Values.store "cassandra") (include "holdfast.env.encryption" . | trim) }}
 {{- $outbound := dict "root" . "extra" .Values }}
 {{- $extraVolumes := include "holdfast.outbound.volumes" $outbound | trim }}
 ---
@@ -75,6 +73,10 @@ spec:
           env:
             {{- include "holdfast.env.common" (dict "root" . "doors" $doors "without" "^$") | trim | nindent 12 }}
             {{- include "holdfast.env" (list "store.kind" .Values.store) | trim | nindent 12 }}
+            {{- if include "holdfast.demo" . }}
+            - name: HOLDFAST_DEMO_PASSWORD
+              valueFrom: {secretKeyRef: {name: {{ include "holdfast.demoSecret" . | quote }}, key: password}}
+            {{- end }}
             {{- if .Values.files.secretName }}
             {{- include "holdfast.env" (list "files.key_file" "/etc/holdfast/files/key") | trim | nindent 12 }}
             {{- end }}
@@ -91,7 +93,7 @@ spec:
             {{- with include "holdfast.env.decisionLog" . | trim }}{{ . | nindent 12 }}{{ end }}
             {{- if not $indexes }}
             {{- include "holdfast.env" (list "search.index" false) | trim | nindent 12 }}
-            {{- else if or $hasIndexVolume $hasScratchIndex }}
+            {{- else if $hasIndexVolume }}
             {{- include "holdfast.env" (list "search.directory" "/var/lib/holdfast-search/index") | trim | nindent 12 }}
             {{- end }}
             {{- $console := toString (.Values.admin).console | replace "false" "off" }}
@@ -120,7 +122,7 @@ spec:
           resources: {{- toYaml $values.resources | nindent 12 }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/holdfast}
-            {{- if or $hasIndexVolume $hasScratchIndex }}
+            {{- if $hasIndexVolume }}
             - {name: search, mountPath: /var/lib/holdfast-search}
             {{- end }}
             {{- if include "holdfast.dropsPods" . }}
@@ -133,15 +135,10 @@ spec:
             {{- if (.Values.export).existingClaim }}
             - {name: nightly-export, mountPath: /var/lib/holdfast-export}
             {{- end }}
-            {{- if (.Values.decisionLog).existingClaim }}
-            - {name: decisions, mountPath: /var/lib/holdfast-decisions}
-            {{- end }}
+            {{- with include "holdfast.decisionLog.mount" . }}{{ . | nindent 12 }}{{ end }}
             {{- with include "holdfast.outbound.mounts" $outbound | trim }}{{ . | nindent 12 }}{{ end }}
-      {{- if or $folders $hasScratchIndex $extraVolumes .Values.files.existingClaim (.Values.export).existingClaim (.Values.decisionLog).existingClaim (not $values.persistence.enabled) (include "holdfast.dropsPods" .) }}
+      {{- if or $folders $extraVolumes .Values.files.existingClaim (.Values.export).existingClaim (include "holdfast.decisionLog.volume" .) (not $values.persistence.enabled) (include "holdfast.dropsPods" .) }}
       volumes:
-        {{- if $hasScratchIndex }}
-        - {name: search, emptyDir: {}}
-        {{- end }}
         {{- if include "holdfast.dropsPods" . }}
         # The token that Kubernetes would automount, for this pod only.
         - name: account
@@ -165,10 +162,7 @@ spec:
         - name: nightly-export
           persistentVolumeClaim: {claimName: {{ . }}}
         {{- end }}
-        {{- with (.Values.decisionLog).existingClaim }}
-        - name: decisions
-          persistentVolumeClaim: {claimName: {{ . }}}
-        {{- end }}
+        {{- with include "holdfast.decisionLog.volume" . }}{{ . | nindent 8 }}{{ end }}
         {{- with $extraVolumes }}{{ . | nindent 8 }}{{ end }}
       {{- end }}
   {{- $claims := dict }}

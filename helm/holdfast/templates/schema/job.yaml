@@ -9,6 +9,9 @@ of this release.
 {{- $pod := dict "root" . "pool" "jobs" "component" "schema" }}
 {{- $env := include "holdfast.env.cassandra" (dict "root" . "secretName" $secret) | trim }}
 {{- $env = print $env "\n" (include "holdfast.env.encryption" .) | trim }}
+{{- with (((.Values.settings).store).cassandra).allow_unsynced_commitlog }}
+{{- $env = print $env "\n" (include "holdfast.env" (list "store.cassandra.allow_unsynced_commitlog" .)) | trim }}
+{{- end }}
 {{- $hasRole := ((.Values.encryption).vault).role }}
 {{- $account := (.Values.serviceAccount).name | default (printf "%s-schema" (include "holdfast.name" .)) }}
 {{- $does := printf "%s %s %s" (include "holdfast.image" .) .Values.cassandra.replication $env }}

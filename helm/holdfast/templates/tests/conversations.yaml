@@ -1,26 +1,12 @@
 {{/*
 Runs conversations through the Services. The Pod fails if a message was lost, duplicated or reordered.
 */}}
-{{- $demo := eq (include "holdfast.demo" .) "true" }}
+{{- $demo := and (eq (include "holdfast.demo" .) "true") (not .Values.center.passwordSecretName) }}
 {{- $tls := or (include "holdfast.doorSecret" (dict "root" . "door" "public")) (include "holdfast.doorSecret" (dict "root" . "door" "staff")) }}
 {{- if and .Values.tests.enabled (or $demo .Values.tests.agentsSecretName) (not $tls) }}
 {{- $name := include "holdfast.name" . }}
 {{- $pod := dict "root" . "pool" "jobs" "component" "test" }}
 {{- $hook := dict "helm.sh/hook" "test" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" }}
-{{- if $demo }}
-apiVersion: v1
-kind: Secret
-metadata:
-  name: {{ $name }}-test-agents
-  namespace: {{ .Release.Namespace }}
-  labels: {{- include "holdfast.labels" . | nindent 4 }}
-  {{- include "holdfast.annotations" (list $ $hook (dict "helm.sh/hook-weight" "-1")) }}
-stringData:
-  agents: |
-    ann holdfast-demo
-    ben holdfast-demo
----
-{{- end }}
 apiVersion: v1
 kind: Pod
 metadata:
@@ -54,7 +40,7 @@ spec:
         - {name: tmp, mountPath: /tmp}
   volumes:
     - name: agents
-      secret: {secretName: {{ $demo | ternary (printf "%s-test-agents" $name) .Values.tests.agentsSecretName }}, defaultMode: 0440}
+      secret: {secretName: {{ $demo | ternary (include "holdfast.demoSecret" .) .Values.tests.agentsSecretName }}, defaultMode: 0440}
     - name: tmp
       emptyDir: {sizeLimit: 256Mi}
 {{- end }}

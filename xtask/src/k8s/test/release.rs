@@ -254,6 +254,7 @@ fn values() -> serde_json::Value {
         "cassandra": {
             "contactPoints": ["cassandra"], "datacenter": "datacenter1", "replication": "datacenter1:1",
         },
+        "settings": {"store": {"cassandra": {"allow_unsynced_commitlog": true}}},
         "center": {"secretName": "holdfast-center"},
         "secrets": {"secretName": "holdfast-secrets"},
         "publicUrl": "https://chat.example.com",
