@@ -12,7 +12,8 @@ const CLEO: &str = "cleo@example.org";
 fn respond(request: &Received) -> axum::response::Response {
     let turn = request.json();
     let last = turn["transcript"].as_array().and_then(|all| all.last()).cloned().unwrap_or_default();
-    let acts = match last["text"].as_str().unwrap_or_default() {
+    let message = if turn["type"] == "bot.invited" { &last } else { &turn["event"] };
+    let acts = match message["text"].as_str().unwrap_or_default() {
         text if text.contains("refund") => json!([{"action": "refund"}]),
         "Hello" => json!([{"say": "Shall I send you our catalog?"}]),
         _ => json!([]),
