@@ -1,7 +1,8 @@
 """Measures the CPU time and memory of reading HTML emails.
 
 Each of SHAPES is read at a usual size and at ten times that size. Each of HOSTILE is read by a node with
-1 GiB of memory, and must take less than two CPU seconds.
+1 GiB of memory, and must take less than two CPU seconds. A debug build can exceed that for
+`nearly-paragraphs`, the largest email that is converted.
 """
 
 import sys
