@@ -88,9 +88,10 @@ impl Run {
         Some(format!("review-1-{}", draft.released? + 1))
     }
 
-    /// The parts of a report on our latest email to a random recipient, or in a scene to the one added last.
+    /// The parts of a report on our latest email to a random recipient, or in a scene to the last Bcc or the customer.
     pub async fn bounce(&mut self, index: usize) -> Option<String> {
-        let addresses = self.model.conversations[index].addresses.clone();
+        let mut addresses = self.model.conversations[index].addresses.clone();
+        addresses.retain(|address| !self.is_scripted || !self.model.words_in(address).is_empty());
         let address = if self.is_scripted { addresses.last()?.clone() } else { self.pick(&addresses)? };
         let subject = self.model.words[self.subject(index)?].text.clone();
         let find = || {

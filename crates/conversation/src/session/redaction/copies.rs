@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use holdfast_base::masking::decoded_characters;
 use holdfast_base::types::{Audience, PartyId, Role, Time};
-use holdfast_config::center::Center;
+use holdfast_config::center::{Center, templates};
 use serde_json::Value;
 
 use super::{CONTENT, FIELD_REDACTIONS_MAX, Inheritable, RANGES_MAX, TEXT, may_hide};
@@ -202,6 +202,8 @@ impl<'a> CopyFinder<'a> {
         if let Some(secret) = secret(text).filter(|_| self.secrets.len() < SECRETS_MAX) {
             // The form that it has inside a JSON string.
             self.secrets.insert(secret.replace('\\', "\\\\").replace('"', "\\\""));
+            // The form that a template gives it in Markdown.
+            self.secrets.insert(templates::literal(&secret).to_lowercase());
             self.secrets.insert(secret);
         }
     }
