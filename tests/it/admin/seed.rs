@@ -52,7 +52,10 @@ async fn a_node_that_was_the_demo_does_not_keep_its_password() {
     assert!(signs_in(&demo, "sue").await);
     demo.stop().await;
     let start_on_its_store = |plan: Plan| {
-        std::os::unix::fs::symlink(demo.data(), plan.data()).expect("a link");
+        for name in ["data", "data-decisions"] {
+            let link = plan.data().with_file_name(name);
+            std::os::unix::fs::symlink(demo.scratch().join(name), link).expect("a link");
+        }
         plan.node()
     };
     start_fails(&mut start_on_its_store(Plan::new().without_center()), "its public password").await;
