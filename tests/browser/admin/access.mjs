@@ -18,6 +18,7 @@ unit = "shop"
 queue = "desk"
 async = true
 inbox = true
+timers = { absent_after = "1s", leave_after = "1s" }
 ${account("ann", "admin")}${account("bob", "agent")}`;
 
 async function post(url, body, headers = {}) {
@@ -48,7 +49,7 @@ test("one version is undone, and a disabled account stays disabled", async ({ st
 
   await page.goto(`${node.staff}/admin?page=versions&version=2`);
   await ann.press("Undo only version 2");
-  await dialog.getByText("A mistake").first().waitFor();
+  await dialog.getByText("Greeting: no longer set").waitFor();
   await look(page, "admin-undo");
   await ann.press("Apply changes");
   await page.getByRole("heading", { level: 1, name: "Version 4" }).waitFor();
@@ -79,10 +80,11 @@ test("an agent's page does not ask for a contact that they may not open", async 
   const page = await person();
   const bob = new Agent(page, "bob");
   await bob.signIn(`${node.staff}/`, "bob", PASSWORD, { ready: false });
-  const history = page.waitForResponse(/\/v1\/records\?.*contact_id=/);
   await bob.view("Team");
-  await page.getByText(message.text).first().click();
-  await history;
+  // The list shows the text once the customer has left, and the conversation is in the inbox.
+  const row = page.getByText(message.text).first();
+  await row.waitFor();
+  await Promise.all([page.waitForResponse(/\/v1\/records\?.*contact_id=/), row.click()]);
 
   const admin = await post(`${node.staff}/v1/sign-in`, { agent: "ann", password: PASSWORD });
   const audit = await fetch(`${node.staff}/v1/admin/audit`, { headers: { authorization: `Bearer ${admin.token}` } });
