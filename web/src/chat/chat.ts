@@ -11,14 +11,13 @@ import {
   uid,
   type Visit,
 } from "../../client/src/index.ts";
-import { discardDrafts } from "../conversation/composer/draft.ts";
 import { draft, messageText } from "../conversation/view.ts";
 import { asked } from "./asked.ts";
 import { entryError, type FormValues, newVisit } from "./newVisit.ts";
 import { Push } from "./notify/push.ts";
 import { partnerOf } from "./partner.ts";
 import { PageReporter } from "./site/currentPage.ts";
-import { draftScope, lockedFor, lockIfPrivate, mayLoad, noteNewChat } from "./site/customer.ts";
+import { discardFields, draftScope, lockedFor, lockIfPrivate, mayLoad, noteNewChat } from "./site/customer.ts";
 import { appDevice, isShown, known, renewIdentity, sitePage } from "./site/host.ts";
 import { client, newClient, store, storedVisit } from "./storage.ts";
 import { isLooking, isRecent, isVisible, Unread } from "./unread.ts";
@@ -29,13 +28,6 @@ import { calms, Idle } from "./waiting.ts";
 const REPLY_CHECK_MS = 60_000;
 
 const isUsable = (visit: Visit | null): boolean => !!visit?.session && !(Date.parse(visit.expires_at ?? "") < Date.now());
-
-/** Empties the form's fields, also in the stored draft from which another tab would start. */
-function discardFields(): void {
-  const prefix = `field.${draftScope}/`;
-  discardDrafts((name) => name.startsWith(store.prefix + prefix));
-  store.clear(prefix);
-}
 
 const SURVEY_STEPS = new Map<string, "stars" | "comment">([
   ["survey.stars", "stars"],

@@ -67,6 +67,13 @@ const link = asked.invited ?? asked.resume;
 /** The name under which drafts are stored. A link opens its own conversation, but not a signed-in customer's drafts. */
 export const draftScope = link && otherOwner() ? `invited.${link.session}` : asked.service;
 
+/** Empties the form's fields, also in the stored draft from which another tab would start. */
+export function discardFields(): void {
+  const prefix = `field.${draftScope}/`;
+  discardDrafts((name) => name.startsWith(store.prefix + prefix));
+  store.clear(prefix);
+}
+
 /** Whether a visit that another tab has started may be loaded in this one. */
 export const mayLoad = ({ subject }: Visit): boolean => !currentSubject() || subject === "" || subject === currentSubject();
 
