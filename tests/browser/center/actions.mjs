@@ -93,8 +93,9 @@ test("from the demo's shop to a custom endpoint", async ({ folder, startNode, pe
     await expect(panel).toContainText("Order1001");
     await look(page, "actions-approval");
     await page.locator(".own.complete").getByRole("button").first().click();
-    await sue.sees("Approve or decline it first.");
+    await page.getByText("Approve or decline it first.").first().waitFor();
     await look(page, "actions-still-open");
+    await sue.button("Discard").click();
     await sue.button("Approve").click();
     await expect(panel).toContainText("Refunded89");
     await expect(card).toBeHidden();
