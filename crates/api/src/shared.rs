@@ -92,6 +92,8 @@ pub struct ApiState {
     pub file_relay: OnceLock<Box<dyn FileRelay>>,
     /// The messaging channels. Set only on a node.
     pub channels: OnceLock<Arc<Channels>>,
+    /// For the work that follows a request on any listener. Set only on a node.
+    pub(crate) node_router: OnceLock<Arc<dyn holdfast_shard_api::api::StaffRouter>>,
     /// The report cache, and the concurrency limits for reports.
     pub reporting: Reporting,
     /// The search indexes of this node and of its peers. An edge has no indexes.
@@ -150,6 +152,7 @@ impl ApiState {
             files,
             file_relay: OnceLock::new(),
             channels: OnceLock::new(),
+            node_router: OnceLock::new(),
             reporting: Reporting::default(),
             indexes: Indexes::default(),
             console: Console::default(),

@@ -27,7 +27,7 @@ pub(crate) const REMAINS: [&str; 6] = [
     "Search index files of nodes that were down or are listed in search_pending, until those nodes catch up",
     "Backups, snapshots, bucket versions and disks of removed nodes, until the operator expires them",
     "Copies that integrations and earlier exports received, until their recipients delete them",
-    "Pseudonymous ids, times, statistics, audit entries and hashed channel addresses",
+    "Pseudonymous ids, times, statistics, audit entries, and hashes of channel addresses and email content",
     "Mentions of the person in other conversations",
 ];
 

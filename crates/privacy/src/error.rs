@@ -1,6 +1,7 @@
 //! The errors of this crate.
 
 use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::history::related::{RELATED_MAX, RelatedError};
 use holdfast_store::store::rows::{ReadError, WriteError};
 
 /// Why an operation failed. Only [`Self::Unavailable`] leaves its outcome unknown.
@@ -48,6 +49,15 @@ impl PrivacyError {
 impl From<ReadError> for PrivacyError {
     fn from(error: ReadError) -> Self {
         Self::Unavailable(error.to_string())
+    }
+}
+
+impl From<RelatedError> for PrivacyError {
+    fn from(error: RelatedError) -> Self {
+        match error {
+            RelatedError::Unavailable(error) => error.into(),
+            RelatedError::TooMany => Self::TooLarge { limit: RELATED_MAX },
+        }
     }
 }
 

@@ -1,7 +1,5 @@
-//! Follows a conversation to its forwards and back. Each expires by its own service's rule, so retention
-//! keeps the ids that link them.
-
-use std::collections::BTreeMap;
+//! A forward and its source each expire by their own service's rule, so retention keeps the ids that link
+//! them.
 
 use bytes::Bytes;
 use holdfast_base::codec::Row;
@@ -12,7 +10,6 @@ use holdfast_conversation::session::email::EmailLinks;
 
 use crate::requests::CONVERSATIONS_MAX;
 use crate::rows::{Key, after};
-use crate::threads::{End, Member};
 use crate::{Privacy, PrivacyError, Result};
 
 const FORWARDS_LEVEL: u32 = 5;
@@ -99,37 +96,6 @@ impl Privacy {
         let Some(stub) = self.contacts().stub(SessionId(id)).await? else { return Ok(None) };
         let links = self.links_of(&stub).await?;
         Ok((links.contact == Some(contact)).then_some(stub))
-    }
-
-    /// The conversations of the threads in which these were forwarded, and their forwards in turn.
-    pub(crate) async fn forwards_of(&self, mut sources: Vec<Head>) -> Result<Vec<Head>> {
-        let mut found = BTreeMap::new();
-        while let Some(source) = sources.pop() {
-            for Member { head, .. } in self.direct_forwards(&source).await? {
-                if found.insert(head.id, head.clone()).is_none() {
-                    sources.push(head);
-                }
-            }
-            if found.len() > CONVERSATIONS_MAX {
-                return Err(TOO_LARGE);
-            }
-        }
-        Ok(found.into_values().filter(|head| !head.erased).collect())
-    }
-
-    async fn direct_forwards(&self, source: &Head) -> Result<Vec<Member>> {
-        let links = self.links_of(source).await?;
-        let mut members = Vec::new();
-        for copy in links.email.unwrap_or_default().forwards {
-            let Some(copy) = SessionId::parse(&copy) else { continue };
-            // A stub names no source, but later conversations of its thread may quote the forward.
-            if let Some(head) = self.find_head(copy).await?
-                && (head.erased || head.forwarded_from() == Some(source.id))
-            {
-                members.extend(self.thread_members(&head, End::Newest).await?);
-            }
-        }
-        Ok(members)
     }
 
     /// The conversation whose messages this one's thread forwards.

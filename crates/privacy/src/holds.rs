@@ -8,14 +8,15 @@ use holdfast_conversation::contact::Contact;
 use holdfast_conversation::session::Head;
 use holdfast_shard_api::api::Wait;
 use holdfast_shard_api::api::background::erasure::Holds;
+use holdfast_shard_api::history::related::{Relation, Relative};
 use holdfast_store::store::erasure::{self, Marker};
 use holdfast_store::store::rows::ReadError;
 use tokio::sync::{Mutex, OnceCell};
 
 use crate::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};
 use crate::hold_list::{ActiveHolds, ROWS_LEVEL};
+use crate::related::Freshness;
 use crate::rows::{Hold, HoldChange, HoldTarget, Rule, Scope, State, Subject};
-use crate::threads::{End, thread_of};
 use crate::{Privacy, PrivacyError, Requester, Result, text, try_concurrently};
 
 impl HoldTarget {
@@ -237,7 +238,7 @@ impl<'a> Coverage<'a> {
     async fn covers_head(&self, head: Head) -> Result<bool> {
         let session = head.id;
         if self.names(&HoldTarget::Service { service: head.service.clone() })
-            || self.holds.iter().any(|hold| hold.thread == Some(thread_of(&head)))
+            || self.holds.iter().any(|hold| hold.thread == Some(head.first_of_thread()))
             || self.covers_contact_of(session, Some(&head)).await?
         {
             return Ok(true);
@@ -245,18 +246,15 @@ impl<'a> Coverage<'a> {
         if self.holds.iter().all(|hold| matches!(hold.target, HoldTarget::Service { .. })) {
             return Ok(false);
         }
-        let thread = self.threads.lock().await.entry(thread_of(&head)).or_default().clone();
+        let thread = self.threads.lock().await.entry(head.first_of_thread()).or_default().clone();
         thread.get_or_try_init(|| self.covers_rest_of_thread(&head)).await.copied()
     }
 
     async fn covers_rest_of_thread(&self, checked: &Head) -> Result<bool> {
-        let members = self.privacy.thread_members(checked, End::Stored).await?;
-        let mut heads: Vec<Head> = members.into_iter().map(|member| member.head).collect();
-        heads.extend(self.privacy.merged_with(heads.clone(), End::Stored).await?);
-        for head in heads {
+        let related = self.privacy.related_as(vec![checked.clone()], Relation::CUSTOMER, Freshness::Stored);
+        for Relative { head, .. } in related.await? {
             let session = head.id;
-            if session != checked.id
-                && !head.erased
+            if !head.erased
                 && (self.names(&HoldTarget::Session { session })
                     || self.covers_contact_of(session, Some(&head)).await?)
             {

@@ -12,9 +12,8 @@
 //! | `hold_list` | Stores holds, and caches them |
 //! | `holds` | Places and releases holds, and decides what they cover |
 //! | `contact_holds` | The changes to contacts that a hold forbids |
-//! | `threads` | Reads the conversations of a thread |
-//! | `forwards` | Links forwards and their sources, also after one has expired |
-//! | `merges` | The threads that merges connect |
+//! | `related` | Reads threads, merges and forwards |
+//! | `forwards` | Keeps the links of forwards and their sources after one has expired |
 //! | `requests` | Previews, accepts and lists erasure requests; exports and restores them |
 //! | `retention` | When a period takes effect; status and estimates |
 //! | `certificate` | Signs and verifies certificates |
@@ -30,13 +29,12 @@ mod forwards;
 mod hold_list;
 mod holds;
 mod job;
-mod merges;
 mod orphaned_holds;
+mod related;
 mod requests;
 mod retention;
 mod rows;
 mod text;
-mod threads;
 
 use std::sync::Arc;
 

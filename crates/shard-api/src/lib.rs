@@ -12,6 +12,8 @@
 //! | Revocations, invitations, the second factor and staff preferences | `config/accounts/` |
 //! | A page of a record list | `history/record_pages.rs`, `history/first_month.rs` |
 //! | Workbins, follow-up lists and threads | `workbins/`, `list_rows.rs` and `threads.rs` in `history/` |
+//! | A conversation's thread, merges and forwards | `history/related.rs` |
+//! | Hashes of removed text, and of signed claims | `fingerprints.rs` and `claims.rs` in `history/` |
 
 pub mod api;
 #[doc(hidden)]

@@ -61,8 +61,8 @@ async fn create(
     let mut legacy_id = key.create(&(&customer, &contact, &data, &body.text));
     let text = body.text.as_deref().map(lines);
     let mut id = key.create(&(line(&customer), normalized(&contact), normalized(&data), text));
-    if let Some(claims) = claims.filter(|claims| !claims.is_empty() && service.identity_claims == Some(true))
-    {
+    let mut claims = claims.filter(|claims| !claims.is_empty());
+    if let Some(claims) = claims.take_if(|_| service.identity_claims == Some(true)) {
         if data.keys().any(|key| signed::is_key(key)) {
             return Err(Refusal::WrongNamespace.into());
         }
@@ -85,8 +85,35 @@ async fn create(
     };
     let act = Act::Create { birth: Box::new(init), customer: Some(customer), text: body.text }.normalized();
     let who = Principal { by, roles: Vec::new(), units: Vec::new() };
-    let receipt = begin(&shared, &who, session, (id, legacy_id), act).await?;
+    let receipt = match claims {
+        Some(claims) => {
+            Box::pin(begin_with_claims(&shared, &who, session, (id, legacy_id), act, claims)).await?
+        }
+        None => begin(&shared, &who, session, (id, legacy_id), act).await?,
+    };
     Ok(entered(&shared, session, &receipt, stays_open(&center, service)))
+}
+
+/// Like [`begin`], and stores claims that the service does not trust, for the privacy search. An owner of
+/// 0.6.0 rejects their keys, and a session that it has created lacks them.
+async fn begin_with_claims(
+    shared: &ApiState,
+    who: &Principal,
+    session: SessionId,
+    ids: (MessageId, MessageId),
+    act: Act,
+    claims: BTreeMap<String, String>,
+) -> Result<Receipt, Problem> {
+    let mut claiming = act.clone();
+    if let Act::Create { birth, .. } = &mut claiming {
+        birth.data.extend(claims.into_iter().map(|(key, value)| (signed::untrusted_key(&key), value)));
+    }
+    match begin(shared, who, session, ids.clone(), claiming).await {
+        Err(problem) if matches!(problem.code, Code::WrongNamespace | Code::CreationKeyReused) => {
+            begin(shared, who, session, ids, act).await
+        }
+        result => result,
+    }
 }
 
 /// Values in the form from which the id of a creation is derived. It must not change between releases, or a

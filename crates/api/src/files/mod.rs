@@ -5,6 +5,7 @@
 mod contents;
 pub(crate) mod converted;
 pub(crate) mod email;
+mod forwards;
 pub mod import;
 mod masking;
 pub mod relay;

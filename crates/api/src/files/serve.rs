@@ -9,7 +9,7 @@ use axum::response::{IntoResponse, Response};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
-use holdfast_base::types::{MessageId, Seq, SessionId};
+use holdfast_base::types::{MessageId, Seq, SessionId, Time};
 use holdfast_conversation::session::event::{EventKind, Notice};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::refusal::Refusal;
@@ -22,6 +22,7 @@ use holdfast_shard_api::api::{Principal, RequestError};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::forwards::remove_copies;
 use super::store;
 use super::upload::uploaded;
 use crate::ApiState;
@@ -52,10 +53,11 @@ pub struct Link {
 }
 
 /// A file as described by the event that shared it.
-struct Shared {
-    id: FileId,
-    name: String,
-    bytes: u64,
+pub(super) struct Shared {
+    pub id: FileId,
+    pub name: String,
+    pub bytes: u64,
+    pub at: Time,
     mime: String,
 }
 
@@ -70,7 +72,7 @@ async fn find(shared: &ApiState, who: &Principal, session: SessionId, seq: Seq) 
     let event = page.events.first().filter(|event| event.seq == seq).ok_or(Code::NoFile)?;
     match (&event.what, uploaded(event)) {
         (EventKind::Notice(Notice::File { name, bytes, mime, .. }), Some(id)) => {
-            Ok(Shared { id, name: name.clone(), bytes: *bytes, mime: mime.clone() })
+            Ok(Shared { id, name: name.clone(), bytes: *bytes, at: event.at, mime: mime.clone() })
         }
         _ => Err(Code::NoFile.into()),
     }
@@ -110,7 +112,7 @@ pub async fn link(
     through: Option<SessionId>,
 ) -> Result<Link, Problem> {
     let files = store(shared)?;
-    let Shared { id, name, bytes, mime } = find(shared, &who, session, seq).await?;
+    let Shared { id, name, bytes, mime, .. } = find(shared, &who, session, seq).await?;
     let copy = FileCopy { session, key: id.key };
     if is_deleted(shared, &who, session, seq).await? || !files.is_available(copy).await? {
         return Err(Code::FileGone.into());
@@ -284,7 +286,7 @@ fn disposition(name: &str, in_place: bool) -> String {
     format!("{how}; filename=\"{plain}\"; filename*=UTF-8''{whole}")
 }
 
-/// Records a file's deletion in the conversation, and then deletes the content. Waits for both steps.
+/// Records a file's deletion in the conversation, and then deletes the content and its forwarded copies.
 ///
 /// # Errors
 /// The caller lacks permission, or the outcome is unknown. The client can retry after an unknown outcome.
@@ -314,11 +316,12 @@ pub async fn remove(
     if let Some(log) = shared.decisions.get() {
         log.record(&Decision::FileRemoved { session, seq, key: copy.key }).await;
     }
-    Ok(files.retire(&noted, shared.runtime.now()).await?)
+    files.retire(&noted, shared.runtime.now()).await?;
+    Box::pin(remove_copies(shared, session, &file)).await
 }
 
-/// After a restore, replays a file deletion from the decision log. The restored conversation may lack the
-/// file, or have a different file at `seq`.
+/// Repeats a file deletion in a forward, or from the decision log after a restore. The restored conversation
+/// may lack the file, or have a different file at `seq`.
 #[doc(hidden)]
 pub async fn repeat_removal(
     shared: &ApiState,

@@ -1,12 +1,13 @@
 //! Permits for one conversation. Routes under `/v1/sessions` and `/v1/records`, and the socket, share one rule.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::sync::Arc;
+use std::time::Duration;
 
 use axum::http::HeaderMap;
 use axum::response::Response;
-use holdfast_base::limits::{PAGE_EVENTS, RECORDS_PAGE};
-use holdfast_base::types::{Seq, SessionId};
+use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_config::center::StaffRole;
 use holdfast_conversation::contact::{self, Contact, ContactRequest};
 use holdfast_conversation::session::event::{Actor, EventKind, MessageRedacted};
@@ -19,12 +20,14 @@ use holdfast_shard_api::api::background::erasure::Holds as _;
 use holdfast_shard_api::api::background::{Scan, SourceError};
 use holdfast_shard_api::api::contacts::erased;
 use holdfast_shard_api::api::messaging::replay::Replayed;
-use holdfast_shard_api::api::parking::Paging;
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Principal, RequestError, StaffRouter, Summary};
+use holdfast_shard_api::history::fingerprints::Fingerprints;
+use holdfast_shard_api::history::related::{Relation, Relative};
 use holdfast_shard_api::unlist_redacted;
 use holdfast_statistics::aggregate::Breakdown;
 use holdfast_store::store::addresses::AddressFlags;
+use holdfast_store::store::contacts::Hasher;
 
 use super::contacts::find_contact;
 use super::through::{related_summary, still_holds};
@@ -250,8 +253,8 @@ impl Caller {
             |_: &Problem| self.shared.audit_access(&self.event("message_redact").object(session), false);
         let who = self.acting(Permission::Redact).inspect_err(rejected)?;
         crate::staff::admin::require_level(&self.shared.center())?;
-        let thread = self.router.summary(who.clone(), session).await?.head.thread.unwrap_or(session);
-        Ok(Redactable { router: Arc::clone(&self.router), who, session, thread })
+        let head = Arc::new(self.router.summary(who.clone(), session).await?.head);
+        Ok(Redactable { router: Arc::clone(&self.router), who, head })
     }
 }
 
@@ -332,14 +335,11 @@ impl Conversation {
 pub struct Redactable {
     router: Arc<dyn StaffRouter>,
     who: Principal,
-    session: SessionId,
-    thread: SessionId,
+    head: Arc<Head>,
 }
 
-/// The pages of a thread that one redaction covers.
-const THREAD_PAGES_MAX: usize = 20;
-/// The forwards, and forwards of those, that one redaction covers.
-const FORWARDS_MAX: usize = 1_000;
+/// The pauses, in milliseconds, while an owner stores the head that lists show.
+const HEAD_PAUSES: [u64; 8] = [0, 5, 15, 40, 100, 300, 1_000, 3_000];
 
 impl Redactable {
     /// For repeating a logged redaction after a restore; `None` if the store lacks the conversation.
@@ -347,91 +347,95 @@ impl Redactable {
         router: &Arc<dyn StaffRouter>,
         session: SessionId,
     ) -> Result<Option<Self>, Problem> {
+        Self::internal(router, session, Actor::Integration("restore".into())).await
+    }
+
+    /// For removing the copies of what somebody has deleted in this conversation.
+    pub async fn for_system(
+        router: &Arc<dyn StaffRouter>,
+        session: SessionId,
+    ) -> Result<Option<Self>, Problem> {
+        Self::internal(router, session, Actor::System).await
+    }
+
+    async fn internal(
+        router: &Arc<dyn StaffRouter>,
+        session: SessionId,
+        by: Actor,
+    ) -> Result<Option<Self>, Problem> {
         let head = match router.journals().scan(session).await {
             Ok(Some(scan)) => scan.state.head(),
             Ok(None) => return Ok(None),
             Err(SourceError::Unreadable(_)) => return Err(Code::Quarantined.into()),
             Err(SourceError::Unavailable(error)) => return Err(unavailable(error)),
         };
-        let by = Actor::Integration("restore".into());
-        let thread = head.thread.unwrap_or(session);
-        let who = Principal { by, roles: vec![StaffRole::Supervisor], units: vec![head.unit] };
-        Ok(Some(Self { router: Arc::clone(router), who, session, thread }))
+        let who = Principal { by, roles: vec![StaffRole::Supervisor], units: vec![head.unit.clone()] };
+        Ok(Some(Self { router: Arc::clone(router), who, head: Arc::new(head) }))
     }
 
     /// The conversation's id.
-    pub const fn session(&self) -> SessionId {
-        self.session
+    pub fn session(&self) -> SessionId {
+        self.head.id
     }
 
-    /// The earlier and the later conversations of its thread, oldest first. Their owners check the caller's
-    /// units, but what a later one inherited is redacted even if the service has moved to another unit.
-    pub async fn thread_around(&self) -> Result<(Vec<Self>, Vec<Self>), Problem> {
-        let mut earlier = Vec::new();
-        let mut later = Vec::new();
-        let mut is_later = false;
-        let mut cursor = None;
-        for _ in 0..THREAD_PAGES_MAX {
-            let page = self.router.thread(self.thread, Paging { limit: RECORDS_PAGE, cursor }).await?;
-            for (session, head) in page.heads {
-                if session == self.session {
-                    is_later = true;
-                } else if is_later {
-                    later.push(self.for_heir(session, head.unit));
-                } else {
-                    earlier.push(Self { session, ..self.clone() });
-                }
+    /// The id of its thread.
+    pub fn thread(&self) -> SessionId {
+        self.head.first_of_thread()
+    }
+
+    /// Whether it cannot quote what was written at this time.
+    pub fn ended_before(&self, at: Time) -> bool {
+        self.head.ended.is_some_and(|ended| ended < at)
+    }
+
+    /// Its related conversations that are not erased. The owners of earlier ones check the caller's units,
+    /// but a copy is removed even if its service has moved to another unit.
+    pub async fn related(
+        &self,
+        shared: &ApiState,
+        follow: &[Relation],
+    ) -> Result<Vec<(Relation, Self)>, Problem> {
+        let mut related =
+            shared.privacy(&*self.router).related(vec![Head::clone(&self.head)], follow).await?;
+        related.retain(|it| !it.head.erased && it.head.id != self.head.id);
+        let permit = |Relative { head, relation }| {
+            let mut who = self.who.clone();
+            who.units.extend((relation != Relation::Earlier).then(|| head.unit.clone()));
+            (relation, Self { router: Arc::clone(&self.router), who, head: Arc::new(head) })
+        };
+        Ok(related.into_iter().map(permit).collect())
+    }
+
+    /// Keeps later email in its thread from bringing these texts back.
+    pub async fn keep_out(&self, texts: &BTreeSet<String>) -> Result<(), Problem> {
+        if self.router.center().configured_channels().all(|(_, channel)| channel.mailbox().is_none()) {
+            return Ok(());
+        }
+        let (rows, hasher) = (self.router.journals().rows(), Hasher::new(&self.router.secret()));
+        let prints = Fingerprints { rows: &*rows, hasher: &hasher };
+        let all = texts.iter().filter_map(|text| prints.of(text)).collect();
+        prints.store_redacted(&self.head, &all).await.map_err(|_| Code::Unknown.into())
+    }
+
+    /// Waits until the head that lists show reflects the redaction with this seq.
+    pub async fn await_head(&self, shared: &ApiState, seq: Seq) -> Result<(), Problem> {
+        let shown = |head: Head| (head.contact, head.excerpt, head.follow_up, head.parking, head.disposition);
+        for pause in HEAD_PAUSES {
+            shared.runtime.sleep(Duration::from_millis(pause)).await;
+            let (stored, _) =
+                self.router.contacts().stored_head_and_link(self.head.id).await.map_err(unavailable)?;
+            let Some(stored) = stored else { continue };
+            // A repeated redaction may return the seq of an event that has left the head unchanged.
+            if stored.erased || stored.seq >= seq || shown(stored) == shown(self.scan().await?.state.head()) {
+                return Ok(());
             }
-            cursor = page.cursor;
-            if cursor.is_none() {
-                break;
-            }
         }
-        // The list consists of heads, and that of the newest conversation may not be stored yet.
-        if let Some(next) = self.router.successor(later.last().unwrap_or(self).session)
-            && let Some(scan) = self.router.journals().scan(next).await.map_err(unavailable)?
-        {
-            later.push(self.for_heir(next, scan.state.head().unit));
-        }
-        Ok((earlier, later))
+        Err(Code::Unknown.into())
     }
 
-    /// The conversations of the threads in which it was forwarded, and their forwards in turn.
-    pub async fn forwards(&self) -> Result<Vec<Self>, Problem> {
-        let (mut found, mut sources) = (BTreeMap::new(), vec![self.clone()]);
-        while let Some(source) = sources.pop().filter(|_| found.len() < FORWARDS_MAX) {
-            let links = source.head().await?.and_then(|head| head.email).unwrap_or_default();
-            for session in links.forwards.iter().filter_map(|id| SessionId::parse(id)) {
-                let copy = Self { session, ..source.clone() };
-                let Some(head) = copy.head().await?.filter(|_| !found.contains_key(&session)) else {
-                    continue;
-                };
-                // An API key can write the link, so the copy must confirm it.
-                if head.forwarded_from() != Some(source.session) {
-                    continue;
-                }
-                let copy = Self { thread: head.thread.unwrap_or(session), ..copy };
-                let (_, later) = copy.thread_around().await?;
-                let members = later.into_iter().chain([copy]);
-                sources.extend(members.filter(|it| found.insert(it.session, it.clone()).is_none()));
-            }
-        }
-        Ok(found.into_values().collect())
-    }
-
-    /// `None` if the conversation was erased, or never created.
-    async fn head(&self) -> Result<Option<Head>, Problem> {
-        match self.router.summary(self.who.clone(), self.session).await {
-            Ok(summary) => Ok(Some(summary.head)),
-            Err(RequestError::Refused(Refusal::NoSession | Refusal::Erased)) => Ok(None),
-            Err(error) => Err(error.into()),
-        }
-    }
-
-    fn for_heir(&self, session: SessionId, unit: String) -> Self {
-        let mut heir = Self { session, ..self.clone() };
-        heir.who.units.push(unit);
-        heir
+    /// Waits until no node serves a list that it has read before.
+    pub async fn forget_lists(&self) {
+        self.router.journals().forget_lists().await;
     }
 
     /// Removes from the contact's profile a value that this conversation added.
@@ -447,7 +451,7 @@ impl Redactable {
 
     /// Whether a legal hold covers the conversation.
     pub async fn is_held(&self, shared: &ApiState) -> Result<bool, Problem> {
-        shared.privacy(&*self.router).is_held(self.session).await.map_err(unavailable)
+        shared.privacy(&*self.router).is_held(self.head.id).await.map_err(unavailable)
     }
 
     /// Streams the conversation's journal.
@@ -455,7 +459,7 @@ impl Redactable {
         Ok(self
             .router
             .journals()
-            .scan(self.session)
+            .scan(self.head.id)
             .await
             .map_err(unavailable)?
             .ok_or(Code::SessionErased)?)
@@ -463,6 +467,6 @@ impl Redactable {
 
     /// See [`unlist_redacted`].
     pub async fn unlist(&self, redaction: &MessageRedacted) -> Result<(), RequestError> {
-        unlist_redacted(&*self.router, self.session, redaction).await
+        unlist_redacted(&*self.router, self.head.id, redaction).await
     }
 }

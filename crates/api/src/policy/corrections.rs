@@ -2,11 +2,13 @@
 
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::Refusal;
 use holdfast_conversation::session::event::{CORRECTIONS_LEVEL, Correction, LinkKind, Linked, Merge};
 use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::{Head, Refusal};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Receipt, RequestError, Summary};
+use holdfast_shard_api::history::fingerprints::Fingerprints;
+use holdfast_store::store::contacts::Hasher;
 
 use super::contacts::contact_id_of;
 use super::{Caller, Permission};
@@ -66,10 +68,22 @@ impl Caller {
         }
         let target = self.with_addresses(self.conversation(request.target).await?.summary).await?;
         self.check_pair(&source, &target, &request.confirmed).await?;
+        self.share_redactions(&source.head, &target.head).await?;
         // A retry links again under a new id, because the target may have closed or the wait changed.
         let link = Linked { session: request.source, kind: LinkKind::MergedFrom, waiting_since };
         self.correct(request.target, self.shared.draw_id(), None, Correction::Link(link)).await?;
         close_source(false).await
+    }
+
+    /// Later email in either thread must not quote what was redacted in the other.
+    async fn share_redactions(&self, source: &Head, target: &Head) -> Result<(), Problem> {
+        let (rows, hasher) = (self.router.journals().rows(), Hasher::new(&self.router.secret()));
+        let prints = Fingerprints { rows: &*rows, hasher: &hasher };
+        for (from, to) in [(source, target), (target, source)] {
+            let redacted = prints.redacted(from.first_of_thread()).await.map_err(|_| Code::Unknown)?;
+            prints.store_redacted(to, &redacted).await.map_err(|_| Code::Unknown)?;
+        }
+        Ok(())
     }
 
     /// Checks that both conversations are on one channel, and have one customer.

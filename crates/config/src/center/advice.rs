@@ -37,7 +37,6 @@ pub(super) fn warnings(center: &Center, findings: &Findings) -> Vec<Problem> {
             ("hours", turned_away(center, service)),
             ("leave_message", missing_email(center, service).filter(|_| !has_warned_of_email)),
             ("ask_rating", unused_survey(center, service)),
-            ("identity_claims", ignored_claims(service)),
             ("identity_key", shared_identity_key(center, service)),
         ];
         has_warned_of_email |= center.features(service).leave_message;
@@ -78,15 +77,6 @@ fn ignored_settings(center: &Center, service: &Service) -> Option<String> {
             "with a flow, the service ignores {}; set with_flow = true (or false to keep it so)",
             ignored.join(" and ")
         )
-    })
-}
-
-fn ignored_claims(service: &Service) -> Option<String> {
-    (service.identity_key.is_some() && service.identity_claims.is_none()).then(|| {
-        "a search by email address, such as for an erasure, misses customers whose address is only in their \
-         identity token; if your site confirms what it signs, set identity_claims = true (or false to keep \
-         it so)"
-            .to_owned()
     })
 }
 

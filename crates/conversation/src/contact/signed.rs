@@ -27,6 +27,28 @@ pub fn is_key(key: &str) -> bool {
     KEYS.iter().any(|(known, _)| *known == key)
 }
 
+/// The key of a signed identifier in a service that does not trust it. Bots do not receive this namespace.
+#[must_use]
+pub fn untrusted_key(key: &str) -> String {
+    key.replacen("signed.", "staff.claimed_", 1)
+}
+
+/// Whether a userdata key holds such an identifier.
+#[must_use]
+pub fn is_untrusted_key(key: &str) -> bool {
+    KEYS.iter().any(|(known, _)| untrusted_key(known) == key)
+}
+
+/// The signed identifiers in this userdata, whether they are trusted or not.
+#[must_use]
+pub fn claims(policy: &Policy<'_>, data: &BTreeMap<String, String>) -> Vec<Identifier> {
+    let read = |(key, kind): (&str, IdentifierKind)| {
+        let value = data.get(key).or_else(|| data.get(&untrusted_key(key)))?;
+        Identifier::normalize(kind, value, policy.phone_region()).ok()
+    };
+    KEYS.into_iter().filter_map(read).collect()
+}
+
 /// Replaces typed identifiers with the signed ones of the same kind, and keeps the strongest first.
 #[doc(hidden)]
 pub fn add(center: &Center, policy: &Policy<'_>, data: &BTreeMap<String, String>, all: &mut Vec<Identifier>) {

@@ -2,6 +2,7 @@
 
 use holdfast_base::types::{AgentId, ContactId, JournalId, SessionId, Time};
 use holdfast_conversation::session::RecordState;
+use holdfast_shard_api::history::related::Relation;
 use holdfast_shard_api::next_record_month;
 use holdfast_store::store::codec::decode_agent;
 use holdfast_store::store::contacts::HistoryQuery;
@@ -273,7 +274,7 @@ impl Job {
         }
         // Erasure finds the forwards of its expired conversations through it.
         let sources = privacy.expired_sources(&contact).await?;
-        if !privacy.forwards_of(sources).await?.is_empty() {
+        if privacy.related(sources, &[Relation::Forward]).await?.iter().any(|it| !it.head.erased) {
             return Ok(Verdict::Kept);
         }
         if Coverage::new(privacy, holds.clone()).covers_contact(id).await? {

@@ -125,6 +125,9 @@ impl Job {
         }
         drop(turn);
         let needs_purge = results.iter().flatten().any(Checked::needs_certificate);
+        if needs_purge {
+            self.privacy.source.forget_lists().await;
+        }
         let search_pending = if needs_purge { self.purge_search().await } else { Vec::new() };
         if needs_purge && let Err(cause) = self.ports.overwrite_erased(search_pending.is_empty()).await {
             let waiting = results.iter_mut().filter(|it| it.as_ref().is_ok_and(Checked::needs_certificate));

@@ -11,12 +11,13 @@ use holdfast_config::center::{Center, Service};
 use holdfast_conversation::contact::provenance::Supplied;
 use holdfast_conversation::contact::{Contact, limits};
 use holdfast_conversation::session::{Head, RecordState};
+use holdfast_shard_api::history::related::{Relation, Relative};
 use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
 
 use super::{CONVERSATIONS_MAX, RequestTarget};
 use crate::api::{ErasureCandidate, ErasurePreview, NewErasure};
 use crate::holds::Coverage;
-use crate::threads::{End, Member, thread_of};
+use crate::related::Freshness;
 use crate::{Privacy, PrivacyError, Result, text, try_concurrently};
 
 /// The most integrations that a certificate names.
@@ -156,11 +157,7 @@ impl Privacy {
             RequestTarget::Session { .. } => BTreeSet::new(),
             RequestTarget::Contact { .. } => self.complete_threads(&mut candidates).await?,
         };
-        let known = candidates.values().map(|candidate| candidate.head.clone()).collect();
-        for head in self.merged_with(known, End::Newest).await? {
-            candidates.entry(head.id).or_insert(Candidate { head, is_verified: false, is_excluded: false });
-        }
-        let forwards = self.add_forwards(&mut candidates).await?;
+        let forwards = self.add_linked(&mut candidates).await?;
         for session in excluded {
             let problem =
                 || PrivacyError::invalid("exclude", format!("names {session}, which is not in the preview"));
@@ -173,13 +170,16 @@ impl Privacy {
         Ok(selection)
     }
 
-    /// Adds and returns the candidates' forwards, and removes the stubs, which only lead to those.
-    async fn add_forwards(&self, found: &mut Candidates) -> Result<BTreeSet<SessionId>> {
-        let sources: Vec<Head> = found.values().map(|candidate| candidate.head.clone()).collect();
+    /// Adds the candidates' merges and forwards, and returns the forwards. It removes the stubs, which only
+    /// lead to those.
+    async fn add_linked(&self, found: &mut Candidates) -> Result<BTreeSet<SessionId>> {
+        let roots: Vec<Head> = found.values().map(|candidate| candidate.head.clone()).collect();
         found.retain(|_, candidate| !candidate.head.erased);
         let mut forwards = BTreeSet::new();
-        for head in self.forwards_of(sources).await? {
-            forwards.insert(head.id);
+        let linked =
+            self.related(roots, &[Relation::MergeTarget, Relation::MergeSource, Relation::Forward]).await?;
+        for Relative { head, relation } in linked.into_iter().filter(|it| !it.head.erased) {
+            forwards.extend((relation == Relation::Forward).then_some(head.id));
             found.entry(head.id).or_insert(Candidate { head, is_verified: false, is_excluded: false });
         }
         if found.len() > CONVERSATIONS_MAX { Err(TOO_LARGE) } else { Ok(forwards) }
@@ -230,10 +230,11 @@ impl Privacy {
     /// The conversations of a thread that are not erased yet, and its stubs.
     async fn thread(&self, session: SessionId) -> Result<Candidates> {
         let mut found = Candidates::new();
-        for Member { head, link } in
-            self.thread_members(&self.require_head(session).await?, End::Newest).await?
-        {
+        let named = self.require_head(session).await?;
+        let others = self.related(vec![named.clone()], Relation::THREAD).await?;
+        for head in others.into_iter().map(|it| it.head).chain([named]) {
             if head.erased || self.marker(head.id).await?.is_none() {
+                let link = self.contacts().link(head.id).await?;
                 let is_verified = link.is_some_and(|link| link.verified);
                 found.insert(head.id, Candidate { head, is_verified, is_excluded: false });
             }
@@ -244,21 +245,18 @@ impl Privacy {
     /// Adds the other conversations of the candidates' threads, except those of another contact, who may be
     /// another person. Returns the contacts that any of them is linked to.
     async fn complete_threads(&self, found: &mut Candidates) -> Result<BTreeSet<ContactId>> {
-        let threads: BTreeMap<SessionId, &Head> =
-            found.values().map(|candidate| (thread_of(&candidate.head), &candidate.head)).collect();
-        let reads = threads.into_values().map(|head| self.thread_members(head, End::Stored)).collect();
-        let mut members: Vec<Member> = try_concurrently(reads).await?.into_iter().flatten().collect();
-        members.retain(|member| !found.contains_key(&member.head.id));
+        let roots = found.values().map(|candidate| candidate.head.clone()).collect();
+        let members = self.related_as(roots, Relation::THREAD, Freshness::Stored).await?;
         let reader = self.contacts();
         let mut others = BTreeSet::new();
-        for Member { head, link } in members {
+        for Relative { head, .. } in members {
             if head.erased {
                 if self.links_of(&head).await?.contact == Some(ContactId::from(head.id)) {
                     found.insert(head.id, Candidate { head, is_verified: false, is_excluded: false });
                 }
                 continue;
             }
-            let other = match link {
+            let other = match reader.link(head.id).await? {
                 Some(link) => reader.stored_contact(link.contact).await?.map(|contact| contact.id()),
                 None => None,
             };

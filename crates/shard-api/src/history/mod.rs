@@ -6,7 +6,10 @@
 pub mod agent_days;
 #[deny(clippy::wildcard_enum_match_arm)]
 pub mod channel_ids;
+pub mod claims;
+pub mod fingerprints;
 pub mod first_month;
+mod hashed_rows;
 pub mod journals;
 pub mod list_rows;
 pub mod reading;
@@ -14,6 +17,7 @@ mod recent_reads;
 pub mod record_pages;
 pub mod records;
 pub mod redaction;
+pub mod related;
 pub mod scan;
 pub mod threads;
 pub mod workbins;

@@ -13,7 +13,7 @@ use std::time::Duration;
 use holdfast_base::types::{AgentId, PartyId, SessionId};
 use holdfast_config::center::Person;
 use holdfast_config::center::version::Provenance;
-use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::{Head, Refusal};
 use holdfast_shard_api::api::access::Access;
 use holdfast_shard_api::api::background::erasure::ErasurePorts;
 use holdfast_shard_api::api::background::{MaintenanceJob, RecordFilter};
@@ -27,8 +27,10 @@ use holdfast_shard_api::config::centers::Centers;
 use holdfast_shard_api::config::former::Wanted;
 use holdfast_shard_api::config::levels::Levels;
 use holdfast_shard_api::config::{people, responses, versions};
+use holdfast_shard_api::history::fingerprints::Fingerprints;
 use holdfast_shard_api::history::first_month::FirstMonth;
 use holdfast_shard_api::history::record_pages::{RecordLists, is_cursor};
+use holdfast_shard_api::history::related::Relations;
 use holdfast_shard_api::history::threads::Reopener;
 use holdfast_shard_api::history::workbins::{ListReader, SharedLists};
 use holdfast_store::runtime::{Runtime, watch};
@@ -134,6 +136,26 @@ impl NodeServices {
     #[must_use]
     pub fn contacts(&self) -> ContactReader {
         ContactReader::new(self.rows.clone(), self.centers.current(), self.hasher.clone())
+    }
+
+    /// Returns a reader of related conversations, by their stored heads.
+    pub(crate) fn relations(&self) -> Relations {
+        Relations {
+            rows: self.rows.clone(),
+            heads: self.contacts(),
+            hasher: self.hasher.clone(),
+            refresh: None,
+        }
+    }
+
+    pub(crate) fn fingerprints(&self) -> Fingerprints<'_> {
+        Fingerprints { rows: &*self.rows, hasher: &self.hasher }
+    }
+
+    /// Whether a conversation has ended, and is past its service's `keep`.
+    pub(crate) fn has_expired(&self, head: &Head) -> bool {
+        let keep = self.centers.current().services.get(&head.service).and_then(|service| service.keep);
+        head.ended.zip(keep).is_some_and(|(ended, keep)| ended.plus(keep) <= self.runtime.now())
     }
 
     /// Returns a reader of workbins and follow-up lists.

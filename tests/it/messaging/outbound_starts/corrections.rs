@@ -15,7 +15,7 @@ const CLEO: &str = "cleo@example.org";
 
 impl Shop {
     /// Delivers an email that starts a conversation, and waits until that has its contact.
-    async fn email(&self, dmarc: &str, from: &str, subject: &str) -> String {
+    pub(super) async fn email(&self, dmarc: &str, from: &str, subject: &str) -> String {
         let session =
             self.receive_with(dmarc, from, &format!("Subject: {subject}"), &format!("About {subject}")).await;
         self.event(&session, "identified").await;
@@ -26,7 +26,7 @@ impl Shop {
         self.get(&format!("/v1/sessions/{session}")).await
     }
 
-    async fn merge(&self, source: &str, target: &str, mut more: Value) -> Answer {
+    pub(super) async fn merge(&self, source: &str, target: &str, mut more: Value) -> Answer {
         more["into"] = json!(target);
         if more["after"].is_null() {
             more["after"] = self.status(source).await["seq"].clone();

@@ -7,6 +7,7 @@ mod corrections;
 mod forwards;
 mod history;
 mod limits;
+mod removal;
 mod template;
 
 use std::collections::BTreeMap;

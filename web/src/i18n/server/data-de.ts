@@ -127,8 +127,8 @@ export default {
     "Sicherungen, Snapshots, Bucket-Versionen und Datenträger entfernter Knoten, bis der Betreiber sie löscht",
   "Copies that integrations and earlier exports received, until their recipients delete them":
     "Kopien in Integrationen und früheren Exporten, bis deren Empfänger sie löschen",
-  "Pseudonymous ids, times, statistics, audit entries and hashed channel addresses":
-    "Pseudonyme IDs, Zeiten, Statistiken, Protokolleinträge und gehashte Kanaladressen",
+  "Pseudonymous ids, times, statistics, audit entries, and hashes of channel addresses and email content":
+    "Pseudonyme IDs, Zeiten, Statistiken, Protokolleinträge sowie Hashes von Kanaladressen und E-Mail-Inhalten",
   "Mentions of the person in other conversations": "Erwähnungen der Person in anderen Gesprächen",
   "Original emails in the mailboxes of email channels, until the operator deletes them":
     "Original-E-Mails in den Postfächern der E-Mail-Kanäle, bis der Betreiber sie löscht",

@@ -7,8 +7,6 @@ export default {
     "mit einem Ablauf ignoriert der Service {*}; schalten Sie `with_flow` ein",
   "edges know an HS256 secret, and with it can open any customer's current chat; use an ES256 public key":
     "Edges kennen ein HS256-Geheimnis und können damit jeden laufenden Chat öffnen; verwenden Sie einen öffentlichen ES256-Schlüssel",
-  "a search by email address, such as for an erasure, misses customers whose address is only in their identity token; if your site confirms what it signs, set identity_claims = true (or false to keep it so)":
-    "eine Suche nach der E-Mail-Adresse, etwa für eine Löschung, übersieht Kunden, deren Adresse nur in der signierten Identität steht; schalten Sie `identity_claims` ein, wenn Ihre Website nur bestätigte Werte signiert",
   "`{}` and `{}`": "`{}` und `{}`",
   "has no effect with a `flow`; add a step with a bot that answers from articles, or use the console's switch":
     "wirkt nicht zusammen mit einem Ablauf; fügen Sie dort einen Bot hinzu, der aus Artikeln antwortet, oder nutzen Sie den Schalter",

@@ -2,14 +2,22 @@
 
 use axum::Json;
 use holdfast_base::types::ContactId;
+use holdfast_conversation::contact::{Contact, Identifier};
 use holdfast_outbound::json::errors::Problem;
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::history::claims;
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::rows::ReadError;
 
 use super::{require_level, unavailable};
 use crate::auth::Staff;
 use crate::http::Params;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::staff::contacts::{ContactList, ContactSummary, find_contacts};
+use crate::staff::contacts::{ContactList, ContactSummary, find_contacts, typed_identifiers};
+
+/// The conversations that are read for one claimed identifier.
+const CLAIMING_MAX: usize = 1_000;
 
 pub(super) fn routes() -> Routes {
     handlers![search_all_contacts]
@@ -17,7 +25,8 @@ pub(super) fn routes() -> Routes {
 
 /// Search the contacts of all units
 ///
-/// `q` is a contact ID, or a term as in `GET /v1/contacts`. The results have only names and identifiers.
+/// `q` is a contact ID, or a term as in `GET /v1/contacts`. It also finds the claims of signed identities,
+/// whether or not their service trusts them. The results have only names and identifiers.
 #[utoipa::path(get, path = "/v1/admin/contacts", tag = "admin", params(("q" = String, Query)),
     responses((status = 200, body = ContactList), (status = 409, description = "level_too_low")))]
 async fn search_all_contacts(
@@ -34,12 +43,34 @@ async fn search_all_contacts(
         None => None,
     };
     let units: Vec<_> = center.units.keys().cloned().collect();
-    let found = match named {
+    let mut found = match named {
         Some(contact) => vec![contact],
         None => find_contacts(&reader, &center, &params, &units).await?,
     };
+    for name in ["q", "email", "phone", "customer"] {
+        let identifiers = params.given(name).map(|term| typed_identifiers(&center, None, term));
+        add_claiming(&*router.0, &identifiers.unwrap_or_default(), &mut found).await.map_err(unavailable)?;
+    }
     shared.audit_access(&caller.event("contact_search").detail(format!("{} found", found.len())), true);
     Ok(Json(ContactList {
         contacts: found.iter().map(|contact| ContactSummary::new(contact, false)).collect(),
     }))
+}
+
+/// Adds the contacts of the conversations whose signed identity claims one of the identifiers.
+async fn add_claiming(
+    router: &dyn StaffRouter,
+    identifiers: &[Identifier],
+    found: &mut Vec<Contact>,
+) -> Result<(), ReadError> {
+    let (reader, rows, hasher) = (router.contacts(), router.journals().rows(), Hasher::new(&router.secret()));
+    for identifier in identifiers {
+        for session in claims::find(&*rows, &hasher, identifier).await?.into_iter().take(CLAIMING_MAX) {
+            let id = reader.link(session).await?.map_or(session.into(), |link| link.contact);
+            if found.iter().all(|known| known.profile(id).is_none()) {
+                found.extend(reader.contact(id).await?);
+            }
+        }
+    }
+    Ok(())
 }

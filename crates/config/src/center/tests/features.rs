@@ -37,9 +37,7 @@ fn warnings_name_the_better_setting() {
         (format!("{hours}leave_message = false"), ""),
         (format!("{hours}{}", flow("queue = \"q\"")), "ignores `hours`; set with_flow = true"),
         (format!("{hours}{}", flow("if = \"open('office')\", queue = \"q\"")), ""),
-        ("identity_key = 'file:key'".to_owned(), "set identity_claims = true"),
-        ("identity_key = 'file:key'\nidentity_claims = false".to_owned(), ""),
-        ("identity_key = 'file:key'\nidentity_claims = true".to_owned(), ""),
+        ("identity_key = 'file:key'".to_owned(), ""),
         ("leave_message = true".to_owned(), "add [mail]"),
         (
             "leave_message = true\n[mail]\nsmtp = 'smtp://mail.example'\nfrom = 'a@example.com'".to_owned(),

@@ -93,7 +93,7 @@ fn parsed(text: &str, origin: Origin) -> Parsed {
 #[test]
 fn every_secret_can_be_a_reference_which_an_export_keeps() {
     let Parsed { mut center, warnings, .. } = parsed(&references(), Origin::New);
-    let is_advice = |message: &str| message.contains("phone_region") || message.contains("identity_claims");
+    let is_advice = |message: &str| message.contains("phone_region");
     assert!(warnings.iter().all(|warning| is_advice(&warning.message)), "{warnings:?}");
     assert_eq!(good(&export(&center)), center);
     assert_eq!(center.clone().resolve_secrets(&SecretFiles::new()).len(), TEMPLATE.matches('<').count());
@@ -135,8 +135,7 @@ fn an_unavailable_secret_fails_closed() {
 
 #[test]
 fn a_literal_works_with_a_warning_and_is_never_shown() {
-    let mut old = parsed(&literals(), Origin::New);
-    old.warnings.retain(|warning| !warning.key.ends_with("identity_claims"));
+    let old = parsed(&literals(), Origin::New);
     assert_eq!(old.warnings.len(), TEMPLATE.matches('<').count() - TEMPLATE.matches("<id>").count());
     assert!(!format!("{old:?}").contains(MARK));
     let others = [good(&references()), good(&literals().replace(MARK, "hunter33"))];

@@ -4,7 +4,8 @@ use holdfast_base::types::Seq;
 use holdfast_config::center::Center;
 
 use crate::contact::{
-    ChannelAddress, ContactTags, Conversation, Identification, Identify, NAME_ATTRIBUTE, Policy, signed,
+    ChannelAddress, ContactTags, Conversation, Identification, Identifier, Identify, NAME_ATTRIBUTE, Policy,
+    signed,
 };
 use crate::session::Session;
 use crate::session::email::STARTED_BY;
@@ -47,6 +48,14 @@ impl Session {
                 remove: tags.remove.clone(),
             }),
         }
+    }
+
+    /// The identifiers that its signed identity states, for the privacy search.
+    #[must_use]
+    pub fn claims(&self, center: &Center) -> Vec<Identifier> {
+        let is_signed = self.birth.as_ref().is_some_and(|birth| birth.identity.is_some());
+        let policy = Policy::new(center, Some(self.service()));
+        if is_signed { signed::claims(&policy, self.data()) } else { Vec::new() }
     }
 
     /// Whether the event has contact data that the agent who started the thread must not get.

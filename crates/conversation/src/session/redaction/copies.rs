@@ -300,6 +300,15 @@ impl QuoteFinder {
         Self { secrets: forms.filter_map(|form| secret(&form)).collect() }
     }
 
+    /// The texts that it searches for, and their long parts between masked characters, which a quote of the
+    /// original email has in clear.
+    pub fn texts(&self) -> impl Iterator<Item = &str> {
+        self.secrets.iter().flat_map(|secret| {
+            let parts = secret.split('*').filter(|part| part.trim().chars().count() >= INSIDE_WORDS_FROM);
+            parts.chain([secret.as_str()])
+        })
+    }
+
     /// The ranges of a text that quote it.
     #[must_use]
     pub fn find(&self, text: &str) -> Vec<CharRange> {

@@ -4,11 +4,13 @@
 mod copies;
 mod fields;
 mod inherited;
+mod quotable;
 
 use std::sync::Arc;
 
 pub use self::copies::{CopyFinder, Planned, QuoteFinder};
 pub use self::inherited::Inheritable;
+pub use self::quotable::Quotable;
 use holdfast_base::types::Seq;
 
 use crate::session::Session;
@@ -26,6 +28,12 @@ pub const FIELD_LEVEL: u32 = 4;
 pub const TEXT: &str = "text";
 /// The field that stands for the structured part of a message, which is dropped as a whole.
 pub const CONTENT: &str = "content";
+
+/// Whether a field holds the subject of an email.
+#[must_use]
+pub fn is_subject(field: &str) -> bool {
+    field == "envelope.subject" || field.strip_prefix("data.") == Some(super::email::SUBJECT)
+}
 
 /// Whether `shown` is `text` with any number of its characters replaced by `*`.
 pub(crate) fn may_hide(shown: &str, text: &str) -> bool {

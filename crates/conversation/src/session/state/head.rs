@@ -128,6 +128,12 @@ pub struct Head {
 }
 
 impl Head {
+    /// The id of its thread, which is that of the thread's first conversation.
+    #[must_use]
+    pub fn first_of_thread(&self) -> SessionId {
+        self.thread.unwrap_or(self.id)
+    }
+
     /// The topic of its email thread.
     #[must_use]
     pub fn topic(&self) -> Option<&str> {

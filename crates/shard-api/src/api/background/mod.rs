@@ -84,6 +84,11 @@ pub trait JournalSource: Send + Sync + 'static {
         StatusCell::default()
     }
 
+    /// Completes when no node serves a page of a list that it read before the call.
+    fn forget_lists(&self) -> Wait<()> {
+        Box::pin(async {})
+    }
+
     /// One version of the configuration; `None` also if it cannot be parsed. Recently used ones are cached.
     fn center_version(&self, version: u64) -> Sourced<Arc<Center>>;
 

@@ -34,7 +34,7 @@ const LOOK_BACK: u64 = 2 * 3_600_000;
 /// The number of heads that are read at once.
 const CONCURRENT_HEADS: usize = 64;
 /// Milliseconds for which a first page is shared.
-const PAGE_AGE: u64 = 1_000;
+pub const PAGE_AGE: u64 = 1_000;
 /// The same for a count.
 const COUNT_AGE: u64 = 5_000;
 /// The same for the finding that a workbin has no rows from before level 4.
@@ -152,6 +152,12 @@ impl SharedLists {
     pub fn forget(&self, outdated: &List) {
         self.first_pages.forget(|(list, _)| list == outdated);
         self.counts.forget(|list| list == outdated);
+    }
+
+    /// Makes the next reader of any page go to the store.
+    pub fn forget_pages(&self) {
+        self.first_pages.forget(|_| true);
+        self.unit_pages.forget(|_| true);
     }
 
     /// The sum of the units' counts as they were read last; `None` until all have been read.

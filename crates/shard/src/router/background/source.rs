@@ -16,6 +16,7 @@ use holdfast_shard_api::config::former::Wanted;
 use holdfast_shard_api::config::{people, versions};
 use holdfast_shard_api::history::journals::{self, Archived, Collected, Decode, Location, Sink, Unarchived};
 use holdfast_shard_api::history::scan::Replay;
+use holdfast_shard_api::history::workbins::PAGE_AGE;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::codec::{decode_agent_event, decode_event};
 use holdfast_store::store::journal::epoch_start::Chain;
@@ -127,6 +128,18 @@ impl JournalSource for NodeSource {
 
     fn status(&self) -> StatusCell {
         self.services.status.clone()
+    }
+
+    fn forget_lists(&self) -> Wait<()> {
+        let services = self.services.clone();
+        Box::pin(async move {
+            services.shared_lists.forget_pages();
+            services.overviews.expire();
+            let has_peers = services.revisions.is_some();
+            if has_peers {
+                services.runtime.sleep(Duration::from_millis(PAGE_AGE)).await;
+            }
+        })
     }
 
     fn center_version(&self, version: u64) -> Sourced<Arc<Center>> {

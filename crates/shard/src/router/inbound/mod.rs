@@ -9,6 +9,7 @@
 //! | `linked` | Emails for a merged conversation, and answers to a forward |
 //! | `internal` | Emails from another of our mailboxes |
 //! | `parent` | Emails in the thread of another person than their sender |
+//! | `removed` | Quotes of redacted and erased content |
 //! | `spam` | The spam marks of email senders |
 //! | `thread` | Walks a thread until a conversation takes the event |
 //! | `receive` | The steps for each kind of event, and the rows that follow |
@@ -20,6 +21,7 @@ mod internal;
 mod linked;
 mod parent;
 mod receive;
+mod removed;
 mod spam;
 mod thread;
 

@@ -4,12 +4,13 @@ use futures_util::future::try_join_all;
 use holdfast_base::types::SessionId;
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::event::ChannelEventKind;
-use holdfast_conversation::session::{Refusal, email};
+use holdfast_conversation::session::{Head, Refusal, email};
 use holdfast_shard_api::api::messaging::inbound::Acknowledged;
 use holdfast_shard_api::api::{RequestError, Summary};
 
 use super::Inbox;
 use super::email::UNMATCHED;
+use super::removed::Quoted;
 use super::thread::Submission;
 
 /// A conversation that has an email which the new one refers to.
@@ -75,11 +76,15 @@ impl Inbox {
 
     /// The conversation of the reply token. If the email may join another person's thread, those of its
     /// references follow, latest first. An answer to an erased conversation loses its quote.
-    pub(super) async fn parents(&self, message: &mut Submission) -> Result<Vec<Parent>, RequestError> {
+    pub(super) async fn parents(
+        &self,
+        message: &mut Submission,
+    ) -> Result<(Vec<Parent>, Quoted), RequestError> {
         let cited = message.event.facts.remove(email::CITES);
         let facts = &message.event.facts;
         let named = cited.as_ref().or_else(|| facts.get(email::PARENT)).and_then(|id| SessionId::parse(id));
-        let references = facts.get(email::REFERENCES).filter(|_| facts.contains_key(email::PARENT));
+        let may_join = facts.contains_key(email::PARENT);
+        let references = facts.get(email::REFERENCES).filter(|_| may_join || named.is_none());
         let mut reads = Vec::new();
         for id in references.map_or("", String::as_str).split_whitespace().rev() {
             reads.push(self.book.parent(&self.channel, id));
@@ -87,25 +92,26 @@ impl Inbox {
         let stored = try_join_all(reads).await?;
         let mut sessions: Vec<SessionId> = named.into_iter().chain(stored.into_iter().flatten()).collect();
         sessions.dedup();
-        let mut parents = Vec::new();
+        let (mut parents, mut quoted) = (Vec::new(), Quoted::default());
         for session in sessions {
             match self.look_up(session).await? {
-                Ok(summary) => parents.extend(Parent::of(summary)),
-                Err(Refusal::Erased) if parents.is_empty() && !self.has_expired(session).await? => {
-                    message.event.remove_quote();
+                Ok(summary) => {
+                    quoted.threads.insert(summary.head.first_of_thread());
+                    parents.extend(Parent::of(summary).filter(|_| may_join || named == Some(session)));
+                }
+                Err(Refusal::Erased) => {
+                    let stub = self.node.contacts().stub(session).await.map_err(|_| RequestError::Unknown)?;
+                    quoted.threads.extend(stub.as_ref().map(Head::first_of_thread));
+                    quoted.erased.push(session);
+                    // After retention, staff need the quote as context.
+                    if parents.is_empty() && !stub.is_some_and(|stub| self.node.has_expired(&stub)) {
+                        message.event.remove_quote();
+                    }
                 }
                 Err(_) => {}
             }
         }
-        Ok(parents)
-    }
-
-    /// Whether an erased conversation is past its service's `keep`. Staff then need the quote as context.
-    async fn has_expired(&self, session: SessionId) -> Result<bool, RequestError> {
-        let stub = self.node.contacts().stub(session).await.map_err(|_| RequestError::Unknown)?;
-        let center = self.node.centers.current();
-        let expiry = stub.and_then(|stub| Some(stub.ended?.plus(center.services.get(&stub.service)?.keep?)));
-        Ok(expiry.is_some_and(|expiry| expiry <= self.node.runtime.now()))
+        Ok((parents, quoted))
     }
 
     /// `None` if the conversation does not exist, was erased or is not on a channel.

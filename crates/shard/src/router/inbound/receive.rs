@@ -103,7 +103,9 @@ impl Inbox {
         if let Some(source) = message.event.facts.remove(email::SOURCE).and_then(|id| SessionId::parse(&id)) {
             return Box::pin(self.receive_internal(customer, message, source)).await;
         }
-        let parents = self.parents(&mut message).await?;
+        let (parents, mut quoted) = self.parents(&mut message).await?;
+        quoted.threads.extend(self.start(&customer.rows).map(|cursor| cursor.at.thread));
+        Box::pin(self.clean(&mut message.event, quoted)).await?;
         if let Some(source) = parents.iter().find_map(|parent| parent.source) {
             Box::pin(self.omit_source_customers(source, &mut message)).await?;
         }

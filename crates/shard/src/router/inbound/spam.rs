@@ -7,6 +7,7 @@ use holdfast_conversation::session::email;
 use holdfast_conversation::session::event::CORRECTIONS_LEVEL;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::SpamStatus;
+use holdfast_shard_api::history::related::Relation;
 use holdfast_store::store::addresses::SpamMark;
 
 use super::Inbox;
@@ -35,7 +36,14 @@ impl Inbox {
         let Some(mut cursor) = self.start(&self.read(addresses).await?) else {
             return Ok(SpamStatus::Diverted);
         };
-        Ok(if self.probe(&mut cursor, false).await? { SpamStatus::Admitted } else { SpamStatus::Diverted })
+        let latest = cursor.at.session;
+        if self.probe(&mut cursor, false).await? {
+            return Ok(SpamStatus::Admitted);
+        }
+        let roots = Vec::from_iter(self.summary_of(latest).await?.map(|summary| summary.head));
+        let later = self.node.relations().of(roots, Relation::CONTINUATION).await?;
+        let is_open = later.iter().any(|it| it.relation == Relation::MergeTarget && it.head.ended.is_none());
+        Ok(if is_open { SpamStatus::Admitted } else { SpamStatus::Diverted })
     }
 
     pub(super) async fn clear_spam_mark(&self, address: &str) -> Result<(), RequestError> {

@@ -1,7 +1,6 @@
 //! Sends a started action once its `Started` event is published, and appends the outcome (protocol rules X1
 //! to X3). A new owner resumes from the journal alone.
 
-use holdfast_base::limits;
 use holdfast_base::types::Seq;
 use holdfast_conversation::session::event::{
     ActionCommand, ActionEvent, ActionOutcome, ActionStep, CallOutcome, Event, EventKind,
@@ -10,8 +9,7 @@ use holdfast_conversation::session::input::{Act, Input};
 use holdfast_conversation::session::{Head, Session};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::outbound::ActionCall;
-use holdfast_shard_api::api::parking::Paging;
-use holdfast_shard_api::history::threads;
+use holdfast_shard_api::history::related::Relation;
 use holdfast_store::metrics;
 
 use super::delivery::report;
@@ -132,17 +130,14 @@ impl Worker {
     }
 }
 
-/// Whether another conversation of the thread or of the verified customer has an unknown outcome, which a write
+/// Whether a related conversation, or another of the verified customer, has an unknown outcome, which a write
 /// could repeat.
 async fn has_unknown_elsewhere(services: &NodeServices, own: &Head) -> Result<bool, RequestError> {
     let others = other_conversations(services, own.id, &own.unit).await;
     let mut heads = others.map_err(|_| RequestError::Unknown)?;
-    if let Some(first) = own.thread {
-        let paging = Paging { limit: limits::RECORDS_PAGE, cursor: None };
-        let page =
-            threads::list((&*services.rows, &services.contacts()), &services.hasher, first, &paging).await?;
-        heads.extend(page.heads.into_iter().map(|(_, head)| head));
-    }
+    let has_merges = |head: &&Head| head.email.as_ref().is_some_and(|links| !links.merged_from.is_empty());
+    let roots = [own].into_iter().chain(heads.iter().filter(has_merges)).cloned().collect();
+    heads.extend(services.relations().of(roots, Relation::ALL).await?.into_iter().map(|it| it.head));
     Ok(heads.iter().any(|head| head.has_unknown_action && head.id != own.id))
 }
 

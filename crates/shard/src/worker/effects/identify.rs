@@ -8,7 +8,10 @@ use holdfast_conversation::contact::{self, ContactError};
 use holdfast_conversation::session::Session;
 use holdfast_conversation::session::event::{Actor, Identified};
 use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::contacts::DirectoryError;
+use holdfast_shard_api::history::claims;
+use holdfast_store::store::rows::Batch;
 
 use crate::worker::journal::{Journals, OpenJournal, PendingInput};
 use crate::worker::{Completion, Key, Worker};
@@ -33,8 +36,15 @@ impl Worker {
         let id = session.id();
         let key = journal.key();
         let runtime = self.shared.runtime.clone();
+        let rows = self.shared.rows.clone();
+        let mutations = claims::list(&self.shared.hasher, id, &session.claims(&self.center));
         self.wait(async move {
-            let result = match sent.await {
+            let is_listed = mutations.is_empty() || rows.write(Batch { mutations }).await.is_ok();
+            let result = match if is_listed {
+                sent.await
+            } else {
+                Err(DirectoryError::Request(RequestError::Unknown))
+            } {
                 Ok(result) => Some(Identified::new(result, covers)),
                 // The directory's node may not have loaded the new level yet.
                 Err(DirectoryError::Request(_) | DirectoryError::Rejected(ContactError::LevelTooLow)) => {

@@ -8,6 +8,7 @@ use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{JournalId, MessageId, Seq, Time};
 use holdfast_conversation::session::event::{EventKind, Notice};
+use holdfast_conversation::session::redaction::Quotable;
 use holdfast_conversation::session::{Head, Session};
 
 use super::{ERASED, Marker};
@@ -37,6 +38,8 @@ pub struct Inventory {
     pub files: BTreeSet<u128>,
     /// The message ids that are derived from a provider's ids, with the times of their events.
     pub channel_ids: Vec<(MessageId, Time)>,
+    /// What a later email may quote.
+    pub quotable: Quotable,
     /// The keys of the record's parts: those found in the store, and those that should exist according to
     /// part 0.
     parts: BTreeSet<Bytes>,
@@ -71,6 +74,7 @@ impl Inventory {
             heads: Vec::new(),
             files: BTreeSet::new(),
             channel_ids: Vec::new(),
+            quotable: Quotable::default(),
             parts: BTreeSet::from([part_key(1)]),
             last_segment: 0,
             leftovers: BTreeSet::new(),
@@ -155,6 +159,7 @@ impl Inventory {
         if let EventKind::Notice(Notice::File { file, .. }) = &event.what {
             self.files.extend(FileId::parse(file).map(|id| id.key));
         }
+        self.quotable.visit(&event);
         self.channel_ids.extend(event.id.filter(is_channel_id).map(|id| (id, event.at)));
     }
 

@@ -9,6 +9,7 @@ use super::{
 };
 use crate::admin::privacy::{erase, reaches};
 use crate::support::node::{KEY, Plan};
+use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
 const SERVICES: &str = r#"
@@ -185,5 +186,26 @@ async fn a_signed_in_customer_is_found_by_subject_and_by_a_confirmed_address() {
         assert_eq!(found(&staff, "/v1/contacts", term).await, [contacts[index].as_str()], "{term}");
         assert_eq!(found(&admin, "/v1/admin/contacts", term).await, [contacts[index].as_str()], "{term}");
         assert!(found(&other, "/v1/contacts", term).await.is_empty(), "{term}");
+    }
+}
+
+#[tokio::test]
+async fn only_the_privacy_search_finds_the_claims_that_a_service_does_not_trust() {
+    let node = Plan::new().center(&configuration()).start().await;
+    let ([staff, ..], admin) = (supervisors(&node), Agent::with_token(&node, ADMIN_KEY));
+    let claims = json!({
+        "sub": "u-81", "email": "Cora@example.com", "phone_number": "+4915123456789", "customer": "KD-77",
+    });
+    let unconfirmed = json!({"sub": "u-82", "email": "cora@example.com", "email_verified": false});
+    let mut contacts = Vec::new();
+    for claims in [claims, unconfirmed] {
+        let body = json!({"service": "portal", "identity": token(claims)});
+        contacts.push(contact_of(&staff, &Customer::create_with(&node, &body).await.session).await);
+    }
+    for term in ["cora@example.com", "+4915123456789", "KD-77"] {
+        let search =
+            || async { Some(found(&admin, "/v1/admin/contacts", term).await).filter(|it| !it.is_empty()) };
+        assert_eq!(until(term, search).await, [contacts[0].as_str()], "{term}");
+        assert!(found(&staff, "/v1/contacts", term).await.is_empty(), "{term}");
     }
 }

@@ -1,12 +1,13 @@
 //! Splits a conversation into what its customer could see and what only staff could. Pure.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::sync::Arc;
 
 use holdfast_base::types::file::FileId;
-use holdfast_base::types::{PartyId, Role, Seq};
+use holdfast_base::types::{PartyId, Role, Seq, SessionId, Time};
 use holdfast_conversation::session::amendments::Amendments;
-use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
+use holdfast_conversation::session::event::{Actor, Event, EventKind, LinkKind, Notice};
 use holdfast_conversation::session::{Reader, Session};
 use holdfast_outbound::json::event::EventJson;
 use holdfast_outbound::json::time::Moment;
@@ -57,6 +58,8 @@ struct Views {
     customer: Option<Reader>,
     supervisor: Option<Reader>,
     amendments: Amendments,
+    /// The events of the customer's emails that a merge has stored for staff only.
+    redirected: BTreeSet<Seq>,
 }
 
 /// What must be known of all events before the first one is written.
@@ -66,12 +69,22 @@ pub(super) struct Outline {
     parties: BTreeMap<PartyId, (Role, String)>,
     uploads: Vec<Event>,
     deleted: BTreeSet<Seq>,
+    /// The time and the events of the latest email.
+    email: (Time, Range<u64>),
+    /// The events of each email that became a note, with the conversation that it was meant for.
+    redirected: Vec<(SessionId, Range<u64>)>,
 }
 
 impl Outline {
     pub(super) fn collect(&mut self, event: &Event) {
         self.amendments.collect(event);
-        if let EventKind::Joined(party) = &event.what {
+        if let Some(envelope) = event.what.envelope() {
+            self.email = (event.at, event.seq.0..event.seq.0 + u64::from(envelope.parts));
+        }
+        if let EventKind::Linked(link) = &event.what {
+            let is_redirected = link.kind == LinkKind::Redirected && event.at == self.email.0;
+            self.redirected.extend(is_redirected.then(|| (link.session, self.email.1.clone())));
+        } else if let EventKind::Joined(party) = &event.what {
             self.parties.insert(party.id, (party.role, party.nick.clone()));
         } else if let EventKind::FileGone { file, .. } = &event.what {
             self.deleted.insert(*file);
@@ -80,12 +93,20 @@ impl Outline {
         }
     }
 
-    /// The customer's transcript, and the internal one, which has all of a forward.
-    pub(super) fn split(self, session: &Session, is_forward: bool) -> [Transcript; 2] {
-        let Self { amendments, parties, uploads, deleted } = self;
+    /// The customer's transcript, and the internal one, which has all of a forward. `exported` are all
+    /// conversations of the export.
+    pub(super) fn split(
+        self,
+        session: &Session,
+        is_forward: bool,
+        exported: &[SessionId],
+    ) -> [Transcript; 2] {
+        let Self { amendments, parties, uploads, deleted, redirected, .. } = self;
+        let own = redirected.into_iter().filter(|(meant_for, _)| !is_forward && exported.contains(meant_for));
+        let redirected = own.flat_map(|(_, events)| events.map(Seq)).collect();
         let supervisor = session.reader(&Actor::Integration(String::new()), true).ok();
         let customer = (!is_forward).then(|| customer_reader(session, &parties));
-        let views = Arc::new(Views { customer, supervisor, amendments });
+        let views = Arc::new(Views { customer, supervisor, amendments, redirected });
         [false, true].map(|is_internal| {
             let session = session.clone();
             let views = views.clone();
@@ -132,9 +153,12 @@ impl Transcript {
     }
 
     pub(super) fn includes(&self, event: &Event) -> bool {
-        let Views { customer, supervisor, amendments } = &*self.views;
-        if customer.as_ref().is_some_and(|reader| reader.may_see(event)) && amendments.apply(event).is_some()
-        {
+        let Views { customer, supervisor, amendments, redirected } = &*self.views;
+        // A downloaded file names the event that announced it.
+        let seq = event.what.meta().and_then(|meta| meta.attachment).unwrap_or(event.seq);
+        let is_own =
+            redirected.contains(&seq) || customer.as_ref().is_some_and(|reader| reader.may_see(event));
+        if is_own && amendments.apply(event).is_some() {
             return !self.is_internal;
         }
         self.is_internal && supervisor.as_ref().is_some_and(|reader| reader.may_see(event))

@@ -150,7 +150,7 @@ impl Export {
         };
         let mut outline = Outline::default();
         scan.for_each(|event| outline.collect(event)).await.map_err(unavailable)?;
-        let [visible, internal] = outline.split(&scan.state, is_forward);
+        let [visible, internal] = outline.split(&scan.state, is_forward, &self.sessions);
         if is_forward {
             return self.write_transcript(archive, &scan, internal).await;
         }

@@ -1,8 +1,7 @@
 //! Finds a redacted text in the forwards of its conversation, and in the emails of other conversations that
 //! quote it.
 
-use holdfast_conversation::session::email::SUBJECT;
-use holdfast_conversation::session::redaction::{QuoteFinder, RANGES_MAX, TEXT};
+use holdfast_conversation::session::redaction::{QuoteFinder, RANGES_MAX, TEXT, is_subject};
 use holdfast_outbound::json::errors::Problem;
 
 use super::thread::{MATCHES_MAX, Match};
@@ -11,12 +10,12 @@ use crate::staff::admin::unavailable;
 
 /// The other fields describe the recipient.
 fn may_quote(field: &str) -> bool {
-    field == TEXT || field == "name" || field.strip_prefix("data.") == Some(SUBJECT)
+    field == TEXT || field == "name" || is_subject(field)
 }
 
 impl Redactor<'_> {
-    /// The fields that quote what is selected in another conversation. Outside a forward, only the texts of
-    /// emails count. A legal hold keeps them.
+    /// The fields that quote what is selected in another conversation. Outside a forward, the text of a
+    /// chat message does not count. A legal hold keeps them.
     pub(super) async fn find_quotes(
         &self,
         selection: &Selection,
@@ -26,11 +25,11 @@ impl Redactor<'_> {
         if self.permit.is_held(self.shared).await? {
             return Ok(matches);
         }
-        let finder = QuoteFinder::new(&selection.event, &selection.fields, &selection.ranges);
+        let finder = selection.quote_finder();
         let scan = self.permit.scan().await?;
         let visits = scan.for_each(|event| {
             let is_email = QuoteFinder::email_text(event).is_some();
-            let counts = |field: &str| if is_forward { may_quote(field) } else { is_email && field == TEXT };
+            let counts = |field: &str| may_quote(field) && (is_forward || is_email || field != TEXT);
             for (field, text) in event.what.text_fields().into_iter().filter(|(field, _)| counts(field)) {
                 for ranges in finder.find(&text).chunks(RANGES_MAX).take(MATCHES_MAX - matches.len()) {
                     matches.push(Match { seq: event.seq, field: field.clone(), ranges: ranges.to_vec() });

@@ -3,6 +3,7 @@
 mod forwards;
 mod thread;
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -15,7 +16,7 @@ use holdfast_conversation::session::Refusal;
 use holdfast_conversation::session::event::{CharRange, Event, EventKind, MessageRedacted};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::redaction::{
-    CopyFinder, FIELD_LEVEL, Inheritable, Planned, RANGES_MAX, TEXT,
+    CopyFinder, FIELD_LEVEL, Inheritable, Planned, QuoteFinder, RANGES_MAX, TEXT,
 };
 use holdfast_outbound::decisions::{self, Decision};
 use holdfast_outbound::json::bodies::TextRange;
@@ -57,7 +58,7 @@ struct Redaction {
 /// For supervisors and admins of the conversation's unit, at any time. Each character becomes `*`, and structured
 /// content is dropped. This cannot be undone, and repeating it changes nothing. An archived conversation gets no
 /// event, so `seq` in the response is then its last one. Copies in userdata, in what flows and bots wrote,
-/// in the contact's profile, in the thread's other conversations and in forwards are redacted too.
+/// in the contact's profile, in related conversations and in email that arrives later are redacted too.
 #[utoipa::path(post, path = "/v1/sessions/{session}/messages/{seq}/redact", tag = "work", request_body = Redaction,
     params(("seq" = u64, Path, description = "The seq of the event that has the text.")),
     responses((status = 200, body = Written), (status = 404, description = "no_session or no_message"),
@@ -80,7 +81,10 @@ async fn redact(
         if permit.is_held(&shared).await? {
             return Err(Code::OnHold.into());
         }
-        Box::pin(Redactor { shared: &shared, permit: &permit }.run_in_thread(&selection, &id)).await
+        let result =
+            Box::pin(Redactor { shared: &shared, permit: &permit }.run_in_thread(&selection, &id)).await;
+        permit.forget_lists().await;
+        result
     };
     let receipt = shared.audit_change(event, work).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
@@ -104,6 +108,7 @@ pub async fn repeat_redaction(
         return Ok(());
     }
     let selection = Selection { event, fields, ranges: logged.ranges.clone() };
+    permit.keep_out(&selection.quotable()).await?;
     Redactor { shared, permit: &permit }.apply(&selection, &shared.draw_id()).await.map(drop)
 }
 
@@ -161,6 +166,15 @@ impl Selection {
         is_message.then_some(Planned { redaction, audience: self.event.audience })
     }
 
+    fn quote_finder(&self) -> QuoteFinder {
+        QuoteFinder::new(&self.event, &self.fields, &self.ranges)
+    }
+
+    /// What later email must not quote.
+    fn quotable(&self) -> BTreeSet<String> {
+        self.quote_finder().texts().map(str::to_owned).collect()
+    }
+
     /// The detail of the audit entry. It omits the field, whose key a customer may have chosen.
     fn describe(&self) -> String {
         let ranges: Vec<_> =
@@ -206,6 +220,9 @@ impl Redactor<'_> {
                 ranges: selection.ranges.clone(),
             };
             log.record(&Decision::Redacted { redaction }).await;
+        }
+        if let Ok(receipt) = &result {
+            self.permit.await_head(self.shared, receipt.seq).await?;
         }
         result
     }

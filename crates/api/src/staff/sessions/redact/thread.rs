@@ -8,8 +8,10 @@ use holdfast_conversation::session::event::{CharRange, EventKind};
 use holdfast_conversation::session::redaction::Inheritable;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::Receipt;
+use holdfast_shard_api::history::related::Relation;
 
 use super::{Redactor, Selection, find_event};
+use crate::policy::Redactable;
 use crate::staff::admin::unavailable;
 
 /// The fields of one other conversation that a request redacts, apart from their copies.
@@ -34,38 +36,38 @@ impl Redactor<'_> {
         id: &MessageId,
     ) -> Result<Receipt, Problem> {
         let own = self.plan(selection, id).await?.inheritable;
-        let mut forwards = self.permit.forwards().await?;
-        let (mut others, later) = self.permit.thread_around().await?;
-        let sources = if Inheritable::may_be_in(&selection.event) { others.len() } else { 0 };
-        others.truncate(sources);
-        others.extend(later.iter().cloned());
-        if own.is_empty() {
-            others.clear();
+        let related = self.permit.related(self.shared, Relation::COPIES).await?;
+        let may_quote = |(relation, permit): &&(Relation, Redactable)| match relation {
+            Relation::Earlier => false,
+            Relation::Later => true,
+            _ => !permit.ended_before(selection.event.at),
+        };
+        let quoting: Vec<_> = related.iter().filter(may_quote).collect();
+        // This precedes the search, so that an email is cleaned either on arrival or by the search.
+        let mut latest = BTreeMap::from([(self.permit.thread(), self.permit)]);
+        latest.extend(quoting.iter().map(|(_, permit)| (permit.thread(), permit)));
+        let texts = selection.quotable();
+        for permit in latest.into_values() {
+            permit.keep_out(&texts).await?;
         }
+        let has_sources = Inheritable::may_be_in(&selection.event);
+        let mut sharing: Vec<_> = related.iter().filter(|_| !own.is_empty()).collect();
+        sharing.retain(|(relation, _)| {
+            *relation == Relation::Later || *relation == Relation::Earlier && has_sources
+        });
         let mut values = Values::from([(self.permit.session(), own)]);
         let mut found = Vec::new();
-        for (position, permit) in others.iter().enumerate() {
+        for (relation, permit) in sharing {
             let other = Redactor { shared: self.shared, permit };
-            match other.find(&mut values, position < sources).await {
+            match other.find(&mut values, *relation == Relation::Earlier).await {
                 // It belongs to another unit, or was erased meanwhile.
                 Err(problem) if matches!(problem.code, Code::NoSession | Code::SessionErased) => {}
                 matches => found.push((other, matches?)),
             }
         }
-        for permit in &later {
+        for (relation, permit) in quoting {
             let other = Redactor { shared: self.shared, permit };
-            match other.find_quotes(selection, false).await {
-                Err(problem) if problem.code == Code::SessionErased => {}
-                Ok(matches) if matches.is_empty() => {}
-                matches => {
-                    found.push((other, matches?));
-                    forwards.extend(permit.forwards().await?);
-                }
-            }
-        }
-        for permit in &forwards {
-            let other = Redactor { shared: self.shared, permit };
-            match other.find_quotes(selection, true).await {
+            match other.find_quotes(selection, *relation == Relation::Forward).await {
                 Err(problem) if problem.code == Code::SessionErased => {}
                 matches => found.push((other, matches?)),
             }

@@ -99,7 +99,7 @@ pub struct Service {
     /// subject. By default the name of the service.
     #[key(TITLE, group = Identity)]
     pub identity_realm: Option<String>,
-    /// Trusts the claims `email`, `phone_number` and `customer` of a signed identity, so that searches find
+    /// Trusts the claims `email`, `phone_number` and `customer` of a signed identity, so that agents find
     /// them and they open an imported contact. Off by default.
     #[key(Flag, group = Identity)]
     pub identity_claims: Option<bool>,

@@ -37,7 +37,7 @@ impl DecisionBuilder<'_> {
         };
         if !birth.data.keys().all(|key| {
             messages::may_write(rank, key)
-                || birth.identity.is_some() && signed::is_key(key)
+                || birth.identity.is_some() && (signed::is_key(key) || signed::is_untrusted_key(key))
                 || by_customer && crate::session::email::is_continuation_key(key)
         }) {
             return Err(Refusal::WrongNamespace);

@@ -10,7 +10,8 @@ use crate::session::event::EventKind;
 const HTML_AND_HEADER_BYTES: usize = 48 << 10;
 
 impl Envelope {
-    pub(crate) fn omit_html(&mut self, why: HtmlOmitted) {
+    /// Drops the HTML, if it has any.
+    pub fn omit_html(&mut self, why: HtmlOmitted) {
         if self.html.take().is_some() {
             self.html_omitted = Some(why);
         }

@@ -23,9 +23,9 @@ impl Arrival<'_> {
     ) -> InboundEvent {
         let key = TokenKey::new(&self.secret, self.channel);
         let headers = &email.headers;
-        // A thread continues after `inbox` is switched off.
-        let cited = origin.token.or_else(|| key.latest(&email.tokens, None)).filter(|it| it.topic.is_some());
+        let cited = origin.token.or_else(|| key.latest(&email.tokens, None));
         event.facts.extend(present([
+            // A thread continues after `inbox` is switched off.
             (keys::TOPIC, origin.token.and_then(|token| token.topic).map(Topic::encode)),
             (keys::CITES, cited.map(|token| SessionId(token.session).to_string())),
         ]));

@@ -8,7 +8,8 @@ use holdfast_shard_api::api::background::SourceError;
 use holdfast_shard_api::api::background::erasure::ErasureRequest;
 use holdfast_shard_api::history::journals::{self, Unarchived};
 use holdfast_shard_api::history::records::{erase_attribute_rows, index_names, month};
-use holdfast_shard_api::history::{threads, workbins};
+use holdfast_shard_api::history::{claims, threads, workbins};
+use holdfast_store::store::addresses::AddressBook;
 use holdfast_store::store::changes::{self, Change, ChangeState, Subject};
 use holdfast_store::store::erasure::{Inventory, Marker, Stub, message_ids};
 use holdfast_store::store::journal::record;
@@ -19,7 +20,7 @@ use super::BackgroundWrites;
 use crate::worker::WorkerServices;
 use crate::worker::archive::store;
 
-/// The most rows of message ids in one write.
+/// The most rows of message ids or fingerprints in one write.
 const IDS_PER_WRITE: usize = 64;
 
 /// An erasure whose marker is not stored yet.
@@ -50,6 +51,7 @@ impl Erasure {
         let inventory = inventory.ok_or(Refusal::SessionOpen)?;
         let marker = inventory.marker.or(inventory.recorded).or(self.request.marker).unwrap_or_default();
         self.keep_message_ids(&inventory).await;
+        self.keep_fingerprints(&inventory).await?;
         self.store(vec![marker.put(id)]).await;
         Ok(Prepared { erasure: self, marker, inventory })
     }
@@ -64,6 +66,35 @@ impl Erasure {
             let rows = ids.iter().filter_map(|id| message_ids::put(thread, id, now)).collect();
             self.store(rows).await;
         }
+    }
+
+    /// Lets an answer by email be cleaned of the conversation's content (rule E9). Retention keeps no
+    /// fingerprints.
+    async fn keep_fingerprints(&self, inventory: &Inventory) -> Result<(), RequestError> {
+        let Inventory { heads, quotable, .. } = inventory;
+        let Some(head) = heads.first() else { return Ok(()) };
+        let center = self.shared.centers.current();
+        let channel = head.channel.as_deref().and_then(|name| center.configured_channel(name));
+        let is_emailed = quotable.has_email_target || channel.is_some_and(|it| it.mailbox().is_some());
+        let prints = self.shared.fingerprints();
+        let is_kept = is_emailed && !self.shared.has_expired(head);
+        let rows = if is_kept {
+            prints.store_erased(head.id, &quotable.texts)
+        } else {
+            prints.expire_redacted(head).await.map_err(|error| unavailable(&error))?
+        };
+        for rows in rows.chunks(IDS_PER_WRITE) {
+            self.store(rows.to_vec()).await;
+        }
+        // The ids of an email with a topic were stored when it arrived.
+        let Some(channel) = head.channel.as_ref().filter(|_| is_kept && head.topic().is_none()) else {
+            return Ok(());
+        };
+        let book = AddressBook::new(self.shared.rows.clone(), self.shared.hasher.clone());
+        for id in &quotable.message_ids {
+            book.store_parent((channel, id), head.id, self.shared.runtime.now()).await?;
+        }
+        Ok(())
     }
 
     /// What is stored; `None` if the journal may not be erased yet. The record is read last (rule 5).
@@ -128,6 +159,11 @@ impl Prepared {
             deletes.extend(more);
         }
         self.erasure.store(deletes).await;
+        if heads.iter().any(|head| head.identity.is_some()) {
+            for delete in claims::unlist(&*self.erasure.shared.rows, session).await? {
+                self.erasure.store(vec![delete]).await;
+            }
+        }
         let imported = self.erasure.request.stub.clone();
         let stub = heads.first().map(Stub::of).or_else(|| imported.clone()).unwrap_or_default();
         let head = stub.clone().head(session);

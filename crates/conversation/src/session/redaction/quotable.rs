@@ -1,0 +1,81 @@
+//! Collects what an email that answers a conversation can bring back after its erasure.
+
+use std::collections::BTreeSet;
+
+use holdfast_base::types::Audience;
+
+use super::{TEXT, is_subject};
+use crate::session::email::MESSAGE_ID;
+use crate::session::event::{Event, EventKind, MediaRef, Notice, TargetKind};
+
+/// Lines are left out from half of this on, so that later subjects and files still fit.
+const TEXTS_MAX: usize = 1_000;
+const MESSAGE_IDS_MAX: usize = 64;
+/// A shorter line, such as "Yes", is more often written again than quoted.
+const LINE_BYTES_MIN: usize = 6;
+
+/// The content of a conversation that has reached a mailbox.
+#[derive(Default)]
+pub struct Quotable {
+    /// Subjects, lines, file names and [`Self::keys_of`] files.
+    pub texts: BTreeSet<String>,
+    /// Those of the received emails.
+    pub message_ids: BTreeSet<String>,
+    /// Whether it has sent email to a web customer.
+    pub has_email_target: bool,
+}
+
+impl std::fmt::Debug for Quotable {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{} texts", self.texts.len())
+    }
+}
+
+impl Quotable {
+    /// The texts that identify an email's file: the hash of its content, which ends its location, and for a
+    /// file that was uploaded, its size and name.
+    #[must_use]
+    pub fn keys_of(file: &MediaRef) -> [String; 2] {
+        let digest = file.location.rsplit(' ').next().unwrap_or_default();
+        [
+            digest.to_owned(),
+            upload_key(file.bytes.unwrap_or_default(), file.name.as_deref().unwrap_or_default()),
+        ]
+    }
+
+    /// Takes the next event.
+    pub fn visit(&mut self, event: &Event) {
+        match &event.what {
+            EventKind::DeliveryTargetAdded(added) => {
+                self.has_email_target |= added.target.kind == TargetKind::Email
+            }
+            EventKind::AttachmentPending(pending) => self.add(Self::keys_of(&pending.media), TEXTS_MAX),
+            EventKind::Notice(Notice::File { name, bytes, .. }) => {
+                self.add([upload_key(*bytes, name), name.clone()], TEXTS_MAX);
+            }
+            _ => {}
+        }
+        let is_shared = event.audience == Audience::All || event.what.envelope().is_some();
+        for (field, text) in event.what.text_fields() {
+            if is_subject(&field) {
+                self.add([text], TEXTS_MAX);
+            } else if field == TEXT && is_shared {
+                // A quote has the original in place of masked characters.
+                let lines = text.split(['\n', '*']).filter(|line| line.trim().len() >= LINE_BYTES_MIN);
+                self.add(lines.map(str::to_owned), TEXTS_MAX / 2);
+            }
+        }
+        let id = event.what.meta().and_then(|meta| meta.facts.get(MESSAGE_ID));
+        // The placeholder for an id with a reply token is in a reserved domain.
+        let id = id.filter(|id| !id.is_empty() && !id.ends_with(".invalid"));
+        self.message_ids.extend(id.filter(|_| self.message_ids.len() < MESSAGE_IDS_MAX).cloned());
+    }
+
+    fn add(&mut self, texts: impl IntoIterator<Item = String>, limit: usize) {
+        self.texts.extend(texts.into_iter().take(limit.saturating_sub(self.texts.len())));
+    }
+}
+
+fn upload_key(bytes: u64, name: &str) -> String {
+    format!("file {bytes} {name}")
+}

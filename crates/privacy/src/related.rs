@@ -1,0 +1,70 @@
+//! Reads related conversations for holds, requests and redactions, which must also find those that are too
+//! new to have a stored head, and those behind an expired one.
+
+use std::sync::Arc;
+
+use holdfast_base::types::SessionId;
+use holdfast_conversation::session::{Head, RecordState};
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::history::related::{RelatedError, Relation, Relations, Relative};
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::rows::ReadError;
+
+use crate::{Privacy, Result};
+
+/// How current the heads must be.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Freshness {
+    /// Asks an owner only for a conversation that a link names.
+    Stored,
+    /// Also asks for each open conversation, and for the next one of each thread.
+    Newest,
+}
+
+impl Privacy {
+    /// The conversations and stubs that these relations lead to, as their owners know them.
+    pub async fn related(&self, roots: Vec<Head>, follow: &[Relation]) -> Result<Vec<Relative>> {
+        self.related_as(roots, follow, Freshness::Newest).await
+    }
+
+    pub(crate) async fn related_as(
+        &self,
+        roots: Vec<Head>,
+        follow: &[Relation],
+        freshness: Freshness,
+    ) -> Result<Vec<Relative>> {
+        let privacy = self.clone();
+        let refresh =
+            move |session, stored: Option<Head>, is_named| -> Wait<Result<Option<Head>, RelatedError>> {
+                let privacy = privacy.clone();
+                let is_late = match &stored {
+                    Some(head) => freshness == Freshness::Newest && head.state != RecordState::Closed,
+                    None => freshness == Freshness::Newest || is_named,
+                };
+                Box::pin(async move {
+                    let head = privacy.refreshed(session, stored, is_late).await;
+                    head.map_err(|error| RelatedError::Unavailable(ReadError(error.to_string())))
+                })
+            };
+        let (rows, heads, hasher) = (self.source.rows(), self.contacts(), Hasher::new(&self.secret));
+        Ok(Relations { rows, heads, hasher, refresh: Some(Arc::new(refresh)) }.of(roots, follow).await?)
+    }
+
+    async fn refreshed(
+        &self,
+        session: SessionId,
+        stored: Option<Head>,
+        is_late: bool,
+    ) -> Result<Option<Head>> {
+        match stored {
+            Some(stub) if stub.erased => Ok(Some(Head { email: self.links_of(&stub).await?.email, ..stub })),
+            stored if !is_late => Ok(stored),
+            stored => match self.source.scan(session).await {
+                // A quarantined conversation must still be erased.
+                Err(SourceError::Unreadable(_)) if stored.is_some() => Ok(stored),
+                scan => Ok(scan?.map(|scan| scan.state.head()).or(stored)),
+            },
+        }
+    }
+}

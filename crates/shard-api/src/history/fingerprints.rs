@@ -1,0 +1,246 @@
+//! Keyed hashes of redacted and erased text, by which it is found in later email (protocol rules R5 and E9).
+//! The hashes and their rows are part of the storage format.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use holdfast_base::types::SessionId;
+use holdfast_conversation::session::Head;
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, WriteError};
+
+use super::hashed_rows::HashedSet;
+
+/// Shorter texts would match by chance.
+const CHARS_MIN: usize = 3;
+const ROWS_PER_WRITE: usize = 64;
+
+/// What remains of a text. It ignores case, white space, `>` and `*`, which quoting changes.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Fingerprint {
+    chars: u32,
+    /// Part of a rolling hash, which spares the search nearly all computations of `hash`.
+    check: u16,
+    hash: u128,
+}
+
+impl Fingerprint {
+    fn to_bytes(self) -> Vec<u8> {
+        [&self.chars.to_be_bytes()[..], &self.check.to_be_bytes(), &self.hash.to_be_bytes()].concat()
+    }
+
+    /// Reads the end of a row's key.
+    fn read(key: &[u8]) -> Option<Self> {
+        let (key, hash) = key.split_last_chunk()?;
+        let (key, check) = key.split_last_chunk()?;
+        let chars = u32::from_be_bytes(*key.last_chunk()?);
+        Some(Self { chars, check: u16::from_be_bytes(*check), hash: u128::from_be_bytes(*hash) })
+    }
+}
+
+/// Where a short text counts as a quote. A long one counts anywhere.
+#[derive(Clone, Copy)]
+pub enum Boundary {
+    /// As a whole word.
+    Word,
+    /// As a whole line, or as the value of a header such as `Subject:`.
+    Line,
+}
+
+impl Boundary {
+    fn admits(self, text: &str, bytes: &Range<usize>, chars: usize) -> bool {
+        let (before, after) = (&text[..bytes.start], &text[bytes.end..]);
+        let is_word = |c: char| c.is_ascii_alphanumeric();
+        let is_end = |c: &char| *c == '\n' || !is_ignored(*c);
+        match self {
+            Self::Word => chars >= 8 || !(before.ends_with(is_word) || after.starts_with(is_word)),
+            Self::Line => {
+                chars >= 16
+                    || matches!(before.chars().rfind(is_end), None | Some('\n' | ':'))
+                        && matches!(after.chars().find(is_end), None | Some('\n'))
+            }
+        }
+    }
+}
+
+fn is_ignored(character: char) -> bool {
+    character.is_whitespace() || matches!(character, '>' | '*')
+}
+
+/// The characters of a text that count, with their bytes in it and the rolling hash of each prefix.
+struct Compared {
+    characters: Vec<(char, Range<usize>)>,
+    prefixes: Vec<u64>,
+    base: u64,
+}
+
+impl Compared {
+    fn new(hasher: &Hasher, text: &str) -> Self {
+        let base = hasher.hash("fingerprint base", &[]) as u64 | 1;
+        let (mut characters, mut prefixes, mut hash) = (Vec::new(), vec![0], 0_u64);
+        for (at, original) in text.char_indices().filter(|(_, character)| !is_ignored(*character)) {
+            for character in original.to_lowercase() {
+                hash = hash.wrapping_add(character.into()).wrapping_mul(base);
+                prefixes.push(hash);
+                characters.push((character, at..at + original.len_utf8()));
+            }
+        }
+        Self { characters, prefixes, base }
+    }
+
+    /// The start and the check of each window of this length.
+    fn checks(&self, chars: u32) -> impl Iterator<Item = (usize, u16)> {
+        let shift = self.base.wrapping_pow(chars);
+        let windows = self.prefixes.iter().zip(self.prefixes.iter().skip(chars as usize));
+        windows
+            .map(move |(start, end)| (end.wrapping_sub(start.wrapping_mul(shift)) >> 48) as u16)
+            .enumerate()
+    }
+
+    fn hash(&self, hasher: &Hasher, window: Range<usize>) -> u128 {
+        let text: String = self.characters[window].iter().map(|(character, _)| character).collect();
+        hasher.hash("fingerprint", &[text.as_bytes()])
+    }
+}
+
+/// Computes, stores and finds fingerprints.
+pub struct Fingerprints<'a> {
+    pub rows: &'a dyn Rows,
+    pub hasher: &'a Hasher,
+}
+
+fn redacted_in(thread: SessionId) -> HashedSet {
+    HashedSet::new("redacted", thread.0)
+}
+
+fn erased_with(session: SessionId) -> HashedSet {
+    HashedSet::new("quotable", session.0)
+}
+
+impl Fingerprints<'_> {
+    /// `None` if the text is too short.
+    #[must_use]
+    pub fn of(&self, text: &str) -> Option<Fingerprint> {
+        let text = Compared::new(self.hasher, text);
+        let length = Some(text.characters.len()).filter(|length| *length >= CHARS_MIN)?;
+        let chars = u32::try_from(length).ok()?;
+        let (_, check) = text.checks(chars).next()?;
+        Some(Fingerprint { chars, check, hash: text.hash(self.hasher, 0..length) })
+    }
+
+    /// Replaces the known texts with `*`, and keeps the lines. Returns whether there was any.
+    pub fn hide(&self, text: &mut String, known: &BTreeSet<Fingerprint>, boundary: Boundary) -> bool {
+        if known.is_empty() {
+            return false;
+        }
+        let compared = Compared::new(self.hasher, text);
+        let mut is_hidden = vec![false; text.len()];
+        let sorted = Vec::from_iter(known);
+        for equally_long in sorted.chunk_by(|one, other| one.chars == other.chars) {
+            let chars = equally_long[0].chars;
+            let mut resume_at = 0;
+            for (start, check) in compared.checks(chars) {
+                if start < resume_at || equally_long.binary_search_by_key(&check, |it| it.check).is_err() {
+                    continue;
+                }
+                let window = start..start + chars as usize;
+                let bytes = compared.characters[start].1.start..compared.characters[window.end - 1].1.end;
+                let found = Fingerprint { chars, check, hash: compared.hash(self.hasher, window.clone()) };
+                if known.contains(&found) && boundary.admits(text, &bytes, window.len()) {
+                    is_hidden[bytes].fill(true);
+                    resume_at = window.end;
+                }
+            }
+        }
+        *text = text.char_indices().map(|(at, c)| if is_hidden[at] && c != '\n' { '*' } else { c }).collect();
+        is_hidden.contains(&true)
+    }
+
+    /// Stores what later email in this conversation's thread must not quote, until the conversation expires.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn store_redacted(&self, head: &Head, all: &BTreeSet<Fingerprint>) -> Result<(), WriteError> {
+        let set = redacted_in(head.first_of_thread());
+        let puts: Vec<_> =
+            all.iter().map(|it| set.insert([head.id.0.to_vec(), it.to_bytes()].concat())).collect();
+        for mutations in puts.chunks(ROWS_PER_WRITE) {
+            self.rows.write(Batch { mutations: mutations.to_vec() }).await?;
+        }
+        Ok(())
+    }
+
+    /// What was redacted in a thread.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn redacted(&self, thread: SessionId) -> Result<BTreeSet<Fingerprint>, ReadError> {
+        self.read(redacted_in(thread)).await
+    }
+
+    /// The deletes of what [`Self::store_redacted`] stored for a conversation.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn expire_redacted(&self, head: &Head) -> Result<Vec<Mutation>, ReadError> {
+        let set = redacted_in(head.first_of_thread());
+        let members = set.members(self.rows).await?;
+        Ok(members.into_iter().filter(|key| key.starts_with(&head.id.0)).map(|key| set.erase(key)).collect())
+    }
+
+    /// The writes of what an answer to an erased conversation must not quote.
+    #[must_use]
+    pub fn store_erased(&self, session: SessionId, texts: &BTreeSet<String>) -> Vec<Mutation> {
+        texts.iter().filter_map(|text| Some(erased_with(session).insert(self.of(text)?.to_bytes()))).collect()
+    }
+
+    /// What was erased with a conversation.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn erased(&self, session: SessionId) -> Result<BTreeSet<Fingerprint>, ReadError> {
+        self.read(erased_with(session)).await
+    }
+
+    async fn read(&self, set: HashedSet) -> Result<BTreeSet<Fingerprint>, ReadError> {
+        Ok(set.members(self.rows).await?.iter().filter_map(|key| Fingerprint::read(key)).collect())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use holdfast_store::store::rows::doubles::Memory;
+
+    use super::*;
+
+    fn hidden(known: &str, text: &str, boundary: Boundary) -> String {
+        let prints = Fingerprints { rows: &Memory::default(), hasher: &Hasher::new(&[1; 32]) };
+        let mut text = text.to_owned();
+        prints.hide(&mut text, &prints.of(known).into_iter().collect(), boundary);
+        text
+    }
+
+    #[test]
+    fn a_quote_is_found_in_any_case_and_wrapping_but_a_short_one_not_within_a_word_or_line() {
+        for (known, text, boundary, expected) in [
+            ("Pass wörd İ!", "> my PASS\n> WÖRD İ! ok", Boundary::Word, "> my ****\n********* ok"),
+            ("4711", "4711, 47110, x4711", Boundary::Word, "****, 47110, x4711"),
+            ("Lid", "Re: Lid\n> lid \nThe lid", Boundary::Line, "Re: ***\n> *** \nThe lid"),
+            ("no", "no", Boundary::Word, "no"),
+            ("longer than the text", "", Boundary::Word, ""),
+        ] {
+            assert_eq!(hidden(known, text, boundary), expected);
+        }
+    }
+
+    /// They are stored, so they must never change.
+    #[test]
+    fn a_fingerprint_is_stable() {
+        let prints = Fingerprints { rows: &Memory::default(), hasher: &Hasher::new(&[1; 32]) };
+        let bytes = prints.of("Quokka").unwrap().to_bytes();
+        assert_eq!(
+            bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>(),
+            "00000006b0641ca7f22b594699a8e34ad7d32c579bea"
+        );
+    }
+}

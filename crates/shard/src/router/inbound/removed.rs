@@ -1,0 +1,74 @@
+//! Keeps an email from bringing back what was redacted or erased (protocol rules R5 and E9).
+
+use std::collections::BTreeSet;
+
+use holdfast_base::types::SessionId;
+use holdfast_conversation::session::email::{KIND, SUBJECT};
+use holdfast_conversation::session::event::{ChannelEvent, ChannelEventKind, HtmlOmitted, MediaRef};
+use holdfast_conversation::session::redaction::Quotable;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::history::fingerprints::Boundary;
+
+use super::Inbox;
+use super::convert::clipped;
+
+const FILE_REMOVED: &str = "[File with erased or redacted content removed]";
+
+/// What an email may quote.
+#[derive(Default)]
+pub(super) struct Quoted {
+    /// Its own thread, and those of the conversations that it answers.
+    pub(super) threads: BTreeSet<SessionId>,
+    /// The erased conversations that it answers.
+    pub(super) erased: Vec<SessionId>,
+}
+
+impl Inbox {
+    /// Hides the removed texts in its text, subject and file names, and drops the removed files.
+    pub(super) async fn clean(&self, event: &mut ChannelEvent, quoted: Quoted) -> Result<(), RequestError> {
+        let ChannelEventKind::Message(message) = &mut event.kind else { return Ok(()) };
+        if !event.facts.contains_key(KIND) {
+            return Ok(());
+        }
+        let prints = self.node.fingerprints();
+        let (mut redacted, mut erased) = (BTreeSet::new(), BTreeSet::new());
+        for thread in &quoted.threads {
+            redacted.extend(prints.redacted(*thread).await.map_err(|_| RequestError::Unknown)?);
+        }
+        for session in &quoted.erased {
+            erased.extend(prints.erased(*session).await.map_err(|_| RequestError::Unknown)?);
+        }
+        if redacted.is_empty() && erased.is_empty() {
+            return Ok(());
+        }
+        // The erased lines go first, because a redacted word within one would hide it from the search.
+        let hide = |text: &mut String, boundary| {
+            let has_erased = prints.hide(text, &erased, boundary);
+            prints.hide(text, &redacted, Boundary::Word) || has_erased
+        };
+        let has_quote = hide(&mut message.text, Boundary::Line);
+        let count = message.files.len();
+        let is_removed = |file: &MediaRef| {
+            has_quote && file.mime.as_deref() == Some("message/rfc822")
+                || Quotable::keys_of(file)
+                    .iter()
+                    .any(|key| prints.of(key).is_some_and(|it| erased.contains(&it)))
+        };
+        message.files.retain(|file| !is_removed(file));
+        if message.files.len() < count {
+            message.text = clipped(format!("{}\n{FILE_REMOVED}", message.text));
+        }
+        for name in
+            message.files.iter_mut().filter_map(|file| file.name.as_mut()).chain(event.data.get_mut(SUBJECT))
+        {
+            hide(name, Boundary::Word);
+        }
+        if let Some(envelope) = &mut message.envelope {
+            hide(&mut envelope.subject, Boundary::Word);
+            if has_quote || !erased.is_empty() || hide(&mut envelope.probe, Boundary::Word) {
+                envelope.omit_html(HtmlOmitted::Redacted);
+            }
+        }
+        Ok(())
+    }
+}

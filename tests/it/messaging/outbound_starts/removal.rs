@@ -1,0 +1,274 @@
+//! What is redacted, erased or deleted leaves related conversations, lists and later email too.
+
+use std::future::ready;
+use std::net::TcpListener;
+
+use jiff::Timestamp;
+use serde_json::{Value, json};
+
+use super::{Shop, act, post, session_of};
+use crate::admin::access_export::{export, text};
+use crate::admin::support::admin;
+use crate::api::outbound::SECRET;
+use crate::support::Agent;
+use crate::support::http::ask;
+use crate::support::wait::until;
+
+const CLEO: &str = "cleo@example.org";
+const PLAIN: &str = "[service.plain]\nunit = 'demo'\nqueue = 'support'\nasync = true\ninbox = false\n";
+
+impl Shop {
+    /// An unverified conversation and a verified one of the same contact.
+    async fn unlike_pair(&self) -> (String, String) {
+        let (source, target) = (self.email("none", CLEO, "Lid").await, self.email("pass", CLEO, "Pot").await);
+        let contact = json!({"contact_id": self.event(&target, "identified").await["contact_id"]});
+        act(&Agent::sign_in(&self.node, "sue").await, &source, "identify", contact).await;
+        (source, target)
+    }
+
+    async fn merge_pair(&self, source: &str, target: &str) {
+        self.merge(source, target, json!({"confirm": [CLEO]})).await.good();
+        self.record_in(source, "closed").await;
+    }
+
+    /// Redacts a word in the first event that has it in this field.
+    async fn redact(&self, session: &str, field: &str, word: &str) {
+        let read = |event: &Value| {
+            let text = field.strip_prefix("data.").map_or(&event[field], |key| &event["set"][key]);
+            Some((event["seq"].clone(), text.as_str()?.find(word)?))
+        };
+        let (seq, start) = self.events(session).await.iter().find_map(read).expect("the word");
+        let body = json!({"field": field, "ranges": [{"start": start, "end": start + word.len()}]});
+        let sue = Agent::sign_in(&self.node, "sue").await;
+        post(&sue, &format!("/v1/sessions/{session}/messages/{seq}/redact"), body).await.good();
+    }
+
+    /// Delivers an email whose first part is `text`, and whose others are files with a name and a content.
+    async fn deliver_files(&self, dmarc: &str, headers: &str, text: &str, files: &[(&str, &str)]) {
+        let part = |(name, content): &(&str, &str)| {
+            format!(
+                "--b\r\nContent-Type: text/plain\r\nContent-Disposition: attachment; filename={name}\r\n\r\n\
+                 {content}\r\n"
+            )
+        };
+        let email = format!(
+            "Authentication-Results: mx.example.com; dmarc={dmarc} header.from=example.org\r\n\
+             From: {CLEO}\r\nTo: help@example.com\r\n{headers}\r\n\
+             Content-Type: multipart/mixed; boundary=b\r\n\r\n\
+             --b\r\nContent-Type: text/plain\r\n\r\n{text}\r\n{}--b--\r\n",
+            files.iter().map(part).collect::<String>()
+        );
+        assert_eq!(ask("POST", &self.inbox).json(&json!(email)).send().await.status, 200);
+    }
+
+    /// Waits for the conversation with this file.
+    async fn session_with_file(&self, name: &str) -> String {
+        until(name, || async {
+            for record in self.get("/v1/records").await["records"].as_array()? {
+                let session = record["session"].as_str()?;
+                if self.events(session).await.iter().any(|it| it["kind"] == "file" && it["name"] == name) {
+                    return Some(session.to_owned());
+                }
+            }
+            None
+        })
+        .await
+    }
+
+    async fn assert_lacks(&self, session: &str, words: &[&str]) {
+        let stored = Value::from(self.events(session).await).to_string().to_lowercase();
+        assert!(words.iter().all(|word| !stored.contains(word)), "{words:?} in {stored}");
+    }
+}
+
+/// A mailbox dates an email in seconds, and one from before an erasure counts as a redelivery.
+async fn next_second() {
+    let due = Timestamp::now().as_millisecond() + 1_000;
+    until("the next second", || ready((Timestamp::now().as_millisecond() > due).then_some(()))).await;
+}
+
+#[tokio::test]
+async fn an_unknown_outcome_withholds_writes_after_a_merge_and_in_a_forward() {
+    let silent = TcpListener::bind("127.0.0.1:0").expect("a port");
+    let tables = format!(
+        "[webhook.shop]\nurl = 'http://{}'\nsecret = '{SECRET}'\n[action.refund]\nwebhook = 'shop'\n\
+         units = ['demo']\ndescription = 'Refunds.'\neffect = 'write'\nwithin = '2s'\nconfirm = 'Refund?'\n",
+        silent.local_addr().expect("an address")
+    );
+    let shop = Shop::start_with("team", &tables).await;
+    let sue = Agent::sign_in(&shop.node, "sue").await;
+    let refund = async |session: &str| {
+        act(&sue, session, "actions", json!({"action": "refund", "arguments": {}})).await;
+        let is_end = |event: &Value| event["step"] == "ended";
+        until("the end", || async { shop.events(session).await.into_iter().find(is_end) }).await
+    };
+    let (source, target) = shop.unlike_pair().await;
+    // Without a verified link to the contact, only the merge relates it to the target.
+    let other = shop.email("none", CLEO, "Pan").await;
+    assert_eq!(refund(&other).await["outcome"], "unknown");
+    shop.merge(&other, &source, json!({})).await.good();
+    shop.merge_pair(&source, &target).await;
+    let seq = shop.event(&target, "message").await["seq"].clone();
+    let forward = session_of(&shop.forward(&sue, &target, &[&seq], "Look").await);
+    for session in [&target, &forward] {
+        assert_eq!(refund(session).await["why"], "earlier_unknown");
+    }
+}
+
+#[tokio::test]
+async fn a_redaction_reaches_the_emails_of_a_merged_thread_and_those_that_arrive_later() {
+    let shop = Shop::start("team").await;
+    let source = shop.receive(CLEO, "Subject: Lid numbat", "Try quokka or wombat").await;
+    let target = shop.email("pass", CLEO, "Pot").await;
+    shop.redact(&source, "text", "wombat").await;
+    shop.merge_pair(&source, &target).await;
+    shop.deliver("pass", CLEO, "Subject: Re: Lid numbat", "> Try quokka\n\nAny news").await;
+    assert_eq!(shop.session_with("Any news").await, target);
+    shop.redact(&source, "text", "quokka").await;
+    shop.redact(&source, "data.customer.subject", "numbat").await;
+    shop.assert_lacks(&target, &["quokka", "numbat"]).await;
+    shop.deliver("pass", CLEO, "Subject: Re: Pot", "> Try quokka or wombat\n\nStill waiting").await;
+    assert_eq!(shop.session_with("Still waiting").await, target);
+    shop.assert_lacks(&target, &["quokka", "wombat"]).await;
+}
+
+#[tokio::test]
+async fn an_access_export_has_the_customers_email_that_a_merge_made_a_note() {
+    let shop = Shop::start("team").await;
+    let (source, target) = shop.unlike_pair().await;
+    shop.merge_pair(&source, &target).await;
+    act(&shop.ann, &target, "notes", json!({"text": "She is a nuisance"})).await;
+    shop.deliver_files("none", "Subject: Re: Lid", "It is the red lid", &[("lid.txt", "Size nine")]).await;
+    assert_eq!(shop.session_with_file("lid.txt").await, target);
+    let exported = text(&export(&shop.node, &json!({"session": target})).await, "conversations/", "");
+    assert!(exported.contains("It is the red lid") && exported.contains("Size nine"), "{exported}");
+    assert!(!exported.contains("nuisance"), "{exported}");
+    let without = text(&export(&shop.node, &json!({"session": target, "exclude": [source]})).await, "", "");
+    assert!(!without.contains("red lid") && !without.contains("Size nine"), "{without}");
+}
+
+#[tokio::test]
+async fn a_marked_sender_reaches_the_open_target_of_a_merge() {
+    let shop = Shop::start("team").await;
+    let source = shop.email("pass", CLEO, "Lid").await;
+    let (target, spam) = (shop.email("pass", CLEO, "Pot").await, shop.email("pass", CLEO, "Offer").await);
+    shop.merge_pair(&source, &target).await;
+    act(&shop.ann, &spam, "conclude", json!({"spam": true})).await;
+    shop.record_in(&spam, "closed").await;
+    shop.deliver("pass", CLEO, "Subject: Bargain", "Buy now").await;
+    assert_eq!(shop.receive(CLEO, "Subject: Re: Lid", "It is the red lid").await, target);
+    assert_eq!(shop.get("/v1/records").await["records"].as_array().map(Vec::len), Some(3));
+}
+
+#[tokio::test]
+async fn a_later_email_is_cleaned_of_redacted_text_in_every_service() {
+    for service in ["team", "plain"] {
+        let shop = Shop::start_with(service, PLAIN).await;
+        let first = shop.receive(CLEO, "Subject: PIN 4711", "My password is Quokka Wombat!9").await;
+        shop.redact(&first, "text", "Quokka Wombat!9").await;
+        shop.redact(&first, "data.customer.subject", "4711").await;
+        act(&Agent::sign_in(&shop.node, "sue").await, &first, "close", json!({})).await;
+        shop.record_in(&first, "closed").await;
+        let quote = "Order 47110 is late\n\n> My password is quokka\n> wombat!9";
+        let files = [("4711.txt", "One"), ("last.txt", "Two")];
+        shop.deliver_files("pass", "Subject: Re: PIN 4711", quote, &files).await;
+        let later = shop.session_with_file("last.txt").await;
+        let text = shop.event(&later, "message").await["text"].clone();
+        assert_eq!(text, "Order 47110 is late\n\n> My password is ******\n**********");
+        shop.assert_lacks(&later, &["quokka", "pin 4711", "4711.txt"]).await;
+        shop.receive("kim@example.org", "Subject: PIN 4711", "Mine is 4711").await;
+    }
+}
+
+#[tokio::test]
+async fn an_answer_to_an_erased_conversation_loses_its_text_subject_and_files_in_every_service() {
+    for (service, answers_us) in [("team", true), ("plain", true), ("plain", false)] {
+        let shop = Shop::start_with(service, PLAIN).await;
+        let headers = "Subject: Numbat\r\nMessage-ID: <first@example.org>";
+        shop.deliver_files("pass", headers, "My password is quokka", &[("scan.txt", "Passport")]).await;
+        let first = shop.session_with_file("scan.txt").await;
+        let sue = Agent::sign_in(&shop.node, "sue").await;
+        act(&sue, &first, "pull", json!({})).await;
+        act(&sue, &first, "messages", json!({"text": "We have reset wombat"})).await;
+        let ours = shop.reply_headers("We have reset").await.replace("Your email", "Numbat");
+        shop.erase(json!({"session": first}), 1).await;
+        next_second().await;
+        let headers = if answers_us {
+            ours.as_str()
+        } else {
+            "Subject: Re: Numbat\r\nIn-Reply-To: <first@example.org>"
+        };
+        let text = "> We have reset wombat\nIs it gone?\n> My password\n> is quokka\nPlease confirm";
+        shop.deliver_files("pass", headers, text, &[("copy.txt", "Passport"), ("new.txt", "Receipt")]).await;
+        let later = shop.session_with_file("new.txt").await;
+        shop.assert_lacks(&later, &["quokka", "wombat", "numbat", "copy.txt"]).await;
+        let stored = shop.event(&later, "message").await["text"].to_string();
+        assert!(
+            ["Is it gone?", "Please confirm", "[File with"].iter().all(|it| stored.contains(it)),
+            "{stored}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn deleting_a_file_deletes_it_in_every_forward() {
+    let shop = Shop::start("team").await;
+    let (customer, _) = shop.chat("Cleo", "See the files").await;
+    let mut seqs = Vec::new();
+    let with_token = format!("https://shop.example/chat#token={}", customer.token);
+    for (name, content) in [("a.txt", "Passport"), ("b.txt", with_token.as_str()), ("c.txt", "Receipt")] {
+        let upload = customer.ask("POST", &format!("/files?name={name}")).text(content.to_owned());
+        seqs.push(upload.send().await.good()["seq"].clone());
+    }
+    let files = async |session: &str| -> Vec<Value> {
+        let events = shop.events(session).await;
+        events.iter().filter(|it| it["kind"] == "file").map(|it| it["seq"].clone()).collect()
+    };
+    let copy = session_of(&shop.forward(&shop.ann, &customer.session, &Vec::from_iter(&seqs), "Look").await);
+    let selection = json!({"forward": {"session": copy, "messages": files(&copy).await}});
+    let second = session_of(&shop.write(&shop.ann, "lab@example.org", "And you?", selection).await);
+    act(&shop.ann, &copy, "conclude", json!({"dismiss": true})).await;
+    shop.record_in(&copy, "closed").await;
+    let path = format!("/v1/sessions/{}/files/{}", customer.session, seqs[0]);
+    assert_eq!(shop.ann.ask("DELETE", &path).send().await.status, 204);
+    assert_eq!(customer.ask("DELETE", &format!("/files/{}", seqs[1])).send().await.status, 204);
+    for session in [&copy, &second] {
+        let mut statuses = Vec::new();
+        for seq in files(session).await {
+            let link = admin(&shop.node, "GET", &format!("/v1/sessions/{session}/files/{seq}"));
+            statuses.push(link.send().await.status);
+        }
+        assert_eq!(statuses, [410, 410, 200]);
+    }
+}
+
+#[tokio::test]
+async fn no_list_shows_a_redacted_subject_after_the_response() {
+    let shop = Shop::start("team").await;
+    let sue = Agent::sign_in(&shop.node, "sue").await;
+    for (path, word) in [("/v1/inbox?view=open&limit=", "numbat"), ("/v1/follow-ups?limit=", "quokka")] {
+        let session = shop.email("pass", &format!("{word} <{CLEO}>"), word).await;
+        if path.contains("follow-ups") {
+            act(&sue, &session, "close", json!({})).await;
+        }
+        let events = shop.events(&session).await;
+        let seq_of = |is_wanted: fn(&Value) -> bool| {
+            events.iter().find(|it| is_wanted(it)).expect("it")["seq"].clone()
+        };
+        let texts = [
+            (seq_of(|it| it["set"]["customer.subject"].is_string()), "data.customer.subject"),
+            (seq_of(|it| it["type"] == "joined"), "nick"),
+            (seq_of(|it| it["type"] == "message"), "text"),
+        ];
+        let list = async |limit: u32| sue.ask("GET", &format!("{path}{limit}")).send().await.text;
+        until("the entry", || async { list(10).await.contains(word).then_some(()) }).await;
+        // Each limit has a shared page of its own, and this one is new.
+        assert!(list(20).await.contains(word));
+        for (seq, field) in texts {
+            let redact = format!("/v1/sessions/{session}/messages/{seq}/redact");
+            post(&sue, &redact, json!({"field": field})).await.good();
+        }
+        let listed = list(20).await;
+        assert!(listed.contains(&session) && !listed.contains(word), "{listed}");
+    }
+}
