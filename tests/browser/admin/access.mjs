@@ -18,7 +18,7 @@ unit = "shop"
 queue = "desk"
 async = true
 inbox = true
-timers = { absent_after = "1s", leave_after = "1s" }
+timers = { absent_after = "1s", leave_after = "2s" }
 ${account("ann", "admin")}${account("bob", "agent")}`;
 
 async function post(url, body, headers = {}) {
