@@ -43,13 +43,12 @@ function Request({ subject, onAccepted }: RequestProps) {
   const isConfirming = useSignal(false);
   const { value } = preview.resource.data;
   const isHeld = value?.contact_held || value?.conversations.some(({ held }) => held);
+  const mailboxes = value?.mailboxes?.map((name) => entryName({ section: "channel", name })).join(", ");
   return (
     <>
       <Preview preview={preview} />
       {preview.excludesForward && <Notice kind="warning">{t("erasure.forwardExcluded")}</Notice>}
-      {!!value?.mailboxes?.length && (
-        <p>{t("erasure.mailboxes", { names: value.mailboxes.map((name) => entryName({ section: "channel", name })).join(", ") })}</p>
-      )}
+      {mailboxes && <p>{t("erasure.mailboxes", { names: mailboxes })}</p>}
       {isHeld && <Notice kind="warning">{t("erasure.held")}</Notice>}
       {value && (
         <div>
