@@ -38,7 +38,7 @@ use self::run::Run;
 const SEEDS: u64 = 5;
 const NIGHTLY_SEEDS: u64 = 200;
 /// A seed often waits for the node.
-const CONCURRENT_SEEDS: usize = 3;
+const CONCURRENT_SEEDS: usize = 4;
 const STEPS: usize = 60;
 const STEPS_AFTER_SCENES: usize = 10;
 
