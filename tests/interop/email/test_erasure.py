@@ -173,12 +173,11 @@ class Erasure(unittest.TestCase):
         with servers.dovecot_killed():
             path = request({"session": session})
             until("the error", lambda: (it := node.call(path)).get("last_error") or it["certificates"])
-            self.assertRegex(node.call(path).get("last_error", ""), "mailbox of `basic`.*unavailable")
-            self.assertEqual(
-                (node.call(path)["certificates"], status(f"/v1/records/{session}/transcript")), (0, 410)
-            )
+            waiting, transcript = node.call(path), status(f"/v1/records/{session}/transcript")
             node.kill()
         node.start()
+        self.assertRegex(waiting.get("last_error", ""), "mailbox of `basic`.*unavailable")
+        self.assertEqual((waiting["certificates"], transcript), (0, 410))
         finish(path)
         self.assertEqual((copies("dingo", "basic"), copies("bilby", "basic")), ([], ["INBOX", "Processed"]))
         self.assertEqual(servers.count("basic", "Processed"), 1)
