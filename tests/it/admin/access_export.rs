@@ -10,6 +10,8 @@ use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
 const TABLES: &str = r#"
+[privacy]
+separate_units = false
 [unit.other]
 title = "Other"
 [queue.other]

@@ -67,7 +67,8 @@ async fn import_file(node: &Node, query: &str, file: &str) -> String {
 
 #[tokio::test]
 async fn a_row_joins_a_contact_of_another_unit_only_if_it_is_certainly_the_same_person() {
-    let node = Plan::new().center(&(center() + &released_tables() + OTHER_UNIT)).start().await;
+    let text = center() + &released_tables() + OTHER_UNIT + "[privacy]\nseparate_units = false\n";
+    let node = Plan::new().center(&text).start().await;
     chat(&node, "Stanley", Value::Null, json!({"email": "vera@example.com"})).await;
     import(&node, "20001,Alma,alma@example.com,").await;
     import(&node, "20002,Cora,cora@example.com,").await;
