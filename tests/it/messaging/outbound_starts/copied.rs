@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::{Shop, act, post};
-use crate::restore::copy_story::{ENCRYPTED, configure, copy, target};
+use crate::restore::copy_story::{ENCRYPTED, copy, target};
 use crate::support::Agent;
 
 #[tokio::test]
@@ -13,7 +13,8 @@ async fn the_follow_up_of_an_email_is_answered_from_a_copy_of_the_store() {
     act(&shop.ann, &session, "conclude", json!({})).await;
     shop.record_in(&session, "closed").await;
     assert!(shop.node.stop().await.success());
-    configure(shop.node.scratch(), "");
+    let settings = format!("store.directory = '{}'", shop.node.data().display());
+    std::fs::write(shop.node.scratch().join("holdfast.toml"), settings).unwrap();
     let mut new = target(ENCRYPTED).await;
     copy(&shop.node, &new, 0, "Copied and verified").await;
     new.start_again().await;
