@@ -44,7 +44,14 @@ fn unpack(folder: &Path, data: &Path) {
 async fn clients_of_the_latest_release_get_unchanged_responses() {
     let folder = releases().pop().expect("a release");
     let node = plan(&folder).start().await;
-    let answers = Story::read(&folder, "requests.jsonl").play(node.addresses(), &mut names()).await;
+    let mut story = Story::read(&folder, "requests.jsonl");
+    // The only difference: a new store reports the newest storage level.
+    for line in story.lines.iter_mut().filter(|line| line.ask.contains(" /v1/admin/store")) {
+        if let Some(level) = line.answer.get_mut("level") {
+            *level = holdfast::center::level::NEWEST.into();
+        }
+    }
+    let answers = story.play(node.addresses(), &mut names()).await;
     answers.assert_as_recorded();
     lists::expect_all(&read(&folder, "metrics.txt"), &lists::metrics(&node).await);
     lists::expect_all(&read(&folder, "log-fields.txt"), &lists::log_fields(&node.log()));

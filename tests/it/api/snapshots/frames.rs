@@ -109,7 +109,7 @@ async fn exchange_messages(customer: &mut Recorder, agent: &mut Recorder, sessio
 
 #[tokio::test]
 async fn every_server_frame_matches_its_snapshot() {
-    let text = center().replacen("[service.support]", "[service.support]\ntyping_preview = true", 1)
+    let text = center().replacen("[service.sales]", "[service.sales]\ntyping_preview = true", 1)
         + "[mask.iban]\nlive = \"staff\"\n";
     let node = Plan::new().center(&text).start().await;
     let mut supervisor = Recorder::new("staff", Agent::sign_in(&node, "sue").await.socket().await);

@@ -3,10 +3,11 @@
 use serde_json::{Value, json};
 
 use super::{
-    ADMIN_KEY, AUDIT_KEY, OTHER_KEY, column, contact_of, create, customer, email, expect_history, finish,
-    get, post, start,
+    ADMIN_KEY, AUDIT_KEY, OTHER_KEY, center, column, contact_of, create, customer, email, expect_history,
+    finish, get, post, start,
 };
 use crate::support::Agent;
+use crate::support::node::{KEY, Plan};
 use crate::support::wait::until;
 
 type Route = (&'static str, String, Value);
@@ -131,7 +132,8 @@ async fn through_covers_one_whole_contact_until_the_conversation_stops() {
 
 #[tokio::test]
 async fn a_shared_contact_shows_each_unit_only_its_own_history_and_notes() {
-    let (node, staff) = start().await;
+    let node = Plan::new().center(&(center() + "[privacy]\nseparate_units = false\n")).start().await;
+    let staff = Agent::with_token(&node, KEY);
     let other = Agent::with_token(&node, OTHER_KEY);
     let ours = customer(&node, "support", json!({"email": "cleo@example.com", "order": "1"})).await;
     let contact = contact_of(&staff, &ours.session).await;
