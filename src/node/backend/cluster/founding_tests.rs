@@ -17,11 +17,11 @@ use holdfast_testkit::ports::Reserved;
 use parking_lot::Mutex;
 use tempfile::TempDir;
 
-use super::super::apply_initial_center;
 use super::super::edge_process::tests::{Process, port, until};
+use super::super::initial::initialize;
 use super::*;
 use crate::node::cli::demo;
-use crate::node::config::Found;
+use crate::node::config::{Found, StoreKind};
 use crate::node::temporary_store::store;
 
 /// A join timeout so long that waiting nodes never start a competing bootstrap, even on a busy machine.
@@ -110,8 +110,7 @@ impl Seat {
                 let inputs = Inputs { settings, runtime, rows, lifecycle, peer, fence_checks, join_within };
                 let member = super::start(inputs).await;
                 if let Ok(member) = &member {
-                    let center = Some(demo::CENTER.to_owned());
-                    apply_initial_center(member.router.as_ref(), &at, center)
+                    initialize(member.router.as_ref(), &*at, StoreKind::Cassandra, demo::Initial::Demo)
                         .await
                         .expect("the initial configuration should be applied");
                 }

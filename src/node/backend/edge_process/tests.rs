@@ -21,7 +21,8 @@ use tempfile::TempDir;
 use tower::ServiceExt as _;
 
 use super::super::super::cli::demo;
-use super::super::{Running, apply_initial_center, built, cluster};
+use super::super::initial::initialize;
+use super::super::{Running, built, cluster};
 use super::*;
 use crate::node::ops::ClusterAdmin;
 use crate::node::temporary_store::store;
@@ -120,13 +121,9 @@ async fn node_at(
             join_within,
         };
         let member = cluster::start(inputs).await.expect("the node should join its cluster");
-        apply_initial_center(
-            member.router.as_ref(),
-            &runtime,
-            join.is_empty().then(|| demo::CENTER.to_owned()),
-        )
-        .await
-        .expect("the initial configuration should be applied");
+        initialize(member.router.as_ref(), &*runtime, settings.store.kind, demo::Initial::Demo)
+            .await
+            .expect("the initial configuration should be applied");
         let admin = member.admin.clone();
         let location = crate::node::backend::restore::location(settings).expect("a directory");
         let decisions =
