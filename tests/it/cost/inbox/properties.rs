@@ -199,7 +199,13 @@ async fn lists_agree_with_owners_and_heads_hold_no_removed_text() {
         for round in 0..10 {
             println!("seed {seed}, round {round}");
             for step in 0..10 {
+                let began = tokio::time::Instant::now();
                 world.step(format!("Is parcel p{round}x{step} late?")).await;
+                // A redaction takes a second. All steps must start at multiples of the interval below.
+                let seconds = began.elapsed().as_secs();
+                if seconds > 0 {
+                    world.cluster.pass((7 - seconds) * 1_000).await;
+                }
             }
             // No timer is a multiple of this, so none fires during the check.
             world.cluster.pass(7_000).await;
