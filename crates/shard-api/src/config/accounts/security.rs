@@ -162,10 +162,16 @@ pub(crate) async fn end_links(rows: &dyn Rows, old: &Center, new: &Center) -> Re
     };
     let changed: Vec<&AgentId> =
         old.agents.keys().filter(|name| old.level >= LEVEL && state(old, name) != state(new, name)).collect();
+    // Creating a link stores the account's row, so most accounts need no write.
+    let end = |row: &mut AccountSecurity| {
+        if *row != AccountSecurity::default() {
+            row.link_generation += 1;
+        }
+    };
     for chunk in changed.chunks(CONCURRENT_UPDATES) {
         let mut updates = Vec::new();
         for agent in chunk {
-            updates.push(update(rows, agent, |row: &mut AccountSecurity| row.link_generation += 1));
+            updates.push(update(rows, agent, end));
         }
         try_join_all(updates).await?;
     }
