@@ -116,17 +116,20 @@ async function killInMidSentence(node, customer, agent) {
 
 /** What was said after a backup is gone when it is restored; both pages notice by themselves and go on. */
 async function restore(node, customer, agent) {
-  const backup = `${node.data}.backup`;
+  // As a snapshot of the whole disk. With the current decision log, the node requires a restore, which signs staff out.
+  const folders = [node.data, `${node.data}-decisions`];
   await node.kill();
-  await cp(node.data, backup, { recursive: true });
+  for (const folder of folders) await cp(folder, `${folder}.backup`, { recursive: true });
   await node.start();
   await customer.say("said after the backup");
   await agent.sees("said after the backup");
   await agent.say("answered after the backup");
   await customer.sees("answered after the backup");
   await node.kill();
-  await rm(node.data, { recursive: true });
-  await rename(backup, node.data);
+  for (const folder of folders) {
+    await rm(folder, { recursive: true });
+    await rename(`${folder}.backup`, folder);
+  }
   // The restored conversation grows to the event before the last that the agent's page knows, and that page comes back then.
   await agent.page.context().setOffline(true);
   await node.start();
