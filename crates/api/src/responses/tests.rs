@@ -51,7 +51,7 @@ fn customer_input_is_never_evaluated_as_a_template() {
     let mut summary = summary();
     let written =
         |summary: &Summary| find(&responses, &[], "", (&Known::of(summary, "Ann"), 1)).found.remove(0).text;
-    assert_eq!(written(&summary), "Dear {{ 7 * 7 }}, 4711.");
+    assert_eq!(written(&summary), r"Dear {{ 7 \* 7 }}, 4711.");
     summary.parties.clear();
     assert_eq!(written(&summary), "Dear customer, 4711.");
 }
