@@ -203,9 +203,7 @@ async fn lists_agree_with_owners_and_heads_hold_no_removed_text() {
                 world.step(format!("Is parcel p{round}x{step} late?")).await;
                 // A redaction takes a second. All steps must start at multiples of the interval below.
                 let seconds = began.elapsed().as_secs();
-                if seconds > 0 {
-                    world.cluster.pass((7 - seconds) * 1_000).await;
-                }
+                world.cluster.pass((seconds.next_multiple_of(7) - seconds) * 1_000).await;
             }
             // No timer is a multiple of this, so none fires during the check.
             world.cluster.pass(7_000).await;
