@@ -116,7 +116,7 @@ async function killInMidSentence(node, customer, agent) {
 
 /** What was said after a backup is gone when it is restored; both pages notice by themselves and go on. */
 async function restore(node, customer, agent) {
-  // As a snapshot of the whole disk. With the current decision log, the node requires a restore, which signs staff out.
+  // The log is rolled back too. Otherwise the node requires `store restore`, which signs staff out.
   const folders = [node.data, `${node.data}-decisions`];
   await node.kill();
   for (const folder of folders) await cp(folder, `${folder}.backup`, { recursive: true });
