@@ -38,17 +38,15 @@ function h(e,t,n){let r=t===`open`&&d()
 }
 var g=`holdfast.site.reset`
 ,_=`holdfast.site.customer`
-,v=`holdfast.site.pages`
-,y=1600
-,b=3e5
-;function x(e,t,n){try{return n&&window[e].setItem(t,n),n===``&&window[e].removeItem(t),window[e].getItem(t)??``}catch{return``}}
-var S=window
-,C=function(){let e=document.currentScript
+,v=3e5
+;function y(e,t,n){try{return n&&window[e].setItem(t,n),n===``&&window[e].removeItem(t),window[e].getItem(t)??``}catch{return``}}
+var b=window
+,x=function(){let e=document.currentScript
 ;return e?.src?e:[...document.querySelectorAll(`script[src*="/chat.js"]`)].pop()??null}()
-,w=S.Holdfast
-,T=Array.isArray(w)?w:[]
-;if(C&&w&&!Array.isArray(w))w.use(r(C));
-else if(C){let t=function(t){let n=document.createElement(`div`)
+,S=b.Holdfast
+,C=Array.isArray(S)?S:[]
+;if(x&&S&&!Array.isArray(S))S.use(r(x));
+else if(x){let t=function(t){let n=document.createElement(`div`)
 ,r=document.createElement(`button`)
 ,a=document.createElement(`span`)
 ,o=[]
@@ -58,66 +56,63 @@ else if(C){let t=function(t){let n=document.createElement(`div`)
 ,u=!1
 ,d=!1
 ,p=0
-,S=0
-,C=``
-,w
-,T=e=>`holdfast.${e}.${t.service}`
-,E=(e,t)=>x(`sessionStorage`,T(e),t?`1`:``)
-,D=e=>!!x(`sessionStorage`,T(e))
-,O=e=>{let t=`${Math.floor(Date.now()/b)}`
-;return x(`sessionStorage`,T(e))!==t&&!!x(`sessionStorage`,T(e),t)}
-,k=()=>{document.body&&!n.isConnected&&document.body.append(n),c&&!c.isConnected&&document.documentElement.append(c)
+,b=0
+,x=``
+,S
+,C=e=>`holdfast.${e}.${t.service}`
+,w=(e,t)=>y(`sessionStorage`,C(e),t?`1`:``)
+,T=e=>!!y(`sessionStorage`,C(e))
+,E=e=>{let t=`${Math.floor(Date.now()/v)}`
+;return y(`sessionStorage`,C(e))!==t&&!!y(`sessionStorage`,C(e),t)}
+,D=()=>{document.body&&!n.isConnected&&document.body.append(n),c&&!c.isConnected&&document.documentElement.append(c)
 }
-,A=(e,t)=>{for(let[n,r]
+,O=(e,t)=>{for(let[n,r]
 of[...s])n===e&&r(t)
 }
-,j=e=>{l&&c?.contentWindow?.postMessage(e,t.origin.origin)
+,k=e=>{l&&c?.contentWindow?.postMessage(e,t.origin.origin)
 }
-,M=e=>{e.at=Date.now(),o.push(e),j(e)
+,A=e=>{e.at=Date.now(),o.push(e),k(e)
 }
-,N=()=>Number(C||x(`localStorage`,g))
-,P=()=>N()&&j({holdfast:`reset`,at:N()})
-,F=()=>{c?c.style.opacity=`0`:L(),I()
+,j=()=>Number(x||y(`localStorage`,g))
+,M=()=>j()&&k({holdfast:`reset`,at:j()})
+,N=()=>{c?c.style.opacity=`0`:F(),P()
 }
-,I=()=>{let e=t.label||`Chat with us`
+,P=()=>{let e=t.label||`Chat with us`
 ;c&&(c.title=e,h(c,u?`open`:d?`peek`:`closed`,t)),m(r,t,!u||!l),r.setAttribute(`aria-expanded`,`${u}`),r.setAttribute(`aria-label`,e+(p?` (${p})`:``)),a.textContent=`${t.label}${p?` (${p})`:``}`.trim()
 }
-,L=()=>{let e=c??document.createElement(`iframe`)
-;e.name=`holdfast-loader`,e.allow=`autoplay`,e.src=i(t),c=e,l=!1,k(),setTimeout(()=>{!l&&c===e&&S++<5&&L()
+,F=()=>{let e=c??document.createElement(`iframe`)
+;e.name=`holdfast-loader`,e.allow=`autoplay`,e.src=i(t),c=e,l=!1,D(),setTimeout(()=>{!l&&c===e&&b++<5&&F()
 },8e3)
 }
-,R=e=>{e!==u&&(u=e,d=!1,e&&!c&&L(),E(`open`,e),I(),j({holdfast:`shown`,on:e}),(e&&c?c:r).focus(),A(e?`open`:`close`))
+,I=e=>{e!==u&&(u=e,d=!1,e&&!c&&F(),w(`open`,e),P(),k({holdfast:`shown`,on:e}),(e&&c?c:r).focus(),O(e?`open`:`close`))
 }
-,z=()=>{u=D(`open`);
-let e=x(`localStorage`,T(`kept`))&&O(`kept`)
-;(u||D(`talking`)||D(`unread`)||e||N())&&L(),k(),I()
+,L=()=>{u=T(`open`);
+let e=y(`localStorage`,C(`kept`))&&E(`kept`)
+;(u||T(`talking`)||T(`unread`)||e||j())&&F(),D(),P()
 }
-,B={ready:()=>{l=!0,P(),o.forEach(j),j({holdfast:`shown`,on:u,identifies:x(`localStorage`,v).includes(e(location.pathname))})
-},reset:()=>{C=x(`localStorage`,g,``)
-},customer:({hash:e})=>{x(`localStorage`,_,`${e}`),c&&(c.style.opacity=``)
-},track:()=>{let e=()=>document.hidden||j({holdfast:`page`,page:location.origin+location.pathname})
-;clearInterval(w),w=setInterval(e,1e3),e()
-},close:()=>R(!1),open:()=>R(!0),peek:({on:e})=>{d=!!e
+,R={ready:()=>{l=!0,M(),o.forEach(k),k({holdfast:`shown`,on:u})
+},reset:()=>{x=y(`localStorage`,g,``)
+},customer:({hash:e})=>{y(`localStorage`,_,`${e}`),c&&(c.style.opacity=``)
+},track:()=>{let e=()=>document.hidden||k({holdfast:`page`,page:location.origin+location.pathname})
+;clearInterval(S),S=setInterval(e,1e3),e()
+},close:()=>I(!1),open:()=>I(!0),peek:({on:e})=>{d=!!e
 },unread:({count:e})=>{let t=p
-;((p=Number(e)||0)||t)&&E(`unread`,p>0),A(`unread`,p)
-},kept:({on:e})=>{x(`localStorage`,T(`kept`),e?`1`:``),e||E(`unread`,!1)
-},talking:({on:e})=>{!!e!==D(`talking`)&&A(e?`started`:`ended`),E(`talking`,!!e)
+;((p=Number(e)||0)||t)&&w(`unread`,p>0),O(`unread`,p)
+},kept:({on:e})=>{y(`localStorage`,C(`kept`),e?`1`:``),e||w(`unread`,!1)
+},talking:({on:e})=>{!!e!==T(`talking`)&&O(e?`started`:`ended`),w(`talking`,!!e)
 }}
-;addEventListener(`message`,({origin:e,source:n,data:r})=>{c&&n===c.contentWindow&&e===t.origin.origin&&(B[r?.holdfast]?.(r),I())
-}),n.attachShadow({mode:`open`}).append(r),r.type=`button`,r.append(f(),a),r.onclick=()=>R(!u),addEventListener(`resize`,I),addEventListener(`DOMContentLoaded`,k);
-let V=new MutationObserver(k)
+;addEventListener(`message`,({origin:e,source:n,data:r})=>{c&&n===c.contentWindow&&e===t.origin.origin&&(R[r?.holdfast]?.(r),P())
+}),n.attachShadow({mode:`open`}).append(r),r.type=`button`,r.append(f(),a),r.onclick=()=>I(!u),addEventListener(`resize`,P),addEventListener(`DOMContentLoaded`,D);
+let z=new MutationObserver(D)
 ;for(let e
- of[document,document.documentElement])V.observe(e,{childList:!0});
-return z(),{open:()=>R(!0),close:()=>R(!1),identify:t=>{let n=e(location.pathname)
-,r=n+x(`localStorage`,v).replace(n,``)
-;t?.token&&x(`localStorage`,v,r.slice(0,y));
-let i=x(`localStorage`,_)
-;i&&t?.token&&i!==e(`${t.token}`)&&F(),t?.token&&O(`identified`)&&!c&&(L(),I()),M({holdfast:`identify`,known:t})
-},reset:()=>{o=[],E(`identified`,!1),C=`${Date.now()}`,x(`localStorage`,g,C),F(),P()
-},set:e=>M({holdfast:`set`,data:e}),on:(e,t)=>{let n=[e,t]
-;return s.push(n),()=>void s.splice(s.indexOf(n),1)},use:e=>{e.service!==t.service&&(t=e,clearInterval(w),c?.remove(),c=void 0,p=0,z())
-}}}(r(C))
-;S.Holdfast=t;
+ of[document,document.documentElement])z.observe(e,{childList:!0});
+return L(),{open:()=>I(!0),close:()=>I(!1),identify:t=>{let n=y(`localStorage`,_)
+;n&&t?.token&&n!==e(`${t.token}`)&&N(),t?.token&&E(`identified`)&&!c&&(F(),P()),A({holdfast:`identify`,known:t})
+},reset:()=>{o=[],w(`identified`,!1),x=`${Date.now()}`,y(`localStorage`,g,x),N(),M()
+},set:e=>A({holdfast:`set`,data:e}),on:(e,t)=>{let n=[e,t]
+;return s.push(n),()=>void s.splice(s.indexOf(n),1)},use:e=>{e.service!==t.service&&(t=e,clearInterval(S),c?.remove(),c=void 0,p=0,L())
+}}}(r(x))
+;b.Holdfast=t;
 for(let[e,...n]
-of T)t[e](...n)
+of C)t[e](...n)
 }})();

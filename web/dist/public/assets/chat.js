@@ -222,44 +222,44 @@ var k
 ;A.__h&&A.__h(pe,t,ge||e),ge=0;
 var n=pe.__H||(pe.__H={__:[],__h:[]})
 ;return n.__[t]||(n.__[t]={})}
-function ot(e,t){var n=at(3)
-;!A.__s&&en(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,pe.__H.__h.push(n))
+function j(e,t){var n=at(3)
+;!A.__s&&_t(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,pe.__H.__h.push(n))
 }
-function st(e,t){var n=at(4)
-;!A.__s&&en(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,pe.__h.push(n))
+function ot(e,t){var n=at(4)
+;!A.__s&&_t(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,pe.__h.push(n))
 }
-function ct(e){return ge=5,lt(function(){return{current:e}},[])}
-function lt(e,t){var n=at(7)
-;return en(n.__H,t)&&(n.__=e(),n.__H=t),n.__}
-function ut(){for(var e=at(11)
+function st(e){return ge=5,ct(function(){return{current:e}},[])}
+function ct(e,t){var n=at(7)
+;return _t(n.__H,t)&&(n.__=e(),n.__H=t),n.__}
+function lt(){for(var e=at(11)
 ,t=pe.__v
 ;!e.__;){var n=t.__c||t
 ,r=n.__m||!t.__&&(n.__m=[`P0`,0])
 ;r&&(e.__=r[0]+`-`+r[1]++),t=t.__
 }return e.__}
-function dt(e){for(var t
+function ut(e){for(var t
 ,n=[]
-,r=function(){try{gt(t)
+,r=function(){try{ht(t)
 }catch(r){e?A.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=function(){throw r},n.push(t))
 }}
 ;t=et.shift();)r();
 et=n
 }
-function ft(){var e
-;do for(dt(1);e=_e.shift();){var t=e.__H
-;if(e.__P&&t)try{t.__h.some(gt),t.__h.some(_t),t.__h=[]
+function dt(){var e
+;do for(ut(1);e=_e.shift();){var t=e.__H
+;if(e.__P&&t)try{t.__h.some(ht),t.__h.some(gt),t.__h=[]
 }catch(n){t.__h=[],A.__e(n,e.__v)
 }}while(et.length)}
-A.__k=dt,A.__r=function(e){tt&&tt(e);
+A.__k=ut,A.__r=function(e){tt&&tt(e);
 var t=e.__c
 ,n=t.__H
-;n&&(pe==t?t.__h=[]:(n.__h.some(gt),n.__h.some(_t)),n.__h=[],n.__.some(function(e){e.__N&&(e.__=e.__N),e.u=e.__N=void 0
+;n&&(pe==t?t.__h=[]:(n.__h.some(ht),n.__h.some(gt)),n.__h=[],n.__.some(function(e){e.__N&&(e.__=e.__N),e.u=e.__N=void 0
 })),pe=t,k=0
 },A.diffed=function(e){nt&&nt(e);
 var t=e.__c
-;t&&t.__H&&(t.__H.__h.length&&ht(_e.push(t)),t.__H.__.some(function(e){e.u&&(e.__H=e.u)
+;t&&t.__H&&(t.__H.__h.length&&mt(_e.push(t)),t.__H.__.some(function(e){e.u&&(e.__H=e.u)
 })),pe=null
-},A.__c=function(e,t){t.some(function(e){try{e.__h.some(gt),e.__h=e.__h.filter(function(e){return!e.__||_t(e)})
+},A.__c=function(e,t){t.some(function(e){try{e.__h.some(ht),e.__h=e.__h.filter(function(e){return!e.__||gt(e)})
 }catch(t){e.__h=[function(){throw t}]
 }}),rt&&rt(e,t)
 },A.unmount=function(e){it&&it(e);
@@ -268,171 +268,171 @@ var t
 ,r=e.__c
 ;r&&r.__H&&(r.__H.__.some(function(r){try{if(r.__P&&r.__c){if(n===void 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;
 n&&=n.__c
-}r.__P=n,ht(et.push(r))
-}else gt(r)
+}r.__P=n,mt(et.push(r))
+}else ht(r)
 }catch(e){t=e
 }}),r.__H=void 0,t&&A.__e(t,r.__v))
 };
-var pt=typeof requestAnimationFrame==`function`
-;function mt(e){var t=function(){clearTimeout(n),pt&&cancelAnimationFrame(r),setTimeout(e)
+var ft=typeof requestAnimationFrame==`function`
+;function pt(e){var t=function(){clearTimeout(n),ft&&cancelAnimationFrame(r),setTimeout(e)
 }
 ,n=setTimeout(t,35)
-,r=pt&&requestAnimationFrame(t)
+,r=ft&&requestAnimationFrame(t)
 }
-function ht(e){e!=1&&me==A.requestAnimationFrame||((me=A.requestAnimationFrame)||mt)(ft)
+function mt(e){e!=1&&me==A.requestAnimationFrame||((me=A.requestAnimationFrame)||pt)(dt)
 }
-function gt(e){var t=e.__c
+function ht(e){var t=e.__c
 ;typeof t==`function`&&(e.__c=void 0,t())
 }
-function _t(e){e.__c=e.__()
+function gt(e){e.__c=e.__()
 }
-function en(e,t){return!e||e.length!=t.length||t.some(function(t,n){return!he(t,e[n])})}
-var tn=Symbol.for(`preact-signals`)
-;function nn(){if(cn>1)cn--;
+function _t(e,t){return!e||e.length!=t.length||t.some(function(t,n){return!he(t,e[n])})}
+var en=Symbol.for(`preact-signals`)
+;function tn(){if(sn>1)sn--;
 else{var e
 ,t=!1
-;for((function(){var e=fn
-;for(fn=void 0;e!==void 0;){var t=e.S
+;for((function(){var e=dn
+;for(dn=void 0;e!==void 0;){var t=e.S
 ;if(t.v===e.v)for(var n=t.t
 ;n!==void 0;n=n.x)n.i===e.i&&(n.i=t.i);
 e=e.o
-}})();sn!==void 0;){var n=sn
-;for(sn=void 0,ln++;n!==void 0;){var r=n.u
-;if(n.u=void 0,n.f&=-3,!(8&n.f)&&hn(n))try{n.c()
+}})();on!==void 0;){var n=on
+;for(on=void 0,cn++;n!==void 0;){var r=n.u
+;if(n.u=void 0,n.f&=-3,!(8&n.f)&&mn(n))try{n.c()
 }catch(n){t||=(e=n,!0)
 }n=r
-}}if(ln=0,cn--,t)throw e}}
-function rn(e){if(cn>0)return e();dn=++un,cn++;
-try{return e()}finally{nn()
+}}if(cn=0,sn--,t)throw e}}
+function nn(e){if(sn>0)return e();un=++ln,sn++;
+try{return e()}finally{tn()
 }}
-var an
-,j=void 0
-;function on(e){var t=j
-,n=an
-;an=j=void 0;
-try{return e()}finally{j=t,an=n
+var rn
+,M=void 0
+;function an(e){var t=M
+,n=rn
+;rn=M=void 0;
+try{return e()}finally{M=t,rn=n
 }}
-var sn=void 0
+var on=void 0
+,sn=0
 ,cn=0
 ,ln=0
 ,un=0
-,dn=0
-,fn=void 0
-,pn=0
-;function mn(e){if(j!==void 0){var t=e.n
-;if(t===void 0||t.t!==j)return t={i:0,S:e,p:j.s,n:void 0,t:j,e:void 0,x:void 0,r:t},j.s!==void 0&&(j.s.n=t),j.s=t,e.n=t,32&j.f&&e.S(t),t;if(t.i===-1)return t.i=0,t.n!==void 0&&(t.n.p=t.p,t.p!==void 0&&(t.p.n=t.n),t.p=j.s,t.n=void 0,j.s.n=t,j.s=t),t}}
-function M(e,t){this.v=e,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=t?.watched,this.Z=t?.unwatched,this.name=t?.name
+,dn=void 0
+,fn=0
+;function pn(e){if(M!==void 0){var t=e.n
+;if(t===void 0||t.t!==M)return t={i:0,S:e,p:M.s,n:void 0,t:M,e:void 0,x:void 0,r:t},M.s!==void 0&&(M.s.n=t),M.s=t,e.n=t,32&M.f&&e.S(t),t;if(t.i===-1)return t.i=0,t.n!==void 0&&(t.n.p=t.p,t.p!==void 0&&(t.p.n=t.n),t.p=M.s,t.n=void 0,M.s.n=t,M.s=t),t}}
+function N(e,t){this.v=e,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=t?.watched,this.Z=t?.unwatched,this.name=t?.name
 }
-M.prototype.brand=tn,M.prototype.h=function(){return!0},M.prototype.S=function(e){var t=this
+N.prototype.brand=en,N.prototype.h=function(){return!0},N.prototype.S=function(e){var t=this
 ,n=this.t
-;n!==e&&e.e===void 0&&(e.x=n,this.t=e,n===void 0?on(function(){var e
+;n!==e&&e.e===void 0&&(e.x=n,this.t=e,n===void 0?an(function(){var e
 ;(e=t.W)==null||e.call(t)
 }):n.e=e)
-},M.prototype.U=function(e){var t=this
+},N.prototype.U=function(e){var t=this
 ;if(this.t!==void 0){var n=e.e
 ,r=e.x
-;n!==void 0&&(n.x=r,e.e=void 0),r!==void 0&&(r.e=n,e.x=void 0),e===this.t&&(this.t=r,r===void 0&&on(function(){var e
+;n!==void 0&&(n.x=r,e.e=void 0),r!==void 0&&(r.e=n,e.x=void 0),e===this.t&&(this.t=r,r===void 0&&an(function(){var e
 ;(e=t.Z)==null||e.call(t)
 }))
-}},M.prototype.subscribe=function(e){var t=this
-;return F(function(){var n=t.value
-;on(function(){return e(n)})
-},{name:`sub`})},M.prototype.valueOf=function(){return this.value},M.prototype.toString=function(){return this.value+``},M.prototype.toJSON=function(){return this.value},M.prototype.peek=function(){var e=this
-;return on(function(){return e.value})},Object.defineProperty(M.prototype,"value",{get:function(){var e=mn(this)
-;return e!==void 0&&(e.i=this.i),this.v},set:function(e){if(e!==this.v){if(ln>100)throw Error(`Cycle detected`);{let e=this
-;cn!==0&&ln===0&&e.l!==dn&&(e.l=dn,fn={S:e,v:e.v,i:e.i,o:fn})
-}this.v=e,this.i++,pn++,cn++;
+}},N.prototype.subscribe=function(e){var t=this
+;return I(function(){var n=t.value
+;an(function(){return e(n)})
+},{name:`sub`})},N.prototype.valueOf=function(){return this.value},N.prototype.toString=function(){return this.value+``},N.prototype.toJSON=function(){return this.value},N.prototype.peek=function(){var e=this
+;return an(function(){return e.value})},Object.defineProperty(N.prototype,"value",{get:function(){var e=pn(this)
+;return e!==void 0&&(e.i=this.i),this.v},set:function(e){if(e!==this.v){if(cn>100)throw Error(`Cycle detected`);{let e=this
+;sn!==0&&cn===0&&e.l!==un&&(e.l=un,dn={S:e,v:e.v,i:e.i,o:dn})
+}this.v=e,this.i++,fn++,sn++;
 try{for(var t=this.t
 ;t!==void 0;t=t.x)t.t.N()
-}finally{nn()
+}finally{tn()
 }}}});
-function N(e,t){return new M(e,t)}
-function hn(e){for(var t=e.s
+function P(e,t){return new N(e,t)}
+function mn(e){for(var t=e.s
 ;t!==void 0;t=t.n)if(t.S.i!==t.i||!t.S.h()||t.S.i!==t.i)return!0;return!1}
-function gn(e){for(var t=e.s
+function hn(e){for(var t=e.s
 ;t!==void 0;t=t.n){var n=t.S.n
 ;if(n!==void 0&&(t.r=n),t.S.n=t,t.i=-1,t.n===void 0){e.s=t;
 break}}}
-function _n(e){for(var t=e.s
+function gn(e){for(var t=e.s
 ,n=void 0
 ;t!==void 0;){var r=t.p
 ;t.i===-1?(t.S.U(t),r!==void 0&&(r.n=t.n),t.n!==void 0&&(t.n.p=r)):n=t,t.S.n=t.r,t.r!==void 0&&(t.r=void 0),t=r
 }e.s=n
 }
-function er(e,t){M.call(this,void 0,t),this.x=e,this.s=void 0,this.g=pn-1,this.f=4
+function _n(e,t){N.call(this,void 0,t),this.x=e,this.s=void 0,this.g=fn-1,this.f=4
 }
-er.prototype=new M,er.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===pn))return!0;if(this.g=pn,this.f|=1,this.i>0&&!hn(this))return this.f&=-2,!0;var e=j
-;try{gn(this),j=this;
+_n.prototype=new N,_n.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===fn))return!0;if(this.g=fn,this.f|=1,this.i>0&&!mn(this))return this.f&=-2,!0;var e=M
+;try{hn(this),M=this;
 var t=this.x()
 ;(16&this.f||this.v!==t||this.i===0)&&(this.v=t,this.f&=-17,this.i++)
 }catch(e){this.v=e,this.f|=16,this.i++
-}return j=e,_n(this),this.f&=-2,!0},er.prototype.S=function(e){if(this.t===void 0){this.f|=36;
+}return M=e,gn(this),this.f&=-2,!0},_n.prototype.S=function(e){if(this.t===void 0){this.f|=36;
 for(var t=this.s
 ;t!==void 0;t=t.n)t.S.S(t)
-}M.prototype.S.call(this,e)
-},er.prototype.U=function(e){if(this.t!==void 0&&(M.prototype.U.call(this,e),this.t===void 0)){this.f&=-33;
+}N.prototype.S.call(this,e)
+},_n.prototype.U=function(e){if(this.t!==void 0&&(N.prototype.U.call(this,e),this.t===void 0)){this.f&=-33;
 for(var t=this.s
 ;t!==void 0;t=t.n)t.S.U(t)
-}},er.prototype.N=function(){if(!(2&this.f)){this.f|=6;
+}},_n.prototype.N=function(){if(!(2&this.f)){this.f|=6;
 for(var e=this.t
 ;e!==void 0;e=e.x)e.t.N()
-}},Object.defineProperty(er.prototype,"value",{get:function(){if(1&this.f)throw Error(`Cycle detected`);var e=mn(this)
+}},Object.defineProperty(_n.prototype,"value",{get:function(){if(1&this.f)throw Error(`Cycle detected`);var e=pn(this)
 ;if(this.h(),e!==void 0&&(e.i=this.i),16&this.f)throw this.v;return this.v}});
-function P(e,t){return new er(e,t)}
-function tr(e){var t=e.j
-;if(e.j=void 0,typeof t==`function`){cn++;
-var n=j
-;j=void 0;
+function F(e,t){return new _n(e,t)}
+function er(e){var t=e.j
+;if(e.j=void 0,typeof t==`function`){sn++;
+var n=M
+;M=void 0;
 try{t()
-}catch(t){throw e.x=void 0,e.f&=-2,e.f|=8,nr(e),t}finally{j=n,nn()
+}catch(t){throw e.x=void 0,e.f&=-2,e.f|=8,tr(e),t}finally{M=n,tn()
 }}}
-function nr(e){for(var t=e.s
+function tr(e){for(var t=e.s
 ;t!==void 0;t=t.n)t.S.U(t);
-e.s=void 0,tr(e)
+e.s=void 0,er(e)
 }
-function rr(e){if(j!==this)throw Error(`Out-of-order effect`);_n(this),j=e,this.f&=-2;
-try{8&this.f&&nr(this)
-}finally{nn()
+function nr(e){if(M!==this)throw Error(`Out-of-order effect`);gn(this),M=e,this.f&=-2;
+try{8&this.f&&tr(this)
+}finally{tn()
 }}
-function ir(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,an&&an.push(this)
+function rr(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,rn&&rn.push(this)
 }
-ir.prototype.c=function(){var e=this.S()
+rr.prototype.c=function(){var e=this.S()
 ;try{if(8&this.f||this.x===void 0)return;var t=this.x()
 ;typeof t==`function`&&(this.j=t)
 }finally{e()
-}},ir.prototype.S=function(){if(1&this.f)throw Error(`Cycle detected`);this.f|=1,this.f&=-9,tr(this),gn(this),cn++;
-var e=j
-;return j=this,rr.bind(this,e)},ir.prototype.N=function(){2&this.f||(this.f|=2,this.u=sn,sn=this)
-},ir.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||nr(this)
-},ir.prototype.dispose=function(){this.d()
+}},rr.prototype.S=function(){if(1&this.f)throw Error(`Cycle detected`);this.f|=1,this.f&=-9,er(this),hn(this),sn++;
+var e=M
+;return M=this,nr.bind(this,e)},rr.prototype.N=function(){2&this.f||(this.f|=2,this.u=on,on=this)
+},rr.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||tr(this)
+},rr.prototype.dispose=function(){this.d()
 };
-function F(e,t){var n=new ir(e,t)
+function I(e,t){var n=new rr(e,t)
 ;try{n.c()
 }catch(e){throw n.d(),e}var r=n.d.bind(n)
 ;return r[Symbol.dispose]=r,r}
-var ar
-,or
-,sr=typeof window<`u`&&!!window.__PREACT_SIGNALS_DEVTOOLS__
-,cr=[]
-;F(function(){ar=this.N
+var ir
+,ar
+,or=typeof window<`u`&&!!window.__PREACT_SIGNALS_DEVTOOLS__
+,sr=[]
+;I(function(){ir=this.N
 })();
-function lr(t,n){e[t]=n.bind(null,e[t]||function(){})
+function cr(t,n){e[t]=n.bind(null,e[t]||function(){})
 }
-function ur(e){if(or){var t=or
-;or=void 0,t()
-}or=e&&e.S()
+function lr(e){if(ar){var t=ar
+;ar=void 0,t()
+}ar=e&&e.S()
 }
-function dr(e){var t=this
+function ur(e){var t=this
 ,r=e.data
-,i=I(r)
+,i=L(r)
 ;i.name=`ReactiveDom`,i.value=r;
-var a=lt(function(){for(var e=t
+var a=ct(function(){for(var e=t
 ,r=t.__v
 ;r=r.__;)if(r.__c){r.__c.__$f|=4;
-break}var a=P(function(){var e=i.value.value
+break}var a=F(function(){var e=i.value.value
 ;return e===0?0:!0===e?``:e||``})
-,o=P(function(){return!Array.isArray(a.value)&&!n(a.value)})
-,s=F(function(){if(this.N=hr,o.value){var t=a.value
+,o=F(function(){return!Array.isArray(a.value)&&!n(a.value)})
+,s=I(function(){if(this.N=mr,o.value){var t=a.value
 ;e.__v&&e.__v.__e&&e.__v.__e.nodeType===3&&(e.__v.__e.data=t)
 }})
 ,c=t.__$u.d
@@ -441,23 +441,23 @@ break}var a=P(function(){var e=i.value.value
 ,o=a[0]
 ,s=a[1]
 ;return o.value?s.peek():s.value}
-dr.displayName=`ReactiveTextNode`,Object.defineProperties(M.prototype,{constructor:{configurable:!0,value:y(x,null).constructor},type:{configurable:!0,value:dr},props:{configurable:!0,get:function(){var e=this
-;return{data:{get value(){return e.value}}}}},__b:{configurable:!0,value:1}}),lr(`__b`,function(e,t){if(ur(),typeof t.type==`string`){var n
+ur.displayName=`ReactiveTextNode`,Object.defineProperties(N.prototype,{constructor:{configurable:!0,value:y(x,null).constructor},type:{configurable:!0,value:ur},props:{configurable:!0,get:function(){var e=this
+;return{data:{get value(){return e.value}}}}},__b:{configurable:!0,value:1}}),cr(`__b`,function(e,t){if(lr(),typeof t.type==`string`){var n
 ,r=t.props
 ;for(var i
  in r)if(i!==`children`){var a=r[i]
-;a instanceof M&&(n||(t.__np=n={}),n[i]=a,r[i]=a.peek())
+;a instanceof N&&(n||(t.__np=n={}),n[i]=a,r[i]=a.peek())
 }}e(t)
-}),lr(`__r`,function(e,t){if(e(t),t.type!==x){ur();
+}),cr(`__r`,function(e,t){if(e(t),t.type!==x){lr();
 var n
 ,r=t.__c
 ;r&&(r.__$f&=-2,(n=r.__$u)===void 0&&(r.__$u=n=function(e,t){var n
-;return F(function(){n=this
+;return I(function(){n=this
 },{name:t}),n.c=e,n}(function(e){return function(){var t
-;sr&&((t=this.y)==null||t.call(this)),e.__$f|=1,e.setState({})
-}}(r),typeof t.type==`function`?t.type.displayName||t.type.name:``))),ur(n)
-}}),lr(`__e`,function(e,t,n,r){ur(),e(t,n,r)
-}),lr(`diffed`,function(e,t){ur();
+;or&&((t=this.y)==null||t.call(this)),e.__$f|=1,e.setState({})
+}}(r),typeof t.type==`function`?t.type.displayName||t.type.name:``))),lr(n)
+}}),cr(`__e`,function(e,t,n,r){lr(),e(t,n,r)
+}),cr(`diffed`,function(e,t){lr();
 var n
 ;if(typeof t.type==`string`&&(n=t.__e)){var r=t.__np
 ,i=t.props
@@ -468,17 +468,17 @@ var n
 }if(r)for(var c
  in a||(a={},n.U=a),r){var l=a[c]
 ,u=r[c]
-;l===void 0?(l=fr(n,c,u,i),a[c]=l):l.o(u,i)
+;l===void 0?(l=dr(n,c,u,i),a[c]=l):l.o(u,i)
 }}e(t)
 });
-function fr(e,t,n,r){var i=t in e&&e.ownerSVGElement===void 0
-,a=N(n)
+function dr(e,t,n,r){var i=t in e&&e.ownerSVGElement===void 0
+,a=P(n)
 ;return{o:function(e,t){a.value=e,r=t
-},d:F(function(){this.N=hr;
+},d:I(function(){this.N=mr;
 var n=a.value.value
 ;r[t]!==n&&(r[t]=n,i?e[t]=n:n!=null&&(!1!==n||t[4]===`-`)?e.setAttribute(t,n):e.removeAttribute(t))
 })}}
-lr(`unmount`,function(e,t){if(typeof t.type==`string`){var n=t.__e
+cr(`unmount`,function(e,t){if(typeof t.type==`string`){var n=t.__e
 ;if(n){var r=n.U
 ;if(r)for(var i
  in n.U=void 0,r){var a=r[i]
@@ -497,7 +497,7 @@ var d=l.__$m
 for(var f
 ;f=d.pop();)f[Symbol.dispose]&&f[Symbol.dispose]()
 }}}e(t)
-}),lr(`__k`,function(e){return on(e)}),lr(`__h`,function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)
+}),cr(`__k`,function(e){return an(e)}),cr(`__h`,function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)
 }),S.prototype.shouldComponentUpdate=function(e,t){if(this.__R)return!0;var n=this.__$u
 ,r=n&&n.s!==void 0
 ;for(var i
@@ -505,28 +505,28 @@ for(var f
 ;if(!(r||a||4&this.__$f)||1&this.__$f)return!0}else if(!(r||4&this.__$f)||3&this.__$f)return!0;for(var o
  in e)if(o!==`__source`&&e[o]!==this.props[o])return!0;for(var s
  in this.props)if(!(s in e))return!0;return!1};
-function I(e,t){return lt(function(){return N(e,t)},[])}
-var pr=function(e){queueMicrotask(function(){queueMicrotask(e)
+function L(e,t){return ct(function(){return P(e,t)},[])}
+var fr=function(e){queueMicrotask(function(){queueMicrotask(e)
 })
 }
-;function mr(){rn(function(){for(var e
-;e=cr.shift();)ar.call(e)
+;function pr(){nn(function(){for(var e
+;e=sr.shift();)ir.call(e)
 })
 }
-function hr(){cr.push(this)===1&&(e.requestAnimationFrame||pr)(mr)
+function mr(){sr.push(this)===1&&(e.requestAnimationFrame||fr)(pr)
 }
-var gr={"talk.messages":`Messages`,"talk.pending":`Unsent messages`,"talk.you":`You`,"talk.someone":`Someone`,"talk.earlier":`Show earlier messages`,"talk.new":`New`,"talk.typing":`{name} is typing`,"talk.sent":`Sent`,"talk.read":`Read`,"talk.sending":`Sending…`,"talk.takeBack":`Edit`,"talk.throwAway":`Discard`,"talk.joined":`{name} joined the chat`,"talk.left":`{name} left the chat`,"talk.away":`{name} is away`,"talk.back":`{name} is back`,"talk.renamed":`Name changed to {name}`,"talk.shared":`{name} shared a link`,"talk.file":`{name} sent the file {file}`,"talk.retracted":`Message retracted`,"talk.ended":`The chat has ended`,"talk.endedEmpty":`The chat has ended because everyone left`,"talk.endedWait":`The chat has ended because no agent was available`,"talk.endedIdle":`The chat has ended due to inactivity`,"write.label":`Message`,"write.hint":`Type a message`,"write.send":`Send`,"file.send":`Attach a file`,"file.pending":`Uploads in progress`,"file.progress":`Upload progress of {file}`,"file.sent":`{sent} of {all}`,"file.cancel":`Do not send {file}`,"file.again":`Retry`,"file.open":`Open {file}`,"file.save":`Download`,"file.options":`Options for {file}`,"file.sure":`Delete for everyone?`,"file.gone":`{file} was deleted`,"file.trouble":`This file cannot be opened right now.`,"form.optional":`optional`,"form.choose":`Select an option`,"refused.tooLong":`This message is too long. Shorten it and try again.`,"refused.text":`This text contains characters that cannot be sent. Edit it and try again.`,"refused.ended":`Not sent because the chat has ended.`,"refused.gone":`This chat is no longer available. Please start a new one.`,"refused.busy":`Too many requests. Please wait a moment and try again.`,"refused.service":`Chat is not available here. Please contact us another way.`,"refused.signIn":`Please sign in on this website first, then open the chat again.`,"refused.invitation":`This invitation has expired or was already used. Please ask for a new one.`,"refused.link":`This link is no longer valid. Please start a new chat.`,"refused.fileLarge":`This file is too large. The maximum size is {size}.`,"refused.fileFull":`Not sent because this chat has reached its file limit.`,"refused.fileType":`This file type is not allowed.`,"refused.fileHarmful":`This file was blocked by the virus scanner.`,"refused.fileEarly":`You can send files once an agent has joined.`,"refused.files":`File uploads are not available in this chat.`,"refused.other":`Something went wrong. Please try again.`}
-,L=N(`en`)
-,_r=N(null)
-,ei=[`ar`,`fa`,`he`,`ur`]
-,ti=`en`
-,ni=[]
-,R=e=>`⁨${e}⁩`
-;function ri(e,t={}){let n=N({code:`en`,texts:e})
+var hr={"talk.messages":`Messages`,"talk.pending":`Unsent messages`,"talk.you":`You`,"talk.someone":`Someone`,"talk.earlier":`Show earlier messages`,"talk.new":`New`,"talk.typing":`{name} is typing`,"talk.sent":`Sent`,"talk.read":`Read`,"talk.sending":`Sending…`,"talk.takeBack":`Edit`,"talk.throwAway":`Discard`,"talk.joined":`{name} joined the chat`,"talk.left":`{name} left the chat`,"talk.away":`{name} is away`,"talk.back":`{name} is back`,"talk.renamed":`Name changed to {name}`,"talk.shared":`{name} shared a link`,"talk.file":`{name} sent the file {file}`,"talk.retracted":`Message retracted`,"talk.ended":`The chat has ended`,"talk.endedEmpty":`The chat has ended because everyone left`,"talk.endedWait":`The chat has ended because no agent was available`,"talk.endedIdle":`The chat has ended due to inactivity`,"write.label":`Message`,"write.hint":`Type a message`,"write.send":`Send`,"file.send":`Attach a file`,"file.pending":`Uploads in progress`,"file.progress":`Upload progress of {file}`,"file.sent":`{sent} of {all}`,"file.cancel":`Do not send {file}`,"file.again":`Retry`,"file.open":`Open {file}`,"file.save":`Download`,"file.options":`Options for {file}`,"file.sure":`Delete for everyone?`,"file.gone":`{file} was deleted`,"file.trouble":`This file cannot be opened right now.`,"form.optional":`optional`,"form.choose":`Select an option`,"refused.tooLong":`This message is too long. Shorten it and try again.`,"refused.text":`This text contains characters that cannot be sent. Edit it and try again.`,"refused.ended":`Not sent because the chat has ended.`,"refused.gone":`This chat is no longer available. Please start a new one.`,"refused.busy":`Too many requests. Please wait a moment and try again.`,"refused.service":`Chat is not available here. Please contact us another way.`,"refused.signIn":`Please sign in on this website first, then open the chat again.`,"refused.invitation":`This invitation has expired or was already used. Please ask for a new one.`,"refused.link":`This link is no longer valid. Please start a new chat.`,"refused.fileLarge":`This file is too large. The maximum size is {size}.`,"refused.fileFull":`Not sent because this chat has reached its file limit.`,"refused.fileType":`This file type is not allowed.`,"refused.fileHarmful":`This file was blocked by the virus scanner.`,"refused.fileEarly":`You can send files once an agent has joined.`,"refused.files":`File uploads are not available in this chat.`,"refused.other":`Something went wrong. Please try again.`}
+,R=P(`en`)
+,gr=P(null)
+,_r=[`ar`,`fa`,`he`,`ur`]
+,ei=`en`
+,ti=[]
+,ni=e=>`⁨${e}⁩`
+;function ri(e,t={}){let n=P({code:`en`,texts:e})
 ,r=async r=>{let i=t[r]
 ;n.value=i?{code:r,texts:(await i()).default}:{code:`en`,texts:e}
 }
-;return ni.push(r),ti!==`en`&&r(ti).catch(()=>{}),(t,r={})=>{let{code:i,texts:a}=n.value
+;return ti.push(r),ei!==`en`&&r(ei).catch(()=>{}),(t,r={})=>{let{code:i,texts:a}=n.value
 ,o=a[t]??e[t]
 ;return function(e,t,n){return e.replace(/\{(\w+)\}/g,(e,r)=>{let i=t[r]
 ;return typeof i==`number`?new Intl.NumberFormat(n).format(i):i??e})}(typeof o==`object`?ii(o,i,r):String(o),r,i)}}
@@ -572,19 +572,19 @@ return r.then(t=>{for(let e
 return e().catch(i)})}
 ,fi={ar:()=>z(()=>import(`./customer-ar.js`),[],import.meta.url),de:()=>z(()=>import(`./customer-de.js`),[],import.meta.url),es:()=>z(()=>import(`./customer-es.js`),[],import.meta.url),fr:()=>z(()=>import(`./customer-fr.js`),[],import.meta.url),it:()=>z(()=>import(`./customer-it.js`),[],import.meta.url),ja:()=>z(()=>import(`./customer-ja.js`),[],import.meta.url),nl:()=>z(()=>import(`./customer-nl.js`),[],import.meta.url),pl:()=>z(()=>import(`./customer-pl.js`),[],import.meta.url),pt:()=>z(()=>import(`./customer-pt.js`),[],import.meta.url),tr:()=>z(()=>import(`./customer-tr.js`),[],import.meta.url),zh:()=>z(()=>import(`./customer-zh.js`),[],import.meta.url)}
 ,pi=[`en`,...Object.keys(fi)]
-,B=ri(gr,fi)
+,B=ri(hr,fi)
 ,mi=[`byte`,`kilobyte`,`megabyte`,`gigabyte`]
 ;function hi(e){let t=e<1e3?0:Math.min(3,Math.floor(Math.log2(e)/10)||1)
 ,n=e/1024**t
 ,r=t?`short`:`long`
 ,i={style:`unit`,unit:mi[t]??`byte`,unitDisplay:r,maximumFractionDigits:+(n<10)}
-;return new Intl.NumberFormat(L.value,i).format(n)}
+;return new Intl.NumberFormat(R.value,i).format(n)}
 var gi={too_large:`refused.tooLong`,malformed_field:`refused.text`,session_closed:`refused.ended`,session_stopped:`refused.ended`,not_in_session:`refused.gone`,wrong_session:`refused.gone`,no_session:`refused.gone`,token_missing:`refused.gone`,token_bad:`refused.gone`,token_expired:`refused.gone`,too_fast:`refused.busy`,too_many:`refused.busy`,too_many_sessions:`refused.busy`,no_service:`refused.service`,identity_required:`refused.signIn`,identity_bad:`refused.signIn`,file_too_large:`refused.fileLarge`,files_full:`refused.fileFull`,too_many_files:`refused.fileFull`,file_type:`refused.fileType`,file_harmful:`refused.fileHarmful`,no_agent_yet:`refused.fileEarly`,files_off:`refused.files`,no_file_store:`refused.files`}
 ,_i=({code:e,limit:t=0})=>B(e&&gi[e]||`refused.other`,{size:hi(t)})
 ,ea=new Map
-;function ta(e,t){let n=`${L.value} ${e}`
+;function ta(e,t){let n=`${R.value} ${e}`
 ,r=ea.get(n)
-;if(r)return r;let i=new Intl.DateTimeFormat(L.value,t)
+;if(r)return r;let i=new Intl.DateTimeFormat(R.value,t)
 ;return ea.set(n,i),i}
 var na={hour:`numeric`,minute:`2-digit`}
 ,V=e=>ta(`time`,na).format(new Date(e))
@@ -592,13 +592,13 @@ var na={hour:`numeric`,minute:`2-digit`}
 ;function ia(e,t){let n=e=>new Date(e).setHours(12,0,0,0)
 ;return Math.round((n(t)-n(e))/864e5)}
 function aa(e,t=Date.now()){let n=ia(e,t)
-;if(n===0||n===1)return function(e){let t=new Intl.RelativeTimeFormat(L.value,{numeric:`auto`}).format(e,`day`)
-;return t.charAt(0).toLocaleUpperCase(L.value)+t.slice(1)}(-n);let r=new Date(e).getFullYear()===new Date(t).getFullYear()
+;if(n===0||n===1)return function(e){let t=new Intl.RelativeTimeFormat(R.value,{numeric:`auto`}).format(e,`day`)
+;return t.charAt(0).toLocaleUpperCase(R.value)+t.slice(1)}(-n);let r=new Date(e).getFullYear()===new Date(t).getFullYear()
 ,i={weekday:`long`,day:`numeric`,month:`long`}
 ;return ta(r?`day`:`year`,r?i:{...i,year:`numeric`}).format(new Date(e))}
 var oa={day:86400,hour:3600,minute:60,second:1}
 ;function sa(e){let[t,n]=Object.entries(oa).find(([,t])=>e%t===0)??[`second`,1]
-;return new Intl.NumberFormat(L.value,{style:`unit`,unit:t,unitDisplay:`long`}).format(e/n)}
+;return new Intl.NumberFormat(R.value,{style:`unit`,unit:t,unitDisplay:`long`}).format(e/n)}
 var ca=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
 ;function la(e){let[t,n,r]=e.map(e=>{let t=e/255
 ;return t<=.04045?t/12.92:((t+.055)/1.055)**2.4})
@@ -1272,7 +1272,7 @@ var G=e=>({size:t,mirror:n,class:r})=>W(`svg`,{class:`icon ${t??``} ${n?`turn`:`
 ;function K({primary:e,bare:t,small:n,icon:r,iconLabel:i,children:a,class:o,...s}){let c=[e&&`main`,t&&`bare`,n&&`low`,i&&`only`,o].filter(Boolean).join(` `)
 ,l=i?{"aria-label":i,title:i}:{}
 ;return W(`button`,{type:`button`,class:`button ${c}`,...l,...s,children:[r&&W(r,{}),a]})}
-function ud({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=ut()
+function ud({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=lt()
 ,u=o??l
 ,d=n?`${u}-trouble`:void 0
 ,f={id:u,class:`field ${s??``}`,"aria-describedby":d,"aria-invalid":n?!0:void 0}
@@ -1292,14 +1292,14 @@ send(e){this.isOn=!0,this.sentAt=performance.now(),this.notify(!0,e)
 }
 ,hd=typeof CSS<`u`&&CSS.supports?.(`field-sizing`,`content`)
 ;function gd(e){let{draft:t,onSend:n,onTyping:r,onKey:i,before:a,after:o,focus:s}=e
-,c=ct(null)
-,l=ct(r)
+,c=st(null)
+,l=st(r)
 ;l.current=r;
-let u=lt(()=>new md((e,t)=>l.current?.(e,t)),[])
+let u=ct(()=>new md((e,t)=>l.current?.(e,t)),[])
 ,d=t.value
-;st(()=>{let{current:e}=c
+;ot(()=>{let{current:e}=c
 ;e&&(e.value!==d&&(e.value=d),hd||(e.style.height=`auto`,e.style.height=`${e.scrollHeight}px`))
-},[d]),ot(()=>(s&&c.current?.focus(),()=>u.stop()),[]);
+},[d]),j(()=>(s&&c.current?.focus(),()=>u.stop()),[]);
 let f=()=>{let r=c.current?.value.trimEnd()??``
 ;(r.trim()||e.hasFiles)&&(t.value=``,u.stop(),n(r),c.current?.focus())
 }
@@ -1311,8 +1311,8 @@ var _d=new Map
 ,ef=new rl(`sessionStorage`,`holdfast.tab.`)
 ;function tf(e,t){let n=e.prefix+t
 ,r=_d.get(n)
-;if(r)return r;let i=N(ef.get(n)??e.get(t)??``)
-;return F(()=>{ef.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
+;if(r)return r;let i=P(ef.get(n)??e.get(t)??``)
+;return I(()=>{ef.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
 }),_d.set(n,i),i}
 var nf=(e,t)=>e.keys(``).some(n=>t(e.prefix+n))||ef.keys(``).some(e=>t(e)&&ef.get(e))
 ;function rf(e){for(let[t,n]
@@ -1325,10 +1325,10 @@ var of={url:!0,custom:!0,file:!0,nick:!1,read:!1}
 ,sf=({kind:e})=>of[e]??!0
 ;function cf({text:e,new_text:t}){return t?[...e].slice(t.start,t.end).join(``):e}
 function lf({model:e,low:t=!1,onFiles:n}){let r=e?.files
-,i=ct(null)
+,i=st(null)
 ,a=!e||!!r?.limits.value?.allowed
-,o=ct(n)
-;return o.current=n,ot(()=>void r?.loadLimits(),[r]),ot(()=>{let e=i.current?.closest(`section, dialog`)
+,o=st(n)
+;return o.current=n,j(()=>void r?.loadLimits(),[r]),j(()=>{let e=i.current?.closest(`section, dialog`)
 ;return e?df(e,o):void 0},[r,a]),a?W(x,{children:[W(`input`,{ref:i,type:`file`,hidden:!0,multiple:!0,accept:r?.limits.value?.types.join(`,`),onChange:({currentTarget:e})=>{n(uf(e)),e.value=``
 }}),W(K,{bare:!0,small:t,class:`attach`,iconLabel:B(`file.send`),icon:ed,onClick:()=>i.current?.click()})]}):null}
 var uf=e=>[...e?.files??[]]
@@ -1344,11 +1344,11 @@ let n=uf(e.dataTransfer)
 ;n.length&&(e.preventDefault(),t.current(n))
 }),()=>{i(!1),n.abort()
 }}
-function ff({files:e,onRemove:t}){return W(`div`,{class:`held`,"aria-live":`polite`,children:e.map((e,n)=>W(`span`,{class:`chip`,children:[W(`bdi`,{class:`cut`,children:e.name}),hi(e.size),W(K,{bare:!0,small:!0,icon:rd,iconLabel:B(`file.cancel`,{file:R(e.name)}),onClick:()=>t(n)})]},n))})}
+function ff({files:e,onRemove:t}){return W(`div`,{class:`held`,"aria-live":`polite`,children:e.map((e,n)=>W(`span`,{class:`chip`,children:[W(`bdi`,{class:`cut`,children:e.name}),hi(e.size),W(K,{bare:!0,small:!0,icon:rd,iconLabel:B(`file.cancel`,{file:ni(e.name)}),onClick:()=>t(n)})]},n))})}
 var pf=[410,413,415,422]
 ;function mf({model:e,explain:t}){let{files:n}=e
 ;return n?.uploads.value.length?W(`div`,{class:`pending files`,role:`group`,"aria-label":B(`file.pending`),children:n.uploads.value.map(n=>W(hf,{upload:n,model:e,explain:t},n.id))}):null}
-function hf({upload:{id:e,file:t,sent:n,audience:r,error:i},model:a,explain:o=_i}){let s=R(t.name)
+function hf({upload:{id:e,file:t,sent:n,audience:r,error:i},model:a,explain:o=_i}){let s=ni(t.name)
 ,c=()=>a.files?.cancel(e)
 ;return W(`div`,{class:`message mine last ${i?`refused`:`sending`} ${r===`all`?``:`hushed`}`,children:[W(`div`,{class:`what file`,children:[W(sd,{size:`large`}),W(`span`,{class:`cut grow`,dir:`auto`,children:t.name}),!i&&W(K,{bare:!0,small:!0,class:`drop`,iconLabel:B(`file.cancel`,{file:s}),icon:rd,onClick:c}),!i&&W(`progress`,{max:t.size||1,value:n,"aria-label":B(`file.progress`,{file:s})})]}),i?W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:o(i)}),!pf.includes(i.status??0)&&W(K,{onClick:()=>a.files?.retry(e),children:B(`file.again`)}),W(K,{bare:!0,onClick:c,children:B(`talk.throwAway`)})]}):W(`span`,{class:`at`,children:t.size>0&&B(`file.sent`,{sent:hi(n),all:hi(t.size)})})]})}
 function gf({type:e,items:t}){return(e===`cards`?t.flatMap(({actions:e=[]})=>e.filter(({url:e})=>!e)):t).map(({id:e=``,title:t=``})=>({id:e,title:t}))}
@@ -1411,7 +1411,7 @@ for(let r=0
 ,a=/^www/i.test(r[1]??``)&&(/\w/.test(e.charAt(r.index-1))||!/\..+\../.test(i))?null:mp(r[1]?i:`mailto:${i.replaceAll(`%`,`%25`)}`)
 ;a&&(t.push(e.slice(n,r.index),{text:i,href:a}),n=r.index+i.length,cp.lastIndex=n)
 }return[...t,e.slice(n)].filter(Boolean)}
-var nm=N(null)
+var nm=P(null)
 ,rm=8
 ,im
 ;async function am(){for(let e=0
@@ -1421,14 +1421,14 @@ var nm=N(null)
 }}im=void 0
 }
 function om({href:e,dir:t,children:n}){return W(`a`,{href:e,title:e,dir:t,target:`_blank`,rel:`noopener noreferrer nofollow`,children:n})}
-function sm({text:e}){return W(x,{children:lt(()=>tm(e),[e]).map((e,t)=>typeof e==`string`?e:W(om,{href:e.href,dir:`ltr`,children:e.text},t))})}
+function sm({text:e}){return W(x,{children:ct(()=>tm(e),[e]).map((e,t)=>typeof e==`string`?e:W(om,{href:e.href,dir:`ltr`,children:e.text},t))})}
 function cm(e,t=!1){if(typeof e==`string`)return t?e:W(sm,{text:e});let{tag:n,children:r,value:i}=e
 ,a=n===`a`&&!t?mp(e.href??``):null
 ;if(n===`hr`)return W(`hr`,{});if(a&&em(um(e),a)){let t=W(om,{href:a,dir:`ltr`,children:a.replace(/^mailto:/,``)})
 ;return[um(e),` (`,t,`)`]}let o=r.map(e=>cm(e,t||a!==null))
 ;return a?W(om,{href:a,children:o}):/^file:\d+$/.test(e.href??``)?[`[`,o,`]`]:n===`a`?t||!e.href||e.href===um(e)?o:[o,` (${e.href})`]:y(n,n===`code`||n===`pre`?{dir:`ltr`}:{value:i},o)}
 function lm({text:e,markdown:t}){let n=t?nm.value?.parse:void 0
-;return W(`div`,{class:`text`,dir:`auto`,children:lt(()=>n?.(e)?.map(e=>cm(e))??W(sm,{text:e}),[e,n])})}
+;return W(`div`,{class:`text`,dir:`auto`,children:ct(()=>n?.(e)?.map(e=>cm(e))??W(sm,{text:e}),[e,n])})}
 var um=e=>typeof e==`string`?e:e.children.map(um).join(``)+([`p`,`li`,`pre`].includes(e.tag)?` `:``)
 ,dm=e=>nm.value?.parse(e)?.map(um).join(``).trim()??e
 ;function fm({model:e,onEdit:t,explain:n=_i,describeWrite:r=()=>``,actions:i,id:a}){let o=e.outbox.value.filter(({frame:e,state:t})=>e.op===`send`||e.op===`note`||t===`refused`&&e.kind!==`read`)
@@ -1437,12 +1437,12 @@ var um=e=>typeof e==`string`?e:e.children.map(um).join(``)+([`p`,`li`,`pre`].inc
 ;return W(`div`,{class:`message mine last ${a.state}`,"data-id":a.frame.id,children:[W(`div`,{class:`what`,...s?{tabIndex:0}:{},children:W(`p`,{class:`text`,dir:`auto`,children:W(sm,{text:a.frame.content?ep(o,a.frame.content):o})})}),s?W(pm,{entry:a,reason:n(a.refusal??{},a),model:e,onEdit:t}):W(`span`,{class:`at state`,children:[W(gu,{size:`small`}),B(`talk.sending`)]}),i?.(a)]},a.frame.id)})})}
 function pm({entry:e,reason:t,model:n,onEdit:r}){return W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:t}),e.frame.text!==void 0&&W(K,{class:`take-back`,onClick:()=>r(n.withdraw(e),e),children:B(`talk.takeBack`)}),W(K,{bare:!0,class:`throw-away`,onClick:()=>n.withdraw(e),children:B(`talk.throwAway`)})]})}
 var mm={empty:`talk.endedEmpty`,longest_wait:`talk.endedWait`,idle:`talk.endedIdle`}
-;function hm(e){return R(e?.nick||B(`talk.someone`))}
+;function hm(e){return ni(e?.nick||B(`talk.someone`))}
 var gm=(e,t)=>{let n=(e,n)=>{let r=t.party(n)
 ;return t.isMine(n)||!r||r.role===`flow`?null:B(e,{name:hm(r)})}
-;switch(e.type){case`joined`:return n(`talk.joined`,e.party.party);case`left`:return e.reason===`closed`?null:n(`talk.left`,e.party);case`away`:return n(`talk.away`,e.party);case`back`:return n(`talk.back`,e.party);case`message_deleted`:return B(`talk.retracted`);case`closed`:return B(mm[e.why]??`talk.ended`);case`notice`:return e.kind===`nick`?B(`talk.renamed`,{name:R(e.nick)}):e.kind===`file`?B(`talk.file`,{name:hm(t.party(e.by)),file:R(e.name)}):(e.kind,null);default:return e.type,null}}
+;switch(e.type){case`joined`:return n(`talk.joined`,e.party.party);case`left`:return e.reason===`closed`?null:n(`talk.left`,e.party);case`away`:return n(`talk.away`,e.party);case`back`:return n(`talk.back`,e.party);case`message_deleted`:return B(`talk.retracted`);case`closed`:return B(mm[e.why]??`talk.ended`);case`notice`:return e.kind===`nick`?B(`talk.renamed`,{name:ni(e.nick)}):e.kind===`file`?B(`talk.file`,{name:hm(t.party(e.by)),file:ni(e.name)}):(e.kind,null);default:return e.type,null}}
 ;function _m({model:e}){return W(`div`,{class:`writing`,children:[...e.typists.value].map(([t,n])=>{let r=e.parties.value.get(t)
-;return W(`div`,{class:`message theirs last`,children:[W(dd,{name:r?.nick??``,highlighted:r?.role!==`customer`}),W(`div`,{class:`what`,children:[W(`span`,{class:`unseen`,children:B(`talk.typing`,{name:hm(r)})}),n?W(`span`,{class:`preview`,dir:`auto`,children:n}):W(`span`,{class:`dots`,"aria-hidden":`true`,children:[W(`i`,{}),W(`i`,{}),W(`i`,{})]})]})]},t)})})}
+;return W(`div`,{class:`message theirs last ${r?.role??``}`,children:[W(dd,{name:r?.nick??``,highlighted:r?.role!==`customer`}),W(`div`,{class:`what`,children:[W(`div`,{class:n?`author`:`unseen`,children:B(`talk.typing`,{name:hm(r)})}),n?W(`span`,{class:`preview`,dir:`auto`,children:n}):W(`span`,{class:`dots`,"aria-hidden":`true`,children:[W(`i`,{}),W(`i`,{}),W(`i`,{})]})]})]},t)})})}
 function eh({label:e,by:t,model:n}){return e?W(`p`,{class:`author`,children:e}):W(`span`,{class:`unseen`,children:[n.isMine(t)?B(`talk.you`):hm(n.parties.value.get(t??0)),`: `]})}
 function th({content:e,given:t,pick:n}){let{type:r,items:i,multiple:a,button:o}=e
 ,s=tp(i,({section:e=``})=>e)
@@ -1525,27 +1525,27 @@ function cg({event:e,model:t}){let{url:n}=e
 var lg=[`image/png`,`image/jpeg`,`image/gif`,`image/webp`]
 ;function ug({event:e,model:t,isGone:n,whisper:r,author:i,isStaff:a,children:o}){let{name:s,bytes:c,mime:l,seq:u,by:d,at:f}=e
 ,p=t.isMine(d)
-,m=I(!1)
+,m=L(!1)
 ,h=()=>t.files?.link(u,!0).then(({url:e})=>{m.value=!1,location.assign(`${e}?download=1`)
 },()=>m.value=!0)
 ,g=lg.includes(l)&&!!t.files&&!m.value
-;return W(`div`,{class:`message shared last ${r?`whisper`:p?`mine`:`theirs ${t.party(d)?.role??``}`}`,"data-seq":u,"data-id":e.id,children:[r&&W(mu,{}),!r&&!p&&W(dd,{name:t.party(d)?.nick??``,highlighted:!0}),W(`div`,{class:`what ${g&&!n?`picture`:`file`}`,children:[r?W(`b`,{children:r}):W(eh,{label:i,by:d,model:t}),n?W(`p`,{class:`soft`,children:B(`file.gone`,{file:R(s)})}):g?W(dg,{seq:u,name:s,model:t,onError:()=>m.value=!0}):W(`button`,{type:`button`,class:`open`,onClick:h,disabled:!t.files,children:[W(sd,{size:`large`}),W(`span`,{class:`cut`,dir:`auto`,children:s}),W(`span`,{class:`soft`,children:hi(c)}),t.files&&W(nd,{}),t.files&&W(`span`,{class:`unseen`,children:B(`file.save`)})]}),o,m.value&&!n&&W(`p`,{class:`trouble`,children:B(`file.trouble`)})]}),W(`span`,{class:`at`,children:[p&&!r&&!n&&W(og,{seq:u,model:t}),W(`time`,{dateTime:f,title:ra(f),children:V(f)}),!n&&t.files?.through===``&&(p||a)&&W(fg,{seq:u,name:s,model:t})]})]})}
-function dg({seq:e,name:t,model:n,onError:r}){let i=I(``)
-,a=I(0)
+;return W(`div`,{class:`message shared last ${r?`whisper`:p?`mine`:`theirs ${t.party(d)?.role??``}`}`,"data-seq":u,"data-id":e.id,children:[r&&W(mu,{}),!r&&!p&&W(dd,{name:t.party(d)?.nick??``,highlighted:!0}),W(`div`,{class:`what ${g&&!n?`picture`:`file`}`,children:[r?W(`b`,{children:r}):W(eh,{label:i,by:d,model:t}),n?W(`p`,{class:`soft`,children:B(`file.gone`,{file:ni(s)})}):g?W(dg,{seq:u,name:s,model:t,onError:()=>m.value=!0}):W(`button`,{type:`button`,class:`open`,onClick:h,disabled:!t.files,children:[W(sd,{size:`large`}),W(`span`,{class:`cut`,dir:`auto`,children:s}),W(`span`,{class:`soft`,children:hi(c)}),t.files&&W(nd,{}),t.files&&W(`span`,{class:`unseen`,children:B(`file.save`)})]}),o,m.value&&!n&&W(`p`,{class:`trouble`,children:B(`file.trouble`)})]}),W(`span`,{class:`at`,children:[p&&!r&&!n&&W(og,{seq:u,model:t}),W(`time`,{dateTime:f,title:ra(f),children:V(f)}),!n&&t.files?.through===``&&(p||a)&&W(fg,{seq:u,name:s,model:t})]})]})}
+function dg({seq:e,name:t,model:n,onError:r}){let i=L(``)
+,a=L(0)
 ,o=t=>n.files?.link(e,t).then(e=>i.value=e.url,r)
-;ot(()=>void o(!1),[e]);
+;j(()=>void o(!1),[e]);
 let s=t=>{if(t.button>1)return;t.preventDefault();
 let i=window.open(`about:blank`)
 ;i&&(i.opener=null),n.files?.link(e,!0).then(e=>i?i.location.replace(e.url):location.assign(`${e.url}?download=1`),()=>{i?.close(),r()
 })
 }
 ,c=()=>n.files?.link(e).then(e=>i.value=e.url,()=>{})
-;return W(`a`,{href:i.value||void 0,target:`_blank`,rel:`noopener noreferrer`,onClick:s,onAuxClick:s,onPointerEnter:c,onFocus:c,"aria-label":B(`file.open`,{file:R(t)}),children:W(`img`,{src:i.value||void 0,alt:t,onLoad:()=>a.value=0,onError:()=>{i.value&&(a.value+=1,a.value>1?r():o(!0))
+;return W(`a`,{href:i.value||void 0,target:`_blank`,rel:`noopener noreferrer`,onClick:s,onAuxClick:s,onPointerEnter:c,onFocus:c,"aria-label":B(`file.open`,{file:ni(t)}),children:W(`img`,{src:i.value||void 0,alt:t,onLoad:()=>a.value=0,onError:()=>{i.value&&(a.value+=1,a.value>1?r():o(!0))
 }})})}
-function fg({seq:e,name:t,model:n}){let r=I(!1)
+function fg({seq:e,name:t,model:n}){let r=L(!1)
 ,i=()=>r.value=!1
-;return W(x,{children:[W(K,{bare:!0,small:!0,iconLabel:B(`file.options`,{file:R(t)}),icon:fu,"aria-expanded":r.value,onClick:()=>r.value=!r.value}),r.value&&W(K,{small:!0,class:`delete`,onClick:()=>n.files?.remove(e).catch(i),children:B(`file.sure`)})]})}
-var pg=N(Date.now())
+;return W(x,{children:[W(K,{bare:!0,small:!0,iconLabel:B(`file.options`,{file:ni(t)}),icon:fu,"aria-expanded":r.value,onClick:()=>r.value=!r.value}),r.value&&W(K,{small:!0,class:`delete`,onClick:()=>n.files?.remove(e).catch(i),children:B(`file.sure`)})]})}
+var pg=P(Date.now())
 ;setInterval(()=>{new Date().getDate()!==new Date(pg.value).getDate()&&(pg.value=Date.now())
 },3e4);
 function mg({at:e}){return W(`p`,{class:`day`,children:aa(e,pg.value)})}
@@ -1565,13 +1565,13 @@ function e_(e,t){if(e?.kind!==`message`||t.kind!==`message`)return;let n=e.event
 }
 var t_=120
 ,n_=80
-;function r_({model:e,events:t=e.events,Row:n=i_,fold:r=e=>e,limit:i,describe:a=gm,whisper:o,author:s,original:c,customer:l,unread:u,pinned:d=0,id:f,children:p}){let m=ct(null)
-,h=ct(!0)
-,g=ct(0)
-,_=ct(0)
-,v=I(t_)
-,y=lt(()=>P(()=>(e.parties.value,r(gg(t.value,{model:e,describe:t=>a(t,e),unread:u})))),[e,t,a,u])
-,b=lt(()=>P(()=>e.outbox.value.findLast(({frame:e})=>e.op===`send`)?.n),[e]).value
+;function r_({model:e,events:t=e.events,Row:n=i_,fold:r=e=>e,limit:i,describe:a=gm,whisper:o,author:s,original:c,customer:l,unread:u,pinned:d=0,id:f,children:p}){let m=st(null)
+,h=st(!0)
+,g=st(0)
+,_=st(0)
+,v=L(t_)
+,y=ct(()=>F(()=>(e.parties.value,r(gg(t.value,{model:e,describe:t=>a(t,e),unread:u})))),[e,t,a,u])
+,b=ct(()=>F(()=>e.outbox.value.findLast(({frame:e})=>e.op===`send`)?.n),[e]).value
 ,x=y.value.slice(-v.value-d)
 ,S=x.length<y.value.length
 ,ee=()=>{let{current:e}=m
@@ -1580,9 +1580,9 @@ var t_=120
 ,C=()=>{let{current:e}=m
 ;e&&S&&(_.current=e.scrollHeight-e.scrollTop,v.value+=t_)
 }
-;return st(()=>{m.current&&_.current&&(m.current.scrollTop=m.current.scrollHeight-_.current),_.current=0
-},[v.value]),st(()=>{b&&(h.current=!0)
-},[b]),st(ee),st(()=>void(nm.peek()?Promise.resolve():im??=am()),[]),ot(()=>{let{current:e}=m
+;return ot(()=>{m.current&&_.current&&(m.current.scrollTop=m.current.scrollHeight-_.current),_.current=0
+},[v.value]),ot(()=>{b&&(h.current=!0)
+},[b]),ot(ee),ot(()=>void(nm.peek()?Promise.resolve():im??=am()),[]),j(()=>{let{current:e}=m
 ;if(!e)return;let t=new ResizeObserver(ee)
 ;t.observe(e);
 for(let n
@@ -1594,16 +1594,16 @@ let n=e.scrollHeight-e.scrollTop-e.clientHeight<n_
 ;h.current=n||h.current&&!t,e.scrollTop<n_?C():h.current&&v.value>t_&&(v.value=t_)
 },tabIndex:0,role:`group`,"aria-label":B(`talk.messages`),children:W(`div`,{class:s?`flow authored`:`flow`,children:[S&&W(`button`,{type:`button`,class:`button bare earlier`,onClick:C,children:B(`talk.earlier`)}),W(`div`,{class:`log`,id:f,role:`log`,"aria-label":B(`talk.messages`),"aria-relevant":`additions`,children:x.map(t=>W(n,{row:t,model:e,whisper:o,author:s,original:c,customer:l},t.key))}),p]})})}
 function i_({row:e,model:t,whisper:n,author:r,original:i,customer:a}){switch(e.kind){case`day`:return W(mg,{at:e.at});case`new`:return W(`p`,{class:`fresh`,children:B(`talk.new`)});case`line`:return W(`p`,{class:`event ${e.event.type}`,"data-seq":e.event.seq,children:e.text});case`link`:return W(cg,{event:e.event,model:t});case`file`:return W(ug,{event:e.event,isGone:e.isGone,model:t,isStaff:!!n,author:r?.(e.event,t),whisper:n?.(e,t)??null});case`message`:return W(ag,{row:e,model:t,customer:a,whisper:n?.(e,t)??null,author:r?.(e.event,t),original:i})}}
-var a_={"form.hello":`How can we help?`,"form.question":`Your question`,"form.name":`Your name`,"form.missing":`This field is required`,"form.email":`Enter a valid email address`,"form.start":`Start chat`,"form.address":`Your email address`,"form.leave":`Leave us a message`,"form.send":`Send message`,"form.closed":`We are currently closed`,"form.opens":`We open again on {day} at {time}`,"form.opensToday":`We open again today at {time}`,"line.connecting":`Connecting…`,"line.connected":`Connected`,"line.reconnecting":`Connection lost. Your messages will be sent when it is restored.`,"line.ended":`Ended`,"line.here":`online`,"wait.place":`You are number {count} in the queue`,"wait.estimate":`Estimated wait: about {count} min`,"wait.moment":`One moment, please`,"wait.more":`You keep your position if you close this page. You can add details while you wait.`,"wait.limit":`If you close this page, return within {time} to keep your position.`,"wait.details":`You can add details while you wait.`,"reply.soon":`We will reply as soon as we can`,"reply.today":`We will reply today from {time}`,"reply.tomorrow":`We will reply tomorrow from {time}`,"reply.day":`We will reply on {day} from {time}`,"reply.here":`You can close this page. Our reply will be here when you return.`,"reply.email":`You can close this page. If you are away, we will email our reply to {email}.`,"reply.ask":`Get our reply by email`,"reply.save":`Save`,"reply.within":`We aim to reply within {time}`,"reply.change":`Change email address`,"survey.rating":`Your rating`,"survey.comment":`Your comment`,"survey.done":`Thank you for your rating.`,"survey.used":`This conversation has already been rated, or cannot be rated now.`,"survey.skip":`Skip`,"survey.stars":`{count} of {all} stars`,"idle.left":{one:`Are you still there? This chat will close in {count} second unless you reply.`,other:`Are you still there? This chat will close in {count} seconds unless you reply.`},"idle.over":`This chat is closing.`,"menu.open":`Menu`,"menu.close":`Close`,"menu.save":`Download transcript`,"menu.sound":`Sound`,"menu.end":`End chat`,"menu.new":`Start a new chat`,"locked.signIn":`To continue your chat, sign in or go back to the page where you started it.`,"peek.open":`Open chat`,"copy.title":`Chat transcript, {day}`,"notify.button":`Notify me`,"notify.ask":`Get a notification when we reply while you are away.`,"notify.done":`Notifications are on.`,"notify.failed":`Notifications could not be turned on. Check your browser settings.`,"emails.button":`Unsubscribe`,"emails.ask":`Stop emails about new messages in this chat?`,"emails.done":`You will get no more emails about this chat.`,"emails.failed":`This link is no longer valid.`}
-,q=ri({...gr,...a_},fi)
+var a_={"form.hello":`How can we help?`,"form.question":`Your question`,"form.name":`Your name`,"form.missing":`This field is required`,"form.email":`Enter a valid email address`,"form.start":`Start chat`,"form.address":`Your email address`,"form.leave":`Leave us a message`,"form.send":`Send message`,"form.closed":`We are currently closed`,"form.opens":`We open again on {day} at {time}`,"form.opensToday":`We open again today at {time}`,"line.connecting":`Connecting…`,"line.connected":`Connected`,"talk.previewed":`Our team can see what you type before you send it.`,"line.reconnecting":`Connection lost. Your messages will be sent when it is restored.`,"line.ended":`Ended`,"line.here":`online`,"wait.place":`You are number {count} in the queue`,"wait.estimate":`Estimated wait: about {count} min`,"wait.moment":`One moment, please`,"wait.more":`You keep your position if you close this page. You can add details while you wait.`,"wait.limit":`If you close this page, return within {time} to keep your position.`,"wait.details":`You can add details while you wait.`,"reply.soon":`We will reply as soon as we can`,"reply.today":`We will reply today from {time}`,"reply.tomorrow":`We will reply tomorrow from {time}`,"reply.day":`We will reply on {day} from {time}`,"reply.here":`You can close this page. Our reply will be here when you return.`,"reply.email":`You can close this page. If you are away, we will email our reply to {email}.`,"reply.ask":`Get our reply by email`,"reply.save":`Save`,"reply.within":`We aim to reply within {time}`,"reply.change":`Change email address`,"survey.rating":`Your rating`,"survey.comment":`Your comment`,"survey.done":`Thank you for your rating.`,"survey.used":`This conversation has already been rated, or cannot be rated now.`,"survey.skip":`Skip`,"survey.stars":`{count} of {all} stars`,"idle.left":{one:`Are you still there? This chat will close in {count} second unless you reply.`,other:`Are you still there? This chat will close in {count} seconds unless you reply.`},"idle.over":`This chat is closing.`,"menu.open":`Menu`,"menu.close":`Close`,"menu.save":`Download transcript`,"menu.sound":`Sound`,"menu.end":`End chat`,"menu.new":`Start a new chat`,"locked.signIn":`To continue your chat, sign in or go back to the page where you started it.`,"peek.open":`Open chat`,"copy.title":`Chat transcript, {day}`,"notify.button":`Notify me`,"notify.ask":`Get a notification when we reply while you are away.`,"notify.done":`Notifications are on.`,"notify.failed":`Notifications could not be turned on. Check your browser settings.`,"emails.button":`Unsubscribe`,"emails.ask":`Stop emails about new messages in this chat?`,"emails.done":`You will get no more emails about this chat.`,"emails.failed":`This link is no longer valid.`}
+,q=ri({...hr,...a_},fi)
 ,o_=512
 ,s_=5e3
-,c_=N(!cu)
-,l_=N(null)
-,u_=N(!1)
-,J=N({})
-,d_=N({})
-,f_=N(``)
+,c_=P(!cu)
+,l_=P(null)
+,u_=P(!1)
+,J=P({})
+,d_=P({})
+,f_=P(``)
 ;function Y(e,t={}){let n={holdfast:e,service:U.service,...t}
 ;ou&&window.parent.postMessage(n,`*`),su?.postMessage(JSON.stringify(n))
 }
@@ -1621,17 +1621,17 @@ async function m_(e){let t=e instanceof H&&e.code
 var h_=e=>Object.fromEntries(Object.entries(e??{}).flatMap(([e,t])=>t==null?[]:[[e,String(t)]]))
 ,g_=e=>Object.fromEntries(Object.entries(e).filter(e=>!!e[1]))
 ,__=e=>Object.fromEntries(Object.entries(e).map(([e,t])=>[e.startsWith(`customer.`)?e:`customer.${e}`,t]))
-,e1=()=>L.value.startsWith(`en`)&&au[0]||L.value
+,e1=()=>R.value.startsWith(`en`)&&au[0]||R.value
 ;function t1(e,t){let{name:n,email:r,phone:i}=J.value
 ,a={...g_({name:n,email:r,phone:i}),...e.contact}
 ,o={"customer.language":e1(),...g_({"customer.page":f_.value}),...__(d_.value),...e.data}
 ;return{...g_({nick:e.nick||n,text:e.text}),...Object.keys(a).length&&!t?{contact:a}:{},...Object.keys(o).length&&!t?{data:o}:{},...t&&U.invited?{invitation:U.invited.invitation,invited:U.invited.session}:{}}}
 function n1({resume:e,invitation:t},n){return n instanceof H?e?q(`refused.link`):t&&[401,403,404,410].includes(n.status)?q(`refused.invitation`):_i(n.details):_i({})}
 var r1=`push.${U.service}`
-,i1=N(null)
+,i1=P(null)
 ;async function a1(e){e?.vapid_key&&`PushManager`in window&&(i1.value=await z(()=>import(`./notify-subscription.js`),[],import.meta.url))
 }
-var o1=class{constructor(e,t){this.choice=N(null),this.hasFailed=N(!1),this.key=``,this.conversation=null,this.store=e,this.choice.value=e.get(r1),F(()=>{this.key=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.key&&this.choose(null)
+var o1=class{constructor(e,t){this.choice=P(null),this.hasFailed=P(!1),this.key=``,this.conversation=null,this.store=e,this.choice.value=e.get(r1),I(()=>{this.key=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.key&&this.choose(null)
 })
 }
 follow(e){this.conversation=e;
@@ -1701,82 +1701,82 @@ handle(e){let t=this.announced.get(e)
 }
 }
 ,h1=`*`
-,g1=5e3
-,_1=`owner.${U.service}`
-,e0=N(!1)
-,$=N(``)
-,t0=N(0)
-,n0=window.name===`holdfast-loader`||!!su
-,r0=!!su
-,i0=!0
-,a0=0
-,o0=e=>e?il(e):``
-,s0=()=>o0(J.peek().token)
-,c0=e=>Q(e)?.subject||(X.get(`owner.${e}`)?.hash??``)
-,l0=(e,t=0)=>e<t&&t<=Date.now()
-,u0=e=>/^holdfast\.(question|draft|field)\./.test(e)&&l1(e.slice(X.prefix.length))===U.service
-;function d0(){let e=Q()
-;return(e?e.subject||!X.get(_1)?.hasGuest:nf(X,u0))&&c0(U.service)!==s0()?c0(U.service):``}
-function f0(){i0&&($.value=$.peek()||d0())
+,g1=`owner.${U.service}`
+,_1=P(!1)
+,$=P(``)
+,e0=P(0)
+,t0=window.name===`holdfast-loader`||!!su
+,n0=0
+,r0=e=>e?il(e):``
+,i0=()=>r0(J.peek().token)
+,a0=e=>Q(e)?.subject||(X.get(`owner.${e}`)?.hash??``)
+,o0=(e,t=0)=>e<t&&t<=Date.now()
+,s0=e=>/^holdfast\.(question|draft|field)\./.test(e)&&l1(e.slice(X.prefix.length))===U.service
+;function c0(){let e=Q()
+;return(e?e.subject||!X.get(g1)?.hasGuest:nf(X,s0))&&a0(U.service)!==i0()?a0(U.service):``}
+function l0(){$.value=$.peek()||c0()
 }
-function p0(){let e=X.get(_1)
-;e&&!s0()&&X.set(_1,{...e,hasGuest:!0})
+function u0(){let e=X.get(g1)
+;e&&!i0()&&X.set(g1,{...e,hasGuest:!0})
 }
-var m0=U.invited??U.resume
-,h0=m0&&d0()?`invited.${m0.session}`:U.service
-,g0=({subject:e})=>!s0()||e===``||e===s0()
-;function _0(){J.value={},d_.value={}
+var d0=U.invited??U.resume
+,f0=d0&&c0()?`invited.${d0.session}`:U.service
+;function p0(){let e=`field.${f0}/`
+;rf(t=>t.startsWith(X.prefix+e)),X.clear(e)
 }
-var ev=new m1(`customer`,e=>{let t=t=>!!t&&[h1,t].includes(e)
-;rf(e=>t(l1(e.slice(X.prefix.length)))),t(U.service)&&(s0()&&s0()===c0(U.service)||_0(),t0.value+=1,$.peek()&&($.value=d0()))
+var m0=({subject:e})=>!i0()||e===``||e===i0()
+;function h0(){J.value={},d_.value={}
+}
+var g0=new m1(`customer`,e=>{let t=t=>!!t&&[h1,t].includes(e)
+;rf(e=>t(l1(e.slice(X.prefix.length)))),t(U.service)&&(i0()&&i0()===a0(U.service)||h0(),e0.value+=1,$.peek()&&($.value=c0()))
 })
-;function tv(e,t){let[n,r]=[o0(e.token),c0(U.service)]
+;function _0(e,t){let[n,r]=[r0(e.token),a0(U.service)]
 ,i=n&&r&&n!==r
-,a=X.get(_1)?.at??0
-;if(i&&l0(t,a))return a0=a,_0();if(n&&s0()&&n!==s0()&&_0(),J.value={...J.value,...e},!n)return;let o=i?u1(e=>c0(e)===r||e.startsWith(`invited.`)):[]
-;X.set(_1,{hash:n,at:l0(t,a)?a:t});
+,a=X.get(g1)?.at??0
+;if(i&&o0(t,a))return n0=a,h0();if(n&&i0()&&n!==i0()&&h0(),J.value={...J.value,...e},!n)return;let o=i?u1(e=>a0(e)===r||e.startsWith(`invited.`)):[]
+;X.set(g1,{hash:n,at:o0(t,a)?a:t});
 for(let e
- of o)ev.announce(e);
+ of o)g0.announce(e);
 n===$.peek()&&($.value=``)
 }
-function nv(){n0||e0.peek()||(m0||f0(),e0.value=!0)
+function ev(){t0||_1.peek()||(d0||l0(),_1.value=!0)
 }
-function rv(){u1(e=>e===U.service||e.startsWith(`invited.`));
+function tv(){u1(e=>e===U.service||e.startsWith(`invited.`));
 let e=[J.value,d_.value]
-;ev.announce(U.service),[J.value,d_.value]=e
+;g0.announce(U.service),[J.value,d_.value]=e
 }
-var iv=N(X.get(`sound`)??!0)
-;F(()=>X.set(`sound`,iv.value));
-var av=null
-;function ov(){if(iv.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{av??=new AudioContext;
+var nv=P(X.get(`sound`)??!0)
+;I(()=>X.set(`sound`,nv.value));
+var rv=null
+;function iv(){if(nv.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{rv??=new AudioContext;
 for(let[e,t]
-of[[0,660],[.12,880]])sv(av,av.currentTime+e,t)
+of[[0,660],[.12,880]])av(rv,rv.currentTime+e,t)
 }catch{}}
-function sv(e,t,n){let r=e.createOscillator()
+function av(e,t,n){let r=e.createOscillator()
 ,i=e.createGain()
 ;r.frequency.value=n,i.gain.setValueAtTime(1e-4,t),i.gain.exponentialRampToValueAtTime(.12,t+.02),i.gain.exponentialRampToValueAtTime(1e-4,t+.3),r.connect(i).connect(e.destination),r.start(t),r.stop(t+.32)
 }
-var cv=6e4
-,lv=1e3
-,uv=({at:e})=>Z.clock.now()-Date.parse(e)<cv
-,dv=()=>c_.value&&!$.value&&document.visibilityState===`visible`
-,fv=()=>dv()&&(!!su||document.hasFocus())
-,pv=class{constructor(){this.count=N(0),this.preview=N(void 0),this.first=N(void 0),this.counted=0,this.appearedAt=0
+var ov=6e4
+,sv=1e3
+,cv=({at:e})=>Z.clock.now()-Date.parse(e)<ov
+,lv=()=>c_.value&&!$.value&&document.visibilityState===`visible`
+,uv=()=>lv()&&(!!su||document.hasFocus())
+,dv=class{constructor(){this.count=P(0),this.preview=P(void 0),this.first=P(void 0),this.counted=0,this.appearedAt=0
 }
 noteAppearance(){this.appearedAt=Z.clock.now()
 }
-isSeen(e){return fv()||dv()&&e.length>0&&e.every(({at:e})=>Date.parse(e)<this.appearedAt+lv)}
+isSeen(e){return uv()||lv()&&e.length>0&&e.every(({at:e})=>Date.parse(e)<this.appearedAt+sv)}
 show(e){let t=e.at(-1)
-,n=t&&t.seq>this.counted&&uv(t)
+,n=t&&t.seq>this.counted&&cv(t)
 ,r=n?t.seq:this.preview.peek()?.seq
-;this.counted=Math.max(this.counted,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&ov()
+;this.counted=Math.max(this.counted,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&iv()
 }
 clear(){this.counted=0,this.first.value=void 0,this.show([])
 }
 }
-,mv=4
-,hv=24e4
-,gv=class{constructor(e,t,n=``){this.uploads=N([]),this.limits=N(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
+,fv=4
+,pv=24e4
+,mv=class{constructor(e,t,n=``){this.uploads=P([]),this.limits=P(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
 }
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
@@ -1794,7 +1794,7 @@ retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:_a(),sent:0})),this.r
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
 ,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),rp).href}))
-;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+hv}),i}
+;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+pv}),i}
 remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
 update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 }
@@ -1802,18 +1802,18 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
 ,a=e=>this.update(t,t=>({...t,sent:e}))
-,o=e=>{if(i++>=mv&&e.status)throw e;a(0)
+,o=e=>{if(i++>=fv&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
 }
-;function _v(e){let{session:t,subscribe:n,getSnapshot:r}=e
-,i=N(r())
-,a=e=>P(()=>i.value[e])
-;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:N(new Map),files:new gv(t,{call:Z.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e,held:N([])}}
-function ey(e,t){if(!e)return t?q(`reply.within`,{time:sa(t)}):q(`reply.soon`);let n=ia(Date.now(),e)
+;function hv(e){let{session:t,subscribe:n,getSnapshot:r}=e
+,i=P(r())
+,a=e=>F(()=>i.value[e])
+;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:P(new Map),files:new mv(t,{call:Z.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e,held:P([])}}
+function gv(e,t){if(!e)return t?q(`reply.within`,{time:sa(t)}):q(`reply.soon`);let n=ia(Date.now(),e)
 ;return q(n<1?`reply.today`:n===1?`reply.tomorrow`:`reply.day`,{day:aa(e),time:V(e)})}
-var ty=class{constructor(){this.left=N(null)
+var _v=class{constructor(){this.left=P(null)
 }
 count(e){this.over();
 let t=()=>{this.left.value=Z.clock.secondsUntil(e)
@@ -1823,16 +1823,16 @@ let t=()=>{this.left.value=Z.clock.secondsUntil(e)
 over(){clearInterval(this.timer),this.left.value=null
 }
 }
-,ny=[`customer`,`agent`,`supervisor`,`bot`]
-;function ry(e,t){return e.type===`message`?ny.includes(t.party(e.by)?.role??``):e.type===`notice`?sf(e):e.type===`closed`}
-var iy=6e4
-,ay=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
-,oy=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
-,sy=class{constructor(e){this.view=N(`form`),this.model=N(null),this.conversation=P(()=>this.model.value?.conversation),this.state=P(()=>this.model.value?.state.value),this.request=N(``),this.line=P(()=>this.request.value||(this.state.value?.connection??``)),this.ended=P(()=>this.state.value?.ended??``),this.step=N(``),this.survey=P(()=>this.ended.value?oy.get(this.step.value):void 0),this.asks=P(()=>this.step.value!==``&&!this.survey.value),this.trouble=N(``),this.unread=new pv,this.idle=new ty,this.question=tf(X,`question.${h0}`),this.text=tf(X,`draft.${h0}`),this.partner=P(()=>this.model.value?s1(this.model.value):null),this.canReopen=P(()=>this.ended.value===`over`&&(this.keepsThread||!!(U.resume&&this.service.value?.continue))),this.isKept=P(()=>this.ended.value!==`token`&&(!!this.model.value||ay(Q()))),this.unreadEvents=P(()=>this.state.value?.unread??[]),this.pages=new p1(X),this.email=``,this.name=U.service,this.service=e,this.push=new o1(X,e);
+,ey=[`customer`,`agent`,`supervisor`,`bot`]
+;function ty(e,t){return e.type===`message`?ey.includes(t.party(e.by)?.role??``):e.type===`notice`?sf(e):e.type===`closed`}
+var ny=6e4
+,ry=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
+,iy=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
+,ay=class{constructor(e){this.view=P(`form`),this.model=P(null),this.conversation=F(()=>this.model.value?.conversation),this.state=F(()=>this.model.value?.state.value),this.request=P(``),this.line=F(()=>this.request.value||(this.state.value?.connection??``)),this.ended=F(()=>this.state.value?.ended??``),this.step=P(``),this.survey=F(()=>this.ended.value?iy.get(this.step.value):void 0),this.asks=F(()=>this.step.value!==``&&!this.survey.value),this.trouble=P(``),this.unread=new dv,this.idle=new _v,this.question=tf(X,`question.${f0}`),this.text=tf(X,`draft.${f0}`),this.partner=F(()=>this.model.value?s1(this.model.value):null),this.canReopen=F(()=>this.ended.value===`over`&&(this.keepsThread||!!(U.resume&&this.service.value?.continue))),this.isKept=F(()=>this.ended.value!==`token`&&(!!this.model.value||ry(Q()))),this.unreadEvents=F(()=>this.state.value?.unread??[]),this.pages=new p1(X),this.email=``,this.name=U.service,this.service=e,this.push=new o1(X,e);
 let t=Q()
-,n=ay(t)&&t?.session===U.resume?.session?null:U.resume
+,n=ry(t)&&t?.session===U.resume?.session?null:U.resume
 ,r=U.invited??n
-;r&&(this.name=`invited.${r.session}`),n&&!ay(Q(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
+;r&&(this.name=`invited.${r.session}`),n&&!ry(Q(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
 let i=Q(this.name)?.session
 ;window.addEventListener(`storage`,()=>{let e=i
 ;(i=Q(this.name)?.session)!==e&&this.elsewhere()
@@ -1840,23 +1840,23 @@ let i=Q(this.name)?.session
 let{token:a}=J.peek()
 ;J.subscribe(e=>{let t=$.peek()
 ;e.token&&e.token!==a&&queueMicrotask(()=>t?this.enterIdentified():this.elsewhere(!0)),a=e.token
-}),P(()=>this.state.value?.step??``).subscribe(e=>this.step.value=e),F(()=>this.updateUnread()),F(()=>{let[e,t]=[f_.value,this.conversation.value]
+}),F(()=>this.state.value?.step??``).subscribe(e=>this.step.value=e),I(()=>this.updateUnread()),I(()=>{let[e,t]=[f_.value,this.conversation.value]
 ;e&&t&&!$.value&&this.line.value===`connected`?this.pages.report(t,e):this.pages.stop()
-}),F(()=>{l_.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(l_.value).catch(console.error)
-}),F(()=>{this.ended.value&&this.idle.over(),this.findReply()
-}),setInterval(()=>c_.value&&this.findReply(),iy),document.addEventListener(`visibilitychange`,()=>{this.unread.noteAppearance(),this.updateUnread(),this.findReply()
+}),I(()=>{l_.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(l_.value).catch(console.error)
+}),I(()=>{this.ended.value&&this.idle.over(),this.findReply()
+}),setInterval(()=>c_.value&&this.findReply(),ny),document.addEventListener(`visibilitychange`,()=>{this.unread.noteAppearance(),this.updateUnread(),this.findReply()
 }),window.addEventListener(`focus`,()=>this.updateUnread())
 }
 get isInvited(){return this.name!==U.service}
 get keepsThread(){return!this.isInvited&&!!this.service.value?.reopen}
-begin(e){this.isInvited||p0(),this.enter(t1(e,this.isInvited))
+begin(e){this.isInvited||u0(),this.enter(t1(e,this.isInvited))
 }
 say(e){let t=this.conversation.value
 ;this.unread.first.value=void 0,!t||!this.canReopen.value||this.asks.value?t?.send(e):this.keepsThread?this.reopen(t,e):this.enter({text:e,invited:t.session,continues:t.access.token})
 }
 again(){let e=this.state.value?.outbox.flatMap(({frame:e})=>e.op===`send`&&e.text?[e.text]:[])??[]
 ,t=[this.question.value,...e,this.text.value].filter(e=>e.trim())
-;this.leave(),this.text.value=``,this.question.value=t.join(`
+;this.leave(),p0(),this.text.value=``,this.question.value=t.join(`
 
 `),this.elsewhere()
 }
@@ -1870,10 +1870,10 @@ let n=e.getSnapshot().events.some(e=>e.type===`flow`&&e.step===`survey.comment`&
 async enter(e,t=!0){let n=Q(this.name)
 ,r=e??(n?.session?null:n)
 ;this.client?.stop();
-let i=c1({name:this.name,identity:J.peek().token&&!this.isInvited?()=>J.peek().token:void 0,isBackground:()=>!dv(),onRetry:()=>this.request.value&&=`reconnecting`})
+let i=c1({name:this.name,identity:J.peek().token&&!this.isInvited?()=>J.peek().token:void 0,isBackground:()=>!lv(),onRetry:()=>this.request.value&&=`reconnecting`})
 ;this.client=i,r&&(this.view.value=`starting`,this.trouble.value=``,this.request.value=`connecting`);
 try{let t=await(e?i.start(e):i.resume({preferStored:!0,anyOwner:!0}))
-;if(!t||this.client!==i)return;r?this.pages.created(t.session,r.data?.[`customer.page`]??``):n||(this.text.value||=this.question.value),(r||!n)&&(this.question.value=``),this.open(t);
+;if(!t||this.client!==i)return;r?this.pages.created(t.session,r.data?.[`customer.page`]??``):n||(this.text.value||=this.question.value),(r||!n)&&(this.question.value=``),p0(),this.open(t);
 let a=n&&!r&&J.peek().token&&await i.resume()
 ;a&&a!==t&&this.client===i&&this.open(a)
 }catch(e){let n=t&&this.client===i&&await m_(e)
@@ -1883,11 +1883,11 @@ enterIdentified(){this.show(null),this.enter()
 }
 open(e){e.onEvent(t=>this.happened(t,e)),this.email=Q(this.name)?.email??``,this.push.follow(e),this.show(e)
 }
-show(e){rn(()=>{this.idle.over(),this.unread.clear(),this.unread.noteAppearance(),this.model.value=e&&_v(e),this.request.value=``,this.view.value=e?`talk`:`form`
+show(e){nn(()=>{this.idle.over(),this.unread.clear(),this.unread.noteAppearance(),this.model.value=e&&hv(e),this.request.value=``,this.view.value=e?`talk`:`form`
 })
 }
 happened(e,t){let n=this.model.value
-;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),ry(e,n)&&this.idle.over(),af(e)!==null&&uv(e)&&fv()&&t.markRead())
+;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),ty(e,n)&&this.idle.over(),af(e)!==null&&cv(e)&&uv()&&t.markRead())
 }
 async findReply(){if(this.ended.value!==`over`||document.hidden)return;let e=await this.conversation.value?.followUp().catch(()=>null)
 ;e&&this.open(e)
@@ -1895,115 +1895,115 @@ async findReply(){if(this.ended.value!==`over`||document.hidden)return;let e=awa
 leave(){this.conversation.value?.forget(),this.client?.stop(),this.client=void 0,this.name=U.service,this.show(null)
 }
 elsewhere(e=!1){let t=Q(this.name)
-;this.view.value===`form`&&(t?t.session&&g0(t):e)&&(t&&!this.isInvited&&!J.peek().token&&f0(),this.enter(void 0,!e))
+;this.view.value===`form`&&(t?t.session&&m0(t):e)&&(t&&!this.isInvited&&!J.peek().token&&l0(),this.enter(void 0,!e))
 }
 updateUnread(){let[e,t]=[this.unreadEvents.value,this.conversation.value]
 ,n=this.unread.isSeen(e)
 ;n&&e[0]&&(this.unread.first.value=e[0].seq),this.unread.show(n?[]:e),n&&t?.markRead(),t?.checkBackground()
 }
 }
-;function cy(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
+;function oy(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
 ;return n.charAt(0).toLocaleUpperCase()+n.slice(1)}
-var ly=e=>e.replace(/[\u2066-\u2069]/g,``)
-;function uy(e){let t=t=>e.isMine(t)?q(`talk.you`):e.party(t)?.nick||q(`talk.someone`)
+var sy=e=>e.replace(/[\u2066-\u2069]/g,``)
+;function cy(e){let t=t=>e.isMine(t)?q(`talk.you`):e.party(t)?.nick||q(`talk.someone`)
 ;return e.events.value.flatMap(n=>{if(n.type===`message`)return[`${V(n.at)} ${t(n.by)}: ${n.text}`];if(n.type===`notice`&&n.kind===`url`)return[`${V(n.at)} ${t(n.by)}: ${n.url}`];let r=gm(n,e)
-;return r?[`${V(n.at)} ${ly(r)}`]:[]})}
-function dy(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
-,r=[t,ra(n),``,...uy(e),``].join(`\r
+;return r?[`${V(n.at)} ${sy(r)}`]:[]})}
+function ly(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
+,r=[t,ra(n),``,...cy(e),``].join(`\r
 `)
-,i=`${q(`copy.title`,{day:ly(aa(n))})}.txt`
+,i=`${q(`copy.title`,{day:sy(aa(n))})}.txt`
 ;if(u_.value)return Y(`download`,{name:i,text:r});let a=document.createElement(`a`)
 ;a.href=URL.createObjectURL(new Blob([`﻿`,r],{type:`text/plain;charset=utf-8`})),a.download=i,a.click(),setTimeout(()=>URL.revokeObjectURL(a.href),1e4)
 }
-var fy=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
-;function py({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
+var uy=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
+;function dy({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
 ,n=e.outbox.value.some(({frame:e,state:t})=>e.answer&&t!==`refused`)
 ;if(!t?.content||n||e.answers.value.has(t.seq))return null;let{items:r}=t.content
-,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),fy()
+,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),uy()
 }
 ;return W(`div`,{class:`stars`,role:`group`,"aria-label":q(`survey.rating`),children:r.map(({id:e=``,title:t=``},n)=>W(K,{bare:!0,icon:cd,iconLabel:q(`survey.stars`,{count:n+1,all:r.length}),onClick:()=>i(e,t)},e))})}
-function my({chat:e,model:t}){let n=()=>{e.step.value=``,fy()
+function fy({chat:e,model:t}){let n=()=>{e.step.value=``,uy()
 }
 ;return W(`form`,{class:`comment`,onSubmit:e=>{e.preventDefault();
 let r=String(new FormData(e.currentTarget).get(`comment`)).trim()
 ;r&&t.send(r),n()
 },children:[W(ud,{label:q(`survey.comment`),hint:q(`form.optional`),name:`comment`,lines:2,maxLength:1e3}),W(`div`,{class:`row`,children:[W(K,{type:`submit`,primary:!0,class:`grow`,children:q(`write.send`)}),W(K,{bare:!0,onClick:n,children:q(`survey.skip`)})]})]})}
-var hy=e=>e?.open===!1&&!!(e.leave_message||e.async)
-,gy=()=>Z.service(U.language||navigator.language).catch(()=>null)
-,_y=[`name`,`email`,`phone`]
-,e2={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
-,t2={name:`name`,email:`email`,phone:`tel`}
-;function n2(e){let t=e?.fields??[]
+var py=e=>e?.open===!1&&!!(e.leave_message||e.async)
+,my=()=>Z.service(U.language||navigator.language).catch(()=>null)
+,hy=[`name`,`email`,`phone`]
+,gy={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
+,_y={name:`name`,email:`email`,phone:`tel`}
+;function e2(e){let t=e?.fields??[]
 ,n=e=>t.some(({name:t})=>t===e.name)?[]:[{...e,choices:[]}]
 ,r=n({name:`name`,label:q(`form.name`),kind:`text`,required:t.length===0})
 ,i=n({name:`email`,label:q(`form.address`),kind:`email`,required:!1})
-;return[...r,...hy(e)&&e?.reply_by_email?i:[],...t]}
-var r2=e=>/^\S+@\S+\.\S+$/.test(e)
-;function i2(e,t){let n={}
+;return[...r,...py(e)&&e?.reply_by_email?i:[],...t]}
+var t2=e=>/^\S+@\S+\.\S+$/.test(e)
+;function n2(e,t){let n={}
 ;for(let{name:r,kind:i,required:a}
 of e){let e=t[r]?.trim()??``
-;a&&!e?n[r]=q(`form.missing`):i===`email`&&e&&!r2(e)&&(n[r]=q(`form.email`))
+;a&&!e?n[r]=q(`form.missing`):i===`email`&&e&&!t2(e)&&(n[r]=q(`form.email`))
 }return n}
-function a2({chat:e,service:t,hidden:n}){let r=I({})
-,i=n2(t)
+function r2({chat:e,service:t,hidden:n}){let r=L({})
+,i=e2(t)
 ,a=e.view.value===`starting`
 ;return W(`form`,{id:`welcome`,class:`form`,hidden:n,onSubmit:t=>{if(t.preventDefault(),a)return;let n=t.currentTarget
 ,o=new FormData(n)
 ,s=e=>String(o.get(e)??``)
 ,c=Object.fromEntries(i.map(({name:e})=>[e,s(`field.${e}`)]))
 ,l=s(`first`)
-;e.question.value=l,r.value=i2(i,c);
+;e.question.value=l,r.value=n2(i,c);
 let u=Object.keys(r.value)[0]
 ;if(u)return n.querySelector(`[name="field.${u}"]`)?.focus();let d=Object.entries(c).flatMap(([e,t])=>t.trim()?[[e,t.trim()]]:[])
 ,f=c.name?.trim()
-;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>_y.includes(e))),data:Object.fromEntries(d.filter(([e])=>!_y.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
+;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>hy.includes(e))),data:Object.fromEntries(d.filter(([e])=>!hy.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
 },noValidate:!0,children:[W(ud,{label:q(`form.question`),id:`first`,name:`first`,lines:3,value:e.question.value,onInput:({currentTarget:t})=>{e.question.value=t.value
-}}),i.map(e=>W(o2,{field:e,trouble:r.value[e.name]},e.name)),W(`p`,{id:`trouble`,class:e.trouble.value?`trouble`:`unseen`,role:`alert`,children:e.trouble.value||Object.values(r.value)[0]}),W(K,{type:`submit`,primary:!0,"aria-disabled":a,children:q(a?`line.connecting`:hy(t)?`form.send`:`form.start`)})]})}
-function o2({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
-,s=tf(X,`field.${h0}/${n}`)
+}}),i.map(e=>W(i2,{field:e,trouble:r.value[e.name]},e.name)),W(`p`,{id:`trouble`,class:e.trouble.value?`trouble`:`unseen`,role:`alert`,children:e.trouble.value||Object.values(r.value)[0]}),W(K,{type:`submit`,primary:!0,"aria-disabled":a,children:q(a?`line.connecting`:py(t)?`form.send`:`form.start`)})]})}
+function i2({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
+,s=tf(X,`field.${f0}/${n}`)
 ,c=J.value[n]
-;return W(ud,{label:r,hint:a?``:q(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:e2[i],autocomplete:t2[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:q(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
+;return W(ud,{label:r,hint:a?``:q(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:gy[i],autocomplete:_y[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:q(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
 }})}
-function s2({chat:e}){let t=e.conversation.value
+function a2({chat:e}){let t=e.conversation.value
 ,n=e.partner.value||e.ended.value?null:e.state.value?.status??null
 ,r=!!n&&ic(n)
 ,i=!e.partner.value&&!!e.state.value?.queue
-;return W(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[W(`div`,{role:`status`,children:r?W(l2,{status:n,email:u2(e)}):i&&W(c2,{status:n})}),r&&t&&W(d2,{status:n,conversation:t,known:u2(e)},t.session)]})}
-function c2({status:e}){let{position:t,wait_s:n}=e?.queue??{}
+;return W(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[W(`div`,{role:`status`,children:r?W(s2,{status:n,email:c2(e)}):i&&W(o2,{status:n})}),r&&t&&W(l2,{status:n,conversation:t,known:c2(e)},t.session)]})}
+function o2({status:e}){let{position:t,wait_s:n}=e?.queue??{}
 ;if(!t)return W(`b`,{children:q(`wait.moment`)});let r=e?.reply?.leave_after_s
 ,i=!r&&(e?.reply||e?.async)
 ;return W(x,{children:[W(`b`,{children:q(`wait.place`,{count:t})}),n!==void 0&&W(`p`,{children:q(`wait.estimate`,{count:Math.max(1,Math.round(n/60))})}),W(`p`,{class:`soft`,children:[r&&`${q(`wait.limit`,{time:sa(r)})} `,q(i?`wait.more`:`wait.details`)]})]})}
-function l2({status:{reply:e={},queue:t},email:n}){let r=ey(e.opens_at,e.within_s)
-;return e.needs_message?W(x,{children:[W(`b`,{children:q(`form.leave`)}),W(`p`,{children:r})]}):W(x,{children:[W(`b`,{children:r}),e.deferred===`slow`&&!e.opens_at&&t.position&&W(`p`,{children:q(`wait.place`,{count:t.position})}),W(`p`,{class:`soft`,children:e.by_email&&n?q(`reply.email`,{email:R(n)}):q(`reply.here`)})]})}
-function u2({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
-function d2({status:{reply:e={}},conversation:t,known:n}){let r=I(!1)
-,i=I(``)
+function s2({status:{reply:e={},queue:t},email:n}){let r=gv(e.opens_at,e.within_s)
+;return e.needs_message?W(x,{children:[W(`b`,{children:q(`form.leave`)}),W(`p`,{children:r})]}):W(x,{children:[W(`b`,{children:r}),e.deferred===`slow`&&!e.opens_at&&t.position&&W(`p`,{children:q(`wait.place`,{count:t.position})}),W(`p`,{class:`soft`,children:e.by_email&&n?q(`reply.email`,{email:ni(n)}):q(`reply.here`)})]})}
+function c2({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
+function l2({status:{reply:e={}},conversation:t,known:n}){let r=L(!1)
+,i=L(``)
 ;return!e.asks_email&&!r.value?e.by_email&&n&&!e.needs_message?W(K,{bare:!0,class:`change`,onClick:()=>r.value=!0,children:q(`reply.change`)}):null:W(`form`,{class:`address`,onSubmit:a=>{a.preventDefault();
 let o=String(new FormData(a.currentTarget).get(`email`)).trim()
-,s=r2(o)&&!(e.asks_email&&o===n)
-;i.value=s?``:q(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,fy())
+,s=t2(o)&&!(e.asks_email&&o===n)
+;i.value=s?``:q(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,uy())
 },noValidate:!0,children:[W(ud,{label:q(`reply.ask`),name:`email`,type:`email`,dir:`ltr`,autocomplete:`email`,maxLength:254,defaultValue:n,error:i.value}),W(K,{type:`submit`,children:q(`reply.save`)})]})}
-function f2({chat:e,title:t}){let n=e.model.value
-,r=e.ended.value!==``
-,i=r&&!e.asks.value
-,a=e.survey.value
-,o=!i||e.canReopen.value&&a!==`comment`
-,s=!i&&n?.held.value||[]
-;return W(`section`,{id:`chat`,hidden:!n,"aria-label":t,children:[n&&W(r_,{model:n,id:`log`,unread:e.unread.first.value,customer:i?`over`:(e,t)=>n.send(e,{answer:t}),children:[a===`stars`&&W(py,{model:n}),W(_m,{model:n}),W(fm,{model:n,id:`pending`,onEdit:t=>e.text.value=m2(e.text.value,t)}),W(mf,{model:n}),e.ended.value===`token`&&W(`p`,{class:`event`,children:q(`refused.gone`)})]},n.session),W(s2,{chat:e}),W(p2,{chat:e}),n&&a===`comment`&&W(my,{chat:e,model:n}),n&&W(ff,{files:s,onRemove:e=>n.held.value=s.filter((t,n)=>n!==e)}),n&&o&&W(gd,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!i&&W(lf,{model:n,onFiles:(e,t=!1)=>{if(!t)return n?.files?.add(e);n&&(n.held.value=[...s,...e]),document.getElementById(`text`)?.focus()
-}}),hasFiles:s.length>0,onSend:t=>{t&&e.say(t),n.files?.add(s),n.held.value=[]
-},onTyping:(t,n)=>e.conversation.value?.typing(t,n)}),W(`div`,{id:`after`,hidden:!r||e.canReopen.value||a===`comment`,children:[W(K,{primary:!a,id:`again`,icon:id,onClick:()=>e.again(),children:q(`menu.new`)}),W(K,{icon:nd,onClick:()=>n&&dy(n,t),children:q(`menu.save`)})]})]})}
-function p2({chat:e}){let t=e.idle.left.value
+function u2({chat:e,title:t,hasPreview:n}){let r=e.model.value
+,i=e.ended.value!==``
+,a=i&&!e.asks.value
+,o=e.survey.value
+,s=!a||e.canReopen.value&&o!==`comment`
+,c=!a&&r?.held.value||[]
+;return W(`section`,{id:`chat`,hidden:!r,"aria-label":t,children:[r&&W(r_,{model:r,id:`log`,unread:e.unread.first.value,customer:a?`over`:(e,t)=>r.send(e,{answer:t}),children:[o===`stars`&&W(dy,{model:r}),W(_m,{model:r}),W(fm,{model:r,id:`pending`,onEdit:t=>e.text.value=f2(e.text.value,t)}),W(mf,{model:r}),e.ended.value===`token`&&W(`p`,{class:`event`,children:q(`refused.gone`)})]},r.session),W(a2,{chat:e}),W(d2,{chat:e}),r&&o===`comment`&&W(fy,{chat:e,model:r}),r&&W(ff,{files:c,onRemove:e=>r.held.value=c.filter((t,n)=>n!==e)}),r&&n&&!a&&W(`p`,{class:`event`,children:q(`talk.previewed`)}),r&&s&&W(gd,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!a&&W(lf,{model:r,onFiles:(e,t=!1)=>{if(!t)return r?.files?.add(e);r&&(r.held.value=[...c,...e]),document.getElementById(`text`)?.focus()
+}}),hasFiles:c.length>0,onSend:t=>{t&&e.say(t),r.files?.add(c),r.held.value=[]
+},onTyping:(t,r)=>e.conversation.value?.typing(t,n?r:void 0)}),W(`div`,{id:`after`,hidden:!i||e.canReopen.value||o===`comment`,children:[W(K,{primary:!o,id:`again`,icon:id,onClick:()=>e.again(),children:q(`menu.new`)}),W(K,{icon:nd,onClick:()=>r&&ly(r,t),children:q(`menu.save`)})]})]})}
+function d2({chat:e}){let t=e.idle.left.value
 ;return W(x,{children:[W(`p`,{id:`idle`,class:`notice`,role:`alert`,hidden:t===null,children:t?q(`idle.left`,{count:t}):q(`idle.over`)}),W(`p`,{class:`notice`,role:`status`,hidden:e.line.value!==`reconnecting`,children:q(`line.reconnecting`)}),e.push.hasFailed.value&&W(`p`,{id:`notify-failed`,class:`notice`,role:`alert`,children:q(`notify.failed`)})]})}
-var m2=(e,t)=>e.trim()?`${t}
+var f2=(e,t)=>e.trim()?`${t}
 ${e}`:t
-;function h2({chat:e,title:t,logo:n}){let r=e.partner.value
+;function p2({chat:e,title:t,logo:n}){let r=e.partner.value
 ,i=e.line.value
-;return W(`header`,{children:[r?W(dd,{name:r.nick??``,highlighted:!0}):n&&W(`img`,{class:`logo`,src:n,alt:``}),W(`div`,{class:`grow`,children:[W(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:r?.nick||t}),W(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":i,children:i===`connected`&&r&&!r.isAway?`${t}, ${q(`line.here`)}`:i&&i!==`reconnecting`?q(`line.${i}`):``})]}),e.model.value&&W(g2,{chat:e,title:t}),cu&&W(K,{bare:!0,iconLabel:q(`menu.close`),icon:du,onClick:()=>Y(`close`)})]})}
-function g2({chat:e,title:t}){let n=I(!1)
-,r=ct(null)
+;return W(`header`,{children:[r?W(dd,{name:r.nick??``,highlighted:!0}):n&&W(`img`,{class:`logo`,src:n,alt:``}),W(`div`,{class:`grow`,children:[W(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:r?.nick||t}),W(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":i,children:i===`connected`&&r&&!r.isAway?`${t}, ${q(`line.here`)}`:i&&i!==`reconnecting`?q(`line.${i}`):``})]}),e.model.value&&W(m2,{chat:e,title:t}),cu&&W(K,{bare:!0,iconLabel:q(`menu.close`),icon:du,onClick:()=>Y(`close`)})]})}
+function m2({chat:e,title:t}){let n=L(!1)
+,r=st(null)
 ,i=e.model.value
 ,a=!!e.push.choice.value
-;ot(()=>{let e=e=>{r.current?.contains(e.target)||(n.value=!1)
+;j(()=>{let e=e=>{r.current?.contains(e.target)||(n.value=!1)
 }
 ;return document.addEventListener(`pointerdown`,e),document.addEventListener(`focusin`,e),()=>{document.removeEventListener(`pointerdown`,e),document.removeEventListener(`focusin`,e)
 }},[]);
@@ -2011,87 +2011,84 @@ let o=e=>()=>{n.value=!1,e()
 }
 ;return W(`div`,{class:`menu`,ref:r,onKeyDown:e=>{e.key===`Escape`&&n.value&&(e.stopPropagation(),n.value=!1,r.current?.querySelector(`button`)?.focus())
 },children:[W(K,{bare:!0,iconLabel:q(`menu.open`),icon:fu,"aria-expanded":n.value,onClick:()=>{n.value=!n.value
-}}),W(`div`,{class:`items`,hidden:!n.value,children:[W(K,{bare:!0,icon:nd,onClick:o(()=>i&&dy(i,t)),children:q(`menu.save`)}),W(K,{bare:!0,icon:ld,"aria-pressed":iv.value,onClick:()=>{iv.value=!iv.value
-},children:[q(`menu.sound`),iv.value?W(pu,{}):null]}),i1.value&&!e.ended.value&&W(K,{bare:!0,id:`notify`,icon:id,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[q(`notify.button`),a?W(pu,{}):null]}),e.ended.value?W(K,{bare:!0,icon:id,onClick:o(()=>e.again()),children:q(`menu.new`)}):W(K,{bare:!0,id:`end`,icon:rd,onClick:o(()=>e.conversation.value?.close()),children:q(`menu.end`)})]})]})}
-function _2({chat:e,service:{value:t}}){let n=U.title||cy(U.service,t?.title)
+}}),W(`div`,{class:`items`,hidden:!n.value,children:[W(K,{bare:!0,icon:nd,onClick:o(()=>i&&ly(i,t)),children:q(`menu.save`)}),W(K,{bare:!0,icon:ld,"aria-pressed":nv.value,onClick:()=>{nv.value=!nv.value
+},children:[q(`menu.sound`),nv.value?W(pu,{}):null]}),i1.value&&!e.ended.value&&W(K,{bare:!0,id:`notify`,icon:id,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[q(`notify.button`),a?W(pu,{}):null]}),e.ended.value?W(K,{bare:!0,icon:id,onClick:o(()=>e.again()),children:q(`menu.new`)}):W(K,{bare:!0,id:`end`,icon:rd,onClick:o(()=>e.conversation.value?.close()),children:q(`menu.end`)})]})]})}
+function h2({chat:e,service:{value:t}}){let n=U.title||oy(U.service,t?.title)
 ,r=e.view.value!==`talk`
 ,i=e.unread.count.value
 ;document.title=i?`(${i}) ${n}`:n;
 let a=e.unread.preview.value
 ,o=a&&!c_.value&&!$.value&&af(a)
-;return ot(()=>Y(`unread`,{count:i}),[i]),ot(()=>{document.documentElement.classList.toggle(`peeks`,!!o),Y(`peek`,{on:!!o})
-},[!!o]),$.value?W(t4,{chat:e}):o?W(n4,{name:e.model.value?.party(a.by)?.nick??``,text:o,onClose:()=>e.unread.preview.value=void 0}):W(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&Y(`close`)
-},children:[W(h2,{chat:e,title:n,logo:t?.appearance?.logo}),r&&W(r4,{service:t}),W(a2,{chat:e,service:t,hidden:!r}),W(f2,{chat:e,title:n})]})}
-var e4=N(!cu)
-;setTimeout(()=>e4.value=!0,3e3);
-function t4({chat:e}){let t=e&&e4.value
-;return W(`main`,{class:`chat prompt`,children:[W(`p`,{role:`status`,children:q(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&W(K,{onClick:rv,children:q(`menu.new`)}),cu&&W(K,{onClick:()=>Y(`close`),children:q(`menu.close`)})]})}
-function n4({name:e,text:t,onClose:n}){return W(`div`,{class:`peek`,children:[W(dd,{name:e,highlighted:!0}),W(`button`,{type:`button`,class:`said`,"aria-label":q(`peek.open`),onClick:()=>Y(`open`),children:[W(`b`,{dir:`auto`,children:e}),W(`span`,{dir:`auto`,children:dm(t)})]}),W(K,{bare:!0,iconLabel:q(`menu.close`),icon:rd,onClick:n})]})}
-function r4({service:e}){var t
+;return j(()=>Y(`unread`,{count:i}),[i]),j(()=>{document.documentElement.classList.toggle(`peeks`,!!o),Y(`peek`,{on:!!o})
+},[!!o]),$.value?W(_2,{chat:e}):o?W(e4,{name:e.model.value?.party(a.by)?.nick??``,text:o,onClose:()=>e.unread.preview.value=void 0}):W(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&Y(`close`)
+},children:[W(p2,{chat:e,title:n,logo:t?.appearance?.logo}),r&&W(t4,{service:t}),W(r2,{chat:e,service:t,hidden:!r},e.model.value?.session),W(u2,{chat:e,title:n,hasPreview:!!t?.typing_preview})]})}
+var g2=P(!cu)
+;setTimeout(()=>g2.value=!0,3e3);
+function _2({chat:e}){let t=e&&g2.value
+;return W(`main`,{class:`chat prompt`,children:[W(`p`,{role:`status`,children:q(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&W(K,{onClick:tv,children:q(`menu.new`)}),cu&&W(K,{onClick:()=>Y(`close`),children:q(`menu.close`)})]})}
+function e4({name:e,text:t,onClose:n}){return W(`div`,{class:`peek`,children:[W(dd,{name:e,highlighted:!0}),W(`button`,{type:`button`,class:`said`,"aria-label":q(`peek.open`),onClick:()=>Y(`open`),children:[W(`b`,{dir:`auto`,children:e}),W(`span`,{dir:`auto`,children:dm(t)})]}),W(K,{bare:!0,iconLabel:q(`menu.close`),icon:rd,onClick:n})]})}
+function t4({service:e}){var t
 ;let n=e?.open===!1
-,r=hy(e)
-;return W(`div`,{class:`hello`,children:[W(`h2`,{dir:`auto`,children:r?q(`form.leave`):n?(t=e.opens_at)?ia(Date.now(),t)===0?q(`form.opensToday`,{time:V(t)}):q(`form.opens`,{day:aa(t),time:V(t)}):q(`form.closed`):e?.appearance?.headline||q(`form.hello`)}),r&&W(`p`,{children:ey(e?.opens_at)}),e?.greeting&&!n&&W(`p`,{dir:`auto`,children:e.greeting}),W(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:W(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
-var i4=[1,2,3,4,5]
-;function a4(e){let t=this.length-1
+,r=py(e)
+;return W(`div`,{class:`hello`,children:[W(`h2`,{dir:`auto`,children:r?q(`form.leave`):n?(t=e.opens_at)?ia(Date.now(),t)===0?q(`form.opensToday`,{time:V(t)}):q(`form.opens`,{day:aa(t),time:V(t)}):q(`form.closed`):e?.appearance?.headline||q(`form.hello`)}),r&&W(`p`,{children:gv(e?.opens_at)}),e?.greeting&&!n&&W(`p`,{dir:`auto`,children:e.greeting}),W(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:W(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
+var n4=[1,2,3,4,5]
+;function r4(e){let t=this.length-1
 ;for(;t>=0&&!e(this[t],t,this);)--t;
 return t}
-function o4(e){return this[this.findLastIndex(e)]}
+function i4(e){return this[this.findLastIndex(e)]}
 for(let[e,t]
-of Object.entries({findLast:o4,findLastIndex:a4}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
-var s4=N(null)
-,c4=document.documentElement
-;c4.classList.toggle(`framed`,cu),[`light`,`dark`].includes(U.theme)&&c4.classList.add(U.theme);
-function l4(){let e=U.theme?U.theme===`dark`:u4.matches
-,t=U.accent||s4.value?.appearance?.accent||``
-;c4.style.cssText=``;
+of Object.entries({findLast:i4,findLastIndex:r4}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
+var a4=P(null)
+,o4=document.documentElement
+;o4.classList.toggle(`framed`,cu),[`light`,`dark`].includes(U.theme)&&o4.classList.add(U.theme);
+function s4(){let e=U.theme?U.theme===`dark`:c4.matches
+,t=U.accent||a4.value?.appearance?.accent||``
+;o4.style.cssText=``;
 for(let[n,r]
-of Object.entries(ga(t,e)??{}))c4.style.setProperty(n,r)
+of Object.entries(ga(t,e)??{}))o4.style.setProperty(n,r)
 }
-var u4=matchMedia(`(prefers-color-scheme: dark)`)
-;u4.addEventListener(`change`,l4),F(l4);
-var d4=document.getElementById(`page`)
-,f4=async function(e,t){let n=ai([_r.peek()??``,...e],t)
-;ti=n;
-try{await Promise.all(ni.map(e=>e(n)))
-}catch{await Promise.all(ni.map(e=>e(`en`)))
-}L.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=L.value,document.documentElement.dir=ei.includes(n)?`rtl`:`ltr`
+var c4=matchMedia(`(prefers-color-scheme: dark)`)
+;c4.addEventListener(`change`,s4),I(s4);
+var l4=document.getElementById(`page`)
+,u4=async function(e,t){let n=ai([gr.peek()??``,...e],t)
+;ei=n;
+try{await Promise.all(ti.map(e=>e(n)))
+}catch{await Promise.all(ti.map(e=>e(`en`)))
+}R.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=R.value,document.documentElement.dir=_r.includes(n)?`rtl`:`ltr`
 }(au,pi)
-,p4=e=>{s4.value=e,e?.track_page&&Y(`track`),a1(e)
+,d4=e=>{a4.value=e,e?.track_page&&Y(`track`),a1(e)
 }
-,m4=U.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>ou&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
+,f4=U.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>ou&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
 },!0)
-}(p4):gy().then(p4)
-;c4.classList.add(`early`),Promise.race([Promise.all([f4,m4]),new Promise(e=>setTimeout(e,500))]).then(()=>c4.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
-var h4=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first`)]:[]).find(e=>e.offsetParent)?.focus()
+}(d4):my().then(d4)
+;o4.classList.add(`early`),Promise.race([Promise.all([u4,f4]),new Promise(e=>setTimeout(e,500))]).then(()=>o4.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
+var p4=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first`)]:[]).find(e=>e.offsetParent)?.focus()
 }
-;window.addEventListener(`focus`,h4);
-function g4(e){let[t,n]=[new sy(s4),t0.peek()]
-;t0.subscribe(r=>{r>n&&t.reset(),O(W(_2,{chat:t,service:s4},r),e),h4()
-}),s4.subscribe(e=>e&&!e.resume_by_identity&&(setTimeout(()=>{(i0=r0||!!s0())||($.value=``)
-},cu?g1:0),void 0)),F(()=>Y(`talking`,{on:!!t.model.value&&!t.ended.value})),F(()=>Y(`kept`,{on:t.isKept.value}))
-}
-d4&&U.rate?O(W(function({link:{session:e,token:t},service:{value:n}}){let r=I(``)
-,i=I(i4.find(e=>e===U.score))
-,a=I(!1)
+;window.addEventListener(`focus`,p4),l4&&U.rate?O(W(function({link:{session:e,token:t},service:{value:n}}){let r=L(``)
+,i=L(n4.find(e=>e===U.score))
+,a=L(!1)
 ,o=n=>fo(()=>Z.call(`POST /v1/sessions/{session}/rating`,{path:{session:e},body:{token:t,...n}}))
 ,s=e=>{r.value||=e instanceof H&&e.code===`session_closed`?`survey.used`:`emails.failed`
 }
-;return ot(()=>void o({}).catch(s),[]),document.title=U.title||cy(U.service,n?.title),W(`main`,{class:`chat prompt`,children:[W(`h1`,{dir:`auto`,children:document.title}),W(`p`,{role:`status`,children:q(r.value||`survey.rating`)}),!r.value&&W(`form`,{class:`comment`,onSubmit:e=>{if(e.preventDefault(),!i.value)return;a.value=!0;
+;return j(()=>void o({}).catch(s),[]),document.title=U.title||oy(U.service,n?.title),W(`main`,{class:`chat prompt`,children:[W(`h1`,{dir:`auto`,children:document.title}),W(`p`,{role:`status`,children:q(r.value||`survey.rating`)}),!r.value&&W(`form`,{class:`comment`,onSubmit:e=>{if(e.preventDefault(),!i.value)return;a.value=!0;
 let t=String(new FormData(e.currentTarget).get(`comment`))
 ;o({score:i.value,comment:t}).then(()=>r.value=`survey.done`,s)
-},children:[W(`div`,{class:`stars`,role:`group`,"aria-label":q(`survey.rating`),children:i4.map(e=>W(K,{bare:!0,icon:cd,iconLabel:q(`survey.stars`,{count:e,all:i4.length}),"aria-pressed":e===i.value,onClick:()=>i.value=e},e))}),W(ud,{label:q(`survey.comment`),hint:q(`form.optional`),name:`comment`,lines:3,maxLength:1e3}),W(K,{type:`submit`,primary:!0,disabled:!i.value||a.value,children:q(`write.send`)})]})]})},{link:U.rate,service:s4}),d4):d4&&(U.notify||U.unsubscribe)?O(W(function({service:{value:e}}){let t=I(`ask`)
+},children:[W(`div`,{class:`stars`,role:`group`,"aria-label":q(`survey.rating`),children:n4.map(e=>W(K,{bare:!0,icon:cd,iconLabel:q(`survey.stars`,{count:e,all:n4.length}),"aria-pressed":e===i.value,onClick:()=>i.value=e},e))}),W(ud,{label:q(`survey.comment`),hint:q(`form.optional`),name:`comment`,lines:3,maxLength:1e3}),W(K,{type:`submit`,primary:!0,disabled:!i.value||a.value,children:q(`write.send`)})]})]})},{link:U.rate,service:a4}),l4):l4&&(U.notify||U.unsubscribe)?O(W(function({service:{value:e}}){let t=L(`ask`)
 ,{unsubscribe:n}=U
 ,r=n?`emails`:`notify`
-,i=U.title||cy(U.service,e?.title)
+,i=U.title||oy(U.service,e?.title)
 ,a=async()=>{if(!n)return i1.value?.subscribeForOpener(e?.vapid_key??``);let{session:t,token:r}=n
 ;await fo(()=>Z.call(`POST /v1/sessions/{session}/unsubscribe`,{path:{session:t},query:{token:r}}))
 }
-;return document.title=i,W(`main`,{class:`chat prompt`,children:[W(`h1`,{dir:`auto`,children:i}),W(`p`,{role:`status`,children:q(`${r}.${t.value}`)}),W(K,{primary:!0,hidden:t.value===`done`,disabled:!n&&!i1.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:q(`${r}.button`)})]})},{service:s4}),d4):d4&&e0.subscribe(e=>e?g4(d4):O(W(t4,{}),d4)),async function(){cu&&gl();
+;return document.title=i,W(`main`,{class:`chat prompt`,children:[W(`h1`,{dir:`auto`,children:i}),W(`p`,{role:`status`,children:q(`${r}.${t.value}`)}),W(K,{primary:!0,hidden:t.value===`done`,disabled:!n&&!i1.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:q(`${r}.button`)})]})},{service:a4}),l4):l4&&_1.subscribe(e=>e?function(e){let[t,n]=[new ay(a4),e0.peek()]
+;e0.subscribe(r=>{r>n&&t.reset(),O(W(h2,{chat:t,service:a4},r),e),p4()
+}),I(()=>Y(`talking`,{on:!!t.model.value&&!t.ended.value})),I(()=>Y(`kept`,{on:t.isKept.value}))
+}(l4):O(W(_2,{}),l4)),async function(){cu&&gl();
 let e=Z.owner()
-;p_(async t=>{await e,ev.check();
+;p_(async t=>{await e,g0.check();
 let n=`at`in t&&t.at||Date.now()
-,r=!l0(n,a0)&&!l0(n,X.get(`resetAt`)??0)
-;t.holdfast===`shown`&&([n0,r0]=[!1,r0||!!t.identifies]),t.holdfast===`reset`&&function(e){_0(),e!==X.get(`resetAt`)&&(u1(()=>!0),X.set(`resetAt`,e),ev.announce(h1)),Y(`reset`)
-}(n),t.holdfast===`identify`&&r&&tv(h_(t.known),n),t.holdfast===`set`&&r&&(d_.value={...d_.value,...h_(t.data)}),t.holdfast===`reset`&&Y(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&Y(`customer`,{hash:o0(`${t.known.token}`)}),nv()
-}),Y(`ready`),await e,nv()
+,r=!o0(n,n0)&&!o0(n,X.get(`resetAt`)??0)
+;t.holdfast===`shown`&&(t0=!1),t.holdfast===`reset`&&function(e){h0(),e!==X.get(`resetAt`)&&(u1(()=>!0),X.set(`resetAt`,e),g0.announce(h1)),Y(`reset`)
+}(n),t.holdfast===`identify`&&r&&_0(h_(t.known),n),t.holdfast===`set`&&r&&(d_.value={...d_.value,...h_(t.data)}),t.holdfast===`reset`&&Y(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&Y(`customer`,{hash:r0(`${t.known.token}`)}),ev()
+}),Y(`ready`),await e,ev()
 }();

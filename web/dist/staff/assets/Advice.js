@@ -1,4 +1,4 @@
-import{C as e,En as t,Jr as n,_t as r,gt as i,kr as a,ni as o,ui as s}from"./shared.js";import{lt as c}from"./words.js";import{n as l}from"./Prose.js";import{t as u}from"./Notice.js";import{t as d}from"./Sheet.js";function f(e,r){let i=o(null)
+import{C as e,En as t,Jr as n,_t as r,gt as i,kr as a,ni as o,ui as s}from"./shared.js";import{ut as c}from"./words.js";import{n as l}from"./Prose.js";import{t as u}from"./Notice.js";import{t as d}from"./Sheet.js";function f(e,r){let i=o(null)
 ,l=async()=>{let t=await e()
 ;await n(navigator.languages,a),i.value=t
 }

@@ -1,4 +1,4 @@
-import{En as e,pt as t}from"./shared.js";import{M as n,S as r,_ as i,x as a}from"./words.js";import{a as o,o as s}from"./Link.js";import{h as c,t as l}from"./Fields.js";function u(e){let a=o()
+import{En as e,pt as t}from"./shared.js";import{N as n,S as r,_ as i,x as a}from"./words.js";import{a as o,o as s}from"./Link.js";import{h as c,t as l}from"./Fields.js";function u(e){let a=o()
 ;return t(()=>a.find(e)&&!a.find(e)?.base?r(e):n(e),`${e.section} ${e.name}`,i.value)}
 function d(e,t){let{outcome:n,entries:r=[]}=e.check.value??{}
 ,i=e.find(t)?r.findIndex(e=>s(e,t)):-1

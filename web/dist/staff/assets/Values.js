@@ -3,32 +3,38 @@ import{Dr as e,En as t,Gr as n,Wr as r}from"./shared.js";var i=n({yes:`Yes`,no:`
 ,o=e=>a(e)?e:{}
 ,s=e=>typeof e==`string`?e:``
 ,c=t=>e(t.replace(/([a-z])([A-Z])(?=[a-z])/g,(e,t,n)=>`${t} ${n.toLowerCase()}`))
-;function l(e){let{anyOf:t,type:n}=e
-,r=Array.isArray(t)?t.filter(e=>o(e).type!==`null`):[]
-;if(r.length===1)return{...o(r[0]),...e};let i=[n].flat().filter(e=>e!==`null`)
-;return i.length===1?{...e,type:i[0]}:e}
-function u({type:e,items:t}){return e===`string`?`text`:e===`number`||e===`integer`?`number`:e===`array`&&o(t).type===`string`?`lines`:`json`}
-function d(e){let{properties:t,required:n}=o(e)
-,r=o(t)
-,i=Array.isArray(n)?n:[]
-;return[...new Set([...i,...Object.keys(r)])].map(e=>{let t=l(o(r[e]))
-,n=Array.isArray(t.enum)?t.enum:t.type===`boolean`?[!0,!1]:[]
-;return{name:e,label:s(t.title)||c(e),help:s(t.description),isRequired:i.includes(e),kind:n.length>0?`choice`:u(t),choices:n,schema:t}})}
-var f=/^(?!-?[1-9]\d{0,2},\d{3}$)-?(\d+|\d*[.,]\d+)$/
-;function p({kind:e,choices:t},n){if(e===`text`)return n;if(e===`choice`)return t[Number(n)];if(e===`lines`)return n.split(`
-`).flatMap(e=>e.trim()||[]);if(e!==`number`||f.test(n))try{return JSON.parse(e===`number`?String(Number(n.replace(`,`,`.`))):n,(e,t)=>{if(typeof t==`number`&&Math.abs(t)>2**53-1)throw RangeError();return t})}catch{}}
-function m(e,t){let n=e.filter(({name:e})=>t(e).trim()).map(e=>[e.name,p(e,t(e.name).trim())])
+,l=8
+;function u(e,t,n=0){let{$ref:r,allOf:i,anyOf:a,oneOf:c,...d}=o(e)
+,f=s(r).split(`/`).slice(1).reduce((e,t)=>Object(e)[t.replaceAll(`~1`,`/`).replaceAll(`~0`,`~`)],t)
+,p=[r?f:[],i??[],a??[],c??[]].flat().map(o).filter(e=>e.type!==`null`)
+,m=p.length===1&&n<l?u(p[0],t,n+1):{}
+,h=(p.length>0?p:[d]).map(e=>e.const)
+,g={...m,...!h.includes(void 0)&&{enum:h},...d}
+,_=[g.type].flat().filter(e=>e!==`null`)
+;return _.length===1?{...g,type:_[0]}:g}
+function d({type:e,items:t},n){return e===`string`?`text`:e===`number`||e===`integer`?`number`:e===`array`&&u(t,n).type===`string`?`lines`:`json`}
+function f(e){let t=o(e)
+,{properties:n,required:r}=t
+,i=o(n)
+,a=Array.isArray(r)?r:[]
+;return[...new Set([...a,...Object.keys(i)])].map(e=>{let n=u(i[e],t)
+,r=Array.isArray(n.enum)?n.enum:n.type===`boolean`?[!0,!1]:[]
+;return{name:e,label:s(o(i[e]).title)||c(e),help:s(n.description),isRequired:a.includes(e),kind:r.length>0?`choice`:d(n,t),choices:r,schema:n}})}
+var p=/^(?!-?[1-9]\d{0,2},\d{3}$)-?(\d+|\d*[.,]\d+)$/
+;function m({kind:e,choices:t},n){if(e===`text`)return n;if(e===`choice`)return t[Number(n)];if(e===`lines`)return n.split(`
+`).flatMap(e=>e.trim()||[]);if(e!==`number`||p.test(n))try{return JSON.parse(e===`number`?String(Number(n.replace(`,`,`.`))):n,(e,t)=>{if(typeof t==`number`&&Math.abs(t)>2**53-1)throw RangeError();return t})}catch{}}
+function h(e,t){let n=e.filter(({name:e})=>t(e).trim()).map(e=>[e.name,m(e,t(e.name).trim())])
 ;return{args:Object.fromEntries(n),invalid:n.filter(([,e])=>e===void 0).map(([e])=>e)}}
-function h(e,{needs_approval:t}){switch(e.step){case`proposed`:return e.needs_confirmation?`customer`:t?`approval`:`running`;case`confirmed`:return t?`approval`:`running`;case`approved`:case`started`:return`running`;case`ended`:return e.outcome;case`resolved`:return e.happened?`happened`:`not_happened`}}
-function g(e){let t=new Map
+function g(e,{needs_approval:t}){switch(e.step){case`proposed`:return e.needs_confirmation?`customer`:t?`approval`:`running`;case`confirmed`:return t?`approval`:`running`;case`approved`:case`started`:return`running`;case`ended`:return e.outcome;case`resolved`:return e.happened?`happened`:`not_happened`}}
+function _(e){let t=new Map
 ;for(let n
  of e){if(n.type!==`action`)continue;let e=n.step===`proposed`?{proposed:n}:t.get(n.proposal)
-,r=e&&h(n,e.proposed)
+,r=e&&g(n,e.proposed)
 ;r&&t.set(n.proposal,{...e,stage:r,...n.step===`ended`&&{ended:n}})
 }return[...t.values()]}
-function _(e){try{return JSON.parse(e,(e,t,n)=>typeof t==`number`?n?.source??t:t)}catch{return e}}
-var v=3
-;function y(e){return typeof e==`boolean`?i(e?`yes`:`no`):e===null||e===``?`–`:(typeof e==`string`?e:JSON.stringify(e)).replace(/[\u202a-\u202e\u2066-\u2069]/g,e=>`\\u${e.charCodeAt(0).toString(16)}`)}
-function b({value:e,labels:n,depth:r=0}){if(r>=v||!(a(e)||Array.isArray(e)))return t(`bdi`,{class:`action-value`,children:y(e)});if(Array.isArray(e))return t(`ul`,{class:`action-list`,children:e.map((e,n)=>t(`li`,{children:t(b,{value:e,depth:r+1})},n))});let i=[...new Set([...n?.keys()??[],...Object.keys(e)])].filter(t=>Object.hasOwn(e,t))
-;return t(`dl`,{class:`action-values`,children:i.map(i=>t(`div`,{children:[t(`dt`,{children:n?.get(i)??y(c(i))}),t(`dd`,{children:t(b,{value:e[i],depth:r+1})})]},i))})}
-export{c as a,i as c,g as i,y as n,d as o,_ as r,m as s,b as t};
+function v(e){try{return JSON.parse(e,(e,t,n)=>typeof t==`number`?n?.source??t:t)}catch{return e}}
+var y=3
+;function b(e){return typeof e==`boolean`?i(e?`yes`:`no`):e===null||e===``?`–`:(typeof e==`string`?e:JSON.stringify(e)).replace(/[\u202a-\u202e\u2066-\u2069]/g,e=>`\\u${e.charCodeAt(0).toString(16)}`)}
+function x({value:e,labels:n,depth:r=0}){if(r>=y||!(a(e)||Array.isArray(e)))return t(`bdi`,{class:`action-value`,children:b(e)});if(Array.isArray(e))return t(`ul`,{class:`action-list`,children:e.map((e,n)=>t(`li`,{children:t(x,{value:e,depth:r+1})},n))});let i=[...new Set([...n?.keys()??[],...Object.keys(e)])].filter(t=>Object.hasOwn(e,t))
+;return t(`dl`,{class:`action-values`,children:i.map(i=>t(`div`,{children:[t(`dt`,{children:n?.get(i)??b(c(i))}),t(`dd`,{children:t(x,{value:e[i],depth:r+1})})]},i))})}
+export{c as a,i as c,_ as i,b as n,f as o,v as r,h as s,x as t};

@@ -8,12 +8,12 @@ const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./dialogs-ContactDialog
 ,et=k(async()=>(await v(async()=>{let{MergeDialog:e}=await import(`./dialogs-MergeDialog.js`)
 ;return{MergeDialog:e}},__vite__mapDeps([6,1,2,3]),import.meta.url)).MergeDialog)
 ,tt=25
-,nt=class{constructor(e,t=``){this.requestedId=e,this.through=t;
+,nt=class{constructor(e,t=``){this.mayOpen=!0,this.requestedId=e,this.through=t;
 let n={path:{contact:e},query:{through:t}}
 ;this.profile=new j(()=>b(`GET /v1/contacts/{contact}`,n)),this.history=new j(()=>this.readHistory(e,``)),this.notes=new j(()=>b(`GET /v1/contacts/{contact}/notes`,n))
 }
 get id(){return this.profile.data.peek()?.contact_id??this.requestedId}
-async load(){await Promise.all([this.profile.load(),this.history.load(),this.notes.load()])
+async load(){this.mayOpen?await Promise.all([this.profile.load(),this.history.load(),this.notes.load()]):this.history.data.peek()||await this.history.load()
 }
 cancel(){for(let e
  of[this.profile,this.history,this.notes])e.cancel()
@@ -42,11 +42,12 @@ async split(e){await S(`POST /v1/contacts/{contact}/split`,{...this.target(),bod
 target(){return{path:{contact:this.id},query:{through:this.through}}}
 readHistory(e,t){let n={cursor:t,limit:tt}
 ,r={...n,through:this.through}
-;return b(`GET /v1/contacts/{contact}/history`,{path:{contact:e},query:r}).catch(async t=>{if(!(t instanceof N)||t.retryable||!this.through)throw t;let{records:r,cursor:i}=await b(`GET /v1/records`,{query:{...n,contact_id:e}})
-;return{cursor:i,entries:r.map(e=>({at:e.started,record:e}))}})}
+,i=async()=>{let{records:t,cursor:r}=await b(`GET /v1/records`,{query:{...n,contact_id:e}})
+;return{cursor:r,entries:t.map(e=>({at:e.started,record:e}))}}
+;return this.mayOpen?b(`GET /v1/contacts/{contact}/history`,{path:{contact:e},query:r}).catch(e=>{if(!(e instanceof N)||e.retryable||!this.through)throw e;return i()}):i()}
 }
-;function rt(e,t=``,n=null){let r=re(()=>new nt(e,t),[e,t])
-;return A(()=>(r.load(),()=>r.cancel()),[r,n]),r}
+;function rt(e,t=``,n=null,r=!0){let i=re(()=>new nt(e,t),[e,t])
+;return A(()=>(i.mayOpen=r,i.load(),()=>i.cancel()),[i,n,r]),i}
 async function U(e,t){await S(`POST /v1/sessions/{session}/identify`,{path:{session:e},body:{id:h(),contact_id:t}})
 }
 var it=[`holds`,`export`,`erasure`]

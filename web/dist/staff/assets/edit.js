@@ -1,9 +1,9 @@
-import{J as e,X as t,Z as n,at as r}from"./words.js";import{E as i,S as a,_ as o,b as s,v as c,w as l,x as u,y as d}from"./templates.js";function f(e,t){let n=c(t)
+import{Q as e,Y as t,Z as n,ot as r}from"./words.js";import{E as i,S as a,_ as o,b as s,v as c,w as l,x as u,y as d}from"./templates.js";function f(e,t){let n=c(t)
 ;for(let r=2
 ;l(e,n)>=0;r+=1)n=`${c(t)}-${r}`;
 return{step:n,...t}}
-function p(e,t,i){if(t===void 0)return r(e,`next`,i);let a=r(e.on,t,i)
-;return r(e,`on`,n(a)?void 0:a)}
+function p(t,n,i){if(n===void 0)return r(t,`next`,i);let a=r(t.on,n,i)
+;return r(t,`on`,e(a)?void 0:a)}
 function m(e,{kind:t,result:n,from:a,to:o},l,d){let m=e[a]
 ,h=e=>c(l)===`close`||e===void 0?l:{...l,next:e}
 ;if(!m||t===`skipped`)return e.toSpliced(a+1,0,l);if(t===`next`&&!(`if`in m&&`next`in m))return e.toSpliced(a,1,r(m,`next`,c(m)===`pass`?i(l):void 0),h(m.next));let g=p(m,n,i(l))
@@ -13,7 +13,7 @@ let _=Math.max(o,a+1)
 ,y=function(e,t){let[n={},r]=[e[t-1],i(e[t])]
 ;return`if`in n?e.toSpliced(t,0,f(e,{next:r})):u(n)?e.with(t-1,{...n,next:r}):e}([...v,l],_).slice(0,-1)
 ;return y.toSpliced(_+y.length-v.length,0,h(o>a?void 0:e[o]?.step))}
-function h(n,i,a){return n.map(n=>Object.keys(e(n.on)).filter(e=>t(n.on,e)===i).reduce((e,t)=>p(e,t,a),n.next===i?r(n,`next`,a):n))}
+function h(e,i,a){return e.map(e=>Object.keys(t(e.on)).filter(t=>n(e.on,t)===i).reduce((e,t)=>p(e,t,a),e.next===i?r(e,`next`,a):e))}
 function g(e,t,n){let a=e[t]?.renamed_from??i(e[t])
 ,o=r({...e[t],step:n},`renamed_from`,a===n?void 0:a)
 ;return h(e.with(t,o),i(e[t]),n)}

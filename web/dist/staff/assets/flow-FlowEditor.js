@@ -1,4 +1,4 @@
-import{Cn as e,Dr as t,En as n,Et as r,F as i,Ft as a,Hr as o,Ht as s,Lr as c,Mt as l,Or as u,Qt as d,Rt as f,Tt as p,Xr as m,Xt as h,Zn as g,Zt as _,_n as v,_t as y,ai as b,ci as x,cn as S,di as C,fn as ee,gt as w,jt as te,ln as ne,oi as T,pt as re,qr as ie,si as E,tn as ae,ui as oe,vn as se,xn as ce,yt as le}from"./shared.js";import{f as ue,g as D,h as O,i as de,l as et,r as tt}from"./Fields.js";import{B as nt,W as rt,X as k,_ as it,a as A,at as j,et as at,f as ot,g as st,lt as ct,nt as M,x as lt}from"./words.js";import{i as ut,r as dt}from"./catalog.js";import{a as N,c as en}from"./Link.js";import{t as P}from"./Notice.js";import{C as tn,D as F,E as I,O as nn,S as rn,T as L,_ as an,a as on,b as sn,c as R,d as cn,f as ln,g as un,h as z,k as B,l as V,m as dn,o as er,p as tr,r as H,s as U,t as nr,u as rr,v as W,w as G,y as K}from"./templates.js";import{t as ir}from"./Tile.js";import{a as ar,c as q,i as or,l as sr,n as cr,o as lr,r as ur,s as dr,t as ei}from"./edit.js";import{t as J}from"./name.js";import{t as ti}from"./Fold.js";import{n as ni}from"./Prose.js";var ri={say:l,ask:d,queue:_,pass:se,close:a,bot:te,set:v,wait:f,call:h,mail:ae}
+import{Cn as e,Dr as t,En as n,Et as r,F as i,Ft as a,Hr as o,Ht as s,Lr as c,Mt as l,Or as u,Qt as d,Rt as f,Tt as p,Xr as m,Xt as h,Zn as g,Zt as _,_n as v,_t as y,ai as b,ci as x,cn as S,di as C,fn as ee,gt as w,jt as te,ln as ne,oi as T,pt as re,qr as ie,si as E,tn as ae,ui as oe,vn as se,xn as ce,yt as le}from"./shared.js";import{f as ue,g as D,h as O,i as de,l as et,r as tt}from"./Fields.js";import{G as nt,V as rt,Z as k,_ as it,a as A,f as at,g as ot,ot as j,rt as M,tt as st,ut as ct,x as lt}from"./words.js";import{i as ut,r as dt}from"./catalog.js";import{a as N,c as en}from"./Link.js";import{t as P}from"./Notice.js";import{C as tn,D as F,E as I,O as nn,S as rn,T as L,_ as an,a as on,b as sn,c as R,d as cn,f as ln,g as un,h as z,k as B,l as V,m as dn,o as er,p as tr,r as H,s as U,t as nr,u as rr,v as W,w as G,y as K}from"./templates.js";import{t as ir}from"./Tile.js";import{a as ar,c as q,i as or,l as sr,n as cr,o as lr,r as ur,s as dr,t as ei}from"./edit.js";import{t as J}from"./name.js";import{t as ti}from"./Fold.js";import{n as ni}from"./Prose.js";var ri={say:l,ask:d,queue:_,pass:se,close:a,bot:te,set:v,wait:f,call:h,mail:ae}
 ,ii=20
 ,ai=28
 ,oi=7
@@ -38,7 +38,7 @@ function ta({flow:t,step:r,index:i,exits:a,down:o,selected:s,reached:c,hasError:
 ,h=`if`in r&&B(`if`,{condition:er(t).get(String(r.if))??String(r.if)})
 ,g=e=>e<0?`?`:e===t.steps.length?B(`end`):e+1
 ;return n(C,{children:[n(`button`,{type:`button`,class:`flow-step`,"aria-current":i===s,onClick:()=>u(i),children:[n(`span`,{class:`row ${l(i)?`flow-error`:``}`,children:[n(f,{size:`small`}),n(`b`,{class:`grow cut`,children:`${p}. ${V(r)}`}),l(i)?n(`span`,{children:B(`hasError`)}):c===I(r)?n(`span`,{class:`flow-reached`,children:B(`reached`)}):L(t.steps,i)&&n(`span`,{class:`soft`,children:B(`afterChat`)})]}),h&&n(`span`,{class:`cut soft`,title:h,children:h}),n(`span`,{class:`cut`,dir:`auto`,title:m,children:m})]}),a.map(e=>n(`div`,{class:`flow-exit`,children:[n(`span`,{class:`grow cut`,children:U(r,e)}),` `,n(`span`,{class:`soft`,children:[`→ `,g(e.to)]}),e.kind!==`closed`&&n(Y,{label:B(`add.branch`,{number:p,branch:U(r,e)}),onClick:()=>d(e)})]},`${e.kind} ${e.result}`)),o&&n(Y,{label:B(`add.after`,{number:p}),onClick:()=>d(o)})]})}
-var X=()=>nt(lt(`flow`))
+var X=()=>rt(lt(`flow`))
 ,Z=e=>R(`key.${e}`)??t(e)
 ;function na({select:t,instead:r}){let{errors:i,warnings:a}=b(O)
 ,o=e=>e.startsWith(`has no action`)?B(`noTarget`):y(e).replace(/`(\w+)`/g,(e,t)=>`“${R(`key.${t}`)??t}”`)
@@ -50,9 +50,9 @@ function Q({index:e,step:t,name:r,isGroup:i,children:a}){let o=x()
 ;return n(`div`,{class:`admin-field wide`,...i&&{role:`group`,"aria-labelledby":`${o}-label`,...l},children:[i?n(`span`,{id:`${o}-label`,children:Z(r)}):n(`label`,{for:o,children:Z(r)}),n(`div`,{children:[a({id:o,...l,"aria-invalid":c||void 0}),n(`div`,{id:`${o}-notes`,class:`admin-notes`,children:[n(na,{select:s,instead:t[r]===``?B(`required`):void 0}),u&&n(`p`,{children:u})]})]})]})}
 var ra={save:`customer.`,set:`system.`,keep:`system.`}
 ,ia=/^(customer|staff|system)\.|^(disposition|idle_(alert|close)_after)$/
-,aa=(e,t)=>at(e)?Object.fromEntries(Object.entries(e).map(([e,n])=>[t(e),n])):t(String(e))
+,aa=(e,t)=>st(e)?Object.fromEntries(Object.entries(e).map(([e,n])=>[t(e),n])):t(String(e))
 ;function oa(e){let{flow:t,index:r,step:i,name:a,onChange:o}=e
-,[s,c]=[rt(X(),[a]),[String(r+1),a]]
+,[s,c]=[nt(X(),[a]),[String(r+1),a]]
 ,[l=``,u,d]=[ra[a],i[a],rr(t.steps)]
 ,f=e=>e.startsWith(l)&&p(e.slice(l.length))===e?e.slice(l.length):e
 ,p=e=>ia.test(e)&&(a!==`save`||e.includes(`.`))?e:l+e
@@ -62,7 +62,7 @@ var ra={save:`customer.`,set:`system.`,keep:`system.`}
 ;o(W(t)===n?t:{...t,[n]:n===`set`?{}:``})
 }
 ,g=e=>{let t=(t=``)=>`${String(t).trimEnd()} ${e}`.trimStart()
-;h(at(m)?Object.fromEntries(Object.entries(m).map(([e,n])=>[e,t(n)])):t(m))
+;h(st(m)?Object.fromEntries(Object.entries(m).map(([e,n])=>[e,t(n)])):t(m))
 }
 ,_=Z(a)
 ;return n(Q,{...e,isGroup:!de(s,c),children:e=>n(`div`,{class:`admin-rows flow-control`,children:[n(tt,{schema:s,path:c,value:m,base:void 0,label:_,required:a===W(i),input:e,onChange:h}),(s[`x-kind`]===`localized`||a===`mail`)&&n(`select`,{class:`field fit quiet`,"aria-label":B(`placeholder.label`,{label:_}),value:``,onChange:({currentTarget:e})=>g(e.value),children:[n(`option`,{value:``,children:B(`placeholder`)}),[...d.keys()].map(e=>n(`option`,{children:e},e))]})]})})}
@@ -184,7 +184,7 @@ function rs({name:e,catalog:t,reached:r,script:i}){let a=N()
 ,l=()=>!!a.check.value?.outcome?.errors.length
 ,{data:u,problem:d}=re(async()=>{let[t,n]=[a.entries.peek().map(en),o.peek()]
 ;if(l()||t.length>0&&!a.isChecked.peek())return c.current;let r={edits:t,script:{...i,actions:n}}
-;return{...await g(`POST /v1/admin/flows/{name}/trial`,{path:{name:e},body:r,timeoutMs:st}),sent:n}},e,JSON.stringify([it.value,a.isChecked.value&&a.check.value?.input,o.value]))
+;return{...await g(`POST /v1/admin/flows/{name}/trial`,{path:{name:e},body:r,timeoutMs:ot}),sent:n}},e,JSON.stringify([it.value,a.isChecked.value&&a.check.value?.input,o.value]))
 ,f=u.value
 ;c.current=f,E(()=>s.current?.scrollTo(0,s.current.scrollHeight),[f]),oe(()=>(r.value=f?.entries.findLast(({kind:e})=>e===`step`)?.name,()=>r.value=void 0),[f]);
 let p=e=>{o.value=[...o.value.slice(0,f?.sent===o.value?f.played:void 0),e],document.activeElement?.closest(`.flow-composer`)||s.current?.focus()
@@ -192,7 +192,7 @@ let p=e=>{o.value=[...o.value.slice(0,f?.sent===o.value?f.played:void 0),e],docu
 ,h=f?.entries.filter(({kind:e})=>e!==`step`)??[]
 ;return n(C,{children:[n(`div`,{class:`flow-log`,role:`log`,"aria-labelledby":`flow-trial-title`,tabIndex:0,ref:s,children:h.map((e,r)=>n(is,{entry:e,catalog:t,pause:e.after_ms-(h[r-1]?.after_ms??0)},r))}),f?.template_errors.map(t=>n(P,{kind:`warning`,children:B(`trial.templateFailed`,{error:t.replace(`flow.${e}.`,``)})},t)),l()?n(P,{kind:`warning`,children:B(`trial.invalid`)}):d.value?n(P,{kind:`error`,children:A(d.value.details)}):f&&n(ts,{trial:f,onAct:p})]})}
 function is({entry:{kind:e,name:t,text:r},catalog:i,pause:a}){return e===`step`?null:n(C,{children:[a>0&&n(`p`,{class:`flow-event`,children:B(`trial.later`,{time:function(e){let[t,n]=e>=1728e5?[864e5,`d`]:e>=72e5?[36e5,`h`]:e>=12e4?[6e4,`m`]:[1e3,`s`]
-;return ot({"x-kind":`duration`},`${Math.ceil(e/t)}${n}`)}(a)})}),e===`customer`||e===`message`||e===`note`?n(`p`,{class:`flow-bubble flow-${e}`,dir:`auto`,children:[e===`note`?n(`b`,{children:[B(`trial.note`),` `]}):n(`span`,{class:`unseen`,children:[t,`: `]}),r]}):n(`p`,{class:`flow-event`,children:B(`trial.${e}`,{name:e===`queued`?dt(i,`queue`,t):t,text:r})})]})}
+;return at({"x-kind":`duration`},`${Math.ceil(e/t)}${n}`)}(a)})}),e===`customer`||e===`message`||e===`note`?n(`p`,{class:`flow-bubble flow-${e}`,dir:`auto`,children:[e===`note`?n(`b`,{children:[B(`trial.note`),` `]}):n(`span`,{class:`unseen`,children:[t,`: `]}),r]}):n(`p`,{class:`flow-event`,children:B(`trial.${e}`,{name:e===`queued`?dt(i,`queue`,t):t,text:r})})]})}
 var as=1e3
 ;function os({stored:e,values:t,errors:r,warnings:i}){let a=N()
 ,o=ut(...nr)

@@ -1,4 +1,4 @@
-import{En as e,Et as t,Tt as n,Xr as r,Zn as i,di as a,ft as o,vt as s}from"./shared.js";import{n as c,t as l}from"./ArgumentFields.js";import{a as u,c as d,o as f,r as p,t as m}from"./Values.js";import{J as h,a as g,g as _}from"./words.js";import{t as v}from"./Fold.js";import{t as y}from"./Notice.js";function b({name:a,base:m}){let y=f(p(String(m.parameters??``)))
+import{En as e,Et as t,Tt as n,Xr as r,Zn as i,di as a,ft as o,vt as s}from"./shared.js";import{n as c,t as l}from"./ArgumentFields.js";import{a as u,c as d,o as f,r as p,t as m}from"./Values.js";import{Y as h,a as g,g as _}from"./words.js";import{t as v}from"./Fold.js";import{t as y}from"./Notice.js";function b({name:a,base:m}){let y=f(p(String(m.parameters??``)))
 ,b=Object.keys(h(m.bind))
 ,S=r([])
 ,C=r(null)

@@ -824,16 +824,18 @@ function l2({desk:e,one:t}){let{link:n,nick:r,unit:i,contact:a,data:o,phase:s,ch
 ,{session:f}=t
 ,m=t.through!==``
 ,h=m||!G.value?f:``
-,g=fc(n?.contact_id??f,h,`${n?.seq} ${d?.assignee} ${s===`reading`}`)
-,_=n?.previous
-,{value:v}=g.profile.data
-,y=c!==``&&!v&&!!g.profile.problem.value
-,{data:b}=ii(async()=>y?pa(f):null,`${f} ${y}`)
-,x=b.value?.address
-,S=x?[{kind:`channel`,scope:c,value:x,verified:!1}]:[]
-,C={name:v?.attributes.name??r,identifiers:v?.identifiers??S,channel:c}
-;return p(hc,{contact:g,conversation:{session:f,name:t.name,unit:i,attributes:a,revision:JSON.stringify([n?.seq,g.profile.data.value?.version,o])},status:p(c2,{facts:t.facts.value}),actions:p(no,{recipient:C,onOpen:t=>e.newMessage.value=t}),rareActions:!l&&(s!==`reading`||G.value)&&p(ro,{session:f,name:t.name,isOnChannel:c!==``,revision:u}),readOnly:!m&&!G.value,selected:t.past.value?.session,onOpen:n=>{h?t.past.value=n:e.choose(n.session)
-},children:[x&&p(gc,{name:`channel`,value:ho(x)}),Object.entries(o).map(([e,t])=>p(gc,{name:e,value:t},e)),_&&p(mc,{label:Y(`person.previous`),children:[A(_.agent),`, `,ge(_.at)]})]})}
+,g=G.value||m&&!u
+,_=`${n?.seq} ${d?.assignee} ${s===`reading`}`
+,v=fc(n?.contact_id??f,h,_,g)
+,y=n?.previous
+,{value:b}=v.profile.data
+,x=c!==``&&!b&&(!g||!!v.profile.problem.value)
+,{data:S}=ii(async()=>x?pa(f):null,`${f} ${x}`)
+,C=S.value?.address
+,w=C?[{kind:`channel`,scope:c,value:C,verified:!1}]:[]
+,T={name:b?.attributes.name??r,identifiers:b?.identifiers??w,channel:c}
+;return p(hc,{contact:v,conversation:{session:f,name:t.name,unit:i,attributes:a,revision:JSON.stringify([n?.seq,v.profile.data.value?.version,o])},status:p(c2,{facts:t.facts.value}),actions:p(no,{recipient:T,onOpen:t=>e.newMessage.value=t}),rareActions:!l&&(s!==`reading`||G.value)&&p(ro,{session:f,name:t.name,isOnChannel:c!==``,revision:u}),readOnly:!m&&!G.value,selected:t.past.value?.session,onOpen:n=>{h?t.past.value=n:e.choose(n.session)
+},children:[C&&p(gc,{name:`channel`,value:ho(C)}),Object.entries(o).map(([e,t])=>p(gc,{name:e,value:t},e)),y&&p(mc,{label:Y(`person.previous`),children:[A(y.agent),`, `,ge(y.at)]})]})}
 function u2({one:e}){let{here:t,me:r,consults:i}=e.facts.value
 ,a=[...t.values()].filter(({role:e})=>e!==`flow`)
 ;if(a.length===0)return null;let o=({role:t,nick:r})=>t===`customer`?n(r,e.session):r??``

@@ -59,8 +59,6 @@ export default {
   "the header (row {}) has no column `{}`; add a header row, or map a column to it":
     "Der Kopfzeile (Zeile {}) fehlt die Spalte „{}“; ergänzen Sie sie oder ordnen Sie eine Spalte zu",
   "skipped, because the account is suspended or inactive; {}": "übersprungen, weil das Konto gesperrt oder inaktiv ist; {*}",
-  "the agent exists and can still sign in, so remove them in the console":
-    "der Agent kann sich weiter anmelden, entfernen Sie ihn daher in der Konsole",
   "to create it anyway, ignore the status column": "ignorieren Sie die Statusspalte, um es trotzdem anzulegen",
   "the team `{}` is ignored; add a queue with that name first":
     "das Team „{}“ wird ignoriert; legen Sie zuerst eine Warteschlange mit diesem Namen an",
@@ -120,7 +118,6 @@ export default {
     "der Artikel „{}“ gehört nicht nur zu Ihren Einheiten; fragen Sie einen Admin",
   "Copies in freed disk blocks, and in Cassandra's files until they are compacted":
     "Kopien in freigegebenen Datenträgerblöcken sowie in Cassandras Dateien, bis diese verdichtet werden",
-  "Copies in the store's files, until they are compacted": "Kopien in den Dateien des Speichers, bis diese verdichtet werden",
   "Search index files of nodes that were down or are listed in search_pending, until those nodes catch up":
     "Suchindexdateien von Knoten, die ausgefallen waren oder oben genannt sind, bis diese aufgeholt haben",
   "Backups, snapshots, bucket versions and disks of removed nodes, until the operator expires them":
@@ -130,8 +127,6 @@ export default {
   "Pseudonymous ids, times, statistics, audit entries, and hashes of channel addresses and email content":
     "Pseudonyme IDs, Zeiten, Statistiken, Protokolleinträge sowie Hashes von Kanaladressen und E-Mail-Inhalten",
   "Mentions of the person in other conversations": "Erwähnungen der Person in anderen Gesprächen",
-  "Original emails in the mailboxes of email channels, until the operator deletes them":
-    "Original-E-Mails in den Postfächern der E-Mail-Kanäle, bis der Betreiber sie löscht",
   "Emails in the mail server's backups and recovery folders, and in mailboxes that are not connected":
     "E-Mails in den Sicherungen und Wiederherstellungsordnern des Mailservers sowie in nicht verbundenen Postfächern",
 };
