@@ -152,6 +152,13 @@ class Erasure(unittest.TestCase):
         self.assertEqual(copies("numbat"), ["Junk", "Processed", "Processed"])
         self.assertEqual(preview["mailboxes"], ["help"])
 
+    def test_a_folder_that_may_be_shared_is_not_changed(self):
+        message = compose("dana", "dingo")
+        session = start(message)
+        append("Public.Legal", message)
+        finish(request(contact_of(session)))
+        self.assertEqual(copies("dingo"), ["Public.Legal"])
+
     def test_held_and_excluded_emails_stay_and_so_does_another_senders_copy(self):
         message = compose("hugo", "wombat erased", "One")
         twin = copy.deepcopy(message)

@@ -21,6 +21,8 @@ const PAGE: usize = 500;
 /// How long a month with held conversations is skipped if no hold is released. A split of contacts can also
 /// end a hold's coverage.
 const HELD_MONTH_SKIPPED: u64 = 30 * DAY;
+/// Below this level the upgrade can be rolled back, which would not bring deleted emails back.
+const MAILBOX_RETENTION_LEVEL: u32 = 7;
 /// The most failures of one pass that are logged.
 const LOGGED_FAILURES: u64 = 10;
 
@@ -143,8 +145,10 @@ impl<'a> Walk<'a> {
                     |session: &SessionId| job.judge_conversation(&coverage, *session, service, cutoff);
                 let verdicts = concurrently(page.iter().map(judge).collect()).await;
                 self.apply(scope, verdicts).await?;
-                // After a failure the month is not finished, so the next pass finds the traces again.
-                job.delete_originals(&page, None).await.unwrap_or_else(|error| self.fail(&error));
+                if privacy.source.center().level >= MAILBOX_RETENTION_LEVEL {
+                    // After a failure the month is not finished, so the next pass finds the traces again.
+                    job.delete_originals(&page, None).await.unwrap_or_else(|error| self.fail(&error));
+                }
                 has_rows = true;
             }
             // A list row is written a moment after its conversation began.

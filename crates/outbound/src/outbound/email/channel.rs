@@ -118,8 +118,7 @@ fn server(mailbox: &Mailbox) -> Result<Server, Failure> {
 
 /// The login for IMAP, which by default is that for SMTP.
 pub(in crate::outbound) fn imap_login(mailbox: &Mailbox) -> Result<Auth, Failure> {
-    let name = mailbox.imap_username.as_deref().or(mailbox.mail.username.as_deref());
-    let user = name.unwrap_or(mailbox.address()).to_owned();
+    let user = mailbox.imap_user().to_owned();
     Ok(match (mailbox.imap_password.as_deref(), server(mailbox)?.auth) {
         (Some(password), _) => Auth::Password { user, password: password.to_owned() },
         (None, Auth::Password { password, .. }) => Auth::Password { user, password },

@@ -74,6 +74,12 @@ pub struct Mailbox {
 }
 
 impl Mailbox {
+    /// The user name for IMAP.
+    #[must_use]
+    pub fn imap_user(&self) -> &str {
+        self.imap_username.as_deref().or(self.mail.username.as_deref()).unwrap_or(self.address())
+    }
+
     /// Whether a trusted server reports DMARC results.
     #[must_use]
     pub const fn authenticates_senders(&self) -> bool {

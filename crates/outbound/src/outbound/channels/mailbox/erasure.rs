@@ -1,4 +1,4 @@
-//! Deletes the emails of erased conversations from every folder of their mailboxes. Headers only select the
+//! Deletes the emails of erased conversations from the folders of their mailboxes. Headers only select the
 //! emails to read, because anyone can copy them.
 
 use holdfast_base::types::SessionId;
@@ -34,6 +34,10 @@ impl Channels {
         }
         outcome
     }
+}
+
+fn account(mailbox: &Mailbox) -> (&str, &str) {
+    (&mailbox.imap, mailbox.imap_user())
 }
 
 struct Sweep<'a> {
@@ -98,12 +102,37 @@ impl Sweep<'_> {
             let Some(raw) = imap.fetch(listed.uid, 0..wanted).await? else { continue };
             // Only a body that the reader has parsed is known to be harmless.
             let size = if folder == self.mailbox.processed_folder { listed.size } else { usize::MAX };
-            let Some((email, tokens)) = self.read(raw, size).await else { continue };
-            if self.is_erased(listed, email, &tokens, has_strays).await? {
+            let Some((email, tokens)) = self.read(raw.clone(), size).await else { continue };
+            if self.is_erased(listed, email, &tokens, has_strays).await?
+                && !self.may_another_channel_have(listed, &raw, size).await?
+            {
                 erased.push(listed.uid);
             }
         }
         Ok(erased)
+    }
+
+    /// Channels can read different folders of one account, and then share its other folders.
+    async fn may_another_channel_have(
+        &self,
+        listed: Listed,
+        raw: &[u8],
+        size: usize,
+    ) -> Result<bool, Reason> {
+        let (center, secret) = (self.channels.router.center(), self.channels.router.secret());
+        for (channel, other) in center.channels.iter().filter(|(name, _)| *name != self.channel) {
+            let Some(mailbox) = other.mailbox().filter(|it| account(it) == account(self.mailbox)) else {
+                continue;
+            };
+            let Some((mut email, _)) = self.read(raw.to_vec(), size).await else { return Ok(true) };
+            let arrival = Arrival { center: &center, channel, mailbox, secret, validity: 0, listed };
+            if let Some(event) = arrival.intake(&mut email).event
+                && self.channels.may_be_stored(channel, &event).await.map_err(store_failure)?
+            {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// The email and the reply tokens anywhere in its start, which include that of a sent email's `Message-ID`.

@@ -118,7 +118,7 @@ impl Connection {
         Ok(found.into_iter().max().map(|(_, name)| name))
     }
 
-    /// Every folder, each with whether it is the trash: the channel's own first, and the trash last.
+    /// The account's folders, each with whether it is the trash: the channel's own first, and the trash last.
     pub(super) async fn folders(&mut self) -> Result<Vec<(bool, String)>, Reason> {
         let mut others = self.query("LIST \"\" \"*\"", folder).await?;
         let own = [&self.mailbox.folder, &self.mailbox.processed_folder, &self.mailbox.review_folder];
@@ -346,8 +346,16 @@ fn selectable(response: &Response<'_>, attribute: &NameAttribute<'_>) -> Option<
     is_usable.then(|| (folder.name_attributes.contains(attribute), name.to_owned()))
 }
 
+/// A folder that certainly belongs to this account. Servers list the folders of other accounts, and public ones,
+/// below a prefix such as `shared/`.
 fn folder(response: &Response<'_>) -> Option<(bool, String)> {
-    selectable(response, &NameAttribute::Trash)
+    use NameAttribute::{All, Archive, Drafts, Junk, Sent, Trash};
+    let Response::MailboxData(MailboxDatum::List(listed)) = response else { return None };
+    let has_role =
+        listed.name_attributes.iter().any(|it| matches!(it, All | Archive | Drafts | Junk | Sent | Trash));
+    let parent = listed.delimiter.as_deref().and_then(|delimiter| listed.name.split_once(delimiter));
+    let is_own = has_role || parent.is_none_or(|(top, _)| top.eq_ignore_ascii_case("INBOX"));
+    selectable(response, &Trash).filter(|_| is_own)
 }
 
 /// Whether the folder is flagged as the junk folder and not only named so, and its name.
