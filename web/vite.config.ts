@@ -155,12 +155,7 @@ export default defineConfig(({ mode }) => {
     ...shared,
     plugins: [pages(names), mode === "public" && publicOnly, compact, sizes(budgets)],
     // This pool loads happy-dom once, instead of once for each file.
-    test: {
-      environment: "happy-dom",
-      pool: "vmThreads",
-      setupFiles: "build/test-setup.js",
-      include: ["{src,client/src}/**/*.test.{ts,tsx}"],
-    },
+    test: { environment: "happy-dom", pool: "threads", include: ["{src,client/src}/**/*.test.{ts,tsx}"] },
     server: { port: 7090, proxy: { "/public/": proxy("public"), "/staff/": proxy("staff") } },
     build: {
       ...build,
