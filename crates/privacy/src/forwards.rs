@@ -20,9 +20,9 @@ const TOO_LARGE: PrivacyError = PrivacyError::TooLarge { limit: CONVERSATIONS_MA
 /// What the stub of an expired source or forward lacks.
 #[derive(Clone, Default, PartialEq, Eq, Row)]
 pub(crate) struct ExpiredLinks {
-    #[store(1, level = 5)]
+    #[store(1, default)]
     pub email: Option<Box<EmailLinks>>,
-    #[store(2, level = 5)]
+    #[store(2, default)]
     pub contact: Option<ContactId>,
 }
 

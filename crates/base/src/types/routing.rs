@@ -203,7 +203,7 @@ pub enum Cause {
     #[row(8)]
     LowerLevels,
     /// The agent is eligible, but `balance_load` favored a lower share of capacity in use.
-    #[row(9, level = 4)]
+    #[row(9)]
     HigherLoad,
 }
 

@@ -34,7 +34,7 @@ pub enum AgentEventKind {
     Opened {
         #[store(10)] agent: AgentId,
         #[store(11)] #[show] held: BTreeMap<ReservationId, Held>,
-        #[store(180, level = 3)] work: BTreeMap<String, ExternalWork>,
+        #[store(180, default)] work: BTreeMap<String, ExternalWork>,
     },
     /// A device signed in, with the agent's configured capacity and queues.
     #[store(2)]
@@ -52,7 +52,7 @@ pub enum AgentEventKind {
         #[store(16)] ready: bool,
         #[store(17)] reason: Option<String>,
         /// Who changed it, if not the agent: `system`, `agent:NAME` or `key:NAME`.
-        #[store(181, level = 3)] #[show] by: Option<String>,
+        #[store(181, default)] #[show] by: Option<String>,
     },
     /// Capacity was reserved for a session until the offer's deadline.
     #[store(5)]
@@ -61,7 +61,7 @@ pub enum AgentEventKind {
         #[store(19)] session: SessionId,
         #[store(20)] #[show] queue: String,
         #[store(21)] deadline: Time,
-        #[store(182, level = 3)] terms: Terms,
+        #[store(182, default)] terms: Terms,
     },
     /// The session confirmed the reservation and made the offer.
     #[store(6)]
@@ -74,18 +74,18 @@ pub enum AgentEventKind {
         #[store(18)] reservation: ReservationId,
         #[store(22)] why: ReleaseWhy,
         /// The agent let the offer time out.
-        #[store(183, level = 3)] missed: bool,
+        #[store(183, default)] missed: bool,
         /// The agent gets no offers before this time.
-        #[store(184, level = 3)] cooldown_until: Option<Time>,
+        #[store(184, default)] cooldown_until: Option<Time>,
     },
     /// The working day ended. The journal is archived, and the next one starts with `held`.
     #[store(9)]
     Ended { #[store(11)] #[show] held: BTreeMap<ReservationId, Held> },
     /// External work began or was renewed.
-    #[store(180, level = 3)]
+    #[store(180)]
     BusySet { #[store(185)] work: String, #[store(186)] #[show] details: ExternalWork },
     /// External work was ended or, if `expired`, not renewed in time.
-    #[store(181, level = 3)]
+    #[store(181)]
     BusyEnded { #[store(185)] work: String, #[store(187)] expired: bool },
     /// An event of a newer release. It does not affect the state.
     #[store(0, skip)]
@@ -112,7 +112,7 @@ pub struct Held {
     pub deadline: Time,
     #[row(5)]
     pub stage: Stage,
-    #[store(180, level = 3)]
+    #[store(180, default)]
     #[peer(180, default)]
     pub terms: Terms,
 }

@@ -137,17 +137,17 @@ pub struct Profile {
     #[store(14)]
     pub blocks: Vec<ContactBlock>,
     /// Where its identifiers and names came from.
-    #[store(15, level = 4)]
+    #[store(15, default)]
     pub sources: Vec<Source>,
-    #[store(16, level = 4)]
+    #[store(16, default)]
     pub tag_sources: Vec<TagSource>,
-    #[store(165, level = 4)]
+    #[store(165, default)]
     pub attribute_sources: Vec<AttributeSource>,
-    #[store(166, level = 4)]
+    #[store(166, default)]
     pub replaced: Vec<Replaced>,
     /// The other profiles of a contact that has three or more. It is only a hint, with which a reader fetches
     /// them all at once.
-    #[store(180, level = 4)]
+    #[store(180, default)]
     pub merged_with: Vec<ContactId>,
     /// Whether the contact was erased. The row then only reserves its id.
     #[store(244)]
@@ -274,13 +274,13 @@ pub struct Link {
     #[store(5)]
     pub requests: Vec<Applied>,
     /// The values that the conversation supplied; `None` if it was linked below level 4.
-    #[store(6, level = 4)]
+    #[store(6, default)]
     pub supplied: Option<Supplied>,
     /// The profile from which the conversation was first moved.
-    #[store(7, level = 4)]
+    #[store(7, default)]
     pub first: Option<ContactId>,
     /// The email address that staff gave the conversation after it had stopped; empty if they removed its address.
-    #[store(8, level = 4)]
+    #[store(8, default)]
     pub reply_address: Option<String>,
 }
 
@@ -330,7 +330,7 @@ pub struct Note {
     #[store(5)]
     pub text: String,
     /// The unverified conversation through which it was written, and with which it leaves.
-    #[store(165, level = 4)]
+    #[store(165, default)]
     pub conversation: Option<SessionId>,
 }
 

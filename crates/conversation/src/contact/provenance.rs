@@ -40,7 +40,7 @@ pub struct Source {
     #[store(2)]
     pub conversation: Option<SessionId>,
     /// Whether a conversation that was erased on request supplied the value too.
-    #[store(170, level = 4)]
+    #[store(170, default)]
     pub is_shared: bool,
 }
 

@@ -130,17 +130,17 @@ pub const CONTENT_BYTES: u32 = 15 << 20;
 /// How a conversation is related to email threads.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
 pub struct EmailLinks {
-    #[store(1, level = 5)]
+    #[store(1, default)]
     pub topic: Option<String>,
-    #[store(2, level = 5)]
+    #[store(2, default)]
     pub forwarded_from: Option<SessionId>,
     /// Session ids. A link is stored before its conversation, which therefore may not exist.
-    #[store(3, level = 5)]
+    #[store(3, default)]
     pub forwards: Vec<String>,
-    #[store(4, level = 6)]
+    #[store(4, default)]
     pub merged_into: Option<SessionId>,
     /// Session ids. A merge counts only if that conversation's `merged_into` confirms it.
-    #[store(5, level = 6)]
+    #[store(5, default)]
     pub merged_from: Vec<String>,
 }
 

@@ -34,7 +34,7 @@ pub struct State {
     #[store(8)]
     pub pass: Option<Pass>,
     /// Grows after each [`HoldChange`].
-    #[store(9, level = 4)]
+    #[store(9, default)]
     pub hold_changes: u64,
 }
 
@@ -90,7 +90,7 @@ pub enum Subject {
         #[store(5)] contact: ContactId,
         #[store(6, put = put_sessions, get = get_sessions)] keep: Vec<SessionId>,
         #[store(7)] unused_since: Option<Time>,
-        #[store(170, level = 4)] excluded_before: Option<Time>,
+        #[store(170, default)] excluded_before: Option<Time>,
     },
 }
 

@@ -90,19 +90,19 @@ pub struct StoredFlags {
     #[store(4)]
     pub block: Option<Block>,
     /// The automatic emails of the last day, in all threads.
-    #[store(5, level = 5)]
+    #[store(5, default)]
     pub automatic: Vec<AutomaticEmail>,
-    #[store(6, level = 6)]
+    #[store(6, default)]
     pub spam: Option<SpamMark>,
 }
 
 /// The latest decision of staff on whether an email address sends spam.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub struct SpamMark {
-    #[store(1, level = 6)]
+    #[store(1, default)]
     pub at: Time,
     /// Set once staff have released an email of the address, or written to it.
-    #[store(2, level = 6)]
+    #[store(2, default)]
     pub is_cleared: bool,
 }
 
@@ -118,9 +118,9 @@ impl SpamMark {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub struct AutomaticEmail {
     /// Identifies the email. It is the same in every attempt to send it.
-    #[store(1, level = 5)]
+    #[store(1, default)]
     pub id: u64,
-    #[store(2, level = 5)]
+    #[store(2, default)]
     pub at: Time,
 }
 

@@ -25,7 +25,7 @@ pub enum ConcludeWhy {
     #[store(2)] Left,
     /// `wrap_up_max` or `post_max` expired.
     #[store(3)] TooLong,
-    #[store(60, level = 3)] Parked,
+    #[store(60)] Parked,
 }
 
 /// A session's command to an agent's journal, retried until it is acknowledged.

@@ -28,7 +28,7 @@ pub struct Identified {
     #[row(70)]
     pub blocked: bool,
     /// What the flow sees. Without it, a flow sees everything through a verified link, and otherwise nothing.
-    #[store(7, level = 4)]
+    #[store(7, default)]
     #[peer(7)]
     pub disclosure: Option<Box<Disclosure>>,
 }

@@ -41,9 +41,9 @@ pub enum InboxWhy {
     /// A reply was not delivered, or was retracted.
     #[store(8)] Failed,
     /// Its flow or a bot has it. It is listed for the team, but has not entered the inbox.
-    #[store(9, level = 6)] WithBot,
+    #[store(9)] WithBot,
     /// It is no longer with the bot, because it was queued for offers or parked outside the inbox.
-    #[store(10, level = 6)] Routed,
+    #[store(10)] Routed,
 }
 
 impl InboxChanged {

@@ -83,7 +83,7 @@ pub enum EventKind {
     Away {
         #[store(11)] party: PartyId,
         /// The last event that was handed to the party.
-        #[store(70, level = 3)] seen_seq: Option<Seq>,
+        #[store(70, default)] seen_seq: Option<Seq>,
     },
     /// An away party returned.
     #[store(5)]
@@ -92,8 +92,8 @@ pub enum EventKind {
     #[store(6)]
     Message {
         #[store(14)] text: String,
-        #[store(40, level = 2)] rich: Option<Box<Rich>>,
-        #[store(71, level = 3)] meta: Option<Box<MessageMeta>>,
+        #[store(40, default)] rich: Option<Box<Rich>>,
+        #[store(71, default)] meta: Option<Box<MessageMeta>>,
     },
     #[store(7)]
     Notice(#[store(flatten)] Notice),
@@ -111,7 +111,7 @@ pub enum EventKind {
         #[store(27)] priority: i32,
         /// Kept across offers, so that a decline does not cost the queue position.
         #[store(28)] since: Time,
-        #[store(61, level = 3)] requirements: Option<Box<Requirements>>,
+        #[store(61, default)] requirements: Option<Box<Requirements>>,
     },
     /// The conversation was offered to an agent, whose journal holds the reservation.
     #[store(11)]
@@ -120,7 +120,7 @@ pub enum EventKind {
         #[store(30)] agent: AgentId,
         #[store(26)] #[show] queue: String,
         #[store(31)] deadline: Time,
-        #[store(62, level = 3)] reasons: Option<Box<Reasons>>,
+        #[store(62, default)] reasons: Option<Box<Reasons>>,
     },
     /// An offer ended without an assignment. The conversation returns to its queue unless it is closed.
     #[store(12)]
@@ -130,7 +130,7 @@ pub enum EventKind {
     Assigned {
         #[store(29)] reservation: ReservationId,
         #[store(30)] agent: AgentId,
-        #[store(63, level = 3)] via: Via,
+        #[store(63, default)] via: Via,
     },
     /// The agent's assignment ended, which frees the reservation.
     #[store(14)]
@@ -148,8 +148,8 @@ pub enum EventKind {
     #[store(17)]
     Note {
         #[store(14)] text: String,
-        #[store(130, level = 5)] mentions: Vec<AgentId>,
-        #[store(170, level = 6)] envelope: Option<Box<Envelope>>,
+        #[store(130, default)] mentions: Vec<AgentId>,
+        #[store(170, default)] envelope: Option<Box<Envelope>>,
     },
     /// Nobody wrote for `idle_alert_after`. The chat closes at `closes_at` unless somebody does.
     #[store(18)]
@@ -159,7 +159,7 @@ pub enum EventKind {
     Closed {
         #[store(12)] why: CloseWhy,
         /// The decision fills it in.
-        #[store(100, level = 4)] verdict: Option<Verdict>,
+        #[store(100, default)] verdict: Option<Verdict>,
     },
     /// The interaction ended and is archived.
     #[store(20)]
@@ -168,70 +168,70 @@ pub enum EventKind {
     #[store(21)]
     Settled { #[store(29)] reservation: ReservationId, #[store(33)] errand: ReservationCommand },
     /// The content of the file that event `file` shared was deleted. Its notice remains.
-    #[store(22, level = 2)]
+    #[store(22)]
     FileGone { #[store(45)] file: Seq, #[store(12)] why: GoneWhy },
-    #[store(60, level = 3)]
+    #[store(60)]
     Identified(#[store(60)] Identified),
-    #[store(61, level = 3)]
+    #[store(61)]
     ConsultRequested(#[store(60)] ConsultRequested),
-    #[store(62, level = 3)]
+    #[store(62)]
     ConsultOffered(#[store(60)] ConsultOffered),
-    #[store(63, level = 3)]
+    #[store(63)]
     ConsultOfferEnded(#[store(60)] ConsultOfferEnded),
-    #[store(64, level = 3)]
+    #[store(64)]
     ConsultAccepted(#[store(60)] ConsultAccepted),
-    #[store(65, level = 3)]
+    #[store(65)]
     ConsultEnded(#[store(60)] ConsultEnded),
-    #[store(66, level = 3)]
+    #[store(66)]
     Parked(#[store(60)] Parked),
-    #[store(67, level = 3)]
+    #[store(67)]
     Unparked(#[store(60)] Unparked),
-    #[store(68, level = 3)]
+    #[store(68)]
     TagsChanged(#[store(60)] TagChange),
-    #[store(69, level = 3)]
+    #[store(69)]
     ReplyDeadlineMissed(#[store(60)] ReplyDeadlineMissed),
-    #[store(70, level = 3)]
+    #[store(70)]
     DeliveryTargetAdded(#[store(60)] Box<DeliveryTargetAdded>),
-    #[store(71, level = 3)]
+    #[store(71)]
     DeliveryTargetRemoved(#[store(60)] DeliveryTargetRemoved),
-    #[store(72, level = 3)]
+    #[store(72)]
     DeliveryRecorded(#[store(60)] DeliveryRecorded),
-    #[store(73, level = 3)]
+    #[store(73)]
     DeliveryStatus(#[store(60)] DeliveryStatus),
-    #[store(74, level = 3)]
+    #[store(74)]
     ResendRequested(#[store(60)] ResendRequested),
-    #[store(75, level = 3)]
+    #[store(75)]
     AttachmentPending(#[store(60)] Box<AttachmentPending>),
-    #[store(76, level = 3)]
+    #[store(76)]
     AttachmentFailed(#[store(60)] AttachmentFailed),
-    #[store(77, level = 3)]
+    #[store(77)]
     Reaction(#[store(60)] Reaction),
-    #[store(78, level = 3)]
+    #[store(78)]
     MessageEdited(#[store(60)] MessageEdited),
-    #[store(79, level = 3)]
+    #[store(79)]
     MessageDeleted(#[store(60)] MessageDeleted),
     /// This closed conversation accepts no more customer messages, because its thread has moved on.
-    #[store(80, level = 3)]
+    #[store(80)]
     Superseded,
-    #[store(81, level = 3)]
+    #[store(81)]
     OptOutChanged(#[store(60)] OptOutChanged),
-    #[store(100, level = 4)]
+    #[store(100)]
     FollowUpResolved(#[store(60)] FollowUpResolved),
-    #[store(130, level = 5)]
+    #[store(130)]
     InboxChanged(#[store(60)] Box<InboxChanged>),
-    #[store(131, level = 5)]
+    #[store(131)]
     Seen(#[store(60)] Seen),
-    #[store(160, level = 6)]
+    #[store(160)]
     Completing(#[store(60)] Completing),
-    #[store(161, level = 6)]
+    #[store(161)]
     CompletionCanceled,
-    #[store(162, level = 6)]
+    #[store(162)]
     Linked(#[store(60)] Linked),
-    #[store(170, level = 6)]
+    #[store(170)]
     RuleApplied(#[store(60)] Box<RuleApplied>),
-    #[store(180, level = 6)]
+    #[store(180)]
     Action(#[store(60)] Box<ActionEvent>),
-    #[store(249, level = 3)]
+    #[store(249)]
     MessageRedacted(#[store(60)] MessageRedacted),
     /// An event of a newer release. It does not affect the state.
     #[store(0, skip)]
@@ -293,15 +293,15 @@ pub struct SessionInit {
     #[peer(6)]
     pub data: BTreeMap<String, String>,
     /// Set if it continues a closed conversation.
-    #[store(60, level = 3)]
+    #[store(60, default)]
     #[peer(60)]
     pub reopened: Option<Box<Reopened>>,
     /// Set if the customer writes on a messaging channel.
-    #[store(70, level = 3)]
+    #[store(70, default)]
     #[peer(70)]
     pub channel: Option<Box<ChannelOrigin>>,
     /// Whether its service has the inbox, whose rows show an excerpt. The decision fills it in.
-    #[store(139, level = 5)]
+    #[store(139, default)]
     #[peer(skip)]
     pub has_excerpt: bool,
 }
@@ -374,7 +374,7 @@ pub enum Notice {
         #[store(19)] #[peer(5)] bytes: u64,
         #[store(20)] #[peer(6)] mime: String,
         /// Only the session sets it.
-        #[store(71, level = 3)] #[peer(skip)] meta: Option<Box<MessageMeta>>,
+        #[store(71, default)] #[peer(skip)] meta: Option<Box<MessageMeta>>,
     },
     /// The sender's new nickname.
     #[row(4)]

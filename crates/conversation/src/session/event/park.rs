@@ -86,7 +86,7 @@ pub struct Reopened {
     #[row(5)]
     pub last_agent: Option<AgentId>,
     /// Since when the customer has been waiting, if that conversation needs a follow-up.
-    #[store(6, level = 6)]
+    #[store(6, default)]
     #[peer(6)]
     pub waiting_since: Option<Time>,
 }

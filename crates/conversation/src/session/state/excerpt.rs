@@ -14,30 +14,30 @@ const EXCERPT_CHARS: usize = 120;
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct Excerpt {
     /// The customer's nickname.
-    #[store(1, level = 5)]
+    #[store(1, default)]
     pub nick: String,
-    #[store(2, level = 5)]
+    #[store(2, default)]
     pub subject: Option<String>,
     /// Only while the conversation is listed in the inbox.
-    #[store(3, level = 5)]
+    #[store(3, default)]
     pub preview: Option<Preview>,
 }
 
 /// The start of the latest public message by a person.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct Preview {
-    #[store(1, level = 5)]
+    #[store(1, default)]
     pub text: String,
-    #[store(2, level = 5)]
+    #[store(2, default)]
     pub is_from_customer: bool,
 }
 
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
 pub(crate) struct ExcerptState {
-    #[store(1, level = 5)]
+    #[store(1, default)]
     preview: Option<Preview>,
     /// The last event that changed the head's excerpt.
-    #[store(2, level = 5)]
+    #[store(2, default)]
     pub(crate) changed: Seq,
 }
 

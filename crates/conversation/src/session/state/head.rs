@@ -96,7 +96,7 @@ pub struct Head {
     #[show]
     pub channel: Option<String>,
     /// Set if it has an email topic, or was forwarded or merged.
-    #[store(150, level = 5)]
+    #[store(150, default)]
     pub email: Option<Box<EmailLinks>>,
     /// Its entry in the list "Needs follow-up", also after it is resolved.
     #[store(100)]
@@ -106,17 +106,17 @@ pub struct Head {
     #[show]
     pub inbox: Option<Box<Inbox>>,
     /// Since when its customer waits, while it is in the inbox or parked. Stored from level 6 on.
-    #[store(160, level = 6)]
+    #[store(160, default)]
     pub waiting_since: Option<Time>,
     /// Whether the outcome of an action is unknown, and no person has recorded it.
-    #[store(180, level = 6)]
+    #[store(180, default)]
     pub has_unknown_action: bool,
     /// The mentions that their agents have not seen.
     #[store(131)]
     #[show]
     pub mentions: Vec<Mentioned>,
     /// Set in a service with the inbox.
-    #[store(139, level = 5)]
+    #[store(139, default)]
     pub excerpt: Option<Box<Excerpt>>,
     /// The channels and webhooks to which a delivery has failed.
     #[store(240)]

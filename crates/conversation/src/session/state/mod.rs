@@ -129,15 +129,15 @@ pub struct Session {
     #[store(130, default)]
     #[show]
     pub(crate) inbox: center::inbox::InboxState,
-    #[store(139, level = 5)]
+    #[store(139, default)]
     pub(crate) excerpt: Option<Box<excerpt::ExcerptState>>,
     #[store(140, default)]
     #[show]
     pub(crate) waits: Waits,
-    #[store(160, level = 6)]
+    #[store(160, default)]
     #[show]
     pub(crate) corrections: Option<Box<center::corrections::CorrectionState>>,
-    #[store(180, level = 6)]
+    #[store(180, default)]
     #[show]
     pub(crate) actions: Option<Box<action::ActionState>>,
 }

@@ -41,10 +41,10 @@ pub struct Backfill {
     pub is_finished: bool,
     /// The regions with which this pass parses the records' phone numbers, separated by commas; `None` below
     /// level 4.
-    #[store(170, level = 4)]
+    #[store(170, default)]
     pub phone_regions: Option<String>,
     /// Whether this is a later pass, for a new phone region. It only links records.
-    #[store(171, level = 4)]
+    #[store(171, default)]
     pub is_repeat: bool,
 }
 

@@ -27,10 +27,10 @@ pub struct ChannelOrigin {
     #[row(5)]
     pub aliases: Vec<String>,
     /// Distinguishes the email threads of one address.
-    #[row(6, level = 5)]
+    #[row(6, default)]
     pub topic: Option<String>,
     /// The conversation whose messages it forwards.
-    #[row(7, level = 5)]
+    #[row(7, default)]
     pub forwarded_from: Option<SessionId>,
 }
 
@@ -62,10 +62,10 @@ pub struct MessageMeta {
     #[row(8)]
     pub skip: Option<DeliveryReason>,
     /// The further recipients of an outgoing email, separated by commas.
-    #[row(9, level = 5)]
+    #[row(9, default)]
     pub cc: Option<String>,
     /// Set on the first event of an email.
-    #[row(10, level = 6)]
+    #[row(10, default)]
     pub envelope: Option<Box<Envelope>>,
 }
 

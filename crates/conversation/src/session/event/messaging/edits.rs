@@ -42,11 +42,11 @@ pub struct MessageRedacted {
     pub ranges: Vec<CharRange>,
     /// One of the event's `text_fields`, or `content` for the structured part of a message. `None` stands for
     /// the text of a message, edit or note together with that part.
-    #[store(3, level = 4)]
+    #[store(3, default)]
     #[peer(3)]
     pub field: Option<String>,
     /// The fields of the session's state that hold the same text, and lose the same ranges.
-    #[store(4, level = 4)]
+    #[store(4, default)]
     #[peer(4)]
     pub state: Vec<String>,
 }

@@ -76,13 +76,13 @@ pub(crate) struct InboxState {
     #[store(7)]
     pub(crate) other_reply: Option<Seq>,
     /// How it is listed while its flow or a bot has it.
-    #[store(8, level = 6)]
+    #[store(8, default)]
     pub(crate) with_bot: Option<Box<Inbox>>,
     /// The rules that have sent their reply.
-    #[store(12, level = 6)]
+    #[store(12, default)]
     pub(crate) rule_replies: Vec<String>,
     /// The rules that act when it enters the inbox, unless a bot gets it first.
-    #[store(13, level = 6)]
+    #[store(13, default)]
     pub(crate) deferred_rules: Vec<String>,
 }
 

@@ -62,7 +62,7 @@ pub enum ParkStage {
     /// It has entered a queue.
     #[store(3)] Queued,
     /// It is open in the inbox, and in no workbin.
-    #[store(4, level = 5)] Open,
+    #[store(4)] Open,
 }
 
 impl Parking {

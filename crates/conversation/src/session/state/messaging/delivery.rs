@@ -102,13 +102,13 @@ pub(crate) struct QueuedMessage {
     #[store(141)]
     pub(crate) was_unknown: bool,
     /// A hash of its Cc or Bcc addresses. Only messages with the same ones share an email.
-    #[store(142, level = 5)]
+    #[store(142, default)]
     pub(crate) cc: Option<u64>,
     /// With `inbox`, a hash of the agent or API key that wrote it. An email has one author.
-    #[store(143, level = 5)]
+    #[store(143, default)]
     pub(crate) author: Option<u64>,
     /// The first and the last event of the whole email that it is part of.
-    #[store(170, level = 6)]
+    #[store(170, default)]
     pub(crate) email: Option<(Seq, Seq)>,
 }
 
@@ -165,7 +165,7 @@ pub(crate) struct TrackedMessage {
     #[store(143)]
     pub(crate) joined_to: Option<Seq>,
     /// As in [`QueuedMessage`].
-    #[store(170, level = 6)]
+    #[store(170, default)]
     pub(crate) email: Option<(Seq, Seq)>,
 }
 

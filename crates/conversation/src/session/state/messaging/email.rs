@@ -36,7 +36,7 @@ pub(crate) struct EmailState {
     #[store(5)]
     pub(crate) awaits_agent: bool,
     /// Whether the latest email has the fact [`email::MACHINE`].
-    #[store(12, level = 6)]
+    #[store(12, default)]
     pub(crate) is_machine: bool,
 }
 

@@ -30,7 +30,7 @@ pub(crate) struct MessagingState {
     #[store(7)]
     pub(crate) email: Option<Box<email::EmailState>>,
     /// Kept apart from the userdata, which can be changed and redacted.
-    #[store(8, level = 5)]
+    #[store(8, default)]
     pub(crate) forwards: Vec<String>,
 }
 
