@@ -351,9 +351,13 @@ def main():
     with network(HOME, IMAGE) as machines:
         try:
             capture = install(machines)
-            chats = outages(machines)
-            replace(machines, chats)
-            restore(machines, chats)
+            if "--capture-only" in sys.argv:
+                sign_in()
+                Chat().check()
+            else:
+                chats = outages(machines)
+                replace(machines, chats)
+                restore(machines, chats)
             report(f"nothing private is readable in {capture.check()} packets")
             single_node(machines[0])
         except Exception:

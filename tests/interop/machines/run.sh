@@ -1,13 +1,16 @@
 #!/usr/bin/env bash
 # Follows docs/runbook/three-machines.md on three containers that boot systemd. It needs root, and runs nightly.
 #
-#   run.sh BINARY XTASK [--hold]    --hold keeps the machines up after a failure, until Ctrl-C
+#   run.sh BINARY XTASK [OPTION...]
+#
+#   --hold            keeps the machines up after a failure, until Ctrl-C
+#   --capture-only    installs, chats and checks the packet capture, without outages or a restore
 #
 # The machines have no route to this host or beyond. Logs are in target/machines.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../../.." && pwd)
-binary=$(realpath "${1:?usage: run.sh BINARY XTASK [--hold]}") xtask=$(realpath "${2:?XTASK is missing}")
+binary=$(realpath "${1:?usage: run.sh BINARY XTASK [OPTION...]}") xtask=$(realpath "${2:?XTASK is missing}")
 target=${CARGO_TARGET_DIR:-$root/target}
 home=$target/machines image=${HOLDFAST_CACHE:-$target}/machine-image
 
