@@ -4,7 +4,7 @@
  *   public   the customer's page                                   → dist/public
  *   loader   /chat.js, one classic script that sites embed         → dist/public
  *   client   /client.js, the client library                        → dist/public
- *   staff    desk, watch, history, reports, responses, admin, wall → dist/staff
+ *   staff    desk, watch, reports, responses, admin, wall → dist/staff
  *   docs     the API reference, on both listeners                  → dist/docs
  *   markdown the Markdown parser, which pages load on demand      → dist/docs
  *
@@ -24,7 +24,7 @@ const file = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 /** The pages of each part, with their size budgets in bytes. */
 const PARTS: Record<string, Budgets> = {
   public: { chat: 52_000 },
-  staff: { desk: 136_000, watch: 120_000, history: 1_000, reports: 63_000, responses: 60_000, admin: 120_000, wall: 60_000 },
+  staff: { desk: 136_000, watch: 120_000, reports: 63_000, responses: 60_000, admin: 120_000, wall: 60_000 },
   docs: { docs: 20_000 },
 };
 

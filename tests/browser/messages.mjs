@@ -85,7 +85,7 @@ async function historyNamesCustomersAndAuthors({ node, agent, supervisor }) {
   await agent.open("Zoë");
   await agent.conclude("solved", "Covered");
   const { page } = supervisor;
-  await supervisor.signIn(`${node.staff}/history`, "sue", PASSWORD, { ready: false });
+  await supervisor.signIn(`${node.staff}/?view=all`, "sue", PASSWORD, { ready: false });
   // Omar came through the API with a nickname and no contact details.
   await page.locator(".hit", { hasText: "Omar has a long question." }).getByText("Omar", { exact: true }).waitFor();
   await page.getByRole("button", { name: "Filter", exact: true }).click();

@@ -8,16 +8,6 @@ import type { Plugin } from "vite";
 
 const read = (name: string): string => readFileSync(new URL(name, import.meta.url), "utf8");
 
-/**
- * The names of the scripts that each page of the first release loads. A browser may still request these
- * scripts after an upgrade, so the build emits a stub under each name. The stub, `older.js`, reloads the
- * page.
- */
-const OLDER: Record<string, string[]> = {
-  chat: ["customer", "poll", "link", "view"],
-  desk: ["agent", "conversation", "link", "view"],
-};
-
 /** The URL paths of the pages that are not served at the top level, by page name. */
 const BELOW: Record<string, string> = { wall: "watch/wall" };
 
@@ -54,11 +44,6 @@ export function pages(names: readonly string[]): Plugin {
       const app = new URL("../app/", import.meta.url);
       for (const fileName of names.includes("desk") ? readdirSync(app) : []) {
         this.emitFile({ type: "asset", fileName, source: readFileSync(new URL(fileName, app)) });
-      }
-      for (const name of names.flatMap((page) => OLDER[page] ?? [])) {
-        if (bundle[`assets/${name}.js`])
-          this.error(`assets/${name}.js is reserved for pages of the first release: rename the chunk`);
-        this.emitFile({ type: "asset", fileName: `assets/${name}.js`, source: read("./older.js") });
       }
     },
   };

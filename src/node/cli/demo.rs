@@ -54,7 +54,7 @@ pub enum Initial {
 /// Returns an additional line of the greeting, for a store that may hold sample data.
 #[must_use]
 pub fn sample_greeting(addresses: &Addresses) -> String {
-    format!("To see the sample data, sign in as sue at {0}/reports or {0}/history\n", addresses.staff)
+    format!("To see the sample data, sign in as sue at {0}/reports or {0}/?view=all\n", addresses.staff)
 }
 
 /// The password that replaces the public one, if the environment has one.

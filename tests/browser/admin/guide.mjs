@@ -85,7 +85,7 @@ async function widgetSnippet(ann, node) {
   await ann.page.getByText("This address works only on the computer").waitFor();
   const policy = async (page) => (await fetch(node.staff + page)).headers.get("content-security-policy");
   assert.ok((await policy("/admin")).includes(`frame-src ${node.public}`));
-  assert.match(await policy("/history"), /frame-src 'self';/);
+  assert.match(await policy("/reports"), /frame-src 'self';/);
   return snippet;
 }
 

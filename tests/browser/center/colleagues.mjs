@@ -23,13 +23,9 @@ test("a desk searches the colleagues of a large center", async ({ startNode, per
   const [node, page] = await Promise.all([startNode(CENTER), person(LAPTOP)]);
   const inspect = (name) => process.env.INSPECT_ALL && look(page, `colleagues-${name}`, { phone: false });
   const [requests, sockets] = [[], []];
-  let isOld = false;
   page.on("request", (request) => requests.push(request.url().replace(`${node.staff}/v1/`, "")));
-  await page.route(/v1\/colleagues/, (route) => (isOld ? route.fulfill({ status: 404 }) : route.fallback()));
   await page.routeWebSocket(/agents\/me\/ws/, (socket) => {
-    const server = socket.connectToServer();
-    const refused = JSON.stringify({ refused: { code: "malformed", field: "parts" } });
-    socket.onMessage((text) => (isOld && text.includes('"parts"') ? socket.send(refused) : server.send(text)));
+    socket.connectToServer();
     sockets.push(socket);
   });
   // Without jitter, a reconnecting desk reloads at once.
@@ -88,8 +84,7 @@ test("a desk searches the colleagues of a large center", async ({ startNode, per
     );
   });
 
-  await test.step("a node of the previous release still serves the board and the pickers", async () => {
-    isOld = true;
+  await test.step("the board and the pickers work after a reconnect", async () => {
     await reconnect();
     await Caller.come(node, "Tom", "Hello", { service: "live" });
     await page

@@ -1,4 +1,4 @@
-// An agent's live chats are listed above every view of the inbox, and earlier bookmarks lead to its views.
+// An agent's live chats are listed above every view of the inbox.
 
 import assert from "node:assert/strict";
 import { expect } from "@playwright/test";
@@ -51,16 +51,4 @@ test("live chats are listed above every view, whatever its filter", async ({ sta
   await expect(page.locator(".entries .line").first()).toBeInViewport();
   await look(page, "live-team-phone");
   assert.deepEqual(ann.errors, []);
-});
-
-test("a bookmark of the monitor's conversation list forwards to the view Open", async ({ startNode, person }) => {
-  const node = await startNode();
-  const sue = await DeskUser.arrive(await person(LAPTOP), node, "sue");
-  await Caller.come(node, "Rosa", "Hello");
-  await Caller.come(node, "Cleo", "Hello", { service: "sales" });
-  await sue.page.goto(`${node.staff}/watch?service=sales&state=waiting`);
-  await expect(sue.page).toHaveURL(`${node.staff}/?view=open&service=sales&state=waiting`);
-  await expect(sue.page.locator(".line .name > b")).toHaveText(["Cleo"]);
-  await sue.page.goto(`${node.staff}/watch?limit=60`);
-  await sue.page.locator(".tiles").waitFor();
 });

@@ -148,7 +148,7 @@ const STEPS = {
     const session = await ben.panel().getAttribute("data-session");
     await ben.page.goto(`${node.staff}/#inbox/parked/${session}`);
     await expect(ben.page).toHaveURL(`${node.staff}/?view=snoozed&open=${session}`);
-    await ben.page.goto(`${node.staff}/history?state=closed&session=${session}`);
+    await ben.page.goto(`${node.staff}/?view=all&state=closed&open=${session}`);
     await ben.sees("steel wok");
     await ben.open("Sam");
     await ben.button("Reopen").waitFor();

@@ -149,10 +149,8 @@ async function states(sue, node) {
   await shows("zone=Mars/Olympus", "unknown time zone");
   await shows("unit=elsewhere", "You do not have access");
 
-  // This node is healthy and at level 3, so the remaining responses are simulated.
+  // This node is healthy, so the remaining responses are simulated.
   const reports = /\/v1\/statistics\?/;
-  await page.route(reports, (route) => route.fulfill({ status: 409, json: { code: "level_too_low" } }));
-  await shows("", "add a [reports] section");
   await page.route(reports, (route) => route.fulfill({ status: 503, json: { code: "busy" } }));
   await shows("", "This page keeps trying");
   await page.route(reports, async (route) => {

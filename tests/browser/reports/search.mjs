@@ -131,7 +131,7 @@ async function listsTheConversationsBehindAFigure({ page, button }) {
     60_000,
     async () => (await api(`statistics/conversations?${figure}`)).conversations.length === 5,
   );
-  await page.goto(`${node.staff}/history?${figure}&label=Messages`);
+  await page.goto(`${node.staff}/?view=all&${figure}&label=Messages`);
   await page.getByRole("heading", { name: "Messages" }).waitFor();
   await page.getByText("5 conversations, newest first").waitFor();
   await page.locator(".hit", { hasText: "Farid" }).click();
@@ -142,10 +142,10 @@ async function listsTheConversationsBehindAFigure({ page, button }) {
 }
 
 async function explainsAReversedPeriod({ page }) {
-  await page.goto(`${node.staff}/history?q=refund&from=2026-12-26&to=2026-12-01`);
+  await page.goto(`${node.staff}/?view=all&q=refund&from=2026-12-26&to=2026-12-01`);
   await page.getByText("The end date is before the start date").waitFor();
   assert.equal(await page.locator(".count-line").textContent(), "");
-  await page.goto(`${node.staff}/history`);
+  await page.goto(`${node.staff}/?view=all`);
 }
 
 async function explainsAnIncompleteOrMissingIndex({ page, button }) {
@@ -192,7 +192,7 @@ const TESTS = [
 async function story(person) {
   await converse();
   const sue = new DeskUser(await person(), "Sue");
-  await sue.signIn(`${node.staff}/history`, "sue", "holdfast-demo", { ready: false });
+  await sue.signIn(`${node.staff}/?view=all`, "sue", "holdfast-demo", { ready: false });
   for (const check of TESTS) {
     console.log(`search: ${check.name}`);
     await check({ page: sue.page, button: sue.button.bind(sue) });

@@ -12,7 +12,7 @@ export type { Call, Route } from "./routes.ts";
 export type EventOf<Type extends Api.Event["type"]> = Extract<Api.Event, { type: Type }>;
 export type NoticeKind = EventOf<"notice">["kind"];
 
-/** Events of storage levels 3 and later that only staff receive. */
+/** Events that only staff receive. */
 export type CenterEvent =
   | "identified"
   | `consult_${"requested" | "offered" | "offer_ended" | "accepted" | "ended"}`

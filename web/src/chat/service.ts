@@ -1,7 +1,4 @@
-/**
- * The service's public description, which includes the pre-chat form and the opening hours. A node that runs
- * an earlier release may not serve this description.
- */
+/** The service's public description, which includes the pre-chat form and the opening hours. */
 
 import type { ServiceShown } from "../api/index.ts";
 import { asked, isFramed } from "./asked.ts";

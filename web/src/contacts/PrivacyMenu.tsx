@@ -1,6 +1,5 @@
 /** Opens the console's Privacy page for one contact or conversation. Only admins see it. */
 
-import { hasLevel3 } from "../staff/choices.ts";
 import { way } from "../staff/Frame.tsx";
 import { isAdmin } from "../staff/me.ts";
 import { Menu } from "../staff/parts/Menu.tsx";
@@ -10,7 +9,7 @@ import { tContact } from "./i18n.ts";
 const TABS = ["holds", "export", "erasure"] as const;
 
 export function PrivacyMenu({ of }: { of: { contact: string } | { session: string } }) {
-  if (!isAdmin.value || !hasLevel3()) return null;
+  if (!isAdmin.value) return null;
   // The console opens beside this page, because an agent who leaves the desk gets no offers.
   const { href, target } = way("inbox", "admin");
   return (

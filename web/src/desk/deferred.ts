@@ -27,7 +27,6 @@ export const ItemSheet = deferred(async () => (await import("./search/index.ts")
 export const Matches = deferred(async () => (await import("./search/index.ts")).Matches);
 export const RecordDetails = deferred(async () => (await import("./search/index.ts")).RecordDetails);
 export const Directory = deferred(async () => (await import("./inbox/Directory.tsx")).Directory);
-export const Earlier = deferred(async () => (await import("./side/Earlier.tsx")).Earlier);
 export const SavedViews = deferred(async () => (await import("./preferences/SavedViews.tsx")).SavedViews);
 export const SaveView = deferred(async () => (await import("./preferences/SavedViews.tsx")).SaveView);
 export const NotificationsDialog = deferred(async () => (await import("./preferences/Notifications.tsx")).NotificationsDialog);

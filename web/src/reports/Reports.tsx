@@ -170,7 +170,6 @@ function explain(problem: ProblemDetails): string {
 }
 
 function Failure({ problem }: { problem: Problem }) {
-  if (problem.code === "level_too_low") return <State title={t("level.title")} text={t("level.text")} />;
   return (
     <State title={t("error.title")} text={explain(problem.details)}>
       {location.search && <a href="?">{t("error.reset")}</a>}

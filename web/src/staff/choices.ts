@@ -1,13 +1,10 @@
-/**
- * The queues, colleagues and dispositions that the user can pick from. A server of an earlier release does
- * not list these choices, so the user has to type each name.
- */
+/** The queues, colleagues and dispositions that the user can pick from. */
 
 import { batch, computed, signal } from "@preact/signals";
 import type { AgentChoice, ChannelChoice, Choices, ColleaguePage, ServiceChoice, WorkbinSummary } from "../api/index.ts";
 import { displayTitle } from "../i18n/names.ts";
 import { tStaff } from "../i18n/staff.ts";
-import { Problem, wait } from "../transport/index.ts";
+import { wait } from "../transport/index.ts";
 import { callStaff, me } from "./me.ts";
 
 /** The number of colleagues that one request returns. */
@@ -17,9 +14,8 @@ const LOOKUP_BATCH = 50;
 /** Above this number of unknown accounts, fetching the whole list is cheaper than looking up each account. */
 const LOOKUPS_MAX = 1000;
 const TIMEOUT_MS = 5000;
-const ALL_VALID_MS = 30_000;
 
-/** Null until the choices have loaded. Stays null if the server runs an earlier release. */
+/** Null until the choices have loaded. */
 export const choices = signal<Choices | null>(null);
 /**
  * Whether there are more colleagues than fit on one page. If so, `choices` holds only the first page and the
@@ -35,7 +31,6 @@ const byAccount = computed(() => new Map(choices.value?.agents.map((one) => [one
  * holds the accounts for the next request.
  */
 const lookups = { requested: new Set<string>(), next: [] as string[] };
-let all: { at: number; loaded: Promise<Choices | null> } | undefined;
 
 interface ColleagueQuery {
   q?: string;
@@ -44,19 +39,8 @@ interface ColleagueQuery {
   availability?: boolean;
 }
 
-async function readAll(): Promise<ColleaguePage> {
-  if (!all || Date.now() - all.at > ALL_VALID_MS) all = { at: Date.now(), loaded: callStaff("GET /v1/choices", {}) };
-  return { agents: (await all.loaded)?.agents ?? [], cursor: null };
-}
-
-/**
- * Searches for colleagues. A node of the previous release cannot search, so the function then returns all
- * colleagues.
- */
 const readColleagues = (query: ColleagueQuery): Promise<ColleaguePage> =>
-  callStaff("GET /v1/colleagues", { query: { limit: PAGE, ...query }, timeoutMs: TIMEOUT_MS }).catch((problem) =>
-    problem instanceof Problem && problem.status === 404 ? readAll() : Promise.reject(problem),
-  );
+  callStaff("GET /v1/colleagues", { query: { limit: PAGE, ...query }, timeoutMs: TIMEOUT_MS });
 
 /** Adds or updates colleagues in `choices`. The colleagues in `first` move to the front of the list. */
 function addColleagues(found: AgentChoice[], first: AgentChoice[] = []): void {
@@ -79,7 +63,7 @@ export async function searchColleagues(query: ColleagueQuery): Promise<boolean> 
 async function lookUp(): Promise<void> {
   const [wanted, found] = [lookups.next.splice(0), [] as AgentChoice[]];
   try {
-    if (wanted.length > LOOKUPS_MAX) return addColleagues((await readAll()).agents);
+    if (wanted.length > LOOKUPS_MAX) return addColleagues((await callStaff("GET /v1/choices", {}))?.agents ?? []);
     for (let at = 0; at < wanted.length; at += LOOKUP_BATCH) {
       found.push(...(await readColleagues({ agent: wanted.slice(at, at + LOOKUP_BATCH).join(",") })).agents);
     }
@@ -105,31 +89,25 @@ export function colleague(agent: string): AgentChoice | undefined {
   return known;
 }
 
-/**
- * Reloads `choices`. Returns whether the choices are available. A server of an earlier release provides no
- * choices.
- */
-export async function learnChoices(): Promise<boolean> {
+/** Reloads `choices`. */
+export async function learnChoices(): Promise<void> {
   try {
     const known = choices.peek();
     const query = known && !isLarge.peek() ? {} : { agents: "none", unless: known?.revision ?? "" };
     const next = await callStaff("GET /v1/choices", { query });
-    if (!next) return true;
+    if (!next) return;
     const { agents, cursor } = next.revision ? await readColleagues({}) : { ...next, cursor: null };
     // A concurrent call has already loaded this revision. Keep that call's result, because searches may have
     // added colleagues to the result.
-    if (next.revision && next.revision === choices.peek()?.revision) return true;
-    all = undefined;
+    if (next.revision && next.revision === choices.peek()?.revision) return;
     lookups.requested.clear();
     batch(() => {
       isLarge.value = cursor !== null || agents.length > PAGE;
       choices.value = { ...next, agents };
     });
-  } catch (problem) {
-    // A 404 means that the server does not provide choices. After other errors, keep the previous choices.
-    if (problem instanceof Problem && problem.status === 404) choices.value = null;
+  } catch {
+    // The previous choices remain, and the next connection loads them again.
   }
-  return choices.value !== null;
 }
 
 export const queueTitle = (queue: string): string =>
@@ -146,24 +124,8 @@ export const resultName = (code: string): string => displayTitle(code);
 export const serviceOf = (service: string): ServiceChoice | undefined =>
   choices.value?.services.find((one) => one.service === service);
 
-// The functions below read fields of `choices` that a node of the previous release omits.
-
-/**
- * Whether the server uses storage level 3 or higher. That level is required for contacts, consults, tags, and
- * pulling a conversation from a queue.
- */
-export const hasLevel3 = (): boolean => choices.value?.contacts === true;
-
-/** Whether the server can redact a conversation's fields, and not only its messages and notes. */
-export const canRedactFields = (): boolean => choices.value?.redact_fields === true;
-
-/**
- * Whether the server supports undo, merges, notes on closed conversations, and reopening without a message.
- */
-export const hasCorrections = (): boolean => choices.value?.corrections === true;
-
 export const channelOf = (channel: string): ChannelChoice | undefined =>
-  choices.value?.channels?.find((one) => one.channel === channel);
+  choices.value?.channels.find((one) => one.channel === channel);
 
 const CHANNEL_SPELLINGS = new Map([
   ["sms", "SMS"],
@@ -176,12 +138,12 @@ export function channelTitle(channel: string): string {
 }
 
 export const stepTitle = (step: string, service: string): string =>
-  displayTitle(step, serviceOf(service)?.steps?.find((one) => one.step === step)?.title);
+  displayTitle(step, serviceOf(service)?.steps.find((one) => one.step === step)?.title);
 
-export const tagTitle = (tag: string): string => displayTitle(tag, choices.value?.tags?.find((one) => one.tag === tag)?.title);
+export const tagTitle = (tag: string): string => displayTitle(tag, choices.value?.tags.find((one) => one.tag === tag)?.title);
 
 export const actionTitle = (action: string): string =>
-  displayTitle(action, choices.value?.actions?.find((one) => one.action === action)?.title);
+  displayTitle(action, choices.value?.actions.find((one) => one.action === action)?.title);
 
 /** The tags that can be set in `unit`. Without a unit, returns the tags of all the user's units. */
 export const availableTags = (unit?: string): string[] =>

@@ -3,7 +3,6 @@
 import type { StaffLanguage } from "../api/index.ts";
 import { STAFF_LANGUAGES } from "../i18n/staff.ts";
 import { preferredLanguage, setLanguage } from "../i18n/translate.ts";
-import { Problem } from "../transport/index.ts";
 import { callStaff, me, retryStaff } from "./me.ts";
 import { browserStore, onOtherTab, sharedStore, shareSignIn, signInStore } from "./storage.ts";
 
@@ -39,13 +38,10 @@ export async function readPreferences(): Promise<void> {
 /** Arrow keys choose several languages in quick succession, and the last one must win. */
 let saving: Promise<unknown> = Promise.resolve();
 
-/** Below storage level 4, the choice lasts until the next sign-in. */
 export async function saveLanguage(language: StaffLanguage | null): Promise<void> {
   const save = () => apply(language).then(() => callStaff("PUT /v1/agents/me/language", { body: { language } }));
   saving = saving.then(save, save);
-  await saving.catch((problem) => {
-    if (!(problem instanceof Problem) || problem.code !== "level_too_low") throw problem;
-  });
+  await saving;
 }
 
 /** The language in which the page is shown. */

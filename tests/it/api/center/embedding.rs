@@ -49,7 +49,7 @@ async fn only_the_listed_origins_may_frame_only_the_desk() {
         ("/", "https://crm.example.com http://localhost:8080"),
         ("/desk", "https://crm.example.com http://localhost:8080"),
         ("/watch", "'none'"),
-        ("/history", "'none'"),
+        ("/reports", "'none'"),
     ] {
         let headers = ask("GET", &format!("{}{page}", node.staff())).headers().await;
         let policy = headers["content-security-policy"].to_str().unwrap();

@@ -6,17 +6,15 @@ import { callStaff, retryStaff } from "../../staff/index.ts";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { problemText, useAction, useResource } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
-import { level } from "../model/center.ts";
 import { errorText } from "../model/words.ts";
 import { t } from "./i18n.ts";
 import { LinkResult } from "./LinkResult.tsx";
-import { ACCOUNTS_LEVEL, createLink } from "./requests.ts";
+import { createLink } from "./requests.ts";
 
 import "./accounts.css";
 
 export default function Account({ agent }: { agent: string }) {
   const isOpen = useSignal(false);
-  if (level.value < ACCOUNTS_LEVEL) return null;
   return (
     <>
       <Button small onClick={() => (isOpen.value = true)}>

@@ -5,12 +5,12 @@ import type { AccountLink } from "../../api/index.ts";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction, useResource } from "../../staff/requests.ts";
 import { Button, Field } from "../../ui/index.tsx";
-import { isReadOnly, level, listEntries } from "../model/center.ts";
+import { isReadOnly, listEntries } from "../model/center.ts";
 import type { Values } from "../model/values.ts";
 import { entryName, errorText } from "../model/words.ts";
 import { t } from "./i18n.ts";
 import { LinkResult } from "./LinkResult.tsx";
-import { ACCOUNTS_LEVEL, createAgent, createLink } from "./requests.ts";
+import { createAgent, createLink } from "./requests.ts";
 
 /** No role includes another, so each choice has those before it. */
 const ROLES = ["agent", "supervisor", "admin"] as const;
@@ -27,7 +27,7 @@ interface InviteProps {
 
 export default function Invite({ primary = false, values }: InviteProps) {
   const isOpen = useSignal(false);
-  if (isReadOnly.value || level.value < ACCOUNTS_LEVEL) return null;
+  if (isReadOnly.value) return null;
   return (
     <>
       <Button small={primary} primary={primary} onClick={() => (isOpen.value = true)}>

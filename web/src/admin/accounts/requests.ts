@@ -7,9 +7,6 @@ import { base, uid } from "../../transport/index.ts";
 import { listEntries, noteVersion, onActiveVersion, TIMEOUT_MS } from "../model/center.ts";
 import type { Values } from "../model/values.ts";
 
-/** The storage level of links and second factors. */
-export const ACCOUNTS_LEVEL = 4;
-
 export const isLoopback = ({ hostname }: URL): boolean => /^(.*\.)?localhost$|^127\.|^\[::1]$/.test(hostname);
 
 /** Ends the agent's earlier links, and emails the new one if the server can. */

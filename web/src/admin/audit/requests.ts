@@ -6,7 +6,6 @@ import { staffErrorText } from "../../i18n/staff/errors.ts";
 import type { Asked } from "../../staff/address.ts";
 import { callStaff, me } from "../../staff/me.ts";
 import { base, Problem } from "../../transport/index.ts";
-import { tAudit as t } from "./i18n.ts";
 
 export const FILTERS = ["from", "to", "actor", "action", "object"] as const;
 export type Filters = Partial<Record<(typeof FILTERS)[number], string>>;
@@ -53,6 +52,5 @@ export async function fetchCsv(query: Filters): Promise<Blob> {
 }
 
 export function explain(problem: ProblemDetails): string {
-  if (problem.code === "level_too_low") return t("level");
   return (problem.code === "malformed_query" && serverText(problem.detail ?? "")) || staffErrorText(problem);
 }

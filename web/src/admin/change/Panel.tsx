@@ -7,7 +7,7 @@ import { asked } from "../../staff/address.ts";
 import { ErrorLine, FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { Button, CheckIcon, ClockIcon, CloseIcon, DownIcon, EditIcon, ListIcon, WarningIcon } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { activeVersion, entrySchema, isReadOnly, level } from "../model/center.ts";
+import { activeVersion, entrySchema, isReadOnly } from "../model/center.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
 import { type EntryDraft, pathsOf } from "../model/edits.ts";
 import { withoutPlainSecrets } from "../model/plainSecrets.ts";
@@ -232,9 +232,7 @@ function Apply({ draft, children }: { draft: Draft; children: ComponentChildren 
   );
 }
 
-/** Below storage level 3, a version has no note. */
 export function NoteField({ note }: { note: { value: string } }) {
-  if (level.value < 3) return null;
   return (
     <label class="labelled">
       <span class="soft small-text">{t("change.note")}</span>

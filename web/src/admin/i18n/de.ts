@@ -12,10 +12,6 @@ export default {
   unreachable: "Der Server ist nicht erreichbar. Versuchen Sie es gleich noch einmal.",
   readOnly:
     "Die Konfiguration wird außerhalb der Konsole verwaltet. Sie können eine Änderung hier prüfen und ihr Diff kopieren, aber nicht anwenden.",
-  "level.previous":
-    "Einige Funktionen für Datenschutz und Kontakte benötigen Speicherstufe 4. Richten Sie nach dem Upgrade aller Knoten diesen Abschnitt ein, um die Stufe anzuheben:",
-  "level.low":
-    "Autoren, Notizen, Audit-Log, Import und Löschung benötigen Speicherstufe 3. Richten Sie nach dem Upgrade aller Knoten diesen Abschnitt ein, um die Stufe anzuheben:",
   copy: "Kopieren",
   "copy.done": "Kopiert",
   "copy.failed": "Markieren Sie den Text zum Kopieren",

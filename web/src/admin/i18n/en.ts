@@ -10,10 +10,6 @@ export default {
   notAdmin: "Only admins can use the console. Ask an admin to give your account the role admin.",
   unreachable: "The server cannot be reached. Try again in a moment.",
   readOnly: "The configuration is managed outside the console. You can check a change here and copy its diff, but not apply it.",
-  "level.previous":
-    "Some privacy and contact features need storage level 4. After all nodes are upgraded, set up this section to raise the level:",
-  "level.low":
-    "Authors, notes, the audit log, imports and erasure need storage level 3. After all nodes are upgraded, set up this section to raise the level:",
   copy: "Copy",
   "copy.done": "Copied",
   "copy.failed": "Select the text to copy it",

@@ -12,7 +12,7 @@ export default {
   flow: "Die Schritte eines eigenen Ablaufs. Jeder Schritt hat höchstens eine Aktion.",
   bot: "Ein Bot, der Kunden in einem Ablaufschritt antwortet: aus Ihren Artikeln oder über einen HTTP-Dienst.",
   webhook: "Ein Endpunkt, den Ablaufschritte aufrufen oder der die Ereignisse von Gesprächen erhält.",
-  contacts: "Wie wiederkehrende Kunden erkannt werden. Das Einrichten hebt die Speicherstufe auf 3.",
+  contacts: "Wie wiederkehrende Kunden erkannt werden.",
   routing: "Routing-Regeln für alle Warteschlangen.",
   skill: "Eine Fähigkeit, die Agenten haben und Warteschlangen verlangen, auf einer Stufe von 1 bis 5.",
   workbin: "Eine gemeinsame Ablage für geparkte Gespräche. Jeder Agent hat außerdem eine persönliche.",
@@ -20,7 +20,7 @@ export default {
   crm_link: "Ein Link aus dem Kontaktbereich in ein anderes System.",
   channel: "Ein Konto bei einem Messaging-Anbieter. Der Name ist Teil der Gesprächs-IDs und darf sich nicht ändern.",
   push: "Die Dienste, die abwesende Web- und App-Kunden benachrichtigen.",
-  reports: "Einstellungen der historischen Berichte. Das Einrichten hebt die Speicherstufe auf 3.",
+  reports: "Einstellungen der historischen Berichte.",
   storage: "Schließt ein Upgrade ab, indem es die Speicherstufe anhebt. Eine neue Installation benötigt es nicht.",
   "storage.level": "Die Stufe sinkt nie, und ältere Versionen können den Speicher danach nicht mehr öffnen.",
 

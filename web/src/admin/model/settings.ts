@@ -41,7 +41,6 @@ const REWRITES: [RegExp, string][] = [
   [/\b(who is|set to) not ready/g, "$1 unavailable"],
   [/name of the table/g, "name of the entry"],
   [/Without this table/g, "Without these settings"],
-  [/, which needs level \d,/g, ","],
 ];
 
 /** After these words, backticks enclose a name that the admin chose. */

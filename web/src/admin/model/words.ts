@@ -97,7 +97,6 @@ export function valueText(schema: Schema, value: Value | undefined): string {
 export function errorText(problem: ProblemDetails): string {
   if (problem.code === "config_read_only") return t("readOnly");
   if (problem.code === "version_conflict") return t("change.stale");
-  if (problem.code === "level_too_low") return t("level.low");
   if (problem.status === 401) return tStaff("refused.signedOut");
   if (!problem.code) return t("unreachable");
   return serverText(problem.detail ?? problem.title ?? "") || staffErrorText(problem);

@@ -13,7 +13,6 @@ const ERRORS: Partial<Record<ErrorCode, Parameters<typeof t>[0]>> = {
   no_session: "error.noSession",
   erasure_changed: "error.changed",
   backfill_running: "error.backfill",
-  level_too_low: "error.level",
 };
 
 export function explain(problem: ProblemDetails): string {

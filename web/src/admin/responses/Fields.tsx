@@ -6,7 +6,7 @@
 import { useId } from "preact/hooks";
 import type { Wording } from "../../api/index.ts";
 import { languageName } from "../../i18n/index.ts";
-import { choices, hasCorrections } from "../../staff/choices.ts";
+import { choices } from "../../staff/choices.ts";
 import { isAdmin } from "../../staff/me.ts";
 import { deferred } from "../../staff/parts/deferred.tsx";
 import { Field } from "../../ui/index.tsx";
@@ -50,13 +50,7 @@ export function Fields({ wording, onChange }: FieldsProps) {
         </select>
         <p class="soft small-text grow">{t("placeholder.help", { name: placeholderName("nick") })}</p>
       </div>
-      {/* Macros need the same storage level as corrections. */}
-      {hasCorrections() && (
-        <Effects
-          effects={wording.effects ?? {}}
-          onChange={(change) => onChange({ effects: { ...wording.effects, ...change } })}
-        />
-      )}
+      <Effects effects={wording.effects ?? {}} onChange={(change) => onChange({ effects: { ...wording.effects, ...change } })} />
       <div class="pair">
         <Field
           label={t("shortcut")}

@@ -5,10 +5,8 @@ import { Button } from "../../ui/index.tsx";
 import { authorText, Overwritten, readVersion } from "../change/Versions.tsx";
 import { ChangeList } from "../change/Words.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { activeVersion, countOf, isReadOnly, level } from "../model/center.ts";
-import { sectionTitle } from "../model/words.ts";
+import { activeVersion, countOf, isReadOnly } from "../model/center.ts";
 import { Link } from "../parts/Link.tsx";
-import { Notice } from "../parts/Notice.tsx";
 import { Sheet } from "../parts/Sheet.tsx";
 import { setupStep } from "../setup/progress.ts";
 import { areas } from "../shell/areas.ts";
@@ -28,11 +26,6 @@ export function Home() {
   );
   return (
     <Sheet title={t(isSettingUp ? "home.steps" : "page.home")} actions={canToggle && toggle}>
-      {level.value < 4 && (
-        <Notice kind="warning">
-          {t(level.value < 3 ? "level.low" : "level.previous")} <Link to={{ section: "storage" }}>{sectionTitle("storage")}</Link>
-        </Notice>
-      )}
       {latest && <Overwritten detail={latest} />}
       {isSettingUp ? <Checklist /> : <Tasks />}
       {latest && !isSettingUp && (

@@ -57,7 +57,7 @@ export async function firstValues(draft: Draft, section: string, name: string, t
   if (section === "action") values["parameters"] = JSON.stringify(EXAMPLE_PARAMETERS, null, 2);
   if (section === "key") values["key_sha256"] = await draft.generateKey();
   // Otherwise the inbox shows agents no waiting conversations.
-  if (section === "queue" && level.value >= 3) values["pull"] = true;
+  if (section === "queue") values["pull"] = true;
   // Reports count a disposition only if its service lists it.
   if (section === "service") values["dispositions"] = t("new.dispositions").split(", ");
   if (section === "agent") {

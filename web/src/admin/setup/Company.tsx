@@ -8,7 +8,7 @@ import { Findings } from "../change/Consequences.tsx";
 import { FormContext } from "../form/context.ts";
 import { Fields } from "../form/Fields.tsx";
 import { tAdmin } from "../i18n.ts";
-import { countOf, entrySchema, findEntry, level, listEntries, readEntry } from "../model/center.ts";
+import { countOf, entrySchema, findEntry, listEntries, readEntry } from "../model/center.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
 import type { EntryDraft } from "../model/edits.ts";
 import { asList, type Values } from "../model/values.ts";
@@ -36,7 +36,7 @@ async function newCenter(draft: Draft, company: string, hours: Values, hasHours:
     changed(service, { ...(await firstValues(draft, "service", service.name, company)), ...own }),
   ];
   if (hasHours) entries.push(changed(office, hours));
-  if (level.peek() >= 3) entries.push(changed(reports, { zone: hours["zone"] ?? "UTC", ...reports.base }));
+  entries.push(changed(reports, { zone: hours["zone"] ?? "UTC", ...reports.base }));
   if (countOf("unit") === 1) {
     const stored = await readEntry({ section: "unit", name: unit });
     entries.push(changed(stored, { ...stored.base, title: company }));

@@ -8,17 +8,7 @@ import { Store } from "../../transport/index.ts";
 import { NewKeys, Panel } from "../change/Panel.tsx";
 import { Version, Versions } from "../change/Versions.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import {
-  activeVersion,
-  followCenter,
-  isReadOnly,
-  isSingle,
-  level,
-  overview,
-  schema,
-  sectionSchema,
-  titles,
-} from "../model/center.ts";
+import { activeVersion, followCenter, isReadOnly, isSingle, overview, schema, sectionSchema, titles } from "../model/center.ts";
 import { Draft, DraftContext, useDraft } from "../model/draft.ts";
 import { PAGES } from "../pages.ts";
 import { Loaded } from "../parts/Loaded.tsx";
@@ -92,7 +82,7 @@ function Main() {
     <main class="admin">
       <Navigation />
       <div class="admin-page">
-        {level.value >= 3 && <RetentionBanner />}
+        <RetentionBanner />
         <div class="admin-work">
           <Page />
         </div>

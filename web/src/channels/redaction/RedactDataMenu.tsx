@@ -3,7 +3,6 @@
 import { useSignal } from "@preact/signals";
 import type { ConversationModel } from "../../conversation/index.ts";
 import { dataLabel } from "../../conversation/staff.ts";
-import { canRedactFields } from "../../staff/choices.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, EyeOffIcon } from "../../ui/index.tsx";
 import { tChannel } from "../i18n.ts";
@@ -12,7 +11,7 @@ import { dataTargets, type Target } from "./targets.ts";
 
 export function RedactDataMenu({ model }: { model: ConversationModel }) {
   const chosen = useSignal<Target | null>(null);
-  if (!mayRedact(model) || !canRedactFields()) return null;
+  if (!mayRedact(model)) return null;
   const targets = dataTargets(model.events.value);
   return (
     <>

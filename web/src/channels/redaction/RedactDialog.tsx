@@ -5,7 +5,6 @@ import { useId, useLayoutEffect, useRef } from "preact/hooks";
 import type { TextRange } from "../../api/index.ts";
 import type { ConversationView } from "../../conversation/model.ts";
 import { StaffConversationModel } from "../../conversation/staffModel.ts";
-import { hasLevel3 } from "../../staff/choices.ts";
 import { callStaff, isAdmin, isSupervisor } from "../../staff/me.ts";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
@@ -21,7 +20,7 @@ import "./redaction.css";
 export const redactionCount = signal(0);
 
 export const mayRedact = (model: ConversationView): model is StaffConversationModel =>
-  model instanceof StaffConversationModel && hasLevel3() && (isSupervisor.value || isAdmin.value);
+  model instanceof StaffConversationModel && (isSupervisor.value || isAdmin.value);
 
 export interface Redactable extends Target {
   selected: Selected | null;

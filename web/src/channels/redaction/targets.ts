@@ -12,12 +12,11 @@ export interface Target {
   field?: string;
 }
 
-/** What a row of the timeline shows. Without `withFields`, only messages, captions and notes count. */
-export function targetOf(event: Event, withFields: boolean, { edits = [], caption, file }: Amendment = {}): Target | null {
+/** What a row of the timeline shows. */
+export function targetOf(event: Event, { edits = [], caption, file }: Amendment = {}): Target | null {
   const own = (field: string, text: string | undefined) => (text ? { versions: [event.seq], text, field } : null);
   if (event.type === "message" || event.type === "note") return { versions: [event.seq, ...edits], text: event.text };
   if (caption) return { versions: edits, text: caption };
-  if (!withFields) return null;
   if (event.type === "consult_requested") return own("note", event.note);
   if (event.type === "attachment_pending") {
     return file

@@ -11,7 +11,7 @@ import { type RowProps, TimelineRow } from "../../conversation/timeline/Timeline
 import { fullTime, time } from "../../i18n/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
 import { tStaff } from "../../i18n/staff.ts";
-import { canRedactFields, serviceOf } from "../../staff/choices.ts";
+import { serviceOf } from "../../staff/choices.ts";
 import { deferred } from "../../staff/parts/deferred.tsx";
 import { clock } from "../../transport/index.ts";
 import { Button, EyeOffIcon, ReplyIcon } from "../../ui/index.tsx";
@@ -61,10 +61,7 @@ export function Entry({ card, ...props }: RowProps & { card?: InCard }) {
   if (row.kind === "line" && row.folded) return <Routine {...props} rows={row.folded} />;
   if (row.kind === "line" && row.event.type === "action") return <ActionLine model={model} event={row.event} />;
   const isPlaceholder = row.kind === "line" && (row.event.type === "attachment_pending" || row.event.type === "message_deleted");
-  if (
-    !("event" in row) ||
-    (row.kind === "line" && !isPlaceholder && !(options.onRedact && targetOf(row.event, canRedactFields())))
-  )
+  if (!("event" in row) || (row.kind === "line" && !isPlaceholder && !(options.onRedact && targetOf(row.event))))
     return <TimelineRow {...props} />;
   const { event } = row;
   const { amendments, deliveries, channel } = viewOf(model).value;
@@ -237,7 +234,7 @@ interface RedactProps {
 }
 
 function Redact({ event, amendment, isUnfolded, onRedact }: RedactProps) {
-  const target = targetOf(event, canRedactFields(), amendment);
+  const target = targetOf(event, amendment);
   if (!target) return null;
   return (
     <Button

@@ -34,7 +34,7 @@ export interface FileTransport {
 
 export class Files {
   readonly uploads = signal<readonly Upload[]>([]);
-  /** Null until loaded. Nodes of an earlier release do not report limits. */
+  /** Null until loaded. */
   readonly limits = signal<FileLimits | null>(null);
   /**
    * The current conversation that gives read access to these files; empty if the reader has direct access.

@@ -99,5 +99,5 @@ const flatten = (node: Node): string =>
 /** A Markdown message without its markup, for one-line previews. */
 export const withoutMarkup = (text: string): string => parser.value?.parse(text)?.map(flatten).join("").trim() ?? text;
 
-/** A Markdown message in a channel's markup. A parser from an earlier release leaves it as typed. */
-export const inMarkup = (text: string, markup: Markup): string => parser.value?.toMarkup?.(text, markup) ?? text;
+/** A Markdown message in a channel's markup. */
+export const inMarkup = (text: string, markup: Markup): string => parser.value?.toMarkup(text, markup) ?? text;

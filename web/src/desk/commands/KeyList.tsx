@@ -1,7 +1,7 @@
 /** The list of keyboard shortcuts. To change one, the user selects it and presses the new keys. */
 
 import { useSignal } from "@preact/signals";
-import { availableTags, choices, hasInbox, hasLevel3, mayPark } from "../../staff/choices.ts";
+import { availableTags, choices, hasInbox, mayPark } from "../../staff/choices.ts";
 import { Dialog } from "../../staff/parts/Dialog.tsx";
 import { Button } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
@@ -36,7 +36,7 @@ function isAvailable(name: KeyName): boolean {
   if (name === "park" || name === "sendAndPark") return choices.value?.services.some(mayPark) ?? false;
   if (name === "sendAndComplete") return hasInbox();
   if (name === "tag") return availableTags().length > 0;
-  return name !== "invite" || hasLevel3();
+  return true;
 }
 
 export function KeyList({ onClose }: { onClose: () => void }) {

@@ -4,7 +4,6 @@ import { useSignal } from "@preact/signals";
 import type { ContactSummary } from "../../api/index.ts";
 import { contactDetail, contactName, useContactSearch } from "../../contacts/index.ts";
 import { fold } from "../../i18n/fold.ts";
-import { hasLevel3 } from "../../staff/choices.ts";
 import { Dialog } from "../../staff/parts/Dialog.tsx";
 import { useSuggestions } from "../../staff/parts/suggestions.ts";
 import { PersonIcon, SearchIcon } from "../../ui/index.tsx";
@@ -42,7 +41,7 @@ interface PaletteProps {
 
 export function Palette({ all, customer, onContact, onClose }: PaletteProps) {
   const text = useSignal("");
-  const { contacts } = useContactSearch(hasLevel3() ? text.value : "");
+  const { contacts } = useContactSearch(text.value);
   const contactRows = contacts.map(
     (contact): Command => ({
       group: "contacts",
@@ -53,7 +52,7 @@ export function Palette({ all, customer, onContact, onClose }: PaletteProps) {
     }),
   );
   const found = [...findCommands(all, text.value), ...contactRows];
-  const prompt = tDesk(hasLevel3() ? "commands.findContacts" : "commands.find");
+  const prompt = tDesk("commands.findContacts");
   const shown = GROUPS.map((group) => ({
     group,
     rows: found.filter((one) => one.group === group).slice(0, text.value ? SHOWN.found : SHOWN.all),

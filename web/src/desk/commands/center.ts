@@ -1,7 +1,7 @@
 /** Commands for consults, tags, parking and pulls. */
 
 import { startableChannels, tChannel } from "../../channels/index.ts";
-import { availableTags, choices, hasLevel3 } from "../../staff/choices.ts";
+import { availableTags, choices } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
 import { toggleMenu } from "../../staff/parts/Menu.tsx";
 import { AddPersonIcon, BubbleIcon, ClockIcon, PersonIcon, TagIcon, TrayIcon } from "../../ui/index.tsx";
@@ -16,7 +16,7 @@ import type { Command } from "./commands.ts";
 
 export function centerCommands(one: Conversation): Command[] {
   const { value: facts } = one.facts;
-  const canInvite = isServing(facts) && hasLevel3() && !facts.inbox;
+  const canInvite = isServing(facts) && !facts.inbox;
   const canTag = (facts.phase === "open" || facts.phase === "wrap-up") && availableTags(facts.unit).length > 0;
   const colleagues = canInvite ? facts.consults.filter(({ agent }) => agent) : [];
   const list: (Omit<Command, "group"> | false)[] = [
@@ -47,6 +47,6 @@ export function takeCommands(desk: Desk): Command[] {
 /** Writes to a new address, if a channel can. */
 export function newMessageCommands(desk: Desk): Command[] {
   const recipient = { name: "", identifiers: [] };
-  if (!hasLevel3() || startableChannels(choices.value?.channels, recipient).length === 0) return [];
+  if (startableChannels(choices.value?.channels, recipient).length === 0) return [];
   return [{ group: "others", label: tChannel("new.title"), icon: BubbleIcon, run: () => (desk.newMessage.value = recipient) }];
 }

@@ -21,14 +21,11 @@ const RETRIES = 2;
 /** A request fails after this time without progress. It includes the virus scan. */
 const TIMEOUT_MS = 120_000;
 
-/** By channel. Null for a node of an earlier release. */
-export const settings = signal<Record<string, EmailChannel | null>>({});
+/** By channel. */
+export const settings = signal<Record<string, EmailChannel>>({});
 
-export async function readSettings(channel: string): Promise<EmailChannel | null> {
-  const read = await callStaff("GET /v1/channels/{name}/email", { path: { name: channel } }).catch((problem: Problem) => {
-    if (problem.status !== 404) throw problem;
-    return null;
-  });
+export async function readSettings(channel: string): Promise<EmailChannel> {
+  const read = await callStaff("GET /v1/channels/{name}/email", { path: { name: channel } });
   settings.value = { ...settings.value, [channel]: read };
   return read;
 }

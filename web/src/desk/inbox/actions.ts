@@ -4,7 +4,7 @@ import { signal } from "@preact/signals";
 import type { InboxEntry, ProblemDetails } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
-import { agentName, hasCorrections, tagTitle } from "../../staff/choices.ts";
+import { agentName, tagTitle } from "../../staff/choices.ts";
 import { callStaff, retryStaff } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, uid } from "../../transport/index.ts";
@@ -72,7 +72,7 @@ export const addTag =
 /** Resolves to whether it can be undone. */
 async function conclude(entry: InboxEntry, body: { disposition?: string; spam?: boolean }): Promise<boolean> {
   await requireUnchanged(entry);
-  const undoable = !!entry.inbox && hasCorrections();
+  const undoable = !!entry.inbox;
   await retryStaff("POST /v1/sessions/{session}/conclude", request(entry, { ...body, ...(undoable && { undoable }) }));
   return undoable;
 }

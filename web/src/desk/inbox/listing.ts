@@ -4,7 +4,6 @@ import { computed } from "@preact/signals";
 import type { InboxEntry } from "../../api/index.ts";
 import { callStaff } from "../../staff/index.ts";
 import { Resource } from "../../staff/requests.ts";
-import { Problem } from "../../transport/index.ts";
 import { LIST_POLL_MS } from "../state/polling.ts";
 
 const PAGE_ENTRIES = 50;
@@ -27,13 +26,7 @@ interface Scan {
 async function read(query: Query, pages: number, scan: Scan) {
   const all = { entries: [] as InboxEntry[], cursor: "", partial: false };
   for (let filled = 0, requests = 0; filled < pages && requests < pages * PAGES_READ_MAX; requests += 1) {
-    const page = await callStaff("GET /v1/inbox", { query: { ...query, cursor: all.cursor, limit: PAGE_ENTRIES } }).catch(
-      (problem) => {
-        // During a rolling upgrade, a node of the previous release lacks the views of the team inbox.
-        if (!(problem instanceof Problem && problem.details.field === "view")) throw problem;
-      },
-    );
-    if (!page) break;
+    const page = await callStaff("GET /v1/inbox", { query: { ...query, cursor: all.cursor, limit: PAGE_ENTRIES } });
     all.entries.push(...page.entries);
     all.partial ||= page.partial;
     all.cursor = page.cursor ?? "";

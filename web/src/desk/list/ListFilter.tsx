@@ -6,7 +6,6 @@ import {
   availableTags,
   channelTitle,
   choices,
-  hasCorrections,
   isLarge,
   queueTitle,
   serviceTitle,
@@ -101,7 +100,7 @@ export function ListFilter() {
             </button>
           );
         })}
-        {hasCorrections() && FILTERS.some((name) => wanted[name]) && <SaveView />}
+        {FILTERS.some((name) => wanted[name]) && <SaveView />}
         {text !== "" && (
           <Button small icon={SearchIcon} onClick={searchAll}>
             {t("search.all")}

@@ -4,7 +4,7 @@
  */
 
 import { useSignal } from "@preact/signals";
-import { choices, colleague, hasCorrections, hasInbox } from "../../staff/choices.ts";
+import { choices, colleague, hasInbox } from "../../staff/choices.ts";
 import { awayText } from "../../staff/colleagues.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, DownIcon, EditIcon, SearchIcon } from "../../ui/index.tsx";
@@ -69,11 +69,9 @@ export function Own({ desk, onCommands }: { desk: Desk; onCommands: () => void }
               {absence || tDesk("away.go")}
             </Button>
           )}
-          {hasCorrections() && (
-            <Button bare onClick={() => (isSettingNotifications.value = true)}>
-              {tDesk("own.notifications")}
-            </Button>
-          )}
+          <Button bare onClick={() => (isSettingNotifications.value = true)}>
+            {tDesk("own.notifications")}
+          </Button>
         </Menu>
       </span>
       {isSettingAbsence.value && <AwayDialog agent={desk.agent} onClose={() => (isSettingAbsence.value = false)} />}

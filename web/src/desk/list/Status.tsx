@@ -18,8 +18,7 @@ const isText = ({ frame }: OutboxEntry): boolean => frame.op === "send" || frame
 
 export function Status({ desk }: { desk: Desk }) {
   const { value: own } = desk.own;
-  // A node of the previous release sends neither `load` nor `work`.
-  const load = own?.load ?? own?.busy ?? 0;
+  const load = own?.load ?? 0;
   const external = own?.work?.map(({ work, weight }) => `${isolate(work)} (${weight})`).join(", ");
   const unsent = [...desk.conversations.value.values()].reduce(
     (sum, { model }) => sum + model.outbox.value.filter(isText).length,

@@ -2,7 +2,7 @@
 
 import type { WaitingRow } from "../../api/index.ts";
 import { linkTo } from "../../staff/address.ts";
-import { choices, hasCorrections, hasInbox } from "../../staff/choices.ts";
+import { choices, hasInbox } from "../../staff/choices.ts";
 import { isSupervisor } from "../../staff/index.ts";
 import { BubbleIcon, ClockIcon, PersonIcon, ReplyIcon, SearchIcon, TrayIcon } from "../../ui/index.tsx";
 import { SavedViews } from "../deferred.ts";
@@ -49,7 +49,7 @@ export function Views({ desk }: { desk: Desk }) {
           </a>
         );
       })}
-      {hasCorrections() && <SavedViews />}
+      <SavedViews />
     </nav>
   );
 }

@@ -28,16 +28,6 @@ async function get(path: string): Promise<Response> {
   }
 }
 
-/**
- * Requests a CSV page with a byte order mark. If the server rejects the request, retries without the `bom`
- * parameter. Nodes that run release 0.2.0 reject that parameter, and they may still serve requests during a
- * rolling upgrade.
- */
-const getWithBom = (path: string): Promise<Response> =>
-  get(`${path}&bom=true`).catch((problem) =>
-    problem instanceof Problem && !problem.retryable ? get(path) : Promise.reject(problem),
-  );
-
 function hand(parts: string[], type: string, name: string): void {
   const address = URL.createObjectURL(new Blob(parts, { type }));
   const link = Object.assign(document.createElement("a"), { href: address, download: name });
@@ -65,7 +55,7 @@ export async function saveList(asked: Asked, kind: "csv" | "json"): Promise<bool
   try {
     for (let cursor: string | null = null, first = true; first || cursor; first = false) {
       if (cursor) question.set("cursor", cursor);
-      const answer = await (first && kind === "csv" ? getWithBom : get)(`v1/records?${question}`);
+      const answer = await get(`v1/records?${question}${first && kind === "csv" ? "&bom=true" : ""}`);
       if (saving.value === null) return false;
       let rows: number;
       if (kind === "csv") {

@@ -5,7 +5,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { FollowUpReach } from "../../api/index.ts";
 import { dayAndTime, isolate } from "../../i18n/index.ts";
-import { hasCorrections, hasLevel3, resultName } from "../../staff/choices.ts";
+import { resultName } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
 import { callStaff, isSupervisor, way } from "../../staff/index.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
@@ -49,7 +49,7 @@ export function Done({ desk, one }: DoneProps) {
   if (isClosed) {
     return (
       <>
-        {hasCorrections() && <AfterClose desk={desk} one={one} />}
+        <AfterClose desk={desk} one={one} />
         <Closed desk={desk} one={one} />
       </>
     );
@@ -113,7 +113,7 @@ function Elsewhere({ desk, one }: DoneProps) {
   const state = entry && [t(`status.${entry.status}`), ownerOf(entry)].filter(Boolean).join(" · ");
   const isParked = !!parked || entry?.status === "parked";
   const supervises = isSupervisor.value && !desk.only && (phase === "reading" || view.value !== "mine");
-  const canTake = hasLevel3() && (isParked || supervises || (entry?.status === "waiting" && mayTake(entry)));
+  const canTake = isParked || supervises || (entry?.status === "waiting" && mayTake(entry));
   const monitor = way("inbox", "watch", desk.isServing);
   return (
     <Footer desk={desk} one={one} text={parked ? tDesk("done.parked", { due: dayAndTime(parked.due) }) : (state ?? "")}>

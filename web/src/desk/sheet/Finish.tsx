@@ -61,10 +61,9 @@ export function Finish({ one }: { one: Conversation }) {
     <form
       id={FINISH}
       class="conclude"
-      hidden={phase === "done"}
       onSubmit={(sent) => {
         sent.preventDefault();
-        if (phase !== "done") submit(sent.currentTarget);
+        submit(sent.currentTarget);
       }}
     >
       <Choose

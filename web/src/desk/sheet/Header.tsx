@@ -6,7 +6,7 @@ import { startableChannels, tChannel } from "../../channels/index.ts";
 import { channelName } from "../../channels/session.ts";
 import { openingOf } from "../../channels/timeline/opening.ts";
 import { viewOf } from "../../channels/timeline/view.ts";
-import { channelOf, choices, hasCorrections, hasLevel3 } from "../../staff/choices.ts";
+import { channelOf, choices } from "../../staff/choices.ts";
 import { isSupervisor } from "../../staff/index.ts";
 import { AddPersonIcon, BlockIcon, Button, DeskIcon, MailIcon, MergeIcon, RightIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
@@ -64,7 +64,7 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
         </p>
       )}
       <div class="actions">
-        {serves && !inbox && hasLevel3() && (
+        {serves && !inbox && (
           <Button
             bare
             small
@@ -83,7 +83,7 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
             onClick={() => (desk.newMessage.value = forward)}
           />
         )}
-        {serves && inbox && !isForward && hasCorrections() && channelOf(forward.channel)?.kind === "email" && (
+        {serves && inbox && !isForward && channelOf(forward.channel)?.kind === "email" && (
           <Button
             bare
             small

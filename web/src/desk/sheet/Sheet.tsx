@@ -15,7 +15,7 @@ import { Pending, TypingIndicator, Uploads } from "../../conversation/index.ts";
 import { clockTime, dayAndTime, isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { asked } from "../../staff/address.ts";
-import { availableTags, channelOf, hasCorrections, queueTitle, serviceTitle } from "../../staff/choices.ts";
+import { availableTags, channelOf, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { isLeftMessage } from "../../staff/deferral.ts";
 import { describeWithNames } from "../../staff/describe.ts";
 import { asOf, isCurrent, now, retryStaff, waitTime } from "../../staff/index.ts";
@@ -34,7 +34,6 @@ import { isOverdue, isServing, isWithBot } from "../state/facts.ts";
 import { view } from "../state/view.ts";
 import { Done, Next } from "./Done.tsx";
 import { describeOnDesk } from "./describe.ts";
-import { Finish } from "./Finish.tsx";
 import { Header } from "./Header.tsx";
 import { Past } from "./Past.tsx";
 import { Write } from "./Write.tsx";
@@ -141,8 +140,6 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
       <Notices desk={desk} one={one} />
       {phase !== "open" && <Done desk={desk} one={one} />}
       {(phase === "open" || (wasMentioned && !isClosed)) && <WriteWhenReady desk={desk} one={one} channel={channel} />}
-      {/* Scripts that target release 0.4 expect the hidden `Finish` form, so keep it in the page. */}
-      {phase === "done" && one.isHeld && <Finish one={one} />}
       {serves && one.dialog.value === "invite" && <InviteDialog one={one} onClose={closeDialog} />}
       {serves && one.dialog.value === "park" && <ParkDialog one={one} onClose={closeDialog} />}
       {serves && channel && one.dialog.value === "merge" && (
@@ -203,7 +200,7 @@ function ConversationTags({ desk, one }: { desk: Desk; one: Conversation }) {
       addLabel={tDesk("tags.add")}
       tags={tags}
       available={availableTags(unit)}
-      onChange={canEdit ? (change) => one.request({ op: "tags", ...change }) : isClosed && hasCorrections() ? amend : undefined}
+      onChange={canEdit ? (change) => one.request({ op: "tags", ...change }) : isClosed ? amend : undefined}
     />
   );
 }

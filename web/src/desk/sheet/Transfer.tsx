@@ -47,13 +47,12 @@ export function Transfer({ one }: { one: Conversation }) {
     const fields = new FormData(form);
     const typed = String(fields.get("target") ?? "").trim();
     const choice = meant(all, typed) ?? all.find(({ value }) => value.slice(QUEUE.length).toLowerCase() === typed.toLowerCase());
-    if (all.length && !choice) {
+    if (!choice) {
       const names = all.map(({ label }) => isolate(label)).slice(0, 8);
       trouble.value = tDesk("transfer.unknown", { name: isolate(typed), names: names.join(", ") });
       return;
     }
-    const chosen = choice?.value ?? `${fields.get("kind")} ${typed}`;
-    const target = targetOf(chosen, returns.value);
+    const target = targetOf(choice.value, returns.value);
     one.forget("transfer");
     if (note.value.trim()) one.model.thread.post({ op: "note", text: note.value.trim() });
     one.model.thread.post({ op: "transfer", ...target });
@@ -81,19 +80,9 @@ export function Transfer({ one }: { one: Conversation }) {
           submit(sent.currentTarget);
         }}
       >
-        {!choices.value && (
-          <Field
-            label={tDesk("transfer.kind")}
-            name="kind"
-            choices={[
-              { value: "queue", label: tDesk("transfer.queue") },
-              { value: "agent", label: tDesk("transfer.colleague") },
-            ]}
-          />
-        )}
         <Choose
           name="target"
-          label={tDesk(hasSteps ? "transfer.toOrStep" : choices.value ? "transfer.to" : "transfer.name")}
+          label={tDesk(hasSteps ? "transfer.toOrStep" : "transfer.to")}
           empty={empty}
           choices={all}
           text={text.value}

@@ -1,4 +1,4 @@
-/** The customer's contact, which replaces `Person` and `Earlier` where the server has contacts. */
+/** The customer's contact. */
 
 import { BlockControl, bareAddress, NewMessageButton, readChannel } from "../../channels/index.ts";
 import { Attribute, ContactPanel, Fact, useContact } from "../../contacts/index.ts";

@@ -1,8 +1,8 @@
 /** The side panel: the customer, their earlier conversations and the participants. */
 
-import { choices, hasLevel3, serviceOf } from "../../staff/choices.ts";
+import { choices, serviceOf } from "../../staff/choices.ts";
 import { Button, CloseIcon } from "../../ui/index.tsx";
-import { ActionPanel, Articles, Earlier, RecordDetails } from "../deferred.ts";
+import { ActionPanel, Articles, RecordDetails } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
@@ -27,14 +27,7 @@ export function Side({ desk, one, isOpen, onClose }: SideProps) {
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard.
     <aside tabIndex={0} class={`side ${isOpen ? "open" : ""}`} aria-label={tDesk("person.title")}>
       <Button bare small class="fold" icon={CloseIcon} iconLabel={tDesk("person.close")} onClick={onClose} />
-      {hasLevel3() && phase !== "taking" && service ? (
-        <Contact desk={desk} one={one} />
-      ) : (
-        <>
-          <Person one={one} />
-          {!hasLevel3() && <Earlier key={one.session} one={one} />}
-        </>
-      )}
+      {phase !== "taking" && service ? <Contact desk={desk} one={one} /> : <Person one={one} />}
       {phase === "open" && audience === "all" && !!choices.value?.actions?.length && <ActionPanel key={one.session} one={one} />}
       {phase === "open" && serviceOf(service)?.assist && <Articles one={one} />}
       {!isClosed && <People one={one} />}

@@ -15,18 +15,11 @@ export const isPaletteOpen = signal(false);
 /** In a large center the board's conversations change every second, so they are followed only while shown. */
 const needsRows = computed(() => !isLarge.value || isPaletteOpen.value || view.value === "open" || view.value === "all");
 
-let isWhole = false;
-
-/** For a node of the previous release, which rejects `parts`. It lasts as long as the connection. */
-export function followWholeBoard(socket: StaffSocket): void {
-  isWhole = socket.send({ op: "follow", what: "board" });
-}
-
 /** Returns the function that ends it. */
 export const followShownParts = (socket: StaffSocket): (() => void) => needsRows.subscribe(() => followBoard(socket));
 
 function followBoard(socket: StaffSocket): void {
-  if (isWhole || socket.state.peek() !== "connected") return;
+  if (socket.state.peek() !== "connected") return;
   socket.send({ op: "follow", what: "board", parts: needsRows.peek() ? ["queues", "waiting", "open"] : ["queues"] });
 }
 
@@ -42,7 +35,6 @@ async function loadWorkbins(): Promise<void> {
 
 /** Runs for each connection, which may lead to another node. */
 export async function catchUp({ socket, lists, board }: Desk): Promise<void> {
-  isWhole = false;
   const isSpread = isLarge.peek() && board.peek() !== null;
   if (isSpread) {
     followBoard(socket);

@@ -3,7 +3,7 @@
 import { computed, effect, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import type { Event, Operation, RecordHead } from "../../api/index.ts";
 import { type ConversationModel, draft, messageText } from "../../conversation/index.ts";
-import { hasCorrections, serviceOf } from "../../staff/choices.ts";
+import { serviceOf } from "../../staff/choices.ts";
 import { customerName, givenName } from "../../staff/customerName.ts";
 import { DEFERRED } from "../../staff/deferral.ts";
 import { mayBeErasure } from "../../staff/erasures.ts";
@@ -205,8 +205,7 @@ export class Conversation {
 
   /** In the inbox, the server rejects this too after an unseen message. */
   complete({ after = this.lastShown, with_reply, ...options }: CompleteOptions = {}): void {
-    const undo = hasCorrections() && { undoable: true, ...(with_reply && { with_reply }) };
-    const inInbox = this.facts.peek().inbox && { after, ...undo };
+    const inInbox = this.facts.peek().inbox && { after, undoable: true, ...(with_reply && { with_reply }) };
     this.request({ op: "conclude", ...inInbox, ...options });
   }
 

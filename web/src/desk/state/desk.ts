@@ -11,7 +11,7 @@ import { type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, Store, uid } from "../../transport/index.ts";
 import { Bulk } from "../inbox/actions.ts";
-import { catchUp, followShownParts, followWholeBoard, showBoard } from "./board.ts";
+import { catchUp, followShownParts, showBoard } from "./board.ts";
 import { Conversation, type Source } from "./conversation.ts";
 import { isActive } from "./facts.ts";
 import { focusedElement, isFocused } from "./focus.ts";
@@ -283,7 +283,6 @@ export class Desk {
     else if (frame.offer_ended) this.offered.end(frame.offer_ended.reservation);
     else if (frame.agent) this.own.value = frame.agent;
     else if (frame.board) showBoard(this.board, frame.board);
-    else if (frame.refused?.field === "parts") followWholeBoard(this.socket);
     else if (frame.event && frame.session) {
       const isReleased = this.visits.released.has(frame.session);
       if (isReleased && frame.event.seq > 1) return;

@@ -3,7 +3,6 @@ import type { Event } from "../../api/index.ts";
 import { commandOf, pressed } from "../commands/keys.ts";
 import { type Facts, follow, NOTHING, withWait } from "./facts.ts";
 import { arrange, hold } from "./order.ts";
-import { isSame } from "./past.ts";
 
 const at = (second: number) => `2026-12-24T12:00:${String(second).padStart(2, "0")}.000Z`;
 type Loose = { type: Event["type"]; [field: string]: unknown };
@@ -110,11 +109,4 @@ describe("keys", () => {
     expect(commandOf(key("a", "KeyA"))).toBeNull();
     expect(commandOf(key("3", "Digit3", { altKey: true }))).toEqual({ name: "nth", nth: 3 });
   });
-});
-
-test("records of other people are never shown as earlier conversations", () => {
-  const past = { contact: { email: "noor@example.com" }, identity: null };
-  expect(isSame({ contact: { email: "leyla@example.com" }, identity: "" }, past)).toBe(false);
-  expect(isSame({ contact: { email: "noor@example.com" }, identity: "" }, past)).toBe(true);
-  expect(isSame({ contact: {}, identity: "" }, { ...past, contact: {} })).toBe(false);
 });

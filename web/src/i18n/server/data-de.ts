@@ -1,7 +1,7 @@
 /** Messages about contacts, imports, articles and erasure. */
 
 export default {
-  "An entry of `{}` {}.": "{-}Ein Eintrag {*}.",
+  "Each entry {}.": "Jeder Eintrag {*}.",
   "must be a phone number that starts with + and the country code, or a number of `phone_region`":
     "muss eine Telefonnummer mit + und Ländervorwahl oder eine des eingestellten Landes sein",
   "must have a value of 1 to 320 bytes without control characters": "muss 1 bis 320 Bytes ohne Steuerzeichen haben",

@@ -183,9 +183,6 @@ const de: ReportTexts = {
   "empty.title": "Keine Aktivität in diesem Zeitraum",
   "empty.text": "Wählen Sie einen längeren Zeitraum oder weniger Filter. Neue Gespräche erscheinen nach wenigen Minuten.",
   "empty.bots": "Kein Kunde hat einem Bot geschrieben. Wählen Sie einen längeren Zeitraum oder weniger Filter.",
-  "level.title": "Berichte sind noch nicht aktiviert",
-  "level.text":
-    "Bitten Sie die Administration, der Konfiguration einen Abschnitt [reports] hinzuzufügen, sobald alle Knoten aktualisiert sind. Frühere Gespräche werden dann automatisch erfasst.",
   "error.title": "Dieser Bericht kann nicht angezeigt werden",
   "error.reset": "Standardbericht öffnen",
   "error.dates": "Der Link enthält ein ungültiges Datum. Wählen Sie oben einen Zeitraum.",
@@ -196,7 +193,7 @@ const de: ReportTexts = {
   "error.query": "Wählen Sie einen kürzeren Zeitraum oder weniger Filter. Meldung des Servers: {detail}",
 
   uncounted:
-    "Eingegangen, Gelöst und Erste Antwort enthalten keine Gespräche aus der Zeit vor Speicherstufe 6. Um die nicht gelöschten zu ergänzen, hebt die Administration die Stufe an und führt „holdfast statistics rebuild“ aus.",
+    "Eingegangen, Gelöst und Erste Antwort enthalten keine Gespräche aus der Zeit vor Version 0.6.0. Um die nicht gelöschten zu ergänzen, führt die Administration „holdfast statistics rebuild“ aus.",
   "chart.received": "Eingegangen und gelöst",
   "table.chats": "Live-Chats",
   "table.traffic": "Nachrichten und Warteschlangen",

@@ -181,9 +181,6 @@ const en = {
   "empty.title": "No activity in this period",
   "empty.text": "Choose a longer period or fewer filters. New conversations appear within a few minutes.",
   "empty.bots": "No customer wrote to a bot. Choose a longer period or fewer filters.",
-  "level.title": "Reports are not enabled yet",
-  "level.text":
-    "Ask an administrator to add a [reports] section to the configuration once all nodes are upgraded. Earlier conversations are then included automatically.",
   "error.title": "This report cannot be shown",
   "error.reset": "Open the default report",
   "error.dates": "The link has an invalid date. Choose a period above.",
@@ -194,7 +191,7 @@ const en = {
   "error.query": "Choose a shorter period or fewer filters. The server reported: {detail}",
 
   uncounted:
-    "Received, Resolved and First reply omit conversations from before storage level 6. To add those that were not erased, an administrator raises the level and runs “holdfast statistics rebuild”.",
+    "Received, Resolved and First reply omit conversations that were counted before version 0.6.0. To add those that were not erased, an administrator runs “holdfast statistics rebuild”.",
   "chart.received": "Received and resolved",
   "table.chats": "Live chats",
   "table.traffic": "Messages and queues",

@@ -13,8 +13,7 @@ export interface Failure {
 
 interface Pending {
   provider: string;
-  /** Nodes of release 0.2.0 do not report it. */
-  issuer: string | undefined;
+  issuer: string;
   state: string;
   verifier: string;
   nonce: string;
@@ -103,7 +102,7 @@ async function exchange(query: URLSearchParams, pending: Pending | null, keep: (
   if (!pending || pending.state !== query.get("state")) return { reason: "stale" };
   const { provider, issuer, verifier, nonce } = pending;
   const [from, code] = [query.get("iss"), query.get("code")];
-  if (from && issuer && from.replace(/\/+$/, "") !== issuer.replace(/\/+$/, "")) return { reason: "stale" };
+  if (from && from.replace(/\/+$/, "") !== issuer.replace(/\/+$/, "")) return { reason: "stale" };
   if (!code) {
     const detail = [query.get("error"), query.get("error_description")].filter(Boolean).join(": ");
     return { reason: "denied", detail: detail.slice(0, DETAIL_LENGTH) };

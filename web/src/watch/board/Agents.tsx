@@ -5,7 +5,7 @@ import { useEffect, useMemo } from "preact/hooks";
 import type { AgentRow } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { asked } from "../../staff/address.ts";
-import { choices, hasInbox, hasLevel3, isLarge, learnChoices, queueTitle, skillLevels } from "../../staff/choices.ts";
+import { choices, hasInbox, isLarge, learnChoices, queueTitle, skillLevels } from "../../staff/choices.ts";
 import { awayText, nameAndAbsence, useColleagues } from "../../staff/colleagues.tsx";
 import { callStaff, inboxAddress, secondsSince, waitTime } from "../../staff/index.ts";
 import { find } from "../../staff/parts/Choose.tsx";
@@ -158,7 +158,7 @@ function Agent({ row, group, supervisor }: { row: AgentRow; group: Group; superv
           {tWatch("agents.load", { busy: load, capacity })}
         </a>
       )}
-      {group !== "look" && hasLevel3() && (
+      {group !== "look" && (
         <Menu label={tWatch("agents.actions", { name })} icon={MoreIcon}>
           {skills && <p class="soft">{tWatch("agents.skills", { skills })}</p>}
           <Button bare onClick={() => void supervisor.setAgentState(agent, name, other)}>

@@ -103,9 +103,7 @@ const de: WatchTexts = {
 
   "done.handed": "Weitergegeben an {name}.",
   "done.closed": "Der Chat ist geschlossen.",
-  "take.comes": "Unterwegs zu Ihnen.",
   "take.done": "Es gehört Ihnen. Antworten Sie hier oder im Posteingang.",
-  "take.late": "Es hat Sie nicht rechtzeitig erreicht und wartet in seiner Schlange, auf seinem alten Platz.",
   "news.away": "Meldung weglegen",
 
   "status.watch": "Sie sehen zu und nehmen keine Gespräche an",

@@ -100,9 +100,7 @@ const en = {
 
   "done.handed": "Transferred to {name}.",
   "done.closed": "Chat ended.",
-  "take.comes": "Assigning to you…",
   "take.done": "Assigned to you. Reply here or in the inbox.",
-  "take.late": "The assignment timed out. The conversation keeps its queue position.",
   "news.away": "Dismiss",
 
   "status.watch": "Monitoring only",

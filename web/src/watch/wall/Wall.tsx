@@ -74,7 +74,6 @@ function Screen({ who }: { who: Me }) {
 }
 
 function Figures({ board }: { board: Board }) {
-  // `today` is absent below storage level 3, and when the node runs an earlier release.
   const today = board.today?.queues;
   const backlog = useBacklog(board);
   return (

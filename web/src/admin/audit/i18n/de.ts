@@ -28,5 +28,4 @@ export default {
   shown: "Angezeigte Einträge: {number}",
   more: "Ältere Einträge anzeigen",
   export: "CSV exportieren",
-  level: "Das Audit-Log benötigt Speicherstufe 3. Heben Sie sie unter Einstellungen › Speicher an.",
 } satisfies AuditTexts;

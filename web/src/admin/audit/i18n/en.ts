@@ -26,5 +26,4 @@ export default {
   shown: "Entries shown: {number}",
   more: "Show older entries",
   export: "Export CSV",
-  level: "The audit log needs storage level 3. Raise it under Settings › Storage.",
 } as const;

@@ -139,5 +139,4 @@ export default {
   "error.noSession": "Es gibt kein Gespräch mit dieser ID.",
   "error.changed": "Die Liste der Gespräche hat sich geändert. Prüfen Sie sie noch einmal.",
   "error.backfill": "Frühere Gespräche werden noch Kontakten zugeordnet. Versuchen Sie es später noch einmal.",
-  "error.level": "Dafür ist Speicherstufe 3 nötig. Heben Sie sie unter Einstellungen › Speicher an.",
 } satisfies PrivacyTexts;

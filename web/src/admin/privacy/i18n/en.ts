@@ -133,5 +133,4 @@ export default {
   "error.noSession": "There is no conversation with this ID.",
   "error.changed": "The list of conversations has changed. Check it again.",
   "error.backfill": "Earlier conversations are still being linked to contacts. Try again later.",
-  "error.level": "This requires storage level 3. Raise it under Settings › Storage.",
 };

@@ -8,7 +8,6 @@ import { CloseIcon } from "../../../ui/index.tsx";
 import { timeInZone } from "../contribution.ts";
 import { tHistory } from "../i18n.ts";
 import { DEADLINES, type Filter, filterValues, isDay, toDay, WEB, without } from "../search.ts";
-import { fieldFilter } from "./SearchField.tsx";
 
 const dayWord = (filter: "from" | "to", said: string): string => {
   const chosen = toDay(filter, said);
@@ -63,7 +62,7 @@ export function filterText(filter: Filter, value: string, zone = ""): string {
 }
 
 export function Chips() {
-  const active = filterValues(asked.value).filter(([filter]) => filter !== fieldFilter());
+  const active = filterValues(asked.value).filter(([filter]) => filter !== "q");
   return (
     <>
       {active.map(([filter, value]) => {

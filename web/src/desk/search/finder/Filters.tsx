@@ -3,16 +3,7 @@
 import { type Signal, useSignal } from "@preact/signals";
 import { isolate } from "../../../i18n/index.ts";
 import { type Asked, ask, asked } from "../../../staff/address.ts";
-import {
-  agentName,
-  availableTags,
-  choices,
-  hasLevel3,
-  queueTitle,
-  resultName,
-  serviceTitle,
-  tagTitle,
-} from "../../../staff/choices.ts";
+import { agentName, availableTags, choices, queueTitle, resultName, serviceTitle, tagTitle } from "../../../staff/choices.ts";
 import { colleagueLabel, useColleagues } from "../../../staff/colleagues.tsx";
 import { isSupervisor } from "../../../staff/index.ts";
 import { type Choice, Choose, meant } from "../../../staff/parts/Choose.tsx";
@@ -21,7 +12,6 @@ import { Button, Field, PlusIcon } from "../../../ui/index.tsx";
 import { tHistory } from "../i18n.ts";
 import { DEADLINES, fromDay, STATES, tagsOf, toDay, viewOf, WEB } from "../search.ts";
 import { channelName } from "./Chips.tsx";
-import { fieldFilter } from "./SearchField.tsx";
 
 /** The fields whose text is used unchanged as the filter's value. */
 const PLAIN = ["contact", "queue", "service", "state", "disposition", "channel", "missed_deadline"];
@@ -82,7 +72,7 @@ function Form({ held }: { held: Asked }) {
         <Field label={tHistory("filter.from")} name="from" type="date" defaultValue={toDay("from", held["from"] ?? "")} />
         <Field label={tHistory("filter.to")} name="to" type="date" defaultValue={toDay("to", held["to"] ?? "")} />
       </div>
-      {!isItems && fieldFilter() === "q" && (
+      {!isItems && (
         <Field
           label={tHistory("filter.contact")}
           hint={tHistory("find.hint")}
@@ -117,17 +107,13 @@ function Selects({ held }: { held: Asked }) {
         any={any}
         all={results.length ? results.map((code) => [code, resultName(code)]) : undefined}
       />
-      {hasLevel3() && (
-        <>
-          <Select name="channel" held={held} any={any} all={channels.map((channel) => [channel, channelName(channel)])} />
-          <Select
-            name="missed_deadline"
-            held={held}
-            any={any}
-            all={DEADLINES.map((deadline) => [deadline, tHistory(`deadline.${deadline}`)])}
-          />
-        </>
-      )}
+      <Select name="channel" held={held} any={any} all={channels.map((channel) => [channel, channelName(channel)])} />
+      <Select
+        name="missed_deadline"
+        held={held}
+        any={any}
+        all={DEADLINES.map((deadline) => [deadline, tHistory(`deadline.${deadline}`)])}
+      />
       {/* A chosen tag is added to the active tags. */}
       {tags.length > 0 && <Select name="tag" held={{}} any={any} all={tags.map((tag) => [tag, tagTitle(tag)])} />}
     </div>

@@ -6,7 +6,6 @@ import { redactionCount } from "../../../channels/index.ts";
 import { isSampleShown } from "../../../channels/timeline/sample.ts";
 import { dayAndTime, isolate } from "../../../i18n/index.ts";
 import { ask, asked } from "../../../staff/address.ts";
-import { hasLevel3 } from "../../../staff/choices.ts";
 import { isSupervisor } from "../../../staff/index.ts";
 import { Button } from "../../../ui/index.tsx";
 import { fromRecord } from "../../inbox/entries.ts";
@@ -98,8 +97,8 @@ function Controls() {
   return (
     <>
       <SearchField />
-      {(isItems || (hasLevel3() && isSupervisor.value)) && <Views />}
-      {hasLevel3() && !isItems && <Contacts text={contact ?? q ?? ""} />}
+      {(isItems || isSupervisor.value) && <Views />}
+      {!isItems && <Contacts text={contact ?? q ?? ""} />}
       <div class="chips">
         <Chips />
         <Filters />

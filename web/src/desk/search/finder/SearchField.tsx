@@ -2,7 +2,6 @@
 
 import { useEffect, useRef } from "preact/hooks";
 import { ask, asked } from "../../../staff/address.ts";
-import { choices, hasLevel3 } from "../../../staff/choices.ts";
 import { Menu } from "../../../staff/parts/Menu.tsx";
 import { HelpIcon, SearchIcon } from "../../../ui/index.tsx";
 import { tHistory } from "../i18n.ts";
@@ -11,18 +10,14 @@ import { viewOf } from "../search.ts";
 /** The server's limit. */
 const QUERY_CHARS = 1000;
 
-/** Below storage level 3 there is no text search, and the field finds customers instead. */
-export const fieldFilter = (): "q" | "contact" => (choices.value && !hasLevel3() ? "contact" : "q");
-
 export function SearchField() {
   const input = useRef<HTMLInputElement>(null);
-  const filter = fieldFilter();
-  const current = asked.value[filter] ?? "";
-  const subject = filter === "contact" ? "find" : viewOf(asked.value) === "items" ? "items" : "text";
+  const current = asked.value["q"] ?? "";
+  const subject = viewOf(asked.value) === "items" ? "items" : "text";
   useEffect(() => {
     if (input.current && input.current.value !== current) input.current.value = current;
   }, [current]);
-  const submit = () => ask({ [filter]: input.current?.value.trim() ?? "", item: "" }, { step: true });
+  const submit = () => ask({ q: input.current?.value.trim() ?? "", item: "" }, { step: true });
   return (
     <form
       class="find"
@@ -44,8 +39,7 @@ export function SearchField() {
           if (!currentTarget.value && current) submit();
         }}
       />
-
-      {filter === "q" && <Help />}
+      <Help />
     </form>
   );
 }

@@ -2,7 +2,6 @@
 import type { HistoryTexts } from "../i18n.ts";
 
 const de: HistoryTexts = {
-  "find.label": "Person finden",
   "find.hint": "E-Mail, Telefon oder Name, wie angegeben",
   "filter.add": "Filter",
   "filter.title": "Welche Gespräche",

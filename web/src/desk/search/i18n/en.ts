@@ -1,6 +1,5 @@
 /** English texts of the history page. */
 const en = {
-  "find.label": "Search by customer",
   "find.hint": "Exact email, phone or name",
   "filter.add": "Filter",
   "filter.title": "Filter conversations",
