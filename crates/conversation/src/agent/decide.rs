@@ -123,7 +123,7 @@ impl AgentDay {
             AgentInput::Errand { reservation, errand, missed } => {
                 Ok(self.errand(*reservation, *errand, *missed, center, now))
             }
-            AgentInput::Invite { session, invitation } => self.invite(*session, invitation, center, now),
+            AgentInput::Invite { session, invitation } => self.invite(*session, invitation, now),
             AgentInput::Alert(woken) => Ok((Vec::new(), self.alert(woken.alert))),
             AgentInput::Clock => Ok((self.clock(presence, now), AgentReceipt::Done)),
             // `EndBusy` succeeds even if the external work that it names does not exist. So it also succeeds
@@ -142,7 +142,7 @@ impl AgentDay {
                 let queue = queue.clone();
                 let deadline = *deadline;
                 let held = Held { session, queue, deadline, stage: Stage::Reserved, terms: terms.clone() };
-                self.reserve((*reservation, held), Source::Matchmaker, center, now)
+                self.reserve((*reservation, held), Source::Matchmaker, now)
             }
             AgentInput::Told { reservation, answer } => {
                 Ok((self.on_session_reply(*reservation, *answer), AgentReceipt::Done))
@@ -175,7 +175,7 @@ impl AgentDay {
             }
             AgentAct::SetBusy { work, weight, ttl } => Some(self.set_busy(work, *weight, *ttl, now)?),
             AgentAct::EndBusy { work } => self.end_busy(work),
-            AgentAct::Pull(pull) => return self.pull(pull, center, now),
+            AgentAct::Pull(pull) => return self.pull(pull, now),
         };
         Ok((what.into_iter().collect(), AgentReceipt::Done))
     }

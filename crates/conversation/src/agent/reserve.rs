@@ -3,7 +3,6 @@
 
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Invitation, Purpose, ReservationId, SessionId, Terms, Time};
-use holdfast_config::center::Center;
 
 use super::day::AgentDay;
 use super::decide::{AgentReceipt, Decided};
@@ -13,8 +12,6 @@ use crate::session::input::FromAgent;
 
 /// How long a pull's reservation waits for the session to assign the conversation, in milliseconds.
 pub const PULL_TIMEOUT: u64 = 10_000;
-/// The storage level of weights, purposes, reasons and missed offers.
-pub(super) const TERMS_LEVEL: u32 = 3;
 
 /// Who asks for a reservation.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -35,23 +32,13 @@ impl Pull {
 }
 
 impl AgentDay {
-    pub(super) fn reserve(
-        &self,
-        (id, mut new): (ReservationId, Held),
-        source: Source,
-        center: &Center,
-        now: Time,
-    ) -> Decided {
+    pub(super) fn reserve(&self, (id, new): (ReservationId, Held), source: Source, now: Time) -> Decided {
         if let Some(known) = self.all.held.get(&id) {
             let same = known.held.session == new.session;
             return if same { Ok((Vec::new(), AgentReceipt::Reserved)) } else { Err(AgentRefusal::Conflict) };
         }
         if self.past(id).is_some() {
             return Err(AgentRefusal::Over);
-        }
-        new.terms.reasons.take_if(|reasons| !reasons.fit_level(center.level));
-        if center.level < TERMS_LEVEL && new.terms != Terms::default() {
-            return Err(AgentRefusal::LevelTooLow { required: TERMS_LEVEL });
         }
         self.check_reservation(&new, source, now)?;
         let Held { session, queue, deadline, terms, .. } = new;
@@ -92,20 +79,12 @@ impl AgentDay {
     }
 
     /// The session learns of the reservation through [`AgentDay::effects`], and of a rejection at once.
-    pub(super) fn invite(
-        &self,
-        session: SessionId,
-        invitation: &Invitation,
-        center: &Center,
-        now: Time,
-    ) -> Decided {
+    pub(super) fn invite(&self, session: SessionId, invitation: &Invitation, now: Time) -> Decided {
         let Invitation { reservation, ref queue, deadline, weight, consult } = *invitation;
         let terms = Terms::new(weight, Purpose::Consult(consult));
         let held = Held { session, queue: queue.clone(), deadline, stage: Stage::Reserved, terms };
-        match self.reserve((reservation, held), Source::Named { extra: 0 }, center, now) {
+        match self.reserve((reservation, held), Source::Named { extra: 0 }, now) {
             Ok((events, _)) => Ok((events, AgentReceipt::Done)),
-            // This node has yet to load the configuration that raised the level, and the session retries.
-            Err(behind @ AgentRefusal::LevelTooLow { .. }) => Err(behind),
             Err(_) => {
                 let rejected = FromAgent::GaveUp { reservation, agent: self.all.agent.clone() };
                 Ok((Vec::new(), AgentReceipt::Answer(rejected)))
@@ -113,7 +92,7 @@ impl AgentDay {
         }
     }
 
-    pub(super) fn pull(&self, pull: &Pull, center: &Center, now: Time) -> Decided {
+    pub(super) fn pull(&self, pull: &Pull, now: Time) -> Decided {
         let held = Held {
             session: pull.session,
             queue: pull.queue.clone(),
@@ -122,6 +101,6 @@ impl AgentDay {
             terms: Terms::new(pull.weight, Purpose::Pull),
         };
         let source = Source::Named { extra: pull.allowance.saturating_mul(pull.weight) };
-        self.reserve((pull.reservation(&self.all.agent), held), source, center, now)
+        self.reserve((pull.reservation(&self.all.agent), held), source, now)
     }
 }

@@ -83,15 +83,15 @@ pub struct Identification {
 
 impl Identification {
     /// Hides the previous conversation and the tags from those who read the conversation's events. Routing keeps
-    /// the previous agent, and the flow keeps its view if the level can store that.
+    /// the previous agent, and the flow keeps its view.
     #[doc(hidden)]
-    pub fn withhold(&mut self, stores_disclosure: bool) {
+    pub fn withhold(&mut self) {
         let tags = std::mem::take(&mut self.tags);
         if self.verified {
             let all = || Box::new(Disclosure { previous: self.previous.clone(), tags });
             let part = self.disclosure.take().unwrap_or_else(all);
             self.previous.clone_from(&part.previous);
-            self.disclosure = stores_disclosure.then_some(part);
+            self.disclosure = Some(part);
         }
         if let Some(previous) = &mut self.previous {
             previous.session = Previous::WITHHELD;
@@ -157,7 +157,7 @@ pub enum Change {
     Edit { #[peer(5)] contact: ContactId, #[peer(6)] version: u64, #[peer(7)] edit: Edit },
     #[peer(3)]
     AddNote { #[peer(5)] contact: ContactId, #[peer(4)] unit: String, #[peer(8)] text: String },
-    /// Like [`Self::AddNote`], from within a conversation. Requires level 4.
+    /// Like [`Self::AddNote`], from within a conversation.
     #[peer(165)]
     AddNoteThrough {
         #[peer(5)] contact: ContactId,
@@ -191,7 +191,7 @@ pub enum Change {
     /// Blocks the conversation's contact in its unit, or without `until` lifts the block.
     #[peer(9)]
     Block { #[peer(11)] conversation: Conversation, #[peer(13)] until: Option<Time> },
-    /// Sets the `reply_address` of a stopped conversation's link. Requires level 4.
+    /// Sets the `reply_address` of a stopped conversation's link.
     #[peer(166)]
     ReplyAddress { #[peer(11)] conversation: Conversation, #[peer(8)] address: String },
     /// Creates or updates the contact that a spreadsheet row describes.
@@ -250,8 +250,8 @@ pub struct ContactErasure {
     /// For retention: nothing is erased if a member has a conversation, or has changed at or after this time.
     #[peer(3)]
     pub unused_since: Option<Time>,
-    /// The remaining conversations that began before this time were excluded as other people's. Without it, as
-    /// below level 4, every remaining conversation becomes its own contact.
+    /// The remaining conversations that began before this time were excluded as other people's. Without it,
+    /// every remaining conversation becomes its own contact.
     #[peer(170)]
     pub excluded_before: Option<Time>,
 }
@@ -298,9 +298,6 @@ pub enum ContactError {
     #[error("this id was used before with other content")]
     #[peer(7)]
     IdReused,
-    #[error("contacts require storage level 3")]
-    #[peer(8)]
-    LevelTooLow,
 }
 
 /// A request to the directory, as it is sent between nodes.
@@ -318,10 +315,10 @@ pub enum ContactRequest {
     Unlink(#[peer(244)] SessionId),
     #[peer(245)]
     Erase(#[peer(245)] ContactErasure),
-    /// Removes from the profile what a conversation added, before it is erased. Requires level 4.
+    /// Removes from the profile what a conversation added, before it is erased.
     #[peer(246)]
     Withdraw(#[peer(246)] Conversation),
-    /// Removes only the listed identifiers and name from what a conversation added. Requires level 4.
+    /// Removes only the listed identifiers and name from what a conversation added.
     #[peer(165)]
     Redact(#[peer(246)] Conversation),
 }

@@ -139,7 +139,7 @@ impl Session {
         } else {
             let caller = self.caller(&request.by, rules)?;
             self.check_phase(&caller, &request.act, rules)?;
-            self.check_collision(&caller, request, rules)?;
+            self.check_collision(&caller, request)?;
             if let Some(here) = caller.here {
                 presence.seen(here.party.id, now);
             }

@@ -6,9 +6,6 @@ use holdfast_base::types::{Seq, SessionId, Time};
 use super::{StartOnChannel, TagChange};
 use crate::session::input::Act;
 
-/// The storage level of all corrections.
-pub const CORRECTIONS_LEVEL: u32 = 6;
-
 /// A request to correct a mistake, or to leave time for that.
 #[rustfmt::skip]
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
@@ -115,17 +112,6 @@ impl Correction {
             Act::Note { text } => Some(Self::LateNote { text: text.clone() }),
             Act::Tags(change) => Some(Self::LateTags(change.clone())),
             _ => None,
-        }
-    }
-}
-
-impl CompleteAs {
-    /// The act that completes a conversation at once.
-    #[must_use]
-    pub fn immediately(self, disposition: Option<String>, note: Option<String>) -> Act {
-        match self {
-            Self::Done => Act::Conclude { disposition, note },
-            Self::Dismissed | Self::Spam => Act::Dismiss { disposition, note, is_spam: self == Self::Spam },
         }
     }
 }

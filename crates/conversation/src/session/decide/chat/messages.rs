@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{Audience, PartyId, Role, Seq, Time};
 use holdfast_config::center::Rate;
 
-use crate::session::content::{self, Rich};
+use crate::session::content::Rich;
 use crate::session::decide::{Caller, Rank, validate};
 use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::Act;
@@ -21,21 +21,16 @@ impl Session {
         caller: &Caller<'_>,
         (text, rich, reply_to): (&str, Option<&Rich>, Option<Seq>),
         audience: Audience,
-        rules: &DecisionContext<'_>,
     ) -> Result<Decision, Refusal> {
         validate::text("text", text)?;
-        let rich = rich.map(|rich| self.storable_rich(rich, rules)).transpose()?.flatten();
+        let rich = rich.map(|rich| self.checked_rich(rich)).transpose()?;
         let audience = self.effective_audience(caller, audience)?;
         Ok(caller
             .emit(audience, EventKind::Message { text: text.to_owned(), rich, meta: self.quote(reply_to)? }))
     }
 
-    /// The structured part of a message. It is dropped if some node cannot read it; the text says the same.
-    pub(crate) fn storable_rich(
-        &self,
-        rich: &Rich,
-        rules: &DecisionContext<'_>,
-    ) -> Result<Option<Box<Rich>>, Refusal> {
+    /// The structured part of a message, if it is valid here.
+    pub(crate) fn checked_rich(&self, rich: &Rich) -> Result<Box<Rich>, Refusal> {
         rich.check()?;
         if matches!(rich, Rich::Template(_)) {
             return Err(Refusal::NotAllowed);
@@ -43,7 +38,7 @@ impl Session {
         if let (Rich::Answer(answer), Some(question)) = (rich, &self.question) {
             question.check(answer)?;
         }
-        Ok((rules.has_level(content::LEVEL)).then(|| Box::new(rich.clone())))
+        Ok(Box::new(rich.clone()))
     }
 
     pub(in crate::session::decide) fn notice(

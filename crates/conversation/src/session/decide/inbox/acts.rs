@@ -7,11 +7,11 @@ use holdfast_base::types::{AgentId, Audience, Seq, SessionId};
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
-    Actor, AfterLeave, Correction, EventKind, FollowUpResolved, INBOX_LEVEL, InboxWhy, LeaveReason, Notice,
-    Pull, Target, UnparkWhy,
+    Actor, AfterLeave, Correction, EventKind, FollowUpResolved, InboxWhy, LeaveReason, Notice, Pull, Target,
+    UnparkWhy,
 };
 use crate::session::input::{Act, ActRequest};
-use crate::session::{Decision, DecisionContext, Phase, Refusal, SPAM, Session};
+use crate::session::{Decision, Phase, Refusal, SPAM, Session};
 
 /// The disposition of spam. A service need not list it.
 const SPAM_CODE: &str = "spam";
@@ -22,11 +22,7 @@ impl Session {
         &self,
         caller: &Caller<'_>,
         request: &ActRequest,
-        rules: &DecisionContext<'_>,
     ) -> Result<(), Refusal> {
-        if request.act.needs_inbox_level() && !rules.has_level(INBOX_LEVEL) {
-            return Err(Refusal::LevelTooLow { required: INBOX_LEVEL });
-        }
         if matches!(request.act, Act::Reply { is_unguarded: false, .. } | Act::GuardedNotice { .. }) {
             return self.check_unanswered(caller, request.after);
         }

@@ -9,8 +9,8 @@ use crate::contact::ChannelAddress;
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::email::{CC_MAX, SUBJECT, addresses};
 use crate::session::event::{
-    AfterSending, ChannelEvent, ChannelEventKind, CompleteAs, ENVELOPE_LEVEL, Envelope, EventKind,
-    MessageMeta, Notice, Park, UnparkWhy, WholeEmail,
+    AfterSending, ChannelEvent, ChannelEventKind, CompleteAs, Envelope, EventKind, MessageMeta, Notice, Park,
+    UnparkWhy, WholeEmail,
 };
 use crate::session::input::ActRequest;
 use crate::session::state::messaging::moderation::RETRACTIONS_MAX;
@@ -20,16 +20,9 @@ use crate::session::{DecisionContext, Draft, Refusal, Session};
 const UNSUPPORTED: Refusal =
     Refusal::Malformed { field: "email", wants: "needs an email conversation in a service with `inbox`" };
 
-fn has_envelopes(rules: &DecisionContext<'_>) -> bool {
-    rules.has_level(ENVELOPE_LEVEL) && rules.features().inbox
-}
-
 impl Session {
     /// The envelope of an outgoing email, without the number of its parts.
     fn outgoing_envelope(&self, asked: &Envelope, rules: &DecisionContext<'_>) -> Result<Envelope, Refusal> {
-        if !rules.has_level(ENVELOPE_LEVEL) {
-            return Err(Refusal::LevelTooLow { required: ENVELOPE_LEVEL });
-        }
         let target = &self.channel_target().filter(|_| self.is_inbox_email(rules)).ok_or(UNSUPPORTED)?.target;
         let mailbox = rules.center.configured_channel(&target.name).and_then(Channel::mailbox);
         let mut count = 0;
@@ -65,7 +58,7 @@ impl Session {
     ) -> Result<(Vec<Draft>, Option<Draft>), Refusal> {
         let mut drafts = Vec::new();
         if !text.is_empty() || email.files.is_empty() {
-            drafts = self.message(caller, (text, None, None), Audience::All, rules)?.drafts;
+            drafts = self.message(caller, (text, None, None), Audience::All)?.drafts;
         }
         for file in &email.files {
             if !matches!(file, Notice::File { .. }) {
@@ -177,7 +170,7 @@ impl DecisionBuilder<'_> {
         else {
             return;
         };
-        let Some(envelope) = message.envelope.as_deref().filter(|_| has_envelopes(self.rules)) else {
+        let Some(envelope) = message.envelope.as_deref().filter(|_| self.rules.features().inbox) else {
             return;
         };
         let is_part = |draft: &Draft| {

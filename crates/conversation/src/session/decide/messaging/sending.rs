@@ -26,14 +26,14 @@ impl Session {
         now: Time,
     ) -> Result<Decision, Refusal> {
         let Some(Rich::Template(asked)) = rich else {
-            let decision = self.message(caller, (text, rich, reply_to), audience, rules)?;
+            let decision = self.message(caller, (text, rich, reply_to), audience)?;
             return self.admit_to_channel(decision, rules, now);
         };
         if caller.rank == Rank::Customer {
             return Err(Refusal::NotAllowed);
         }
         let (text, template) = self.fill_template(asked, rules, now)?;
-        let mut decision = self.message(caller, (&text, None, reply_to), audience, rules)?;
+        let mut decision = self.message(caller, (&text, None, reply_to), audience)?;
         let Some(draft) = decision.drafts.first_mut() else { return Ok(decision) };
         if self.channel_sender(&draft.by, draft.audience, &draft.what).is_none() {
             return Err(Refusal::Malformed { field: "template", wants: "can be sent only to the customer" });
