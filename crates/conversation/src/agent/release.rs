@@ -6,7 +6,6 @@ use holdfast_config::center::Center;
 
 use super::day::AgentDay;
 use super::event::{AgentEventKind, Held, ReleaseWhy, Stage};
-use super::reserve::TERMS_LEVEL;
 
 /// The reason of the state `not_ready` after too many missed offers.
 pub const NO_ANSWER: &str = "no_answer";
@@ -20,7 +19,7 @@ impl AgentDay {
         center: &Center,
         now: Time,
     ) -> Vec<AgentEventKind> {
-        let queue = center.queues.get(&held.queue).filter(|_| center.level >= TERMS_LEVEL);
+        let queue = center.queues.get(&held.queue);
         let (pause, own_max) = queue.map_or((0, 0), |queue| (queue.cooldown, queue.missed_max));
         let default_max = center.routing.as_ref().map_or(0, |routing| routing.missed_max);
         let missed_max = if own_max > 0 { own_max } else { default_max };

@@ -145,7 +145,7 @@ impl Profile {
             replaced: Vec::new(),
             ..profile.clone()
         };
-        // A store below level 4 keeps no sources.
+        // A profile that release 0.3.0 stored has no sources.
         let has_no_sources = self.sources.is_empty() && self.tag_sources.is_empty();
         content(self) == content(other)
             && (has_no_sources || (&self.sources, &self.tag_sources) == (&other.sources, &other.tag_sources))

@@ -67,8 +67,5 @@ pub use search::Probe;
 pub use search::{KeyKind, SearchKey, SearchTerm};
 pub use view::Contact;
 
-/// The storage level that contacts require.
-pub const LEVEL: u32 = 3;
-
 /// The attribute that holds a customer's name.
 pub const NAME_ATTRIBUTE: &str = "name";

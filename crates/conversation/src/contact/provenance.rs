@@ -1,5 +1,5 @@
 //! Where a profile's identifiers and names came from. A value that conversations supplied names one of them as
-//! its source. A value that was stored below [`LEVEL`] has no source; the profile's requests are the only
+//! its source. A value that was stored below level 4 has no source; the profile's requests are the only
 //! evidence for it.
 
 use holdfast_base::codec::{Redacted, Row};
@@ -7,9 +7,6 @@ use holdfast_base::types::SessionId;
 
 use super::coincidence::{StatedBy, is_stranger};
 use super::{Contact, Conversation, Identifier, NAME_ATTRIBUTE, Profile, limits, names};
-
-/// The storage level that sources require.
-pub const LEVEL: u32 = 4;
 
 /// A value by which a contact is found.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]

@@ -11,9 +11,6 @@ use holdfast_base::types::{Seq, Time};
 
 use crate::session::Refusal;
 
-/// The storage level that structured messages require. Below it only their text is stored.
-pub const LEVEL: u32 = 2;
-
 /// The structured part of a message.
 #[derive(Clone, Redacted, PartialEq, Eq)]
 pub enum Rich {

@@ -1,5 +1,5 @@
 //! The keys under which an email is described in the facts of a channel event, in the details of a file and in
-//! userdata. They are stored, so they never change. Only an email channel writes them, which requires level 4.
+//! userdata. They are stored, so they never change. Only an email channel writes them.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -23,8 +23,6 @@ pub const UNATTENDED: &str = "unattended";
 pub const AUTOMATIC_REPLY: &str = "automatic_reply";
 /// The fact of a newsletter or a no-reply notice.
 pub const MACHINE: &str = "email.machine";
-/// The storage level of that fact.
-pub const MACHINE_LEVEL: u32 = 6;
 /// The fact with the email's `Message-ID`; empty if it has none.
 pub const MESSAGE_ID: &str = "email.id";
 /// The fact with the ids of its `References`, separated by spaces.

@@ -182,7 +182,7 @@ pub enum Act {
         #[peer(140)] cc: Option<String>,
         /// Whether it is sent even if a colleague has replied since `after`.
         #[peer(141)] is_unguarded: bool,
-        /// Needs level 6. It replaces `rich`, `reply_to` and `cc`.
+        /// Replaces `rich`, `reply_to` and `cc`.
         #[peer(170)] email: Option<Box<WholeEmail>>,
     },
     /// Adds a note that waits for these colleagues.
@@ -234,19 +234,6 @@ impl Act {
     #[must_use]
     pub fn say(text: impl Into<String>, audience: Audience) -> Self {
         Self::Send { text: text.into(), rich: None, audience, reply_to: None }
-    }
-
-    /// Whether only nodes at the storage level of the inbox know it.
-    #[must_use]
-    pub const fn needs_inbox_level(&self) -> bool {
-        matches!(
-            self,
-            Self::Reply { .. }
-                | Self::GuardedNotice { .. }
-                | Self::Mention { .. }
-                | Self::Dismiss { .. }
-                | Self::Seen
-        )
     }
 
     /// The initial data of the session that this act may create.

@@ -47,13 +47,4 @@ where
         let attributes: BTreeMap<String, String> = row.get(key + 2)?;
         Ok((!attributes.is_empty()).then_some(Self::Attributes(attributes)))
     }
-
-    fn level(&self) -> u32 {
-        match self {
-            Self::Content(content) => Field::<F>::level(content),
-            Self::Answer(answer) => Field::<F>::level(answer),
-            Self::Attributes(_) => 0,
-            Self::Template(_) => 3,
-        }
-    }
 }

@@ -135,10 +135,6 @@ impl Row<Store> for StepState {
             (None, None) => Self::Begun,
         })
     }
-
-    fn level(&self) -> u32 {
-        if let Self::Entered(entered) = self { Row::level(&**entered) } else { 0 }
-    }
 }
 
 impl Row<Store> for Target {
@@ -160,9 +156,5 @@ impl Row<Store> for Target {
             return Ok(Self::Step { step, returns: row.get(64)? });
         }
         if row.has(30) { row.get(30).map(Self::Agent) } else { row.get(26).map(Self::Queue) }
-    }
-
-    fn level(&self) -> u32 {
-        if matches!(self, Self::Step { .. }) { 3 } else { 0 }
     }
 }

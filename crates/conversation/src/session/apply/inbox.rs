@@ -41,6 +41,9 @@ impl Session {
         } else if let EventKind::Seen(seen) = &event.what {
             self.inbox.mentions.retain(|it| it.agent != seen.agent || it.mark.seq > seen.through);
         } else if let EventKind::InboxChanged(changed) = &event.what {
+            if matches!(changed.why, InboxWhy::Entered | InboxWhy::Assigned) {
+                self.inbox.is_returned = changed.assignee.is_none() && matches!(event.by, Actor::Staff(_));
+            }
             let with_bot = self.inbox.with_bot.take();
             if changed.has_entered() {
                 self.apply_inbox_changed(changed, mark);
@@ -205,7 +208,7 @@ impl Session {
         }
     }
 
-    fn agent_behind(&self, by: &Actor) -> Option<AgentId> {
+    pub(super) fn agent_behind(&self, by: &Actor) -> Option<AgentId> {
         match by {
             Actor::Party(party) => self.find(*party).filter(|here| here.serves())?.party.agent.clone(),
             Actor::Staff(agent) => Some(agent.clone()),

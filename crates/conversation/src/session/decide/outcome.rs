@@ -32,7 +32,7 @@ pub struct DecisionContext<'a> {
     pub center: &'a Center,
     /// All queues, for the conditions of a custom flow.
     pub queues: &'a dyn Queues,
-    /// The service's masking rules; none below level 2.
+    /// The service's masking rules.
     pub masks: &'a Masks,
 }
 

@@ -164,7 +164,7 @@ impl Session {
     /// The flow's next command, if any.
     pub(super) fn step<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         if self.paused().is_some() {
-            return self.wake_move(rules).map(Next::Wake);
+            return self.wake_move().map(Next::Wake);
         }
         if let Some(position) = self.flow_position(rules) {
             let closing = || {
@@ -248,8 +248,7 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// Records the start or end of monitoring as userdata. Userdata has two advantages: participants who join
-    /// later can see it, and older releases can read its events.
+    /// Records the start or end of monitoring as userdata, so that participants who join later can see it.
     fn record_monitoring(&mut self, is_watched: bool) {
         let key = MONITORED.to_owned();
         let what = if is_watched {
@@ -373,7 +372,7 @@ impl Session {
                 && (self.phase == Phase::Online || !self.awaits_deliveries())
                 && (self.phase == Phase::Online || self.stop_delayed_until(rules).is_none())
                 && (self.phase == Phase::Online || !self.has_pending_attachments())
-                && (self.phase == Phase::Online || !self.awaits_directory(rules)),
+                && (self.phase == Phase::Online || !self.awaits_directory()),
         }
     }
 }

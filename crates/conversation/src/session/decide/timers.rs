@@ -304,8 +304,7 @@ impl Session {
         if let Some((at, result)) = self.step_deadline(rules) {
             each(at, Due::Step(result));
         }
-        let is_awaiting =
-            self.open_action().is_some() || self.line.work.is_none() && self.awaits_directory(rules);
+        let is_awaiting = self.open_action().is_some() || self.line.work.is_none() && self.awaits_directory();
         if !self.follows_up(rules) && !is_awaiting {
             let survey = self.long_survey_wait(rules).unwrap_or(0);
             each(closed.max(self.last_talk).plus(survey).plus(timers.post_max).plus(grace), Due::PostMax);

@@ -229,7 +229,7 @@ impl Session {
             data.retain(|key, _| !key.starts_with("staff."));
             if matches!(bot.protocol, BotProtocol::Knowledge(_)) {
                 data.insert("customer.language".to_owned(), self.language().to_owned());
-                if self.is_on_email() && self.lists_bot(rules) {
+                if self.is_on_email() && self.is_bound_for_inbox(rules) {
                     data.insert(ANSWERS_EMAIL.to_owned(), String::new());
                 }
             }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::Seq;
-pub use holdfast_config::center::integrations::{ACTIONS_LEVEL, ARGUMENTS_BYTES_MAX, ActionEffect};
+pub use holdfast_config::center::integrations::{ARGUMENTS_BYTES_MAX, ActionEffect};
 
 /// The size of a stored result.
 pub const RESULT_BYTES_MAX: usize = 16 * 1024;

@@ -3,20 +3,16 @@
 use holdfast_base::codec::{DecodeError, Decoded, Field, Fields, Kinds, Row, Store, Writer, not_redacted};
 use holdfast_base::types::{SessionId, Time};
 
-/// The storage level from which conversations are listed.
-pub const FOLLOW_UP_LEVEL: u32 = 4;
-/// The storage level from which a close stores the customer's wait, and the next conversation inherits it.
-pub const WAITING_LEVEL: u32 = 6;
-
 /// Whether a chat closed with a question that nobody dealt with. It is stored, so that neither an upgrade nor
 /// a later change of the rule lists old conversations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
     Answered,
+    /// Only in journals from below level 6.
     Unanswered,
-    /// From level 6 on. A later edit or the loss of the answer lists it after all.
+    /// A later edit or the loss of the answer lists it after all.
     AnsweredSoFar,
-    /// From level 6 on, with the start of the wait.
+    /// With the start of the wait.
     UnansweredSince(Time),
 }
 
@@ -55,13 +51,6 @@ impl Field<Store> for Verdict {
             2 => Ok(Self::AnsweredSoFar),
             3 => row.get(key + 1).map(Self::UnansweredSince),
             value => Err(DecodeError::Unknown { field: key, value }),
-        }
-    }
-
-    fn level(&self) -> u32 {
-        match self {
-            Self::Answered | Self::Unanswered => 0,
-            Self::AnsweredSoFar | Self::UnansweredSince(_) => WAITING_LEVEL,
         }
     }
 }

@@ -2,7 +2,6 @@
 
 use holdfast_base::codec::{Row, not_redacted};
 use holdfast_base::types::{AgentId, Seq, Time};
-pub use holdfast_config::center::INBOX_LEVEL;
 
 /// The state of an inbox conversation after a change.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]

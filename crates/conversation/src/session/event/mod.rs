@@ -399,7 +399,7 @@ pub enum GoneWhy {
 pub enum StepState {
     /// A step of the default flow started.
     Begun,
-    /// A step of a custom flow started. A level-1 release reads this as `Begun`.
+    /// A step of a custom flow started.
     Entered(Box<Entered>),
     /// The step ended with this result.
     Done(String),

@@ -222,7 +222,7 @@ impl Session {
         self.dismissible_follow_up().filter(is_late)
     }
 
-    /// The time by which the list shows and sorts the wait, from level 6 on. The conversation that it was inherited
+    /// The time by which the list shows and sorts the wait. The conversation that it was inherited
     /// from is listed until a person writes, and stays ahead by a millisecond.
     pub(super) fn listed_since(&self) -> Option<Time> {
         let since = self.waits.outlives_close.then(|| self.folded_wait())??.since;

@@ -1,6 +1,6 @@
 //! Classifies events as requests and answers for `waiting`, and lists a conversation that closed while its
-//! customer waited, or whose reply could not be delivered. [`Exchange`] only serves to read the wording, to
-//! replay what closed below level 6, and to keep checkpoints complete for 0.5.0.
+//! customer waited, or whose reply could not be delivered. [`Exchange`] only serves to read the wording, and to
+//! replay what closed below level 6.
 
 mod bots;
 mod classify;

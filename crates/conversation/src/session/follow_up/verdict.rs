@@ -5,7 +5,7 @@ use holdfast_base::types::Time;
 use holdfast_config::center::{FieldKind, Service};
 
 use super::bots::BotAnswer;
-use crate::session::event::{Actor, CloseWhy, FOLLOW_UP_LEVEL, Verdict, WAITING_LEVEL};
+use crate::session::event::{Actor, CloseWhy, Verdict};
 use crate::session::waiting::{Trust, Wait};
 use crate::session::{DecisionContext, Deferral, Phase, Session};
 
@@ -75,7 +75,6 @@ impl Session {
             service.asynchronous.enabled
                 && self.channel().is_none()
                 && (features.with_flow || service.flow.is_none())
-                && rules.has_level(FOLLOW_UP_LEVEL)
                 && is_closed()
         }
     }
@@ -100,12 +99,7 @@ impl Session {
         rules: &DecisionContext<'_>,
     ) -> Verdict {
         let since = self.unanswered_since(by, why, rules.service, self.is_reply_promised(rules));
-        match (since, rules.has_level(WAITING_LEVEL)) {
-            (Some(since), true) => Verdict::UnansweredSince(since),
-            (None, true) => Verdict::AnsweredSoFar,
-            (Some(_), false) => Verdict::Unanswered,
-            (None, false) => Verdict::Answered,
-        }
+        since.map_or(Verdict::AnsweredSoFar, Verdict::UnansweredSince)
     }
 
     /// The start of the wait that a close would leave unanswered. `is_promised` is [`Self::is_reply_promised`].

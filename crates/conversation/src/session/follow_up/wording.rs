@@ -33,7 +33,7 @@ impl Wording {
 }
 
 impl Session {
-    pub(super) fn is_greeting(&self, text: &str) -> bool {
+    pub(in crate::session) fn is_greeting(&self, text: &str) -> bool {
         is_greeting(text, self.present.iter().map(|here| here.party.nick.as_str()))
     }
 

@@ -22,8 +22,6 @@ pub const RANGES_MAX: usize = 16;
 pub(crate) const REDACTIONS_MAX: usize = 100;
 /// Further redactions that name a field, as those of copies do.
 pub(crate) const FIELD_REDACTIONS_MAX: usize = 400;
-/// The storage level that a redaction of a field requires.
-pub const FIELD_LEVEL: u32 = 4;
 /// The field with the text of a message, edit or note.
 pub const TEXT: &str = "text";
 /// The field that stands for the structured part of a message, which is dropped as a whole.

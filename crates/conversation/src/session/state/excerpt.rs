@@ -9,6 +9,8 @@ use crate::session::event::{Actor, Event, EventKind};
 
 /// The length of a subject or preview.
 const EXCERPT_CHARS: usize = 120;
+/// The userdata key of the subject of another system's ticket.
+const IMPORTED_SUBJECT: &str = "import.subject";
 
 /// The texts of a row, as the head stores them.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
@@ -50,8 +52,12 @@ fn shortened(text: &str) -> Option<String> {
 
 impl Session {
     pub(super) fn head_excerpt(&self) -> Option<Box<Excerpt>> {
-        let preview = self.excerpt.as_ref()?.preview.clone().filter(|_| self.listing().is_some());
-        let subject = self.data.get(SUBJECT).and_then(|subject| shortened(subject));
+        let imported = self.data.get(IMPORTED_SUBJECT);
+        if self.excerpt.is_none() && imported.is_none() {
+            return None;
+        }
+        let preview = self.excerpt.as_ref().and_then(|it| it.preview.clone()).filter(|_| self.listing().is_some());
+        let subject = self.data.get(SUBJECT).or(imported).and_then(|subject| shortened(subject));
         Some(Box::new(Excerpt { nick: self.follow_up.nick.clone(), subject, preview }))
     }
 

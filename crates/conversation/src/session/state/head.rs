@@ -105,7 +105,7 @@ pub struct Head {
     #[store(130)]
     #[show]
     pub inbox: Option<Box<Inbox>>,
-    /// Since when its customer waits, while it is in the inbox or parked. Stored from level 6 on.
+    /// Since when its customer waits, while it is in the inbox or parked.
     #[store(160, default)]
     pub waiting_since: Option<Time>,
     /// Whether the outcome of an action is unknown, and no person has recorded it.

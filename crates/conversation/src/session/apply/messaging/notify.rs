@@ -6,7 +6,7 @@ use crate::session::event::{
     Actor, DeliveryOutcome, DeliveryTargetAdded, Event, EventKind, LeaveReason, Notice, TargetKind,
     TargetRemoval,
 };
-use crate::session::state::messaging::notify::{Emails, Notified, WRONG_ADDRESS};
+use crate::session::state::messaging::notify::{Emails, Notified, OPENING_HELD_FOR, WRONG_ADDRESS};
 use crate::session::{Phase, Session};
 
 impl Session {
@@ -18,6 +18,7 @@ impl Session {
             return;
         }
         self.count_emails(event);
+        self.hold_opening(event);
         self.forget_wrong_recipient(event);
         let mut customers = std::mem::take(&mut self.messaging.notify.customers);
         customers.retain_mut(|customer| {
@@ -52,6 +53,7 @@ impl Session {
                 last_at: None,
                 is_unsubscribed: false,
                 skips_wait: false,
+                held_until: None,
             };
             let emails = self.messaging.notify.email.get_or_insert_with(|| Box::new(emails));
             let is_new = std::mem::replace(&mut emails.target, *id) != *id;
@@ -78,6 +80,18 @@ impl Session {
         let customer = notify.customers.iter_mut().find(|customer| customer.party == emails.party);
         if let Some(customer) = customer.filter(|_| emails.last_at.is_some()) {
             (customer.seen, customer.last_message) = (Seq(0), event.seq);
+        }
+    }
+
+    fn hold_opening(&mut self, event: &Event) {
+        let is_reply = event.audience == Audience::All && is_message(&event.what);
+        if self.messaging.notify.email.is_none() || !is_reply || self.agent_behind(&event.by).is_none() {
+            return;
+        }
+        let is_opening = matches!(&event.what, EventKind::Message { text, .. }
+            if text.trim_end().ends_with([',', ':', '，', '、', '،']) || self.is_greeting(text));
+        if let Some(emails) = &mut self.messaging.notify.email {
+            emails.held_until = is_opening.then(|| event.at.plus(OPENING_HELD_FOR));
         }
     }
 

@@ -6,7 +6,6 @@ use holdfast_config::center::flow::steps::{Step, StepAction};
 use holdfast_config::center::flow::templates::{Context, is_template};
 use jiff::Timestamp;
 
-use crate::contact::provenance;
 use crate::session::decide::custom_flow::Move;
 use crate::session::decide::settle::Next;
 use crate::session::decide::{Caller, DecisionBuilder};
@@ -32,14 +31,7 @@ impl DecisionBuilder<'_> {
         let known = self.state.contact.link.as_deref();
         // Staff changed the link while this result was on its way.
         let newer = known.filter(|known| known.stamp > result.stamp);
-        let mut link = Identified { covers: result.covers, ..newer.unwrap_or(result).clone() };
-        // The directory's node has loaded level 4 before this one.
-        if !self.rules.has_level(provenance::LEVEL)
-            && let Some(part) = link.disclosure.take()
-            && link.verified
-        {
-            (link.previous, link.tags) = (part.previous, part.tags);
-        }
+        let link = Identified { covers: result.covers, ..newer.unwrap_or(result).clone() };
         let is_awaited = self.state.pending_identification().is_some_and(|seq| seq <= link.covers);
         if is_awaited || known.is_none_or(|known| known.stamp < link.stamp) {
             self.system(Audience::Staff, EventKind::Identified(link));
@@ -57,13 +49,13 @@ impl DecisionBuilder<'_> {
 impl Session {
     /// Whether the session needs a result of the directory. It must not stop before, or an erasure of the
     /// contact could miss it.
-    pub(in crate::session::decide) fn awaits_directory(&self, rules: &DecisionContext<'_>) -> bool {
-        rules.has_level(3) && self.pending_identification().is_some()
+    pub(in crate::session::decide) fn awaits_directory(&self) -> bool {
+        self.pending_identification().is_some()
     }
 
     /// When the flow stops waiting for the directory, if it is waiting.
     pub(in crate::session::decide) fn contact_deadline(&self, rules: &DecisionContext<'_>) -> Option<Time> {
-        let until = self.link_expected_until(rules)?;
+        let until = self.link_expected_until()?;
         self.depends_on_contact(&self.step(rules)?, rules).then_some(until)
     }
 
@@ -73,11 +65,11 @@ impl Session {
         next: &Next<'_>,
         rules: &DecisionContext<'_>,
     ) -> bool {
-        self.link_expected_until(rules).is_some() && self.depends_on_contact(next, rules)
+        self.link_expected_until().is_some() && self.depends_on_contact(next, rules)
     }
 
-    fn link_expected_until(&self, rules: &DecisionContext<'_>) -> Option<Time> {
-        if !rules.has_level(3) || self.phase != Phase::Online {
+    fn link_expected_until(&self) -> Option<Time> {
+        if self.phase != Phase::Online {
             return None;
         }
         let (since, _) = self.pending_link()?;

@@ -9,8 +9,6 @@ use crate::session::{DecisionContext, Session};
 
 /// How often one conversation is taken from an agent who does not reply.
 const REQUEUES_MAX: u32 = 3;
-/// The storage level of [`EventKind::ReplyDeadlineMissed`].
-const LEVEL: u32 = 3;
 
 /// What a reply timer does.
 #[derive(Clone, Copy)]
@@ -37,7 +35,7 @@ impl Session {
     /// The timer of `first_reply` or `next_reply`.
     fn configured_timer(&self, rules: &DecisionContext<'_>) -> Option<(Time, ReplyTimer)> {
         let state = &self.deadlines;
-        let wait_from = state.wait_from.filter(|_| rules.has_level(LEVEL))?;
+        let wait_from = state.wait_from?;
         let deadlines = rules.center.reply_deadlines(rules.service, self.place().unwrap_or_default());
         let (kind, length) = if state.replied {
             (DeadlineKind::NextReply, deadlines.next_reply?)
@@ -61,9 +59,7 @@ impl Session {
         let assigned_at = self.deadlines.assigned_at.filter(|_| self.deadlines.unanswered)?;
         let after = self.idle.alert_after.unwrap_or(timers.idle_alert_after);
         let is_on = timers.on_unanswered == OnUnanswered::Requeue && after != Timers::OFF;
-        let has_effect =
-            self.assigned().is_some() && (rules.has_level(LEVEL) || self.removable_agent().is_some());
-        (is_on && has_effect).then(|| assigned_at.plus(after))
+        (is_on && self.assigned().is_some()).then(|| assigned_at.plus(after))
     }
 
     /// The party of the assigned agent, unless the conversation was requeued too often.
@@ -91,9 +87,7 @@ impl DecisionBuilder<'_> {
             Some((_, ReplyTimer::Missed(kind))) => self.report_missed(kind),
             Some((_, ReplyTimer::Requeue)) => self.remove_silent_agent(),
             Some((_, ReplyTimer::Unanswered)) => {
-                if self.rules.has_level(LEVEL) {
-                    self.report_missed(DeadlineKind::Idle);
-                }
+                self.report_missed(DeadlineKind::Idle);
                 self.remove_silent_agent();
             }
             None => {}

@@ -5,8 +5,8 @@ use holdfast_base::types::{Audience, Time};
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    Actor, CloseWhy, ConcludeWhy, ConsultEnd, EventKind, FOLLOW_UP_LEVEL, OfferEnd, StopWhy, TargetKind,
-    TargetRemoval, Verdict,
+    Actor, CloseWhy, ConcludeWhy, ConsultEnd, EventKind, OfferEnd, StopWhy, TargetKind, TargetRemoval,
+    Verdict,
 };
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session, Work};
 
@@ -42,7 +42,7 @@ impl DecisionBuilder<'_> {
         self.fail_pending_attachments();
         if self.state.phase == Phase::Online {
             // A customer who is being erased gets no follow-up.
-            let verdict = self.rules.has_level(FOLLOW_UP_LEVEL).then_some(Verdict::Answered);
+            let verdict = Some(Verdict::Answered);
             self.system(Audience::All, EventKind::Closed { why: CloseWhy::Asked, verdict });
         }
         while self.state.open_action().is_some() {

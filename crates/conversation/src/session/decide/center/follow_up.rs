@@ -3,7 +3,7 @@
 use holdfast_base::types::{Audience, Time};
 
 use crate::session::decide::DecisionBuilder;
-use crate::session::event::{Actor, CloseWhy, EventKind, FOLLOW_UP_LEVEL, FollowUpResolved};
+use crate::session::event::{Actor, CloseWhy, EventKind, FollowUpResolved};
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
 
 impl Session {
@@ -52,9 +52,7 @@ impl DecisionBuilder<'_> {
 
     /// The event as it is stored: a close gets its verdict, unless it has one.
     pub(in crate::session::decide) fn with_verdict(&self, by: &Actor, mut what: EventKind) -> EventKind {
-        if let EventKind::Closed { why, verdict } = &mut what
-            && self.rules.has_level(FOLLOW_UP_LEVEL)
-        {
+        if let EventKind::Closed { why, verdict } = &mut what {
             verdict.get_or_insert_with(|| self.state.verdict(by, *why, self.rules));
         }
         what

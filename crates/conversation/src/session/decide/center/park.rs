@@ -41,7 +41,6 @@ impl DecisionBuilder<'_> {
         park: &Park,
         after: Option<Seq>,
     ) -> Result<(), Refusal> {
-        self.require_collaboration_level()?;
         let has_access = |agent| {
             self.state.paused().is_some_and(|parking| parking.is_open_to(agent))
                 || self.state.is_orphaned(self.rules.center)

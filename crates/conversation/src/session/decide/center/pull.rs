@@ -12,9 +12,6 @@ use crate::session::event::{
 };
 use crate::session::{Phase, Receipt, Refusal, Work};
 
-/// The storage level of consults, pulls and their events.
-const LEVEL: u32 = 3;
-
 /// A valid request to assign the conversation.
 struct Handover {
     to: AgentId,
@@ -31,7 +28,6 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         pull: &Pull,
     ) -> Result<(), Refusal> {
-        self.require_collaboration_level()?;
         if self.state.inbox().is_some() {
             return self.take(caller, pull);
         }
@@ -165,11 +161,6 @@ impl DecisionBuilder<'_> {
 
     pub(in crate::session::decide) fn has_role(&self, agent: &AgentId, role: StaffRole) -> bool {
         self.rules.center.agents.get(agent).is_some_and(|known| known.roles.contains(&role))
-    }
-
-    /// Checked first, so that no capacity is reserved for a request that cannot be stored.
-    pub(in crate::session::decide) fn require_collaboration_level(&self) -> Result<(), Refusal> {
-        if self.rules.has_level(LEVEL) { Ok(()) } else { Err(Refusal::LevelTooLow { required: LEVEL }) }
     }
 
     /// The current or last queue, or else the service's.

@@ -7,9 +7,6 @@ use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{Actor, EventKind, TAGS_MAX, TagChange, TagScope};
 use crate::session::{Refusal, Session};
 
-/// The storage level of [`EventKind::TagsChanged`].
-const LEVEL: u32 = 3;
-
 impl Session {
     /// Rejects a change that names an unknown tag, or that both adds and removes one.
     pub(crate) fn check_tags(&self, change: &TagChange, center: &Center) -> Result<(), Refusal> {
@@ -53,9 +50,6 @@ impl DecisionBuilder<'_> {
             return Err(Refusal::NotAllowed);
         }
         self.state.may_edit(caller)?;
-        if !self.rules.has_level(LEVEL) {
-            return Err(Refusal::LevelTooLow { required: LEVEL });
-        }
         self.state.check_tags(change, self.rules.center)?;
         let (change, room) = self.state.effective_tags(change, self.rules.center);
         if change.add.len() > room {
@@ -69,7 +63,7 @@ impl DecisionBuilder<'_> {
     /// beyond the limit are dropped, and a contact is tagged only for a verified customer.
     pub(crate) fn tag_automatically(&mut self, by: Actor, change: &TagChange) {
         let is_verified = self.state.contact.link.as_ref().is_some_and(|link| link.disclosed().is_some());
-        if !self.rules.has_level(LEVEL) || change.of == TagScope::Contact && !is_verified {
+        if change.of == TagScope::Contact && !is_verified {
             return;
         }
         let (mut change, room) = self.state.effective_tags(change, self.rules.center);

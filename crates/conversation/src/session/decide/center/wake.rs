@@ -4,7 +4,7 @@ use holdfast_base::types::routing::Preference;
 use holdfast_base::types::{AgentId, Audience, Seq, Time};
 
 use crate::session::decide::DecisionBuilder;
-use crate::session::event::{Actor, CloseWhy, EventKind, FOLLOW_UP_LEVEL, OnDue, UnparkWhy, Unparked};
+use crate::session::event::{Actor, CloseWhy, EventKind, OnDue, UnparkWhy, Unparked};
 use crate::session::{Decision, DecisionContext, Draft, ParkStage, Parking, Session};
 
 /// The next transition that a parked or woken conversation needs.
@@ -17,7 +17,7 @@ pub(in crate::session::decide) enum WakeMove {
 }
 
 impl Session {
-    pub(in crate::session::decide) fn wake_move(&self, rules: &DecisionContext<'_>) -> Option<WakeMove> {
+    pub(in crate::session::decide) fn wake_move(&self) -> Option<WakeMove> {
         let parking = self.paused().filter(|_| self.inbox().is_none())?;
         if parking.stage == ParkStage::Woken {
             parking.alert_until.is_none().then_some(WakeMove::Route)
@@ -26,17 +26,14 @@ impl Session {
         } else if self.line.waiting || self.served_but(None) {
             Some(WakeMove::Unpark(UnparkWhy::Staff))
         } else {
-            self.is_due_by_failure(rules).then_some(WakeMove::Unpark(UnparkWhy::Due))
+            self.is_due_by_failure().then_some(WakeMove::Unpark(UnparkWhy::Due))
         }
     }
 
     /// Whether a reply failed while the conversation was in a personal workbin. Marking the failure there is
     /// not enough, because colleagues cannot see that workbin and its agent may sign out at any time.
-    fn is_due_by_failure(&self, rules: &DecisionContext<'_>) -> bool {
-        self.park.has_failure
-            && self.has_failed_reply()
-            && self.paused().and_then(Parking::agent).is_some()
-            && rules.has_level(FOLLOW_UP_LEVEL)
+    fn is_due_by_failure(&self) -> bool {
+        self.park.has_failure && self.has_failed_reply() && self.paused().and_then(Parking::agent).is_some()
     }
 
     /// When the parked conversation is due, or when its alert ends. The chat's other deadlines are suspended
@@ -151,7 +148,7 @@ impl DecisionBuilder<'_> {
         let by_customer = self.state.paused().is_some_and(|parking| parking.unread);
         // After a failed reply, skip the flow's wake step. The flow would assume that the due time had come,
         // and remind a customer who never got the reply.
-        let needs_agent = self.state.is_due_by_failure(self.rules);
+        let needs_agent = self.state.is_due_by_failure();
         if !needs_agent && self.enter_wake_step(if by_customer { "message" } else { "due" }) {
             return;
         }

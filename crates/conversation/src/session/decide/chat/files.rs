@@ -8,9 +8,6 @@ use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{Actor, EventKind, GoneWhy, Notice};
 use crate::session::{DecisionContext, Refusal, Session};
 
-/// The storage level from which deleting a file is an event.
-const FILE_GONE_LEVEL: u32 = 2;
-
 impl Session {
     /// Whether the caller may share a file. The upload was checked too, but other files may have arrived
     /// since.
@@ -57,10 +54,7 @@ impl DecisionBuilder<'_> {
         if why != GoneWhy::Rule {
             self.state.may_edit(caller)?;
         }
-        // Below that level, a client learns of the deletion when it opens the file.
-        if self.rules.has_level(FILE_GONE_LEVEL) {
-            self.push(caller.by.clone(), audience, EventKind::FileGone { file, why });
-        }
+        self.push(caller.by.clone(), audience, EventKind::FileGone { file, why });
         Ok(())
     }
 }

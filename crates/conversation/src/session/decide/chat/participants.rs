@@ -6,9 +6,7 @@ use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role};
 
 use crate::contact::signed;
 use crate::session::decide::{Caller, DecisionBuilder, Rank, messages, validate};
-use crate::session::event::{
-    Actor, AfterLeave, CloseWhy, EventKind, LeaveReason, Party, SessionInit, WAITING_LEVEL,
-};
+use crate::session::event::{Actor, AfterLeave, CloseWhy, EventKind, LeaveReason, Party, SessionInit};
 use crate::session::{Phase, Receipt, Refusal};
 
 impl DecisionBuilder<'_> {
@@ -49,7 +47,7 @@ impl DecisionBuilder<'_> {
         let has_excerpt = self.rules.features().inbox;
         let mut created = SessionInit { creator: by.clone(), has_excerpt, ..birth.clone() };
         // What an API key starts is parked, so the earlier conversation keeps the wait.
-        let inherits = self.rules.has_level(WAITING_LEVEL) && !matches!(by, Actor::Integration(_));
+        let inherits = !matches!(by, Actor::Integration(_));
         if let Some(reopened) = &mut created.reopened {
             reopened.waiting_since = reopened.waiting_since.filter(|_| inherits).map(|at| at.min(self.now));
         }

@@ -96,7 +96,7 @@ impl Session {
     pub(in crate::session::decide) fn long_survey_wait(&self, rules: &DecisionContext<'_>) -> Option<u64> {
         let is_built_in = rules.features().ask_rating;
         if self.channel().is_some() {
-            let has_links = self.rates_in_email(rules) && rules.center.public_url().is_some();
+            let has_links = self.is_inbox_email(rules) && rules.center.public_url().is_some();
             return is_built_in.then_some(if has_links { ABSENT_SURVEY_WAIT } else { CHANNEL_SURVEY_WAIT });
         }
         let is_notified = self.messaging.notify.customers.iter().any(|customer| customer.is_away);

@@ -25,7 +25,7 @@ impl Session {
         let bot = at.and_then(|at| rules.center.bot(&at.name, rules.service));
         bot.is_some_and(|bot| matches!(bot.protocol, BotProtocol::Knowledge(_)))
             && self.is_on_email()
-            && self.lists_bot(rules)
+            && self.is_bound_for_inbox(rules)
     }
 }
 

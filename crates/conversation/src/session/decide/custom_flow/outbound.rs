@@ -10,7 +10,7 @@ use holdfast_config::center::flow::steps::StepAction;
 
 use crate::session::decide::messages::may_write;
 use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
-use crate::session::event::{ACTIONS_LEVEL, Actor, AfterLeave, EventKind, LeaveReason, Notice, OfferEnd};
+use crate::session::event::{Actor, AfterLeave, EventKind, LeaveReason, Notice, OfferEnd};
 use crate::session::input::BotAct;
 use crate::session::outbound::{BOT_ACTS, BOT_TURNS};
 use crate::session::{DecisionContext, OutboundId, Refusal, Session};
@@ -45,9 +45,6 @@ impl Session {
                 }
                 BotAct::Set(_) => return Err(Refusal::WrongNamespace),
                 BotAct::Tags(change) => self.check_tags(change, center)?,
-                BotAct::Propose(_) if center.level < ACTIONS_LEVEL => {
-                    return Err(Refusal::LevelTooLow { required: ACTIONS_LEVEL });
-                }
                 BotAct::Propose(_) if done.is_some() => {
                     return Err(Refusal::Malformed {
                         field: "done",

@@ -8,7 +8,7 @@ use crate::session::decide::DecisionBuilder;
 use crate::session::email::{
     RATING_BEFORE_COMMENT_ID, RATING_CHECK_ID, RATING_COMMENT_ID, RATING_IDS, STARTED_BY,
 };
-use crate::session::event::{Actor, CloseWhy, ENVELOPE_LEVEL, EventKind};
+use crate::session::event::{Actor, CloseWhy, EventKind};
 use crate::session::input::{Act, ActRequest};
 use crate::session::sanitize::validate;
 use crate::session::{DecisionContext, Refusal, Session};
@@ -35,7 +35,7 @@ impl Session {
             return Ok(None);
         }
         validate::text("text", text)?;
-        let rich = rich.as_ref().map(|rich| self.storable_rich(rich, rules)).transpose()?.flatten();
+        let rich = rich.as_ref().map(|rich| self.checked_rich(rich)).transpose()?;
         let mut builder = DecisionBuilder::new(self, rules, now);
         let message = EventKind::Message { text: text.clone(), rich, meta: self.quote(*reply_to)? };
         builder.push(request.by.clone(), Audience::All, message);
@@ -106,14 +106,10 @@ impl Session {
         self.corrections.as_ref()?.completion.as_ref()?.plan.rating_with
     }
 
-    pub(super) fn rates_in_email(&self, rules: &DecisionContext<'_>) -> bool {
-        self.is_inbox_email(rules) && rules.has_level(ENVELOPE_LEVEL)
-    }
-
     /// Whether staff wrote the first email, so that the recipient has asked for nothing.
     pub(super) fn is_unsolicited_email(&self, rules: &DecisionContext<'_>) -> bool {
         let is_by_staff = self.birth.as_ref().is_some_and(|birth| matches!(birth.creator, Actor::Staff(_)));
-        (is_by_staff || self.data.contains_key(STARTED_BY)) && self.rates_in_email(rules)
+        (is_by_staff || self.data.contains_key(STARTED_BY)) && self.is_inbox_email(rules)
     }
 }
 
@@ -121,7 +117,7 @@ impl DecisionBuilder<'_> {
     /// The last message of a person's email that no owner can have sent yet, and that only the customer gets.
     fn reply_for_rating(&self) -> Option<Seq> {
         let state = &self.state;
-        if !state.rates_in_email(self.rules) || state.automatic_email_pause(self.now).is_some() {
+        if !state.is_inbox_email(self.rules) || state.automatic_email_pause(self.now).is_some() {
             return None;
         }
         let outbox = state.messaging.delivery.outbox.as_deref()?;

@@ -26,7 +26,6 @@ impl<'a> DecisionBuilder<'a> {
         step: &str,
         returns: bool,
     ) -> Result<(), Refusal> {
-        self.require_collaboration_level()?;
         self.assignment_for(caller)?;
         let (position, place) = self.find_target_step(step).ok_or(Refusal::NoTarget)?;
         if !self.state.has_customer() {

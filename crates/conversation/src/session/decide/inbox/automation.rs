@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::types::{AgentId, Audience, Seq, Time, WorkbinId};
 use holdfast_config::center::templates::{Budget, TemplateError, is_template};
-use holdfast_config::center::{RULES_LEVEL, RULES_PER_SERVICE_MAX, Rule, Trigger};
+use holdfast_config::center::{RULES_PER_SERVICE_MAX, Rule, Trigger};
 use xxhash_rust::xxh3::xxh3_64;
 
 use crate::session::decide::{DecisionBuilder, validate};
@@ -52,7 +52,7 @@ impl<'a> Run<'a> {
 
 impl DecisionContext<'_> {
     fn has_rules(&self) -> bool {
-        !self.center.rules.all().is_empty() && self.has_level(RULES_LEVEL)
+        !self.center.rules.all().is_empty()
     }
 }
 
@@ -214,9 +214,10 @@ impl<'a> DecisionBuilder<'a> {
 
     fn label(&mut self, run: &mut Run<'_>, budget: &mut Budget) {
         let rule = run.rule;
-        let (add, remove) = (rule.add_tags.clone(), rule.remove_tags.clone());
-        self.tag_automatically(Actor::System, &TagChange { of: TagScope::Conversation, add, remove });
-        if !rule.add_tags.iter().all(|tag| self.state.tags.names.contains(tag)) {
+        let add = rule.add_tags.iter().filter(|tag| !self.state.tags.rejected.contains(tag)).cloned().collect();
+        let change = TagChange { of: TagScope::Conversation, add, remove: rule.remove_tags.clone() };
+        self.tag_automatically(Actor::System, &change);
+        if !change.add.iter().all(|tag| self.state.tags.names.contains(tag)) {
             run.skip("tags");
         }
         let mut values = BTreeMap::new();
@@ -273,7 +274,7 @@ impl<'a> DecisionBuilder<'a> {
     fn distribute(&mut self, run: &mut Run<'_>) {
         let rule = run.rule;
         let current = self.state.inbox_assignee().cloned();
-        if current.is_some() && !rule.escalates() {
+        if (current.is_some() || self.state.inbox.is_returned) && !rule.escalates() {
             return;
         }
         if let Some(queue) = &rule.queue {

@@ -5,19 +5,12 @@ use holdfast_config::center::flow::steps::{Step, StepAction};
 
 use super::DueWait;
 use crate::session::decide::{Caller, DecisionBuilder};
-use crate::session::event::{
-    ConcludeWhy, Correction, EventKind, InboxChanged, InboxWait, InboxWhy, Target, WAITING_LEVEL,
-};
+use crate::session::event::{ConcludeWhy, Correction, EventKind, InboxChanged, InboxWait, InboxWhy, Target};
 use crate::session::input::{Act, ActRequest};
 use crate::session::state::messaging::email::HANDED_OVER;
 use crate::session::{Decision, DecisionContext, Refusal, Session, Work};
 
 impl Session {
-    /// Whether the team sees it while a bot has it.
-    pub(in crate::session) fn lists_bot(&self, rules: &DecisionContext<'_>) -> bool {
-        self.is_bound_for_inbox(rules) && rules.has_level(WAITING_LEVEL)
-    }
-
     /// The current step, unless it is a queue.
     fn automatic_step<'a>(&self, rules: &DecisionContext<'a>) -> Option<&'a Step> {
         self.custom_step(rules).filter(|step| !matches!(step.verb, StepAction::Queue(_)))
@@ -30,7 +23,7 @@ impl Session {
             None => self.with_bot().is_some() || self.automatic_step(rules).is_some(),
         };
         self.is_open_on_channel()
-            && self.lists_bot(rules)
+            && self.is_bound_for_inbox(rules)
             && self.paused().is_none()
             && !self.line.waiting
             && !self.present.iter().any(|here| here.serves() && here.is_person())

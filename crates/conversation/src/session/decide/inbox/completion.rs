@@ -5,9 +5,7 @@ use holdfast_base::types::{Audience, Seq};
 
 use crate::session::Refusal;
 use crate::session::decide::{Caller, DecisionBuilder};
-use crate::session::event::{
-    Actor, CORRECTIONS_LEVEL, CloseWhy, CompleteAs, Completing, EventKind, UnparkWhy,
-};
+use crate::session::event::{Actor, CloseWhy, CompleteAs, Completing, EventKind, UnparkWhy};
 
 /// The milliseconds in which a completion can be undone, unless an email waits longer before it is sent.
 const UNDO_WITHIN: u64 = 10_000;
@@ -22,7 +20,7 @@ impl DecisionBuilder<'_> {
         outcome: CompleteAs,
         reply_after: Option<Seq>,
     ) -> Result<(), Refusal> {
-        if self.state.inbox().is_none() || !self.rules.has_level(CORRECTIONS_LEVEL) {
+        if self.state.inbox().is_none() {
             return match outcome {
                 CompleteAs::Done => self.conclude(caller, disposition, note),
                 CompleteAs::Dismissed => self.dismiss(caller, (disposition, note), false),

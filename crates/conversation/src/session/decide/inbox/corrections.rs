@@ -4,7 +4,7 @@ use holdfast_base::types::{Audience, Seq, SessionId, Time};
 
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{
-    Actor, CORRECTIONS_LEVEL, CloseWhy, Correction, EventKind, LinkKind, Linked, Merge, TagChange, Verdict,
+    Actor, CloseWhy, Correction, EventKind, LinkKind, Linked, Merge, TagChange, Verdict,
 };
 use crate::session::input::ActRequest;
 use crate::session::{Decision, DecisionContext, Refusal, Session};
@@ -25,9 +25,6 @@ impl Session {
         let caller = || self.caller(&request.by, rules);
         let amended = match correction {
             Correction::Complete { .. } => return None,
-            _ if !rules.has_level(CORRECTIONS_LEVEL) => {
-                Err(Refusal::LevelTooLow { required: CORRECTIONS_LEVEL })
-            }
             Correction::Link(_) | Correction::Merge(_) => return None,
             Correction::Reopen { start, .. } => {
                 return Some(self.start_on_channel(request, start, rules, now));

@@ -6,8 +6,8 @@ use holdfast_config::center::Center;
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
     Actor, ChannelReceipt, Correlation, DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryStatus,
-    DeliveryTarget, DeliveryTargetAdded, DeliveryTargetRemoved, EventKind, MESSAGING_LEVEL, MessageDeleted,
-    ReceiptStatus, ResendRequested, StopWhy, TargetId, TargetKind, TargetRemoval,
+    DeliveryTarget, DeliveryTargetAdded, DeliveryTargetRemoved, EventKind, MessageDeleted, ReceiptStatus,
+    ResendRequested, StopWhy, TargetId, TargetKind, TargetRemoval,
 };
 use crate::session::input::ActRequest;
 use crate::session::state::messaging::delivery::{Outbox, TrackedMessage};
@@ -139,7 +139,7 @@ impl DecisionBuilder<'_> {
     /// If this decision creates the conversation, adds the service's event webhooks as delivery targets.
     pub(in crate::session::decide) fn add_webhooks_if_created(&mut self) {
         let creates = self.drafts.first().is_some_and(|draft| matches!(draft.what, EventKind::Created(_)));
-        if !creates || !self.rules.has_level(MESSAGING_LEVEL) {
+        if !creates {
             return;
         }
         let center = self.rules.center;

@@ -9,9 +9,9 @@ use super::email::mark_new_text;
 use crate::session::content::Rich;
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    Actor, AttachmentPending, CORRECTIONS_LEVEL, ChannelEvent, ChannelEventKind, ChannelMessage,
-    ChannelReceipt, CloseWhy, DeliveryTarget, EventKind, LinkKind, Linked, MediaRef, MessageDeleted,
-    MessageEdited, MessageMeta, Notice, OnDue, OptOutChanged, Parked, Reaction, ReceiptStatus, following_id,
+    Actor, AttachmentPending, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelReceipt, CloseWhy,
+    DeliveryTarget, EventKind, LinkKind, Linked, MediaRef, MessageDeleted, MessageEdited, MessageMeta,
+    Notice, OnDue, OptOutChanged, Parked, Reaction, ReceiptStatus, following_id,
 };
 use crate::session::input::ActRequest;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
@@ -170,7 +170,7 @@ impl DecisionBuilder<'_> {
         }
         self.suggest_writer(event);
         let meant_for = event.facts.get(email::MEANT_FOR).and_then(|id| SessionId::parse(id));
-        if let Some(session) = meant_for.filter(|_| self.rules.has_level(CORRECTIONS_LEVEL)) {
+        if let Some(session) = meant_for {
             let link = Linked { session, kind: LinkKind::Redirected, waiting_since: Some(self.now) };
             self.system(Audience::Staff, EventKind::Linked(link));
         }

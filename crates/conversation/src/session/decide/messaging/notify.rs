@@ -9,8 +9,7 @@ use crate::contact::is_placeholder;
 use crate::session::decide::presence::STILL_CONNECTED;
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
-    Actor, DeliveryTarget, EventKind, MESSAGING_LEVEL, RemoveDeliveryTarget, TargetId, TargetKind,
-    TargetRemoval,
+    Actor, DeliveryTarget, EventKind, RemoveDeliveryTarget, TargetId, TargetKind, TargetRemoval,
 };
 use crate::session::state::messaging::notify::{PUSH_PAYLOAD, WRONG_ADDRESS};
 use crate::session::{Decision, DecisionContext, Deferral, Phase, Presence, Present, Refusal, Session};
@@ -68,8 +67,7 @@ impl Session {
         let is_enabled = service.asynchronous.resume_email
             || may_miss_reply()
             || self.is_left_message() && (emails.is_some() || self.can_email_reply(rules.center));
-        if self.phase != Phase::Online || !is_enabled && emails.is_none() || !rules.has_level(MESSAGING_LEVEL)
-        {
+        if self.phase != Phase::Online || !is_enabled && emails.is_none() {
             return None;
         }
         // Staff were told that their follow-up waits in the widget, so no email may fail and list it again.

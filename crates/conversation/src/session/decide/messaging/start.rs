@@ -33,7 +33,6 @@ impl Session {
             return Err(Refusal::NoChannel);
         }
         let mut builder = DecisionBuilder::new(self, rules, now);
-        builder.require_collaboration_level()?;
         let creator = if start.is_follow_up { &Actor::System } else { &request.by };
         builder.create(creator, &start.birth, Some(&start.nick), None)?;
         if let Some(origin) = origin {

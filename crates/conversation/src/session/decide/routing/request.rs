@@ -74,7 +74,7 @@ impl Session {
         let current = requirements(rules.center, rules.service, queue);
         let default = Requirements::default();
         let stored = self.line.requirements.as_deref().unwrap_or(&default);
-        !rules.has_level(3) || (stored.weight == current.weight && stored.tiers == current.tiers)
+        stored.weight == current.weight && stored.tiers == current.tiers
     }
 
     fn stored_preference(&self) -> Option<&Preference> {
@@ -98,9 +98,6 @@ impl<'a> DecisionBuilder<'a> {
         since: Time,
         prefer: Option<Preference>,
     ) -> EventKind {
-        if !self.rules.has_level(3) {
-            return EventKind::Queued { queue, priority, since, requirements: None };
-        }
         let mut request = requirements(self.rules.center, self.rules.service, &queue);
         if let Some((step, configured)) = self.queue_step(&queue).zip(self.rules.center.queues.get(&queue)) {
             let skills = step.skills.as_ref().map(|levels| self.skill_levels(levels));

@@ -93,7 +93,7 @@ impl DecisionBuilder<'_> {
             agent: agent.clone(),
             queue: queue.to_owned(),
             deadline,
-            reasons: terms.reasons.clone().filter(|reasons| reasons.fit_level(self.rules.center.level)),
+            reasons: terms.reasons.clone(),
         };
         self.system(Audience::Staff, what);
         ReservationReply::Held

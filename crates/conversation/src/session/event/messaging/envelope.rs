@@ -7,9 +7,6 @@ use super::CHANNEL_OPAQUE_BYTES;
 use crate::session::event::{EventKind, Notice};
 use crate::session::input::Act;
 
-/// The storage level of envelopes and personal signatures.
-pub const ENVELOPE_LEVEL: u32 = 6;
-
 /// The headers of an email, on its first event. The lists hold addresses, separated by commas.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
 pub struct Envelope {

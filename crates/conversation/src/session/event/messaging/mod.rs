@@ -38,6 +38,3 @@ macro_rules! messaging_event {
     };
 }
 pub use messaging_event;
-
-/// The storage level of everything in this module.
-pub const MESSAGING_LEVEL: u32 = 3;

@@ -92,7 +92,7 @@ pub struct StartOnChannel {
     /// Whether the initial data comes from a listed conversation. The system then counts as the creator.
     #[peer(100)]
     pub is_follow_up: bool,
-    /// Needs level 6. It replaces `rich`.
+    /// Replaces `rich`.
     #[peer(170)]
     pub email: Option<Box<WholeEmail>>,
 }

@@ -45,8 +45,7 @@ pub(crate) struct PendingTags {
 }
 
 impl Session {
-    /// The event that a result of the contact directory must cover, if the session needs one. The caller
-    /// checks the storage level.
+    /// The event that a result of the contact directory must cover, if the session needs one.
     #[must_use]
     pub fn pending_identification(&self) -> Option<Seq> {
         let tags = self.contact.pending_tags.as_ref().map(|tags| tags.seq);

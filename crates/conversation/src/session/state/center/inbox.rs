@@ -84,6 +84,9 @@ pub(crate) struct InboxState {
     /// The rules that act when it enters the inbox, unless a bot gets it first.
     #[store(13, default)]
     pub(crate) deferred_rules: Vec<String>,
+    /// Whether staff have left it unassigned in a queue. Only an escalation then moves it.
+    #[store(20, level = 7)]
+    pub(crate) is_returned: bool,
 }
 
 not_redacted!(Mark, Inbox, Mentioned);

@@ -7,4 +7,7 @@ pub(crate) struct TagState {
     /// In the order in which they were added.
     #[store(1)]
     pub(crate) names: Vec<String>,
+    /// The tags that staff removed most recently. No rule adds them again.
+    #[store(2, level = 7)]
+    pub(crate) rejected: Vec<String>,
 }

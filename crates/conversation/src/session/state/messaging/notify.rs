@@ -9,6 +9,10 @@ use crate::session::event::{DeliveryTarget, TargetId, TargetKind};
 
 /// Milliseconds between two resume emails.
 const EMAIL_INTERVAL: u64 = 15 * 60_000;
+/// The same before the second one, because a reply often has several messages.
+const SECOND_EMAIL_AFTER: u64 = 60_000;
+/// Milliseconds for which an email waits for the rest of a reply that has only begun.
+pub(crate) const OPENING_HELD_FOR: u64 = 120_000;
 /// Resume emails until the customer returns.
 const EMAILS_MAX: u32 = 5;
 /// In a push target's details: it receives each chat event instead of a notification.
@@ -71,6 +75,9 @@ pub(crate) struct Emails {
     pub(crate) skips_wait: bool,
     #[store(6)]
     pub(crate) target: TargetId,
+    /// Set while an agent's latest message only opens their reply, as "Hello Tina," does.
+    #[store(7, level = 7)]
+    pub(crate) held_until: Option<Time>,
 }
 
 impl DeliveryTarget {
@@ -127,7 +134,10 @@ impl Session {
             self.messaging.notify.email.as_deref().filter(|_| state.target.kind == TargetKind::Email);
         match emails {
             Some(emails) if emails.count >= EMAILS_MAX || self.has_email_bounced() => None,
-            Some(Emails { last_at: Some(at), skips_wait: false, .. }) => Some(at.plus(EMAIL_INTERVAL)),
+            Some(emails) if !emails.skips_wait => {
+                let interval = if emails.count == 1 { SECOND_EMAIL_AFTER } else { EMAIL_INTERVAL };
+                emails.last_at.map(|at| at.plus(interval)).max(emails.held_until).or(Some(Time(0)))
+            }
             Some(_) | None => Some(Time(0)),
         }
     }

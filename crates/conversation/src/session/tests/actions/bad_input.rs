@@ -14,7 +14,7 @@ fn an_invalid_proposal_sends_nothing_and_the_bot_gets_the_mistake() {
         ("refund", "{\"order\": ", "must be a JSON object"),
         ("refund", "{}", "'order'"),
         ("refund", r#"{"order": 7}"#, "arguments/order: want string"),
-        ("refund", r#"{"order": "A7", "amount": 987}"#, "arguments/amount: violates `maximum`"),
+        ("refund", r#"{"order": "A7", "amount": 987}"#, "arguments/amount: must be at most"),
         ("refund", r#"{"order": "A7", "customer": "bob"}"#, "`customer` is supplied by the system"),
         ("refund", r#"{"order": "A7", "Customer": "bob"}"#, "unknown argument"),
         ("refund", &long, "at most 8192 bytes"),

@@ -101,7 +101,6 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         seq: Seq,
     ) -> Result<(), Refusal> {
-        self.require_collaboration_level()?;
         if matches!(caller.rank, Rank::Customer | Rank::Bot) {
             return Err(Refusal::NotAllowed);
         }

@@ -24,7 +24,6 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         consult: &Consult,
     ) -> Result<(), Refusal> {
-        self.require_collaboration_level()?;
         self.assignment_for(caller)?;
         if !self.state.has_host() || self.state.inbox().is_some() {
             return Err(Refusal::NotAssigned);
