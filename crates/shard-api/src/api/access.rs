@@ -54,10 +54,6 @@ pub trait Accounts {
 
     /// The stored nickname and groups of a single sign-on user.
     fn person(&self, agent: &AgentId) -> Option<holdfast_config::center::Person>;
-
-    /// Whether every node runs a release that supports this storage level, even if the cluster has not been
-    /// raised to that level yet.
-    fn all_nodes_support(&self, level: u32) -> bool;
 }
 
 /// A password that an agent chose in place of the configured one.

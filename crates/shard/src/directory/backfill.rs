@@ -19,9 +19,8 @@ use holdfast_store::store::rows::{Mutation, Slice, Table};
 
 use super::{Attempt, Directory, IN_FLIGHT};
 
-/// Milliseconds for which other nodes may still create records below level 3 after this one has seen the
-/// raise.
-const RAISE_SPREADS: u64 = 5_000;
+/// Milliseconds for which other nodes may still create records under the previous configuration.
+const CHANGE_SPREADS: u64 = 5_000;
 /// Records between two writes of the progress.
 const PAGE: usize = 128;
 /// Records that are processed at once.
@@ -42,16 +41,6 @@ impl Drop for Running {
 }
 
 impl Directory {
-    pub(super) async fn level_reached(&self, level: u32) {
-        loop {
-            let version = self.services.centers.current().version;
-            if self.services.centers.current().level >= level {
-                break;
-            }
-            self.services.centers.renewed(version).await;
-        }
-    }
-
     /// Waits while the directory or the store is busy.
     pub(super) async fn yield_to_requests(&self) {
         while self.in_flight.load(Ordering::Relaxed) >= BUSY || self.services.rows.admits().is_some() {
@@ -59,9 +48,8 @@ impl Directory {
         }
     }
 
-    /// Waits for level 3, and then runs the backfill to its end, and again whenever a phone region is added.
+    /// Runs the backfill to its end, and again whenever a phone region is added.
     pub(super) async fn backfill(&self) {
-        self.level_reached(holdfast_conversation::contact::LEVEL).await;
         loop {
             let regions = self.phone_regions();
             while let Err(error) = self.resume_backfill(&regions).await {
@@ -79,47 +67,47 @@ impl Directory {
     }
 
     /// The configured regions, as [`Backfill::phone_regions`] stores them.
-    fn phone_regions(&self) -> Option<String> {
+    fn phone_regions(&self) -> String {
         let center = self.services.centers.current();
         let regions: Vec<&str> = center.phone_regions().into_iter().flatten().collect();
-        self.tracks_sources().then(|| regions.join(","))
+        regions.join(",")
     }
 
     /// A pass over the records of earlier configurations that has not begun.
-    fn new_pass(&self, phone_regions: Option<String>) -> Backfill {
+    fn new_pass(&self, phone_regions: &str) -> Backfill {
         let config = self.services.centers.current().version;
         Backfill {
             stamp: 0,
             config,
-            until: self.services.runtime.now().plus(RAISE_SPREADS),
+            until: self.services.runtime.now().plus(CHANGE_SPREADS),
             reached: FIRST_RECORD,
             last: None,
             records: 0,
-            // A store whose first configuration has level 3 holds no earlier records.
+            // A store with only one configuration holds no earlier records.
             is_finished: config <= 1,
-            phone_regions,
+            phone_regions: Some(phone_regions.to_owned()),
             is_repeat: false,
         }
     }
 
-    async fn resume_backfill(&self, regions: &Option<String>) -> Attempt<()> {
+    async fn resume_backfill(&self, regions: &str) -> Attempt<()> {
         let mut progress = match self.services.contacts().backfill().await? {
             Some(progress) => progress,
             None => {
-                let mut progress = self.new_pass(regions.clone());
+                let mut progress = self.new_pass(regions);
                 self.store_progress(&mut progress).await?;
                 progress
             }
         };
         self.finish_pass(&mut progress).await?;
-        let Some(current) = regions.as_deref().filter(|_| *regions != progress.phone_regions) else {
+        if progress.phone_regions.as_deref() == Some(regions) {
             return Ok(());
-        };
-        let known = progress.phone_regions.as_deref().unwrap_or(current);
-        if current.split(',').any(|region| !known.contains(region)) {
-            progress = Backfill { stamp: progress.stamp, is_repeat: true, ..self.new_pass(None) };
         }
-        progress.phone_regions.clone_from(regions);
+        let known = progress.phone_regions.as_deref().unwrap_or(regions);
+        if regions.split(',').any(|region| !known.contains(region)) {
+            progress = Backfill { stamp: progress.stamp, is_repeat: true, ..self.new_pass(regions) };
+        }
+        progress.phone_regions = Some(regions.to_owned());
         self.store_progress(&mut progress).await?;
         self.finish_pass(&mut progress).await
     }
@@ -132,7 +120,7 @@ impl Directory {
         let _running = Running;
         tracing::info!(count = progress.records, "the contact backfill is linking earlier records");
         while self.backfill_page(progress).await? {}
-        let left = progress.until.since(runtime.now()).min(RAISE_SPREADS);
+        let left = progress.until.since(runtime.now()).min(CHANGE_SPREADS);
         runtime.sleep(Duration::from_millis(left)).await;
         while self.backfill_page(progress).await? {}
         progress.is_finished = true;

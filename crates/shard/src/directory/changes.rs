@@ -73,7 +73,7 @@ impl Directory {
         if let Change::Relink { conversation, .. } = &mut change {
             (conversation.identifiers, conversation.name) = (Vec::new(), None);
         }
-        // Earlier releases did not send it, and a retry may cross an upgrade.
+        // The stored hashes leave out the conversation.
         if let Change::Edit { edit, .. } = &mut change {
             edit.through = None;
         }
@@ -198,10 +198,8 @@ impl Directory {
             let stored = self.store_profile(current.get(&profile.id), profile).await?;
             current.insert(stored.id, stored);
         }
-        if self.tracks_sources() {
-            for profile in merge::with_new_hints(&current) {
-                self.store_profile(current.get(&profile.id), profile).await?;
-            }
+        for profile in merge::with_new_hints(&current) {
+            self.store_profile(current.get(&profile.id), profile).await?;
         }
         let version =
             current.get(&contacts[0].id()).map_or(contacts[0].version(), |survivor| survivor.version);

@@ -53,7 +53,7 @@ impl Directory {
         version: u64,
         change: &Edit,
     ) -> Attempt<u64> {
-        if change.remove_identifiers.is_empty() || !self.tracks_sources() {
+        if change.remove_identifiers.is_empty() {
             return Ok(version);
         }
         let reader = self.services.contacts();

@@ -130,8 +130,7 @@ impl Directory {
             if previous.id() != before.id() {
                 taken.leave_with(&remainder);
             }
-            // Without tracked sources, a second move could not transfer these values again.
-            withdrawn = if self.tracks_sources() { taken } else { withdrawn };
+            withdrawn = taken;
             left = Some((previous, remainder));
         }
         after.update(target, |profile| {

@@ -3,7 +3,7 @@
 
 use holdfast_base::types::{ContactId, SessionId, Time};
 use holdfast_conversation::contact::import::{ContactImport, ContactImported, ProfileImport};
-use holdfast_conversation::contact::{Item, Link, Note, scope};
+use holdfast_conversation::contact::{Item, Link, scope};
 use holdfast_store::store::contacts::rows;
 
 use super::{Attempt, Directory};
@@ -33,11 +33,7 @@ impl Directory {
             let incomplete = import.profile_over(stored.as_ref(), false);
             stored = Some(self.store_profile_as_of(stored.as_ref(), incomplete, changed).await?);
             self.write(import.deleted.iter().map(|note| rows::delete_note(id, note.id)).collect()).await;
-            let storable = |note: &Note| Note {
-                conversation: note.conversation.filter(|_| self.tracks_sources()),
-                ..note.clone()
-            };
-            self.write(import.notes.iter().map(|note| rows::put_note(id, &storable(note))).collect()).await;
+            self.write(import.notes.iter().map(|note| rows::put_note(id, note)).collect()).await;
         }
         if import.is_last {
             let complete = import.profile_over(stored.as_ref(), true);

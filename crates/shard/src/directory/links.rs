@@ -60,7 +60,7 @@ impl Directory {
             link.verified && conversation.identifiers.iter().any(|it| it.kind == IdentifierKind::Identity);
         let center = self.services.centers.current();
         if !is_signed && request.author.as_ref().is_some_and(|author| scope::is_agent(&center, author)) {
-            result.withhold(self.tracks_sources());
+            result.withhold();
         }
         Ok(result)
     }
@@ -157,7 +157,7 @@ impl Directory {
         let mut verified = link.verified;
         let is_read_only = scope::is_read_only(&self.services.centers.current(), &conversation.unit, &before);
         after.update(link.contact, |profile| {
-            verified |= self.tracks_sources() && profile.admits(&conversation.identifiers);
+            verified |= profile.admits(&conversation.identifiers);
             if is_read_only {
                 return profile.add_year(conversation.started);
             }
@@ -232,7 +232,7 @@ impl Directory {
     /// Whether the customer is verified, either through a verified link to the contact, or through a verified
     /// identifier, which gives access only to their own conversations.
     fn is_verified(&self, visit: &Visit) -> bool {
-        visit.verified || self.tracks_sources() && visit.supplied.proofs().next().is_some()
+        visit.verified || visit.supplied.proofs().next().is_some()
     }
 
     /// What a verified customer's flow may see. `served` holds earlier conversations, newest first, and whether
@@ -252,7 +252,7 @@ impl Directory {
             |(_, other): (ContactId, Visit)| other.supplied.proofs().any(|it| visit.supplied.proves(it));
         for (previous, verified) in served {
             if verified && visit.verified
-                || self.tracks_sources() && reader.visit(contact, previous.session).await?.is_some_and(is_own)
+                || reader.visit(contact, previous.session).await?.is_some_and(is_own)
             {
                 return Ok(Some(Disclosure { previous: Some(previous), tags }));
             }

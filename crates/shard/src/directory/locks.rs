@@ -32,13 +32,6 @@ impl Locks {
         Self((0..STRIPES).map(|_| Mutex::new(())).collect())
     }
 
-    /// Waits until every lock that is held now has been released.
-    pub(super) async fn drain(&self) {
-        for stripe in &self.0 {
-            drop(stripe.lock().await);
-        }
-    }
-
     async fn lock(&self, keys: &BTreeSet<[u8; 16]>) -> Guard<'_> {
         let stripe = |key: &[u8; 16]| (xxhash_rust::xxh3::xxh3_64(key) % STRIPES) as usize;
         let stripes: BTreeSet<usize> = keys.iter().map(stripe).collect();

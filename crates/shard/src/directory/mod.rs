@@ -46,9 +46,7 @@ use std::task::Poll;
 use futures_util::future::join3;
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use holdfast_base::types::ContactId;
-use holdfast_conversation::contact::{
-    ContactErased, ContactError, ContactRequest, LEVEL, Outcome, provenance,
-};
+use holdfast_conversation::contact::{ContactErased, ContactError, ContactRequest, Outcome};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::contacts::ToDirectory;
 use holdfast_store::runtime::mpsc;
@@ -175,13 +173,6 @@ impl Directory {
     }
 
     async fn perform(&self, request: &ContactRequest) -> Attempt<Outcome> {
-        if !self.has_level() {
-            // The caller's node may have loaded the configuration that raised the level before this one.
-            self.services.look_for_center().await;
-            if !self.has_level() {
-                return Err(ContactError::LevelTooLow.into());
-            }
-        }
         match request {
             ContactRequest::Identify(identify) => self.identify(identify).await.map(Outcome::Identified),
             ContactRequest::Import(import) => self.import(import).await.map(Outcome::Imported),
@@ -197,14 +188,6 @@ impl Directory {
             }
             ContactRequest::Erase(erasure) => self.erase_contact(erasure).await.map(Outcome::Erased),
         }
-    }
-
-    fn has_level(&self) -> bool {
-        self.services.centers.current().level >= LEVEL
-    }
-
-    fn tracks_sources(&self) -> bool {
-        self.services.centers.current().level >= provenance::LEVEL
     }
 
     /// The next position in the order of decisions. The caller holds the locks of its decision.

@@ -1,4 +1,4 @@
-//! Maintains the rows that find contacts by prefix, and writes those of the profiles from below their level.
+//! Maintains the rows that find contacts by prefix, and writes those of the profiles from below level 4.
 
 use std::time::Duration;
 
@@ -6,7 +6,7 @@ use futures_util::future::try_join_all;
 use holdfast_base::limits;
 use holdfast_base::types::{ContactId, Time};
 use holdfast_conversation::contact::Profile;
-use holdfast_store::store::contacts::prefixes::{LEVEL, Progress};
+use holdfast_store::store::contacts::prefixes::Progress;
 use holdfast_store::store::rows::Mutation;
 
 use super::{Attempt, Directory};
@@ -24,7 +24,7 @@ impl Directory {
         let is_earlier = stored.is_some_and(|stored| self.is_earlier(stored.stamp));
         let is_same =
             stored.is_some_and(|old| old.names == after.names && old.identifiers == after.identifiers);
-        if self.services.centers.current().level < LEVEL || (is_same && !is_earlier) {
+        if is_same && !is_earlier {
             return (Vec::new(), Vec::new());
         }
         let hasher = &self.services.hasher;
@@ -34,9 +34,8 @@ impl Directory {
         (added.collect(), old.difference(&new).map(|row| row.delete(after.stamp)).collect())
     }
 
-    /// Waits for the level, and then indexes every earlier profile.
+    /// Indexes every earlier profile.
     pub(super) async fn backfill_prefixes(&self) {
-        self.level_reached(LEVEL).await;
         while let Err(error) = self.resume_prefixes().await {
             tracing::warn!(error = %error, "indexing the contacts failed; retrying");
             self.services.runtime.sleep(Duration::from_millis(limits::REWRITE_MAX)).await;
@@ -44,7 +43,7 @@ impl Directory {
     }
 
     async fn resume_prefixes(&self) -> Attempt<()> {
-        // A store whose first configuration has the level holds no earlier profiles.
+        // A store with only one configuration holds no earlier profiles.
         let is_new = self.services.centers.current().version <= 1;
         let mut progress = self.services.contacts().prefix_progress().await?;
         if progress.is_finished() {
@@ -53,9 +52,6 @@ impl Directory {
         if is_new {
             return self.store_prefix_progress(&mut progress, Progress::BUCKETS).await;
         }
-        // A request that began below the level may still be storing a profile.
-        self.subjects.drain().await;
-        self.contacts.drain().await;
         let done = progress.buckets;
         for bucket in (0..=u8::MAX).filter(move |bucket| u64::from(*bucket) >= done).collect::<Vec<_>>() {
             if self.index_bucket(bucket).await? > AT_ONCE || bucket == u8::MAX {

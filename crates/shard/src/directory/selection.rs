@@ -66,7 +66,7 @@ impl Directory {
         let ranked = conversation.map(|_| matching::ranked(identifiers, &candidates));
         let identifiers = ranked.as_deref().unwrap_or(identifiers);
         let mut found = matching::select_in(&[scope.unit.to_owned()], identifiers, &candidates);
-        if self.tracks_sources() && !found.is_some_and(|found| found.verified) {
+        if !found.is_some_and(|found| found.verified) {
             found = disclosure::opened(identifiers, &candidates).or(found);
         }
         let (mut after, profile, verified) = match (found, identifiers.first()) {
@@ -85,20 +85,14 @@ impl Directory {
         let before = found.map(|found| found.contact);
         let decision = Decision { position: self.next_decision(), verified, created: before.is_none() };
         match conversation {
-            Some(conversation) if self.tracks_sources() => {
+            Some(conversation) => {
                 let visit = Visit { session: conversation.session, verified, supplied };
                 after.update(profile, |profile| profile.contribute(&visit));
             }
             None if before.is_some() && !scope.adds_identifiers() => {}
-            None if self.tracks_sources() => {
+            None => {
                 matching::absorb(&mut after, profile, identifiers, verified);
                 after.record_lookup(before, identifiers);
-            }
-            Some(_) | None => {
-                matching::absorb(&mut after, profile, identifiers, verified);
-                after.update(profile, |profile| {
-                    profile.add_name(conversation.and_then(|it| it.name.as_deref()))
-                });
             }
         }
         after.update(profile, |profile| fill(profile, decision.created));

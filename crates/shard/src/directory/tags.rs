@@ -19,11 +19,7 @@ impl Directory {
         let (_guard, [before]) = self.lock_contacts([id]).await?;
         let mut after = before.clone();
         if before.applied(request.id).is_none() {
-            if self.tracks_sources() {
-                after.change_tags_for(id, visit, tags);
-            } else {
-                edit::change_tags(&mut after, tags);
-            }
+            after.change_tags_for(id, visit, tags);
             after.update(before.id(), |survivor| survivor.remember(request));
         }
         self.store(Some(&before), after).await
@@ -32,9 +28,6 @@ impl Directory {
     /// A locked contact after an edit, with the sources of what the edit adds.
     pub(super) async fn edited(&self, before: &Contact, version: u64, change: &Edit) -> Attempt<Contact> {
         let validated = edit::apply(before, version, change)?;
-        if !self.tracks_sources() {
-            return Ok(validated);
-        }
         let through = match change.through {
             Some(session) => self.services.contacts().visit(before, session).await?,
             None => None,

@@ -70,15 +70,7 @@ impl Directory {
         let is_earlier = stored.is_some_and(|stored| self.is_earlier(stored.stamp));
         after.stamp = stored.map_or(0, |stored| stored.stamp);
         after.prune_sources();
-        // Stored sources show that another node has already loaded level 4.
-        let has_sources =
-            stored.is_some_and(|stored| !stored.sources.is_empty() || !stored.tag_sources.is_empty());
-        if !self.tracks_sources() && !has_sources {
-            (after.sources, after.tag_sources, after.attribute_sources) =
-                (Vec::new(), Vec::new(), Vec::new());
-            after.replaced.clear();
-            after.merged_with.clear();
-        } else if let Some(stored) = stored.filter(|stored| **stored != after) {
+        if let Some(stored) = stored.filter(|stored| **stored != after) {
             after.adopt_sources(stored);
         }
         let is_changed = before != Some(&after);
@@ -132,9 +124,6 @@ impl Directory {
     /// replaces.
     pub(super) async fn store_link(&self, conversation: &Conversation, mut link: Link) -> Attempt<Link> {
         link.stamp = self.next_stamp(link.stamp)?;
-        if !self.tracks_sources() {
-            (link.supplied, link.first, link.reply_address) = (None, None, None);
-        }
         self.write(vec![rows::put_conversation(conversation, &link)]).await;
         self.write(vec![rows::put_link(conversation.session, &link)]).await;
         Ok(link)

@@ -209,8 +209,7 @@ impl MatchmakerTask {
     }
 
     fn send_proposal(&mut self, proposal: Proposal, now: Time) {
-        let mut terms = proposal.terms();
-        terms.reasons.take_if(|_| self.centers.current().level < 3);
+        let terms = proposal.terms();
         let Proposal { reservation, session, agent, queue, deadline, .. } = proposal;
         let deadline = deadline.moved(self.runtime.now().ahead_of(self.steady.now()));
         let input = AgentInput::Reserve { reservation, session, queue, deadline, terms };
@@ -235,10 +234,9 @@ impl MatchmakerTask {
         self.queue_stats.set(queues);
     }
 
-    /// Sends positions and estimated waits to the owners of waiting sessions, for their flows. Below level 3
-    /// no flow can use them, and an owner may not know the message.
+    /// Sends positions and estimated waits to the owners of waiting sessions, for their flows.
     fn send_estimates(&mut self, now: Time) {
-        if now < self.next_estimates || self.centers.current().level < 3 {
+        if now < self.next_estimates {
             return;
         }
         self.next_estimates = now.plus(ESTIMATE_EVERY);

@@ -9,7 +9,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{AgentId, MessageId, Time};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::Head;
-use holdfast_conversation::session::event::{Actor, INBOX_LEVEL};
+use holdfast_conversation::session::event::Actor;
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::api::parking::Paging;
@@ -31,8 +31,7 @@ impl MaintenanceJob for AbsentAssignees {
             loop {
                 services.centers.changed(&before).await;
                 let current = services.centers.current();
-                let all = before.agents.keys().chain(current.agents.keys());
-                let agents: BTreeSet<&AgentId> = all.filter(|_| current.level >= INBOX_LEVEL).collect();
+                let agents: BTreeSet<&AgentId> = before.agents.keys().chain(current.agents.keys()).collect();
                 for agent in agents {
                     let units = left_units(agent, &before, &current, services.runtime.now());
                     release(&services, agent, &units).await;

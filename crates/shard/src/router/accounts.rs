@@ -93,7 +93,4 @@ for_node_routers!(impl Accounts for Router {
         self.services().centers.person(agent)
     }
 
-    fn all_nodes_support(&self, level: u32) -> bool {
-        self.services().levels.is_supported(level)
-    }
 });

@@ -49,7 +49,6 @@ pub async fn other_overviews(search: &OwnerSearch, request: &Bytes) -> Overview 
     for answer in join_all(search.owners.others().into_iter().map(ask)).await {
         match answer {
             Ok(overview) => all = all.with(overview),
-            // A node of an earlier release does not support this request.
             Err(node) => {
                 silent.insert(node);
             }

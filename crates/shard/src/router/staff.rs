@@ -9,7 +9,6 @@ use holdfast_base::types::{AgentId, SessionId, Time, WorkbinId};
 use holdfast_config::center::version::{Provenance, VersionInfo, VersionSource};
 use holdfast_config::center::{Center, Person};
 use holdfast_conversation::agent::event::AgentEvent;
-use holdfast_conversation::session::event::INBOX_LEVEL;
 use holdfast_shard_api::api::background::erasure::{Eraser, ErasurePorts};
 use holdfast_shard_api::api::background::{Background, JournalSource, MaintenanceJob, RecordFilter};
 use holdfast_shard_api::api::backlog::UnitBacklog;
@@ -223,8 +222,7 @@ for_node_routers!(impl ParkingLists for Router {
         paging: Paging,
     ) -> Wait<Result<RecordPage, RequestError>> {
         let reader = self.services().lists();
-        let mine = (reader.level >= INBOX_LEVEL).then_some(List::Mine(agent));
-        let lists: Vec<_> = mine.into_iter().chain(workbin.map(List::Workbin)).collect();
+        let lists: Vec<_> = std::iter::once(List::Mine(agent)).chain(workbin.map(List::Workbin)).collect();
         Box::pin(async move { reader.merged_page(&lists, &units, &paging).await })
     }
 

@@ -81,7 +81,7 @@ pub struct NodeServices {
     pub secret: [u8; 32],
     /// Computes keyed hashes, with a key that is derived from `secret`.
     pub hasher: Hasher,
-    /// Chooses the partitions for new entries of monthly lists, from storage level 3 on.
+    /// Chooses the partitions for new entries of monthly lists.
     pub list_writer: Arc<ListWriter>,
     /// The earliest month for which the record lists have entries.
     pub first_month: Arc<FirstMonth>,

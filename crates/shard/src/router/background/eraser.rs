@@ -94,7 +94,6 @@ impl NodeEraser {
             match self.ask_directory(ContactRequest::Unlink(session)).await {
                 Ok(_) => {}
                 Err(DirectoryError::Request(error)) => return Err(error),
-                // The directory's node has not loaded level 3 yet.
                 Err(DirectoryError::Rejected(_)) => return Err(RequestError::Unknown),
             }
         }

@@ -6,7 +6,7 @@ use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::Refusal;
 use holdfast_conversation::session::email;
-use holdfast_conversation::session::event::{Actor, CORRECTIONS_LEVEL, Correction, LinkKind, Linked};
+use holdfast_conversation::session::event::{Actor, Correction, LinkKind, Linked};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::messaging::inbound::Acknowledged;
 use holdfast_shard_api::api::request::Request;
@@ -84,10 +84,7 @@ impl Inbox {
             return Ok(UNMATCHED);
         }
         let acknowledged = self.store_with(forward, forward.session, message.clone()).await?;
-        // An owner of an older release cannot start a conversation with a note.
-        let may_start =
-            self.node.levels.is_supported(CORRECTIONS_LEVEL) && !message.event.is_automatic_reply();
-        if acknowledged != UNMATCHED || !may_start {
+        if acknowledged != UNMATCHED || message.event.is_automatic_reply() {
             return Ok(acknowledged);
         }
         let mut first = redirected_note(message.clone(), forward.session);
@@ -122,9 +119,6 @@ impl Inbox {
         answered: SessionId,
         id: &MessageId,
     ) -> Result<(), RequestError> {
-        if self.node.centers.current().level < CORRECTIONS_LEVEL {
-            return Ok(());
-        }
         let link = Linked { session: answered, kind: LinkKind::ForwardAnswered, waiting_since: None };
         let id = MessageId(format!("answer {}", id.0));
         let act = Act::Correct(Correction::Link(link));

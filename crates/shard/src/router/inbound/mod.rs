@@ -31,7 +31,7 @@ use holdfast_base::types::SessionId;
 use holdfast_config::center::messaging::ChannelKind;
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::Refusal;
-use holdfast_conversation::session::event::{MESSAGING_LEVEL, SendHistory};
+use holdfast_conversation::session::event::SendHistory;
 use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, AddressFlags, Block, ChannelInbox, DropReason, InboundEvent, InboundKind, NextConversation,
     SpamStatus, ThreadState,
@@ -197,9 +197,6 @@ impl Inbox {
     fn new(router: &impl NodeRouter, name: &str) -> Result<Self, Refusal> {
         let node = router.services().clone();
         let center = router.center();
-        if center.level < MESSAGING_LEVEL {
-            return Err(Refusal::LevelTooLow { required: MESSAGING_LEVEL });
-        }
         let channel = center.configured_channel(name).ok_or(Refusal::NoChannel)?;
         let unit = center.services.get(&channel.service).ok_or(Refusal::NoChannel)?.unit.clone();
         let book = AddressBook::new(node.rows.clone(), node.hasher.clone());

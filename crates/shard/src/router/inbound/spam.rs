@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use holdfast_config::center::messaging::ChannelKind;
 use holdfast_conversation::session::email;
-use holdfast_conversation::session::event::CORRECTIONS_LEVEL;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::SpamStatus;
 use holdfast_shard_api::history::related::Relation;
@@ -13,17 +12,13 @@ use holdfast_store::store::addresses::SpamMark;
 use super::Inbox;
 
 impl Inbox {
-    fn has_spam_marks(&self) -> bool {
-        self.kind == ChannelKind::Email && self.node.centers.current().level >= CORRECTIONS_LEVEL
-    }
-
     /// A conversation that is still open gets its replies, whatever staff thought of another one.
     pub(super) async fn spam_status(
         mut self,
         addresses: &[String],
         facts: &BTreeMap<String, String>,
     ) -> Result<SpamStatus, RequestError> {
-        let Some(address) = addresses.first().filter(|_| self.has_spam_marks()) else {
+        let Some(address) = addresses.first().filter(|_| self.kind == ChannelKind::Email) else {
             return Ok(SpamStatus::NeverMarked);
         };
         let Some(mark) = self.book.spam_mark(&self.channel, address).await? else {
@@ -47,7 +42,7 @@ impl Inbox {
     }
 
     pub(super) async fn clear_spam_mark(&self, address: &str) -> Result<(), RequestError> {
-        if self.has_spam_marks() {
+        if self.kind == ChannelKind::Email {
             let mark = SpamMark { at: self.node.runtime.now(), is_cleared: true };
             self.book.set_spam_mark(&self.channel, address, mark).await?;
         }

@@ -6,9 +6,9 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use holdfast_base::codec::{Row, Store};
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_conversation::session::event::{Event, EventKind, MESSAGING_LEVEL, MessageRedacted};
+use holdfast_conversation::session::event::{Event, EventKind, MessageRedacted};
 use holdfast_conversation::session::input::{Act, ActRequest, Input};
-use holdfast_conversation::session::redaction::{FIELD_LEVEL, Redactions};
+use holdfast_conversation::session::redaction::Redactions;
 use holdfast_conversation::session::{Presence, Refusal, Session};
 use holdfast_shard_api::api::messages::{Reply, ToSession};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
@@ -19,6 +19,7 @@ use holdfast_store::store::codec;
 use holdfast_store::store::journal::record::{RecordHead, rewrite_part};
 use holdfast_store::store::rows::Mutation;
 
+use super::feed::journal_change;
 use super::store;
 use crate::worker::append::record_metrics;
 use crate::worker::journal::{Journals, PendingInput};
@@ -148,9 +149,6 @@ impl Worker {
         amendment: &mut Amendment,
         finding: Finding,
     ) -> Result<(Writes, Receipt), RequestError> {
-        if self.center.level < changes::LEVEL {
-            return Err(Refusal::LevelTooLow { required: MESSAGING_LEVEL }.into());
-        }
         let id = JournalId::Session(amendment.session.id());
         let before = amendment.session.head();
         let first_part = amendment.head.rewrite(&id, self.stamps.draw());
@@ -164,8 +162,7 @@ impl Worker {
                 .decide_late(amendment)
                 .map(|(events, masked)| amendment.append(&events, masked, stamp))?,
         };
-        let change = self.change(&id, (amendment.head.last, state), amendment.session.unit());
-        let change = change.ok_or(Refusal::LevelTooLow { required: MESSAGING_LEVEL })?;
+        let change = journal_change(&id, (amendment.head.last, state), amendment.session.unit());
         let listing = self.amended_rows(&before, amendment.session.head());
         let (_, listed) = self.list_row(&id);
         let places = self.listing.begin_end(&id);
@@ -220,9 +217,6 @@ impl Amendment {
         let Self { session, head, who, request, .. } = self;
         let duplicate = if let Act::Redact { redaction, .. } = &request.act {
             redaction.check(&who.by)?;
-            if redaction.field.is_some() && shared.centers.current().level < FIELD_LEVEL {
-                return Err(Refusal::LevelTooLow { required: FIELD_LEVEL }.into());
-            }
             return redacted_parts(shared, session.id(), head, redaction, stamp).await;
         } else if let Act::ReceiveChannelEvent(event) = &mut request.act {
             channel::search_record(shared, (session, head.parts), (&request.id, event)).await?

@@ -47,6 +47,11 @@ impl FeedStatus {
     }
 }
 
+/// The change to announce. The write sets its time.
+pub(super) fn journal_change(id: &JournalId, (seq, state): (Seq, ChangeState), unit: &str) -> Change {
+    Change { at: Time(0), subject: Subject::Journal(id.clone()), seq, state, unit: unit.to_owned() }
+}
+
 impl Worker {
     /// The status of a replayed journal. One that is not on the active list was announced before it became
     /// dormant, so loading it writes no row.
@@ -56,27 +61,10 @@ impl Worker {
         FeedStatus { covered, next: NextRow::Unneeded }
     }
 
-    /// The change to announce; `None` below the feed's level. The write sets its time.
-    pub(super) fn change(
-        &self,
-        id: &JournalId,
-        (seq, state): (Seq, ChangeState),
-        unit: &str,
-    ) -> Option<Change> {
-        (self.center.level >= changes::LEVEL).then(|| Change {
-            at: Time(0),
-            subject: Subject::Journal(id.clone()),
-            seq,
-            state,
-            unit: unit.to_owned(),
-        })
-    }
-
     /// Whether the journal has events that no row covers, or is an agent's open day, whose time passes.
     pub(crate) fn is_unannounced(&self, journal: &OpenJournal) -> bool {
         let is_open_day = matches!(&journal.machine, Machine::Agent(day, _) if day.is_open());
-        self.center.level >= changes::LEVEL
-            && (journal.window.last() > journal.feed.covered || is_open_day)
+        (journal.window.last() > journal.feed.covered || is_open_day)
             && journal.stage != Stage::Archiving
             && !journal.gauge.is_quarantined()
     }
@@ -133,7 +121,7 @@ impl Worker {
             return;
         }
         let unit = session.map_or("", |session| session.unit());
-        let Some(change) = self.change(&journal.id, (seq, ChangeState::Open), unit) else { return };
+        let change = journal_change(&journal.id, (seq, ChangeState::Open), unit);
         journal.feed.next = NextRow::Writing { is_outdated: false };
         let id = journal.id.clone();
         let rows = self.shared.rows.clone();

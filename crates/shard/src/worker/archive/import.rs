@@ -99,7 +99,7 @@ impl Worker {
             .chain(self.shared.first_month.row(self.shared.centers.current().level, head.started))
             .chain(threads::list_imported(&head))
             .chain(workbins::follow_up_rows(&head, self.wall_clock()))
-            .chain(self.hint_rows((&[], false), &workbins::Hint::of(&head)))
+            .chain(workbins::Hint::writes((&[], false), &workbins::Hint::of(&head), self.wall_clock()))
             .chain([record::put_head(id, value.to_vec(), stamp)])
             .collect())
     }

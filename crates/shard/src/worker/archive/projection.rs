@@ -3,9 +3,7 @@
 
 use futures_util::future::OptionFuture;
 use holdfast_base::types::{JournalId, Seq, Time, WorkbinEntry};
-use holdfast_conversation::session::event::{INBOX_LEVEL, WAITING_LEVEL};
 use holdfast_conversation::session::{Head, Session, Undelivered};
-use holdfast_shard_api::history::list_rows::DAYS_LEVEL;
 use holdfast_shard_api::history::records::{index_names, month, undelivered_rows};
 use holdfast_shard_api::history::workbins::{self, Hint};
 use holdfast_store::store::codec::encode_head;
@@ -112,11 +110,11 @@ impl Worker {
         let mut rows = self.stamped_rows(head, &lists, stamp, &[]);
         // Adopted rows may be newer than the previous owner's last write.
         let are_stored = journal.projection.is_stored && journal.projection.stored_lists > 0;
-        rows.extend(self.hint_rows((&journal.projection.hints, are_stored), &hints));
+        rows.extend(Hint::writes((&journal.projection.hints, are_stored), &hints, self.wall_clock()));
         journal.projection.hints = hints.into();
         let entry = workbin_entry(journal);
         let entries = (journal.projection.entry.as_deref(), entry.as_ref());
-        let now = (self.center.level >= DAYS_LEVEL).then(|| self.wall_clock());
+        let now = Some(self.wall_clock());
         rows.extend(workbins::rows(id, entries, now));
         journal.projection.write(journal.window.published(), entry);
         rows
@@ -134,15 +132,8 @@ impl Worker {
     pub(super) fn amended_rows(&mut self, before: &Head, after: Head) -> Vec<Mutation> {
         let lists = self.list_names(&after);
         let stamp = self.stamps.draw_high();
-        let hints = self.hint_rows((&Hint::of(before), true), &Hint::of(&after));
+        let hints = Hint::writes((&Hint::of(before), true), &Hint::of(&after), self.wall_clock());
         [self.stamped_rows(after, &lists, stamp, &before.undelivered), hints].concat()
-    }
-
-    /// See [`Hint::writes`]. A node that has not seen the level yet may already own an inbox conversation.
-    pub(super) fn hint_rows(&self, before: (&[Hint], bool), current: &[Hint]) -> Vec<Mutation> {
-        let has_level = self.shared.centers.current().level >= INBOX_LEVEL
-            || !before.0.iter().chain(current).all(Hint::is_parked);
-        if has_level { Hint::writes(before, current, self.wall_clock()) } else { Vec::new() }
     }
 
     fn head_stamp(&self, head: &Head) -> i64 {
@@ -150,8 +141,7 @@ impl Worker {
     }
 
     fn list_names(&self, head: &Head) -> Vec<String> {
-        let has_level_3 = self.shared.centers.current().level >= holdfast_conversation::contact::LEVEL;
-        index_names(head, has_level_3.then_some(&self.shared.hasher))
+        index_names(head, Some(&self.shared.hasher))
     }
 
     /// The `known` failures are not listed again, because a replay may have removed them from their list.
@@ -163,16 +153,13 @@ impl Worker {
         known: &[Undelivered],
     ) -> Vec<Mutation> {
         let id = JournalId::Session(head.id);
-        head.last_agent.take_if(|_| self.center.level < holdfast_conversation::contact::LEVEL);
-        head.waiting_since.take_if(|_| self.center.level < WAITING_LEVEL);
         let mut rows = vec![record::put_head(&id, encode_head(&head), stamp)];
         let month = month(head.started);
         let level = self.shared.centers.current().level;
-        let has_level_3 = level >= holdfast_conversation::contact::LEVEL;
         rows.extend(lists.iter().map(|name| record::index(name, &month, head.started, &id, 1)));
         head.undelivered.retain(|failure| !known.contains(failure));
         rows.extend(undelivered_rows(&head));
-        let mut rows = if has_level_3 { self.shared.list_writer.place(rows) } else { rows };
+        let mut rows = self.shared.list_writer.place(rows);
         rows.extend(self.shared.first_month.row(level, head.started));
         rows.extend(workbins::follow_up_rows(&head, self.wall_clock()));
         rows

@@ -46,7 +46,7 @@ impl Worker {
         let soon = wake.is_some_and(|at| at < now.plus(limits::DORMANT_AHEAD)) || self.is_retry_near(journal);
         let is_needed = match &journal.machine {
             Machine::Session(session, _) => {
-                !session.effects().is_empty() || self.pending_identification(session).is_some()
+                !session.effects().is_empty() || session.pending_identification().is_some()
             }
             // An agent's journal stays in memory while the agent is signed in, because it sends updates to
             // the matchmaker.

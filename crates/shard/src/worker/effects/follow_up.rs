@@ -6,7 +6,7 @@ use std::time::Duration;
 use holdfast_base::limits;
 use holdfast_base::types::{MessageId, Seq, SessionId, Time};
 use holdfast_conversation::contact::Link;
-use holdfast_conversation::session::event::{Actor, FOLLOW_UP_LEVEL, FollowUpResolved};
+use holdfast_conversation::session::event::{Actor, FollowUpResolved};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{FollowUpReason, Head, Session};
 use holdfast_shard_api::api::RequestError;
@@ -44,7 +44,7 @@ impl Worker {
         let if_new = |(at, seq): (Time, Seq)| (seq > after).then_some(at);
         let in_thread = session.predecessor().zip(session.first_reply().and_then(if_new));
         let answered_at = session.first_verified_answer().and_then(if_new);
-        if self.center.level < FOLLOW_UP_LEVEL || in_thread.is_none() && answered_at.is_none() {
+        if in_thread.is_none() && answered_at.is_none() {
             return;
         }
         let services = self.shared.services.clone();

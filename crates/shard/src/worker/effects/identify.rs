@@ -3,8 +3,7 @@
 use std::time::Duration;
 
 use holdfast_base::limits;
-use holdfast_base::types::{MessageId, Seq};
-use holdfast_conversation::contact::{self, ContactError};
+use holdfast_base::types::MessageId;
 use holdfast_conversation::session::Session;
 use holdfast_conversation::session::event::{Actor, Identified};
 use holdfast_conversation::session::input::Act;
@@ -17,14 +16,9 @@ use crate::worker::journal::{Journals, OpenJournal, PendingInput};
 use crate::worker::{Completion, Key, Worker};
 
 impl Worker {
-    /// The event that the directory's next result must cover, if the session needs one.
-    pub(crate) fn pending_identification(&self, session: &Session) -> Option<Seq> {
-        if self.center.level >= contact::LEVEL { session.pending_identification() } else { None }
-    }
-
     /// Sends the request once its events are published, unless one is in flight.
     pub(super) fn identify(&mut self, journal: &mut OpenJournal) {
-        let Some(covers) = journal.session().and_then(|session| self.pending_identification(session)) else {
+        let Some(covers) = journal.session().and_then(Session::pending_identification) else {
             return;
         };
         if journal.is_identifying || !self.check_published(journal, covers) {
@@ -46,8 +40,7 @@ impl Worker {
                 Err(DirectoryError::Request(RequestError::Unknown))
             } {
                 Ok(result) => Some(Identified::new(result, covers)),
-                // The directory's node may not have loaded the new level yet.
-                Err(DirectoryError::Request(_) | DirectoryError::Rejected(ContactError::LevelTooLow)) => {
+                Err(DirectoryError::Request(_)) => {
                     runtime.sleep(Duration::from_millis(limits::REPEAT_AFTER)).await;
                     None
                 }

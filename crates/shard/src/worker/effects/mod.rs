@@ -221,7 +221,7 @@ impl Worker {
             Machine::Session(session, _) => {
                 let pending = journal.announced
                     || !session.effects().is_empty()
-                    || self.pending_identification(session).is_some();
+                    || session.pending_identification().is_some();
                 pending.then(|| now.plus(limits::REPEAT_AFTER))
             }
             Machine::Agent(day, _) => {

@@ -3,7 +3,7 @@
 //! no wait.
 
 use holdfast_base::types::{MessageId, Seq, SessionId, Time};
-use holdfast_conversation::session::event::{Actor, FollowUpResolved, WAITING_LEVEL};
+use holdfast_conversation::session::event::{Actor, FollowUpResolved};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{Head, Session, return_wait};
 use holdfast_shard_api::api::RequestError;
@@ -23,7 +23,7 @@ struct ReturnedWait {
 impl Worker {
     /// Runs for the events that follow `after`.
     pub(in crate::worker) fn pass_on_wait(&self, session: &Session, after: Seq) {
-        let Some(entry) = session.late_follow_up(after).filter(|_| self.center.level >= WAITING_LEVEL) else {
+        let Some(entry) = session.late_follow_up(after) else {
             return;
         };
         let wait = ReturnedWait {

@@ -58,7 +58,6 @@ impl Worker {
     ) {
         request.shift(self.clock_offset - journal.clock_offset);
         request.is_message = request.consult.is_none()
-            && self.center.level >= 4
             && journal
                 .session()
                 .is_some_and(|it| wait_metrics::waits_as_message(it, &self.center, self.wall_clock()));
@@ -83,7 +82,7 @@ impl Worker {
     /// each time.
     pub(in crate::worker) fn queued_wake(&self, journal: &OpenJournal) -> Option<Time> {
         let (last, _) = journal.sent.get(&NoteTopic::Matchmaker).filter(|_| journal.has_no_work())?;
-        let session = journal.session().filter(|it| self.pending_identification(it).is_none())?;
+        let session = journal.session().filter(|it| it.pending_identification().is_none())?;
         let effects = session.effects();
         let [only] = effects.as_slice() else { return None };
         if !matches!(&only.what, Effect::Seek(request) if request.consult.is_none()) {

@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use holdfast_base::limits;
-use holdfast_conversation::session::event::CORRECTIONS_LEVEL;
 use holdfast_conversation::session::{SPAM, Session};
 use holdfast_store::store::addresses::{AddressBook, SpamMark};
 
@@ -16,8 +15,7 @@ impl Worker {
     /// of the close, so a repetition does not undo a release.
     pub(in crate::worker) fn mark_spammer(&self, session: &Session) {
         let is_spam = session.data().get(SPAM).is_some_and(|value| value == "true");
-        if !is_spam || self.center.level < CORRECTIONS_LEVEL || !session.is_on_email() || session.is_forward()
-        {
+        if !is_spam || !session.is_on_email() || session.is_forward() {
             return;
         }
         let (Some(origin), Some(at)) = (session.channel().cloned(), session.head().ended) else { return };

@@ -1,6 +1,6 @@
 //! Shows a summary with the address that staff corrected after the conversation had stopped.
 
-use holdfast_conversation::session::event::{Actor, FOLLOW_UP_LEVEL};
+use holdfast_conversation::session::event::Actor;
 use holdfast_shard_api::api::{RequestError, Summary};
 use holdfast_store::runtime::oneshot;
 
@@ -15,7 +15,7 @@ impl Worker {
         by: &Actor,
         reply: oneshot::Sender<Result<Summary, RequestError>>,
     ) {
-        let applies = matches!(by, Actor::Party(_) | Actor::System) && self.center.level >= FOLLOW_UP_LEVEL;
+        let applies = matches!(by, Actor::Party(_) | Actor::System);
         let mut summary = match summary {
             Ok(summary) if applies && summary.may_be_readdressed() => summary,
             other => return drop(reply.send(other)),

@@ -12,7 +12,6 @@ use holdfast_conversation::session::{Refusal, Session};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messages::ErasureOrder;
 use holdfast_store::runtime::oneshot;
-use holdfast_store::store::changes;
 use holdfast_store::store::erasure::Marker;
 
 use super::store;
@@ -60,9 +59,6 @@ impl Worker {
     /// Makes a conversation's inputs wait, and returns whether it was quarantined. An agent's inputs need not
     /// wait, because they go to a later day.
     fn reserve_for_erasure(&mut self, journals: &mut Journals, id: &JournalId) -> Result<bool, RequestError> {
-        if self.center.level < changes::LEVEL {
-            return Err(Refusal::LevelTooLow { required: changes::LEVEL }.into());
-        }
         if self.erasing.len() >= ERASURES_MAX || self.erasing.contains(id) {
             return Err(BUSY);
         }

@@ -58,8 +58,7 @@ impl Erasure {
 
     /// Precedes the marker, after which the conversation recognizes no redelivery itself (rule E8).
     async fn keep_message_ids(&self, inventory: &Inventory) {
-        let has_level = self.shared.centers.current().level >= message_ids::LEVEL;
-        let Some(head) = inventory.heads.first().filter(|_| has_level) else { return };
+        let Some(head) = inventory.heads.first() else { return };
         let thread = head.thread.unwrap_or(head.id);
         let now = self.shared.runtime.now();
         for ids in inventory.channel_ids.chunks(IDS_PER_WRITE) {
