@@ -29,7 +29,6 @@ struct Inner {
     rows: Arc<dyn Rows>,
     runtime: Arc<dyn Runtime>,
     node: String,
-    is_enabled: Box<dyn Fn() -> bool + Send + Sync>,
     /// Starts at a random number, so that nodes do not collide.
     next_id: AtomicU64,
     queue: Mutex<Queue>,
@@ -52,20 +51,13 @@ impl Run {
 }
 
 impl AuditLog {
-    /// Starts the task that stores the queue; it ends with the last clone. While `is_enabled` returns false,
-    /// because the storage level is too low, nothing is recorded and no call fails.
+    /// Starts the task that stores the queue; it ends with the last clone.
     #[must_use]
-    pub fn start(
-        rows: Arc<dyn Rows>,
-        runtime: Arc<dyn Runtime>,
-        node: &str,
-        is_enabled: impl Fn() -> bool + Send + Sync + 'static,
-    ) -> Self {
+    pub fn start(rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>, node: &str) -> Self {
         let inner = Arc::new(Inner {
             rows,
             runtime: Arc::clone(&runtime),
             node: node.to_owned(),
-            is_enabled: Box::new(is_enabled),
             next_id: AtomicU64::new(runtime.random() as u64 >> 1),
             queue: Mutex::default(),
             run: tokio::sync::Mutex::default(),
@@ -106,27 +98,21 @@ impl AuditLog {
 
     /// Queues an entry.
     pub fn record(&self, class: Class, event: &Event, outcome: Outcome) {
-        if (self.0.is_enabled)() {
-            let entry = self.entry(class, event, outcome);
-            self.0.queue.lock().push(entry);
-        }
+        let entry = self.entry(class, event, outcome);
+        self.0.queue.lock().push(entry);
     }
 
     /// Records a read that clients repeat by themselves, such as a poll: once an hour for each actor and object.
     pub fn record_hourly(&self, event: &Event, outcome: Outcome) {
-        if (self.0.is_enabled)() {
-            let entry = self.entry(Class::Access, event, outcome);
-            self.0.queue.lock().push_first(entry);
-        }
+        let entry = self.entry(Class::Access, event, outcome);
+        self.0.queue.lock().push_first(entry);
     }
 
     /// Records a rejection that anyone can cause at will, such as a failed sign-in. Each actor and action gets
     /// at most two entries a minute: the first occurrence, and the sum of the others.
     pub fn record_repeated(&self, event: &Event) {
-        if (self.0.is_enabled)() {
-            let entry = self.entry(Class::Access, event, Outcome::Rejected);
-            self.0.queue.lock().tally(entry);
-        }
+        let entry = self.entry(Class::Access, event, Outcome::Rejected);
+        self.0.queue.lock().tally(entry);
     }
 
     /// Stores the `requested` entry of a change.
@@ -134,10 +120,8 @@ impl AuditLog {
     /// # Errors
     /// The entry may not be stored, so the caller must not make the change.
     pub async fn begin(&self, event: Event) -> Result<Change, StoreError> {
-        if (self.0.is_enabled)() {
-            let entry = self.entry(Class::Change, &event, Outcome::Requested);
-            self.within_timeout(self.write(&[entry])).await?;
-        }
+        let entry = self.entry(Class::Change, &event, Outcome::Requested);
+        self.within_timeout(self.write(&[entry])).await?;
         Ok(Change { log: self.clone(), event: Some(event) })
     }
 
@@ -192,7 +176,7 @@ impl AuditLog {
 
     async fn write_queue(&self) -> Result<(), StoreError> {
         let mut run = self.0.run.lock().await;
-        let can_write = (self.0.is_enabled)() && self.0.rows.admits().is_none();
+        let can_write = self.0.rows.admits().is_none();
         if let Some(run) = run.as_mut().filter(|run| !run.is_stored && can_write) {
             self.begin_run(run).await?;
             run.is_stored = true;
@@ -249,7 +233,7 @@ pub struct Change {
 impl Change {
     /// Stores the outcome, with a new detail if one is given. If the store fails, the entry stays queued.
     pub async fn finish(mut self, outcome: Outcome, detail: Option<String>) {
-        let Some(mut event) = self.event.take().filter(|_| (self.log.0.is_enabled)()) else { return };
+        let Some(mut event) = self.event.take() else { return };
         event.detail = detail.unwrap_or(event.detail);
         let mut unstored =
             Unstored { log: &self.log, entries: vec![self.log.entry(Class::Change, &event, outcome)] };

@@ -56,7 +56,7 @@ pub struct Found {
 /// Whether the index can answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
-    /// The level is too low, or the index is not open.
+    /// There is no configuration yet, or the index is not open.
     Unavailable,
     Rebuilding,
     Complete,
@@ -101,7 +101,7 @@ pub struct Indexer {
 }
 
 impl Indexer {
-    /// Starts the task, which waits for level 3. If the directory is unusable, it logs the error and retries.
+    /// Starts the task, which waits for a configuration. If the directory is unusable, it logs the error and retries.
     #[must_use]
     pub fn start(options: Options, source: Arc<dyn JournalSource>) -> Self {
         Self::start_with_peers(options, source, Arc::new(Alone))

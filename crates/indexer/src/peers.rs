@@ -33,7 +33,7 @@ pub trait IndexPeers: Send + Sync + 'static {
     /// The names of the other nodes.
     fn others(&self) -> Vec<String>;
 
-    /// The result of [`crate::Indexer::serve_copy`] on that node. An earlier release rejects the call.
+    /// The result of [`crate::Indexer::serve_copy`] on that node.
     fn call(&self, node: &str, request: Vec<u8>, within: Duration) -> Wait<Option<Vec<u8>>>;
 }
 

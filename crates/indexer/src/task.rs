@@ -10,9 +10,7 @@ use holdfast_search::{Index, IndexError, Writer};
 use holdfast_shard_api::api::background::JournalSource;
 use holdfast_store::metrics;
 use holdfast_store::runtime::{Runtime, Steady, watch};
-use holdfast_store::store::changes::{
-    Change, ChangeState, FeedReader, FeedScan, LEVEL, ListWalk, SETTLED_AFTER,
-};
+use holdfast_store::store::changes::{Change, ChangeState, FeedReader, FeedScan, ListWalk, SETTLED_AFTER};
 use holdfast_store::store::rows::ReadError;
 
 use crate::apply::{Applier, Batch, Job, Outcome};
@@ -24,7 +22,7 @@ use crate::progress::{self, Progress};
 pub(crate) const PAUSE: Duration = Duration::from_secs(1);
 /// The same while a request waits for a purge.
 const PURGE_PAUSE: Duration = Duration::from_millis(50);
-const LEVEL_PAUSE: Duration = Duration::from_millis(250);
+const CONFIG_PAUSE: Duration = Duration::from_millis(250);
 const METRIC_PAUSE: Duration = Duration::from_secs(5);
 /// The longest backoff before a failed index is opened again.
 const REOPEN_MAX: Duration = Duration::from_secs(60);
@@ -100,12 +98,8 @@ pub async fn run(
 
 impl Context {
     async fn maintain(&self) {
-        let is_ready = || {
-            let center = self.applier.source.center();
-            center.version > 0 && center.level >= LEVEL
-        };
-        while !is_ready() {
-            self.runtime.sleep(LEVEL_PAUSE).await;
+        while self.applier.source.center().version == 0 {
+            self.runtime.sleep(CONFIG_PAUSE).await;
         }
         self.as_of.store(self.runtime.now().0, Ordering::Relaxed);
         let mut backoff = Duration::ZERO;

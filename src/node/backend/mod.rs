@@ -205,8 +205,7 @@ fn start_audit_log(settings: &Settings, router: &dyn StaffRouter) -> AuditLog {
     let source = router.journals();
     let rows = source.rows();
     let runtime = source.runtime();
-    let is_enabled = move || source.center().level >= admin::LEVEL;
-    AuditLog::start(rows, runtime, &settings.node.name, is_enabled)
+    AuditLog::start(rows, runtime, &settings.node.name)
 }
 
 /// Also records what changed `--center` files did to the accounts.

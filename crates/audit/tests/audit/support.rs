@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::SeqCst;
-use std::sync::atomic::{AtomicBool, AtomicU64};
 use std::time::Duration;
 
 use holdfast_audit::{AuditLog, Entry, Filter, query};
@@ -60,18 +60,15 @@ impl Runtime for Clock {
 pub struct Node {
     pub store: Arc<Faulty<Memory>>,
     pub clock: Arc<Clock>,
-    pub is_enabled: Arc<AtomicBool>,
     pub log: AuditLog,
 }
 
 impl Node {
     pub fn start() -> Self {
         let store = Arc::new(Faulty::new(Arc::<Memory>::default()));
-        let is_enabled = Arc::new(AtomicBool::new(true));
         let clock = Arc::new(Clock { real: Real::start(), now: AtomicU64::new(MARCH) });
-        let flag = is_enabled.clone();
-        let log = AuditLog::start(store.clone(), clock.clone(), "n1", move || flag.load(SeqCst));
-        Self { store, clock, is_enabled, log }
+        let log = AuditLog::start(store.clone(), clock.clone(), "n1");
+        Self { store, clock, log }
     }
 
     pub fn set_time(&self, millis: u64) {

@@ -1,7 +1,5 @@
 //! What is stored, and when.
 
-use std::sync::atomic::Ordering::SeqCst;
-
 use holdfast_audit::{Class, Entry, Event, Outcome, QUEUE_ENTRIES, StoreError};
 use holdfast_store::store::rows::doubles::Fault;
 
@@ -114,23 +112,6 @@ async fn a_polled_read_is_stored_once_an_hour_for_each_object_and_outcome() {
     }
     node.tick().await;
     assert_eq!(node.all().await.len(), 6);
-}
-
-#[tokio::test(start_paused = true)]
-async fn below_level_3_nothing_is_stored_and_nothing_fails() {
-    let node = Node::start();
-    node.is_enabled.store(false, SeqCst);
-    node.store.after_writes(0, Fault::Hold);
-    node.log.record(Class::Access, &change(), Outcome::Done);
-    node.log.record_repeated(&change());
-    node.log.record_hourly(&change(), Outcome::Done);
-    let raises_the_level = node.log.begin(change()).await.unwrap();
-
-    node.is_enabled.store(true, SeqCst);
-    node.store.recover();
-    raises_the_level.finish(Outcome::Done, None).await;
-    node.log.close().await;
-    assert_eq!(outcomes(&node.all().await), [(Outcome::Done, "on version 1")]);
 }
 
 #[tokio::test(start_paused = true)]

@@ -13,8 +13,6 @@ use super::backlog::receipts;
 use super::entry::Name;
 use super::{LogError, StoreLog};
 
-/// The storage level from which nodes exchange entries.
-pub const REPLICATION_LEVEL: u32 = 6;
 /// The partition of `audit` that lists the days. Each day's partition lists its entries.
 const DAYS: &str = "decisions:shared";
 

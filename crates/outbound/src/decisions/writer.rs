@@ -10,11 +10,11 @@ use holdfast_shard_api::api::StaffRouter;
 use holdfast_store::metrics;
 use holdfast_store::runtime::{Runtime, oneshot, watch};
 use holdfast_store::store::rows::{Batch, Rows};
-use holdfast_store::store::status::{self, StatusCell};
+use holdfast_store::store::status::StatusCell;
 use parking_lot::Mutex;
 
 use super::entry::{Decision, Name, marker};
-use super::replica::{REPLICATION_LEVEL, share};
+use super::replica::share;
 use super::{Location, LogError, StoreLog, last_served};
 
 /// How long a caller waits for its entry.
@@ -82,10 +82,10 @@ impl DecisionLog {
         self.0.node.get_or_init(|| Node { router: Arc::downgrade(router), status, log }).log.clone()
     }
 
-    /// Whether it is connected, and the store has the level of receipts.
+    /// Whether it is connected to a node that is still running.
     #[must_use]
     pub fn is_active(&self) -> bool {
-        self.0.has_level(status::LEVEL)
+        self.0.node.get().is_some_and(|node| node.router.strong_count() > 0)
     }
 
     /// While it is suspended, entries wait as they do during an outage.
@@ -93,7 +93,7 @@ impl DecisionLog {
         self.0.is_suspended.store(is_suspended, Relaxed);
     }
 
-    /// Shares later entries with the other nodes, once the store's level allows it.
+    /// Shares later entries with the other nodes.
     pub fn replicate(&self) {
         self.0.is_replicated.store(true, Relaxed);
     }
@@ -182,9 +182,7 @@ impl Shared {
     }
 
     fn is_replicating(&self) -> bool {
-        self.is_replicated.load(Relaxed)
-            && !self.is_suspended.load(Relaxed)
-            && self.has_level(REPLICATION_LEVEL)
+        self.is_replicated.load(Relaxed) && !self.is_suspended.load(Relaxed)
     }
 
     async fn write(&self, log: &StoreLog, name: Name, content: &[u8]) {

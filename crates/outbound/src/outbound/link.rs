@@ -10,11 +10,11 @@ pub enum Link {
     Resume(SessionId, PartyId),
     /// Stop the resume emails of one conversation.
     Unsubscribe(SessionId, PartyId),
-    /// Like `Resume`, while the conversation's email address has this hash. Requires level 4.
+    /// Like `Resume`, while the conversation's email address has this hash.
     Emailed(SessionId, PartyId, u64),
     /// Like `Unsubscribe`, with the same condition.
     UnsubscribeAddress(SessionId, PartyId, u64),
-    /// Rate one conversation, with the same condition unless the hash is 0. Requires level 6.
+    /// Rate one conversation, with the same condition unless the hash is 0.
     Rating(SessionId, PartyId, u64),
 }
 

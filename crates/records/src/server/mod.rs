@@ -75,7 +75,7 @@ pub struct Records {
 }
 
 impl Records {
-    /// The caller checks the role and the storage level.
+    /// The caller checks the role.
     #[must_use]
     pub fn new(router: Arc<dyn StaffRouter>, files: Option<Box<dyn FileStore>>) -> Self {
         let source = router.journals();

@@ -5,7 +5,6 @@ use std::sync::LazyLock;
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::flow::steps::{Ask, Step, StepAction};
 use holdfast_config::center::{Center, Hours, Queue, Service, Survey};
-use holdfast_conversation::session::event::WAITING_LEVEL;
 
 use super::OTHER;
 
@@ -61,14 +60,9 @@ impl<'a> Settings<'a> {
         self.of_service(Some)
     }
 
-    /// The active level decides, so that a rebuild adds these figures to earlier conversations.
-    pub(super) const fn counts_requests(&self) -> bool {
-        self.versions.current.level >= WAITING_LEVEL
-    }
-
     /// Whether the conversation started at level 6. An earlier one keeps its released figures in a rebuild.
     pub(super) const fn started_with_requests(&self) -> bool {
-        self.versions.created.level >= WAITING_LEVEL
+        self.versions.created.level >= 6
     }
 
     /// The same name, borrowed from the configuration.

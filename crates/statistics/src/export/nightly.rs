@@ -15,7 +15,6 @@ use holdfast_reports::table::{Format, TableWriter};
 use holdfast_shard_api::api::Wait;
 use holdfast_shard_api::api::background::{JournalSource, Lease, MaintenanceJob};
 use holdfast_store::metrics;
-use holdfast_store::store::changes::LEVEL;
 use holdfast_store::store::rows::Batch;
 use jiff::civil::{Date, date};
 use jiff::{Timestamp, ToSpan as _};
@@ -114,7 +113,7 @@ impl NightlyExport {
         let center = self.source.center();
         let rows = self.source.rows();
         let now = self.source.runtime().now();
-        if center.level < LEVEL {
+        if center.version == 0 {
             return Ok(());
         }
         let zone = Zone::named(center.report_zone())?;

@@ -10,7 +10,6 @@ use holdfast_reports::{Dimension, Quarter, Vector};
 use holdfast_shard_api::api::Wait;
 use holdfast_shard_api::api::background::{JournalSource, Lease, MaintenanceJob};
 use holdfast_store::metrics;
-use holdfast_store::store::changes;
 
 use crate::query::{self, QueryError};
 
@@ -25,7 +24,7 @@ pub struct ServiceLevelMetrics {
 }
 
 impl ServiceLevelMetrics {
-    /// The job, to be registered on every node. It does nothing below storage level 3.
+    /// The job, to be registered on every node.
     #[must_use]
     pub fn new(source: Arc<dyn JournalSource>) -> Self {
         Self { source }
@@ -41,9 +40,6 @@ impl MaintenanceJob for ServiceLevelMetrics {
         let source = self.source.clone();
         let runtime = self.source.runtime();
         Box::pin(async move {
-            while source.center().level < changes::LEVEL {
-                runtime.sleep(PAUSE.0).await;
-            }
             let mut published = Published::default();
             let mut pause = PAUSE.0;
             loop {

@@ -44,7 +44,7 @@ const TRAFFIC_LASTS: u64 = 15_000;
 const EXPIRY_EVERY: u64 = 3_600_000;
 /// The hour of the nightly work, in the time zone of reports. It precedes the export.
 const NIGHT_HOUR: i8 = 2;
-/// The interval of polling for the storage level, and of updating the lag metric.
+/// The interval of polling for a configuration, and of updating the lag metric.
 const TICK: Duration = Duration::from_secs(1);
 
 /// Derives the statistics from the change feed. Register it with the router of every node.
@@ -56,7 +56,7 @@ pub struct MaintenanceTask {
 }
 
 impl MaintenanceTask {
-    /// The task does nothing below storage level 3.
+    /// The task waits for a configuration.
     #[must_use]
     pub fn new(source: Arc<dyn JournalSource>) -> Self {
         let (finalizer, requests) = Finalizer::new(source.runtime());
@@ -77,7 +77,7 @@ impl MaintenanceJob for MaintenanceTask {
         let requests = self.requests.clone();
         let erasures = self.finalizer.waiting.clone();
         Box::pin(async move {
-            while source.center().level < changes::LEVEL {
+            while source.center().version == 0 {
                 runtime.sleep(TICK).await;
             }
             let lag = Lag(AtomicU64::new(runtime.now().0));

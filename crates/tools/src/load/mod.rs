@@ -207,7 +207,7 @@ async fn dismiss_follow_ups(run: &Run, index: usize, token: &str) {
         let dismiss = |base: &str| {
             run.http.post(format!("{base}/v1/follow-ups/{}/dismiss", opened.id)).bearer_auth(token)
         };
-        // A rejection means that it is not listed, or that the storage level has no follow-ups.
+        // A rejection means that it is not listed.
         let _ = run.until_answered(&run.options.staff_urls, index, dismiss).await;
     }
 }

@@ -26,7 +26,7 @@ pub struct Conclude {
     dismiss: Option<bool>,
     /// Like `dismiss`; also sets the disposition `spam` and skips the survey. The sender is not blocked.
     spam: Option<bool>,
-    /// In the inbox, from storage level 6 on: close it after ten seconds, in which `pull` undoes the request.
+    /// In the inbox: close it after ten seconds, in which `pull` undoes the request.
     undoable: Option<bool>,
     /// With `undoable`: an undo also cancels the caller's unsent emails that follow `after`.
     with_reply: Option<bool>,

@@ -191,16 +191,16 @@ pub struct OfferDetails<'a> {
     pub contact: Option<BTreeMap<String, String>>,
     /// The capacity that it takes.
     pub weight: u32,
-    /// Why the agent was chosen. Null for an invitation by name, and below storage level 3.
+    /// Why the agent was chosen. Null for an invitation by name.
     #[schema(required)]
     pub reasons: Option<ReasonsJson<'a>>,
     /// Set if this is an invitation to a consult or conference.
     #[schema(required)]
     pub mode: Option<ConsultModeJson>,
-    /// The agent or supervisor who sent the invitation.
+    /// The agent or supervisor who sent the invitation, or transferred the conversation.
     #[schema(required)]
     pub from: Option<String>,
-    /// Their note for the invitee.
+    /// Their note.
     #[schema(required)]
     pub note: Option<String>,
 }

@@ -92,9 +92,8 @@ impl Cast {
         }
     }
 
-    /// Returns the author of an entry, and whether the author is a bot. A node of an older release sends no
-    /// list of participants. In that case, party 1 is assumed to be the customer and every other party is
-    /// assumed to be an agent.
+    /// Returns the author of an entry, and whether the author is a bot. Of the parties that the list lacks, party 1
+    /// is the customer and any other is an agent.
     fn from(&self, by: &Actor) -> (From, bool) {
         let Actor::Party(party) = by else {
             return (From { nickname: "System".into(), participant_id: 0, kind: "External" }, false);

@@ -20,9 +20,9 @@ pub struct Board<'a> {
     pub agents: Vec<AgentRow<'a>>,
     pub open: Vec<OpenRow<'a>>,
     pub more: More,
-    /// Whether data is missing from a node that runs an earlier release or is shutting down.
+    /// Whether data is missing from a node that is unreachable or shutting down.
     pub partial: bool,
-    /// The conversations of the caller's units that need a follow-up, from storage level 4. It may be a few
+    /// The conversations of the caller's units that need a follow-up. It may be a few
     /// seconds old, and is absent until the node has counted them.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -31,7 +31,7 @@ pub struct Board<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub unattended: Option<u32>,
-    /// For supervisors, from storage level 3. It is also absent until the node has read the figures.
+    /// For supervisors. It is also absent until the node has read the figures.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub today: Option<Today<'a>>,

@@ -76,7 +76,7 @@ struct RoutingDecision<'a> {
     queue: &'a str,
     #[schema(required)]
     agent: Option<&'a str>,
-    /// Null for an offer that was made below storage level 3.
+    /// Null for an offer whose reasons were not recorded.
     #[schema(required)]
     reasons: Option<ReasonsJson<'a>>,
     /// The second-best eligible agent.

@@ -105,8 +105,7 @@ impl LatestActivity {
         self.0.get(&Key::Topic(topic))
     }
 
-    /// The most serious fault that has not ended, with its error. Nodes of release 0.3.0 report theirs only as
-    /// [`Topic::Failed`].
+    /// The most serious fault that has not ended, with its error.
     #[doc(hidden)]
     pub fn fault(&self) -> Option<(Fault, &Activity)> {
         let sent_at = self.get(Topic::Sent).map_or(0, |sent| sent.at);

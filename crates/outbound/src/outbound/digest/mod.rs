@@ -213,7 +213,7 @@ impl DigestJob {
         let runtime = &self.outbound.0.runtime;
         let has_digests = !Recipient::all(&center).is_empty();
         let has_push = staff::hosts(&center).is_some();
-        if center.level >= preferences::LEVEL && (has_digests || has_push) {
+        if has_digests || has_push {
             settings.refresh(router).await?;
         }
         let subscribers = if has_push { settings.subscribers(&center) } else { Vec::new() };

@@ -6,7 +6,7 @@ use holdfast_config::center::flow::steps::StepAction;
 use holdfast_config::center::flow::survey;
 use holdfast_config::center::integrations::Mail;
 use holdfast_config::center::{Center, Service, ServiceText, messaging};
-use holdfast_conversation::session::event::{DeliveryReason, ENVELOPE_LEVEL, Event, EventKind, StepState};
+use holdfast_conversation::session::event::{DeliveryReason, Event, EventKind, StepState};
 use holdfast_conversation::session::outbound::{Email, EntryKind, TranscriptEntry};
 use holdfast_mail::Thread;
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Cause, Notification, Outcome, Sent};
@@ -18,7 +18,7 @@ use super::template::{self, Body, Brand};
 use super::{ATTEMPT_MAX, ascii_address, channel, message};
 use crate::outbound::channels::Channels;
 use crate::outbound::link::Link;
-use crate::outbound::push::{link_recipient, page_path, resume_path, unread};
+use crate::outbound::push::{page_path, resume_path, unread};
 use crate::outbound::{Failure, Shared, transcript};
 
 /// How long an unsubscribe link works, in milliseconds.
@@ -182,7 +182,6 @@ fn entries(center: &Center, service: &Service, notification: &Notification) -> V
         |entry: &TranscriptEntry| entry.role == Role::Flow && is_in_survey(notification, entry.seq);
     // The template adds rating links to an email that is sent anyway.
     let has_rating_links = center.features(service).inbox
-        && center.level >= ENVELOPE_LEVEL
         && entries.iter().any(|entry| entry.seq > emailed && !is_survey(entry));
     if center.public_url().is_none() || !has_rating_links && entries.iter().any(|entry| entry.seq <= emailed)
     {
@@ -240,7 +239,7 @@ impl Links {
     fn new(shared: &Shared, base: &str, attempt: &Attempt, notification: &Notification) -> Self {
         let session = attempt.session;
         let party = unread::customer(notification);
-        let link = match link_recipient(attempt, notification) {
+        let link = match notification.target.recipient(attempt.session) {
             Some(address) => Link::UnsubscribeAddress(session, party, address),
             None => Link::Unsubscribe(session, party),
         };

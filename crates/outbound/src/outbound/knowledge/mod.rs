@@ -27,8 +27,6 @@ use holdfast_store::store::rows::{ReadError, Table, WriteError};
 
 use super::{Failure, Outbound};
 
-/// The storage level of articles.
-pub const LEVEL: u32 = 4;
 /// How often a node checks for changes that another node made.
 const CHECK_EVERY: Duration = Duration::from_secs(1);
 /// The pause after a failed check or embedding pass.

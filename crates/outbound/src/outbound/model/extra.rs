@@ -9,7 +9,7 @@ use super::reasoning;
 
 /// What remains of each text of a message that is too large to store.
 const SHORTENED_CHARS: usize = 2_000;
-/// Gemini's field of a call. If there is no other, it is stored bare, as storage level 6 defines.
+/// Gemini's field of a call. If there is no other, it is stored bare.
 const SIGNATURE: &str = "extra_content";
 
 type Fields = Map<String, Value>;

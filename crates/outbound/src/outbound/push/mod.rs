@@ -17,7 +17,7 @@ pub(super) use self::check::check;
 pub(super) use self::credentials::Credentials;
 use holdfast_config::center::messaging::{Push, PushContent};
 use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::{DeliveryReason, FOLLOW_UP_LEVEL};
+use holdfast_conversation::session::event::DeliveryReason;
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Notification, Outcome};
 
 use super::Shared;
@@ -34,16 +34,11 @@ pub fn vapid_key(private: &str) -> Option<String> {
     VapidKey::from_pem(private).ok().map(|key| key.public_key().to_owned())
 }
 
-/// The hash of the email address to which a notification's links are bound.
-pub(super) fn link_recipient(attempt: &Attempt, notification: &Notification) -> Option<u64> {
-    notification.target.recipient(attempt.session).filter(|_| attempt.center.level >= FOLLOW_UP_LEVEL)
-}
-
 /// The chat page's address relative to the public URL, with a token that opens the conversation.
 pub(super) fn resume_path(shared: &Shared, attempt: &Attempt, notification: &Notification) -> String {
     let session = attempt.session;
     let party = unread::customer(notification);
-    let link = match link_recipient(attempt, notification) {
+    let link = match notification.target.recipient(session) {
         Some(address) => Link::Emailed(session, party, address),
         None => Link::Resume(session, party),
     };

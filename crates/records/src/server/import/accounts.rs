@@ -94,9 +94,6 @@ impl Import<'_> {
         if data.len() > SMALL_BYTES {
             return Err(rejected("its data is too long"));
         }
-        if self.center.level < account_security::LEVEL {
-            return Err(rejected("its second factor or language requires storage level 4"));
-        }
         let exported = AccountSecurity::from_bytes(data).map_err(|error| rejected(Invalid::Data(error)))?;
         let rows = &*self.records.rows;
         if self.options.dry_run {

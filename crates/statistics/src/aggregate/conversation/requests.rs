@@ -10,12 +10,10 @@ use super::ledger::Cell;
 
 impl<'a> Tracker<'a> {
     pub(super) fn track_requests(&mut self, event: &Event, by: &'a Actor) {
-        if self.settings.counts_requests() {
-            let sender = self.sender(by);
-            let agent = sender.name.filter(|_| sender.is_human_staff());
-            let author = Cell { queue: self.queue, agent, bot: None };
-            self.requests.observe(&self.session, event, self.settings.service(), author);
-        }
+        let sender = self.sender(by);
+        let agent = sender.name.filter(|_| sender.is_human_staff());
+        let author = Cell { queue: self.queue, agent, bot: None };
+        self.requests.observe(&self.session, event, self.settings.service(), author);
     }
 
     /// The other party of a forward is not a customer.
@@ -26,9 +24,6 @@ impl<'a> Tracker<'a> {
     /// Runs after the latest event, because an answer may still be lost and the conversation may be spam.
     /// `last` has its last queue, agent and bot.
     pub(super) fn count_requests(&mut self, last: Cell<'a>) {
-        if !self.settings.counts_requests() {
-            return;
-        }
         let history = &self.requests;
         let closed = self.closed.map(|(at, _)| at);
         self.ledger.at(self.started, Cell::default()).add(Measure::Classified, 1);

@@ -9,7 +9,7 @@ use serde_json::Value;
 use super::super::DrillArgs;
 use super::super::nodes::Nodes;
 
-/// The cluster before the first fault. Nodes of older releases report no cluster name or store.
+/// The cluster before the first fault.
 #[derive(Debug, Default, Serialize)]
 pub struct Subject {
     pub cluster: Option<String>,

@@ -107,7 +107,7 @@ impl Action {
     async fn run(self, settings: &Settings, OpenStore { rows, keys }: OpenStore) -> anyhow::Result<()> {
         let unencrypted = "the store is empty or not encrypted; see docs/runbook/encryption.md";
         let Keys { data_key, used, mut row, stored } = keys.ok_or_else(|| Wrong(unencrypted.into()))?;
-        let log = AuditLog::start(rows.clone(), Real::start(), &settings.node.name, || true);
+        let log = AuditLog::start(rows.clone(), Real::start(), &settings.node.name);
         let event =
             |action| Event::new("system", action).detail(format!("with {used} on {}", owner(settings)));
         let is_removal = matches!(self, Self::Remove { .. });

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::{ENVELOPE_LEVEL, Envelope, HtmlOmitted};
+use holdfast_conversation::session::event::{Envelope, HtmlOmitted};
 use holdfast_mail::html::Withheld;
 use holdfast_mail::{Email, credentials};
 
@@ -10,7 +10,7 @@ use super::origin::Origin;
 
 /// Whether any conversation can store an envelope.
 pub(super) fn is_stored(center: &Center) -> bool {
-    center.level >= ENVELOPE_LEVEL && center.services.values().any(|service| center.features(service).inbox)
+    center.services.values().any(|service| center.features(service).inbox)
 }
 
 /// A colleague's forward is stored as the email within it, so the HTML and the Cc around that are left out.

@@ -2,7 +2,6 @@
 
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_conversation::session::email as keys;
-use holdfast_conversation::session::event::CORRECTIONS_LEVEL;
 use holdfast_mail::{Dmarc, Email, Kind, ReplyToken, TokenKey};
 use holdfast_shard_api::api::messaging::inbound::InboundEvent;
 
@@ -18,7 +17,7 @@ impl Arrival<'_> {
         let headers = &email.headers;
         let from = headers.from.as_ref().filter(|it| !is_same(&it.address, self.mailbox.address()))?;
         let is_forged = dmarc(self.mailbox, headers) == Dmarc::Fail;
-        if self.center.level < CORRECTIONS_LEVEL || email.kind != Kind::Message || is_forged {
+        if email.kind != Kind::Message || is_forged {
             return None;
         }
         let token = self.center.configured_channels().find_map(|(name, channel)| {

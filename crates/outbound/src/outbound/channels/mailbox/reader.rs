@@ -32,8 +32,6 @@ const BATCH: usize = 100;
 const MOVE_INTERVAL: u64 = 500;
 /// Failed fetches after which an email no longer delays the others, and the polls between its further attempts.
 const FETCH_ATTEMPTS: u32 = 3;
-/// A conversation's owner downloads its files. Below this level, it may be unable to unpack them.
-const UNPACKING_LEVEL: u32 = 5;
 const RETRY_POLLS: u32 = 30;
 /// Polls that are left out after a rejected login, so that the provider does not lock the account.
 const LOGIN_BACKOFF: u32 = 6;
@@ -228,14 +226,9 @@ impl<'a> Reader<'a> {
         let Listed { uid, arrived, size } = listed;
         let wanted = if size > EMAIL_BYTES { HEADER_BYTES } else { EMAIL_BYTES + 1 };
         let Some(raw) = imap.try_fetch(uid, 0..wanted).await? else { return Ok(()) };
-        let read = if self.channels.router.center().level >= UNPACKING_LEVEL {
-            Email::read
-        } else {
-            Email::read_packed
-        };
         let wants_html = envelope::is_stored(&self.channels.router.center());
         let parse = move || {
-            let mut email = read(&raw, size);
+            let mut email = Email::read(&raw, size);
             email.body.iter_mut().filter(|_| wants_html).for_each(Body::sanitize_html);
             email
         };

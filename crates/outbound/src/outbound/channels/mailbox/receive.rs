@@ -288,7 +288,7 @@ impl Arrival<'_> {
         let own_forward = body.filter(|body| !body.forwards.is_empty()).map(|body| body.text.as_str());
         let forwarded = origin.forward.map(|forward| forward.text.as_str()).or(own_forward);
         let main_lines = forwarded.and_then(lines_below_headers).or_else(|| body?.main_lines.clone());
-        let is_machine = self.center.level >= keys::MACHINE_LEVEL && self.is_machine_mail(email, origin);
+        let is_machine = self.is_machine_mail(email, origin);
         let answers = origin.token.map(|token| format!("{} {}", SessionId(token.session), token.seq));
         present([
             (keys::KIND, Some(origin.kind.to_owned())),

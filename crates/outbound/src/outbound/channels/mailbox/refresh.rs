@@ -9,8 +9,6 @@ use holdfast_store::store::rows::{Batch, Mutation, Slice, Table};
 
 use crate::outbound::channels::Channels;
 
-const REFRESH_TOKEN_LEVEL: u32 = 5;
-
 impl Channels {
     /// `None` if there is none, or the store is unavailable.
     pub(in crate::outbound) async fn latest_refresh_token(&self, configured: &str) -> Option<String> {
@@ -37,9 +35,7 @@ impl Channels {
             value: cipher.encrypt(self.runtime.random(), latest.as_bytes()).into(),
             timestamp: i64::try_from(self.runtime.now().0).unwrap_or(i64::MAX),
         };
-        if self.router.center().level < REFRESH_TOKEN_LEVEL {
-            tracing::warn!("a mailbox's new refresh token is ignored; storing it requires level 5");
-        } else if self.activity.rows.write(Batch { mutations: vec![put] }).await.is_err() {
+        if self.activity.rows.write(Batch { mutations: vec![put] }).await.is_err() {
             tracing::warn!("cannot store a mailbox's new refresh token");
         }
     }

@@ -4,7 +4,6 @@
 use holdfast_base::types::SessionId;
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::email as keys;
-use holdfast_conversation::session::event::CORRECTIONS_LEVEL;
 use holdfast_mail::{Dmarc, Email, Headers, Kind, REMOVED_ID, Thread, TokenKey, Topic};
 use holdfast_shard_api::api::messaging::inbound::{InboundEvent, InboundKind, InboundMessage};
 
@@ -57,13 +56,10 @@ impl Arrival<'_> {
             (keys::REPLY_CC, Some(cc.take(trusted).collect::<Vec<_>>().join(", "))),
             (keys::WRITTEN_TO, Some(ours.join(", "))),
         ]));
-        // The owner of an older release would store it for the customer too.
-        if self.center.level >= CORRECTIONS_LEVEL {
-            let address = &origin.sender.address;
-            let may_ask = origin.kind == keys::PERSONAL && !self.is_staff(address);
-            let writer = if may_ask { ascii_address(address) } else { String::new() };
-            event.data.insert(keys::ASKED_BY.to_owned(), writer);
-        }
+        let address = &origin.sender.address;
+        let may_ask = origin.kind == keys::PERSONAL && !self.is_staff(address);
+        let writer = if may_ask { ascii_address(address) } else { String::new() };
+        event.data.insert(keys::ASKED_BY.to_owned(), writer);
         event
     }
 

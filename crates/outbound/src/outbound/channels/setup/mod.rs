@@ -34,8 +34,7 @@ pub struct Checked {
     pub webhook: Option<WebhookSetup>,
     /// The name, language and text of each approved template.
     pub templates: Vec<(String, String, String)>,
-    /// The approved templates that need further keys. Earlier releases neither send nor print them.
-    #[serde(default)]
+    /// The approved templates that need further keys.
     pub further_templates: Vec<FurtherTemplate>,
     /// Whether the provider sends receipts.
     pub receipts: bool,

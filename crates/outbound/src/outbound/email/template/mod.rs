@@ -11,7 +11,6 @@ use holdfast_channels::Markup;
 use holdfast_channels::render::{html, markdown};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::ENVELOPE_LEVEL;
 use holdfast_conversation::session::forward::split;
 use jiff::Timestamp;
 use lettre::message::{MultiPart, SinglePart};
@@ -194,14 +193,14 @@ impl Brand {
     }
 }
 
-/// The rating page's URL without a score; `None` if it has no public URL or a node may not know the token.
+/// The rating page's URL without a score; `None` if it has no public URL.
 pub(in crate::outbound) fn rating_url(
     shared: &Shared,
     (center, secret): (&Center, &[u8; 32]),
     conversation: &Session,
     (party, address): (PartyId, Option<u64>),
 ) -> Option<String> {
-    let base = center.public_url().filter(|_| center.level >= ENVELOPE_LEVEL)?;
+    let base = center.public_url()?;
     let link = Link::Rating(conversation.id(), party, address.unwrap_or(0));
     let token = (shared.seal)(secret, link, shared.runtime.now().plus(RATING_LINK));
     Some(format!("{base}/{}&rate={token}", page_path(conversation)))
