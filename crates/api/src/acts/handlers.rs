@@ -8,7 +8,7 @@ use axum::http::StatusCode;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::types::{MessageId, PartyId, Seq, SessionId};
-use holdfast_conversation::session::event::{Correction, MESSAGING_LEVEL};
+use holdfast_conversation::session::event::Correction;
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::refusal::Refusal;
 use holdfast_outbound::decisions::Decision;
@@ -174,7 +174,7 @@ pub async fn resend(
     key: Key,
     Body(body): Body<bodies::Bare>,
 ) -> Result {
-    let act = Act::Resend { seq: message_seq(&shared, &params)? };
+    let act = Act::Resend { seq: message_seq(&params)? };
     let id = key.id(&shared, body.id.as_deref())?;
     ops::write(&shared, author.who, author.session, (id, None), act).await
 }
@@ -194,16 +194,13 @@ pub async fn retract(
     key: Key,
     Body(body): Body<bodies::Bare>,
 ) -> Result {
-    let act = Act::Retract { seq: message_seq(&shared, &params)? };
+    let act = Act::Retract { seq: message_seq(&params)? };
     let id = key.id(&shared, body.id.as_deref())?;
     ops::write(&shared, author.who, author.session, (id, None), act).await
 }
 
-/// The message in the path of a messaging act, to which a node of an older release would not respond.
-fn message_seq(shared: &ApiState, params: &RawPathParams) -> Result<Seq> {
-    if shared.center().level < MESSAGING_LEVEL {
-        return Err(Code::LevelTooLow.into());
-    }
+/// The message in the path of a messaging act.
+fn message_seq(params: &RawPathParams) -> Result<Seq> {
     let text = params.iter().find(|(name, _)| *name == "seq").map(|(_, text)| text);
     Ok(Seq(text.and_then(|text| text.parse().ok()).ok_or(Code::NoMessage)?))
 }

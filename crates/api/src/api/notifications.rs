@@ -39,7 +39,7 @@ pub(super) fn routes() -> Routes {
 #[utoipa::path(put, path = "/v1/sessions/{session}/push/{device}", tag = "notifications",
     request_body = PushRegistration,
     responses((status = 204, description = "Registered"),
-        (status = 409, description = "push_not_configured, level_too_low")))]
+        (status = 409, description = "push_not_configured")))]
 async fn register_device(
     shared: SharedState,
     caller: Customer,
@@ -62,10 +62,6 @@ pub(crate) fn push_target(
     let center = shared.center();
     let push = center.public_push(|_| None);
     let name = registration.kind.name();
-    // An edge does not know the level, and has 0.
-    if (1..3).contains(&center.level) {
-        return Err(Code::LevelTooLow.into());
-    }
     if !push.services.iter().any(|service| service == name) {
         let detail = format!("The server has no usable `[push.{name}]` configuration.");
         return Err(Problem::field(Code::PushNotConfigured, "kind", detail));

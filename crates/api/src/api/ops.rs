@@ -5,10 +5,9 @@ use std::sync::Arc;
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::types::{MessageId, Seq, SessionId};
-use holdfast_conversation::session::content::Rich;
 use holdfast_conversation::session::event::MESSAGING_LEVEL;
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::Written;
 use holdfast_shard_api::api::Principal;
 
@@ -24,13 +23,6 @@ pub async fn write(
     act: Act,
 ) -> Result<Response, Problem> {
     let (id, after) = id;
-    // An owner of an older release would ignore these fields. An edge does not know the level, and has 0.
-    if let Act::Send { rich, reply_to, .. } = &act
-        && (reply_to.is_some() || matches!(rich.as_deref(), Some(Rich::Template(_))))
-        && (1..MESSAGING_LEVEL).contains(&shared.center().level)
-    {
-        return Err(Code::LevelTooLow.into());
-    }
     let request = ActRequest { by: who.by.clone(), id: id.clone(), after: after.map(Seq), act };
     let sent = Sent::begin(&shared.runtime).with_id(&id);
     let result = shared.sessions().perform(who, session, request).await.map_err(Problem::from);

@@ -223,7 +223,7 @@ async fn join(
     let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
     // `after` 0 finds the first use of the invitation, however many events followed it.
     let ask = ActRequest { by: Actor::System, id, after: Some(Seq(0)), act };
-    let receipt = shared.sessions().ask(who, session, ask).await.map_err(join_error)?;
+    let receipt = shared.sessions().ask(who, session, ask).await?;
     let party = receipt.party.ok_or(Code::Internal)?;
     if receipt.repeated && key.0.is_none() && !has_nick(&shared, session, party, &nick).await? {
         return Err(Code::InvitationUsed.into());
@@ -249,14 +249,6 @@ fn is_async(shared: &ApiState, service: &str) -> bool {
 /// Whether a conversation of the service may wait for days, so that its token must last as long.
 pub(super) fn stays_open(center: &Center, service: &Service) -> bool {
     service.asynchronous.enabled || center.features(service).leave_message
-}
-
-/// A node of an earlier release reports a second use of an invitation as a reused id.
-fn join_error(error: RequestError) -> Problem {
-    match error {
-        RequestError::Refused(Refusal::IdReused) => Code::InvitationUsed.into(),
-        other => other.into(),
-    }
 }
 
 /// Whether the party has this nickname or has left. Without an idempotency key, only the nickname
@@ -316,7 +308,7 @@ async fn renew(
 /// message afterwards, with the new token.
 #[utoipa::path(post, path = "/v1/sessions/{session}/reopen", tag = "sessions",
     responses((status = 201, body = Entered), (status = 403, description = "not_allowed"),
-        (status = 409, description = "session_open, not_async, level_too_low"),
+        (status = 409, description = "session_open, not_async"),
         (status = 410, description = "reopen_expired"), (status = 429, description = "too_many_sessions")))]
 async fn reopen(
     shared: SharedState,

@@ -23,8 +23,6 @@ use crate::policy::Backend;
 use holdfast_base::types::{AgentId, PartyId, Seq, SessionId, Time};
 pub use holdfast_shard_api::password_mark;
 
-use crate::staff::admin;
-
 /// The lifetime of a single sign-on token, in milliseconds. The token can be renewed while the account is
 /// valid.
 const PROVIDER_TOKEN: u64 = 3_600_000;
@@ -347,7 +345,7 @@ fn may_be_behind(token: &str, shared: &ApiState) -> bool {
             .is_some_and(|known| password != password_mark(known.effective_password())),
         Ok(_) | Err(_) => false,
     };
-    !center.sign_in.is_empty() || center.level >= admin::LEVEL && has_other_password()
+    !center.sign_in.is_empty() || has_other_password()
 }
 
 /// Authenticates a staff token or an API key. The ops listener also calls this function.

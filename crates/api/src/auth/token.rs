@@ -82,7 +82,6 @@ pub struct SharedFile {
     /// The file's name.
     pub name: String,
     /// The grant of the staff member who requested the link. The link works only while this grant is valid.
-    /// Release 0.2.0 rejects links that contain a grant.
     pub grant: Option<Box<Grant>>,
     /// Set if the agent requested access to `session` on the basis of another conversation of the same
     /// customer. This field names that other conversation. The link works only while the agent handles it.

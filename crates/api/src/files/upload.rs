@@ -12,7 +12,7 @@ use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
 use holdfast_config::center::{FileRefusal, Scan as Wanted};
 use holdfast_conversation::session::RecordState;
-use holdfast_conversation::session::event::{Actor, Event, EventKind, INBOX_LEVEL, Notice};
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::refusal::Refusal;
 use holdfast_mail::Contents;
@@ -100,9 +100,6 @@ pub(crate) async fn upload_as_asked(
     let is_guarded = params.choice(GUARD, &[("true", true), ("false", false)])? == Some(true);
     if is_guarded && file.audience != Audience::All {
         return Err(Problem::field(Code::Malformed, GUARD, "`unless_answered` requires the audience `all`."));
-    }
-    if is_guarded && shared.center().level < INBOX_LEVEL {
-        return Err(Code::LevelTooLow.into());
     }
     run(shared, file, 0, is_guarded, body).await
 }

@@ -10,7 +10,7 @@ use holdfast_conversation::session::event::Actor;
 use holdfast_conversation::session::refusal::Refusal;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::gms;
-use holdfast_shard_api::api::{EventPage, PartyInfo, Principal, RequestError};
+use holdfast_shard_api::api::{EventPage, Principal, RequestError};
 
 use super::answer::Answer;
 use super::events::{self, Cast};
@@ -138,21 +138,7 @@ impl Chat {
 
     /// The events after `from`, and their authors.
     pub async fn page(&self, shared: &Arc<ApiState>, from: Seq) -> Result<EventPage, RequestError> {
-        let mut page = shared.sessions().page(self.who(), self.session, from, PAGE_EVENTS).await?;
-        if page.voices.is_empty() && page.phase == Phase::Online {
-            // A node that runs Holdfast's first release does not return the authors.
-            let parties = shared.sessions().summary(self.who(), self.session).await?.parties;
-            page.voices = parties
-                .into_iter()
-                .map(|party| PartyInfo {
-                    party: party.id,
-                    role: party.role,
-                    nick: party.nick,
-                    is_here: true,
-                    types: false,
-                })
-                .collect();
-        }
+        let page = shared.sessions().page(self.who(), self.session, from, PAGE_EVENTS).await?;
         Ok(paging::fit(page))
     }
 }

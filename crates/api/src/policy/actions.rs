@@ -1,7 +1,7 @@
 //! Runs and decides actions. The session's owner checks that the caller may change the conversation.
 
 use holdfast_base::types::{MessageId, SessionId};
-use holdfast_conversation::session::event::{ACTIONS_LEVEL, ActionCommand};
+use holdfast_conversation::session::event::ActionCommand;
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::Receipt;
@@ -29,9 +29,6 @@ impl Caller {
         };
         let work = async {
             let who = self.acting(Permission::RunActions)?;
-            if center.level < ACTIONS_LEVEL {
-                return Err(Code::LevelTooLow.into());
-            }
             let request = ActRequest { by: who.by.clone(), id, after: None, act: Act::Action(command) };
             Ok(self.shared.sessions().ask(who, session, request).await?)
         };

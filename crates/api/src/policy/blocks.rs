@@ -10,7 +10,6 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, RequestError};
 use holdfast_store::store::addresses::Block;
 
-use super::contacts::require_level;
 use super::conversation::own_summary;
 use super::{Caller, Permission};
 use crate::staff::contacts::errors::unavailable;
@@ -18,8 +17,7 @@ use crate::staff::contacts::errors::unavailable;
 impl Caller {
     /// The first checks of a conversation's blocks and CRM links, which bots may use too.
     pub fn require_contact_features(&self) -> Result<(), Problem> {
-        self.rights().require(Permission::ReadConversation)?;
-        require_level(&self.shared.center())
+        self.rights().require(Permission::ReadConversation)
     }
 
     /// The block that applies to a conversation's customer.

@@ -11,7 +11,7 @@ use holdfast_base::types::{ContactId, MessageId, Seq, SessionId};
 use holdfast_config::center::{Center, meant};
 use holdfast_conversation::contact::scope::readable_units;
 use holdfast_conversation::contact::{
-    Change, ChangeRequest, Contact, EntryId, Identification, Identifier, Item, LEVEL, Note, Written,
+    Change, ChangeRequest, Contact, EntryId, Identification, Identifier, Item, Note, Written,
 };
 use holdfast_conversation::session::event::{Actor, Identified};
 use holdfast_conversation::session::input::{Act, ActRequest};
@@ -33,7 +33,7 @@ use crate::staff::contacts::errors::{problem, unavailable};
 use crate::staff::contacts::{ContactSummary, find_contacts};
 use crate::staff::search::contact_entries;
 
-/// An agent, supervisor or integration, in a cluster whose level has contacts.
+/// An agent, supervisor or integration.
 pub struct ContactUser {
     pub shared: Arc<ApiState>,
     router: Arc<dyn StaffRouter>,
@@ -83,7 +83,6 @@ impl FromRequestParts<Arc<ApiState>> for ContactUser {
         staff.rights().require(Permission::FindContacts)?;
         let router = Arc::clone(&staff.router);
         let center = shared.center();
-        require_level(&center)?;
         let readable = readable_units(&center, &staff.who.units);
         Ok(Self { shared: shared.clone(), router, center, staff, readable })
     }
@@ -97,15 +96,6 @@ impl<S: Send + Sync> FromRequestParts<S> for ContactPath {
         let id = params.iter().find(|(name, _)| *name == "contact").and_then(|(_, id)| ContactId::parse(id));
         Ok(Self(id.ok_or(Code::NoContact)?))
     }
-}
-
-/// Rejects a request below the storage level of contacts.
-pub fn require_level(center: &Center) -> Result<(), Problem> {
-    if center.level >= LEVEL {
-        return Ok(());
-    }
-    let detail = "Contacts require storage level 3. Add a `[contacts]` section to the configuration.";
-    Err(Problem { detail: detail.into(), ..Code::LevelTooLow.into() })
 }
 
 /// The id of a conversation's contact, after merges.

@@ -193,11 +193,8 @@ impl Caller {
                 Some((_, who)) => who,
                 None => own_reader(&self.shared, self, session).await?,
             };
-            // During a rolling upgrade the link must also work on nodes that cannot read a grant.
-            let grant = self.router.all_nodes_support(3).then(|| Box::new(self.grant.clone()));
-            let held =
-                through.filter(|_| grant.is_some() && !self.rights().unit_wide(Permission::ReadHistory));
-            files::link(&self.shared, who, session, seq, grant, held).await
+            let held = through.filter(|_| !self.rights().unit_wide(Permission::ReadHistory));
+            files::link(&self.shared, who, session, seq, Some(Box::new(self.grant.clone())), held).await
         };
         let link = link.await;
         self.shared.audit_access(
@@ -252,7 +249,6 @@ impl Caller {
         let rejected =
             |_: &Problem| self.shared.audit_access(&self.event("message_redact").object(session), false);
         let who = self.acting(Permission::Redact).inspect_err(rejected)?;
-        crate::staff::admin::require_level(&self.shared.center())?;
         let head = Arc::new(self.router.summary(who.clone(), session).await?.head);
         Ok(Redactable { router: Arc::clone(&self.router), who, head })
     }

@@ -2,7 +2,7 @@
 
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::event::{CORRECTIONS_LEVEL, Correction, LinkKind, Linked, Merge};
+use holdfast_conversation::session::event::{Correction, LinkKind, Linked, Merge};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{Head, Refusal};
 use holdfast_outbound::json::errors::{Code, Problem};
@@ -32,9 +32,6 @@ impl Caller {
         id: MessageId,
         late: Correction,
     ) -> Result<Receipt, Problem> {
-        if self.shared.center().level < CORRECTIONS_LEVEL {
-            return Err(Code::SessionStopped.into());
-        }
         let detail = if matches!(late, Correction::LateNote { .. }) { "note" } else { "tags" };
         let work = async {
             // An API key reads the records in which it has acted, so writing must not open one.
@@ -47,9 +44,6 @@ impl Caller {
     /// Merges two email conversations. The target takes over the wait before the source closes, so an
     /// interruption leaves both open.
     pub async fn merge(&self, request: &MergeRequest) -> Result<Receipt, Problem> {
-        if self.shared.center().level < CORRECTIONS_LEVEL {
-            return Err(Code::LevelTooLow.into());
-        }
         let event =
             self.event("record_merge").object(request.source).detail(format!("into {}", request.target));
         self.shared.audit_change(event, Box::pin(self.write_merge(request))).await

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use holdfast_base::types::{AgentId, MessageId, SessionId, Time};
-use holdfast_conversation::session::event::{Actor, EventKind, FOLLOW_UP_LEVEL, FollowUpResolved};
+use holdfast_conversation::session::event::{Actor, EventKind, FollowUpResolved};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{Refusal, Session, WaitHistory};
 use holdfast_outbound::json::errors::{Code, Problem};
@@ -42,8 +42,7 @@ pub struct ThreadEnd {
 }
 
 fn may_count(router: &dyn StaffRouter, who: &Principal) -> bool {
-    let center = router.center();
-    center.level >= FOLLOW_UP_LEVEL && Rights::new(&center, who).may(Permission::FollowUp)
+    Rights::new(&router.center(), who).may(Permission::FollowUp)
 }
 
 /// The count for the caller's board.
@@ -77,17 +76,9 @@ pub(super) async fn listed_summary(
 }
 
 impl Caller {
-    pub(super) fn require_follow_ups(&self) -> Result<(), Problem> {
-        self.rights().require(Permission::FollowUp)?;
-        if self.shared.center().level < FOLLOW_UP_LEVEL {
-            return Err(Refusal::LevelTooLow { required: FOLLOW_UP_LEVEL }.into());
-        }
-        Ok(())
-    }
-
     /// A page of the follow-ups of the caller's units, and their number.
     pub async fn follow_ups(&self, paging: Paging) -> Result<(RecordPage, u32), Problem> {
-        self.require_follow_ups()?;
+        self.rights().require(Permission::FollowUp)?;
         self.audit_list("follow-ups");
         let router = &self.router;
         let units = &self.who.units;
@@ -108,7 +99,7 @@ impl Caller {
     /// A conversation that is or was listed. Any other does not exist for the caller.
     pub async fn listed(&self, session: SessionId) -> Result<ListedConversation<'_>, Problem> {
         let found = async {
-            self.require_follow_ups()?;
+            self.rights().require(Permission::FollowUp)?;
             let summary = self.router.summary(reader(self), session).await?;
             if summary.head.follow_up.is_none() { Err(Code::NoSession.into()) } else { Ok(summary) }
         };
@@ -123,7 +114,7 @@ impl Caller {
         if !self.rights().covers_record(Permission::Write, &summary.head) {
             return Err(Code::NotAllowed.into());
         }
-        self.require_follow_ups()?;
+        self.rights().require(Permission::FollowUp)?;
         if summary.head.ended.is_none() {
             return Err(Code::SessionOpen.into());
         }
@@ -132,9 +123,6 @@ impl Caller {
 
     /// A blocked customer gets no follow-up. The caller has checked the right to block.
     pub(super) async fn dismiss_blocked(&self, session: SessionId) -> Result<(), Problem> {
-        if self.shared.center().level < FOLLOW_UP_LEVEL {
-            return Ok(());
-        }
         match self.resolve(session, None).await {
             // An unknown outcome still needs a person.
             Ok(()) | Err(RequestError::Refused(Refusal::ActionUnresolved)) => Ok(()),

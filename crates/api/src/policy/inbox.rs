@@ -4,7 +4,6 @@
 use futures_util::future::{join_all, try_join_all};
 use holdfast_base::types::{AgentId, Role, SessionId, Time, WorkbinId};
 use holdfast_conversation::agent::event::Stage;
-use holdfast_conversation::session::event::INBOX_LEVEL;
 use holdfast_conversation::session::{Head, RecordState};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::overview::{SessionFilter, SessionOverview};
@@ -98,7 +97,7 @@ impl Caller {
             InboxView::Open => self.team_list(UnitList::Open, agent, queue, paging).await,
             InboxView::Parked => self.parked(agent, paging).await,
             InboxView::FollowUp => {
-                self.require_follow_ups()?;
+                self.rights().require(Permission::FollowUp)?;
                 Ok(self.router.follow_ups(self.who.units.clone(), paging).await?.into())
             }
             InboxView::All => {
@@ -120,9 +119,6 @@ impl Caller {
         self.rights().require(Permission::ListInbox)?;
         self.conversation(session).await?;
         self.audit_list("inbox");
-        if self.shared.center().level < INBOX_LEVEL {
-            return Ok(InboxRows::default());
-        }
         let contact = contact_id_of(&*self.router, session).await?;
         let states = vec![RecordState::New, RecordState::Open];
         let query = RecordQuery { states, limit, ..RecordQuery::default() };
@@ -151,9 +147,6 @@ impl Caller {
     ) -> Result<InboxRows, Problem> {
         self.rights().require(Permission::ListInbox)?;
         let center = self.shared.center();
-        if center.level < INBOX_LEVEL {
-            return Ok(InboxRows::default());
-        }
         let is_default = list == UnitList::Unattended && agent.is_none() && queue.is_none();
         let team = team_queues(&center, &self.who).filter(|_| is_default).map(<[String]>::to_vec);
         let selection = Selection { units: self.who.units.clone(), queue, agent, team, reader: None };
@@ -173,7 +166,7 @@ impl Caller {
         }
         // The cursor of a workbin in another unit would reveal the number of its conversations.
         let may_open = center.agents.get(&agent).is_some_and(|found| self.may_open_personal(&agent, found));
-        let workbin = (center.level >= 3 && may_open).then(|| WorkbinId::Agent(agent.clone()));
+        let workbin = may_open.then(|| WorkbinId::Agent(agent.clone()));
         let units = self.who.units.clone();
         let is_colleague =
             center.agents.get(&agent).is_some_and(|it| it.units.iter().any(|unit| units.contains(unit)));
@@ -251,9 +244,6 @@ impl Caller {
 
     async fn merged_workbins(&self, only: Option<WorkbinId>, paging: Paging) -> Result<InboxRows, Problem> {
         let center = self.shared.center();
-        if center.level < 3 {
-            return Ok(InboxRows::default());
-        }
         let mut workbins = self.orphaned_workbins().await?;
         let mut open = Vec::new();
         for (name, workbin) in &center.workbins {

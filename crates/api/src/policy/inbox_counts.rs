@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use futures_util::future::try_join_all;
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::INBOX_LEVEL;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::parking::{ListCounts, UnitList};
 use holdfast_shard_api::api::{Principal, RequestError, StaffRouter};
@@ -32,7 +31,7 @@ fn team_count(center: &Center, who: &Principal, counts: &[Arc<ListCounts>]) -> u
 }
 
 fn may_count(center: &Center, who: &Principal) -> bool {
-    center.level >= INBOX_LEVEL && Rights::new(center, who).may(Permission::ListInbox)
+    Rights::new(center, who).may(Permission::ListInbox)
 }
 
 /// The unattended conversations of a caller's units, as they were last counted.

@@ -1,10 +1,8 @@
 //! Saved views and notification settings. A view has only filters, so the lists decide what it shows.
 
 use holdfast_channels::push::web::VapidKey;
-use holdfast_conversation::session::Refusal;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::preferences::{self, LEVEL, NotificationSettings, StoredView, ViewOwner};
+use holdfast_shard_api::preferences::{self, NotificationSettings, StoredView, ViewOwner};
 
 use super::{Caller, Permission};
 
@@ -13,13 +11,11 @@ impl Caller {
     pub async fn saved_views(&self) -> Result<Vec<(Option<&str>, StoredView)>, Problem> {
         let (agent, _) = self.agent()?;
         let rows = self.router.journals().rows();
-        let mut all = Vec::new();
-        if self.shared.center().level >= LEVEL {
-            all.extend(ViewOwner::Agent(agent).views(&*rows).await?.into_iter().map(|view| (None, view)));
-            for unit in self.units() {
-                let views = ViewOwner::Unit(unit).views(&*rows).await?;
-                all.extend(views.into_iter().map(|view| (Some(unit.as_str()), view)));
-            }
+        let own = ViewOwner::Agent(agent).views(&*rows).await?;
+        let mut all: Vec<_> = own.into_iter().map(|view| (None, view)).collect();
+        for unit in self.units() {
+            let views = ViewOwner::Unit(unit).views(&*rows).await?;
+            all.extend(views.into_iter().map(|view| (Some(unit.as_str()), view)));
         }
         Ok(all)
     }
@@ -38,7 +34,6 @@ impl Caller {
             let detail = "Only a supervisor or admin of a unit can change its shared views.";
             return Err(Problem::field(Code::NotAllowed, "unit", detail));
         }
-        self.require_preferences()?;
         let rows = self.router.journals().rows();
         let Some(unit) = unit else { return ViewOwner::Agent(agent).update(&*rows, change).await? };
         let work = async { ViewOwner::Unit(unit).update(&*rows, change).await? };
@@ -51,7 +46,6 @@ impl Caller {
         change: impl Fn(&mut NotificationSettings) -> T,
     ) -> Result<T, Problem> {
         let (agent, _) = self.agent()?;
-        self.require_preferences()?;
         let rows = self.router.journals().rows();
         Ok(preferences::update_notifications(&*rows, agent, change).await?)
     }
@@ -59,12 +53,5 @@ impl Caller {
     /// The public key with which the browsers of staff subscribe.
     pub fn push_key(&self) -> Option<String> {
         VapidKey::derive(&self.router.secret()).ok().map(|key| key.public_key().to_owned())
-    }
-
-    fn require_preferences(&self) -> Result<(), Problem> {
-        if self.shared.center().level < LEVEL {
-            return Err(RequestError::from(Refusal::LevelTooLow { required: LEVEL }).into());
-        }
-        Ok(())
     }
 }

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use axum::response::Response;
 use holdfast_audit::Class;
 use holdfast_base::types::{AgentId, ContactId, SessionId};
-use holdfast_conversation::contact::LEVEL;
 use holdfast_conversation::session::Head;
 use holdfast_conversation::session::event::DeadlineKind;
 use holdfast_indexer::{Key, Kind, Search};
@@ -142,7 +141,7 @@ impl Records {
     pub async fn add_linked(&self, filters: &mut RecordQuery, params: &Params) -> Result<(), Problem> {
         let reader = self.router().contacts();
         let center = self.router().center();
-        if center.level < LEVEL || !self.caller.rights().may(Permission::FindContacts) {
+        if !self.caller.rights().may(Permission::FindContacts) {
             return Ok(());
         }
         let given: Vec<_> = params.below("contact.").collect();

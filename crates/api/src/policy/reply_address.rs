@@ -7,7 +7,7 @@ use holdfast_base::text::email::is_typo_of;
 use holdfast_base::types::{MessageId, SessionId};
 use holdfast_conversation::contact::provenance::{Source, Value};
 use holdfast_conversation::contact::{Change, Contact, Edit, Identifier, IdentifierKind, Policy, limits};
-use holdfast_conversation::session::event::{Actor, FOLLOW_UP_LEVEL};
+use holdfast_conversation::session::event::Actor;
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{RecordState, Refusal, Session, WRONG_ADDRESS};
 use holdfast_outbound::json::errors::Problem;
@@ -106,7 +106,7 @@ impl Caller {
         stated: &[Identifier],
         contact: Option<&Contact>,
     ) -> Result<(), Problem> {
-        if self.shared.center().level < FOLLOW_UP_LEVEL || !self.shared.center().can_email() {
+        if !self.shared.center().can_email() {
             return Ok(());
         }
         let summary = self.with_corrected_address(summary.clone()).await?;
@@ -145,7 +145,7 @@ impl Caller {
         let changed = [emails(&edit.add_identifiers), emails(&edit.remove_identifiers)].concat();
         // With `through`, the new address also moves the conversation out of another person's contact.
         let matters = edit.through.is_some() || self.shared.center().can_email();
-        if changed.is_empty() || !matters || self.shared.center().level < FOLLOW_UP_LEVEL {
+        if changed.is_empty() || !matters {
             return Ok(());
         }
         for concerned in self.edited_conversations(contact, edit).await? {

@@ -11,7 +11,6 @@
 use holdfast_base::types::{ContactId, Purpose, SessionId};
 use holdfast_config::center::Center;
 use holdfast_conversation::agent::event::Stage;
-use holdfast_conversation::contact::LEVEL;
 use holdfast_conversation::contact::scope::readable_units;
 use holdfast_conversation::session::event::Actor;
 use holdfast_conversation::session::{Head, RecordState};
@@ -39,8 +38,8 @@ pub struct RelatedAccess {
     thread: SessionId,
     /// The most reliable customer identifier among the attributes of `session`, as a key and a value.
     pub attribute: Option<(String, String)>,
-    /// The conversation's contact; `None` if the cluster's storage level does not support contacts yet.
-    pub contact: Option<ContactId>,
+    /// The conversation's contact.
+    pub contact: ContactId,
     /// The caller's own units.
     pub units: Vec<String>,
     /// The identity for reading the contact's conversations.
@@ -77,11 +76,7 @@ pub(super) async fn access_through(
     let head = held?.head;
     let center = shared.center();
     let attribute = identifying_attribute(&center, &head);
-    let contact = if center.level >= LEVEL { Some(contact_id_of(router, session).await?) } else { None };
-    if attribute.is_none() && contact.is_none() {
-        let detail = "That conversation has no `customer`, `email` or `phone` attribute to search by.";
-        return Err(Problem::field(Code::MalformedQuery, "through", detail));
-    }
+    let contact = contact_id_of(router, session).await?;
     let thread = head.thread.unwrap_or(session);
     let units = caller.who.units.clone();
     Ok(Some(RelatedAccess {

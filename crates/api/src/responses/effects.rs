@@ -6,10 +6,6 @@ use holdfast_conversation::session::event::TAGS_MAX;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::Responses;
-
-/// The storage level at which every node can read effects.
-const LEVEL: u32 = 6;
 const SNOOZE_HOURS_MAX: u64 = PARK_FOR_MAX / 3_600_000;
 
 /// What a macro does to the conversation after its text is sent, in this order.
@@ -85,18 +81,5 @@ impl Effects {
         } else {
             Ok(())
         }
-    }
-}
-
-/// Checks that the store's level allows these responses. An older node rejects a document with effects.
-///
-/// # Errors
-/// Names the first response that requires a higher level.
-pub fn check_level(responses: &Responses, level: u32) -> Result<(), String> {
-    match responses.iter().find(|(_, response)| level < LEVEL && !response.effects.is_empty()) {
-        Some((name, _)) => Err(format!(
-            "response.{name}: tagging, assigning, snoozing and completing require storage level {LEVEL}"
-        )),
-        None => Ok(()),
     }
 }

@@ -13,7 +13,7 @@ mod tests;
 
 pub(crate) use edit::set_effects;
 pub use edit::{Wording, edit, edit_all};
-pub use effects::{Effects, ResponseEnding, check_level};
+pub use effects::{Effects, ResponseEnding};
 pub use fill::Known;
 pub use find::{Found, Listing, find};
 pub use read::{read, read_change, read_stored, with_files};

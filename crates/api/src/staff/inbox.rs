@@ -40,7 +40,7 @@ struct InboxPage<'a> {
     /// The `cursor` of the next page; null on the last one.
     #[schema(required)]
     cursor: Option<&'a str>,
-    /// Whether a node did not respond, or `parked` covers only 256 workbins, as it does below storage level 5.
+    /// Whether a node did not respond, or `parked` covers only 256 workbins.
     partial: bool,
 }
 
@@ -180,8 +180,7 @@ enum InboxStatus {
     params(("view" = Option<String>, Query), ("agent" = Option<String>, Query),
         ("queue" = Option<String>, Query), ("contact_of" = Option<String>, Query),
         ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query)),
-    responses((status = 200, body = InboxPage), (status = 403, description = "not_allowed"),
-        (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = InboxPage), (status = 403, description = "not_allowed")))]
 async fn list_inbox(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
     let view = params.choice("view", &VIEWS)?.unwrap_or(InboxView::Mine);
     let agent = params.text("agent").map(|name| AgentId(fold(name)));
@@ -203,7 +202,7 @@ async fn list_inbox(shared: SharedState, caller: Caller, params: Params) -> Resu
 
 /// Count the conversations in the team inbox
 ///
-/// The numbers lag by five seconds, and by up to a minute in a long list. They are 0 below storage level 5.
+/// The numbers lag by five seconds, and by up to a minute in a long list.
 /// `agents=none` leaves the list of agents empty.
 #[utoipa::path(get, path = "/v1/inbox/counts", tag = "inbox", params(("agents" = Option<String>, Query)),
     responses((status = 200, body = InboxCounts), (status = 403, description = "not_allowed")))]

@@ -2,25 +2,14 @@
 //! the nearest name in the caller's own units.
 
 use holdfast_base::text::normalize::hint;
-use holdfast_config::center::{Center, INBOX_LEVEL, meant};
-use holdfast_conversation::session::event::{
-    CORRECTIONS_LEVEL, Consult, ConsultTarget, Correction, Pull, Target,
-};
+use holdfast_config::center::{Center, meant};
+use holdfast_conversation::session::event::{Consult, ConsultTarget, Pull, Target};
 use holdfast_conversation::session::input::Act;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::Principal;
 
-/// Replaces the target of a transfer, consult or mention by its configured name. Replaces or rejects an act
-/// to which an owner of an older release would not respond.
+/// Replaces the target of a transfer, consult or mention by its configured name.
 pub fn resolve_target(center: &Center, who: &Principal, mut act: Act) -> Result<Act, Problem> {
-    if center.level < CORRECTIONS_LEVEL
-        && let Act::Correct(Correction::Complete { disposition, note, outcome, .. }) = &mut act
-    {
-        act = outcome.immediately(disposition.take(), note.take());
-    }
-    if act.needs_inbox_level() && center.level < INBOX_LEVEL {
-        return Err(Code::LevelTooLow.into());
-    }
     match &mut act {
         Act::Mention { agents, .. } => {
             agents.sort();

@@ -9,9 +9,10 @@ use holdfast_outbound::json::responses::session::RecordHead;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::workbins::{check_access, paging};
+use super::workbins::paging;
 use crate::http::Params;
 use crate::policy::Caller;
+use crate::policy::Permission;
 use crate::policy::through::through_session;
 use crate::resource::{Routes, SharedState, handlers};
 
@@ -38,15 +39,14 @@ struct ThreadPage<'a> {
 #[utoipa::path(get, path = "/v1/threads/{thread}", tag = "records",
     params(("through" = Option<String>, Query), ("limit" = Option<usize>, Query),
         ("cursor" = Option<String>, Query)),
-    responses((status = 200, body = ThreadPage), (status = 404, description = "no_session"),
-        (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = ThreadPage), (status = 404, description = "no_session")))]
 async fn show_thread(
     shared: SharedState,
     caller: Caller,
     Path(named): Path<String>,
     params: Params,
 ) -> Result<Response, Problem> {
-    check_access(&shared.center(), &caller)?;
+    caller.rights().require(Permission::OpenWorkbins)?;
     let named = SessionId::parse(&named).ok_or(Code::NoSession)?;
     let conversation = caller.conversation(through_session(&params)?.unwrap_or(named)).await?;
     let readable = &conversation.summary().head;

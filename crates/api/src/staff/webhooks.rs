@@ -4,8 +4,6 @@ use axum::Json;
 use axum::extract::Path;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::Refusal;
-use holdfast_conversation::session::event::MESSAGING_LEVEL;
 use holdfast_outbound::json::enums::DeliveryReasonJson;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::Summary;
@@ -53,8 +51,7 @@ struct WebhookReplayed {
 /// about five seconds and stops at the first error; repeat it with `from` set to `next` until that is null.
 /// The conversation is then no longer listed under `GET /v1/records?undelivered=NAME`.
 #[utoipa::path(post, path = "/v1/webhooks/{name}/replay", tag = "records", request_body = ReplayWebhook,
-    responses((status = 200, body = WebhookReplayed), (status = 404, description = "no_webhook, no_session"),
-        (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = WebhookReplayed), (status = 404, description = "no_webhook, no_session")))]
 async fn replay_webhook(
     shared: SharedState,
 
@@ -79,9 +76,6 @@ async fn replay(
     from: Seq,
 ) -> Result<Replayed, Problem> {
     caller.rights().require(Permission::ReplayWebhook)?;
-    if center.level < MESSAGING_LEVEL {
-        return Err(Refusal::LevelTooLow { required: MESSAGING_LEVEL }.into());
-    }
     let subscription = center.subscription(&name).ok_or(Code::NoWebhook)?;
     let check = |summary: &Summary| {
         if !subscription.covers(&summary.head.service) {

@@ -7,8 +7,7 @@ use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::limits::PAGE_RECORDS;
 use holdfast_base::types::{SessionId, WorkbinId};
-use holdfast_config::center::Center;
-use holdfast_conversation::session::{Head, Refusal};
+use holdfast_conversation::session::Head;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::session::RecordHead;
 use holdfast_outbound::json::time::Moment;
@@ -74,14 +73,14 @@ struct WorkbinItem<'a> {
 #[utoipa::path(get, path = "/v1/workbins", tag = "workbins",
     params(("agents" = Option<String>, Query,
         description = "`none` omits colleagues' personal workbins; see `GET /v1/colleagues`")),
-    responses((status = 200, body = WorkbinList), (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = WorkbinList)))]
 async fn list_workbins(
     shared: SharedState,
     caller: Caller,
     params: Result<Params, Problem>,
 ) -> Result<Response, Problem> {
     let center = shared.center();
-    check_access(&center, &caller)?;
+    caller.rights().require(Permission::OpenWorkbins)?;
     let groups = center.workbins.iter().filter(|(_, workbin)| caller.may_open_group(&workbin.unit));
     let groups = groups.map(|(name, workbin)| WorkbinSummary {
         workbin: name.clone(),
@@ -124,7 +123,7 @@ async fn list_workbins(
 /// conversation, pull it.
 #[utoipa::path(get, path = "/v1/workbins/{workbin}", tag = "workbins",
     params(("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query)),
-    responses((status = 200, body = WorkbinPage), (status = 409, description = "level_too_low"),
+    responses((status = 200, body = WorkbinPage),
         (status = 422, description = "no_target")))]
 async fn show_workbin(
     shared: SharedState,
@@ -132,16 +131,10 @@ async fn show_workbin(
     Path(name): Path<String>,
     params: Params,
 ) -> Result<Response, Problem> {
-    check_access(&shared.center(), &caller)?;
+    caller.rights().require(Permission::OpenWorkbins)?;
     let page = caller.workbin(WorkbinId::parse(&name), paging(&params)?).await?;
     let entries = page.heads.iter().filter_map(|(session, head)| item(*session, head)).collect();
     Ok(Json(WorkbinPage { workbin: name, entries, cursor: page.cursor.as_deref() }).into_response())
-}
-
-/// The checks that workbins and threads share.
-pub(super) fn check_access(center: &Center, caller: &Caller) -> Result<(), Problem> {
-    caller.rights().require(Permission::OpenWorkbins)?;
-    if center.level < 3 { Err(Refusal::LevelTooLow { required: 3 }.into()) } else { Ok(()) }
 }
 
 /// The parameters `limit` and `cursor`.

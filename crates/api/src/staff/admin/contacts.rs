@@ -9,7 +9,7 @@ use holdfast_shard_api::history::claims;
 use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::rows::ReadError;
 
-use super::{require_level, unavailable};
+use super::unavailable;
 use crate::auth::Staff;
 use crate::http::Params;
 use crate::policy::AdminAccess;
@@ -28,7 +28,7 @@ pub(super) fn routes() -> Routes {
 /// `q` is a contact ID, or a term as in `GET /v1/contacts`. It also finds the claims of signed identities,
 /// whether or not their service trusts them. The results have only names and identifiers.
 #[utoipa::path(get, path = "/v1/admin/contacts", tag = "admin", params(("q" = String, Query)),
-    responses((status = 200, body = ContactList), (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = ContactList)))]
 async fn search_all_contacts(
     shared: SharedState,
     router: AdminAccess,
@@ -37,7 +37,6 @@ async fn search_all_contacts(
 ) -> Result<Json<ContactList>, Problem> {
     let center = shared.center();
     let reader = router.contacts();
-    require_level(&center)?;
     let named = match params.text("q").and_then(ContactId::parse) {
         Some(id) => reader.contact(id).await.map_err(unavailable)?,
         None => None,

@@ -16,17 +16,13 @@ mod records;
 #[doc(hidden)]
 pub mod store;
 
-use holdfast_config::center::Center;
+use holdfast_outbound::json::errors::Code;
 pub use holdfast_outbound::json::errors::conversions::unavailable;
-use holdfast_outbound::json::errors::{Code, Problem};
 use utoipa_axum::router::OpenApiRouter;
 
 use crate::resource::Routes;
 pub use agents::sign_out_devices;
 pub use extract::{DryRun, IdempotencyKey, LargeBody, RawBody};
-
-/// The storage level of audit entries, holds, erasures and password overrides.
-pub const LEVEL: u32 = 3;
 
 /// The routes of both listeners. They are described in the staff listener's OpenAPI document.
 pub fn routes() -> Routes {
@@ -57,13 +53,4 @@ pub fn ops_routes() -> Routes {
 #[must_use]
 pub fn contains(path: &str) -> bool {
     path.strip_prefix("/v1/admin").is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-}
-
-/// Rejects a request below [`LEVEL`].
-pub fn require_level(center: &Center) -> Result<(), Problem> {
-    if center.level >= LEVEL {
-        return Ok(());
-    }
-    let detail = "This requires storage level 3. Add a `[privacy]` section to the configuration.";
-    Err(Problem { detail: detail.into(), ..Code::LevelTooLow.into() })
 }

@@ -1,11 +1,8 @@
 //! An agent sets their own absence.
 
 use axum::http::StatusCode;
-use holdfast_conversation::session::Refusal;
-use holdfast_conversation::session::event::WAITING_LEVEL;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::time::{self, Moment};
-use holdfast_shard_api::api::RequestError;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -28,9 +25,9 @@ struct Absence {
 /// Set or end the caller's absence
 ///
 /// Until the agent returns, the team sees their waiting work at once. The absence is stored apart from the
-/// configuration, and requires storage level 6. A time in the past ends it. A retry is safe.
+/// configuration. A time in the past ends it. A retry is safe.
 #[utoipa::path(put, path = "/v1/agents/me/away", tag = "agents", request_body = Absence,
-    responses((status = 204), (status = 409, description = "level_too_low")))]
+    responses((status = 204)))]
 async fn set_absence(
     shared: SharedState,
     roster: Roster,
@@ -43,9 +40,6 @@ async fn set_absence(
     let until = body.until.map(|text| time::parse(&text).ok_or_else(invalid)).transpose()?;
     // The row records the configured absence, which another node may just have changed.
     roster.look_for_center().await;
-    if shared.center().level < WAITING_LEVEL {
-        return Err(RequestError::from(Refusal::LevelTooLow { required: WAITING_LEVEL }).into());
-    }
     let until = until.filter(|until| *until > shared.runtime.now()).map(|until| Moment(until).to_string());
     roster.set_away_until(agent.clone(), until).await?;
     Ok(StatusCode::NO_CONTENT)

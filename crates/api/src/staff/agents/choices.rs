@@ -30,11 +30,11 @@ struct Choices<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     revision: Option<String>,
-    /// Whether the contact routes are available, which requires storage level 3.
+    /// Always true.
     contacts: bool,
-    /// Whether texts other than messages and notes can be redacted, which requires storage level 4.
+    /// Always true.
     redact_fields: bool,
-    /// Whether undo, merges, late notes and reopening without a message work, which requires storage level 6.
+    /// Always true.
     corrections: bool,
     /// The caller's units.
     units: Vec<UnitChoice<'a>>,
@@ -236,9 +236,9 @@ fn choices<'a>(center: &'a Center, units: &[String]) -> Choices<'a> {
         revision: None,
         tags: tags(center, units),
         actions: actions.map(|(action, known)| ActionTitle { action, title: &known.title }).collect(),
-        contacts: center.level >= holdfast_conversation::contact::LEVEL,
-        redact_fields: center.level >= holdfast_conversation::session::redaction::FIELD_LEVEL,
-        corrections: center.level >= holdfast_conversation::session::event::CORRECTIONS_LEVEL,
+        contacts: true,
+        redact_fields: true,
+        corrections: true,
         units: of_units().map(|(unit, known)| UnitChoice { unit, title: &known.title }).collect(),
         queues: queues
             .map(|(queue, known)| QueueChoice {

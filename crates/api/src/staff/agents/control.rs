@@ -8,7 +8,7 @@ use holdfast_base::text::normalize::line;
 use holdfast_base::types::{AgentId, MessageId};
 use holdfast_conversation::agent::AgentRefusal;
 use holdfast_conversation::agent::event::AgentAct;
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::Written;
 use holdfast_outbound::json::{acts, bodies};
 use holdfast_shard_api::api::{Receipt, RequestError};
@@ -20,9 +20,6 @@ use crate::http::{Body, Key};
 use crate::policy::{Caller, Permission, Roster};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::staff::lookup::unknown_agent;
-
-/// The storage level of external work, and of a state's author.
-const LEVEL: u32 = 3;
 
 pub(super) fn routes() -> Routes {
     handlers![set_agent_state, set_busy, end_busy]
@@ -42,7 +39,7 @@ struct SetBusy {
 
 /// Set another agent's availability
 ///
-/// For supervisors, and API keys with that role, in one of the agent's units. Requires storage level 3.
+/// For supervisors, and API keys with that role, in one of the agent's units.
 #[utoipa::path(post, path = "/v1/agents/{agent}/state", tag = "agents", request_body = bodies::State,
     responses((status = 200, body = Written)))]
 async fn set_agent_state(
@@ -72,7 +69,6 @@ async fn set_agent_state(
 ///
 /// For API keys. A call or an email takes the agent's capacity until it is deleted or `ttl_s` passes. Open
 /// offers that no longer fit are withdrawn. `work` is the caller's name for it, of up to 64 characters.
-/// Requires storage level 3.
 #[utoipa::path(put, path = "/v1/agents/{agent}/busy/{work}", tag = "agents", request_body = SetBusy,
     responses((status = 200, body = Written)))]
 async fn set_busy(
@@ -94,7 +90,7 @@ async fn set_busy(
 
 /// End external work
 ///
-/// For API keys. It also succeeds if the work has already ended. Requires storage level 3.
+/// For API keys. It also succeeds if the work has already ended.
 #[utoipa::path(delete, path = "/v1/agents/{agent}/busy/{work}", tag = "agents", responses((status = 204)))]
 async fn end_busy(
     shared: SharedState,
@@ -111,9 +107,6 @@ async fn end_busy(
 /// An agent of another unit is treated as unknown.
 fn find(roster: &Roster, caller: &Caller, name: &str) -> Result<AgentId, Problem> {
     let center = roster.center();
-    if center.level < LEVEL {
-        return Err(Code::LevelTooLow.into());
-    }
     let found =
         center.agent(name).filter(|(_, agent)| agent.units.iter().any(|unit| caller.units().contains(unit)));
     found.map(|(agent, _)| agent.clone()).ok_or_else(|| unknown_agent(&center, caller.units(), name))

@@ -78,10 +78,8 @@ struct OwnNotifications {
 }
 
 /// Show how the caller is notified
-///
-/// Requires storage level 6.
 #[utoipa::path(get, path = "/v1/agents/me/notifications", tag = "agents",
-    responses((status = 200, body = OwnNotifications), (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = OwnNotifications)))]
 async fn show_notifications(shared: SharedState, caller: Caller) -> Result<Json<OwnNotifications>, Problem> {
     let quiet_hours = caller.notifications(|row| row.quiet.as_ref().map(QuietHours::of)).await?;
     let push_key = hosts(&shared.center()).and_then(|_| caller.push_key());
@@ -98,9 +96,9 @@ struct QuietHoursChange {
 
 /// Set the caller's quiet hours
 ///
-/// They delay email digests and push notifications. Requires storage level 6.
+/// They delay email digests and push notifications.
 #[utoipa::path(put, path = "/v1/agents/me/notifications", tag = "agents", request_body = QuietHoursChange,
-    responses((status = 204), (status = 409, description = "level_too_low")))]
+    responses((status = 204)))]
 async fn set_quiet_hours(caller: Caller, Body(body): Body<QuietHoursChange>) -> Result<StatusCode, Problem> {
     let quiet = body.quiet_hours.map(QuietHours::parse).transpose()?;
     caller.notifications(|row| row.quiet.clone_from(&quiet)).await?;
@@ -153,7 +151,7 @@ async fn subscribe_staff_device(
 
 /// End the push notifications of the caller's device
 #[utoipa::path(delete, path = "/v1/agents/me/push", tag = "agents",
-    responses((status = 204), (status = 409, description = "level_too_low")))]
+    responses((status = 204)))]
 async fn unsubscribe_staff_device(caller: Caller) -> Result<StatusCode, Problem> {
     let (_, name) = caller.agent()?;
     caller.notifications(|row| row.devices.retain(|device| device.name != name)).await?;

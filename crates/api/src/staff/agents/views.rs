@@ -56,10 +56,9 @@ async fn list_views(caller: Caller) -> Result<Json<SavedViews>, Problem> {
 /// Save a view
 ///
 /// Replaces the view with the same `name` and `unit`. An agent and a unit can each have 30. Sharing requires
-/// a supervisor or admin of the unit. Requires storage level 6.
+/// a supervisor or admin of the unit.
 #[utoipa::path(post, path = "/v1/agents/me/views", tag = "inbox", request_body = SavedView,
-    responses((status = 204), (status = 403, description = "not_allowed"),
-        (status = 409, description = "level_too_low")))]
+    responses((status = 204), (status = 403, description = "not_allowed")))]
 async fn save_view(caller: Caller, Body(body): Body<SavedView>) -> Result<StatusCode, Problem> {
     let view = StoredView { name: line(&body.name).trim().to_owned(), filters: body.filters };
     if !(1..=TITLE_CHARS).contains(&view.name.chars().count()) {
@@ -93,8 +92,7 @@ async fn save_view(caller: Caller, Body(body): Body<SavedView>) -> Result<Status
 /// `unit` selects a shared view. A retry is safe.
 #[utoipa::path(delete, path = "/v1/agents/me/views", tag = "inbox",
     params(("name" = String, Query), ("unit" = Option<String>, Query)),
-    responses((status = 204), (status = 403, description = "not_allowed"),
-        (status = 409, description = "level_too_low")))]
+    responses((status = 204), (status = 403, description = "not_allowed")))]
 async fn delete_view(caller: Caller, params: Params) -> Result<StatusCode, Problem> {
     let missing = || Problem::field(Code::MalformedQuery, "name", "`name` is required.");
     let name = params.words("name").ok_or_else(missing)?;

@@ -33,8 +33,7 @@ struct ContactPage {
 /// still have a `cursor`.
 #[utoipa::path(get, path = "/v1/contacts/directory", tag = "contacts",
     params(("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query)),
-    responses((status = 200, body = ContactPage), (status = 403, description = "not_allowed"),
-        (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = ContactPage), (status = 403, description = "not_allowed")))]
 async fn list_contacts(user: ContactUser, params: Params) -> Result<Json<ContactPage>, Problem> {
     let invalid =
         || Problem::field(Code::MalformedQuery, "cursor", "`cursor` must be that of the previous page.");

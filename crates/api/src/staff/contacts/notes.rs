@@ -4,7 +4,7 @@ use axum::Json;
 use axum::extract::RawPathParams;
 use axum::http::StatusCode;
 use holdfast_base::types::SessionId;
-use holdfast_conversation::contact::{Change, EntryId, provenance};
+use holdfast_conversation::contact::{Change, EntryId};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
 
@@ -59,7 +59,7 @@ async fn add_contact_note(
         let unit = target.units.first().ok_or(Code::Internal)?.clone();
         let contact = user.member_through(&target, &params).await?;
         let through = params.text("through").and_then(SessionId::parse);
-        let change = match through.filter(|_| user.center.level >= provenance::LEVEL) {
+        let change = match through {
             Some(through) => Change::AddNoteThrough { contact, unit, text, through },
             None => Change::AddNote { contact, unit, text },
         };

@@ -42,7 +42,7 @@ pub(super) fn routes() -> Routes {
 #[utoipa::path(get, path = "/v1/contacts", tag = "contacts",
     params(("q" = Option<String>, Query), ("email" = Option<String>, Query), ("phone" = Option<String>, Query),
         ("customer" = Option<String>, Query)),
-    responses((status = 200, body = ContactList), (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = ContactList)))]
 async fn search_contacts(user: ContactUser, params: Params) -> Result<Json<ContactList>, Problem> {
     Ok(Json(ContactList { contacts: user.search(&params).await? }))
 }

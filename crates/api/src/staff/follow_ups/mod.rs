@@ -50,7 +50,7 @@ struct FollowUpItem<'a> {
     nick: &'a str,
     service: &'a str,
     reason: ReasonJson,
-    /// Since when the customer has been waiting. Below storage level 6, when it was listed.
+    /// Since when the customer has been waiting, or else when it was listed.
     since: Moment,
     head: RecordHead<'a>,
 }
@@ -82,7 +82,7 @@ struct FollowUpDetail<'a> {
 /// open to the caller while a conversation is listed.
 #[utoipa::path(get, path = "/v1/follow-ups", tag = "follow-ups",
     params(("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query)),
-    responses((status = 200, body = FollowUpPage), (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = FollowUpPage)))]
 async fn list_follow_ups(caller: Caller, params: Params) -> Result<Response, Problem> {
     let paging = paging(&params)?;
     let is_first = paging.cursor.is_none();
@@ -96,7 +96,7 @@ async fn list_follow_ups(caller: Caller, params: Params) -> Result<Response, Pro
 /// Get a follow-up, and whether its customer can be reached
 #[utoipa::path(get, path = "/v1/follow-ups/{session}", tag = "follow-ups",
     responses((status = 200, body = FollowUpDetail), (status = 404, description = "no_session"),
-        (status = 409, description = "follow_up_resolved, level_too_low")))]
+        (status = 409, description = "follow_up_resolved")))]
 async fn show_follow_up(
     shared: SharedState,
     caller: Caller,
@@ -116,7 +116,7 @@ async fn show_follow_up(
 /// Get how a message would reach the customer of a closed conversation
 #[utoipa::path(get, path = "/v1/records/{session}/reach", tag = "follow-ups",
     responses((status = 200, body = FollowUpReach), (status = 404, description = "no_session"),
-        (status = 409, description = "session_open, level_too_low")))]
+        (status = 409, description = "session_open")))]
 async fn show_reach(
     shared: SharedState,
     caller: Caller,
@@ -134,7 +134,7 @@ async fn show_reach(
 /// It also succeeds if the follow-up is already resolved.
 #[utoipa::path(post, path = "/v1/follow-ups/{session}/dismiss", tag = "follow-ups",
     responses((status = 204, description = "Dismissed"), (status = 404, description = "no_session"),
-        (status = 409, description = "action_unresolved or level_too_low")))]
+        (status = 409, description = "action_unresolved")))]
 async fn dismiss_follow_up(caller: Caller, Session(session): Session) -> Result<StatusCode, Problem> {
     caller.listed(session).await?.dismiss().await?;
     Ok(StatusCode::NO_CONTENT)

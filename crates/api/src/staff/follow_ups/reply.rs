@@ -10,9 +10,7 @@ use axum::response::{IntoResponse, Response};
 use holdfast_config::center::Center;
 use holdfast_conversation::contact::signed;
 use holdfast_conversation::session::email::STARTED_BY;
-use holdfast_conversation::session::event::{
-    Actor, CORRECTIONS_LEVEL, Reopened, SessionInit, StartOnChannel,
-};
+use holdfast_conversation::session::event::{Actor, Reopened, SessionInit, StartOnChannel};
 use holdfast_conversation::session::input::Act;
 use holdfast_outbound::json::acts::messaging;
 use holdfast_outbound::json::errors::{Code, Problem};
@@ -67,7 +65,7 @@ struct FollowUpReplied {
     params(("Idempotency-Key" = Option<String>, Header)),
     responses((status = 201, body = FollowUpReplied), (status = 404, description = "no_session, no_channel, no_service"),
         (status = 409, description = "follow_up_resolved or session_open (`Location` names the conversation), \
-            reply_window_closed, opted_out or level_too_low")))]
+            reply_window_closed or opted_out")))]
 async fn reply_to_follow_up(
     shared: SharedState,
     caller: Caller,
@@ -99,7 +97,7 @@ async fn reply_to_follow_up(
     request_body(content((FollowUpReply = "application/json"), (EmailForm = "multipart/form-data"))),
     params(("Idempotency-Key" = Option<String>, Header)),
     responses((status = 201, body = FollowUpReplied), (status = 404, description = "no_session, no_channel, no_service"),
-        (status = 409, description = "session_open, reply_window_closed, opted_out or level_too_low")))]
+        (status = 409, description = "session_open, reply_window_closed or opted_out")))]
 async fn reopen_record(
     shared: SharedState,
     caller: Caller,
@@ -119,9 +117,6 @@ async fn reopen_record(
     };
     let center = shared.center();
     let mut request = prepare(&shared, &caller, closed.summary(), &key, body).await?;
-    if request.silent_tags.is_some() && center.level < CORRECTIONS_LEVEL {
-        return Err(Code::LevelTooLow.into());
-    }
     if let Some(denial) = denial {
         let work = Box::pin(reply(&center, &caller, &closed, &request));
         let result = shared.audit_change(caller.event("record_reopen").object(session), work).await;
@@ -133,7 +128,7 @@ async fn reopen_record(
         let detail = "This conversation was merged into another one, which continues it.";
         return Ok(located(target, Problem { detail: detail.into(), ..Code::SessionOpen.into() }));
     }
-    if center.level >= CORRECTIONS_LEVEL && end.last.head.id == session {
+    if end.last.head.id == session {
         request.waiting_since = request.waiting_since.or(closed.dismissed_wait().await?);
     }
     let work = Box::pin(continue_thread(&center, &caller, &closed, &end, &request));
@@ -199,7 +194,7 @@ async fn continue_thread(
     if let Some(agent) = listed.started_by(end).await? {
         request.start.birth.data.insert(STARTED_BY.to_owned(), agent.0);
     }
-    if center.level >= CORRECTIONS_LEVEL && end.last.head.id == listed.summary().head.id {
+    if end.last.head.id == listed.summary().head.id {
         request.start.birth.data.extend(listed.reopening_data().await?);
     }
     let started = start_next(center, caller, end, &request).await?;

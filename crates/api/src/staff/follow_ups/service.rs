@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use holdfast_base::limits;
 use holdfast_config::center::Center;
 use holdfast_conversation::session::Head;
-use holdfast_conversation::session::event::FOLLOW_UP_LEVEL;
 use holdfast_editor::Finding;
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_shard_api::api::parking::Paging;
@@ -58,7 +57,7 @@ pub(in crate::staff) async fn config_warnings(router: &dyn StaffRouter, new: &Ce
     let old = router.center();
     let mut warnings = Vec::new();
     for unit in old.units.keys() {
-        if old.level < FOLLOW_UP_LEVEL || !loses_service_or_channel(unit, &old, new) {
+        if !loses_service_or_channel(unit, &old, new) {
             continue;
         }
         let page =

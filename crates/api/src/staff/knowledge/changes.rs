@@ -14,7 +14,6 @@ use holdfast_knowledge::Article;
 use holdfast_knowledge::catalog::{Catalog, Change};
 use holdfast_knowledge::import::{self, ImportError, Imported, Importer, PruneLimit, Skipped, Warning};
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_outbound::outbound::knowledge::LEVEL;
 use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 use utoipa::ToSchema;
@@ -49,8 +48,6 @@ struct ArticleChanges {
     skipped: Vec<SkippedArticle>,
     /// The titles of the articles that stay internal, although their files do not say so.
     kept_internal: Vec<String>,
-    /// Absent in responses of 0.4.0.
-    #[schema(required = false)]
     warnings: Vec<ArticleWarning>,
 }
 
@@ -109,11 +106,6 @@ impl FromRequestParts<Arc<ApiState>> for Edit {
         let caller = Caller::from_request_parts(parts, shared).await?;
         let editor = caller.article_editor()?;
         let DryRun(is_dry_run) = DryRun::from_request_parts(parts, shared).await?;
-        if shared.center().level < LEVEL {
-            let detail =
-                "Articles require storage level 4. Add a `[knowledge]` section to the configuration.";
-            return Err(Problem { detail: detail.into(), ..Code::LevelTooLow.into() });
-        }
         let base = catalog(&editor, None).await?;
         let expected = parts.headers.get(header::IF_MATCH).and_then(|value| value.to_str().ok());
         match expected.map(|text| text.trim_matches('"')) {

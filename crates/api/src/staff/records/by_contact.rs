@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use futures_util::future::try_join_all;
 use holdfast_base::types::{SessionId, Time};
 use holdfast_config::center::Center;
-use holdfast_conversation::contact::{IdentifierKind, LEVEL, Policy, SearchTerm, search_identifiers};
+use holdfast_conversation::contact::{IdentifierKind, Policy, SearchTerm, search_identifiers};
 use holdfast_indexer::query_parts;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_search::{Id, Query};
@@ -69,7 +69,7 @@ impl TextQuery {
         let Some((query, typed)) = text_query(center, params)?.zip(params.given("q")) else {
             return Ok(None);
         };
-        let has_contacts = center.level >= LEVEL && rights.may(Permission::FindContacts);
+        let has_contacts = rights.may(Permission::FindContacts);
         Ok(Some(Self {
             query,
             terms: if has_contacts { contact_terms(center, &typed.form) } else { Vec::new() },

@@ -24,7 +24,6 @@ use super::RecordList;
 use super::contact_links::link_page;
 use crate::http::Params;
 use crate::staff::contacts::errors::unavailable;
-use crate::staff::statistics::require_level;
 
 const NAME: &str = "changed_since";
 
@@ -213,7 +212,6 @@ pub(super) fn reject_combinations(params: &Params) -> Result<(), Problem> {
 /// The time from which the feed is complete.
 async fn feed_start(router: &dyn StaffRouter, now: Time) -> Result<Time, Problem> {
     let center = router.center();
-    require_level(&center)?;
     // The contact directory records in which version the level was raised, and by when all nodes knew it.
     let raised = match router.contacts().backfill().await.map_err(unavailable)? {
         Some(backfill) if backfill.config > 1 => backfill.until,

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use futures_util::future::try_join_all;
 use holdfast_base::types::{AgentId, ContactId, SessionId};
 use holdfast_config::center::Center;
-use holdfast_conversation::contact::{LEVEL, Policy, limits};
+use holdfast_conversation::contact::{Policy, limits};
 use holdfast_conversation::session::Head;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
@@ -15,7 +15,7 @@ use holdfast_store::store::contacts::{HistoryCursor, HistoryEntry, HistoryQuery}
 
 use super::search::readable;
 use crate::http::Params;
-use crate::policy::contacts::{find_contact, require_level};
+use crate::policy::contacts::find_contact;
 use crate::policy::through::RelatedAccess;
 use crate::staff::contacts::errors::unavailable;
 
@@ -30,9 +30,6 @@ const HISTORY_PAGES_MAX: usize = 50;
 pub async fn link_head(router: &dyn StaffRouter, head: &mut Head) -> Result<Option<u128>, Problem> {
     let center = router.center();
     fill_last_agent(&center, head);
-    if center.level < LEVEL {
-        return Ok(None);
-    }
     let link = router.contacts().contact_with_hint(head.id, head.contact_id).await.map_err(unavailable)?;
     head.contact_id = link.as_ref().map(|link| link.contact);
     head.contact_verified = link.as_ref().is_some_and(|link| link.verified);
@@ -104,11 +101,10 @@ pub(crate) async fn listed_contact(
     let Some(text) = params.text("contact_id") else {
         return Ok(related.and_then(RelatedAccess::listed_contact));
     };
-    require_level(&router.center())?;
     let invalid = || Problem::field(Code::MalformedQuery, "contact_id", "`contact_id` must be a contact ID.");
     let id = ContactId::parse(text).ok_or_else(invalid)?;
     if let Some(access) = related
-        && find_contact(router, id).await?.map(|contact| contact.id()) != access.contact
+        && find_contact(router, id).await?.map(|contact| contact.id()) != Some(access.contact)
     {
         let detail = "`through` must name a conversation of this contact.";
         return Err(Problem::field(Code::NotAllowed, "through", detail));

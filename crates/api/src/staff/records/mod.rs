@@ -101,8 +101,8 @@ struct RecordList<'a> {
 /// `q` searches the text that the caller may read. All of its terms must match: `word`, `prefix*` and `"a
 /// phrase"`. Each record then has `snippets`, and a page has 20 records by default and at most 100. Further
 /// filters are `channel` (a name or `web`), `data.KEY=VALUE` (userdata), `tag` (up to eight, repeated or
-/// comma-separated; all must match) and `missed_deadline` (`first`, `next`, `idle`, `none`). They need
-/// storage level 3, and `q`, `channel` and `data.KEY` a search index. `zone` is the IANA time zone of a
+/// comma-separated; all must match) and `missed_deadline` (`first`, `next`, `idle`, `none`). `q`, `channel`
+/// and `data.KEY` need a search index. `zone` is the IANA time zone of a
 /// `from` or `to` without an offset (default UTC). `exact_total=false` keeps searches of a large archive fast.
 ///
 /// `format=csv` returns the whole list, or one page if `limit` or `cursor` is given; the next cursor is then
@@ -125,8 +125,7 @@ struct RecordList<'a> {
         ("missed_deadline" = Option<String>, Query), ("zone" = Option<String>, Query),
         ("changed_since" = Option<String>, Query), ("exact_total" = Option<bool>, Query)),
     responses((status = 200, content((RecordList = "application/json"), (String = "text/csv")),
-        headers(("x-next-cursor" = String, description = "The next cursor of a CSV page"))),
-        (status = 409, description = "level_too_low"), (status = 410, description = "changes_expired"),
+        headers(("x-next-cursor" = String, description = "The next cursor of a CSV page"))), (status = 410, description = "changes_expired"),
         (status = 503, description = "search_unavailable")))]
 async fn list(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
     let mut query = query(&shared.center(), &params)?;

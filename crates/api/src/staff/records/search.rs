@@ -25,7 +25,6 @@ use crate::policy::{Caller, Permission, Read, Rights};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::staff::search::params::{TAGS_MAX, is_bounded};
 use crate::staff::search::run;
-use crate::staff::statistics::require_level;
 
 /// The channel of a conversation that has none.
 const WEB: &str = "web";
@@ -62,18 +61,14 @@ impl Criteria {
             let detail = format!("`tag` must name at most {TAGS_MAX} tags.");
             return Err(Problem::field(Code::MalformedQuery, "tag", detail));
         }
-        let criteria = Self {
+        Ok(Self {
             text: TextQuery::parse(center, rights, params)?,
             channel: params.text("channel").map(fold),
             data: params.below("data.").map(|(key, given)| (key.to_owned(), given.clone())).collect(),
             tags,
             is_bounded: is_bounded(params)?,
             missed: params.choice("missed_deadline", &MISSED.map(|missed| (missed.0, missed)))?,
-        };
-        if !criteria.is_empty() {
-            require_level(center)?;
-        }
-        Ok(criteria)
+        })
     }
 
     pub(super) const fn has_text(&self) -> bool {

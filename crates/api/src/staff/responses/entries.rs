@@ -58,7 +58,7 @@ struct Editable {
     units: Vec<String>,
     /// A template by language; the empty key holds the default. A response with effects needs none.
     text: BTreeMap<String, String>,
-    /// They require storage level 6. A request without this field keeps them, and `{}` removes them.
+    /// A request without this field keeps them, and `{}` removes them.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     effects: Option<Effects>,
@@ -102,7 +102,6 @@ async fn list_entries(
 #[utoipa::path(put, path = "/v1/responses/entries", tag = "responses", request_body = Editable,
     params(("name" = String, Query), ("If-Match" = String, Header)),
     responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
-        (status = 409, description = "level_too_low"),
         (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field")))]
 async fn put_entry(
     shared: SharedState,

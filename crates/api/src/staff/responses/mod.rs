@@ -26,8 +26,7 @@ use crate::http::{Key, Params};
 use crate::policy::{Caller, Permission, Reach, Roster};
 use crate::resource::{Binary, Routes, SharedState, handlers};
 use crate::responses::{
-    Found, Known, Responses, check_level, find, read_change, read_stored, removal_warning, visible_text,
-    with_hidden,
+    Found, Known, Responses, find, read_change, read_stored, removal_warning, visible_text, with_hidden,
 };
 use crate::staff::admin::audit::outcome;
 
@@ -118,7 +117,6 @@ async fn list(
     request_body(content = inline(Binary), content_type = "application/toml"),
     params(("If-Match" = String, Header)),
     responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
-        (status = 409, description = "level_too_low"),
         (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field")))]
 async fn change(
     shared: SharedState,
@@ -185,8 +183,6 @@ async fn apply(
     if !edits_all(caller) {
         check_ownership(caller.units(), &shared.responses.of(base).1, new)?;
     }
-    check_level(new, shared.center().level)
-        .map_err(|why| Problem { detail: why.into(), ..Code::LevelTooLow.into() })?;
     let base = base.version;
     let change =
         shared.begin_change(caller.event("responses_change").detail(format!("on version {base}"))).await?;

@@ -28,7 +28,7 @@ pub trait SearchPeers: Send + Sync + 'static {
     /// The names of those that are connected.
     fn connected(&self) -> Vec<String>;
 
-    /// The result of [`Indexes::answer_peer`] on that node. An earlier release rejects the call.
+    /// The result of [`Indexes::answer_peer`] on that node.
     fn call(&self, node: &str, request: Bytes, within: Duration) -> Wait<Option<Bytes>>;
 }
 

@@ -89,7 +89,7 @@ struct RunAction {
 /// step `ended` follows.
 #[utoipa::path(post, path = "/v1/sessions/{session}/actions", tag = "work", request_body = RunAction,
     responses((status = 200, body = Written), (status = 404, description = "no_action"),
-        (status = 409, description = "action_open, action_unresolved or level_too_low"),
+        (status = 409, description = "action_open or action_unresolved"),
         (status = 422, description = "invalid_arguments")))]
 async fn run_action(
     shared: SharedState,
@@ -105,7 +105,7 @@ async fn run_action(
 /// Approve an action that a bot has proposed
 #[utoipa::path(post, path = "/v1/sessions/{session}/actions/{proposal}/approve", tag = "work",
     request_body = Bare, params(("proposal" = u64, Path, description = "The seq of its `proposed` step.")),
-    responses((status = 200, body = Written), (status = 409, description = "no_proposal or level_too_low")))]
+    responses((status = 200, body = Written), (status = 409, description = "no_proposal")))]
 async fn approve_action(
     shared: SharedState,
     caller: Caller,
@@ -120,7 +120,7 @@ async fn approve_action(
 /// Decline an action that a bot has proposed
 #[utoipa::path(post, path = "/v1/sessions/{session}/actions/{proposal}/decline", tag = "work",
     request_body = Bare, params(("proposal" = u64, Path, description = "The seq of its `proposed` step.")),
-    responses((status = 200, body = Written), (status = 409, description = "no_proposal or level_too_low")))]
+    responses((status = 200, body = Written), (status = 409, description = "no_proposal")))]
 async fn decline_action(
     shared: SharedState,
     caller: Caller,
@@ -148,7 +148,7 @@ struct RecordActionOutcome {
 #[utoipa::path(post, path = "/v1/sessions/{session}/actions/{proposal}/outcome", tag = "work",
     request_body = RecordActionOutcome,
     params(("proposal" = u64, Path, description = "The seq of its `proposed` step.")),
-    responses((status = 200, body = Written), (status = 409, description = "no_proposal or level_too_low")))]
+    responses((status = 200, body = Written), (status = 409, description = "no_proposal")))]
 async fn record_action_outcome(
     shared: SharedState,
     caller: Caller,

@@ -6,7 +6,7 @@ use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Channel;
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::content::Template;
-use holdfast_conversation::session::event::{Actor, MESSAGING_LEVEL};
+use holdfast_conversation::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::channel::{
     OfferedTemplate, ReplyQuota, ReplyWindowState, SessionChannel,
@@ -33,9 +33,6 @@ async fn session_channel(
     Session(session): Session,
 ) -> Result<Response, Problem> {
     let center = shared.center();
-    if center.level < MESSAGING_LEVEL {
-        return Err(Code::LevelTooLow.into());
-    }
     let conversation = caller.conversation(session).await?;
     let summary = conversation.summary();
     let (name, state) =

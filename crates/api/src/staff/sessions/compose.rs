@@ -4,10 +4,9 @@ use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Channel;
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::email;
-use holdfast_conversation::session::event::INBOX_LEVEL;
 use holdfast_outbound::json::acts::messaging::{cc_list, email_address};
 use holdfast_outbound::json::bodies::StaffCreate;
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::outbound::ascii_address;
 
 use crate::policy::{Caller, Forwarded};
@@ -39,7 +38,6 @@ pub(super) async fn prepare(
         ];
         return match given.into_iter().find(|(_, is_given)| *is_given) {
             None => Ok(EmailThread::default()),
-            Some(_) if center.level < INBOX_LEVEL => Err(Code::LevelTooLow.into()),
             Some((field, _)) => {
                 Err(Problem::malformed(field, "This field needs an email channel whose service has `inbox`."))
             }

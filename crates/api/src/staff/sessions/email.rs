@@ -10,7 +10,7 @@ use holdfast_base::text::normalize::lines;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_config::center::messaging::Channel;
 use holdfast_conversation::session::email::CC_MAX;
-use holdfast_conversation::session::event::{self, AfterSending, ENVELOPE_LEVEL, Envelope};
+use holdfast_conversation::session::event::{self, AfterSending, Envelope};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_outbound::json::acts::messaging::email_address;
 use holdfast_outbound::json::bodies::{Forward, StaffCreate};
@@ -33,7 +33,7 @@ pub(super) fn routes() -> Routes {
     handlers![show_email_channel]
 }
 
-/// One email with its files. It needs storage level 6, and an email channel whose service has `inbox`.
+/// One email with its files. It needs an email channel whose service has `inbox`.
 #[derive(ToSchema)]
 #[expect(dead_code, reason = "only a schema, because the files are streamed")]
 pub(crate) struct EmailForm {
@@ -218,9 +218,6 @@ impl EmailRequest {
         channel: Option<&str>,
     ) -> Result<Outgoing, Problem> {
         let center = self.shared.center();
-        if center.level < ENVELOPE_LEVEL {
-            return Err(Code::LevelTooLow.into());
-        }
         self.fields.check_route(route)?;
         let mailbox = channel.and_then(|name| center.configured_channel(name)).and_then(Channel::mailbox);
         let mailbox =
@@ -264,7 +261,7 @@ impl EmailRequest {
 /// How the caller's emails are sent on a channel.
 #[derive(Serialize, ToSchema)]
 struct EmailChannel {
-    /// Whether it takes whole emails, which need storage level 6 and `inbox`.
+    /// Whether it takes whole emails, which need `inbox`.
     whole: bool,
     /// The mailbox's address.
     from: String,
@@ -286,7 +283,7 @@ async fn show_email_channel(
     let is_visible = caller.rights().covers(Permission::SeeChannels, &service.unit, false);
     let mailbox = channel.mailbox().filter(|_| is_visible).ok_or(Code::NoChannel)?;
     Ok(Json(EmailChannel {
-        whole: center.level >= ENVELOPE_LEVEL && center.features(service).inbox,
+        whole: center.features(service).inbox,
         from: mailbox.address().to_owned(),
         signature: caller.signature(mailbox).await?,
     }))

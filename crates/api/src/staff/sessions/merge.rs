@@ -36,7 +36,7 @@ struct MergeSession {
 /// Both must be open, and on one channel. This one closes; `into` takes over its wait and its later email.
 #[utoipa::path(post, path = "/v1/sessions/{session}/merge", tag = "work", request_body = MergeSession,
     responses((status = 200, body = Written),
-        (status = 409, description = "action_open, already_closed, different_customer, unread_messages or level_too_low"),
+        (status = 409, description = "action_open, already_closed, different_customer or unread_messages"),
         (status = 413, description = "too_large"), (status = 422, description = "malformed_field")))]
 async fn merge_session(
     shared: SharedState,

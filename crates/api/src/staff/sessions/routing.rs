@@ -7,7 +7,7 @@ use axum::response::{IntoResponse, Response};
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_conversation::session::event::{Event, EventKind};
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::routing::{SessionRouting, VisibleNames};
 use holdfast_shard_api::api::Principal;
 
@@ -28,15 +28,12 @@ pub(super) fn routes() -> Routes {
 /// Open to all staff who may read the session, including the agent to whom it is offered. Only supervisors see
 /// the names of other agents.
 #[utoipa::path(get, path = "/v1/sessions/{session}/routing", tag = "sessions",
-    responses((status = 200, body = SessionRouting), (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = SessionRouting)))]
 async fn routing(
     shared: SharedState,
     caller: Caller,
     Session(session): Session,
 ) -> Result<Response, Problem> {
-    if shared.center().level < 3 {
-        return Err(Code::LevelTooLow.into());
-    }
     let conversation = caller.conversation(session).await?;
     let events = offer_events(&shared, &conversation.reader().who, session).await?;
     let report = conversation.wait_report().await?;

@@ -13,7 +13,7 @@ use holdfast_conversation::contact::{ChannelAddress, InvalidIdentifier, Policy};
 use holdfast_conversation::session::Refusal;
 use holdfast_conversation::session::email::REPLY_CC;
 use holdfast_conversation::session::event::{
-    ChannelOrigin, Correction, MESSAGING_LEVEL, Reopened, SessionInit, StartOnChannel,
+    ChannelOrigin, Correction, Reopened, SessionInit, StartOnChannel,
 };
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_outbound::json::acts::{messaging, required};
@@ -53,9 +53,6 @@ pub(super) async fn on_channel(
 ) -> Result<Response, Problem> {
     let who = caller.acting(Permission::Write)?;
     let center = shared.center();
-    if center.level < MESSAGING_LEVEL {
-        return Err(Code::LevelTooLow.into());
-    }
     let name = required("channel", body.channel.clone())?;
     let (channel, unit) = find_channel(&center, &who, &name)?;
     let mut address = address(&center, channel, &required("to", body.to.clone())?)?;

@@ -16,7 +16,6 @@ use crate::auth::password::MIN_CHARS;
 use crate::http::Body;
 use crate::policy::{Caller, Roster};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::staff::admin::require_level;
 
 const ACTION: &str = "password_change";
 
@@ -61,10 +60,10 @@ pub(super) fn validate_new(new: &str) -> Result<(), Problem> {
 ///
 /// Ends every token that the old password gave, on all devices; the response has a new one for this device.
 /// Each attempt counts against the rate limit of sign-ins. After a 503, the change may have been made: if the
-/// retry gets a 401, sign in with the new password. Requires storage level 3.
+/// retry gets a 401, sign in with the new password.
 #[utoipa::path(post, path = "/v1/agents/me/password", tag = "agents", request_body = PasswordChange,
     responses((status = 200, body = SignedIn), (status = 403, description = "wrong_password"),
-        (status = 409, description = "no_password, level_too_low"), (status = 429, description = "too_many_attempts")))]
+        (status = 409, description = "no_password"), (status = 429, description = "too_many_attempts")))]
 async fn change_password(
     shared: SharedState,
     roster: Roster,
@@ -76,7 +75,6 @@ async fn change_password(
     let renewal = caller.renewal.ok_or(Code::NotAllowed)?;
     let known =
         center.agents.get(agent).filter(|known| center.takes_password(known)).ok_or(Code::NoPassword)?;
-    require_level(&center)?;
     body.validate()?;
     let event = caller.event(ACTION).object(caller.name());
     let who = Who { agent: &agent.0, device: Some(device), address: caller.origin.address };

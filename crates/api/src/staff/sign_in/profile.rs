@@ -6,9 +6,8 @@ use axum::http::StatusCode;
 use holdfast_base::text::normalize::lines;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Agent, Center};
-use holdfast_conversation::session::event::ENVELOPE_LEVEL;
 use holdfast_outbound::json::errors::{Code, Problem};
-use holdfast_shard_api::account_security::{AccountSecurity, LEVEL};
+use holdfast_shard_api::account_security::AccountSecurity;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -133,10 +132,8 @@ struct LanguagePreference {
 }
 
 /// Set the language of the caller's pages and emails
-///
-/// Requires storage level 4.
 #[utoipa::path(put, path = "/v1/agents/me/language", tag = "agents", request_body = LanguagePreference,
-    responses((status = 204), (status = 409, description = "level_too_low")))]
+    responses((status = 204)))]
 async fn set_language(
     shared: SharedState,
     roster: Roster,
@@ -144,7 +141,6 @@ async fn set_language(
     Body(body): Body<LanguagePreference>,
 ) -> Result<StatusCode, Problem> {
     let (agent, _) = caller.agent()?;
-    require_level(&shared.center())?;
     let code = body.language.map(StaffLanguage::code);
     roster.update_security(agent, |row| row.language = code.map(str::to_owned)).await?;
     Ok(StatusCode::NO_CONTENT)
@@ -159,10 +155,8 @@ struct SignaturePreference {
 }
 
 /// Set the signature of the caller's whole emails
-///
-/// Requires storage level 6.
 #[utoipa::path(put, path = "/v1/agents/me/signature", tag = "agents", request_body = SignaturePreference,
-    responses((status = 204), (status = 409, description = "level_too_low")))]
+    responses((status = 204)))]
 async fn set_signature(
     shared: SharedState,
     roster: Roster,
@@ -170,9 +164,6 @@ async fn set_signature(
     Body(body): Body<SignaturePreference>,
 ) -> Result<StatusCode, Problem> {
     let (agent, _) = caller.agent()?;
-    if shared.center().level < ENVELOPE_LEVEL {
-        return Err(Code::LevelTooLow.into());
-    }
     let signature = body.signature.map(|text| lines(&text).trim().to_owned());
     if signature.as_ref().is_some_and(|text| text.len() > SIGNATURE_BYTES) {
         return Err(Problem::malformed("signature", "`signature` must have at most 2,000 bytes."));
@@ -185,13 +176,4 @@ async fn set_signature(
 pub(crate) fn find_agent<'a>(center: &'a Center, name: &str) -> Result<(&'a AgentId, &'a Agent), Problem> {
     let unknown = || Problem::field(Code::NotFound, "agent", "There is no agent with this sign-in name.");
     center.agent(name).ok_or_else(unknown)
-}
-
-/// Nodes of an earlier release would ignore a second factor.
-pub(super) fn require_level(center: &Center) -> Result<(), Problem> {
-    if center.level >= LEVEL {
-        return Ok(());
-    }
-    let detail = "This requires storage level 4. Add a `[storage]` section to the configuration.";
-    Err(Problem { detail: detail.into(), ..Code::LevelTooLow.into() })
 }

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::by_password::{self, Credentials};
-use super::profile::{find_agent, require_level};
+use super::profile::find_agent;
 use super::{revoke, sign_in_end};
 use crate::ApiState;
 use crate::auth::app_secret::SecretCipher;
@@ -88,11 +88,10 @@ struct SecondFactorSecret {
 
 /// Generate a secret for an authenticator app
 ///
-/// Nothing is stored. Requires storage level 4.
+/// Nothing is stored.
 #[utoipa::path(post, path = "/v1/sign-in/second-factor/secret", tag = "agents", security(()),
     request_body = SecondFactorAccount,
-    responses((status = 200, body = SecondFactorSecret), (status = 401, description = "sign_in_failed"),
-        (status = 409, description = "level_too_low"), (status = 429, description = "too_many_attempts")))]
+    responses((status = 200, body = SecondFactorSecret), (status = 401, description = "sign_in_failed"), (status = 429, description = "too_many_attempts")))]
 async fn create_second_factor_secret(
     shared: SharedState,
     origin: Origin,
@@ -101,7 +100,6 @@ async fn create_second_factor_secret(
     let credentials = Credentials { name: body.agent, password: body.password, device: body.device };
     let (verified, attempt) = by_password::verify(&shared, &origin, credentials).await?;
     attempt.untried();
-    require_level(&shared.center())?;
     let secret = rules::new_secret(&*shared.runtime);
     let name: String = form_urlencoded::byte_serialize(verified.agent.0.as_bytes()).collect();
     let uri = format!("otpauth://totp/Holdfast:{name}?secret={secret}&issuer=Holdfast");
@@ -140,8 +138,7 @@ struct SecondFactorEnabled {
 #[utoipa::path(post, path = "/v1/sign-in/second-factor/enable", tag = "agents", security(()),
     request_body = NewSecondFactor,
     responses((status = 200, body = SecondFactorEnabled), (status = 401, description = "sign_in_failed"),
-        (status = 403, description = "wrong_code, second_factor_required"),
-        (status = 409, description = "level_too_low"), (status = 429, description = "too_many_attempts")))]
+        (status = 403, description = "wrong_code, second_factor_required"), (status = 429, description = "too_many_attempts")))]
 async fn enable_second_factor(
     shared: SharedState,
     roster: Roster,
@@ -151,7 +148,6 @@ async fn enable_second_factor(
     let NewSecondFactor { agent: name, password, secret, code, current_code, device } = body;
     // The attempt stays counted, because each one stores audit entries.
     let (verified, _) = by_password::verify(&shared, &origin, Credentials { name, password, device }).await?;
-    require_level(&shared.center())?;
     let agent = &verified.agent;
     let now = shared.runtime.now();
     let step = rules::time_step(&secret, &code, now)
@@ -269,7 +265,7 @@ async fn change_own(
 ///
 /// Removes the app and the recovery codes, and signs the agent out on all devices. A retry is safe.
 #[utoipa::path(delete, path = "/v1/admin/agents/{agent}/second-factor", tag = "admin",
-    responses((status = 204), (status = 404, description = "not_found"), (status = 409, description = "level_too_low")))]
+    responses((status = 204), (status = 404, description = "not_found")))]
 async fn reset_second_factor(
     shared: SharedState,
     roster: Roster,
@@ -279,7 +275,6 @@ async fn reset_second_factor(
     let center = shared.center();
     let now = shared.runtime.now();
     let (agent, _) = find_agent(&center, &name)?;
-    require_level(&center)?;
     let reset = async {
         roster.update_security(agent, |row| rules::remove(row, now)).await?;
         revoke(&shared, &roster, agent, None).await?;

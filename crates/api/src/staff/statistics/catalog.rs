@@ -7,7 +7,6 @@ use holdfast_reports::metric::{BREAKDOWNS, Description, METRICS, Unit};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::require_level;
 use crate::policy::Caller;
 use crate::resource::{Routes, SharedState, handlers};
 
@@ -66,7 +65,6 @@ impl MetricInfo {
 async fn list_metrics(shared: SharedState, caller: Caller) -> Result<Response, Problem> {
     let center = shared.center();
     let reports = caller.reports()?;
-    require_level(&center)?;
     let sample = reports.is_sample().await?;
     let catalog = MetricCatalog {
         zone: center.report_zone(),

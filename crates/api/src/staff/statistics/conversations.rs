@@ -14,7 +14,6 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::params::{self, malformed};
-use super::require_level;
 use crate::http::Params;
 use crate::http::limiter::REPORTS;
 use crate::http::params::FLAG;
@@ -91,7 +90,6 @@ async fn list_conversations(
     let center = shared.center();
     let reports = caller.reports()?;
     let selection = params::selection(&params)?;
-    require_level(&center)?;
     let query = DrillDown {
         selection,
         period: params::period(&center, &params)?,

@@ -6,7 +6,7 @@ use holdfast_reports::table::{Format, TableWriter};
 use holdfast_statistics::export::{Dataset, DatasetReader, ExportError};
 use holdfast_statistics::query::QueryError;
 
-use super::{params, query_problem, require_level, unavailable};
+use super::{params, query_problem, unavailable};
 use crate::http::Params;
 use crate::http::download::BodySender;
 use crate::http::limiter::{EXPORTS, Turn};
@@ -36,7 +36,6 @@ async fn export(shared: SharedState, caller: Caller, params: Params) -> Result<R
     let units = caller.report_units(Permission::ExportReports, params::names(&params, "unit")?);
     let units = units.inspect_err(|_| shared.audit_access(&caller.event(AUDITED), false))?;
     let center = shared.center();
-    require_level(&center)?;
     let dataset = dataset(&params)?;
     let period = params::period(&center, &params)?;
     let csv = params::csv_format(&params)?;

@@ -10,10 +10,8 @@ mod report;
 pub mod today;
 mod unanswered;
 
-use holdfast_config::center::Center;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_statistics::query::QueryError;
-use holdfast_store::store::changes::LEVEL;
 use holdfast_store::store::rows::ReadError;
 
 use self::today::TodayCache;
@@ -33,15 +31,6 @@ pub(super) fn routes() -> Routes {
 #[derive(Debug, Default)]
 pub struct Reporting {
     pub(crate) today: TodayCache,
-}
-
-/// Rejects a request below the storage level of the change feed, which reports and search follow.
-pub fn require_level(center: &Center) -> Result<(), Problem> {
-    if center.level >= LEVEL {
-        return Ok(());
-    }
-    let detail = "This requires storage level 3. Add a `[reports]` section to the configuration.";
-    Err(Problem { detail: detail.into(), ..Code::LevelTooLow.into() })
 }
 
 /// The response when the store cannot be read.

@@ -20,7 +20,7 @@ use serde::Serialize;
 use serde_json::Number;
 use utoipa::ToSchema;
 
-use super::{require_level, unavailable};
+use super::unavailable;
 use crate::auth::Session;
 use crate::http::Params;
 use crate::http::limiter::REPORTS;
@@ -134,7 +134,6 @@ async fn statistics(
     Session(session): Session,
     params: Params,
 ) -> Result<Response, Problem> {
-    require_level(&shared.center())?;
     let basis = params.choice("time", &[("clock", Basis::Clock), ("business", Basis::Business)])?;
     let record = caller.record(session, through_session(&params)?, Read::Summary).await?;
     let _turn = REPORTS.admit(&*shared.runtime).await?;

@@ -19,7 +19,7 @@ use serde::ser::SerializeMap as _;
 use serde::{Serialize, Serializer};
 use utoipa::ToSchema;
 
-use super::{params, query_problem, require_level};
+use super::{params, query_problem};
 use crate::http::Params;
 use crate::http::download::{BodyWriter, json_response};
 use crate::http::limiter::{LARGE_REPORTS, REPORTS};
@@ -173,7 +173,6 @@ async fn report(shared: SharedState, caller: Caller, params: Params) -> Result<R
     let center = shared.center();
     let reports = caller.reports()?;
     let selection = params::selection(&params)?;
-    require_level(&center)?;
     let period = params::period(&center, &params)?;
     let step = params.choice("step", &Step::NAMES)?;
     let columns = columns(&params)?;

@@ -16,7 +16,6 @@ use holdfast_shard_api::api::{Principal, StaffRouter};
 use holdfast_statistics::progress;
 use holdfast_statistics::query::{self, QueryError};
 use holdfast_store::runtime::watch;
-use holdfast_store::store::changes::LEVEL;
 use holdfast_store::store::rows::Rows;
 use parking_lot::Mutex;
 
@@ -89,7 +88,7 @@ fn refresh(shared: &Arc<ApiState>, router: &dyn StaffRouter, period: Period) -> 
 
 /// The day whose figures the caller may see.
 fn visible_day(shared: &ApiState, center: &Center, who: &Principal) -> Option<Period> {
-    let is_allowed = center.level >= LEVEL && Rights::new(center, who).unit_wide(Permission::ReadReports);
+    let is_allowed = Rights::new(center, who).unit_wide(Permission::ReadReports);
     is_allowed.then(|| current_day(shared, center))?
 }
 

@@ -17,7 +17,6 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::params::{names, period};
-use super::require_level;
 use crate::http::Params;
 use crate::policy::{Caller, ListUse, Permission, Records};
 use crate::resource::{Routes, SharedState, handlers};
@@ -70,7 +69,6 @@ async fn list_unanswered_questions(
     params: Params,
 ) -> Result<Json<UnansweredQuestions>, Problem> {
     let units = caller.report_units(Permission::ReadReports, names(&params, "unit")?)?;
-    require_level(&shared.center())?;
     let (period, mut filters) = (period(&shared.center(), &params)?, vec![unanswered_filter()]);
     for (key, parameter) in [(Key::Service, "service"), (Key::Channel, "channel")] {
         let any_of = Vec::from_iter(names(&params, parameter)?);

@@ -66,7 +66,7 @@ struct NewAccessExport {
 #[utoipa::path(post, path = "/v1/admin/access-exports", tag = "admin", request_body = NewAccessExport,
     responses((status = 200, content((Binary = "application/zip"))),
         (status = 404, description = "no_contact or no_session"),
-        (status = 409, description = "backfill_running or level_too_low")))]
+        (status = 409, description = "backfill_running")))]
 async fn create_access_export(
     shared: SharedState,
     router: AdminAccess,

@@ -21,7 +21,7 @@ use crate::http::Params;
 use crate::http::params::FLAG;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::staff::admin::{require_level, unavailable};
+use crate::staff::admin::unavailable;
 
 /// The default and the largest size of a page.
 const DEFAULT_ENTRIES: usize = 100;
@@ -124,15 +124,13 @@ impl From<Entry> for AuditEntry {
         ("cursor" = Option<String>, Query), ("format" = Option<String>, Query),
         ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query)),
     responses((status = 200, content((AuditPage = "application/json"), (String = "text/csv")),
-        headers(("x-next-cursor" = String, description = "The next cursor of a CSV page"))),
-        (status = 409, description = "level_too_low")))]
+        headers(("x-next-cursor" = String, description = "The next cursor of a CSV page")))))]
 async fn read_audit_log(
     shared: SharedState,
     router: AdminAccess,
     caller: Staff,
     params: Params,
 ) -> Result<Response, Problem> {
-    require_level(&shared.center())?;
     let filter = filter(&params)?;
     let cursor = cursor(&params)?;
     let limit = limit(&params)?;

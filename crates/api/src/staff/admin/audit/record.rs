@@ -1,4 +1,4 @@
-//! How handlers record an action: each call writes a log line, and from storage level 3 also a stored entry.
+//! How handlers record an action: each call writes a log line and a stored entry.
 //! A handler describes the action with [`crate::auth::Staff::event`].
 
 use holdfast_audit::{Change, Class, Event, Outcome};

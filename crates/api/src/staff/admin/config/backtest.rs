@@ -26,7 +26,7 @@ use crate::ApiState;
 use crate::auth::Staff;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::staff::admin::{LargeBody, require_level, unavailable};
+use crate::staff::admin::{LargeBody, unavailable};
 use crate::staff::records::search::readable;
 
 /// A page ends after this many batches of this many conversations, or after these milliseconds.
@@ -100,7 +100,7 @@ struct Examined {
 /// Returns one page of counts, from the newest conversation to the oldest. Nothing is changed, and no text is
 /// returned. The audit log records the backtest.
 #[utoipa::path(post, path = "/v1/admin/rules/backtest", tag = "admin", request_body = RuleBacktestRequest,
-    responses((status = 200, body = RuleBacktestPage), (status = 409, description = "level_too_low"),
+    responses((status = 200, body = RuleBacktestPage),
         (status = 422, description = "invalid_config")))]
 async fn backtest_rules(
     shared: SharedState,
@@ -108,7 +108,6 @@ async fn backtest_rules(
     caller: Staff,
     LargeBody(body): LargeBody<RuleBacktestRequest, BODY_BYTES>,
 ) -> Result<Json<RuleBacktestPage>, ConfigError> {
-    require_level(&router.center())?;
     let RuleBacktestRequest { edits, center, from, to, cursor } = body;
     let from = parse_time("from", &from)?;
     let to = parse_time("to", &to)?;

@@ -22,7 +22,7 @@ pub(super) fn routes() -> Routes {
     handlers![list_config_versions, get_config_changes]
 }
 
-/// A version of the configuration. One that was stored below level 3 has only its number.
+/// A version of the configuration. One that release 0.2.0 or earlier stored has only its number.
 #[derive(Serialize, ToSchema)]
 struct ConfigVersion {
     version: u64,

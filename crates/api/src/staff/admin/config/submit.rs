@@ -21,8 +21,8 @@ use utoipa::ToSchema;
 use super::{ConsoleMode, Versions};
 use crate::ApiState;
 use crate::auth::{Staff, password};
+use crate::staff::admin::audit;
 use crate::staff::admin::privacy::privacy;
-use crate::staff::admin::{LEVEL, audit};
 use crate::staff::follow_ups;
 
 const NOTE_BYTES: usize = 400;
@@ -318,7 +318,7 @@ impl Versions<'_> {
             });
         }
         let old = self.get(base).await?;
-        let next = if center.level >= LEVEL { self.info(base + 1).await? } else { None };
+        let next = self.info(base + 1).await?;
         if next.and_then(|next| next.row).is_some_and(|row| row.provenance.request == provenance.request) {
             let new = self.get(base + 1).await?;
             let report = self.run(move || Report {

@@ -24,7 +24,7 @@ use holdfast_spreadsheet::{BYTES_MAX, Encoding, Kind, Options, ROWS_MAX, Row, Sh
 
 use self::json::{ImportPasswords, ImportPreview, ImportRequest, ImportResult};
 use self::plan::{Plan, Planned};
-use super::{IdempotencyKey, RawBody, require_level};
+use super::{IdempotencyKey, RawBody};
 use crate::ApiState;
 use crate::auth::Staff;
 use crate::http::download::json_response;
@@ -73,7 +73,6 @@ impl FromRequestParts<Arc<ApiState>> for Import {
             || Problem::malformed("kind", "The kind of import must be agents, contacts or responses.");
         let (_, kind) = kind.ok_or_else(unknown)?;
         let AdminAccess(router) = AdminAccess::from_request_parts(parts, shared).await?;
-        require_level(&shared.center())?;
         Ok(Self { shared: shared.clone(), router, caller, kind, permit: None })
     }
 }
@@ -128,7 +127,7 @@ fn file_problem(error: &SheetError) -> Problem {
     params(("kind" = String, Path), ("encoding" = Option<String>, Query), ("column.KEY" = Option<String>, Query),
         ("unit" = Option<String>, Query), ("passwords" = Option<ImportPasswords>, Query),
         ("sheet" = Option<String>, Query)),
-    responses((status = 200, body = ImportPreview), (status = 409, description = "level_too_low"),
+    responses((status = 200, body = ImportPreview),
         (status = 422, description = "malformed_field")))]
 async fn preview_import(
     mut import: Import,
@@ -202,7 +201,7 @@ fn describe(kind: Kind, sheet: Sheet, plan: Plan, center: &Center, unit: String)
 /// Contacts are sent in batches of at most 500 rows, each with a key of its own.
 #[utoipa::path(post, path = "/v1/admin/import/{kind}/apply", tag = "admin", request_body = ImportRequest,
     params(("kind" = String, Path), ("If-Match" = Option<String>, Header), IdempotencyKey),
-    responses((status = 200, body = ImportResult), (status = 409, description = "level_too_low, config_read_only"),
+    responses((status = 200, body = ImportResult), (status = 409, description = "config_read_only"),
         (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field"),
         (status = 503, description = "unknown: retry with the same key")))]
 async fn apply_import(

@@ -17,9 +17,7 @@ use super::json::ImportResult;
 use super::plan::{Plan, Planned, References, reject_duplicate_names};
 use super::{Import, outdated};
 use crate::policy::Roster;
-use crate::responses::{
-    Effects, ResponseEnding, Responses, Wording, check_level, edit_all, read_change, set_effects,
-};
+use crate::responses::{Effects, ResponseEnding, Responses, Wording, edit_all, read_change, set_effects};
 use crate::staff::responses::base;
 
 /// The plan, and the new document if it differs.
@@ -71,10 +69,7 @@ fn plan(
     let text = (bytes <= RESPONSES_BYTES).then(|| set_effects(&edit_all(&document.text, wordings)?, effects));
     plan.errors = match &text {
         Some(Some(text)) if text.len() <= RESPONSES_BYTES => {
-            let new = read_change("responses", text, existing);
-            new.and_then(|new| check_level(&new, center.level).map_err(|why| vec![why]))
-                .err()
-                .unwrap_or_default()
+            read_change("responses", text, existing).err().unwrap_or_default()
         }
         Some(None) => vec![
             "the stored responses cannot be parsed; replace them with `holdfast responses apply`".to_owned(),

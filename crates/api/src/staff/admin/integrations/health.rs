@@ -1,4 +1,4 @@
-//! Health by node. From storage level 3, each node stores its own in one row, so that any node can list all.
+//! Health by node. Each node stores its own in one row, so that any node can list all.
 //! The rows are hints for operators: a lost write is replaced by the next.
 
 use std::collections::BTreeMap;
@@ -22,7 +22,7 @@ use utoipa::ToSchema;
 use super::configured;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::staff::admin::{LEVEL, unavailable};
+use crate::staff::admin::unavailable;
 
 /// A node writes its row at most once in this time.
 const PUBLISH_INTERVAL: Duration = Duration::from_secs(5);
@@ -54,7 +54,7 @@ pub async fn publish(outbound: Arc<Outbound>, source: Arc<dyn JournalSource>, no
         runtime.sleep(PUBLISH_INTERVAL).await;
         let revision = Some(health.revision());
         let center = source.center();
-        if revision == stored || center.level < LEVEL || configured(&center).is_empty() {
+        if revision == stored || configured(&center).is_empty() {
             continue;
         }
         let row = Published { at: runtime.now().0, integrations: health.snapshot() };
@@ -131,8 +131,7 @@ struct IntegrationError {
 
 /// List integrations with their health
 ///
-/// The entries of other nodes are up to five seconds old. Below storage level 3, only the responding node is
-/// listed.
+/// The entries of other nodes are up to five seconds old.
 #[utoipa::path(get, path = "/v1/admin/integrations", tag = "admin",
     responses((status = 200, body = IntegrationList)))]
 async fn list_integrations(

@@ -17,7 +17,7 @@ use crate::http::Params;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
 use crate::staff::admin::audit::outcome;
-use crate::staff::admin::{DryRun, IdempotencyKey, LargeBody, require_level};
+use crate::staff::admin::{DryRun, IdempotencyKey, LargeBody};
 
 /// The most bytes of a body, which can list 10,000 conversations.
 const BODY_BYTES: usize = 1 << 20;
@@ -33,13 +33,12 @@ pub(in crate::staff::admin) fn ops_routes() -> Routes {
 /// List the erasure requests
 #[utoipa::path(get, path = "/v1/admin/erasures", tag = "admin",
     params(("cursor" = Option<String>, Query, description = "The `cursor` of the previous page.")),
-    responses((status = 200, body = ErasurePage), (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = ErasurePage)))]
 async fn list_erasures(
     shared: SharedState,
     router: AdminAccess,
     params: Params,
 ) -> Result<Json<ErasurePage>, Problem> {
-    require_level(&shared.center())?;
     Ok(Json(privacy(router.as_ref()).erasures(params.text("cursor")).await?))
 }
 
@@ -52,7 +51,7 @@ async fn list_erasures(
     responses((status = 200, description = "The preview", body = ErasurePreview),
         (status = 202, description = "The request is accepted", body = Erasure),
         (status = 404, description = "no_session, no_contact"),
-        (status = 409, description = "erasure_changed, backfill_running, level_too_low, message_id_reused"),
+        (status = 409, description = "erasure_changed, backfill_running, message_id_reused"),
         (status = 410, description = "session_erased"), (status = 413, description = "too_large"),
         (status = 422, description = "malformed_field"), (status = 429, description = "too_many")))]
 async fn request_erasure(
@@ -63,7 +62,6 @@ async fn request_erasure(
     IdempotencyKey(key): IdempotencyKey,
     LargeBody(body): LargeBody<NewErasure, BODY_BYTES>,
 ) -> Result<Response, Problem> {
-    require_level(&shared.center())?;
     let privacy = shared.privacy(router.as_ref());
     let name = caller.name();
     let object = audited_id([&body.contact_id, &body.session]).unwrap_or_default();
@@ -87,28 +85,24 @@ async fn request_erasure(
 
 /// Get an erasure request and its progress
 #[utoipa::path(get, path = "/v1/admin/erasures/{erasure}", tag = "admin",
-    responses((status = 200, body = Erasure), (status = 404, description = "no_erasure"),
-        (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = Erasure), (status = 404, description = "no_erasure")))]
 async fn get_erasure(
     shared: SharedState,
     router: AdminAccess,
     Path(id): Path<String>,
 ) -> Result<Json<Erasure>, Problem> {
-    require_level(&shared.center())?;
     Ok(Json(privacy(router.as_ref()).erasure(&id).await?))
 }
 
 /// Get the certificates of an erasure request
 #[utoipa::path(get, path = "/v1/admin/erasures/{erasure}/certificate", tag = "admin",
     responses((status = 200, body = ErasureCertificate),
-        (status = 404, description = "no_erasure, no_certificate"),
-        (status = 409, description = "level_too_low")))]
+        (status = 404, description = "no_erasure, no_certificate")))]
 async fn get_erasure_certificate(
     shared: SharedState,
     router: AdminAccess,
     Path(id): Path<String>,
 ) -> Result<Json<ErasureCertificate>, Problem> {
-    require_level(&shared.center())?;
     Ok(Json(privacy(router.as_ref()).certificate(&id).await?))
 }
 
@@ -124,14 +118,13 @@ async fn get_erasure_key(router: AdminAccess) -> Json<ErasureKey> {
 /// `holdfast erasure export` calls this.
 #[utoipa::path(get, path = "/v1/admin/erasure-export", tag = "admin",
     params(("cursor" = Option<String>, Query, description = "The `cursor` of the previous page.")),
-    responses((status = 200, body = PrivacyRecords), (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = PrivacyRecords)))]
 async fn export_erasures(
     shared: SharedState,
     router: AdminAccess,
     caller: Staff,
     params: Params,
 ) -> Result<Json<PrivacyRecords>, Problem> {
-    require_level(&shared.center())?;
     let cursor = params.text("cursor");
     let page = async { Ok(Json(privacy(router.as_ref()).export(cursor).await?)) };
     match cursor {
@@ -145,7 +138,7 @@ async fn export_erasures(
 /// `holdfast erasure replay` calls this for each line of an export, holds first. A retry is safe.
 #[utoipa::path(post, path = "/v1/admin/erasure-replay", tag = "admin", request_body = PrivacyRecord,
     responses((status = 200, body = Replayed),
-        (status = 409, description = "level_too_low, message_id_reused"),
+        (status = 409, description = "message_id_reused"),
         (status = 422, description = "malformed_field"), (status = 429, description = "too_many")))]
 async fn replay_erasure(
     shared: SharedState,
@@ -153,7 +146,6 @@ async fn replay_erasure(
     caller: Staff,
     LargeBody(record): LargeBody<PrivacyRecord, BODY_BYTES>,
 ) -> Result<Json<Replayed>, Problem> {
-    require_level(&shared.center())?;
     record.validate()?;
     let hold =
         record.hold.as_ref().map(|hold| (format!("hold {}", hold.id), [&hold.session, &hold.contact_id]));

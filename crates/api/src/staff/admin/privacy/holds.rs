@@ -12,8 +12,8 @@ use crate::auth::Staff;
 use crate::http::Body;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
+use crate::staff::admin::IdempotencyKey;
 use crate::staff::admin::audit::outcome;
-use crate::staff::admin::{IdempotencyKey, require_level};
 
 pub(super) fn routes() -> Routes {
     handlers![list_holds, place_hold, release_hold]
@@ -21,9 +21,8 @@ pub(super) fn routes() -> Routes {
 
 /// List the legal holds
 #[utoipa::path(get, path = "/v1/admin/holds", tag = "admin",
-    responses((status = 200, body = LegalHolds), (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = LegalHolds)))]
 async fn list_holds(shared: SharedState, router: AdminAccess) -> Result<Json<LegalHolds>, Problem> {
-    require_level(&shared.center())?;
     Ok(Json(shared.privacy(router.as_ref()).holds().await?))
 }
 
@@ -35,7 +34,7 @@ async fn list_holds(shared: SharedState, router: AdminAccess) -> Result<Json<Leg
     params(IdempotencyKey),
     responses((status = 201, body = PlacedHold),
         (status = 404, description = "no_session, no_contact, no_service"),
-        (status = 409, description = "level_too_low, message_id_reused"),
+        (status = 409, description = "message_id_reused"),
         (status = 410, description = "session_erased"), (status = 422, description = "malformed_field"),
         (status = 429, description = "too_many")))]
 async fn place_hold(
@@ -47,7 +46,6 @@ async fn place_hold(
 ) -> Result<(StatusCode, Json<PlacedHold>), Problem> {
     let center = shared.center();
     let name = caller.name();
-    require_level(&center)?;
     let service = body.service.as_ref().filter(|service| center.services.contains_key(*service));
     let object =
         audited_id([&body.session, &body.contact_id]).or(service.map(|name| format!("service:{name}")));
@@ -63,15 +61,13 @@ async fn place_hold(
 ///
 /// Erasure requests and retention then delete what only this hold protected.
 #[utoipa::path(delete, path = "/v1/admin/holds/{hold}", tag = "admin",
-    responses((status = 204), (status = 404, description = "no_hold"),
-        (status = 409, description = "level_too_low")))]
+    responses((status = 204), (status = 404, description = "no_hold")))]
 async fn release_hold(
     shared: SharedState,
     router: AdminAccess,
     caller: Staff,
     Path(id): Path<String>,
 ) -> Result<StatusCode, Problem> {
-    require_level(&shared.center())?;
     let privacy = shared.privacy(router.as_ref());
     let hold = privacy.holds().await?.holds.into_iter().find(|hold| hold.id == id).ok_or(Code::NoHold)?;
     let service = hold.service.as_ref().map(|name| format!("service:{name}"));

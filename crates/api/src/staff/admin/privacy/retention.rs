@@ -10,7 +10,6 @@ use crate::auth::Staff;
 use crate::http::Body;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::staff::admin::require_level;
 
 pub(super) fn routes() -> Routes {
     handlers![get_retention, start_retention_pass, confirm_retention_date]
@@ -18,9 +17,8 @@ pub(super) fn routes() -> Routes {
 
 /// Get the retention rules and their progress
 #[utoipa::path(get, path = "/v1/admin/retention", tag = "admin",
-    responses((status = 200, body = RetentionStatus), (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = RetentionStatus)))]
 async fn get_retention(shared: SharedState, router: AdminAccess) -> Result<Json<RetentionStatus>, Problem> {
-    require_level(&shared.center())?;
     Ok(Json(privacy(router.as_ref()).retention().await?))
 }
 
@@ -29,13 +27,12 @@ async fn get_retention(shared: SharedState, router: AdminAccess) -> Result<Json<
 /// It applies only the periods that are in effect, and has finished when `pass_requested` is false again. A
 /// retry is safe.
 #[utoipa::path(post, path = "/v1/admin/retention/passes", tag = "admin",
-    responses((status = 202, body = RetentionStatus), (status = 409, description = "level_too_low")))]
+    responses((status = 202, body = RetentionStatus)))]
 async fn start_retention_pass(
     shared: SharedState,
     router: AdminAccess,
     caller: Staff,
 ) -> Result<(StatusCode, Json<RetentionStatus>), Problem> {
-    require_level(&shared.center())?;
     let privacy = privacy(router.as_ref());
     shared.audit_change(caller.event("retention_start"), async { Ok(privacy.request_pass().await?) }).await?;
     Ok((StatusCode::ACCEPTED, Json(privacy.retention().await?)))
@@ -47,7 +44,7 @@ async fn start_retention_pass(
 /// retry is safe.
 #[utoipa::path(post, path = "/v1/admin/retention/confirm-date", tag = "admin",
     request_body = DateConfirmation,
-    responses((status = 200, body = RetentionStatus), (status = 409, description = "level_too_low"),
+    responses((status = 200, body = RetentionStatus),
         (status = 422, description = "malformed_field")))]
 async fn confirm_retention_date(
     shared: SharedState,
@@ -55,7 +52,6 @@ async fn confirm_retention_date(
     caller: Staff,
     Body(body): Body<DateConfirmation>,
 ) -> Result<Json<RetentionStatus>, Problem> {
-    require_level(&shared.center())?;
     let privacy = privacy(router.as_ref());
     let confirm = async { Ok(privacy.confirm_date(&body.date).await?) };
     shared.audit_change(caller.event("retention_confirm_date"), confirm).await?;

@@ -35,7 +35,7 @@ async fn named(records: &Records, path: &(String, String)) -> Result<(FileCopy, 
 #[utoipa::path(get, path = "/v1/admin/records/files/{session}/{file}", tag = "admin",
     params(("session" = String, Path), ("file" = String, Path), ("run" = String, Query)),
     responses((status = 200, content((Binary = "application/octet-stream"))),
-        (status = 404, description = "no_file"), (status = 409, description = "level_too_low")))]
+        (status = 404, description = "no_file")))]
 async fn export_record_file(
     shared: SharedState,
     router: AdminAccess,
@@ -65,7 +65,7 @@ async fn export_record_file(
     params(("session" = String, Path), ("file" = String, Path), ("run" = String, Query),
         ("check" = Option<bool>, Query)),
     request_body(content = Binary, content_type = "application/octet-stream"),
-    responses((status = 204), (status = 404, description = "no_file"), (status = 409, description = "level_too_low")))]
+    responses((status = 204), (status = 404, description = "no_file")))]
 async fn import_record_file(
     shared: SharedState,
     router: AdminAccess,

@@ -18,7 +18,7 @@ use holdfast_records::entry::Section;
 use holdfast_records::server::{FileStore, Options, Records};
 use holdfast_shard_api::api::StaffRouter;
 
-use super::{LargeBody, require_level};
+use super::LargeBody;
 use crate::ApiState;
 use crate::auth::Staff;
 use crate::http::params::{FLAG, choice};
@@ -31,7 +31,6 @@ pub(super) fn routes() -> Routes {
 }
 
 fn records(shared: &ApiState, router: &Arc<dyn StaffRouter>) -> Result<Records, Problem> {
-    require_level(&router.center())?;
     let files = shared.files.clone().map(|files| Box::new(files) as Box<dyn FileStore>);
     Ok(Records::new(router.clone(), files))
 }
@@ -64,7 +63,7 @@ fn event(caller: &Staff, action: Action, run: &str) -> Event {
 ///
 /// The audit log records the run, and every other request names it. A retry starts another run.
 #[utoipa::path(post, path = "/v1/admin/records/runs", tag = "admin", request_body = NewRecordsRun,
-    responses((status = 200, body = RecordsRun), (status = 409, description = "level_too_low, backfill_running")))]
+    responses((status = 200, body = RecordsRun), (status = 409, description = "backfill_running")))]
 async fn start_records_run(
     shared: SharedState,
     router: AdminAccess,
@@ -79,7 +78,7 @@ async fn start_records_run(
 /// Record the totals of a run in the audit log
 #[utoipa::path(post, path = "/v1/admin/records/runs/finish", tag = "admin", request_body = RecordsRunEnd,
     params(("run" = String, Query)),
-    responses((status = 204), (status = 409, description = "level_too_low")))]
+    responses((status = 204)))]
 async fn finish_records_run(
     shared: SharedState,
     router: AdminAccess,
@@ -103,7 +102,7 @@ async fn finish_records_run(
 #[utoipa::path(get, path = "/v1/admin/records/sections/{section}", tag = "admin",
     params(("section" = String, Path), ("run" = String, Query), ("cursor" = Option<String>, Query),
         ("from" = Option<u64>, Query), ("to" = Option<u64>, Query), ("service" = Option<String>, Query)),
-    responses((status = 200, body = ExportPage), (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = ExportPage)))]
 async fn export_records(
     shared: SharedState,
     router: AdminAccess,
@@ -125,7 +124,7 @@ async fn export_records(
 /// conversation's service. After a 503, send the batch again.
 #[utoipa::path(post, path = "/v1/admin/records/entries", tag = "admin", request_body = Batch,
     params(("run" = String, Query), ("mask" = Option<bool>, Query)),
-    responses((status = 200, body = BatchResults), (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = BatchResults)))]
 async fn import_records(
     shared: SharedState,
     router: AdminAccess,

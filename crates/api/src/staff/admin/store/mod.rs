@@ -5,11 +5,9 @@ pub mod verify;
 
 use axum::Json;
 use holdfast_config::center::{read_duration, write_duration};
-use holdfast_conversation::session::Refusal;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::time::Moment;
-use holdfast_shard_api::api::RequestError;
-use holdfast_store::store::status::{self, Phase, StoreStatus};
+use holdfast_store::store::status::{Phase, StoreStatus};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -95,7 +93,7 @@ fn report(shared: &ApiState, router: &AdminAccess) -> Json<StoreReport> {
         held: status.is_held(),
         decision_log: shared.decisions.get().is_some_and(|log| log.is_active()),
         encrypted: router.journals().rows().is_encrypted(),
-        level: shared.center().level.max(1),
+        level: shared.center().level,
         restored_at: status.restored_at.map(Moment),
         overlap_ends_at: status.customer_keys.overlap_ends().map(Moment),
         backed_up_at: status.backed_up_at.map(Moment),
@@ -104,22 +102,12 @@ fn report(shared: &ApiState, router: &AdminAccess) -> Json<StoreReport> {
     })
 }
 
-fn require(shared: &ApiState, required: u32) -> Result<(), Problem> {
-    if shared.center().level >= required {
-        return Ok(());
-    }
-    let detail = format!("This requires storage level {required}; see docs/runbook/upgrade.md.");
-    let problem = Problem::from(RequestError::Refused(Refusal::LevelTooLow { required }));
-    Err(Problem { detail: detail.into(), ..problem })
-}
-
 async fn update(
     shared: &ApiState,
     router: &AdminAccess,
     event: holdfast_audit::Event,
     change: impl Fn(&mut StoreStatus) + Send,
 ) -> Result<Json<StoreReport>, Problem> {
-    require(shared, status::LEVEL)?;
     let cell = router.journals().status();
     let rows = router.journals().rows();
     let work = async { cell.update(&*rows, shared.runtime.now(), change).await.map_err(unavailable) };
@@ -137,7 +125,7 @@ async fn get_store_status(shared: SharedState, router: AdminAccess) -> Json<Stor
 ///
 /// A retry is safe.
 #[utoipa::path(post, path = "/v1/admin/store/release", tag = "admin",
-    responses((status = 200, body = StoreReport), (status = 409, description = "level_too_low")))]
+    responses((status = 200, body = StoreReport)))]
 async fn release_restore(
     shared: SharedState,
     router: AdminAccess,
@@ -155,7 +143,7 @@ async fn release_restore(
 ///
 /// Nobody is signed out during the overlap. API keys are not affected.
 #[utoipa::path(post, path = "/v1/admin/store/key-rotations", tag = "admin", request_body = KeyRotation,
-    responses((status = 200, body = StoreReport), (status = 409, description = "level_too_low"),
+    responses((status = 200, body = StoreReport),
         (status = 422, description = "malformed_field")))]
 async fn rotate_keys(
     shared: SharedState,
@@ -180,7 +168,7 @@ async fn rotate_keys(
 ///
 /// From ten seconds after the response until the pause ends, Cassandra's tables may be copied in any order.
 #[utoipa::path(post, path = "/v1/admin/store/backup-pause", tag = "admin", request_body = BackupPauseRequest,
-    responses((status = 200, body = StoreReport), (status = 409, description = "level_too_low"),
+    responses((status = 200, body = StoreReport),
         (status = 422, description = "malformed_field")))]
 async fn pause_for_backup(
     shared: SharedState,
@@ -191,7 +179,6 @@ async fn pause_for_backup(
     let millis = read_duration(&body.expires).filter(|millis| *millis <= PAUSE_MAX).ok_or_else(|| {
         Problem::malformed("expires", "`expires` must be a duration from 0s to 12h, such as \"2h\".")
     })?;
-    require(&shared, status::BACKUP_LEVEL)?;
     let now = shared.runtime.now();
     let event = caller.event("backup_pause").detail(write_duration(millis));
     update(&shared, &router, event, move |status: &mut StoreStatus| status.pause_for(now, millis)).await
@@ -201,7 +188,7 @@ async fn pause_for_backup(
 ///
 /// Alerts and `holdfast doctor` use its time.
 #[utoipa::path(post, path = "/v1/admin/store/maintenance", tag = "admin", request_body = StoreMaintenance,
-    responses((status = 200, body = StoreReport), (status = 409, description = "level_too_low"),
+    responses((status = 200, body = StoreReport),
         (status = 422, description = "malformed_field")))]
 async fn record_maintenance(
     shared: SharedState,

@@ -23,7 +23,7 @@ use crate::auth::Staff;
 use crate::http::Body;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::staff::admin::{require_level, unavailable};
+use crate::staff::admin::unavailable;
 
 /// Conversations per request, and how many of them are read at once.
 const PAGE: usize = 128;
@@ -88,7 +88,7 @@ pub enum StoredCondition {
 
 /// Verify one page of conversations
 #[utoipa::path(post, path = "/v1/admin/store/verifications", tag = "admin", request_body = StoreVerification,
-    responses((status = 200, body = VerifiedPage), (status = 409, description = "level_too_low"),
+    responses((status = 200, body = VerifiedPage),
         (status = 422, description = "malformed_field")))]
 async fn verify_store(
     shared: SharedState,
@@ -96,7 +96,6 @@ async fn verify_store(
     caller: Staff,
     Body(body): Body<StoreVerification>,
 ) -> Result<Json<VerifiedPage>, Problem> {
-    require_level(&shared.center())?;
     let verifier = Verifier {
         source: router.journals(),
         eraser: router.eraser(),

@@ -16,7 +16,7 @@ use holdfast_conversation::session::Refusal;
 use holdfast_conversation::session::event::{CharRange, Event, EventKind, MessageRedacted};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::redaction::{
-    CopyFinder, FIELD_LEVEL, Inheritable, Planned, QuoteFinder, RANGES_MAX, TEXT,
+    CopyFinder, Inheritable, Planned, QuoteFinder, RANGES_MAX, TEXT,
 };
 use holdfast_outbound::decisions::{self, Decision};
 use holdfast_outbound::json::bodies::TextRange;
@@ -62,7 +62,7 @@ struct Redaction {
 #[utoipa::path(post, path = "/v1/sessions/{session}/messages/{seq}/redact", tag = "work", request_body = Redaction,
     params(("seq" = u64, Path, description = "The seq of the event that has the text.")),
     responses((status = 200, body = Written), (status = 404, description = "no_session or no_message"),
-        (status = 409, description = "on_hold or level_too_low"), (status = 410, description = "session_erased")))]
+        (status = 409, description = "on_hold"), (status = 410, description = "session_erased")))]
 async fn redact(
     shared: SharedState,
     caller: Caller,
@@ -228,10 +228,6 @@ impl Redactor<'_> {
     }
 
     async fn plan(&self, selection: &Selection, id: &MessageId) -> Result<Plan, Problem> {
-        if self.shared.center().level < FIELD_LEVEL {
-            let too_low = RequestError::Refused(Refusal::LevelTooLow { required: FIELD_LEVEL });
-            return Ok(Plan { steps: vec![selection.of_message().ok_or(too_low)?], ..Plan::default() });
-        }
         let scan = self.permit.scan().await?;
         let of_field = |(name, text): &(String, String)| {
             Planned::of_field(&scan.state, &selection.event, (name, text), selection.ranges.clone())

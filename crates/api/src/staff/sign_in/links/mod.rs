@@ -23,7 +23,7 @@ use utoipa::ToSchema;
 use self::link::{Link, Purpose};
 use super::CREDENTIAL_BYTES;
 use super::password::{sign_out_after_change, validate_new};
-use super::profile::{StaffLanguage, find_agent, require_level};
+use super::profile::{StaffLanguage, find_agent};
 use crate::ApiState;
 use crate::auth::attempts::Who;
 use crate::auth::callers::Origin;
@@ -86,10 +86,10 @@ struct AccountLink {
 /// Create a link with which an agent chooses a password
 ///
 /// It is an invitation for 7 days if the agent's password is temporary, and otherwise a reset for 1 hour. It is
-/// emailed if there is a mail server and an address. Earlier links end. Requires storage level 4.
+/// emailed if there is a mail server and an address. Earlier links end.
 #[utoipa::path(post, path = "/v1/admin/agents/{agent}/link", tag = "admin", request_body = NewAccountLink,
     responses((status = 200, body = AccountLink), (status = 404, description = "not_found"),
-        (status = 409, description = "no_password, level_too_low")))]
+        (status = 409, description = "no_password")))]
 async fn create_account_link(
     shared: SharedState,
     roster: Roster,
@@ -101,7 +101,6 @@ async fn create_account_link(
     roster.look_for_center().await;
     let center = shared.center();
     let (agent, account) = find_agent(&center, &name)?;
-    require_level(&center)?;
     if !center.takes_password(account) {
         return Err(Code::NoPassword.into());
     }
