@@ -103,7 +103,7 @@ pub struct ErasureCandidate {
     pub verified: bool,
     /// The name and the identifiers that its customer gave, which show whose conversation it is.
     pub supplied: Vec<String>,
-    /// Whether it is still running. Erasure ends it.
+    /// Whether it has yet to be closed. Erasure ends it.
     pub open: bool,
     /// Whether a legal hold protects it.
     pub held: bool,

@@ -59,15 +59,15 @@ pub struct Dimensions {
     pub queue: Option<String>,
     pub agent: Option<String>,
     pub bot: Option<String>,
-    /// Sorted and distinct. Only a closed conversation's totals have any.
+    /// Sorted and distinct. Only a conversation's totals have any.
     pub tags: Vec<String>,
-    /// Sorted and distinct: `first`, `idle` and `next`, or only `none`. Only a closed conversation's totals
+    /// Sorted and distinct: `first`, `idle` and `next`, or only `none`. Only a conversation's totals
     /// have any, and they always do.
     pub missed_deadlines: Vec<String>,
 }
 
 impl Dimensions {
-    /// Whether the vector repeats a closed conversation's totals. Such a vector counts only where a report
+    /// Whether the vector repeats a conversation's totals. Such a vector counts only where a report
     /// groups or filters by a multivalued dimension, and no other vector counts there.
     #[must_use]
     pub const fn is_conversation_total(&self) -> bool {

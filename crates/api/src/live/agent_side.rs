@@ -278,10 +278,11 @@ pub struct About {
     invitation: Option<Invited>,
 }
 
-/// The request that invited the agent to a consultation or conference.
+/// The invitation to a consultation or conference, or the transfer, that caused the offer.
 #[derive(Debug)]
 struct Invited {
-    mode: ConsultMode,
+    /// `None` for a transfer.
+    mode: Option<ConsultMode>,
     from: Option<AgentId>,
     note: Option<String>,
 }
@@ -296,7 +297,29 @@ impl Invited {
             }
             Actor::Integration(_) | Actor::System => None,
         };
-        Some(Self { mode: consult.mode, from, note: consult.note.clone() })
+        Some(Self { mode: Some(consult.mode), from, note: consult.note.clone() })
+    }
+
+    /// A transfer that nobody has accepted yet, with the note that its author wrote just before it.
+    fn of_transfer<'a>(events: impl DoubleEndedIterator<Item = &'a Event>) -> Option<Self> {
+        let mut earlier = events.rev().take_while(|event| !matches!(event.what, EventKind::Assigned { .. }));
+        let transfer = earlier.find(|event| matches!(event.what, EventKind::Transferred(_)))?;
+        let from = if let Actor::Staff(agent) = &transfer.by { Some(agent.clone()) } else { None };
+        let mut invited = Self { mode: None, from, note: None };
+        for event in earlier.filter(|event| event.by == transfer.by) {
+            match &event.what {
+                EventKind::Concluded { agent, .. } => {
+                    invited.from = invited.from.or_else(|| Some(agent.clone()))
+                }
+                EventKind::Note { text, .. } => {
+                    invited.note = Some(text.chars().take(FIRST_CHARS).collect());
+                    break;
+                }
+                EventKind::Message { .. } => break,
+                _ => {}
+            }
+        }
+        Some(invited)
     }
 }
 
@@ -305,8 +328,9 @@ impl About {
     /// latest events. For a consultation, `request` is the `ConsultRequested` event.
     #[must_use]
     pub fn new(summary: Summary, pages: &[EventPage], request: Option<&Event>) -> Self {
-        let invitation = request.and_then(|request| Invited::new(request, &summary));
         let events = || pages.iter().flat_map(|page| &page.events);
+        let invitation =
+            request.map_or_else(|| Invited::of_transfer(events()), |request| Invited::new(request, &summary));
         let since = events().rev().find_map(|event| match &event.what {
             EventKind::Queued { since, .. } => Some(*since),
             _ => None,
@@ -360,7 +384,7 @@ pub fn offer<'a>(reservation: ReservationId, held: &'a Held, about: Option<&Abou
         contact: head.map(|head| head.contact.clone()),
         weight: held.terms.weight,
         reasons: held.terms.reasons.as_deref().map(Into::into),
-        mode: invitation.map(|invited| invited.mode).or(default_mode).map(Into::into),
+        mode: invitation.and_then(|invited| invited.mode).or(default_mode).map(Into::into),
         from: invitation.and_then(|invited| invited.from.as_ref()).map(|agent| agent.0.clone()),
         note: invitation.and_then(|invited| invited.note.clone()),
     }

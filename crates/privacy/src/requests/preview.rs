@@ -114,7 +114,7 @@ impl Privacy {
                 unit: head.unit.clone(),
                 started: text::timestamp(head.started),
                 verified: *is_verified,
-                open: head.state != RecordState::Closed,
+                open: head.ended.is_none() && head.state != RecordState::Closed,
                 held,
                 excluded: *is_excluded,
                 forward: selection.forwards.contains(&head.id),

@@ -22,7 +22,7 @@ pub use summary::{
 };
 
 /// The version of the counting rules, which is stored with each summary.
-pub const DEFINITION_VERSION: u32 = 3;
+pub const DEFINITION_VERSION: u32 = 4;
 
 /// The label of a missing value.
 const NONE: &str = "none";

@@ -112,7 +112,9 @@ impl DatasetReader {
         // A pass stores the summary after the interval rows. Until then the conversation is not exported.
         let stored = read_summary(&*self.rows, &journal).await?.map(|stored| stored.summary);
         let Some(Summary::Conversation(summary)) = stored else { return Ok(Vec::new()) };
-        let closed = summary.closed.map(|closure| Closed { totals, summary: &summary, closure });
+        // The totals of an open conversation are stored at its start, and it may have closed since they were read.
+        let closure = summary.closed.filter(|closure| Quarter::containing(closure.at.0) == quarter);
+        let closed = closure.map(|closure| Closed { totals, summary: &summary, closure });
         Ok(closed.map_or_else(Vec::new, |closed| self.dataset.rows(&closed)))
     }
 }

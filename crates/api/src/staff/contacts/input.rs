@@ -189,7 +189,7 @@ fn bounded(field: &'static str, count: usize, limit: usize) -> Result<(), Proble
 }
 
 fn invalid_identifier(field: &'static str, why: InvalidIdentifier) -> Problem {
-    Problem::field(Code::Malformed, field, format!("An entry of `{field}` {why}."))
+    Problem::field(Code::Malformed, field, format!("Each entry {why}."))
 }
 
 impl From<IdentifierKind> for contact::IdentifierKind {

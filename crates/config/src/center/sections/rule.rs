@@ -186,7 +186,7 @@ impl Rule {
             (
                 "words",
                 !self.words.is_empty() && self.trigger != Trigger::Message,
-                "requires when = \"message\"",
+                "works only in a rule that runs when the customer writes",
             ),
             (
                 "remove_tags",
@@ -198,13 +198,17 @@ impl Rule {
             (
                 "snooze",
                 self.snooze.is_some() && self.escalates(),
-                "requires when = \"message\" or \"entered\", because it would hide a late reply",
+                "cannot be used when a reply is late, because it would hide the conversation",
             ),
-            ("dismiss", self.dismiss && self.trigger != Trigger::Entered, "requires when = \"entered\""),
+            (
+                "dismiss",
+                self.dismiss && self.trigger != Trigger::Entered,
+                "works only in a rule that runs when the conversation enters the inbox",
+            ),
             (
                 "dismiss",
                 self.dismiss && self.from.is_empty() && self.sender != SenderKind::Machine,
-                "requires `from` or sender = \"machine\", so that it cannot close customers' questions",
+                "requires `from`, or a machine as `sender`, so that it cannot close customers' questions",
             ),
             (
                 "dismiss",

@@ -1,8 +1,11 @@
 //! The templates and conditions of actions. Their only variable is `args`.
 
+use std::sync::LazyLock;
+
 use holdfast_base::limits;
 use minijinja::UndefinedBehavior;
 use minijinja::machinery::Instruction;
+use regex::Regex;
 use serde_json::{Map, Value as Json};
 
 use super::check::{BUILT_IN, unknown_operation};
@@ -37,7 +40,16 @@ pub fn render(template: &str, arguments: &Map<String, Json>) -> Result<String, T
     if text.trim().is_empty() || text.len() > limits::TEXT_BYTES / 2 {
         return Err(TemplateError::Limit("the message is empty or too long".to_owned()));
     }
-    Ok(text)
+    Ok(with_cents(&text))
+}
+
+/// JSON does not tell 89.90 from 89.9, so an amount next to a currency gets its second decimal back.
+fn with_cents(text: &str) -> String {
+    static AMOUNT: LazyLock<Regex> = LazyLock::new(|| {
+        Regex::new(r"((?:\p{Sc}|\b[A-Z]{3}\s)\s?\d+\.\d)\b|(\b\d+\.\d)(\s?(?:\p{Sc}|[A-Z]{3}\b))")
+            .expect("the pattern is valid")
+    });
+    AMOUNT.replace_all(text, "${1}${2}0${3}").into_owned()
 }
 
 /// Evaluates a condition. Comparing an absent argument is an error, so that omitting an optional amount does

@@ -34,8 +34,9 @@ pub(in crate::outbound) async fn send(
     let subscription =
         Subscription::from_address(address, &hosts(center).unwrap_or_default()).map_err(unreachable)?;
     let configured = center.push.as_ref().and_then(|push| Some(push.web.as_ref()?.subject.as_str()));
+    // Apple rejects a subject on an internal domain, which the staff's URL often has.
     let subject =
-        configured.or(center.staff_url().filter(|url| url.starts_with("https:"))).unwrap_or(NO_CONTACT);
+        configured.or(center.public_url().filter(|url| url.starts_with("https:"))).unwrap_or(NO_CONTACT);
     let origin = subscription.origin();
     let now = shared.runtime.now().0 / 1_000;
     let create = async {
@@ -44,5 +45,16 @@ pub(in crate::outbound) async fn send(
     let credential = shared.push_credentials.web.get((secret, &origin, subject), now, None, create).await?;
     let request = web::request(&subscription, &credential, notification, url).map_err(unreachable)?;
     let response = shared.timeout(ATTEMPT_MAX, exchange::send(shared, request)).await;
-    Ok(web::classify(response.ok_or_else(|| Outcome::retry(DeliveryReason::Timeout))??.status))
+    let response = response.ok_or_else(|| Outcome::retry(DeliveryReason::Timeout))??;
+    let outcome = web::classify(response.status);
+    if !matches!(outcome, push::Outcome::Sent | push::Outcome::Gone) {
+        let reason = push::error_code(&response.body).unwrap_or_default();
+        tracing::warn!(
+            status = response.status,
+            reason,
+            origin,
+            "the push service rejected a request for staff"
+        );
+    }
+    Ok(outcome)
 }

@@ -42,7 +42,9 @@ pub(super) fn between(archived: &[Event], stored: &[Event]) -> Result<Difference
         }
     }
     let shorter = archived.len().min(stored.len());
-    if archived.len() != stored.len() {
+    // Staff may have added notes or tags to the record since it was imported.
+    let is_complete = archived.iter().any(|event| matches!(event.what, EventKind::Stopped { .. }));
+    if archived.len() > stored.len() || archived.len() < stored.len() && !is_complete {
         return Err(Seq(shorter as u64 + 1));
     }
     Ok(difference)

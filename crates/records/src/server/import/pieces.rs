@@ -40,7 +40,7 @@ impl Import<'_> {
         };
         let part = stored::part(rows, session, piece.number).await?;
         let part =
-            part.filter(|part| part.body.first() == piece.first && piece.is_last == (piece.number == parts));
+            part.filter(|part| part.body.first() == piece.first && (piece.is_last || piece.number < parts));
         let Some(part) = part else { return Ok(Outcome::Conflict.because(OTHER_EVENTS)) };
         let result = self.reconcile(conversation, part.decoded).await?;
         if piece.is_last {

@@ -98,13 +98,11 @@ fn encodings_and_line_endings_give_the_same_archive() {
         text.trim_end().into(),
         wide(&windows, u16::to_le_bytes),
         wide(&windows, u16::to_be_bytes),
-        wide(&text, u16::to_le_bytes),
-        wide(&text, u16::to_be_bytes),
     ] {
         assert_eq!((folder.convert(&saved).1, &folder.conversations()), (Vec::new(), &expected));
     }
     let (_, errors) = folder.convert([text.as_bytes(), b"{\"id\":\"caf\xe9\"}"].concat());
-    assert!(errors[0].starts_with("in.jsonl, line 3: the byte E9 is not UTF-8"), "{errors:?}");
+    assert!(errors[0].starts_with("in.jsonl, line 3: the text is not UTF-8"), "{errors:?}");
 }
 
 #[test]

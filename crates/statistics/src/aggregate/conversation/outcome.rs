@@ -200,11 +200,10 @@ impl<'a> Tracker<'a> {
         let mut tags = self.session.head().tags;
         tags.sort_unstable();
         let missed: Vec<String> = self.outcomes.missed_deadlines.iter().copied().map(str::to_owned).collect();
-        if let Some(closure) = closed {
-            let missed_deadlines = if missed.is_empty() { vec![NONE.to_owned()] } else { missed.clone() };
-            let dimensions = Dimensions { tags: tags.clone(), missed_deadlines, ..last.dimensions(&fixed) };
-            rows.entry(Quarter::containing(closure.at.0)).or_default().vector(&dimensions).merge(&totals);
-        }
+        let missed_deadlines = if missed.is_empty() { vec![NONE.to_owned()] } else { missed.clone() };
+        let dimensions = Dimensions { tags: tags.clone(), missed_deadlines, ..last.dimensions(&fixed) };
+        let counted_at = closed.map_or(self.started, |closure| closure.at);
+        rows.entry(Quarter::containing(counted_at.0)).or_default().vector(&dimensions).merge(&totals);
         let summary = ConversationSummary {
             unit: fixed.unit,
             service: init.service.clone(),

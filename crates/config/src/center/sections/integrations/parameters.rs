@@ -140,9 +140,19 @@ fn describe(error: &ValidationError<'_, '_>, problems: &mut Vec<String>) {
         ErrorKind::Required { .. } | ErrorKind::Type { .. } | ErrorKind::Enum { .. } => {
             error.kind.to_string()
         }
+        ErrorKind::Minimum { want, .. } => format!("must be at least {want}"),
+        ErrorKind::Maximum { want, .. } => format!("must be at most {want}"),
+        ErrorKind::ExclusiveMinimum { want, .. } => format!("must be more than {want}"),
+        ErrorKind::ExclusiveMaximum { want, .. } => format!("must be less than {want}"),
+        ErrorKind::MultipleOf { want, .. } => format!("must be a multiple of {want}"),
+        ErrorKind::MinLength { want, .. } => format!("must have at least {want} characters"),
+        ErrorKind::MaxLength { want, .. } => format!("must have at most {want} characters"),
+        ErrorKind::MinItems { want, .. } => format!("must have at least {want} entries"),
+        ErrorKind::MaxItems { want, .. } => format!("must have at most {want} entries"),
+        ErrorKind::Pattern { want, .. } => format!("must have the form {want}"),
         other => match other.keyword_path() {
-            Some(path) => format!("violates `{}` of the schema", path.keyword),
-            None => "does not match the schema".to_owned(),
+            Some(path) => format!("is not allowed by the parameter's `{}`", path.keyword),
+            None => "is not allowed".to_owned(),
         },
     };
     problems.push(format!("arguments{}: {problem}", error.instance_location));

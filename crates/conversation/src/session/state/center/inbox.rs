@@ -126,7 +126,6 @@ impl Session {
 
     /// The recent alerts for the assignee and for mentioned agents. Unlike effects, they are not repeated and
     /// do not keep the conversation in memory.
-    #[doc(hidden)]
     pub fn inbox_alerts(&self, now: Time) -> Vec<(AgentId, Alert)> {
         let unread =
             self.inbox().and_then(|it| Some((it.assignee.as_ref()?, it.unread?, InboxAlert::Unread)));

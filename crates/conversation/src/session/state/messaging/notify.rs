@@ -112,7 +112,6 @@ impl Session {
     }
 
     /// The hash of the email address that the customer gave.
-    #[doc(hidden)]
     pub fn address_hash(&self) -> Option<u64> {
         self.given_address().map(|address| address_hash(self.id(), address))
     }
