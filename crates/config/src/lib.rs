@@ -5,7 +5,7 @@
 //! | Topic | Location in `center/` |
 //! |---|---|
 //! | The keys of each table | `sections/`; `reader/` documents their attributes |
-//! | Which keys need which storage level | `level/` |
+//! | Storage levels | `level/` |
 //! | Templates and their limits | `templates/` |
 //! | Secret references | `secrets.rs` |
 //! | The built-in survey and texts | `sections/flow/survey.rs`, `sections/service/translations.toml` |

@@ -291,14 +291,6 @@ impl Collector {
             for FileLocation { range, .. } in files.iter_mut().map(|file| &mut file.location) {
                 *range = part.offset + range.start..part.offset + range.end;
             }
-        } else if self.keeps_files_packed {
-            // Their container has a credential, and release 0.4.0 cannot download them without it.
-            for file in std::mem::take(&mut files) {
-                self.describe_file(
-                    &file.name.unwrap_or(file.mime),
-                    "Not stored during an upgrade. It remains in the mailbox.",
-                );
-            }
         } else {
             for file in &mut files {
                 (file.location.range, file.location.encoding) = (range.clone(), encoding);

@@ -86,18 +86,6 @@ pub enum Unreadable {
 }
 
 impl Email {
-    /// Reads an email of `size` bytes. If that exceeds [`EMAIL_BYTES`], `raw` need only be its start.
-    #[must_use]
-    pub fn read(raw: &[u8], size: usize) -> Self {
-        Self::read_with(raw, size, false)
-    }
-
-    /// Like [`Self::read`], but lists a container in place of its files, which release 0.4.0 cannot download.
-    #[must_use]
-    pub fn read_packed(raw: &[u8], size: usize) -> Self {
-        Self::read_with(raw, size, true)
-    }
-
     /// Classifies it by its headers and parts alone. An authenticated person may well write "Delivery
     /// failure" or paste a server's error.
     pub fn ignore_wording(&mut self) {
@@ -107,7 +95,9 @@ impl Email {
         self.headers.relay.is_post |= self.headers.wording.decides_post;
     }
 
-    fn read_with(raw: &[u8], size: usize, keeps_files_packed: bool) -> Self {
+    /// Reads an email of `size` bytes. If that exceeds [`EMAIL_BYTES`], `raw` need only be its start.
+    #[must_use]
+    pub fn read(raw: &[u8], size: usize) -> Self {
         let (head, body_start) = mime::head(raw);
         let mut headers = Headers::read(&head);
         let root =
@@ -127,7 +117,7 @@ impl Email {
         let [message_id, date, subject] = ["Message-ID", "Date", "Subject"].map(|name| head.value(name));
         let content = raw[body_start.unwrap_or(0)..].trim_ascii_end();
         let id = digest(&[message_id.as_bytes(), date.as_bytes(), subject.as_bytes(), content]);
-        let body = root.and_then(|root| Body::read(&root, &headers, keeps_files_packed));
+        let body = root.and_then(|root| Body::read(&root, &headers));
         Self { id, headers, kind, tokens, failed_recipients, body }
     }
 }

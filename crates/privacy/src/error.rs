@@ -7,8 +7,6 @@ use holdfast_store::store::rows::{ReadError, WriteError};
 /// Why an operation failed. Only [`Self::Unavailable`] leaves its outcome unknown.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PrivacyError {
-    #[error("holds, erasure and retention need storage level 3")]
-    LevelTooLow,
     #[error("`{field}` {problem}")]
     Invalid { field: &'static str, problem: String },
     #[error("the conversation was not found")]

@@ -12,7 +12,6 @@ use crate::requests::CONVERSATIONS_MAX;
 use crate::rows::{Key, after};
 use crate::{Privacy, PrivacyError, Result};
 
-const FORWARDS_LEVEL: u32 = 5;
 /// List rows per read.
 const PAGE: usize = 500;
 const TOO_LARGE: PrivacyError = PrivacyError::TooLarge { limit: CONVERSATIONS_MAX };
@@ -35,15 +34,8 @@ fn sources_partition(contact: ContactId) -> Bytes {
 }
 
 impl Privacy {
-    fn may_have_forwards(&self) -> bool {
-        self.source.center().level >= FORWARDS_LEVEL
-    }
-
     /// Must precede the conversation's expiry.
     pub(crate) async fn keep_links(&self, session: SessionId) -> Result<()> {
-        if !self.may_have_forwards() {
-            return Ok(());
-        }
         let (Some(head), link) = self.contacts().head_and_link(session).await? else { return Ok(()) };
         let email = EmailLinks { topic: None, ..head.email.as_deref().cloned().unwrap_or_default() };
         if email == EmailLinks::default() {
@@ -62,7 +54,7 @@ impl Privacy {
 
     /// The links of a head or a stub. The contact is set only for a stub.
     pub(crate) async fn links_of(&self, head: &Head) -> Result<ExpiredLinks> {
-        if head.erased && self.may_have_forwards() {
+        if head.erased {
             return Ok(self.read::<ExpiredLinks>(links_key(head.id)).await?.unwrap_or_default());
         }
         Ok(ExpiredLinks { email: head.email.clone(), contact: None })
@@ -71,9 +63,6 @@ impl Privacy {
     /// The stubs of a contact's expired conversations that were forwarded.
     pub(crate) async fn expired_sources(&self, contact: &Contact) -> Result<Vec<Head>> {
         let mut stubs = Vec::new();
-        if !self.may_have_forwards() {
-            return Ok(stubs);
-        }
         for profile in contact.profiles() {
             let mut from = Some(Bytes::new());
             while let Some(start) = from {

@@ -1,5 +1,5 @@
-//! Where holds are stored. Below level 4 they are in the `state` row. From level 4 on, each placement and release
-//! is a numbered row, which overrides a hold of the same id in `state`.
+//! Where holds are stored. Each placement and release is a numbered row, which overrides a hold of the same id
+//! in the `state` row, where releases below level 4 kept them.
 //!
 //! A writer stores the row and then counts it in `state`. The job reads `state` and then the rows, and commits
 //! a batch only if the count is unchanged. So either the job sees the hold, or the writer sees the batch.
@@ -17,10 +17,6 @@ use tokio::sync::Mutex;
 use crate::rows::{ATTEMPTS, HOLDS, Hold, HoldChange, State, decode, encode};
 use crate::{Privacy, PrivacyError, Result};
 
-/// The storage level of the numbered rows.
-pub(crate) const ROWS_LEVEL: u32 = 4;
-/// The most active holds in the `state` row.
-const INLINE_HOLDS_MAX: usize = 1_000;
 /// The most active holds. Every node keeps them in memory, and the API lists them in one response.
 const HOLDS_MAX: usize = 50_000;
 
@@ -71,13 +67,15 @@ fn key(revision: u64) -> Bytes {
 
 impl HoldChange {
     /// Whether it changes anything, given the active hold with its id and the number of all.
-    fn is_needed(&self, known: Option<&Hold>, count: usize, limit: usize) -> Result<bool> {
+    fn is_needed(&self, known: Option<&Hold>, count: usize) -> Result<bool> {
         match (&self.hold, known) {
             (Some(new), Some(old)) if (&new.target, &new.reference) == (&old.target, &old.reference) => {
                 Ok(false)
             }
             (Some(_), Some(_)) => Err(PrivacyError::KeyReused),
-            (Some(_), None) if count >= limit => Err(PrivacyError::TooMany { what: "legal holds", limit }),
+            (Some(_), None) if count >= HOLDS_MAX => {
+                Err(PrivacyError::TooMany { what: "legal holds", limit: HOLDS_MAX })
+            }
             (Some(_), None) | (None, Some(_)) => Ok(true),
             (None, None) => Err(PrivacyError::NoHold),
         }
@@ -102,18 +100,11 @@ impl Privacy {
         Ok(self.read_holds(state).await?.1)
     }
 
-    /// Another node may have learned of the level first.
-    fn has_hold_rows(&self, state: &State) -> bool {
-        state.hold_changes > 0 || self.source.center().level >= ROWS_LEVEL
-    }
-
     async fn read_holds(&self, state: &State) -> Result<(u64, ActiveHolds)> {
         let mut changes = Vec::new();
-        if self.has_hold_rows(state) {
-            let from = key(self.cache.known.lock().await.revision + 1);
-            for row in reading::partition(&*self.source.rows(), Table::Privacy, HOLDS, from).await? {
-                changes.push((number(&row.clustering), decode::<HoldChange>(&row.value)?));
-            }
+        let from = key(self.cache.known.lock().await.revision + 1);
+        for row in reading::partition(&*self.source.rows(), Table::Privacy, HOLDS, from).await? {
+            changes.push((number(&row.clustering), decode::<HoldChange>(&row.value)?));
         }
         let mut known = self.cache.known.lock().await;
         known.update(&state.holds, changes);
@@ -123,18 +114,9 @@ impl Privacy {
     /// Places or releases a hold, and returns the `state` row as of that moment.
     pub(crate) async fn change_hold(&self, change: &HoldChange) -> Result<State> {
         let _turn = self.cache.writer.lock().await;
-        let seen = self.state().await?;
-        let has_rows = self.has_hold_rows(&seen);
-        if has_rows {
-            self.append_change(&seen, change).await?;
-        }
+        self.append_change(&self.state().await?, change).await?;
         self.update_state(|state| {
-            let known = state.holds.iter().find(|hold| hold.id == change.id);
-            if has_rows {
-                state.hold_changes += 1;
-            } else if change.is_needed(known, state.holds.len(), INLINE_HOLDS_MAX)? {
-                state.holds.extend(change.hold.clone());
-            }
+            state.hold_changes += 1;
             if change.hold.is_none() {
                 state.holds.retain(|hold| hold.id != change.id);
                 state.releases += 1;
@@ -148,7 +130,7 @@ impl Privacy {
         for _ in 0..ATTEMPTS {
             let (revision, active) = self.read_holds(state).await?;
             let known = active.iter().find(|hold| hold.id == change.id).map(|hold| &**hold);
-            if !change.is_needed(known, active.len(), HOLDS_MAX)? {
+            if !change.is_needed(known, active.len())? {
                 return Ok(());
             }
             let next = (HOLDS, key(revision + 1));

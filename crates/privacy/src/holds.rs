@@ -14,7 +14,7 @@ use holdfast_store::store::rows::ReadError;
 use tokio::sync::{Mutex, OnceCell};
 
 use crate::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};
-use crate::hold_list::{ActiveHolds, ROWS_LEVEL};
+use crate::hold_list::ActiveHolds;
 use crate::related::Freshness;
 use crate::rows::{Hold, HoldChange, HoldTarget, Rule, Scope, State, Subject};
 use crate::{Privacy, PrivacyError, Requester, Result, text, try_concurrently};
@@ -65,7 +65,6 @@ impl Privacy {
 
     /// Places a hold. Whatever it covers is either protected from now on, or listed in the result.
     pub async fn place_hold(&self, requester: Requester<'_>, new: &NewLegalHold) -> Result<PlacedHold> {
-        self.require_level()?;
         let mut hold = Hold {
             id: text::derive_id("hold", requester),
             target: HoldTarget::parse(
@@ -79,8 +78,7 @@ impl Privacy {
             thread: None,
         };
         if self.active_holds().await?.iter().all(|known| known.id != hold.id) {
-            let thread = self.require_target(&hold.target).await?;
-            hold.thread = thread.filter(|_| self.source.center().level >= ROWS_LEVEL);
+            hold.thread = self.require_target(&hold.target).await?;
         }
         let state = self.add_hold(&hold).await?;
         if let Some(stored) = self.holds_after(&state).await?.iter().find(|known| known.id == hold.id) {

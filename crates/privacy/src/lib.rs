@@ -53,8 +53,6 @@ pub use orphaned_holds::ContactAdditions;
 pub use requests::{Restore, Restored};
 pub use rows::{fuzzed as fuzz_row, has_decisions, request_to_repeat};
 
-/// The storage level that the table `privacy` needs.
-const LEVEL: u32 = 3;
 /// Reads or erasures that one operation has in flight.
 const CONCURRENCY: usize = 16;
 
@@ -100,10 +98,6 @@ impl Privacy {
         let center = self.source.center();
         let mailboxes = center.configured_channels().filter(|(_, it)| it.mailbox().is_some());
         mailboxes.map(|(name, _)| name.clone()).filter(|name| channel.is_none_or(|it| it == name)).collect()
-    }
-
-    fn require_level(&self) -> Result<()> {
-        if self.source.center().level < LEVEL { Err(PrivacyError::LevelTooLow) } else { Ok(()) }
     }
 
     /// Until the backfill has finished, some conversations of a contact are not linked to it.

@@ -4,7 +4,6 @@ use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
-use holdfast_conversation::session::event::FOLLOW_UP_LEVEL;
 use holdfast_shard_api::api::StaffRouter;
 use holdfast_store::metrics;
 use holdfast_store::store::rows::embedded::Stats;
@@ -42,7 +41,7 @@ pub(super) fn follow_ups(router: &dyn StaffRouter) {
     let gauge = &metrics::shard().follow_ups;
     let center = router.center();
     gauge.reset();
-    if !router.keeps_house() || center.level < FOLLOW_UP_LEVEL {
+    if !router.keeps_house() {
         return;
     }
     for unit in center.units.keys() {

@@ -7,7 +7,7 @@ use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
 use holdfast_api::http::buffer;
 use holdfast_api::resource::{Binary, handlers};
-use holdfast_api::responses::{check_level, read_change, read_stored, removal_warning};
+use holdfast_api::responses::{read_change, read_stored, removal_warning};
 use holdfast_base::limits;
 use holdfast_base::text::encoding;
 use holdfast_outbound::json::errors::Code;

@@ -10,7 +10,6 @@ use axum::routing::{get, post};
 use axum::{Json, Router};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use holdfast_api::staff::statistics::require_level;
 use holdfast_base::types::Time;
 use holdfast_outbound::json::time::{self, Moment};
 use holdfast_reports::{Day, Quarter};
@@ -192,7 +191,6 @@ async fn rebuild(
 }
 
 fn source(inside: &Inside) -> Result<Arc<dyn JournalSource>, Problem> {
-    require_level(&inside.router.center())?;
     Ok(inside.router.journals())
 }
 

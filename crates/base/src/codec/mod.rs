@@ -10,7 +10,7 @@
 //! #[derive(Row)]
 //! #[store(tag = 1)]
 //! pub enum EventKind {
-//!     #[store(23, level = 3)]
+//!     #[store(23, level = 7)]
 //!     Parked { #[store(56)] workbin: String, #[store(31)] due: Option<Time> },
 //! }
 //! ```
@@ -166,7 +166,6 @@ macro_rules! nested_rows {
 pub use nested_rows as nested;
 
 /// Implements [`Field`] for single-field tuple structs, which are encoded as that field.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! newtype_fields {
     ($($newtype:ty),+) => {$(
@@ -180,5 +179,4 @@ macro_rules! newtype_fields {
         }
     )+};
 }
-#[doc(hidden)]
 pub use newtype_fields as newtypes;

@@ -156,14 +156,6 @@ pub struct Reasons {
     pub skipped: Vec<Skipped>,
 }
 
-impl Reasons {
-    /// Whether they may be stored at this storage level. The matchmaker's node may know a higher one.
-    #[must_use]
-    pub fn fit_level(&self, level: u32) -> bool {
-        level >= Row::<Store>::level(self).max(3)
-    }
-}
-
 /// An agent who was not chosen.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Skipped {

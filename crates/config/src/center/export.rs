@@ -1,4 +1,4 @@
-//! Writes a configuration as TOML, by way of the flat entries that `diff` and `level` also use.
+//! Writes a configuration as TOML, by way of the flat entries that `diff` also uses.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;

@@ -16,7 +16,6 @@ use super::sections::messaging::{Channel, DeriveVapidKey, PublicPush, Push};
 use super::sections::reports::Survey;
 use super::sections::routing::deadlines::ReplyDeadlines;
 use super::sections::routing::hours::Hours;
-use super::sections::routing::inbox::INBOX_LEVEL;
 use super::sections::service::Service;
 use super::sections::service::features::{FeatureKeys, Features};
 use super::sections::staff::agent::Agent;
@@ -126,7 +125,6 @@ impl Center {
     }
 
     /// The service's custom flow, unless the built-in flow runs the chat because it has only steps after it.
-    #[doc(hidden)]
     pub fn chat_flow_of(&self, service: &Service) -> Option<(&str, &Flow)> {
         self.flow_of(service).filter(|(_, flow)| !(flow.is_after(0) && self.features(service).with_flow))
     }
@@ -182,7 +180,7 @@ impl Center {
             leave_message: keys.leave_message == Some(true) && (with_flow || service.flow.is_none()),
             with_flow,
             ask_rating: keys.ask_rating == Some(true) && !has_own_survey(),
-            inbox: keys.inbox == Some(true) && self.level >= INBOX_LEVEL,
+            inbox: keys.inbox == Some(true),
         }
     }
 

@@ -29,7 +29,7 @@ pub struct Parsed {
     pub texts: Vec<String>,
     /// What works but should be changed, at most [`limits::PROBLEMS_MAX`].
     pub warnings: Vec<Problem>,
-    /// The highest level above 2 that a key requires, and the first such key.
+    /// The highest level above the floor that a key requires, and the first such key.
     pub(super) newest_key: Option<(u32, String)>,
 }
 

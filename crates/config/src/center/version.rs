@@ -1,4 +1,4 @@
-//! The row of a stored configuration version, from level 3 on. It names the text by its hash, so that the
+//! The row of a stored configuration version. It names the text by its hash, so that the
 //! partition of versions stays small. It is TOML that starts with the level line, at which an older release
 //! stops with an error that names the line.
 
@@ -30,11 +30,13 @@ pub enum VersionSource {
     Rollback,
     /// The restoration of console changes that `holdfast apply` overwrote.
     Reapply,
+    /// The migration of a store of an earlier release, which changes no text.
+    Upgrade,
 }
 
 impl VersionSource {
-    const ALL: [Self; 6] =
-        [Self::Seed, Self::Apply, Self::Console, Self::Import, Self::Rollback, Self::Reapply];
+    const ALL: [Self; 7] =
+        [Self::Seed, Self::Apply, Self::Console, Self::Import, Self::Rollback, Self::Reapply, Self::Upgrade];
 
     /// Its name in the store and the API.
     #[must_use]
@@ -46,6 +48,7 @@ impl VersionSource {
             Self::Import => "import",
             Self::Rollback => "rollback",
             Self::Reapply => "reapply",
+            Self::Upgrade => "upgrade",
         }
     }
 
@@ -53,7 +56,7 @@ impl VersionSource {
     #[must_use]
     pub const fn is_console(self) -> bool {
         match self {
-            Self::Seed | Self::Apply => false,
+            Self::Seed | Self::Apply | Self::Upgrade => false,
             Self::Console | Self::Import | Self::Rollback | Self::Reapply => true,
         }
     }

@@ -103,11 +103,12 @@ impl Key {
             }
             ("group", _) => self.flags.extend(quote!(.group(reader::FormGroup::#value))),
             ("order", _) => self.flags.extend(quote!(.order(#value))),
+            ("level", _) => self.flags.extend(quote!(.level(#value))),
             ("also", _) => self.also = Some(quote!(self.#value)),
             _ => {
                 return Err(Error::new_spanned(
                     argument,
-                    "expected `name`, `default`, `fallback`, `when`, `group`, `order` or `also`",
+                    "expected `name`, `default`, `fallback`, `when`, `group`, `order`, `level` or `also`",
                 ));
             }
         }

@@ -172,7 +172,6 @@ impl Job {
         let reader = self.privacy.contacts();
         if let Subject::Conversation { session } = entry.subject
             && entry.cause == Cause::Request
-            && source.center().level >= provenance::LEVEL
             && let (Some(head), Some(_)) = reader.head_and_link(session).await?
         {
             let withdrawn = self.eraser.withdraw(supplied_by(source, &reader, &head).await?).await;

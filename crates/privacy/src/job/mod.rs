@@ -31,7 +31,7 @@ use tokio::sync::Mutex;
 
 pub use self::originals::Originals;
 use crate::api::{Erasure, RetentionPass};
-use crate::{LEVEL, Privacy, PrivacyError};
+use crate::{Privacy, PrivacyError};
 
 /// The interval of polling for work.
 const TICK: Duration = Duration::from_secs(1);
@@ -77,7 +77,6 @@ pub struct PrivacyJob {
 }
 
 impl PrivacyJob {
-    /// The job does nothing below storage level 3.
     #[must_use]
     pub fn new(privacy: Privacy, eraser: Arc<dyn Eraser>, ports: Arc<dyn JobPorts>) -> Self {
         Self { privacy, eraser, ports }
@@ -91,9 +90,6 @@ impl MaintenanceJob for PrivacyJob {
         let ports = self.ports.clone();
         let job = Job { privacy, eraser, ports, lease, next_batch: Mutex::default() };
         Box::pin(async move {
-            while job.privacy.source.center().level < LEVEL {
-                job.sleep(TICK).await;
-            }
             join(job.run_requests(), job.run_retention()).await;
         })
     }

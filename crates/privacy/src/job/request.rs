@@ -178,8 +178,7 @@ impl Job {
         request: &mut Request,
         keep: &[SessionId],
     ) -> Result<bool> {
-        let excluded_before = (self.privacy.source.center().level >= provenance::LEVEL)
-            .then_some(if request.excluded == 0 { Time(0) } else { request.requested_at });
+        let excluded_before = Some(if request.excluded == 0 { Time(0) } else { request.requested_at });
         let mut is_held = false;
         for contact in request.contacts.clone() {
             let mut found = self.find_contact(turn, request, contact, keep).await?;

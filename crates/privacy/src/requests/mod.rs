@@ -97,7 +97,6 @@ impl From<&Request> for Erasure {
 impl Privacy {
     /// Accepts a request, which fixes its list of conversations. A retry returns the same request.
     pub async fn request_erasure(&self, requester: Requester<'_>, new: &NewErasure) -> Result<Erasure> {
-        self.require_level()?;
         let target = RequestTarget::parse(new.contact_id.as_deref(), new.session.as_deref())?;
         let reference = text::label("reference", new.reference.as_deref().unwrap_or_default())?;
         let problem = "is required; send the `count` of the preview (`?dry_run=true`)";

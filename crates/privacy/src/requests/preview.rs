@@ -87,7 +87,6 @@ impl Privacy {
     }
 
     async fn select_requested(&self, new: &NewErasure) -> Result<Selection> {
-        self.require_level()?;
         let target = RequestTarget::parse(new.contact_id.as_deref(), new.session.as_deref())?;
         self.select(target, &text::sessions("exclude", &new.exclude)?).await
     }

@@ -79,7 +79,6 @@ impl Privacy {
 
     /// Stores an exported hold or request. The caller must restore all holds before the first request.
     pub async fn restore(&self, record: &PrivacyRecord, mode: Restore) -> Result<Restored> {
-        self.require_level()?;
         match parse(record)? {
             Parsed::Hold(hold) => self.restore_hold(&hold).await,
             Parsed::Request(request, sessions) => self.restore_request(*request, sessions, mode).await,
@@ -88,7 +87,6 @@ impl Privacy {
 
     /// Erases conversations that an import found to be erased in its source. Holds apply as to any request.
     pub async fn erase_imported(&self, mut sessions: Vec<SessionId>) -> Result<()> {
-        self.require_level()?;
         sessions.sort_unstable();
         sessions.dedup();
         for sessions in sessions.chunks(CONVERSATIONS_MAX) {

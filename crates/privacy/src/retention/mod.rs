@@ -78,7 +78,6 @@ impl Privacy {
 
     /// Has the job start a pass, after the one that is running.
     pub async fn request_pass(&self) -> Result<()> {
-        self.require_level()?;
         let request = |state: &mut State| {
             state.pass_requests += 1;
             Ok(())
@@ -88,7 +87,6 @@ impl Privacy {
 
     /// Ends a pause if `date` agrees with this node's clock. Time zones may make them differ by a day.
     pub async fn confirm_date(&self, date: &str) -> Result<()> {
-        self.require_level()?;
         let start = text::time("date", &format!("{}T00:00:00Z", date.trim()))
             .map_err(|_| PrivacyError::invalid("date", "must be a date such as 2027-01-31"))?;
         let now = self.now();

@@ -10,8 +10,8 @@
 //! | `requests` | Inverted time of the request, id | Nothing |
 //! | `rechecks` | Due time, id | Nothing |
 //! | `retention` | [`Scope`] | [`Rule`] |
-//! | `links` and a conversation's id | Empty | `ExpiredLinks`, from level 5 on |
-//! | `sources` and a contact's id | A conversation's id | Nothing, from level 5 on |
+//! | `links` and a conversation's id | Empty | `ExpiredLinks` |
+//! | `sources` and a contact's id | A conversation's id | Nothing |
 //! | `emails` and a conversation's id | Empty | [`EmailTrace`] |
 
 mod request;
@@ -37,7 +37,7 @@ use crate::{Privacy, PrivacyError, Result};
 const VERSION: u8 = 1;
 
 const STATE: Bytes = Bytes::from_static(b"state");
-/// The placements and releases of holds, from level 4 on.
+/// The placements and releases of holds.
 pub const HOLDS: Bytes = Bytes::from_static(b"holds");
 /// The list of all requests, newest first.
 pub const REQUESTS: Bytes = Bytes::from_static(b"requests");

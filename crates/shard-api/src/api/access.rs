@@ -2,7 +2,6 @@
 //! are bound to.
 
 use std::collections::BTreeMap;
-use std::sync::atomic::AtomicU64;
 
 use holdfast_base::codec::{Decoded, Fields, Redacted, Row, Store, Writer};
 use holdfast_base::types::{AgentId, Time};
@@ -42,12 +41,11 @@ pub trait Accounts {
     ) -> Wait<Result<bool, RequestError>>;
 
     /// Replaces an agent's effective password hash `old` with `new`. Returns `false` if the current hash is
-    /// neither. The change applies on this node on return, and on the others at their next poll. The caller
-    /// checks the storage level.
+    /// neither. The change applies on this node on return, and on the others at their next poll.
     fn change_password(&self, agent: AgentId, old: String, new: String) -> Wait<Result<bool, RequestError>>;
 
     /// Sets an agent's own `away_until`, which is stored apart from the configuration. It applies on this
-    /// node on return, and on the others at their next poll. The caller checks the storage level.
+    /// node on return, and on the others at their next poll.
     fn set_away_until(&self, _agent: AgentId, _until: Option<String>) -> Wait<Result<(), RequestError>> {
         Box::pin(std::future::ready(Err(RequestError::Unknown)))
     }
@@ -98,8 +96,6 @@ pub struct Access {
     groups: [watch::Sender<()>; WAKE_GROUPS as usize],
     /// Serializes this node's writers, whose compare-and-set operations would otherwise conflict.
     pub(crate) writer: tokio::sync::Mutex<()>,
-    /// The revision row as it was last loaded.
-    pub(crate) revision: AtomicU64,
     /// The hash of each bucket that was added, so that an unchanged one is not decoded again.
     pub(crate) applied: parking_lot::Mutex<BTreeMap<Vec<u8>, u64>>,
 }
@@ -158,7 +154,6 @@ impl Access {
     }
 
     /// Wakes open streams if users' groups or passwords have changed, which happens without a new configuration version.
-    #[doc(hidden)]
     pub fn note_people(&self, revision: u64) {
         if self
             .state

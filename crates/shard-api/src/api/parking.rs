@@ -2,7 +2,6 @@
 //! them from the store, so they may lag by a moment.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::future::ready;
 use std::sync::Arc;
 
 use holdfast_base::types::{AgentId, SessionId, WorkbinId};
@@ -23,7 +22,7 @@ pub struct Paging {
     pub cursor: Option<String>,
 }
 
-/// A list that a whole unit shares, from level 5 on.
+/// A list that a whole unit shares.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum UnitList {
     /// The open inbox conversations that have no assignee, or have waited for half of their target.
@@ -61,8 +60,6 @@ pub struct ListCounts {
 }
 
 /// The lists of asynchronous chat. The caller checks who may read them.
-///
-/// The provided methods describe an implementation without follow-ups, such as one written for 0.3.0.
 pub trait ParkingLists {
     /// The conversations of these units in a workbin, earliest due time first.
     fn workbin(
@@ -75,106 +72,71 @@ pub trait ParkingLists {
     /// The same for several workbins together. A page may be short although another follows.
     fn workbins(
         &self,
-        _workbins: Vec<WorkbinId>,
-        _units: Vec<String>,
-        _paging: Paging,
-    ) -> Wait<Result<RecordPage, RequestError>> {
-        Box::pin(ready(Ok(RecordPage::default())))
-    }
+        workbins: Vec<WorkbinId>,
+        units: Vec<String>,
+        paging: Paging,
+    ) -> Wait<Result<RecordPage, RequestError>>;
 
     /// An agent's open inbox conversations and mentions, and what else is in `workbin`.
     fn agent_list(
         &self,
-        _agent: AgentId,
+        agent: AgentId,
         workbin: Option<WorkbinId>,
         units: Vec<String>,
         paging: Paging,
-    ) -> Wait<Result<RecordPage, RequestError>> {
-        self.workbins(Vec::from_iter(workbin), units, paging)
-    }
+    ) -> Wait<Result<RecordPage, RequestError>>;
 
     /// The selected conversations of a list, oldest first. A page may be short although another follows.
     fn unit_list(
         &self,
-        _list: UnitList,
-        _selection: Selection,
-        _paging: Paging,
-    ) -> Wait<Result<RecordPage, RequestError>> {
-        Box::pin(ready(Ok(RecordPage::default())))
-    }
+        list: UnitList,
+        selection: Selection,
+        paging: Paging,
+    ) -> Wait<Result<RecordPage, RequestError>>;
 
     /// The counts of a list, which may be some seconds old.
-    fn unit_counts(&self, _list: UnitList, _unit: String) -> Wait<Result<Arc<ListCounts>, RequestError>> {
-        Box::pin(ready(Ok(Arc::default())))
-    }
+    fn unit_counts(&self, list: UnitList, unit: String) -> Wait<Result<Arc<ListCounts>, RequestError>>;
 
     /// The customers who wait in a unit's lists. The result may be some minutes old if the lists are long.
-    fn backlog(&self, _unit: String) -> Wait<Result<Arc<UnitBacklog>, RequestError>> {
-        Box::pin(ready(Ok(Arc::default())))
-    }
+    fn backlog(&self, unit: String) -> Wait<Result<Arc<UnitBacklog>, RequestError>>;
 
     /// The counts that this node has read last, if any. It starts a new read in the background.
-    fn latest_unit_counts(&self, _list: UnitList, _unit: &str) -> Option<Arc<ListCounts>> {
-        None
-    }
+    fn latest_unit_counts(&self, list: UnitList, unit: &str) -> Option<Arc<ListCounts>>;
 
     /// The job that shows the team what waits for an assignee who is absent in a new configuration.
-    fn absent_assignees_job(&self) -> Option<Arc<dyn MaintenanceJob>> {
-        None
-    }
+    fn absent_assignees_job(&self) -> Option<Arc<dyn MaintenanceJob>>;
 
-    /// The job that completes [`UnitList::Parked`] after the level has risen.
-    fn parked_copy_job(&self) -> Option<Arc<dyn MaintenanceJob>> {
-        None
-    }
+    /// The job that completes [`UnitList::Parked`] after a migration.
+    fn parked_copy_job(&self) -> Option<Arc<dyn MaintenanceJob>>;
 
     /// Whether that job has done so.
-    fn has_parked_lists(&self) -> Wait<Result<bool, RequestError>> {
-        Box::pin(ready(Ok(false)))
-    }
+    fn has_parked_lists(&self) -> Wait<Result<bool, RequestError>>;
 
     /// A page of at most 50 records in few consecutive reads. It may be short although another follows.
-    fn short_record_page(
-        &self,
-        _who: Principal,
-        _query: RecordQuery,
-    ) -> Wait<Result<RecordPage, RequestError>> {
-        Box::pin(ready(Ok(RecordPage::default())))
-    }
+    fn short_record_page(&self, who: Principal, query: RecordQuery)
+    -> Wait<Result<RecordPage, RequestError>>;
 
     /// The selected open conversations, from the memory of all nodes. A waiting one is never dormant.
-    fn live_sessions(&self, _filter: SessionFilter) -> Wait<Overview> {
-        Box::pin(ready(Overview::default()))
-    }
+    fn live_sessions(&self, filter: SessionFilter) -> Wait<Overview>;
 
     /// The workbins that a unit had in an earlier configuration and may no longer have.
-    fn former_workbins(&self) -> Wait<Result<BTreeSet<WorkbinId>, RequestError>> {
-        Box::pin(ready(Ok(BTreeSet::new())))
-    }
+    fn former_workbins(&self) -> Wait<Result<BTreeSet<WorkbinId>, RequestError>>;
 
     /// The conversations of the thread that begins with `first`, oldest first.
     fn thread(&self, first: SessionId, paging: Paging) -> Wait<Result<RecordPage, RequestError>>;
 
     /// The id that the conversation after this one in its thread has, or would have; `None` without follow-ups.
-    fn successor(&self, _session: SessionId) -> Option<SessionId> {
-        None
-    }
+    fn successor(&self, session: SessionId) -> Option<SessionId>;
 
     /// The conversations of these units that need a follow-up, oldest first.
-    fn follow_ups(&self, _units: Vec<String>, _paging: Paging) -> Wait<Result<RecordPage, RequestError>> {
-        Box::pin(ready(Ok(RecordPage::default())))
-    }
+    fn follow_ups(&self, units: Vec<String>, paging: Paging) -> Wait<Result<RecordPage, RequestError>>;
 
     /// Their number, which may be a few seconds old.
-    fn follow_up_count(&self, _units: Vec<String>) -> Wait<Result<u32, RequestError>> {
-        Box::pin(ready(Ok(0)))
-    }
+    fn follow_up_count(&self, units: Vec<String>) -> Wait<Result<u32, RequestError>>;
 
     /// The number that this node has read last, if any. It starts a new read in the background.
-    fn latest_follow_up_count(&self, _units: &[String]) -> Option<u32> {
-        None
-    }
+    fn latest_follow_up_count(&self, units: &[String]) -> Option<u32>;
 
     /// Makes this node read the unit's follow-ups again, after it has changed one.
-    fn forget_follow_ups(&self, _unit: &str) {}
+    fn forget_follow_ups(&self, unit: &str);
 }

@@ -56,7 +56,7 @@ pub(super) fn apply(center: &mut Center, absences: &BTreeMap<AgentId, OwnAbsence
     }
 }
 
-/// Sets an agent's `away_until`. The caller checks the storage level.
+/// Sets an agent's `away_until`.
 ///
 /// # Errors
 /// The outcome is unknown, or the write was rejected; a retry is safe.

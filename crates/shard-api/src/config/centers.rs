@@ -75,10 +75,6 @@ pub(super) struct ServiceMasks {
 
 impl ServiceMasks {
     pub(super) fn of(center: &Center, service: &Service) -> Self {
-        // Below storage level 2, an event cannot record that its text was masked, so nothing is masked.
-        if center.level < 2 {
-            return Self::default();
-        }
         Self { all: center.masks_of(service), bots: center.bot_masks_of(service) }
     }
 }

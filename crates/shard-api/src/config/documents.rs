@@ -1,5 +1,6 @@
 //! A text that is versioned apart from the configuration, with one row per version, committed by
-//! compare-and-set. The row holds the text, or the key of a partition that is named by the text's hash.
+//! compare-and-set. The row holds the key of a partition that is named by the text's hash; an old row holds
+//! the text itself.
 
 use bytes::Bytes;
 use holdfast_config::center::version::text_hash;
@@ -27,17 +28,7 @@ impl Documents {
     pub async fn commit(self, rows: &dyn Rows, version: u64, text: String) -> Result<bool, RequestError> {
         let partition = Bytes::from([self.text_prefix(), text_hash(&text).into_bytes()].concat());
         insert(rows, (partition.clone(), Bytes::new()), text.into()).await?;
-        self.commit_inline(rows, version, partition).await
-    }
-
-    /// The same with the text in the version's row.
-    pub(super) async fn commit_inline(
-        self,
-        rows: &dyn Rows,
-        version: u64,
-        text: Bytes,
-    ) -> Result<bool, RequestError> {
-        insert(rows, (self.0.into(), key(version)), text).await
+        insert(rows, (self.0.into(), key(version)), partition).await
     }
 
     /// No UTF-8 text starts with it.

@@ -21,9 +21,6 @@ use crate::api::access::PasswordOverride;
 /// The partition of all changes.
 pub const PARTITION: Bytes = Bytes::from_static(b"passwords");
 
-/// The storage level of these rows.
-const LEVEL: u32 = 3;
-
 /// The newest rows of each agent.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Overrides {
@@ -60,12 +57,10 @@ pub(super) fn apply(center: &mut Center, overrides: &Overrides) {
 /// # Errors
 /// The store does not respond, or holds a row that this release cannot read.
 pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<(), ReadError> {
-    if centers.current().level >= LEVEL {
-        let seen = centers.passwords_seen();
-        let (last, changed) = read_after(rows, seen).await?;
-        if last > seen {
-            centers.add_passwords(last, changed);
-        }
+    let seen = centers.passwords_seen();
+    let (last, changed) = read_after(rows, seen).await?;
+    if last > seen {
+        centers.add_passwords(last, changed);
     }
     Ok(())
 }
@@ -107,7 +102,7 @@ pub async fn password_overrides(rows: &dyn Rows) -> Result<Vec<PasswordOverride>
 }
 
 /// Stores exported overrides, except where the agent has the same or a newer one. Returns how many it stored.
-/// The caller checks the storage level, and then has the node read the configuration again.
+/// The caller then has the node read the configuration again.
 ///
 /// # Errors
 /// The outcome is unknown, or a write was rejected; a retry is safe.

@@ -1,8 +1,5 @@
 //! Stores and loads the standard (canned) responses. All responses form one text. The text is versioned
 //! separately from the configuration, with one row per version. The caller validates the text.
-//!
-//! From storage level 3 on, each version's text is stored in a separate partition, and the version's row
-//! holds that partition's key.
 
 use holdfast_store::store::rows::{ReadError, Rows};
 
@@ -13,8 +10,6 @@ use crate::config::documents::Documents;
 /// The key of the partition that has the version rows.
 pub const KIND: &[u8] = RESPONSES.0.as_bytes();
 const RESPONSES: Documents = Documents("responses");
-/// The first level at which a version's text is stored apart from its row.
-const SPLIT_LEVEL: u32 = 3;
 
 /// Activates the newest stored version, if that version is not yet active on this node.
 ///
@@ -38,11 +33,7 @@ pub async fn apply(rows: &dyn Rows, centers: &Centers, base: u64, text: String) 
     if base != current {
         return Err(ApplyError::Conflict { current });
     }
-    let is_ours = if centers.current().level < SPLIT_LEVEL {
-        RESPONSES.commit_inline(rows, base + 1, text.into()).await?
-    } else {
-        RESPONSES.commit(rows, base + 1, text).await?
-    };
+    let is_ours = RESPONSES.commit(rows, base + 1, text).await?;
     load(rows, centers).await.map_err(|_| RequestError::Unknown)?;
     if is_ours { Ok(base + 1) } else { Err(ApplyError::Conflict { current: centers.responses().version }) }
 }

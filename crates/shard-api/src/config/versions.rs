@@ -1,5 +1,5 @@
-//! Configuration versions in the store: one row per version, committed by compare-and-set. Below level 3 the
-//! row holds the text. From level 3 on it is a [`VersionRow`], and the text has a partition of its own.
+//! Configuration versions in the store: one [`VersionRow`] per version, committed by compare-and-set. The text
+//! has a partition of its own. A row from below level 3 holds the text itself.
 
 use std::sync::Arc;
 
@@ -27,8 +27,6 @@ pub const KIND: &[u8] = b"center";
 const CACHED_VERSIONS: usize = 16;
 /// The prefix of a text's partition key. The text's hash follows the prefix.
 const TEXT_KIND: &str = "center-text";
-/// The first level at which a version's text is stored apart from its row.
-const SPLIT_LEVEL: u32 = 3;
 /// The longest text that is parsed on an async thread, in bytes. It takes a few milliseconds.
 const INLINE_PARSE_BYTES: usize = 64 * 1024;
 
@@ -244,22 +242,8 @@ pub async fn apply(
     // Before the commit, so that an interruption cannot leave a token that becomes valid again.
     revocations::end_disabled(rows, access, &old, &new, runtime.now()).await?;
     end_links(rows, &centers.declared(), &new).await?;
-    let is_ours = if level < SPLIT_LEVEL {
-        let stored = level::stored(&text, &new, level);
-        // If this version already exists with the same text, it came from our own earlier attempt or is
-        // equivalent.
-        commit(rows, base + 1, stored.clone()).await?.is_none_or(|found| found == stored.as_bytes())
-    } else {
-        let row = VersionRow { level, text_hash: text_hash(&text), time: runtime.now(), provenance };
-        // If the row exists, it holds the same text.
-        insert(rows, (text_partition(&row.text_hash), Bytes::new()), text).await?;
-        let is_same = |found: VersionRow| {
-            found.text_hash == row.text_hash && found.provenance.request == row.provenance.request
-        };
-        commit(rows, base + 1, row.write())
-            .await?
-            .is_none_or(|found| VersionRow::read(&found).is_some_and(is_same))
-    };
+    let row = VersionRow { level, text_hash: text_hash(&text), time: runtime.now(), provenance };
+    let is_ours = commit(rows, base + 1, &row, text).await?;
     if is_ours && let Err(error) = reset_reused_names(rows, (&*old, &*new), runtime.now()).await {
         tracing::warn!(%error, "cannot update added and removed accounts; a reused name may keep its second factor");
     }
@@ -267,8 +251,20 @@ pub async fn apply(
     if is_ours { Ok(base + 1) } else { Err(ApplyError::Conflict { current }) }
 }
 
-async fn commit(rows: &dyn Rows, version: u64, row: String) -> Result<Option<Bytes>, RequestError> {
-    insert(rows, (Bytes::from_static(KIND), key(version)), row).await
+/// Stores a version, and returns false if another has its number.
+pub(super) async fn commit(
+    rows: &dyn Rows,
+    version: u64,
+    row: &VersionRow,
+    text: String,
+) -> Result<bool, RequestError> {
+    // If the row exists, it holds the same text.
+    insert(rows, (text_partition(&row.text_hash), Bytes::new()), text).await?;
+    let is_same = |found: VersionRow| {
+        found.text_hash == row.text_hash && found.provenance.request == row.provenance.request
+    };
+    let found = insert(rows, (Bytes::from_static(KIND), key(version)), row.write()).await?;
+    Ok(found.is_none_or(|found| VersionRow::read(&found).is_some_and(is_same)))
 }
 
 /// Stores a row unless it exists. Returns the existing value if there is one.
@@ -288,7 +284,7 @@ async fn level_for(
     required: Option<level::Requirement>,
     levels: &Levels,
 ) -> Result<u32, ApplyError> {
-    let now = current.level.max(1);
+    let now = current.level.max(level::FLOOR);
     let required = required.filter(|required| required.level > now);
     let lowest = required.as_ref().map_or(now, |required| required.level);
     let highest = if current.version == 0 { level::NEWEST } else { lowest };

@@ -12,8 +12,6 @@ use parking_lot::Mutex;
 use super::recent_reads::RecentReads;
 use super::records::{FIRST_RECORD, month, next_month};
 
-/// The storage level from which every writer of a list maintains the row.
-const LEVEL: u32 = 4;
 const PARTITION: Bytes = Bytes::from_static(b"first-day");
 
 const DAY: u64 = 86_400_000;
@@ -36,8 +34,8 @@ pub struct FirstMonth {
 
 impl FirstMonth {
     /// The write that must accompany the list entries of a record, unless a stored row covers its start.
-    pub fn row(&self, level: u32, started: Time) -> Option<Mutation> {
-        let is_needed = level >= LEVEL && self.stored.lock().is_none_or(|stored| started < stored);
+    pub fn row(&self, started: Time) -> Option<Mutation> {
+        let is_needed = self.stored.lock().is_none_or(|stored| started < stored);
         let day = (started.0 / DAY).min(LAST_DAY - 1);
         is_needed.then(|| Mutation::Put {
             table: Table::RecordIndex,
@@ -62,10 +60,7 @@ impl FirstMonth {
     }
 
     /// A time before whose month no record is listed.
-    pub async fn read(&self, rows: &dyn Rows, runtime: &dyn Runtime, level: u32) -> Result<Time, ReadError> {
-        if level < LEVEL {
-            return Ok(FIRST_RECORD);
-        }
+    pub async fn read(&self, rows: &dyn Rows, runtime: &dyn Runtime) -> Result<Time, ReadError> {
         let searched =
             self.search.get((), (runtime.monotonic(), SEARCH_VALID_FOR), search(rows, runtime.now()));
         let (searched, row) = try_join(searched, first_row(rows, PARTITION)).await?;

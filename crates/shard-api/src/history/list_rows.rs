@@ -1,7 +1,7 @@
 //! Where the rows of workbins, follow-up lists and the inbox are stored. A row is only a hint, and is valid
 //! only if the conversation's head confirms it. Keys are never reused, so timestamps are constant.
 //!
-//! From level 4 on, a list that several agents share has partitions by day, and an index that points to them.
+//! A list that several agents share has partitions by day, and an index that points to them.
 //! A pointer's key includes the day on which it was written. Readers delete only old pointers to empty
 //! partitions, so they never delete one that a writer is about to need. In a unit's list, a pointer's value
 //! is the time of its partition's last change, so that readers can cache the partition.
@@ -21,8 +21,6 @@ use parking_lot::Mutex;
 
 use crate::api::parking::UnitList;
 
-/// The storage level of partitions by day.
-pub const DAYS_LEVEL: u32 = 4;
 /// The partitions of a group's workbin, in total or per day. Part of the storage format.
 const GROUP_PARTS: u8 = 16;
 const DAY: u64 = 86_400_000;
@@ -251,7 +249,7 @@ impl List {
         }
     }
 
-    /// One agent's list is small, and has one partition at every level.
+    /// One agent's list is small, and has one partition.
     pub const fn is_personal(&self) -> bool {
         matches!(self, Self::Workbin(WorkbinId::Agent(_)) | Self::Mine(_))
     }
@@ -279,19 +277,15 @@ impl List {
         format!("{}\0days", self.name()).into()
     }
 
-    /// The mutations that store a row. If `now` is given, a shared list's row goes into the partition for its
-    /// day.
-    pub fn put(&self, key: Key, now: Option<Time>) -> Vec<Mutation> {
+    /// The mutations that store a row. A shared list's row goes into the partition for its day.
+    pub fn put(&self, key: Key, now: Time) -> Vec<Mutation> {
         self.put_value(key, PRESENT.into(), now)
     }
 
     /// Like [`Self::put`], with a value. A given key must always be written with the same value.
-    pub fn put_value(&self, key: Key, value: Bytes, now: Option<Time>) -> Vec<Mutation> {
-        let day = key.day();
-        let part = self.part(key);
-        let now = now.filter(|_| !self.is_personal());
-        let row = put(self.partition(now.map(|_| day), part), key.bytes(), value);
-        [row].into_iter().chain(now.map(|now| self.pointer(key, now))).collect()
+    pub fn put_value(&self, key: Key, value: Bytes, now: Time) -> Vec<Mutation> {
+        let row = put(self.partition(Some(key.day()), self.part(key)), key.bytes(), value);
+        [row].into_iter().chain((!self.is_personal()).then(|| self.pointer(key, now))).collect()
     }
 
     fn pointer(&self, key: Key, now: Time) -> Mutation {

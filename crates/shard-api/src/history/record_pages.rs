@@ -34,7 +34,6 @@ pub struct RecordLists {
     pub contacts: ContactReader,
     pub first_month: Arc<FirstMonth>,
     pub filter: Option<Arc<dyn RecordFilter>>,
-    pub level: u32,
 }
 
 impl RecordLists {
@@ -143,7 +142,7 @@ impl RecordLists {
     /// Up to `wanted` further entries.
     async fn entries(&self, list: &List, walk: &mut Walk, wanted: usize) -> Result<Vec<Entry>, ReadError> {
         let mut entries = Vec::new();
-        let first = self.first_month.read(&*self.rows, &*self.runtime, self.level);
+        let first = self.first_month.read(&*self.rows, &*self.runtime);
         let (first, needs_more) =
             try_join(first, walk.read(list, RECENT_MONTHS, wanted, &mut entries)).await?;
         walk.last = walk.last.max(month_of(first));
@@ -278,8 +277,7 @@ impl Walk {
 }
 
 fn cursor(month: Date, from: &[u8]) -> String {
-    let hex: String = from.iter().map(|byte| format!("{byte:02x}")).collect();
-    format!("{}.{hex}", month.strftime("%Y-%m"))
+    format!("{}.{}", month.strftime("%Y-%m"), hex::encode(from))
 }
 
 /// Whether the text has the form of a record list's cursor.
@@ -291,12 +289,10 @@ pub fn is_cursor(text: &str) -> bool {
 fn parse_cursor(text: &str) -> Option<(Date, Bytes)> {
     let (month, hex) = text.split_once('.')?;
     let month = Date::strptime("%Y-%m-%d", format!("{month}-01")).ok()?;
-    if hex.len() % 2 != 0 || !hex.is_ascii() || hex.len() > 512 {
+    if hex.len() > 512 {
         return None;
     }
-    let bytes: Option<Vec<u8>> =
-        (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).ok()).collect();
-    Some((month, bytes?.into()))
+    Some((month, hex::decode(hex).ok()?.into()))
 }
 
 /// The first day of the month in which a record of this time is listed.

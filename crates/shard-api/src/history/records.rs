@@ -21,16 +21,19 @@ use crate::api::{Principal, RecordQuery};
 /// An older imported record is listed in that partition, but keeps its real start time.
 pub const FIRST_RECORD: Time = Time(1_577_836_800_000);
 
-/// The names of the indexes that list a record. From storage level 3 on, contact attributes are hashed in
-/// these names.
+/// The names of the indexes that list a record. Contact attributes are hashed in these names.
 #[must_use]
-pub fn index_names(head: &Head, hasher: Option<&Hasher>) -> Vec<String> {
+pub fn index_names(head: &Head, hasher: &Hasher) -> Vec<String> {
+    let mut names = shared_index_names(head);
+    names.extend(head.contact.iter().map(|(key, value)| hasher.record_list(key, value)));
+    names
+}
+
+/// Those of them that are not specific to the customer.
+#[must_use]
+pub fn shared_index_names(head: &Head) -> Vec<String> {
     let mut names = vec!["all".to_owned(), format!("service:{}", head.service)];
     names.extend(head.agents.iter().map(|agent| format!("agent:{}", agent.0)));
-    names.extend(head.contact.iter().map(|(key, value)| match hasher {
-        Some(hasher) => hasher.record_list(key, value),
-        None => clear_list(key, value),
-    }));
     names
 }
 
@@ -90,7 +93,7 @@ pub async fn clear_undelivered(rows: &dyn Rows, head: &Head, name: &str) -> Resu
     Ok(monthly::lasting_deletes(list, &entry, timestamp))
 }
 
-/// The name of the clear-text index for a contact attribute. Such indexes are used below storage level 3.
+/// The name of the clear-text index for a contact attribute. Such indexes were written below storage level 3.
 #[must_use]
 pub fn clear_list(key: &str, value: &str) -> String {
     format!("contact:{key}={value}")

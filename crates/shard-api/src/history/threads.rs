@@ -8,9 +8,7 @@ use std::sync::Arc;
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, MessageId, PartyId, Role, Seq, SessionId, Time};
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::{
-    Actor, Event, EventKind, FOLLOW_UP_LEVEL, LeaveReason, Notice, SessionInit,
-};
+use holdfast_conversation::session::event::{Actor, Event, EventKind, LeaveReason, Notice, SessionInit};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{Head, Refusal, Session, email};
 use holdfast_store::store::contacts::{ContactReader, Hasher};
@@ -119,10 +117,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
     /// # Errors
     /// The conversation is open, the customer may not reopen it, or an owner does not respond.
     pub async fn reopen(self, session: SessionId, party: PartyId) -> Result<Response, RequestError> {
-        if self.center.level < 3 {
-            return Err(Refusal::LevelTooLow { required: 3 }.into());
-        }
-        let mut last = self.inherited(self.summary(session).await?);
+        let mut last = readdressed(self.summary(session).await?);
         if last.channel.is_some() {
             // Only the channel continues its threads, and no token is valid for its customer.
             return Err(Refusal::NoSession.into());
@@ -156,7 +151,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
             if summary.head.ended.is_none() {
                 return rejoin(&summary);
             }
-            (next, last) = (successor(&self.hasher, next), self.inherited(summary));
+            (next, last) = (successor(&self.hasher, next), readdressed(summary));
         }
         Err(Refusal::ReopenExpired.into())
     }
@@ -209,10 +204,6 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
         let receipt =
             (self.send)(Request::Change { who: principal(by), session, ask }).await?.into_receipt()?;
         Ok(Response::Reopened { session, receipt })
-    }
-
-    fn inherited(&self, summary: Summary) -> Head {
-        if self.center.level >= FOLLOW_UP_LEVEL { readdressed(summary) } else { summary.head }
     }
 
     async fn summary(&self, session: SessionId) -> Result<Summary, RequestError> {
@@ -307,7 +298,7 @@ fn observe(customer: &mut Option<Customer>, event: &Event) {
 }
 
 const fn principal(by: Actor) -> Principal {
-    Principal { by, roles: Vec::new(), units: Vec::new() }
+    Principal { by, roles: Vec::new(), units: Vec::new(), is_in_background: false }
 }
 
 #[cfg(test)]

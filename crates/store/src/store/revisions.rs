@@ -21,15 +21,7 @@ use super::rows::{
 };
 use crate::runtime::Runtime;
 
-/// The storage level from which every node announces its changes.
-pub const LEVEL: u32 = 4;
-
-/// The storage level from which each bucket of [`REVOCATIONS`] has a topic of its own, so that a sign-out
-/// does not make nodes reload unrelated partitions that hash to the same topic.
-#[doc(hidden)]
-pub const BUCKET_LEVEL: u32 = 5;
 /// The partition of `config` that changes at each sign-out. Its rows are buckets with a one-byte key.
-#[doc(hidden)]
 pub const REVOCATIONS: Bytes = Bytes::from_static(b"revocations");
 
 /// The partition of all revision rows, in `record_index`.
@@ -58,8 +50,7 @@ struct State {
     revisions: BTreeMap<Topic, u64>,
     /// When each topic was last seen to change.
     changed_at: BTreeMap<Topic, Duration>,
-    /// The time of the first successful poll. Other nodes may see the new storage level slightly later, and
-    /// do not announce their changes until they do.
+    /// The time of the first successful poll. A change that was announced before it may still be on its way.
     first_poll: Option<Duration>,
     /// The last poll, if it succeeded.
     last_poll: Option<Duration>,
@@ -69,33 +60,18 @@ struct State {
 
 /// A store that announces its compare-and-set operations, and follows the announcements of other nodes.
 #[derive(Clone)]
-#[doc(hidden)]
 pub struct Revisions {
     rows: Arc<dyn Rows>,
     runtime: Arc<dyn Runtime>,
-    level: Arc<dyn Fn() -> u32 + Send + Sync>,
     state: Arc<Mutex<State>>,
 }
 
 impl Revisions {
-    /// `level` returns the active storage level.
-    #[doc(hidden)]
-    pub fn new(
-        rows: Arc<dyn Rows>,
-        runtime: Arc<dyn Runtime>,
-        level: impl Fn() -> u32 + Send + Sync + 'static,
-    ) -> Self {
-        Self { rows, runtime, level: Arc::new(level), state: Arc::default() }
-    }
-
-    /// Whether the storage level allows revision rows.
-    #[doc(hidden)]
-    pub fn is_enabled(&self) -> bool {
-        (self.level)() >= LEVEL
+    pub fn new(rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>) -> Self {
+        Self { rows, runtime, state: Arc::default() }
     }
 
     /// Watches partitions of `config` or `privacy`.
-    #[doc(hidden)]
     pub fn watch(&self, table: Table, partitions: &[&[u8]]) -> Watch {
         let topics: Option<Vec<Topic>> = partitions.iter().map(|partition| topic(table, partition)).collect();
         Watch { source: topics.map(|topics| (self.clone(), topics)), ..Watch::default() }
@@ -103,18 +79,13 @@ impl Revisions {
 
     /// Watches [`REVOCATIONS`], but defers reloading until no more changes are expected. Until then, the
     /// caller reads the buckets that [`Self::changing_buckets`] returns.
-    #[doc(hidden)]
     pub fn watch_revocations(&self) -> Watch {
         let topics = (FIRST_BUCKET_TOPIC..=Topic::MAX).chain(topic(Table::Config, &REVOCATIONS)).collect();
         Watch { source: Some((self.clone(), topics)), is_deferred: true, ..Watch::default() }
     }
 
     /// Reads the revisions. After a failure, every watch reads its partitions itself.
-    #[doc(hidden)]
     pub async fn poll(&self) {
-        if !self.is_enabled() {
-            return;
-        }
         let unannounced = std::mem::take(&mut self.state.lock().unannounced);
         for topic in unannounced {
             self.announce_late(topic).await;
@@ -132,7 +103,6 @@ impl Revisions {
 
     /// The buckets of [`REVOCATIONS`] for which a change was announced but may not be stored yet. Returns
     /// `None` if this node cannot tell which buckets are changing.
-    #[doc(hidden)]
     pub fn changing_buckets(&self) -> Option<Vec<u8>> {
         let (now, state) = (self.clock(), self.state.lock());
         let is_recent = |at: &Duration| now < *at + CHANGE_WITHIN;
@@ -171,7 +141,7 @@ impl Revisions {
 
     /// Announces a change that has already happened. If that is not possible now, the next poll retries.
     async fn announce_late(&self, topic: Topic) {
-        if !self.is_enabled() || self.announce(topic).await.is_err() {
+        if self.announce(topic).await.is_err() {
             self.state.lock().unannounced.insert(topic);
         }
     }
@@ -231,18 +201,16 @@ impl Rows for Revisions {
         let Some(topic) = topic(table, &key.0) else {
             return self.rows.compare_and_set(table, key, expected, value);
         };
-        let bucket = key.1.first().filter(|_| key.0 == REVOCATIONS && (self.level)() >= BUCKET_LEVEL);
+        let bucket = key.1.first().filter(|_| key.0 == REVOCATIONS);
         let topic = bucket.and_then(|bucket| bucket.checked_add(FIRST_BUCKET_TOPIC)).unwrap_or(topic);
         let this = self.clone();
         Box::pin(async move {
-            let (began, is_announced) = (this.clock(), this.is_enabled());
-            if is_announced {
-                this.announce(topic).await?;
-            }
+            let began = this.clock();
+            this.announce(topic).await?;
             let result = this.rows.compare_and_set(table, key, expected, value).await;
             let ended = this.clock();
             this.state.lock().changed_at.insert(topic, ended);
-            if !is_announced || ended >= began + CHANGE_WITHIN / 2 {
+            if ended >= began + CHANGE_WITHIN / 2 {
                 this.announce_late(topic).await;
             }
             result

@@ -11,10 +11,6 @@ use holdfast_base::types::Time;
 use crate::store::reading;
 use crate::store::rows::{ReadError, Rows, Swap, Table, WriteError};
 
-/// The lowest level at which a store can have this row.
-pub const LEVEL: u32 = 4;
-/// The storage level from which all nodes honor a [`BackupPause`] and the timestamp offset of rule B9.
-pub const BACKUP_LEVEL: u32 = 5;
 /// The row's partition.
 pub const PARTITION: &[u8] = b"status";
 /// Milliseconds for which a retired key is kept, so that the unsubscribe links of old emails still work.
@@ -257,28 +253,23 @@ impl StatusCell {
     }
 
     /// Replaces the copy if `status` is newer.
-    #[doc(hidden)]
     pub fn offer(&self, status: StoreStatus) {
         let new = Arc::new(status);
         self.0.rcu(|known| if known.changed_at < new.changed_at { new.clone() } else { known.clone() });
     }
 
     /// Resets the status to its default.
-    #[doc(hidden)]
     pub fn clear(&self) {
         self.0.store(Arc::default());
     }
 
-    /// Reads the row, if a store of this level can have it.
-    #[doc(hidden)]
-    pub async fn load(&self, rows: &dyn Rows, level: u32) -> Result<(), ReadError> {
-        if level >= LEVEL {
-            self.offer(StoreStatus::read(rows).await?);
-        }
+    /// Reads the row.
+    pub async fn load(&self, rows: &dyn Rows) -> Result<(), ReadError> {
+        self.offer(StoreStatus::read(rows).await?);
         Ok(())
     }
 
-    /// Changes the row and this copy. The caller checks the storage level.
+    /// Changes the row and this copy.
     pub async fn update(
         &self,
         rows: &dyn Rows,

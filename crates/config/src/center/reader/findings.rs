@@ -11,7 +11,7 @@ pub struct Findings {
     pub origin: Origin,
     pub errors: Vec<Problem>,
     pub warnings: Vec<Problem>,
-    /// The highest level above 2 that a key requires, and the first such key.
+    /// The highest level above the floor that a key requires, and the first such key.
     pub newest_key: Option<(u32, String)>,
     pub references: References,
     /// The location of every step, by flow.

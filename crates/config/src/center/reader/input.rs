@@ -13,6 +13,7 @@ use super::findings::Findings;
 use super::problem::{Origin, SourceLocation};
 use super::references::Requirement;
 use super::written::string;
+use crate::center::level::FLOOR;
 
 /// A text with an index of its lines, so that locating a value does not scan it.
 pub struct File<'a> {
@@ -123,9 +124,9 @@ impl<'a> Input<'a> {
         self.invalid(format!("must be {expected}, not {article} {found}"))
     }
 
-    /// Marks a value that releases below `level` would reject or misread. New keys are marked automatically.
+    /// Marks a value that releases below `level` would reject or misread.
     pub fn require_level(&mut self, level: u32) {
-        if level > self.findings.newest_key.as_ref().map_or(2, |(highest, _)| *highest) {
+        if level > self.findings.newest_key.as_ref().map_or(FLOOR, |(highest, _)| *highest) {
             self.findings.newest_key = Some((level, self.path.to_string()));
         }
     }

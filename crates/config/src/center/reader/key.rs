@@ -5,6 +5,7 @@ use super::placement::{FormGroup, Placement};
 use super::shape::{KeyInfo, TableInfo};
 use super::table::Table;
 use super::written::{Keys, Written};
+use crate::center::level::FLOOR;
 
 /// The keys of one table, or a part of them.
 pub trait Section: Default {
@@ -129,12 +130,21 @@ pub struct Key<F, V> {
     default: fn() -> V,
     flags: Flags,
     placement: Placement,
+    level: u32,
 }
 
 impl<F: Format, V: Slot<F::Value>> Key<F, V> {
     /// An optional key.
     pub fn new(name: &'static str, doc: &'static str, format: F, default: fn() -> V) -> Self {
-        Self { name, doc, format, default, flags: Flags::default(), placement: Placement::default() }
+        Self {
+            name,
+            doc,
+            format,
+            default,
+            flags: Flags::default(),
+            placement: Placement::default(),
+            level: FLOOR,
+        }
     }
 
     /// The table must have the key.
@@ -186,6 +196,12 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
         self
     }
 
+    /// The storage level that a configuration with this key requires.
+    pub const fn level(mut self, level: u32) -> Self {
+        self.level = level;
+        self
+    }
+
     /// Implied by `when`.
     pub const fn conditional(mut self) -> Self {
         self.flags.conditional = true;
@@ -207,9 +223,9 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
         if self.flags.required && !table.has(self.name) {
             table.at(self.name).error(self.format.missing());
         }
-        let Some(value) = table.take(self.name).and_then(|mut input| self.format.read(&mut input)) else {
-            return false;
-        };
+        let Some(mut input) = table.take(self.name) else { return false };
+        input.require_level(self.level);
+        let Some(value) = self.format.read(&mut input) else { return false };
         match slot.get_mut() {
             Some(old) => self.format.merge(old, value),
             None => *slot = value.into(),
@@ -228,7 +244,7 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
         ));
     }
 
-    /// Appends the key to a table's description. Its level is set later, when its path is known.
+    /// Appends the key to a table's description.
     pub fn describe(&self, info: &mut TableInfo) {
         let Flags { required, computed_default, hidden, on_for_new, .. } = self.flags;
         let default = match (self.default)().get().map(|default| self.format.write(default)) {
@@ -244,7 +260,7 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
             hidden,
             on_for_new,
             placement: self.placement,
-            level: 0,
+            level: self.level,
         });
     }
 

@@ -21,6 +21,7 @@
 //! | `when = …` | The key is allowed only if this condition on `self` or `table` holds |
 //! | `also = field` | The format yields a pair, whose second part goes to that `bool` field |
 //! | `group = Basics`, `order = 1` | The key's [`Placement`] in the console's form |
+//! | `level = 7` | The storage level that the key requires. Every new key needs the newest. |
 //! | `read_last` | Reads the key after the others, which affects the order of warnings |
 //! | `required`, `always`, `hidden`, … | See the methods of [`Key`] |
 //!
@@ -40,7 +41,6 @@ mod key;
 mod placement;
 mod problem;
 mod references;
-mod released;
 mod shape;
 mod table;
 mod written;
@@ -54,7 +54,6 @@ pub use key::{Key, Section};
 pub use placement::{FormGroup, Placement};
 pub use problem::{Origin, Problem, SourceLocation};
 pub use references::{Requirement, built_in};
-pub use released::key_level;
 pub use shape::{KeyInfo, Shape, TableInfo, VariantInfo};
 pub use table::Table;
 pub use written::{Keys, Toml, Written, quoted, string};

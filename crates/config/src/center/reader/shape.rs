@@ -104,12 +104,4 @@ impl Shape {
             _ => None,
         }
     }
-
-    pub(crate) fn table_mut(&mut self) -> Option<&mut TableInfo> {
-        match self {
-            Self::Table(table) | Self::Items(table, _) => Some(table),
-            Self::Named(entry, _) => entry.table_mut(),
-            _ => None,
-        }
-    }
 }

@@ -7,7 +7,6 @@ use holdfast_base::text::normalize::hint;
 use toml::de::DeTable;
 
 use super::input::{Input, Position, join};
-use super::released::key_level;
 
 /// A table that is being read.
 pub struct Table<'a> {
@@ -68,13 +67,7 @@ impl Table<'_> {
     /// Allows a key, and returns its value if it is present.
     pub(super) fn take(&mut self, key: &'static str) -> Option<Input<'_>> {
         self.allowed.push(key);
-        if !self.has(key) {
-            return None;
-        }
-        let level = key_level(&self.scope, self.variant, key);
-        let mut input = self.at(key);
-        input.require_level(level);
-        Some(input)
+        self.has(key).then(|| self.at(key))
     }
 
     fn report_unknown_keys(mut self) {

@@ -93,8 +93,7 @@ pub struct Center {
     /// built-in rule, such as `[mask.iban]`, accepts only `live`.
     #[key(named(), name = "mask")]
     pub masks: BTreeMap<String, Pattern>,
-    /// How returning customers are recognized. An empty table is enough to raise the store to level 3, at
-    /// which contacts, consults and pulls are available.
+    /// How returning customers are recognized.
     #[key(nested::<contacts::Contacts>())]
     pub contacts: Option<contacts::Contacts>,
     /// Routing rules for all queues.
@@ -124,12 +123,10 @@ pub struct Center {
     /// The services that notify web and app customers who are away.
     #[key(nested::<messaging::Push>())]
     pub push: Option<messaging::Push>,
-    /// Settings of historical reports. On an upgraded store, an empty table raises the level to 3, which
-    /// enables reports and search.
+    /// Settings of historical reports.
     #[key(nested::<reports::Reports>())]
     pub reports: Option<reports::Reports>,
-    /// Retention of contacts, agents' journals and the audit log. On an upgraded store, an empty table raises
-    /// the level to 3, which enables the audit log, erasure and imports.
+    /// Retention of contacts, agents' journals and the audit log.
     #[key(nested::<privacy::Privacy>())]
     pub privacy: Option<privacy::Privacy>,
     /// Completes an upgrade by raising the storage level. Add it when all nodes run this release and you will

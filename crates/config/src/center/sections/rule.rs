@@ -18,8 +18,6 @@ use crate::center::reader::{Format, Input, Section, Shape, Table, Written};
 use crate::center::templates::{Variables, check_rule_condition, check_text};
 use crate::center::values::Label;
 
-/// The storage level of rules and their event.
-pub const RULES_LEVEL: u32 = 6;
 /// The rules that may apply to one service.
 pub const RULES_PER_SERVICE_MAX: usize = 100;
 /// The entries of a rule's list.

@@ -4,15 +4,15 @@ use crate::center::level::NEWEST;
 use crate::center::reader::formats::Integer;
 use crate::center::reader::{Section, Table};
 
-/// The level that introduced this table.
-const FIRST_LEVEL: u32 = 4;
+/// Files of earlier releases name levels from this one on.
+const LOWEST: u32 = 4;
 
 /// The storage level that the operator asks for.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 #[section(validate)]
 pub struct Storage {
     /// The lowest storage level to use. It never falls, and older releases can no longer open the store.
-    #[key(Integer(FIRST_LEVEL..=NEWEST), default = FIRST_LEVEL)]
+    #[key(Integer(LOWEST..=NEWEST), default = LOWEST)]
     pub level: u32,
 }
 

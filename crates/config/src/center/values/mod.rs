@@ -14,7 +14,7 @@ mod syntax;
 pub use date::read_date;
 pub use duration::{is_canonical_duration, read_duration, write_duration};
 pub use label::Label;
-pub use names::{ACTION_NAME, AGENT_NAME, LEVEL_2_AGENT_NAME, NAME, NameRule};
+pub use names::{ACTION_NAME, AGENT_NAME, NAME, NameRule};
 pub use nesting::check_nesting;
 pub use opening::{Range, read_open, write_open};
 pub use secret::{Check, REFERENCE, Secret, SecretFiles, is_secret_file_name};

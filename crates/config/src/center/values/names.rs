@@ -11,8 +11,6 @@ pub struct NameRule(&'static str);
 pub const NAME: NameRule = NameRule("-");
 /// Actions, whose names are those of a model's tools.
 pub const ACTION_NAME: NameRule = NameRule("_-");
-/// Agents, up to level 2.
-pub const LEVEL_2_AGENT_NAME: NameRule = NameRule("._@-");
 /// Agents: also the other characters that are common in email addresses and user principal names.
 pub const AGENT_NAME: NameRule = NameRule("._@'+#-");
 

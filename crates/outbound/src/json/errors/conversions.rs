@@ -10,7 +10,6 @@ use crate::files::FilesError;
 /// The response when the store cannot be read or written.
 pub fn unavailable(error: impl std::fmt::Display) -> Problem {
     tracing::warn!(
-        target: "holdfast::edge::staff::admin",
         %error,
         "an admin request failed because the store is unavailable"
     );
@@ -23,7 +22,7 @@ impl From<FilesError> for Problem {
             FilesError::Gone => Code::FileGone.into(),
             FilesError::Full => Self::retry_after(Code::StoreFull, 5_000),
             FilesError::Away(why) => {
-                tracing::warn!(target: "holdfast::edge::files", error = %why, "a file store request failed");
+                tracing::warn!(error = %why, "a file store request failed");
                 Code::FileStoreUnavailable.into()
             }
         }
@@ -37,7 +36,6 @@ impl From<PrivacyError> for Problem {
         let detail = format!("{}{rest}.", first.to_uppercase()).into();
         let (code, field, limit) = match error {
             PrivacyError::Unavailable(_) => return unavailable(error),
-            PrivacyError::LevelTooLow => (Code::LevelTooLow, None, None),
             PrivacyError::Invalid { field: "cursor", .. } => (Code::MalformedQuery, Some("cursor"), None),
             PrivacyError::Invalid { field, .. } => (Code::Malformed, Some(field), None),
             PrivacyError::NoSession => (Code::NoSession, None, None),

@@ -52,7 +52,7 @@ pub trait Eraser: Send + Sync + 'static {
     /// Ends an open conversation at once, and waits until it is archived.
     fn stop(&self, session: SessionId) -> Wait<Result<Stopped, RequestError>>;
 
-    /// Removes from a conversation's contact what only that conversation supplied. Requires level 4.
+    /// Removes from a conversation's contact what only that conversation supplied.
     /// The default suits an implementation whose profiles record no sources.
     fn withdraw(&self, _conversation: Conversation) -> Wait<Result<(), DirectoryError>> {
         Box::pin(async { Ok(()) })

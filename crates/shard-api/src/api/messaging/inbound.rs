@@ -147,7 +147,7 @@ pub struct NextConversation {
 }
 
 /// The inbound side of channels. Every method fails with `Refusal::NoChannel` for a name that is not
-/// configured, and with `Refusal::LevelTooLow` below level 3. After any other error, retry.
+/// configured. After any other error, retry.
 pub trait ChannelInbox {
     /// Stores an event, and counts its outcome. The caller submits the events of one address one at a time.
     fn receive(&self, channel: &str, event: InboundEvent) -> Wait<Result<Acknowledged, RequestError>>;
@@ -221,7 +221,6 @@ pub trait ChannelInbox {
 impl From<AddressError> for RequestError {
     fn from(error: AddressError) -> Self {
         tracing::debug!(
-            target: "holdfast_core::shard::router::inbound",
             %error,
             "could not access the rows of a channel address"
         );

@@ -1,5 +1,4 @@
-//! Stored state of staff accounts, in partitions of the `config` table. Earlier releases never read these
-//! partitions, so bindings and revocations are written at every storage level.
+//! Stored state of staff accounts, in partitions of the `config` table.
 
 pub mod bindings;
 pub mod preferences;

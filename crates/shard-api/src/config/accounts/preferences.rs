@@ -13,8 +13,6 @@ use jiff::tz::TimeZone;
 use super::{ATTEMPTS, CONTENDED, Cell, unreadable};
 use crate::api::RequestError;
 
-/// The storage level of these rows. Writers check it.
-pub const LEVEL: u32 = 6;
 /// The partition with each agent's [`NotificationSettings`], so that the digests read them all at once.
 pub const NOTIFICATIONS: &[u8] = b"notifications";
 const VERSION: u8 = 1;

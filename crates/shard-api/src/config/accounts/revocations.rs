@@ -1,10 +1,9 @@
-//! Revoked staff tokens in the store: a fixed number of buckets, and a revision row for earlier releases. Every
-//! write condenses the expired entries of its bucket, so the size depends on the agents and on the sign-outs of
+//! Revoked staff tokens in the store: a fixed number of buckets. Every write
+//! condenses the expired entries of its bucket, so the size depends on the agents and on the sign-outs of
 //! one token lifetime. Never holds a token.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-use std::sync::atomic::Ordering::Relaxed;
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
@@ -13,9 +12,8 @@ use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::Center;
 use holdfast_config::center::sign_in::Revocation;
 use holdfast_store::store::codec::access::{decode_revocations, encode_revocations};
-use holdfast_store::store::journal::keys::number;
 use holdfast_store::store::reading;
-use holdfast_store::store::revisions::{BUCKET_LEVEL, REVOCATIONS};
+use holdfast_store::store::revisions::REVOCATIONS;
 use holdfast_store::store::rows::{ReadError, Row, Rows, Table};
 use xxhash_rust::xxh3::xxh3_64;
 
@@ -25,8 +23,6 @@ use crate::api::access::Access;
 
 /// The partition of the entries.
 pub const LIST: Bytes = REVOCATIONS;
-/// The partition of the revision row.
-pub const REVISION: Bytes = Bytes::from_static(b"revocations-revision");
 
 /// Rows that the agents are spread over.
 const BUCKETS: u8 = 64;
@@ -39,19 +35,6 @@ const ENTRIES_PER_AGENT: usize = 512;
 const GRACE: u64 = 3_600_000;
 /// The maximum number of agents per bucket whose expired entries are kept. The oldest entries are dropped.
 const EXPIRED_PER_BUCKET: usize = 256;
-
-/// Updates this node's copy below storage level 4; a single read when nothing has changed.
-///
-/// # Errors
-/// The store does not respond, or holds a row that this release cannot read.
-pub async fn load(rows: &dyn Rows, access: &Access) -> Result<(), ReadError> {
-    let revision = Cell::single(REVISION).read(rows).await?.map_or(0, |bytes| number(&bytes));
-    if revision > access.revision.load(Relaxed) {
-        reload(rows, access).await?;
-        access.revision.store(revision, Relaxed);
-    }
-    Ok(())
-}
 
 /// Reads all buckets serially, which also completes a compare-and-set whose coordinator has failed.
 pub async fn reload(rows: &dyn Rows, access: &Access) -> Result<(), ReadError> {
@@ -97,34 +80,15 @@ pub fn bucket_of(agent: &AgentId) -> u8 {
 ///
 /// # Errors
 /// The outcome is unknown or the write was rejected; a retry is safe.
-pub async fn put(
-    rows: &dyn Rows,
-    access: &Access,
-    new: &Revocation,
-    now: Time,
-    level: u32,
-) -> Result<(), RequestError> {
+pub async fn put(rows: &dyn Rows, access: &Access, new: &Revocation, now: Time) -> Result<(), RequestError> {
     let _writer = access.writer.lock().await;
     // A revoked token cannot retry its sign-out, so this comes first. Its failure must not keep the token
     // valid.
     let is_revoked =
         |device: &preferences::PushDevice| new.device.as_ref().is_none_or(|it| *it == device.name);
-    let unsubscribed = if level >= preferences::LEVEL {
-        preferences::unsubscribe(rows, &new.agent, is_revoked).await
-    } else {
-        Ok(())
-    };
+    let unsubscribed = preferences::unsubscribe(rows, &new.agent, is_revoked).await;
     access.add(append(rows, new, now).await?);
-    unsubscribed?;
-    if level >= BUCKET_LEVEL {
-        return Ok(());
-    }
-    let revision = Cell::single(REVISION);
-    let old = revision.read(rows).await.map_err(unreadable)?;
-    let next = old.as_ref().map_or(0, |bytes| number(bytes)) + 1;
-    // A lost race needs no retry: the revision has still changed after the entry was stored, so every node
-    // reloads.
-    revision.swap(rows, old, next.to_be_bytes().to_vec()).await.map(drop)
+    unsubscribed
 }
 
 /// Revokes the sign-ins of each account that `new` disables, or no longer disables. The latter covers those
@@ -139,7 +103,7 @@ pub(crate) async fn end_disabled(
     for (agent, known) in &old.agents {
         if known.disabled != new.agents.get(agent).is_some_and(|known| known.disabled) {
             let revocation = Revocation { agent: agent.clone(), device: None, cutoff: now.plus(STAFF_TOKEN) };
-            put(rows, access, &revocation, now, old.level).await?;
+            put(rows, access, &revocation, now).await?;
         }
     }
     Ok(())

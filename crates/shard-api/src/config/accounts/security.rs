@@ -11,8 +11,6 @@ use super::{ATTEMPTS, CONTENDED, Cell, unreadable};
 use crate::api::RequestError;
 use crate::config::passwords::password_mark;
 
-/// The storage level of these rows. Writers check it.
-pub const LEVEL: u32 = 4;
 const VERSION: u8 = 1;
 /// Rows that a configuration change updates at once.
 const CONCURRENT_UPDATES: usize = 32;
@@ -161,7 +159,7 @@ pub(crate) async fn end_links(rows: &dyn Rows, old: &Center, new: &Center) -> Re
         center.agents.get(name).map(|agent| (center.takes_password(agent), agent.email.clone()))
     };
     let changed: Vec<&AgentId> =
-        old.agents.keys().filter(|name| old.level >= LEVEL && state(old, name) != state(new, name)).collect();
+        old.agents.keys().filter(|name| state(old, name) != state(new, name)).collect();
     // Creating a link stores the account's row, so most accounts need no write.
     let end = |row: &mut AccountSecurity| {
         if *row != AccountSecurity::default() {
@@ -187,7 +185,7 @@ pub(crate) async fn reset_reused_names(
     (old, new): (&Center, &Center),
     now: Time,
 ) -> Result<(), RequestError> {
-    if old.level < LEVEL {
+    if old.version == 0 {
         return Ok(());
     }
     let mut changes = missing_agents(old, new, NameChange::Removed);

@@ -6,7 +6,6 @@ use std::sync::atomic::Ordering::Relaxed;
 use bytes::Bytes;
 use holdfast_base::limits::RECORDS_PAGE;
 use holdfast_base::types::WorkbinId;
-use holdfast_conversation::session::event::INBOX_LEVEL;
 use holdfast_store::store::reading::PartitionRows;
 use holdfast_store::store::rows::{Batch, Mutation, ReadError, Table};
 
@@ -18,7 +17,7 @@ const MARKERS: &str = "parked\0copied";
 impl ListReader {
     /// Whether the units' lists have all parked conversations.
     pub async fn has_parked_lists(&self) -> Result<bool, ReadError> {
-        if self.level >= INBOX_LEVEL && !self.shared.is_copied.load(Relaxed) && self.has_pass(0).await? {
+        if !self.shared.is_copied.load(Relaxed) && self.has_pass(0).await? {
             self.shared.is_copied.store(true, Relaxed);
         }
         Ok(self.shared.is_copied.load(Relaxed))

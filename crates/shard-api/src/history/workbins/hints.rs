@@ -1,4 +1,4 @@
-//! The rows that a head needs in its agents' and its unit's lists, from level 5 on.
+//! The rows that a head needs in its agents' and its unit's lists.
 
 use bytes::Bytes;
 use holdfast_base::types::{AgentId, Seq, Time};
@@ -93,7 +93,7 @@ impl Hint {
             |hint: &Self, all: &[Self]| all.iter().any(|it| it.key == hint.key && it.list == hint.list);
         let added = current.iter().filter(|hint| !are_stored || !is_among(hint, before));
         let removed = before.iter().filter(|hint| !is_among(hint, current));
-        let puts = added.flat_map(|hint| hint.list.put_value(hint.key, hint.label.clone(), Some(now)));
+        let puts = added.flat_map(|hint| hint.list.put_value(hint.key, hint.label.clone(), now));
         puts.chain(removed.flat_map(|hint| hint.list.remove(hint.key, now))).collect()
     }
 }

@@ -22,7 +22,7 @@ use holdfast_store::runtime::Runtime;
 use holdfast_store::store::contacts::ContactReader;
 use holdfast_store::store::rows::{Mutation, ReadError, Rows};
 
-use super::list_rows::{DAYS_LEVEL, Key, List, Listed, PartitionCache, Wanted, delete_outdated, first};
+use super::list_rows::{Key, List, Listed, PartitionCache, Wanted, delete_outdated, first};
 use super::recent_reads::RecentReads;
 use crate::api::backlog::UnitBacklog;
 use crate::api::parking::{FOLLOW_UPS_COUNTED, ListCounts, Paging, Selection, UnitList};
@@ -76,28 +76,17 @@ fn row_of(head: &Head) -> Option<(List, Key)> {
     parked.map(|entry| workbin_row(head.id, &entry)).or_else(follow_up)
 }
 
-/// The writes that store a session's current entry, and delete the one that it replaces. `now` is the
-/// writer's time from level 4 on.
+/// The writes that store a session's current entry, and delete the one that it replaces.
 #[must_use]
 pub fn rows(
     session: SessionId,
     (before, current): (Option<&WorkbinEntry>, Option<&WorkbinEntry>),
-    now: Option<Time>,
+    now: Time,
 ) -> Vec<Mutation> {
     let row = |entry| workbin_row(session, entry);
     let puts = current.map(row).map(|(list, key)| list.put(key, now)).unwrap_or_default();
     let replaced = before.filter(|before| Some(*before) != current).map(row);
-    puts.into_iter().chain(replaced.map(|(list, key)| list.delete(key, now.is_some()))).collect()
-}
-
-/// Like [`rows`], in the layout of level 3.
-#[must_use]
-pub fn undated_rows(
-    session: SessionId,
-    before: Option<&WorkbinEntry>,
-    now: Option<&WorkbinEntry>,
-) -> Vec<Mutation> {
-    rows(session, (before, now), None)
+    puts.into_iter().chain(replaced.map(|(list, key)| list.delete(key, true))).collect()
 }
 
 /// The writes that make the follow-up list agree with a head.
@@ -105,7 +94,7 @@ pub fn undated_rows(
 pub fn follow_up_rows(head: &Head, now: Time) -> Vec<Mutation> {
     let Some(entry) = &head.follow_up else { return Vec::new() };
     let (list, key) = follow_up_row(head, entry);
-    if entry.is_open { list.put(key, Some(now)) } else { vec![list.delete(key, true)] }
+    if entry.is_open { list.put(key, now) } else { vec![list.delete(key, true)] }
 }
 
 /// An erasure's deletes of a head's rows, in either layout.
@@ -173,7 +162,6 @@ pub struct ListReader {
     pub heads: ContactReader,
     pub runtime: Arc<dyn Runtime>,
     pub shared: Arc<SharedLists>,
-    pub level: u32,
 }
 
 impl ListReader {
@@ -313,7 +301,7 @@ impl ListReader {
 
     async fn keys(&self, list: &List, from: Key, limit: usize) -> Result<Vec<Key>, ReadError> {
         let rows = &*self.rows;
-        if list.is_personal() || self.level < DAYS_LEVEL {
+        if list.is_personal() {
             return list.read_undated(rows, from, limit).await;
         }
         let by_day = self.by_day(list, Wanted::first(from, limit));
@@ -347,9 +335,7 @@ impl ListReader {
             if !current.contains(&key) && head.as_ref().is_some_and(|head| head.erased || head.seq > key.seq)
             {
                 deletes.extend((!matches!(list, List::Unit(..))).then(|| list.delete(key, false)));
-                deletes.extend(
-                    list.remove(key, self.runtime.now()).into_iter().filter(|_| self.level >= DAYS_LEVEL),
-                );
+                deletes.extend(list.remove(key, self.runtime.now()));
             }
             found.push((key, head.filter(|_| current.iter().min() == Some(&key))));
         }

@@ -51,7 +51,7 @@ fn world() -> (Arc<World>, ListReader) {
     let store = Arc::new(Faulty::new(Arc::new(Memory::default())));
     let world = Arc::new(World { store: store.clone(), now: AtomicU64::new(0) });
     let heads = ContactReader::new(store.clone(), Arc::new(Center::default()), Hasher::new(&[7; 32]));
-    let reader = ListReader { rows: store, heads, runtime: world.clone(), shared: Arc::default(), level: 4 };
+    let reader = ListReader { rows: store, heads, runtime: world.clone(), shared: Arc::default() };
     (world, reader)
 }
 

@@ -23,9 +23,6 @@ pub use row::{Change, ChangeState, Subject};
 pub use scan::{ExpiryError, FeedScan, delete_expired};
 pub use write::{announce, try_announce};
 
-/// The storage level from which change rows are written.
-pub const LEVEL: u32 = 3;
-
 /// The store must confirm a row within this many milliseconds. Otherwise, the writer stores a new row.
 pub const TIMELY: u64 = 30_000;
 

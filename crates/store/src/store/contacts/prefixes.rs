@@ -17,16 +17,13 @@ use super::rows::{VERSION, delete, encode, put};
 use super::{ContactReader, Hasher};
 use crate::store::rows::{Mutation, ReadError, Slice, Table};
 
-/// The storage level from which these rows are written.
-pub const LEVEL: u32 = 4;
-
 /// How many characters after the shortest prefix contribute a byte to the path.
 const PATH_BYTES: usize = 12;
 /// The maximum number of rows that a search reads from each partition.
 const ROWS_PER_PART: usize = 200;
 const PROGRESS: Bytes = Bytes::from_static(b"w");
 
-/// The progress of the backfill, which adds prefix rows for profiles stored before [`LEVEL`] was active.
+/// The progress of the backfill, which adds prefix rows for profiles stored below level 4.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub struct Progress {
     /// The stamp of the last write.
@@ -137,12 +134,11 @@ pub(super) struct Listing {
 impl ContactReader {
     /// Reads the progress of the prefix backfill.
     pub async fn prefix_progress(&self) -> Result<Progress, ReadError> {
-        let stored = if self.center.level >= LEVEL { self.single(PROGRESS).await? } else { None };
-        Ok(stored.unwrap_or_default())
+        Ok(self.single(PROGRESS).await?.unwrap_or_default())
     }
 
     pub(super) async fn listed_by_prefix(&self, probe: &Probe) -> Result<Listing, ReadError> {
-        if probe.is_initial() || self.center.level < LEVEL {
+        if probe.is_initial() {
             return Ok(Listing { ids: BTreeSet::new(), is_complete: false });
         }
         let place = Place::new(&self.hasher, probe.kind, &probe.text);

@@ -10,7 +10,7 @@ use holdfast_base::codec::{self, Store};
 use holdfast_base::types::{ContactId, JournalId, SessionId};
 use holdfast_config::center::Center;
 use holdfast_conversation::contact::{
-    Contact, Conversation, EntryId, Item, LEVEL, Link, Note, Policy, Profile, limits,
+    Contact, Conversation, EntryId, Item, Link, Note, Policy, Profile, limits,
 };
 use holdfast_conversation::session::Head;
 
@@ -209,9 +209,6 @@ impl ContactReader {
         clear: String,
         (key, value): (&str, &str),
     ) -> Result<Vec<String>, ReadError> {
-        if self.center.level < LEVEL {
-            return Ok(vec![clear]);
-        }
         let is_running = self.backfill().await?.is_none_or(|backfill| !backfill.has_linked_all());
         Ok(is_running.then_some(clear).into_iter().chain([self.hasher.record_list(key, value)]).collect())
     }

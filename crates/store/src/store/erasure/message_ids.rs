@@ -6,8 +6,6 @@ use holdfast_base::types::{MessageId, SessionId, Time};
 
 use crate::store::rows::{Mutation, ReadError, Rows, Slice, Table};
 
-/// The storage level of these rows.
-pub const LEVEL: u32 = 4;
 /// How long after a message's arrival its provider may redeliver it: 30 days, in milliseconds.
 const REDELIVERED_WITHIN: u64 = 30 * 86_400_000;
 

@@ -1,7 +1,7 @@
 //! The monthly lists in `record_index`. An entry's key is its inverted time and its subject, so a list is
 //! ordered newest first.
 //!
-//! From level 3 on, a busy list continues in one *bucket* partition per quarter hour. The month's partition
+//! A busy list continues in one *bucket* partition per quarter hour. The month's partition
 //! then holds a *pointer* row for each bucket. An entry may be in the month's partition, in its bucket or in
 //! both, so writers need not agree on which lists are busy.
 //!

@@ -22,7 +22,7 @@ const DAY: u64 = 86_400_000;
 /// The maximum number of (list, day) pairs whose writes are counted at once.
 pub const TRACKED_LISTS: usize = 4_096;
 
-/// One process's counts of list writes. It may be used only from level 3 on.
+/// One process's counts of list writes.
 ///
 /// The counts are a Misra-Gries summary, which never overestimates. A small list, such as that of one
 /// customer's email address, is therefore never treated as busy and gets no pointer rows. This matters

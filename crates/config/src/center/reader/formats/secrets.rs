@@ -45,7 +45,6 @@ impl Format for SecretText {
         let text = Text(self.limit).read(input)?;
         if let Some(name) = text.strip_prefix(REFERENCE) {
             if is_secret_file_name(name) {
-                input.require_level(3);
                 return Some(Secret::reference(name, self.check));
             }
             input.reject_if_new(

@@ -171,7 +171,7 @@ impl Format for Localized {
     }
 }
 
-/// A text that level 2 reads in the format `F`, and that level 3 also accepts by language.
+/// One text in the format `F`, or a table of texts by language.
 pub struct Translatable<F>(pub F);
 
 impl<F: Format<Value = String>> Format for Translatable<F> {
@@ -179,7 +179,6 @@ impl<F: Format<Value = String>> Format for Translatable<F> {
 
     fn read(&self, input: &mut Input<'_>) -> Option<Label> {
         if input.value.is_table() {
-            input.require_level(3);
             return Localized(limits::SAID_MAX).read(input);
         }
         self.0.read(input).map(|text| text.as_str().into())

@@ -17,8 +17,6 @@ use crate::center::reader::{Section, Table};
 use crate::center::templates::{TemplateError, arguments};
 use crate::center::values::{Label, Secret};
 
-/// The storage level that actions require.
-pub const ACTIONS_LEVEL: u32 = 6;
 /// Names that mean something else to a bot.
 const RESERVED: [&str; 2] = ["unknown", "search_articles"];
 

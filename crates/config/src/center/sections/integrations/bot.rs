@@ -136,8 +136,7 @@ pub struct Lex {
 /// Explicit AWS credentials.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct AwsKey {
-    /// The ID of an AWS access key. Without one, which needs level 3, the credentials come from the node's
-    /// environment or role.
+    /// The ID of an AWS access key. Without one, the credentials come from the node's environment or role.
     #[key(key_id(), required)]
     pub access_key_id: Secret,
     /// The secret of that key. Required with `access_key_id`.
@@ -150,12 +149,10 @@ pub struct AwsKey {
 
 impl Bot {
     fn validate(&self, table: &mut Table<'_>) {
-        if matches!(self.protocol, BotProtocol::Knowledge(_)) {
-            table.input.require_level(4);
-            if self.context < KNOWLEDGE_CONTEXT_MIN {
-                let expected = format!("must be at least {KNOWLEDGE_CONTEXT_MIN} for a `knowledge` bot");
-                table.at("context").error(expected);
-            }
+        if matches!(self.protocol, BotProtocol::Knowledge(_)) && self.context < KNOWLEDGE_CONTEXT_MIN {
+            table
+                .at("context")
+                .error(format!("must be at least {KNOWLEDGE_CONTEXT_MIN} for a `knowledge` bot"));
         }
         if !self.actions.is_empty() && !matches!(self.protocol, BotProtocol::Webhook(_) | BotProtocol::Llm(_))
         {
@@ -172,9 +169,6 @@ impl Bot {
 
 impl Lex {
     fn validate(&self, table: &mut Table<'_>) {
-        if self.credentials.is_none() {
-            table.input.require_level(3);
-        }
         if self.ends.is_empty() {
             table.input.warn(
                 "any fulfilled intent, even a greeting, ends the step with `solved`; list the intents that \
@@ -188,11 +182,7 @@ fn has_url(table: &mut Table<'_>) -> bool {
     table.at("kind").value.as_str().is_none_or(|kind| fold(kind) != "knowledge")
 }
 
-/// Level 2 allows only short keys.
-fn api_key(key: Secret, input: &mut Input<'_>) -> Option<Secret> {
-    if key.len() > limits::TITLE_MAX {
-        input.require_level(3);
-    }
+fn api_key(key: Secret, _: &mut Input<'_>) -> Option<Secret> {
     Some(key.trimmed())
 }
 

@@ -64,12 +64,7 @@ impl Mail {
 }
 
 fn smtp_url() -> impl Format<Value = Secret> {
-    secret(limits::URL_BYTES, check_smtp_url).warn_if(|url| url.contains('@')).then(|url, input| {
-        if smtp_tls(&url) == Some("none") {
-            input.require_level(3);
-        }
-        Some(url)
-    })
+    secret(limits::URL_BYTES, check_smtp_url).warn_if(|url| url.contains('@'))
 }
 
 fn check_sender(from: &str) -> Result<(), &'static str> {

@@ -13,7 +13,7 @@ pub mod schema;
 mod schema_cost;
 mod webhook;
 
-pub use action::{ACTIONS_LEVEL, Action, ActionEffect, BindSource, McpServer};
+pub use action::{Action, ActionEffect, BindSource, McpServer};
 pub use bot::{AwsKey, Bot, BotProtocol, Dialogflow, Lex, Llm};
 pub use event_types::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
 pub use knowledge::{AnswerTexts, KnowledgeBot, KnowledgeSettings, Model};

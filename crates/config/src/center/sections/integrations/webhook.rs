@@ -52,11 +52,6 @@ impl Subscription {
     fn validate(&self, table: &mut Table<'_>) {
         for name in self.events.iter().map(String::as_str).filter(|name| !CUSTOMER_EVENT_TYPES.contains(name))
         {
-            if matches!(name, "inbox_changed" | "seen") {
-                table.at("events").require_level(crate::center::INBOX_LEVEL);
-            } else if matches!(name, "completing" | "completion_canceled" | "linked" | "rule_applied") {
-                table.at("events").require_level(6);
-            }
             if !STAFF_EVENT_TYPES.contains(&name) {
                 let hint = hint(name, CUSTOMER_EVENT_TYPES.into_iter().chain(STAFF_EVENT_TYPES));
                 table.at("events").error(format!("`{name}` is not an event type{hint}"));

@@ -326,7 +326,6 @@ fn check_smpp_password(password: &str) -> Result<(), &'static str> {
 
 fn warn_if_long(password: Secret, input: &mut Input<'_>) -> Option<Secret> {
     if password.file().is_none() && password.len() > 8 {
-        input.require_level(4);
         input.warn("is longer than the 8 characters that SMPP allows, so some SMS centers reject it");
     }
     Some(password)

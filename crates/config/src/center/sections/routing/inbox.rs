@@ -5,8 +5,6 @@ use holdfast_base::types::{AgentId, Time};
 use crate::center::reader::formats::HOUR;
 use crate::center::{Agent, Center, Service, StaffRole};
 
-/// The storage level of the inbox and of mentions.
-pub const INBOX_LEVEL: u32 = 5;
 /// The default reply target of emails and left messages.
 const TARGET: u64 = 8 * HOUR;
 /// The default reply target on other channels.

@@ -25,7 +25,7 @@ pub struct Timers {
     /// shorter. It also limits an ignored flow question.
     #[key(TIMER, default = 5 * MINUTE)]
     pub leave_message_after: u64,
-    /// Inactivity after which `texts.idle` is sent. With `off`, which needs level 2, an idle chat stays open.
+    /// Inactivity after which `texts.idle` is sent. With `off`, an idle chat stays open.
     #[key(OrWord(TIMER, "off", Timers::OFF), default = 10 * MINUTE, always)]
     pub idle_alert_after: u64,
     /// Time from the last idle alert to the close.

@@ -9,7 +9,6 @@ use crate::center::reader::formats::{Flag, Integer, List, NonEmpty, Reference, T
 use crate::center::reader::{Requirement, Section, Table};
 use crate::center::sections::messaging::{check_day_or_time, parse_day_or_time};
 use crate::center::sections::routing::skill::{SkillLevels, skill_levels};
-use crate::center::values::LEVEL_2_AGENT_NAME;
 
 pub(super) const UNITS: NonEmpty<Reference> =
     NonEmpty(List(Reference("unit")), "must list at least one unit; the first is the home unit");
@@ -72,9 +71,6 @@ pub struct Agent {
 
 impl Agent {
     fn validate(&self, table: &mut Table<'_>) {
-        if !LEVEL_2_AGENT_NAME.allows(table.input.name) {
-            table.input.require_level(3);
-        }
         if self.queues.len() > limits::AGENT_QUEUES_MAX {
             table.at("queues").error(format!("must list at most {} queues", limits::AGENT_QUEUES_MAX));
         }
