@@ -36,8 +36,7 @@ pub fn hex(bytes: &[u8]) -> String {
 /// Reads hexadecimal in either case.
 #[must_use]
 pub fn from_hex(text: &str) -> Option<Vec<u8>> {
-    let digit = |byte: &u8| u8::try_from(char::from(*byte).to_digit(16)?).ok();
-    text.as_bytes().chunks(2).map(|pair| Some((digit(pair.first()?)? << 4) | digit(pair.get(1)?)?)).collect()
+    hex::decode(text).ok()
 }
 
 /// Reads Base64 with or without padding. Unused bits in the last digit are ignored, because generated keys

@@ -31,11 +31,11 @@ pub(crate) fn from_base64url(text: &str) -> Option<Vec<u8>> {
 }
 
 pub(crate) fn hex(bytes: impl AsRef<[u8]>) -> String {
-    bytes.as_ref().iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(bytes)
 }
 
 pub(crate) fn from_hex(text: &str) -> Option<Vec<u8>> {
-    (0..text.len()).step_by(2).map(|at| u8::from_str_radix(text.get(at..at + 2)?, 16).ok()).collect()
+    hex::decode(text).ok()
 }
 
 pub(crate) fn sha1(bytes: impl AsRef<[u8]>) -> Vec<u8> {

@@ -124,17 +124,3 @@ pub(crate) fn is_garbled(value: &str) -> bool {
         !is_lossy && std::str::from_utf8(&bytes).is_ok()
     }
 }
-
-/// Whether a word has a character that Windows-1252 shows in place of a letter of another code page.
-pub(crate) fn suggests_other_code_page(value: &str) -> bool {
-    let is_symbol = |c: char| "‚„†‡ˆ‰‹”›ŠŒŽŸ¡¢£¤¥§¸¹³¿".contains(c);
-    let mut previous = ['\0'; 2];
-    let is_within_word = |c: char| {
-        let [before, middle] = previous;
-        previous = [middle, c];
-        before.is_ascii_alphabetic() && is_symbol(middle) && c.is_ascii_lowercase()
-    };
-    // Cyrillic and Greek words become runs of accented Latin letters.
-    let is_run = |word: &str| word.chars().count() > 3 && word.chars().all(|c| matches!(c, 'À'..='ÿ'));
-    !value.is_ascii() && (value.chars().any(is_within_word) || value.split(' ').any(is_run))
-}

@@ -32,7 +32,7 @@ impl<R: Read> Reader<R> {
         encoding: Encoding,
         score: impl Fn(&[String]) -> usize,
     ) -> Result<Self, SheetError> {
-        let mut rest = encoding.decoder(source);
+        let mut rest = encoding.decode(source);
         let mut start = Vec::new();
         rest.by_ref().take(HEADER_BYTES).read_to_end(&mut start)?;
         let declared = take_declared_separator(&mut start);

@@ -106,7 +106,7 @@ fn read_csv(file: &[u8], kind: Kind, options: &Options) -> Result<Sheet, SheetEr
     let header = reader.header().clone();
     let mut sheet = Sheet {
         encoding,
-        is_encoding_guessed: options.encoding.is_none() && encoding.is_fallback(),
+        is_encoding_guessed: options.encoding.is_none() && !encoding.is_unicode(),
         samples: Vec::new(),
         separator: char::from(reader.separator()),
         header_row: header.row,
@@ -208,11 +208,6 @@ impl Sheet {
         if let Some(problem) = self.layout_problem(kind, record) {
             // It explains whatever else is wrong with the values.
             row.problems = vec![problem];
-        } else if self.is_encoding_guessed && row.is_valid() {
-            let suspect = row.values.iter().find(|(_, value)| cell::suggests_other_code_page(value));
-            row.problems.extend(
-                suspect.map(|(field, value)| RowProblem::new(Some(field), Cause::WrongEncoding, value)),
-            );
         }
         row
     }

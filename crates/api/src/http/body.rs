@@ -4,7 +4,6 @@
 use axum::extract::{FromRequest, Request};
 use axum::http::{HeaderMap, header};
 use holdfast_base::limits::WIRE_BYTES;
-use holdfast_base::text::encoding;
 use holdfast_base::text::normalize::hint;
 use holdfast_outbound::json::errors::{Code, Problem};
 use serde::de::DeserializeOwned;
@@ -39,23 +38,15 @@ pub fn decode<T: DeserializeOwned>(bytes: &[u8], json: bool, limits: JsonLimits)
     if !json {
         return Err(Code::MediaType.into());
     }
-    // The body may come from a file that starts with a byte order mark.
-    if bytes.starts_with(b"\xef\xbb\xbf") || bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff")
-    {
-        let text = encoding::text(bytes)
-            .map_err(|why| Problem { detail: why.to_string().into(), ..Code::MalformedUtf8.into() })?;
-        limits.check(text.as_bytes())?;
-        return parse(text.as_bytes());
-    }
     limits.check(bytes)?;
     parse(bytes)
 }
 
 /// Parses JSON. On failure, the error describes the problem and gives its position.
 pub fn parse<'de, T: serde::Deserialize<'de>>(bytes: &'de [u8]) -> Result<T, Problem> {
-    if std::str::from_utf8(bytes).is_err() {
-        let why = encoding::text(bytes).err().map_or_else(String::new, |why| why.to_string());
-        return Err(Problem { detail: why.into(), ..Code::MalformedUtf8.into() });
+    if !std::str::from_utf8(bytes).is_ok_and(|text| !text.starts_with('\u{feff}')) {
+        let detail = "The body must be UTF-8 without a byte order mark.".into();
+        return Err(Problem { detail, ..Code::MalformedUtf8.into() });
     }
     let mut reader = serde_json::Deserializer::from_slice(bytes);
     let read = serde_path_to_error::deserialize(&mut reader).map_err(|error| {

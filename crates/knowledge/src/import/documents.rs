@@ -27,10 +27,15 @@ pub(super) fn markdown(
         return Err(Cause::Malformed("the text is larger than 64 KiB; split the article".to_owned()));
     }
     let text = decode(bytes, None)?;
-    let (head, source) = FrontMatter::read(text.trim_start())?;
+    let (head, source) = FrontMatter::read(text.trim_start()).inspect_err(|_| {
+        // It may restrict its folder.
+        if text.contains("cascade") {
+            cascade.add("cascade.access", "invalid front matter");
+        }
+    })?;
     *cascade = head.cascade;
     let mut evidence = Evidence::unless_draft(head.fields)?;
-    let mut article = article_of(&Record::new(&head.values.into(), COLUMNS))?;
+    let mut article = article_of(&Record::new(&head.values, COLUMNS))?;
     let url = article.url.take().filter(|url| !url.is_empty()).and_then(|url| html::resolve(&url, location));
     let dialect = if path.to_ascii_lowercase().ends_with(".mdx") { Dialect::Mdx } else { Dialect::Markdown };
     article.title = without_markup(&article.title, Dialect::Markdown, &mut evidence).trim().to_owned();

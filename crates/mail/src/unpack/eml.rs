@@ -2,18 +2,15 @@
 
 use std::borrow::Cow;
 
-use encoding_rs::{UTF_16BE, UTF_16LE};
+use encoding_rs::Encoding;
 
 use super::Unpacked;
 
 /// `None` if it does not start with text.
 pub(super) fn unpack(content: &[u8]) -> Option<Unpacked<'_>> {
-    // An email starts with an ASCII character, which reveals UTF-16 without a byte order mark.
-    let mut entity: Cow<'_, [u8]> = match content {
-        [0xef, 0xbb, 0xbf, rest @ ..] => rest.into(),
-        [0xff, 0xfe, ..] | [1..=0x7f, 0, ..] => UTF_16LE.decode(content).0.into_owned().into_bytes().into(),
-        [0xfe, 0xff, ..] | [0, 1..=0x7f, ..] => UTF_16BE.decode(content).0.into_owned().into_bytes().into(),
-        _ => content.into(),
+    let mut entity: Cow<'_, [u8]> = match Encoding::for_bom(content) {
+        Some((encoding, _)) => encoding.decode(content).0.into_owned().into_bytes().into(),
+        None => content.into(),
     };
     let first_break = entity.iter().position(|byte| matches!(byte, b'\r' | b'\n')).unwrap_or(entity.len());
     if entity[..first_break].contains(&0) {

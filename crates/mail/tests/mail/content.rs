@@ -14,7 +14,7 @@ const OUTLOOK: &str =
     "________\nVon: Shop\nGesendet: Montag, 4. Januar 2027 10:15\nAn: Ann\nBetreff: Order\n\nOld";
 
 #[test]
-fn text_is_decoded_in_any_charset_even_with_a_wrong_label() {
+fn text_is_decoded_in_any_charset() {
     let cases: [(&str, &[u8], &str); 9] = [
         ("charset=koi8-r", b"\xf0\xd2\xc9\xd7\xc5\xd4", "Привет"),
         ("charset=shift_jis", b"\x93\xfa\x96\x7b", "日本"),

@@ -100,11 +100,8 @@ fn the_character_set_is_found_where_a_mail_program_finds_it() {
         ),
         ("plain; charset=cp932", b"\x93\xfa", "日"),
         ("plain; charset=x-mac-cyrillic", b"\x84\xe0", "Да"),
-        ("plain; charset=iso-2022-kr", b"\x1b$)CA \x0eGQ\x0f", "A 한"),
-        ("plain; charset=hz-gb-2312", b"A ~{VPND~}", "A 中文"),
         ("plain; charset=unicode-1-1-utf-7", b"Gr+APw-n", "Grün"),
         ("plain; charset=utf-8", b"Gr\xc3\xbc\xc3\x9fe\nGepr\xfcft", "Grüße\nGeprüft"),
-        ("plain; charset=iso-8859-1", b"Gr\xfc\xdfe\nGepr\xc3\xbcft", "Grüße\nGeprüft"),
     ];
     for (kind, bytes, expected) in cases {
         assert_eq!(body(&format!("Content-Type: text/{kind}\n"), bytes).text, expected);

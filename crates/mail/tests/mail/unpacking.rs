@@ -1,4 +1,4 @@
-//! Content in containers, behind placeholders, in tables and under a wrong charset.
+//! Content in containers, behind placeholders, in tables and without a charset.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -165,7 +165,8 @@ fn a_saved_email_is_read_in_any_encoding_and_with_any_line_ends() {
     for line_end in ["\n", "\r\n", "\r", "\r\r\n"] {
         for start in ["", "\u{feff}", line_end] {
             let text = format!("{start}{}", email.replace('\n', line_end));
-            let utf16 = |unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect::<Vec<_>>();
+            let marked = format!("\u{feff}{}", text.trim_start_matches('\u{feff}'));
+            let utf16 = |unit: fn(u16) -> [u8; 2]| marked.encode_utf16().flat_map(unit).collect::<Vec<_>>();
             let unencoded = format!("Content-Type: message/rfc822\n\n{text}");
             let encoded = [text.clone().into_bytes(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)]
                 .map(|content| attached("application/octet-stream; name=a.eml", &content));
@@ -221,17 +222,15 @@ fn html_is_read_if_it_says_more_or_has_a_table() {
 }
 
 #[test]
-fn a_wrong_charset_is_corrected_and_a_right_one_is_kept() {
+fn a_declared_charset_is_used_and_a_missing_one_is_detected() {
     let russian = "Здравствуйте, где мой заказ? Он не пришёл.";
     for (label, actual, text) in [
-        ("windows-1252", "utf-8", "Grüße"),
-        ("gb2312", "utf-8", "我的订单在哪里"),
-        ("utf-16", "utf-8", "Hello"),
-        ("utf-8", "windows-1251", russian),
-        ("windows-1251", "koi8-r", russian),
-        ("iso-8859-1", "iso-8859-2", "Dzień dobry, przesyłka została uszkodzona, proszę o zwrot pieniędzy."),
-        ("utf-8", "gbk", "你好，请问我的订单什么时候发货？"),
-        ("iso-2022-jp", "shift_jis", "注文した商品がまだ届いていません。"),
+        ("us-ascii", "utf-8", "Grüße"),
+        ("unknown-8bit", "utf-8", "我的订单在哪里"),
+        ("unknown-8bit", "windows-1251", russian),
+        ("us-ascii", "koi8-r", russian),
+        ("us-ascii", "iso-8859-2", "Dzień dobry, przesyłka została uszkodzona, proszę o zwrot pieniędzy."),
+        ("unknown-8bit", "gbk", "你好，请问我的订单什么时候发货？"),
         ("us-ascii", "iso-2022-jp", "注文した商品"),
         ("iso-8859-1", "iso-8859-1", "Það kostar £5, ¿sí? 3 m³"),
     ] {

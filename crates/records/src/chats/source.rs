@@ -4,8 +4,8 @@ use std::fs::File;
 use std::io::{self, BufReader, Read};
 use std::path::Path;
 
+use encoding_rs_io::DecodeReaderBytesBuilder;
 use holdfast_base::text::encoding;
-use holdfast_spreadsheet::Encoding;
 use serde_json::Value;
 
 use super::ChatError;
@@ -44,20 +44,8 @@ pub(super) fn chats(path: &Path) -> Box<dyn Iterator<Item = (String, Result<Chat
 
 /// Decodes UTF-16, which Windows PowerShell writes. Anything else must be UTF-8.
 fn open(path: &Path) -> io::Result<Lines> {
-    let mut file: Box<dyn Read> =
-        if is_stdin(path) { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
-    let mut start = Vec::new();
-    file.by_ref().take(2).read_to_end(&mut start)?;
-    let wide = match start[..] {
-        [0xff, 0xfe] | [1..=255, 0] => Encoding::named("utf-16le").ok(),
-        [0xfe, 0xff] | [0, 1..=255] => Encoding::named("utf-16be").ok(),
-        _ => None,
-    };
-    let file = io::Cursor::new(start).chain(file);
-    let text: Box<dyn Read> = match wide {
-        Some(encoding) => Box::new(encoding.decode(file)),
-        None => Box::new(file),
-    };
+    let file: Box<dyn Read> = if is_stdin(path) { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
+    let text: Box<dyn Read> = Box::new(DecodeReaderBytesBuilder::new().utf8_passthru(true).build(file));
     Ok(Lines { input: Some(BufReader::with_capacity(64 << 10, text)), number: 0, has_content: false })
 }
 

@@ -50,18 +50,14 @@ pub(super) fn decode(file: &[u8], default: Option<Encoding>) -> Result<String, T
     if file.len() > BYTES_MAX {
         return Err(TranscriptError::TooLarge);
     }
-    let named = match file {
-        [_, 0, ..] => Some("utf-16le"),
-        [0, _, ..] => Some("utf-16be"),
-        // A declaration that is readable as ASCII was not saved as UTF-16, whatever it says.
-        _ => declared(file).filter(|name| !name.to_ascii_lowercase().starts_with("utf-16")),
-    };
+    // A declaration that is readable as ASCII was not saved as UTF-16, whatever it says.
+    let named = declared(file).filter(|name| !name.to_ascii_lowercase().starts_with("utf-16"));
     let encoding = Encoding::marked(file).map(Ok).or_else(|| named.map(Encoding::named)).transpose()?;
     let encoding = encoding.or(default).unwrap_or(Encoding::UTF_8);
     let mut text = String::new();
     encoding.decode(file).read_to_string(&mut text)?;
     let is_valid = encoding == Encoding::UTF_8 && std::str::from_utf8(file).is_ok();
-    match text.find(char::REPLACEMENT_CHARACTER).filter(|_| !is_valid) {
+    match text.find(|c| c == '\0' || (c == char::REPLACEMENT_CHARACTER && !is_valid)) {
         Some(at) => {
             let line = 1 + text[..at].matches('\n').count();
             Err(TranscriptError::Encoding { encoding: encoding.name(), line })

@@ -34,8 +34,6 @@ fn every_detectable_encoding_gives_the_same_rows() {
         (marked.clone().into_bytes(), "utf-8"),
         (utf16(&marked, u16::to_le_bytes), "utf-16le"),
         (utf16(&marked, u16::to_be_bytes), "utf-16be"),
-        (utf16(PLAIN, u16::to_le_bytes), "utf-16le"),
-        (utf16(PLAIN, u16::to_be_bytes), "utf-16be"),
         (encoding_rs::WINDOWS_1252.encode(PLAIN).0.into_owned(), "windows-1252"),
     ] {
         let sheet = sheet(Kind::Agents, file);
@@ -49,27 +47,41 @@ fn every_detectable_encoding_gives_the_same_rows() {
 }
 
 #[test]
-fn another_code_page_is_reported_and_can_be_chosen() {
-    for (name, nick, expected) in [
-        ("ibm850", &b"J\x94rg"[..], "Jörg"),
-        ("macintosh", b"J\x9frgen", "Jürgen"),
-        ("windows-1250", b"Ma\xb3gorzata", "Małgorzata"),
-        ("windows-1251", b"\xc8\xe2\xe0\xed", "Иван"),
+fn excels_csv_is_read_in_the_code_page_of_its_country() {
+    for (name, nicks) in [
+        ("windows-1252", &["Jörg"][..]),
+        ("windows-1252", &["Renée"]),
+        ("windows-1252", &["José Muñoz"]),
+        ("windows-1252", &["Søren Åberg", "Björk"]),
+        ("windows-1252", &["João Conceição"]),
+        ("windows-1252", &["Niccolò", "François", "O’Neil"]),
+        ("windows-1250", &["Małgorzata Wiśniewska", "Łukasz Dąbrowski"]),
+        ("windows-1251", &["Иван Петров", "Мария Смирнова"]),
+        ("shift_jis", &["山田 さくら", "佐藤 ひろし"]),
     ] {
-        let file = [b"name,nick\nx,", nick].concat();
-        assert_eq!(causes(Kind::Agents, &file), [Cause::WrongEncoding], "{name}");
-        let options = Options { encoding: Some(Encoding::named(name).unwrap()), ..Options::default() };
-        assert_eq!(rows(&read(&file, Kind::Agents, &options).unwrap()), [format!("name=x|nick={expected}")]);
+        let lines: Vec<_> = (0..).zip(nicks).map(|(at, nick)| format!("a{at};{nick}\r\n")).collect();
+        let text = format!("name;nick\r\n{}", lines.concat());
+        let file = encoding_rs::Encoding::for_label(name.as_bytes()).unwrap().encode(&text).0;
+        let expected: Vec<_> = (0..).zip(nicks).map(|(at, nick)| format!("name=a{at}|nick={nick}")).collect();
+        assert_eq!(rows(&sheet(Kind::Agents, file)), expected);
     }
+}
+
+#[test]
+fn a_code_page_can_be_chosen() {
+    let options = Options { encoding: Some(Encoding::named("macintosh").unwrap()), ..Options::default() };
+    let sheet = read(b"name,nick\nx,J\x9frgen", Kind::Agents, &options).unwrap();
+    assert_eq!(rows(&sheet), ["name=x|nick=Jürgen"]);
     assert!(Encoding::named("klingon").unwrap_err().to_string().contains("unknown encoding `klingon`"));
 }
 
 #[test]
-fn a_row_in_another_encoding_does_not_garble_the_others() {
-    let mostly_utf8 = [PLAIN.as_bytes(), b"x,Ren\xe9,support"].concat();
-    assert_eq!(rows(&sheet(Kind::Agents, mostly_utf8)), [EXPECTED[0], EXPECTED[1], "WrongEncoding"]);
+fn rows_in_another_encoding_than_their_file_are_reported() {
+    let marked = [b"\xef\xbb\xbf", PLAIN.as_bytes(), b"x,Ren\xe9,support"].concat();
+    assert_eq!(rows(&sheet(Kind::Agents, marked)), [EXPECTED[0], EXPECTED[1], "WrongEncoding"]);
     let mostly_legacy = b"name,nick\na,Ren\xe9e M\xfcller\nb,J\xc3\xb6rg";
     assert_eq!(rows(&sheet(Kind::Agents, mostly_legacy)), ["name=a|nick=Renée Müller", "WrongEncoding"]);
+    assert!(error(utf16(PLAIN, u16::to_le_bytes)).contains("UTF-16 without a byte order mark"));
 }
 
 #[test]

@@ -56,7 +56,7 @@ proptest! {
             expected.push((titles + 1 + index * (gaps + 1), Some(text.as_str())));
         }
         let file = file.replace('\n', line_end);
-        let sheet = sheet(Kind::Responses, if is_utf16 { utf16(&file, u16::to_le_bytes) } else { file.into() });
+        let sheet = sheet(Kind::Responses, if is_utf16 { utf16(&format!("\u{feff}{file}"), u16::to_le_bytes) } else { file.into() });
         let found: Vec<_> = sheet.rows.iter().map(|row| (row.number, row.get("text"))).collect();
         prop_assert_eq!(found, expected);
     }

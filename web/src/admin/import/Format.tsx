@@ -12,7 +12,6 @@ const ENCODINGS = [
   ["utf-8", "UTF-8"],
   ["windows-1252", "Windows-1252 (ä, é, ñ)"],
   ["macintosh", "Macintosh (ä, é, ñ)"],
-  ["ibm850", "MS-DOS 850 (ä, é, ñ)"],
   ["windows-1250", "Windows-1250 (č, ł, ő)"],
   ["windows-1257", "Windows-1257 (ā, ė, ų)"],
   ["windows-1254", "Windows-1254 (ğ, ı, ş)"],

@@ -115,7 +115,6 @@ export default {
   "cannot combine `bot` with other roles{}": "ein Bot kann keine weitere Rolle haben",
   "must be the provider's https:// URL; http:// is allowed only for localhost":
     "muss die https://-URL des Anbieters sein; http:// ist nur für localhost erlaubt",
-  '"{}" is ambiguous: write {} or {}': "„{}“ ist mehrdeutig: Schreiben Sie {} oder {}",
   '"{}" is not a date: write year, month and day, such as "2026-12-25"':
     "„{}“ ist kein Datum: Schreiben Sie Jahr, Monat und Tag, etwa „2026-12-25“",
   "{}ends when it begins{}": "Beginn und Ende müssen verschieden sein",

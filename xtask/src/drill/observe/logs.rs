@@ -53,26 +53,7 @@ fn entry(node: u8, line: &str) -> Option<Entry> {
 
 /// Parses a timestamp such as `2026-11-29T16:41:58.217083Z`.
 pub fn parse_timestamp(timestamp: &str) -> Option<UnixMicros> {
-    let (date, time) = timestamp.strip_suffix('Z')?.split_once('T')?;
-    let mut date = date.splitn(3, '-').map(|part| part.parse::<u64>().ok());
-    let year = date.next()??;
-    let month = date.next()??;
-    let day = date.next()??;
-    let mut time = time.splitn(3, ':');
-    let hour = time.next()?.parse::<u64>().ok()?;
-    let minute = time.next()?.parse::<u64>().ok()?;
-    let (second, fraction) = time.next()?.split_once('.')?;
-    let micros: u64 = format!("{fraction:0<6}").get(..6)?.parse().ok()?;
-    let seconds = ((days_since_epoch(year, month, day)? * 24 + hour) * 60 + minute) * 60
-        + second.parse::<u64>().ok()?;
-    Some(seconds * 1_000_000 + micros)
-}
-
-/// Converts a Gregorian date. Years are counted from March, so that the leap day is the last of its year.
-fn days_since_epoch(year: u64, month: u64, day: u64) -> Option<u64> {
-    let (year, month) = if month > 2 { (year, month - 3) } else { (year.checked_sub(1)?, month + 9) };
-    let year_days = year * 365 + year / 4 - year / 100 + year / 400;
-    (year_days + (153 * month + 2) / 5 + day).checked_sub(719_469)
+    timestamp.parse::<jiff::Timestamp>().ok()?.as_microsecond().try_into().ok()
 }
 
 #[cfg(test)]

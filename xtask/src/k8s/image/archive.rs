@@ -135,7 +135,7 @@ pub fn unpack(entries: &[Entry], folder: &Path) -> anyhow::Result<()> {
 
 /// SHA-256 in hexadecimal.
 pub fn hash(bytes: &[u8]) -> String {
-    digest(&SHA256, bytes).as_ref().iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(digest(&SHA256, bytes))
 }
 
 /// The layer as a tar archive, with each directory before its contents.

@@ -56,7 +56,7 @@ fn hash(texts: &[String]) -> String {
         context.update(&text.len().to_le_bytes());
         context.update(text.as_bytes());
     }
-    context.finish().as_ref().iter().take(6).map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(&context.finish().as_ref()[..6])
 }
 
 #[cfg(test)]

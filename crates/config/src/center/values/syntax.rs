@@ -7,7 +7,6 @@ use holdfast_base::limits;
 use holdfast_base::text::lookalike::Lookalike;
 use toml::de::Error;
 
-use super::date::read_date;
 
 /// The first [`limits::PROBLEMS_MAX`] errors with their lines, at most one for each line.
 #[must_use]
@@ -99,8 +98,8 @@ impl Spot<'_> {
         };
         let items = value.trim().trim_start_matches('[').trim_end_matches(']').split(',');
         for item in items.map(str::trim).filter(|item| !item.starts_with(['"', '\'', '#', '{'])) {
-            if let (true, Ok(date)) = (item.contains(['.', '/', '-']), read_date(item)) {
-                return Some(format!("write the date {item} as {date}"));
+            if item.starts_with(|c: char| c.is_ascii_digit()) && item.matches(['.', '/', '-']).count() == 2 {
+                return Some("write a date as year, month and day, such as 2026-12-25".to_owned());
             }
             match item.to_lowercase().as_str() {
                 word @ ("true" | "false") if word != item => {
@@ -164,7 +163,7 @@ mod tests {
             "duplicate key: b is already defined in line 4",
         );
         assert_explains("[a]\n[b]\n[a]\n", 3, "duplicate key: [a] is already defined in line 1");
-        assert_explains("[a]\nb = [17.05.2027]\n", 2, "write the date 17.05.2027 as 2027-05-17");
+        assert_explains("[a]\nb = [17.05.2027]\n", 2, "write a date as year, month and day");
         assert_explains("b = False\n", 1, "write False as false");
         assert_explains("b = Shop\n", 1, "a string must be in quotes: write b = \"…\"");
         assert_explains("b: 3\n", 1, "expected `=` between key and value: write b = …");

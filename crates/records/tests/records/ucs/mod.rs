@@ -176,7 +176,7 @@ fn the_declared_encoding_is_honored() {
     for file in [
         latin(&MODERN.replace("UTF-8", "ISO-8859-1")),
         format!("\u{feff}{utf16}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
-        utf16.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+        format!("\u{feff}{utf16}").encode_utf16().flat_map(u16::to_be_bytes).collect(),
         utf16.clone().into_bytes(),
         format!("\u{feff}\n{}", MODERN.replace('\n', "\r\n")).into_bytes(),
     ] {

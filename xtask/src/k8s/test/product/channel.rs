@@ -38,7 +38,7 @@ pub(super) fn round_trip(args: &Args, staff: &Staff) -> anyhow::Result<String> {
         json!({"text": "Where is my order?", "channel": {"messageId": "m-1", "from": {"id": CUSTOMER}}});
     let key = hmac::Key::new(hmac::HMAC_SHA256, CHANNEL_SECRET.as_bytes());
     let tag = hmac::sign(&key, message.to_string().as_bytes());
-    let signature = tag.as_ref().iter().fold("sha256=".to_owned(), |text, byte| format!("{text}{byte:02x}"));
+    let signature = format!("sha256={}", hex::encode(tag));
     let public = Staff::new(vec![args.public], String::new());
     let answer = public.send("/channels/partner", ("x-hub-signature-256", &signature), Some(&message))?;
     ensure!(answer.status == 200, "the webhook was rejected: {} {}", answer.status, answer.body);
