@@ -41,7 +41,6 @@
 pub mod contract;
 pub mod detector;
 mod facade;
-#[doc(hidden)]
 pub mod fuzzed;
 #[cfg(test)]
 mod golden;

@@ -18,7 +18,6 @@ mod replay;
 mod temporary_store;
 
 /// The fuzz target for the CSV file of `holdfast routing replay`.
-#[doc(hidden)]
 pub fn fuzz_replay_file(bytes: &[u8]) {
     drop(replay::spreadsheet::read(&String::from_utf8_lossy(bytes), None));
 }

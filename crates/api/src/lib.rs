@@ -37,7 +37,6 @@ pub mod pages;
 pub mod policy;
 pub mod resource;
 pub mod responses;
-#[doc(hidden)]
 pub mod scenes;
 mod shared;
 pub mod staff;

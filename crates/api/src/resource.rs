@@ -7,9 +7,7 @@
 
 use std::sync::Arc;
 
-use axum::Extension;
 use axum::extract::State;
-use holdfast_shard_api::api::StaffRouter;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 
@@ -21,17 +19,12 @@ pub type Routes = OpenApiRouter<Arc<ApiState>>;
 /// Extracts the state that all handlers share.
 pub type SharedState = State<Arc<ApiState>>;
 
-/// Extracts the router for agents, records and configuration. The listeners do not provide it.
-#[deprecated(note = "bypasses the access policy; use a permit from the `policy` module")]
-pub type StaffBackend = Extension<Arc<dyn StaffRouter>>;
-
 /// Raw bytes.
 #[derive(ToSchema)]
 #[schema(value_type = String, format = Binary)]
 pub struct Binary(pub Vec<u8>);
 
 /// Builds [`Routes`] from the names of handlers.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! handler_routes {
     ($($handler:ident),+ $(,)?) => {
@@ -41,5 +34,4 @@ macro_rules! handler_routes {
         }))+
     };
 }
-#[doc(hidden)]
 pub use handler_routes as handlers;

@@ -79,7 +79,6 @@ pub struct ApiState {
     /// The active standard responses.
     pub responses: Latest,
     /// The knowledge articles. Set only on a node, not on an edge.
-    #[doc(hidden)]
     pub knowledge: OnceLock<Arc<Knowledge>>,
     pub(super) assist_limit: AssistLimit,
     /// This node's CometD clients.
@@ -105,7 +104,6 @@ pub struct ApiState {
     pub(super) boards: Boards,
     pub(super) directory: Directory,
     /// The optional decision log, which records the actions that a restore must not undo. Set only on a node.
-    #[doc(hidden)]
     pub decisions: OnceLock<DecisionLog>,
     /// A cache of the legal holds that earlier requests have read from the store.
     pub(super) holds: HoldCache,

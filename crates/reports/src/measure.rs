@@ -28,15 +28,6 @@ macro_rules! measures {
             /// All measures, in order.
             pub const ALL: &'static [Self] = &[$(Self::$variant),+];
 
-            /// The measure with this stored number; `None` for one of a newer release.
-            #[must_use]
-            pub const fn from_number(number: u16) -> Option<Self> {
-                match number {
-                    $($number => Some(Self::$variant),)+
-                    _ => None,
-                }
-            }
-
             /// Its name in exports.
             #[must_use]
             pub const fn name(self) -> &'static str {

@@ -16,9 +16,7 @@
 //! | Hashes of removed text, and of signed claims | `fingerprints.rs` and `claims.rs` in `history/` |
 
 pub mod api;
-#[doc(hidden)]
 pub mod config;
-#[doc(hidden)]
 pub mod history;
 pub mod wire;
 
@@ -37,4 +35,4 @@ pub use history::records::{FIRST_RECORD, next_month as next_record_month};
 pub use history::records::{index_names, matches as record_matches, month as record_month};
 pub use history::redaction::unlist_redacted;
 pub use history::threads::{following as thread_following, successor as thread_successor};
-pub use history::workbins::{Hint as ListHint, rows as dated_workbin_rows, undated_rows as workbin_rows};
+pub use history::workbins::{Hint as ListHint, rows as dated_workbin_rows};

@@ -20,7 +20,6 @@ mod status;
 mod text;
 
 pub use account::{Account, ReceiptIds};
-#[doc(hidden)]
 pub use bind::fuzzed;
 pub use bind::{Bind, Listener, Settings, Timing};
 pub use inbox::{Change, Host, Inbox, StoredRow};

@@ -2,7 +2,6 @@
 //! text, userdata or a token.
 
 pub mod fields;
-mod targets;
 mod traces;
 
 use std::io::IsTerminal as _;
@@ -32,7 +31,7 @@ const QUIET: &str = "hyper=warn,h2=warn,rustls=warn,opentelemetry=warn,reqwest=w
 pub fn start(settings: &Settings) -> Result<Traces, TraceError> {
     let filter = log_filter(&settings.log.level);
     let lines = tracing_subscriber::fmt::layer()
-        .with_writer(targets::Released(std::io::stderr))
+        .with_writer(std::io::stderr)
         .with_ansi(std::io::stderr().is_terminal());
     let lines = match settings.log.format {
         LogFormat::Json => lines.json().flatten_event(true).with_span_list(false).boxed(),
@@ -49,7 +48,7 @@ pub fn start(settings: &Settings) -> Result<Traces, TraceError> {
 /// their maximum level to `tracing`. Otherwise `tracing` would run the filter for every `trace!` call in
 /// every library, instead of skipping those calls.
 fn log_filter<S>(level: &str) -> impl Filter<S> + use<S> {
-    let filter = EnvFilter::new(format!("{QUIET},{}", targets::expand(level)));
+    let filter = EnvFilter::new(format!("{QUIET},{}", level.replace("holdfast::shard", "holdfast_shard")));
     filter.and(filter_fn(is_safe_to_log).with_max_level_hint(LevelFilter::TRACE))
 }
 
@@ -97,12 +96,12 @@ mod tests {
     }
 
     #[test]
-    fn an_old_log_target_selects_a_module_that_moved_to_another_crate() {
+    fn the_documented_filter_selects_the_shard_crate() {
         assert!(
             std::any::type_name::<holdfast_core::shard::fence::CheckPace>().starts_with("holdfast_shard::")
         );
         let lines = tracing_subscriber::fmt::layer().with_writer(std::io::sink);
-        let lines = lines.with_filter(log_filter("info,holdfast::shard=debug,holdfast::edge=debug"));
+        let lines = lines.with_filter(log_filter("info,holdfast::shard=debug,holdfast_api=debug"));
         tracing::subscriber::with_default(Registry::default().with(lines), || {
             assert!(tracing::enabled!(target: "holdfast_shard::membership", Level::DEBUG));
             assert!(tracing::enabled!(target: "holdfast_api::live", Level::DEBUG));

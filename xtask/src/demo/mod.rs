@@ -114,7 +114,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let mut node = Command::new(binary);
     // The mocks' credentials are public. Suppress the resulting warnings, so that the URLs are easy to
     // find in the output.
-    let level = if args.flows { "warn" } else { "warn,holdfast_core::shard::config::versions=error" };
+    let level = if args.flows { "warn" } else { "warn,holdfast_shard_api::config::versions=error" };
     node.args(["serve", "--log-format", "text", "--log-level", level, "--data"]);
     node.arg(&data);
     if args.channels {

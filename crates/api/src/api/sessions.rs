@@ -84,7 +84,7 @@ async fn create(
         has_excerpt: false,
     };
     let act = Act::Create { birth: Box::new(init), customer: Some(customer), text: body.text }.normalized();
-    let who = Principal { by, roles: Vec::new(), units: Vec::new() };
+    let who = Principal { by, roles: Vec::new(), units: Vec::new(), is_in_background: false };
     let receipt = match claims {
         Some(claims) => {
             Box::pin(begin_with_claims(&shared, &who, session, (id, legacy_id), act, claims)).await?
@@ -220,7 +220,7 @@ async fn join(
         holder: Some(holder),
     };
     // The customer has no party yet, so the system acts on the strength of the invitation.
-    let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+    let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
     // `after` 0 finds the first use of the invitation, however many events followed it.
     let ask = ActRequest { by: Actor::System, id, after: Some(Seq(0)), act };
     let receipt = shared.sessions().ask(who, session, ask).await?;
@@ -237,7 +237,7 @@ async fn joined_async(shared: &ApiState, session: SessionId, party: PartyId) -> 
     if !center.services.values().any(|service| stays_open(&center, service)) {
         return Ok(false);
     }
-    let who = Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new() };
+    let who = Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new(), is_in_background: false };
     Ok(is_async(shared, &shared.sessions().summary(who, session).await?.head.service))
 }
 
@@ -259,7 +259,7 @@ async fn has_nick(
     party: PartyId,
     nick: &str,
 ) -> Result<bool, Problem> {
-    let who = Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new() };
+    let who = Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new(), is_in_background: false };
     let parties = shared.sessions().summary(who, session).await?.parties;
     Ok(parties.iter().find(|known| known.id == party).is_none_or(|known| known.nick == line(nick)))
 }

@@ -48,7 +48,7 @@ impl Customer {
     /// The customer's identity for the router.
     #[must_use]
     pub const fn who(&self) -> Principal {
-        Principal { by: Actor::Party(self.party), roles: Vec::new(), units: Vec::new() }
+        Principal { by: Actor::Party(self.party), roles: Vec::new(), units: Vec::new(), is_in_background: false }
     }
 
     /// The customer's identity for subscribing to the session's events. The query parameter `background=true`
@@ -253,13 +253,6 @@ impl Renewal {
 }
 
 impl Staff {
-    /// Whether the caller has this role. The admin role does not imply the supervisor role.
-    #[must_use]
-    #[deprecated(note = "use `policy::Rights`")]
-    pub fn is(&self, role: StaffRole) -> bool {
-        self.who.roles.contains(&role)
-    }
-
     /// The account or API key.
     #[must_use]
     pub const fn actor(&self) -> &Actor {

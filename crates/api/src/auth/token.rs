@@ -275,7 +275,6 @@ fn derive_with(staff: &hmac::Key, purpose: &str, parts: &[&str]) -> u128 {
 }
 
 /// A new secret from the system's random number generator.
-#[doc(hidden)]
 pub fn random_secret() -> [u8; 32] {
     let mut secret = [0; 32];
     rand::fill(&mut secret).expect("a system without random numbers cannot run TLS or tokens");

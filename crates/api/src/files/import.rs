@@ -165,5 +165,5 @@ fn extension(mime: &str) -> &str {
 }
 
 const fn principal(by: Actor) -> Principal {
-    Principal { by, roles: Vec::new(), units: Vec::new() }
+    Principal { by, roles: Vec::new(), units: Vec::new(), is_in_background: false }
 }

@@ -17,7 +17,6 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-#[doc(hidden)]
 pub use serve::repeat_removal;
 pub(crate) use serve::text_for_staff;
 pub use serve::{Link, download, link, remove};

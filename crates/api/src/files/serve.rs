@@ -322,7 +322,6 @@ pub async fn remove(
 
 /// Repeats a file deletion in a forward, or from the decision log after a restore. The restored conversation
 /// may lack the file, or have a different file at `seq`.
-#[doc(hidden)]
 pub async fn repeat_removal(
     shared: &ApiState,
     who: Principal,

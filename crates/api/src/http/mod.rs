@@ -3,7 +3,6 @@
 
 pub mod address;
 pub mod body;
-#[doc(hidden)]
 pub mod boxed;
 pub mod buffer;
 pub mod download;
@@ -11,7 +10,6 @@ pub mod forward;
 pub mod ids;
 pub mod json_limits;
 pub mod layers;
-#[doc(hidden)]
 pub mod limiter;
 pub mod meter;
 pub mod params;

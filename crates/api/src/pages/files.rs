@@ -1,6 +1,5 @@
 //! The embedded files of `web/dist`, with their URLs, compressed copies and entity tags.
 
-use std::fmt::Write as _;
 use std::io::Write as _;
 use std::sync::{LazyLock, OnceLock};
 
@@ -34,12 +33,7 @@ static FILES: LazyLock<Vec<File>> = LazyLock::new(|| Dist::iter().filter_map(|pa
 fn read(path: &str) -> Option<File> {
     let found = Dist::get(path)?;
     let hash = found.metadata.sha256_hash();
-    let mut tag = String::with_capacity(34);
-    tag.push('"');
-    for byte in &hash[..16] {
-        write!(tag, "{byte:02x}").ok()?;
-    }
-    tag.push('"');
+    let tag = format!("\"{}\"", hex::encode(&hash[..16]));
     Some(File {
         path: path.to_owned(),
         kind: kind(path),

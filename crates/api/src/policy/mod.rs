@@ -13,7 +13,6 @@ mod backlog;
 mod blocks;
 mod boards;
 mod caller;
-#[doc(hidden)]
 pub mod contact_log;
 pub(crate) mod contacts;
 mod conversation;
@@ -42,7 +41,6 @@ pub mod through;
 
 pub(crate) use articles::ArticleEditor;
 pub(crate) use boards::{Boards, board_frame, team_board_changed};
-#[doc(hidden)]
 pub use caller::permits;
 pub(crate) use caller::{AdminAccess, Backend, Caller};
 pub(crate) use conversation::{Conversation, Read, Redactable, admit_reader};

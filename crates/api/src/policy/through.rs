@@ -52,18 +52,6 @@ pub fn through_session(params: &Params) -> Result<Option<SessionId>, Problem> {
     params.text("through").map(|text| SessionId::parse(text).ok_or_else(invalid)).transpose()
 }
 
-/// The access that `through=SESSION` grants, or `None` without that parameter. `_filter` does not affect the
-/// result.
-pub async fn requested_access(
-    shared: &ApiState,
-    router: &dyn StaffRouter,
-    caller: &Staff,
-    params: &Params,
-    _filter: Option<(&str, &Given)>,
-) -> Result<Option<RelatedAccess>, Problem> {
-    access_through(shared, router, caller, through_session(params)?).await
-}
-
 pub(super) async fn access_through(
     shared: &ApiState,
     router: &dyn StaffRouter,
@@ -92,7 +80,7 @@ pub(super) async fn access_through(
 /// An identity that has no role. It belongs to every unit whose contact history the caller may read.
 fn history_reader(center: &Center, caller: &Staff) -> Principal {
     let units = readable_units(center, &caller.who.units);
-    Principal { by: Actor::Integration("through".into()), roles: Vec::new(), units }
+    Principal { by: Actor::Integration("through".into()), roles: Vec::new(), units, is_in_background: false }
 }
 
 /// Returns a conversation's summary. Fails unless the caller may pass that conversation as `through`.
@@ -138,17 +126,6 @@ async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> 
 
 /// Returns a record that the caller reads as part of a customer's history, together with the identity that
 /// may read the record. `None` means that the caller's own rights apply.
-pub async fn related_record(
-    shared: &ApiState,
-    router: &dyn StaffRouter,
-    caller: &Staff,
-    params: &Params,
-    session: SessionId,
-) -> Result<Option<(Head, Principal)>, Problem> {
-    let related = related_summary(shared, router, caller, through_session(params)?, session).await?;
-    Ok(related.map(|(summary, who)| (summary.head, who)))
-}
-
 pub(super) async fn related_summary(
     shared: &ApiState,
     router: &dyn StaffRouter,

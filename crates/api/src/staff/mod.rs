@@ -30,7 +30,6 @@ use super::ApiState;
 use super::http::layers::Surface;
 use super::resource::Routes;
 use crate::policy::{Permission, Rights};
-#[doc(hidden)]
 pub use sessions::redact::repeat_redaction;
 
 /// The routes of the staff API.

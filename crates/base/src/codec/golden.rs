@@ -7,19 +7,14 @@ use super::{Decoded, Kinds};
 
 /// Formats bytes as in a golden line.
 pub fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(bytes)
 }
 
 /// Reads a golden file, relative to the repository. Each line is a name, a space and hexadecimal bytes.
 pub fn golden(file: &str) -> BTreeMap<String, Vec<u8>> {
     let text =
         std::fs::read_to_string(format!("{}/../../{file}", env!("CARGO_MANIFEST_DIR"))).unwrap_or_default();
-    let unhex = |hex: &str| -> Vec<u8> {
-        (0..hex.len())
-            .step_by(2)
-            .map(|at| u8::from_str_radix(&hex[at..at + 2], 16).expect("hexadecimal"))
-            .collect()
-    };
+    let unhex = |text: &str| hex::decode(text).expect("hexadecimal");
     let lines = text.lines().filter_map(|line| line.split_once(' '));
     lines.map(|(name, hex)| (name.to_owned(), unhex(hex))).collect()
 }

@@ -15,7 +15,6 @@ pub(super) const TEXT_BYTES_MAX: usize = 256;
 static INTERNER: Interner = Interner::new();
 
 /// Returns a static copy of `text`, or `fallback` if that would exceed a limit.
-#[doc(hidden)]
 pub fn intern(text: &str, fallback: &'static str) -> &'static str {
     INTERNER.intern(text).unwrap_or(fallback)
 }

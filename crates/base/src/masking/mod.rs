@@ -138,7 +138,6 @@ struct Hit {
 
 /// Decodes percent encoding and backslash escapes. Yields each decoded character with its byte range in
 /// `text`.
-#[doc(hidden)]
 pub fn decoded_characters(text: &str) -> impl Iterator<Item = (Range<usize>, char)> {
     Reading::Decoded.characters(text)
 }
@@ -188,7 +187,6 @@ impl Masks {
     }
 
     /// Whether `self` and `other` have the same rules, and therefore mask any text identically.
-    #[doc(hidden)]
     pub fn is_same(&self, other: &Self) -> bool {
         let is_same = |(a, b): (&Named, &Named)| match (&a.rule, &b.rule) {
             (Rule::Custom(a), Rule::Custom(b)) => a == b,

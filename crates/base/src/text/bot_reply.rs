@@ -35,14 +35,12 @@ static ANY_EVASION: LazyLock<Regex> = LazyLock::new(|| any_of(EVASIONS));
 static ANY_CHECK: LazyLock<Regex> = LazyLock::new(|| any_of(CHECKS));
 
 /// Whether a message asks for a particular value, such as "Which city?", unlike a fallback.
-#[doc(hidden)]
 pub fn is_prompt(text: &str) -> bool {
     has_question_mark(text) && !ANY_EVASION.is_match(&padded(text))
 }
 
 /// What a message does. A message of several sentences has the highest of their values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[doc(hidden)]
 pub enum BotReply {
     /// A greeting, a courtesy, or a question such as "Anything else?".
     Filler,
@@ -55,7 +53,6 @@ pub enum BotReply {
 
 impl BotReply {
     /// `names` are those of the participants. `has_choices` says whether the message has buttons or a form.
-    #[doc(hidden)]
     pub fn of(text: &str, has_choices: bool, names: &[&str]) -> Self {
         let key = padded(text);
         if ANY_EVASION.is_match(&key) || has_choices && !ANY_CHECK.is_match(&key) {

@@ -94,19 +94,16 @@ pub fn is_promise(text: &str) -> bool {
 }
 
 /// Whether an agent's message promises a later reply, as in "I'll get back to you."
-#[doc(hidden)]
 pub fn promises_later_reply(text: &str) -> bool {
     ANY_LATER_REPLY.is_match(&padded(text))
 }
 
 /// Whether a flow's text says that staff will contact the customer, as in "We will call you."
-#[doc(hidden)]
 pub fn promises_contact(text: &str) -> bool {
     !super::courtesy::has_question_mark(text) && ANY_CONTACT_PROMISE.is_match(&padded(text))
 }
 
 /// Whether a customer's goodbye expresses satisfaction, unlike "OK", "Bye" or "No, thanks".
-#[doc(hidden)]
 pub fn is_thanks(text: &str) -> bool {
     let key = padded(text);
     (text.contains('👍') || ANY_THANKS.is_match(&key)) && !ANY_REFUSAL.is_match(&key)

@@ -91,7 +91,6 @@ static LOCALES: [Locale; 12] = [
 ];
 
 /// For example `Tuesday, December 29 at 9:00 AM (CET)`. It avoids "tomorrow", because messages are read later.
-#[doc(hidden)]
 pub fn describe(at: &Zoned, language: &str) -> String {
     let general = language.split(['-', '_']).next().unwrap_or_default();
     let locale = LOCALES.iter().find(|it| it.language.eq_ignore_ascii_case(general)).unwrap_or(&LOCALES[0]);

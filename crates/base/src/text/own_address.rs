@@ -56,9 +56,7 @@ static NEUTRAL: LazyLock<Vocabulary> =
     LazyLock::new(|| vocabulary(&[OWN_ADDRESSES, CORRECTIONS, FILLERS, COURTESIES].join(",")));
 
 /// The only address in a message, and the text on both sides of it.
-#[doc(hidden)]
 pub struct Mention<'a> {
-    #[doc(hidden)]
     pub address: String,
     before: &'a str,
     after: &'a str,
@@ -66,7 +64,6 @@ pub struct Mention<'a> {
 
 impl<'a> Mention<'a> {
     /// Finds the email address in a message.
-    #[doc(hidden)]
     pub fn find(text: &'a str) -> Option<Self> {
         if text.len() > BYTES_MAX {
             return None;
@@ -79,13 +76,11 @@ impl<'a> Mention<'a> {
     }
 
     /// Whether the message says nothing else, as in `It is cora@example.com`.
-    #[doc(hidden)]
     pub fn is_alone(&self) -> bool {
         is_neutral(self.before) && is_neutral(self.after)
     }
 
     /// Whether the address is alone, or directly follows words such as `my email is`.
-    #[doc(hidden)]
     pub fn is_own(&self) -> bool {
         let before = format!(" {} ", search_key(self.before));
         let mut gaps = OWN_KEYS.iter().filter_map(|key| before.rsplit_once(key.as_str()));
@@ -115,7 +110,6 @@ impl<'a> Mention<'a> {
 }
 
 /// What a message says about the saved address.
-#[doc(hidden)]
 pub enum Correction {
     Clear(String),
     Unclear,
@@ -123,7 +117,6 @@ pub enum Correction {
 
 impl Correction {
     /// Finds a correction of the `saved` address in a message.
-    #[doc(hidden)]
     pub fn find(text: &str, saved: &str) -> Option<Self> {
         if text.len() > BYTES_MAX {
             return None;

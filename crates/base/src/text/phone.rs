@@ -51,7 +51,6 @@ pub fn without_country_code(number: &str) -> Option<&str> {
 }
 
 /// The ways to write an E.164 number without its country code: bare, and as it is dialed within its country.
-#[doc(hidden)]
 pub fn national_forms(number: &str) -> Vec<String> {
     let Some(parsed) = parse(number) else { return Vec::new() };
     let bare = number.strip_prefix(&format!("+{}", parsed.country_code)).map(str::to_owned);

@@ -13,7 +13,6 @@ const LINE_BYTES: usize = 100;
 static SIGN_OFF_KEYS: LazyLock<Vocabulary> = LazyLock::new(|| vocabulary(SIGN_OFFS));
 
 /// The text without a salutation and a sign-off. Something always remains of a text that is not blank.
-#[doc(hidden)]
 pub fn strip(text: &str) -> &str {
     let text = match text.trim().split_once('\n') {
         Some((first, rest)) if is_salutation(first.trim()) => rest.trim_start(),

@@ -29,7 +29,6 @@ const TEXT_BYTES_MAX: usize = 1024;
 const NAME_WORDS_MAX: usize = 3;
 
 /// The topic of a text whose words are unknown. No text counts as restating this topic.
-#[doc(hidden)]
 pub const UNKNOWN: u128 = u128::MAX;
 
 static FILLER_KEYS: LazyLock<HashSet<String>> =
@@ -77,13 +76,11 @@ fn stem(word: &str) -> u128 {
 }
 
 /// A Bloom filter of the significant words. It is 0 for a vague opener, a bare number or an address.
-#[doc(hidden)]
 pub fn of(text: &str) -> u128 {
     if text.len() > TEXT_BYTES_MAX { UNKNOWN } else { read(text).0 }
 }
 
 /// The results of [`of`] and [`is_detail`], from one pass over the text.
-#[doc(hidden)]
 pub fn read(text: &str) -> (u128, bool) {
     let (mut stems, mut endings, mut all) = (0, 0, 0);
     for word in words(&key(text)) {
@@ -103,13 +100,11 @@ pub fn read(text: &str) -> (u128, bool) {
 }
 
 /// Whether `later` has every significant word of `earlier`.
-#[doc(hidden)]
 pub const fn restates(later: u128, earlier: u128) -> bool {
     later == earlier && later != UNKNOWN || earlier & !later == 0 && later.count_ones() <= BITS_MAX
 }
 
 /// Whether a reply states a figure or a link, or has a significant word of the `request`.
-#[doc(hidden)]
 pub fn addresses(reply: &str, request: u128) -> bool {
     let is_shared = |word: &str| stem(word) & !request == 0;
     reply.len() > TEXT_BYTES_MAX
@@ -119,7 +114,6 @@ pub fn addresses(reply: &str, request: u128) -> bool {
 }
 
 /// Whether a text could be the value of a field: a name, or one word with any numbers.
-#[doc(hidden)]
 pub fn is_detail(text: &str) -> bool {
     read(text).1
 }

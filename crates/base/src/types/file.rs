@@ -38,9 +38,7 @@ impl FileId {
             return None;
         }
         let mut sha256 = [0; 32];
-        for (at, byte) in sha256.iter_mut().enumerate() {
-            *byte = u8::from_str_radix(&hash[2 * at..2 * at + 2], 16).ok()?;
-        }
+        hex::decode_to_slice(hash, &mut sha256).ok()?;
         let scanned = match scanned {
             "scanned" => true,
             "unscanned" => false,
@@ -52,10 +50,7 @@ impl FileId {
 
 impl fmt::Display for FileId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{PREFIX}{:032x}-", self.key)?;
-        for byte in self.sha256 {
-            write!(f, "{byte:02x}")?;
-        }
+        write!(f, "{PREFIX}{:032x}-{}", self.key, hex::encode(self.sha256))?;
         f.write_str(if self.scanned { "-scanned" } else { "-unscanned" })
     }
 }

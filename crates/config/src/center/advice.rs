@@ -18,7 +18,6 @@ const SHARED_KEY: &str =
 
 impl Problem {
     /// Whether it only suggests an optional system. Editors show it, but it is no fault of a running node.
-    #[doc(hidden)]
     pub fn is_suggestion(&self) -> bool {
         self.message == NO_MAIL || self.message == SHARED_KEY
     }

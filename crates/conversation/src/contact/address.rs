@@ -89,7 +89,6 @@ impl ChannelAddress {
     }
 
     /// The shared address, if this is the thread of a single email.
-    #[doc(hidden)]
     pub fn shared_sender(address: &str) -> Option<&str> {
         split_service(split_verified(address).0)
             .filter(|(name, _)| name.starts_with(SINGLE))

@@ -23,7 +23,6 @@ pub struct AttributeSource {
 
 impl Profile {
     /// Records that these attributes were set through a conversation. `before` is the profile without them.
-    #[doc(hidden)]
     pub fn attribute_to(&mut self, conversation: SessionId, set: &BTreeMap<String, String>, before: &Self) {
         for (key, value) in set {
             let earlier = before.attribute_sources.iter().find(|source| source.key == *key);
@@ -67,7 +66,6 @@ impl Profile {
 
 impl Contact {
     /// Removes the copies that make a member's attributes win while it is merged.
-    #[doc(hidden)]
     pub fn forget_choices(&mut self, taken: &BTreeMap<String, String>) {
         for member in self.profiles_mut().iter_mut().flat_map(|profile| &mut profile.members) {
             member.values.retain(|key, value| taken.get(key) != Some(value));

@@ -38,7 +38,6 @@ enum Evidence {
 
 /// Who states the identifiers of a request.
 #[derive(Clone, Copy, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum StatedBy {
     Conversation,
     /// Staff, an integration or an import.
@@ -80,7 +79,6 @@ impl Identifier {
     }
 
     /// Whether this is an unverified number that many people might type.
-    #[doc(hidden)]
     pub fn is_guessable(&self) -> bool {
         !self.verified && matches!(self.shape(), Some(Shape::Pattern | Shape::Short))
     }
@@ -91,7 +89,6 @@ impl Identifier {
 }
 
 /// Whether a contact, which is one of the `candidates`, probably shares a number with a request only by chance.
-#[doc(hidden)]
 pub fn is_stranger(contact: &Contact, candidates: &[&Contact], request: &Supplied, by: StatedBy) -> bool {
     let is_chance = |(number, shape): (&Identifier, Shape)| {
         let address = compare_addresses(contact, number, request);

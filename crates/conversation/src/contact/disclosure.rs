@@ -33,7 +33,6 @@ pub struct TagSource {
 
 impl TagSource {
     /// A tag that was set in a conversation.
-    #[doc(hidden)]
     pub fn of_visit(tag: &str, visit: &Visit) -> Self {
         let conversation = Some(visit.session);
         let proof = visit.supplied.proofs().next().cloned();
@@ -41,7 +40,6 @@ impl TagSource {
     }
 
     /// A tag that was set outside any conversation; see [`Contact::doubt`].
-    #[doc(hidden)]
     pub fn of_contact(tag: &str, doubt: Option<SessionId>) -> Self {
         Self { tag: tag.to_owned(), conversation: None, verified: doubt.is_none(), proof: None, doubt }
     }
@@ -67,7 +65,6 @@ impl Profile {
     }
 
     /// Whether one of these identifiers is proven and opens the profile, which has no other verified subject.
-    #[doc(hidden)]
     pub fn admits(&self, identifiers: &[Identifier]) -> bool {
         let proofs = || identifiers.iter().filter(|identifier| identifier.verified);
         let is_other_subject = |proof: &Identifier| {
@@ -116,7 +113,6 @@ impl Profile {
 }
 
 /// The only candidate that one of the proven identifiers opens.
-#[doc(hidden)]
 pub fn opened<'a>(identifiers: &[Identifier], candidates: &'a [Contact]) -> Option<Match<'a>> {
     let mut found = candidates.iter().filter_map(|contact| {
         let profile = contact.profiles().iter().find(|profile| profile.admits(identifiers))?;
@@ -127,7 +123,6 @@ pub fn opened<'a>(identifiers: &[Identifier], candidates: &'a [Contact]) -> Opti
 
 impl Contact {
     /// The tags that a conversation's flow may see, sorted.
-    #[doc(hidden)]
     pub fn tags_for(&self, visit: &Visit) -> Vec<String> {
         let sources: Vec<TagSource> = self.profiles().iter().flat_map(Profile::all_tag_sources).collect();
         let mut tags = self.tags();
@@ -136,14 +131,12 @@ impl Contact {
     }
 
     /// Whether some customer gets a verified link to it.
-    #[doc(hidden)]
     pub fn has_verified_identifier(&self) -> bool {
         self.held().any(|held| held.verified)
     }
 
     /// The first unverified conversation that shares only typed identifiers with the contact. Either customer
     /// may have typed the other's address, so staff who tag the contact may mean either.
-    #[doc(hidden)]
     pub fn doubt(&self, visits: &[Visit]) -> Option<SessionId> {
         let is_certain = |one: &Identifier| self.profiles().iter().any(|profile| profile.is_opened_by(one));
         let is_doubtful = |visit: &&Visit| {
@@ -155,14 +148,12 @@ impl Contact {
     }
 
     /// Whether a tag is withheld because of this conversation.
-    #[doc(hidden)]
     pub fn doubts(&self, session: SessionId) -> bool {
         let mut sources = self.profiles().iter().flat_map(|profile| &profile.tag_sources);
         sources.any(|source| source.doubt == Some(session))
     }
 
     /// Releases the tags that were withheld because of a conversation that staff have confirmed.
-    #[doc(hidden)]
     pub fn confirm_tags(&mut self, session: SessionId, next_doubt: Option<SessionId>) {
         for source in self.profiles_mut().iter_mut().flat_map(|profile| &mut profile.tag_sources) {
             if source.doubt == Some(session) {
@@ -173,7 +164,6 @@ impl Contact {
     }
 
     /// Adds a tag to one profile, unless the contact has no room for it.
-    #[doc(hidden)]
     pub fn add_tag(&mut self, profile: ContactId, source: TagSource) {
         let held = self.tags();
         if held.contains(&source.tag) || held.len() < limits::TAGS {
@@ -182,7 +172,6 @@ impl Contact {
     }
 
     /// Applies the change of a flow, which removes only what it may see.
-    #[doc(hidden)]
     pub fn change_tags_for(&mut self, profile: ContactId, visit: &Visit, change: &ContactTags) {
         let before = self.tags();
         for profile in self.profiles_mut() {

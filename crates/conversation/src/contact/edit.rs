@@ -21,7 +21,6 @@ pub fn apply(contact: &Contact, version: u64, edit: &Edit) -> Result<Contact, Co
 }
 
 /// Like [`apply`], but one profile gets the attributes and identifiers, and takes them along in a split.
-#[doc(hidden)]
 pub fn apply_to(
     contact: &Contact,
     target: ContactId,

@@ -164,7 +164,6 @@ impl Link {
     }
 
     /// The link to store instead of `stored`.
-    #[doc(hidden)]
     pub fn imported(&self, stored: Option<&Self>, decided: u128) -> Self {
         let stamp = stored.map_or(0, |stored| stored.stamp);
         Self { decided, stamp, requests: vec![mark(self.stamp)], ..self.clone() }

@@ -25,7 +25,6 @@ impl Contact {
 
     /// The `visits` that joined through the identifier that `typist` added, or through each other. Those that
     /// depend on another come first, so that an interrupted move finds the rest again.
-    #[doc(hidden)]
     pub fn joiners(&self, mistyped: &Identifier, typist: &Visit, visits: &[Visit]) -> Vec<SessionId> {
         // The contact belongs to the identifier's owner, so the typist's conversation is the one that leaves.
         if !typist.verified && self.profiles().iter().any(|profile| profile.is_origin(mistyped)) {

@@ -24,7 +24,6 @@ pub fn select<'a>(identifiers: &[Identifier], candidates: &'a [Contact]) -> Opti
 
 /// Like [`select`]. If several contacts hold the deciding identifier, those of these units go first, so that a
 /// duplicate in another unit does not take over a customer.
-#[doc(hidden)]
 pub fn select_in<'a>(
     units: &[String],
     identifiers: &[Identifier],
@@ -61,7 +60,6 @@ pub fn select_in<'a>(
 
 /// The identifiers in the order of matching. A typed customer number such as `forgot` or `123` may be
 /// anyone's answer, so it goes last unless staff entered it in one of the candidates.
-#[doc(hidden)]
 pub fn ranked(identifiers: &[Identifier], candidates: &[Contact]) -> Vec<Identifier> {
     let is_doubtful = |one: &Identifier| {
         let mut confirmed = candidates.iter().flat_map(Contact::confirmed_identifiers);

@@ -40,7 +40,6 @@ pub fn merge(
 }
 
 /// Those of these profiles whose `merged_with` is outdated, with its current value.
-#[doc(hidden)]
 pub fn with_new_hints(profiles: &BTreeMap<ContactId, Profile>) -> Vec<Profile> {
     let parent = |id: &ContactId| {
         let named = profiles.get(&profiles.get(id)?.merged_into?)?;

@@ -21,7 +21,6 @@
 mod address;
 pub mod attribute_sources;
 mod block;
-#[doc(hidden)]
 pub mod coincidence;
 pub mod disclosure;
 pub mod edit;
@@ -47,7 +46,6 @@ mod survival;
 mod tests;
 mod validate;
 mod view;
-#[doc(hidden)]
 pub mod withdrawal;
 
 pub use address::ChannelAddress;
@@ -62,7 +60,6 @@ pub use request::{
     Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactTags,
     Conversation, Edit, Identification, Identify, NewItem, Outcome, Written,
 };
-#[doc(hidden)]
 pub use search::Probe;
 pub use search::{KeyKind, SearchKey, SearchTerm};
 pub use view::Contact;

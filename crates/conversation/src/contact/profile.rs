@@ -223,7 +223,6 @@ impl Profile {
     }
 
     /// Like [`Self::add_history`], for a unit that may only read the contact.
-    #[doc(hidden)]
     pub fn add_year(&mut self, at: Time) {
         let year = Year::of(at);
         if !self.years.contains(&year) {
@@ -301,7 +300,6 @@ impl Link {
     }
 
     /// Its conversation, with the values that it had when it was linked, if those are known.
-    #[doc(hidden)]
     pub fn visit(&self, conversation: &Conversation) -> Visit {
         let supplied = self.supplied.clone().unwrap_or_else(|| Supplied::by(conversation));
         Visit { session: conversation.session, verified: self.verified, supplied }

@@ -61,7 +61,6 @@ impl Supplied {
     }
 
     /// These identifiers, without a name.
-    #[doc(hidden)]
     pub fn unnamed(identifiers: &[Identifier]) -> Self {
         Self { identifiers: identifiers.to_vec(), name: None }
     }
@@ -86,7 +85,6 @@ impl Supplied {
     }
 
     /// These values, except for the `removed` ones.
-    #[doc(hidden)]
     pub fn without(mut self, removed: &Self) -> Self {
         self.identifiers.retain(|own| !removed.has(&Value::Identifier(own.clone())));
         self.name.take_if(|own| removed.has(&Value::Name(own.clone())));
@@ -186,7 +184,6 @@ impl Profile {
     }
 
     /// Records what the requests of the stored profile show, because later requests displace them.
-    #[doc(hidden)]
     pub fn adopt_sources(&mut self, stored: &Self) {
         for held in stored.identifiers.iter().filter(|held| stored.is_entered(held)) {
             let value = Value::Identifier(held.clone());
@@ -197,7 +194,6 @@ impl Profile {
     }
 
     /// Drops the sources of values that the profile no longer holds.
-    #[doc(hidden)]
     pub fn prune_sources(&mut self) {
         let held = self.values();
         self.sources.retain(|source| held.iter().any(|value| value.is_same(&source.value)));
@@ -209,7 +205,6 @@ impl Contact {
     /// The typed identifiers that a linked conversation adds to those that are `known` from it. If the contact
     /// has only other values of that kind from elsewhere, the link may be wrong, and adding the identifier would
     /// lead its owner's later conversations here too.
-    #[doc(hidden)]
     pub fn late_identifiers(&self, conversation: &Conversation, known: &Supplied) -> Vec<Identifier> {
         if !self.is_visible_in(std::slice::from_ref(&conversation.unit)) {
             return Vec::new();
@@ -257,7 +252,6 @@ impl Contact {
     }
 
     /// Records that staff or an import entered these identifiers, so that no conversation takes them along.
-    #[doc(hidden)]
     pub fn enter(&mut self, identifiers: &[Identifier]) {
         for profile in self.profiles_mut() {
             for held in profile.identifiers.clone() {
@@ -269,7 +263,6 @@ impl Contact {
     }
 
     /// Records the sources after a request that is no conversation has selected the contact, which was `before`.
-    #[doc(hidden)]
     pub fn record_lookup(&mut self, before: Option<&Self>, identifiers: &[Identifier]) {
         let known = before.map(Self::profiles).unwrap_or_default();
         let is_new = |one: &Identifier| before.is_none_or(|old| !old.held().any(|held| held.is_same(one)));

@@ -21,7 +21,6 @@ pub struct Replaced {
 
 impl Supplied {
     /// The typed identifiers for which `current` has a new typed value of the same kind.
-    #[doc(hidden)]
     pub fn replaced_by(&self, current: &Self) -> Self {
         let new = current.clone().without(self).identifiers;
         let mut identifiers = self.clone().without(current).identifiers;
@@ -33,7 +32,6 @@ impl Supplied {
 
 impl Profile {
     /// Records a conversation's replaced identifiers, as far as there is room.
-    #[doc(hidden)]
     pub fn add_replaced(&mut self, conversation: SessionId, identifiers: &[Identifier]) {
         for identifier in identifiers {
             let entry = Replaced { identifier: identifier.clone(), conversation, source: None };
@@ -44,7 +42,6 @@ impl Profile {
     }
 
     /// Records which identifiers of an unverified conversation its agent removed from the profile, which was `before`.
-    #[doc(hidden)]
     pub fn record_removals(&mut self, visit: &Visit, before: &Self) {
         for held in before.identifiers.iter().filter(|held| held.scope.is_empty()) {
             let value = Value::Identifier(held.clone());
@@ -93,7 +90,6 @@ impl Contact {
     }
 
     /// Whether one of its conversations replaced one of these identifiers.
-    #[doc(hidden)]
     pub fn has_replaced(&self, identifiers: &[Identifier]) -> bool {
         self.replaced().any(|it| identifiers.iter().any(|one| one.finds(&it.identifier)))
     }

@@ -84,7 +84,6 @@ pub struct Identification {
 impl Identification {
     /// Hides the previous conversation and the tags from those who read the conversation's events. Routing keeps
     /// the previous agent, and the flow keeps its view.
-    #[doc(hidden)]
     pub fn withhold(&mut self) {
         let tags = std::mem::take(&mut self.tags);
         if self.verified {

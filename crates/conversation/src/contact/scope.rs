@@ -18,7 +18,6 @@ pub fn readable_units(center: &Center, own: &[String]) -> Vec<String> {
 }
 
 /// Whether a unit sees the contact only because of its `reads`.
-#[doc(hidden)]
 pub fn is_read_only(center: &Center, unit: &str, contact: &Contact) -> bool {
     let own = [unit.to_owned()];
     !contact.is_visible_in(&own) && contact.is_visible_in(&readable_units(center, &own))
@@ -37,7 +36,6 @@ fn staff<'a>(center: &'a Center, author: &str) -> Option<(&'a [String], &'a [Sta
 
 /// Whether an author can read the conversations that they create, but can neither read nor change the contacts
 /// that their identifiers select.
-#[doc(hidden)]
 pub fn is_agent(center: &Center, author: &str) -> bool {
     staff(center, author).is_some_and(|(_, roles)| {
         roles.contains(&StaffRole::Agent) && !roles.contains(&StaffRole::Supervisor)
@@ -57,7 +55,6 @@ enum Author {
 }
 
 /// Where a request looks for its contact.
-#[doc(hidden)]
 pub struct Scope<'a> {
     /// The unit of the request, whose contacts win a tie.
     pub unit: &'a str,

@@ -95,17 +95,13 @@ impl SearchKey {
 
 /// A word, phrase or number that staff search for.
 pub struct SearchTerm {
-    #[doc(hidden)]
     pub typed: String,
     /// The identifiers that it may stand for.
-    #[doc(hidden)]
     pub identifiers: Vec<Identifier>,
-    #[doc(hidden)]
     pub probes: Vec<Probe>,
 }
 
 /// A text that is compared with the keys of one kind.
-#[doc(hidden)]
 pub struct Probe {
     pub kind: KeyKind,
     pub text: String,
@@ -140,7 +136,6 @@ impl SearchTerm {
     }
 
     /// A whole phone number without a country code, if `typed` can be one.
-    #[doc(hidden)]
     pub fn national_number(typed: &str) -> Option<Self> {
         let text = words(typed).concat();
         let digits = text.strip_prefix('0').unwrap_or(&text);
@@ -152,7 +147,6 @@ impl SearchTerm {
     }
 
     /// Whether a phone number of the contact matches.
-    #[doc(hidden)]
     pub fn matches_phone(&self, contact: &Contact) -> bool {
         let phones = contact.held().filter(|held| held.kind == IdentifierKind::Phone);
         phones.flat_map(SearchKey::of_identifier).any(|key| self.matches_key(&key))
@@ -185,7 +179,6 @@ impl SearchTerm {
     }
 
     /// Whether the name matches.
-    #[doc(hidden)]
     pub fn matches_name(&self, name: &str) -> bool {
         SearchKey::of_name(name).iter().any(|key| self.matches_key(key))
     }
@@ -206,7 +199,6 @@ impl Probe {
     }
 
     /// Whether it is too short to look up names by, as an initial is.
-    #[doc(hidden)]
     pub fn is_initial(&self) -> bool {
         self.kind == KeyKind::Name && self.text.chars().count() < self.kind.shortest_prefix(&self.text)
     }

@@ -50,7 +50,6 @@ pub fn claims(policy: &Policy<'_>, data: &BTreeMap<String, String>) -> Vec<Ident
 }
 
 /// Replaces typed identifiers with the signed ones of the same kind, and keeps the strongest first.
-#[doc(hidden)]
 pub fn add(center: &Center, policy: &Policy<'_>, data: &BTreeMap<String, String>, all: &mut Vec<Identifier>) {
     for (key, kind) in KEYS {
         if let Some(identifier) = data.get(key).and_then(|value| policy.parse(kind, value).ok()) {

@@ -9,7 +9,6 @@ use super::{Contact, Identifier, Profile};
 impl Contact {
     /// Records that a conversation which is being erased supplied these identifiers. They may be the erased
     /// person's, whichever conversation is their source from now on.
-    #[doc(hidden)]
     pub fn mark_shared(&mut self, erased: &Supplied) {
         for source in self.profiles_mut().iter_mut().flat_map(|profile| &mut profile.sources) {
             let is_typed = source.conversation.is_some() && matches!(source.value, Value::Identifier(_));
@@ -18,7 +17,6 @@ impl Contact {
     }
 
     /// The identifiers that a conversation's agent added for it.
-    #[doc(hidden)]
     pub fn added_through(&self, session: SessionId, supplied: &Supplied) -> Vec<Identifier> {
         let is_from = |held: &Identifier| self.profiles().iter().any(|it| it.supplier(held) == Some(session));
         let mut added = self.identifiers();
@@ -28,7 +26,6 @@ impl Contact {
 
     /// The conversations that are the sources of an identifier; `None` if staff entered it or an erased
     /// conversation supplied it too.
-    #[doc(hidden)]
     pub fn sole_suppliers(&self, one: &Identifier, departure: &Departure) -> Option<Vec<SessionId>> {
         let supplier = |(profile, held): (&Profile, &Identifier)| {
             let value = Value::Identifier(held.clone());

@@ -21,7 +21,6 @@ pub struct Departure {
 /// The values that were removed from a profile together with a conversation.
 #[derive(Clone, Default)]
 pub struct Withdrawn {
-    #[doc(hidden)]
     pub attributes: BTreeMap<String, String>,
     identifiers: Vec<Identifier>,
     replaced: Vec<Identifier>,
@@ -31,7 +30,6 @@ pub struct Withdrawn {
 
 impl Withdrawn {
     /// Omits the identifiers that a member of the previous contact still holds.
-    #[doc(hidden)]
     pub fn leave_with(&mut self, previous: &Contact) {
         self.identifiers.retain(|identifier| !previous.holds(identifier));
     }
@@ -39,7 +37,6 @@ impl Withdrawn {
 
 impl Profile {
     /// Whether the profile has values that depend on this conversation, unless another one supplies them too.
-    #[doc(hidden)]
     pub fn depends_on(&self, departure: &Departure) -> bool {
         self.values().iter().any(|value| self.is_from(value, departure))
             || self.replaced.iter().any(|it| it.conversation == departure.visit.session)
@@ -88,7 +85,6 @@ impl Profile {
 
     /// Removes what a conversation added. A value that one of the `remaining` conversations also supplied stays,
     /// and gets the first of them as its source.
-    #[doc(hidden)]
     pub fn withdraw(&mut self, departure: &Departure, remaining: &[Visit]) -> Withdrawn {
         self.restore_removals(departure.visit.session, |_| true);
         let attributes = self.take_attributes(departure.visit.session);
@@ -111,7 +107,6 @@ impl Profile {
     }
 
     /// Like [`Self::withdraw`], for only the `redacted` values of a conversation that stays.
-    #[doc(hidden)]
     pub fn redact(&mut self, redacted: &Supplied, departure: &Departure, remaining: &[Visit]) {
         self.restore_removals(departure.visit.session, |value| redacted.has(value));
         let mut added = self.values();
@@ -140,7 +135,6 @@ impl Profile {
     /// Adds a conversation's values to this profile when staff link the conversation to it. If the profile
     /// has only different identifiers of the same kind, an identifier that the customer typed may be a typo,
     /// so it is recorded as replaced instead of being added.
-    #[doc(hidden)]
     pub fn receive(&mut self, visit: &Visit, mut withdrawn: Withdrawn) {
         let as_supplied = |moved: Identifier| Identifier { verified: visit.supplied.proves(&moved), ..moved };
         let is_supplied = |one: &Identifier| visit.supplied.has(&Value::Identifier(one.clone()));
@@ -166,7 +160,6 @@ impl Profile {
 
     /// Like [`Self::receive`], for a conversation that matched this profile after its identifiers were
     /// corrected.
-    #[doc(hidden)]
     pub fn receive_corrected(&mut self, session: SessionId, mut withdrawn: Withdrawn) {
         self.add_replaced(session, &withdrawn.replaced);
         for source in std::mem::take(&mut withdrawn.tags) {
@@ -179,7 +172,6 @@ impl Profile {
     }
 
     /// Adds only the blocks, which concern the conversation's unit alone.
-    #[doc(hidden)]
     pub fn receive_blocks(&mut self, withdrawn: Withdrawn) {
         for block in withdrawn.blocks {
             if !self.blocks.contains(&block) && self.blocks.len() < 2 * limits::UNITS {
@@ -189,7 +181,6 @@ impl Profile {
     }
 
     /// Restores one identifier of a conversation that has left, so that staff can still find the profile.
-    #[doc(hidden)]
     pub fn keep_findable(&mut self, identifier: &Identifier, session: SessionId) {
         self.identifiers.push(identifier.clone());
         self.set_source(Value::Identifier(identifier.clone()), Some(session));
@@ -197,7 +188,6 @@ impl Profile {
 
     /// Whether this profile, which has no conversations left, describes only the customer of the removed
     /// conversation `session`.
-    #[doc(hidden)]
     pub fn is_left_over(&self, session: SessionId, request: u128) -> bool {
         let was_looked_up = self.requests.iter().any(|known| known.is_by_staff() && known.decision.is_some());
         let is_own = self.was_created_by(session, request) && !was_looked_up;

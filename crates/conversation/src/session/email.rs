@@ -8,7 +8,6 @@ use holdfast_base::codec::{Redacted, Row};
 use holdfast_config::center::Files;
 
 use crate::session::event::{ChannelEvent, ChannelEventKind, EventKind, HtmlOmitted, MediaRef, MessageMeta};
-#[doc(hidden)]
 pub use crate::session::state::messaging::email::AUTOMATIC_EMAILS;
 use holdfast_base::text::salutation;
 use holdfast_base::types::SessionId;
@@ -82,19 +81,14 @@ pub const PREVIOUS_AGENT: &str = "system.previous_agent";
 /// written since. It is set on any channel and in a web chat.
 pub const STARTED_BY: &str = "system.started_by";
 /// The id of the only creation in which a customer has these two keys. A client's id has no space.
-#[doc(hidden)]
 pub const CONTINUE_ID: &str = "continue chat";
 /// The id of a customer's message with the score from a rating page.
-#[doc(hidden)]
 pub const RATING_ID: &str = "page rating";
 /// The same if a comment follows.
-#[doc(hidden)]
 pub const RATING_BEFORE_COMMENT_ID: &str = "page rating before comment";
 /// The id of that comment.
-#[doc(hidden)]
 pub const RATING_COMMENT_ID: &str = "page comment";
 /// The id of a message that stores nothing, and is rejected if a score would be.
-#[doc(hidden)]
 pub const RATING_CHECK_ID: &str = "page check";
 pub(super) const RATING_IDS: [&str; 4] =
     [RATING_ID, RATING_BEFORE_COMMENT_ID, RATING_COMMENT_ID, RATING_CHECK_ID];
@@ -195,19 +189,16 @@ pub(super) fn is_signature_file(file: &MediaRef) -> bool {
 
 impl ChannelEvent {
     /// Whether the email is an automatic reply.
-    #[doc(hidden)]
     pub fn is_automatic_reply(&self) -> bool {
         self.facts.get(KIND).is_some_and(|kind| kind == AUTOMATIC_REPLY)
     }
 
     /// Whether the email becomes a note.
-    #[doc(hidden)]
     pub fn is_note(&self) -> bool {
         self.facts.get(KIND).is_some_and(|kind| kind == NOTE)
     }
 
     /// Replaces what is folded in an email that answers an erased conversation, because it quotes that one.
-    #[doc(hidden)]
     pub fn remove_quote(&mut self) {
         let ChannelEventKind::Message(message) = &mut self.kind else { return };
         let Some(new) = self.facts.get(NEW_LINES).and_then(|it| read_range(it)) else { return };

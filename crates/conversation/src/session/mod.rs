@@ -37,7 +37,6 @@ pub mod event;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod follow_up;
 pub mod forward;
-#[doc(hidden)]
 pub mod idempotency;
 pub mod input;
 pub mod lookup;
@@ -58,7 +57,6 @@ mod view;
 mod waiting;
 
 pub use decide::outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, Receipt, TemplateFailure};
-#[doc(hidden)]
 pub use decide::presence::LastSeen;
 pub use decide::presence::Presence;
 pub use decide::routing::request::requirements;
@@ -81,5 +79,4 @@ pub(crate) use state::{
 pub use state::{Excerpt, Head, Phase, Preview, RecordState, Session};
 pub use view::{Level, Reader};
 pub use waiting::history::{PersonsAnswer, WaitHistory};
-#[doc(hidden)]
 pub use waiting::return_wait;

@@ -34,11 +34,9 @@ pub(crate) enum RateBucket {
 }
 
 /// What an event means outside the session's state.
-#[doc(hidden)]
 pub struct EventProperties {
     /// Whether the record's head must be written again. The message count and the time of the last activity
     /// alone do not require that.
-    #[doc(hidden)]
     pub changes_head: bool,
     /// The texts of an act that the event stores. Their masked values are counted in this event.
     pub(crate) text: Option<TextField>,
@@ -46,7 +44,6 @@ pub struct EventProperties {
 
 impl Act {
     /// Whether it may change a conversation that has stopped, even an archived one.
-    #[doc(hidden)]
     pub fn may_follow_stop(&self) -> bool {
         matches!(self, Self::Redact { .. } | Self::ResolveFollowUp(_) | Self::Seen)
             || matches!(self, Self::Action(ActionCommand::Resolve { .. }))
@@ -109,7 +106,6 @@ impl Act {
 
 impl EventKind {
     /// What the event means outside the session's state.
-    #[doc(hidden)]
     pub fn properties(&self) -> EventProperties {
         let (changes_head, text) = match self {
             Self::Created(_) => (true, Some(TextField::SessionInit)),

@@ -116,7 +116,6 @@ pub(crate) struct Waits {
 }
 
 /// The act with which the system moves a wait from an earlier conversation of the thread into the open one.
-#[doc(hidden)]
 pub fn return_wait(since: Time) -> Act {
     Act::Data { set: BTreeMap::from([(RETURNED_WAIT.to_owned(), since.0.to_string())]), remove: Vec::new() }
 }

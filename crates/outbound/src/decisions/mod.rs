@@ -21,7 +21,6 @@ pub use backlog::{Backlog, forget_receipts, is_store_behind, last_served};
 pub use entry::{ContactChange, Decision, LoggedTable, Redaction, RowChange, is_log_row};
 pub use location::{Location, StoreLog};
 pub use writer::DecisionLog;
-#[doc(hidden)]
 pub use writer::report_loss;
 
 use holdfast_store::store::rows::{ReadError, WriteError};

@@ -228,7 +228,6 @@ impl Shared {
 }
 
 /// Counts a decision that will not be logged.
-#[doc(hidden)]
 pub fn report_loss(why: &str) {
     metrics::restore().decisions_dropped.inc();
     tracing::error!(why, "the decision log may be incomplete; take a new backup");

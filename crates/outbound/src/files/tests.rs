@@ -51,7 +51,7 @@ impl Holds for TestHolds {
 
 async fn ask(router: &dyn StaffRouter, id: &str, act: Act) {
     let by = Actor::Party(PartyId(1));
-    let who = Principal { by: by.clone(), roles: Vec::new(), units: Vec::new() };
+    let who = Principal { by: by.clone(), roles: Vec::new(), units: Vec::new(), is_in_background: false };
     let ask = ActRequest { by, id: MessageId(id.into()), after: None, act };
     router.ask(who, SESSION, ask).await.expect("accepted");
 }
@@ -115,7 +115,7 @@ async fn only_orphaned_and_expired_files_are_swept() {
     *holds.0.lock() = Ok(false);
     sweeper.sweep(now.plus(32 * DAY)).await.expect("swept");
     assert_eq!(exist().await, (Ok(false), Ok(false)));
-    let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+    let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
     let page = router.page(system, SESSION, Seq(0), 500).await.expect("a page");
     assert!(
         page.events.iter().any(|event| matches!(event.what, EventKind::FileGone { .. })),

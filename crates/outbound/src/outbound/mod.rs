@@ -14,12 +14,9 @@ mod failure;
 pub mod health;
 mod http;
 pub mod http_client;
-#[doc(hidden)]
 pub mod knowledge;
 pub mod link;
-#[doc(hidden)]
 pub mod mcp;
-#[doc(hidden)]
 pub mod model;
 pub mod push;
 mod retry;
@@ -33,7 +30,6 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 
-#[doc(hidden)]
 pub use self::email::ascii_address;
 pub use self::failure::Failure;
 use holdfast_base::types::{MessageId, SessionId, Time};
@@ -117,13 +113,11 @@ impl Outbound {
     }
 
     /// Sets the decision log that records the unsubscriptions and unsent messages that this node handles.
-    #[doc(hidden)]
     pub fn log_to(&self, log: &DecisionLog) {
         self.0.decisions.get_or_init(|| log.clone());
     }
 
     /// Keeps the ids of requests unique across restores.
-    #[doc(hidden)]
     pub fn follow_restores(&self, status: StatusCell) {
         self.0.status.get_or_init(|| status);
     }

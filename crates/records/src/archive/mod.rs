@@ -1,7 +1,6 @@
 //! An archive is a directory of JSON Lines files with a manifest. `docs/administration/records.md` describes
 //! the format.
 
-#[doc(hidden)]
 pub mod fuzzed;
 mod line;
 mod manifest;

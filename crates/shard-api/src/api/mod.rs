@@ -88,18 +88,18 @@ pub enum RequestError {
 
 /// The caller of a request, as authenticated by the API layer.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-#[peer(reserved(7))]
 pub struct Principal {
     #[peer(1)]
     pub by: Actor,
     /// Empty for customers.
     #[peer(5)]
     pub roles: Vec<StaffRole>,
-    /// The organizational units that a staff member or an integration may see. A customer has no units, so
-    /// this field is reused to mark a customer whose client is in the background (see
-    /// [`Self::in_background`]).
-    #[peer(6, put = principal::put_units, get = principal::get_units)]
+    /// The organizational units that a staff member or an integration may see.
+    #[peer(6)]
     pub units: Vec<String>,
+    /// See [`Self::in_background`].
+    #[peer(7)]
+    pub is_in_background: bool,
 }
 
 /// What the router delivers to one connection, in order.

@@ -35,7 +35,6 @@ pub trait Owners: Send + Sync + 'static {
 
 /// A helper trait: if `T` implements this trait, `Arc<T>` implements [`Owners`]. The orphan rule keeps other
 /// crates from implementing [`Owners`] for an `Arc` directly.
-#[doc(hidden)]
 pub trait SharedOwners: Send + Sync + 'static {
     fn owner(&self, shard: u16) -> Owner;
     fn changed(self: &Arc<Self>, shard: u16, from: Owner) -> Wait<()>;
@@ -93,7 +92,6 @@ pub trait Peers: Send + Sync + 'static {
 
 /// The timeouts that grow with the round-trip time between sites.
 #[derive(Clone, Copy, Debug)]
-#[doc(hidden)]
 pub enum Timeout {
     /// See [`limits::STORE_SILENT`].
     StoreSilent,
@@ -110,7 +108,6 @@ pub enum Timeout {
 impl Timeout {
     /// The timeout's duration. This is a multiple of the round-trip time of `peers`, but at least a fixed
     /// minimum.
-    #[doc(hidden)]
     pub fn on(self, peers: &dyn Peers) -> Duration {
         let (millis, round_trips) = match self {
             Self::StoreSilent => (limits::STORE_SILENT, 25),

@@ -327,7 +327,6 @@ impl Overviews {
     }
 
     /// The number of calls of [`Self::expire`].
-    #[doc(hidden)]
     #[must_use]
     pub fn expiries(&self) -> u64 {
         *self.expiries.lock()

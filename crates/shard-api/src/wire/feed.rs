@@ -83,7 +83,6 @@ impl Feed {
 const ROTATED_KEYS: u64 = 5;
 
 /// Encodes the message that tells an edge of rotated signing keys.
-#[doc(hidden)]
 pub fn encode_rotated_keys(status: &StoreStatus) -> Bytes {
     let mut out = message(|head| {
         head.put(1, &ROTATED_KEYS);
@@ -93,7 +92,6 @@ pub fn encode_rotated_keys(status: &StoreStatus) -> Bytes {
 }
 
 /// `None` for any other message.
-#[doc(hidden)]
 pub fn decode_rotated_keys(bytes: &[u8]) -> Option<StoreStatus> {
     let (head, mut bodies) = Chunks::open(bytes).ok()?;
     if head.get::<u64>(1).ok()? != ROTATED_KEYS {

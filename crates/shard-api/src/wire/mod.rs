@@ -20,7 +20,6 @@ pub use answer::Answer;
 pub use center::{PublicCenter, PublicService};
 pub use error::PeerError;
 pub use feed::{Feed, OwnerTable};
-#[doc(hidden)]
 pub use feed::{decode_rotated_keys, encode_rotated_keys};
 pub use note::PeerNote;
 pub use stream::{Down, Open, Up};

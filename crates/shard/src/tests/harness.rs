@@ -249,7 +249,7 @@ pub fn session(number: u64) -> SessionId {
 
 /// The customer who created a session.
 pub fn customer() -> Principal {
-    Principal { by: Actor::Party(PartyId(1)), roles: Vec::new(), units: Vec::new() }
+    Principal { by: Actor::Party(PartyId(1)), roles: Vec::new(), units: Vec::new(), is_in_background: false }
 }
 
 /// A member of staff.
@@ -257,14 +257,13 @@ pub fn staff(name: &str) -> Principal {
     Principal {
         by: Actor::Staff(AgentId(name.into())),
         roles: vec![StaffRole::Agent],
-        units: vec!["demo".into()],
-    }
+        units: vec!["demo".into()], is_in_background: false }
 }
 
 /// An integration with the supervisor and admin roles.
 pub fn auditor() -> Principal {
     let by = Actor::Integration("auditor".into());
-    Principal { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()] }
+    Principal { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()], is_in_background: false }
 }
 
 /// The act that creates a session with a customer.

@@ -30,12 +30,6 @@ impl Report {
     }
 
     /// Writes the rows, without the total. Each label of a breakdown is a column named `BREAKDOWN_LABEL`.
-    pub fn to_table(&self, columns: &Columns, format: Format) -> Result<Vec<u8>, TableError> {
-        let (header, rows) = self.table(columns);
-        write_table(header, rows, format)
-    }
-
-    /// Writes the same file as [`Self::to_table`], without holding it in memory.
     pub fn write_table(&self, columns: &Columns, format: Format, output: &mut dyn Write) -> io::Result<()> {
         let (header, rows) = self.table(columns);
         let mut writer = TableWriter::new(header, format).map_err(io::Error::other)?;

@@ -139,7 +139,6 @@ pub fn sockets(surface: &'static str, delta: i64) {
 }
 
 /// How long polling for configuration changes has been failing, in seconds.
-#[doc(hidden)]
 pub fn config_behind() -> &'static IntGauge {
     &ALL.config_behind
 }

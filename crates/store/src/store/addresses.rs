@@ -176,20 +176,17 @@ impl AddressBook {
     }
 
     /// Selects the email threads with this topic. The flags of an address are the same in all of them.
-    #[doc(hidden)]
     pub fn set_topic(&mut self, topic: Option<String>) {
         self.topic = topic;
     }
 
     /// The email topic that selects the thread, if any.
-    #[doc(hidden)]
     pub fn topic(&self) -> Option<&str> {
         self.topic.as_deref()
     }
 
     /// Stores which conversation has the email with this `Message-ID`. The earliest write wins, so that a
     /// later email cannot claim the id.
-    #[doc(hidden)]
     pub async fn store_parent(
         &self,
         (channel, id): (&str, &str),
@@ -207,7 +204,6 @@ impl AddressBook {
     }
 
     /// The conversation that was stored for a message id.
-    #[doc(hidden)]
     pub async fn parent(&self, channel: &str, id: &str) -> Result<Option<SessionId>, AddressError> {
         let value = self.only_value(self.parent_partition(channel, id)).await?;
         Ok(value.and_then(|value| <[u8; 16]>::try_from(&value[..]).ok()).map(SessionId))

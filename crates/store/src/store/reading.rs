@@ -84,7 +84,6 @@ pub async fn open(rows: &dyn Rows, id: &JournalId) -> Result<(Read, Option<Proof
 /// Like [`open`], but takes only one round trip if the journal is archived or erased. Otherwise it costs one
 /// extra read. Finding a record is conclusive at any time, but if none is found, the record must be read
 /// again after the journal.
-#[doc(hidden)]
 pub async fn open_archived(rows: &dyn Rows, id: &JournalId) -> Result<(Read, Option<Proof>), ReadError> {
     let (mut read, mut found) = try_join(heads(rows, id), proof(rows, id)).await?;
     if found.is_none() {
@@ -268,7 +267,6 @@ async fn with_damaged(
 }
 
 /// Like [`partition`], but calls `read` to fetch each page.
-#[doc(hidden)]
 pub async fn all_pages<F: Future<Output = Result<Page, ReadError>>>(
     read: impl Fn(Slice) -> F,
     table: Table,

@@ -225,6 +225,6 @@ fn cell(bytes: &mut Bytes<'_>, kind: u16) -> anyhow::Result<String> {
         (0x02 | 0x05, 8) => i64::from_be_bytes(value.try_into()?).to_string(),
         (0x10, 4) => IpAddr::from(<[u8; 4]>::try_from(value)?).to_string(),
         (0x10, 16) => IpAddr::from(<[u8; 16]>::try_from(value)?).to_string(),
-        _ => value.iter().map(|byte| format!("{byte:02x}")).collect(),
+        _ => hex::encode(value),
     })
 }

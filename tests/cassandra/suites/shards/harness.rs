@@ -226,13 +226,13 @@ impl Node {
 
 /// The customer who created a session.
 pub fn customer() -> Principal {
-    Principal { by: Actor::Party(PartyId(1)), roles: Vec::new(), units: Vec::new() }
+    Principal { by: Actor::Party(PartyId(1)), roles: Vec::new(), units: Vec::new(), is_in_background: false }
 }
 
 /// A principal with full read access.
 fn auditor() -> Principal {
     let by = Actor::Integration("auditor".into());
-    Principal { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()] }
+    Principal { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()], is_in_background: false }
 }
 
 /// Builds the Tokio runtime for one node.

@@ -111,8 +111,7 @@ pub fn unpurged_segments(cluster: &Cluster) -> anyhow::Result<Vec<String>> {
 
 /// Counts the live rows whose keys or body have a canary.
 fn scan_table(store: &Store, table: &str, canaries: &[&str]) -> anyhow::Result<u64> {
-    let hex = |canary: &&str| canary.bytes().map(|byte| format!("{byte:02x}")).collect::<String>();
-    let canaries: Vec<String> = canaries.iter().map(hex).collect();
+    let canaries: Vec<String> = canaries.iter().map(hex::encode).collect();
     let rows = store.connect()?.run(&format!("SELECT * FROM {}", store.table(table)), Consistency::Quorum)?;
     let has_canary = |cell: &String| canaries.iter().any(|canary| cell.contains(canary));
     Ok(rows.iter().filter(|row| row.iter().any(has_canary)).count() as u64)

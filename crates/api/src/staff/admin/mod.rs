@@ -13,7 +13,6 @@ mod import;
 pub mod integrations;
 pub mod privacy;
 mod records;
-#[doc(hidden)]
 pub mod store;
 
 use holdfast_outbound::json::errors::Code;

@@ -35,7 +35,7 @@ const SPELLINGS: [(&str, &str); 12] = [
     (r#""America/New_York""#, r#""New York""#),
     (r#""tue-thu 07:30-19:00""#, r#""Tuesday – Thursday 7.30 am to 7 pm""#),
     ("10:00-24:00", "10-23:59"),
-    ("2027-05-17", "17.05.2027"),
+    ("2027-05-17", "2027-05-17T00:00:00"),
     (r#"queue = "care""#, r#"queue = " Care""#),
     ("anonymous = true", r#"anonymous = "Yes""#),
     (r#"units = ["north"]"#, r#"units = "North""#),

@@ -99,7 +99,6 @@ pub struct Draft {
 impl Draft {
     /// The position of the event that a request's receipt names. It is the first, unless the author of a reply
     /// had to join before it, or the act first took the conversation from a bot.
-    #[doc(hidden)]
     pub fn position_of_own(drafts: &[Self]) -> usize {
         let prepares = |first: &Self| {
             use EventKind::{Concluded, InboxChanged, Joined, Left, Queued, Step};

@@ -42,7 +42,6 @@ struct Activity {
 }
 
 /// The part of a [`Presence`] that absence timers need, in compact form.
-#[doc(hidden)]
 pub struct LastSeen {
     opened: Time,
     parties: Box<[(PartyId, Time, Seq, Time)]>,
@@ -56,14 +55,12 @@ impl Presence {
     }
 
     /// What must be kept while the session is dormant.
-    #[doc(hidden)]
     pub fn last_seen(&self) -> LastSeen {
         let parties = self.parties.iter().map(|(party, it)| (*party, it.seen, it.handed, it.background_seen));
         LastSeen { opened: self.opened, parties: parties.collect() }
     }
 
     /// Restores what [`Self::last_seen`] returned.
-    #[doc(hidden)]
     pub fn resumed(LastSeen { opened, parties }: LastSeen) -> Self {
         let entry = |(party, seen, handed, background_seen)| {
             (party, Activity { seen, handed, background_seen, ..Activity::default() })
@@ -180,7 +177,6 @@ impl Presence {
     }
 
     /// Whether the party has been seen since it was marked away at `away`.
-    #[doc(hidden)]
     pub fn returned(&self, party: PartyId, away: Time) -> bool {
         self.parties.get(&party).is_some_and(|activity| activity.streams > 0 || activity.seen > away)
     }

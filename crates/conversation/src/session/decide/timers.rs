@@ -67,7 +67,6 @@ impl Session {
     }
 
     /// The earliest deadline that counts from when a party was last seen.
-    #[doc(hidden)]
     pub fn absence_deadline(&self, presence: &Presence, rules: &DecisionContext<'_>) -> Option<Time> {
         let mut deadlines = Vec::new();
         for here in self.present.iter().filter(|_| self.phase == Phase::Online) {

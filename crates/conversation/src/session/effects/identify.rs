@@ -59,7 +59,6 @@ impl Session {
     }
 
     /// Whether the event has contact data that the agent who started the thread must not get.
-    #[doc(hidden)]
     pub fn needs_initiator_check(&self, event: &Event) -> bool {
         event.shows_contact_data() && self.birth.as_ref().is_some_and(|birth| birth.may_have_initiator())
     }
@@ -83,7 +82,6 @@ impl SessionInit {
     /// Whether a message proves that the customer takes part. In a web chat it does not, because the creator
     /// holds the invitation. On a channel it proves only the address, and not an identifier that was typed
     /// beside it.
-    #[doc(hidden)]
     pub fn can_reply_confirm(&self, center: &Center) -> bool {
         let Some(origin) = &self.channel else { return false };
         let (address, _) = ChannelAddress::split_email(&origin.address);

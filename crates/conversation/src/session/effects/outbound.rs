@@ -26,7 +26,6 @@ pub(crate) const DATA: &str = "data.";
 pub(crate) const MAIL: &str = "mail";
 
 /// A key that is set in the turn data of a `knowledge` bot when the bot is replying to an email.
-#[doc(hidden)]
 pub const ANSWERS_EMAIL: &str = "answers_email";
 
 /// A request to an external system.
@@ -204,7 +203,6 @@ impl Turn {
 
 impl Session {
     /// The configured name of the destination of the current request.
-    #[doc(hidden)]
     pub fn outbound_name(&self) -> Option<&str> {
         let own = self.flow.as_ref()?.own.as_ref()?;
         let name = own.bot.as_ref().map(|bot| &bot.name).or_else(|| own.request.get(CALL));

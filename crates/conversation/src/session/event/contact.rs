@@ -74,7 +74,6 @@ impl Identified {
 
 impl SessionInit {
     /// Whether an agent may have chosen the customer, in this conversation or earlier in its thread.
-    #[doc(hidden)]
     pub const fn may_have_initiator(&self) -> bool {
         self.reopened.is_some() || matches!(self.creator, Actor::Staff(_) | Actor::System)
     }
@@ -82,7 +81,6 @@ impl SessionInit {
 
 impl Event {
     /// An `identified` event without its copy of the contact's data; `None` for any other event.
-    #[doc(hidden)]
     pub fn without_contact_data(&self) -> Option<Self> {
         let EventKind::Identified(link) = &self.what else { return None };
         let link = Identified { previous: None, tags: Vec::new(), ..link.clone() };
@@ -90,7 +88,6 @@ impl Event {
     }
 
     /// Whether it is an `identified` event with the contact's tags or previous conversation.
-    #[doc(hidden)]
     pub fn shows_contact_data(&self) -> bool {
         let EventKind::Identified(link) = &self.what else { return false };
         !link.tags.is_empty() || link.previous.as_ref().is_some_and(|it| it.session != Previous::WITHHELD)

@@ -212,7 +212,6 @@ impl Session {
 
     /// Its entry, if an event after the close and after `after` has listed it, so that its thread may have
     /// continued without the wait.
-    #[doc(hidden)]
     pub fn late_follow_up(&self, after: Seq) -> Option<&FollowUp> {
         let is_late = |entry: &&FollowUp| {
             entry.seq > after

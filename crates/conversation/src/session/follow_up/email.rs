@@ -46,7 +46,6 @@ impl Session {
     }
 
     /// Whether the email to the customer is delayed.
-    #[doc(hidden)]
     pub const fn is_email_delayed(&self) -> bool {
         self.follow_up.email.is_delayed
     }

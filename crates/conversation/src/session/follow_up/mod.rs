@@ -202,7 +202,6 @@ impl Session {
 
     /// When a person wrote the first answer that was sent to a verified customer, and the event that sent it.
     /// It also resolves that customer's conversations in other threads.
-    #[doc(hidden)]
     pub fn first_verified_answer(&self) -> Option<(Time, Seq)> {
         self.contact.link.as_ref()?.disclosed().and(self.waits.sent_answer)
     }

@@ -22,7 +22,6 @@ pub struct Recipient {
 
 impl Session {
     /// Only for staff, and only once the chat has closed.
-    #[doc(hidden)]
     pub fn recipient(&self, reader: &Reader) -> Option<Recipient> {
         (reader.level() != Level::Customer && self.closed.is_some()).then(|| Recipient {
             nick: self.follow_up.nick.clone(),

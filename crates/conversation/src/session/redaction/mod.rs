@@ -165,7 +165,6 @@ impl Session {
     }
 
     /// Redacts the state's copies. Returns whether the redaction concerns any.
-    #[doc(hidden)]
     pub fn redact_state(&mut self, redaction: &MessageRedacted) -> bool {
         self.forget_topics();
         let had_digest = self.redact_actions(redaction);

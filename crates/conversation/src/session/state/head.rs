@@ -159,7 +159,6 @@ impl Head {
     }
 
     /// Whether staff would see a wait that it takes over: it is open, and not parked outside the inbox.
-    #[doc(hidden)]
     pub fn can_show_wait(&self) -> bool {
         let is_parked = self.parking.as_deref().is_some_and(Parking::is_paused);
         self.ended.is_none() && !self.erased && (self.inbox.is_some() || !is_parked)

@@ -267,27 +267,23 @@ impl Session {
     }
 
     /// Whether it waits in a queue.
-    #[doc(hidden)]
     #[must_use]
     pub const fn is_in_queue(&self) -> bool {
         self.line.waiting
     }
 
     /// Whether an event after `seq` changed the excerpt.
-    #[doc(hidden)]
     #[must_use]
     pub fn excerpt_changed_after(&self, seq: Seq) -> bool {
         self.excerpt.as_ref().is_some_and(|excerpt| excerpt.changed > seq)
     }
 
     /// The parties that have left, with their roles and agents.
-    #[doc(hidden)]
     pub fn past_parties(&self) -> impl Iterator<Item = (PartyId, Role, Option<&AgentId>)> {
         self.past.iter().map(|past| (past.id, past.role, past.agent.as_ref()))
     }
 
     /// What the channel's provider reported about the customer's address.
-    #[doc(hidden)]
     #[must_use]
     pub fn channel_facts(&self) -> BTreeMap<String, String> {
         self.messaging.delivery.outbox.as_deref().map(|outbox| outbox.facts.clone()).unwrap_or_default()

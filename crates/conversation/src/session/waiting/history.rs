@@ -169,7 +169,6 @@ impl Session {
     }
 
     /// The start of the inherited wait, if an earlier conversation counts its missed reply target.
-    #[doc(hidden)]
     pub fn resumed_late_wait(&self) -> Option<Time> {
         self.resumed_wait_with(WAS_LATE)
     }

@@ -115,7 +115,7 @@ pub fn session(seed: u64, number: u64) -> SessionId {
 
 /// The customer who created a session.
 pub fn customer() -> Principal {
-    Principal { by: Actor::Party(PartyId(1)), roles: Vec::new(), units: Vec::new() }
+    Principal { by: Actor::Party(PartyId(1)), roles: Vec::new(), units: Vec::new(), is_in_background: false }
 }
 
 /// A member of staff.
@@ -123,14 +123,13 @@ pub fn staff(name: &str) -> Principal {
     Principal {
         by: Actor::Staff(AgentId(name.into())),
         roles: vec![StaffRole::Agent],
-        units: vec!["demo".into()],
-    }
+        units: vec!["demo".into()], is_in_background: false }
 }
 
 /// A principal that may see all events.
 pub fn auditor() -> Principal {
     let by = Actor::Integration("auditor".into());
-    Principal { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()] }
+    Principal { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()], is_in_background: false }
 }
 
 /// The act that creates a session with a customer.

@@ -63,7 +63,6 @@ impl ActBody for Retract {
 }
 
 /// Parses one email address, which may be written as `Ann <ann@example.com>`.
-#[doc(hidden)]
 pub fn email_address<'a>(field: &'static str, typed: &'a str) -> Result<&'a str, Problem> {
     let address = email::unwrapped(typed);
     let has_domain = address.parse::<lettre::Address>().is_ok_and(|it| it.domain().contains('.'));
@@ -77,7 +76,6 @@ pub fn email_address<'a>(field: &'static str, typed: &'a str) -> Result<&'a str,
 }
 
 /// Parses `cc` into the list that a conversation stores.
-#[doc(hidden)]
 pub fn cc_list(typed: &[String]) -> Result<String, Problem> {
     if typed.len() > holdfast_conversation::session::email::CC_MAX {
         return Err(Problem::malformed("cc", "`cc` must have at most 10 addresses."));

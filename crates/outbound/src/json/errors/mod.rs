@@ -1,7 +1,6 @@
 //! Every error that a client can receive, with its status, meaning and remedy. `docs/reference/errors.md` is
 //! generated from this table.
 
-#[doc(hidden)]
 pub mod conversions;
 mod field_messages;
 mod problem;

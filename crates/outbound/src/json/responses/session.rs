@@ -87,7 +87,6 @@ pub struct SessionStatus<'a> {
     /// digits. Empty if the session has no identity.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    #[doc(hidden)]
     pub identity_hash: Option<String>,
     /// Since when the customer of an open chat has been waiting for an answer; for staff only.
     #[serde(skip_serializing_if = "Option::is_none")]

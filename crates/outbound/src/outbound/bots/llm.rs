@@ -185,7 +185,6 @@ pub fn parse(body: &[u8]) -> Result<Answer, Failure> {
 }
 
 /// Like [`parse`]. With tools, a call becomes a proposal, unless the model also hands over.
-#[doc(hidden)]
 pub fn read_response(body: &[u8], has_tools: bool) -> Result<Answer, Failure> {
     read_completion(&responses::as_chat_completion(http::parse_json(body)?), has_tools)
 }

@@ -4,7 +4,6 @@
 mod article_search;
 mod buttons;
 pub mod dialogflow;
-#[doc(hidden)]
 pub mod knowledge;
 pub mod lex;
 pub mod llm;

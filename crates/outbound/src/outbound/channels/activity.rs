@@ -77,7 +77,6 @@ pub(super) enum ErrorSource {
 
 /// What is wrong with a channel as a whole.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-#[doc(hidden)]
 pub enum Fault {
     Outage,
     Credentials,
@@ -95,18 +94,15 @@ impl Fault {
 }
 
 /// The rows of one channel.
-#[doc(hidden)]
 pub struct LatestActivity(BTreeMap<Key, Activity>);
 
 impl LatestActivity {
     /// The latest activity on a topic.
-    #[doc(hidden)]
     pub fn get(&self, topic: Topic) -> Option<&Activity> {
         self.0.get(&Key::Topic(topic))
     }
 
     /// The most serious fault that has not ended, with its error.
-    #[doc(hidden)]
     pub fn fault(&self) -> Option<(Fault, &Activity)> {
         let sent_at = self.get(Topic::Sent).map_or(0, |sent| sent.at);
         let has_ended = |key: Key, error: &Activity| {
@@ -238,7 +234,6 @@ impl Channels {
     }
 
     /// Like [`Self::activity`], with the rows that decide the channel's status.
-    #[doc(hidden)]
     pub async fn latest_activity(&self, channel: &str) -> Result<LatestActivity, ReadError> {
         let slice = Slice {
             table: Table::RecordIndex,

@@ -25,7 +25,6 @@ mod mailbox;
 mod outgoing;
 mod profiles;
 mod send;
-#[doc(hidden)]
 pub mod setup;
 mod smpp;
 mod transport;
@@ -41,13 +40,11 @@ use tokio::sync::Semaphore;
 pub use self::account::Account;
 use self::activity::ActivityLog;
 pub use self::activity::{Activity, Topic, is_expiring, is_test_phrase};
-#[doc(hidden)]
 pub use self::activity::{Fault, LatestActivity};
 pub(super) use self::attachments::spawn_download;
 pub use self::attachments::{FileHost, ImportError, IncomingFile};
 pub use self::incoming::has_our_correlation;
 pub use self::jobs::JobError;
-#[doc(hidden)]
 pub use self::mailbox::Unread;
 use holdfast_config::center::Center;
 use holdfast_conversation::session::event::Actor;
@@ -222,5 +219,5 @@ impl ChannelsSlot {
 }
 
 const fn system() -> Principal {
-    Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() }
+    Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false }
 }

@@ -48,11 +48,8 @@ const STORE_EVERY: u64 = 60_000;
 
 /// Sends the digests. It does not follow the feed while nobody gets any.
 #[derive(Clone)]
-#[doc(hidden)]
 pub struct DigestJob {
-    #[doc(hidden)]
     pub router: Weak<dyn StaffRouter>,
-    #[doc(hidden)]
     pub outbound: Outbound,
 }
 

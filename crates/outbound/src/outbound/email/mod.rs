@@ -17,7 +17,6 @@ use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 
 pub(super) use self::server::Auth;
 use self::server::Server;
-#[doc(hidden)]
 pub use self::server::ascii_address;
 use self::smtp::Login;
 pub(super) use self::smtp::{AUTH, Progress, is_bad_address};

@@ -90,7 +90,6 @@ pub(super) fn ascii_domain(domain: &str) -> String {
 }
 
 /// Converts the domain of an email address to Punycode.
-#[doc(hidden)]
 pub fn ascii_address(address: &str) -> String {
     match address.rsplit_once('@') {
         Some((local, domain)) if !domain.is_ascii() => format!("{local}@{}", ascii_domain(domain)),

@@ -11,7 +11,6 @@ use crate::outbound::{Context, Failure, Outbound};
 
 impl Outbound {
     /// Sends an email that belongs to no conversation, and retries for up to `within`.
-    #[doc(hidden)]
     pub async fn email_staff(&self, email: Email, within: Duration) -> Result<(), Failure> {
         let request = Request {
             id: format!("{ACCOUNT_EMAIL_PREFIX}{:032x}", self.0.runtime.random()),

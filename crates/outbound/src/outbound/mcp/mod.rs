@@ -2,7 +2,6 @@
 //! nothing, and keeps nothing between calls, so that no write is sent in a session that has expired.
 
 mod headers;
-#[doc(hidden)]
 pub mod response;
 
 use std::time::Duration;
@@ -184,7 +183,6 @@ fn client_info() -> Value {
 
 impl Outbound {
     /// The tools of an MCP server, as it describes them.
-    #[doc(hidden)]
     pub async fn mcp_tools(&self, server: &McpServer) -> Result<Vec<Value>, Failure> {
         let list = async {
             let mut connection = Connection::open(&self.0, server).await?;

@@ -69,7 +69,6 @@ pub struct Client {
 
 impl Outbound {
     /// A client for a model of this configuration; `None` without a name, or if its secrets are unreadable.
-    #[doc(hidden)]
     pub fn model(&self, center: &Center, name: Option<&String>, feature: Feature) -> Option<Client> {
         let (name, model) = center.models.get_key_value(name?)?;
         let (label, concurrency, attempts) = feature.spec();
@@ -80,7 +79,6 @@ impl Outbound {
     }
 
     /// Makes one request of the kind for which a model is configured, past its circuit breakers.
-    #[doc(hidden)]
     pub async fn test_model(&self, center: &Center, name: &str) -> Result<&'static str, Failure> {
         let client = self.model(center, Some(&name.to_owned()), Feature::Indexing);
         let client =

@@ -2,7 +2,6 @@
 
 pub mod erasure;
 pub mod import;
-#[doc(hidden)]
 pub mod scan;
 pub mod supplied;
 

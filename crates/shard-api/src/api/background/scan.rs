@@ -23,7 +23,6 @@ pub struct Scan {
     pub state: Session,
     /// Whether the events come from the record, so that no more will follow.
     pub is_archived: bool,
-    #[doc(hidden)]
     pub read: ReadPage,
 }
 

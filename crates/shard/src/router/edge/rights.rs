@@ -249,7 +249,7 @@ fn customer(who: &Principal) -> Result<(), Denied> {
 }
 
 fn is_unprivileged(who: &Principal) -> bool {
-    who.roles.is_empty() && (who.units.is_empty() || who.is_in_background())
+    who.roles.is_empty() && (who.units.is_empty() || who.is_in_background)
 }
 
 #[cfg(test)]
@@ -260,7 +260,7 @@ mod tests {
     use super::*;
 
     fn is_allowed(by: Actor, act: Act) -> bool {
-        let who = Principal { by: by.clone(), roles: Vec::new(), units: Vec::new() };
+        let who = Principal { by: by.clone(), roles: Vec::new(), units: Vec::new(), is_in_background: false };
         PeerRights::Edge.ask(&who, &ActRequest { by, id: MessageId("m".into()), after: None, act }).is_ok()
     }
 

@@ -111,7 +111,7 @@ impl Follower {
     /// Records that its party has connected.
     pub fn note_connected(&self, presence: &mut Presence, now: Time) {
         match self.party {
-            Some(party) if self.who.is_in_background() => presence.connected_in_background(party),
+            Some(party) if self.who.is_in_background => presence.connected_in_background(party),
             Some(party) => presence.connected(party, now),
             None => {}
         }
@@ -120,7 +120,7 @@ impl Follower {
     /// Records that its party has disconnected, after it was sent the events up to `sent`.
     pub fn note_gone(&self, presence: &mut Presence, sent: Seq, now: Time) {
         match self.party {
-            Some(party) if self.who.is_in_background() => presence.gone_from_background(party, now),
+            Some(party) if self.who.is_in_background => presence.gone_from_background(party, now),
             Some(party) => {
                 presence.handed(party, sent);
                 presence.gone(party, now);
@@ -140,7 +140,7 @@ pub enum PendingInput {
 impl PendingInput {
     /// An act that the worker itself requests, and whose result it does not wait for.
     pub fn internal(by: Actor, id: MessageId, act: Act) -> Self {
-        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
         Self::Session(ToSession::Act(who, ActRequest { by, id, after: None, act }, Reply::Nobody))
     }
 

@@ -253,7 +253,7 @@ impl Worker {
         let last = last.min(journal.readable());
         let Machine::Session(session, presence) = &mut journal.machine else { return };
         let party = match &who.by {
-            Actor::Party(party) if who.is_in_background() => {
+            Actor::Party(party) if who.is_in_background => {
                 presence.polled_in_background(*party, now);
                 Some(*party)
             }
@@ -308,7 +308,7 @@ impl Worker {
         if let Machine::Agent(_, presence) = &mut journal.machine {
             presence.connected(&device, now);
         }
-        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
         let known = journal.window.published();
         journal.followers.push(Follower { to, who, known, reader: None, party: None, device: Some(device) });
         let _ = reply.send(Ok(()));

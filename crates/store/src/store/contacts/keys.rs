@@ -93,14 +93,12 @@ impl Hasher {
     }
 
     /// The id of the request by which a conversation selects its contact.
-    #[doc(hidden)]
     pub fn identification(&self, session: SessionId) -> u128 {
         self.hash("identify", &[&session.0, &0_u64.to_be_bytes()])
     }
 
     /// The id of the contact that a request without identifiers creates. It is derived from the request, so a
     /// retry finds the same contact.
-    #[doc(hidden)]
     pub fn unidentified(&self, request: u128) -> ContactId {
         ContactId(self.hash("unidentified", &[&request.to_be_bytes()]).to_be_bytes())
     }

@@ -21,7 +21,6 @@ const AT_ONCE: usize = 32;
 
 impl ContactReader {
     /// The newest [`limits::VISITS`] conversations of a contact that are not in `except`, newest first.
-    #[doc(hidden)]
     pub async fn visits(&self, contact: &Contact, except: &[SessionId]) -> Result<Vec<Visit>, ReadError> {
         let mut rows = self.whole_history(contact, except).await?;
         rows.sort_by_key(|row| Reverse(row.at));
@@ -37,7 +36,6 @@ impl ContactReader {
 
     /// The id of a conversation's profile and the values that the conversation supplied, or `None` if the
     /// conversation does not belong to this contact.
-    #[doc(hidden)]
     pub async fn visit(
         &self,
         contact: &Contact,
@@ -67,7 +65,6 @@ impl ContactReader {
     }
 
     /// Describes the removal of a conversation from its linked profile.
-    #[doc(hidden)]
     pub fn departure(&self, conversation: &Conversation, link: &Link) -> Departure {
         let is_untracked = link.supplied.is_none() || link.contact == ContactId::from(conversation.session);
         let untracked = is_untracked.then(|| self.hasher.identification(conversation.session));

@@ -23,7 +23,7 @@ impl ReadError {
 
     fn damaged_clustering(&self) -> Option<Bytes> {
         let (_, hex) = self.0.strip_prefix(DAMAGED)?.rsplit_once("0x")?;
-        (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(hex.get(at..at + 2)?, 16).ok()).collect()
+        hex::decode(hex).ok().map(Bytes::from)
     }
 }
 

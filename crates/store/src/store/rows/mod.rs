@@ -12,7 +12,6 @@ use std::pin::Pin;
 use bytes::Bytes;
 
 pub mod contract;
-#[doc(hidden)]
 pub mod damage;
 #[cfg(any(test, feature = "test-util"))]
 pub mod doubles;

@@ -128,7 +128,7 @@ impl Restore {
                 eprintln!(
                     "warning: a restore with --without-log abandoned the entries before {}; to apply them, put that \
                      restore's backup in place again first",
-                    String::from_utf8_lossy(&time::Moment(replay_from).text())
+                    time::Moment(replay_from)
                 );
             }
             if let Some(pause) = pause {
@@ -176,7 +176,7 @@ impl Restore {
 fn print_summary(backlog: &Backlog, written: usize) {
     println!("Log entries since the backup: {}; rows written back: {written}", backlog.decisions().len());
     if let Some(newest) = backlog.newest() {
-        println!("Newest entry: {}", String::from_utf8_lossy(&time::Moment(newest).text()));
+        println!("Newest entry: {}", time::Moment(newest));
     } else {
         eprintln!(
             "warning: the log has nothing newer than the backup; check that it is not an outdated copy"

@@ -22,7 +22,6 @@ pub fn privacy(router: &dyn StaffRouter) -> Privacy {
 
 impl ApiState {
     /// Like [`privacy`], for frequent requests: it reads only the holds that have changed.
-    #[doc(hidden)]
     pub fn privacy(&self, router: &dyn StaffRouter) -> Privacy {
         privacy(router).with_cache(&self.holds)
     }

@@ -1,6 +1,5 @@
 //! `/v1/admin/store`: the state of restores, signing keys and maintenance. `holdfast store` calls these routes.
 
-#[doc(hidden)]
 pub mod verify;
 
 use axum::Json;

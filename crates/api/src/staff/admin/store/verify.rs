@@ -38,7 +38,6 @@ pub(super) fn routes() -> Routes {
 /// One step of a verification.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[doc(hidden)]
 pub struct StoreVerification {
     /// The `cursor` of the previous page.
     pub cursor: Option<String>,
@@ -49,7 +48,6 @@ pub struct StoreVerification {
 
 /// The result for one page of conversations, newest first.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
-#[doc(hidden)]
 pub struct VerifiedPage {
     pub conversations: Vec<VerifiedConversation>,
     /// Absent on the last page.
@@ -60,7 +58,6 @@ pub struct VerifiedPage {
 
 /// The result for one conversation.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
-#[doc(hidden)]
 pub struct VerifiedConversation {
     pub session: String,
     pub condition: StoredCondition,
@@ -71,7 +68,6 @@ pub struct VerifiedConversation {
 /// The condition of a stored conversation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
-#[doc(hidden)]
 pub enum StoredCondition {
     Intact,
     Erased,

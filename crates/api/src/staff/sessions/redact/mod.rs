@@ -91,7 +91,6 @@ async fn redact(
 }
 
 /// Repeats a logged redaction, if the restored store has its event. A hold that was placed later does not stop it.
-#[doc(hidden)]
 pub async fn repeat_redaction(
     shared: &ApiState,
     router: &Arc<dyn StaffRouter>,

@@ -256,7 +256,6 @@ impl Service {
     }
 
     /// The language of the text that [`Self::localized`] selects, or the customer's if it names none.
-    #[doc(hidden)]
     pub fn language_of<'a>(&'a self, which: ServiceText, language: &'a str) -> &'a str {
         let selected = self.localized(which, language);
         let mut texts = self.text(which).into_iter().flat_map(|label| &label.0);

@@ -35,7 +35,6 @@ impl Session {
 
 impl DecisionBuilder<'_> {
     /// Deletes a file, which its sender and staff may do.
-    #[doc(hidden)]
     pub fn remove_file(&mut self, caller: &Caller<'_>, file: Seq) -> Result<(), Refusal> {
         let shared = self.state.files.iter().find(|shared| shared.seq == file).ok_or(Refusal::NoFile)?;
         let why = match caller.rank {

@@ -31,7 +31,6 @@ impl Session {
     }
 
     /// Whether a bot's response is acceptable.
-    #[doc(hidden)]
     pub fn check_turn(&self, acts: &[BotAct], done: Option<&str>, center: &Center) -> Result<(), Refusal> {
         if acts.len() > BOT_ACTS {
             return Err(Refusal::TooLarge { field: "acts", limit: BOT_ACTS as u64 });
@@ -59,7 +58,6 @@ impl Session {
 
     /// Why the clock is about to fail the bot, unless the failure of the request itself reports that.
     /// `deferred` is the turn that the bot accepted with status 202.
-    #[doc(hidden)]
     pub fn bot_overdue(
         &self,
         deferred: Option<OutboundId>,

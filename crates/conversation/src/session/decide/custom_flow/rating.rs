@@ -76,7 +76,6 @@ impl Session {
 
     /// Whether the customer of an email sends this from a rating page. It is their only request, and can only
     /// answer the survey.
-    #[doc(hidden)]
     pub fn is_email_rating(&self, request: &ActRequest) -> bool {
         RATING_IDS.contains(&request.id.0.as_str())
             && matches!(request.act, Act::Send { audience: Audience::All, .. })
@@ -89,13 +88,11 @@ impl Session {
     }
 
     /// Whether one of these messages is the survey's open question for the rating.
-    #[doc(hidden)]
     pub fn asks_rating_in(&self, messages: &[Seq]) -> bool {
         self.is_at_step(survey::STARS) && self.question().is_some_and(|it| messages.contains(&it.seq))
     }
 
     /// Whether the email with these messages asks for the rating in place of that question.
-    #[doc(hidden)]
     pub fn adds_rating_to(&self, messages: &[Seq]) -> bool {
         let last = || Some(self.channel_target().filter(|_| self.is_at_step(survey::STARS))?.pending_seq);
         self.completing_reply().or_else(last).is_some_and(|seq| messages.contains(&seq))

@@ -46,7 +46,6 @@ impl DecisionBuilder<'_> {
 
 impl MessageRedacted {
     /// The checks that need neither the state nor the text.
-    #[doc(hidden)]
     pub fn check(&self, by: &Actor) -> Result<(), Refusal> {
         if matches!(by, Actor::Party(_)) {
             return Err(Refusal::NotAllowed);

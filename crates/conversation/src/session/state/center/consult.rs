@@ -93,7 +93,6 @@ impl Session {
     }
 
     /// The open consult that the event `seq` requested.
-    #[doc(hidden)]
     pub fn find_consult(&self, seq: Seq) -> Option<&OpenConsult> {
         self.consults.open.iter().find(|consult| consult.seq == seq)
     }
@@ -111,7 +110,6 @@ impl Session {
     }
 
     /// The agents to whom a consult is offered or who take part in one, with their reservations.
-    #[doc(hidden)]
     pub fn colleagues(&self) -> impl Iterator<Item = &Colleague> {
         self.consults.open.iter().filter_map(|consult| consult.colleague.as_ref())
     }

@@ -80,7 +80,6 @@ impl Session {
     }
 
     /// Whether the directory has stored a link.
-    #[doc(hidden)]
     pub fn is_linked(&self) -> bool {
         self.contact.link.as_ref().is_some_and(|link| link.is_linked())
     }

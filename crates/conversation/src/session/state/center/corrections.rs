@@ -58,7 +58,6 @@ impl Session {
     }
 
     /// Why a conversation that has closed rejects this act.
-    #[doc(hidden)]
     pub fn refusal_after_close(&self, act: &Act) -> Refusal {
         let was_undoable = self.corrections.as_ref().is_some_and(|state| state.completion.is_some());
         if was_undoable && matches!(act, Act::Pull(_)) {

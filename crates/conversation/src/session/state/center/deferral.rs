@@ -70,7 +70,6 @@ pub struct ReplyOutlook {
 
 impl Session {
     /// Why the reply comes later, if it does.
-    #[doc(hidden)]
     pub fn deferral(&self) -> Option<Deferral> {
         let name = self.data.get(DEFERRED)?;
         Deferral::ALL.into_iter().find(|deferral| deferral.name() == name)
@@ -131,7 +130,6 @@ impl Session {
     }
 
     /// Whether it is deferred and kept, whether or not the customer stays.
-    #[doc(hidden)]
     pub fn is_left_message(&self) -> bool {
         self.deferral().is_some() && !self.needs_message()
     }

@@ -326,7 +326,6 @@ impl Session {
 
     /// The position of the message's latest resend, if the delivery record at `recorded` belongs to it.
     /// Otherwise the message's own position.
-    #[doc(hidden)]
     pub fn attempt_position(&self, message: Seq, recorded: Seq) -> Seq {
         let tracked = self.messaging.delivery.outbox.as_ref().and_then(|outbox| outbox.find(message));
         tracked.map(|known| known.position).filter(|position| *position < recorded).unwrap_or(message)

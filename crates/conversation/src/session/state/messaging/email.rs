@@ -9,10 +9,8 @@ use crate::session::event::{Actor, ChannelEvent, ChannelEventKind, HOUR, Redirec
 use crate::session::{Phase, Refusal, Session, email};
 
 /// Automatic emails per address, and the milliseconds in which they are counted.
-#[doc(hidden)]
 pub const AUTOMATIC_EMAILS: (u32, u64) = (5, 24 * HOUR);
 /// The result of the step at which a flow gave up, because its messages are not sent.
-#[doc(hidden)]
 pub const HANDED_OVER: &str = "handed_over";
 /// Messages and files in one email.
 const BATCH_MESSAGES: usize = 16;
@@ -81,13 +79,11 @@ impl Batch {
 
 impl Session {
     /// The milliseconds for which a message waits for further ones; `None` unless the channel is email.
-    #[doc(hidden)]
     pub fn email_delay(&self) -> Option<u64> {
         self.channel_target()?.target.details.get(email::SEND_DELAY)?.parse().ok()
     }
 
     /// Whether the conversation is on an email channel.
-    #[doc(hidden)]
     pub fn is_on_email(&self) -> bool {
         self.email_delay().is_some()
     }
@@ -99,7 +95,6 @@ impl Session {
     }
 
     /// Whether the next request is an email that no owner can have sent yet (rule D7).
-    #[doc(hidden)]
     pub fn has_unstarted_email(&self) -> bool {
         self.is_on_email() && self.messaging.delivery.outbox.as_ref().is_some_and(|it| !it.head.is_started)
     }

@@ -143,7 +143,6 @@ impl Session {
     }
 
     /// The previous conversation of its thread.
-    #[doc(hidden)]
     pub fn predecessor(&self) -> Option<SessionId> {
         Some(self.birth.as_ref()?.reopened.as_ref()?.reopens)
     }

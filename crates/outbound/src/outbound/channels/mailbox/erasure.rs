@@ -20,7 +20,6 @@ const FIELDS: &str =
 
 impl Channels {
     /// A mailbox that fails does not keep the others from being searched.
-    #[doc(hidden)]
     pub async fn delete_originals(&self, originals: &Originals) -> Result<(), String> {
         let center = self.router.center();
         let mut outcome = Ok(());

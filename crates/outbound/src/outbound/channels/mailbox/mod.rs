@@ -53,7 +53,6 @@ use holdfast_mail::{Dmarc, Headers, TrustedServer};
 
 pub(super) use self::download::Downloads;
 use self::reader::Reader;
-#[doc(hidden)]
 pub use self::review::Unread;
 pub(super) use self::send::CcDeferrals;
 use holdfast_config::center::Center;
@@ -127,7 +126,6 @@ impl MaintenanceJob for Polling {
 
 impl Channels {
     /// The job that reads all mailboxes.
-    #[doc(hidden)]
     pub fn mailbox_job(&self) -> Arc<dyn MaintenanceJob> {
         Arc::new(Polling(self.own.clone()))
     }

@@ -29,20 +29,13 @@ const UNAVAILABLE: &str = "unavailable";
 
 /// An email that a person must check.
 #[derive(Default)]
-#[doc(hidden)]
 pub struct Unread {
-    #[doc(hidden)]
     pub reason: &'static str,
-    #[doc(hidden)]
     pub folder: String,
-    #[doc(hidden)]
     pub arrived: Option<Time>,
-    #[doc(hidden)]
     pub from: Option<String>,
-    #[doc(hidden)]
     pub subject: Option<String>,
     /// Set if it can be released.
-    #[doc(hidden)]
     pub id: Option<String>,
 }
 
@@ -50,7 +43,6 @@ impl Channels {
     /// Returns one page of the review folder and of the junk folder, each newest first, and the cursor of the
     /// next. A cursor has the lowest UID that was listed of each, or 0 at its end: the junk folder's in the
     /// upper half.
-    #[doc(hidden)]
     pub async fn unread_emails(
         &self,
         name: &str,

@@ -49,7 +49,6 @@ impl Channels {
     }
 
     /// Clears the spam mark of a listed email's sender, and then moves it to the inbox. False if it is not there.
-    #[doc(hidden)]
     pub async fn release_email(&self, channel: &str, mailbox: &Mailbox, id: &str) -> Result<bool, Reason> {
         let Some((kind, validity, uid)) = parse(id) else { return Ok(false) };
         let release = async {

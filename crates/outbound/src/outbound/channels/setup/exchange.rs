@@ -51,7 +51,6 @@ pub fn test_phrase(random: u128) -> String {
 
 impl Channels {
     /// Checks for the test message on all nodes, and replies once it has arrived.
-    #[doc(hidden)]
     pub async fn test_progress(
         &self,
         name: &str,
@@ -106,7 +105,6 @@ async fn reply(
 
 impl TestProgress {
     /// What to report if the test gets no further; `None` if it has passed.
-    #[doc(hidden)]
     pub fn problem(&self, checked: &Checked) -> Option<Finding> {
         if self.session.is_none() {
             return Some(Finding::failed(

@@ -77,7 +77,6 @@ pub struct TemplateTable {
 
 impl Channels {
     /// What is known about an account without contacting the provider.
-    #[doc(hidden)]
     pub fn unchecked(&self, account: &Account) -> Checked {
         let setup = account.adapter.setup(&self.context(account));
         let has_webhook = account.config.kind() != ChannelKind::Smpp && !setup.webhook_url.is_empty();
@@ -98,7 +97,6 @@ impl Channels {
     }
 
     /// Checks an account at its provider, optionally after registering it.
-    #[doc(hidden)]
     pub async fn inspect(&self, account: &Account, register: bool) -> Checked {
         let mut findings = Vec::new();
         if register {
@@ -124,7 +122,6 @@ impl Channels {
 
 impl Checked {
     /// Adds a finding on whether the webhook URL reaches the channel from this process.
-    #[doc(hidden)]
     pub async fn probe_webhook(&mut self) {
         let Some(webhook) = &self.webhook else { return };
         let fix = "Set `messaging.public_url` to the public listener's URL, with a valid certificate, and let \
@@ -140,7 +137,6 @@ impl Checked {
     }
 
     /// A template that is approved in several languages gets one table for each.
-    #[doc(hidden)]
     pub fn template_tables(&self) -> Vec<TemplateTable> {
         let mut tables = Vec::new();
         let mut keys = BTreeSet::new();
