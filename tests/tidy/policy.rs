@@ -23,7 +23,12 @@ fn cell(rights: Rights<'_>, permission: Permission) -> String {
 fn the_manual_has_the_permission_table_of_the_policy() {
     let with_each_role = |by: Actor| {
         let roles = [StaffRole::Agent, StaffRole::Supervisor, StaffRole::Admin];
-        roles.map(|role| Principal { by: by.clone(), roles: vec![role], units: Vec::new(), is_in_background: false })
+        roles.map(|role| Principal {
+            by: by.clone(),
+            roles: vec![role],
+            units: Vec::new(),
+            is_in_background: false,
+        })
     };
     let accounts = with_each_role(Actor::Staff(AgentId("ann".into())));
     let keys = with_each_role(Actor::Integration("crm".into()));
@@ -62,4 +67,5 @@ fn staff_handlers_do_not_bypass_the_policy() {
     expect_none(&Tree::repository().unmatched(["crates/api/src/staff/"]));
     expect_none(&bypasses(Tree::repository()));
     let forged = [("crates/api/src/staff/a.rs", "let who = Principal {\n    by: Actor::System,\n")];
-    assert_eq!(bypasses(&Tree::of(&forged)).len(), 1);, is_in_background: false }
+    assert_eq!(bypasses(&Tree::of(&forged)).len(), 1);
+}

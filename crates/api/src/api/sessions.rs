@@ -237,7 +237,8 @@ async fn joined_async(shared: &ApiState, session: SessionId, party: PartyId) -> 
     if !center.services.values().any(|service| stays_open(&center, service)) {
         return Ok(false);
     }
-    let who = Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let who =
+        Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new(), is_in_background: false };
     Ok(is_async(shared, &shared.sessions().summary(who, session).await?.head.service))
 }
 
@@ -259,7 +260,8 @@ async fn has_nick(
     party: PartyId,
     nick: &str,
 ) -> Result<bool, Problem> {
-    let who = Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let who =
+        Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new(), is_in_background: false };
     let parties = shared.sessions().summary(who, session).await?.parties;
     Ok(parties.iter().find(|known| known.id == party).is_none_or(|known| known.nick == line(nick)))
 }

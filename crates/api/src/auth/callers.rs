@@ -48,7 +48,12 @@ impl Customer {
     /// The customer's identity for the router.
     #[must_use]
     pub const fn who(&self) -> Principal {
-        Principal { by: Actor::Party(self.party), roles: Vec::new(), units: Vec::new(), is_in_background: false }
+        Principal {
+            by: Actor::Party(self.party),
+            roles: Vec::new(),
+            units: Vec::new(),
+            is_in_background: false,
+        }
     }
 
     /// The customer's identity for subscribing to the session's events. The query parameter `background=true`

@@ -63,7 +63,12 @@ impl Chat {
 
     /// The customer's identity for the router.
     pub const fn who(&self) -> Principal {
-        Principal { by: Actor::Party(self.party), roles: Vec::new(), units: Vec::new(), is_in_background: false }
+        Principal {
+            by: Actor::Party(self.party),
+            roles: Vec::new(),
+            units: Vec::new(),
+            is_in_background: false,
+        }
     }
 
     /// A successful response without events.

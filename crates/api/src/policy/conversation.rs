@@ -137,7 +137,8 @@ impl Caller {
         if !self.rights().is_bot() {
             return Ok(own);
         }
-        let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let system =
+            Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
         Ok(self.router.summary(system, own.head.id).await?)
     }
 
@@ -365,7 +366,12 @@ impl Redactable {
             Err(SourceError::Unreadable(_)) => return Err(Code::Quarantined.into()),
             Err(SourceError::Unavailable(error)) => return Err(unavailable(error)),
         };
-        let who = Principal { by, roles: vec![StaffRole::Supervisor], units: vec![head.unit.clone()], is_in_background: false };
+        let who = Principal {
+            by,
+            roles: vec![StaffRole::Supervisor],
+            units: vec![head.unit.clone()],
+            is_in_background: false,
+        };
         Ok(Some(Self { router: Arc::clone(router), who, head: Arc::new(head) }))
     }
 

@@ -162,7 +162,8 @@ impl Forwarded {
         let set = BTreeMap::from([(email::FORWARDED_TO.to_owned(), copy.to_string())]);
         let id = MessageId(format!("forward {copy}"));
         let act = Act::Data { set, remove: Vec::new() };
-        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let who =
+            Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
         self.caller
             .router
             .ask(who, self.source, ActRequest { by: Actor::System, id, after: None, act })

@@ -156,7 +156,8 @@ async fn read(
     from: Seq,
     limit: usize,
 ) -> Result<Option<EventPage>, Problem> {
-    let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let system =
+        Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
     match shared.router.page(system, session, from, limit).await {
         Ok(page) => Ok(Some(page)),
         Err(RequestError::Refused(_) | RequestError::Quarantined) => Ok(None),

@@ -159,13 +159,13 @@ impl RelatedAccess {
     /// The contact that the conversation is linked to, if any. An unlinked conversation uses its own id as
     /// its contact id.
     fn linked_contact(&self) -> Option<ContactId> {
-        self.contact.filter(|contact| *contact != ContactId::from(self.session))
+        Some(self.contact).filter(|contact| *contact != ContactId::from(self.session))
     }
 
     /// The contact by which to list the customer's conversations. `None` if the conversations are listed by
     /// `attribute` instead.
     pub(crate) fn listed_contact(&self) -> Option<ContactId> {
-        if self.attribute.is_some() { self.linked_contact() } else { self.contact }
+        if self.attribute.is_some() { self.linked_contact() } else { Some(self.contact) }
     }
 
     /// Whether a record belongs to the same customer, and is in a unit that the caller may read.
@@ -176,10 +176,9 @@ impl RelatedAccess {
         }
         let has_attribute = is_own_unit
             && self.attribute.as_ref().is_some_and(|(key, value)| head.contact.get(key) == Some(value));
-        let Some(contact) = self.contact else { return Ok(has_attribute) };
         let other = contact_id_of(router, head.id).await?;
         // Different contacts are different people, even if their conversations share an attribute.
         let are_linked = self.linked_contact().is_some() && other != ContactId::from(head.id);
-        Ok((other == contact && self.who.units.contains(&head.unit)) || (has_attribute && !are_linked))
+        Ok((other == self.contact && self.who.units.contains(&head.unit)) || (has_attribute && !are_linked))
     }
 }

@@ -11,8 +11,8 @@ use super::coincidence::{StatedBy, is_stranger};
 use super::provenance::Supplied;
 use super::validate::{check_attributes, check_size, too_large};
 use super::{
-    Contact, ContactError, ContactTags, Edit, Identifier, IdentifierKind, NAME_ATTRIBUTE, Profile, limits,
-    matching, names, scope,
+    Contact, ContactError, Edit, Identifier, IdentifierKind, NAME_ATTRIBUTE, Profile, limits, matching,
+    names, scope,
 };
 
 /// The contact after an edit that was made from `version`.
@@ -70,18 +70,6 @@ fn prefer_member(
     }
     let chosen = contact.survivor().members.iter().flat_map(|entry| &entry.values);
     check_size("set", chosen.map(|(key, value)| key.len() + value.len()).sum(), 2 * limits::ATTRIBUTE_BYTES)
-}
-
-/// Applies a flow's change of tags. Tags beyond the limit are dropped, because a flow cannot be rejected.
-pub fn change_tags(contact: &mut Contact, change: &ContactTags) {
-    let before = contact.tags();
-    for profile in contact.profiles_mut() {
-        profile.tags.retain(|tag| !change.remove.contains(tag));
-    }
-    add_tags(contact, &change.add);
-    if contact.tags() != before {
-        contact.survivor_mut().version += 1;
-    }
 }
 
 /// Sets attributes, which replace the values chosen in merges. The attribute `name` becomes the first name.

@@ -115,7 +115,8 @@ async fn only_orphaned_and_expired_files_are_swept() {
     *holds.0.lock() = Ok(false);
     sweeper.sweep(now.plus(32 * DAY)).await.expect("swept");
     assert_eq!(exist().await, (Ok(false), Ok(false)));
-    let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let system =
+        Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
     let page = router.page(system, SESSION, Seq(0), 500).await.expect("a page");
     assert!(
         page.events.iter().any(|event| matches!(event.what, EventKind::FileGone { .. })),

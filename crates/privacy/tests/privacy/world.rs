@@ -186,7 +186,12 @@ impl World {
 
     async fn act(&self, session: SessionId, act: Act) {
         let by = Actor::Party(PartyId(1));
-        let who = Principal { by: by.clone(), roles: Vec::new(), units: vec!["demo".into()], is_in_background: false };
+        let who = Principal {
+            by: by.clone(),
+            roles: Vec::new(),
+            units: vec!["demo".into()],
+            is_in_background: false,
+        };
         self.router
             .ask(who, session, ActRequest { by, id: MessageId(self.unique()), after: None, act })
             .await

@@ -44,7 +44,8 @@ pub(super) fn chats(path: &Path) -> Box<dyn Iterator<Item = (String, Result<Chat
 
 /// Decodes UTF-16, which Windows PowerShell writes. Anything else must be UTF-8.
 fn open(path: &Path) -> io::Result<Lines> {
-    let file: Box<dyn Read> = if is_stdin(path) { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
+    let file: Box<dyn Read> =
+        if is_stdin(path) { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
     let text: Box<dyn Read> = Box::new(DecodeReaderBytesBuilder::new().utf8_passthru(true).build(file));
     Ok(Lines { input: Some(BufReader::with_capacity(64 << 10, text)), number: 0, has_content: false })
 }

@@ -147,7 +147,9 @@ impl NodeRouter for ClusterRouter<NodeServices> {
         let who = Principal {
             by: holdfast_conversation::session::event::Actor::System,
             roles: Vec::new(),
-            units: Vec::new(), is_in_background: false };
+            units: Vec::new(),
+            is_in_background: false,
+        };
         let attached = self.streams.get(&who, Target::Agent(agent, device), &to).attach(Seq(0));
         Box::pin(async move { attached.await.map(drop) })
     }

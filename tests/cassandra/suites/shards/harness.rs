@@ -232,7 +232,12 @@ pub fn customer() -> Principal {
 /// A principal with full read access.
 fn auditor() -> Principal {
     let by = Actor::Integration("auditor".into());
-    Principal { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()], is_in_background: false }
+    Principal {
+        by,
+        roles: vec![StaffRole::Supervisor, StaffRole::Admin],
+        units: vec!["demo".into()],
+        is_in_background: false,
+    }
 }
 
 /// Builds the Tokio runtime for one node.

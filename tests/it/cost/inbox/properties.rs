@@ -85,7 +85,8 @@ impl World {
 
     /// The number of the last event. Checks that the inbox's events are for staff only.
     async fn last(&self, session: SessionId) -> u64 {
-        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let who =
+            Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
         let page = self.cluster.nodes[0].router.page(who, session, Seq(0), 500).await.expect("events");
         for event in &page.events {
             let is_internal = matches!(

@@ -47,14 +47,18 @@ impl Holder {
                 Some(Principal {
                     by: Actor::Staff(agent.clone()),
                     roles: known.roles.clone(),
-                    units: known.units.clone(), is_in_background: false })
+                    units: known.units.clone(),
+                    is_in_background: false,
+                })
             }
             Self::Key { name, mark } => {
                 let key = center.keys.get(name).filter(|key| password_mark(&key.hash) == *mark)?;
                 Some(Principal {
                     by: Actor::Integration(name.clone()),
                     roles: key.roles.clone(),
-                    units: key.units.clone(), is_in_background: false })
+                    units: key.units.clone(),
+                    is_in_background: false,
+                })
             }
         }
     }

@@ -7,7 +7,6 @@ use holdfast_base::limits;
 use holdfast_base::text::lookalike::Lookalike;
 use toml::de::Error;
 
-
 /// The first [`limits::PROBLEMS_MAX`] errors with their lines, at most one for each line.
 #[must_use]
 pub fn explain(text: &str, errors: &[Error]) -> Vec<(usize, String)> {

@@ -123,13 +123,20 @@ pub fn staff(name: &str) -> Principal {
     Principal {
         by: Actor::Staff(AgentId(name.into())),
         roles: vec![StaffRole::Agent],
-        units: vec!["demo".into()], is_in_background: false }
+        units: vec!["demo".into()],
+        is_in_background: false,
+    }
 }
 
 /// A principal that may see all events.
 pub fn auditor() -> Principal {
     let by = Actor::Integration("auditor".into());
-    Principal { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()], is_in_background: false }
+    Principal {
+        by,
+        roles: vec![StaffRole::Supervisor, StaffRole::Admin],
+        units: vec!["demo".into()],
+        is_in_background: false,
+    }
 }
 
 /// The act that creates a session with a customer.

@@ -77,7 +77,12 @@ pub(super) fn role() -> impl Strategy<Value = Role> {
 
 pub(super) fn who() -> impl Strategy<Value = Principal> {
     let role = select(vec![StaffRole::Agent, StaffRole::Supervisor, StaffRole::Admin]);
-    (by(), vec(role, 0..4), vec(text(), 0..3)).prop_map(|(by, roles, units)| Principal { by, roles, units, is_in_background: false })
+    (by(), vec(role, 0..4), vec(text(), 0..3)).prop_map(|(by, roles, units)| Principal {
+        by,
+        roles,
+        units,
+        is_in_background: false,
+    })
 }
 
 pub(super) fn birth() -> impl Strategy<Value = SessionInit> {
@@ -170,7 +175,12 @@ pub(super) fn a_customer() -> Principal {
 
 pub(super) fn a_supervisor() -> Principal {
     let roles = vec![StaffRole::Agent, StaffRole::Supervisor, StaffRole::Admin];
-    Principal { by: Actor::Staff(ann()), roles, units: vec!["main".into(), "shop".into()], is_in_background: false }
+    Principal {
+        by: Actor::Staff(ann()),
+        roles,
+        units: vec!["main".into(), "shop".into()],
+        is_in_background: false,
+    }
 }
 
 pub(super) fn a_receipt() -> Receipt {

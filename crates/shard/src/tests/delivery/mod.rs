@@ -253,7 +253,12 @@ pub(super) async fn open_on_channel(router: &dyn StaffRouter, customer: u64) -> 
 /// The published records of all targets, including those that no client sees.
 pub(super) async fn records(node: &Node, session: SessionId) -> Vec<DeliveryRecorded> {
     let by = holdfast_conversation::session::event::Actor::System;
-    let system = holdfast_shard_api::api::Principal { by, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let system = holdfast_shard_api::api::Principal {
+        by,
+        roles: Vec::new(),
+        units: Vec::new(),
+        is_in_background: false,
+    };
     let page = node.router.page(system, session, holdfast_base::types::Seq(0), 500).await.unwrap();
     let records = page.events.iter().filter_map(|event| match &event.what {
         EventKind::DeliveryRecorded(record) => Some(record.clone()),

@@ -80,7 +80,8 @@ async fn holds(node: &Node, agent: &str, stages: &[Stage]) -> Option<Reservation
 /// Waits until the session has recorded this many confirmations, after which it writes nothing by itself.
 async fn settled(node: &Node, id: SessionId, count: usize) {
     // Only the system may read these events.
-    let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let system =
+        Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
     loop {
         let events = node.router.page(system.clone(), id, Seq(0), 500).await.unwrap().events;
         if events.iter().filter(|event| matches!(event.what, EventKind::Settled { .. })).count() >= count {

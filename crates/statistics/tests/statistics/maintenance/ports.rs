@@ -56,7 +56,8 @@ async fn node(clock: &Arc<Clock>, store: &Arc<Memory>) -> Shards {
 }
 
 async fn act(router: &dyn StaffRouter, by: Actor, id: &str, act: Act) -> Seq {
-    let who = Principal { by: by.clone(), roles: Vec::new(), units: vec!["demo".into()], is_in_background: false };
+    let who =
+        Principal { by: by.clone(), roles: Vec::new(), units: vec!["demo".into()], is_in_background: false };
     router.ask(who, SESSION, ActRequest { by, id: MessageId(id.into()), after: None, act }).await.unwrap().seq
 }
 

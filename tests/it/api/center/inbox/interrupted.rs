@@ -132,7 +132,12 @@ impl Owner {
 
     async fn as_ann(&self, session: SessionId, id: &str, act: Act) -> Result<Receipt, RequestError> {
         let by = Actor::Staff(AgentId("ann".into()));
-        let who = Principal { by: by.clone(), roles: vec![StaffRole::Agent], units: vec!["demo".into()], is_in_background: false };
+        let who = Principal {
+            by: by.clone(),
+            roles: vec![StaffRole::Agent],
+            units: vec!["demo".into()],
+            is_in_background: false,
+        };
         let request = ActRequest { by, id: MessageId(id.into()), after: None, act };
         self.api.node.shards.router.ask(who, session, request).await
     }
