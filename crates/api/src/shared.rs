@@ -165,11 +165,6 @@ impl ApiState {
         })
     }
 
-    /// Applies the setting `listen.pace_boards`. Call this method before the listeners start.
-    pub fn pace_boards(&self, is_on: bool) {
-        self.boards.pace(is_on);
-    }
-
     /// Writes an audit line.
     pub fn audit(&self, who: String, what: &'static str, whom: String, allowed: bool) {
         (self.audit)(AuditLine { who, what, whom, allowed });

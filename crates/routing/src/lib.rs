@@ -78,6 +78,7 @@ impl Matchmaker {
         let before = std::mem::replace(&mut self.center, center);
         self.roster.configure(&self.center);
         if before.routing == self.center.routing
+            && before.balances_load() == self.center.balances_load()
             && before.units.keys().eq(self.center.units.keys())
             && before.skills.keys().eq(self.center.skills.keys())
             && before.queues.keys().eq(self.center.queues.keys())

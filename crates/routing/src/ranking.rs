@@ -91,5 +91,5 @@ impl<'a> Ranking<'a> {
 }
 
 pub(super) fn balances_load(center: &Center) -> bool {
-    center.routing.as_ref().is_some_and(|routing| routing.balance_load)
+    center.balances_load()
 }

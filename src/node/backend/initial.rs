@@ -123,9 +123,11 @@ impl Seed<'_> {
             }
         }
         // Comments may differ, and so may the way in which a release merges several files.
-        let new = parse(text);
+        let (new, pinned) = (parse(text), parse(&center::pin_defaults(text)));
         for version in files {
-            if self.router.center_text(Some(version)).await?.is_some_and(|(_, old)| parse(&old) == new) {
+            let Some((_, old)) = self.router.center_text(Some(version)).await? else { continue };
+            let stored = parse(&old);
+            if stored == new || stored == pinned && old.contains(center::PINNED) {
                 return Ok(Some(version));
             }
         }

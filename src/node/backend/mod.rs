@@ -148,7 +148,9 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     shared.audit_log.get_or_init(|| audit_log.clone());
     restore::connect(settings, decisions, &shared, &router, &outside);
     configure_console(settings, &shared.console);
-    shared.pace_boards(settings.listen.pace_boards);
+    if !settings.listen.pace_boards {
+        tracing::warn!("listen.pace_boards = false has no effect; remove it");
+    }
     if let Some(indexer) = indexer {
         shared.indexes.set_local(indexer);
     }

@@ -205,6 +205,6 @@ pub fn export(options: &Export) -> anyhow::Result<Exit> {
         bail!("the node has no configuration yet");
     }
     eprintln!("version {version}");
-    print!("{}", center::with_current_header(&text));
+    print!("{text}");
     Ok(Exit::Stopped)
 }

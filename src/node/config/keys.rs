@@ -173,9 +173,9 @@ pub const KEYS: [Key; 95] = [
     ),
     key(
         "listen.pace_boards",
-        "false",
+        "true",
         "true, false",
-        "Whether large supervisor boards refresh less often to stay within 32 MB/s. `init` enables it.",
+        "Has no effect: large supervisor boards always refresh less often to stay within 32 MB/s.",
     ),
     key("listen.public.address", "\"127.0.0.1:7080\"", ADDRESS, "Listener for customers and channels."),
     key(

@@ -194,7 +194,7 @@ pub struct Listen {
     /// Trusted proxies. The node accepts the client address that such a proxy forwards.
     #[serde(default, skip_serializing_if = "Networks::is_empty")]
     pub proxies: Networks,
-    /// Whether the updates of large supervisor boards (live dashboards) share one bandwidth limit.
+    /// Has no effect. It is accepted because existing files have it.
     #[serde(default)]
     pub pace_boards: bool,
     /// The listener for customers and channels.
@@ -378,7 +378,7 @@ impl Listen {
         Self {
             host,
             proxies: Networks::default(),
-            pace_boards: false,
+            pace_boards: true,
             public: listener(7080, 20_000),
             staff: listener(7081, 5_000),
             ops: listener(7082, 200),

@@ -58,7 +58,6 @@ async fn create(
     let customer = body.nick.unwrap_or_else(|| "Customer".to_owned());
     let contact = body.contact.unwrap_or_default();
     let mut data = body.data.unwrap_or_default();
-    let mut legacy_id = key.create(&(&customer, &contact, &data, &body.text));
     let text = body.text.as_deref().map(lines);
     let mut id = key.create(&(line(&customer), normalized(&contact), normalized(&data), text));
     let mut claims = claims.filter(|claims| !claims.is_empty());
@@ -68,7 +67,6 @@ async fn create(
         }
         data.extend(claims);
         id = MessageId(format!("{}{}", signed::ID_PREFIX, id.0));
-        legacy_id = id.clone();
     }
     let by = Actor::Party(PartyId(1));
     let init = SessionInit {
@@ -87,9 +85,9 @@ async fn create(
     let who = Principal { by, roles: Vec::new(), units: Vec::new(), is_in_background: false };
     let receipt = match claims {
         Some(claims) => {
-            Box::pin(begin_with_claims(&shared, &who, session, (id, legacy_id), act, claims)).await?
+            Box::pin(begin_with_claims(&shared, &who, session, id, act, claims)).await?
         }
-        None => begin(&shared, &who, session, (id, legacy_id), act).await?,
+        None => begin(&shared, &who, session, id, act).await?,
     };
     Ok(entered(&shared, session, &receipt, stays_open(&center, service)))
 }
@@ -100,7 +98,7 @@ async fn begin_with_claims(
     shared: &ApiState,
     who: &Principal,
     session: SessionId,
-    ids: (MessageId, MessageId),
+    id: MessageId,
     act: Act,
     claims: BTreeMap<String, String>,
 ) -> Result<Receipt, Problem> {
@@ -108,9 +106,9 @@ async fn begin_with_claims(
     if let Act::Create { birth, .. } = &mut claiming {
         birth.data.extend(claims.into_iter().map(|(key, value)| (signed::untrusted_key(&key), value)));
     }
-    match begin(shared, who, session, ids.clone(), claiming).await {
+    match begin(shared, who, session, id.clone(), claiming).await {
         Err(problem) if matches!(problem.code, Code::WrongNamespace | Code::CreationKeyReused) => {
-            begin(shared, who, session, ids, act).await
+            begin(shared, who, session, id, act).await
         }
         result => result,
     }
@@ -123,25 +121,17 @@ pub fn normalized(values: &BTreeMap<String, String>) -> BTreeMap<&str, Cow<'_, s
     values.iter().map(|(key, value)| (key.as_str(), lines(value))).collect()
 }
 
-/// Creates a session. `id` is derived from the normalized request. Earlier releases derived `legacy_id` from
-/// the request as sent, so a retry across an upgrade may be stored under that one.
+/// Creates a session. `id` is derived from the normalized request.
 pub async fn begin(
     shared: &ApiState,
     who: &Principal,
     session: SessionId,
-    (id, legacy_id): (MessageId, MessageId),
+    id: MessageId,
     act: Act,
 ) -> Result<Receipt, Problem> {
     act.check_size()?;
-    let retry = (id != legacy_id).then(|| act.clone());
-    let ask = |id, act| ActRequest { by: who.by.clone(), id, after: None, act };
-    let first = shared.sessions().ask(who.clone(), session, ask(id, act)).await.map_err(create_error);
-    match (first, retry) {
-        (Err(problem), Some(act)) if problem.code == Code::CreationKeyReused => {
-            shared.sessions().ask(who.clone(), session, ask(legacy_id, act)).await.map_err(create_error)
-        }
-        (first, _) => first,
-    }
+    let request = ActRequest { by: who.by.clone(), id, after: None, act };
+    shared.sessions().ask(who.clone(), session, request).await.map_err(create_error)
 }
 
 /// The id of a creation is derived from its idempotency key, so a conflict means that the key was reused.

@@ -35,7 +35,6 @@ pub struct Boards {
     latest: Mutex<Option<Arc<Snapshot>>>,
     /// The monotonic time until which large frames have used the bandwidth.
     used_until: Mutex<u64>,
-    is_paced: OnceLock<bool>,
     /// The hash of each team's board.
     teams: Mutex<BTreeMap<Team, watch::Sender<u64>>>,
 }
@@ -82,13 +81,9 @@ struct Group {
 }
 
 impl Boards {
-    pub(crate) fn pace(&self, is_on: bool) {
-        self.is_paced.get_or_init(|| is_on);
-    }
-
     /// How long a follower waits after a frame of this size. Below the limit, that ends before the next refresh.
     pub(crate) fn pause_after(&self, bytes: usize, now: u64) -> Option<Duration> {
-        (self.is_paced.get() == Some(&true) && bytes >= LARGE_BYTES).then(|| {
+        (bytes >= LARGE_BYTES).then(|| {
             let mut until = self.used_until.lock();
             let pause = until.saturating_sub(now) + bytes as u64 * 1_000_000_000 / BYTES_PER_SECOND;
             *until = now + pause.min(PAUSE_MAX_NANOS);
@@ -212,8 +207,6 @@ mod tests {
     #[test]
     fn large_frames_share_a_bandwidth_and_small_ones_never_wait() {
         let boards = Boards::default();
-        assert_eq!(boards.pause_after(320_000, 0), None, "only with the setting");
-        boards.pace(true);
         let pauses: Vec<_> = (0..2_000).filter_map(|_| boards.pause_after(320_000, 0)).collect();
         assert_eq!([0, 499, 1_999].map(|at| pauses[at].as_millis()), [10, 5_000, 10_000]);
         assert_eq!(boards.pause_after(1_000, 0), None);

@@ -77,7 +77,7 @@ struct WorkbinItem<'a> {
 async fn list_workbins(
     shared: SharedState,
     caller: Caller,
-    params: Result<Params, Problem>,
+    params: Params,
 ) -> Result<Response, Problem> {
     let center = shared.center();
     caller.rights().require(Permission::OpenWorkbins)?;
@@ -88,8 +88,7 @@ async fn list_workbins(
         personal: false,
         own: false,
     });
-    // Earlier releases accept any query.
-    let has_all = params.unwrap_or_default().text("agents") != Some("none");
+    let has_all = params.text("agents") != Some("none");
     let own = caller.rights().account();
     let personal = center
         .agents

@@ -29,11 +29,10 @@ pub(super) fn warnings(center: &Center, findings: &Findings) -> Vec<Problem> {
     for (name, at) in findings.references.tables("service") {
         let Some(service) = center.services.get(name) else { continue };
         let warnings = [
-            ("flow", ignored_settings(center, service)),
+            ("with_flow", ignored_switch(center, service)),
             ("flow", uncounted_rating(center, service)),
             ("answer_bot", unused_answer_bot(center, service)),
             ("assist_model", unused_assist_model(service)),
-            ("hours", turned_away(center, service)),
             ("leave_message", missing_email(center, service).filter(|_| !has_warned_of_email)),
             ("ask_rating", unused_survey(center, service)),
             ("identity_key", shared_identity_key(center, service)),
@@ -63,20 +62,9 @@ fn missing_phone_region(center: &Center, findings: &Findings) -> Option<Problem>
     Some(at.clone().problem(message.to_owned()))
 }
 
-fn ignored_settings(center: &Center, service: &Service) -> Option<String> {
-    let flow = center.flow_of(service)?.1;
-    if center.feature_keys(service).with_flow.is_some() || center.features(service).with_flow {
-        return None;
-    }
-    let ignores_hours = service.hours.as_ref().is_some_and(|hours| !flow.checks_hours(hours));
-    let ignored = [(ignores_hours, "`hours`"), (service.greeting.is_some(), "`greeting`")];
-    let ignored: Vec<&str> = ignored.iter().filter(|(is_set, _)| *is_set).map(|(_, key)| *key).collect();
-    (!ignored.is_empty()).then(|| {
-        format!(
-            "with a flow, the service ignores {}; set with_flow = true (or false to keep it so)",
-            ignored.join(" and ")
-        )
-    })
+fn ignored_switch(center: &Center, service: &Service) -> Option<String> {
+    (service.flow.is_some() && center.feature_keys(service).with_flow == Some(false))
+        .then(|| "has no effect; to do without `hours` or `greeting`, remove them from the service".to_owned())
 }
 
 /// A key in a secret file is not read yet, and counts as a secret.
@@ -96,17 +84,6 @@ fn unused_answer_bot(center: &Center, service: &Service) -> Option<String> {
 fn unused_assist_model(service: &Service) -> Option<String> {
     (service.assist_model.is_some() && !service.assist)
         .then(|| "has no effect unless `assist` is on".to_owned())
-}
-
-fn turned_away(center: &Center, service: &Service) -> Option<String> {
-    let is_closing = service.hours.is_some()
-        && !service.asynchronous.enabled
-        && (service.flow.is_none() || center.features(service).with_flow);
-    (is_closing && center.feature_keys(service).leave_message.is_none()).then(|| {
-        "outside these hours a chat ends without reaching an agent; set leave_message = true (or false to keep \
-         it so)"
-            .to_owned()
-    })
 }
 
 fn missing_email(center: &Center, service: &Service) -> Option<String> {

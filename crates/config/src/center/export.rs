@@ -9,14 +9,6 @@ use super::sections::Center;
 
 /// The first line of an export.
 const HEADER: &str = "# Holdfast export. Passwords and API keys are hashed. Other secrets are plain text or file: references.\n";
-/// The first line that release 0.2.0 wrote, which is false.
-const OLD_HEADER: &str = "# Holdfast contact center, as exported. Passwords and keys are hashes.\n";
-
-/// A stored text, with the header of an earlier release replaced.
-#[must_use]
-pub fn with_current_header(text: &str) -> String {
-    text.strip_prefix(OLD_HEADER).map_or_else(|| text.to_owned(), |rest| format!("{HEADER}{rest}"))
-}
 
 /// The configuration as one file. The text is deterministic, and parses to the same configuration apart from
 /// its version and level.

@@ -9,21 +9,17 @@ use holdfast_base::types::AgentId;
 
 use super::sections::Center;
 use super::sections::contacts::Contacts;
-use super::sections::flow::steps::{Flow, StepAction};
+use super::sections::flow::steps::Flow;
 use super::sections::flow::{answers, survey};
 use super::sections::integrations::{Bot, Subscription};
 use super::sections::messaging::{Channel, DeriveVapidKey, PublicPush, Push};
-use super::sections::reports::Survey;
 use super::sections::routing::deadlines::ReplyDeadlines;
 use super::sections::routing::hours::Hours;
 use super::sections::service::Service;
-use super::sections::service::features::{FeatureKeys, Features};
 use super::sections::staff::agent::Agent;
 use super::sections::staff::roles::StaffRole;
 use super::sections::staff::sign_in::{Passwords, Person};
 
-/// The level from which `announce_bots` and `separate_units` are on by default. All nodes must agree on them.
-const PROTECTIVE_DEFAULTS_LEVEL: u32 = 7;
 /// The default of a service's `bot_masks`.
 const BOT_MASKS: [&str; 2] = ["email", "phone"];
 
@@ -126,7 +122,7 @@ impl Center {
 
     /// The service's custom flow, unless the built-in flow runs the chat because it has only steps after it.
     pub fn chat_flow_of(&self, service: &Service) -> Option<(&str, &Flow)> {
-        self.flow_of(service).filter(|(_, flow)| !(flow.is_after(0) && self.features(service).with_flow))
+        self.flow_of(service).filter(|(_, flow)| !flow.is_after(0))
     }
 
     /// A configured bot, or the default one of the service's `answer_bot`.
@@ -144,15 +140,10 @@ impl Center {
         self.hours.get(service.hours.as_ref()?)
     }
 
-    pub(super) fn feature_keys(&self, service: &Service) -> FeatureKeys {
-        self.service_defaults.map_or(service.features, |defaults| service.features.or(defaults))
-    }
-
-    /// Whether the holder of a link to a closed chat can answer in a new, unverified one. It also works on an
-    /// edge, which does not know the level.
+    /// Whether the holder of a link to a closed chat can answer in a new, unverified one.
     #[must_use]
     pub fn can_continue(&self, service: &Service) -> bool {
-        service.anonymous && self.feature_keys(service).inbox == Some(true)
+        service.anonymous && self.features(service).inbox
     }
 
     /// Whether staff can write to an address that has never written.
@@ -160,41 +151,6 @@ impl Center {
     pub fn can_start(&self, channel: &crate::center::messaging::Channel) -> bool {
         let has_inbox = self.services.get(&channel.service).is_some_and(|it| self.features(it).inbox);
         channel.kind().can_start() || has_inbox && channel.mailbox().is_some()
-    }
-
-    /// The switches that are in effect for a service.
-    #[must_use]
-    pub fn features(&self, service: &Service) -> Features {
-        let keys = self.feature_keys(service);
-        let with_flow = keys.with_flow.or(keys.leave_message) == Some(true);
-        let has_own_survey = || {
-            let is_custom = |own: &Survey| {
-                let default = Survey::default();
-                own.key != default.key || own.scores != default.scores
-            };
-            let steps = self.flow_of(service).map_or(&[][..], |(_, flow)| flow.after_chat());
-            steps.iter().any(|step| matches!(step.verb, StepAction::Ask(_)))
-                || service.survey.as_ref().is_some_and(is_custom)
-        };
-        Features {
-            leave_message: keys.leave_message == Some(true) && (with_flow || service.flow.is_none()),
-            with_flow,
-            ask_rating: keys.ask_rating == Some(true) && !has_own_survey(),
-            inbox: keys.inbox == Some(true),
-        }
-    }
-
-    /// Whether a service tells its customers that a bot is automated.
-    #[must_use]
-    pub fn announces_bots(&self, service: &Service) -> bool {
-        self.feature_keys(service).announce_bots.unwrap_or(self.level >= PROTECTIVE_DEFAULTS_LEVEL)
-    }
-
-    /// Whether a customer has a separate contact in each unit.
-    #[must_use]
-    pub fn separates_units(&self) -> bool {
-        let written = self.privacy.as_ref().and_then(|privacy| privacy.separate_units);
-        written.unwrap_or(self.level >= PROTECTIVE_DEFAULTS_LEVEL)
     }
 
     /// An action, if it is available in the unit.

@@ -17,6 +17,7 @@
 mod advice;
 mod catalog;
 mod consistency;
+mod defaults;
 mod diff;
 mod encoding;
 mod export;
@@ -35,8 +36,9 @@ mod values;
 pub mod version;
 
 pub use catalog::keys;
+pub use defaults::{PINNED, pin_defaults};
 pub use diff::{Change, Difference, diff, discarded};
-pub use export::{export, with_current_header};
+pub use export::export;
 pub use grants::Grant;
 pub use lookup::meant;
 pub use parse::{Parsed, Source, parse, read};

@@ -21,7 +21,7 @@ impl AgentDay {
     ) -> Vec<AgentEventKind> {
         let queue = center.queues.get(&held.queue);
         let (pause, own_max) = queue.map_or((0, 0), |queue| (queue.cooldown, queue.missed_max));
-        let default_max = center.routing.as_ref().map_or(0, |routing| routing.missed_max);
+        let default_max = center.missed_max();
         let missed_max = if own_max > 0 { own_max } else { default_max };
         let is_bot = center.agents.get(&self.all.agent).is_some_and(|agent| agent.is_bot);
         let missed = timed_out && queue.is_some() && held.terms.purpose == Purpose::Offer && !is_bot;

@@ -135,7 +135,7 @@ impl Run {
         let center = &mut self.center;
         match *setting {
             ["aging", seconds] => center.routing.get_or_insert_default().priority_aging = Some(at(seconds).0),
-            ["balance_load"] => center.routing.get_or_insert_default().balance_load = true,
+            ["balance_load"] => center.routing.get_or_insert_default().balance_load = Some(true),
             ["skill_weight", seconds] => center.queues.get_mut("q").unwrap().skill_weight = at(seconds).0,
             ["without", name] => {
                 center.skills.remove(name);

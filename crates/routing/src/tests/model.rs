@@ -182,7 +182,7 @@ impl Model {
                 self.matchmaker.configure(Arc::new(self.center.clone()), now);
             }
             Call::Tuning(priority_aging, skill_weight, balance_load) => {
-                self.center.routing = Some(Routing { priority_aging, balance_load, ..Routing::default() });
+                self.center.routing = Some(Routing { priority_aging, balance_load: Some(balance_load), ..Routing::default() });
                 self.center.queues.get_mut("q").unwrap().skill_weight = skill_weight;
                 self.matchmaker.configure(Arc::new(self.center.clone()), now);
             }
@@ -292,7 +292,7 @@ impl Model {
         let levels: u64 = required.map(|skill| u64::from(self.level(agent, skill))).sum();
         let bonus = levels * self.center.queues[&request.queue].skill_weight;
         let (load, idle_since) = self.load(agent);
-        let balances = self.center.routing.as_ref().is_some_and(|routing| routing.balance_load);
+        let balances = self.center.balances_load();
         let share = if balances { load * 60 / self.agents[agent].0.capacity.max(1) } else { 0 };
         (request.avoid.contains(agent), share, since.unwrap_or(idle_since).ahead_of(Time(bonus)), load)
     }

@@ -242,6 +242,7 @@ pub async fn apply(
     // Before the commit, so that an interruption cannot leave a token that becomes valid again.
     revocations::end_disabled(rows, access, &old, &new, runtime.now()).await?;
     end_links(rows, &centers.declared(), &new).await?;
+    let text = if old.level == level::FLOOR && level > old.level { center::pin_defaults(&text) } else { text };
     let row = VersionRow { level, text_hash: text_hash(&text), time: runtime.now(), provenance };
     let is_ours = commit(rows, base + 1, &row, text).await?;
     if is_ours && let Err(error) = reset_reused_names(rows, (&*old, &*new), runtime.now()).await {
@@ -304,13 +305,16 @@ async fn level_for(
     )]))
 }
 
-/// The text of one version.
+/// The text of one version. After a raise, an earlier text gets the keys that keep its meaning, so that a
+/// rollback to it switches nothing on.
 ///
 /// # Errors
 /// When the store does not respond.
-pub async fn text(rows: &dyn Rows, version: u64) -> Result<Option<String>, ReadError> {
+pub async fn text(rows: &dyn Rows, version: u64, active_level: u32) -> Result<Option<String>, ReadError> {
     let Some(row) = last(rows, version, version.checked_add(1)).await? else { return Ok(None) };
-    Ok(Some(stored_text(rows, &row).await??.text))
+    let StoredText { level, text, .. } = stored_text(rows, &row).await??;
+    let is_before_raise = level <= level::FLOOR && active_level > level::FLOOR;
+    Ok(Some(if is_before_raise { center::pin_defaults(&text) } else { text }))
 }
 
 fn read(text: &str, origin: Origin) -> Result<Parsed, Vec<String>> {

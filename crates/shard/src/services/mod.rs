@@ -258,10 +258,10 @@ impl NodeServices {
     /// The text of a configuration version; `None` selects the active version.
     pub fn center_text(&self, version: Option<u64>) -> Wait<Result<Option<(u64, String)>, RequestError>> {
         let rows = self.rows.clone();
-        let current = self.centers.current().version;
-        let version = version.unwrap_or(current);
+        let current = self.centers.current();
+        let (version, level) = (version.unwrap_or(current.version), current.level);
         Box::pin(async move {
-            let text = versions::text(&*rows, version).await.map_err(|_| RequestError::Unknown)?;
+            let text = versions::text(&*rows, version, level).await.map_err(|_| RequestError::Unknown)?;
             Ok(text.map(|text| (version, text)))
         })
     }

@@ -34,9 +34,8 @@ pub struct Claims {
 /// A user, as the provider describes them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Identity {
-    /// The `sub` claim. OpenID Connect requires this claim. The field is optional because release 0.2.0
-    /// accepted tokens without `sub`.
-    pub subject: Option<String>,
+    /// The `sub` claim.
+    pub subject: String,
     /// The sign-in name.
     pub agent: AgentId,
     /// The display name.
@@ -191,8 +190,8 @@ impl Claims {
                 "The `{claim}` claim must have 1 to 64 characters: a-z, 0-9 and . _ - @ ' + #"
             ));
         }
-        let subject = self.text("sub").map(str::to_owned);
-        if subject.as_ref().is_some_and(|subject| subject.len() > SUBJECT_BYTES) {
+        let subject = self.text("sub").ok_or("The ID token has no `sub` claim.")?.to_owned();
+        if subject.len() > SUBJECT_BYTES {
             return Err(format!("The `sub` claim exceeds {SUBJECT_BYTES} bytes."));
         }
         let nick = ["given_name", "name", "preferred_username"].into_iter().find_map(|name| self.text(name));

@@ -7,7 +7,6 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use holdfast_config::center::messaging::Channel;
 use holdfast_config::center::{Center, Service};
-use holdfast_outbound::json::errors::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 use xxhash_rust::xxh3::xxh3_64;
@@ -185,12 +184,10 @@ async fn list(
     shared: SharedState,
     roster: Roster,
     caller: Caller,
-    params: Result<Params, Problem>,
+    params: Params,
 ) -> Response {
-    // Earlier releases accept any query.
     let center = shared.center();
     let units = caller.units();
-    let params = params.unwrap_or_default();
     if params.text("agents") != Some("none") {
         let index = roster.availability(&shared).await;
         let agents =

@@ -157,12 +157,7 @@ async fn respond(
 ) -> Result<Response, Problem> {
     let usage = if criteria.needs_index() { ListUse::Search } else { ListUse::List };
     let records = caller.records(params, &query, usage).await?;
-    // Without these parameters, released clients get an empty list for a reversed period.
-    if !criteria.is_empty()
-        || ["zone", "contact_id", "undelivered"].iter().any(|it| params.text(it).is_some())
-    {
         require_order(query.from, query.to)?;
-    }
     let as_csv = params.choice("format", &FORMATS)?.unwrap_or(false);
     let records = if as_csv { records.for_export()? } else { records };
     // CSV has no total.

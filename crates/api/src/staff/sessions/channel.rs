@@ -63,7 +63,7 @@ async fn session_channel(
         blocked_until: flags.block.map(|block| Moment(block.until)),
         templates: templates(channel, summary),
         cc: channel.mailbox().is_some()
-            && center.services.get(&summary.head.service).is_some_and(|it| center.features(it).inbox),
+            && center.services.get(&summary.head.service).is_some_and(|it| center.takes_whole_emails(it)),
         forwarded_from: summary.head.forwarded_from().map(|source| source.to_string()),
     };
     Ok(Json(response).into_response())

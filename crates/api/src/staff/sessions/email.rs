@@ -261,7 +261,7 @@ impl EmailRequest {
 /// How the caller's emails are sent on a channel.
 #[derive(Serialize, ToSchema)]
 struct EmailChannel {
-    /// Whether it takes whole emails, which need `inbox`.
+    /// Whether it takes whole emails. Until an upgrade from 0.6.0 is complete, they need `inbox`.
     whole: bool,
     /// The mailbox's address.
     from: String,
@@ -283,7 +283,7 @@ async fn show_email_channel(
     let is_visible = caller.rights().covers(Permission::SeeChannels, &service.unit, false);
     let mailbox = channel.mailbox().filter(|_| is_visible).ok_or(Code::NoChannel)?;
     Ok(Json(EmailChannel {
-        whole: center.features(service).inbox,
+        whole: center.takes_whole_emails(service),
         from: mailbox.address().to_owned(),
         signature: caller.signature(mailbox).await?,
     }))

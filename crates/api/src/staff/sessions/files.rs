@@ -67,10 +67,9 @@ async fn link(
     caller: Caller,
     Session(session): Session,
     Event(seq): Event,
-    params: Result<Params, Problem>,
+    params: Params,
 ) -> Result<Json<Link>, Problem> {
-    // Earlier releases ignore the query of this route, so an invalid one must not fail the request.
-    let through = params.map_or(Ok(None), |params| through_session(&params))?;
+    let through = through_session(&params)?;
     caller.file_link(session, seq, through).await.map(Json)
 }
 

@@ -86,7 +86,6 @@ async fn create(
     let session = key.session(&shared, name, &ids::Caller::Staff(&caller.name()))?;
     let contact = body.contact.unwrap_or_default();
     let data = body.data.unwrap_or_default();
-    let legacy_id = key.create(&(&body.nick, &contact, &data));
     let nick = body.nick.map(|nick| line(&nick).into_owned());
     let id = key.create(&(&nick, normalized(&contact), normalized(&data)));
     let init = SessionInit {
@@ -102,7 +101,7 @@ async fn create(
         has_excerpt: false,
     };
     let act = Act::Create { birth: Box::new(init), customer: None, text: None }.normalized();
-    let receipt = begin(&shared, &caller.acting(Permission::Create)?, session, (id, legacy_id), act).await?;
+    let receipt = begin(&shared, &caller.acting(Permission::Create)?, session, id, act).await?;
     let nick = body.invite.unwrap_or(true).then_some(nick);
     Ok(invited(&shared, session, nick, Some(&receipt)))
 }

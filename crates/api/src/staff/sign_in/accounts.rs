@@ -22,10 +22,10 @@ pub async fn resolve(
     identity: Identity,
 ) -> Result<AgentId, Problem> {
     let center = roster.center();
-    let binding = identity.subject.as_deref().map(|subject| Binding::new(provider, subject));
+    let binding = Binding::new(provider, &identity.subject);
     let agent = own_account(roster, binding.clone()).await?.unwrap_or(identity.agent);
     let stored = roster.binding(agent.clone()).await?;
-    let is_own = stored.is_some() && stored == binding;
+    let is_own = stored.as_ref() == Some(&binding);
     // Ignore a binding whose provider is no longer configured. Such a binding would lock the user out.
     let is_current = |old: &Binding| center.sign_in.values().any(|provider| old.is_from(provider));
     if !is_own && stored.as_ref().is_some_and(is_current) {
@@ -43,13 +43,7 @@ pub async fn resolve(
         }
         return Err(no_group(provider, &agent, &identity.groups));
     }
-    if binding.is_none() {
-        tracing::warn!(
-            outside = provider.issuer,
-            agent = agent.0,
-            "the ID token has no `sub`; the account stays unbound"
-        );
-    } else if !is_own && !roster.rebind(agent.clone(), stored, binding).await? {
+    if !is_own && !roster.rebind(agent.clone(), stored, Some(binding)).await? {
         return Err(already_bound(provider, &agent));
     }
     if !is_configured {
@@ -60,8 +54,7 @@ pub async fn resolve(
 
 /// The account that is bound to this user, if the account still exists. Looking up the binding lets a user
 /// keep their account when their email address changes.
-async fn own_account(roster: &Roster, binding: Option<Binding>) -> Result<Option<AgentId>, Problem> {
-    let Some(binding) = binding else { return Ok(None) };
+async fn own_account(roster: &Roster, binding: Binding) -> Result<Option<AgentId>, Problem> {
     Ok(roster.bound_account(binding).await?.filter(|own| roster.center().agents.contains_key(own)))
 }
 

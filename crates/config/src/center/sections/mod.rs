@@ -47,7 +47,7 @@ pub struct Center {
     /// An entry point that customers choose. It sets the queue, greeting, timers and limits of their chats.
     #[key(named(), name = "service")]
     pub services: BTreeMap<String, service::Service>,
-    /// The values for services that do not set these keys. `holdfast init` switches them on.
+    /// The values for services that do not set these keys.
     #[key(nested::<service::features::FeatureKeys>())]
     pub service_defaults: Option<service::features::FeatureKeys>,
     /// An agent, supervisor or admin. The name of the table is the sign-in name, and may be an email address.

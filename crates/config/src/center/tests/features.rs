@@ -2,14 +2,14 @@
 
 use super::good;
 use crate::center::sections::service::texts::TRANSLATIONS;
-use crate::center::{Features, Source, Texts, export, read, reader::Section as _};
+use crate::center::{Features, Source, Texts, export, level, pin_defaults, read, reader::Section as _};
 
 const BASE: &str = "[unit.main]\ntitle = \"Main\"\n[queue.q]\nunit = \"main\"\n\
                     [hours.office]\nzone = \"UTC\"\nopen = [\"mon-fri 09:00-17:00\"]\n\
                     [service.s]\nunit = \"main\"\nqueue = \"q\"\n";
 
 fn warnings(more: &str) -> String {
-    let text = format!("{BASE}{more}");
+    let text = format!("{BASE}{more}\n[service_defaults]\nleave_message = false");
     let parsed = read(&[Source { name: "c.toml", text: &text }], crate::center::Origin::New).unwrap();
     parsed.warnings.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
 }
@@ -19,9 +19,39 @@ fn a_service_overrides_the_defaults() {
     let center = good(&format!(
         "{BASE}ask_rating = false\n[service_defaults]\nleave_message = true\nask_rating = true"
     ));
-    let expected = Features { leave_message: true, with_flow: true, ask_rating: false, inbox: false };
+    let expected = Features { leave_message: true, ask_rating: false, inbox: false };
     assert_eq!(center.features(&center.services["s"]), expected);
     assert_eq!(good(&export(&center)), center);
+}
+
+#[test]
+fn the_inbox_is_on_where_agents_can_pull() {
+    let has_inbox = |text: &str| {
+        let center = good(text);
+        center.features(&center.services["s"]).inbox
+    };
+    assert!(!has_inbox(BASE));
+    assert!(has_inbox(&BASE.replace("[queue.q]\n", "[queue.q]\npull = true\n")));
+}
+
+#[test]
+fn a_pinned_text_behaves_as_before_the_raise_in_every_notation() {
+    let base = BASE.replace("[queue.q]\n", "[queue.q]\npull = true\n");
+    for head in [
+        "",
+        "service_defaults = { ask_rating = true }\nrouting = {}\n",
+        "service_defaults.inbox = true\nrouting.missed_max = 5\n",
+        "[routing]\nbalance_load = true\n[service_defaults]\nleave_message = true\n",
+    ] {
+        let behavior = |text: &str, level| {
+            let center = crate::center::Center { level, ..good(text) };
+            (center.features(&center.services["s"]), center.balances_load(), center.missed_max())
+        };
+        let text = format!("{head}{base}");
+        let before = behavior(&text, level::FLOOR);
+        assert_ne!(behavior(&text, level::NEWEST), before, "{head}");
+        assert_eq!(behavior(&pin_defaults(&text), level::NEWEST), before, "{head}");
+    }
 }
 
 #[test]
@@ -33,10 +63,8 @@ fn warnings_name_the_better_setting() {
     assert!(warnings(sms).contains("set `phone_region` in [contacts]"));
     assert!(!warnings(&format!("phone_region = \"DE\"\n{sms}")).contains("phone_region"));
     for (more, expected) in [
-        (hours.to_owned(), "set leave_message = true"),
-        (format!("{hours}leave_message = false"), ""),
-        (format!("{hours}{}", flow("queue = \"q\"")), "ignores `hours`; set with_flow = true"),
-        (format!("{hours}{}", flow("if = \"open('office')\", queue = \"q\"")), ""),
+        (format!("{hours}{}", flow("queue = \"q\"")), ""),
+        (format!("with_flow = false\n{}", flow("queue = \"q\"")), "with_flow: has no effect"),
         ("identity_key = 'file:key'".to_owned(), ""),
         ("leave_message = true".to_owned(), "add [mail]"),
         (

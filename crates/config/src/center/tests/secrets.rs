@@ -3,7 +3,7 @@
 use holdfast_base::limits;
 
 use super::super::level::required;
-use super::super::{Origin, Parsed, SecretFiles, Source, diff, export, read, with_current_header};
+use super::super::{Origin, Parsed, SecretFiles, Source, diff, export, read};
 use super::{good, mistakes};
 
 /// Every key that takes a reference. `<NAME>` stands for a value.
@@ -207,10 +207,8 @@ fn a_syntax_error_does_not_repeat_a_secret() {
 
 #[test]
 fn the_export_header_says_that_secrets_are_plain_text() {
-    let old = "# Holdfast contact center, as exported. Passwords and keys are hashes.\n[unit.u]\n";
-    for text in [export(&good(&literals())), with_current_header(old)] {
-        assert!(text.lines().next().is_some_and(|header| header.contains("plain text")), "{text}");
-    }
+    let text = export(&good(&literals()));
+    assert!(text.lines().next().is_some_and(|header| header.contains("plain text")), "{text}");
 }
 
 /// Quadratic work would take minutes here.

@@ -38,7 +38,7 @@ fn consecutive_missed_offers_make_the_agent_not_ready() {
 fn the_limit_for_all_queues_applies_unless_the_queue_has_its_own() {
     for (own, expected) in [(0, 2), (1, 1), (3, 3)] {
         let mut play = play(own, 0);
-        play.center.routing.get_or_insert_default().missed_max = 2;
+        play.center.routing.get_or_insert_default().missed_max = Some(2);
         assert_eq!((1..5).find(|offer| miss(&mut play, *offer).contains("NotReady")), Some(expected));
     }
 }

@@ -189,13 +189,12 @@ impl Session {
     }
 
     /// The state of the service and of the queue that the conversation is heading for. With a custom flow,
-    /// the opening hours apply only if `with_flow` is enabled and the flow does not check the hours itself.
+    /// the opening hours apply unless the flow checks them itself.
     /// Where the hours do not apply, the service counts as open.
     pub(super) fn world<'a>(&self, rules: &DecisionContext<'a>) -> flow::World<'a> {
         let features = rules.features();
         let ignores_hours = |position: custom_flow::FlowPosition<'_>| {
-            !features.with_flow
-                || rules.service.hours.as_ref().is_some_and(|it| position.flow.checks_hours(it))
+            rules.service.hours.as_ref().is_some_and(|it| position.flow.checks_hours(it))
         };
         let of_step = match self.custom_step(rules) {
             Some(Step { verb: StepAction::Queue(line), .. }) => {

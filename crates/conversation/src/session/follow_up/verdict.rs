@@ -74,7 +74,6 @@ impl Session {
         } else {
             service.asynchronous.enabled
                 && self.channel().is_none()
-                && (features.with_flow || service.flow.is_none())
                 && is_closed()
         }
     }

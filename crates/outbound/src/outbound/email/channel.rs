@@ -245,13 +245,10 @@ fn build(mailbox: &Mailbox, reply: Reply) -> Result<Message, Failure> {
         builder = builder.raw_header(message::automatic("auto-replied"));
     }
     let invalid = || Failure::invalid_request("cannot build the email");
-    let text = SinglePart::plain(reply.body.plain.join("\n\n"));
-    let mut parts = match (reply.body.has_html(), reply.files.is_empty()) {
-        (false, true) => return builder.singlepart(text).map_err(|_| invalid()),
-        (false, false) => MultiPart::mixed().singlepart(text),
-        (true, true) => reply.body.alternatives(),
-        (true, false) => MultiPart::mixed().multipart(reply.body.alternatives()),
-    };
+    let mut parts = reply.body.alternatives();
+    if !reply.files.is_empty() {
+        parts = MultiPart::mixed().multipart(parts);
+    }
     for (file, content) in reply.files {
         parts =
             parts.singlepart(file_part(Attachment::new(file.name), &file.mime, content).ok_or_else(invalid)?);

@@ -24,11 +24,6 @@ use crate::outbound::{Failure, Shared, transcript};
 /// How long an unsubscribe link works, in milliseconds.
 const UNSUBSCRIBE_LINK: u64 = 365 * 24 * 3_600_000;
 
-enum Content {
-    Transcript(String),
-    Reply(Box<Body>),
-}
-
 /// The absolute URLs in an email.
 struct Links {
     resume: String,
@@ -68,8 +63,7 @@ pub(in crate::outbound) async fn send(
         transcript,
     };
     let links = center.public_url().map(|base| Links::new(shared, base, attempt, notification));
-    let body = if center.features(service).inbox {
-        let mut body = Body::new(Some(brand(center, service, language)));
+        let mut body = Body::new(brand(center, service, language));
         push_entries(&mut body, (shared, center.as_ref(), reply_to), notification, &email.transcript);
         links.iter().for_each(|links| body.push_resume_link(&links.resume));
         // Without an agent's decision, the customer's words could be spam for an address that is not theirs.
@@ -80,11 +74,6 @@ pub(in crate::outbound) async fn send(
             body.push_quote(&history);
         }
         links.iter().for_each(|links| body.push_unsubscribe_link(&links.unsubscribe_page));
-        Content::Reply(Box::new(body))
-    } else {
-        let footer = links.as_ref().map(|links| footer(service, language, links)).unwrap_or_default();
-        Content::Transcript(format!("{}\n{footer}", message::body(&email)))
-    };
     match deliver(shared, &email, reply_to.map(|mailbox| &mailbox.mail), &id, links.as_ref(), body).await {
         Ok(()) => Outcome::Sent(Sent::default()),
         Err(failure) => outcome(&failure),
@@ -99,7 +88,7 @@ pub(in crate::outbound) fn brand(center: &Center, service: &Service, language: &
 
 /// A reply names the business. The customer's own words could be spam for an address that is not theirs.
 fn subject(center: &Center, service: &Service, language: &str) -> String {
-    let is_reply = center.features(service).inbox && !service.is_customized(ServiceText::ResumeSubject);
+    let is_reply = !service.is_customized(ServiceText::ResumeSubject);
     let company = brand(center, service, language).name;
     if is_reply && !company.is_empty() {
         template::subject(&company, language)
@@ -168,7 +157,7 @@ fn reply_path<'a>(
     let recipient = ascii_address(&notification.target.address);
     let key = channels.reply_key(name);
     // All resume emails have the same subject, but late replies to different chats are different requests.
-    token.topic = center.features(service).inbox.then(|| key.topic(&conversation.id().to_string()));
+    token.topic = Some(key.topic(&conversation.id().to_string()));
     Some((mailbox, key.seal(&token, &recipient)))
 }
 
@@ -181,8 +170,7 @@ fn entries(center: &Center, service: &Service, notification: &Notification) -> V
     let is_survey =
         |entry: &TranscriptEntry| entry.role == Role::Flow && is_in_survey(notification, entry.seq);
     // The template adds rating links to an email that is sent anyway.
-    let has_rating_links = center.features(service).inbox
-        && entries.iter().any(|entry| entry.seq > emailed && !is_survey(entry));
+    let has_rating_links = entries.iter().any(|entry| entry.seq > emailed && !is_survey(entry));
     if center.public_url().is_none() || !has_rating_links && entries.iter().any(|entry| entry.seq <= emailed)
     {
         entries.retain(|entry| !is_survey(entry));
@@ -193,7 +181,7 @@ fn entries(center: &Center, service: &Service, notification: &Notification) -> V
     entries
 }
 
-/// Whether a flow's message makes sense only in a live chat: the idle alert, and with `inbox` also the texts
+/// Whether a flow's message makes sense only in a live chat: the idle alert, and the texts
 /// about agents, the queue and the form.
 fn is_chat_text(
     center: &Center,
@@ -212,7 +200,7 @@ fn is_chat_text(
     });
     let mut sources = texts.into_iter().map(|which| service.localized(which, language)).chain(announcements);
     notification.events.iter().any(|event| is_alert(event))
-        || center.features(service).inbox && sources.any(|source| starts_like(&entry.text, source))
+        || sources.any(|source| starts_like(&entry.text, source))
 }
 
 /// Whether a text starts with a template, whose placeholders may stand for anything.
@@ -253,28 +241,18 @@ impl Links {
 }
 
 /// The end of the email, with the links to resume and to unsubscribe.
-fn footer(service: &Service, language: &str, links: &Links) -> String {
-    let resume = service.localized(ServiceText::ResumeLink, language);
-    let unsubscribe = service.localized(ServiceText::ResumeUnsubscribe, language);
-    format!("{resume}\n{}\n\n{unsubscribe}\n{}\n", links.resume, links.unsubscribe_page)
-}
-
 async fn deliver(
     shared: &Shared,
     email: &Email,
     reply_to: Option<&Mail>,
     id: &str,
     links: Option<&Links>,
-    body: Content,
+    body: Body,
 ) -> Result<(), Failure> {
     let from: Mailbox = super::sender(&email.by)?;
     let server = Server::new(&email.by, &from.email)?;
     let header = |name, value: &str| HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned());
-    let mut headers = match body {
-        Content::Transcript(_) => message::headers(id, from.clone(), email)?,
-        Content::Reply(_) => message::addressed(id, from.clone(), &email.to, &email.subject)?
-            .raw_header(message::automatic("auto-generated")),
-    };
+    let mut headers = message::addressed(id, from.clone(), &email.to, &email.subject)?.raw_header(message::automatic("auto-generated"));
     if let Some(mailbox) = reply_to {
         headers = headers
             .reply_to(message::with_ascii_domain(super::sender(mailbox)?))
@@ -285,10 +263,7 @@ async fn deliver(
             .raw_header(header("List-Unsubscribe", &format!("<{one_click}>")))
             .raw_header(header("List-Unsubscribe-Post", "List-Unsubscribe=One-Click"));
     }
-    let built = match body {
-        Content::Transcript(text) => headers.body(text),
-        Content::Reply(body) => headers.multipart(body.alternatives()),
-    };
+    let built = headers.multipart(body.alternatives());
     let message: Message =
         built.map_err(|error| Failure::InvalidRequest(format!("cannot build the email: {error}")))?;
     let sending = super::attempt(shared, &server, Some(&message));

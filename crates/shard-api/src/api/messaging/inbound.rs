@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::Redacted;
 use holdfast_conversation::session::content::Answer;
 use holdfast_conversation::session::event::{
-    DeliveryReason, Envelope, MediaRef, ReceiptStatus, SendHistory, SessionInit,
+    DeliveryReason, Envelope, MediaRef, ReceiptStatus, SessionInit,
 };
 use holdfast_store::store::addresses::AddressError;
 
@@ -154,11 +154,6 @@ pub trait ChannelInbox {
 
     /// The flags of an address, including those of its alternative form.
     fn address_flags(&self, channel: &str, address: &str) -> Wait<Result<AddressFlags, RequestError>>;
-
-    /// What has been written to an address, across its conversations.
-    fn send_history(&self, _channel: &str, _address: &str) -> Wait<Result<SendHistory, RequestError>> {
-        Box::pin(std::future::ready(Err(RequestError::Unknown)))
-    }
 
     /// Blocks the addresses of one customer, or with `None` lifts their block.
     fn set_block(

@@ -313,9 +313,9 @@ fn center(public: &PublicCenter) -> Center {
             typing_preview: known.typing_preview,
             identity_claims: known.identity_claims.then_some(true),
             features: FeatureKeys {
-                leave_message: known.leave_message.then_some(true),
-                inbox: known.inbox.then_some(true),
-                ask_rating: known.ask_rating.then_some(true),
+                leave_message: Some(known.leave_message),
+                inbox: Some(known.inbox),
+                ask_rating: Some(known.ask_rating),
                 resume_by_identity: known.resume_by_identity.then_some(true),
                 ..FeatureKeys::default()
             },

@@ -5,7 +5,7 @@ use holdfast_config::center::messaging::ChannelKind;
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::Refusal;
 use holdfast_conversation::session::email::{self, AUTOMATIC_EMAILS};
-use holdfast_conversation::session::event::{Actor, SendHistory};
+use holdfast_conversation::session::event::Actor;
 use holdfast_shard_api::api::messaging::inbound::{Acknowledged, DropReason};
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Principal, RequestError, Summary};
@@ -55,19 +55,6 @@ impl Inbox {
         }
         message.event.is_checked = true;
         self.amend_one(cursor.at.session, message).await.map(Some)
-    }
-
-    /// The published history of a thread. Its `latest` row may not yet name a conversation that has just begun.
-    pub(super) async fn send_history(&self, address: String) -> Result<SendHistory, RequestError> {
-        let Some(start) = self.start(&self.read(&[address]).await?) else {
-            return Ok(SendHistory::default());
-        };
-        for session in [self.next(start.at).session, start.at.session] {
-            if let Some(summary) = self.summary_of(session).await? {
-                return Ok(summary.staffing.channel.map(|it| it.history).unwrap_or_default());
-            }
-        }
-        Ok(SendHistory::default())
     }
 
     /// `None` if the conversation does not exist, or was erased.

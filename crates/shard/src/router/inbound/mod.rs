@@ -31,7 +31,6 @@ use holdfast_base::types::SessionId;
 use holdfast_config::center::messaging::ChannelKind;
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::Refusal;
-use holdfast_conversation::session::event::SendHistory;
 use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, AddressFlags, Block, ChannelInbox, DropReason, InboundEvent, InboundKind, NextConversation,
     SpamStatus, ThreadState,
@@ -79,11 +78,6 @@ for_node_routers!(impl ChannelInbox for Router {
         with_inbox(self, channel, |inbox| async move {
             Ok(inbox.book.flags((&inbox.channel, inbox.kind), &address, inbox.node.runtime.now()).await?)
         })
-    }
-
-    fn send_history(&self, channel: &str, address: &str) -> Wait<Result<SendHistory, RequestError>> {
-        let address = address.to_owned();
-        with_inbox(self, channel, |inbox| async move { inbox.send_history(address).await })
     }
 
     fn set_block(

@@ -273,21 +273,8 @@ staff_push = true
 # Encrypts the secrets of authenticator apps. Every node needs this file in its secrets directory.
 {disabled}encryption_key = "file:{ENCRYPTION_KEY_FILE}"
 
-[routing]
-# Offers go to the agent with the lowest share of capacity in use.
-balance_load = true
-# An agent who misses this many offers in a row becomes unavailable.
-missed_max = 3
-
-# For every service that does not set these keys: take a message when nobody can reply, keep the opening
-# hours and the greeting with a flow, and ask for a rating. To email replies, add [mail]. For a link back to
-# the chat in those emails, also set public_url in [messaging], such as "https://chat.example.com".
+# For every service that does not set these keys.
 [service_defaults]
-leave_message = true
-with_flow = true
-ask_rating = true
-# Emails, channel messages and left messages wait in a shared list, and only live chats ring.
-inbox = true
 # A signed-in customer continues their chat on another device.
 resume_by_identity = true
 

@@ -32,6 +32,9 @@ use crate::resource::{Routes, SharedState};
 
 /// Parsed versions that are kept. One with 5,000 agents takes tens of megabytes.
 const CACHED_VERSIONS: usize = 4;
+
+/// A version, and the storage level when it was read. A raise adds keys to the texts.
+type CacheKey = (u64, u32);
 /// Threads that may parse or compare versions at once, and requests that may wait for one.
 const JOBS_RUNNING: usize = 2;
 const JOBS_WAITING: usize = 64;
@@ -62,7 +65,7 @@ pub struct Console {
     mode: OnceLock<ConsoleMode>,
     listeners: OnceLock<Listeners>,
     /// The most recently used first.
-    snapshots: Mutex<VecDeque<(u64, Arc<Snapshot>)>>,
+    snapshots: Mutex<VecDeque<(CacheKey, Arc<Snapshot>)>>,
     /// Held while a version is read, so that concurrent requests parse it once.
     reading: tokio::sync::Mutex<()>,
     running: Arc<Semaphore>,
@@ -99,17 +102,17 @@ impl Console {
         self.mode.get().copied().unwrap_or_default()
     }
 
-    fn cached(&self, version: u64) -> Option<Arc<Snapshot>> {
+    fn cached(&self, key: CacheKey) -> Option<Arc<Snapshot>> {
         let mut snapshots = self.snapshots.lock();
-        let index = snapshots.iter().position(|(known, _)| *known == version)?;
+        let index = snapshots.iter().position(|(known, _)| *known == key)?;
         snapshots.make_contiguous()[..=index].rotate_right(1);
         snapshots.front().map(|(_, snapshot)| snapshot.clone())
     }
 
     /// Returns the version that it displaces.
-    fn cache(&self, version: u64, snapshot: Arc<Snapshot>) -> Option<Arc<Snapshot>> {
+    fn cache(&self, key: CacheKey, snapshot: Arc<Snapshot>) -> Option<Arc<Snapshot>> {
         let mut snapshots = self.snapshots.lock();
-        snapshots.push_front((version, snapshot));
+        snapshots.push_front((key, snapshot));
         snapshots.remove(CACHED_VERSIONS).map(|(_, displaced)| displaced)
     }
 }
@@ -150,13 +153,13 @@ impl Versions<'_> {
 
     /// Version 0 is the empty configuration.
     async fn get(self, version: u64) -> Result<Arc<Snapshot>, Problem> {
-        let console = &self.shared.console;
-        if let Some(snapshot) = console.cached(version) {
+        let (console, key) = (&self.shared.console, (version, self.router.center().level));
+        if let Some(snapshot) = console.cached(key) {
             return Ok(snapshot);
         }
         let _admitted = self.admit()?;
         let _turn = console.reading.lock().await;
-        if let Some(snapshot) = console.cached(version) {
+        if let Some(snapshot) = console.cached(key) {
             return Ok(snapshot);
         }
         let text = match version {
@@ -167,12 +170,12 @@ impl Versions<'_> {
             let detail = format!("This release cannot read line {line} of version {version}.");
             Problem { detail: detail.into(), ..Code::InvalidConfig.into() }
         })?);
-        self.cache(version, snapshot.clone());
+        self.cache(key, snapshot.clone());
         Ok(snapshot)
     }
 
-    fn cache(self, version: u64, snapshot: Arc<Snapshot>) {
-        if let Some(displaced) = self.shared.console.cache(version, snapshot) {
+    fn cache(self, key: CacheKey, snapshot: Arc<Snapshot>) {
+        if let Some(displaced) = self.shared.console.cache(key, snapshot) {
             // Freeing a large version takes milliseconds.
             self.shared.runtime.beside(Box::new(move || drop(displaced)));
         }

@@ -283,9 +283,10 @@ impl Versions<'_> {
         (proposal, provenance): (Arc<Proposal>, &Provenance),
         outcome: Outcome,
     ) -> Result<Outcome, ConfigError> {
+        let level = self.router.center().level;
         match self.router.apply_center_as(base, new.text().to_owned(), provenance.clone()).await {
             Ok(version) => {
-                self.cache(version, Arc::new(new));
+                self.cache((version, level), Arc::new(new));
                 Ok(Outcome { applied: true, ..outcome })
             }
             Err(ApplyError::Conflict { .. }) => self.resolve_conflict(base, proposal, provenance).await,

@@ -18,11 +18,11 @@ pub struct Routing {
     #[key(Duration(SECOND..=24 * HOUR))]
     pub priority_aging: Option<u64>,
     /// Whether offers go to the agent with the lowest share of capacity in use. Idle time and `skill_weight`
-    /// then decide between equal shares.
+    /// then decide between equal shares. It is on by default.
     #[key(Flag)]
-    pub balance_load: bool,
+    pub balance_load: Option<bool>,
     /// Consecutive missed offers after which an agent is set to not ready, for queues without their own
-    /// `missed_max`. 0 means never.
+    /// `missed_max`. The default is 3, and 0 means never.
     #[key(Integer(0..=100))]
-    pub missed_max: u32,
+    pub missed_max: Option<u32>,
 }

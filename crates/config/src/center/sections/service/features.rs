@@ -6,28 +6,28 @@ use crate::center::reader::formats::Flag;
 /// The switches as written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Section)]
 pub struct FeatureKeys {
-    /// Takes a message when the service is closed or unstaffed, or its queue is full or slow. Services
-    /// inherit it from `[service_defaults]`.
+    /// Takes a message when the service is closed or unstaffed, or its queue is full or slow. It is on by
+    /// default. Services inherit it from `[service_defaults]`.
     #[key(Flag, on_for_new, group = Availability)]
     pub leave_message: Option<bool>,
-    /// Applies hours, greeting, `texts.nobody` and `leave_message` with a flow too. Inherited from
-    /// `[service_defaults]`, or else follows `leave_message`.
-    #[key(Flag, on_for_new, group = Automation)]
+    /// Has no effect: hours, greeting, `texts.nobody` and `leave_message` always apply with a flow too.
+    #[key(Flag)]
     pub with_flow: Option<bool>,
-    /// Asks a customer who was served for 1 to 5 stars and a comment after the chat. Services inherit it from
-    /// `[service_defaults]`.
+    /// Asks a customer who was served for 1 to 5 stars and a comment after the chat. It is on by default.
+    /// Services inherit it from `[service_defaults]`.
     #[key(Flag, on_for_new, group = AfterChat)]
     pub ask_rating: Option<bool>,
-    /// Puts channel messages and left messages into a shared list instead of offering them.
-    /// They take no capacity. Services inherit it from `[service_defaults]`.
+    /// Puts channel messages and left messages into a shared list instead of offering them. They take no
+    /// capacity. It is on by default if the service's queue has `pull`. Services inherit it from
+    /// `[service_defaults]`.
     #[key(Flag, on_for_new, group = Availability)]
     pub inbox: Option<bool>,
     /// Lets a customer with a signed identity continue their open chat on another device. Services inherit it
     /// from `[service_defaults]`.
     #[key(Flag, on_for_new, group = Identity)]
     pub resume_by_identity: Option<bool>,
-    /// Tells customers that a bot is automated, with `texts.automated`. Services inherit it from
-    /// `[service_defaults]`. It is on by default from storage level 7.
+    /// Tells customers that a bot is automated, with `texts.automated`. It is on by default. Services inherit
+    /// it from `[service_defaults]`.
     #[key(Flag, group = Automation)]
     pub announce_bots: Option<bool>,
 }
@@ -52,8 +52,6 @@ impl FeatureKeys {
 pub struct Features {
     /// Whether it takes a message when nobody can reply soon.
     pub leave_message: bool,
-    /// Whether its settings apply with its custom flow.
-    pub with_flow: bool,
     /// Whether it runs the built-in survey.
     pub ask_rating: bool,
     /// Whether its asynchronous conversations enter the team inbox.

@@ -80,7 +80,7 @@ impl Session {
     fn depends_on_contact(&self, next: &Next<'_>, rules: &DecisionContext<'_>) -> bool {
         if let Some(position) = self.flow_position(rules) {
             let uses_contact = |step| step_uses_contact(step, rules);
-            let greets = position.place.is_none() && (rules.features().with_flow || rules.service.answer_bot);
+            let greets = position.place.is_none();
             let mut greetings = rules.service.greeting.iter().flat_map(|label| label.0.values());
             return matches!(next, Next::CustomFlow(Move::On))
                 && (position.flow.steps.iter().any(uses_contact)

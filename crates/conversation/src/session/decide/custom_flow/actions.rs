@@ -174,8 +174,7 @@ impl<'a> DecisionBuilder<'a> {
         if full {
             return self.end_step("full");
         }
-        if self.rules.features().with_flow
-            && world.open
+        if world.open
             && !world.staffed
             && !self.state.is_back_by_due_time()
         {

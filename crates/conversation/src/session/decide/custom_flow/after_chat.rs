@@ -32,13 +32,10 @@ impl Session {
         rules: &DecisionContext<'a>,
     ) -> Vec<FlowPosition<'a>> {
         let at_start = |(name, flow): (&'a str, &'a Flow)| FlowPosition { name, flow, place: None };
-        let has_run = own.is_some();
-        let of_service =
-            || rules.center.flow_of(rules.service).filter(|_| has_run || rules.features().with_flow);
         let own = own
             .filter(|own| own.name != survey::NAME && own.name != answers::NAME)
             .map(|own| (own.name, own.flow))
-            .or_else(of_service);
+            .or_else(|| rules.center.flow_of(rules.service));
         let own = own.filter(|(_, flow)| flow.find(CLOSED).is_some()).map(at_start);
         let survey = self.deserves_survey(rules).then(|| at_start((survey::NAME, survey::flow())));
         let order =
@@ -61,7 +58,7 @@ impl Session {
             && self.data.get(survey::ASK_KEY).is_none_or(|value| value != "false")
             && !is_blocked
             && !self.is_forward()
-            && !self.is_unsolicited_email(rules)
+            && !self.is_unsolicited_email()
             && self.was_served()
             && !self.waits.has_closed_waiting
     }
@@ -96,7 +93,7 @@ impl Session {
     pub(in crate::session::decide) fn long_survey_wait(&self, rules: &DecisionContext<'_>) -> Option<u64> {
         let is_built_in = rules.features().ask_rating;
         if self.channel().is_some() {
-            let has_links = self.is_inbox_email(rules) && rules.center.public_url().is_some();
+            let has_links = self.is_on_email() && rules.center.public_url().is_some();
             return is_built_in.then_some(if has_links { ABSENT_SURVEY_WAIT } else { CHANNEL_SURVEY_WAIT });
         }
         let is_notified = self.messaging.notify.customers.iter().any(|customer| customer.is_away);

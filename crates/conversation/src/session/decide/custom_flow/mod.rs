@@ -284,11 +284,10 @@ impl<'a> DecisionBuilder<'a> {
 
     /// Sends the service's greeting before the first step. The greeting is skipped if the first step is a
     /// queue and the service is closed. That step is about to tell the customer that the service is closed.
-    fn greet(&mut self, FlowPosition { name, flow, .. }: FlowPosition<'_>) {
+    fn greet(&mut self, FlowPosition { flow, .. }: FlowPosition<'_>) {
         let queues_at_once = flow.steps.first().is_some_and(|step| matches!(step.verb, StepAction::Queue(_)));
         let is_closed = queues_at_once && !self.state.world(self.rules).open;
-        let greets = self.rules.features().with_flow || name == answers::NAME;
-        if greets && !is_closed && self.state.flow_party().is_none() {
+        if !is_closed && self.state.flow_party().is_none() {
             self.say_service_text(ServiceText::Greeting);
         }
     }

@@ -104,9 +104,9 @@ impl Session {
     }
 
     /// Whether staff wrote the first email, so that the recipient has asked for nothing.
-    pub(super) fn is_unsolicited_email(&self, rules: &DecisionContext<'_>) -> bool {
+    pub(super) fn is_unsolicited_email(&self) -> bool {
         let is_by_staff = self.birth.as_ref().is_some_and(|birth| matches!(birth.creator, Actor::Staff(_)));
-        (is_by_staff || self.data.contains_key(STARTED_BY)) && self.is_inbox_email(rules)
+        (is_by_staff || self.data.contains_key(STARTED_BY)) && self.is_on_email()
     }
 }
 
@@ -114,7 +114,7 @@ impl DecisionBuilder<'_> {
     /// The last message of a person's email that no owner can have sent yet, and that only the customer gets.
     fn reply_for_rating(&self) -> Option<Seq> {
         let state = &self.state;
-        if !state.is_inbox_email(self.rules) || state.automatic_email_pause(self.now).is_some() {
+        if !state.is_on_email() || state.automatic_email_pause(self.now).is_some() {
             return None;
         }
         let outbox = state.messaging.delivery.outbox.as_deref()?;

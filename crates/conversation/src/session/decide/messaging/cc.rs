@@ -18,14 +18,9 @@ const INVALID: Refusal = Refusal::Malformed {
     wants: "must be at most 10 email addresses that no masking rule hides",
 };
 const UNSUPPORTED: Refusal =
-    Refusal::Malformed { field: "cc", wants: "needs an email conversation in a service with `inbox`" };
+    Refusal::Malformed { field: "cc", wants: "needs an email conversation" };
 
 impl Session {
-    /// Whether it is an email conversation with threads, Cc, and no notices that are meant for a live chat.
-    pub(in crate::session::decide) fn is_inbox_email(&self, rules: &DecisionContext<'_>) -> bool {
-        self.is_on_email() && rules.features().inbox
-    }
-
     /// Adds the Cc addresses to the message or file of a request, and checks changes of the email userdata.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other acts do not concern the recipients")]
     pub(in crate::session::decide) fn address_email(
@@ -47,11 +42,11 @@ impl Session {
             {
                 return Err(Refusal::TooLarge { field: "forward", limit: FORWARDS_MAX as u64 });
             }
-            Act::Reply { cc: Some(_), .. } if !self.is_inbox_email(rules) => return Err(UNSUPPORTED),
+            Act::Reply { cc: Some(_), .. } if !self.is_on_email() => return Err(UNSUPPORTED),
             Act::Reply { cc: Some(list), .. } if !rules.masks.hide(list).hits.is_empty() => {
                 return Err(INVALID);
             }
-            _ if !self.is_inbox_email(rules) => None,
+            _ if !self.is_on_email() => None,
             Act::Data { set, .. } => return set.get(REPLY_CC).map_or(Ok(()), |list| checked(list).map(drop)),
             Act::Reply { cc: Some(list), .. } => {
                 if is_person() {

@@ -36,7 +36,7 @@ impl DecisionBuilder<'_> {
         use ServiceText::{Again, ClosedReply, Closing, Greeting, Nobody, Unavailable};
         let is_unsuitable = matches!(which, Again | Closing | Nobody | Unavailable)
             || matches!(which, ClosedReply | Greeting) && self.state.has_emailed_before(self.now);
-        if is_unsuitable && !text.trim().is_empty() && self.state.is_inbox_email(self.rules) {
+        if is_unsuitable && !text.trim().is_empty() && self.state.is_on_email() {
             self.by_flow(Audience::Nobody, EventKind::message(text));
         } else {
             self.say(text);

@@ -18,12 +18,12 @@ use crate::session::state::messaging::sending::Sender;
 use crate::session::{DecisionContext, Draft, Refusal, Session};
 
 const UNSUPPORTED: Refusal =
-    Refusal::Malformed { field: "email", wants: "needs an email conversation in a service with `inbox`" };
+    Refusal::Malformed { field: "email", wants: "needs an email conversation" };
 
 impl Session {
     /// The envelope of an outgoing email, without the number of its parts.
     fn outgoing_envelope(&self, asked: &Envelope, rules: &DecisionContext<'_>) -> Result<Envelope, Refusal> {
-        let target = &self.channel_target().filter(|_| self.is_inbox_email(rules)).ok_or(UNSUPPORTED)?.target;
+        let target = &self.channel_target().filter(|_| self.is_on_email()).ok_or(UNSUPPORTED)?.target;
         let mailbox = rules.center.configured_channel(&target.name).and_then(Channel::mailbox);
         let mut count = 0;
         for (field, list) in [("cc", &asked.cc), ("bcc", &asked.bcc)] {
@@ -170,7 +170,7 @@ impl DecisionBuilder<'_> {
         else {
             return;
         };
-        let Some(envelope) = message.envelope.as_deref().filter(|_| self.rules.features().inbox) else {
+        let Some(envelope) = message.envelope.as_deref() else {
             return;
         };
         let is_part = |draft: &Draft| {

@@ -5,7 +5,7 @@ use holdfast_base::types::{PartyId, Seq, Time};
 
 use super::delivery::QueuedMessage;
 use crate::contact::ChannelAddress;
-use crate::session::event::{Actor, ChannelEvent, ChannelEventKind, HOUR, Redirect, SendHistory};
+use crate::session::event::{Actor, ChannelEvent, ChannelEventKind, HOUR, Redirect};
 use crate::session::{Phase, Refusal, Session, email};
 
 /// Automatic emails per address, and the milliseconds in which they are counted.
@@ -137,16 +137,6 @@ impl Session {
         }
         let pause = self.send_history().automatic_pause(AUTOMATIC_EMAILS, now);
         pause.filter(|_| !self.last_batch().is_some_and(|batch| batch.is_open(now)))
-    }
-
-    /// Whether its automatic emails, sent or waiting, and those of the sender's other thread exceed their common
-    /// limit. Never between an agent's reply and the next received email.
-    #[must_use]
-    pub fn exceeds_email_limit(&self, other: SendHistory, now: Time) -> bool {
-        let (limit, period) = AUTOMATIC_EMAILS;
-        let current =
-            [self.send_history(), other].into_iter().filter(|it| now < it.automatic_since.plus(period));
-        self.limits_automatic_email() && current.map(|history| history.automatic).sum::<u32>() > limit
     }
 
     /// False between an agent's reply and the next received email.

@@ -1,17 +1,11 @@
 //! The envelope of a received email. No I/O.
 
 use bytes::Bytes;
-use holdfast_config::center::Center;
 use holdfast_conversation::session::event::{Envelope, HtmlOmitted};
 use holdfast_mail::html::Withheld;
 use holdfast_mail::{Email, credentials};
 
 use super::origin::Origin;
-
-/// Whether any conversation can store an envelope.
-pub(super) fn is_stored(center: &Center) -> bool {
-    center.services.values().any(|service| center.features(service).inbox)
-}
 
 /// A colleague's forward is stored as the email within it, so the HTML and the Cc around that are left out.
 pub(super) fn of(email: &Email, origin: &Origin<'_>) -> Envelope {

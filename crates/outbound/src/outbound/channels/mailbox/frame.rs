@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{Audience, Role, Seq, SessionId};
 use holdfast_channels::{ContentKind, Fallback, Outgoing, PartBody, render};
-use holdfast_config::center::Center;
+use holdfast_config::center::{Center, Service};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::session::Session;
 use holdfast_conversation::session::amendments::Amendments;
@@ -20,17 +20,15 @@ use crate::outbound::channels::{Channels, system};
 use crate::outbound::email::channel;
 use crate::outbound::email::template::{self, Body, Quoted};
 
-/// An empty email, which has HTML in a service with `inbox`.
+/// An empty email.
 pub(super) fn start(center: &Center, mailbox: &Mailbox, conversation: &Session) -> Body {
-    let service = center.services.get(conversation.service()).filter(|it| center.features(it).inbox);
-    Body::new(service.map(|service| channel::brand(center, service, mailbox, conversation.language())))
+    let deleted = Service::default();
+    let service = center.services.get(conversation.service()).unwrap_or(&deleted);
+    Body::new(channel::brand(center, service, mailbox, conversation.language()))
 }
 
 /// Adds the HTML of a message. In `outgoing`, it names pasted pictures and reduces a rating to one sentence.
 pub(super) fn add_html(body: &mut Body, outgoing: &mut Outgoing, message: &OutgoingMessage) {
-    if !body.has_html() {
-        return;
-    }
     let mut shown = outgoing.clone();
     let mut forwarded = "";
     if let EventKind::Message { text, rich, .. } = &message.event.what {
@@ -70,10 +68,6 @@ impl Channels {
         let envelope = message.event.what.envelope();
         let agent = message.author.as_ref().filter(|_| message.by_agent).map_or("", |it| it.nick.as_str());
         let signature = envelope.map(|it| it.signature.clone()).or_else(|| mailbox.signature_for(agent));
-        if !body.has_html() {
-            body.plain.extend(signature.filter(|it| !it.is_empty()).map(|it| format!("-- \n{it}")));
-            return Some(());
-        }
         let mut messages = conversation.joined_messages(center).unwrap_or_default();
         messages.push(message.event.seq);
         if conversation.asks_rating_in(&messages) {

@@ -226,10 +226,9 @@ impl<'a> Reader<'a> {
         let Listed { uid, arrived, size } = listed;
         let wanted = if size > EMAIL_BYTES { HEADER_BYTES } else { EMAIL_BYTES + 1 };
         let Some(raw) = imap.try_fetch(uid, 0..wanted).await? else { return Ok(()) };
-        let wants_html = envelope::is_stored(&self.channels.router.center());
         let parse = move || {
             let mut email = Email::read(&raw, size);
-            email.body.iter_mut().filter(|_| wants_html).for_each(Body::sanitize_html);
+            email.body.iter_mut().for_each(Body::sanitize_html);
             email
         };
         let email = match self.channels.blocking(parse).await {

@@ -190,7 +190,7 @@ impl Arrival<'_> {
             Err(why) => InboundKind::Unsupported(why.to_string()),
         };
         if let InboundKind::Message(message) = &mut content {
-            message.envelope = envelope::is_stored(self.center).then(|| envelope::of(email, origin).into());
+            message.envelope = Some(envelope::of(email, origin).into());
         }
         // A single recipient is the mailbox, perhaps under an alias.
         let recipients =

@@ -8,7 +8,7 @@ use holdfast_base::text::email::is_recipient;
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_channels::{Fallback, OutgoingFile, PartBody, render};
 use holdfast_config::center::Center;
-use holdfast_config::center::messaging::{ChannelKind, Mailbox};
+use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::email;
 use holdfast_conversation::session::event::{Actor, DeliveryReason, Event, EventKind};
@@ -135,7 +135,6 @@ impl Channels {
         let conversation = &message.conversation;
         let (to, is_verified) = ChannelAddress::split_email(&message.address);
         let body = frame::start(center, mailbox, conversation);
-        let has_inbox = body.has_html();
         let envelope = message.event.what.envelope();
         let cc = message.event.what.meta().and_then(|meta| meta.cc.as_deref());
         let bcc = envelope.map(|it| it.bcc.as_str()).filter(|bcc| !bcc.is_empty());
@@ -179,9 +178,7 @@ impl Channels {
         let is_from_key = events.iter().any(|event| matches!(event.by, Actor::Integration(_)));
         let is_limited = !(message.by_agent || message.position != message.event.seq || is_from_key);
         let fallback = self.add_events(&mut reply, account, message, events).await?;
-        let is_over_limit = if !has_inbox {
-            is_limited && self.exceeds_limit(account, message).await.map_err(|_| unavailable())?
-        } else if message.by_agent || is_limited && conversation.limits_automatic_email() {
+        let is_over_limit = if message.by_agent || is_limited && conversation.limits_automatic_email() {
             let id = is_limited.then(|| xxh3_64(reply.token.as_bytes()));
             !self.router.count_email(&account.name, to, id).await.map_err(|_| unavailable())?
         } else {
@@ -192,19 +189,6 @@ impl Channels {
         }
         self.frame(&mut reply.body, (center, mailbox), message).await.ok_or_else(unavailable)?;
         Ok((reply, fallback))
-    }
-
-    /// Each of a sender's threads publishes an automatic email before it reads the other's count here. Of two
-    /// simultaneous emails, at least one therefore counts both.
-    async fn exceeds_limit(
-        &self,
-        account: &Account,
-        message: &OutgoingMessage,
-    ) -> Result<bool, RequestError> {
-        let own = ChannelAddress::new(ChannelKind::Email, &message.address);
-        let Some(other) = own.and_then(|own| own.other_thread()) else { return Ok(false) };
-        let history = self.router.send_history(&account.name, other.key()).await?;
-        Ok(message.conversation.exceeds_email_limit(history, self.runtime.now()))
     }
 
     /// Returns whether any was simplified. A whole email fails unless it has all of its parts.

@@ -1,5 +1,5 @@
-//! What a service with `inbox` adds to a received email: its topic, the Cc addresses of the reply, and whether
-//! it may belong in another person's thread. No I/O.
+//! The thread of a received email: its topic, the Cc addresses of the reply, and whether it may
+//! belong in another person's thread. No I/O.
 
 use holdfast_base::types::SessionId;
 use holdfast_conversation::contact::ChannelAddress;
@@ -24,15 +24,11 @@ impl Arrival<'_> {
         let headers = &email.headers;
         let cited = origin.token.or_else(|| key.latest(&email.tokens, None));
         event.facts.extend(present([
-            // A thread continues after `inbox` is switched off.
             (keys::TOPIC, origin.token.and_then(|token| token.topic).map(Topic::encode)),
             (keys::CITES, cited.map(|token| SessionId(token.session).to_string())),
         ]));
         let spam = if headers.is_spam() { "true" } else { "" };
         event.data.insert(keys::SPAM_SUSPECTED.to_owned(), spam.to_owned());
-        if !self.has_inbox(&event) {
-            return event;
-        }
         let is_forged = dmarc(self.mailbox, headers) == Dmarc::Fail;
         let is_bulk = origin.kind == keys::UNATTENDED && email.kind != Kind::Message;
         let is_direct = !is_forged && origin.relays.is_empty() && origin.forward.is_none();
@@ -61,16 +57,6 @@ impl Arrival<'_> {
         let writer = if may_ask { ascii_address(address) } else { String::new() };
         event.data.insert(keys::ASKED_BY.to_owned(), writer);
         event
-    }
-
-    fn has_inbox(&self, event: &InboundEvent) -> bool {
-        let named = event
-            .addresses
-            .first()
-            .and_then(|address| self.center.services.get(ChannelAddress::email_service(address)?));
-        let service = named
-            .or_else(|| self.center.services.get(&self.center.configured_channel(self.channel)?.service));
-        service.is_some_and(|service| self.center.features(service).inbox)
     }
 
     /// The recipients that are this mailbox or, by the best evidence, an alias of it.

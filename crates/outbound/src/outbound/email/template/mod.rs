@@ -31,8 +31,8 @@ const RATING_LINK: u64 = 7 * 24 * 3_600_000;
 /// Stands for any URL in a known text.
 const ANY_URL: &str = "https://link";
 
-/// The content of an email. Without a brand, it is only text.
-#[derive(Clone, Default)]
+/// The content of an email.
+#[derive(Clone)]
 pub(in crate::outbound) struct Body {
     /// The paragraphs of the text.
     pub plain: Vec<String>,
@@ -40,7 +40,7 @@ pub(in crate::outbound) struct Body {
     pub html: Vec<String>,
     /// The pictures that the HTML shows.
     pub inline: Vec<SinglePart>,
-    brand: Option<Brand>,
+    brand: Brand,
 }
 
 /// An earlier public message.
@@ -55,12 +55,8 @@ pub(in crate::outbound) struct Quoted {
 }
 
 impl Body {
-    pub(in crate::outbound) fn new(brand: Option<Brand>) -> Self {
-        Self { brand, ..Self::default() }
-    }
-
-    pub(in crate::outbound) const fn has_html(&self) -> bool {
-        self.brand.is_some()
+    pub(in crate::outbound) fn new(brand: Brand) -> Self {
+        Self { plain: Vec::new(), html: Vec::new(), inline: Vec::new(), brand }
     }
 
     pub(in crate::outbound) fn push_plain(&mut self, text: String) {
@@ -82,12 +78,12 @@ impl Body {
 
     /// For a link that the text already has.
     pub(in crate::outbound) fn push_html_button(&mut self, label: &str, url: &str) {
-        self.html.extend(self.brand.as_ref().map(|it| it.buttons(&[(label.to_owned(), url.to_owned())])));
+        self.html.push(self.brand.buttons(&[(label.to_owned(), url.to_owned())]));
     }
 
     /// The question for a rating, where the survey's own message does not ask it.
     pub(in crate::outbound) fn push_rating_question(&mut self) {
-        let Some(question) = self.brand.as_ref().map(|it| it.rating_question.clone()) else { return };
+        let question = self.brand.rating_question.clone();
         let rule = "padding-top:20px;border-top:1px solid #d1d5db";
         self.html.push(format!(r#"<div style="{rule}">{}</div>"#, html::from_markdown(&question)));
         self.plain.push(to_plain(&question, ""));
@@ -95,7 +91,7 @@ impl Body {
 
     /// A link for each score, or else how to rate in a reply.
     pub(in crate::outbound) fn push_scores(&mut self, url: Option<&str>) {
-        let Some(brand) = &self.brand else { return };
+        let brand = &self.brand;
         if let Some(url) = url {
             // Otherwise the page is headed with the service's title, which may be an internal one.
             let title: String = form_urlencoded::byte_serialize(brand.name.as_bytes()).collect();
@@ -111,12 +107,12 @@ impl Body {
     }
 
     pub(in crate::outbound) fn push_resume_link(&mut self, url: &str) {
-        let Some(label) = self.brand.as_ref().map(|it| it.resume_label.clone()) else { return };
+        let label = self.brand.resume_label.clone();
         self.push_button(&label, url);
     }
 
     pub(in crate::outbound) fn push_unsubscribe_link(&mut self, url: &str) {
-        let Some(label) = self.brand.as_ref().map(|it| &it.unsubscribe_label) else { return };
+        let label = &self.brand.unsubscribe_label;
         let link = format!(
             r#"<a href="{}" style="{MUTED};text-decoration:underline">{}</a>"#,
             html::escape(url),
@@ -140,7 +136,7 @@ impl Body {
 
     /// The text and the HTML with its pictures.
     pub(in crate::outbound) fn alternatives(&self) -> MultiPart {
-        let (html, logo) = self.brand.as_ref().map(|it| it.document(&self.html)).unwrap_or_default();
+        let (html, logo) = self.brand.document(&self.html);
         let text = MultiPart::alternative().singlepart(SinglePart::plain(self.plain.join("\n\n")));
         if logo.is_none() && self.inline.is_empty() {
             return text.singlepart(SinglePart::html(html));
