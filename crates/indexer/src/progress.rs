@@ -1,7 +1,7 @@
 //! The indexer's position. Each commit stores it, so it never runs ahead of the documents.
 
 use holdfast_base::types::Time;
-use holdfast_store::store::changes::{FeedCursor, FeedScan, List, ListWalk, SETTLED_AFTER};
+use holdfast_store::store::changes::{FeedCursor, FeedScan, List, ListWalk};
 use serde::{Deserialize, Serialize};
 
 const DAY: u64 = 86_400_000;
@@ -16,10 +16,6 @@ pub(crate) struct Progress {
     pub oldest: Time,
     pub conversations: ListWalk,
     pub items: ListWalk,
-    /// A second walk of the newest conversations. A rebuild can start as soon as this node has level 3, when
-    /// other owners do not yet announce their changes.
-    pub recheck: ListWalk,
-    pub recheck_at: Time,
     /// The nightly rereading of the feed.
     pub reread: FeedScan,
     /// Set after an erasure or a redaction.
@@ -35,6 +31,7 @@ struct Stored {
     oldest: u64,
     conversations: Vec<u8>,
     items: Vec<u8>,
+    /// Release 0.6.0 requires a further walk and its time, which never comes.
     recheck: Vec<u8>,
     recheck_at: u64,
     reread: Vec<u8>,
@@ -46,15 +43,12 @@ impl Progress {
     /// The start of a rebuild.
     pub fn new(now: Time, oldest: Time) -> Self {
         let cursor = FeedCursor::starting(now);
-        let recheck_at = now.plus(SETTLED_AFTER);
         let [conversations, items] = walks(oldest, latest(now));
         Self {
             cursor,
             oldest,
             conversations,
             items,
-            recheck: ListWalk::between(List::Records, Time(now.0.saturating_sub(DAY)), recheck_at),
-            recheck_at,
             reread: FeedScan::new(cursor.time(), cursor.time()),
             purge_at: None,
             phone_regions: None,
@@ -70,8 +64,6 @@ impl Progress {
             oldest: Time(stored.oldest),
             conversations: ListWalk::from_bytes(&stored.conversations).ok()?,
             items: ListWalk::from_bytes(&stored.items).ok()?,
-            recheck: ListWalk::from_bytes(&stored.recheck).ok()?,
-            recheck_at: Time(stored.recheck_at),
             reread: FeedScan::resume(&stored.reread, Time(0))?,
             purge_at: stored.purge_at.map(Time),
             phone_regions: stored.phone_regions,
@@ -85,8 +77,8 @@ impl Progress {
             oldest: self.oldest.0,
             conversations: self.conversations.to_bytes(),
             items: self.items.to_bytes(),
-            recheck: self.recheck.to_bytes(),
-            recheck_at: self.recheck_at.0,
+            recheck: self.conversations.to_bytes(),
+            recheck_at: u64::MAX,
             reread: self.reread.position().to_vec(),
             phone_regions: self.phone_regions.clone(),
             // An interrupted purge starts again at once.

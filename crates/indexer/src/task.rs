@@ -368,10 +368,6 @@ impl<'a> Task<'a> {
                 self.commit_if_dirty().await?;
                 tracing::info!("the search index is complete");
             }
-        } else if now >= self.progress.recheck_at && !self.progress.recheck.is_finished() {
-            self.progress.recheck = self.walk(self.progress.recheck.clone()).await?;
-            // It rarely changes a document. Without a commit, a restart would read a day's conversations again.
-            self.is_dirty |= self.progress.recheck.is_finished();
         } else if let Some(mut scan) = self.progress.pending_reread(now) {
             let changes = scan.next(&*self.context.applier.source.rows(), BATCH).await?;
             self.apply_all(changes.into_iter().filter_map(Job::announced).collect()).await?;

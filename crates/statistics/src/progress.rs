@@ -86,15 +86,6 @@ pub fn store(job: &str, value: Bytes, timestamp: i64) -> Mutation {
     Mutation::Put { table: Table::Statistics, partition: PROGRESS, clustering, value, timestamp }
 }
 
-/// A second look at what the backfill read while some owner may not have written change rows yet.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Recheck {
-    /// From this time on, every owner writes them.
-    pub due: Time,
-    /// No journal that was still open then started before this time.
-    pub from: Time,
-}
-
 /// Everything that the maintenance task needs to continue on another node. It is the last write of a pass.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Progress {
@@ -104,7 +95,6 @@ pub(crate) struct Progress {
     pub as_of: Time,
     /// The first day that the nightly work has not started on.
     pub next_night: Day,
-    pub recheck: Option<Recheck>,
     /// The backfill, rebuild or nightly work that is under way.
     pub walk: Option<Walk>,
 }
@@ -123,8 +113,8 @@ impl Progress {
     /// The write of this row.
     pub fn mutation(&self) -> Mutation {
         let mut value = vec![VERSION];
-        let Recheck { due, from } = self.recheck.unwrap_or(Recheck { due: Time(0), from: Time(0) });
-        for number in [self.stamp.cast_unsigned(), self.as_of.0, self.next_night.0.into(), due.0, from.0] {
+        // Release 0.6.0 reads two more times, of which 0 means none.
+        for number in [self.stamp.cast_unsigned(), self.as_of.0, self.next_night.0.into(), 0, 0] {
             put_integer(&mut value, number);
         }
         put_bytes(&mut value, &self.cursor.to_bytes());
@@ -137,17 +127,10 @@ impl Progress {
         let stamp = row.integer()?.cast_signed();
         let as_of = Time(row.integer()?);
         let next_night = Day(small(&mut row)?);
-        let recheck = Recheck { due: Time(row.integer()?), from: Time(row.integer()?) };
+        let _unused = (row.integer()?, row.integer()?);
         let cursor =
             FeedCursor::from_bytes(row.bytes()?).map_err(|_| DecodeError("the cursor is damaged"))?;
         let walk = Some(row.bytes()?).filter(|walk| !walk.is_empty()).map(Walk::decode).transpose()?;
-        Ok(Self {
-            stamp,
-            cursor,
-            as_of,
-            next_night,
-            recheck: (recheck.due > Time(0)).then_some(recheck),
-            walk,
-        })
+        Ok(Self { stamp, cursor, as_of, next_night, walk })
     }
 }

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::types::{MessageId, Seq, SessionId};
-use holdfast_conversation::session::event::MESSAGING_LEVEL;
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::Written;

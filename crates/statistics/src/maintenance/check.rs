@@ -173,7 +173,7 @@ impl Checker {
             match progress.purpose() {
                 Some(Purpose::Backfill) => return Err(CheckError::Backfilling),
                 Some(Purpose::Rebuild(_)) => return Err(CheckError::Rebuilding),
-                Some(Purpose::Recheck | Purpose::Nightly | Purpose::Check) | None => {}
+                Some(Purpose::Nightly | Purpose::Check) | None => {}
             }
             let (mut found, next) = self.step(walk, progress.as_of).await?;
             found.retain(|difference| earlier.as_ref().is_none_or(|earlier| earlier.contains(difference)));

@@ -87,7 +87,7 @@ pub async fn backlog(rows: &dyn Rows) -> Result<Backlog, ReadError> {
             backlog.rebuilds.retain(|rebuild| rebuild.id != id);
             backlog.rebuilds.insert(0, Rebuild { id, days: walk.days, progress: Some(walk.progress()) });
         }
-        Purpose::Recheck | Purpose::Nightly | Purpose::Check => {}
+        Purpose::Nightly | Purpose::Check => {}
     }
     Ok(backlog)
 }

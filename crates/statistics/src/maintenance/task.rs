@@ -25,7 +25,7 @@ use super::finalize::{Finalizer, Request, Waiting};
 use super::pass::{Backoff, Pass, Writer};
 use super::walk::{Days, Position, Purpose, Walk, Work, day_of};
 use super::{names, rebuild};
-use crate::progress::{Progress, Recheck};
+use crate::progress::Progress;
 
 /// Changed journals per pass.
 const CHANGES_PER_PASS: usize = 10_000;
@@ -296,9 +296,6 @@ impl Task {
             return Ok(Some(Walk::new(Purpose::Rebuild(id), days)));
         }
         let now = self.runtime.now();
-        if let Some(recheck) = self.progress.recheck.take_if(|recheck| recheck.due <= now) {
-            return Ok(Some(Walk::new(Purpose::Recheck, Days::between(recheck.from, now))));
-        }
         // A day in the future was stored by a node whose clock was wrong.
         let day = self.progress.next_night.clamp(day_of(Time(now.0.saturating_sub(RETENTION))), day_of(now));
         self.progress.next_night = day;
@@ -314,7 +311,6 @@ impl Task {
 
     /// One pass over a step of a walk. If a journal cannot be read now, the step is repeated later.
     async fn step(&mut self, walk: &Walk) -> Result<(), SourceError> {
-        let began = self.runtime.now();
         let (work, mut next) = walk.step(&*self.source).await?;
         let mut pass = Pass { sums_later: walk.sums_later(), ..Pass::default() };
         match work {
@@ -329,12 +325,6 @@ impl Task {
         }
         if pass.sums_later {
             pass.updates.iter().flat_map(Update::days).for_each(|day| next.sum_also(day));
-        }
-        if let Some(recheck) = self.progress.recheck.as_mut().filter(|recheck| began < recheck.due) {
-            let summaries = pass.updates.iter().filter_map(|update| update.summary.as_ref());
-            let open = summaries.filter(|summary| summary.state == ChangeState::Open);
-            let starts = open.filter_map(|summary| summary.first_day()).map(|day| Days::one(day).start());
-            recheck.from = starts.fold(recheck.from, Time::min);
         }
         let is_finished = next.position == Position::Finished;
         let count = next.journals;
@@ -361,8 +351,7 @@ impl Task {
     }
 }
 
-/// The progress when the cluster has just reached level 3. The backfill starts at once. What an owner that has
-/// not learned the level yet changes behind it is found by the recheck.
+/// The progress of a store that has no statistics yet. The backfill starts at once.
 fn first_progress(now: Time) -> Progress {
     let cursor = FeedCursor::starting(now);
     let days = Days { first: Day(0), last: Day(day_of(now).0 + 1) };
@@ -371,7 +360,6 @@ fn first_progress(now: Time) -> Progress {
         cursor,
         as_of: now,
         next_night: day_of(now),
-        recheck: Some(Recheck { due: now.plus(SETTLED_AFTER), from: cursor.time() }),
         walk: Some(Walk::new(Purpose::Backfill, days)),
     }
 }

@@ -78,6 +78,7 @@ impl From<ContactError> for Problem {
                 Self::malformed("identifiers", "`identifiers` must not belong to more than one contact.")
             }
             ContactError::IdReused => Code::MessageIdReused.into(),
+            ContactError::LevelTooLow => Code::Unknown.into(),
             ContactError::VersionConflict { current } => {
                 let detail =
                     format!("The contact is now at version {current}. Read it and apply the change again.");

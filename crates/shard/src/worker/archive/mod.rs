@@ -48,10 +48,11 @@ enum Record {
 }
 
 /// The rows by which readers find the record. They are stored before the journal is deleted.
+#[derive(Default)]
 struct Listing {
     /// Its final head, and its entries in record lists.
     rows: Vec<Mutation>,
-    change: Change,
+    change: Option<Change>,
 }
 
 /// Archives one journal, independently of the worker.
@@ -79,7 +80,7 @@ impl Worker {
         let record = Record::New(journal.machine.encode(), journal.redactions());
         let last = journal.window.last();
         let unit = journal.session().map_or("", |session| session.unit());
-        let change = feed::journal_change(&journal.id, (last, ChangeState::Archived), unit);
+        let change = Some(feed::journal_change(&journal.id, (last, ChangeState::Archived), unit));
         let listing = Listing { rows: self.head_rows(journal), change };
         journal.session().into_iter().for_each(|session| self.send_last_releases(session));
         journal.session().into_iter().for_each(|session| self.resolve_earlier(session, Seq(0)));
@@ -142,7 +143,7 @@ impl Worker {
             JournalId::Agent(..) => None,
         };
         let unit = session.as_ref().map_or("", |session| session.unit());
-        let change = feed::journal_change(&id, (head.last, ChangeState::Archived), unit);
+        let change = Some(feed::journal_change(&id, (head.last, ChangeState::Archived), unit));
         let rows = session.map(|session| self.record_rows(session.head())).unwrap_or_default();
         let record = Record::Found(Box::new(head.clone()));
         self.start_archiver(id, Vec::new(), head.last, record, Listing { rows, change });
@@ -305,7 +306,9 @@ impl Archiver {
         };
         self.store(vec![head.put(&self.id)]).await;
         self.store(self.listing.rows.clone()).await;
-        changes::announce(&*self.rows, &*self.runtime, self.listing.change.clone()).await;
+        if let Some(change) = &self.listing.change {
+            changes::announce(&*self.rows, &*self.runtime, change.clone()).await;
+        }
         // All are postponed by the same time, so that they are not due at once.
         let now = self.runtime.now();
         let deletion =

@@ -124,7 +124,7 @@ impl Worker {
     pub(super) fn record_rows(&self, head: Head) -> Vec<Mutation> {
         let lists = self.list_names(&head);
         let stamp = self.head_stamp(&head);
-        let hints = self.hint_rows((&[], false), &Hint::of(&head));
+        let hints = Hint::writes((&[], false), &Hint::of(&head), self.wall_clock());
         [self.stamped_rows(head, &lists, stamp, &[]), hints].concat()
     }
 

@@ -40,7 +40,7 @@ impl Worker {
                 Err(DirectoryError::Request(RequestError::Unknown))
             } {
                 Ok(result) => Some(Identified::new(result, covers)),
-                Err(DirectoryError::Request(_)) => {
+                Err(DirectoryError::Request(_) | DirectoryError::Rejected(ContactError::LevelTooLow)) => {
                     runtime.sleep(Duration::from_millis(limits::REPEAT_AFTER)).await;
                     None
                 }

@@ -17,7 +17,6 @@ impl Walk {
     pub fn encode(&self) -> Vec<u8> {
         let (purpose, request) = match self.purpose {
             Purpose::Backfill => (b'b', 0),
-            Purpose::Recheck => (b'a', 0),
             Purpose::Nightly => (b'n', 0),
             Purpose::Rebuild(request) => (b'r', request),
             Purpose::Check => (b'c', 0),
@@ -49,7 +48,8 @@ impl Walk {
         let journals = row.integer()?;
         let purpose = match purpose {
             b'b' => Purpose::Backfill,
-            b'a' => Purpose::Recheck,
+            // Release 0.6.0 repeats the end of its backfill.
+            b'a' => Purpose::Nightly,
             b'n' => Purpose::Nightly,
             b'r' => Purpose::Rebuild(request),
             b'c' => Purpose::Check,

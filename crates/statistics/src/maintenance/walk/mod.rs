@@ -3,7 +3,6 @@
 //! | Purpose | Phases |
 //! |---|---|
 //! | Backfill | Conversations, agents, rollups |
-//! | Recheck | Conversations, agents |
 //! | Rebuild, check | Conversations, agents, intervals, rollups |
 //! | Nightly | Feed, rollups |
 
@@ -70,7 +69,6 @@ pub(crate) fn day_of(at: Time) -> Day {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Purpose {
     Backfill,
-    Recheck,
     Nightly,
     /// With the id of the request.
     Rebuild(u64),
@@ -125,9 +123,7 @@ impl Walk {
         let (position, summed) = match purpose {
             Purpose::Nightly => (Position::Feed(FeedScan::new(days.start(), days.end())), days),
             Purpose::Backfill => (Position::Conversations(conversations), Days::one(days.last)),
-            Purpose::Recheck | Purpose::Rebuild(_) | Purpose::Check => {
-                (Position::Conversations(conversations), days)
-            }
+            Purpose::Rebuild(_) | Purpose::Check => (Position::Conversations(conversations), days),
         };
         Self { purpose, days, summed, position, journals: 0 }
     }
@@ -207,7 +203,6 @@ impl Walk {
     const fn after_agents(&self) -> Position {
         match self.purpose {
             Purpose::Backfill | Purpose::Nightly => self.rollups(),
-            Purpose::Recheck => Position::Finished,
             Purpose::Rebuild(_) | Purpose::Check => {
                 Position::Intervals(self.days.first.quarter(0), Bytes::new())
             }
