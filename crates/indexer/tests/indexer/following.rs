@@ -197,9 +197,9 @@ async fn low_disk_space_pauses_indexing_but_not_searching() {
 }
 
 #[tokio::test]
-async fn nothing_happens_below_level_3_and_an_empty_index_commits_nothing() {
+async fn nothing_happens_without_a_configuration_and_an_empty_index_commits_nothing() {
     let mut node = Node::new();
-    node.source.level.store(2, Relaxed);
+    node.source.version.store(0, Relaxed);
     node.start();
     // Another node completes its index meanwhile.
     let mut other = Node::new();
@@ -211,12 +211,8 @@ async fn nothing_happens_below_level_3_and_an_empty_index_commits_nothing() {
 
     let conversation = Conversation::new(1, START).saying("hello");
     node.store(std::slice::from_ref(&conversation)).await;
-    node.source.level.store(3, Relaxed);
+    node.source.version.store(1, Relaxed);
     node.expect("hello", &[1]).await;
 
-    // Its owner did not yet know the level, and announced nothing.
-    node.store(&[conversation.saying("unannounced")]).await;
-    node.skip(HOUR / 10);
-    node.expect("unannounced", &[1]).await;
     node.stop().await;
 }

@@ -71,7 +71,7 @@ impl Runtime for Clock {
 pub struct Source {
     store: Arc<embedded::Embedded>,
     clock: Arc<Clock>,
-    pub level: AtomicU32,
+    pub version: AtomicU32,
     pub center: Mutex<Center>,
     pub journals: Mutex<BTreeMap<SessionId, Result<Vec<Event>, SourceError>>>,
     /// How often each conversation was read.
@@ -89,7 +89,7 @@ impl JournalSource for Source {
 
     fn center(&self) -> Arc<Center> {
         let mut center = self.center.lock().clone();
-        (center.version, center.level) = (1, self.level.load(Relaxed));
+        (center.version, center.level) = (self.version.load(Relaxed).into(), 6);
         Arc::new(center)
     }
 
@@ -126,7 +126,7 @@ impl Node {
         let source = Source {
             store: embedded::open(embedded::Options::new(directory.path())).unwrap(),
             clock: Arc::new(Clock { real: Real::start(), skipped: AtomicU64::new(0) }),
-            level: AtomicU32::new(3),
+            version: AtomicU32::new(1),
             journals: Mutex::default(),
             center: Mutex::default(),
             reads: Mutex::default(),

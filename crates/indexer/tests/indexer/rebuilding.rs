@@ -9,7 +9,7 @@ use holdfast_shard_api::api::background::SourceError;
 use holdfast_store::store::changes::ChangeState;
 
 use crate::conversation::Conversation;
-use crate::node::{DAY, HOUR, Node, START};
+use crate::node::{DAY, Node, START};
 
 /// Conversations 1, 2 and 3, which are 2, 20 and 50 days old.
 async fn history(node: &Node) -> [Conversation; 3] {
@@ -57,19 +57,16 @@ async fn only_an_unusable_index_is_rebuilt_at_the_start() {
 }
 
 #[tokio::test]
-async fn a_restart_does_not_repeat_the_recheck() {
+async fn a_restart_does_not_repeat_the_rebuild() {
     let mut node = Node::new();
     let recent = Conversation::new(1, START).saying("hello");
     node.store(std::slice::from_ref(&recent)).await;
     node.start_and_complete().await;
-    let rebuilt = node.files().1;
-    node.skip(HOUR / 10);
-    node.until("the commit after the recheck", async || node.files().1 != rebuilt).await;
     node.stop().await;
     node.publish(&Conversation::new(2, node.now()).saying("news"), ChangeState::Open).await;
     node.start();
     node.expect("news", &[2]).await;
-    assert_eq!(node.reads(&recent), 2);
+    assert_eq!(node.reads(&recent), 1);
     node.stop().await;
 }
 

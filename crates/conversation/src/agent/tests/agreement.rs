@@ -224,7 +224,7 @@ struct World<S> {
 impl<S: Side> World<S> {
     fn new(forgets: bool) -> Self {
         let sessions = [0, 1, 2].map(|index| S::new(index, forgets));
-        Self { play: Play::at_level_3(CAPACITY), sessions, net: Vec::new(), drawn: 0 }
+        Self { play: Play::ready(CAPACITY), sessions, net: Vec::new(), drawn: 0 }
     }
 
     /// Runs the steps, lets the network recover, and checks that both sides agree.

@@ -79,10 +79,10 @@ fn index(agent: &AgentId) -> usize {
 impl World {
     fn new() -> Self {
         let mut session = SessionPlay::at(Start::Waiting);
-        (session.center.level, session.service.consult_weight) = (3, 1);
+        session.service.consult_weight = 1;
         session.center.queues.get_mut("support").unwrap().pull = true;
         let journals = AGENTS.map(|name| {
-            let mut journal = Play::at_level_3(1);
+            let mut journal = Play::ready(1);
             journal.day.all.agent = AgentId(name.into());
             journal.presence.connected("desk", journal.now);
             journal

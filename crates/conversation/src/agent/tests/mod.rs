@@ -56,11 +56,6 @@ impl Play {
         play
     }
 
-    /// Like [`Self::ready`], but the configuration has storage level 3.
-    fn at_level_3(capacity: u32) -> Self {
-        Self { center: Center { level: 3, ..Center::default() }, ..Self::ready(capacity) }
-    }
-
     fn at(&mut self, seconds: u64) {
         self.now = Time(1_000_000 + seconds * 1_000);
     }

@@ -6,7 +6,7 @@ use holdfast_config::center::{Agent, Queue};
 use super::*;
 
 fn play(missed_max: u32, cooldown: u64) -> Play {
-    let mut play = Play::at_level_3(2);
+    let mut play = Play::ready(2);
     play.center.queues.insert("q".into(), Queue { missed_max, cooldown, ..Queue::default() });
     play
 }

@@ -1,6 +1,5 @@
 //! Weights, consults, pulls and external work, as examples and as a property (promise P9).
 
-use holdfast_base::types::routing::Reasons;
 use holdfast_base::types::{Alert, Invitation, Purpose, Seq};
 use proptest::prelude::*;
 
@@ -36,7 +35,7 @@ impl Play {
 
 #[test]
 fn capacity_is_counted_by_weight() {
-    let mut play = Play::at_level_3(5);
+    let mut play = Play::ready(5);
     assert_eq!(play.offer(1, 1, 3), "Reserved(1) -> reserved");
     assert_eq!(play.offer(2, 2, 3), "refused: AtCapacity");
     assert_eq!(play.offer(3, 3, 2), "Reserved(3) -> reserved");
@@ -45,27 +44,8 @@ fn capacity_is_counted_by_weight() {
 }
 
 #[test]
-fn below_level_3_reasons_are_dropped_and_other_terms_rejected() {
-    let mut play = Play::ready(5);
-    let reasons = Some(Box::new(Reasons::default()));
-    assert_eq!(play.propose(1, 1, Terms { reasons, ..Terms::default() }), "Reserved(1) -> reserved");
-    assert_eq!(play.offer(2, 2, 2), "refused: LevelTooLow { required: 3 }");
-    assert_eq!(play.invite(3, 3, 0), "refused: LevelTooLow { required: 3 }");
-    play.put(&AgentInput::Errand {
-        reservation: ReservationId(1),
-        errand: ReservationCommand::Release,
-        missed: true,
-    });
-    assert!(
-        play.events
-            .iter()
-            .all(|event| holdfast_base::codec::Row::<holdfast_base::codec::Store>::level(&event.what) < 3)
-    );
-}
-
-#[test]
 fn a_named_colleague_only_has_to_be_signed_in_and_takes_four_free_consults() {
-    let mut play = Play::at_level_3(0);
+    let mut play = Play::ready(0);
     play.ask(AgentAct::State { ready: false, reason: None });
     for id in 1..=4 {
         assert_eq!(play.invite(id.into(), id, 0), format!("Reserved({id})"));
@@ -81,7 +61,7 @@ fn a_named_colleague_only_has_to_be_signed_in_and_takes_four_free_consults() {
 
 #[test]
 fn a_pull_is_idempotent_and_only_the_overdue_check_frees_it() {
-    let mut play = Play::at_level_3(1);
+    let mut play = Play::ready(1);
     play.ask(AgentAct::State { ready: false, reason: None });
     let id = play.pull("p", 1, 1, 0).unwrap();
     assert_eq!(play.pull("p", 1, 1, 0), Ok(id));
@@ -99,7 +79,7 @@ fn a_pull_is_idempotent_and_only_the_overdue_check_frees_it() {
 
 #[test]
 fn a_warm_transfer_replaces_the_weight_of_its_consult() {
-    let mut play = Play::at_level_3(2);
+    let mut play = Play::ready(2);
     play.invite(1, 1, 1);
     play.errand(1, ReservationCommand::Engage);
     assert!(play.pull("heavy", 1, 3, 0).is_err());
@@ -112,7 +92,7 @@ fn a_warm_transfer_replaces_the_weight_of_its_consult() {
 
 #[test]
 fn the_allowance_applies_to_pulls_only() {
-    let mut play = Play::at_level_3(2);
+    let mut play = Play::ready(2);
     play.offer(1, 1, 2);
     assert!(play.pull("p", 2, 2, 1).is_ok());
     assert_eq!(play.pull("q", 3, 2, 1), Err("refused: AtCapacity".into()));
@@ -124,13 +104,13 @@ fn the_allowance_applies_to_pulls_only() {
 fn an_alert_is_answered_only_if_the_agent_is_signed_out() {
     let alert = Alert { seq: Seq(9), until: Time(5), inbox: None };
     let input = AgentInput::Alert(WorkbinAlert { session: SessionId([1; 16]), alert, nick: None });
-    assert_eq!(Play::at_level_3(1).put(&input), "");
+    assert_eq!(Play::ready(1).put(&input), "");
     assert_eq!(Play::opened().put(&input), "-> tell absent 9");
 }
 
 #[test]
 fn external_work_displaces_the_offers_that_no_longer_fit_and_expires() {
-    let mut play = Play::at_level_3(3);
+    let mut play = Play::ready(3);
     for id in 1..=3 {
         play.at(id.into());
         play.offer(id.into(), id, 1);
@@ -149,7 +129,7 @@ fn external_work_displaces_the_offers_that_no_longer_fit_and_expires() {
 
 #[test]
 fn external_work_is_bounded_and_needs_a_signed_in_agent() {
-    let mut play = Play::at_level_3(1);
+    let mut play = Play::ready(1);
     assert!(play.busy("call", Some(0), 10).contains("weight"));
     assert!(play.busy("call", None, 3_601).contains("ttl_s"));
     assert!(play.busy("", None, 10).contains("work"));
@@ -162,7 +142,7 @@ fn external_work_is_bounded_and_needs_a_signed_in_agent() {
 
 #[test]
 fn external_work_carries_over_into_the_next_day() {
-    let mut play = Play::at_level_3(2);
+    let mut play = Play::ready(2);
     play.presence.connected("desk", play.now);
     play.at(86_390);
     play.busy("call", Some(1), 60);
@@ -275,7 +255,7 @@ proptest! {
 
     #[test]
     fn only_external_work_and_the_allowance_exceed_the_capacity(steps in prop::collection::vec(step(), 1..60)) {
-        let (mut play, mut known) = (Play::at_level_3(CAPACITY), Vec::new());
+        let (mut play, mut known) = (Play::ready(CAPACITY), Vec::new());
         play.presence.connected("desk", play.now);
         for step in &steps {
             let before = play.day.load().total();

@@ -1,9 +1,10 @@
 //! Edits, merges and splits.
 
-use holdfast_base::types::{Seq, Time};
+use holdfast_base::types::{Seq, SessionId, Time};
 
 use super::{REQUEST, Rows, contact, email, id, map};
 use crate::contact::merge::{merge, split};
+use crate::contact::provenance::{Supplied, Visit};
 use crate::contact::{Change, Contact, ContactError, ContactTags, Edit, NewItem, edit, limits};
 
 fn with(number: u8, attributes: &[(&str, &str)]) -> Contact {
@@ -118,8 +119,9 @@ fn limits_apply_to_the_result_of_an_edit() {
     assert_eq!(apply(Edit { add_identifiers, ..Edit::default() }), "add_identifiers");
 
     let mut tagged = known.clone();
-    edit::change_tags(&mut tagged, &ContactTags { seq: Seq(1), add: names(20), remove: vec!["tag1".into()] });
-    assert_eq!(tagged.survivor().tags, names(limits::TAGS), "a flow's further tags are dropped");
+    let visit = Visit { session: SessionId([1; 16]), verified: true, supplied: Supplied::default() };
+    tagged.change_tags_for(id(1), &visit, &ContactTags { seq: Seq(1), add: names(20), remove: Vec::new() });
+    assert_eq!(tagged.survivor().tags.len(), limits::TAGS, "a flow's further tags are dropped");
 }
 
 #[test]

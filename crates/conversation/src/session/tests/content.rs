@@ -1,17 +1,16 @@
-//! Tests of structured messages: validation, answers, and the fallback to text below their storage level.
+//! Tests of structured messages: validation and answers.
 
 use holdfast_base::types::{Audience, Seq};
 
 use super::{Play, Start};
 use crate::samples::content::{content, item, samples};
 use crate::session::Refusal;
-use crate::session::content::{Answer, Item, Kind, LEVEL, Rich};
+use crate::session::content::{Answer, Item, Kind, Rich};
 use crate::session::event::EventKind;
 use crate::session::input::Act;
 
 fn served() -> Play {
     let mut play = Play::at(Start::Served);
-    play.center.level = LEVEL;
     play
 }
 
@@ -78,14 +77,6 @@ fn a_form_answer_must_match_the_forms_fields() {
     let wants = |wants| Err(Refusal::Malformed { field: "answer", wants });
     assert_eq!(answer(&[("mail", "a@b.c")]), wants("omits a required field"));
     assert_eq!(answer(&[("size", "L"), ("age", "7")]), wants("fills in a field that the form does not have"));
-}
-
-#[test]
-fn below_its_storage_level_only_the_text_is_kept() {
-    let mut play = Play::at(Start::Served);
-    asks(&mut play, "eve", samples().remove(0).1);
-    assert_eq!(play.events.last().map(|event| &event.what), Some(&EventKind::message("in words")));
-    assert_eq!(play.session.question(), None);
 }
 
 #[test]

@@ -29,7 +29,6 @@ fn answer(play: &Play, by: Actor, act: Act) -> Result<(), Refusal> {
 fn served(files: Option<Files>) -> Play {
     let mut play = Play::at(Start::Served);
     play.service.files = files;
-    play.center.level = 2;
     play
 }
 

@@ -146,14 +146,6 @@ fn rules_beyond_the_events_of_a_decision_are_skipped_and_the_message_is_stored()
 }
 
 #[test]
-fn nothing_runs_below_the_level_of_rules() {
-    let mut play = play_with(SHARE);
-    play.center.level = 5;
-    write(&mut play, "A refund, please");
-    assert!(applied(&play).is_empty());
-}
-
-#[test]
 fn a_backtest_finds_the_rules_that_would_have_acted() {
     let rules = "
         rule.a = { when = 'message', words = ['refund'], add_tags = ['t0'], set = { 'staff.a' = 'x' } }

@@ -153,7 +153,7 @@ fn sample(what: AgentEventKind) -> AgentEvent {
     AgentEvent { seq: Seq(3), at: Time(1_700_000_000_123), id: Some(MessageId("m-1".into())), what }
 }
 
-/// Events that require storage level 3.
+/// The events of storage level 3.
 fn level_3_samples() -> Vec<(&'static str, AgentEventKind)> {
     let reservation = ReservationId(0xfeed_beef);
     let session = SessionId([9; 16]);
@@ -189,15 +189,6 @@ fn level_3_samples() -> Vec<(&'static str, AgentEventKind)> {
         ("busy-ended", AgentEventKind::BusyEnded { work: "call-1".into(), expired: true }),
         ("ended-with-pull", AgentEventKind::Ended { held: [(reservation, pulled)].into() }),
     ]
-}
-
-#[test]
-fn only_the_level_3_samples_require_level_3() {
-    let new = level_3_samples();
-    for (name, event) in samples() {
-        let is_new = new.iter().any(|(known, _)| *known == name);
-        assert_eq!(holdfast_base::codec::Row::<Store>::level(&event.what) == 3, is_new, "{name}");
-    }
 }
 
 /// At least one of each kind. Samples are added but never changed.

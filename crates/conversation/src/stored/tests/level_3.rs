@@ -1,6 +1,5 @@
 //! Samples of the session events and fields that were added at feature level 3.
 
-use holdfast_base::codec::Row as _;
 use holdfast_base::types::routing::{Cause, Preference, Reasons, Requirements, Skipped, Tier};
 use holdfast_base::types::*;
 
@@ -97,11 +96,4 @@ pub(super) fn events() -> Vec<(&'static str, Event)> {
     ];
     let all = extended().into_iter().chain(consults()).chain(others);
     all.map(|(name, what)| (name, sample(what))).collect()
-}
-
-#[test]
-fn every_new_kind_field_and_value_requires_level_3() {
-    for (name, event) in events() {
-        assert_eq!(event.what.level(), 3, "{name}");
-    }
 }

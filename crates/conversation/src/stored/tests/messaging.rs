@@ -117,20 +117,6 @@ pub(super) fn envelopes() -> [(&'static str, Event); 2] {
 }
 
 #[test]
-fn an_envelope_requires_level_6() {
-    for (name, event) in envelopes() {
-        assert_eq!(event.what.level(), 6, "{name}");
-    }
-}
-
-#[test]
-fn every_messaging_kind_and_field_requires_level_3() {
-    for (name, event) in events() {
-        assert_eq!(event.what.level(), MESSAGING_LEVEL, "{name}");
-    }
-}
-
-#[test]
 fn the_debug_output_of_acts_contains_no_addresses_ids_or_keys() {
     let printed = format!("{:?}", acts());
     for secret in [ADDRESS, "wamid", "example.org", "media-key", "Kim", "in words"] {
@@ -142,7 +128,6 @@ fn the_debug_output_of_acts_contains_no_addresses_ids_or_keys() {
 fn the_redaction_of_a_field_matches_its_golden_line() {
     let (field, state) = (Some("nick".into()), vec!["nick.1".into()]);
     let event = sample(EventKind::MessageRedacted(MessageRedacted { field, state, ..redaction() }));
-    assert_eq!(event.what.level(), 4);
     let encode = |event: &Event| {
         let mut bytes = Vec::new();
         crate::stored::encode_event(event, &mut bytes);

@@ -278,16 +278,6 @@ fn every_kind_of_event_and_notice_matches_its_golden_line() {
     assert_golden("session_event_v1.hex", &samples, bytes, |row| decode_event(Seq(3), row));
 }
 
-/// Event kinds up to 22 predate level 3. Nothing may be added to a level once it is released.
-#[test]
-fn released_events_keep_their_levels_and_new_kinds_require_level_3() {
-    for (name, event) in all_samples() {
-        let is_level_2 = name == "file-gone" || name.starts_with("message-");
-        assert_eq!(event.what.level() == 2, is_level_2, "{name}");
-        assert!(event.what.kind() <= 22 || event.what.level() >= 3, "`{name}` needs `level = 3`");
-    }
-}
-
 #[test]
 fn a_checkpoint_keeps_the_open_question() {
     for (name, event) in rich() {

@@ -1,18 +1,22 @@
-//! Records that were created below level 3 are linked after the raise, also across a takeover.
+//! Records that were created below level 3 are linked after the migration, also across a takeover.
 
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use holdfast_conversation::contact::{Change, ContactError};
+use holdfast_base::types::{JournalId, Time};
 use holdfast_conversation::session::input::Act;
+use holdfast_conversation::session::{Head, RecordState, Session};
+use holdfast_conversation::stored::encode_head;
 use holdfast_shard_api::api::RecordQuery;
 use holdfast_shard_api::history::records::{clear_list, month};
-use holdfast_store::store::journal::record::index_partition;
+use holdfast_store::store::journal::record::{self, index_partition};
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::doubles::Fault;
-use holdfast_store::store::rows::{Rows, Table};
+use holdfast_store::store::rows::{Batch, Rows, Table};
 
-use super::{Owner, UNIT, email, empty_store, eventually};
+use super::{
+    Arc, Embedded, Faulty, Node, Owner, SHARDS, UNIT, email, empty_store, eventually, is_of_directory, start,
+};
 use crate::tests::harness::{Clock, auditor, birth, center, customer, live, session};
 
 const RECORDS: u64 = 150;
@@ -49,23 +53,33 @@ async fn filtered(owner: &Owner) -> u64 {
     }
 }
 
-/// A node at level 1 with records of two months.
-async fn earlier_release() -> Owner {
+/// A migrated store with the heads and clear-text lists that level 1 wrote in two months.
+async fn migrated_store(now: Time) -> Arc<Embedded> {
     let store = empty_store();
-    let clock = Clock::new();
-    let version_1 = (Bytes::from_static(b"center"), Bytes::copy_from_slice(&1_u64.to_be_bytes()));
-    store.compare_and_set(Table::Config, version_1, None, center().into()).await.unwrap();
-    clock.set(-400 * DAY);
-    let owner = Owner::on(store, clock).await;
-    for number in 0..9 {
-        create(&owner, number).await;
+    for (version, text) in
+        [(1_u64, center()), (2, format!("needs-a-later-release-of-holdfast = 6\n{}", center()))]
+    {
+        let key = (Bytes::from_static(b"center"), Bytes::copy_from_slice(&version.to_be_bytes()));
+        store.compare_and_set(Table::Config, key, None, text.into()).await.unwrap();
     }
-    owner.clock.set(0);
-    let owner = owner.successor().await;
-    for number in 9..RECORDS {
-        create(&owner, number).await;
+    for number in 0..RECORDS {
+        let head = Head {
+            started: now.moved(if number < 9 { -400 * DAY } else { -1_000 }).plus(number),
+            state: RecordState::Closed,
+            config: 1,
+            unit: UNIT.into(),
+            service: "support".into(),
+            contact: BTreeMap::from([("email".into(), address(number))]),
+            ..Session::new(session(number)).head()
+        };
+        let id = JournalId::Session(head.id);
+        let lists = ["all".to_owned(), clear_list("email", &address(number))];
+        let entries =
+            lists.iter().map(|list| record::index(list, &month(head.started), head.started, &id, 1));
+        let mutations = entries.chain([record::put_head(&id, encode_head(&head), 1)]).collect();
+        store.write(Batch { mutations }).await.unwrap();
     }
-    owner
+    store
 }
 
 async fn clear_rows(owner: &Owner, number: u64) -> usize {
@@ -77,17 +91,12 @@ async fn clear_rows(owner: &Owner, number: u64) -> usize {
 #[test]
 fn earlier_records_are_linked_and_stay_findable_throughout() {
     live(async {
-        let old = earlier_release().await;
-        let find = Change::FindOrCreate {
-            identifiers: vec![email("p0")],
-            attributes: BTreeMap::new(),
-            unit: UNIT.into(),
-        };
-        assert_eq!(old.change("find", find).await, Err(ContactError::LevelTooLow.into()));
-        assert_eq!((filtered(&old).await, clear_rows(&old, 0).await), (RECORDS / PEOPLE, 3));
-
-        old.gate.after_writes(120, Fault::Hold);
-        old.node.router.apply_center(1, center() + "[contacts]\n").await.unwrap();
+        let clock = Clock::new();
+        let store = migrated_store(clock.runtime().now()).await;
+        let gate = Arc::new(Faulty::new(store.clone()).only(is_of_directory));
+        gate.after_writes(120, Fault::Hold);
+        let router = start(clock.runtime(), gate.clone(), SHARDS).await.unwrap().router;
+        let old = Owner { node: Node { router, store }, gate, clock };
         old.gate.holds().await;
         create(&old, RECORDS).await;
         assert_eq!(filtered(&old).await, RECORDS / PEOPLE + 1, "both lists are read");

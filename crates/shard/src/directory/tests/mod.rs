@@ -73,7 +73,7 @@ struct Owner {
 }
 
 impl Owner {
-    /// A new installation at level 3.
+    /// A new installation.
     async fn new() -> Self {
         let owner = Self::on(empty_store(), Clock::new()).await;
         owner.node.router.apply_center(0, harness::center()).await.unwrap();

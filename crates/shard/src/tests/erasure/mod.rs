@@ -3,7 +3,7 @@
 mod amendments;
 mod contacts;
 mod interrupted;
-mod level_rise;
+mod partitions;
 mod states;
 mod store;
 

@@ -18,13 +18,12 @@ use holdfast_store::store::changes::{self, Change, ChangeState, FeedScan, Subjec
 use holdfast_store::store::journal::{Epoch, keys, record};
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::embedded::disk::Disk;
-use holdfast_store::store::rows::embedded::{Options, open_at};
 use holdfast_store::store::rows::{Mutation, Rows as _, Table};
 
 use super::slow::{Faults, Step, next_owner};
 use super::{one_lives_one_ended, row, sessions};
 use crate::tests::harness::{Clock, Node, accepted, auditor, center, customer, live};
-use crate::tests::list::{listed, pass_through, until};
+use crate::tests::list::{listed, until};
 
 const QUARTER: u64 = 900_000;
 
@@ -180,21 +179,5 @@ fn a_row_that_is_confirmed_late_is_followed_by_a_new_one() {
         write.await;
         let [late, timely] = &rows_of(&node, &id).await[..] else { panic!("two rows are expected") };
         assert!(timely.at.since(late.at) > changes::TIMELY);
-    });
-}
-
-#[test]
-fn no_row_is_written_below_level_3() {
-    live(async {
-        let options = Options { reserve_bytes: 0, die: Arc::new(|_| ()), ..Options::new("unused") };
-        let store = open_at(Box::new(Disk::new()), options).unwrap();
-        let version_1 = (Bytes::from_static(b"center"), Bytes::copy_from_slice(&1_u64.to_be_bytes()));
-        store.compare_and_set(Table::Config, version_1, None, center().into()).await.unwrap();
-        let node = Node::on(store, &Clock::new()).await.unwrap();
-        let [session] = sessions(0);
-        assert_eq!(node.router.center().level, 1);
-        pass_through(&node, &[session]).await;
-        until((&node, 0), |_, ids| ids.is_empty()).await;
-        assert_eq!(rows_of(&node, &JournalId::Session(session)).await, []);
     });
 }

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use holdfast_config::center::level::{FLOOR, NEWEST};
 use holdfast_shard_api::api::ApplyError;
 
 use super::super::harness::center;
@@ -40,12 +41,12 @@ async fn until(is_so: impl Fn() -> bool) {
 
 #[test]
 fn a_first_configuration_gets_the_highest_common_level() {
-    for oldest in 1..=3 {
+    for oldest in [FLOOR, NEWEST] {
         play(async {
             let mut fleet = Fleet::found(store()).await;
             fleet.level = oldest;
             let _old = join(&mut fleet, "old", None).await;
-            fleet.level = 3;
+            fleet.level = NEWEST;
             let new = join(&mut fleet, "new", None).await;
             assert_eq!(apply(&new.0, center()).await, Ok(oldest));
         });
@@ -53,22 +54,17 @@ fn a_first_configuration_gets_the_highest_common_level() {
 }
 
 #[test]
-fn level_3_is_used_only_when_required_and_when_no_older_node_is_a_member() {
+fn the_newest_level_is_used_only_when_required_and_when_no_older_node_is_a_member() {
     play(async {
         let mut fleet = Fleet::found(store()).await;
-        fleet.level = 2;
+        fleet.level = FLOOR;
         let old = join(&mut fleet, "old", None).await;
-        fleet.level = 3;
+        fleet.level = NEWEST;
         let (new, _directory) = join(&mut fleet, "new", Some("one")).await;
-        assert_eq!(apply(&new, center()).await, Ok(2));
-        let reference = with_service_key("identity_key = \"file:key\"");
-        let Err(ApplyError::Invalid(errors)) = apply(&new, reference.clone()).await else {
-            panic!("accepted")
-        };
-        assert!(
-            errors[0].contains("`service.support.identity_key`") && errors[0].contains(": old."),
-            "{errors:?}"
-        );
+        assert_eq!(apply(&new, center()).await, Ok(FLOOR));
+        let raise = format!("{}[storage]\nlevel = {NEWEST}\n", center());
+        let Err(ApplyError::Invalid(errors)) = apply(&new, raise.clone()).await else { panic!("accepted") };
+        assert!(errors[0].contains("storage") && errors[0].contains(": old."), "{errors:?}");
 
         old.0.kill();
         fleet.depose("old");
@@ -77,11 +73,11 @@ fn level_3_is_used_only_when_required_and_when_no_older_node_is_a_member() {
         let (new, _directory) = join(&mut fleet, "newest", Some("one")).await;
         assert_eq!(
             apply(&new, with_service_key("masks = [\"card\"]")).await,
-            Ok(2),
+            Ok(FLOOR),
             "a rollback stays possible"
         );
-        assert_eq!(apply(&new, reference).await, Ok(3));
-        assert_eq!(apply(&new, center()).await, Ok(3), "a level is never lowered");
+        assert_eq!(apply(&new, raise).await, Ok(NEWEST));
+        assert_eq!(apply(&new, center()).await, Ok(NEWEST), "a level is never lowered");
     });
 }
 

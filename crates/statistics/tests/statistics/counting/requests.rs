@@ -5,7 +5,7 @@ use holdfast_config::center::Center;
 use holdfast_conversation::session::event::{EventKind, FollowUpResolved, Reopened};
 use holdfast_conversation::session::{Session, WaitHistory};
 use holdfast_reports::Dimension::{Agent, Queue};
-use holdfast_reports::{Basis, Measure, Quarter};
+use holdfast_reports::Quarter;
 
 use super::script::{Chat, Figures, ID, START, center};
 
@@ -189,16 +189,11 @@ fn the_first_reply_outlasts_what_the_session_remembers() {
 }
 
 #[test]
-fn level_6_adds_the_figures_to_an_earlier_conversation_and_changes_no_other() {
+fn a_conversation_from_below_level_6_gets_the_figures_too() {
     let old = at_level(5, INBOX);
     let new = at_level(6, INBOX);
     let mut chat = Chat::new(&old, START);
     chat.run("0 phone texts Where?; 60 eve says Today.; 70 eve concludes");
-    let before = chat.figures();
     let after = chat.figures_with(&new);
-    before.expect("classified=0 received=0 resolved=0 first_replies=0");
     after.expect("classified=2 received=1 resolved=1 first_reply=60");
-    for measure in Measure::ALL.iter().filter(|measure| **measure < Measure::Received) {
-        assert_eq!(before.total().get(*measure, Basis::Clock), after.total().get(*measure, Basis::Clock));
-    }
 }

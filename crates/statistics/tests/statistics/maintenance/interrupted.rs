@@ -111,7 +111,7 @@ async fn repeated_changes_and_restarts_rewrite_nothing() {
         world.announce(id, ChangeState::Open, world.clock.now()).await;
         world.announce(id, ChangeState::Archived, world.clock.now().plus(3_000)).await;
     }
-    // This includes the second reading of each row, and the recheck after the backfill.
+    // This includes the second reading of each row.
     world.clock.until("five minutes", async || world.has_passed(END.plus(300_000)).await).await;
     assert!(rows() == before);
 }
@@ -138,17 +138,4 @@ async fn an_unreachable_journal_or_store_delays_the_figures_and_loses_nothing() 
     world.store.is_down.store(false, SeqCst);
     world.catch_up().await;
     assert!(world.figures() == expected.figures());
-}
-
-#[tokio::test(start_paused = true)]
-async fn the_backfill_looks_again_at_what_changed_before_every_owner_wrote_change_rows() {
-    let history = History::generate().await;
-    let expected = undisturbed(&history).await;
-    let world = history.world();
-    world.views.lock().extend(world.sessions().into_iter().map(|id| (id, View::Half)));
-    let _task = world.start(1);
-    world.catch_up().await;
-    assert!(world.figures() != expected.figures());
-    world.views.lock().clear();
-    world.clock.until("the recheck", async || world.figures() == expected.figures()).await;
 }

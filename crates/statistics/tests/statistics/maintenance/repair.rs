@@ -139,7 +139,7 @@ async fn the_night_finds_missed_changes_and_wrong_rollups_and_old_changes_expire
     let id = world.sessions()[0];
     world.views.lock().insert(id, View::Half);
     let tasks = (expected.start(1), world.start(1));
-    world.clock.until("the recheck", async || world.has_passed(END.plus(180_000)).await).await;
+    world.clock.until("the backfill", async || world.has_passed(END.plus(180_000)).await).await;
     drop(tasks);
     // A node whose clock is an hour behind announces the end, so the task has passed that time.
     world.views.lock().clear();

@@ -52,7 +52,6 @@ const LARGE: &str = r#"{"order": "A7", "amount": 80}"#;
 
 fn configured() -> Play {
     let mut play = with(SHOP);
-    play.center.level = ACTIONS_LEVEL;
     play
 }
 

@@ -62,8 +62,7 @@ impl Play {
         ReservationId(1_000_000 + u128::from(self.session.seq().0))
     }
 
-    /// Runs a script line if `verb` is a collaboration verb, and returns whether it is. Verbs that send an
-    /// act also set the storage level to 3.
+    /// Runs a script line if `verb` is a collaboration verb, and returns whether it is.
     pub fn collaborate(&mut self, who: &str, verb: &str, word: &str) -> bool {
         let by = self.by(who);
         let agent = AgentId(who.into());
@@ -88,7 +87,6 @@ impl Play {
             }
             _ => return false,
         };
-        self.center.level = 3;
         self.ask_with_capacity(by, act);
         true
     }

@@ -1,8 +1,8 @@
 //! Consults and conferences: who is invited, what the customer sees, and how they end.
 
-use holdfast_base::types::{AgentId, ConsultMode};
+use holdfast_base::types::AgentId;
 
-use crate::session::event::{Consult, ConsultTarget, Park, ReservationCommand};
+use crate::session::event::{Consult, Park, ReservationCommand};
 use crate::session::input::Act;
 use crate::session::tests::{Play, Start, check};
 use crate::session::{Effect, Refusal};
@@ -189,17 +189,13 @@ fn a_conversation_has_four_consults_and_a_consultant_can_still_be_added_to_a_con
 }
 
 #[test]
-fn an_invitee_must_be_a_person_of_the_unit_and_the_level_must_allow_it() {
+fn an_invitee_must_be_a_person_of_the_unit() {
     let mut play = Play::at(Start::Served);
-    let target = ConsultTarget::Agent(AgentId("adam".into()));
-    let consult = Consult { target, mode: ConsultMode::Consult, note: None, checked: true };
-    play.ask(play.by("eve"), Act::Consult(consult));
     play.center.agents.get_mut(&AgentId("adam".into())).unwrap().is_bot = true;
     play.center.agents.get_mut(&AgentId("sam".into())).unwrap().units = vec!["other".into()];
     play.center.queues.get_mut("billing").unwrap().unit = "other".into();
     play.script("0:10 eve consults adam\n0:10 eve consults sam\n0:10 eve consults billing").assert(
-        "0:02 refused: this requires storage level 3
-         0:10 refused: there is no such queue or agent
+        "0:10 refused: there is no such queue or agent
          0:10 refused: there is no such queue or agent
          0:10 refused: there is no such queue or agent",
     );

@@ -19,8 +19,7 @@ main = [
 "#;
 
 /// Creates a conversation with an email address.
-fn create(mut play: Play, level: u32) -> Play {
-    play.center.level = level;
+fn create(mut play: Play) -> Play {
     let contact = BTreeMap::from([("email".to_owned(), "ann@example.com".to_owned())]);
     let birth = Box::new(SessionInit { contact, ..birth() });
     play.ask(play.by("customer"), Act::Create { birth, customer: Some("Ann".into()), text: None });
@@ -61,7 +60,7 @@ fn messages(play: &Play) -> Vec<&str> {
 #[test]
 fn a_flow_waits_for_the_contact_and_sees_it_only_if_it_is_verified() {
     for (verified, text) in [(true, "[0505|ADAM|1970-01-01T00:01:00Z|vip]"), (false, "[|||]")] {
-        let mut play = create(with(FLOW), 3);
+        let mut play = create(with(FLOW));
         play.script("+499ms clock");
         assert!(messages(&play).is_empty());
         identify(&mut play, verified, 5);
@@ -74,28 +73,26 @@ fn a_flow_waits_for_the_contact_and_sees_it_only_if_it_is_verified() {
 
 #[test]
 fn a_flow_waits_for_half_a_second_at_most_and_only_if_it_uses_the_contact() {
-    let mut play = create(with(FLOW), 3);
+    let mut play = create(with(FLOW));
     play.take_over();
     play.script("+500ms clock");
     assert_eq!((messages(&play), play.session.queue()), (vec!["[|||]"], Some("support")));
     assert_eq!(play.session.pending_identification(), Some(Seq(1)));
-    assert_eq!(create(Play::new(), 3).session.queue(), Some("support"));
-    assert_eq!(create(with(FLOW), 2).session.queue(), Some("support"));
+    assert_eq!(create(Play::new()).session.queue(), Some("support"));
 }
 
 #[test]
 fn the_stop_waits_for_the_directory_even_past_post_max() {
-    let mut play = create(Play::new(), 3);
+    let mut play = create(Play::new());
     play.script("0:01 customer closes\n99:00:00 clock");
     assert_eq!(play.session.phase(), Phase::Offline);
     identify(&mut play, false, 5);
     assert_eq!(play.session.phase(), Phase::Stopped);
-    assert_eq!(create(Play::new(), 2).script("0:01 customer closes").session.phase(), Phase::Stopped);
 }
 
 #[test]
 fn only_the_system_links_and_an_older_or_repeated_result_changes_nothing() {
-    let mut play = create(Play::new(), 3);
+    let mut play = create(Play::new());
     for who in ["customer", "sam", "crm"] {
         let result = link(&play, true, 9);
         play.ask(play.by(who), Act::Identified(result));
@@ -111,7 +108,6 @@ fn only_the_system_links_and_an_older_or_repeated_result_changes_nothing() {
 #[test]
 fn userdata_identifies_a_conversation_until_it_has_a_link() {
     let mut play = Play::at(Start::Waiting);
-    play.center.level = 3;
     assert_eq!(play.session.pending_identification(), None);
     play.script("+1s customer sets customer.email nobody");
     let early = Identified::unlinked(play.session.id(), play.session.seq());
@@ -146,7 +142,7 @@ fn tag_changes_stay_pending_until_a_result_covers_them() {
     let mut play = with(flow);
     let tag = holdfast_config::center::Tag { title: None, units: Vec::new() };
     play.center.tags.extend(["vip", "refund"].map(|name| (name.to_owned(), tag.clone())));
-    let mut play = create(play, 3);
+    let mut play = create(play);
     let first = link(&play, true, 5);
     play.ask(Actor::System, Act::Identified(first.clone()));
     play.ask(Actor::System, Act::Identified(first));

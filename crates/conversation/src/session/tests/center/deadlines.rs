@@ -10,10 +10,9 @@ use crate::stored::{decode_session, encode_session};
 
 const MINUTE: u64 = 60_000;
 
-/// A level-3 session with `first_reply = "2m"` and `next_reply = "5m"`.
+/// A session with `first_reply = "2m"` and `next_reply = "5m"`.
 fn with_deadlines(start: Start, on_missed: OnMissed) -> Play {
     let mut play = Play::at(start);
-    play.center.level = 3;
     let first_reply = Some(2 * MINUTE);
     let next_reply = Some(5 * MINUTE);
     play.service.deadlines = ReplyDeadlines { first_reply, next_reply, on_missed: Some(on_missed) };
@@ -31,26 +30,20 @@ fn lines(play: &Play, words: &[&str]) -> Vec<String> {
 }
 
 #[test]
-fn an_unanswered_customer_is_requeued_at_every_level() {
-    for level in [1, 2, 3] {
-        let mut play = Play::at(Start::Served);
-        play.center.level = level;
-        let again = play.service.text(ServiceText::Again).unwrap().text([]).to_owned();
-        let missed = if level == 3 { "10:02 - missed Idle [Staff]" } else { "" };
-        play.script("9:00 customer says hello?\n9:30 eve tells staff any idea?\n20:00 clock").assert(
-            &format!(
-                "9:00 1 : hello?
+fn an_unanswered_customer_is_requeued() {
+    let mut play = Play::at(Start::Served);
+    let again = play.service.text(ServiceText::Again).unwrap().text([]).to_owned();
+    play.script("9:00 customer says hello?\n9:30 eve tells staff any idea?\n20:00 clock").assert(&format!(
+        "9:00 1 : hello?
              9:30 2 : any idea? [Staff]
-             {missed}
+             10:02 - missed Idle [Staff]
              10:02 - left 2 Removed
              10:02 - concluded eve Left [Staff]
              10:02 - joined 3 Flow Service
              10:02 3 : {again}
              10:02 - queued support 0 since 0:00"
-            ),
-        );
-        assert_eq!(play.session.line.avoid, [AgentId("eve".into())], "that agent is asked last");
-    }
+    ));
+    assert_eq!(play.session.line.avoid, [AgentId("eve".into())], "that agent is asked last");
 }
 
 #[test]
@@ -74,7 +67,6 @@ fn deadlines_run_only_from_the_arrival_of_an_invited_customer() {
 #[test]
 fn on_unanswered_close_treats_the_chat_as_idle() {
     let mut play = Play::at(Start::Served);
-    play.center.level = 3;
     play.service.timers.on_unanswered = OnUnanswered::Close;
     play.script("13:00 clock");
     let expected = ["10:02 - idle alert, closes 12:02", "12:02 - closed Idle"];
@@ -83,17 +75,14 @@ fn on_unanswered_close_treats_the_chat_as_idle() {
 
 #[test]
 fn a_conversation_is_requeued_at_most_three_times() {
-    for level in [2, 3] {
-        let mut play = Play::at(Start::Waiting);
-        play.center.level = level;
-        for _ in 0..4 {
-            play.script("+1s eve reserved\n+1s eve accepts\n+0s journals answer\n+600s journals answer");
-        }
-        play.script("+120s clock");
-        assert_eq!(lines(&play, &["Removed"]).len(), 3);
-        assert_eq!(lines(&play, &["- closed"]), ["42:08 - closed Idle"]);
-        assert_eq!(play.session.head().missed_deadlines, if level == 3 { 4 } else { 0 });
+    let mut play = Play::at(Start::Waiting);
+    for _ in 0..4 {
+        play.script("+1s eve reserved\n+1s eve accepts\n+0s journals answer\n+600s journals answer");
     }
+    play.script("+120s clock");
+    assert_eq!(lines(&play, &["Removed"]).len(), 3);
+    assert_eq!(lines(&play, &["- closed"]), ["42:08 - closed Idle"]);
+    assert_eq!(play.session.head().missed_deadlines, 4);
 }
 
 #[test]

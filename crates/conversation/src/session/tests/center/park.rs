@@ -18,7 +18,6 @@ use crate::stored::{decode_session, encode_session};
 const HOUR: u64 = 3_600_000;
 
 fn asynchronous(mut play: Play) -> Play {
-    play.center.level = 3;
     play.center.workbins.insert("returns".into(), Workbin { unit: "main".into(), title: None });
     play.center.workbins.insert("foreign".into(), Workbin { unit: "other".into(), title: None });
     play.service.asynchronous.enabled = true;

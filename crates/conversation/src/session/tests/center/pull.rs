@@ -10,7 +10,6 @@ use crate::session::tests::{Play, Start, check};
 
 fn waiting_in_pull_queue() -> Play {
     let mut play = Play::at(Start::Waiting);
-    play.center.level = 3;
     play.center.queues.get_mut("support").unwrap().pull = true;
     play
 }
@@ -90,13 +89,6 @@ fn a_supervisor_takes_over_from_the_agent_whom_they_name() {
 }
 
 #[test]
-fn below_level_3_no_capacity_is_demanded() {
-    let mut play = Play::at(Start::Waiting);
-    play.ask(play.by("sam"), Act::Pull(Pull::default()));
-    play.assert("0:00 refused: this requires storage level 3");
-}
-
-#[test]
 fn a_closed_chat_cannot_be_pulled() {
     let closed = "0:10 refused: the chat is closed";
     after("0:05 customer closes", "0:10 sam pulls eve", closed);
@@ -149,7 +141,6 @@ main = [
 fn served_in_flow() -> Play {
     let mut play = with(PAYMENT);
     play.script("0:00 customer creates hi\n0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer");
-    play.center.level = 3;
     play.output.clear();
     play
 }

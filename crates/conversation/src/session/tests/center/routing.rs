@@ -15,7 +15,6 @@ use crate::session::tests::play::{Play, birth};
 fn configure(play: &mut Play, change: impl FnOnce(&mut Queue)) {
     change(&mut play.queue);
     play.center.queues.insert("support".into(), play.queue.clone());
-    play.center.level = 3;
 }
 
 fn skilled(queue: &mut Queue) {
@@ -76,19 +75,14 @@ fn levels_relax_to_one_and_overflow_takes_the_lowest() {
 }
 
 #[test]
-fn a_plain_queue_and_a_lower_level_store_no_requirements() {
-    for (level, change) in [(3, (|_| {}) as fn(&mut Queue)), (2, skilled)] {
-        let mut play = Play::new();
-        configure(&mut play, change);
-        play.center.level = level;
-        create(&mut play, &[]);
-        assert!(
-            play.events
-                .iter()
-                .any(|event| matches!(event.what, EventKind::Queued { requirements: None, .. }))
-        );
-        assert_eq!(request(&play).requirements, Requirements::default());
-    }
+fn a_plain_queue_stores_no_requirements() {
+    let mut play = Play::new();
+    configure(&mut play, |_| {});
+    create(&mut play, &[]);
+    assert!(
+        play.events.iter().any(|event| matches!(event.what, EventKind::Queued { requirements: None, .. }))
+    );
+    assert_eq!(request(&play).requirements, Requirements::default());
 }
 
 #[test]

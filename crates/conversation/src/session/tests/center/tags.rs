@@ -25,7 +25,6 @@ main = [
 "#;
 
 fn configured(mut play: Play) -> Play {
-    play.center.level = 3;
     let numbered = (0..TAGS_MAX).map(|number| format!("t{number}"));
     for name in numbered.chain(["refund".into(), "vip".into()]) {
         play.center.tags.insert(name, Tag { title: None, units: Vec::new() });
@@ -75,16 +74,13 @@ fn invalid_changes_are_rejected_whole() {
     tag(&mut play, "eve", "foreign", "");
     tag(&mut play, "eve", "vip", "vip");
     play.ask(play.by("eve"), Act::Tags(TagChange { of: TagScope::Contact, ..change("vip", "") }));
-    play.center.level = 2;
-    tag(&mut play, "eve", "vip", "");
     play.assert(
         "0:02 refused: this role may not do that
          0:02 refused: the caller is not in this session
          0:02 refused: there is no such tag
          0:02 refused: there is no such tag
          0:02 refused: tag: cannot be both added and removed
-         0:02 refused: this role may not do that
-         0:02 refused: this requires storage level 3",
+         0:02 refused: this role may not do that",
     );
 }
 

@@ -18,7 +18,6 @@ const MAIL: &str = "[mail]\nsmtp = \"smtp://127.0.0.1:25\"\nfrom = \"chat@exampl
 /// A service with opening hours, a greeting and `with_flow`. It runs the flow `main`, unless `flow` is empty.
 pub(super) fn service(flow: &str) -> Play {
     let mut play = with(flow);
-    play.center.level = 4;
     play.service.flow.take_if(|_| flow.is_empty());
     (play.service.hours, play.service.greeting) = (Some("office".into()), Some("Welcome".into()));
     play.service.features.with_flow = Some(true);

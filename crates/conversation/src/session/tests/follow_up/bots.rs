@@ -1,6 +1,6 @@
 //! Customers who stop responding to a bot or a menu.
 
-use super::{BOT, Play, UNANSWERED, at_level_4, bot_turn, ending, with};
+use super::{BOT, Play, UNANSWERED, bot_turn, ending, with};
 use crate::session::Phase;
 
 /// Messages that leave the customer's question open.
@@ -24,7 +24,7 @@ fn asked(mut play: Play, reply: &str) -> Play {
 }
 
 fn taking_messages(flow: &str) -> Play {
-    let mut play = at_level_4(with(&flow.replace(", within = \"5m\"", "")));
+    let mut play = with(&flow.replace(", within = \"5m\"", ""));
     play.service.features.leave_message = Some(true);
     play
 }
@@ -33,9 +33,9 @@ fn taking_messages(flow: &str) -> Play {
 fn a_fallback_a_menu_or_a_request_for_detail_is_no_answer() {
     for text in MISSES {
         for script in ["", "+1s customer says ok thanks\n+1s customer closes"] {
-            assert_eq!(ending(asked(at_level_4(with(BOT)), text), script), UNANSWERED, "{text}");
+            assert_eq!(ending(asked(with(BOT), text), script), UNANSWERED, "{text}");
         }
-        let mut play = at_level_4(with(BOT));
+        let mut play = with(BOT);
         bot_turn(play.script("+0s customer creates my parcel is late"), Some(text), Some("solved"));
         assert_eq!(ending(play, ""), UNANSWERED, "{text}");
         let mut play = asked(taking_messages(BOT), text);
@@ -127,7 +127,7 @@ fn a_confirmation_covers_only_the_question_that_was_answered() {
         ("help", MISSES[0], other, None),
         ("Hi, I have a question", MISSES[1], other, None),
     ] {
-        let mut play = at_level_4(with(BOT));
+        let mut play = with(BOT);
         bot_turn(play.script(&format!("+0s customer creates {first}")), Some(reply), None);
         bot_turn(play.script(&format!("+1s customer says {second}")), Some(ANSWER), None);
         bot_turn(play.script("+1s customer says thanks"), None, Some("solved"));
@@ -146,6 +146,6 @@ fn a_flow_that_promises_a_call_lists_the_customer() {
              {{ step = 'end', close = '{text}' }}]"
         );
         let script = "+0s customer creates\n+1s customer says Order";
-        assert_eq!(ending(at_level_4(with(&flow)), script), expected, "{text}");
+        assert_eq!(ending(with(&flow), script), expected, "{text}");
     }
 }

@@ -43,13 +43,8 @@ main = [
 ]
 "#;
 
-fn at_level_4(mut play: Play) -> Play {
-    play.center.level = 4;
-    play
-}
-
 fn new() -> Play {
-    at_level_4(Play::at(Start::Unborn))
+    Play::at(Start::Unborn)
 }
 
 fn reason(play: &Play) -> Option<FollowUpReason> {
@@ -245,7 +240,7 @@ fn a_complaint_or_a_request_in_the_survey_is_listed() {
 fn a_bot_cannot_answer_a_file_that_was_not_downloaded() {
     for (why, expected) in [(AttachmentFailure::Unavailable, UNANSWERED), (AttachmentFailure::TooLarge, None)]
     {
-        let mut play = at_level_4(with(BOT));
+        let mut play = with(BOT);
         let message = ChannelMessage { files: vec![MediaRef::default()], ..ChannelMessage::default() };
         receive(&mut play, ChannelEventKind::Message(message));
         let pending = play.events.iter().find(|event| matches!(event.what, EventKind::AttachmentPending(_)));
@@ -302,7 +297,7 @@ fn a_bot_answers_unless_it_fails_or_hands_over() {
         (None, Some("failed"), UNANSWERED),
         (Some("I will get an agent"), Some("agent"), UNANSWERED),
     ] {
-        let mut play = at_level_4(with(BOT));
+        let mut play = with(BOT);
         play.script("+0s customer creates my parcel is late");
         assert!(bot_turn(&mut play, say, done));
         assert_eq!(ending(play, ""), expected, "{done:?}");
@@ -318,7 +313,7 @@ fn a_choice_and_a_survey_answer_are_no_questions() {
         ("customer creates\n+1s customer says Note\n+1s customer says call me back", UNANSWERED),
         ("customer creates\n+1s customer says Agent\n+1s customer leaves", UNANSWERED),
     ] {
-        assert_eq!(ending(at_level_4(with(MENU)), &format!("+0s {script}")), expected, "{script}");
+        assert_eq!(ending(with(MENU), &format!("+0s {script}")), expected, "{script}");
     }
 }
 
@@ -381,16 +376,4 @@ fn staff_resolve_a_follow_up_once_even_after_the_stop() {
     let replied_in = Some(SessionId([8; 16]));
     play.ask(play.by("adam"), Act::ResolveFollowUp(FollowUpResolved { replied_in, is_other_thread: false }));
     assert_eq!(play.session.head().follow_up.unwrap().replied_in, replied_in);
-}
-
-#[test]
-fn only_a_close_at_level_4_lists_a_conversation() {
-    for (level, expected) in [(3, None), (4, UNANSWERED)] {
-        let mut play = Play::at(Start::Waiting);
-        play.center.level = level;
-        play.script("+1s customer leaves");
-        play.center.level = 4;
-        play.take_over();
-        assert_eq!(reason(&play), expected);
-    }
 }

@@ -16,7 +16,6 @@ use crate::stored as codec;
 /// A served conversation whose customer has sent this many files, and their events.
 fn with_pending(count: usize) -> (Play, Vec<Seq>) {
     let mut play = Play::at(Start::Served);
-    play.center.level = 3;
     let seqs = (0..count).map(|_| add_pending(&mut play)).collect();
     (play, seqs)
 }

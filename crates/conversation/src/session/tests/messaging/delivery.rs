@@ -44,7 +44,7 @@ const HOUR: u64 = 3_600_000;
 fn configured() -> Play {
     let center = parse(&[Source { name: "center.toml", text: TABLES }]).unwrap();
     let mut play = Play::new();
-    (play.center.level, play.center.channels, play.center.webhooks) = (3, center.channels, center.webhooks);
+    (play.center.channels, play.center.webhooks) = (center.channels, center.webhooks);
     play
 }
 
@@ -181,9 +181,8 @@ fn a_failure_marks_a_parked_conversation_as_unread_without_waking_it() {
 }
 
 #[test]
-fn at_level_4_each_failed_reply_wakes_a_conversation_in_a_personal_workbin_once() {
+fn each_failed_reply_wakes_a_conversation_in_a_personal_workbin_once() {
     let mut play = on_channel();
-    play.center.level = 4;
     for is_in_receipt in [false, true] {
         let seq = say(&mut play, "bye");
         play.ask(play.by("eve"), Act::Park(Park::default()));
@@ -279,12 +278,4 @@ fn archiving_waits_for_webhooks_whose_records_alone_follow_stopped() {
     assert_eq!(play.session.effects()[0].what, Effect::Archive);
     assert!(!play.view("sam").contains("target"), "{}", play.view("sam"));
     assert_restorable(&play);
-}
-
-#[test]
-fn below_level_3_no_target_is_added() {
-    let mut play = configured();
-    play.center.level = 2;
-    play.script("0:00 customer creates hi");
-    assert!(!play.session.has_had_targets());
 }

@@ -37,7 +37,6 @@ fn message(text: &str) -> Act {
 
 fn with_bot() -> Play {
     let mut play = with(BOT);
-    play.center.level = 3;
     play.ask(Actor::System, message("Hello"));
     play
 }

@@ -10,7 +10,6 @@ use crate::session::{Phase, Refusal};
 
 fn served() -> Play {
     let mut play = Play::at(Start::Served);
-    play.center.level = 3;
     play.service.retract_within = 60_000;
     play
 }
@@ -87,7 +86,6 @@ fn retractions_are_bounded() {
 #[test]
 fn a_blocked_visitor_is_told_so_and_the_chat_closes() {
     let mut play = Play::at(Start::Waiting);
-    play.center.level = 3;
     let link = Identified::unlinked(play.session.id(), play.session.seq());
     play.ask(Actor::System, Act::Identified(Identified { blocked: true, stamp: 1, ..link }));
     assert_ne!(play.session.phase(), Phase::Online);

@@ -30,7 +30,6 @@ fn remove(play: &mut Play, who: &str, kind: TargetKind, device: Option<&str>) {
 
 fn served() -> Play {
     let mut play = Play::at(Start::Served);
-    play.center.level = 3;
     play.service.timers.idle_alert_after = 600 * MINUTE;
     play
 }
@@ -280,13 +279,5 @@ fn the_email_target_follows_the_address_and_the_service_until_the_customer_unsub
     }
     remove(&mut play, "customer", TargetKind::Email, None);
     play.script("+1s customer sets customer.email other@example.com\n+1s clock");
-    assert!(addresses(&play).is_empty());
-}
-
-#[test]
-fn below_level_3_there_is_no_email_target() {
-    let mut play = served();
-    (play.center.level, play.service.asynchronous.resume_email) = (2, true);
-    play.script("+1s customer sets customer.email cleo@example.com\n+1s clock");
     assert!(addresses(&play).is_empty());
 }

@@ -17,7 +17,6 @@ fn redaction(seq: Seq, ranges: &[(u32, u32)]) -> MessageRedacted {
 /// A conversation whose last event is this message of the customer.
 fn with_message(text: &str) -> (Play, Event) {
     let mut play = Play::at(Start::Served);
-    play.center.level = 3;
     play.script(&format!("0:03 customer says {text}"));
     let message = play.events.last().unwrap().clone();
     (play, message)

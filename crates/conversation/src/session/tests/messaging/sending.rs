@@ -57,7 +57,7 @@ pub(super) fn with_channels(steps: &str) -> Play {
     let mut play = Play::new();
     play.service = center.services["chat"].clone();
     play.service.flow = (!steps.is_empty()).then(|| "main".into());
-    (play.center.channels, play.center.flows, play.center.level) = (center.channels, center.flows, 3);
+    (play.center.channels, play.center.flows) = (center.channels, center.flows);
     play
 }
 
@@ -336,7 +336,7 @@ fn a_channel_message_is_queued_when_the_menu_is_ignored() {
     let mut play = with_channels(
         r#"{ step = "topic", ask = "Topic?", choices = ["Bill"] }, { step = "agent", queue = "support" }"#,
     );
-    (play.center.level, play.service.features.leave_message) = (4, Some(true));
+    play.service.features.leave_message = Some(true);
     customer_writes(&mut play, "wa");
     assert_eq!(play.script("4:59 clock").session.queue(), None);
     assert_eq!(play.script("5:00 clock").session.queue(), Some("support"));

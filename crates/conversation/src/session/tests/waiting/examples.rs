@@ -1,6 +1,5 @@
 //! The histories in which 0.5.0 lost a customer or restarted their wait, and what moves between releases.
 
-use holdfast_base::codec::{Row, Store};
 use holdfast_base::types::AgentId;
 
 use super::setup::{REPLY_TARGET, Setup};
@@ -14,7 +13,6 @@ use crate::stored::{decode_event, decode_session, encode_event, encode_session};
 
 pub(super) const INBOX: Setup = Setup {
     channel: Some("mail"),
-    level: 6,
     has_bot: false,
     has_inbox: true,
     is_async: true,
@@ -83,7 +81,6 @@ fn the_team_takes_over_from_the_bot_with_any_act_or_after_half_the_target() {
     assert_eq!(world.play.session.inbox().and_then(|inbox| inbox.wait).map(|wait| wait.since), Some(asked));
     world.perform(Thank, 1);
     assert_eq!(world.play.session.inbox().map(|inbox| inbox.wait), Some(None), "thanks confirm the answer");
-    assert!(played(Setup { level: 5, ..setup }, &[BotMisses]).play.session.head().inbox.is_none());
 }
 
 #[test]
@@ -107,24 +104,20 @@ fn the_oldest_request_survives_any_number_of_later_ones() {
 }
 
 #[test]
-fn level_5_stores_nothing_newer_and_level_6_is_read_back() {
-    for level in [5, 6] {
-        let World { play, earlier, .. } =
-            played(Setup { level, ..INBOX }, &[Promise, Complete, Ask, Complete]);
-        let events: Vec<&Event> = earlier.iter().chain([&play]).flat_map(|play| &play.events).collect();
-        assert_eq!(events.iter().map(|event| Row::<Store>::level(&event.what)).max(), Some(level));
-        for event in events {
-            let mut row = Vec::new();
-            encode_event(event, &mut row);
-            assert_eq!(decode_event(event.seq, &row).as_ref(), Ok(event));
-        }
+fn the_stored_waits_are_read_back() {
+    let World { play, earlier, .. } = played(INBOX, &[Promise, Complete, Ask, Complete]);
+    let events: Vec<&Event> = earlier.iter().chain([&play]).flat_map(|play| &play.events).collect();
+    for event in events {
+        let mut row = Vec::new();
+        encode_event(event, &mut row);
+        assert_eq!(decode_event(event.seq, &row).as_ref(), Ok(event));
     }
 }
 
 #[test]
 fn a_checkpoint_without_the_fold_keeps_the_wait() {
     for steps in [&[][..], &[Answer], &[Answer, Ask], &[Answer, Thank], &[Answer, Cancel]] {
-        let World { mut play, .. } = played(Setup { level: 5, ..INBOX }, steps);
+        let World { mut play, .. } = played(INBOX, steps);
         let expected = play.session.waiting_since(&play.service);
         let mut checkpoint = Vec::new();
         play.session.waits = Default::default();

@@ -33,7 +33,7 @@ pub fn check_backlog(world: &World) -> Result<(), &'static str> {
         _ if is_live => Ok(()),
         None if wait.latest.is_some() => Err("a waiting customer is not in the backlog"),
         Some(_) if wait.earliest.is_none() => Err("a customer who does not wait is in the backlog"),
-        Some(since) if world.setup.level >= 6 && is_late(since) => Err("the backlog is too young"),
+        Some(since) if is_late(since) => Err("the backlog is too young"),
         _ => Ok(()),
     }
 }

@@ -37,11 +37,10 @@ type Move = (Step, u64, usize);
 fn setups() -> impl Strategy<Value = Setup> {
     let channels = select(vec![None, Some("sms"), Some("mail")]);
     let switches = [0.4, 0.6, 0.6, 0.4].map(prop::bool::weighted);
-    (channels, select(vec![6, 6, 6, 5]), switches).prop_map(|(channel, level, switches)| {
+    (channels, switches).prop_map(|(channel, switches)| {
         let [has_bot, has_inbox, is_async, takes_messages] = switches;
         Setup {
             channel,
-            level,
             has_bot,
             has_inbox,
             is_async: is_async || channel == Some("mail"),
@@ -94,14 +93,13 @@ fn check_lists(world: &World) -> Result<(), &'static str> {
         return Err("an unknown outcome is in no list");
     }
     let Expected { earliest, latest } = world.oracle.wait();
-    let Some((place, since)) = shown(world).into_iter().min_by_key(|(_, since)| *since) else {
+    let Some((_, since)) = shown(world).into_iter().min_by_key(|(_, since)| *since) else {
         return if latest.is_some() { Err("a waiting customer is in no list") } else { Ok(()) };
     };
-    let shows_listing_time = place == Place::FollowUp && world.setup.level < 6;
     match earliest {
         None => Err("a customer who does not wait is listed"),
         Some(earliest) if since < earliest => Err("the wait starts too early"),
-        _ if latest.is_some_and(|latest| since.since(latest) > THREAD_ORDER) && !shows_listing_time => {
+        _ if latest.is_some_and(|latest| since.since(latest) > THREAD_ORDER) => {
             Err("the wait starts too late")
         }
         _ => Ok(()),
@@ -110,13 +108,10 @@ fn check_lists(world: &World) -> Result<(), &'static str> {
 
 /// Whether the team sees what nobody else will answer.
 fn check_team(world: &World) -> Result<(), &'static str> {
-    let (Setup { channel, level, has_inbox, .. }, session) = (world.setup, &world.play.session);
+    let (Setup { channel, has_inbox, .. }, session) = (world.setup, &world.play.session);
     let Some(inbox) = session.head().inbox else {
-        let must_be_listed = channel.is_some()
-            && has_inbox
-            && level >= 6
-            && session.has_customer()
-            && session.completion().is_none();
+        let must_be_listed =
+            channel.is_some() && has_inbox && session.has_customer() && session.completion().is_none();
         return if must_be_listed { Err("a channel conversation is not in the inbox") } else { Ok(()) };
     };
     let is_at_work = |agent| world.play.center.is_at_work(agent, "main", world.play.now);
@@ -214,13 +209,13 @@ fn every_view_agrees_with_the_customer_on_whether_they_wait() {
 
 #[test]
 fn rules_neither_start_nor_end_a_wait() {
-    let setups = setups().prop_map(|setup| Setup { level: 6, has_inbox: true, has_rules: true, ..setup });
+    let setups = setups().prop_map(|setup| Setup { has_inbox: true, has_rules: true, ..setup });
     assert!(check_histories(setups, &[], 120).contains(&Place::Snoozed));
 }
 
 #[test]
 fn no_step_of_an_action_ends_a_wait_and_every_unknown_outcome_is_listed() {
-    let setups = setups().prop_map(|setup| Setup { level: 6, has_bot: true, ..setup });
+    let setups = setups().prop_map(|setup| Setup { has_bot: true, ..setup });
     check_histories(setups, &[(Step::BotProposes, 60), (Step::Action, 50)], 120);
 }
 

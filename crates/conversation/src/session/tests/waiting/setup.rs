@@ -46,7 +46,6 @@ late = { when = "overdue", queue = "support", mention = ["adam"], say = "Sorry."
 pub struct Setup {
     /// `None` for the web.
     pub channel: Option<&'static str>,
-    pub level: u32,
     pub has_bot: bool,
     pub has_inbox: bool,
     pub is_async: bool,
@@ -60,7 +59,7 @@ pub fn new_play(setup: Setup) -> Play {
     let mut play = Play::new();
     let center = &mut play.center;
     (center.channels, center.flows) = (PARSED.channels.clone(), PARSED.flows.clone());
-    (center.bots, center.level) = (PARSED.bots.clone(), setup.level);
+    center.bots = PARSED.bots.clone();
     center.actions = PARSED.actions.clone();
     if setup.has_rules {
         center.rules = PARSED.rules.clone();

@@ -1,7 +1,6 @@
 //! The invariants of the inbox, after every step of random histories. `Play` also checks that each accepted
 //! request is recognized when it is retried.
 
-use holdfast_base::codec::{Row, Store};
 use holdfast_base::types::{AgentId, Audience, MessageId, Role, Seq};
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -114,17 +113,6 @@ fn race(play: &mut Play, agents: &[&str], act: &Act) -> usize {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(100))]
 
-    #[test]
-    fn without_the_key_level_5_stores_what_level_4_does(mut history in history()) {
-        history.2.retain(|(_, step)| !step.ends_with("mentions"));
-        let [old, new] = [4, 5].map(|level| {
-            let prepare = |play: &mut Play| (play.center.level, play.service.features.inbox) = (level, None);
-            run_with(&history, prepare, |_, _, play| assert_eq!(play.session.inbox, Default::default()))
-        });
-        prop_assert_eq!(&old.events, &new.events);
-        prop_assert_eq!(checkpoint(&old), checkpoint(&new));
-        prop_assert!(new.events.iter().all(|event| Row::<Store>::level(&event.what) <= 4));
-    }
 
     #[test]
     fn an_inbox_conversation_is_never_routed_and_reserves_nothing(history in history()) {

@@ -13,7 +13,7 @@ use crate::session::{Inbox, Phase};
 
 fn with_inbox(steps: &str) -> Play {
     let mut play = with_channels(steps);
-    (play.center.level, play.service.features.inbox) = (INBOX_LEVEL, Some(true));
+    play.service.features.inbox = Some(true);
     play
 }
 

@@ -63,7 +63,7 @@ impl World {
 
     pub(super) fn reopen(&mut self) {
         let is_member = self.play.center.is_team_member(&self.worker(), "main");
-        if self.play.session.phase() <= Phase::Online || self.setup.level < 6 || !is_member {
+        if self.play.session.phase() <= Phase::Online || !is_member {
             return;
         }
         let birth = Box::new(self.continue_thread());

@@ -52,7 +52,7 @@ impl World {
         match step {
             Step::Ask => self.write(Some(QUESTION), Kind::Request),
             Step::Thank => self.write(Some("Thanks!"), Kind::Thanks),
-            Step::MachineMail if self.setup.channel != Some("mail") || self.setup.level < 6 => {}
+            Step::MachineMail if self.setup.channel != Some("mail") => {}
             Step::MachineMail => self.write(Some(QUESTION), Kind::PossibleRequest),
             Step::SendFile => self.send_file(pick),
             Step::Edit | Step::Unsend => self.amend(step, pick),
@@ -208,8 +208,6 @@ impl World {
         let birth = match self.play.session.phase() {
             Phase::Unborn => Some(Box::new(self.first_birth())),
             Phase::Online => None,
-            // Below level 6, a conversation inherits no wait.
-            Phase::Offline | Phase::Stopped if self.setup.level < 6 => return,
             Phase::Offline | Phase::Stopped => Some(Box::new(self.continue_thread())),
         };
         let before = self.play.session.seq();
@@ -285,8 +283,7 @@ impl World {
         }
         let key = (self.earlier.len(), seq);
         if step == Step::Edit {
-            let is_certain = is_open || self.setup.level >= 6;
-            self.note(if is_certain { Kind::Request } else { Kind::PossibleRequest }, seq, true);
+            self.note(Kind::Request, seq, true);
         } else if is_open && !self.oracle.find(key).any(|entry| entry.kind == Kind::Thanks) {
             self.oracle.take_back(key);
         } else {
@@ -400,12 +397,11 @@ impl World {
                 _ => continue,
             };
             let is_listed = self.play.session.open_follow_up().is_some_and(|entry| entry.seq < event.seq);
-            let is_final = is_listed || self.setup.level < 6 && self.play.session.phase() > Phase::Online;
             let key = (self.earlier.len(), seq);
             self.oracle.find(key).for_each(|entry| entry.exists = has_arrived);
-            // An entry of the list keeps its time, and a released verdict stands.
+            // An entry of the list keeps its time.
             let position = self.oracle.entries.iter().position(|entry| entry.key == key);
-            if let Some(position) = position.filter(|_| is_final && !has_arrived) {
+            if let Some(position) = position.filter(|_| is_listed && !has_arrived) {
                 let lost = self.oracle.entries[position].clone();
                 self.oracle.entries.insert(
                     position,
@@ -471,7 +467,7 @@ impl World {
 
     fn follow_up(&mut self, pick: usize) {
         let is_member = self.play.center.is_team_member(&self.worker(), "main");
-        if self.play.session.open_follow_up().is_none() || self.setup.level < 6 || !is_member {
+        if self.play.session.open_follow_up().is_none() || !is_member {
             return;
         }
         let (text, kind) = [(ANSWER, Kind::Answer), ("Let me check", Kind::Promise)][pick % 2];

@@ -1,4 +1,4 @@
-//! Partitions that level 3 splits: earlier and later rows are listed, paged and erased together.
+//! Partitions that are split: earlier and later rows are listed, paged and erased together.
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId, Time};
@@ -20,17 +20,13 @@ const START: Time = Time(1_770_173_100_000);
 const LANGUAGE: (&str, &str) = ("language", CANARY);
 
 impl Owner {
-    async fn at_level_1() -> Self {
+    async fn at_start() -> Self {
         let store = Store::new(true);
         let clock = Clock::new();
-        let version_1 = (Bytes::from_static(b"center"), Bytes::copy_from_slice(&1_u64.to_be_bytes()));
-        store.rows.compare_and_set(Table::Config, version_1, None, center().into()).await.unwrap();
         set_time(&clock, START);
-        Self::on(store, Arc::default(), clock).await
-    }
-
-    async fn raise(&self) {
-        self.node.router.apply_center(1, center() + "[contacts]\n").await.unwrap();
+        let owner = Self::on(store, Arc::default(), clock).await;
+        owner.node.router.apply_center(0, center()).await.unwrap();
+        owner
     }
 
     /// Creates conversations, two in each quarter hour.
@@ -97,12 +93,12 @@ fn set_time(clock: &Arc<Clock>, at: Time) {
 }
 
 #[test]
-fn busy_lists_move_to_buckets_only_at_level_3_and_stay_complete() {
+fn busy_lists_move_to_buckets_and_stay_complete() {
     live(async {
-        let owner = Owner::at_level_1().await;
+        let owner = Owner::at_start().await;
         let language = Hasher::new(&owner.node.router.secret()).record_list(LANGUAGE.0, LANGUAGE.1);
-        ["all", "service:support", &language].into_iter().for_each(|list| owner.make_busy(list));
         owner.create_all(0..5).await;
+        ["all", "service:support", &language].into_iter().for_each(|list| owner.make_busy(list));
         assert_eq!(owner.month_rows("all").await, (5, 0));
         // Release 0.2.0 ends a page with the month, and the key after the last entry.
         let third = owner.node.router.contacts().head(session(3)).await.unwrap().unwrap();
@@ -116,15 +112,8 @@ fn busy_lists_move_to_buckets_only_at_level_3_and_stay_complete() {
         let pointers = owner.list_writer.place(older).into_iter().step_by(2).collect();
         owner.store.rows.write(Batch { mutations: pointers }).await.unwrap();
 
-        owner.raise().await;
         owner.create_all(5..10).await;
-        let reader = owner.node.router.contacts();
-        until("the backfill", async || {
-            owner.clock.advance(50);
-            reader.backfill().await.unwrap().is_some_and(|progress| progress.is_finished)
-        })
-        .await;
-        assert_eq!((owner.month_rows("all").await.0, owner.month_rows(&language).await), (5, (0, 5)));
+        assert_eq!((owner.month_rows("all").await.0, owner.month_rows(&language).await), (5, (5, 3)));
         owner.assert_lists(&[9, 8, 7, 6, 5, 4, 3, 2, 1, 0]).await;
         assert_eq!(owner.listed(resumed).await, [2, 1, 0].map(session));
         let walked = ListWalk::all(List::Records, START).next(&*owner.store.rows, 20).await.unwrap();
@@ -136,18 +125,18 @@ fn busy_lists_move_to_buckets_only_at_level_3_and_stay_complete() {
         }
         owner.assert_lists(&[9, 7, 6, 3, 2, 0]).await;
         let entries = 6;
-        let pointers = 5;
+        let pointers = 3;
         assert_eq!(owner.store.count(Table::RecordIndex, b"contact").await, entries + pointers);
     });
 }
 
 #[test]
-fn from_level_3_on_each_text_of_the_standard_responses_has_its_own_partition() {
+fn an_inline_text_of_the_standard_responses_is_read_and_later_ones_have_their_own_partitions() {
     live(async {
-        let owner = Owner::at_level_1().await;
+        let owner = Owner::at_start().await;
         let texts = ["first", "second", "first"];
-        assert_eq!(owner.node.router.apply_responses(0, texts[0].into()).await, Ok(1));
-        owner.raise().await;
+        let version_1 = (Bytes::from_static(b"responses"), Bytes::copy_from_slice(&1_u64.to_be_bytes()));
+        owner.store.rows.compare_and_set(Table::Config, version_1, None, texts[0].into()).await.unwrap();
         assert_eq!(owner.node.router.apply_responses(1, texts[1].into()).await, Ok(2));
         assert_eq!(owner.node.router.apply_responses(2, texts[2].into()).await, Ok(3));
         let partition = Bytes::from_static(b"responses");
