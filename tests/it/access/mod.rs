@@ -69,18 +69,17 @@ impl Run {
     }
 }
 
-async fn try_everything(caller: &'static str, plan: Plan, has_assist: bool, permissions: Permissions) {
+async fn try_everything(caller: &'static str, plan: Plan, permissions: Permissions) {
     let api = Api::read();
-    let mut scene = Scene::start(plan, has_assist, &permissions).await;
+    let mut scene = Scene::start(plan, &permissions).await;
     scene.prepare(&format!("let token {{{caller}}}"));
     let lines = script::lines("operations.txt", &permissions);
     let visible = permissions.visible_to(caller);
     let mut run = Run { caller, permissions, scene, visible, seen: BTreeSet::new(), failures: Vec::new() };
     for (line, subject) in lines {
         let Some(request) = run.scene.prepare(&line) else { continue };
-        let may_fail = !has_assist && !request.option("level_6").is_empty();
         // Authentication precedes every filter.
-        if run.check(&request, &subject, may_fail).await == 401 {
+        if run.check(&request, &subject, false).await == 401 {
             continue;
         }
         for query in api.filters(&request) {
@@ -100,7 +99,7 @@ macro_rules! callers {
         mod $caller {
             #[tokio::test]
             async fn gets_exactly_what_the_permission_table_grants() {
-                super::try_everything(stringify!($caller), super::Plan::new(), true, super::Permissions::read())
+                super::try_everything(stringify!($caller), super::Plan::new(), super::Permissions::read())
                     .await;
             }
         }
@@ -112,15 +111,15 @@ callers!(agent_key, supervisor_key, admin_key);
 
 #[tokio::test]
 async fn the_permissions_also_hold_on_an_upgraded_store() {
-    try_everything("south_supervisor", Plan::new().at_level_3(), false, Permissions::read()).await;
+    try_everything("south_supervisor", Plan::new().at_level_6(), Permissions::read()).await;
 }
 
 #[tokio::test]
 async fn team_reading_lets_an_agent_read_their_unit_and_change_nothing_more() {
-    try_everything("agent", Plan::new(), true, Permissions::read().with_team_reading()).await;
+    try_everything("agent", Plan::new(), Permissions::read().with_team_reading()).await;
 }
 
 #[tokio::test]
 async fn team_reading_grants_a_bot_nothing() {
-    try_everything("bot", Plan::new(), true, Permissions::read().with_team_reading()).await;
+    try_everything("bot", Plan::new(), Permissions::read().with_team_reading()).await;
 }

@@ -28,21 +28,18 @@ pub struct Scene {
 }
 
 impl Scene {
-    pub async fn start(plan: Plan, has_assist: bool, permissions: &Permissions) -> Self {
+    pub async fn start(plan: Plan, permissions: &Permissions) -> Self {
         let team = if permissions.has_team_reading { "team_reading = true" } else { "" };
-        // The units share a contact, which an upgraded store does without the key.
-        let privacy = if has_assist { "[privacy]\nseparate_units = false\n" } else { "" };
+        // The units share a contact.
+        let privacy = "[privacy]\nseparate_units = false\n";
         let center = script::read("center.toml") + privacy + team;
-        let lines: Vec<_> = center.lines().filter(|line| has_assist || !line.ends_with("# assist")).collect();
-        let center = lines.join("\n").replace("{receiver}", &start_receiver().await);
+        let center = center.replace("{receiver}", &start_receiver().await);
         let now = Timestamp::now();
         let [from, to] =
             [-24, 24].map(|hours| (now + SignedDuration::from_hours(hours)).strftime("%F").to_string());
         let period = format!("from={from}&to={to}");
         let times = [("started", now.to_string()), ("yesterday", from), ("tomorrow", to), ("period", period)];
-        let mut variables: Variables = times.map(|(name, value)| (name.to_owned(), value)).into();
-        variables
-            .insert("assist_error".to_owned(), if has_assist { "no_error" } else { "assist_off" }.to_owned());
+        let variables: Variables = times.map(|(name, value)| (name.to_owned(), value)).into();
         let mut scene = Self { node: plan.center(&center).start().await, variables };
         for (line, _) in script::lines("scene.txt", permissions) {
             let Some(request) = scene.prepare(&line) else { continue };

@@ -16,7 +16,6 @@
 //! | `filters` | Also sends the request with each documented parameter, from `filters.toml` |
 //! | `shows [CALLER...]` | The permitted callers, or these among them, must get a canary |
 //! | `error CODE...` | These errors come after the access check, so they count as success |
-//! | `level_6` | The upgraded store may reject the request even for a permitted caller |
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -25,7 +24,7 @@ use regex::{Captures, Regex};
 
 use super::permissions::Permissions;
 
-const OPTIONS: [&str; 7] = ["header", "until", "keep", "filters", "shows", "error", "level_6"];
+const OPTIONS: [&str; 6] = ["header", "until", "keep", "filters", "shows", "error"];
 
 pub type Variables = BTreeMap<String, String>;
 

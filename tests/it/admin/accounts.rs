@@ -1,4 +1,4 @@
-//! Links, the second factor and the language, across restarts and storage levels. The browser test
+//! Links, the second factor and the language, across restarts. The browser test
 //! `accounts/api.mjs` adds email, an independent authenticator and a cluster.
 
 use holdfast::edge::auth::keys::hex;
@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use super::support::{PASSWORD_HASH, account, admin, start};
 use crate::support::agent::PASSWORD;
 use crate::support::http::{Answer, ask};
-use crate::support::node::{Plan, center};
+use crate::support::node::center;
 use crate::support::{Agent, Node};
 
 async fn post(node: &Node, path: &str, body: Value) -> Answer {
@@ -106,21 +106,6 @@ async fn a_required_second_factor_applies_by_role_and_never_to_bots_or_keys() {
             10
         );
     }
-}
-
-#[tokio::test]
-async fn nothing_is_stored_while_the_previous_release_may_run() {
-    let node = Plan::new().at_level_3().start().await;
-    let ann = Agent::sign_in(&node, "ann").await;
-    let enable = json!({"agent": "ann", "password": PASSWORD, "secret": "A".repeat(32), "code": "123456"});
-    let responses = [
-        post(&node, "/second-factor/enable", enable).await,
-        ann.ask("PUT", "/v1/agents/me/language").json(&json!({"language": "de"})).send().await,
-        admin(&node, "POST", "/v1/admin/agents/ann/link").json(&json!({})).send().await,
-        admin(&node, "DELETE", "/v1/admin/agents/ann/second-factor").send().await,
-    ];
-    assert_eq!(responses.map(|response| response.code()), ["level_too_low"; 4]);
-    assert_eq!(ann.ask("GET", "/v1/agents/me/account").send().await.good()["second_factor"], false);
 }
 
 #[test]

@@ -4,7 +4,6 @@ use serde_json::{Value, json};
 
 use super::support::{admin, audit_entries, start};
 use crate::support::http::{Answer, ask};
-use crate::support::node::Plan;
 use crate::support::provider::{CLIENT, Provider, REDIRECT};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
@@ -183,25 +182,4 @@ async fn pages_and_files(node: &Node) {
         let response = admin(node, "GET", &format!("/v1/admin/audit?{query}")).send().await;
         assert_eq!((response.status, response.code().as_str()), (400, "malformed_query"), "{query}");
     }
-}
-
-#[tokio::test]
-async fn below_level_3_released_routes_work_and_the_log_starts_with_the_upgrade() {
-    let node = Plan::new().at_level_2().start().await;
-    let sue = Agent::sign_in(&node, "sue").await;
-    sue.ask("GET", "/v1/records?format=csv").send().await.good();
-    let change = json!({"current": crate::support::agent::PASSWORD, "new": "another password"});
-    for request in
-        [sue.ask("GET", "/v1/admin/audit"), sue.ask("POST", "/v1/agents/me/password").json(&change)]
-    {
-        let response = request.send().await;
-        assert_eq!((response.status, response.code().as_str()), (409, "level_too_low"));
-    }
-    sue.ask("GET", "/v1/admin/integrations").send().await.good();
-
-    let active = node.admin("GET", "/v1/config").send().await;
-    let upgraded = format!("{}\n[privacy]\n", active.text);
-    node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(upgraded).send().await.good();
-    let entries = summary(&node, "").await;
-    assert!(entries.len() == 1 && entries[0].ends_with(" config_change done"), "{entries:?}");
 }

@@ -353,16 +353,16 @@ async fn an_agents_absence_needs_no_console_and_lasts_until_a_file_names_another
 
 #[tokio::test]
 async fn the_command_line_shows_the_level_and_warns_of_a_raise() {
-    const WARNING: &str = "raises the storage level from 3 to 4; earlier releases of Holdfast can then no longer \
+    const WARNING: &str = "raises the storage level from 6 to 7; earlier releases of Holdfast can then no longer \
                            open the store, which ends rollbacks";
-    let node = Plan::new().at_level_3().start().await;
-    std::fs::write(node.scratch().join("raised.toml"), center() + "\n[storage]\nlevel = 4\n").unwrap();
+    let node = Plan::new().at_level_6().start().await;
+    std::fs::write(node.scratch().join("raised.toml"), center() + "\n[storage]\nlevel = 7\n").unwrap();
     for (line, expected, warns) in [
-        (["store", "status"], "Storage level:            3", false),
+        (["store", "status"], "Storage level:            6", false),
         (["diff", "center.toml"], "no differences", false),
         (["diff", "raised.toml"], "storage", true),
         (["apply", "raised.toml"], "is active", true),
-        (["store", "status"], "Storage level:            4", false),
+        (["store", "status"], "Storage level:            7", false),
         (["apply", "raised.toml"], "is active", false),
     ] {
         let output = node.command_line(&line).await;
@@ -370,26 +370,4 @@ async fn the_command_line_shows_the_level_and_warns_of_a_raise() {
         let stderr = String::from_utf8_lossy(&output.stderr);
         assert!(stdout.contains(expected) && stderr.contains(WARNING) == warns, "{line:?}: {stdout}{stderr}");
     }
-}
-
-#[tokio::test]
-async fn editing_works_below_level_3_and_can_raise_it() {
-    let node = Plan::new().at_level_2().start().await;
-    let before = get(&node, "").await;
-    let base = before["version"].as_u64().expect("a version");
-    let unit = json!({ "edits": [{ "section": "unit", "name": "new", "create": true, "set": { "title": "New" } }], "note": "Lost" });
-    post(&node, "/changes", (base, "a"), &unit).await.good();
-    assert_eq!([&before["level"], &get(&node, "").await["level"]], [2, 2]);
-    let raised =
-        post(&node, "/changes", (base + 1, "b"), &json!({ "edits": [{ "section": "privacy" }] })).await;
-    assert!(raised.good()["warnings"].to_string().contains("raises the storage level from 2 to 3"));
-    assert_eq!(get(&node, "").await["level"], 3);
-    let history = get(&node, "/versions").await;
-    assert_eq!(
-        (&history["versions"][0]["source"], &history["versions"][1]),
-        (&json!("console"), &json!({ "version": base + 1 }))
-    );
-    assert_eq!(get(&node, &format!("/versions/{}", base + 1)).await["changes"][0]["text"], "Add unit new");
-    post(&node, "/rollback", (base + 2, "c"), &json!({ "version": base })).await.good();
-    assert_eq!(get(&node, "").await["level"], 3, "a level never falls");
 }

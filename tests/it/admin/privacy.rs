@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::support::{account, admin, audit_entries, start};
 use crate::reports::support::{around_now, column, get, report, wait_for_total};
 use crate::support::http::Answer;
-use crate::support::node::{KEY, Plan};
+use crate::support::node::KEY;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Desk, Node};
 
@@ -297,15 +297,6 @@ async fn the_commands_of_the_guides_work() {
         return;
     }
     assert_eq!(statuses(&node, &[&session]).await, [410]);
-}
-
-#[tokio::test]
-async fn holds_and_erasure_need_level_3() {
-    let node = Plan::new().at_level_2().start().await;
-    let hold = json!({"service": "support", "reference": "LIT-1"});
-    for (path, body) in [("holds", hold), ("erasures", json!({})), ("retention/passes", json!({}))] {
-        assert_eq!(post(&node, path, body).await.code(), "level_too_low", "{path}");
-    }
 }
 
 #[tokio::test]

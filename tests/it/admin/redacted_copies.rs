@@ -4,8 +4,7 @@ use serde_json::{Value, json};
 
 use super::redaction::{post, range, redact, wait_for_hits};
 use super::support::{account, admin, start};
-use crate::support::customer::texts;
-use crate::support::node::{KEY, Plan, center};
+use crate::support::node::{KEY, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -229,17 +228,6 @@ async fn a_redacted_address_stays_in_the_profile_if_another_conversation_supplie
         redact(&key, &customer.session, &json!(1), json!({"field": "contact.email"})).await.good();
         assert_eq!(profile(&node, &first.session).await.contains("cora@example.com"), stays);
     }
-}
-
-#[tokio::test]
-async fn below_level_4_only_messages_are_redacted() {
-    let node = Plan::new().at_level_3().start().await;
-    let customer = Customer::create(&node, "support").await;
-    let key = Agent::with_token(&node, KEY);
-    let seq = customer.send("m", "pin").await.good()["seq"].clone();
-    redact(&key, &customer.session, &seq, json!({})).await.good();
-    assert!(texts(&customer.events().await).contains(&"***".to_owned()));
-    assert_eq!(redact(&key, &customer.session, &json!(2), json!({})).await.code(), "level_too_low");
 }
 
 /// Writes to the customer of a closed conversation, and returns the new one.

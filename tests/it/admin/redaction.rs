@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::support::{account, admin, audit_entries, start};
 use crate::support::http::{Answer, ask};
-use crate::support::node::{KEY, Plan};
+use crate::support::node::KEY;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -201,13 +201,4 @@ async fn redacted_text_leaves_every_read_path_whether_open_parked_or_archived() 
     let entries = audit_entries(&node, &format!("action=message_redact&object={session}")).await;
     assert_eq!(entries[0]["detail"], format!("seq {archived}, ranges 0-12"), "{entries:?}");
     assert!(!format!("{entries:?}{}", node.log()).contains(CANARY));
-}
-
-#[tokio::test]
-async fn redaction_requires_level_3() {
-    let node = Plan::new().at_level_2().start().await;
-    let customer = Customer::create(&node, "support").await;
-    let seq = customer.send("m", "text").await.good()["seq"].clone();
-    let key = Agent::with_token(&node, KEY);
-    assert_eq!(redact(&key, &customer.session, &seq, json!({})).await.code(), "level_too_low");
 }

@@ -10,7 +10,7 @@ use crate::support::{Agent, Node};
 pub const PASSWORD_HASH: &str =
     "$argon2id$v=19$m=19456,t=2,p=1$r9bjPMwyW5czC3YmBoN30Q$g03ZkrHZ+YRpjxChZ8mnf7QBBz1n/nFwhDTo/e5ECt8";
 
-/// A node at storage level 3 with the tests' configuration and `more`. Its agents are `ann`, `ben`, and `sue`,
+/// A node with the tests' configuration and `more`. Its agents are `ann`, `ben`, and `sue`,
 /// who is also a supervisor and an admin.
 pub async fn start(more: &str) -> Node {
     let privacy = if more.contains("[privacy]") { "" } else { "[privacy]" };

@@ -262,12 +262,3 @@ async fn a_macro_needs_no_text_and_an_edit_without_effects_keeps_them() {
     put("2", json!({"text": {}, "effects": {"add_tags": ["refund"], "agent": "ann"}})).await.good();
     assert_eq!(get("").await.text, MACRO.replace("then = \"complete\"", "agent = \"ann\""));
 }
-
-#[tokio::test]
-async fn a_macro_is_rejected_below_level_6() {
-    let node = Plan::new().at_level_3().start().await;
-    assert_eq!(put_document(&node, KEY, 0, MACRO).await.code(), "level_too_low");
-    let ops = node.admin("PUT", "/v1/responses").header("if-match", "0").text(MACRO.to_owned()).send().await;
-    assert!(ops.status == 409 && ops.text.contains("level 6"), "{}", ops.text);
-    put_document(&node, KEY, 0, FIRST).await.good();
-}

@@ -35,20 +35,18 @@ fn list_directly(cluster: &Cluster, head: &Head) -> String {
 
 #[tokio::test(start_paused = true)]
 async fn every_page_of_a_sparse_history_takes_six_round_trips_at_most() {
-    for levels in [NEWEST, [3; 3]] {
-        let cluster = Cluster::start(levels).await;
-        let mut expected = vec![cluster.converse(&cluster.sign_in().await, "support", 0).await];
-        let earlier = (1..=120).map(|number| head(number, Time(START.0 - u64::from(number) * 11 * DAY)));
-        expected.extend(earlier.map(|head| list_directly(&cluster, &head)));
-        let mut listed = Vec::new();
-        let mut query = Some(String::new());
-        while let Some(next) = query {
-            let page = cluster.get_within(6, &format!("/v1/records{next}")).await;
-            listed.extend(sessions(&page));
-            query = page["cursor"].as_str().map(|cursor| format!("?cursor={cursor}"));
-        }
-        assert_eq!(listed, expected);
+    let cluster = Cluster::start(NEWEST).await;
+    let mut expected = vec![cluster.converse(&cluster.sign_in().await, "support", 0).await];
+    let earlier = (1..=120).map(|number| head(number, Time(START.0 - u64::from(number) * 11 * DAY)));
+    expected.extend(earlier.map(|head| list_directly(&cluster, &head)));
+    let mut listed = Vec::new();
+    let mut query = Some(String::new());
+    while let Some(next) = query {
+        let page = cluster.get_within(6, &format!("/v1/records{next}")).await;
+        listed.extend(sessions(&page));
+        query = page["cursor"].as_str().map(|cursor| format!("?cursor={cursor}"));
     }
+    assert_eq!(listed, expected);
 }
 
 #[tokio::test(start_paused = true)]

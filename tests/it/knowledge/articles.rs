@@ -95,12 +95,6 @@ async fn a_killed_node_keeps_a_whole_import_or_none() {
 }
 
 #[tokio::test]
-async fn nothing_is_stored_below_level_4() {
-    let node = Plan::new().at_level_3().start().await;
-    assert_eq!(import(&node, &files(&[("a.md", "Text")], false)).await.code(), "level_too_low");
-}
-
-#[tokio::test]
 async fn an_import_keeps_restrictions_example_questions_and_other_units() {
     let node = start("").await;
     let read = |id: &str| admin(&node, "GET", &format!("/v1/knowledge/articles/{id}"));

@@ -271,14 +271,6 @@ async fn an_agents_reply_later_in_the_thread_resolves_its_earlier_conversations(
 }
 
 #[tokio::test]
-async fn below_level_4_there_is_no_list() {
-    let node = Plan::new().at_level_3().start().await;
-    let sue = Agent::sign_in(&node, "sue").await;
-    assert_eq!(sue.ask("GET", "/v1/follow-ups").send().await.code(), "level_too_low");
-    assert_eq!(sue.ask("GET", "/v1/board").send().await.good().get("follow_ups"), None);
-}
-
-#[tokio::test]
 async fn after_the_survey_a_goodbye_is_only_stored_and_a_question_is_queued() {
     let harness = Harness::builder(&[Kind::Telegram]).service_keys("ask_rating = true").start().await;
     let phone = harness.phone(Kind::Telegram, 1);

@@ -269,14 +269,6 @@ async fn only_the_customer_registers_and_only_on_allowed_hosts() {
 }
 
 #[tokio::test]
-async fn registering_requires_level_3() {
-    let node = Plan::new().at_level_2().start().await;
-    let customer = Customer::create(&node, "support").await;
-    let answer = register(&customer, "d", &json!({ "kind": "fcm", "token": "t" })).await;
-    assert_eq!((answer.status, answer.code().as_str()), (409, "level_too_low"));
-}
-
-#[tokio::test]
 async fn a_gms_subscription_gets_each_event_in_the_gms_format() {
     let receiver = Receiver::start().await;
     let node =

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::support::Harness;
 use crate::support::http::{Answer, Ask, ask};
-use crate::support::node::{KEY, Plan, center};
+use crate::support::node::center;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer};
 
@@ -168,20 +168,4 @@ async fn invalid_requests_and_other_roles_are_rejected() {
     assert_eq!(outcome(&harness.staff("GET", &path).send().await), (404, "no_channel".into()));
     let as_customer = ask("GET", &format!("{}{path}", harness.node.staff())).bearer(&web.token);
     assert_eq!(as_customer.send().await.status, 401);
-}
-
-#[tokio::test]
-async fn below_level_3_the_new_fields_and_routes_are_rejected() {
-    let node = Plan::new().at_level_2().start().await;
-    let session = Customer::create(&node, "support").await.session;
-    let staff =
-        |method: &str, path: &str| ask(method, &format!("{}/v1/sessions{path}", node.staff())).bearer(KEY);
-    for request in [
-        staff("GET", &format!("/{session}/channel")),
-        staff("POST", "").json(&sms("+4915112345678")),
-        staff("POST", &format!("/{session}/messages")).json(&json!({"text": "Hi", "reply_to": 2})),
-        staff("POST", &format!("/{session}/messages")).json(&json!({"template": "news"})),
-    ] {
-        assert_eq!(outcome(&request.send().await), (409, "level_too_low".into()));
-    }
 }

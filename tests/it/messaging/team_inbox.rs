@@ -142,21 +142,6 @@ async fn conflicting_and_invalid_acts_get_their_errors() {
 }
 
 #[tokio::test]
-async fn the_new_fields_need_level_5() {
-    let node = Plan::new().at_level_3().start().await;
-    let customer = Customer::create(&node, "support").await;
-    let sue = Agent::sign_in(&node, "sue").await;
-    for (act, body) in [
-        ("messages", json!({"text": "x", "after": 1, "unless_answered": true})),
-        ("notes", json!({"text": "x", "mentions": ["ann"]})),
-        ("conclude", json!({"dismiss": true})),
-        ("seen", json!({})),
-    ] {
-        assert_eq!(post(&sue, &customer.session, act, body).await.code(), "level_too_low");
-    }
-}
-
-#[tokio::test]
 async fn a_colleague_sees_typing_and_alerts_and_an_unanswered_assignment_becomes_unattended() {
     let team = Team::start("reply_target = '2s'", "").await;
     let mut socket = team.ben.ready().await;

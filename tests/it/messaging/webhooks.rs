@@ -210,13 +210,6 @@ async fn the_backlog_keeps_the_time_of_the_oldest_event_until_it_is_accepted() {
     until("an empty backlog", || async { (backlog().await == [Some(0); 2]).then_some(()) }).await;
 }
 
-#[tokio::test]
-async fn replay_requires_level_3() {
-    let node = Plan::new().at_level_2().start().await;
-    let body = json!({"session": Customer::create(&node, "support").await.session});
-    assert_eq!(replay(&node, KEY, "crm", &body).await.code(), "level_too_low");
-}
-
 #[test]
 fn the_types_that_a_webhook_can_name_are_those_of_the_event_json() {
     let document: Value = serde_json::from_str(&holdfast::edge::openapi(Surface::Staff)).unwrap();

@@ -221,8 +221,8 @@ async fn the_nightly_export_is_written(node: &Node, location: &Path) {
 
 #[tokio::test]
 async fn sample_data_leaves_a_store_in_use_unchanged() {
-    let node = Plan::new().at_level_2().sample(5, 1).start().await;
+    let node = Plan::new().at_level_6().sample(5, 1).start().await;
     assert!(node.log().contains("--sample-data is ignored because the store is not empty"));
-    let sue = Agent::sign_in(&node, "sue").await;
-    assert_eq!(error(&sue, &path("dataset=intervals")).await, "409 level_too_low");
+    let records = Agent::with_token(&node, crate::support::node::KEY).ask("GET", "/v1/records").send().await;
+    assert_eq!(records.good()["records"], serde_json::json!([]));
 }

@@ -87,7 +87,7 @@ async fn a_changed_center_file_is_logged() {
 /// Release 0.6.0 does not start without a setting on a store that is marked as having a log.
 #[tokio::test]
 async fn the_default_log_marks_the_store_only_from_level_7_on() {
-    let mut node = Plan::new().at_level_3().start().await;
+    let mut node = Plan::new().at_level_6().start().await;
     for (level, is_marked) in [(6, false), (7, true)] {
         let tag = node.admin("GET", "/v1/config").send().await.tag;
         let raised = format!("{}\n[storage]\nlevel = {level}\n", center());

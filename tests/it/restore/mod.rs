@@ -180,17 +180,11 @@ async fn decisions_are_accepted_while_the_log_is_unavailable_and_logged_afterwar
 }
 
 #[tokio::test]
-async fn level_3_gets_no_new_rows_and_its_holds_survive_the_raise() {
-    let node = Plan::new().at_level_3().set(LOG_VARIABLE, LOG).start().await;
+async fn a_migrated_store_logs_its_holds_and_records_backups() {
+    let node = Plan::new().at_level_6().set(LOG_VARIABLE, LOG).start().await;
     let (customer, _) = chat(&node, "support", "quokka").await;
     let kept = hold(&node, &customer.session).await;
     let released = hold(&node, &customer.session).await;
-    command(&node, "store rotate-keys", 1, "requires storage level 4").await;
-    assert_eq!(fs::read_dir(node.scratch().join(LOG)).unwrap().count(), 0);
-
-    let config = node.admin("GET", "/v1/config").send().await;
-    let raised = format!("{}\n[storage]\nlevel = 4\n", config.text);
-    node.admin("PUT", "/v1/config").header("if-match", &config.tag).text(raised).send().await.good();
     let new = hold(&node, &customer.session).await;
     node.admin("DELETE", &format!("/v1/admin/holds/{released}")).send().await.good();
     let holds = get(&node, "admin/holds").await.good()["holds"].take();

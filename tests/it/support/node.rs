@@ -13,8 +13,7 @@ use super::wait::until;
 /// The tests' API key, with the roles supervisor and admin.
 pub const KEY: &str = "hk_0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
 
-/// The default test configuration: the parts of the demo configuration that work at storage level 2, plus
-/// [`KEY`].
+/// The default test configuration: the demo without its later additions, plus [`KEY`].
 pub fn center() -> String {
     let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, KEY.as_bytes());
     let hash: String = hash.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
@@ -57,17 +56,24 @@ impl Plan {
         self
     }
 
-    /// Starts from a store that release 0.2.0 created. That store is at storage level 2, whereas a new store
-    /// would get the newest level. The stored configuration has the unit `demo`, the service `support`, the
-    /// agents `ann`, `ben` and `sue`, and [`KEY`].
-    pub fn at_level_2(self) -> Self {
-        self.unpack("tests/released/format-2-fd73bb3/data.tar.gz")
+    /// Starts from a migrated store of release 0.2.0. Its configuration has the unit `demo`, the service
+    /// `support`, the agents `ann`, `ben` and `sue`, and [`KEY`].
+    pub fn migrated_from_level_2(self) -> Self {
+        self.unpack("tests/released/format-2-fd73bb3/data.tar.gz").upgraded()
+    }
+
+    /// Runs `store upgrade` on the data directory.
+    pub fn upgraded(self) -> Self {
+        let output =
+            holdfast().args(["store", "upgrade", "--data"]).arg(self.data()).output().expect("a process");
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        self
     }
 
     /// Starts from a store that release 0.3.0 created. The store has no conversations. The plan's
-    /// configuration is applied after startup. The store stays at level 3 unless that configuration uses a
-    /// key that needs a higher level.
-    pub fn at_level_3(mut self) -> Self {
+    /// configuration is applied after startup. The store is migrated to level 6, and stays there unless that
+    /// configuration needs a higher one.
+    pub fn at_level_6(mut self) -> Self {
         self.applies_center = true;
         self.unpack("tests/it/support/level-3.tar.gz")
     }
@@ -134,7 +140,7 @@ impl Plan {
         node.start_again().await;
         if node.plan.applies_center {
             let text = std::fs::read_to_string(node.scratch().join("center.toml")).expect("a configuration");
-            node.admin("PUT", "/v1/config").header("if-match", "1").text(text).send().await.good();
+            node.admin("PUT", "/v1/config").header("if-match", "2").text(text).send().await.good();
         }
         node
     }

@@ -16,7 +16,7 @@ const OTHER_UNIT: &str = "[unit.other]\ntitle = 'Other'\n";
 
 #[tokio::test]
 async fn an_import_does_not_join_a_signed_in_customer_who_typed_its_address() {
-    for plan in [released_plan(), released_plan().at_level_3()] {
+    for plan in [released_plan(), released_plan().at_level_6()] {
         let node = plan.start().await;
         let typed = json!({"email": "vera@example.com"});
         let eve = chat(&node, "Eve", json!({"sub": "eve"}), typed.clone()).await;
@@ -131,7 +131,7 @@ async fn a_split_returns_what_was_added_for_the_member_while_it_was_merged() {
 
 #[tokio::test]
 async fn no_request_joins_a_signed_in_customer_who_typed_its_address() {
-    for plan in [released_plan(), released_plan().at_level_3()] {
+    for plan in [released_plan(), released_plan().at_level_6()] {
         let node = plan.start().await;
         let guest = chat(&node, "Vera", Value::Null, json!({"email": "guest@example.com"})).await;
         let identify = format!("/v1/sessions/{}/identify", guest.session);

@@ -108,7 +108,7 @@ async fn a_value_stays_until_its_last_conversation_is_erased() {
 
 #[tokio::test]
 async fn the_profile_that_a_moved_conversation_created_is_erased_with_its_new_contact() {
-    for plan in [released_plan(), released_plan().at_level_3()] {
+    for plan in [released_plan(), released_plan().at_level_6()] {
         let node = plan.start().await;
         let moved = stranger(&node).await;
         let notes = format!("/v1/contacts/{}/notes", moved.contact);
@@ -118,24 +118,6 @@ async fn the_profile_that_a_moved_conversation_created_is_erased_with_its_new_co
         assert_eq!(find(&node, "email=cora@example.com").await, NOBODY);
         assert_eq!(admin(&node, "GET", &notes).send().await.code(), "no_contact");
     }
-}
-
-#[tokio::test]
-async fn values_from_level_3_are_traced_to_their_conversation() {
-    let node = released_plan().at_level_3().start().await;
-    import(&node, "c-1,Cora,cora@example.com,").await;
-    import(&node, "c-2,Ida,ida@example.com,").await;
-    let stranger = stranger(&node).await;
-    post(&node, &format!("/v1/sessions/{}/close", stranger.session), json!({})).await;
-    assert_excluded(&node, &stranger).await;
-    tag(&node, &find(&node, "customer=c-2").await[0], None, "vip").await;
-
-    let active = node.admin("GET", "/v1/config").send().await;
-    let raised = super::center() + &super::tables();
-    node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(raised).send().await.good();
-    assert_moves(&node, &stranger).await;
-    let ida = chat(&node, "Ida", json!({"sub": "ida", "email": "ida@example.com"}), json!({})).await;
-    assert_eq!(ida.greeting, "agent= tags=vip");
 }
 
 #[tokio::test]

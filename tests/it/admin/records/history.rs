@@ -72,12 +72,8 @@ async fn move_release(folder: &Path) {
     let tar =
         Command::new("tar").arg("-xzf").arg(folder.join("data.tar.gz")).arg("-C").arg(plan.data()).status();
     assert!(tar.expect("tar runs").success());
-    let source = plan.start().await;
+    let source = plan.upgraded().without_center().start().await;
     let archive = source.scratch().join("archive");
-    expect(&source, &archive, "export", 1, &["storage level 3"]).await;
-    let active = source.admin("GET", "/v1/config").send().await;
-    let raised = format!("{}\n[privacy]\n", active.text);
-    source.admin("PUT", "/v1/config").header("if-match", &active.tag).text(raised).send().await.good();
     // The export waits for the contact backfill.
     let (target, _) = tokio::join!(target_of(&source, KEY, ""), expect(&source, &archive, "export", 0, &[]));
     expect(&target, &archive, "import", 0, &["The import is complete"]).await;

@@ -255,21 +255,6 @@ async fn only_an_asynchronous_service_has_long_tokens_and_reopens() {
 }
 
 #[tokio::test]
-async fn the_routes_require_level_3() {
-    let node = Plan::new().at_level_2().start().await;
-    let customer = Customer::create(&node, "support").await;
-    let sue = Agent::sign_in(&node, "sue").await;
-    for answer in [
-        get(&sue, "/v1/workbins").await,
-        get(&sue, &format!("/v1/threads/{}", customer.session)).await,
-        act(&sue, &customer, "park", json!({})).await,
-        customer.ask("POST", "/reopen").send().await,
-    ] {
-        assert_eq!(answer.code(), "level_too_low");
-    }
-}
-
-#[tokio::test]
 async fn the_examples_of_the_manual_work() {
     let node = start().await;
     let ann = Agent::sign_in(&node, "ann").await;

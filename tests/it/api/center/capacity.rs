@@ -217,23 +217,6 @@ async fn only_a_supervisor_of_the_unit_sets_an_agents_state() {
 }
 
 #[tokio::test]
-async fn below_level_3_the_routes_are_rejected_and_offers_have_no_reasons() {
-    let node = Plan::new().at_level_2().start().await;
-    let mut socket = Agent::sign_in(&node, "ann").await.ready().await;
-    let requests = [
-        ("PUT ann/busy/call", json!({"ttl_s": 60})),
-        ("DELETE ann/busy/call", Value::Null),
-        ("POST ann/state", json!({"state": "ready"})),
-    ];
-    for (request, body) in requests {
-        assert_error(&send(&node, KEY, request, body).await, 409, "level_too_low");
-    }
-    Customer::create(&node, "support").await;
-    let offered = offer(&mut socket).await;
-    assert_eq!((&offered["weight"], &offered["reasons"]), (&json!(1), &Value::Null));
-}
-
-#[tokio::test]
 async fn the_documented_telephony_bridge_works() {
     let (node, ann, _socket) = start("", "").await;
     let staff = node.staff();

@@ -108,17 +108,12 @@ async fn changes_are_listed_in_order_with_their_seq_to_those_who_may_read_them()
 }
 
 #[tokio::test]
-async fn the_feed_of_an_upgraded_store_starts_when_the_level_is_raised() {
-    let node = Plan::new().at_level_2().start().await;
+async fn the_feed_of_an_upgraded_store_starts_at_the_migration() {
+    let node = Plan::new().migrated_from_level_2().start().await;
     let key = Agent::with_token(&node, KEY);
-    let before = Customer::create(&node, "support").await.events().await[0]["at"].clone();
-    let before = before.as_str().expect("a time");
-    assert_eq!(changed(&key, before).await.code(), "level_too_low");
-    let active = node.admin("GET", "/v1/config").send().await;
-    let raised = format!("{}\n[reports]\n", active.text);
-    node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(raised).send().await.good();
+    let before = &(jiff::Timestamp::now() - jiff::SignedDuration::from_mins(5)).to_string();
     until("the feed's start", || async { (changed(&key, before).await.status == 410).then_some(()) }).await;
     let since = recently(&key).await;
-    assert!(since.as_str() > before, "{since}");
+    assert!(&since > before, "{since}");
     assert_eq!(changed(&key, &since).await.status, 200);
 }

@@ -344,14 +344,3 @@ async fn the_examples_of_the_manual_work() {
     }
     assert_eq!(status(&sue, &customer).await["assigned"], "sue");
 }
-
-#[tokio::test]
-async fn below_level_3_nothing_is_reserved() {
-    let node = Plan::new().at_level_2().start().await;
-    let customer = Customer::create(&node, "support").await;
-    let sue = Agent::sign_in(&node, "sue").await;
-    for (resource, body) in [("pull", json!({})), ("consults", json!({"agent": "ann"}))] {
-        assert_eq!(error(&post(&sue, &customer, resource, body).await), "409 level_too_low");
-    }
-    has_load(&sue, 0).await;
-}

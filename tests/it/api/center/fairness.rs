@@ -67,9 +67,9 @@ async fn offered(node: &Node) -> (Customer, Value) {
 }
 
 #[tokio::test]
-async fn chats_are_spread_in_a_burst_and_after_a_restart_at_any_level() {
+async fn chats_are_spread_in_a_burst_and_after_a_restart() {
     let names = ["ann", "bob", "kim"];
-    let mut node = Plan::new().center(&center(&names.map(|name| (name, 4)), "")).at_level_3().start().await;
+    let mut node = Plan::new().center(&center(&names.map(|name| (name, 4)), "")).start().await;
     let team = join_all(names.map(|name| ready(&node, name))).await;
     let burst = async |node: &Node, chats: usize| {
         let offers = join_all((0..chats).map(|_| offered(node))).await;

@@ -193,13 +193,6 @@ async fn two_answers_give_customers_flows_and_the_board_an_estimate() {
 }
 
 #[tokio::test]
-async fn the_route_needs_level_3() {
-    let node = Plan::new().at_level_2().start().await;
-    let path = "/v1/sessions/00000000-0000-7000-8000-000000000001/routing";
-    assert_eq!(Agent::with_token(&node, KEY).ask("GET", path).send().await.code(), "level_too_low");
-}
-
-#[tokio::test]
 async fn the_examples_of_the_manual_work() {
     let manual = include_str!("../../../../docs/contact-center/routing.md");
     let examples = manual.split("\n```toml\n").skip(1).filter_map(|block| block.split("```").next());

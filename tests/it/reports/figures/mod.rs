@@ -9,8 +9,7 @@ use serde_json::{Value, json};
 use self::scene::Scene;
 use super::support::{around_now, column, error, get, report};
 use crate::support::Agent;
-use crate::support::node::{KEY, Plan};
-use crate::support::wait::until;
+use crate::support::node::KEY;
 
 /// All checks share one node, because each wait for the statistics takes seconds.
 #[tokio::test]
@@ -189,26 +188,4 @@ async fn the_board_has_todays_totals(scene: &Scene) {
     assert_eq!(get(&scene.supervisor, "/v1/board").await["today"]["queues"], today["queues"]);
     let outsider = Agent::sign_in(&scene.node, "otto").await;
     assert_eq!(get(&outsider, "/v1/board").await["today"]["queues"], json!([]));
-}
-
-#[tokio::test]
-async fn reports_require_storage_level_3() {
-    let node = Plan::new().at_level_2().start().await;
-    let key = Agent::with_token(&node, KEY);
-    let routes = ["?", "/metrics?", "/conversations?metric=started&"];
-    let paths = routes.map(|route| format!("/v1/statistics{route}{}", around_now()));
-    for path in &paths {
-        assert_eq!(error(&key, path).await, "409 level_too_low");
-    }
-    assert_eq!(get(&key, "/v1/board").await.get("today"), None);
-
-    let active = node.admin("GET", "/v1/config").send().await;
-    let raised = format!("{}\n[reports]\nzone = \"Europe/Berlin\"\n", active.text);
-    node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(raised).send().await.good();
-    for path in &paths {
-        get(&key, path).await;
-    }
-    let today =
-        until("today's totals", || async { get(&key, "/v1/board").await.get("today").cloned() }).await;
-    assert_eq!(today["zone"], "Europe/Berlin");
 }

@@ -78,14 +78,3 @@ async fn a_node_without_a_usable_directory_starts_and_lists_records() {
     }
     assert!(node.log().contains("search index"), "{}", node.log());
 }
-
-#[tokio::test]
-async fn search_requires_level_3() {
-    let node = Plan::new().at_level_2().start().await;
-    let key = Agent::with_token(&node, KEY);
-    assert!(!found(&key, "q=").await.is_empty());
-    for filter in ["q=lid", "channel=web", "data.a=b", "tag=vip", "missed_deadline=none"] {
-        assert_eq!(error(&key, &format!("/v1/records?{filter}")).await, "409 level_too_low");
-    }
-    assert_eq!(error(&key, "/v1/contacts/items?q=lid").await, "409 level_too_low");
-}

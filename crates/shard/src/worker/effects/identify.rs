@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_base::types::MessageId;
+use holdfast_conversation::contact::ContactError;
 use holdfast_conversation::session::Session;
 use holdfast_conversation::session::event::{Actor, Identified};
 use holdfast_conversation::session::input::Act;

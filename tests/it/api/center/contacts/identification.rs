@@ -107,32 +107,13 @@ async fn an_identifier_that_arrives_as_userdata_links_the_conversation() {
 }
 
 #[tokio::test]
-async fn records_written_at_level_2_are_linked_after_the_raise() {
-    let node = Plan::new().at_level_2().start().await;
+async fn records_written_at_level_2_are_linked_after_the_migration() {
+    let node = Plan::new().migrated_from_level_2().start().await;
     let staff = Agent::with_token(&node, KEY);
-    let address = json!({"email": "cleo@example.com"});
-    let archived = customer(&node, "support", address.clone()).await;
-    finish(&staff, &archived, None).await;
-    let open = customer(&node, "support", address).await;
-    assert_eq!(get(&staff, "/v1/choices").await["contacts"], false);
-    assert_eq!(staff.ask("GET", "/v1/contacts?q=cleo").send().await.code(), "level_too_low");
-    let identify = format!("/v1/sessions/{}/identify", open.session);
-    assert_eq!(
-        post(&staff, &identify, json!({"contact_id": archived.session})).await.code(),
-        "level_too_low"
-    );
-    let events = staff.ask("GET", &format!("/v1/sessions/{}/transcript", archived.session)).send().await;
-    assert!(!events.text.contains("identified"), "{}", events.text);
-
-    let active = node.admin("GET", "/v1/config").send().await;
-    let raised = format!("{}\n[contacts]\n", active.text);
-    node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(raised).send().await.good();
-    let contact = contact_of(&staff, &archived.session).await;
-    assert_eq!(contact_of(&staff, &open.session).await, contact);
-    expect_history(&staff, &contact, &[&open.session, &archived.session]).await;
-    let records = get(&staff, "/v1/records?contact.email=cleo@example.com").await;
-    assert_eq!(column(&records["records"], "/contact_id"), [contact.as_str(); 2]);
-    assert_eq!(get(&staff, "/v1/choices").await["contacts"], true);
+    until("the backfill", || async {
+        node.log().contains("the contact backfill has finished").then_some(())
+    })
+    .await;
 
     let released = get(&staff, "/v1/records?contact.email=cora@example.com").await["records"][0].clone();
     let session = released["session"].as_str().expect("the release's conversation");

@@ -91,7 +91,7 @@ fn center() -> String {
     format!("{}{}{}", node::center(), CONTACTS.replace("IDENTITY_KEY", IDENTITY_KEY), keys.concat())
 }
 
-/// A node at level 3, and a supervisor's key in the unit `demo`.
+/// A node, and a supervisor's key in the unit `demo`.
 async fn start() -> (Node, Agent) {
     let node = Plan::new().center(&center()).start().await;
     let supervisor = Agent::with_token(&node, KEY);

@@ -115,7 +115,7 @@ async fn a_unit_that_reads_a_contact_finds_it_without_changing_it() {
 #[tokio::test]
 async fn an_agent_learns_nothing_of_a_contact_by_creating_a_chat_with_its_address() {
     let keys = center().replace("roles = [\"admin\"]", "roles = [\"agent\"]");
-    for plan in [Plan::new(), Plan::new().at_level_3()] {
+    for plan in [Plan::new(), Plan::new().at_level_6()] {
         let node = plan.center(&keys).start().await;
         let staff = Agent::with_token(&node, KEY);
         let attributes = json!({"email": "cleo@example.com"});

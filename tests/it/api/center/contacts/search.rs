@@ -157,32 +157,6 @@ async fn a_reference_is_found_with_any_separators() {
 }
 
 #[tokio::test]
-async fn contacts_of_level_3_are_found_before_and_after_the_raise() {
-    let node = Plan::new().at_level_2().start().await;
-    let staff = Agent::with_token(&node, KEY);
-    let extend = async |section: &str| {
-        let active = node.admin("GET", "/v1/config").send().await;
-        let text = format!("{}\n{section}\n", active.text);
-        node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(text).send().await.good();
-    };
-    extend("[contacts]").await;
-    let contact = add(&staff, "Renée Vogt", &[("email", "rv@example.com")]).await;
-    let session = chat(&node, &staff, "rv@example.com", "toaster").await;
-    let check = async || {
-        assert_eq!(found(&staff, "/v1/contacts", "renee vo").await, [contact.as_str()]);
-        assert_eq!(history(&staff, "renee").await, [session.as_str()]);
-    };
-    check().await;
-    let is_indexed = || node.log().contains("all contacts are indexed");
-    assert!(!is_indexed());
-    assert_eq!(get(&staff, "/v1/choices").await["redact_fields"], false);
-    extend("[storage]\nlevel = 4").await;
-    until("the backfill", || async { is_indexed().then_some(()) }).await;
-    assert_eq!(get(&staff, "/v1/choices").await["redact_fields"], true);
-    check().await;
-}
-
-#[tokio::test]
 async fn all_searches_accept_digraphs_titles_and_a_name_with_an_identifier() {
     let (node, staff) = start().await;
     let contact =

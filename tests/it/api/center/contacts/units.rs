@@ -60,7 +60,7 @@ async fn signed(node: &Node, service: &str, subject: &str, address: &str) -> Cus
 
 #[tokio::test]
 async fn an_address_that_a_customer_types_shows_nothing_that_another_unit_stored() {
-    for plan in [Plan::new(), Plan::new().at_level_3()] {
+    for plan in [Plan::new(), Plan::new().at_level_6()] {
         let node = plan.center(&configuration()).start().await;
         let [staff, other, _] = supervisors(&node);
         let edits = [
@@ -107,7 +107,7 @@ async fn separate_units_share_a_contact_only_by_a_common_realm_or_by_reads() {
 #[tokio::test]
 async fn a_contact_that_units_shared_before_level_7_is_still_found_and_erased() {
     let at_level = |level: u32| format!("{}[storage]\nlevel = {level}\n", configuration());
-    let node = Plan::new().at_level_3().center(&at_level(6)).start().await;
+    let node = Plan::new().at_level_6().center(&at_level(6)).start().await;
     let [staff, other, _] = supervisors(&node);
     let contacts = async |address: &str| {
         let typed = json!({"email": address});
