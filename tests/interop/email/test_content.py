@@ -12,8 +12,6 @@ from harness import BINARY, Customers, Node, attach, channel, compose, having, t
 from servers import PASSWORD, MailServers, Proxy, read_listed
 
 TABLES = """
-[storage]
-level = 5
 [service.ask]
 unit = "demo"
 queue = "support"
