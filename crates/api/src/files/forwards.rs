@@ -1,4 +1,4 @@
-//! Deletes the copies of a deleted file in the forwards of its conversation.
+//! Deletes the copies of a deleted file in the forwards of its customer's conversations.
 
 use holdfast_base::types::SessionId;
 use holdfast_conversation::session::event::{EventKind, Notice};
@@ -13,8 +13,8 @@ use crate::ApiState;
 use crate::policy::Redactable;
 use crate::staff::admin::unavailable;
 
-/// A legal hold keeps them. A copy has the file's hash or, if tokens were overwritten in it, its name and
-/// size.
+/// A legal hold keeps them. A copy has the file's hash or, if staff sent it with its tokens overwritten, its
+/// name and size.
 pub(super) async fn remove_copies(
     shared: &ApiState,
     session: SessionId,
@@ -22,8 +22,8 @@ pub(super) async fn remove_copies(
 ) -> Result<(), Problem> {
     let Some(router) = shared.node_router.get() else { return Ok(()) };
     let Some(source) = Redactable::for_system(router, session).await? else { return Ok(()) };
-    for (_, forward) in source.related(shared, &[Relation::Forward]).await? {
-        if forward.ended_before(file.at) || forward.is_held(shared).await? {
+    for (relation, forward) in source.related(shared, Relation::COPIES).await? {
+        if relation != Relation::Forward || forward.ended_before(file.at) || forward.is_held(shared).await? {
             continue;
         }
         let scan = match forward.scan().await {
@@ -32,9 +32,11 @@ pub(super) async fn remove_copies(
         };
         let mut copies = Vec::new();
         let visits = scan.for_each(|event| {
-            if let (EventKind::Notice(Notice::File { name, bytes, .. }), Some(id)) =
+            if let (EventKind::Notice(Notice::File { name, bytes, meta, .. }), Some(id)) =
                 (&event.what, uploaded(event))
-                && (id.sha256 == file.id.sha256 || (name, *bytes) == (&file.name, file.bytes))
+                && (id.sha256 == file.id.sha256
+                    || (name, *bytes) == (&file.name, file.bytes)
+                        && meta.as_ref().is_none_or(|it| it.provider_id.is_none()))
             {
                 copies.push((event.seq, id.key));
             }

@@ -1,8 +1,12 @@
 //! Late notes and tags, and merges. Both are audited, and need the right to read what they change.
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use holdfast_base::text::email::is_recipient;
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_conversation::contact::ChannelAddress;
-use holdfast_conversation::session::event::{Correction, LinkKind, Linked, Merge};
+use holdfast_conversation::session::email::{CC_MAX, REPLY_CC, addresses};
+use holdfast_conversation::session::event::{Correction, LinkKind, Linked, Merge, Target};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{Head, Refusal};
 use holdfast_outbound::json::errors::{Code, Problem};
@@ -66,7 +70,27 @@ impl Caller {
         // A retry links again under a new id, because the target may have closed or the wait changed.
         let link = Linked { session: request.source, kind: LinkKind::MergedFrom, waiting_since };
         self.correct(request.target, self.shared.draw_id(), None, Correction::Link(link)).await?;
+        self.carry_over(&source, &target).await?;
         close_source(false).await
+    }
+
+    /// Adds the source's Cc to the target's, and gives an unassigned target the source's assignee.
+    async fn carry_over(&self, source: &Summary, target: &Summary) -> Result<(), Problem> {
+        let center = self.shared.center();
+        let assignee = |of: &Summary| of.head.inbox.as_ref().map(|inbox| inbox.assignee.clone());
+        let is_unassigned = assignee(target) == Some(None);
+        let agent = assignee(source)
+            .flatten()
+            .filter(|it| is_unassigned && center.is_team_member(it, &target.head.unit));
+        let assign = agent.map(|agent| Act::Transfer { target: Target::Agent(agent) });
+        let copy = merged_cc(source, target)
+            .map(|cc| Act::Data { set: BTreeMap::from([(REPLY_CC.to_owned(), cc)]), remove: Vec::new() });
+        for act in copy.into_iter().chain(assign) {
+            let who = self.acting(Permission::Write)?;
+            let request = ActRequest { by: who.by.clone(), id: self.shared.draw_id(), after: None, act };
+            self.shared.sessions().ask(who, target.head.id, request).await?;
+        }
+        Ok(())
     }
 
     /// Later email in either thread must not quote what was redacted in the other.
@@ -129,4 +153,15 @@ impl Caller {
             result => Ok(result?),
         }
     }
+}
+
+/// `None` if the source adds no address.
+fn merged_cc(source: &Summary, target: &Summary) -> Option<String> {
+    let [own, added] = [target, source].map(|it| it.data.get(REPLY_CC).map_or("", String::as_str));
+    let mut seen = BTreeSet::new();
+    let mut is_new = |address: &&str| is_recipient(address) && seen.insert(address.to_lowercase());
+    let mut cc: Vec<_> = addresses(own).filter(&mut is_new).collect();
+    let known = cc.len();
+    cc.extend(addresses(added).filter(is_new).take(CC_MAX.saturating_sub(known)));
+    (cc.len() > known).then(|| cc.join(", "))
 }

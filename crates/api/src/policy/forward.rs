@@ -10,13 +10,14 @@ use holdfast_config::center::{Files, Service};
 use holdfast_conversation::session::amendments::Amendments;
 use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{email, forward};
+use holdfast_conversation::session::{Head, email, forward};
 use holdfast_mail::{TokenKey, credentials};
 use holdfast_outbound::files::FileCopy;
-use holdfast_outbound::json::bodies::Forward;
+use holdfast_outbound::json::bodies::{Forward, RelatedMessages};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::history::related::Relation;
 
 use super::{Caller, Permission, Read};
 use crate::files::{self, NewFile};
@@ -33,8 +34,13 @@ pub struct Forwarded {
     files: Vec<(FileCopy, String, u64)>,
 }
 
-/// The role and the name of a message's sender.
-type Author = (Role, String);
+/// A message or file as the customer sees it now.
+struct Selected {
+    session: SessionId,
+    /// The role and the name of its sender.
+    author: (Role, String),
+    event: Event,
+}
 
 fn invalid() -> Problem {
     Problem::malformed("forward", "`forward` must name 1 to 100 messages or files that the customer can see.")
@@ -55,7 +61,8 @@ impl Caller {
     /// Reads a selection of an open conversation, for a new one in this service.
     pub async fn forwarded(&self, asked: &Forward, service: &Service) -> Result<Forwarded, Problem> {
         let source = SessionId::parse(&asked.session).ok_or(Code::NoSession)?;
-        if !(1..=MESSAGES_MAX).contains(&asked.messages.len()) {
+        let count = asked.messages.len() + asked.related.iter().map(|it| it.messages.len()).sum::<usize>();
+        if !(1..=MESSAGES_MAX).contains(&count) || asked.related.iter().any(|it| it.messages.is_empty()) {
             return Err(invalid());
         }
         let conversation = self.record(source, None, Read::Transcript).await?;
@@ -73,8 +80,11 @@ impl Caller {
         self.require_right_to_change(source).await?;
         let mut forwarded =
             Forwarded { caller: self.clone(), source, text: String::new(), files: Vec::new() };
-        for (author, event) in forwarded.select(conversation.reader().who, &asked.messages).await? {
-            forwarded.add(author, &event, service).await?;
+        let mut selected = forwarded.select_related(head, &asked.related).await?;
+        selected.extend(forwarded.select(conversation.reader().who, source, &asked.messages).await?);
+        selected.sort_by_key(|it| it.event.at);
+        for message in selected {
+            forwarded.add(message, service).await?;
         }
         Ok(forwarded)
     }
@@ -101,14 +111,37 @@ impl Forwarded {
         self.files.clone()
     }
 
-    /// The events as the customer sees them now, with their authors.
-    async fn select(&self, who: Principal, seqs: &[u64]) -> Result<Vec<(Author, Event)>, Problem> {
+    /// Only the customer's conversations qualify, because their erasure and redactions reach the forward.
+    async fn select_related(&self, own: &Head, asked: &[RelatedMessages]) -> Result<Vec<Selected>, Problem> {
+        let (caller, mut selected) = (&self.caller, Vec::new());
+        if asked.is_empty() {
+            return Ok(selected);
+        }
+        let mut related =
+            caller.shared.privacy(&*caller.router).related(vec![own.clone()], Relation::CUSTOMER).await?;
+        for RelatedMessages { session, messages } in asked {
+            let session = SessionId::parse(session).ok_or_else(invalid)?;
+            let found = related.iter().position(|it| it.head.id == session && it.head.unit == own.unit);
+            related.swap_remove(found.ok_or_else(invalid)?);
+            let through = caller.conversation(session).await.is_err().then_some(self.source);
+            let conversation = caller.record(session, through, Read::Transcript).await?;
+            selected.extend(self.select(conversation.reader().who, session, messages).await?);
+        }
+        Ok(selected)
+    }
+
+    async fn select(
+        &self,
+        who: Principal,
+        session: SessionId,
+        seqs: &[u64],
+    ) -> Result<Vec<Selected>, Problem> {
         let mut amendments = Amendments::default();
         let mut authors = BTreeMap::new();
         let mut from = Some(Seq(0));
         let mut selected: Vec<Arc<Event>> = Vec::new();
         while let Some(start) = from {
-            let page = self.caller.router.page(who.clone(), self.source, start, PAGE_EVENTS).await?;
+            let page = self.caller.router.page(who.clone(), session, start, PAGE_EVENTS).await?;
             from = (page.more && page.next > start).then_some(page.next);
             for event in page.events {
                 amendments.collect(&event);
@@ -126,14 +159,15 @@ impl Forwarded {
                 } else {
                     (Role::Agent, String::new())
                 };
-                Some((author, amendments.apply(event)?.into_owned()))
+                Some(Selected { session, author, event: amendments.apply(event)?.into_owned() })
             });
         Some(current.collect::<Vec<_>>()).filter(|all| all.len() == seqs.len()).ok_or_else(invalid)
     }
 
-    async fn add(&mut self, (role, author): Author, event: &Event, service: &Service) -> Result<(), Problem> {
+    async fn add(&mut self, selected: Selected, service: &Service) -> Result<(), Problem> {
+        let Selected { session, author: (role, author), event } = selected;
         if let EventKind::Notice(Notice::File { file, name, bytes, mime, .. }) = &event.what {
-            let copy = FileCopy { session: self.source, key: FileId::parse(file).ok_or_else(invalid)?.key };
+            let copy = FileCopy { session, key: FileId::parse(file).ok_or_else(invalid)?.key };
             let rules = Files::or_default(service.files.as_ref(), true);
             rules.admit_type(mime).and_then(|()| rules.admit_size(*bytes))?;
             if !files::store(&self.caller.shared)?.is_available(copy).await? {
@@ -143,6 +177,13 @@ impl Forwarded {
             self.text += &forward::quote_file(&name);
             self.files.push((copy, name, *bytes));
         } else if let EventKind::Message { text, .. } | EventKind::Notice(Notice::Url(text)) = &event.what {
+            // An email's folded quote may hold messages that were not selected.
+            let new = if let EventKind::Message { .. } = event.what {
+                event.what.new_text()
+            } else {
+                Some(text.as_str())
+            };
+            let Some(text) = new else { return Ok(()) };
             // The text is stored as typed, so that redaction finds it. An earlier forward quotes a customer.
             let is_markdown = role != Role::Customer
                 && matches!(event.what, EventKind::Message { .. })

@@ -1,7 +1,8 @@
 //! The effects that make a standard response a macro. The server only stores them. The desk applies them with
 //! ordinary requests, so that permissions and collision checks hold.
 
-use holdfast_config::center::PARK_FOR_MAX;
+use holdfast_base::types::AgentId;
+use holdfast_config::center::{Center, PARK_FOR_MAX};
 use holdfast_conversation::session::event::TAGS_MAX;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -57,6 +58,19 @@ impl Effects {
     /// A copy, unless it is empty.
     pub(crate) fn non_empty(&self) -> Option<Self> {
         (!self.is_empty()).then(|| self.clone())
+    }
+
+    /// The keys of the tags, the queue and the agent that it needs and this configuration lacks.
+    pub(crate) fn missing(&self, center: &Center) -> Vec<String> {
+        let tags = self.add_tags.iter().filter(|tag| !center.tags.contains_key(*tag));
+        let queue = self.queue.iter().filter(|queue| !center.queues.contains_key(*queue));
+        let is_gone =
+            |agent: &&String| center.agents.get(&AgentId((*agent).clone())).is_none_or(|it| it.disabled);
+        let agent = self.agent.iter().filter(is_gone).map(|agent| format!("agent.{agent}"));
+        tags.map(|tag| format!("tag.{tag}"))
+            .chain(queue.map(|queue| format!("queue.{queue}")))
+            .chain(agent)
+            .collect()
     }
 
     /// Rejects contradictions. The desk checks the names, because the configuration changes independently.

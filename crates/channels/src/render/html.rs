@@ -3,7 +3,7 @@
 
 use std::fmt::Write as _;
 
-use super::markdown::edits;
+use super::markdown::{JOINER, edits};
 use crate::Markup;
 
 /// A message with its formatting, links and lists.
@@ -20,7 +20,7 @@ pub fn from_markdown(text: &str) -> String {
         copied = range.end;
     }
     html += &with_links(text.get(copied..).unwrap_or_default());
-    with_lines(&html)
+    with_lines(&html).replace(JOINER, "")
 }
 
 /// Text without formatting, such as a signature.

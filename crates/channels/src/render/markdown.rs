@@ -16,6 +16,10 @@ const MASK_RUN: usize = 4;
 /// Replaces the bytes that the parser must take for letters.
 const LETTER: u8 = b'x';
 
+/// The word joiner, with which the email editor separates a marker from what would change its meaning. It ends
+/// a word, and is not sent.
+pub(super) const JOINER: char = '\u{2060}';
+
 /// A range of the text and its replacement.
 type Edit = (Range<usize>, String);
 
@@ -31,6 +35,7 @@ pub fn convert(text: &str, markup: Markup) -> String {
         }
     }
     converted.push_str(text.get(copied..).unwrap_or_default());
+    converted.retain(|c| c != JOINER);
     if converted.trim().is_empty() { text.to_owned() } else { converted }
 }
 
@@ -177,7 +182,7 @@ fn protect(text: &str) -> String {
         bytes[range].iter_mut().filter(|byte| signs.contains(byte)).for_each(|byte| *byte = LETTER);
     };
     let mut start = 0;
-    for word in text.split_inclusive(char::is_whitespace) {
+    for word in text.split_inclusive(|c: char| c.is_whitespace() || c == JOINER) {
         // A marker that closes after a URL is not part of it.
         let end = word.trim_end().trim_end_matches(['*', '_', '.', ',', '!', '?', ':', ';']).len();
         if let Some(url) = word.find("://").or_else(|| word.find("www.")).filter(|url| *url < end) {

@@ -64,12 +64,25 @@ pub struct StaffCreate {
 }
 
 /// What an email forwards.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Forward {
     /// An open conversation in the channel's unit, which the caller may change.
     pub session: String,
-    /// The seqs of up to 100 messages and files that its customer can see.
+    /// The seqs of messages and files that its customer can see; up to 100 together with `related`.
+    pub messages: Vec<u64>,
+    /// Further ones, from conversations of its thread and from those that are merged with it.
+    #[serde(default)]
+    pub related: Vec<RelatedMessages>,
+}
+
+/// Messages and files of another conversation of the customer.
+#[derive(Clone, Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RelatedMessages {
+    /// A conversation that the caller may read.
+    pub session: String,
+    /// Their seqs in that conversation.
     pub messages: Vec<u64>,
 }
 
@@ -243,7 +256,7 @@ pub struct Conclude {
     pub disposition: Option<String>,
     /// A wrap-up note.
     pub note: Option<String>,
-    /// The last seq that the caller has read. In the inbox, the request fails if the customer has written since.
+    /// The last seq that the caller has read. The request fails if the customer has written since.
     pub after: Option<u64>,
     /// Do not list the conversation for a follow-up, even if it is unanswered.
     pub dismiss: Option<bool>,

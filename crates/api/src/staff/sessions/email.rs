@@ -192,7 +192,6 @@ impl EmailRequest {
     /// The body that starts the same conversation. Its `cc` includes the Bcc, which decides the thread too.
     pub(super) fn as_start(&self) -> StaffCreate {
         let WholeEmail { channel, to, subject, nick, forward, cc, bcc, .. } = &self.fields;
-        let copy = |it: &Forward| Forward { session: it.session.clone(), messages: it.messages.clone() };
         StaffCreate {
             service: None,
             channel: channel.clone(),
@@ -202,7 +201,7 @@ impl EmailRequest {
             values: None,
             subject: subject.clone(),
             cc: Some(cc.iter().chain(bcc).flatten().cloned().collect()),
-            forward: forward.as_ref().map(copy),
+            forward: forward.clone(),
             nick: nick.clone(),
             contact: None,
             data: None,

@@ -273,8 +273,24 @@ impl Versions<'_> {
         review.report.warnings.extend(review.result.as_ref().and_then(|new| new.level_warning(level)));
         if let Some(new) = &review.result {
             review.report.warnings.extend(follow_ups::config_warnings(self.router, new.center()).await);
+            review.report.warnings.extend(self.broken_macros(new.center()));
         }
         Ok(review)
+    }
+
+    /// A warning for each tag, queue or agent that a macro loses.
+    fn broken_macros(self, new: &Center) -> Vec<Finding> {
+        let (old, responses) = (self.router.center(), self.shared.responses.of(&self.router.responses()));
+        let mut warnings = Vec::new();
+        for (name, response) in &responses.1 {
+            let known = response.effects.missing(&old);
+            for path in response.effects.missing(new).into_iter().filter(|path| !known.contains(path)) {
+                let message =
+                    format!("the macro `{name}` needs it; change the macro, or agents must skip that step");
+                warnings.push(Finding { path, message, ..Finding::default() });
+            }
+        }
+        warnings
     }
 
     async fn store(

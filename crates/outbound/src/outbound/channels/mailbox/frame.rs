@@ -1,17 +1,19 @@
 //! Puts the messages of an email into the template, and selects the history that it quotes.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{Audience, Role, Seq, SessionId};
 use holdfast_channels::{ContentKind, Fallback, Outgoing, PartBody, render};
-use holdfast_config::center::{Center, Service};
 use holdfast_config::center::messaging::Mailbox;
+use holdfast_config::center::{Center, Service};
+use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::Session;
 use holdfast_conversation::session::amendments::Amendments;
-use holdfast_conversation::session::event::{Actor, DeliveryOutcome, EventKind};
-use holdfast_shard_api::api::RequestError;
+use holdfast_conversation::session::event::{Actor, DeliveryOutcome, EventKind, LinkKind};
 use holdfast_shard_api::api::messaging::delivery::OutgoingMessage;
+use holdfast_shard_api::api::{RequestError, Summary};
 
 use super::capabilities;
 use super::quoted::EARLIER_EVENTS;
@@ -25,6 +27,16 @@ pub(super) fn start(center: &Center, mailbox: &Mailbox, conversation: &Session) 
     let deleted = Service::default();
     let service = center.services.get(conversation.service()).unwrap_or(&deleted);
     Body::new(channel::brand(center, service, mailbox, conversation.language()))
+}
+
+/// The merged conversations that are read for one quote.
+const MERGES_QUOTED: usize = 16;
+
+/// Whether the merge is complete, and the target's recipient wrote the source too.
+fn may_quote(target: &Summary, source: &Summary) -> bool {
+    let channels = target.staffing.channel.as_deref().zip(source.staffing.channel.as_deref());
+    source.head.merged_into() == Some(target.head.id)
+        && channels.is_some_and(|(one, other)| ChannelAddress::is_same_sender(&one.address, &other.address))
 }
 
 /// Adds the HTML of a message. In `outgoing`, it names pasted pictures and reduces a rating to one sentence.
@@ -95,34 +107,45 @@ impl Channels {
     }
 
     /// The public messages before an event as they are now, the newest first. A conversation that continues
-    /// another, and in which the customer has not written, has that one's too.
+    /// another, and in which the customer has not written, has that one's too, as it has those of merged ones.
     pub(in crate::outbound) async fn history(
         &self,
         session: SessionId,
         before: Seq,
     ) -> Result<Vec<Quoted>, RequestError> {
-        let (mut history, previous) = self.public_messages(session, before).await?;
-        if let Some(previous) = previous.filter(|_| !history.iter().any(|it| it.by_customer)) {
-            let earlier = match self.router.summary(system(), previous).await {
-                Ok(summary) => self.public_messages(previous, summary.seq.next()).await,
-                Err(error) => Err(error),
-            };
-            match earlier {
-                Ok((earlier, _)) => history.extend(earlier),
-                // It was erased.
-                Err(RequestError::Refused(_)) => {}
-                Err(error) => return Err(error),
-            }
+        let (mut history, previous, mut merged) = self.public_messages(session, before).await?;
+        if let Some(previous) = previous.filter(|_| !history.iter().any(|it| it.by_customer))
+            && let Some(summary) = self.summary_unless_erased(previous).await?
+        {
+            history.extend(self.public_messages(previous, summary.seq.next()).await?.0);
         }
+        for _ in 0..MERGES_QUOTED {
+            let Some((target, source)) = merged.pop() else { break };
+            let Some(target) = self.summary_unless_erased(target).await? else { continue };
+            let source = self.summary_unless_erased(source).await?;
+            let Some(source) = source.filter(|source| may_quote(&target, source)) else { continue };
+            let (messages, _, further) = self.public_messages(source.head.id, source.seq.next()).await?;
+            history.extend(messages);
+            merged.extend(further);
+        }
+        history.sort_by_key(|it| Reverse(it.at));
         Ok(history)
     }
 
-    /// Also returns the conversation that this one continues.
+    async fn summary_unless_erased(&self, session: SessionId) -> Result<Option<Summary>, RequestError> {
+        match self.router.summary(system(), session).await {
+            Err(RequestError::Refused(_)) => Ok(None),
+            summary => summary.map(Some),
+        }
+    }
+
+    /// Also returns the conversation that this one continues, and the target and source of each merge.
     async fn public_messages(
         &self,
         session: SessionId,
         before: Seq,
-    ) -> Result<(Vec<Quoted>, Option<SessionId>), RequestError> {
+    ) -> Result<(Vec<Quoted>, Option<SessionId>, Vec<(SessionId, SessionId)>), RequestError> {
+        let mut merged = Vec::new();
         let (mut amendments, mut unsent) = (Amendments::default(), BTreeSet::new());
         let (mut parties, mut messages, mut previous) = (BTreeMap::new(), Vec::new(), None);
         let (mut is_closed, mut in_forward) = (false, false);
@@ -144,6 +167,13 @@ impl Channels {
                     }
                     EventKind::DeliveryRecorded(it) if it.outcome == DeliveryOutcome::Skipped => {
                         unsent.insert(it.seq);
+                    }
+                    EventKind::Linked(it)
+                        if it.kind == LinkKind::MergedFrom
+                            && event.seq < before
+                            && !merged.contains(&(session, it.session)) =>
+                    {
+                        merged.push((session, it.session))
                     }
                     EventKind::Closed { .. } => is_closed = true,
                     // After the close, a customer can only answer the survey or say goodbye.
@@ -176,6 +206,6 @@ impl Channels {
                 let text = current.what.new_text()?.to_owned();
                 Some(Quoted { author, at: event.at, text, by_customer, in_forward })
             });
-        Ok((quoted.collect(), previous))
+        Ok((quoted.collect(), previous, merged))
     }
 }
