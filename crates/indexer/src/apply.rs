@@ -181,7 +181,7 @@ impl Applier {
                 let read =
                     if job.is(ChangeState::Open) { self.source.scan_open(id) } else { self.source.scan(id) };
                 let Some(scan) = read.await? else { return Ok(Content::Gone) };
-                let document = scan_document(&*self.source.runtime(), &scan).await?;
+                let document = scan_document(&*self.source, &scan).await?;
                 let service = scan.state.service().to_owned();
                 Some(Content::Conversation { document, service, is_archived: scan.is_archived })
             }

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use holdfast_base::masking::Masks;
 use holdfast_base::text::normalize::fold;
 use holdfast_base::types::Audience;
 use holdfast_conversation::contact::Item;
-use holdfast_conversation::session::amendments::Amendments;
 use holdfast_conversation::session::event::{DeadlineKind, Event, EventKind};
 use holdfast_conversation::session::lookup::Lookup;
 use holdfast_conversation::session::{Head, RecordState};
@@ -120,7 +120,7 @@ pub fn unanswered_filter() -> Filter {
 /// The document of a conversation, from all its events and the head that they produce.
 #[must_use]
 pub fn conversation_document(head: &Head, events: &[Event]) -> Document {
-    let mut collected = Collected::new(amendments(events));
+    let mut collected = Collected::new(Passages::new(amendments(events), Masks::default()));
     events.iter().for_each(|event| collected.add(event));
     collected_document(head, collected)
 }
@@ -140,8 +140,9 @@ pub(crate) fn collected_document(head: &Head, collected: Collected) -> Document 
     keys.extend(head.disposition.iter().map(|code| Key::Disposition.entry(code)));
     keys.extend(head.tags.iter().map(|tag| Key::Tag.entry(tag)));
     keys.extend(head.undelivered.iter().map(|failure| Key::Undelivered.entry(&failure.name)));
-    keys.extend(head.contact.iter().map(|(key, value)| Key::Contact(key).entry(value)));
-    keys.extend(staff_data.iter().map(|(key, value)| Key::Data(key).entry(value)));
+    let masked = |key: &str, value: &str| passages.masks.hide_value(key, value).text.into_owned();
+    keys.extend(head.contact.iter().map(|(key, value)| Key::Contact(key).entry(&masked(key, value))));
+    keys.extend(staff_data.iter().map(|(key, value)| Key::Data(key).entry(&masked(key, value))));
     keys.extend(missed_deadlines.into_iter().map(|kind| Key::MissedDeadline.entry(kind)));
     let mut document =
         Document { id: head.id.0, time: head.started.0, version: head.seq.0, keys, ..Document::default() };
@@ -187,9 +188,9 @@ pub(crate) struct Collected {
 }
 
 impl Collected {
-    pub(crate) fn new(amendments: Amendments) -> Self {
+    pub(crate) fn new(passages: Passages) -> Self {
         Self {
-            passages: Passages::new(amendments),
+            passages,
             staff_data: BTreeMap::new(),
             missed_deadlines: BTreeSet::new(),
             has_unanswered: false,

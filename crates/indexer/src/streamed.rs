@@ -1,18 +1,28 @@
 //! Builds the document or the snippets of a conversation of any size, one page of events at a time.
 
+use holdfast_base::masking::{self, Masks};
 use holdfast_conversation::session::Reader;
 use holdfast_conversation::session::amendments::Amendments;
 use holdfast_conversation::session::event::Event;
 use holdfast_search::{Document, Excerpts, Query};
 use holdfast_shard_api::api::background::{JournalSource, Scan, SourceError};
+use holdfast_shard_api::config::upgrade::MASKED_FROM;
 use holdfast_store::runtime::Runtime;
 
 use crate::document::{Collected, collected_document};
 use crate::handle::blocking;
 use crate::text::Passages;
 
-pub(crate) async fn scan_document(runtime: &dyn Runtime, scan: &Scan) -> Result<Document, SourceError> {
-    let collected = fold(runtime, scan, Collected::new(scan.amendments().await?), Collected::add).await?;
+/// The first release stored text unmasked. What is masked in new text must not become searchable in it.
+async fn missing_masks(source: &dyn JournalSource, scan: &Scan) -> Result<Masks, SourceError> {
+    let began_in = source.center_version(scan.state.config()).await?;
+    let is_unmasked = began_in.is_some_and(|center| center.level < MASKED_FROM);
+    Ok(if is_unmasked { Masks::new(masking::DEFAULT, |_| None) } else { Masks::default() })
+}
+
+pub(crate) async fn scan_document(source: &dyn JournalSource, scan: &Scan) -> Result<Document, SourceError> {
+    let passages = Passages::new(scan.amendments().await?, missing_masks(source, scan).await?);
+    let collected = fold(&*source.runtime(), scan, Collected::new(passages), Collected::add).await?;
     Ok(collected_document(&scan.state.head(), collected))
 }
 
@@ -34,7 +44,8 @@ pub async fn scan_excerpts(
         }
     };
     scan.for_each(collect).await?;
-    let (passages, _) = fold(&*runtime, scan, (Passages::new(amendments), reader), add_visible).await?;
+    let passages = Passages::new(amendments, missing_masks(source, scan).await?);
+    let (passages, _) = fold(&*runtime, scan, (passages, reader), add_visible).await?;
     let center = source.center();
     let service = scan.state.service().to_owned();
     off_thread(&*runtime, move || passages.excerpts(&query, &center, Some(&service))).await

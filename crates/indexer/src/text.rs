@@ -1,5 +1,6 @@
 //! The searchable text of conversations and items. The index and the snippets both use it, so they agree.
 
+use holdfast_base::masking::Masks;
 use holdfast_base::text::phone;
 use holdfast_base::types::{Audience, Seq};
 use holdfast_config::center::Center;
@@ -48,7 +49,7 @@ pub fn conversation_excerpts(query: &Query, visible: &[Event], center: &Center) 
         EventKind::Created(init) => Some(init.service.as_str()),
         _ => None,
     });
-    let mut passages = Passages::new(amendments(visible));
+    let mut passages = Passages::new(amendments(visible), Masks::default());
     visible.iter().for_each(|event| passages.add(event));
     passages.excerpts(query, center, service)
 }
@@ -89,14 +90,16 @@ pub(crate) fn amendments(events: &[Event]) -> Amendments {
 /// Collects the text of a conversation after edits, without deleted and direct messages.
 pub(crate) struct Passages {
     amendments: Amendments,
+    /// Those that the stored text lacks.
+    pub(crate) masks: Masks,
     passages: Vec<Passage>,
     /// For all staff, then for supervisors: the bytes so far, and the text beyond [`TEXT_BYTES`].
     audiences: [(usize, Overflow); 2],
 }
 
 impl Passages {
-    pub(crate) fn new(amendments: Amendments) -> Self {
-        Self { amendments, passages: Vec::new(), audiences: Default::default() }
+    pub(crate) fn new(amendments: Amendments, masks: Masks) -> Self {
+        Self { amendments, masks, passages: Vec::new(), audiences: Default::default() }
     }
 
     pub(crate) fn add(&mut self, event: &Event) {
@@ -110,11 +113,12 @@ impl Passages {
         let (bytes, overflow) = &mut self.audiences[usize::from(is_for_supervisors)];
         let cc = event.what.meta().and_then(|meta| meta.cc.as_deref());
         for text in texts(&event.what).into_iter().chain(cc).filter(|text| !text.is_empty()) {
+            let text = self.masks.hide(text).text;
             if *bytes < TEXT_BYTES {
                 *bytes += text.len();
-                self.passages.push(Passage { seq: event.seq, is_for_supervisors, text: text.to_owned() });
+                self.passages.push(Passage { seq: event.seq, is_for_supervisors, text: text.into_owned() });
             } else {
-                overflow.add(event.seq, text);
+                overflow.add(event.seq, &text);
             }
         }
     }

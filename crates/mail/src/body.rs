@@ -51,6 +51,8 @@ pub struct Attachment {
     /// The media type that the sender claims.
     pub mime: String,
     pub size: usize,
+    /// The SHA-256 of its content, in hexadecimal.
+    pub sha256: String,
     /// Whether it is a picture within the text, such as a logo or a screenshot.
     pub is_inline: bool,
     /// Whether it is an `.eml` that was read, and has no files.
@@ -66,7 +68,6 @@ struct Collector {
     files: Vec<Attachment>,
     source_bytes: usize,
     depth: usize,
-    keeps_files_packed: bool,
     budget: Budget,
     /// The text of attached emails, and what replaces the files that may have a credential.
     appendix: String,
@@ -92,16 +93,9 @@ struct Opened {
 }
 
 impl Body {
-    pub(crate) fn read(
-        root: &Part<'_>,
-        headers: &Headers,
-        keeps_files_packed: bool,
-    ) -> Result<Self, Unreadable> {
-        let mut collector = Collector {
-            concerns_account: headers.concerns_account(),
-            keeps_files_packed,
-            ..Collector::default()
-        };
+    pub(crate) fn read(root: &Part<'_>, headers: &Headers) -> Result<Self, Unreadable> {
+        let mut collector =
+            Collector { concerns_account: headers.concerns_account(), ..Collector::default() };
         collector.visit(root, true)?;
         let text = collector.whole_text();
         // Without other text, the remarks are the message.
@@ -300,6 +294,7 @@ impl Collector {
             name: container.map(|it| it.file_name(name)).or_else(|| name.map(headers::line)),
             mime: part.mime.clone(),
             size: content.len(),
+            sha256: hex::encode(aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, &content)),
             is_inline: part.mime.starts_with("image/") && !is_attached(part),
             is_text_email,
             is_unpacked: !files.is_empty()
@@ -351,7 +346,6 @@ impl Collector {
             depth: self.depth + 1,
             source_bytes: self.source_bytes,
             budget: self.budget,
-            keeps_files_packed: self.keeps_files_packed,
             concerns_account: self.concerns_account || headers.concerns_account(),
             ..Self::default()
         };
@@ -393,10 +387,6 @@ impl Collector {
                 &mut self.appendix,
                 "A part of this email is not stored, because it may contain a private link.",
             );
-        }
-        if self.keeps_files_packed && !inner.files.is_empty() && !is_secret && !credentials::occur_in(content)
-        {
-            return Some(Opened { is_kept: true, ..Opened::default() });
         }
         let is_verbatim = container == Container::Email && *unpacked.entity == *content;
         Some(Opened { files: inner.files, is_kept: is_needed && !is_secret, is_read, is_verbatim })

@@ -22,6 +22,7 @@ mod rewrite;
 mod sample;
 mod search;
 pub(super) mod unprepared;
+pub(super) mod upgrade;
 mod watch;
 
 use std::sync::Arc;

@@ -34,7 +34,7 @@ use holdfast_store::store::rows::Rows;
 use holdfast_store::store::status::{Phase, StatusCell, StoreStatus};
 use rustix::fs::Access;
 
-use super::{replica, unprepared};
+use super::{replica, unprepared, upgrade};
 use crate::node::config::{ExportAt, LogAt, Settings, StoreKind};
 use crate::node::lifecycle::Lifecycle;
 
@@ -50,10 +50,6 @@ const WINDOW: usize = 100;
 /// After this many polls, the restore stops waiting for a failing request. An admin must resolve it, which
 /// requires the API to be available.
 const FAILING_POLLS: u32 = 600;
-
-/// The warning for a replicated decision log on an older store.
-pub(in crate::node) const NOT_REPLICATED: &str =
-    "a replicated decision log requires storage level 6; below it, each node has only its own entries";
 
 /// Whether each node keeps a full copy of the log. Only a bucket or an absolute path can be shared.
 pub(in crate::node) fn is_replicated(settings: &Settings) -> bool {
@@ -89,7 +85,7 @@ pub(in crate::node) fn existing_location(settings: &Settings) -> anyhow::Result<
 }
 
 /// Opens the decision log's location. Creates a missing directory, but does not contact a bucket.
-pub(super) fn location(settings: &Settings) -> anyhow::Result<Location> {
+pub(in crate::node) fn location(settings: &Settings) -> anyhow::Result<Location> {
     Ok(match settings.decision_log_at() {
         LogAt::Directory(path) => {
             Location::new(open_directory(&path).with_context(|| cannot_write(&path))?.0, "")
@@ -108,7 +104,7 @@ pub(super) fn location(settings: &Settings) -> anyhow::Result<Location> {
 }
 
 /// Wraps the store so that its decisions are logged, and returns it together with the log. Fails if the store
-/// is a backup on which `holdfast store restore` has not run.
+/// is a backup on which `holdfast store restore` has not run, or needs `holdfast store upgrade`.
 pub(super) async fn logged(
     settings: &Settings,
     runtime: &Arc<dyn Runtime>,
@@ -128,6 +124,7 @@ pub(super) async fn logged(
         tracing::warn!(%error, "cannot compare the store with the decision log; retrying in the background");
         unprepared::check_later(settings, runtime, &log);
     }
+    upgrade::at_start(settings.store.kind, &log, &**runtime).await?;
     let rows: Arc<dyn Rows> = Arc::new(log.clone());
     Ok((rows, log))
 }

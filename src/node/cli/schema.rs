@@ -3,15 +3,18 @@
 
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::time::Duration;
 
 use anyhow::{bail, ensure};
 use clap::{Args, Subcommand};
 use holdfast_core::shard::generation::{self, Change};
+use holdfast_shard_api::config::upgrade::Upgrade;
 use holdfast_store::runtime::{Real, Runtime};
 use scylla::client::session::Session;
 
 use super::super::backend::cassandra::{cluster_config, options};
-use super::super::config::{Flags, Settings, Sources, load};
+use super::super::backend::upgrade::instructions;
+use super::super::config::{Flags, Settings, Sources, StoreKind, load};
 use super::super::encryption::{self, KeyError, OpenStore};
 use super::super::exit::Exit;
 use super::Wrong;
@@ -23,6 +26,8 @@ use crate::cassandra::schema::runner::{MigrationConfig, Progress, Runner};
 use crate::cassandra::schema::status::status_of;
 use crate::cassandra::schema::steps::STEPS;
 use crate::cassandra::{Cassandra, connect, unchecked};
+
+const UPGRADE_CHECK_TIMEOUT: Duration = Duration::from_secs(10);
 
 pub use crate::cassandra::schema::Replication;
 
@@ -147,6 +152,17 @@ pub(super) async fn store(settings: &Settings) -> Result<OpenStore, KeyError> {
     encryption::open(&settings.encryption, store).await
 }
 
+/// Why no node would start before a migration. `None` also if the store cannot be read, as without its
+/// encryption key; a starting node checks again.
+pub(super) async fn pending_upgrade(settings: &Settings) -> Option<String> {
+    let find = async { Upgrade::find(&*store(settings).await.ok()?.rows).await.ok()? };
+    let runtime = Real::start();
+    tokio::select! {
+        found = find => Some(instructions(found?.level, StoreKind::Cassandra)),
+        () = runtime.sleep(UPGRADE_CHECK_TIMEOUT) => None,
+    }
+}
+
 /// Returns a name for this process, made of the host name and the process id. While this process holds the
 /// lease for schema changes, waiting processes print the name.
 pub(super) fn owner(settings: &Settings) -> String {
@@ -168,6 +184,9 @@ async fn apply(settings: Settings, replication: Option<Replication>) -> anyhow::
     let applied = runner.run(&mut |progress| eprintln!("{}", format_progress(&progress))).await?;
     let state = Book::of(&session, &settings.store.cassandra.keyspace).read().await?;
     println!("{}; statements applied: {applied}", status_of(&state.notes, STEPS));
+    if let Some(why) = pending_upgrade(&settings).await {
+        bail!("the schema is complete, but {why}");
+    }
     Ok(Exit::Stopped)
 }
 

@@ -65,7 +65,8 @@ async fn apply_responses(
     let base = base(&headers)?;
     let text = encoding::text(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
     let old = read_stored(&inside.router.responses().text).unwrap_or_default();
-    read_change("responses", &text, &old).map_err(|findings| refused(ApplyError::Invalid(findings)))?;
+    let new =
+        read_change("responses", &text, &old).map_err(|findings| refused(ApplyError::Invalid(findings)))?;
     let event = trail.event(&person, "responses_change").detail(format!("on version {base}"));
     let apply = async { inside.router.apply_responses(base, text).await.map_err(refused) };
     let applied = trail.change(event, apply, |version| format!("version {version}")).await;

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::{AgentId, Seq, SessionId, Time};
-use crate::codec::{Row, Store, not_redacted};
+use crate::codec::{Row, not_redacted};
 
 /// Levels from 1 to 5, by skill name.
 pub type Skills = BTreeMap<String, u8>;

@@ -94,7 +94,7 @@ impl JournalSource for Source {
     }
 
     fn center_version(&self, _: u64) -> Sourced<Arc<Center>> {
-        unreachable!("the indexer uses only the active configuration")
+        Box::pin(std::future::ready(Ok(None)))
     }
 
     fn agents(&self) -> Wait<Result<BTreeSet<AgentId>, SourceError>> {

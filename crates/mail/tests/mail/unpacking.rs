@@ -89,29 +89,11 @@ fn a_saved_outlook_email_yields_its_text_and_files() {
 }
 
 #[test]
-fn beside_release_0_4_every_file_is_a_part_of_the_email_itself() {
-    let inner = attached("image/png", b"x").into_bytes();
-    for content in [winmail(RTF, b"x"), saved(b"x"), smime(2, &inner), inner] {
-        let raw = attached("message/rfc822", &content);
-        let body = Email::read_packed(raw.as_bytes(), 0).body.unwrap();
-        let files: Vec<_> = body.files.iter().map(|it| (it.size, it.is_text_email, it.is_unpacked)).collect();
-        assert_eq!((files, body.text), (vec![(content.len(), false, false)], read(&raw).0));
-    }
-}
-
-#[test]
-fn beside_release_0_4_a_file_next_to_a_credential_needs_no_unpacking_or_is_named() {
+fn a_file_next_to_a_credential_needs_no_unpacking() {
     let key = format!("hk_{}", "0123456789abcdef".repeat(4));
     let raw = format!("Content-Type: message/rfc822\n\nSubject: {key}\nContent-Type: image/png\n\nphoto");
-    for read in [Email::read, Email::read_packed] {
-        let files = read(raw.as_bytes(), 0).body.unwrap().files;
-        assert_eq!(files.iter().map(|it| &raw[it.location.range.clone()]).collect::<Vec<_>>(), ["photo"]);
-    }
-    let packed = attached("application/ms-tnef", &winmail(&key, b"x"));
-    for raw in [format!("Content-Type: message/rfc822\n\n{packed}"), packed] {
-        let body = Email::read_packed(raw.as_bytes(), 0).body.unwrap();
-        assert!(body.files.is_empty() && body.text.contains("Schäden.txt") && !body.text.contains("hk_"));
-    }
+    let files = Email::read(raw.as_bytes(), 0).body.unwrap().files;
+    assert_eq!(files.iter().map(|it| &raw[it.location.range.clone()]).collect::<Vec<_>>(), ["photo"]);
 }
 
 #[test]

@@ -36,7 +36,9 @@ pub(super) struct Shared {
     pub runtime: Arc<dyn Runtime>,
     location: Location,
     is_default: bool,
-    node: OnceLock<Node>,
+    store: OnceLock<OpenLog>,
+    /// Set once the shards have started.
+    router: OnceLock<Weak<dyn StaffRouter>>,
     pending_bytes: watch::Sender<usize>,
     /// While it is set, callers do not wait.
     is_slow: AtomicBool,
@@ -47,15 +49,14 @@ pub(super) struct Shared {
     last_ordered: Mutex<Option<oneshot::Receiver<()>>>,
 }
 
-/// What is known once the shards have started.
-struct Node {
-    router: Weak<dyn StaffRouter>,
+/// The log of one store.
+struct OpenLog {
     status: StatusCell,
     log: StoreLog,
 }
 
 impl DecisionLog {
-    /// It writes nothing before [`Self::connect`]. `is_default` means that no setting names the location.
+    /// It writes nothing before [`Self::open`]. `is_default` means that no setting names the location.
     #[must_use]
     pub fn new(location: Location, is_default: bool, rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>) -> Self {
         let pending_bytes = watch::Sender::new(0);
@@ -65,7 +66,8 @@ impl DecisionLog {
             runtime,
             location,
             is_default,
-            node: OnceLock::new(),
+            store: OnceLock::new(),
+            router: OnceLock::new(),
             pending_bytes,
             is_slow,
             has_marker: AtomicBool::new(false),
@@ -75,17 +77,21 @@ impl DecisionLog {
         }))
     }
 
-    /// Starts logging, and returns the log of the router's store.
-    pub fn connect(&self, router: &Arc<dyn StaffRouter>) -> StoreLog {
-        let status = router.journals().status();
-        let log = self.0.location.of_store(&router.secret());
-        self.0.node.get_or_init(|| Node { router: Arc::downgrade(router), status, log }).log.clone()
+    /// Starts logging, and returns the log of the store with this secret.
+    pub fn open(&self, secret: &[u8; 32], status: StatusCell) -> StoreLog {
+        self.0.store.get_or_init(|| OpenLog { status, log: self.0.location.of_store(secret) }).log.clone()
     }
 
-    /// Whether it is connected to a node that is still running.
+    /// Opens the log of the router's store. Logging ends with the router.
+    pub fn connect(&self, router: &Arc<dyn StaffRouter>) -> StoreLog {
+        self.0.router.get_or_init(|| Arc::downgrade(router));
+        self.open(&router.secret(), router.journals().status())
+    }
+
+    /// Whether it is open, and its node has not stopped.
     #[must_use]
     pub fn is_active(&self) -> bool {
-        self.0.node.get().is_some_and(|node| node.router.strong_count() > 0)
+        self.0.store.get().is_some() && self.0.router.get().is_none_or(|router| router.strong_count() > 0)
     }
 
     /// While it is suspended, entries wait as they do during an outage.
@@ -134,24 +140,29 @@ impl DecisionLog {
 
     /// Gives unwritten entries a last chance before the node stops.
     pub async fn flush(&self) {
+        self.flush_within(WAIT).await;
+    }
+
+    /// Waits this long for the unwritten entries, and reports them as lost afterward.
+    pub async fn flush_within(&self, timeout: Duration) {
         let mut pending = self.0.pending_bytes.subscribe();
         let written = async move { pending.wait_for(|bytes| *bytes == 0).await.is_ok() };
         tokio::select! {
             _ = written => {}
-            () = self.0.runtime.sleep(WAIT) => report_loss("the node is stopping"),
+            () = self.0.runtime.sleep(timeout) => report_loss("the node is stopping"),
         }
     }
 
     fn enqueue(&self, at: Time, decision: &Decision) -> Option<oneshot::Receiver<()>> {
-        let node = self.0.node.get().filter(|_| self.is_active())?;
+        let store = self.0.store.get().filter(|_| self.is_active())?;
         if *self.0.pending_bytes.borrow() >= PENDING_BYTES {
             report_loss("too many entries are waiting");
             return None;
         }
-        let restored_at = node.status.get().restored_at.unwrap_or_default();
+        let restored_at = store.status.get().restored_at.unwrap_or_default();
         let name = Name { at, restored_at, random: self.0.runtime.random() };
         let shared = self.0.clone();
-        let log = node.log.clone();
+        let log = store.log.clone();
         let content = decision.to_bytes();
         let weight = content.len().max(ENTRY_WEIGHT);
         let (done, written) = oneshot::channel();
@@ -177,7 +188,7 @@ impl DecisionLog {
 
 impl Shared {
     fn has_level(&self, level: u32) -> bool {
-        let router = self.node.get().and_then(|node| node.router.upgrade());
+        let router = self.router.get().and_then(Weak::upgrade);
         router.is_some_and(|router| router.center().level >= level)
     }
 

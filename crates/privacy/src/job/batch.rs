@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_conversation::contact::{ContactErasure, provenance};
+use holdfast_conversation::contact::ContactErasure;
 use holdfast_conversation::session::Refusal;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::supplied::supplied_by;

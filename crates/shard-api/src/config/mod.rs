@@ -15,6 +15,7 @@ pub mod passwords;
 pub mod people;
 pub mod responses;
 pub mod secrets;
+pub mod upgrade;
 pub mod versions;
 
 use holdfast_store::runtime::{Runtime, oneshot};

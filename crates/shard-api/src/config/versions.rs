@@ -31,10 +31,10 @@ const TEXT_KIND: &str = "center-text";
 const INLINE_PARSE_BYTES: usize = 64 * 1024;
 
 /// The text of a version as it was applied.
-struct StoredText {
-    version: u64,
-    level: u32,
-    text: String,
+pub(super) struct StoredText {
+    pub version: u64,
+    pub level: u32,
+    pub text: String,
 }
 
 /// Activates the versions above the active one. A node that has none reads only the newest, so that its
@@ -154,7 +154,7 @@ pub async fn stored_level(rows: &dyn Rows) -> Result<u32, ReadError> {
 }
 
 /// The row of the highest stored version that is at least `from` and below `to`.
-async fn last(rows: &dyn Rows, from: u64, to: Option<u64>) -> Result<Option<Row>, ReadError> {
+pub(super) async fn last(rows: &dyn Rows, from: u64, to: Option<u64>) -> Result<Option<Row>, ReadError> {
     Ok(rows.read(newest(from, to)).await?.rows.pop())
 }
 
@@ -171,7 +171,10 @@ fn newest(from: u64, to: Option<u64>) -> Slice {
 }
 
 /// The outer error is the store's, and a retry may succeed. The inner one means that the version is damaged.
-async fn stored_text(rows: &dyn Rows, row: &Row) -> Result<Result<StoredText, ReadError>, ReadError> {
+pub(super) async fn stored_text(
+    rows: &dyn Rows,
+    row: &Row,
+) -> Result<Result<StoredText, ReadError>, ReadError> {
     let version = number(&row.clustering);
     let damaged = |why: &str| ReadError(format!("configuration {version}: {why}"));
     let utf8 = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).map_err(|error| damaged(&error.to_string()));
@@ -242,7 +245,8 @@ pub async fn apply(
     // Before the commit, so that an interruption cannot leave a token that becomes valid again.
     revocations::end_disabled(rows, access, &old, &new, runtime.now()).await?;
     end_links(rows, &centers.declared(), &new).await?;
-    let text = if old.level == level::FLOOR && level > old.level { center::pin_defaults(&text) } else { text };
+    let text =
+        if old.level == level::FLOOR && level > old.level { center::pin_defaults(&text) } else { text };
     let row = VersionRow { level, text_hash: text_hash(&text), time: runtime.now(), provenance };
     let is_ours = commit(rows, base + 1, &row, text).await?;
     if is_ours && let Err(error) = reset_reused_names(rows, (&*old, &*new), runtime.now()).await {
@@ -317,7 +321,7 @@ pub async fn text(rows: &dyn Rows, version: u64, active_level: u32) -> Result<Op
     Ok(Some(if is_before_raise { center::pin_defaults(&text) } else { text }))
 }
 
-fn read(text: &str, origin: Origin) -> Result<Parsed, Vec<String>> {
+pub(super) fn read(text: &str, origin: Origin) -> Result<Parsed, Vec<String>> {
     center::read(&[Source { name: "configuration", text }], origin)
         .map_err(|problems| problems.iter().map(ToString::to_string).collect())
 }

@@ -4,15 +4,13 @@ use std::path::Path;
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_core::shard::stored_level;
-use holdfast_outbound::decisions::{REPLICATION_LEVEL, last_served};
 use holdfast_store::runtime::Real;
 use holdfast_store::store::rows::Table;
 use holdfast_store::store::status::{self, StoreStatus};
 
 use crate::cassandra::preflight::Finding;
 use crate::cassandra::preflight::gather::RowReader;
-use crate::node::backend::restore::{NOT_REPLICATED, check_writable, existing_location, is_replicated};
+use crate::node::backend::restore::{check_writable, existing_location};
 use crate::node::backend::unprepared;
 use crate::node::cli::schema::store;
 use crate::node::config::{LogAt, Settings};
@@ -40,7 +38,7 @@ pub(super) async fn decision_log(settings: &Settings, test_write: bool) -> Findi
 }
 
 async fn check_log(settings: &Settings, test_write: bool) -> Result<(), String> {
-    let empty = "it has no entries yet; running nodes write them from storage level 4 on";
+    let empty = "it has no entries yet; running nodes write them";
     let resolved =
         |path: &Path| path.canonicalize().or_else(|_| std::path::absolute(path)).unwrap_or_default();
     let at = settings.decision_log_at();
@@ -76,13 +74,8 @@ pub(super) async fn unprepared_backup(settings: &Settings) -> Option<Finding> {
         opened = store(settings) => opened.ok()?.rows,
         () = runtime.sleep(LIST_TIMEOUT) => return None,
     };
-    if let Some(found) = unprepared::check(settings, &*runtime, &*rows).await.ok()? {
-        return Some(Finding::refuse("decision_log", found.to_string()).on_page(PAGE));
-    }
-    let is_used = last_served(&*rows).await.ok()?.is_some();
-    let is_partial =
-        is_replicated(settings) && is_used && stored_level(&*rows).await.ok()? < REPLICATION_LEVEL;
-    is_partial.then(|| Finding::warn("decision_log", NOT_REPLICATED).on_page(PAGE))
+    let found = unprepared::check(settings, &*runtime, &*rows).await.ok()??;
+    Some(Finding::refuse("decision_log", found.to_string()).on_page(PAGE))
 }
 
 /// There are no findings if the store cannot be read, which other checks report.

@@ -24,7 +24,7 @@ use super::super::config::{Role, Settings, Sources, StoreKind, load};
 use super::super::exit::Exit;
 use super::Wrong;
 use super::remote::block_on;
-use super::schema::At;
+use super::schema::{At, pending_upgrade};
 use crate::cassandra::connect;
 use crate::cassandra::preflight::gather::RowReader;
 use crate::cassandra::preflight::{self, Finding, Severity, worst};
@@ -129,6 +129,8 @@ async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
     findings.extend(backups::of_cassandra(reader).await);
     if worst(&findings) != Severity::Refuse {
         findings.extend(backups::unprepared_backup(settings).await);
+        let outdated = pending_upgrade(settings).await.map(|why| Finding::refuse("storage_level", why));
+        findings.extend(outdated.map(|finding| finding.on_page("docs/runbook/upgrade.md")));
     }
     Ok(findings)
 }

@@ -21,7 +21,7 @@ import { ChangeList } from "./Words.tsx";
 export const readVersion = (version: number) =>
   callStaff("GET /v1/admin/config/versions/{version}", { path: { version }, timeoutMs: TIMEOUT_MS });
 
-const SOURCES = ["seed", "apply", "console", "import", "rollback", "reapply"] as const;
+const SOURCES = ["seed", "apply", "console", "import", "rollback", "reapply", "upgrade"] as const;
 
 function sourceText(source: string | undefined): string | undefined {
   const known = SOURCES.find((one) => one === source);

@@ -61,6 +61,7 @@ export default {
   "source.import": "Import",
   "source.rollback": "Zurückgesetzt",
   "source.reapply": "Erneut angewendet",
+  "source.upgrade": "Upgrade",
   "restore.rollback": "Auf Version {version} zurücksetzen",
   "restore.explain.rollback":
     "Die alte Konfiguration wird zu einer neuen Version. Noch vorhandene Einträge behalten ihre aktuellen Passwörter und Geheimnisse. Entzogener Zugang wird nicht wiederhergestellt.",

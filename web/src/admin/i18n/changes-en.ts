@@ -59,6 +59,7 @@ export default {
   "source.import": "Import",
   "source.rollback": "Rollback",
   "source.reapply": "Reapplied",
+  "source.upgrade": "Upgrade",
   "restore.rollback": "Roll back to version {version}",
   "restore.explain.rollback":
     "The old configuration becomes a new version. Entries that still exist keep their current passwords and secrets. Revoked access is not restored.",

@@ -1,9 +1,10 @@
-//! `holdfast store`: restores, copies, verification, keys and compaction.
+//! `holdfast store`: upgrades, restores, copies, verification, keys and compaction.
 
 mod backup;
 mod copy;
 mod encryption;
 mod restore;
+mod upgrade;
 mod verify;
 
 use std::path::PathBuf;
@@ -35,6 +36,8 @@ pub enum Command {
     Backup(backup::Backup),
     /// Prepare a restored backup, so that it undoes no erasure, opt-out or revocation. Stop all nodes first.
     Restore(restore::Restore),
+    /// Migrate the store of an earlier release. Stop all nodes first.
+    Upgrade(upgrade::UpgradeStore),
     /// Copy a stopped store with its files: to a cluster, or into an encrypted store.
     Copy(copy::CopyStore),
     /// List, add and remove the keys of an encrypted store.
@@ -140,6 +143,7 @@ pub fn run(command: Command) -> anyhow::Result<Exit> {
         Command::Compact(Compact { local }) => compact(&local.settings()?),
         Command::Backup(backup) => block_on(backup.run()),
         Command::Restore(restore) => block_on(restore.run()),
+        Command::Upgrade(upgrade) => block_on(upgrade.run()),
         Command::Copy(copy) => block_on(copy.run()),
         Command::Encryption(command) => block_on(command.run()),
         Command::Verify { repair, node } => block_on(verify::run(&node, repair)),
@@ -161,11 +165,7 @@ fn change(node: &Remote, action: &str, body: &Value) -> anyhow::Result<Exit> {
 fn print_status(status: &Value) -> Exit {
     let time = |field: &str| status[field].as_str().unwrap_or("none").to_owned();
     let held = "held until `holdfast store release`";
-    let level = status["level"].as_u64().map(|level| level.to_string());
-    println!(
-        "Storage level:            {}",
-        level.as_deref().unwrap_or("not reported by the node's release")
-    );
+    println!("Storage level:            {}", status["level"]);
     println!("Deliveries and retention: {}", if status["held"] == true { held } else { "running" });
     println!("Decision log:             {}", if status["decision_log"] == true { "on" } else { "off" });
     println!("Last restore:             {}", time("restored_at"));

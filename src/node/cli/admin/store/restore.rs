@@ -6,18 +6,23 @@ use holdfast_api::auth::token::random_secret;
 use holdfast_base::types::Time;
 use holdfast_core::shard::restore::Reconciler;
 use holdfast_core::shard::{generation, stored_level};
-use holdfast_outbound::decisions::{Backlog, Location, REPLICATION_LEVEL, forget_receipts};
+use holdfast_outbound::decisions::{Backlog, Location, forget_receipts};
 use holdfast_outbound::json::time;
 use holdfast_outbound::outbound::knowledge::drop_lost_articles;
+use holdfast_shard_api::config::upgrade::Upgrade;
 use holdfast_store::runtime::Real;
 use holdfast_store::store::rows::Rows;
-use holdfast_store::store::status::{self, BackupPause, LostPeriod, StatusCell, StoreStatus};
+use holdfast_store::store::status::{BackupPause, LostPeriod, StatusCell, StoreStatus};
 
-use super::{Local, backup, with_store};
-use crate::node::backend::restore::{NOT_REPLICATED, existing_location, is_replicated};
+use super::{Local, backup, upgrade, with_store};
+use crate::node::backend::restore::{existing_location, is_replicated};
 use crate::node::config::{Settings, StoreKind};
 use crate::node::encryption::OpenStore;
 use crate::node::exit::Exit;
+
+/// The storage levels from which a backup has a decision log, and from which every node has all its entries.
+const LOGGED_FROM: u32 = 4;
+const REPLICATED_FROM: u32 = 6;
 
 /// Options of `store restore`.
 #[derive(Debug, Args)]
@@ -56,6 +61,10 @@ impl Restore {
             let founded = self.prepare(&settings, &*rows, location).await?;
             if settings.store.kind == StoreKind::Cassandra {
                 generation::abandon(&*rows, founded).await?;
+                // On the embedded store, the node does it.
+                if let Some(found) = Upgrade::find(&*rows).await? {
+                    upgrade::commit(found, &settings, rows).await?;
+                }
             }
             anyhow::Ok(())
         };
@@ -104,7 +113,7 @@ impl Restore {
         location: Option<Location>,
     ) -> anyhow::Result<u32> {
         let cluster = generation::stored(rows).await?.context("the store is empty; load the backup first")?;
-        if stored_level(rows).await? < status::LEVEL {
+        if stored_level(rows).await? < LOGGED_FROM {
             bail!("the backup is below storage level 4; see docs/runbook/backup.md#without-a-decision-log");
         }
         let pause = self.reconcile(settings, rows, cluster.shards).await?;
@@ -116,10 +125,10 @@ impl Restore {
                 );
             }
             if is_replicated(settings) {
-                let has_level = stored_level(rows).await? >= REPLICATION_LEVEL;
+                let is_complete = stored_level(rows).await? >= REPLICATED_FROM;
                 ensure!(
-                    has_level || self.incomplete_log,
-                    "{NOT_REPLICATED}; merge them, and pass --incomplete-log"
+                    is_complete || self.incomplete_log,
+                    "below storage level 6, each node has only its own log entries; merge them, and pass --incomplete-log"
                 );
                 log.pull(rows, Time(0)).await?;
             }
@@ -163,10 +172,9 @@ impl Restore {
             from: self.backup_started.or(pause.map(|pause| pause.from)).unwrap_or(now),
             to: now,
         };
-        let base = (stored_level(rows).await? >= status::BACKUP_LEVEL).then_some(now);
         let begin = move |status: &mut StoreStatus| {
             status.begin_restore(random_secret(), lost, has_log);
-            status.timestamp_base = base;
+            status.timestamp_base = Some(now);
         };
         StatusCell::default().update(rows, now, begin).await?;
         Ok(cluster.fenced_below)

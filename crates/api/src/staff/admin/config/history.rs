@@ -33,7 +33,7 @@ struct ConfigVersion {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     author: Option<String>,
-    /// `seed`, `apply`, `console`, `import`, `rollback` or `reapply`.
+    /// `seed`, `apply`, `console`, `import`, `rollback`, `reapply` or `upgrade`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     source: Option<&'static str>,
@@ -149,16 +149,21 @@ impl Versions<'_> {
         file: &VersionInfo,
     ) -> Result<Option<(Vec<VersionInfo>, Overwrite)>, Problem> {
         let source = |info: &VersionInfo| info.row.as_ref().map(|row| row.provenance.source);
+        // A migration changes no text, so it stands for the version before it.
+        let is_upgrade = |info: &VersionInfo| source(info) == Some(VersionSource::Upgrade);
+        let migrated = if is_upgrade(file) { self.info(file.version - 1).await? } else { None };
+        let file = migrated.as_ref().unwrap_or(file);
         let mut console: Vec<VersionInfo> = Vec::new();
         let mut continues = source(file) == Some(VersionSource::Apply);
         while continues && console.len() < OVERWRITTEN_MAX {
             let page =
                 self.router.center_history(console.last().unwrap_or(file).version, PAGE_VERSIONS).await?;
-            let count =
-                page.iter().take_while(|info| source(info).is_some_and(VersionSource::is_console)).count();
+            let is_console = |info: &&VersionInfo| source(info).is_some_and(VersionSource::is_console);
+            let count = page.iter().take_while(|info| is_console(info) || is_upgrade(info)).count();
             continues = count > 0 && count == page.len();
             console.extend(page.into_iter().take(count));
         }
+        console.retain(|info| !is_upgrade(info));
         let Some(first) = console.last().map(|first| first.version) else { return Ok(None) };
         let overwrite = Overwrite {
             start: self.get(first - 1).await?,

@@ -73,7 +73,7 @@ pub struct Llm {
     #[key(Text(limits::SAID_MAX), required)]
     pub prompt: String,
     /// The API key, if the server needs one.
-    #[key(secret(KEY_BYTES, check_line).then(api_key), group = Basics)]
+    #[key(secret(KEY_BYTES, check_line).then(|key, _| Some(key.trimmed())), group = Basics)]
     pub key: Secret,
     /// The header that carries the key. By default `Authorization: Bearer`, or `api-key` if the URL has an
     /// `api-version` parameter.
@@ -180,10 +180,6 @@ impl Lex {
 
 fn has_url(table: &mut Table<'_>) -> bool {
     table.at("kind").value.as_str().is_none_or(|kind| fold(kind) != "knowledge")
-}
-
-fn api_key(key: Secret, _: &mut Input<'_>) -> Option<Secret> {
-    Some(key.trimmed())
 }
 
 pub(super) fn check_header(name: &str) -> Result<(), &'static str> {

@@ -69,7 +69,7 @@ pub(super) fn check_smtp_url(url: &str) -> Checked {
 }
 
 /// The `tls` parameter of an `smtp://` URL.
-pub(super) fn smtp_tls(url: &str) -> Option<&str> {
+fn smtp_tls(url: &str) -> Option<&str> {
     let (_, query) = url.strip_prefix("smtp://")?.split_once('?')?;
     query.split('&').find_map(|pair| pair.strip_prefix("tls="))
 }

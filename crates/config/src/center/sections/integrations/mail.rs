@@ -2,7 +2,7 @@
 
 use holdfast_base::limits;
 
-use super::credentials::{KEY_BYTES, check_line, check_smtp_url, check_url, secret_token, smtp_tls, token};
+use super::credentials::{KEY_BYTES, check_line, check_smtp_url, check_url, secret_token, token};
 use crate::center::reader::formats::{Integer, TITLE, Text, secret};
 use crate::center::reader::{Format, Section, Table};
 use crate::center::values::Secret;

@@ -117,7 +117,7 @@ pub struct Service {
     #[key(Flag, group = Privacy)]
     pub track_page: bool,
     /// Shows agents what a customer is typing before it is sent. The widget tells the customer so.
-    #[key(Flag, group = Privacy)]
+    #[key(Flag, group = Privacy, level = 7)]
     pub typing_preview: bool,
     /// How long an agent may retract their own message in web chat. `0s` disables it.
     #[key(Duration(0..=24 * HOUR), group = Messages)]
