@@ -130,6 +130,7 @@ export class Transcript {
     this.eventList.push(event);
     this.options.onEvent?.(event);
     if (isMessage(event) && event.by !== undefined) this.setTyping({ party: event.by, on: false });
+    if (event.type === "left" || event.type === "away") this.setTyping({ party: event.party, on: false });
     this.scheduleFlush();
   }
 

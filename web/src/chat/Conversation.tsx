@@ -3,13 +3,17 @@
  * once the chat has ended.
  */
 
+import { signal } from "@preact/signals";
 import { Attach, Composer, Held, Pending, Timeline, TypingIndicator, Uploads } from "../conversation/view.ts";
 import { BubbleIcon, Button, DownloadIcon } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
 import { save } from "./copy.ts";
 import { t } from "./i18n.ts";
 import { Comment, Stars } from "./Survey.tsx";
+import { Unsent } from "./Unsent.tsx";
 import { Waiting } from "./Waiting.tsx";
+
+const Earlier = signal<typeof import("./Earlier.tsx").default | null>(null);
 
 export function Conversation({ chat, title, hasPreview }: { chat: Chat; title: string; hasPreview: boolean }) {
   const model = chat.model.value;
@@ -17,6 +21,8 @@ export function Conversation({ chat, title, hasPreview }: { chat: Chat; title: s
   // A flow may still ask a question after the chat has ended.
   const isOver = hasEnded && !chat.asks.value;
   const survey = chat.survey.value;
+  const [previous, EarlierView] = [chat.previous.value, Earlier.value];
+  if (previous && !EarlierView) import("./Earlier.tsx").then((module) => (Earlier.value = module.default), console.error);
   const canWrite = !isOver || (chat.canReopen.value && survey !== "comment");
   const held = (!isOver && model?.held.value) || [];
   // A paste can be an accident, so only its files wait for Send.
@@ -32,6 +38,7 @@ export function Conversation({ chat, title, hasPreview }: { chat: Chat; title: s
           key={model.session}
           model={model}
           id="log"
+          before={previous && EarlierView && <EarlierView previous={previous} model={model} />}
           unread={chat.unread.first.value}
           customer={isOver ? "over" : (text, answer) => model.send(text, { answer })}
         >
@@ -39,7 +46,8 @@ export function Conversation({ chat, title, hasPreview }: { chat: Chat; title: s
           <TypingIndicator model={model} />
           <Pending model={model} id="pending" onEdit={(text) => (chat.text.value = join(chat.text.value, text))} />
           <Uploads model={model} />
-          {chat.ended.value === "token" && <p class="event">{t("refused.gone")}</p>}
+          <Unsent model={model} />
+          {chat.isGone.value && <p class="event">{t("refused.gone")}</p>}
         </Timeline>
       )}
       <Waiting chat={chat} />

@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { TargetedSubmitEvent } from "preact";
 import type { FieldShown as Asked, ServiceShown } from "../api/index.ts";
 import { draft } from "../conversation/view.ts";
+import { language } from "../i18n/index.ts";
 import { Button, Field } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
 import { t } from "./i18n.ts";
@@ -22,13 +23,26 @@ const TYPES: Record<Asked["kind"], "text" | "email" | "tel"> = {
 };
 const COMPLETE: Record<string, string> = { name: "name", email: "email", phone: "tel" };
 
+/** The labels of the console's ready-made questions, with their language. */
+const READY_MADE = new Map<string, [string, "form.address" | "form.phone"]>([
+  ["Email address", ["en", "form.address"]],
+  ["Phone number", ["en", "form.phone"]],
+  ["E-Mail-Adresse", ["de", "form.address"]],
+  ["Telefonnummer", ["de", "form.phone"]],
+]);
+
+function translated(label: string): string {
+  const [writtenIn = "", key] = READY_MADE.get(label) ?? [];
+  return key && !language.value.startsWith(writtenIn) ? t(key) : label;
+}
+
 /**
  * Returns the fields of the form. Adds a name field unless the service defines its own. The added name field
  * is required only if the service defines no fields at all. Also adds an email field when the customer is
  * leaving a message and the service replies by email.
  */
 export function fieldsOf(service: ServiceShown | null): Asked[] {
-  const own = service?.fields ?? [];
+  const own = (service?.fields ?? []).map((field) => ({ ...field, label: translated(field.label) }));
   const added = (field: Omit<Asked, "choices">) =>
     own.some(({ name }) => name === field.name) ? [] : [{ ...field, choices: [] }];
   const name = added({ name: "name", label: t("form.name"), kind: "text", required: own.length === 0 });

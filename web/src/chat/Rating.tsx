@@ -5,11 +5,12 @@ import type { TargetedSubmitEvent } from "preact";
 import { useEffect } from "preact/hooks";
 import { Problem, withRetry } from "../../client/src/index.ts";
 import type { ServiceShown } from "../api/index.ts";
+import { draft } from "../conversation/view.ts";
 import { displayTitle } from "../i18n/names.ts";
 import { Button, Field, StarIcon } from "../ui/index.tsx";
 import { asked } from "./asked.ts";
 import { t } from "./i18n.ts";
-import { client } from "./storage.ts";
+import { client, store } from "./storage.ts";
 
 const SCORES = [1, 2, 3, 4, 5];
 
@@ -21,6 +22,8 @@ interface Props {
 export function Rating({ link: { session, token }, service: { value: service } }: Props) {
   const result = useSignal<"" | "survey.done" | "survey.used" | "emails.failed">("");
   const score = useSignal(SCORES.find((it) => it === asked.score));
+  const typed = draft(store, `draft.invited.${session}/comment`);
+  if (result.value === "survey.done" || result.value === "survey.used") typed.value = "";
   const isSending = useSignal(false);
   const send = (rating: { score?: number; comment?: string }) =>
     withRetry(() => client.call("POST /v1/sessions/{session}/rating", { path: { session }, body: { token, ...rating } }));
@@ -54,7 +57,15 @@ export function Rating({ link: { session, token }, service: { value: service } }
               />
             ))}
           </div>
-          <Field label={t("survey.comment")} hint={t("form.optional")} name="comment" lines={3} maxLength={1000} />
+          <Field
+            label={t("survey.comment")}
+            hint={t("form.optional")}
+            name="comment"
+            lines={3}
+            maxLength={1000}
+            value={typed.value}
+            onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
+          />
           <Button type="submit" primary disabled={!score.value || isSending.value}>
             {t("write.send")}
           </Button>

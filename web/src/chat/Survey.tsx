@@ -38,6 +38,7 @@ export function Stars({ model }: { model: ConversationView }) {
 export function Comment({ chat, model }: { chat: Chat; model: ConversationView }) {
   const close = () => {
     chat.step.value = "";
+    chat.comment.value = "";
     focusTimeline();
   };
   const submit = (event: TargetedSubmitEvent<HTMLFormElement>) => {
@@ -48,7 +49,15 @@ export function Comment({ chat, model }: { chat: Chat; model: ConversationView }
   };
   return (
     <form class="comment" onSubmit={submit}>
-      <Field label={t("survey.comment")} hint={t("form.optional")} name="comment" lines={2} maxLength={1000} />
+      <Field
+        label={t("survey.comment")}
+        hint={t("form.optional")}
+        name="comment"
+        lines={2}
+        maxLength={1000}
+        value={chat.comment.value}
+        onInput={({ currentTarget }) => (chat.comment.value = currentTarget.value)}
+      />
       <div class="row">
         <Button type="submit" primary class="grow">
           {t("write.send")}

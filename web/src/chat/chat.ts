@@ -20,6 +20,7 @@ import { PageReporter } from "./site/currentPage.ts";
 import { discardFields, draftScope, lockedFor, lockIfPrivate, mayLoad, noteNewChat } from "./site/customer.ts";
 import { appDevice, isShown, known, renewIdentity, sitePage } from "./site/host.ts";
 import { client, newClient, store, storedVisit } from "./storage.ts";
+import { forgetPrevious, hasLateReply, previousOf, rememberPrevious } from "./thread.ts";
 import { isLooking, isRecent, isVisible, Unread } from "./unread.ts";
 import { viewOf } from "./view.ts";
 import { calms, Idle } from "./waiting.ts";
@@ -57,10 +58,20 @@ export class Chat {
   readonly push: Push;
   readonly question = draft(store, `question.${draftScope}`);
   readonly text = draft(store, `draft.${draftScope}`);
+  readonly comment = draft(store, `draft.${draftScope}/comment`);
   readonly partner = computed(() => (this.model.value ? partnerOf(this.model.value) : null));
   /** Whether the next message continues the ended conversation in a new one. */
-  readonly canReopen = computed(
-    () => this.ended.value === "over" && (this.keepsThread || !!(asked.resume && this.service.value?.continue)),
+  readonly canReopen = computed(() => {
+    const state = this.state.value;
+    const canContinue = !!this.service.value?.continue && !!state && (!!asked.resume || hasLateReply(state));
+    return this.ended.value === "over" && !this.isGone.value && (this.keepsThread || canContinue);
+  });
+  /** Its token has expired, or it was erased. */
+  readonly isGone = computed(
+    () => this.ended.value === "token" || (this.ended.value === "over" && !this.state.value?.events.length),
+  );
+  readonly previous = computed(
+    () => this.model.value && previousOf(this.name, this.model.value.session, this.model.value.events.value),
   );
   /** Whether the browser has a conversation that could get a reply. */
   readonly isKept = computed(() => this.ended.value !== "token" && (!!this.model.value || isUsable(storedVisit())));
@@ -154,6 +165,7 @@ export class Chat {
     this.leave();
     discardFields();
     this.text.value = "";
+    this.comment.value = "";
     this.question.value = kept.join("\n\n");
     this.elsewhere();
   }
@@ -237,6 +249,8 @@ export class Chat {
   }
 
   private open(conversation: Conversation): void {
+    const shown = this.conversation.peek();
+    if (shown && shown.session !== conversation.session) rememberPrevious(this.name, shown, conversation.session);
     conversation.onEvent((event) => this.happened(event, conversation));
     this.email = storedVisit(this.name)?.email ?? "";
     this.push.follow(conversation);
@@ -271,6 +285,7 @@ export class Chat {
 
   private leave(): void {
     this.conversation.value?.forget();
+    forgetPrevious(this.name);
     this.client?.stop();
     this.client = undefined;
     this.name = asked.service;

@@ -142,7 +142,7 @@ export function ContactPanel({
         onSelect={canEdit ? (member) => void run(() => contact.split(member.contact_id)) : null}
       />
       <History contact={contact} session={conversation?.session} selected={selected} onOpen={onOpen} />
-      <Notes contact={contact} readOnly={readOnly} />
+      <Notes contact={contact} session={conversation?.session} readOnly={readOnly} />
       <Dialogs contact={contact} conversation={conversation} open={dialog.value} onChange={(next) => (dialog.value = next)} />
     </>
   );

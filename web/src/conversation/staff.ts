@@ -8,6 +8,8 @@ import { agentName } from "../staff/choices.ts";
 import { type DescribeEvent, describeForCustomer, nameOf, type StaffEvent } from "./timeline/describe.ts";
 
 export const describeForStaff: DescribeEvent = (event, model) => {
+  if (event.type === "joined" && event.party.audience !== "all")
+    return tStaff("event.joinedHidden", { name: nameOf(event.party) });
   switch (event.type) {
     case "queued":
       return tStaff("event.queued", { queue: event.queue });

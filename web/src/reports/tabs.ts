@@ -63,16 +63,38 @@ const tabs = {
   },
   queues: {
     filters: COMMON,
-    groups: ["queue", "service"],
-    activity: ["offered", "answered", "abandoned", "turned_away", "handled", "inbox_replies", "inbox_late"],
-    tiles: ["offered", "answered", "service_level", "asa", "longest_wait", "abandon_rate"],
+    groups: ["queue", "service", "unit"],
+    activity: [
+      "received",
+      "backlog",
+      "offered",
+      "answered",
+      "abandoned",
+      "turned_away",
+      "handled",
+      "inbox_replies",
+      "inbox_late",
+    ],
+    tiles: [...MAIN, "offered", "answered", "service_level", "asa", "longest_wait", "abandon_rate"],
     volume: { title: "chart.volume", bars: ["answered", "timed_out", "abandoned"], more: ["offered"] },
-    trends: ["service_level", "offered", "asa", "longest_wait", "abandon_rate", "time_to_abandon", "first_response_time"],
-    heatMap: ["offered", "service_level", "asa", "abandoned"],
+    trends: [
+      "service_level",
+      "offered",
+      "asa",
+      "longest_wait",
+      "abandon_rate",
+      "time_to_abandon",
+      "first_response_time",
+      "received",
+    ],
+    heatMap: ["received", "offered", "service_level", "asa", "abandoned"],
     tables: [
       {
         title: "table.queues",
         columns: [
+          "received",
+          "resolved",
+          "backlog",
           "offered",
           "answered",
           "abandoned",
@@ -199,14 +221,16 @@ const tabs = {
   tags: {
     filters: [...COMMON, "tag", "missed_deadline"],
     groups: ["tag", "missed_deadline"],
-    activity: ["closed"],
-    tiles: ["closed", "average_wait", "response_time", "aht", "resolution_time", "csat"],
+    activity: ["started", "closed"],
+    tiles: ["received", "closed", "response_time", "aht", "resolution_time", "csat"],
     trends: [],
     tables: [
       {
         title: "table.tags",
         columns: [
+          "received",
           "closed",
+          "first_reply_time",
           "average_wait",
           "first_response_time",
           "response_time",

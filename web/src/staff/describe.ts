@@ -1,6 +1,7 @@
 /** Event texts for staff, with the display names of agents, queues and dispositions. */
 
 import type { Event } from "../api/index.ts";
+import { importedData } from "../channels/timeline/imported.ts";
 import type { ConversationView, DescribeEvent } from "../conversation/index.ts";
 import { describeForStaff } from "../conversation/staff.ts";
 import { isolate } from "../i18n/index.ts";
@@ -37,6 +38,8 @@ function withNames(event: Event, model: ConversationView): Event {
 const HIDDEN = ["offered", "assigned"];
 
 export const describeWithNames: DescribeEvent = (event, model) => {
+  if (["joined", "left", "closed"].includes(event.type) && importedData(model.events.peek()))
+    return event.type === "closed" ? tStaff("event.importedEnd") : null;
   const text = describeCenter(event, model);
   if (text !== undefined) return text;
   if (event.type === "data" && event.set?.[DEFERRED]) return describeDeferral(event.set);

@@ -10,7 +10,7 @@ import { LIMITS, limit, setLimit } from "../staff/waitLimit.ts";
 import { Button, CloseIcon, GaugeIcon, TrayIcon } from "../ui/index.tsx";
 import { Dialogs } from "./Asks.tsx";
 import { Agents } from "./board/Agents.tsx";
-import { useBacklog } from "./board/backlog.ts";
+import { useBacklog, useInboxWork } from "./board/backlog.ts";
 import { Channels } from "./board/Channels.tsx";
 import { Overdue } from "./board/Overdue.tsx";
 
@@ -74,6 +74,9 @@ function Page({ who }: { who: Me }) {
 export function Whole({ supervisor, board, backlog }: { supervisor: SupervisorState; board: Board; backlog: Backlog | null }) {
   const trend = supervisor.trends.trend.value;
   const seen = inUnit(board, asked.value["unit"] ?? "");
+  const ofQueue = useInboxWork("queue", !!backlog, board.today?.from.slice(0, 10));
+  const ofAgent = useInboxWork("agent", !!backlog, board.today?.from.slice(0, 10));
+  const agents = <Agents agents={seen.agents} workOf={ofAgent} supervisor={supervisor} />;
   const isWatching = supervisor.chats.value.length > 0 || supervisor.followed.value.length > 0;
   return (
     <>
@@ -86,12 +89,12 @@ export function Whole({ supervisor, board, backlog }: { supervisor: SupervisorSt
       <Tiles board={seen} backlog={backlog} trend={trend} />
       <div class="split">
         <div class="stack">
-          <Queues queues={seen.queues} trend={trend} />
+          <Queues queues={seen.queues} workOf={backlog && ofQueue} trend={trend} />
           {backlog && <Channels board={board} backlog={backlog} />}
 
-          {isWatching && <Agents agents={seen.agents} supervisor={supervisor} />}
+          {isWatching && agents}
         </div>
-        {isWatching ? <ChatGrid supervisor={supervisor} /> : <Agents agents={seen.agents} supervisor={supervisor} />}
+        {isWatching ? <ChatGrid supervisor={supervisor} /> : agents}
       </div>
     </>
   );

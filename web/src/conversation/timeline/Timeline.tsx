@@ -50,6 +50,8 @@ interface TimelineProps {
   pinned?: number;
   /** The id of the log element. */
   id?: string;
+  /** Rendered above the first event. */
+  before?: ComponentChildren;
   /** Rendered below the events, such as `Pending` and `TypingIndicator`. */
   children?: ComponentChildren;
 }
@@ -68,6 +70,7 @@ export function Timeline({
   unread,
   pinned = 0,
   id,
+  before,
   children,
 }: TimelineProps) {
   const scroller = useRef<HTMLDivElement>(null);
@@ -142,6 +145,7 @@ export function Timeline({
             {t("talk.earlier")}
           </button>
         )}
+        {!hasMore && before}
         <div class="log" id={id} role="log" aria-label={t("talk.messages")} aria-relevant="additions">
           {list.map((row) => (
             <Row

@@ -2,7 +2,7 @@
 
 import { t } from "../../actions/i18n.ts";
 import type { ActionChoice, ProblemDetails } from "../../api/index.ts";
-import { quoteNames } from "../../i18n/names.ts";
+import { displayTitle, quoteNames } from "../../i18n/names.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { choices } from "../../staff/choices.ts";
 import { callStaff } from "../../staff/index.ts";
@@ -13,7 +13,8 @@ const CODES = ["action_open", "action_unresolved", "no_proposal", "no_action"] a
 export function explain(problem: ProblemDetails): string {
   const code = CODES.find((one) => one === problem.code);
   if (code) return t(`error.${code}`);
-  return (problem.code === "invalid_arguments" && quoteNames(problem.detail ?? "")) || staffErrorText(problem);
+  const detail = problem.detail?.replace(/arguments\/([^:]+):/g, (_, name) => displayTitle(name));
+  return (problem.code === "invalid_arguments" && quoteNames(detail ?? "")) || staffErrorText(problem);
 }
 
 /** The actions that the agent may run in a conversation. */

@@ -1,6 +1,7 @@
 /** What staff can still do in a closed conversation without writing to the customer. */
 
 import { useRef } from "preact/hooks";
+import { importedData } from "../../channels/timeline/imported.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { callStaff, retryStaff } from "../../staff/index.ts";
 import { ErrorLine, FormDialog } from "../../staff/parts/FormDialog.tsx";
@@ -31,7 +32,7 @@ export function AfterClose({ desk, one }: { desk: Desk; one: Conversation }) {
       <Button bare small icon={EditIcon} onClick={() => (one.dialog.value = "note")}>
         {t("note.add")}
       </Button>
-      {!desk.only && !one.facts.value.mergedInto && (
+      {!desk.only && !one.facts.value.mergedInto && !importedData(one.model.events.value) && (
         <Button bare small disabled={busy.value} onClick={() => void run(reopen)}>
           {t("reopen.silently")}
         </Button>

@@ -191,6 +191,7 @@ const de: DeskTexts = {
   "why.expanded": "Das Routing wurde auf Stufe {tier} erweitert.",
   "offer.consult": "{name} bittet um Rücksprache",
   "offer.conference": "{name} lädt Sie zu einer Konferenz ein",
+  "offer.transferred": "Übergeben von {name}",
   "offer.colleague": "Jemand aus dem Team",
   "pull.takeWhom": "{name} übernehmen",
 

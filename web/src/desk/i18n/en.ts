@@ -188,6 +188,7 @@ const en = {
   "why.expanded": "Routing was expanded to tier {tier}.",
   "offer.consult": "{name} asks for a consult",
   "offer.conference": "{name} invites you to a conference",
+  "offer.transferred": "Transferred by {name}",
   "offer.colleague": "A colleague",
   "pull.takeWhom": "Take {name}",
 

@@ -14,7 +14,7 @@ import { transferTargets } from "../collaboration/invitees.ts";
 import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import { view } from "../state/view.ts";
-import { type Action, addTag, assign, type Bulk, close, markSpam, onCurrent, reopen, take, undo } from "./actions.ts";
+import { type Action, addTag, assign, type Bulk, close, markSpam, onCurrent, take } from "./actions.ts";
 import { isFiltered } from "./entries.ts";
 import { tInbox as t } from "./i18n.ts";
 
@@ -28,6 +28,7 @@ interface ActionProps {
 type DialogProps = ActionProps & { onClose: () => void };
 
 const KEEP_HOURS = [1, 4, 24];
+const SUCCESSES_SHOWN = 100;
 const HOUR_MS = 3_600_000;
 
 type BulkDialog = typeof CloseDialog;
@@ -36,15 +37,24 @@ type BulkDialog = typeof CloseDialog;
 export function BulkBar({ desk }: { desk: Desk }) {
   const { bulk } = desk;
   const { value: listed } = desk.lists.listed;
-  const entries = listed.filter(({ session }) => bulk.selected.value.includes(session));
+  const selected = new Set(bulk.selected.value);
+  const entries = listed.filter(({ session }) => selected.has(session));
   // A row that has left the list cannot be deselected.
   useLayoutEffect(() => {
     if (entries.length < bulk.selected.peek().length) bulk.selected.value = entries.map(({ session }) => session);
   }, [listed]);
-  // The agent's live chats are above every view and ignore its filters, so "Select all" has them only in an unfiltered Mine.
-  const rest = listed
-    .map(({ session }) => session)
-    .filter((session) => (view.value === "mine" && !isFiltered(asked.value)) || !desk.isActive(session));
+  const isReading = useSignal(false);
+  const selectAll = async () => {
+    isReading.value = true;
+    await desk.lists.readRest();
+    // The view publishes its rows when it renders them.
+    await new Promise((rendered) => setTimeout(rendered));
+    // The agent's live chats are above every view and ignore its filters, so they belong only to an unfiltered Mine.
+    const hasLive = view.value === "mine" && !isFiltered(asked.value);
+    const sessions = desk.lists.listed.value.map(({ session }) => session).filter((one) => hasLive || !desk.isActive(one));
+    if (bulk.selected.value.length > 0) bulk.select(sessions, true);
+    isReading.value = false;
+  };
   // A dialog keeps the rows that it was opened for, whatever happens to the list behind it.
   const [open, setOpen] = useState<{ Dialog: BulkDialog; entries: InboxEntry[] } | null>(null);
   const run = async (action: Action) => {
@@ -58,12 +68,17 @@ export function BulkBar({ desk }: { desk: Desk }) {
         <div class="list-tools">
           <div class="row">
             <b class="grow">{t("selected", { count: entries.length })}</b>
-            <Button bare small onClick={() => bulk.select(rest, true)}>
+            <Button bare small onClick={selectAll}>
               {t("select.all")}
             </Button>
             <Button bare small icon={CloseIcon} iconLabel={t("select.none")} onClick={() => bulk.clear()} />
           </div>
-          <BulkActions entries={entries} isBusy={bulk.isRunning} onRun={run} onOpen={(Dialog) => setOpen({ Dialog, entries })} />
+          <BulkActions
+            entries={entries}
+            isBusy={bulk.isRunning || isReading.value}
+            onRun={run}
+            onOpen={(Dialog) => setOpen({ Dialog, entries })}
+          />
         </div>
       )}
       {open && <open.Dialog entries={open.entries} onRun={run} onClose={() => setOpen(null)} />}
@@ -196,11 +211,6 @@ function Results({ bulk, onChange }: { bulk: Bulk; onChange: () => void }) {
   const box = useRef<HTMLElement>(null);
   const [total, results] = [bulk.total.value, bulk.results.value];
   const [done, failed] = [results.filter(({ isDone }) => isDone), results.filter(({ isDone }) => !isDone)];
-  const remedy = results.find((result) => result.remedy)?.remedy;
-  const takeBack = () => {
-    const entries = results.filter((result) => result.remedy === remedy).map(({ entry }) => entry);
-    void bulk.run(entries, remedy === "undo" ? undo : reopen).then(onChange);
-  };
   useLayoutEffect(() => {
     if (document.activeElement?.matches("body, .list-tools button")) box.current?.focus();
   }, [results]);
@@ -213,9 +223,9 @@ function Results({ bulk, onChange }: { bulk: Bulk; onChange: () => void }) {
             ? t("results.running", { number: results.length + 1, total })
             : t("results.done", { done: done.length, total })}
         </b>
-        {remedy && (
-          <Button small disabled={bulk.isRunning} onClick={takeBack}>
-            {t(remedy)}
+        {results.some(({ isUndoable }) => isUndoable) && (
+          <Button small onClick={() => bulk.undo().then(onChange)}>
+            {t("undo")}
           </Button>
         )}
         <Button
@@ -228,7 +238,7 @@ function Results({ bulk, onChange }: { bulk: Bulk; onChange: () => void }) {
         />
       </div>
       <ul>
-        {[...failed, ...done].map(({ entry: { session, nick }, isDone, text }) => (
+        {[...failed, ...done.slice(0, SUCCESSES_SHOWN)].map(({ entry: { session, nick }, isDone, text }) => (
           <li key={session} class={isDone ? "" : "failed"}>
             {isDone ? <CheckIcon /> : <WarningIcon />}
             <span>

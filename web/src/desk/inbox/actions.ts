@@ -5,7 +5,7 @@ import type { InboxEntry, ProblemDetails } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { agentName, tagTitle } from "../../staff/choices.ts";
-import { callStaff, retryStaff } from "../../staff/index.ts";
+import { callStaff, me, retryStaff } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, uid } from "../../transport/index.ts";
 import type { Invitee } from "../collaboration/invitees.ts";
@@ -94,13 +94,18 @@ export const markSpam: Action = async (entry) => {
   return (await conclude(entry, { spam: true })) ? { text: t("done.spam") } : t("done.spam");
 };
 
-export const undo: Action = async (entry) => {
-  await retryStaff("POST /v1/sessions/{session}/pull", request(entry, {}));
-  return t("done.undone");
-};
-
-export const reopen: Action = async ({ session }) => {
-  await retryStaff("POST /v1/records/{session}/reopen", { path: { session }, header: { "Idempotency-Key": uid() }, body: {} });
+/** After the close, the thread's next conversation takes its place, with the same assignee or queue. */
+const undo: Action = async (entry) => {
+  try {
+    await retryStaff("POST /v1/sessions/{session}/pull", request(entry, {}));
+  } catch (problem) {
+    if (!(problem instanceof Problem && problem.code === "already_closed")) throw problem;
+    const options = { path: { session: entry.session }, header: { "Idempotency-Key": uid() }, body: {} };
+    const { session } = await retryStaff("POST /v1/records/{session}/reopen", options);
+    const target = entry.agent ? { agent: entry.agent } : entry.queue && { queue: entry.queue };
+    if (target && entry.agent !== me.peek()?.agent)
+      await retryStaff("POST /v1/sessions/{session}/transfer", request({ ...entry, session }, target));
+  }
   return t("done.undone");
 };
 
@@ -130,8 +135,7 @@ interface Result {
   entry: InboxEntry;
   isDone: boolean;
   text: string;
-  /** What can take the action back: `undo` a completion, or `reopen` if the undo was too late. */
-  remedy?: "undo" | "reopen" | undefined;
+  isUndoable?: boolean;
 }
 
 /** The selection, and the results of the last action on it. */
@@ -140,6 +144,8 @@ export class Bulk {
   readonly results = signal<readonly Result[]>([]);
   /** The number of conversations of the last action. */
   readonly total = signal(0);
+
+  private running = Promise.resolve();
 
   get isRunning(): boolean {
     return this.results.value.length < this.total.value;
@@ -151,22 +157,36 @@ export class Bulk {
   }
 
   select(sessions: string[], isOn: boolean): void {
-    const others = this.selected.value.filter((session) => !sessions.includes(session));
+    const changed = new Set(sessions);
+    const others = this.selected.value.filter((session) => !changed.has(session));
     this.selected.value = isOn ? [...others, ...sessions] : others;
   }
 
   /** In list order, so that limited capacity goes to the longest waits. Those that fail stay selected. */
-  async run(entries: readonly InboxEntry[], action: Action): Promise<void> {
+  run(entries: readonly InboxEntry[], action: Action): Promise<void> {
+    this.running = this.runEach(entries, action);
+    return this.running;
+  }
+
+  /** Stops the action, and takes it back. The latest come first, because they have not closed yet. */
+  async undo(): Promise<void> {
+    this.total.value = Math.min(this.total.value, this.results.value.length + 1);
+    await this.running;
+    const entries = this.results.value.filter(({ isUndoable }) => isUndoable).map(({ entry }) => entry);
+    if (entries.length > 0) await this.run(entries.reverse(), undo);
+  }
+
+  private async runEach(entries: readonly InboxEntry[], action: Action): Promise<void> {
     this.results.value = [];
     this.total.value = entries.length;
     for (const entry of entries) {
+      if (!this.isRunning) return;
       const result = await action(entry).then(
         (done): Result =>
-          typeof done === "string" ? { entry, isDone: true, text: done } : { entry, isDone: true, ...done, remedy: "undo" },
+          typeof done === "string" ? { entry, isDone: true, text: done } : { entry, isDone: true, ...done, isUndoable: true },
         (problem): Result => ({
           entry,
           isDone: false,
-          remedy: problem instanceof Problem && problem.code === "already_closed" ? "reopen" : undefined,
           text: problem instanceof Outdated ? problem.message : problemText(problem, explain),
         }),
       );

@@ -24,5 +24,6 @@ export async function readContacts(
   }
   // A sorted part would look like the whole list, with people missing.
   if (!from && !page.cursor) contacts.sort(compare);
-  return { contacts, cursor: page.cursor };
+  // Erasing a contact's only conversation also removes all that it knew.
+  return { contacts: contacts.filter(({ names, identifiers }) => names.length + identifiers.length > 0), cursor: page.cursor };
 }

@@ -6,9 +6,13 @@ import { callStaff } from "../../staff/index.ts";
 import { Resource } from "../../staff/requests.ts";
 import { LIST_POLL_MS } from "../state/polling.ts";
 
-const PAGE_ENTRIES = 50;
-/** The most pages that are read to fill one, if they hold other units' entries or few matches. */
-const PAGES_READ_MAX = 20;
+export const PAGE_ENTRIES = 50;
+/** The server does not list by wait, so the page sorts and filters this many of its pages at once. */
+const PAGES = 20;
+/** The same for "Select all". */
+const PAGES_SELECTED = 100;
+/** Each further page delays the next poll, which bounds what a long list costs. */
+const DELAY_PER_PAGE_MS = LIST_POLL_MS / 4;
 
 export interface Query {
   view: string;
@@ -17,42 +21,41 @@ export interface Query {
 }
 
 interface Scan {
-  /** Further pages are read until the entries that it accepts fill one. */
-  filter?: ((entry: InboxEntry) => boolean) | undefined;
-  /** Each further page delays the next poll, so that a filtered list costs no more than another. */
+  pages: number;
+  /** The earliest time for the next poll. */
   notBefore: number;
 }
 
-async function read(query: Query, pages: number, scan: Scan) {
+async function read(query: Query, scan: Scan) {
   const all = { entries: [] as InboxEntry[], cursor: "", partial: false };
-  for (let filled = 0, requests = 0; filled < pages && requests < pages * PAGES_READ_MAX; requests += 1) {
+  for (let count = 0; count < scan.pages; count += 1) {
     const page = await callStaff("GET /v1/inbox", { query: { ...query, cursor: all.cursor, limit: PAGE_ENTRIES } });
     all.entries.push(...page.entries);
     all.partial ||= page.partial;
     all.cursor = page.cursor ?? "";
     if (!all.cursor) break;
-    if (scan.filter) scan.notBefore += LIST_POLL_MS;
-    filled += scan.filter ? page.entries.filter(scan.filter).length / PAGE_ENTRIES : Math.sign(page.entries.length);
+    scan.notBefore = Math.max(scan.notBefore, Date.now()) + DELAY_PER_PAGE_MS;
   }
   return all;
 }
 
 export class Listing extends Resource<Awaited<ReturnType<typeof read>>[]> {
   readonly entries = computed(() => this.data.value?.flatMap(({ entries }) => entries) ?? []);
-  readonly showMore: () => void;
+  readonly hasMore = computed(() => !!this.data.value?.some(({ cursor }) => cursor));
   readonly scan: Scan;
 
-  constructor(queries: readonly Query[], firstPages = 1) {
-    let pages = firstPages;
-    const scan: Scan = { notBefore: 0 };
+  constructor(queries: readonly Query[]) {
+    const scan: Scan = { pages: PAGES, notBefore: 0 };
     super(() => {
-      scan.notBefore = Date.now();
-      return Promise.all(queries.map((query) => read(query, pages, scan)));
+      scan.notBefore = 0;
+      return Promise.all(queries.map((query) => read(query, scan)));
     });
     this.scan = scan;
-    this.showMore = () => {
-      pages += 1;
-      void this.load();
-    };
+  }
+
+  async readMore(isForSelection = false): Promise<void> {
+    if (!this.hasMore.peek()) return;
+    this.scan.pages = Math.max(this.scan.pages + PAGES, isForSelection ? PAGES_SELECTED : 0);
+    await this.load();
   }
 }

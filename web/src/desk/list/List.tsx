@@ -7,15 +7,16 @@ import { useComputed, useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { InboxEntry } from "../../api/index.ts";
 import { type Asked, asked } from "../../staff/address.ts";
+import { hasInbox } from "../../staff/choices.ts";
 import { servesCustomers } from "../../staff/Frame.tsx";
 import { isSupervisor } from "../../staff/index.ts";
 import { deferred } from "../../staff/parts/deferred.tsx";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { problemText } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
-import { filtersOf, fromBoard, grouped, isFiltered, matches } from "../inbox/entries.ts";
+import { fromBoard, grouped, isFiltered, matches } from "../inbox/entries.ts";
 import { tInbox as t } from "../inbox/i18n.ts";
-import { Listing, type Query } from "../inbox/listing.ts";
+import { Listing, PAGE_ENTRIES, type Query } from "../inbox/listing.ts";
 import type { Desk } from "../state/desk.ts";
 import { isInUse, LIST_POLL_MS, pollWhileActive } from "../state/polling.ts";
 import type { View } from "../state/view.ts";
@@ -28,20 +29,16 @@ const Review = deferred(async () => (await import("../../channels/review/Review.
 
 type ListView = Exclude<View, "all" | "contacts">;
 
-/**
- * For a supervisor, the Open view also lists the live chats from `desk.board`. This is the page size for
- * those chats. Each click on the "more" button shows another page.
- */
-const BOARD_ROWS = 50;
+/** Any of the agent's own conversations may be the unread one, so more of them are shown at first. */
+const OWN_ROWS = 200;
 
 function queriesOf(view: ListView, { agent = "", queue = "" }: Asked): Query[] {
+  // Who filters by an agent wants all of their work, for example to reassign it.
+  const snoozed = agent && hasInbox() ? [{ view: "parked", agent }] : [];
   return {
     mine: [{ view, agent }],
-    team: [
-      { view: "waiting", queue },
-      { view: "unattended", queue },
-    ],
-    open: [{ view, agent, queue }],
+    team: [{ view: "waiting", queue }, { view: "unattended", queue }, ...snoozed],
+    open: [{ view, agent, queue }, ...snoozed],
     snoozed: [{ view: "parked", agent }],
     follow_up: [{ view }],
   }[view];
@@ -59,12 +56,11 @@ function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
   // Skip the reload while rows are selected, so that no row moves during a selection.
   const reload = () =>
     isOwn || desk.bulk.selected.peek().length > 0 || Date.now() < listing.scan.notBefore || void listing.load();
-  const filters = isOwn ? {} : filtersOf(asked.value);
   useEffect(() => {
-    listing.scan.filter = isFiltered(filters) ? (entry) => matches(entry, filters) : undefined;
+    desk.lists.readRest = () => listing.readMore(true);
     void listing.load();
     return isOwn ? undefined : () => listing.cancel();
-  }, [listing, isOwn || desk.lists.revision.value, JSON.stringify(filters)]);
+  }, [listing, isOwn || desk.lists.revision.value]);
   useEffect(() => {
     // Reload when the view's conversation count changes. The count of a busy view changes constantly, so skip
     // most reloads while the user is idle. The exceptions are the Follow-up view, a count of zero and an
@@ -95,9 +91,10 @@ function useAssigned(desk: Desk): InboxEntry[] {
 function useKeptSelection(desk: Desk, loaded: InboxEntry[]): InboxEntry[] {
   const shown = useRef(loaded);
   const rows = [...loaded];
+  const missing = new Set(desk.bulk.selected.value);
+  for (const { session } of loaded) missing.delete(session);
   shown.current.forEach((entry, at) => {
-    const isKept = desk.bulk.selected.value.includes(entry.session) && !desk.isActive(entry.session);
-    if (isKept && !rows.some(({ session }) => session === entry.session)) rows.splice(at, 0, entry);
+    if (missing.delete(entry.session) && !desk.isActive(entry.session)) rows.splice(at, 0, entry);
   });
   shown.current = rows;
   return rows;
@@ -108,13 +105,13 @@ export function List({ desk, view, calm: { order, handlers } }: { desk: Desk; vi
   const isOwn = view === "mine" && (wanted["agent"] ?? desk.agent) === desk.agent;
   const listing = useListing(desk, view, isOwn);
   const assigned = useAssigned(desk);
-  const boardRows = useSignal(BOARD_ROWS);
+  const limit = useSignal(isOwn ? OWN_ROWS : PAGE_ENTRIES);
   const isWanted = (entry: InboxEntry) => matches(entry, wanted);
   const board = view === "open" && isSupervisor.value ? desk.board.value : null;
   const onBoard = board ? fromBoard(board).filter(isWanted) : [];
   // The board has no tags, so its chats cannot be checked for one.
   const untagged = board && wanted["tag"] ? fromBoard(board).length : 0;
-  const loaded = [...onBoard.slice(0, boardRows.value), ...(isOwn ? assigned : listing.entries.value)];
+  const loaded = [...onBoard, ...(isOwn ? assigned : listing.entries.value)];
   const live = LIVE_PARTS.flatMap((part) => order[part]);
   const isListed = (entry: InboxEntry) => isWanted(entry) && !live.includes(entry.session);
   const groups = grouped(useKeptSelection(desk, loaded).filter(isListed), isOwn);
@@ -129,16 +126,18 @@ export function List({ desk, view, calm: { order, handlers } }: { desk: Desk; vi
   // Live chats are shown above the list. They still count as part of the agent's own view and of a
   // supervisor's Open view, so those views must not be labeled as empty.
   const hasLive = (isOwn || !!board) && chatsOf(desk, live).some((one) => isWanted(toEntry(one)));
-  const hasMore = onBoard.length > boardRows.value || listing.data.value?.some(({ cursor }) => cursor);
+  const isCut = groups.some(([, rows]) => rows.length > limit.value);
+  const hasMore = isCut || listing.hasMore.value;
   const showMore = () => {
-    boardRows.value += BOARD_ROWS;
-    listing.showMore();
+    limit.value += PAGE_ENTRIES;
+    if (!isCut) void listing.readMore();
   };
+  const isShown = ({ session }: InboxEntry, at: number) => at < limit.value || session === desk.chosen.value;
   return (
     <div class="scroll" {...handlers}>
       {groups.map(([group, rows]) => (
         <Section key={group} class="entries" title={t(`group.${group}`)}>
-          {rows.map((entry) => (
+          {rows.filter(isShown).map((entry) => (
             <EntryRow key={entry.session} desk={desk} entry={entry} />
           ))}
         </Section>
@@ -166,7 +165,7 @@ function Remarks({ listing, view, isEmpty, omitted }: { listing: Listing; view: 
   if (problem) return <ErrorLine text={servesCustomers() ? problemText(problem) : ""} />;
   const texts = [
     isEmpty && t(!pages ? "loading" : isFiltered(asked.value) ? "empty.filtered" : `empty.${view}`),
-    isFiltered(asked.value) && pages?.some(({ cursor }) => cursor) && t("checked", { count: listing.entries.value.length }),
+    listing.hasMore.value && t("checked", { count: listing.entries.value.length }),
     pages?.some(({ partial }) => partial) && t("partial"),
     omitted > 0 && t("omitted", { count: omitted }),
   ];

@@ -61,7 +61,7 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
     );
   }
   return (
-    <li class={`offer rings ${mode || reasons ? "explained" : ""}`} data-reservation={offer.reservation}>
+    <li class={`offer rings ${mode || reasons || offer.from ? "explained" : ""}`} data-reservation={offer.reservation}>
       <div class="row">
         <div class="grow">
           <b dir="auto">{name}</b>
@@ -73,6 +73,7 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
         {seconds}
       </div>
       {mode && <b>{offerTitle(offer, "title.offer")}</b>}
+      {!mode && offer.from && <b>{tDesk("offer.transferred", { name: isolate(agentName(offer.from)) })}</b>}
       {first && (
         <p class="first" dir="auto" title={first}>
           {first}

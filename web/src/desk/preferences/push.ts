@@ -9,7 +9,9 @@ export const hasPush = (): boolean =>
 
 /** It must first be called during a click, because it asks for permission. */
 export async function startPush(applicationServerKey: string): Promise<void> {
-  if ((await Notification.requestPermission()) !== "granted") throw new Error("notifications are not allowed");
+  // Without a recent tap, Safari denies a request even if it has the permission.
+  const permission = Notification.permission === "granted" ? "granted" : await Notification.requestPermission();
+  if (permission !== "granted") throw new Error("notifications are not allowed");
   await navigator.serviceWorker.register("worker.js");
   const { pushManager } = await navigator.serviceWorker.ready;
   const subscribe = () => pushManager.subscribe({ userVisibleOnly: true, applicationServerKey });

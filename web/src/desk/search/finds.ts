@@ -8,6 +8,8 @@ import { Problem, withRetry } from "../../transport/index.ts";
 import { append, PAGE, type Result, readPage } from "./results.ts";
 import { query, type View, viewOf } from "./search.ts";
 
+const SELECTED_MAX = 5000;
+
 export class Finds {
   readonly results = signal<readonly Result[]>([]);
   readonly state = signal<"asks" | "more" | "all" | "refused">("asks");
@@ -58,6 +60,11 @@ export class Finds {
   /** The next page. */
   async more(): Promise<void> {
     if (this.state.peek() === "more") await this.load();
+  }
+
+  /** The further pages, up to the most that can be selected. */
+  async readRest(): Promise<void> {
+    while (this.state.peek() === "more" && this.results.peek().length < SELECTED_MAX) await this.load();
   }
 
   private async load(): Promise<void> {

@@ -1,6 +1,6 @@
 /** The conversation's header: the customer, the subject and the actions. */
 
-import { useMemo } from "preact/hooks";
+import { useEffect, useMemo, useRef } from "preact/hooks";
 import { SUBJECT } from "../../channels/email.ts";
 import { startableChannels, tChannel } from "../../channels/index.ts";
 import { channelName } from "../../channels/session.ts";
@@ -15,6 +15,7 @@ import { Park } from "../parking/Park.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { isServing } from "../state/facts.ts";
+import { isNarrow } from "../state/view.ts";
 import { Assign } from "./Assign.tsx";
 import { Complete } from "./Finish.tsx";
 import { More } from "./More.tsx";
@@ -45,11 +46,16 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
     channel: channelName(events),
     forward: { model: one.model, subject: data[SUBJECT] ?? "" },
   };
+  // On a phone the list is hidden, and with it the button that had the focus.
+  const name = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    if (isNarrow() && !desk.only && !(document.activeElement as HTMLElement | null)?.offsetParent) name.current?.focus();
+  }, [one]);
   return (
     <header>
       <Back desk={desk} />
       <div class="grow">
-        <h2 class="cut" dir="auto">
+        <h2 class="cut" dir="auto" tabIndex={-1} ref={name}>
           {one.name}
         </h2>
         {!hasSubject && (

@@ -10,11 +10,9 @@ import { pollWhileActive } from "./polling.ts";
 /** A list may lag behind its conversations, so it is read again after each of these delays. */
 const REFRESH_DELAYS_MS = [200, 1500];
 const MINE_POLL_MS = 30_000;
-/** Any of the agent's conversations may be the unread one, so several pages load at once. */
-const MINE_PAGES = 4;
 
 export class Lists {
-  readonly mine = new Listing([{ view: "mine" }], MINE_PAGES);
+  readonly mine = new Listing([{ view: "mine" }]);
   /** The agent's other work: assigned, mentioned or in their workbin. */
   readonly assigned = computed((): InboxEntry[] =>
     this.mine.entries.value.filter((entry) => !this.desk.isActive(entry.session) && (entry.mentioned || !isLive(entry))),
@@ -29,6 +27,8 @@ export class Lists {
     const live = new Set(this.liveRows.value.map(({ session }) => session));
     return [...this.liveRows.value, ...this.viewRows.value.filter(({ session }) => !live.has(session))];
   });
+  /** Loads the pages that `viewRows` still lacks. The view sets it. */
+  readRest: () => Promise<void> = async () => {};
   /** Rises when the lists have probably changed. */
   readonly revision = signal(0);
   private refreshes: ReturnType<typeof setTimeout>[] = [];

@@ -51,6 +51,8 @@ const ar: CustomerTexts = {
   "form.email": "هذا ليس عنوان بريد إلكتروني بعد",
   "form.start": "بدء المحادثة",
   "form.address": "بريدك الإلكتروني",
+  "form.phone": "رقم هاتفك",
+  "file.lost": "لم يتم الإرسال. يُرجى إرفاقه مرة أخرى.",
   "form.leave": "اترك لنا رسالة",
   "form.send": "إرسال الرسالة",
   "form.closed": "نحن مغلقون حاليًا",

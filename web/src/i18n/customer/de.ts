@@ -51,6 +51,8 @@ const de: CustomerTexts = {
   "form.email": "Das ist noch keine E-Mail-Adresse",
   "form.start": "Chat beginnen",
   "form.address": "Ihre E-Mail-Adresse",
+  "form.phone": "Ihre Telefonnummer",
+  "file.lost": "Nicht gesendet. Bitte erneut anhängen.",
   "form.leave": "Hinterlassen Sie uns eine Nachricht",
   "form.send": "Nachricht senden",
   "form.closed": "Zurzeit ist geschlossen",

@@ -7,6 +7,8 @@ export default {
   "form.email": "Enter a valid email address",
   "form.start": "Start chat",
   "form.address": "Your email address",
+  "form.phone": "Your phone number",
+  "file.lost": "Not sent. Please attach it again.",
   "form.leave": "Leave us a message",
   "form.send": "Send message",
   "form.closed": "We are currently closed",

@@ -51,6 +51,8 @@ const es: CustomerTexts = {
   "form.email": "Todavía no es una dirección de correo",
   "form.start": "Iniciar chat",
   "form.address": "Su correo electrónico",
+  "form.phone": "Su número de teléfono",
+  "file.lost": "No se envió. Vuelva a adjuntarlo.",
   "form.leave": "Déjenos un mensaje",
   "form.send": "Enviar mensaje",
   "form.closed": "Ahora mismo está cerrado",

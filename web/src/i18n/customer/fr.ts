@@ -51,6 +51,8 @@ const fr: CustomerTexts = {
   "form.email": "Ce n’est pas encore une adresse e-mail",
   "form.start": "Démarrer le chat",
   "form.address": "Votre adresse e-mail",
+  "form.phone": "Votre numéro de téléphone",
+  "file.lost": "Non envoyé. Veuillez le joindre à nouveau.",
   "form.leave": "Laissez-nous un message",
   "form.send": "Envoyer le message",
   "form.closed": "Nous sommes fermés pour le moment",

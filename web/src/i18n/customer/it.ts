@@ -51,6 +51,8 @@ const it: CustomerTexts = {
   "form.email": "Non è ancora un indirizzo e-mail",
   "form.start": "Inizia la chat",
   "form.address": "Il suo indirizzo e-mail",
+  "form.phone": "Numero di telefono",
+  "file.lost": "Non inviato. Occorre allegarlo di nuovo.",
   "form.leave": "Ci lasci un messaggio",
   "form.send": "Invia messaggio",
   "form.closed": "In questo momento siamo chiusi",

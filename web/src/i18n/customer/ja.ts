@@ -51,6 +51,8 @@ const ja: CustomerTexts = {
   "form.email": "メールアドレスの形式ではありません",
   "form.start": "チャットを始める",
   "form.address": "メールアドレス",
+  "form.phone": "電話番号",
+  "file.lost": "送信されませんでした。もう一度添付してください。",
   "form.leave": "メッセージをお残しください",
   "form.send": "メッセージを送信",
   "form.closed": "ただいま受付時間外です",

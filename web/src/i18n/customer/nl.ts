@@ -51,6 +51,8 @@ const nl: CustomerTexts = {
   "form.email": "Dit is nog geen e-mailadres",
   "form.start": "Chat beginnen",
   "form.address": "Uw e-mailadres",
+  "form.phone": "Uw telefoonnummer",
+  "file.lost": "Niet verzonden. Voeg het opnieuw toe.",
   "form.leave": "Laat een bericht achter",
   "form.send": "Bericht verzenden",
   "form.closed": "We zijn op dit moment gesloten",

@@ -51,6 +51,8 @@ const pl: CustomerTexts = {
   "form.email": "To jeszcze nie jest adres e-mail",
   "form.start": "Rozpocznij czat",
   "form.address": "Twój adres e-mail",
+  "form.phone": "Twój numer telefonu",
+  "file.lost": "Nie wysłano. Załącz plik ponownie.",
   "form.leave": "Zostaw nam wiadomość",
   "form.send": "Wyślij wiadomość",
   "form.closed": "W tej chwili jest zamknięte",

@@ -51,6 +51,8 @@ const pt: CustomerTexts = {
   "form.email": "Isto ainda não é um endereço de e-mail",
   "form.start": "Iniciar chat",
   "form.address": "Seu e-mail",
+  "form.phone": "Seu número de telefone",
+  "file.lost": "Não enviado. Anexe novamente.",
   "form.leave": "Deixe uma mensagem",
   "form.send": "Enviar mensagem",
   "form.closed": "No momento estamos fechados",

@@ -51,6 +51,8 @@ const tr: CustomerTexts = {
   "form.email": "Bu henüz bir e-posta adresi değil",
   "form.start": "Sohbeti başlat",
   "form.address": "E-posta adresiniz",
+  "form.phone": "Telefon numaranız",
+  "file.lost": "Gönderilmedi. Lütfen yeniden ekleyin.",
   "form.leave": "Bize mesaj bırakın",
   "form.send": "Mesajı gönder",
   "form.closed": "Şu anda kapalıyız",

@@ -51,6 +51,8 @@ const zh: CustomerTexts = {
   "form.email": "这还不是有效的邮箱地址",
   "form.start": "开始聊天",
   "form.address": "您的电子邮箱",
+  "form.phone": "您的电话号码",
+  "file.lost": "未发送，请重新添加附件。",
   "form.leave": "请给我们留言",
   "form.send": "发送留言",
   "form.closed": "目前不在服务时间",

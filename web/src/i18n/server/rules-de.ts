@@ -35,6 +35,13 @@ export default {
     "löscht Gespräche, aber die Kontakte bleiben für immer gespeichert; setzen Sie `privacy.contacts_keep`",
   "step `{}`: no channel has the template `{}`{}": "Schritt „{}“: Kein Kanal hat die Vorlage „{}“{*}",
   'must name a channel with kind = "email"': "muss einen E-Mail-Kanal nennen",
+  "works only in a rule that runs when the customer writes": "wirkt nur in einer Regel, die läuft, wenn der Kunde schreibt",
+  "works only in a rule that runs when the conversation enters the inbox":
+    "wirkt nur in einer Regel, die läuft, wenn das Gespräch in den Posteingang kommt",
+  "cannot be used when a reply is late, because it would hide the conversation":
+    "ist bei einer verspäteten Antwort nicht möglich, weil es das Gespräch verbergen würde",
+  "requires `from`, or a machine as `sender`, so that it cannot close customers' questions":
+    "erfordert `from` oder eine Maschine als `sender`, damit keine Kundenfragen geschlossen werden",
   "requires {}": "erfordert {}",
   "has {} webhooks with `events`, but at most {} may cover one service":
     "hat {} Webhooks mit Ereignissen, erlaubt sind {} je Service",

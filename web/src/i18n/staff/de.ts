@@ -13,6 +13,8 @@ const de: StaffTexts = {
   "talk.original": "Wird nicht gespeichert. Sie sehen es bis {time}.",
   "event.customerData": "{name} (Kunde)",
   "event.data": "Gespeichert: {data}",
+  "event.joinedHidden": "{name} ist dazugekommen, für den Kunden unsichtbar",
+  "event.importedEnd": "Im vorherigen System geschlossen",
   "event.idle": "Seit einer Weile schreibt niemand; der Chat wird bald geschlossen",
   "event.stopped": "Der Vorgang ist beendet",
   "event.toColleagues": "{name} an Kollegen",

@@ -11,6 +11,8 @@ const en = {
   "talk.original": "Masked in the transcript. Visible to you until {time}.",
   "event.customerData": "{name} (customer)",
   "event.data": "Saved: {data}",
+  "event.joinedHidden": "{name} joined, hidden from the customer",
+  "event.importedEnd": "Closed in the previous system",
   "event.idle": "The chat is inactive and will close soon",
   "event.stopped": "Conversation completed",
   "event.toColleagues": "Internal note from {name}",

@@ -9,7 +9,7 @@ import { labelStride, linePath, ticks } from "../logic/scales.ts";
 import type { Cell, Column } from "../logic/table.ts";
 import { Card } from "../parts/Card.tsx";
 import { Defined } from "../parts/Defined.tsx";
-import { Table } from "../parts/Table.tsx";
+import { Table, TableDownload, type TableProps } from "../parts/Table.tsx";
 
 /** A position on the horizontal axis. */
 export interface Slot {
@@ -38,9 +38,9 @@ interface PlotProps {
   labelWidth?: number;
 }
 
-type ChartProps = Omit<ComponentProps<typeof Card>, "children"> & PlotProps & { axis: string };
+type ChartProps = Omit<ComponentProps<typeof Card>, "children"> & PlotProps & { axis: string } & Pick<TableProps, "download">;
 
-export function Chart({ axis, controls, ...props }: ChartProps) {
+export function Chart({ axis, controls, download, ...props }: ChartProps) {
   const { slots, series, title, target, kind } = props;
   const [isTable, setTable] = useState(false);
   const [hovered, setHovered] = useState(-1);
@@ -51,16 +51,21 @@ export function Chart({ axis, controls, ...props }: ChartProps) {
       {t("chart.table")}
     </Button>
   );
-  const rows = () =>
-    slots.map((one, at) => ({ key: String(at), name: nameOf(one), cells: series.flatMap(({ cells }) => cells[at] ?? []) }));
+  const rows = slots.map((one, at) => ({
+    key: String(at),
+    name: nameOf(one),
+    cells: series.flatMap(({ cells }) => cells[at] ?? []),
+  }));
+  const table = { label: title, name: axis, columns: series, rows, download };
   return (
     <Card {...props} note={slot ? nameOf(slot) : props.note} controls={[controls, toggle]}>
       {isTable ? (
         <div class="chart">
-          <Table label={title} name={axis} columns={series} rows={rows()} />
+          <Table {...table} />
         </div>
       ) : (
         <div class="chart">
+          <TableDownload {...table} />
           <ul class="legend">
             {series.map(({ key, title, definition, mark, color, cells }) => (
               <li key={key} class={`key-${mark} ${color}`}>

@@ -70,6 +70,7 @@ export function Volume({ view, volume: { title, bars, line, more = [] } }: { vie
     <TimeChart
       view={view}
       title={t(title)}
+      download={{ title: t("download.series"), file: `report-by-${view.data.selection.step}` }}
       series={series}
       kind={view.kind(oneOf(bars, ""))}
       controls={<StepSelect view={view} />}

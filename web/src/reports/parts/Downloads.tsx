@@ -1,11 +1,13 @@
-/** Downloads of the report and of the raw datasets, as CSV or Parquet. */
+/** Downloads: the tables as they are shown, and all metrics and the raw datasets as CSV or Parquet. */
 
+import { saveCsv } from "../../staff/csv.ts";
 import { isSupervisor, me } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { base, Problem } from "../../transport/index.ts";
 import { Button, DownloadIcon } from "../../ui/index.tsx";
 import { t } from "../i18n.ts";
 import { baseQuery, type Query, queryString, type Selection } from "../logic/selection.ts";
+import { shownTables } from "./Downloadable.tsx";
 
 const DATASETS = ["conversations", "participants", "intervals", "chat_session_fact"] as const;
 const FORMATS = { csv: "CSV", parquet: "Parquet" };
@@ -43,13 +45,26 @@ export function Downloads({ selection, run }: DownloadsProps) {
     </div>
   );
   const report = (title: string, name: string, more: Record<string, string>) =>
-    entry(title, `report-by-${name}`, "v1/statistics", { ...baseQuery(selection), ...more });
+    entry(title, `metrics-by-${name}`, "v1/statistics", { ...baseQuery(selection), ...more });
   const scope = { from: range.from, to: range.to, zone, unit: filters.unit };
   return (
     <Menu label={t("download")} icon={DownloadIcon} worded>
       <p>{t("download.report")}</p>
-      {report(t("download.table", { dimension: t(`one.${group}`) }), group, { of: group })}
-      {report(t("download.series"), step, { step })}
+      {shownTables.value.map((table) => (
+        <div key={table.current.file} class="row">
+          <span class="grow">{table.current.title}</span>
+          <Button
+            small
+            aria-label={`${table.current.title}: CSV`}
+            onClick={() => saveCsv(`${table.current.file}_${range.from}_${range.to}.csv`, table.current.texts())}
+          >
+            CSV
+          </Button>
+        </div>
+      ))}
+      <p>{t("download.metrics")}</p>
+      {report(t("download.by", { dimension: t(`one.${group}`) }), group, { of: group })}
+      {report(t("download.by", { dimension: t("step") }), step, { step })}
       {isSupervisor.value && <p>{t("download.datasets")}</p>}
       {isSupervisor.value &&
         DATASETS.map((dataset) => entry(t(`download.${dataset}`), dataset, "v1/statistics/export", { ...scope, dataset }))}

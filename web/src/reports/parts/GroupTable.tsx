@@ -83,6 +83,11 @@ export function GroupTable({ view, layout, half }: { view: View; layout: TableLa
           total={rows.length > 1 ? total : undefined}
           sort={{ order: oneOf(orders, asked.value[parameter]), onOrder: (order) => ask({ [parameter]: order }) }}
           bars={layout.bars}
+          download={
+            layout === view.tab.tables[0]
+              ? { title: t("download.table", { dimension: t(`one.${group}`) }), file: `report-by-${group}` }
+              : undefined
+          }
         />
       ) : (
         <p>{t(lacksAgentTime ? "table.noTime" : "table.empty")}</p>

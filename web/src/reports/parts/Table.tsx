@@ -6,6 +6,7 @@ import { Button, DownIcon, WarningIcon } from "../../ui/index.tsx";
 import { t } from "../i18n.ts";
 import { type Cell, type Column, NAME, nextOrder, type Row, sortRows } from "../logic/table.ts";
 import { Defined } from "./Defined.tsx";
+import { Downloadable } from "./Downloadable.tsx";
 
 /** Rows that are shown at first, and added by each press of "Show more". */
 const PAGE = 100;
@@ -22,7 +23,7 @@ export function Figure({ cell: { text, href, heat }, children = text }: { cell: 
   );
 }
 
-interface TableProps {
+export interface TableProps {
   label: string;
   /** The heading of the first column. */
   name: string;
@@ -33,9 +34,23 @@ interface TableProps {
   sort?: { order: string; onOrder: (order: string) => void };
   /** Adds a bar to each row, for the values of the first column. */
   bars?: boolean;
+  /** Its title and file name in the Download menu, if they differ from `label`. */
+  download?: { title: string; file: string } | undefined;
 }
 
-export function Table({ label, name, columns, rows, total, sort, bars }: TableProps) {
+/** Offers all rows of a table as a file. */
+export function TableDownload({ label, name, columns, rows, total, sort, download }: TableProps) {
+  const line = (title: string, cells: Cell[]) => [title, ...cells.map(({ text }) => text)];
+  const texts = () => [
+    [name, ...columns.map(({ title }) => title)],
+    ...(sort ? sortRows(rows, columns, sort.order) : rows).map((row) => line(row.name, row.cells)),
+    ...(total ? [line(t("table.total"), total)] : []),
+  ];
+  return <Downloadable title={label} file={label.toLowerCase().replaceAll(" ", "-")} {...download} texts={texts} />;
+}
+
+export function Table(props: TableProps) {
+  const { label, name, columns, rows, total, sort, bars } = props;
   const [limit, setLimit] = useState(PAGE);
   const sorted = sort ? sortRows(rows, columns, sort.order) : rows;
   const largest = rows.reduce((most, { cells }) => Math.max(most, cells[0]?.value ?? 0), 1);
@@ -59,6 +74,7 @@ export function Table({ label, name, columns, rows, total, sort, bars }: TablePr
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll it.
     <div class="scroller" role="group" aria-label={label} tabIndex={0}>
+      <TableDownload {...props} />
       <table class={bars ? "with-bars" : ""}>
         <thead>
           <tr>

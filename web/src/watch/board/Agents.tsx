@@ -14,6 +14,7 @@ import { problemText, Resource } from "../../staff/requests.ts";
 import { Button, EyeIcon, MoreIcon } from "../../ui/index.tsx";
 import { tWatch } from "../i18n.ts";
 import type { SupervisorState } from "../state.ts";
+import type { InboxWork } from "./backlog.ts";
 import { type Group, groups, loadOf } from "./board.ts";
 
 const ABSENCES_REFRESH_MS = 60_000;
@@ -31,7 +32,12 @@ function search(rows: readonly AgentRow[], text: string, unit: string): AgentRow
   return find(all, text).map(({ one }) => live.get(one.agent) ?? { ...one, busy: one.load, reason: null, since: null });
 }
 
-export function Agents({ agents, supervisor }: { agents: readonly AgentRow[]; supervisor: SupervisorState }) {
+interface Shared {
+  supervisor: SupervisorState;
+  workOf: InboxWork;
+}
+
+export function Agents({ agents, supervisor, workOf }: Shared & { agents: readonly AgentRow[] }) {
   const here = agents.filter(({ state }) => state === "ready" || state === "not_ready").length;
   const typed = useSignal("");
   const [text, unit] = [isLarge.value ? typed.value.trim() : "", asked.value["unit"] ?? ""];
@@ -62,7 +68,7 @@ export function Agents({ agents, supervisor }: { agents: readonly AgentRow[]; su
           </h3>
           <ul class={group === "look" ? "one" : ""}>
             {list.map((agent) => (
-              <Agent key={agent.agent} row={agent} group={group} supervisor={supervisor} />
+              <Agent key={agent.agent} row={agent} group={group} supervisor={supervisor} workOf={workOf} />
             ))}
           </ul>
         </div>
@@ -127,13 +133,14 @@ function Assigned() {
   );
 }
 
-function Agent({ row, group, supervisor }: { row: AgentRow; group: Group; supervisor: SupervisorState }) {
+function Agent({ row, group, supervisor, workOf }: Shared & { row: AgentRow; group: Group }) {
   const { agent, nick, busy, capacity, reason, since } = row;
   const isFollowed = supervisor.followed.value.includes(agent);
   const name = isolate(nick);
   const load = loadOf(row);
   const other = row.state === "ready" ? "not_ready" : "ready";
   const skills = skillLevels(row.skills);
+  const { waiting, replies } = workOf(agent);
   return (
     <li>
       <button
@@ -166,6 +173,7 @@ function Agent({ row, group, supervisor }: { row: AgentRow; group: Group; superv
           </Button>
         </Menu>
       )}
+      {waiting + replies > 0 && <span class="soft small-text work">{tWatch("agents.work", { waiting, replies })}</span>}
     </li>
   );
 }

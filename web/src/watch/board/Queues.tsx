@@ -2,15 +2,25 @@
 
 import type { QueueRow } from "../../api/index.ts";
 import { queueTitle } from "../../staff/choices.ts";
-import { inboxAddress, now, waitTime } from "../../staff/index.ts";
+import { inboxAddress, now, secondsSince, waitAge, waitTime } from "../../staff/index.ts";
 import { waitOf } from "../../staff/waitLimit.ts";
 import { tWatch } from "../i18n.ts";
+import type { InboxWork } from "./backlog.ts";
 import { worstFirst } from "./board.ts";
 import { useStill } from "./still.ts";
 import { minutes, type Trend } from "./trend.ts";
 
-export function Queues({ queues, trend }: { queues: readonly QueueRow[]; trend: Trend }) {
-  const { list, hands } = useStill(worstFirst(queues), ({ queue }) => queue);
+interface Figures {
+  trend: Trend;
+  /** Null in a center that has only live chats. */
+  workOf: InboxWork | null;
+}
+
+export function Queues({ queues, trend, workOf }: Figures & { queues: readonly QueueRow[] }) {
+  // A customer in a live queue is more urgent than any backlog.
+  const rank = (row: QueueRow) => (row.waiting > 0 ? Number.MAX_SAFE_INTEGER : (workOf?.(row.queue).waiting ?? 0));
+  const sorted = worstFirst(queues).sort((a, b) => rank(b) - rank(a));
+  const { list, hands } = useStill(sorted, ({ queue }) => queue);
   return (
     <section class="card" aria-labelledby="queues">
       <h2 id="queues">
@@ -25,6 +35,12 @@ export function Queues({ queues, trend }: { queues: readonly QueueRow[]; trend: 
               <th scope="col">
                 <span class="unseen">{tWatch("queues.name")}</span>
               </th>
+              {workOf &&
+                (["backlog.title", "backlog.oldest", "backlog.replies"] as const).map((key) => (
+                  <th key={key} scope="col" class="n">
+                    {tWatch(key)}
+                  </th>
+                ))}
               <th scope="col" class="n">
                 {tWatch("queues.line")}
               </th>
@@ -47,7 +63,7 @@ export function Queues({ queues, trend }: { queues: readonly QueueRow[]; trend: 
           </thead>
           <tbody>
             {list.map(({ row }) => (
-              <Queue key={row.queue} row={row} trend={trend} />
+              <Queue key={row.queue} row={row} trend={trend} workOf={workOf} />
             ))}
           </tbody>
         </table>
@@ -56,11 +72,11 @@ export function Queues({ queues, trend }: { queues: readonly QueueRow[]; trend: 
   );
 }
 
-function Queue({ row, trend }: { row: QueueRow; trend: Trend }) {
+function Queue({ row, trend, workOf }: Figures & { row: QueueRow }) {
   const { queue, waiting, longest_since: since, ready, staffed } = row;
   const wait = waitOf(since);
   const title = queueTitle(queue);
-
+  const work = workOf?.(queue);
   return (
     <tr class={wait.heat}>
       <th scope="row">
@@ -74,6 +90,13 @@ function Queue({ row, trend }: { row: QueueRow; trend: Trend }) {
           {title}
         </a>
       </th>
+      {work && (
+        <>
+          <td class="n">{work.waiting + waiting}</td>
+          <td class="n">{work.since ? waitAge(secondsSince(work.since)) : "–"}</td>
+          <td class="n">{work.replies}</td>
+        </>
+      )}
       <td class="n">{waiting}</td>
       <td class="n time">{since ? waitTime(wait.seconds) : "–"}</td>
       <td class="n estimate">{waiting > 0 && typeof row.wait_s === "number" ? waitTime(row.wait_s) : "–"}</td>

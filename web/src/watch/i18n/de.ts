@@ -26,6 +26,8 @@ const de: WatchTexts = {
   "backlog.followUps": "Nachfassen",
   "backlog.oldest": "Älteste Anfrage",
   "backlog.inTime": "Heute rechtzeitig",
+  "backlog.replies": "Antworten heute",
+  "agents.work": "Im Posteingang warten: {waiting} · Antworten heute: {replies}",
   "backlog.partial": "nicht alle Kunden konnten gezählt werden",
   "backlog.team": "{count} unbetreut, heute {share} rechtzeitig",
   "inbox.channel": "Kanal",

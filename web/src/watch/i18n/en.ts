@@ -23,6 +23,8 @@ const en = {
   "backlog.followUps": "Follow-ups",
   "backlog.oldest": "Oldest wait",
   "backlog.inTime": "In time today",
+  "backlog.replies": "Replies today",
+  "agents.work": "Waiting in the inbox: {waiting} · Replies today: {replies}",
   "backlog.partial": "not all customers could be counted",
   "backlog.team": "{count} unattended, {share} in time today",
   "inbox.channel": "Channel",

@@ -10,7 +10,9 @@ import { ChatCard } from "./ChatCard.tsx";
 export function ChatGrid({ supervisor }: { supervisor: SupervisorState }) {
   const chats = supervisor.chats.value;
   const over = chats.filter(({ summary }) => summary.value.isOver).length;
-  const quiet = supervisor.followed.value.filter((agent) => !chats.some(({ followed }) => followed === agent));
+  const isShown = (agent: string) =>
+    chats.some(({ followed, summary: { value } }) => followed === agent || (value.agent === agent && !value.isOver));
+  const quiet = supervisor.followed.value.filter((agent) => !isShown(agent));
   return (
     <section class="seats" aria-label={tWatch("seats.title")}>
       {(supervisor.followed.value.length > 0 || over > 0) && (

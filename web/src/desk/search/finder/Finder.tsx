@@ -29,6 +29,7 @@ function useFinds(desk: Desk): Finds {
   const finds = useMemo(() => new Finds(), []);
   useEffect(() => {
     shownFinds.value = finds;
+    desk.lists.readRest = () => finds.readRest();
     return () => {
       shownFinds.value = null;
     };

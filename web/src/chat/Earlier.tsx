@@ -1,0 +1,51 @@
+/** The messages of the conversation that this one continues. They are read again, so that nothing erased is shown. */
+
+import { computed, signal } from "@preact/signals";
+import { useMemo } from "preact/hooks";
+import type { Event } from "../api/index.ts";
+import { rows } from "../conversation/timeline/rows.ts";
+import { TimelineRow } from "../conversation/timeline/Timeline.tsx";
+import type { ConversationView } from "../conversation/view.ts";
+import { client } from "./storage.ts";
+import type { Previous } from "./thread.ts";
+
+async function readEvents(previous: Previous, from = 0): Promise<Event[]> {
+  const { session, token } = previous;
+  const page = await client.call("GET /v1/sessions/{session}/events", { path: { session }, token, query: { from, limit: 500 } });
+  return page.more ? [...page.events, ...(await readEvents(previous, page.next))] : page.events;
+}
+
+export default function Earlier({ previous, model }: { previous: Previous; model: ConversationView }) {
+  const events = useMemo(() => {
+    const read = signal<Event[]>([]);
+    // The current conversation is usable without them.
+    readEvents(previous).then((all) => (read.value = all), console.error);
+    return read;
+  }, [previous.session]);
+  const parties = new Map(events.value.flatMap((event) => (event.type === "joined" ? [[event.party.party, event.party]] : [])));
+  const view: ConversationView = {
+    ...model,
+    events,
+    parties: computed(() => parties),
+    answers: computed(() => new Map()),
+    read: computed(() => 0),
+    party: (party = 0) => parties.get(party),
+    isMine: (party) => party === previous.party,
+  };
+  const messages = events.value.filter(({ type }) => type === "message");
+  return (
+    <div class="log" id="earlier">
+      {rows(messages, { model: view, describe: () => null }).map((row) => (
+        <TimelineRow
+          key={row.key}
+          row={row}
+          model={view}
+          customer="over"
+          whisper={undefined}
+          author={undefined}
+          original={undefined}
+        />
+      ))}
+    </div>
+  );
+}
