@@ -90,7 +90,7 @@ pub enum Request {
     PurgeSearch,
 }
 
-/// Also writes the unused field `known`, without which the first release rejects the request.
+/// Also writes the unused field 5, which is part of the frozen encoding.
 fn put_caller(who: &Principal, row: &mut Writer<'_, Peer>, key: u64) {
     row.put(key, who);
     row.u64(5, 0);

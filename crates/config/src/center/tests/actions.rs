@@ -2,7 +2,6 @@
 
 use serde_json::{Value, json};
 
-use super::super::level::required;
 use super::super::{Origin, Source, export, read};
 use super::{good, mistakes};
 
@@ -21,10 +20,10 @@ approve_if = "args.amount > 50"
 "#;
 
 #[test]
-fn an_action_survives_an_export_requires_level_6_and_hides_its_bound_arguments() {
+fn an_action_survives_an_export_and_hides_its_bound_arguments() {
     let center = good(BASE);
     let exported = read(&[Source { name: "c.toml", text: &export(&center) }], Origin::New).unwrap();
-    assert_eq!((required(&exported).unwrap().level, &exported.center), (6, &center));
+    assert_eq!(exported.center, center);
     let action = center.action("pay_back", "shop").unwrap();
     assert!(
         !action.parameters.json().to_string().contains("customer")

@@ -73,7 +73,7 @@ struct Root {
 
 #[derive(Debug, PartialEq, Section)]
 struct Extended {
-    /// Level 2 has this name only in `files`.
+    /// A duration.
     #[key(Duration(SECOND..=9 * SECOND), default = 5 * SECOND)]
     keep: u64,
     /// References.
@@ -90,7 +90,7 @@ struct Extended {
 #[derive(Debug, PartialEq, Section)]
 struct Survey {
     /// A number.
-    #[key(Integer(1..=9), default = 5)]
+    #[key(Integer(1..=9), default = 5, level = NEWEST)]
     stars: u32,
 }
 
@@ -107,7 +107,7 @@ fn read_extended(keys: &str) -> (Root, Findings) {
 fn a_new_key_requires_the_newest_level_and_is_exported_only_when_set() {
     for (keys, new_key, exported) in [
         ("", None, "{  }"),
-        ("keep = '7 sec'", Some((3, "service.s.keep")), "{ keep = \"7s\" }"),
+        ("keep = '7 sec'", None, "{ keep = \"7s\" }"),
         ("survey = { stars = 5 }", Some((NEWEST, "service.s.survey.stars")), "{ survey = {  } }"),
     ] {
         let (root, findings) = read_extended(keys);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::super::{OnMissed, Origin, Person, Source, export, level, read};
+use super::super::{OnMissed, Origin, Person, Source, export, read};
 use super::{good, mistakes};
 
 const BASE: &str = "[unit.u]\ntitle = 'U'\n[queue.general]\nunit = 'u'\n[skill.contracts]\n[tag.refund]\n";
@@ -70,13 +70,6 @@ fn the_keys_are_read_and_survive_an_export() {
     let person =
         Person { nick: "Ann".into(), way: "work".into(), groups: vec!["senior".into(), "junior".into()] };
     assert_eq!(person.agent(&center).unwrap().skills["contracts"], 4);
-}
-
-#[test]
-fn an_empty_contacts_table_raises_the_level_also_when_exported() {
-    let text = export(&good("[contacts]"));
-    let parsed = read(&[Source { name: "c.toml", text: &text }], Origin::New).unwrap();
-    assert_eq!(level::required(&parsed).map(|required| required.level), Some(3));
 }
 
 #[test]

@@ -62,16 +62,6 @@ fn a_step_has_only_one_action() {
     wrong("[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nchoices = [\"y\"]\n", "flow.f.1.choices: unknown key");
 }
 
-#[test]
-fn values_that_the_first_release_rejects_require_level_2() {
-    let service = "[service.s]\nunit = \"u\"\nqueue = \"q\"\ntimers.idle_alert_after = \"Off\"\n";
-    let agent = "[agent.r]\nnick = \"R\"\nunits = [\"u\"]\nroles = [\"bot\"]\npassword_hash = \"$argon2id$v=19$m=1$a$b\"\n";
-    for (text, named) in [(service, "[service.s]"), (agent, "[agent.r]")] {
-        let needs = crate::center::level::beyond_first(&good(&format!("{BASE}{text}")));
-        assert!(needs.is_some_and(|what| what.ends_with(named)), "{text}");
-    }
-}
-
 fn read_as(origin: crate::center::Origin, text: &str) -> (crate::center::Parsed, String) {
     let parsed = crate::center::read(&[Source { name: "c.toml", text: &format!("{BASE}{text}") }], origin);
     let parsed = parsed.unwrap_or_else(|problems| panic!("{}", problems[0]));
@@ -112,14 +102,13 @@ fn every_text_with_placeholders_is_checked() {
 }
 
 #[test]
-fn texts_by_language_and_question_options_require_level_3_and_are_exported() {
+fn texts_by_language_and_question_options_are_exported() {
     for text in [
         "[service.s]\nunit = \"u\"\nqueue = \"q\"\ngreeting = { en = \"Hello\", de = \"Hallo\" }\n",
         "[service.s]\nunit = \"u\"\nqueue = \"q\"\ntexts.full.de = \"Voll\"\n",
         "[[flow.f]]\nstep = \"a\"\nask = \"x\"\nexpect = \"email\"\nretry = \"y\"\n",
     ] {
         let (parsed, _) = read_as(crate::center::Origin::New, text);
-        assert_eq!(crate::center::level::required(&parsed).map(|required| required.level), Some(3), "{text}");
         assert_eq!(good(&crate::center::export(&parsed.center)), parsed.center);
     }
 }

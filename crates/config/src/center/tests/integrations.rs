@@ -1,6 +1,5 @@
-//! Bots, webhooks and email: what is accepted, what it exports, and the level that it requires.
+//! Bots, webhooks and email: what is accepted, and what it exports.
 
-use super::super::level::required;
 use super::super::{Origin, Parsed, Source, export, read};
 use super::{good, mistakes};
 
@@ -17,36 +16,33 @@ fn stored(tables: &str) -> Parsed {
 }
 
 #[test]
-fn settings_survive_an_export_and_only_new_ones_require_level_3() {
+fn settings_survive_an_export() {
     let step = "[[flow.f]]\nstep = \"copy\"\nmail = \"cora@example.com\"\n";
     let oauth =
         "oauth_token_url = \"https://example.com\"\noauth_client_id = \"i\"\noauth_client_secret = \"s\"\n";
     let cases = [
-        (format!("{LLM}key = \"{}\"\n", "k".repeat(128)), 2),
-        (format!("{LLM}key = \"{}\"\n", "k".repeat(164)), 3),
-        (format!("{LLM}key = \"{}\"\n", "k".repeat(4_000)), 3),
-        (format!("{LLM}key_header = \"api-key\"\ncontext_chars = 500\n"), 3),
-        (format!("{LEX}{LEX_KEYS}"), 2),
-        (format!("{LEX}{LEX_KEYS}session_token = \"{}\"\n", "t".repeat(2_000)), 3),
-        (format!("{LEX}{LEX_KEYS}ends = {{ Goodbye = \"solved\" }}\n"), 3),
-        (LEX.to_owned(), 3),
-        (format!("{WEBHOOK}secret = \"{SECRET}\"\n"), 2),
-        (format!("{WEBHOOK}secret = \"{SECRET}\"\nprevious_secret = \"{SECRET}\"\n"), 3),
-        (format!("{MAIL}username = \"u\"\npassword = \"p\"\nconnections = 8\n"), 3),
-        (format!("{MAIL}{oauth}"), 3),
-        (MAIL.replace("mail.example.com", "mail.example.com?tls=none"), 3),
-        (format!("{MAIL}{step}subject = \"Chat\"\ntext = \"\"\n"), 2),
-        (format!("{MAIL}{step}subject = {{ en = \"Your chat\", de = \"Ihr Chat\" }}\n"), 3),
-        (format!("{MAIL}{step}text = {{ de = \"Danke\" }}\n"), 3),
+        format!("{LLM}key = \"{}\"\n", "k".repeat(128)),
+        format!("{LLM}key = \"{}\"\n", "k".repeat(164)),
+        format!("{LLM}key = \"{}\"\n", "k".repeat(4_000)),
+        format!("{LLM}key_header = \"api-key\"\ncontext_chars = 500\n"),
+        format!("{LEX}{LEX_KEYS}"),
+        format!("{LEX}{LEX_KEYS}session_token = \"{}\"\n", "t".repeat(2_000)),
+        format!("{LEX}{LEX_KEYS}ends = {{ Goodbye = \"solved\" }}\n"),
+        LEX.to_owned(),
+        format!("{WEBHOOK}secret = \"{SECRET}\"\n"),
+        format!("{WEBHOOK}secret = \"{SECRET}\"\nprevious_secret = \"{SECRET}\"\n"),
+        format!("{MAIL}username = \"u\"\npassword = \"p\"\nconnections = 8\n"),
+        format!("{MAIL}{oauth}"),
+        MAIL.replace("mail.example.com", "mail.example.com?tls=none"),
+        format!("{MAIL}{step}subject = \"Chat\"\ntext = \"\"\n"),
+        format!("{MAIL}{step}subject = {{ en = \"Your chat\", de = \"Ihr Chat\" }}\n"),
+        format!("{MAIL}{step}text = {{ de = \"Danke\" }}\n"),
     ];
-    for (tables, level) in cases {
+    for tables in cases {
         let center = good(&format!("{BASE}{tables}"));
         let exported =
             read(&[Source { name: "c.toml", text: &export(&center) }], Origin::New).expect(&tables);
         assert_eq!(exported.center, center, "{tables}");
-        for parsed in [stored(&tables), exported] {
-            assert_eq!(required(&parsed).map(|required| required.level), Some(level), "{tables}");
-        }
     }
 }
 

@@ -1,65 +1,38 @@
-//! The level that a configuration requires, and how it is stored.
+//! The level that a configuration requires, and how stored versions are read.
 
-use super::super::level::{NEWEST, applied, beyond_first, required, stored};
+use super::super::level::{FLOOR, NEWEST, applied, line, required};
 use super::super::{Origin, Source, parse, read};
-use super::good;
 
-const CENTER: &str = "[unit.u]\ntitle = \"U\"\nreasons = [\"break\"]\n[queue.q]\nunit = \"u\"\n[service.s]\nunit = \"u\"\nqueue = \"q\"\ntitle = \"S\"\n";
+const CENTER: &str = "[unit.u]\ntitle = \"U\"\n[queue.q]\nunit = \"u\"\n";
 
-#[test]
-fn keys_that_level_1_can_do_without_do_not_raise_the_level() {
-    assert_eq!(beyond_first(&good(CENTER)), None);
-    let again = format!("{CENTER}texts = {{ again = \"Hello again\" }}\n");
-    assert_eq!(beyond_first(&good(&again)), None);
-}
-
-#[test]
-fn a_configuration_is_exported_as_it_was_applied() {
-    for level in 1..=NEWEST {
-        assert_eq!(applied(&stored(CENTER, &good(CENTER), level)), (CENTER.to_owned(), level));
-    }
+fn level(text: &str) -> u32 {
+    let parsed = read(&[Source { name: "c.toml", text }], Origin::Stored).expect("it is valid");
+    required(&parsed).map_or(FLOOR, |required| required.level)
 }
 
 #[test]
 fn a_configuration_of_an_unknown_level_is_rejected() {
-    let (text, level) = applied(&stored(CENTER, &good(CENTER), NEWEST + 1));
-    assert_eq!(level, 1);
+    assert_eq!(applied(&(line(NEWEST) + CENTER)), (CENTER.to_owned(), NEWEST));
+    let (text, _) = applied(&(line(NEWEST + 1) + CENTER));
     let errors =
         parse(&[Source { name: "configuration", text: &text }]).expect_err("the marker is an unknown key");
     assert!(errors[0].to_string().contains("needs-a-later-release-of-holdfast"), "{errors:?}");
 }
 
 #[test]
-fn the_keys_of_release_0_2_require_at_most_level_2() {
-    let level = |text: &str| {
-        let parsed = read(&[Source { name: "c.toml", text }], Origin::Stored).expect("it is valid");
-        required(&parsed).map_or(1, |required| required.level)
-    };
-    assert_eq!(level(include_str!("../../../../../tests/released/39955e8/center.toml")), 1);
-    assert_eq!(level(include_str!("../../../../../tests/released/format-2/center-2.toml")), 2);
+fn files_of_earlier_releases_raise_no_level() {
+    assert_eq!(level(include_str!("../../../../../tests/released/format-6/center-2.toml")), FLOOR);
+    for asked in 4..=NEWEST {
+        assert_eq!(level(&format!("{CENTER}[storage]\nlevel = {asked}")), asked.max(FLOOR));
+    }
 }
 
 #[test]
-fn only_keys_after_release_0_3_require_level_4() {
-    let requirement = |text: &str| {
-        let parsed = read(&[Source { name: "c.toml", text }], Origin::Stored).expect("it is valid");
-        required(&parsed).expect("it is above level 1")
-    };
-    let released = include_str!("../../../../../tests/released/format-3/center-2.toml");
-    assert_eq!(requirement(released).level, 3);
-    let raised = requirement(&format!("{released}\n[storage]\nlevel = 4\n"));
-    assert_eq!((raised.level, raised.cause.as_str()), (4, "`storage`"));
-}
-
-#[test]
-fn only_keys_after_release_0_4_require_level_5() {
-    let level = |text: &str| {
-        let parsed = read(&[Source { name: "c.toml", text }], Origin::Stored).expect("it is valid");
-        required(&parsed).expect("it is above level 1").level
-    };
-    assert_eq!(level(include_str!("../../../../../tests/released/format-4/center-2.toml")), 4);
-    let model = format!("{CENTER}[storage]\n[model.m]\nurl = 'https://api.example.com'\nmodel = 'm'\n");
-    assert_eq!(level(&model), 4);
-    assert_eq!(level(&format!("{model}request = {{ dimensions = 256 }}")), 5);
-    assert_eq!(level(&format!("{CENTER}[storage]\nlevel = 5")), 5);
+fn a_version_of_level_1_yields_the_text_in_its_comments_unless_it_was_edited() {
+    let digest = xxhash_rust::xxh3::xxh3_64(CENTER.as_bytes());
+    let stored =
+        format!("{CENTER}# As applied, for releases that know all of it: {digest:016x}\n#|# Mine\n#|\n");
+    assert_eq!(applied(&stored), ("# Mine\n".to_owned(), 1));
+    let edited = stored.replacen("title = \"U\"", "title = \"V\"", 1);
+    assert_eq!(applied(&edited), (edited.clone(), 1));
 }

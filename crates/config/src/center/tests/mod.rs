@@ -8,7 +8,6 @@ mod features;
 mod flow;
 mod integrations;
 mod level;
-mod level1_compat;
 mod messaging;
 mod mistakes;
 mod opening;

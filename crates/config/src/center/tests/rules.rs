@@ -1,6 +1,6 @@
 //! Rules: their order, their export, and what is rejected or warned of.
 
-use super::super::{Origin, Source, Trigger, export, level, read};
+use super::super::{Origin, Source, Trigger, export, read};
 use super::{good, mistakes};
 
 const BASE: &str = r#"
@@ -29,8 +29,6 @@ rule.c = {{ when = "entered", order = 1, from = ["@Example.COM"], if = "bulk", d
     assert_eq!(center.rules.candidates(Trigger::Message, ["A REFUND, please", "refund"]), [1, 2]);
     assert_eq!(center.rules.candidates(Trigger::Message, ["refunds"]), [1]);
     assert_eq!(good(&export(&center)).rules, center.rules);
-    let parsed = read(&[Source { name: "c.toml", text: &text }], Origin::New).unwrap();
-    assert_eq!(level::required(&parsed).map(|required| required.level), Some(6));
 }
 
 #[test]

@@ -2,7 +2,6 @@
 
 use holdfast_base::limits;
 
-use super::super::level::required;
 use super::super::{Origin, Parsed, SecretFiles, Source, diff, export, read};
 use super::{good, mistakes};
 
@@ -177,10 +176,9 @@ fn a_reference_cannot_leave_the_directory_and_a_mistyped_one_is_not_a_literal() 
 }
 
 #[test]
-fn a_reference_requires_level_3_and_is_a_literal_below_it() {
+fn a_reference_in_an_old_version_is_a_literal() {
     let (service, _) = TEMPLATE.split_once("[sign_in").expect("it has a provider");
     let mut stored = parsed(&service.replace("<word>", "file:key"), Origin::Stored);
-    assert_eq!(required(&stored).map(|required| required.level), Some(3));
     stored.center.treat_references_as_literals();
     assert!(stored.center.secret_files().is_empty());
     assert_eq!(stored.center.services["s"].identity_key.as_deref(), Some("file:key"));

@@ -124,9 +124,12 @@ async fn the_old_and_new_partitions_of_a_group_are_listed_as_one_by_due_time() {
         let entry = parking.entry();
         let head = Head { parking: Some(Box::new(parking)), ..Session::new(session(number)).head() };
         // An entry from before level 4 may also have been written again since.
-        let layouts = [&[None][..], &[Some(Time(0))], &[None, Some(Time(0))]][usize::from(number % 3)];
-        let writes = layouts.iter().flat_map(|now| rows(head.id, (None, entry.as_ref()), *now));
-        world.put(&head, writes.collect()).await;
+        let dated = rows(head.id, (None, entry.as_ref()), Time(0));
+        let (list, key) = super::workbin_row(head.id, entry.as_ref().unwrap());
+        let Mutation::Delete { partition, clustering, .. } = list.delete(key, false) else { unreachable!() };
+        let undated = vec![crate::history::list_rows::put(partition, clustering, vec![1].into())];
+        let layouts = [undated.clone(), dated.clone(), [undated, dated].concat()];
+        world.put(&head, layouts[usize::from(number % 3)].clone()).await;
     }
     assert_eq!(all(&reader, &[List::Workbin(group())]).await, (0..40).map(session).collect::<Vec<_>>());
 }

@@ -9,8 +9,8 @@ use clap::Args;
 use holdfast_base::limits;
 use holdfast_config::center::level::FLOOR;
 use holdfast_conversation::session::event::Actor;
+use holdfast_core::shard::generation;
 use holdfast_outbound::decisions::DecisionLog;
-use holdfast_shard::generation;
 use holdfast_shard_api::api::{Principal, RecordQuery};
 use holdfast_shard_api::config::centers::Centers;
 use holdfast_shard_api::config::secrets::SecretDirectory;
@@ -121,7 +121,8 @@ pub(super) async fn commit(upgrade: Upgrade, settings: &Settings, rows: Arc<dyn 
 
 async fn describe_records(lists: &RecordLists, last_unmasked: Option<u64>) -> anyhow::Result<()> {
     let bar = ProgressBar::no_length().with_style(ProgressStyle::with_template("{pos} conversations read")?);
-    let system = Principal::new(Actor::System);
+    let system =
+        Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
     let mut query = RecordQuery { limit: limits::RECORDS_PAGE, ..RecordQuery::default() };
     let (mut all, mut unmasked) = (0, 0);
     loop {

@@ -1,7 +1,7 @@
-//! Pins what a configuration yields: errors, warnings, required level, canonical text, export and diff. A new
+//! Pins what a configuration yields: errors, warnings, canonical text, export and diff. A new
 //! key changes none of it. `HOLDFAST_BLESS=1` rewrites the `.snap` files.
 
-use crate::center::{Origin, Parsed, Problem, Source, diff, export, level, read};
+use crate::center::{Origin, Parsed, Problem, Source, diff, export, read};
 
 const LEVEL_1: &str = include_str!("level1.toml");
 const LEVEL_2: &str = include_str!("level2.toml");
@@ -39,11 +39,7 @@ fn report(texts: &[&str], origin: Origin) -> String {
         Ok(parsed) => parsed,
         Err(errors) => return list("error", errors),
     };
-    let mut report = match level::required(&parsed) {
-        Some(required) => format!("level {} for {}\n", required.level, required.cause),
-        None => "level 1\n".to_owned(),
-    };
-    report += &list("warning", parsed.warnings);
+    let mut report = list("warning", parsed.warnings);
     for (written, canonical) in texts.concat().lines().zip(parsed.texts.concat().lines()) {
         if written != canonical {
             report += &format!("canonical: {canonical}\n");
@@ -55,18 +51,6 @@ fn report(texts: &[&str], origin: Origin) -> String {
 #[test]
 fn every_key_of_levels_1_and_2() {
     assert_snapshot("level2", &report(&[LEVEL_1, LEVEL_2], Origin::New));
-    let parsed = read_files(&[LEVEL_1], Origin::New).unwrap();
-    assert_eq!(level::required(&parsed), None);
-    assert_snapshot("level1", &level::stored("as applied", &parsed.center, 1));
-}
-
-#[test]
-fn an_export_requires_no_higher_level_than_its_source() {
-    for (texts, expected) in [(&[LEVEL_1][..], None), (&[LEVEL_1, LEVEL_2], Some(2))] {
-        let exported = export(&read_files(texts, Origin::New).unwrap().center);
-        let required = level::required(&read_files(&[&exported], Origin::New).unwrap());
-        assert_eq!(required.as_ref().map(|required| required.level), expected, "{required:?}");
-    }
 }
 
 #[test]
