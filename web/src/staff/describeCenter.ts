@@ -33,7 +33,8 @@ export function describeCenter(event: Event, model: ConversationView): string | 
     }
     case "unparked":
       if (event.why === "pull") return null;
-      return tStaff(event.why === "message" || event.why === "due" ? `event.unparked.${event.why}` : "event.unparked");
+      if (event.why === "due") return tStaff(`event.unparked.${whyWoken(event, model)}`);
+      return tStaff(event.why === "message" ? "event.unparked.message" : "event.unparked");
     case "inbox_changed":
       if (event.why !== "entered" && event.why !== "assigned") return null;
       return event.assignee ? tStaff("event.assigned", { agent: agentName(event.assignee) }) : tStaff("event.inInbox");
@@ -71,8 +72,21 @@ export function describeCenter(event: Event, model: ConversationView): string | 
   }
 }
 
+/** Before its time, the line above says why, such as the answer to a forward. */
+function whyWoken({ seq, at }: Event, model: ConversationView): "due" | "failed" | "related" {
+  const earlier = model.events.peek().filter((event) => event.seq < seq);
+  const parked = earlier.findLast(({ type }) => type === "parked");
+  if (parked?.type === "parked" && Date.parse(parked.due) <= Date.parse(at)) return "due";
+  const isFailure = (event: Event) =>
+    event.type === "delivery_recorded"
+      ? event.outcome === "failed"
+      : event.type === "delivery_status" && event.status === "failed";
+  return earlier.some((event) => event.at === at && isFailure(event)) ? "failed" : "related";
+}
+
 /** Released events whose meaning differs after a pull, a consult or parking. */
 function describeRelated(event: Event, model: ConversationView): string | null | undefined {
+  if (event.type === "data" && "system.returned_wait" in event.set) return tStaff("event.waitsAgain");
   if (event.type === "assigned" && event.via) {
     return tStaff(event.via === "warm" ? "event.warmTransfer" : "event.taken", { name: agentName(event.agent) });
   }

@@ -29,7 +29,7 @@ export interface LinkedJournal {
 export type LinkedRow = Row & { linked?: { model: ConversationModel; label: string } };
 
 const isShown = (event: Event): event is Link =>
-  event.type === "linked" && event.relation !== "merged_into" && event.relation !== "redirected";
+  event.type === "linked" && ["merged_from", "forward_answered", "reopens"].includes(event.relation);
 
 /** Each is read under its own permissions, or else as a part of the customer's history. */
 async function read(session: string, through: string): Promise<ConversationModel | null> {

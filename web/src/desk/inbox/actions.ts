@@ -73,7 +73,10 @@ export const addTag =
 async function conclude(entry: InboxEntry, body: { disposition?: string; spam?: boolean }): Promise<boolean> {
   await requireUnchanged(entry);
   const undoable = !!entry.inbox;
-  await retryStaff("POST /v1/sessions/{session}/conclude", request(entry, { ...body, ...(undoable && { undoable }) }));
+  await retryStaff(
+    "POST /v1/sessions/{session}/conclude",
+    request(entry, { ...body, ...(undoable && { undoable, after: entry.seq }) }),
+  );
   return undoable;
 }
 
@@ -126,6 +129,7 @@ async function parkingOf(entry: InboxEntry) {
 
 export function explain(problem: ProblemDetails): string {
   const { code } = problem;
+  if (code === "unread_messages") return t("failed.unread");
   if (code === "not_assigned" || code === "not_in_session") return t("failed.notYours");
   if (code === "session_closed" || code === "session_stopped") return t("failed.ended");
   return code === "no_target" ? t("failed.target") : staffErrorText(problem);

@@ -8,6 +8,7 @@ import { waitOf } from "../../staff/waitLimit.ts";
 
 export const BLANK: InboxEntry = {
   session: "",
+  seq: 0,
   nick: "",
   status: "active",
   at: "",

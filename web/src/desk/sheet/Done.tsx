@@ -57,6 +57,11 @@ export function Done({ desk, one }: DoneProps) {
   return service ? <Elsewhere desk={desk} one={one} /> : null;
 }
 
+function isDelayed({ model }: Conversation): boolean {
+  const latest = model.events.value.findLast(({ type }) => type === "delivery_recorded");
+  return latest?.type === "delivery_recorded" && latest.outcome === "retrying";
+}
+
 function Closed({ desk, one }: DoneProps) {
   const path = { session: one.session };
   const { disposition, phase, mergedInto } = one.facts.value;
@@ -76,7 +81,7 @@ function Closed({ desk, one }: DoneProps) {
       <Reply
         desk={desk}
         one={one}
-        title={tDesk(`followUp.${data.value.entry.reason}`)}
+        title={tDesk(`followUp.${isDelayed(one) ? "delayed" : data.value.entry.reason}`)}
         reach={problem.value ? undefined : data.value.reach}
         problem={problem.value?.details}
         onClose={() => desk.choose(null)}

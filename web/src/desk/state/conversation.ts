@@ -13,6 +13,7 @@ import { clock, type OutboxEntry, type Store, uid } from "../../transport/index.
 import { settleSent, Draft as Written } from "../email/draft.ts";
 import { type Facts, follow, isActive, isServing, NOTHING, withAccess, withWait } from "./facts.ts";
 import type { Rechecks } from "./recheck.ts";
+import { afterUploads } from "./uploads.ts";
 import { CustomerWait, mayChangeWait } from "./wait.ts";
 
 const readWait = async (session: string): Promise<string | null> =>
@@ -70,6 +71,8 @@ export class Conversation {
   /** Why the draft was not sent. */
   readonly trouble = signal("");
   readonly isSending = signal(false);
+  /** Whether it is completed once its files are stored. */
+  readonly awaitsUploads = signal(false);
   readonly source: Signal<Source>;
   /** Further rows that the timeline renders, to reach a match of the search. */
   readonly pinned = signal(0);
@@ -184,6 +187,7 @@ export class Conversation {
   }
 
   isPending(op: Operation["op"]): boolean {
+    if (op === "conclude" && this.awaitsUploads.value) return true;
     return this.model.outbox.value.some(({ frame, state }) => frame.op === op && state !== "refused");
   }
 
@@ -203,10 +207,12 @@ export class Conversation {
     this.request({ op: "park", after: this.lastShown, ...options });
   }
 
-  /** In the inbox, the server rejects this too after an unseen message. */
+  /** Waits for the files that are on their way. The server rejects this too after an unseen message. */
   complete({ after = this.lastShown, with_reply, ...options }: CompleteOptions = {}): void {
-    const inInbox = this.facts.peek().inbox && { after, undoable: true, ...(with_reply && { with_reply }) };
-    this.request({ op: "conclude", ...inInbox, ...options });
+    afterUploads(this, () => {
+      const undo = this.facts.peek().inbox && { undoable: true, ...(with_reply && { with_reply }) };
+      this.request({ op: "conclude", after, ...undo, ...options });
+    });
   }
 
   /** Shows what was added after the close, when no stream delivers it. */

@@ -29,6 +29,7 @@ const KEYS: Partial<Record<ErrorCode, Parameters<typeof tStaff>[0]>> = {
   not_async: "refused.notAsync",
   unread_messages: "refused.unreadMessages",
   action_open: "refused.actionOpen",
+  upload_running: "refused.uploadRunning",
   no_tag: "refused.noTag",
   no_contact: "refused.noContact",
   same_contact: "refused.sameContact",

@@ -50,6 +50,7 @@ const de: InboxTexts = {
   "done.left": "Noch offen, weil jemand anderes teilnimmt",
   "failed.notYours": "Übernehmen Sie dieses Gespräch zuerst.",
   "failed.taken": "{name} hat dieses Gespräch inzwischen übernommen.",
+  "failed.unread": "Übersprungen: Der Kunde hat erneut geschrieben",
   "failed.woken": "Dieses Gespräch ist nicht mehr zurückgestellt.",
   "failed.ended": "Dieses Gespräch ist bereits beendet.",
   "failed.target": "Diese Warteschlange oder Person kann das Gespräch nicht bearbeiten.",

@@ -49,6 +49,7 @@ const en = {
   "done.left": "Still open, because a colleague is in it",
   "failed.notYours": "Take this conversation first.",
   "failed.taken": "{name} has taken this conversation in the meantime.",
+  "failed.unread": "Skipped: the customer has written again",
   "failed.woken": "This conversation is no longer snoozed.",
   "failed.ended": "This conversation has already ended.",
   "failed.target": "This queue or agent cannot serve the conversation.",
