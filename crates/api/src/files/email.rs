@@ -11,7 +11,7 @@ use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
 use holdfast_conversation::session::Refusal;
 use holdfast_conversation::session::email::CONTENT_BYTES;
-use holdfast_conversation::session::event::{CHANNEL_FILES, Notice};
+use holdfast_conversation::session::event::{EMAIL_FILES, Notice};
 use holdfast_outbound::files::{FileCopy, Upload};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
@@ -109,6 +109,11 @@ impl EmailFiles {
         }
     }
 
+    /// Whether the request has files of its own that are still unread.
+    pub fn is_uploading(&self) -> bool {
+        self.form.first.lock().is_some()
+    }
+
     /// Stores and scans all files under the rules of a service, or none.
     pub async fn store(
         &self,
@@ -171,7 +176,7 @@ impl EmailFiles {
 impl Attached {
     async fn add(&mut self, name: String, length: Option<u64>, body: Body) -> Result<(), Problem> {
         let position = self.notices.len() + 1;
-        if position > CHANNEL_FILES {
+        if position > EMAIL_FILES {
             return Err(Problem::malformed("file", "An email may have at most 32 files."));
         }
         self.receive(name, length, body).await.map_err(|problem| {

@@ -17,15 +17,16 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+pub(crate) use forwards::remove_copies;
 pub use serve::repeat_removal;
-pub(crate) use serve::text_for_staff;
 pub use serve::{Link, download, link, remove};
-pub(crate) use upload::upload_as_asked;
+pub(crate) use serve::{Shared, text_for_staff};
 pub use upload::{NewFile, upload, upload_at_least};
+pub(crate) use upload::{announced, upload_as_asked};
 
 use holdfast_base::masking::Masks;
 use holdfast_base::types::{Role, SessionId};
-use holdfast_config::center::{Files as FileRules, FilesSent};
+use holdfast_config::center::{FileRules, FilesSent};
 use holdfast_conversation::session::RecordState;
 use holdfast_outbound::files::Files;
 use holdfast_outbound::json::errors::{Code, Problem};
@@ -85,7 +86,7 @@ impl Admission {
         let center = shared.center();
         let service = center.services.get(service);
         let configured = service.and_then(|service| service.files.as_ref());
-        let mut rules = FileRules::or_default(configured, is_on_channel);
+        let mut rules = FileRules::of(configured, is_on_channel);
         if let Some(files) = &shared.files {
             rules.largest = rules.largest.min(files.backend.max_file_size());
         }

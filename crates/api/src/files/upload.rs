@@ -11,10 +11,10 @@ use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
 use holdfast_config::center::{FileRefusal, Scan as Wanted};
-use holdfast_conversation::session::RecordState;
 use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::{RecordState, UPLOAD_REPORT_EVERY};
 use holdfast_mail::Contents;
 use holdfast_outbound::files::kind::Detector;
 use holdfast_outbound::files::scanner::{Scan, ScannerAway, Verdict};
@@ -124,7 +124,8 @@ async fn run(
     let (done, result) = oneshot::channel();
     let own = shared.clone();
     shared.runtime.spawn(Box::pin(async move {
-        let taken = take(&own, &file, &admission, &mut body).await;
+        let taking = take(&own, &file, &admission, &mut body);
+        let taken = announced(&own, (&file.who, file.session, &file.id), taking).await;
         match &taken {
             Ok(_) => metrics::files().taken.inc(),
             Err(problem) => count(problem),
@@ -137,6 +138,34 @@ async fn run(
         }
     }));
     result.await.unwrap_or_else(|_| Err(Code::Unknown.into()))
+}
+
+/// Receives the files of a staff message, while the owner keeps others from closing the conversation.
+pub(crate) async fn announced<T>(
+    shared: &ApiState,
+    (who, session, message): (&Principal, SessionId, &MessageId),
+    upload: impl Future<Output = T>,
+) -> T {
+    let mut upload = Box::pin(upload);
+    if matches!(who.by, Actor::Party(_)) || shared.center().level < 7 {
+        return upload.await;
+    }
+    let report = async |is_running| {
+        let act = Act::Upload { message: message.clone(), is_running };
+        let request = ActRequest { by: who.by.clone(), id: MessageId("upload".into()), after: None, act };
+        // The message itself gets the same error.
+        drop(shared.sessions().ask(who.clone(), session, request).await);
+    };
+    loop {
+        report(true).await;
+        tokio::select! {
+            result = &mut upload => {
+                report(false).await;
+                return result;
+            }
+            () = shared.runtime.sleep(Duration::from_millis(UPLOAD_REPORT_EVERY)) => {}
+        }
+    }
 }
 
 pub(super) fn count(problem: &Problem) {

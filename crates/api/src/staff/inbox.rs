@@ -48,6 +48,8 @@ struct InboxPage<'a> {
 #[derive(Serialize, ToSchema)]
 struct InboxEntry<'a> {
     session: String,
+    /// The last event that the entry reflects. With `inbox`, send it as `after` to complete the conversation.
+    seq: u64,
     /// The customer's name; empty if it is unknown.
     nick: &'a str,
     status: InboxStatus,
@@ -76,7 +78,7 @@ struct InboxEntry<'a> {
     mentioned: bool,
     /// Whether it needs a follow-up because a reply did not reach the customer.
     undelivered: bool,
-    /// Present if it needs follow-up only because an action's outcome is unknown.
+    /// Present if it needs follow-up only because an action awaits approval, or its outcome is unknown.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     action_unknown: bool,
@@ -263,6 +265,7 @@ fn entry<'a>(row: &'a InboxRow, caller: &Caller, now: Time) -> InboxEntry<'a> {
     let unread = inbox.map_or(parking.is_some_and(|it| it.unread), |it| it.unread.is_some());
     InboxEntry {
         session: head.id.to_string(),
+        seq: head.seq.0,
         nick: row.name().unwrap_or_default(),
         status,
         at: Moment(at),

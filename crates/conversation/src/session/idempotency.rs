@@ -216,7 +216,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
         // A late response changed nothing, and all events of a timely one came from that response.
         Act::Answer { .. } | Act::Turn { .. } | Act::Action(ActionCommand::Report { .. }) => true,
         // Never stored.
-        Act::Typing { .. } => false,
+        Act::Typing { .. } | Act::Upload { .. } => false,
         Act::Identified(_) => matches!(kind, Kind::Identified(_)),
         Act::Consult(consult) => same_consult(consult, kind, masked),
         Act::EndConsult { consult } => ends_consult(*consult, kind),

@@ -201,6 +201,9 @@ pub enum Act {
     /// Sends a notice to the customer, unless a colleague has replied since `after`.
     #[peer(134)]
     GuardedNotice { #[peer(18)] notice: Notice },
+    /// The file for this message is on its way, or no longer is. It causes no event.
+    #[peer(210)]
+    Upload { #[peer(210)] message: MessageId, #[peer(211)] is_running: bool },
     #[peer(160)]
     Correct(#[peer(160)] Correction),
     #[peer(180)]

@@ -58,7 +58,7 @@ mod waiting;
 
 pub use decide::outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, Receipt, TemplateFailure};
 pub use decide::presence::LastSeen;
-pub use decide::presence::Presence;
+pub use decide::presence::{Presence, UPLOAD_REPORT_EVERY};
 pub use decide::routing::request::requirements;
 pub use effects::{ActionRequest, Effect, OutboundId, PendingEffect, outbound};
 pub use follow_up::{FollowUp, FollowUpReason, Recipient};

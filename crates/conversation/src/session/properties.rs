@@ -75,6 +75,7 @@ impl Act {
             )
             | Self::Correct(Correction::LinkCopy { .. })
             | Self::Seen
+            | Self::Upload { .. }
             | Self::Action(_)
             | Self::Answer { .. }
             | Self::Turn { .. }

@@ -161,6 +161,9 @@ pub enum Refusal {
     #[error("this action does not wait for that decision")]
     #[peer(184)]
     NoProposal,
+    #[error("a file is still being uploaded")]
+    #[peer(210)]
+    UploadRunning,
     #[error("the conversation was erased")]
     #[peer(244)]
     Erased,

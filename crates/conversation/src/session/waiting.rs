@@ -11,7 +11,7 @@ use holdfast_base::types::{Seq, Time};
 
 use crate::session::input::Act;
 
-/// The userdata key with which the system passes a wait on to the thread's open conversation. It is not kept.
+/// The userdata key with which the system starts a wait, or passes one on to an open conversation. It is not kept.
 pub(super) const RETURNED_WAIT: &str = "system.returned_wait";
 /// The requests and answers that are remembered. Beyond that, the oldest answer is final.
 const TURNS_MAX: usize = 64;
@@ -84,6 +84,7 @@ pub(super) struct Wait {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+#[store(reserved(8, 9))]
 pub(crate) struct Waits {
     /// Set when the first customer joins. A checkpoint of 0.5.0 or earlier lacks it.
     #[store(1)]
@@ -105,9 +106,6 @@ pub(crate) struct Waits {
     /// The start of the deadline that was last reported as missed.
     #[store(7)]
     pub(super) missed_from: Option<Time>,
-    /// When a person wrote the first answer that was sent, and the event that sent it.
-    #[store(8)]
-    pub(super) sent_answer: Option<(Time, Seq)>,
     #[store(10)]
     pub(super) has_closed_waiting: bool,
     /// Whether the fold also decides after the close, as it does from level 6 on.
@@ -117,7 +115,12 @@ pub(crate) struct Waits {
 
 /// The act with which the system moves a wait from an earlier conversation of the thread into the open one.
 pub fn return_wait(since: Time) -> Act {
-    Act::Data { set: BTreeMap::from([(RETURNED_WAIT.to_owned(), since.0.to_string())]), remove: Vec::new() }
+    Act::Data { set: returned(since), remove: Vec::new() }
+}
+
+/// The userdata that starts a wait.
+pub(super) fn returned(since: Time) -> BTreeMap<String, String> {
+    BTreeMap::from([(RETURNED_WAIT.to_owned(), since.0.to_string())])
 }
 
 /// The start of the wait, if this userdata is that of [`return_wait`]. Masking must leave it intact.
@@ -205,6 +208,13 @@ impl Waits {
     /// Whether the conversation has neither a request, even an inherited one, nor an answer.
     pub(super) fn is_unused(&self) -> bool {
         self.turns.is_empty() && self.forgotten == Seq(0)
+    }
+
+    /// Whether something was written, and all of it was taken back.
+    pub(super) fn is_withdrawn(&self) -> bool {
+        !self.turns.is_empty()
+            && self.forgotten == Seq(0)
+            && self.turns.iter().all(|turn| turn.loss == Some(Loss::Withdrawn))
     }
 
     /// Whether any request is remembered, answered or not.
@@ -351,14 +361,6 @@ impl Waits {
         self.turns.iter_mut().for_each(|turn| turn.is_confirmed |= turn.kind == TurnKind::KeyAnswer);
     }
 
-    /// Message `seq` has left with event `sent`.
-    pub(super) fn note_sent(&mut self, seq: Seq, sent: Seq) {
-        if self.sent_answer.is_none() && self.has_request {
-            let answer = self.turns.iter().rfind(|turn| turn.seq == seq && turn.kind == TurnKind::Answer);
-            self.sent_answer = answer.filter(|turn| turn.loss.is_none()).map(|turn| (turn.at, sent));
-        }
-    }
-
     /// The thread's next conversation has taken the wait over. Answered requests stay, since their answer may fail.
     pub(super) fn pass_on(&mut self) {
         let open: Vec<_> = self.open(Trust::None).collect();
@@ -367,7 +369,7 @@ impl Waits {
         }
     }
 
-    /// Staff have dismissed the wait, or answered in another thread.
+    /// Staff have dismissed the wait, or another thread has taken it over.
     pub(super) fn dismiss(&mut self) {
         (self.turns, self.forgotten) = (VecDeque::new(), Seq(0));
     }

@@ -161,7 +161,7 @@ json_enums! {
     /// What a linked conversation is to this one.
     LinkKindJson(LinkKind) as LinkKind {
         MergedFrom = "merged_from", MergedInto = "merged_into", ForwardAnswered = "forward_answered",
-        Reopens = "reopens", Redirected = "redirected"
+        Reopens = "reopens", Redirected = "redirected", ForwardFailed = "forward_failed"
     }
     /// What waits for an agent in the inbox.
     InboxAlertJson(InboxAlert) as InboxAlert { Unread = "unread", Mention = "mention" }

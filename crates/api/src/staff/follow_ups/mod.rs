@@ -56,7 +56,7 @@ struct FollowUpItem<'a> {
 }
 
 /// `unanswered`: no agent or bot dealt with a question. `undelivered`: a reply did not reach the customer.
-/// `action`: the outcome of an action is unknown, and must be recorded.
+/// `action`: an action awaits approval, or its outcome is unknown and must be recorded.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = FollowUpReason)]
@@ -134,7 +134,7 @@ async fn show_reach(
 /// It also succeeds if the follow-up is already resolved.
 #[utoipa::path(post, path = "/v1/follow-ups/{session}/dismiss", tag = "follow-ups",
     responses((status = 204, description = "Dismissed"), (status = 404, description = "no_session"),
-        (status = 409, description = "action_unresolved")))]
+        (status = 409, description = "action_open or action_unresolved")))]
 async fn dismiss_follow_up(caller: Caller, Session(session): Session) -> Result<StatusCode, Problem> {
     caller.listed(session).await?.dismiss().await?;
     Ok(StatusCode::NO_CONTENT)

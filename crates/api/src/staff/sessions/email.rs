@@ -22,6 +22,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::ApiState;
+use crate::files::announced;
 use crate::files::email::EmailFiles;
 use crate::gms::form::multipart;
 use crate::http::json_limits::JsonLimits;
@@ -247,7 +248,12 @@ impl EmailRequest {
         let summary = shared.sessions().summary(who.clone(), session).await?;
         let Outgoing { mut email, files } =
             self.prepare(&caller, Route::Reply, summary.head.channel.as_deref()).await?;
-        let attached = files.store(&who, session, &summary.head.service).await?;
+        let storing = files.store(&who, session, &summary.head.service);
+        let attached = if files.is_uploading() {
+            announced(&shared, (&who, session, &id), storing).await
+        } else {
+            storing.await
+        }?;
         email.files.clone_from(&attached.notices);
         let act = Act::Reply { text, rich: None, reply_to: None, cc: None, is_unguarded, email: Some(email) };
         let request = ActRequest { by: who.by.clone(), id: id.clone(), after, act };

@@ -38,7 +38,10 @@ impl Session {
                 self.corrections.get_or_insert_default().merged_from.push(link.session.to_string());
             }
             LinkKind::Reopens => self.corrections.get_or_insert_default().is_reopened = true,
-            LinkKind::MergedFrom | LinkKind::ForwardAnswered | LinkKind::Redirected => {}
+            LinkKind::MergedFrom
+            | LinkKind::ForwardAnswered
+            | LinkKind::ForwardFailed
+            | LinkKind::Redirected => {}
         }
         // As after a message, staff must see it before they snooze, complete or merge the conversation.
         if !matches!(link.kind, LinkKind::MergedInto | LinkKind::Reopens) {

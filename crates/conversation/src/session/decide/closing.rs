@@ -1,17 +1,32 @@
 //! The one rule for when staff, API keys and rules may close a conversation. Customers and timers always may.
 
+use holdfast_base::types::{Seq, Time};
+
 use super::{Caller, Rank};
-use crate::session::event::{Actor, CloseWhy, EventKind};
-use crate::session::{Decision, Draft, Refusal, Session};
+use crate::session::event::{Actor, CloseWhy, Correction, EventKind};
+use crate::session::input::{Act, ActRequest};
+use crate::session::{ActionStage, Decision, Draft, Presence, Refusal, Session};
 
 impl Session {
-    /// Rejects a close that would drop unfinished work.
-    pub(super) fn check_may_close(&self) -> Result<(), Refusal> {
-        if self.awaits_approval() { Err(Refusal::ActionOpen) } else { Ok(()) }
+    /// Rejects a close that would drop unfinished work. `after` is the last event that its author has seen.
+    pub(super) fn check_may_close(&self, after: Option<Seq>) -> Result<(), Refusal> {
+        if self.awaits_approval() || self.open_action().is_some_and(|it| it.stage == ActionStage::Started) {
+            Err(Refusal::ActionOpen)
+        } else if after.is_some_and(|after| self.park.customer_wrote > after) {
+            Err(Refusal::UnreadMessages)
+        } else {
+            Ok(())
+        }
     }
 
     /// Applies that rule to any act whose decision closes the conversation, at once or after the time to undo.
-    pub(super) fn admit_close(&self, caller: &Caller<'_>, decision: Decision) -> Result<Decision, Refusal> {
+    pub(super) fn admit_close(
+        &self,
+        (caller, request): (&Caller<'_>, &ActRequest),
+        decision: Decision,
+        presence: &Presence,
+        now: Time,
+    ) -> Result<Decision, Refusal> {
         let closes = |draft: &Draft| {
             matches!(
                 draft.what,
@@ -19,9 +34,35 @@ impl Session {
                     | EventKind::Closed { why: CloseWhy::Asked | CloseWhy::AfterLeave, .. }
             )
         };
-        if caller.rank != Rank::Customer && caller.by != Actor::System && decision.drafts.iter().any(closes) {
-            self.check_may_close()?;
+        // The dry run of a merge has no events.
+        let is_merge = matches!(request.act, Act::Correct(Correction::Merge(_)));
+        let is_staff = caller.rank != Rank::Customer && caller.by != Actor::System;
+        if is_staff && (is_merge || decision.drafts.iter().any(closes)) {
+            self.check_may_close(request.after)?;
+            if presence.has_upload(now) {
+                return Err(Refusal::UploadRunning);
+            }
         }
         Ok(decision)
+    }
+
+    /// A customer's upload does not count, because it could keep the conversation open for as long as they like.
+    pub(super) fn track_upload(
+        &self,
+        (caller, request): (&Caller<'_>, &ActRequest),
+        presence: &mut Presence,
+        now: Time,
+    ) -> Result<(), Refusal> {
+        match &request.act {
+            Act::Upload { .. } if caller.rank == Rank::Customer => return Err(Refusal::NotAllowed),
+            Act::Upload { message, is_running: true } => {
+                self.may_edit(caller)?;
+                presence.renew_upload(message, now);
+            }
+            Act::Upload { message, is_running: false } => presence.end_upload(message),
+            _ if caller.rank == Rank::Customer => {}
+            _ => presence.end_upload(&request.id),
+        }
+        Ok(())
     }
 }

@@ -118,8 +118,8 @@ impl Session {
             return Ok(Decision::default());
         }
         let request = validate::bounded(request)?;
-        let (request, report) = mask::apply(&request, rules.masks, earlier);
-        let request = &*request;
+        let (masked, report) = mask::apply(&request, rules.masks, earlier);
+        let (written, request) = (&request.act, &*masked);
         let mut decision = if let Some(builder) = self.answer_after_chat(request, rules, now)? {
             builder.finish()
         } else if let Some(decided) = self.decide_in_any_phase(request, rules, now) {
@@ -140,6 +140,7 @@ impl Session {
             let caller = self.caller(&request.by, rules)?;
             self.check_phase(&caller, &request.act, rules)?;
             self.check_collision(&caller, request)?;
+            self.track_upload((&caller, request), presence, now)?;
             if let Some(here) = caller.here {
                 presence.seen(here.party.id, now);
             }
@@ -152,7 +153,7 @@ impl Session {
                 Some(agent) => DecisionBuilder::new(self, rules, now).join_and_reply(agent, request)?,
                 None => self.dispatch(&caller, request, unreached, rules, now)?,
             };
-            self.admit_close(&caller, decision)?
+            self.admit_close((&caller, request), decision, presence, now)?
         };
         // An act on a channel may have given its events their ids itself, and the worker's reports have none.
         if decision.drafts.iter().all(|draft| draft.id.is_none())
@@ -160,6 +161,9 @@ impl Session {
             && let Some(first) = decision.drafts.first_mut()
         {
             first.id = Some(request.id.clone());
+        }
+        if report.places() > 0 {
+            self.require_unaltered(written, request, &decision.drafts)?;
         }
         self.address_email(&mut decision, request, rules)?;
         decision.masked = report.places();
@@ -248,6 +252,7 @@ impl Session {
                 .notice(caller, notice, Audience::All, rules)
                 .and_then(|decision| self.admit_to_channel(decision, rules, now)),
             Act::Typing { on, preview } => self.typing(caller, *on, preview.as_deref(), rules),
+            Act::Upload { .. } => Ok(Decision::default()),
             Act::Data { set, remove } => self.change_data(caller, set, remove),
             _ => return None,
         })
@@ -312,7 +317,7 @@ impl Session {
             Act::AttachmentFailed(failed) => builder.attachment_failed(caller, failed)?,
             Act::Retract { seq } => builder.retract(caller, *seq)?,
             Act::Correct(correction) => builder.correct(caller, correction, request.after)?,
-            Act::Action(command) => builder.action_command(caller, command)?,
+            Act::Action(command) => builder.action_command(caller, command, &request.id)?,
             Act::Reply { .. } => builder.reply_by_email(request)?,
             // Decided earlier.
             Act::Send { .. }
@@ -327,6 +332,7 @@ impl Session {
             | Act::ResolveFollowUp(_)
             | Act::StopForErasure
             | Act::Seen
+            | Act::Upload { .. }
             | Act::RemoveDeliveryTarget(_)
             | Act::StartOnChannel(_) => {}
         }

@@ -10,6 +10,7 @@ use holdfast_config::center::{Center, Features, Queue, Service};
 use crate::session::Hidden;
 use crate::session::event::{Actor, Event, EventKind};
 use crate::session::input::ReservationReply;
+use crate::session::waiting::RETURNED_WAIT;
 
 /// The configuration and outside facts that a decision depends on. The worker builds it for each decision.
 #[derive(Clone, Copy, Debug)]
@@ -98,14 +99,14 @@ pub struct Draft {
 
 impl Draft {
     /// The position of the event that a request's receipt names. It is the first, unless the author of a reply
-    /// had to join before it, or the act first took the conversation from a bot.
+    /// had to join before it, or the act first took the conversation from a bot or started a wait.
     pub fn position_of_own(drafts: &[Self]) -> usize {
         let prepares = |first: &Self| {
             use EventKind::{Concluded, InboxChanged, Joined, Left, Queued, Step};
             matches!(
                 first.what,
                 Joined(_) | Left { .. } | Step { .. } | Queued { .. } | Concluded { .. } | InboxChanged(_)
-            )
+            ) || matches!(&first.what, EventKind::Data { set, .. } if set.contains_key(RETURNED_WAIT))
         };
         let own = drafts.iter().position(|draft| draft.id.is_some());
         own.filter(|_| drafts.first().is_some_and(prepares)).unwrap_or(0)

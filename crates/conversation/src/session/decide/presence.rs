@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_base::types::{Audience, PartyId, Seq, Time};
+use holdfast_base::types::{Audience, MessageId, PartyId, Seq, Time};
 use holdfast_config::center::Rate;
 
 use crate::session::event::{Actor, EventKind};
@@ -13,6 +13,10 @@ use crate::session::{Decision, Refusal, Session};
 
 /// The end of a connection that is open.
 pub(super) const STILL_CONNECTED: Time = Time(u64::MAX);
+/// Milliseconds after which a running upload is reported again. It counts for three times as long.
+pub const UPLOAD_REPORT_EVERY: u64 = 5_000;
+/// The running uploads that are remembered.
+const UPLOADS_MAX: usize = 32;
 
 /// The soft state of one session.
 #[derive(Clone, Debug, Default)]
@@ -21,6 +25,8 @@ pub struct Presence {
     /// When a person whom the customer sees last typed.
     pub(crate) typed_at: Option<Time>,
     parties: BTreeMap<PartyId, Activity>,
+    /// The messages whose files staff are uploading, each with the time at which its report expires.
+    uploads: Vec<(MessageId, Time)>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -65,13 +71,14 @@ impl Presence {
         let entry = |(party, seen, handed, background_seen)| {
             (party, Activity { seen, handed, background_seen, ..Activity::default() })
         };
-        Self { opened, typed_at: None, parties: parties.into_iter().map(entry).collect() }
+        Self { parties: parties.into_iter().map(entry).collect(), ..Self::opened(opened) }
     }
 
     /// Shifts all times after the session's clock was adjusted.
     pub fn moved(&mut self, millis: i64) {
         self.opened = self.opened.moved(millis);
         self.typed_at = self.typed_at.map(|at| at.moved(millis));
+        self.uploads.iter_mut().for_each(|(_, until)| *until = until.moved(millis));
         for activity in self.parties.values_mut() {
             activity.seen = activity.seen.moved(millis);
             if activity.background_seen > Time(0) {
@@ -81,6 +88,21 @@ impl Presence {
             activity.typing = activity.typing.saturating_add_signed(millis.saturating_mul(1_000));
             activity.types = activity.types.map(|(before, until)| (before, until.moved(millis)));
         }
+    }
+
+    pub(super) fn renew_upload(&mut self, message: &MessageId, now: Time) {
+        self.uploads.retain(|(other, until)| other != message && now < *until);
+        if self.uploads.len() < UPLOADS_MAX {
+            self.uploads.push((message.clone(), now.plus(3 * UPLOAD_REPORT_EVERY)));
+        }
+    }
+
+    pub(super) fn end_upload(&mut self, message: &MessageId) {
+        self.uploads.retain(|(other, _)| other != message);
+    }
+
+    pub(super) fn has_upload(&self, now: Time) -> bool {
+        self.uploads.iter().any(|(_, until)| now < *until)
     }
 
     /// A stream of the party opened.

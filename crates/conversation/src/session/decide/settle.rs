@@ -78,7 +78,10 @@ impl Session {
             .or_else(|| self.deferral_due(rules).map(Next::Defer))
             .or_else(|| self.step(rules).filter(|next| !self.waits_for_contact(next, rules)))
             .or_else(|| self.inbox_move(rules).map(Next::Inbox))
-            .or_else(|| self.completion()?.is_interrupted.then_some(Next::CancelCompletion))
+            .or_else(|| {
+                let is_outdated = self.completion()?.is_interrupted || self.check_may_close(None).is_err();
+                is_outdated.then_some(Next::CancelCompletion)
+            })
             .or_else(|| self.email_move(rules).map(Next::Email))
     }
 
@@ -92,7 +95,7 @@ impl Session {
         if forced {
             return Some(Next::Close(CloseWhy::AfterLeave));
         }
-        if self.empty() {
+        if self.empty() || self.is_canceled_forward() {
             return Some(Next::Close(CloseWhy::Empty));
         }
         // End the assignment of an agent who is no longer in the chat, so that the customer is not stranded.

@@ -28,7 +28,7 @@ pub enum Correction {
     /// Starts the next conversation of a thread without a message.
     #[peer(4)]
     Reopen { #[peer(6)] start: Box<StartOnChannel>, #[peer(7)] tags: Vec<String> },
-    /// The first write of a merge, or the report of an answer to a forward.
+    /// The first write of a merge, or the report of what became of a forward.
     #[peer(5)]
     Link(#[peer(8)] Linked),
     /// The second write of a merge.
@@ -102,6 +102,8 @@ pub enum LinkKind {
     #[row(3)] Reopens,
     /// The preceding note is an email that was meant for it.
     #[row(4)] Redirected,
+    /// It is a forward of this one, and its email failed or was canceled.
+    #[row(7, level = 7)] ForwardFailed,
 }
 
 impl Correction {

@@ -17,7 +17,7 @@ impl Session {
     }
 
     pub(super) fn is_listed_for_action(&self) -> bool {
-        self.phase != Phase::Online && self.unresolved_action().is_some()
+        self.phase != Phase::Online && (self.unresolved_action().is_some() || self.has_action_in_review())
     }
 
     /// Makes the customer wait for a person again, also if the chat has just closed.
@@ -83,7 +83,7 @@ impl Session {
                     && event.what.new_text().is_none()
                     && self.author(&event.by) == Author::Customer =>
             {
-                self.waits.push(TurnKind::Request, event.seq, event.at);
+                self.waits.push(TurnKind::Request, event.seq, event.arrived_at());
             }
             EventKind::MessageEdited(edit)
                 if self.author(&event.by) == Author::Customer
@@ -102,6 +102,7 @@ impl Session {
                 if let Some(since) = set.iter().find_map(|(key, value)| returned_wait(key, value)) {
                     self.data.remove(RETURNED_WAIT);
                     self.waits.inherit(since, event.at);
+                    self.follow_up.last_loss = Some(event.seq);
                 }
             }
             EventKind::Closed { verdict, .. } => self.close_wait(event, *verdict),
@@ -210,11 +211,12 @@ impl Session {
             matches!(verdict, Some(Verdict::UnansweredSince(_) | Verdict::AnsweredSoFar));
     }
 
-    /// Its entry, if an event after the close and after `after` has listed it, so that its thread may have
-    /// continued without the wait.
+    /// Its entry, if an event after the close and after `after` has listed it or lost a reply, so that its
+    /// thread may have continued without the wait.
     pub fn late_follow_up(&self, after: Seq) -> Option<&FollowUp> {
         let is_late = |entry: &&FollowUp| {
-            entry.seq > after
+            (entry.seq > after || self.follow_up.last_loss > Some(after))
+                && !self.is_reply_delayed()
                 && self.closed.is_some_and(|closed| closed.at < self.last_at)
                 && (entry.reason == FollowUpReason::Undelivered || self.is_final_on_channel())
         };
@@ -246,7 +248,6 @@ impl Session {
         waits.forgotten = if exchange.has_reply { self.seq } else { Seq(0) };
         waits.counts_from = deadlines.wait_from.or(deadlines.replied.then_some(self.born_at));
         waits.missed_from = deadlines.reported.then_some(since);
-        waits.sent_answer = self.follow_up.first_answer;
         waits.has_closed_waiting = self.follow_up.verdict == Some(ClosedAs::Unanswered);
         if self.phase != Phase::Online {
             return;

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use holdfast_base::types::{Audience, Seq, Time};
+use holdfast_base::types::{Audience, Seq, SessionId};
 
 use super::Author;
 use crate::session::event::{DeliveryOutcome, Event, EventKind, Notice, ReceiptStatus, TargetId, TargetKind};
@@ -24,10 +24,10 @@ impl Session {
                 remember(&mut self.follow_up.automatic, event.seq);
             }
             EventKind::DeliveryRecorded(record) if record.outcome == DeliveryOutcome::Failed => {
-                self.track_failure(record.target, record.seq, event.at);
+                self.track_failure(record.target, record.seq, event);
             }
             EventKind::DeliveryStatus(receipt) if receipt.status == ReceiptStatus::Failed => {
-                self.track_failure(receipt.target, receipt.seq, event.at);
+                self.track_failure(receipt.target, receipt.seq, event);
             }
             // A receipt may show that a message whose outcome was unknown has arrived.
             EventKind::DeliveryStatus(_) => {
@@ -45,15 +45,14 @@ impl Session {
                     && self.kind_of(record.target) == Some(TargetKind::Channel) =>
             {
                 self.waits.lose(record.seq, Loss::Withdrawn);
+                self.follow_up.last_loss = Some(event.seq);
             }
-            EventKind::DeliveryRecorded(record) if record.outcome == DeliveryOutcome::Sent => {
-                let kind = self.kind_of(record.target);
-                if kind == Some(TargetKind::Email) {
-                    self.follow_up.has_email_failed = false;
-                    self.restore_answers();
-                } else if kind == Some(TargetKind::Channel) && !record.more {
-                    self.waits.note_sent(record.seq, event.seq);
-                }
+            EventKind::DeliveryRecorded(record)
+                if record.outcome == DeliveryOutcome::Sent
+                    && self.kind_of(record.target) == Some(TargetKind::Email) =>
+            {
+                self.follow_up.has_email_failed = false;
+                self.restore_answers();
             }
             EventKind::Back(party) if self.follow_up.customer == Some(*party) => {
                 (self.follow_up.has_email_failed, self.follow_up.has_unseen_reply) = (false, false);
@@ -61,6 +60,46 @@ impl Session {
             }
             _ => {}
         }
+        // Only the records of deliveries to the customer are for staff.
+        if let (EventKind::DeliveryRecorded(record), Audience::Staff) = (&event.what, event.audience) {
+            let is_over = record.outcome == DeliveryOutcome::Sent || self.next_send().is_none();
+            let state = &mut self.follow_up;
+            state.is_delayed = record.outcome == DeliveryOutcome::Retrying || state.is_delayed && !is_over;
+        }
+    }
+
+    /// Whether a reply has not left, because it or a message before it is being retried.
+    #[must_use]
+    pub fn is_reply_delayed(&self) -> bool {
+        let state = &self.follow_up;
+        state.is_delayed
+            && match self.messaging.delivery.outbox.as_deref() {
+                Some(outbox) => outbox.queue.iter().any(|queued| !state.automatic.contains(&queued.message)),
+                None => self.is_email_delayed() && state.exchange.has_reply,
+            }
+    }
+
+    /// Whether this new event is a file of a whole email, whose first part counts for all of it.
+    pub(super) fn is_attached_to_email(&self, seq: Seq) -> bool {
+        let newest = self.messaging.delivery.outbox.as_ref().and_then(|outbox| outbox.queue.back());
+        newest.is_some_and(|it| it.message == seq && it.email.is_some_and(|(first, _)| first < seq))
+    }
+
+    /// Whether it is a forward whose only email was taken back, so that it has no content.
+    pub(in crate::session) fn is_canceled_forward(&self) -> bool {
+        self.is_forward()
+            && self.predecessor().is_none()
+            && self.waits.is_withdrawn()
+            && self.park.customer_wrote == Seq(0)
+            && self.next_send().is_none()
+    }
+
+    /// The source of this forward, and the event after `after` with which its email failed or was canceled.
+    #[doc(hidden)]
+    pub fn lost_forward(&self, after: Seq) -> Option<(SessionId, Seq)> {
+        let lost = self.follow_up.last_loss.filter(|seq| *seq > after);
+        let lost = lost.filter(|_| self.has_failed_reply() || self.is_canceled_forward());
+        self.channel()?.forwarded_from.zip(lost)
     }
 
     pub(crate) const fn is_customer_removed(&self) -> bool {
@@ -86,13 +125,14 @@ impl Session {
             && (self.follow_up.has_vanished || self.has_email_bounced() || self.may_email_customer())
     }
 
-    fn track_failure(&mut self, target: TargetId, message: Seq, now: Time) {
+    fn track_failure(&mut self, target: TargetId, message: Seq, event: &Event) {
         let kind = self.kind_of(target);
         let state = &mut self.follow_up;
         match kind {
             Some(TargetKind::Channel) if !state.automatic.contains(&message) => {
                 remember(&mut state.failed, message);
-                self.waits.lose_or_restart(message, Loss::Undelivered, now);
+                state.last_loss = Some(event.seq);
+                self.waits.lose_or_restart(message, Loss::Undelivered, event.at);
             }
             Some(TargetKind::Email) => {
                 state.has_email_failed = state.exchange.has_reply;

@@ -71,11 +71,12 @@ pub struct FollowUp {
 pub enum FollowUpReason {
     #[store(0)] Unanswered,
     #[store(1)] Undelivered,
-    /// The outcome of an action is unknown. Only recording it resolves the entry.
+    /// An action awaits approval, or its outcome is unknown. Only deciding that resolves the entry.
     #[store(2)] Action,
 }
 
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+#[store(reserved(14, 15))]
 pub(crate) struct FollowUpState {
     #[store(1, default)]
     #[show]
@@ -115,8 +116,12 @@ pub(crate) struct FollowUpState {
     /// When the last question of the built-in survey ended.
     #[store(12)]
     pub(super) survey_end: Option<(Time, Seq)>,
-    #[store(14)]
-    first_answer: Option<(Time, Seq)>,
+    /// Whether an attempt to send has failed and is being retried, and staff have not dismissed that.
+    #[store(20, level = 7)]
+    is_delayed: bool,
+    /// The latest event that lost a message of ours, or returned a wait.
+    #[store(21, level = 7)]
+    last_loss: Option<Seq>,
 }
 
 /// Who has the last word in an open chat.
@@ -200,12 +205,6 @@ impl Session {
         self.follow_up.first_reply
     }
 
-    /// When a person wrote the first answer that was sent to a verified customer, and the event that sent it.
-    /// It also resolves that customer's conversations in other threads.
-    pub fn first_verified_answer(&self) -> Option<(Time, Seq)> {
-        self.contact.link.as_ref()?.disclosed().and(self.waits.sent_answer)
-    }
-
     pub(super) const fn was_handed_over(&self) -> bool {
         self.follow_up.exchange.is_handed_over
     }
@@ -276,7 +275,8 @@ impl Session {
         match state.verdict.filter(|_| !is_blocked)? {
             ClosedAs::Unanswered => Some(FollowUpReason::Unanswered),
             ClosedAs::Answered => {
-                (self.is_reply_unseen() || self.has_failed_reply()).then_some(FollowUpReason::Undelivered)
+                (self.is_reply_unseen() || self.has_failed_reply() || self.is_reply_delayed())
+                    .then_some(FollowUpReason::Undelivered)
             }
         }
     }
@@ -354,7 +354,9 @@ impl Session {
     fn track_content(&mut self, event: &Event, text: Option<&str>) {
         let meta = event.what.meta();
         // A channel's file was counted when it was announced.
-        if meta.is_some_and(|meta| meta.attachment.is_some() || meta.skip.is_some()) {
+        if meta.is_some_and(|meta| meta.attachment.is_some() || meta.skip.is_some())
+            || self.is_attached_to_email(event.seq)
+        {
             return;
         }
         let author =
@@ -399,15 +401,9 @@ impl Session {
         (state.exchange.is_on_hold, state.exchange.owes_reply) = (is_on_hold, owes_reply);
         state.exchange.bot = BotDialog::default();
         state.first_reply.get_or_insert((event.at, event.seq));
-        if state.exchange.has_asked && !state.exchange.is_on_hold {
-            state.first_answer.get_or_insert((event.at, event.seq));
-        }
         if self.waits.is_tracked {
             let kind = if is_on_hold || owes_reply { TurnKind::Promise } else { TurnKind::Answer };
             self.waits.push(kind, event.seq, event.at);
-        }
-        if self.channel().is_none() || event.what.meta().is_some_and(|meta| meta.external) {
-            self.waits.note_sent(event.seq, event.seq);
         }
     }
 
@@ -417,7 +413,7 @@ impl Session {
             self.track_request(event, text, wording);
             self.waits.written_at = Some(event.at);
             if wording > Wording::Goodbye {
-                self.waits.push(TurnKind::Request, event.seq, event.at);
+                self.waits.push(TurnKind::Request, event.seq, event.arrived_at());
             }
         }
         let exchange = &self.follow_up.exchange;
@@ -488,7 +484,7 @@ impl Session {
             let state = &mut self.follow_up;
             state.entry = Some(Box::new(FollowUp { is_open, replied_in: resolved.continuation(), ..*entry }));
             (state.verdict, state.has_email_failed) = (Some(ClosedAs::Answered), false);
-            (state.has_unseen_reply, state.exchange.file) = (false, None);
+            (state.has_unseen_reply, state.is_delayed, state.exchange.file) = (false, false, None);
             state.failed.clear();
         }
     }

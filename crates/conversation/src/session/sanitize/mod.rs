@@ -126,6 +126,7 @@ impl Act {
             | Self::ResolveFollowUp(_)
             | Self::StopForErasure
             | Self::Seen
+            | Self::Upload { .. }
             | Self::Redact { redaction: _, audience: _ }
             | Self::Leave { then: _ }
             | Self::Remove { party: _ }

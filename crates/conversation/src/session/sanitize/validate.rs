@@ -74,6 +74,7 @@ impl Sizes {
                 self.birth(birth)
             }
             Act::Join { nick, .. } => self.name("nick", nick, limits::NICK_CHARS),
+            Act::Upload { message, .. } => self.text("id", &message.0),
             Act::Send { text, rich, .. } | Act::Reply { text, rich, .. } => {
                 self.text("text", text)?;
                 rich.iter().try_for_each(|rich| self.rich(rich))

@@ -119,6 +119,13 @@ impl Session {
             || self.open_action().is_some_and(|open| open.stage == ActionStage::Approval)
     }
 
+    /// Whether an action awaits its approval, or has been approved and not ended.
+    pub(crate) fn has_action_in_review(&self) -> bool {
+        let is_reviewed =
+            |open: &OpenAction| open.proposal.needs_approval && open.stage != ActionStage::Confirmation;
+        self.paused_action().or(self.open_action()).is_some_and(is_reviewed)
+    }
+
     /// Whether the flow's bot waits for the end of its action, and so gets no turn.
     pub(crate) fn is_bot_held(&self) -> bool {
         self.open_action().is_some_and(|open| open.bot.is_some() && open.bot == self.flow_bot())

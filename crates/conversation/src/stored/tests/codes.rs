@@ -34,7 +34,9 @@ fn codes_keep_their_numbers() {
     );
     assert_codes::<OnDue>("Route=0 Close=1");
     assert_codes::<CompleteAs>("Done=0 Dismissed=1 Spam=2");
-    assert_codes::<LinkKind>("MergedFrom=0 MergedInto=1 ForwardAnswered=2 Reopens=3 Redirected=4");
+    assert_codes::<LinkKind>(
+        "MergedFrom=0 MergedInto=1 ForwardAnswered=2 Reopens=3 Redirected=4 ForwardFailed=7",
+    );
     assert_codes::<UnparkWhy>("Message=0 Due=1 Pull=2 Staff=3");
     assert_codes::<TagScope>("Conversation=0 Contact=1");
     assert_codes::<DeadlineKind>("FirstReply=0 NextReply=1 Idle=2");

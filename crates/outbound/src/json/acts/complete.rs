@@ -20,7 +20,7 @@ pub struct Conclude {
     disposition: Option<String>,
     /// A wrap-up note.
     note: Option<String>,
-    /// The last seq that the caller has read. In the inbox, the request fails if the customer has written since.
+    /// The last seq that the caller has read. The request fails if the customer has written since.
     after: Option<u64>,
     /// Do not list the conversation for a follow-up, even if it is unanswered.
     dismiss: Option<bool>,

@@ -245,6 +245,7 @@ impl From<Refusal> for Problem {
                 return Self::field(Code::InvalidArguments, "arguments", problem);
             }
             Refusal::ActionOpen => Code::ActionOpen,
+            Refusal::UploadRunning => Code::UploadRunning,
             Refusal::ActionUnresolved => Code::ActionUnresolved,
             Refusal::NoProposal => Code::NoProposal,
         };

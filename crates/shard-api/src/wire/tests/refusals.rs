@@ -110,6 +110,7 @@ pub(super) fn refusals() -> Vec<Refusal> {
         Refusal::ActionOpen,
         Refusal::ActionUnresolved,
         Refusal::NoProposal,
+        Refusal::UploadRunning,
     ]
 }
 

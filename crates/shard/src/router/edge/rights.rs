@@ -217,6 +217,7 @@ impl PeerRights {
             | Act::Correct(_)
             | Act::Action(_)
             | Act::Seen
+            | Act::Upload { .. }
             | Act::GuardedNotice { .. }
             | Act::Disposition { .. }
             | Act::RemoveFile { .. }

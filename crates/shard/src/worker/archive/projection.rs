@@ -3,7 +3,7 @@
 
 use futures_util::future::OptionFuture;
 use holdfast_base::types::{JournalId, Seq, Time, WorkbinEntry};
-use holdfast_conversation::session::{Head, Session, Undelivered};
+use holdfast_conversation::session::{FollowUpReason, Head, Session, Undelivered};
 use holdfast_shard_api::history::records::{index_names, month, undelivered_rows};
 use holdfast_shard_api::history::workbins::{self, Hint};
 use holdfast_store::store::codec::encode_head;
@@ -36,6 +36,8 @@ pub struct Projection {
     wait: Option<Time>,
     /// Whether that head has an action with an unknown outcome.
     has_unknown_action: bool,
+    /// Why that head needs a follow-up.
+    follow_up: Option<FollowUpReason>,
     /// The hashed names of the record lists to which this owner has sent an entry. Entries never change.
     lists: Vec<u64>,
     /// How many of those, from the first, are known to be stored. They are not written again.
@@ -55,7 +57,8 @@ impl Projection {
         let hints = journal.session().map(|session| Hint::of(&session.head())).unwrap_or_default().into();
         let wait = journal.session().and_then(Session::head_wait);
         let has_unknown_action = journal.session().and_then(Session::unresolved_action).is_some();
-        let known = Self { entry, hints, wait, has_unknown_action, ..Self::default() };
+        let follow_up = follow_up_reason(journal);
+        let known = Self { entry, hints, wait, has_unknown_action, follow_up, ..Self::default() };
         match confirmed.filter(|upto| journal.recent_covers(*upto)) {
             Some(upto) => Self { upto, is_due: false, written: upto, is_stored: true, ..known },
             None => Self { upto: journal.checkpoint, is_due: true, ..known },
@@ -107,6 +110,7 @@ impl Worker {
         let hints = Hint::of(&head);
         journal.projection.wait = head.waiting_since;
         journal.projection.has_unknown_action = head.has_unknown_action;
+        journal.projection.follow_up = follow_up_reason(journal);
         let mut rows = self.stamped_rows(head, &lists, stamp, &[]);
         // Adopted rows may be newer than the previous owner's last write.
         let are_stored = journal.projection.is_stored && journal.projection.stored_lists > 0;
@@ -242,11 +246,15 @@ fn has_changed(journal: &OpenJournal) -> bool {
     if journal.session().and_then(Session::head_wait) != journal.projection.wait
         || journal.session().and_then(Session::unresolved_action).is_some()
             != journal.projection.has_unknown_action
+        || follow_up_reason(journal) != journal.projection.follow_up
     {
         return true;
     }
     let since = journal.projection.upto;
-    if journal.session().is_some_and(|session| session.excerpt_changed_after(since)) {
+    if journal
+        .session()
+        .is_some_and(|session| session.excerpt_changed_after(since) || session.has_news_after(since))
+    {
         return true;
     }
     // Events that otherwise leave the head alone can list it, such as the end of a survey step.
@@ -257,6 +265,10 @@ fn has_changed(journal: &OpenJournal) -> bool {
         Item::Session(event) => event.what.properties().changes_head,
         Item::Agent(_) => false,
     })
+}
+
+fn follow_up_reason(journal: &OpenJournal) -> Option<FollowUpReason> {
+    Some(journal.session()?.open_follow_up()?.reason)
 }
 
 fn workbin_entry(journal: &OpenJournal) -> Option<WorkbinEntry> {

@@ -1,7 +1,8 @@
 //! Sends a started action once its `Started` event is published, and appends the outcome (protocol rules X1
 //! to X3). A new owner resumes from the journal alone.
 
-use holdfast_base::types::Seq;
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_conversation::contact::Link;
 use holdfast_conversation::session::event::{
     ActionCommand, ActionEvent, ActionOutcome, ActionStep, CallOutcome, Event, EventKind,
 };
@@ -11,12 +12,15 @@ use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::outbound::ActionCall;
 use holdfast_shard_api::history::related::Relation;
 use holdfast_store::metrics;
+use holdfast_store::store::rows::ReadError;
 
 use super::delivery::report;
-use super::follow_up::other_conversations;
 use crate::services::NodeServices;
 use crate::worker::journal::{Journals, OpenJournal};
 use crate::worker::{Completion, Key, Worker};
+
+/// The newest entries of a contact's history that are examined. Each costs one read.
+const HISTORY_MAX: usize = 10;
 
 /// What this owner has done about the session's started action. It may be lost.
 #[derive(Debug)]
@@ -148,4 +152,33 @@ pub(crate) fn record_metrics(session: &Session, event: &ActionEvent) {
     if outcome == ActionOutcome::Unknown {
         tracing::warn!(outside = event.action, session = %session.id(), "the outcome of an action is unknown");
     }
+}
+
+/// The same verified customer's other recent conversations in the unit.
+async fn other_conversations(
+    services: &NodeServices,
+    session: SessionId,
+    unit: &str,
+) -> Result<Vec<Head>, ReadError> {
+    let reader = services.contacts();
+    let mut heads = Vec::new();
+    let Some(own) = reader.link(session).await? else { return Ok(heads) };
+    let Some(contact) = reader.stored_contact(own.contact).await? else { return Ok(heads) };
+    for (_, other) in reader.listed_conversations(&contact, &[unit.to_owned()], HISTORY_MAX).await? {
+        if other == session {
+            continue;
+        }
+        let (head, link) = reader.head_and_link(other).await?;
+        if link.is_some_and(|link| contact.profile(link.contact).is_some() && is_same_person(&own, &link)) {
+            heads.extend(head);
+        }
+    }
+    Ok(heads)
+}
+
+/// Whether two links to one contact rest on more than typed identifiers.
+fn is_same_person(one: &Link, other: &Link) -> bool {
+    let supplied = one.supplied.as_ref().zip(other.supplied.as_ref());
+    one.verified && other.verified
+        || supplied.is_some_and(|(one, other)| one.proofs().any(|proof| other.proves(proof)))
 }

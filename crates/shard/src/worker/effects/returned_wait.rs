@@ -1,9 +1,9 @@
 //! Moves a wait that returns in a closed conversation, as when its answer fails, to the open one that
 //! continues it. The closed one leaves the list "Needs follow-up" only afterwards, so an interruption loses
-//! no wait.
+//! no wait. A forward that fails is reported to its source in the same way.
 
 use holdfast_base::types::{MessageId, Seq, SessionId, Time};
-use holdfast_conversation::session::event::{Actor, FollowUpResolved};
+use holdfast_conversation::session::event::{Actor, Correction, FollowUpResolved, LinkKind, Linked};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{Head, Session, return_wait};
 use holdfast_shard_api::api::RequestError;
@@ -23,6 +23,14 @@ struct ReturnedWait {
 impl Worker {
     /// Runs for the events that follow `after`.
     pub(in crate::worker) fn pass_on_wait(&self, session: &Session, after: Seq) {
+        if let Some((source, seq)) = session.lost_forward(after).filter(|_| self.center.level >= 7) {
+            let (services, forward) = (self.shared.services.clone(), session.id());
+            self.shared.runtime.spawn(Box::pin(async move {
+                if let Err(error) = report_lost_forward(&services, source, (forward, seq)).await {
+                    tracing::debug!(session = %forward, %error, "a failed forward did not wake its source");
+                }
+            }));
+        }
         let Some(entry) = session.late_follow_up(after) else {
             return;
         };
@@ -46,15 +54,38 @@ impl ReturnedWait {
         let later = self.services.relations().of(vec![self.head.clone()], Relation::CONTINUATION).await?;
         let open = later.iter().find(|it| it.head.can_show_wait() && it.head.unit == self.head.unit);
         let Some(open) = open else { return Ok(()) };
-        self.ask(open.head.id, return_wait(self.since)).await?;
+        self.ask(open.head.id, None, return_wait(self.since)).await?;
         let is_other_thread = open.relation == Relation::MergeTarget;
         let resolved = FollowUpResolved { replied_in: Some(open.head.id), is_other_thread };
-        self.ask(self.head.id, Act::ResolveFollowUp(resolved)).await
+        self.ask(self.head.id, Some(self.seq), Act::ResolveFollowUp(resolved)).await
     }
 
-    async fn ask(&self, session: SessionId, act: Act) -> Result<(), RequestError> {
+    async fn ask(&self, session: SessionId, after: Option<Seq>, act: Act) -> Result<(), RequestError> {
         let id = MessageId(format!("wait-{}-{}", self.head.id, self.seq.0));
-        let request = ActRequest { by: Actor::System, id, after: None, act };
+        let request = ActRequest { by: Actor::System, id, after, act };
         self.services.local_shards.ask_session(session, request).await.map(drop)
     }
+}
+
+/// Notifies the open conversation that is or continues the source. A failure is also listed in the forward itself.
+async fn report_lost_forward(
+    services: &NodeServices,
+    source: SessionId,
+    (forward, seq): (SessionId, Seq),
+) -> Result<(), RequestError> {
+    let Some(head) = services.contacts().head(source).await.map_err(|_| RequestError::Unknown)? else {
+        return Ok(());
+    };
+    let open = if head.ended.is_none() {
+        Some(source)
+    } else {
+        let later = services.relations().of(vec![head], Relation::CONTINUATION).await?;
+        later.iter().find(|it| it.head.ended.is_none()).map(|it| it.head.id)
+    };
+    let Some(open) = open else { return Ok(()) };
+    let link = Linked { session: forward, kind: LinkKind::ForwardFailed, waiting_since: None };
+    let id = MessageId(format!("lost-{forward}-{}", seq.0));
+    let request =
+        ActRequest { by: Actor::System, id, after: None, act: Act::Correct(Correction::Link(link)) };
+    services.local_shards.ask_session(open, request).await.map(drop)
 }

@@ -149,7 +149,6 @@ impl<'a> Tracker<'a> {
         self.session.apply(event);
         let by = self.names.author(event);
         self.count_volume(event, by);
-        self.count_follow_up();
         self.track_lookup(event);
         match self.names.event(event.seq) {
             Some(kept) => self.dispatch_kept(kept),
@@ -255,6 +254,7 @@ impl<'a> Tracker<'a> {
 
     /// Counts what a later event with the same time could still have changed.
     fn end_instant(&mut self) {
+        self.count_follow_up();
         self.inbox.agent = None;
         self.end_interrupted_entry();
         self.count_bot_result(None);

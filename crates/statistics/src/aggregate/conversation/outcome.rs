@@ -77,10 +77,11 @@ impl<'a> Tracker<'a> {
         self.outcomes.missed_deadlines.insert(name);
     }
 
-    /// A conversation counts once, when it is first listed.
+    /// A conversation counts once, when it is first listed. An entry that the same decision dismisses was never
+    /// shown, and a delayed reply may still arrive.
     pub(super) fn count_follow_up(&mut self) {
-        if self.session.open_follow_up().is_some() && !std::mem::replace(&mut self.outcomes.was_listed, true)
-        {
+        let is_listed = self.session.open_follow_up().is_some() && !self.session.is_reply_delayed();
+        if is_listed && !std::mem::replace(&mut self.outcomes.was_listed, true) {
             let cell = Cell { agent: self.engagements.last_agent, ..self.cell_of(None) };
             self.ledger.at(self.now, cell).add(Measure::FollowUps, 1);
         }

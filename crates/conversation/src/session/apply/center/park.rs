@@ -19,6 +19,8 @@ impl Session {
             let is_first = self.park.customer_wrote == Seq(0) || self.park.lacks_message;
             self.park.lacks_message = is_first && self.is_choice_or_address(&event.what);
             self.park.customer_wrote = event.seq;
+        } else if self.is_customers_content(event) {
+            self.park.customer_wrote = event.seq;
         }
         if self.inbox.current.is_none() {
             self.advance_parking(event);

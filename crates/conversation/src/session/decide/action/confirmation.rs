@@ -46,8 +46,20 @@ impl Session {
     pub(super) fn confirmation(&self) -> Option<&Question> {
         let open = self.open_action().filter(|open| open.stage == ActionStage::Confirmation)?;
         let (_, asked) = open.question.filter(|_| self.is_bot_held() && self.paused().is_none())?;
-        let may_arrive = self.channel().is_none() || self.is_queued(asked) || self.sent_with(asked).is_some();
-        self.question().filter(|question| question.seq == asked && may_arrive)
+        self.question().filter(|question| question.seq == asked && self.may_arrive(asked))
+    }
+
+    pub(in crate::session::decide) fn may_arrive(&self, message: Seq) -> bool {
+        self.channel().is_none() || self.is_queued(message) || self.sent_with(message).is_some()
+    }
+
+    /// Whether `cited`, which a received email answers, is the email with this message.
+    pub(in crate::session::decide) fn is_cited(&self, message: Seq, cited: &str, center: &Center) -> bool {
+        // A reply can overtake the record that its email was sent.
+        let is_joined = || self.joined_messages(center).is_some_and(|joined| joined.contains(&message));
+        let sending = self.next_send().filter(|next| next.message == message || is_joined());
+        let position = self.sent_with(message).or(sending.map(|next| next.position));
+        position.is_some_and(|position| cited == format!("{} {}", self.id, position.0))
     }
 
     /// The position of the request in which the provider accepted a message, unless that has failed since.
@@ -59,11 +71,7 @@ impl Session {
     /// Whether a typed message can be the answer to this question. One that cites a message answers only that.
     fn may_answer_question(&self, event: &ChannelEvent, question: Seq, center: &Center) -> bool {
         if let Some(cited) = event.facts.get(email::ANSWERS) {
-            // A reply can overtake the record that its email was sent.
-            let is_joined = || self.joined_messages(center).is_some_and(|joined| joined.contains(&question));
-            let sending = self.next_send().filter(|next| next.message == question || is_joined());
-            let position = self.sent_with(question).or(sending.map(|next| next.position));
-            return position.is_some_and(|position| *cited == format!("{} {}", self.id, position.0));
+            return self.is_cited(question, cited, center);
         }
         if event.kind.refers_to().is_some() {
             return event.referenced.is_some_and(|quoted| quoted.seq == question);

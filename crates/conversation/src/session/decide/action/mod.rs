@@ -4,7 +4,7 @@
 mod confirmation;
 mod proposal;
 
-use holdfast_base::types::{Audience, Seq, Time};
+use holdfast_base::types::{Audience, MessageId, Seq, Time};
 use holdfast_config::center::ServiceText;
 
 use super::{Caller, DecisionBuilder, Rank};
@@ -12,11 +12,15 @@ use crate::session::event::{
     ActionCommand, ActionEnd, ActionEvent, ActionOutcome, ActionStep, Actor, CallOutcome, EventKind,
     RESULT_BYTES_MAX,
 };
+use crate::session::input::ActRequest;
 use crate::session::sanitize::storable;
+use crate::session::waiting::returned;
 use crate::session::{ActionStage, Decision, DecisionContext, Phase, Refusal, Session};
 
 /// Milliseconds after an action's deadline in which the worker's report is still awaited.
 const REPORT_GRACE: u64 = 5_000;
+/// Milliseconds after the close in which a proposal can still be approved.
+const APPROVAL_AFTER_CLOSE: u64 = 7 * 24 * 3_600_000;
 
 /// The next change that the open action requires.
 #[derive(Clone, Copy)]
@@ -37,39 +41,55 @@ impl Session {
             }
             _ if open.is_restored(rules) => expire(ActionEnd::Restored),
             ActionStage::Started => None,
-            _ if self.phase != Phase::Online => expire(ActionEnd::Abandoned),
+            ActionStage::Confirmation if self.phase != Phase::Online => expire(ActionEnd::Abandoned),
             _ if self.unchanged_action(rules).is_none() => expire(ActionEnd::Changed),
             ActionStage::Confirmation if self.confirmation().is_none() => expire(ActionEnd::Abandoned),
             ActionStage::Confirmation => None,
-            ActionStage::Approval => self.is_bot_held().then_some(ActionMove::HandOver),
+            ActionStage::Approval => self.bot_gets_result().then_some(ActionMove::HandOver),
             ActionStage::Ready => Some(ActionMove::Start),
         }
     }
 
-    /// When the started action ends without the worker's report.
+    fn bot_gets_result(&self) -> bool {
+        self.phase == Phase::Online && self.is_bot_held()
+    }
+
+    /// When the open action ends without the worker's report, or without an approval.
     pub(super) fn action_due(&self) -> Option<Time> {
         let open = self.open_action()?;
+        if open.stage == ActionStage::Approval {
+            return Some(self.closed?.at.plus(APPROVAL_AFTER_CLOSE));
+        }
         Some(open.started?.0.plus(open.proposal.within).plus(REPORT_GRACE))
     }
 
-    /// Records an unknown outcome, also in an archived conversation. As with the follow-up list, the API decides
-    /// who may do so after the close.
+    /// The person who may decide on an action. As with the follow-up list, the API decides who may do so after
+    /// the close.
+    fn decider(&self, caller: &Caller<'_>, rules: &DecisionContext<'_>) -> Result<Actor, Refusal> {
+        let by = caller.as_person(rules)?;
+        if self.phase == Phase::Online {
+            self.may_edit(caller)?;
+        }
+        Ok(by)
+    }
+
+    /// Records an unknown outcome, also in an archived conversation.
     pub(super) fn resolve_action(
         &self,
-        by: &Actor,
+        request: &ActRequest,
         (proposal, happened): (Seq, bool),
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Refusal> {
-        let caller = self.caller(by, rules)?;
-        let by = caller.as_person(rules)?;
-        if self.phase == Phase::Online {
-            self.may_edit(&caller)?;
-        }
+        let by = self.decider(&self.caller(&request.by, rules)?, rules)?;
         let write = self.actions.as_ref().and_then(|actions| actions.unresolved.as_ref());
         let action = write.filter(|write| write.seq == proposal).ok_or(Refusal::NoProposal)?.name.clone();
         let mut builder = DecisionBuilder::new(self, rules, now);
+        if !happened {
+            builder.owe_explanation();
+        }
         builder.push_action(by, ActionEvent { proposal, action, step: ActionStep::Resolved { happened } });
+        builder.drafts.last_mut().into_iter().for_each(|draft| draft.id = Some(request.id.clone()));
         Ok(builder.finish())
     }
 }
@@ -89,8 +109,9 @@ impl DecisionBuilder<'_> {
         &mut self,
         caller: &Caller<'_>,
         command: &ActionCommand,
+        id: &MessageId,
     ) -> Result<(), Refusal> {
-        let person = caller.as_person(self.rules).and_then(|by| self.state.may_edit(caller).map(|()| by));
+        let person = self.state.decider(caller, self.rules);
         let is_at = |proposal: &Seq, stage| {
             self.state.open_action().is_some_and(|open| (open.seq, open.stage) == (*proposal, stage))
         };
@@ -104,7 +125,12 @@ impl DecisionBuilder<'_> {
             }
             ActionCommand::Approve { .. } => self.step_action(person?, ActionStep::Approved),
             ActionCommand::Decline { .. } => {
+                // Nobody can write in it any more, and the customer may have been promised the change.
+                if self.state.phase != Phase::Online {
+                    self.owe_explanation();
+                }
                 self.end_action(person?, ActionOutcome::Declined, ActionEnd::Staff, "");
+                self.drafts.last_mut().into_iter().for_each(|draft| draft.id = Some(id.clone()));
             }
             ActionCommand::Report { .. } if caller.by != Actor::System => return Err(Refusal::NotAllowed),
             ActionCommand::Report { proposal, call, result } if is_at(proposal, ActionStage::Started) => {
@@ -143,7 +169,16 @@ impl DecisionBuilder<'_> {
             CallOutcome::MaybeSent if is_write => (ActionOutcome::Unknown, ActionEnd::NoResponse),
             CallOutcome::MaybeSent => (ActionOutcome::Refused, ActionEnd::NoResponse),
         };
+        if is_write && outcome == ActionOutcome::Refused && !self.state.bot_gets_result() {
+            self.owe_explanation();
+        }
         self.end_action(Actor::System, outcome, why, result);
+    }
+
+    /// Makes the customer wait for a person, because a change that they expect was not made. It precedes the
+    /// step that says so, which a torn decision may lack.
+    fn owe_explanation(&mut self) {
+        self.system(Audience::Staff, EventKind::Data { set: returned(self.now), removed: Vec::new() });
     }
 
     fn end_action(&mut self, by: Actor, outcome: ActionOutcome, why: ActionEnd, result: &str) {

@@ -4,6 +4,7 @@ use holdfast_base::types::{Audience, Time};
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{Actor, CloseWhy, EventKind, FollowUpResolved};
+use crate::session::input::ActRequest;
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
 
 impl Session {
@@ -11,11 +12,12 @@ impl Session {
     /// listed, because its customer finds the reply from there.
     pub(in crate::session::decide) fn resolve_follow_up(
         &self,
-        by: &Actor,
+        request: &ActRequest,
         resolved: FollowUpResolved,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Refusal> {
+        let by = &request.by;
         if matches!(by, Actor::Party(_)) {
             return Err(Refusal::NotAllowed);
         }
@@ -24,10 +26,19 @@ impl Session {
             Phase::Online => return Err(Refusal::SessionOpen),
             Phase::Offline | Phase::Stopped => {}
         }
+        // An answer in another thread says nothing about this one. That thread must have taken the wait over,
+        // so the report names the entry that it has moved.
+        if resolved.is_other_thread && request.after < self.open_follow_up().map(|entry| entry.seq) {
+            return Ok(Decision::default());
+        }
         let known = self.follow_up.entry.as_ref().and_then(|entry| entry.replied_in);
         let is_dismissible = self.dismissible_follow_up().is_some();
         if !is_dismissible && self.open_follow_up().is_some() && resolved.replied_in.is_none() {
-            return Err(Refusal::ActionUnresolved);
+            return Err(if self.has_action_in_review() {
+                Refusal::ActionOpen
+            } else {
+                Refusal::ActionUnresolved
+            });
         }
         if !is_dismissible && (resolved.continuation().is_none() || known.is_some()) {
             return Ok(Decision::default());

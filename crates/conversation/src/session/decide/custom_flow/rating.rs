@@ -2,13 +2,14 @@
 //! any channel, but does not send the texts that the email or the rating page shows instead.
 
 use holdfast_base::types::{Audience, MessageId, PartyId, Seq, Time};
+use holdfast_config::center::Center;
 use holdfast_config::center::flow::survey;
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::email::{
-    RATING_BEFORE_COMMENT_ID, RATING_CHECK_ID, RATING_COMMENT_ID, RATING_IDS, STARTED_BY,
+    ANSWERS, RATING_BEFORE_COMMENT_ID, RATING_CHECK_ID, RATING_COMMENT_ID, RATING_IDS, STARTED_BY,
 };
-use crate::session::event::{Actor, CloseWhy, EventKind};
+use crate::session::event::{Actor, ChannelEvent, CloseWhy, EventKind};
 use crate::session::input::{Act, ActRequest};
 use crate::session::sanitize::validate;
 use crate::session::{DecisionContext, Refusal, Session};
@@ -83,6 +84,21 @@ impl Session {
             && self.channel_party().is_some_and(|party| request.by == Actor::Party(party))
     }
 
+    /// Whether a number in this message can be the score. In an email, it must answer the survey's own email:
+    /// a reply may have asked for a number too.
+    pub(in crate::session::decide) fn may_be_score(&self, event: &ChannelEvent, center: &Center) -> bool {
+        let own = self.flow.as_ref().and_then(|at| at.own.as_ref());
+        let Some(step) = own.filter(|own| own.flow == survey::NAME) else { return true };
+        if !self.is_on_email() || !self.is_at_step(survey::STARS) {
+            return true;
+        }
+        let question = self.question().map(|question| question.seq).filter(|seq| *seq > step.seq);
+        question.is_some_and(|question| match event.facts.get(ANSWERS).filter(|it| !it.is_empty()) {
+            Some(cited) => self.is_cited(question, cited, center),
+            None => self.may_arrive(question),
+        })
+    }
+
     fn is_at_step(&self, step: &str) -> bool {
         self.flow.as_ref().is_some_and(|at| at.begun && at.step == step)
     }
@@ -114,7 +130,9 @@ impl DecisionBuilder<'_> {
     /// The last message of a person's email that no owner can have sent yet, and that only the customer gets.
     fn reply_for_rating(&self) -> Option<Seq> {
         let state = &self.state;
-        if !state.is_on_email() || state.automatic_email_pause(self.now).is_some() {
+        // Without links the customer types the score, which could also answer the reply.
+        let has_links = state.is_on_email() && self.rules.center.public_url().is_some();
+        if !has_links || state.automatic_email_pause(self.now).is_some() {
             return None;
         }
         let outbox = state.messaging.delivery.outbox.as_deref()?;

@@ -7,8 +7,7 @@ use holdfast_base::types::{AgentId, Audience, Seq, SessionId};
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
-    Actor, AfterLeave, Correction, EventKind, FollowUpResolved, InboxWhy, LeaveReason, Notice, Pull, Target,
-    UnparkWhy,
+    Actor, AfterLeave, EventKind, FollowUpResolved, InboxWhy, LeaveReason, Notice, Pull, Target, UnparkWhy,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, Phase, Refusal, SPAM, Session};
@@ -17,24 +16,16 @@ use crate::session::{Decision, Phase, Refusal, SPAM, Session};
 const SPAM_CODE: &str = "spam";
 
 impl Session {
-    /// Rejects an act whose sender has not seen a message that might change their mind.
+    /// Rejects a guarded reply whose sender has not seen a colleague's reply.
     pub(in crate::session::decide) fn check_collision(
         &self,
         caller: &Caller<'_>,
         request: &ActRequest,
     ) -> Result<(), Refusal> {
-        if matches!(request.act, Act::Reply { is_unguarded: false, .. } | Act::GuardedNotice { .. }) {
-            return self.check_unanswered(caller, request.after);
+        if !matches!(request.act, Act::Reply { is_unguarded: false, .. } | Act::GuardedNotice { .. }) {
+            return Ok(());
         }
-        let completes = matches!(
-            request.act,
-            Act::Conclude { .. } | Act::Dismiss { .. } | Act::Correct(Correction::Complete { .. })
-        );
-        let is_behind = request.after.is_some_and(|after| self.park.customer_wrote > after);
-        if completes && is_behind && self.listing().is_some() { Err(Refusal::UnreadMessages) } else { Ok(()) }
-    }
-
-    fn check_unanswered(&self, caller: &Caller<'_>, after: Option<Seq>) -> Result<(), Refusal> {
+        let after = request.after;
         if caller.rank == Rank::Customer {
             return Err(Refusal::NotAllowed);
         }

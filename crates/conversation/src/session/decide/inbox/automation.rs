@@ -214,7 +214,8 @@ impl<'a> DecisionBuilder<'a> {
 
     fn label(&mut self, run: &mut Run<'_>, budget: &mut Budget) {
         let rule = run.rule;
-        let add = rule.add_tags.iter().filter(|tag| !self.state.tags.rejected.contains(tag)).cloned().collect();
+        let add =
+            rule.add_tags.iter().filter(|tag| !self.state.tags.rejected.contains(tag)).cloned().collect();
         let change = TagChange { of: TagScope::Conversation, add, remove: rule.remove_tags.clone() };
         self.tag_automatically(Actor::System, &change);
         if !change.add.iter().all(|tag| self.state.tags.names.contains(tag)) {
@@ -341,7 +342,7 @@ impl<'a> DecisionBuilder<'a> {
         }
         if self.state.first_reply().is_some()
             || self.state.is_forward()
-            || self.state.check_may_close().is_err()
+            || self.state.check_may_close(None).is_err()
         {
             return run.skip("dismiss");
         }

@@ -72,7 +72,8 @@ impl DecisionBuilder<'_> {
     }
 
     fn link(&mut self, caller: &Caller<'_>, link: Linked) -> Result<(), Refusal> {
-        let is_answer = link.kind == LinkKind::ForwardAnswered && caller.by == Actor::System;
+        let is_of_forward = matches!(link.kind, LinkKind::ForwardAnswered | LinkKind::ForwardFailed)
+            && caller.by == Actor::System;
         if link.kind == LinkKind::MergedFrom {
             self.assignment_for(caller)?;
             self.state.check_mergeable(link.session)?;
@@ -84,11 +85,11 @@ impl DecisionBuilder<'_> {
             if sources.len() >= MERGED_MAX && !sources.contains(&link.session.to_string()) {
                 return Err(Refusal::TooLarge { field: "merges", limit: MERGED_MAX as u64 });
             }
-        } else if !is_answer {
+        } else if !is_of_forward {
             return Err(Refusal::NotAllowed);
         }
         self.push(caller.by_name(), Audience::Staff, EventKind::Linked(link));
-        if is_answer || link.waiting_since.is_some() {
+        if is_of_forward || link.waiting_since.is_some() {
             self.call_attention();
         }
         Ok(())
@@ -98,10 +99,10 @@ impl DecisionBuilder<'_> {
     fn merge(&mut self, caller: &Caller<'_>, merge: &Merge, after: Option<Seq>) -> Result<(), Refusal> {
         self.assignment_for(caller)?;
         self.state.check_mergeable(merge.into)?;
-        self.state.check_may_close()?;
+        self.state.check_may_close(Some(after.unwrap_or_default()))?;
         let own = self.state.waiting_since(self.rules.service);
         let has_moved = own.is_none_or(|own| merge.waiting_since.is_some_and(|moved| moved <= own));
-        if !has_moved || self.state.park.customer_wrote > after.unwrap_or_default() {
+        if !has_moved {
             return Err(Refusal::UnreadMessages);
         }
         if merge.is_dry_run {

@@ -45,7 +45,12 @@ impl Session {
 
     /// Whether the conversation is closed, and the message fits the question that its flow is asking or only
     /// says thanks.
-    pub(super) fn answers_survey(&self, reading: &Reading<'_>, rules: &DecisionContext<'_>) -> bool {
+    pub(super) fn answers_survey(
+        &self,
+        event: &ChannelEvent,
+        reading: &Reading<'_>,
+        rules: &DecisionContext<'_>,
+    ) -> bool {
         let Some(party) = self.channel_party().filter(|_| reading.files.iter().all(email::is_signature_file))
         else {
             return false;
@@ -53,7 +58,8 @@ impl Session {
         let text = &reading.meaning;
         self.takes_goodbye(party, text, rules)
             || self.is_surveyed(party, rules)
-                && (self.fits_question(text, rules) || self.is_courtesy(text, rules))
+                && (self.fits_question(text, rules) && self.may_be_score(event, rules.center)
+                    || self.is_courtesy(text, rules))
     }
 
     /// The question that typed text may answer. A flow's question without choices replaces any earlier one.

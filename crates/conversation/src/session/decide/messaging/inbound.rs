@@ -33,7 +33,7 @@ impl Session {
         let reading =
             self.read_message(event, rules).filter(|_| !event.is_automatic_reply() && !event.is_note());
         let answers_survey = !event.starts_topic(&self.data)
-            && reading.as_ref().is_some_and(|reading| self.answers_survey(reading, rules));
+            && reading.as_ref().is_some_and(|reading| self.answers_survey(event, reading, rules));
         self.admit_channel_event(event, answers_survey, now)?;
         let mut builder = DecisionBuilder::new(self, rules, now);
         match (&event.kind, reading) {
@@ -169,6 +169,7 @@ impl DecisionBuilder<'_> {
             }
         }
         self.suggest_writer(event);
+        self.await_answer_to_customer(event);
         let meant_for = event.facts.get(email::MEANT_FOR).and_then(|id| SessionId::parse(id));
         if let Some(session) = meant_for {
             let link = Linked { session, kind: LinkKind::Redirected, waiting_since: Some(self.now) };

@@ -59,9 +59,9 @@ impl Session {
         } else if let Act::RemoveDeliveryTarget(removal) = &request.act {
             Some(self.stop_notifying(&request.by, removal, rules, now))
         } else if let Act::ResolveFollowUp(resolved) = &request.act {
-            Some(self.resolve_follow_up(&request.by, *resolved, rules, now))
+            Some(self.resolve_follow_up(request, *resolved, rules, now))
         } else if let Act::Action(ActionCommand::Resolve { proposal, happened }) = &request.act {
-            Some(self.resolve_action(&request.by, (*proposal, *happened), rules, now))
+            Some(self.resolve_action(request, (*proposal, *happened), rules, now))
         } else if let Act::Seen = &request.act {
             Some(self.mark_seen(request, rules, now))
         } else if let Act::StopForErasure = &request.act {

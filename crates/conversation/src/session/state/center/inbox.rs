@@ -108,6 +108,12 @@ impl Session {
         self.inbox().or_else(|| self.with_bot())
     }
 
+    /// Whether it is listed, and a close by someone who has read up to this event would be rejected.
+    #[doc(hidden)]
+    pub fn has_news_after(&self, seq: Seq) -> bool {
+        self.listing().is_some() && self.park.customer_wrote > seq
+    }
+
     /// The mentions that their agents have not seen.
     #[must_use]
     pub fn mentions(&self) -> &[Mentioned] {

@@ -62,6 +62,7 @@ pub const fn step_of(act: &Act) -> Result<Step, &'static str> {
         | Act::Tags(_)
         | Act::Correct(Correction::LateNote { .. } | Correction::LateTags(_) | Correction::LinkCopy { .. })
         | Act::Seen
+        | Act::Upload { .. }
         | Act::Consult(_)
         | Act::EndConsult { .. }
         | Act::RemoveFile { .. }
