@@ -15,7 +15,11 @@ const RELEASED: u32 = 6;
 
 /// Declarations without a higher level that were added since that release, and why each is safe. An entry is
 /// a type, or a type and a field number.
-const EXEMPT: &[(&str, &str)] = &[("EmailTrace", "its partitions are new, so no older release reads it")];
+const EXEMPT: &[(&str, &str)] = &[
+    ("Link 9", "release 0.6.0 ignores it"),
+    ("Identified 8", "release 0.6.0 ignores it"),
+    ("EmailTrace", "its partitions are new, so no older release reads it"),
+];
 
 /// The members of each configuration table and stored type, as `NAME` or `NAME@LEVEL`.
 #[derive(Default)]

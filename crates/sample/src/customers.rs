@@ -125,6 +125,7 @@ impl Customers {
             stamp: link.stamp,
             blocked: false,
             disclosure: None,
+            is_chosen: false,
         })
     }
 

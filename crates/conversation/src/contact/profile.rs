@@ -281,6 +281,9 @@ pub struct Link {
     /// The email address that staff gave the conversation after it had stopped; empty if they removed its address.
     #[store(8, default)]
     pub reply_address: Option<String>,
+    /// Whether a person chose the contact, here or in the conversation that this one continues.
+    #[store(9, default)]
+    pub is_chosen: bool,
 }
 
 impl Link {
@@ -296,6 +299,7 @@ impl Link {
             supplied: None,
             first: None,
             reply_address: None,
+            is_chosen: false,
         }
     }
 

@@ -79,6 +79,9 @@ pub struct Identification {
     /// What the flow sees. Without it, a flow sees everything through a verified link, and otherwise nothing.
     #[peer(7)]
     pub disclosure: Option<Box<Disclosure>>,
+    /// Whether a person chose the contact.
+    #[peer(8, default)]
+    pub is_chosen: bool,
 }
 
 impl Identification {

@@ -42,6 +42,7 @@ pub fn identified() -> Identified {
         stamp: 77,
         blocked: false,
         disclosure: None,
+        is_chosen: false,
     }
 }
 

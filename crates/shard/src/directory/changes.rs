@@ -52,6 +52,7 @@ impl Directory {
                     *contact,
                     identifiers,
                     applied,
+                    request.author.starts_with("agent:"),
                 )
                 .await
             }

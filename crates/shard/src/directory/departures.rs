@@ -22,6 +22,7 @@ impl Directory {
         target: Option<ContactId>,
         identifiers: &[Identifier],
         request: Applied,
+        is_by_person: bool,
     ) -> Attempt<Written> {
         let session = conversation.session;
         let replaced = Supplied::by(conversation).replaced_by(&Supplied::unnamed(identifiers));
@@ -44,7 +45,7 @@ impl Directory {
                     (Some(_), _) | (None, None) => target,
                 };
                 let profile = self.relink_target(scope, conversation, target, identifiers, request).await?;
-                self.replace_link(conversation, profile, request).await?
+                self.replace_link(conversation, profile, request, is_by_person).await?
             }
         };
         drop(guard);
@@ -108,6 +109,7 @@ impl Directory {
         conversation: &Conversation,
         target: ContactId,
         request: Applied,
+        is_by_person: bool,
     ) -> Attempt<(Link, Contact)> {
         let reader = self.services.contacts();
         let session = conversation.session;
@@ -161,6 +163,10 @@ impl Directory {
             None => {}
         }
         let mut link = Link { contact: target, verified: true, decided: self.next_decision(), ..old.clone() };
+        // Confirming a proven link, or moving a conversation back to it, chooses nothing.
+        let is_restored = old.first == Some(target) && visit.supplied.proofs().next().is_some();
+        let is_proven = if is_moved { is_restored } else { old.verified && !old.is_chosen };
+        link.is_chosen = is_by_person && !is_proven;
         if is_moved {
             (link.supplied, link.first) = (Some(visit.supplied), old.first.or(Some(old.contact)));
         }

@@ -43,6 +43,7 @@ impl Directory {
                 stamp: 0,
                 blocked: false,
                 disclosure: None,
+                is_chosen: false,
             });
         };
         let (link, mut contact) = self.follow_correction(request, linked).await?;
@@ -93,7 +94,8 @@ impl Directory {
         };
         let (contact, link) = if let Some(inherited) = inherited {
             let (contact, verified) = self.inherit(conversation, &inherited, request).await?;
-            (contact, Link::new(inherited.contact, verified, self.next_decision()))
+            let link = Link::new(inherited.contact, verified, self.next_decision());
+            (contact, Link { is_chosen: inherited.is_chosen, ..link })
         } else if conversation.identifiers.is_empty() {
             return Ok(None);
         } else {
@@ -226,6 +228,7 @@ impl Directory {
             stamp: link.stamp,
             blocked: contact.block(conversation, link, self.services.runtime.now()).is_some(),
             disclosure: disclosure.map(Box::new),
+            is_chosen: link.is_chosen,
         })
     }
 

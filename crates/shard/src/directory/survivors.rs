@@ -104,8 +104,11 @@ impl Directory {
         let verified = decision.verified;
         let decided = decision.position;
         let supplied = Some(Supplied::by(conversation));
-        self.store_link(conversation, Link { contact: profile, verified, decided, supplied, ..old })
-            .await
-            .map(drop)
+        self.store_link(
+            conversation,
+            Link { contact: profile, verified, decided, supplied, is_chosen: false, ..old },
+        )
+        .await
+        .map(drop)
     }
 }

@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use super::{Shop, act, post, session_of};
 use crate::api::outbound::{Mock, Received, SECRET, reply};
+use crate::support::Customer;
 use crate::support::wait::until;
 
 const CLEO: &str = "cleo@example.org";
@@ -72,6 +73,46 @@ async fn nothing_is_bound_until_the_recipient_of_an_agents_email_writes() {
     act(ann, &session, "conclude", json!({})).await;
     let next = session_of(&post(ann, &format!("/v1/records/{session}/reopen"), json!({"text": "PS"})).await);
     run(&next, "by_email").await.good();
+}
+
+#[tokio::test]
+async fn a_contact_that_an_agent_chooses_is_not_bound() {
+    let (_mock, shop) = start("team").await;
+    let ann = &shop.ann;
+    let other = shop.receive("ida@example.org", "Subject: Pot", "Hello").await;
+    let session = shop.receive(CLEO, "Subject: Lid", "Hello").await;
+    let contact = shop.event(&other, "identified").await["contact_id"].take();
+    shop.event(&session, "identified").await;
+    act(ann, &session, "pull", json!({})).await;
+    act(ann, &session, "identify", json!({"contact_id": contact})).await;
+    let assert_unbound = async |session: &str| {
+        until("the link", || async {
+            shop.events(session).await.into_iter().find(|event| event["contact_id"] == contact)
+        })
+        .await;
+        let response =
+            post(ann, &format!("/v1/sessions/{session}/actions"), json!({"action": "by_contact"})).await;
+        assert!(response.status == 422 && response.text.contains("not verified"), "{}", response.text);
+    };
+    assert_unbound(&session).await;
+    act(ann, &session, "conclude", json!({})).await;
+    let next = post(ann, &format!("/v1/records/{session}/reopen"), json!({"text": "PS"})).await;
+    assert_unbound(&session_of(&next)).await;
+}
+
+#[tokio::test]
+async fn a_web_chats_yes_confirms_only_a_question_that_its_client_has_fetched() {
+    let (_mock, shop) = start("shop").await;
+    for (has_fetched, expected) in [(false, "ended"), (true, "confirmed")] {
+        let customer = Customer::create(&shop.node, "shop").await;
+        customer.send("m1", "I want a refund").await.good();
+        shop.event(&customer.session, "action").await;
+        if has_fetched {
+            customer.events().await;
+        }
+        customer.ask("POST", "/messages").json(&json!({"id": "m2", "text": "Yes"})).send().await.good();
+        assert_eq!(next_step(&shop, &customer.session).await["step"], expected);
+    }
 }
 
 #[tokio::test]

@@ -84,6 +84,7 @@ impl Play<'_> {
             stamp: *stamp,
             blocked: false,
             disclosure: None,
+            is_chosen: false,
         };
         self.ask(Actor::System, Act::Identified(link))
     }

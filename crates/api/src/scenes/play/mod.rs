@@ -220,7 +220,9 @@ impl<'a> Play<'a> {
     fn request(&mut self, by: Actor, act: Act) -> Input {
         self.asked += 1;
         let id = MessageId(format!("scene-{}", self.asked));
-        Input::Request(ActRequest { by, id, after: None, act: act.normalized() })
+        // The customer of a scene has read the question of an open action.
+        let after = self.session.open_action().map(|_| self.session.seq());
+        Input::Request(ActRequest { by, id, after, act: act.normalized() })
     }
 
     fn input(&mut self, input: &Input) -> Result<(), String> {

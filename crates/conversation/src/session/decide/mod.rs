@@ -151,7 +151,7 @@ impl Session {
                     self.take_from_bot(request, rules, now)?
                 }
                 Some(agent) => DecisionBuilder::new(self, rules, now).join_and_reply(agent, request)?,
-                None => self.dispatch(&caller, request, unreached, rules, now)?,
+                None => self.dispatch(&caller, request, presence, unreached, rules, now)?,
             };
             self.admit_close((&caller, request), decision, presence, now)?
         };
@@ -196,9 +196,7 @@ impl Session {
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Decision {
-        if let Some(reply) = self.read_reply(request, &decision) {
-            self.with_reply(decision, reply, rules, now)
-        } else if self.is_woken_by(&decision) {
+        if self.is_woken_by(&decision) {
             self.with_wake(decision, rules, now)
         } else if self.completes_message(&decision, rules) && !self.asks(rules.center)
             || self.listing().is_some() && !decision.drafts.is_empty()
@@ -263,6 +261,7 @@ impl Session {
         &self,
         caller: &Caller<'_>,
         request: &ActRequest,
+        presence: &Presence,
         unreached: Option<(PartyId, Seq)>,
         rules: &DecisionContext<'_>,
         now: Time,
@@ -270,7 +269,11 @@ impl Session {
         if let Some(decided) = self.decide_directly(caller, &request.act, rules, now) {
             #[cfg(feature = "next")]
             let decided = decided.map(next::append_unknown_event);
-            return Ok(self.with_consequences(decided?, request, rules, now));
+            let decision = decided?;
+            return Ok(match self.read_reply(request, &decision, presence) {
+                Some(reply) => self.with_reply(decision, reply, rules, now),
+                None => self.with_consequences(decision, request, rules, now),
+            });
         }
         let mut builder = DecisionBuilder { unreached, ..DecisionBuilder::new(self, rules, now) };
         if matches!(request.act, Act::Transfer { .. }) {

@@ -165,6 +165,11 @@ impl Presence {
         self.parties.get(&party).map_or(Seq(0), |activity| activity.handed)
     }
 
+    /// Whether the party's client has fetched this event, or gets it through a stream.
+    pub(crate) fn was_sent(&self, party: PartyId, seq: Seq) -> bool {
+        self.parties.get(&party).is_some_and(|activity| activity.streams > 0 || activity.handed >= seq)
+    }
+
     /// Records typing indicators for clients that poll. A message ends its sender's typing.
     pub fn shown(&mut self, decision: &Decision, now: Time) {
         for typing in &decision.ephemeral {

@@ -96,7 +96,8 @@ impl Identified {
     /// The directory's result for a request that reflected the events up to `covers`.
     #[must_use]
     pub fn new(result: Identification, covers: Seq) -> Self {
-        let Identification { contact, verified, previous, tags, stamp, blocked, disclosure } = result;
-        Self { contact_id: contact, verified, previous, tags, covers, stamp, blocked, disclosure }
+        let Identification { contact, verified, previous, tags, stamp, blocked, disclosure, is_chosen } =
+            result;
+        Self { contact_id: contact, verified, previous, tags, covers, stamp, blocked, disclosure, is_chosen }
     }
 }

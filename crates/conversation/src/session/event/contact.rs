@@ -31,6 +31,9 @@ pub struct Identified {
     #[store(7, default)]
     #[peer(7)]
     pub disclosure: Option<Box<Disclosure>>,
+    /// Whether a person chose the contact, which is then not bound to actions.
+    #[row(8, default)]
+    pub is_chosen: bool,
 }
 
 not_redacted!(Identified);
@@ -48,6 +51,7 @@ impl Identified {
             stamp: 0,
             blocked: false,
             disclosure: None,
+            is_chosen: false,
         }
     }
 

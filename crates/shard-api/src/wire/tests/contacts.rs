@@ -124,6 +124,7 @@ pub(super) fn responses() -> Vec<(&'static str, Response)> {
     let link = Identification {
         blocked: false,
         disclosure: None,
+        is_chosen: false,
         contact: CONTACT,
         verified: true,
         previous,

@@ -10,7 +10,7 @@ use crate::session::event::{
     ActionEnd, ActionOutcome, ActionStep, Actor, ChannelEvent, ChannelEventKind, EventKind, Notice,
 };
 use crate::session::input::ActRequest;
-use crate::session::{ActionStage, Decision, DecisionContext, Draft, Session, email};
+use crate::session::{ActionStage, Decision, DecisionContext, Draft, Presence, Session, email};
 
 /// The ids of the two choices.
 const CONFIRM: &str = "confirm";
@@ -90,6 +90,7 @@ impl Session {
         &self,
         request: &ActRequest,
         decision: &Decision,
+        presence: &Presence,
     ) -> Option<Reply> {
         let question = self.confirmation()?;
         let Draft { by, what, .. } = decision.drafts.first().filter(|it| it.audience == Audience::All)?;
@@ -103,7 +104,9 @@ impl Session {
         let reply = if let Some(answer) = rich.as_deref().and_then(Rich::answer) {
             (answer.to == question.seq).then(|| Reply::of(answer))?
         } else {
-            let has_seen = request.after.is_none_or(|after| after >= question.seq);
+            let was_sent =
+                || self.first_customer().is_some_and(|party| presence.was_sent(party, question.seq));
+            let has_seen = request.after.map_or_else(was_sent, |after| after >= question.seq);
             let titles: Vec<&str> = question.choices.iter().map(|(_, title)| title.as_str()).collect();
             match match_choice(text, &titles) {
                 _ if !has_seen || self.last_asked_at().is_none() || is_question(text) => Reply::Other,

@@ -62,7 +62,7 @@ impl Session {
                 .contact
                 .link
                 .as_ref()
-                .filter(|link| link.verified)
+                .filter(|link| link.verified && !link.is_chosen)
                 .map(|link| link.contact_id.to_string()),
             BindSource::ProvenEmail => proven(signed::EMAIL, IdentifierKind::Email),
             BindSource::ProvenPhone => proven(signed::PHONE, IdentifierKind::Phone),

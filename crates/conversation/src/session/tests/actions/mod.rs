@@ -51,8 +51,7 @@ const SMALL: &str = r#"{"order": "A7", "amount": 20}"#;
 const LARGE: &str = r#"{"order": "A7", "amount": 80}"#;
 
 fn configured() -> Play {
-    let mut play = with(SHOP);
-    play
+    with(SHOP)
 }
 
 /// A conversation in which the bot has its first turn.
@@ -199,6 +198,21 @@ fn only_a_clear_answer_to_the_question_confirms() {
         play.input(&Input::Request(ActRequest { by, id, after, act: Act::say("yes", Audience::All) }));
     };
     assert_eq!(ended(before_the_question), other);
+}
+
+#[test]
+fn a_yes_without_a_position_counts_only_if_the_question_was_sent_to_the_client() {
+    let confirms = |read: fn(&mut Play, Seq)| {
+        let mut play = shop();
+        let question = play.propose("refund", SMALL).session.seq();
+        read(&mut play, question);
+        let (by, id) = (play.by("customer"), MessageId("yes".into()));
+        play.input(&Input::Request(ActRequest { by, id, after: None, act: Act::say("yes", Audience::All) }));
+        play.sent().is_some()
+    };
+    assert!(!confirms(|play, question| play.presence.handed(PartyId(1), Seq(question.0 - 1))));
+    assert!(confirms(|play, question| play.presence.handed(PartyId(1), question)));
+    assert!(confirms(|play, _| play.presence.connected(PartyId(1), play.now)));
 }
 
 #[test]

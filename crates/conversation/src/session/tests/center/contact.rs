@@ -41,6 +41,7 @@ fn link(play: &Play, verified: bool, stamp: u8) -> Identified {
         stamp: stamp.into(),
         blocked: false,
         disclosure: None,
+        is_chosen: false,
     }
 }
 

@@ -231,7 +231,9 @@ impl Play {
     pub fn ask(&mut self, by: Actor, act: Act) {
         self.inputs += 1;
         let id = MessageId(format!("m{}", self.inputs));
-        self.input(&Input::Request(ActRequest { by, id, after: None, act }));
+        // The customer has read the question of an open action.
+        let after = self.session.open_action().map(|_| self.session.seq());
+        self.input(&Input::Request(ActRequest { by, id, after, act }));
     }
 
     pub fn input(&mut self, input: &Input) {
