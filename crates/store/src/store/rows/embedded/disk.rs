@@ -113,6 +113,8 @@ struct State {
     /// The database and the draft of a rewrite, which swap their roles.
     stores: [Bytes; 2],
     database: usize,
+    /// The index into `stores` whose syncs fail.
+    unsyncable: Option<usize>,
     log: Bytes,
     /// Accesses until the current process dies.
     left: u64,
@@ -187,6 +189,12 @@ impl Disk {
     pub fn lie(&self, log: bool) {
         let mut state = self.state.lock();
         if log { state.log.lies = true } else { state.stores.iter_mut().for_each(|store| store.lies = true) }
+    }
+
+    /// Makes the syncs of the file that is now the draft fail, or work again.
+    pub fn fail_draft_syncs(&self, fails: bool) {
+        let mut state = self.state.lock();
+        state.unsyncable = fails.then_some(1 - state.database);
     }
 
     /// Limits the available space, in bytes.
@@ -318,6 +326,9 @@ impl StorageBackend for File {
 
     fn sync_data(&self) -> io::Result<()> {
         self.peek();
+        if self.store.is_some() && self.store == self.disk.state.lock().unsyncable {
+            return Err(io::Error::other("the sync failed"));
+        }
         self.access(Bytes::sync)
     }
 

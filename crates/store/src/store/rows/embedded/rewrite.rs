@@ -7,15 +7,16 @@
 //!
 //! Before the copy, the writer ends two laps early, and the flusher overwrites their halves of the log.
 
-use std::io;
 use std::ops::Bound;
 use std::sync::atomic::Ordering;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use bytes::Bytes;
 use redb::{Database, Error, ReadableTableMetadata};
 
 use super::file::database::{self, ROWS};
+use super::file::{Die, Guarded};
 use super::memory::Frozen;
 use super::{Embedded, OpenError, Shared, flusher, reader};
 use crate::store::rows::{Batch, Rows};
@@ -104,7 +105,9 @@ impl Embedded {
     /// `progress` receives the number of rows copied so far and the total.
     pub(super) fn replace_files(&self, progress: &mut dyn FnMut(u64, u64)) -> Result<(), RewriteError> {
         let shared = &self.shared;
-        let result = self.begin_draft().and_then(|()| Ok(self.fill_draft(progress)?));
+        // A failed sync ends only the rewrite, until the draft is the database.
+        let armed = Arc::new(OnceLock::<Die>::new());
+        let result = self.begin_draft(armed.clone()).and_then(|()| Ok(self.fill_draft(&armed, progress)?));
         if result.is_err() {
             let mut draft = shared.draft.lock();
             *draft = None;
@@ -116,10 +119,11 @@ impl Embedded {
         result
     }
 
-    fn begin_draft(&self) -> Result<(), RewriteError> {
+    fn begin_draft(&self, armed: Arc<OnceLock<Die>>) -> Result<(), RewriteError> {
         let shared = &self.shared;
         let mut draft = shared.draft.lock();
-        let file = shared.guarded(shared.place.create_draft().map_err(Error::from)?);
+        let die: Die = Arc::new(move |message| armed.get().into_iter().for_each(|die| die(message)));
+        let file = Guarded { inner: shared.place.create_draft().map_err(Error::from)?, die };
         let database = database::open(file, &shared.place.name(), shared.options.cache_bytes)?;
         *draft = Some(Ok(Draft { database, copied_to: Bytes::new() }));
         // Two successive laps cover the whole log, and include every write so far.
@@ -127,7 +131,7 @@ impl Embedded {
         Ok(())
     }
 
-    fn fill_draft(&self, progress: &mut dyn FnMut(u64, u64)) -> Result<(), Error> {
+    fn fill_draft(&self, armed: &OnceLock<Die>, progress: &mut dyn FnMut(u64, u64)) -> Result<(), Error> {
         let shared = &self.shared;
         while !*shared.closing.0.lock() {
             let mut slot = shared.draft.lock();
@@ -143,10 +147,10 @@ impl Embedded {
                 *slot = Some(Ok(draft));
                 continue;
             }
+            let die = armed.get_or_init(|| shared.options.die.clone());
             // After a failure, it is unknown which database a restart would open.
-            let die =
-                |error: &io::Error| (shared.options.die)(&format!("cannot replace the database: {error}"));
-            shared.place.install_draft().inspect_err(die)?;
+            let installed = shared.place.install_draft();
+            installed.inspect_err(|error| die(&format!("cannot replace the database: {error}")))?;
             let old = shared.database.write().replace(draft.database);
             // Freeing a large file takes time, for which the flusher must not wait.
             drop(slot);

@@ -50,6 +50,7 @@ impl Directory {
         let name = draft.display().to_string();
         let database = database::open(backend(new_file(&draft).map_err(failed)?, &draft)?, &name, 1 << 20)?;
         database.close().map_err(|e| database::explain(&name, &e))?;
+        File::open(&draft).and_then(|file| file.sync_all()).map_err(failed)?;
         self.install_draft().and_then(|()| Self::sync_parent(&self.path)).map_err(failed)
     }
 
@@ -137,14 +138,13 @@ impl Place for Directory {
         // The node must be able to open the file that root's `store compact` creates.
         if file.metadata()?.uid() == 0 && old.uid() != 0 {
             fchown(&file, Some(old.uid()), Some(old.gid()))?;
+            file.sync_all()?;
         }
         Ok(Box::new(FileBackend::new(file).map_err(io::Error::other)?))
     }
 
     fn install_draft(&self) -> io::Result<()> {
-        let draft = self.path.join(DRAFT);
-        File::open(&draft)?.sync_all()?;
-        std::fs::rename(draft, self.store())?;
+        std::fs::rename(self.path.join(DRAFT), self.store())?;
         File::open(&self.path)?.sync_all()
     }
 

@@ -72,7 +72,7 @@ pub trait Place: fmt::Debug + Send + Sync + 'static {
         Err(io::ErrorKind::Unsupported.into())
     }
 
-    /// Makes that file the database, atomically and durably.
+    /// Makes that file, which is synced, the database, atomically and durably.
     ///
     /// # Errors
     /// It is unknown which of the two is the database.

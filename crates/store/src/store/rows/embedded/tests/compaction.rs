@@ -1,6 +1,8 @@
 //! Rewrites of a stopped and of a running store.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 use bytes::Bytes;
 
@@ -107,4 +109,20 @@ async fn a_rewrite_that_would_fill_the_disk_does_not_begin() {
     disk.set_room(None);
     store.rewrite().unwrap();
     assert_eq!(reading::partition(&*store, Table::Contacts, PARTITION, Bytes::new()).await.unwrap().len(), 1);
+}
+
+#[tokio::test]
+async fn a_failed_sync_of_the_draft_ends_only_the_rewrite() {
+    let (disk, deaths) = (Disk::new(), Arc::new(AtomicUsize::new(0)));
+    let mut options = super::powercut::options();
+    let counted = deaths.clone();
+    options.die = Arc::new(move |_| _ = counted.fetch_add(1, Ordering::SeqCst));
+    let store = open_at(Box::new(disk.clone()), options).unwrap();
+    disk.fail_draft_syncs(true);
+    assert!(store.rewrite().is_err());
+    store.write(Batch { mutations: vec![put("a", "kept", 1)] }).await.unwrap();
+    disk.fail_draft_syncs(false);
+    store.rewrite().unwrap();
+    assert_eq!(reading::partition(&*store, Table::Contacts, PARTITION, Bytes::new()).await.unwrap().len(), 1);
+    assert_eq!(deaths.load(Ordering::SeqCst), 0);
 }
