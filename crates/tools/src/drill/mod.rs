@@ -102,7 +102,7 @@ impl DrillArgs {
             return Ok(Begun::No(if self.plan && is_clear { 0 } else { NOT_STARTED }));
         }
         let listeners =
-            if self.urls.is_empty() { nodes.urls()? } else { (self.urls.clone(), self.staff_urls.clone()) };
+            if self.urls.is_empty() { nodes.urls() } else { (self.urls.clone(), self.staff_urls.clone()) };
         nodes.hold().await?;
         let started = async {
             let subject = Subject::gather(self, &nodes, &listeners).await?;

@@ -5,7 +5,7 @@ pub mod status;
 
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, bail, ensure};
+use anyhow::{Context as _, Result, bail};
 use futures_util::future::join_all;
 use secrecy::{ExposeSecret as _, SecretString};
 use serde::Deserialize;
@@ -149,18 +149,11 @@ impl Nodes {
         join_all(asked).await.into_iter().flatten().collect()
     }
 
-    /// The URLs of the public and the staff listeners, in node order.
-    ///
-    /// # Errors
-    /// The listeners use TLS, which the canaries (the drill's test conversations) do not support.
-    pub fn urls(&self) -> Result<(Vec<String>, Vec<String>)> {
-        ensure!(
-            self.scheme == "http",
-            "the canaries do not support TLS: pass plain HTTP addresses with --url and --staff-url"
-        );
+    /// The URLs of the public and the staff listeners, in node order. They use TLS if the ops listener does.
+    pub fn urls(&self) -> (Vec<String>, Vec<String>) {
         let all = |listener: fn(&NodeEndpoints) -> &String| -> Vec<String> {
-            self.endpoints.iter().map(|node| format!("http://{}", listener(node))).collect()
+            self.endpoints.iter().map(|node| format!("{}://{}", self.scheme, listener(node))).collect()
         };
-        Ok((all(|node| &node.public), all(|node| &node.staff)))
+        (all(|node| &node.public), all(|node| &node.staff))
     }
 }

@@ -47,7 +47,7 @@ impl Subject {
             urls: origins(urls),
             staff_urls: origins(staff_urls),
             bypasses_load_balancer: args.urls.is_empty()
-                || nodes.urls().is_ok_and(|(own, _)| origins(urls).iter().all(|url| own.contains(url))),
+                || origins(urls).iter().all(|url| nodes.urls().0.contains(url)),
         })
     }
 
