@@ -133,6 +133,8 @@ shared, because every node must see every file.
 {{- $found = append $found "settings.decision_log.url must be an s3:// URL, because another directory has no volume. Remove it to use the chart's volumes, or use decisionLog.existingClaim." -}}
 {{- else if and (eq .Values.store "cassandra") (eq (include "holdfast.decisionLog" .) "data") (eq (toString (dig "decision_log" "replicated" (empty $logUrl) (.Values.settings | default dict))) "false") -}}
 {{- $found = append $found "settings.decision_log.replicated must be true for a log in the nodes' volumes, or each would have only a part of it." -}}
+{{- else if and (eq .Values.store "cassandra") (eq (include "holdfast.decisionLog" .) "data") (not .Values.nodes.persistence.enabled) -}}
+{{- $found = append $found "decisionLog: a cluster without nodes.persistence would lose its decision log, and then not start. Set decisionLog.existingClaim, or an s3:// URL in settings.decision_log.url." -}}
 {{- end -}}
 {{- $vault := (.Values.encryption).vault | default dict -}}
 {{- if compact (values $vault) -}}
