@@ -77,6 +77,16 @@ pub(crate) fn undo<'a>(
     if conflicts.is_empty() { Ok(draft) } else { Err(conflicts) }
 }
 
+/// Puts back the secrets of `current` that an undo has replaced, and returns a warning for each.
+pub(crate) fn withhold_secrets(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<Finding> {
+    let undone = draft.values.clone();
+    keep_secrets(&mut draft.values, &current.outline.values, Node::at(&[]));
+    let warning =
+        Finding::new("is not restored, because it is a replaced secret; enter it again if it is right");
+    let kept = deltas(&undone, &draft.values).into_iter();
+    kept.map(|delta| Finding { path: delta.path().join("."), ..warning.clone() }).collect()
+}
+
 /// Sets the value that a delta leads to. A flow gets the comments that it has in `source`.
 fn restore(draft: &mut Draft<'_>, delta: &Delta<'_>, source: &Snapshot) {
     let path = delta.path();

@@ -15,7 +15,7 @@ use crate::diff::Diff;
 use crate::edit::{Draft, Edit, Edited, Finding};
 use crate::graph::Graph;
 use crate::outline::{Outline, scrubber};
-use crate::restore::{Overwrite, roll_back, undo, withhold_access};
+use crate::restore::{Overwrite, roll_back, undo, withhold_access, withhold_secrets};
 use crate::snapshot::{Snapshot, read};
 use crate::{staffing, values};
 
@@ -105,6 +105,9 @@ impl Proposal {
             Self::Reapply(overwrite) => overwrite.reapply(base),
         };
         warnings.extend(withhold_access(&mut draft, base));
+        if matches!(self, Self::Undo(_)) {
+            warnings.extend(withhold_secrets(&mut draft, base));
+        }
         warnings.truncate(PROBLEMS_MAX);
         Ok((draft, warnings))
     }
