@@ -26,7 +26,10 @@ async function readEarlier(thread: string, session: string, through: string): Pr
 }
 
 export function Thread({ one, thread }: { one: Conversation; thread: string }) {
-  const { data } = useResource(() => readEarlier(thread, one.session, one.through), one.session);
+  const { data } = useResource(
+    () => readEarlier(thread, one.session, one.facts.peek().isOwnStart ? "" : one.through),
+    one.session,
+  );
   if (!data.value?.length) return null;
   return (
     <nav class="thread row" aria-label={tDesk("thread.title")}>

@@ -17,7 +17,7 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
   // An agent reads a contact only through a conversation that is assigned to them.
   const isOwn = one.through !== "";
   const through = isOwn || !isSupervisor.value ? session : "";
-  const mayOpen = isSupervisor.value || (isOwn && !isClosed);
+  const mayOpen = isSupervisor.value || (isOwn && !isClosed && !one.facts.value.isOwnStart);
   const revision = `${link?.seq} ${inbox?.assignee} ${phase === "reading"}`;
   // A conversation without a link is its own contact.
   const contact = useContact(link?.contact_id ?? session, through, revision, mayOpen);

@@ -30,6 +30,8 @@ export interface Facts extends CenterFacts {
   unit: string;
   /** The first conversation of the thread, if this one continues another. */
   thread: string;
+  /** Whether the agent started it, and no reply on its channel has opened the customer's history since. */
+  isOwnStart: boolean;
   /** The agent who is assigned. */
   assigned: string;
   /** The customer's party number. It and `nick` keep their values after the customer has left. */
@@ -74,6 +76,7 @@ export const NOTHING: Facts = {
   queue: "",
   unit: "",
   thread: "",
+  isOwnStart: false,
   assigned: "",
   customer: 0,
   nick: "",
@@ -130,7 +133,8 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
   switch (event.type) {
     case "created": {
       const { service, channel = "", contact = {}, data = {}, identity = "", unit = "", thread = "" } = event;
-      return { ...NOTHING, service, channel, unit, thread, contact, data, identity };
+      const isOwnStart = (event.by_staff ?? data["system.started_by"]) === agent;
+      return { ...NOTHING, service, channel, unit, thread, contact, data, identity, isOwnStart };
     }
     case "joined":
       return joined(facts, event.party, agent);
@@ -261,7 +265,7 @@ function saidToCustomer(facts: Facts, { seq, by = 0, text, at, audience, externa
   if (audience !== undefined && audience !== "all") return facts;
   const who = facts.here.get(by);
   const next = { ...facts, closesAt: null, last: { seq, text, at, by, ...(new_text && { new_text }) } };
-  if (by === facts.customer && by) return next;
+  if (by === facts.customer && by) return { ...next, isOwnStart: facts.isOwnStart && !facts.channel };
   // A message from a flow or a bot does not count as a reply, so it does not clear `overdue`.
   return external || who?.role === "agent" || who?.role === "supervisor" ? { ...next, overdue: null } : facts;
 }
