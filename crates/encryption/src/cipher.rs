@@ -11,6 +11,7 @@ pub const NONCE_BYTES: usize = 12;
 pub const TAG_BYTES: usize = 16;
 
 /// The library erases the key when it is dropped.
+#[derive(Debug)]
 struct Aead(LessSafeKey);
 
 impl Aead {
@@ -94,6 +95,7 @@ impl SingleUseCipher {
 
 /// AES-256-GCM-SIV with a nonce that is derived from the associated data, the `context`. Values with the same
 /// context share a nonce, which reveals only whether they are equal.
+#[derive(Debug)]
 pub struct DeterministicCipher(Aead);
 
 impl DeterministicCipher {

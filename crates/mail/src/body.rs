@@ -11,8 +11,8 @@ use crate::{
     FileLocation, Forward, Headers, Unreadable, alternative, credentials, digest, headers, html, parts,
 };
 
-/// Bytes of text that are read: twice what a conversation stores, which marks its own cut.
-pub(crate) const TEXT_BYTES: usize = 256 << 10;
+/// Bytes of text that are read: more than a conversation stores, which marks its own cut.
+pub(crate) const TEXT_BYTES: usize = 640 << 10;
 /// Encoded bytes of all text parts that are decoded.
 const SOURCE_BYTES: usize = 8 << 20;
 /// Parts that mean nothing without the original email.

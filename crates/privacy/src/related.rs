@@ -35,28 +35,24 @@ impl Privacy {
         freshness: Freshness,
     ) -> Result<Vec<Relative>> {
         let privacy = self.clone();
-        let refresh =
-            move |session, stored: Option<Head>, is_named| -> Wait<Result<Option<Head>, RelatedError>> {
-                let privacy = privacy.clone();
-                let is_late = match &stored {
-                    Some(head) => freshness == Freshness::Newest && head.state != RecordState::Closed,
-                    None => freshness == Freshness::Newest || is_named,
-                };
-                Box::pin(async move {
-                    let head = privacy.refreshed(session, stored, is_late).await;
-                    head.map_err(|error| RelatedError::Unavailable(ReadError(error.to_string())))
-                })
-            };
+        let refresh = move |session, stored, is_named| -> Wait<Result<Option<Head>, RelatedError>> {
+            let head = privacy.clone().refreshed(session, stored, freshness, is_named);
+            Box::pin(async move { Ok(head.await.map_err(|error| ReadError(error.to_string()))?) })
+        };
         let (rows, heads, hasher) = (self.source.rows(), self.contacts(), Hasher::new(&self.secret));
         Ok(Relations { rows, heads, hasher, refresh: Some(Arc::new(refresh)) }.of(roots, follow).await?)
     }
 
     async fn refreshed(
-        &self,
+        self,
         session: SessionId,
         stored: Option<Head>,
-        is_late: bool,
+        freshness: Freshness,
+        is_named: bool,
     ) -> Result<Option<Head>> {
+        let is_late = freshness == Freshness::Newest
+            && stored.as_ref().is_none_or(|it| it.state != RecordState::Closed)
+            || is_named && stored.is_none();
         match stored {
             Some(stub) if stub.erased => Ok(Some(Head { email: self.links_of(&stub).await?.email, ..stub })),
             stored if !is_late => Ok(stored),

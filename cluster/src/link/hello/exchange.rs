@@ -46,7 +46,7 @@ pub(crate) async fn ask(
         return Err(HelloError::Refused(refusal));
     }
     if request.version != CLEAR_TEXT_VERSION {
-        wire = Box::pin(key.connect(wire, &proof)).await?;
+        wire = Box::pin(key.encrypt(wire, &proof, rustls::Side::Client)).await?;
     }
     Ok(Connection::new(wire, PeerId::new(&verdict.node, verdict.incarnation), lane))
 }
@@ -77,7 +77,7 @@ pub(crate) async fn receive(
     write(&mut wire, &Answer::Verdict(verdict, proof)).await?;
     judged?;
     if request.version != CLEAR_TEXT_VERSION {
-        wire = Box::pin(key.accept(wire, &proof)).await?;
+        wire = Box::pin(key.encrypt(wire, &proof, rustls::Side::Server)).await?;
     }
     Ok(Connection::new(wire, PeerId::new(&request.from, request.incarnation), request.lane))
 }

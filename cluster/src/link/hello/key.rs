@@ -10,7 +10,7 @@ use rustls::client::Resumption;
 use rustls::pki_types::{PrivateKeyDer, PrivatePkcs8KeyDer, ServerName};
 use rustls::server::WebPkiClientVerifier;
 use rustls::version::TLS13;
-use rustls::{ClientConfig, RootCertStore, ServerConfig};
+use rustls::{ClientConfig, RootCertStore, ServerConfig, Side};
 use tokio_rustls::{TlsAcceptor, TlsConnector};
 use tokio_util::either::Either;
 
@@ -23,6 +23,7 @@ const NAME: &str = "peer.holdfast.invalid";
 const TLS_KEY_LABEL: &[u8] = b"\0holdfast peer tls key";
 
 /// Every holder of the secret derives the same certificate, presents it, and trusts no other.
+#[derive(Debug)]
 pub(crate) struct Key {
     pub(super) proofs: hmac::Key,
     client: ClientConfig,
@@ -37,30 +38,24 @@ impl Key {
         Self { proofs, client, server }
     }
 
-    /// Starts TLS as the dialer, unless the connection has it already. Both sides name the handshake's last
-    /// `proof` as their application protocol, so a session cannot be spliced onto another handshake.
-    pub(super) async fn connect(&self, wire: Wire, proof: &Proof) -> Result<Wire, HelloError> {
+    /// Starts TLS, unless the connection has it already. Both sides name the handshake's last `proof` as their
+    /// application protocol, so a session cannot be spliced onto another handshake.
+    pub(super) async fn encrypt(&self, wire: Wire, proof: &Proof, side: Side) -> Result<Wire, HelloError> {
         let socket = match wire.into_inner() {
             Either::Left(socket) => socket,
             tls @ Either::Right(_) => return Ok(unauthenticated(tls)),
         };
-        let mut config = self.client.clone();
-        config.alpn_protocols = vec![proof.to_vec()];
-        let name = ServerName::try_from(NAME).expect("the name is valid");
-        let tls = TlsConnector::from(Arc::new(config)).connect(name, socket).await?;
-        Ok(unauthenticated(Either::Right(tls.into())))
-    }
-
-    /// The acceptor's side of [`Self::connect`].
-    pub(super) async fn accept(&self, wire: Wire, proof: &Proof) -> Result<Wire, HelloError> {
-        let socket = match wire.into_inner() {
-            Either::Left(socket) => socket,
-            tls @ Either::Right(_) => return Ok(unauthenticated(tls)),
+        let tls = if side == Side::Client {
+            let mut config = self.client.clone();
+            config.alpn_protocols = vec![proof.to_vec()];
+            let name = ServerName::try_from(NAME).expect("the name is valid");
+            TlsConnector::from(Arc::new(config)).connect(name, socket).await?.into()
+        } else {
+            let mut config = self.server.clone();
+            config.alpn_protocols = vec![proof.to_vec()];
+            TlsAcceptor::from(Arc::new(config)).accept(socket).await?.into()
         };
-        let mut config = self.server.clone();
-        config.alpn_protocols = vec![proof.to_vec()];
-        let tls = TlsAcceptor::from(Arc::new(config)).accept(socket).await?;
-        Ok(unauthenticated(Either::Right(tls.into())))
+        Ok(unauthenticated(Either::Right(tls)))
     }
 }
 
@@ -90,10 +85,4 @@ fn tls(seed: &[u8]) -> Result<(ClientConfig, ServerConfig), Box<dyn Error>> {
         .with_single_cert(vec![certificate], key)?;
     server.send_tls13_tickets = 0;
     Ok((client, server))
-}
-
-impl std::fmt::Debug for Key {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Key").finish_non_exhaustive()
-    }
 }

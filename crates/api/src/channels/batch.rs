@@ -10,11 +10,15 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::channels::{Account, Channels, NoAccount};
 use holdfast_store::metrics;
 
+use crate::ApiState;
+use crate::staff::sessions::redact::remove_unsent_copies;
+
 /// Customers of one request whose events are submitted at once.
 pub(super) const CONCURRENCY: usize = 32;
 
 /// A verified request.
 pub(super) struct Post<'a> {
+    pub(super) shared: &'a ApiState,
     pub(super) channels: &'a Channels,
     /// The channel whose URL received it.
     pub(super) account: Arc<Account>,
@@ -80,7 +84,11 @@ impl Post<'_> {
 
     async fn store_thread(&self, thread: Thread) -> Result<(), Problem> {
         for event in thread.events {
-            self.channels.receive(&thread.account, event).await.map_err(|_| Code::Unknown)?;
+            let is_unsend = matches!(event.kind, holdfast_channels::InboundKind::Delete { .. });
+            let session = self.channels.receive(&thread.account, event).await.map_err(|_| Code::Unknown)?;
+            if let Some(session) = session.filter(|_| is_unsend) {
+                Box::pin(remove_unsent_copies(self.shared, session)).await.map_err(|_| Code::Unknown)?;
+            }
         }
         Ok(())
     }

@@ -51,7 +51,7 @@ pub(super) async fn handle(
     let result = match channels.account(&shared.center(), &name) {
         Ok(account) => {
             let limit = account.provider.response_deadline.saturating_sub(DEADLINE_MARGIN);
-            let served = channels.timeout(limit, serve(channels, account, request)).await;
+            let served = channels.timeout(limit, serve(&shared, channels, account, request)).await;
             served.unwrap_or_else(|| Err(Code::Unknown.into()))
         }
         Err(NoAccount::NotConfigured) => return Err(Code::NoChannel.into()),
@@ -67,7 +67,12 @@ pub(super) async fn handle(
     result
 }
 
-async fn serve(channels: &Channels, account: Arc<Account>, request: Request) -> Result<Response, Problem> {
+async fn serve(
+    shared: &ApiState,
+    channels: &Channels,
+    account: Arc<Account>,
+    request: Request,
+) -> Result<Response, Problem> {
     let request = read(channels, request, account.provider.body_limit).await?;
     JsonLimits::DEFAULT.check(&request.body)?;
     let context = channels.context(&account);
@@ -84,7 +89,7 @@ async fn serve(channels: &Channels, account: Arc<Account>, request: Request) -> 
         return Err(Problem::too_large("body", limit as u64));
     }
     let _slot = Slot::acquire(&account.name)?;
-    let post = Post { channels, account, context, request };
+    let post = Post { shared, channels, account, context, request };
     let reply = post.submit(batch.events).await?.unwrap_or(batch.response);
     Ok((reply.status, without_own(&reply.headers), Body::from(reply.body)).into_response())
 }

@@ -10,7 +10,7 @@ use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{MessageId, Seq, SessionId, Time};
-use holdfast_conversation::session::event::{EventKind, Notice};
+use holdfast_conversation::session::event::{Event, EventKind, Notice};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::refusal::Refusal;
 use holdfast_outbound::decisions::Decision;
@@ -53,7 +53,7 @@ pub struct Link {
 }
 
 /// A file as described by the event that shared it.
-pub(super) struct Shared {
+pub(crate) struct Shared {
     pub id: FileId,
     pub name: String,
     pub bytes: u64,
@@ -69,12 +69,20 @@ async fn find(shared: &ApiState, who: &Principal, session: SessionId, seq: Seq) 
         Err(RequestError::Refused(Refusal::Stale { .. })) => return Err(Code::NoFile.into()),
         page => page?,
     };
-    let event = page.events.first().filter(|event| event.seq == seq).ok_or(Code::NoFile)?;
-    match (&event.what, uploaded(event)) {
-        (EventKind::Notice(Notice::File { name, bytes, mime, .. }), Some(id)) => {
-            Ok(Shared { id, name: name.clone(), bytes: *bytes, at: event.at, mime: mime.clone() })
-        }
-        _ => Err(Code::NoFile.into()),
+    let event = page.events.first().filter(|event| event.seq == seq);
+    event.and_then(|event| Shared::of(event)).ok_or_else(|| Code::NoFile.into())
+}
+
+impl Shared {
+    pub(crate) fn of(event: &Event) -> Option<Self> {
+        let EventKind::Notice(Notice::File { name, bytes, mime, .. }) = &event.what else { return None };
+        Some(Self {
+            id: uploaded(event)?,
+            name: name.clone(),
+            bytes: *bytes,
+            at: event.at,
+            mime: mime.clone(),
+        })
     }
 }
 

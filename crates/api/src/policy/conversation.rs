@@ -339,23 +339,8 @@ pub struct Redactable {
 const HEAD_PAUSES: [u64; 8] = [0, 5, 15, 40, 100, 300, 1_000, 3_000];
 
 impl Redactable {
-    /// For repeating a logged redaction after a restore; `None` if the store lacks the conversation.
-    pub async fn for_replay(
-        router: &Arc<dyn StaffRouter>,
-        session: SessionId,
-    ) -> Result<Option<Self>, Problem> {
-        Self::internal(router, session, Actor::Integration("restore".into())).await
-    }
-
-    /// For removing the copies of what somebody has deleted in this conversation.
-    pub async fn for_system(
-        router: &Arc<dyn StaffRouter>,
-        session: SessionId,
-    ) -> Result<Option<Self>, Problem> {
-        Self::internal(router, session, Actor::System).await
-    }
-
-    async fn internal(
+    /// For removing what an earlier act has decided to remove; `None` if the store lacks the conversation.
+    pub async fn internal(
         router: &Arc<dyn StaffRouter>,
         session: SessionId,
         by: Actor,
@@ -373,6 +358,16 @@ impl Redactable {
             is_in_background: false,
         };
         Ok(Some(Self { router: Arc::clone(router), who, head: Arc::new(head) }))
+    }
+
+    /// For removing from a conversation's forwards what was deleted in it.
+    pub async fn forwards_of(shared: &ApiState, session: SessionId) -> Result<Vec<Self>, Problem> {
+        let Some(router) = shared.node_router.get() else { return Ok(Vec::new()) };
+        let Some(source) = Self::internal(router, session, Actor::System).await? else {
+            return Ok(Vec::new());
+        };
+        let related = source.related(shared, Relation::COPIES).await?.into_iter();
+        Ok(related.filter(|(relation, _)| *relation == Relation::Forward).map(|(_, it)| it).collect())
     }
 
     /// The conversation's id.

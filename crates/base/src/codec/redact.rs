@@ -51,6 +51,7 @@ redact! {
     [] Vec<u8>: |bytes, f| write!(f, "{} bytes", bytes.len());
     [] bytes::Bytes: |bytes, f| write!(f, "{} bytes", bytes.len());
     [K, V] BTreeMap<K, V>: |map, f| write!(f, "{} entries", map.len());
+    [T] std::collections::BTreeSet<T>: |set, f| write!(f, "{} entries", set.len());
     [T: Redact] Option<T>: |option, f| option.as_ref().map(Redacting).fmt(f);
     [T: Redact] Box<T>: |boxed, f| T::redact(boxed, f);
     [T: Redact + ?Sized] Arc<T>: |shared, f| T::redact(shared, f);

@@ -11,7 +11,7 @@ use super::numbers::{self, Scan};
 use super::{CARD_VISIBLE_DIGITS, Cover, Hit, Masked, Masks, Rule, count_digits};
 
 /// The most earlier messages that one number is spread over.
-const EARLIER_MESSAGES: usize = 4;
+pub const EARLIER_MESSAGES: usize = 4;
 /// The bytes on each side of a message boundary that are searched for a number and its label.
 const WINDOW_BYTES: usize = 96;
 /// The digits of the shortest card number or IBAN that is worth a search.
@@ -22,8 +22,8 @@ const REPLY_BYTES: usize = 32;
 /// The stored messages that precede a new one.
 #[derive(Clone, Debug, Default)]
 pub struct Earlier<'a> {
-    own: [&'a str; EARLIER_MESSAGES],
-    count: usize,
+    /// Those of the same side, newest first.
+    pub own: Vec<&'a str>,
     /// The other side's message, if it is the latest.
     pub question: Option<&'a str>,
 }
@@ -60,22 +60,7 @@ fn up_to_last_digit(text: &str) -> Option<&str> {
         .filter(|tail| !tail.is_empty())
 }
 
-impl<'a> Earlier<'a> {
-    /// Adds the next older message of the same side. Returns whether there is room for another.
-    pub fn push(&mut self, text: &'a str) -> bool {
-        if let Some(free) = self.own.get_mut(self.count) {
-            *free = text;
-            self.count += 1;
-        }
-        self.count < EARLIER_MESSAGES
-    }
-
-    /// The messages of the same side, newest first.
-    #[must_use]
-    pub fn own(&self) -> &[&'a str] {
-        &self.own[..self.count]
-    }
-
+impl Earlier<'_> {
     /// Whether the sender's last message has a card number, not counting one with its expiry date.
     fn ends_with_card(&self) -> bool {
         let has_expiry = |scan: Scan<'_>, _: &Folded<'_>| {
@@ -83,7 +68,7 @@ impl<'a> Earlier<'a> {
         };
         let is_expiry =
             |text: &str| text.len() <= WINDOW_BYTES && text.contains('/') && with_scan(text, has_expiry);
-        let last = self.own().iter().find(|text| has_masked_card(text) || !is_expiry(text));
+        let last = self.own.iter().find(|text| has_masked_card(text) || !is_expiry(text));
         last.is_some_and(|text| has_masked_card(text))
     }
 
@@ -129,7 +114,7 @@ impl Masks {
     fn rest_of_number(&self, earlier: &Earlier<'_>, text: &str) -> Option<Hit> {
         let start = text.find(is_digit)?;
         let new = &text[start..text.floor_char_boundary(start + WINDOW_BYTES)];
-        let tails = earlier.own().iter().take_while(|message| !has_masked_card(message));
+        let tails = earlier.own.iter().take_while(|message| !has_masked_card(message));
         let tails = tails.filter_map(|message| up_to_last_digit(message));
         // Most numbers are too short, and must cost no allocation.
         if tails.clone().chain([new]).map(count_digits).sum::<usize>() < FEWEST_DIGITS {

@@ -30,7 +30,7 @@ use std::ops::Range;
 
 use builtin::national::{self, National};
 use builtin::{card, iban, phone, security_code};
-pub use continued::{Earlier, may_continue};
+pub use continued::{EARLIER_MESSAGES, Earlier, may_continue};
 use escapes::Reading;
 use fold::Folded;
 pub use json::is_json;

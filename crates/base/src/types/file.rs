@@ -24,6 +24,12 @@ impl FileId {
         text.trim_start().starts_with(PREFIX)
     }
 
+    /// The SHA-256 in hexadecimal.
+    #[must_use]
+    pub fn hash(&self) -> String {
+        hex::encode(self.sha256)
+    }
+
     /// Parses the output of `Display`.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
@@ -50,7 +56,7 @@ impl FileId {
 
 impl fmt::Display for FileId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{PREFIX}{:032x}-{}", self.key, hex::encode(self.sha256))?;
+        write!(f, "{PREFIX}{:032x}-{}", self.key, self.hash())?;
         f.write_str(if self.scanned { "-scanned" } else { "-unscanned" })
     }
 }

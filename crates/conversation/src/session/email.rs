@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use holdfast_base::codec::{Redacted, Row};
-use holdfast_config::center::Files;
+use holdfast_config::center::FileRules;
 
 use crate::session::event::{ChannelEvent, ChannelEventKind, EventKind, HtmlOmitted, MediaRef, MessageMeta};
 pub use crate::session::state::messaging::email::AUTOMATIC_EMAILS;
@@ -47,6 +47,8 @@ pub const RESUMES: &str = "email.resumes";
 pub(super) const DOWNLOADS: &str = "email.downloads";
 /// The detail of a file with its channel, which a web conversation does not know.
 pub const CHANNEL: &str = "email.channel";
+/// The detail of a received file with the SHA-256 of its content, as in the id of an uploaded one.
+pub const SHA256: &str = "email.sha256";
 /// The detail of an inline picture with the hash of its content.
 pub const PICTURE: &str = "email.picture";
 /// The detail of a file that probably belongs to the sender's signature, and the same fact of its notice. Flows
@@ -60,6 +62,8 @@ pub const SUBJECT: &str = "customer.subject";
 pub const CC: &str = "system.cc";
 /// The userdata with those of our addresses to which it was written.
 pub const WRITTEN_TO: &str = "system.written_to";
+/// The userdata with the addresses that sent it on the customer's behalf, such as a marketplace's.
+pub const SENT_BY: &str = "system.sent_by";
 /// The userdata with the Cc addresses of an agent's next message.
 pub const REPLY_CC: &str = "staff.email_cc";
 /// The userdata with the person who wrote the latest email, unless that is the customer or staff.
@@ -176,8 +180,8 @@ fn read_range(value: &str) -> Option<Range<usize>> {
 
 /// With `inbox`, the default types also admit a [`CONTAINER`], which its sender cannot convert.
 #[must_use]
-pub fn file_rules(mut rules: Files, file: &MediaRef) -> Files {
-    if file.details.contains_key(CONTAINER) && rules.types == Files::default().types {
+pub fn file_rules(mut rules: FileRules, file: &MediaRef) -> FileRules {
+    if file.details.contains_key(CONTAINER) && rules.admits_documents() {
         rules.types.extend(["text/html", "application/octet-stream"].map(String::from));
     }
     rules

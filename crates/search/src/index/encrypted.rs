@@ -2,7 +2,6 @@
 //! hold no words, and stay readable for [`super::Manifest`].
 
 use std::collections::HashMap;
-use std::fmt;
 use std::io::{self, Write};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -24,20 +23,7 @@ const STORED_CHUNK_BYTES: usize = CHUNK_BYTES + TAG_BYTES;
 const RESIDENT: [&str; 3] = ["term", "fast", "fieldnorm"];
 
 /// The cipher of an encrypted index.
-#[derive(Clone)]
-pub struct Cipher(Arc<DeterministicCipher>);
-
-impl From<DeterministicCipher> for Cipher {
-    fn from(cipher: DeterministicCipher) -> Self {
-        Self(Arc::new(cipher))
-    }
-}
-
-impl fmt::Debug for Cipher {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Cipher")
-    }
-}
+pub type Cipher = Arc<DeterministicCipher>;
 
 /// The associated data of a chunk.
 fn context(file: &Path, number: usize) -> Vec<u8> {
@@ -126,7 +112,7 @@ impl Reader {
             return Ok(plain.clone());
         }
         let stored = self.stored.chunks(STORED_CHUNK_BYTES).nth(number);
-        let plain = stored.and_then(|stored| self.cipher.0.decrypt(&context(&self.name, number), stored));
+        let plain = stored.and_then(|stored| self.cipher.decrypt(&context(&self.name, number), stored));
         let plain = OwnedBytes::new(plain.ok_or_else(|| io::Error::other("a chunk failed authentication"))?);
         *self.last.lock() = Some((number, plain.clone()));
         Ok(plain)
@@ -163,7 +149,7 @@ struct Writer {
 
 impl Writer {
     fn end_chunk(&mut self) -> io::Result<()> {
-        self.file.write_all(&self.cipher.0.encrypt(&context(&self.name, self.number), &[], &self.pending))?;
+        self.file.write_all(&self.cipher.encrypt(&context(&self.name, self.number), &[], &self.pending))?;
         self.number += 1;
         self.pending.clear();
         Ok(())

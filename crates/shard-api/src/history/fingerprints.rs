@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use bytes::Bytes;
 use holdfast_base::types::SessionId;
 use holdfast_conversation::session::Head;
 use holdfast_store::store::contacts::Hasher;
@@ -14,6 +15,8 @@ use super::hashed_rows::HashedSet;
 /// Shorter texts would match by chance.
 const CHARS_MIN: usize = 3;
 const ROWS_PER_WRITE: usize = 64;
+/// Stands in for the fingerprints of a conversation that has expired.
+const EXPIRED: &[u8] = b"expired";
 
 /// What remains of a text. It ignores case, white space, `>` and `*`, which quoting changes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -29,12 +32,15 @@ impl Fingerprint {
         [&self.chars.to_be_bytes()[..], &self.check.to_be_bytes(), &self.hash.to_be_bytes()].concat()
     }
 
-    /// Reads the end of a row's key.
-    fn read(key: &[u8]) -> Option<Self> {
-        let (key, hash) = key.split_last_chunk()?;
-        let (key, check) = key.split_last_chunk()?;
-        let chars = u32::from_be_bytes(*key.last_chunk()?);
-        Some(Self { chars, check: u16::from_be_bytes(*check), hash: u128::from_be_bytes(*hash) })
+    /// Reads the end of each row's key.
+    fn read_all(keys: &[Bytes]) -> BTreeSet<Self> {
+        let read = |key: &Bytes| {
+            let (key, hash) = key.split_last_chunk()?;
+            let (key, check) = key.split_last_chunk()?;
+            let chars = u32::from_be_bytes(*key.last_chunk()?);
+            Some(Self { chars, check: u16::from_be_bytes(*check), hash: u128::from_be_bytes(*hash) })
+        };
+        keys.iter().filter_map(read).collect()
     }
 }
 
@@ -175,7 +181,7 @@ impl Fingerprints<'_> {
     /// # Errors
     /// The store does not respond.
     pub async fn redacted(&self, thread: SessionId) -> Result<BTreeSet<Fingerprint>, ReadError> {
-        self.read(redacted_in(thread)).await
+        Ok(Fingerprint::read_all(&redacted_in(thread).members(self.rows).await?))
     }
 
     /// The deletes of what [`Self::store_redacted`] stored for a conversation.
@@ -188,22 +194,21 @@ impl Fingerprints<'_> {
         Ok(members.into_iter().filter(|key| key.starts_with(&head.id.0)).map(|key| set.erase(key)).collect())
     }
 
-    /// The writes of what an answer to an erased conversation must not quote.
+    /// The writes of what an answer to an erased conversation must not quote; `None` if it has expired.
     #[must_use]
-    pub fn store_erased(&self, session: SessionId, texts: &BTreeSet<String>) -> Vec<Mutation> {
-        texts.iter().filter_map(|text| Some(erased_with(session).insert(self.of(text)?.to_bytes()))).collect()
+    pub fn store_erased(&self, session: SessionId, texts: Option<&BTreeSet<String>>) -> Vec<Mutation> {
+        let set = erased_with(session);
+        let Some(texts) = texts else { return vec![set.insert(EXPIRED)] };
+        texts.iter().filter_map(|text| Some(set.insert(self.of(text)?.to_bytes()))).collect()
     }
 
-    /// What was erased with a conversation.
+    /// What was erased with a conversation; `None` if it has expired.
     ///
     /// # Errors
     /// The store does not respond.
-    pub async fn erased(&self, session: SessionId) -> Result<BTreeSet<Fingerprint>, ReadError> {
-        self.read(erased_with(session)).await
-    }
-
-    async fn read(&self, set: HashedSet) -> Result<BTreeSet<Fingerprint>, ReadError> {
-        Ok(set.members(self.rows).await?.iter().filter_map(|key| Fingerprint::read(key)).collect())
+    pub async fn erased(&self, session: SessionId) -> Result<Option<BTreeSet<Fingerprint>>, ReadError> {
+        let keys = erased_with(session).members(self.rows).await?;
+        Ok((keys != [EXPIRED]).then(|| Fingerprint::read_all(&keys)))
     }
 }
 

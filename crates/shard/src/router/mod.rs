@@ -37,7 +37,7 @@ mod streams;
 
 pub use cluster::{CenterSource, ClusterRouter};
 pub use frames::{StreamFrame, StreamOpen};
-pub(crate) use overviews::{OVERVIEW_CACHED_FOR, other_overviews};
+pub(crate) use overviews::{OVERVIEW_CACHED_FOR, OVERVIEW_POLLED_EVERY, other_overviews};
 pub use owner_search::OwnerSearch;
 pub use remote::PeerShards;
 pub use server::PeerServer;

@@ -21,6 +21,13 @@ const WITHIN: Duration = Duration::from_millis(700);
 /// How long an owner reuses its encoded overview.
 pub const OVERVIEW_CACHED_FOR: Duration = Duration::from_millis(500);
 
+/// The pause between two polls. A change reaches the browser within two seconds.
+pub const OVERVIEW_POLLED_EVERY: Duration = Duration::from_secs(1);
+
+/// How long another node may show what an owner has changed: a cached response, its poll, a pause and a poll.
+pub const OVERVIEW_AGE_MAX: Duration =
+    OVERVIEW_CACHED_FOR.saturating_add(OVERVIEW_POLLED_EVERY).saturating_add(WITHIN.saturating_mul(2));
+
 /// The cached overview response for other nodes, with the time and the expiry count from just before it was
 /// computed.
 #[derive(Default)]

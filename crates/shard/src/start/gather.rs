@@ -2,15 +2,10 @@
 //! subscriber. A node that does not respond in time is listed as missing, and is polled again in the next
 //! round.
 
-use std::time::Duration;
-
 use holdfast_shard_api::api::request::Request;
 
-use crate::router::{OVERVIEW_CACHED_FOR, OwnerSearch, other_overviews};
+use crate::router::{OVERVIEW_CACHED_FOR, OVERVIEW_POLLED_EVERY, OwnerSearch, other_overviews};
 use crate::services::NodeServices;
-
-/// The polling interval. A change reaches the browser within two seconds.
-const EVERY: Duration = Duration::from_secs(1);
 
 /// Refreshes this node's overview while it has a subscriber. `search` reaches the other nodes, and is `None`
 /// on a single node.
@@ -31,6 +26,6 @@ pub async fn keep_overview(services: NodeServices, search: Option<OwnerSearch>) 
             (services.runtime.now(), all)
         };
         services.overviews.refresh(collect).await;
-        services.runtime.sleep(EVERY).await;
+        services.runtime.sleep(OVERVIEW_POLLED_EVERY).await;
     }
 }

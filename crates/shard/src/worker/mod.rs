@@ -42,7 +42,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::OutboundId;
-use holdfast_conversation::session::event::{CallOutcome, Identified};
+use holdfast_conversation::session::event::{CallOutcome, Event, Identified};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messages::{Msg, ToMatchmaker, ToSession};
 use holdfast_shard_api::api::outbound::Answer;
@@ -145,6 +145,7 @@ enum Completion {
     Identified(Key, Option<Identified>),
 
     IdSearch(requests::IdSearch),
+    Earlier(Key, Result<Vec<Arc<Event>>, ReadError>),
     ChannelSearch(Box<requests::channel::ChannelSearch>),
     /// The record's head has been stored, and reflects the events up to this seq.
     Projected(Key, Seq),
@@ -402,6 +403,7 @@ impl Worker {
             }
             Completion::Identified(key, result) => self.on_identified(journals, key, result),
             Completion::ChannelSearch(search) => self.on_channel_search(journals, *search),
+            Completion::Earlier(key, read) => self.on_earlier(journals, key, read),
             Completion::IdSearch(search) => self.on_id_search(journals, search),
             Completion::Projected(key, written) => self.on_projected(journals, &key, written),
             Completion::ChangeRow(id, confirmed) => self.on_change_row(journals, &id, confirmed),

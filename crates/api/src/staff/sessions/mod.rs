@@ -8,7 +8,7 @@ mod events;
 mod files;
 mod html;
 mod merge;
-pub(super) mod redact;
+pub(crate) mod redact;
 mod routing;
 pub(super) mod start;
 

@@ -56,9 +56,8 @@ fn last_of(messages: &[&str], question: Option<&str>) -> String {
     let masks = masks(&["card", "iban"]);
     let mut stored: Vec<String> = Vec::new();
     for text in messages {
-        let mut earlier = Earlier::default();
-        earlier.question = question;
-        let _ = stored.iter().rev().all(|message| earlier.push(message));
+        let own = stored.iter().rev().take(crate::masking::EARLIER_MESSAGES).map(String::as_str).collect();
+        let earlier = Earlier { own, question };
         stored.push(masks.hide_after(&earlier, text).text.into_owned());
     }
     stored.pop().unwrap()

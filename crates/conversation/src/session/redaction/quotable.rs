@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_base::types::Audience;
+use holdfast_base::codec::Redacted;
+use holdfast_base::types::{Audience, FileId};
 
 use super::{TEXT, is_subject};
-use crate::session::email::MESSAGE_ID;
+use crate::session::email::{MESSAGE_ID, SHA256};
 use crate::session::event::{Event, EventKind, MediaRef, Notice, TargetKind};
 
 /// Lines are left out from half of this on, so that later subjects and files still fit.
@@ -15,7 +16,7 @@ const MESSAGE_IDS_MAX: usize = 64;
 const LINE_BYTES_MIN: usize = 6;
 
 /// The content of a conversation that has reached a mailbox.
-#[derive(Default)]
+#[derive(Default, Redacted)]
 pub struct Quotable {
     /// Subjects, lines, file names and [`Self::keys_of`] files.
     pub texts: BTreeSet<String>,
@@ -25,22 +26,10 @@ pub struct Quotable {
     pub has_email_target: bool,
 }
 
-impl std::fmt::Debug for Quotable {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{} texts", self.texts.len())
-    }
-}
-
 impl Quotable {
-    /// The texts that identify an email's file: the hash of its content, which ends its location, and for a
-    /// file that was uploaded, its size and name.
-    #[must_use]
-    pub fn keys_of(file: &MediaRef) -> [String; 2] {
-        let digest = file.location.rsplit(' ').next().unwrap_or_default();
-        [
-            digest.to_owned(),
-            upload_key(file.bytes.unwrap_or_default(), file.name.as_deref().unwrap_or_default()),
-        ]
+    /// The hashes of a received file's content: that of its location, and that which it would have as an upload.
+    pub fn keys_of(file: &MediaRef) -> impl Iterator<Item = &str> {
+        file.location.rsplit(' ').take(1).chain(file.details.get(SHA256).map(String::as_str))
     }
 
     /// Takes the next event.
@@ -49,9 +38,14 @@ impl Quotable {
             EventKind::DeliveryTargetAdded(added) => {
                 self.has_email_target |= added.target.kind == TargetKind::Email
             }
-            EventKind::AttachmentPending(pending) => self.add(Self::keys_of(&pending.media), TEXTS_MAX),
-            EventKind::Notice(Notice::File { name, bytes, .. }) => {
-                self.add([upload_key(*bytes, name), name.clone()], TEXTS_MAX);
+            EventKind::AttachmentPending(pending) => {
+                self.add(Self::keys_of(&pending.media).map(str::to_owned), TEXTS_MAX);
+            }
+            EventKind::Notice(Notice::File { file, name, .. }) => {
+                self.add(
+                    FileId::parse(file).map(|id| id.hash()).into_iter().chain([name.clone()]),
+                    TEXTS_MAX,
+                );
             }
             _ => {}
         }
@@ -74,8 +68,4 @@ impl Quotable {
     fn add(&mut self, texts: impl IntoIterator<Item = String>, limit: usize) {
         self.texts.extend(texts.into_iter().take(limit.saturating_sub(self.texts.len())));
     }
-}
-
-fn upload_key(bytes: u64, name: &str) -> String {
-    format!("file {bytes} {name}")
 }

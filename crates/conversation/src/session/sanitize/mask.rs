@@ -5,13 +5,20 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::Redacted;
 use holdfast_base::limits;
-use holdfast_base::masking::{Earlier, Keys, Masked, Masks, may_continue};
+use holdfast_base::masking::{EARLIER_MESSAGES, Earlier, Keys, Masked, Masks, may_continue};
 use holdfast_base::types::Audience;
 
 use super::{Text, TextField};
-use crate::session::event::{Actor, ChannelEventKind, Event, EventKind, HtmlOmitted};
+use crate::session::content::Rich;
+use crate::session::event::{Actor, ChannelEventKind, Correction, Event, EventKind, HtmlOmitted, Notice};
 use crate::session::input::{Act, ActRequest};
-use crate::session::{Draft, Session, email, waiting};
+use crate::session::{Draft, Refusal, Session, email, waiting};
+
+const WOULD_BE_MASKED: Refusal = Refusal::Malformed {
+    field: "text",
+    wants: "has a value that would be masked, such as an IBAN. Remove it, or ask an administrator for a masking \
+            exception",
+};
 
 /// What was masked in an event.
 #[derive(Clone, Redacted, Default, PartialEq, Eq)]
@@ -53,7 +60,54 @@ pub(crate) fn apply<'a>(
     (Cow::Owned(masked), masker.report)
 }
 
+impl Act {
+    /// Whether it is a message whose masking can depend on earlier ones.
+    #[must_use]
+    pub fn may_continue(&self) -> bool {
+        if let Self::ReceiveChannelEvent(event) = self {
+            return matches!(&event.kind, ChannelEventKind::Message(message) if may_continue(&message.text));
+        }
+        matches!(self, Self::Send { text, .. } | Self::Reply { text, .. } if may_continue(text))
+    }
+}
+
+impl Act {
+    /// What its recipient reads: the text or URL, the structured part and the subject.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "no other act is a message of staff")]
+    fn wording(&self) -> Option<(&str, Option<&Rich>, Option<&String>)> {
+        match self {
+            Self::Send { text, rich, .. } | Self::Reply { text, rich, .. } => {
+                Some((text, rich.as_deref(), None))
+            }
+            Self::Notice { notice: Notice::Url(url), .. }
+            | Self::GuardedNotice { notice: Notice::Url(url) } => Some((url, None, None)),
+            Self::StartOnChannel(start) | Self::Correct(Correction::Reopen { start, .. }) => {
+                Some((&start.text, start.rich.as_deref(), start.birth.data.get(email::SUBJECT)))
+            }
+            _ => None,
+        }
+    }
+}
+
 impl Session {
+    /// Rejects a message of staff or an API key that the customer would not get as it was written.
+    pub(crate) fn require_unaltered(
+        &self,
+        written: &Act,
+        masked: &ActRequest,
+        drafts: &[Draft],
+    ) -> Result<(), Refusal> {
+        let is_ours = !matches!(masked.by, Actor::Party(party) if !self.is_of_staff(party));
+        let is_sent = |draft: &Draft| {
+            matches!(draft.what, EventKind::Message { .. } | EventKind::Notice(_))
+                && self.reaches_customer(draft.audience)
+        };
+        if is_ours && written.wording() != masked.act.wording() && drafts.iter().any(is_sent) {
+            return Err(WOULD_BE_MASKED);
+        }
+        Ok(())
+    }
+
     /// The public messages that the request's message may continue. `recent` has the newest event first.
     pub(crate) fn earlier<'e>(
         &self,
@@ -61,27 +115,19 @@ impl Session {
         recent: &mut dyn Iterator<Item = &'e Event>,
     ) -> Earlier<'e> {
         let is_customer = |by: &Actor| matches!(by, Actor::Party(party) if !self.is_of_staff(*party));
-        let (text, is_from_customer) = if let Act::Send { text, .. } | Act::Reply { text, .. } = &request.act
-        {
-            (text.as_str(), is_customer(&request.by))
-        } else if let Act::ReceiveChannelEvent(event) = &request.act
-            && let ChannelEventKind::Message(message) = &event.kind
-        {
-            (message.text.as_str(), true)
-        } else {
-            ("", false)
-        };
+        let is_from_customer = matches!(request.act, Act::ReceiveChannelEvent(_)) || is_customer(&request.by);
         let mut earlier = Earlier::default();
-        if !may_continue(text) {
+        if !request.act.may_continue() {
             return earlier;
         }
         for event in recent.filter(|event| event.audience == Audience::All) {
             let EventKind::Message { text, .. } = &event.what else { continue };
             if is_customer(&event.by) == is_from_customer {
-                if !earlier.push(text) {
+                earlier.own.push(text);
+                if earlier.own.len() == EARLIER_MESSAGES {
                     break;
                 }
-            } else if earlier.own().is_empty() {
+            } else if earlier.own.is_empty() {
                 earlier.question.get_or_insert(text);
             }
         }

@@ -26,7 +26,8 @@ pub(super) const DEVICE_FACT: &str = "device";
 const RECEIPT_RETRIES: u32 = 8;
 
 impl Channels {
-    /// Stores one event of a provider. The caller submits the events of one address one at a time.
+    /// Stores one event of a provider, and returns its conversation. The caller submits the events of one
+    /// address one at a time.
     ///
     /// # Errors
     /// It may not be stored, so the provider must deliver it again.
@@ -34,7 +35,7 @@ impl Channels {
         &self,
         account: &Account,
         event: holdfast_channels::InboundEvent,
-    ) -> Result<(), RequestError> {
+    ) -> Result<Option<SessionId>, RequestError> {
         let count =
             |outcome| metrics::messaging().inbound.with_label_values(&[account.name.as_str(), outcome]).inc();
         let mut event = self.resolve(account, event).await.inspect_err(|_| count("failed"))?;
@@ -52,7 +53,7 @@ impl Channels {
         let failure = failure(&event);
         let Some(event) = convert(event).map(without_credentials) else {
             count("ignored");
-            return Ok(());
+            return Ok(None);
         };
         let is_message = matches!(event.kind, InboundKind::Message(_) | InboundKind::Choice { .. });
         // A read receipt may concern a message that was delivered long ago.
@@ -76,7 +77,11 @@ impl Channels {
             sender.into_iter().for_each(|event| self.look_up_profile(account, session, event));
             test_phrase.iter().for_each(|phrase| self.activity.note_test(&account.name, phrase, session));
         }
-        Ok(())
+        Ok(match acknowledged {
+            Acknowledged::Stored(session) => session,
+            Acknowledged::Duplicate(session) => Some(session),
+            Acknowledged::Dropped(_) => None,
+        })
     }
 
     fn report_receipt(&self, account: &Account, outcome: &delivery::Outcome) {

@@ -24,6 +24,7 @@ use holdfast_store::store::revisions::Watch;
 use holdfast_store::store::rows::{Rows, Table};
 use holdfast_store::store::status::StatusCell;
 
+use crate::router::overviews::OVERVIEW_AGE_MAX;
 use crate::router::staff::Sender;
 use crate::services::NodeServices;
 
@@ -137,7 +138,7 @@ impl JournalSource for NodeSource {
             services.overviews.expire();
             let has_peers = services.revisions.is_some();
             if has_peers {
-                services.runtime.sleep(Duration::from_millis(PAGE_AGE)).await;
+                services.runtime.sleep(OVERVIEW_AGE_MAX.max(Duration::from_millis(PAGE_AGE))).await;
             }
         })
     }

@@ -1,4 +1,5 @@
-//! Takes an email to the thread that it answers, if its sender is not that thread's customer (rule I10).
+//! Takes an email to the thread that it answers, if its sender is not proven to be that thread's customer
+//! (rule I10).
 
 use futures_util::future::try_join_all;
 use holdfast_base::types::SessionId;
@@ -65,8 +66,11 @@ impl Inbox {
         if let (Some(parent), Some(email::OWN_COPY)) = (answered, role.as_deref()) {
             return self.store_echo(parent, message.clone()).await.map(Some);
         }
-        let is_customer =
-            role.is_none() && parents.iter().any(|parent| parent.has_customer(&message.event.address));
+        let is_verified = |address: &str| ChannelAddress::split_email(address).1;
+        let sender = &message.event.address;
+        let is_own =
+            |it: &Parent| it.has_customer(sender) && (is_verified(sender) || !is_verified(&it.address));
+        let is_customer = role.is_none() && parents.iter().any(is_own);
         let acknowledged = match parents.first() {
             Some(parent) if !is_customer => self.amend_open(parent.session, &note(message.clone())).await?,
             Some(_) | None => UNMATCHED,
@@ -102,9 +106,13 @@ impl Inbox {
                 Err(Refusal::Erased) => {
                     let stub = self.node.contacts().stub(session).await.map_err(|_| RequestError::Unknown)?;
                     quoted.threads.extend(stub.as_ref().map(Head::first_of_thread));
-                    quoted.erased.push(session);
-                    // After retention, staff need the quote as context.
-                    if parents.is_empty() && !stub.is_some_and(|stub| self.node.has_expired(&stub)) {
+                    let erased = self.node.fingerprints().erased(session).await;
+                    // After retention, staff need the quote as context. Release 0.6.0 left no row to tell by.
+                    let is_old = stub.is_some_and(|stub| self.node.has_expired(&stub));
+                    let erased = erased.map_err(|_| RequestError::Unknown)?;
+                    let Some(erased) = erased.filter(|it| !(it.is_empty() && is_old)) else { continue };
+                    quoted.erased.extend(erased);
+                    if parents.is_empty() {
                         message.event.remove_quote();
                     }
                 }

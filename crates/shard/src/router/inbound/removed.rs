@@ -7,7 +7,7 @@ use holdfast_conversation::session::email::{KIND, SUBJECT};
 use holdfast_conversation::session::event::{ChannelEvent, ChannelEventKind, HtmlOmitted, MediaRef};
 use holdfast_conversation::session::redaction::Quotable;
 use holdfast_shard_api::api::RequestError;
-use holdfast_shard_api::history::fingerprints::Boundary;
+use holdfast_shard_api::history::fingerprints::{Boundary, Fingerprint};
 
 use super::Inbox;
 use super::convert::clipped;
@@ -19,8 +19,8 @@ const FILE_REMOVED: &str = "[File with erased or redacted content removed]";
 pub(super) struct Quoted {
     /// Its own thread, and those of the conversations that it answers.
     pub(super) threads: BTreeSet<SessionId>,
-    /// The erased conversations that it answers.
-    pub(super) erased: Vec<SessionId>,
+    /// The content of the erased conversations that it answers.
+    pub(super) erased: BTreeSet<Fingerprint>,
 }
 
 impl Inbox {
@@ -31,12 +31,9 @@ impl Inbox {
             return Ok(());
         }
         let prints = self.node.fingerprints();
-        let (mut redacted, mut erased) = (BTreeSet::new(), BTreeSet::new());
+        let (mut redacted, erased) = (BTreeSet::new(), quoted.erased);
         for thread in &quoted.threads {
             redacted.extend(prints.redacted(*thread).await.map_err(|_| RequestError::Unknown)?);
-        }
-        for session in &quoted.erased {
-            erased.extend(prints.erased(*session).await.map_err(|_| RequestError::Unknown)?);
         }
         if redacted.is_empty() && erased.is_empty() {
             return Ok(());
@@ -50,9 +47,7 @@ impl Inbox {
         let count = message.files.len();
         let is_removed = |file: &MediaRef| {
             has_quote && file.mime.as_deref() == Some("message/rfc822")
-                || Quotable::keys_of(file)
-                    .iter()
-                    .any(|key| prints.of(key).is_some_and(|it| erased.contains(&it)))
+                || Quotable::keys_of(file).any(|key| prints.of(key).is_some_and(|it| erased.contains(&it)))
         };
         message.files.retain(|file| !is_removed(file));
         if message.files.len() < count {

@@ -252,6 +252,8 @@ pub struct OpenJournal {
     pub recent: VecDeque<Recent>,
     /// The total size of the events in `recent`.
     pub recent_bytes: usize,
+    /// Whether it was loaded from a checkpoint, and no earlier event was read since.
+    pub lacks_earlier: bool,
     /// The unmasked text of recent messages, for staff.
     pub originals: Originals,
     pub followers: Vec<Follower>,
@@ -322,6 +324,7 @@ impl OpenJournal {
             adopted: None,
             recent: VecDeque::new(),
             recent_bytes: 0,
+            lacks_earlier: false,
             originals: Default::default(),
             followers: Vec::new(),
             due: VecDeque::new(),

@@ -69,7 +69,7 @@ fn restore(
             }
         };
         journal.ids = Ids::open(&point.ids, point.seq);
-        journal.checkpoint = point.seq;
+        (journal.checkpoint, journal.lacks_earlier) = (point.seq, true);
     }
     for (_, seq, stored) in &adopted.rows {
         replay_one(journal, *seq, stored)?;

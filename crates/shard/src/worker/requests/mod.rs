@@ -3,6 +3,7 @@
 
 mod agent;
 pub(super) mod channel;
+mod earlier;
 mod id_search;
 mod level;
 pub(super) mod recorded;
@@ -115,6 +116,7 @@ impl Worker {
     }
 
     fn session_input(&mut self, journal: &mut OpenJournal, input: ToSession) {
+        let Some(input) = self.await_earlier(journal, input) else { return };
         match input {
             ToSession::Act(who, request, reply) => self.on_request(journal, who, request, reply),
             ToSession::Query(who, query) => self.query(journal, who, query),

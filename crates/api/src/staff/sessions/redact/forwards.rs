@@ -1,16 +1,45 @@
 //! Finds a redacted text in the forwards of its conversation, and in the emails of other conversations that
 //! quote it.
 
+use std::sync::Arc;
+
+use holdfast_base::types::SessionId;
+use holdfast_conversation::session::amendments::Amendments;
 use holdfast_conversation::session::redaction::{QuoteFinder, RANGES_MAX, TEXT, is_subject};
 use holdfast_outbound::json::errors::Problem;
 
 use super::thread::{MATCHES_MAX, Match};
 use super::{Redactor, Selection};
+use crate::ApiState;
+use crate::files::{Shared, remove_copies};
+use crate::policy::Redactable;
 use crate::staff::admin::unavailable;
 
 /// The other fields describe the recipient.
 fn may_quote(field: &str) -> bool {
     field == TEXT || field == "name" || is_subject(field)
+}
+
+/// Removes the messages and files that the customer has unsent from the forwards of their conversation.
+pub(crate) async fn remove_unsent_copies(shared: &ApiState, session: SessionId) -> Result<(), Problem> {
+    let Some(router) = shared.node_router.get() else { return Ok(()) };
+    for permit in &Redactable::forwards_of(shared, session).await? {
+        let forward = Redactor { shared, permit };
+        let journal = router.journals().conversation(session).await.map_err(unavailable)?;
+        let (events, mut amendments) =
+            (journal.map(|it| it.events).unwrap_or_default(), Amendments::default());
+        events.iter().for_each(|event| amendments.collect(event));
+        for event in events.into_iter().filter(|event| amendments.apply(event).is_none()).map(Arc::new) {
+            if let Some(file) = Shared::of(&event) {
+                remove_copies(shared, session, &file).await?;
+            }
+            let selection = Selection { fields: event.what.text_fields(), event, ranges: Vec::new() };
+            for quote in forward.find_quotes(&selection, true).await? {
+                forward.run(&forward.select(&quote).await?, &shared.draw_id()).await?;
+            }
+        }
+    }
+    Ok(())
 }
 
 impl Redactor<'_> {

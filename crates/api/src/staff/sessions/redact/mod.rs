@@ -13,7 +13,7 @@ use axum::response::{IntoResponse, Response};
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_conversation::contact::Conversation;
 use holdfast_conversation::session::Refusal;
-use holdfast_conversation::session::event::{CharRange, Event, EventKind, MessageRedacted};
+use holdfast_conversation::session::event::{Actor, CharRange, Event, EventKind, MessageRedacted};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::redaction::{
     CopyFinder, Inheritable, Planned, QuoteFinder, RANGES_MAX, TEXT,
@@ -26,6 +26,7 @@ use holdfast_shard_api::api::{Principal, Receipt, RequestError, StaffRouter};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
+pub(crate) use self::forwards::remove_unsent_copies;
 use crate::ApiState;
 use crate::auth::Session;
 use crate::http::{Body, Key};
@@ -96,7 +97,8 @@ pub async fn repeat_redaction(
     router: &Arc<dyn StaffRouter>,
     logged: &decisions::Redaction,
 ) -> Result<(), Problem> {
-    let Some(permit) = Redactable::for_replay(router, logged.session).await? else { return Ok(()) };
+    let by = Actor::Integration("restore".into());
+    let Some(permit) = Redactable::internal(router, logged.session, by).await? else { return Ok(()) };
     let event = match find_event(shared, permit.who(), logged.session, logged.seq).await {
         Err(problem) if problem.code == Code::NoMessage => return Ok(()),
         found => found?,

@@ -120,7 +120,7 @@ impl Redactor<'_> {
     }
 
     /// Reads the field again, because the redaction of another one may have changed it.
-    async fn select(&self, one: &Match) -> Result<Selection, Problem> {
+    pub(super) async fn select(&self, one: &Match) -> Result<Selection, Problem> {
         let event = find_event(self.shared, self.permit.who(), self.permit.session(), one.seq).await?;
         let mut fields = event.what.text_fields();
         fields.retain(|(name, _)| *name == one.field);

@@ -55,6 +55,7 @@ pub(super) fn media(arrival: &Arrival<'_>, headers: &Headers, body: &Body, file:
         location: format!("{} {} {} <{id}> {}", arrival.validity, listed.uid, listed.size, file.location),
         details: present([
             (email::CHANNEL, Some(arrival.channel.to_owned())),
+            (email::SHA256, Some(file.sha256.clone())),
             (email::PICTURE, file.is_inline.then(|| file.location.digest.clone())),
             (email::CONTAINER, file.is_text_email.then(String::new)),
             // The files of a container are also stored one by one, so its sender is not asked for another

@@ -101,37 +101,11 @@ impl Sweep<'_> {
             let Some(raw) = imap.fetch(listed.uid, 0..wanted).await? else { continue };
             // Only a body that the reader has parsed is known to be harmless.
             let size = if folder == self.mailbox.processed_folder { listed.size } else { usize::MAX };
-            let Some((email, tokens)) = self.read(raw.clone(), size).await else { continue };
-            if self.is_erased(listed, email, &tokens, has_strays).await?
-                && !self.may_another_channel_have(listed, &raw, size).await?
-            {
+            if self.is_erased((listed, &raw, size), has_strays).await? {
                 erased.push(listed.uid);
             }
         }
         Ok(erased)
-    }
-
-    /// Channels can read different folders of one account, and then share its other folders.
-    async fn may_another_channel_have(
-        &self,
-        listed: Listed,
-        raw: &[u8],
-        size: usize,
-    ) -> Result<bool, Reason> {
-        let (center, secret) = (self.channels.router.center(), self.channels.router.secret());
-        for (channel, other) in center.channels.iter().filter(|(name, _)| *name != self.channel) {
-            let Some(mailbox) = other.mailbox().filter(|it| account(it) == account(self.mailbox)) else {
-                continue;
-            };
-            let Some((mut email, _)) = self.read(raw.to_vec(), size).await else { return Ok(true) };
-            let arrival = Arrival { center: &center, channel, mailbox, secret, validity: 0, listed };
-            if let Some(event) = arrival.intake(&mut email).event
-                && self.channels.may_be_stored(channel, &event).await.map_err(store_failure)?
-            {
-                return Ok(true);
-            }
-        }
-        Ok(false)
     }
 
     /// The email and the reply tokens anywhere in its start, which include that of a sent email's `Message-ID`.
@@ -159,33 +133,44 @@ impl Sweep<'_> {
     }
 
     /// An erased conversation had the email. Or none has it, and it is about an erased one, like a bounce or a sent
-    /// copy, or from an erased contact, like spam or blocked email.
+    /// copy, or from an erased contact, like spam or blocked email. Channels can read different folders of one
+    /// account, and then share its other folders, so each of them must be able to spare it.
     async fn is_erased(
         &self,
-        listed: Listed,
-        mut email: Email,
-        tokens: &[String],
+        (listed, raw, size): (Listed, &[u8], usize),
         by_sender: bool,
     ) -> Result<bool, Reason> {
-        let Self { channels, channel, mailbox, originals } = *self;
+        let Self { channels, channel: own, originals, .. } = *self;
         let (center, secret) = (channels.router.center(), channels.router.secret());
-        let arrival = Arrival { center: &center, channel, mailbox, secret, validity: 0, listed };
-        let is_about_erased = self.names_erased(&[tokens, &email.tokens].concat());
-        let Some(event) = arrival.intake(&mut email).event else { return Ok(is_about_erased) };
-        let sender = event.addresses.first().map_or("", String::as_str);
-        let was_stored = originals.has_email(channel, &email.id);
-        // The id does not cover the sender, so another person's copy has it too.
-        if was_stored && originals.has_clue(ChannelAddress::split_email(sender).0) {
-            return Ok(true);
+        let others = center.channels.iter().filter_map(|(name, it)| Some((name.as_str(), it.mailbox()?)));
+        let others =
+            Vec::from_iter(others.filter(|(name, it)| *name != own && account(it) == account(self.mailbox)));
+        for (channel, mailbox) in [(own, self.mailbox)].into_iter().chain(others) {
+            let Some((mut email, tokens)) = self.read(raw.to_vec(), size).await else { return Ok(false) };
+            let is_about_erased = self.names_erased(&[&tokens[..], &email.tokens].concat());
+            let arrival = Arrival { center: &center, channel, mailbox, secret, validity: 0, listed };
+            let Some(event) = arrival.intake(&mut email).event else {
+                if channel == own && !is_about_erased {
+                    return Ok(false);
+                }
+                continue;
+            };
+            let sender = event.addresses.first().map_or("", String::as_str);
+            let was_stored = channel == own && originals.has_email(channel, &email.id);
+            // The id does not cover the sender, so another person's copy has it too.
+            if was_stored && originals.has_clue(ChannelAddress::split_email(sender).0) {
+                continue;
+            }
+            let has_customer = event.facts.get(keys::KIND).is_some_and(|kind| kind != keys::AUTOMATIC_REPLY)
+                && !event.facts.contains_key(keys::NO_CUSTOMER);
+            let is_from_erased = by_sender && originals.has_sender(channel, sender, listed.arrived);
+            let is_stray = if has_customer { is_from_erased } else { is_about_erased };
+            if channel == own && !was_stored && !is_stray
+                || channels.may_be_stored(channel, &event).await.map_err(store_failure)?
+            {
+                return Ok(false);
+            }
         }
-        let has_customer = event.facts.get(keys::KIND).is_some_and(|kind| kind != keys::AUTOMATIC_REPLY)
-            && !event.facts.contains_key(keys::NO_CUSTOMER);
-        let is_stray = if has_customer {
-            by_sender && originals.has_sender(channel, sender, listed.arrived)
-        } else {
-            is_about_erased
-        };
-        Ok((was_stored || is_stray)
-            && !channels.may_be_stored(channel, &event).await.map_err(store_failure)?)
+        Ok(true)
     }
 }

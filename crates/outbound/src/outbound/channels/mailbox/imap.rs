@@ -14,6 +14,7 @@ use holdfast_base::types::Time;
 use holdfast_channels::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Mailbox;
 use jiff::Timestamp;
+use tokio::io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, BufReader};
 
 use super::connect::{Stream, lost, rejected, sign_in, unavailable};
 use crate::outbound::Shared;
@@ -120,11 +121,31 @@ impl Connection {
 
     /// The account's folders, each with whether it is the trash: the channel's own first, and the trash last.
     pub(super) async fn folders(&mut self) -> Result<Vec<(bool, String)>, Reason> {
-        let mut others = self.query("LIST \"\" \"*\"", folder).await?;
+        let namespaces = self.namespaces().await?;
+        let mut others = self.query("LIST \"\" \"*\"", |it| selectable(it, &NameAttribute::Trash)).await?;
+        others.retain(|(_, name)| is_personal(&namespaces, name));
         let own = [&self.mailbox.folder, &self.mailbox.processed_folder, &self.mailbox.review_folder];
         others.retain(|(_, name)| own.iter().all(|it| self.path(it) != self.path(name)));
         others.sort();
         Ok(own.into_iter().map(|name| (false, name.clone())).chain(others).collect())
+    }
+
+    /// The response to `NAMESPACE` (RFC 2342), which the library cannot parse; empty if the server lacks it.
+    async fn namespaces(&mut self) -> Result<String, Reason> {
+        if !self.supports("NAMESPACE") {
+            return Ok(String::new());
+        }
+        let mut stream = BufReader::new(self.session.get_mut());
+        let exchange = async move {
+            stream.write_all(b"N NAMESPACE\r\n").await?;
+            stream.flush().await?;
+            let (mut lines, mut found) = (stream.take(FIELDS_BYTES as u64).lines(), String::new());
+            while let Some(line) = lines.next_line().await?.filter(|line| !line.starts_with("N ")) {
+                found.extend(line.strip_prefix("* NAMESPACE "));
+            }
+            io::Result::Ok(found)
+        };
+        self.shared.timeout(COMMAND_TIMEOUT, exchange).await.ok_or_else(timed_out)?.map_err(lost)
     }
 
     fn path(&self, folder: &str) -> String {
@@ -346,16 +367,16 @@ fn selectable(response: &Response<'_>, attribute: &NameAttribute<'_>) -> Option<
     is_usable.then(|| (folder.name_attributes.contains(attribute), name.to_owned()))
 }
 
-/// A folder that certainly belongs to this account. Servers list the folders of other accounts, and public ones,
-/// below a prefix such as `shared/`.
-fn folder(response: &Response<'_>) -> Option<(bool, String)> {
-    use NameAttribute::{All, Archive, Drafts, Junk, Sent, Trash};
-    let Response::MailboxData(MailboxDatum::List(listed)) = response else { return None };
-    let has_role =
-        listed.name_attributes.iter().any(|it| matches!(it, All | Archive | Drafts | Junk | Sent | Trash));
-    let parent = listed.delimiter.as_deref().and_then(|delimiter| listed.name.split_once(delimiter));
-    let is_own = has_role || parent.is_none_or(|(top, _)| top.eq_ignore_ascii_case("INBOX"));
-    selectable(response, &Trash).filter(|_| is_own)
+/// Whether a folder is the account's own: the longest prefix that it has is in the first of the three lists of
+/// namespaces. The others are those of other accounts and of public folders.
+fn is_personal(namespaces: &str, folder: &str) -> bool {
+    let (personal, others) =
+        namespaces.split_once("))").filter(|_| !namespaces.starts_with("NIL")).unwrap_or(("", namespaces));
+    let longest = |list: &str| {
+        let prefixes = list.split("(\"").skip(1).filter_map(|rest| rest.split('"').next());
+        prefixes.filter(|prefix| folder.starts_with(prefix)).map(str::len).max()
+    };
+    longest(personal) >= longest(others) || folder.eq_ignore_ascii_case("INBOX")
 }
 
 /// Whether the folder is flagged as the junk folder and not only named so, and its name.
@@ -390,4 +411,20 @@ fn content(response: &Response<'_>) -> Option<Vec<u8>> {
         AttributeValue::BodySection { data: Some(data), .. } => Some(data.to_vec()),
         _ => None,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn namespaces_tell_own_folders_from_shared_ones() {
+        let cyrus = r#"(("INBOX." ".")) (("user." ".")) (("" "."))"#;
+        let dovecot = r#"(("" "/")) NIL (("Public/" "/")("Team/" "/"))"#;
+        for (namespaces, own, shared) in [
+            (cyrus, ["INBOX", "INBOX.Customers.2026"], ["user.kim", "Legal"]),
+            (dovecot, ["Customers/2026", "Publications"], ["Public/Legal", "Team/Old"]),
+        ] {
+            assert_eq!(own.map(|folder| super::is_personal(namespaces, folder)), [true; 2]);
+            assert_eq!(shared.map(|folder| super::is_personal(namespaces, folder)), [false; 2]);
+        }
+    }
 }

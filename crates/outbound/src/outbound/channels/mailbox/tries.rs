@@ -5,13 +5,15 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use holdfast_channels::{ErrorClass, Reason};
-use holdfast_shard_api::api::Wait;
+use holdfast_channels::Reason;
+use holdfast_shard_api::api::{RequestError, Wait};
 use holdfast_store::store::journal::record::index_partition;
-use holdfast_store::store::rows::{Batch, Mutation, Slice, Table};
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::{Batch, Mutation, Table};
 use serde::{Deserialize, Serialize};
 
 use super::imap::Listed;
+use super::review::store_failure;
 use crate::outbound::channels::Channels;
 
 /// Unfinished tries after which an email is set aside. One may be an ordinary crash.
@@ -95,17 +97,9 @@ impl Channels {
     }
 
     async fn read_tries(&self, channel: &str, row: &str) -> Result<Option<Bytes>, Reason> {
-        let slice = Slice {
-            table: Table::RecordIndex,
-            partition: partition(channel),
-            from: row.to_owned().into(),
-            to: None,
-            limit: 1,
-            bytes: holdfast_base::limits::STORE_PAGE_BYTES,
-            reverse: false,
-        };
-        let unavailable = |_| Reason::new(ErrorClass::Transient, "The store is unavailable. Try again.");
-        let rows = self.activity.rows.read(slice).await.map_err(unavailable)?.rows;
+        let read =
+            reading::partition(&*self.activity.rows, Table::RecordIndex, partition(channel), Bytes::new());
+        let rows = read.await.map_err(|_| store_failure(RequestError::Unknown))?;
         Ok(rows.into_iter().find(|it| it.clustering == row).map(|it| it.value))
     }
 

@@ -134,6 +134,6 @@ impl Host for ChannelRows<'_> {
     }
 
     async fn submit(&self, event: InboundEvent) -> Result<(), Unavailable> {
-        self.channels.receive(&self.account, event).await.map_err(|_| Unavailable)
+        self.channels.receive(&self.account, event).await.map(drop).map_err(|_| Unavailable)
     }
 }

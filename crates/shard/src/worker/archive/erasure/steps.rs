@@ -77,11 +77,14 @@ impl Erasure {
         let is_emailed = quotable.has_email_target || channel.is_some_and(|it| it.mailbox().is_some());
         let prints = self.shared.fingerprints();
         let is_kept = is_emailed && !self.shared.has_expired(head);
-        let rows = if is_kept {
-            prints.store_erased(head.id, &quotable.texts)
-        } else {
-            prints.expire_redacted(head).await.map_err(|error| unavailable(&error))?
-        };
+        let mut rows = Vec::new();
+        if !is_kept {
+            rows = prints.expire_redacted(head).await.map_err(|error| unavailable(&error))?;
+        }
+        // A repeated erasure must not change its kind.
+        if is_emailed && inventory.marker.is_none() {
+            rows.extend(prints.store_erased(head.id, is_kept.then_some(&quotable.texts)));
+        }
         for rows in rows.chunks(IDS_PER_WRITE) {
             self.store(rows.to_vec()).await;
         }
