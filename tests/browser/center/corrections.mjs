@@ -128,10 +128,8 @@ test("an agent corrects mistakes", async ({ startNode, person }) => {
     await look(page, "corrections-reopened");
   });
 
-  await test.step("a late undo offers to reopen", async () => {
+  await test.step("a late undo reopens", async () => {
     await ann.button("Undo", results).click();
-    await results.getByText("already closed").waitFor();
-    await ann.button("Reopen", results).click();
     await row("Opening hours").waitFor();
   });
   assert.equal(emails.length, 3);

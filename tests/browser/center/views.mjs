@@ -19,7 +19,8 @@ const inspect = ({ page }, name) => process.env.INSPECT_ALL && look(page, `views
 /** Runs in every page, in place of the permission prompt and the browser's push service. */
 function stubPush(subscription) {
   Object.defineProperty(Notification, "permission", { value: "granted" });
-  Notification.requestPermission = async () => "granted";
+  // As in Safari without a recent tap.
+  Notification.requestPermission = async () => "denied";
   PushManager.prototype.subscribe = async () => ({ toJSON: () => subscription });
 }
 

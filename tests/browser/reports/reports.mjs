@@ -54,15 +54,39 @@ async function overview(sue, api) {
   await page.getByRole("tooltip").waitFor({ state: "hidden" });
 }
 
+/** Runs in the page: the visible texts of tables, without their bars. */
+function readTables(tables) {
+  const textOf = (cell) => {
+    const copy = cell.cloneNode(true);
+    for (const hidden of copy.querySelectorAll(".unseen, [role=tooltip]")) hidden.remove();
+    return copy.textContent;
+  };
+  return tables.map((table) =>
+    [...table.rows].map((row) => [...row.querySelectorAll("th, td[data-metric]")].map(textOf)),
+  );
+}
+
 async function downloads(sue, api) {
   const save = async (name) => {
     await sue.page.getByRole("button", { name: "Download" }).click();
-    const [file] = await Promise.all([sue.page.waitForEvent("download"), sue.page.getByRole("button", { name }).click()]);
+    const [file] = await Promise.all([sue.page.waitForEvent("download"), sue.page.getByRole("button", { name, exact: true }).click()]);
     return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
   };
+  const quoted = (text) => (/[",;]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
+  for (const tab of Object.keys(TABS)) {
+    await sue.tab(tab);
+    await sue.page.locator(".plot").first().or(sue.page.locator(".with-bars")).first().waitFor();
+    while (await sue.page.locator(".plot").count()) await sue.page.getByRole("button", { name: "Table", pressed: false }).first().click();
+    const shown = await sue.page.locator(".scroller > table:not(.heat-map)").evaluateAll(readTables);
+    const offered = await sue.page.locator('[aria-label$=": CSV"]').evaluateAll((all) => all.map((one) => one.ariaLabel));
+    const files = [];
+    for (const name of offered.slice(0, shown.length)) files.push((await save(name)).bytes.toString());
+    const expected = shown.map((rows) => `\ufeff${rows.map((row) => `${row.map(quoted).join()}\r\n`).join("")}`);
+    assert.deepEqual(files.toSorted(), expected.toSorted(), `the files of ${tab}`);
+  }
   await sue.tab("queues");
-  const table = await save("Queue table: CSV");
-  assert.equal(table.name, `report-by-queue_${PERIOD.from}_${PERIOD.to}.csv`);
+  assert.equal((await save("Queue table: CSV")).name, `report-by-queue_${PERIOD.from}_${PERIOD.to}.csv`);
+  const table = await save("Per Queue: CSV");
   const expected = await api.fetch("statistics", { ...PERIOD, of: "queue", format: "csv" });
   assert.equal(table.bytes.toString(), `\ufeff${await expected.text()}`);
   const { bytes } = await save("Conversations: Parquet");

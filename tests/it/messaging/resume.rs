@@ -45,8 +45,8 @@ impl Email {
     }
 }
 
-/// A customer who did not read a reply, and the email about it.
-async fn emailed() -> (Node, SmtpServer, Customer, Email) {
+/// A customer who has left an address, and has no connection.
+async fn absent() -> (Node, SmtpServer, Customer) {
     let smtp = SmtpServer::start(Behavior::PlainOnly).await;
     let mail =
         format!("[mail]\nsmtp = \"smtp://127.0.0.1:{}?tls=none\"\nfrom = \"chat@example.com\"\n", smtp.port);
@@ -57,6 +57,12 @@ async fn emailed() -> (Node, SmtpServer, Customer, Email) {
         "contact": { "email": "cleo@example.com" }, "data": { "customer.language": "de" },
     });
     let customer = Customer::create_with(&node, &body).await;
+    (node, smtp, customer)
+}
+
+/// A customer who did not read a reply, and the email about it.
+async fn emailed() -> (Node, SmtpServer, Customer, Email) {
+    let (node, smtp, customer) = absent().await;
     reply(&node, &customer.session, json!({ "text": "Internal", "audience": "staff" })).await;
     reply(&node, &customer.session, json!({ "text": "First answer" })).await;
     let email = Email::parse(&smtp.first_message().await);
@@ -95,7 +101,7 @@ async fn the_link_in_an_email_opens_only_its_conversation() {
     let retract = format!("/v1/sessions/{session}/messages/{wrong}/retract");
     ann.ask("POST", &retract).json(&json!({})).send().await.good();
 
-    // The close does not wait for the 15 minutes to pass.
+    // The close does not wait for the interval between two emails.
     reply(&node, session, json!({ "text": "Last answer" })).await;
     close(&node, session).await;
     let last = until("an email", || std::future::ready(smtp.record.lock().messages.get(1).cloned())).await;
@@ -121,6 +127,27 @@ async fn the_link_in_an_email_opens_only_its_conversation() {
     }
     assert_eq!(Customer::known(&node, session, 1, token).ask("GET", "").send().await.code(), "token_bad");
     assert!(!node.log().contains("cleo@example.com") && !node.log().contains(token));
+}
+
+#[tokio::test]
+async fn a_greeting_is_emailed_together_with_the_answer_that_follows_it() {
+    let (node, smtp, customer) = absent().await;
+    let ann = Agent::sign_in(&node, "ann").await;
+    let mut desk = ann.ready().await;
+    ann.accept(&mut desk, &customer.session).await;
+    ann.say(&mut desk, &customer.session, ("m1", "Hello Cleo,")).await;
+    // The email to a later customer shows that the first one would have left by now.
+    let body = json!({"service": "later", "text": "Mine too", "contact": {"email": "dan@example.com"}});
+    let later = Customer::create_with(&node, &body).await;
+    reply(&node, &later.session, json!({ "text": "It is on its way" })).await;
+    let email_to = |name: &'static str| {
+        let find = || smtp.record.lock().messages.iter().find(|email| email.contains(name)).cloned();
+        std::future::ready(find())
+    };
+    until("Dan's email", || email_to("To: dan@")).await;
+    ann.say(&mut desk, &customer.session, ("m2", "It arrives today.")).await;
+    let email = Email::parse(&until("Cleo's email", || email_to("To: cleo@")).await).body;
+    assert!(email.contains("Hello Cleo,") && email.contains("It arrives today."), "{email}");
 }
 
 #[tokio::test]

@@ -1,7 +1,7 @@
 /** The names of the files that a reload has kept from being sent. The browser does not store their content. */
 
 import { signal } from "@preact/signals";
-import { useEffect, useMemo } from "preact/hooks";
+import { useLayoutEffect, useMemo } from "preact/hooks";
 import { draft } from "../conversation/view.ts";
 import { Button } from "../ui/index.tsx";
 import { t } from "./i18n.ts";
@@ -25,7 +25,7 @@ export function Unsent({ model }: { model: ReturnType<typeof viewOf> }) {
     events.value.some((event) => event.seq > after && event.type === "notice" && event.kind === "file" && event.name === name);
   const lost = earlier.value.filter((file) => file.session === session && !isSent(file));
   const pending = [...model.held.value, ...(model.files?.uploads.value.map(({ file }) => file) ?? [])];
-  useEffect(() => {
+  useLayoutEffect(() => {
     const all = [...lost, ...pending.map(({ name }) => ({ session, name, after: events.peek().at(-1)?.seq ?? 0 }))];
     stored.value = all.length ? JSON.stringify(all) : "";
   }, [lost.length, pending.map(({ name }) => name).join()]);

@@ -4,6 +4,7 @@ import { useComputed, useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { FollowUpReach } from "../../api/index.ts";
+import { importedData } from "../../channels/timeline/imported.ts";
 import { dayAndTime, isolate } from "../../i18n/index.ts";
 import { resultName } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
@@ -103,7 +104,7 @@ function Closed({ desk, one }: DoneProps) {
       one={one}
       text={disposition ? tDesk("done.as", { result: isolate(resultName(disposition)) }) : tDesk("done.done")}
     >
-      {!desk.only && <Button onClick={() => void run(reopen)}>{t("reopen")}</Button>}
+      {!desk.only && !importedData(one.model.events.value) && <Button onClick={() => void run(reopen)}>{t("reopen")}</Button>}
       <ErrorLine text={error.value} />
     </Footer>
   );

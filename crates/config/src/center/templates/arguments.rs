@@ -84,3 +84,15 @@ fn value(json: &Json) -> Value {
         Json::Object(members) => object(members),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_amount_next_to_a_currency_has_two_decimals() {
+        let arguments = Map::from_iter([("amount".to_owned(), 89.9.into())]);
+        let template = "€{{ args.amount }}, {{ args.amount }} EUR, {{ args.amount }} kg or $4.95?";
+        assert_eq!(render(template, &arguments).unwrap(), "€89.90, 89.90 EUR, 89.9 kg or $4.95?");
+    }
+}

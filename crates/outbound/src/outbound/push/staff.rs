@@ -23,6 +23,12 @@ pub fn hosts(center: &Center) -> Option<Vec<String>> {
     Some(web.map_or_else(|| BROWSER_SERVICES.map(String::from).to_vec(), |web| web.hosts.clone()))
 }
 
+/// Apple rejects a subject on an internal domain, which the staff's URL often has.
+fn subject(center: &Center) -> &str {
+    let configured = center.push.as_ref().and_then(|push| Some(push.web.as_ref()?.subject.as_str()));
+    configured.or(center.public_url().filter(|url| url.starts_with("https:"))).unwrap_or(NO_CONTACT)
+}
+
 /// Makes one attempt. A tap on the notification opens `url`.
 pub(in crate::outbound) async fn send(
     shared: &Shared,
@@ -33,10 +39,7 @@ pub(in crate::outbound) async fn send(
     let unreachable = |_| Outcome::failed(DeliveryReason::Unreachable);
     let subscription =
         Subscription::from_address(address, &hosts(center).unwrap_or_default()).map_err(unreachable)?;
-    let configured = center.push.as_ref().and_then(|push| Some(push.web.as_ref()?.subject.as_str()));
-    // Apple rejects a subject on an internal domain, which the staff's URL often has.
-    let subject =
-        configured.or(center.public_url().filter(|url| url.starts_with("https:"))).unwrap_or(NO_CONTACT);
+    let subject = subject(center);
     let origin = subscription.origin();
     let now = shared.runtime.now().0 / 1_000;
     let create = async {
@@ -57,4 +60,23 @@ pub(in crate::outbound) async fn send(
         );
     }
     Ok(outcome)
+}
+
+#[cfg(test)]
+mod tests {
+    use holdfast_config::center::{Source, parse};
+
+    use super::*;
+
+    #[test]
+    fn the_subject_is_never_the_staffs_url() {
+        let staff = "[unit.shop]\n[accounts]\nstaff_url = 'https://desk.shop.local'\n";
+        let public = format!("{staff}[messaging]\npublic_url = 'https://chat.shop.example'");
+        for (text, expected) in [(staff, NO_CONTACT), (&public, "https://chat.shop.example")] {
+            assert_eq!(
+                subject(&parse(&[Source { name: "center.toml", text }]).expect("a valid configuration")),
+                expected
+            );
+        }
+    }
 }

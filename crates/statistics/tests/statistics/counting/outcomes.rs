@@ -133,7 +133,7 @@ fn the_version_at_creation_applies_and_the_current_one_fills_its_gaps() {
 }
 
 #[test]
-fn each_tag_gets_the_conversations_totals_at_the_close() {
+fn each_tag_gets_the_conversations_totals_at_the_close_or_while_it_is_open() {
     let script = "12 eve tags vip; 13 eve tags refund; 1000 eve concludes";
     let figures = play("timers.idle_alert_after = 'off'", &format!("{ANSWERED}; {script}"));
     for tag in ["vip", "refund"] {
@@ -147,7 +147,7 @@ fn each_tag_gets_the_conversations_totals_at_the_close() {
     let rows = figures.0.intervals.values();
     let has_totals = rows.map(|row| row.cells().any(|(it, _)| it.is_conversation_total()));
     assert_eq!(has_totals.collect::<Vec<_>>(), [false, true]);
-    play("", &format!("{ANSWERED}; 12 eve tags vip")).expect_of(Tag, "vip", "answered=0");
+    play("", &format!("{ANSWERED}; 12 eve tags vip")).expect_of(Tag, "vip", "answered=1 closed=0");
 }
 
 #[test]

@@ -240,7 +240,7 @@ fn a_payload_subscription_gets_events_while_the_customer_is_present() {
 }
 
 #[test]
-fn emails_are_15_minutes_apart_and_stop_after_five_until_the_customer_returns() {
+fn emails_keep_their_intervals_and_stop_after_five_until_the_customer_returns() {
     let mut play = with_email();
     go_away(&mut play);
     let mut due = Time(0);
@@ -249,7 +249,7 @@ fn emails_are_15_minutes_apart_and_stop_after_five_until_the_customer_returns() 
         assert_eq!(pending(&play), Some((vec!["news"; count], due)));
         play.pass(due);
         record_sent(&mut play);
-        due = play.now.plus(15 * MINUTE);
+        due = play.now.plus(if count == 1 { MINUTE } else { 15 * MINUTE });
     }
     play.script("+1s eve says more");
     assert_eq!(pending(&play), None);
