@@ -23,8 +23,8 @@ pub(super) fn start(settings: &Settings, router: &dyn StaffRouter) -> anyhow::Re
             let cannot = || format!("cannot write the nightly export to {} (export.url)", path.display());
             // Analysts read the export directory, so it gets the default permissions, unlike the directory of
             // customers' files.
-            create_shared_directory(path).with_context(cannot)?;
-            let (store, path) = open_directory(path).with_context(cannot)?;
+            create_shared_directory(&path).with_context(cannot)?;
+            let (store, path) = open_directory(&path).with_context(cannot)?;
             ObjectLocation {
                 store,
                 prefix: String::new(),

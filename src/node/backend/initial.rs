@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use anyhow::Context as _;
+use anyhow::{Context as _, anyhow};
+use holdfast_api::auth::password;
 use holdfast_base::limits;
 use holdfast_config::center::version::{Provenance, VersionInfo, VersionSource, text_hash};
 use holdfast_config::center::{self, Center, Origin, Source};
@@ -26,24 +27,28 @@ pub(super) async fn initialize(
     initial: Initial,
 ) -> anyhow::Result<()> {
     let seed = Seed { router, runtime, store };
+    let is_demo = !matches!(initial, Initial::Center(_));
     let (has_inbox, text) = match initial {
-        Initial::Center(text) => {
-            if let Some(text) = text {
-                seed.apply(&text, "").await?;
-            }
-            return reject_public_passwords(router).await;
-        }
+        Initial::Center(text) => (false, text),
         Initial::Demo => (false, Some(demo::CENTER.to_owned())),
         Initial::Sample(options) => (options.sample_inbox, sample::center(&options, router, runtime).await?),
     };
     if let Some(text) = text
-        && seed.apply(&text, DEMO_NOTE).await?
+        && seed.apply(&text, if is_demo { DEMO_NOTE } else { "" }).await?
+        && is_demo
     {
         apply_demo_responses(router).await?;
         knowledge::fill_demo(router).await?;
         if has_inbox {
             holdfast_sample::fill_inbox(router).await.context("cannot generate the sample inbox")?;
         }
+    }
+    if !is_demo {
+        reject_public_passwords(router).await?;
+    }
+    if let Some(private) = demo::private_password() {
+        let hash = password::hash(&private).map_err(|error| anyhow!("cannot hash the password: {error}"))?;
+        seed.retry(|| seed.replace_public_password(&hash)).await?;
     }
     Ok(())
 }
@@ -55,10 +60,27 @@ struct Seed<'a> {
 }
 
 impl Seed<'_> {
-    /// Returns whether it stored a version. Retries unknown outcomes, which occur while the store is starting.
+    /// Returns whether it stored a version.
     async fn apply(&self, text: &str, note: &str) -> anyhow::Result<bool> {
+        self.retry(|| self.try_apply(text, note)).await
+    }
+
+    /// Replaces the demo's public password, also in a store that an earlier start filled.
+    async fn replace_public_password(&self, hash: &str) -> Result<bool, ApplyError> {
+        let Some((version, old)) = self.router.center_text(None).await? else { return Ok(false) };
+        let public = demo::CENTER.split('"').filter(|part| part.starts_with("$argon2"));
+        let new = public.fold(old.clone(), |text, public| text.replace(public, hash));
+        let seed = Provenance { source: VersionSource::Seed, ..Provenance::default() };
+        Ok(new != old && self.router.apply_center_as(version, new, seed).await.map(|_| true)?)
+    }
+
+    /// Retries unknown outcomes, which occur while the store is starting.
+    async fn retry<F: Future<Output = Result<bool, ApplyError>>>(
+        &self,
+        attempt: impl Fn() -> F,
+    ) -> anyhow::Result<bool> {
         loop {
-            match self.try_apply(text, note).await {
+            match attempt().await {
                 Ok(is_stored) => return Ok(is_stored),
                 // Another node was first, or an earlier attempt with an unknown outcome succeeded.
                 Err(ApplyError::Conflict { .. }) => {}

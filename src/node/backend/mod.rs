@@ -3,7 +3,6 @@
 
 pub mod cassandra;
 mod cluster;
-mod demo_password;
 mod edge_process;
 mod embedded;
 mod erasure;
@@ -110,7 +109,6 @@ impl Build for NodeBuilder {
             }
             initial::initialize(&*router, &*runtime, settings.store.kind, self.initial).await?;
             let restored = (running.router.journals().status(), running.decisions.clone());
-            demo_password::replace(running.router.as_ref(), &*runtime).await?;
             let built = built(&settings, runtime.clone(), running)?;
             if let Some(log) = built.within.as_ref().and_then(|within| within.ops.audit_log.as_ref()) {
                 open_audit_log(log, &settings, [&before, &router.center()]).await;
@@ -159,6 +157,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     outside.connect(&channels);
     channels.start_binds();
     router.maintain(channels.mailbox_job());
+    router.maintain(channels.renewal_job());
     privacy::start(&*router, finalizer, audit_log.clone(), Arc::downgrade(&channels), running.rewriter);
     router.maintain(Arc::new(DigestJob { router: Arc::downgrade(&router), outbound: (*outside).clone() }));
     shared.knowledge.get_or_init(|| knowledge::start(&*router, &outside));

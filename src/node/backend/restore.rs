@@ -35,7 +35,7 @@ use holdfast_store::store::status::{Phase, StatusCell, StoreStatus};
 use rustix::fs::Access;
 
 use super::{replica, unprepared, upgrade};
-use crate::node::config::{ExportAt, LogAt, Settings, StoreKind};
+use crate::node::config::{ExportAt, Settings, StoreKind};
 use crate::node::lifecycle::Lifecycle;
 
 const HEARTBEAT: Duration = Duration::from_secs(60);
@@ -80,17 +80,17 @@ fn cannot_write(directory: &Path) -> String {
 
 /// Like [`location`], but does not create a missing directory, which may be an unmounted network share.
 pub(in crate::node) fn existing_location(settings: &Settings) -> anyhow::Result<Option<Location>> {
-    let is_missing = matches!(settings.decision_log_at(), LogAt::Directory(path) if !path.is_dir());
+    let is_missing = matches!(settings.decision_log_at(), ExportAt::Directory(path) if !path.is_dir());
     (!is_missing).then(|| location(settings)).transpose()
 }
 
 /// Opens the decision log's location. Creates a missing directory, but does not contact a bucket.
 pub(in crate::node) fn location(settings: &Settings) -> anyhow::Result<Location> {
     Ok(match settings.decision_log_at() {
-        LogAt::Directory(path) => {
+        ExportAt::Directory(path) => {
             Location::new(open_directory(&path).with_context(|| cannot_write(&path))?.0, "")
         }
-        LogAt::Bucket { name, prefix } => {
+        ExportAt::Bucket { name, prefix } => {
             let endpoint = settings.decision_log.endpoint.clone();
             let region = settings.decision_log.region.clone();
             let bucket =
@@ -115,7 +115,7 @@ pub(super) async fn logged(
     if let Ok(Some(found)) = checked {
         return Err(found.into());
     }
-    if let LogAt::Directory(directory) = settings.decision_log_at() {
+    if let ExportAt::Directory(directory) = settings.decision_log_at() {
         check_writable(&directory)?;
     }
     let is_default = settings.decision_log.at().is_none();

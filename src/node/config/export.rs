@@ -35,9 +35,9 @@ impl Default for Export {
 }
 
 /// The parsed `url`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ExportAt<'a> {
-    Directory(&'a Path),
+    Directory(PathBuf),
     /// The prefix may be empty.
     Bucket {
         name: &'a str,
@@ -45,14 +45,7 @@ pub enum ExportAt<'a> {
     },
 }
 
-/// Where the decision log is.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LogAt<'a> {
-    Directory(PathBuf),
-    Bucket { name: &'a str, prefix: &'a str },
-}
-
-impl std::fmt::Display for LogAt<'_> {
+impl std::fmt::Display for ExportAt<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Self::Directory(path) => write!(f, "{}", path.display()),
@@ -71,7 +64,7 @@ impl Export {
                 let (name, prefix) = rest.split_once('/').unwrap_or((rest, ""));
                 ExportAt::Bucket { name, prefix: prefix.trim_matches('/') }
             }
-            None => ExportAt::Directory(Path::new(url.strip_prefix("file://").unwrap_or(url))),
+            None => ExportAt::Directory(url.strip_prefix("file://").unwrap_or(url).into()),
         })
     }
 }
@@ -86,12 +79,14 @@ impl Settings {
     /// The location of the decision log. A relative directory is beside the store's, because the working
     /// directory is often that directory itself, and differs between a node and `store restore`.
     #[must_use]
-    pub fn decision_log_at(&self) -> LogAt<'_> {
+    pub fn decision_log_at(&self) -> ExportAt<'_> {
         let store = self.store_directory();
         match self.decision_log.at() {
-            None => LogAt::Directory(self.beside_store("-decisions")),
-            Some(ExportAt::Directory(path)) => LogAt::Directory(store.parent().unwrap_or(&store).join(path)),
-            Some(ExportAt::Bucket { name, prefix }) => LogAt::Bucket { name, prefix },
+            None => ExportAt::Directory(self.beside_store("-decisions")),
+            Some(ExportAt::Directory(path)) => {
+                ExportAt::Directory(store.parent().unwrap_or(&store).join(path))
+            }
+            Some(bucket) => bucket,
         }
     }
 
@@ -142,8 +137,8 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
         (ExportAt::Directory(path), _) if ["store", "off"].iter().any(|word| path == Path::new(word)) => {
             "must be a directory or a bucket; to turn the export off, leave it empty"
         }
-        (ExportAt::Directory(path), FilesAt::Directory(files)) if overlap(path, &files) => shared,
-        (ExportAt::Directory(path), _) if overlap(path, &settings.search_directory()) => {
+        (ExportAt::Directory(path), FilesAt::Directory(files)) if overlap(&path, &files) => shared,
+        (ExportAt::Directory(path), _) if overlap(&path, &settings.search_directory()) => {
             "overlaps with the search index, which a rebuild empties: choose a directory of its own"
         }
         _ => return,
@@ -168,7 +163,7 @@ pub(super) fn check_decision_log(settings: &Settings, problems: &mut Vec<Problem
         Some(ExportAt::Bucket { .. }) if settings.decision_log.replicated == Some(true) => {
             "must be a local directory, because decision_log.replicated is true"
         }
-        _ if matches!(settings.decision_log_at(), LogAt::Directory(path) if path.starts_with(settings.store_directory())) => {
+        _ if matches!(settings.decision_log_at(), ExportAt::Directory(path) if path.starts_with(settings.store_directory())) => {
             "must be outside store.directory, which a restore replaces"
         }
         Some(_) | None => return,

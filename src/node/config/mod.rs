@@ -30,7 +30,7 @@ pub use admin::Admin;
 pub use cassandra::Cassandra;
 pub use encryption::{Encryption, Vault};
 pub use environment::{OTHERS, UnknownVariable, unknown_variables};
-pub use export::{Export, ExportAt, LogAt};
+pub use export::{Export, ExportAt};
 pub use files::{Files, FilesAt};
 pub use finding::{Finding, Findings, Lines, Origin};
 pub use keys::{KEYS, Key, table};

@@ -98,15 +98,14 @@ impl Masks {
     #[must_use]
     pub fn hide_after<'a>(&self, earlier: &Earlier<'_>, text: &'a str) -> Masked<'a> {
         let mut found = Vec::from_iter(self.rest_of_number(earlier, text));
-        if let Some(card) = self.card_rule() {
-            found.extend(earlier.security_codes(text).into_iter().map(|place| Hit::whole(place, card)));
+        if let Some(card) = self.rules.iter().position(|named| matches!(named.rule, Rule::Card)) {
+            found.extend(earlier.security_codes(text).into_iter().map(|place| whole(place, card)));
         }
         if found.is_empty() {
-            return self.hide(text);
+            self.hide(text)
+        } else {
+            self.covering(text, &self.merged_with(text, "", found))
         }
-        let mut hits = self.all_hits(text, "");
-        hits.extend(found);
-        self.covering(text, &self.merge(hits))
     }
 
     /// Joins the last digits of earlier messages to the first ones of `text`, and finds a number that spans
@@ -129,7 +128,7 @@ impl Masks {
                 is_account && hit.place.start < tail.len() && hit.place.end > boundary
             };
             if let Some(hit) = self.merged_hits(&joined, "").into_iter().find(spans) {
-                return Some(Hit::whole(start..start + hit.place.end - boundary, hit.rule));
+                return Some(whole(start..start + hit.place.end - boundary, hit.rule));
             }
             later = joined.trim_start_matches(|c| !is_digit(c)).to_owned();
         }
@@ -137,8 +136,6 @@ impl Masks {
     }
 }
 
-impl Hit {
-    const fn whole(place: Range<usize>, rule: usize) -> Self {
-        Self { place, reading: Reading::Literal, cover: Cover::Stars { visible_digits: 0 }, rule }
-    }
+const fn whole(place: Range<usize>, rule: usize) -> Hit {
+    Hit { place, reading: Reading::Literal, cover: Cover::Stars { visible_digits: 0 }, rule }
 }

@@ -73,9 +73,14 @@ pub struct Masks {
     rules: Vec<Named>,
 }
 
+/// Equal masks have the same rules, and therefore mask any text identically.
 impl PartialEq for Masks {
     fn eq(&self, other: &Self) -> bool {
-        self.is_same(other)
+        let is_same = |(a, b): (&Named, &Named)| match (&a.rule, &b.rule) {
+            (Rule::Custom(a), Rule::Custom(b)) => a == b,
+            _ => a.name == b.name,
+        };
+        self.rules.len() == other.rules.len() && self.rules.iter().zip(&other.rules).all(is_same)
     }
 }
 
@@ -186,15 +191,6 @@ impl Masks {
         self.rules.is_empty()
     }
 
-    /// Whether `self` and `other` have the same rules, and therefore mask any text identically.
-    pub fn is_same(&self, other: &Self) -> bool {
-        let is_same = |(a, b): (&Named, &Named)| match (&a.rule, &b.rule) {
-            (Rule::Custom(a), Rule::Custom(b)) => a == b,
-            _ => a.name == b.name,
-        };
-        self.rules.len() == other.rules.len() && self.rules.iter().zip(&other.rules).all(is_same)
-    }
-
     /// The name of a rule. `rule` is an index from [`Masked::hits`].
     #[must_use]
     pub fn name(&self, rule: usize) -> &str {
@@ -267,23 +263,16 @@ impl Masks {
     }
 
     fn merged_hits(&self, text: &str, key: &str) -> Vec<Hit> {
-        self.merge(self.all_hits(text, key))
+        self.merged_with(text, key, Vec::new())
     }
 
-    fn all_hits(&self, text: &str, key: &str) -> Vec<Hit> {
+    fn merged_with(&self, text: &str, key: &str, found: Vec<Hit>) -> Vec<Hit> {
         let mut hits = self.hits(text, Reading::Literal, key);
         if escapes::has_escapes(text) {
             hits.extend(self.hits(text, Reading::Decoded, key));
         }
-        hits
-    }
-
-    fn merge(&self, hits: Vec<Hit>) -> Vec<Hit> {
+        hits.extend(found);
         merge_hits(hits, |rule| self.rules[rule].live)
-    }
-
-    fn card_rule(&self) -> Option<usize> {
-        self.rules.iter().position(|named| matches!(named.rule, Rule::Card))
     }
 
     fn has_custom(&self) -> bool {

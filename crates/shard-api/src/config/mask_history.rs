@@ -19,7 +19,7 @@ impl MaskHistory {
     /// Records a service's masks in one version. Versions may be added in any order.
     pub(super) fn add(&mut self, version: u64, service: &str, masks: &Masks) {
         let sets = self.services.entry(service.to_owned()).or_default();
-        match sets.iter_mut().find(|(_, known)| known.is_same(masks)) {
+        match sets.iter_mut().find(|(_, known)| known == masks) {
             Some((last, _)) => *last = version.max(*last),
             None => sets.push((version, masks.clone())),
         }

@@ -13,7 +13,7 @@ use crate::cassandra::preflight::gather::RowReader;
 use crate::node::backend::restore::{check_writable, existing_location};
 use crate::node::backend::unprepared;
 use crate::node::cli::schema::store;
-use crate::node::config::{LogAt, Settings};
+use crate::node::config::{ExportAt, Settings};
 
 const PAGE: &str = "docs/runbook/backup.md";
 const LIST_TIMEOUT: Duration = Duration::from_secs(5);
@@ -25,7 +25,7 @@ const REPAIR_AGE: u64 = 8 * 24;
 pub(super) async fn decision_log(settings: &Settings, test_write: bool) -> Finding {
     // Elsewhere than beside a node's data, such as in a job, the directories say nothing about the nodes.
     let has_data = ["store.redb", "raft"].iter().any(|name| settings.store.directory.join(name).exists());
-    if let LogAt::Directory(directory) = settings.decision_log_at()
+    if let ExportAt::Directory(directory) = settings.decision_log_at()
         && let (true, Err(error)) = (has_data, check_writable(&directory))
     {
         return Finding::refuse("decision_log", format!("{error:#}")).on_page(PAGE);
@@ -42,7 +42,7 @@ async fn check_log(settings: &Settings, test_write: bool) -> Result<(), String> 
     let resolved =
         |path: &Path| path.canonicalize().or_else(|_| std::path::absolute(path)).unwrap_or_default();
     let at = settings.decision_log_at();
-    if matches!(&at, LogAt::Directory(path) if resolved(path).starts_with(resolved(&settings.store.directory)))
+    if matches!(&at, ExportAt::Directory(path) if resolved(path).starts_with(resolved(&settings.store.directory)))
     {
         return Err("it is inside store.directory, which a restore replaces".into());
     }

@@ -1,6 +1,6 @@
 //! Describes what a new configuration does to each account and API key.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_audit::Event;
 use holdfast_config::center::{Agent, ApiKey, Center, StaffRole};
@@ -18,34 +18,31 @@ struct Access<'a> {
     units: &'a [String],
 }
 
-impl<'a> Access<'a> {
-    fn of_agent(agent: &'a Agent) -> Self {
-        let Agent { disabled, password, email, roles, units, .. } = agent;
-        Self { disabled: *disabled, credential: password, email: email.as_deref(), roles, units }
-    }
-
-    fn of_key(ApiKey { hash, roles, units }: &'a ApiKey) -> Self {
-        Self { credential: hash, roles, units, ..Self::default() }
-    }
+/// By the object of its entries.
+fn accesses(center: &Center) -> BTreeMap<String, Access<'_>> {
+    let agents = center.agents.iter().map(|(name, Agent { disabled, password, email, roles, units, .. })| {
+        let access =
+            Access { disabled: *disabled, credential: password, email: email.as_deref(), roles, units };
+        (format!("agent:{}", name.0), access)
+    });
+    let keys = center.keys.iter().map(|(name, ApiKey { hash, roles, units })| {
+        (format!("key:{name}"), Access { credential: hash, roles, units, ..Access::default() })
+    });
+    agents.chain(keys).collect()
 }
 
 /// One copy of `event` for each account and key whose access differs, with the difference in words.
 #[must_use]
 pub fn account_changes(event: &Event, old: &Center, new: &Center) -> Vec<Event> {
-    let agents =
-        old.agents.keys().chain(new.agents.keys()).collect::<BTreeSet<_>>().into_iter().map(|name| {
-            let sides = [old, new].map(|center| center.agents.get(name).map(Access::of_agent));
-            (format!("agent:{}", name.0), describe(sides, "password"))
-        });
-    let keys = old.keys.keys().chain(new.keys.keys()).collect::<BTreeSet<_>>().into_iter().map(|name| {
-        let sides = [old, new].map(|center| center.keys.get(name).map(Access::of_key));
-        (format!("key:{name}"), describe(sides, "key"))
-    });
-    let changed = agents.chain(keys).filter(|(_, words)| !words.is_empty());
+    let [old, new] = [old, new].map(accesses);
+    let objects = BTreeSet::from_iter(old.keys().chain(new.keys())).into_iter();
+    let words = objects.map(|it| (it, describe(it, old.get(it).copied(), new.get(it).copied())));
+    let changed = words.filter(|(_, words)| !words.is_empty());
     changed.map(|(object, words)| event.clone().object(object).detail(words)).collect()
 }
 
-fn describe([old, new]: [Option<Access<'_>>; 2], credential: &str) -> String {
+fn describe(object: &str, old: Option<Access<'_>>, new: Option<Access<'_>>) -> String {
+    let credential = if object.starts_with("key:") { "key" } else { "password" };
     let Some(new) = new else { return "deleted".to_owned() };
     let before = old.unwrap_or(Access { credential: new.credential, email: new.email, ..Access::default() });
     let roles: Vec<_> = new.roles.iter().map(|role| role.name()).collect();
