@@ -18,7 +18,7 @@ import launcher
 
 ROOT = Path(__file__).resolve().parents[2]
 OPENAPI = ROOT / "docs/openapi"
-RELEASE = ROOT / "tests/released/format-2-fd73bb3"
+RELEASE = ROOT / "tests/released/format-6"
 # The API key and the agents' password in that release's configuration.
 KEY = "hk_" + "0123456789abcdef" * 4
 PASSWORD = "holdfast-demo"

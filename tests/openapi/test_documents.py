@@ -48,7 +48,7 @@ file = "terms.txt"
 
 
 def replay(listeners):
-    """Sends the requests that were recorded for a release."""
+    """Sends the requests that were recorded for a release, up to its second configuration."""
     names = {"key": KEY}
 
     def fill(text):
@@ -60,6 +60,8 @@ def replay(listeners):
         return value
 
     for line in map(json.loads, (RELEASE / "requests.jsonl").read_text().splitlines()):
+        if "file" in line:
+            return
 
         def attempt(line=line):
             body = json.loads(fill(json.dumps(line.get("body"))))

@@ -1,8 +1,10 @@
 //! A released storage level gains no key, event, field, row type or table, because the release that
-//! introduced the level would accept the store and misread it.
+//! introduced the level would accept the store and misread it. And no code tests for a level that every
+//! store has.
 
 use std::collections::BTreeMap;
 
+use holdfast::center::level::{FLOOR, NEWEST};
 use holdfast::center::{self, TableInfo};
 use holdfast::store::rows::Table;
 use regex::Regex;
@@ -10,7 +12,7 @@ use regex::Regex;
 use super::documents::generated::current;
 use super::tree::{Tree, expect_none};
 
-/// The level of the latest release.
+/// The level of the latest release. It equals `FLOOR`, except between a release and the opening of the next level.
 const RELEASED: u32 = 6;
 
 /// Declarations without a higher level that were added since that release, and why each is safe. An entry is
@@ -21,15 +23,18 @@ const EXEMPT: &[(&str, &str)] = &[
     ("EmailTrace", "its partitions are new, so no older release reads it"),
 ];
 
-/// The members of each configuration table and stored type, as `NAME` or `NAME@LEVEL`.
+/// The files that read a store or backup before it is migrated.
+const MIGRATION: [&str; 2] =
+    ["crates/shard-api/src/config/upgrade.rs", "src/node/cli/admin/store/restore.rs"];
+
+/// The members of each configuration table and stored type.
 #[derive(Default)]
 struct Inventory(BTreeMap<String, Vec<String>>);
 
 impl Inventory {
     fn add(&mut self, owner: &str, member: &str, level: u32) {
         if level <= RELEASED {
-            let member = if level == 0 { member.to_owned() } else { format!("{member}@{level}") };
-            self.0.entry(owner.to_owned()).or_default().push(member);
+            self.0.entry(owner.to_owned()).or_default().push(member.to_owned());
         }
     }
 
@@ -46,27 +51,20 @@ impl Inventory {
         }
     }
 
-    /// The numbered fields and variants of stored types, and the constants that guard hand-written rows.
+    /// The numbered fields and variants of stored types.
     fn of_sources(tree: &Tree) -> Self {
         let pattern = |text| Regex::new(text).expect("a valid pattern");
         let item = pattern(r"^\s*(?:pub\S* )?(?:struct|enum) (\w+)");
         let member = pattern(r"#\[(?:store|row)\((\d+)(?:[^\]]*level = (\d+))?");
-        let guard = pattern(r"(\w*LEVEL): u32 = (\d+)|(require_level|has_level)\((\d+)\)");
         let number = |text: &str| text.parse::<u32>().expect("digits");
         let mut inventory = Self::default();
         let mut owner = String::new();
         let mut outer = (String::new(), 0);
-        let is_relevant = |line: &&str| {
-            ["struct ", "enum ", "#[store(", "#[row(", "LEVEL", "_level("]
-                .iter()
-                .any(|word| line.contains(word))
-        };
+        let is_relevant =
+            |line: &&str| ["struct ", "enum ", "#[store(", "#[row("].iter().any(|word| line.contains(word));
         for line in tree.shipped().flat_map(|file| file.code()).map(|(_, line)| line).filter(is_relevant) {
             if let Some(found) = item.captures(line) {
                 (owner, outer) = (found[1].to_owned(), (String::new(), 0));
-            }
-            if let Some((_, [name, level])) = guard.captures(line).map(|found| found.extract()) {
-                inventory.add("guards", name, number(level));
             }
             for (index, found) in member.captures_iter(line).enumerate() {
                 let level = found.get(2).map_or(0, |level| number(level.as_str()));
@@ -127,9 +125,55 @@ fn additions_to_a_released_level_are_found() {
     let released = "enum Event {\n    #[store(1)]\n    Sent { #[store(7)] text: String },\n";
     let with = |more: &str| Inventory::of_sources(&Tree::of(&[("src/a.rs", &format!("{released}{more}"))]));
     let additions = |more| with(more).additions(&with("").text());
-    assert_eq!(additions("    #[store(2, level = 4)]\n    Seen,"), ["Event 2@4"]);
+    assert_eq!(additions("    #[store(2, level = 4)]\n    Seen,"), ["Event 2"]);
     assert_eq!(additions("        #[store(8)] by: Option<String>,"), ["Event 1.8"]);
     assert_eq!(additions("struct Cursor {\n    #[store(1)]"), ["Cursor 1"]);
-    assert_eq!(additions("const ROW_LEVEL: u32 = 4;"), ["guards ROW_LEVEL@4"]);
     expect_none(&additions("    #[store(2, level = 99)]\n    Seen { #[store(8)] by: String },"));
+}
+
+/// The gates and declarations of levels up to [`FLOOR`].
+fn obsolete_levels(tree: &Tree) -> Vec<String> {
+    let forms = [
+        r"#\[.*\blevel = ",
+        r"^\s*level = ",
+        r"LEVEL\w*: u32 = ",
+        r"(?:_level|all_nodes_support|is_supported)\(",
+        r"\.level (?:<|<=|==|>=|>) ",
+        r"LevelTooLow \{ required: ",
+    ];
+    let gate = Regex::new(&format!(r"(?:{})(\d+)\b", forms.join("|"))).expect("a valid pattern");
+    let is_obsolete = |line: &str| {
+        gate.captures_iter(line).any(|found| found[1].parse().is_ok_and(|level| (1..=FLOOR).contains(&level)))
+    };
+    let mut findings = Vec::new();
+    for file in tree.shipped().filter(|file| !MIGRATION.contains(&file.path.as_str())) {
+        let code = file.code().take_while(|(_, line)| *line != "mod tests {");
+        for (number, _) in code.filter(|(_, line)| is_obsolete(line)) {
+            findings.push(format!("{}:{number}: every store has this level; delete the check", file.path));
+        }
+    }
+    findings
+}
+
+#[test]
+fn a_release_runs_only_at_its_own_level_or_its_predecessors() {
+    assert_eq!(FLOOR + 1, NEWEST, "raise both together");
+    let tree = Tree::repository();
+    expect_none(&[obsolete_levels(tree), tree.unmatched(MIGRATION)].concat());
+}
+
+#[test]
+fn obsolete_levels_are_found() {
+    for form in [
+        "#[store(2, level = N)]",
+        "#[key(Flag, level = N)]",
+        "const ROW_LEVEL: u32 = N;",
+        "if rules.has_level(N) {",
+        "if center.level < N {",
+    ] {
+        let found = |level: u32| {
+            obsolete_levels(&Tree::of(&[("src/a.rs", &form.replace('N', &level.to_string()))])).len()
+        };
+        assert_eq!([found(FLOOR), found(NEWEST)], [1, 0], "{form}");
+    }
 }

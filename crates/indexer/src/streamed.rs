@@ -6,7 +6,7 @@ use holdfast_conversation::session::amendments::Amendments;
 use holdfast_conversation::session::event::Event;
 use holdfast_search::{Document, Excerpts, Query};
 use holdfast_shard_api::api::background::{JournalSource, Scan, SourceError};
-use holdfast_shard_api::config::upgrade::MASKED_FROM;
+use holdfast_shard_api::config::upgrade::MASKED_LEVEL;
 use holdfast_store::runtime::Runtime;
 
 use crate::document::{Collected, collected_document};
@@ -16,7 +16,7 @@ use crate::text::Passages;
 /// The first release stored text unmasked. What is masked in new text must not become searchable in it.
 async fn missing_masks(source: &dyn JournalSource, scan: &Scan) -> Result<Masks, SourceError> {
     let began_in = source.center_version(scan.state.config()).await?;
-    let is_unmasked = began_in.is_some_and(|center| center.level < MASKED_FROM);
+    let is_unmasked = began_in.is_some_and(|center| center.level < MASKED_LEVEL);
     Ok(if is_unmasked { Masks::new(masking::DEFAULT, |_| None) } else { Masks::default() })
 }
 

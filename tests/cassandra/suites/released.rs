@@ -2,6 +2,8 @@
 
 #[path = "../../it/released/mail.rs"]
 mod mail;
+#[path = "../../it/released/migrated.rs"]
+mod migrated;
 #[path = "../../it/released/receiver.rs"]
 mod receiver;
 #[path = "../../it/released/story.rs"]
@@ -13,15 +15,20 @@ use std::path::{Path, PathBuf};
 
 use holdfast::cassandra::statements::columns;
 use holdfast::store::rows::Table;
+use holdfast_config::center::level::FLOOR;
+use holdfast_config::center::version::VersionRow;
+use serde_json::json;
 
 use self::story::{
-    Names, Responses, Story, extract, kept, log_beside, names, pack, plan, read, releases, restore,
-    save_names,
+    Names, Responses, Story, extract, kept, level, log_beside, names, pack, plan, read, releases, restore,
+    save_names, store_command,
 };
 use super::documents::store;
 use super::fresh::Fresh;
-use crate::support::node::Plan;
+use crate::support::http::ask;
+use crate::support::node::{self, Plan};
 use crate::support::wait::until;
+use crate::support::{Customer, Node};
 
 /// The file with one `INSERT` statement per row, in which `@` stands for the keyspace.
 const TABLES: &str = "tables.cql";
@@ -31,7 +38,7 @@ const LOG: &str = "decisions-cassandra.tar.gz";
 const NAMES: &str = "names-cassandra.json";
 
 fn has_replicated_log(folder: &Path) -> bool {
-    folder >= folder.with_file_name("format-6").as_path()
+    level(folder) >= 6
 }
 
 fn settings(folder: &Path, fresh: &Fresh) -> Vec<(&'static str, String)> {
@@ -53,25 +60,49 @@ fn remove_newest_entry(log: &Path) -> PathBuf {
     path
 }
 
-/// Loads and opens a release's tables. Returns `None` if the test is skipped.
-async fn open(folder: &Path, test: &str, story: &Story) -> Option<Responses> {
-    let fresh = Fresh::of(test).await?;
+/// Loads a release's tables and decision log, and returns its saved names.
+async fn load(folder: &Path, fresh: &Fresh, plan: &Plan) -> Names {
     fresh.tables().await;
     for row in read(folder, TABLES).lines() {
         fresh.run(row).await;
     }
-    let plan = plan_on(folder, &fresh);
     let mut known = kept(folder);
     if folder.join(LOG).exists() {
         extract(&folder.join(LOG), &log_beside(&plan.data()));
         known.extend(serde_json::from_str::<Names>(&read(folder, NAMES)).expect("a valid names file"));
+    }
+    known
+}
+
+/// Runs two commands at once.
+async fn upgrade(data: &Path, settings: &[(&str, String)]) {
+    let run = || node::run(store_command(data, &["upgrade"], settings));
+    for output in <[_; 2]>::from(tokio::join!(run(), run())) {
+        assert!(output.status.success(), "{output:?}");
+    }
+}
+
+/// Loads, migrates and opens a release's tables. Returns `None` if the test is skipped.
+async fn open(folder: &Path, test: &str, story: &Story) -> Option<Responses> {
+    let fresh = Fresh::of(test).await?;
+    let plan = plan_on(folder, &fresh);
+    let mut known = load(folder, &fresh, &plan).await;
+    if level(folder) < FLOOR {
+        upgrade(&plan.data(), &settings(folder, &fresh)).await;
     }
     let removed = has_replicated_log(folder).then(|| remove_newest_entry(&log_beside(&plan.data())));
     let node = plan.start().await;
     if let Some(entry) = removed {
         until("the log entry from the tables", || ready(entry.exists().then_some(()))).await;
     }
-    Some(story.play(node.addresses(), &mut known).await)
+    let responses = story.play(node.addresses(), &mut known).await;
+    migrated::check(&node).await;
+    if level(folder) < 3 {
+        let address = hex::encode(migrated::ADDRESS);
+        migrated::erase_linked_contact(&node, &known).await;
+        assert!(!rows(&fresh).await.contains(&address), "{folder:?}");
+    }
+    Some(responses)
 }
 
 #[tokio::test]
@@ -81,6 +112,63 @@ async fn continues_from_tables_of_earlier_releases() {
         let Some(responses) = open(&folder, "released", &Story::read(&folder, OPENED)).await else { return };
         responses.assert_as_recorded();
     }
+}
+
+#[tokio::test]
+async fn a_backup_of_level_4_or_5_is_restored_with_its_log_and_migrated() {
+    for folder in releases().into_iter().filter(|folder| (4..FLOOR).contains(&level(folder))) {
+        let Some(fresh) = Fresh::of("restored_release").await else { return };
+        let plan = plan_on(&folder, &fresh);
+        load(&folder, &fresh, &plan).await;
+        restore(&plan.data(), &settings(&folder, &fresh)).await;
+        let node = plan.start().await;
+        let status = node.admin("GET", "/v1/admin/store").send().await.good();
+        assert_eq!((&status["level"], &status["held"]), (&FLOOR.into(), &true.into()));
+        let verified = node.command_line(&["store", "verify"]).await;
+        assert!(verified.status.success(), "{verified:?}");
+    }
+}
+
+/// Makes the store of a running node look like one of the release before the previous.
+async fn lower_level(fresh: &Fresh) {
+    let table = format!("{}.config", fresh.options.keyspace);
+    let (_, partition, clustering) = columns(Table::Config);
+    let first = format!("{partition} = 0x{} AND {clustering} = 0x0000000000000001", hex::encode("center"));
+    let found = fresh.session.query_unpaged(format!("SELECT body FROM {table} WHERE {first}"), ()).await;
+    let (body,) = found.unwrap().into_rows_result().unwrap().first_row::<(Vec<u8>,)>().unwrap();
+    let row = VersionRow { level: FLOOR - 1, ..VersionRow::read(&body).expect("a version") }.write();
+    fresh.run(&format!("UPDATE @.config SET body = 0x{} WHERE {first} IF EXISTS", hex::encode(row))).await;
+}
+
+#[tokio::test]
+async fn an_older_store_stops_new_nodes_until_the_command_has_fenced_the_old_ones() {
+    let Some(fresh) = Fresh::of("fenced_release").await else { return };
+    fresh.tables().await;
+    let settings = store(&fresh);
+    let plan = || settings.iter().fold(Plan::new(), |plan, (name, value)| plan.set(name, value));
+    let forgotten: Node = plan().start().await;
+    let customer = Customer::create(&forgotten, "support").await;
+    customer.send("m1", "Before the migration").await.good();
+    lower_level(&fresh).await;
+
+    let mut node = plan().node();
+    node.spawn();
+    assert_eq!(node.ended().await.code(), Some(1));
+    assert!(node.log().contains("`holdfast store upgrade`"), "{}", node.log());
+    for arguments in [&["doctor"][..], &["schema", "apply"]] {
+        let mut command = node::holdfast();
+        command.args(arguments).envs(settings.iter().cloned()).current_dir(node.scratch());
+        let output = node::run(command).await;
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        assert!(!output.status.success() && text.contains("`holdfast store upgrade`"), "{text}");
+    }
+
+    upgrade(&node.data(), &settings).await;
+    let late = customer.ask("POST", "/messages").json(&json!({"id": "m2", "text": "After it"})).maybe().await;
+    assert!(late.is_none_or(|answer| answer.status >= 500), "a fenced node acknowledges nothing");
+    node.start_again().await;
+    let transcript = format!("{}/v1/sessions/{}/transcript", node.staff(), customer.session);
+    assert!(ask("GET", &transcript).bearer(node::KEY).send().await.text.contains("Before the migration"));
 }
 
 /// Records this build's tables in the newest release folder, which `released::record` must create first.

@@ -9,6 +9,8 @@ mod first_release;
 mod job_rows;
 mod lists;
 pub mod mail;
+mod migrated;
+mod migration;
 mod receiver;
 mod record;
 mod reports;
@@ -20,15 +22,17 @@ mod unfinished;
 
 use std::path::{Path, PathBuf};
 
-use self::story::{Story, extract, kept, log_beside, names, plan, read, releases};
-use crate::support::Node;
+use futures_util::StreamExt as _;
+
+use self::story::{Story, extract, kept, level, log_beside, names, plan, read, releases, store_command};
+use crate::support::{Node, node};
 
 const DATA: &str = "data.tar.gz";
 const LOG: &str = "decisions.tar.gz";
 
 /// The folders of the releases whose stores are below storage level 3.
 pub fn below_level_3() -> Vec<PathBuf> {
-    releases().into_iter().take_while(|folder| !folder.ends_with("format-3")).collect()
+    releases().into_iter().filter(|folder| level(folder) < 3).collect()
 }
 
 /// Extracts a release's archived data directory into `data`. If the release has a decision log, the log is
@@ -38,6 +42,18 @@ fn unpack(folder: &Path, data: &Path) {
     if folder.join(LOG).exists() {
         extract(&folder.join(LOG), &log_beside(data));
     }
+}
+
+/// Starts a node on a release's store, at the time of its recording.
+async fn open(folder: &Path) -> Node {
+    let plan = plan(folder);
+    unpack(folder, &plan.data());
+    let clock = clock::variables(&plan.data(), 2);
+    if level(folder) < 3 {
+        let output = node::run(store_command(&plan.data(), &["upgrade"], &clock)).await;
+        assert!(output.status.success(), "{output:?}");
+    }
+    clock.iter().fold(plan, |plan, (name, value)| plan.set(name, value)).start().await
 }
 
 #[tokio::test]
@@ -59,13 +75,22 @@ async fn clients_of_the_latest_release_get_unchanged_responses() {
 
 #[tokio::test]
 async fn stores_of_earlier_releases_open_and_keep_working() {
-    for folder in releases() {
-        let plan = plan(&folder);
-        unpack(&folder, &plan.data());
-        let node: Node = clock::rewind(plan).start().await;
+    let check = async |folder: PathBuf| {
+        let mut node = open(&folder).await;
         let mut names = kept(&folder);
         Story::read(&folder, "opened.jsonl").play(node.addresses(), &mut names).await.assert_as_recorded();
-    }
+        migrated::check(&node).await;
+        if level(&folder) < 3 {
+            migrated::erase_linked_contact(&node, &names).await;
+            assert!(node.stop().await.success());
+            for file in ["store.redb", "store.log"] {
+                let bytes = std::fs::read(node.data().join(file)).expect("a file");
+                assert!(!String::from_utf8_lossy(&bytes).contains(migrated::ADDRESS), "{file} of {folder:?}");
+            }
+        }
+    };
+    // Most of the time is spent waiting for the backfills.
+    futures_util::stream::iter(releases()).for_each_concurrent(3, check).await;
 }
 
 #[test]

@@ -4,8 +4,8 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use super::story::{plan, releases};
-use super::{below_level_3, unpack};
+use super::story::releases;
+use super::{below_level_3, open};
 use crate::support::http::ask;
 use crate::support::node::KEY;
 use crate::support::wait::until;
@@ -20,9 +20,7 @@ async fn statistics(node: &Node, arguments: &str) -> (i32, String) {
 }
 
 async fn upgrade_and_report(folder: &Path) {
-    let plan = plan(folder);
-    unpack(folder, &plan.data());
-    let node = plan.start().await;
+    let node = open(folder).await;
     let key = Agent::with_token(&node, KEY);
     let records = key.ask("GET", "/v1/records?from=2020-01-01&limit=100").send().await.good();
     let records = records["records"].as_array().expect("a list");
@@ -34,14 +32,6 @@ async fn upgrade_and_report(folder: &Path) {
     let report = format!("/v1/statistics?from={first}&to={last}&metrics=started,handled,signed_in_time");
     let days = format!("--from {first} --to {last}");
 
-    let rejected = key.ask("GET", &report).send().await;
-    assert_eq!((rejected.status, rejected.code().as_str()), (409, "level_too_low"));
-    let (code, output) = statistics(&node, &format!("check {days}")).await;
-    assert!(code == 1 && output.contains("Add a `[reports]` section"), "{output}");
-
-    let active = node.admin("GET", "/v1/config").send().await;
-    let upgraded = format!("{}\n[reports]\nzone = \"UTC\"\n", active.text);
-    node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(upgraded).send().await.good();
     let totals = until("the backfill", || async {
         let report = key.ask("GET", &report).send().await.good();
         (report["backfilling"] == false).then(|| report["total"]["metrics"].clone())
@@ -54,31 +44,23 @@ async fn upgrade_and_report(folder: &Path) {
 }
 
 #[tokio::test]
-async fn the_conversations_of_released_stores_are_reported_after_the_level_is_raised() {
+async fn the_conversations_of_released_stores_are_reported_after_the_migration() {
     let folders = below_level_3();
     futures_util::future::join_all(folders.iter().map(|folder| upgrade_and_report(folder))).await;
 }
 
 #[tokio::test]
-async fn a_rebuild_at_level_6_adds_received_and_resolved_to_the_days_of_release_0_5_0() {
+async fn a_rebuild_after_the_migration_adds_received_and_resolved_to_the_days_of_release_0_5_0() {
     let folder = releases().into_iter().find(|folder| folder.ends_with("format-5")).expect("its folder");
-    let plan = plan(&folder);
-    unpack(&folder, &plan.data());
-    let node = plan.start().await;
+    let node = open(&folder).await;
     let key = Agent::with_token(&node, KEY);
     let days = "--from 2026-12-25 --to 2027-01-31";
     let totals = async || {
         let path = "/v1/statistics?from=2026-12-25&to=2027-01-31";
         key.ask("GET", path).send().await.good()["total"]["metrics"].take()
     };
-    let (code, output) = statistics(&node, &format!("rebuild {days}")).await;
     let before = totals().await;
-    assert!(code == 0 && before["started"].as_u64() > Some(0), "{output}{before}");
-    assert_eq!((&before["classified"], &before["received"]), (&json!(0), &json!(0)));
-
-    let active = node.admin("GET", "/v1/config").send().await;
-    let raised = format!("{}\n[storage]\nlevel = 6\n", active.text.replace("[storage]\nlevel = 5\n", ""));
-    node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(raised).send().await.good();
+    assert!(before["started"].as_u64() > Some(0), "{before}");
     for action in ["check", "rebuild", "check"] {
         let (code, output) = statistics(&node, &format!("{action} {days}")).await;
         assert_eq!(code, 0, "{action}: {output}");

@@ -2,27 +2,21 @@
 
 use serde_json::json;
 
-use super::story::{kept, plan};
-use super::{below_level_3, unpack};
+use super::story::kept;
+use super::{below_level_3, open};
 use crate::support::Agent;
 use crate::support::node::KEY;
 
 #[tokio::test]
-async fn conversations_of_earlier_releases_have_statistics_after_the_raise() {
+async fn conversations_of_earlier_releases_have_statistics_after_the_migration() {
     for folder in below_level_3() {
-        let plan = plan(&folder);
         let names = kept(&folder);
-        unpack(&folder, &plan.data());
-        let node = plan.start().await;
+        let node = open(&folder).await;
         let staff = Agent::with_token(&node, KEY);
         let statistics = |name: &str| {
             let session = names[name].as_str().expect("a session");
             staff.ask("GET", &format!("/v1/records/{session}/statistics")).send()
         };
-        assert_eq!(statistics("talks").await.code(), "level_too_low");
-        let active = node.admin("GET", "/v1/config").send().await;
-        let raised = format!("{}\n[reports]\n", active.text);
-        node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(raised).send().await.good();
 
         // Ben has replied once, and has also written to his colleagues.
         let talks = statistics("talks").await.good();

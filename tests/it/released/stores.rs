@@ -11,7 +11,9 @@ use holdfast::store::rows::embedded::{self, Options};
 use holdfast::store::status::StoreStatus;
 use serde_json::json;
 
-use super::story::{Names, Story, extract, kept, names, pack, plan_with_receiver, releases, save_names};
+use super::story::{
+    Line, Names, Story, extract, kept, names, pack, plan_with_receiver, releases, save_names,
+};
 use super::{clock, mail};
 use crate::support::Node;
 use crate::support::node::{self, Plan};
@@ -46,7 +48,13 @@ fn with_export(plan: Plan) -> Plan {
 
 /// Runs the story and kills the node. The search index is removed, because a node rebuilds it.
 async fn fill(folder: &Path, name: &str, node: &mut Node, mut names: Names) {
-    let story = Story::read(folder, &format!("{name}-data.jsonl"));
+    let mut story = Story::read(folder, &format!("{name}-data.jsonl"));
+    if name == HELD {
+        // Without the rewrite, the erasure never completes.
+        let (to, ask, who) = ("staff".into(), "GET /v1/contacts/{contact}".into(), "key".into());
+        let erased = Line { to, ask, who, until: "\"status\":404".into(), status: 404, ..Line::default() };
+        *story.lines.last_mut().expect("the wait for the erasure") = erased;
+    }
     story.play(node.addresses(), &mut names).await.expect_accepted();
     node.kill();
     save_names(&node.data().join("names.json"), names);
@@ -90,7 +98,11 @@ fn find_erasure(bytes: &[u8]) -> Option<usize> {
 /// of `store.log` is overwritten, as by a power failure.
 async fn record_held(folder: &Path) -> Node {
     let mut node = plan(folder).start().await;
+    // A folder in place of its new file stops the rewrite with which an erasure wipes the log.
+    let obstacle = node.data().join("store.redb.new");
+    std::fs::create_dir(&obstacle).expect("a folder");
     fill(folder, HELD, &mut node, names()).await;
+    std::fs::remove_dir(obstacle).expect("removed");
     let path = node.data().join("store.log");
     let mut log = std::fs::read(&path).expect("the log");
     let next = find_erasure(&log).expect("the erasure of a contact").next_multiple_of(PAGE);
@@ -167,7 +179,11 @@ async fn an_encrypted_store_opens_and_sends_its_pending_digest() {
 
 #[tokio::test]
 async fn a_held_restore_stays_held_and_finishes_its_erasure() {
-    for (folder, plan) in unpacked(HELD, AGE) {
+    // This build's store too, so that its recorder keeps working.
+    let newest = releases().pop().expect("a release");
+    let own = plan(&newest).without_center();
+    std::fs::rename(record_held(&newest).await.data(), own.data()).unwrap();
+    for (folder, plan) in unpacked(HELD, AGE).into_iter().chain([(newest, own)]) {
         let rows = embedded::open(Options::new(plan.data())).unwrap();
         let status = StoreStatus::read(&*rows).await.unwrap();
         assert_eq!(Some(status.replay_from), status.restored_at);

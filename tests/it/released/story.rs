@@ -81,12 +81,27 @@ pub fn log_beside(data: &Path) -> PathBuf {
 
 /// Runs `holdfast store restore` for a stopped node.
 pub async fn restore(data: &Path, variables: &[(&str, String)]) {
-    let mut command = node::holdfast();
-    command.args(["store", "restore"]).current_dir(data.parent().expect("a parent"));
-    command.env("HOLDFAST_STORE__DIRECTORY", data).env(LOG_VARIABLE, log_beside(data));
-    command.envs(variables.iter().cloned());
+    let mut command = store_command(data, &["restore"], variables);
+    command.env(LOG_VARIABLE, log_beside(data));
     let output = node::run(command).await;
     assert!(output.status.success(), "{output:?}");
+}
+
+/// A subcommand of `holdfast store`, with the directories of the node that has this data directory.
+pub fn store_command(data: &Path, arguments: &[&str], variables: &[(&str, String)]) -> Command {
+    let mut command = node::holdfast();
+    command.arg("store").args(arguments).current_dir(data.parent().expect("a parent"));
+    command.env("HOLDFAST_STORE__DIRECTORY", data).envs(variables.iter().cloned());
+    if log_beside(data).exists() {
+        command.env(LOG_VARIABLE, log_beside(data));
+    }
+    command
+}
+
+/// The storage level at which a release's stores were recorded.
+pub fn level(folder: &Path) -> u32 {
+    let name = folder.file_name().and_then(|name| name.to_str()).expect("a name");
+    name.split('-').nth(1).map_or(1, |level| level.parse().expect("format-LEVEL"))
 }
 
 /// The plan for a node with a release's configuration, secrets and decision log.
@@ -201,7 +216,7 @@ pub struct Story {
 }
 
 /// Each request that was not skipped, with the status and body of its response.
-pub struct Responses(Vec<(Line, u16, Value)>);
+pub struct Responses(Vec<(Line, u16, Value)>, PathBuf);
 
 impl Story {
     /// Reads a story from a release's directory.
@@ -245,7 +260,7 @@ impl Story {
             let (status, answer) = self.one(line, node, names).await;
             responses.push((line.clone(), status, answer));
         }
-        Responses(responses)
+        Responses(responses, self.folder.clone())
     }
 
     async fn one(&self, line: &Line, node: &Addresses, names: &mut Names) -> (u16, Value) {
@@ -315,7 +330,7 @@ impl Responses {
                 wrong.push(format!("{}: {other}", line.ask));
             }
         }
-        assert!(wrong.is_empty(), "responses differ from their recordings:\n{}", wrong.join("\n"));
+        assert!(wrong.is_empty(), "responses differ from those in {:?}:\n{}", self.1, wrong.join("\n"));
     }
 
     /// Returns each request with the parts of its response that are the same in `self` and `other`.

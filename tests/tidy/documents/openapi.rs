@@ -1,7 +1,7 @@
-//! Checks that `docs/openapi` is up to date, and that the API is still compatible with the first release.
+//! Checks that `docs/openapi` is up to date, and that the API is still compatible with the latest release.
 //!
-//! `HOLDFAST_BLESS=1 cargo test --test tidy` updates `docs/openapi`. The first release's documents, in
-//! `tests/golden`, never change.
+//! `HOLDFAST_BLESS=1 cargo test --test tidy` updates `docs/openapi`. That release's documents are in
+//! `tests/golden`, minified and without their descriptions.
 
 use holdfast::edge::http::layers::Surface;
 use holdfast::edge::openapi;
@@ -116,9 +116,12 @@ fn the_documents_are_up_to_date() {
 }
 
 #[test]
-fn the_api_stays_compatible_with_the_first_release() {
-    let released =
-        [include_str!("../../golden/openapi_public.json"), include_str!("../../golden/openapi_staff.json")];
+fn the_api_stays_compatible_with_the_latest_release() {
+    let released = [
+        include_str!("../../golden/openapi_public.json"),
+        include_str!("../../golden/openapi_staff.json"),
+        include_str!("../../golden/openapi_admin.json"),
+    ];
     for (old, (_, new)) in released.into_iter().zip(documents()) {
         expect_none(&Comparison::of(&serde_json::from_str(old).expect("a document"), &new));
     }

@@ -16,6 +16,8 @@ pub mod people;
 pub mod responses;
 pub mod secrets;
 pub mod upgrade;
+#[cfg(test)]
+mod upgrade_tests;
 pub mod versions;
 
 use holdfast_store::runtime::{Runtime, oneshot};

@@ -16,9 +16,9 @@ use super::versions::{self, StoredText};
 use crate::api::{ApplyError, RequestError};
 
 /// Below this level, text was stored unmasked.
-pub const MASKED_FROM: u32 = 2;
+pub const MASKED_LEVEL: u32 = 2;
 /// Below this level there were no contacts, and a secret that starts with `file:` was a literal.
-const CONTACTS_FROM: u32 = 3;
+pub(super) const CONTACTS_LEVEL: u32 = 3;
 
 /// Why a store was not migrated.
 #[derive(Debug, thiserror::Error)]
@@ -69,7 +69,7 @@ impl Upgrade {
             UpgradeError::Unreadable(format!("configuration {version}: {}", found.join("; ")))
         })?;
         let references = parsed.center.resolve_secrets(&SecretFiles::default()).into_keys();
-        let literal_references = references.filter(|_| level < CONTACTS_FROM).collect();
+        let literal_references = references.filter(|_| level < CONTACTS_LEVEL).collect();
         Ok(Some(Self { version, level, text, source: VersionSource::Upgrade, literal_references }))
     }
 
@@ -77,7 +77,7 @@ impl Upgrade {
     /// beforehand.
     #[must_use]
     pub const fn links_contacts(&self) -> bool {
-        self.level < CONTACTS_FROM
+        self.level < CONTACTS_LEVEL
     }
 
     /// Replaces the stored text, with the checks of `holdfast apply`. `centers` must be new.
@@ -115,7 +115,7 @@ impl Upgrade {
         let mut below = None;
         while let Some(row) = versions::last(rows, 1, below).await? {
             let stored = versions::stored_text(rows, &row).await??;
-            if stored.level < MASKED_FROM {
+            if stored.level < MASKED_LEVEL {
                 return Ok(Some(stored.version));
             }
             below = Some(stored.version);

@@ -211,7 +211,7 @@ fn decode(&StoredText { version, level, ref text }: &StoredText) -> Result<Parse
     let mut parsed = read(text, Origin::Stored)
         .map_err(|found| ReadError(format!("configuration {version}: {}", found.join("; "))))?;
     (parsed.center.version, parsed.center.level) = (version, level);
-    if level < 3 {
+    if level < super::upgrade::CONTACTS_LEVEL {
         parsed.center.treat_references_as_literals();
     }
     Ok(parsed)

@@ -200,17 +200,6 @@ fn measure(system: System, args: &Args, workload: Workload) -> anyhow::Result<Ro
 fn node(system: System, binary: &Path, workload: Workload) -> anyhow::Result<Round> {
     let center = sends::center("peers", workload.clients)?;
     let server = Server::start_binary((binary, &folder().join("peers-node")), &center, (true, &[]))?;
-    if system == System::Holdfast {
-        ensure_level_3(&server, &center)?;
-    }
     machine::flush_disk()?;
     Ok(sends::measure(&server, workload, 1)?.round)
-}
-
-/// Below level 3, the change feed, statistics and indexing would be off.
-fn ensure_level_3(server: &Server, center: &Center) -> anyhow::Result<()> {
-    let choices: Value =
-        serde_json::from_str(&http::get(server.staff, "/v1/choices", Some(&center.key))?.body)?;
-    ensure!(choices["contacts"] == true, "the node is below level 3; pass an older release as --baseline");
-    Ok(())
 }

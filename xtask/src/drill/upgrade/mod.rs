@@ -52,7 +52,7 @@ error, or a conversation is missing from the inbox, record lists, contacts, repo
 Examples:
   cargo xtask drill upgrade --from ../previous/target/release/holdfast
   cargo xtask drill upgrade --from ../previous/target/debug/holdfast --debug --short --sessions 6 --rate 3
-  cargo xtask drill upgrade --from holdfast-0.4.0 --binary holdfast-0.5.0 --sessions 200 --rate 100")]
+  cargo xtask drill upgrade --from holdfast-0.6.0 --binary holdfast-0.7.0 --sessions 200 --rate 100")]
 pub struct Args {
     /// The binary of the previous release; a debug build may be too slow for the default load
     #[arg(long, value_name = "FILE")]

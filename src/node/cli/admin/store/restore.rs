@@ -21,8 +21,8 @@ use crate::node::encryption::OpenStore;
 use crate::node::exit::Exit;
 
 /// The storage levels from which a backup has a decision log, and from which every node has all its entries.
-const LOGGED_FROM: u32 = 4;
-const REPLICATED_FROM: u32 = 6;
+const LOGGED_LEVEL: u32 = 4;
+const REPLICATED_LEVEL: u32 = 6;
 
 /// Options of `store restore`.
 #[derive(Debug, Args)]
@@ -113,7 +113,7 @@ impl Restore {
         location: Option<Location>,
     ) -> anyhow::Result<u32> {
         let cluster = generation::stored(rows).await?.context("the store is empty; load the backup first")?;
-        if stored_level(rows).await? < LOGGED_FROM {
+        if stored_level(rows).await? < LOGGED_LEVEL {
             bail!("the backup is below storage level 4; see docs/runbook/backup.md#without-a-decision-log");
         }
         let pause = self.reconcile(settings, rows, cluster.shards).await?;
@@ -125,7 +125,7 @@ impl Restore {
                 );
             }
             if is_replicated(settings) {
-                let is_complete = stored_level(rows).await? >= REPLICATED_FROM;
+                let is_complete = stored_level(rows).await? >= REPLICATED_LEVEL;
                 ensure!(
                     is_complete || self.incomplete_log,
                     "below storage level 6, each node has only its own log entries; merge them, and pass --incomplete-log"
