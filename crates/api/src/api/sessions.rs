@@ -84,9 +84,7 @@ async fn create(
     let act = Act::Create { birth: Box::new(init), customer: Some(customer), text: body.text }.normalized();
     let who = Principal { by, roles: Vec::new(), units: Vec::new(), is_in_background: false };
     let receipt = match claims {
-        Some(claims) => {
-            Box::pin(begin_with_claims(&shared, &who, session, id, act, claims)).await?
-        }
+        Some(claims) => Box::pin(begin_with_claims(&shared, &who, session, id, act, claims)).await?,
         None => begin(&shared, &who, session, id, act).await?,
     };
     Ok(entered(&shared, session, &receipt, stays_open(&center, service)))

@@ -50,7 +50,7 @@ async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingF
     let files = store(shared)?;
     let summary = shared.sessions().summary(principal(Actor::System), download.session).await?;
     let mut admission = Admission { is_from_channel: true, ..Admission::new(shared, &summary) };
-        admission.rules = email::file_rules(admission.rules, &download.media);
+    admission.rules = email::file_rules(admission.rules, &download.media);
     let given_name = incoming.name.as_deref().and_then(plain_name);
     let file = NewFile {
         who: principal(download.sender.clone()),

@@ -182,7 +182,8 @@ impl Model {
                 self.matchmaker.configure(Arc::new(self.center.clone()), now);
             }
             Call::Tuning(priority_aging, skill_weight, balance_load) => {
-                self.center.routing = Some(Routing { priority_aging, balance_load: Some(balance_load), ..Routing::default() });
+                self.center.routing =
+                    Some(Routing { priority_aging, balance_load: Some(balance_load), ..Routing::default() });
                 self.center.queues.get_mut("q").unwrap().skill_weight = skill_weight;
                 self.matchmaker.configure(Arc::new(self.center.clone()), now);
             }

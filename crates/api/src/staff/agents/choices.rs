@@ -180,12 +180,7 @@ fn steps<'a>(center: &'a Center, service: &Service) -> Vec<StepChoice<'a>> {
         ("agents" = Option<String>, Query, description = "`none` omits them; see `GET /v1/colleagues`"),
         ("unless" = Option<String>, Query, description = "With `agents=none`: the client's `revision`")),
     responses((status = 200, body = Choices), (status = 204, description = "That revision is current")))]
-async fn list(
-    shared: SharedState,
-    roster: Roster,
-    caller: Caller,
-    params: Params,
-) -> Response {
+async fn list(shared: SharedState, roster: Roster, caller: Caller, params: Params) -> Response {
     let center = shared.center();
     let units = caller.units();
     if params.text("agents") != Some("none") {

@@ -157,7 +157,7 @@ async fn respond(
 ) -> Result<Response, Problem> {
     let usage = if criteria.needs_index() { ListUse::Search } else { ListUse::List };
     let records = caller.records(params, &query, usage).await?;
-        require_order(query.from, query.to)?;
+    require_order(query.from, query.to)?;
     let as_csv = params.choice("format", &FORMATS)?.unwrap_or(false);
     let records = if as_csv { records.for_export()? } else { records };
     // CSV has no total.

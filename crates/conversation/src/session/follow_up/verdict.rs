@@ -72,9 +72,7 @@ impl Session {
                 || is_doubtful && (may_be_evaded || self.may_email_customer())
                 || is_closed()
         } else {
-            service.asynchronous.enabled
-                && self.channel().is_none()
-                && is_closed()
+            service.asynchronous.enabled && self.channel().is_none() && is_closed()
         }
     }
 

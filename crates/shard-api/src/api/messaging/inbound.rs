@@ -5,9 +5,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::Redacted;
 use holdfast_conversation::session::content::Answer;
-use holdfast_conversation::session::event::{
-    DeliveryReason, Envelope, MediaRef, ReceiptStatus, SessionInit,
-};
+use holdfast_conversation::session::event::{DeliveryReason, Envelope, MediaRef, ReceiptStatus, SessionInit};
 use holdfast_store::store::addresses::AddressError;
 
 use crate::api::{RequestError, Wait};

@@ -174,10 +174,7 @@ impl<'a> DecisionBuilder<'a> {
         if full {
             return self.end_step("full");
         }
-        if world.open
-            && !world.staffed
-            && !self.state.is_back_by_due_time()
-        {
+        if world.open && !world.staffed && !self.state.is_back_by_due_time() {
             self.say_service_text(ServiceText::Nobody);
         }
         self.line_up(line);

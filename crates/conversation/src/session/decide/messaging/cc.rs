@@ -17,8 +17,7 @@ const INVALID: Refusal = Refusal::Malformed {
     field: "cc",
     wants: "must be at most 10 email addresses that no masking rule hides",
 };
-const UNSUPPORTED: Refusal =
-    Refusal::Malformed { field: "cc", wants: "needs an email conversation" };
+const UNSUPPORTED: Refusal = Refusal::Malformed { field: "cc", wants: "needs an email conversation" };
 
 impl Session {
     /// Adds the Cc addresses to the message or file of a request, and checks changes of the email userdata.

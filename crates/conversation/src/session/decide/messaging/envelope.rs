@@ -17,8 +17,7 @@ use crate::session::state::messaging::moderation::RETRACTIONS_MAX;
 use crate::session::state::messaging::sending::Sender;
 use crate::session::{DecisionContext, Draft, Refusal, Session};
 
-const UNSUPPORTED: Refusal =
-    Refusal::Malformed { field: "email", wants: "needs an email conversation" };
+const UNSUPPORTED: Refusal = Refusal::Malformed { field: "email", wants: "needs an email conversation" };
 
 impl Session {
     /// The envelope of an outgoing email, without the number of its parts.
