@@ -1,6 +1,6 @@
 //! Encodings, separators, headers and row numbers.
 
-use holdfast_spreadsheet::{BYTES_MAX, Cause, Encoding, Kind, Options, ROWS_MAX, read};
+use holdfast_spreadsheet::{BYTES_MAX, Encoding, Kind, Options, ROWS_MAX, read};
 
 use super::{causes, rows, sheet, utf16};
 

@@ -119,7 +119,7 @@ impl Canary {
         body.extend(seq.to_be_bytes());
         body.extend([0x01, 0x40 | u8::try_from(event.len())?]);
         body.extend(event);
-        let hex = hex::encode(body);
+        let hex = hex::encode(&body);
         let put = format!(
             "INSERT INTO {table} (segment, position, body) VALUES ({partition}, 0x{epoch}{:016x}, 0x{hex})",
             seq + 1
