@@ -1,5 +1,5 @@
-//! Reduces received HTML to what staff may see. It is kept or withheld as a whole, because markup can split
-//! any value that would have to be removed from it.
+//! Reduces received HTML to what staff may see. A masked value is replaced if no markup splits it. Otherwise
+//! the probe still has it, and the HTML is withheld as a whole.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
@@ -12,7 +12,7 @@ use aws_lc_rs::digest::{SHA256, digest};
 use flate2::Compression;
 use flate2::read::DeflateDecoder;
 use flate2::write::DeflateEncoder;
-use holdfast_knowledge::html::{Budget, parse};
+use holdfast_knowledge::html::{Budget, parse_within};
 use htmd::node::Tree;
 
 use super::{HIDDEN, Writer, convert};
@@ -36,6 +36,8 @@ const PROBE_SEPARATOR: &str = "\n;;\n";
 
 // The sanitizer would drop the colors of this element.
 pattern!(BODY = r"(?i-u)<body\b");
+// Sanitized markup has all attributes in double quotes.
+pattern!(TAG_OR_TEXT = r#"<(?:[^>"]|"[^"]*")*>|[^<]+"#);
 pattern!(COLOR_FUNCTION = r"(rgb|hsl)a?\(");
 // Any other function may load something, and a size that depends on the frame's would make it grow forever.
 pattern!(UNSAFE_STYLE = r"[(\\]|[0-9]([dls]?v|cq)(h|w|i|b|min|max)");
@@ -89,8 +91,8 @@ impl Source {
 
     /// The markup with only formatting, tables, links and pictures. An attached picture is `cid:` and its hash.
     /// `None` if it is too large.
-    fn clean(&self) -> Option<String> {
-        Budget::default().admit_fragment(&self.markup).ok()?;
+    fn clean(&self, budget: &mut Budget) -> Option<String> {
+        budget.admit_fragment(&self.markup).ok()?;
         let styles = Arc::new(AtomicUsize::new(0));
         let counted = styles.clone();
         let pictures = self.pictures.clone();
@@ -141,19 +143,29 @@ fn declaration(css: &str) -> Option<String> {
 }
 
 impl Body {
-    /// Sets [`Self::html`], if the email has any.
-    pub fn sanitize_html(&mut self) {
+    /// Sets [`Self::html`], if the email has any. `mask` returns the masked form of a text that needs one.
+    pub fn sanitize_html(&mut self, mask: impl Fn(&str) -> Option<String>) {
         if let Some(source) = self.html_source.take() {
             let text = self.own().collect::<Vec<_>>().join("\n");
-            self.html = Some(source.and_then(|source| sanitize(&source, &text)));
+            self.html = Some(source.and_then(|source| sanitize(&source, &text, mask)));
         }
     }
 }
 
-fn sanitize(source: &Source, text: &str) -> Result<SanitizedHtml, Withheld> {
-    let html = source.clean().ok_or(Withheld::TooLarge)?;
-    let tree = parse(&html).map_err(|_| Withheld::TooLarge)?;
-    let probe = Some(probe(&tree)).filter(|probe| probe.len() <= HTML_BYTES).ok_or(Withheld::TooLarge)?;
+fn sanitize(
+    source: &Source,
+    text: &str,
+    mask: impl Fn(&str) -> Option<String>,
+) -> Result<SanitizedHtml, Withheld> {
+    let read = |html: &str, mut budget| {
+        let tree = (html.len() <= HTML_BYTES).then(|| parse_within(html, &mut budget).ok());
+        let tree = tree.flatten().ok_or(Withheld::TooLarge)?;
+        let probe = Some(probe(&tree)).filter(|probe| probe.len() <= HTML_BYTES).ok_or(Withheld::TooLarge)?;
+        Ok((tree, probe))
+    };
+    let mut budget = Budget::default();
+    let mut html = source.clean(&mut budget).ok_or(Withheld::TooLarge)?;
+    let (tree, mut probe) = read(&html, budget)?;
     if credentials::occur_in(&probe) {
         return Err(Withheld::Credential);
     }
@@ -164,9 +176,25 @@ fn sanitize(source: &Source, text: &str) -> Result<SanitizedHtml, Withheld> {
     {
         return Err(Withheld::Incomplete);
     }
+    if mask(text).is_some() {
+        html = with_masked_text(&html, mask);
+        probe = read(&html, Budget::default())?.1;
+    }
     let mut encoder = DeflateEncoder::new(Vec::new(), Compression::default());
     let deflated = encoder.write_all(html.as_bytes()).and_then(|()| encoder.finish());
     Ok(SanitizedHtml { deflated: deflated.map_err(|_| Withheld::TooLarge)?, probe })
+}
+
+fn with_masked_text(html: &str, mask: impl Fn(&str) -> Option<String>) -> String {
+    let masked = |piece: &str| {
+        let text = Some(piece).filter(|it| !it.starts_with('<'))?.replace("&nbsp;", "\u{a0}");
+        let shown = mask(&text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&"))?;
+        Some(shown.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;"))
+    };
+    TAG_OR_TEXT
+        .find_iter(html)
+        .map(|it| masked(it.as_str()).map_or(Cow::Borrowed(it.as_str()), Cow::Owned))
+        .collect()
 }
 
 /// Its text, its text nodes without separators, and its attribute values.
