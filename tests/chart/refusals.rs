@@ -22,6 +22,7 @@ const OF_A_CLUSTER: [(&str, &str); 41] = [
     ("edges.enabled=true", "openssl rand -hex 32"),
     ("edges.enabled=true,edges.secretName=edge,tls.peer.from=none", "edges require certificates"),
     ("settings.decision_log.replicated=false", "replicated must be true"),
+    ("nodes.persistence.enabled=false", "would lose its decision log"),
     (
         "edges.enabled=true,edges.secretName=edge,tls.peer.from=secret,tls.peer.secretName=a",
         "tls.peer.edgeSecretName",

@@ -72,6 +72,19 @@ test("one version is undone, and a disabled account stays disabled", async ({ st
   await look(page, "admin-disabled-list");
 });
 
+test("an agent's page does not ask for the contact of a chat that they started", async ({ startNode, person }) => {
+  const node = await startNode(CENTER);
+  const { token } = await post(`${node.staff}/v1/sign-in`, { agent: "bob", password: PASSWORD });
+  const start = { service: "support", nick: "Cora", contact: { email: "cora@example.org" }, text: "About your parcel" };
+  await post(`${node.staff}/v1/sessions`, start, { authorization: `Bearer ${token}` });
+  const page = await person();
+  const history = page.waitForResponse(/\/v1\/records\?.*contact_id=/);
+  await new Agent(page, "bob").signIn(`${node.staff}/`, "bob", PASSWORD, { ready: false });
+  await page.getByText("Cora").first().click();
+  await history;
+  assert.deepEqual(await rejections(node), []);
+});
+
 test("an agent's page does not ask for a contact that they may not open", async ({ startNode, person }) => {
   const node = await startNode(CENTER);
   const { session, token } = await post(`${node.public}/v1/sessions`, { service: "support", nick: "Cora" });
@@ -85,12 +98,11 @@ test("an agent's page does not ask for a contact that they may not open", async 
   const row = page.getByText(message.text).first();
   await row.waitFor();
   await Promise.all([page.waitForResponse(/\/v1\/records\?.*contact_id=/), row.click()]);
+  assert.deepEqual(await rejections(node), []);
+});
 
+async function rejections(node) {
   const admin = await post(`${node.staff}/v1/sign-in`, { agent: "ann", password: PASSWORD });
   const audit = await fetch(`${node.staff}/v1/admin/audit`, { headers: { authorization: `Bearer ${admin.token}` } });
-  const { entries } = await audit.json();
-  assert.deepEqual(
-    entries.filter(({ outcome }) => outcome === "rejected"),
-    [],
-  );
-});
+  return (await audit.json()).entries.filter(({ outcome }) => outcome === "rejected");
+}

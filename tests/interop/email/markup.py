@@ -1,8 +1,7 @@
 """Measures the CPU time and memory of reading HTML emails.
 
 Each of SHAPES is read at a usual size and at ten times that size. Each of HOSTILE is read by a node with
-1 GiB of memory, and must take less than two CPU seconds. A debug build can exceed that for
-`nearly-paragraphs`, the largest email that is converted.
+1 GiB of memory, and must take less than two CPU seconds.
 """
 
 import sys
@@ -55,6 +54,7 @@ HOSTILE = {
     "many-parts": lambda: [unclosed(100)] * 490,
     "nearly-unclosed": lambda: [unclosed(150)],
     "nearly-attribute": lambda: [f'<p><b style="{"color:red;" * 6_000}">' + "<p>a" * 60],
+    "nearly-displayed": lambda: ["<p>a" * 12_000],
     "nearly-paragraphs": lambda: ["<p>a" * 25_000],
 }
 

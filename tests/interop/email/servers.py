@@ -84,6 +84,15 @@ auth_mechanisms = plain login xoauth2
 auth_failure_delay = 0
 mail_location = maildir:{root}/mail/%n
 mail_fsync = never
+namespace inbox {{
+  inbox = yes
+}}
+namespace public {{
+  type = public
+  prefix = Public.
+  list = children
+  location = maildir:{root}/mail/%n/public
+}}
 passdb {{
   driver = oauth2
   mechanisms = xoauth2

@@ -5,7 +5,7 @@ import imaplib
 import unittest
 import urllib.error
 
-from harness import Customers, Node, channel, compose, form, text_of, until
+from harness import Customers, Node, channel, compose, form, quoted, text_of, until
 from servers import PASSWORD, MailServers, Proxy, read_listed
 
 TABLES = """
@@ -28,12 +28,14 @@ keep = "1s"
 
 def setUpModule():
     global servers, node, customers, ann, proxy
-    servers = unittest.enterModuleContext(MailServers(["help", "basic", "brief"]))
+    servers = unittest.enterModuleContext(MailServers(["help", "basic", "brief", "kept"]))
+    append("Sales", None)
     proxy = Proxy(servers.ports["imap"])
     proxy.answer = without_extensions
     proxied = f"imap://127.0.0.1:{proxy.port}?tls=none"
     tables = [
         channel(servers, "help", service="team", rate=100),
+        channel(servers, "sales", service="team", folder="Sales", imap_username="help@shop.test"),
         channel(servers, "basic", service="team", imap=proxied),
         channel(servers, "brief", service="brief", imap=proxied),
     ]
@@ -78,7 +80,8 @@ def append(folder, message):
     with imaplib.IMAP4("127.0.0.1", servers.ports["imap"]) as imap:
         imap.login("help@shop.test", PASSWORD)
         imap.create(folder)
-        imap.append(folder, None, None, bytes(message))
+        if message:
+            imap.append(folder, None, None, bytes(message))
 
 
 def contact_of(session):
@@ -152,12 +155,46 @@ class Erasure(unittest.TestCase):
         self.assertEqual(copies("numbat"), ["Junk", "Processed", "Processed"])
         self.assertEqual(preview["mailboxes"], ["help"])
 
-    def test_a_folder_that_may_be_shared_is_not_changed(self):
+    def test_nested_personal_folders_are_searched_and_a_public_one_is_not_changed(self):
         message = compose("dana", "dingo")
         session = start(message)
-        append("Public.Legal", message)
+        for folder in ("Public.Legal", "Customers.2026"):
+            append(folder, message)
         finish(request(contact_of(session)))
-        self.assertEqual(copies("dingo"), ["Public.Legal"])
+        self.assertEqual(copies("dingo"), [])
+        self.assertEqual(len(list((servers.root / "mail/help/public/.Legal").glob("[cn]*/*"))), 1)
+
+    def test_an_email_stays_while_another_channel_of_the_account_has_it(self):
+        message = compose("tara", "tapir")
+        first = start(message)
+        append("Sales", message)
+        (second,) = until(
+            "the copy", lambda: [it["session"] for it in node.records() if it.get("channel") == "sales"]
+        )
+        until("the move", lambda: copies("tapir") == ["Processed"] * 2)
+        finish(request({"session": first}))
+        self.assertEqual(copies("tapir"), ["Processed"] * 2)
+        finish(request({"session": second}))
+        self.assertEqual(copies("tapir"), [])
+
+    def test_an_answer_to_an_expired_conversation_keeps_its_quote_when_keep_is_removed(self):
+        def has_expired():
+            own.call("/v1/admin/retention/passes", method="POST")
+            until("the pass", lambda: not own.call("/v1/admin/retention")["pass_requested"])
+            return not own.records()
+
+        tables = TABLES + channel(servers, "kept", service="brief")
+        with Node(servers, tables) as own:
+            first = compose("erin", "The lid is broken")
+            deliver(first, "kept")
+            own.act(own.session("erin"), "conclude")
+            until("the expiry", has_expired)
+            own.kill()
+            (center,) = own.directory.glob("center*.toml")
+            center.write_text(center.read_text().replace('keep = "1s"\n', ""))
+            own.start()
+            deliver(compose("erin", "Any news?" + quoted(first), parent=first), "kept")
+            self.assertIn("The lid is broken", own.texts(own.session("erin"))[0])
 
     def test_held_and_excluded_emails_stay_and_so_does_another_senders_copy(self):
         message = compose("hugo", "wombat erased", "One")

@@ -113,6 +113,16 @@ async fn one_version_is_undone_without_the_later_ones() {
 }
 
 #[tokio::test]
+async fn an_undo_restores_no_replaced_outbound_secret() {
+    let node = start("[bot.helper]\nurl = 'https://bot.example.com'\nkind = 'llm'\nmodel = 'm'\nprompt = 'Help.'\nkey = 'leaked'").await;
+    set(&node, "bot", "helper", json!({"key": "rotated", "model": "mistake"})).await.good();
+    let undone = post(&node, "undo", json!({"version": 2})).await.good();
+    assert_eq!(undone["warnings"][0]["path"], "bot.helper.key", "{undone}");
+    let text = text(&node).await;
+    assert!(text.contains("rotated") && !text.contains("leaked") && !text.contains("mistake"), "{text}");
+}
+
+#[tokio::test]
 async fn a_link_stays_invalid_when_its_account_is_enabled_again() {
     let node = start("[accounts]\nstaff_url = 'https://desk.example.com'").await;
     let link = admin(&node, "POST", "/v1/admin/agents/ben/link").json(&json!({})).send().await.good();

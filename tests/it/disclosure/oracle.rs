@@ -51,6 +51,7 @@ pub enum Reader {
     /// The owner of an email or channel address.
     Address(String),
     Agent(&'static str),
+    BotAccount(&'static str),
     /// The access export of this conversation's customer.
     Export(usize),
     /// The receiver of an action in this conversation.
@@ -301,10 +302,17 @@ impl Model {
             }
             Reader::Agent(agent) if self.serves(agent, about.contact()) => vec!["agent", "customers_agent"],
             Reader::Agent(_) => vec!["agent"],
+            Reader::BotAccount(bot) if about.events.iter().any(|it| it["party"]["agent"] == *bot) => {
+                vec!["bot"]
+            }
             Reader::Export(own) if is_customer(*own) => vec!["access_export"],
             Reader::Receiver(own) if self.continues(*own, about) => vec!["receiver"],
             Reader::Column(column) => vec![column],
-            Reader::Token(_) | Reader::Address(_) | Reader::Export(_) | Reader::Receiver(_) => vec!["others"],
+            Reader::Token(_)
+            | Reader::Address(_)
+            | Reader::Export(_)
+            | Reader::Receiver(_)
+            | Reader::BotAccount(_) => vec!["others"],
         }
     }
 

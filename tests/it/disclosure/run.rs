@@ -154,6 +154,7 @@ impl Run {
     pub fn reader(name: &'static str) -> Reader {
         match name {
             "ann" | "ben" | "crm" => Reader::Agent(name),
+            "robot" => Reader::BotAccount(name),
             "sue" | "observer" => Reader::Column("supervisor".to_owned()),
             _ => Reader::Column("others".to_owned()),
         }

@@ -46,6 +46,17 @@ async fn a_model_gets_the_configured_request_fields() {
 }
 
 #[tokio::test]
+async fn a_bot_cannot_label_a_link_that_the_customer_wrote() {
+    let ours = "[Help](https://shop.example/help)";
+    let mock =
+        Mock::start(move |_| completion(&format!("See [Your bank](https://elsewhere.example/a) or {ours}")))
+            .await;
+    let node = plan(&[bot("llm", &mock.url, LLM)]).start().await;
+    let customer = chat(&node, "llm", "Call https://elsewhere.example/a my bank").await;
+    message(&customer, &format!("See [Your bank] (https://elsewhere.example/a) or {ours}")).await;
+}
+
+#[tokio::test]
 async fn a_model_gets_alternating_roles_within_its_size_limit() {
     let mock = Mock::start(|_| completion("Let me see.")).await;
     let node = plan(&[bot("llm", &mock.url, &format!("{LLM}context_chars = 200"))]).start().await;

@@ -3,6 +3,7 @@
 use std::future::ready;
 use std::net::TcpListener;
 
+use holdfast_simulator::{Action, Kind, Simulator};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -208,6 +209,61 @@ async fn an_answer_to_an_erased_conversation_loses_its_text_subject_and_files_in
             "{stored}"
         );
     }
+}
+
+#[tokio::test]
+async fn an_erased_file_is_recognized_by_its_content_and_not_by_its_name_and_size() {
+    let shop = Shop::start("team").await;
+    let headers = "Subject: Form\r\nMessage-ID: <first@example.org>";
+    shop.deliver_files("pass", headers, "Here it is", &[("scan.txt", "Passport")]).await;
+    let first = shop.session_with_file("scan.txt").await;
+    let upload = admin(&shop.node, "POST", &format!("/v1/sessions/{first}/files?name=ours.txt"));
+    upload.text("Contract").send().await.good();
+    shop.erase(json!({"session": first}), 1).await;
+    next_second().await;
+    let files = [("scan.txt", "Receipts"), ("renamed.txt", "Contract"), ("last.txt", "More")];
+    shop.deliver_files("pass", "Subject: Re: Form\r\nIn-Reply-To: <first@example.org>", "Again", &files)
+        .await;
+    let events = shop.events(&shop.session_with_file("last.txt").await).await;
+    let names = events.iter().filter(|it| it["type"] == "attachment_pending").map(|it| &it["name"]);
+    assert_eq!(Vec::from_iter(names), ["********", "last.txt"]);
+}
+
+#[tokio::test]
+async fn a_card_number_is_masked_if_its_first_half_precedes_the_checkpoint_of_a_restart() {
+    let mut node = crate::admin::support::start("").await;
+    let customer = crate::support::Customer::create(&node, "support").await;
+    let path = format!("/v1/sessions/{}", customer.session);
+    let note = async || {
+        let note = admin(&node, "POST", &format!("{path}/notes")).json(&json!({"text": "Filler"}));
+        note.send().await.good()["seq"].as_u64().expect("a seq")
+    };
+    while note().await < holdfast_base::limits::CHECKPOINT_EVENTS - 4 {}
+    customer.send("1", "4111 1111").await.good();
+    while note().await < holdfast_base::limits::CHECKPOINT_EVENTS + 4 {}
+    node.kill();
+    node.start_again().await;
+    let send = ask("POST", &format!("{}{path}/messages", node.public())).bearer(&customer.token);
+    assert_eq!(send.json(&json!({"id": "2", "text": "1111 1111"})).send().await.good()["masked"], 1);
+}
+
+#[tokio::test]
+async fn an_unsent_message_leaves_the_forwards() {
+    let simulator = Simulator::start(0, 1).await.expect("the simulator starts");
+    let tables = simulator.messaging_toml() + &simulator.channel_toml(Kind::WhatsApp, "team") + "\n";
+    let shop = Shop::start_with("team", &tables).await;
+    simulator.connect(&[shop.node.public()]).expect("the node is on loopback");
+    let phone = simulator.phone(Kind::WhatsApp, 1);
+    let regret = phone.text("My password is quokka").await;
+    phone.text("The lid is broken").await;
+    let source = shop.session_with("The lid is broken").await;
+    let events = shop.events(&source).await;
+    let seqs = Vec::from_iter(events.iter().filter(|it| it["type"] == "message").map(|it| &it["seq"]));
+    let copy = session_of(&shop.forward(&shop.ann, &source, &seqs, "Look").await);
+    shop.sent("quokka").await;
+    phone.send(Action::Delete { message: regret }).await;
+    shop.assert_lacks(&copy, &["quokka"]).await;
+    assert!(Value::from(shop.events(&copy).await).to_string().contains("The lid is broken"));
 }
 
 #[tokio::test]

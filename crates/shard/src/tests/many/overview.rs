@@ -51,3 +51,16 @@ fn every_node_lists_all_waiting_customers_before_and_after_a_takeover() {
         shows(&members[0], "all waiting customers after a takeover", all).await;
     });
 }
+
+#[test]
+fn no_node_shows_an_older_overview_once_the_lists_are_forgotten() {
+    play(async {
+        let (_fleet, store, members) = fleet(&["a", "b", "c"]).await;
+        let seen = members[1].router.overview();
+        for id in (0..12).map(session) {
+            accepted(&node(&members[0], &store).create(id).await);
+            members[0].router.journals().forget_lists().await;
+            assert!(seen.borrow().overview.sessions.iter().any(|line| line.id == id));
+        }
+    });
+}
