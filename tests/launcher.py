@@ -7,6 +7,8 @@ import time
 from pathlib import Path
 
 LISTENERS = ("public", "staff", "ops", "peer")
+# The choices of most tests: every conversation is offered, and ends without a rating.
+LIVE_ONLY = b"\n[service_defaults]\nleave_message = false\nask_rating = false\ninbox = false\n"
 
 
 def until(what, attempt, seconds=30, interval=0.02):
@@ -50,7 +52,9 @@ class Node:
     def __init__(self, program, directory, settings=None, flags=(), seconds=120):
         self.directory, self.env, self.seconds = Path(directory), environment(settings), seconds
         self.command = [*program, "serve", "--data", "data", *flags]
-        if (self.directory / "center.toml").exists():
+        if (center := self.directory / "center.toml").exists():
+            if b"service_defaults" not in center.read_bytes():
+                center.write_bytes(center.read_bytes() + LIVE_ONLY)
             self.command += ["--center", "center.toml"]
         for name in ("public", "ops") if self.env.get("HOLDFAST_NODE__ROLE") == "edge" else LISTENERS:
             self.command += [f"--{name}", "127.0.0.1:0"]

@@ -11,7 +11,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
 import { xxhash3 } from "hash-wasm";
-import { Node, until } from "./node.mjs";
+import { liveOnly, Node, until } from "./node.mjs";
 
 export const KEY = `hk_${"0123456789abcdef".repeat(4)}`;
 const KEYS = `
@@ -65,7 +65,7 @@ export class Cluster {
 
   async start(center, more) {
     const file = path.join(this.folder, "center.toml");
-    await writeFile(file, center + KEYS);
+    await writeFile(file, liveOnly(center + KEYS));
     const { HOLDFAST_CASSANDRA: points, HOLDFAST_CASSANDRA_DATACENTER: datacenter = "datacenter1" } = process.env;
     const store = points && {
       HOLDFAST_STORE__KIND: "cassandra",

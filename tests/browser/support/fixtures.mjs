@@ -6,7 +6,7 @@ import path from "node:path";
 import { test as base } from "@playwright/test";
 import { openPage } from "./browser.mjs";
 import { Cluster } from "./cluster.mjs";
-import { Node } from "./node.mjs";
+import { liveOnly, Node } from "./node.mjs";
 
 export const BINARY = path.resolve(process.env.HOLDFAST_BIN ?? path.join(import.meta.dirname, "../../../target/debug/holdfast"));
 
@@ -31,7 +31,7 @@ export const test = base.extend({
     await use(async (center, settings, flags) => {
       const home = await mkdtemp(path.join(folder, "node-"));
       const file = center && path.join(home, "center.toml");
-      if (file) await writeFile(file, center);
+      if (file) await writeFile(file, liveOnly(center));
       nodes.push(await Node.start(BINARY, path.join(home, "data"), file, settings, flags));
       return nodes.at(-1);
     });

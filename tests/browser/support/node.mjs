@@ -35,6 +35,10 @@ export async function until(what, limit, ask) {
   }
 }
 
+/** Unless a configuration chooses otherwise, every conversation is offered, and ends without a rating. */
+export const liveOnly = (center) =>
+  center.includes("service_defaults") ? center : `${center}\n[service_defaults]\nleave_message = false\nask_rating = false\ninbox = false\n`;
+
 export class Node {
   /** `center`: a file; without one it is the demo's. */
   static async start(binary, data, center, settings = {}, flags = []) {

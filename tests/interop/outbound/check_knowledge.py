@@ -21,7 +21,7 @@ QUESTION = "Postage fees?"
 CENTER = """
 unit.shop.title = "Shop"
 queue.desk.unit = "shop"
-service_defaults.announce_bots = false
+service_defaults = {{ announce_bots = false, leave_message = false, ask_rating = false }}
 key.test = {{ key_sha256 = "{digest}", roles = ["admin", "supervisor"], units = ["shop"] }}
 model.search = {{ url = "{search}", model = "all-MiniLM-L6-v2" }}
 model.chat = {{ url = "{chat}", model = "smollm2", answer_within = "5m" }}

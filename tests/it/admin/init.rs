@@ -70,7 +70,6 @@ async fn the_printed_commands_start_a_center_that_the_console_can_complete() {
         exported.starts_with("# The contact center.") && exported.contains("[service.help]"),
         "{exported}"
     );
-    assert!(exported.contains("missed_max = 3"), "{exported}");
     // The change above would have been rejected if the node could not read this file.
     assert!(exported.contains("encryption_key = \"file:accounts-key\""), "{exported}");
 }

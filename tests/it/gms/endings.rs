@@ -13,7 +13,6 @@ use crate::support::{Agent, Customer, Node};
 const TABLES: &str = r#"
 [service_defaults]
 leave_message = true
-with_flow = true
 ask_rating = true
 [gms]
 service = { "Customer Support" = "night" }

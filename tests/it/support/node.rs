@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Output};
 
 use holdfast::node::addresses::{self, Addresses};
+use holdfast_testkit::cluster::key::LIVE_ONLY;
 use holdfast_testkit::node::{self, Signal};
 
 use super::http::{Ask, ask};
@@ -18,7 +19,7 @@ pub fn center() -> String {
     let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, KEY.as_bytes());
     let hash: String = hash.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
     format!(
-        "{}\n[key.tests]\nkey_sha256 = \"{hash}\"\nroles = [\"supervisor\", \"admin\"]\nunits = [\"demo\"]\n",
+        "{}{LIVE_ONLY}\n[key.tests]\nkey_sha256 = \"{hash}\"\nroles = [\"supervisor\", \"admin\"]\nunits = [\"demo\"]\n",
         concat!(include_str!("../../../config/demo.toml"), include_str!("../../../config/demo-flow.toml"))
     )
 }
@@ -50,8 +51,14 @@ impl Plan {
         }
     }
 
-    /// Replaces the default test configuration with `text`.
+    /// Replaces the default test configuration with `text`. [`LIVE_ONLY`] applies unless the text has its own
+    /// `service_defaults`.
     pub fn center(self, text: &str) -> Self {
+        let text = match text.matches("service_defaults").count() {
+            0 => format!("{text}{LIVE_ONLY}"),
+            1 => text.to_owned(),
+            _ => text.replacen(LIVE_ONLY, "", 1),
+        };
         std::fs::write(self.directory.path().join("center.toml"), text).expect("the file must be writable");
         self
     }

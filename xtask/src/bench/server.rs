@@ -52,6 +52,7 @@ impl Center {
         let (key, key_hash) = key::generate(&holdfast())?;
         let mut text = String::from(
             "[unit.load]\ntitle = \"Load\"\n\n[queue.load]\nunit = \"load\"\noffer_timeout = \"60s\"\nlimit = 100000\n\n\
+             [service_defaults]\nleave_message = false\nask_rating = false\n\n\
              [service.default]\nunit = \"load\"\nqueue = \"load\"\n\n[service.default.limits]\n\
              events_per_second = 1000000\nburst = 1000000\n\n[service.async]\nunit = \
              \"load\"\nqueue = \"load\"\n\n[service.async.timers]\nabsent_after = \"2000h\"\nleave_after = \"3000h\"\n\

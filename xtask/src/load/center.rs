@@ -25,6 +25,7 @@ pub fn write(holdfast: &Path, file: &Path, (sessions, agents): (u32, u32)) -> an
     let mut text = String::from(
         "[unit.load]\ntitle = \"Load\"\n\n[queue.load]\nunit = \"load\"\noffer_timeout = \"30s\"\n\
          limit = 100000\n\n[service.default]\nunit = \"load\"\nqueue = \"load\"\nanonymous = true\n\
+         leave_message = false\nask_rating = false\n\
          [service.default.limits]\nevents_per_second = 1000000\nburst = 1000000\n\
          [service.default.timers]\nidle_alert_after = \"24h\"\n",
     );

@@ -22,6 +22,7 @@ use super::{Matchmaker, Proposal};
 static CENTER: LazyLock<Center> = LazyLock::new(|| {
     let text = r#"
         unit = { shop = { title = "Shop" }, bank = { title = "Bank" } }
+        routing = { balance_load = false }
         skill = { law = {}, tax = {} }
         queue = { q = { unit = "shop" }, r = { unit = "shop" }, s = { unit = "shop" } }
 

@@ -24,6 +24,10 @@ pub const SHARDS: u16 = 4;
 
 /// A configuration whose rate limits are never reached.
 const CENTER: &str = r#"
+[service_defaults]
+leave_message = false
+ask_rating = false
+inbox = false
 [unit.demo]
 title = "Demo"
 [queue.support]

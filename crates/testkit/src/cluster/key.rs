@@ -7,9 +7,19 @@ use std::process::Command;
 
 use anyhow::{Context as _, ensure};
 
+/// The choices of most tests: every conversation is offered, and ends without a rating.
+pub const LIVE_ONLY: &str =
+    "\n[service_defaults]\nleave_message = false\nask_rating = false\ninbox = false\n";
+
 /// Adds a new admin key to the configuration text `center`, writes the result to `file`, and returns the key.
+/// Unless the text chooses otherwise, it gets [`LIVE_ONLY`], and agents stay ready if a fault hides their offers.
 pub fn write(binary: &Path, mut center: String, file: &Path) -> anyhow::Result<String> {
     let (key, hash) = generate(binary)?;
+    for (name, table) in [("service_defaults", LIVE_ONLY), ("[routing]", "\n[routing]\nmissed_max = 0\n")] {
+        if !center.contains(name) {
+            center.push_str(table);
+        }
+    }
     write!(center, "\n[key.xtask]\nroles = [\"admin\"]\nkey_sha256 = \"{hash}\"\n")?;
     std::fs::write(file, center).with_context(|| format!("cannot write {}", file.display()))?;
     Ok(key)

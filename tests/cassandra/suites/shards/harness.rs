@@ -38,6 +38,10 @@ impl Harness {
 
 /// A contact center with rate limits that the tests never reach.
 const CENTER: &str = r#"
+[service_defaults]
+leave_message = false
+ask_rating = false
+inbox = false
 [unit.demo]
 title = "Demo"
 [queue.support]

@@ -36,7 +36,6 @@ export default {
     "Wenn geschlossen oder niemand verfügbar ist, hinterlassen Kunden eine Nachricht und erhalten die Antwort später.",
   "help.service.ask_rating": "Bittet nach dem Chat um eine Bewertung. Die Berichte zeigen sie unter Zufriedenheit.",
   "help.service.inbox": "E-Mails und andere Nachrichten warten in einer gemeinsamen Liste. Nur Live-Chats klingeln.",
-  "help.service.with_flow": "Behält Öffnungszeiten, Begrüßung und `leave_message` bei, wenn ein Ablauf läuft.",
   "help.service.dispositions": "Die Ergebnisse, aus denen Agenten nach einem Chat wählen. Die Berichte zählen jedes davon.",
   "help.service.resume_by_identity": "Angemeldete Kunden finden ihren offenen Chat auf jedem Gerät.",
   "help.service.track_page": "Zeigt Agenten, auf welcher Seite Ihrer Website der Kunde ist.",

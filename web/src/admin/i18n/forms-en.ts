@@ -33,7 +33,6 @@ export default {
   "help.service.leave_message": "When you are closed or nobody is available, customers leave a message and get your reply later.",
   "help.service.ask_rating": "Asks for a rating after the chat. Reports show it under Satisfaction.",
   "help.service.inbox": "Emails and other messages wait in a shared list. Only live chats ring and take capacity.",
-  "help.service.with_flow": "Keeps the opening hours, the greeting and `leave_message` when a flow runs.",
   "help.service.dispositions": "The outcomes that agents choose from after a chat. Reports count each of them.",
   "help.service.resume_by_identity": "Customers who are signed in to your site or app find their open chat on every device.",
   "help.service.track_page": "Shows agents which page of your website the customer is on.",

@@ -73,8 +73,7 @@ export default {
   "*.reply_target": "Antwortzeit im Posteingang, in Öffnungsstunden. Nach der Hälfte sieht das ganze Team das Gespräch.",
   "*.leave_message":
     "Nimmt eine Nachricht an, wenn geschlossen ist, niemand angemeldet ist, die Warteschlange voll ist oder das Warten zu lange dauert. Das Gespräch wartet auf einen Agenten. Mit einem E-Mail-Server und einer öffentlichen URL erhält der Kunde die Antwort auch per E-Mail.",
-  "*.with_flow":
-    "Öffnungszeiten, Begrüßung, der Hinweis ohne Agenten und „Nachricht hinterlassen“ gelten auch mit einem eigenen Ablauf. Standardmäßig wie „Nachricht hinterlassen“.",
+  "*.with_flow": "Hat keine Wirkung.",
   "*.ask_rating":
     "Bittet nach dem Gespräch auf jedem Kanal um 1 bis 5 Sterne und einen Kommentar. Berichte zählen die Bewertung.",
   "service.keep":

@@ -68,16 +68,21 @@ function definitionFor(table: Schema, name: string, variant?: Schema): Schema {
   return all[Math.max(0, index)] ?? {};
 }
 
+/** The server accepts this key only because existing files have it. */
+const WITHOUT_EFFECT = "with_flow";
+
 /** The common keys of a table, followed by those of its variant. */
 export function keysOf(table: Schema, values: Value | undefined): Key[] {
   const variant = variantOf(table, values);
   return [table, ...(variant ? [variant] : [])].flatMap((owner) =>
-    (owner["x-order"] ?? []).map((name) => ({
-      name,
-      schema: definitionFor(table, name, variant),
-      required: owner.required?.includes(name) ?? false,
-      ofVariant: owner === variant,
-    })),
+    (owner["x-order"] ?? [])
+      .filter((name) => name !== WITHOUT_EFFECT)
+      .map((name) => ({
+        name,
+        schema: definitionFor(table, name, variant),
+        required: owner.required?.includes(name) ?? false,
+        ofVariant: owner === variant,
+      })),
   );
 }
 

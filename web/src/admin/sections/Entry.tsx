@@ -3,7 +3,7 @@
 import { Button } from "../../ui/index.tsx";
 import { EntryForm, findingsOf, useStored } from "../form/EntryForm.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { hasOneUnit, protectiveDefaults, sectionSchema } from "../model/center.ts";
+import { defaultsOf, hasOneUnit, sectionSchema } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import type { EntryId, StoredEntry } from "../model/edits.ts";
 import { entryName, sectionTitle } from "../model/words.ts";
@@ -94,7 +94,7 @@ function Content({ stored }: { stored: StoredEntry }) {
   );
 }
 
-const PlainForm = ({ stored }: { stored: StoredEntry }) => <EntryForm stored={stored} inherited={protectiveDefaults.value} />;
+const PlainForm = ({ stored }: { stored: StoredEntry }) => <EntryForm stored={stored} inherited={defaultsOf(stored.section)} />;
 
 /** An entry that is to be deleted, does not exist, or is not set up. */
 function Absent({ stored }: { stored: StoredEntry }) {

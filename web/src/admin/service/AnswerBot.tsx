@@ -44,7 +44,7 @@ function InFlow({ name, ...props }: ControlProps & { name: string }) {
   const { stored, newBot, toml, written } = data.value;
   const service = { ...form.inherited, ...form.values };
   const steps = (pending?.values?.["steps"] as Step[] | undefined) ?? written;
-  if (isAfterChat(steps, 0) && asFlag(service["with_flow"])) return <FlagInput {...props} />;
+  if (isAfterChat(steps, 0)) return <FlagInput {...props} />;
   const bots = catalog("bot").flatMap((bot) => (bot.values["kind"] === NEW_BOT.kind ? [bot.name] : []));
   const isOn = botStep(steps, bots) >= 0;
   const toggle = () => {

@@ -2,12 +2,12 @@
 
 import { useContext, useRef } from "preact/hooks";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
-import { useAction } from "../../staff/requests.ts";
+import { useAction, useResource } from "../../staff/requests.ts";
 import { Button, PlusIcon } from "../../ui/index.tsx";
 import { type ControlProps, FormContext } from "../form/context.ts";
 import { EntryForm, useStored } from "../form/EntryForm.tsx";
 import { Reference } from "../form/References.tsx";
-import { protectiveDefaults } from "../model/center.ts";
+import { defaultsOf, findEntry } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import type { StoredEntry } from "../model/edits.ts";
 import type { Values } from "../model/values.ts";
@@ -32,19 +32,15 @@ interface ServicePageProps {
 }
 
 export default function ServicePage({ stored, values, only }: ServicePageProps) {
-  const pending = useDraft().find(DEFAULTS);
+  const draft = useDraft();
+  const pending = draft.find(DEFAULTS);
+  const queue = { section: "queue", name: String(values["queue"] ?? "") };
+  const { data } = useResource(async () => (queue.name ? await findEntry(queue) : null), queue.name);
+  const hasPull = (draft.find(queue)?.values ?? data.value?.base)?.["pull"] === true;
   return (
     <Loaded resource={useStored(DEFAULTS)}>
       {({ base }) => {
-        const defaults = {
-          leave_message: false,
-          ask_rating: false,
-          inbox: false,
-          resume_by_identity: false,
-          announce_bots: protectiveDefaults.value.announce_bots,
-          ...(pending ? pending.values : base),
-        };
-        const inherited = { with_flow: values["leave_message"] ?? defaults.leave_message, ...defaults };
+        const inherited = { ...defaultsOf(DEFAULTS.section, hasPull), ...(pending ? pending.values : base) };
         if (only) return <EntryForm stored={stored} only={only} inherited={inherited} controls={CONTROLS} />;
         return (
           <div class="service-columns">

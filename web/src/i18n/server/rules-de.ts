@@ -3,18 +3,18 @@
 export default {
   'a customer of this channel who types their phone number without its country code is not recognized; set `phone_region` in [contacts], for example to "DE"':
     "Kunden dieses Kanals, die ihre Telefonnummer ohne Ländervorwahl angeben, werden nicht erkannt; setzen Sie `contacts.phone_region`, etwa auf „DE“",
-  "with a flow, the service ignores {}; set with_flow = true (or false to keep it so)":
-    "mit einem Ablauf ignoriert der Service {*}; schalten Sie `with_flow` ein",
+  "has no effect; to do without `hours` or `greeting`, remove them from the service":
+    "wirkt nicht; um auf `hours` oder `greeting` zu verzichten, entfernen Sie sie aus dem Service",
   "edges know an HS256 secret, and with it can open any customer's current chat; use an ES256 public key":
     "Edges kennen ein HS256-Geheimnis und können damit jeden laufenden Chat öffnen; verwenden Sie einen öffentlichen ES256-Schlüssel",
+  "the macro `{}` needs it; change the macro, or agents must skip that step":
+    "das Makro „{}“ braucht es; ändern Sie das Makro, sonst müssen Agenten diesen Schritt auslassen",
   "`{}` and `{}`": "`{}` und `{}`",
   "has no effect with a `flow`; add a step with a bot that answers from articles, or use the console's switch":
     "wirkt nicht zusammen mit einem Ablauf; fügen Sie dort einen Bot hinzu, der aus Artikeln antwortet, oder nutzen Sie den Schalter",
   "the rule has no effect: choose an action, such as `assign`, `mention`, `add_tags` or `say`":
     "die Regel bewirkt nichts: Wählen Sie eine Aktion, etwa `assign`, `mention`, `add_tags` oder `say`",
   "has no effect unless `assist` is on": "wirkt nur, wenn `assist` eingeschaltet ist",
-  "outside these hours a chat ends without reaching an agent; set leave_message = true (or false to keep it so)":
-    "außerhalb dieser Zeiten endet ein Chat, ohne einen Agenten zu erreichen; schalten Sie `leave_message` ein",
   "replies are emailed without the links to continue, rate or unsubscribe; set `public_url` in [messaging] (or the setting messaging.public_url) to the URL at which customers reach the chat":
     "Antworten per E-Mail enthalten keine Links zum Fortsetzen, Bewerten oder Abbestellen; tragen Sie unter `messaging.public_url` ein, wo Kunden den Chat erreichen",
   "customers are not asked for an email address, and see the reply only in the chat; to email it, add [mail]":
@@ -87,8 +87,8 @@ export default {
   "must be at least {} for a `knowledge` bot": "muss bei einem Bot, der aus Artikeln antwortet, mindestens {} sein",
   "`url` names no environment, so customers talk to the agent's draft; append /environments/ID":
     "`url` nennt keine Umgebung, daher sprechen Kunden mit dem Entwurf; hängen Sie /environments/ID an",
-  'any fulfilled intent, even a greeting, ends the step with `solved`; list the intents that should, such as ends = { Goodbye = "solved" }':
-    "jeder erfüllte Intent, auch eine Begrüßung, beendet den Schritt als gelöst; nennen Sie die gewünschten unter `ends`",
+  'no intent solves a conversation; list those that do, such as ends = { Goodbye = "solved" }':
+    "kein Intent löst ein Gespräch; nennen Sie die gewünschten unter `ends`",
   'only staff see `{}`; set audience = "staff" or remove it':
     "nur Mitarbeiter sehen „{}“; ändern Sie `audience` oder entfernen Sie den Eintrag",
   "`web` is reserved for web chat; choose another name": "„web“ ist für den Web-Chat reserviert; wählen Sie einen anderen Namen",

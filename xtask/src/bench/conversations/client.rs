@@ -23,7 +23,8 @@ const OFFER_POLLS: usize = 20;
 /// Returns a configuration with a queue, a service and an agent for each client.
 pub fn center(clients: usize, password_hash: &str, key_hash: &str) -> anyhow::Result<String> {
     let mut text = format!(
-        "[unit.main]\ntitle = 'Main'\n[key.bench]\nroles = ['supervisor']\nunits = ['main']\nkey_sha256 = '{key_hash}'\n"
+        "[service_defaults]\nleave_message = false\nask_rating = false\n\
+         [unit.main]\ntitle = 'Main'\n[key.bench]\nroles = ['supervisor']\nunits = ['main']\nkey_sha256 = '{key_hash}'\n"
     );
     for number in 0..clients {
         writeln!(

@@ -137,10 +137,11 @@ impl Operator {
     }
 
     /// Applies a configuration that needs the new level, with further tables, through one node.
-    fn apply_new_level(&self, number: u8, tables: &str) -> anyhow::Result<(bool, String)> {
+    fn apply_new_level(&self, number: u8, has_inbox: bool) -> anyhow::Result<(bool, String)> {
         let plan = &self.cluster.plan;
         let file = plan.center.with_file_name("center-raised.toml");
-        std::fs::write(&file, std::fs::read_to_string(&plan.center)? + RAISE_LEVEL + tables)?;
+        let text = std::fs::read_to_string(&plan.center)?;
+        std::fs::write(&file, text.replace("inbox = false", &format!("inbox = {has_inbox}")) + RAISE_LEVEL)?;
         let url = format!("http://{}", plan.slot(number)?.ops());
         self.try_run(Release::Current, &["apply", &file.to_string_lossy(), "--ops", &url])
     }
@@ -148,21 +149,21 @@ impl Operator {
     /// While only node 1 is upgraded, it must reject the new level and name the others. Returns what went
     /// wrong.
     pub fn try_early_raise(&self) -> anyhow::Result<Option<String>> {
-        let (is_applied, output) = self.apply_new_level(1, "")?;
+        let (is_applied, output) = self.apply_new_level(1, false)?;
         let names_old_nodes = (2..=NODES).all(|number| output.contains(&format!("n{number}")));
         Ok((is_applied || !names_old_nodes).then_some(output))
     }
 
     pub fn raise_level(&self) -> anyhow::Result<()> {
         eprintln!("--- raise the level");
-        let (is_applied, output) = self.apply_new_level(1, "")?;
+        let (is_applied, output) = self.apply_new_level(1, false)?;
         ensure!(is_applied, "cannot raise the level: {output}");
         Ok(())
     }
 
     pub fn enable_inbox(&self) -> anyhow::Result<()> {
         eprintln!("--- switch the team inbox on");
-        let (is_applied, output) = self.apply_new_level(1, "\n[service_defaults]\ninbox = true\n")?;
+        let (is_applied, output) = self.apply_new_level(1, true)?;
         ensure!(is_applied, "cannot switch the inbox on: {output}");
         Ok(())
     }

@@ -11,6 +11,10 @@ use holdfast_core::types::{AgentId, Audience, MessageId, PartyId, Seq, SessionId
 /// Three services: `quick` for active customers, `slow` for those whose sessions become dormant, and `shop` for
 /// actions.
 const CENTER: &str = r#"
+[service_defaults]
+leave_message = false
+ask_rating = false
+inbox = false
 [unit.demo]
 title = "Demo"
 [queue.quick]

@@ -28,6 +28,10 @@ const CUSTOMER: PartyId = PartyId(1);
 pub const START: Time = Time(1_772_445_600_000);
 
 const BASE: &str = r#"
+[service_defaults]
+leave_message = false
+ask_rating = false
+inbox = false
 [unit.main]
 title = "Main"
 reasons = ["lunch"]

@@ -27,6 +27,10 @@ const SESSION: SessionId = SessionId([7; 16]);
 const PATIENCE: Duration = Duration::from_secs(5);
 
 const CENTER: &str = r#"
+[service_defaults]
+leave_message = false
+ask_rating = false
+inbox = false
 [unit.demo]
 title = "Demo"
 [queue.support]

@@ -15,12 +15,11 @@ const QUEUE_FLOW: &str = "[flow]\nmain = [{ step = \"agent\", queue = \"support\
 const MAIL: &str = "[mail]\nsmtp = \"smtp://127.0.0.1:25\"\nfrom = \"chat@example.com\"\n\
                     [messaging]\npublic_url = \"https://chat.example.com\"";
 
-/// A service with opening hours, a greeting and `with_flow`. It runs the flow `main`, unless `flow` is empty.
+/// A service with opening hours and a greeting. It runs the flow `main`, unless `flow` is empty.
 pub(super) fn service(flow: &str) -> Play {
     let mut play = with(flow);
     play.service.flow.take_if(|_| flow.is_empty());
     (play.service.hours, play.service.greeting) = (Some("office".into()), Some("Welcome".into()));
-    play.service.features.with_flow = Some(true);
     play
 }
 
@@ -317,10 +316,6 @@ fn hours_greeting_and_the_no_agent_text_apply_with_a_flow() {
         play.script("0:00 customer creates Hi");
         assert!(replies(&play)[0].contains("Please come back") && play.session.phase() == Phase::Stopped);
     }
-    let mut play = service(QUEUE_FLOW);
-    (play.open, play.service.features.with_flow) = (false, None);
-    play.script("0:00 customer creates Hi");
-    assert_eq!((replies(&play), play.session.queue()), (vec![], Some("support")));
 }
 
 #[test]

@@ -47,7 +47,6 @@ fn a_served_customer_gives_stars_and_a_comment_with_any_flow() {
         (flow(waits), vec!["Done", STARS, COMMENT, THANKS, "Bye"]),
     ] {
         let mut play = surveying(service(&flow));
-        play.service.features.with_flow = None;
         play.script("0:00 customer creates Hi").script(SERVE);
         play.take_over();
         play.script("+1s customer says Thanks, Eve!\n+1s customer says 4\n+1s customer says Quick help");

@@ -53,7 +53,7 @@ fn a_promised_reply_is_due_until_the_customer_confirms_the_bots_answer() {
         |play| play.service.hours = Some("office".into()),
         |play| {
             (play.open, play.service.asynchronous.enabled) = (false, true);
-            (play.service.features.leave_message, play.service.features.with_flow) = (None, Some(true));
+            play.service.features.leave_message = None;
         },
     ];
     for (number, promise) in promises.into_iter().enumerate() {

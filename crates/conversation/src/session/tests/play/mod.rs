@@ -71,9 +71,12 @@ pub fn service() -> Service {
     }
 }
 
-/// The configuration that tests start with.
+/// The configuration that tests start with: live chats that are offered, and end without a rating.
 pub fn center(service: &Service, queue: &Queue) -> Center {
-    let mut center = Center { version: 7, ..Center::default() };
+    let off = Some(false);
+    let switches =
+        center::FeatureKeys { leave_message: off, ask_rating: off, inbox: off, ..Default::default() };
+    let mut center = Center { version: 7, service_defaults: Some(switches), ..Center::default() };
     center.services.insert("chat".into(), service.clone());
     center.queues.insert("support".into(), queue.clone());
     center.queues.insert("billing".into(), Queue { priority: 5, ..queue.clone() });
