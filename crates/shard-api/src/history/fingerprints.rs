@@ -28,12 +28,18 @@ pub struct Fingerprint {
 }
 
 impl Fingerprint {
-    fn to_bytes(self) -> Vec<u8> {
+    /// The length of [`Self::to_bytes`].
+    pub const BYTES: usize = 22;
+
+    /// Its stored form.
+    #[must_use]
+    pub fn to_bytes(self) -> Vec<u8> {
         [&self.chars.to_be_bytes()[..], &self.check.to_be_bytes(), &self.hash.to_be_bytes()].concat()
     }
 
     /// Reads the end of each row's key.
-    fn read_all(keys: &[Bytes]) -> BTreeSet<Self> {
+    #[must_use]
+    pub fn read_all(keys: &[Bytes]) -> BTreeSet<Self> {
         let read = |key: &Bytes| {
             let (key, hash) = key.split_last_chunk()?;
             let (key, check) = key.split_last_chunk()?;
@@ -49,7 +55,7 @@ impl Fingerprint {
 pub enum Boundary {
     /// As a whole word.
     Word,
-    /// As a whole line, or as the value of a header such as `Subject:`.
+    /// As a whole line, up to any stars in it, or as the value of a header such as `Subject:`.
     Line,
 }
 
@@ -57,13 +63,13 @@ impl Boundary {
     fn admits(self, text: &str, bytes: &Range<usize>, chars: usize) -> bool {
         let (before, after) = (&text[..bytes.start], &text[bytes.end..]);
         let is_word = |c: char| c.is_ascii_alphanumeric();
-        let is_end = |c: &char| *c == '\n' || !is_ignored(*c);
+        let is_end = |c: &char| matches!(c, '\n' | '*') || !is_ignored(*c);
         match self {
             Self::Word => chars >= 8 || !(before.ends_with(is_word) || after.starts_with(is_word)),
             Self::Line => {
                 chars >= 16
-                    || matches!(before.chars().rfind(is_end), None | Some('\n' | ':'))
-                        && matches!(after.chars().find(is_end), None | Some('\n'))
+                    || matches!(before.chars().rfind(is_end), None | Some('\n' | '*' | ':'))
+                        && matches!(after.chars().find(is_end), None | Some('\n' | '*'))
             }
         }
     }
@@ -166,10 +172,14 @@ impl Fingerprints<'_> {
     ///
     /// # Errors
     /// The store does not respond.
-    pub async fn store_redacted(&self, head: &Head, all: &BTreeSet<Fingerprint>) -> Result<(), WriteError> {
-        let set = redacted_in(head.first_of_thread());
+    pub async fn store_redacted(
+        &self,
+        (thread, session): (SessionId, SessionId),
+        all: &BTreeSet<Fingerprint>,
+    ) -> Result<(), WriteError> {
+        let set = redacted_in(thread);
         let puts: Vec<_> =
-            all.iter().map(|it| set.insert([head.id.0.to_vec(), it.to_bytes()].concat())).collect();
+            all.iter().map(|it| set.insert([session.0.to_vec(), it.to_bytes()].concat())).collect();
         for mutations in puts.chunks(ROWS_PER_WRITE) {
             self.rows.write(Batch { mutations: mutations.to_vec() }).await?;
         }
@@ -231,6 +241,7 @@ mod tests {
             ("Pass wörd İ!", "> my PASS\n> WÖRD İ! ok", Boundary::Word, "> my ****\n********* ok"),
             ("4711", "4711, 47110, x4711", Boundary::Word, "****, 47110, x4711"),
             ("Lid", "Re: Lid\n> lid \nThe lid", Boundary::Line, "Re: ***\n> *** \nThe lid"),
+            ("PIN is", "> PIN is ****\nPIN is new", Boundary::Line, "> ****** ****\nPIN is new"),
             ("no", "no", Boundary::Word, "no"),
             ("longer than the text", "", Boundary::Word, ""),
         ] {

@@ -38,10 +38,10 @@ impl Inbox {
         if redacted.is_empty() && erased.is_empty() {
             return Ok(());
         }
-        // The erased lines go first, because a redacted word within one would hide it from the search.
+        // An erased line may be known whole, or only in the parts around a redacted word.
         let hide = |text: &mut String, boundary| {
-            let has_erased = prints.hide(text, &erased, boundary);
-            prints.hide(text, &redacted, Boundary::Word) || has_erased
+            let passes = [(&erased, boundary), (&redacted, Boundary::Word), (&erased, boundary)];
+            passes.map(|(known, boundary)| prints.hide(text, known, boundary)).contains(&true)
         };
         let has_quote = hide(&mut message.text, Boundary::Line);
         let count = message.files.len();
