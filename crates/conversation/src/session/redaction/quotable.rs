@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use holdfast_base::codec::Redacted;
-use holdfast_base::types::{Audience, FileId};
+use holdfast_base::types::Audience;
+use holdfast_base::types::file::FileId;
 
 use super::{TEXT, is_subject};
 use crate::session::email::{MESSAGE_ID, SHA256};
