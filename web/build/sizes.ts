@@ -9,6 +9,8 @@ import { minifySync, type Plugin, type Rolldown } from "vite";
 export type Budgets = Record<string, number>;
 /** The budget of each chunk that loads on demand, such as a language or a dialog. */
 const LATER = 60_000;
+/** The email editor, which is mostly its library. */
+const EDITOR = 95_000;
 
 const packed = (source: string | Uint8Array): number => gzipSync(source, { level: 9 }).length;
 
@@ -52,7 +54,8 @@ export function sizes(budgets: Budgets): Plugin {
         if (chunk.type !== "chunk") continue;
         const most = budgets[chunk.name];
         if (chunk.isEntry && most) line(chunk.name, sum(firstView(chunk, bundle), bundle), most);
-        else if (chunk.isDynamicEntry) line(`  later: ${chunk.name}`, packed(chunk.code), LATER);
+        else if (chunk.isDynamicEntry)
+          line(`  later: ${chunk.name}`, packed(chunk.code), chunk.name === "editor" ? EDITOR : LATER);
       }
       if (tooLarge.length) this.error(`too large: ${tooLarge.join(", ")}`);
     },

@@ -77,7 +77,7 @@ function Work({ desk }: { desk: Desk }) {
   useEffect(() => {
     const onKey = (key: KeyboardEvent) => {
       const target = key.target as HTMLElement;
-      const isText = target.matches("input, textarea, select");
+      const isText = target.matches("input, textarea, select, [contenteditable]");
       const command = key.defaultPrevented || key.isComposing ? null : commandOf(key);
       if (!command || (command.name === "keys" && isText)) return;
       const isAbove = document.querySelector("dialog[open], :popover-open") !== null;

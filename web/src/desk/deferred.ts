@@ -9,7 +9,7 @@ export const Summary = deferred(async () => (await import("./assist/index.ts")).
 export const Translation = deferred(async () => (await import("./assist/index.ts")).Translation);
 export const ActionCards = deferred(async () => (await import("./actions/index.ts")).ActionCards);
 export const ActionPanel = deferred(async () => (await import("./actions/index.ts")).ActionPanel);
-export const EmailTools = deferred(async () => (await import("./email/index.ts")).Tools);
+export const EmailBox = deferred(async () => (await import("./email/index.ts")).EmailBox);
 export const NewMessage = deferred(async () => (await import("./email/index.ts")).NewMessage);
 export const ReplyRecipients = deferred(async () => (await import("./email/index.ts")).ReplyRecipients);
 export const KeyList = deferred(async () => (await import("./commands/KeyList.tsx")).KeyList);

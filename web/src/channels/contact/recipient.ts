@@ -10,7 +10,7 @@ export interface Recipient {
   /** The channel of the conversation that is shown. */
   channel?: string;
   /** The conversation that the message forwards. */
-  forward?: { model: ConversationModel; subject: string };
+  forward?: { model: ConversationModel; subject: string; through: string };
 }
 
 const knownAddress = ({ channel }: ChannelChoice, { identifiers }: Recipient): string | undefined =>

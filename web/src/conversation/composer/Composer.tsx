@@ -27,11 +27,14 @@ interface ComposerProps {
   name?: string;
   class?: string;
   before?: ComponentChildren;
+  /** Whether the page empties the draft itself, because it may not send it. */
+  keepsDraft?: boolean;
+  /** Replaces the textarea. */
+  box?: ((onKey: (key: KeyboardEvent) => void, onInput: (text: string) => void) => ComponentChildren) | undefined;
   /** Replaces the send button. */
   after?: ComponentChildren;
   focus?: boolean;
   disabled?: boolean;
-  readOnly?: boolean;
   /** The ids of a suggestion list that the composer's keys control, and of its active row. */
   list?: { id: string; row: string } | undefined;
 }
@@ -53,19 +56,24 @@ export function Composer(props: ComposerProps) {
     if (HAS_FIELD_SIZING) return;
     current.style.height = "auto";
     current.style.height = `${current.scrollHeight}px`;
-  }, [text]);
+  }, [text, !props.box]);
   useEffect(() => {
     if (focus) textarea.current?.focus();
     return () => notifier.stop();
   }, []);
 
   const send = () => {
-    const message = textarea.current?.value.trimEnd() ?? "";
+    const message = (textarea.current ?? draft).value.trimEnd();
     if (!message.trim() && !props.hasFiles) return;
-    draft.value = "";
+    if (!props.keepsDraft) draft.value = "";
     notifier.stop();
     onSend(message);
     textarea.current?.focus();
+  };
+  const onKeyDown = (key: KeyboardEvent) => {
+    if (onKey?.(key) || !isSend(key)) return;
+    key.preventDefault();
+    send();
   };
   return (
     <form
@@ -77,30 +85,27 @@ export function Composer(props: ComposerProps) {
       }}
     >
       {before}
-      <textarea
-        ref={textarea}
-        id={props.id}
-        name={props.name ?? "text"}
-        rows={1}
-        disabled={props.disabled}
-        readOnly={props.readOnly}
-        dir="auto"
-        aria-label={props.label ?? t("write.label")}
-        placeholder={props.hint ?? t("write.hint")}
-        enterkeyhint="send"
-        {...(props.list
-          ? { "aria-autocomplete": "list", "aria-controls": props.list.id, "aria-activedescendant": props.list.row }
-          : {})}
-        onInput={({ currentTarget }) => {
-          draft.value = currentTarget.value;
-          notifier.typed(currentTarget.value);
-        }}
-        onKeyDown={(key) => {
-          if (onKey?.(key) || !isSend(key)) return;
-          key.preventDefault();
-          send();
-        }}
-      />
+      {props.box?.(onKeyDown, (typed) => notifier.typed(typed)) ?? (
+        <textarea
+          ref={textarea}
+          id={props.id}
+          name={props.name ?? "text"}
+          rows={1}
+          disabled={props.disabled}
+          dir="auto"
+          aria-label={props.label ?? t("write.label")}
+          placeholder={props.hint ?? t("write.hint")}
+          enterkeyhint="send"
+          {...(props.list
+            ? { "aria-autocomplete": "list", "aria-controls": props.list.id, "aria-activedescendant": props.list.row }
+            : {})}
+          onInput={({ currentTarget }) => {
+            draft.value = currentTarget.value;
+            notifier.typed(currentTarget.value);
+          }}
+          onKeyDown={onKeyDown}
+        />
+      )}
       {after ?? <Button type="submit" primary iconLabel={t("write.send")} icon={UpIcon} class="send" />}
     </form>
   );

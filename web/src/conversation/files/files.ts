@@ -15,6 +15,8 @@ export interface Upload {
   /** The standard response that the file belongs to. The server already has its bytes. */
   response?: string;
   guard?: Guard;
+  /** Its file in the browser's storage. */
+  kept?: string;
   /** Bytes uploaded. */
   sent: number;
   error?: ProblemDetails;
@@ -57,27 +59,19 @@ export class Files {
     this.limits.value = await this.transport.call("GET /v1/sessions/{session}/files", options).catch(() => null);
   }
 
-  add(files: Iterable<File>, audience = "all", guard?: Guard): void {
-    const largest = this.limits.value?.largest ?? Number.POSITIVE_INFINITY;
-    const more = [...files].map((file) => ({
-      id: uid(),
-      file,
-      audience,
-      guard,
-      sent: 0,
-      // Rejected locally, so that the user need not wait for the upload to fail.
-      ...(file.size > largest ? { error: { code: "file_too_large" as const, status: 413, limit: largest } } : {}),
-    }));
-    this.uploads.value = [...this.uploads.value, ...more];
+  add(files: Iterable<File>): void {
+    this.enqueue([...files].map((file) => ({ id: uid(), file, audience: "all", sent: 0 })));
+  }
+
+  enqueue(uploads: Upload[]): void {
+    this.uploads.value = [...this.uploads.value, ...uploads.map((upload) => ({ ...this.check(upload.file), ...upload }))];
     void this.run();
   }
 
-  addFromResponse(response: string, name: string, guard?: Guard): void {
-    this.uploads.value = [
-      ...this.uploads.value,
-      { id: uid(), file: new File([], name), audience: "all", response, guard, sent: 0 },
-    ];
-    void this.run();
+  /** Rejects a file locally, so that the user need not wait for the upload to fail. */
+  check({ size }: { size: number }): { error?: ProblemDetails } {
+    const limit = this.limits.value?.largest ?? Number.POSITIVE_INFINITY;
+    return size > limit ? { error: { code: "file_too_large", status: 413, limit } } : {};
   }
 
   /** Cancels an upload or dismisses a rejected one. */

@@ -53,7 +53,7 @@ function hideMasks(line: string): string {
 export function protect(text: string): string | null {
   if (restore(text) !== text) return null;
   return text
-    .replace(/\b[A-Za-z]:\\\S*|¯\\_/g, (path) => path.replaceAll("\\", BACKSLASH))
+    .replace(/\b[A-Za-z]:\\[^\s\u2060]*|¯\\_/g, (path) => path.replaceAll("\\", BACKSLASH))
     .replace(/__[a-z]+__(?=\.[a-z]|\()/g, (name) => name.replaceAll("_", UNDERSCORE))
     .split("\n")
     .map(hideMasks)

@@ -110,7 +110,6 @@ function Card({ one, onSend, shown: { kind, text, error, sources, original = "" 
     if (kind === "draft") return insert(one, result);
     one.model.thread.post({ op: "note", text: kind === "summary" ? result : t("translation.note", { text: original.trim() }) });
     if (kind === "summary") return;
-    one.draft("all").value = "";
     onSend?.(result);
     document.getElementById("write")?.focus();
   };

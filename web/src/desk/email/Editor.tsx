@@ -13,9 +13,11 @@ import { RESPONSES, useSearch } from "../responses/search.ts";
 import { sendFiles } from "../sheet/reply.ts";
 import type { Desk } from "../state/desk.ts";
 import { isNarrow } from "../state/view.ts";
-import { type Draft, keepUntilSent } from "./draft.ts";
+import type { Draft } from "./draft.ts";
+import { EmailBox } from "./EmailBox.tsx";
+import { tEmail } from "./i18n.ts";
 import { isWhole, sendWhole } from "./send.ts";
-import { Tools } from "./Tools.tsx";
+import { keepUntilSent } from "./sent.ts";
 
 interface EditorProps {
   draft: Draft;
@@ -25,46 +27,50 @@ interface EditorProps {
   /** The closed conversation that is answered. */
   session?: string;
   customer: string;
-  isOptional?: boolean;
+  takesFocus?: boolean | undefined;
   isBusy: boolean;
   /** The recipients. */
   children?: ComponentChildren;
 }
 
-export function Editor({ draft, label, channel, session = "", customer, isOptional, isBusy, children }: EditorProps) {
+export function Editor({ draft, label, channel, session = "", customer, takesFocus, isBusy, children }: EditorProps) {
   const id = useId();
-  const { text, content, file } = draft;
-  const { finder, list, onKey } = useSearch(session, { text, shown: content, file, isOn: !!channel }, session ? "" : channel);
+  const { text, file } = draft;
+  const { finder, list, onKey } = useSearch(session, draft, { isOn: !!channel, channel: session ? "" : channel });
   const found = finder.found.value;
+  const onKeyDown = (key: KeyboardEvent) => {
+    if (onKey(key) || !isSend(key) || !key.altKey) return;
+    key.preventDefault();
+    (key.target as Element).closest("form")?.requestSubmit();
+  };
   return (
     <div class="labelled editor">
-      <label class="label" for={id}>
-        {label}
-      </label>
+      <span class="label">{label}</span>
       <div class="composer">
         {children}
-        <textarea
-          id={id}
-          dir="auto"
-          rows={4}
-          readOnly={isBusy}
-          required={!isOptional && draft.files.length === draft.deleted.length}
-          placeholder={channel && !isNarrow() ? tChannel("email.hint") : undefined}
-          value={text.value}
-          {...(list.activeId && {
-            "aria-autocomplete": "list",
-            "aria-controls": RESPONSES,
-            "aria-activedescendant": list.activeId,
-          })}
-          onInput={({ currentTarget }) => (text.value = currentTarget.value)}
-          onKeyDown={(key) => {
-            if (onKey(key) || !isSend(key) || !key.altKey) return;
-            key.preventDefault();
-            key.currentTarget.form?.requestSubmit();
-          }}
-        />
+        {channel ? (
+          <EmailBox
+            {...{ draft, channel, id, label }}
+            hint={isNarrow() ? "" : tChannel("email.hint")}
+            isReply={!!session}
+            isSending={isBusy}
+            takesFocus={() => !!takesFocus}
+            list={list.activeId ? { id: RESPONSES, row: list.activeId } : undefined}
+            onKey={onKeyDown}
+          />
+        ) : (
+          <textarea
+            aria-label={label}
+            dir="auto"
+            rows={4}
+            readOnly={isBusy}
+            required
+            value={text.value}
+            onInput={({ currentTarget }) => (text.value = currentTarget.value)}
+            onKeyDown={onKeyDown}
+          />
+        )}
         {channel && <Attached file={file} />}
-        {channel && <Tools draft={draft} channel={channel} isReply={!!session} isSending={isBusy} />}
       </div>
       {found && <Responses found={found} list={list} customer={customer} channel={null} />}
     </div>
@@ -82,6 +88,7 @@ interface Start {
 
 /** Sends the draft, and resolves to the conversation that this starts. */
 export async function start(desk: Desk, draft: Draft, { route, session = "", channel, fields }: Start): Promise<string> {
+  if (draft.isEmpty && !fields.template && !fields.forward) throw tEmail("empty");
   const whole = await isWhole(channel);
   draft.dropDeleted();
   const body = fields.template ? fields : { text: draft.text.value.trim(), ...fields };

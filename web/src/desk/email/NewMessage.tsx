@@ -39,7 +39,7 @@ export function NewMessage({ desk, recipient }: { desk: Desk; recipient: Recipie
   const channels = startableChannels(choices.value?.channels, recipient);
   const draft = new Draft(desk.store, scopeOf(recipient));
   const { options } = draft;
-  const name = useSignal(givenName(recipient.name));
+  const name = options.nick ?? givenName(recipient.name);
   const channel = channels.find((one) => one.channel === options.channel) ?? defaultChannel(channels, recipient);
   const isEmail = !!channel && hasThreads(channel);
   const { busy, error, run } = useAction((problem) => explain(problem, isEmail, draft));
@@ -50,14 +50,14 @@ export function NewMessage({ desk, recipient }: { desk: Desk; recipient: Recipie
   const close = () => (desk.newMessage.value = null);
   const send = (form: FormData) => {
     // An email has no name field, so anyone but the contact is named by their address.
-    const nick = isEmail && to !== addressOn(channel, recipient) ? undefined : name.value.trim() || undefined;
+    const nick = isEmail && to !== addressOn(channel, recipient) ? undefined : name.trim() || undefined;
     const fields = {
       channel: channel.channel,
       to,
       nick,
       ...(form.has("template") && filledTemplate(form)),
       ...(isEmail && { subject, cc }),
-      ...(forward && { forward: { session: forward.model.session, messages: selected(form) } }),
+      ...(forward && { forward: selected(form, forward.model.session, draft) }),
     };
     void run(async () => {
       const session = await start(desk, draft, { route: "POST /v1/sessions", channel: mailbox, fields });
@@ -109,7 +109,7 @@ export function NewMessage({ desk, recipient }: { desk: Desk; recipient: Recipie
       {isEmail ? (
         <>
           <div class="channel-status email-header">
-            <Recipients draft={draft} channel={mailbox} to={to} cc={cc} onCc={(cc) => draft.change({ cc })} />
+            <Recipients draft={draft} channel={mailbox} to={to} isSending={busy.value} />
           </div>
           <Field
             label={tChannel("new.subject")}
@@ -123,21 +123,14 @@ export function NewMessage({ desk, recipient }: { desk: Desk; recipient: Recipie
         <Field
           label={tChannel("new.name")}
           hint={tChannel("new.optional")}
-          value={name.value}
+          value={name}
           autocomplete="off"
-          onInput={({ currentTarget }) => (name.value = currentTarget.value)}
+          onInput={({ currentTarget }) => draft.change({ nick: currentTarget.value })}
         />
       )}
-      {forward && <Selection model={forward.model} draft={draft} />}
-      <FirstMessage key={channel.channel} channel={channel} name={name.value.trim()} text={draft.text.value}>
-        <Editor
-          draft={draft}
-          label={tChannel("new.message")}
-          channel={mailbox}
-          customer={to}
-          isOptional={!!forward}
-          isBusy={busy.value}
-        />
+      {forward && <Selection model={forward.model} through={forward.through} draft={draft} />}
+      <FirstMessage key={channel.channel} channel={channel} name={name.trim()} text={draft.text.value}>
+        <Editor draft={draft} label={tChannel("new.message")} channel={mailbox} customer={to} isBusy={busy.value} />
       </FirstMessage>
     </FormDialog>
   );

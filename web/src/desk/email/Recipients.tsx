@@ -7,9 +7,8 @@ import { isolate } from "../../i18n/index.ts";
 import { callStaff } from "../../staff/me.ts";
 import { Resource } from "../../staff/requests.ts";
 import { Button, CloseIcon, PlusIcon } from "../../ui/index.tsx";
-import { mailboxOf, replyCc } from "../sheet/reply.ts";
 import type { Conversation } from "../state/conversation.ts";
-import type { Draft } from "./draft.ts";
+import { type Draft, union } from "./draft.ts";
 import { tEmail } from "./i18n.ts";
 import { settings } from "./send.ts";
 
@@ -19,36 +18,36 @@ const COPIES_MAX = 10;
 const mailboxes = new Resource(() => callStaff("GET /v1/channels", {}));
 
 export function ReplyRecipients({ one }: { one: Conversation }) {
-  const { data } = one.facts.value;
-  const store = (cc: string[]) => one.model.thread.post({ op: "data", set: { [REPLY_CC]: cc.join(", ") } });
+  const { data, channel } = one.facts.value;
   const hidden = one.model.events.value.flatMap((event) => ("envelope" in event && event.envelope?.bcc) || []);
-  const draft = one.written("all");
-  return <Recipients draft={draft} channel={mailboxOf(one)} cc={replyCc(one)} onCc={store} data={data} hidden={hidden} />;
+  return <Recipients draft={one.written("all")} channel={channel} data={data} hidden={hidden} isSending={one.isSending.value} />;
 }
 
 interface RecipientsProps {
   draft: Draft;
   channel: string;
   to?: string;
-  cc: string[];
-  onCc: (addresses: string[]) => void;
+  isSending: boolean;
   /** The userdata of the conversation that is answered. */
   data?: Readonly<Record<string, string>>;
   /** The Bcc of its earlier emails. They are offered only as Bcc. */
   hidden?: string[];
 }
 
-export function Recipients({ draft, channel, to = "", cc, onCc, data = {}, hidden = [] }: RecipientsProps) {
-  const { bcc = [] } = draft.options;
+export function Recipients({ draft, channel, to = "", isSending, data = {}, hidden = [] }: RecipientsProps) {
+  const [cc, { bcc = [] }] = [draft.cc(data), draft.options];
   const free = COPIES_MAX - cc.length - bcc.length;
   const all = [...addressesIn(to), ...cc, ...bcc].map((address) => address.toLowerCase());
   const isMissing = (address: string) => isAddress(address) && !all.includes(address.toLowerCase());
   const writer = data[ASKED_BY] ?? "";
   const known = [writer, ...addressesIn(data[WRITTEN_TO])];
   const wasHidden = (address: string) => hidden.some((one) => one.toLowerCase() === address.toLowerCase());
-  const others = addressesIn(data[CC]).filter((address) => isMissing(address) && !known.includes(address));
+  const others = union(addressesIn(data[REPLY_CC]), addressesIn(data[CC])).filter(
+    (address) => isMissing(address) && !known.includes(address),
+  );
   const suggested = others.filter((address) => !wasHidden(address));
-  const onBcc = (bcc: string[]) => draft.change({ bcc });
+  const onCc = (cc: string[]) => isSending || draft.change({ cc });
+  const onBcc = (bcc: string[]) => isSending || draft.change({ bcc });
   const hasRecipients = all.length > 0;
   useEffect(() => void (hasRecipients && !mailboxes.data.peek() && mailboxes.load()), [hasRecipients]);
   const ours = mailboxes.data.value?.channels.find(

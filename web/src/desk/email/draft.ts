@@ -1,15 +1,17 @@
-/** The draft of an email. It is kept until the email has left, so that undo can return it. */
+/**
+ * The draft of a reply, a note or a new message: everything that Send submits. Only the agent changes it. That of an
+ * email is kept until the email has left, so that undo can return it.
+ */
 
-import type { Signal } from "@preact/signals";
-import { viewOf } from "../../channels/timeline/view.ts";
+import { batch, type Signal } from "@preact/signals";
+import { addressesIn, isAddress, REPLY_CC } from "../../channels/email.ts";
 import { draft } from "../../conversation/index.ts";
 import { type DraftFile, filesIn, keepFile, listing, sweepFiles } from "../../staff/draftFiles.ts";
+import type { Step } from "../../staff/macros/steps.ts";
 import { type Store, uid } from "../../transport/index.ts";
-import { tDesk } from "../i18n.ts";
-import type { Conversation } from "../state/conversation.ts";
 
 /** A picture in the text. The number counts the draft's files from 1. */
-export const PICTURE = /!\[([^\]\n]*)\]\(file:(\d+)\)/g;
+const PICTURE = /!\[([^\]\n]*)\]\(file:(\d+)\)/g;
 
 /** What the agent has changed from its default. */
 interface Options {
@@ -17,19 +19,39 @@ interface Options {
   /** By channel. */
   to?: Record<string, string>;
   subject?: string;
+  nick?: string;
   cc?: string[];
+  /** The conversation's Cc when the draft began. A later email of the customer changes only the suggestions. */
+  firstCc?: string[] | undefined;
   bcc?: string[];
   quote?: boolean;
   signature?: boolean;
-  forward?: number[];
+  /** The messages of a forward, as `SESSION SEQ`. */
+  included?: string[];
 }
 
-/** A sent email is the agent's first message after `after`. Undo returns it to the draft `scope`, by default the reply. */
-interface Sent {
-  after: number;
-  scope?: string | undefined;
-  parts: string[];
+/** The steps of a macro, and the text that they came with. */
+interface Macro {
+  steps: Step[];
+  text: string;
+  /** Set once that text was deleted. Only all of it brings the steps back. */
+  isDeleted?: boolean;
 }
+
+/** A macro's steps stay while the draft has this share of its text. */
+const KEPT_SHARE = 1 / 3;
+
+const lettersOf = (text: string): string => text.replace(/[^\p{L}\p{N}]/gu, "");
+
+function isIn({ text, isDeleted }: Macro, written: string): boolean {
+  const [own, all] = [lettersOf(text), lettersOf(written)];
+  const found = own.match(/.{1,5}/gu)?.filter((piece) => all.includes(piece)) ?? [];
+  return found.join("").length >= own.length * (isDeleted ? 1 : KEPT_SHARE);
+}
+
+export const union = (one: string[] = [], other: string[] = []): string[] => [
+  ...new Map([...one, ...other].map((address) => [address.toLowerCase(), address])).values(),
+];
 
 const renumbered = (text: string, number: (old: number) => number): string =>
   text.replace(PICTURE, (_, name, old) => (number(Number(old)) ? `![${name}](file:${number(Number(old))})` : ""));
@@ -40,10 +62,17 @@ export class Draft {
   /** The file and the structured content of a standard response. */
   readonly file: Signal<string>;
   readonly content: Signal<string>;
+  /** The choices that the agent offers, one per line. */
+  readonly choices: Signal<string>;
+  /** The `seq` of the message that it answers. */
+  readonly quote: Signal<string>;
   /** The idempotency key of the last Send, followed by what it sent. */
   private readonly attempt: Signal<string>;
   private readonly listed: Signal<string>;
   private readonly chosen: Signal<string>;
+  private readonly armed: Signal<string>;
+  /** In the order of `parts`. A note has only text and files. */
+  private readonly all: Signal<string>[];
 
   constructor(store: Store, scope: string, audience = "all") {
     const part = (name: string) => draft(store, `${scope}.${name}`);
@@ -54,6 +83,11 @@ export class Draft {
     this.content = part("content");
     this.chosen = part("email");
     this.attempt = part("attempt");
+    this.choices = part("choices");
+    this.quote = part("quote");
+    this.armed = part("steps");
+    const ofReply = [this.file, this.chosen, this.content, this.choices, this.quote, this.armed];
+    this.all = [this.text, this.listed, ...(audience === "all" ? ofReply : [])];
   }
 
   get files(): DraftFile[] {
@@ -65,29 +99,63 @@ export class Draft {
   }
 
   get parts(): string[] {
-    return [this.text, this.listed, this.file, this.chosen].map(({ value }) => value);
+    return this.all.map(({ value }) => value);
   }
 
-  /** The key of a Send whose outcome is unknown or negative, if the draft has not changed since. */
+  get isEmpty(): boolean {
+    return !this.text.value.trim() && !this.file.value && this.files.length === this.deleted.length;
+  }
+
+  /** `data` is the userdata of the conversation that it answers. */
+  cc(data: Readonly<Record<string, string>>): string[] {
+    return this.options.cc ?? this.options.firstCc ?? addressesIn(data[REPLY_CC]).filter(isAddress);
+  }
+
+  /** The latest macro, even if its text is gone. */
+  get macro(): Macro {
+    return JSON.parse(this.armed.value || '{"steps":[],"text":""}');
+  }
+
+  /** The steps that Send takes. They come and go with their text. */
+  get steps(): Step[] {
+    const { macro } = this;
+    return macro.steps.length && isIn(macro, this.text.value) ? macro.steps : [];
+  }
+
+  setMacro(macro: Macro): void {
+    this.armed.value = macro.steps.length ? JSON.stringify(macro) : "";
+  }
+
+  /** Must follow each change of the text, so that another text that resembles the macro's does not get its steps. */
+  followText(): void {
+    this.setMacro({ ...this.macro, isDeleted: !this.steps.length });
+  }
+
+  /** The key of a Send whose outcome is unknown or negative, if the email has not changed since. */
   keyOf(fields: unknown = null): string {
     const [key = "", sent] = this.attempt.value.split("\n");
-    return sent === JSON.stringify([this.parts, fields]) ? key : "";
+    return sent === this.submitted(fields) ? key : "";
+  }
+
+  private submitted(fields: unknown): string {
+    return JSON.stringify([this.parts.slice(0, 4), fields]);
   }
 
   /** The key outlasts a reload, so that a retry makes no second email. */
   header(fields: unknown = null): { "Idempotency-Key": string } {
     const key = this.keyOf(fields) || uid();
-    this.attempt.value = `${key}\n${JSON.stringify([this.parts, fields])}`;
+    this.attempt.value = `${key}\n${this.submitted(fields)}`;
     return { "Idempotency-Key": key };
   }
 
   change(options: Options): void {
-    this.chosen.value = JSON.stringify({ ...this.options, ...options });
+    this.chosen.value = JSON.stringify({ ...this.options, ...options }).replace(/^{}$/, "");
   }
 
-  addFiles(files: File[], isInline?: (file: File) => boolean): void {
+  addFiles(files: File[], isInline?: (file: File) => boolean): DraftFile[] {
     const added = files.map((file) => ({ ...keepFile(file), ...(isInline?.(file) && { isInline: true }) }));
     this.listed.value = listing([...this.files, ...added]);
+    return added;
   }
 
   /** The indexes of the pasted pictures that the text no longer shows. They stay until Send, so that redo works. */
@@ -101,8 +169,10 @@ export class Draft {
   }
 
   removeFile(index: number): void {
-    this.listed.value = listing(this.files.filter((_, at) => at !== index));
-    this.text.value = renumbered(this.text.value, (old) => (old === index + 1 ? 0 : old > index ? old - 1 : old));
+    batch(() => {
+      this.listed.value = listing(this.files.filter((_, at) => at !== index));
+      this.text.value = renumbered(this.text.value, (old) => (old === index + 1 ? 0 : old > index ? old - 1 : old));
+    });
     void sweepFiles();
   }
 
@@ -113,61 +183,26 @@ export class Draft {
   }
 
   clear(): void {
-    for (const part of [this.text, this.listed, this.file, this.chosen, this.attempt]) part.value = "";
+    batch(() => {
+      for (const part of this.all) part.value = "";
+      if (this.all.includes(this.chosen)) this.attempt.value = "";
+    });
   }
 
   /** Puts earlier `parts` above whatever has been written since. */
-  restore([text = "", listed = "", file = "", chosen = ""]: string[]): void {
-    const files = filesIn(listed);
-    this.text.value = [text, renumbered(this.text.value, (old) => old + files.length)].filter(Boolean).join("\n");
-    this.listed.value = listing([...files, ...this.files]);
-    this.file.value ||= file;
-    this.chosen.value ||= chosen;
+  restore([text = "", listed = "", file = "", chosen = "", ...rest]: string[]): void {
+    const [files, later] = [filesIn(listed), this.options];
+    const earlier: Options = JSON.parse(chosen || "{}");
+    batch(() => {
+      this.text.value = [text, renumbered(this.text.value, (old) => old + files.length)].filter(Boolean).join("\n");
+      this.listed.value = listing([...files, ...this.files]);
+      this.file.value ||= file;
+      this.change({
+        ...earlier,
+        ...(later.cc && chosen && { cc: union(earlier.cc ?? earlier.firstCc, later.cc) }),
+        ...(later.bcc && { bcc: union(earlier.bcc, later.bcc) }),
+      });
+      for (const [at, part] of this.all.slice(4).entries()) part.value = rest[at] || part.value;
+    });
   }
-}
-
-/** Empties the reply, which the server has stored at `seq`. */
-export function replyStored(one: Conversation, seq: number): void {
-  const reply = one.written("all");
-  const { parts } = reply;
-  reply.clear();
-  one.trouble.value = "";
-  keepUntilSent(one, { after: seq - 1, parts });
-}
-
-export function keepUntilSent(one: Conversation, sent: Sent): void {
-  const kept = one.draft("sent");
-  kept.value = JSON.stringify([...JSON.parse(kept.value || "[]"), sent]);
-  settleSent(one);
-}
-
-/** Returns each canceled email to its draft, and forgets those that have left. */
-export function settleSent(one: Conversation): void {
-  const { model } = one;
-  // The response to a Send was lost, for example in a reload.
-  const key = one.draft("attempt").value && !one.isSending.value && one.written("all").keyOf();
-  const stored = key && model.events.value.find(({ id }) => id === key);
-  if (stored) replyStored(one, stored.seq);
-  const kept = one.draft("sent");
-  if (!kept.value) return;
-  const { deliveries } = viewOf(model).value;
-  const own = model.events.value.filter(
-    ({ seq, by, by_staff }) => deliveries.has(seq) && (by_staff === one.agent || model.isMine(by)),
-  );
-  const waiting = (JSON.parse(kept.value) as Sent[]).filter(({ after, scope, parts }) => {
-    const [first, ...later] = own.filter(({ seq }) => seq > after);
-    const { status = "sending", reason } = deliveries.get(first?.seq ?? 0) ?? {};
-    if (status !== "skipped" || reason !== "cancelled")
-      return ["sending", "retrying"].includes(status) && !one.facts.value.isClosed;
-    (scope ? new Draft(one.store, scope) : one.written("all")).restore(parts);
-    one.to.value = "all";
-    if (scope) one.trouble.value = tDesk("write.forwardUndone");
-    // Without an envelope, each file of the email is canceled by itself.
-    const files = first && "envelope" in first ? [] : later.slice(0, filesIn(parts[1] ?? "").length + (parts[2] ? 1 : 0));
-    for (const { seq } of files) if (deliveries.get(seq)?.status === "sending") model.thread.post({ op: "retract", seq });
-    return false;
-  });
-  const before = kept.value;
-  kept.value = waiting.length ? JSON.stringify(waiting) : "";
-  if (kept.value !== before) void sweepFiles();
 }

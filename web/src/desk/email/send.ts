@@ -11,15 +11,19 @@ import { problemText } from "../../staff/requests.ts";
 import { Problem, request, withRetry } from "../../transport/index.ts";
 import { tDesk } from "../i18n.ts";
 import { attached } from "../responses/Attached.tsx";
-import { guardOf, mailboxOf, type Reply, replyCc } from "../sheet/reply.ts";
+import { guardOf, type Reply } from "../sheet/reply.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { type Draft, replyStored } from "./draft.ts";
+import type { Draft } from "./draft.ts";
 import { tEmail } from "./i18n.ts";
+import { keepUntilSent, takeReply } from "./sent.ts";
 
 /** Automatic retries of a request whose outcome is unknown. */
 const RETRIES = 2;
 /** A request fails after this time without progress. It includes the virus scan. */
 const TIMEOUT_MS = 120_000;
+
+/** The server does not format a text with more markers. */
+const MARKUP_MAX = 1000;
 
 /** By channel. */
 export const settings = signal<Record<string, EmailChannel>>({});
@@ -36,8 +40,10 @@ export const isWhole = async (channel: string): Promise<boolean> =>
 export async function sendWhole<T>(route: Route<"staff">, session: string, draft: Draft, fields: WholeEmail): Promise<T> {
   const { bcc, quote, signature } = draft.options;
   const response = draft.file.value ? attached(draft.file.value)[0] : undefined;
+  const text = draft.text.value.trim();
+  if (text.split(/[*_`[]/).length > MARKUP_MAX && /\*|\\|\]\(/.test(text)) throw tEmail("tooMuch");
   const form = new FormData();
-  form.append("email", JSON.stringify({ text: draft.text.value.trim(), bcc, quote, signature, response, ...fields }));
+  form.append("email", JSON.stringify({ text, bcc, quote, signature, response, ...fields }));
   for (const listed of draft.files) {
     const file = await readFile(listed);
     if (!file) throw tDesk("write.lostFile", { file: isolate(listed.name) });
@@ -72,17 +78,14 @@ export async function sendWholeReply(one: Conversation, { after, next }: Reply):
   const draft = one.written("all");
   draft.dropDeleted();
   try {
-    if (!(await isWhole(mailboxOf(one)))) return null;
-    const limit = one.model.files?.limits.peek()?.largest ?? Number.POSITIVE_INFINITY;
-    const large = draft.files.findIndex(({ size }) => size > limit) + 1;
-    if (large) throw new Problem(413, { code: "file_too_large", field: `file.${large}`, limit });
+    if (!(await isWhole(one.facts.value.channel))) return null;
     const { seq } = await sendWhole<Written>("POST /v1/sessions/{session}/messages", one.session, draft, {
-      cc: replyCc(one),
+      cc: draft.cc(one.facts.value.data),
       ...guardOf(one, after),
       ...(next === "park" && { snooze: {} }),
       ...(next === "conclude" && { complete: {} }),
     });
-    replyStored(one, seq);
+    keepUntilSent(one, takeReply(one, seq - 1));
     return true;
   } catch (problem) {
     one.trouble.value = problemText(problem, (details) => explain(details, draft));

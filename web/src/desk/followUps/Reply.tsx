@@ -3,7 +3,6 @@
 import type { TargetedSubmitEvent } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { FollowUpReach, ProblemDetails } from "../../api/index.ts";
-import { addressesIn, isAddress, REPLY_CC } from "../../channels/email.ts";
 import { EmailHeader, filledTemplate, TemplateFields, useSessionChannel } from "../../channels/index.ts";
 import { channelOf } from "../../staff/choices.ts";
 import { callStaff } from "../../staff/index.ts";
@@ -57,7 +56,7 @@ export function Reply({ desk, one, reach, title, problem, isReopening, onClose }
   const mailbox = reach?.via === "channel" && channelOf(channel)?.kind === "email" ? channel : "";
   const details = useSessionChannel(model);
   // The routes take Cc only with a whole email.
-  const cc = settings.value[mailbox]?.whole && (draft.options.cc ?? addressesIn(data[REPLY_CC]).filter(isAddress));
+  const cc = settings.value[mailbox]?.whole && draft.cc(data);
   const send = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
@@ -86,11 +85,12 @@ export function Reply({ desk, one, reach, title, problem, isReopening, onClose }
           channel={mailbox}
           session={session}
           customer={one.name}
+          takesFocus={isReopening}
           isBusy={busy.value}
         >
           {cc && (
             <EmailHeader model={model} channel={details ?? null} data={data}>
-              <Recipients draft={draft} channel={mailbox} cc={cc} onCc={(cc) => draft.change({ cc })} data={data} />
+              <Recipients draft={draft} channel={mailbox} data={data} isSending={busy.value} />
             </EmailHeader>
           )}
         </Editor>

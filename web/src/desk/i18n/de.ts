@@ -70,7 +70,7 @@ const de: DeskTexts = {
   "write.toColleagues": "An Kollegen",
   "write.unseen": "{name} sieht das nie",
   "write.whisper": "Flüstern",
-  "write.forwardUndone": "Ihr Entwurf steht wieder im ursprünglichen Gespräch unter „Per E-Mail weiterleiten“.",
+  "write.yours": "Sie können {name} jetzt antworten. Dies ist weiterhin eine interne Notiz.",
   "write.lostFile": "Der Browser hat {file} nicht mehr. Hängen Sie die Datei erneut an.",
   "write.whisperHint": "An Kollegen schreiben",
   "write.how": "{key}: an Kollegen",

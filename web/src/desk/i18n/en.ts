@@ -67,7 +67,7 @@ const en = {
   "write.toColleagues": "Internal note",
   "write.unseen": "Not visible to {name}",
   "write.whisper": "Add note",
-  "write.forwardUndone": "Your draft is back under Forward by email in the original conversation.",
+  "write.yours": "You can now reply to {name}. This is still an internal note.",
   "write.lostFile": "The browser no longer has {file}. Attach it again.",
   "write.whisperHint": "Write an internal note",
   "write.how": "{key}: internal note",

@@ -1,10 +1,11 @@
 /** Handles the keyboard during a search for standard responses, and inserts the chosen response. */
 
-import type { Signal } from "@preact/signals";
+import { batch } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { isSend } from "../../conversation/index.ts";
 import { stepsOf } from "../../staff/macros/steps.ts";
 import { type Suggestions, useSuggestions } from "../../staff/parts/suggestions.ts";
+import type { Draft } from "../email/draft.ts";
 import { Finder, typedIn, withResponse } from "./finder.ts";
 
 /** The id of the list element. */
@@ -16,18 +17,17 @@ interface Search {
   onKey: (key: KeyboardEvent) => boolean;
 }
 
-interface Drafts {
-  text: Signal<string>;
-  /** The structured content. */
-  shown: Signal<string>;
-  file: Signal<string>;
-  /** The steps of a macro. Without it, a macro only inserts its text. */
-  macro?: Signal<string>;
+interface SearchOptions {
   isOn: boolean;
+  /** Without it, a macro only inserts its text. */
+  takesSteps?: boolean;
+  /** The channel of a conversation that has not started. */
+  channel?: string;
 }
 
-/** Connects the search to the composer's draft. The search runs only if `isOn` is true. */
-export function useSearch(session: string, { text, shown, file, macro, isOn }: Drafts, channel = ""): Search {
+/** Connects the search to the composer's draft. */
+export function useSearch(session: string, draft: Draft, { isOn, takesSteps, channel = "" }: SearchOptions): Search {
+  const { text, content: shown, file } = draft;
   const finder = useMemo(() => new Finder(session, channel), [session, channel]);
   const typed = isOn ? typedIn(text.value) : null;
   useEffect(() => finder.look(typed), [finder, typed]);
@@ -41,13 +41,14 @@ export function useSearch(session: string, { text, shown, file, macro, isOn }: D
       // may lack the last character that the agent typed.
       finder.look(typedIn(text.peek()));
       const response = await finder.take();
-      if (response) {
-        text.value = withResponse(text.peek(), response.text);
-        shown.value = response.content ? JSON.stringify(response.content) : "";
-        if (response.file) file.value = JSON.stringify([response.name, response.file]);
-        if (macro && response.effects) macro.value = JSON.stringify(stepsOf(response.effects));
-      }
-      if (response && sends) setTimeout(() => document.querySelector<HTMLTextAreaElement>("#write")?.form?.requestSubmit());
+      if (response)
+        batch(() => {
+          text.value = withResponse(text.peek(), response.text);
+          shown.value = response.content ? JSON.stringify(response.content) : "";
+          if (response.file) file.value = JSON.stringify([response.name, response.file]);
+          if (takesSteps && response.effects) draft.setMacro({ steps: stepsOf(response.effects), text: response.text });
+        });
+      if (response && sends) setTimeout(() => document.getElementById("write")?.closest("form")?.requestSubmit());
       isTaking = false;
       sends = false;
     };

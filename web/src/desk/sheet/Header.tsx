@@ -44,7 +44,7 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
     name: "",
     identifiers: [],
     channel: channelName(events),
-    forward: { model: one.model, subject: data[SUBJECT] ?? "" },
+    forward: { model: one.model, subject: data[SUBJECT] ?? "", through: one.through },
   };
   // On a phone the list is hidden, and with it the button that had the focus.
   const name = useRef<HTMLHeadingElement>(null);

@@ -20,24 +20,24 @@ import { Attach, Composer, Held, isSend } from "../../conversation/index.ts";
 import { isolate, t } from "../../i18n/index.ts";
 import { agentName, serviceOf } from "../../staff/choices.ts";
 import { useColleagues } from "../../staff/colleagues.tsx";
-import { sweepFiles } from "../../staff/draftFiles.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
-import { Button, CloseIcon, EyeOffIcon, FileIcon, ListIcon, SendIcon, SlashIcon } from "../../ui/index.tsx";
+import { Button, CloseIcon, FileIcon, ListIcon, SendIcon, SlashIcon } from "../../ui/index.tsx";
 import { mentionedIn, mentionSearches, teamOf } from "../collaboration/mentions.ts";
 import { Replying, useMentions } from "../collaboration/Together.tsx";
 import { commandOf, keyOf } from "../commands/keys.ts";
-import { AssistBar, EmailTools, ReplyRecipients } from "../deferred.ts";
+import { AssistBar, EmailBox, ReplyRecipients } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import { Attached } from "../responses/Attached.tsx";
 import { Beside } from "../responses/Beside.tsx";
 import { beside } from "../responses/choices.ts";
-import { Macro, runMacro, waitingSteps } from "../responses/Macro.tsx";
+import { Macro, waitingSteps } from "../responses/Macro.tsx";
 import { Responses } from "../responses/Responses.tsx";
 import { RESPONSES, useSearch } from "../responses/search.ts";
-import type { Conversation, To } from "../state/conversation.ts";
+import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { isNarrow } from "../state/view.ts";
-import { guardOf, mailboxOf, sendFiles, sendReply } from "./reply.ts";
+import { useAudience, useDraftStart, Way } from "./audience.tsx";
+import { guardOf, isBlocked, sendFiles, sendReply } from "./reply.ts";
 
 interface WriteProps {
   desk: Desk;
@@ -47,38 +47,22 @@ interface WriteProps {
   channel: SessionChannel | null;
 }
 
-/**
- * Someone who is typing does not read what arrives. The returned function gives the last `seq` that was shown
- * when the draft began.
- */
-function useDraftStart(one: Conversation): () => number {
-  const began = one.draft("began");
-  const hasDraft = one.draft("all").value.trim() !== "" || one.written("all").files.length > 0;
-  useLayoutEffect(() => {
-    began.value = hasDraft ? began.value || String(one.lastShown) : "";
-  });
-  return () => Math.min(Number(began.value) || Infinity, one.lastShown);
-}
-
 export function Write({ desk, one, name, channel }: WriteProps) {
   const { audience, inbox, unit, service, phase } = one.facts.value;
   // A mentioned colleague has not joined the chat, and can write only notes.
   const isGuest = phase !== "open";
   const isCoach = isGuest || audience !== "all";
-  const to: To = isCoach ? "staff" : one.to.value;
+  const { to, isPromoted } = useAudience(one, isCoach);
   const isWhisper = to === "staff";
   const isEmail = channel?.kind === "email" && !isWhisper;
   const isSending = isEmail && one.isSending.value;
   const customer = isolate(name);
   const choosing = useSignal(false);
-  const text = one.draft(to);
-  const [shown, lines, file] = [one.draft("content"), one.draft("choices"), one.draft("file")];
-  const { finder, list, onKey } = useSearch(one.session, { text, shown, file, macro: one.draft("macro"), isOn: !isWhisper });
+  const draft = one.written(to);
+  const { text, content: shown, choices: lines, file, quote, files } = draft;
+  const { finder, list, onKey } = useSearch(one.session, draft, { isOn: !isWhisper, takesSteps: true });
   const hasSteps = !isWhisper && waitingSteps(one).length > 0;
   const found = finder.found.value;
-  const quote = one.draft("quote");
-  const draft = one.written(to);
-  const { files } = draft;
   const channelObstacle = useObstacle(channel);
   const obstacle = isWhisper ? null : channelObstacle;
   const onTemplate = channel?.templates.length && !isWhisper ? () => (one.dialog.value = "template") : undefined;
@@ -94,39 +78,49 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   const next = useRef<"park" | "conclude" | null>(null);
   const sendAnd = (op: "park" | "conclude") => {
     next.current = op;
-    document.querySelector<HTMLTextAreaElement>("#write")?.form?.requestSubmit();
+    document.getElementById("write")?.closest("form")?.requestSubmit();
     next.current = null;
   };
-  const draftStart = useDraftStart(one);
+  const draftStart = useDraftStart(one, channel?.kind === "email");
   const dialogStart = useMemo(draftStart, [one.dialog.value]);
+  // A note and an email have different boxes, so switching between them drops the focus.
+  const isSwitch = useRef(false);
+  const takesFocus = () => (isSwitch.current ? document.activeElement === document.body : desk.wantsToWrite);
   useLayoutEffect(() => {
-    if (desk.wantsToWrite) document.getElementById("write")?.focus();
-  }, []);
+    const box = document.getElementById("write");
+    if (takesFocus()) box?.focus();
+    isSwitch.current ||= !!box;
+  }, [isEmail]);
+  const suggested = list.activeId ? { id: RESPONSES, row: list.activeId } : mention.list;
+  const hint = isEmail && !isNarrow() ? tChannel("email.hint") : t("write.hint");
   const send = (said: string) => {
     one.fresh.value = undefined;
     one.trouble.value = "";
     choosing.value = false;
-    if (!isWhisper)
-      return void (hasSteps ? runMacro : sendReply)(one, { text: said, channel, after: draftStart(), next: next.current });
+    document.getElementById("write")?.focus();
+    if (!isWhisper) return void sendReply(one, { text: said, channel, after: draftStart(), next: next.current });
+    if (isBlocked(one, draft)) return;
+    text.value = "";
     const mentions = mentionedIn(said, team);
     // A note needs no party, so writing one neither joins nor takes the conversation.
     if (said && (inbox || isGuest || mentions.length > 0)) one.model.thread.post({ op: "note", text: said, mentions });
     else if (said) one.model.send(said, { audience: to });
-    if (files.length) void sendFiles(one, draft, to).then(sweepFiles);
+    if (files.length) void sendFiles(one, draft, to);
   };
   const hold = (more: File[]) => {
     draft.addFiles(more);
     document.getElementById("write")?.focus();
   };
-  // A consultant can be made visible at any moment. The rest of a half-typed note must not go to the customer.
-  useLayoutEffect(() => {
-    if (isCoach) one.to.value = one.draft("staff").value ? "staff" : "all";
-  }, [isCoach, text.value]);
   return (
     <div class="writes">
       {obstacle && <ChannelNotice obstacle={obstacle} onTemplate={onTemplate} />}
       {one.hasModel && !found && !isGuest && <AssistBar one={one} onSend={isWhisper || obstacle ? undefined : send} />}
       {found && <Responses found={found} list={list} customer={customer} channel={channel} hasSteps />}
+      {isPromoted && (
+        <p class="notice" role="alert">
+          {tDesk("write.yours", { name: customer })}
+        </p>
+      )}
       <Replying one={one} me={desk.agent} />
       {mention.suggestions}
       <Composer
@@ -137,7 +131,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
           if (mention.onKey(key) || onKey(key)) return true;
           // Enter starts a new line.
           if (isEmail && !key.altKey && !key.ctrlKey && !key.metaKey) return true;
-          if (isSend(key) && (obstacle || (key.target as HTMLTextAreaElement).form?.reportValidity() === false)) {
+          if (isSend(key) && (obstacle || (key.target as Element).closest("form")?.reportValidity() === false)) {
             key.preventDefault();
             return true;
           }
@@ -147,17 +141,27 @@ export function Write({ desk, one, name, channel }: WriteProps) {
           sendAnd(command === "sendAndPark" ? "park" : "conclude");
           return true;
         }}
-        list={list.activeId ? { id: RESPONSES, row: list.activeId } : mention.list}
-        disabled={obstacle === "optedOut"}
-        hint={
-          isWhisper
-            ? tDesk(team.length ? "mention.hint" : "write.whisperHint")
-            : isEmail && !isNarrow()
-              ? tChannel("email.hint")
-              : t("write.hint")
+        keepsDraft
+        box={
+          isEmail
+            ? (onKey, onInput) => (
+                <EmailBox
+                  {...{ draft, hint, isSending, takesFocus, onKey, onInput }}
+                  id="write"
+                  label={t("write.label")}
+                  channel={one.facts.value.channel}
+                  model={one.model}
+                  list={suggested}
+                  isReply
+                  onRemove={() => (one.trouble.value = "")}
+                />
+              )
+            : undefined
         }
+        list={suggested}
+        disabled={obstacle === "optedOut"}
+        hint={isWhisper ? tDesk(team.length ? "mention.hint" : "write.whisperHint") : hint}
         hasFiles={files.length > draft.deleted.length || hasSteps}
-        readOnly={isSending}
         onSend={send}
         onTyping={(on) => {
           if (!isWhisper) desk.socket.send({ op: "typing", session: one.session, on });
@@ -195,18 +199,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
             {!isWhisper && <Beside shown={shown} lines={lines} isOpen={choosing} />}
             {!isWhisper && <Attached file={file} />}
             {!isWhisper && <Macro one={one} />}
-            {isEmail ? (
-              <EmailTools
-                draft={draft}
-                channel={mailboxOf(one)}
-                model={one.model}
-                isReply
-                isSending={isSending}
-                onRemove={() => (one.trouble.value = "")}
-              />
-            ) : (
-              <Held files={files} onRemove={(at) => draft.removeFile(at)} />
-            )}
+            {!isEmail && <Held files={files} onRemove={(at) => draft.removeFile(at)} />}
             <ErrorLine text={one.trouble.value} />
             {channel && !isWhisper && !isEmail && !obstacle && (
               <>
@@ -274,21 +267,5 @@ export function Write({ desk, one, name, channel }: WriteProps) {
         />
       )}
     </div>
-  );
-}
-
-function Way({ one, to, label, isOnly }: { one: Conversation; to: To; label: string; isOnly?: boolean }) {
-  return (
-    <label>
-      <input
-        type="radio"
-        name="audience"
-        value={to}
-        checked={isOnly || one.to.value === to}
-        onChange={() => (one.to.value = to)}
-      />
-      {to === "staff" && <EyeOffIcon size="small" />}
-      <span class="cut">{label}</span>
-    </label>
   );
 }

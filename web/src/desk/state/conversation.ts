@@ -10,7 +10,8 @@ import { mayBeErasure } from "../../staff/erasures.ts";
 import { callStaff, type StaffSocket } from "../../staff/index.ts";
 import { readEvents, recordModel } from "../../staff/record.ts";
 import { clock, type OutboxEntry, type Store, uid } from "../../transport/index.ts";
-import { settleSent, Draft as Written } from "../email/draft.ts";
+import { Draft as Written } from "../email/draft.ts";
+import { adoptDrafts, resume } from "../email/sent.ts";
 import { type Facts, follow, isActive, isServing, NOTHING, withAccess, withWait } from "./facts.ts";
 import type { Rechecks } from "./recheck.ts";
 import { afterUploads } from "./uploads.ts";
@@ -22,8 +23,8 @@ const readWait = async (session: string): Promise<string | null> =>
 /** The audience of the composer. */
 export type To = "all" | "staff";
 
-/** `began` is the last `seq` that was shown when the agent began the reply. */
-type Draft = To | "attempt" | "sent" | "began" | "quote" | "choices" | "content" | "macro" | "file" | FormDraft;
+/** `began` is the last `seq` that was shown when the agent began the reply. `macro` has the steps that are owed. */
+type Draft = To | "to" | "attempt" | "sent" | "uploads" | "began" | "quote" | "content" | "macro" | FormDraft;
 type FormDraft = "finish" | "result" | "transfer" | "invite" | "park";
 type ParkOptions = Omit<Extract<Operation, { op: "park" }>, "op">;
 
@@ -52,6 +53,9 @@ interface Owner {
   rechecks?: Pick<Rechecks, "soon">;
   lists?: { refresh: () => void };
   conversations?: ReadonlySignal<ReadonlyMap<string, unknown>>;
+  chosen?: ReadonlySignal<string | null>;
+  choose?: (session: string) => void;
+  open?: (session: string, source: Source) => Conversation;
   /** Replaces the request to the server. */
   waitingSince?: typeof readWait;
 }
@@ -62,7 +66,8 @@ export class Conversation {
   readonly facts: ReadonlySignal<Facts>;
   /** The number of messages that the agent has not read. */
   readonly unread: ReadonlySignal<number>;
-  readonly to: Signal<To> = signal("all");
+  /** Only the agent widens it. */
+  readonly to: Signal<To>;
   /** The first event that was new when the conversation was opened. */
   readonly fresh = signal<number | undefined>(undefined);
   /** An earlier conversation of the same customer, which is shown in place of this one. */
@@ -71,6 +76,9 @@ export class Conversation {
   /** Why the draft was not sent. */
   readonly trouble = signal("");
   readonly isSending = signal(false);
+  /** The number of Sends whose macro is running. */
+  readonly takingSteps = signal(0);
+  readonly desk: Owner;
   /** Whether it is completed once its files are stored. */
   readonly awaitsUploads = signal(false);
   readonly source: Signal<Source>;
@@ -87,6 +95,9 @@ export class Conversation {
     this.store = desk.store;
     this.agent = desk.agent;
     this.source = signal(source);
+    this.to = signal(this.draft("to").value ? "staff" : "all");
+    this.to.subscribe((to) => (this.draft("to").value = to === "staff" ? to : ""));
+    this.desk = desk;
     const openedAt = clock.now();
     const needsWait = () => source !== "record" && !this.next.inbox && !this.next.isClosed;
     const isShown = () => desk.conversations?.peek().has(session) ?? true;
@@ -96,6 +107,7 @@ export class Conversation {
         if (CHANGES_LISTS.includes(event.type)) desk.lists?.refresh();
         if (this.next.phase === "open" || this.next.phase === "wrap-up") this.source.value = "own";
       }
+      if (event.type === "linked" && event.relation === "merged_from") adoptDrafts(this, event.linked_session, this.next.data);
       if (mayBeErasure(event)) desk.rechecks?.soon(session);
       // A redacted field can be the source of any fact, and `created` starts them again.
       const events = event.type === "message_redacted" && event.field ? this.model.eventList : [event];
@@ -122,7 +134,7 @@ export class Conversation {
     computed(() => !!this.facts.value.inbox && this.facts.value.mention).subscribe((mention) => {
       if (mention && !this.draft("all").peek()) this.to.value = "staff";
     });
-    for (const changed of [this.model.events, this.isSending]) changed.subscribe(() => settleSent(this));
+    resume(this);
     this.unread = computed(() => this.news().length);
   }
 
@@ -146,7 +158,7 @@ export class Conversation {
 
   /** Whether a write, a file or an email is under way, or was rejected. */
   get hasPendingWrites(): boolean {
-    if (this.isSending.value || this.draft("sent").value) return true;
+    if (this.isSending.value || this.draft("sent").value || this.draft("uploads").value) return true;
     return this.model.outbox.value.some(({ frame }) => frame.kind !== "read") || !!this.model.files?.uploads.value.length;
   }
 

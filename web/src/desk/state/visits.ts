@@ -33,8 +33,8 @@ export class Visits {
     const { desk } = this;
     // The server streams no inbox conversation by itself, so an unsent reply would stay in the browser.
     for (const key of desk.store.keys("session.")) {
-      const [, session, kind] = key.split(".");
-      if (session && kind === "out") desk.open(session, "visit");
+      const [, session, kind, part] = key.split(".");
+      if (session && (kind === "out" || part === "uploads")) desk.open(session, "visit");
     }
     const timer = setInterval(() => this.releaseIdle(), LINGER_MS);
     const unsubscribe = desk.chosen.subscribe(() => this.load());

@@ -17,6 +17,7 @@ const en = {
   "macro.held": "Not done, because the reply was not sent:",
   "macro.notDone": "Not done. Send again to do it:",
   "macro.impossible": "{step} (not available here)",
+  "macro.blocked": "Nothing was sent, because a step is not possible: {step}. Skip it, or change the macro.",
   "macro.drop": "Skip: {step}",
   "macro.add": "Tag {name}",
   "macro.remove": "Untag {name}",
@@ -43,6 +44,8 @@ const de = {
   "macro.held": "Nicht erledigt, weil die Antwort nicht gesendet wurde:",
   "macro.notDone": "Nicht erledigt. Erneutes Senden holt es nach:",
   "macro.impossible": "{step} (hier nicht verfügbar)",
+  "macro.blocked":
+    "Nichts wurde gesendet, weil ein Schritt nicht möglich ist: {step}. Lassen Sie ihn aus, oder ändern Sie das Makro.",
   "macro.drop": "Auslassen: {step}",
   "macro.add": "Mit {name} taggen",
   "macro.remove": "Tag {name} entfernen",

@@ -31,10 +31,10 @@ export function stepLabel({ kind, value }: Step): string {
   return tMacro(`macro.${kind}`, { name: title(value) });
 }
 
-/** Whether a step names a tag, queue or colleague that the unit does not have. */
+/** Whether a step names a tag, queue or colleague that the unit does not have, or a disabled account. */
 export function isUnknown({ kind, value }: Step, unit: string): boolean {
   if (kind === "add") return !availableTags(unit).includes(value);
   if (kind === "queue") return !choices.value?.queues.some((one) => one.queue === value && one.unit === unit);
   // In a large center, a colleague may not have been looked up yet.
-  return kind === "agent" && !(colleague(value)?.units.includes(unit) ?? isLarge.value);
+  return kind === "agent" && (!!colleague(value)?.disabled || !(colleague(value)?.units.includes(unit) ?? isLarge.value));
 }

@@ -1,12 +1,17 @@
 import type { EmailTexts } from "../i18n.ts";
 
 const de: EmailTexts = {
-  bold: "Fett",
-  italic: "Kursiv",
+  strong: "Fett",
+  em: "Kursiv",
   link: "Link",
   bullets: "Aufzählung",
   numbers: "Nummerierte Liste",
-  preview: "Vorschau",
+  tools: "Formatierung und Anhänge",
+  address: "Adresse des Links",
+  apply: "Übernehmen",
+  badLink: "Geben Sie eine Web- oder E-Mail-Adresse ein.",
+  empty: "Schreiben Sie eine Nachricht, oder hängen Sie eine Datei an.",
+  tooMuch: "Diese E-Mail hat mehr Formatierungen, als gesendet werden können. Entfernen Sie einige.",
   quote: "Zitat",
   signature: "Signatur",
   editSignature: "Eigene Signatur bearbeiten",
