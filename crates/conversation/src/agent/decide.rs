@@ -136,7 +136,7 @@ impl AgentDay {
             {
                 Err(AgentRefusal::NotOpen)
             }
-            AgentInput::Request { act, .. } => self.ask(presence, act, center, now),
+            AgentInput::Request { act, .. } => self.ask(presence, act, now),
             AgentInput::Reserve { reservation, session, queue, deadline, terms } => {
                 let session = *session;
                 let queue = queue.clone();
@@ -150,7 +150,7 @@ impl AgentDay {
         }
     }
 
-    fn ask(&self, presence: &mut DevicePresence, act: &AgentAct, center: &Center, now: Time) -> Decided {
+    fn ask(&self, presence: &mut DevicePresence, act: &AgentAct, now: Time) -> Decided {
         let what = match act {
             AgentAct::SignIn { device, capacity, queues } => {
                 check_name("device", device)?;

@@ -1,6 +1,5 @@
 //! Samples of the messaging events, fields and acts.
 
-use holdfast_base::codec::Row as _;
 use holdfast_base::types::*;
 
 use super::samples::sample;

@@ -1,7 +1,7 @@
 //! Samples of session events and checkpoints, and their golden lines.
 
+use holdfast_base::codec::Store;
 use holdfast_base::codec::golden::assert_covers;
-use holdfast_base::codec::{Kinds, Row, Store};
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::*;
 

@@ -10,7 +10,7 @@ use crate::session::event::{
     Actor, AfterLeave, EventKind, FollowUpResolved, InboxWhy, LeaveReason, Notice, Pull, Target, UnparkWhy,
 };
 use crate::session::input::{Act, ActRequest};
-use crate::session::{Decision, Phase, Refusal, SPAM, Session};
+use crate::session::{Decision, Phase, Presence, Refusal, SPAM, Session};
 
 /// The disposition of spam. A service need not list it.
 const SPAM_CODE: &str = "spam";
@@ -76,7 +76,8 @@ impl DecisionBuilder<'_> {
         // An absent customer is emailed only what follows the delivery target that this may add.
         self.settle();
         let caller = self.state.caller(&request.by, self.rules)?;
-        let mut reply = self.state.dispatch(&caller, request, None, self.rules, self.now)?;
+        let mut reply =
+            self.state.dispatch(&caller, request, &Presence::default(), None, self.rules, self.now)?;
         if let Some(message) = reply.drafts.first_mut() {
             message.id = Some(request.id.clone());
         }

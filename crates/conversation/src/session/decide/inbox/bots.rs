@@ -8,7 +8,7 @@ use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{ConcludeWhy, Correction, EventKind, InboxChanged, InboxWait, InboxWhy, Target};
 use crate::session::input::{Act, ActRequest};
 use crate::session::state::messaging::email::HANDED_OVER;
-use crate::session::{Decision, DecisionContext, Refusal, Session, Work};
+use crate::session::{Decision, DecisionContext, Presence, Refusal, Session, Work};
 
 impl Session {
     /// The current step, unless it is a queue.
@@ -89,7 +89,7 @@ impl Session {
         let caller = state.caller(&request.by, rules)?;
         let mut decision = match caller.joining_for(&request.act) {
             Some(agent) => DecisionBuilder::new(state, rules, now).join_and_reply(agent, request)?,
-            None => state.dispatch(&caller, request, None, rules, now)?,
+            None => state.dispatch(&caller, request, &Presence::default(), None, rules, now)?,
         };
         // A retry is compared with the act's own first event.
         if decision.drafts.iter().all(|draft| draft.id.is_none())

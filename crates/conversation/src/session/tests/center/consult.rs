@@ -2,7 +2,7 @@
 
 use holdfast_base::types::AgentId;
 
-use crate::session::event::{Consult, Park, ReservationCommand};
+use crate::session::event::{Park, ReservationCommand};
 use crate::session::input::Act;
 use crate::session::tests::{Play, Start, check};
 use crate::session::{Effect, Refusal};
