@@ -10,8 +10,7 @@ use crate::session::event::EventKind;
 use crate::session::input::Act;
 
 fn served() -> Play {
-    let mut play = Play::at(Start::Served);
-    play
+    Play::at(Start::Served)
 }
 
 fn asks(play: &mut Play, who: &str, rich: Rich) {
