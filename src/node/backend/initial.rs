@@ -17,6 +17,8 @@ use crate::node::config::StoreKind;
 
 /// The note of the version that the demo stores.
 const DEMO_NOTE: &str = "Demo";
+/// The text of the demo in release 0.6.0, which stored no note.
+const EARLIER_DEMO_HASH: &str = "e796a8a4da7e428cbf06737c954b8b89f5b7e8257b44cf3917d47fd3190dc328";
 const HISTORY_PAGE: usize = 100;
 
 /// Fills an empty store, or applies changed files.
@@ -173,8 +175,7 @@ async fn reject_public_passwords(router: &dyn StaffRouter) -> anyhow::Result<()>
     }
     let first = router.center_history(2, 1).await.context("cannot read the first configuration")?.pop();
     let first = first.and_then(|info| info.row);
-    if !first.is_some_and(|row| row.provenance.note == DEMO_NOTE || row.text_hash == text_hash(demo::CENTER))
-    {
+    if !first.is_some_and(|row| row.provenance.note == DEMO_NOTE || row.text_hash == EARLIER_DEMO_HASH) {
         return Ok(());
     }
     Err(Wrong(format!(

@@ -14,7 +14,7 @@ use crate::support::wait::until;
 const FILES: [&str; 4] = ["holdfast.toml", "center.toml", "admin.key", "holdfast-secrets/accounts-key"];
 const PASSWORD: &str = "a passwörd with spaces";
 
-async fn init(directory: &Path, arguments: &[&str], password: &[u8]) -> Output {
+pub(super) async fn init(directory: &Path, arguments: &[&str], password: &[u8]) -> Output {
     std::fs::write(directory.join("password.txt"), password).expect("written");
     let mut command = holdfast();
     command.args(["init", "--password-file", "password.txt"]).args(arguments).current_dir(directory);

@@ -7,6 +7,7 @@ mod appearance;
 mod audit;
 mod config;
 mod coverage;
+mod defaults;
 mod demo_password;
 mod erased;
 mod flows;

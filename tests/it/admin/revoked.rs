@@ -15,7 +15,7 @@ fn crm_key() -> String {
 }
 
 /// Posts to a route below `/v1/admin/config`, on the active version.
-async fn post(node: &Node, route: &str, body: Value) -> Answer {
+pub(super) async fn post(node: &Node, route: &str, body: Value) -> Answer {
     let version = node.admin("GET", "/v1/config").send().await.tag;
     let request = admin(node, "POST", &format!("/v1/admin/config/{route}"));
     request.header("If-Match", &version).header("Idempotency-Key", route).json(&body).send().await

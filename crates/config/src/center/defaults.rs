@@ -30,12 +30,19 @@ impl Center {
     #[must_use]
     pub fn features(&self, service: &Service) -> Features {
         let (keys, default) = (self.feature_keys(service), self.has_defaults());
-        // Without `pull`, no agent would see what waits in the list.
-        let has_pull = || self.queues.get(&service.queue).is_some_and(|queue| queue.pull);
         Features {
             leave_message: keys.leave_message.unwrap_or(default),
             ask_rating: keys.ask_rating.unwrap_or(default) && !self.has_own_survey(service),
-            inbox: keys.inbox.unwrap_or_else(|| default && has_pull()),
+            inbox: keys.inbox.unwrap_or_else(|| default && !service.has_messaging_app),
+        }
+    }
+
+    /// The customers of messaging apps and SMS expect a reply as in a live chat, so they are offered by default.
+    pub(super) fn mark_messaging_apps(&mut self) {
+        for channel in self.channels.values().filter(|channel| channel.mailbox().is_none()) {
+            if let Some(service) = self.services.get_mut(&channel.service) {
+                service.has_messaging_app = true;
+            }
         }
     }
 

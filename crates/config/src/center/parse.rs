@@ -76,6 +76,7 @@ pub fn read(sources: &[Source<'_>], origin: Origin) -> Result<Parsed, Vec<Proble
         }
         texts.push(findings.finish_file(source.text));
     }
+    center.mark_messaging_apps();
     check_across_files(&center, &mut findings);
     let Findings { mut errors, mut warnings, newest_key, .. } = findings;
     if errors.is_empty() {

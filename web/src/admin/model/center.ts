@@ -32,12 +32,12 @@ export const activeVersion = computed(() => Math.max(appliedHere.value, overview
 export const isReadOnly = computed(() => overview.data.value?.mode === "read-only");
 export const level = computed(() => overview.data.value?.level ?? 0);
 /** The defaults that the schema lacks, because they apply only once an upgrade from 0.6.0 is complete. */
-export function defaultsOf(section: string, hasPull = true): Values {
+export function defaultsOf(section: string, hasMessagingApp = false): Values {
   const on = level.value >= 7;
   if (section === "privacy") return { separate_units: on };
   if (section === "routing") return { balance_load: on, missed_max: on ? 3 : 0 };
   if (section !== "service_defaults") return {};
-  return { leave_message: on, ask_rating: on, inbox: on && hasPull, announce_bots: on, resume_by_identity: false };
+  return { leave_message: on, ask_rating: on, inbox: on && !hasMessagingApp, announce_bots: on, resume_by_identity: false };
 }
 
 /** Records that this version exists, and reloads what depends on it. */

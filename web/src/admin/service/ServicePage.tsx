@@ -7,7 +7,7 @@ import { Button, PlusIcon } from "../../ui/index.tsx";
 import { type ControlProps, FormContext } from "../form/context.ts";
 import { EntryForm, useStored } from "../form/EntryForm.tsx";
 import { Reference } from "../form/References.tsx";
-import { defaultsOf, findEntry } from "../model/center.ts";
+import { activeVersion, defaultsOf, listEntries } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import type { StoredEntry } from "../model/edits.ts";
 import type { Values } from "../model/values.ts";
@@ -32,15 +32,13 @@ interface ServicePageProps {
 }
 
 export default function ServicePage({ stored, values, only }: ServicePageProps) {
-  const draft = useDraft();
-  const pending = draft.find(DEFAULTS);
-  const queue = { section: "queue", name: String(values["queue"] ?? "") };
-  const { data } = useResource(async () => (queue.name ? await findEntry(queue) : null), queue.name);
-  const hasPull = (draft.find(queue)?.values ?? data.value?.base)?.["pull"] === true;
+  const pending = useDraft().find(DEFAULTS);
+  const channels = useResource(() => listEntries("channel"), String(activeVersion.value)).data.value?.entries ?? [];
+  const hasApp = channels.some(({ values }) => values["service"] === stored.name && values["kind"] !== "email");
   return (
     <Loaded resource={useStored(DEFAULTS)}>
       {({ base }) => {
-        const inherited = { ...defaultsOf(DEFAULTS.section, hasPull), ...(pending ? pending.values : base) };
+        const inherited = { ...defaultsOf(DEFAULTS.section, hasApp), ...(pending ? pending.values : base) };
         if (only) return <EntryForm stored={stored} only={only} inherited={inherited} controls={CONTROLS} />;
         return (
           <div class="service-columns">

@@ -34,7 +34,7 @@ pub struct Privacy {
     #[key(PERIOD)]
     pub residual_period: Option<u64>,
     /// Gives a customer a separate contact in each unit, unless one unit `reads` the other or both use the same
-    /// `identity_realm`. On by default from storage level 7.
+    /// `identity_realm`. It is on by default.
     #[key(Flag)]
     pub separate_units: Option<bool>,
     /// Lets agents read and search all conversations of their units, including those of colleagues. Reads are

@@ -19,24 +19,26 @@ fn a_service_overrides_the_defaults() {
     let center = good(&format!(
         "{BASE}ask_rating = false\n[service_defaults]\nleave_message = true\nask_rating = true"
     ));
-    let expected = Features { leave_message: true, ask_rating: false, inbox: false };
+    let expected = Features { leave_message: true, ask_rating: false, inbox: true };
     assert_eq!(center.features(&center.services["s"]), expected);
     assert_eq!(good(&export(&center)), center);
 }
 
 #[test]
-fn the_inbox_is_on_where_agents_can_pull() {
+fn the_inbox_is_on_unless_the_service_has_a_messaging_app() {
     let has_inbox = |text: &str| {
         let center = good(text);
         center.features(&center.services["s"]).inbox
     };
-    assert!(!has_inbox(BASE));
-    assert!(has_inbox(&BASE.replace("[queue.q]\n", "[queue.q]\npull = true\n")));
+    let sms = "[channel.sms]\nkind = 'twilio'\nservice = 's'\naccount_sid = 'AC1'\n\
+               auth_token = 'file:token'\nfrom = '+15550100123'\n";
+    assert!(has_inbox(BASE));
+    assert!(!has_inbox(&format!("{BASE}{sms}")));
+    assert!(has_inbox(&format!("{BASE}inbox = true\n{sms}")));
 }
 
 #[test]
 fn a_pinned_text_behaves_as_before_the_raise_in_every_notation() {
-    let base = BASE.replace("[queue.q]\n", "[queue.q]\npull = true\n");
     for head in [
         "",
         "service_defaults = { ask_rating = true }\nrouting = {}\n",
@@ -47,7 +49,7 @@ fn a_pinned_text_behaves_as_before_the_raise_in_every_notation() {
             let center = crate::center::Center { level, ..good(text) };
             (center.features(&center.services["s"]), center.balances_load(), center.missed_max())
         };
-        let text = format!("{head}{base}");
+        let text = format!("{head}{BASE}");
         let before = behavior(&text, level::FLOOR);
         assert_ne!(behavior(&text, level::NEWEST), before, "{head}");
         assert_eq!(behavior(&pin_defaults(&text), level::NEWEST), before, "{head}");

@@ -275,6 +275,8 @@ staff_push = true
 
 # For every service that does not set these keys.
 [service_defaults]
+# Messaging apps and SMS also wait in the shared list, which all agents read, and only live chats ring.
+inbox = true
 # A signed-in customer continues their chat on another device.
 resume_by_identity = true
 

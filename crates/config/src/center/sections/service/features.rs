@@ -18,8 +18,8 @@ pub struct FeatureKeys {
     #[key(Flag, on_for_new, group = AfterChat)]
     pub ask_rating: Option<bool>,
     /// Puts channel messages and left messages into a shared list instead of offering them. They take no
-    /// capacity. It is on by default if the service's queue has `pull`. Services inherit it from
-    /// `[service_defaults]`.
+    /// capacity. It is on by default, unless the service has a channel other than email. Services inherit it
+    /// from `[service_defaults]`.
     #[key(Flag, on_for_new, group = Availability)]
     pub inbox: Option<bool>,
     /// Lets a customer with a signed identity continue their open chat on another device. Services inherit it

@@ -155,6 +155,9 @@ pub struct Service {
     /// migration.
     #[key(nested::<Upstream>())]
     pub gms: Option<Upstream>,
+    /// Whether it has a channel other than email.
+    #[key(skip)]
+    pub has_messaging_app: bool,
 }
 
 /// What happens to queued customers when a service closes.
