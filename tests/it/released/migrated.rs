@@ -19,7 +19,7 @@ fn staff(node: &Node, method: &str, path: &str) -> Ask {
 pub async fn check(node: &Node) {
     until("the contact backfill", || async {
         let metrics = node.admin("GET", "/metrics").send().await.text;
-        metrics.contains("backfill_reached_timestamp_seconds 0\n").then_some(())
+        metrics.contains("contact_backfill_timestamp_seconds 0\n").then_some(())
     })
     .await;
     until("the statistics backfill", || async {

@@ -111,7 +111,7 @@ async fn text_that_the_first_release_stored_unmasked_does_not_become_searchable(
     assert!(upgrade(&node.data(), &[]).await.0);
     node.start_again().await;
     let page: Value = until("the backfill", || found(&node, "q=marzipan")).await.parse().unwrap();
-    let snippets = page["records"][0]["matches"].to_string();
+    let snippets = page["records"][0]["snippets"].to_string();
     assert!(snippets.contains("marzipan") && !snippets.contains(card) && !snippets.contains(iban), "{page}");
     for query in &queries {
         assert_eq!(found(&node, query).await, None, "{query}");

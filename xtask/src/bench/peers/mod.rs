@@ -10,12 +10,10 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use clap::{ValueEnum, value_parser};
-use holdfast_testkit::http;
-use serde_json::Value;
 
 use super::beside::round::{Round, Workload};
 use super::beside::{ejabberd, postgres, redis};
-use super::server::{Center, Server};
+use super::server::Server;
 use super::{existing_file, folder, holdfast, machine, sends};
 use crate::report::Report;
 use summary::Series;
@@ -188,8 +186,8 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 
 fn measure(system: System, args: &Args, workload: Workload) -> anyhow::Result<Round> {
     match system {
-        System::Holdfast => node(system, &holdfast(), workload),
-        System::Baseline(index) => node(system, &existing_file(&args.baseline[index])?, workload),
+        System::Holdfast => node(&holdfast(), workload),
+        System::Baseline(index) => node(&existing_file(&args.baseline[index])?, workload),
         System::Postgres => postgres::round(workload, &args.postgres_settings),
         System::Redis => redis::round(workload),
         System::Ejabberd => ejabberd::round(workload, &args.postgres_settings),
@@ -197,7 +195,7 @@ fn measure(system: System, args: &Args, workload: Workload) -> anyhow::Result<Ro
 }
 
 /// Runs one round on a new Holdfast node. The configuration uses only keys that the first release supports.
-fn node(system: System, binary: &Path, workload: Workload) -> anyhow::Result<Round> {
+fn node(binary: &Path, workload: Workload) -> anyhow::Result<Round> {
     let center = sends::center("peers", workload.clients)?;
     let server = Server::start_binary((binary, &folder().join("peers-node")), &center, (true, &[]))?;
     machine::flush_disk()?;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::super::{OnMissed, Origin, Person, Source, export, read};
+use super::super::{OnMissed, Person, export};
 use super::{good, mistakes};
 
 const BASE: &str = "[unit.u]\ntitle = 'U'\n[queue.general]\nunit = 'u'\n[skill.contracts]\n[tag.refund]\n";
