@@ -181,7 +181,7 @@ class Erasure(unittest.TestCase):
         def has_expired():
             own.call("/v1/admin/retention/passes", method="POST")
             until("the pass", lambda: not own.call("/v1/admin/retention")["pass_requested"])
-            return not own.records()
+            return not list(own.records())
 
         tables = TABLES + channel(servers, "kept", service="brief")
         with Node(servers, tables) as own:
@@ -193,6 +193,7 @@ class Erasure(unittest.TestCase):
             (center,) = own.directory.glob("center*.toml")
             center.write_text(center.read_text().replace('keep = "1s"\n', ""))
             own.start()
+            own.threads.clear()
             deliver(compose("erin", "Any news?" + quoted(first), parent=first), "kept")
             self.assertIn("The lid is broken", own.texts(own.session("erin"))[0])
 
