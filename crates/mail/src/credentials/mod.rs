@@ -16,7 +16,7 @@ pub const API_KEY_PREFIX: &str = "hk_";
 pub const ACCOUNT_EMAIL_PREFIX: &str = "account.";
 pub(crate) const REPLY_PREFIX: &str = "hf.";
 /// The credentials that start with a fixed text, in which `#` is a digit, and the characters that follow it. The
-/// last one is the account link of release 0.4.0, whose nodes accept it during an upgrade.
+/// last one is the account link of release 0.4.0, which old emails still quote.
 const PREFIXED: [(&str, usize); 3] =
     [(REPLY_PREFIX, 56), (API_KEY_PREFIX, 64), ("expires=#############&key=", 32)];
 /// No signed token is shorter.
@@ -52,7 +52,7 @@ macro_rules! signed {
 }
 
 signed! {
-    /// A staff invitation or password reset. It has the size that release 0.4.0 also removes from email.
+    /// A staff invitation or password reset.
     Account = b'a', 61;
     Customer = b'c', 61;
     /// A link that is bound to an email's recipient.

@@ -172,7 +172,7 @@ pub struct EventPage {
     /// Whether events after `next` are published.
     pub more: bool,
     pub phase: holdfast_conversation::session::Phase,
-    /// The parties that the reader may know about. Nodes of the first release send an empty list. For a
+    /// The parties that the reader may know about. For a
     /// former party, staff get the name only if it appears in this page or in the session's latest events.
     pub voices: Vec<PartyInfo>,
 }
@@ -200,18 +200,16 @@ pub struct Summary {
     /// The number and total size of the files that customers have sent.
     #[show]
     pub files: FilesSent,
-    /// Whether the flow is waiting for the customer's answer. Nodes of earlier releases always send `false`.
+    /// Whether the flow is waiting for the customer's answer.
     pub asks: bool,
-    /// How the customer will get a reply. This field is set only while the chat is open. Nodes of earlier
-    /// releases do not send it.
+    /// How the customer will get a reply. This field is set only while the chat is open.
     #[show]
     pub reply: Option<holdfast_conversation::session::ReplyOutlook>,
     /// The customer details that are needed to continue this conversation in a new conversation. Only staff
-    /// receive this field, and only once the chat has closed. Nodes of earlier releases do not send it.
+    /// receive this field, and only once the chat has closed.
     #[show]
     pub recipient: Option<holdfast_conversation::session::Recipient>,
-    /// The [`holdfast_conversation::session::address_hash`] of the customer's email address. Nodes of earlier
-    /// releases do not send this field.
+    /// The [`holdfast_conversation::session::address_hash`] of the customer's email address.
     pub address_hash: Option<u64>,
     /// The precomputed [`Self::identity_hash`]. Edges receive this hash instead of the identity. Nodes of
     /// earlier releases do not send this field.

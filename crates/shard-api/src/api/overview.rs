@@ -121,7 +121,7 @@ pub struct Overview {
     /// Includes the conversations that `sessions` omits.
     #[peer(4)]
     pub units: BTreeMap<String, Totals>,
-    /// The shards whose owner did not respond, sorted. Such an owner runs an older release or is stopping.
+    /// The shards whose owner did not respond, sorted. Such an owner may be stopping.
     #[peer(skip)]
     pub silent: Vec<u16>,
     /// The total number of shards, if some are silent.

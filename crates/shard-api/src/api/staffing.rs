@@ -19,7 +19,7 @@ pub struct Staffing {
     /// Set in a conversation on a channel.
     #[peer(70)]
     pub channel: Option<Box<ChannelState>>,
-    /// Since when the customer of an open chat has been waiting. 0.5.0 and earlier releases send none.
+    /// Since when the customer of an open chat has been waiting.
     #[peer(140)]
     pub waiting_since: Option<holdfast_base::types::Time>,
 }

@@ -19,7 +19,7 @@ pub struct PublicCenter {
     pub push: Option<PublicPush>,
 }
 
-/// The part of a service that the public API needs. The first release sends only its name and access rules.
+/// The part of a service that the public API needs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "independent keys of a service")]
 pub struct PublicService {
@@ -57,7 +57,7 @@ pub struct PublicService {
     pub typing_preview: bool,
 }
 
-/// Older releases read only the default greeting (6), so translations have their own key (16).
+/// The default greeting has the key 6, and its translations 16.
 impl Row<Peer> for PublicService {
     const KEYS: Keys =
         Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 17, 110, 111, 112, 113, 114, 119, 121, 140, 220]);

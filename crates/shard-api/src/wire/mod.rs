@@ -57,7 +57,7 @@ macro_rules! head_only {
 head_only!(Request, Open, Up, PeerNote);
 
 impl SessionFilter {
-    /// Encodes a [`Request::Overview`] with this filter, which a node of an earlier release ignores.
+    /// Encodes a [`Request::Overview`] with this filter.
     #[must_use]
     pub fn encode(&self) -> Bytes {
         let message = frame::message(|head| {

@@ -177,7 +177,6 @@ pub(in crate::node::backend) fn listen(
 /// Sends an edge's heartbeats to a node until the future is dropped.
 pub(in crate::node::backend) async fn send_heartbeats(links: &Links, node: &str, runtime: &dyn Runtime) {
     loop {
-        // An older node rejects the call, which is harmless because it does not monitor edges.
         let _ = links.call(node, HERE, Bytes::new(), Duration::from_millis(limits::EDGE_SILENT)).await;
         runtime.sleep(Duration::from_millis(limits::EDGE_BEAT)).await;
     }

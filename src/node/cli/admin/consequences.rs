@@ -1,5 +1,4 @@
-//! Warnings and confirmation prompts for `apply` and `diff` that need data from a node. They are skipped if
-//! the node runs an earlier release.
+//! Warnings and confirmation prompts for `apply` and `diff` that need data from a node.
 
 use std::io::IsTerminal as _;
 

@@ -30,7 +30,7 @@ pub struct Report {
     /// The cluster's name.
     #[serde(default)]
     pub cluster: String,
-    /// The store's status. Older releases omit this field.
+    /// The store's status.
     pub store: Option<Store>,
 }
 
