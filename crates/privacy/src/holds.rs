@@ -15,7 +15,6 @@ use tokio::sync::{Mutex, OnceCell};
 
 use crate::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};
 use crate::hold_list::ActiveHolds;
-use crate::related::Freshness;
 use crate::rows::{Hold, HoldChange, HoldTarget, Rule, Scope, State, Subject};
 use crate::{Privacy, PrivacyError, Requester, Result, text, try_concurrently};
 
@@ -249,7 +248,7 @@ impl<'a> Coverage<'a> {
     }
 
     async fn covers_rest_of_thread(&self, checked: &Head) -> Result<bool> {
-        let related = self.privacy.related_as(vec![checked.clone()], Relation::CUSTOMER, Freshness::Stored);
+        let related = self.privacy.related_as(vec![checked.clone()], Relation::CUSTOMER, false);
         for Relative { head, .. } in related.await? {
             let session = head.id;
             if !head.erased

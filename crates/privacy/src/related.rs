@@ -13,46 +13,38 @@ use holdfast_store::store::rows::ReadError;
 
 use crate::{Privacy, Result};
 
-/// How current the heads must be.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Freshness {
-    /// Asks an owner only for a conversation that a link names.
-    Stored,
-    /// Also asks for each open conversation, and for the next one of each thread.
-    Newest,
-}
-
 impl Privacy {
     /// The conversations and stubs that these relations lead to, as their owners know them.
     pub async fn related(&self, roots: Vec<Head>, follow: &[Relation]) -> Result<Vec<Relative>> {
-        self.related_as(roots, follow, Freshness::Newest).await
+        self.related_as(roots, follow, true).await
     }
 
+    /// Asks an owner for a conversation that a link names. With `is_newest`, it also asks for each open one,
+    /// and for the next one of each thread.
     pub(crate) async fn related_as(
         &self,
         roots: Vec<Head>,
         follow: &[Relation],
-        freshness: Freshness,
+        is_newest: bool,
     ) -> Result<Vec<Relative>> {
         let privacy = self.clone();
         let refresh = move |session, stored, is_named| -> Wait<Result<Option<Head>, RelatedError>> {
-            let head = privacy.clone().refreshed(session, stored, freshness, is_named);
+            let head = privacy.clone().refreshed(session, stored, is_newest, is_named);
             Box::pin(async move { Ok(head.await.map_err(|error| ReadError(error.to_string()))?) })
         };
         let (rows, heads, hasher) = (self.source.rows(), self.contacts(), Hasher::new(&self.secret));
-        Ok(Relations { rows, heads, hasher, refresh: Some(Arc::new(refresh)) }.of(roots, follow).await?)
+        Ok(Relations { rows, heads, hasher, refresh: Arc::new(refresh) }.of(roots, follow).await?)
     }
 
     async fn refreshed(
         self,
         session: SessionId,
         stored: Option<Head>,
-        freshness: Freshness,
+        is_newest: bool,
         is_named: bool,
     ) -> Result<Option<Head>> {
-        let is_late = freshness == Freshness::Newest
-            && stored.as_ref().is_none_or(|it| it.state != RecordState::Closed)
-            || is_named && stored.is_none();
+        let is_open = |head: &Head| is_newest && head.state != RecordState::Closed;
+        let is_late = stored.as_ref().map_or(is_newest || is_named, is_open);
         match stored {
             Some(stub) if stub.erased => Ok(Some(Head { email: self.links_of(&stub).await?.email, ..stub })),
             stored if !is_late => Ok(stored),

@@ -6,12 +6,14 @@ use std::time::Duration;
 
 use axum::http::HeaderMap;
 use axum::response::Response;
+use bytes::Bytes;
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_config::center::StaffRole;
 use holdfast_conversation::contact::{self, Contact, ContactRequest};
 use holdfast_conversation::session::event::{Actor, EventKind, MessageRedacted};
 use holdfast_conversation::session::{Head, RecordState, Refusal};
+use holdfast_outbound::decisions::Redaction;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::knowledge::assist::{ModelMasks, Transcript};
 use holdfast_routing::WaitReport;
@@ -22,12 +24,11 @@ use holdfast_shard_api::api::contacts::erased;
 use holdfast_shard_api::api::messaging::replay::Replayed;
 use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Principal, RequestError, StaffRouter, Summary};
-use holdfast_shard_api::history::fingerprints::Fingerprints;
+use holdfast_shard_api::history::fingerprints::{Fingerprint, Fingerprints};
 use holdfast_shard_api::history::related::{Relation, Relative};
 use holdfast_shard_api::unlist_redacted;
 use holdfast_statistics::aggregate::Breakdown;
 use holdfast_store::store::addresses::AddressFlags;
-use holdfast_store::store::contacts::Hasher;
 
 use super::contacts::find_contact;
 use super::through::{related_summary, still_holds};
@@ -405,13 +406,34 @@ impl Redactable {
 
     /// Keeps later email in its thread from bringing these texts back.
     pub async fn keep_out(&self, texts: &BTreeSet<String>) -> Result<(), Problem> {
-        if self.router.center().configured_channels().all(|(_, channel)| channel.mailbox().is_none()) {
+        if !self.router.center().has_mailbox() {
             return Ok(());
         }
-        let (rows, hasher) = (self.router.journals().rows(), Hasher::new(&self.router.secret()));
-        let prints = Fingerprints { rows: &*rows, hasher: &hasher };
+        let prints = Fingerprints::new(&*self.router);
         let all = texts.iter().filter_map(|text| prints.of(text)).collect();
-        prints.store_redacted(&self.head, &all).await.map_err(|_| Code::Unknown.into())
+        prints
+            .store_redacted((self.head.first_of_thread(), self.head.id), &all)
+            .await
+            .map_err(|_| Code::Unknown.into())
+    }
+
+    /// Its thread and what [`Self::keep_out`] stores for these texts, for the decision log.
+    pub fn kept_out(&self, texts: &BTreeSet<String>) -> (SessionId, Bytes) {
+        if !self.router.center().has_mailbox() {
+            return (self.head.first_of_thread(), Bytes::new());
+        }
+        let prints = Fingerprints::new(&*self.router);
+        let all = texts.iter().filter_map(|text| prints.of(text));
+        (self.head.first_of_thread(), all.flat_map(|it| it.to_bytes()).collect())
+    }
+
+    /// Stores what [`Self::kept_out`] returned, even if a restored backup lacks the conversation.
+    pub async fn keep_out_logged(router: &Arc<dyn StaffRouter>, logged: &Redaction) -> Result<(), Problem> {
+        let Some(thread) = logged.thread else { return Ok(()) };
+        let keys: Vec<_> =
+            logged.fingerprints.chunks(Fingerprint::BYTES).map(Bytes::copy_from_slice).collect();
+        let (prints, all) = (Fingerprints::new(&**router), Fingerprint::read_all(&keys));
+        prints.store_redacted((thread, logged.session), &all).await.map_err(|_| Code::Unknown.into())
     }
 
     /// Waits until the head that lists show reflects the redaction with this seq.

@@ -12,7 +12,6 @@ use holdfast_conversation::session::{Head, Refusal};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Receipt, RequestError, Summary};
 use holdfast_shard_api::history::fingerprints::Fingerprints;
-use holdfast_store::store::contacts::Hasher;
 
 use super::contacts::contact_id_of;
 use super::{Caller, Permission};
@@ -95,11 +94,13 @@ impl Caller {
 
     /// Later email in either thread must not quote what was redacted in the other.
     async fn share_redactions(&self, source: &Head, target: &Head) -> Result<(), Problem> {
-        let (rows, hasher) = (self.router.journals().rows(), Hasher::new(&self.router.secret()));
-        let prints = Fingerprints { rows: &*rows, hasher: &hasher };
+        let prints = Fingerprints::new(&*self.router);
         for (from, to) in [(source, target), (target, source)] {
             let redacted = prints.redacted(from.first_of_thread()).await.map_err(|_| Code::Unknown)?;
-            prints.store_redacted(to, &redacted).await.map_err(|_| Code::Unknown)?;
+            prints
+                .store_redacted((to.first_of_thread(), to.id), &redacted)
+                .await
+                .map_err(|_| Code::Unknown)?;
         }
         Ok(())
     }

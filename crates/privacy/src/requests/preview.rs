@@ -17,7 +17,6 @@ use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
 use super::{CONVERSATIONS_MAX, RequestTarget};
 use crate::api::{ErasureCandidate, ErasurePreview, NewErasure};
 use crate::holds::Coverage;
-use crate::related::Freshness;
 use crate::{Privacy, PrivacyError, Result, text, try_concurrently};
 
 /// The most integrations that a certificate names.
@@ -245,7 +244,7 @@ impl Privacy {
     /// another person. Returns the contacts that any of them is linked to.
     async fn complete_threads(&self, found: &mut Candidates) -> Result<BTreeSet<ContactId>> {
         let roots = found.values().map(|candidate| candidate.head.clone()).collect();
-        let members = self.related_as(roots, Relation::THREAD, Freshness::Stored).await?;
+        let members = self.related_as(roots, Relation::THREAD, false).await?;
         let reader = self.contacts();
         let mut others = BTreeSet::new();
         for Relative { head, .. } in members {

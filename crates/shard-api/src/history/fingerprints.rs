@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 use std::ops::Range;
+use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_base::types::SessionId;
@@ -11,6 +12,7 @@ use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, WriteError};
 
 use super::hashed_rows::HashedSet;
+use crate::api::StaffRouter;
 
 /// Shorter texts would match by chance.
 const CHARS_MIN: usize = 3;
@@ -116,9 +118,9 @@ impl Compared {
 }
 
 /// Computes, stores and finds fingerprints.
-pub struct Fingerprints<'a> {
-    pub rows: &'a dyn Rows,
-    pub hasher: &'a Hasher,
+pub struct Fingerprints {
+    pub rows: Arc<dyn Rows>,
+    pub hasher: Hasher,
 }
 
 fn redacted_in(thread: SessionId) -> HashedSet {
@@ -129,15 +131,20 @@ fn erased_with(session: SessionId) -> HashedSet {
     HashedSet::new("quotable", session.0)
 }
 
-impl Fingerprints<'_> {
+impl Fingerprints {
+    /// Those of this node's store.
+    pub fn new(router: &dyn StaffRouter) -> Self {
+        Self { rows: router.journals().rows(), hasher: Hasher::new(&router.secret()) }
+    }
+
     /// `None` if the text is too short.
     #[must_use]
     pub fn of(&self, text: &str) -> Option<Fingerprint> {
-        let text = Compared::new(self.hasher, text);
+        let text = Compared::new(&self.hasher, text);
         let length = Some(text.characters.len()).filter(|length| *length >= CHARS_MIN)?;
         let chars = u32::try_from(length).ok()?;
         let (_, check) = text.checks(chars).next()?;
-        Some(Fingerprint { chars, check, hash: text.hash(self.hasher, 0..length) })
+        Some(Fingerprint { chars, check, hash: text.hash(&self.hasher, 0..length) })
     }
 
     /// Replaces the known texts with `*`, and keeps the lines. Returns whether there was any.
@@ -145,7 +152,7 @@ impl Fingerprints<'_> {
         if known.is_empty() {
             return false;
         }
-        let compared = Compared::new(self.hasher, text);
+        let compared = Compared::new(&self.hasher, text);
         let mut is_hidden = vec![false; text.len()];
         let sorted = Vec::from_iter(known);
         for equally_long in sorted.chunk_by(|one, other| one.chars == other.chars) {
@@ -157,7 +164,7 @@ impl Fingerprints<'_> {
                 }
                 let window = start..start + chars as usize;
                 let bytes = compared.characters[start].1.start..compared.characters[window.end - 1].1.end;
-                let found = Fingerprint { chars, check, hash: compared.hash(self.hasher, window.clone()) };
+                let found = Fingerprint { chars, check, hash: compared.hash(&self.hasher, window.clone()) };
                 if known.contains(&found) && boundary.admits(text, &bytes, window.len()) {
                     is_hidden[bytes].fill(true);
                     resume_at = window.end;
@@ -191,7 +198,7 @@ impl Fingerprints<'_> {
     /// # Errors
     /// The store does not respond.
     pub async fn redacted(&self, thread: SessionId) -> Result<BTreeSet<Fingerprint>, ReadError> {
-        Ok(Fingerprint::read_all(&redacted_in(thread).members(self.rows).await?))
+        Ok(Fingerprint::read_all(&redacted_in(thread).members(&*self.rows).await?))
     }
 
     /// The deletes of what [`Self::store_redacted`] stored for a conversation.
@@ -200,7 +207,7 @@ impl Fingerprints<'_> {
     /// The store does not respond.
     pub async fn expire_redacted(&self, head: &Head) -> Result<Vec<Mutation>, ReadError> {
         let set = redacted_in(head.first_of_thread());
-        let members = set.members(self.rows).await?;
+        let members = set.members(&*self.rows).await?;
         Ok(members.into_iter().filter(|key| key.starts_with(&head.id.0)).map(|key| set.erase(key)).collect())
     }
 
@@ -217,7 +224,7 @@ impl Fingerprints<'_> {
     /// # Errors
     /// The store does not respond.
     pub async fn erased(&self, session: SessionId) -> Result<Option<BTreeSet<Fingerprint>>, ReadError> {
-        let keys = erased_with(session).members(self.rows).await?;
+        let keys = erased_with(session).members(&*self.rows).await?;
         Ok((keys != [EXPIRED]).then(|| Fingerprint::read_all(&keys)))
     }
 }
@@ -229,7 +236,7 @@ mod tests {
     use super::*;
 
     fn hidden(known: &str, text: &str, boundary: Boundary) -> String {
-        let prints = Fingerprints { rows: &Memory::default(), hasher: &Hasher::new(&[1; 32]) };
+        let prints = Fingerprints { rows: Arc::new(Memory::default()), hasher: Hasher::new(&[1; 32]) };
         let mut text = text.to_owned();
         prints.hide(&mut text, &prints.of(known).into_iter().collect(), boundary);
         text
@@ -252,7 +259,7 @@ mod tests {
     /// They are stored, so they must never change.
     #[test]
     fn a_fingerprint_is_stable() {
-        let prints = Fingerprints { rows: &Memory::default(), hasher: &Hasher::new(&[1; 32]) };
+        let prints = Fingerprints { rows: Arc::new(Memory::default()), hasher: Hasher::new(&[1; 32]) };
         let bytes = prints.of("Quokka").unwrap().to_bytes();
         assert_eq!(
             bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>(),

@@ -89,7 +89,7 @@ pub struct Relations {
     pub rows: Arc<dyn Rows>,
     pub heads: ContactReader,
     pub hasher: Hasher,
-    pub refresh: Option<Refresh>,
+    pub refresh: Refresh,
 }
 
 impl Relations {
@@ -100,7 +100,7 @@ impl Relations {
     /// The store does not respond, or there are too many.
     pub async fn of(&self, roots: Vec<Head>, follow: &[Relation]) -> Result<Vec<Relative>> {
         let mut seen: BTreeSet<_> = roots.iter().map(|root| (root.id, false)).collect();
-        let reads = roots.into_iter().map(|root| self.refreshed(root.id, Some(root), true)).collect();
+        let reads = roots.into_iter().map(|root| (self.refresh)(root.id, Some(root), true)).collect();
         let roots = concurrently(reads).await?.into_iter().flatten();
         let mut unexplored: Vec<_> = roots.map(|head| Relative { head, relation: Relation::Later }).collect();
         let mut entries = if follow.contains(&Relation::Later) { unexplored.clone() } else { Vec::new() };
@@ -188,19 +188,7 @@ impl Relations {
 
     async fn head(&self, session: SessionId, is_named: bool) -> Result<Option<Head>> {
         let (stored, _) = self.heads.stored_head_and_link(session).await?;
-        self.refreshed(session, stored, is_named).await
-    }
-
-    async fn refreshed(
-        &self,
-        session: SessionId,
-        stored: Option<Head>,
-        is_named: bool,
-    ) -> Result<Option<Head>> {
-        match &self.refresh {
-            Some(refresh) => refresh(session, stored, is_named).await,
-            None => Ok(stored),
-        }
+        (self.refresh)(session, stored, is_named).await
     }
 }
 

@@ -144,12 +144,12 @@ impl NodeServices {
             rows: self.rows.clone(),
             heads: self.contacts(),
             hasher: self.hasher.clone(),
-            refresh: None,
+            refresh: Arc::new(|_, stored, _| Box::pin(std::future::ready(Ok(stored)))),
         }
     }
 
-    pub(crate) fn fingerprints(&self) -> Fingerprints<'_> {
-        Fingerprints { rows: &*self.rows, hasher: &self.hasher }
+    pub(crate) fn fingerprints(&self) -> Fingerprints {
+        Fingerprints { rows: self.rows.clone(), hasher: self.hasher.clone() }
     }
 
     /// Whether a conversation has ended, and is past its service's `keep`.
