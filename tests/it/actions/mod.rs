@@ -1,6 +1,7 @@
 //! Declared actions, against a receiver on loopback that follows each request's script.
 #![expect(clippy::disallowed_methods, reason = "the receiver runs as a task of the test")]
 
+mod closing;
 mod routes;
 mod sending;
 
@@ -24,8 +25,9 @@ use crate::support::node::{Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
-/// The argument `script` lists the responses to an action's attempts: a status, `hang`, `break`, `binary` or
-/// `large`. The last one repeats. It is also the bot, which proposes a `write` for the message `refund`.
+/// The argument `script` lists the responses to an action's attempts: a status, `hang`, `late-402`, `break`,
+/// `binary` or `large`. The last one repeats.
+/// It is also the bot, which proposes a `write` for the message `refund`.
 struct Receiver {
     port: Reserved,
     requests: Arc<Mutex<Vec<(HeaderMap, String)>>>,
@@ -106,6 +108,10 @@ async fn respond(
     match script.split(' ').take(earlier + 1).last().expect("a response") {
         "hang" => {
             release.wait_for(|is_released| *is_released).await.map(|_| "late").unwrap_or("").into_response()
+        }
+        "late-402" => {
+            drop(release.wait_for(|is_released| *is_released).await);
+            StatusCode::PAYMENT_REQUIRED.into_response()
         }
         "break" => {
             let parts = [Ok("{"), Err(std::io::Error::other("broken"))];

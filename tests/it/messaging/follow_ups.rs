@@ -16,7 +16,7 @@ use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
 /// Waits until exactly these conversations are listed, and returns the page.
-pub(super) async fn listed(agent: &Agent, sessions: &[&str]) -> Value {
+pub(crate) async fn listed(agent: &Agent, sessions: &[&str]) -> Value {
     until(&format!("the follow-ups {sessions:?}"), || async {
         let page = agent.ask("GET", "/v1/follow-ups").send().await.good();
         let entries = page["entries"].as_array()?;
@@ -294,42 +294,33 @@ async fn after_the_survey_a_goodbye_is_only_stored_and_a_question_is_queued() {
 }
 
 #[tokio::test]
-async fn an_answer_in_a_new_chat_resolves_only_what_the_same_verified_customer_asked() {
+async fn an_answer_in_a_new_chat_leaves_the_same_customers_earlier_question_listed() {
     const SECRET: &str = "a-signing-key-of-at-least-32-characters";
     let portal = format!("[service.portal]\nunit = 'demo'\nqueue = 'support'\nidentity_key = '{SECRET}'\n");
     let node = Plan::new().center(&(center() + &portal)).start().await;
     let key = jsonwebtoken::EncodingKey::from_secret(SECRET.as_bytes());
     let claims = json!({"sub": "cleo", "exp": 9_999_999_999_u64});
     let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).unwrap();
-    let contact = json!({"email": "cleo@example.com"});
-    let signed =
-        json!({"service": "portal", "text": "Where is it?", "contact": contact, "identity": identity});
-    let typed = json!({"service": "support", "text": "Where is it?", "contact": contact});
-    let identified = async |body: &Value| {
-        let customer = Customer::create_with(&node, body).await;
+    let identified = async |text: &str| {
+        let body = json!({"service": "portal", "text": text, "identity": identity});
+        let customer = Customer::create_with(&node, &body).await;
         wait_for(&node, &customer.session, "identified", 1).await;
         customer
     };
     let ann = Agent::sign_in(&node, "ann").await;
-    let verified = identified(&signed).await;
-    verified.ask("POST", "/leave").json(&json!({})).send().await.good();
-    let unverified = abandoned(&node, contact).await;
+    let billing = identified("Why was I charged twice?").await;
+    billing.ask("POST", "/leave").json(&json!({})).send().await.good();
+    listed(&ann, &[&billing.session]).await;
     let mut desk = ann.ready().await;
-    let mut last = String::new();
-    for body in [&typed, &signed] {
-        listed(&ann, &[&verified.session, &unverified.session]).await;
-        last = identified(body).await.session;
-        ann.accept(&mut desk, &last).await;
-        ann.say(&mut desk, &last, (&last, "It arrives today.")).await;
-    }
-    listed(&ann, &[&unverified.session]).await;
-    let events = wait_for(&node, &verified.session, "follow_up_resolved", 1).await;
-    assert!(events.iter().any(|event| event["replied_in"] == last));
-    assert_eq!(
-        verified.ask("POST", "/follow-up").send().await.status,
-        204,
-        "the old token opens no other thread"
-    );
+    let shipping = identified("Where is my parcel?").await;
+    ann.accept(&mut desk, &shipping.session).await;
+    ann.say(&mut desk, &shipping.session, ("m1", "It arrives today.")).await;
+    // The second entry shows that the list has caught up with the answer.
+    shipping.send("m2", "Can I change the address?").await.good();
+    let conclude = format!("/v1/sessions/{}/conclude", shipping.session);
+    ann.ask("POST", &conclude).json(&json!({})).send().await.good();
+    wait_for(&node, &shipping.session, "stopped", 1).await;
+    listed(&ann, &[&billing.session, &shipping.session]).await;
 }
 
 const OTHER_UNIT: &str = "[unit.other]\ntitle = 'Other'\n[queue.other]\nunit = 'other'\n";

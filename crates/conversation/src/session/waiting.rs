@@ -255,10 +255,13 @@ impl Waits {
     }
 
     /// Adds a request of an earlier conversation, whose answer was lost. If a later answer follows it, a new wait
-    /// starts instead, so that staff learn of the loss.
+    /// starts instead, so that staff learn of the loss. So does one that is returned as of now.
     pub(super) fn inherit(&mut self, since: Time, now: Time) {
+        if since >= now {
+            return self.demand_agent(now);
+        }
         if self.forgotten == Seq(0) {
-            self.demand_agent(since.min(now));
+            self.demand_agent(since);
             self.turns.rotate_right(1);
         }
         if self.wait(Trust::All).is_none() {

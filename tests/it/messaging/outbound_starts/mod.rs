@@ -2,6 +2,7 @@
 
 mod actions;
 mod answers;
+mod closing;
 mod copied;
 mod corrections;
 mod forwards;

@@ -135,7 +135,7 @@ const en = {
   "refused.alreadyInvited": "This colleague or queue is already invited or taking part.",
   "refused.noConsult": "This invitation or consult has already ended.",
   "refused.notAsync": "Conversations of this service cannot be snoozed.",
-  "refused.actionOpen": "Still open: an action is running or needs approval. Wait for its result, or decide on it.",
+  "refused.actionOpen": "Still open: an action is running or needs approval. Wait for it, or approve or decline it first.",
   "refused.uploadRunning": "Still open: a file is being uploaded. Try again when it has been sent.",
   "refused.unreadMessages": "Still open: the customer has just written. Read the new message first.",
   "refused.noTag": "This tag no longer exists. Choose another.",

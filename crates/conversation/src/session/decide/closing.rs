@@ -10,7 +10,8 @@ use crate::session::{ActionStage, Decision, Draft, Presence, Refusal, Session};
 impl Session {
     /// Rejects a close that would drop unfinished work. `after` is the last event that its author has seen.
     pub(super) fn check_may_close(&self, after: Option<Seq>) -> Result<(), Refusal> {
-        if self.awaits_approval() || self.open_action().is_some_and(|it| it.stage == ActionStage::Started) {
+        let running = self.open_action().filter(|open| open.stage == ActionStage::Started);
+        if self.awaits_approval() || running.is_some_and(|open| open.proposal.effect.is_write()) {
             Err(Refusal::ActionOpen)
         } else if after.is_some_and(|after| self.park.customer_wrote > after) {
             Err(Refusal::UnreadMessages)

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_base::types::{AgentId, Audience, Seq, SessionId};
+use holdfast_base::types::{AgentId, Audience, SessionId};
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{

@@ -274,7 +274,25 @@ fn staff_cannot_close_before_an_approval_and_one_that_nobody_decides_needs_a_fol
         assert!(play.output.contains(&Refusal::ActionOpen.to_string()), "{who}: {}", play.output);
     }
     play.script("+1s customer closes\n+1s eve concludes\n+0s journals answer");
+    assert_eq!((play.stage(), play.listed()), (Some(ActionStage::Approval), Some(FollowUpReason::Action)));
+    play.script("169:00:00 clock");
     assert_eq!((play.end().0, play.listed()), (ActionOutcome::Expired, Some(FollowUpReason::Unanswered)));
+}
+
+#[test]
+fn a_write_that_starts_during_a_completion_keeps_the_conversation_open() {
+    let mut play = shop();
+    play.service.features.inbox = Some(true);
+    play.service.asynchronous.enabled = true;
+    play.propose("refund", LARGE).script("+1s customer says Yes\n+1s eve reserved\n+1s eve accepts");
+    assert_eq!(play.command("eve", ActionCommand::Decline { proposal: play.open() }), "");
+    play.ask(play.by("eve"), Act::Park(Park::default()));
+    let complete =
+        Correction::Complete { disposition: None, note: None, outcome: CompleteAs::Done, reply_after: None };
+    play.ask(play.by("eve"), Act::Correct(complete));
+    assert!(play.session.completion().is_some(), "{}{}", play.transcript(), play.output);
+    assert_eq!(play.run("eve", "delete", ""), "");
+    assert!(play.session.completion().is_none());
 }
 
 #[test]

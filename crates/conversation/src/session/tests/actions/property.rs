@@ -108,7 +108,7 @@ proptest! {
             encode_session(&play.session, &mut checkpoint);
             prop_assert_eq!(decode_session(&checkpoint), Ok(play.session.clone()));
         }
-        play.script("+1s sam closes\n+0s journals answer\n48:00:00 clock");
+        play.script("+1s sam closes\n+0s journals answer\n240:00:00 clock");
         prop_assert_eq!(play.session.phase(), Phase::Stopped);
         prop_assert_eq!(&replay(&play.events).actions, &play.session.actions);
         prop_assert!(!check_journal(&play.events) || play.listed().is_some(), "{}", play.transcript());

@@ -67,7 +67,7 @@ enum Place {
 }
 
 fn shown(world: &World) -> Vec<(Place, Time)> {
-    let all = world.earlier.iter().chain([&world.play]);
+    let all = world.earlier.iter().chain(&world.merged).chain([&world.play]);
     let listed = all.filter_map(|play| play.session.dismissible_follow_up().map(|entry| entry.since));
     let mut shown: Vec<_> = listed.map(|since| (Place::FollowUp, since)).collect();
     let session = &world.play.session;
@@ -87,10 +87,9 @@ fn shown(world: &World) -> Vec<(Place, Time)> {
 
 fn check_lists(world: &World) -> Result<(), &'static str> {
     let mut all = world.earlier.iter().chain([&world.play]).map(|play| &play.session);
-    if all.any(|it| {
-        it.unresolved_action().is_some() && it.phase() != Phase::Online && it.open_follow_up().is_none()
-    }) {
-        return Err("an unknown outcome is in no list");
+    if all.any(|it| it.action_needs_person() && it.phase() != Phase::Online && it.open_follow_up().is_none())
+    {
+        return Err("an approval or an unknown outcome is in no list");
     }
     let Expected { earliest, latest } = world.oracle.wait();
     let Some((_, since)) = shown(world).into_iter().min_by_key(|(_, since)| *since) else {
@@ -184,6 +183,8 @@ fn checked(world: &mut World, change: impl FnOnce(&mut World)) -> Result<(), &'s
     }
     if is_open {
         check_team(world)?;
+    } else if world.lacks_delayed_answer() && world.play.session.open_follow_up().is_none() {
+        return Err("a delayed answer is in no list");
     }
     if world.is_settled() && is_open {
         check_deadlines(world, if expected_agent { world.play.now.since(began) } else { 0 })?;
@@ -217,6 +218,21 @@ fn rules_neither_start_nor_end_a_wait() {
 fn no_step_of_an_action_ends_a_wait_and_every_unknown_outcome_is_listed() {
     let setups = setups().prop_map(|setup| Setup { has_bot: true, ..setup });
     check_histories(setups, &[(Step::BotProposes, 60), (Step::Action, 50)], 120);
+}
+
+#[test]
+fn what_follows_a_completing_email_loses_no_customer() {
+    let setups =
+        setups().prop_map(|setup| Setup { channel: Some("mail"), has_inbox: true, is_async: true, ..setup });
+    let more = [
+        (Step::WholeEmail, 40),
+        (Step::Deliver, 20),
+        (Step::TypeNumber, 25),
+        (Step::Delay, 10),
+        (Step::MergeIn, 8),
+        (Step::FailMerged, 8),
+    ];
+    check_histories(setups, &more, 120);
 }
 
 /// Returns the places in which a customer was shown.

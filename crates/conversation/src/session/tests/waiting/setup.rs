@@ -61,6 +61,9 @@ pub fn new_play(setup: Setup) -> Play {
     (center.channels, center.flows) = (PARSED.channels.clone(), PARSED.flows.clone());
     center.bots = PARSED.bots.clone();
     center.actions = PARSED.actions.clone();
+    if setup.channel == Some("mail") {
+        center.messaging = PARSED.messaging.clone();
+    }
     if setup.has_rules {
         center.rules = PARSED.rules.clone();
     }

@@ -16,17 +16,17 @@ macro_rules! steps {
 steps! {
     // The customer.
     Ask: 8, Thank: 5, SendFile: 2, Edit: 2, Unsend: 2, Leave: 1, Disconnect: 2, Connect: 1,
-    MachineMail: 5,
+    MachineMail: 5, TypeNumber: 3,
     // Staff.
     Serve: 6, Decline: 1, Take: 2, Answer: 10, AnswerWithFile: 3, Promise: 4, Cancel: 6, Resend: 4, Transfer: 2,
     Snooze: 3, Complete: 3, Close: 1, Dismiss: 1, RemoveCustomer: 1, SignOut: 1, Housekeep: 3, FollowUp: 4,
     Absent: 2, CompleteLater: 4, Undo: 3, Reopen: 2, MergeIn: 2, MergeAway: 1, WholeEmail: 5,
     // Programs.
     BotAnswers: 3, BotMisses: 3, BotHandsOver: 3, KeyAnswers: 1,
-    // Only the histories with actions have these.
-    BotProposes: 0, Action: 0,
+    BotProposes: 1, Action: 6,
     // The provider and the cluster.
     Deliver: 8, Fail: 3, FailLate: 3, FailEarlier: 3, HoursChange: 1, Takeover: 2,
+    Delay: 2, FailMerged: 2, AnswerElsewhere: 2, Restore: 1,
 }
 
 /// The step that is responsible for generating an act, or why none is.

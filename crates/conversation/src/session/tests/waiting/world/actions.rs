@@ -1,12 +1,12 @@
-//! Actions in a customer's thread. None of their steps answers the customer.
+//! Actions in a customer's thread. None of their steps answers the customer, who must learn of a failure.
 
 use holdfast_base::types::Seq;
 
 use super::{Kind, World};
-use crate::session::event::ActionOutcome::{Expired, Unknown};
+use crate::session::event::ActionOutcome::{Declined, Expired, Refused, Unknown};
 use crate::session::event::{ActionCommand, ActionStep, Actor, BotProposal, CallOutcome, EventKind};
 use crate::session::input::{Act, BotAct};
-use crate::session::{ActionStage, Effect, OutboundId};
+use crate::session::{ActionStage, Effect, OutboundId, Phase};
 
 impl World {
     /// The bot proposes an action that starts at once, or one that needs approval, or one that needs confirmation.
@@ -26,6 +26,9 @@ impl World {
     /// Takes the next step of the open action, records an unknown outcome, or runs an action.
     pub(super) fn advance_action(&mut self, pick: usize) {
         let session = &self.play.session;
+        let is_closed = session.phase() > Phase::Online;
+        let is_for_bot = !is_closed && session.is_bot_held();
+        let before = session.seq();
         let command =
             match (session.open_action().map(|open| (open.stage, open.seq)), session.unresolved_action()) {
                 (Some((ActionStage::Confirmation, _)), _) => {
@@ -33,7 +36,7 @@ impl World {
                     None
                 }
                 (Some((ActionStage::Started, proposal)), _) => {
-                    let call = [CallOutcome::Ok, CallOutcome::MaybeSent][pick % 2];
+                    let call = [CallOutcome::Ok, CallOutcome::MaybeSent, CallOutcome::Refused][pick % 3];
                     self.act(
                         Actor::System,
                         Act::Action(ActionCommand::Report { proposal, call, result: String::new() }),
@@ -44,13 +47,26 @@ impl World {
                     Some(ActionCommand::Decline { proposal })
                 }
                 (Some((_, proposal)), _) => Some(ActionCommand::Approve { proposal }),
-                (None, Some(proposal)) => Some(ActionCommand::Resolve { proposal, happened: true }),
+                (None, Some(proposal)) => {
+                    Some(ActionCommand::Resolve { proposal, happened: pick.is_multiple_of(2) })
+                }
                 (None, None) => {
                     Some(ActionCommand::Run { action: "credit".into(), arguments: String::new() })
                 }
             };
         if let Some(command) = command {
             self.act(self.play.by("sam"), Act::Action(command));
+        }
+        let has_failed = self.play.events.iter().filter(|event| event.seq > before).any(|event| {
+            matches!(&event.what, EventKind::Action(action) if match action.step {
+                ActionStep::Ended { outcome, .. } => outcome == Refused && !is_for_bot || outcome == Declined && is_closed,
+                ActionStep::Resolved { happened } => !happened,
+                _ => false,
+            })
+        });
+        if has_failed {
+            let is_removed = self.play.session.is_customer_removed();
+            self.note(if is_removed { Kind::PossibleRequest } else { Kind::Request }, Seq(0), true);
         }
         self.note_handover();
     }
@@ -63,8 +79,7 @@ impl World {
                 if matches!(action.step, ActionStep::Ended { outcome: Expired | Unknown, .. }))
         });
         if let Some(at) = ended.map(|event| event.at) {
-            self.note(Kind::PossibleRequest, Seq(0), true);
-            self.oracle.entries.last_mut().expect("the new entry").at = at;
+            self.note_at(Kind::PossibleRequest, at);
         }
     }
 

@@ -1,13 +1,13 @@
-//! Completions that can be undone, reopening without a message, and both sides of a merge.
+//! Completions that can be undone, whole emails, and reopening without a message.
 
-use holdfast_base::types::{MessageId, Seq, SessionId, Time};
+use holdfast_base::types::Seq;
 
-use super::{ANSWER, Entry, Kind, World, file};
+use super::{ANSWER, Kind, World, file};
 use crate::session::Phase;
 use crate::session::event::*;
-use crate::session::input::{Act, ActRequest, Input};
+use crate::session::input::Act;
 
-const OTHER: SessionId = SessionId([9; 16]);
+const PROMISE: &str = "I will get back to you.\n\n![shot.png](file:1)";
 
 impl World {
     pub(super) fn complete_later(&mut self, pick: usize) {
@@ -45,7 +45,7 @@ impl World {
         }
     }
 
-    /// The oracle knows only the text, whose fate the file shares.
+    /// The oracle knows only the text, whose fate the files share.
     pub(super) fn send_email(&mut self, pick: usize) {
         let before = self.play.session.seq();
         let then = match pick % 4 {
@@ -53,11 +53,12 @@ impl World {
             1 => Some(AfterSending::Snooze { due: None }),
             _ => None,
         };
-        let email = Some(Box::new(WholeEmail { files: vec![file()], then, ..WholeEmail::default() }));
-        let text = ANSWER.into();
-        let reply = Act::Reply { text, rich: None, reply_to: None, cc: None, is_unguarded: true, email };
+        let email = Some(Box::new(WholeEmail { files: vec![file(), file()], then, ..WholeEmail::default() }));
+        let (text, kind) = if pick % 3 == 2 { (PROMISE, Kind::Promise) } else { (ANSWER, Kind::Answer) };
+        let reply =
+            Act::Reply { text: text.into(), rich: None, reply_to: None, cc: None, is_unguarded: true, email };
         self.has_snoozed |= self.staff(reply) && pick % 4 == 1;
-        self.note_reply(before, Some(ANSWER), Kind::Answer);
+        self.note_reply(before, Some(text), kind);
         self.note_dismissal(before);
     }
 
@@ -84,37 +85,5 @@ impl World {
         let resolved = FollowUpResolved { replied_in: Some(self.play.session.id()), is_other_thread: false };
         let previous = self.earlier.last_mut().expect("the reopened conversation");
         previous.ask(Actor::System, Act::ResolveFollowUp(resolved));
-    }
-
-    /// The customer's other email is merged into this one. It arrived after the previous step, and may be answered.
-    pub(super) fn merge_in(&mut self, pick: usize) {
-        let waiting_since = (!pick.is_multiple_of(4)).then(|| Time(self.play.now.0 - 500));
-        let link = Linked { session: OTHER, kind: LinkKind::MergedFrom, waiting_since };
-        if self.staff(Act::Correct(Correction::Link(link)))
-            && let Some(at) = waiting_since
-        {
-            let key = (self.earlier.len(), Seq(0));
-            self.oracle.entries.push(Entry {
-                kind: Kind::Request,
-                at,
-                key,
-                exists: true,
-                is_taken_back: false,
-            });
-        }
-    }
-
-    /// The wait leaves this thread, which is like a dismissal.
-    pub(super) fn merge_away(&mut self) {
-        let waiting_since = self.play.session.waiting_since(&self.play.service);
-        let before = self.play.session.seq();
-        let act = Act::Correct(Correction::Merge(Merge { into: OTHER, waiting_since, is_dry_run: false }));
-        let by = Actor::Staff(self.worker());
-        let id = MessageId(format!("merge-{before}"));
-        self.play.input(&Input::Request(ActRequest { by, id, after: Some(before), act }));
-        if self.play.session.seq() > before && waiting_since.is_some() {
-            self.resolve_earlier(false);
-            self.note(Kind::Dismissal, Seq(0), true);
-        }
     }
 }

@@ -2,10 +2,12 @@
 //! customer sends and receives.
 
 mod actions;
+mod after_close;
 mod corrections;
+mod merges;
 mod surroundings;
 
-use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq};
+use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
 
 use super::oracle::{Entry, Kind, Oracle};
 use super::setup::{Setup, new_play};
@@ -24,6 +26,8 @@ pub struct World {
     /// The latest conversation.
     pub play: Play,
     pub earlier: Vec<Play>,
+    /// The conversations that were merged into the thread.
+    pub merged: Vec<Play>,
     pub oracle: Oracle,
     pub has_snoozed: bool,
     is_connected: bool,
@@ -38,7 +42,15 @@ impl World {
     pub fn new(setup: Setup) -> Self {
         let play = new_play(setup);
         let oracle = Oracle::default();
-        Self { setup, play, earlier: Vec::new(), oracle, has_snoozed: false, is_connected: true }
+        Self {
+            setup,
+            play,
+            earlier: Vec::new(),
+            merged: Vec::new(),
+            oracle,
+            has_snoozed: false,
+            is_connected: true,
+        }
     }
 
     /// Whether the provider has nothing left to send.
@@ -89,6 +101,11 @@ impl World {
             Step::FailEarlier => self.fail_earlier(),
             Step::Absent => self.change_account(pick),
             Step::HoursChange => (self.play.open, self.play.closed_at) = (!self.play.open, self.play.now),
+            Step::TypeNumber => self.type_number(),
+            Step::Delay => self.delay(),
+            Step::FailMerged => self.fail_merged(),
+            Step::AnswerElsewhere => self.answer_elsewhere(),
+            Step::Restore => self.restore(),
             Step::Takeover => self.play.take_over(),
         }
         if !had_reply && self.play.session.first_reply().is_some() {
@@ -104,6 +121,7 @@ impl World {
         self.has_snoozed |= self.setup.has_rules && self.play.session.is_parked();
         self.note_outcomes(before);
         self.note_dismissal(before);
+        self.note_listing();
     }
 
     /// Returns whether the act caused an event.
@@ -130,6 +148,12 @@ impl World {
     fn note(&mut self, kind: Kind, seq: Seq, exists: bool) {
         let key = (self.earlier.len(), seq);
         self.oracle.entries.push(Entry { kind, at: self.play.now, key, exists, is_taken_back: false });
+    }
+
+    /// Notes something that is no message.
+    fn note_at(&mut self, kind: Kind, at: Time) {
+        let key = (self.earlier.len(), Seq(0));
+        self.oracle.entries.push(Entry { kind, at, key, exists: true, is_taken_back: false });
     }
 
     /// The first event after `before` that carries this text, or else a file.
@@ -445,47 +469,5 @@ impl World {
             let is_certain = is_new && self.has_asked_here();
             self.note(if is_certain { Kind::Request } else { Kind::PossibleRequest }, Seq(0), true);
         }
-    }
-
-    /// Staff dismiss the customer in every conversation.
-    fn dismiss(&mut self, step: Step, pick: usize) {
-        let is_dismissed = if step == Step::RemoveCustomer {
-            let is_present = self.play.session.phase() == Phase::Online && self.play.session.has_customer();
-            is_present && self.act(self.play.by("sam"), Act::Remove { party: PartyId(1) })
-        } else if self.play.session.phase() == Phase::Online {
-            self.staff(Act::Dismiss { disposition: None, note: None, is_spam: pick.is_multiple_of(2) });
-            // Without a wait, it only completes the conversation.
-            self.play.session.head().follow_up.is_some()
-        } else {
-            self.staff(Act::ResolveFollowUp(FollowUpResolved { replied_in: None, is_other_thread: false }))
-        };
-        if is_dismissed {
-            self.resolve_earlier(false);
-            self.note(Kind::Dismissal, Seq(0), true);
-        }
-    }
-
-    fn follow_up(&mut self, pick: usize) {
-        let is_member = self.play.center.is_team_member(&self.worker(), "main");
-        if self.play.session.open_follow_up().is_none() || !is_member {
-            return;
-        }
-        let (text, kind) = [(ANSWER, Kind::Answer), ("Let me check", Kind::Promise)][pick % 2];
-        let birth = Box::new(self.continue_thread());
-        let nick = "Ann".into();
-        let start = StartOnChannel {
-            birth,
-            nick,
-            text: text.into(),
-            rich: None,
-            reservation: None,
-            is_follow_up: true,
-            email: None,
-        };
-        assert!(self.staff(Act::StartOnChannel(Box::new(start))), "{}", self.play.output);
-        self.is_connected = self.setup.channel.is_some();
-        let seq = self.message_after(Seq(0), Some(text)).expect("the reply");
-        self.note(kind, seq, self.setup.channel.is_none());
-        self.resolve_earlier(true);
     }
 }

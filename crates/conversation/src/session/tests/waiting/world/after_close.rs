@@ -1,0 +1,120 @@
+//! What staff, the customer and the provider do once a conversation has closed, or to close it.
+
+use holdfast_base::types::{Audience, MessageId, PartyId, Seq};
+use holdfast_config::center::flow::survey;
+
+use super::{ANSWER, Kind, World};
+use crate::session::Phase;
+use crate::session::event::*;
+use crate::session::input::{Act, ActRequest, Input};
+
+impl World {
+    /// After the close, the customer sends "2". It is a rating only if the survey has sent its own question.
+    pub(super) fn type_number(&mut self) {
+        if self.play.session.phase() != Phase::Offline || self.setup.channel.is_none() {
+            return;
+        }
+        self.deliver(DeliveryOutcome::Sent);
+        let is_survey = |event: &&Event| matches!(&event.what, EventKind::Step { state: StepState::Entered(step), .. } if step.flow == survey::NAME);
+        let mut of_survey = self.play.events.iter().skip_while(|event| !is_survey(event));
+        let was_asked = of_survey
+            .any(|event| event.audience == Audience::All && matches!(event.what, EventKind::Message { .. }));
+        let before = self.play.session.seq();
+        let message = ChannelMessage { text: "2".into(), ..ChannelMessage::default() };
+        if self.receive(self.channel_event(ChannelEventKind::Message(message))) {
+            if !was_asked {
+                self.note(Kind::Request, before.next(), true);
+            } else if self.play.session.open_follow_up().is_some() {
+                // It may be the comment on a low rating.
+                self.note(Kind::PossibleRequest, Seq(0), true);
+            }
+        } else {
+            self.write(Some("2"), Kind::Request);
+        }
+    }
+
+    /// The provider rejects the next message for now.
+    pub(super) fn delay(&mut self) {
+        for _ in 0..=u8::from(self.play.session.has_unstarted_email()) {
+            let Some(next) = self.play.session.next_send().filter(|next| !next.is_retrying) else { return };
+            let record = DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Retrying);
+            self.act(Actor::System, Act::RecordDelivery(record));
+        }
+    }
+
+    /// Whether the customer lacks a person's answer that is being retried, and staff have not dismissed that.
+    pub fn lacks_delayed_answer(&self) -> bool {
+        let Some(next) = self.play.session.next_send().filter(|next| next.is_retrying) else { return false };
+        let key = (self.earlier.len(), next.message);
+        let is_resolved = |event: &Event| matches!(event.what, EventKind::FollowUpResolved(_));
+        self.oracle.entries.iter().any(|it| it.key == key && it.kind == Kind::Answer)
+            && !self.play.events.iter().any(is_resolved)
+    }
+
+    /// An entry for an action or a delay keeps its time if the customer turns out to wait.
+    pub(super) fn note_listing(&mut self) {
+        let session = &self.play.session;
+        let is_provisional = session.is_reply_delayed() || session.dismissible_follow_up().is_none();
+        if let Some(since) = session.open_follow_up().filter(|_| is_provisional).map(|entry| entry.since) {
+            self.note_at(Kind::PossibleRequest, since);
+        }
+    }
+
+    /// A person answers the same customer in another thread. A node of 0.6.0 reports that to this one.
+    pub(super) fn answer_elsewhere(&mut self) {
+        let resolved = FollowUpResolved { replied_in: Some(super::merges::OTHER), is_other_thread: true };
+        for play in self.earlier.iter_mut().chain([&mut self.play]) {
+            let (id, act) = (MessageId("answered".into()), Act::ResolveFollowUp(resolved));
+            play.input(&Input::Request(ActRequest { by: Actor::System, id, after: None, act }));
+        }
+    }
+
+    /// The store is restored from a backup of this moment. The worker then fails what waited to be sent.
+    pub(super) fn restore(&mut self) {
+        self.play.restored_at = Some(self.play.now);
+        self.play.take_over();
+        self.deliver(DeliveryOutcome::Failed);
+    }
+
+    /// Staff dismiss the customer in every conversation.
+    pub(super) fn dismiss(&mut self, step: Step, pick: usize) {
+        let is_dismissed = if step == Step::RemoveCustomer {
+            let is_present = self.play.session.phase() == Phase::Online && self.play.session.has_customer();
+            is_present && self.act(self.play.by("sam"), Act::Remove { party: PartyId(1) })
+        } else if self.play.session.phase() == Phase::Online {
+            self.staff(Act::Dismiss { disposition: None, note: None, is_spam: pick.is_multiple_of(2) });
+            // Without a wait, it only completes the conversation.
+            self.play.session.head().follow_up.is_some()
+        } else {
+            self.staff(Act::ResolveFollowUp(FollowUpResolved { replied_in: None, is_other_thread: false }))
+        };
+        if is_dismissed {
+            self.resolve_earlier(false);
+            self.note(Kind::Dismissal, Seq(0), true);
+        }
+    }
+
+    pub(super) fn follow_up(&mut self, pick: usize) {
+        let is_member = self.play.center.is_team_member(&self.worker(), "main");
+        if self.play.session.open_follow_up().is_none() || !is_member {
+            return;
+        }
+        let (text, kind) = [(ANSWER, Kind::Answer), ("Let me check", Kind::Promise)][pick % 2];
+        let birth = Box::new(self.continue_thread());
+        let nick = "Ann".into();
+        let start = StartOnChannel {
+            birth,
+            nick,
+            text: text.into(),
+            rich: None,
+            reservation: None,
+            is_follow_up: true,
+            email: None,
+        };
+        assert!(self.staff(Act::StartOnChannel(Box::new(start))), "{}", self.play.output);
+        self.is_connected = self.setup.channel.is_some();
+        let seq = self.message_after(Seq(0), Some(text)).expect("the reply");
+        self.note(kind, seq, self.setup.channel.is_none());
+        self.resolve_earlier(true);
+    }
+}

@@ -1,0 +1,92 @@
+//! A close loses no action, and a failure after it reaches staff.
+
+use serde_json::{Value, json};
+
+use super::Shop;
+use crate::messaging::follow_ups::listed;
+use crate::support::http::Answer;
+use crate::support::wait::until;
+use crate::support::{Agent, Customer};
+
+impl Shop {
+    async fn act(&self, customer: &Customer, act: &str, body: Value) -> Answer {
+        self.sue.ask("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await
+    }
+
+    /// A conversation in which Sue has run a write, and Ann has told the customer that it is done.
+    async fn promised(&self, script: &str) -> Customer {
+        let customer = self.chat("desk").await;
+        customer.send("m1", "Can I have my money back?").await.good();
+        let ann = Agent::sign_in(&self.node, "ann").await;
+        let mut desk = ann.ready().await;
+        ann.accept(&mut desk, &customer.session).await;
+        self.run(&customer, "write", script).await.good();
+        ann.say(&mut desk, &customer.session, ("a1", "It is refunded.")).await;
+        customer
+    }
+
+    async fn await_reason(&self, customer: &Customer, reason: &str) {
+        until(reason, || async {
+            (listed(&self.sue, &[&customer.session]).await["entries"][0]["reason"] == reason).then_some(())
+        })
+        .await;
+    }
+}
+
+async fn leave(customer: &Customer) {
+    customer.ask("POST", "/close").json(&json!({})).send().await.good();
+}
+
+#[tokio::test]
+async fn staff_cannot_close_over_a_running_write() {
+    let shop = Shop::start().await;
+    let customer = shop.promised("late-402").await;
+    for (act, body) in [("conclude", json!({})), ("conclude", json!({"spam": true})), ("close", json!({}))] {
+        assert_eq!(shop.act(&customer, act, body).await.code(), "action_open", "{act}");
+    }
+    shop.receiver.release.send_replace(true);
+    assert_eq!(shop.end(&customer).await, "refused response 1");
+    shop.act(&customer, "conclude", json!({})).await.good();
+    shop.await_reason(&customer, "unanswered").await;
+}
+
+#[tokio::test]
+async fn a_write_that_fails_after_the_close_is_listed() {
+    let shop = Shop::start().await;
+    let customer = shop.promised("late-402").await;
+    leave(&customer).await;
+    shop.receiver.release.send_replace(true);
+    shop.await_reason(&customer, "unanswered").await;
+}
+
+#[tokio::test]
+async fn a_write_that_turns_out_not_to_have_happened_stays_listed_until_it_is_dealt_with() {
+    let shop = Shop::start().await;
+    let customer = shop.promised("500").await;
+    let proposal = shop.step(&customer, "ended").await["proposal"].take();
+    shop.act(&customer, "conclude", json!({})).await.good();
+    shop.event(&customer, |event| event["type"] == "stopped").await;
+    shop.await_reason(&customer, "action").await;
+    let (path, body) = (format!("/{proposal}/outcome"), json!({"id": "r1", "happened": false}));
+    let first = shop.post(&customer, &path, &body).await.good();
+    let retry = shop.post(&customer, &path, &body).await.good();
+    assert_eq!((&retry["repeated"], &retry["seq"]), (&json!(true), &first["seq"]));
+    shop.await_reason(&customer, "unanswered").await;
+    let dismiss = format!("/v1/follow-ups/{}/dismiss", customer.session);
+    assert_eq!(shop.sue.ask("POST", &dismiss).send().await.status, 204);
+    listed(&shop.sue, &[]).await;
+}
+
+#[tokio::test]
+async fn a_confirmed_write_can_be_approved_after_its_customer_has_left() {
+    let shop = Shop::start().await;
+    let (customer, proposal) = shop.confirmed().await;
+    leave(&customer).await;
+    listed(&shop.sue, &[&customer.session]).await;
+    let ben = Agent::sign_in(&shop.node, "ben").await;
+    let approve = format!("/v1/sessions/{}/actions/{proposal}/approve", customer.session);
+    ben.ask("POST", &approve).json(&json!({})).send().await.good();
+    assert_eq!(shop.end(&customer).await, "ok response 1");
+    // Nobody has told the customer.
+    shop.await_reason(&customer, "unanswered").await;
+}
