@@ -41,7 +41,7 @@ async fn lower(node: &mut Node, level: u32) {
     let rows = embedded::open(Options::new(node.data())).expect("the store");
     let all = reading::partition(&*rows, Table::Config, KIND.into(), Bytes::new()).await.expect("versions");
     for (version, row) in (1..).zip(all) {
-        let text = versions::text(&*rows, version).await.expect("read").expect("a text");
+        let text = versions::text(&*rows, version, level).await.expect("read").expect("a text");
         let old = match level {
             1 => text,
             2 => format!("needs-a-later-release-of-holdfast = 2\n{text}"),

@@ -29,7 +29,7 @@ async fn pending(rows: &dyn Rows) -> Upgrade {
 async fn assert_migrated_once(rows: &dyn Rows) {
     assert_eq!(versions::stored_level(rows).await.unwrap(), FLOOR);
     assert_eq!(versions::history(rows, u64::MAX, 10).await.unwrap().len(), 2);
-    assert_eq!(versions::text(rows, 2).await.unwrap().as_deref(), Some(TEXT));
+    assert_eq!(versions::text(rows, 2, FLOOR).await.unwrap().as_deref(), Some(TEXT));
 }
 
 #[tokio::test]
@@ -66,6 +66,6 @@ async fn a_version_that_an_old_node_stores_meanwhile_is_kept() {
         versions::commit(&*rows, 2, &row, text.clone()).await.unwrap();
         assert!(matches!(upgrade.commit(&*rows, &*runtime).await, Err(UpgradeError::Changed)));
         pending(&*rows).await.commit(&*rows, &*runtime).await.unwrap();
-        assert_eq!(versions::text(&*rows, 3).await.unwrap(), Some(text));
+        assert_eq!(versions::text(&*rows, 3, FLOOR).await.unwrap(), Some(text));
     }
 }
