@@ -294,14 +294,17 @@ async fn level_for(
     let lowest = required.as_ref().map_or(now, |required| required.level);
     let highest = if current.version == 0 { level::NEWEST } else { lowest };
     let mut older = Vec::new();
-    for level in (lowest.max(now + 1)..=highest).rev() {
+    for level in (lowest.max(current.level + 1)..=highest).rev() {
         match levels.raise(level).await {
             Ok(()) => return Ok(level),
             Err(TooEarly::Older(nodes)) => older = nodes,
             Err(TooEarly::Unknown) => return Err(RequestError::Unknown.into()),
         }
     }
-    let Some(level::Requirement { cause, .. }) = required else { return Ok(now) };
+    if older.is_empty() {
+        return Ok(now);
+    }
+    let cause = required.map_or_else(|| "the configuration".to_owned(), |required| required.cause);
     Err(ApplyError::Invalid(vec![format!(
         "{cause} requires a newer release than these nodes run: {}. Upgrade them first, or remove nodes \
          that will not return with `holdfast cluster remove`",

@@ -262,7 +262,7 @@ fn a_reader_hides_rows_that_disagree_with_the_head_and_deletes_outdated_ones() {
         let due = story.clock.runtime().now();
         let stray = |seq| -> Vec<Mutation> {
             let entry = WorkbinEntry { workbin: workbin_id.clone(), due, seq: Seq(seq), unread: false };
-            workbins::rows(session(1), (None, Some(&entry)), None)
+            workbins::rows(session(1), (None, Some(&entry)), due)
         };
         node.store.write(Batch { mutations: [stray(1), stray(9_999)].concat() }).await.unwrap();
         assert_eq!(workbin(&node).await, [session(1)]);
