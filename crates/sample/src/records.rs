@@ -33,7 +33,7 @@ impl Record {
         let head = session.head();
         out.push(record::put_head(&self.id, encode_head(&head), head.seq.0.cast_signed()));
         let month = record_month(head.started);
-        let lists = index_names(&head, Some(hasher));
+        let lists = index_names(&head, hasher);
         out.extend(lists.iter().map(|list| record::index(list, &month, head.started, &self.id, 1)));
     }
 

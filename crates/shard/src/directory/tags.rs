@@ -27,7 +27,8 @@ impl Directory {
 
     /// A locked contact after an edit, with the sources of what the edit adds.
     pub(super) async fn edited(&self, before: &Contact, version: u64, change: &Edit) -> Attempt<Contact> {
-        let validated = edit::apply(before, version, change)?;
+        // Only validates.
+        edit::apply(before, version, change)?;
         let through = match change.through {
             Some(session) => self.services.contacts().visit(before, session).await?,
             None => None,

@@ -26,8 +26,8 @@ for_node_routers!(impl Accounts for Router {
     fn revoke(&self, revocation: Revocation) -> Wait<Result<(), RequestError>> {
         let node = self.services().clone();
         Box::pin(async move {
-            let (now, level) = (node.runtime.patient(), node.centers.current().level);
-            let put = Box::pin(revocations::put(&*node.rows, &node.access, &revocation, now, level));
+            let now = node.runtime.patient();
+            let put = Box::pin(revocations::put(&*node.rows, &node.access, &revocation, now));
             match select(put, node.runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT))).await {
                 Either::Left((result, _)) => result,
                 Either::Right(_) => Err(RequestError::Unknown),

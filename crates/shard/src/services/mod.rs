@@ -128,7 +128,6 @@ impl NodeServices {
             contacts: self.contacts(),
             first_month: self.first_month.clone(),
             filter: self.record_filter.get().cloned(),
-            level: self.centers.current().level,
         })
     }
 
@@ -163,7 +162,7 @@ impl NodeServices {
         let rows = self.rows.clone();
         let runtime = self.runtime.clone();
         let shared = self.shared_lists.clone();
-        ListReader { rows, heads: self.contacts(), runtime, shared, level: self.centers.current().level }
+        ListReader { rows, heads: self.contacts(), runtime, shared }
     }
 
     /// Serves [`Request::Reopen`] or [`Request::Continue`].

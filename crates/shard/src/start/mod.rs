@@ -180,7 +180,7 @@ pub async fn services(
     let access = Arc::new(Access::default());
     revocations::reload(&*rows, &access).await.map_err(StartError::Config)?;
     let status = StatusCell::default();
-    status.load(&*rows, centers.current().level).await.map_err(StartError::Config)?;
+    status.load(&*rows).await.map_err(StartError::Config)?;
     let rows: Arc<dyn Rows> = match status.get().timestamp_base {
         Some(base) => Arc::new(Rebased { rows, base }),
         None => rows,

@@ -18,9 +18,7 @@ const WARN_AFTER: Duration = Duration::from_secs(5);
 
 /// Starts the polling, and returns services whose store announces this node's changes.
 pub(super) fn start(services: NodeServices) -> NodeServices {
-    let centers = services.centers.clone();
-    let revisions =
-        Revisions::new(services.rows.clone(), services.runtime.clone(), move || centers.current().level);
+    let revisions = Revisions::new(services.rows.clone(), services.runtime.clone());
     let services =
         NodeServices { rows: Arc::new(revisions.clone()), revisions: Some(revisions.clone()), ..services };
     let (polled, polls) = watch::channel(Ok(()));
@@ -35,10 +33,8 @@ async fn poll(services: NodeServices, revisions: Revisions, polled: watch::Sende
     loop {
         services.runtime.sleep(Duration::from_millis(limits::CENTER_EVERY)).await;
         revisions.poll().await;
-        if revisions.is_enabled() {
-            let buckets = revisions.changing_buckets().filter(|_| result.is_ok());
-            result = revocations::load_committed(&*services.rows, &services.access, buckets).await;
-        }
+        let buckets = revisions.changing_buckets().filter(|_| result.is_ok());
+        result = revocations::load_committed(&*services.rows, &services.access, buckets).await;
         drop(polled.send_replace(result.clone()));
     }
 }
@@ -66,7 +62,7 @@ async fn run(
     let mut has_warned = false;
     while polls.changed().await.is_ok() {
         let polled = polls.borrow_and_update().clone();
-        let result = polled.and(watches.refresh(&services, revisions.is_enabled()).await);
+        let result = polled.and(watches.refresh(&services).await);
         let now = services.runtime.monotonic();
         if result.is_ok() {
             (current_at, has_warned) = (now, false);
@@ -88,19 +84,15 @@ async fn run(
 
 impl Watches {
     /// One failure does not prevent the other reads.
-    async fn refresh(&self, services: &NodeServices, has_revisions: bool) -> Result<(), ReadError> {
+    async fn refresh(&self, services: &NodeServices) -> Result<(), ReadError> {
         let rows = &*services.rows;
         let centers = &*services.centers;
         let access = &*services.access;
-        let revoked = if has_revisions {
-            self.revocations.refresh(revocations::reload(rows, access)).await.map(drop)
-        } else {
-            revocations::load(rows, access).await
-        };
+        let revoked = self.revocations.refresh(revocations::reload(rows, access)).await;
         let configured = self.versions.refresh(versions::load((rows, &*services.runtime), centers)).await;
         access.note_people(centers.accounts_revision());
         let responses = self.responses.refresh(responses::load(rows, centers)).await;
-        let status = self.status.refresh(services.status.load(rows, centers.current().level)).await;
+        let status = self.status.refresh(services.status.load(rows)).await;
         revoked.and(configured).and(responses).and(status).map(drop)
     }
 }

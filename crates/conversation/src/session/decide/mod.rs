@@ -193,10 +193,13 @@ impl Session {
         &self,
         decision: Decision,
         request: &ActRequest,
+        presence: &Presence,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Decision {
-        if self.is_woken_by(&decision) {
+        if let Some(reply) = self.read_reply(request, &decision, presence) {
+            self.with_reply(decision, reply, rules, now)
+        } else if self.is_woken_by(&decision) {
             self.with_wake(decision, rules, now)
         } else if self.completes_message(&decision, rules) && !self.asks(rules.center)
             || self.listing().is_some() && !decision.drafts.is_empty()
@@ -269,11 +272,7 @@ impl Session {
         if let Some(decided) = self.decide_directly(caller, &request.act, rules, now) {
             #[cfg(feature = "next")]
             let decided = decided.map(next::append_unknown_event);
-            let decision = decided?;
-            return Ok(match self.read_reply(request, &decision, presence) {
-                Some(reply) => self.with_reply(decision, reply, rules, now),
-                None => self.with_consequences(decision, request, rules, now),
-            });
+            return Ok(self.with_consequences(decided?, request, presence, rules, now));
         }
         let mut builder = DecisionBuilder { unreached, ..DecisionBuilder::new(self, rules, now) };
         if matches!(request.act, Act::Transfer { .. }) {

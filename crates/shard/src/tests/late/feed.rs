@@ -18,7 +18,7 @@ use holdfast_store::store::changes::{self, Change, ChangeState, FeedScan, Subjec
 use holdfast_store::store::journal::{Epoch, keys, record};
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::embedded::disk::Disk;
-use holdfast_store::store::rows::{Mutation, Rows as _, Table};
+use holdfast_store::store::rows::{Mutation, Table};
 
 use super::slow::{Faults, Step, next_owner};
 use super::{one_lives_one_ended, row, sessions};

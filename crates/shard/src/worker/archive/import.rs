@@ -89,14 +89,14 @@ impl Worker {
         };
         let head = decode_head(*session, value).map_err(|_| RequestError::Unknown)?;
         let month = month(head.started);
-        let lists = index_names(&head, Some(&self.shared.hasher));
+        let lists = index_names(&head, &self.shared.hasher);
         let lists = lists.iter().map(|list| record::index(list, &month, head.started, id, 1));
         Ok(self
             .shared
             .list_writer
             .place(lists)
             .into_iter()
-            .chain(self.shared.first_month.row(self.shared.centers.current().level, head.started))
+            .chain(self.shared.first_month.row(head.started))
             .chain(threads::list_imported(&head))
             .chain(workbins::follow_up_rows(&head, self.wall_clock()))
             .chain(workbins::Hint::writes((&[], false), &workbins::Hint::of(&head), self.wall_clock()))

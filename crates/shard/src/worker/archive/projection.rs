@@ -118,8 +118,7 @@ impl Worker {
         journal.projection.hints = hints.into();
         let entry = workbin_entry(journal);
         let entries = (journal.projection.entry.as_deref(), entry.as_ref());
-        let now = Some(self.wall_clock());
-        rows.extend(workbins::rows(id, entries, now));
+        rows.extend(workbins::rows(id, entries, self.wall_clock()));
         journal.projection.write(journal.window.published(), entry);
         rows
     }
@@ -145,7 +144,7 @@ impl Worker {
     }
 
     fn list_names(&self, head: &Head) -> Vec<String> {
-        index_names(head, Some(&self.shared.hasher))
+        index_names(head, &self.shared.hasher)
     }
 
     /// The `known` failures are not listed again, because a replay may have removed them from their list.
@@ -159,12 +158,11 @@ impl Worker {
         let id = JournalId::Session(head.id);
         let mut rows = vec![record::put_head(&id, encode_head(&head), stamp)];
         let month = month(head.started);
-        let level = self.shared.centers.current().level;
         rows.extend(lists.iter().map(|name| record::index(name, &month, head.started, &id, 1)));
         head.undelivered.retain(|failure| !known.contains(failure));
         rows.extend(undelivered_rows(&head));
         let mut rows = self.shared.list_writer.place(rows);
-        rows.extend(self.shared.first_month.row(level, head.started));
+        rows.extend(self.shared.first_month.row(head.started));
         rows.extend(workbins::follow_up_rows(&head, self.wall_clock()));
         rows
     }

@@ -43,10 +43,6 @@ impl Days {
         Self { first: day, last: day }
     }
 
-    pub(crate) fn between(from: Time, to: Time) -> Self {
-        Self { first: day_of(from), last: day_of(to) }
-    }
-
     pub(crate) const fn start(self) -> Time {
         Time(self.first.quarter(0).start_millis())
     }

@@ -7,7 +7,7 @@ use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::background::SourceError;
 use holdfast_shard_api::api::background::erasure::ErasureRequest;
 use holdfast_shard_api::history::journals::{self, Unarchived};
-use holdfast_shard_api::history::records::{erase_attribute_rows, index_names, month};
+use holdfast_shard_api::history::records::{erase_attribute_rows, month, shared_index_names};
 use holdfast_shard_api::history::{claims, threads, workbins};
 use holdfast_store::store::addresses::AddressBook;
 use holdfast_store::store::changes::{self, Change, ChangeState, Subject};
@@ -174,7 +174,7 @@ impl Prepared {
             // An export finds markers through these lists.
             let id = JournalId::Session(session);
             let month = month(head.started);
-            let names = index_names(&head, None);
+            let names = shared_index_names(&head);
             let entries = names.iter().map(|name| record::index(name, &month, head.started, &id, 1));
             rows.extend(self.erasure.shared.list_writer.place(entries));
             rows.extend(threads::list_imported(&head));
