@@ -33,7 +33,7 @@ impl Center {
         Features {
             leave_message: keys.leave_message.unwrap_or(default),
             ask_rating: keys.ask_rating.unwrap_or(default) && !self.has_own_survey(service),
-            inbox: keys.inbox.unwrap_or_else(|| default && !service.has_messaging_app),
+            inbox: keys.inbox.unwrap_or(default && !service.has_messaging_app),
         }
     }
 

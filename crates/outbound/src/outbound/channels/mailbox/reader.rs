@@ -10,7 +10,7 @@ use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::session::event::{Actor, CHANNEL_FILES, Redirect};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{Refusal, email};
-use holdfast_mail::{Body, EMAIL_BYTES, Email, HEADER_BYTES};
+use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, DropReason, InboundEvent, InboundKind, SpamStatus,
@@ -19,7 +19,6 @@ use holdfast_store::metrics;
 use jiff::Timestamp;
 use tokio::sync::RwLock;
 
-use super::envelope;
 use super::imap::{Connection, Listed, is_rejection};
 use super::receive::{Arrival, Intake, Review};
 use super::tries::{TRIES_MAX, Tries};
@@ -27,7 +26,7 @@ use crate::outbound::channels::activity::report_disconnected;
 use crate::outbound::channels::{Channels, Topic, system};
 
 /// Emails that are listed or moved with one command.
-const BATCH: usize = 100;
+pub(super) const BATCH: usize = 100;
 /// Milliseconds of reading between two moves. After a failover, the next reader repeats that work.
 const MOVE_INTERVAL: u64 = 500;
 /// Failed fetches after which an email no longer delays the others, and the polls between its further attempts.
@@ -37,7 +36,7 @@ const RETRY_POLLS: u32 = 30;
 const LOGIN_BACKOFF: u32 = 6;
 /// How often, and at which interval, an email checks for room among its conversation's pending attachments.
 const ROOM_CHECKS: (usize, Duration) = (50, Duration::from_millis(100));
-const DAY: u64 = 86_400_000;
+pub(super) const DAY: u64 = 86_400_000;
 /// An email that is read later than this after its arrival gets no automatic reply.
 const ANSWER_WITHIN: u64 = 2 * DAY;
 
@@ -129,6 +128,7 @@ impl<'a> Reader<'a> {
         } else {
             let mut imap = Connection::open(self.channels.shared()?, self.mailbox).await?;
             imap.create_folders(self.mailbox).await?;
+            self.channels.return_lost_emails(&mut imap, self.name, self.mailbox).await?;
             imap
         };
         let validity = imap.select(&self.mailbox.folder).await?;
@@ -226,16 +226,22 @@ impl<'a> Reader<'a> {
         let Listed { uid, arrived, size } = listed;
         let wanted = if size > EMAIL_BYTES { HEADER_BYTES } else { EMAIL_BYTES + 1 };
         let Some(raw) = imap.try_fetch(uid, 0..wanted).await? else { return Ok(()) };
+        let center = self.channels.router.center();
+        let service =
+            center.channels.get(self.name).and_then(|channel| center.services.get(&channel.service));
+        let masks = service.map(|service| center.masks_of(service)).unwrap_or_default();
         let parse = move || {
             let mut email = Email::read(&raw, size);
-            email.body.iter_mut().for_each(Body::sanitize_html);
+            let mask = |text: &str| {
+                Some(masks.hide(text)).filter(|it| !it.hits.is_empty()).map(|it| it.text.into_owned())
+            };
+            email.body.iter_mut().for_each(|body| body.sanitize_html(mask));
             email
         };
         let email = match self.channels.blocking(parse).await {
             Some(email) => self.channels.compare_quote(self.name, self.mailbox, email).await,
             None => None,
         };
-        let center = self.channels.router.center();
         let secret = self.channels.router.secret();
         let channel = self.name;
         let mailbox = self.mailbox;

@@ -8,12 +8,14 @@ use holdfast_config::center::{Center, Service, ServiceText};
 use lettre::message::header::ContentType;
 use lettre::message::{Attachment, SinglePart};
 
+use super::layout::{WIDTH, direction};
+
 const DEFAULT_ACCENT: [u8; 3] = [0x0b, 0x5f, 0x74];
 pub(super) const LOGO_ID: &str = "logo@holdfast";
 pub(super) const MUTED: &str = "color:#6b7280;font-size:14px";
 
 /// The look and the words of a service's emails, for one customer.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(in crate::outbound) struct Brand {
     /// The company's name. It may be empty.
     pub name: String,
@@ -61,12 +63,17 @@ impl Brand {
         };
         let paragraphs: Vec<String> = paragraphs
             .iter()
-            .map(|html| format!(r#"<div dir="auto" style="margin:20px 0;text-align:start">{html}</div>"#))
+            .map(|html| {
+                format!(
+                    r#"<div dir="{}" style="margin:20px 0;text-align:start">{html}</div>"#,
+                    direction(html)
+                )
+            })
             .collect();
         let html = format!(
             r#"<!DOCTYPE html>
 <html><head><meta name="viewport" content="width=device-width,initial-scale=1"></head><body>
-<div style="max-width:600px;font-family:Arial,Helvetica,sans-serif;font-size:16px;line-height:1.5;word-wrap:break-word">
+<div style="max-width:{WIDTH}px;font-family:Arial,Helvetica,sans-serif;font-size:16px;line-height:1.5;word-wrap:break-word">
 <div dir="auto" style="padding:8px 0 12px;border-bottom:3px solid {};font-size:20px;font-weight:bold">{heading}</div>
 {}
 </div></body></html>"#,

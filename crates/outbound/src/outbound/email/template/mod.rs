@@ -4,6 +4,7 @@
 
 mod brand;
 mod forward;
+mod layout;
 mod words;
 
 use holdfast_base::types::{PartyId, Time};
@@ -18,6 +19,8 @@ use lettre::message::{MultiPart, SinglePart};
 pub(in crate::outbound) use self::brand::Brand;
 use self::brand::{LOGO_ID, MUTED};
 pub(in crate::outbound) use self::forward::{forward_to_html, forward_to_plain};
+pub(in crate::outbound) use self::layout::width_attribute;
+use self::layout::{by_direction, direction};
 pub(in crate::outbound) use self::words::subject;
 use crate::outbound::Shared;
 use crate::outbound::link::Link;
@@ -32,7 +35,7 @@ const RATING_LINK: u64 = 7 * 24 * 3_600_000;
 const ANY_URL: &str = "https://link";
 
 /// The content of an email.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(in crate::outbound) struct Body {
     /// The paragraphs of the text.
     pub plain: Vec<String>,
@@ -56,7 +59,7 @@ pub(in crate::outbound) struct Quoted {
 
 impl Body {
     pub(in crate::outbound) fn new(brand: Brand) -> Self {
-        Self { plain: Vec::new(), html: Vec::new(), inline: Vec::new(), brand }
+        Self { brand, ..Self::default() }
     }
 
     pub(in crate::outbound) fn push_plain(&mut self, text: String) {
@@ -126,8 +129,9 @@ impl Body {
     pub(in crate::outbound) fn push_quote(&mut self, history: &[Quoted]) {
         for (heading, text) in history.iter().take(QUOTED.0).map(Quoted::render) {
             self.html.push(format!(
-                r#"<div style="{MUTED}">{}<blockquote type="cite" dir="auto" style="{QUOTE};{MUTED}">{}</blockquote></div>"#,
+                r#"<div style="{MUTED}">{}<blockquote type="cite" dir="{}" style="{QUOTE};{MUTED}">{}</blockquote></div>"#,
                 html::escape(&heading),
+                direction(&html::escape(&text)),
                 html::from_plain(&text),
             ));
             self.plain.push(marked(&heading, &text));
@@ -228,10 +232,11 @@ pub(in crate::outbound) fn to_html(mut text: &str) -> Vec<String> {
         let name = html::escape(name);
         let picture =
             format!(r#"<img src="cid:file-{number}@holdfast" alt="{name}" style="max-width:100%">"#);
-        paragraphs.extend([html::from_markdown(before.trim_end()), picture]);
+        paragraphs.extend(by_direction(&html::from_markdown(before.trim_end())));
+        paragraphs.push(picture);
         text = rest.trim_start();
     }
-    paragraphs.push(html::from_markdown(text));
+    paragraphs.extend(by_direction(&html::from_markdown(text)));
     paragraphs.retain(|html| !html.is_empty());
     paragraphs
 }
