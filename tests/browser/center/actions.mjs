@@ -126,6 +126,7 @@ test("from the demo's shop to a custom endpoint", async ({ folder, startNode, pe
     await admin.field("URL").fill(await startReceiver(folder));
     await admin.apply(2);
     await admin.create("Actions", "Cancel order");
+    await expect(page.locator(".verdict")).toHaveText("Some required fields are still empty");
     await admin.field("What it does").fill("Cancels an order.");
     await admin.field("Send to webhook").selectOption("shop");
     await admin.checked();

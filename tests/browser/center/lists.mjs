@@ -17,10 +17,14 @@ unit = "demo"
 queue = "support"
 async = true
 inbox = true
+timers = { absent_after = "1s", leave_after = "2s" }
 [rule.outage]
 when = "message"
 words = ["outage"]
 add_tags = ["outage"]
+assign = ["ann"]
+[rule.share]
+when = "entered"
 assign = ["ann"]
 `;
 const COUNT = 55;
@@ -81,8 +85,8 @@ test("sorting, Select all and Undo cover every page", async ({ startNode, person
   await selectAll(sue);
   await sue.button("Spam", tools).click();
   await results.getByText(/succeeded/).waitFor();
-  const first = `sessions/${customers.at(-3).session}`;
-  await until("the first one has closed", 20_000, async () => (await api.call("GET", first)).state !== "online");
+  const first = `sessions/${customers[1].session}`;
+  await until("one of the first has closed", 20_000, async () => (await api.call("GET", first)).state !== "online");
   await sue.button("Undo", results).click();
   await expect(results).toContainText(`${COUNT - 1} of ${COUNT - 1} succeeded`);
   await expect.poll(() => listed(api, "view=open&agent=ben")).toHaveLength(COUNT - 1);

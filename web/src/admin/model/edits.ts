@@ -50,7 +50,8 @@ const MISSING = /^(is missing|the rule has no effect|requires `from`)/;
 
 /** Whether an error is only about a field that the admin has not reached yet. */
 export function isUnfilled({ key, message }: Finding, { section, base, values }: EntryDraft): boolean {
-  if (!key || section === "flow") return false;
+  if (section === "flow") return false;
+  if (!key) return !base && message.startsWith("must have either") && !(values?.["webhook"] && values["mcp"]);
   const path = (section === "agent" && key === "password" ? PASSWORD : key).split(".");
   if (valueAt(base, path) !== undefined) return false;
   return MISSING.test(message) || (!base && valueAt(values, path.slice(0, 1)) === undefined);
