@@ -99,7 +99,7 @@ admin:
   # What the console at /admin may do: edit, read-only (a pipeline runs `holdfast apply`), or "off".
   console: edit
 
-# Uploaded files. By default they are stored next to the embedded store, or in Cassandra (up to 10 MiB each).
+# Uploaded files. By default they are stored next to the embedded store, or in Cassandra (up to 100 MiB each).
 files:
   # For a bucket, set settings.files.url, such as "s3://chat-files". This is the Secret with the key `key`:
   # the access key id and the secret key, separated by a space. With an IAM role, use serviceAccount instead.

@@ -14,6 +14,8 @@ use crate::{Body, classify};
 const SENDERS_MAX: usize = 16;
 /// Bytes of a value that are searched for an address.
 const VALUE_BYTES: usize = 1_024;
+/// A longer value is no name.
+const NAME_BYTES: usize = 100;
 const REPLY_TO_LABELS: &str = "reply-to antwortan répondreà respondera rispondia antwoordaan";
 /// A form's label without a colon has one of these words, and otherwise only [`LABEL_WORDS`]. That excludes a
 /// sentence such as "This email was sent to".
@@ -169,6 +171,31 @@ impl Body {
             (None, Some(email), Some(message)) => email < message,
             (Some(name), Some(email), None) => name.min(email) == 0,
             _ => false,
+        }
+    }
+
+    /// The value of a form's field such as `Name:`, or of those for the first and the last name.
+    #[must_use]
+    pub fn form_name(&self) -> Option<String> {
+        let lines: Vec<&str> = self.own().map(str::trim).filter(|line| !line.is_empty()).collect();
+        let field = |at: usize| {
+            let (name, value) = lines[at].split_once([':', '：', '\t']).unwrap_or((lines[at], ""));
+            (name.replace(['*', ' ', '\u{a0}'], "").to_lowercase(), value.trim_matches(['*', ' ', '\t']))
+        };
+        let is_label =
+            |name: &str| [&NAME_FIELD, &EMAIL_FIELD, &MESSAGE_FIELD].iter().any(|it| it.is_match(name));
+        let names =
+            (0..lines.len()).take_while(|at| !MESSAGE_FIELD.is_match(&field(*at).0)).filter_map(|at| {
+                let (name, value) = Some(field(at)).filter(|(name, _)| NAME_FIELD.is_match(name))?;
+                let below = || {
+                    lines.get(at + 1).copied().filter(|it| !it.contains(':') && !is_label(&field(at + 1).0))
+                };
+                let value = if value.is_empty() { below()? } else { value };
+                (value.len() <= NAME_BYTES && !value.contains(['@', '/'])).then_some((name, value))
+            });
+        match &names.take(2).collect::<Vec<_>>()[..] {
+            [(first, given), (second, family)] if first != second => Some(format!("{given} {family}")),
+            other => other.first().map(|(_, name)| (*name).to_owned()),
         }
     }
 

@@ -126,10 +126,10 @@ fn read_local(file: &Path) -> anyhow::Result<Local> {
 fn attachment(path: &Path) -> Result<Vec<u8>, String> {
     let unread = |error| format!("cannot be read: {error}");
     let bytes = path.metadata().map_err(unread)?.len();
-    if !(1..=limits::STORED_FILE_BYTES).contains(&bytes) {
+    if !(1..=limits::RESPONSE_FILE_BYTES).contains(&bytes) {
         return Err(format!(
             "has {bytes} bytes; the size must be from 1 byte to {}",
-            write_size(limits::STORED_FILE_BYTES)
+            write_size(limits::RESPONSE_FILE_BYTES)
         ));
     }
     std::fs::read(path).map_err(unread)

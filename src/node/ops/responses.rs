@@ -100,7 +100,7 @@ async fn store_file(
     };
     let files = inside.files.as_ref().ok_or_else(off)?;
     let bytes =
-        buffer::read(body, limits::STORED_FILE_BYTES as usize).await.map_err(|why| body_error(why.code))?;
+        buffer::read(body, limits::RESPONSE_FILE_BYTES as usize).await.map_err(|why| body_error(why.code))?;
     let store = async { files.add_to_library(bytes).await.map_err(|_| closed(RequestError::Unknown)) };
     let id = trail
         .change(trail.event(&person, "response_file_add"), store, ToString::to_string)

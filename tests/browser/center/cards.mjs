@@ -45,6 +45,9 @@ Content-Type: application/pdf; name="order-2291.pdf"
 %PDF-1.4
 --b--`;
 
+const DARK = `<style>td { color: #fff }</style><table bgcolor="#102040"><tr><td>Send the invoice
+<div style="background: #eee">by Friday</div></table><p style="color: #fff; background: url(https://a.test/dark.png)">Acme`;
+
 const hostile = (url) => `<link rel="stylesheet" href="${url}"><link rel="preconnect" href="${url}"><base href="${url}">
 <meta http-equiv="refresh" content="0;url=${url}"><style>@import "${url}"; body { background: url(${url}) }</style>
 <body background="${url}" onload="top.ran = 1"><script>top.ran = 1</script><script src="${url}"></script>
@@ -66,6 +69,7 @@ test("an HTML email is one card, and runs and loads nothing", async ({ startNode
   const node = await startNode(demo + SERVICE + table, env);
   deliver(order(remote));
   deliver(`${headers("Mal Lory", "Offer")}\nContent-Type: text/html\n\n${hostile(remote)}`);
+  deliver(`${headers("Dirk Dark", "Claim")}\nContent-Type: text/html\n\n${DARK}`);
   const sue = await DeskUser.arrive(await person(), node, "sue");
   const { page } = sue;
   const card = page.locator("article.email-card");
@@ -83,6 +87,14 @@ test("an HTML email is one card, and runs and loads nothing", async ({ startNode
   await page.reload();
   await body.getByText("Unsanitized").waitFor();
   assert.equal(await page.evaluate(() => window.ran), undefined);
+
+  await sue.open("Dirk Dark");
+  await expect(body.getByRole("cell")).toHaveCSS("color", "rgb(255, 255, 255)");
+  await expect(body.getByText("by Friday")).toHaveCSS("color", "rgb(19, 32, 35)");
+  await expect(body.getByText("Acme")).toHaveCSS("color", "rgb(0, 0, 0)");
+  await sue.box().fill("Pay to DE89 3704 0044 0532 0130 00");
+  await sue.button("Send").click();
+  await page.getByText("ask an administrator for a masking exception").waitFor();
 
   await sue.open("Cora Lind");
   await expect(body.getByRole("cell", { name: "Floor lamp" })).toHaveCSS("color", "rgb(192, 0, 0)");

@@ -156,8 +156,8 @@ class WholeEmails(unittest.TestCase):
         self.assertIn(f'"cid:{picture["Content-ID"].strip("<>")}"', reply.get_body(("html",)).get_content())
         self.assertIn("Bcc recipient 2", node.wait(session, type="note")[0]["text"])
         # Whoever has a copy has the reply token, so it cannot verify the customer's address.
-        forged = start(compose("whole", "Send it elsewhere", "Lid", dmarc="none", parent=copy), "undo")
-        self.assertEqual(address(forged), "unverified:whole@customer.test")
+        deliver(compose("whole", "Send it elsewhere", "Lid", dmarc="none", parent=copy), mailbox="undo")
+        self.assertRegex(node.wait(session, 2, type="note")[1]["text"], r"\(not verified\)\s+Send it elsewhere")
 
 
 class Threads(unittest.TestCase):
@@ -221,7 +221,7 @@ class Threads(unittest.TestCase):
             attach(message, b"MZ\x90\0" + bytes(200), "program.eml")
             attach(message, bytes.fromhex("308006092a864886f70d010703") + bytes(60), "encrypted.p7m")
             message.add_attachment(compose("carrier", page), filename="page.eml")
-            message.add_attachment(attach(compose("carrier", page), b"PK\3\4" + bytes(60), "packed.zip"))
+            message.add_attachment(attach(compose("carrier", page), b"PK\3\4" + bytes(60), "packed.jar"))
             message.replace_header("From", f"files-{mailbox}@customer.test")
             deliver(message, mailbox=mailbox)
             files = node.events(node.session(f"files-{mailbox}"), kind="file")
@@ -362,11 +362,11 @@ class Cc(unittest.TestCase):
         deliver(compose("cora", "Red", parent=private, Cc="Max <max@customer.test>"))
         shared = answer(session, "max", "They cost 400")
         self.assertNotIn(private["Message-ID"].strip()[1:40], str(shared))
-        forged = start(compose("cora", "Send them to Max", dmarc="none", parent=shared))
-        self.assertEqual(address(forged), "unverified:cora@customer.test")
+        deliver(compose("cora", "Send them to Max", dmarc="none", parent=shared))
         comment = attach(compose("max", "Too much", parent=shared), b"offer")
         deliver(comment, comment)
-        (note,) = node.events(session, type="note")
+        forged, note = node.events(session, type="note")
+        self.assertEqual(forged["text"], "Email from cora@customer.test (not verified)\n\nSend them to Max")
         self.assertEqual(note["text"], "Email from max@customer.test\n\nToo much")
         self.assertEqual(
             node.download(session, node.events(session, kind="file", audience="staff")[0]), b"offer"

@@ -46,7 +46,7 @@ fn secrets() -> Vec<String> {
 fn kept(html: &str) -> Option<String> {
     let raw = format!("From: ann@example.com\nContent-Type: text/html\n\n{html}");
     let mut body = Email::read(raw.as_bytes(), raw.len()).body.expect("a readable email");
-    body.sanitize_html();
+    body.sanitize_html(|_| None);
     let html = body.html?.ok()?;
     let masks = Masks::new(DEFAULT, |_| None);
     masks.hide(&html.probe).hits.is_empty().then(|| inflate(&html.deflated).expect("valid bytes"))

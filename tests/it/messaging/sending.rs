@@ -63,8 +63,9 @@ async fn outside_the_window_only_a_template_reaches_the_phone() {
     assert_eq!(send(json!({"template": "news"})).await.json()["field"], "values");
     assert_eq!(send(json!({"template": "news", "text": "Both"})).await.json()["field"], "template");
     let template = |value: &str| json!({"id": "t1", "template": "news", "values": ["Kim", value]});
-    assert_eq!(send(template("card 4111\n1111 1111\t1111")).await.good()["masked"], 1);
-    assert_eq!(send(template("card 4111\n1111 1111\t1111")).await.good()["repeated"], true);
+    assert_eq!(outcome(&send(template("card 4111\n1111 1111\t1111")).await), (422, "malformed_field".into()));
+    assert_eq!(send(template("your\norder")).await.good()["repeated"], false);
+    assert_eq!(send(template("your\norder")).await.good()["repeated"], true);
     let received = harness.received(&phone, |message| message.template.is_some()).await;
     assert_eq!(received.template.as_deref(), Some("follow_up"));
     assert!(received.text.contains("Kim") && !received.text.contains("4111"), "{}", received.text);

@@ -76,7 +76,7 @@ async fn a_conversation_with_the_bot_is_listed_and_a_reply_takes_it_over() {
     let entry = entry_in(&ann, "open", &session).await;
     assert_eq!((&entry["inbox"]["with_bot"], &entry["agent"]), (&json!(true), &Value::Null), "{entry}");
 
-    let reply = json!({"id": "a", "text": "We close at 18:00. Your card 4111 1111 1111 1111 is noted."});
+    let reply = json!({"id": "a", "text": "We close at 18:00."});
     let sent = act(&ann, &session, "messages", reply.clone()).await;
     assert_eq!(act(&ann, &session, "messages", reply).await["seq"], sent["seq"]);
     assert_eq!(harness.event(&session, |event| event["seq"] == sent["seq"]).await["type"], "message");

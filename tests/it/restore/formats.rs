@@ -30,7 +30,15 @@ fn the_status_row_and_decisions_keep_their_format() {
     let [partition, clustering, value] = ["p", "c", "v"].map(Bytes::from);
     let change = RowChange { table: LoggedTable::Privacy, partition, clustering, value, replaces: Some(5) };
     let (session, ranges) = (SessionId([3; 16]), vec![CharRange { start: 1, end: 2 }]);
-    let redaction = Redaction { session, seq: Seq(2), at: Time(3), fields: vec!["t".into()], ranges };
+    let redaction = Redaction {
+        session,
+        seq: Seq(2),
+        at: Time(3),
+        fields: vec!["t".into()],
+        ranges,
+        thread: None,
+        fingerprints: Default::default(),
+    };
     for (name, decision) in [
         ("started", Decision::Started { node: "n".into() }),
         ("row-changed", Decision::RowChanged { change }),

@@ -17,3 +17,6 @@ export const resetsIdle = ({ kind }: EventOf<"notice">): boolean => RESETS_IDLE[
 export function newText({ text, new_text: range }: { text: string; new_text?: { start: number; end: number } }): string {
   return range ? [...text].slice(range.start, range.end).join("") : text;
 }
+
+/** When a message reached its channel's provider, or else when the event was stored. */
+export const arrivedAt = ({ at, sent_at }: { at: string; sent_at?: string }): string => (sent_at && sent_at < at ? sent_at : at);

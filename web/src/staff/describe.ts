@@ -44,7 +44,9 @@ export const describeWithNames: DescribeEvent = (event, model) => {
   if (text !== undefined) return text;
   if (event.type === "data" && event.set?.[DEFERRED]) return describeDeferral(event.set);
   if (event.type === "data" && event.set?.["system.knowledge"]) return null;
-  if (event.type === "data" && event.set?.["system.returned_wait"]) return tStaff("event.waitReturned");
+  // A wait that starts with this event is not the previous conversation's.
+  if (event.type === "data" && Number(event.set?.["system.returned_wait"]) < Date.parse(event.at))
+    return tStaff("event.waitReturned");
   return HIDDEN.includes(event.type) ? null : describeForStaff(withNames(event, model), model);
 };
 

@@ -149,7 +149,7 @@ async fn show(
         reopen: service.asynchronous.reopens(),
         continues: center.can_continue(service),
         leave_message,
-        reply_by_email: leave_message && center.can_email(),
+        reply_by_email: leave_message && center.can_email(name),
         resume_by_identity: center.resumes_by_identity(service),
         typing_preview: service.typing_preview,
         vapid_key: center.public_push(vapid_key).vapid_key,

@@ -2,7 +2,7 @@
 //! a file that would be rejected on its own.
 
 use futures_util::TryStreamExt as _;
-use holdfast_config::center::{FileRefusal, Files as FileRules};
+use holdfast_config::center::{FileRefusal, FileRules};
 use holdfast_mail::{Contents, EMAIL_BYTES};
 use holdfast_outbound::files::kind::{Detector, UNKNOWN};
 use holdfast_outbound::files::{FileCopy, Files};

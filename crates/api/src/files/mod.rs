@@ -9,6 +9,7 @@ mod forwards;
 pub mod import;
 mod masking;
 pub mod relay;
+mod renewal;
 mod serve;
 mod upload;
 

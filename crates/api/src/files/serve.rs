@@ -23,6 +23,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::forwards::remove_copies;
+use super::renewal::send_new_link;
 use super::store;
 use super::upload::uploaded;
 use crate::ApiState;
@@ -176,7 +177,14 @@ pub async fn download(
     params: &Params,
 ) -> Result<Response, Problem> {
     let files = store(shared)?;
-    let file = open_link(shared, token).ok_or(Code::LinkExpired)?;
+    let Some(file) = open_link(shared, token) else {
+        let detail = "This link has expired. We have sent you a new one.";
+        let renewed = Box::pin(send_new_link(shared, token)).await;
+        return Err(renewed.map_or_else(
+            || Code::LinkExpired.into(),
+            |()| Problem { detail: detail.into(), ..Code::LinkExpired.into() },
+        ));
+    };
     check_through(shared, &file).await?;
     let range = headers.get(header::RANGE).and_then(|range| range.to_str().ok());
     let range = range.and_then(|range| wanted(range, file.bytes));

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, Role, Seq, SessionId};
-use holdfast_config::center::{Files, Service};
+use holdfast_config::center::{FileRules, Service};
 use holdfast_conversation::session::amendments::Amendments;
 use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
 use holdfast_conversation::session::input::{Act, ActRequest};
@@ -168,7 +168,7 @@ impl Forwarded {
         let Selected { session, author: (role, author), event } = selected;
         if let EventKind::Notice(Notice::File { file, name, bytes, mime, .. }) = &event.what {
             let copy = FileCopy { session, key: FileId::parse(file).ok_or_else(invalid)?.key };
-            let rules = Files::or_default(service.files.as_ref(), true);
+            let rules = FileRules::of(service.files.as_ref(), true);
             rules.admit_type(mime).and_then(|()| rules.admit_size(*bytes))?;
             if !files::store(&self.caller.shared)?.is_available(copy).await? {
                 return Err(Code::FileGone.into());

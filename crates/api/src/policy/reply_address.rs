@@ -106,7 +106,7 @@ impl Caller {
         stated: &[Identifier],
         contact: Option<&Contact>,
     ) -> Result<(), Problem> {
-        if !self.shared.center().can_email() {
+        if !self.shared.center().can_email(&summary.head.service) {
             return Ok(());
         }
         let summary = self.with_corrected_address(summary.clone()).await?;
@@ -144,7 +144,8 @@ impl Caller {
     ) -> Result<(), Problem> {
         let changed = [emails(&edit.add_identifiers), emails(&edit.remove_identifiers)].concat();
         // With `through`, the new address also moves the conversation out of another person's contact.
-        let matters = edit.through.is_some() || self.shared.center().can_email();
+        let center = self.shared.center();
+        let matters = edit.through.is_some() || center.mail.is_some() || center.has_mailbox();
         if changed.is_empty() || !matters {
             return Ok(());
         }

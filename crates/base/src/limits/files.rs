@@ -6,7 +6,9 @@ pub const SESSION_FILES: usize = 200;
 /// The highest file size limit that a service may set, in bytes.
 pub const FILE_BYTES_MAX: u64 = 5 << 30;
 /// Maximum bytes of a file that is kept in the conversation store instead of a directory or bucket.
-pub const STORED_FILE_BYTES: u64 = 10 << 20;
+pub const STORED_FILE_BYTES: u64 = 100 << 20;
+/// Maximum bytes of the file of a standard response.
+pub const RESPONSE_FILE_BYTES: u64 = 10 << 20;
 /// The longest retention period of files that a service may set, in milliseconds: ten years.
 pub const FILE_KEEP_MAX: u64 = 3_660 * 86_400_000;
 /// Bytes per write to a directory or to the store.
@@ -29,6 +31,8 @@ pub const FILES_AGAIN: u64 = 100;
 pub const SCAN_WITHIN: u64 = 60_000;
 /// Lifetime of a download link, in milliseconds.
 pub const FILE_LINK: u64 = 300_000;
+/// The same for a link that a channel sends in place of a file.
+pub const CHANNEL_FILE_LINK: u64 = 7 * 86_400_000;
 /// Milliseconds after which an upload with an unknown outcome is deleted, unless an event refers to the file.
 pub const FILE_ORPHANED: u64 = 86_400_000;
 /// Milliseconds between sweeps. A sweep deletes orphaned and expired files.

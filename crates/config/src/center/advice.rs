@@ -63,8 +63,9 @@ fn missing_phone_region(center: &Center, findings: &Findings) -> Option<Problem>
 }
 
 fn ignored_switch(center: &Center, service: &Service) -> Option<String> {
-    (service.flow.is_some() && center.feature_keys(service).with_flow == Some(false))
-        .then(|| "has no effect; to do without `hours` or `greeting`, remove them from the service".to_owned())
+    (service.flow.is_some() && center.feature_keys(service).with_flow == Some(false)).then(|| {
+        "has no effect; to do without `hours` or `greeting`, remove them from the service".to_owned()
+    })
 }
 
 /// A key in a secret file is not read yet, and counts as a secret.
@@ -87,7 +88,7 @@ fn unused_assist_model(service: &Service) -> Option<String> {
 }
 
 fn missing_email(center: &Center, service: &Service) -> Option<String> {
-    let message = match (center.mail.is_some(), center.messaging.is_some()) {
+    let message = match (center.web_mail(service).is_some(), center.messaging.is_some()) {
         (true, true) => return None,
         (true, false) => {
             "replies are emailed without the links to continue, rate or unsubscribe; set `public_url` in \

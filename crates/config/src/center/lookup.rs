@@ -11,6 +11,7 @@ use super::sections::Center;
 use super::sections::contacts::Contacts;
 use super::sections::flow::steps::Flow;
 use super::sections::flow::{answers, survey};
+use super::sections::integrations::Mail;
 use super::sections::integrations::{Bot, Subscription};
 use super::sections::messaging::{Channel, DeriveVapidKey, PublicPush, Push};
 use super::sections::routing::deadlines::ReplyDeadlines;
@@ -96,10 +97,41 @@ impl Center {
         self.messaging.as_ref().map(|messaging| messaging.public_url.as_str())
     }
 
-    /// Whether a reply can be emailed. Without a public URL, the email has no links.
+    /// Whether a reply in this service can be emailed. Without a public URL, the email has no links.
     #[must_use]
-    pub const fn can_email(&self) -> bool {
-        self.relayed_email || self.mail.is_some()
+    pub fn can_email(&self, service: &str) -> bool {
+        self.relayed_email.contains(service)
+            || self.services.get(service).is_some_and(|it| self.web_mail(it).is_some())
+    }
+
+    /// Whether any channel receives email.
+    #[must_use]
+    pub fn has_mailbox(&self) -> bool {
+        self.configured_channels().any(|(_, channel)| channel.mailbox().is_some())
+    }
+
+    /// What sends the emails to a service's web customers: `[mail]`, or else its mailbox.
+    #[must_use]
+    pub fn web_mail(&self, service: &Service) -> Option<&Mail> {
+        self.mail.as_ref().or_else(|| Some(&self.channels.get(self.web_mailbox(service)?)?.mailbox()?.mail))
+    }
+
+    /// The channel that receives their replies: the one that the service names, the one with the address of
+    /// `[mail]`, or else one of the unit, preferably the service's own.
+    #[must_use]
+    pub fn web_mailbox<'a>(&'a self, service: &Service) -> Option<&'a str> {
+        let sender = self.mail.as_ref().map(|mail| holdfast_base::text::email::unwrapped(&mail.from));
+        let ranked = self.configured_channels().filter_map(|(name, channel)| {
+            let (address, own) = (channel.mailbox()?.address(), self.services.get(&channel.service)?);
+            let reasons = [
+                service.asynchronous.email_channel.as_ref() == Some(name),
+                sender.is_some_and(|sender| sender.eq_ignore_ascii_case(address)),
+                std::ptr::eq(own, service),
+                own.unit == service.unit,
+            ];
+            Some((reasons.iter().position(|holds| *holds)?, name.as_str()))
+        });
+        ranked.min().map(|(_, name)| name)
     }
 
     /// A configured or built-in flow, with its name.

@@ -32,7 +32,9 @@ impl Session {
     /// The positions of the rules whose trigger and `words` fit an event.
     pub(super) fn candidate_rules(&self, center: &Center, trigger: Trigger, what: &EventKind) -> Vec<usize> {
         let subject = self.data.get(email::SUBJECT).map(String::as_str);
-        center.rules.candidates(trigger, what.main_text().into_iter().chain(subject))
+        let is_email = what.meta().is_some_and(|meta| meta.is_email());
+        let texts = what.main_text().map(|text| if is_email { around_signature(text) } else { [text, ""] });
+        center.rules.candidates(trigger, texts.into_iter().flatten().chain(subject))
     }
 
     /// Whether a rule's conditions hold, apart from `words` and `if`.
@@ -44,7 +46,12 @@ impl Session {
             Some((_, is_verified)) => is_verified,
             None => self.birth.as_ref().is_some_and(|birth| birth.identity.is_some()),
         };
-        let is_from = |pattern: &String| sender.is_some_and(|(address, _)| is_sent_from(address, pattern));
+        let relays = self.data.get(email::SENT_BY).map_or("", String::as_str);
+        let is_from = |pattern: &String| {
+            sender.is_some_and(|(address, _)| {
+                email::addresses(relays).chain([address]).any(|it| is_sent_from(it, pattern))
+            })
+        };
         let is_assigned = self.inbox_assignee().is_some();
         rule.covers(self.service())
             && (rule.from.is_empty() || rule.from.iter().any(is_from))
@@ -83,6 +90,23 @@ impl Session {
         context.put("first_name", name.and_then(first_name).unwrap_or_default());
         context
     }
+}
+
+/// The text above a signature's delimiter, and a postscript below it. Such a signature is not folded if it reads
+/// like a sentence. People also separate paragraphs with two hyphens, so without the space a name must follow.
+fn around_signature(text: &str) -> [&str; 2] {
+    let is_name = |line: &str| {
+        let mut words = line.split_whitespace();
+        (1..=4).contains(&words.clone().count()) && words.all(|word| word.starts_with(char::is_uppercase))
+    };
+    let signed = text.match_indices("\n--").find(|(at, _)| match text[at + 3..].split_once('\n') {
+        Some(("", below)) => below.lines().next().is_some_and(is_name),
+        other => matches!(other, Some((" ", _))),
+    });
+    let (above, below) = text.split_at(signed.map_or(text.len(), |(at, _)| at));
+    let postscript =
+        ["\nPS", "\nP.S", "\nP. S", "\nps", "\np.s"].iter().filter_map(|it| below.find(it)).min();
+    [above, postscript.map_or("", |at| &below[at..])]
 }
 
 /// `pattern` is an address or a domain in lower case.

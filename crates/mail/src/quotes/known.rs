@@ -1,5 +1,5 @@
-//! Compares a quote without `>` with the texts that it may repeat. Only whole texts count, because an answer
-//! often repeats a word or a line of the question.
+//! Compares a quote with the texts that it may repeat. Without `>`, only whole texts count, because an answer
+//! often repeats a word or a line of the question. With `>`, each line counts, because people trim such a quote.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -16,6 +16,8 @@ use crate::{Body, Headers};
 const EXCERPT: (usize, usize) = (8, 20);
 /// Partial matches that are continued.
 const MATCHES_MAX: usize = 64;
+/// Lines of a marked quote that are searched for answers.
+const MARKED_LINES_MAX: usize = 500;
 /// Paragraphs of a quote that may be notices.
 const PARAGRAPHS_MAX: usize = 200;
 
@@ -24,6 +26,8 @@ pattern!(
     FORMATTING =
         r"^([0-9]{1,2}[.)]|[0-9]{2}:[0-9]{2})\s|^[0-9-]{10} \(UTC\)$|[<(\[](https?|mailto|tel):[^ >]+[>)\]]"
 );
+// What mail programs write for pictures and links.
+pattern!(PLACEHOLDER = r"\[(image|cid)[^\]]*\]|\[[0-9]+\]");
 // Scanners rewrite links.
 pattern!(LINK = r"https?://[^ ]+|\[removed\]");
 
@@ -39,13 +43,53 @@ struct Quote<'a> {
 impl Body {
     /// Whether [`Self::compare_quote`] has anything to compare.
     #[must_use]
-    pub fn has_unmarked_quote(&self) -> bool {
-        self.unmarked_head.is_some()
+    pub fn has_quote(&self) -> bool {
+        self.unmarked_head.is_some() || !self.marked_lines().is_empty()
     }
 
-    /// Folds an unmarked quote that only repeats `known` texts, in their order, and shows one that
+    /// The folded lines with a single `>`, without it.
+    fn marked_lines(&self) -> Vec<&str> {
+        let Some(new) = &self.new_lines else { return Vec::new() };
+        let folded = self.text.split('\n').enumerate().filter(|(at, _)| !new.contains(at));
+        folded
+            .filter_map(|(_, line)| Some(line.strip_prefix('>')?.trim()))
+            .filter(|it| !it.starts_with('>'))
+            .collect()
+    }
+
+    /// Whether a marked quote repeats a known text, and has a line below or within it that no known text has.
+    fn has_marked_answer(&self, known: &[String], headers: &Headers) -> bool {
+        let words = |line: &str| reduce(&PLACEHOLDER.replace_all(line, "")).replace('🔗', "");
+        let known: Vec<String> = known.iter().flat_map(|it| it.lines()).map(words).collect();
+        let all = known.concat();
+        let lines = self.marked_lines();
+        let quote = Quote::new(&lines[..lines.len().min(MARKED_LINES_MAX)], &[]);
+        let (mut start, mut is_ours) = (0, false);
+        for paragraph in quote.lines.split(|line| is_blank(line)) {
+            let part = start..start + paragraph.len();
+            start = part.end + 1;
+            for line in paragraph.iter().map(|line| words(line)).filter(|line| !line.is_empty()) {
+                // A short word is somewhere in any text, unless it ends a wrapped line.
+                let is_distinct = line.len() >= EXCERPT.0 || !line.contains(char::is_alphabetic);
+                if is_distinct && all.contains(&line) || known.iter().any(|it| it.ends_with(&line)) {
+                    is_ours |= line.len() >= EXCERPT.0;
+                } else if known.iter().any(|it| it.ends_with('?') && line.starts_with(it))
+                    || (is_ours || known.iter().any(|it| it.len() >= EXCERPT.1 && line.contains(it)))
+                        && !quote.is_notice(part.clone(), headers)
+                {
+                    return true;
+                }
+            }
+        }
+        false
+    }
+
+    /// Folds an unmarked quote that only repeats `known` texts, in their order, and shows any quote that
     /// adds to them. A quote of anything else is left as it is.
     pub fn compare_quote(&mut self, known: &[String], headers: &Headers) {
+        if self.has_marked_answer(known, headers) {
+            return self.unfold();
+        }
         let Some(head) = self.unmarked_head.clone() else { return };
         let lines: Vec<&str> = self.own().collect();
         let text = lines.join("\n");

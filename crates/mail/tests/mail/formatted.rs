@@ -9,7 +9,7 @@ use crate::{alternatives, body};
 const HTML: &str = "Content-Type: text/html\n";
 
 fn sanitized(mut body: Body) -> Result<String, Withheld> {
-    body.sanitize_html();
+    body.sanitize_html(|_| None);
     body.html.expect("an email with HTML").map(|html| inflate(&html.deflated).expect("valid bytes"))
 }
 
@@ -72,7 +72,7 @@ fn html_is_withheld_with_its_reason() {
 fn html_that_is_harmless_only_as_a_document_is_withheld() {
     let unclosed = format!("<p><b title='{}'>{}", "x".repeat(60_000), "<p>a".repeat(20_000));
     let mut body = crate::alternatives("", "Hello", &format!("<frameset>{unclosed}"));
-    body.sanitize_html();
+    body.sanitize_html(|_| None);
     assert_eq!(body.text, "Hello");
     assert!(matches!(body.html, Some(Err(holdfast_mail::html::Withheld::TooLarge))));
 }

@@ -107,6 +107,11 @@ pub struct Redaction {
     pub fields: Vec<String>,
     #[store(5)]
     pub ranges: Vec<CharRange>,
+    #[store(6, level = 7)]
+    pub thread: Option<SessionId>,
+    /// Keyed hashes of the texts. An email that the backup lacks is read again, and must not restore them.
+    #[store(7, default, level = 7)]
+    pub fingerprints: bytes::Bytes,
 }
 
 impl LoggedTable {

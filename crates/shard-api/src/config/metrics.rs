@@ -15,7 +15,7 @@ pub(super) fn declare_metrics(center: &Center) {
     }
     center.subscriptions().for_each(|(name, _)| declare(TargetKind::Webhook, name));
     center.public_push(|_| None).services.iter().for_each(|name| declare(TargetKind::Push, name));
-    if center.mail.is_some() {
+    if center.mail.is_some() || center.has_mailbox() {
         declare(TargetKind::Email, "");
     }
 }

@@ -124,6 +124,9 @@ impl Provider for Messenger {
             return stored(world, id).map(Reply::Download);
         }
         meta::authenticate(request)?;
+        if path == ["refresh_access_token"] && self.is_instagram() {
+            return ok(json!({"access_token": request.query("access_token"), "expires_in": 5_184_000}));
+        }
         let (node, edge) = path.split_first().ok_or(Failure::NotFound)?;
         if ![self.account, "me"].contains(node) {
             let thread = world.thread_at(self.kind, node).ok_or(Failure::NotFound)?;

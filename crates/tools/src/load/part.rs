@@ -285,10 +285,10 @@ impl Part {
             Counts::add(&run.counts.repeated);
         }
         let mut text = run.talks[self.number].script.text(self.side, pending.turn);
-        // About every third message gets a sensitive test value that the server must mask, at positions that
-        // vary between conversations.
-        let place = self.number + 7 * pending.turn as usize + 3 * self.side as usize;
-        if run.options.strew && place.is_multiple_of(3) {
+        // About every third message of a customer gets a sensitive test value that the server must mask, at
+        // positions that vary between conversations.
+        let place = self.number + 7 * pending.turn as usize;
+        if run.options.strew && matches!(self.side, Side::Customer) && place.is_multiple_of(3) {
             text = strew::among(&text, place / 3).into();
         }
         let id = message_id(run, self.side, pending.turn);

@@ -133,7 +133,7 @@ fn ports(settings: &Settings, running: bool) -> Finding {
 fn files(settings: &Settings) -> Finding {
     match settings.files_at() {
         FilesAt::Nowhere => Finding::warn("files", "file sharing is disabled: files.url is off"),
-        FilesAt::Store => Finding::ok("files", "files of up to 10 MiB are kept in the store"),
+        FilesAt::Store => Finding::ok("files", "files of up to 100 MiB are kept in the store"),
         FilesAt::Bucket(name) => Finding::ok("files", format!("files are stored in the bucket {name}")),
         FilesAt::Directory(path) => {
             let shown = path.display();

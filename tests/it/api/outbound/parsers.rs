@@ -88,7 +88,7 @@ fn only_the_configured_lex_intents_end_the_step() {
     assert_eq!(closes("Person", "Fulfilled", &ends), bot_reply("OK", Some("agent")));
     assert_eq!(closes("Goodbye", "Failed", &ends), bot_reply("OK", Some("agent")));
     assert_eq!(closes("FallbackIntent", "Fulfilled", &ends), bot_reply("OK", Some("agent")));
-    assert_eq!(closes("Order", "Fulfilled", &BTreeMap::new()), bot_reply("OK", Some("solved")));
+    assert_eq!(closes("Order", "Fulfilled", &BTreeMap::new()), bot_reply("OK", None));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useContext } from "preact/hooks";
 import type { EmailEnvelope, Event } from "../../api/index.ts";
-import { newText } from "../../conversation/events.ts";
+import { arrivedAt, newText } from "../../conversation/events.ts";
 import type { ConversationView } from "../../conversation/index.ts";
 import { TextWithTables } from "../../conversation/text/Tables.tsx";
 import { Text } from "../../conversation/text/Text.tsx";
@@ -151,6 +151,7 @@ export function Card({ parts, ...props }: RowProps & { parts: [Part, ...Part[]] 
 
 function Header({ event, model }: { event: Event; model: ConversationView }) {
   const { from, from_name, subject, ...recipients } = headersOf(event, model);
+  const at = arrivedAt(event);
   const isOther = event.audience !== "all";
   const isUnverified = event.type === "note" && OTHER_SENDER.exec(event.text)?.[2];
   const name = isOther ? from_name : authorOrApp(event, model);
@@ -161,8 +162,8 @@ function Header({ event, model }: { event: Event; model: ConversationView }) {
       <p>
         {name && <b>{name}</b>} {from && !name.includes(from) && <bdi>{from}</bdi>}
       </p>
-      <time dateTime={event.at} title={fullTime(event.at)}>
-        {time(event.at)}
+      <time dateTime={at} title={fullTime(at)}>
+        {time(at)}
       </time>
       <p class="recipients">
         {!viewOf(model).peek().channel && <span>{tChannel("email.by")}</span>}

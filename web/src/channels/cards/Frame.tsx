@@ -8,6 +8,7 @@ import { useEffect, useMemo, useRef } from "preact/hooks";
 import type { ConversationView } from "../../conversation/index.ts";
 import { base } from "../../transport/index.ts";
 import { tChannel } from "../i18n.ts";
+import { repairContrast } from "./contrast.ts";
 import { type Folded, fold } from "./fold.ts";
 
 /** What a filled frame shows. */
@@ -129,6 +130,7 @@ export function Frame({ html, model, folded, showsRemote, shown }: FrameProps) {
     );
     inner.body.dir = "auto";
     inner.body.replaceChildren(content);
+    if (inner.documentElement.className) repairContrast(inner.body);
     resize(current, inner);
     shown.value = now;
     let request = 0;

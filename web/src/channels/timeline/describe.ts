@@ -14,7 +14,7 @@ import { viewOf } from "./view.ts";
 const ENTRY_KEYS = ["referral_title", "referral_text", "referral_ref", "intent", "group", "referral_type", "referral_id"];
 
 /** The userdata that the header, the cards and the editor show. */
-const UNLISTED = [CC, WRITTEN_TO, REPLY_CC, SPAM_SUSPECTED, ASKED_BY];
+const UNLISTED = [CC, WRITTEN_TO, REPLY_CC, SPAM_SUSPECTED, ASKED_BY, "system.sent_by"];
 /** These describe a chat, in which people come and go. */
 const CHAT_EVENTS: readonly Event["type"][] = ["joined", "left", "away", "back", "idle_alert", "closed"];
 /** Userdata that the cards of emails show, or that only concerns a chat. */

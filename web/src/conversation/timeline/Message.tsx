@@ -5,7 +5,7 @@ import { fullTime, t, time } from "../../i18n/index.ts";
 import { Avatar, BotIcon, CheckIcon, ChecksIcon, EyeOffIcon } from "../../ui/index.tsx";
 import { introText } from "../content/answers.ts";
 import { type Reply, RichContent } from "../content/RichContent.tsx";
-import { newText } from "../events.ts";
+import { arrivedAt, newText } from "../events.ts";
 import type { ConversationView } from "../model.ts";
 import { forwarded, splitForward } from "../text/forward.ts";
 import { TextWithTables } from "../text/Tables.tsx";
@@ -88,7 +88,7 @@ export function Message({ row, model, customer, whisper, author, original }: Mes
       {customer && rich}
       <span class="at">
         {mine && <Receipt seq={event.seq} model={model} />}
-        <Timestamp at={event.at} />
+        <Timestamp at={arrivedAt(event)} />
       </span>
     </div>
   );
@@ -115,7 +115,7 @@ function Whisper({ event, to, ...shown }: Parameters<typeof Body>[0] & { to: str
         <Body event={event} {...shown} />
       </div>
       <span class="at">
-        <Timestamp at={event.at} />
+        <Timestamp at={arrivedAt(event)} />
       </span>
     </div>
   );

@@ -2,6 +2,7 @@
 
 import type { Event, EventOf, FileNoticeEvent, UrlNoticeEvent } from "../../api/index.ts";
 import { daysBetween } from "../../i18n/time.ts";
+import { arrivedAt } from "../events.ts";
 import type { ConversationView } from "../model.ts";
 import type { DescribeEvent } from "./describe.ts";
 
@@ -29,7 +30,8 @@ export function rows(events: readonly Event[], { model, describe, unread }: Rows
   for (const event of events) {
     const row = rowOf(event, model, describe, gone);
     if (!row) continue;
-    if (!before || daysBetween(before.at, event.at) !== 0) out.push({ kind: "day", key: `d${event.seq}`, at: event.at });
+    if (!before || daysBetween(arrivedAt(before), arrivedAt(event)) !== 0)
+      out.push({ kind: "day", key: `d${event.seq}`, at: arrivedAt(event) });
     if (unread !== undefined && event.seq >= unread && (before?.seq ?? 0) < unread) out.push({ kind: "new", key: "new" });
     endRun(out.at(-1), row);
     out.push(row);

@@ -42,7 +42,7 @@ const rowsOf = (table: string): number => table.split("\n").length - 1;
 
 /**
  * Downloads all search results as one file. Returns false if the download is canceled. To cancel it, set the
- * signal `saving` to null.
+ * signal `saving` to null. Throws a `RangeError` if the file would be incomplete.
  */
 export async function saveList(asked: Asked, kind: "csv" | "json"): Promise<boolean> {
   const own = { rows: 0 };
@@ -71,7 +71,7 @@ export async function saveList(asked: Asked, kind: "csv" | "json"): Promise<bool
         cursor = page.cursor;
       }
       saving.value = { rows: saving.value.rows + rows };
-      if (saving.value.rows >= MOST) break;
+      if (cursor && saving.value.rows >= MOST) throw new RangeError("too many rows");
     }
     if (kind === "csv") hand(parts, "text/csv;charset=utf-8", "conversations.csv");
     else hand(["[\n", parts.join(",\n"), "\n]\n"], "application/json", "conversations.json");

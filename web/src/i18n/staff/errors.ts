@@ -54,5 +54,6 @@ export function staffErrorText(problem: ProblemDetails): string {
   if (key) return tStaff(key);
   // The customer's texts for these two codes describe a message. Only the server knows the rule of another field.
   const isAboutField = problem.code === "malformed_field" || problem.code === "too_large";
-  return (isAboutField && problem.field && problem.field !== "text" && serverText(problem.detail ?? "")) || errorText(problem);
+  const hasOwnRule = problem.field && (problem.field !== "text" || problem.detail?.includes("masked"));
+  return (isAboutField && hasOwnRule && serverText(problem.detail ?? "")) || errorText(problem);
 }

@@ -100,7 +100,9 @@ pub(super) fn on_web(center: &Center, caller: &Caller, summary: &Summary) -> (Vi
         Some(_) if service.is_some_and(|service| center.lacks_resume_links(service)) => {
             (Via::Widget, Some(Obstacle::NoPublicUrl))
         }
-        Some(customer) if center.can_email() => {
+        Some(customer)
+            if service.map_or(center.mail.as_ref(), |service| center.web_mail(service)).is_some() =>
+        {
             (Via::Email, customer.has_email_failed.then_some(Obstacle::EmailFailed))
         }
         Some(_) => (Via::Widget, Some(Obstacle::NoMailServer)),

@@ -10,13 +10,15 @@ use std::time::Duration;
 
 use crate::{
     Capabilities, CardLimits, CardShape, ChannelAdapter, ChoiceLimits, Context, ConversationInfo, FileRule,
-    InboundBatch, InvalidSignature, Job, Provider, RawRequest, Request, Response, Secret, Setup, Step, Unit,
+    InboundBatch, InvalidSignature, Job, Outcome, Provider, RawRequest, Reason, Request, Response, Secret,
+    Setup, Step, Unit,
 };
 
 /// The hosts from which Meta serves attachments.
 const MEDIA_HOSTS: &[&str] = &["*.fbsbx.com", "*.fbcdn.net", "*.cdninstagram.com"];
 /// Marks the address of a visitor whom Meta names by a `user_ref` instead of an id.
 const USER_REF: &str = "ref-";
+const TOKEN_LIFETIME: Duration = Duration::from_secs(60 * 86_400);
 const IMAGE_BYTES_MAX: u64 = 8_000_000;
 const FILE_BYTES_MAX: u64 = 25_000_000;
 
@@ -82,6 +84,17 @@ impl Messenger {
         Request::get(format!("{}/{path}", self.api_url)).bearer(self.token.expose())
     }
 
+    /// Exchanges a token that is at least a day old for one that lasts 60 days again.
+    fn refresh(&self, responses: &[Response]) -> Result<Step, Reason> {
+        let Some(response) = responses.first() else {
+            let query = [("grant_type", "ig_refresh_token"), ("access_token", self.token.expose())];
+            let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(query).finish();
+            return Ok(Step::Request(Request::get(format!("{}/refresh_access_token?{query}", self.api_url))));
+        };
+        let token = Secret(super::result_id(response, "/access_token")?);
+        Ok(Step::Done(Outcome::Token { token, expires_in: TOKEN_LIFETIME }))
+    }
+
     fn post(&self, edge: &str) -> Request {
         Request::post(format!("{}/{}/{edge}", self.api_url, self.account_id)).bearer(self.token.expose())
     }
@@ -98,6 +111,7 @@ impl ChannelAdapter for Messenger {
             media_hosts: MEDIA_HOSTS,
             receipts: true,
             profile_lookup: true,
+            renewable_token: self.network == Network::Instagram,
             ..Provider::default()
         }
     }
@@ -156,6 +170,9 @@ impl ChannelAdapter for Messenger {
     }
 
     fn next_step(&self, cx: &Context, job: &Job, responses: &[Response]) -> Step {
+        if let Some(token) = cx.token.as_ref().filter(|token| **token != self.token) {
+            return Self { token: token.clone(), ..self.clone() }.next_step(cx, job, responses);
+        }
         let step = match job {
             Job::Send(delivery) => self.send(cx, delivery, responses),
             Job::Download(media) => Ok(outbound::download(media, responses)),
@@ -168,6 +185,7 @@ impl ChannelAdapter for Messenger {
                 super::forward(&self.app_secrets, forward, |entry| inbound::prune(entry, forward))
             })),
             Job::Resolve(event) => self.profile(event, responses),
+            Job::FetchToken if self.network == Network::Instagram => self.refresh(responses),
             Job::FetchToken => Ok(Step::unsupported("renewable tokens")),
         };
         step.unwrap_or_else(Step::from)

@@ -136,9 +136,9 @@ pub struct Center {
     /// On an edge, which has no secrets: what the nodes say about `push`.
     #[key(skip)]
     pub relayed_push: Option<messaging::PublicPush>,
-    /// On an edge: whether the nodes can send resume emails.
+    /// On an edge: the services for which the nodes can send resume emails.
     #[key(skip)]
-    pub relayed_email: bool,
+    pub relayed_email: std::collections::BTreeSet<String>,
     /// What this node cannot use at the moment.
     #[key(skip)]
     pub suspended: Suspended,

@@ -180,7 +180,7 @@ prop_compose! {
             let (unit, queue) = (unit.clone(), queue.clone());
             let (title, fields) = (title.clone(), fields.clone());
             let masks = hides.then(|| vec!["iban".to_owned(), "own".to_owned()]);
-            let files = anonymous.then(|| Files { count: rate.burst % 200, keep: Some(7_200_000), scan: Some(Scan::Try), ..Files::default() });
+            let files = anonymous.then(|| Files { count: Some(rate.burst % 200), keep: Some(7_200_000), scan: Some(Scan::Try), ..Files::default() });
             (name, Service { title, fields, unit, queue, greeting: greeting.as_deref().map(Label::from), hours, at_closing, dispositions, bot_masks: masks.clone(), masks, anonymous, timers, texts, rate, identity_key: identity_key.map(Into::into), files, gms: upstream.clone(), ..Service::default() })
         }).collect::<std::collections::BTreeMap<_, _>>();
         let gms = gms.map(|gms: Gms| Gms { later: services.keys().next().cloned(), ..gms });

@@ -10,7 +10,7 @@ use super::{Text, TextField};
 use crate::session::content::Rich;
 use crate::session::event::{
     AfterSending, CHANNEL_EMOJI_CHARS, CHANNEL_FILES, CHANNEL_OPAQUE_BYTES, CHANNEL_TEXT_BYTES, ChannelEvent,
-    ChannelEventKind, ChannelMessage, DeliveryTarget, Envelope, StartOnChannel, WholeEmail,
+    ChannelEventKind, ChannelMessage, DeliveryTarget, EMAIL_FILES, Envelope, StartOnChannel, WholeEmail,
 };
 use crate::session::{Refusal, email};
 
@@ -133,7 +133,7 @@ impl Sizes {
         let Envelope { cc, bcc, signature, .. } = &email.envelope;
         self.at_most("cc", cc.len() + bcc.len(), CHANNEL_OPAQUE_BYTES)?;
         self.at_most("signature", signature.len(), limits::TEXT_BYTES)?;
-        self.at_most("file", email.files.len(), CHANNEL_FILES)?;
+        self.at_most("file", email.files.len(), EMAIL_FILES)?;
         if let Some(AfterSending::Complete { disposition, note }) = &email.then {
             disposition.iter().try_for_each(|code| self.name("disposition", code, limits::NAME_CHARS))?;
             note.iter().try_for_each(|note| self.text("note", note))?;

@@ -34,8 +34,13 @@ fn served(files: Option<Files>) -> Play {
 
 #[test]
 fn only_the_customers_files_count_against_the_quota() {
-    let mut play =
-        served(Some(Files { count: 2, largest: 100, together: 150, keep: None, ..Files::default() }));
+    let mut play = served(Some(Files {
+        count: Some(2),
+        largest: Some(100),
+        together: Some(150),
+        keep: None,
+        ..Files::default()
+    }));
     let ann = play.by("customer");
     let eve = play.by("eve");
     play.ask(ann.clone(), photo(1, 100));
@@ -62,11 +67,11 @@ fn people_may_share_external_files_only_without_file_settings() {
     let mut play = served(None);
     assert_eq!(answer(&play, play.by("customer"), elsewhere()), Ok(()));
     assert_eq!(answer(&play, play.by("customer"), photo(1, 1 << 20)), Ok(()));
-    play.service.files = Some(Files::default());
+    play.service.files = Some(Files { count: Some(5), ..Files::default() });
     assert_eq!(answer(&play, play.by("customer"), elsewhere()), Err(Refusal::NotAllowed));
     assert_eq!(answer(&play, play.by("eve"), elsewhere()), Err(Refusal::NotAllowed));
     assert_eq!(answer(&play, play.by("crm"), elsewhere()), Ok(()), "integrations are trusted");
-    play.service.files = Some(Files { count: 0, ..Files::default() });
+    play.service.files = Some(Files { count: Some(0), ..Files::default() });
     let off = Err(Refusal::File(FileRefusal::Off));
     assert_eq!(answer(&play, play.by("customer"), photo(1, 1)), off);
     assert_eq!(answer(&play, play.by("eve"), photo(1, 1)), off);

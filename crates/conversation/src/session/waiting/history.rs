@@ -83,9 +83,12 @@ impl<T: Copy> WaitHistory<T> {
         let has_form = !session.is_reopened_by_staff()
             && service.is_some_and(|service| session.has_form_question(service, |_| true));
         let turns = session.waits.turns.iter().filter(|turn| turn.kind == TurnKind::Request);
-        let requests = turns.map(|turn| turn.at).chain(has_form.then_some(session.born_at));
-        self.first_request = self.first_request.or_else(|| requests.clone().min());
-        self.own_request = requests.filter(|at| *at >= session.born_at).min();
+        let form = has_form.then_some(session.born_at);
+        self.first_request =
+            self.first_request.or_else(|| turns.clone().map(|turn| turn.at).chain(form).min());
+        // A message may have arrived at its provider before the conversation began.
+        let own = turns.filter(|turn| turn.seq > Seq(0) || turn.at >= session.born_at);
+        self.own_request = own.map(|turn| turn.at.max(session.born_at)).chain(form).min();
     }
 
     /// The first request that the customer made in this conversation.

@@ -63,6 +63,13 @@ impl Detector {
         let by_magic = infer::get(head).map(|found| found.mime_type());
         let detected = by_magic.unwrap_or_else(|| text::media_type(head, &extension));
         let better = match (detected, extension.as_str()) {
+            // Opening these runs their content.
+            (
+                "application/zip",
+                "jar" | "apk" | "appx" | "msix" | "crx" | "xpi" | "vsix" | "docm" | "xlsm" | "pptm",
+            ) => {
+                return vec![UNKNOWN];
+            }
             ("application/zip", _) => {
                 office_zip(&extension).or_else(|| misnamed_office_zip(head, &extension))
             }
@@ -155,6 +162,7 @@ mod tests {
                 "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
             ),
             (b"PK\x03\x04\x14\0\x06\0", "all.zip", "application/zip"),
+            (b"PK\x03\x04\x14\0\x06\0", "invoice.jar", UNKNOWN),
             (b"Dear Sir,\n", "letter", "text/plain"),
             (b"a;b\n1;2\n", "List.CSV", "text/csv"),
             ("Gr\u{fc}\u{df}e".as_bytes(), "x.txt", "text/plain"),

@@ -129,7 +129,7 @@ fn result<'a>(state: &Value, ends: &'a BTreeMap<String, String>) -> Option<&'a s
     let name = state["intent"]["name"].as_str().unwrap_or_default();
     match (state["intent"]["state"].as_str(), ends.get(name)) {
         (Some("Fulfilled" | "ReadyForFulfillment"), Some(result)) => Some(result.as_str()),
-        (Some("Fulfilled"), None) if name != "FallbackIntent" => ends.is_empty().then_some("solved"),
+        (Some("Fulfilled"), None) if name != "FallbackIntent" => None,
         // Lex did not understand, failed, or left the fulfillment to its caller.
         _ => Some("agent"),
     }

@@ -20,6 +20,9 @@ const REDIRECTS_MAX: usize = 3;
 /// A token is renewed this long before it expires, or after half its lifetime if that is later.
 const TOKEN_MARGIN: Duration = Duration::from_secs(120);
 
+/// How long a node uses a token that another one renews.
+const RENEWED_TOKEN_CACHE: Duration = Duration::from_secs(3_600);
+
 /// Why an attempt failed. It is safe to log.
 #[derive(Clone, Debug)]
 pub struct JobError {
@@ -125,6 +128,10 @@ impl Channels {
         if let Some(token) = &*cached {
             return Ok(token.secret.clone());
         }
+        if let Some(token) = self.renewed_token(&account.config).await {
+            *cached = Some(Token { secret: token.clone(), renew_at: self.clock() + RENEWED_TOKEN_CACHE });
+            return Ok(token);
+        }
         // Messages wait while the operator repairs the credentials.
         let fetched = self.steps(account, &Job::FetchToken, None).await;
         let fetched = fetched.map_err(|error| JobError {
@@ -139,7 +146,12 @@ impl Channels {
         Ok(token)
     }
 
-    async fn steps(&self, account: &Account, job: &Job, token: Option<Secret>) -> Result<Finished, JobError> {
+    pub(super) async fn steps(
+        &self,
+        account: &Account,
+        job: &Job,
+        token: Option<Secret>,
+    ) -> Result<Finished, JobError> {
         let context = Context { token, ..self.context(account) };
         let mut responses = Vec::new();
         let mut may_be_sent = false;

@@ -24,6 +24,7 @@ mod jobs;
 mod mailbox;
 mod outgoing;
 mod profiles;
+mod renewal;
 mod send;
 pub mod setup;
 mod smpp;

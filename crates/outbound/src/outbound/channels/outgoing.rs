@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits::CHANNEL_FILE_LINK;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, Seq, SessionId, Time};
 use holdfast_channels::render::markdown;
@@ -18,8 +19,6 @@ use super::{Account, Channels, system};
 use crate::files::FileCopy;
 use crate::files::kind::served_as;
 
-/// How long the link to a file is valid, in milliseconds.
-const FILE_LINK: u64 = 7 * 24 * 3_600_000;
 /// A message that is sent late gets a later link, in steps of this many milliseconds.
 const LINK_RENEWAL: u64 = 24 * 3_600_000;
 
@@ -110,7 +109,7 @@ impl Channels {
         }
         // Consecutive attempts must make the same link, because each SMPP segment carries a piece of it.
         let age = self.runtime.now().since(event.at);
-        let expires = event.at.plus(age - age % LINK_RENEWAL + FILE_LINK);
+        let expires = event.at.plus(age - age % LINK_RENEWAL + CHANNEL_FILE_LINK);
         let path = self.file_host.link(copy, (name, mime, *bytes), expires).ok_or_else(unavailable)?;
         Ok(Some(OutgoingFile {
             id: format!("{session}/{:032x}", id.key),

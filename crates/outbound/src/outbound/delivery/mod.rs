@@ -31,7 +31,8 @@ pub(super) struct Destinations(Mutex<HashMap<(TargetKind, String, usize), Arc<De
 
 impl Destinations {
     fn get(&self, kind: TargetKind, name: &str, center: &Center) -> Arc<Destination> {
-        let smtp = center.mail.as_ref().filter(|_| kind == TargetKind::Email);
+        let mut services = center.services.values().filter(|_| kind == TargetKind::Email);
+        let smtp = services.find_map(|service| center.web_mail(service));
         let channel = center.configured_channel(name).filter(|_| kind == TargetKind::Channel);
         let smtp = smtp.or_else(|| Some(&channel?.mailbox()?.mail));
         let concurrency = smtp.map_or(CONCURRENCY, |mail| mail.connections as usize);

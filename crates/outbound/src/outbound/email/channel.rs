@@ -42,6 +42,8 @@ impl Reply {
         let id = format!("file-{position}@holdfast");
         let source = format!("src=\"cid:{id}\"");
         if self.body.html.iter().any(|paragraph| paragraph.contains(&source)) {
+            let sized = format!("{source}{}", template::width_attribute(&content));
+            self.body.html.iter_mut().for_each(|paragraph| *paragraph = paragraph.replace(&source, &sized));
             self.body.inline.push(file_part(
                 Attachment::new_inline_with_name(id, file.name),
                 &file.mime,
@@ -108,7 +110,7 @@ pub(in crate::outbound) fn rating_sentence(text: &str, rich: Option<&Rich>) -> O
     numbers.into_iter().eq(first..=last).then(|| question + &scale)
 }
 
-fn server(mailbox: &Mailbox) -> Result<Server, Failure> {
+pub(super) fn server(mailbox: &Mailbox) -> Result<Server, Failure> {
     let mut server = Server::new(&mailbox.mail, &sender(&mailbox.mail)?.email)?;
     if let Auth::Bearer { grant, .. } = &mut server.auth {
         grant.refresh_token.clone_from(&mailbox.oauth_refresh_token);

@@ -4,7 +4,6 @@
 use holdfast_base::types::{Role, Seq, Time};
 use holdfast_config::center::flow::steps::StepAction;
 use holdfast_config::center::flow::survey;
-use holdfast_config::center::integrations::Mail;
 use holdfast_config::center::{Center, Service, ServiceText, messaging};
 use holdfast_conversation::session::event::{DeliveryReason, Event, EventKind, StepState};
 use holdfast_conversation::session::outbound::{Email, EntryKind, TranscriptEntry};
@@ -37,7 +36,8 @@ pub(in crate::outbound) async fn send(
     notification: &Notification,
 ) -> Outcome {
     let center = &attempt.center;
-    let (Some(mail), Some(service)) = (&center.mail, center.services.get(&attempt.service)) else {
+    let service = center.services.get(&attempt.service);
+    let Some((service, mail)) = service.and_then(|service| Some((service, center.web_mail(service)?))) else {
         return Outcome::failed(DeliveryReason::Unconfigured);
     };
     if center.lacks_resume_links(service) {
@@ -63,18 +63,18 @@ pub(in crate::outbound) async fn send(
         transcript,
     };
     let links = center.public_url().map(|base| Links::new(shared, base, attempt, notification));
-        let mut body = Body::new(brand(center, service, language));
-        push_entries(&mut body, (shared, center.as_ref(), reply_to), notification, &email.transcript);
-        links.iter().for_each(|links| body.push_resume_link(&links.resume));
-        // Without an agent's decision, the customer's words could be spam for an address that is not theirs.
-        if email.transcript.iter().any(|entry| matches!(entry.role, Role::Agent | Role::Supervisor)) {
-            let Ok(history) = channels.history(attempt.session, first_seq).await else {
-                return Outcome::retry(DeliveryReason::Unavailable);
-            };
-            body.push_quote(&history);
-        }
-        links.iter().for_each(|links| body.push_unsubscribe_link(&links.unsubscribe_page));
-    match deliver(shared, &email, reply_to.map(|mailbox| &mailbox.mail), &id, links.as_ref(), body).await {
+    let mut body = Body::new(brand(center, service, language));
+    push_entries(&mut body, (shared, center.as_ref(), reply_to), notification, &email.transcript);
+    links.iter().for_each(|links| body.push_resume_link(&links.resume));
+    // Without an agent's decision, the customer's words could be spam for an address that is not theirs.
+    if email.transcript.iter().any(|entry| matches!(entry.role, Role::Agent | Role::Supervisor)) {
+        let Ok(history) = channels.history(attempt.session, first_seq).await else {
+            return Outcome::retry(DeliveryReason::Unavailable);
+        };
+        body.push_quote(&history);
+    }
+    links.iter().for_each(|links| body.push_unsubscribe_link(&links.unsubscribe_page));
+    match deliver(shared, &email, reply_to, &id, links.as_ref(), body).await {
         Ok(()) => Outcome::Sent(Sent::default()),
         Err(failure) => outcome(&failure),
     }
@@ -82,7 +82,7 @@ pub(in crate::outbound) async fn send(
 
 /// The template of a service's resume emails.
 pub(in crate::outbound) fn brand(center: &Center, service: &Service, language: &str) -> Brand {
-    let name = service.title.clone().or_else(|| super::sender(center.mail.as_ref()?).ok()?.name);
+    let name = service.title.clone().or_else(|| super::sender(center.web_mail(service)?).ok()?.name);
     Brand::new(center, service, language, name)
 }
 
@@ -142,11 +142,7 @@ fn reply_path<'a>(
     notification: &Notification,
     written: Time,
 ) -> Option<(&'a messaging::Mailbox, String)> {
-    let sender = holdfast_base::text::email::unwrapped(&center.mail.as_ref()?.from);
-    let default = center.configured_channels().find(|(_, channel)| {
-        channel.mailbox().is_some_and(|mailbox| mailbox.address().eq_ignore_ascii_case(sender))
-    });
-    let name = service.asynchronous.email_channel.as_ref().or(default.map(|(name, _)| name))?;
+    let name = center.web_mailbox(service)?;
     let configured = center.configured_channel(name)?;
     let conversation = &notification.conversation;
     let mailbox = configured.mailbox()?;
@@ -244,18 +240,20 @@ impl Links {
 async fn deliver(
     shared: &Shared,
     email: &Email,
-    reply_to: Option<&Mail>,
+    reply_to: Option<&messaging::Mailbox>,
     id: &str,
     links: Option<&Links>,
     body: Body,
 ) -> Result<(), Failure> {
     let from: Mailbox = super::sender(&email.by)?;
-    let server = Server::new(&email.by, &from.email)?;
+    let own = reply_to.filter(|mailbox| mailbox.mail == email.by);
+    let server = own.map_or_else(|| Server::new(&email.by, &from.email), channel::server)?;
     let header = |name, value: &str| HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned());
-    let mut headers = message::addressed(id, from.clone(), &email.to, &email.subject)?.raw_header(message::automatic("auto-generated"));
+    let mut headers = message::addressed(id, from.clone(), &email.to, &email.subject)?
+        .raw_header(message::automatic("auto-generated"));
     if let Some(mailbox) = reply_to {
         headers = headers
-            .reply_to(message::with_ascii_domain(super::sender(mailbox)?))
+            .reply_to(message::with_ascii_domain(super::sender(&mailbox.mail)?))
             .references(message::reference(id, &from));
     }
     if let Some(Links { one_click, .. }) = links {

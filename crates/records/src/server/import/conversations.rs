@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, SessionId};
-use holdfast_config::center::Files as FileRules;
+use holdfast_config::center::FileRules;
 use holdfast_config::center::messaging::ChannelKind;
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::contact::import::{ContactImport, ContactImported};
@@ -130,7 +130,7 @@ impl Import<'_> {
     fn admit_file(&self, conversation: &Conversation, file: FileId) -> Result<(), String> {
         let store = self.records.files.as_ref().ok_or("the node has no file store")?;
         let service = creation(conversation).ok().and_then(|init| self.center.services.get(&init.service));
-        let mut rules = FileRules::or_default(service.and_then(|service| service.files.as_ref()), false);
+        let mut rules = FileRules::of(service.and_then(|service| service.files.as_ref()), false);
         rules.largest = rules.largest.min(store.max_file_size());
         let Some(Notice::File { bytes, mime, .. }) = conversation.file_notice(file) else { return Ok(()) };
         let admitted = rules.admit_size(*bytes).and_then(|()| rules.admit_type(mime));

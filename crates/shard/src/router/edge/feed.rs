@@ -123,7 +123,7 @@ fn public_center(center: &Center, vapid_key: DeriveVapidKey) -> PublicCenter {
         reopen_within: service.asynchronous.enabled.then_some(service.asynchronous.reopen_within),
         leave_message: center.features(service).leave_message,
         inbox: center.features(service).inbox,
-        reply_by_email: center.features(service).leave_message && center.can_email(),
+        reply_by_email: center.features(service).leave_message && center.can_email(name),
         identity_claims: service.identity_claims == Some(true),
         ask_rating: center.features(service).ask_rating,
         track_page: service.track_page,

@@ -294,7 +294,8 @@ impl SharedOwners for EdgeView {
 fn center(public: &PublicCenter) -> Center {
     let mut center = Center { version: public.version, gms: public.gms.clone(), ..Center::default() };
     center.relayed_push.clone_from(&public.push);
-    center.relayed_email = public.services.iter().any(|known| known.reply_by_email);
+    center.relayed_email =
+        public.services.iter().filter(|known| known.reply_by_email).map(|known| known.name.clone()).collect();
     for known in &public.services {
         let hours = known.hours.clone().map(|hours| {
             center.hours.insert(known.name.clone(), hours);

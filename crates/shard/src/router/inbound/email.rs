@@ -96,11 +96,18 @@ impl Inbox {
     }
 
     /// Adds the other thread of each email sender, and the shared address behind the thread of a single email.
-    pub(super) fn with_other_threads(&self, mut addresses: Vec<String>) -> Vec<String> {
+    /// Anyone can forge an unverified address, so it leads to the verified one only if `includes_verified` is set.
+    pub(super) fn with_other_threads(
+        &self,
+        mut addresses: Vec<String>,
+        includes_verified: bool,
+    ) -> Vec<String> {
         let shared = addresses.iter().find_map(|address| ChannelAddress::shared_sender(address));
         let shared = shared.filter(|_| self.kind == ChannelKind::Email).map(str::to_owned);
         addresses.extend(shared);
-        let others = addresses.iter().filter_map(|address| self.parse(address)?.other_thread());
+        let known =
+            addresses.iter().filter(|address| includes_verified || ChannelAddress::split_email(address).1);
+        let others = known.filter_map(|address| self.parse(address)?.other_thread());
         let others: Vec<String> = others.map(|other| other.key().to_owned()).collect();
         [addresses, others].concat()
     }

@@ -88,7 +88,7 @@ for_node_routers!(impl ChannelInbox for Router {
     ) -> Wait<Result<(), RequestError>> {
         let addresses = addresses.to_vec();
         with_inbox(self, channel, |inbox| async move {
-            for mut rows in inbox.read(&inbox.with_other_threads(addresses)).await? {
+            for mut rows in inbox.read(&inbox.with_other_threads(addresses, block.is_none())).await? {
                 inbox.book.change_flags(&mut rows, |flags| flags.block.clone_from(&block)).await?;
             }
             Ok(())

@@ -50,8 +50,8 @@ fn a_response_counts_from_the_oldest_unanswered_message_or_from_accepting() {
 
 #[test]
 fn volume_is_counted_by_the_senders_role() {
-    let script = "0 customer starts 4111 1111 1111 1111; 1 eve answers; 2 eve says; 3 eve whispers;
-        4 customer shares; 5 eve shares; 6 eve says DE89 3704 0044 0532 0130 00";
+    let script = "0 customer starts 4111 1111 1111 1111; 1 eve answers; 2 eve says; 4 customer shares;
+        5 eve shares; 6 eve says; 7 eve whispers DE89 3704 0044 0532 0130 00";
     play("greeting = 'Welcome'", script)
         .expect_of(
             Channel,

@@ -213,7 +213,7 @@ impl<'a> Chat<'a> {
             }
             "texts" | "reaches" | "reopens" => self.channel_act(verb, text),
             "says" => Act::say(given.unwrap_or("Hello".into()), Audience::All),
-            "whispers" => Act::say("Look at this", Audience::Staff),
+            "whispers" => Act::say(given.unwrap_or("Look at this".into()), Audience::Staff),
             "shares" => {
                 let file = "f1".into();
                 let name = "bill.pdf".into();

@@ -8,10 +8,10 @@ import { tHistory } from "../i18n.ts";
 import { saveList, saving } from "../save.ts";
 
 export function SaveList() {
-  const isFailed = useSignal(false);
+  const failure = useSignal<"save.failed" | "save.tooMany" | null>(null);
   const save = (kind: "csv" | "json") => {
-    isFailed.value = false;
-    saveList(asked.value, kind).catch(() => (isFailed.value = true));
+    failure.value = null;
+    saveList(asked.value, kind).catch((error) => (failure.value = error instanceof RangeError ? "save.tooMany" : "save.failed"));
   };
   if (saving.value) {
     return (
@@ -25,7 +25,7 @@ export function SaveList() {
   }
   return (
     <>
-      {isFailed.value && <span role="alert">{tHistory("save.failed")}</span>}
+      {failure.value && <span role="alert">{tHistory(failure.value)}</span>}
       <Menu label={tHistory("save.title")} icon={DownloadIcon} worded>
         <Button bare onClick={() => save("csv")}>
           {tHistory("save.csv")}

@@ -49,6 +49,7 @@ const de: HistoryTexts = {
   "save.one": "Dieses Gespräch als {kind}",
   "save.goes": "Bisher {count} Zeilen",
   "save.stop": "Abbrechen",
+  "save.tooMany": "Eine Datei fasst höchstens eine Million Gespräche. Exportieren Sie einen kürzeren Zeitraum.",
   "save.failed": "Die Datei ließ sich nicht erstellen: Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 
   "sheet.title": "Dieses Gespräch",

@@ -47,6 +47,7 @@ const en = {
   "save.one": "Transcript as {kind}",
   "save.goes": "{count} rows exported",
   "save.stop": "Cancel",
+  "save.tooMany": "A file holds at most a million conversations. Export a shorter period.",
   "save.failed": "Export failed. Try again in a moment.",
 
   "sheet.title": "This conversation",

@@ -97,6 +97,7 @@ pub async fn repeat_redaction(
     router: &Arc<dyn StaffRouter>,
     logged: &decisions::Redaction,
 ) -> Result<(), Problem> {
+    Redactable::keep_out_logged(router, logged).await?;
     let by = Actor::Integration("restore".into());
     let Some(permit) = Redactable::internal(router, logged.session, by).await? else { return Ok(()) };
     let event = match find_event(shared, permit.who(), logged.session, logged.seq).await {
@@ -213,7 +214,10 @@ impl Redactor<'_> {
             .err()
             .is_none_or(|problem| matches!(problem.code, Code::TooLarge | Code::Unknown));
         if let (Some(log), true) = (self.shared.decisions.get(), may_be_stored) {
+            let (thread, fingerprints) = self.permit.kept_out(&selection.quotable());
             let redaction = decisions::Redaction {
+                thread: Some(thread),
+                fingerprints,
                 session: self.permit.session(),
                 seq: selection.event.seq,
                 at: selection.event.at,

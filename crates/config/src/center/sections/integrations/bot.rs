@@ -127,8 +127,8 @@ pub struct Lex {
     /// `None` if the credentials come from the node's environment.
     #[key(flatten)]
     pub credentials: Option<AwsKey>,
-    /// The intents that end the step, with their results: `{ Goodbye = "solved" }`. By default any fulfilled
-    /// intent gives `solved`.
+    /// The intents that end the step, with their results: `{ Goodbye = "solved" }`. After any other fulfilled
+    /// intent, the conversation continues.
     #[key(Map(Scalar(limits::NAME_CHARS).then(step_result)))]
     pub ends: BTreeMap<String, String>,
 }
@@ -171,8 +171,7 @@ impl Lex {
     fn validate(&self, table: &mut Table<'_>) {
         if self.ends.is_empty() {
             table.input.warn(
-                "any fulfilled intent, even a greeting, ends the step with `solved`; list the intents that \
-                 should, such as ends = { Goodbye = \"solved\" }",
+                "no intent solves a conversation; list those that do, such as ends = { Goodbye = \"solved\" }",
             );
         }
     }

@@ -34,11 +34,11 @@ pub struct Asynchronous {
     #[key(Duration(0..=366 * DAY), default = 30 * DAY, group = Asynchronous)]
     pub reopen_within: u64,
     /// Emails unread messages, with a link to the conversation, to a web customer who has left. It requires
-    /// `async`, `[mail]` and a public URL.
+    /// `async`, a public URL, and `[mail]` or a mailbox.
     #[key(Flag, group = Asynchronous)]
     pub resume_email: bool,
     /// The channel whose mailbox receives replies to the emails of `resume_email` and `leave_message`. By default
-    /// the one with the address that sends them.
+    /// the one with the address of `[mail]`, or else one of the unit. Without `[mail]`, it also sends them.
     #[key(Reference("channel"), group = Asynchronous)]
     pub email_channel: Option<String>,
 }

@@ -7,23 +7,22 @@ use crate::center::reader::formats::{
 };
 use crate::center::reader::{Format as _, Input, Section, Table};
 
-/// The default of `together`, unless `largest` is larger.
-const TOGETHER: u64 = 100 << 20;
-
 /// A service's limits for files. Sizes are bytes, and durations milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 #[section(validate)]
 pub struct Files {
-    /// Number of files that customers may send in one conversation. 0 disables files for everyone.
-    #[key(Integer(0..=limits::SESSION_FILES as u32), default = 20, always)]
-    pub count: u32,
-    /// Maximum size of one file. It also applies to agents and API keys.
-    #[key(Size(1..=limits::FILE_BYTES_MAX), default = 10 << 20, always)]
-    pub largest: u64,
-    /// Maximum total size of the customers' files in one conversation; at least `largest`. By default 100
-    /// MiB, or `largest` if that is more.
-    #[key(Size(1..=u64::MAX / 2), default = TOGETHER, fallback = self.largest.max(TOGETHER))]
-    pub together: u64,
+    /// Number of files that customers may send in one conversation. 0 disables files for everyone. By default
+    /// 20 in web chat, and 200 on a channel.
+    #[key(Integer(0..=limits::SESSION_FILES as u32))]
+    pub count: Option<u32>,
+    /// Maximum size of one file. It also applies to agents and API keys. By default 10 MiB in web chat, and
+    /// 100 MiB on a channel.
+    #[key(Size(1..=limits::FILE_BYTES_MAX))]
+    pub largest: Option<u64>,
+    /// Maximum total size of the customers' files in one conversation; at least `largest`. By default 100 MiB
+    /// in web chat and 1 GiB on a channel, or `largest` if that is more.
+    #[key(Size(1..=u64::MAX / 2))]
+    pub together: Option<u64>,
     /// Allowed media types. `image/*` stands for all images except SVG, and `*/*` for everything.
     #[key(List(Verbatim.then(media_type)).then(or_default), default = TYPES.map(String::from).into(), always)]
     pub types: Vec<String>,
@@ -39,6 +38,18 @@ pub struct Files {
     pub keep: Option<u64>,
 }
 
+/// The [`Files`] of one conversation, with the defaults of its medium.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FileRules {
+    pub count: u32,
+    pub largest: u64,
+    pub together: u64,
+    pub types: Vec<String>,
+    pub with_agent: bool,
+    pub scan: Option<Scan>,
+    pub keep: Option<u64>,
+}
+
 /// Whether files are scanned for viruses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scan {
@@ -50,8 +61,8 @@ pub enum Scan {
     Off,
 }
 
-/// Photos, recordings and documents: nothing that runs when it is opened.
-const TYPES: [&str; 15] = [
+/// Photos, recordings, documents and archives: nothing that runs when it is opened.
+const TYPES: [&str; 16] = [
     "image/*",
     "audio/*",
     "video/*",
@@ -67,7 +78,9 @@ const TYPES: [&str; 15] = [
     "application/vnd.oasis.opendocument.text",
     "application/vnd.oasis.opendocument.spreadsheet",
     "application/vnd.oasis.opendocument.presentation",
+    ZIP,
 ];
+const ZIP: &str = "application/zip";
 
 fn media_type(written: String, input: &mut Input<'_>) -> Option<String> {
     let media_type = written.trim().to_ascii_lowercase();
@@ -123,26 +136,40 @@ pub struct FilesSent {
 }
 
 impl Files {
-    /// The rules of a service, or else the defaults. Those of a messaging channel are wider than a web chat's:
-    /// every voice note and sticker is a file, and messengers carry files of up to 100 MB.
+    /// Whether any key limits what may be sent.
     #[must_use]
-    pub fn or_default(configured: Option<&Self>, is_on_channel: bool) -> Self {
-        match configured {
-            Some(files) => files.clone(),
-            None if is_on_channel => Self {
-                count: limits::SESSION_FILES as u32,
-                largest: 100 << 20,
-                together: 1 << 30,
-                ..Self::default()
-            },
-            None => Self::default(),
-        }
+    pub fn restricts(&self) -> bool {
+        *self != Self { keep: self.keep, ..Self::default() }
     }
 
     fn validate(&self, table: &mut Table<'_>) {
-        if self.together < self.largest {
+        if self.together.zip(self.largest).is_some_and(|(together, largest)| together < largest) {
             table.at("together").error("must be at least `largest`");
         }
+    }
+}
+
+impl FileRules {
+    /// The defaults of a messaging channel are wider than a web chat's: every voice note and sticker is a file,
+    /// and messengers carry files of up to 100 MB.
+    #[must_use]
+    pub fn of(configured: Option<&Files>, is_on_channel: bool) -> Self {
+        let Files { count, largest, together, types, with_agent, scan, keep } =
+            configured.cloned().unwrap_or_default();
+        let default: (u32, u64, u64) = if is_on_channel {
+            (limits::SESSION_FILES as u32, 100 << 20, 1 << 30)
+        } else {
+            (20, 10 << 20, 100 << 20)
+        };
+        let largest = largest.unwrap_or_else(|| default.1.min(together.unwrap_or(u64::MAX)));
+        let together = together.unwrap_or_else(|| default.2.max(largest));
+        Self { count: count.unwrap_or(default.0), largest, together, types, with_agent, scan, keep }
+    }
+
+    /// Whether it allows all the photos, recordings and documents that the default does.
+    #[must_use]
+    pub fn admits_documents(&self) -> bool {
+        TYPES.iter().all(|usual| *usual == ZIP || self.types.iter().any(|own| own == usual))
     }
 
     /// Checks that a customer may send another file, whose size so far is `bytes`. Called before the upload,

@@ -2,7 +2,7 @@
 
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, Seq};
-use holdfast_config::center::Files;
+use holdfast_config::center::FileRules;
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{Actor, EventKind, GoneWhy, Notice};
@@ -21,10 +21,11 @@ impl Session {
         let configured = rules.service.files.as_ref();
         if FileId::parse(file).is_none() {
             // An external file. If the service restricts files, only programs are trusted to describe one.
-            let is_trusted = configured.is_none() || caller.rank == Rank::Program;
+            let is_trusted =
+                !configured.is_some_and(|files| files.restricts()) || caller.rank == Rank::Program;
             return if is_trusted { Ok(()) } else { Err(Refusal::NotAllowed) };
         }
-        let files = Files::or_default(configured, self.channel().is_some());
+        let files = FileRules::of(configured, self.channel().is_some());
         files.admit_type(mime)?;
         if caller.rank == Rank::Customer {
             files.admit(self.files_sent(), self.served_but(None) || self.park.current.is_some(), *bytes)?;

@@ -1,18 +1,19 @@
 //! Settles pending attachments: each ends with a file notice or with `AttachmentFailed`.
 
 use holdfast_base::types::{Audience, Seq};
-use holdfast_config::center::{FileRefusal, Files, ServiceText, write_size};
+use holdfast_config::center::{FileRefusal, FileRules, ServiceText, write_size};
 
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{
-    Actor, AttachmentFailed, AttachmentFailure, AttachmentStored, EventKind, MessageMeta, Notice,
+    Actor, AttachmentFailed, AttachmentFailure, AttachmentStored, CHANNEL_FILES, EventKind, MessageMeta,
+    Notice,
 };
 use crate::session::sanitize::validate;
 use crate::session::state::messaging::attachments::PendingAttachment;
 use crate::session::{Phase, Refusal, email};
 
 /// Pending attachments of one conversation. Further ones fail at once.
-const PENDING_MAX: usize = 32;
+const PENDING_MAX: usize = CHANNEL_FILES;
 
 impl DecisionBuilder<'_> {
     /// A result for an attachment that is no longer pending changes nothing: two owners may both download it.
@@ -85,7 +86,7 @@ impl DecisionBuilder<'_> {
         pending: &PendingAttachment,
         stored: &AttachmentStored,
     ) -> Result<(), FileRefusal> {
-        let rules = Files::or_default(self.rules.service.files.as_ref(), true);
+        let rules = FileRules::of(self.rules.service.files.as_ref(), true);
         let rules = email::file_rules(rules, &pending.media);
         rules.admit_type(&stored.mime)?;
         if pending.external {
@@ -114,7 +115,7 @@ impl DecisionBuilder<'_> {
     /// Names the cause, such as the limit that a file exceeded, unless the service has only its own general text.
     fn explain_rejection(&mut self, why: AttachmentFailure, largest: Option<u64>) {
         let service = self.rules.service;
-        let count = Files::or_default(service.files.as_ref(), true).count;
+        let count = FileRules::of(service.files.as_ref(), true).count;
         let is_full =
             why == AttachmentFailure::NotAllowed && count > 0 && self.state.files_sent().count >= count;
         let cause = match largest {

@@ -105,7 +105,7 @@ impl Session {
         }
     }
 
-    fn reaches_customer(&self, audience: Audience) -> bool {
+    pub(in crate::session) fn reaches_customer(&self, audience: Audience) -> bool {
         match audience {
             Audience::All => true,
             Audience::Only(party) => !self.is_of_staff(party),

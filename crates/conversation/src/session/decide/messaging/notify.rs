@@ -62,7 +62,8 @@ impl Session {
         // The target must exist before the customer goes away, so that what they have seen is known.
         let may_miss_reply = || {
             let is_due = service.asynchronous.enabled && !self.needs_message() || self.served_but(None);
-            (emails.is_some() || is_due && rules.center.can_email()) && rules.features().leave_message
+            (emails.is_some() || is_due && rules.center.can_email(self.service()))
+                && rules.features().leave_message
         };
         let is_enabled = service.asynchronous.resume_email
             || may_miss_reply()

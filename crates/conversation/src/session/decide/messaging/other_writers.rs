@@ -11,6 +11,7 @@ use crate::session::email::{
     ASKED_BY, CC, CC_MAX, FORWARDED_TO, FORWARDS_MAX, REPLY_CC, WAS_COPIED, addresses,
 };
 use crate::session::event::{Actor, ChannelEvent, EventKind};
+use crate::session::waiting::RETURNED_WAIT;
 use crate::session::{Phase, Refusal};
 
 const SUGGESTIONS_MAX: usize = 2 * CC_MAX;
@@ -32,6 +33,18 @@ impl DecisionBuilder<'_> {
             data.insert(REPLY_CC.to_owned(), merged(&[known(REPLY_CC), writer.as_str()], customer, CC_MAX));
         }
         self.keep(data);
+    }
+
+    /// An unverified email in the customer's name is only a note, but it is most likely theirs.
+    pub(super) fn await_answer_to_customer(&mut self, event: &ChannelEvent) {
+        let customer = self.state.channel().map(|it| ChannelAddress::split_email(&it.address).0);
+        let writer = event.data.get(ASKED_BY).zip(customer);
+        if writer.is_some_and(|(writer, customer)| writer.eq_ignore_ascii_case(customer))
+            && !self.state.is_forward()
+        {
+            let set = BTreeMap::from([(RETURNED_WAIT.to_owned(), self.now.0.to_string())]);
+            self.system(Audience::Staff, EventKind::Data { set, removed: Vec::new() });
+        }
     }
 
     /// Stores the link that erasure follows. The conversation may have ended before its email arrived.

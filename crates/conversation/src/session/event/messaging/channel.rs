@@ -91,3 +91,14 @@ pub struct OptOutChanged {
 }
 
 not_redacted!(OptOutChanged);
+
+impl crate::session::event::Event {
+    /// When its message arrived at the provider, if it was stored noticeably later; otherwise its own time.
+    #[must_use]
+    pub fn arrived_at(&self) -> Time {
+        /// Providers round their times, and their clocks differ from ours.
+        const TOLERANCE: u64 = 5_000;
+        let sent_at = self.what.meta().and_then(|meta| meta.sent_at);
+        sent_at.filter(|at| *at > Time(0) && at.plus(TOLERANCE) < self.at).unwrap_or(self.at)
+    }
+}

@@ -1,4 +1,4 @@
-//! The HTML of a received email. It is never edited: whatever would have to change it removes it.
+//! The HTML of a received email. Once submitted, it is never edited: whatever would have to change it removes it.
 
 use holdfast_base::masking::{Earlier, Masks};
 
@@ -17,13 +17,21 @@ impl Envelope {
         }
     }
 
-    /// Removes the HTML if a mask matches its probe, or the email's unmasked `text`, which may have a label
-    /// that the HTML lacks.
+    /// Removes the HTML if a mask matches its probe, or if it has a value that is masked in the email's `text`,
+    /// which may have a label that the HTML lacks.
     pub(crate) fn check_html(&mut self, text: &str, masks: &Masks, earlier: &Earlier<'_>) {
         let probe = std::mem::take(&mut self.probe);
-        if self.html.is_some()
-            && [text, &probe].iter().any(|it| !masks.hide_after(earlier, it).hits.is_empty())
-        {
+        let hits = |text: &str| masks.hide_after(earlier, text).hits.len();
+        let has_value = || {
+            let values = masks.matches(text);
+            let [digits, letters] = [char::is_numeric, char::is_alphabetic].map(|is| only(&probe, is));
+            let is_shown = |value: &str| match only(value, char::is_numeric) {
+                number if number.is_empty() => letters.contains(&only(value, char::is_alphabetic)),
+                number => digits.contains(&number),
+            };
+            hits(text) > values.len() || values.into_iter().any(|value| is_shown(&text[value]))
+        };
+        if self.html.is_some() && (hits(&probe) > 0 || has_value()) {
             self.omit_html(HtmlOmitted::Sensitive);
         }
     }
@@ -37,6 +45,10 @@ impl Envelope {
             self.omit_html(HtmlOmitted::TooLarge);
         }
     }
+}
+
+fn only(text: &str, is_kept: fn(char) -> bool) -> String {
+    text.matches(is_kept).collect::<String>().to_lowercase()
 }
 
 impl EventKind {

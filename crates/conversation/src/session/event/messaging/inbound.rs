@@ -10,11 +10,13 @@ use crate::session::content::Answer;
 use crate::session::event::{Reopened, SessionInit};
 
 /// Bytes of text in one provider message. It is stored in as many events as it needs.
-pub const CHANNEL_TEXT_BYTES: usize = 128 * 1024;
+pub const CHANNEL_TEXT_BYTES: usize = 512 * 1024;
 /// Bytes of an address, a provider's id or the location of a file, and of the further data that goes with it.
 pub const CHANNEL_OPAQUE_BYTES: usize = 4_096;
-/// Files in one provider message.
-pub const CHANNEL_FILES: usize = 32;
+/// Files in one provider message. With its text and the effects of rules, they fit one decision.
+pub const CHANNEL_FILES: usize = 128;
+/// Files in an email that staff send.
+pub const EMAIL_FILES: usize = 32;
 /// Characters of a reaction.
 pub const CHANNEL_EMOJI_CHARS: usize = 32;
 

@@ -153,7 +153,7 @@ impl Session {
 
     /// Whether a deferred reply can be emailed, given an address.
     pub(crate) fn can_email_reply(&self, center: &Center) -> bool {
-        self.deferral().is_some() && self.channel().is_none() && center.can_email()
+        self.deferral().is_some() && self.channel().is_none() && center.can_email(self.service())
     }
 
     pub(crate) fn asks_email(&self, center: &Center) -> bool {
@@ -178,7 +178,8 @@ impl Session {
             deferred: self.deferral(),
             needs_message: self.needs_message() && !self.served_but(None),
             asks_email: self.asks_email(center),
-            by_email: center.can_email() && emails.is_some_and(|emails| self.target(emails.target).is_some()),
+            by_email: center.can_email(self.service())
+                && emails.is_some_and(|emails| self.target(emails.target).is_some()),
             is_parked: self.paused().is_some(),
             within: if self.inbox().is_some() {
                 service.reply_target

@@ -96,7 +96,7 @@ fn only_the_first_result_of_the_system_counts() {
 #[test]
 fn the_file_rules_apply_and_an_album_gets_one_notice() {
     let (mut play, seqs) = with_pending(3);
-    play.service.files = Some(Files { count: 1, ..Files::default() });
+    play.service.files = Some(Files { count: Some(1), ..Files::default() });
     for (seq, mime) in seqs.iter().zip(["text/html", "image/png", "image/png"]) {
         play.ask(Actor::System, stored(*seq, mime));
     }
@@ -127,9 +127,9 @@ fn a_failed_download_asks_for_the_file_again_unless_the_service_has_its_own_text
 
 #[test]
 fn pending_attachments_are_bounded() {
-    let (mut play, seqs) = with_pending(35);
+    let (mut play, seqs) = with_pending(131);
     play.ask(Actor::System, stored(seqs[0], "image/png"));
-    assert_eq!(failures(&play), [seqs[33], seqs[34]].map(|seq| (seq, AttachmentFailure::NotAllowed)));
+    assert_eq!(failures(&play), [seqs[129], seqs[130]].map(|seq| (seq, AttachmentFailure::NotAllowed)));
 }
 
 #[test]

@@ -204,7 +204,7 @@ impl Channels {
                     by_customer || !matches!(role, Role::Flow | Role::System) && !unsent.contains(&event.seq);
                 let current = amendments.apply(event).filter(|_| is_shown)?;
                 let text = current.what.new_text()?.to_owned();
-                Some(Quoted { author, at: event.at, text, by_customer, in_forward })
+                Some(Quoted { author, at: event.arrived_at(), text, by_customer, in_forward })
             });
         Ok((quoted.collect(), previous, merged))
     }

@@ -5,6 +5,7 @@
 //! | `connect`, `imap` | The IMAP connection and its commands |
 //! | `reader` | Polls one mailbox |
 //! | `tries` | Sets aside an email that ends its reader's process |
+//! | `restore` | Returns the emails that a restored backup lacks to the inbox |
 //! | `origin` | Decides who wrote an email |
 //! | `quoted` | Collects the texts that a reply may quote |
 //! | `receive` | Decides where an email belongs, and converts it |
@@ -34,6 +35,7 @@ mod quoted;
 mod reader;
 mod receive;
 mod refresh;
+mod restore;
 mod review;
 mod send;
 mod spam;

@@ -50,7 +50,10 @@ impl Arrival<'_> {
         let token_of = |sender: &Sender| key.latest(&email.tokens, Some(&ascii_address(&sender.address)));
         let token = token_of(author).filter(|_| may_use_token);
         let named = if token.is_none() { self.named_origin(email, &author.address) } else { None };
-        let (sender, forward) = named.unwrap_or_else(|| (author.clone(), None));
+        let (mut sender, forward) = named.unwrap_or_else(|| (author.clone(), None));
+        if sender != *author && sender.name.is_none() && forward.is_none() && !headers.is_reply() {
+            sender.name = email.body.as_ref().ok().and_then(Body::form_name);
+        }
         let mut relays = vec![from.address.as_str(), author.address.as_str()];
         relays.dedup();
         relays.retain(|address| !is_same(address, &sender.address));

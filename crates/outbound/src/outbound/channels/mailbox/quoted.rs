@@ -24,7 +24,7 @@ pub(super) const EARLIER_EVENTS: u64 = 300;
 const REPEATED_BYTES: usize = 60;
 
 impl Channels {
-    /// Folds an unmarked quote by what the conversation holds. `None` after a panic.
+    /// Folds or shows a quote by what the conversation holds. `None` after a panic.
     pub(super) async fn compare_quote(
         &self,
         name: &str,
@@ -32,7 +32,7 @@ impl Channels {
         mut email: Email,
     ) -> Option<Email> {
         let token = self.reply_key(name).latest(&email.tokens, None);
-        let body = email.body.as_mut().ok().filter(|body| body.has_unmarked_quote());
+        let body = email.body.as_mut().ok().filter(|body| body.has_quote());
         let Some((token, body)) = token.zip(body) else { return Some(email) };
         let session = SessionId(token.session);
         let from = u64::from(token.seq).saturating_sub(EARLIER_EVENTS);

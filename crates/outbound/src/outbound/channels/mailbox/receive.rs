@@ -9,7 +9,8 @@ use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::email as keys;
 use holdfast_conversation::session::event::{CHANNEL_FILES, DeliveryReason, ReceiptStatus};
 use holdfast_mail::{
-    Body, Email, Kind, REMOVED_ID, ReplyToken, ServiceHash, Thread, TokenKey, Unreadable, lines_below_headers,
+    Body, Dmarc, Email, Kind, REMOVED_ID, ReplyToken, ServiceHash, Thread, TokenKey, Unreadable,
+    lines_below_headers,
 };
 use holdfast_shard_api::api::messaging::inbound::{
     CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
@@ -149,6 +150,13 @@ impl Arrival<'_> {
         name.map_or_else(|| address.to_owned(), |name| ChannelAddress::in_service(address, name))
     }
 
+    /// The thread whose block applies to an address through which the email came.
+    fn thread_of_relay(&self, email: &Email, relay: &str) -> String {
+        let is_verified = email.headers.from.as_ref().is_some_and(|from| is_same(&from.address, relay))
+            && super::dmarc(self.mailbox, &email.headers) == Dmarc::Pass;
+        ChannelAddress::of_email(&self.with_service(email, &ascii_address(relay)), is_verified)
+    }
+
     pub(super) fn event(&self, email: &Email, kind: InboundKind) -> InboundEvent {
         InboundEvent {
             addresses: Vec::new(),
@@ -210,6 +218,7 @@ impl Arrival<'_> {
             .filter(|it| !self.is_own(it) && !is_same(it, &address));
         let subject = origin.forward.map_or(&headers.subject, |forward| &forward.subject);
         let others = others.collect::<Vec<_>>().join(", ");
+        let sent_by = if origin.forward.is_none() { origin.relays.join(", ") } else { String::new() };
         let mut relays = origin.relays.clone();
         let thread = if origin.is_anonymous {
             relays.push(&origin.sender.address);
@@ -221,7 +230,11 @@ impl Arrival<'_> {
             addresses: vec![ChannelAddress::of_email(&thread, origin.is_verified)],
             nick: origin.sender.name.clone().or(Some(address)),
             facts: self.facts(email, origin),
-            data: present([(keys::SUBJECT, Some(subject.clone())), (keys::CC, Some(others))]),
+            data: present([
+                (keys::SUBJECT, Some(subject.clone())),
+                (keys::CC, Some(others)),
+                (keys::SENT_BY, Some(sent_by)),
+            ]),
             ..self.event(email, content)
         };
         let event = self.threaded(event, email, origin);
@@ -239,7 +252,7 @@ impl Arrival<'_> {
             event: Some(event),
             fallback: None,
             unmatched: None,
-            relays: relays.iter().map(|it| self.with_service(email, &ascii_address(it))).collect(),
+            relays: relays.iter().map(|it| self.thread_of_relay(email, it)).collect(),
             review,
             test_phrase: test_phrase.map(str::to_owned),
             copy_of: self.copy_of(email, origin),

@@ -36,7 +36,7 @@ impl Channels {
             timestamp: i64::try_from(self.runtime.now().0).unwrap_or(i64::MAX),
         };
         if self.activity.rows.write(Batch { mutations: vec![put] }).await.is_err() {
-            tracing::warn!("cannot store a mailbox's new refresh token");
+            tracing::warn!("cannot store a channel's renewed token");
         }
     }
 }

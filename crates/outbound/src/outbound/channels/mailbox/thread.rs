@@ -43,6 +43,14 @@ impl Arrival<'_> {
                 (keys::PARENT, may_join.then(|| parent.unwrap_or_default())),
             ]));
         }
+        // Everyone in Cc has this token, so the reply cannot continue the verified thread as its customer's.
+        if let Some(token) =
+            origin.token.filter(|it| it.thread == Thread::VerifiedWithCc && !origin.is_verified)
+        {
+            event
+                .facts
+                .extend(present([(keys::PARENT, is_direct.then(|| SessionId(token.session).to_string()))]));
+        }
         let ours = self.written_to(headers);
         let cc = recipients(headers).filter(|it| {
             !ours.contains(it) && self.is_person(headers, it) && !is_same(it, &origin.sender.address)
@@ -50,7 +58,7 @@ impl Arrival<'_> {
         let trusted = if origin.is_verified && is_direct && !is_bulk { keys::CC_MAX } else { 0 };
         event.data.extend(present([
             (keys::REPLY_CC, Some(cc.take(trusted).collect::<Vec<_>>().join(", "))),
-            (keys::WRITTEN_TO, Some(ours.join(", "))),
+            (keys::WRITTEN_TO, Some(ours.join(", ").to_lowercase())),
         ]));
         let address = &origin.sender.address;
         let may_ask = origin.kind == keys::PERSONAL && !self.is_staff(address);

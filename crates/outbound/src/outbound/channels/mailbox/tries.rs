@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
+use holdfast_base::types::Time;
 use holdfast_channels::Reason;
 use holdfast_shard_api::api::{RequestError, Wait};
 use holdfast_store::store::journal::record::index_partition;
@@ -47,6 +48,11 @@ impl Tries {
     pub(super) fn retain(&mut self, validity: u32, uids: &[u32]) {
         let is_same_folder = std::mem::replace(&mut self.validity, validity) == validity;
         self.by_uid.retain(|uid, _| is_same_folder && uids.binary_search(uid).is_ok());
+    }
+
+    /// When an email was last read; `None` if none was.
+    pub(super) fn latest(&self) -> Option<Time> {
+        (self.version > 0).then(|| Time(self.version.cast_unsigned() / 1_000))
     }
 
     pub(super) fn of(&self, uid: u32) -> u32 {

@@ -3,7 +3,7 @@
 use holdfast_channels::render::html;
 use holdfast_conversation::session::forward::OURS;
 
-use super::{MUTED, QUOTE, marked, split_picture, to_plain};
+use super::{MUTED, QUOTE, direction, marked, split_picture, to_plain};
 
 /// A forwarded message.
 struct Message<'a> {
@@ -40,7 +40,10 @@ pub(in crate::outbound) fn forward_to_html(quoted: &str) -> impl Iterator<Item =
         let text =
             if is_markdown { html::from_markdown(&name_pictures(&text)) } else { html::from_plain(&text) };
         let heading = html::escape(heading);
-        format!(r#"<div style="{MUTED}">{heading}</div><div dir="auto" style="{QUOTE}">{text}</div>"#)
+        format!(
+            r#"<div style="{MUTED}">{heading}</div><div dir="{}" style="{QUOTE}">{text}</div>"#,
+            direction(&text)
+        )
     })
 }
 
