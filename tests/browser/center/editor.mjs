@@ -63,23 +63,20 @@ test("the email editor", async ({ startNode, person }) => {
   await test.step("the draft survives a reload and a rejected file", async () => {
     await ann.button("Bold").click();
     await page.keyboard.insertText("Hello");
-    await page.keyboard.press("End");
-    await page.keyboard.insertText("\n");
+    await ann.button("Bold").click();
     await attach(ann.panel(), "setup.txt", "MZ\x90\0\x03\0 a program");
     await paste(ann.box(), png);
     await page.getByLabel("Add a hidden recipient").fill("boss@customer.test");
-    await ann.button("Preview").click();
     await expect.poll(() => storedFiles(page)).toBe(2);
     await ann.reload();
-    await ann.button("Preview").click();
-    await expect(page.locator(".email-preview img")).toHaveJSProperty("naturalWidth", 240);
+    await expect(ann.box().getByRole("img")).toHaveJSProperty("naturalWidth", 240);
     await ann.box().press("Alt+Enter");
     await page
       .getByRole("alert")
       .getByText(/setup.txt.*not allowed/)
       .waitFor();
     await ann.button(/^Do not send .setup/).click();
-    await expect(ann.box()).toHaveValue("**Hello**\n![shot.png](file:1)");
+    await expect(ann.box().locator("strong, img[alt]")).toHaveText(["Hello", ""]);
   });
 
   await test.step("a writer who would get nothing and our own mailbox are pointed out", async () => {
@@ -96,7 +93,7 @@ test("the email editor", async ({ startNode, person }) => {
   });
 
   await test.step("undo returns the whole draft, also after Send and complete", async () => {
-    await ann.box().fill(`${await ann.box().inputValue()}\nPay to DE89 3704 0044 0532 0130 00`);
+    await ann.write("Pay to DE89 3704 0044 0532 0130 00");
     for (const [send, undo] of [
       ["Send", "Cancel sending"],
       ["Send and complete", "Undo"],
@@ -105,7 +102,7 @@ test("the email editor", async ({ startNode, person }) => {
       await expect(files).toHaveCount(0);
       await expect(ann.log().getByRole("alert").getByText("A part of this email is masked")).toBeInViewport();
       await ann.button(undo, page.locator(".sheet")).first().click();
-      await expect(ann.box()).toHaveValue(/^\*\*Hello\*\*\n!\[shot.png\]\(file:1\)/);
+      await expect(ann.box().locator("strong, img[alt]")).toHaveText(["Hello", ""]);
       await expect(files).toHaveText(["shot.png"]);
       await ann.button("Remove boss@customer.test").waitFor();
     }
@@ -131,12 +128,12 @@ test("the email editor", async ({ startNode, person }) => {
     await dialog.getByRole("checkbox", { name: "Signature" }).waitFor();
     await text.fill("/sorry");
     await dialog.getByRole("option", { name: /sorry/ }).click();
-    await expect(text).toHaveValue("We are sorry.");
+    await expect(text).toHaveText("We are sorry.");
     // Undo removes only the picture, which is then not sent.
     await text.pressSequentially(" See:");
     await paste(text, png);
     await text.press("ControlOrMeta+z");
-    await expect(text).toHaveValue("We are sorry. See:");
+    await expect(text).toHaveText("We are sorry. See:");
     await expect(dialog.locator(".held bdi")).toHaveCount(0);
     await paste(text, png);
     await attach(dialog, "invoice.txt", "4711");

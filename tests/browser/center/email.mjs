@@ -49,7 +49,7 @@ test("email on the desk", async ({ startNode, person }) => {
 
   const field = ann.page.locator("#write");
   await field.pressSequentially("Hello,\nsorry!");
-  assert.equal(await field.inputValue(), "Hello,\nsorry!");
+  await expect(field.locator("p")).toHaveText(["Hello,", "sorry!"]);
   await field.press("Alt+Enter");
   await ann.page.locator('.entry[data-status="sending"]', { hasText: "sorry!" }).waitFor();
   await look(ann.page, "email-desk");

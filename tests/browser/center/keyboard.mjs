@@ -115,7 +115,7 @@ for (const [size, viewport] of Object.entries(SIZES)) {
       if (size === "phone") await inspect(`${view}-list`);
       await sue.use(sue.row(name).first());
       await expect(page.locator(".sheet > header h2")).toContainText(name);
-      await page.locator(".sheet textarea:visible").waitFor();
+      await sue.box().waitFor();
       await expect(sue.log().locator(".text", { hasText: question }).last()).toBeInViewport();
       await inspect(view);
       await task(sue, inspect);

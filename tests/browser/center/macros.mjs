@@ -10,12 +10,15 @@ import { Staff } from "../screenshots/shop.mjs";
 import { LAPTOP } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
 import { test } from "../support/fixtures.mjs";
-import { DeskUser } from "./setup.mjs";
+import { DeskUser, PASSWORD_HASH } from "./setup.mjs";
 
 const SERVER = path.join(import.meta.dirname, "../../../config/demo-mailbox/server.py");
 const RESPONSES = `
 response.done = { text = "It is settled.", add_tags = ["settled"], then = "complete" }
+response.kim = { text = "Kim will look after this.", agent = "kim" }
+response.ben = { text = "Ben will call you.", add_tags = ["settled"], agent = "ben" }
 response.later = { add_tags = ["gone"], agent = "ben", then = "snooze", snooze_hours = 720 }`;
+const DISABLED = `[agent.kim]\nnick = "Kim"\nunits = ["demo"]\nroles = ["agent"]\ndisabled = true\n${PASSWORD_HASH}\n`;
 
 test("macros in an email and in a chat", async ({ folder, startNode, person }) => {
   const server = spawn("python3", ["-B", SERVER, "0", "http://127.0.0.1:7080", "--fill"], {
@@ -23,7 +26,7 @@ test("macros in an email and in a chat", async ({ folder, startNode, person }) =
   });
   server.unref();
   const file = path.join(folder, "tables.toml");
-  await writeFile(file, `${await text(server.stdout)}send_delay = "60s"\n[tag.settled]\n`);
+  await writeFile(file, `${await text(server.stdout)}send_delay = "60s"\n[tag.settled]\n${DISABLED}`);
   const node = await startNode(null, {}, ["--sample-inbox", "--sample-tables", file]);
   const headers = { Authorization: `Bearer ${(await Staff.signIn(node, "sue")).token}`, "If-Match": "1" };
   const put = await fetch(`${node.staff}/v1/responses`, { method: "PUT", headers, body: RESPONSES });
@@ -34,24 +37,52 @@ test("macros in an email and in a chat", async ({ folder, startNode, person }) =
   const pick = async (name) => {
     await ann.box().fill(`/${name}`);
     await ann.page.getByRole("option", { name: new RegExp(`^${name}`) }).click();
+    await expect(ann.box()).not.toHaveText(`/${name}`);
     await steps.waitFor();
   };
   await ann.view("Open");
   await ann.open("Jonas Keller");
 
-  await test.step("an email is sent, tagged and completed, and undo returns it", async () => {
+  await test.step("the steps come and go with their text", async () => {
     await pick("done");
-    await send();
-    await ann.button("Remove tag Settled").waitFor();
-    await ann.button("Undo", ann.panel()).click();
-    await expect(ann.box()).toHaveValue("It is settled.");
+    await ann.write(" Thank you for waiting.");
+    await expect(steps).toContainText("Complete");
+    await ann.box().fill("It is not possible.");
+    await expect(steps).toHaveCount(0);
+    await ann.box().fill("It is settled.");
+    await expect(steps).toContainText("Complete");
   });
 
-  await test.step("a macro without text stops at a removed tag, and continues without it", async () => {
+  await test.step("undo takes the steps back, and returns them with the text", async () => {
+    for (const [name, undo, text] of [
+      ["done", "Undo", "It is settled."],
+      ["ben", "Cancel sending", "Ben will call you."],
+    ]) {
+      await pick(name);
+      await send();
+      await ann.button("Remove tag Settled").waitFor();
+      if (name === "ben") await expect(ann.page.locator(".assign")).toHaveText(/^Ben/);
+      await ann.button(undo, ann.panel()).click();
+      await expect(ann.button("Remove tag Settled")).toHaveCount(0);
+      await expect(ann.page.locator(".assign")).not.toHaveText(/^Ben/);
+      await expect(steps).toHaveText(/^Send will also:Tag Settled/);
+      await expect(ann.box()).toHaveText(text);
+    }
+  });
+
+  await test.step("nothing is sent if a step cannot be taken", async () => {
+    await pick("kim");
+    await expect(steps).toContainText("Assign to Kim (not available here)");
+    await send();
+    await ann.page.getByText("Nothing was sent, because a step is not possible: Assign to Kim").waitFor();
+    await expect(ann.log()).not.toContainText("Kim will look");
+  });
+
+  await test.step("a macro without text waits for its removed tag to be skipped", async () => {
     await pick("later");
     await expect(steps).toContainText("Tag Gone (not available here)");
     await send();
-    await expect(steps).toHaveText(/^Not done.*Tag Gone.*Assign to Ben.*Snooze for 30 days$/);
+    await ann.page.getByText("a step is not possible: Tag Gone").waitFor();
     await ann.button("Skip: Tag Gone").click();
     await send();
     await ann.button("Resume").waitFor();

@@ -5,7 +5,7 @@ import { SECRET, serve } from "../flows/outside.mjs";
 import { Agent, Customer } from "../support/pages.mjs";
 
 const DEMO = await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8");
-const PASSWORD_HASH = /password_hash = ".*"/.exec(DEMO)[0];
+export const PASSWORD_HASH = /password_hash = ".*"/.exec(DEMO)[0];
 /** Long enough for a takeover on a busy machine. */
 const TIMEOUT_MS = 60_000;
 

@@ -124,8 +124,8 @@ async function conference({ ann, ben, customer, session, step }) {
   await step("conference", session, accept(ben), () => customer.sees(/Ben.* joined/));
   await ben
     .panel()
-    .getByRole("radio", { name: /^Reply to/, checked: true })
-    .waitFor();
+    .getByRole("radio", { name: /^Reply to/, checked: false })
+    .check();
   await ben.say(SAID.ben);
   await customer.sees(SAID.ben);
 }

@@ -7,23 +7,25 @@ import path from "node:path";
 import { simpleParser } from "mailparser";
 import { SMTPServer } from "smtp-server";
 
-/** Starts the SMTP server of Nodemailer. Returns its URL and the emails that it has received. */
+/** Starts the SMTP server of Nodemailer. Returns its URL, the emails that it has received, and their recipients. */
 export async function mailServer() {
-  const emails = [];
+  const [emails, envelopes] = [[], new Map()];
   const server = new SMTPServer({
     authOptional: true,
     disableReverseLookup: true,
     disabledCommands: ["STARTTLS"],
     onAuth: ({ username }, _, done) => done(null, { user: username }),
-    onData: async (stream, _, done) => {
+    onData: async (stream, { envelope }, done) => {
+      const recipients = envelope.rcptTo.map(({ address }) => address);
       emails.push(await simpleParser(stream));
+      envelopes.set(emails.at(-1), recipients);
       done();
     },
   });
   // A killed node resets its connections.
   server.on("error", () => {});
   await once(server.listen(0, "127.0.0.1"), "listening");
-  return { url: `smtp://127.0.0.1:${server.server.address().port}?tls=none`, emails };
+  return { url: `smtp://127.0.0.1:${server.server.address().port}?tls=none`, emails, envelopes };
 }
 
 /** Starts the Postfix and Dovecot of tests/interop/email. Returns a channel's table and a node's environment. */

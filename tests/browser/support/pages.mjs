@@ -123,7 +123,7 @@ export class Agent extends ChatPage {
 
   log() { return this.panel().locator(".log:not(.pending)"); }
 
-  box() { return this.panel().locator('textarea[name="text"]'); }
+  box() { return this.panel().locator("#write"); }
 
   async attach(name, mimeType, buffer) {
     await super.attach(name, mimeType, buffer);

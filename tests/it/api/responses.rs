@@ -262,3 +262,14 @@ async fn a_macro_needs_no_text_and_an_edit_without_effects_keeps_them() {
     put("2", json!({"text": {}, "effects": {"add_tags": ["refund"], "agent": "ann"}})).await.good();
     assert_eq!(get("").await.text, MACRO.replace("then = \"complete\"", "agent = \"ann\""));
 }
+
+#[tokio::test]
+async fn removing_a_tag_that_a_macro_adds_is_warned_about() {
+    let node = Plan::new().center(&format!("{}[tag.settled]\n", center())).start().await;
+    let put = ask("PUT", &format!("{}/v1/responses", node.staff())).bearer(KEY).header("if-match", "0");
+    put.text("response.done = { add_tags = ['settled'] }".to_owned()).send().await.good();
+    std::fs::write(node.scratch().join("next.toml"), center()).expect("written");
+    let output = node.command_line(&["apply", "next.toml"]).await;
+    let warnings = String::from_utf8_lossy(&output.stderr);
+    assert!(warnings.contains("tag.settled") && warnings.contains("the macro `done` needs it"), "{output:?}");
+}

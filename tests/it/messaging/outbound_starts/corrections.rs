@@ -34,7 +34,7 @@ impl Shop {
         post(&self.ann, &format!("/v1/sessions/{source}/merge"), more).await
     }
 
-    async fn reopen(&self, session: &str) -> (u16, String, Value) {
+    pub(super) async fn reopen(&self, session: &str) -> (u16, String, Value) {
         let request = self.ann.ask("POST", &format!("/v1/records/{session}/reopen"));
         let (status, headers, body) = request.json(&json!({})).raw().await;
         let location = headers.get("location").and_then(|it| it.to_str().ok()).unwrap_or_default();

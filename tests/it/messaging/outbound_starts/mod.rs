@@ -8,6 +8,7 @@ mod corrections;
 mod forwards;
 mod history;
 mod limits;
+mod related;
 mod removal;
 mod template;
 

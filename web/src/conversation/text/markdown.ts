@@ -154,7 +154,7 @@ export function parse(text: string): Node[] | null {
   if (source === null || /^[\s-]*$/.test(text)) return null;
   try {
     const nodes = convert(lex(source), 0);
-    return nodes.every(isPlain) && !/\\[*_`[]/.test(source) ? null : nodes.map(restored);
+    return nodes.every(isPlain) && !/\\[*_`[\]]/.test(source) ? null : nodes.map(restored);
   } catch {
     // Nested too deeply.
     return null;

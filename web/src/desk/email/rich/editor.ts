@@ -1,7 +1,4 @@
-/**
- * The email editor's view, on ProseMirror. It imports nothing from the pages, so that a page of another release can
- * load it.
- */
+/** The email editor's view, on ProseMirror. It knows nothing of drafts or conversations. */
 
 import { chainCommands, pcBaseKeymap, toggleMark } from "prosemirror-commands";
 import { closeHistory, history, redo, undo } from "prosemirror-history";

@@ -93,7 +93,7 @@ function marked(run: Node, before: string, after: string): string {
   if (!text || !run.marks.length) return lead + (text && body) + trail;
   const standsAlone =
     /(^|\s)$/.test(before + lead) &&
-    /^[\p{L}\p{N}]/u.test(body) &&
+    /^[\p{L}\p{N}](.*[\p{L}\p{N}])?[.,:;!?]?$/u.test(body) &&
     !/:\/\/|www\.|\\/.test(body) &&
     (/[\p{L}\p{N}]$/u.test(body) ? /^[.,:;!?]*(\s|$)/ : /^(\s|$)/).test(trail + after);
   const gap = standsAlone ? "" : JOINER;

@@ -1,0 +1,150 @@
+// What leaves is what the agent saw: the audience, recipients, formatting and files of a draft.
+
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { expect } from "@playwright/test";
+import { hold, look } from "../support/browser.mjs";
+import { Caller } from "../support/caller.mjs";
+import { BINARY, test } from "../support/fixtures.mjs";
+import { addFile, addresses, openSession, startTeam } from "./drafting.mjs";
+import { DeskUser } from "./setup.mjs";
+
+const send = (ann) => ann.button("Send", ann.panel()).click();
+
+async function forward(ann, to) {
+  await ann.dialog().getByLabel("To", { exact: true }).fill(to);
+  await ann.button("Send", ann.dialog()).click();
+  await ann.page.getByRole("link", { name: "Original conversation" }).waitFor();
+}
+
+const STEPS = {
+  async "a customer's email changes the suggestions, and not the recipients"({ ann, deliver, received }) {
+    deliver("Cora", "Subject: Lid\nMessage-ID: <lid@customer.test>\nCc: eve@customer.test", "The lid is broken.");
+    await ann.open("Cora");
+    await ann.button("Remove eve@customer.test").click();
+    await ann.page.getByLabel("Add an address").fill("lou@customer.test");
+    await ann.box().fill("We pay 40 euros.");
+    deliver(
+      "Cora",
+      "Subject: Re: Lid\nIn-Reply-To: <lid@customer.test>\nCc: eve@customer.test, max@customer.test",
+      "PS: order 7",
+    );
+    await ann.sees("PS: order 7");
+    await send(ann);
+    assert.deepEqual(addresses((await received("We pay 40 euros.")).cc), ["lou@customer.test"]);
+  },
+
+  async "a forward has only the text that its dialog shows"({ ann, deliver, received }) {
+    const { messageId } = await received("We pay 40 euros.");
+    const quote = "On Monday, Shop <help@shop.test> wrote:\n> We pay 40 euros.";
+    deliver("Cora", `Subject: Re: Lid\nIn-Reply-To: ${messageId}`, `That is fine.\n\n${quote}`);
+    await ann.sees("That is fine.");
+    await ann.button("Forward by email").click();
+    await forward(ann, "maker@customer.test");
+    const { text, html } = await received("That is fine.");
+    assert.doesNotMatch(text + html, /40 euros/);
+  },
+
+  async "the editor shows links, bold paragraphs and lists as they arrive"({ ann, deliver, received }) {
+    const { keyboard } = ann.page;
+    deliver("Dana", "Subject: Manual", "Where is the manual?");
+    await ann.open("Dana");
+    assert.ok((await ann.box().boundingBox()).height < 40, "one line high");
+    await ann.box().pressSequentially("First\n\nSecond");
+    await keyboard.press("ControlOrMeta+a");
+    await ann.button("Bold").click();
+    await keyboard.press("ControlOrMeta+End");
+    await expect(ann.box()).toBeFocused();
+    await ann.box().pressSequentially("\n- 2 * 3 = *six*\nmanual");
+    await keyboard.press("Shift+Home");
+    await ann.button("Link").click();
+    await keyboard.insertText("https://shop.test/manual");
+    await look(ann.page, "email-formatting", { phone: true });
+    await ann.page.getByLabel("Link address").press("Enter");
+    await expect(ann.box().getByRole("link", { name: "manual" })).toBeVisible();
+    await send(ann);
+    const { html, text } = await received("Second");
+    assert.match(html, /<strong>First<\/strong><br>\s*<br>\s*<strong>Second<\/strong><ul>/);
+    assert.match(html, /<li><a href="https:\/\/shop.test\/manual">manual<\/a><\/li>/);
+    assert.match(text, /^First\n\nSecond\n- 2 \* 3 = \*six\*\n- manual \(https:\/\/shop.test\/manual\)/);
+  },
+
+  async "a merge moves the draft, the Cc and the assignee, and the reply quotes both"({ ann, sue, deliver, received }) {
+    deliver("Finn", "Subject: Lamp", "The shade is cracked.");
+    deliver("Finn", "Subject: Receipt\nCc: jo@customer.test", "I bought it in May.");
+    await ann.row("Receipt").click();
+    await ann.sees("I bought it in May.");
+    await sue.call("POST", `sessions/${await openSession(ann.page)}/transfer`, { id: randomUUID(), agent: "ben" });
+    await ann.box().fill("A new shade is coming.");
+    await addFile(ann, "label.txt");
+    await ann.side().getByText("Lamp").waitFor();
+    await ann.button("Merge", ann.panel()).click();
+    await ann.button("Merge", ann.dialog()).click();
+    await ann.sees("The shade is cracked.");
+    await expect(ann.page.locator(".assign")).toHaveText(/^Ben/);
+    await send(ann);
+    const { text, cc, attachments } = await received("A new shade is coming.");
+    assert.deepEqual([addresses(cc), attachments.map(({ filename }) => filename)], [["jo@customer.test"], ["label.txt"]]);
+    assert.match(text, /I bought it in May.*The shade is cracked/s);
+  },
+
+  async "a forward offers merged messages, and its Send is in view"({ ann, emails }) {
+    await ann.button("Forward by email").click();
+    await expect(ann.button("Send", ann.dialog())).toBeInViewport({ ratio: 1 });
+    await ann.dialog().getByRole("checkbox", { name: "I bought it in May.", checked: true }).waitFor();
+    await look(ann.page, "email-forward-merged", { phone: true });
+    await forward(ann, "lamps@customer.test");
+    await expect.poll(() => emails.find(({ to }) => to.text.includes("lamps"))?.text).toMatch(/is cracked.*in May/s);
+  },
+
+  async "a reload resumes an upload"({ ann, node }) {
+    await ann.view("Mine");
+    await ann.setReady(true);
+    const caller = await Caller.come(node, "Omar", "May I have the form?");
+    await ann.offer("Omar").getByRole("button", { name: "Accept" }).click();
+    await ann.setReady(false);
+    await ann.open("Omar");
+    await addFile(ann, "form.txt");
+    await hold(ann.page, "**/files?name=*");
+    await send(ann);
+    await ann.panel().getByRole("progressbar").waitFor();
+    const reloaded = ann.page.waitForEvent("framenavigated").then(() => ann.page.unrouteAll({ behavior: "ignoreErrors" }));
+    await Promise.all([reloaded, ann.reload()]);
+    await expect.poll(() => caller.events.filter(({ name }) => name === "form.txt").length).toBe(1);
+  },
+
+  async "a consultant who gets the chat goes on writing a note"({ ann, node, person }) {
+    const ben = await DeskUser.arrive(await person(), node, "ben");
+    await ben.setReady(true);
+    const caller = await Caller.come(node, "Pia", "I want my money back.");
+    await ben.accept();
+    await ben.button("Invite").click();
+    await ben.dialog().getByRole("radio", { name: /^Ann/ }).check();
+    await ben.button("Invite", ben.dialog()).click();
+    await ann.page.getByRole("button", { name: /^Accept/ }).click();
+    await ann.open("Pia");
+    await ann.say("Check her history.");
+    await ben.button("Transfer", ben.participant("Ann", "Consulting")).click();
+    await ann
+      .panel()
+      .getByRole("radio", { name: /^Reply to/ })
+      .waitFor();
+    await ann.page.keyboard.insertText("She always complains.");
+    await ann.page.keyboard.press("Enter");
+    await ann.sees("She always complains.");
+    assert.ok(!(await caller.texts()).includes("She always complains."));
+    await ann.page.getByText(/You can now reply to .Pia/).waitFor();
+    await look(ann.page, "note-after-transfer");
+    await ann.reload();
+    await ann.panel().getByRole("radio", { name: "Internal note", checked: true }).waitFor();
+  },
+};
+
+test("Send submits the draft that the page shows", async ({ startNode, person }) => {
+  const team = await startTeam(test, BINARY, startNode);
+  const ann = await DeskUser.arrive(await person({ width: 1280, height: 800 }), team.node, "ann");
+  await ann.view("Team");
+  for (const [name, step] of Object.entries(STEPS)) await test.step(name, () => step({ ...team, ann, person }));
+  assert.deepEqual(ann.errors, []);
+  await team.stop();
+});

@@ -1,0 +1,47 @@
+//! What forwards and replies take from the conversations that a timeline shows beside its own.
+
+use serde_json::json;
+
+use super::{Shop, act, session_of};
+use crate::support::http::Answer;
+
+const CLEO: &str = "cleo@example.org";
+
+impl Shop {
+    /// Forwards the first message of `other` from `source`.
+    async fn forward_related(&self, source: &str, other: &str) -> Answer {
+        let related = json!([{"session": other, "messages": [self.event(other, "message").await["seq"]]}]);
+        let forward = json!({"session": source, "messages": [], "related": related});
+        self.write(&self.ann, "maker@example.org", "Please check", json!({"forward": forward})).await
+    }
+}
+
+#[tokio::test]
+async fn a_forward_includes_what_was_written_before_a_reopening_but_no_other_thread() {
+    let shop = Shop::start("team").await;
+    let (first, apart) = (shop.email("pass", CLEO, "Lid").await, shop.email("pass", CLEO, "Lamp").await);
+    act(&shop.ann, &first, "conclude", json!({"dismiss": true})).await;
+    shop.record_in(&first, "closed").await;
+    let reopened = shop.reopen(&first).await.1;
+    let rejected = shop.forward_related(&reopened, &apart).await;
+    assert_eq!((rejected.status, rejected.code().as_str()), (422, "malformed_field"), "{}", rejected.text);
+    let copy = session_of(&shop.forward_related(&reopened, &first).await);
+    assert!(shop.sent("Please check").await.contains("About Lid"));
+    let covered = shop.covered(&json!({"session": first})).await;
+    assert!(covered.contains_key(&copy), "an erasure reaches the forward: {covered:?}");
+}
+
+#[tokio::test]
+async fn a_merge_moves_the_cc_and_only_the_same_sender_is_quoted() {
+    let shop = Shop::start("team").await;
+    let target = shop.email("pass", CLEO, "Lid").await;
+    let same = shop.receive(CLEO, "Subject: Photo\r\nCc: jo@example.org", "About Photo").await;
+    shop.event(&same, "identified").await;
+    let unverified = shop.email("none", CLEO, "Address").await;
+    shop.merge(&same, &target, json!({})).await.good();
+    shop.merge(&unverified, &target, json!({"confirm": [CLEO]})).await.good();
+    act(&shop.ann, &target, "messages", json!({"text": "It is coming"})).await;
+    let email = shop.sent("It is coming").await;
+    assert!(email.contains("Cc: jo@example.org") && email.contains("About Photo"), "{email}");
+    assert!(!email.contains("About Address"), "{email}");
+}
