@@ -139,10 +139,11 @@ function runsOf(node: Parsed, marks: readonly Mark[] = []): Node[] {
 function paragraphOf(line: string): Node {
   const [, lead = "", text = "", trail = ""] = /^(\s*)(.*?)(\s*)$/s.exec(line) ?? [];
   const source = /^([-+>]|\* |\d+[.)]|~~~)/.test(text) ? JOINER + text : text;
+  const nodes = parse(source) ?? [text.replace(/\\([()#+.!-])/g, "$1")];
   return schema.node(
     "paragraph",
     null,
-    [lead, ...(parse(source) ?? [text]), trail].flatMap((node) => runsOf(node)),
+    [lead, ...nodes, trail].flatMap((node) => runsOf(node)),
   );
 }
 
