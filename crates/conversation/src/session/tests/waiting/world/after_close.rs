@@ -3,7 +3,7 @@
 use holdfast_base::types::{Audience, MessageId, PartyId, Seq};
 use holdfast_config::center::flow::survey;
 
-use super::{ANSWER, Kind, World};
+use super::{ANSWER, Kind, Step, World};
 use crate::session::Phase;
 use crate::session::event::*;
 use crate::session::input::{Act, ActRequest, Input};
