@@ -8,7 +8,8 @@ import type { Conversation } from "./conversation.ts";
 export function afterUploads(one: Conversation, complete: () => void): void {
   if (one.awaitsUploads.peek()) return;
   const hasFailed = () => !!one.model.files?.uploads.value.some(({ error }) => error);
-  const isRunning = () => !hasFailed() && (one.isSending.value || !!one.model.files?.uploads.value.length);
+  const hasFiles = () => !!one.draft("uploads").value || !!one.model.files?.uploads.value.length;
+  const isRunning = () => !hasFailed() && (one.isSending.value || hasFiles());
   const finish = () => {
     if (hasFailed()) one.trouble.value = tDesk("finish.fileFailed");
     else complete();
