@@ -168,7 +168,7 @@ fn workbin() -> u64 {
     let entry =
         WorkbinEntry { workbin: WorkbinId::Group("all".into()), due: MARCH, seq: Seq(9), unread: false };
     largest(ids(PARKED).map(|(id, count)| {
-        (dated_workbin_rows(SessionId(id), (None, Some(&entry)), Some(entry.due)).remove(0), count)
+        (dated_workbin_rows(SessionId(id), (None, Some(&entry)), entry.due).remove(0), count)
     }))
 }
 
