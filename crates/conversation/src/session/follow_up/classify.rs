@@ -17,7 +17,8 @@ impl Session {
     }
 
     pub(super) fn is_listed_for_action(&self) -> bool {
-        self.phase != Phase::Online && (self.unresolved_action().is_some() || self.has_action_in_review())
+        self.phase != Phase::Online && self.unresolved_action().is_some()
+            || self.closed.is_some() && self.has_action_in_review()
     }
 
     /// Makes the customer wait for a person again, also if the chat has just closed.

@@ -69,7 +69,7 @@ impl Oracle {
                 break;
             }
             if starts.contains(&kind) {
-                oldest = Some(entry.at);
+                oldest = oldest.into_iter().chain([entry.at]).min();
             }
         }
         oldest
