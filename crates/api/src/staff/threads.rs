@@ -14,7 +14,7 @@ use crate::http::Params;
 use crate::policy::Caller;
 use crate::policy::Permission;
 use crate::policy::through::through_session;
-use crate::resource::{Routes, SharedState, handlers};
+use crate::resource::{Routes, handlers};
 
 pub(super) fn routes() -> Routes {
     handlers![show_thread]
@@ -40,12 +40,7 @@ struct ThreadPage<'a> {
     params(("through" = Option<String>, Query), ("limit" = Option<usize>, Query),
         ("cursor" = Option<String>, Query)),
     responses((status = 200, body = ThreadPage), (status = 404, description = "no_session")))]
-async fn show_thread(
-    shared: SharedState,
-    caller: Caller,
-    Path(named): Path<String>,
-    params: Params,
-) -> Result<Response, Problem> {
+async fn show_thread(caller: Caller, Path(named): Path<String>, params: Params) -> Result<Response, Problem> {
     caller.rights().require(Permission::OpenWorkbins)?;
     let named = SessionId::parse(&named).ok_or(Code::NoSession)?;
     let conversation = caller.conversation(through_session(&params)?.unwrap_or(named)).await?;

@@ -120,12 +120,7 @@ async fn list_workbins(shared: SharedState, caller: Caller, params: Params) -> R
     params(("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query)),
     responses((status = 200, body = WorkbinPage),
         (status = 422, description = "no_target")))]
-async fn show_workbin(
-    shared: SharedState,
-    caller: Caller,
-    Path(name): Path<String>,
-    params: Params,
-) -> Result<Response, Problem> {
+async fn show_workbin(caller: Caller, Path(name): Path<String>, params: Params) -> Result<Response, Problem> {
     caller.rights().require(Permission::OpenWorkbins)?;
     let page = caller.workbin(WorkbinId::parse(&name), paging(&params)?).await?;
     let entries = page.heads.iter().filter_map(|(session, head)| item(*session, head)).collect();

@@ -15,7 +15,6 @@ pub mod privacy;
 mod records;
 pub mod store;
 
-use holdfast_outbound::json::errors::Code;
 pub use holdfast_outbound::json::errors::conversions::unavailable;
 use utoipa_axum::router::OpenApiRouter;
 

@@ -8,7 +8,7 @@ use holdfast_base::text::normalize::line;
 use holdfast_base::types::{AgentId, MessageId};
 use holdfast_conversation::agent::AgentRefusal;
 use holdfast_conversation::agent::event::AgentAct;
-use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::Written;
 use holdfast_outbound::json::{acts, bodies};
 use holdfast_shard_api::api::{Receipt, RequestError};

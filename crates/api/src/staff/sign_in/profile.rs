@@ -14,7 +14,7 @@ use utoipa::ToSchema;
 use super::links::can_request_reset;
 use crate::http::Body;
 use crate::policy::{Caller, Roster};
-use crate::resource::{Routes, SharedState, handlers};
+use crate::resource::{Routes, handlers};
 
 const SIGNATURE_BYTES: usize = 2_000;
 
@@ -135,7 +135,6 @@ struct LanguagePreference {
 #[utoipa::path(put, path = "/v1/agents/me/language", tag = "agents", request_body = LanguagePreference,
     responses((status = 204)))]
 async fn set_language(
-    shared: SharedState,
     roster: Roster,
     caller: Caller,
     Body(body): Body<LanguagePreference>,
@@ -158,7 +157,6 @@ struct SignaturePreference {
 #[utoipa::path(put, path = "/v1/agents/me/signature", tag = "agents", request_body = SignaturePreference,
     responses((status = 204)))]
 async fn set_signature(
-    shared: SharedState,
     roster: Roster,
     caller: Caller,
     Body(body): Body<SignaturePreference>,

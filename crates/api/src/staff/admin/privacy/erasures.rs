@@ -34,11 +34,7 @@ pub(in crate::staff::admin) fn ops_routes() -> Routes {
 #[utoipa::path(get, path = "/v1/admin/erasures", tag = "admin",
     params(("cursor" = Option<String>, Query, description = "The `cursor` of the previous page.")),
     responses((status = 200, body = ErasurePage)))]
-async fn list_erasures(
-    shared: SharedState,
-    router: AdminAccess,
-    params: Params,
-) -> Result<Json<ErasurePage>, Problem> {
+async fn list_erasures(router: AdminAccess, params: Params) -> Result<Json<ErasurePage>, Problem> {
     Ok(Json(privacy(router.as_ref()).erasures(params.text("cursor")).await?))
 }
 
@@ -86,11 +82,7 @@ async fn request_erasure(
 /// Get an erasure request and its progress
 #[utoipa::path(get, path = "/v1/admin/erasures/{erasure}", tag = "admin",
     responses((status = 200, body = Erasure), (status = 404, description = "no_erasure")))]
-async fn get_erasure(
-    shared: SharedState,
-    router: AdminAccess,
-    Path(id): Path<String>,
-) -> Result<Json<Erasure>, Problem> {
+async fn get_erasure(router: AdminAccess, Path(id): Path<String>) -> Result<Json<Erasure>, Problem> {
     Ok(Json(privacy(router.as_ref()).erasure(&id).await?))
 }
 
@@ -99,7 +91,6 @@ async fn get_erasure(
     responses((status = 200, body = ErasureCertificate),
         (status = 404, description = "no_erasure, no_certificate")))]
 async fn get_erasure_certificate(
-    shared: SharedState,
     router: AdminAccess,
     Path(id): Path<String>,
 ) -> Result<Json<ErasureCertificate>, Problem> {

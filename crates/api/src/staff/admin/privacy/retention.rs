@@ -18,7 +18,7 @@ pub(super) fn routes() -> Routes {
 /// Get the retention rules and their progress
 #[utoipa::path(get, path = "/v1/admin/retention", tag = "admin",
     responses((status = 200, body = RetentionStatus)))]
-async fn get_retention(shared: SharedState, router: AdminAccess) -> Result<Json<RetentionStatus>, Problem> {
+async fn get_retention(router: AdminAccess) -> Result<Json<RetentionStatus>, Problem> {
     Ok(Json(privacy(router.as_ref()).retention().await?))
 }
 
