@@ -54,15 +54,14 @@ impl Session {
         presence: &mut Presence,
         now: Time,
     ) -> Result<(), Refusal> {
-        match &request.act {
-            Act::Upload { .. } if caller.rank == Rank::Customer => return Err(Refusal::NotAllowed),
-            Act::Upload { message, is_running: true } => {
-                self.may_edit(caller)?;
-                presence.renew_upload(message, now);
-            }
-            Act::Upload { message, is_running: false } => presence.end_upload(message),
-            _ if caller.rank == Rank::Customer => {}
-            _ => presence.end_upload(&request.id),
+        if caller.rank == Rank::Customer {
+            return Ok(());
+        }
+        if let Act::Upload { message, is_running } = &request.act {
+            self.may_edit(caller)?;
+            if *is_running { presence.renew_upload(message, now) } else { presence.end_upload(message) }
+        } else {
+            presence.end_upload(&request.id);
         }
         Ok(())
     }

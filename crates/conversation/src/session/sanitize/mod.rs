@@ -87,9 +87,7 @@ impl Act {
             Self::Notice { notice, audience: _ } | Self::GuardedNotice { notice } => {
                 notice.texts_mut(|text| visit(TextField::Notice, text));
             }
-            Self::Typing { preview, on: _ } => {
-                preview.iter_mut().for_each(|text| visit(TextField::Other, Text::Preview(text)));
-            }
+            Self::Typing { preview: Some(text), on: _ } => visit(TextField::Other, Text::Preview(text)),
             Self::Data { set, remove } => {
                 visit(TextField::Userdata, Text::Userdata(set));
                 visit(TextField::Userdata, Text::RemovedKeys(remove));
@@ -126,7 +124,8 @@ impl Act {
             | Self::ResolveFollowUp(_)
             | Self::StopForErasure
             | Self::Seen
-            | Self::Upload { .. }
+            | Self::Typing { preview: None, on: _ }
+            | Self::Upload { message: _, is_running: _ }
             | Self::Redact { redaction: _, audience: _ }
             | Self::Leave { then: _ }
             | Self::Remove { party: _ }

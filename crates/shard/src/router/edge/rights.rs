@@ -199,9 +199,7 @@ impl PeerRights {
             | Act::Leave { .. }
             | Act::Close => customer(who),
             Act::AddDeliveryTarget(target) if target.kind == TargetKind::Push => customer(who),
-            Act::RemoveDeliveryTarget(removal)
-                if matches!(removal.kind, TargetKind::Push | TargetKind::Email) =>
-            {
+            Act::RemoveDeliveryTarget(it) if matches!(it.kind, TargetKind::Push | TargetKind::Email) => {
                 customer(who)
             }
             Act::Create { .. }
