@@ -301,7 +301,7 @@ impl Invited {
     }
 
     /// A transfer that nobody has accepted yet, with the note that its author wrote just before it.
-    fn of_transfer<'a>(events: impl DoubleEndedIterator<Item = &'a Event>) -> Option<Self> {
+    fn of_transfer<'a>(events: impl DoubleEndedIterator<Item = &'a Arc<Event>>) -> Option<Self> {
         let mut earlier = events.rev().take_while(|event| !matches!(event.what, EventKind::Assigned { .. }));
         let transfer = earlier.find(|event| matches!(event.what, EventKind::Transferred(_)))?;
         let from = if let Actor::Staff(agent) = &transfer.by { Some(agent.clone()) } else { None };
