@@ -157,7 +157,9 @@ class WholeEmails(unittest.TestCase):
         self.assertIn("Bcc recipient 2", node.wait(session, type="note")[0]["text"])
         # Whoever has a copy has the reply token, so it cannot verify the customer's address.
         deliver(compose("whole", "Send it elsewhere", "Lid", dmarc="none", parent=copy), mailbox="undo")
-        self.assertRegex(node.wait(session, 2, type="note")[1]["text"], r"\(not verified\)\s+Send it elsewhere")
+        self.assertRegex(
+            node.wait(session, 2, type="note")[1]["text"], r"\(not verified\)\s+Send it elsewhere"
+        )
 
 
 class Threads(unittest.TestCase):

@@ -46,7 +46,9 @@ def setUpModule():
     servers = unittest.enterModuleContext(MailServers(["help", "restored"]))
     tables = TABLES + channel(servers, "help", service="team", rate=100)
     node, customers = unittest.enterModuleContext(Node(servers, tables)), Customers(servers)
-    ann = node.call("/v1/sign-in", {"agent": "ann", "password": "holdfast-demo", "device": "t"}, None)["token"]
+    ann = node.call("/v1/sign-in", {"agent": "ann", "password": "holdfast-demo", "device": "t"}, None)[
+        "token"
+    ]
 
 
 def deliver(message, arrived=None, mailbox="help"):
@@ -100,7 +102,9 @@ class Received(unittest.TestCase):
 
     def test_an_account_number_is_masked_within_the_html(self):
         message = compose("footer", "")
-        message.set_content(f"<b>Hello</b><p>Acme &amp; Co, {IBAN.replace(' ', '&nbsp;')}</p>", subtype="html")
+        message.set_content(
+            f"<b>Hello</b><p>Acme &amp; Co, {IBAN.replace(' ', '&nbsp;')}</p>", subtype="html"
+        )
         session = start(message)
         email = node.events(session, email=True)[0]
         self.assertNotIn("html_omitted", email["envelope"])
@@ -135,7 +139,12 @@ class Senders(unittest.TestCase):
         self.assertEqual([it for it in node.records() if "Dropped" in node.texts(it["session"])], [])
 
     def test_an_unverified_answer_to_an_email_with_cc_joins_its_thread(self):
-        body = {"channel": "help", "to": "asked@customer.test", "text": "Which size?", "cc": ["cc@customer.test"]}
+        body = {
+            "channel": "help",
+            "to": "asked@customer.test",
+            "text": "Which size?",
+            "cc": ["cc@customer.test"],
+        }
         session = node.call("/v1/sessions", body, ann)["session"]
         deliver(compose("asked", "The large one, please.", dmarc="none", parent=customers.wait("asked")))
         notes = [it["text"] for it in node.events(session, type="note")]
@@ -182,7 +191,9 @@ class Sent(unittest.TestCase):
 
     def test_each_paragraph_has_the_direction_of_its_words(self):
         session = start(compose("noa", "Where is it?"))
-        node.act(session, "messages", ann, text="Christopher שלום,\n\nההזמנה נשלחה.\n\nשלום is how we greet you.")
+        node.act(
+            session, "messages", ann, text="Christopher שלום,\n\nההזמנה נשלחה.\n\nשלום is how we greet you."
+        )
         directions = re.findall(r'dir="(\w+)"[^>]*>(Christopher|שלום)', html_of(customers.wait("noa")))
         self.assertEqual(directions, [("rtl", "Christopher"), ("ltr", "שלום")])
 

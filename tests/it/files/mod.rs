@@ -101,8 +101,13 @@ async fn files_are_exchanged_in_both_directions() {
 
 #[tokio::test]
 async fn files_can_be_kept_in_the_store() {
-    let node = Plan::new().set("HOLDFAST_FILES__URL", "store").start().await;
+    let center = super::support::node::center();
+    let center = center.replacen("[service.support]\n", "[service.support]\nfiles.largest = \"20MiB\"\n", 1);
+    let node = Plan::new().center(&center).set("HOLDFAST_FILES__URL", "store").start().await;
     exchange_files(&node).await;
+    let scan = [b"%PDF-1.7\n".as_slice(), &vec![0; 12 << 20]].concat();
+    let customer = Customer::create(&node, "support").await;
+    customer.ask("POST", "/files?name=scan.pdf").text_body(scan).send().await.good();
 }
 
 #[tokio::test]

@@ -74,7 +74,7 @@ async fn instagram_gets_the_renewed_token() {
     let refresh = "/refresh_access_token";
     until("the renewal", || ready(api.requests().into_iter().find(|it| it.path == refresh))).await;
     until("the new token", || async {
-        harness.node.admin("POST", "/v1/admin/channels/ig/check").json(&json!({})).send().await.good();
+        harness.staff("POST", "/v1/admin/channels/ig/check").json(&json!({})).send().await.good();
         api.requests()
             .pop()
             .filter(|it| it.headers.get("authorization").is_some_and(|it| it == "Bearer renewed"))

@@ -63,15 +63,12 @@ impl Detector {
         let by_magic = infer::get(head).map(|found| found.mime_type());
         let detected = by_magic.unwrap_or_else(|| text::media_type(head, &extension));
         let better = match (detected, extension.as_str()) {
-            // Opening these runs their content.
-            (
-                "application/zip",
-                "jar" | "apk" | "appx" | "msix" | "crx" | "xpi" | "vsix" | "docm" | "xlsm" | "pptm",
-            ) => {
-                return vec![UNKNOWN];
-            }
             ("application/zip", _) => {
-                office_zip(&extension).or_else(|| misnamed_office_zip(head, &extension))
+                match office_zip(&extension).or_else(|| misnamed_office_zip(head, &extension)) {
+                    // Under another name, such as `.jar`, opening it may run its content.
+                    None if !matches!(extension.as_str(), "zip" | "") => return vec![UNKNOWN],
+                    office => office,
+                }
             }
             // Word and WordPad save RTF under this name, and business software exports tables as HTML or XML.
             ("application/rtf", "doc") => return vec![detected, DOC],
