@@ -136,7 +136,7 @@ async fn status(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<Statu
 /// About a second of a check. Its position is in the cursor, so any node can continue it.
 async fn check(State(ops): State<Ops>, headers: HeaderMap, uri: Uri) -> Result<Json<CheckPage>, Problem> {
     let (inside, person) = admin(&ops, &headers, CHECK)?;
-    let source = source(inside)?;
+    let source = inside.router.journals();
     let [from, to] = ["from", "to"].map(|name| parameter(&uri, name).unwrap_or_default());
     let range = DateRange { from, to };
     let days = range.days().map_err(|why| malformed(&why))?;
@@ -173,7 +173,7 @@ async fn rebuild(
     body: Bytes,
 ) -> Result<(StatusCode, Json<Rebuild>), Problem> {
     let (inside, person) = admin(&ops, &headers, REBUILD)?;
-    let rows = source(inside)?.rows();
+    let rows = inside.router.journals().rows();
     let range: DateRange = serde_json::from_slice(&body)
         .map_err(|_| malformed("the body must be a JSON object with only the dates `from` and `to`"))?;
     let days = range.days().map_err(|why| malformed(&why))?;
@@ -188,10 +188,6 @@ async fn rebuild(
     let id = trail.change(event, request, |id| format!("rebuild {id}")).await?;
     audit(&person.name, REBUILD, &format!("{from} to {to}"), "done");
     Ok((StatusCode::ACCEPTED, Json(Rebuild { id, from, to, progress: None })))
-}
-
-fn source(inside: &Inside) -> Result<Arc<dyn JournalSource>, Problem> {
-    Ok(inside.router.journals())
 }
 
 fn date(at: Time) -> String {

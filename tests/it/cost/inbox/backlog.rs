@@ -77,7 +77,7 @@ pub fn conversation(number: u64, size: Size, now: Time, written: Option<Time>) -
         earlier.extend(ListHint::of(&head));
     }
     if number >= size.open + size.completed {
-        rows = dated_workbin_rows(head.id, (None, snooze.entry().as_ref()), Some(now));
+        rows = dated_workbin_rows(head.id, (None, snooze.entry().as_ref()), now);
         (head.inbox, head.parking) = (Some(Box::new(Inbox { open: None, ..taken })), Some(Box::new(snooze)));
     } else if number >= size.open {
         (head.inbox, head.parking, head.ended, head.state) = (None, None, Some(at), RecordState::Closed);
