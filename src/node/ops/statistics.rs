@@ -1,8 +1,6 @@
 //! The routes behind `holdfast statistics status`, `check` and `rebuild`, for admins. They cover all units, and
 //! return only ids, configured names and times.
 
-use std::sync::Arc;
-
 use axum::body::Bytes;
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode, Uri};
@@ -13,7 +11,6 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use holdfast_base::types::Time;
 use holdfast_outbound::json::time::{self, Moment};
 use holdfast_reports::{Day, Quarter};
-use holdfast_shard_api::api::background::JournalSource;
 use holdfast_statistics::maintenance::{self, Check, CheckError, Days, RebuildError, WalkProgress};
 use holdfast_statistics::progress;
 use serde::{Deserialize, Serialize};
@@ -23,7 +20,7 @@ use super::super::logs::audit;
 use super::admin::admin;
 use super::replay::{malformed, parameter};
 use super::trail::Trail;
-use super::{Inside, Ops, Problem};
+use super::{Ops, Problem};
 
 /// The actions in audit lines.
 const STATUS: &str = "read the status of statistics";
@@ -116,7 +113,7 @@ pub(super) fn routes() -> Router<Ops> {
 }
 
 async fn status(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<Status>, Problem> {
-    let rows = source(admin(&ops, &headers, STATUS)?.0)?.rows();
+    let rows = admin(&ops, &headers, STATUS)?.0.router.journals().rows();
     let as_of = progress::status(&*rows).await.map_err(unavailable)?.as_of;
     let backlog = maintenance::backlog(&*rows).await.map_err(unavailable)?;
     let start = |day: Day| date(Time(day.quarter(0).start_millis()));
