@@ -6,7 +6,7 @@ const CLUSTER: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
 /// Invalid overrides to apply on top of `CLUSTER`, each with the expected error.
-const OF_A_CLUSTER: [(&str, &str); 41] = [
+const OF_A_CLUSTER: [(&str, &str); 42] = [
     ("encryption.secretname=key", "secretname"),
     ("encryption.vault.key=chat", "encryption.vault needs url"),
     (
