@@ -104,7 +104,7 @@ fn setup() -> impl Strategy<Value = Setup> {
 
 fn start(setup: &Setup) -> Play {
     let [_, is_async, is_open, sends_away, is_full, has_deadlines, takes_messages, asks_rating] = setup.flags;
-    let mut play = setup.flow.map_or_else(new, |flow| with(flow));
+    let mut play = setup.flow.map_or_else(new, with);
     (play.open, play.waiting) = (is_open, if is_full { 100 } else { 0 });
     play.service.answer_bot = play.service.flow.take_if(|_| setup.flow == Some(SWITCH)).is_some();
     play.service.hours = setup.flow.filter(|_| !is_open).map(|_| "office".into());
