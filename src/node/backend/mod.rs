@@ -156,8 +156,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let channels = holdfast_api::channels::start(&shared, router.clone(), rows);
     outside.connect(&channels);
     channels.start_binds();
-    router.maintain(channels.mailbox_job());
-    router.maintain(channels.renewal_job());
+    [channels.mailbox_job(), channels.renewal_job()].into_iter().for_each(|job| router.maintain(job));
     privacy::start(&*router, finalizer, audit_log.clone(), Arc::downgrade(&channels), running.rewriter);
     router.maintain(Arc::new(DigestJob { router: Arc::downgrade(&router), outbound: (*outside).clone() }));
     shared.knowledge.get_or_init(|| knowledge::start(&*router, &outside));
