@@ -135,7 +135,8 @@ async fn lower_level(fresh: &Fresh) {
     let (_, partition, clustering) = columns(Table::Config);
     let first = format!("{partition} = 0x{} AND {clustering} = 0x0000000000000001", hex::encode("center"));
     let found = fresh.session.query_unpaged(format!("SELECT body FROM {table} WHERE {first}"), ()).await;
-    let (body,) = found.unwrap().into_rows_result().unwrap().first_row::<(Vec<u8>,)>().unwrap();
+    let found = found.expect("a response").into_rows_result().expect("rows");
+    let (body,) = found.first_row::<(Vec<u8>,)>().expect("the first version");
     let row = VersionRow { level: FLOOR - 1, ..VersionRow::read(&body).expect("a version") }.write();
     fresh.run(&format!("UPDATE @.config SET body = 0x{} WHERE {first} IF EXISTS", hex::encode(row))).await;
 }
