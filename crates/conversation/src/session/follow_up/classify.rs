@@ -32,6 +32,13 @@ impl Session {
         self.open_follow_up().filter(|entry| entry.reason != FollowUpReason::Action)
     }
 
+    /// Whether it is listed for an unanswered request or a lost reply, and not just for a delay or an action.
+    pub(in crate::session) fn has_closed_with_wait(&self) -> bool {
+        self.dismissible_follow_up().is_some_and(|entry| {
+            entry.reason == FollowUpReason::Unanswered || self.is_reply_unseen() || self.has_failed_reply()
+        })
+    }
+
     /// Whether the event is a person's message, file or URL to the customer.
     pub(in crate::session) fn is_persons_reply(&self, event: &Event) -> bool {
         let is_content = matches!(

@@ -480,11 +480,14 @@ impl Session {
         } else if let EventKind::FollowUpResolved(resolved) = &event.what {
             let entry = self.follow_up.entry.take();
             let entry = entry.unwrap_or_else(|| self.new_entry(event, FollowUpReason::Unanswered));
-            let is_open = self.is_listed_for_action();
+            // Only a dismissal from the list hides a delay. Staff who close or merge may not know of it.
+            let is_at_close = self.closed.is_some_and(|closed| closed.at == event.at);
+            self.follow_up.is_delayed &= is_at_close || resolved.replied_in.is_some();
+            let is_open = self.is_listed_for_action() || self.is_reply_delayed();
             let state = &mut self.follow_up;
             state.entry = Some(Box::new(FollowUp { is_open, replied_in: resolved.continuation(), ..*entry }));
             (state.verdict, state.has_email_failed) = (Some(ClosedAs::Answered), false);
-            (state.has_unseen_reply, state.is_delayed, state.exchange.file) = (false, false, None);
+            (state.has_unseen_reply, state.exchange.file) = (false, None);
             state.failed.clear();
         }
     }

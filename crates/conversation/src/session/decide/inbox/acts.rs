@@ -170,7 +170,7 @@ impl DecisionBuilder<'_> {
 
     /// Resolves the follow-up that the close has caused, as dismissed or as moved to another thread.
     pub(in crate::session::decide) fn drop_follow_up(&mut self, by: Actor, moved_to: Option<SessionId>) {
-        if self.state.phase == Phase::Offline && self.state.dismissible_follow_up().is_some() {
+        if self.state.phase == Phase::Offline && self.state.has_closed_with_wait() {
             let resolved = FollowUpResolved { replied_in: moved_to, is_other_thread: moved_to.is_some() };
             self.push(by, Audience::Staff, EventKind::FollowUpResolved(resolved));
         }

@@ -170,11 +170,13 @@ fn checked(world: &mut World, change: impl FnOnce(&mut World)) -> Result<(), &'s
     let was_served = session.has_customer()
         && !session.is_parked()
         && (session.assigned().is_some() || session.inbox().is_some());
-    let before = session.seq();
+    let (before, known) = (session.seq(), world.oracle.entries.len());
     change(world);
     world.note_expiry(before);
     let is_open = world.play.session.phase() == Phase::Online;
-    if was_open && !is_open {
+    // An email that closes the conversation has not arrived yet.
+    let is_on_its_way = world.oracle.entries[known..].iter().any(|entry| !entry.exists);
+    if was_open && !is_open && !is_on_its_way {
         check_close(world, was_served)?;
     }
     if world.is_settled() {

@@ -46,7 +46,9 @@ impl World {
     pub fn lacks_delayed_answer(&self) -> bool {
         let Some(next) = self.play.session.next_send().filter(|next| next.is_retrying) else { return false };
         let key = (self.earlier.len(), next.message);
-        let is_resolved = |event: &Event| matches!(event.what, EventKind::FollowUpResolved(_));
+        let closed = self.play.session.closed.map(|closed| closed.at);
+        let is_resolved =
+            |event: &Event| matches!(event.what, EventKind::FollowUpResolved(_)) && Some(event.at) > closed;
         self.oracle.entries.iter().any(|it| it.key == key && it.kind == Kind::Answer)
             && !self.play.events.iter().any(is_resolved)
     }
