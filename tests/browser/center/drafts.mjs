@@ -9,6 +9,9 @@ import { BINARY, test } from "../support/fixtures.mjs";
 import { addFile, addresses, openSession, startTeam } from "./drafting.mjs";
 import { DeskUser } from "./setup.mjs";
 
+/** They arrive in the same second, so their order is open. */
+const BOTH_EMAILS = /^(?=.*> The shade is cracked)(?=.*> I bought it in May)/s;
+
 const send = (ann) => ann.button("Send", ann.panel()).click();
 
 async function forward(ann, to) {
@@ -77,7 +80,7 @@ const STEPS = {
     await sue.call("POST", `sessions/${await openSession(ann.page)}/transfer`, { id: randomUUID(), agent: "ben" });
     await ann.box().fill("A new shade is coming.");
     await addFile(ann, "label.txt");
-    await ann.side().getByText("Lamp").waitFor();
+    await ann.row("Lamp").waitFor();
     await ann.button("Merge", ann.panel()).click();
     await ann.button("Merge", ann.dialog()).click();
     await ann.sees("The shade is cracked.");
@@ -85,7 +88,7 @@ const STEPS = {
     await send(ann);
     const { text, cc, attachments } = await received("A new shade is coming.");
     assert.deepEqual([addresses(cc), attachments.map(({ filename }) => filename)], [["jo@customer.test"], ["label.txt"]]);
-    assert.match(text, /I bought it in May.*The shade is cracked/s);
+    assert.match(text, BOTH_EMAILS);
   },
 
   async "a forward offers merged messages, and its Send is in view"({ ann, emails }) {
@@ -94,7 +97,7 @@ const STEPS = {
     await ann.dialog().getByRole("checkbox", { name: "I bought it in May.", checked: true }).waitFor();
     await look(ann.page, "email-forward-merged", { phone: true });
     await forward(ann, "lamps@customer.test");
-    await expect.poll(() => emails.find(({ to }) => to.text.includes("lamps"))?.text).toMatch(/is cracked.*in May/s);
+    await expect.poll(() => emails.find(({ to }) => to.text.includes("lamps"))?.text).toMatch(BOTH_EMAILS);
   },
 
   async "a reload resumes an upload"({ ann, node }) {

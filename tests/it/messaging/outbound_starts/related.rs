@@ -22,7 +22,7 @@ async fn a_forward_includes_what_was_written_before_a_reopening_but_no_other_thr
     let (first, apart) = (shop.email("pass", CLEO, "Lid").await, shop.email("pass", CLEO, "Lamp").await);
     act(&shop.ann, &first, "conclude", json!({"dismiss": true})).await;
     shop.record_in(&first, "closed").await;
-    let reopened = shop.reopen(&first).await.1;
+    let reopened = shop.reopen(&first).await.2["session"].as_str().expect("an id").to_owned();
     let rejected = shop.forward_related(&reopened, &apart).await;
     assert_eq!((rejected.status, rejected.code().as_str()), (422, "malformed_field"), "{}", rejected.text);
     let copy = session_of(&shop.forward_related(&reopened, &first).await);

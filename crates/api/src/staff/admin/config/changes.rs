@@ -20,7 +20,6 @@ use crate::auth::{Staff, password};
 use crate::policy::AdminAccess;
 use crate::resource::{Binary, Routes, SharedState, handlers};
 use crate::staff::admin::{DryRun, IdempotencyKey, LargeBody, RawBody};
-use crate::staff::follow_ups;
 
 /// Edits, or agents whose passwords are reset, in one request.
 const EDITS_MAX: usize = 20_000;
@@ -305,7 +304,7 @@ async fn estimate_retention(
     })?;
     let retention = versions.estimate_retention(new.center()).await?;
     let warning = holdfast_editor::retention_delay_warning(&router.center(), new.center());
-    let listed = follow_ups::config_warnings(versions.router, new.center()).await;
+    let listed = versions.consequences(new.center()).await;
     let mut warnings: Vec<String> =
         warning.iter().chain(&listed).map(|found| format!("{}: {}", found.path, found.message)).collect();
     // A store without a configuration has nothing to roll back to.

@@ -272,16 +272,15 @@ impl Versions<'_> {
         let level = self.router.center().level;
         review.report.warnings.extend(review.result.as_ref().and_then(|new| new.level_warning(level)));
         if let Some(new) = &review.result {
-            review.report.warnings.extend(follow_ups::config_warnings(self.router, new.center()).await);
-            review.report.warnings.extend(self.broken_macros(new.center()));
+            review.report.warnings.extend(self.consequences(new.center()).await);
         }
         Ok(review)
     }
 
-    /// A warning for each tag, queue or agent that a macro loses.
-    fn broken_macros(self, new: &Center) -> Vec<Finding> {
+    /// Warnings about the follow-ups and the macros that a change affects.
+    pub(super) async fn consequences(self, new: &Center) -> Vec<Finding> {
         let (old, responses) = (self.router.center(), self.shared.responses.of(&self.router.responses()));
-        let mut warnings = Vec::new();
+        let mut warnings = follow_ups::config_warnings(self.router, new).await;
         for (name, response) in &responses.1 {
             let known = response.effects.missing(&old);
             for path in response.effects.missing(new).into_iter().filter(|path| !known.contains(path)) {
