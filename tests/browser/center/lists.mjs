@@ -88,8 +88,8 @@ test("sorting, Select all and Undo cover every page", async ({ startNode, person
   const first = `sessions/${customers[1].session}`;
   await until("one of the first has closed", 20_000, async () => (await api.call("GET", first)).state !== "online");
   await sue.button("Undo", results).click();
-  await expect(results).toContainText(`${COUNT - 1} of ${COUNT - 1} succeeded`);
-  await expect.poll(() => listed(api, "view=open&agent=ben")).toHaveLength(COUNT - 1);
+  await expect(results).toContainText(`${COUNT} of ${COUNT} succeeded`);
+  await expect.poll(() => listed(api, "view=open&agent=ben")).toHaveLength(COUNT);
 });
 
 test("a rule does not repeat what an agent has corrected", async ({ startNode }) => {

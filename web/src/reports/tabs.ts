@@ -76,7 +76,7 @@ const tabs = {
       "inbox_late",
     ],
     tiles: [...MAIN, "offered", "answered", "service_level", "asa", "longest_wait", "abandon_rate"],
-    volume: { title: "chart.volume", bars: ["answered", "timed_out", "abandoned"], more: ["offered"] },
+    volume: { title: "chart.volume", bars: ["answered", "timed_out", "abandoned"], line: "received", more: ["offered"] },
     trends: [
       "service_level",
       "offered",

@@ -136,7 +136,7 @@ export function List({ desk, view, calm: { order, handlers } }: { desk: Desk; vi
   return (
     <div class="scroll" {...handlers}>
       {groups.map(([group, rows]) => (
-        <Section key={group} class="entries" title={t(`group.${group}`)}>
+        <Section key={group} class="entries" title={t(`group.${group}`)} count={rows.length}>
           {rows.filter(isShown).map((entry) => (
             <EntryRow key={entry.session} desk={desk} entry={entry} />
           ))}

@@ -2,12 +2,20 @@
 
 import type { ComponentChildren } from "preact";
 
-export function Section({ title, class: kind, children }: { title: string; class: string; children: ComponentChildren[] }) {
+interface SectionProps {
+  title: string;
+  class: string;
+  /** The number of rows, if some are not shown. */
+  count?: number;
+  children: ComponentChildren[];
+}
+
+export function Section({ title, class: kind, children, count = children.length }: SectionProps) {
   if (children.length === 0) return null;
   return (
     <section class={kind} aria-label={title}>
       <h2>
-        <b>{title}</b> {children.length}
+        <b>{title}</b> {count}
       </h2>
       <ul>{children}</ul>
     </section>

@@ -10,6 +10,21 @@ import { worstFirst } from "./board.ts";
 import { useStill } from "./still.ts";
 import { minutes, type Trend } from "./trend.ts";
 
+/** Columns with their classes. A narrow table hides `estimate` and `hour`. */
+const LIVE_CHATS = [
+  ["queues.line", "n"],
+  ["queues.longest", "n"],
+  ["queues.estimate", "n estimate"],
+  ["queues.hour", "hour"],
+] as const;
+const ALL_CHANNELS = [
+  ["backlog.title", "n"],
+  ["backlog.oldest", "n"],
+  ["backlog.replies", "n estimate"],
+  ["queues.line", "n estimate"],
+  ["queues.estimate", "n estimate"],
+] as const;
+
 interface Figures {
   trend: Trend;
   /** Null in a center that has only live chats. */
@@ -35,24 +50,11 @@ export function Queues({ queues, trend, workOf }: Figures & { queues: readonly Q
               <th scope="col">
                 <span class="unseen">{tWatch("queues.name")}</span>
               </th>
-              {workOf &&
-                (["backlog.title", "backlog.oldest", "backlog.replies"] as const).map((key) => (
-                  <th key={key} scope="col" class="n">
-                    {tWatch(key)}
-                  </th>
-                ))}
-              <th scope="col" class="n">
-                {tWatch("queues.line")}
-              </th>
-              <th scope="col" class="n">
-                {tWatch("queues.longest")}
-              </th>
-              <th scope="col" class="n estimate">
-                {tWatch("queues.estimate")}
-              </th>
-              <th scope="col" class="hour">
-                {tWatch("queues.hour")}
-              </th>
+              {(workOf ? ALL_CHANNELS : LIVE_CHATS).map(([key, kind]) => (
+                <th key={key} scope="col" class={kind}>
+                  {tWatch(key)}
+                </th>
+              ))}
               <th scope="col" class="n">
                 {tWatch("queues.room")}
               </th>
@@ -90,19 +92,20 @@ function Queue({ row, trend, workOf }: Figures & { row: QueueRow }) {
           {title}
         </a>
       </th>
-      {work && (
-        <>
-          <td class="n">{work.waiting + waiting}</td>
-          <td class="n">{work.since ? waitAge(secondsSince(work.since)) : "–"}</td>
-          <td class="n">{work.replies}</td>
-        </>
+      <td class="n">{waiting + (work?.waiting ?? 0)}</td>
+      {work?.waiting && work.since ? (
+        <td class="n">{waitAge(secondsSince(work.since))}</td>
+      ) : (
+        <td class="n time">{since ? waitTime(wait.seconds) : "–"}</td>
       )}
-      <td class="n">{waiting}</td>
-      <td class="n time">{since ? waitTime(wait.seconds) : "–"}</td>
+      {work && <td class="n estimate">{work.replies}</td>}
+      {work && <td class="n estimate">{waiting}</td>}
       <td class="n estimate">{waiting > 0 && typeof row.wait_s === "number" ? waitTime(row.wait_s) : "–"}</td>
-      <td class="hour">
-        <Hour counts={minutes(trend, queue, now.value)} />
-      </td>
+      {!work && (
+        <td class="hour">
+          <Hour counts={minutes(trend, queue, now.value)} />
+        </td>
+      )}
       <td class={`n ${waiting > 0 && ready === 0 ? "bad" : ""}`}>{ready}</td>
       <td class="n">{staffed}</td>
     </tr>
