@@ -3,9 +3,9 @@
 use holdfast_base::types::{Seq, Time};
 
 use super::{Caller, Rank};
-use crate::session::event::{Actor, CloseWhy, Correction, EventKind};
+use crate::session::event::{Actor, AfterLeave, CloseWhy, Correction, EventKind};
 use crate::session::input::{Act, ActRequest};
-use crate::session::{ActionStage, Decision, Draft, Presence, Refusal, Session};
+use crate::session::{ActionStage, Decision, Draft, Phase, Presence, Refusal, Session};
 
 impl Session {
     /// Rejects a close that would drop unfinished work. `after` is the last event that its author has seen.
@@ -45,6 +45,26 @@ impl Session {
             }
         }
         Ok(decision)
+    }
+
+    /// Leaving twice or closing twice succeeds without events. So does leaving a left message with `Keep`:
+    /// the chat would close without its customer, who stays a party in order to get the reply.
+    pub(super) fn changes_nothing(&self, request: &ActRequest) -> bool {
+        if let (Actor::Party(party), Act::Leave { then: AfterLeave::Keep }) = (&request.by, &request.act)
+            && self.awaits_promised_reply(*party)
+        {
+            return true;
+        }
+        let was_here = match &request.by {
+            Actor::Party(party) => party.0 > 0 && party.0 < self.next_party && self.find(*party).is_none(),
+            Actor::Staff(agent) => {
+                self.party_of(agent).is_none()
+                    && self.past.iter().any(|past| past.agent.as_ref() == Some(agent))
+            }
+            Actor::Integration(_) | Actor::System => false,
+        };
+        let is_closed = self.phase >= Phase::Offline && (was_here || !matches!(request.by, Actor::Party(_)));
+        matches!(request.act, Act::Leave { .. } if was_here) || matches!(request.act, Act::Close if is_closed)
     }
 
     /// A customer's upload does not count, because it could keep the conversation open for as long as they like.

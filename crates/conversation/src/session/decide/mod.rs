@@ -26,7 +26,7 @@ use holdfast_config::center::StaffRole;
 use self::chat::messages;
 use crate::contact::signed;
 use crate::session::email;
-use crate::session::event::{Actor, AfterLeave, Event, EventKind, Notice, Target, UnparkWhy};
+use crate::session::event::{Actor, Event, EventKind, Notice, Target, UnparkWhy};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::properties::AfterClose;
 use crate::session::sanitize::{mask, validate};
@@ -339,26 +339,6 @@ impl Session {
             | Act::StartOnChannel(_) => {}
         }
         Ok(builder.finish())
-    }
-
-    /// Leaving twice or closing twice succeeds without events. So does leaving a left message with `Keep`:
-    /// the chat would close without its customer, who stays a party in order to get the reply.
-    fn changes_nothing(&self, request: &ActRequest) -> bool {
-        if let (Actor::Party(party), Act::Leave { then: AfterLeave::Keep }) = (&request.by, &request.act)
-            && self.awaits_promised_reply(*party)
-        {
-            return true;
-        }
-        let was_here = match &request.by {
-            Actor::Party(party) => party.0 > 0 && party.0 < self.next_party && self.find(*party).is_none(),
-            Actor::Staff(agent) => {
-                self.party_of(agent).is_none()
-                    && self.past.iter().any(|past| past.agent.as_ref() == Some(agent))
-            }
-            Actor::Integration(_) | Actor::System => false,
-        };
-        let is_closed = self.phase >= Phase::Offline && (was_here || !matches!(request.by, Actor::Party(_)));
-        matches!(request.act, Act::Leave { .. } if was_here) || matches!(request.act, Act::Close if is_closed)
     }
 
     fn caller<'a>(&'a self, by: &'a Actor, rules: &DecisionContext<'_>) -> Result<Caller<'a>, Refusal> {

@@ -56,9 +56,11 @@ impl World {
     /// An entry for an action or a delay keeps its time if the customer turns out to wait.
     pub(super) fn note_listing(&mut self) {
         let session = &self.play.session;
-        let is_provisional = session.is_reply_delayed() || session.dismissible_follow_up().is_none();
-        if let Some(since) = session.open_follow_up().filter(|_| is_provisional).map(|entry| entry.since) {
-            self.note_at(Kind::PossibleRequest, since);
+        let Some(entry) = session.open_follow_up() else { return };
+        let mut later = self.play.events.iter().filter(|event| event.seq > entry.seq);
+        let has_outlived_dismissal = later.any(|event| matches!(event.what, EventKind::FollowUpResolved(_)));
+        if session.is_reply_delayed() || session.dismissible_follow_up().is_none() || has_outlived_dismissal {
+            self.note_at(Kind::PossibleRequest, entry.since);
         }
     }
 
