@@ -98,7 +98,7 @@ class Received(unittest.TestCase):
         for number, fields in enumerate(["Name: Cora Miller", "First name\nCora\nLast name\nMiller"]):
             text = f"{fields}\nEmail: form{number}@customer.test\nMessage: Hello\nName: of the lamp"
             session = start(compose("wordpress@shop.test", text))
-            self.assertEqual(node.events(session, type="joined")[0]["nick"], "Cora Miller")
+            self.assertEqual(node.events(session, type="joined")[0]["party"]["nick"], "Cora Miller")
 
     def test_an_account_number_is_masked_within_the_html(self):
         message = compose("footer", "")
@@ -149,7 +149,7 @@ class Senders(unittest.TestCase):
         deliver(compose("asked", "The large one, please.", dmarc="none", parent=customers.wait("asked")))
         notes = [it["text"] for it in node.events(session, type="note")]
         self.assertEqual(notes, ["Email from asked@customer.test (not verified)\n\nThe large one, please."])
-        until("the wait", lambda: "reply_due" in node.call(f"/v1/inbox/{session}")["inbox"], 15)
+        self.assertLess(wait_of(session), 120)
 
 
 class Rules(unittest.TestCase):
@@ -186,7 +186,8 @@ class Sent(unittest.TestCase):
             with self.assertRaises(urllib.error.HTTPError) as error:
                 request()
             self.assertEqual(error.exception.code, 422)
-            self.assertIn("masking exception", error.exception.__notes__[0])
+            response = "".join(vars(error.exception).get("__notes__", [])) or error.exception.read().decode()
+            self.assertIn("masking exception", response)
         self.assertEqual(node.act(session, "messages", ann, text=IBAN, audience="staff")["masked"], 1)
 
     def test_each_paragraph_has_the_direction_of_its_words(self):
