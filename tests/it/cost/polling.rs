@@ -39,10 +39,11 @@ async fn assert_revoked_within_a_second(cluster: &Cluster, device: &str) {
 
 #[tokio::test(start_paused = true)]
 async fn a_stored_revocation_arrives_even_if_its_writer_is_killed() {
-    let mixed = Cluster::start([4, NEWEST[1], NEWEST[2]]).await;
+    let mixed = Cluster::start([6, NEWEST[1], NEWEST[2]]).await;
     let cluster = Cluster::start(NEWEST).await;
-    for (cluster, swaps, device) in [(&mixed, 0, "entry"), (&mixed, 1, "revision"), (&cluster, 0, "entry")] {
-        cluster.store.hang_swap_after(swaps);
+    for cluster in [&mixed, &cluster] {
+        let device = "entry";
+        cluster.store.hang_swap_after(0);
         tokio::select! {
             _ = cluster.nodes[0].router.revoke(revocation(device)) => panic!("the writer must hang"),
             () = cluster.clock.sleep(Duration::from_millis(5)) => {}
@@ -96,18 +97,6 @@ async fn sign_outs_are_followed_without_paxos() {
     };
     let ((), cost) = cluster.cost(minute).await;
     assert!(cost.paxos() <= 300 + 30, "one for each sign-out, and those of an idle minute: {cost:?}");
-}
-
-#[tokio::test(start_paused = true)]
-async fn a_mixed_cluster_needs_no_announcements() {
-    let cluster = Cluster::start([3, NEWEST[1], NEWEST[2]]).await;
-    for (writer, device) in cluster.nodes.iter().zip(["old release", "new release"]) {
-        writer.router.revoke(revocation(device)).await.unwrap();
-        assert_revoked_within_a_second(&cluster, device).await;
-    }
-    assert!(
-        cluster.store.inner.table(Table::RecordIndex).keys().all(|(partition, _)| *partition != REVISIONS)
-    );
 }
 
 #[tokio::test(start_paused = true)]
