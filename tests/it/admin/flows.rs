@@ -108,8 +108,8 @@ async fn an_unapplied_flow_is_tried_on_each_branch_and_nothing_is_stored() {
 
     let served = play(json!([say("order!"), {"kind": "accept"}, {"kind": "end"}, say("Very")])).await.good();
     assert_eq!(values(&served, "step", "name"), ["topic", "order", "closed"], "{served}");
-    assert_eq!(values(&served, "message", "text"), ["Why, Kim?", "Happy?"]);
-    assert_eq!(values(&served, "message", "choices")[0], json!(["Order", "Bill"]));
+    assert_eq!(values(&served, "message", "text")[1..], ["Why, Kim?", "Happy?"], "after the greeting");
+    assert_eq!(values(&served, "message", "choices")[1], json!(["Order", "Bill"]));
     assert_eq!(values(&served, "saved", "text"), ["Very"]);
     let billed = play(json!([say("Bill"), {"kind": "accept"}, say("Very")])).await.good();
     assert_eq!(values(&billed, "step", "name"), ["topic", "bill", "closed"]);
@@ -133,7 +133,7 @@ async fn credentials_stay_hidden_in_a_trial_and_stay_with_a_renamed_step() {
     ]);
     let trial = post(&node, "flows/shop/trial", json!({"script": {"actions": actions}})).await.good();
     let notice = "This is an automated assistant, not a person.";
-    assert_eq!(values(&trial, "message", "text"), ["gold (hidden)", notice, "Beep"], "{trial}");
+    assert_eq!(values(&trial, "message", "text")[1..], ["gold (hidden)", notice, "Beep"], "{trial}");
     assert_eq!(trial["played"], 3);
 
     let mut entry = admin(&node, "GET", "/v1/admin/config/flow/shop").send().await.good();

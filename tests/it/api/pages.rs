@@ -248,7 +248,8 @@ async fn a_client_can_search_for_colleagues_without_loading_the_whole_list() {
         cursor = page["cursor"].as_str().map(str::to_owned);
     }
     paged.sort();
-    assert_eq!(paged, ids(&get("choices?agent=ignored").await.good()));
+    assert_eq!(paged, ids(&get("choices").await.good()));
+    assert_eq!(get("choices?agent=none").await.code(), "malformed_query");
     assert_eq!(Agent::sign_in(&node, "ann").await.ask("GET", &again).send().await.status, 200);
 }
 

@@ -70,6 +70,9 @@ impl Provider {
     pub fn signs_in(&self, code: &str, (verifier, nonce): (&str, &str), claims: &Value) -> String {
         let challenge = URL_SAFE_NO_PAD.encode(digest(&SHA256, verifier.as_bytes()));
         let mut claims = verified(claims);
+        if claims.get("sub").is_none() {
+            claims["sub"] = claims["email"].clone();
+        }
         claims["iss"] = json!(self.url);
         claims["aud"] = json!(CLIENT.0);
         claims["exp"] = json!(jsonwebtoken::get_current_timestamp() + 300);

@@ -184,7 +184,11 @@ async fn a_conference_participant_inherits_the_conversation() {
     post(&pia, &customer, "conclude", json!({})).await.good();
     let session = status(&pat, &customer).await;
     assert_eq!((&session["assigned"], &session["consults"]), (&json!("pat"), &json!([])), "{session}");
-    assert_eq!(texts(&customer.events().await), ["Hello from Pat"]);
+    assert_eq!(
+        texts(&customer.events().await)[1..],
+        ["Hello from Pat"],
+        "after the notice that nobody is there"
+    );
     has_load(&pia, 0).await;
     has_load(&pat, 1).await;
     post(&pat, &customer, "conclude", json!({})).await.good();
