@@ -195,7 +195,7 @@ class Erasure(unittest.TestCase):
             own.start()
             own.threads.clear()
             deliver(compose("erin", "Any news?" + quoted(first), parent=first), "kept")
-            self.assertIn("The lid is broken", own.texts(own.session("erin"))[0])
+            self.assertIn("The lid is broken", own.events(own.session("erin"), email=True)[0]["text"])
 
     def test_held_and_excluded_emails_stay_and_so_does_another_senders_copy(self):
         message = compose("hugo", "wombat erased", "One")
