@@ -113,7 +113,11 @@ impl Order {
     }
 
     pub fn confirm(&self) -> anyhow::Result<()> {
-        self.write("answer", if self.kind == Kind::Unconfirmed { "No" } else { "Yes" })
+        // `after` shows that the customer has read the question, also to a new owner.
+        let after = self.customer.get(&format!("{}/events?from=0", self.path))?["next"].clone();
+        let answer = if self.kind == Kind::Unconfirmed { "No" } else { "Yes" };
+        let body = json!({"id": "answer", "text": answer, "after": after});
+        self.customer.post(&format!("{}/messages", self.path), &body).map(drop)
     }
 
     /// Approves or declines, and returns the response.

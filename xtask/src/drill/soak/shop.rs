@@ -80,7 +80,9 @@ pub fn confirm(soak: &Soak, chat: &Chat) -> anyhow::Result<()> {
     ensure!(text(&read["result"]).contains(&chat.canary), "the read in {} ended as {read}", chat.session);
     step(soak, chat, "refund", "proposed")?;
     lock(&soak.ledger).count("customer_messages");
-    chat.act(&chat.web_client(soak)?, "messages", json!({"text": "Yes"}))
+    let client = chat.web_client(soak)?;
+    let after = client.get(&chat.path("events?from=0"))?["next"].clone();
+    chat.act(&client, "messages", json!({"text": "Yes", "after": after}))
 }
 
 /// The agent approves the refund, or declines about every fourth. Its outcome must match what has arrived.
