@@ -144,8 +144,8 @@ async fn an_unknown_outcome_withholds_writes_in_the_customers_other_conversation
 
     shop.post(&first, &format!("/{proposal}/outcome"), &json!({"happened": false})).await.good();
     until("its head", || async {
-        let listed = shop.sue.ask("GET", "/v1/follow-ups").send().await.text;
-        (!listed.contains(&first.session)).then_some(())
+        let path = format!("/v1/follow-ups/{}", first.session);
+        (shop.sue.ask("GET", &path).send().await.good()["entry"]["reason"] == "unanswered").then_some(())
     })
     .await;
     assert_eq!(run_again("write").await, "ok response 1");

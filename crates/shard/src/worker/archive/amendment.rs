@@ -252,11 +252,11 @@ impl Amendment {
         }
         let mut parts = Vec::new();
         let mut receipt = self.receipt();
-        if let Some(first) = events.first() {
+        if let Some(own) = events.iter().find(|event| event.id.is_some()).or(events.first()) {
             (self.head.parts, self.head.last) = (self.head.parts + 1, self.session.seq());
             let id = JournalId::Session(self.session.id());
             parts = vec![rewrite_part(&id, self.head.parts, &bodies, stamp), self.first_part(stamp)];
-            receipt = Receipt { seq: first.seq, masked, ..receipt };
+            receipt = Receipt { seq: own.seq, masked, ..receipt };
         }
         Revision { parts, state: ChangeState::Archived, receipt }
     }
