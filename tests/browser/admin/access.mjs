@@ -75,7 +75,7 @@ test("one version is undone, and a disabled account stays disabled", async ({ st
 test("an agent's page does not ask for the contact of a chat that they started", async ({ startNode, person }) => {
   const node = await startNode(CENTER);
   const { token } = await post(`${node.staff}/v1/sign-in`, { agent: "bob", password: PASSWORD });
-  const start = { service: "support", nick: "Cora", contact: { email: "cora@example.org" }, text: "About your parcel" };
+  const start = { service: "support", nick: "Cora", contact: { email: "cora@example.org" } };
   await post(`${node.staff}/v1/sessions`, start, { authorization: `Bearer ${token}` });
   const page = await person();
   const history = page.waitForResponse(/\/v1\/records\?.*contact_id=/);

@@ -4,9 +4,12 @@
 use std::future::ready;
 use std::sync::LazyLock;
 
+use serde_json::json;
+
 use super::lines::{self, Line, OPERATIONS, OUTPUTS};
 use super::run::Run;
 use super::{SEEDS, is_minimal};
+use crate::support::Agent;
 use crate::support::wait::until;
 
 static FILE: LazyLock<String> = LazyLock::new(|| lines::read("scenes.txt"));
@@ -99,6 +102,10 @@ impl Run {
                 self.divert(find("email")).await;
                 continue;
             }
+            if name == "to_bot" {
+                self.transfer_to_bot().await;
+                continue;
+            }
             let line = find(name);
             let reason = if !self.attempt(line, actor).await && !may_fail {
                 self.failures.get(&line.text).cloned().unwrap_or_default()
@@ -111,6 +118,17 @@ impl Run {
             return;
         }
         self.exercised.insert(scene.to_owned());
+    }
+
+    async fn transfer_to_bot(&mut self) {
+        let index = self.current.expect("a conversation");
+        let session = &self.model.conversations[index].session;
+        let [ann, robot] = ["ann", "robot"].map(|name| Agent::with_token(&self.node, &self.tokens[name]));
+        let mut socket = robot.ready().await;
+        let transfer = ann.ask("POST", &format!("/v1/sessions/{session}/transfer"));
+        transfer.json(&json!({"agent": "robot"})).send().await.good();
+        robot.accept(&mut socket, session).await;
+        self.observe(index).await;
     }
 
     /// A spam mark is stored shortly after its conversation has closed.
