@@ -20,9 +20,9 @@ async fn opening_an_expired_file_link_sends_one_new_link() {
     std::fs::write(&offset, "+0").unwrap();
     let plan =
         Plan::new().set("LD_PRELOAD", library.to_str().unwrap()).set("FAKETIME_DONT_FAKE_MONOTONIC", "1");
-    let plan = plan.set("FAKETIME_NO_CACHE", "1").set("NO_FAKE_STAT", "1");
+    let plan = plan.set("NO_FAKE_STAT", "1");
     let plan = plan.set("FAKETIME_TIMESTAMP_FILE", offset.path().to_str().unwrap());
-    let harness = Harness::builder(&[Kind::Twilio]).start_with(plan).await;
+    let mut harness = Harness::builder(&[Kind::Twilio]).service_keys("inbox = true").start_with(plan).await;
     let mut sent = Vec::new();
     for (number, is_closed) in [(1, false), (2, true)] {
         let phone = harness.phone(Kind::Twilio, number);
@@ -31,16 +31,19 @@ async fn opening_an_expired_file_link_sends_one_new_link() {
         let upload = harness.staff("POST", &format!("{session}/files?id=f&name=list.docx"));
         upload.text_body([b"PK\x03\x04".as_slice(), &vec![0; 6 << 20]].concat()).send().await.good();
         let link = harness.received(&phone, |it| it.text.contains("/v1/files/")).await.text;
+        harness.event(&harness.session(&phone).await, |it| it["type"] == "delivery_recorded").await;
         if is_closed {
             harness.staff("POST", &format!("{session}/close")).json(&json!({"id": "c"})).send().await.good();
         }
         sent.push((phone, link));
     }
+    harness.node.stop().await;
+    std::fs::write(&offset, "+8d").unwrap();
+    harness.node.start_again().await;
     let open = async |text: &str| {
         let path = &text[text.find("/v1/files/").expect("a link")..];
         ask("GET", &format!("{}{path}", harness.node.public())).raw().await
     };
-    std::fs::write(&offset, "+8d").unwrap();
     for (phone, old) in &sent {
         for _ in 0..2 {
             let is_renewed =
