@@ -60,7 +60,8 @@ async fn a_store_without_contacts_waits_for_the_command_which_can_set_their_rule
     let data = plan.data();
     unpack(&folder, &data);
     let (is_done, output) = upgrade(&data, &["--dry-run"]).await;
-    assert!(is_done && output.contains("at level 1") && output.contains("not be indexed: 6"), "{output}");
+    // The sixth conversation began just before the kill, and is not listed yet.
+    assert!(is_done && output.contains("at level 1") && output.contains("not be indexed: 5"), "{output}");
 
     let mut node = plan.node();
     node.spawn();

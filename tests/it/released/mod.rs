@@ -58,7 +58,14 @@ async fn open(folder: &Path) -> Node {
 
 #[tokio::test]
 async fn clients_of_the_latest_release_get_unchanged_responses() {
-    let folder = releases().pop().expect("a release");
+    // Its configurations get the keys that a raise of the level writes into them.
+    let copy = tempfile::tempdir().unwrap();
+    let (folder, release) = (copy.path().join("release"), releases().pop().expect("a release"));
+    crate::support::copy_directory(&release, &folder);
+    for file in ["center.toml", "center-2.toml"].into_iter().filter(|_| level(&release) == 6) {
+        std::fs::write(folder.join(file), holdfast_config::center::pin_defaults(&read(&folder, file)))
+            .unwrap();
+    }
     let node = plan(&folder).start().await;
     let mut story = Story::read(&folder, "requests.jsonl");
     // The only difference: a new store reports the newest storage level.

@@ -116,7 +116,9 @@ pub fn plan(folder: &Path) -> Plan {
 
 /// Like [`plan`], except that the node has the default decision log and sends its deliveries to `routes`.
 pub fn plan_with_receiver(folder: &Path, routes: axum::Router) -> Plan {
-    let plan = Plan::new().center(&read(folder, "center.toml"));
+    let plan = Plan::new();
+    // Exactly the file that its stores began with.
+    std::fs::write(plan.data().with_file_name("center.toml"), read(folder, "center.toml")).expect("a file");
     if !folder.join(SECRETS).exists() {
         return plan;
     }
