@@ -48,7 +48,9 @@ test("a live chat loses nothing to a reload, and staff see who does what", async
   const node = await startNode(CENTER);
   const api = await Staff.signIn(node, "sue");
   const [ann, ben, sue] = await Promise.all(
-    Object.entries({ ann: LAPTOP, ben: PHONE, sue: LAPTOP }).map(async ([name, size]) => DeskUser.arrive(await person(size), node, name)),
+    Object.entries({ ann: LAPTOP, ben: PHONE, sue: LAPTOP }).map(async ([name, size]) =>
+      DeskUser.arrive(await person(size), node, name),
+    ),
   );
   await ann.setReady(true);
   const cleo = await ask(await person(), node, "day", "My kettle leaks.");
@@ -73,7 +75,7 @@ test("a live chat loses nothing to a reload, and staff see who does what", async
   await test.step("a coach is shown as hidden, and her agent as busy", async () => {
     await sue.page.goto(`${node.staff}/watch`);
     await sue.page.locator(".agents").getByRole("button", { name: "Ann" }).first().click();
-    await sue.page.getByRole("radio", { name: "Coach" }).check();
+    await sue.page.getByRole("radio", { name: "Coach" }).click();
     await expect(ann.log()).toContainText(/Sue\W+joined, hidden from the customer/);
     await expect(sue.page.locator(".seat.none")).toHaveCount(0);
   });
@@ -158,7 +160,7 @@ test("an imported ticket has its subject, is no chat, and takes a late note", as
   const at = Math.floor(Date.now() / 1000) - 3600;
   const messages = [
     { at, from: "customer", text: "My kettle leaks." },
-    { at: at + 60, from: "agent", author: { id: 1, name: "Pat" }, text: "We sent a new one." },
+    { at: at + 60, from: "agent", internal: false, author: { id: 1, name: "Pat" }, text: "We sent a new one." },
   ];
   const ticket = { id: 7, subject: "Leaking kettle", customer: { name: "Kim", email: "kim@example.com" }, messages };
   await writeFile(path.join(folder, "chats.jsonl"), JSON.stringify(ticket));

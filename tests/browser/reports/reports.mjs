@@ -61,22 +61,24 @@ function readTables(tables) {
     for (const hidden of copy.querySelectorAll(".unseen, [role=tooltip]")) hidden.remove();
     return copy.textContent;
   };
-  return tables.map((table) =>
-    [...table.rows].map((row) => [...row.querySelectorAll("th, td[data-metric]")].map(textOf)),
-  );
+  return tables.map((table) => [...table.rows].map((row) => [...row.querySelectorAll("th, td[data-metric]")].map(textOf)));
 }
 
 async function downloads(sue, api) {
   const save = async (name) => {
     await sue.page.getByRole("button", { name: "Download" }).click();
-    const [file] = await Promise.all([sue.page.waitForEvent("download"), sue.page.getByRole("button", { name, exact: true }).click()]);
+    const [file] = await Promise.all([
+      sue.page.waitForEvent("download"),
+      sue.page.getByRole("button", { name, exact: true }).click(),
+    ]);
     return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
   };
   const quoted = (text) => (/[",;]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
   for (const tab of Object.keys(TABS)) {
     await sue.tab(tab);
     await sue.page.locator(".plot").first().or(sue.page.locator(".with-bars")).first().waitFor();
-    while (await sue.page.locator(".plot").count()) await sue.page.getByRole("button", { name: "Table", pressed: false }).first().click();
+    while (await sue.page.locator(".plot").count())
+      await sue.page.getByRole("button", { name: "Table", pressed: false }).first().click();
     const shown = await sue.page.locator(".scroller > table:not(.heat-map)").evaluateAll(readTables);
     const offered = await sue.page.locator('[aria-label$=": CSV"]').evaluateAll((all) => all.map((one) => one.ariaLabel));
     const files = [];
