@@ -79,7 +79,7 @@ async fn nothing_is_bound_until_the_recipient_of_an_agents_email_writes() {
 async fn a_contact_that_an_agent_chooses_is_not_bound() {
     let (_mock, shop) = start("team").await;
     let ann = &shop.ann;
-    let other = shop.receive("ida@example.org", "Subject: Pot", "Hello").await;
+    let other = shop.receive("ida@example.org", "Subject: Pot", "Good day").await;
     let session = shop.receive(CLEO, "Subject: Lid", "Hello").await;
     let contact = shop.event(&other, "identified").await["contact_id"].take();
     shop.event(&session, "identified").await;
