@@ -120,7 +120,7 @@ async fn expect_support(node: &Node, lines: &[&str]) {
 /// `missed`. Accepting the deferred chat later adds no second live wait.
 #[tokio::test]
 async fn live_waits_exclude_offline_messages_and_count_a_deferred_chat_once() {
-    let tables = "[service_defaults]\nask_rating = false\n[hours.never]\nzone = 'UTC'\nopen = []\n\
+    let tables = "[service_defaults]\nask_rating = false\ninbox = false\n[hours.never]\nzone = 'UTC'\nopen = []\n\
                   [service.night]\nunit = 'demo'\nqueue = 'support'\nhours = 'never'\n\
                   [service.day]\nunit = 'demo'\nqueue = 'support'\ntimers.leave_message_after = '1s'\n";
     let node = Plan::new().center(&(center() + tables)).start().await;
@@ -155,7 +155,7 @@ async fn live_waits_exclude_offline_messages_and_count_a_deferred_chat_once() {
 /// its chat counts as a message. The service `open` sets `hours` to 24/7, so its chat counts as live.
 #[tokio::test]
 async fn a_chat_in_an_unstaffed_queue_counts_as_live_only_within_opening_hours() {
-    let tables = "[service_defaults]\nask_rating = false\n\
+    let tables = "[service_defaults]\nask_rating = false\ninbox = false\n\
                   [hours.always]\nzone = 'UTC'\nopen = ['mon-sun 00:00-24:00']\n\
                   [service.open]\nunit = 'demo'\nqueue = 'support'\nhours = 'always'\n";
     let node = Plan::new().center(&(center() + tables)).start().await;

@@ -12,8 +12,7 @@ use crate::support::{Agent, Customer, Node};
 
 const TABLES: &str = r#"
 [service_defaults]
-leave_message = true
-ask_rating = true
+inbox = false
 [gms]
 service = { "Customer Support" = "night" }
 [hours.never]

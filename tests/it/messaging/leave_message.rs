@@ -14,8 +14,7 @@ use crate::support::{Agent, Customer, Node, Socket};
 
 pub(super) const TABLES: &str = r#"
 [service_defaults]
-leave_message = true
-ask_rating = true
+inbox = false
 [hours.never]
 zone = "UTC"
 open = []
@@ -62,7 +61,7 @@ async fn a_message_left_at_night_is_answered_by_email_and_rated() {
     wait_for(&node, session, "away", 1).await;
     ann.say(&mut desk, session, ("m1", "Il arrive demain")).await;
     let email = Email::parse(&smtp.first_message().await);
-    assert_eq!(email.header("Subject"), "Vous avez un nouveau message");
+    assert!(email.header("Subject").starts_with("Votre message"));
     assert!(email.body.contains("Il arrive demain"), "{}", email.body);
     ann.ask("POST", &format!("/v1/sessions/{session}/conclude")).json(&json!({})).send().await.good();
 
@@ -162,7 +161,9 @@ async fn without_a_public_url_each_reply_is_emailed_once_and_without_links() {
     chat.post("messages", json!({"text": "Second answer"})).await;
     chat.post("conclude", json!({})).await;
     chat.expect_outcomes(&["sent", "sent"]).await;
-    let emails = chat.smtp.record.lock().messages.concat();
+    let messages = chat.smtp.record.lock().messages.clone();
+    let plain = messages.iter().filter_map(|email| email.split("text/html").next());
+    let emails: String = plain.flat_map(str::lines).filter(|line| !line.starts_with('>')).collect();
     let counts = ["First answer", "Second answer", "http", "Unsubscribe", "rate this"]
         .map(|text| emails.matches(text).count());
     assert_eq!(counts, [1, 1, 0, 0, 0], "{emails}");

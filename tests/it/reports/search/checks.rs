@@ -73,7 +73,7 @@ pub async fn invalid_queries(Scene { key, cracked, .. }: &Scene) {
     assert_eq!(error(key, &format!("/v1/records/{cracked}/matches")).await, "400 malformed_query q");
     let reversed = "from=2026-12-26&to=2026-01-01";
     assert_eq!(error(key, &format!("/v1/contacts/items?{reversed}")).await, "400 malformed_query to");
-    assert_eq!(get(key, &format!("/v1/records?{reversed}")).await["records"], json!([]));
+    assert_eq!(error(key, &format!("/v1/records?{reversed}")).await, "400 malformed_query to");
 }
 
 pub async fn roles_and_units(scene: &Scene) {
