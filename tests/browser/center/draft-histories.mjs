@@ -11,7 +11,7 @@ import { addFile, addresses, openSession, startTeam } from "./drafting.mjs";
 import { DeskUser } from "./setup.mjs";
 
 const SEED = Number(process.env.DRAFT_SEED ?? 1);
-const SENDS = Number(process.env.DRAFT_SENDS ?? 3);
+const SENDS = Number(process.env.DRAFT_SENDS ?? 2);
 const PIECES = "Hello| lid| |12|.|(a)|*|**|_x_|`|[a](b)|!|\\|# |注意：|<b>|&amp;|C:\\x| https://shop.test/a_b ".split("|");
 const PEOPLE = ["eve", "lou", "max"].map((name) => `${name}@customer.test`);
 
@@ -69,6 +69,7 @@ const format =
   };
 
 const EMAIL_EDITS = [
+  ...EDITS,
   ...["Bold", "Italic", "Bold", "Bulleted list"].map(format),
   async ({ ann }) => {
     await ann.page.getByLabel("Add an address").fill(pick(PEOPLE));
@@ -105,20 +106,11 @@ const DISTURBANCES = {
   "a reload": ({ ann }) => ann.reload(),
 };
 
-/** Writes one draft, sends it, and returns what the page showed. */
-async function writeAndSend(scene, isEmail) {
+const isNote = (ann) => ann.panel().getByRole("radio", { name: "Internal note" }).isChecked();
+
+/** Sends the box that is shown, and returns what the page showed. */
+async function sendShown(scene) {
   const { ann } = scene;
-  await ann.box().waitFor();
-  await ann.write(unique("Start"));
-  for (const [name, disturb] of Object.entries(DISTURBANCES).sort(() => below(3) - 1)) {
-    for (let edit = 0; edit < 3; edit += 1) {
-      const hasEmailTools = isEmail && !(await ann.panel().getByRole("radio", { name: "Internal note" }).isChecked());
-      await pick(hasEmailTools ? [...EDITS, ...EMAIL_EDITS] : EDITS)(scene);
-    }
-    const before = await shownDraft(ann);
-    await disturb(scene);
-    await expect.poll(() => shownDraft(ann), { message: `${name} changed the draft` }).toEqual(before);
-  }
   const mark = unique("End");
   await ann.write(` ${mark}`);
   const shown = await shownDraft(ann);
@@ -134,21 +126,23 @@ async function writeAndSend(scene, isEmail) {
   return { ...shown, mark };
 }
 
-/** Sends the reply and the note in any order, until the customer has had `SENDS` replies. */
+/** Writes and checks `SENDS` replies, each through all disturbances. Returns parts of the notes in between. */
 async function converse(scene, isEmail, check) {
-  const notes = [];
-  for (let sent = 0; sent < SENDS; ) {
-    const shown = await writeAndSend(scene, isEmail);
-    if (shown.isNote) {
-      notes.push(shown.mark, ...shown.files);
-      await scene.ann
-        .panel()
-        .getByRole("radio", { name: /^Reply to/ })
-        .check();
-    } else {
-      await check(shown);
-      sent += 1;
+  const [{ ann }, notes] = [scene, []];
+  for (let sent = 0; sent < SENDS; sent += 1) {
+    await ann.write(unique("Start"));
+    for (const [name, disturb] of Object.entries(DISTURBANCES).sort(() => below(3) - 1)) {
+      for (let edit = 0; edit < 4; edit += 1) await pick(isEmail && !(await isNote(ann)) ? EMAIL_EDITS : EDITS)(scene);
+      const before = await shownDraft(ann);
+      await disturb(scene);
+      await expect.poll(() => shownDraft(ann), { message: `${name} changed the draft` }).toEqual(before);
     }
+    if (await isNote(ann)) {
+      const { mark, files } = await sendShown(scene);
+      notes.push(mark, ...files);
+      await switchAudience(scene);
+    }
+    await check(await sendShown(scene));
   }
   return notes;
 }

@@ -7,6 +7,7 @@ import type { InboxEntry } from "../../api/index.ts";
 import { ChannelBadge, redactionCount } from "../../channels/index.ts";
 import { loadOpening, type Opening } from "../../channels/timeline/opening.ts";
 import { isSampleShown } from "../../channels/timeline/sample.ts";
+import { withoutMarkup } from "../../conversation/index.ts";
 import { dayAndTime } from "../../i18n/index.ts";
 import { hasInbox, queueTitle, serviceTitle, tagTitle, workbinTitle } from "../../staff/choices.ts";
 import { nameAndAbsence } from "../../staff/colleagues.tsx";
@@ -93,7 +94,9 @@ export function EntryRow({ desk, entry, found }: EntryRowProps) {
         (entry.readable && (
           <span class="last opening cut" dir="auto">
             {draft ? <b class="draft">{tDesk("line.draft")} </b> : preview?.from_customer === false && <ReplyIcon size="small" />}
-            {draft || (preview ?? opening)?.text}
+            {draft || preview?.from_customer === false
+              ? withoutMarkup(draft || (preview?.text ?? ""))
+              : (preview ?? opening)?.text}
           </span>
         ))}
       <span class="details">

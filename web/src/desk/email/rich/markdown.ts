@@ -104,7 +104,7 @@ function marked(run: Node, before: string, after: string): string {
 
 function lineOf(paragraph: Node): string {
   const all = paragraph.textContent;
-  let line = STARTS_BLOCK.test(all) ? JOINER : "";
+  let line = all.trim() && STARTS_BLOCK.test(all) ? JOINER : "";
   paragraph.forEach((run, at) => {
     line += marked(run, all.slice(0, at), all.slice(at + run.nodeSize));
   });
