@@ -88,7 +88,7 @@ impl World {
         } else if self.play.session.phase() == Phase::Online {
             self.staff(Act::Dismiss { disposition: None, note: None, is_spam: pick.is_multiple_of(2) });
             // Without a wait, it only completes the conversation.
-            self.play.session.head().follow_up.is_some()
+            self.play.events.iter().any(|event| matches!(event.what, EventKind::FollowUpResolved(_)))
         } else {
             self.staff(Act::ResolveFollowUp(FollowUpResolved { replied_in: None, is_other_thread: false }))
         };
