@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use axum::extract::{FromRequestParts, RawPathParams};
 use axum::http::request::Parts;
-use holdfast_config::center::{Agent, Center, StaffRole};
+use holdfast_config::center::{Agent, Center};
 use holdfast_conversation::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::Principal;

@@ -26,7 +26,6 @@ use super::{Permission, Rights};
 use crate::ApiState;
 use crate::auth::Staff;
 use crate::http::Params;
-use crate::http::params::Given;
 use crate::staff::contacts::errors::unavailable;
 
 /// Permission to read one customer's other conversations.

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use holdfast_reports::Quarter;
 use holdfast_reports::local::{Interval, Step};
 use holdfast_reports::metric::{Breakdown, Columns};
-use holdfast_reports::table::{Cell, Column, Format, Kind, TableError, TableWriter, write_table};
+use holdfast_reports::table::{Cell, Column, Format, Kind, TableWriter};
 
 use super::{QueryError, REPORT_VALUES_MAX, Report, ReportRow};
 
