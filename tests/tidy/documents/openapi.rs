@@ -18,13 +18,15 @@ const DOCUMENTATION_KEYS: [&str; 6] = ["description", "summary", "tags", "exampl
 struct Comparison<'a> {
     old: &'a Value,
     new: &'a Value,
+    /// The references that are being compared. A recursive schema leads back to one.
+    enclosing: Vec<Value>,
     findings: Vec<String>,
 }
 
 impl Comparison<'_> {
     /// The changes that would break a client of the old document.
     fn of(old: &Value, new: &Value) -> Vec<String> {
-        let mut all = Comparison { old, new, findings: Vec::new() };
+        let mut all = Comparison { old, new, enclosing: Vec::new(), findings: Vec::new() };
         all.value(&old["paths"], &new["paths"], "", false);
         all.findings
     }
@@ -32,8 +34,16 @@ impl Comparison<'_> {
     /// Compares an old value with a new one. `in_request` is true if the values describe what a client sends.
     /// A request must not require a field that used to be optional or absent.
     fn value(&mut self, old: &Value, new: &Value, at: &str, in_request: bool) {
-        let old = resolve(self.old, old);
-        let new = resolve(self.new, new);
+        if old.get("$ref").is_some() && self.enclosing.contains(old) {
+            return;
+        }
+        let depth = self.enclosing.len();
+        self.enclosing.extend(old.get("$ref").map(|_| old.clone()));
+        self.resolved(resolve(self.old, old), resolve(self.new, new), at, in_request);
+        self.enclosing.truncate(depth);
+    }
+
+    fn resolved(&mut self, old: &Value, new: &Value, at: &str, in_request: bool) {
         match (old, new) {
             (Value::Object(olds), Value::Object(news)) => {
                 // The keys of a `properties` object are field names, so they never count as documentation.
@@ -63,7 +73,7 @@ impl Comparison<'_> {
                 for old in olds {
                     let same = |new: &&Value| match old.get("name") {
                         Some(name) => new.get("name") == Some(name) && new.get("in") == old.get("in"),
-                        None => Comparison { findings: Vec::new(), ..*self }.accepts(old, new, in_request),
+                        None => self.accepts(old, new, in_request),
                     };
                     match news.iter().find(same) {
                         Some(new) => self.value(old, new, &format!("{at} {}", old["name"]), in_request),
@@ -89,9 +99,10 @@ impl Comparison<'_> {
         }
     }
 
-    fn accepts(mut self, old: &Value, new: &Value, in_request: bool) -> bool {
-        self.value(old, new, "", in_request);
-        self.findings.is_empty()
+    fn accepts(&self, old: &Value, new: &Value, in_request: bool) -> bool {
+        let mut trial = Comparison { enclosing: self.enclosing.clone(), findings: Vec::new(), ..*self };
+        trial.value(old, new, "", in_request);
+        trial.findings.is_empty()
     }
 }
 
