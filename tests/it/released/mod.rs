@@ -20,9 +20,10 @@ mod stores;
 mod story;
 mod unfinished;
 
+use std::panic::AssertUnwindSafe;
 use std::path::{Path, PathBuf};
 
-use futures_util::StreamExt as _;
+use futures_util::{FutureExt as _, StreamExt as _};
 
 use self::story::{Story, extract, kept, level, log_beside, names, plan, read, releases, store_command};
 use crate::support::{Node, node};
@@ -60,7 +61,8 @@ async fn open(folder: &Path) -> Node {
 async fn clients_of_the_latest_release_get_unchanged_responses() {
     // Its configurations get the keys that a raise of the level writes into them.
     let copy = tempfile::tempdir().unwrap();
-    let (folder, release) = (copy.path().join("release"), releases().pop().expect("a release"));
+    let release = releases().pop().expect("a release");
+    let folder = copy.path().join(release.file_name().unwrap());
     crate::support::copy_directory(&release, &folder);
     for file in ["center.toml", "center-2.toml"].into_iter().filter(|_| level(&release) == 6) {
         std::fs::write(folder.join(file), holdfast_config::center::pin_defaults(&read(&folder, file)))
@@ -97,7 +99,9 @@ async fn stores_of_earlier_releases_open_and_keep_working() {
         }
     };
     // Most of the time is spent waiting for the backfills.
-    futures_util::stream::iter(releases()).for_each_concurrent(3, check).await;
+    let checks = releases().into_iter().map(|folder| AssertUnwindSafe(check(folder)).catch_unwind());
+    let results: Vec<_> = futures_util::stream::iter(checks).buffer_unordered(3).collect().await;
+    assert!(results.iter().all(Result::is_ok), "see the failures above");
 }
 
 #[test]

@@ -1,6 +1,11 @@
 //! A story is a sequence of requests with the responses that a release gave. The current response may contain
 //! more than the recorded response, but must not lack or change any recorded value.
 
+#[path = "compare.rs"]
+mod compare;
+#[path = "differences.rs"]
+mod differences;
+
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -9,6 +14,7 @@ use holdfast::node::addresses::Addresses;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
+use self::compare::{check_compatible, kind};
 use super::{mail, receiver};
 use crate::support::http::{Answer, ask};
 use crate::support::node::{self, KEY, Plan};
@@ -221,13 +227,13 @@ pub struct Story {
 pub struct Responses(Vec<(Line, u16, Value)>, PathBuf);
 
 impl Story {
-    /// Reads a story from a release's directory.
+    /// Reads a story from a release's directory, with the [`differences`] of this build.
     pub fn read(folder: &Path, file: &str) -> Self {
         let text = read(folder, file);
         let lines = text
             .lines()
             .map(|line| serde_json::from_str(line).unwrap_or_else(|e| panic!("{file}: {e}: {line}")));
-        Self { folder: folder.to_owned(), lines: lines.collect() }
+        Self { folder: folder.to_owned(), lines: differences::apply(folder, file, lines.collect()) }
     }
 
     /// Clears the recorded responses, so that the story can be recorded for a new release. Otherwise, a
@@ -441,65 +447,4 @@ fn mask_varying_fields(answer: &mut Value) {
         Value::Array(items) => items.iter_mut().for_each(mask_varying_fields),
         _ => {}
     }
-}
-
-const fn kind(value: &Value) -> &'static str {
-    match value {
-        Value::Null => "null",
-        Value::Bool(_) => "bool",
-        Value::Number(_) => "number",
-        Value::String(_) => "string",
-        Value::Array(_) => "array",
-        Value::Object(_) => "object",
-    }
-}
-
-/// Checks that the current response (`is`) contains everything in the recorded response (`was`). The current
-/// response may have more fields and list items, and longer strings.
-fn check_compatible(was: &Value, is: &Value) -> Result<(), String> {
-    let other = || Err(format!("{is} instead of {was}"));
-    match (was, is) {
-        (Value::Null, _) => Ok(()),
-        (Value::Object(was), Value::Object(now)) => was.iter().try_for_each(|(name, was)| {
-            let now = now.get(name).ok_or_else(|| format!("no {name} in {is}"))?;
-            // Timers add events, such as `away`, to an open conversation, so its `last_activity` may be later
-            // than recorded. RFC 3339 timestamps can be compared as strings.
-            if name == "last_activity" && is["state"] != "closed" && now.as_str() > was.as_str() {
-                return Ok(());
-            }
-            check_compatible(was, now).map_err(|other| format!("{name}: {other}"))
-        }),
-        (Value::Array(was), Value::Array(now)) => {
-            let mut now = now.iter();
-            was.iter().try_for_each(|was| {
-                let found = now.by_ref().any(|now| check_compatible(was, now).is_ok());
-                if found { Ok(()) } else { Err(format!("{was} is missing from {is}")) }
-            })
-        }
-        (Value::String(any), now) if any.strip_prefix('~') == Some(kind(now)) => Ok(()),
-        (Value::String(was), Value::String(now)) if now.starts_with(was.as_str()) => Ok(()),
-        _ if was == is => Ok(()),
-        _ => other(),
-    }
-}
-
-#[test]
-fn a_response_may_add_values_but_not_remove_or_change_them() {
-    let was = serde_json::json!({"a": 1, "b": ["x", {"c": "~string"}]});
-    let is_compatible = |now: Value| check_compatible(&was, &now).is_ok();
-    assert!(is_compatible(serde_json::json!({"a": 1, "b": ["x", "y", {"c": "d", "e": 2}], "f": null})));
-    assert!(!is_compatible(serde_json::json!({"a": 2, "b": ["x", {"c": "d"}]})));
-    assert!(!is_compatible(serde_json::json!({"a": 1, "b": [{"c": "d"}, "x"]})), "expected a mismatch");
-    assert!(!is_compatible(serde_json::json!({"a": 1, "b": ["x", {"c": 7}]})));
-    assert!(!is_compatible(serde_json::json!({"b": ["x", {"c": "d"}]})));
-}
-
-#[test]
-fn only_an_open_conversation_may_have_later_activity() {
-    let head = |state, time| serde_json::json!({"state": state, "last_activity": time});
-    let early = "2026-12-26T18:13:14.450Z";
-    let late = "2026-12-26T18:13:34.450Z";
-    assert!(check_compatible(&head("new", early), &head("new", late)).is_ok());
-    assert!(check_compatible(&head("new", late), &head("new", early)).is_err());
-    assert!(check_compatible(&head("closed", early), &head("closed", late)).is_err());
 }
