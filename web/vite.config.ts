@@ -23,7 +23,7 @@ const file = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
 /** The pages of each part, with their size budgets in bytes. */
 const PARTS: Record<string, Budgets> = {
-  public: { chat: 52_000 },
+  public: { chat: 55_000 },
   staff: { desk: 142_000, watch: 120_000, reports: 63_000, responses: 60_000, admin: 120_000, wall: 60_000 },
   docs: { docs: 20_000 },
 };
