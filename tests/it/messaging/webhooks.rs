@@ -20,7 +20,7 @@ use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
 const SECRET: &str = "whsec_bmV2ZXIgdXNlIHRoaXMgb25lLCBtYWtlIGFub3RoZXI=";
-const SERVICE: &str = "[service.shop]\nunit = \"demo\"\nqueue = \"support\"\nflow = \"quiet\"\n\
+const SERVICE: &str = "[service.shop]\nunit = \"demo\"\nqueue = \"support\"\nflow = \"quiet\"\ntexts.nobody = \"\"\n\
     [[flow.quiet]]\nstep = \"agent\"\nqueue = \"support\"\n";
 
 /// Records the path, `webhook-id` and body of every request, and responds with the current status.

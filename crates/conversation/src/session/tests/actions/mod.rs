@@ -15,7 +15,7 @@ use crate::contact::signed;
 use crate::session::content::{Answer, Rich};
 use crate::session::event::*;
 use crate::session::input::{Act, ActRequest, BotAct, Input};
-use crate::session::{ActionStage, Effect, FollowUpReason, OutboundId, Phase, Refusal};
+use crate::session::{ActionStage, Effect, FollowUpReason, OutboundId, Phase, Presence, Refusal};
 
 const SHOP: &str = r#"
 [webhook.shop]
@@ -205,6 +205,7 @@ fn a_yes_without_a_position_counts_only_if_the_question_was_sent_to_the_client()
     let confirms = |read: fn(&mut Play, Seq)| {
         let mut play = shop();
         let question = play.propose("refund", SMALL).session.seq();
+        play.presence = Presence::opened(play.now);
         read(&mut play, question);
         let (by, id) = (play.by("customer"), MessageId("yes".into()));
         play.input(&Input::Request(ActRequest { by, id, after: None, act: Act::say("yes", Audience::All) }));

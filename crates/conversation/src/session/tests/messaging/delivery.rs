@@ -1,6 +1,8 @@
 //! Tests of delivery targets and their progress. `shard/tests/delivery` covers sending.
 
+use holdfast_base::types::WorkbinId;
 use holdfast_base::types::{Seq, Time};
+use holdfast_config::center::Workbin;
 use holdfast_config::center::{Source, parse};
 
 use super::super::play::{Play, birth, replay};
@@ -170,10 +172,12 @@ fn only_staff_resend_and_only_a_failed_message() {
 }
 
 #[test]
-fn a_failure_marks_a_parked_conversation_as_unread_without_waking_it() {
+fn a_failure_marks_a_conversation_in_a_group_workbin_as_unread_without_waking_it() {
     let mut play = on_channel();
+    play.center.workbins.insert("returns".into(), Workbin { unit: "main".into(), title: None });
     let seq = say(&mut play, "bye");
-    play.ask(play.by("eve"), Act::Park(Park::default()));
+    let workbin = Some(WorkbinId::Group("returns".into()));
+    play.ask(play.by("eve"), Act::Park(Park { workbin, ..Park::default() }));
     let before = play.session.paused().unwrap().clone();
     record(&mut play, seq, DeliveryOutcome::Failed);
     let after = play.session.paused().unwrap();
