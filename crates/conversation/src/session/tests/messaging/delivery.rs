@@ -1,9 +1,7 @@
 //! Tests of delivery targets and their progress. `shard/tests/delivery` covers sending.
 
-use holdfast_base::types::WorkbinId;
-use holdfast_base::types::{Seq, Time};
-use holdfast_config::center::Workbin;
-use holdfast_config::center::{Source, parse};
+use holdfast_base::types::{Seq, Time, WorkbinId};
+use holdfast_config::center::{Source, Workbin, parse};
 
 use super::super::play::{Play, birth, replay};
 use crate::session::event::{
