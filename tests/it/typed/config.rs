@@ -40,7 +40,7 @@ async fn the_schema_describes_each_key() {
         [true; 2]
     );
     let levels = [key("service", "title"), key("service", "flow"), key("webhook", "previous_secret")];
-    assert_eq!(levels.map(|key| &key["x-level"]), [1, 2, 3]);
+    assert_eq!(levels.map(|key| &key["x-level"]), [6; 3]);
 }
 
 #[tokio::test]

@@ -46,7 +46,8 @@ async fn an_earlier_version_is_not_read_at_startup_and_is_checked_before_a_rollb
     let store = embedded::open(Options { reserve_bytes: 0, ..Options::new(node.data()) }).expect("it opens");
     for (version, text) in (2_u64..).zip(texts) {
         let key = ("center".into(), version.to_be_bytes().to_vec().into());
-        let value = format!("needs-a-later-release-of-holdfast = 3\n{text}");
+        let level = if version < 4 { 3 } else { 6 };
+        let value = format!("needs-a-later-release-of-holdfast = {level}\n{text}");
         store.compare_and_set(Table::Config, key, None, value.into()).await.expect("stored");
     }
     store.close();

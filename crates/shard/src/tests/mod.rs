@@ -6,6 +6,7 @@ mod erasure;
 pub(crate) mod harness;
 mod inbound;
 mod late;
+mod level;
 mod list;
 mod live_changes;
 mod many;

@@ -1,0 +1,39 @@
+//! An event above the cluster's storage level is never stored.
+
+use std::sync::Arc;
+
+use bytes::Bytes;
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::{Actor, Correction, LinkKind, Linked};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::Principal;
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::embedded::{Options, open_at};
+use holdfast_store::store::rows::{Rows, Table};
+
+use super::harness::{Clock, Node, accepted, center, customer, live, session};
+
+#[test]
+fn an_act_above_the_level_is_rejected_whole_until_the_level_rises() {
+    live(async {
+        let options = Options { reserve_bytes: 0, die: Arc::new(|_| ()), ..Options::new("unused") };
+        let store = open_at(Box::new(Disk::new()), options).unwrap();
+        let version_1 = (Bytes::from_static(b"center"), Bytes::copy_from_slice(&1_u64.to_be_bytes()));
+        let at_level_6 = format!("needs-a-later-release-of-holdfast = 6\n{}", center());
+        store.compare_and_set(Table::Config, version_1, None, at_level_6.into()).await.unwrap();
+        let node = Node::on(store, &Clock::new()).await.unwrap();
+        accepted(&node.create(session(1)).await);
+        let before = node.all(session(1)).await.unwrap();
+
+        let system = Principal { by: Actor::System, ..customer() };
+        let link = Linked { session: session(2), kind: LinkKind::ForwardFailed, waiting_since: None };
+        let request = || ("link", None, Act::Correct(Correction::Link(link)));
+        let rejected = node.ask(&system, session(1), request()).await;
+        assert_eq!(rejected, Err(Refusal::LevelTooLow { required: 7 }.into()));
+        assert_eq!(node.all(session(1)).await.unwrap(), before);
+
+        node.router.apply_center(1, center() + "[storage]\nlevel = 7\n").await.unwrap();
+        let (_, is_duplicate) = accepted(&node.ask(&system, session(1), request()).await);
+        assert!(!is_duplicate);
+    });
+}
