@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { expect } from "@playwright/test";
 import { look } from "../support/browser.mjs";
-import { test } from "../support/fixtures.mjs";
+import { BINARY, test } from "../support/fixtures.mjs";
+import { mailboxServers } from "../support/mail.mjs";
 import { Agent } from "../support/pages.mjs";
 import { Admin, account, PASSWORD } from "./support.mjs";
 
@@ -72,17 +73,18 @@ test("one version is undone, and a disabled account stays disabled", async ({ st
   await look(page, "admin-disabled-list");
 });
 
-test("an agent's page does not ask for the contact of a chat that they started", async ({ startNode, person }) => {
-  const node = await startNode(CENTER);
+test("an agent's page does not ask for the contact of an email that they started", async ({ startNode, person }) => {
+  const { table, env, stop } = await mailboxServers(test, BINARY);
+  const node = await startNode(CENTER.replace("service.support", "service.mail") + table, env);
   const { token } = await post(`${node.staff}/v1/sign-in`, { agent: "bob", password: PASSWORD });
-  const start = { service: "support", nick: "Cora", contact: { email: "cora@example.org" } };
-  await post(`${node.staff}/v1/sessions`, start, { authorization: `Bearer ${token}` });
+  const email = { channel: "help", to: "cora@customer.test", subject: "Your parcel", text: "It is late." };
+  await post(`${node.staff}/v1/sessions`, email, { authorization: `Bearer ${token}` });
   const page = await person();
   const history = page.waitForResponse(/\/v1\/records\?.*contact_id=/);
   await new Agent(page, "bob").signIn(`${node.staff}/`, "bob", PASSWORD, { ready: false });
-  await page.getByText("Cora").first().click();
-  await history;
+  await Promise.all([history, page.getByText("cora@customer.test").first().click()]);
   assert.deepEqual(await rejections(node), []);
+  await stop();
 });
 
 test("an agent's page does not ask for a contact that they may not open", async ({ startNode, person }) => {
