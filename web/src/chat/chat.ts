@@ -1,16 +1,7 @@
 /** The state and actions of the customer's page. Typed text stays until it is stored or discarded. */
 
 import { batch, computed, effect, type ReadonlySignal, signal } from "@preact/signals";
-import {
-  type Client,
-  type Conversation,
-  type Event,
-  Problem,
-  type ServiceShown,
-  type Start,
-  uid,
-  type Visit,
-} from "../../client/src/index.ts";
+import { type Client, type Conversation, type Event, Problem, type ServiceShown, type Start } from "../../client/src/index.ts";
 import { draft, messageText } from "../conversation/view.ts";
 import { asked } from "./asked.ts";
 import { entryError, type FormValues, newVisit } from "./newVisit.ts";
@@ -19,7 +10,8 @@ import { partnerOf } from "./partner.ts";
 import { PageReporter } from "./site/currentPage.ts";
 import { discardFields, draftScope, lockedFor, lockIfPrivate, mayLoad, noteNewChat } from "./site/customer.ts";
 import { appDevice, isShown, known, renewIdentity, sitePage } from "./site/host.ts";
-import { client, newClient, store, storedVisit } from "./storage.ts";
+import { isUsable, newClient, store, storedVisit } from "./storage.ts";
+import { SURVEY_STEPS, sendGoodbye } from "./surveySteps.ts";
 import { forgetPrevious, hasLateReply, previousOf, rememberPrevious } from "./thread.ts";
 import { isLooking, isRecent, isVisible, Unread } from "./unread.ts";
 import { viewOf } from "./view.ts";
@@ -27,13 +19,6 @@ import { calms, Idle } from "./waiting.ts";
 
 /** How often an ended chat that is shown asks whether staff have replied. */
 const REPLY_CHECK_MS = 60_000;
-
-const isUsable = (visit: Visit | null): boolean => !!visit?.session && !(Date.parse(visit.expires_at ?? "") < Date.now());
-
-const SURVEY_STEPS = new Map<string, "stars" | "comment">([
-  ["survey.stars", "stars"],
-  ["survey.comment", "comment"],
-]);
 
 export class Chat {
   /** `starting` lasts until the server responds to the form, and `talk` until a new chat is started. */
@@ -183,14 +168,7 @@ export class Chat {
     this.text.value = text;
     if (this.request.value) return;
     this.request.value = "connecting";
-    // After its survey, a closed conversation accepts a goodbye and rejects anything else.
-    const isGoodbye =
-      closed
-        .getSnapshot()
-        .events.some((event) => event.type === "flow" && event.step === "survey.comment" && event.state !== "begun") &&
-      (await client
-        .call("POST /v1/sessions/{session}/messages", { ...closed.access, body: { id: uid(), text } })
-        .catch(() => null));
+    const isGoodbye = await sendGoodbye(closed, text);
     const next = isGoodbye || this.conversation.value !== closed ? closed : await closed.reopen().catch(() => null);
     if (this.conversation.value !== closed) return;
     this.request.value = "";

@@ -15,6 +15,8 @@ export const client = newClient();
 
 export const storedVisit = (name = asked.service): Visit | null => client.visits().get(name) ?? null;
 
+export const isUsable = (visit: Visit | null): boolean => !!visit?.session && !(Date.parse(visit.expires_at ?? "") < Date.now());
+
 /** The service of a key that holds customer data. For a conversation from a link, it is `invited.SESSION`. */
 export const serviceOf = (key: string): string | undefined =>
   // Earlier releases stored form input without its service.

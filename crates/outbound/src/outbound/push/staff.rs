@@ -51,13 +51,8 @@ pub(in crate::outbound) async fn send(
     let response = response.ok_or_else(|| Outcome::retry(DeliveryReason::Timeout))??;
     let outcome = web::classify(response.status);
     if !matches!(outcome, push::Outcome::Sent | push::Outcome::Gone) {
-        let reason = push::error_code(&response.body).unwrap_or_default();
-        tracing::warn!(
-            status = response.status,
-            reason,
-            origin,
-            "the push service rejected a request for staff"
-        );
+        let error = push::error_code(&response.body).unwrap_or_default();
+        tracing::warn!(status = response.status, error, "the push service rejected a request for staff");
     }
     Ok(outcome)
 }
