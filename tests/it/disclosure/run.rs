@@ -98,7 +98,11 @@ impl Run {
             center = center.replace(&format!("{{{name}}}"), url);
         }
         for [name, role, unit] in ACCOUNTS {
-            let queues = if role == "agent" { "'north'" } else { "" };
+            let queues = match role {
+                "agent" => "'north'",
+                "bot" if !is_minimal(seed) => "'robots'",
+                _ => "",
+            };
             center += &format!(
                 "[agent.{name}]\nnick = '{name}'\nroles = ['{role}']\nunits = ['{unit}']\nqueues = [{queues}]\n\
                  capacity = 20\npassword_hash = '{PASSWORD_HASH}'\n"

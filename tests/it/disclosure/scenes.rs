@@ -126,7 +126,7 @@ impl Run {
         let [ann, robot] = ["ann", "robot"].map(|name| Agent::with_token(&self.node, &self.tokens[name]));
         let mut socket = robot.ready().await;
         let transfer = ann.ask("POST", &format!("/v1/sessions/{session}/transfer"));
-        transfer.json(&json!({"agent": "robot"})).send().await.good();
+        transfer.json(&json!({"queue": "robots"})).send().await.good();
         robot.accept(&mut socket, session).await;
         self.observe(index).await;
     }

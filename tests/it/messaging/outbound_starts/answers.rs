@@ -35,6 +35,9 @@ async fn an_answer_keeps_its_quote_if_the_conversation_is_past_its_retention() {
     let shop = Shop::start_with("brief", service).await;
     let session = session_of(&shop.write(&shop.ann, MAKER, "Please look", json!({"subject": "Lid"})).await);
     let headers = shop.reply_headers("Please look").await;
+    act(&shop.ann, &session, "conclude", json!({"dismiss": true})).await;
+    shop.record_in(&session, "closed").await;
+    super::removal::next_second().await;
     shop.erase(json!({"session": session}), 1).await;
     answer_with_quote(&shop, &headers).await;
     shop.session_with("> The lid is broken").await;

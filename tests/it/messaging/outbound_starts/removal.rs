@@ -83,7 +83,7 @@ impl Shop {
 }
 
 /// A mailbox dates an email in seconds, and one from before an erasure counts as a redelivery.
-async fn next_second() {
+pub(super) async fn next_second() {
     let due = Timestamp::now().as_millisecond() + 1_000;
     until("the next second", || ready((Timestamp::now().as_millisecond() > due).then_some(()))).await;
 }
