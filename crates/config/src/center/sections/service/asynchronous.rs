@@ -37,8 +37,8 @@ pub struct Asynchronous {
     /// `async`, a public URL, and `[mail]` or a mailbox.
     #[key(Flag, group = Asynchronous)]
     pub resume_email: bool,
-    /// The channel whose mailbox receives replies to the emails of `resume_email` and `leave_message`. By default
-    /// the one with the address of `[mail]`, or else one of the unit. Without `[mail]`, it also sends them.
+    /// The mailbox for replies to this service's emails, which also sends them without `[mail]`. By default
+    /// the one with that table's address, or one of the unit.
     #[key(Reference("channel"), group = Asynchronous)]
     pub email_channel: Option<String>,
 }

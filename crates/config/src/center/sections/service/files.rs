@@ -19,8 +19,8 @@ pub struct Files {
     /// 100 MiB on a channel.
     #[key(Size(1..=limits::FILE_BYTES_MAX))]
     pub largest: Option<u64>,
-    /// Maximum total size of the customers' files in one conversation; at least `largest`. By default 100 MiB
-    /// in web chat and 1 GiB on a channel, or `largest` if that is more.
+    /// Maximum total size of the customers' files in one conversation. By default 100 MiB in web chat and
+    /// 1 GiB on a channel, and at least `largest`.
     #[key(Size(1..=u64::MAX / 2))]
     pub together: Option<u64>,
     /// Allowed media types. `image/*` stands for all images except SVG, and `*/*` for everything.
