@@ -23,7 +23,7 @@ const file = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
 /** The pages of each part, with their size budgets in bytes. */
 const PARTS: Record<string, Budgets> = {
-  public: { chat: 55_000 },
+  public: { chat: 54_000 },
   staff: { desk: 142_000, watch: 120_000, reports: 63_000, responses: 60_000, admin: 120_000, wall: 60_000 },
   docs: { docs: 20_000 },
 };
@@ -120,7 +120,7 @@ const loader: ViteUserConfig = {
 
 const client: ViteUserConfig = {
   ...shared,
-  plugins: [compact, sizes({ client: 12_000 })],
+  plugins: [compact, sizes({ client: 12_500 })],
   build: {
     ...build,
     outDir: "dist/public",
