@@ -200,9 +200,9 @@ impl Waits {
         self.turns.iter().any(|turn| turn.kind == TurnKind::Answer && turn.loss != Some(Loss::Withdrawn))
     }
 
-    /// Whether a person has asked the customer to wait, and the customer has written nothing.
-    pub(super) fn has_only_promise(&self) -> bool {
-        self.written_at.is_none() && self.turns.iter().any(|turn| turn.kind == TurnKind::Promise)
+    /// Whether a person has asked the customer to wait.
+    pub(super) fn has_promise(&self) -> bool {
+        self.turns.iter().any(|turn| turn.kind == TurnKind::Promise)
     }
 
     /// Whether the conversation has neither a request, even an inherited one, nor an answer.

@@ -49,7 +49,7 @@ impl Session {
     fn has_asked(&self, service: &Service) -> bool {
         // Staff who continue a thread with a promise refer to an earlier request.
         self.waits.has_request
-            || self.predecessor().is_some() && self.waits.has_only_promise()
+            || self.predecessor().is_some() && self.waits.has_promise()
             || self.has_form_question(service, |_| true)
     }
 

@@ -57,8 +57,15 @@ fn the_wait_keeps_its_time_until_an_answer_stands() {
 #[test]
 fn a_promise_in_reply_to_the_follow_up_of_an_action_starts_a_wait() {
     let setup = Setup { channel: None, has_bot: true, has_inbox: false, ..INBOX };
-    let history = [(Step::Action, 1_000, 0), (Step::RemoveCustomer, 40_000, 0), (FollowUp, 1_000, 1)];
-    assert_eq!(super::play(&mut World::new(setup), &history, |_| {}), Ok(()));
+    let history = [
+        (Step::Action, 1_000, 0),
+        (Step::RemoveCustomer, 40_000, 0),
+        (FollowUp, 1_000, 1),
+        (Thank, 1_000, 0),
+    ];
+    for length in [3, 4] {
+        assert_eq!(super::play(&mut World::new(setup), &history[..length], |_| {}), Ok(()));
+    }
 }
 
 #[test]
