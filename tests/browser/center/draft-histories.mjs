@@ -152,7 +152,6 @@ test(`a customer receives what the page showed at Send (seed ${SEED})`, async ({
   const [page, sockets] = [await person(), []];
   await page.routeWebSocket(/./, (socket) => sockets.push(socket) && socket.connectToServer());
   deliver("Cora", `Subject: Lid\nMessage-ID: <lid@customer.test>\nCc: ${PEOPLE[0]}`, "The lid is broken.");
-  const caller = await Caller.come(node, "Omar", "Where is it?", { service: "mail" });
   const ann = await DeskUser.arrive(page, node, "ann");
   await ann.view("Team");
 
@@ -173,8 +172,20 @@ test(`a customer receives what the page showed at Send (seed ${SEED})`, async ({
   });
   assert.equal(emails.length, SENDS);
 
+  // Once it has been snoozed, a chat is in the inbox, where a transfer leaves it open to its writer.
+  await ann.view("Mine");
+  await ann.setReady(true);
+  const caller = await Caller.come(node, "Omar", "Hello", { service: "mail" });
+  await ann.button(/^Accept/).click();
   await ann.open("Omar");
-  await ann.sees("Where is it?");
+  await ann.say("One moment.");
+  await ann.sees("One moment.");
+  await ann.box().press("Alt+l");
+  await ann.button("Snooze", ann.dialog()).click();
+  await expect(ann.row("Omar")).toHaveCount(0);
+  await caller.say("Where is it?");
+  await ann.open("Omar");
+  await page.locator(".assign").waitFor();
   const expected = [];
   const fromStaff = () =>
     caller.events.flatMap(({ text, name }) => (/^(Start|Part|file)/.test(text ?? name) ? (text ?? name) : [])).sort();

@@ -5,7 +5,7 @@ import { expect } from "@playwright/test";
 import { Staff } from "../screenshots/shop.mjs";
 import { mailboxServers, mailServer } from "../support/mail.mjs";
 
-const SERVICE = '[service.mail]\nunit = "demo"\nqueue = "support"\nasync = true\ninbox = true\nleave_message = true\n';
+const SERVICE = '[service.mail]\nunit = "demo"\nqueue = "support"\nasync = true\ninbox = true\n';
 
 export async function startTeam(test, binary, startNode) {
   const [servers, { url, emails, envelopes }] = await Promise.all([mailboxServers(test, binary), mailServer()]);

@@ -146,7 +146,7 @@ export class Network {
   /** Retries under one id. `options` is evaluated for each attempt, because tokens are renewed. */
   upload(route: string, options: () => RequestOptions, { onRetry, ...more }: UploadOptions): Promise<unknown> {
     const fixed = { ...more, header: { "Content-Type": "application/octet-stream" }, timeoutMs: UPLOAD_TIMEOUT_MS };
-    const query = { ...options().query, id: this.uid() };
+    const query = { id: this.uid(), ...options().query };
     return withRetry(
       () => (more.signal?.aborted ? cancel() : this.request(route, { ...options(), ...fixed, query })),
       (problem) => {

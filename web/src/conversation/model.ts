@@ -22,9 +22,9 @@ export type ConversationView = Pick<ConversationModel, "session" | "files" | "se
 const staffFiles = (session: string, token: () => string): FileTransport => ({
   call: network.request as FileTransport["call"],
   token,
-  upload: ({ file, audience, response, guard }, name, options) => {
+  upload: ({ id, file, audience, response, guard }, name, options) => {
     const route = `POST /v1/sessions/{session}/${response ? "response-files" : "files"}`;
-    const query = { ...(response ? { response } : { audience, name }), ...(guard && { unless_answered: true, ...guard }) };
+    const query = { id, ...(response ? { response } : { audience, name }), ...(guard && { unless_answered: true, ...guard }) };
     return network.upload(route, () => ({ token: token(), path: { session }, query, file }), options);
   },
 });
