@@ -92,15 +92,21 @@ test("the email editor", async ({ startNode, person }) => {
     await ann.button("Remove jess@customer.test").waitFor();
   });
 
-  await test.step("undo returns the whole draft, also after Send and complete", async () => {
+  await test.step("an email that a mask would change stays a draft", async () => {
     await ann.write("Pay to DE89 3704 0044 0532 0130 00");
+    await ann.button("Send").click();
+    await ann.panel().locator(".composer").getByRole("alert").getByText("masked").waitFor();
+    await ann.box().press("ControlOrMeta+z");
+    await expect(ann.box()).toHaveText("Hello");
+  });
+
+  await test.step("undo returns the whole draft, also after Send and complete", async () => {
     for (const [send, undo] of [
       ["Send", "Cancel sending"],
       ["Send and complete", "Undo"],
     ]) {
       await ann.button(send).click();
       await expect(files).toHaveCount(0);
-      await expect(ann.log().getByRole("alert").getByText("A part of this email is masked")).toBeInViewport();
       await ann.button(undo, page.locator(".sheet")).first().click();
       await expect(ann.box().locator("strong, img[alt]")).toHaveText(["Hello", ""]);
       await expect(files).toHaveText(["shot.png"]);
