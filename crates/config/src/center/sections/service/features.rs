@@ -17,9 +17,8 @@ pub struct FeatureKeys {
     /// Services inherit it from `[service_defaults]`.
     #[key(Flag, on_for_new, group = AfterChat)]
     pub ask_rating: Option<bool>,
-    /// Puts channel messages and left messages into a shared list instead of offering them. They take no
-    /// capacity. It is on by default, unless the service has a channel other than email. Services inherit it
-    /// from `[service_defaults]`.
+    /// Lists channel messages and left messages instead of offering them. Inherited from `[service_defaults]`,
+    /// or else on unless a channel is not email.
     #[key(Flag, on_for_new, group = Availability)]
     pub inbox: Option<bool>,
     /// Lets a customer with a signed identity continue their open chat on another device. Services inherit it
