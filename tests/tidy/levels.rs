@@ -23,9 +23,12 @@ const EXEMPT: &[(&str, &str)] = &[
     ("EmailTrace", "its partitions are new, so no older release reads it"),
 ];
 
-/// The files that read a store or backup before it is migrated.
-const MIGRATION: [&str; 2] =
-    ["crates/shard-api/src/config/upgrade.rs", "src/node/cli/admin/store/restore.rs"];
+/// The files that read what was stored at a lower level.
+const MIGRATION: [&str; 3] = [
+    "crates/shard-api/src/config/upgrade.rs",
+    "crates/statistics/src/aggregate/settings.rs",
+    "src/node/cli/admin/store/restore.rs",
+];
 
 /// The members of each configuration table and stored type.
 #[derive(Default)]

@@ -3,6 +3,9 @@
 //! `HOLDFAST_BLESS=1 cargo test --test tidy` updates `docs/openapi`. That release's documents are in
 //! `tests/golden`, minified and without their descriptions.
 
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
 use holdfast::edge::http::layers::Surface;
 use holdfast::edge::openapi;
 use holdfast::node::ops;
@@ -20,13 +23,16 @@ struct Comparison<'a> {
     new: &'a Value,
     /// The references that are being compared. A recursive schema leads back to one.
     enclosing: Vec<Value>,
+    /// The pairs of references that are compatible, in a request or in a response.
+    compatible: &'a RefCell<BTreeSet<(String, String, bool)>>,
     findings: Vec<String>,
 }
 
 impl Comparison<'_> {
     /// The changes that would break a client of the old document.
     fn of(old: &Value, new: &Value) -> Vec<String> {
-        let mut all = Comparison { old, new, enclosing: Vec::new(), findings: Vec::new() };
+        let compatible = &RefCell::default();
+        let mut all = Comparison { old, new, compatible, enclosing: Vec::new(), findings: Vec::new() };
         all.value(&old["paths"], &new["paths"], "", false);
         all.findings
     }
@@ -34,13 +40,17 @@ impl Comparison<'_> {
     /// Compares an old value with a new one. `in_request` is true if the values describe what a client sends.
     /// A request must not require a field that used to be optional or absent.
     fn value(&mut self, old: &Value, new: &Value, at: &str, in_request: bool) {
-        if old.get("$ref").is_some() && self.enclosing.contains(old) {
+        let pair = old["$ref"].as_str().zip(new["$ref"].as_str());
+        let pair = pair.map(|(old, new)| (old.to_owned(), new.to_owned(), in_request));
+        let is_known = pair.as_ref().is_some_and(|pair| self.compatible.borrow().contains(pair));
+        if is_known || old.get("$ref").is_some() && self.enclosing.contains(old) {
             return;
         }
-        let depth = self.enclosing.len();
+        let (depth, found) = (self.enclosing.len(), self.findings.len());
         self.enclosing.extend(old.get("$ref").map(|_| old.clone()));
         self.resolved(resolve(self.old, old), resolve(self.new, new), at, in_request);
         self.enclosing.truncate(depth);
+        self.compatible.borrow_mut().extend(pair.filter(|_| self.findings.len() == found));
     }
 
     fn resolved(&mut self, old: &Value, new: &Value, at: &str, in_request: bool) {
@@ -56,6 +66,8 @@ impl Comparison<'_> {
                         Some(new) if key == "required" && in_request => self.value(new, old, &at, in_request),
                         Some(new) => self.value(old, new, &at, in_request),
                         None if key == "required" && in_request => {}
+                        // No client depends on an error that no longer occurs.
+                        None if at.contains(" responses 4") && key.parse::<u16>().is_ok() => {}
                         // An object schema that now uses `allOf` may omit `type`.
                         None if key == "type" && old == "object" && news.contains_key("allOf") => {}
                         None => self.findings.push(format!("{at}: was removed")),
