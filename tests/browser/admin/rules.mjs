@@ -162,13 +162,14 @@ async function useMacro(ben, kim, name) {
   await expect(steps).toHaveText(/Not done.*Tag Paid back\s*Complete/);
   if (process.env.INSPECT_ALL) await look(ben.page, "macro-held");
   await ben.box().press("Enter");
-  await ben.button("Send anyway").click();
-  // A step that was wrongly queued would have been stored before this reply.
-  await kim.sees("We have paid it back, Lena.");
+  // A step that was wrongly queued would have been stored before this note.
+  await ben.whisper("Kim was faster.");
+  await kim.sees("Kim was faster.");
   await expect(kim.button("Remove tag Paid back")).toHaveCount(0);
   await kim.phase("open");
 
-  await ben.box().press("Enter");
+  await ben.button("Send anyway").click();
+  await kim.sees("We have paid it back, Lena.");
   await ben.phase("done");
   await kim.button("Remove tag Paid back").waitFor();
 }
