@@ -20,8 +20,8 @@ use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
 const SECRET: &str = "whsec_bmV2ZXIgdXNlIHRoaXMgb25lLCBtYWtlIGFub3RoZXI=";
-const SERVICE: &str = "[service.shop]\nunit = \"demo\"\nqueue = \"support\"\nflow = \"quiet\"\ntexts.nobody = \"\"\n\
-    [[flow.quiet]]\nstep = \"agent\"\nqueue = \"support\"\n";
+const SERVICE: &str = "[service.shop]\nunit = \"demo\"\nqueue = \"support\"\nflow = \"quiet\"\n\
+    [[flow.quiet]]\nstep = \"hold\"\nwait = \"1h\"\n[[flow.quiet]]\nstep = \"agent\"\nqueue = \"support\"\n";
 
 /// Records the path, `webhook-id` and body of every request, and responds with the current status.
 #[derive(Default)]

@@ -30,6 +30,8 @@ interface ShownConversation {
   name: string;
   unit?: string | undefined;
   attributes: Attributes;
+  /** The agent started it, so it does not open its contact. */
+  isOwnStart?: boolean;
   /** Changes when the CRM links may have changed. */
   revision?: unknown;
   /** Called after it was linked to another contact. */
@@ -77,7 +79,8 @@ export function ContactPanel({
     ([key, value]) => !(key === "name" && value === name) && !repeatsIdentifier(key, value, identifiers),
   );
   // Otherwise, an agent could read any contact by starting a conversation with its address.
-  const isHidden = !profile && problem?.code === "not_allowed" && problem.details.field === "through";
+  const isRejected = problem?.code === "not_allowed" && problem.details.field === "through";
+  const isHidden = !profile && (isRejected || !!conversation?.isOwnStart);
   const canEdit = profile !== null && !readOnly;
   const show = (next: OpenDialog) => () => (dialog.value = next);
   return (

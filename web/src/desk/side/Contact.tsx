@@ -37,6 +37,7 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
         name: one.name,
         unit,
         attributes,
+        isOwnStart: !!one.facts.value.isOwnStart && !mayOpen,
         revision: JSON.stringify([link?.seq, contact.profile.data.value?.version, data]),
       }}
       status={<Verification facts={one.facts.value} />}

@@ -36,7 +36,6 @@ unit = "demo"
 queue = "support"
 async = true
 flow = "quiet"
-texts.nobody = ""
 [channel.sms]
 kind = "twilio"
 service = "inbox"
@@ -217,11 +216,11 @@ pub(super) async fn until(what: &str, condition: impl AsyncFn() -> bool) {
 
 /// Applies these tables. The flow `quiet` sends no automatic message, which would disturb the counts.
 pub(super) async fn configure(node: &Node, tables: &str) {
-    let base = center().replace(
-        "[service.support]\n",
-        "[service.support]\nflow = 'quiet'\ntexts.nobody = ''\nretract_within = '15m'\n",
-    );
-    let text = base + "[[flow.quiet]]\nstep = 'agent'\nqueue = 'support'\n" + tables;
+    let base = center()
+        .replace("[service.support]\n", "[service.support]\nflow = 'quiet'\nretract_within = '15m'\n");
+    let text = base
+        + "[[flow.quiet]]\nstep = 'hold'\nwait = '366d'\n[[flow.quiet]]\nstep = 'agent'\nqueue = 'support'\n"
+        + tables;
     node.router.apply_center(node.router.center().version, text).await.unwrap();
 }
 
