@@ -67,6 +67,7 @@ test("the email editor", async ({ startNode, person }) => {
     await attach(ann.panel(), "setup.txt", "MZ\x90\0\x03\0 a program");
     await paste(ann.box(), png);
     await page.getByLabel("Add a hidden recipient").fill("boss@customer.test");
+    await page.keyboard.press("Enter");
     await expect.poll(() => storedFiles(page)).toBe(2);
     await ann.reload();
     await expect(ann.box().getByRole("img")).toHaveJSProperty("naturalWidth", 240);
