@@ -205,8 +205,6 @@ impl Shop {
         let customer = self.chat("shop").await;
         customer.send("m1", "refund").await.good();
         let proposal = self.step(&customer, "proposed").await["proposal"].take();
-        // Only a question that the client has fetched can be confirmed.
-        customer.events().await;
         customer.send("m2", "Yes").await.good();
         (customer, proposal)
     }

@@ -105,6 +105,7 @@ async fn a_web_chats_yes_confirms_only_a_question_that_its_client_has_fetched() 
     let (_mock, shop) = start("shop").await;
     for (has_fetched, expected) in [(false, "ended"), (true, "confirmed")] {
         let customer = Customer::create(&shop.node, "shop").await;
+        customer.events().await;
         customer.send("m1", "I want a refund").await.good();
         shop.event(&customer.session, "action").await;
         if has_fetched {

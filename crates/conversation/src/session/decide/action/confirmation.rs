@@ -105,7 +105,7 @@ impl Session {
             (answer.to == question.seq).then(|| Reply::of(answer))?
         } else {
             let was_sent =
-                || self.first_customer().is_some_and(|party| presence.was_sent(party, question.seq));
+                || self.first_customer().is_some_and(|party| !presence.lags_behind(party, question.seq));
             let has_seen = request.after.map_or_else(was_sent, |after| after >= question.seq);
             let titles: Vec<&str> = question.choices.iter().map(|(_, title)| title.as_str()).collect();
             match match_choice(text, &titles) {

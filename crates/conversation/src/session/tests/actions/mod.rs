@@ -201,7 +201,7 @@ fn only_a_clear_answer_to_the_question_confirms() {
 }
 
 #[test]
-fn a_yes_without_a_position_counts_only_if_the_question_was_sent_to_the_client() {
+fn a_yes_without_a_position_does_not_count_if_the_client_has_yet_to_read_the_question() {
     let confirms = |read: fn(&mut Play, Seq)| {
         let mut play = shop();
         let question = play.propose("refund", SMALL).session.seq();
@@ -213,7 +213,11 @@ fn a_yes_without_a_position_counts_only_if_the_question_was_sent_to_the_client()
     };
     assert!(!confirms(|play, question| play.presence.handed(PartyId(1), Seq(question.0 - 1))));
     assert!(confirms(|play, question| play.presence.handed(PartyId(1), question)));
-    assert!(confirms(|play, _| play.presence.connected(PartyId(1), play.now)));
+    assert!(confirms(|play, _| {
+        play.presence.handed(PartyId(1), Seq(1));
+        play.presence.connected(PartyId(1), play.now);
+    }));
+    assert!(confirms(|_, _| ()), "a bridge reads with its own key");
 }
 
 #[test]
