@@ -7,7 +7,6 @@ use holdfast::center::sign_in::Revocation;
 use holdfast::runtime::Runtime as _;
 use holdfast::store::rows::{Mutation, Table};
 use holdfast::types::AgentId;
-use xxhash_rust::xxh3::xxh3_64;
 
 use super::NEWEST;
 use super::cluster::{Cluster, START};
@@ -53,7 +52,8 @@ async fn a_stored_revocation_arrives_even_if_its_writer_is_killed() {
 
     // A writer whose clock was far ahead must not hide later announcements.
     let cluster = mixed;
-    let clustering = Bytes::from(vec![(xxh3_64(b"revocations") % 64) as u8]);
+    // The topic of the bucket with ann's revocations.
+    let clustering = Bytes::from_static(&[97]);
     let timestamp = 1_i64 << 48;
     let table = Table::RecordIndex;
     let value = Bytes::copy_from_slice(&timestamp.to_be_bytes());
