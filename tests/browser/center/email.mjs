@@ -37,11 +37,13 @@ test("email on the desk", async ({ startNode, person }) => {
 
   await expect(ann.page.locator(".sheet .topic")).toHaveText("Order <b>1042</b>");
   await expect(ann.log().locator(".email-card.received")).toContainText("Cc: max@customer.test");
+  await ann.button("Show as text").click();
+  await ann.button("Show as text").click();
   await ann.log().getByText("The lid is broken.").waitFor();
   await expect(ann.log()).not.toContainText("has shipped");
   await ann.button("Show quoted text").click();
   await ann.log().getByText("Your order has shipped").waitFor();
-  await ann.page.getByText(/will not get your reply: .max@customer.test/).waitFor();
+  await ann.button("Add max@customer.test").waitFor();
   await ann.page.getByText("Unverified sender").waitFor();
 
   await expect(ann.page.locator(".about .address")).toHaveText("cora@customer.test");
