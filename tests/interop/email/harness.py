@@ -6,6 +6,7 @@ import email.utils
 import hashlib
 import json
 import os
+import re
 import signal
 import sys
 import tempfile
@@ -108,6 +109,11 @@ def parse(path):
 
 def text_of(message):
     return message.get_body(("plain",)).get_content().replace("\r\n", "\n").strip()
+
+
+def answer_of(message):
+    """Its text above the quoted history."""
+    return re.split(r"\n\n.*\d UTC:\n>", text_of(message))[0]
 
 
 def parent_of(message):

@@ -16,6 +16,7 @@ from harness import (
     KEY,
     Customers,
     Node,
+    answer_of,
     attach,
     channel,
     compose,
@@ -284,8 +285,9 @@ class Sending(unittest.TestCase):
     def test_messages_and_files_form_one_reply_to_the_latest_email(self):
         # A stalled machine can miss the send delay, and two emails are then correct.
         for name in (f"rita{number}" for number in range(5)):
-            deliver(compose(name, "First"), mailbox="slow")
-            latest = compose(name, "Second", "Grüße aus 東京 " * 8 + "!", References="<root@customer.test>")
+            subject = "Grüße aus 東京 " * 8 + "!"
+            deliver(compose(name, "First", subject), mailbox="slow")
+            latest = compose(name, "Second", subject, References="<root@customer.test>")
             deliver(latest, mailbox="slow")
             session = node.session(name)
             node.act(session, "pull", ann)
@@ -295,7 +297,7 @@ class Sending(unittest.TestCase):
             if time.monotonic() - start < 2:
                 break
         reply = customers.wait(name)
-        self.assertEqual(text_of(reply), "Schön\n.\nBye\n\n-- \nAnn\nShop")
+        self.assertEqual(answer_of(reply), "Schön\n.\nBye\n\nAnn\nShop")
         files = [(it.get_filename(), it.get_payload(decode=True)) for it in reply.iter_attachments()]
         self.assertEqual(files, [("ä.txt", b"one\ntwo\n")])
         self.assertEqual(
@@ -429,7 +431,7 @@ class AutomaticMail(unittest.TestCase):
         node.wait(node.session("unverified:loop"), 1, outcome="skipped", reason="automatic_limit")
         node.wait(node.session("unverified:loop"), type="queued")
         answer(session)
-        self.assertEqual(text_of(customers.wait("loop", 6)), "Our answer")
+        self.assertEqual(answer_of(customers.wait("loop", 6)), "Our answer")
 
     def test_two_threads_that_send_at_the_same_time_share_the_limit(self):
         deliver(*(compose("twice", "Start", "Reminders", it) for it in ("pass", "none")), mailbox="bot")
@@ -462,7 +464,7 @@ class ResumeEmails(unittest.TestCase):
         self.assertTrue(node.events(session, type="unparked") and node.events(session, kind="file"))
         node.act(session, "pull", ann)
         answer(session, "Second answer")
-        self.assertNotIn("Our answer", text_of(customers.wait("wes", 2)))
+        self.assertNotIn("Our answer", answer_of(customers.wait("wes", 2)))
 
         thread = node.session("unverified:wes")
         servers.place(

@@ -6,7 +6,7 @@ import subprocess
 import time
 import unittest
 
-from harness import BINARY, Customers, Node, attach, channel, compose, having, text_of, until
+from harness import BINARY, Customers, Node, answer_of, attach, channel, compose, having, until
 from servers import PASSWORD, MailServers, Proxy, read_listed
 
 GREETING = """
@@ -103,7 +103,7 @@ class Faults(unittest.TestCase):
             if elapsed < 3:
                 break
         self.assertEqual([it["outcome"] for it in node.wait(waiting, type="delivery_recorded")], ["sent"])
-        self.assertEqual(text_of(customers.wait(name)), "Answer")
+        self.assertEqual(answer_of(customers.wait(name)), "Answer")
         node.wait(started, outcome="unknown")
 
     def test_each_account_renews_its_expired_token(self):
@@ -116,7 +116,7 @@ class Faults(unittest.TestCase):
                 servers.send(name, compose(name, f"Email {number}"))
                 node.wait(node.session(name), number, email=True)
                 node.act(node.session(name), "messages", text=f"Reply {number}")
-                self.assertEqual(text_of(customers.wait(name, number)), f"Reply {number}")
+                self.assertEqual(answer_of(customers.wait(name, number)), f"Reply {number}")
         grants = [
             (it["client_id"], it["grant_type"], it.get("refresh_token")) for it in servers.oauth.requests
         ]

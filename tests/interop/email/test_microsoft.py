@@ -3,7 +3,7 @@
 import re
 import unittest
 
-from harness import Customers, Node, channel, compose, having, new_text, text_of, until
+from harness import Customers, Node, answer_of, channel, compose, having, new_text, until
 from servers import PASSWORD, MailServers, Proxy
 
 TABLES = """
@@ -127,7 +127,7 @@ class Sending(unittest.TestCase):
             until("the error", lambda word=advice: word in fix())
             node.wait(session, number - 1, outcome="retrying")
             self.accept()
-            self.assertEqual(text_of(customers.wait("denied", number)), "Answer")
+            self.assertEqual(answer_of(customers.wait("denied", number)), "Answer")
 
     def test_the_email_of_the_connection_test_starts_nothing(self):
         self.assertIn("accepted a test email", check("tenant"))
@@ -140,7 +140,7 @@ class Sending(unittest.TestCase):
         node.act(session, "messages", text="Answer", cc=["busy@customer.test", "free@customer.test"])
         self.assertIn("busy@customer.test", node.wait(session, type="note")[0]["text"])
         self.assertEqual(
-            [text_of(customers.wait("patient", 2)), text_of(customers.wait("free"))], ["Answer"] * 2
+            [answer_of(customers.wait("patient", 2)), answer_of(customers.wait("free"))], ["Answer"] * 2
         )
         self.assertEqual(len(rejected), 3)
 
@@ -151,5 +151,5 @@ class Sending(unittest.TestCase):
         node.act(session, "messages", text="Answer", cc=["rejected@customer.test"])
         node.act(session, "close")
         smtp.released.set()
-        self.assertEqual(text_of(customers.wait("closing", 2)), "Answer")
+        self.assertEqual(answer_of(customers.wait("closing", 2)), "Answer")
         self.assertIn("rejected@customer.test", node.wait(session, type="note")[0]["text"])

@@ -8,7 +8,7 @@ import unittest
 import uuid
 from urllib.parse import parse_qsl, quote
 
-from harness import DEMO, Customers, Node, attach, channel, compose, having, text_of, until
+from harness import DEMO, Customers, Node, answer_of, attach, channel, compose, having, text_of, until
 from servers import MailServers
 
 TABLES = """
@@ -138,6 +138,16 @@ def quotations(sender, sent, parent):
     ]
 
 
+def conversations_with(sender, emails):
+    """Those of a sender, one for each subject, once they hold this number of emails."""
+
+    def attempt():
+        found = [it for it, to in node.addresses_by_session().items() if to == sender]
+        return sum(len(node.texts(it)) for it in found) == emails and found
+
+    return until(sender, attempt)
+
+
 def readable(session):
     """What staff can get of a conversation, without wrapping and Base64. It must have no files."""
     routes = [f"/v1/sessions/{session}{route}" for route in ("", "/transcript", "/channel")]
@@ -156,12 +166,10 @@ class Credentials(unittest.TestCase):
                 secrets += re.findall(r"hf\.[\w-]+", sent["Message-ID"])
                 replies = quotations(f"{name}2", sent, sent) + quotations(f"{name}2", sent, None)
                 deliver(*replies, mailbox="help")
-                session = node.session(f"{name}2")
-                stored = readable(session)
+                sessions = conversations_with(f"{name}2@customer.test", len(replies))
+                stored = "".join(map(readable, sessions))
                 self.assertEqual([it for it in secrets if it[16:32] in stored], [])
-                self.assertEqual(
-                    (len(node.texts(session)), node.events(session, kind="file")), (len(replies), [])
-                )
+                self.assertEqual([file for it in sessions for file in node.events(it, kind="file")], [])
 
         opaque = compose("invited", "On Monday\n> https://scan.test/s/opaque", parent=emails["invited"])
         opaque.add_attachment(b"GIF89a", "image", "gif", filename="screenshot.gif")
@@ -236,7 +244,7 @@ class Origins(unittest.TestCase):
             self.assertRegex(node.events(session, type="note")[0]["text"], f"(?s){walt}.*A nuisance")
             node.act(session, "messages", text="Answer")
             reply = customers.wait(name)
-            self.assertEqual((reply["Subject"], text_of(reply).strip()), ("Re: Order", "Answer"))
+            self.assertEqual((reply["Subject"], answer_of(reply)), ("Re: Order", "Answer"))
 
     def test_an_employee_or_a_user_of_our_public_provider_can_be_the_customer(self):
         deliver(forwarded("eve@shop.test"), forwarded("boss@shop.test", "max@shop.test"))
