@@ -83,13 +83,22 @@ fn listen(mail: Arc<Mutex<Mail>>, serve: fn(&TcpStream, &Mutex<Mail>) -> io::Res
 
 fn imap(mut stream: &TcpStream, mail: &Mutex<Mail>) -> io::Result<()> {
     stream.write_all(b"* OK ready\r\n")?;
+    let mut is_inbox = true;
     for line in BufReader::new(stream).lines() {
         let line = line?;
         let words: Vec<&str> = line.split(' ').collect();
         if mail.lock().fault == "downloads" && range(&words).is_some_and(|(start, _)| start > 0) {
             break;
         }
-        let data = imap_data(&words[1..], &mut mail.lock());
+        if let [_, "SELECT", folder] = words[..] {
+            is_inbox = folder.trim_matches('"') == "INBOX";
+        }
+        // Every other folder is empty.
+        let data = if is_inbox {
+            imap_data(&words[1..], &mut mail.lock())
+        } else {
+            imap_data(&words[1..], &mut Mail::default())
+        };
         stream.write_all(format!("{data}{} OK done\r\n", words[0]).as_bytes())?;
     }
     Ok(())
