@@ -277,8 +277,9 @@ class Senders(unittest.TestCase):
         self.assertNotIn(reply["Message-ID"].strip()[1:50], json.dumps(node.events(session)))
 
         node.call(f"/v1/sessions/{forged}/block", {"for": "1h"}, method="PUT")
-        deliver(compose("vera", "Blocked"))
-        self.assertNotIn("Blocked", node.texts(session))
+        deliver(compose("vera", "Blocked", dmarc="none"), compose("vera", "Genuine"))
+        self.assertIn("Genuine", node.texts(session))
+        self.assertRegex(node.call("/metrics", listener="ops"), rb'channel="help",\w+="blocked"} 1')
 
 
 class Sending(unittest.TestCase):

@@ -82,7 +82,7 @@ fn marks_and_remarks_do_not_hide_a_choice_from_a_flow() {
         ),
         (alternatives("", "2", &"<div>".repeat(1_000)), "could not be read"),
         (body(MIXED, empty_file), "[Empty file: a.png]"),
-        (body("", format!("2{}3", " ".repeat(2 << 20))), "too long"),
+        (body("", format!("2{}3", " ".repeat(3 << 20))), "too long"),
     ] {
         assert!(read.new_text().contains(mark), "{}", read.text);
         assert_eq!(main_text(&read), "2");

@@ -191,7 +191,7 @@ fn handle_time_ends_at_a_silence_or_a_handover() {
 #[test]
 fn long_texts_are_split_between_numbers_and_a_cut_is_reported() {
     let text = format!("{} 4111 1111 1111 1111 end", "a".repeat(limits::TEXT_BYTES - 10));
-    let html = json!({"at": START, "from": "bot", "html": format!("<p>{}</p>", "ä".repeat(150_000))});
+    let html = json!({"at": START, "from": "bot", "html": format!("<p>{}</p>", "ä".repeat(350_000))});
     let (parts, report) = convert(&json!({"id": 1, "messages": [customer(0, &text), html]}));
     let texts = texts(&parts[0]);
     assert_eq!((texts[..2].concat(), texts[1]), (text, " 4111 1111 1111 1111 end"));
