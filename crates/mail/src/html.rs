@@ -71,7 +71,7 @@ struct Writer {
 #[derive(Default)]
 pub struct PlainText {
     pub text: String,
-    /// Whether it reached 256 KiB, after which the rest is omitted.
+    /// Whether it reached 640 KiB, after which the rest is omitted.
     pub is_cut: bool,
     /// The `src` of each image, which the text lacks. Emoji and tracking pixels do not count.
     pub images: BTreeSet<String>,

@@ -141,7 +141,7 @@ fn run_chats(options: &Chats) -> anyhow::Result<Exit> {
         ("Further conversations from splitting long threads", parts - converted),
         ("Files copied", copied_files),
         ("Files that are missing or empty, and appear as deleted", missing_files),
-        ("HTML messages whose text was cut at 256 KiB", cut_texts),
+        ("HTML messages whose text was cut at 640 KiB", cut_texts),
     ];
     totals.iter().filter(|(_, count)| *count > 0).for_each(|(what, count)| println!("{what}: {count}"));
     for (kind, (count, first)) in unmapped {
