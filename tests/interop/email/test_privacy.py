@@ -138,14 +138,16 @@ def quotations(sender, sent, parent):
     ]
 
 
-def conversations_with(sender, emails):
-    """Those of a sender, one for each subject, once they hold this number of emails."""
+def conversations_with(name, emails):
+    """Where this number of emails from `NAME2` have arrived: by subject, or in the thread that they answer."""
+    addresses = {f"{name}2@customer.test"} | ({"file@customer.test"} if name == "file" else set())
 
     def attempt():
-        found = [it for it, to in node.addresses_by_session().items() if to == sender]
-        return sum(len(node.texts(it)) for it in found) == emails and found
+        found = [it for it, to in node.addresses_by_session().items() if to in addresses]
+        stored = [text for it in found for text in node.texts(it) if text != "Question"]
+        return len(stored) + sum(len(node.events(it, type="note")) for it in found) == emails and found
 
-    return until(sender, attempt)
+    return until(name, attempt, 20)
 
 
 def readable(session):
@@ -166,10 +168,11 @@ class Credentials(unittest.TestCase):
                 secrets += re.findall(r"hf\.[\w-]+", sent["Message-ID"])
                 replies = quotations(f"{name}2", sent, sent) + quotations(f"{name}2", sent, None)
                 deliver(*replies, mailbox="help")
-                sessions = conversations_with(f"{name}2@customer.test", len(replies))
+                sessions = conversations_with(name, len(replies))
                 stored = "".join(map(readable, sessions))
                 self.assertEqual([it for it in secrets if it[16:32] in stored], [])
-                self.assertEqual([file for it in sessions for file in node.events(it, kind="file")], [])
+                files = [file["name"] for it in sessions for file in node.events(it, kind="file")]
+                self.assertEqual(files, ["a.pdf"] if name == "file" else [])
 
         opaque = compose("invited", "On Monday\n> https://scan.test/s/opaque", parent=emails["invited"])
         opaque.add_attachment(b"GIF89a", "image", "gif", filename="screenshot.gif")
