@@ -93,6 +93,9 @@ async function startNode(channels) {
     [queue.shop]
     unit = "shop"
     [[flow.quiet]]
+    step = "hold"
+    wait = "1h"
+    [[flow.quiet]]
     step = "agent"
     queue = "shop"
     [key.admin]

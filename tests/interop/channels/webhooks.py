@@ -51,6 +51,9 @@ def configuration(port):
         queue = "shop"
         flow = "quiet"
         [[flow.quiet]]
+        step = "hold"
+        wait = "1h"
+        [[flow.quiet]]
         step = "agent"
         queue = "shop"
         [key.admin]
