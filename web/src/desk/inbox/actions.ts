@@ -142,6 +142,9 @@ interface Result {
   isUndoable?: boolean;
 }
 
+/** An undo races the close of each conversation. */
+const UNDONE_AT_ONCE = 4;
+
 /** The selection, and the results of the last action on it. */
 export class Bulk {
   readonly selected = signal<readonly string[]>([]);
@@ -149,7 +152,7 @@ export class Bulk {
   /** The number of conversations of the last action. */
   readonly total = signal(0);
 
-  private running = Promise.resolve();
+  private running: Promise<unknown> = Promise.resolve();
 
   get isRunning(): boolean {
     return this.results.value.length < this.total.value;
@@ -167,8 +170,11 @@ export class Bulk {
   }
 
   /** In list order, so that limited capacity goes to the longest waits. Those that fail stay selected. */
-  run(entries: readonly InboxEntry[], action: Action): Promise<void> {
-    this.running = this.runEach(entries, action);
+  run(entries: readonly InboxEntry[], action: Action, atOnce = 1): Promise<unknown> {
+    this.results.value = [];
+    this.total.value = entries.length;
+    const remaining = entries.values();
+    this.running = Promise.all(Array.from({ length: atOnce }, () => this.runEach(remaining, action)));
     return this.running;
   }
 
@@ -177,12 +183,10 @@ export class Bulk {
     this.total.value = Math.min(this.total.value, this.results.value.length + 1);
     await this.running;
     const entries = this.results.value.filter(({ isUndoable }) => isUndoable).map(({ entry }) => entry);
-    if (entries.length > 0) await this.run(entries.reverse(), undo);
+    if (entries.length > 0) await this.run(entries.reverse(), undo, UNDONE_AT_ONCE);
   }
 
-  private async runEach(entries: readonly InboxEntry[], action: Action): Promise<void> {
-    this.results.value = [];
-    this.total.value = entries.length;
+  private async runEach(entries: Iterable<InboxEntry>, action: Action): Promise<void> {
     for (const entry of entries) {
       if (!this.isRunning) return;
       const result = await action(entry).then(
