@@ -169,7 +169,7 @@ async function states(sue, node) {
     await page.goto(`${node.staff}/reports?${query}`);
     await page.getByText(text).waitFor();
   };
-  await shows("tab=queues&from=2001-01-01&to=2001-01-31", "No activity in this period");
+  await shows("tab=satisfaction&from=2001-01-01&to=2001-01-31", "No activity in this period");
   await shows("from=2001-01-01&to=2001-01-31", "Where customers wait");
   await shows("from=2001-01-31&to=2001-01-01", "The last day is before the first day");
   await shows("zone=Mars/Olympus", "unknown time zone");
