@@ -56,7 +56,8 @@ impl Session {
         if self.excerpt.is_none() && imported.is_none() {
             return None;
         }
-        let preview = self.excerpt.as_ref().and_then(|it| it.preview.clone()).filter(|_| self.listing().is_some());
+        let preview =
+            self.excerpt.as_ref().and_then(|it| it.preview.clone()).filter(|_| self.listing().is_some());
         let subject = self.data.get(SUBJECT).or(imported).and_then(|subject| shortened(subject));
         Some(Box::new(Excerpt { nick: self.follow_up.nick.clone(), subject, preview }))
     }
