@@ -81,5 +81,5 @@ fn risky_bot_defaults_get_a_warning() {
         )
     };
     assert!(warns(&dialogflow(""), "draft") && !warns(&dialogflow("/environments/live"), "draft"));
-    assert!(warns(LEX, "greeting") && !warns(&format!("{LEX}ends = {{ Bye = \"solved\" }}\n"), "greeting"));
+    assert!(warns(LEX, "solves") && !warns(&format!("{LEX}ends = {{ Bye = \"solved\" }}\n"), "solves"));
 }
