@@ -65,7 +65,7 @@ mod tests {
 
     #[test]
     fn the_subject_is_never_the_staffs_url() {
-        let staff = "[unit.shop]\n[accounts]\nstaff_url = 'https://desk.shop.local'\n";
+        let staff = "[unit.shop]\ntitle = 'Shop'\n[accounts]\nstaff_url = 'https://desk.shop.local'\n";
         let public = format!("{staff}[messaging]\npublic_url = 'https://chat.shop.example'");
         for (text, expected) in [(staff, NO_CONTACT), (&public, "https://chat.shop.example")] {
             assert_eq!(
