@@ -68,7 +68,7 @@ impl Body {
         for paragraph in quote.lines.split(|line| is_blank(line)) {
             let part = start..start + paragraph.len();
             start = part.end + 1;
-            for line in paragraph.iter().map(|line| words(line)).filter(|line| !line.is_empty()) {
+            for line in without_link_rests(paragraph).map(words).filter(|line| !line.is_empty()) {
                 // A short word is somewhere in any text, unless it ends a wrapped line.
                 let is_distinct = line.len() >= EXCERPT.0 || !line.contains(char::is_alphabetic);
                 if is_distinct && all.contains(&line) || known.iter().any(|it| it.ends_with(&line)) {
@@ -138,6 +138,18 @@ pub(crate) fn unmarked_head(text: &str, headers: &Headers) -> Option<Range<usize
         head.end += 1;
     }
     (!lines[..head.end].iter().any(|line| announces_forward(line))).then_some(head)
+}
+
+/// The lines without the first word of those that continue a wrapped link.
+fn without_link_rests<'a>(lines: &'a [&'a str]) -> impl Iterator<Item = &'a str> {
+    let mut is_in_link = false;
+    lines.iter().map(move |&line| {
+        let (first, rest) = line.split_once(' ').unwrap_or((line, ""));
+        let continues = is_in_link && first.contains(['/', '=', '&', '%', '#', ']', '>', '_', '-']);
+        let ends_with_link = line.rsplit(' ').next().is_some_and(|word| word.contains("://"));
+        is_in_link = ends_with_link || continues && rest.is_empty();
+        if continues { rest } else { line }
+    })
 }
 
 /// Letters, digits, question marks and emoji, in lower case.
