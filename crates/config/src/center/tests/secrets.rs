@@ -14,6 +14,7 @@ unit = "u"
 [service.s]
 unit = "u"
 queue = "q"
+leave_message = false
 identity_key = "<word>"
 [sign_in.p]
 issuer = "https://login.example.com"
