@@ -54,7 +54,7 @@ fn a_mistake_is_rejected_with_its_line() {
         ("when = 'message', sender = 'machine', dismiss = true", "enters the inbox"),
         ("when = 'entered', sender = 'machine', dismiss = true, say = 'x'", "cannot be combined"),
         ("when = 'entered', queue = 'shop', assign = ['ann']", "cannot be combined with `assign`"),
-        ("when = 'overdue', snooze = '1h'", "would hide a late reply"),
+        ("when = 'overdue', snooze = '1h'", "would hide the conversation"),
         ("when = 'entered', note = 'x', from = ['*@example.com']", "must be an address such as"),
         ("when = 'entered', note = 'x', from = ['com']", "must be an address such as"),
         ("when = 'entered', set = { tier = 'gold' }", "must be a quoted key"),
