@@ -268,8 +268,15 @@ class Senders(unittest.TestCase):
             compose("vera", "Replaced id", dmarc="none", References=reply["References"]),
         )
         self.assertCountEqual(node.texts(session), ["Question", "Token", "Replaced id"])
-        forged = node.session("unverified:vera")
-        self.assertCountEqual(node.texts(forged), ["Forged", "Lower header", "Failed with a token"])
+
+        def unverified():
+            """An email that fails DMARC has no topic, so it has a conversation of its own."""
+            found = [it for it, to in node.addresses_by_session().items() if to == "unverified:vera@customer.test"]
+            return len(found) == 2 and sorted(found, key=lambda it: len(node.texts(it)))
+
+        failed, forged = until("both conversations", unverified)
+        self.assertEqual(node.texts(failed), ["Failed with a token"])
+        self.assertCountEqual(node.texts(forged), ["Forged", "Lower header"])
         self.assertEqual(node.texts(node.session("unverified:other")), ["Token of another"])
         self.assertEqual(
             [node.wait(it, type="identified")[0]["verified"] for it in (session, forged)], [True, False]
