@@ -98,7 +98,7 @@ fn the_character_set_is_found_where_a_mail_program_finds_it() {
             b"<meta http-equiv=\"Content-Type\" content=\"text/html; charset=iso-8859-9\">\xfd\xfe",
             "ış",
         ),
-        ("plain; charset=cp932", b"\x93\xfa", "日"),
+        ("plain; charset=cp932", b"\x92\x8d\x95\xb6\x82\xb5\x82\xbd\x8f\xa4\x95\x69", "注文した商品"),
         ("plain; charset=x-mac-cyrillic", b"\x84\xe0", "Да"),
         ("plain; charset=unicode-1-1-utf-7", b"Gr+APw-n", "Grün"),
     ];

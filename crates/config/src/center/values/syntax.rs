@@ -162,7 +162,11 @@ mod tests {
             "duplicate key: b is already defined in line 4",
         );
         assert_explains("[a]\n[b]\n[a]\n", 3, "duplicate key: [a] is already defined in line 1");
-        assert_explains("[a]\nb = [17.05.2027]\n", 2, "write a date as year, month and day");
+        assert_explains(
+            "[a]\nb = [17.05.2027]\n",
+            2,
+            "write a date as year, month and day, such as 2026-12-25",
+        );
         assert_explains("b = False\n", 1, "write False as false");
         assert_explains("b = Shop\n", 1, "a string must be in quotes: write b = \"…\"");
         assert_explains("b: 3\n", 1, "expected `=` between key and value: write b = …");
