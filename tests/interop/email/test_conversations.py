@@ -271,7 +271,8 @@ class Senders(unittest.TestCase):
 
         def unverified():
             """An email that fails DMARC has no topic, so it has a conversation of its own."""
-            found = [it for it, to in node.addresses_by_session().items() if to == "unverified:vera@customer.test"]
+            addresses = node.addresses_by_session()
+            found = [it for it, to in addresses.items() if to == "unverified:vera@customer.test"]
             return len(found) == 2 and sorted(found, key=lambda it: len(node.texts(it)))
 
         failed, forged = until("both conversations", unverified)
