@@ -162,7 +162,8 @@ fn obsolete_levels(tree: &Tree) -> Vec<String> {
 fn a_release_runs_only_at_its_own_level_or_its_predecessors() {
     assert_eq!(FLOOR + 1, NEWEST, "raise both together");
     let tree = Tree::repository();
-    expect_none(&[obsolete_levels(tree), tree.unmatched(MIGRATION)].concat());
+    assert!(MIGRATION.iter().all(|path| tree.holds(path)), "MIGRATION names a file that does not exist");
+    expect_none(&obsolete_levels(tree));
 }
 
 #[test]

@@ -6,7 +6,7 @@ mod mail;
 mod migrated;
 #[path = "../../it/released/receiver.rs"]
 mod receiver;
-#[path = "../../it/released/story.rs"]
+#[path = "../../it/released/story/mod.rs"]
 mod story;
 
 use std::fmt::Write as _;

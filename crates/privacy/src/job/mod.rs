@@ -77,6 +77,7 @@ pub struct PrivacyJob {
 }
 
 impl PrivacyJob {
+    /// A job that works only while it holds a lease.
     #[must_use]
     pub fn new(privacy: Privacy, eraser: Arc<dyn Eraser>, ports: Arc<dyn JobPorts>) -> Self {
         Self { privacy, eraser, ports }

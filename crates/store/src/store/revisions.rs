@@ -67,6 +67,7 @@ pub struct Revisions {
 }
 
 impl Revisions {
+    /// Wraps the store of a cluster's node.
     pub fn new(rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>) -> Self {
         Self { rows, runtime, state: Arc::default() }
     }

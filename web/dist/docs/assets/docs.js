@@ -232,7 +232,7 @@ let v=re(p)
 url(e){let{urls:t}=this.options
 ;return t[this.turn%t.length]?.replace(/\/$/,``)+e}
 upload(e,t,{onRetry:n,...r}){let i={...r,header:{"Content-Type":`application/octet-stream`},timeoutMs:G}
-,a={...t().query,id:this.uid()}
+,a={id:this.uid(),...t().query}
 ;return ie(()=>r.signal?.aborted?te():this.request(e,{...t(),...i,query:a}),e=>{if(e.code===`no_file_store`)throw e;n?.(e)
 })}
 }

@@ -1972,7 +1972,7 @@ function eu(e) {
 	return t + e.slice(t.length);
 }
 function tu(e) {
-	return Z(e) === e ? e.replace(/\b[A-Za-z]:\\\S*|¯\\_/g, (e) => e.replaceAll("\\", rl)).replace(/__[a-z]+__(?=\.[a-z]|\()/g, (e) => e.replaceAll("_", il)).split("\n").map(eu).join("\n") : null;
+	return Z(e) === e ? e.replace(/\b[A-Za-z]:\\[^\s\u2060]*|¯\\_/g, (e) => e.replaceAll("\\", rl)).replace(/__[a-z]+__(?=\.[a-z]|\()/g, (e) => e.replaceAll("_", il)).split("\n").map(eu).join("\n") : null;
 }
 var Z = (e) => e.replaceAll("ꙮ", "*").replaceAll(rl, "\\").replaceAll(il, "_"), nu = 1e3, ru = 16, iu = RegExp("^(?:https?://|www\\.)[!#-;=?-_a-~ꙮ]+", "i"), au = /^\s*# +\d+(?:\s|$)/, ou = "*_`[]()#+-.!", Q = () => void 0, su = class extends H {
 	constructor(...e) {
@@ -2098,7 +2098,7 @@ function rd(e) {
 	if (t === null || /^[\s-]*$/.test(e)) return null;
 	try {
 		let e = $(cu(t), 0);
-		return e.every(td) && !/\\[*_`[]/.test(t) ? null : e.map(nd);
+		return e.every(td) && !/\\[*_`[\]]/.test(t) ? null : e.map(nd);
 	} catch {
 		return null;
 	}

@@ -30,11 +30,11 @@ function b(n,r,i,a,o){var s={type:n,props:r,key:i,ref:a,__k:null,__:null,__b:0,_
 function x(e){return e.children}
 function S(e,t){this.props=e,this.context=t,this.__g=0
 }
-function ee(e,t){if(t!=null){for(var n
-;t<e.__k.length;t++)if((n=e.__k[t])&&n.__e)return n.__e;if(typeof e.type!=`function`||e.props.__P)return null}return e.__&&ee(e.__,e.__i+1)}
-function C(t){(8&t.__g||(t.__g|=8,r.push(t),a++))&&i==e.debounceRendering||((i=e.debounceRendering)||queueMicrotask)(w)
+function C(e,t){if(t!=null){for(var n
+;t<e.__k.length;t++)if((n=e.__k[t])&&n.__e)return n.__e;if(typeof e.type!=`function`||e.props.__P)return null}return e.__&&C(e.__,e.__i+1)}
+function w(t){(8&t.__g||(t.__g|=8,r.push(t),a++))&&i==e.debounceRendering||((i=e.debounceRendering)||queueMicrotask)(T)
 }
-function w(){try{for(var t
+function T(){try{for(var t
 ,n
 ,s
 ,c
@@ -42,10 +42,10 @@ function w(){try{for(var t
 ,u
 ,f
 ,p=1
-;r.length;)if(e.__k&&e.__k(),r.length>p&&r.sort(o),t=r.shift(),p=r.length,t&&8&t.__g&&(l=t.__P)&&(c=(n=t.__v).__e,u=[],f=[],(s=_({constructor:d},n)).__v=n.__v+1,e.vnode&&e.vnode(s),E(l,s,n,t.__n,l.namespaceURI,32&n.__u?[c]:null,u,c||ee(n),32&n.__u,f),s.__v=n.__v,s.__.__k[s.__i]=s,le(u,s,f),n.__=n.__e=null,s.__e!=c))for(;(s=s.__)&&s.__c&&!s.props.__P;)s.__e=null,s.__k.some(function(e){return e&&(s.__e=e.__e)})
-}finally{(a=r.length)&&(i||queueMicrotask)(w)
+;r.length;)if(e.__k&&e.__k(),r.length>p&&r.sort(o),t=r.shift(),p=r.length,t&&8&t.__g&&(l=t.__P)&&(c=(n=t.__v).__e,u=[],f=[],(s=_({constructor:d},n)).__v=n.__v+1,e.vnode&&e.vnode(s),oe(l,s,n,t.__n,l.namespaceURI,32&n.__u?[c]:null,u,c||C(n),32&n.__u,f),s.__v=n.__v,s.__.__k[s.__i]=s,le(u,s,f),n.__=n.__e=null,s.__e!=c))for(;(s=s.__)&&s.__c&&!s.props.__P;)s.__e=null,s.__k.some(function(e){return e&&(s.__e=e.__e)})
+}finally{(a=r.length)&&(i||queueMicrotask)(T)
 }}
-function te(e,t,n,r,i,a,o,s,c,l,u){var d
+function ee(e,t,n,r,i,a,o,s,c,l,u){var d
 ,m
 ,g
 ,_
@@ -53,9 +53,9 @@ function te(e,t,n,r,i,a,o,s,c,l,u){var d
 ,y
 ,b
 ,x=r.__k||p
-;for(h(t)||(t=[t]),c=T(n,t,x,c,y=t.length),d=0;d<y;d++)(g=n.__k[d])!=null&&(m=~g.__i&&x[g.__i]||f,g.__i=d,b=E(e,g,m,i,a,o,s,c,l,u),_=g.__e,(m.ref!=g.ref||8&m.__u)&&(m.ref&&D(m.ref,null,g,m),g.ref&&u.push(g.ref,g.__c||_,g)),v||=_,!(4&g.__u)||g.__v&&c&&c==m.__e&&typeof g.type==`function`?typeof g.type==`function`&&b!==void 0?c=b:_&&(c=_.nextSibling):c=ne(g,c,e,!m.__v),m.__&&(m.__=m.__e=null),g.__u&=-21);
+;for(h(t)||(t=[t]),c=E(n,t,x,c,y=t.length),d=0;d<y;d++)(g=n.__k[d])!=null&&(m=~g.__i&&x[g.__i]||f,g.__i=d,b=oe(e,g,m,i,a,o,s,c,l,u),_=g.__e,(m.ref!=g.ref||8&m.__u)&&(m.ref&&D(m.ref,null,g,m),g.ref&&u.push(g.ref,g.__c||_,g)),v||=_,!(4&g.__u)||g.__v&&c&&c==m.__e&&typeof g.type==`function`?typeof g.type==`function`&&b!==void 0?c=b:_&&(c=_.nextSibling):c=te(g,c,e,!m.__v),m.__&&(m.__=m.__e=null),g.__u&=-21);
 return n.__e=v,c}
-function T(e,t,n,r,i){var a
+function E(e,t,n,r,i){var a
 ,o
 ,s
 ,c
@@ -69,76 +69,76 @@ function T(e,t,n,r,i){var a
 ,v=0
 ,y=0
 ,S=e.__k=Array(i)
-;for(a=0;a<i;a++)(o=t[a])!=null&&typeof o!=`boolean`&&typeof o!=`function`?(typeof o!=`object`||o.constructor===String?o=S[a]=b(null,o):h(o)?o=S[a]=b(x,{children:o}):o.constructor===d&&o.__b?o=S[a]=b(o.type,o.props,o.key,o.ref,o.__v):S[a]=o,c=a+v,o.__=e,o.__b=e.__b+1,s=null,~(l=o.__i=re(o,n,c,_))&&(_--,(s=n[l])&&(s.__u|=2)),s&&s.__v?(o.__u|=16,l==c-1?v--:l==c+1?v++:l!=c&&(l>c?v--:v++,y=1)):(~l||(i>g?v--:i<g&&v++),typeof o.type!=`function`&&(o.__u|=4))):S[a]=null;
+;for(a=0;a<i;a++)(o=t[a])!=null&&typeof o!=`boolean`&&typeof o!=`function`?(typeof o!=`object`||o.constructor===String?o=S[a]=b(null,o):h(o)?o=S[a]=b(x,{children:o}):o.constructor===d&&o.__b?o=S[a]=b(o.type,o.props,o.key,o.ref,o.__v):S[a]=o,c=a+v,o.__=e,o.__b=e.__b+1,s=null,~(l=o.__i=ne(o,n,c,_))&&(_--,(s=n[l])&&(s.__u|=2)),s&&s.__v?(o.__u|=16,l==c-1?v--:l==c+1?v++:l!=c&&(l>c?v--:v++,y=1)):(~l||(i>g?v--:i<g&&v++),typeof o.type!=`function`&&(o.__u|=4))):S[a]=null;
 if(y){for(u=[],f=[],a=0;a<i;a++)if((o=S[a])&&16&o.__u){for(v=0,p=u.length;v<p;)u[m=v+p>>1]<o.__i?v=m+1:p=m;
 u[v]=o.__i,f[a]=v+1
 }for(v=u.length;a--;)f[a]&&(f[a]==v?v--:S[a].__u|=4)
-}if(_)for(a=0;a<g;a++)!(s=n[a])||2&s.__u||(s.__e==r&&(r=ee(s)),de(s,s));
+}if(_)for(a=0;a<g;a++)!(s=n[a])||2&s.__u||(s.__e==r&&(r=C(s)),de(s,s));
 return r}
-function ne(e,t,n,r){var i
+function te(e,t,n,r){var i
 ,a
 ,o
 ,s
 ,c
-;if(typeof e.type==`function`){if(e.props.__P)return t;if(i=e.__k)for(a=0;a<i.length;a++)(o=i[a])&&(o.__=e,t=ne(o,t,n,!1));
-return t}for(t&&!t.parentNode&&(t=ee(e))&&!t.parentNode&&(t=null),s=e.__e,c=t;c&&c.nodeType==8;)c=c.nextSibling;
+;if(typeof e.type==`function`){if(e.props.__P)return t;if(i=e.__k)for(a=0;a<i.length;a++)(o=i[a])&&(o.__=e,t=te(o,t,n,!1));
+return t}for(t&&!t.parentNode&&(t=C(e))&&!t.parentNode&&(t=null),s=e.__e,c=t;c&&c.nodeType==8;)c=c.nextSibling;
 for(s!=c&&(!r&&n.moveBefore&&s.parentNode?n.moveBefore(s,t):n.insertBefore(s,t||null)),t=s;(t&&=t.nextSibling)&&t.nodeType==8&&!t.data.startsWith(`$s`););return t}
-function re(e,t,n,r){var i
+function ne(e,t,n,r){var i
 ,a=e.key
 ,o=e.type
 ,s=t[n]
 ,c=s&&!(2&s.__u)
 ;if(s===null&&a==null||c&&a==s.key&&o==s.type)return n;if(r>+!!c){for(i=n-1;i>=0;i--)if((s=t[i])&&!(2&s.__u)&&a==s.key&&o==s.type)return i;for(i=n+1;i<t.length;i++)if((s=t[i])&&!(2&s.__u)&&a==s.key&&o==s.type)return i}return-1}
-function ie(e,t,n){n??=``,t[0]==`-`?e.setProperty(t,n):e[t]=n
+function re(e,t,n){n??=``,t[0]==`-`?e.setProperty(t,n):e[t]=n
 }
-function ae(e,t,n,r,i){var a
+function ie(e,t,n,r,i){var a
 ,o
 ;if(t==`style`){if(typeof n==`string`)e.style.cssText=n;
-else{if(typeof r==`string`&&(e.style.cssText=r=``),r)for(t in r)n&&t in n||ie(e.style,t);
-if(n)for(t in n)r&&n[t]===r[t]||ie(e.style,t,n[t])
-}}else if(t[0]==`o`&&t[1]==`n`)typeof n!=`function`&&(n=null),(e.__e||={})[t]=n,n&&typeof r==`function`||(o=u[t]||(u[t]=oe(t)),(e.__a||={})[t]=l,a=t!=(t=t.replace(c,`$1`)),(t=t.slice(2))[0]<`a`&&(t=t.toLowerCase()),n?e.addEventListener(t,o,a):e.removeEventListener(t,o,a));
+else{if(typeof r==`string`&&(e.style.cssText=r=``),r)for(t in r)n&&t in n||re(e.style,t);
+if(n)for(t in n)r&&n[t]===r[t]||re(e.style,t,n[t])
+}}else if(t[0]==`o`&&t[1]==`n`)typeof n!=`function`&&(n=null),(e.__e||={})[t]=n,n&&typeof r==`function`||(o=u[t]||(u[t]=ae(t)),(e.__a||={})[t]=l,a=t!=(t=t.replace(c,`$1`)),(t=t.slice(2))[0]<`a`&&(t=t.toLowerCase()),n?e.addEventListener(t,o,a):e.removeEventListener(t,o,a));
 else{if(i==`http://www.w3.org/2000/svg`)t=t.replace(/xlink(H|:h)/,`h`).replace(/sName$/,`s`);
 else if(t!=`width`&&t!=`height`&&t!=`href`&&t!=`list`&&t!=`form`&&t!=`tabIndex`&&t!=`download`&&t!=`rowSpan`&&t!=`colSpan`&&t!=`role`&&t!=`popover`&&t in e)try{e[t]=n??``;
 return}catch{}if(typeof n==`function`)return;n==null||!1===n&&t[4]!=`-`?e.removeAttribute(t):e.setAttribute(t,t==`popover`&&n==1?``:n)
 }}
-function oe(t){return function(n){var r=this.__e
+function ae(t){return function(n){var r=this.__e
 ;if(r){if(r=r[t],n[s]==null)n[s]=l++;
 else if(n[s]<this.__a[t])return;return r(e.event?e.event(n):n)}}}
-function E(t,n,r,i,a,o,s,c,l,u){var f
+function oe(t,n,r,i,a,o,s,c,l,u){var f
 ,m
 ,h
 ,g
 ,y
 ,b
-,C
 ,w
 ,T
+,E
+,te
 ,ne
 ,re
 ,ie
 ,ae
 ,oe
-,E
 ,le
 ,D
 ,O
 ,k=n.type
 ;if(n.constructor!==d)return null;128&r.__u&&(l=32&r.__u,f=r.__c.__z)&&(n.__u|=l,m=o=[],f.nodeType==8?c=se(f,o):o.push(f),c=o[0]||c),(f=e.__b)&&f(n);
 e:if(typeof k==`function`){h=s.length;
-try{if(w=n.props,T=(f=k.prototype)&&f.render,ne=(f=k.contextType)&&i[f.__c],re=f?ne?ne.props.value:f.__:i,(g=r.__c)?(n.__c=g,2&g.__g&&(g.__g|=1)):(T?n.__c=g=new k(w,re):(n.__c=g=new S(w,re),g.constructor=k,g.render=fe),ne&&ne.sub(g),g.state||(g.state={}),g.__n=i,g.__g|=8,g.__h=[],g.__k=[]),T&&(g.__s||(g.__s=g.state),k.getDerivedStateFromProps&&(g.__s==g.state&&(g.__s=_({},g.__s)),_(g.__s,k.getDerivedStateFromProps(w,g.__s)))),y=g.props,b=g.state,g.__v=n,r.__c){if(w!==y&&T&&!k.getDerivedStateFromProps&&g.componentWillReceiveProps&&g.componentWillReceiveProps(w,re),n.__v==r.__v&&!(8&g.__g)||!(4&g.__g)&&g.shouldComponentUpdate&&!1===g.shouldComponentUpdate(w,g.__s,re)){n.__v!=r.__v&&(g.props=w,g.state=g.__s,g.__g&=-9),n.__e=r.__e,n.__k=r.__k,n.__k.some(function(e){e&&(e.__=n)
-}),p.push.apply(g.__h,g.__k),g.__k=[],g.__h.length&&s.push(g),c=ee(r);
-break e}g.componentWillUpdate&&g.componentWillUpdate(w,g.__s,re),T&&g.componentDidUpdate&&g.__h.push(function(){g.componentDidUpdate(y,b,C)
+try{if(T=n.props,E=(f=k.prototype)&&f.render,te=(f=k.contextType)&&i[f.__c],ne=f?te?te.props.value:f.__:i,(g=r.__c)?(n.__c=g,2&g.__g&&(g.__g|=1)):(E?n.__c=g=new k(T,ne):(n.__c=g=new S(T,ne),g.constructor=k,g.render=fe),te&&te.sub(g),g.state||(g.state={}),g.__n=i,g.__g|=8,g.__h=[],g.__k=[]),E&&(g.__s||(g.__s=g.state),k.getDerivedStateFromProps&&(g.__s==g.state&&(g.__s=_({},g.__s)),_(g.__s,k.getDerivedStateFromProps(T,g.__s)))),y=g.props,b=g.state,g.__v=n,r.__c){if(T!==y&&E&&!k.getDerivedStateFromProps&&g.componentWillReceiveProps&&g.componentWillReceiveProps(T,ne),n.__v==r.__v&&!(8&g.__g)||!(4&g.__g)&&g.shouldComponentUpdate&&!1===g.shouldComponentUpdate(T,g.__s,ne)){n.__v!=r.__v&&(g.props=T,g.state=g.__s,g.__g&=-9),n.__e=r.__e,n.__k=r.__k,n.__k.some(function(e){e&&(e.__=n)
+}),p.push.apply(g.__h,g.__k),g.__k=[],g.__h.length&&s.push(g),c=C(r);
+break e}g.componentWillUpdate&&g.componentWillUpdate(T,g.__s,ne),E&&g.componentDidUpdate&&g.__h.push(function(){g.componentDidUpdate(y,b,w)
 })
-}else T&&!k.getDerivedStateFromProps&&g.componentWillMount&&g.componentWillMount(),T&&g.componentDidMount&&g.__h.push(g.componentDidMount);
-g.context=re,g.props=w,g.__P=t,g.__g&=-5,ie=e.__r,ae=T?1:25;
-do g.__g&=-9,ie&&ie(n),f=g.render(g.props,g.state=g.__s,g.context);
-while(8&g.__g&&--ae);T&&(p.push.apply(g.__h,g.__k),g.__k=[]),g.state=g.__s,g.getChildContext&&(i=_({},i,g.getChildContext())),T&&r.__c&&g.getSnapshotBeforeUpdate&&(C=g.getSnapshotBeforeUpdate(y,b)),oe=f&&f.type===x&&f.key==null?f.props.children:f,w.__P&&(f=c,a=(t=w.__P).namespaceURI,l=o=null,r.props&&r.props.__P!=t&&(r.__k.some(function(e){e&&de(e,e)
-}),r.__k=null),c=r.__k&&ee(r,0)),c=te(t,oe,n,r,i,a,o,s,c,l,u),w.__P&&(n.__e=null,c=f),n.__u&=-161,m&&m.some(v),g.__h.length&&s.push(g),1&g.__g&&(g.__g&=-4)
+}else E&&!k.getDerivedStateFromProps&&g.componentWillMount&&g.componentWillMount(),E&&g.componentDidMount&&g.__h.push(g.componentDidMount);
+g.context=ne,g.props=T,g.__P=t,g.__g&=-5,re=e.__r,ie=E?1:25;
+do g.__g&=-9,re&&re(n),f=g.render(g.props,g.state=g.__s,g.context);
+while(8&g.__g&&--ie);E&&(p.push.apply(g.__h,g.__k),g.__k=[]),g.state=g.__s,g.getChildContext&&(i=_({},i,g.getChildContext())),E&&r.__c&&g.getSnapshotBeforeUpdate&&(w=g.getSnapshotBeforeUpdate(y,b)),ae=f&&f.type===x&&f.key==null?f.props.children:f,T.__P&&(f=c,a=(t=T.__P).namespaceURI,l=o=null,r.props&&r.props.__P!=t&&(r.__k.some(function(e){e&&de(e,e)
+}),r.__k=null),c=r.__k&&C(r,0)),c=ee(t,ae,n,r,i,a,o,s,c,l,u),T.__P&&(n.__e=null,c=f),n.__u&=-161,m&&m.some(v),g.__h.length&&s.push(g),1&g.__g&&(g.__g&=-4)
 }catch(t){if(s.length=h,n.__v=null,l||o){if(t&&t.then){if(n.__u|=128|l,o){for(~(D=o.indexOf(c||void 0))||(D=o.length);(O=o[D-1])&&O.nodeType==8;)D--;
-for(;D<o.length;D++)if(O=o[D]){if(o[D]=null,E){if(O==le)break}else{if(O.nodeType!=8)break;O.data.startsWith(`$s`)&&(le=se(E=O))
-}}}if(!E){for(;c&&c.nodeType==8&&c.nextSibling;)c=c.nextSibling;
-E=c
-}(f=se(E=n.__c.__z||(n.__c.__z=E)))?(n.__e=E,c=f):n.__e=c,c&&=c.nextSibling
+for(;D<o.length;D++)if(O=o[D]){if(o[D]=null,oe){if(O==le)break}else{if(O.nodeType!=8)break;O.data.startsWith(`$s`)&&(le=se(oe=O))
+}}}if(!oe){for(;c&&c.nodeType==8&&c.nextSibling;)c=c.nextSibling;
+oe=c
+}(f=se(oe=n.__c.__z||(n.__c.__z=oe)))?(n.__e=oe,c=f):n.__e=c,c&&=c.nextSibling
 }else o&&o.some(v)
 }else n.__e=r.__e;
 n.__k||=r.__k||[],n.__k.some(function(e){e&&(e.__=n)
@@ -166,16 +166,16 @@ function ue(t,n,r,i,a,o,s,c,l,u){var d
 ,b
 ,x
 ,S
-,C=r.props||f
-,w=n.props
-,T=n.type
-;if(T==`svg`?a=`http://www.w3.org/2000/svg`:T==`math`?a=`http://www.w3.org/1998/Math/MathML`:a||=`http://www.w3.org/1999/xhtml`,o){for(d=0;d<o.length;d++)if((y=o[d])&&(T?y.localName==T:y.nodeType==3)){t=y,o[d]=null;
-break}}if(!t){if(S=u.ownerDocument||document,!T)return S.createTextNode(w);t=S.createElementNS(a,T,w.is?w:u),c&&=(e.__m&&e.__m(n,o),!1),o=null
-}if(T){if(u=T==`template`&&t.content||t,o=T==`textarea`&&w.defaultValue!=null?null:o&&g.call(u.childNodes),!c&&o)for(C={},d=0;d<t.attributes.length;d++)C[(y=t.attributes[d]).name]=y.value;
-for(d in C)y=C[d],d==`dangerouslySetInnerHTML`?h=y:d==`children`||d in w||d==`value`&&`defaultValue`in w||d==`checked`&&`defaultChecked`in w||ae(t,d,null,y,a);
-for(d in w)y=w[d],d==`children`?_=y:d==`dangerouslySetInnerHTML`?p=y:d==`value`?b=y:d==`checked`?x=y:c&&typeof y!=`function`||C[d]===y||ae(t,d,y,C[d],a);
-p?(c||h&&(p.__html==h.__html||p.__html==t.innerHTML)||(t.innerHTML=p.__html),n.__k=[]):(h&&(t.textContent=``),(T==`foreignObject`||a==`http://www.w3.org/1998/Math/MathML`&&m.test(T))&&(a=`http://www.w3.org/1999/xhtml`),te(u,_,n,r,i,a,o,s,o?o[0]:r.__k&&ee(r,0),c,l),o&&o.some(v)),c&&T!=`textarea`||(d=`value`,T==`progress`&&b==null?t.removeAttribute(d):b==null||b===t[d]&&(T!=`progress`||b)||ae(t,d,b,C[d],a),d=`checked`,x!=null&&x!=t[d]&&ae(t,d,x,C[d],a))
-}else C===w||c&&t.data==w||(t.data=w);
+,w=r.props||f
+,T=n.props
+,E=n.type
+;if(E==`svg`?a=`http://www.w3.org/2000/svg`:E==`math`?a=`http://www.w3.org/1998/Math/MathML`:a||=`http://www.w3.org/1999/xhtml`,o){for(d=0;d<o.length;d++)if((y=o[d])&&(E?y.localName==E:y.nodeType==3)){t=y,o[d]=null;
+break}}if(!t){if(S=u.ownerDocument||document,!E)return S.createTextNode(T);t=S.createElementNS(a,E,T.is?T:u),c&&=(e.__m&&e.__m(n,o),!1),o=null
+}if(E){if(u=E==`template`&&t.content||t,o=E==`textarea`&&T.defaultValue!=null?null:o&&g.call(u.childNodes),!c&&o)for(w={},d=0;d<t.attributes.length;d++)w[(y=t.attributes[d]).name]=y.value;
+for(d in w)y=w[d],d==`dangerouslySetInnerHTML`?h=y:d==`children`||d in T||d==`value`&&`defaultValue`in T||d==`checked`&&`defaultChecked`in T||ie(t,d,null,y,a);
+for(d in T)y=T[d],d==`children`?_=y:d==`dangerouslySetInnerHTML`?p=y:d==`value`?b=y:d==`checked`?x=y:c&&typeof y!=`function`||w[d]===y||ie(t,d,y,w[d],a);
+p?(c||h&&(p.__html==h.__html||p.__html==t.innerHTML)||(t.innerHTML=p.__html),n.__k=[]):(h&&(t.textContent=``),(E==`foreignObject`||a==`http://www.w3.org/1998/Math/MathML`&&m.test(E))&&(a=`http://www.w3.org/1999/xhtml`),ee(u,_,n,r,i,a,o,s,o?o[0]:r.__k&&C(r,0),c,l),o&&o.some(v)),c&&E!=`textarea`||(d=`value`,E==`progress`&&b==null?t.removeAttribute(d):b==null||b===t[d]&&(E!=`progress`||b)||ie(t,d,b,w[d],a),d=`checked`,x!=null&&x!=t[d]&&ie(t,d,x,w[d],a))
+}else w===T||c&&t.data==T||(t.data=T);
 return t}
 function D(t,n,r,i){try{typeof t==`function`?n?n.__x=t(n)||1:(i&&=i.__c||i.__e)&&(n=i.__x)&&(i.__x=null,typeof n==`function`?n():t(null)):t.current=n
 }catch(t){e.__e(t,r)
@@ -195,7 +195,7 @@ function O(t,n){var r
 ,i
 ,a
 ,o
-;e.__&&e.__(t,n),n.nodeType==9&&(n=n.documentElement),i=(r=t&&32&t.__u)?null:n.__k,n.__k=b(x,{children:[t]}),a=[],o=[],E(n,n.__k,i||f,f,n.namespaceURI,i?null:n.firstChild?g.call(n.childNodes):null,a,i?i.__e:n.firstChild,r,o),le(a,n.__k,o),n.__k.props.children=null
+;e.__&&e.__(t,n),n.nodeType==9&&(n=n.documentElement),i=(r=t&&32&t.__u)?null:n.__k,n.__k=b(x,{children:[t]}),a=[],o=[],oe(n,n.__k,i||f,f,n.namespaceURI,i?null:n.firstChild?g.call(n.childNodes):null,a,i?i.__e:n.firstChild,r,o),le(a,n.__k,o),n.__k.props.children=null
 }
 e={__e:function(e,t,n,r){for(var i
 ,o
@@ -203,8 +203,8 @@ e={__e:function(e,t,n,r){for(var i
 ;t=t.__;)if((i=t.__c)&&(t=i.__v)&&!(1&i.__g)){i.__g|=4;
 try{if((s=(o=i.constructor)&&o.getDerivedStateFromError)&&i.setState(o.getDerivedStateFromError(e)),i.componentDidCatch&&(i.componentDidCatch(e,r||{}),s=1),s&&8&i.__g)return void(i.__g|=2)}catch(t){e=t
 }}throw a=0,e}},t=0,n=function(e){return e!=null&&e.constructor===d},S.prototype.setState=function(e,t){var n=this.__s
-;n&&n!=this.state||(n=this.__s=_({},this.state)),typeof e==`function`&&(e=e(_({},n),this.props)),e&&(_(n,e),this.__v&&(t&&this.__k.push(t),C(this)))
-},S.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.push(e),C(this))
+;n&&n!=this.state||(n=this.__s=_({},this.state)),typeof e==`function`&&(e=e(_({},n),this.props)),e&&(_(n,e),this.__v&&(t&&this.__k.push(t),w(this)))
+},S.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.push(e),w(this))
 },S.prototype.render=x,r=[],a=0,o=function(e,t){return e.__v.__b-t.__v.__b},s=Symbol(),c=/(PointerCapture)$|Capture$/i,l=0,u={};
 var k
 ,pe
@@ -222,14 +222,14 @@ var k
 ;A.__h&&A.__h(pe,t,ge||e),ge=0;
 var n=pe.__H||(pe.__H={__:[],__h:[]})
 ;return n.__[t]||(n.__[t]={})}
-function j(e,t){var n=at(3)
+function ot(e,t){var n=at(3)
 ;!A.__s&&_t(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,pe.__H.__h.push(n))
 }
-function ot(e,t){var n=at(4)
+function st(e,t){var n=at(4)
 ;!A.__s&&_t(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,pe.__h.push(n))
 }
-function st(e){return ge=5,ct(function(){return{current:e}},[])}
-function ct(e,t){var n=at(7)
+function ct(e){return ge=5,j(function(){return{current:e}},[])}
+function j(e,t){var n=at(7)
 ;return _t(n.__H,t)&&(n.__=e(),n.__H=t),n.__}
 function lt(){for(var e=at(11)
 ,t=pe.__v
@@ -426,7 +426,7 @@ function ur(e){var t=this
 ,r=e.data
 ,i=L(r)
 ;i.name=`ReactiveDom`,i.value=r;
-var a=ct(function(){for(var e=t
+var a=j(function(){for(var e=t
 ,r=t.__v
 ;r=r.__;)if(r.__c){r.__c.__$f|=4;
 break}var a=F(function(){var e=i.value.value
@@ -505,7 +505,7 @@ for(var f
 ;if(!(r||a||4&this.__$f)||1&this.__$f)return!0}else if(!(r||4&this.__$f)||3&this.__$f)return!0;for(var o
  in e)if(o!==`__source`&&e[o]!==this.props[o])return!0;for(var s
  in this.props)if(!(s in e))return!0;return!1};
-function L(e,t){return ct(function(){return P(e,t)},[])}
+function L(e,t){return j(function(){return P(e,t)},[])}
 var fr=function(e){queueMicrotask(function(){queueMicrotask(e)
 })
 }
@@ -667,7 +667,7 @@ let v=uo(p)
 url(e){let{urls:t}=this.options
 ;return t[this.turn%t.length]?.replace(/\/$/,``)+e}
 upload(e,t,{onRetry:n,...r}){let i={...r,header:{"Content-Type":`application/octet-stream`},timeoutMs:ao}
-,a={...t().query,id:this.uid()}
+,a={id:this.uid(),...t().query}
 ;return fo(()=>r.signal?.aborted?co():this.request(e,{...t(),...i,query:a}),e=>{if(e.code===`no_file_store`)throw e;n?.(e)
 })}
 }
@@ -957,7 +957,7 @@ redact({of:e,ranges:t,field:n}){this.eventList=this.eventList.map(r=>{if(r.seq!=
 ,c=n??`text`
 ;return this.answerMap=new Map([...this.answerMap].filter(([,e])=>e!==a)),{...s,[c]:s[c]&&ec(s[c],t)}})
 }
-apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),gs(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),this.scheduleFlush()
+apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),gs(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),(e.type===`left`||e.type===`away`)&&this.setTyping({party:e.party,on:!1}),this.scheduleFlush()
 }
 addParty(e){this.partyMap=new Map(this.partyMap).set(e.party,e),this.options.isMe(e)&&this.mine.add(e.party)
 }
@@ -1292,21 +1292,22 @@ send(e){this.isOn=!0,this.sentAt=performance.now(),this.notify(!0,e)
 }
 ,hd=typeof CSS<`u`&&CSS.supports?.(`field-sizing`,`content`)
 ;function gd(e){let{draft:t,onSend:n,onTyping:r,onKey:i,before:a,after:o,focus:s}=e
-,c=st(null)
-,l=st(r)
+,c=ct(null)
+,l=ct(r)
 ;l.current=r;
-let u=ct(()=>new md((e,t)=>l.current?.(e,t)),[])
+let u=j(()=>new md((e,t)=>l.current?.(e,t)),[])
 ,d=t.value
-;ot(()=>{let{current:e}=c
+;st(()=>{let{current:e}=c
 ;e&&(e.value!==d&&(e.value=d),hd||(e.style.height=`auto`,e.style.height=`${e.scrollHeight}px`))
-},[d]),j(()=>(s&&c.current?.focus(),()=>u.stop()),[]);
-let f=()=>{let r=c.current?.value.trimEnd()??``
-;(r.trim()||e.hasFiles)&&(t.value=``,u.stop(),n(r),c.current?.focus())
+},[d,!e.box]),ot(()=>(s&&c.current?.focus(),()=>u.stop()),[]);
+let f=()=>{let r=(c.current??t).value.trimEnd()
+;(r.trim()||e.hasFiles)&&(e.keepsDraft||(t.value=``),u.stop(),n(r),c.current?.focus())
+}
+,p=e=>{i?.(e)||e.key!==`Enter`||e.shiftKey||e.isComposing||e.keyCode===229||(e.preventDefault(),f())
 }
 ;return W(`form`,{id:e.formId,class:`composer ${e.class??``}`,onSubmit:e=>{e.preventDefault(),f()
-},children:[a,W(`textarea`,{ref:c,id:e.id,name:e.name??`text`,rows:1,disabled:e.disabled,readOnly:e.readOnly,dir:`auto`,"aria-label":e.label??B(`write.label`),placeholder:e.hint??B(`write.hint`),enterkeyhint:`send`,...e.list?{"aria-autocomplete":`list`,"aria-controls":e.list.id,"aria-activedescendant":e.list.row}:{},onInput:({currentTarget:e})=>{t.value=e.value,u.typed(e.value)
-},onKeyDown:e=>{i?.(e)||e.key!==`Enter`||e.shiftKey||e.isComposing||e.keyCode===229||(e.preventDefault(),f())
-}}),o??W(K,{type:`submit`,primary:!0,iconLabel:B(`write.send`),icon:ad,class:`send`})]})}
+},children:[a,e.box?.(p,e=>u.typed(e))??W(`textarea`,{ref:c,id:e.id,name:e.name??`text`,rows:1,disabled:e.disabled,dir:`auto`,"aria-label":e.label??B(`write.label`),placeholder:e.hint??B(`write.hint`),enterkeyhint:`send`,...e.list?{"aria-autocomplete":`list`,"aria-controls":e.list.id,"aria-activedescendant":e.list.row}:{},onInput:({currentTarget:e})=>{t.value=e.value,u.typed(e.value)
+},onKeyDown:p}),o??W(K,{type:`submit`,primary:!0,iconLabel:B(`write.send`),icon:ad,class:`send`})]})}
 var _d=new Map
 ,ef=new rl(`sessionStorage`,`holdfast.tab.`)
 ;function tf(e,t){let n=e.prefix+t
@@ -1324,39 +1325,40 @@ function af(e){return e.type===`message`?cf(e):e.type===`notice`&&e.kind===`file
 var of={url:!0,custom:!0,file:!0,nick:!1,read:!1}
 ,sf=({kind:e})=>of[e]??!0
 ;function cf({text:e,new_text:t}){return t?[...e].slice(t.start,t.end).join(``):e}
-function lf({model:e,low:t=!1,onFiles:n}){let r=e?.files
-,i=st(null)
+var lf=({at:e,sent_at:t})=>t&&t<e?t:e
+;function uf({model:e,low:t=!1,onFiles:n}){let r=e?.files
+,i=ct(null)
 ,a=!e||!!r?.limits.value?.allowed
-,o=st(n)
-;return o.current=n,j(()=>void r?.loadLimits(),[r]),j(()=>{let e=i.current?.closest(`section, dialog`)
-;return e?df(e,o):void 0},[r,a]),a?W(x,{children:[W(`input`,{ref:i,type:`file`,hidden:!0,multiple:!0,accept:r?.limits.value?.types.join(`,`),onChange:({currentTarget:e})=>{n(uf(e)),e.value=``
+,o=ct(n)
+;return o.current=n,ot(()=>void r?.loadLimits(),[r]),ot(()=>{let e=i.current?.closest(`section, dialog`)
+;return e?ff(e,o):void 0},[r,a]),a?W(x,{children:[W(`input`,{ref:i,type:`file`,hidden:!0,multiple:!0,accept:r?.limits.value?.types.join(`,`),onChange:({currentTarget:e})=>{n(df(e)),e.value=``
 }}),W(K,{bare:!0,small:t,class:`attach`,iconLabel:B(`file.send`),icon:ed,onClick:()=>i.current?.click()})]}):null}
-var uf=e=>[...e?.files??[]]
-;function df(e,t){let n=new AbortController
+var df=e=>[...e?.files??[]]
+;function ff(e,t){let n=new AbortController
 ,r=(t,r)=>e.addEventListener(t,r,{signal:n.signal})
 ,i=t=>e.classList.toggle(`drops`,t)
-;return r(`paste`,e=>{let n=uf(e.clipboardData)
+;return r(`paste`,e=>{let n=df(e.clipboardData)
 ;n.length&&!e.clipboardData?.types.includes(`text/plain`)&&(e.preventDefault(),t.current(n,!0))
 }),r(`dragover`,e=>{e.dataTransfer?.types.includes(`Files`)&&(e.preventDefault(),i(!0))
 }),r(`dragleave`,t=>{e.contains(t.relatedTarget)||i(!1)
 }),r(`drop`,e=>{i(!1);
-let n=uf(e.dataTransfer)
+let n=df(e.dataTransfer)
 ;n.length&&(e.preventDefault(),t.current(n))
 }),()=>{i(!1),n.abort()
 }}
-function ff({files:e,onRemove:t}){return W(`div`,{class:`held`,"aria-live":`polite`,children:e.map((e,n)=>W(`span`,{class:`chip`,children:[W(`bdi`,{class:`cut`,children:e.name}),hi(e.size),W(K,{bare:!0,small:!0,icon:rd,iconLabel:B(`file.cancel`,{file:ni(e.name)}),onClick:()=>t(n)})]},n))})}
-var pf=[410,413,415,422]
-;function mf({model:e,explain:t}){let{files:n}=e
-;return n?.uploads.value.length?W(`div`,{class:`pending files`,role:`group`,"aria-label":B(`file.pending`),children:n.uploads.value.map(n=>W(hf,{upload:n,model:e,explain:t},n.id))}):null}
-function hf({upload:{id:e,file:t,sent:n,audience:r,error:i},model:a,explain:o=_i}){let s=ni(t.name)
+function pf({files:e,onRemove:t}){return W(`div`,{class:`held`,"aria-live":`polite`,children:e.map((e,n)=>W(`span`,{class:`chip`,children:[W(`bdi`,{class:`cut`,children:e.name}),hi(e.size),W(K,{bare:!0,small:!0,icon:rd,iconLabel:B(`file.cancel`,{file:ni(e.name)}),onClick:()=>t(n)})]},n))})}
+var mf=[410,413,415,422]
+;function hf({model:e,explain:t}){let{files:n}=e
+;return n?.uploads.value.length?W(`div`,{class:`pending files`,role:`group`,"aria-label":B(`file.pending`),children:n.uploads.value.map(n=>W(gf,{upload:n,model:e,explain:t},n.id))}):null}
+function gf({upload:{id:e,file:t,sent:n,audience:r,error:i},model:a,explain:o=_i}){let s=ni(t.name)
 ,c=()=>a.files?.cancel(e)
-;return W(`div`,{class:`message mine last ${i?`refused`:`sending`} ${r===`all`?``:`hushed`}`,children:[W(`div`,{class:`what file`,children:[W(sd,{size:`large`}),W(`span`,{class:`cut grow`,dir:`auto`,children:t.name}),!i&&W(K,{bare:!0,small:!0,class:`drop`,iconLabel:B(`file.cancel`,{file:s}),icon:rd,onClick:c}),!i&&W(`progress`,{max:t.size||1,value:n,"aria-label":B(`file.progress`,{file:s})})]}),i?W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:o(i)}),!pf.includes(i.status??0)&&W(K,{onClick:()=>a.files?.retry(e),children:B(`file.again`)}),W(K,{bare:!0,onClick:c,children:B(`talk.throwAway`)})]}):W(`span`,{class:`at`,children:t.size>0&&B(`file.sent`,{sent:hi(n),all:hi(t.size)})})]})}
-function gf({type:e,items:t}){return(e===`cards`?t.flatMap(({actions:e=[]})=>e.filter(({url:e})=>!e)):t).map(({id:e=``,title:t=``})=>({id:e,title:t}))}
-function _f(e,{picked:t=[],values:n={}}){let r=gf(e).filter(({id:e})=>t.includes(e))
+;return W(`div`,{class:`message mine last ${i?`refused`:`sending`} ${r===`all`?``:`hushed`}`,children:[W(`div`,{class:`what file`,children:[W(sd,{size:`large`}),W(`span`,{class:`cut grow`,dir:`auto`,children:t.name}),!i&&W(K,{bare:!0,small:!0,class:`drop`,iconLabel:B(`file.cancel`,{file:s}),icon:rd,onClick:c}),!i&&W(`progress`,{max:t.size||1,value:n,"aria-label":B(`file.progress`,{file:s})})]}),i?W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:o(i)}),!mf.includes(i.status??0)&&W(K,{onClick:()=>a.files?.retry(e),children:B(`file.again`)}),W(K,{bare:!0,onClick:c,children:B(`talk.throwAway`)})]}):W(`span`,{class:`at`,children:t.size>0&&B(`file.sent`,{sent:hi(n),all:hi(t.size)})})]})}
+function _f({type:e,items:t}){return(e===`cards`?t.flatMap(({actions:e=[]})=>e.filter(({url:e})=>!e)):t).map(({id:e=``,title:t=``})=>({id:e,title:t}))}
+function ep(e,{picked:t=[],values:n={}}){let r=_f(e).filter(({id:e})=>t.includes(e))
 ,i=e.items.filter(({id:e})=>e&&n[e])
 ;return[...r.length?[r.map(({title:e})=>e).join(`, `)]:[],...i.map(({id:e=``,title:t=``})=>`${t}: ${n[e]}`)].join(`
 `)}
-function ep(e,{items:t}){let n=new Set(t.map(({title:e})=>e?.trim().toLowerCase()).filter(Boolean))
+function tp(e,{items:t}){let n=new Set(t.map(({title:e})=>e?.trim().toLowerCase()).filter(Boolean))
 ,r=e.split(`
 `)
 ,i=e=>{let t=e.trim().toLowerCase()
@@ -1364,176 +1366,176 @@ function ep(e,{items:t}){let n=new Set(t.map(({title:e})=>e?.trim().toLowerCase(
 ,a=r.findLastIndex(e=>!i(e))
 ;return a<0?e:r.slice(0,a+1).join(`
 `)}
-function tp(e,t){let n=[]
+function np(e,t){let n=[]
 ;for(let r
  of e){let e=t(r)
 ,i=n.at(-1)
 ;i?.[0]===e?i[1].push(r):n.push([e,[r]])
 }return n}
-var np=import.meta.url
-,rp=new URL(`..`,np)
-,ip=String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`
-,ap=String.raw`\p{sc=Latin}\d`
-,op=`[${ap}-]{1,63}`
-,sp=String.raw`[${ap}][${ap}._%+'-]{0,63}@(?:${op}\.){1,8}\p{sc=Latin}{2,24}`
-,cp=RegExp(`(${ip})|${sp}`,`giu`)
-,lp=String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`
-,up=new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${lp}`,`iu`)
-,dp=200
-,fp={")":`(`,"]":`[`,"}":`{`}
-;function pp(e){let t=up.exec(e)
+var rp=import.meta.url
+,ip=new URL(`..`,rp)
+,ap=String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`
+,op=String.raw`\p{sc=Latin}\d`
+,sp=`[${op}-]{1,63}`
+,cp=String.raw`[${op}][${op}._%+'-]{0,63}@(?:${sp}\.){1,8}\p{sc=Latin}{2,24}`
+,lp=RegExp(`(${ap})|${cp}`,`giu`)
+,up=String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`
+,dp=new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${up}`,`iu`)
+,fp=200
+,pp={")":`(`,"]":`[`,"}":`{`}
+;function mp(e){let t=dp.exec(e)
 ,n=t?t.index+t[0].replace(/[^!-~]+$/,``).length:e.length
 ,r=e.search(/[,;|](?:https?:\/\/|www\.)/i)
 ;r>=0&&(n=Math.min(n,r));
 let i=[]
 ;for(let t=0
 ;t<n;t+=1){let r=e.charAt(t)
-;`([{`.includes(r)?i.push({bracket:r,at:t}):fp[r]&&i.pop()?.bracket!==fp[r]&&(n=t)
+;`([{`.includes(r)?i.push({bracket:r,at:t}):pp[r]&&i.pop()?.bracket!==pp[r]&&(n=t)
 }for(n=Math.min(n,i[0]?.at??n);n>0&&`.,:;!?'*`.includes(e.charAt(n-1));)--n;
 return e.slice(0,n)}
-function mp(e){try{let t=new URL(/^www\./i.test(e)?`https://${e}`:e)
+function hp(e){try{let t=new URL(/^www\./i.test(e)?`https://${e}`:e)
 ;return[`http:`,`https:`,`mailto:`].includes(t.protocol)&&!t.username&&!t.password?t.href:null}catch{return null}}
-var hp=/(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu
-,gp=/^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/
-,_p=e=>new URL(mp(e)??`about:blank`).hostname.replace(/^www\./,``)
-;function em(e,t){let{protocol:n,pathname:r}=new URL(t)
+var gp=/(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu
+,_p=/^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/
+,em=e=>new URL(hp(e)??`about:blank`).hostname.replace(/^www\./,``)
+;function tm(e,t){let{protocol:n,pathname:r}=new URL(t)
 ,i=n===`mailto:`
 ,a=e.normalize(`NFKC`).replace(/\p{Cf}/gu,``).toLowerCase()
 ,o=r.toLowerCase()
-;if(i&&a.match(new RegExp(sp,`gu`))?.some(e=>e!==o))return!0;let s=_p(i?`https://${o.split(`@`).at(-1)}`:t)
-;return!i&&tm(a).some(e=>typeof e!=`string`&&_p(e.href)!==s)?!0:((i?a.replaceAll(o,` `):a).replace(/(\.\p{L}{2,24})\/\S*/gu,`$1`).match(hp)??[]).some(e=>!gp.test(e)&&!`.${s}`.endsWith(`.${_p(`https://${e}`)}`))}
-function tm(e){let t=[]
+;if(i&&a.match(new RegExp(cp,`gu`))?.some(e=>e!==o))return!0;let s=em(i?`https://${o.split(`@`).at(-1)}`:t)
+;return!i&&nm(a).some(e=>typeof e!=`string`&&em(e.href)!==s)?!0:((i?a.replaceAll(o,` `):a).replace(/(\.\p{L}{2,24})\/\S*/gu,`$1`).match(gp)??[]).some(e=>!_p.test(e)&&!`.${s}`.endsWith(`.${em(`https://${e}`)}`))}
+function nm(e){let t=[]
 ,n=0
-;cp.lastIndex=0;
+;lp.lastIndex=0;
 for(let r=0
-;r<dp;r+=1){let r=cp.exec(e)
-;if(!r)break;let i=r[1]?pp(r[1]):r[0]
-,a=/^www/i.test(r[1]??``)&&(/\w/.test(e.charAt(r.index-1))||!/\..+\../.test(i))?null:mp(r[1]?i:`mailto:${i.replaceAll(`%`,`%25`)}`)
-;a&&(t.push(e.slice(n,r.index),{text:i,href:a}),n=r.index+i.length,cp.lastIndex=n)
+;r<fp;r+=1){let r=lp.exec(e)
+;if(!r)break;let i=r[1]?mp(r[1]):r[0]
+,a=/^www/i.test(r[1]??``)&&(/\w/.test(e.charAt(r.index-1))||!/\..+\../.test(i))?null:hp(r[1]?i:`mailto:${i.replaceAll(`%`,`%25`)}`)
+;a&&(t.push(e.slice(n,r.index),{text:i,href:a}),n=r.index+i.length,lp.lastIndex=n)
 }return[...t,e.slice(n)].filter(Boolean)}
-var nm=P(null)
-,rm=8
-,im
-;async function am(){for(let e=0
-;e<rm&&!nm.peek();e+=1){let t=new URL(`assets/markdown.js${e?`?retry=${Date.now()}`:``}`,rp).href
-;try{nm.value=await import(t)
+var rm=P(null)
+,im=8
+,am
+;async function om(){for(let e=0
+;e<im&&!rm.peek();e+=1){let t=new URL(`assets/markdown.js${e?`?retry=${Date.now()}`:``}`,ip).href
+;try{rm.value=await import(t)
 }catch{await new Promise(t=>setTimeout(t,50*2**e))
-}}im=void 0
+}}am=void 0
 }
-function om({href:e,dir:t,children:n}){return W(`a`,{href:e,title:e,dir:t,target:`_blank`,rel:`noopener noreferrer nofollow`,children:n})}
-function sm({text:e}){return W(x,{children:ct(()=>tm(e),[e]).map((e,t)=>typeof e==`string`?e:W(om,{href:e.href,dir:`ltr`,children:e.text},t))})}
-function cm(e,t=!1){if(typeof e==`string`)return t?e:W(sm,{text:e});let{tag:n,children:r,value:i}=e
-,a=n===`a`&&!t?mp(e.href??``):null
-;if(n===`hr`)return W(`hr`,{});if(a&&em(um(e),a)){let t=W(om,{href:a,dir:`ltr`,children:a.replace(/^mailto:/,``)})
-;return[um(e),` (`,t,`)`]}let o=r.map(e=>cm(e,t||a!==null))
-;return a?W(om,{href:a,children:o}):/^file:\d+$/.test(e.href??``)?[`[`,o,`]`]:n===`a`?t||!e.href||e.href===um(e)?o:[o,` (${e.href})`]:y(n,n===`code`||n===`pre`?{dir:`ltr`}:{value:i},o)}
-function lm({text:e,markdown:t}){let n=t?nm.value?.parse:void 0
-;return W(`div`,{class:`text`,dir:`auto`,children:ct(()=>n?.(e)?.map(e=>cm(e))??W(sm,{text:e}),[e,n])})}
-var um=e=>typeof e==`string`?e:e.children.map(um).join(``)+([`p`,`li`,`pre`].includes(e.tag)?` `:``)
-,dm=e=>nm.value?.parse(e)?.map(um).join(``).trim()??e
-;function fm({model:e,onEdit:t,explain:n=_i,describeWrite:r=()=>``,actions:i,id:a}){let o=e.outbox.value.filter(({frame:e,state:t})=>e.op===`send`||e.op===`note`||t===`refused`&&e.kind!==`read`)
+function sm({href:e,dir:t,children:n}){return W(`a`,{href:e,title:e,dir:t,target:`_blank`,rel:`noopener noreferrer nofollow`,children:n})}
+function cm({text:e}){return W(x,{children:j(()=>nm(e),[e]).map((e,t)=>typeof e==`string`?e:W(sm,{href:e.href,dir:`ltr`,children:e.text},t))})}
+function lm(e,t=!1){if(typeof e==`string`)return t?e:W(cm,{text:e});let{tag:n,children:r,value:i}=e
+,a=n===`a`&&!t?hp(e.href??``):null
+;if(n===`hr`)return W(`hr`,{});if(a&&tm(dm(e),a)){let t=W(sm,{href:a,dir:`ltr`,children:a.replace(/^mailto:/,``)})
+;return[dm(e),` (`,t,`)`]}let o=r.map(e=>lm(e,t||a!==null))
+;return a?W(sm,{href:a,children:o}):/^file:\d+$/.test(e.href??``)?[`[`,o,`]`]:n===`a`?t||!e.href||e.href===dm(e)?o:[o,` (${e.href})`]:y(n,n===`code`||n===`pre`?{dir:`ltr`}:{value:i},o)}
+function um({text:e,markdown:t}){let n=t?rm.value?.parse:void 0
+;return W(`div`,{class:`text`,dir:`auto`,children:j(()=>n?.(e)?.map(e=>lm(e))??W(cm,{text:e}),[e,n])})}
+var dm=e=>typeof e==`string`?e:e.children.map(dm).join(``)+([`p`,`li`,`pre`].includes(e.tag)?` `:``)
+,fm=e=>rm.value?.parse(e)?.map(dm).join(``).trim()??e
+;function pm({model:e,onEdit:t,explain:n=_i,describeWrite:r=()=>``,actions:i,id:a}){let o=e.outbox.value.filter(({frame:e,state:t})=>e.op===`send`||e.op===`note`||t===`refused`&&e.kind!==`read`)
 ;return W(`div`,{class:`pending`,id:a,role:`group`,"aria-label":B(`talk.pending`),children:o.map(a=>{let o=a.frame.text??r(a)
 ,s=a.state===`refused`
-;return W(`div`,{class:`message mine last ${a.state}`,"data-id":a.frame.id,children:[W(`div`,{class:`what`,...s?{tabIndex:0}:{},children:W(`p`,{class:`text`,dir:`auto`,children:W(sm,{text:a.frame.content?ep(o,a.frame.content):o})})}),s?W(pm,{entry:a,reason:n(a.refusal??{},a),model:e,onEdit:t}):W(`span`,{class:`at state`,children:[W(gu,{size:`small`}),B(`talk.sending`)]}),i?.(a)]},a.frame.id)})})}
-function pm({entry:e,reason:t,model:n,onEdit:r}){return W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:t}),e.frame.text!==void 0&&W(K,{class:`take-back`,onClick:()=>r(n.withdraw(e),e),children:B(`talk.takeBack`)}),W(K,{bare:!0,class:`throw-away`,onClick:()=>n.withdraw(e),children:B(`talk.throwAway`)})]})}
-var mm={empty:`talk.endedEmpty`,longest_wait:`talk.endedWait`,idle:`talk.endedIdle`}
-;function hm(e){return ni(e?.nick||B(`talk.someone`))}
-var gm=(e,t)=>{let n=(e,n)=>{let r=t.party(n)
-;return t.isMine(n)||!r||r.role===`flow`?null:B(e,{name:hm(r)})}
-;switch(e.type){case`joined`:return n(`talk.joined`,e.party.party);case`left`:return e.reason===`closed`?null:n(`talk.left`,e.party);case`away`:return n(`talk.away`,e.party);case`back`:return n(`talk.back`,e.party);case`message_deleted`:return B(`talk.retracted`);case`closed`:return B(mm[e.why]??`talk.ended`);case`notice`:return e.kind===`nick`?B(`talk.renamed`,{name:ni(e.nick)}):e.kind===`file`?B(`talk.file`,{name:hm(t.party(e.by)),file:ni(e.name)}):(e.kind,null);default:return e.type,null}}
-;function _m({model:e}){return W(`div`,{class:`writing`,children:[...e.typists.value].map(([t,n])=>{let r=e.parties.value.get(t)
-;return W(`div`,{class:`message theirs last ${r?.role??``}`,children:[W(dd,{name:r?.nick??``,highlighted:r?.role!==`customer`}),W(`div`,{class:`what`,children:[W(`div`,{class:n?`author`:`unseen`,children:B(`talk.typing`,{name:hm(r)})}),n?W(`span`,{class:`preview`,dir:`auto`,children:n}):W(`span`,{class:`dots`,"aria-hidden":`true`,children:[W(`i`,{}),W(`i`,{}),W(`i`,{})]})]})]},t)})})}
-function eh({label:e,by:t,model:n}){return e?W(`p`,{class:`author`,children:e}):W(`span`,{class:`unseen`,children:[n.isMine(t)?B(`talk.you`):hm(n.parties.value.get(t??0)),`: `]})}
-function th({content:e,given:t,pick:n}){let{type:r,items:i,multiple:a,button:o}=e
-,s=tp(i,({section:e=``})=>e)
+;return W(`div`,{class:`message mine last ${a.state}`,"data-id":a.frame.id,children:[W(`div`,{class:`what`,...s?{tabIndex:0}:{},children:W(`p`,{class:`text`,dir:`auto`,children:W(cm,{text:a.frame.content?tp(o,a.frame.content):o})})}),s?W(mm,{entry:a,reason:n(a.refusal??{},a),model:e,onEdit:t}):W(`span`,{class:`at state`,children:[W(gu,{size:`small`}),B(`talk.sending`)]}),i?.(a)]},a.frame.id)})})}
+function mm({entry:e,reason:t,model:n,onEdit:r}){return W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:t}),e.frame.text!==void 0&&W(K,{class:`take-back`,onClick:()=>r(n.withdraw(e),e),children:B(`talk.takeBack`)}),W(K,{bare:!0,class:`throw-away`,onClick:()=>n.withdraw(e),children:B(`talk.throwAway`)})]})}
+var hm={empty:`talk.endedEmpty`,longest_wait:`talk.endedWait`,idle:`talk.endedIdle`}
+;function gm(e){return ni(e?.nick||B(`talk.someone`))}
+var _m=(e,t)=>{let n=(e,n)=>{let r=t.party(n)
+;return t.isMine(n)||!r||r.role===`flow`?null:B(e,{name:gm(r)})}
+;switch(e.type){case`joined`:return n(`talk.joined`,e.party.party);case`left`:return e.reason===`closed`?null:n(`talk.left`,e.party);case`away`:return n(`talk.away`,e.party);case`back`:return n(`talk.back`,e.party);case`message_deleted`:return B(`talk.retracted`);case`closed`:return B(hm[e.why]??`talk.ended`);case`notice`:return e.kind===`nick`?B(`talk.renamed`,{name:ni(e.nick)}):e.kind===`file`?B(`talk.file`,{name:gm(t.party(e.by)),file:ni(e.name)}):(e.kind,null);default:return e.type,null}}
+;function eh({model:e}){return W(`div`,{class:`writing`,children:[...e.typists.value].map(([t,n])=>{let r=e.parties.value.get(t)
+;return W(`div`,{class:`message theirs last ${r?.role??``}`,children:[W(dd,{name:r?.nick??``,highlighted:r?.role!==`customer`}),W(`div`,{class:`what`,children:[W(`div`,{class:n?`author`:`unseen`,children:B(`talk.typing`,{name:gm(r)})}),n?W(`span`,{class:`preview`,dir:`auto`,children:n}):W(`span`,{class:`dots`,"aria-hidden":`true`,children:[W(`i`,{}),W(`i`,{}),W(`i`,{})]})]})]},t)})})}
+function th({label:e,by:t,model:n}){return e?W(`p`,{class:`author`,children:e}):W(`span`,{class:`unseen`,children:[n.isMine(t)?B(`talk.you`):gm(n.parties.value.get(t??0)),`: `]})}
+function nh({content:e,given:t,pick:n}){let{type:r,items:i,multiple:a,button:o}=e
+,s=np(i,({section:e=``})=>e)
 ,c=e=>s.map(([t,n])=>W(`div`,{class:`picks ${r}`,...t?{role:`group`,"aria-label":t}:{},children:[t&&W(`b`,{class:`section`,children:t}),n.map(e)]},t))
 ;return n?a?W(`form`,{class:`rich`,onSubmit:e=>{e.preventDefault();
 let t=new FormData(e.currentTarget).getAll(`picked`).map(String)
-;t.length&&ih(()=>n({picked:t}))(e)
-},children:[c(e=>W(`label`,{class:`reply`,children:[W(`input`,{type:`checkbox`,name:`picked`,value:e.id}),W(nh,{item:e})]},e.id)),W(K,{type:`submit`,primary:!0,children:o||B(`write.send`)})]}):W(`div`,{class:`rich`,children:c(e=>W(`button`,{type:`button`,class:`reply`,onClick:ih(()=>n({picked:[e.id??``]})),children:[W(nh,{item:e}),W(_u,{mirror:!0})]},e.id))}):W(x,{children:c(e=>W(rh,{item:e,isPicked:!!t?.picked?.includes(e.id??``)},e.id))})}
-var nh=({item:{title:e,text:t}})=>W(`span`,{class:`grow`,dir:`auto`,children:[W(`b`,{children:e}),t&&W(`span`,{class:`soft`,children:t})]})
-;function rh({item:e,isPicked:t}){return W(`span`,{class:`reply ${t?`picked`:``}`,dir:`auto`,title:e.text,children:[t&&W(pu,{size:`small`}),e.title]})}
-var ih=e=>({currentTarget:t})=>{let n=t instanceof Element?t.closest(`.roll`):null
+;t.length&&ah(()=>n({picked:t}))(e)
+},children:[c(e=>W(`label`,{class:`reply`,children:[W(`input`,{type:`checkbox`,name:`picked`,value:e.id}),W(rh,{item:e})]},e.id)),W(K,{type:`submit`,primary:!0,children:o||B(`write.send`)})]}):W(`div`,{class:`rich`,children:c(e=>W(`button`,{type:`button`,class:`reply`,onClick:ah(()=>n({picked:[e.id??``]})),children:[W(rh,{item:e}),W(_u,{mirror:!0})]},e.id))}):W(x,{children:c(e=>W(ih,{item:e,isPicked:!!t?.picked?.includes(e.id??``)},e.id))})}
+var rh=({item:{title:e,text:t}})=>W(`span`,{class:`grow`,dir:`auto`,children:[W(`b`,{children:e}),t&&W(`span`,{class:`soft`,children:t})]})
+;function ih({item:e,isPicked:t}){return W(`span`,{class:`reply ${t?`picked`:``}`,dir:`auto`,title:e.text,children:[t&&W(pu,{size:`small`}),e.title]})}
+var ah=e=>({currentTarget:t})=>{let n=t instanceof Element?t.closest(`.roll`):null
 ;e(),n?.focus({preventScroll:!0})
 }
-;function ah({content:e,pictures:t}){return W(`div`,{class:`rich`,children:e.items.map(({title:n,text:r,image:i,url:a,file:o},s)=>W(`div`,{class:`slide`,children:[t&&W(lh,{url:i??(e.type===`media`?a:void 0)}),a?W(ch,{url:a,title:n||sh(a)}):W(oh,{title:n,file:o}),r&&W(`span`,{class:`soft`,dir:`auto`,children:W(sm,{text:r})})]},s))})}
-var oh=({title:e,file:t})=>W(`span`,{class:`row`,"data-file":t,children:[W(sd,{}),W(`b`,{dir:`auto`,children:e})]})
-,sh=e=>{let t=mp(e)
+;function oh({content:e,pictures:t}){return W(`div`,{class:`rich`,children:e.items.map(({title:n,text:r,image:i,url:a,file:o},s)=>W(`div`,{class:`slide`,children:[t&&W(uh,{url:i??(e.type===`media`?a:void 0)}),a?W(lh,{url:a,title:n||ch(a)}):W(sh,{title:n,file:o}),r&&W(`span`,{class:`soft`,dir:`auto`,children:W(cm,{text:r})})]},s))})}
+var sh=({title:e,file:t})=>W(`span`,{class:`row`,"data-file":t,children:[W(sd,{}),W(`b`,{dir:`auto`,children:e})]})
+,ch=e=>{let t=hp(e)
 ;return t?new URL(t).host:e}
-;function ch({url:e,title:t}){return/^https:\/\//i.test(e)?W(`a`,{class:`reply`,href:e,target:`_blank`,rel:`noopener noreferrer nofollow`,title:e,children:[W(td,{size:`small`}),W(`span`,{class:`grow`,dir:`auto`,children:t}),W(_u,{mirror:!0})]}):W(`span`,{dir:`auto`,children:t})}
-function lh({url:e}){return!e||!/^https:\/\//i.test(e)?null:W(`img`,{src:e,alt:``,loading:`lazy`,referrerpolicy:`no-referrer`,onError:({currentTarget:e})=>{e.hidden=!0
+;function lh({url:e,title:t}){return/^https:\/\//i.test(e)?W(`a`,{class:`reply`,href:e,target:`_blank`,rel:`noopener noreferrer nofollow`,title:e,children:[W(td,{size:`small`}),W(`span`,{class:`grow`,dir:`auto`,children:t}),W(_u,{mirror:!0})]}):W(`span`,{dir:`auto`,children:t})}
+function uh({url:e}){return!e||!/^https:\/\//i.test(e)?null:W(`img`,{src:e,alt:``,loading:`lazy`,referrerpolicy:`no-referrer`,onError:({currentTarget:e})=>{e.hidden=!0
 }})}
-var uh={email:`email`,phone:`tel`,date:`date`}
-,dh={email:`email`,phone:`tel`}
-,fh=({at:e=``,minutes:t})=>t?`${V(e)} – ${V(Date.parse(e)+t*6e4)}`:V(e)
-,ph={quick_replies:th,list:th,time:function({content:e,given:t,pick:n}){return W(`div`,{class:`rich`,children:tp(e.items,({at:e=``})=>aa(e)).map(([e,r])=>W(`div`,{class:`picks times`,role:`group`,"aria-label":e,children:[W(`b`,{class:`section`,children:e}),r.map(e=>n?W(`button`,{type:`button`,class:`reply`,title:ra(e.at??``),onClick:ih(()=>n({picked:[e.id??``]})),children:fh(e)},e.id):W(rh,{item:{title:fh(e)},isPicked:!!t?.picked?.includes(e.id??``)},e.id))]},e))})},cards:function({content:e,given:t,pick:n,pictures:r}){return W(`ul`,{class:`deck`,children:e.items.map(({title:e,text:i,image:a,actions:o=[]},s)=>W(`li`,{class:`slide`,children:[r&&W(lh,{url:a}),W(`b`,{dir:`auto`,children:e}),i&&W(`span`,{class:`soft`,dir:`auto`,children:W(sm,{text:i})}),o.map(({id:e=``,title:r=``,url:i})=>i?W(ch,{url:i,title:r},r):n?W(`button`,{type:`button`,class:`reply`,onClick:ih(()=>n({picked:[e]})),children:r},e):W(rh,{item:{title:r},isPicked:!!t?.picked?.includes(e)},e))]},s))})},form:function({content:e,given:t,pick:n}){let{items:r,button:i}=e
+var dh={email:`email`,phone:`tel`,date:`date`}
+,fh={email:`email`,phone:`tel`}
+,ph=({at:e=``,minutes:t})=>t?`${V(e)} – ${V(Date.parse(e)+t*6e4)}`:V(e)
+,mh={quick_replies:nh,list:nh,time:function({content:e,given:t,pick:n}){return W(`div`,{class:`rich`,children:np(e.items,({at:e=``})=>aa(e)).map(([e,r])=>W(`div`,{class:`picks times`,role:`group`,"aria-label":e,children:[W(`b`,{class:`section`,children:e}),r.map(e=>n?W(`button`,{type:`button`,class:`reply`,title:ra(e.at??``),onClick:ah(()=>n({picked:[e.id??``]})),children:ph(e)},e.id):W(ih,{item:{title:ph(e)},isPicked:!!t?.picked?.includes(e.id??``)},e.id))]},e))})},cards:function({content:e,given:t,pick:n,pictures:r}){return W(`ul`,{class:`deck`,children:e.items.map(({title:e,text:i,image:a,actions:o=[]},s)=>W(`li`,{class:`slide`,children:[r&&W(uh,{url:a}),W(`b`,{dir:`auto`,children:e}),i&&W(`span`,{class:`soft`,dir:`auto`,children:W(cm,{text:i})}),o.map(({id:e=``,title:r=``,url:i})=>i?W(lh,{url:i,title:r},r):n?W(`button`,{type:`button`,class:`reply`,onClick:ah(()=>n({picked:[e]})),children:r},e):W(ih,{item:{title:r},isPicked:!!t?.picked?.includes(e)},e))]},s))})},form:function({content:e,given:t,pick:n}){let{items:r,button:i}=e
 ;return n?W(`form`,{class:`rich slide`,onSubmit:e=>{e.preventDefault();
 let t=[...new FormData(e.currentTarget)].map(([e,t])=>[e,String(t).trim()])
 ,r=Object.fromEntries(t.filter(([,e])=>e))
-;Object.keys(r).length&&ih(()=>n({values:r}))(e)
-},children:[r.map(({id:e=``,title:t,text:n,input:r=`text`,required:i=!1,choices:a})=>W(ud,{name:e,label:t,hint:n??(i?void 0:B(`form.optional`)),required:i,type:uh[r]??`text`,inputMode:r===`number`?`decimal`:void 0,autocomplete:dh[r]??`on`,choices:r===`choice`?a?.map(e=>({value:e,label:e})):void 0,emptyLabel:B(`form.choose`)},e)),W(K,{type:`submit`,primary:!0,children:i||B(`write.send`)})]}):W(`dl`,{class:`filled`,children:r.map(({id:e=``,title:n})=>W(`div`,{children:[W(`dt`,{dir:`auto`,children:n}),W(`dd`,{dir:`auto`,children:t?.values?.[e]??`…`})]},e))})},link:ah,media:ah}
-;function mh({content:e,given:t,pick:n,pictures:r=!1}){let i=ph[e.type]
+;Object.keys(r).length&&ah(()=>n({values:r}))(e)
+},children:[r.map(({id:e=``,title:t,text:n,input:r=`text`,required:i=!1,choices:a})=>W(ud,{name:e,label:t,hint:n??(i?void 0:B(`form.optional`)),required:i,type:dh[r]??`text`,inputMode:r===`number`?`decimal`:void 0,autocomplete:fh[r]??`on`,choices:r===`choice`?a?.map(e=>({value:e,label:e})):void 0,emptyLabel:B(`form.choose`)},e)),W(K,{type:`submit`,primary:!0,children:i||B(`write.send`)})]}):W(`dl`,{class:`filled`,children:r.map(({id:e=``,title:n})=>W(`div`,{children:[W(`dt`,{dir:`auto`,children:n}),W(`dd`,{dir:`auto`,children:t?.values?.[e]??`…`})]},e))})},link:oh,media:oh}
+;function hh({content:e,given:t,pick:n,pictures:r=!1}){let i=mh[e.type]
 ;return i?W(i,{content:e,given:t,pick:n,pictures:r}):null}
-function hh({event:e,model:t,customer:n}){let{content:r,seq:i}=e
+function gh({event:e,model:t,customer:n}){let{content:r,seq:i}=e
 ;if(!r)return null;let a=t.outbox.value.find(({frame:e,state:t})=>e.answer?.to===i&&t!==`refused`)
 ,o=t.answers.value.get(i)??a?.frame.answer
-;if(!n)return W(mh,{content:r,given:o});let s=n===`over`||!!o||r.type===`quick_replies`&&t.events.value.some(e=>e.seq>i&&e.type===`message`&&t.isMine(e.by))
-;return s&&![`cards`,`link`,`media`].includes(r.type)?null:W(mh,{content:r,given:o,pick:s?void 0:e=>n(_f(r,e),{to:i,...e}),pictures:!0})}
-var gh=/^(📎 [^\n]*|[^\n]*(\n>[^\n]*)+)$/
-;function _h(e){let t=e.split(`
+;if(!n)return W(hh,{content:r,given:o});let s=n===`over`||!!o||r.type===`quick_replies`&&t.events.value.some(e=>e.seq>i&&e.type===`message`&&t.isMine(e.by))
+;return s&&![`cards`,`link`,`media`].includes(r.type)?null:W(hh,{content:r,given:o,pick:s?void 0:e=>n(ep(r,e),{to:i,...e}),pictures:!0})}
+var _h=/^(📎 [^\n]*|[^\n]*(\n>[^\n]*)+)$/
+;function eg(e){let t=e.split(`
 
 `)
 ,n=[]
-;for(;gh.test(t.at(-1)??``);)n.unshift(...t.splice(-1));
+;for(;_h.test(t.at(-1)??``);)n.unshift(...t.splice(-1));
 return[t.join(`
 
 `),n.join(`
 
 `)]}
-var eg=`↩ `
-,tg=/((?:^[^\t\n]*\t.*(?:\n|$)){2,})/m
-;function ng({text:e}){let t=e=>W(`tr`,{children:e.match(/[^\t]*\t|[^\t]+/g)?.map((e,t)=>W(`td`,{children:W(sm,{text:e})},t))})
-;return W(`div`,{class:`text`,dir:`auto`,children:e.split(tg).map((e,n)=>n%2==1&&/\S\t/.test(e)?W(`table`,{children:W(`tbody`,{children:e.match(/[^\n]*\n|[^\n]+/g)?.map(t)})},n):W(sm,{text:e},n))})}
-function rg({event:e,model:t,original:n,shown:r=e.text}){var i
+var tg=`↩ `
+,ng=/((?:^[^\t\n]*\t.*(?:\n|$)){2,})/m
+;function rg({text:e}){let t=e=>W(`tr`,{children:e.match(/[^\t]*\t|[^\t]+/g)?.map((e,t)=>W(`td`,{children:W(cm,{text:e})},t))})
+;return W(`div`,{class:`text`,dir:`auto`,children:e.split(ng).map((e,n)=>n%2==1&&/\S\t/.test(e)?W(`table`,{children:W(`tbody`,{children:e.match(/[^\n]*\n|[^\n]+/g)?.map(t)})},n):W(cm,{text:e},n))})}
+function ig({event:e,model:t,original:n,shown:r=e.text}){var i
 ;let a=n&&t.originals.value.get(e.seq)
 ,o=t.party(e.by)?.role
 ,s=e.by===void 0||o!==void 0&&o!==`customer`
 ,c=e.type===`message`&&e.email
 ,l=a?a.text:r||(c?`…`:``)
 ,u=t.events.peek()[0]
-,[d,f]=s&&u?.type===`created`&&u.channel&&u.data[`customer.subject`]?_h(l):[l,``]
-;return W(x,{children:[c&&!s?W(ng,{text:l}):W(lm,{text:d,markdown:s}),((i=f)?i.split(`
+,[d,f]=s&&u?.type===`created`&&u.channel&&u.data[`customer.subject`]?eg(l):[l,``]
+;return W(x,{children:[c&&!s?W(rg,{text:l}):W(um,{text:d,markdown:s}),((i=f)?i.split(`
 
 `):[]).map(e=>{let[t=``,...n]=e.split(`
 `)
-,r=t.startsWith(eg)
+,r=t.startsWith(tg)
 ,i=n.map(e=>e.replace(/^> ?/,``)).join(`
 `)
-;return{heading:t.slice(r?2:0),text:i,markdown:r}}).map(({heading:e,...t},n)=>W(`div`,{class:`forwarded`,children:[W(lm,{text:e,markdown:!1}),t.text&&W(lm,{...t})]},n)),a&&W(`p`,{class:`original`,children:n(a.until)})]})}
-var ig=({at:e})=>W(`time`,{dateTime:e,title:ra(e),children:V(e)})
-;function ag({row:e,model:t,customer:n,whisper:r,author:i,original:a}){let{event:o,mine:s,last:c}=e
-;if(r!==null)return W(sg,{event:o,to:r,model:t,original:a});let l=t.parties.value.get(o.by??0)
+;return{heading:t.slice(r?2:0),text:i,markdown:r}}).map(({heading:e,...t},n)=>W(`div`,{class:`forwarded`,children:[W(um,{text:e,markdown:!1}),t.text&&W(um,{...t})]},n)),a&&W(`p`,{class:`original`,children:n(a.until)})]})}
+var ag=({at:e})=>W(`time`,{dateTime:e,title:ra(e),children:V(e)})
+;function og({row:e,model:t,customer:n,whisper:r,author:i,original:a}){let{event:o,mine:s,last:c}=e
+;if(r!==null)return W(cg,{event:o,to:r,model:t,original:a});let l=t.parties.value.get(o.by??0)
 ,u=o.type===`message`?o.content:void 0
-,d=o.type===`message`&&W(hh,{event:o,model:t,customer:n})
+,d=o.type===`message`&&W(gh,{event:o,model:t,customer:n})
 ,f=!l||l.role===`bot`||l.role===`flow`
-;return W(`div`,{class:`message ${s?`mine`:`theirs ${!l||l.role===`flow`?`system`:l.role}`} ${c?`last`:``}`,"data-seq":o.seq,"data-id":o.id,children:[!s&&(c?W(dd,{name:l?.nick??``,highlighted:!f,...f?{icon:od}:{}}):W(`span`,{class:`face none`})),W(`div`,{class:`what`,children:[W(eh,{label:i,by:o.by,model:t}),W(rg,{event:o,model:t,original:a,shown:u?ep(o.text,u):cf(o)}),!n&&d]}),n&&d,W(`span`,{class:`at`,children:[s&&W(og,{seq:o.seq,model:t}),W(ig,{at:o.at})]})]})}
-function og({seq:e,model:t}){let n=t.read.value>=e
+;return W(`div`,{class:`message ${s?`mine`:`theirs ${!l||l.role===`flow`?`system`:l.role}`} ${c?`last`:``}`,"data-seq":o.seq,"data-id":o.id,children:[!s&&(c?W(dd,{name:l?.nick??``,highlighted:!f,...f?{icon:od}:{}}):W(`span`,{class:`face none`})),W(`div`,{class:`what`,children:[W(th,{label:i,by:o.by,model:t}),W(ig,{event:o,model:t,original:a,shown:u?tp(o.text,u):cf(o)}),!n&&d]}),n&&d,W(`span`,{class:`at`,children:[s&&W(sg,{seq:o.seq,model:t}),W(ag,{at:lf(o)})]})]})}
+function sg({seq:e,model:t}){let n=t.read.value>=e
 ;return W(x,{children:[W(n?hu:pu,{size:`small`}),W(`span`,{class:`mark`,children:B(n?`talk.read`:`talk.sent`)})]})}
-function sg({event:e,to:t,...n}){return W(`div`,{class:`message whisper ${e.type}`,"data-seq":e.seq,"data-id":e.id,children:[W(mu,{}),W(`div`,{class:`what`,children:[W(`b`,{children:t}),W(rg,{event:e,...n})]}),W(`span`,{class:`at`,children:W(ig,{at:e.at})})]})}
-function cg({event:e,model:t}){let{url:n}=e
-;return W(`p`,{class:`event`,"data-seq":e.seq,children:[B(`talk.shared`,{name:t.isMine(e.by)?B(`talk.you`):hm(t.parties.value.get(e.by??0))}),` `,/^https?:\/\//i.test(n)?W(`a`,{href:n,target:`_blank`,rel:`noopener noreferrer nofollow`,dir:`auto`,children:n}):W(`span`,{dir:`auto`,children:n})]})}
-var lg=[`image/png`,`image/jpeg`,`image/gif`,`image/webp`]
-;function ug({event:e,model:t,isGone:n,whisper:r,author:i,isStaff:a,children:o}){let{name:s,bytes:c,mime:l,seq:u,by:d,at:f}=e
+function cg({event:e,to:t,...n}){return W(`div`,{class:`message whisper ${e.type}`,"data-seq":e.seq,"data-id":e.id,children:[W(mu,{}),W(`div`,{class:`what`,children:[W(`b`,{children:t}),W(ig,{event:e,...n})]}),W(`span`,{class:`at`,children:W(ag,{at:lf(e)})})]})}
+function lg({event:e,model:t}){let{url:n}=e
+;return W(`p`,{class:`event`,"data-seq":e.seq,children:[B(`talk.shared`,{name:t.isMine(e.by)?B(`talk.you`):gm(t.parties.value.get(e.by??0))}),` `,/^https?:\/\//i.test(n)?W(`a`,{href:n,target:`_blank`,rel:`noopener noreferrer nofollow`,dir:`auto`,children:n}):W(`span`,{dir:`auto`,children:n})]})}
+var ug=[`image/png`,`image/jpeg`,`image/gif`,`image/webp`]
+;function dg({event:e,model:t,isGone:n,whisper:r,author:i,isStaff:a,children:o}){let{name:s,bytes:c,mime:l,seq:u,by:d,at:f}=e
 ,p=t.isMine(d)
 ,m=L(!1)
 ,h=()=>t.files?.link(u,!0).then(({url:e})=>{m.value=!1,location.assign(`${e}?download=1`)
 },()=>m.value=!0)
-,g=lg.includes(l)&&!!t.files&&!m.value
-;return W(`div`,{class:`message shared last ${r?`whisper`:p?`mine`:`theirs ${t.party(d)?.role??``}`}`,"data-seq":u,"data-id":e.id,children:[r&&W(mu,{}),!r&&!p&&W(dd,{name:t.party(d)?.nick??``,highlighted:!0}),W(`div`,{class:`what ${g&&!n?`picture`:`file`}`,children:[r?W(`b`,{children:r}):W(eh,{label:i,by:d,model:t}),n?W(`p`,{class:`soft`,children:B(`file.gone`,{file:ni(s)})}):g?W(dg,{seq:u,name:s,model:t,onError:()=>m.value=!0}):W(`button`,{type:`button`,class:`open`,onClick:h,disabled:!t.files,children:[W(sd,{size:`large`}),W(`span`,{class:`cut`,dir:`auto`,children:s}),W(`span`,{class:`soft`,children:hi(c)}),t.files&&W(nd,{}),t.files&&W(`span`,{class:`unseen`,children:B(`file.save`)})]}),o,m.value&&!n&&W(`p`,{class:`trouble`,children:B(`file.trouble`)})]}),W(`span`,{class:`at`,children:[p&&!r&&!n&&W(og,{seq:u,model:t}),W(`time`,{dateTime:f,title:ra(f),children:V(f)}),!n&&t.files?.through===``&&(p||a)&&W(fg,{seq:u,name:s,model:t})]})]})}
-function dg({seq:e,name:t,model:n,onError:r}){let i=L(``)
+,g=ug.includes(l)&&!!t.files&&!m.value
+;return W(`div`,{class:`message shared last ${r?`whisper`:p?`mine`:`theirs ${t.party(d)?.role??``}`}`,"data-seq":u,"data-id":e.id,children:[r&&W(mu,{}),!r&&!p&&W(dd,{name:t.party(d)?.nick??``,highlighted:!0}),W(`div`,{class:`what ${g&&!n?`picture`:`file`}`,children:[r?W(`b`,{children:r}):W(th,{label:i,by:d,model:t}),n?W(`p`,{class:`soft`,children:B(`file.gone`,{file:ni(s)})}):g?W(fg,{seq:u,name:s,model:t,onError:()=>m.value=!0}):W(`button`,{type:`button`,class:`open`,onClick:h,disabled:!t.files,children:[W(sd,{size:`large`}),W(`span`,{class:`cut`,dir:`auto`,children:s}),W(`span`,{class:`soft`,children:hi(c)}),t.files&&W(nd,{}),t.files&&W(`span`,{class:`unseen`,children:B(`file.save`)})]}),o,m.value&&!n&&W(`p`,{class:`trouble`,children:B(`file.trouble`)})]}),W(`span`,{class:`at`,children:[p&&!r&&!n&&W(sg,{seq:u,model:t}),W(`time`,{dateTime:f,title:ra(f),children:V(f)}),!n&&t.files?.through===``&&(p||a)&&W(pg,{seq:u,name:s,model:t})]})]})}
+function fg({seq:e,name:t,model:n,onError:r}){let i=L(``)
 ,a=L(0)
 ,o=t=>n.files?.link(e,t).then(e=>i.value=e.url,r)
-;j(()=>void o(!1),[e]);
+;ot(()=>void o(!1),[e]);
 let s=t=>{if(t.button>1)return;t.preventDefault();
 let i=window.open(`about:blank`)
 ;i&&(i.opener=null),n.files?.link(e,!0).then(e=>i?i.location.replace(e.url):location.assign(`${e.url}?download=1`),()=>{i?.close(),r()
@@ -1542,141 +1544,142 @@ let i=window.open(`about:blank`)
 ,c=()=>n.files?.link(e).then(e=>i.value=e.url,()=>{})
 ;return W(`a`,{href:i.value||void 0,target:`_blank`,rel:`noopener noreferrer`,onClick:s,onAuxClick:s,onPointerEnter:c,onFocus:c,"aria-label":B(`file.open`,{file:ni(t)}),children:W(`img`,{src:i.value||void 0,alt:t,onLoad:()=>a.value=0,onError:()=>{i.value&&(a.value+=1,a.value>1?r():o(!0))
 }})})}
-function fg({seq:e,name:t,model:n}){let r=L(!1)
+function pg({seq:e,name:t,model:n}){let r=L(!1)
 ,i=()=>r.value=!1
 ;return W(x,{children:[W(K,{bare:!0,small:!0,iconLabel:B(`file.options`,{file:ni(t)}),icon:fu,"aria-expanded":r.value,onClick:()=>r.value=!r.value}),r.value&&W(K,{small:!0,class:`delete`,onClick:()=>n.files?.remove(e).catch(i),children:B(`file.sure`)})]})}
-var pg=P(Date.now())
-;setInterval(()=>{new Date().getDate()!==new Date(pg.value).getDate()&&(pg.value=Date.now())
+var mg=P(Date.now())
+;setInterval(()=>{new Date().getDate()!==new Date(mg.value).getDate()&&(mg.value=Date.now())
 },3e4);
-function mg({at:e}){return W(`p`,{class:`day`,children:aa(e,pg.value)})}
-var hg=e=>`e${e.seq}`
-;function gg(e,{model:t,describe:n,unread:r}){let i=[]
+function hg({at:e}){return W(`p`,{class:`day`,children:aa(e,mg.value)})}
+var gg=e=>`e${e.seq}`
+;function _g(e,{model:t,describe:n,unread:r}){let i=[]
 ,a=new Set(e.flatMap(e=>e.type===`file_gone`?[e.of]:[]))
 ,o
 ;for(let s
- of e){let e=_g(s,t,n,a)
-;e&&(o&&ia(o.at,s.at)===0||i.push({kind:`day`,key:`d${s.seq}`,at:s.at}),r!==void 0&&s.seq>=r&&(o?.seq??0)<r&&i.push({kind:`new`,key:`new`}),e_(i.at(-1),e),i.push(e),o=s)
+ of e){let e=e_(s,t,n,a)
+;e&&(o&&ia(lf(o),lf(s))===0||i.push({kind:`day`,key:`d${s.seq}`,at:lf(s)}),r!==void 0&&s.seq>=r&&(o?.seq??0)<r&&i.push({kind:`new`,key:`new`}),t_(i.at(-1),e),i.push(e),o=s)
 }return i}
-function _g(e,t,n,r){if(e.type===`message`||e.type===`note`)return{kind:`message`,key:hg(e),event:e,mine:t.isMine(e.by),last:!0};if(e.type===`notice`&&e.kind===`url`)return{kind:`link`,key:hg(e),event:e};if(e.type===`notice`&&e.kind===`file`&&(e.here||r.has(e.seq)))return{kind:`file`,key:hg(e),event:e,isGone:r.has(e.seq)};let i=n(e)
-;return i===null?null:{kind:`line`,key:hg(e),event:e,text:i}}
-function e_(e,t){if(e?.kind!==`message`||t.kind!==`message`)return;let n=e.event.by===t.event.by&&e.event.audience===t.event.audience
+function e_(e,t,n,r){if(e.type===`message`||e.type===`note`)return{kind:`message`,key:gg(e),event:e,mine:t.isMine(e.by),last:!0};if(e.type===`notice`&&e.kind===`url`)return{kind:`link`,key:gg(e),event:e};if(e.type===`notice`&&e.kind===`file`&&(e.here||r.has(e.seq)))return{kind:`file`,key:gg(e),event:e,isGone:r.has(e.seq)};let i=n(e)
+;return i===null?null:{kind:`line`,key:gg(e),event:e,text:i}}
+function t_(e,t){if(e?.kind!==`message`||t.kind!==`message`)return;let n=e.event.by===t.event.by&&e.event.audience===t.event.audience
 ,r=Date.parse(t.event.at)-Date.parse(e.event.at)<6e4
 ;n&&r&&(e.last=!1)
 }
-var t_=120
-,n_=80
-;function r_({model:e,events:t=e.events,Row:n=i_,fold:r=e=>e,limit:i,describe:a=gm,whisper:o,author:s,original:c,customer:l,unread:u,pinned:d=0,id:f,children:p}){let m=st(null)
-,h=st(!0)
-,g=st(0)
-,_=st(0)
-,v=L(t_)
-,y=ct(()=>F(()=>(e.parties.value,r(gg(t.value,{model:e,describe:t=>a(t,e),unread:u})))),[e,t,a,u])
-,b=ct(()=>F(()=>e.outbox.value.findLast(({frame:e})=>e.op===`send`)?.n),[e]).value
-,x=y.value.slice(-v.value-d)
-,S=x.length<y.value.length
-,ee=()=>{let{current:e}=m
-;e&&h.current&&!d&&(e.scrollTop=Math.max(e.scrollTop,i?.(e)??e.scrollHeight))
+var n_=120
+,r_=80
+;function i_({model:e,events:t=e.events,Row:n=a_,fold:r=e=>e,limit:i,describe:a=_m,whisper:o,author:s,original:c,customer:l,unread:u,pinned:d=0,id:f,before:p,children:m}){let h=ct(null)
+,g=ct(!0)
+,_=ct(0)
+,v=ct(0)
+,y=L(n_)
+,b=j(()=>F(()=>(e.parties.value,r(_g(t.value,{model:e,describe:t=>a(t,e),unread:u})))),[e,t,a,u])
+,x=j(()=>F(()=>e.outbox.value.findLast(({frame:e})=>e.op===`send`)?.n),[e]).value
+,S=b.value.slice(-y.value-d)
+,C=S.length<b.value.length
+,w=()=>{let{current:e}=h
+;e&&g.current&&!d&&(e.scrollTop=Math.max(e.scrollTop,i?.(e)??e.scrollHeight))
 }
-,C=()=>{let{current:e}=m
-;e&&S&&(_.current=e.scrollHeight-e.scrollTop,v.value+=t_)
+,T=()=>{let{current:e}=h
+;e&&C&&(v.current=e.scrollHeight-e.scrollTop,y.value+=n_)
 }
-;return ot(()=>{m.current&&_.current&&(m.current.scrollTop=m.current.scrollHeight-_.current),_.current=0
-},[v.value]),ot(()=>{b&&(h.current=!0)
-},[b]),ot(ee),ot(()=>void(nm.peek()?Promise.resolve():im??=am()),[]),j(()=>{let{current:e}=m
-;if(!e)return;let t=new ResizeObserver(ee)
+;return st(()=>{h.current&&v.current&&(h.current.scrollTop=h.current.scrollHeight-v.current),v.current=0
+},[y.value]),st(()=>{x&&(g.current=!0)
+},[x]),st(w),st(()=>void(rm.peek()?Promise.resolve():am??=om()),[]),ot(()=>{let{current:e}=h
+;if(!e)return;let t=new ResizeObserver(w)
 ;t.observe(e);
 for(let n
  of e.children)t.observe(n);
-return()=>t.disconnect()},[d]),W(`section`,{class:`roll`,ref:m,onScroll:()=>{let{current:e}=m
-;if(!e)return;let t=e.scrollTop<g.current
-;g.current=e.scrollTop;
-let n=e.scrollHeight-e.scrollTop-e.clientHeight<n_
-;h.current=n||h.current&&!t,e.scrollTop<n_?C():h.current&&v.value>t_&&(v.value=t_)
-},tabIndex:0,role:`group`,"aria-label":B(`talk.messages`),children:W(`div`,{class:s?`flow authored`:`flow`,children:[S&&W(`button`,{type:`button`,class:`button bare earlier`,onClick:C,children:B(`talk.earlier`)}),W(`div`,{class:`log`,id:f,role:`log`,"aria-label":B(`talk.messages`),"aria-relevant":`additions`,children:x.map(t=>W(n,{row:t,model:e,whisper:o,author:s,original:c,customer:l},t.key))}),p]})})}
-function i_({row:e,model:t,whisper:n,author:r,original:i,customer:a}){switch(e.kind){case`day`:return W(mg,{at:e.at});case`new`:return W(`p`,{class:`fresh`,children:B(`talk.new`)});case`line`:return W(`p`,{class:`event ${e.event.type}`,"data-seq":e.event.seq,children:e.text});case`link`:return W(cg,{event:e.event,model:t});case`file`:return W(ug,{event:e.event,isGone:e.isGone,model:t,isStaff:!!n,author:r?.(e.event,t),whisper:n?.(e,t)??null});case`message`:return W(ag,{row:e,model:t,customer:a,whisper:n?.(e,t)??null,author:r?.(e.event,t),original:i})}}
-var a_={"form.hello":`How can we help?`,"form.question":`Your question`,"form.name":`Your name`,"form.missing":`This field is required`,"form.email":`Enter a valid email address`,"form.start":`Start chat`,"form.address":`Your email address`,"form.leave":`Leave us a message`,"form.send":`Send message`,"form.closed":`We are currently closed`,"form.opens":`We open again on {day} at {time}`,"form.opensToday":`We open again today at {time}`,"line.connecting":`Connecting…`,"line.connected":`Connected`,"talk.previewed":`Our team can see what you type before you send it.`,"line.reconnecting":`Connection lost. Your messages will be sent when it is restored.`,"line.ended":`Ended`,"line.here":`online`,"wait.place":`You are number {count} in the queue`,"wait.estimate":`Estimated wait: about {count} min`,"wait.moment":`One moment, please`,"wait.more":`You keep your position if you close this page. You can add details while you wait.`,"wait.limit":`If you close this page, return within {time} to keep your position.`,"wait.details":`You can add details while you wait.`,"reply.soon":`We will reply as soon as we can`,"reply.today":`We will reply today from {time}`,"reply.tomorrow":`We will reply tomorrow from {time}`,"reply.day":`We will reply on {day} from {time}`,"reply.here":`You can close this page. Our reply will be here when you return.`,"reply.email":`You can close this page. If you are away, we will email our reply to {email}.`,"reply.ask":`Get our reply by email`,"reply.save":`Save`,"reply.within":`We aim to reply within {time}`,"reply.change":`Change email address`,"survey.rating":`Your rating`,"survey.comment":`Your comment`,"survey.done":`Thank you for your rating.`,"survey.used":`This conversation has already been rated, or cannot be rated now.`,"survey.skip":`Skip`,"survey.stars":`{count} of {all} stars`,"idle.left":{one:`Are you still there? This chat will close in {count} second unless you reply.`,other:`Are you still there? This chat will close in {count} seconds unless you reply.`},"idle.over":`This chat is closing.`,"menu.open":`Menu`,"menu.close":`Close`,"menu.save":`Download transcript`,"menu.sound":`Sound`,"menu.end":`End chat`,"menu.new":`Start a new chat`,"locked.signIn":`To continue your chat, sign in or go back to the page where you started it.`,"peek.open":`Open chat`,"copy.title":`Chat transcript, {day}`,"notify.button":`Notify me`,"notify.ask":`Get a notification when we reply while you are away.`,"notify.done":`Notifications are on.`,"notify.failed":`Notifications could not be turned on. Check your browser settings.`,"emails.button":`Unsubscribe`,"emails.ask":`Stop emails about new messages in this chat?`,"emails.done":`You will get no more emails about this chat.`,"emails.failed":`This link is no longer valid.`}
-,q=ri({...hr,...a_},fi)
-,o_=512
-,s_=5e3
-,c_=P(!cu)
-,l_=P(null)
-,u_=P(!1)
+return()=>t.disconnect()},[d]),W(`section`,{class:`roll`,ref:h,onScroll:()=>{let{current:e}=h
+;if(!e)return;let t=e.scrollTop<_.current
+;_.current=e.scrollTop;
+let n=e.scrollHeight-e.scrollTop-e.clientHeight<r_
+;g.current=n||g.current&&!t,e.scrollTop<r_?T():g.current&&y.value>n_&&(y.value=n_)
+},tabIndex:0,role:`group`,"aria-label":B(`talk.messages`),children:W(`div`,{class:s?`flow authored`:`flow`,children:[C&&W(`button`,{type:`button`,class:`button bare earlier`,onClick:T,children:B(`talk.earlier`)}),!C&&p,W(`div`,{class:`log`,id:f,role:`log`,"aria-label":B(`talk.messages`),"aria-relevant":`additions`,children:S.map(t=>W(n,{row:t,model:e,whisper:o,author:s,original:c,customer:l},t.key))}),m]})})}
+function a_({row:e,model:t,whisper:n,author:r,original:i,customer:a}){switch(e.kind){case`day`:return W(hg,{at:e.at});case`new`:return W(`p`,{class:`fresh`,children:B(`talk.new`)});case`line`:return W(`p`,{class:`event ${e.event.type}`,"data-seq":e.event.seq,children:e.text});case`link`:return W(lg,{event:e.event,model:t});case`file`:return W(dg,{event:e.event,isGone:e.isGone,model:t,isStaff:!!n,author:r?.(e.event,t),whisper:n?.(e,t)??null});case`message`:return W(og,{row:e,model:t,customer:a,whisper:n?.(e,t)??null,author:r?.(e.event,t),original:i})}}
+var o_={"form.hello":`How can we help?`,"form.question":`Your question`,"form.name":`Your name`,"form.missing":`This field is required`,"form.email":`Enter a valid email address`,"form.start":`Start chat`,"form.address":`Your email address`,"form.phone":`Your phone number`,"file.lost":`Not sent. Please attach it again.`,"form.leave":`Leave us a message`,"form.send":`Send message`,"form.closed":`We are currently closed`,"form.opens":`We open again on {day} at {time}`,"form.opensToday":`We open again today at {time}`,"line.connecting":`Connecting…`,"line.connected":`Connected`,"talk.previewed":`Our team can see what you type before you send it.`,"line.reconnecting":`Connection lost. Your messages will be sent when it is restored.`,"line.ended":`Ended`,"line.here":`online`,"wait.place":`You are number {count} in the queue`,"wait.estimate":`Estimated wait: about {count} min`,"wait.moment":`One moment, please`,"wait.more":`You keep your position if you close this page. You can add details while you wait.`,"wait.limit":`If you close this page, return within {time} to keep your position.`,"wait.details":`You can add details while you wait.`,"reply.soon":`We will reply as soon as we can`,"reply.today":`We will reply today from {time}`,"reply.tomorrow":`We will reply tomorrow from {time}`,"reply.day":`We will reply on {day} from {time}`,"reply.here":`You can close this page. Our reply will be here when you return.`,"reply.email":`You can close this page. If you are away, we will email our reply to {email}.`,"reply.ask":`Get our reply by email`,"reply.save":`Save`,"reply.within":`We aim to reply within {time}`,"reply.change":`Change email address`,"survey.rating":`Your rating`,"survey.comment":`Your comment`,"survey.done":`Thank you for your rating.`,"survey.used":`This conversation has already been rated, or cannot be rated now.`,"survey.skip":`Skip`,"survey.stars":`{count} of {all} stars`,"idle.left":{one:`Are you still there? This chat will close in {count} second unless you reply.`,other:`Are you still there? This chat will close in {count} seconds unless you reply.`},"idle.over":`This chat is closing.`,"menu.open":`Menu`,"menu.close":`Close`,"menu.save":`Download transcript`,"menu.sound":`Sound`,"menu.end":`End chat`,"menu.new":`Start a new chat`,"locked.signIn":`To continue your chat, sign in or go back to the page where you started it.`,"peek.open":`Open chat`,"copy.title":`Chat transcript, {day}`,"notify.button":`Notify me`,"notify.ask":`Get a notification when we reply while you are away.`,"notify.done":`Notifications are on.`,"notify.failed":`Notifications could not be turned on. Check your browser settings.`,"emails.button":`Unsubscribe`,"emails.ask":`Stop emails about new messages in this chat?`,"emails.done":`You will get no more emails about this chat.`,"emails.failed":`This link is no longer valid.`}
+,q=ri({...hr,...o_},fi)
+,s_=512
+,c_=5e3
+,l_=P(!cu)
+,u_=P(null)
+,d_=P(!1)
 ,J=P({})
-,d_=P({})
-,f_=P(``)
+,f_=P({})
+,p_=P(``)
 ;function Y(e,t={}){let n={holdfast:e,service:U.service,...t}
 ;ou&&window.parent.postMessage(n,`*`),su?.postMessage(JSON.stringify(n))
 }
-function p_(e){window.addEventListener(`message`,({source:t,data:n})=>cu&&t===window.parent&&n&&e(n))
+function m_(e){window.addEventListener(`message`,({source:t,data:n})=>cu&&t===window.parent&&n&&e(n))
 }
-p_(e=>{e.holdfast===`shown`&&(c_.value=e.on),e.holdfast===`device`&&su&&(l_.value={kind:e.kind,token:e.token}),e.holdfast===`downloads`&&su&&(u_.value=e.on),e.holdfast===`page`&&(f_.value=String(e.page).slice(0,o_))
+m_(e=>{e.holdfast===`shown`&&(l_.value=e.on),e.holdfast===`device`&&su&&(u_.value={kind:e.kind,token:e.token}),e.holdfast===`downloads`&&su&&(d_.value=e.on),e.holdfast===`page`&&(p_.value=String(e.page).slice(0,s_))
 });
-async function m_(e){let t=e instanceof H&&e.code
+async function h_(e){let t=e instanceof H&&e.code
 ;if(!su||t!==`identity_bad`&&t!==`identity_required`)return!1;let n=J.peek().token
 ;return new Promise(e=>{let r=J.subscribe(({token:t})=>{t!==n&&e(!!t&&(!n||il(t)===il(n)))
 })
 ;setTimeout(()=>{r(),e(!1)
-},s_),Y(`identity_needed`,{code:t})
+},c_),Y(`identity_needed`,{code:t})
 })}
-var h_=e=>Object.fromEntries(Object.entries(e??{}).flatMap(([e,t])=>t==null?[]:[[e,String(t)]]))
-,g_=e=>Object.fromEntries(Object.entries(e).filter(e=>!!e[1]))
-,__=e=>Object.fromEntries(Object.entries(e).map(([e,t])=>[e.startsWith(`customer.`)?e:`customer.${e}`,t]))
-,e1=()=>R.value.startsWith(`en`)&&au[0]||R.value
-;function t1(e,t){let{name:n,email:r,phone:i}=J.value
-,a={...g_({name:n,email:r,phone:i}),...e.contact}
-,o={"customer.language":e1(),...g_({"customer.page":f_.value}),...__(d_.value),...e.data}
-;return{...g_({nick:e.nick||n,text:e.text}),...Object.keys(a).length&&!t?{contact:a}:{},...Object.keys(o).length&&!t?{data:o}:{},...t&&U.invited?{invitation:U.invited.invitation,invited:U.invited.session}:{}}}
-function n1({resume:e,invitation:t},n){return n instanceof H?e?q(`refused.link`):t&&[401,403,404,410].includes(n.status)?q(`refused.invitation`):_i(n.details):_i({})}
-var r1=`push.${U.service}`
-,i1=P(null)
-;async function a1(e){e?.vapid_key&&`PushManager`in window&&(i1.value=await z(()=>import(`./notify-subscription.js`),[],import.meta.url))
+var g_=e=>Object.fromEntries(Object.entries(e??{}).flatMap(([e,t])=>t==null?[]:[[e,String(t)]]))
+,__=e=>Object.fromEntries(Object.entries(e).filter(e=>!!e[1]))
+,e1=e=>Object.fromEntries(Object.entries(e).map(([e,t])=>[e.startsWith(`customer.`)?e:`customer.${e}`,t]))
+,t1=()=>R.value.startsWith(`en`)&&au[0]||R.value
+;function n1(e,t){let{name:n,email:r,phone:i}=J.value
+,a={...__({name:n,email:r,phone:i}),...e.contact}
+,o={"customer.language":t1(),...__({"customer.page":p_.value}),...e1(f_.value),...e.data}
+;return{...__({nick:e.nick||n,text:e.text}),...Object.keys(a).length&&!t?{contact:a}:{},...Object.keys(o).length&&!t?{data:o}:{},...t&&U.invited?{invitation:U.invited.invitation,invited:U.invited.session}:{}}}
+function r1({resume:e,invitation:t},n){return n instanceof H?e?q(`refused.link`):t&&[401,403,404,410].includes(n.status)?q(`refused.invitation`):_i(n.details):_i({})}
+var i1=`push.${U.service}`
+,a1=P(null)
+;async function o1(e){e?.vapid_key&&`PushManager`in window&&(a1.value=await z(()=>import(`./notify-subscription.js`),[],import.meta.url))
 }
-var o1=class{constructor(e,t){this.choice=P(null),this.hasFailed=P(!1),this.key=``,this.conversation=null,this.store=e,this.choice.value=e.get(r1),I(()=>{this.key=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.key&&this.choose(null)
+var s1=class{constructor(e,t){this.choice=P(null),this.hasFailed=P(!1),this.key=``,this.conversation=null,this.store=e,this.choice.value=e.get(i1),I(()=>{this.key=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.key&&this.choose(null)
 })
 }
 follow(e){this.conversation=e;
 let t=this.choice.peek()
 ;t&&this.send(t,!0)
 }
-reset(){this.conversation=null,this.choice.value=this.store.get(r1),this.hasFailed.value=!1
+reset(){this.conversation=null,this.choice.value=this.store.get(i1),this.hasFailed.value=!1
 }
-async toggle(){let[e,t,{key:n}]=[this.choice.value,i1.value,this]
+async toggle(){let[e,t,{key:n}]=[this.choice.value,a1.value,this]
 ;if(this.hasFailed.value=!1,e)return this.choose(null),this.send(e,!1);try{let e=await(ou?t?.subscribeInWindow():t?.subscribe(n))
 ;e&&this.choose({device:_a(),key:n,subscription:e}),this.conversation&&this.follow(this.conversation)
 }catch{this.hasFailed.value=!0
 }}
-choose(e){this.choice.value=e,e?this.store.set(r1,e):this.store.remove(r1)
+choose(e){this.choice.value=e,e?this.store.set(i1,e):this.store.remove(i1)
 }
 send({device:e,subscription:t},n){this.conversation?.registerDevice(n?{kind:`web`,...t}:null,e).catch(({status:e})=>{e===422&&(this.choose(null),this.hasFailed.value=!0)
 })
 }
 }
-;function s1(e){let t=new Map
+;function c1(e){let t=new Map
 ;for(let n
  of e.events.value)n.type===`joined`&&[`agent`,`supervisor`].includes(n.party.role)&&t.set(n.party.party,!1),(n.type===`away`||n.type===`back`)&&t.has(n.party)&&t.set(n.party,n.type===`away`),n.type===`left`&&n.reason!==`closed`&&t.delete(n.party);
 let n=[...t].at(-1)
 ;return n?{nick:e.party(n[0])?.nick??``,isAway:n[1]}:null}
 var X=new rl(`localStorage`,`holdfast.`)
-,c1=e=>fl({urls:[rp.href],service:U.service,storage:X.area,...e})
-,Z=c1()
+,l1=e=>fl({urls:[ip.href],service:U.service,storage:X.area,...e})
+,Z=l1()
 ,Q=(e=U.service)=>Z.visits().get(e)??null
-,l1=e=>/^field\.[^/]+$/.test(e)?U.service:/^(?:link|owner|question|draft|field|page|push)\.([^/]+)/.exec(e)?.[1]
-;function u1(e){let t=X.keys(``)
-,n=[...new Set([...Z.visits().keys(),...t.flatMap(e=>l1(e)??[])])].filter(e)
+,u1=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
+,d1=e=>/^field\.[^/]+$/.test(e)?U.service:/^(?:link|owner|question|draft|field|page|push)\.([^/]+)/.exec(e)?.[1]
+;function f1(e){let t=X.keys(``)
+,n=[...new Set([...Z.visits().keys(),...t.flatMap(e=>d1(e)??[])])].filter(e)
 ;Z.reset(n);
 for(let e
- of t)n.includes(l1(e)??``)&&X.remove(e);
+ of t)n.includes(d1(e)??``)&&X.remove(e);
 return n}
-var d1=5e3
-,f1=100
-,p1=class{constructor(e){this.key=`page.${U.service}`,this.store=e
+var p1=5e3
+,m1=100
+,h1=class{constructor(e){this.key=`page.${U.service}`,this.store=e
 }
 created(e,t){this.store.set(this.key,{session:e,page:t,count:1,at:Date.now()})
 }
 report({session:e,access:t},n){this.stop();
 let r=this.store.get(this.key)
 ,i=r?.session===e?r:{session:e,page:``,count:0,at:0}
-;if(i.page===n||i.count>=f1)return;let a=Math.min(i.at+d1-Date.now(),d1)
+;if(i.page===n||i.count>=m1)return;let a=Math.min(i.at+p1-Date.now(),p1)
 ;this.timer=setTimeout(()=>{let e={...i,count:i.count+1,at:Date.now()}
 ;this.store.set(this.key,e);
 let r={id:_a(),set:{"customer.page":n}}
@@ -1686,7 +1689,7 @@ let r={id:_a(),set:{"customer.page":n}}
 stop(){clearTimeout(this.timer)
 }
 }
-,m1=class{constructor(e,t){this.announced=new rl(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new rl(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
+,g1=class{constructor(e,t){this.announced=new rl(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new rl(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
 for(let e
  of[`storage`,`pageshow`])globalThis.addEventListener?.(e,()=>this.check());
 this.check()
@@ -1700,101 +1703,112 @@ handle(e){let t=this.announced.get(e)
 ;this.handled.set(e,t),this.handledByTab.set(e,t),this.clearTab(e)
 }
 }
-,h1=`*`
-,g1=`owner.${U.service}`
-,_1=P(!1)
+,_1=`*`
+,e0=`owner.${U.service}`
+,t0=P(!1)
 ,$=P(``)
-,e0=P(0)
-,t0=window.name===`holdfast-loader`||!!su
-,n0=0
-,r0=e=>e?il(e):``
-,i0=()=>r0(J.peek().token)
-,a0=e=>Q(e)?.subject||(X.get(`owner.${e}`)?.hash??``)
-,o0=(e,t=0)=>e<t&&t<=Date.now()
-,s0=e=>/^holdfast\.(question|draft|field)\./.test(e)&&l1(e.slice(X.prefix.length))===U.service
-;function c0(){let e=Q()
-;return(e?e.subject||!X.get(g1)?.hasGuest:nf(X,s0))&&a0(U.service)!==i0()?a0(U.service):``}
-function l0(){$.value=$.peek()||c0()
+,n0=P(0)
+,r0=window.name===`holdfast-loader`||!!su
+,i0=0
+,a0=e=>e?il(e):``
+,o0=()=>a0(J.peek().token)
+,s0=e=>Q(e)?.subject||(X.get(`owner.${e}`)?.hash??``)
+,c0=(e,t=0)=>e<t&&t<=Date.now()
+,l0=e=>/^holdfast\.(question|draft|field)\./.test(e)&&d1(e.slice(X.prefix.length))===U.service
+;function u0(){let e=Q()
+;return(e?e.subject||!X.get(e0)?.hasGuest:nf(X,l0))&&s0(U.service)!==o0()?s0(U.service):``}
+function d0(){$.value=$.peek()||u0()
 }
-function u0(){let e=X.get(g1)
-;e&&!i0()&&X.set(g1,{...e,hasGuest:!0})
+function f0(){let e=X.get(e0)
+;e&&!o0()&&X.set(e0,{...e,hasGuest:!0})
 }
-var d0=U.invited??U.resume
-,f0=d0&&c0()?`invited.${d0.session}`:U.service
-;function p0(){let e=`field.${f0}/`
+var p0=U.invited??U.resume
+,m0=p0&&u0()?`invited.${p0.session}`:U.service
+;function h0(){let e=`field.${m0}/`
 ;rf(t=>t.startsWith(X.prefix+e)),X.clear(e)
 }
-var m0=({subject:e})=>!i0()||e===``||e===i0()
-;function h0(){J.value={},d_.value={}
+var g0=({subject:e})=>!o0()||e===``||e===o0()
+;function _0(){J.value={},f_.value={}
 }
-var g0=new m1(`customer`,e=>{let t=t=>!!t&&[h1,t].includes(e)
-;rf(e=>t(l1(e.slice(X.prefix.length)))),t(U.service)&&(i0()&&i0()===a0(U.service)||h0(),e0.value+=1,$.peek()&&($.value=c0()))
+var ev=new g1(`customer`,e=>{let t=t=>!!t&&[_1,t].includes(e)
+;rf(e=>t(d1(e.slice(X.prefix.length)))),t(U.service)&&(o0()&&o0()===s0(U.service)||_0(),n0.value+=1,$.peek()&&($.value=u0()))
 })
-;function _0(e,t){let[n,r]=[r0(e.token),a0(U.service)]
+;function tv(e,t){let[n,r]=[a0(e.token),s0(U.service)]
 ,i=n&&r&&n!==r
-,a=X.get(g1)?.at??0
-;if(i&&o0(t,a))return n0=a,h0();if(n&&i0()&&n!==i0()&&h0(),J.value={...J.value,...e},!n)return;let o=i?u1(e=>a0(e)===r||e.startsWith(`invited.`)):[]
-;X.set(g1,{hash:n,at:o0(t,a)?a:t});
+,a=X.get(e0)?.at??0
+;if(i&&c0(t,a))return i0=a,_0();if(n&&o0()&&n!==o0()&&_0(),J.value={...J.value,...e},!n)return;let o=i?f1(e=>s0(e)===r||e.startsWith(`invited.`)):[]
+;X.set(e0,{hash:n,at:c0(t,a)?a:t});
 for(let e
- of o)g0.announce(e);
+ of o)ev.announce(e);
 n===$.peek()&&($.value=``)
 }
-function ev(){t0||_1.peek()||(d0||l0(),_1.value=!0)
+function nv(){r0||t0.peek()||(p0||d0(),t0.value=!0)
 }
-function tv(){u1(e=>e===U.service||e.startsWith(`invited.`));
-let e=[J.value,d_.value]
-;g0.announce(U.service),[J.value,d_.value]=e
+function rv(){f1(e=>e===U.service||e.startsWith(`invited.`));
+let e=[J.value,f_.value]
+;ev.announce(U.service),[J.value,f_.value]=e
 }
-var nv=P(X.get(`sound`)??!0)
-;I(()=>X.set(`sound`,nv.value));
-var rv=null
-;function iv(){if(nv.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{rv??=new AudioContext;
+var iv=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
+;async function av(e,t){let{events:n}=e.getSnapshot()
+;if(!n.some(e=>e.type===`flow`&&e.step===`survey.comment`&&e.state!==`begun`))return!1;let r={...e.access,body:{id:_a(),text:t}}
+;return!!await Z.call(`POST /v1/sessions/{session}/messages`,r).catch(()=>null)}
+var ov=e=>`link.${e}/previous`
+;function sv(e,{session:t,access:n,party:r},i){X.set(ov(e),{session:t,token:n.token,party:r,next:i})
+}
+var cv=e=>X.remove(ov(e))
+;function lv(e,t,[n]){let[r,i]=[X.get(ov(e)),Q()]
+;return r?.next===t?r:n?.type===`created`&&i?.session&&n.reopens===i.session&&i.subject===``?{...i,next:t}:void 0}
+function uv({events:e,parties:t}){return e.some(e=>e.type===`data`?e.set?.[`system.deferred`]:e.type===`created`&&e.reopens)&&e.some(({type:e,by:n=0})=>e===`message`&&/agent|supervisor/.test(t.get(n)?.role??``))}
+var dv=P(X.get(`sound`)??!0)
+;I(()=>X.set(`sound`,dv.value));
+var fv=null
+;function pv(){if(dv.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{fv??=new AudioContext;
 for(let[e,t]
-of[[0,660],[.12,880]])av(rv,rv.currentTime+e,t)
+of[[0,660],[.12,880]])mv(fv,fv.currentTime+e,t)
 }catch{}}
-function av(e,t,n){let r=e.createOscillator()
+function mv(e,t,n){let r=e.createOscillator()
 ,i=e.createGain()
 ;r.frequency.value=n,i.gain.setValueAtTime(1e-4,t),i.gain.exponentialRampToValueAtTime(.12,t+.02),i.gain.exponentialRampToValueAtTime(1e-4,t+.3),r.connect(i).connect(e.destination),r.start(t),r.stop(t+.32)
 }
-var ov=6e4
-,sv=1e3
-,cv=({at:e})=>Z.clock.now()-Date.parse(e)<ov
-,lv=()=>c_.value&&!$.value&&document.visibilityState===`visible`
-,uv=()=>lv()&&(!!su||document.hasFocus())
-,dv=class{constructor(){this.count=P(0),this.preview=P(void 0),this.first=P(void 0),this.counted=0,this.appearedAt=0
+var hv=6e4
+,gv=1e3
+,_v=({at:e})=>Z.clock.now()-Date.parse(e)<hv
+,ey=()=>l_.value&&!$.value&&document.visibilityState===`visible`
+,ty=()=>ey()&&(!!su||document.hasFocus())
+,ny=class{constructor(){this.count=P(0),this.preview=P(void 0),this.first=P(void 0),this.counted=0,this.appearedAt=0
 }
 noteAppearance(){this.appearedAt=Z.clock.now()
 }
-isSeen(e){return uv()||lv()&&e.length>0&&e.every(({at:e})=>Date.parse(e)<this.appearedAt+sv)}
+isSeen(e){return ty()||ey()&&e.length>0&&e.every(({at:e})=>Date.parse(e)<this.appearedAt+gv)}
 show(e){let t=e.at(-1)
-,n=t&&t.seq>this.counted&&cv(t)
+,n=t&&t.seq>this.counted&&_v(t)
 ,r=n?t.seq:this.preview.peek()?.seq
-;this.counted=Math.max(this.counted,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&iv()
+;this.counted=Math.max(this.counted,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&pv()
 }
 clear(){this.counted=0,this.first.value=void 0,this.show([])
 }
 }
-,fv=4
-,pv=24e4
-,mv=class{constructor(e,t,n=``){this.uploads=P([]),this.limits=P(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
+,ry=4
+,iy=24e4
+,ay=class{constructor(e,t,n=``){this.uploads=P([]),this.limits=P(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
 }
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
 }
-add(e,t=`all`,n){let r=this.limits.value?.largest??1/0
-,i=[...e].map(e=>({id:_a(),file:e,audience:t,guard:n,sent:0,...e.size>r?{error:{code:`file_too_large`,status:413,limit:r}}:{}}))
-;this.uploads.value=[...this.uploads.value,...i],this.run()
+add(e){this.enqueue([...e].map(e=>({id:_a(),file:e,audience:`all`,sent:0})))
 }
-addFromResponse(e,t,n){this.uploads.value=[...this.uploads.value,{id:_a(),file:new File([],t),audience:`all`,response:e,guard:n,sent:0}],this.run()
+enqueue(e){this.uploads.value=[...this.uploads.value,...e.map(e=>({...this.check(e.file),...e}))],this.run()
 }
+check({size:e}){let t=this.limits.value?.largest??1/0
+;return e>t?{error:{code:`file_too_large`,status:413,limit:t}}:{}}
 cancel(e){this.current?.id===e&&this.current.request.abort(),this.uploads.value=this.uploads.value.filter(t=>t.id!==e)
 }
 retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:_a(),sent:0})),this.run()
 }
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
-,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),rp).href}))
-;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+pv}),i}
+,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),ip).href}))
+;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+iy}),i}
 remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
 update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 }
@@ -1802,18 +1816,18 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
 ,a=e=>this.update(t,t=>({...t,sent:e}))
-,o=e=>{if(i++>=fv&&e.status)throw e;a(0)
+,o=e=>{if(i++>=ry&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
 }
-;function hv(e){let{session:t,subscribe:n,getSnapshot:r}=e
+;function oy(e){let{session:t,subscribe:n,getSnapshot:r}=e
 ,i=P(r())
 ,a=e=>F(()=>i.value[e])
-;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:P(new Map),files:new mv(t,{call:Z.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e,held:P([])}}
-function gv(e,t){if(!e)return t?q(`reply.within`,{time:sa(t)}):q(`reply.soon`);let n=ia(Date.now(),e)
+;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:P(new Map),files:new ay(t,{call:Z.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e,held:P([])}}
+function sy(e,t){if(!e)return t?q(`reply.within`,{time:sa(t)}):q(`reply.soon`);let n=ia(Date.now(),e)
 ;return q(n<1?`reply.today`:n===1?`reply.tomorrow`:`reply.day`,{day:aa(e),time:V(e)})}
-var _v=class{constructor(){this.left=P(null)
+var cy=class{constructor(){this.left=P(null)
 }
 count(e){this.over();
 let t=()=>{this.left.value=Z.clock.secondsUntil(e)
@@ -1823,16 +1837,16 @@ let t=()=>{this.left.value=Z.clock.secondsUntil(e)
 over(){clearInterval(this.timer),this.left.value=null
 }
 }
-,ey=[`customer`,`agent`,`supervisor`,`bot`]
-;function ty(e,t){return e.type===`message`?ey.includes(t.party(e.by)?.role??``):e.type===`notice`?sf(e):e.type===`closed`}
-var ny=6e4
-,ry=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
-,iy=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
-,ay=class{constructor(e){this.view=P(`form`),this.model=P(null),this.conversation=F(()=>this.model.value?.conversation),this.state=F(()=>this.model.value?.state.value),this.request=P(``),this.line=F(()=>this.request.value||(this.state.value?.connection??``)),this.ended=F(()=>this.state.value?.ended??``),this.step=P(``),this.survey=F(()=>this.ended.value?iy.get(this.step.value):void 0),this.asks=F(()=>this.step.value!==``&&!this.survey.value),this.trouble=P(``),this.unread=new dv,this.idle=new _v,this.question=tf(X,`question.${f0}`),this.text=tf(X,`draft.${f0}`),this.partner=F(()=>this.model.value?s1(this.model.value):null),this.canReopen=F(()=>this.ended.value===`over`&&(this.keepsThread||!!(U.resume&&this.service.value?.continue))),this.isKept=F(()=>this.ended.value!==`token`&&(!!this.model.value||ry(Q()))),this.unreadEvents=F(()=>this.state.value?.unread??[]),this.pages=new p1(X),this.email=``,this.name=U.service,this.service=e,this.push=new o1(X,e);
+,ly=[`customer`,`agent`,`supervisor`,`bot`]
+;function uy(e,t){return e.type===`message`?ly.includes(t.party(e.by)?.role??``):e.type===`notice`?sf(e):e.type===`closed`}
+var dy=6e4
+,fy=class{constructor(e){this.view=P(`form`),this.model=P(null),this.conversation=F(()=>this.model.value?.conversation),this.state=F(()=>this.model.value?.state.value),this.request=P(``),this.line=F(()=>this.request.value||(this.state.value?.connection??``)),this.ended=F(()=>this.state.value?.ended??``),this.step=P(``),this.survey=F(()=>this.ended.value?iv.get(this.step.value):void 0),this.asks=F(()=>this.step.value!==``&&!this.survey.value),this.trouble=P(``),this.unread=new ny,this.idle=new cy,this.question=tf(X,`question.${m0}`),this.text=tf(X,`draft.${m0}`),this.comment=tf(X,`draft.${m0}/comment`),this.partner=F(()=>this.model.value?c1(this.model.value):null),this.canReopen=F(()=>{let e=this.state.value
+,t=!!this.service.value?.continue&&!!e&&(!!U.resume||uv(e))
+;return this.ended.value===`over`&&!this.isGone.value&&(this.keepsThread||t)}),this.isGone=F(()=>this.ended.value===`token`||this.ended.value===`over`&&!this.state.value?.events.length),this.previous=F(()=>this.model.value&&lv(this.name,this.model.value.session,this.model.value.events.value)),this.isKept=F(()=>this.ended.value!==`token`&&(!!this.model.value||u1(Q()))),this.unreadEvents=F(()=>this.state.value?.unread??[]),this.pages=new h1(X),this.email=``,this.name=U.service,this.service=e,this.push=new s1(X,e);
 let t=Q()
-,n=ry(t)&&t?.session===U.resume?.session?null:U.resume
+,n=u1(t)&&t?.session===U.resume?.session?null:U.resume
 ,r=U.invited??n
-;r&&(this.name=`invited.${r.session}`),n&&!ry(Q(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
+;r&&(this.name=`invited.${r.session}`),n&&!u1(Q(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
 let i=Q(this.name)?.session
 ;window.addEventListener(`storage`,()=>{let e=i
 ;(i=Q(this.name)?.session)!==e&&this.elsewhere()
@@ -1840,170 +1854,185 @@ let i=Q(this.name)?.session
 let{token:a}=J.peek()
 ;J.subscribe(e=>{let t=$.peek()
 ;e.token&&e.token!==a&&queueMicrotask(()=>t?this.enterIdentified():this.elsewhere(!0)),a=e.token
-}),F(()=>this.state.value?.step??``).subscribe(e=>this.step.value=e),I(()=>this.updateUnread()),I(()=>{let[e,t]=[f_.value,this.conversation.value]
+}),F(()=>this.state.value?.step??``).subscribe(e=>this.step.value=e),I(()=>this.updateUnread()),I(()=>{let[e,t]=[p_.value,this.conversation.value]
 ;e&&t&&!$.value&&this.line.value===`connected`?this.pages.report(t,e):this.pages.stop()
-}),I(()=>{l_.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(l_.value).catch(console.error)
+}),I(()=>{u_.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(u_.value).catch(console.error)
 }),I(()=>{this.ended.value&&this.idle.over(),this.findReply()
-}),setInterval(()=>c_.value&&this.findReply(),ny),document.addEventListener(`visibilitychange`,()=>{this.unread.noteAppearance(),this.updateUnread(),this.findReply()
+}),setInterval(()=>l_.value&&this.findReply(),dy),document.addEventListener(`visibilitychange`,()=>{this.unread.noteAppearance(),this.updateUnread(),this.findReply()
 }),window.addEventListener(`focus`,()=>this.updateUnread())
 }
 get isInvited(){return this.name!==U.service}
 get keepsThread(){return!this.isInvited&&!!this.service.value?.reopen}
-begin(e){this.isInvited||u0(),this.enter(t1(e,this.isInvited))
+begin(e){this.isInvited||f0(),this.enter(n1(e,this.isInvited))
 }
 say(e){let t=this.conversation.value
 ;this.unread.first.value=void 0,!t||!this.canReopen.value||this.asks.value?t?.send(e):this.keepsThread?this.reopen(t,e):this.enter({text:e,invited:t.session,continues:t.access.token})
 }
 again(){let e=this.state.value?.outbox.flatMap(({frame:e})=>e.op===`send`&&e.text?[e.text]:[])??[]
 ,t=[this.question.value,...e,this.text.value].filter(e=>e.trim())
-;this.leave(),p0(),this.text.value=``,this.question.value=t.join(`
+;this.leave(),h0(),this.text.value=``,this.comment.value=``,this.question.value=t.join(`
 
 `),this.elsewhere()
 }
 reset(){this.leave(),this.push.reset(),this.trouble.value=``,this.elsewhere()
 }
 async reopen(e,t){if(this.text.value=t,this.request.value)return;this.request.value=`connecting`;
-let n=e.getSnapshot().events.some(e=>e.type===`flow`&&e.step===`survey.comment`&&e.state!==`begun`)&&await Z.call(`POST /v1/sessions/{session}/messages`,{...e.access,body:{id:_a(),text:t}}).catch(()=>null)
+let n=await av(e,t)
 ,r=n||this.conversation.value!==e?e:await e.reopen().catch(()=>null)
 ;if(this.conversation.value===e){if(this.request.value=``,!r)return this.again();n||this.open(r),this.text.value.startsWith(t)&&(this.text.value=this.text.value.slice(t.length).trimStart(),n||this.say(t))
 }}
 async enter(e,t=!0){let n=Q(this.name)
 ,r=e??(n?.session?null:n)
 ;this.client?.stop();
-let i=c1({name:this.name,identity:J.peek().token&&!this.isInvited?()=>J.peek().token:void 0,isBackground:()=>!lv(),onRetry:()=>this.request.value&&=`reconnecting`})
+let i=l1({name:this.name,identity:J.peek().token&&!this.isInvited?()=>J.peek().token:void 0,isBackground:()=>!ey(),onRetry:()=>this.request.value&&=`reconnecting`})
 ;this.client=i,r&&(this.view.value=`starting`,this.trouble.value=``,this.request.value=`connecting`);
 try{let t=await(e?i.start(e):i.resume({preferStored:!0,anyOwner:!0}))
-;if(!t||this.client!==i)return;r?this.pages.created(t.session,r.data?.[`customer.page`]??``):n||(this.text.value||=this.question.value),(r||!n)&&(this.question.value=``),p0(),this.open(t);
+;if(!t||this.client!==i)return;r?this.pages.created(t.session,r.data?.[`customer.page`]??``):n||(this.text.value||=this.question.value),(r||!n)&&(this.question.value=``),h0(),this.open(t);
 let a=n&&!r&&J.peek().token&&await i.resume()
 ;a&&a!==t&&this.client===i&&this.open(a)
-}catch(e){let n=t&&this.client===i&&await m_(e)
-;if(this.client!==i||!r)return;if(n)return this.enter(r,!1);r.resume&&(this.name=U.service),e instanceof H&&(this.question.value||=r.text??``),this.trouble.value=n1(r,e),this.show(null)
+}catch(e){let n=t&&this.client===i&&await h_(e)
+;if(this.client!==i||!r)return;if(n)return this.enter(r,!1);r.resume&&(this.name=U.service),e instanceof H&&(this.question.value||=r.text??``),this.trouble.value=r1(r,e),this.show(null)
 }}
 enterIdentified(){this.show(null),this.enter()
 }
-open(e){e.onEvent(t=>this.happened(t,e)),this.email=Q(this.name)?.email??``,this.push.follow(e),this.show(e)
+open(e){let t=this.conversation.peek()
+;t&&t.session!==e.session&&sv(this.name,t,e.session),e.onEvent(t=>this.happened(t,e)),this.email=Q(this.name)?.email??``,this.push.follow(e),this.show(e)
 }
-show(e){nn(()=>{this.idle.over(),this.unread.clear(),this.unread.noteAppearance(),this.model.value=e&&hv(e),this.request.value=``,this.view.value=e?`talk`:`form`
+show(e){nn(()=>{this.idle.over(),this.unread.clear(),this.unread.noteAppearance(),this.model.value=e&&oy(e),this.request.value=``,this.view.value=e?`talk`:`form`
 })
 }
 happened(e,t){let n=this.model.value
-;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),ty(e,n)&&this.idle.over(),af(e)!==null&&cv(e)&&uv()&&t.markRead())
+;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),uy(e,n)&&this.idle.over(),af(e)!==null&&_v(e)&&ty()&&t.markRead())
 }
 async findReply(){if(this.ended.value!==`over`||document.hidden)return;let e=await this.conversation.value?.followUp().catch(()=>null)
 ;e&&this.open(e)
 }
-leave(){this.conversation.value?.forget(),this.client?.stop(),this.client=void 0,this.name=U.service,this.show(null)
+leave(){this.conversation.value?.forget(),cv(this.name),this.client?.stop(),this.client=void 0,this.name=U.service,this.show(null)
 }
 elsewhere(e=!1){let t=Q(this.name)
-;this.view.value===`form`&&(t?t.session&&m0(t):e)&&(t&&!this.isInvited&&!J.peek().token&&l0(),this.enter(void 0,!e))
+;this.view.value===`form`&&(t?t.session&&g0(t):e)&&(t&&!this.isInvited&&!J.peek().token&&d0(),this.enter(void 0,!e))
 }
 updateUnread(){let[e,t]=[this.unreadEvents.value,this.conversation.value]
 ,n=this.unread.isSeen(e)
 ;n&&e[0]&&(this.unread.first.value=e[0].seq),this.unread.show(n?[]:e),n&&t?.markRead(),t?.checkBackground()
 }
 }
-;function oy(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
+;function py(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
 ;return n.charAt(0).toLocaleUpperCase()+n.slice(1)}
-var sy=e=>e.replace(/[\u2066-\u2069]/g,``)
-;function cy(e){let t=t=>e.isMine(t)?q(`talk.you`):e.party(t)?.nick||q(`talk.someone`)
-;return e.events.value.flatMap(n=>{if(n.type===`message`)return[`${V(n.at)} ${t(n.by)}: ${n.text}`];if(n.type===`notice`&&n.kind===`url`)return[`${V(n.at)} ${t(n.by)}: ${n.url}`];let r=gm(n,e)
-;return r?[`${V(n.at)} ${sy(r)}`]:[]})}
-function ly(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
-,r=[t,ra(n),``,...cy(e),``].join(`\r
+var my=e=>e.replace(/[\u2066-\u2069]/g,``)
+;function hy(e){let t=t=>e.isMine(t)?q(`talk.you`):e.party(t)?.nick||q(`talk.someone`)
+;return e.events.value.flatMap(n=>{if(n.type===`message`)return[`${V(n.at)} ${t(n.by)}: ${n.text}`];if(n.type===`notice`&&n.kind===`url`)return[`${V(n.at)} ${t(n.by)}: ${n.url}`];let r=_m(n,e)
+;return r?[`${V(n.at)} ${my(r)}`]:[]})}
+function gy(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
+,r=[t,ra(n),``,...hy(e),``].join(`\r
 `)
-,i=`${q(`copy.title`,{day:sy(aa(n))})}.txt`
-;if(u_.value)return Y(`download`,{name:i,text:r});let a=document.createElement(`a`)
+,i=`${q(`copy.title`,{day:my(aa(n))})}.txt`
+;if(d_.value)return Y(`download`,{name:i,text:r});let a=document.createElement(`a`)
 ;a.href=URL.createObjectURL(new Blob([`﻿`,r],{type:`text/plain;charset=utf-8`})),a.download=i,a.click(),setTimeout(()=>URL.revokeObjectURL(a.href),1e4)
 }
-var uy=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
-;function dy({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
+var _y=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
+;function e2({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
 ,n=e.outbox.value.some(({frame:e,state:t})=>e.answer&&t!==`refused`)
 ;if(!t?.content||n||e.answers.value.has(t.seq))return null;let{items:r}=t.content
-,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),uy()
+,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),_y()
 }
 ;return W(`div`,{class:`stars`,role:`group`,"aria-label":q(`survey.rating`),children:r.map(({id:e=``,title:t=``},n)=>W(K,{bare:!0,icon:cd,iconLabel:q(`survey.stars`,{count:n+1,all:r.length}),onClick:()=>i(e,t)},e))})}
-function fy({chat:e,model:t}){let n=()=>{e.step.value=``,uy()
+function t2({chat:e,model:t}){let n=()=>{e.step.value=``,e.comment.value=``,_y()
 }
 ;return W(`form`,{class:`comment`,onSubmit:e=>{e.preventDefault();
 let r=String(new FormData(e.currentTarget).get(`comment`)).trim()
 ;r&&t.send(r),n()
-},children:[W(ud,{label:q(`survey.comment`),hint:q(`form.optional`),name:`comment`,lines:2,maxLength:1e3}),W(`div`,{class:`row`,children:[W(K,{type:`submit`,primary:!0,class:`grow`,children:q(`write.send`)}),W(K,{bare:!0,onClick:n,children:q(`survey.skip`)})]})]})}
-var py=e=>e?.open===!1&&!!(e.leave_message||e.async)
-,my=()=>Z.service(U.language||navigator.language).catch(()=>null)
-,hy=[`name`,`email`,`phone`]
-,gy={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
-,_y={name:`name`,email:`email`,phone:`tel`}
-;function e2(e){let t=e?.fields??[]
+},children:[W(ud,{label:q(`survey.comment`),hint:q(`form.optional`),name:`comment`,lines:2,maxLength:1e3,value:e.comment.value,onInput:({currentTarget:t})=>e.comment.value=t.value}),W(`div`,{class:`row`,children:[W(K,{type:`submit`,primary:!0,class:`grow`,children:q(`write.send`)}),W(K,{bare:!0,onClick:n,children:q(`survey.skip`)})]})]})}
+function n2({model:e}){let{session:t,events:n}=e
+,r=tf(X,`draft.${m0}/files`)
+,i=j(()=>P(JSON.parse(r.peek()||`[]`)),[])
+,a=({name:e,after:t})=>n.value.some(n=>n.seq>t&&n.type===`notice`&&n.kind===`file`&&n.name===e)
+,o=i.value.filter(e=>e.session===t&&!a(e))
+,s=[...e.held.value,...e.files?.uploads.value.map(({file:e})=>e)??[]]
+;return st(()=>{let e=[...o,...s.map(({name:e})=>({session:t,name:e,after:n.peek().at(-1)?.seq??0}))]
+;r.value=e.length?JSON.stringify(e):``
+},[o.length,s.map(({name:e})=>e).join()]),o.length===0?null:W(`div`,{class:`pending`,children:W(`div`,{class:`message mine last refused`,children:[W(`div`,{class:`what`,dir:`auto`,children:o.map(({name:e})=>e).join(`, `)}),W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:q(`file.lost`)}),W(K,{bare:!0,onClick:()=>i.value=[],children:q(`talk.throwAway`)})]})]})})}
+var r2=e=>e?.open===!1&&!!(e.leave_message||e.async)
+,i2=()=>Z.service(U.language||navigator.language).catch(()=>null)
+,a2=[`name`,`email`,`phone`]
+,o2={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
+,s2={name:`name`,email:`email`,phone:`tel`}
+,c2=new Map([[`Email address`,[`en`,`form.address`]],[`Phone number`,[`en`,`form.phone`]],[`E-Mail-Adresse`,[`de`,`form.address`]],[`Telefonnummer`,[`de`,`form.phone`]]])
+;function l2(e){let t=(e?.fields??[]).map(e=>({...e,label:function(e){let[t=``,n]=c2.get(e)??[]
+;return n&&!R.value.startsWith(t)?q(n):e}(e.label)}))
 ,n=e=>t.some(({name:t})=>t===e.name)?[]:[{...e,choices:[]}]
 ,r=n({name:`name`,label:q(`form.name`),kind:`text`,required:t.length===0})
 ,i=n({name:`email`,label:q(`form.address`),kind:`email`,required:!1})
-;return[...r,...py(e)&&e?.reply_by_email?i:[],...t]}
-var t2=e=>/^\S+@\S+\.\S+$/.test(e)
-;function n2(e,t){let n={}
+;return[...r,...r2(e)&&e?.reply_by_email?i:[],...t]}
+var u2=e=>/^\S+@\S+\.\S+$/.test(e)
+;function d2(e,t){let n={}
 ;for(let{name:r,kind:i,required:a}
 of e){let e=t[r]?.trim()??``
-;a&&!e?n[r]=q(`form.missing`):i===`email`&&e&&!t2(e)&&(n[r]=q(`form.email`))
+;a&&!e?n[r]=q(`form.missing`):i===`email`&&e&&!u2(e)&&(n[r]=q(`form.email`))
 }return n}
-function r2({chat:e,service:t,hidden:n}){let r=L({})
-,i=e2(t)
+function f2({chat:e,service:t,hidden:n}){let r=L({})
+,i=l2(t)
 ,a=e.view.value===`starting`
 ;return W(`form`,{id:`welcome`,class:`form`,hidden:n,onSubmit:t=>{if(t.preventDefault(),a)return;let n=t.currentTarget
 ,o=new FormData(n)
 ,s=e=>String(o.get(e)??``)
 ,c=Object.fromEntries(i.map(({name:e})=>[e,s(`field.${e}`)]))
 ,l=s(`first`)
-;e.question.value=l,r.value=n2(i,c);
+;e.question.value=l,r.value=d2(i,c);
 let u=Object.keys(r.value)[0]
 ;if(u)return n.querySelector(`[name="field.${u}"]`)?.focus();let d=Object.entries(c).flatMap(([e,t])=>t.trim()?[[e,t.trim()]]:[])
 ,f=c.name?.trim()
-;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>hy.includes(e))),data:Object.fromEntries(d.filter(([e])=>!hy.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
+;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>a2.includes(e))),data:Object.fromEntries(d.filter(([e])=>!a2.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
 },noValidate:!0,children:[W(ud,{label:q(`form.question`),id:`first`,name:`first`,lines:3,value:e.question.value,onInput:({currentTarget:t})=>{e.question.value=t.value
-}}),i.map(e=>W(i2,{field:e,trouble:r.value[e.name]},e.name)),W(`p`,{id:`trouble`,class:e.trouble.value?`trouble`:`unseen`,role:`alert`,children:e.trouble.value||Object.values(r.value)[0]}),W(K,{type:`submit`,primary:!0,"aria-disabled":a,children:q(a?`line.connecting`:py(t)?`form.send`:`form.start`)})]})}
-function i2({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
-,s=tf(X,`field.${f0}/${n}`)
+}}),i.map(e=>W(p2,{field:e,trouble:r.value[e.name]},e.name)),W(`p`,{id:`trouble`,class:e.trouble.value?`trouble`:`unseen`,role:`alert`,children:e.trouble.value||Object.values(r.value)[0]}),W(K,{type:`submit`,primary:!0,"aria-disabled":a,children:q(a?`line.connecting`:r2(t)?`form.send`:`form.start`)})]})}
+function p2({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
+,s=tf(X,`field.${m0}/${n}`)
 ,c=J.value[n]
-;return W(ud,{label:r,hint:a?``:q(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:gy[i],autocomplete:_y[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:q(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
+;return W(ud,{label:r,hint:a?``:q(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:o2[i],autocomplete:s2[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:q(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
 }})}
-function a2({chat:e}){let t=e.conversation.value
+function m2({chat:e}){let t=e.conversation.value
 ,n=e.partner.value||e.ended.value?null:e.state.value?.status??null
 ,r=!!n&&ic(n)
 ,i=!e.partner.value&&!!e.state.value?.queue
-;return W(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[W(`div`,{role:`status`,children:r?W(s2,{status:n,email:c2(e)}):i&&W(o2,{status:n})}),r&&t&&W(l2,{status:n,conversation:t,known:c2(e)},t.session)]})}
-function o2({status:e}){let{position:t,wait_s:n}=e?.queue??{}
+;return W(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[W(`div`,{role:`status`,children:r?W(g2,{status:n,email:_2(e)}):i&&W(h2,{status:n})}),r&&t&&W(e4,{status:n,conversation:t,known:_2(e)},t.session)]})}
+function h2({status:e}){let{position:t,wait_s:n}=e?.queue??{}
 ;if(!t)return W(`b`,{children:q(`wait.moment`)});let r=e?.reply?.leave_after_s
 ,i=!r&&(e?.reply||e?.async)
 ;return W(x,{children:[W(`b`,{children:q(`wait.place`,{count:t})}),n!==void 0&&W(`p`,{children:q(`wait.estimate`,{count:Math.max(1,Math.round(n/60))})}),W(`p`,{class:`soft`,children:[r&&`${q(`wait.limit`,{time:sa(r)})} `,q(i?`wait.more`:`wait.details`)]})]})}
-function s2({status:{reply:e={},queue:t},email:n}){let r=gv(e.opens_at,e.within_s)
+function g2({status:{reply:e={},queue:t},email:n}){let r=sy(e.opens_at,e.within_s)
 ;return e.needs_message?W(x,{children:[W(`b`,{children:q(`form.leave`)}),W(`p`,{children:r})]}):W(x,{children:[W(`b`,{children:r}),e.deferred===`slow`&&!e.opens_at&&t.position&&W(`p`,{children:q(`wait.place`,{count:t.position})}),W(`p`,{class:`soft`,children:e.by_email&&n?q(`reply.email`,{email:ni(n)}):q(`reply.here`)})]})}
-function c2({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
-function l2({status:{reply:e={}},conversation:t,known:n}){let r=L(!1)
+function _2({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
+function e4({status:{reply:e={}},conversation:t,known:n}){let r=L(!1)
 ,i=L(``)
 ;return!e.asks_email&&!r.value?e.by_email&&n&&!e.needs_message?W(K,{bare:!0,class:`change`,onClick:()=>r.value=!0,children:q(`reply.change`)}):null:W(`form`,{class:`address`,onSubmit:a=>{a.preventDefault();
 let o=String(new FormData(a.currentTarget).get(`email`)).trim()
-,s=t2(o)&&!(e.asks_email&&o===n)
-;i.value=s?``:q(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,uy())
+,s=u2(o)&&!(e.asks_email&&o===n)
+;i.value=s?``:q(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,_y())
 },noValidate:!0,children:[W(ud,{label:q(`reply.ask`),name:`email`,type:`email`,dir:`ltr`,autocomplete:`email`,maxLength:254,defaultValue:n,error:i.value}),W(K,{type:`submit`,children:q(`reply.save`)})]})}
-function u2({chat:e,title:t,hasPreview:n}){let r=e.model.value
+var t4=P(null)
+;function n4({chat:e,title:t,hasPreview:n}){let r=e.model.value
 ,i=e.ended.value!==``
 ,a=i&&!e.asks.value
 ,o=e.survey.value
-,s=!a||e.canReopen.value&&o!==`comment`
-,c=!a&&r?.held.value||[]
-;return W(`section`,{id:`chat`,hidden:!r,"aria-label":t,children:[r&&W(r_,{model:r,id:`log`,unread:e.unread.first.value,customer:a?`over`:(e,t)=>r.send(e,{answer:t}),children:[o===`stars`&&W(dy,{model:r}),W(_m,{model:r}),W(fm,{model:r,id:`pending`,onEdit:t=>e.text.value=f2(e.text.value,t)}),W(mf,{model:r}),e.ended.value===`token`&&W(`p`,{class:`event`,children:q(`refused.gone`)})]},r.session),W(a2,{chat:e}),W(d2,{chat:e}),r&&o===`comment`&&W(fy,{chat:e,model:r}),r&&W(ff,{files:c,onRemove:e=>r.held.value=c.filter((t,n)=>n!==e)}),r&&n&&!a&&W(`p`,{class:`event`,children:q(`talk.previewed`)}),r&&s&&W(gd,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!a&&W(lf,{model:r,onFiles:(e,t=!1)=>{if(!t)return r?.files?.add(e);r&&(r.held.value=[...c,...e]),document.getElementById(`text`)?.focus()
-}}),hasFiles:c.length>0,onSend:t=>{t&&e.say(t),r.files?.add(c),r.held.value=[]
-},onTyping:(t,r)=>e.conversation.value?.typing(t,n?r:void 0)}),W(`div`,{id:`after`,hidden:!i||e.canReopen.value||o===`comment`,children:[W(K,{primary:!o,id:`again`,icon:id,onClick:()=>e.again(),children:q(`menu.new`)}),W(K,{icon:nd,onClick:()=>r&&ly(r,t),children:q(`menu.save`)})]})]})}
-function d2({chat:e}){let t=e.idle.left.value
+,[s,c]=[e.previous.value,t4.value]
+;s&&!c&&z(()=>import(`./chat-Earlier.js`).then(e=>t4.value=e.default,console.error),[],import.meta.url);
+let l=!a||e.canReopen.value&&o!==`comment`
+,u=!a&&r?.held.value||[]
+;return W(`section`,{id:`chat`,hidden:!r,"aria-label":t,children:[r&&W(i_,{model:r,id:`log`,before:s&&c&&W(c,{previous:s,model:r}),unread:e.unread.first.value,customer:a?`over`:(e,t)=>r.send(e,{answer:t}),children:[o===`stars`&&W(e2,{model:r}),W(eh,{model:r}),W(pm,{model:r,id:`pending`,onEdit:t=>e.text.value=i4(e.text.value,t)}),W(hf,{model:r}),W(n2,{model:r}),e.isGone.value&&W(`p`,{class:`event`,children:q(`refused.gone`)})]},r.session),W(m2,{chat:e}),W(r4,{chat:e}),r&&o===`comment`&&W(t2,{chat:e,model:r}),r&&W(pf,{files:u,onRemove:e=>r.held.value=u.filter((t,n)=>n!==e)}),r&&n&&!a&&W(`p`,{class:`event`,children:q(`talk.previewed`)}),r&&l&&W(gd,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!a&&W(uf,{model:r,onFiles:(e,t=!1)=>{if(!t)return r?.files?.add(e);r&&(r.held.value=[...u,...e]),document.getElementById(`text`)?.focus()
+}}),hasFiles:u.length>0,onSend:t=>{t&&e.say(t),r.files?.add(u),r.held.value=[]
+},onTyping:(t,r)=>e.conversation.value?.typing(t,n?r:void 0)}),W(`div`,{id:`after`,hidden:!i||e.canReopen.value||o===`comment`,children:[W(K,{primary:!o,id:`again`,icon:id,onClick:()=>e.again(),children:q(`menu.new`)}),W(K,{icon:nd,onClick:()=>r&&gy(r,t),children:q(`menu.save`)})]})]})}
+function r4({chat:e}){let t=e.idle.left.value
 ;return W(x,{children:[W(`p`,{id:`idle`,class:`notice`,role:`alert`,hidden:t===null,children:t?q(`idle.left`,{count:t}):q(`idle.over`)}),W(`p`,{class:`notice`,role:`status`,hidden:e.line.value!==`reconnecting`,children:q(`line.reconnecting`)}),e.push.hasFailed.value&&W(`p`,{id:`notify-failed`,class:`notice`,role:`alert`,children:q(`notify.failed`)})]})}
-var f2=(e,t)=>e.trim()?`${t}
+var i4=(e,t)=>e.trim()?`${t}
 ${e}`:t
-;function p2({chat:e,title:t,logo:n}){let r=e.partner.value
+;function a4({chat:e,title:t,logo:n}){let r=e.partner.value
 ,i=e.line.value
-;return W(`header`,{children:[r?W(dd,{name:r.nick??``,highlighted:!0}):n&&W(`img`,{class:`logo`,src:n,alt:``}),W(`div`,{class:`grow`,children:[W(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:r?.nick||t}),W(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":i,children:i===`connected`&&r&&!r.isAway?`${t}, ${q(`line.here`)}`:i&&i!==`reconnecting`?q(`line.${i}`):``})]}),e.model.value&&W(m2,{chat:e,title:t}),cu&&W(K,{bare:!0,iconLabel:q(`menu.close`),icon:du,onClick:()=>Y(`close`)})]})}
-function m2({chat:e,title:t}){let n=L(!1)
-,r=st(null)
+;return W(`header`,{children:[r?W(dd,{name:r.nick??``,highlighted:!0}):n&&W(`img`,{class:`logo`,src:n,alt:``}),W(`div`,{class:`grow`,children:[W(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:r?.nick||t}),W(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":i,children:i===`connected`&&r&&!r.isAway?`${t}, ${q(`line.here`)}`:i&&i!==`reconnecting`?q(`line.${i}`):``})]}),e.model.value&&W(o4,{chat:e,title:t}),cu&&W(K,{bare:!0,iconLabel:q(`menu.close`),icon:du,onClick:()=>Y(`close`)})]})}
+function o4({chat:e,title:t}){let n=L(!1)
+,r=ct(null)
 ,i=e.model.value
 ,a=!!e.push.choice.value
-;j(()=>{let e=e=>{r.current?.contains(e.target)||(n.value=!1)
+;ot(()=>{let e=e=>{r.current?.contains(e.target)||(n.value=!1)
 }
 ;return document.addEventListener(`pointerdown`,e),document.addEventListener(`focusin`,e),()=>{document.removeEventListener(`pointerdown`,e),document.removeEventListener(`focusin`,e)
 }},[]);
@@ -2011,84 +2040,87 @@ let o=e=>()=>{n.value=!1,e()
 }
 ;return W(`div`,{class:`menu`,ref:r,onKeyDown:e=>{e.key===`Escape`&&n.value&&(e.stopPropagation(),n.value=!1,r.current?.querySelector(`button`)?.focus())
 },children:[W(K,{bare:!0,iconLabel:q(`menu.open`),icon:fu,"aria-expanded":n.value,onClick:()=>{n.value=!n.value
-}}),W(`div`,{class:`items`,hidden:!n.value,children:[W(K,{bare:!0,icon:nd,onClick:o(()=>i&&ly(i,t)),children:q(`menu.save`)}),W(K,{bare:!0,icon:ld,"aria-pressed":nv.value,onClick:()=>{nv.value=!nv.value
-},children:[q(`menu.sound`),nv.value?W(pu,{}):null]}),i1.value&&!e.ended.value&&W(K,{bare:!0,id:`notify`,icon:id,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[q(`notify.button`),a?W(pu,{}):null]}),e.ended.value?W(K,{bare:!0,icon:id,onClick:o(()=>e.again()),children:q(`menu.new`)}):W(K,{bare:!0,id:`end`,icon:rd,onClick:o(()=>e.conversation.value?.close()),children:q(`menu.end`)})]})]})}
-function h2({chat:e,service:{value:t}}){let n=U.title||oy(U.service,t?.title)
+}}),W(`div`,{class:`items`,hidden:!n.value,children:[W(K,{bare:!0,icon:nd,onClick:o(()=>i&&gy(i,t)),children:q(`menu.save`)}),W(K,{bare:!0,icon:ld,"aria-pressed":dv.value,onClick:()=>{dv.value=!dv.value
+},children:[q(`menu.sound`),dv.value?W(pu,{}):null]}),a1.value&&!e.ended.value&&W(K,{bare:!0,id:`notify`,icon:id,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[q(`notify.button`),a?W(pu,{}):null]}),e.ended.value?W(K,{bare:!0,icon:id,onClick:o(()=>e.again()),children:q(`menu.new`)}):W(K,{bare:!0,id:`end`,icon:rd,onClick:o(()=>e.conversation.value?.close()),children:q(`menu.end`)})]})]})}
+function s4({chat:e,service:{value:t}}){let n=U.title||py(U.service,t?.title)
 ,r=e.view.value!==`talk`
 ,i=e.unread.count.value
 ;document.title=i?`(${i}) ${n}`:n;
 let a=e.unread.preview.value
-,o=a&&!c_.value&&!$.value&&af(a)
-;return j(()=>Y(`unread`,{count:i}),[i]),j(()=>{document.documentElement.classList.toggle(`peeks`,!!o),Y(`peek`,{on:!!o})
-},[!!o]),$.value?W(_2,{chat:e}):o?W(e4,{name:e.model.value?.party(a.by)?.nick??``,text:o,onClose:()=>e.unread.preview.value=void 0}):W(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&Y(`close`)
-},children:[W(p2,{chat:e,title:n,logo:t?.appearance?.logo}),r&&W(t4,{service:t}),W(r2,{chat:e,service:t,hidden:!r},e.model.value?.session),W(u2,{chat:e,title:n,hasPreview:!!t?.typing_preview})]})}
-var g2=P(!cu)
-;setTimeout(()=>g2.value=!0,3e3);
-function _2({chat:e}){let t=e&&g2.value
-;return W(`main`,{class:`chat prompt`,children:[W(`p`,{role:`status`,children:q(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&W(K,{onClick:tv,children:q(`menu.new`)}),cu&&W(K,{onClick:()=>Y(`close`),children:q(`menu.close`)})]})}
-function e4({name:e,text:t,onClose:n}){return W(`div`,{class:`peek`,children:[W(dd,{name:e,highlighted:!0}),W(`button`,{type:`button`,class:`said`,"aria-label":q(`peek.open`),onClick:()=>Y(`open`),children:[W(`b`,{dir:`auto`,children:e}),W(`span`,{dir:`auto`,children:dm(t)})]}),W(K,{bare:!0,iconLabel:q(`menu.close`),icon:rd,onClick:n})]})}
-function t4({service:e}){var t
+,o=a&&!l_.value&&!$.value&&af(a)
+;return ot(()=>Y(`unread`,{count:i}),[i]),ot(()=>{document.documentElement.classList.toggle(`peeks`,!!o),Y(`peek`,{on:!!o})
+},[!!o]),$.value?W(l4,{chat:e}):o?W(u4,{name:e.model.value?.party(a.by)?.nick??``,text:o,onClose:()=>e.unread.preview.value=void 0}):W(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&Y(`close`)
+},children:[W(a4,{chat:e,title:n,logo:t?.appearance?.logo}),r&&W(d4,{service:t}),W(f2,{chat:e,service:t,hidden:!r},e.model.value?.session),W(n4,{chat:e,title:n,hasPreview:!!t?.typing_preview})]})}
+var c4=P(!cu)
+;setTimeout(()=>c4.value=!0,3e3);
+function l4({chat:e}){let t=e&&c4.value
+;return W(`main`,{class:`chat prompt`,children:[W(`p`,{role:`status`,children:q(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&W(K,{onClick:rv,children:q(`menu.new`)}),cu&&W(K,{onClick:()=>Y(`close`),children:q(`menu.close`)})]})}
+function u4({name:e,text:t,onClose:n}){return W(`div`,{class:`peek`,children:[W(dd,{name:e,highlighted:!0}),W(`button`,{type:`button`,class:`said`,"aria-label":q(`peek.open`),onClick:()=>Y(`open`),children:[W(`b`,{dir:`auto`,children:e}),W(`span`,{dir:`auto`,children:fm(t)})]}),W(K,{bare:!0,iconLabel:q(`menu.close`),icon:rd,onClick:n})]})}
+function d4({service:e}){var t
 ;let n=e?.open===!1
-,r=py(e)
-;return W(`div`,{class:`hello`,children:[W(`h2`,{dir:`auto`,children:r?q(`form.leave`):n?(t=e.opens_at)?ia(Date.now(),t)===0?q(`form.opensToday`,{time:V(t)}):q(`form.opens`,{day:aa(t),time:V(t)}):q(`form.closed`):e?.appearance?.headline||q(`form.hello`)}),r&&W(`p`,{children:gv(e?.opens_at)}),e?.greeting&&!n&&W(`p`,{dir:`auto`,children:e.greeting}),W(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:W(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
-var n4=[1,2,3,4,5]
-;function r4(e){let t=this.length-1
+,r=r2(e)
+;return W(`div`,{class:`hello`,children:[W(`h2`,{dir:`auto`,children:r?q(`form.leave`):n?(t=e.opens_at)?ia(Date.now(),t)===0?q(`form.opensToday`,{time:V(t)}):q(`form.opens`,{day:aa(t),time:V(t)}):q(`form.closed`):e?.appearance?.headline||q(`form.hello`)}),r&&W(`p`,{children:sy(e?.opens_at)}),e?.greeting&&!n&&W(`p`,{dir:`auto`,children:e.greeting}),W(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:W(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
+var f4=[1,2,3,4,5]
+;function p4(e){let t=this.length-1
 ;for(;t>=0&&!e(this[t],t,this);)--t;
 return t}
-function i4(e){return this[this.findLastIndex(e)]}
+function m4(e){return this[this.findLastIndex(e)]}
 for(let[e,t]
-of Object.entries({findLast:i4,findLastIndex:r4}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
-var a4=P(null)
-,o4=document.documentElement
-;o4.classList.toggle(`framed`,cu),[`light`,`dark`].includes(U.theme)&&o4.classList.add(U.theme);
-function s4(){let e=U.theme?U.theme===`dark`:c4.matches
-,t=U.accent||a4.value?.appearance?.accent||``
-;o4.style.cssText=``;
+of Object.entries({findLast:m4,findLastIndex:p4}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
+var h4=P(null)
+,g4=document.documentElement
+;g4.classList.toggle(`framed`,cu),[`light`,`dark`].includes(U.theme)&&g4.classList.add(U.theme);
+function _4(){let e=U.theme?U.theme===`dark`:e3.matches
+,t=U.accent||h4.value?.appearance?.accent||``
+;g4.style.cssText=``;
 for(let[n,r]
-of Object.entries(ga(t,e)??{}))o4.style.setProperty(n,r)
+of Object.entries(ga(t,e)??{}))g4.style.setProperty(n,r)
 }
-var c4=matchMedia(`(prefers-color-scheme: dark)`)
-;c4.addEventListener(`change`,s4),I(s4);
-var l4=document.getElementById(`page`)
-,u4=async function(e,t){let n=ai([gr.peek()??``,...e],t)
+var e3=matchMedia(`(prefers-color-scheme: dark)`)
+;e3.addEventListener(`change`,_4),I(_4);
+var t3=document.getElementById(`page`)
+,n3=async function(e,t){let n=ai([gr.peek()??``,...e],t)
 ;ei=n;
 try{await Promise.all(ti.map(e=>e(n)))
 }catch{await Promise.all(ti.map(e=>e(`en`)))
 }R.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=R.value,document.documentElement.dir=_r.includes(n)?`rtl`:`ltr`
 }(au,pi)
-,d4=e=>{a4.value=e,e?.track_page&&Y(`track`),a1(e)
+,r3=e=>{h4.value=e,e?.track_page&&Y(`track`),o1(e)
 }
-,f4=U.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>ou&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
+,i3=U.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>ou&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
 },!0)
-}(d4):my().then(d4)
-;o4.classList.add(`early`),Promise.race([Promise.all([u4,f4]),new Promise(e=>setTimeout(e,500))]).then(()=>o4.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
-var p4=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first`)]:[]).find(e=>e.offsetParent)?.focus()
+}(r3):i2().then(r3)
+;g4.classList.add(`early`),Promise.race([Promise.all([n3,i3]),new Promise(e=>setTimeout(e,500))]).then(()=>g4.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
+var a3=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first`)]:[]).find(e=>e.offsetParent)?.focus()
 }
-;window.addEventListener(`focus`,p4),l4&&U.rate?O(W(function({link:{session:e,token:t},service:{value:n}}){let r=L(``)
-,i=L(n4.find(e=>e===U.score))
-,a=L(!1)
-,o=n=>fo(()=>Z.call(`POST /v1/sessions/{session}/rating`,{path:{session:e},body:{token:t,...n}}))
-,s=e=>{r.value||=e instanceof H&&e.code===`session_closed`?`survey.used`:`emails.failed`
+;window.addEventListener(`focus`,a3),t3&&U.rate?O(W(function({link:{session:e,token:t},service:{value:n}}){let r=L(``)
+,i=L(f4.find(e=>e===U.score))
+,a=tf(X,`draft.invited.${e}/comment`)
+;(r.value===`survey.done`||r.value===`survey.used`)&&(a.value=``);
+let o=L(!1)
+,s=n=>fo(()=>Z.call(`POST /v1/sessions/{session}/rating`,{path:{session:e},body:{token:t,...n}}))
+,c=e=>{r.value||=e instanceof H&&e.code===`session_closed`?`survey.used`:`emails.failed`
 }
-;return j(()=>void o({}).catch(s),[]),document.title=U.title||oy(U.service,n?.title),W(`main`,{class:`chat prompt`,children:[W(`h1`,{dir:`auto`,children:document.title}),W(`p`,{role:`status`,children:q(r.value||`survey.rating`)}),!r.value&&W(`form`,{class:`comment`,onSubmit:e=>{if(e.preventDefault(),!i.value)return;a.value=!0;
+;return ot(()=>void s({}).catch(c),[]),document.title=U.title||py(U.service,n?.title),W(`main`,{class:`chat prompt`,children:[W(`h1`,{dir:`auto`,children:document.title}),W(`p`,{role:`status`,children:q(r.value||`survey.rating`)}),!r.value&&W(`form`,{class:`comment`,onSubmit:e=>{if(e.preventDefault(),!i.value)return;o.value=!0;
 let t=String(new FormData(e.currentTarget).get(`comment`))
-;o({score:i.value,comment:t}).then(()=>r.value=`survey.done`,s)
-},children:[W(`div`,{class:`stars`,role:`group`,"aria-label":q(`survey.rating`),children:n4.map(e=>W(K,{bare:!0,icon:cd,iconLabel:q(`survey.stars`,{count:e,all:n4.length}),"aria-pressed":e===i.value,onClick:()=>i.value=e},e))}),W(ud,{label:q(`survey.comment`),hint:q(`form.optional`),name:`comment`,lines:3,maxLength:1e3}),W(K,{type:`submit`,primary:!0,disabled:!i.value||a.value,children:q(`write.send`)})]})]})},{link:U.rate,service:a4}),l4):l4&&(U.notify||U.unsubscribe)?O(W(function({service:{value:e}}){let t=L(`ask`)
+;s({score:i.value,comment:t}).then(()=>r.value=`survey.done`,c)
+},children:[W(`div`,{class:`stars`,role:`group`,"aria-label":q(`survey.rating`),children:f4.map(e=>W(K,{bare:!0,icon:cd,iconLabel:q(`survey.stars`,{count:e,all:f4.length}),"aria-pressed":e===i.value,onClick:()=>i.value=e},e))}),W(ud,{label:q(`survey.comment`),hint:q(`form.optional`),name:`comment`,lines:3,maxLength:1e3,value:a.value,onInput:({currentTarget:e})=>a.value=e.value}),W(K,{type:`submit`,primary:!0,disabled:!i.value||o.value,children:q(`write.send`)})]})]})},{link:U.rate,service:h4}),t3):t3&&(U.notify||U.unsubscribe)?O(W(function({service:{value:e}}){let t=L(`ask`)
 ,{unsubscribe:n}=U
 ,r=n?`emails`:`notify`
-,i=U.title||oy(U.service,e?.title)
-,a=async()=>{if(!n)return i1.value?.subscribeForOpener(e?.vapid_key??``);let{session:t,token:r}=n
+,i=U.title||py(U.service,e?.title)
+,a=async()=>{if(!n)return a1.value?.subscribeForOpener(e?.vapid_key??``);let{session:t,token:r}=n
 ;await fo(()=>Z.call(`POST /v1/sessions/{session}/unsubscribe`,{path:{session:t},query:{token:r}}))
 }
-;return document.title=i,W(`main`,{class:`chat prompt`,children:[W(`h1`,{dir:`auto`,children:i}),W(`p`,{role:`status`,children:q(`${r}.${t.value}`)}),W(K,{primary:!0,hidden:t.value===`done`,disabled:!n&&!i1.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:q(`${r}.button`)})]})},{service:a4}),l4):l4&&_1.subscribe(e=>e?function(e){let[t,n]=[new ay(a4),e0.peek()]
-;e0.subscribe(r=>{r>n&&t.reset(),O(W(h2,{chat:t,service:a4},r),e),p4()
+;return document.title=i,W(`main`,{class:`chat prompt`,children:[W(`h1`,{dir:`auto`,children:i}),W(`p`,{role:`status`,children:q(`${r}.${t.value}`)}),W(K,{primary:!0,hidden:t.value===`done`,disabled:!n&&!a1.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:q(`${r}.button`)})]})},{service:h4}),t3):t3&&t0.subscribe(e=>e?function(e){let[t,n]=[new fy(h4),n0.peek()]
+;n0.subscribe(r=>{r>n&&t.reset(),O(W(s4,{chat:t,service:h4},r),e),a3()
 }),I(()=>Y(`talking`,{on:!!t.model.value&&!t.ended.value})),I(()=>Y(`kept`,{on:t.isKept.value}))
-}(l4):O(W(_2,{}),l4)),async function(){cu&&gl();
+}(t3):O(W(l4,{}),t3)),async function(){cu&&gl();
 let e=Z.owner()
-;p_(async t=>{await e,g0.check();
+;m_(async t=>{await e,ev.check();
 let n=`at`in t&&t.at||Date.now()
-,r=!o0(n,n0)&&!o0(n,X.get(`resetAt`)??0)
-;t.holdfast===`shown`&&(t0=!1),t.holdfast===`reset`&&function(e){h0(),e!==X.get(`resetAt`)&&(u1(()=>!0),X.set(`resetAt`,e),g0.announce(h1)),Y(`reset`)
-}(n),t.holdfast===`identify`&&r&&_0(h_(t.known),n),t.holdfast===`set`&&r&&(d_.value={...d_.value,...h_(t.data)}),t.holdfast===`reset`&&Y(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&Y(`customer`,{hash:r0(`${t.known.token}`)}),ev()
-}),Y(`ready`),await e,ev()
+,r=!c0(n,i0)&&!c0(n,X.get(`resetAt`)??0)
+;t.holdfast===`shown`&&(r0=!1),t.holdfast===`reset`&&function(e){_0(),e!==X.get(`resetAt`)&&(f1(()=>!0),X.set(`resetAt`,e),ev.announce(_1)),Y(`reset`)
+}(n),t.holdfast===`identify`&&r&&tv(g_(t.known),n),t.holdfast===`set`&&r&&(f_.value={...f_.value,...g_(t.data)}),t.holdfast===`reset`&&Y(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&Y(`customer`,{hash:a0(`${t.known.token}`)}),nv()
+}),Y(`ready`),await e,nv()
 }();
+export{F as a,W as i,a_ as n,P as o,_g as r,j as s,Z as t};

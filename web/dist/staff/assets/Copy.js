@@ -1,4 +1,4 @@
-import{Bt as e,En as t,Ft as n,Tt as r,Xr as i}from"./shared.js";import{ut as a}from"./words.js";function o({text:o,label:s}){let c=i(null)
+import{Bt as e,En as t,Ft as n,Tt as r,qr as i}from"./shared.js";import{ut as a}from"./words.js";function o({text:o,label:s}){let c=i(null)
 ;if(!navigator.clipboard)return null;let l=async()=>{let e=await navigator.clipboard.writeText(o).then(()=>!0,()=>!1)
 ;c.value={text:o,succeeded:e}
 }

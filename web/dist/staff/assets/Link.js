@@ -1,48 +1,48 @@
-import{$r as e,C as t,En as n,Er as r,S as i,Sr as a,Tr as o,Zn as s,ai as c,br as l,ei as u,ni as d,pi as f,ti as p,wr as m,xr as h}from"./shared.js";import{$ as g,G as _,H as v,S as y,T as b,X as x,Y as S,_ as C,at as w,et as T,g as E,it as D,k as O,nt as k,rt as A,st as j,tt as M,v as N,x as P}from"./words.js";var F=`password_hash`
+import{$r as e,C as t,Cr as n,En as r,Jn as i,Qr as a,S as o,Sr as s,Xr as c,Zr as l,_r as u,ni as d,ui as f,vr as p,xr as m,yr as h}from"./shared.js";import{$ as g,A as _,C as v,E as y,G as b,H as x,S,X as C,Y as w,_ as T,at as E,et as D,g as O,it as k,nt as A,rt as j,st as M,tt as N,v as P}from"./words.js";var F=`password_hash`
 ,I=(e,t)=>e.section===t.section&&e.name===t.name
-,L=({base:e,values:t})=>t?x(e??{},t):[]
+,L=({base:e,values:t})=>t?C(e??{},t):[]
 ,R=/^(is missing|the rule has no effect|requires `from`)/
-;function z({key:e,message:t},{section:n,base:r,values:i}){if(!e||n===`flow`)return!1;let a=(n===`agent`&&e===`password`?F:e).split(`.`)
-;return w(r,a)===void 0?R.test(t)||!r&&w(i,a.slice(0,1))===void 0:!1}
+;function z({key:e,message:t},{section:n,base:r,values:i}){if(n===`flow`)return!1;if(!e)return!r&&t.startsWith(`must have either`)&&!(i?.webhook&&i.mcp);let a=(n===`agent`&&e===`password`?F:e).split(`.`)
+;return E(r,a)===void 0?R.test(t)||!r&&E(i,a.slice(0,1))===void 0:!1}
 function B(e){let{section:t,name:n,base:r,values:i}=e
 ,a=n?{section:t,name:n}:{section:t}
 ;if(!i)return{...a,delete:!0};let o=n&&!r?{...a,create:!0}:a
 ;if(t===`flow`){let{toml:e,...t}=i
 ;return{...o,toml:String(e),...`steps`in t&&{set:t}}}for(let n
- of L(e)){let[e,r]=[D(n),w(i,n)]
+ of L(e)){let[e,r]=[k(n),E(i,n)]
 ;r===void 0?o.unset=[...o.unset??[],e]:t===`agent`&&e===`password_hash`?o.password=String(r):o.set={...o.set,[e]:r}
 }return o}
-function V(e,t){return{...e,values:j(e.values,t,w(e.base,t))}}
-function H(e,t){let n=e=>e!==void 0&&!M(e)
-,r=t.findIndex((r,i)=>n(w(e,t.slice(0,i+1))))
+function V(e,t){return{...e,values:M(e.values,t,E(e.base,t))}}
+function H(e,t){let n=e=>e!==void 0&&!N(e)
+,r=t.findIndex((r,i)=>n(E(e,t.slice(0,i+1))))
 ;return r<0?t:t.slice(0,r+1)}
 function U(e,t,n){let r={...e,version:t.version,base:t.base}
-;if(!e.values||e.base&&!t.base||e.section===`flow`){let i=!A(e.base,t.base)||n.length>0
+;if(!e.values||e.base&&!t.base||e.section===`flow`){let i=!j(e.base,t.base)||n.length>0
 ;return{...r,conflicts:i?[[]]:e.conflicts}}let i=t.base??{}
-,a=new Map(e.conflicts.map(e=>[D(e),e]))
+,a=new Map(e.conflicts.map(e=>[k(e),e]))
 ;for(let r
  of L(e)){let o=H(t.base,r)
-,[s,c,l]=[e.base,t.base,e.values].map(e=>w(e,o))
-;!n.some(e=>k(e,D(o)))&&A(s,c)||A(c,l)||a.set(D(o),o),i=j(i,o,l)
-}return{...r,values:S(i),conflicts:[...a.values()]}}
-function W(e,t){let n=e=>!T(e)&&!g(e)
-;return L(e).filter(r=>{let i=w(e.values,r)
-;return D(r)===`password_hash`?i!==void 0:v(_(t,r),i,n)}).reduce(V,e)}
+,[s,c,l]=[e.base,t.base,e.values].map(e=>E(e,o))
+;!n.some(e=>A(e,k(o)))&&j(s,c)||j(c,l)||a.set(k(o),o),i=M(i,o,l)
+}return{...r,values:w(i),conflicts:[...a.values()]}}
+function W(e,t){let n=e=>!D(e)&&!g(e)
+;return L(e).filter(r=>{let i=E(e.values,r)
+;return k(r)===`password_hash`?i!==void 0:x(b(t,r),i,n)}).reduce(V,e)}
 var G=300
-,K=e=>e instanceof h&&e.status===412
-,q=class{constructor(e){this.entries=d([]),this.note=d(``),this.lostSecrets=d(!1),this.intervening=d(null),this.applying=d(`no`),this.applyProblem=d(null),this.applied=d(null),this.generation=d(0),this.check=d(null),this.base=u(()=>Math.min(...this.entries.value.map(({version:e})=>e))),this.edits=u(()=>this.entries.value.map(B)),this.input=u(()=>JSON.stringify([this.base.value,C.value,this.edits.value])),this.isChecked=u(()=>this.check.value?.input===this.input.value),this.hasConflicts=u(()=>this.entries.value.some(({conflicts:e})=>e.length>0)),this.hasSecrets=u(()=>this.entries.value.some(e=>W(e,P(e.section))!==e)),this.showsMissing=d(!1),this.errors=u(()=>{let{outcome:e,entries:t=[]}=this.check.value??{}
+,K=e=>e instanceof p&&e.status===412
+,q=class{constructor(t){this.entries=e([]),this.note=e(``),this.lostSecrets=e(!1),this.intervening=e(null),this.applying=e(`no`),this.applyProblem=e(null),this.applied=e(null),this.generation=e(0),this.check=e(null),this.base=l(()=>Math.min(...this.entries.value.map(({version:e})=>e))),this.edits=l(()=>this.entries.value.map(B)),this.input=l(()=>JSON.stringify([this.base.value,T.value,this.edits.value])),this.isChecked=l(()=>this.check.value?.input===this.input.value),this.hasConflicts=l(()=>this.entries.value.some(({conflicts:e})=>e.length>0)),this.hasSecrets=l(()=>this.entries.value.some(e=>W(e,S(e.section))!==e)),this.showsMissing=e(!1),this.errors=l(()=>{let{outcome:e,entries:t=[]}=this.check.value??{}
 ;return(e?.errors??[]).filter(e=>{let n=t[e.edit??-1]
-;return this.showsMissing.value||b.value||!n||!z(e,n)})}),this.newKeys=new Map,this.isChecking=!1,this.isStopped=!1,this.store=new l(`sessionStorage`,`holdfast.admin.${e}.`);
-let t=this.store.get(`draft`)
-;this.entries.value=t?.entries??[],this.note.value=t?.note??``,this.lostSecrets.value=t?.hadSecrets??!1
+;return this.showsMissing.value||y.value||!n||!z(e,n)})}),this.newKeys=new Map,this.isChecking=!1,this.isStopped=!1,this.store=new u(`sessionStorage`,`holdfast.admin.${t}.`);
+let n=this.store.get(`draft`)
+;this.entries.value=n?.entries??[],this.note.value=n?.note??``,this.lostSecrets.value=n?.hadSecrets??!1
 }
-start(){let e=p(()=>{let e=this.entries.value.map(e=>W(e,P(e.section)))
-;N.value=e.some(({section:e,base:t})=>e===`unit`&&!t);
+start(){let e=a(()=>{let e=this.entries.value.map(e=>W(e,S(e.section)))
+;P.value=e.some(({section:e,base:t})=>e===`unit`&&!t);
 let t=this.lostSecrets.value&&e.length>0||this.hasSecrets.value
-,n=e.filter(({base:e,values:t})=>!A(e,t))
+,n=e.filter(({base:e,values:t})=>!j(e,t))
 ;this.store.set(`draft`,{entries:n,note:this.note.value,hadSecrets:t})
 })
-,t=p(()=>{if(this.isChecked.value||this.applying.value!==`no`||!this.input.value)return;let e=setTimeout(()=>void this.validate(),G)
+,t=a(()=>{if(this.isChecked.value||this.applying.value!==`no`||!this.input.value)return;let e=setTimeout(()=>void this.validate(),G)
 ;return()=>clearTimeout(e)})
 ;return()=>{this.isStopped=!0,e(),t()
 }}
@@ -55,58 +55,58 @@ revert(e,t){let n=this.find(e)
 keep(e,t){let n=this.find(e)
 ;n&&this.replace({...n,conflicts:n.conflicts.filter(e=>e!==t)})
 }
-discard(){e(()=>{this.setEntries([]),this.note.value=``,this.lostSecrets.value=!1
+discard(){c(()=>{this.setEntries([]),this.note.value=``,this.lostSecrets.value=!1
 })
 }
-async generateKey(){let{key:e,key_sha256:t}=await s(`POST /v1/admin/keys/generate`,{})
+async generateKey(){let{key:e,key_sha256:t}=await i(`POST /v1/admin/keys/generate`,{})
 ;return this.newKeys.set(t,e),t}
 async apply(){if(this.applying.peek()!==`no`)return;this.applying.value=`sending`,this.applyProblem.value=null;
-let t={"If-Match":String(this.base.peek()),"Idempotency-Key":o()}
-,n={edits:this.edits.peek(),note:this.note.peek().trim()||void 0}
-,r=this.entries.peek().flatMap(({name:e,values:t})=>{let n=this.newKeys.get(String(t?.key_sha256))
+let e={"If-Match":String(this.base.peek()),"Idempotency-Key":s()}
+,t={edits:this.edits.peek(),note:this.note.peek().trim()||void 0}
+,n=this.entries.peek().flatMap(({name:e,values:t})=>{let n=this.newKeys.get(String(t?.key_sha256))
 ;return n?[{name:e,key:n}]:[]})
-;try{let i=await a(()=>s(`POST /v1/admin/config/changes`,{header:t,body:n,timeoutMs:E}),()=>this.applying.value=`retrying`)
-;this.newKeys.clear(),e(()=>{this.discard(),this.applied.value={outcome:i,keys:r},this.generation.value+=1,O(i.version)
+;try{let r=await h(()=>i(`POST /v1/admin/config/changes`,{header:e,body:t,timeoutMs:O}),()=>this.applying.value=`retrying`)
+;this.newKeys.clear(),c(()=>{this.discard(),this.applied.value={outcome:r,keys:n},this.generation.value+=1,_(r.version)
 })
-}catch(e){if(!(e instanceof h))throw e;this.check.value=null,this.applyProblem.value=e
+}catch(e){if(!(e instanceof p))throw e;this.check.value=null,this.applyProblem.value=e
 }finally{this.applying.value=`no`
 }}
-replace(t){if(this.applying.peek()!==`no`)return;let n=this.entries.peek()
-,r=n.some(e=>I(e,t))
-;e(()=>{this.setEntries(r?n.map(e=>I(e,t)?t:e):[...n,t]),!r&&!t.base&&(this.showsMissing.value=!1),this.applied.value=null,this.applyProblem.value=null
+replace(e){if(this.applying.peek()!==`no`)return;let t=this.entries.peek()
+,n=t.some(t=>I(t,e))
+;c(()=>{this.setEntries(n?t.map(t=>I(t,e)?e:t):[...t,e]),!n&&!e.base&&(this.showsMissing.value=!1),this.applied.value=null,this.applyProblem.value=null
 })
 }
-setEntries(e){let t=({base:e,values:t},n)=>!A(w(e,n),w(t,n))
+setEntries(e){let t=({base:e,values:t},n)=>!j(E(e,n),E(t,n))
 ;this.entries.value=e.filter(e=>t(e,[])).map(e=>({...e,conflicts:e.conflicts.filter(n=>t(e,n))})),this.entries.peek().length>0||(this.showsMissing.value=!1,this.intervening.value=null,this.applyProblem.value=null,this.check.value=null)
 }
 async validate(){if(this.isChecking)return;this.isChecking=!0;
 let e=()=>!this.isStopped&&this.entries.peek().length>0&&!this.isChecked.peek()
 ;for(let t=0
-;e()&&this.applying.peek()===`no`;t+=1){let[e,n]=[this.input.peek(),this.entries.peek()]
+;e()&&this.applying.peek()===`no`;t+=1){let[e,r]=[this.input.peek(),this.entries.peek()]
 ;try{let i=await this.dryRun()
-;i&&this.entries.peek().length>0?this.check.value={input:e,entries:n,outcome:i}:await r(m(t))
-}catch(i){let a=i instanceof h?i:new h(0)
-;a.retryable?await r(Math.max(a.retryAfterMs,m(t))):this.check.value={input:e,entries:n,problem:a}
+;i&&this.entries.peek().length>0?this.check.value={input:e,entries:r,outcome:i}:await n(m(t))
+}catch(i){let a=i instanceof p?i:new p(0)
+;a.retryable?await n(Math.max(a.retryAfterMs,m(t))):this.check.value={input:e,entries:r,problem:a}
 }}this.isChecking=!1
 }
 async dryRun(){let e=this.base.peek()
-;try{return await s(`POST /v1/admin/config/changes`,{query:{dry_run:!0},header:{"If-Match":String(e)},body:{edits:this.edits.peek()},timeoutMs:E})}catch(t){if(!K(t))throw t;await this.rebase(t.details,e)
+;try{return await i(`POST /v1/admin/config/changes`,{query:{dry_run:!0},header:{"If-Match":String(e)},body:{edits:this.edits.peek()},timeoutMs:O})}catch(t){if(!K(t))throw t;await this.rebase(t.details,e)
 }}
-async rebase({version:t,changes:n,conflicts:r},i){O(t);
-let a=await Promise.all(this.entries.peek().map(y))
-,o=this.entries.peek().map(e=>{let i=a.find(t=>I(t,e))
-,o=[...r,...n].filter(t=>t.secret&&I(t,e)).map(({key:e=``})=>e)
-;return i?U(e,{...i,version:Math.min(t,i.version)},o):e})
-;e(()=>{t>i&&(this.intervening.value={version:t,changes:[...this.intervening.peek()?.changes??[],...n]}),this.setEntries(o)
+async rebase({version:e,changes:t,conflicts:n},r){_(e);
+let i=await Promise.all(this.entries.peek().map(v))
+,a=this.entries.peek().map(r=>{let a=i.find(e=>I(e,r))
+,o=[...n,...t].filter(e=>e.secret&&I(e,r)).map(({key:e=``})=>e)
+;return a?U(r,{...a,version:Math.min(e,a.version)},o):r})
+;c(()=>{e>r&&(this.intervening.value={version:e,changes:[...this.intervening.peek()?.changes??[],...t]}),this.setEntries(a)
 })
 }
 }
 ,J=f(null)
-;function Y(){let e=c(J)
+;function Y(){let e=d(J)
 ;if(!e)throw Error(`useDraft needs a DraftContext`);return e}
 function X(e){let n=Object.fromEntries(Object.keys(t.peek()).map(e=>[e,``]))
-;i({...n,...e},{step:!0})
+;o({...n,...e},{step:!0})
 }
-function Z({to:e,children:t,...r}){return n(`a`,{...r,href:typeof e==`string`?e:`?${new URLSearchParams(e)}`,onClick:t=>{typeof e==`string`||t.ctrlKey||t.metaKey||t.shiftKey||(t.preventDefault(),X(e))
+function Z({to:e,children:t,...n}){return r(`a`,{...n,href:typeof e==`string`?e:`?${new URLSearchParams(e)}`,onClick:t=>{typeof e==`string`||t.ctrlKey||t.metaKey||t.shiftKey||(t.preventDefault(),X(e))
 },children:t})}
 export{Y as a,B as c,J as i,X as n,I as o,q as r,L as s,Z as t};

@@ -1,27 +1,27 @@
-import{En as e,_t as t,gt as n}from"./shared.js";import{G as r,L as i,P as a,V as o,d as s,dt as c,ft as l,l as u,t as d,ut as f,w as p,z as m}from"./words.js";import{t as h}from"./Link.js";var g=({message:e})=>e.startsWith(`this secret is stored and exported in plain`)
+import{En as e,_t as t,gt as n}from"./shared.js";import{G as r,L as i,P as a,T as o,V as s,d as c,dt as l,ft as u,l as d,t as f,ut as p,z as m}from"./words.js";import{t as h}from"./Link.js";var g=({message:e})=>e.startsWith(`this secret is stored and exported in plain`)
 ,_=e=>e.filter(e=>!g(e))
-,v=(e,{section:t,path:n})=>r(o(e.properties?.[t]??{}),n)
+,v=(e,{section:t,path:n})=>r(s(e.properties?.[t]??{}),n)
 ;function y(e){return Object.keys(e.properties??{}).flatMap(t=>[[t],...y(r(e,[t])).map(e=>[t,...e])])}
 var b=e=>(e[`x-order`]??[]).flatMap(t=>y(v(e,{section:t,path:[]})).map(e=>({section:t,path:e})))
-,x=[[/ \(or (false to keep it so|the setting [\w.]+)\)|, unless every node has the setting .*/g,``],[/\. [^.]*(empty table|`holdfast |process setting `[\w.]+`)[^.]*\./g,`.`],[/: `\{ [^`]*\}`\./,`.`],[/`(\[[\w.]+\])`/g,`$1`],[/\[(\w+)\.NAME\]/g,`[$1]`],[/add \[(\w+)\] with `(\w+)`/g,"set `$1.$2`"],[/`(\w+)` (?:in|of|aus|von) \[(\w+)\]/g,"`$2.$1`"],[/\badd (?=\[)/g,`set up `],[/the (?:table|key) (?=[[`])/g,``],[/\] table/g,`] entry`],[/\bset (\w+) = true/g,"turn on `$1`"],[/ (\w+) = true/g," `$1`"],[/(, such as|: write) \w+ = [[{].*|; `\{\}` for none/g,``],[/\b(who is|set to) not ready/g,`$1 unavailable`],[/name of the table/g,`name of the entry`],[/Without this table/g,`Without these settings`],[/, which needs level \d,/g,`,`]]
+,x=[[/ \(or (false to keep it so|the setting [\w.]+)\)|, unless every node has the setting .*/g,``],[/\. [^.]*(empty table|`holdfast |process setting `[\w.]+`)[^.]*\./g,`.`],[/: `\{ [^`]*\}`\./,`.`],[/`(\[[\w.]+\])`/g,`$1`],[/\[(\w+)\.NAME\]/g,`[$1]`],[/add \[(\w+)\] with `(\w+)`/g,"set `$1.$2`"],[/`(\w+)` (?:in|of|aus|von) \[(\w+)\]/g,"`$2.$1`"],[/\badd (?=\[)/g,`set up `],[/the (?:table|key) (?=[[`])/g,``],[/\] table/g,`] entry`],[/\bset (\w+) = true/g,"turn on `$1`"],[/ (\w+) = true/g," `$1`"],[/(, such as|: write) \w+ = [[{].*|; `\{\}` for none/g,``],[/\b(who is|set to) not ready/g,`$1 unavailable`],[/name of the table/g,`name of the entry`],[/Without this table/g,`Without these settings`]]
 ,S=/\b(service|queue|step|flow|agent|template|channel|such as|, not) $/
-;function C(e,t,n){let r=o(v(e,t))
+;function C(e,t,n){let r=s(v(e,t))
 ;if([r,r.anyOf?.[1]].some(e=>m(e).includes(n)))return{choice:n};let i=n.split(`.`)
-,[a=``,...s]=i
-;return[{section:t.section,path:[...t.path.slice(0,-1),...i]},{section:t.section,path:i},...s.length>0?[{section:a,path:s}]:[],{section:`service`,path:i}].find(({section:t,path:n})=>Object.hasOwn(v(e,{section:t,path:n.slice(0,-1)}).properties??{},n.at(-1)??``))??(n.includes(`_`)?b(e).find(({path:e})=>e.at(-1)===n):void 0)??{code:n}}
+,[a=``,...o]=i
+;return[{section:t.section,path:[...t.path.slice(0,-1),...i]},{section:t.section,path:i},...o.length>0?[{section:a,path:o}]:[],{section:`service`,path:i}].find(({section:t,path:n})=>Object.hasOwn(v(e,{section:t,path:n.slice(0,-1)}).properties??{},n.at(-1)??``))??(n.includes(`_`)?b(e).find(({path:e})=>e.at(-1)===n):void 0)??{code:n}}
 function w(e,t,n){let r=x.reduce((e,[t,n])=>e.replace(t,n),n).split(/(`[^`]*`|\[\w+\])/)
 ;return r.map((n,i)=>{if(i%2==0)return n;let a=n.slice(1,-1)
 ;return n.startsWith(`[`)?e[`x-order`]?.includes(a)?{section:a,path:[]}:n:S.test(r[i-1]??``)?{code:a}:C(e,t,a)})}
 var T=({section:e,path:t},n=``)=>({section:e,...n&&{name:n},...t.length>0&&{field:t.join(`.`)}})
-;function E({text:r,lang:o,section:c=``,path:l=[],name:f,plain:p}){let m=(o?r:t(r)).replace(/\[([^\]]+)\]\([^)]+\)/g,`$1`)
-,g=i.value?m.split("`").map((e,t)=>t%2==1?{code:e}:e):w(a.data.value??{},{section:c,path:l},m)
-;return e(`span`,{lang:o??n(r),children:g.map(t=>{if(typeof t==`string`)return t;if(`code`in t)return e(`code`,{children:t.code});if(`choice`in t)return e(`q`,{children:d(t.choice)});let n=t.path.length>0?u(t.section,t.path):s(t.section)
-,r=t.section!==c&&l.length>0&&t.path.at(-1)===l.at(-1)?`${s(t.section)} › ${n}`:n
-;return p?e(`q`,{children:r}):e(h,{to:T(t,t.section===c?f:``),children:r})})})}
+;function E({text:r,lang:o,section:s=``,path:l=[],name:u,plain:p}){let m=(o?r:t(r)).replace(/\[([^\]]+)\]\([^)]+\)/g,`$1`)
+,g=i.value?m.split("`").map((e,t)=>t%2==1?{code:e}:e):w(a.data.value??{},{section:s,path:l},m)
+;return e(`span`,{lang:o??n(r),children:g.map(t=>{if(typeof t==`string`)return t;if(`code`in t)return e(`code`,{children:t.code});if(`choice`in t)return e(`q`,{children:f(t.choice)});let n=t.path.length>0?d(t.section,t.path):c(t.section)
+,r=t.section!==s&&l.length>0&&t.path.at(-1)===l.at(-1)?`${c(t.section)} › ${n}`:n
+;return p?e(`q`,{children:r}):e(h,{to:T(t,t.section===s?u:``),children:r})})})}
 function D(e,t){let[n,r=e===`service_defaults`?`service`:e]=t.filter(e=>!/^\d+$/.test(e)).reverse()
 ,i=n===void 0?e:`${r}.${n}`
-,a=[p.value&&`oneUnit:${n??e}`,i].map(e=>`help.${e}`).find(e=>Object.hasOwn(l,e))
-;return a?f(a):c.value[i]??c.value[`*.${n}`]}
+,a=[o.value&&`oneUnit:${n??e}`,i].map(e=>`help.${e}`).find(e=>Object.hasOwn(u,e))
+;return a?p(a):l.value[i]??l.value[`*.${n}`]}
 function O({section:t,path:n,schema:r}){let i=D(t,n)
 ,a=r[`x-description`]
 ,o=i?document.documentElement.lang:`en`

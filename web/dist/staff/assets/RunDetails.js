@@ -1,4 +1,4 @@
-import{En as e,di as t}from"./shared.js";import{c as n,o as r,r as i,t as a}from"./Values.js";var o=({outcome:e,why:t})=>n(`stage.${e}`)+(e===`ok`?``:` (${n(`why.${t}`)})`)
+import{En as e,ci as t}from"./shared.js";import{c as n,o as r,r as i,t as a}from"./Values.js";var o=({outcome:e,why:t})=>n(`stage.${e}`)+(e===`ok`?``:` (${n(`why.${t}`)})`)
 ;function s(e,t){switch(e.step){case`proposed`:case`confirmed`:case`approved`:return n(`step.${e.step}`,{name:t});case`ended`:return o(e);case`resolved`:return n(e.happened?`step.happened`:`step.not_happened`,{name:t});default:return e.step,null}}
 function c({run:{proposed:o},schema:s}){let c=new Map(r(s).map(({name:e,label:t})=>[e,t]))
 ;return e(t,{children:[e(a,{value:i(o.arguments),labels:c}),Object.keys(o.bound).length>0&&e(`div`,{class:`soft small-text`,children:[n(`bound`),e(a,{value:o.bound})]})]})}

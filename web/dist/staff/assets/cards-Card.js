@@ -1,36 +1,52 @@
-import{En as e,Ir as t,Tt as n,Xr as r,Zn as i,ai as a,di as o,oi as s,pt as c,qt as l,ri as u,ui as d,yr as f,zr as p}from"./shared.js";import{A as m,_ as h,w as g}from"./talk.js";import{J as _,Y as v,_ as y,b,c as x,d as S,f as C,g as w,h as T,l as E,m as D,p as O,u as k,v as A,x as j}from"./channels.js";var M={before:24,after:12}
-,N=/<[^ <>]+>|\(https?:[^ )]*\)|\[(image|cid|mailto|removed)[^\]]*\]|\[crossed out:|^[> ]*\d+\. |^--.*-- *$/gm
-,P=/[\p{L}\p{N}]/gu
-,F=/[\p{L}\p{N}\p{Extended_Pictographic}]/u
-,I=e=>e.match(P)?.join(``)??``
-,L=e=>[e.replace(N,``),e].map(I)
-;function R(e,t,n){let r=[]
+import{En as e,Ir as t,Jn as n,Nr as r,Tt as i,ci as a,ei as o,gr as s,ni as c,pt as l,qr as u,qt as d,ri as f,si as p}from"./shared.js";import{E as m,M as h,v as g,w as _}from"./talk.js";import{J as v,Y as y,_ as b,b as x,c as S,d as C,f as w,g as T,h as E,l as D,m as O,p as k,u as A,v as j,x as M}from"./channels.js";var N=2
+;function P(e){let[t=0,n=0,r=0,i=1]=e.match(/[\d.]+/g)?.map(Number)??[]
+,[a=0,o=0,s=0]=[t,n,r].map(e=>(e/255)**2.2)
+;return i<.5?void 0:.2126*a+.7152*o+.0722*s+.05}
+function F(e){let t=new Map
+,n=[]
+;for(let r
+ of[e,...e.querySelectorAll(`*`)]){let e=getComputedStyle(r)
+,i=P(e.backgroundColor)??t.get(r.parentElement)??1.05
+;t.set(r,i);
+let a=(P(e.color)??i)/i
+,o=Math.max(a,1/a)<N
+;(o||n.length)&&n.push([r,o?i<.23?`#fff`:`#000`:e.color])
+}for(let[e,t]
+of n)e.style.setProperty(`color`,t,`important`)
+}
+var I={before:24,after:12}
+,L=/<[^ <>]+>|\(https?:[^ )]*\)|\[(image|cid|mailto|removed)[^\]]*\]|\[crossed out:|^[> ]*\d+\. |^--.*-- *$/gm
+,R=/[\p{L}\p{N}]/gu
+,z=/[\p{L}\p{N}\p{Extended_Pictographic}]/u
+,B=e=>e.match(R)?.join(``)??``
+,V=e=>[e.replace(L,``),e].map(B)
+;function H(e,t,n){let r=[]
 ;for(let i
- of L(t))for(let t
- of L(n).filter(Boolean)){let n=i.slice(-M.before)
-,a=n+t.slice(0,M.after)
+ of V(t))for(let t
+ of V(n).filter(Boolean)){let n=i.slice(-I.before)
+,a=n+t.slice(0,I.after)
 ;for(let t=e.indexOf(a)
 ;t>=0&&n;t=e.indexOf(a,t+1))r.push({at:t+n.length,distance:Math.abs(t+n.length-i.length)})
 }return r.sort((e,t)=>e.distance-t.distance)[0]?.at}
-var z=e=>!F.test(e.textContent??``)&&e.nodeName!==`IMG`&&!e.querySelector?.(`img`)
-;function B(e,t){for(let n=e[t]
-;n;n=e[t]){if(n.nodeName===`#text`&&/[^\s_=*-]/.test(n.textContent??``)||!z(n))return B(n,t);n.remove()
+var U=e=>!z.test(e.textContent??``)&&e.nodeName!==`IMG`&&!e.querySelector?.(`img`)
+;function W(e,t){for(let n=e[t]
+;n;n=e[t]){if(n.nodeName===`#text`&&/[^\s_=*-]/.test(n.textContent??``)||!U(n))return W(n,t);n.remove()
 }}
-function V(e,[t,n,r]){let i=e.ownerDocument.createTreeWalker(e,NodeFilter.SHOW_TEXT)
+function G(e,[t,n,r]){let i=e.ownerDocument.createTreeWalker(e,NodeFilter.SHOW_TEXT)
 ,a=[]
 ,o=``
 ;for(let e=i.nextNode()
 ;e;e=i.nextNode())for(let{0:t,index:n}
-of(e.textContent??``).matchAll(P))for(o+=t;a.length<o.length;)a.push([e,n]);
-let s=a[R(o,t,n+r)??-1]
-,c=a[R(o,t+n,r)??-1]
+of(e.textContent??``).matchAll(R))for(o+=t;a.length<o.length;)a.push([e,n]);
+let s=a[H(o,t,n+r)??-1]
+,c=a[H(o,t+n,r)??-1]
 ,l=e.ownerDocument.createRange()
-;return c&&(l.selectNodeContents(e),l.setStart(c[0],(c[0].textContent??``).slice(0,c[1]).replace(/[\s_=*[-]{1,80}$/,``).length),l.deleteContents(),B(e,`lastChild`)),s&&s[1]<(s[0].textContent??``).length&&(l.selectNodeContents(e),l.setEnd(s[0],(s[0].textContent??``).slice(0,s[1]).replace(/\S{1,4}$/,``).length),l.deleteContents(),B(e,`firstChild`)),!!(s??c)}
-var H=2e4
-,U=.6
-,W=`[color], [bgcolor], [style*="color"], [style*="background"], img[src]`
-,G=`link, meta, base, iframe, object, embed, form`
-,K=`
+;return c&&(l.selectNodeContents(e),l.setStart(c[0],(c[0].textContent??``).slice(0,c[1]).replace(/[\s_=*[-]{1,80}$/,``).length),l.deleteContents(),W(e,`lastChild`)),s&&s[1]<(s[0].textContent??``).length&&(l.selectNodeContents(e),l.setEnd(s[0],(s[0].textContent??``).slice(0,s[1]).replace(/\S{1,4}$/,``).length),l.deleteContents(),W(e,`firstChild`)),!!(s??c)}
+var K=2e4
+,q=.6
+,J=`[color], [bgcolor], [style*="color"], [style*="background"], img[src]`
+,Y=`link, meta, base, iframe, object, embed, form`
+,X=`
   html { color-scheme: light dark; color: light-dark(#132023, #e4eced); font: 14px/1.45 system-ui, sans-serif; }
   html.paper { color-scheme: only light; background: #fff; }
   body { display: flow-root; margin: 0; padding: 10px 14px; overflow-wrap: break-word; }
@@ -42,8 +58,8 @@ var H=2e4
   blockquote:not([style]) { margin: 4px 0; padding-inline-start: 10px; border-inline-start: 2px solid #76878a; }
   .missing { display: inline-block; padding: 1px 6px; border: 1px dashed #76878a; border-radius: 4px;
     font: 12px/1.45 system-ui, sans-serif; }`
-;function q(e){let t=u(()=>new Map,[e])
-;d(()=>()=>{for(let e
+;function Z(e){let t=o(()=>new Map,[e])
+;p(()=>()=>{for(let e
  of t.values())e.then(e=>e&&URL.revokeObjectURL(e))
 },[t]);
 let n=async t=>{let n=await e.files?.link(t)
@@ -51,83 +67,84 @@ let n=async t=>{let n=await e.files?.link(t)
 ;return r?.ok?URL.createObjectURL(await r.blob()):void 0}
 ;return e=>{let r=t.get(e)??n(e).catch(()=>void 0)
 ;return t.set(e,r),r}}
-function J(e){let t=[`width`,`height`].some(t=>/^[01](px)?$/.test(e.getAttribute(t)??``))
+function Q(e){let t=[`width`,`height`].some(t=>/^[01](px)?$/.test(e.getAttribute(t)??``))
 ,n=Object.assign(e.ownerDocument.createElement(`span`),{className:`missing`})
-;n.textContent=e.alt.trim()||_(`card.picture`),e.replaceWith(...t?[]:[n])
+;n.textContent=e.alt.trim()||v(`card.picture`),e.replaceWith(...t?[]:[n])
 }
-function Y(e,{body:t,documentElement:n}){t.style.zoom=``,t.style.zoom=`${Math.max(U,Math.min(1,n.clientWidth/n.scrollWidth||1))}`;
+function $(e,{body:t,documentElement:n}){t.style.zoom=``,t.style.zoom=`${Math.max(q,Math.min(1,n.clientWidth/n.scrollWidth||1))}`;
 let r=n.scrollWidth>n.clientWidth?e.clientHeight-n.clientHeight:0
 ,i=Math.ceil(n.getBoundingClientRect().height)+r
-;n.style.overflowY=i>H?`auto`:`hidden`,e.style.height=`${Math.min(i,H)}px`
+;n.style.overflowY=i>K?`auto`:`hidden`,e.style.height=`${Math.min(i,K)}px`
 }
-function X({html:t,model:n,folded:i,showsRemote:a,shown:o}){let c=s(null)
-,l=r(null)
-,u=q(n)
-,{value:p}=n.events
-,m=new Set(p.flatMap(e=>e.type===`file_gone`?[e.of]:[]))
-,h=p.flatMap(e=>e.type===`notice`&&e.kind===`file`&&!m.has(e.seq)?[e]:[])
-,g=new URL(a?`email-frame-with-pictures`:`email-frame`,f).href
-;return d(()=>{let{current:e}=c
-,{value:n}=l
-;if(!e||n?.URL!==g)return;let{content:r}=Object.assign(n.createElement(`template`),{innerHTML:t})
+function ee({html:t,model:n,folded:r,showsRemote:i,shown:a}){let o=f(null)
+,c=u(null)
+,l=Z(n)
+,{value:d}=n.events
+,m=new Set(d.flatMap(e=>e.type===`file_gone`?[e.of]:[]))
+,h=d.flatMap(e=>e.type===`notice`&&e.kind===`file`&&!m.has(e.seq)?[e]:[])
+,g=new URL(i?`email-frame-with-pictures`:`email-frame`,s).href
+;return p(()=>{let{current:e}=o
+,{value:n}=c
+;if(!e||n?.URL!==g)return;let{content:s}=Object.assign(n.createElement(`template`),{innerHTML:t})
 ;for(let e
- of r.querySelectorAll(G))e.remove();
-let s={isFolded:!!i&&V(r,i),hasRemotePictures:!1,files:[]}
+ of s.querySelectorAll(Y))e.remove();
+let u={isFolded:!!r&&G(s,r),hasRemotePictures:!1,files:[]}
 ;for(let e
- of r.querySelectorAll(`a`))Object.assign(e,{target:`_blank`,title:e.href});
+ of s.querySelectorAll(`a`))Object.assign(e,{target:`_blank`,title:e.href});
 for(let e
- of r.querySelectorAll(`div[bgcolor]`))e.style.backgroundColor||=e.getAttribute(`bgcolor`)??``;
-n.documentElement.className=r.querySelector(W)?`paper`:``;
+ of s.querySelectorAll(`div[bgcolor]`))e.style.backgroundColor||=e.getAttribute(`bgcolor`)??``;
+n.documentElement.className=s.querySelector(J)?`paper`:``;
 for(let e
- of r.querySelectorAll(`img`)){let[,t,n]=/^(?:cid:(\w{64})|https?:(.+))$/is.exec(e.getAttribute(`src`)?.trim()??``)??[]
+ of s.querySelectorAll(`img`)){let[,t,n]=/^(?:cid:(\w{64})|https?:(.+))$/is.exec(e.getAttribute(`src`)?.trim()??``)??[]
 ,r=t?h.findLast(({file:e,mime:n})=>e.includes(t)&&/^image\/(png|jpeg|gif|webp)$/.test(n)):void 0
-;e.removeAttribute(`src`),s.hasRemotePictures||=!!n,n&&a?Object.assign(e,{referrerPolicy:`no-referrer`,src:`https:${n}`}):r?u(r.seq).then(t=>t?e.setAttribute(`src`,t):J(e)):J(e),r&&s.files.push(r.seq)
-}n.head.replaceChildren(Object.assign(n.createElement(`meta`),{httpEquiv:`x-dns-prefetch-control`,content:`off`}),Object.assign(n.createElement(`style`),{textContent:K})),n.body.dir=`auto`,n.body.replaceChildren(r),Y(e,n),o.value=s;
+;e.removeAttribute(`src`),u.hasRemotePictures||=!!n,n&&i?Object.assign(e,{referrerPolicy:`no-referrer`,src:`https:${n}`}):r?l(r.seq).then(t=>t?e.setAttribute(`src`,t):Q(e)):Q(e),r&&u.files.push(r.seq)
+}n.head.replaceChildren(Object.assign(n.createElement(`meta`),{httpEquiv:`x-dns-prefetch-control`,content:`off`}),Object.assign(n.createElement(`style`),{textContent:X})),n.body.dir=`auto`,n.body.replaceChildren(s),n.documentElement.className&&F(n.body),$(e,n),a.value=u;
 let d=0
-,f=new ResizeObserver(()=>{cancelAnimationFrame(d),d=requestAnimationFrame(()=>Y(e,n))
+,f=new ResizeObserver(()=>{cancelAnimationFrame(d),d=requestAnimationFrame(()=>$(e,n))
 })
 ;return f.observe(e),f.observe(n.documentElement),()=>{cancelAnimationFrame(d),f.disconnect()
-}},[l.value,t,i?.join(`\0`),h.map(({seq:e})=>e).join()]),d(()=>()=>{o.value=null
-},[]),e(`iframe`,{ref:c,class:`email-frame`,title:_(`card.frame`),src:g,sandbox:`allow-same-origin allow-popups allow-popups-to-escape-sandbox`,referrerpolicy:`no-referrer`,onLoad:({currentTarget:e})=>l.value=e.contentDocument},g)}
-function Z(e){let t=e.flatMap(({event:e})=>e.type===`message`?[e]:[])
-;if(!t.some(C))return;let n=t.findIndex(e=>g(e)!==``)
-,[r,i]=[t.map(({text:e,new_text:t},r)=>r<n?e:[...e].slice(0,r===n?t?.start??0:0).join(``)).join(``),t.map(g).join(``)]
+}},[c.value,t,r?.join(`\0`),h.map(({seq:e})=>e).join()]),p(()=>()=>{a.value=null
+},[]),e(`iframe`,{ref:o,class:`email-frame`,title:v(`card.frame`),src:g,sandbox:`allow-same-origin allow-popups allow-popups-to-escape-sandbox`,referrerpolicy:`no-referrer`,onLoad:({currentTarget:e})=>c.value=e.contentDocument},g)}
+function te(e){let t=e.flatMap(({event:e})=>e.type===`message`?[e]:[])
+;if(!t.some(w))return;let n=t.findIndex(e=>m(e)!==``)
+,[r,i]=[t.map(({text:e,new_text:t},r)=>r<n?e:[...e].slice(0,r===n?t?.start??0:0).join(``)).join(``),t.map(m).join(``)]
 ;return[r,i,t.map(({text:e})=>e).join(``).slice(r.length+i.length)]}
-function Q(e,{seq:t},n){let r={path:{session:e.session,seq:t},query:{through:e.files?.through??``}}
-,{data:a,problem:o}=c(async()=>n?i(`GET /v1/sessions/{session}/messages/{seq}/html`,r):null,`${e.session} ${t} ${n}`)
-;return{html:n?a.value?.html:void 0,hasFailed:n&&!!o.value}}
-var $=e=>e&&`card.why.${e}`in v&&_(`card.why.${e}`)
-;function ee({parts:t,...i}){let{model:s}=i
-,[{event:c}]=t
-,{prefersText:l=!1}=a(E)
-,u=r(!1)
-,d=r(null)
-,f=r(!1)
-,g=r(null)
-,v=T(c)
-,b=d.value??l
-,{html:C,hasFailed:w}=Q(s,c,v?.html===!0)
-,{amendments:D,deliveries:M}=j(s).value
-,N=Z(t)
-,P=C!==void 0&&!b?g.value:null
-,F=s.party(c.by)?.role??(c.by_staff||c.by_integration?`agent`:`flow`)
-,I=A(c,s)
-,L=c.type===`note`?/^Automatic reply: /m.test(c.text):F===`flow`||F===`bot`
-,R=M.get(c.seq)?.status
-,z=t.map(e=>e.event)
-,B=!I&&R!==`skipped`&&y(z,s.events.value)
-,V=t.filter(({kind:e})=>e===`message`)
-,H=t.filter(e=>e.kind!==`message`&&!P?.files.includes(D.get(e.event.seq)?.file?.seq??0))
-,U=(t,n={})=>e(x,{...i,row:t,card:{isUnfolded:u,...n}},t.key)
-,W=({event:t})=>t.type===`note`&&e(`div`,{class:`message`,"data-seq":t.seq,children:e(h,{text:t.text.replace(O,``)})})
-,G=e(o,{children:[C!==void 0&&!b&&e(`div`,{class:`email-html`,"data-seq":P?c.seq:void 0,children:e(X,{html:C,model:s,folded:u.value?void 0:N,showsRemote:f.value,shown:g})}),e(`div`,{class:P?`email-text replaced`:`email-text`,children:[V.map(e=>U(e,{isReplaced:!!P,body:W(e)})),v?.signature&&e(`div`,{class:`message signature`,children:e(m,{text:v.signature,markdown:!0})})]}),H.length>0&&e(`div`,{class:`email-files`,children:H.map(e=>U(e))}),e(`div`,{class:`entry-notes`,children:[N&&(P?.isFolded!==!1||u.value)&&e(S,{isUnfolded:u}),C!==void 0&&e(n,{bare:!0,small:!0,onClick:()=>d.value=!b,children:_(b?`card.formatted`:`card.text`)}),P?.hasRemotePictures&&!f.value&&e(n,{bare:!0,small:!0,title:_(`card.picturesHint`),onClick:()=>f.value=!0,children:_(`card.pictures`)}),(w||v?.html_omitted)&&e(`span`,{children:$(v?.html_omitted)||_(`card.why.unavailable`)}),e(k,{model:s,seq:c.seq})]}),B&&e(`p`,{class:`caution`,role:R===`sending`?`alert`:void 0,children:_(`card.${B}`)})]})
-,K=c.audience===`all`?I?`received`:`sent`:`internal`
-,q=e(te,{event:c,model:s})
-;return L&&R!==`failed`&&R!==`retrying`&&!l?e(`details`,{class:`email-card automatic ${K}`,children:[e(`summary`,{children:[e(`b`,{children:_(R===`skipped`?`card.automaticSkipped`:`card.automatic`)}),e(`bdi`,{class:`cut`,children:`text`in c?c.text.replace(O,``).slice(0,200):``}),e(`time`,{dateTime:c.at,children:p(c.at)})]}),q,G]}):e(`article`,{class:`email-card ${K}`,"data-status":R,children:[q,G]})}
-function te({event:n,model:r}){let{from:i,from_name:a,subject:o,...s}=w(n,r)
-,c=n.audience!==`all`
-,u=n.type===`note`&&O.exec(n.text)?.[2]
-,d=c?a:b(n,r)
-,f=o!==D(r)[`customer.subject`]||!j(r).peek().isEmail
-;return e(`div`,{class:`email-head`,children:[e(`p`,{children:[d&&e(`b`,{children:d}),` `,i&&!d.includes(i)&&e(`bdi`,{children:i})]}),e(`time`,{dateTime:n.at,title:t(n.at),children:p(n.at)}),e(`p`,{class:`recipients`,children:[!j(r).peek().channel&&e(`span`,{children:_(`email.by`)}),[`to`,`cc`,`bcc`].map(t=>s[t].length>0&&e(`span`,{children:[_(`card.${t}`),`: `,e(`bdi`,{children:s[t].join(`, `)}),` `]},t))]}),c&&e(`p`,{class:`only-staff`,children:[e(l,{size:`small`}),` `,_(`card.internal`),` `,u&&_(`email.unverified`)]}),o&&f&&e(`p`,{class:`subject`,dir:`auto`,children:o})]})}
-export{ee as Card};
+function ne(e,{seq:t},r){let i={path:{session:e.session,seq:t},query:{through:e.files?.through??``}}
+,{data:a,problem:o}=l(async()=>r?n(`GET /v1/sessions/{session}/messages/{seq}/html`,i):null,`${e.session} ${t} ${r}`)
+;return{html:r?a.value?.html:void 0,hasFailed:r&&!!o.value}}
+var re=e=>e&&`card.why.${e}`in y&&v(`card.why.${e}`)
+;function ie({parts:n,...r}){let{model:o}=r
+,[{event:s}]=n
+,{prefersText:l=!1}=c(D)
+,d=u(!1)
+,f=u(null)
+,p=u(!1)
+,m=u(null)
+,_=E(s)
+,y=f.value??l
+,{html:x,hasFailed:w}=ne(o,s,_?.html===!0)
+,{amendments:T,deliveries:O}=M(o).value
+,N=te(n)
+,P=x!==void 0&&!y?m.value:null
+,F=o.party(s.by)?.role??(s.by_staff||s.by_integration?`agent`:`flow`)
+,I=j(s,o)
+,L=s.type===`note`?/^Automatic reply: /m.test(s.text):F===`flow`||F===`bot`
+,R=O.get(s.seq)?.status
+,z=n.map(e=>e.event)
+,B=!I&&R!==`skipped`&&b(z,o.events.value)
+,V=n.filter(({kind:e})=>e===`message`)
+,H=n.filter(e=>e.kind!==`message`&&!P?.files.includes(T.get(e.event.seq)?.file?.seq??0))
+,U=(t,n={})=>e(S,{...r,row:t,card:{isUnfolded:d,...n}},t.key)
+,W=({event:t})=>t.type===`note`&&e(`div`,{class:`message`,"data-seq":t.seq,children:e(g,{text:t.text.replace(k,``)})})
+,G=e(a,{children:[x!==void 0&&!y&&e(`div`,{class:`email-html`,"data-seq":P?s.seq:void 0,children:e(ee,{html:x,model:o,folded:d.value?void 0:N,showsRemote:p.value,shown:m})}),e(`div`,{class:P?`email-text replaced`:`email-text`,children:[V.map(e=>U(e,{isReplaced:!!P,body:W(e)})),_?.signature&&e(`div`,{class:`message signature`,children:e(h,{text:_.signature,markdown:!0})})]}),H.length>0&&e(`div`,{class:`email-files`,children:H.map(e=>U(e))}),e(`div`,{class:`entry-notes`,children:[N&&(P?.isFolded!==!1||d.value)&&e(C,{isUnfolded:d}),x!==void 0&&e(i,{bare:!0,small:!0,onClick:()=>f.value=!y,children:v(y?`card.formatted`:`card.text`)}),P?.hasRemotePictures&&!p.value&&e(i,{bare:!0,small:!0,title:v(`card.picturesHint`),onClick:()=>p.value=!0,children:v(`card.pictures`)}),(w||_?.html_omitted)&&e(`span`,{children:re(_?.html_omitted)||v(`card.why.unavailable`)}),e(A,{model:o,seq:s.seq})]}),B&&e(`p`,{class:`caution`,role:R===`sending`?`alert`:void 0,children:v(`card.${B}`)})]})
+,K=s.audience===`all`?I?`received`:`sent`:`internal`
+,q=e(ae,{event:s,model:o})
+;return L&&R!==`failed`&&R!==`retrying`&&!l?e(`details`,{class:`email-card automatic ${K}`,children:[e(`summary`,{children:[e(`b`,{children:v(R===`skipped`?`card.automaticSkipped`:`card.automatic`)}),e(`bdi`,{class:`cut`,children:`text`in s?s.text.replace(k,``).slice(0,200):``}),e(`time`,{dateTime:s.at,children:t(s.at)})]}),q,G]}):e(`article`,{class:`email-card ${K}`,"data-status":R,children:[q,G]})}
+function ae({event:n,model:i}){let{from:a,from_name:o,subject:s,...c}=T(n,i)
+,l=_(n)
+,u=n.audience!==`all`
+,f=n.type===`note`&&k.exec(n.text)?.[2]
+,p=u?o:x(n,i)
+,m=s!==O(i)[`customer.subject`]||!M(i).peek().isEmail
+;return e(`div`,{class:`email-head`,children:[e(`p`,{children:[p&&e(`b`,{children:p}),` `,a&&!p.includes(a)&&e(`bdi`,{children:a})]}),e(`time`,{dateTime:l,title:r(l),children:t(l)}),e(`p`,{class:`recipients`,children:[!M(i).peek().channel&&e(`span`,{children:v(`email.by`)}),[`to`,`cc`,`bcc`].map(t=>c[t].length>0&&e(`span`,{children:[v(`card.${t}`),`: `,e(`bdi`,{children:c[t].join(`, `)}),` `]},t))]}),u&&e(`p`,{class:`only-staff`,children:[e(d,{size:`small`}),` `,v(`card.internal`),` `,f&&v(`email.unverified`)]}),s&&m&&e(`p`,{class:`subject`,dir:`auto`,children:s})]})}
+export{ie as Card};

@@ -1,25 +1,25 @@
-import{E as e,c as t,i as n,l as r,m as i,n as a,o,s,u as c,w as l}from"./figures.js";import{t as u}from"./Chart.js";import{En as d}from"./shared.js";var f={action_outcomes:s,bot_lookups:o,bot_results:r}
+import{D as e,T as t,a as n,c as r,d as i,h as a,l as o,n as s,s as c,u as l}from"./figures.js";import{t as u}from"./Chart.js";import{En as d}from"./shared.js";var f={action_outcomes:r,bot_lookups:c,bot_results:l}
 ,p=e=>e.reduce((e,t)=>e+t,0)
-;function m(e,t){let n=t?e/t:null
-;return{value:n,text:l(n,`ratio`)}}
-function h({view:r,metric:i,half:o}){if(i===`wait_histogram`)return d(g,{view:r,half:o});let{title:s,definition:l}=r.column(i)
-,u=Object.entries(r.data.total.breakdowns[i]??{})
+;function m(e,n){let r=n?e/n:null
+;return{value:r,text:t(r,`ratio`)}}
+function h({view:t,metric:r,half:a}){if(r===`wait_histogram`)return d(g,{view:t,half:a});let{title:c,definition:l}=t.column(r)
+,u=Object.entries(t.data.total.breakdowns[r]??{})
 ,h=p(u.map(([,e])=>e))
-;u.sort(([e,t],[n,r])=>i===`survey_scores`&&Number(n)-Number(e)||r-t);
-let _=u.map(([e,n])=>{let a=(f[i]??t)(e)
-;return{key:e,name:a,cells:[r.part(i,e,a),m(n,h)]}})
-,v=[{key:i,title:e(r.kind(i)===`duration`?`table.duration`:`table.count`)},{key:`share`,title:e(`table.share`)}]
-,y=i===`dispositions`&&c(u.map(([e])=>e))
-;return d(n,{title:s,definition:l,half:o,children:[_.length?d(a,{label:s,name:e(`part.${i}`),columns:v,rows:_,bars:!0}):d(`p`,{children:e(`table.empty`)}),i===`bot_results`&&d(`p`,{class:`soft small-text`,children:e(`bots.all`)}),y&&d(`p`,{class:`soft small-text`,children:e(`table.noDispositions`)})]})}
-function g({view:t,half:n}){let{key:r,title:a,definition:o}=t.column(`wait_histogram`)
-,s=e=>l(Number(e)*1e3,`duration`)
-,c=[...i,`longer`].map((e,n)=>{let[r,a]=[i[n-1],i[n]]
-,o=a?`≤`:`>`
-,c=Number(a??r)
-,l=`${o}${c<120?`${c}s`:`${c/60}m`}`
-,u=r&&a?`${s(r)} – ${s(a)}`:`${o} ${s(a??r)}`
-;return{name:u,tick:l,cell:t.part(`wait_histogram`,e,u)}})
-,f=c.map(({cell:e})=>e.value??0)
+;u.sort(([e,t],[n,i])=>r===`survey_scores`&&Number(n)-Number(e)||i-t);
+let _=u.map(([e,n])=>{let i=(f[r]??o)(e)
+;return{key:e,name:i,cells:[t.part(r,e,i),m(n,h)]}})
+,v=[{key:r,title:e(t.kind(r)===`duration`?`table.duration`:`table.count`)},{key:`share`,title:e(`table.share`)}]
+,y=r===`dispositions`&&i(u.map(([e])=>e))
+;return d(n,{title:c,definition:l,half:a,children:[_.length?d(s,{label:c,name:e(`part.${r}`),columns:v,rows:_,bars:!0}):d(`p`,{children:e(`table.empty`)}),r===`bot_results`&&d(`p`,{class:`soft small-text`,children:e(`bots.all`)}),y&&d(`p`,{class:`soft small-text`,children:e(`table.noDispositions`)})]})}
+function g({view:n,half:r}){let{key:i,title:o,definition:s}=n.column(`wait_histogram`)
+,c=e=>t(Number(e)*1e3,`duration`)
+,l=[...a,`longer`].map((e,t)=>{let[r,i]=[a[t-1],a[t]]
+,o=i?`≤`:`>`
+,s=Number(i??r)
+,l=`${o}${s<120?`${s}s`:`${s/60}m`}`
+,u=r&&i?`${c(r)} – ${c(i)}`:`${o} ${c(i??r)}`
+;return{name:u,tick:l,cell:n.part(`wait_histogram`,e,u)}})
+,f=l.map(({cell:e})=>e.value??0)
 ,h=f.map((e,t)=>m(p(f.slice(0,t+1)),p(f)))
-;return d(u,{half:n,title:a,definition:o,axis:e(`part.wait_histogram`),slots:c,kind:`count`,strides:[1],labelWidth:37,series:[{key:r,title:e(`metric.answered`),mark:`bar`,color:`first`,cells:c.map(({cell:e})=>e)},{key:`cumulative`,title:e(`chart.cumulative`),mark:`none`,color:``,cells:h}]})}
+;return d(u,{half:r,title:o,definition:s,axis:e(`part.wait_histogram`),slots:l,kind:`count`,strides:[1],labelWidth:37,series:[{key:i,title:e(`metric.answered`),mark:`bar`,color:`first`,cells:l.map(({cell:e})=>e)},{key:`cumulative`,title:e(`chart.cumulative`),mark:`none`,color:``,cells:h}]})}
 export{h as Breakdown};

@@ -1,25 +1,25 @@
-import{En as e,Mn as t,Tt as n,Zn as r,ft as i,oi as a,si as o}from"./shared.js";import{I as s,L as c,T as l,it as u,nt as d,q as f}from"./channels.js";import{c as p,i as m,o as h,r as g,t as _}from"./Recipients.js";import{q as v}from"./work.js";function y(e,t){return e.code===`follow_up_resolved`?v(`followUp.gone`):e.code===`session_open`?v(`followUp.session_open`):h(e,t)}
-function b({via:e,obstacle:t}){return v(e===`template`?`followUp.template`:t?`followUp.${t}`:e===`email`?`followUp.email`:`followUp.channel`)}
-function x({desk:h,one:x,reach:S,title:C,problem:w,isReopening:T,onClose:E}){let{session:D,model:O}=x
-,k=x.written(`all`)
-,A=w?y(w,k):``
-,j=a(null)
-;o(()=>{T&&j.current?.querySelector(S?.via===`channel`?`textarea`:`textarea, select, button`)?.focus()
+import{En as e,Jn as t,Tt as n,ft as r,ii as i,jn as a,ri as o}from"./shared.js";import{I as s,L as c,T as l,q as u}from"./channels.js";import{c as d,i as f,o as p,r as m,t as h}from"./Recipients.js";import{U as g}from"./work.js";function _(e,t){return e.code===`follow_up_resolved`?g(`followUp.gone`):e.code===`session_open`?g(`followUp.session_open`):p(e,t)}
+function v({via:e,obstacle:t}){return g(e===`template`?`followUp.template`:t?`followUp.${t}`:e===`email`?`followUp.email`:`followUp.channel`)}
+function y({desk:p,one:y,reach:b,title:x,problem:S,isReopening:C,onClose:w}){let{session:T,model:E}=y
+,D=y.written(`all`)
+,O=S?_(S,D):``
+,k=o(null)
+;i(()=>{C&&k.current?.querySelector(b?.via===`channel`?`textarea`:`textarea, select, button`)?.focus()
 },[]);
-let{busy:M,error:N,run:P}=i(e=>y(e,k))
-,{channel:F,data:I}=x.facts.value
-,L=S?.via===`channel`&&t(F)?.kind===`email`?F:``
-,R=l(O)
-,z=p.value[L]?.whole&&(k.options.cc??d(I[`staff.email_cc`]).filter(u))
-,B=e=>{e.preventDefault();
+let{busy:A,error:j,run:M}=r(e=>_(e,D))
+,{channel:N,data:P}=y.facts.value
+,F=b?.via===`channel`&&a(N)?.kind===`email`?N:``
+,I=l(E)
+,L=d.value[F]?.whole&&D.cc(P)
+,R=e=>{e.preventDefault();
 let t=new FormData(e.currentTarget)
-,n=t.has(`template`)?c(t):{...z&&{cc:z}}
-;P(async()=>{let e=T?`POST /v1/records/{session}/reopen`:`POST /v1/follow-ups/{session}/reply`
-;h.showAssigned(await m(h,k,{route:e,session:D,channel:L,fields:n}),D)
+,n=t.has(`template`)?c(t):{...L&&{cc:L}}
+;M(async()=>{let e=C?`POST /v1/records/{session}/reopen`:`POST /v1/follow-ups/{session}/reply`
+;p.showAssigned(await f(p,D,{route:e,session:T,channel:F,fields:n}),T)
 })
 }
-,V=async()=>{await r(`POST /v1/follow-ups/{session}/dismiss`,{path:{session:D}}),k.clear(),h.lists.refresh(),h.chosen.peek()===D&&E()
+,z=async()=>{await t(`POST /v1/follow-ups/{session}/dismiss`,{path:{session:T}}),D.clear(),p.lists.refresh(),p.chosen.peek()===T&&w()
 }
-,H=!!S&&S.via!==`none`
-;return e(`form`,{ref:j,class:`done follow-up`,onSubmit:B,children:[C&&e(`b`,{children:C}),e(`p`,{role:`status`,children:S?b(S):A}),S?.via===`template`&&e(s,{templates:S.templates}),H&&S.via!==`template`&&e(g,{draft:k,label:v(`followUp.text`),channel:L,session:D,customer:x.name,isBusy:M.value,children:z&&e(f,{model:O,channel:R??null,data:I,children:e(_,{draft:k,channel:L,cc:z,onCc:e=>k.change({cc:e}),data:I})})}),N.value&&N.value!==A&&e(`p`,{class:`trouble`,role:`alert`,children:N.value}),e(`div`,{class:`row`,children:[H&&e(n,{type:`submit`,primary:!0,disabled:M.value,children:v(`followUp.send`)}),S&&!T&&e(n,{disabled:M.value,onClick:()=>void P(V),children:v(`followUp.dismiss`)}),e(`span`,{class:`grow`}),e(n,{onClick:E,children:v(`followUp.close`)})]})]})}
-export{x as Reply};
+,B=!!b&&b.via!==`none`
+;return e(`form`,{ref:k,class:`done follow-up`,onSubmit:R,children:[x&&e(`b`,{children:x}),e(`p`,{role:`status`,children:b?v(b):O}),b?.via===`template`&&e(s,{templates:b.templates}),B&&b.via!==`template`&&e(m,{draft:D,label:g(`followUp.text`),channel:F,session:T,customer:y.name,takesFocus:C,isBusy:A.value,children:L&&e(u,{model:E,channel:I??null,data:P,children:e(h,{draft:D,channel:F,data:P,isSending:A.value})})}),j.value&&j.value!==O&&e(`p`,{class:`trouble`,role:`alert`,children:j.value}),e(`div`,{class:`row`,children:[B&&e(n,{type:`submit`,primary:!0,disabled:A.value,children:g(`followUp.send`)}),b&&!C&&e(n,{disabled:A.value,onClick:()=>void M(z),children:g(`followUp.dismiss`)}),e(`span`,{class:`grow`}),e(n,{onClick:w,children:g(`followUp.close`)})]})]})}
+export{y as Reply};

@@ -1,39 +1,43 @@
-import{A as e,An as t,C as n,Cn as r,D as i,En as a,Et as o,Ft as s,Jn as c,Pn as l,T as u,Tt as d,Un as f,Wn as p,Xr as m,_ as h,b as g,di as _,li as v,oi as y,si as b,yt as x,zt as S}from"./shared.js";import{B as C,L as w,P as T,V as E,a as D,c as O,i as k,l as A,o as j,q as M,r as N,s as P,u as F}from"./work.js";var I=[1,4,24]
-,L=36e5
-;function R({desk:e}){let{bulk:t}=e
-,{value:r}=e.lists.listed
-,i=r.filter(({session:e})=>t.selected.value.includes(e))
-;b(()=>{i.length<t.selected.peek().length&&(t.selected.value=i.map(({session:e})=>e))
-},[r]);
-let o=r.map(({session:e})=>e).filter(t=>C.value===`mine`&&!T(n.value)||!e.isActive(t))
-,[s,c]=v(null)
-,l=async n=>{c(null),await t.run(s?.entries??i,C.peek()===`all`?P(n):n),e.lists.refresh()
+import{A as e,An as t,Bn as n,C as r,Cn as i,D as a,En as o,Et as s,Ft as c,Gn as l,Nn as u,T as d,Tt as f,Vn as p,_ as m,b as h,ci as g,ii as _,oi as v,qr as y,ri as b,yt as x,zt as S}from"./shared.js";import{A as C,I as w,L as T,N as E,U as D,a as O,c as k,i as A,o as j,r as M,s as N}from"./work.js";var P=[1,4,24]
+,F=100
+,I=36e5
+;function L({desk:e}){let{bulk:t}=e
+,{value:n}=e.lists.listed
+,i=new Set(t.selected.value)
+,a=n.filter(({session:e})=>i.has(e))
+;_(()=>{a.length<t.selected.peek().length&&(t.selected.value=a.map(({session:e})=>e))
+},[n]);
+let s=y(!1)
+,c=async()=>{s.value=!0,await e.lists.readRest(),await new Promise(e=>setTimeout(e));
+let n=w.value===`mine`&&!C(r.value)
+,i=e.lists.listed.value.map(({session:e})=>e).filter(t=>n||!e.isActive(t))
+;t.selected.value.length>0&&t.select(i,!0),s.value=!1
 }
-;return a(_,{children:[i.length>0&&a(`div`,{class:`list-tools`,children:[a(`div`,{class:`row`,children:[a(`b`,{class:`grow`,children:E(`selected`,{count:i.length})}),a(d,{bare:!0,small:!0,onClick:()=>t.select(o,!0),children:E(`select.all`)}),a(d,{bare:!0,small:!0,icon:S,iconLabel:E(`select.none`),onClick:()=>t.clear()})]}),a(z,{entries:i,isBusy:t.isRunning,onRun:l,onOpen:e=>c({Dialog:e,entries:i})})]}),s&&a(s.Dialog,{entries:s.entries,onRun:l,onClose:()=>c(null)}),a(U,{bulk:t,onChange:()=>e.lists.refresh()})]})}
-function z({entries:e,isBusy:n,onRun:r,onOpen:i}){let o=!n&&e.some(({status:e})=>e!==`closed`)
+,[l,u]=v(null)
+,d=async n=>{u(null),await t.run(l?.entries??a,w.peek()===`all`?N(n):n),e.lists.refresh()
+}
+;return o(g,{children:[a.length>0&&o(`div`,{class:`list-tools`,children:[o(`div`,{class:`row`,children:[o(`b`,{class:`grow`,children:T(`selected`,{count:a.length})}),o(f,{bare:!0,small:!0,onClick:c,children:T(`select.all`)}),o(f,{bare:!0,small:!0,icon:S,iconLabel:T(`select.none`),onClick:()=>t.clear()})]}),o(R,{entries:a,isBusy:t.isRunning||s.value,onRun:d,onOpen:e=>u({Dialog:e,entries:a})})]}),l&&o(l.Dialog,{entries:l.entries,onRun:d,onClose:()=>u(null)}),o(H,{bulk:t,onChange:()=>e.lists.refresh()})]})}
+function R({entries:e,isBusy:n,onRun:r,onOpen:i}){let a=!n&&e.some(({status:e})=>e!==`closed`)
 ,s=!n&&e.some(({status:e})=>e!==`closed`&&e!==`follow_up`)
-;return a(`div`,{class:`row`,role:`group`,"aria-label":E(`actions`),children:[a(d,{small:!0,disabled:!s,onClick:()=>r(A),children:E(`take`)}),a(d,{small:!0,disabled:!s,onClick:()=>i(B),children:E(`assign`)}),t().length>0&&a(d,{small:!0,disabled:!s,onClick:()=>i(V),children:E(`tag`)}),a(d,{small:!0,disabled:!o,onClick:()=>i(H),children:E(`close`)}),e.every(({inbox:e})=>e)&&a(d,{small:!0,disabled:!o,onClick:()=>r(j),children:E(`spam`)})]})}
-function B({entries:e,onRun:t,onClose:n}){let r=m(``)
-,s=g(r.value)
-,c=w(l.value)
-,d=i(c,r.value)
-,f=l.value?.agents.find(e=>d&&`agent`in d.target&&e.agent===d.target.agent)
+;return o(`div`,{class:`row`,role:`group`,"aria-label":T(`actions`),children:[o(f,{small:!0,disabled:!s,onClick:()=>r(k),children:T(`take`)}),o(f,{small:!0,disabled:!s,onClick:()=>i(z),children:T(`assign`)}),t().length>0&&o(f,{small:!0,disabled:!s,onClick:()=>i(B),children:T(`tag`)}),o(f,{small:!0,disabled:!a,onClick:()=>i(V),children:T(`close`)}),e.every(({inbox:e})=>e)&&o(f,{small:!0,disabled:!a,onClick:()=>r(j),children:T(`spam`)})]})}
+function z({entries:e,onRun:t,onClose:n}){let r=y(``)
+,i=h(r.value)
+,c=E(u.value)
+,l=a(c,r.value)
+,f=u.value?.agents.find(e=>l&&`agent`in l.target&&e.agent===l.target.agent)
 ,p=e.filter(({inbox:e})=>!e)
-,_=p.filter(({status:e})=>e!==`parked`).length
-,v=m(0)
-,y=f&&_>0?v.value:0
-,b=f?h(f):``
-;return a(x,{title:E(`assign.title`,{count:e.length}),action:E(`assign`),disabled:!d,onSubmit:()=>d&&t(k(d,y*L)),onClose:n,children:[a(u,{name:`target`,label:M(`transfer.to`),empty:s,choices:c,text:r.value,onText:e=>r.value=e}),f&&_>0&&a(o,{label:E(`assign.how`),value:String(y),choices:[0,...I].map(e=>({value:String(e),label:E(e?`assign.keep`:`assign.offer`,{count:e})})),onChange:({currentTarget:e})=>v.value=Number(e.value)}),y>0&&a(`p`,{class:`soft`,children:E(`assign.kept`)}),f&&_<p.length&&a(`p`,{class:`soft`,children:E(`assign.hint`)}),a(`p`,{class:`availability`,role:`status`,children:b||p.length>0&&(!f||_>0&&y===0)&&d?.warning})]})}
-function V({entries:e,onRun:n,onClose:r}){return a(x,{title:E(`tag.title`,{count:e.length}),action:M(`tags.add`),onSubmit:e=>n(N(String(e.get(`tag`)))),onClose:r,children:a(o,{name:`tag`,label:E(`tag.name`),choices:t().map(e=>({value:e,label:c(e)}))})})}
-function H({entries:e,onRun:t,onClose:n}){let r=e.filter(({status:e})=>e!==`follow_up`).map(({service:e})=>p(e)?.dispositions??[])
-,i=[...new Set(r.flat())].filter(e=>r.every(t=>t.length===0||t.includes(e)))
-;return a(x,{title:E(`close.title`,{count:e.length}),action:E(`close`),onSubmit:e=>t(D(String(e.get(`disposition`)??``))),onClose:n,children:[a(`p`,{children:E(`close.hint`)}),i.length>0&&a(o,{name:`disposition`,label:M(`finish.result`),emptyLabel:E(`close.none`),choices:i.map(e=>({value:e,label:f(e)}))})]})}
-function U({bulk:t,onChange:n}){let i=y(null)
-,[o,c]=[t.total.value,t.results.value]
-,[l,u]=[c.filter(({isDone:e})=>e),c.filter(({isDone:e})=>!e)]
-,f=c.find(e=>e.remedy)?.remedy
-;return b(()=>{document.activeElement?.matches(`body, .list-tools button`)&&i.current?.focus()
-},[c]),o===0?null:a(`section`,{ref:i,class:`bulk-results`,"aria-label":E(`results`),tabIndex:-1,children:[a(`div`,{class:`row`,children:[a(`b`,{class:`grow`,role:`status`,children:t.isRunning?E(`results.running`,{number:c.length+1,total:o}):E(`results.done`,{done:l.length,total:o})}),f&&a(d,{small:!0,disabled:t.isRunning,onClick:()=>{let e=c.filter(e=>e.remedy===f).map(({entry:e})=>e)
-;t.run(e,f===`undo`?F:O).then(n)
-},children:E(f)}),a(d,{bare:!0,small:!0,icon:S,iconLabel:E(`results.hide`),disabled:t.isRunning,onClick:()=>t.total.value=0})]}),a(`ul`,{children:[...u,...l].map(({entry:{session:t,nick:n},isDone:i,text:o})=>a(`li`,{class:i?``:`failed`,children:[a(i?s:r,{}),a(`span`,{children:[a(`bdi`,{children:e(n,t)}),`: `,o]})]},t))})]})}
-export{R as BulkBar};
+,g=p.filter(({status:e})=>e!==`parked`).length
+,_=y(0)
+,v=f&&g>0?_.value:0
+,b=f?m(f):``
+;return o(x,{title:T(`assign.title`,{count:e.length}),action:T(`assign`),disabled:!l,onSubmit:()=>l&&t(A(l,v*I)),onClose:n,children:[o(d,{name:`target`,label:D(`transfer.to`),empty:i,choices:c,text:r.value,onText:e=>r.value=e}),f&&g>0&&o(s,{label:T(`assign.how`),value:String(v),choices:[0,...P].map(e=>({value:String(e),label:T(e?`assign.keep`:`assign.offer`,{count:e})})),onChange:({currentTarget:e})=>_.value=Number(e.value)}),v>0&&o(`p`,{class:`soft`,children:T(`assign.kept`)}),f&&g<p.length&&o(`p`,{class:`soft`,children:T(`assign.hint`)}),o(`p`,{class:`availability`,role:`status`,children:b||p.length>0&&(!f||g>0&&v===0)&&l?.warning})]})}
+function B({entries:e,onRun:n,onClose:r}){return o(x,{title:T(`tag.title`,{count:e.length}),action:D(`tags.add`),onSubmit:e=>n(M(String(e.get(`tag`)))),onClose:r,children:o(s,{name:`tag`,label:T(`tag.name`),choices:t().map(e=>({value:e,label:l(e)}))})})}
+function V({entries:e,onRun:t,onClose:r}){let i=e.filter(({status:e})=>e!==`follow_up`).map(({service:e})=>p(e)?.dispositions??[])
+,a=[...new Set(i.flat())].filter(e=>i.every(t=>t.length===0||t.includes(e)))
+;return o(x,{title:T(`close.title`,{count:e.length}),action:T(`close`),onSubmit:e=>t(O(String(e.get(`disposition`)??``))),onClose:r,children:[o(`p`,{children:T(`close.hint`)}),a.length>0&&o(s,{name:`disposition`,label:D(`finish.result`),emptyLabel:T(`close.none`),choices:a.map(e=>({value:e,label:n(e)}))})]})}
+function H({bulk:t,onChange:n}){let r=b(null)
+,[a,s]=[t.total.value,t.results.value]
+,[l,u]=[s.filter(({isDone:e})=>e),s.filter(({isDone:e})=>!e)]
+;return _(()=>{document.activeElement?.matches(`body, .list-tools button`)&&r.current?.focus()
+},[s]),a===0?null:o(`section`,{ref:r,class:`bulk-results`,"aria-label":T(`results`),tabIndex:-1,children:[o(`div`,{class:`row`,children:[o(`b`,{class:`grow`,role:`status`,children:t.isRunning?T(`results.running`,{number:s.length+1,total:a}):T(`results.done`,{done:l.length,total:a})}),s.some(({isUndoable:e})=>e)&&o(f,{small:!0,onClick:()=>t.undo().then(n),children:T(`undo`)}),o(f,{bare:!0,small:!0,icon:S,iconLabel:T(`results.hide`),disabled:t.isRunning,onClick:()=>t.total.value=0})]}),o(`ul`,{children:[...u,...l.slice(0,F)].map(({entry:{session:t,nick:n},isDone:r,text:a})=>o(`li`,{class:r?``:`failed`,children:[o(r?c:i,{}),o(`span`,{children:[o(`bdi`,{children:e(n,t)}),`: `,a]})]},t))})]})}
+export{L as BulkBar};

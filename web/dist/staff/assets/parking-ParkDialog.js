@@ -1,14 +1,14 @@
-import{En as e,Et as t,Pn as n,Pr as r,Tt as i,Wn as a,Xn as o,Xr as s,Yn as c,_r as l,di as u,g as d,ri as f,yt as p,zn as m}from"./shared.js";import{D as h,O as g,k as _,q as v}from"./work.js";function y({one:y,onClose:b}){let x=f(()=>l.now(),[])
-,S=f(()=>y.lastShown,[])
-,C=(a(y.facts.peek().service)?.park_for_s??0)*1e3
-,w=s(_(x+C))
+import{En as e,Et as t,In as n,Kn as r,Nn as i,Tt as a,Vn as o,ci as s,ei as c,g as l,jr as u,mr as d,qn as f,qr as p,yt as m}from"./shared.js";import{C as h,T as g,U as _,w as v}from"./work.js";function y({one:y,onClose:b}){let x=c(()=>d.now(),[])
+,S=c(()=>y.lastShown,[])
+,C=(o(y.facts.peek().service)?.park_for_s??0)*1e3
+,w=p(g(x+C))
 ,T=y.draft(`park`)
-,E=s(``)
-,D=n.value?.agents.filter(({workbin:e})=>m.value&&e).map(({agent:e})=>`agent:${e}`)??[]
-,O=[...new Set([...o.value.map(({workbin:e})=>e),...D])].map(e=>({value:e,label:c(e)}))
+,E=p(``)
+,D=i.value?.agents.filter(({workbin:e})=>n.value&&e).map(({agent:e})=>`agent:${e}`)??[]
+,O=[...new Set([...f.value.map(({workbin:e})=>e),...D])].map(e=>({value:e,label:r(e)}))
 ,k=E.value||O[0]?.value||``
 ,A=O.length>1&&!y.facts.value.inbox
-;return e(p,{title:v(`park.long`),action:v(`park.go`),onSubmit:e=>{let[t,n]=[String(e.get(`workbin`)??``),T.value.trim()]
+;return e(m,{title:_(`park.long`),action:_(`park.go`),onSubmit:e=>{let[t,n]=[String(e.get(`workbin`)??``),T.value.trim()]
 ;y.park({after:S,due:new Date(w.value).toISOString(),on_due:e.get(`on_due`),...t?{workbin:t}:{},...n?{note:n}:{}}),b()
-},onClose:b,children:[e(t,{label:v(`park.due`),type:`datetime-local`,required:!0,min:_(x+6e4),max:_(x+h),value:w.value,onInput:({currentTarget:e})=>w.value=e.value}),e(`div`,{class:`row presets`,children:g(x).map((t,n)=>e(i,{small:!0,onClick:()=>w.value=_(t),children:r(t,x)},n))}),A&&!m.value&&e(t,{label:v(`park.workbin`),name:`workbin`,choices:O}),A&&m.value&&e(u,{children:[e(`input`,{type:`hidden`,name:`workbin`,value:k}),e(d,{label:v(`park.workbin`),choices:O,chosen:c(k),onChange:e=>E.value=e})]}),e(t,{label:v(`park.onDue`),name:`on_due`,choices:[{value:`route`,label:v(`park.route`)},{value:`close`,label:v(`park.close`)}]}),e(t,{label:v(`park.note`),lines:2,value:T.value,onInput:({currentTarget:e})=>T.value=e.value})]})}
+},onClose:b,children:[e(t,{label:_(`park.due`),type:`datetime-local`,required:!0,min:g(x+6e4),max:g(x+h),value:w.value,onInput:({currentTarget:e})=>w.value=e.value}),e(`div`,{class:`row presets`,children:v(x).map((t,n)=>e(a,{small:!0,onClick:()=>w.value=g(t),children:u(t,x)},n))}),A&&!n.value&&e(t,{label:_(`park.workbin`),name:`workbin`,choices:O}),A&&n.value&&e(s,{children:[e(`input`,{type:`hidden`,name:`workbin`,value:k}),e(l,{label:_(`park.workbin`),choices:O,chosen:r(k),onChange:e=>E.value=e})]}),e(t,{label:_(`park.onDue`),name:`on_due`,choices:[{value:`route`,label:_(`park.route`)},{value:`close`,label:_(`park.close`)}]}),e(t,{label:_(`park.note`),lines:2,value:T.value,onInput:({currentTarget:e})=>T.value=e.value})]})}
 export{y as ParkDialog};

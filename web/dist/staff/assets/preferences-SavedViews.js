@@ -1,20 +1,20 @@
-import{C as e,En as t,Et as n,Pn as r,Tt as i,Xr as a,Zn as o,ar as s,di as c,ei as l,en as u,ft as d,gn as f,nr as p,tr as m,ui as h,ut as g,w as _,yt as v}from"./shared.js";import{B as y,M as b,f as x,j as S,z as C}from"./work.js";import{t as w}from"./i18n2.js";var T=3e5
-,E=new g(async()=>(await o(`GET /v1/agents/me/views`,{})).views)
-,D=l(()=>E.data.value?.find(({filters:t})=>(t.view??`mine`)===y.value&&S.every(n=>t[n]===e.value[n])))
-,O=()=>p.value||m.value
+import{$n as e,C as t,En as n,Et as r,Jn as i,Nn as a,Qn as o,Tt as s,Zr as c,ci as l,en as u,ft as d,gn as f,nr as p,qr as m,si as h,ut as g,w as _,yt as v}from"./shared.js";import{D as y,F as b,I as x,O as S,u as C}from"./work.js";import{t as w}from"./i18n2.js";var T=3e5
+,E=new g(async()=>(await i(`GET /v1/agents/me/views`,{})).views)
+,D=c(()=>E.data.value?.find(({filters:e})=>(e.view??`mine`)===x.value&&y.every(n=>e[n]===t.value[n])))
+,O=()=>e.value||o.value
 ;function k(){return h(()=>{E.load();
-let e=x(()=>void E.load(),T)
+let e=C(()=>void E.load(),T)
 ;return()=>{e(),E.cancel(),E.data.value=null
-}},[]),t(`div`,{class:`saved-views`,children:E.data.value?.map(e=>t(`a`,{..._({...C(`mine`),...e.filters}),title:e.name,"aria-current":e===D.value?`true`:void 0,children:[e.unit?t(u,{}):t(f,{}),t(`bdi`,{class:`cut`,children:e.name})]},`${e.unit} ${e.name}`))})}
-function A(){let e=a(!1)
-,{value:n}=D
-;return n?.unit&&!O()?null:t(c,{children:[t(i,{small:!0,bare:!0,onClick:()=>e.value=!0,children:w(n?`view.delete`:`view.save`)}),e.value&&t(j,{known:n,onClose:()=>e.value=!1})]})}
-function j({known:i,onClose:a}){let{busy:o,error:l,run:u}=d()
-,f=async t=>{let n={...b(e.value),view:y.value}
-,r={name:String(t.get(`name`)),unit:String(t.get(`unit`)??``)||null,filters:n}
-;i?await s(`DELETE /v1/agents/me/views`,{query:{name:i.name,unit:i.unit??``}}):await s(`POST /v1/agents/me/views`,{body:r}),a(),await E.load()
+}},[]),n(`div`,{class:`saved-views`,children:E.data.value?.map(e=>n(`a`,{..._({...b(`mine`),...e.filters}),title:e.name,"aria-current":e===D.value?`true`:void 0,children:[e.unit?n(u,{}):n(f,{}),n(`bdi`,{class:`cut`,children:e.name})]},`${e.unit} ${e.name}`))})}
+function A(){let e=m(!1)
+,{value:t}=D
+;return t?.unit&&!O()?null:n(l,{children:[n(s,{small:!0,bare:!0,onClick:()=>e.value=!0,children:w(t?`view.delete`:`view.save`)}),e.value&&n(j,{known:t,onClose:()=>e.value=!1})]})}
+function j({known:e,onClose:i}){let{busy:o,error:s,run:c}=d()
+,u=async n=>{let r={...S(t.value),view:x.value}
+,a={name:String(n.get(`name`)),unit:String(n.get(`unit`)??``)||null,filters:r}
+;e?await p(`DELETE /v1/agents/me/views`,{query:{name:e.name,unit:e.unit??``}}):await p(`POST /v1/agents/me/views`,{body:a}),i(),await E.load()
 }
-,p=w(i?`view.delete`:`view.save`)
-,m=r.value?.units.map(({unit:e,title:t})=>({value:e,label:w(`view.unit`,{unit:t||e})}))
-;return t(v,{title:p,action:p,disabled:o.value,error:l.value,onSubmit:e=>void u(()=>f(e)),onClose:a,children:i?t(`p`,{children:w(i.unit?`view.deleteShared`:`view.deleteOwn`,{name:i.name})}):t(c,{children:[t(n,{name:`name`,label:w(`view.name`),required:!0,maxLength:60,autoFocus:!0}),O()&&t(n,{name:`unit`,label:w(`view.for`),emptyLabel:w(`view.own`),choices:m??[]}),t(`p`,{class:`soft`,children:w(`view.hint`)})]})})}
+,f=w(e?`view.delete`:`view.save`)
+,m=a.value?.units.map(({unit:e,title:t})=>({value:e,label:w(`view.unit`,{unit:t||e})}))
+;return n(v,{title:f,action:f,disabled:o.value,error:s.value,onSubmit:e=>void c(()=>u(e)),onClose:i,children:e?n(`p`,{children:w(e.unit?`view.deleteShared`:`view.deleteOwn`,{name:e.name})}):n(l,{children:[n(r,{name:`name`,label:w(`view.name`),required:!0,maxLength:60,autoFocus:!0}),O()&&n(r,{name:`unit`,label:w(`view.for`),emptyLabel:w(`view.own`),choices:m??[]}),n(`p`,{class:`soft`,children:w(`view.hint`)})]})})}
 export{A as SaveView,k as SavedViews};

@@ -1,14 +1,14 @@
-import{Zn as e,lr as t,rr as n}from"./shared.js";var r=()=>`serviceWorker`in navigator&&`PushManager`in window&&`Notification`in window
-,i=()=>r()&&Notification.permission===`granted`&&t.get(`push`)===n.peek()?.agent
-;async function a(r){if(await Notification.requestPermission()!==`granted`)throw Error(`notifications are not allowed`);await navigator.serviceWorker.register(`worker.js`);
+import{Jn as e,er as t,or as n}from"./shared.js";var r=()=>`serviceWorker`in navigator&&`PushManager`in window&&`Notification`in window
+,i=()=>r()&&Notification.permission===`granted`&&n.get(`push`)===t.peek()?.agent
+;async function a(r){if((Notification.permission===`granted`?`granted`:await Notification.requestPermission())!==`granted`)throw Error(`notifications are not allowed`);await navigator.serviceWorker.register(`worker.js`);
 let{pushManager:i}=await navigator.serviceWorker.ready
 ,a=()=>i.subscribe({userVisibleOnly:!0,applicationServerKey:r})
 ,{endpoint:s=``,keys:c={}}=(await a().catch(()=>o().then(a))).toJSON()
-;await e(`PUT /v1/agents/me/push`,{body:{endpoint:s,p256dh:c.p256dh??``,auth:c.auth??``}}),t.set(`push`,n.peek()?.agent)
+;await e(`PUT /v1/agents/me/push`,{body:{endpoint:s,p256dh:c.p256dh??``,auth:c.auth??``}}),n.set(`push`,t.peek()?.agent)
 }
 async function o(){await(await(await navigator.serviceWorker.getRegistration())?.pushManager.getSubscription())?.unsubscribe()
 }
-async function s(){await e(`DELETE /v1/agents/me/push`,{}),t.remove(`push`),await o()
+async function s(){await e(`DELETE /v1/agents/me/push`,{}),n.remove(`push`),await o()
 }
 async function c(){try{if(!i())return await s();let{push_key:t}=await e(`GET /v1/agents/me/notifications`,{})
 ;t&&await a(t)

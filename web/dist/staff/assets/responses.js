@@ -1,57 +1,57 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./responses-Effects.js`,`./shared.js`,`./shared.css`,`./macros.js`,`./talk.js`,`./talk.css`,`./name.js`,`./i18n.js`,`./library.js`,`./articles-Articles.js`,`./Articles.css`]))=>i.map(i=>d[i])
-;import{Bn as e,C as t,En as n,Et as r,In as i,J as a,Jr as o,Lr as s,Lt as c,Pn as l,R as u,S as d,Tt as f,Wr as p,X as m,Xr as h,br as g,ci as _,cn as v,di as y,en as b,fi as ee,k as x,kr as S,lt as C,ri as w,rr as T,tr as E,ui as D,zt as O}from"./shared.js";import{n as k,r as A}from"./macros.js";import{t as j}from"./i18n.js";import{a as M,i as N,n as P,o as F,r as I,t as L}from"./PlaceholderButtons.js";import{n as R,t as z}from"./library.js";var B=C(async()=>(await p(async()=>{let{Effects:e}=await import(`./responses-Effects.js`)
-;return{Effects:e}},__vite__mapDeps([0,1,2,3,4,5,6,7,8]),import.meta.url)).Effects)
-,V=[`ar`,`de`,`en`,`es`,`fr`,`it`,`ja`,`nl`,`pl`,`pt`,`tr`,`zh`]
-;function H({wording:e,onChange:t}){let a=(n,r)=>t({text:{...e.text,[n]:r}})
-;return n(y,{children:[Object.entries(e.text).map(([e,t])=>n(U,{code:e,template:t,onChange:t=>a(e,t)},e)),n(`div`,{class:`row wraps`,children:[n(`select`,{class:`field`,"aria-label":j(`language.add`),value:``,onChange:({currentTarget:e})=>e.value&&a(e.value,``),children:[n(`option`,{value:``,children:j(`language.add`)}),V.filter(t=>!(t in e.text)).map(e=>n(`option`,{value:e,children:s(e)},e))]}),n(`p`,{class:`soft small-text grow`,children:j(`placeholder.help`,{name:P(`nick`)})})]}),i()&&n(B,{effects:e.effects??{},onChange:n=>t({effects:{...e.effects,...n}})}),n(`div`,{class:`pair`,children:[n(r,{label:j(`shortcut`),hint:j(`shortcut.hint`),value:e.shortcut??``,onInput:({currentTarget:e})=>t({shortcut:e.value})}),n(r,{label:j(`category`),hint:j(`optional`),value:e.category??``,onInput:({currentTarget:e})=>t({category:e.value})})]}),n(W,{wording:e,onChange:t})]})}
-function U({code:e,template:t,onChange:i}){let a=_()
-,[o]=F(t)
-;return n(`div`,{children:[n(r,{id:a,lines:4,label:e?j(`text.in`,{language:s(e)}):j(`text`),value:N(t),error:o&&j(`placeholder.unknown`,{text:o}),onInput:({currentTarget:e})=>i(M(e.value))}),n(L,{id:a})]})}
-function W({wording:{units:e=[]},onChange:t}){let r=new Map(l.value?.units.map(({unit:e,title:t})=>[e,t]))
-,i=n=>t({units:e.includes(n)?e.filter(e=>e!==n):[...e,n]})
-;return n(`fieldset`,{children:[n(`legend`,{children:[n(`b`,{children:j(`units`)}),` `,E.value&&n(`span`,{class:`soft`,children:j(`units.all`)})]}),n(`div`,{class:`row wraps`,children:[...new Set([...r.keys(),...e])].map(t=>n(`label`,{class:`row`,children:[n(`input`,{type:`checkbox`,checked:e.includes(t),onChange:()=>i(t)}),r.get(t)||t]},t))})]})}
-var G=({shortcut:e,category:t,units:n,text:r,effects:i})=>({shortcut:e?.trim().replace(/^\//,``)||null,category:t?.trim()||null,units:n,text:Object.fromEntries(Object.entries(r).filter(([,e])=>e.trim())),effects:i})
-,K=()=>({shortcut:null,category:null,units:l.value?.units.map(({unit:e})=>e)??[],text:{"":``}})
-;async function q({library:e,name:t,open:n,saved:r},i,a){if(a&&Object.keys(a.text).length===0&&A(a.effects).length===0)return j(`text.needed`);if(a&&!a.units?.length&&!E.value)return j(`units.needed`);let o=t===``?i.name.trim():t
-;if(await e.change(o,i.from,a))return e.keep(t,null),r.value=o,n.value===t&&(n.value=a&&o),``;if(t===``)return j(`name.taken`,{name:o});let s=e.entry(t)?.wording??null
-;return e.keep(t,{...i,from:s}),s?j(`changed`,{text:Object.values(s.text).map(I).join(` · `)}):j(`deleted`)}
-function J(e){let{library:t,name:i,open:a,saved:o}=e
-,[s,l]=[t.entry(i),t.drafts.value.get(i)]
-,u=l??{name:i,wording:s?.wording??K(),from:s?.wording??null}
-,[d,p,m]=[h(``),h(!1),h(!1)]
-,g=e=>{d.value=``,o.value=null,t.keep(i,e)
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./responses-Effects.js`,`./shared.js`,`./shared.css`,`./macros.js`,`./talk.js`,`./talk.css`,`./name.js`,`./i18n.js`,`./library.js`,`./classPrivateFieldGet2.js`,`./articles-Articles.js`,`./Articles.css`]))=>i.map(i=>d[i])
+;import{C as e,En as t,Er as n,Et as r,Gr as i,J as a,Ln as o,Lt as s,Nn as c,Pr as l,Qn as u,R as d,S as f,Tt as p,Vr as m,X as h,_r as g,ai as _,ci as v,cn as ee,ei as y,en as b,er as x,k as S,li as C,lt as w,qr as T,si as E,zt as D}from"./shared.js";import{n as O,r as k}from"./macros.js";import{t as A}from"./i18n.js";import{a as j,i as M,n as N,o as P,r as F,t as I}from"./PlaceholderButtons.js";import{n as L,t as R}from"./library.js";var z=w(async()=>(await m(async()=>{let{Effects:e}=await import(`./responses-Effects.js`)
+;return{Effects:e}},__vite__mapDeps([0,1,2,3,4,5,6,7,8,9]),import.meta.url)).Effects)
+,B=[`ar`,`de`,`en`,`es`,`fr`,`it`,`ja`,`nl`,`pl`,`pt`,`tr`,`zh`]
+;function V({wording:e,onChange:n}){let i=(t,r)=>n({text:{...e.text,[t]:r}})
+;return t(v,{children:[Object.entries(e.text).map(([e,n])=>t(H,{code:e,template:n,onChange:t=>i(e,t)},e)),t(`div`,{class:`row wraps`,children:[t(`select`,{class:`field`,"aria-label":A(`language.add`),value:``,onChange:({currentTarget:e})=>e.value&&i(e.value,``),children:[t(`option`,{value:``,children:A(`language.add`)}),B.filter(t=>!(t in e.text)).map(e=>t(`option`,{value:e,children:l(e)},e))]}),t(`p`,{class:`soft small-text grow`,children:A(`placeholder.help`,{name:N(`nick`)})})]}),t(z,{effects:e.effects??{},onChange:t=>n({effects:{...e.effects,...t}})}),t(`div`,{class:`pair`,children:[t(r,{label:A(`shortcut`),hint:A(`shortcut.hint`),value:e.shortcut??``,onInput:({currentTarget:e})=>n({shortcut:e.value})}),t(r,{label:A(`category`),hint:A(`optional`),value:e.category??``,onInput:({currentTarget:e})=>n({category:e.value})})]}),t(U,{wording:e,onChange:n})]})}
+function H({code:e,template:n,onChange:i}){let a=_()
+,[o]=P(n)
+;return t(`div`,{children:[t(r,{id:a,lines:4,label:e?A(`text.in`,{language:l(e)}):A(`text`),value:M(n),error:o&&A(`placeholder.unknown`,{text:o}),onInput:({currentTarget:e})=>i(j(e.value))}),t(I,{id:a})]})}
+function U({wording:{units:e=[]},onChange:n}){let r=new Map(c.value?.units.map(({unit:e,title:t})=>[e,t]))
+,i=t=>n({units:e.includes(t)?e.filter(e=>e!==t):[...e,t]})
+;return t(`fieldset`,{children:[t(`legend`,{children:[t(`b`,{children:A(`units`)}),` `,u.value&&t(`span`,{class:`soft`,children:A(`units.all`)})]}),t(`div`,{class:`row wraps`,children:[...new Set([...r.keys(),...e])].map(n=>t(`label`,{class:`row`,children:[t(`input`,{type:`checkbox`,checked:e.includes(n),onChange:()=>i(n)}),r.get(n)||n]},n))})]})}
+var W=({shortcut:e,category:t,units:n,text:r,effects:i})=>({shortcut:e?.trim().replace(/^\//,``)||null,category:t?.trim()||null,units:n,text:Object.fromEntries(Object.entries(r).filter(([,e])=>e.trim())),effects:i})
+,G=()=>({shortcut:null,category:null,units:c.value?.units.map(({unit:e})=>e)??[],text:{"":``}})
+;async function K({library:e,name:t,open:n,saved:r},i,a){if(a&&Object.keys(a.text).length===0&&k(a.effects).length===0)return A(`text.needed`);if(a&&!a.units?.length&&!u.value)return A(`units.needed`);let o=t===``?i.name.trim():t
+;if(await e.change(o,i.from,a))return e.keep(t,null),r.value=o,n.value===t&&(n.value=a&&o),``;if(t===``)return A(`name.taken`,{name:o});let s=e.entry(t)?.wording??null
+;return e.keep(t,{...i,from:s}),s?A(`changed`,{text:Object.values(s.text).map(F).join(` · `)}):A(`deleted`)}
+function q(e){let{library:n,name:i,open:a,saved:o}=e
+,[c,l]=[n.entry(i),n.drafts.value.get(i)]
+,u=l??{name:i,wording:c?.wording??G(),from:c?.wording??null}
+,[d,f,m]=[T(``),T(!1),T(!1)]
+,h=e=>{d.value=``,o.value=null,n.keep(i,e)
 }
-,_=async t=>{p.value||=(p.value=!0,d.value=await q(e,u,t).catch(R),!1)
+,g=async t=>{f.value||=(f.value=!0,d.value=await K(e,u,t).catch(L),!1)
 }
-,v=()=>{m.value&&_(null),m.value=!m.value
+,_=()=>{m.value&&g(null),m.value=!m.value
 }
-,y=s?.editable===!1
-;return n(`form`,{"aria-busy":p,onSubmit:e=>{e.preventDefault(),_(G(u.wording))
-},children:[n(`div`,{class:`row`,children:[n(`h2`,{class:`grow cut`,dir:`auto`,children:i||j(`new`)}),s?.has_content&&n(`span`,{class:`chip`,children:[n(b,{}),j(`content`)]}),s?.file&&n(`span`,{class:`chip`,children:[n(c,{}),s.file]}),n(f,{bare:!0,icon:O,iconLabel:j(`back`),onClick:()=>{a.value=null
-}})]}),n(`fieldset`,{disabled:y||p.value,children:[i===``&&n(r,{label:j(`name`),required:!0,value:u.name,onInput:({currentTarget:e})=>g({...u,name:e.value})}),n(H,{wording:u.wording,onChange:e=>g({...u,wording:{...u.wording,...e}})})]}),d.value&&n(`p`,{class:`refusal`,role:`alert`,children:d}),y?n(`p`,{class:`soft`,children:j(`foreign`)}):n(`div`,{class:`row wraps`,children:[n(f,{primary:!0,type:`submit`,children:j(`save`)}),l&&n(f,{bare:!0,onClick:()=>g(null),children:j(`discard`)}),n(`span`,{class:`grow soft`,role:`status`,children:o.value===i&&j(`saved`)}),s&&n(f,{bare:!m.value,onClick:v,children:j(m.value?`delete.sure`:`delete`)})]})]})}
-var Y=C(async()=>(await p(async()=>{let{Articles:e}=await import(`./articles-Articles.js`)
-;return{Articles:e}},__vite__mapDeps([9,1,2,4,3,5,10]),import.meta.url)).Articles)
-,X=()=>t.value.tab===`articles`
-;function Z({who:t}){let r=w(()=>new z(t.agent),[])
-,i=h([...r.drafts.peek().keys()].at(-1)??null)
-,a=h(null)
-,o=h(``)
-,s=async()=>{await e(),o.value=await r.load().then(()=>``,R)
+,v=c?.editable===!1
+;return t(`form`,{"aria-busy":f,onSubmit:e=>{e.preventDefault(),g(W(u.wording))
+},children:[t(`div`,{class:`row`,children:[t(`h2`,{class:`grow cut`,dir:`auto`,children:i||A(`new`)}),c?.has_content&&t(`span`,{class:`chip`,children:[t(b,{}),A(`content`)]}),c?.file&&t(`span`,{class:`chip`,children:[t(s,{}),c.file]}),t(p,{bare:!0,icon:D,iconLabel:A(`back`),onClick:()=>{a.value=null
+}})]}),t(`fieldset`,{disabled:v||f.value,children:[i===``&&t(r,{label:A(`name`),required:!0,value:u.name,onInput:({currentTarget:e})=>h({...u,name:e.value})}),t(V,{wording:u.wording,onChange:e=>h({...u,wording:{...u.wording,...e}})})]}),d.value&&t(`p`,{class:`refusal`,role:`alert`,children:d}),v?t(`p`,{class:`soft`,children:A(`foreign`)}):t(`div`,{class:`row wraps`,children:[t(p,{primary:!0,type:`submit`,children:A(`save`)}),l&&t(p,{bare:!0,onClick:()=>h(null),children:A(`discard`)}),t(`span`,{class:`grow soft`,role:`status`,children:o.value===i&&A(`saved`)}),c&&t(p,{bare:!m.value,onClick:_,children:A(m.value?`delete.sure`:`delete`)})]})]})}
+var J=w(async()=>(await m(async()=>{let{Articles:e}=await import(`./articles-Articles.js`)
+;return{Articles:e}},__vite__mapDeps([10,1,2,4,3,5,11]),import.meta.url)).Articles)
+,Y=()=>e.value.tab===`articles`
+;function X({who:e}){let n=y(()=>new R(e.agent),[])
+,r=T([...n.drafts.peek().keys()].at(-1)??null)
+,i=T(null)
+,a=T(``)
+,s=async()=>{await o(),a.value=await n.load().then(()=>``,L)
 }
-,c=w(()=>new u(t,{store:new g(`sessionStorage`,`holdfast.responses.`),onFrame:()=>{},onConnect:()=>void s()}),[])
-;if(D(()=>(c.start(),()=>c.stop()),[]),X())return n(m,{page:`responses`,socket:c,children:n(Y,{tabs:n(Q,{})})});let l=r.entries.value
-;return n(m,{page:`responses`,socket:c,status:l&&n(`span`,{children:j(`version`,{version:l.version})}),children:n(`main`,{class:`library ${i.value===null?``:`edits`}`,children:[n(`h1`,{class:`unseen`,children:j(`title`)}),l?n(re,{library:r,open:i}):n(`p`,{class:`empty`,role:`alert`,children:o}),n(`div`,{class:`leaf`,children:l&&(i.value===null?n(`p`,{class:`empty`,children:j(`choose`)}):n(J,{library:r,name:i.value,open:i,saved:a},i.value))})]})})}
-function Q(){let e=(e,t)=>n(`button`,{type:`button`,"aria-pressed":X()===(e!==``),onClick:()=>d({tab:e},{step:!0}),children:t})
-;return n(`div`,{class:`library-tabs`,children:[e(``,j(`title`)),e(`articles`,j(`articles`))]})}
-var te=({name:e,wording:t})=>x([e,`/${t.shortcut??``}`,t.category,...Object.values(t.text)].join(` `))
-,ne=(e,t)=>(e.wording.category??``).localeCompare(t.wording.category??``)||e.name.localeCompare(t.name)
-;function re({library:e,open:t}){let r=h(``)
-,i=x(r.value)
-,a=(e.entries.value?.responses??[]).filter(e=>te(e).includes(i)).sort(ne)
-;return n(`div`,{class:`entries`,children:[n(Q,{}),n(`div`,{class:`row`,children:[n(`input`,{type:`search`,class:`field`,"aria-label":j(`find`),placeholder:j(`find`),onInput:({currentTarget:e})=>{r.value=e.value
-}}),n(f,{icon:v,onClick:()=>{t.value=``
-},children:j(`new`)})]}),a.length===0&&n(`p`,{class:`empty`,children:j(`none`)}),n(`ul`,{children:a.map(({name:r,wording:i})=>n(`li`,{children:n(`button`,{type:`button`,"aria-current":t.value===r||void 0,onClick:()=>{t.value=r
-},children:[n(`span`,{class:`row`,children:[n(`b`,{class:`cut`,dir:`auto`,children:r}),i.shortcut&&n(`kbd`,{children:[`/`,i.shortcut]}),n(`span`,{class:`grow`}),n(`span`,{class:`soft small-text cut`,children:e.drafts.value.has(r)?j(`unsaved`):i.category})]}),n(`span`,{class:`soft cut`,dir:`auto`,children:I(i.text[``]??i.text.en??Object.values(i.text)[0]??``)}),i.effects&&n(`span`,{class:`soft small-text cut`,children:A(i.effects).map(k).join(` · `)})]})},r))})]})}
+,c=y(()=>new d(e,{store:new g(`sessionStorage`,`holdfast.responses.`),onFrame:()=>{},onConnect:()=>void s()}),[])
+;if(E(()=>(c.start(),()=>c.stop()),[]),Y())return t(h,{page:`responses`,socket:c,children:t(J,{tabs:t(Z,{})})});let l=n.entries.value
+;return t(h,{page:`responses`,socket:c,status:l&&t(`span`,{children:A(`version`,{version:l.version})}),children:t(`main`,{class:`library ${r.value===null?``:`edits`}`,children:[t(`h1`,{class:`unseen`,children:A(`title`)}),l?t(ne,{library:n,open:r}):t(`p`,{class:`empty`,role:`alert`,children:a}),t(`div`,{class:`leaf`,children:l&&(r.value===null?t(`p`,{class:`empty`,children:A(`choose`)}):t(q,{library:n,name:r.value,open:r,saved:i},r.value))})]})})}
+function Z(){let e=(e,n)=>t(`button`,{type:`button`,"aria-pressed":Y()===(e!==``),onClick:()=>f({tab:e},{step:!0}),children:n})
+;return t(`div`,{class:`library-tabs`,children:[e(``,A(`title`)),e(`articles`,A(`articles`))]})}
+var Q=({name:e,wording:t})=>S([e,`/${t.shortcut??``}`,t.category,...Object.values(t.text)].join(` `))
+,te=(e,t)=>(e.wording.category??``).localeCompare(t.wording.category??``)||e.name.localeCompare(t.name)
+;function ne({library:e,open:n}){let r=T(``)
+,i=S(r.value)
+,a=(e.entries.value?.responses??[]).filter(e=>Q(e).includes(i)).sort(te)
+;return t(`div`,{class:`entries`,children:[t(Z,{}),t(`div`,{class:`row`,children:[t(`input`,{type:`search`,class:`field`,"aria-label":A(`find`),placeholder:A(`find`),onInput:({currentTarget:e})=>{r.value=e.value
+}}),t(p,{icon:ee,onClick:()=>{n.value=``
+},children:A(`new`)})]}),a.length===0&&t(`p`,{class:`empty`,children:A(`none`)}),t(`ul`,{children:a.map(({name:r,wording:i})=>t(`li`,{children:t(`button`,{type:`button`,"aria-current":n.value===r||void 0,onClick:()=>{n.value=r
+},children:[t(`span`,{class:`row`,children:[t(`b`,{class:`cut`,dir:`auto`,children:r}),i.shortcut&&t(`kbd`,{children:[`/`,i.shortcut]}),t(`span`,{class:`grow`}),t(`span`,{class:`soft small-text cut`,children:e.drafts.value.has(r)?A(`unsaved`):i.category})]}),t(`span`,{class:`soft cut`,dir:`auto`,children:F(i.text[``]??i.text.en??Object.values(i.text)[0]??``)}),i.effects&&t(`span`,{class:`soft small-text cut`,children:k(i.effects).map(O).join(` · `)})]})},r))})]})}
 var $=document.getElementById(`page`)
-;await o(navigator.languages,S),$&&ee(n(function(){let e=T.value
-;return e?n(Z,{who:e},e.agent):n(a,{})},{}),$);
+;await i(navigator.languages,n),$&&C(t(function(){let e=x.value
+;return e?t(X,{who:e},e.agent):t(a,{})},{}),$);

@@ -1,69 +1,69 @@
-import{En as e,Tt as t,Zn as n,ai as r,cn as i,ft as a,oi as o,pt as s,vt as c}from"./shared.js";import{a as l,h as u,o as d,p as f,t as p,u as m}from"./Fields.js";import{r as h,t as g}from"./EntryForm.js";import{J as _,L as v,M as y,S as b,V as x,Y as S,Z as C,_ as w,a as T,ot as E,q as D,rt as O}from"./words.js";import{a as k,t as A}from"./Link.js";import{t as j}from"./Fold.js";import{t as M}from"./Loaded.js";import{i as N,r as P}from"./NewEntry.js";import{i as F}from"./catalog.js";import{a as I,i as L,t as R}from"./edit.js";import{C as z,E as B,T as V,r as H,v as U,w as W}from"./templates.js";import{c as G,n as K,o as q,r as ee,s as te}from"./Preview.js";import{t as ne}from"./name.js";var J=(e,t)=>e.findIndex(e=>U(e)===`bot`&&t.includes(String(e.bot)))
-,re=e=>![`queue`,`bot`,`close`].includes(U(e))&&!(`on`in e||`next`in e)&&B(e)!==`closed`
-;function ie(e,t,n,r){let i=e.findIndex(e=>!re(e))
+import{En as e,Jn as t,Tt as n,cn as r,ft as i,ni as a,pt as o,ri as s,vt as c}from"./shared.js";import{a as l,h as u,o as d,p as f,t as p,u as m}from"./Fields.js";import{r as h,t as g}from"./EntryForm.js";import{C as _,J as v,L as y,V as b,Y as x,Z as S,_ as C,a as w,k as T,ot as E,q as D,rt as O,x as k}from"./words.js";import{a as A,t as j}from"./Link.js";import{t as M}from"./Fold.js";import{t as N}from"./Loaded.js";import{i as P,r as F}from"./NewEntry.js";import{i as ee}from"./catalog.js";import{a as te,i as I,t as L}from"./edit.js";import{C as R,E as z,T as B,r as V,v as H,w as U}from"./templates.js";import{c as W,n as G,o as K,r as q,s as ne}from"./Preview.js";import{t as re}from"./name.js";var J=(e,t)=>e.findIndex(e=>H(e)===`bot`&&t.includes(String(e.bot)))
+,ie=e=>![`queue`,`bot`,`close`].includes(H(e))&&!(`on`in e||`next`in e)&&z(e)!==`closed`
+;function ae(e,t,n,r){let i=e.findIndex(e=>!ie(e))
 ,a=i<0?e.length:i
-,o=i<0||B(e[a])===`closed`?[L(e,{queue:n})]:[]
-;return R(e.toSpliced(a,0,L(e,{bot:t}),...o),a,r)}
+,o=i<0||z(e[a])===`closed`?[I(e,{queue:n})]:[]
+;return L(e.toSpliced(a,0,I(e,{bot:t}),...o),a,r)}
 function Y(e,t){let n=J(e,t)
 ,r=e[n]
-;if(!r)return e;let i=C(r.on,`agent`)??r.next
-,a=W(e,C(r.on,`solved`))
-,o=e.with(n,E({step:B(r)},`next`,i))
-,s=a<=0||o.some((e,t)=>z(o,t).some(({to:e})=>e===a))||U(e[a]??{})!==`close`?o:o.toSpliced(a,1)
-,c=W(s,B(r))
-;return Y(i!==void 0&&i!==B(s[c+1])&&i!==B(r)?s:I(s.with(c,{step:B(r)}),c),t)}
+;if(!r)return e;let i=S(r.on,`agent`)??r.next
+,a=U(e,S(r.on,`solved`))
+,o=e.with(n,E({step:z(r)},`next`,i))
+,s=a<=0||o.some((e,t)=>R(o,t).some(({to:e})=>e===a))||H(e[a]??{})!==`close`?o:o.toSpliced(a,1)
+,c=U(s,z(r))
+;return Y(i!==void 0&&i!==z(s[c+1])&&i!==z(r)?s:te(s.with(c,{step:z(r)}),c),t)}
 var X={kind:`knowledge`,nick:`Assistant`,answer_within:`20s`}
-;function ae({name:t,...i}){let[a,o,d]=[k(),r(u),F(`bot`,`service`)]
-,f={section:`flow`,name:t}
-,p=a.find(f)
+;function oe({name:n,...r}){let[i,s,d]=[A(),a(u),ee(`bot`,`service`)]
+,f={section:`flow`,name:n}
+,p=i.find(f)
 ,m=p?.values?.toml===p?.base?.toml?void 0:p?.values?.toml
-,{data:h,problem:g}=s(async()=>{let[e,r]=await Promise.all([b(f),N(a,`bot`,`answers`)])
-,i=String(m??e.base?.toml??``)
-;return{stored:e,newBot:r,toml:i,written:(i?await n(`POST /v1/admin/flows/{name}/convert`,{path:{name:t},body:{toml:i}}):null)?.steps??[]}},JSON.stringify([t,m,w.value]))
-;if(g.value)return e(c,{text:T(g.value.details)});if(!h.value||!d)return e(`input`,{...i.input,type:`checkbox`,class:`toggle`,disabled:!0});let{stored:_,newBot:v,toml:y,written:x}=h.value
-,S={...o.inherited,...o.values}
-,C=p?.values?.steps??x
-;if(V(C,0)&&D(S.with_flow))return e(l,{...i});let j=d(`bot`).flatMap(e=>e.values.kind===X.kind?[e.name]:[])
-,M=J(C,j)>=0
-,P=()=>{let e=J(x,j)>=0&&O(C,Y(x,j))?x:ie(C,j[0]??v.name,String(S.queue),H(!1))
-,t=M?Y(C,j):e
-;i.onChange(D(i.value)?void 0:i.value),j.length===0?a.put(v,X):M&&a.revert(v,[]),a.put(_,E({toml:y},`steps`,O(t,x)?void 0:t))
+,{data:h,problem:g}=o(async()=>{let[e,r]=await Promise.all([_(f),P(i,`bot`,`answers`)])
+,a=String(m??e.base?.toml??``)
+;return{stored:e,newBot:r,toml:a,written:(a?await t(`POST /v1/admin/flows/{name}/convert`,{path:{name:n},body:{toml:a}}):null)?.steps??[]}},JSON.stringify([n,m,C.value]))
+;if(g.value)return e(c,{text:w(g.value.details)});if(!h.value||!d)return e(`input`,{...r.input,type:`checkbox`,class:`toggle`,disabled:!0});let{stored:v,newBot:y,toml:b,written:x}=h.value
+,S={...s.inherited,...s.values}
+,T=p?.values?.steps??x
+;if(B(T,0))return e(l,{...r});let k=d(`bot`).flatMap(e=>e.values.kind===X.kind?[e.name]:[])
+,M=J(T,k)>=0
+,N=()=>{let e=J(x,k)>=0&&O(T,Y(x,k))?x:ae(T,k[0]??y.name,String(S.queue),V(!1))
+,t=M?Y(T,k):e
+;r.onChange(D(r.value)?void 0:r.value),k.length===0?i.put(y,X):M&&i.revert(y,[]),i.put(v,E({toml:b},`steps`,O(t,x)?void 0:t))
 }
-,I=d(`service`).filter(e=>e.name!==o.name&&e.values.flow===t)
-;return e(`div`,{class:`admin-rows`,children:[e(`input`,{...i.input,type:`checkbox`,class:`toggle`,checked:M,onChange:P}),e(`p`,{class:`soft small-text`,children:[G(`answers.inFlow`),` `,I.length>0&&G(`answers.shared`,{services:I.map(({title:e})=>e).join(`, `)}),` `,e(A,{to:f,children:G(`answers.open`)})]})]})}
-var oe=60
-;function Z(e,t){let n=ne(`service`,q(e,``)).slice(0,oe)||`question`
+,F=d(`service`).filter(e=>e.name!==s.name&&e.values.flow===n)
+;return e(`div`,{class:`admin-rows`,children:[e(`input`,{...r.input,type:`checkbox`,class:`toggle`,checked:M,onChange:N}),e(`p`,{class:`soft small-text`,children:[W(`answers.inFlow`),` `,F.length>0&&W(`answers.shared`,{services:F.map(({title:e})=>e).join(`, `)}),` `,e(j,{to:f,children:W(`answers.open`)})]})]})}
+var se=60
+;function Z(e,t){let n=re(`service`,K(e,``)).slice(0,se)||`question`
 ;for(let e=1
 ;;e+=1){let r=e===1?n:`${n}-${e}`
 ;if(!t.some(e=>e.name===r))return r}}
-var Q={...te,fields:function(n){let{schema:r,path:a,value:s,base:c}=n
-,l=o(null)
-,u=_(s).map(S)
-,d=e=>_(c).find(t=>C(t,`name`)===e.name)
+var Q={...ne,fields:function(t){let{schema:i,path:a,value:o,base:c}=t
+,l=s(null)
+,u=v(o).map(x)
+,d=e=>v(c).find(t=>S(t,`name`)===e.name)
 ,h=e=>String(e.kind).toLowerCase()===`choice`
-,g=(e,t)=>{let r=[...u.filter(t=>t!==e),..._(c).map(S)]
-,i=!d(e)&&t.name===Z(e.label,r)?{...t,name:Z(t.label,r)}:t
-;f(n,u.with(u.indexOf(e),h(i)?i:E(i,`choices`,void 0)))
+,g=(e,n)=>{let r=[...u.filter(t=>t!==e),...v(c).map(x)]
+,i=!d(e)&&n.name===Z(e.label,r)?{...n,name:Z(n.label,r)}:n
+;f(t,u.with(u.indexOf(e),h(i)?i:E(i,`choices`,void 0)))
 }
-,y=(e,t=Z(e,[...u,..._(c).map(S)]),r=`text`)=>{f(n,[...u,{name:t,label:e,kind:r}]),requestAnimationFrame(()=>l.current?.children[u.length]?.querySelector(`textarea`)?.select())
+,_=(e,n=Z(e,[...u,...v(c).map(x)]),r=`text`)=>{f(t,[...u,{name:n,label:e,kind:r}]),requestAnimationFrame(()=>l.current?.children[u.length]?.querySelector(`textarea`)?.select())
 }
-,b=[`email`,`phone`].filter(e=>!u.some(t=>t.name===e))
-;return e(`div`,{class:`admin-rows service-questions`,ref:l,children:[u.map((t,i)=>e(m,{title:G(`question.number`,{number:i+1}),onRemove:()=>f(n,u.toSpliced(i,1)),onMoveUp:i>0?()=>f(n,u.toSpliced(i,1).toSpliced(i-1,0,t)):void 0,children:e(p,{schema:x(r),path:[...a,String(i+1)],only:v.value?void 0:[`label`,`kind`,`required`,...h(t)?[`choices`]:[]],value:t,base:d(t)??t,onChange:e=>g(t,e)})},i)),u.length<(r.maxItems??0)&&e(`div`,{class:`row wrap`,children:[e(t,{icon:i,onClick:()=>y(G(`question.new`)),children:G(`question.add`)}),b.map(n=>e(t,{icon:i,onClick:()=>y(G(`question.${n}`),n,n),children:G(`question.${n}`)},n))]})]})},hours:function(n){let s=k()
-,{name:l=``}=r(u)
-,{error:f,run:p}=a(T)
-,m=o(n.onChange)
-;m.current=n.onChange;
-let h=async()=>{let e=await N(s,`hours`,l)
-;s.put(e,P()),m.current(e.name),document.getElementById(n.input.id??``)?.focus()
+,C=[`email`,`phone`].filter(e=>!u.some(t=>t.name===e))
+;return e(`div`,{class:`admin-rows service-questions`,ref:l,children:[u.map((n,r)=>e(m,{title:W(`question.number`,{number:r+1}),onRemove:()=>f(t,u.toSpliced(r,1)),onMoveUp:r>0?()=>f(t,u.toSpliced(r,1).toSpliced(r-1,0,n)):void 0,children:e(p,{schema:b(i),path:[...a,String(r+1)],only:y.value?void 0:[`label`,`kind`,`required`,...h(n)?[`choices`]:[]],value:n,base:d(n)??n,onChange:e=>g(n,e)})},r)),u.length<(i.maxItems??0)&&e(`div`,{class:`row wrap`,children:[e(n,{icon:r,onClick:()=>_(W(`question.new`)),children:W(`question.add`)}),C.map(t=>e(n,{icon:r,onClick:()=>_(W(`question.${t}`),t,t),children:W(`question.${t}`)},t))]})]})},hours:function(t){let o=A()
+,{name:l=``}=a(u)
+,{error:f,run:p}=i(w)
+,m=s(t.onChange)
+;m.current=t.onChange;
+let h=async()=>{let e=await P(o,`hours`,l)
+;o.put(e,F()),m.current(e.name),document.getElementById(t.input.id??``)?.focus()
 }
-;return e(`div`,{class:`admin-rows`,children:[e(d,{...n,noneLabel:G(`hours.always`)}),n.value===void 0?e(t,{icon:i,onClick:()=>void p(h),children:G(`hours.new`)}):e(ce,{name:String(n.value)}),e(c,{text:f.value})]})},answer_bot:function(t){let n=r(u).values?.flow
-;return n===void 0?e(l,{...t}):e(ae,{...t,name:String(n)})}}
+;return e(`div`,{class:`admin-rows`,children:[e(d,{...t,noneLabel:W(`hours.always`)}),t.value===void 0?e(n,{icon:r,onClick:()=>void p(h),children:W(`hours.new`)}):e(le,{name:String(t.value)}),e(c,{text:f.value})]})},answer_bot:function(t){let n=a(u).values?.flow
+;return n===void 0?e(l,{...t}):e(oe,{...t,name:String(n)})}}
 ,$={section:`service_defaults`,name:``}
-;function se({stored:t,values:n,only:r}){let i=k().find($)
-;return e(M,{resource:h($),children:({base:a})=>{let o={leave_message:!1,ask_rating:!1,inbox:!1,resume_by_identity:!1,announce_bots:y.value.announce_bots,...i?i.values:a}
-,s={with_flow:n.leave_message??o.leave_message,...o}
-;return r?e(g,{stored:t,only:r,inherited:s,controls:Q}):e(`div`,{class:`service-columns`,children:[e(`div`,{children:[t.base&&e(ee,{service:t.name}),e(g,{stored:t,inherited:s,controls:Q})]}),e(K,{name:t.name,values:{...s,...n}})]})}})}
-function ce({name:t}){let n={section:`hours`,name:t}
+;function ce({stored:t,values:n,only:r}){let i=A().find($)
+,a=(o(()=>T(`channel`),String(C.value)).data.value?.entries??[]).some(({values:e})=>e.service===t.name&&e.kind!==`email`)
+;return e(N,{resource:h($),children:({base:o})=>{let s={...k($.section,a),...i?i.values:o}
+;return r?e(g,{stored:t,only:r,inherited:s,controls:Q}):e(`div`,{class:`service-columns`,children:[e(`div`,{children:[t.base&&e(q,{service:t.name}),e(g,{stored:t,inherited:s,controls:Q})]}),e(G,{name:t.name,values:{...s,...n}})]})}})}
+function le({name:t}){let n={section:`hours`,name:t}
 ,r=h(n)
-;return e(j,{title:G(`hours.edit`),reveal:k().find(n)!==void 0,children:[e(`p`,{class:`soft`,children:G(`hours.shared`)}),e(M,{resource:r,children:t=>e(g,{stored:t})})]})}
-export{se as default};
+;return e(M,{title:W(`hours.edit`),reveal:A().find(n)!==void 0,children:[e(`p`,{class:`soft`,children:W(`hours.shared`)}),e(N,{resource:r,children:t=>e(g,{stored:t})})]})}
+export{ce as default};

@@ -1,60 +1,60 @@
-import{En as e,Ft as t,Gr as n,Gt as r,Q as i,Tr as a,Tt as o,Wr as s,Xr as c,Zn as l,ar as u,di as d,et as f,ft as ee,nr as p,oi as m,pt as h,rr as te,ui as g,vt as _,wt as v}from"./shared.js";import{A as ne,D as re,J as y,N as b,O as x,S,_ as C,a as w,b as T,d as E,g as D,k as O,ot as k,r as A,rt as j,ut as M,x as N}from"./words.js";import{a as P,c as F,t as I}from"./Link.js";import{t as L}from"./Loaded.js";import{n as R}from"./Consequences.js";import{h as z,t as B}from"./Fields.js";import{i as V,n as H,r as U}from"./NewEntry.js";import{n as W,t as G}from"./progress.js";import{t as K}from"./Invite.js";import{a as q,i as J,n as Y,r as ie,s as ae,t as oe}from"./Preview.js";var X=n({note:`Set-up checklist`,save:`Save and continue`,continue:`Continue`,finish:`Finish`,done:`(done)`,company:`Company and hours`,"company.title":`Welcome to Holdfast`,"company.about":`Four short steps lead to your first chat. You can change everything later.`,"company.name":`Company name`,"company.hours":`Chat is open`,"company.always":`At any time`,"company.weekly":`During set hours`,"company.away":`When you are closed or nobody is available, customers can leave a message.`,"company.queue":`Support`,"company.change":`Change the name or the hours of {name}`,team:`Team`,"team.title":`Who answers chats?`,"team.about":`Invite your colleagues now, or start alone and add them later. Customers see these names; select one to change it.`,"team.import":`Import a spreadsheet`,widget:`Widget`,"widget.title":`Make the widget yours`,"widget.about":`The preview shows what customers see on your website.`,test:`Test chat`,"test.title":`Answer your first chat`,"test.about":`Play both sides. This is a real chat, and it appears in your reports.`,"test.available":`Open the inbox in a second tab, and make yourself available.`,"test.desk":`Open the inbox`,"test.ask":`Come back, and ask a question in the widget on this page.`,"test.hours":`Outside your opening hours, it waits until you open.`,"test.answer":`In the inbox, accept the chat and reply.`,"test.done":`Your first chat has reached an agent.`,"test.frame":`Your widget`,next:`Set up next:`,"test.website":`Add it to your website`},{de:()=>s(()=>import(`./setup-de.js`),[],import.meta.url)})
+import{$n as e,En as t,Ft as n,Gt as r,Hr as i,Jn as a,Q as o,Sr as s,Tt as c,Vr as l,ci as u,er as d,et as f,ft as p,nr as m,pt as h,qr as g,ri as _,si as v,vt as y,wt as b}from"./shared.js";import{A as ee,C as x,J as S,N as C,S as w,_ as T,a as E,b as D,d as O,g as te,j as k,k as A,ot as j,r as M,rt as N,ut as P}from"./words.js";import{a as ne,c as re,t as F}from"./Link.js";import{t as I}from"./Loaded.js";import{n as L}from"./Consequences.js";import{h as R,t as z}from"./Fields.js";import{i as B,n as V,r as H}from"./NewEntry.js";import{n as U,t as W}from"./progress.js";import{t as G}from"./Invite.js";import{a as K,i as q,n as J,r as Y,s as ie,t as ae}from"./Preview.js";var X=i({note:`Set-up checklist`,save:`Save and continue`,continue:`Continue`,finish:`Finish`,done:`(done)`,company:`Company and hours`,"company.title":`Welcome to Holdfast`,"company.about":`Four short steps lead to your first chat. You can change everything later.`,"company.name":`Company name`,"company.hours":`Chat is open`,"company.always":`At any time`,"company.weekly":`During set hours`,"company.away":`When you are closed or nobody is available, customers can leave a message.`,"company.queue":`Support`,"company.change":`Change the name or the hours of {name}`,team:`Team`,"team.title":`Who answers chats?`,"team.about":`Invite your colleagues now, or start alone and add them later. Customers see these names; select one to change it.`,"team.import":`Import a spreadsheet`,widget:`Widget`,"widget.title":`Make the widget yours`,"widget.about":`The preview shows what customers see on your website.`,test:`Test chat`,"test.title":`Answer your first chat`,"test.about":`Play both sides. This is a real chat, and it appears in your reports.`,"test.available":`Open the inbox in a second tab, and make yourself available.`,"test.desk":`Open the inbox`,"test.ask":`Come back, and ask a question in the widget on this page.`,"test.hours":`Outside your opening hours, it waits until you open.`,"test.answer":`In the inbox, accept the chat and reply.`,"test.done":`Your first chat has reached an agent.`,"test.frame":`Your widget`,next:`Set up next:`,"test.website":`Add it to your website`},{de:()=>l(()=>import(`./setup-de.js`),[],import.meta.url)})
 ,Z=(e,t)=>({...e,values:t,conflicts:[]})
-;async function se(e){let t=e.filter(({base:e,values:t})=>!j(e,t)).map(F)
+;async function oe(e){let t=e.filter(({base:e,values:t})=>!N(e,t)).map(re)
 ;if(t.length===0)return[];let n={"If-Match":String(Math.min(...e.map(({version:e})=>e)))}
-,r={header:n,body:{edits:t,note:X(`note`)},timeoutMs:D}
-,{errors:i}=await u(`POST /v1/admin/config/changes`,{...r,query:{dry_run:!0}})
-;if(i.length>0)return i;let o=await u(`POST /v1/admin/config/changes`,{...r,header:{...n,"Idempotency-Key":a()}})
-;return O(o.version),[]}
-function Q(e,t){let n=c([])
-,{busy:r,error:i,run:a}=ee(w)
-;return{submit:r=>{r.preventDefault(),a(async()=>{n.value=await ne(se(await e())),n.value.length===0&&(W.value=t)
+,r={header:n,body:{edits:t,note:X(`note`)},timeoutMs:te}
+,{errors:i}=await m(`POST /v1/admin/config/changes`,{...r,query:{dry_run:!0}})
+;if(i.length>0)return i;let a=await m(`POST /v1/admin/config/changes`,{...r,header:{...n,"Idempotency-Key":s()}})
+;return ee(a.version),[]}
+function Q(e,t){let n=g([])
+,{busy:r,error:i,run:a}=p(E)
+;return{submit:r=>{r.preventDefault(),a(async()=>{n.value=await k(oe(await e())),n.value.length===0&&(U.value=t)
 })
 },errors:n.value,isBusy:r.value,problem:i.value}}
 var $=`support`
-;async function ce(e,t,n,r){let[i,a,o,s,c,l]=await Promise.all([S({section:`agent`,name:te.peek()?.agent??``}),S({section:`queue`,name:$}),V(e,`service`,$),V(e,`hours`,`office`),b({section:`reports`,name:``}),x(`unit`,{limit:1})])
-,u=String(a.base?.unit??y(i.base?.units)[0]??l.entries[0]?.name)
-,d={title:t,unit:u,queue:$,...r&&{hours:s.name}}
-,f=[Z(a,a.base??{...await H(e,`queue`,$,X(`company.queue`)),unit:u}),Z(o,{...await H(e,`service`,o.name,t),...d})]
-;if(r&&f.push(Z(s,n)),re.peek()>=3&&f.push(Z(c,{zone:n.zone??`UTC`,...c.base})),T(`unit`)===1){let e=await b({section:`unit`,name:u})
-;f.push(Z(e,{...e.base,title:t}))
-}if(y(i.base?.roles).includes(`agent`)){let e=[...new Set([...y(i.base?.queues),$])]
-;f.push(Z(i,{capacity:3,...i.base,queues:e}))
-}return f}
-function le(){let t=P()
-,n=c(``)
-,r=c(!1)
-,i=c(U())
-,{submit:a,errors:s,isBusy:l,problem:u}=Q(()=>ce(t,n.value.trim(),i.value,r.value),`team`)
-,d=[...new Map(s.map(e=>[e.key,e])).values()]
-,f=t=>e(z.Provider,{value:{section:`hours`,isNew:!0,errors:d,warnings:[]},children:e(B,{schema:N(`hours`),path:[],only:[t],value:i.value,base:void 0,onChange:e=>i.value=e})})
-;return e(`form`,{class:`admin-fields`,onSubmit:a,children:[e(`div`,{class:`admin-field`,children:[e(`div`,{class:`name`,children:[e(`label`,{for:`company`,children:X(`company.name`)}),e(`span`,{class:`soft small-text`,children:M(`form.required`)})]}),e(`div`,{children:e(`div`,{class:`control`,children:e(`input`,{id:`company`,class:`field`,dir:`auto`,required:!0,pattern:`.*\\S.*`,autocomplete:`organization`,onInput:({currentTarget:e})=>n.value=e.value})})})]}),f(`zone`),e(`div`,{class:`admin-field`,role:`radiogroup`,"aria-labelledby":`company-hours`,children:[e(`span`,{class:`name`,id:`company-hours`,children:X(`company.hours`)}),e(`div`,{children:[e(`div`,{class:`admin-checks`,children:[!1,!0].map(t=>e(`label`,{class:`admin-check`,children:[e(`input`,{type:`radio`,name:`hours`,checked:r.value===t,onChange:()=>r.value=t}),X(t?`company.weekly`:`company.always`)]},t))}),e(`p`,{class:`admin-notes`,children:X(`company.away`)})]})]}),r.value&&f(`open`),e(R,{kind:`error`,findings:d.filter(({key:e})=>e!==`zone`&&e!==`open`),entries:[]}),e(_,{text:u}),e(`div`,{class:`row`,children:e(o,{primary:!0,type:`submit`,disabled:l,children:X(`save`)})})]})}
-var ue=8
-;function de({service:t}){let{entries:n=[],total:r=0}=h(()=>x(`agent`,{limit:ue}),``,C.value).data.value??{}
-;return e(d,{children:[e(`ul`,{class:`admin-rows`,children:[n.map(({name:t,values:n})=>{let r=A({section:`agent`,name:t,values:n})
-;return e(`li`,{class:`row`,children:[e(v,{name:r}),e(I,{to:{section:`agent`,name:t},children:r}),t!==r&&e(`span`,{class:`soft cut`,children:t})]},t)}),r>n.length&&e(`li`,{class:`soft`,children:M(`words.more`,{count:r-n.length})})]}),e(`div`,{class:`row wrap`,children:[e(K,{values:{units:[String(t.base?.unit)],queues:[String(t.base?.queue)]}}),e(I,{class:`button`,to:{page:`import`},children:X(`team.import`)})]}),e(`div`,{class:`row`,children:e(o,{primary:!0,onClick:()=>W.value=`widget`,children:X(`continue`)})})]})}
-function et({service:t}){let n=c(t.base?.appearance)
-,r=k(t.base,`appearance`,n.value)
-,{submit:i,errors:a,isBusy:s,problem:l}=Q(async()=>[Z(t,r)],`test`)
-;return e(`div`,{class:`service-columns`,children:[e(`form`,{onSubmit:i,children:[e(z.Provider,{value:{section:`service`,isNew:!0,errors:a,warnings:[],controls:ae},children:e(B,{schema:N(`service`),path:[],only:[`appearance`],value:r,base:t.base,onChange:e=>n.value=e.appearance})}),e(R,{kind:`error`,findings:a.filter(({key:e})=>!e?.startsWith(`appearance.`)),entries:[t]}),e(_,{text:l}),e(`div`,{class:`row`,children:e(o,{primary:!0,type:`submit`,disabled:s,children:X(`save`)})})]}),e(Y,{name:t.name,values:r})]})}
-function tt({service:{name:n,base:i},isDone:a}){let s=q(n)
-;return e(`div`,{class:`service-columns`,children:[e(`div`,{children:[e(`ol`,{class:`setup-instructions`,children:[e(`li`,{children:[e(`p`,{children:X(`test.available`)}),e(`a`,{class:`button`,href:f(`admin`,`inbox`).href,target:`holdfast-desk`,children:[e(r,{}),X(`test.desk`)]})]}),e(`li`,{children:[X(`test.ask`),` `,i?.hours&&e(I,{to:{section:`service`,name:n,field:`hours`},children:X(`test.hours`)})]}),e(`li`,{children:X(`test.answer`)})]}),e(`p`,{class:`row`,role:`status`,children:[a&&e(t,{}),a&&e(`b`,{children:X(`test.done`)})]}),e(`h3`,{children:X(`test.website`)}),e(ie,{service:n}),e(`div`,{class:`row`,children:e(o,{primary:a,onClick:()=>W.value=null,children:X(`finish`)})})]}),s?e(`div`,{class:`service-preview`,children:[e(`b`,{class:`row`,children:X(`test.frame`)}),e(J,{title:X(`test.frame`),address:s,message:{holdfast:`shown`,on:!0}})]}):e(oe,{})]})}
-async function nt(){let{version:e,entries:t}=await x(`service`)
+;async function se(e,t,n,r){let[i,a,o,s,c,l]=await Promise.all([x({section:`agent`,name:d.peek()?.agent??``}),x({section:`queue`,name:$}),B(e,`service`,$),B(e,`hours`,`office`),C({section:`reports`,name:``}),A(`unit`,{limit:1})])
+,u=String(a.base?.unit??S(i.base?.units)[0]??l.entries[0]?.name)
+,f={title:t,unit:u,queue:$,...r&&{hours:s.name}}
+,p=[Z(a,a.base??{...await V(e,`queue`,$,X(`company.queue`)),unit:u}),Z(o,{...await V(e,`service`,o.name,t),...f})]
+;if(r&&p.push(Z(s,n)),p.push(Z(c,{zone:n.zone??`UTC`,...c.base})),D(`unit`)===1){let e=await C({section:`unit`,name:u})
+;p.push(Z(e,{...e.base,title:t}))
+}if(S(i.base?.roles).includes(`agent`)){let e=[...new Set([...S(i.base?.queues),$])]
+;p.push(Z(i,{capacity:3,...i.base,queues:e}))
+}return p}
+function ce(){let e=ne()
+,n=g(``)
+,r=g(!1)
+,i=g(H())
+,{submit:a,errors:o,isBusy:s,problem:l}=Q(()=>se(e,n.value.trim(),i.value,r.value),`team`)
+,u=[...new Map(o.map(e=>[e.key,e])).values()]
+,d=e=>t(R.Provider,{value:{section:`hours`,isNew:!0,errors:u,warnings:[]},children:t(z,{schema:w(`hours`),path:[],only:[e],value:i.value,base:void 0,onChange:e=>i.value=e})})
+;return t(`form`,{class:`admin-fields`,onSubmit:a,children:[t(`div`,{class:`admin-field`,children:[t(`div`,{class:`name`,children:[t(`label`,{for:`company`,children:X(`company.name`)}),t(`span`,{class:`soft small-text`,children:P(`form.required`)})]}),t(`div`,{children:t(`div`,{class:`control`,children:t(`input`,{id:`company`,class:`field`,dir:`auto`,required:!0,pattern:`.*\\S.*`,autocomplete:`organization`,onInput:({currentTarget:e})=>n.value=e.value})})})]}),d(`zone`),t(`div`,{class:`admin-field`,role:`radiogroup`,"aria-labelledby":`company-hours`,children:[t(`span`,{class:`name`,id:`company-hours`,children:X(`company.hours`)}),t(`div`,{children:[t(`div`,{class:`admin-checks`,children:[!1,!0].map(e=>t(`label`,{class:`admin-check`,children:[t(`input`,{type:`radio`,name:`hours`,checked:r.value===e,onChange:()=>r.value=e}),X(e?`company.weekly`:`company.always`)]},e))}),t(`p`,{class:`admin-notes`,children:X(`company.away`)})]})]}),r.value&&d(`open`),t(L,{kind:`error`,findings:u.filter(({key:e})=>e!==`zone`&&e!==`open`),entries:[]}),t(y,{text:l}),t(`div`,{class:`row`,children:t(c,{primary:!0,type:`submit`,disabled:s,children:X(`save`)})})]})}
+var le=8
+;function ue({service:e}){let{entries:n=[],total:r=0}=h(()=>A(`agent`,{limit:le}),``,T.value).data.value??{}
+;return t(u,{children:[t(`ul`,{class:`admin-rows`,children:[n.map(({name:e,values:n})=>{let r=M({section:`agent`,name:e,values:n})
+;return t(`li`,{class:`row`,children:[t(b,{name:r}),t(F,{to:{section:`agent`,name:e},children:r}),e!==r&&t(`span`,{class:`soft cut`,children:e})]},e)}),r>n.length&&t(`li`,{class:`soft`,children:P(`words.more`,{count:r-n.length})})]}),t(`div`,{class:`row wrap`,children:[t(G,{values:{units:[String(e.base?.unit)],queues:[String(e.base?.queue)]}}),t(F,{class:`button`,to:{page:`import`},children:X(`team.import`)})]}),t(`div`,{class:`row`,children:t(c,{primary:!0,onClick:()=>U.value=`widget`,children:X(`continue`)})})]})}
+function de({service:e}){let n=g(e.base?.appearance)
+,r=j(e.base,`appearance`,n.value)
+,{submit:i,errors:a,isBusy:o,problem:s}=Q(async()=>[Z(e,r)],`test`)
+;return t(`div`,{class:`service-columns`,children:[t(`form`,{onSubmit:i,children:[t(R.Provider,{value:{section:`service`,isNew:!0,errors:a,warnings:[],controls:ie},children:t(z,{schema:w(`service`),path:[],only:[`appearance`],value:r,base:e.base,onChange:e=>n.value=e.appearance})}),t(L,{kind:`error`,findings:a.filter(({key:e})=>!e?.startsWith(`appearance.`)),entries:[e]}),t(y,{text:s}),t(`div`,{class:`row`,children:t(c,{primary:!0,type:`submit`,disabled:o,children:X(`save`)})})]}),t(J,{name:e.name,values:r})]})}
+function et({service:{name:e,base:i},isDone:a}){let o=K(e)
+;return t(`div`,{class:`service-columns`,children:[t(`div`,{children:[t(`ol`,{class:`setup-instructions`,children:[t(`li`,{children:[t(`p`,{children:X(`test.available`)}),t(`a`,{class:`button`,href:f(`admin`,`inbox`).href,target:`holdfast-desk`,children:[t(r,{}),X(`test.desk`)]})]}),t(`li`,{children:[X(`test.ask`),` `,i?.hours&&t(F,{to:{section:`service`,name:e,field:`hours`},children:X(`test.hours`)})]}),t(`li`,{children:X(`test.answer`)})]}),t(`p`,{class:`row`,role:`status`,children:[a&&t(n,{}),a&&t(`b`,{children:X(`test.done`)})]}),t(`h3`,{children:X(`test.website`)}),t(Y,{service:e}),t(`div`,{class:`row`,children:t(c,{primary:a,onClick:()=>U.value=null,children:X(`finish`)})})]}),o?t(`div`,{class:`service-preview`,children:[t(`b`,{class:`row`,children:X(`test.frame`)}),t(q,{title:X(`test.frame`),address:o,message:{holdfast:`shown`,on:!0}})]}):t(ae,{})]})}
+async function tt(){let{version:e,entries:t}=await A(`service`)
 ,n=t.find(({name:e})=>e===`support`)??t[0]
 ;return{service:n&&{section:`service`,name:n.name,version:e,base:n.values}}}
-function rt(e){let t=h(async()=>{if(!e||!p.peek())return!1;let{records:t}=await l(`GET /v1/records`,{query:{service:e,limit:20}})
-;return t.some(({agents:e})=>e.length>0)},e)
-;return g(()=>{let e=()=>void(t.data.peek()||t.load())
-,n=({data:t})=>[`unread`,`talking`].includes(t?.holdfast)&&e()
+function nt(t){let n=h(async()=>{if(!t||!e.peek())return!1;let{records:n}=await a(`GET /v1/records`,{query:{service:t,limit:20}})
+;return n.some(({agents:e})=>e.length>0)},t)
+;return v(()=>{let e=()=>void(n.data.peek()||n.load())
+,t=({data:t})=>[`unread`,`talking`].includes(t?.holdfast)&&e()
 ,r=new AbortController
-;return document.addEventListener(`visibilitychange`,e,r),addEventListener(`message`,n,r),()=>r.abort()},[t]),t.data.value??!1}
-function it(){return e(L,{resource:h(nt,``,C.value),children:({service:t})=>e(at,{service:t})})}
-function at({service:n}){let r=n&&W.value||`company`
-,i=rt(n?.name??``)
-,a=e=>G.indexOf(r)>e
-,o={company:!!n,team:T(`agent`)>1||a(1),widget:!!n?.base?.appearance||a(2),test:i}
-,s=m(null)
-;return g(()=>{document.activeElement===document.body&&s.current?.focus()
-},[r]),e(d,{children:[e(`ol`,{class:`setup-steps`,children:G.map((i,a)=>e(`li`,{children:e(`button`,{type:`button`,"aria-current":i===r?`step`:void 0,disabled:!n,onClick:()=>W.value=i,children:[e(`span`,{class:`face ${o[i]?`ours`:``}`,"aria-hidden":`true`,children:o[i]?e(t,{}):a+1}),X(i),` `,o[i]&&e(`span`,{class:`unseen`,children:X(`done`)})]})},i))}),e(`div`,{class:`setup-heading`,children:[e(`h2`,{ref:s,tabIndex:-1,children:X(`${r}.title`)}),e(`p`,{class:`soft`,children:X(`${r}.about`)})]}),!n&&e(le,{}),n&&r===`company`&&e(I,{to:{section:`service`,name:n.name},children:X(`company.change`,{name:A(n)})}),n&&r===`team`&&e(de,{service:n}),n&&r===`widget`&&e(et,{service:n}),n&&r===`test`&&e(tt,{service:n,isDone:i}),r===`test`&&e(ot,{})]})}
-function ot(){return e(`p`,{class:`row wrap`,children:[e(`b`,{children:X(`next`)}),[`channel`,`mail`,`tag`].map(t=>e(I,{to:{section:t},children:E(t)},t)),e(`a`,{href:`${i(`responses`)}?tab=articles`,children:M(`nav.articles`)})]})}
-export{it as default};
+;return document.addEventListener(`visibilitychange`,e,r),addEventListener(`message`,t,r),()=>r.abort()},[n]),n.data.value??!1}
+function rt(){return t(I,{resource:h(tt,``,T.value),children:({service:e})=>t(it,{service:e})})}
+function it({service:e}){let r=e&&U.value||`company`
+,i=nt(e?.name??``)
+,a=e=>W.indexOf(r)>e
+,o={company:!!e,team:D(`agent`)>1||a(1),widget:!!e?.base?.appearance||a(2),test:i}
+,s=_(null)
+;return v(()=>{document.activeElement===document.body&&s.current?.focus()
+},[r]),t(u,{children:[t(`ol`,{class:`setup-steps`,children:W.map((i,a)=>t(`li`,{children:t(`button`,{type:`button`,"aria-current":i===r?`step`:void 0,disabled:!e,onClick:()=>U.value=i,children:[t(`span`,{class:`face ${o[i]?`ours`:``}`,"aria-hidden":`true`,children:o[i]?t(n,{}):a+1}),X(i),` `,o[i]&&t(`span`,{class:`unseen`,children:X(`done`)})]})},i))}),t(`div`,{class:`setup-heading`,children:[t(`h2`,{ref:s,tabIndex:-1,children:X(`${r}.title`)}),t(`p`,{class:`soft`,children:X(`${r}.about`)})]}),!e&&t(ce,{}),e&&r===`company`&&t(F,{to:{section:`service`,name:e.name},children:X(`company.change`,{name:M(e)})}),e&&r===`team`&&t(ue,{service:e}),e&&r===`widget`&&t(de,{service:e}),e&&r===`test`&&t(et,{service:e,isDone:i}),r===`test`&&t(at,{})]})}
+function at(){return t(`p`,{class:`row wrap`,children:[t(`b`,{children:X(`next`)}),[`channel`,`mail`,`tag`].map(e=>t(F,{to:{section:e},children:O(e)},e)),t(`a`,{href:`${o(`responses`)}?tab=articles`,children:P(`nav.articles`)})]})}
+export{rt as default};

@@ -1,9 +1,9 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./collaboration-InviteDialog.js`,`./shared.js`,`./shared.css`,`./assist-assist.js`,`./channels.js`,`./talk.js`,`./macros.js`,`./talk.css`,`./channels.css`,`./assist.css`,`./actions-actions.js`,`./Values.js`,`./Values.css`,`./RunDetails.js`,`./ArgumentFields.js`,`./email-email.js`,`./Recipients.js`,`./Recipients.css`,`./commands-KeyList.js`,`./palette.css`,`./commands-Palette.js`,`./contacts.js`,`./labels.js`,`./contacts.css`,`./parking-ParkDialog.js`,`./list-AwayDialog.js`,`./inbox-BulkActions.js`,`./inbox.css`,`./followUps-Reply.js`,`./Reply.css`,`./corrections-AfterClose.js`,`./corrections.css`,`./corrections-MergeDialog.js`,`./routing-Routing.js`,`./Routing.js`,`./Routing.css`,`./search-search.js`,`./search.css`,`./inbox-Directory.js`,`./side-Earlier.js`,`./preferences-SavedViews.js`,`./i18n2.js`,`./preferences-Notifications.js`,`./push.js`,`./Notifications.css`,`./review-Review.js`,`./Review.css`,`./preferences-push.js`]))=>i.map(i=>d[i])
-;import{$ as e,$r as t,A as n,An as r,At as i,B as a,Bn as o,C as s,Cn as c,Cr as l,D as u,Dt as d,E as f,En as p,Er as m,Et as h,F as g,Fn as _,Ft as v,G as y,Gn as b,Gr as x,H as S,Hn as C,Ht as w,I as T,In as E,J as ee,Jn as D,Jt as te,K as ne,Kn as re,Kr as O,Ln as k,Mn as ie,Mr as ae,Mt as oe,Nn as se,Nr as ce,Nt as le,O as ue,On as A,Ot as de,P as fe,Pn as j,Pr as M,Qr as pe,R as me,Rn as he,Rr as ge,Rt as _e,S as N,Sn as et,T as tt,Tn as nt,Tr as rt,Tt as P,U as it,Un as at,Ur as ot,V as st,Vn as ct,Vt as lt,W as ut,Wn as dt,Wr as F,Wt as ft,X as pt,Xn as mt,Xr as I,Y as ht,Yn as gt,Yr as _t,Zn as L,Zr as en,_ as tn,_n as nn,_r as rn,an,ar as R,at as z,b as on,bn as sn,br as cn,ct as ln,di as B,dn as un,dr as dn,dt as fn,ei as V,en as pn,et as mn,fn as hn,fr as gn,ft as _n,g as er,gr as tr,h as nr,hr as rr,in as ir,it as ar,j as or,jt as sr,k as H,kn as cr,kt as lr,ln as ur,lr as dr,lt as U,mn as fr,mr as pr,mt as mr,ni as W,nn as hr,nr as G,nt as gr,oi as _r,ot as ei,p as ti,pn as ni,pr as ri,pt as ii,qt as ai,ri as oi,rn as si,rr as ci,rt as li,si as ui,sr as di,ti as K,tn as fi,tt as pi,ui as q,un as mi,ut as hi,v as gi,vn as _i,vt as ea,w as ta,wn as na,wt as ra,x as ia,xn as aa,xr as oa,y as sa,yn as ca,z as la,zn as ua,zr as da,zt as J}from"./shared.js";import{B as fa,C as pa,D as ma,F as ha,H as ga,J as _a,K as eo,M as to,O as no,P as ro,S as io,T as ao,V as oo,i as so,it as co,n as lo,nt as uo,o as fo,ot as po,q as mo,rt as ho,s as go,st as _o,t as es,w as ts,x as ns,y as rs}from"./channels.js";import{A as is,C as as,E as os,F as ss,I as cs,N as ls,O as us,P as ds,S as fs,T as ps,b as ms,i as hs,l as gs,n as _s,o as ec,r as tc,s as nc,t as rc,v as ic,w as ac,x as oc,y as sc}from"./talk.js";import{i as cc,n as lc,r as uc,t as dc}from"./macros.js";import{d as fc,f as pc,i as mc,n as hc,r as gc}from"./contacts.js";var Y=x({"title.calm":`Holdfast Inbox`,"title.offer":`{name} is waiting`,"title.unread":`({count}) Holdfast Inbox`,"notify.reply":`New message: {name}`,"notify.offer":`{name} is waiting for you`,"own.ready":`Available`,"own.notReady":`Unavailable`,"own.unsure":`{state} (not confirmed)`,"own.go":`Set to Available`,"own.rest":`Set to Unavailable`,"own.toggle":`Toggle availability`,"own.menu":`Set status`,"away.go":`Away until…`,"away.title":`Absence`,"away.hint":`Your conversations stay yours. Until you return, the team sees at once those that need a reply.`,"away.day":`First day back`,"away.save":`Save`,"away.end":`I am back`,"own.notifications":`Notifications…`,"own.signOut":`Sign out`,"reason.break":`Break`,"reason.lunch":`Lunch`,"reason.after":`After-call work`,"reason.training":`Training`,"sound.off":`Sound: off`,"sound.low":`Sound: low`,"sound.full":`Sound: on`,"offer.title":`Offers`,"offer.left":`seconds left`,"offer.waits":`Wait time {time}.`,"offer.before":`Previously offered to {names}.`,"offer.afterwards":`The chat has ended and needs follow-up.`,"offer.accept":`Accept`,"offer.decline":`Decline`,"offer.acceptWhom":`Accept {name}`,"offer.declineWhom":`Decline {name}`,"list.title":`Conversations`,"list.waiting":`Live: needs reply`,"list.answered":`Live: replied`,"list.filing":`Wrap-up`,"list.finished":`Completed`,"line.writes":`Typing…`,"line.taking":`Connecting…`,"line.draft":`Draft:`,"line.unread":{one:`unread message`,other:`unread messages`},"sheet.title":`Conversation with {name}`,"sheet.back":{one:`Back to list, {count} waiting`,other:`Back to list, {count} waiting`},"sheet.closes":`This chat is inactive and will close in {time} unless a message is sent.`,"sheet.leftMessage":`Left a message`,"sheet.awayEmail":`{name} is away and will get your reply by email, at {email}.`,"sheet.away":`{name} is away and will see your messages on return.`,"lost.since":`Offline since {time}.`,"lost.writeOn":`You can keep typing. Messages are sent when the connection is restored.`,"pending.anyway":`Send anyway`,"pending.again":`Retry`,"pending.back":`Cancel sending`,"write.to":`Message type`,"write.toCustomer":`Reply to {name}`,"write.toColleagues":`Internal note`,"write.unseen":`Not visible to {name}`,"write.whisper":`Add note`,"write.forwardUndone":`Your draft is back under Forward by email in the original conversation.`,"write.lostFile":`The browser no longer has {file}. Attach it again.`,"write.whisperHint":`Write an internal note`,"write.how":`{key}: internal note`,"write.back":`{key}: reply to customer`,"responses.open":`Responses`,"responses.title":`Responses`,"responses.seen":`Preview for {name}`,"responses.noFile":`Remove attachment`,"responses.take":`insert`,"responses.none":`No matching responses. Press Enter to send the text as typed.`,"choices.open":`Add quick replies`,"choices.lines":`Quick replies, one per line`,"choices.drop":`Remove quick replies`,"transfer.go":`Transfer`,"transfer.long":`Transfer to a queue or agent`,"transfer.to":`Queue or agent`,"transfer.kind":`Transfer to`,"transfer.queue":`Queue`,"transfer.colleague":`Agent`,"transfer.name":`Name`,"transfer.agentAway":`{name} cannot accept now. The customer will wait, or get another agent.`,"transfer.queueAway":`Nobody in this queue can accept now. The customer will wait.`,"transfer.note":`Transfer note`,"transfer.unknown":`No queue or agent is named {name}. Choose one of: {names}.`,"more.title":`More`,"more.close":`End chat and start wrap-up`,"more.leave":`Return to queue`,"more.leaveCoaching":`Leave conversation`,"done.taking":`Connecting to {name}…`,"done.file":`The chat has ended. Choose an outcome and complete it.`,"done.done":`Completed.`,"done.as":`Completed: {result}.`,"done.next":`Next: {name}`,"done.close":`Dismiss`,"person.title":`Customer`,"person.long":`Show customer details and history`,"person.close":`Close`,"person.proved":`Verified: {identity}`,"person.said":`Unverified`,"earlier.title":`Previous conversations`,"earlier.all":`Show all {count}`,"past.title":`Previous conversation: {service}, {day}`,"past.back":`Back to current conversation`,"past.loads":`Loading conversation…`,"notes.later":`Cancel`,"people.title":`Participants`,"people.you":`You`,"people.away":`Away`,"people.writes":`Typing`,"people.watches":`Monitoring`,"people.coaches":`Coaching`,"people.bot":`Bot`,"people.youAnswer":`Agent`,"people.answers":`Agent`,"finish.long":`Complete with an outcome`,"finish.result":`Outcome`,"finish.note":`Closing note`,"finish.go":`Complete`,"finish.unknown":`No outcome is named {name}. Choose one of: {names}.`,"embedded.notYours":`This conversation appears here when it is offered or assigned to you.`,"empty.title":`No open conversations`,"empty.nobody":`No customers waiting`,"empty.queued":{one:`{count} live chat in the queue`,other:`{count} live chats in the queue`},"empty.offer":`Select Accept or press {key}.`,"empty.some":`No conversation selected`,"empty.ready":`You are available. A sound plays when a live chat is offered to you.`,"empty.notReady":`You are unavailable, so no live chats are offered to you.`,"status.room":`of {capacity} live chats`,"status.line":{one:`{count} in queue, waiting {time}`,other:`{count} in queue, longest wait {time}`},"status.nobody":`0 in queue`,"status.unsent":{one:`{count} unsent message`,other:`{count} unsent messages`},"status.try":`Reconnect now`,"status.mute":`Click anywhere to enable sound`,"trouble.close":`Close`,"commands.title":`Commands`,"commands.find":`Search commands and conversations`,"commands.here":`Conversation with {name}`,"commands.self":`You`,"commands.others":`Conversations`,"commands.none":`No matches`,"commands.choose":`select`,"commands.do":`run`,"keys.title":`Keyboard shortcuts`,"keys.accept":`Accept offer`,"keys.decline":`Decline offer`,"keys.next":`Next conversation`,"keys.previous":`Previous conversation`,"keys.nth":`Go to conversation 1 to 9`,"keys.part":`Move between panels`,"keys.write":`Focus the message box`,"keys.change":`{command}, {key}: change shortcut`,"keys.press":`Press keys`,"keys.how":`To change a shortcut, select it and press the new keys. Escape restores the default.`,"keys.taken":`{key} is already in use.`,"keys.bare":`{key} is needed for typing. Combine it with Ctrl or Alt.`,"keys.close":`Close`,"reason.noAnswer":`No answer`,"own.noAnswer":`You are now unavailable because of missed offers.`,"status.load":`of {capacity} capacity in use`,"status.external":`External work: {names}`,"person.verified":`Verified`,"person.previous":`Last agent`,"commands.findContacts":`Search commands, conversations and contacts`,"commands.contacts":`Contacts`,"why.title":`Why me:`,"why.preferred":`You are this customer's preferred agent.`,"why.only":`You are the only eligible agent.`,"why.first":`Best match of {count} eligible agents, idle for {idle}.`,"why.skills":`Skills: {skills}.`,"why.expanded":`Routing was expanded to tier {tier}.`,"offer.consult":`{name} asks for a consult`,"offer.conference":`{name} invites you to a conference`,"offer.colleague":`A colleague`,"pull.takeWhom":`Take {name}`,"invite.go":`Invite`,"invite.long":`Invite a colleague`,"invite.find":`Search by name, skill or queue`,"invite.whom":`Colleague or queue`,"invite.load":`load {load} of {capacity}`,"invite.available":`{count} available`,"invite.signedOut":`Signed out`,"invite.mode":`Type`,"invite.consult":`Consult`,"invite.consultHint":`Hidden from {name}. The colleague writes only internal notes.`,"invite.conference":`Conference`,"invite.conferenceHint":`The colleague joins visibly and can write to {name}.`,"invite.note":`Note for the colleague`,"invite.notSignedIn":`This colleague is not signed in.`,"invite.atCapacity":`This colleague does not have enough free capacity.`,"people.consult":`Consulting`,"people.conference":`In conference`,"people.invited.consult":`Asked to consult`,"people.invited.conference":`Invited to conference`,"colleague.conference":`Add to conference`,"colleague.conferenceWhom":`Add {name} to the conference`,"colleague.transfer":`Transfer`,"colleague.transferWhom":`Transfer to {name}`,"colleague.remove":`Remove`,"colleague.removeWhom":`Remove {name}`,"colleague.cancelWhom":`Cancel the invitation to {name}`,"colleague.leave.consult":`Leave consult`,"colleague.leave.conference":`Leave conference`,"transfer.step":`Flow step`,"transfer.toOrStep":`Queue, agent or flow step`,"transfer.return":`Offer the conversation to me afterwards`,"park.go":`Snooze`,"park.long":`Snooze this conversation`,"park.hint":`Until the customer writes, or until:`,"park.until":`Snooze until {due}`,"park.options":`More options`,"park.due":`Until`,"park.workbin":`Keep for`,"park.onDue":`If the customer has not written by then`,"park.route":`Open it again`,"park.close":`Complete it`,"park.note":`Note for the next agent`,"park.send":`Send and snooze`,"done.parked":`Snoozed until {due}.`,"followUp.unanswered":`Not answered`,"followUp.action":`Check action`,"followUp.undelivered":`Not delivered`,"followUp.text":`Your reply`,"followUp.send":`Send reply`,"followUp.dismiss":`Dismiss`,"followUp.close":`Close`,"followUp.gone":`A colleague has already replied to this conversation or dismissed it.`,"followUp.channel":`Your reply starts a new conversation on the customer's channel.`,"followUp.email":`The customer gets your reply by email and in the chat window.`,"followUp.template":`The reply window has closed. You can only send an approved template.`,"followUp.no_email_address":`There is no email address to write to. The customer sees your reply only if they return to the chat.`,"followUp.no_public_url":`This service sends no email without a public URL. The customer sees your reply only if they return to the chat.`,"followUp.no_mail_server":`Email is not set up. The customer sees your reply only if they return to the chat.`,"followUp.email_bounced":`The email address was rejected. The customer sees your reply only if they return to the chat.`,"followUp.email_failed":`The last email could not be sent. If your reply fails too, the conversation is listed again.`,"followUp.session_open":`A later conversation with this customer is open. Reply there.`,"followUp.unconfigured":`The customer cannot be reached: the channel no longer exists, or the unit has no service.`,"followUp.opted_out":`The customer cannot be reached: they have opted out of messages on this channel.`,"followUp.blocked":`The customer cannot be reached while they are blocked.`,"followUp.reply_window_closed":`The customer cannot be reached: the reply window has closed, and the channel has no template.`,"workbin.resume":`Resume`,"workbin.resumeWhom":`Resume {name}`,"thread.title":`Earlier in this thread`,"tags.title":`Conversation tags`,"tags.add":`Add tag`,"line.overdue":`Overdue`,"sheet.overdue":`The reply to {name} is overdue.`,"list.compose":`Start a conversation`,"list.rejected":`Not saved: {name}`,"done.why":`Why?`,"done.whyLong":`Routing details`,"done.coach":`Monitor or coach`,"finish.spam":`Mark as spam`,"finish.noReply":`No reply needed`,"finish.send":`Send and complete`,"assign.go":`Assign`,"assign.title":`Assign this conversation`,"assign.me":`Assign to me`,"assign.find":`Find a colleague or team`,"assign.queue":`Team, unassigned`,"mention.title":`Colleagues`,"mention.hint":`Write an internal note. Type @ to notify a colleague.`,"mention.notifies":`Notifies {names}`,"sheet.replying":{one:`{names} is replying…`,other:`{names} are replying…`},"sheet.replyDue":`Reply by {due}`},{de:()=>F(()=>import(`./desk-de.js`),[],import.meta.url)})
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./collaboration-InviteDialog.js`,`./shared.js`,`./shared.css`,`./assist-assist.js`,`./channels.js`,`./talk.js`,`./macros.js`,`./talk.css`,`./channels.css`,`./assist.css`,`./actions-actions.js`,`./Values.js`,`./Values.css`,`./RunDetails.js`,`./ArgumentFields.js`,`./email-email.js`,`./Recipients.js`,`./Recipients.css`,`./commands-KeyList.js`,`./palette.css`,`./commands-Palette.js`,`./contacts.js`,`./labels.js`,`./contacts.css`,`./parking-ParkDialog.js`,`./list-AwayDialog.js`,`./inbox-BulkActions.js`,`./inbox.css`,`./followUps-Reply.js`,`./Reply.css`,`./corrections-AfterClose.js`,`./corrections.css`,`./corrections-MergeDialog.js`,`./routing-Routing.js`,`./Routing.js`,`./Routing.css`,`./search-search.js`,`./search.css`,`./inbox-Directory.js`,`./preferences-SavedViews.js`,`./i18n2.js`,`./preferences-Notifications.js`,`./push.js`,`./Notifications.css`,`./review-Review.js`,`./Review.css`,`./preferences-push.js`]))=>i.map(i=>d[i])
+;import{$ as e,$n as t,$r as n,A as r,An as i,Ar as a,At as o,B as s,Bn as c,Br as l,C as u,Cn as d,Cr as f,D as p,Dt as m,E as h,En as g,Et as _,F as v,Fn as y,Fr as b,Ft as x,G as S,Gn as C,H as w,Hn as T,Hr as ee,Ht as te,I as ne,In as re,Ir as ie,J as ae,Jn as E,Jr as D,Jt as oe,K as se,Kn as ce,Kr as le,Ln as ue,Mn as de,Mt as fe,Nn as O,Nt as pe,O as me,On as k,Ot as he,P as ge,Pn as _e,Qr as A,R as et,Rn as tt,Rt as nt,S as j,Sn as rt,Sr as M,T as it,Tn as at,Tt as N,U as ot,Un as st,Ur as P,V as ct,Vn as F,Vr as I,Vt as lt,W as ut,Wt as dt,X as ft,Xr as pt,Y as mt,Yr as ht,Zr as L,_ as gt,_n as _t,_r as en,an as tn,at as nn,b as rn,bn as an,br as on,ci as R,cr as sn,ct as cn,dn as ln,dr as un,dt as dn,ei as fn,en as pn,er as mn,et as hn,fn as gn,fr as _n,ft as er,g as tr,h as nr,ii as rr,in as ir,ir as ar,it as or,j as sr,jn as cr,jr as lr,jt as ur,k as z,kn as dr,kr as fr,kt as pr,ln as mr,lr as hr,lt as B,mn as gr,mr as _r,mt as V,nn as ei,nr as H,nt as ti,or as ni,ot as ri,p as ii,pn as ai,pr as oi,pt as si,qn as ci,qr as U,qt as li,ri as W,rn as ui,rt as di,si as G,tn as fi,tt as pi,un as mi,ur as hi,ut as gi,v as _i,vn as ea,vr as ta,vt as na,w as ra,wn as ia,wt as aa,x as oa,xn as sa,y as ca,yn as la,z as ua,zn as K,zt as q}from"./shared.js";import{B as da,C as fa,D as pa,F as ma,H as ha,J,K as ga,M as _a,O as eo,P as to,Q as no,S as ro,T as io,V as ao,a as oo,i as so,it as co,n as lo,nt as uo,o as fo,ot as po,q as mo,rt as ho,st as go,t as _o,w as es,x as ts,y as ns}from"./channels.js";import{A as rs,C as is,D as as,E as os,F as ss,L as cs,M as ls,O as us,R as ds,S as fs,T as ps,b as ms,i as hs,l as gs,n as _s,o as ec,r as tc,s as nc,t as rc,u as ic,x as ac,y as oc,z as sc}from"./talk.js";import{i as cc,n as lc,r as uc,t as dc}from"./macros.js";import{d as fc,f as pc,i as mc,n as hc,r as gc}from"./contacts.js";var Y=ee({"title.calm":`Holdfast Inbox`,"title.offer":`{name} is waiting`,"title.unread":`({count}) Holdfast Inbox`,"notify.reply":`New message: {name}`,"notify.offer":`{name} is waiting for you`,"own.ready":`Available`,"own.notReady":`Unavailable`,"own.unsure":`{state} (not confirmed)`,"own.go":`Set to Available`,"own.rest":`Set to Unavailable`,"own.toggle":`Toggle availability`,"own.menu":`Set status`,"away.go":`Away until…`,"away.title":`Absence`,"away.hint":`Your conversations stay yours. Until you return, the team sees at once those that need a reply.`,"away.day":`First day back`,"away.save":`Save`,"away.end":`I am back`,"own.notifications":`Notifications…`,"own.signOut":`Sign out`,"reason.break":`Break`,"reason.lunch":`Lunch`,"reason.after":`After-call work`,"reason.training":`Training`,"sound.off":`Sound: off`,"sound.low":`Sound: low`,"sound.full":`Sound: on`,"offer.title":`Offers`,"offer.left":`seconds left`,"offer.waits":`Wait time {time}.`,"offer.before":`Previously offered to {names}.`,"offer.afterwards":`The chat has ended and needs follow-up.`,"offer.accept":`Accept`,"offer.decline":`Decline`,"offer.acceptWhom":`Accept {name}`,"offer.declineWhom":`Decline {name}`,"list.title":`Conversations`,"list.waiting":`Live: needs reply`,"list.answered":`Live: replied`,"list.filing":`Wrap-up`,"list.finished":`Completed`,"line.writes":`Typing…`,"line.taking":`Connecting…`,"line.draft":`Draft:`,"line.unread":{one:`unread message`,other:`unread messages`},"sheet.title":`Conversation with {name}`,"sheet.back":{one:`Back to list, {count} waiting`,other:`Back to list, {count} waiting`},"sheet.closes":`This chat is inactive and will close in {time} unless a message is sent.`,"sheet.leftMessage":`Left a message`,"sheet.awayEmail":`{name} is away and will get your reply by email, at {email}.`,"sheet.away":`{name} is away and will see your messages on return.`,"lost.since":`Offline since {time}.`,"lost.writeOn":`You can keep typing. Messages are sent when the connection is restored.`,"pending.anyway":`Send anyway`,"pending.again":`Retry`,"pending.back":`Cancel sending`,"write.to":`Message type`,"write.toCustomer":`Reply to {name}`,"write.toColleagues":`Internal note`,"write.unseen":`Not visible to {name}`,"write.whisper":`Add note`,"write.yours":`You can now reply to {name}. This is still an internal note.`,"write.lostFile":`The browser no longer has {file}. Attach it again.`,"write.whisperHint":`Write an internal note`,"write.how":`{key}: internal note`,"write.back":`{key}: reply to customer`,"responses.open":`Responses`,"responses.title":`Responses`,"responses.seen":`Preview for {name}`,"responses.noFile":`Remove attachment`,"responses.take":`insert`,"responses.none":`No matching responses. Press Enter to send the text as typed.`,"choices.open":`Add quick replies`,"choices.lines":`Quick replies, one per line`,"choices.drop":`Remove quick replies`,"transfer.go":`Transfer`,"transfer.long":`Transfer to a queue or agent`,"transfer.to":`Queue or agent`,"transfer.queue":`Queue`,"transfer.agentAway":`{name} cannot accept now. The customer will wait, or get another agent.`,"transfer.queueAway":`Nobody in this queue can accept now. The customer will wait.`,"transfer.note":`Transfer note`,"transfer.unknown":`No queue or agent is named {name}. Choose one of: {names}.`,"more.title":`More`,"more.close":`End chat and start wrap-up`,"more.leave":`Return to queue`,"more.leaveCoaching":`Leave conversation`,"done.taking":`Connecting to {name}…`,"done.file":`The chat has ended. Choose an outcome and complete it.`,"done.done":`Completed.`,"done.as":`Completed: {result}.`,"done.next":`Next: {name}`,"done.close":`Dismiss`,"person.title":`Customer`,"person.long":`Show customer details and history`,"person.close":`Close`,"person.proved":`Verified: {identity}`,"person.said":`Unverified`,"past.title":`Previous conversation: {service}, {day}`,"past.back":`Back to current conversation`,"past.loads":`Loading conversation…`,"notes.later":`Cancel`,"people.title":`Participants`,"people.you":`You`,"people.away":`Away`,"people.writes":`Typing`,"people.watches":`Monitoring`,"people.coaches":`Coaching`,"people.bot":`Bot`,"people.youAnswer":`Agent`,"people.answers":`Agent`,"finish.long":`Complete with an outcome`,"finish.result":`Outcome`,"finish.note":`Closing note`,"finish.go":`Complete`,"finish.unknown":`No outcome is named {name}. Choose one of: {names}.`,"embedded.notYours":`This conversation appears here when it is offered or assigned to you.`,"empty.title":`No open conversations`,"empty.nobody":`No customers waiting`,"empty.queued":{one:`{count} live chat in the queue`,other:`{count} live chats in the queue`},"empty.offer":`Select Accept or press {key}.`,"empty.some":`No conversation selected`,"empty.ready":`You are available. A sound plays when a live chat is offered to you.`,"empty.notReady":`You are unavailable, so no live chats are offered to you.`,"status.room":`of {capacity} live chats`,"status.line":{one:`{count} in queue, waiting {time}`,other:`{count} in queue, longest wait {time}`},"status.nobody":`0 in queue`,"status.unsent":{one:`{count} unsent message`,other:`{count} unsent messages`},"status.try":`Reconnect now`,"status.mute":`Click anywhere to enable sound`,"trouble.close":`Close`,"commands.title":`Commands`,"commands.here":`Conversation with {name}`,"commands.self":`You`,"commands.others":`Conversations`,"commands.none":`No matches`,"commands.choose":`select`,"commands.do":`run`,"keys.title":`Keyboard shortcuts`,"keys.accept":`Accept offer`,"keys.decline":`Decline offer`,"keys.next":`Next conversation`,"keys.previous":`Previous conversation`,"keys.nth":`Go to conversation 1 to 9`,"keys.part":`Move between panels`,"keys.write":`Focus the message box`,"keys.change":`{command}, {key}: change shortcut`,"keys.press":`Press keys`,"keys.how":`To change a shortcut, select it and press the new keys. Escape restores the default.`,"keys.taken":`{key} is already in use.`,"keys.bare":`{key} is needed for typing. Combine it with Ctrl or Alt.`,"keys.close":`Close`,"reason.noAnswer":`No answer`,"own.noAnswer":`You are now unavailable because of missed offers.`,"status.load":`of {capacity} capacity in use`,"status.external":`External work: {names}`,"person.verified":`Verified`,"person.previous":`Last agent`,"commands.findContacts":`Search commands, conversations and contacts`,"commands.contacts":`Contacts`,"why.title":`Why me:`,"why.preferred":`You are this customer's preferred agent.`,"why.only":`You are the only eligible agent.`,"why.first":`Best match of {count} eligible agents, idle for {idle}.`,"why.skills":`Skills: {skills}.`,"why.expanded":`Routing was expanded to tier {tier}.`,"offer.consult":`{name} asks for a consult`,"offer.conference":`{name} invites you to a conference`,"offer.transferred":`Transferred by {name}`,"offer.colleague":`A colleague`,"pull.takeWhom":`Take {name}`,"invite.go":`Invite`,"invite.long":`Invite a colleague`,"invite.find":`Search by name, skill or queue`,"invite.whom":`Colleague or queue`,"invite.load":`load {load} of {capacity}`,"invite.available":`{count} available`,"invite.signedOut":`Signed out`,"invite.mode":`Type`,"invite.consult":`Consult`,"invite.consultHint":`Hidden from {name}. The colleague writes only internal notes.`,"invite.conference":`Conference`,"invite.conferenceHint":`The colleague joins visibly and can write to {name}.`,"invite.note":`Note for the colleague`,"invite.notSignedIn":`This colleague is not signed in.`,"invite.atCapacity":`This colleague does not have enough free capacity.`,"people.consult":`Consulting`,"people.conference":`In conference`,"people.invited.consult":`Asked to consult`,"people.invited.conference":`Invited to conference`,"colleague.conference":`Add to conference`,"colleague.conferenceWhom":`Add {name} to the conference`,"colleague.transfer":`Transfer`,"colleague.transferWhom":`Transfer to {name}`,"colleague.remove":`Remove`,"colleague.removeWhom":`Remove {name}`,"colleague.cancelWhom":`Cancel the invitation to {name}`,"colleague.leave.consult":`Leave consult`,"colleague.leave.conference":`Leave conference`,"transfer.step":`Flow step`,"transfer.toOrStep":`Queue, agent or flow step`,"transfer.return":`Offer the conversation to me afterwards`,"park.go":`Snooze`,"park.long":`Snooze this conversation`,"park.hint":`Until the customer writes, or until:`,"park.until":`Snooze until {due}`,"park.options":`More options`,"park.due":`Until`,"park.workbin":`Keep for`,"park.onDue":`If the customer has not written by then`,"park.route":`Open it again`,"park.close":`Complete it`,"park.note":`Note for the next agent`,"park.send":`Send and snooze`,"done.parked":`Snoozed until {due}.`,"followUp.unanswered":`Not answered`,"followUp.action":`Check action`,"followUp.delayed":`The reply has not been sent yet. Holdfast keeps trying, and then takes it off this list.`,"followUp.undelivered":`Not delivered`,"followUp.text":`Your reply`,"followUp.send":`Send reply`,"followUp.dismiss":`Dismiss`,"followUp.close":`Close`,"followUp.gone":`A colleague has already replied to this conversation or dismissed it.`,"followUp.channel":`Your reply starts a new conversation on the customer's channel.`,"followUp.email":`The customer gets your reply by email and in the chat window.`,"followUp.template":`The reply window has closed. You can only send an approved template.`,"followUp.no_email_address":`There is no email address to write to. The customer sees your reply only if they return to the chat.`,"followUp.no_public_url":`This service sends no email without a public URL. The customer sees your reply only if they return to the chat.`,"followUp.no_mail_server":`Email is not set up. The customer sees your reply only if they return to the chat.`,"followUp.email_bounced":`The email address was rejected. The customer sees your reply only if they return to the chat.`,"followUp.email_failed":`The last email could not be sent. If your reply fails too, the conversation is listed again.`,"followUp.session_open":`A later conversation with this customer is open. Reply there.`,"followUp.unconfigured":`The customer cannot be reached: the channel no longer exists, or the unit has no service.`,"followUp.opted_out":`The customer cannot be reached: they have opted out of messages on this channel.`,"followUp.blocked":`The customer cannot be reached while they are blocked.`,"followUp.reply_window_closed":`The customer cannot be reached: the reply window has closed, and the channel has no template.`,"workbin.resume":`Resume`,"workbin.resumeWhom":`Resume {name}`,"thread.title":`Earlier in this thread`,"tags.title":`Conversation tags`,"tags.add":`Add tag`,"line.overdue":`Overdue`,"sheet.overdue":`The reply to {name} is overdue.`,"list.compose":`Start a conversation`,"list.rejected":`Not saved: {name}`,"done.why":`Why?`,"done.whyLong":`Routing details`,"done.coach":`Monitor or coach`,"finish.spam":`Mark as spam`,"finish.uploading":`The conversation is completed as soon as your message and its files have been sent.`,"finish.fileFailed":`Still open: a file was not sent. Send it again or remove it first.`,"finish.noReply":`No reply needed`,"finish.send":`Send and complete`,"assign.go":`Assign`,"assign.title":`Assign this conversation`,"assign.me":`Assign to me`,"assign.find":`Find a colleague or team`,"assign.queue":`Team, unassigned`,"mention.title":`Colleagues`,"mention.hint":`Write an internal note. Type @ to notify a colleague.`,"mention.notifies":`Notifies {names}`,"sheet.replying":{one:`{names} is replying…`,other:`{names} are replying…`},"sheet.replyDue":`Reply by {due}`},{de:()=>I(()=>import(`./desk-de.js`),[],import.meta.url)})
 ,_c={commands:`Ctrl K`,keys:`?`,accept:`Alt A`,decline:`Alt N`,ready:`Alt R`,next:`Alt ↓`,previous:`Alt ↑`,nth:`Alt 1…9`,whisper:`Alt W`,transfer:`Alt T`,person:`Alt P`,finish:`Ctrl E`,part:`F6`,write:`Esc`,invite:`Alt I`,tag:`Alt G`,park:`Alt L`,sendAndPark:`Ctrl Enter`,sendAndComplete:`Ctrl Shift Enter`}
 ,el=[`keys`,`nth`,`part`,`write`,`sendAndPark`,`sendAndComplete`]
-,tl=new cn(`localStorage`,`holdfast.desk.`)
-,nl=W(tl.get(`keys`)??{})
+,tl=new en(`localStorage`,`holdfast.desk.`)
+,nl=n(tl.get(`keys`)??{})
 ,X=e=>nl.value[e]??_c[e]
 ;function rl(e,t){let n=Object.keys(_c)
 ;if(t&&n.some(n=>n!==e&&X(n)===t))return!1;let{[e]:r,...i}=nl.value
@@ -17,24 +17,24 @@ function ol(e){let t=al(e)
 ;if(!t)return null;let n=t.match(/^Alt ([1-9])$/)?.[1]
 ;if(n)return{name:`nth`,nth:Number(n)};let r=Object.keys(_c).find(e=>X(e)===t)
 ;return r?{name:r}:null}
-function sl({tier:e,eligible:t,idle_s:n,levels:r}){if(e===0)return Y(`why.preferred`);let i=re(r)
-;return[t>1?Y(`why.first`,{count:t,idle:ln(n)}):Y(`why.only`),i&&Y(`why.skills`,{skills:i}),e>1&&Y(`why.expanded`,{tier:e})].filter(Boolean).join(` `)}
-function cl({mode:e,from:t,nick:r,session:i},a){if(e)return Y(`offer.${e}`,{name:t?O(A(t)):Y(`offer.colleague`)});let o=n(r,i)
-;return Y(a,{name:a===`title.offer`?o:O(o)})}
-function ll({offer:e,rings:t,onAccept:r,onDecline:i}){let{nick:a,service:o,queue:s,since:c,afterwards:l,agents:u=[],deadline:d,heard:f,mode:m,reasons:h,channel:g}=e
+function sl({tier:e,eligible:t,idle_s:n,levels:r}){if(e===0)return Y(`why.preferred`);let i=st(r)
+;return[t>1?Y(`why.first`,{count:t,idle:cn(n)}):Y(`why.only`),i&&Y(`why.skills`,{skills:i}),e>1&&Y(`why.expanded`,{tier:e})].filter(Boolean).join(` `)}
+function cl({mode:e,from:t,nick:n,session:i},a){if(e)return Y(`offer.${e}`,{name:t?P(k(t)):Y(`offer.colleague`)});let o=r(n,i)
+;return Y(a,{name:a===`title.offer`?o:P(o)})}
+function ll({offer:e,rings:t,onAccept:n,onDecline:i}){let{nick:a,service:o,queue:s,since:c,afterwards:l,agents:u=[],deadline:d,heard:f,mode:p,reasons:m,channel:h}=e
 ,_=e.note||e.summary||e.first
 ,v=Date.parse(d)
-,y=Math.max(0,Math.ceil((v-z.value)/1e3))
-,x=n(a,e.session)
-,S=[o&&b(o),C(s)].filter((e,t,n)=>e&&n.indexOf(e)===t)
-,w=u.map(A).join(`, `)
-,T=p(`span`,{class:`left`,children:[y,p(`span`,{class:`unseen`,children:[` `,Y(`offer.left`)]})]})
-,E=p(`div`,{class:`tide`,style:{"--t":(v-z.value)/Math.max(1,v-f)}})
-;return t?p(`li`,{class:`offer rings ${m||h?`explained`:``}`,"data-reservation":e.reservation,children:[p(`div`,{class:`row`,children:[p(`div`,{class:`grow`,children:[p(`b`,{dir:`auto`,children:x}),p(`p`,{class:`row small-text soft`,children:[g?p(po,{channel:g}):p(na,{size:`small`}),p(`span`,{class:`cut`,children:S.join(`, `)})]})]}),T]}),m&&p(`b`,{children:cl(e,`title.offer`)}),_&&p(`p`,{class:`first`,dir:`auto`,title:_,children:_}),l&&p(`p`,{class:`small-text`,children:Y(`offer.afterwards`)}),!l&&!m&&(c||w)&&p(`p`,{class:`small-text soft`,children:[c&&Y(`offer.waits`,{time:ln(ei(c))}),` `,w&&Y(`offer.before`,{names:O(w)})]}),h&&!m&&p(`p`,{class:`small-text soft why-me`,children:[p(`b`,{children:Y(`why.title`)}),` `,sl(h)]}),p(`div`,{class:`row`,children:[p(P,{primary:!0,class:`grow`,onClick:r,children:[Y(`offer.accept`),` `,p(`kbd`,{children:X(`accept`)})]}),p(P,{onClick:i,children:Y(`offer.decline`)})]}),E]}):p(`li`,{class:`offer brief`,"data-reservation":e.reservation,children:[p(`b`,{class:`cut grow`,dir:`auto`,title:[S.join(`, `),_].filter(Boolean).join(`
-`),children:m?`${Y(`invite.${m}`)}: ${x}`:x}),p(po,{channel:g,bare:!0}),T,p(P,{small:!0,"aria-label":Y(`offer.acceptWhom`,{name:x}),onClick:r,children:Y(`offer.accept`)}),p(P,{bare:!0,small:!0,iconLabel:Y(`offer.declineWhom`,{name:x}),icon:J,onClick:i}),E]})}
+,y=Math.max(0,Math.ceil((v-nn.value)/1e3))
+,b=r(a,e.session)
+,x=[o&&T(o),K(s)].filter((e,t,n)=>e&&n.indexOf(e)===t)
+,S=u.map(k).join(`, `)
+,C=g(`span`,{class:`left`,children:[y,g(`span`,{class:`unseen`,children:[` `,Y(`offer.left`)]})]})
+,w=g(`div`,{class:`tide`,style:{"--t":(v-nn.value)/Math.max(1,v-f)}})
+;return t?g(`li`,{class:`offer rings ${p||m||e.from?`explained`:``}`,"data-reservation":e.reservation,children:[g(`div`,{class:`row`,children:[g(`div`,{class:`grow`,children:[g(`b`,{dir:`auto`,children:b}),g(`p`,{class:`row small-text soft`,children:[h?g(po,{channel:h}):g(ia,{size:`small`}),g(`span`,{class:`cut`,children:x.join(`, `)})]})]}),C]}),p&&g(`b`,{children:cl(e,`title.offer`)}),!p&&e.from&&g(`b`,{children:Y(`offer.transferred`,{name:P(k(e.from))})}),_&&g(`p`,{class:`first`,dir:`auto`,title:_,children:_}),l&&g(`p`,{class:`small-text`,children:Y(`offer.afterwards`)}),!l&&!p&&(c||S)&&g(`p`,{class:`small-text soft`,children:[c&&Y(`offer.waits`,{time:cn(ri(c))}),` `,S&&Y(`offer.before`,{names:P(S)})]}),m&&!p&&g(`p`,{class:`small-text soft why-me`,children:[g(`b`,{children:Y(`why.title`)}),` `,sl(m)]}),g(`div`,{class:`row`,children:[g(N,{primary:!0,class:`grow`,onClick:n,children:[Y(`offer.accept`),` `,g(`kbd`,{children:X(`accept`)})]}),g(N,{onClick:i,children:Y(`offer.decline`)})]}),w]}):g(`li`,{class:`offer brief`,"data-reservation":e.reservation,children:[g(`b`,{class:`cut grow`,dir:`auto`,title:[x.join(`, `),_].filter(Boolean).join(`
+`),children:p?`${Y(`invite.${p}`)}: ${b}`:b}),g(po,{channel:h,bare:!0}),C,g(N,{small:!0,"aria-label":Y(`offer.acceptWhom`,{name:b}),onClick:n,children:Y(`offer.accept`)}),g(N,{bare:!0,small:!0,iconLabel:Y(`offer.declineWhom`,{name:b}),icon:q,onClick:i}),w]})}
 function ul(e,t,n){let r=e=>({consults:e,invitedAs:e.findLast(({agent:e})=>e===n)?.mode??null})
 ;switch(t.type){case`identified`:return{link:t};case`consult_requested`:return r([...e.consults,{consult:t.seq,mode:t.mode,target:t.target,agent:``}]);case`consult_offered`:case`consult_offer_ended`:return{};case`consult_accepted`:return r(e.consults.map(e=>e.consult===t.consult?{...e,agent:t.agent}:e));case`consult_ended`:return r(e.consults.filter(({consult:e})=>e!==t.consult));case`parked`:return{parked:t,overdue:null};case`unparked`:return{parked:null};case`inbox_changed`:return t.why===`routed`?{inbox:null}:{inbox:t,...t.state===`open`&&{parked:null},...!t.waiting_since&&{overdue:null}};case`seen`:return t.agent===n&&t.through>=e.mention?{mention:0}:{};case`completing`:return{completing:t};case`completion_canceled`:return{completing:null};case`linked`:return t.relation===`merged_into`?{mergedInto:t.linked_session}:{};case`tags_changed`:return t.of===`contact`?{}:{tags:[...new Set([...e.tags,...t.added])].filter(e=>!t.removed.includes(e))};case`rule_applied`:case`action`:case`follow_up_resolved`:return{};case`reply_deadline_missed`:return{overdue:t.kind}}}
-var dl={link:null,consults:[],invitedAs:null,parked:null,inbox:null,completing:null,mergedInto:``,mention:0,wasMentioned:!1,tags:[],overdue:null,phase:`taking`,isClosed:!1,service:``,channel:``,queue:``,unit:``,thread:``,assigned:``,customer:0,nick:``,contact:{},data:{},email:null,identity:``,me:0,audience:`all`,here:new Map,since:null,last:null,read:0,disposition:``,closesAt:null,doneAt:``}
+var dl={link:null,consults:[],invitedAs:null,parked:null,inbox:null,completing:null,mergedInto:``,mention:0,wasMentioned:!1,tags:[],overdue:null,phase:`taking`,isClosed:!1,service:``,channel:``,queue:``,unit:``,thread:``,isOwnStart:!1,assigned:``,customer:0,nick:``,contact:{},data:{},email:null,identity:``,me:0,audience:`all`,here:new Map,since:null,last:null,read:0,disposition:``,closesAt:null,doneAt:``}
 ,fl=({phase:e,audience:t,invitedAs:n})=>e===`open`&&t===`all`&&!n
 ,pl=({inbox:e,isClosed:t})=>e?.why===`with_bot`&&!t
 ,ml=e=>e.overdue!==null&&fl(e)
@@ -42,15 +42,16 @@ var dl={link:null,consults:[],invitedAs:null,parked:null,inbox:null,completing:n
 ;function gl(e,t){return e.inbox?{...e,phase:e.isClosed||e.completing?`done`:`open`,audience:`all`,invitedAs:null}:t&&(e.phase===`taking`||e.phase===`done`)?{...e,phase:`reading`}:e}
 function _l(e,t){if(e.invitedAs===`consult`)return e;let n=e.inbox?e.inbox.waiting_since??null:t
 ;return{...e,since:e.isClosed||e.parked||!hl(e)?null:n}}
-function eu(e,t,n){switch(t.type){case`created`:{let{service:e,channel:n=``,contact:r={},data:i={},identity:a=``,unit:o=``,thread:s=``}=t
-;return{...dl,service:e,channel:n,unit:o,thread:s,contact:r,data:i,identity:a}}case`joined`:return ou(e,t.party,n);case`left`:return su(e,t,n);case`away`:case`back`:return{...e,here:du(e.here,t.party,{away:t.type===`away`})};case`message`:return cu(e,t);case`notice`:return uu(e,t);case`attachment_pending`:return cu(e,{...t,type:`message`,text:t.name??``});case`message_edited`:return nu(e,t.of,t.text,t.seq);case`message_deleted`:return nu(e,t.of,``);case`message_redacted`:return t.field?e:ru(e,t);case`reaction`:return t.emoji?{...e,last:{seq:t.seq,text:t.emoji,at:t.at,by:t.by??0}}:e;case`data`:return{...e,data:fu(e.data,t.set,t.removed)};case`delivery_target_added`:return t.kind===`email`?{...e,email:{target:t.target,address:t.address??``}}:e;case`delivery_target_removed`:return t.target===e.email?.target?{...e,email:null}:e;case`note`:return t.mentions?.includes(n)?{...e,mention:t.seq,wasMentioned:!0}:e;case`transferred`:return e.inbox&&`step`in t.to?tu({...e,inbox:null,parked:null},t.at):e;case`idle_alert`:return{...e,closesAt:t.closes_at};case`queued`:return{...e,queue:t.queue};case`assigned`:return iu(e,t,n);case`disposition`:return{...e,disposition:t.code};case`closed`:{let t=e.phase===`open`?`wrap-up`:e.phase
+function eu(e,t,n){switch(t.type){case`created`:{let{service:e,channel:r=``,contact:i={},data:a={},identity:o=``,unit:s=``,thread:c=``}=t
+,l=(t.by_staff??a[`system.started_by`])===n
+;return{...dl,service:e,channel:r,unit:s,thread:c,contact:i,data:a,identity:o,isOwnStart:l}}case`joined`:return ou(e,t.party,n);case`left`:return su(e,t,n);case`away`:case`back`:return{...e,here:du(e.here,t.party,{away:t.type===`away`})};case`message`:return cu(e,t);case`notice`:return uu(e,t);case`attachment_pending`:return cu(e,{...t,type:`message`,text:t.name??``});case`message_edited`:return nu(e,t.of,t.text,t.seq);case`message_deleted`:return nu(e,t.of,``);case`message_redacted`:return t.field?e:ru(e,t);case`reaction`:return t.emoji?{...e,last:{seq:t.seq,text:t.emoji,at:t.at,by:t.by??0}}:e;case`data`:return{...e,data:fu(e.data,t.set,t.removed)};case`delivery_target_added`:return t.kind===`email`?{...e,email:{target:t.target,address:t.address??``}}:e;case`delivery_target_removed`:return t.target===e.email?.target?{...e,email:null}:e;case`note`:return t.mentions?.includes(n)?{...e,mention:t.seq,wasMentioned:!0}:e;case`transferred`:return e.inbox&&`step`in t.to?tu({...e,inbox:null,parked:null},t.at):e;case`idle_alert`:return{...e,closesAt:t.closes_at};case`queued`:return{...e,queue:t.queue};case`assigned`:return iu(e,t,n);case`disposition`:return{...e,disposition:t.code};case`closed`:{let t=e.phase===`open`?`wrap-up`:e.phase
 ;return{...e,isClosed:!0,phase:t,since:null,closesAt:null,parked:null,overdue:null,completing:null}}case`concluded`:{let r=t.agent===e.assigned?{...e,assigned:``}:e
 ;return t.agent===n?tu(r,t.at):r}case`stopped`:return tu(e,t.at);case`identified`:case`consult_requested`:case`consult_offered`:case`consult_offer_ended`:case`consult_accepted`:case`consult_ended`:case`parked`:case`unparked`:case`inbox_changed`:case`seen`:case`completing`:case`completion_canceled`:case`linked`:case`rule_applied`:case`action`:case`tags_changed`:case`follow_up_resolved`:case`reply_deadline_missed`:return au(e,t,n);default:return t.type,e}}
 var tu=(e,t)=>e.phase===`done`?e:{...e,phase:`done`,since:null,closesAt:null,doneAt:t}
 ,nu=(e,t,n,r)=>e.last&&e.last.seq===t?{...e,last:{...e.last,text:n,...r&&{edit:r}}}:e
 ;function ru(e,{of:t,ranges:n}){let{last:r}=e
 ,i=r&&(r.edit??r.seq)===t
-;return{...e,last:i?{...r,text:l(r.text,n)}:r}}
+;return{...e,last:i?{...r,text:on(r.text,n)}:r}}
 function iu(e,t,n){let r={...e,assigned:t.agent}
 ;return t.agent===n?{...r,phase:e.isClosed?`wrap-up`:`open`}:r}
 function au(e,t,n){let r={...e,...ul(e,t,n)}
@@ -66,9 +67,9 @@ function cu(e,t){let n=lu(e,t)
 ;return{...n,last:{seq:r,text:a,at:o,by:i},since:i===e.me?null:e.since??o}}
 function lu(e,{seq:t,by:n=0,text:r,at:i,audience:a,external:o,new_text:s}){if(a!==void 0&&a!==`all`)return e;let c=e.here.get(n)
 ,l={...e,closesAt:null,last:{seq:t,text:r,at:i,by:n,...s&&{new_text:s}}}
-;return n===e.customer&&n?l:o||c?.role===`agent`||c?.role===`supervisor`?{...l,overdue:null}:e}
+;return n===e.customer&&n?{...l,isOwnStart:e.isOwnStart&&!e.channel}:o||c?.role===`agent`||c?.role===`supervisor`?{...l,overdue:null}:e}
 function uu(e,t){let{by:n=0}=t
-;if(t.kind===`read`)return n===e.me&&n?{...e,read:Math.max(e.read,t.read)}:e;if(t.kind===`file`&&t.attachment)return e.last?.text?e:nu(e,t.attachment,t.name);if(t.kind===`file`)return cu(e,{...t,type:`message`,text:t.name});if(t.kind!==`nick`)return ps(t)?{...e,closesAt:null}:e;let{nick:r}=t
+;if(t.kind===`read`)return n===e.me&&n?{...e,read:Math.max(e.read,t.read)}:e;if(t.kind===`file`&&t.attachment)return e.last?.text?e:nu(e,t.attachment,t.name);if(t.kind===`file`)return cu(e,{...t,type:`message`,text:t.name});if(t.kind!==`nick`)return as(t)?{...e,closesAt:null}:e;let{nick:r}=t
 ,i=du(e.here,n,{nick:r})
 ;return{...e,here:i,nick:n===e.customer?r:e.nick}}
 function du(e,t,n){let r=e.get(t)
@@ -77,7 +78,7 @@ function fu(e,t={},n=[]){let r={...e,...t}
 ;for(let e
  of n)delete r[e];
 return r}
-var pu=W(document.hasFocus())
+var pu=n(document.hasFocus())
 ,mu=()=>{pu.value=document.hasFocus()
 }
 ;for(let e
@@ -89,7 +90,7 @@ var hu=null
 var gu=3
 ,_u=120
 ,ed=[[659,0],[880,.16]]
-,td=W(!1)
+,td=n(!1)
 ,Z=null
 ;function nd(){if(!(Z??=typeof AudioContext>`u`?null:new AudioContext)||Z.state===`running`)return;let{state:e}=Z
 ;Z.resume().then(()=>{td.value=!1
@@ -112,28 +113,28 @@ function ad(e){nd(),rd(Z?.currentTime??0,587,e/2)
 function od(e,t,n){if(typeof Notification>`u`||Notification.permission!==`granted`)return null;try{let r=new Notification(e,t)
 ;return r.onclick=()=>{window.focus(),n?.()
 },r}catch{return null}}
-function sd(e){return[...e.held.value.filter(({unread:t,session:n})=>t.value>0&&e.isActive(n)).map(({session:t,name:n,unread:r})=>({session:t,name:n,count:r.value,open:()=>e.choose(t)})),...e.lists.unread.value.map(t=>({session:t.session,name:n(t.nick,t.session),count:1,open:()=>e.choose(t.session)}))]}
+function sd(e){return[...e.held.value.filter(({unread:t,session:n})=>t.value>0&&e.isActive(n)).map(({session:t,name:n,unread:r})=>({session:t,name:n,count:r.value,open:()=>e.choose(t)})),...e.lists.unread.value.map(t=>({session:t.session,name:r(t.nick,t.session),count:1,open:()=>e.choose(t.session)}))]}
 function cd(e,t){let n=new Map
 ,r=r=>{for(let[e,{note:t}]
 of n)r.some(t=>t.session===e)||(t?.close(),n.delete(e));
 let i=e.isSettled&&t.isFirst&&!t.isLookedAt
 ;for(let{session:e,name:t,count:a,open:o}
 of r){let r=n.get(e)
-,s=i&&a>(r?.count??0)?od(Y(`notify.reply`,{name:O(t)}),{tag:e},o):r?.note
+,s=i&&a>(r?.count??0)?od(Y(`notify.reply`,{name:P(t)}),{tag:e},o):r?.note
 ;n.set(e,{count:a,note:s})
 }}
-,i=K(()=>{let t=sd(e)
-;pe(()=>r(t))
+,i=A(()=>{let t=sd(e)
+;ht(()=>r(t))
 })
 ;return()=>{i(),r([])
 }}
-var ld=(e,t,n=``)=>`data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${nt}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`
+var ld=(e,t,n=``)=>`data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${at}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`
 ,ud={calm:ld(`#0b5f74`,`#fff`),unread:ld(`#0b5f74`,`#fff`,`<circle cx="19" cy="5" r="5" fill="#f3b766"/>`),rings:ld(`#d23a2b`,`#fff`)}
 ;function dd(e,t){document.title!==t&&(document.title=t);
 let n=document.querySelector(`link[rel="icon"]`)
 ;n&&n.href!==ud[e]&&(n.href=ud[e])
 }
-var fd=class{constructor(e){this.isFirst=!navigator.locks,this.id=rt(),this.looked=new Set,this.ended=new AbortController;
+var fd=class{constructor(e){this.isFirst=!navigator.locks,this.id=M(),this.looked=new Set,this.ended=new AbortController;
 let t=`holdfast.desk.${e}`
 ,{signal:n}=this.ended
 ;this.channel=typeof BroadcastChannel>`u`?null:new BroadcastChannel(t),this.channel&&(this.channel.onmessage=({data:e})=>this.hear(e));
@@ -150,9 +151,9 @@ hear({tab:e,looked:t,asks:n}){t?this.looked.add(e):this.looked.delete(e),n&&this
 }
 }
 ,pd=1e4
-,md=new cn(`localStorage`,`holdfast.desk.`)
+,md=new en(`localStorage`,`holdfast.desk.`)
 ,hd={off:0,low:.06,full:.25}
-,gd=W(md.get(`loudness`)??`full`)
+,gd=n(md.get(`loudness`)??`full`)
 ;function _d(){typeof Notification<`u`&&Notification.permission==="default"&&Notification.requestPermission()
 }
 function ef(e){let t=new fd(e.agent)
@@ -165,24 +166,24 @@ let i=n=>{let r=(Date.parse(n.deadline)-e.time())/1e3
 ,a=t.isFirst&&!t.isLookedAt?od(cl(n,`notify.offer`),{body:n.service??n.queue,tag:n.reservation}):null
 ;return()=>{i(),a?.close()
 }}
-,a=K(()=>{let t=e.offers.value
+,a=A(()=>{let t=e.offers.value
 ;for(let e
  of t)n.has(e.reservation)||n.set(e.reservation,i(e));
 for(let[e,r]
 of n)t.some(t=>t.reservation===e)||(r(),n.delete(e))
 })
-,o=V(()=>e.held.value.filter(t=>!pu.value||t!==e.current.value).reduce((e,t)=>e+t.unread.value,e.lists.unread.value.length))
+,o=L(()=>e.held.value.filter(t=>!pu.value||t!==e.current.value).reduce((e,t)=>e+t.unread.value,e.lists.unread.value.length))
 ,s=o.peek()
 ,c=0
-,l=K(()=>{let n=o.value
+,l=A(()=>{let n=o.value
 ;n>s&&e.isSettled&&t.isFirst&&Date.now()-c>pd&&(c=Date.now(),ad(hd[gd.peek()])),s=n
 })
 ,u=cd(e,t)
-,d=V(()=>e.held.value.filter(({facts:e})=>ml(e.value)).length)
+,d=L(()=>e.held.value.filter(({facts:e})=>ml(e.value)).length)
 ,f=d.peek()
-,p=K(()=>{d.value>f&&e.isSettled&&t.isFirst&&ad(hd[gd.peek()]),f=d.value
+,p=A(()=>{d.value>f&&e.isSettled&&t.isFirst&&ad(hd[gd.peek()]),f=d.value
 })
-,m=K(()=>{let[t]=e.offers.value
+,m=A(()=>{let[t]=e.offers.value
 ;if(t)return dd(`rings`,cl(t,`title.offer`));let n=o.value
 ;dd(n?`unread`:`calm`,n?Y(`title.unread`,{count:n}):Y(`title.calm`))
 })
@@ -190,221 +191,221 @@ of n)t.some(t=>t.reservation===e)||(r(),n.delete(e))
  of[a,l,u,p,m,...n.values()])e();
 r.abort(),t.stop()
 }}
-var Q=x({views:`Views`,"view.mine":`Mine`,"view.follow_up":`Follow-up`,"view.all":`All`,"empty.mine":`Nothing is assigned to you. New work is under Team.`,"empty.follow_up":`No conversations need a follow-up.`,partial:`This list may be incomplete at the moment.`,"status.waiting":`Waiting`,"status.active":`Active`,"status.wrap_up":`Wrap-up`,"status.unassigned":`Unassigned`,"status.parked":`Snoozed`,"status.follow_up":`Needs follow-up`,"status.closed":`Completed`,select:`Select {name}`,"select.all":`Select all`,selected:`{count} selected`,actions:`Actions for the selection`,take:`Take`,assign:`Assign`,tag:`Tag`,close:`Complete`,"assign.title":{one:`Assign {count} conversation`,other:`Assign {count} conversations`},"assign.hint":`Snoozed conversations move to this agent and stay snoozed.`,"assign.how":`Handover`,"assign.offer":`Offer now, then to colleagues`,"assign.keep":{one:`Keep for them for {count} hour`,other:`Keep for them for {count} hours`},"assign.kept":`They return to the queue after that time, or when the customer writes. Reply deadlines stop. Live chats cannot wait, and are offered now.`,"tag.title":{one:`Tag {count} conversation`,other:`Tag {count} conversations`},"tag.name":`Tag`,"close.title":{one:`Complete {count} conversation`,other:`Complete {count} conversations`},"close.hint":`Open chats end for the customer too, and unanswered ones move to Needs follow-up. Selected follow-ups are dismissed. That cannot be undone, except in the team inbox.`,"close.none":`None`,results:`Results`,"results.running":`Working on {number} of {total}…`,"results.done":`{done} of {total} succeeded`,"results.hide":`Hide results`,"done.taken":`Taken`,"done.transferred":`Transferred to {name}`,"done.offered":`Queued for {name}, or else the next available agent`,"done.moved":`Kept for {name}`,"done.tagged":`Tagged {name}`,"done.closed":`Completed`,"done.dismissed":`Follow-up dismissed`,"done.left":`Still open, because a colleague is in it`,"failed.notYours":`Take this conversation first.`,"failed.taken":`{name} has taken this conversation in the meantime.`,"failed.woken":`This conversation is no longer snoozed.`,"failed.ended":`This conversation has already ended.`,"failed.target":`This queue or agent cannot serve the conversation.`,unreadable:`Take this conversation to read it.`,withBot:`With the bot`,"withBot.hint":`Your reply takes over.`,takeOver:`Take over`,reopen:`Reopen`,loading:`Loading…`,pages:`List pages`,page:`Page {number}`,"page.empty":`This page has no entries.`,previous:`Previous`,next:`Next`,"contacts.search":`Search`,"contacts.example":`Name, email, phone or customer number`,"contacts.count":{one:`{count} contact`,other:`{count} contacts`},"contacts.paged":`This list is unsorted, because there are too many contacts. Search to find a person.`,"contacts.first":`The first {count} matches. Type more to narrow them.`,"contacts.none":`No contacts match.`,"contacts.empty":`No contacts yet. Customers appear here when they identify themselves, or when an admin imports them.`,"contacts.type":`Type the start of a name, or an email address, phone number or customer number.`,"view.team":`Team`,"view.open":`Open`,"view.snoozed":`Snoozed`,"view.go":`Go to {name}`,"empty.team":`Nobody is waiting for the team.`,"empty.open":`No conversations are open.`,"empty.snoozed":`No conversations are snoozed.`,"empty.filtered":`Nothing in this list matches.`,omitted:`Live chats not shown: {count}.`,"group.queued":`In the queue`,"group.live":`Live chats`,"group.mentions":`Mentions`,"group.waiting":`Needs reply`,"group.bot":`With the bot`,"group.answered":`Replied`,"group.snoozed":`Snoozed`,"group.follow_up":`Needs follow-up`,"status.open":`Open`,"status.late":`Waiting over {time}`,"status.overdue":`Overdue`,mentioned:`Mentioned`,unread:`Unread`,more:`Show more`,search:`Search this list`,"search.all":`Search all conversations`,filter:`Filter`,"filter.state":`Status`,"filter.queue":`Queue`,"filter.service":`Service`,"filter.channel":`Channel`,"filter.agent":`Agent`,"filter.unit":`Unit`,"filter.tag":`Tag`,checked:`Only the first {count} conversations were checked. Show more checks the next ones.`,"filter.web":`Web chat`,"filter.any":`Any`,"filter.remove":`Remove filter: {label}`,"select.none":`Clear selection`,spam:`Spam`,"done.assigned":`Assigned to {name}`,undo:`Undo`,"done.undone":`Open again`,"done.merged":`Merged into another conversation`,"merge.open":`Open that conversation`,"reopen.silently":`Reopen without a message`,"note.add":`Add a note`,"note.text":`Internal note`,merge:`Merge`,"merge.title":`Merge into another email`,"merge.hint":`This conversation closes. Its messages and later replies appear in the one that you choose. A merge cannot be undone.`,"merge.none":`This customer has no other open email on this channel.`,"merge.confirm":`{source} and {target} are the same person. Replies go only to {target}.`,"merge.unverified":`{address} (not verified)`,"done.spam":`Marked as spam`,conversation:`Conversation`,gone:`This conversation does not exist, or you do not have access to it.`,erased:`This conversation was erased. Its messages and files no longer exist.`},{de:()=>F(()=>import(`./inbox-de.js`),[],import.meta.url)})
+var Q=ee({views:`Views`,"view.mine":`Mine`,"view.follow_up":`Follow-up`,"view.all":`All`,"empty.mine":`Nothing is assigned to you. New work is under Team.`,"empty.follow_up":`No conversations need a follow-up.`,partial:`This list may be incomplete at the moment.`,"status.waiting":`Waiting`,"status.active":`Active`,"status.wrap_up":`Wrap-up`,"status.unassigned":`Unassigned`,"status.parked":`Snoozed`,"status.follow_up":`Needs follow-up`,"status.closed":`Completed`,select:`Select {name}`,"select.all":`Select all`,selected:`{count} selected`,actions:`Actions for the selection`,take:`Take`,assign:`Assign`,tag:`Tag`,close:`Complete`,"assign.title":{one:`Assign {count} conversation`,other:`Assign {count} conversations`},"assign.hint":`Snoozed conversations move to this agent and stay snoozed.`,"assign.how":`Handover`,"assign.offer":`Offer now, then to colleagues`,"assign.keep":{one:`Keep for them for {count} hour`,other:`Keep for them for {count} hours`},"assign.kept":`They return to the queue after that time, or when the customer writes. Reply deadlines stop. Live chats cannot wait, and are offered now.`,"tag.title":{one:`Tag {count} conversation`,other:`Tag {count} conversations`},"tag.name":`Tag`,"close.title":{one:`Complete {count} conversation`,other:`Complete {count} conversations`},"close.hint":`Open chats end for the customer too, and unanswered ones move to Needs follow-up. Selected follow-ups are dismissed. That cannot be undone, except in the team inbox.`,"close.none":`None`,results:`Results`,"results.running":`Working on {number} of {total}…`,"results.done":`{done} of {total} succeeded`,"results.hide":`Hide results`,"done.taken":`Taken`,"done.transferred":`Transferred to {name}`,"done.offered":`Queued for {name}, or else the next available agent`,"done.moved":`Kept for {name}`,"done.tagged":`Tagged {name}`,"done.closed":`Completed`,"done.dismissed":`Follow-up dismissed`,"done.left":`Still open, because a colleague is in it`,"failed.notYours":`Take this conversation first.`,"failed.taken":`{name} has taken this conversation in the meantime.`,"failed.unread":`Skipped: the customer has written again`,"failed.woken":`This conversation is no longer snoozed.`,"failed.ended":`This conversation has already ended.`,"failed.target":`This queue or agent cannot serve the conversation.`,unreadable:`Take this conversation to read it.`,withBot:`With the bot`,"withBot.hint":`Your reply takes over.`,takeOver:`Take over`,reopen:`Reopen`,loading:`Loading…`,pages:`List pages`,page:`Page {number}`,"page.empty":`This page has no entries.`,previous:`Previous`,next:`Next`,"contacts.search":`Search`,"contacts.example":`Name, email, phone or customer number`,"contacts.count":{one:`{count} contact`,other:`{count} contacts`},"contacts.paged":`This list is unsorted, because there are too many contacts. Search to find a person.`,"contacts.first":`The first {count} matches. Type more to narrow them.`,"contacts.none":`No contacts match.`,"contacts.empty":`No contacts yet. Customers appear here when they identify themselves, or when an admin imports them.`,"contacts.type":`Type the start of a name, or an email address, phone number or customer number.`,"view.team":`Team`,"view.open":`Open`,"view.snoozed":`Snoozed`,"view.go":`Go to {name}`,"empty.team":`Nobody is waiting for the team.`,"empty.open":`No conversations are open.`,"empty.snoozed":`No conversations are snoozed.`,"empty.filtered":`Nothing in this list matches.`,omitted:`Live chats not shown: {count}.`,"group.queued":`In the queue`,"group.live":`Live chats`,"group.mentions":`Mentions`,"group.waiting":`Needs reply`,"group.bot":`With the bot`,"group.answered":`Replied`,"group.snoozed":`Snoozed`,"group.follow_up":`Needs follow-up`,"status.open":`Open`,"status.late":`Waiting over {time}`,"status.overdue":`Overdue`,mentioned:`Mentioned`,unread:`Unread`,more:`Show more`,search:`Search this list`,"search.all":`Search all conversations`,filter:`Filter`,"filter.state":`Status`,"filter.queue":`Queue`,"filter.service":`Service`,"filter.channel":`Channel`,"filter.agent":`Agent`,"filter.unit":`Unit`,"filter.tag":`Tag`,checked:`Only the first {count} conversations were checked. Show more checks the next ones.`,"filter.web":`Web chat`,"filter.any":`Any`,"filter.remove":`Remove filter: {label}`,"select.none":`Clear selection`,spam:`Spam`,"done.assigned":`Assigned to {name}`,undo:`Undo`,"done.undone":`Open again`,"done.merged":`Merged into another conversation`,"merge.open":`Open that conversation`,"reopen.silently":`Reopen without a message`,"note.add":`Add a note`,"note.text":`Internal note`,merge:`Merge`,"merge.title":`Merge into another email`,"merge.hint":`This conversation closes. Its messages and later replies appear in the one that you choose. A merge cannot be undone.`,"merge.none":`This customer has no other open email on this channel.`,"merge.confirm":`{source} and {target} are the same person. Replies go only to {target}.`,"merge.unverified":`{address} (not verified)`,"done.spam":`Marked as spam`,conversation:`Conversation`,gone:`This conversation does not exist, or you do not have access to it.`,erased:`This conversation was erased. Its messages and files no longer exist.`},{de:()=>I(()=>import(`./inbox-de.js`),[],import.meta.url)})
 ;function tf(e,{consult:t,mode:n,agent:r}){let i=e.facts.value.consults.some(e=>!e.agent&&`agent`in e.target&&e.target.agent===r)
-,a=(e,t)=>({name:e,label:Y(`colleague.${e}Whom`,{name:A(r)}),run:t})
+,a=(e,t)=>({name:e,label:Y(`colleague.${e}Whom`,{name:k(r)}),run:t})
 ;return[...n===`consult`&&!i?[a(`conference`,()=>e.request({op:`consult`,agent:r,mode:`conference`}))]:[],a(`transfer`,()=>e.request({op:`transfer`,agent:r})),a(`remove`,()=>e.request({op:`end_consult`,consult:t}))]}
 function nf({one:e,consult:t}){let n=[`consult`,`transfer`,`end_consult`].some(t=>e.isPending(t))
-;return p(`div`,{class:`colleague-actions`,role:`group`,"aria-label":A(t.agent),children:tf(e,t).map(({name:e,label:t,run:r})=>p(P,{small:!0,title:t,disabled:n,onClick:r,children:Y(`colleague.${e}`)},e))})}
+;return g(`div`,{class:`colleague-actions`,role:`group`,"aria-label":k(t.agent),children:tf(e,t).map(({name:e,label:t,run:r})=>g(N,{small:!0,title:t,disabled:n,onClick:r,children:Y(`colleague.${e}`)},e))})}
 function rf({one:e,consult:{consult:t,mode:n,target:r}}){let i=gs(r)
-;return p(`li`,{children:[p(ra,{icon:_e}),p(`span`,{class:`grow cut`,children:i}),p(`span`,{class:`small-text soft`,children:Y(`people.invited.${n}`)}),fl(e.facts.value)&&p(P,{bare:!0,small:!0,"aria-label":Y(`colleague.cancelWhom`,{name:i}),onClick:()=>e.request({op:`end_consult`,consult:t}),children:Y(`notes.later`)})]})}
-var af=U(async()=>(await F(async()=>{let{InviteDialog:e}=await import(`./collaboration-InviteDialog.js`)
+;return g(`li`,{children:[g(aa,{icon:nt}),g(`span`,{class:`grow cut`,children:i}),g(`span`,{class:`small-text soft`,children:Y(`people.invited.${n}`)}),fl(e.facts.value)&&g(N,{bare:!0,small:!0,"aria-label":Y(`colleague.cancelWhom`,{name:i}),onClick:()=>e.request({op:`end_consult`,consult:t}),children:Y(`notes.later`)})]})}
+var af=B(async()=>(await I(async()=>{let{InviteDialog:e}=await import(`./collaboration-InviteDialog.js`)
 ;return{InviteDialog:e}},__vite__mapDeps([0,1,2]),import.meta.url)).InviteDialog)
-,of=U(async()=>(await F(async()=>{let{Articles:e}=await import(`./assist-assist.js`)
+,of=B(async()=>(await I(async()=>{let{Articles:e}=await import(`./assist-assist.js`)
 ;return{Articles:e}},__vite__mapDeps([3,1,2,4,5,6,7,8,9]),import.meta.url)).Articles)
-,sf=U(async()=>(await F(async()=>{let{AssistBar:e}=await import(`./assist-assist.js`)
+,sf=B(async()=>(await I(async()=>{let{AssistBar:e}=await import(`./assist-assist.js`)
 ;return{AssistBar:e}},__vite__mapDeps([3,1,2,4,5,6,7,8,9]),import.meta.url)).AssistBar)
-,cf=U(async()=>(await F(async()=>{let{Summary:e}=await import(`./assist-assist.js`)
+,cf=B(async()=>(await I(async()=>{let{Summary:e}=await import(`./assist-assist.js`)
 ;return{Summary:e}},__vite__mapDeps([3,1,2,4,5,6,7,8,9]),import.meta.url)).Summary)
-,lf=U(async()=>(await F(async()=>{let{Translation:e}=await import(`./assist-assist.js`)
+,lf=B(async()=>(await I(async()=>{let{Translation:e}=await import(`./assist-assist.js`)
 ;return{Translation:e}},__vite__mapDeps([3,1,2,4,5,6,7,8,9]),import.meta.url)).Translation)
-,uf=U(async()=>(await F(async()=>{let{ActionCards:e}=await import(`./actions-actions.js`)
+,uf=B(async()=>(await I(async()=>{let{ActionCards:e}=await import(`./actions-actions.js`)
 ;return{ActionCards:e}},__vite__mapDeps([10,11,1,2,12,13,14]),import.meta.url)).ActionCards)
-,df=U(async()=>(await F(async()=>{let{ActionPanel:e}=await import(`./actions-actions.js`)
+,df=B(async()=>(await I(async()=>{let{ActionPanel:e}=await import(`./actions-actions.js`)
 ;return{ActionPanel:e}},__vite__mapDeps([10,11,1,2,12,13,14]),import.meta.url)).ActionPanel)
-,ff=U(async()=>(await F(async()=>{let{Tools:e}=await import(`./email-email.js`)
-;return{Tools:e}},__vite__mapDeps([15,1,2,4,5,6,7,8,16,17]),import.meta.url)).Tools)
-,pf=U(async()=>(await F(async()=>{let{NewMessage:e}=await import(`./email-email.js`)
-;return{NewMessage:e}},__vite__mapDeps([15,1,2,4,5,6,7,8,16,17]),import.meta.url)).NewMessage)
-,mf=U(async()=>(await F(async()=>{let{ReplyRecipients:e}=await import(`./email-email.js`)
-;return{ReplyRecipients:e}},__vite__mapDeps([15,1,2,4,5,6,7,8,16,17]),import.meta.url)).ReplyRecipients)
-,hf=U(async()=>(await F(async()=>{let{KeyList:e}=await import(`./commands-KeyList.js`)
+,ff=B(async()=>(await I(async()=>{let{EmailBox:e}=await import(`./email-email.js`)
+;return{EmailBox:e}},__vite__mapDeps([15,16,1,2,4,5,6,7,8,17]),import.meta.url)).EmailBox)
+,pf=B(async()=>(await I(async()=>{let{NewMessage:e}=await import(`./email-email.js`)
+;return{NewMessage:e}},__vite__mapDeps([15,16,1,2,4,5,6,7,8,17]),import.meta.url)).NewMessage)
+,mf=B(async()=>(await I(async()=>{let{ReplyRecipients:e}=await import(`./email-email.js`)
+;return{ReplyRecipients:e}},__vite__mapDeps([15,16,1,2,4,5,6,7,8,17]),import.meta.url)).ReplyRecipients)
+,hf=B(async()=>(await I(async()=>{let{KeyList:e}=await import(`./commands-KeyList.js`)
 ;return{KeyList:e}},__vite__mapDeps([18,1,2,19]),import.meta.url)).KeyList)
-,gf=U(async()=>(await F(async()=>{let{Palette:e}=await import(`./commands-Palette.js`)
+,gf=B(async()=>(await I(async()=>{let{Palette:e}=await import(`./commands-Palette.js`)
 ;return{Palette:e}},__vite__mapDeps([20,1,2,21,5,6,7,22,4,8,23,19]),import.meta.url)).Palette)
-,_f=U(async()=>(await F(async()=>{let{ParkDialog:e}=await import(`./parking-ParkDialog.js`)
+,_f=B(async()=>(await I(async()=>{let{ParkDialog:e}=await import(`./parking-ParkDialog.js`)
 ;return{ParkDialog:e}},__vite__mapDeps([24,1,2]),import.meta.url)).ParkDialog)
-,ep=U(async()=>(await F(async()=>{let{AwayDialog:e}=await import(`./list-AwayDialog.js`)
+,ep=B(async()=>(await I(async()=>{let{AwayDialog:e}=await import(`./list-AwayDialog.js`)
 ;return{AwayDialog:e}},__vite__mapDeps([25,1,2]),import.meta.url)).AwayDialog)
-,tp=U(async()=>(await F(async()=>{let{BulkBar:e}=await import(`./inbox-BulkActions.js`)
+,tp=B(async()=>(await I(async()=>{let{BulkBar:e}=await import(`./inbox-BulkActions.js`)
 ;return{BulkBar:e}},__vite__mapDeps([26,1,2,27]),import.meta.url)).BulkBar)
-,np=U(async()=>(await F(async()=>{let{Reply:e}=await import(`./followUps-Reply.js`)
+,np=B(async()=>(await I(async()=>{let{Reply:e}=await import(`./followUps-Reply.js`)
 ;return{Reply:e}},__vite__mapDeps([28,1,2,4,5,6,7,8,16,17,29]),import.meta.url)).Reply)
-,rp=U(async()=>(await F(async()=>{let{AfterClose:e}=await import(`./corrections-AfterClose.js`)
-;return{AfterClose:e}},__vite__mapDeps([30,1,2,31]),import.meta.url)).AfterClose)
-,ip=U(async()=>(await F(async()=>{let{MergeDialog:e}=await import(`./corrections-MergeDialog.js`)
+,rp=B(async()=>(await I(async()=>{let{AfterClose:e}=await import(`./corrections-AfterClose.js`)
+;return{AfterClose:e}},__vite__mapDeps([30,1,2,5,6,7,31]),import.meta.url)).AfterClose)
+,ip=B(async()=>(await I(async()=>{let{MergeDialog:e}=await import(`./corrections-MergeDialog.js`)
 ;return{MergeDialog:e}},__vite__mapDeps([32,1,2,4,5,6,7,8,31]),import.meta.url)).MergeDialog)
-,ap=U(async()=>(await F(async()=>{let{Routing:e}=await import(`./routing-Routing.js`)
+,ap=B(async()=>(await I(async()=>{let{Routing:e}=await import(`./routing-Routing.js`)
 ;return{Routing:e}},__vite__mapDeps([33,34,1,2,35]),import.meta.url)).Routing)
-,op=U(async()=>(await F(async()=>{let{Finder:e}=await import(`./search-search.js`)
+,op=B(async()=>(await I(async()=>{let{Finder:e}=await import(`./search-search.js`)
 ;return{Finder:e}},__vite__mapDeps([36,1,2,4,5,6,7,8,21,22,23,37]),import.meta.url)).Finder)
-,sp=U(async()=>(await F(async()=>{let{ItemSheet:e}=await import(`./search-search.js`)
+,sp=B(async()=>(await I(async()=>{let{ItemSheet:e}=await import(`./search-search.js`)
 ;return{ItemSheet:e}},__vite__mapDeps([36,1,2,4,5,6,7,8,21,22,23,37]),import.meta.url)).ItemSheet)
-,cp=U(async()=>(await F(async()=>{let{Matches:e}=await import(`./search-search.js`)
+,cp=B(async()=>(await I(async()=>{let{Matches:e}=await import(`./search-search.js`)
 ;return{Matches:e}},__vite__mapDeps([36,1,2,4,5,6,7,8,21,22,23,37]),import.meta.url)).Matches)
-,lp=U(async()=>(await F(async()=>{let{RecordDetails:e}=await import(`./search-search.js`)
+,lp=B(async()=>(await I(async()=>{let{RecordDetails:e}=await import(`./search-search.js`)
 ;return{RecordDetails:e}},__vite__mapDeps([36,1,2,4,5,6,7,8,21,22,23,37]),import.meta.url)).RecordDetails)
-,up=U(async()=>(await F(async()=>{let{Directory:e}=await import(`./inbox-Directory.js`)
+,up=B(async()=>(await I(async()=>{let{Directory:e}=await import(`./inbox-Directory.js`)
 ;return{Directory:e}},__vite__mapDeps([38,1,2,21,5,6,7,22,4,8,23,27]),import.meta.url)).Directory)
-,dp=U(async()=>(await F(async()=>{let{Earlier:e}=await import(`./side-Earlier.js`)
-;return{Earlier:e}},__vite__mapDeps([39,1,2]),import.meta.url)).Earlier)
-,fp=U(async()=>(await F(async()=>{let{SavedViews:e}=await import(`./preferences-SavedViews.js`)
-;return{SavedViews:e}},__vite__mapDeps([40,1,2,41]),import.meta.url)).SavedViews)
-,pp=U(async()=>(await F(async()=>{let{SaveView:e}=await import(`./preferences-SavedViews.js`)
-;return{SaveView:e}},__vite__mapDeps([40,1,2,41]),import.meta.url)).SaveView)
-,mp=U(async()=>(await F(async()=>{let{NotificationsDialog:e}=await import(`./preferences-Notifications.js`)
-;return{NotificationsDialog:e}},__vite__mapDeps([42,1,2,41,43,44]),import.meta.url)).NotificationsDialog)
-,hp=[`mine`,`team`,`open`,`snoozed`,`follow_up`,`all`]
-,$=V(()=>[...hp,`contacts`].find(e=>e===s.value.view)??`mine`)
-,gp=()=>matchMedia(`(max-width: 720px)`).matches
-;function _p(e){let t=Object.keys(s.peek()).filter(e=>e!==`open`||gp())
+,dp=B(async()=>(await I(async()=>{let{SavedViews:e}=await import(`./preferences-SavedViews.js`)
+;return{SavedViews:e}},__vite__mapDeps([39,1,2,40]),import.meta.url)).SavedViews)
+,fp=B(async()=>(await I(async()=>{let{SaveView:e}=await import(`./preferences-SavedViews.js`)
+;return{SaveView:e}},__vite__mapDeps([39,1,2,40]),import.meta.url)).SaveView)
+,pp=B(async()=>(await I(async()=>{let{NotificationsDialog:e}=await import(`./preferences-Notifications.js`)
+;return{NotificationsDialog:e}},__vite__mapDeps([41,1,2,40,42,43]),import.meta.url)).NotificationsDialog)
+,mp=[`mine`,`team`,`open`,`snoozed`,`follow_up`,`all`]
+,$=L(()=>[...mp,`contacts`].find(e=>e===u.value.view)??`mine`)
+,hp=()=>matchMedia(`(max-width: 720px)`).matches
+;function gp(e){let t=Object.keys(u.peek()).filter(e=>e!==`open`||hp())
 ;return{...Object.fromEntries(t.map(e=>[e,``])),view:e}}
-var em={waiting:`team`,parked:`snoozed`}
-;function tm(){let[e,t=``,n]=location.hash.slice(1).split(`/`)
-;e===`contacts`&&N(_p(e)),e===`inbox`&&N({..._p(em[t]??t),...n&&{open:n}})
+var _p={waiting:`team`,parked:`snoozed`}
+;function em(){let[e,t=``,n]=location.hash.slice(1).split(`/`)
+;e===`contacts`&&j(gp(e)),e===`inbox`&&j({...gp(_p[t]??t),...n&&{open:n}})
 }
-tm(),addEventListener(`hashchange`,tm);
-var nm={mine:an,team:ca,open:oe,snoozed:_e,follow_up:ur,all:un}
-,rm=({queue:e})=>G.value||!!j.value?.queues.some(t=>t.pull&&t.queue===e)
-,im=e=>e.board.value?.waiting.filter(t=>rm(t)&&!e.isActive(t.session))??[]
-;function am(e){let{queues:t=[],unattended:n=0,follow_ups:r=0}=e.board.value??{}
+em(),addEventListener(`hashchange`,em);
+var tm={mine:tn,team:la,open:fe,snoozed:nt,follow_up:mr,all:ln}
+,nm=({queue:e})=>t.value||!!O.value?.queues.some(t=>t.pull&&t.queue===e)
+,rm=e=>e.board.value?.waiting.filter(t=>nm(t)&&!e.isActive(t.session))??[]
+;function im(e){let{queues:t=[],unattended:n=0,follow_ups:r=0}=e.board.value??{}
 ,{waiting:i,answered:a,filing:o}=e.order.value
 ,s=e.lists.assigned.value.filter(({status:e,unread:t,mentioned:n})=>e!==`parked`||t||n)
-;return{mine:i.length+a.length+o.length+s.length,team:t.filter(rm).reduce((e,t)=>e+t.waiting,n),follow_up:r}}
-function om({desk:e}){let t=am(e)
-,n=e.lists.unread.value.length>0||e.order.value.waiting.length>0
-,r=G.value||!!e.board.value?.unattended||k()
-;return p(`nav`,{class:`inbox-views`,"aria-label":Q(`views`),children:[hp.filter(e=>e!==`open`||r).map(e=>{let r=nm[e]
-;return p(`a`,{...ta(_p(e)),"aria-current":e===$.value?`true`:void 0,children:[p(r,{}),p(`span`,{class:`cut`,children:Q(`view.${e}`)}),!!t[e]&&p(`span`,{class:e===`mine`&&n?`count`:`number`,children:t[e]})]},e)}),E()&&p(fp,{})]})}
-function sm(e,t=``){let n=(e?.agents??[]).filter(({agent:e,disabled:n})=>e!==t&&!n)
-,r=(e?.queues??[]).map(({queue:e})=>pm(e,n))
-;return n.sort((e,t)=>Number(lm(e))-Number(lm(t))),[...r.map(e=>({...e,status:`${e.hint} · ${e.status}`})),...n.map(dm)]}
-var cm=({state:e,load:t,capacity:n})=>e===`ready`?t<n:e!==`not_ready`&&e!==`signed_out`
-,lm=({state:e})=>e===`signed_out`
-;function um(e,{unit:t,here:n},r){let i=[...n.values()].filter(({audience:e})=>e===`all`).map(({agent:e})=>e)
+;return{mine:i.length+a.length+o.length+s.length,team:t.filter(nm).reduce((e,t)=>e+t.waiting,n),follow_up:r}}
+function am({desk:e}){let n=im(e)
+,r=e.lists.unread.value.length>0||e.order.value.waiting.length>0
+,i=t.value||!!e.board.value?.unattended||y()
+;return g(`nav`,{class:`inbox-views`,"aria-label":Q(`views`),children:[mp.filter(e=>e!==`open`||i).map(e=>{let t=tm[e]
+;return g(`a`,{...ra(gp(e)),"aria-current":e===$.value?`true`:void 0,children:[g(t,{}),g(`span`,{class:`cut`,children:Q(`view.${e}`)}),!!n[e]&&g(`span`,{class:e===`mine`&&r?`count`:`number`,children:n[e]})]},e)}),g(dp,{})]})}
+function om(e,t=``){let n=(e?.agents??[]).filter(({agent:e,disabled:n})=>e!==t&&!n)
+,r=(e?.queues??[]).map(({queue:e})=>fm(e,n))
+;return n.sort((e,t)=>Number(cm(e))-Number(cm(t))),[...r.map(e=>({...e,status:`${e.hint} · ${e.status}`})),...n.map(um)]}
+var sm=({state:e,load:t,capacity:n})=>e===`ready`?t<n:e!==`not_ready`&&e!==`signed_out`
+,cm=({state:e})=>e===`signed_out`
+;function lm(e,{unit:t,here:n},r){let i=[...n.values()].filter(({audience:e})=>e===`all`).map(({agent:e})=>e)
 ,a=(e?.agents??[]).filter(({agent:e,units:n,disabled:a})=>!a&&n.includes(t)&&![r,...i].includes(e))
 ,o=(e?.queues??[]).filter(e=>e.unit===t)
-;return[...a.filter(e=>!lm(e)).map(dm),...o.map(({queue:e})=>pm(e,a)),...a.filter(lm).map(dm)]}
-function dm(e){let{agent:t,nick:n,skills:r,queues:i}=e
-;return{value:`agent ${t}`,label:gi(e),hint:[re(r),i.map(C).join(`, `)].filter(Boolean).join(` · `),target:{agent:t},status:tn(e)||fm(e),disabled:lm(e),warning:cm(e)?``:Y(`transfer.agentAway`,{name:O(n||t)})}}
-function fm({state:e,load:t,capacity:n}){return e===`signed_out`?Y(`invite.signedOut`):e!==`ready`&&e!==`not_ready`?``:`${Y(e===`ready`?`own.ready`:`own.notReady`)} · ${Y(`invite.load`,{load:t,capacity:n})}`}
-function pm(e,t){let n=ua.value?cr.value?.[e]:void 0
-,r=n??t.some(t=>t.queues.includes(e)&&cm(t))
+;return[...a.filter(e=>!cm(e)).map(um),...o.map(({queue:e})=>fm(e,a)),...a.filter(cm).map(um)]}
+function um(e){let{agent:t,nick:n,skills:r,queues:i}=e
+;return{value:`agent ${t}`,label:_i(e),hint:[st(r),i.map(K).join(`, `)].filter(Boolean).join(` · `),target:{agent:t},status:gt(e)||dm(e),disabled:cm(e),warning:sm(e)?``:Y(`transfer.agentAway`,{name:P(n||t)})}}
+function dm({state:e,load:t,capacity:n}){return e===`signed_out`?Y(`invite.signedOut`):e!==`ready`&&e!==`not_ready`?``:`${Y(e===`ready`?`own.ready`:`own.notReady`)} · ${Y(`invite.load`,{load:t,capacity:n})}`}
+function fm(e,t){let n=re.value?dr.value?.[e]:void 0
+,r=n??t.some(t=>t.queues.includes(e)&&sm(t))
 ,i=n??t.filter(({state:t,queues:n})=>t===`ready`&&n.includes(e)).length
-;return{value:`queue ${e}`,label:C(e),hint:Y(`transfer.queue`),target:{queue:e},status:Y(`invite.available`,{count:i}),disabled:!1,warning:r?``:Y(`transfer.queueAway`)}}
-function mm(e){return e.code===`not_signed_in`?Y(`invite.notSignedIn`):e.code===`at_capacity`?Y(`invite.atCapacity`):mr(e)}
-var hm=5
-;async function gm(e,t,n){let r=[]
+;return{value:`queue ${e}`,label:K(e),hint:Y(`transfer.queue`),target:{queue:e},status:Y(`invite.available`,{count:i}),disabled:!1,warning:r?``:Y(`transfer.queueAway`)}}
+function pm(e){return e.code===`not_signed_in`?Y(`invite.notSignedIn`):e.code===`at_capacity`?Y(`invite.atCapacity`):V(e)}
+var mm=5
+;async function hm(e,t,n){let r=[]
 ,i=``
 ;for(let t=0
-;t<hm&&(t===0||i);t+=1){let t=await L(`GET /v1/threads/{thread}`,{path:{thread:e},query:{through:n,cursor:i}})
+;t<mm&&(t===0||i);t+=1){let t=await E(`GET /v1/threads/{thread}`,{path:{thread:e},query:{through:n,cursor:i}})
 ;r.push(...t.records),i=t.cursor??``
 }let a=r.findIndex(e=>e.session===t)
 ;return(a<0?r:r.slice(0,a)).reverse()}
-function _m({one:e,thread:t}){let{data:n}=ii(()=>gm(t,e.session,e.through),e.session)
-;return n.value?.length?p(`nav`,{class:`thread row`,"aria-label":Y(`thread.title`),children:[p(`span`,{class:`small-text soft`,children:Y(`thread.title`)}),n.value.map(t=>p(P,{bare:!0,small:!0,"aria-current":e.past.value?.session===t.session?`true`:void 0,onClick:()=>e.past.value=t,children:[ge(t.started),` `,da(t.started)]},t.session))]}):null}
-var eh={session:``,nick:``,status:`active`,at:``,service:``,queue:null,channel:null,agent:null,workbin:null,tags:[],overdue:!1,readable:!0,unread:!1,mentioned:!1,undelivered:!1}
-,th=({status:e})=>e===`active`||e===`wrap_up`
-;function nh({mentioned:e,inbox:t,agent:n,unread:r},i){return!!(e||(t?t.unread&&(n??i)===i:r))}
-var rh=({status:e,at:t,inbox:n})=>e===`waiting`?t:n?.waiting_since??null
-,ih=({at:e,inbox:t})=>t?.last_activity??e
-;function ah({waiting:e,open:t}){let n=t.filter(({state:e,agent:t})=>e===`online`||t).map(e=>({...e,status:e.state===`online`?e.agent?`active`:`unassigned`:`wrap_up`}))
-;return[...e.map(e=>({...e,status:`waiting`})),...n].map(e=>({...eh,...e,nick:e.nick??``,at:e.since,overdue:!!e.overdue}))}
-function oh(e){let{session:t,service:n,queue:r,channel:i=null,tags:a=[],started:o}=e
+function gm({one:e,thread:t}){let{data:n}=si(()=>hm(t,e.session,e.facts.peek().isOwnStart?``:e.through),e.session)
+;return n.value?.length?g(`nav`,{class:`thread row`,"aria-label":Y(`thread.title`),children:[g(`span`,{class:`small-text soft`,children:Y(`thread.title`)}),n.value.map(t=>g(N,{bare:!0,small:!0,"aria-current":e.past.value?.session===t.session?`true`:void 0,onClick:()=>e.past.value=t,children:[b(t.started),` `,ie(t.started)]},t.session))]}):null}
+var _m={session:``,seq:0,nick:``,status:`active`,at:``,service:``,queue:null,channel:null,agent:null,workbin:null,tags:[],overdue:!1,readable:!0,unread:!1,mentioned:!1,undelivered:!1}
+,eh=({status:e})=>e===`active`||e===`wrap_up`
+;function th({mentioned:e,inbox:t,agent:n,unread:r},i){return!!(e||(t?t.unread&&(n??i)===i:r))}
+var nh=({status:e,at:t,inbox:n})=>e===`waiting`?t:n?.waiting_since??null
+,rh=({at:e,inbox:t})=>t?.last_activity??e
+;function ih({waiting:e,open:t}){let n=t.filter(({state:e,agent:t})=>e===`online`||t).map(e=>({...e,status:e.state===`online`?e.agent?`active`:`unassigned`:`wrap_up`}))
+;return[...e.map(e=>({...e,status:`waiting`})),...n].map(e=>({..._m,...e,nick:e.nick??``,at:e.since,overdue:!!e.overdue}))}
+function ah(e){let{session:t,service:n,queue:r,channel:i=null,tags:a=[],started:o}=e
 ,s=e.ended?e.state===`closed`?`closed`:`wrap_up`:e.parked?`parked`:`open`
 ,c=e.inbox?e.inbox.assignee:e.last_agent??e.agents.at(-1)??null
-;return{...eh,session:t,service:n,queue:r,channel:i,tags:a,at:o,status:s,agent:c,nick:e.contact.name??``}}
-var sh=[`state`,`queue`,`service`,`channel`,`agent`,`unit`,`tag`]
-,ch=e=>Object.fromEntries(sh.flatMap(t=>e[t]?[[t,e[t]]]:[]))
-,lh=e=>[...sh,`text`].some(t=>e[t])
-;function uh(e,t){let{nick:n,subject:r,preview:i,queue:a,service:o,tags:s}=e
+;return{..._m,session:t,service:n,queue:r,channel:i,tags:a,at:o,status:s,agent:c,nick:e.contact.name??``}}
+var oh=[`state`,`queue`,`service`,`channel`,`agent`,`unit`,`tag`]
+,sh=e=>Object.fromEntries(oh.flatMap(t=>e[t]?[[t,e[t]]]:[]))
+,ch=e=>[...oh,`text`].some(t=>e[t])
+;function lh(e,t){let{nick:n,subject:r,preview:i,queue:a,service:o,tags:s}=e
 ,c=e.agent??e.workbin?.match(/^agent:(.*)/)?.[1]
 ,l=t.state===`late`&&e.status===`waiting`&&nr(e.at).heat===`hot`
 ,u=t.state===`overdue`&&e.overdue
 ,d=l||u?t.state:e.status
-,f={tag:s.find(e=>e===t.tag),state:d,queue:a,service:o,agent:c,channel:e.channel??`web`,unit:dt(o)?.unit}
-,p=[n,r,i?.text,a&&C(a),c&&A(c),...s.map(D)]
-,m=H(t.text??``).split(/\s+/)
-;return sh.every(e=>!t[e]||t[e]===f[e])&&m.every(e=>H(p.join(` `)).includes(e))}
-var dh=[`queued`,`live`,`mentions`,`waiting`,`bot`,`answered`,`snoozed`,`follow_up`]
-;function fh(e,t){return t&&e.mentioned?`mentions`:e.status===`open`?rh(e)?`waiting`:e.inbox?.with_bot?`bot`:`answered`:e.status===`parked`?t&&e.unread?`waiting`:`snoozed`:e.status===`follow_up`?`follow_up`:e.status===`waiting`?`queued`:`live`}
-function ph(e,t){let n=e=>Date.parse(rh(e)??e.inbox?.last_activity??``)||0
+,f={tag:s.find(e=>e===t.tag),state:d,queue:a,service:o,agent:c,channel:e.channel??`web`,unit:F(o)?.unit}
+,p=[n,r,i?.text,a&&K(a),c&&k(c),...s.map(C)]
+,m=z(t.text??``).split(/\s+/)
+;return oh.every(e=>!t[e]||t[e]===f[e])&&m.every(e=>z(p.join(` `)).includes(e))}
+var uh=[`queued`,`live`,`mentions`,`waiting`,`bot`,`answered`,`snoozed`,`follow_up`]
+;function dh(e,t){return t&&e.mentioned?`mentions`:e.status===`open`?nh(e)?`waiting`:e.inbox?.with_bot?`bot`:`answered`:e.status===`parked`?t&&e.unread?`waiting`:`snoozed`:e.status===`follow_up`?`follow_up`:e.status===`waiting`?`queued`:`live`}
+function fh(e,t){let n=e=>Date.parse(nh(e)??e.inbox?.last_activity??``)||0
 ,r=[...new Map(e.map(e=>[e.session,e])).values()].sort((e,t)=>n(e)-n(t))
-;return dh.map(e=>[e,r.filter(n=>fh(n,t)===e)]).filter(([,e])=>e.length>0)}
-var mh=3e5
-;function hh({desk:e,session:t,name:n,channel:r,class:i,badges:a,wait:o,time:s,children:c}){let l=e.chosen.value===t
-;return p(`li`,{class:`listed`,children:[p(`a`,{class:`line ${i} ${l?`here`:``}`,"aria-current":l?`true`:void 0,"data-session":t,...ta({open:t},()=>e.choose(t)),children:[p(_o,{channel:r??void 0}),p(`span`,{class:`name`,children:[p(`b`,{class:`cut`,dir:`auto`,children:n}),a]}),o?p(gh,{...o}):p(`span`,{class:`time`,children:s}),c]}),p(`label`,{class:`select`,children:p(`input`,{type:`checkbox`,"aria-label":Q(`select`,{name:n}),checked:e.bulk.selected.value.includes(t),onChange:({currentTarget:n})=>e.bulk.select([t],n.checked)})})]})}
-function gh({since:e,due:t,isOverdue:n}){let r=Date.parse(e)
-,i=n?1:(z.value-r)/(t?Date.parse(t)-r:mh)
+;return uh.map(e=>[e,r.filter(n=>dh(n,t)===e)]).filter(([,e])=>e.length>0)}
+var ph=3e5
+;function mh({desk:e,session:t,name:n,channel:r,class:i,badges:a,wait:o,time:s,children:c}){let l=e.chosen.value===t
+;return g(`li`,{class:`listed`,children:[g(`a`,{class:`line ${i} ${l?`here`:``}`,"aria-current":l?`true`:void 0,"data-session":t,...ra({open:t},()=>e.choose(t)),children:[g(go,{channel:r??void 0}),g(`span`,{class:`name`,children:[g(`b`,{class:`cut`,dir:`auto`,children:n}),a]}),o?g(hh,{...o}):g(`span`,{class:`time`,children:s}),c]}),g(`label`,{class:`select`,children:g(`input`,{type:`checkbox`,"aria-label":Q(`select`,{name:n}),checked:e.bulk.selected.value.includes(t),onChange:({currentTarget:n})=>e.bulk.select([t],n.checked)})})]})}
+function hh({since:e,due:t,isOverdue:n}){let r=Date.parse(e)
+,i=n?1:(nn.value-r)/(t?Date.parse(t)-r:ph)
 ,a=i>=1?`hot`:i>=2/3?`warm`:``
-;return p(B,{children:[p(`span`,{class:`time wait ${a}`,children:ln(ei(e))}),p(`span`,{class:`tide ${a}`,style:{"--t":i.toFixed(2)}})]})}
-var _h=({agent:e,workbin:t})=>e?sa(e):t?gt(t):``
-;function eg({session:e,readable:t,status:n,preview:r}){let i=I(null)
-,a=t&&!r&&(n!==`follow_up`||G.value||k())
-;return q(()=>{let t=a
-;return es(e,()=>t).then(e=>{t&&(i.value=e),t&&e?.isSample&&(so.value=!0)
+;return g(R,{children:[g(`span`,{class:`time wait ${a}`,children:cn(ri(e))}),g(`span`,{class:`tide ${a}`,style:{"--t":i.toFixed(2)}})]})}
+var gh=({agent:e,workbin:t})=>e?ca(e):t?ce(t):``
+;function _h({session:e,readable:n,status:r,preview:i}){let a=U(null)
+,o=n&&!i&&(r!==`follow_up`||t.value||y())
+;return G(()=>{let t=o
+;return _o(e,()=>t).then(e=>{t&&(a.value=e),t&&e?.isSample&&(so.value=!0)
 }),()=>{t=!1
-}},[e,a,n===`unassigned`,ma.value]),i.value}
-function tg({desk:e,entry:t,found:r}){let{session:i,status:a,queue:o,channel:s,preview:c,overdue:l}=t
-,u=eg(t)
+}},[e,o,r===`unassigned`,pa.value]),a.value}
+function eg({desk:e,entry:t,found:n}){let{session:i,status:a,queue:o,channel:s,preview:c,overdue:l}=t
+,u=_h(t)
 ,d=t.subject||u?.subject
-,f=rh(t)
-,m=nh(t,e.agent)
-,h=e.chosen.value!==i&&e.store.get(`session.${i}.draft.all`)
-,g=[o?C(o):b(t.service),...t.tags.map(D)]
-,_=r?.result||t.inbox?.with_bot&&Q(`withBot`)||(r||a===`wrap_up`)&&Q(`status.${a}`)
-;return p(hh,{desk:e,session:i,name:n(or(t.nick)||or(u?.nick)||r?.alias,i),channel:s,class:`${m?`unread`:``} ${r?`hit`:``}`,wait:f?{since:f,due:t.inbox?.reply_by,isOverdue:l}:null,time:p(`time`,{dateTime:ih(t),children:r?.time??M(ih(t))}),badges:p(B,{children:[t.mentioned?p(`span`,{class:`count mention`,children:Q(`mentioned`)}):m&&p(`span`,{class:`dot on`,children:p(`span`,{class:`unseen`,children:Q(`unread`)})}),t.undelivered&&p(`span`,{class:`overdue`,children:Y(`followUp.undelivered`)}),t.action_unknown&&p(`span`,{class:`overdue`,children:Y(`followUp.action`)}),l&&p(`span`,{class:`overdue`,children:Y(`line.overdue`)})]}),children:[d&&p(`span`,{class:`last subject cut`,dir:`auto`,children:d}),r?.snippets||t.readable&&p(`span`,{class:`last opening cut`,dir:`auto`,children:[h?p(`b`,{class:`draft`,children:[Y(`line.draft`),` `]}):c?.from_customer===!1&&p(ur,{size:`small`}),h||(c??u)?.text]}),p(`span`,{class:`details`,children:[p(po,{channel:s??void 0,bare:!0}),p(`span`,{class:`cut grow`,children:g.filter(Boolean).join(` · `)}),p(`span`,{class:`cut end`,children:[_,($.value!==`mine`||t.agent!==e.agent)&&_h(t)].filter(Boolean).join(` · `)})]})]})}
-var ng=`finish`
-,rg=`finish-menu`
-;function ig({one:e}){return p(`span`,{class:`own complete`,children:[p(P,{small:!0,icon:v,"aria-label":Y(`finish.go`),disabled:e.isPending(`conclude`),onClick:ag,children:p(`span`,{class:`word`,children:Y(`finish.go`)})}),p(g,{id:rg,label:Y(`finish.long`),icon:w,form:!0,children:p(og,{one:e})})]})}
-var ag=()=>document.querySelector(`#${ng}`)?.requestSubmit()
-;function og({one:e}){let{service:t,disposition:n,phase:r}=e.facts.value
-,a=I(``)
-,o=function(e){return(j.value?.services.find(t=>t.service===e)?.dispositions??[]).map(e=>({value:e,label:at(e)}))}(t)
+,f=nh(t)
+,p=th(t,e.agent)
+,m=e.chosen.value!==i&&e.store.get(`session.${i}.draft.all`)
+,h=[o?K(o):T(t.service),...t.tags.map(C)]
+,_=n?.result||t.inbox?.with_bot&&Q(`withBot`)||(n||a===`wrap_up`)&&Q(`status.${a}`)
+;return g(mh,{desk:e,session:i,name:r(sr(t.nick)||sr(u?.nick)||n?.alias,i),channel:s,class:`${p?`unread`:``} ${n?`hit`:``}`,wait:f?{since:f,due:t.inbox?.reply_by,isOverdue:l}:null,time:g(`time`,{dateTime:rh(t),children:n?.time??lr(rh(t))}),badges:g(R,{children:[t.mentioned?g(`span`,{class:`count mention`,children:Q(`mentioned`)}):p&&g(`span`,{class:`dot on`,children:g(`span`,{class:`unseen`,children:Q(`unread`)})}),t.undelivered&&g(`span`,{class:`overdue`,children:Y(`followUp.undelivered`)}),t.action_unknown&&g(`span`,{class:`overdue`,children:Y(`followUp.action`)}),l&&g(`span`,{class:`overdue`,children:Y(`line.overdue`)})]}),children:[d&&g(`span`,{class:`last subject cut`,dir:`auto`,children:d}),n?.snippets||t.readable&&g(`span`,{class:`last opening cut`,dir:`auto`,children:[m?g(`b`,{class:`draft`,children:[Y(`line.draft`),` `]}):c?.from_customer===!1&&g(mr,{size:`small`}),m||c?.from_customer===!1?ss(m||(c?.text??``)):(c??u)?.text]}),g(`span`,{class:`details`,children:[g(po,{channel:s??void 0,bare:!0}),g(`span`,{class:`cut grow`,children:h.filter(Boolean).join(` · `)}),g(`span`,{class:`cut end`,children:[_,($.value!==`mine`||t.agent!==e.agent)&&gh(t)].filter(Boolean).join(` · `)})]})]})}
+var tg=`finish`
+,ng=`finish-menu`
+;function rg({one:e}){return g(`span`,{class:`own complete`,children:[g(N,{small:!0,icon:x,"aria-label":Y(`finish.go`),disabled:e.isPending(`conclude`),onClick:ig,children:g(`span`,{class:`word`,children:Y(`finish.go`)})}),g(v,{id:ng,label:Y(`finish.long`),icon:te,form:!0,children:g(ag,{one:e})})]})}
+var ig=()=>document.querySelector(`#${tg}`)?.requestSubmit()
+;function ag({one:e}){let{service:t,disposition:n,phase:r}=e.facts.value
+,i=U(``)
+,a=function(e){return(O.value?.services.find(t=>t.service===e)?.dispositions??[]).map(e=>({value:e,label:c(e)}))}(t)
 ,s=e.draft(`result`)
-,c=e.draft(`finish`)
-,l=e.isPending(`conclude`)
-,d=t=>{let n=String(new FormData(t).get(`disposition`)??``).trim()
-,r=u(o,n)
-;if(t.closest(`[popover]`)?.togglePopover(!!n&&o.length>0&&!r),n&&o.length&&!r){let e=o.map(({label:e})=>O(e)).slice(0,8)
-;a.value=Y(`finish.unknown`,{name:O(n),names:e.join(`, `)});
-return}let i=r?.value??n
+,u=e.draft(`finish`)
+,d=e.isPending(`conclude`)
+,f=t=>{let n=String(new FormData(t).get(`disposition`)??``).trim()
+,r=p(a,n)
+;if(t.closest(`[popover]`)?.togglePopover(!!n&&a.length>0&&!r),n&&a.length&&!r){let e=a.map(({label:e})=>P(e)).slice(0,8)
+;i.value=Y(`finish.unknown`,{name:P(n),names:e.join(`, `)});
+return}let o=r?.value??n
 ,s=String(new FormData(t).get(`note`)??``).trim()
-;e.complete({...i?{disposition:i}:{},...s?{note:s}:{}})
+;e.complete({...o?{disposition:o}:{},...s?{note:s}:{}})
 }
-;return p(`form`,{id:ng,class:`conclude`,hidden:r===`done`,onSubmit:e=>{e.preventDefault(),r!==`done`&&d(e.currentTarget)
-},children:[p(tt,{name:`disposition`,label:Y(`finish.result`),choices:o,text:s.value,hint:n&&at(n),onText:e=>{s.value=e,a.value=``
-},trouble:a.value}),p(h,{label:Y(`finish.note`),name:`note`,lines:2,value:c.value,onInput:({currentTarget:e})=>c.value=e.value}),e.hasModel&&p(cf,{session:e.session,note:c,isAutomatic:r===`wrap-up`}),p(P,{type:`submit`,primary:!0,icon:v,disabled:l,children:[l?ot(`talk.sending`):Y(`finish.go`),` `,p(`kbd`,{children:X(`finish`)})]}),dt(t)?.inbox&&p(`div`,{class:`row`,children:[p(P,{bare:!0,small:!0,disabled:l,popovertarget:`finish-menu`,onClick:()=>e.complete({dismiss:!0}),children:Y(`finish.noReply`)}),p(P,{bare:!0,small:!0,icon:i,disabled:l,popovertarget:`finish-menu`,onClick:()=>e.complete({spam:!0}),children:Y(`finish.spam`)})]})]})}
-function sg({desk:e,one:t}){let{phase:n,isClosed:r,audience:i,invitedAs:a,service:o,completing:s,inbox:c}=t.facts.value
-;return n===`taking`?p(`p`,{class:`done`,children:Y(`done.taking`,{name:O(t.name)})}):n===`wrap-up`&&i===`all`&&!a?p(`div`,{class:`done wrap-up`,children:[p(`p`,{children:Y(`done.file`)}),p(og,{one:t})]}):s?p(ug,{desk:e,one:t,text:Q(s.outcome===`spam`?`done.spam`:`done.closed`),children:p(P,{disabled:e.pulling.value.has(t.session),onClick:()=>void e.pull(t.session,c?.assignee),children:Q(`undo`)})},`completing`):r?p(B,{children:[E()&&p(rp,{desk:e,one:t}),p(cg,{desk:e,one:t})]}):o?p(lg,{desk:e,one:t}):null}
+;return g(`form`,{id:tg,class:`conclude`,onSubmit:e=>{e.preventDefault(),f(e.currentTarget)
+},children:[g(it,{name:`disposition`,label:Y(`finish.result`),choices:a,text:s.value,hint:n&&c(n),onText:e=>{s.value=e,i.value=``
+},trouble:i.value}),g(_,{label:Y(`finish.note`),name:`note`,lines:2,value:u.value,onInput:({currentTarget:e})=>u.value=e.value}),e.hasModel&&g(cf,{session:e.session,note:u,isAutomatic:r===`wrap-up`}),g(N,{type:`submit`,primary:!0,icon:x,disabled:d,children:[d?l(`talk.sending`):Y(`finish.go`),` `,g(`kbd`,{children:X(`finish`)})]}),F(t)?.inbox&&g(`div`,{class:`row`,children:[g(N,{bare:!0,small:!0,disabled:d,popovertarget:`finish-menu`,onClick:()=>e.complete({dismiss:!0}),children:Y(`finish.noReply`)}),g(N,{bare:!0,small:!0,icon:o,disabled:d,popovertarget:`finish-menu`,onClick:()=>e.complete({spam:!0}),children:Y(`finish.spam`)})]})]})}
+function og({desk:e,one:t}){let{phase:n,isClosed:r,audience:i,invitedAs:a,service:o,completing:s,inbox:c}=t.facts.value
+;return n===`taking`?g(`p`,{class:`done`,children:Y(`done.taking`,{name:P(t.name)})}):n===`wrap-up`&&i===`all`&&!a?g(`div`,{class:`done wrap-up`,children:[g(`p`,{children:Y(`done.file`)}),g(ag,{one:t})]}):s?g(ug,{desk:e,one:t,text:Q(s.outcome===`spam`?`done.spam`:`done.closed`),children:g(N,{disabled:e.pulling.value.has(t.session),onClick:()=>void e.pull(t.session,c?.assignee),children:Q(`undo`)})},`completing`):r?g(R,{children:[g(rp,{desk:e,one:t}),g(cg,{desk:e,one:t})]}):o?g(lg,{desk:e,one:t}):null}
+function sg({model:e}){let t=e.events.value.findLast(({type:e})=>e===`delivery_recorded`)
+;return t?.type===`delivery_recorded`&&t.outcome===`retrying`}
 function cg({desk:e,one:t}){let n={session:t.session}
 ,{disposition:r,phase:i,mergedInto:a}=t.facts.value
-,{error:o,run:s}=_n()
-,c=I(null)
-,l=_t(()=>e.board.value?.follow_ups).value
-,u=i===`reading`||$.value===`follow_up`
-,{data:d,problem:f}=ii(async()=>u?L(`GET /v1/follow-ups/{session}`,{path:n}):null,`${u}`,`${l} ${t.model.events.value.length}`)
-;if(d.value&&d.value.entry.reason!==`action`)return p(np,{desk:e,one:t,title:Y(`followUp.${d.value.entry.reason}`),reach:f.value?void 0:d.value.reach,problem:f.value?.details,onClose:()=>e.choose(null)});if(a)return p(ug,{desk:e,one:t,text:Q(`done.merged`),children:!e.only&&p(P,{onClick:()=>e.choose(a),children:Q(`merge.open`)})});if(c.value)return p(np,{desk:e,one:t,reach:c.value,isReopening:!0,onClose:()=>c.value=null});let m=async()=>c.value=await L(`GET /v1/records/{session}/reach`,{path:n})
-;return p(ug,{desk:e,one:t,text:r?Y(`done.as`,{result:O(at(r))}):Y(`done.done`),children:[!e.only&&p(P,{onClick:()=>void s(m),children:Q(`reopen`)}),p(ea,{text:o.value})]})}
-function lg({desk:e,one:t}){let{session:n}=t
-,{parked:r,assigned:i,queue:a,phase:o}=t.facts.value
-,s=ii(()=>L(`GET /v1/inbox/{session}`,{path:{session:n}}),n,`${r?.seq} ${i} ${a}`).data.value
-,c=s&&[Q(`status.${s.status}`),_h(s)].filter(Boolean).join(` · `)
-,l=!!r||s?.status===`parked`
-,u=G.value&&!e.only&&(o===`reading`||$.value!==`mine`)
-,d=he()&&(l||u||s?.status===`waiting`&&rm(s))
-,f=mn(`inbox`,`watch`,e.isServing)
-;return p(ug,{desk:e,one:t,text:r?Y(`done.parked`,{due:M(r.due)}):c??``,children:[u&&p(B,{children:[p(P,{bare:!0,title:Y(`done.whyLong`),onClick:()=>t.dialog.value=`routing`,children:Y(`done.why`)}),p(`a`,{class:`button`,...f,href:`${f.href}?monitor=${n}`,children:Y(`done.coach`)})]}),d&&p(P,{primary:o===`reading`,disabled:e.pulling.value.has(n),onClick:()=>void e.pull(n,i),children:l?Y(`workbin.resume`):Q(i?`takeOver`:`take`)})]})}
-function ug({desk:e,one:t,text:n,children:r}){let i=_r(null)
+,{error:o,run:s}=er()
+,l=U(null)
+,u=le(()=>e.board.value?.follow_ups).value
+,d=i===`reading`||$.value===`follow_up`
+,{data:f,problem:p}=si(async()=>d?E(`GET /v1/follow-ups/{session}`,{path:n}):null,`${d}`,`${u} ${t.model.events.value.length}`)
+;if(f.value&&f.value.entry.reason!==`action`)return g(np,{desk:e,one:t,title:Y(`followUp.${sg(t)?`delayed`:f.value.entry.reason}`),reach:p.value?void 0:f.value.reach,problem:p.value?.details,onClose:()=>e.choose(null)});if(a)return g(ug,{desk:e,one:t,text:Q(`done.merged`),children:!e.only&&g(N,{onClick:()=>e.choose(a),children:Q(`merge.open`)})});if(l.value)return g(np,{desk:e,one:t,reach:l.value,isReopening:!0,onClose:()=>l.value=null});let m=async()=>l.value=await E(`GET /v1/records/{session}/reach`,{path:n})
+;return g(ug,{desk:e,one:t,text:r?Y(`done.as`,{result:P(c(r))}):Y(`done.done`),children:[!e.only&&!ic(t.model.events.value)&&g(N,{onClick:()=>void s(m),children:Q(`reopen`)}),g(na,{text:o.value})]})}
+function lg({desk:e,one:n}){let{session:r}=n
+,{parked:i,assigned:a,queue:o,phase:s}=n.facts.value
+,c=si(()=>E(`GET /v1/inbox/{session}`,{path:{session:r}}),r,`${i?.seq} ${a} ${o}`).data.value
+,l=c&&[Q(`status.${c.status}`),gh(c)].filter(Boolean).join(` · `)
+,u=!!i||c?.status===`parked`
+,d=t.value&&!e.only&&(s===`reading`||$.value!==`mine`)
+,f=u||d||c?.status===`waiting`&&nm(c)
+,p=hn(`inbox`,`watch`,e.isServing)
+;return g(ug,{desk:e,one:n,text:i?Y(`done.parked`,{due:lr(i.due)}):l??``,children:[d&&g(R,{children:[g(N,{bare:!0,title:Y(`done.whyLong`),onClick:()=>n.dialog.value=`routing`,children:Y(`done.why`)}),g(`a`,{class:`button`,...p,href:`${p.href}?monitor=${r}`,children:Y(`done.coach`)})]}),f&&g(N,{primary:s===`reading`,disabled:e.pulling.value.has(r),onClick:()=>void e.pull(r,a),children:u?Y(`workbin.resume`):Q(a?`takeOver`:`take`)})]})}
+function ug({desk:e,one:t,text:n,children:r}){let i=W(null)
 ,a=t.facts.value.phase===`done`
-;return q(()=>{a&&document.activeElement===document.body&&i.current?.querySelector(`button`)?.focus()
-},[]),p(`div`,{ref:i,class:`done row`,children:[p(`span`,{class:`grow`,children:n}),a&&p(dg,{desk:e,one:t,primary:!0}),a&&p(P,{onClick:()=>e.close(t.session),children:Y(`done.close`)}),r]})}
-function dg({desk:e,one:t,primary:r=!1}){let i=e.conversations.value.get(e.order.value.waiting[0]??``)
+;return G(()=>{a&&document.activeElement===document.body&&i.current?.querySelector(`button`)?.focus()
+},[]),g(`div`,{ref:i,class:`done row`,children:[g(`span`,{class:`grow`,children:n}),a&&g(dg,{desk:e,one:t,primary:!0}),a&&g(N,{onClick:()=>e.close(t.session),children:Y(`done.close`)}),r]})}
+function dg({desk:e,one:t,primary:n=!1}){let i=e.conversations.value.get(e.order.value.waiting[0]??``)
 ,a=e.lists.listed.value.filter(({session:e,status:n})=>e!==t.session&&n===`open`)
 ,o=a.find(({session:t})=>t===e.lists.near(1))??a[0]
-,s=i??(o&&{session:o.session,name:n(o.nick,o.session)})
-;return!s||e.only?null:p(P,{primary:r,small:!r,class:`next`,onClick:()=>e.choose(s.session),children:p(`span`,{class:`cut`,children:Y(`done.next`,{name:O(s.name)})})})}
-var fg=(e,t)=>{switch(e.type){case`queued`:case`offered`:case`away`:case`back`:case`stopped`:return null;case`identified`:return t.events.peek().find(({type:e})=>e===`identified`)?.seq===e.seq?null:nc(e,t);case`joined`:return e.party.role===`customer`?null:nc(e,t);case`concluded`:return e.agent===ci.value?.agent?null:nc(e,t);case`disposition`:return nc({...e,code:at(e.code)},t);default:return nc(e,t)}}
+,s=i??(o&&{session:o.session,name:r(o.nick,o.session)})
+;return!s||e.only?null:g(N,{primary:n,small:!n,class:`next`,onClick:()=>e.choose(s.session),children:g(`span`,{class:`cut`,children:Y(`done.next`,{name:P(s.name)})})})}
+var fg=(e,t)=>{switch(e.type){case`queued`:case`offered`:case`away`:case`back`:case`stopped`:return null;case`identified`:return t.events.peek().find(({type:e})=>e===`identified`)?.seq===e.seq?null:nc(e,t);case`joined`:return e.party.role===`customer`?null:nc(e,t);case`concluded`:return e.agent===mn.value?.agent?null:nc(e,t);case`disposition`:return nc({...e,code:c(e.code)},t);default:return nc(e,t)}}
 ,pg=36e5
 ,mg=8
 ,hg=720*pg
@@ -414,12 +415,12 @@ var fg=(e,t)=>{switch(e.type){case`queued`:case`offered`:case`away`:case`back`:c
 ,r=(8-new Date(e).getDay())%7
 ;return[t,n(1),n(r>1?r:r+7)]}
 var _g=e=>new Date(e-new Date(e).getTimezoneOffset()*6e4).toISOString().slice(0,16)
-;function e_({one:e}){return p(g,{label:Y(`park.go`),icon:_e,worded:!0,children:[p(`p`,{class:`small-text soft`,children:Y(`park.hint`)}),gg(z.value).map((t,n)=>p(P,{bare:!0,disabled:e.isPending(`park`),"aria-label":Y(`park.until`,{due:M(t,z.value)}),onClick:()=>e.park({due:new Date(t).toISOString()}),children:M(t,z.value)},n)),p(P,{bare:!0,icon:le,onClick:()=>e.dialog.value=`park`,children:Y(`park.options`)})]})}
-var t_=e=>j.value?.agents.filter(({units:t,disabled:n})=>t.includes(e)&&!n)??[]
-;function n_({agent:e,nick:t},n){let r=n.some(n=>n.agent!==e&&[n.agent,n.nick].map(H).includes(H(t)))
+;function e_({one:e}){return g(v,{label:Y(`park.go`),icon:nt,worded:!0,children:[g(`p`,{class:`small-text soft`,children:Y(`park.hint`)}),gg(nn.value).map((t,n)=>g(N,{bare:!0,disabled:e.isPending(`park`),"aria-label":Y(`park.until`,{due:lr(t,nn.value)}),onClick:()=>e.park({due:new Date(t).toISOString()}),children:lr(t,nn.value)},n)),g(N,{bare:!0,icon:pe,onClick:()=>e.dialog.value=`park`,children:Y(`park.options`)})]})}
+var t_=e=>O.value?.agents.filter(({units:t,disabled:n})=>t.includes(e)&&!n)??[]
+;function n_({agent:e,nick:t},n){let r=n.some(n=>n.agent!==e&&[n.agent,n.nick].map(z).includes(z(t)))
 ;return t&&!r?t:e}
 var r_=e=>e.split(/(?:^|[\s(,;])@(?=\S)/).slice(1)
-;function i_(e,t){let n=r_(e).map(H).flatMap(e=>{let n=t=>t!==``&&e.startsWith(H(t))&&!/^[-_.@]?[\p{L}\p{N}]/u.test(e.slice(H(t).length))
+;function i_(e,t){let n=r_(e).map(z).flatMap(e=>{let n=t=>t!==``&&e.startsWith(z(t))&&!/^[-_.@]?[\p{L}\p{N}]/u.test(e.slice(z(t).length))
 ;return t.filter(({agent:e,nick:t})=>n(e)||n(t)).flatMap(e=>[e.agent,n_(e,t)].filter(n).map(({length:t})=>({agent:e.agent,length:t}))).sort((e,t)=>t.length-e.length)[0]?.agent??[]})
 ;return[...new Set(n)]}
 var a_={mentions:20,words:5}
@@ -427,701 +428,818 @@ var a_={mentions:20,words:5}
 ,r=n.map((e,t)=>n.slice(0,t+1).join(` `))
 ;return r.filter((e,n)=>r.slice(0,n).every(t))})
 ,s_=e=>/(?:^|[\s(,;])@(\S*|\S+(?: [^\s@]*){1,4})$/.exec(e)?.[1]
-;function c_(e,t){if(!e.includes(` `))return t;let n=H(e)
-;return e.endsWith(` `)&&t.some(({agent:e,nick:t})=>e===n||H(t)===n)?[]:t.filter(({nick:t})=>` ${H(t)}`.includes(` ${n}${e.endsWith(` `)?` `:``}`))}
+;function c_(e,t){if(!e.includes(` `))return t;let n=z(e)
+;return e.endsWith(` `)&&t.some(({agent:e,nick:t})=>e===n||z(t)===n)?[]:t.filter(({nick:t})=>` ${z(t)}`.includes(` ${n}${e.endsWith(` `)?` `:``}`))}
 var l_=`agent `
 ,u_=`queue `
 ,d_=`step `
-,f_=e=>(dt(e)?.steps??[]).map(({step:e,title:t})=>({value:d_+e,label:t,group:Y(`transfer.step`)}))
+,f_=e=>(F(e)?.steps??[]).map(({step:e,title:t})=>({value:d_+e,label:t,group:Y(`transfer.step`)}))
 ,p_=`transfer`
-;function m_({one:e}){let t=I(``)
-,n=I(``)
+;function m_({one:e}){let t=U(``)
+,n=U(``)
 ,r=e.draft(`transfer`)
-,i=I(!0)
-,a=I(!1)
-,o=on(t.value,a.value)
-,s=sm(j.value,ci.value?.agent)
+,i=U(!0)
+,a=U(!1)
+,o=rn(t.value,a.value)
+,s=om(O.value,mn.value?.agent)
 ,c=e=>s.filter(({value:t})=>t.startsWith(e))
 ,l=[...c(u_),...f_(e.facts.value.service),...c(l_)]
-,d=l.some(({value:e})=>e.startsWith(d_))
-,f=a=>{let o=new FormData(a)
+,u=l.some(({value:e})=>e.startsWith(d_))
+,d=a=>{let o=new FormData(a)
 ,s=String(o.get(`target`)??``).trim()
-,c=u(l,s)??l.find(({value:e})=>e.slice(6).toLowerCase()===s.toLowerCase())
-;if(l.length&&!c){let e=l.map(({label:e})=>O(e)).slice(0,8)
-;n.value=Y(`transfer.unknown`,{name:O(s),names:e.join(`, `)});
-return}let d=function(e,t){return e.startsWith(d_)?{step:e.slice(5),return:t}:e.startsWith(l_)?{agent:e.slice(6)}:{queue:e.slice(6)}}(c?.value??`${o.get(`kind`)} ${s}`,i.value)
-;e.forget(`transfer`),r.value.trim()&&e.model.thread.post({op:`note`,text:r.value.trim()}),e.model.thread.post({op:`transfer`,...d}),r.value=``,t.value=``,n.value=``,a.closest(`[popover]`)?.hidePopover()
+,c=p(l,s)??l.find(({value:e})=>e.slice(6).toLowerCase()===s.toLowerCase())
+;if(!c){let e=l.map(({label:e})=>P(e)).slice(0,8)
+;n.value=Y(`transfer.unknown`,{name:P(s),names:e.join(`, `)});
+return}let u=function(e,t){return e.startsWith(d_)?{step:e.slice(5),return:t}:e.startsWith(l_)?{agent:e.slice(6)}:{queue:e.slice(6)}}(c.value,i.value)
+;e.forget(`transfer`),r.value.trim()&&e.model.thread.post({op:`note`,text:r.value.trim()}),e.model.thread.post({op:`transfer`,...u}),r.value=``,t.value=``,n.value=``,a.closest(`[popover]`)?.hidePopover()
 }
-;return p(g,{id:p_,label:Y(`transfer.go`),icon:_i,worded:!0,form:!0,onToggle:e=>{a.value=e,e||([t.value,n.value]=[``,``])
-},children:p(`form`,{class:`transfer`,onSubmit:e=>{e.preventDefault(),f(e.currentTarget)
-},children:[!j.value&&p(h,{label:Y(`transfer.kind`),name:`kind`,choices:[{value:`queue`,label:Y(`transfer.queue`)},{value:`agent`,label:Y(`transfer.colleague`)}]}),p(tt,{name:`target`,label:Y(d?`transfer.toOrStep`:j.value?`transfer.to`:`transfer.name`),empty:o,choices:l,text:t.value,onText:e=>{t.value=e,n.value=``
-},trouble:n.value}),p(`p`,{class:`availability`,role:`status`,children:u(s,t.value)?.warning}),u(l,t.value)?.value.startsWith(d_)&&p(`label`,{class:`row`,children:[p(`input`,{type:`checkbox`,checked:i.value,onChange:({currentTarget:e})=>i.value=e.checked}),Y(`transfer.return`)]}),p(h,{label:Y(`transfer.note`),name:`word`,lines:2,value:r.value,onInput:({currentTarget:e})=>r.value=e.value}),e.hasModel&&a.value&&p(cf,{session:e.session,note:r,isAutomatic:!0,isTemporary:!0}),p(P,{type:`submit`,primary:!0,children:Y(`transfer.go`)})]})})}
+;return g(v,{id:p_,label:Y(`transfer.go`),icon:ea,worded:!0,form:!0,onToggle:e=>{a.value=e,e||([t.value,n.value]=[``,``])
+},children:g(`form`,{class:`transfer`,onSubmit:e=>{e.preventDefault(),d(e.currentTarget)
+},children:[g(it,{name:`target`,label:Y(u?`transfer.toOrStep`:`transfer.to`),empty:o,choices:l,text:t.value,onText:e=>{t.value=e,n.value=``
+},trouble:n.value}),g(`p`,{class:`availability`,role:`status`,children:p(s,t.value)?.warning}),p(l,t.value)?.value.startsWith(d_)&&g(`label`,{class:`row`,children:[g(`input`,{type:`checkbox`,checked:i.value,onChange:({currentTarget:e})=>i.value=e.checked}),Y(`transfer.return`)]}),g(_,{label:Y(`transfer.note`),name:`word`,lines:2,value:r.value,onInput:({currentTarget:e})=>r.value=e.value}),e.hasModel&&a.value&&g(cf,{session:e.session,note:r,isAutomatic:!0,isTemporary:!0}),g(N,{type:`submit`,primary:!0,children:Y(`transfer.go`)})]})})}
 var h_=30
 ;function g_({inbox:e,unit:t,service:n},r){let i=e?.assignee
 ,a=(e,t,n,r)=>({value:e,label:t,status:n,request:r})
 ,o=t_(t).filter(({agent:e})=>e!==r&&e!==i)
-,s=j.value?.queues.filter(e=>e.unit===t)??[]
-;return[...i===r?[]:[a(r,Y(`assign.me`),``,{op:`pull`,...i&&{from:i}})],...o.map(e=>a(e.agent,gi(e),tn(e)||(e.state===`signed_out`?Y(`invite.signedOut`):``),{op:`transfer`,agent:e.agent})),...s.map(({queue:e})=>a(e,C(e),Y(`assign.queue`),{op:`transfer`,queue:e})),...(dt(n)?.steps??[]).map(({step:e,title:t})=>a(e,t,Y(`transfer.step`),{op:`transfer`,step:e}))]}
-function __({one:e,me:t}){let n=I(``)
-,r=I(!1)
-,i=on(n.value,r.value,e.facts.value.unit)
+,s=O.value?.queues.filter(e=>e.unit===t)??[]
+;return[...i===r?[]:[a(r,Y(`assign.me`),``,{op:`pull`,...i&&{from:i}})],...o.map(e=>a(e.agent,_i(e),gt(e)||(e.state===`signed_out`?Y(`invite.signedOut`):``),{op:`transfer`,agent:e.agent})),...s.map(({queue:e})=>a(e,K(e),Y(`assign.queue`),{op:`transfer`,queue:e})),...(F(n)?.steps??[]).map(({step:e,title:t})=>a(e,t,Y(`transfer.step`),{op:`transfer`,step:e}))]}
+function __({one:e,me:t}){let n=U(``)
+,r=U(!1)
+,i=rn(n.value,r.value,e.facts.value.unit)
 ,a=e.facts.value.inbox?.assignee
 ,o=g_(e.facts.value,t)
-,s=f(o,n.value).slice(0,h_)
-;return p(g,{id:p_,class:`assign`,label:Y(`assign.title`),text:a?A(a):Y(`assign.go`),icon:an,worded:!0,onToggle:e=>{r.value=e,e||(n.value=``)
-},children:[p(`input`,{class:`field`,"aria-label":Y(`assign.find`),placeholder:Y(`assign.find`),value:n.value,onInput:({currentTarget:e})=>n.value=e.value,onKeyDown:t=>{let[n]=f(o,t.currentTarget.value)
-;t.key===`Enter`&&!t.isComposing&&n&&(t.preventDefault(),T(p_),e.request(n.request))
-}}),s.map(({label:t,status:n,request:r})=>p(P,{bare:!0,onClick:()=>e.request(r),children:[p(`bdi`,{class:`cut`,children:t}),` `,p(`span`,{class:`soft small-text`,children:n})]},JSON.stringify(r))),s.length===0&&p(`p`,{class:`soft`,children:i})]})}
-function e1({one:e,isServing:t}){return p(g,{label:Y(`more.title`),icon:si,children:[t&&p(P,{bare:!0,onClick:()=>e.model.thread.post({op:`close`}),children:Y(`more.close`)}),p(P,{bare:!0,onClick:()=>e.leave(),children:Y(t?`more.leave`:`more.leaveCoaching`)})]})}
+,s=h(o,n.value).slice(0,h_)
+;return g(v,{id:p_,class:`assign`,label:Y(`assign.title`),text:a?k(a):Y(`assign.go`),icon:tn,worded:!0,onToggle:e=>{r.value=e,e||(n.value=``)
+},children:[g(`input`,{class:`field`,"aria-label":Y(`assign.find`),placeholder:Y(`assign.find`),value:n.value,onInput:({currentTarget:e})=>n.value=e.value,onKeyDown:t=>{let[n]=h(o,t.currentTarget.value)
+;t.key===`Enter`&&!t.isComposing&&n&&(t.preventDefault(),ne(p_),e.request(n.request))
+}}),s.map(({label:t,status:n,request:r})=>g(N,{bare:!0,onClick:()=>e.request(r),children:[g(`bdi`,{class:`cut`,children:t}),` `,g(`span`,{class:`soft small-text`,children:n})]},JSON.stringify(r))),s.length===0&&g(`p`,{class:`soft`,children:i})]})}
+function e1({one:e,isServing:t}){return g(v,{label:Y(`more.title`),icon:ui,children:[t&&g(N,{bare:!0,onClick:()=>e.model.thread.post({op:`close`}),children:Y(`more.close`)}),g(N,{bare:!0,onClick:()=>e.leave(),children:Y(t?`more.leave`:`more.leaveCoaching`)})]})}
 function t1({desk:e}){let t=e.order.value.waiting.length
-;return e.only?null:p(P,{bare:!0,small:!0,class:`back`,"aria-label":Y(`sheet.back`,{count:t}),onClick:()=>e.choose(null,!1),children:[p(mi,{class:`back-arrow`}),t||``]})}
-function n1({desk:e,one:t,onPerson:n}){let{phase:r,invitedAs:a,inbox:o,isClosed:s,data:c}=t.facts.value
-,l=fl(t.facts.value)
-,{value:u}=t.model.events
-,f=oi(()=>c[`customer.subject`]||lo(u).text,[u])
-,m=ns(t.model).value.isEmail&&!!c[`customer.subject`]
-,h=u[0]?.type===`created`&&!!u[0].forwarded_from
-,g={name:``,identifiers:[],channel:io(u),forward:{model:t.model,subject:c[`customer.subject`]??``}}
-;return p(`header`,{children:[p(t1,{desk:e}),p(`div`,{class:`grow`,children:[p(`h2`,{class:`cut`,dir:`auto`,children:t.name}),!m&&p(`p`,{class:`topic cut`,dir:`auto`,title:f,children:f})]}),m&&p(`p`,{class:`topic subject`,dir:`auto`,title:f,children:f}),p(`div`,{class:`actions`,children:[l&&!o&&he()&&p(P,{bare:!0,small:!0,icon:d,iconLabel:Y(`invite.go`),title:Y(`invite.long`),onClick:()=>t.dialog.value=`invite`}),l&&to(j.value?.channels,g).length>0&&p(P,{bare:!0,small:!0,icon:fi,iconLabel:_a(`email.forward`),onClick:()=>e.newMessage.value=g}),l&&o&&!h&&E()&&ie(g.channel)?.kind===`email`&&p(P,{bare:!0,small:!0,icon:hr,iconLabel:Q(`merge`),title:Q(`merge.title`),onClick:()=>t.dialog.value=`merge`}),l&&o&&p(__,{one:t,me:e.agent}),!o&&(l||r===`reading`&&!s&&G.value)&&p(m_,{one:t}),t.canPark&&p(e_,{one:t}),l&&o&&p(P,{bare:!0,small:!0,icon:i,"aria-label":Y(`finish.spam`),onClick:()=>t.complete({spam:!0}),children:Q(`spam`)}),l&&p(ig,{one:t}),r===`open`&&a&&p(P,{small:!0,onClick:()=>t.leave(),children:Y(`colleague.leave.${a}`)}),r===`open`&&!a&&!o&&p(e1,{one:t,isServing:l})]}),p(P,{small:!0,class:`fold`,icon:lt,iconLabel:Y(`person.title`),onClick:n})]})}
-function r1({one:e,past:t}){return p(B,{children:[p(`p`,{class:`notice quiet`,children:[p(`span`,{class:`grow`,children:Y(`past.title`,{service:b(t.service),day:ce(t.started)})}),p(P,{small:!0,onClick:()=>e.past.value=null,children:Y(`past.back`)})]}),p(i1,{session:t.session,through:e.through},t.session)]})}
-function i1({session:e,through:t}){let n=I(null)
-,r=I(``)
-;return q(()=>(tc(e,t).then(e=>n.value=e,e=>r.value=e instanceof oa?mr(e.details):String(e)),()=>n.peek()?.dispose()),[e]),n.value?p(fo,{model:n.value,describe:fg,through:t}):p(`p`,{class:`roll waits`,role:`status`,children:r.value||Y(`past.loads`)})}
-var a1=5
-,o1=8e3
-;function s1(e,t){let n=I(``)
-,r=t.length>0?document.querySelector(`#write`):null
-,i=r?.value===e.value?r.selectionStart:e.value.length
-,a=n.value===e.value?void 0:s_(e.value.slice(0,i))
-,o=a===void 0?[]:f(c_(a,t).map(e=>({...e,value:e.agent,label:e.nick||e.agent})),a).slice(0,a1)
-,s=n=>{r&&n&&(r.setRangeText(`${n_(n,t)} `,i-(a?.length??0),i,`end`),e.value=r.value,c.moveTo(0))
+;return e.only?null:g(N,{bare:!0,small:!0,class:`back`,"aria-label":Y(`sheet.back`,{count:t}),onClick:()=>e.choose(null,!1),children:[g(mi,{class:`back-arrow`}),t||``]})}
+function n1({desk:e,one:n,onPerson:r}){let{phase:i,invitedAs:a,inbox:s,isClosed:c,data:l}=n.facts.value
+,u=fl(n.facts.value)
+,{value:d}=n.model.events
+,f=fn(()=>l[`customer.subject`]||lo(d).text,[d])
+,p=ts(n.model).value.isEmail&&!!l[`customer.subject`]
+,h=d[0]?.type===`created`&&!!d[0].forwarded_from
+,_={name:``,identifiers:[],channel:ro(d),forward:{model:n.model,subject:l[`customer.subject`]??``,through:n.through}}
+,v=W(null)
+;return G(()=>{hp()&&!e.only&&!document.activeElement?.offsetParent&&v.current?.focus()
+},[n]),g(`header`,{children:[g(t1,{desk:e}),g(`div`,{class:`grow`,children:[g(`h2`,{class:`cut`,dir:`auto`,tabIndex:-1,ref:v,children:n.name}),!p&&g(`p`,{class:`topic cut`,dir:`auto`,title:f,children:f})]}),p&&g(`p`,{class:`topic subject`,dir:`auto`,title:f,children:f}),g(`div`,{class:`actions`,children:[u&&!s&&g(N,{bare:!0,small:!0,icon:m,iconLabel:Y(`invite.go`),title:Y(`invite.long`),onClick:()=>n.dialog.value=`invite`}),u&&_a(O.value?.channels,_).length>0&&g(N,{bare:!0,small:!0,icon:fi,iconLabel:J(`email.forward`),onClick:()=>e.newMessage.value=_}),u&&s&&!h&&cr(_.channel)?.kind===`email`&&g(N,{bare:!0,small:!0,icon:ei,iconLabel:Q(`merge`),title:Q(`merge.title`),onClick:()=>n.dialog.value=`merge`}),u&&s&&g(__,{one:n,me:e.agent}),!s&&(u||i===`reading`&&!c&&t.value)&&g(m_,{one:n}),n.canPark&&g(e_,{one:n}),u&&s&&g(N,{bare:!0,small:!0,icon:o,"aria-label":Y(`finish.spam`),onClick:()=>n.complete({spam:!0}),children:Q(`spam`)}),u&&g(rg,{one:n}),i===`open`&&a&&g(N,{small:!0,onClick:()=>n.leave(),children:Y(`colleague.leave.${a}`)}),i===`open`&&!a&&!s&&g(e1,{one:n,isServing:u})]}),g(N,{small:!0,class:`fold`,icon:lt,iconLabel:Y(`person.title`),onClick:r})]})}
+function r1({one:e,past:t}){return g(R,{children:[g(`p`,{class:`notice quiet`,children:[g(`span`,{class:`grow`,children:Y(`past.title`,{service:T(t.service),day:a(t.started)})}),g(N,{small:!0,onClick:()=>e.past.value=null,children:Y(`past.back`)})]}),g(i1,{session:t.session,through:e.through},t.session)]})}
+function i1({session:e,through:t}){let n=U(null)
+,r=U(``)
+;return G(()=>(tc(e,t).then(e=>n.value=e,e=>r.value=e instanceof ta?V(e.details):String(e)),()=>n.peek()?.dispose()),[e]),n.value?g(oo,{model:n.value,describe:fg,through:t}):g(`p`,{class:`roll waits`,role:`status`,children:r.value||Y(`past.loads`)})}
+var a1=36e5
+,o1=(e,t)=>e.kind===t.kind&&e.value===t.value
+,s1=({kind:e})=>e===`snooze`||e===`complete`
+,c1=(e,t)=>dc(t,e.facts.value.unit)||t.kind===`snooze`&&!e.canPark
+,l1=e=>JSON.parse(e.draft(`macro`).value||`[]`)
+;function u1(e,t){e.draft(`macro`).value=t.length?JSON.stringify(t):``
 }
-,c=ue({id:`mentions`,count:o.length,picks:({key:e})=>e===`Enter`||e===`Tab`,onPick:e=>s(o[e]),onDismiss:()=>n.value=e.value})
-;return{onKey:e=>o.length>0&&!e.isComposing&&!e.altKey&&c.onKey(e),suggestions:o.length>0&&p(`div`,{id:`mentions`,class:`menu choices`,role:`listbox`,"aria-label":Y(`mention.title`),children:o.map((e,t)=>p(`div`,{...c.option(t),children:[p(`bdi`,{children:e.label}),` `,p(`span`,{class:`soft small-text`,children:e.agent})]},e.agent))}),list:c.activeId?{id:`mentions`,row:c.activeId}:void 0}}
-function c1({one:{model:e},me:t}){let n=e instanceof ne?Object.entries(e.composing.value):[]
-,r=new Set([...n.filter(([,e])=>z.value-e<o1).map(([e])=>e),...[...e.typists.value.keys()].flatMap(t=>e.party(t)?.agent??[])])
-;r.delete(t);
-let i=[...r].map(e=>O(A(e))).join(`, `)
-;return p(`div`,{"aria-live":`polite`,children:i&&p(`p`,{class:`notice replying`,children:Y(`sheet.replying`,{names:i,count:r.size})})})}
-var l1=e=>JSON.parse(e)
-;function u1({name:e}){return p(`p`,{class:`row grow`,children:[p(te,{}),p(`span`,{class:`cut`,dir:`auto`,children:e})]})}
-function d1({file:e}){return e.value?p(`div`,{class:`row attached`,children:[p(u1,{name:l1(e.value)[1]}),p(P,{bare:!0,small:!0,iconLabel:Y(`responses.noFile`),icon:J,onClick:()=>e.value=``})]}):null}
-var f1={choices:5,letters:24}
-;function p1(e,t){if(e)return JSON.parse(e);let n=t.split(`
-`).map(e=>e.trim()).filter(Boolean)
-;if(n.length)return{type:n.length<=f1.choices&&n.every(e=>e.length<=f1.letters)?`quick_replies`:`list`,items:n.map((e,t)=>({id:String(t+1),title:e}))}}
-function m1(e,t){return!t||![`quick_replies`,`list`].includes(t.type)||ss(e,t)!==e?e:`${e}
-${cs(t.items.map(({title:e=``})=>e))}`}
-function h1({shown:e,lines:t,isOpen:n}){let r=p1(e.value,t.value)
-;return!r&&!n.value?null:p(`div`,{class:`beside`,children:[e.value&&r?p(us,{content:r}):p(`textarea`,{name:`choices`,class:`field`,dir:`auto`,rows:3,"aria-label":Y(`choices.lines`),placeholder:Y(`choices.lines`),value:t.value,ref:e=>{e&&!t.peek()&&e.focus()
-},onInput:({currentTarget:e})=>{t.value=e.value
-}}),p(P,{bare:!0,small:!0,iconLabel:Y(`choices.drop`),icon:J,onClick:()=>{e.value=``,t.value=``,n.value=!1
-}})]})}
-var g1=/!\[([^\]\n]*)\]\(file:(\d+)\)/g
-,_1=(e,t)=>e.replace(g1,(e,n,r)=>t(Number(r))?`![${n}](file:${t(Number(r))})`:``)
-,e0=class{constructor(e,t,n=`all`){let r=n=>tr(e,`${t}.${n}`)
-;this.scope=t,this.text=r(n),this.listed=r(`files.${n}`),this.file=r(`file`),this.content=r(`content`),this.chosen=r(`email`),this.attempt=r(`attempt`)
+function d1(e,t){let n=[...l1(e).filter(e=>!t.some(t=>o1(e,t))),...t]
+;return[...n.filter(e=>!s1(e)),...n.filter(s1).slice(-1)]}
+var f1=(e,t)=>u1(e,d1(e,t))
+;function p1(e,{kind:t,value:n},r=e.lastShown,i=!1){t===`add`||t===`remove`?e.request({op:`tags`,[t]:[n]}):t===`complete`?e.complete({after:r,with_reply:i}):t===`snooze`?e.park({after:r,...n&&{due:new Date(_r.now()+Number(n)*a1-6e4).toISOString()}}):e.request({op:`transfer`,[t]:n})
 }
-get files(){return dn(this.listed.value)}
+function m1(e,t){let{tags:n,queue:r,inbox:i}=e.facts.value
+,a={kind:`agent`,value:i?.assignee??e.agent}
+;return t.flatMap(({kind:e,value:t})=>e===(n.includes(t)?`remove`:`add`)?[{kind:e===`add`?`remove`:`add`,value:t}]:e===`queue`&&i?[{kind:e,value:r},a]:e===`agent`&&i?[a]:[])}
+var h1=e=>JSON.parse(e.draft(`uploads`).value||`[]`)
+,g1=(e,t)=>e.draft(`uploads`).value=t.length?JSON.stringify(t):``
+;async function _1({size:e,name:t,...n}){let r=n.response?new File([],t):await un({id:n.id,name:t,size:e})
+,i=!r&&{error:{code:`file_gone`,status:410}}
+;return{...n,kept:n.id,file:r??new File([],t),sent:0,...i}}
+async function e0(e,t){let{files:n}=e.model
+;if(!n||!t.length)return;n.enqueue(await Promise.all(t.map(_1)));
+let r=t.map(({id:e})=>e)
+,i=n.uploads.subscribe(t=>{let n=r.filter(e=>!t.some(({kept:t})=>t===e))
+;n.length&&(r=r.filter(e=>!n.includes(e)),g1(e,h1(e).filter(({id:e})=>!n.includes(e))),_n(),r.length||i())
+})
+}
+var t0=e=>e0(e,h1(e))
+,n0=/!\[([^\]\n]*)\]\(file:(\d+)\)/g
+,r0=1/3
+,i0=e=>e.replace(/[^\p{L}\p{N}]/gu,``)
+;function a0({text:e,isDeleted:t},n){let[r,i]=[i0(e),i0(n)]
+;return(r.match(/.{1,5}/gu)?.filter(e=>i.includes(e))??[]).join(``).length>=r.length*(t?1:r0)}
+var o0=(e=[],t=[])=>[...new Map([...e,...t].map(e=>[e.toLowerCase(),e])).values()]
+,s0=(e,t)=>e.replace(n0,(e,n,r)=>t(Number(r))?`![${n}](file:${t(Number(r))})`:``)
+,c0=class{constructor(e,t,n=`all`){let r=n=>oi(e,`${t}.${n}`)
+;this.scope=t,this.text=r(n),this.listed=r(`files.${n}`),this.file=r(`file`),this.content=r(`content`),this.chosen=r(`email`),this.attempt=r(`attempt`),this.choices=r(`choices`),this.quote=r(`quote`),this.armed=r(`steps`);
+let i=[this.file,this.chosen,this.content,this.choices,this.quote,this.armed]
+;this.all=[this.text,this.listed,...n===`all`?i:[]]
+}
+get files(){return sn(this.listed.value)}
 get options(){return JSON.parse(this.chosen.value||`{}`)}
-get parts(){return[this.text,this.listed,this.file,this.chosen].map(({value:e})=>e)}
+get parts(){return this.all.map(({value:e})=>e)}
+get isEmpty(){return!this.text.value.trim()&&!this.file.value&&this.files.length===this.deleted.length}
+cc(e){return this.options.cc??this.options.firstCc??uo(e[`staff.email_cc`]).filter(co)}
+get macro(){return JSON.parse(this.armed.value||`{"steps":[],"text":""}`)}
+get steps(){let{macro:e}=this
+;return e.steps.length&&a0(e,this.text.value)?e.steps:[]}
+setMacro(e){this.armed.value=e.steps.length?JSON.stringify(e):``
+}
+followText(){this.setMacro({...this.macro,isDeleted:!this.steps.length})
+}
 keyOf(e=null){let[t=``,n]=this.attempt.value.split(`
 `)
-;return n===JSON.stringify([this.parts,e])?t:``}
-header(e=null){let t=this.keyOf(e)||rt()
+;return n===this.submitted(e)?t:``}
+submitted(e){return JSON.stringify([this.parts.slice(0,4),e])}
+header(e=null){let t=this.keyOf(e)||M()
 ;return this.attempt.value=`${t}
-${JSON.stringify([this.parts,e])}`,{"Idempotency-Key":t}}
-change(e){this.chosen.value=JSON.stringify({...this.options,...e})
+${this.submitted(e)}`,{"Idempotency-Key":t}}
+change(e){this.chosen.value=JSON.stringify({...this.options,...e}).replace(/^{}$/,``)
 }
-addFiles(e,t){let n=e.map(e=>({...gn(e),...t?.(e)&&{isInline:!0}}))
-;this.listed.value=ri([...this.files,...n])
-}
-get deleted(){let e=[...this.text.value.matchAll(g1)].map(([,,e])=>Number(e)-1)
+addFiles(e,t){let n=e.map(e=>({...hr(e),...t?.(e)&&{isInline:!0}}))
+;return this.listed.value=hi([...this.files,...n]),n}
+get deleted(){let e=[...this.text.value.matchAll(n0)].map(([,,e])=>Number(e)-1)
 ;return this.files.flatMap(({isInline:t},n)=>t&&!e.includes(n)?n:[])}
 dropDeleted(){for(let e
  of this.deleted.reverse())this.removeFile(e)
 }
-removeFile(e){this.listed.value=ri(this.files.filter((t,n)=>n!==e)),this.text.value=_1(this.text.value,t=>t===e+1?0:t>e?t-1:t),rr()
+removeFile(e){pt(()=>{this.listed.value=hi(this.files.filter((t,n)=>n!==e)),this.text.value=s0(this.text.value,t=>t===e+1?0:t>e?t-1:t)
+}),_n()
 }
 takeFiles(){let{files:e}=this
 ;return this.listed.value=``,e}
-clear(){for(let e
- of[this.text,this.listed,this.file,this.chosen,this.attempt])e.value=``
+clear(){pt(()=>{for(let e
+ of this.all)e.value=``;
+this.all.includes(this.chosen)&&(this.attempt.value=``)
+})
 }
-restore([e=``,t=``,n=``,r=``]){let i=dn(t)
-;this.text.value=[e,_1(this.text.value,e=>e+i.length)].filter(Boolean).join(`
-`),this.listed.value=ri([...i,...this.files]),this.file.value||=n,this.chosen.value||=r
+restore([e=``,t=``,n=``,r=``,...i]){let[a,o]=[sn(t),this.options]
+,s=JSON.parse(r||`{}`)
+;pt(()=>{this.text.value=[e,s0(this.text.value,e=>e+a.length)].filter(Boolean).join(`
+`),this.listed.value=hi([...a,...this.files]),this.file.value||=n,this.change({...s,...o.cc&&r&&{cc:o0(s.cc??s.firstCc,o.cc)},...o.bcc&&{bcc:o0(s.bcc,o.bcc)}});
+for(let[e,t]
+of this.all.slice(4).entries())t.value=i[e]||t.value
+})
 }
 }
-;function t0(e,t){let n=e.written(`all`)
-,{parts:r}=n
-;n.clear(),e.trouble.value=``,n0(e,{after:t-1,parts:r})
+;function l0(e,t){let n=e.written(`all`)
+,{parts:r,steps:i}=n
+;return f1(e,i),n.clear(),e.trouble.value=``,{after:t,parts:r,undo:m1(e,i)}}
+function u0(e,t){let n=e.draft(`sent`)
+;n.value=JSON.stringify([...JSON.parse(n.value||`[]`),t]),p0(e)
 }
-function n0(e,t){let n=e.draft(`sent`)
-;n.value=JSON.stringify([...JSON.parse(n.value||`[]`),t]),r0(e)
+function d0(e,{scope:t,parts:n,undo:r=[]}){(t?new c0(e.store,t):e.written(`all`)).restore(n),e.draft(`macro`).value=``;
+for(let t
+ of r)p1(e,t);
+e.to.value===`staff`&&(e.trouble.value=J(`email.undone`));
+let i=t&&e.desk.open?.(t.split(`.`)[1]??``,`visit`)
+;i&&(i.trouble.value=J(`email.forwardUndone`),e.desk.chosen?.peek()===e.session&&e.desk.choose?.(i.session))
 }
-function r0(e){let{model:t}=e
+function f0(e){e.draft(`attempt`).value&&e.written(`all`).keyOf()&&(e.trouble.value=J(`email.unconfirmed`)),t0(e);
+for(let t
+ of[e.model.events,e.isSending])t.subscribe(()=>p0(e))
+}
+function p0(e){let{model:t}=e
 ,n=e.draft(`attempt`).value&&!e.isSending.value&&e.written(`all`).keyOf()
 ,r=n&&t.events.value.find(({id:e})=>e===n)
-;r&&t0(e,r.seq);
+;r&&u0(e,l0(e,r.seq-1));
 let i=e.draft(`sent`)
-;if(!i.value)return;let{deliveries:a}=ns(t).value
+;if(!i.value)return;let{deliveries:a}=ts(t).value
 ,o=t.events.value.filter(({seq:n,by:r,by_staff:i})=>a.has(n)&&(i===e.agent||t.isMine(r)))
-,s=JSON.parse(i.value).filter(({after:n,scope:r,parts:i})=>{let[s,...c]=o.filter(({seq:e})=>e>n)
-,{status:l=`sending`,reason:u}=a.get(s?.seq??0)??{}
-;if(l!==`skipped`||u!==`cancelled`)return[`sending`,`retrying`].includes(l)&&!e.facts.value.isClosed;(r?new e0(e.store,r):e.written(`all`)).restore(i),e.to.value=`all`,r&&(e.trouble.value=Y(`write.forwardUndone`));
-let d=s&&`envelope`in s?[]:c.slice(0,dn(i[1]??``).length+ +!!i[2])
+,s=[]
+,c=JSON.parse(i.value).filter(n=>{let[r,...i]=o.filter(({seq:e})=>e>n.after)
+,{status:c=`sending`,reason:l}=a.get(r?.seq??0)??{}
+;if(c!==`skipped`||l!==`cancelled`)return[`sending`,`retrying`].includes(c)&&!e.facts.value.isClosed;s.push(n);
+let[,u=``,d]=n.parts
+,f=r&&`envelope`in r?[]:i.slice(0,sn(u).length+ +!!d)
 ;for(let{seq:e}
-of d)a.get(e)?.status===`sending`&&t.thread.post({op:`retract`,seq:e});
+of f)a.get(e)?.status===`sending`&&t.thread.post({op:`retract`,seq:e});
 return!1})
-,c=i.value
-;i.value=s.length?JSON.stringify(s):``,i.value!==c&&rr()
+,l=i.value
+;i.value=c.length?JSON.stringify(c):``;
+for(let t
+ of s)d0(e,t);
+i.value!==l&&_n()
 }
-var i0=(e,t)=>e.facts.peek().inbox?{unless_answered:!0,after:t}:void 0
-,a0=({facts:e})=>e.value.inbox?e.value.channel:``
-;function o0({model:e,facts:t}){let n=e.outbox.value.flatMap(({frame:e,state:t})=>e.op===`data`&&t!==`refused`?e.set?.[`staff.email_cc`]??[]:[])
-;return uo(n.at(-1)??t.value.data[`staff.email_cc`]).filter(co)}
-async function s0(e,t){let n=t.channel?.kind===`email`?await c0(e,t):null
-,r=n??await l0(e,t)
-;return r&&t.next&&!n&&e.finishAfterReply(t.next,t.after),r}
-async function c0(e,t){if(e.draft(`all`).value=t.text,e.isSending.peek())return!1;e.isSending.value=!0;
-try{return await(await F(async()=>{let{sendWholeReply:e}=await import(`./email-email.js`)
-;return{sendWholeReply:e}},__vite__mapDeps([15,1,2,4,5,6,7,8,16,17]),import.meta.url)).sendWholeReply(e,t)}finally{e.isSending.value=!1
+function m0(e,t,n){for(let r
+ of[`all`,`staff`]){let[i,a]=[new c0(e.store,`session.${t}.draft`,r),e.written(r)]
+;if(!i.parts.some(Boolean))continue;let o=o0(a.cc(n),i.cc({}))
+;i.quote.value=``,a.restore(i.parts),r===`all`&&a.change({cc:o}),i.clear()
 }}
-async function l0(e,{text:t,channel:n,after:r}){let[i,a,o]=[e.draft(`quote`).value,e.written(`all`),i0(e,r)]
-,s=a.files.length>0
-,c={after:e.lastShown,parts:a.parts}
-,l=p1(e.draft(`content`).value,e.draft(`choices`).value)
-,u=n?.kind===`email`&&n.cc?{cc:o0(e)}:{}
-,d={audience:`all`,...i&&{reply_to:Number(i)},...o,...u,...l&&{content:l}}
-,f=m1(t,l).trimStart()&&e.model.send(m1(t,l),d)
-;for(let t
- of[`all`,`began`,`quote`,`content`,`choices`])e.draft(t).value=``;
-let p=(await Promise.all([u0(e,a,`all`,o),d0(e,f)])).every(Boolean)
-;return p&&n?.kind===`email`&&n0(e,c),s&&rr(),p}
-async function u0(e,t,n=`all`,r){n===`all`&&t.file.value&&(e.model.files?.addFromResponse(...l1(t.file.value),r),t.file.value=``);
-let i=t.takeFiles()
-,a=await Promise.all(i.map(pr))
-,o=i.find((e,t)=>!a[t])
-;return o&&(e.trouble.value=Y(`write.lostFile`,{file:O(o.name)})),e.model.files?.add(a.filter(e=>!!e),n,r),await d0(e,``)&&!o}
-function d0({model:e},t){let n=()=>e.thread.outbox.find(({frame:e})=>e.id===t)
+var h0=e=>JSON.parse(e)
+;function g0({name:e}){return g(`p`,{class:`row grow`,children:[g(oe,{}),g(`span`,{class:`cut`,dir:`auto`,children:e})]})}
+function _0({file:e}){return e.value?g(`div`,{class:`row attached`,children:[g(g0,{name:h0(e.value)[1]}),g(N,{bare:!0,small:!0,iconLabel:Y(`responses.noFile`),icon:q,onClick:()=>e.value=``})]}):null}
+var ev={choices:5,letters:24}
+;function tv(e,t){if(e)return JSON.parse(e);let n=t.split(`
+`).map(e=>e.trim()).filter(Boolean)
+;if(n.length)return{type:n.length<=ev.choices&&n.every(e=>e.length<=ev.letters)?`quick_replies`:`list`,items:n.map((e,t)=>({id:String(t+1),title:e}))}}
+function nv(e,t){return!t||![`quick_replies`,`list`].includes(t.type)||ds(e,t)!==e?e:`${e}
+${sc(t.items.map(({title:e=``})=>e))}`}
+var rv=(e,t)=>e.facts.peek().inbox?{unless_answered:!0,after:t}:void 0
+;function iv(e,t,n=[],r=e.lastShown){let{inbox:i,last:a,customer:o}=e.facts.value
+,s=n.find(t=>c1(e,t))
+,[c]=t.files.flatMap((n,r)=>{let i=!t.deleted.includes(r)&&e.model.files?.check(n).error
+;return i?`${P(n.name)}: ${V(i)}`:[]})
+,l=!!i&&n.some(s1)&&a?.by===o&&a.seq>r
+;l&&(e.draft(`began`).value=``);
+let u=l?V({code:`unread_messages`,status:409}):``
+;return e.trouble.value=s?cc(`macro.blocked`,{step:lc(s)}):c??u,e.trouble.value!==``}
+async function av(e,t){if(e.isSending.peek())return;let n=e.written(`all`)
+,r=t.next?[{kind:t.next===`park`?`snooze`:`complete`,value:``}]:[]
+,i=d1(e,n.steps).length>0
+,{steps:a}=n
+;n.text.value.trimEnd()!==t.text&&(n.text.value=t.text),n.setMacro({steps:a,text:t.text});
+let o=()=>!iv(e,n,i?d1(e,[...a,...r]):[],t.after)
+,s=!n.isEmpty
+,c=s&&t.channel?.kind===`email`
+;if(!o())return;let l=i?{...t,next:null}:t
+,u=+!!i
+;e.takingSteps.value+=u;
+try{let n=c?await cv(e,l,async()=>!i||ue().then(o)):null
+;if(!(n??await lv(e,l,s))||(l.next&&!n&&e.finishAfterReply(l.next,t.after),!i))return;f1(e,r),await sv(e,t.after,s)
+}finally{e.takingSteps.value-=u
+}}
+async function ov(e,t){let n=e.written(`all`)
+,{steps:r,text:i}=n.macro
+;e.model.resend(t),r.length&&i&&t.frame.text?.startsWith(i)&&(n.setMacro({steps:[],text:``}),f1(e,r),await dv(e,e.model.thread.outbox.at(-1)?.frame.id??``)&&await sv(e,e.lastShown,!0))
+}
+async function sv(e,t,n){for(let[r]=l1(e)
+;r;[r]=l1(e)){if(p1(e,r,t,n),!await dv(e,e.model.thread.outbox.at(-1)?.frame.id??``))return;let i=r
+;u1(e,l1(e).filter(e=>!o1(e,i)))
+}}
+async function cv(e,t,n){e.isSending.value=!0;
+try{if(!await n())return!1;let r=await(await I(async()=>{let{sendWholeReply:e}=await import(`./email-email.js`)
+;return{sendWholeReply:e}},__vite__mapDeps([15,16,1,2,4,5,6,7,8,17]),import.meta.url)).sendWholeReply(e,t)
+;if(r!==null||!t.channel?.cc)return r;let i={[no]:e.written(`all`).cc(e.facts.value.data).join(`, `)}
+;return await dv(e,e.model.thread.post({op:`data`,set:i}))&&null}finally{e.isSending.value=!1
+}}
+async function lv(e,{text:t,channel:n,after:r},i){let[a,o]=[e.written(`all`),rv(e,r)]
+,{macro:s,quote:c,parts:l}=a
+,u=tv(a.content.value,a.choices.value)
+,d={audience:`all`,...c.value&&{reply_to:Number(c.value)},...o,...n?.kind===`email`&&n.cc&&{cc:a.cc(e.facts.value.data)},...u&&{content:u}}
+,f=nv(t,u).trimStart()&&e.model.send(nv(t,u),d)
+,p=uv(e,a,`all`,o)
+,m={...l0(e,e.lastShown),parts:l}
+;e.draft(`began`).value=``;
+let h=(await Promise.all([p,dv(e,f)])).every(Boolean)
+;return h&&i&&n?.kind===`email`&&u0(e,m),!h&&s.steps.length&&!e.model.files?.uploads.value.some(({error:e})=>e)&&(u1(e,[]),a.setMacro({...s,isDeleted:!0})),h}
+async function uv(e,t,n=`all`,r){let[i,a]=n===`all`&&t.file.value?h0(t.file.value):[]
+;return i&&(t.file.value=``),await function(e,t){return g1(e,[...h1(e),...t]),e0(e,t)}(e,[...i&&a?[{id:M(),name:a,size:0,response:i}]:[],...t.takeFiles()].map(e=>({...e,audience:n,guard:r}))),dv(e,``)}
+function dv({model:e},t){let n=()=>e.thread.outbox.find(({frame:e})=>e.id===t)
 ,r=n()
-;return new Promise(t=>{let i=K(()=>{e.outbox.value;
+;return new Promise(t=>{let i=A(()=>{e.outbox.value;
 let[a,o]=[n(),e.files?.uploads.value??[]]
 ,s=!a&&!!r&&!r.tried||a?.state===`refused`||o.some(({error:e})=>e)
 ;!s&&(a||o.length>0)||(queueMicrotask(()=>i()),t(!s))
 })
 })}
-var f0=36e5
-,p0=W([])
-,m0=(e,{kind:t,value:n})=>`${e.session} ${t} ${n}`
-,h0=e=>JSON.parse(e.draft(`macro`).value||`[]`)
-,g0=(e,t)=>e.draft(`macro`).value=t.length?JSON.stringify(t):``
-,_0=(e,t)=>g0(e,h0(e).filter(n=>m0(e,n)!==m0(e,t)))
-,ev=({kind:e})=>e===`snooze`||e===`complete`
-,tv=({model:e})=>e.outbox.value.some(({frame:e,state:t})=>e.op===`send`&&t===`refused`)
-,nv=e=>h0(e).filter(t=>!p0.value.includes(m0(e,t)))
-;function rv(e,{kind:t,value:n},r,i){return t===`add`||t===`remove`?e.request({op:`tags`,[t]:[n]}):t===`complete`?e.complete({after:r,with_reply:i}):t===`snooze`?e.park({after:r,...n&&{due:new Date(rn.now()+Number(n)*f0-6e4).toISOString()}}):e.request({op:`transfer`,[t]:n}),d0(e,e.model.thread.outbox.at(-1)?.frame.id??``)}
-async function iv(e,t){let n=t.next?[{kind:t.next===`park`?`snooze`:`complete`,value:``}]:[]
-,r=[...nv(e).filter(e=>!(t.next&&ev(e))),...n]
-,i=r.map(t=>m0(e,t))
-,a=t.text.trim()!==``||e.written(`all`).files.length>0
-;if(a||!tv(e)){p0.value=[...p0.value,...i],g0(e,r.map(e=>({...e,isTried:!0})));
-try{if(a&&!await s0(e,{...t,next:null}))return;for(let n
- of r){if(!await rv(e,n,t.after,a))return;_0(e,n)
-}}finally{p0.value=p0.value.filter(e=>!i.includes(e))
-}}}
-function av({one:e}){let t=nv(e)
-;if(t.length===0)return null;let n=t.some(({isTried:e})=>e)
-;return p(`div`,{class:`tags macro`,role:n?`alert`:`status`,children:[p(`span`,{class:`small-text ${n?`failed`:`soft`}`,children:cc(n?tv(e)?`macro.held`:`macro.notDone`:`macro.also`)}),t.map(t=>{let n=lc(t)
-,r=dc(t,e.facts.value.unit)||t.kind===`snooze`&&!e.canPark
-;return p(`span`,{class:`chip ${r?`impossible`:``}`,children:[p(`span`,{class:`cut`,children:r?cc(`macro.impossible`,{step:n}):n}),p(`button`,{type:`button`,"aria-label":cc(`macro.drop`,{step:n}),onClick:()=>_0(e,t),children:p(J,{size:`small`})})]},n)})]},n)}
-var ov=e=>e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1]??null
-,sv=(e,t)=>e.replace(/\/[^\n/]*$/,()=>t)
-,cv=class{constructor(e,t=``){this.found=W(null),this.at=W(0),this.typed=null,this.answer=Promise.resolve(),this.session=e,this.channel=t
+var fv=5
+,pv=8e3
+;function mv(e,t){let n=U(``)
+,r=t.length>0?document.querySelector(`#write`):null
+,i=r?.value===e.value?r.selectionStart:e.value.length
+,a=n.value===e.value?void 0:s_(e.value.slice(0,i))
+,o=a===void 0?[]:h(c_(a,t).map(e=>({...e,value:e.agent,label:e.nick||e.agent})),a).slice(0,fv)
+,s=n=>{r&&n&&(r.setRangeText(`${n_(n,t)} `,i-(a?.length??0),i,`end`),e.value=r.value,c.moveTo(0))
+}
+,c=me({id:`mentions`,count:o.length,picks:({key:e})=>e===`Enter`||e===`Tab`,onPick:e=>s(o[e]),onDismiss:()=>n.value=e.value})
+;return{onKey:e=>o.length>0&&!e.isComposing&&!e.altKey&&c.onKey(e),suggestions:o.length>0&&g(`div`,{id:`mentions`,class:`menu choices`,role:`listbox`,"aria-label":Y(`mention.title`),children:o.map((e,t)=>g(`div`,{...c.option(t),children:[g(`bdi`,{children:e.label}),` `,g(`span`,{class:`soft small-text`,children:e.agent})]},e.agent))}),list:c.activeId?{id:`mentions`,row:c.activeId}:void 0}}
+function hv({one:{model:e},me:t}){let n=e instanceof se?Object.entries(e.composing.value):[]
+,r=new Set([...n.filter(([,e])=>nn.value-e<pv).map(([e])=>e),...[...e.typists.value.keys()].flatMap(t=>e.party(t)?.agent??[])])
+;r.delete(t);
+let i=[...r].map(e=>P(k(e))).join(`, `)
+;return g(`div`,{"aria-live":`polite`,children:i&&g(`p`,{class:`notice replying`,children:Y(`sheet.replying`,{names:i,count:r.size})})})}
+function gv({shown:e,lines:t,isOpen:n}){let r=tv(e.value,t.value)
+;return!r&&!n.value?null:g(`div`,{class:`beside`,children:[e.value&&r?g(rs,{content:r}):g(`textarea`,{name:`choices`,class:`field`,dir:`auto`,rows:3,"aria-label":Y(`choices.lines`),placeholder:Y(`choices.lines`),value:t.value,ref:e=>{e&&!t.peek()&&e.focus()
+},onInput:({currentTarget:e})=>{t.value=e.value
+}}),g(N,{bare:!0,small:!0,iconLabel:Y(`choices.drop`),icon:q,onClick:()=>{e.value=``,t.value=``,n.value=!1
+}})]})}
+var _v=({model:e})=>e.outbox.value.some(({frame:e,state:t})=>e.op===`send`&&t===`refused`)
+,ey=e=>e.takingSteps.value?e.written(`all`).steps:d1(e,e.written(`all`).steps)
+;function ty({one:e}){let t=e.written(`all`)
+,{macro:n}=t
+;rr(()=>t.followText(),[t.text.value]),G(()=>void(n.steps.length&&ue()),[JSON.stringify(n.steps)]);
+let r=ey(e)
+,i=r.length===0&&_v(e)
+,a=i?n.steps:r
+;if(a.length===0)return null;let o=i||l1(e).length>0&&!e.takingSteps.value
+,s=r=>{let i=e=>e.filter(e=>!o1(e,r))
+;t.setMacro({...n,steps:i(n.steps)}),u1(e,i(l1(e))),e.trouble.value=``
+}
+;return g(`div`,{class:`tags macro`,role:o?`alert`:`status`,children:[g(`span`,{class:`small-text ${o?`failed`:`soft`}`,children:cc(o?i?`macro.held`:`macro.notDone`:`macro.also`)}),a.map(t=>{let n=lc(t)
+;return g(`span`,{class:`chip ${c1(e,t)?`impossible`:``}`,children:[g(`span`,{class:`cut`,children:c1(e,t)?cc(`macro.impossible`,{step:n}):n}),g(`button`,{type:`button`,"aria-label":cc(`macro.drop`,{step:n}),disabled:e.isSending.value,onClick:()=>s(t),children:g(q,{size:`small`})})]},n)})]},o)}
+var ny=e=>e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1]??null
+,ry=(e,t)=>e.replace(/\/[^\n/]*$/,()=>t)
+,iy=class{constructor(e,t=``){this.found=n(null),this.at=n(0),this.typed=null,this.answer=Promise.resolve(),this.session=e,this.channel=t
 }
 look(e){e!==this.typed&&(this.typed=e,this.at.value=0,e===null?this.found.value=null:this.answer=this.ask(e))
 }
 async take(){return await this.answer,this.found.value?.[this.at.value]}
-async ask(e){let{responses:t}=await L(`GET /v1/responses`,{query:{session:this.session,channel:this.channel,q:e}}).catch(()=>({responses:[]}))
+async ask(e){let{responses:t}=await E(`GET /v1/responses`,{query:{session:this.session,channel:this.channel,q:e}}).catch(()=>({responses:[]}))
 ;e===this.typed&&(this.found.value=t)
 }
 }
-,lv=`responses`
-;function uv(e,{text:t,shown:n,file:r,macro:i,isOn:a},o=``){let s=oi(()=>new cv(e,o),[e,o])
-,c=a?ov(t.value):null
-;q(()=>s.look(c),[s,c]);
-let l=oi(()=>{let e=!1
-,a=!1
-,o=async()=>{e=!0,s.look(ov(t.peek()));
-let o=await s.take()
-;o&&(t.value=sv(t.peek(),o.text),n.value=o.content?JSON.stringify(o.content):``,o.file&&(r.value=JSON.stringify([o.name,o.file])),i&&o.effects&&(i.value=JSON.stringify(uc(o.effects)))),o&&a&&setTimeout(()=>document.querySelector(`#write`)?.form?.requestSubmit()),e=!1,a=!1
+,ay=`responses`
+;function oy(e,t,{isOn:n,takesSteps:r,channel:i=``}){let{text:a,content:o,file:s}=t
+,c=fn(()=>new iy(e,i),[e,i])
+,l=n?ny(a.value):null
+;G(()=>c.look(l),[c,l]);
+let u=fn(()=>{let e=!1
+,n=!1
+,i=async()=>{e=!0,c.look(ny(a.peek()));
+let i=await c.take()
+;i&&pt(()=>{a.value=ry(a.peek(),i.text),o.value=i.content?JSON.stringify(i.content):``,i.file&&(s.value=JSON.stringify([i.name,i.file])),r&&i.effects&&t.setMacro({steps:uc(i.effects),text:i.text})
+}),i&&n&&setTimeout(()=>document.getElementById(`write`)?.closest(`form`)?.requestSubmit()),e=!1,n=!1
 }
-;return(t,n)=>{n&&e?a=!0:o()
-}},[s,t,n,r,a])
-,u=s.found.value?.length??0
-,d=ue({id:lv,count:u,at:s.at,picks:ds,onPick:l,followsPointer:!0})
-;return{finder:s,list:d,onKey:e=>a&&ov(t.peek())!==null&&s.found.peek()?.length!==0&&d.onKey(e)}}
-var dv=({effects:e})=>uc(e).map(lc).join(` · `)
-;function fv({found:e,list:t,customer:n,channel:r,hasSteps:i}){let a=e[t.active]
-;return p(`div`,{class:`responses`,children:[p(`div`,{id:lv,role:`listbox`,"aria-label":Y(`responses.title`),class:`found`,children:[e.map((e,n)=>p(`div`,{class:`response`,...t.option(n),children:[p(`b`,{class:`cut`,dir:`auto`,children:e.shortcut??e.name}),p(`span`,{class:`cut soft`,dir:`auto`,children:e.text||i&&dv(e)})]},e.name)),!e.length&&p(`p`,{class:`soft`,children:Y(`responses.none`)})]}),a&&p(pv,{one:i?a:{...a,effects:void 0},customer:n,channel:r})]})}
-function pv({one:e,customer:t,channel:n}){let{text:r,content:i,file:a,effects:o}=e
-,s=n?.capabilities&&eo(r,i,n.capabilities)
-;return p(`div`,{class:`preview`,children:[r&&p(`p`,{class:`small-text soft`,children:Y(`responses.seen`,{name:t})}),r&&!s&&p(`div`,{class:`message mine last`,children:p(`div`,{class:`what`,children:[p(is,{text:i?ss(r,i):r,markdown:!n||n.kind===`email`}),i&&p(us,{content:i}),a&&p(u1,{name:a})]})}),n&&p(ga,{channel:n,text:r,content:i,hasFile:!!a}),o&&p(`p`,{class:`small-text`,children:`${cc(`macro.also`)} ${dv(e)}`}),p(`p`,{class:`small-text soft how`,children:[p(`kbd`,{children:`↑`}),` `,p(`kbd`,{children:`↓`}),` `,Y(`commands.choose`),` `,p(`kbd`,{children:`Enter`}),` `,Y(`responses.take`)]})]})}
-function mv({desk:e,one:t,name:n,channel:r}){let{audience:i,inbox:a,unit:o,service:s,phase:c}=t.facts.value
-,l=c!==`open`
-,u=l||i!==`all`
-,d=u?`staff`:t.to.value
-,f=d===`staff`
-,m=r?.kind===`email`&&!f
-,h=m&&t.isSending.value
-,g=O(n)
-,_=I(!1)
-,v=t.draft(d)
-,[y,b,x]=[t.draft(`content`),t.draft(`choices`),t.draft(`file`)]
-,{finder:S,list:C,onKey:w}=uv(t.session,{text:v,shown:y,file:x,macro:t.draft(`macro`),isOn:!f})
-,T=!f&&nv(t).length>0
-,E=S.found.value
-,ee=t.draft(`quote`)
-,D=t.written(d)
-,{files:ne}=D
-,re=ts(r)
-,k=f?null:re
-,ie=r?.templates.length&&!f?()=>t.dialog.value=`template`:void 0
-,ae=f?void 0:p1(y.value,b.value)
-,oe=t.canPark&&!f&&!k
-,se=!!a&&oe
-,ce=f&&(a||dt(s)?.inbox)
-;ia(e=>ce?[``,...o_(v.value,e)]:[],o);
-let le=ce?t_(o).filter(({agent:t})=>t!==e.agent):[]
-,ue=s1(v,le)
-,de=i_(v.value,le).map(A).join(`, `)
-,fe=_r(null)
-,j=e=>{fe.current=e,document.querySelector(`#write`)?.form?.requestSubmit(),fe.current=null
+;return(t,r)=>{r&&e?n=!0:i()
+}},[c,a,o,s,n])
+,d=c.found.value?.length??0
+,f=me({id:ay,count:d,at:c.at,picks:cs,onPick:u,followsPointer:!0})
+;return{finder:c,list:f,onKey:e=>n&&ny(a.peek())!==null&&c.found.peek()?.length!==0&&f.onKey(e)}}
+var sy=({effects:e})=>uc(e).map(lc).join(` · `)
+;function cy({found:e,list:t,customer:n,channel:r,hasSteps:i}){let a=e[t.active]
+;return g(`div`,{class:`responses`,children:[g(`div`,{id:ay,role:`listbox`,"aria-label":Y(`responses.title`),class:`found`,children:[e.map((e,n)=>g(`div`,{class:`response`,...t.option(n),children:[g(`b`,{class:`cut`,dir:`auto`,children:e.shortcut??e.name}),g(`span`,{class:`cut soft`,dir:`auto`,children:e.text||i&&sy(e)})]},e.name)),!e.length&&g(`p`,{class:`soft`,children:Y(`responses.none`)})]}),a&&g(ly,{one:i?a:{...a,effects:void 0},customer:n,channel:r})]})}
+function ly({one:e,customer:t,channel:n}){let{text:r,content:i,file:a,effects:o}=e
+,s=n?.capabilities&&ga(r,i,n.capabilities)
+;return g(`div`,{class:`preview`,children:[r&&g(`p`,{class:`small-text soft`,children:Y(`responses.seen`,{name:t})}),r&&!s&&g(`div`,{class:`message mine last`,children:g(`div`,{class:`what`,children:[g(ls,{text:i?ds(r,i):r,markdown:!n||n.kind===`email`}),i&&g(rs,{content:i}),a&&g(g0,{name:a})]})}),n&&g(ha,{channel:n,text:r,content:i,hasFile:!!a}),o&&g(`p`,{class:`small-text`,children:`${cc(`macro.also`)} ${sy(e)}`}),g(`p`,{class:`small-text soft how`,children:[g(`kbd`,{children:`↑`}),` `,g(`kbd`,{children:`↓`}),` `,Y(`commands.choose`),` `,g(`kbd`,{children:`Enter`}),` `,Y(`responses.take`)]})]})}
+function uy(e,t){let[n,r]=[e.draft(`began`),e.written(`all`)]
+,{isEmpty:i}=r
+;return rr(()=>{n.value=i?``:n.value||String(e.lastShown),t&&r.isEmpty===!!r.options.firstCc&&r.change({firstCc:r.isEmpty?void 0:r.cc(e.facts.value.data)})
+}),()=>Math.min(Number(n.value)||1/0,e.lastShown)}
+function dy({one:e,to:t,label:n,isOnly:r}){return g(`label`,{children:[g(`input`,{type:`radio`,name:`audience`,value:t,checked:r||e.to.value===t,onChange:()=>e.to.value=t}),t===`staff`&&g(li,{size:`small`}),g(`span`,{class:`cut`,children:n})]})}
+function fy({desk:e,one:t,name:n,channel:r}){let{audience:i,inbox:a,unit:o,service:s,phase:c}=t.facts.value
+,u=c!==`open`
+,d=u||i!==`all`
+,{to:f,isPromoted:p}=function(e,t){let n=U(!1)
+,r=t?`staff`:e.to.value
+;return rr(()=>{t&&(e.to.value=`staff`),(t||r===`all`)&&(n.value=t)
+},[t,e.to.value]),{to:r,isPromoted:n.value&&!t&&r===`staff`}}(t,d)
+,m=f===`staff`
+,h=r?.kind===`email`&&!m
+,_=h&&t.isSending.value
+,v=P(n)
+,y=U(!1)
+,b=t.written(f)
+,{text:x,content:S,choices:C,file:w,quote:T,files:ee}=b
+,{finder:te,list:ne,onKey:re}=oy(t.session,b,{isOn:!m,takesSteps:!0})
+,ie=!m&&ey(t).length>0
+,ae=te.found.value
+,E=es(r)
+,D=m?null:E
+,se=r?.templates.length&&!m?()=>t.dialog.value=`template`:void 0
+,ce=m?void 0:tv(S.value,C.value)
+,le=t.canPark&&!m&&!D
+,ue=!!a&&le
+,de=m&&(a||F(s)?.inbox)
+;oa(e=>de?[``,...o_(x.value,e)]:[],o);
+let fe=de?t_(o).filter(({agent:t})=>t!==e.agent):[]
+,O=mv(x,fe)
+,pe=i_(x.value,fe).map(k).join(`, `)
+,me=W(null)
+,he=e=>{me.current=e,document.getElementById(`write`)?.closest(`form`)?.requestSubmit(),me.current=null
 }
-,M=function(e){let t=e.draft(`began`)
-,n=e.draft(`all`).value.trim()!==``||e.written(`all`).files.length>0
-;return ui(()=>{t.value=n?t.value||String(e.lastShown):``
-}),()=>Math.min(Number(t.value)||1/0,e.lastShown)}(t)
-,pe=oi(M,[t.dialog.value])
-;ui(()=>{e.wantsToWrite&&document.getElementById(`write`)?.focus()
-},[]);
-let me=e=>{if(t.fresh.value=void 0,t.trouble.value=``,_.value=!1,!f)return void(T?iv:s0)(t,{text:e,channel:r,after:M(),next:fe.current});let n=i_(e,le)
-;e&&(a||l||n.length>0)?t.model.thread.post({op:`note`,text:e,mentions:n}):e&&t.model.send(e,{audience:d}),ne.length&&u0(t,D,d).then(rr)
+,ge=uy(t,r?.kind===`email`)
+,_e=fn(ge,[t.dialog.value])
+,A=W(!1)
+,et=()=>A.current?document.activeElement===document.body:e.wantsToWrite
+;rr(()=>{let e=document.getElementById(`write`)
+;et()&&e?.focus(),A.current||=!!e
+},[h]);
+let tt=ne.activeId?{id:ay,row:ne.activeId}:O.list
+,nt=h&&!hp()?J(`email.hint`):l(`write.hint`)
+,j=e=>{if(t.fresh.value=void 0,t.trouble.value=``,y.value=!1,document.getElementById(`write`)?.focus(),!m)return void av(t,{text:e,channel:r,after:ge(),next:me.current});if(iv(t,b))return;x.value=``;
+let n=i_(e,fe)
+;e&&(a||u||n.length>0)?t.model.thread.post({op:`note`,text:e,mentions:n}):e&&t.model.send(e,{audience:f}),ee.length&&uv(t,b,f)
 }
-;return ui(()=>{u&&(t.to.value=t.draft(`staff`).value?`staff`:`all`)
-},[u,v.value]),p(`div`,{class:`writes`,children:[k&&p(fa,{obstacle:k,onTemplate:ie}),t.hasModel&&!E&&!l&&p(sf,{one:t,onSend:f||k?void 0:me}),E&&p(fv,{found:E,list:C,customer:g,channel:r,hasSteps:!0}),p(c1,{one:t,me:e.agent}),ue.suggestions,p(os,{id:`write`,class:f?`whispers`:``,draft:v,onKey:e=>{if(ue.onKey(e)||w(e)||m&&!e.altKey&&!e.ctrlKey&&!e.metaKey)return!0;if(ds(e)&&(k||e.target.form?.reportValidity()===!1))return e.preventDefault(),!0;let t=e.isComposing?void 0:ol(e)?.name
-;return!(t===`sendAndPark`&&oe)&&!(t===`sendAndComplete`&&se)?!1:(e.preventDefault(),j(t===`sendAndPark`?`park`:`conclude`),!0)},list:C.activeId?{id:lv,row:C.activeId}:ue.list,disabled:k===`optedOut`,hint:f?Y(le.length?`mention.hint`:`write.whisperHint`):m&&!gp()?_a(`email.hint`):ot(`write.hint`),hasFiles:ne.length>D.deleted.length||T,readOnly:h,onSend:me,onTyping:n=>{f||e.socket.send({op:`typing`,session:t.session,on:n})
-},before:p(B,{children:[p(`div`,{class:`row`,children:[p(`fieldset`,{class:`switch`,children:[p(`legend`,{class:`unseen`,children:Y(`write.to`)}),!u&&p(hv,{one:t,to:`all`,label:Y(`write.toCustomer`,{name:g})}),p(hv,{one:t,to:`staff`,label:Y(`write.toColleagues`),isOnly:u})]}),p(`span`,{class:`grow`}),f&&p(`span`,{class:`small-text soft cut`,children:de?Y(`mention.notifies`,{names:de}):Y(`write.unseen`,{name:g})})]}),!f&&p(mo,{model:t.model,channel:r,data:t.facts.value.data,children:r?.cc&&p(mf,{one:t})}),ee.value&&!f&&p(`div`,{class:`row quoting`,children:[p(rs,{model:t.model,seq:Number(ee.value)}),p(P,{bare:!0,small:!0,icon:J,iconLabel:_a(`quote.drop`),onClick:()=>ee.value=``})]})]}),after:p(B,{children:[!f&&p(h1,{shown:y,lines:b,isOpen:_}),!f&&p(d1,{file:x}),!f&&p(av,{one:t}),m?p(ff,{draft:D,channel:a0(t),model:t.model,isReply:!0,isSending:h,onRemove:()=>t.trouble.value=``}):p(oc,{files:ne,onRemove:e=>D.removeFile(e)}),p(ea,{text:t.trouble.value}),r&&!f&&!m&&!k&&p(B,{children:[p(ga,{channel:r,text:v.value,content:ae,hasFile:x.value!==``||ne.length>0}),p(oo,{channel:r,text:v.value,content:ae})]}),p(`div`,{class:`row tools`,children:[!k&&!l&&!m&&p(fs,{model:t.model,onFiles:e=>{D.addFiles(e),document.getElementById(`write`)?.focus()
-},low:!0}),!f&&!m&&k!==`optedOut`&&p(B,{children:[p(P,{bare:!0,small:!0,icon:ni,iconLabel:Y(`responses.open`),onClick:()=>{E||(v.value+=v.value?`
+;return g(`div`,{class:`writes`,children:[D&&g(da,{obstacle:D,onTemplate:se}),t.hasModel&&!ae&&!u&&g(sf,{one:t,onSend:m||D?void 0:j}),ae&&g(cy,{found:ae,list:ne,customer:v,channel:r,hasSteps:!0}),p&&g(`p`,{class:`notice`,role:`alert`,children:Y(`write.yours`,{name:v})}),g(hv,{one:t,me:e.agent}),O.suggestions,g(us,{id:`write`,class:m?`whispers`:``,draft:x,onKey:e=>{if(O.onKey(e)||re(e)||h&&!e.altKey&&!e.ctrlKey&&!e.metaKey)return!0;if(cs(e)&&(D||e.target.closest(`form`)?.reportValidity()===!1))return e.preventDefault(),!0;let t=e.isComposing?void 0:ol(e)?.name
+;return!(t===`sendAndPark`&&le)&&!(t===`sendAndComplete`&&ue)?!1:(e.preventDefault(),he(t===`sendAndPark`?`park`:`conclude`),!0)},keepsDraft:!0,box:h?(e,n)=>g(ff,{draft:b,hint:nt,isSending:_,takesFocus:et,onKey:e,onInput:n,id:`write`,label:l(`write.label`),channel:t.facts.value.channel,model:t.model,list:tt,isReply:!0,onRemove:()=>t.trouble.value=``}):void 0,list:tt,disabled:D===`optedOut`,hint:m?Y(fe.length?`mention.hint`:`write.whisperHint`):nt,hasFiles:ee.length>b.deleted.length||ie,onSend:j,onTyping:n=>{m||e.socket.send({op:`typing`,session:t.session,on:n})
+},before:g(R,{children:[g(`div`,{class:`row`,children:[g(`fieldset`,{class:`switch`,children:[g(`legend`,{class:`unseen`,children:Y(`write.to`)}),!d&&g(dy,{one:t,to:`all`,label:Y(`write.toCustomer`,{name:v})}),g(dy,{one:t,to:`staff`,label:Y(`write.toColleagues`),isOnly:d})]}),g(`span`,{class:`grow`}),m&&g(`span`,{class:`small-text soft cut`,children:pe?Y(`mention.notifies`,{names:pe}):Y(`write.unseen`,{name:v})})]}),!m&&g(mo,{model:t.model,channel:r,data:t.facts.value.data,children:r?.cc&&g(mf,{one:t})}),T.value&&!m&&g(`div`,{class:`row quoting`,children:[g(ns,{model:t.model,seq:Number(T.value)}),g(N,{bare:!0,small:!0,icon:q,iconLabel:J(`quote.drop`),onClick:()=>T.value=``})]})]}),after:g(R,{children:[!m&&g(gv,{shown:S,lines:C,isOpen:y}),!m&&g(_0,{file:w}),!m&&g(ty,{one:t}),!h&&g(fs,{files:ee,onRemove:e=>b.removeFile(e)}),g(na,{text:t.trouble.value}),r&&!m&&!h&&!D&&g(R,{children:[g(ha,{channel:r,text:x.value,content:ce,hasFile:w.value!==``||ee.length>0}),g(ao,{channel:r,text:x.value,content:ce})]}),g(`div`,{class:`row tools`,children:[!D&&!u&&!h&&g(is,{model:t.model,onFiles:e=>{b.addFiles(e),document.getElementById(`write`)?.focus()
+},low:!0}),!m&&!h&&D!==`optedOut`&&g(R,{children:[g(N,{bare:!0,small:!0,icon:ai,iconLabel:Y(`responses.open`),onClick:()=>{ae||(x.value+=x.value?`
 /`:`/`),document.getElementById(`write`)?.focus()
-}}),p(P,{bare:!0,small:!0,iconLabel:Y(`choices.open`),icon:pn,"aria-pressed":_.value,onClick:()=>_.value=!_.value})]}),ie&&!k&&p(P,{bare:!0,small:!0,icon:te,iconLabel:_a(`template.title`),onClick:ie}),p(`span`,{class:`grow small-text soft cut key-hint`,children:!u&&!oe&&!k&&Y(f?`write.back`:`write.how`,{key:X(`whisper`)})}),oe&&p(P,{bare:!0,small:!0,class:`send-and-park`,title:X(`sendAndPark`),onClick:()=>j(`park`),children:p(`span`,{class:`cut`,children:Y(`park.send`)})}),se&&p(P,{bare:!0,small:!0,class:`send-and-park`,title:X(`sendAndComplete`),onClick:()=>j(`conclude`),children:p(`span`,{class:`cut`,children:Y(`finish.send`)})}),p(P,{type:`submit`,primary:!0,small:!0,class:`send`,disabled:k!==null,children:[f?Y(`write.whisper`):ot(h?`talk.sending`:`write.send`),` `,p(hn,{mirror:!0})]})]})]})}),r&&t.dialog.value===`template`&&p(ha,{templates:r.templates,onSend:e=>t.model.thread.post({op:`send`,...e,...i0(t,pe)}),onClose:()=>t.dialog.value=null})]})}
-function hv({one:e,to:t,label:n,isOnly:r}){return p(`label`,{children:[p(`input`,{type:`radio`,name:`audience`,value:t,checked:r||e.to.value===t,onChange:()=>e.to.value=t}),t===`staff`&&p(ai,{size:`small`}),p(`span`,{class:`cut`,children:n})]})}
-var gv={transfer:`transfer.go`,conclude:`finish.go`,leave:`more.leave`,close:`more.close`,pull:`assign.me`,accept:`offer.accept`,consult:`invite.go`,end_consult:`colleague.remove`,park:`park.go`,tags:`tags.title`}
-,_v=(e,{frame:t})=>t.op===`consult`||t.op===`transfer`?mm(e):mr(e)
-;function ey(e){let t=gv[e.frame.op]
-;return go(e)??(t?Y(t):e.frame.op)}
-var ty=`conversation-tags`
-;function ny({desk:e,one:t,onPerson:n}){let{model:r}=t
-,{service:i,queue:a,phase:o,thread:c,audience:l,data:u,wasMentioned:d,isClosed:f}=t.facts.value
-,m=ao(r)
-;iy(t);
-let h=o===`open`&&l===`all`
-,g=e=>{t.to.value=`all`,t.draft(`quote`).value=String(e),document.getElementById(`write`)?.focus()
+}}),g(N,{bare:!0,small:!0,iconLabel:Y(`choices.open`),icon:pn,"aria-pressed":y.value,onClick:()=>y.value=!y.value})]}),se&&!D&&g(N,{bare:!0,small:!0,icon:oe,iconLabel:J(`template.title`),onClick:se}),g(`span`,{class:`grow small-text soft cut key-hint`,children:!d&&!le&&!D&&Y(m?`write.back`:`write.how`,{key:X(`whisper`)})}),le&&g(N,{bare:!0,small:!0,class:`send-and-park`,title:X(`sendAndPark`),onClick:()=>he(`park`),children:g(`span`,{class:`cut`,children:Y(`park.send`)})}),ue&&g(N,{bare:!0,small:!0,class:`send-and-park`,title:X(`sendAndComplete`),onClick:()=>he(`conclude`),children:g(`span`,{class:`cut`,children:Y(`finish.send`)})}),g(N,{type:`submit`,primary:!0,small:!0,class:`send`,disabled:D!==null,children:[m?Y(`write.whisper`):l(_?`talk.sending`:`write.send`),` `,g(gn,{mirror:!0})]})]})]})}),r&&t.dialog.value===`template`&&g(ma,{templates:r.templates,onSend:e=>t.model.thread.post({op:`send`,...e,...rv(t,_e)}),onClose:()=>t.dialog.value=null})]})}
+var py={transfer:`transfer.go`,conclude:`finish.go`,leave:`more.leave`,close:`more.close`,pull:`assign.me`,accept:`offer.accept`,consult:`invite.go`,end_consult:`colleague.remove`,park:`park.go`,tags:`tags.title`}
+,my=(e,{frame:t})=>t.op===`consult`||t.op===`transfer`?pm(e):V(e)
+;function hy(e){let t=py[e.frame.op]
+;return fo(e)??(t?Y(t):e.frame.op)}
+var gy=`conversation-tags`
+;function _y({desk:e,one:t,onPerson:n}){let{model:r}=t
+,{service:i,queue:a,phase:o,thread:s,audience:c,data:l,wasMentioned:d,isClosed:f}=t.facts.value
+,p=io(r)
+;t2(t);
+let m=o===`open`&&c===`all`
+,h=e=>{t.to.value=`all`,t.draft(`quote`).value=String(e),document.getElementById(`write`)?.focus()
 }
 ,{name:_}=t
 ,v=fl(t.facts.value)
 ,y=v&&t.facts.value.inbox?.reply_due
-,x=()=>t.dialog.value=null
-,S=$.value===`all`&&!e.isActive(t.session)&&s.value.q
-,w=[i&&b(i),a&&C(a)].filter((e,t,n)=>e&&n.indexOf(e)===t)
-;return p(`section`,{class:`sheet`,"aria-label":Y(`sheet.title`,{name:_}),children:[p(n1,{desk:e,one:t,onPerson:n}),p(`div`,{class:`about`,children:[p(po,{channel:t.facts.value.channel}),m?.kind===`email`&&p(`bdi`,{class:`address cut`,children:ho(m.address)}),u[`system.spam_suspected`]&&p(`b`,{class:`suspected`,title:_a(`email.spamWhy`),children:_a(`email.spam`)}),fe(u)&&p(`span`,{class:`left-message`,children:Y(`sheet.leftMessage`)}),p(`span`,{class:`soft cut`,children:w.join(`, `)}),p(ay,{desk:e,one:t}),p(`span`,{class:`grow`}),y&&p(`span`,{class:`soft`,children:Y(`sheet.replyDue`,{due:M(y)})})]}),S&&p(cp,{one:t,q:S}),c&&p(_m,{one:t,thread:c}),t.past.value?p(r1,{one:t,past:t.past.value}):p(fo,{model:r,describe:o===`reading`?nc:fg,canWrite:h||!!t.facts.value.completing,onQuote:h&&m?.capabilities?.quotes?g:void 0,Below:t.hasModel?lf:void 0,prefersText:!!S,unread:t.fresh.value,pinned:t.pinned.value,through:t.through,children:[p(ic,{model:r}),p(sc,{model:r,explain:_v,describeWrite:ey,onEdit:(e,n)=>t.writeAgain(e,n),actions:e=>p(sy,{one:t,entry:e})}),p(ms,{model:r,explain:mr})]}),!t.past.value&&p(uf,{desk:e,one:t}),p(cy,{desk:e,one:t}),o!==`open`&&p(sg,{desk:e,one:t}),(o===`open`||d&&!f)&&p(ry,{desk:e,one:t,channel:m}),o===`done`&&t.isHeld&&p(og,{one:t}),v&&t.dialog.value===`invite`&&p(af,{one:t,onClose:x}),v&&t.dialog.value===`park`&&p(_f,{one:t,onClose:x}),v&&m&&t.dialog.value===`merge`&&p(ip,{desk:e,one:t,address:m.address,onClose:x}),t.dialog.value===`routing`&&p(ap,{session:t.session,name:_,onClose:x})]})}
-function ry({desk:e,one:t,channel:n}){let r=(ie(t.facts.value.channel)?.kind??`email`)===`email`
-;return n===void 0&&r?p(`p`,{class:`done`,children:Q(`loading`)}):p(mv,{desk:e,one:t,name:t.name,channel:n??null})}
-function iy(e){let{last:t,customer:n,inbox:r,channel:i}=e.facts.value
+,b=()=>t.dialog.value=null
+,x=$.value===`all`&&!e.isActive(t.session)&&u.value.q
+,S=[i&&T(i),a&&K(a)].filter((e,t,n)=>e&&n.indexOf(e)===t)
+;return g(`section`,{class:`sheet`,"aria-label":Y(`sheet.title`,{name:_}),children:[g(n1,{desk:e,one:t,onPerson:n}),g(`div`,{class:`about`,children:[g(po,{channel:t.facts.value.channel}),p?.kind===`email`&&g(`bdi`,{class:`address cut`,children:ho(p.address)}),l[`system.spam_suspected`]&&g(`b`,{class:`suspected`,title:J(`email.spamWhy`),children:J(`email.spam`)}),ge(l)&&g(`span`,{class:`left-message`,children:Y(`sheet.leftMessage`)}),g(`span`,{class:`soft cut`,children:S.join(`, `)}),g(n2,{desk:e,one:t}),g(`span`,{class:`grow`}),y&&g(`span`,{class:`soft`,children:Y(`sheet.replyDue`,{due:lr(y)})})]}),x&&g(cp,{one:t,q:x}),s&&g(gm,{one:t,thread:s}),t.past.value?g(r1,{one:t,past:t.past.value}):g(oo,{model:r,describe:o===`reading`?nc:fg,canWrite:m||!!t.facts.value.completing,onQuote:m&&p?.capabilities?.quotes?h:void 0,Below:t.hasModel?lf:void 0,prefersText:!!x,unread:t.fresh.value,pinned:t.pinned.value,through:t.through,children:[g(oc,{model:r}),g(ms,{model:r,explain:my,describeWrite:hy,onEdit:(e,n)=>t.writeAgain(e,n),actions:e=>g(i2,{one:t,entry:e})}),g(ac,{model:r,explain:V})]}),!t.past.value&&g(uf,{desk:e,one:t}),g(a2,{desk:e,one:t}),o!==`open`&&g(og,{desk:e,one:t}),(o===`open`||d&&!f)&&g(e2,{desk:e,one:t,channel:p}),v&&t.dialog.value===`invite`&&g(af,{one:t,onClose:b}),v&&t.dialog.value===`park`&&g(_f,{one:t,onClose:b}),v&&p&&t.dialog.value===`merge`&&g(ip,{desk:e,one:t,address:p.address,onClose:b}),t.dialog.value===`routing`&&g(ap,{session:t.session,name:_,onClose:b})]})}
+function e2({desk:e,one:t,channel:n}){let r=(cr(t.facts.value.channel)?.kind??`email`)===`email`
+;return n===void 0&&r?g(`p`,{class:`done`,children:Q(`loading`)}):g(fy,{desk:e,one:t,name:t.name,channel:n??null})}
+function t2(e){let{last:t,customer:n,inbox:r,channel:i}=e.facts.value
 ,a=(r||i)&&t?.by===n?t.seq:0
-;q(()=>{let t=requestAnimationFrame(()=>{let t=document.querySelector(`.sheet .log [data-seq="${a}"]`)
+;G(()=>{let t=requestAnimationFrame(()=>{let t=document.querySelector(`.sheet .log [data-seq="${a}"]`)
 ,n=t?.closest(`.roll`)
 ;!t||!n||e.pinned.peek()||t.clientHeight<n.clientHeight/2||t.getBoundingClientRect().top>=n.getBoundingClientRect().top||(n.dispatchEvent(new Event(`scroll`)),t.scrollIntoView(),n.dispatchEvent(new Event(`scroll`)))
 })
 ;return()=>cancelAnimationFrame(t)},[a])
 }
-function ay({desk:e,one:t}){let{tags:n,unit:i,phase:a,isClosed:o,completing:s}=t.facts.value
+function n2({desk:e,one:t}){let{tags:n,unit:r,phase:a,isClosed:o,completing:s}=t.facts.value
 ,c=a===`open`||a===`wrap-up`||!!s
-;return p(rc,{id:ty,label:Y(`tags.title`),addLabel:Y(`tags.add`),tags:n,available:r(i),onChange:c?e=>t.request({op:`tags`,...e}):o&&E()?n=>R(`POST /v1/sessions/{session}/tags`,{path:{session:t.session},body:{id:rt(),...n}}).then(()=>t.readLateEvents()).catch(t=>e.trouble.value=fn(t)):void 0})}
-var oy=[410,413,422]
-;function sy({one:e,entry:t}){let{state:n,tried:r,frame:i,refusal:a}=t
-;return i.op===`send`?n===`refused`&&!oy.includes(a?.status??0)?p(P,{small:!0,onClick:()=>e.model.resend(t),children:Y(a?.code===`already_answered`?`pending.anyway`:`pending.again`)}):n!==`sending`||r?null:p(P,{bare:!0,small:!0,onClick:()=>e.writeAgain(e.model.withdraw(t),t),children:Y(`pending.back`)}):null}
-function cy({desk:e,one:t}){let{closesAt:n,phase:r,here:i,customer:a,email:o,inbox:s,parked:l}=t.facts.value
-,u=n?Math.max(0,(Date.parse(n)-z.value)/1e3):0
-;return li.value?r===`open`?s&&l?p(`p`,{class:`notice quiet`,children:[p(`span`,{class:`grow`,children:Y(`done.parked`,{due:M(l.due)})}),p(P,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,s.assignee),children:Y(`workbin.resume`)}),p(dg,{desk:e,one:t})]}):pl(t.facts.value)?p(`p`,{class:`notice quiet`,children:[p(`span`,{class:`grow`,children:[p(`b`,{children:[Q(`withBot`),`.`]}),` `,Q(`withBot.hint`)]}),p(P,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,null),children:Q(`takeOver`)})]}):ml(t.facts.value)?p(`p`,{class:`notice overdue`,children:[p(c,{}),Y(`sheet.overdue`,{name:O(t.name)})]}):n?p(`p`,{class:`notice`,children:Y(`sheet.closes`,{time:ln(u)})}):i.get(a)?.away?p(`p`,{class:`notice quiet`,children:[p(o?fi:ai,{}),Y(o?`sheet.awayEmail`:`sheet.away`,{name:O(t.name),email:O(o?.address??``)})]}):null:null:p(`p`,{class:`notice`,role:`status`,children:[p(ir,{}),p(`span`,{children:[p(`b`,{children:Y(`lost.since`,{time:ae(pi.value)})}),` `,Y(`lost.writeOn`)]})]})}
-function ly(e){let{value:t}=e.facts
-,n=fl(t)&&he()&&!t.inbox
-,i=(t.phase===`open`||t.phase===`wrap-up`)&&r(t.unit).length>0
+;return g(rc,{id:gy,label:Y(`tags.title`),addLabel:Y(`tags.add`),tags:n,available:i(r),onChange:c?e=>t.request({op:`tags`,...e}):o?n=>H(`POST /v1/sessions/{session}/tags`,{path:{session:t.session},body:{id:M(),...n}}).then(()=>t.readLateEvents()).catch(t=>e.trouble.value=dn(t)):void 0})}
+var r2=[410,413,422]
+;function i2({one:e,entry:t}){let{state:n,tried:r,frame:i,refusal:a}=t
+;return i.op===`send`?n===`refused`&&!r2.includes(a?.status??0)?g(N,{small:!0,onClick:()=>ov(e,t),children:Y(a?.code===`already_answered`?`pending.anyway`:`pending.again`)}):n!==`sending`||r?null:g(N,{bare:!0,small:!0,onClick:()=>e.writeAgain(e.model.withdraw(t),t),children:Y(`pending.back`)}):null}
+function a2({desk:e,one:t}){let{closesAt:n,phase:r,here:i,customer:a,email:o,inbox:s,parked:c}=t.facts.value
+,l=n?Math.max(0,(Date.parse(n)-nn.value)/1e3):0
+;return di.value?r===`open`?s&&c?g(`p`,{class:`notice quiet`,children:[g(`span`,{class:`grow`,children:Y(`done.parked`,{due:lr(c.due)})}),g(N,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,s.assignee),children:Y(`workbin.resume`)}),g(dg,{desk:e,one:t})]}):pl(t.facts.value)?g(`p`,{class:`notice quiet`,children:[g(`span`,{class:`grow`,children:[g(`b`,{children:[Q(`withBot`),`.`]}),` `,Q(`withBot.hint`)]}),g(N,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,null),children:Q(`takeOver`)})]}):ml(t.facts.value)?g(`p`,{class:`notice overdue`,children:[g(d,{}),Y(`sheet.overdue`,{name:P(t.name)})]}):n?g(`p`,{class:`notice`,children:Y(`sheet.closes`,{time:cn(l)})}):i.get(a)?.away?g(`p`,{class:`notice quiet`,children:[g(o?fi:li,{}),Y(o?`sheet.awayEmail`:`sheet.away`,{name:P(t.name),email:P(o?.address??``)})]}):null:null:g(`p`,{class:`notice`,role:`status`,children:[g(ir,{}),g(`span`,{children:[g(`b`,{children:Y(`lost.since`,{time:fr(pi.value)})}),` `,Y(`lost.writeOn`)]})]})}
+function o2(e){let{value:t}=e.facts
+,n=fl(t)&&!t.inbox
+,r=(t.phase===`open`||t.phase===`wrap-up`)&&i(t.unit).length>0
 ,a=n?t.consults.filter(({agent:e})=>e):[]
-;return[n&&{label:Y(`invite.long`),icon:d,key:`invite`,run:()=>e.dialog.value=`invite`},e.canPark&&{label:Y(`park.long`),icon:ca,key:`park`,run:()=>e.dialog.value=`park`},i&&{label:Y(`tags.add`),icon:nn,key:`tag`,run:()=>T(`conversation-tags`)},...a.flatMap(t=>tf(e,t)).map(({label:e,run:t})=>({label:e,run:t,icon:an}))].filter(e=>e!==!1).map(e=>({...e,group:`here`}))}
-function uy(e){let t={name:``,identifiers:[]}
-;return!he()||to(j.value?.channels,t).length===0?[]:[{group:`others`,label:_a(`new.title`),icon:oe,run:()=>e.newMessage.value=t}]}
-var dy=[`break`,`lunch`,`after call work`,`training`]
-;function fy(e){let t={break:`reason.break`,lunch:`reason.lunch`,"after call work":`reason.after`,training:`reason.training`,no_answer:`reason.noAnswer`}
+;return[n&&{label:Y(`invite.long`),icon:m,key:`invite`,run:()=>e.dialog.value=`invite`},e.canPark&&{label:Y(`park.long`),icon:la,key:`park`,run:()=>e.dialog.value=`park`},r&&{label:Y(`tags.add`),icon:_t,key:`tag`,run:()=>ne(`conversation-tags`)},...a.flatMap(t=>tf(e,t)).map(({label:e,run:t})=>({label:e,run:t,icon:tn}))].filter(e=>e!==!1).map(e=>({...e,group:`here`}))}
+function s2(e){let t={name:``,identifiers:[]}
+;return _a(O.value?.channels,t).length===0?[]:[{group:`others`,label:J(`new.title`),icon:fe,run:()=>e.newMessage.value=t}]}
+var c2=[`break`,`lunch`,`after call work`,`training`]
+;function l2(e){let t={break:`reason.break`,lunch:`reason.lunch`,"after call work":`reason.after`,training:`reason.training`,no_answer:`reason.noAnswer`}
 ;return Object.hasOwn(t,e)?Y(t[e]):e}
-var py=()=>j.value?.reasons.length?j.value.reasons:dy
-;function my({desk:e,onCommands:t}){let{value:n}=e.own
+var u2=()=>O.value?.reasons.length?O.value.reasons:c2
+;function d2({desk:e,onCommands:t}){let{value:n}=e.own
 ,{value:r}=e.wanted
 ,i=n?.state===`ready`
 ,a=e.socket.state.value===`connected`&&!r
 ,o=(r??n?.state)===`ready`?Y(`own.ready`):Y(`own.notReady`)
-,s=!i&&n?.reason&&!r?`: ${fy(n.reason)}`:``
-,c=k()?_(e.agent):void 0
-,l=c?tn(c):``
+,s=!i&&n?.reason&&!r?`: ${l2(n.reason)}`:``
+,c=y()?_e(e.agent):void 0
+,l=c?gt(c):``
 ,u=!i&&l||`${o}${s}`
-,d=I(!1)
-,f=I(!1)
-;return p(`header`,{children:[p(`span`,{class:`own`,children:[p(P,{id:`ready`,small:!0,"aria-pressed":i,title:Y(i?`own.rest`:`own.go`),onClick:()=>{_d(),e.go(i?`not_ready`:`ready`)
-},children:[p(`span`,{class:`dot ${i&&a?`on`:``}`}),p(`span`,{class:`cut`,children:a||!n?p(`b`,{children:u}):Y(`own.unsure`,{state:u})})]}),p(g,{label:Y(`own.menu`),icon:w,children:[p(P,{bare:!0,onClick:()=>void e.go(`ready`),children:Y(`own.ready`)}),py().map(t=>p(P,{bare:!0,onClick:()=>void e.go(`not_ready`,t),children:[Y(`own.notReady`),`: `,fy(t)]},t)),c&&p(P,{bare:!0,onClick:()=>d.value=!0,children:l||Y(`away.go`)}),E()&&p(P,{bare:!0,onClick:()=>f.value=!0,children:Y(`own.notifications`)})]})]}),d.value&&p(ep,{agent:e.agent,onClose:()=>d.value=!1}),f.value&&p(mp,{onClose:()=>f.value=!1}),p(`span`,{class:`grow`}),uy(e).map(({label:e,run:t})=>p(P,{bare:!0,small:!0,icon:ft,iconLabel:Y(`list.compose`),onClick:t},e)),p(P,{bare:!0,small:!0,class:`commands`,icon:un,onClick:t,children:[p(`span`,{class:`unseen`,children:Y(`commands.title`)}),p(`kbd`,{children:X(`commands`)})]})]})}
-function hy({desk:e}){let{state:t,reason:n}=e.own.value??{}
-;return t!==`not_ready`||n!==`no_answer`?null:p(`div`,{class:`no-answer`,role:`alert`,children:[p(`p`,{children:Y(`own.noAnswer`)}),p(P,{small:!0,disabled:e.wanted.value!==null,onClick:()=>void e.go(`ready`),children:Y(`own.go`)})]})}
-var gy=()=>document.getElementById(`write`)?.focus()
-;function _y(e,t){return[...e2(e,t),...t2(e,t),...n2(e),...uy(e),...function(e){let t=e.lists.assigned.value.filter(({status:e})=>e===`parked`)
-,r=(t,r)=>({session:i,nick:a})=>({group:`others`,label:Y(t,{name:n(a,i)}),icon:r,run:()=>void e.pull(i)})
-;return[...t.map(r(`workbin.resumeWhom`,ca)),...im(e).map(r(`pull.takeWhom`,_e))]}(e)]}
-function e2(e,t){let{value:n}=e.current
-;if(!n)return[];let{phase:r,inbox:a}=n.facts.value
-,o=fl(n.facts.value)
-;return[o&&{group:`here`,label:Y(a?`assign.title`:`transfer.long`),icon:_i,key:`transfer`,run:()=>T(`transfer`)},o&&{group:`here`,label:Y(`write.toColleagues`),icon:ai,key:`whisper`,run:()=>function(e){let{value:t}=e.current
-;t&&(t.to.value=t.to.value===`staff`?`all`:`staff`),gy()
-}(e)},(o||r===`wrap-up`)&&{group:`here`,label:Y(`finish.long`),icon:v,key:`finish`,run:r2},...ly(n),o&&!!a&&{group:`here`,label:Y(`finish.spam`),icon:i,run:()=>n.complete({spam:!0})},o&&!a&&{group:`here`,label:Y(`more.close`),icon:J,run:()=>n.model.thread.post({op:`close`})},r===`open`&&!a&&{group:`here`,label:Y(o?`more.leave`:`more.leaveCoaching`),icon:de,run:()=>n.leave()},{group:`here`,label:Y(`person.long`),icon:sn,key:`person`,run:()=>t.showPerson()},r===`done`&&{group:`here`,label:Y(`done.close`),icon:J,run:()=>e.close(n.session)}].filter(e=>e!==!1)}
-function t2(e,t){let[r]=e.offers.value
-,i=r?n(r.nick,r.session):``
-;return[r!==void 0&&{group:`self`,label:Y(`offer.acceptWhom`,{name:i}),icon:v,key:`accept`,run:()=>e.accept(r)},r!==void 0&&{group:`self`,label:Y(`offer.declineWhom`,{name:i}),icon:J,key:`decline`,run:()=>e.decline(r)},{group:`self`,label:Y(`own.toggle`),icon:_e,key:`ready`,run:()=>function(e){e.go(e.own.value?.state===`ready`?`not_ready`:`ready`)
-}(e)},...py().map(t=>({group:`self`,label:`${Y(`own.notReady`)}: ${fy(t)}`,icon:_e,run:()=>void e.go(`not_ready`,t)})),...Object.keys(hd).filter(e=>e!==gd.value).map(e=>({group:`self`,label:Y(`sound.${e}`),icon:lr,run:()=>function(e){gd.value=e,md.set(`loudness`,e),ad(hd[e])
-}(e)})),{group:`self`,label:Y(`keys.title`),icon:pn,key:`keys`,run:t.showKeys},{group:`self`,label:Y(`own.signOut`),icon:hn,run:()=>void di()}].filter(e=>e!==!1)}
-function n2(e){let t=t=>()=>{let n=e.lists.near(t)
+,d=U(!1)
+,f=U(!1)
+;return g(`header`,{children:[g(`span`,{class:`own`,children:[g(N,{id:`ready`,small:!0,"aria-pressed":i,title:Y(i?`own.rest`:`own.go`),onClick:()=>{_d(),e.go(i?`not_ready`:`ready`)
+},children:[g(`span`,{class:`dot ${i&&a?`on`:``}`}),g(`span`,{class:`cut`,children:a||!n?g(`b`,{children:u}):Y(`own.unsure`,{state:u})})]}),g(v,{label:Y(`own.menu`),icon:te,children:[g(N,{bare:!0,onClick:()=>void e.go(`ready`),children:Y(`own.ready`)}),u2().map(t=>g(N,{bare:!0,onClick:()=>void e.go(`not_ready`,t),children:[Y(`own.notReady`),`: `,l2(t)]},t)),c&&g(N,{bare:!0,onClick:()=>d.value=!0,children:l||Y(`away.go`)}),g(N,{bare:!0,onClick:()=>f.value=!0,children:Y(`own.notifications`)})]})]}),d.value&&g(ep,{agent:e.agent,onClose:()=>d.value=!1}),f.value&&g(pp,{onClose:()=>f.value=!1}),g(`span`,{class:`grow`}),s2(e).map(({label:e,run:t})=>g(N,{bare:!0,small:!0,icon:dt,iconLabel:Y(`list.compose`),onClick:t},e)),g(N,{bare:!0,small:!0,class:`commands`,icon:ln,onClick:t,children:[g(`span`,{class:`unseen`,children:Y(`commands.title`)}),g(`kbd`,{children:X(`commands`)})]})]})}
+function f2({desk:e}){let{state:t,reason:n}=e.own.value??{}
+;return t!==`not_ready`||n!==`no_answer`?null:g(`div`,{class:`no-answer`,role:`alert`,children:[g(`p`,{children:Y(`own.noAnswer`)}),g(N,{small:!0,disabled:e.wanted.value!==null,onClick:()=>void e.go(`ready`),children:Y(`own.go`)})]})}
+var p2=()=>document.getElementById(`write`)?.focus()
+;function m2(e,t){return[...h2(e,t),...g2(e,t),..._2(e),...s2(e),...function(e){let t=e.lists.assigned.value.filter(({status:e})=>e===`parked`)
+,n=(t,n)=>({session:i,nick:a})=>({group:`others`,label:Y(t,{name:r(a,i)}),icon:n,run:()=>void e.pull(i)})
+;return[...t.map(n(`workbin.resumeWhom`,la)),...rm(e).map(n(`pull.takeWhom`,nt))]}(e)]}
+function h2(e,t){let{value:n}=e.current
+;if(!n)return[];let{phase:r,inbox:i}=n.facts.value
+,a=fl(n.facts.value)
+;return[a&&{group:`here`,label:Y(i?`assign.title`:`transfer.long`),icon:ea,key:`transfer`,run:()=>ne(`transfer`)},a&&{group:`here`,label:Y(`write.toColleagues`),icon:li,key:`whisper`,run:()=>function(e){let{value:t}=e.current
+;t&&(t.to.value=t.to.value===`staff`?`all`:`staff`),p2()
+}(e)},(a||r===`wrap-up`)&&{group:`here`,label:Y(`finish.long`),icon:x,key:`finish`,run:e4},...o2(n),a&&!!i&&{group:`here`,label:Y(`finish.spam`),icon:o,run:()=>n.complete({spam:!0})},a&&!i&&{group:`here`,label:Y(`more.close`),icon:q,run:()=>n.model.thread.post({op:`close`})},r===`open`&&!i&&{group:`here`,label:Y(a?`more.leave`:`more.leaveCoaching`),icon:he,run:()=>n.leave()},{group:`here`,label:Y(`person.long`),icon:an,key:`person`,run:()=>t.showPerson()},r===`done`&&{group:`here`,label:Y(`done.close`),icon:q,run:()=>e.close(n.session)}].filter(e=>e!==!1)}
+function g2(e,t){let[n]=e.offers.value
+,i=n?r(n.nick,n.session):``
+;return[n!==void 0&&{group:`self`,label:Y(`offer.acceptWhom`,{name:i}),icon:x,key:`accept`,run:()=>e.accept(n)},n!==void 0&&{group:`self`,label:Y(`offer.declineWhom`,{name:i}),icon:q,key:`decline`,run:()=>e.decline(n)},{group:`self`,label:Y(`own.toggle`),icon:nt,key:`ready`,run:()=>function(e){e.go(e.own.value?.state===`ready`?`not_ready`:`ready`)
+}(e)},...u2().map(t=>({group:`self`,label:`${Y(`own.notReady`)}: ${l2(t)}`,icon:nt,run:()=>void e.go(`not_ready`,t)})),...Object.keys(hd).filter(e=>e!==gd.value).map(e=>({group:`self`,label:Y(`sound.${e}`),icon:pr,run:()=>function(e){gd.value=e,md.set(`loudness`,e),ad(hd[e])
+}(e)})),{group:`self`,label:Y(`keys.title`),icon:pn,key:`keys`,run:t.showKeys},{group:`self`,label:Y(`own.signOut`),icon:gn,run:()=>void ar()}].filter(e=>e!==!1)}
+function _2(e){let t=t=>()=>{let n=e.lists.near(t)
 ;n&&e.choose(n)
 }
-,r=e.held.value.map(t=>{let{last:n}=t.facts.value
+,n=e.held.value.map(t=>{let{last:n}=t.facts.value
 ,r=n?`, ${n.text.slice(0,60)}`:``
-;return{group:`others`,label:`${t.name}${r}`,icon:na,run:()=>e.choose(t.session)}})
-;return[{group:`others`,label:Y(`keys.next`),icon:w,key:`next`,run:t(1)},{group:`others`,label:Y(`keys.previous`),icon:aa,key:`previous`,run:t(-1)},...r,...e.lists.assigned.value.map(({session:t,nick:r,subject:i})=>({group:`others`,label:[n(r,t),i].filter(Boolean).join(`, `),icon:na,run:()=>e.choose(t)})),...hp.map(e=>({group:`others`,label:Q(`view.go`,{name:Q(`view.${e}`)}),icon:pn,run:()=>N(_p(e),{step:!0})}))]}
-function r2(){let e=document.getElementById(ng)
-;e?.contains(document.activeElement)?ag():e?.checkVisibility()?e.querySelector(`input`)?.focus():T(rg)
+;return{group:`others`,label:`${t.name}${r}`,icon:ia,run:()=>e.choose(t.session)}})
+;return[{group:`others`,label:Y(`keys.next`),icon:te,key:`next`,run:t(1)},{group:`others`,label:Y(`keys.previous`),icon:sa,key:`previous`,run:t(-1)},...n,...e.lists.assigned.value.map(({session:t,nick:n,subject:i})=>({group:`others`,label:[r(n,t),i].filter(Boolean).join(`, `),icon:ia,run:()=>e.choose(t)})),...mp.map(e=>({group:`others`,label:Q(`view.go`,{name:Q(`view.${e}`)}),icon:pn,run:()=>j(gp(e),{step:!0})}))]}
+function e4(){let e=document.getElementById(tg)
+;e?.contains(document.activeElement)?ig():e?.checkVisibility()?e.querySelector(`input`)?.focus():ne(ng)
 }
-function i2({name:e,nth:t},n,r){let i={commands:r.showCommands,write:gy,part:a2}
+function t4({name:e,nth:t},n,r){let i={commands:r.showCommands,write:p2,part:n4}
 ;if(i[e])return i[e](),!0;if(e===`nth`&&t){let e=n.lists.near(t,!0)
-;return e&&n.choose(e),e!==void 0}let a=_y(n,r).find(({key:t})=>t===e)
+;return e&&n.choose(e),e!==void 0}let a=m2(n,r).find(({key:t})=>t===e)
 ;return a?.run(),a!==void 0}
-function a2(){let e=[document.querySelector(`.line.here`)?`.line.here`:`#ready`,`.roll`,`#write`,`.side button, .side input`].map(e=>document.querySelector(e)).filter(e=>e?.checkVisibility())
+function n4(){let e=[document.querySelector(`.line.here`)?`.line.here`:`#ready`,`.roll`,`#write`,`.side button, .side input`].map(e=>document.querySelector(e)).filter(e=>e?.checkVisibility())
 ;e[(e.findIndex(e=>e?.closest(`aside, .roll, .composer`)?.contains(document.activeElement))+1)%e.length]?.focus()
 }
-function o2({desk:e}){return e.trouble.value?p(`p`,{class:`toast`,role:`alert`,children:[e.trouble.value,p(P,{bare:!0,small:!0,icon:J,iconLabel:Y(`trouble.close`),onClick:()=>e.trouble.value=``})]}):null}
-function s2({one:e}){let{nick:t,contact:n,data:r}=e.facts.value
+function r4({desk:e}){return e.trouble.value?g(`p`,{class:`toast`,role:`alert`,children:[e.trouble.value,g(N,{bare:!0,small:!0,icon:q,iconLabel:Y(`trouble.close`),onClick:()=>e.trouble.value=``})]}):null}
+function i4({one:e}){let{nick:t,contact:n,data:r}=e.facts.value
 ,{name:i}=e
 ,a=Object.entries(n).filter(([e,n])=>e!==`name`||n!==t)
-;return p(`section`,{class:`contact-section`,children:[p(`div`,{class:`row who`,children:[p(ra,{name:i,class:`big`}),p(`div`,{class:`grow`,children:[p(`h2`,{dir:`auto`,children:i}),p(c2,{facts:e.facts.value})]})]}),p(`dl`,{class:`facts`,children:[...a,...Object.entries(r)].map(([e,t])=>p(gc,{name:e,value:t},e))})]})}
-function c2({facts:{identity:e,link:t}}){let n=e!==``||t?.verified
-;return p(`p`,{class:`small-text soft row`,children:[n?p(et,{size:`small`,class:`proved`}):p(sn,{size:`small`}),p(`span`,{class:`cut`,children:e?Y(`person.proved`,{identity:O(e)}):Y(n?`person.verified`:`person.said`)})]})}
-function l2({desk:e,one:t}){let{link:n,nick:r,unit:i,contact:a,data:o,phase:s,channel:c,invitedAs:l,isClosed:u,inbox:d}=t.facts.value
-,{session:f}=t
-,m=t.through!==``
-,h=m||!G.value?f:``
-,g=G.value||m&&!u
-,_=`${n?.seq} ${d?.assignee} ${s===`reading`}`
-,v=fc(n?.contact_id??f,h,_,g)
-,y=n?.previous
-,{value:b}=v.profile.data
-,x=c!==``&&!b&&(!g||!!v.profile.problem.value)
-,{data:S}=ii(async()=>x?pa(f):null,`${f} ${x}`)
-,C=S.value?.address
-,w=C?[{kind:`channel`,scope:c,value:C,verified:!1}]:[]
-,T={name:b?.attributes.name??r,identifiers:b?.identifiers??w,channel:c}
-;return p(hc,{contact:v,conversation:{session:f,name:t.name,unit:i,attributes:a,revision:JSON.stringify([n?.seq,v.profile.data.value?.version,o])},status:p(c2,{facts:t.facts.value}),actions:p(no,{recipient:T,onOpen:t=>e.newMessage.value=t}),rareActions:!l&&(s!==`reading`||G.value)&&p(ro,{session:f,name:t.name,isOnChannel:c!==``,revision:u}),readOnly:!m&&!G.value,selected:t.past.value?.session,onOpen:n=>{h?t.past.value=n:e.choose(n.session)
-},children:[C&&p(gc,{name:`channel`,value:ho(C)}),Object.entries(o).map(([e,t])=>p(gc,{name:e,value:t},e)),y&&p(mc,{label:Y(`person.previous`),children:[A(y.agent),`, `,ge(y.at)]})]})}
-function u2({one:e}){let{here:t,me:r,consults:i}=e.facts.value
+;return g(`section`,{class:`contact-section`,children:[g(`div`,{class:`row who`,children:[g(aa,{name:i,class:`big`}),g(`div`,{class:`grow`,children:[g(`h2`,{dir:`auto`,children:i}),g(a4,{facts:e.facts.value})]})]}),g(`dl`,{class:`facts`,children:[...a,...Object.entries(r)].map(([e,t])=>g(gc,{name:e,value:t},e))})]})}
+function a4({facts:{identity:e,link:t}}){let n=e!==``||t?.verified
+;return g(`p`,{class:`small-text soft row`,children:[n?g(rt,{size:`small`,class:`proved`}):g(an,{size:`small`}),g(`span`,{class:`cut`,children:e?Y(`person.proved`,{identity:P(e)}):Y(n?`person.verified`:`person.said`)})]})}
+function o4({desk:e,one:n}){let{link:r,nick:i,unit:a,contact:o,data:s,phase:c,channel:l,invitedAs:u,isClosed:d,inbox:f}=n.facts.value
+,{session:p}=n
+,m=n.through!==``
+,h=m||!t.value?p:``
+,_=t.value||m&&!d&&!n.facts.value.isOwnStart
+,v=`${r?.seq} ${f?.assignee} ${c===`reading`}`
+,y=fc(r?.contact_id??p,h,v,_)
+,x=r?.previous
+,{value:S}=y.profile.data
+,C=l!==``&&!S&&(!_||!!y.profile.problem.value)
+,{data:w}=si(async()=>C?fa(p):null,`${p} ${C}`)
+,T=w.value?.address
+,ee=T?[{kind:`channel`,scope:l,value:T,verified:!1}]:[]
+,te={name:S?.attributes.name??i,identifiers:S?.identifiers??ee,channel:l}
+;return g(hc,{contact:y,conversation:{session:p,name:n.name,unit:a,attributes:o,isOwnStart:!!n.facts.value.isOwnStart&&!_,revision:JSON.stringify([r?.seq,y.profile.data.value?.version,s])},status:g(a4,{facts:n.facts.value}),actions:g(eo,{recipient:te,onOpen:t=>e.newMessage.value=t}),rareActions:!u&&(c!==`reading`||t.value)&&g(to,{session:p,name:n.name,isOnChannel:l!==``,revision:d}),readOnly:!m&&!t.value,selected:n.past.value?.session,onOpen:t=>{h?n.past.value=t:e.choose(t.session)
+},children:[T&&g(gc,{name:`channel`,value:ho(T)}),Object.entries(s).map(([e,t])=>g(gc,{name:e,value:t},e)),x&&g(mc,{label:Y(`person.previous`),children:[k(x.agent),`, `,b(x.at)]})]})}
+function s4({one:e}){let{here:t,me:n,consults:i}=e.facts.value
 ,a=[...t.values()].filter(({role:e})=>e!==`flow`)
-;if(a.length===0)return null;let o=({role:t,nick:r})=>t===`customer`?n(r,e.session):r??``
-;return p(`section`,{children:[p(`h2`,{children:Y(`people.title`)}),p(`ul`,{class:`people`,children:[a.map(t=>p(`li`,{class:d2(t)?`unseen-by-customer`:``,children:[p(ra,{name:o(t),highlighted:t.party===r,...t.role===`bot`?{icon:sr}:{}}),p(`span`,{class:`grow cut`,dir:`auto`,children:t.party===r?Y(`people.you`):o(t)}),p(`span`,{class:`small-text soft`,children:f2(t,e)}),fl(e.facts.value)&&i.filter(({agent:e})=>e===t.agent).map(t=>p(nf,{one:e,consult:t},t.consult))]},t.party)),i.filter(({agent:e})=>!e).map(t=>p(rf,{one:e,consult:t},`invitation ${t.consult}`))]})]})}
-var d2=({audience:e=`all`})=>e!==`all`
-;function f2(e,t){if(e.away)return Y(`people.away`);if(t.model.typists.value.has(e.party))return Y(`people.writes`);let n=t.facts.value.consults.find(({agent:t})=>t===e.agent)
-;return n?Y(`people.${n.mode}`):e.audience===`supervisors`?Y(`people.watches`):d2(e)?Y(`people.coaches`):e.role===`customer`?ec(t.model):e.party===t.facts.value.me?Y(`people.youAnswer`):Y(e.role===`bot`?`people.bot`:`people.answers`)}
-function p2({desk:e,one:t,isOpen:n,onClose:r}){let{phase:i,isClosed:a,service:o,audience:s}=t.facts.value
-;return p(`aside`,{tabIndex:0,class:`side ${n?`open`:``}`,"aria-label":Y(`person.title`),children:[p(P,{bare:!0,small:!0,class:`fold`,icon:J,iconLabel:Y(`person.close`),onClick:r}),he()&&i!==`taking`&&o?p(l2,{desk:e,one:t}):p(B,{children:[p(s2,{one:t}),!he()&&p(dp,{one:t},t.session)]}),i===`open`&&s===`all`&&!!j.value?.actions?.length&&p(df,{one:t},t.session),i===`open`&&dt(o)?.assist&&p(of,{one:t}),!a&&p(u2,{one:t}),(!e.isActive(t.session)||$.value===`all`)&&!e.only&&p(lp,{one:t})]})}
-var m2=()=>new URLSearchParams(location.hash.slice(1)).get(`session`)?.trim().toLowerCase()||null
-,h2=W(m2())
-;addEventListener(`hashchange`,()=>h2.value=m2());
-function g2({desk:e,session:t}){q(()=>ar(()=>e.socket.lastReceivedAt),[e]);
-let n=I(!1)
+;if(a.length===0)return null;let o=({role:t,nick:n})=>t===`customer`?r(n,e.session):n??``
+;return g(`section`,{children:[g(`h2`,{children:Y(`people.title`)}),g(`ul`,{class:`people`,children:[a.map(t=>g(`li`,{class:c4(t)?`unseen-by-customer`:``,children:[g(aa,{name:o(t),highlighted:t.party===n,...t.role===`bot`?{icon:ur}:{}}),g(`span`,{class:`grow cut`,dir:`auto`,children:t.party===n?Y(`people.you`):o(t)}),g(`span`,{class:`small-text soft`,children:l4(t,e)}),fl(e.facts.value)&&i.filter(({agent:e})=>e===t.agent).map(t=>g(nf,{one:e,consult:t},t.consult))]},t.party)),i.filter(({agent:e})=>!e).map(t=>g(rf,{one:e,consult:t},`invitation ${t.consult}`))]})]})}
+var c4=({audience:e=`all`})=>e!==`all`
+;function l4(e,t){if(e.away)return Y(`people.away`);if(t.model.typists.value.has(e.party))return Y(`people.writes`);let n=t.facts.value.consults.find(({agent:t})=>t===e.agent)
+;return n?Y(`people.${n.mode}`):e.audience===`supervisors`?Y(`people.watches`):c4(e)?Y(`people.coaches`):e.role===`customer`?ec(t.model):e.party===t.facts.value.me?Y(`people.youAnswer`):Y(e.role===`bot`?`people.bot`:`people.answers`)}
+function u4({desk:e,one:t,isOpen:n,onClose:r}){let{phase:i,isClosed:a,service:o,audience:s}=t.facts.value
+;return g(`aside`,{tabIndex:0,class:`side ${n?`open`:``}`,"aria-label":Y(`person.title`),children:[g(N,{bare:!0,small:!0,class:`fold`,icon:q,iconLabel:Y(`person.close`),onClick:r}),i!==`taking`&&o?g(o4,{desk:e,one:t}):g(i4,{one:t}),i===`open`&&s===`all`&&!!O.value?.actions?.length&&g(df,{one:t},t.session),i===`open`&&F(o)?.assist&&g(of,{one:t}),!a&&g(s4,{one:t}),(!e.isActive(t.session)||$.value===`all`)&&!e.only&&g(lp,{one:t})]})}
+var d4=()=>new URLSearchParams(location.hash.slice(1)).get(`session`)?.trim().toLowerCase()||null
+,f4=n(d4())
+;addEventListener(`hashchange`,()=>f4.value=d4());
+function p4({desk:e,session:t}){G(()=>or(()=>e.socket.lastReceivedAt),[e]);
+let n=U(!1)
 ,{value:r}=e.current
 ,i=e.offers.value.find(e=>e.session===t)
-;return p(`div`,{class:`staff desk embedded`,children:[p(`main`,{children:[r&&!i?p(`div`,{class:`panel`,"data-phase":r.facts.value.phase,"data-session":t,children:[p(ny,{desk:e,one:r,onPerson:()=>n.value=!n.value}),p(p2,{desk:e,one:r,isOpen:n.value,onClose:()=>n.value=!1})]}):p(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:p(`div`,{class:`empty`,children:i?p(`ul`,{"aria-label":Y(`offer.title`),children:p(ll,{offer:i,rings:!0,onAccept:()=>e.accept(i),onDecline:()=>e.decline(i)})}):p(`p`,{role:`status`,children:Y(`embedded.notYours`)})})}),p(o2,{desk:e})]}),e.newMessage.value&&p(pf,{desk:e,recipient:e.newMessage.value}),p(`footer`,{class:`status ${li.value?``:`lost`}`,children:[p(`h1`,{class:`unseen`,children:`Holdfast`}),p(`span`,{class:`grow`}),p(ht,{state:e.socket.state.value})]})]})}
-var _2=5e3
-,e4=6e4
-,t4=[`pointermove`,`pointerdown`,`keydown`,`focus`]
-,n4=Date.now()
+;return g(`div`,{class:`staff desk embedded`,children:[g(`main`,{children:[r&&!i?g(`div`,{class:`panel`,"data-phase":r.facts.value.phase,"data-session":t,children:[g(_y,{desk:e,one:r,onPerson:()=>n.value=!n.value}),g(u4,{desk:e,one:r,isOpen:n.value,onClose:()=>n.value=!1})]}):g(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:g(`div`,{class:`empty`,children:i?g(`ul`,{"aria-label":Y(`offer.title`),children:g(ll,{offer:i,rings:!0,onAccept:()=>e.accept(i),onDecline:()=>e.decline(i)})}):g(`p`,{role:`status`,children:Y(`embedded.notYours`)})})}),g(r4,{desk:e})]}),e.newMessage.value&&g(pf,{desk:e,recipient:e.newMessage.value}),g(`footer`,{class:`status ${di.value?``:`lost`}`,children:[g(`h1`,{class:`unseen`,children:`Holdfast`}),g(`span`,{class:`grow`}),g(mt,{state:e.socket.state.value})]})]})}
+var m4=5e3
+,h4=6e4
+,g4=[`pointermove`,`pointerdown`,`keydown`,`focus`]
+,_4=Date.now()
 ;for(let e
- of t4)addEventListener(e,()=>n4=Date.now());
-var r4=()=>!document.hidden&&Date.now()-n4<e4
-;function i4(e,t){n4=Date.now();
+ of g4)addEventListener(e,()=>_4=Date.now());
+var e3=()=>!document.hidden&&Date.now()-_4<h4
+;function t3(e,t){_4=Date.now();
 let n=!1
-,r=()=>{(n=!r4())||e()
+,r=()=>{(n=!e3())||e()
 }
 ,i=()=>{n&&r()
 }
 ,a=setInterval(r,t)
 ;for(let e
- of t4)addEventListener(e,i);
+ of g4)addEventListener(e,i);
 return()=>{clearInterval(a);
 for(let e
- of t4)removeEventListener(e,i)
+ of g4)removeEventListener(e,i)
 }}
-var a4=50
-,o4=20
-;async function s4(e,t,n){let r={entries:[],cursor:``,partial:!1}
-;for(let i=0
-,a=0
-;i<t&&a<t*o4;a+=1){let t=await L(`GET /v1/inbox`,{query:{...e,cursor:r.cursor,limit:a4}}).catch(e=>{if(!(e instanceof oa&&e.details.field===`view`))throw e})
-;if(!t||(r.entries.push(...t.entries),r.partial||=t.partial,r.cursor=t.cursor??``,!r.cursor))break;n.filter&&(n.notBefore+=_2),i+=n.filter?t.entries.filter(n.filter).length/a4:Math.sign(t.entries.length)
-}return r}
-var c4=class extends hi{constructor(e,t=1){let n=t
-,r={notBefore:0}
-;super(()=>(r.notBefore=Date.now(),Promise.all(e.map(e=>s4(e,n,r))))),this.entries=V(()=>this.data.value?.flatMap(({entries:e})=>e)??[]),this.scan=r,this.showMore=()=>{n+=1,this.load()
+var n3=20
+,r3=100
+,i3=m4/4
+;async function a3(e,t){let n={entries:[],cursor:``,partial:!1}
+;for(let r=0
+;r<t.pages;r+=1){let r=await E(`GET /v1/inbox`,{query:{...e,cursor:n.cursor,limit:50}})
+;if(n.entries.push(...r.entries),n.partial||=r.partial,n.cursor=r.cursor??``,!n.cursor)break;t.notBefore=Math.max(t.notBefore,Date.now())+i3
+}return n}
+var o3=class extends gi{constructor(e){let t={pages:n3,notBefore:0}
+;super(()=>(t.notBefore=0,Promise.all(e.map(e=>a3(e,t))))),this.entries=L(()=>this.data.value?.flatMap(({entries:e})=>e)??[]),this.hasMore=L(()=>!!this.data.value?.some(({cursor:e})=>e)),this.scan=t
+}
+async readMore(e=!1){this.hasMore.peek()&&(this.scan.pages=Math.max(this.scan.pages+n3,e?r3:0),await this.load())
 }
 }
-}
-,l4=[`waiting`,`answered`,`filing`,`finished`]
-;function u4({phase:e,since:t}){return e===`done`?`finished`:e===`wrap-up`?`filing`:t||e===`taking`?`waiting`:`answered`}
-var d4={waiting:(e,t)=>f4(e.since??`~`,t.since??`~`),answered:(e,t)=>f4(t.last?.at??``,e.last?.at??``),filing:(e,t)=>f4(e.last?.at??``,t.last?.at??``),finished:(e,t)=>f4(t.doneAt,e.doneAt)}
-,f4=(e,t)=>e<t?-1:+(e>t)
-;function p4(e){let t=t=>e.filter(({facts:e})=>u4(e)===t).sort((e,n)=>d4[t](e.facts,n.facts)).map(({session:e})=>e)
+,s3=[`waiting`,`answered`,`filing`,`finished`]
+;function c3({phase:e,since:t}){return e===`done`?`finished`:e===`wrap-up`?`filing`:t||e===`taking`?`waiting`:`answered`}
+var l3={waiting:(e,t)=>u3(e.since??`~`,t.since??`~`),answered:(e,t)=>u3(t.last?.at??``,e.last?.at??``),filing:(e,t)=>u3(e.last?.at??``,t.last?.at??``),finished:(e,t)=>u3(t.doneAt,e.doneAt)}
+,u3=(e,t)=>e<t?-1:+(e>t)
+;function d3(e){let t=t=>e.filter(({facts:e})=>c3(e)===t).sort((e,n)=>l3[t](e.facts,n.facts)).map(({session:e})=>e)
 ;return{waiting:t(`waiting`),answered:t(`answered`),filing:t(`filing`),finished:t(`finished`)}}
-function m4(e){let t
-;return V(()=>{let n=e()
-;return t=t&&l4.every(e=>String(n[e])===String(t?.[e]))&&t?t:n})}
-function h4(e,t){let n=new Set(l4.flatMap(e=>t[e]))
-,r=new Set(l4.flatMap(t=>e[t]))
+function f3(e){let t
+;return L(()=>{let n=e()
+;return t=t&&s3.every(e=>String(n[e])===String(t?.[e]))&&t?t:n})}
+function p3(e,t){let n=new Set(s3.flatMap(e=>t[e]))
+,r=new Set(s3.flatMap(t=>e[t]))
 ,i=i=>[...e[i].filter(e=>n.has(e)),...t[i].filter(e=>!r.has(e))]
 ;return{waiting:i(`waiting`),answered:i(`answered`),filing:i(`filing`),finished:i(`finished`)}}
-function g4({desk:e,one:t,brief:n}){let{last:r,since:i,phase:a,customer:o,invitedAs:s,channel:c}=t.facts.value
+function m3({desk:e,one:t,brief:n}){let{last:r,since:i,phase:a,customer:o,invitedAs:s,channel:c}=t.facts.value
 ,{value:l}=t.unread
 ,{name:u}=t
 ,d=t.model.typists.value.has(o)
 ,f=r?.by===t.facts.value.customer
-,m=oi(()=>r?f?ac(r):ls(r.text):``,[r,f])
-,h=e.chosen.value===t.session||a===`done`?``:t.unsent
-,g=h||(d?Y(`line.writes`):a===`taking`?Y(`line.taking`):m)
-,_=p(`span`,{class:`last cut ${d?`writes`:``}`,dir:`auto`,children:[h&&p(`b`,{class:`draft`,children:[Y(`line.draft`),` `]}),g]})
+,p=fn(()=>r?f?os(r):ss(r.text):``,[r,f])
+,m=e.chosen.value===t.session||a===`done`?``:t.unsent
+,h=m||(d?Y(`line.writes`):a===`taking`?Y(`line.taking`):p)
+,_=g(`span`,{class:`last cut ${d?`writes`:``}`,dir:`auto`,children:[m&&g(`b`,{class:`draft`,children:[Y(`line.draft`),` `]}),h]})
 ,v=ml(t.facts.value)
-;return p(hh,{desk:e,session:t.session,name:u,channel:c,class:`${n?`brief`:``} ${l?`unread`:``}`,wait:i&&!n?{since:i,isOverdue:v}:null,time:r&&M(r.at),badges:p(B,{children:[l>0&&p(`span`,{class:`count`,children:[l,p(`span`,{class:`unseen`,children:[` `,Y(`line.unread`,{count:l})]})]}),p(po,{channel:c,bare:!0}),v&&p(`span`,{class:`overdue`,children:Y(`line.overdue`)}),s&&p(`span`,{class:`invited ${s}`,children:Y(`invite.${s}`)}),n&&_]}),children:!n&&_})}
-function _4({title:e,class:t,children:n}){return n.length===0?null:p(`section`,{class:t,"aria-label":e,children:[p(`h2`,{children:[p(`b`,{children:e}),` `,n.length]}),p(`ul`,{children:n})]})}
-var e3=[`waiting`,`answered`,`filing`]
-,t3=8e3
-;function n3(e){let t=I(!1)
-,n=_r(e.order.peek())
-,r=_r(void 0)
+;return g(mh,{desk:e,session:t.session,name:u,channel:c,class:`${n?`brief`:``} ${l?`unread`:``}`,wait:i&&!n?{since:i,isOverdue:v}:null,time:r&&lr(r.at),badges:g(R,{children:[l>0&&g(`span`,{class:`count`,children:[l,g(`span`,{class:`unseen`,children:[` `,Y(`line.unread`,{count:l})]})]}),g(po,{channel:c,bare:!0}),v&&g(`span`,{class:`overdue`,children:Y(`line.overdue`)}),s&&g(`span`,{class:`invited ${s}`,children:Y(`invite.${s}`)}),n&&_]}),children:!n&&_})}
+function h3({title:e,class:t,children:n,count:r=n.length}){return n.length===0?null:g(`section`,{class:t,"aria-label":e,children:[g(`h2`,{children:[g(`b`,{children:e}),` `,r]}),g(`ul`,{children:n})]})}
+var g3=[`waiting`,`answered`,`filing`]
+,_3=8e3
+;function e6(e){let t=U(!1)
+,n=W(e.order.peek())
+,r=W(void 0)
 ,{value:i}=e.order
-;n.current=t.value?h4(n.current,i):i;
+;n.current=t.value?p3(n.current,i):i;
 let a=()=>{clearTimeout(r.current),t.value=!1
 }
-,o=()=>{clearTimeout(r.current),r.current=setTimeout(a,t3),t.value=!0
+,o=()=>{clearTimeout(r.current),r.current=setTimeout(a,_3),t.value=!0
 }
-;q(()=>a,[]);
+;G(()=>a,[]);
 let s={onPointerMove:o,onPointerLeave:a,onFocusIn:o,onFocusOut:a}
 ;return{order:n.current,handlers:s}}
-var r3=(e,t)=>t.flatMap(t=>e.conversations.value.get(t)??[])
-;function i3({session:e,name:t,facts:n}){let{service:r,queue:i,channel:a,assigned:o,tags:s,overdue:c,phase:l}=n.value
+var t6=(e,t)=>t.flatMap(t=>e.conversations.value.get(t)??[])
+;function n6({session:e,name:t,facts:n}){let{service:r,queue:i,channel:a,assigned:o,tags:s,overdue:c,phase:l}=n.value
 ,u=l===`done`?`closed`:l===`wrap-up`?`wrap_up`:`active`
-;return{...eh,session:e,nick:t,service:r,queue:i,status:u,channel:a||null,agent:o||null,tags:[...s],overdue:!!c}}
-function a3({desk:e,part:t,chats:n}){return p(_4,{class:t,title:Y(`list.${t}`),children:n.map(n=>p(g4,{desk:e,one:n,brief:t!==`waiting`},n.session))})}
-function o3({desk:e,calm:{order:t,handlers:n}}){let r=e3.flatMap(n=>r3(e,t[n])).map(i3)
-;return ui(()=>{e.lists.liveRows.value=r
-}),p(`div`,{class:`live-chats`,...n,children:e3.map(n=>p(a3,{desk:e,part:n,chats:r3(e,t[n])},n))})}
-var s3=U(async()=>(await F(async()=>{let{default:e}=await import(`./review-Review.js`)
-;return{default:e}},__vite__mapDeps([45,1,2,46]),import.meta.url)).default)
-,c3=50
-;function l3(e,{agent:t=``,queue:n=``}){return{mine:[{view:e,agent:t}],team:[{view:`waiting`,queue:n},{view:`unattended`,queue:n}],open:[{view:e,agent:t,queue:n}],snoozed:[{view:`parked`,agent:t}],follow_up:[{view:e}]}[e]}
-function u3(e,t,n){let r=l3(t,s.value)
-,i=oi(()=>n?e.lists.mine:new c4(r),[JSON.stringify(r)])
-,a=_t(()=>am(e)[t]).value
+;return{..._m,session:e,nick:t,service:r,queue:i,status:u,channel:a||null,agent:o||null,tags:[...s],overdue:!!c}}
+function r6({desk:e,part:t,chats:n}){return g(h3,{class:t,title:Y(`list.${t}`),children:n.map(n=>g(m3,{desk:e,one:n,brief:t!==`waiting`},n.session))})}
+function i6({desk:e,calm:{order:t,handlers:n}}){let r=g3.flatMap(n=>t6(e,t[n])).map(n6)
+;return rr(()=>{e.lists.liveRows.value=r
+}),g(`div`,{class:`live-chats`,...n,children:g3.map(n=>g(r6,{desk:e,part:n,chats:t6(e,t[n])},n))})}
+var a6=B(async()=>(await I(async()=>{let{default:e}=await import(`./review-Review.js`)
+;return{default:e}},__vite__mapDeps([44,1,2,45]),import.meta.url)).default)
+,o6=200
+;function s6(e,{agent:t=``,queue:n=``}){let r=t&&y()?[{view:`parked`,agent:t}]:[]
+;return{mine:[{view:e,agent:t}],team:[{view:`waiting`,queue:n},{view:`unattended`,queue:n},...r],open:[{view:e,agent:t,queue:n},...r],snoozed:[{view:`parked`,agent:t}],follow_up:[{view:e}]}[e]}
+function c6(e,t,n){let r=s6(t,u.value)
+,i=fn(()=>n?e.lists.mine:new o3(r),[JSON.stringify(r)])
+,a=le(()=>im(e)[t]).value
 ,o=()=>n||e.bulk.selected.peek().length>0||Date.now()<i.scan.notBefore||void i.load()
-,c=n?{}:ch(s.value)
-;return q(()=>(i.scan.filter=lh(c)?e=>uh(e,c):void 0,i.load(),n?void 0:()=>i.cancel()),[i,n||e.lists.revision.value,JSON.stringify(c)]),q(()=>{let e=t===`follow_up`||!a||i.entries.peek().length===0
-;i.data.peek()&&(r4()||e&&!document.hidden)&&o()
-},[a]),q(()=>i4(o,_2),[i]),i}
-function d3({desk:e,view:t,calm:{order:n,handlers:r}}){let{value:i}=s
-,a=t===`mine`&&(i.agent??e.agent)===e.agent
-,o=u3(e,t,a)
-,c=function(e){let t=_r(void 0)
+;return G(()=>(e.lists.readRest=()=>i.readMore(!0),i.load(),n?void 0:()=>i.cancel()),[i,n||e.lists.revision.value]),G(()=>{let e=t===`follow_up`||!a||i.entries.peek().length===0
+;i.data.peek()&&(e3()||e&&!document.hidden)&&o()
+},[a]),G(()=>t3(o,m4),[i]),i}
+function l6(e,t){let n=W(t)
+,r=[...t]
+,i=new Set(e.bulk.selected.value)
+;for(let{session:e}
+of t)i.delete(e);
+return n.current.forEach((t,n)=>{i.delete(t.session)&&!e.isActive(t.session)&&r.splice(n,0,t)
+}),n.current=r,r}
+function u6({desk:e,view:n,calm:{order:r,handlers:i}}){let{value:a}=u
+,o=n===`mine`&&(a.agent??e.agent)===e.agent
+,s=c6(e,n,o)
+,c=function(e){let t=W(void 0)
 ,{value:n}=e.lists.assigned
 ;return t.current=[...n,t.current].find(t=>t?.mentioned&&t.session===e.chosen.value),t.current?[t.current,...n]:n}(e)
-,l=I(c3)
-,u=e=>uh(e,i)
-,d=t===`open`&&G.value?e.board.value:null
-,f=d?ah(d).filter(u):[]
-,m=d&&i.tag?ah(d).length:0
-,h=[...f.slice(0,l.value),...a?c:o.entries.value]
-,g=e3.flatMap(e=>n[e])
-,_=ph(function(e,t){let n=_r(t)
-,r=[...t]
-;return n.current.forEach((t,n)=>{e.bulk.selected.value.includes(t.session)&&!e.isActive(t.session)&&!r.some(({session:e})=>e===t.session)&&r.splice(n,0,t)
-}),n.current=r,r}(e,h).filter(e=>u(e)&&!g.includes(e.session)),a)
-,v=_.flatMap(([,e])=>e)
-,y=r3(e,a?n.finished:[]).filter(e=>u(i3(e))&&!v.some(({session:t})=>t===e.session))
-,b=[...v,...y.map(i3)]
-;ui(()=>{e.lists.viewRows.value=b
+,l=U(o?o6:50)
+,d=e=>lh(e,a)
+,f=n===`open`&&t.value?e.board.value:null
+,p=f?ih(f).filter(d):[]
+,m=f&&a.tag?ih(f).length:0
+,h=[...p,...o?c:s.entries.value]
+,_=g3.flatMap(e=>r[e])
+,v=fh(l6(e,h).filter(e=>d(e)&&!_.includes(e.session)),o)
+,y=v.flatMap(([,e])=>e)
+,b=t6(e,o?r.finished:[]).filter(e=>d(n6(e))&&!y.some(({session:t})=>t===e.session))
+,x=[...y,...b.map(n6)]
+;rr(()=>{e.lists.viewRows.value=x
 });
-let x=(a||!!d)&&r3(e,g).some(e=>u(i3(e)))
-,S=f.length>l.value||o.data.value?.some(({cursor:e})=>e)
-,C=()=>{l.value+=c3,o.showMore()
+let S=(o||!!f)&&t6(e,_).some(e=>d(n6(e)))
+,C=v.some(([,e])=>e.length>l.value)
+,w=C||s.hasMore.value
+,T=()=>{l.value+=50,C||s.readMore()
 }
-;return p(`div`,{class:`scroll`,...r,children:[_.map(([t,n])=>p(_4,{class:`entries`,title:Q(`group.${t}`),children:n.map(t=>p(tg,{desk:e,entry:t},t.session))},t)),S&&p(P,{bare:!0,small:!0,class:`more`,onClick:C,children:Q(`more`)}),p(a3,{desk:e,part:`finished`,chats:y}),p(f3,{listing:o,view:t,isEmpty:b.length===0&&!S&&!x,omitted:d?d.more.waiting+d.more.open+m:0}),t===`follow_up`&&p(s3,{})]})}
-function f3({listing:t,view:n,isEmpty:r,omitted:i}){let[a,o]=[t.data.value,t.problem.value]
-;if(o)return p(ea,{text:e()?fn(o):``});let c=[r&&Q(a?lh(s.value)?`empty.filtered`:`empty.${n}`:`loading`),lh(s.value)&&a?.some(({cursor:e})=>e)&&Q(`checked`,{count:t.entries.value.length}),a?.some(({partial:e})=>e)&&Q(`partial`),i>0&&Q(`omitted`,{count:i})]
-;return p(`p`,{class:`remarks`,"aria-live":`polite`,children:c.filter(Boolean).join(` `)})}
-var p3=[`late`,`overdue`,`waiting`,`active`,`wrap_up`,`open`]
-;function m3(){let{queues:e=[],services:t=[],channels:n=[],agents:i=[],units:a=[]}=j.value??{}
-,o=$.value!==`mine`||G.value
-;return{state:p3.map(e=>({value:e,label:Q(`status.${e}`,{time:gr(ti.value)})})),queue:e.map(({queue:e})=>({value:e,label:C(e)})),service:t.map(({service:e})=>({value:e,label:b(e)})),channel:[{value:`web`,label:Q(`filter.web`)},...n.map(({channel:e})=>({value:e,label:se(e)}))],agent:o?i.map(e=>({value:e.agent,label:gi(e)})):[],unit:a.map(({unit:e,title:t})=>({value:e,label:t||e})),tag:r().map(e=>({value:e,label:D(e)}))}}
-function h3(){let[e,t]=[s.value,m3()]
+,ee=({session:t},n)=>n<l.value||t===e.chosen.value
+;return g(`div`,{class:`scroll`,...i,children:[v.map(([t,n])=>g(h3,{class:`entries`,title:Q(`group.${t}`),count:n.length,children:n.filter(ee).map(t=>g(eg,{desk:e,entry:t},t.session))},t)),w&&g(N,{bare:!0,small:!0,class:`more`,onClick:T,children:Q(`more`)}),g(r6,{desk:e,part:`finished`,chats:b}),g(d6,{listing:s,view:n,isEmpty:x.length===0&&!w&&!S,omitted:f?f.more.waiting+f.more.open+m:0}),n===`follow_up`&&g(a6,{})]})}
+function d6({listing:t,view:n,isEmpty:r,omitted:i}){let[a,o]=[t.data.value,t.problem.value]
+;if(o)return g(na,{text:e()?dn(o):``});let s=[r&&Q(a?ch(u.value)?`empty.filtered`:`empty.${n}`:`loading`),t.hasMore.value&&Q(`checked`,{count:t.entries.value.length}),a?.some(({partial:e})=>e)&&Q(`partial`),i>0&&Q(`omitted`,{count:i})]
+;return g(`p`,{class:`remarks`,"aria-live":`polite`,children:s.filter(Boolean).join(` `)})}
+var f6=[`late`,`overdue`,`waiting`,`active`,`wrap_up`,`open`]
+;function p6(){let{queues:e=[],services:n=[],channels:r=[],agents:a=[],units:o=[]}=O.value??{}
+,s=$.value!==`mine`||t.value
+;return{state:f6.map(e=>({value:e,label:Q(`status.${e}`,{time:ti(ii.value)})})),queue:e.map(({queue:e})=>({value:e,label:K(e)})),service:n.map(({service:e})=>({value:e,label:T(e)})),channel:[{value:`web`,label:Q(`filter.web`)},...r.map(({channel:e})=>({value:e,label:de(e)}))],agent:s?a.map(e=>({value:e.agent,label:_i(e)})):[],unit:o.map(({unit:e,title:t})=>({value:e,label:t||e})),tag:i().map(e=>({value:e,label:C(e)}))}}
+function m6(){let[e,t]=[u.value,p6()]
 ,n=e.text??``
-,r=()=>N({..._p(`all`),q:n.trim()},{step:!0})
-;return p(B,{children:[p(`div`,{class:`find`,role:`search`,children:[p(un,{}),p(`input`,{type:`search`,dir:`auto`,"aria-label":Q(`search`),placeholder:Q(`search`),value:n,onInput:({currentTarget:e})=>N({text:e.value}),onKeyDown:e=>e.key===`Enter`&&!e.isComposing&&r()}),p(g,{label:Q(`filter`),icon:fr,class:`bare`,form:!0,lazy:!0,children:p(`form`,{children:sh.filter(e=>t[e].length>(e===`tag`?0:1)).map(n=>n===`agent`&&ua.value?p(er,{label:Q(`filter.agent`),choices:t.agent,chosen:A(e[n]??``),onChange:e=>N({agent:e})},n):p(h,{label:Q(`filter.${n}`),emptyLabel:Q(`filter.any`),choices:t[n],value:e[n]??``,onChange:({currentTarget:e})=>N({[n]:e.value})},n))})})]}),p(`div`,{class:`chips`,children:[sh.filter(t=>e[t]).map(n=>{let r=t[n].find(({value:t})=>t===e[n])?.label??(n===`agent`?A:String)(e[n]??``)
-;return p(`button`,{type:`button`,class:`chip`,"aria-label":Q(`filter.remove`,{label:r}),onClick:()=>N({[n]:``}),children:[r,p(J,{size:`small`})]},n)}),E()&&sh.some(t=>e[t])&&p(pp,{}),n!==``&&p(P,{small:!0,icon:un,onClick:r,children:Q(`search.all`)})]})]})}
-function g3({desk:e,onCommands:t}){let n=$.value===`contacts`?`mine`:$.value
-;ui(()=>e.bulk.clear(),[n]);
+,r=()=>j({...gp(`all`),q:n.trim()},{step:!0})
+;return g(R,{children:[g(`div`,{class:`find`,role:`search`,children:[g(ln,{}),g(`input`,{type:`search`,dir:`auto`,"aria-label":Q(`search`),placeholder:Q(`search`),value:n,onInput:({currentTarget:e})=>j({text:e.value}),onKeyDown:e=>e.key===`Enter`&&!e.isComposing&&r()}),g(v,{label:Q(`filter`),icon:gr,class:`bare`,form:!0,lazy:!0,children:g(`form`,{children:oh.filter(e=>t[e].length>(e===`tag`?0:1)).map(n=>n===`agent`&&re.value?g(tr,{label:Q(`filter.agent`),choices:t.agent,chosen:k(e[n]??``),onChange:e=>j({agent:e})},n):g(_,{label:Q(`filter.${n}`),emptyLabel:Q(`filter.any`),choices:t[n],value:e[n]??``,onChange:({currentTarget:e})=>j({[n]:e.value})},n))})})]}),g(`div`,{class:`chips`,children:[oh.filter(t=>e[t]).map(n=>{let r=t[n].find(({value:t})=>t===e[n])?.label??(n===`agent`?k:String)(e[n]??``)
+;return g(`button`,{type:`button`,class:`chip`,"aria-label":Q(`filter.remove`,{label:r}),onClick:()=>j({[n]:``}),children:[r,g(q,{size:`small`})]},n)}),oh.some(t=>e[t])&&g(fp,{}),n!==``&&g(N,{small:!0,icon:ln,onClick:r,children:Q(`search.all`)})]})]})}
+function h6({desk:e,onCommands:t}){let n=$.value===`contacts`?`mine`:$.value
+;rr(()=>e.bulk.clear(),[n]);
 let{value:r}=e.offers
-,i=n3(e)
-;return p(`aside`,{class:`lines`,"aria-label":Y(`list.title`),children:[p(`h1`,{class:`unseen`,children:Y(`list.title`)}),p(my,{desk:e,onCommands:t}),p(`p`,{class:`unseen`,role:`alert`,children:r[0]&&cl(r[0],`notify.offer`)}),p(_3,{desk:e}),p(om,{desk:e}),p(hy,{desk:e}),p(e6,{desk:e}),p(`ul`,{class:`offers`,"aria-label":Y(`offer.title`),children:r.map((t,n)=>p(ll,{offer:t,rings:n===0,onAccept:()=>e.accept(t),onDecline:()=>e.decline(t)},t.reservation))}),p(o3,{desk:e,calm:i}),n===`all`?p(op,{desk:e}):p(B,{children:[p(h3,{}),p(d3,{desk:e,view:n,calm:i},n)]}),p(tp,{desk:e})]})}
-function _3({desk:e}){let t=[...e.held.value.filter(({facts:e})=>ml(e.value)).map(({name:e})=>Y(`sheet.overdue`,{name:O(e)})),...e.lists.unread.value.map(({nick:e,session:t})=>Y(`notify.reply`,{name:O(n(e,t))}))]
-;return p(`p`,{class:`unseen`,"aria-live":`assertive`,children:t.join(` `)})}
-function e6({desk:e}){let t=({model:e})=>e.outbox.value.some(({state:e,frame:t})=>e===`refused`&&t.kind!==`read`)||e.files?.uploads.value.some(({error:e})=>e)
+,i=e6(e)
+;return g(`aside`,{class:`lines`,"aria-label":Y(`list.title`),children:[g(`h1`,{class:`unseen`,children:Y(`list.title`)}),g(d2,{desk:e,onCommands:t}),g(`p`,{class:`unseen`,role:`alert`,children:r[0]&&cl(r[0],`notify.offer`)}),g(g6,{desk:e}),g(am,{desk:e}),g(f2,{desk:e}),g(_6,{desk:e}),g(`ul`,{class:`offers`,"aria-label":Y(`offer.title`),children:r.map((t,n)=>g(ll,{offer:t,rings:n===0,onAccept:()=>e.accept(t),onDecline:()=>e.decline(t)},t.reservation))}),g(i6,{desk:e,calm:i}),n===`all`?g(op,{desk:e}):g(R,{children:[g(m6,{}),g(u6,{desk:e,view:n,calm:i},n)]}),g(tp,{desk:e})]})}
+function g6({desk:e}){let t=[...e.held.value.filter(({facts:e})=>ml(e.value)).map(({name:e})=>Y(`sheet.overdue`,{name:P(e)})),...e.lists.unread.value.map(({nick:e,session:t})=>Y(`notify.reply`,{name:P(r(e,t))}))]
+;return g(`p`,{class:`unseen`,"aria-live":`assertive`,children:t.join(` `)})}
+function _6({desk:e}){let t=({model:e})=>e.outbox.value.some(({state:e,frame:t})=>e===`refused`&&t.kind!==`read`)||e.files?.uploads.value.some(({error:e})=>e)
 ,n=[...e.conversations.value.values()].filter(n=>!n.isHeld&&n!==e.current.value&&t(n))
-;return p(`div`,{class:`rejected`,"aria-live":`assertive`,children:n.map(({session:t,name:n})=>p(P,{small:!0,icon:c,onClick:()=>e.choose(t),children:p(`span`,{class:`cut`,children:Y(`list.rejected`,{name:O(n)})})},t))})}
-var t6=2
-,n6=({frame:e})=>e.op===`send`||e.op===`note`
-;function r6({desk:e}){let{value:t}=e.own
-,n=t?.load??t?.busy??0
-,r=t?.work?.map(({work:e,weight:t})=>`${O(e)} (${t})`).join(`, `)
-,i=[...e.conversations.value.values()].reduce((e,{model:t})=>e+t.outbox.value.filter(n6).length,0)
-,a=[...e.board.value?.queues??[]].sort((e,t)=>t.waiting-e.waiting).slice(0,t6)
-;return p(B,{children:[t&&p(`span`,{children:[p(`b`,{children:n}),` `,Y(n===t.busy?`status.room`:`status.load`,{capacity:t.capacity??0})]}),r&&p(`span`,{class:`cut`,children:Y(`status.external`,{names:r})}),a.map(({queue:e,waiting:t,longest_since:n})=>p(`span`,{children:[C(e),`:`,` `,t?Y(`status.line`,{count:t,time:n?ln(ei(n)):``}):Y(`status.nobody`)]},e)),!li.value&&p(B,{children:[i>0&&p(`span`,{children:Y(`status.unsent`,{count:i})}),p(`button`,{type:`button`,class:`keys`,onClick:()=>e.socket.probe(),children:Y(`status.try`)})]}),td.value&&gd.value!==`off`&&p(`span`,{class:`mute`,children:Y(`status.mute`)})]})}
-function i6({desk:e}){let t=e.own.value?.state===`ready`
-,n=e.lists.listed.value.length>0||Object.values(am(e)).some(Boolean)
+;return g(`div`,{class:`rejected`,"aria-live":`assertive`,children:n.map(({session:t,name:n})=>g(N,{small:!0,icon:d,onClick:()=>e.choose(t),children:g(`span`,{class:`cut`,children:Y(`list.rejected`,{name:P(n)})})},t))})}
+var eb=2
+,tb=({frame:e})=>e.op===`send`||e.op===`note`
+;function nb({desk:e}){let{value:t}=e.own
+,n=t?.load??0
+,r=t?.work?.map(({work:e,weight:t})=>`${P(e)} (${t})`).join(`, `)
+,i=[...e.conversations.value.values()].reduce((e,{model:t})=>e+t.outbox.value.filter(tb).length,0)
+,a=[...e.board.value?.queues??[]].sort((e,t)=>t.waiting-e.waiting).slice(0,eb)
+;return g(R,{children:[t&&g(`span`,{children:[g(`b`,{children:n}),` `,Y(n===t.busy?`status.room`:`status.load`,{capacity:t.capacity??0})]}),r&&g(`span`,{class:`cut`,children:Y(`status.external`,{names:r})}),a.map(({queue:e,waiting:t,longest_since:n})=>g(`span`,{children:[K(e),`:`,` `,t?Y(`status.line`,{count:t,time:n?cn(ri(n)):``}):Y(`status.nobody`)]},e)),!di.value&&g(R,{children:[i>0&&g(`span`,{children:Y(`status.unsent`,{count:i})}),g(`button`,{type:`button`,class:`keys`,onClick:()=>e.socket.probe(),children:Y(`status.try`)})]}),td.value&&gd.value!==`off`&&g(`span`,{class:`mute`,children:Y(`status.mute`)})]})}
+function rb({desk:e}){let t=e.own.value?.state===`ready`
+,n=e.lists.listed.value.length>0||Object.values(im(e)).some(Boolean)
 ,r=e.board.value?.queues.reduce((e,{waiting:t})=>e+t,0)
 ,[i]=e.offers.value
-;return i?p(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:p(`div`,{class:`empty`,children:[p(o6,{}),p(`h2`,{children:cl(i,`title.offer`)}),p(`p`,{children:Y(`empty.offer`,{key:X(`accept`)})})]})}):p(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:p(`div`,{class:`empty`,children:[p(o6,{}),p(`h2`,{children:r?Y(`empty.queued`,{count:r}):Y(n||r===void 0?`empty.some`:`empty.nobody`)}),p(`p`,{children:Y(t?`empty.ready`:`empty.notReady`)}),!t&&e.own.value&&p(P,{primary:!0,onClick:()=>{_d(),e.go(`ready`)
+;return i?g(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:g(`div`,{class:`empty`,children:[g(ab,{}),g(`h2`,{children:cl(i,`title.offer`)}),g(`p`,{children:Y(`empty.offer`,{key:X(`accept`)})})]})}):g(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:g(`div`,{class:`empty`,children:[g(ab,{}),g(`h2`,{children:r?Y(`empty.queued`,{count:r}):Y(n||r===void 0?`empty.some`:`empty.nobody`)}),g(`p`,{children:Y(t?`empty.ready`:`empty.notReady`)}),!t&&e.own.value&&g(N,{primary:!0,onClick:()=>{_d(),e.go(`ready`)
 },children:Y(`own.go`)})]})})}
-function a6({desk:e,session:t}){let{value:r}=e.visits.reading
-,i=r?.problem.value
+function ib({desk:e,session:t}){let{value:n}=e.visits.reading
+,i=n?.problem.value
 ,a=e.lists.entryOf(t)
 ,o=a?.readable===!1
 ,s=i?.code===`session_erased`?`erased`:`gone`
-,c=a?n(a.nick,t):Q(`conversation`)
-;return p(`section`,{class:`sheet wide`,"aria-label":c,children:[p(`header`,{children:[p(t1,{desk:e}),p(`h2`,{class:`cut`,dir:`auto`,children:c})]}),p(`div`,{class:`empty`,children:[p(`p`,{role:`status`,children:Q(o?`unreadable`:i||!r?s:`loading`)}),o&&p(P,{primary:!0,disabled:e.pulling.value.has(t),onClick:()=>void e.pull(t),children:Q(`take`)})]})]})}
-var o6=()=>p(`svg`,{class:`kelp`,viewBox:`0 0 320 190`,width:`320`,height:`190`,"aria-hidden":`true`,children:[p(`path`,{class:`sea`,d:`M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5`}),p(`path`,{class:`leaf`,d:`M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z`}),p(`path`,{class:`rock`,d:`M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z`}),p(`path`,{class:`stem`,d:`M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58`}),p(`path`,{class:`stem`,d:`M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180`})]})
-,s6=5e3
-,c6=W(!1)
-,l6=V(()=>!ua.value||c6.value||$.value===`open`||$.value===`all`)
-,u6=!1
-;function d6(e){u6=e.send({op:`follow`,what:`board`})
+,c=a?r(a.nick,t):Q(`conversation`)
+;return g(`section`,{class:`sheet wide`,"aria-label":c,children:[g(`header`,{children:[g(t1,{desk:e}),g(`h2`,{class:`cut`,dir:`auto`,children:c})]}),g(`div`,{class:`empty`,children:[g(`p`,{role:`status`,children:Q(o?`unreadable`:i||!n?s:`loading`)}),o&&g(N,{primary:!0,disabled:e.pulling.value.has(t),onClick:()=>void e.pull(t),children:Q(`take`)})]})]})}
+var ab=()=>g(`svg`,{class:`kelp`,viewBox:`0 0 320 190`,width:`320`,height:`190`,"aria-hidden":`true`,children:[g(`path`,{class:`sea`,d:`M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5`}),g(`path`,{class:`leaf`,d:`M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z`}),g(`path`,{class:`rock`,d:`M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z`}),g(`path`,{class:`stem`,d:`M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58`}),g(`path`,{class:`stem`,d:`M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180`})]})
+,ob=5e3
+,sb=n(!1)
+,cb=L(()=>!re.value||sb.value||$.value===`open`||$.value===`all`)
+,lb=e=>cb.subscribe(()=>ub(e))
+;function ub(e){e.state.peek()===`connected`&&e.send({op:`follow`,what:`board`,parts:cb.peek()?[`queues`,`waiting`,`open`]:[`queues`]})
 }
-var f6=e=>l6.subscribe(()=>p6(e))
-;function p6(e){u6||e.state.peek()!==`connected`||e.send({op:`follow`,what:`board`,parts:l6.peek()?[`queues`,`waiting`,`open`]:[`queues`]})
+var db
+;async function fb(){let{services:e,revision:t}=O.peek()??{}
+;if(!e?.some(tt)||t&&t===db)return;let n=await E(`GET /v1/workbins`,{query:re.peek()?{agents:`none`}:{}}).catch(()=>null)
+;n&&([ci.value,db]=[n.workbins,t])
 }
-var m6
-;async function h6(){let{services:e,revision:t}=j.peek()??{}
-;if(!e?.some(ct)||t&&t===m6)return;let n=await L(`GET /v1/workbins`,{query:ua.peek()?{agents:`none`}:{}}).catch(()=>null)
-;n&&([mt.value,m6]=[n.workbins,t])
+async function pb({socket:e,lists:t,board:n}){let r=re.peek()&&n.peek()!==null
+;r&&(ub(e),await f(Math.random()*ob),e.state.peek()!==`connected`)||(await ue(),r||ub(e),await fb(),t.refresh(r?[0]:void 0))
 }
-async function g6({socket:e,lists:t,board:n}){u6=!1;
-let r=ua.peek()&&n.peek()!==null
-;r&&(p6(e),await m(Math.random()*s6),e.state.peek()!==`connected`)||(await o(),r||p6(e),await h6(),t.refresh(r?[0]:void 0))
+function mb(e,t){let n=new Set([...O.peek()?.queues??[],...e.peek()?.queues??[]].map(({queue:e})=>e))
+;t.queues.some(({queue:e})=>!n.has(e))&&ue(),e.value=t
 }
-function _6(e,t){let n=new Set([...j.peek()?.queues??[],...e.peek()?.queues??[]].map(({queue:e})=>e))
-;t.queues.some(({queue:e})=>!n.has(e))&&o(),e.value=t
-}
-var eb=({session:e},t)=>({path:{session:e},body:{id:rt(),...t}})
-,tb=async e=>(await R(`POST /v1/sessions/{session}/pull`,eb(e,e.agent?{from:e.agent}:{})),Q(`done.taken`))
-;async function nb({session:e,status:t,agent:n,readable:r}){if(!r||t===`follow_up`)return;let i=await L(`GET /v1/inbox/{session}`,{path:{session:e}})
-;if((i.status===`active`||i.inbox&&i.agent)&&i.agent!==n)throw new rb(Q(`failed.taken`,{name:O(A(i.agent??``))}));if(t===`parked`&&(i.status===`waiting`||i.status===`open`))throw new rb(Q(`failed.woken`))}
-var rb=class extends Error{}
-;async function ib(e,t,n){let r=n?{due:new Date(rn.now()+n).toISOString()}:null
-,i=e.status===`parked`?await mb(e):r
-;if(!i)return!1;try{return await R(`POST /v1/sessions/{session}/park`,eb(e,{...i,workbin:`agent:${t}`})),!0}catch(e){if(e instanceof oa&&e.code===`not_async`)return!1;throw e}}
-var ab=({target:e,label:t},n)=>async r=>{let i=O(t)
-;return await nb(r),`agent`in e&&!r.inbox&&await ib(r,e.agent,n)?Q(`done.moved`,{name:i}):(await R(`POST /v1/sessions/{session}/transfer`,eb(r,e)),Q(`agent`in e?r.inbox?`done.assigned`:`done.offered`:`done.transferred`,{name:i}))}
-,ob=e=>async t=>(await R(`POST /v1/sessions/{session}/tags`,eb(t,{add:[e]})),Q(`done.tagged`,{name:D(e)}))
-;async function sb(e,t){await nb(e);
-let n=!!e.inbox&&E()
-;return await R(`POST /v1/sessions/{session}/conclude`,eb(e,{...t,...n&&{undoable:n}})),n}
-var cb=e=>async t=>t.status===`follow_up`?(await R(`POST /v1/follow-ups/{session}/dismiss`,{path:{session:t.session}}),Q(`done.dismissed`)):await sb(t,e?{disposition:e}:{})?{text:Q(`done.closed`)}:Q((await pb(t).catch(()=>null))?.state===`online`?`done.left`:`done.closed`)
-,lb=async e=>e.status===`follow_up`?cb(``)(e):await sb(e,{spam:!0})?{text:Q(`done.spam`)}:Q(`done.spam`)
-,ub=async e=>(await R(`POST /v1/sessions/{session}/pull`,eb(e,{})),Q(`done.undone`))
-,db=async({session:e})=>(await R(`POST /v1/records/{session}/reopen`,{path:{session:e},header:{"Idempotency-Key":rt()},body:{}}),Q(`done.undone`))
-,fb=e=>async({session:t})=>e(await L(`GET /v1/inbox/{session}`,{path:{session:t}}))
-,pb=({session:e})=>L(`GET /v1/sessions/{session}`,{path:{session:e}})
-;async function mb(e){let{seq:t}=await pb(e)
-,{parked:n}=await L(`GET /v1/records/{session}`,{path:{session:e.session}})
-;return n&&Date.parse(n.due)>rn.now()?{after:t,due:n.due,on_due:n.on_due}:null}
-function hb(e){let{code:t}=e
-;return t===`not_assigned`||t===`not_in_session`?Q(`failed.notYours`):t===`session_closed`||t===`session_stopped`?Q(`failed.ended`):t===`no_target`?Q(`failed.target`):mr(e)}
-var gb=class{constructor(){this.selected=W([]),this.results=W([]),this.total=W(0)
+var hb=({session:e},t)=>({path:{session:e},body:{id:M(),...t}})
+,gb=async e=>(await H(`POST /v1/sessions/{session}/pull`,hb(e,e.agent?{from:e.agent}:{})),Q(`done.taken`))
+;async function _b({session:e,status:t,agent:n,readable:r}){if(!r||t===`follow_up`)return;let i=await E(`GET /v1/inbox/{session}`,{path:{session:e}})
+;if((i.status===`active`||i.inbox&&i.agent)&&i.agent!==n)throw new e8(Q(`failed.taken`,{name:P(k(i.agent??``))}));if(t===`parked`&&(i.status===`waiting`||i.status===`open`))throw new e8(Q(`failed.woken`))}
+var e8=class extends Error{}
+;async function t8(e,t,n){let r=n?{due:new Date(_r.now()+n).toISOString()}:null
+,i=e.status===`parked`?await u8(e):r
+;if(!i)return!1;try{return await H(`POST /v1/sessions/{session}/park`,hb(e,{...i,workbin:`agent:${t}`})),!0}catch(e){if(e instanceof ta&&e.code===`not_async`)return!1;throw e}}
+var n8=({target:e,label:t},n)=>async r=>{let i=P(t)
+;return await _b(r),`agent`in e&&!r.inbox&&await t8(r,e.agent,n)?Q(`done.moved`,{name:i}):(await H(`POST /v1/sessions/{session}/transfer`,hb(r,e)),Q(`agent`in e?r.inbox?`done.assigned`:`done.offered`:`done.transferred`,{name:i}))}
+,r8=e=>async t=>(await H(`POST /v1/sessions/{session}/tags`,hb(t,{add:[e]})),Q(`done.tagged`,{name:C(e)}))
+;async function i8(e,t){await _b(e);
+let n=!!e.inbox
+;return await H(`POST /v1/sessions/{session}/conclude`,hb(e,{...t,...n&&{undoable:n,after:e.seq}})),n}
+var a8=e=>async t=>t.status===`follow_up`?(await H(`POST /v1/follow-ups/{session}/dismiss`,{path:{session:t.session}}),Q(`done.dismissed`)):await i8(t,e?{disposition:e}:{})?{text:Q(`done.closed`)}:Q((await l8(t).catch(()=>null))?.state===`online`?`done.left`:`done.closed`)
+,o8=async e=>e.status===`follow_up`?a8(``)(e):await i8(e,{spam:!0})?{text:Q(`done.spam`)}:Q(`done.spam`)
+,s8=async e=>{try{await H(`POST /v1/sessions/{session}/pull`,hb(e,{}))
+}catch(t){if(!(t instanceof ta&&t.code===`already_closed`))throw t;let n={path:{session:e.session},header:{"Idempotency-Key":M()},body:{}}
+,{session:r}=await H(`POST /v1/records/{session}/reopen`,n)
+,i=e.agent?{agent:e.agent}:e.queue&&{queue:e.queue}
+;i&&e.agent!==mn.peek()?.agent&&await H(`POST /v1/sessions/{session}/transfer`,hb({...e,session:r},i))
+}return Q(`done.undone`)}
+,c8=e=>async({session:t})=>e(await E(`GET /v1/inbox/{session}`,{path:{session:t}}))
+,l8=({session:e})=>E(`GET /v1/sessions/{session}`,{path:{session:e}})
+;async function u8(e){let{seq:t}=await l8(e)
+,{parked:n}=await E(`GET /v1/records/{session}`,{path:{session:e.session}})
+;return n&&Date.parse(n.due)>_r.now()?{after:t,due:n.due,on_due:n.on_due}:null}
+function d8(e){let{code:t}=e
+;return t===`unread_messages`?Q(`failed.unread`):t===`not_assigned`||t===`not_in_session`?Q(`failed.notYours`):t===`session_closed`||t===`session_stopped`?Q(`failed.ended`):t===`no_target`?Q(`failed.target`):V(e)}
+var f8=4
+,p8=class{constructor(){this.selected=n([]),this.results=n([]),this.total=n(0),this.running=Promise.resolve()
 }
 get isRunning(){return this.results.value.length<this.total.value}
 clear(){this.selected.value=[],this.isRunning||(this.total.value=0)
 }
-select(e,t){let n=this.selected.value.filter(t=>!e.includes(t))
-;this.selected.value=t?[...n,...e]:n
+select(e,t){let n=new Set(e)
+,r=this.selected.value.filter(e=>!n.has(e))
+;this.selected.value=t?[...r,...e]:r
 }
-async run(e,t){this.results.value=[],this.total.value=e.length;
-for(let n
- of e){let e=await t(n).then(e=>typeof e==`string`?{entry:n,isDone:!0,text:e}:{entry:n,isDone:!0,...e,remedy:`undo`},e=>({entry:n,isDone:!1,remedy:e instanceof oa&&e.code===`already_closed`?`reopen`:void 0,text:e instanceof rb?e.message:fn(e,hb)}))
+run(e,t,n=1){this.results.value=[],this.total.value=e.length;
+let r=e.values()
+;return this.running=Promise.all(Array.from({length:n},()=>this.runEach(r,t))),this.running}
+async undo(){this.total.value=Math.min(this.total.value,this.results.value.length+1),await this.running;
+let e=this.results.value.filter(({isUndoable:e})=>e).map(({entry:e})=>e)
+;e.length>0&&await this.run(e.reverse(),s8,f8)
+}
+async runEach(e,t){for(let n
+ of e){if(!this.isRunning)return;let e=await t(n).then(e=>typeof e==`string`?{entry:n,isDone:!0,text:e}:{entry:n,isDone:!0,...e,isUndoable:!0},e=>({entry:n,isDone:!1,text:e instanceof e8?e.message:dn(e,d8)}))
 ;this.results.value=[...this.results.value,e],e.isDone&&this.select([n.session],!1)
 }}
 }
-,_b=30
-,e8=3e3
-,t8=5
-,n8=[`created`,`message`,`message_edited`,`message_deleted`,`attachment_pending`,`attachment_failed`,`delivery_recorded`,`delivery_status`,`resend_requested`,`queued`,`assigned`,`left`]
-,r8=e=>e.type===`notice`?e.kind===`file`||e.kind===`url`:n8.includes(e.type)
-,i8=class{constructor(e){this.since=W(null),this.isOutdated=!1,this.isReading=!1,this.read=e
+;function m8(e,t){if(e.awaitsUploads.peek())return;let n=()=>!!e.model.files?.uploads.value.some(({error:e})=>e)
+,r=()=>!!e.draft(`uploads`).value||!!e.model.files?.uploads.value.length
+,i=()=>!n()&&(e.isSending.value||r())
+,a=()=>{n()?e.trouble.value=Y(`finish.fileFailed`):t()
+}
+;if(!ht(i)){ht(a);
+return}let o=Y(`finish.uploading`)
+;e.trouble.value=o,e.awaitsUploads.value=!0;
+let s=A(()=>{i()||queueMicrotask(()=>{s(),e.awaitsUploads.value&&(e.awaitsUploads.value=!1,[o,``].includes(e.trouble.value)&&(e.trouble.value=``,a()))
+})
+})
+}
+var h8=30
+,g8=3e3
+,_8=5
+,ex=[`created`,`message`,`message_edited`,`message_deleted`,`attachment_pending`,`attachment_failed`,`delivery_recorded`,`delivery_status`,`resend_requested`,`queued`,`assigned`,`left`]
+,tx=e=>e.type===`notice`?e.kind===`file`||e.kind===`url`:ex.includes(e.type)
+,nx=class{constructor(e){this.since=n(null),this.isOutdated=!1,this.isReading=!1,this.read=e
 }
 async refresh(){if(this.isOutdated=!0,!this.isReading){this.isReading=!0;
 for(let e=0
-;this.isOutdated&&e<=t8;){await new Promise(t=>setTimeout(t,e?e8:_b)),this.isOutdated=!1;
+;this.isOutdated&&e<=_8;){await new Promise(t=>setTimeout(t,e?g8:h8)),this.isOutdated=!1;
 try{this.since.value=await this.read(),e=0
 }catch{this.isOutdated=!0,e+=1
 }}this.isReading=!1
 }}
 }
-,a8=async e=>(await L(`GET /v1/sessions/{session}`,{path:{session:e}})).waiting_since??null
-,o8=[`inbox_changed`,`completing`,`completion_canceled`,`closed`,`parked`,`tags_changed`,`transferred`]
-,s8=class{constructor(e,t,n){this.to=W(`all`),this.fresh=W(void 0),this.past=W(null),this.dialog=W(null),this.trouble=W(``),this.isSending=W(!1),this.pinned=W(0),this.reportedSeen=0,this.seen=W(0),this.next=dl,this.session=e,this.store=t.store,this.agent=t.agent,this.source=W(n);
-let r=rn.now()
-,i=()=>n!==`record`&&!this.next.inbox&&!this.next.isClosed
-,a=()=>t.conversations?.peek().has(e)??!0
-,o=new i8(async()=>i()&&a()?(t.waitingSince??a8)(e):null)
-,s=a=>{n!==`record`&&Date.parse(a.at)>=r&&(o8.includes(a.type)&&t.lists?.refresh(),this.next.phase===`open`||this.next.phase===`wrap-up`)&&(this.source.value=`own`),ut(a)&&t.rechecks?.soon(e);
-let s=a.type===`message_redacted`&&a.field?this.model.eventList:[a]
-;this.next=s.reduce((e,n)=>eu(e,n,t.agent),this.next),i()&&r8(a)&&o.refresh()
+,rx=async e=>(await E(`GET /v1/sessions/{session}`,{path:{session:e}})).waiting_since??null
+,ix=[`inbox_changed`,`completing`,`completion_canceled`,`closed`,`parked`,`tags_changed`,`transferred`]
+,ax=class{constructor(e,t,r){this.fresh=n(void 0),this.past=n(null),this.dialog=n(null),this.trouble=n(``),this.isSending=n(!1),this.takingSteps=n(0),this.awaitsUploads=n(!1),this.pinned=n(0),this.reportedSeen=0,this.seen=n(0),this.next=dl,this.session=e,this.store=t.store,this.agent=t.agent,this.source=n(r),this.to=n(this.draft(`to`).value?`staff`:`all`),this.to.subscribe(e=>this.draft(`to`).value=e===`staff`?e:``),this.desk=t;
+let i=_r.now()
+,a=()=>r!==`record`&&!this.next.inbox&&!this.next.isClosed
+,o=()=>t.conversations?.peek().has(e)??!0
+,s=new nx(async()=>a()&&o()?(t.waitingSince??rx)(e):null)
+,c=n=>{r!==`record`&&Date.parse(n.at)>=i&&(ix.includes(n.type)&&t.lists?.refresh(),this.next.phase===`open`||this.next.phase===`wrap-up`)&&(this.source.value=`own`),n.type===`linked`&&n.relation===`merged_from`&&m0(this,n.linked_session,this.next.data),ut(n)&&t.rechecks?.soon(e);
+let o=n.type===`message_redacted`&&n.field?this.model.eventList:[n]
+;this.next=o.reduce((e,n)=>eu(e,n,t.agent),this.next),a()&&tx(n)&&s.refresh()
 }
-;this.model=n===`record`?hs(e,{onEvent:s}):t.socket.open(e,{serverStarts:n===`assigned`,onEvent:s});
-let c=V(()=>this.model.events.value.length?this.next:dl)
-;this.facts=V(()=>n===`record`?{...c.value,phase:`reading`,isClosed:!0}:_l(gl(c.value,this.source.value===`visit`),o.since.value)),K(()=>{if(this.facts.value.phase===`done`)for(let e
+;this.model=r===`record`?hs(e,{onEvent:c}):t.socket.open(e,{serverStarts:r===`assigned`,onEvent:c});
+let l=L(()=>this.model.events.value.length?this.next:dl)
+;this.facts=L(()=>r===`record`?{...l.value,phase:`reading`,isClosed:!0}:_l(gl(l.value,this.source.value===`visit`),s.since.value)),A(()=>{if(this.facts.value.phase===`done`)for(let e
  of[`finish`,`result`,`park`])this.draft(e).value=``
-}),V(()=>!!this.facts.value.inbox&&this.facts.value.mention).subscribe(e=>{e&&!this.draft(`all`).peek()&&(this.to.value=`staff`)
-});
-for(let e
- of[this.model.events,this.isSending])e.subscribe(()=>r0(this));
-this.unread=V(()=>this.news().length)
+}),L(()=>!!this.facts.value.inbox&&this.facts.value.mention).subscribe(e=>{e&&!this.draft(`all`).peek()&&(this.to.value=`staff`)
+}),f0(this),this.unread=L(()=>this.news().length)
 }
 get name(){let{nick:e,contact:t}=this.facts.value
-;return n(or(e)||t.name,this.session)}
+;return r(sr(e)||t.name,this.session)}
 get isHeld(){let{inbox:e,phase:t}=this.facts.value
 ;return!e&&t!==`reading`}
 get through(){let{value:e}=this.facts
 ;return hl(e)&&(!e.inbox||e.inbox.assignee===this.agent)?this.session:``}
-get hasPendingWrites(){return this.isSending.value||this.draft(`sent`).value?!0:this.model.outbox.value.some(({frame:e})=>e.kind!==`read`)||!!this.model.files?.uploads.value.length}
-draft(e){return tr(this.store,`session.${this.session}.draft.${e}`)}
-written(e){return new e0(this.store,`session.${this.session}.draft`,e)}
+get hasPendingWrites(){return this.isSending.value||this.draft(`sent`).value||this.draft(`uploads`).value?!0:this.model.outbox.value.some(({frame:e})=>e.kind!==`read`)||!!this.model.files?.uploads.value.length}
+draft(e){return oi(this.store,`session.${this.session}.draft.${e}`)}
+written(e){return new c0(this.store,`session.${this.session}.draft`,e)}
 get unsent(){return this.draft(`all`).value.trim()||this.draft(`staff`).value.trim()}
 writeAgain(e,{frame:t}){this.to.value=t.audience===`staff`||t.op===`note`?`staff`:`all`;
 let n=this.draft(this.to.value)
@@ -1134,16 +1252,16 @@ forget(e){let{value:t}=this.model.outbox
 }
 request(e){this.forget(e.op),this.model.thread.post(e)
 }
-isPending(e){return this.model.outbox.value.some(({frame:t,state:n})=>t.op===e&&n!==`refused`)}
-get hasModel(){return dt(this.facts.value.service)?.assist_model===!0}
+isPending(e){return e===`conclude`&&this.awaitsUploads.value?!0:this.model.outbox.value.some(({frame:t,state:n})=>t.op===e&&n!==`refused`)}
+get hasModel(){return F(this.facts.value.service)?.assist_model===!0}
 get canPark(){let{value:e}=this.facts
-,t=dt(e.service)
+,t=F(e.service)
 ;return fl(e)&&!!(e.inbox||t?.async||t?.leave_message&&e.data[`system.deferred`])}
 park(e={}){this.request({op:`park`,after:this.lastShown,...e})
 }
-complete({after:e=this.lastShown,with_reply:t,...n}={}){let r=E()&&{undoable:!0,...t&&{with_reply:t}}
-,i=this.facts.peek().inbox&&{after:e,...r}
-;this.request({op:`conclude`,...i,...n})
+complete({after:e=this.lastShown,with_reply:t,...n}={}){m8(this,()=>{let r=this.facts.peek().inbox&&{undoable:!0,...t&&{with_reply:t}}
+;this.request({op:`conclude`,after:e,...r,...n})
+})
 }
 async readLateEvents(){for(let e
  of await _s(this.session))e.seq>this.lastShown&&this.model.receive({event:e});
@@ -1160,7 +1278,7 @@ let{here:e,me:t,phase:n}=this.facts.peek()
 }
 async markSeen(){let{inbox:e,mention:t,isClosed:n}=this.facts.peek()
 ,r=this.lastShown
-;return!(e?.unread&&e.assignee===this.agent&&!n||t)||r<=this.reportedSeen?!1:(await L(`POST /v1/sessions/{session}/seen`,{path:{session:this.session},body:{id:rt(),after:r}}),this.reportedSeen=r,!0)}
+;return!(e?.unread&&e.assignee===this.agent&&!n||t)||r<=this.reportedSeen?!1:(await E(`POST /v1/sessions/{session}/seen`,{path:{session:this.session},body:{id:M(),after:r}}),this.reportedSeen=r,!0)}
 open(){this.fresh.value=this.news().at(-1)
 }
 news(){let{customer:e,read:t,consults:n}=this.facts.value
@@ -1170,16 +1288,15 @@ news(){let{customer:e,read:t,consults:n}=this.facts.value
 ;for(let t=i.length-1
 ;t>=0;--t){let o=i[t]
 ;if(!o||o.seq<=r)break;let s=n.some(({consult:e})=>e<o.seq)&&o.audience===`staff`
-;(o.type===`attachment_pending`||as(o)!==null&&!(`attachment`in o))&&(o.by===e||s&&!this.model.isMine(o.by))&&a.push(o.seq)
+;(o.type===`attachment_pending`||ps(o)!==null&&!(`attachment`in o))&&(o.by===e||s&&!this.model.isMine(o.by))&&a.push(o.seq)
 }return a}
 }
-,c8=[200,1500]
-,l8=3e4
-,u8=4
-,d8=class{constructor(e){this.mine=new c4([{view:`mine`}],u8),this.assigned=V(()=>this.mine.entries.value.filter(e=>!this.desk.isActive(e.session)&&(e.mentioned||!th(e)))),this.unread=V(()=>this.assigned.value.filter(e=>nh(e,this.desk.agent))),this.liveRows=W([]),this.viewRows=W([]),this.listed=V(()=>{let e=new Set(this.liveRows.value.map(({session:e})=>e))
-;return[...this.liveRows.value,...this.viewRows.value.filter(({session:t})=>!e.has(t))]}),this.revision=W(0),this.refreshes=[],this.chosenRow=0,this.desk=e
+,ox=[200,1500]
+,sx=3e4
+,cx=class{constructor(e){this.mine=new o3([{view:`mine`}]),this.assigned=L(()=>this.mine.entries.value.filter(e=>!this.desk.isActive(e.session)&&(e.mentioned||!eh(e)))),this.unread=L(()=>this.assigned.value.filter(e=>th(e,this.desk.agent))),this.liveRows=n([]),this.viewRows=n([]),this.listed=L(()=>{let e=new Set(this.liveRows.value.map(({session:e})=>e))
+;return[...this.liveRows.value,...this.viewRows.value.filter(({session:t})=>!e.has(t))]}),this.readRest=async()=>{},this.revision=n(0),this.refreshes=[],this.chosenRow=0,this.desk=e
 }
-start(){let e=i4(()=>void this.mine.load(),l8)
+start(){let e=t3(()=>void this.mine.load(),sx)
 ,t=this.desk.chosen.subscribe(e=>{let t=this.listed.peek().findIndex(({session:t})=>t===e)
 ;this.chosenRow=Math.max(0,t)
 })
@@ -1188,7 +1305,7 @@ for(let e
  of this.refreshes)clearTimeout(e);
 this.mine.cancel()
 }}
-refresh(e=c8){if(this.desk.only)return;for(let e
+refresh(e=ox){if(this.desk.only)return;for(let e
  of this.refreshes)clearTimeout(e);
 let t=()=>{this.revision.value+=1,this.mine.load()
 }
@@ -1200,83 +1317,83 @@ near(e,t=!1){let n=this.listed.value.map(({session:e})=>e)
 ,i=r<0?this.chosenRow+Math.min(0,e):r+e
 ;return t?n[e-1]:n[(i+n.length)%n.length]}
 }
-,f8=2e3
-,p8=class{constructor(){this.all=W([]),this.told=new Set
+,lx=2e3
+,ux=class{constructor(){this.all=n([]),this.told=new Set
 }
 add(e){this.told.add(e.reservation);
 let t=this.all.value.find(({reservation:t})=>t===e.reservation)
-,n=[...this.without(e.reservation),{...e,heard:t?.heard??rn.now()}]
-;this.all.value=n.sort((e,t)=>Date.parse(e.deadline)-Date.parse(t.deadline)),setTimeout(()=>this.end(e.reservation),Date.parse(e.deadline)-rn.now()+f8)
+,n=[...this.without(e.reservation),{...e,heard:t?.heard??_r.now()}]
+;this.all.value=n.sort((e,t)=>Date.parse(e.deadline)-Date.parse(t.deadline)),setTimeout(()=>this.end(e.reservation),Date.parse(e.deadline)-_r.now()+lx)
 }
 end(e){this.all.value.some(t=>t.reservation===e)&&(this.all.value=this.without(e))
 }
 proveAgain(){this.told=new Set,setTimeout(()=>{this.all.value=this.all.value.filter(({reservation:e})=>this.told.has(e))
-},f8)
+},lx)
 }
 without(e){return this.all.value.filter(t=>t.reservation!==e)}
 }
-,m8=300
-;function h8(e){return K(()=>{let{value:t}=e.current
+,dx=300
+;function fx(e){return A(()=>{let{value:t}=e.current
 ;if(!t||!pu.value||e.socket.state.value!==`connected`)return;t.model.events.value;
 let n=setTimeout(async()=>{t.look(),await t.markSeen().catch(()=>!1)&&e.lists.refresh()
-},m8)
+},dx)
 ;return()=>clearTimeout(n)})}
-var g8=500
-,_8=20
-,ex=6e4
-,tx=6e5
-;async function nx(e){let t={session:e.session}
+var px=500
+,mx=20
+,hx=6e4
+,gx=6e5
+;async function _x(e){let t={session:e.session}
 ;try{for(let n=0
 ,r=0
-;n<_8;n+=1){let{events:n,more:i,next:a}=await L(`GET /v1/sessions/{session}/events`,{path:t,query:{from:r,limit:g8,wait:0}})
-;if(e instanceof ne&&e.showStored(n.filter(e=>`masked`in e)),!i)break;r=a
-}return!1}catch(e){return it(e)}}
-var rx=class{constructor(e){this.allAt=Date.now(),this.desk=e
+;n<mx;n+=1){let{events:n,more:i,next:a}=await E(`GET /v1/sessions/{session}/events`,{path:t,query:{from:r,limit:px,wait:0}})
+;if(e instanceof se&&e.showStored(n.filter(e=>`masked`in e)),!i)break;r=a
+}return!1}catch(e){return ot(e)}}
+var e5=class{constructor(e){this.allAt=Date.now(),this.desk=e
 }
 start(){let e=this.watchChosenRow()
-,t=i4(()=>{this.allFinished(),st()
-},tx)
+,t=t3(()=>{this.allFinished(),ct()
+},gx)
 ;return()=>{e(),t()
 }}
 watchChosenRow(){let{desk:e}=this
 ,t
-;return K(()=>{let[n,r]=[t,e.current.value]
+;return A(()=>{let[n,r]=[t,e.current.value]
 ;if(!((t=r?e.lists.entryOf(r.session)?.session:void 0)||!r||r.session!==n||!r.facts.peek().isClosed))for(let e
- of[0,la])setTimeout(()=>void a(r.session),e)
+ of[0,ua])setTimeout(()=>void s(r.session),e)
 })}
 async now(e){let t=this.desk.conversations.peek().get(e)
-;t&&t.source.peek()!==`record`&&!hl(t.facts.peek())&&await nx(t.model)&&S(e)
+;t&&t.source.peek()!==`record`&&!hl(t.facts.peek())&&await _x(t.model)&&w(e)
 }
-soon(e){setTimeout(()=>void this.now(e),la)
+soon(e){setTimeout(()=>void this.now(e),ua)
 }
-allFinished(){if(Date.now()-this.allAt<ex)return;this.allAt=Date.now();
+allFinished(){if(Date.now()-this.allAt<hx)return;this.allAt=Date.now();
 for(let e
  of this.desk.order.peek().finished)this.now(e);
 let e=this.desk.current.peek()
 ;e?.source.peek()===`record`?this.desk.visits.load():e&&!e.isHeld&&e.facts.peek().isClosed&&this.now(e.session)
 }
 }
-,ix=6048e5
-,ax=3e4
-;function ox(e,t){setTimeout(()=>{let n=e.get(`seen`)??{}
+,t5=6048e5
+,n5=3e4
+;function r5(e,t){setTimeout(()=>{let n=e.get(`seen`)??{}
 ,r=Date.now()
 ;for(let e
  of t())n[e]=r;
 for(let t
  of e.keys(`session.`)){let i=t.split(`.`)[1]??``
-;n[i]??=r,r-n[i]>ix&&e.remove(t)
+;n[i]??=r,r-n[i]>t5&&e.remove(t)
 }let i=new Set(e.keys(`session.`).map(e=>e.split(`.`)[1]))
-;e.set(`seen`,Object.fromEntries(Object.entries(n).filter(([e])=>i.has(e)))),rr()
-},ax)
+;e.set(`seen`,Object.fromEntries(Object.entries(n).filter(([e])=>i.has(e)))),_n()
+},n5)
 }
-var sx=3e3
-,cx=class{constructor(e){this.reading=W(null),this.released=new Set,this.idle=new Set,this.desk=e
+var i5=3e3
+,a5=class{constructor(e){this.reading=n(null),this.released=new Set,this.idle=new Set,this.desk=e
 }
 start(){let{desk:e}=this
 ;for(let t
- of e.store.keys(`session.`)){let[,n,r]=t.split(`.`)
-;n&&r===`out`&&e.open(n,`visit`)
-}let t=setInterval(()=>this.releaseIdle(),sx)
+ of e.store.keys(`session.`)){let[,n,r,i]=t.split(`.`)
+;n&&(r===`out`||i===`uploads`)&&e.open(n,`visit`)
+}let t=setInterval(()=>this.releaseIdle(),i5)
 ,n=e.chosen.subscribe(()=>this.load())
 ;return()=>{clearInterval(t),n(),this.reading.peek()?.cancel()
 }}
@@ -1284,15 +1401,15 @@ load(){let{desk:e}=this
 ,t=e.chosen.peek()??``
 ,n=e.conversations.peek().get(t)?.source.peek()
 ,r=t&&(n?n===`record`:e.lists.entryOf(t)?.readable!==!1)
-;this.reading.peek()?.cancel(),this.reading.value=r?new hi(()=>this.read(t)):null,this.reading.peek()?.load()
+;this.reading.peek()?.cancel(),this.reading.value=r?new gi(()=>this.read(t)):null,this.reading.peek()?.load()
 }
 async read(e){let{desk:t}=this
-,n=await L(`GET /v1/inbox/{session}`,{path:{session:e}}).catch(t=>{if(t instanceof oa&&t.retryable)throw t;it(t)&&S(e)
+,n=await E(`GET /v1/inbox/{session}`,{path:{session:e}}).catch(t=>{if(t instanceof ta&&t.retryable)throw t;ot(t)&&w(e)
 })
 ;t.chosen.peek()!==e||t.only&&!n?.inbox||(n&&n.status!==`closed`&&n.status!==`follow_up`?t.open(e,`visit`):this.showRecord(e,await _s(e)))
 }
 showRecord(e,t){let{model:n,source:r}=this.desk.open(e,`record`)
-;if(r.peek()===`record`){n.thread.seq>0&&n instanceof ne&&n.showStored(t);
+;if(r.peek()===`record`){n.thread.seq>0&&n instanceof se&&n.showStored(t);
 for(let e
  of t)n.receive({event:e});
 n.flush()
@@ -1308,42 +1425,42 @@ for(let[e,r]
 of n)t.set(e,r)
 }
 }
-,lx=10
-,ux=3e3
-,dx=class{constructor(e,t=null){this.conversations=W(new Map),this.own=W(null),this.wanted=W(null),this.board=W(null),this.trouble=W(``),this.chosen=V(()=>this.only??s.value.open?.toLowerCase()??null),this.current=V(()=>$.value===`contacts`?null:this.conversations.value.get(this.chosen.value??``)??null),this.held=V(()=>[...this.conversations.value.values()].filter(({isHeld:e})=>e)),this.offered=new p8,this.offers=this.offered.all,this.lists=new d8(this),this.bulk=new gb,this.visits=new cx(this),this.newMessage=W(null),this.pulling=W(new Set),this.since=Date.now(),this.rechecks=new rx(this),this.ends=[],this.chosenFrom=!1,this.only=t,this.agent=e.agent,this.store=new cn(`localStorage`,`holdfast.desk.${e.agent}.`),this.tab=new cn(`sessionStorage`,`holdfast.desk.${e.agent}.`),this.socket=new me(e,{store:this.store,onFrame:e=>this.receive(e),onConnect:()=>this.onConnect()}),this.order=m4(()=>p4(this.held.value.map(({session:e,facts:t})=>({session:e,facts:t.value}))));
+,o5=10
+,s5=3e3
+,c5=class{constructor(e,t=null){this.conversations=n(new Map),this.own=n(null),this.wanted=n(null),this.board=n(null),this.trouble=n(``),this.chosen=L(()=>this.only??u.value.open?.toLowerCase()??null),this.current=L(()=>$.value===`contacts`?null:this.conversations.value.get(this.chosen.value??``)??null),this.held=L(()=>[...this.conversations.value.values()].filter(({isHeld:e})=>e)),this.offered=new ux,this.offers=this.offered.all,this.lists=new cx(this),this.bulk=new p8,this.visits=new a5(this),this.newMessage=n(null),this.pulling=n(new Set),this.since=Date.now(),this.rechecks=new e5(this),this.ends=[],this.chosenFrom=!1,this.only=t,this.agent=e.agent,this.store=new en(`localStorage`,`holdfast.desk.${e.agent}.`),this.tab=new en(`sessionStorage`,`holdfast.desk.${e.agent}.`),this.socket=new et(e,{store:this.store,onFrame:e=>this.receive(e),onConnect:()=>this.onConnect()}),this.order=f3(()=>d3(this.held.value.map(({session:e,facts:t})=>({session:e,facts:t.value}))));
 for(let e
  of this.tab.get(`finished`)??[])this.open(e,`own`);
-this.ends.push(K(()=>this.keepFinished(this.order.value.finished)),h8(this),y(e=>this.closeErased(e)),pu.subscribe(e=>void(e&&this.rechecks.allFinished())),K(()=>{pu.value&&pe(()=>this.current.value?.unread.value&&this.current.value.open())
+this.ends.push(A(()=>this.keepFinished(this.order.value.finished)),fx(this),S(e=>this.closeErased(e)),pu.subscribe(e=>void(e&&this.rechecks.allFinished())),A(()=>{pu.value&&ht(()=>this.current.value?.unread.value&&this.current.value.open())
 }))
 }
-start(){this.ends.push(this.visits.start(),this.rechecks.start(),f6(this.socket)),this.socket.start(),this.only||this.ends.push(this.lists.start()),this.ends.push(this.chosen.subscribe(e=>void(e&&o()))),ox(this.store,()=>this.conversations.value.keys())
+start(){this.ends.push(this.visits.start(),this.rechecks.start(),lb(this.socket)),this.socket.start(),this.only||this.ends.push(this.lists.start()),this.ends.push(this.chosen.subscribe(e=>void(e&&ue()))),r5(this.store,()=>this.conversations.value.keys())
 }
 stop(){for(let e
  of this.ends)e();
 this.socket.stop()
 }
-time(){return rn.now()}
-get isSettled(){return Date.now()-this.since>ux}
+time(){return _r.now()}
+get isSettled(){return Date.now()-this.since>s5}
 get isServing(){let{value:e}=this.own
 ;return e?.state!==`not_ready`||e.busy>0||this.wanted.value===`ready`}
 get wantsToWrite(){return this.chosenFrom!==!1&&(this.chosenFrom===hu||document.activeElement===document.body)}
-choose(e,n=!0){this.chosenFrom=n&&!gp()&&hu;
-let r=this.current.peek()
-;t(()=>{let t={open:e??``,...n&&{item:``},...n&&$.peek()===`contacts`&&{view:``}}
-;this.only||N(t,{step:n&&e!==this.chosen.peek()}),this.current.value?.open()
-}),r&&r.session!==e&&this.closeIfParked(r),e&&n&&this.rechecks.now(e)
+choose(e,t=!0){this.chosenFrom=t&&!hp()&&hu;
+let n=this.current.peek()
+;pt(()=>{let n={open:e??``,...t&&{item:``},...t&&$.peek()===`contacts`&&{view:``}}
+;this.only||j(n,{step:t&&e!==this.chosen.peek()}),this.current.value?.open()
+}),n&&n.session!==e&&this.closeIfParked(n),e&&t&&this.rechecks.now(e)
 }
 isActive(e){let t=this.conversations.value.get(e)
 ;return!!t?.isHeld&&hl(t.facts.value)}
 async pull(e,t){if(this.pulling.value.has(e))return;this.pulling.value=new Set(this.pulling.value).add(e);
 let n=this.chosen.peek()
-;try{await R(`POST /v1/sessions/{session}/pull`,{path:{session:e},body:{id:rt(),...t&&{from:t}}}),this.showAssigned(e,n)
-}catch(e){this.trouble.value=fn(e)
+;try{await H(`POST /v1/sessions/{session}/pull`,{path:{session:e},body:{id:M(),...t&&{from:t}}}),this.showAssigned(e,n)
+}catch(e){this.trouble.value=dn(e)
 }finally{this.pulling.value=new Set([...this.pulling.value].filter(t=>t!==e)),this.lists.refresh()
 }}
 showAssigned(e,t=this.chosen.peek()){this.open(e,`own`),t===this.chosen.peek()&&this.choose(e),this.lists.refresh()
 }
-chooseLiveChat(e=l4.flatMap(e=>this.order.value[e])[0]){e&&!this.chosen.value&&$.value===`mine`&&!gp()&&this.choose(e,!1)
+chooseLiveChat(e=s3.flatMap(e=>this.order.value[e])[0]){e&&!this.chosen.value&&$.value===`mine`&&!hp()&&this.choose(e,!1)
 }
 accept({reservation:e,session:t}){this.offered.end(e);
 let{model:n}=this.open(t,`assigned`)
@@ -1351,14 +1468,14 @@ let{model:n}=this.open(t,`assigned`)
 }
 decline({reservation:e,session:t}){this.socket.send({op:`decline`,session:t,reservation:e,id:`decline-${e}`})&&this.offered.end(e)
 }
-async go(e,t=``){let n={id:rt(),state:e,...t?{reason:t}:{}}
+async go(e,t=``){let n={id:M(),state:e,...t?{reason:t}:{}}
 ;this.wanted.value=e;
-try{await R(`POST /v1/agents/me/state`,{body:n})
-}catch(e){e instanceof oa&&(this.trouble.value=mr(e.details))
+try{await H(`POST /v1/agents/me/state`,{body:n})
+}catch(e){e instanceof ta&&(this.trouble.value=V(e.details))
 }finally{this.wanted.value=null
 }}
-close(e,n=!1){let r=new Map(this.conversations.value)
-;r.get(e)?.source.peek()===`record`&&r.get(e)?.model.dispose(),r.delete(e),t(()=>{this.conversations.value=r,this.chosen.value!==e||n||(this.choose(null,!1),this.chooseLiveChat())
+close(e,t=!1){let n=new Map(this.conversations.value)
+;n.get(e)?.source.peek()===`record`&&n.get(e)?.model.dispose(),n.delete(e),pt(()=>{this.conversations.value=n,this.chosen.value!==e||t||(this.choose(null,!1),this.chooseLiveChat())
 }),this.socket.close(e)
 }
 closeErased(e){this.conversations.peek().has(e)&&(this.close(e,!0),this.chosen.peek()===e&&this.visits.load())
@@ -1369,16 +1486,16 @@ closeIfParked({session:e,facts:t,unsent:n,model:r}){let{phase:i,parked:a}=t.peek
 }
 open(e,t){let n=this.conversations.value.get(e)
 ;if(n&&(t===`assigned`||t===`own`)&&n.source.peek()===`visit`&&(n.source.value=t),n&&(t===`record`||n.source.peek()!==`record`))return n;this.visits.released.delete(e);
-let r=new s8(e,this,t)
+let r=new ax(e,this,t)
 ;return this.conversations.value=new Map(this.conversations.value).set(e,r),t===`assigned`&&this.watchRefusal(r),r}
-watchRefusal({session:e,model:t}){let n=K(()=>{let r=t.outbox.value.find(({frame:e,state:t})=>e.op===`accept`&&t===`refused`)
-;(t.events.value.length!==0||r)&&queueMicrotask(()=>{n(),r&&(this.trouble.value=mr(r.refusal??{}),t.withdraw(r),t.events.value.length===0&&this.close(e))
+watchRefusal({session:e,model:t}){let n=A(()=>{let r=t.outbox.value.find(({frame:e,state:t})=>e.op===`accept`&&t===`refused`)
+;(t.events.value.length!==0||r)&&queueMicrotask(()=>{n(),r&&(this.trouble.value=V(r.refusal??{}),t.withdraw(r),t.events.value.length===0&&this.close(e))
 })
 })
 }
-onConnect(){this.since=Date.now(),this.offered.proveAgain(),g6(this);
+onConnect(){this.since=Date.now(),this.offered.proveAgain(),pb(this);
 let e=new Set(this.conversations.value.keys())
-;setTimeout(()=>this.settle(e),ux)
+;setTimeout(()=>this.settle(e),s5)
 }
 settle(e){if(this.socket.state.value===`connected`){for(let{session:t,model:n}
 of this.held.value)e.has(t)&&n.thread.seq===0&&n.thread.outbox.length===0&&this.close(t);
@@ -1387,60 +1504,59 @@ this.chooseLiveChat()
 receive(e){if((e.alert||e.agent&&e.agent.busy!==this.own.value?.busy)&&this.lists.refresh(),e.offer)this.offered.add(e.offer);
 else if(e.offer_ended)this.offered.end(e.offer_ended.reservation);
 else if(e.agent)this.own.value=e.agent;
-else if(e.board)_6(this.board,e.board);
-else if(e.refused?.field===`parts`)d6(this.socket);
+else if(e.board)mb(this.board,e.board);
 else if(e.event&&e.session){if(this.visits.released.has(e.session)&&e.event.seq>1)return;let t=this.open(e.session,`assigned`)
 ;this.chooseLiveChat(e.session),t.model.receive(e)
 }}
-keepFinished(e){this.tab.set(`finished`,e.slice(0,lx));
+keepFinished(e){this.tab.set(`finished`,e.slice(0,o5));
 for(let t
- of e.slice(lx))t!==this.chosen.peek()&&queueMicrotask(()=>this.close(t))
+ of e.slice(o5))t!==this.chosen.peek()&&queueMicrotask(()=>this.close(t))
 }
 }
-;function fx(){let e=ci.value?.agent
-,{value:t}=h2
-,n=oi(()=>ci.value?new dx(ci.value,t):null,[e,t])
-;return q(()=>{if(!n)return;n.start(),!t&&dr.get(`push`)&&F(async()=>{let{resumePush:e}=await import(`./preferences-push.js`)
-;return{resumePush:e}},__vite__mapDeps([47,43,1,2]),import.meta.url).then(({resumePush:e})=>e());
+;function l5(){let e=mn.value?.agent
+,{value:t}=f4
+,n=fn(()=>mn.value?new c5(mn.value,t):null,[e,t])
+;return G(()=>{if(!n)return;n.start(),!t&&ni.get(`push`)&&I(async()=>{let{resumePush:e}=await import(`./preferences-push.js`)
+;return{resumePush:e}},__vite__mapDeps([46,42,1,2]),import.meta.url).then(({resumePush:e})=>e());
 let e=t?void 0:ef(n)
 ;return()=>{e?.(),n.stop()
-}},[n]),n?t?p(g2,{desk:n,session:t},t):p(px,{desk:n},e):p(ee,{})}
-function px({desk:e}){let t=I(null)
-,n=I(!1)
-,r=I(null)
-,i=I(!1)
+}},[n]),n?t?g(p4,{desk:n,session:t},t):g(u5,{desk:n},e):g(ae,{})}
+function u5({desk:e}){let t=U(null)
+,n=U(!1)
+,r=U(null)
+,i=U(!1)
 ,{value:a}=e.current
 ,{value:o}=e.chosen
-,c=$.value===`contacts`
-,l=_t(()=>$.value===`all`&&!!s.value.item).value
-,u=!o&&!l&&!c
-,d=oi(()=>({showCommands:()=>t.value=t.value?null:_y(e,d),showKeys:()=>n.value=!0,showPerson:e=>i.value=e??!i.value}),[e])
-,f=_t(()=>ua.value&&!!e.board.value?.waiting.length).value
-;en(()=>{c6.value=t.value!==null
-}),q(()=>{f&&t.peek()&&(t.value=_y(e,d))
-},[f]),q(()=>{let t=t=>{let n=t.target
-,r=n.matches(`input, textarea, select`)
+,s=$.value===`contacts`
+,c=le(()=>$.value===`all`&&!!u.value.item).value
+,l=!o&&!c&&!s
+,d=fn(()=>({showCommands:()=>t.value=t.value?null:m2(e,d),showKeys:()=>n.value=!0,showPerson:e=>i.value=e??!i.value}),[e])
+,f=le(()=>re.value&&!!e.board.value?.waiting.length).value
+;D(()=>{sb.value=t.value!==null
+}),G(()=>{f&&t.peek()&&(t.value=m2(e,d))
+},[f]),G(()=>{let t=t=>{let n=t.target
+,r=n.matches(`input, textarea, select, [contenteditable]`)
 ,a=t.defaultPrevented||t.isComposing?null:ol(t)
 ;if(!a||a.name===`keys`&&r)return;let o=document.querySelector(`dialog[open], :popover-open`)!==null
 ,s=a.name===`finish`&&n.closest(`form.conclude`)
-;(!o||a.name===`commands`||s)&&(a.name===`write`&&(i.value=!1),i2(a,e,d)&&t.preventDefault())
+;(!o||a.name===`commands`||s)&&(a.name===`write`&&(i.value=!1),t4(a,e,d)&&t.preventDefault())
 }
 ;return window.addEventListener(`keydown`,t),()=>window.removeEventListener(`keydown`,t)},[e]);
-let m=_r(null)
-;return ui(()=>{i.value=!1,!o&&document.activeElement===document.body&&m.current?.focus(),m.current=document.querySelector(`.line[data-session="${CSS.escape(o??``)}"]`),m.current?.scrollIntoView({block:`nearest`})
-},[o]),q(()=>{ma.peek()&&o&&(e.visits.load(),e.lists.refresh(),e.rechecks.now(o))
-},[ma.value]),p(pt,{page:c?`contacts`:`inbox`,socket:e.socket,status:p(r6,{desk:e}),isServing:e.isServing,onKeys:d.showKeys,class:c||u?`desk`:`desk full-width`,children:[p(`main`,{class:u?`shows-list`:``,children:[p(g3,{desk:e,onCommands:d.showCommands}),l?p(sp,{}):c?p(up,{opened:r}):a?p(`div`,{class:`panel`,"data-phase":a.facts.value.phase,"data-session":a.session,children:[p(ny,{desk:e,one:a,onPerson:()=>d.showPerson()}),p(p2,{desk:e,one:a,isOpen:i.value,onClose:()=>i.value=!1})]},a.session):o?p(a6,{desk:e,session:o}):p(i6,{desk:e}),p(o2,{desk:e})]}),t.value&&p(gf,{all:t.value,customer:a?.name??``,onContact:e=>{e.contact_id===a?.facts.value.link?.contact_id?d.showPerson(!0):r.value=e
-},onClose:()=>t.value=null}),r.value&&p(pc,{summary:r.value,conversation:a&&e.isActive(a.session)?{session:a.session,name:a.name}:void 0,actions:p(no,{recipient:{name:r.value.names[0]??``,identifiers:r.value.identifiers},onOpen:t=>{r.value=null,e.newMessage.value=t
+let p=W(null)
+;return rr(()=>{i.value=!1,!o&&document.activeElement===document.body&&p.current?.focus(),p.current=document.querySelector(`.line[data-session="${CSS.escape(o??``)}"]`),p.current?.scrollIntoView({block:`nearest`})
+},[o]),G(()=>{pa.peek()&&o&&(e.visits.load(),e.lists.refresh(),e.rechecks.now(o))
+},[pa.value]),g(ft,{page:s?`contacts`:`inbox`,socket:e.socket,status:g(nb,{desk:e}),isServing:e.isServing,onKeys:d.showKeys,class:s||l?`desk`:`desk full-width`,children:[g(`main`,{class:l?`shows-list`:``,children:[g(h6,{desk:e,onCommands:d.showCommands}),c?g(sp,{}):s?g(up,{opened:r}):a?g(`div`,{class:`panel`,"data-phase":a.facts.value.phase,"data-session":a.session,children:[g(_y,{desk:e,one:a,onPerson:()=>d.showPerson()}),g(u4,{desk:e,one:a,isOpen:i.value,onClose:()=>i.value=!1})]},a.session):o?g(ib,{desk:e,session:o}):g(rb,{desk:e}),g(r4,{desk:e})]}),t.value&&g(gf,{all:t.value,customer:a?.name??``,onContact:e=>{e.contact_id===a?.facts.value.link?.contact_id?d.showPerson(!0):r.value=e
+},onClose:()=>t.value=null}),r.value&&g(pc,{summary:r.value,conversation:a&&e.isActive(a.session)?{session:a.session,name:a.name}:void 0,actions:g(eo,{recipient:{name:r.value.names[0]??``,identifiers:r.value.identifiers},onOpen:t=>{r.value=null,e.newMessage.value=t
 }}),onOpen:({session:t})=>{r.value=null,e.choose(t)
-},onClose:()=>r.value=null}),e.newMessage.value&&p(pf,{desk:e,recipient:e.newMessage.value}),n.value&&p(hf,{onClose:()=>n.value=!1})]})}
-var mx=520
-;function hx({height:e,scale:t}){let n=gp()&&e*t<mx
+},onClose:()=>r.value=null}),e.newMessage.value&&g(pf,{desk:e,recipient:e.newMessage.value}),n.value&&g(hf,{onClose:()=>n.value=!1})]})}
+var d5=520
+;function f5({height:e,scale:t}){let n=hp()&&e*t<d5
 ;document.body.classList.toggle(`short`,n),document.body.style.setProperty(`--visible-height`,n?`${e*t}px`:null),n&&t===1&&scrollTo(0,0)
 }
-function gx(){let e=window.visualViewport
-;if(e){hx(e);
+function p5(){let e=window.visualViewport
+;if(e){f5(e);
 for(let t
- of[`resize`,`scroll`])e.addEventListener(t,()=>hx(e))
-}navigator.serviceWorker?.addEventListener(`message`,({data:e})=>N({..._p(`mine`),open:e.open},{step:!0}))
+ of[`resize`,`scroll`])e.addEventListener(t,()=>f5(e))
+}navigator.serviceWorker?.addEventListener(`message`,({data:e})=>j({...gp(`mine`),open:e.open},{step:!0}))
 }
-export{tg as A,$ as B,n0 as C,hg as D,l1 as E,mm as F,X as G,el as H,um as I,al as K,sm as L,ch as M,oh as N,gg as O,lh as P,gp as R,g1 as S,d1 as T,_c as U,Q as V,rl as W,i0 as _,cb as a,u0 as b,db as c,_2 as d,i4 as f,ov as g,uv as h,ab as i,sh as j,_g as k,tb as l,lv as m,fx as n,lb as o,fv as p,Y as q,ob as r,fb as s,gx as t,ub as u,a0 as v,t0 as w,e0 as x,o0 as y,_p as z};
+export{ch as A,rl as B,hg as C,oh as D,eg as E,gp as F,al as H,$ as I,Q as L,lm as M,om as N,sh as O,hp as P,el as R,o0 as S,_g as T,Y as U,X as V,_0 as _,a8 as a,l0 as b,gb as c,cy as d,ay as f,uv as g,rv as h,n8 as i,pm as j,ah as k,m4 as l,ny as m,l5 as n,o8 as o,oy as p,r8 as r,c8 as s,p5 as t,t3 as u,h0 as v,gg as w,c0 as x,u0 as y,_c as z};

@@ -247,12 +247,7 @@ fn ann() -> AgentId {
 }
 
 fn program() -> Principal {
-    Principal {
-        by: Actor::Integration("crm".into()),
-        roles: Vec::new(),
-        units: Vec::new(),
-        is_in_background: false,
-    }
+    Principal { by: Actor::Integration("crm".into()), ..customer() }
 }
 
 #[test]
@@ -297,8 +292,7 @@ fn an_edge_can_act_only_as_a_customer() {
         accepted(&node(&members[0], &store).join("ann", id, "join").await);
         let supervisor = Principal { roles: vec![StaffRole::Supervisor], ..customer() };
         let of_unit = Principal { units: vec!["demo".into()], ..customer() };
-        let system =
-            Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let system = Principal { by: Actor::System, ..customer() };
         for who in [staff("ann"), program(), system.clone(), supervisor, of_unit] {
             let of = format!("{who:?}");
             let by = who.by.clone();
@@ -366,12 +360,7 @@ fn an_edge_cannot_use_an_agents_party_id() {
         let party = joined.party.expect("ann must have a party");
         let whisper = Act::say("whisper", Audience::Staff);
         accepted(&here.ask(&staff("ann"), id, ("whisper", None, whisper)).await);
-        let as_ann = Principal {
-            by: Actor::Party(party),
-            roles: Vec::new(),
-            units: Vec::new(),
-            is_in_background: false,
-        };
+        let as_ann = Principal { by: Actor::Party(party), ..customer() };
         let outcome = ask(&edge, as_ann.clone(), id, ("x", text_message("it is I"))).await;
         assert_eq!(outcome, Err(Refusal::NoSession.into()));
         let paged = edge.router.page(as_ann.clone(), id, Seq(0), 100).await;

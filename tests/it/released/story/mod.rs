@@ -1,9 +1,7 @@
 //! A story is a sequence of requests with the responses that a release gave. The current response may contain
 //! more than the recorded response, but must not lack or change any recorded value.
 
-#[path = "compare.rs"]
 mod compare;
-#[path = "differences.rs"]
 mod differences;
 
 use std::collections::BTreeMap;
