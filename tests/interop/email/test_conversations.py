@@ -278,7 +278,8 @@ class Senders(unittest.TestCase):
         failed, forged = until("both conversations", unverified)
         self.assertEqual(node.texts(failed), ["Failed with a token"])
         self.assertCountEqual(node.texts(forged), ["Forged", "Lower header"])
-        self.assertEqual(node.texts(node.session("unverified:other")), ["Token of another"])
+        (note,) = node.events(session, type="note")
+        self.assertEqual(note["text"], "Email from other@customer.test (not verified)\n\nToken of another")
         self.assertEqual(
             [node.wait(it, type="identified")[0]["verified"] for it in (session, forged)], [True, False]
         )
@@ -475,15 +476,17 @@ class ResumeEmails(unittest.TestCase):
         answer(session, "Second answer")
         self.assertNotIn("Our answer", answer_of(customers.wait("wes", 2)))
 
-        thread = node.session("unverified:wes")
+        forged = node.session("unverified:wes")
         servers.place(
             "help", compose("wes", "Expired", dmarc="none", parent=resume), time.time() + 8 * 86_400
         )
+        thread = until("a conversation of its own", lambda: (it := latest("unverified:wes")) != forged and it)
         node.wait(thread, text="Expired")
         self.assertEqual(node.texts(session), ["By email"])
         stop(session)
         deliver(reply, compose("wes", "After the close", dmarc="none", parent=resume))
-        self.assertEqual(node.texts(thread), ["Forged", "Expired", "After the close"])
+        self.assertEqual(node.texts(forged), ["Forged"])
+        self.assertEqual(node.texts(thread), ["Expired", "After the close"])
 
     def test_the_recipient_at_a_corrected_address_cannot_write_into_the_chat(self):
         session = absent_web_customer("typo@customer.test")
