@@ -67,7 +67,11 @@ def replay(listeners):
             body = json.loads(fill(json.dumps(line.get("body"))))
             token, listener = names.get(line.get("as")), listeners[line["to"]]
             response = listener.request(fill(line["ask"]), token, None, line.get("headers"), json=body)
-            return response if "until" not in line or lookup(response.json(), line["until"]) else None
+            if "until" not in line:
+                return response
+            wanted = line["until"]
+            is_met = wanted in response.text if wanted.startswith('"') else lookup(response.json(), wanted)
+            return response if is_met else None
 
         response = until(line["ask"], attempt)
         names.update({name: lookup(response.json(), path) for name, path in line.get("keep", {}).items()})

@@ -167,6 +167,7 @@ async fn an_older_store_stops_new_nodes_until_the_command_has_fenced_the_old_one
     upgrade(&node.data(), &settings).await;
     let late = customer.ask("POST", "/messages").json(&json!({"id": "m2", "text": "After it"})).maybe().await;
     assert!(late.is_none_or(|answer| answer.status >= 500), "a fenced node acknowledges nothing");
+    crate::support::copy_directory(&log_beside(&forgotten.data()), &log_beside(&node.data()));
     node.start_again().await;
     let transcript = format!("{}/v1/sessions/{}/transcript", node.staff(), customer.session);
     assert!(ask("GET", &transcript).bearer(node::KEY).send().await.text.contains("Before the migration"));

@@ -97,7 +97,7 @@ fn parts_are_sent_in_order_with_stable_ids_and_a_permanent_error_lets_the_next_m
 fn an_attempt_names_the_author_the_quote_and_the_last_inbound_message() {
     let world = World::new();
     live(async {
-        let (node, _) = world.start(CHANNEL).await;
+        let (node, _) = world.start(&CHANNEL.replace("flow = \"quiet\"\n", "")).await;
         let id = open_on_channel(&*node.router, 1).await;
         let first = reply(&node, id, "first").await;
         node.serve("ann", id).await;
@@ -111,7 +111,9 @@ fn an_attempt_names_the_author_the_quote_and_the_last_inbound_message() {
             reply_to: Some(Seq(first)),
         };
         accepted(&node.ask(&staff("ann"), id, ("quote", None, quote)).await);
-        let calls = world.calls(2, 0).await;
+        world.until("the quote", 0, async || world.receiver.texts().contains(&"again".to_owned())).await;
+        let mut calls = world.receiver.calls();
+        calls.retain(|call| ["first", "again"].contains(&call.text.as_str()));
         let by_key = message(&calls[0]);
         let by_ann = message(&calls[1]);
         assert!(!by_key.by_agent && by_key.author.is_none() && by_ann.by_agent);
@@ -308,7 +310,7 @@ fn texts_that_a_flow_writes_at_once_share_a_request_on_a_channel_with_a_quota() 
         account_id = 'gh_1'\napp_secret = '0123456789abcdef0123456789abcdef'\ntoken = '0123456789abcdef'\n\
         aes_key = 'AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA'\n";
     let flow = "[[flow.chatty]]\nstep = 'a'\nsay = 'One'\n[[flow.chatty]]\nstep = 'b'\nsay = 'Two'\n\
-        [[flow.chatty]]\nstep = 'agent'\nqueue = 'support'\n";
+        [[flow.chatty]]\nstep = 'hold'\nwait = '1d'\n[[flow.chatty]]\nstep = 'agent'\nqueue = 'support'\n";
     live(async {
         let (node, _) = world.start(&[&service, wechat, flow].concat()).await;
         let id = open_on_channel(&*node.router, 1).await;

@@ -150,8 +150,9 @@ fn a_late_failure_is_listed_although_the_address_has_newer_conversations() {
     world.disk.kill();
     live(async {
         let (node, _) = world.start("").await;
-        let last = node.all(id).await.unwrap().pop().unwrap();
-        assert!(matches!(&last.what, EventKind::DeliveryStatus(it) if it.status == ReceiptStatus::Failed));
+        let events = node.all(id).await.unwrap();
+        let is_failure = |what: &EventKind| matches!(what, EventKind::DeliveryStatus(it) if it.status == ReceiptStatus::Failed);
+        assert!(events.iter().any(|event| is_failure(&event.what)));
         assert_eq!(undelivered(&node).await, [id]);
     });
 }

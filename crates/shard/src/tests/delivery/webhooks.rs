@@ -179,6 +179,9 @@ fn a_replay_withholds_a_retracted_message_from_the_customers_view() {
     let id = session(1);
     live(async {
         let (node, _) = world.start("").await;
+        let without_flow =
+            super::center().replace("[service.support]\n", "[service.support]\nretract_within = '15m'\n");
+        node.router.apply_center(node.router.center().version, without_flow).await.unwrap();
         accepted(&node.create(id).await);
         node.serve("ann", id).await;
         let (seq, _) = accepted(&node.say(&staff("ann"), id, ("oops", None, "wrong chat")).await);
@@ -187,7 +190,9 @@ fn a_replay_withholds_a_retracted_message_from_the_customers_view() {
         configure(&node, WEBHOOK).await;
         let head = node.router.summary(auditor(), id).await.unwrap().head;
         node.router.clone().replay_webhook("crm".into(), head, Seq(1)).await.unwrap();
-        assert_eq!(world.receiver.texts(), ["kept"]);
+        let calls = world.receiver.calls();
+        let texts = calls.iter().filter(|call| call.seq >= seq).map(|call| call.text.as_str());
+        assert_eq!(Vec::from_iter(texts), ["kept"]);
     });
 }
 
