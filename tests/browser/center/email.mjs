@@ -38,7 +38,6 @@ test("email on the desk", async ({ startNode, person }) => {
   await expect(ann.page.locator(".sheet .topic")).toHaveText("Order <b>1042</b>");
   await expect(ann.log().locator(".email-card.received")).toContainText("Cc: max@customer.test");
   await ann.button("Show as text").click();
-  await ann.button("Show as text").click();
   await ann.log().getByText("The lid is broken.").waitFor();
   await expect(ann.log()).not.toContainText("has shipped");
   await ann.button("Show quoted text").click();

@@ -167,7 +167,7 @@ async function states(sue, node) {
   const { page } = sue;
   const shows = async (query, text) => {
     await page.goto(`${node.staff}/reports?${query}`);
-    await page.getByText(text).waitFor();
+    await page.getByText(text).filter({ visible: true }).waitFor();
   };
   await shows("tab=satisfaction&from=2001-01-01&to=2001-01-31", "No activity in this period");
   await shows("from=2001-01-01&to=2001-01-31", "Where customers wait");
