@@ -153,6 +153,8 @@ async fn an_older_store_stops_new_nodes_until_the_command_has_fenced_the_old_one
     lower_level(&fresh).await;
 
     let mut node = plan().node();
+    let default_log = |node: &Node| node.data().with_file_name("data-decisions");
+    crate::support::copy_directory(&default_log(&forgotten), &default_log(&node));
     node.spawn();
     assert_eq!(node.ended().await.code(), Some(1));
     assert!(node.log().contains("`holdfast store upgrade`"), "{}", node.log());
@@ -167,7 +169,6 @@ async fn an_older_store_stops_new_nodes_until_the_command_has_fenced_the_old_one
     upgrade(&node.data(), &settings).await;
     let late = customer.ask("POST", "/messages").json(&json!({"id": "m2", "text": "After it"})).maybe().await;
     assert!(late.is_none_or(|answer| answer.status >= 500), "a fenced node acknowledges nothing");
-    crate::support::copy_directory(&log_beside(&forgotten.data()), &log_beside(&node.data()));
     node.start_again().await;
     let transcript = format!("{}/v1/sessions/{}/transcript", node.staff(), customer.session);
     assert!(ask("GET", &transcript).bearer(node::KEY).send().await.text.contains("Before the migration"));
