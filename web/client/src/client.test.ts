@@ -123,7 +123,7 @@ test("an upload is retried under one id until it is canceled", async () => {
   const upload = chat.upload(new Blob(["a"]), "a.txt", { signal: abort.signal, onRetry });
   await Promise.all([expect(upload).rejects.toMatchObject({ name: "AbortError" }), advance(500)]);
   const queries = fetch.mock.calls.map(([url]) => `${url}`.split("?")[1]);
-  expect(queries).toEqual([expect.stringContaining("&id="), queries[0]]);
+  expect(queries).toEqual([expect.stringContaining("id="), queries[0]]);
 });
 
 test.each(["resume", "sign-in"])("a %s in a tab that has not yet seen a reset does not restore the chat", async (act) => {

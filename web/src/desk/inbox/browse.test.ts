@@ -5,7 +5,7 @@ import { readContacts } from "./browse.ts";
 /** A directory with one visible contact on each page. */
 const directory = (pages: number) => async (cursor: string) => {
   const next = Number.parseInt(cursor || "0", 16) + 0x10000 / pages;
-  const contacts = [{ contact_id: cursor, names: [], identifiers: [] }];
+  const contacts = [{ contact_id: cursor, names: ["Kim"], identifiers: [] }];
   return { contacts, cursor: next < 0x10000 ? next.toString(16).padStart(4, "0") : null };
 };
 
