@@ -1,7 +1,7 @@
 /** Results of channel and integration checks. */
 
 export default {
-  "{} has a value that would be masked, such as an IBAN. Remove it, or ask an administrator for a masking exception{}":
+  "{}has a value that would be masked, such as an IBAN. Remove it, or ask an administrator for a masking exception{}":
     "Die Nachricht enthält einen Wert, der maskiert würde, etwa eine IBAN. Entfernen Sie ihn, oder bitten Sie einen Administrator um eine Ausnahme von der Maskierung.",
   "The active configuration has no such channel. Apply the change first.":
     "Diesen Kanal gibt es noch nicht. Wenden Sie zuerst die Änderung an.",
