@@ -3,7 +3,7 @@
 use holdfast_core::session::event::{ActionCommand, Actor};
 use holdfast_core::session::input::Act;
 use holdfast_core::shard::api::Principal;
-use holdfast_core::types::{AgentId, Audience, SessionId};
+use holdfast_core::types::{AgentId, Audience, Seq, SessionId};
 
 use super::ClientEnv;
 use super::words::{self, SUPERVISOR, ask, birth, customer, message};
@@ -14,12 +14,28 @@ pub const SHOPPERS: u64 = 3;
 const VISITS: u64 = 6;
 /// The orders in each conversation. Only the last one needs approval, which ends the bot.
 const ORDERS: u64 = 3;
+/// The last event of a conversation that can be a proposal.
+const EVENTS_MAX: u64 = 50;
 
 /// Runs one shopper.
 pub async fn live(ground: ClientEnv, number: u64) {
     for visit in 0..VISITS {
         let session = words::session(ground.seed, 10_000 + number * VISITS + visit);
         shop(&ground, session).await;
+        decline_the_rest(&ground, session).await;
+    }
+}
+
+/// A confirmed proposal outlasts the close, and delays the record until it is decided. The followers may not
+/// have seen it yet, so this tries every event that could be one.
+async fn decline_the_rest(ground: &ClientEnv, session: SessionId) {
+    let supervisor = Principal { by: Actor::Staff(AgentId(SUPERVISOR.into())), ..words::auditor() };
+    for seq in 1..=EVENTS_MAX {
+        let decline = Act::Action(ActionCommand::Decline { proposal: Seq(seq) });
+        let request = ask(&supervisor, (&format!("decline{seq}"), None), decline);
+        if matches!(ground.retry_until_final(&supervisor, session, &request).await, Some(Ok(_)) | None) {
+            return;
+        }
     }
 }
 
