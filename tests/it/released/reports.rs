@@ -32,12 +32,14 @@ async fn upgrade_and_report(folder: &Path) {
     let report = format!("/v1/statistics?from={first}&to={last}&metrics=started,handled,signed_in_time");
     let days = format!("--from {first} --to {last}");
 
-    let totals = until("the backfill", || async {
-        let report = key.ask("GET", &report).send().await.good();
-        (report["backfilling"] == false).then(|| report["total"]["metrics"].clone())
+    // A conversation that began just before the kill is listed by its new owner, and is then counted from the
+    // change feed, possibly after the backfill.
+    let totals = until("every conversation in the report", || async {
+        let mut report = key.ask("GET", &report).send().await.good();
+        let totals = report["total"]["metrics"].take();
+        (report["backfilling"] == false && totals["started"] == records.len()).then_some(totals)
     })
     .await;
-    assert_eq!(totals["started"], records.len(), "{}: {totals}", folder.display());
     assert!(totals["handled"].as_u64() > Some(0) && totals["signed_in_time"].as_u64() > Some(0), "{totals}");
     let (code, output) = statistics(&node, &format!("check {days}")).await;
     assert!(code == 0 && output.ends_with("Differences: 0.\n"), "{}: {output}", folder.display());
