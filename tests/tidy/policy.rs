@@ -8,9 +8,9 @@ use holdfast::types::AgentId;
 
 use super::tree::{Tree, expect_none};
 
-/// What the compiler cannot reject: silencing its error, forging an identity, testing a role, and the router of
-/// the messaging channels.
-const BYPASSES: [&str; 4] = ["deprecated", "Principal{by", ".roles.contains(&StaffRole", ".router()"];
+/// What the compiler cannot reject: forging an identity, testing a role, and the router of the messaging
+/// channels.
+const BYPASSES: [&str; 3] = ["Principal{by", ".roles.contains(&StaffRole", ".router()"];
 
 fn cell(rights: Rights<'_>, permission: Permission) -> String {
     match rights.reach(permission) {

@@ -21,8 +21,6 @@
 //! | [`resource`], [`mod@openapi`] | How routes are declared; the documents made from them |
 //! | [`pages`] | The built-in web pages |
 //! | `scenes` | Runs flows on a simulated clock, for `holdfast flow test` and the console |
-// The raw router and a caller's roles are deprecated, so that only `policy` can use them.
-#![deny(deprecated)]
 
 pub mod acts;
 pub mod api;

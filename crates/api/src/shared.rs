@@ -59,9 +59,7 @@ pub type Audit = Arc<dyn Fn(AuditLine) + Send + Sync>;
 
 /// What all handlers share.
 pub struct ApiState {
-    /// The router for sessions. Handlers must use [`crate::policy`] instead.
-    #[deprecated(note = "bypasses the access policy; use `center()` or a permit from the `policy` module")]
-    pub router: Arc<dyn SessionRouter>,
+    pub(crate) router: crate::policy::RawRouter,
     /// The clock and the random generator.
     pub runtime: Arc<dyn Runtime>,
     /// Signs and verifies tokens.
@@ -124,7 +122,6 @@ impl std::fmt::Debug for ApiState {
 impl ApiState {
     /// Creates the state that all listeners of a process share.
     #[must_use]
-    #[expect(deprecated, reason = "stores the router for the policy")]
     pub fn new(
         (router, signer): (Arc<dyn SessionRouter>, Signer),
         runtime: Arc<dyn Runtime>,
@@ -133,7 +130,7 @@ impl ApiState {
         files: Option<Files>,
     ) -> Arc<Self> {
         Arc::new(Self {
-            router,
+            router: crate::policy::RawRouter::new(router),
             runtime,
             signer,
             passwords: Passwords::default(),

@@ -46,4 +46,4 @@ mod worker;
 pub use holdfast_shard_api::*;
 pub use start::cluster::{Many, NodeIdentity, Ports, start_many};
 pub use start::edge::start_edge;
-pub use start::{LocalSettings, Options, Shards, StartError, start, start_reaching, start_with};
+pub use start::{LocalSettings, Options, Shards, StartError, start, start_reaching};

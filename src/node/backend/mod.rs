@@ -273,7 +273,7 @@ struct Admins {
 
 impl Admit for Admins {
     fn admit(&self, bearer: &str) -> Option<Person> {
-        let staff = auth::callers::by_token(bearer, &self.shared).ok()?;
+        let staff = auth::by_token(bearer, &self.shared).ok()?;
         let admin = permits(&self.shared, &staff, Permission::Administer).is_ok();
         Some(Person { name: staff.name(), admin })
     }

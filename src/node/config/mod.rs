@@ -209,7 +209,7 @@ pub struct Listen {
 
 /// The settings of one listener.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(expecting = "struct Door")] // Keeps the released error text for a value that is not a table.
+#[serde(expecting = "a table")]
 pub struct ListenerConfig {
     /// The address and port. With port 0, the operating system chooses a port, and the node writes that port
     /// to `addresses.json`.

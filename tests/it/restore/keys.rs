@@ -5,6 +5,7 @@ use holdfast::runtime::Real;
 use holdfast::store::rows::embedded::{self, Options};
 use holdfast::store::status::{KeyRing, LostPeriod, StatusCell, StoreStatus};
 use holdfast::types::{PartyId, SessionId, Time};
+use holdfast_mail::credentials::Credential;
 
 use super::command;
 use crate::support::{Agent, Customer, Node};
@@ -78,13 +79,15 @@ async fn the_keys_of_invitation_links_survive_an_overlap_but_not_a_restore() {
     let runtime = Real::start();
     let now = runtime.now();
     let signer = Signer::new(&[7; 32]).rotating(status.clone(), runtime);
-    let key = signer.derive("link", &["ann"]);
+    let seal = || signer.seal_detached(Credential::Account, &["ann"], now);
+    let link = seal();
+    let is_valid = || signer.has_sealed(&link, Credential::Account, &["ann"], now);
     let rotate = |status: &mut StoreStatus| status.staff_keys.rotate([8; 32], now.moved(-60_000), 3_600_000);
     status.update(&*rows, now, rotate).await.unwrap();
-    assert!(signer.derive("link", &["ann"]) != key && signer.has_derived(key, "link", &["ann"]));
+    assert!(seal() != link && is_valid());
     let restore =
         |status: &mut StoreStatus| status.begin_restore([9; 32], LostPeriod { from: now, to: now }, true);
     status.update(&*rows, now, restore).await.unwrap();
-    assert!(!signer.has_derived(key, "link", &["ann"]));
+    assert!(!is_valid());
     rows.close();
 }

@@ -12,8 +12,6 @@ import type { OutboxEntry } from "./thread.ts";
 import { type Created, enter, isCreated, type Start, type Visit } from "./visit.ts";
 
 const LOOKUP_TIMEOUT_MS = 3000;
-/** During an upgrade, a request for `identity_hash` may reach a node that omits it. */
-const OWNER_ATTEMPTS = 32;
 /** The subject of a visit that the server could not attribute. It matches no customer. */
 const UNKNOWN = "unknown";
 
@@ -111,13 +109,12 @@ export class Client {
     await this.store.settled;
     const visit = this.stored;
     if (!visit || (visit.subject ?? UNKNOWN) !== UNKNOWN) return visit?.subject ?? "";
-    let subject = visit.session ? undefined : hashOf(visit.identity);
-    for (let attempt = 0; visit.session && subject === undefined && attempt < OWNER_ATTEMPTS; attempt += 1) {
+    let subject = hashOf(visit.identity);
+    if (visit.session) {
       const options = { token: visit.token, path: { session: visit.session } };
       const status = await withRetry(() => this.call("GET /v1/sessions/{session}", options)).catch(() => null);
-      subject = status ? status.identity_hash : UNKNOWN;
+      subject = status?.identity_hash ?? UNKNOWN;
     }
-    subject ??= UNKNOWN;
     if (this.stored?.key === visit.key) this.store.set(this.key, { ...this.stored, subject });
     return subject;
   }
@@ -158,9 +155,6 @@ export class Client {
       const found = await this.retry(async (isRetry) => {
         if (isRetry) identity = (await this.refresh(subject)) ?? identity;
         return this.call("POST /v1/sessions/current", { body: { service, identity: identity ?? "" } });
-      }).catch((problem) => {
-        // A node of an earlier release lacks the route.
-        if (problem.status !== 405) throw problem;
       });
       if (this.stored?.key !== visit?.key) return this.resume();
       if (found) return this.open({ key: this.network.uid(), ...visit, subject }, found);

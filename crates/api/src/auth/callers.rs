@@ -1,6 +1,5 @@
 //! Axum extractors that authenticate the caller of a request. A handler that takes such an extractor runs
 //! only if authentication succeeds.
-#![expect(deprecated, reason = "this module must set `Staff::who`, which the access policy reads")]
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -12,23 +11,18 @@ use holdfast_conversation::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::Principal;
 
-use super::access::{Grant, Holder};
+use super::bearer;
 use super::links::Recipient;
 use super::token::Claim;
-use super::{bearer, keys};
 use crate::ApiState;
 use crate::http::layers::REQUEST_ID;
 use crate::http::{Address, Params};
-use crate::policy::Backend;
 use holdfast_base::types::{AgentId, PartyId, Seq, SessionId, Time};
 pub use holdfast_shard_api::password_mark;
 
 /// The lifetime of a single sign-on token, in milliseconds. The token can be renewed while the account is
 /// valid.
 const PROVIDER_TOKEN: u64 = 3_600_000;
-
-/// The only paths that an agent may request after signing in with a temporary password.
-const WITH_TEMPORARY_PASSWORD: [&str; 2] = ["/v1/agents/me/password", "/v1/sign-out"];
 
 /// An authenticated customer of the session that the request path names.
 #[derive(Clone, Debug)]
@@ -140,26 +134,6 @@ impl FromRequestParts<Arc<ApiState>> for Event {
     }
 }
 
-/// An agent, a supervisor or an integration.
-#[derive(Clone, Debug)]
-pub struct Staff {
-    /// The caller's identity for the router.
-    #[deprecated(
-        note = "bypasses the access policy; use `actor()`, `units()` or a permit from the `policy` module"
-    )]
-    pub who: Principal,
-    /// The device of a signed-in agent; `None` for integrations.
-    pub device: Option<String>,
-    /// When the token expires; API keys do not expire.
-    pub expires: Option<Time>,
-    /// The sign-in details that are needed to renew the token; `None` for integrations.
-    pub renewal: Option<Renewal>,
-    /// The caller's rights at the time of authentication. Later checks compare them with the current rights.
-    pub grant: Grant,
-    /// Where the request came from, for audit entries.
-    pub origin: Origin,
-}
-
 /// Where a request came from, for audit entries.
 #[derive(Clone, Debug, Default)]
 pub struct Origin {
@@ -257,43 +231,6 @@ impl Renewal {
     }
 }
 
-impl Staff {
-    /// The account or API key.
-    #[must_use]
-    pub const fn actor(&self) -> &Actor {
-        &self.who.by
-    }
-
-    /// The units that the caller belongs to.
-    #[must_use]
-    pub fn units(&self) -> &[String] {
-        &self.who.units
-    }
-
-    /// The signed-in agent and their device. Fails if the caller is an API key.
-    pub fn agent(&self) -> Result<(&AgentId, &str), Problem> {
-        match (&self.who.by, &self.device) {
-            (Actor::Staff(agent), Some(device)) => Ok((agent, device)),
-            _ => Err(Problem {
-                detail: "This request requires a signed-in agent, not an API key.".into(),
-                ..Code::NotAllowed.into()
-            }),
-        }
-    }
-
-    /// Creates an audit event for an action that this caller performs.
-    #[must_use]
-    pub fn event(&self, action: &'static str) -> holdfast_audit::Event {
-        self.origin.event(self.name(), action)
-    }
-
-    /// The caller's name in the audit log.
-    #[must_use]
-    pub fn name(&self) -> String {
-        actor_name(&self.who.by)
-    }
-}
-
 /// An actor's name in the audit log.
 #[must_use]
 pub fn actor_name(actor: &Actor) -> String {
@@ -303,93 +240,6 @@ pub fn actor_name(actor: &Actor) -> String {
         Actor::Party(party) => format!("party:{}", party.0),
         Actor::System => "system".into(),
     }
-}
-
-impl FromRequestParts<Arc<ApiState>> for Staff {
-    type Rejection = Problem;
-
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
-        match parts.extensions.remove::<Result<Self, Code>>() {
-            Some(caller) => Ok(caller?),
-            None => Ok(authenticate(parts, shared).await?),
-        }
-    }
-}
-
-/// The staff member or integration that sent a request.
-pub async fn authenticate(parts: &Parts, shared: &ApiState) -> Result<Staff, Code> {
-    let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
-    let verify = if WITH_TEMPORARY_PASSWORD.contains(&parts.uri.path()) { identify } else { by_token };
-    let mut found = verify(token, shared);
-    // A valid token can look expired if this node's configuration is stale. For example, another node may
-    // just have changed the password, or created the account during the user's first single sign-on. Reload
-    // the configuration and retry.
-    if found.as_ref().err() == Some(&Code::TokenExpired)
-        && may_be_behind(token, shared)
-        && let Some(router) = parts.extensions.get::<Backend>()
-    {
-        router.look_for_center().await;
-        found = verify(token, shared);
-    }
-    Ok(Staff { origin: Origin::of(parts, shared), ..found? })
-}
-
-fn may_be_behind(token: &str, shared: &ApiState) -> bool {
-    let center = shared.center();
-    let has_other_password = || match shared.signer.open(token, shared.runtime.patient()) {
-        Ok((Claim::Staff { agent, password, .. }, _)) => center
-            .agents
-            .get(&agent)
-            .is_some_and(|known| password != password_mark(known.effective_password())),
-        Ok(_) | Err(_) => false,
-    };
-    !center.sign_in.is_empty() || has_other_password()
-}
-
-/// Authenticates a staff token or an API key. The ops listener also calls this function.
-pub fn by_token(token: &str, shared: &ApiState) -> Result<Staff, Code> {
-    let staff = identify(token, shared)?;
-    if let (Actor::Staff(agent), Some(renewal)) = (&staff.who.by, &staff.renewal)
-        && shared.center().agents.get(agent).is_some_and(|known| renewal.is_temporary(known))
-    {
-        return Err(Code::PasswordChangeRequired);
-    }
-    Ok(staff)
-}
-
-/// Like [`by_token`], but also accepts a sign-in with a temporary password.
-fn identify(token: &str, shared: &ApiState) -> Result<Staff, Code> {
-    if token.starts_with(keys::PREFIX) {
-        let center = shared.center();
-        let (name, key) = keys::find(&center, token).ok_or(Code::TokenInvalid)?;
-        let holder = Holder::Key { name: name.to_owned(), mark: password_mark(&key.hash) };
-        let who = holder.who(shared).ok_or(Code::TokenInvalid)?;
-        let grant = Grant::new(holder, &who, None);
-        return Ok(Staff {
-            who,
-            device: None,
-            expires: None,
-            renewal: None,
-            grant,
-            origin: Origin::default(),
-        });
-    }
-    let (claim, expires) = shared.signer.open(token, shared.runtime.patient())?;
-    let Claim::Staff { agent, device, password, until } = claim else {
-        return Err(Code::TokenInvalid);
-    };
-    let renewal = Renewal { mark: password, until: until.unwrap_or(expires), is_short: until.is_some() };
-    let holder = Holder::Agent { agent, device: device.clone(), renewal };
-    let who = holder.who(shared).ok_or(Code::TokenExpired)?;
-    let grant = Grant::new(holder, &who, Some(expires)).bound_to_team_reading(shared);
-    Ok(Staff {
-        who,
-        device: Some(device),
-        expires: Some(expires),
-        renewal: Some(renewal),
-        grant,
-        origin: Origin::default(),
-    })
 }
 
 /// A fingerprint of an identity provider. Staff tokens carry the fingerprint, so they become invalid when the

@@ -22,4 +22,5 @@ mod creations_tests;
 #[cfg(test)]
 mod tests;
 
-pub use callers::{Customer, Event, Party, Session, Staff};
+pub use crate::policy::staff::{Staff, authenticate, by_token};
+pub use callers::{Customer, Event, Party, Session};

@@ -164,15 +164,6 @@ impl Signer {
         self.with_key(Credential::Staff, |key| derive_with(key, purpose, parts))
     }
 
-    /// Whether [`Self::derive`] produced `value` with a key that is still accepted.
-    #[must_use]
-    pub fn has_derived(&self, value: u128, purpose: &'static str, parts: &[&str]) -> bool {
-        self.any_key(Credential::Staff, 0, |key| {
-            verify_slices_are_equal(&derive_with(key, purpose, parts).to_be_bytes(), &value.to_be_bytes())
-                .is_ok()
-        })
-    }
-
     /// Calls `run` with the current signing key for this kind of token.
     fn with_key<T>(&self, kind: Credential, run: impl FnOnce(&hmac::Key) -> T) -> T {
         let rotated = self
@@ -217,12 +208,14 @@ impl Signer {
 
     /// Signs a token that is bound to `parts` but does not contain them. Verification requires the same
     /// `parts`.
-    pub(crate) fn seal_detached(&self, kind: Credential, parts: &[&str], expires: Time) -> String {
+    #[must_use]
+    pub fn seal_detached(&self, kind: Credential, parts: &[&str], expires: Time) -> String {
         self.with_key(Credential::Staff, |key| detached(key, kind, parts, expires))
     }
 
     /// Whether [`Self::seal_detached`] produced `token` with a key that is still accepted.
-    pub(crate) fn has_sealed(&self, token: &str, kind: Credential, parts: &[&str], expires: Time) -> bool {
+    #[must_use]
+    pub fn has_sealed(&self, token: &str, kind: Credential, parts: &[&str], expires: Time) -> bool {
         self.any_key(Credential::Staff, 0, |key| {
             verify_slices_are_equal(detached(key, kind, parts, expires).as_bytes(), token.as_bytes()).is_ok()
         })

@@ -22,7 +22,7 @@ pub(crate) use forwards::remove_copies;
 pub use serve::repeat_removal;
 pub use serve::{Link, download, link, remove};
 pub(crate) use serve::{Shared, text_for_staff};
-pub use upload::{NewFile, upload, upload_at_least};
+pub use upload::{NewFile, upload};
 pub(crate) use upload::{announced, upload_as_asked};
 
 use holdfast_base::masking::Masks;

@@ -66,20 +66,12 @@ impl Received {
 }
 
 /// Stores a file and shares it in the conversation. The upload runs to completion even if the request is
-/// canceled.
+/// canceled. A file of unknown length has at least `at_least` bytes.
 ///
 /// # Errors
 /// The file fails a check, or the outcome is unknown. Checks run as early as possible, so a file can be
 /// rejected before it is fully received. If the outcome is unknown, the client can retry with the same id.
-pub async fn upload(shared: &Arc<ApiState>, file: NewFile, body: Body) -> Result<Receipt, Problem> {
-    upload_at_least(shared, file, 0, body).await
-}
-
-/// Like [`upload`], for a file of unknown length that has at least `at_least` bytes.
-///
-/// # Errors
-/// As for [`upload`].
-pub async fn upload_at_least(
+pub async fn upload(
     shared: &Arc<ApiState>,
     file: NewFile,
     at_least: u64,

@@ -107,7 +107,7 @@ async fn upload(
         audience: Audience::All,
         length: file.bytes,
     };
-    let receipt = files::upload_at_least(shared, new, at_least, parser.stream(part)).await?;
+    let receipt = files::upload(shared, new, at_least, parser.stream(part)).await?;
     let mut answer = chat.answer(position::after(receipt.seq));
     answer.user_data.insert("file-id", receipt.seq.to_string());
     Ok(answer)

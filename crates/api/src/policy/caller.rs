@@ -11,8 +11,7 @@ use holdfast_shard_api::api::{Principal, StaffRouter};
 
 use super::{Permission, Rights};
 use crate::ApiState;
-use crate::auth::Staff;
-use crate::auth::callers::authenticate;
+use crate::auth::{Staff, authenticate};
 
 /// The staff router, as a request extension that only the policy can open.
 #[derive(Clone)]

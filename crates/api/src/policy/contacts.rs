@@ -410,7 +410,7 @@ pub(super) async fn notify_session(
         after: None,
         act: Act::Identified(Identified::new(link, Seq(0))),
     };
-    match shared.router.ask(who, session, request).await {
+    match shared.router.0.ask(who, session, request).await {
         Ok(_) | Err(RequestError::Refused(Refusal::Stopped)) => Ok(()),
         Err(error) => Err(error.into()),
     }

@@ -73,7 +73,8 @@ pub async fn admit_reader(
         // The table is about staff.
         Reach::No | Reach::Held => matches!(who.by, Actor::Party(_) | Actor::System),
         Reach::Open => {
-            let is_limited = rights.must_have_acted(&shared.router.summary(who.clone(), session).await?.head);
+            let is_limited =
+                rights.must_have_acted(&shared.router.0.summary(who.clone(), session).await?.head);
             !is_limited || has_acted(shared, who, session).await?
         }
         Reach::Own | Reach::Unit | Reach::All => true,
@@ -84,7 +85,7 @@ pub async fn admit_reader(
 async fn has_acted(shared: &ApiState, who: &Principal, session: SessionId) -> Result<bool, RequestError> {
     let mut from = Seq(0);
     loop {
-        let page = shared.router.page(who.clone(), session, from, PAGE_EVENTS).await?;
+        let page = shared.router.0.page(who.clone(), session, from, PAGE_EVENTS).await?;
         let is_found = page.events.iter().any(|event| {
             event.by == who.by || matches!(&event.what, EventKind::Created(init) if init.creator == who.by)
         });
@@ -102,7 +103,7 @@ pub(super) async fn own_summary(
     session: SessionId,
 ) -> Result<(Summary, Principal), Problem> {
     let who = own_reader(shared, staff, session).await?;
-    Ok((shared.router.summary(who.clone(), session).await?, who))
+    Ok((shared.router.0.summary(who.clone(), session).await?, who))
 }
 
 async fn own_reader(shared: &ApiState, staff: &Staff, session: SessionId) -> Result<Principal, Problem> {

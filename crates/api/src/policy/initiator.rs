@@ -158,7 +158,7 @@ async fn read(
 ) -> Result<Option<EventPage>, Problem> {
     let system =
         Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
-    match shared.router.page(system, session, from, limit).await {
+    match shared.router.0.page(system, session, from, limit).await {
         Ok(page) => Ok(Some(page)),
         Err(RequestError::Refused(_) | RequestError::Quarantined) => Ok(None),
         Err(error) => Err(error.into()),

@@ -3,9 +3,6 @@
 //! A handler has no router, store or index. It takes a `Caller` and asks it for a permit, such as a
 //! `Conversation` or `Records`, whose methods reach only what the rules grant. A session's owner then
 //! checks the unit, membership and the audience of each event (`session::view`).
-//!
-//! The released ways around the policy stay public, but are deprecated, which is an error in the rest of `edge`.
-#![expect(deprecated, reason = "only the policy uses the raw router and the caller's roles")]
 
 mod actions;
 mod articles;
@@ -37,6 +34,7 @@ mod reports;
 mod roster;
 pub mod rules;
 mod sessions;
+pub(crate) mod staff;
 pub mod through;
 
 pub(crate) use articles::ArticleEditor;
@@ -54,3 +52,4 @@ pub(crate) use records::{ListUse, Records, ScopedSearch};
 pub(crate) use reports::Contributor;
 pub(crate) use roster::Roster;
 pub use rules::{Permission, Reach, Rights};
+pub(crate) use sessions::RawRouter;

@@ -29,6 +29,15 @@ macro_rules! forward {
 }
 pub(super) use forward;
 
+/// The router for sessions, which only the policy can open.
+pub struct RawRouter(pub(super) Arc<dyn SessionRouter>);
+
+impl RawRouter {
+    pub fn new(router: Arc<dyn SessionRouter>) -> Self {
+        Self(router)
+    }
+}
+
 /// See [`SessionRouter`] for the methods.
 #[derive(Clone, Copy)]
 pub struct Sessions<'a>(&'a Arc<dyn SessionRouter>);
@@ -37,11 +46,11 @@ impl ApiState {
     /// The active configuration.
     #[must_use]
     pub fn center(&self) -> Arc<Center> {
-        self.router.center()
+        self.router.0.center()
     }
 
     pub(crate) const fn sessions(&self) -> Sessions<'_> {
-        Sessions(&self.router)
+        Sessions(&self.router.0)
     }
 }
 

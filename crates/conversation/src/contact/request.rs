@@ -299,11 +299,11 @@ pub enum ContactError {
     Ambiguous,
     #[error("this id was used before with other content")]
     #[peer(7)]
-IdReused,
-/// From release 0.6.0, until its node has loaded the first configuration.
-#[error("contacts require storage level 3")]
-#[peer(8)]
-LevelTooLow,
+    IdReused,
+    /// From release 0.6.0, until its node has loaded the first configuration.
+    #[error("contacts require storage level 3")]
+    #[peer(8)]
+    LevelTooLow,
 }
 
 /// A request to the directory, as it is sent between nodes.

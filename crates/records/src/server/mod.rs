@@ -37,9 +37,7 @@ pub trait FileStore: Send + Sync {
     fn has(&self, session: SessionId, key: u128) -> Wait<Result<bool, RecordsError>>;
 
     /// The most bytes of a file that it stores.
-    fn max_file_size(&self) -> u64 {
-        u64::MAX
-    }
+    fn max_file_size(&self) -> u64;
 }
 
 /// Why a request failed. An import may have stored some of its entries.

@@ -46,9 +46,7 @@ pub trait Accounts {
 
     /// Sets an agent's own `away_until`, which is stored apart from the configuration. It applies on this
     /// node on return, and on the others at their next poll.
-    fn set_away_until(&self, _agent: AgentId, _until: Option<String>) -> Wait<Result<(), RequestError>> {
-        Box::pin(std::future::ready(Err(RequestError::Unknown)))
-    }
+    fn set_away_until(&self, agent: AgentId, until: Option<String>) -> Wait<Result<(), RequestError>>;
 
     /// The stored nickname and groups of a single sign-on user.
     fn person(&self, agent: &AgentId) -> Option<holdfast_config::center::Person>;

@@ -85,18 +85,7 @@ pub async fn start(
     rows: Arc<dyn Rows>,
     shards: u16,
 ) -> Result<Shards, StartError> {
-    start_with(runtime, rows, Options { shards, fence_checks: CheckPace::default() }).await
-}
-
-/// Starts all shards in a new generation.
-///
-/// # Errors
-/// As for [`start`].
-pub async fn start_with(
-    runtime: Arc<dyn Runtime>,
-    rows: Arc<dyn Rows>,
-    options: Options,
-) -> Result<Shards, StartError> {
+    let options = Options { shards, fence_checks: CheckPace::default() };
     start_reaching(runtime, rows, options, Arc::new(NoOutbound), LocalSettings::default()).await
 }
 
@@ -109,7 +98,7 @@ pub struct LocalSettings {
     pub public_url: Option<String>,
 }
 
-/// Like [`start_with`], with access to external systems and with local settings.
+/// Like [`start`], with access to external systems and with local settings.
 ///
 /// # Errors
 /// As for [`start`].

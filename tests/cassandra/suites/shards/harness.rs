@@ -14,10 +14,11 @@ use holdfast::center::StaffRole;
 use holdfast::runtime::{Real, Runtime};
 use holdfast::session::event::{Actor, EventKind, SessionInit};
 use holdfast::session::input::{Act, ActRequest};
+use holdfast::shard::api::outbound::NoOutbound;
 use holdfast::shard::api::{ApplyError, EventPage, Principal, Receipt, RequestError, StaffRouter};
 use holdfast::shard::fence::CheckPace;
 use holdfast::shard::generation::GenerationError;
-use holdfast::shard::{Shards, StartError};
+use holdfast::shard::{LocalSettings, Shards, StartError};
 use holdfast::store::codec::cluster::{Cluster, KEY};
 use holdfast::store::rows::{Rows, Table};
 use holdfast::types::{Audience, MessageId, PartyId, Seq, SessionId, Time};
@@ -138,7 +139,8 @@ async fn started(
     how: holdfast::shard::Options,
 ) -> Shards {
     loop {
-        match holdfast::shard::start_with(test_runtime.clone(), rows.clone(), how).await {
+        let (outside, local) = (Arc::new(NoOutbound), LocalSettings::default());
+        match holdfast::shard::start_reaching(test_runtime.clone(), rows.clone(), how, outside, local).await {
             Ok(shards) => return shards,
             Err(StartError::Generation(GenerationError::Store(_)) | StartError::Config(_)) => {}
             Err(error) => panic!("the node failed to start: {error}"),

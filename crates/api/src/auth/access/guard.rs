@@ -18,7 +18,7 @@ use http_body::{Frame, SizeHint};
 
 use super::{Grant, Lapse};
 use crate::ApiState;
-use crate::auth::callers::authenticate;
+use crate::auth::authenticate;
 
 /// The staff WebSocket checks its own grant, because it renews tokens and has close codes.
 const SOCKET: &str = "/v1/agents/me/ws";

@@ -101,7 +101,7 @@ impl Grant {
 
     /// If team reading is enabled, marks an agent's grant by inverting its fingerprint. A marked grant
     /// becomes invalid when team reading is disabled.
-    pub(super) fn bound_to_team_reading(self, shared: &ApiState) -> Self {
+    pub(crate) fn bound_to_team_reading(self, shared: &ApiState) -> Self {
         Self { rights: if shared.center().has_team_reading() { !self.rights } else { self.rights }, ..self }
     }
 

@@ -95,7 +95,7 @@ impl Session {
     }
 
     /// The source of this forward, and the event after `after` with which its email failed or was canceled.
-    #[doc(hidden)]
+    #[must_use]
     pub fn lost_forward(&self, after: Seq) -> Option<(SessionId, Seq)> {
         let lost = self.follow_up.last_loss.filter(|seq| *seq > after);
         let lost = lost.filter(|_| self.has_failed_reply() || self.is_canceled_forward());

@@ -53,10 +53,7 @@ pub trait Eraser: Send + Sync + 'static {
     fn stop(&self, session: SessionId) -> Wait<Result<Stopped, RequestError>>;
 
     /// Removes from a conversation's contact what only that conversation supplied.
-    /// The default suits an implementation whose profiles record no sources.
-    fn withdraw(&self, _conversation: Conversation) -> Wait<Result<(), DirectoryError>> {
-        Box::pin(async { Ok(()) })
-    }
+    fn withdraw(&self, conversation: Conversation) -> Wait<Result<(), DirectoryError>>;
 
     /// Erases a conversation with its files and its contact link, or an agent's day. Fails with
     /// `Refusal::SessionOpen` for a conversation that must be stopped first, and for an agent's current or newest
@@ -80,9 +77,7 @@ pub trait Eraser: Send + Sync + 'static {
     fn remnants(&self, journal: JournalId) -> Wait<Result<Vec<Table>, ReadError>>;
 
     /// Like [`Self::remnants`], including rows that only one replica has. Fails while any replica is down.
-    fn remnants_on_any_replica(&self, journal: JournalId) -> Wait<Result<Vec<Table>, ReadError>> {
-        self.remnants(journal)
-    }
+    fn remnants_on_any_replica(&self, journal: JournalId) -> Wait<Result<Vec<Table>, ReadError>>;
 
     /// Whether an erased contact has rows other than its empty profiles and the history of the conversations
     /// in `keep`. [`Self::erase_contact`] deletes them.

@@ -172,41 +172,30 @@ pub trait ChannelInbox {
     ) -> Wait<Result<Option<SessionId>, RequestError>>;
 
     /// Returns the address's open conversation. If none is open, marks the last conversation as superseded
-    /// and returns the next one to create.
-    fn prepare_conversation(&self, channel: &str, address: &str) -> Wait<Result<ThreadState, RequestError>>;
-
-    /// Like [`Self::prepare_conversation`], for the email thread with this topic.
+    /// and returns the next one to create. `topic` selects an email thread.
     fn prepare_thread(
         &self,
-        _channel: &str,
-        _address: &str,
-        _topic: Option<&str>,
-    ) -> Wait<Result<ThreadState, RequestError>> {
-        Box::pin(std::future::ready(Err(RequestError::Unknown)))
-    }
+        channel: &str,
+        address: &str,
+        topic: Option<&str>,
+    ) -> Wait<Result<ThreadState, RequestError>>;
 
     /// Counts the automatic email with this id once, and returns whether its recipient's limit allows it.
     /// `None` stands for an agent's email, which resets the count.
     fn count_email(
         &self,
-        _channel: &str,
-        _recipient: &str,
-        _id: Option<u64>,
-    ) -> Wait<Result<bool, RequestError>> {
-        Box::pin(std::future::ready(Err(RequestError::Unknown)))
-    }
+        channel: &str,
+        recipient: &str,
+        id: Option<u64>,
+    ) -> Wait<Result<bool, RequestError>>;
 
     /// Whether staff have marked the sender of this email as a spammer. Changes nothing.
-    fn spam_status(&self, _channel: &str, _email: &InboundEvent) -> Wait<Result<SpamStatus, RequestError>> {
-        Box::pin(std::future::ready(Ok(SpamStatus::NeverMarked)))
-    }
+    fn spam_status(&self, channel: &str, email: &InboundEvent) -> Wait<Result<SpamStatus, RequestError>>;
 
     /// Clears the spam mark of an email thread's sender.
-    fn clear_spam_mark(&self, _channel: &str, _address: &str) -> Wait<Result<(), RequestError>> {
-        Box::pin(std::future::ready(Err(RequestError::Unknown)))
-    }
+    fn clear_spam_mark(&self, channel: &str, address: &str) -> Wait<Result<(), RequestError>>;
 
-    /// Records that the conversation from [`Self::prepare_conversation`] was created. That also clears the
+    /// Records that the conversation from [`Self::prepare_thread`] was created. That also clears the
     /// spam mark of its address.
     fn record_conversation(&self, created: &NextConversation) -> Wait<Result<(), RequestError>>;
 }

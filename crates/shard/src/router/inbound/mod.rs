@@ -120,10 +120,6 @@ for_node_routers!(impl ChannelInbox for Router {
         })
     }
 
-    fn prepare_conversation(&self, channel: &str, address: &str) -> Wait<Result<ThreadState, RequestError>> {
-        self.prepare_thread(channel, address, None)
-    }
-
     fn count_email(
         &self,
         channel: &str,

@@ -238,16 +238,16 @@ fn the_next_conversation_inherits_the_reply_window() {
         let router = &inbox.node.router;
         let first = stored(inbox.send("wa", "m1", text("Hello")).await);
         let formatted = format!("+{KIM}");
-        assert_eq!(router.prepare_conversation("wa", &formatted).await, Ok(ThreadState::Open(first)));
+        assert_eq!(router.prepare_thread("wa", &formatted, None).await, Ok(ThreadState::Open(first)));
         inbox.archive(first).await;
-        let Ok(ThreadState::Next(next)) = router.prepare_conversation("wa", &formatted).await else {
+        let Ok(ThreadState::Next(next)) = router.prepare_thread("wa", &formatted, None).await else {
             panic!("no conversation is open")
         };
         let origin = next.birth.channel.unwrap();
         assert_eq!((origin.position, next.birth.reopened.unwrap().reopens), (1, first));
         assert!(origin.history.last_inbound.is_some());
         assert_eq!(stored(inbox.send("wa", "m2", text("Hello")).await), next.session);
-        assert_eq!(router.prepare_conversation("fax", KIM).await, Err(Refusal::NoChannel.into()));
+        assert_eq!(router.prepare_thread("fax", KIM, None).await, Err(Refusal::NoChannel.into()));
     });
 }
 

@@ -2,8 +2,10 @@
 //! queue, and whose assignee reserves no capacity.
 
 use holdfast_base::codec::{Row, not_redacted};
+use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Alert, InboxAlert, Seq, Time};
 use holdfast_config::center::Center;
+use xxhash_rust::xxh3::xxh3_64;
 
 use crate::session::event::{InboxWait, InboxWhy};
 use crate::session::{Phase, Session};
@@ -87,6 +89,22 @@ pub(crate) struct InboxState {
     /// Whether staff have left it unassigned in a queue. Only an escalation then moves it.
     #[store(20, level = 7)]
     pub(crate) is_returned: bool,
+    /// Hashes of the userdata keys that staff changed most recently. No rule sets them.
+    #[store(21, level = 7)]
+    edited_keys: Vec<u64>,
+}
+
+impl InboxState {
+    pub(crate) fn record_edit(&mut self, key: &str) {
+        let hash = xxh3_64(key.as_bytes());
+        self.edited_keys.retain(|other| *other != hash);
+        self.edited_keys.insert(0, hash);
+        self.edited_keys.truncate(2 * limits::DATA_KEYS);
+    }
+
+    pub(crate) fn is_edited(&self, key: &str) -> bool {
+        self.edited_keys.contains(&xxh3_64(key.as_bytes()))
+    }
 }
 
 not_redacted!(Mark, Inbox, Mentioned);
@@ -109,7 +127,7 @@ impl Session {
     }
 
     /// Whether it is listed, and a close by someone who has read up to this event would be rejected.
-    #[doc(hidden)]
+    #[must_use]
     pub fn has_news_after(&self, seq: Seq) -> bool {
         self.listing().is_some() && self.park.customer_wrote > seq
     }
