@@ -10,7 +10,8 @@ use super::tree::{Tree, expect_none};
 
 /// What the compiler cannot reject: forging an identity, testing a role, and the router of the messaging
 /// channels.
-const BYPASSES: [&str; 3] = ["Principal{by", ".roles.contains(&StaffRole", ".router()"];
+const BYPASSES: [&str; 5] =
+    ["Principal{by", "Principal::of", "Principal::in_units", ".roles.contains(&StaffRole", ".router()"];
 
 fn cell(rights: Rights<'_>, permission: Permission) -> String {
     match rights.reach(permission) {

@@ -50,12 +50,7 @@ pub async fn fill_inbox(router: &dyn StaffRouter) -> Result<(), SampleError> {
         let (id, mutations) = generate(router, script)?;
         source.rows().write(Batch { mutations }).await?;
         // The read makes the owner claim and list the journal.
-        let who = Principal {
-            by: Actor::System,
-            roles: Vec::new(),
-            units: vec![UNIT.to_owned()],
-            is_in_background: false,
-        };
+        let who = Principal::in_units(Actor::System, vec![UNIT.to_owned()]);
         router.summary(who, id).await.map_err(|error| ReadError(error.to_string()))?;
     }
     Ok(())

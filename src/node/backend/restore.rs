@@ -380,7 +380,7 @@ fn additions(backlog: &Backlog) -> ContactAdditions {
 }
 
 fn system() -> Principal {
-    Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false }
+    Principal::of(Actor::System)
 }
 
 /// Returns an error only if a retry may succeed, because one damaged conversation must not block the whole

@@ -125,5 +125,5 @@ pub(super) fn malformed(detail: &str) -> Problem {
 }
 
 const fn system() -> Principal {
-    Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false }
+    Principal::of(Actor::System)
 }

@@ -241,5 +241,5 @@ pub(crate) async fn ask(
 }
 
 pub(super) const fn customer(party: PartyId) -> Principal {
-    Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new(), is_in_background: false }
+    Principal::of(Actor::Party(party))
 }

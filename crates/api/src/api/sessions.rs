@@ -82,7 +82,7 @@ async fn create(
         has_excerpt: false,
     };
     let act = Act::Create { birth: Box::new(init), customer: Some(customer), text: body.text }.normalized();
-    let who = Principal { by, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let who = Principal::of(by);
     let receipt = match claims {
         Some(claims) => Box::pin(begin_with_claims(&shared, &who, session, id, act, claims)).await?,
         None => begin(&shared, &who, session, id, act).await?,
@@ -208,7 +208,7 @@ async fn join(
         holder: Some(holder),
     };
     // The customer has no party yet, so the system acts on the strength of the invitation.
-    let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let who = Principal::of(Actor::System);
     // `after` 0 finds the first use of the invitation, however many events followed it.
     let ask = ActRequest { by: Actor::System, id, after: Some(Seq(0)), act };
     let receipt = shared.sessions().ask(who, session, ask).await?;
@@ -225,8 +225,7 @@ async fn joined_async(shared: &ApiState, session: SessionId, party: PartyId) -> 
     if !center.services.values().any(|service| stays_open(&center, service)) {
         return Ok(false);
     }
-    let who =
-        Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let who = Principal::of(Actor::Party(party));
     Ok(is_async(shared, &shared.sessions().summary(who, session).await?.head.service))
 }
 
@@ -248,8 +247,7 @@ async fn has_nick(
     party: PartyId,
     nick: &str,
 ) -> Result<bool, Problem> {
-    let who =
-        Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let who = Principal::of(Actor::Party(party));
     let parties = shared.sessions().summary(who, session).await?.parties;
     Ok(parties.iter().find(|known| known.id == party).is_none_or(|known| known.nick == line(nick)))
 }

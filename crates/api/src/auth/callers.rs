@@ -42,12 +42,7 @@ impl Customer {
     /// The customer's identity for the router.
     #[must_use]
     pub const fn who(&self) -> Principal {
-        Principal {
-            by: Actor::Party(self.party),
-            roles: Vec::new(),
-            units: Vec::new(),
-            is_in_background: false,
-        }
+        Principal::of(Actor::Party(self.party))
     }
 
     /// The customer's identity for subscribing to the session's events. The query parameter `background=true`

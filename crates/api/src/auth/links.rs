@@ -38,12 +38,7 @@ pub struct Recipient {
 impl Recipient {
     /// A stream calls this after it has got events and before it sends them, so none passes after a change.
     pub(crate) async fn check(self, shared: &ApiState) -> Result<(), Problem> {
-        let who = Principal {
-            by: Actor::Party(self.party),
-            roles: Vec::new(),
-            units: Vec::new(),
-            is_in_background: false,
-        };
+        let who = Principal::of(Actor::Party(self.party));
         let summary = shared.sessions().summary(who, self.session).await?;
         Ok(check_recipient(&summary, self.address)?)
     }

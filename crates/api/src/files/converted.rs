@@ -22,7 +22,7 @@ pub(crate) async fn receive(
     bytes: u64,
     body: Body,
 ) -> Result<[u8; 32], Problem> {
-    let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let who = Principal::of(Actor::System);
     let session = copy.copy.session;
     let summary = shared.sessions().summary(who.clone(), session).await?;
     // The imported event already has the hash of the content.

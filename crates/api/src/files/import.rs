@@ -162,5 +162,5 @@ fn extension(mime: &str) -> &str {
 }
 
 const fn principal(by: Actor) -> Principal {
-    Principal { by, roles: Vec::new(), units: Vec::new(), is_in_background: false }
+    Principal::of(by)
 }

@@ -18,7 +18,7 @@ use crate::auth::token::Claim;
 pub(super) async fn send_new_link(shared: &ApiState, token: &str) -> Option<()> {
     let (Claim::File(file), _) = shared.signer.open(token, Time(0)).ok()? else { return None };
     let router = shared.channels.get().filter(|_| file.grant.is_none())?.router();
-    let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let who = Principal::of(Actor::System);
     let summary = router.summary(who.clone(), file.session).await.ok()?;
     let (channel, address) = (summary.head.channel.as_deref()?, &summary.staffing.channel.as_ref()?.address);
     let flags = router.address_flags(channel, address).await.ok()?;

@@ -63,12 +63,7 @@ impl Chat {
 
     /// The customer's identity for the router.
     pub const fn who(&self) -> Principal {
-        Principal {
-            by: Actor::Party(self.party),
-            roles: Vec::new(),
-            units: Vec::new(),
-            is_in_background: false,
-        }
+        Principal::of(Actor::Party(self.party))
     }
 
     /// A successful response without events.

@@ -107,7 +107,7 @@ pub async fn begin(
     let by = birth.creator.clone();
     let id = key.create(&(&nick, &birth.contact, &birth.data));
     let act = Act::Create { birth: Box::new(birth), customer: Some(nick), text: None }.normalized();
-    let who = Principal { by, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let who = Principal::of(by);
     let receipt = begin_session(shared, &who, session, id, act).await?;
     let chat = Chat::begun(shared, session, receipt.party.unwrap_or(PartyId(1)));
     super::push::register(shared, &chat, form).await?;

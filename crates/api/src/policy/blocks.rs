@@ -80,7 +80,7 @@ async fn current_block(caller: &Caller, head: &Head) -> Result<Option<Block>, Pr
 }
 
 const fn system() -> Principal {
-    Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false }
+    Principal::of(Actor::System)
 }
 
 /// The channel and address of a conversation, which only its first event holds; `None` for a web chat.

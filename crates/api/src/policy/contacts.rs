@@ -402,7 +402,7 @@ pub(super) async fn notify_session(
     session: SessionId,
     link: Identification,
 ) -> Result<(), Problem> {
-    let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let who = Principal::of(Actor::System);
     let id = MessageId(format!("link-{}", link.stamp));
     let request = ActRequest {
         by: Actor::System,

@@ -139,8 +139,7 @@ impl Caller {
         if !self.rights().is_bot() {
             return Ok(own);
         }
-        let system =
-            Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let system = Principal::of(Actor::System);
         Ok(self.router.summary(system, own.head.id).await?)
     }
 

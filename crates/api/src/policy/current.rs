@@ -60,12 +60,7 @@ impl ApiState {
             if contact.block(&reader.conversation(&head), &link, now).is_some() {
                 return Ok(None);
             }
-            let who = Principal {
-                by: Actor::Party(CREATOR),
-                roles: Vec::new(),
-                units: Vec::new(),
-                is_in_background: false,
-            };
+            let who = Principal::of(Actor::Party(CREATOR));
             let summary = match self.sessions().summary(who.clone(), head.id).await {
                 Err(RequestError::Refused(_)) => continue,
                 other => other?,

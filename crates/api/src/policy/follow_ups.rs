@@ -52,12 +52,7 @@ pub fn latest_follow_up_count(router: &dyn StaffRouter, who: &Principal) -> Opti
 
 /// An identity that reads what agents see, in the caller's units.
 fn reader(caller: &Staff) -> Principal {
-    Principal {
-        by: Actor::Integration("through".into()),
-        roles: Vec::new(),
-        units: caller.who.units.clone(),
-        is_in_background: false,
-    }
+    Principal::in_units(Actor::Integration("through".into()), caller.who.units.clone())
 }
 
 /// A conversation that the caller may read only because it is listed, and the identity for reading it.

@@ -156,8 +156,7 @@ async fn read(
     from: Seq,
     limit: usize,
 ) -> Result<Option<EventPage>, Problem> {
-    let system =
-        Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let system = Principal::of(Actor::System);
     match shared.router.0.page(system, session, from, limit).await {
         Ok(page) => Ok(Some(page)),
         Err(RequestError::Refused(_) | RequestError::Quarantined) => Ok(None),

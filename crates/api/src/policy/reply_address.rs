@@ -198,8 +198,7 @@ impl Caller {
     /// conversation itself is last, so that a retry still finds the old address.
     async fn redirect(&self, id: &MessageId, summary: &Summary, address: String) -> Result<(), Problem> {
         let Ok(who) = self.acting(Permission::Write) else { return Ok(()) };
-        let system =
-            || Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let system = || Principal::of(Actor::System);
         let own = &summary.head;
         let paging = Paging { limit: RECORDS_PAGE, cursor: None };
         let mut others = self.router.thread(own.thread.unwrap_or(own.id), paging).await?.heads;

@@ -79,7 +79,7 @@ pub(super) async fn access_through(
 /// An identity that has no role. It belongs to every unit whose contact history the caller may read.
 fn history_reader(center: &Center, caller: &Staff) -> Principal {
     let units = readable_units(center, &caller.who.units);
-    Principal { by: Actor::Integration("through".into()), roles: Vec::new(), units, is_in_background: false }
+    Principal::in_units(Actor::Integration("through".into()), units)
 }
 
 /// Returns a conversation's summary. Fails unless the caller may pass that conversation as `through`.

@@ -152,5 +152,5 @@ impl Sweeper {
 }
 
 fn system() -> Principal {
-    Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false }
+    Principal::of(Actor::System)
 }

@@ -7,6 +7,18 @@ use holdfast_conversation::session::event::Actor;
 use super::Principal;
 
 impl Principal {
+    /// A caller without roles or units.
+    #[must_use]
+    pub const fn of(by: Actor) -> Self {
+        Self::in_units(by, Vec::new())
+    }
+
+    /// A caller without roles.
+    #[must_use]
+    pub const fn in_units(by: Actor, units: Vec<String>) -> Self {
+        Self { by, roles: Vec::new(), units, is_in_background: false }
+    }
+
     /// A customer whose client follows the conversation without showing it, as a closed widget does. They
     /// are still notified of the messages that it receives.
     #[must_use]

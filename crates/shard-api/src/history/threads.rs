@@ -298,7 +298,7 @@ fn observe(customer: &mut Option<Customer>, event: &Event) {
 }
 
 const fn principal(by: Actor) -> Principal {
-    Principal { by, roles: Vec::new(), units: Vec::new(), is_in_background: false }
+    Principal::of(by)
 }
 
 #[cfg(test)]

@@ -144,12 +144,7 @@ impl NodeRouter for ClusterRouter<NodeServices> {
     }
 
     fn attach_device(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>> {
-        let who = Principal {
-            by: holdfast_conversation::session::event::Actor::System,
-            roles: Vec::new(),
-            units: Vec::new(),
-            is_in_background: false,
-        };
+        let who = Principal::of(holdfast_conversation::session::event::Actor::System);
         let attached = self.streams.get(&who, Target::Agent(agent, device), &to).attach(Seq(0));
         Box::pin(async move { attached.await.map(drop) })
     }

@@ -47,8 +47,7 @@ for_node_routers!(impl WebhookReplay for Router {
 });
 
 fn read(router: &impl NodeRouter, session: SessionId, after: Seq) -> Wait<Result<EventPage, RequestError>> {
-    let system =
-        Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let system = Principal::of(Actor::System);
     router.page(system, session, after, limits::PAGE_EVENTS)
 }
 

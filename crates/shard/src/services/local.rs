@@ -250,8 +250,7 @@ impl LocalShards {
     /// Sends a server-generated act to a session on any node, in a single attempt. The caller retries after
     /// an error.
     pub fn ask_session(&self, session: SessionId, ask: ActRequest) -> Wait<Result<Receipt, RequestError>> {
-        let who =
-            Principal { by: ask.by.clone(), roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let who = Principal::of(ask.by.clone());
         let (reply, receipt) = oneshot::channel();
         match self.session(session, ToSession::Act(who.clone(), ask.clone(), Reply::Once(reply))) {
             Ok(()) => Box::pin(async move { receipt.await.unwrap_or(Err(RequestError::Unknown)) }),

@@ -220,5 +220,5 @@ impl ChannelsSlot {
 }
 
 const fn system() -> Principal {
-    Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false }
+    Principal::of(Actor::System)
 }

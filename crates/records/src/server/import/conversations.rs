@@ -236,8 +236,7 @@ impl Import<'_> {
     }
 
     async fn redact(&self, session: SessionId, redaction: MessageRedacted) -> Result<(), Failure> {
-        let who =
-            Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let who = Principal::of(Actor::System);
         let id = MessageId(format!("import-{}", redaction.seq));
         holdfast_shard_api::unlist_redacted(&*self.records.router, session, &redaction).await?;
         let act = Act::Redact { redaction, audience: Audience::Nobody };

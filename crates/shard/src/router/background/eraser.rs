@@ -43,8 +43,7 @@ impl NodeEraser {
         if let Some(over) = self.ending(session).await? {
             return Ok(over);
         }
-        let who =
-            Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let who = Principal::of(Actor::System);
         let ask = ActRequest {
             by: Actor::System,
             id: MessageId("stop".into()),

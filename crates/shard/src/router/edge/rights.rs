@@ -259,7 +259,7 @@ mod tests {
     use super::*;
 
     fn is_allowed(by: Actor, act: Act) -> bool {
-        let who = Principal { by: by.clone(), roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let who = Principal::of(by.clone());
         PeerRights::Edge.ask(&who, &ActRequest { by, id: MessageId("m".into()), after: None, act }).is_ok()
     }
 

@@ -46,8 +46,7 @@ impl Inbox {
         if source.email.as_ref().is_some_and(|links| links.forwards.contains(&copy.to_string())) {
             return Ok(true);
         }
-        let who =
-            Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let who = Principal::of(Actor::System);
         let (id, act) = (MessageId(format!("forward {copy}")), Act::Correct(Correction::LinkCopy { copy }));
         let ask = ActRequest { by: Actor::System, id, after: None, act };
         match (self.send)(Request::Change { who, session: source.id, ask }).await {

@@ -124,12 +124,7 @@ impl Inbox {
         let act = Act::Correct(Correction::Link(link));
         let request = ActRequest { by: Actor::System, id, after: Some(Seq(0)), act };
         for _ in 0..STEPS_MAX {
-            let who = Principal {
-                by: Actor::System,
-                roles: Vec::new(),
-                units: Vec::new(),
-                is_in_background: false,
-            };
+            let who = Principal::of(Actor::System);
             match (self.send)(Request::Change { who, session: source, ask: request.clone() }).await {
                 Err(RequestError::Refused(Refusal::Closed | Refusal::Stopped | Refusal::Erased)) => {}
                 // A retry would get the same rejection, and hold up the sender's later emails.

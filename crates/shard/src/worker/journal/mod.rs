@@ -140,8 +140,7 @@ pub enum PendingInput {
 impl PendingInput {
     /// An act that the worker itself requests, and whose result it does not wait for.
     pub fn internal(by: Actor, id: MessageId, act: Act) -> Self {
-        let who =
-            Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let who = Principal::of(Actor::System);
         Self::Session(ToSession::Act(who, ActRequest { by, id, after: None, act }, Reply::Nobody))
     }
 

@@ -308,8 +308,7 @@ impl Worker {
         if let Machine::Agent(_, presence) = &mut journal.machine {
             presence.connected(&device, now);
         }
-        let who =
-            Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let who = Principal::of(Actor::System);
         let known = journal.window.published();
         journal.followers.push(Follower { to, who, known, reader: None, party: None, device: Some(device) });
         let _ = reply.send(Ok(()));

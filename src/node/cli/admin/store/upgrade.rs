@@ -121,8 +121,7 @@ pub(super) async fn commit(upgrade: Upgrade, settings: &Settings, rows: Arc<dyn 
 
 async fn describe_records(lists: &RecordLists, last_unmasked: Option<u64>) -> anyhow::Result<()> {
     let bar = ProgressBar::no_length().with_style(ProgressStyle::with_template("{pos} conversations read")?);
-    let system =
-        Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+    let system = Principal::of(Actor::System);
     let mut query = RecordQuery { limit: limits::RECORDS_PAGE, ..RecordQuery::default() };
     let (mut all, mut unmasked) = (0, 0);
     loop {
