@@ -138,6 +138,36 @@ class Senders(unittest.TestCase):
         self.assertEqual(node.texts(start(compose("owner", "Genuine"))), ["Genuine"])
         self.assertEqual([it for it in node.records() if "Dropped" in node.texts(it["session"])], [])
 
+    def test_a_block_of_a_forged_form_spares_the_real_form(self):
+        def form_email(text, dmarc):
+            message = compose("website@shop.test", f"Name: A\nEmail: none\nMessage: {text}", dmarc=dmarc)
+            if dmarc == "submitted":
+                del message["Authentication-Results"]
+            return message
+
+        node.call(f"/v1/sessions/{start(form_email('Forged', 'fail'))}/block", {}, method="PUT")
+        deliver(form_email("Withheld", "none"))
+        start(form_email("Signed", "pass"))
+        real = start(form_email("Local", "submitted"))
+        node.call(f"/v1/sessions/{real}/block", {}, method="PUT")
+        deliver(form_email("Withheld too", "pass"))
+        node.call(f"/v1/sessions/{real}/block", method="DELETE")
+        start(form_email("Unblocked", "none"))
+        self.assertEqual([it for it in node.records() if "Withheld" in str(node.texts(it["session"]))], [])
+
+    def test_the_owner_answers_although_a_form_in_her_name_is_blocked(self):
+        session = start(compose("wordpress@shop.test", "Pills", Reply_To="named@customer.test"))
+        node.act(session, "messages", ann, text="Did you write this?")
+        question = customers.wait("named")
+        node.call(f"/v1/sessions/{session}/block", {}, method="PUT")
+        deliver(compose("named", "Unproven", dmarc="none", parent=question))
+        own = start(compose("named", "That was not me.", parent=question))
+        self.assertEqual(node.texts(own), ["That was not me."])
+        self.assertEqual(node.addresses_by_session()[own], "named@customer.test")
+        node.call(f"/v1/sessions/{own}/block", {}, method="PUT")
+        deliver(compose("named", "Unproven or not", parent=question))
+        self.assertEqual([it for it in node.records() if "Unproven" in str(node.texts(it["session"]))], [])
+
     def test_an_unverified_answer_to_an_email_with_cc_joins_its_thread(self):
         body = {
             "channel": "help",

@@ -51,6 +51,23 @@ async fn staff_cannot_close_over_a_running_write() {
 }
 
 #[tokio::test]
+async fn staff_cannot_close_over_an_unseen_message() {
+    let shop = Shop::start().await;
+    let customer = shop.chat("desk").await;
+    let first = customer.send("m1", "Thank you.").await.good()["seq"].take();
+    let ann = Agent::sign_in(&shop.node, "ann").await;
+    let mut desk = ann.ready().await;
+    ann.accept(&mut desk, &customer.session).await;
+    let last = customer.send("m2", "Please cancel my order.").await.good()["seq"].take();
+    let post = async |act: &str, body: Value| {
+        ann.ask("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await
+    };
+    assert_eq!(post("close", json!({"after": first})).await.code(), "unread_messages");
+    assert_eq!(post("leave", json!({"after": first, "then": "close"})).await.code(), "unread_messages");
+    post("close", json!({"after": last})).await.good();
+}
+
+#[tokio::test]
 async fn a_write_that_fails_after_the_close_is_listed() {
     let shop = Shop::start().await;
     let customer = shop.promised("late-402").await;

@@ -44,7 +44,7 @@ pub const ACTS: &[ActRoute] = &[
     for_everyone::<bodies::Notice>("notice", "notices", "Send a notice"),
     for_everyone::<bodies::Data>("data", "data", "Change userdata"),
     for_everyone::<bodies::Leave>("leave", "leave", "Leave the session"),
-    for_everyone::<bodies::Close>("close", "close", "End the chat"),
+    for_everyone::<bodies::Bare>("close", "close", "End the chat"),
     for_staff::<complete::Conclude>(
         "conclude",
         "conclude",

@@ -13,6 +13,8 @@ const SERVICE: &str = "service=";
 /// Starts the name in [`SERVICE`] for the thread of a single email. No service has such a name, so the
 /// channel's applies.
 const SINGLE: char = '~';
+/// Follows [`SINGLE`] if the email has been authenticated for the shared address.
+const AUTHENTIC: char = '!';
 
 /// A normalized address. A phone number has a `+`, and an email address is in lower case. Anything else is
 /// kept as the provider wrote it.
@@ -84,15 +86,15 @@ impl ChannelAddress {
 
     /// The same for a thread that no other email joins, because strangers share the address.
     #[must_use]
-    pub fn of_single_email(email: &str, id: &str) -> String {
-        Self::in_service(email, &format!("{SINGLE}{}", id.to_ascii_lowercase()))
+    pub fn of_single_email(email: &str, id: &str, is_authentic: bool) -> String {
+        let marks: String = [SINGLE].into_iter().chain(is_authentic.then_some(AUTHENTIC)).collect();
+        Self::in_service(email, &format!("{marks}{}", id.to_ascii_lowercase()))
     }
 
-    /// The shared address, if this is the thread of a single email.
-    pub fn shared_sender(address: &str) -> Option<&str> {
-        split_service(split_verified(address).0)
-            .filter(|(name, _)| name.starts_with(SINGLE))
-            .map(|(_, email)| email)
+    /// The shared address and whether it was authenticated, if this is the thread of a single email.
+    pub fn shared_sender(address: &str) -> Option<(&str, bool)> {
+        let (name, email) = split_service(split_verified(address).0)?;
+        Some((email, name.strip_prefix(SINGLE)?.starts_with(AUTHENTIC)))
     }
 
     /// The email address of a thread, and whether it is verified.

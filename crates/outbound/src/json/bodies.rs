@@ -1,12 +1,10 @@
 //! Request bodies. Unknown fields are rejected, so that a misspelled `after` does not silently lose its
 //! protection. Doc comments become OpenAPI descriptions.
 
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
-use utoipa::openapi::{RefOr, Schema};
-use utoipa::{PartialSchema, ToSchema};
+use utoipa::ToSchema;
 
 use super::content::{AnswerJson, ContentJson};
 pub use crate::json::bot_turn::{BotAct, BotTurn};
@@ -71,12 +69,12 @@ pub struct Forward {
     pub session: String,
     /// The seqs of messages and files that its customer can see; up to 100 together with `related`.
     pub messages: Vec<u64>,
-    /// Further ones, from conversations of its thread and from those that are merged with it.
+    /// Further ones, from conversations of its thread, those that are merged with it, and their forwards.
     #[serde(default)]
     pub related: Vec<RelatedMessages>,
 }
 
-/// Messages and files of another conversation of the customer.
+/// Messages and files of a related conversation.
 #[derive(Clone, Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct RelatedMessages {
@@ -207,31 +205,19 @@ pub struct Leave {
     pub id: Option<String>,
     /// `keep`, `close_if_no_agent` or `close`; `close_if_no_agent` when absent.
     pub then: Option<String>,
+    /// The last seq that the caller has read. Staff cannot close the chat if the customer has written since.
+    pub after: Option<u64>,
 }
 
-/// A request with no fields other than its ID.
+/// A request without content.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Bare {
     /// The caller's idempotency ID for this request.
     pub id: Option<String>,
-}
-
-/// The body of `close`, which was released with the schema of [`Bare`].
-#[derive(Debug, Deserialize)]
-#[serde(transparent)]
-pub struct Close(pub Bare);
-
-impl PartialSchema for Close {
-    fn schema() -> RefOr<Schema> {
-        Bare::schema()
-    }
-}
-
-impl ToSchema for Close {
-    fn name() -> Cow<'static, str> {
-        Bare::name()
-    }
+    /// Only for `close`: the last seq that the caller has read. Staff cannot close the chat if the customer
+    /// has written since.
+    pub after: Option<u64>,
 }
 
 /// Accept or decline an offer.

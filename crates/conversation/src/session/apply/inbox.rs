@@ -38,6 +38,13 @@ impl Session {
         } else if let EventKind::RuleApplied(applied) = &event.what {
             self.inbox.rule_replies.extend(applied.has_replied.then(|| applied.rule.clone()));
             self.inbox.deferred_rules.extend(applied.is_deferred.then(|| applied.rule.clone()));
+        } else if let EventKind::Data { set, removed } = &event.what
+            && self.agent_behind(&event.by).is_some()
+        {
+            let edited = &mut self.inbox.edited_keys;
+            edited.retain(|key| !set.contains_key(key) && !removed.contains(key));
+            edited.splice(..0, set.keys().chain(removed).cloned());
+            edited.truncate(limits::DATA_KEYS);
         } else if let EventKind::Seen(seen) = &event.what {
             self.inbox.mentions.retain(|it| it.agent != seen.agent || it.mark.seq > seen.through);
         } else if let EventKind::InboxChanged(changed) = &event.what {

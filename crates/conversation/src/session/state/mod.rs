@@ -325,6 +325,13 @@ impl Session {
         self.birth.as_ref().map_or("", |birth| &birth.service)
     }
 
+    /// The closed conversation to which staff have replied with this one.
+    #[must_use]
+    pub fn replied_to(&self) -> Option<SessionId> {
+        let birth = self.birth.as_ref().filter(|birth| birth.creator == Actor::System)?;
+        birth.reopened.as_ref().map(|reopened| reopened.reopens)
+    }
+
     /// The unit; empty before creation.
     #[must_use]
     pub fn unit(&self) -> &str {

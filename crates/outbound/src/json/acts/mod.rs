@@ -130,13 +130,14 @@ impl ActBody for bodies::Leave {
                 Err(Problem::malformed("then", "`then` must be one of keep, close_if_no_agent, close"))
             }
         };
-        Write { id: self.id, after: None, act: then.map(|then| Act::Leave { then }) }
+        Write { id: self.id, after: self.after, act: then.map(|then| Act::Leave { then }) }
     }
 }
 
-impl ActBody for bodies::Close {
+/// The body of `close`, whose schema was released under this name.
+impl ActBody for bodies::Bare {
     fn into_write(self) -> Write {
-        Write { id: self.0.id, after: None, act: Ok(Act::Close) }
+        Write { id: self.id, after: self.after, act: Ok(Act::Close) }
     }
 }
 

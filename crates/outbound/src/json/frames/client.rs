@@ -132,7 +132,7 @@ impl Frame<'_> {
                 let remove = self.remove.take().unwrap_or_default();
                 bodies::Data { id, set, remove, after }.into_write().act
             }
-            Op::Leave => bodies::Leave { id, then: take(&mut self.then) }.into_write().act,
+            Op::Leave => bodies::Leave { id, after, then: take(&mut self.then) }.into_write().act,
             Op::Close => Ok(Act::Close),
             Op::Accept => Ok(Act::Accept { reservation: reservation(self.reservation.as_deref())? }),
             Op::Decline => Ok(Act::Decline { reservation: reservation(self.reservation.as_deref())? }),

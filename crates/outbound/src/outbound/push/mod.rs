@@ -11,13 +11,14 @@ pub(super) mod unread;
 
 use std::time::Duration;
 
+use holdfast_base::types::PartyId;
 use holdfast_channels::push::{self, web::VapidKey};
 
 pub(super) use self::check::check;
 pub(super) use self::credentials::Credentials;
 use holdfast_config::center::messaging::{Push, PushContent};
 use holdfast_conversation::session::Session;
-use holdfast_conversation::session::event::DeliveryReason;
+use holdfast_conversation::session::event::{DeliveryReason, TargetKind};
 use holdfast_shard_api::api::messaging::delivery::{Attempt, Notification, Outcome};
 
 use super::Shared;
@@ -27,6 +28,8 @@ use super::link::Link;
 const ATTEMPT_MAX: Duration = Duration::from_secs(15);
 /// How long a resume link works, in milliseconds.
 const RESUME_LINK: u64 = 7 * 24 * 3_600_000;
+/// The customer who started a conversation.
+const CREATOR: PartyId = PartyId(1);
 
 /// The public key that belongs to a private VAPID key, if that is valid.
 #[must_use]
@@ -38,12 +41,17 @@ pub fn vapid_key(private: &str) -> Option<String> {
 pub(super) fn resume_path(shared: &Shared, attempt: &Attempt, notification: &Notification) -> String {
     let session = attempt.session;
     let party = unread::customer(notification);
-    let link = match notification.target.recipient(session) {
+    let target = &notification.target;
+    let link = match target.recipient(session) {
         Some(address) => Link::Emailed(session, party, address),
         None => Link::Resume(session, party),
     };
-    let token = (shared.seal)(&notification.secret, link, shared.runtime.now().plus(RESUME_LINK));
-    format!("{}&resume={token}", page_path(&notification.conversation))
+    let seal = |link| (shared.seal)(&notification.secret, link, shared.runtime.now().plus(RESUME_LINK));
+    // The email quotes that conversation. Its token works only if the customer gave the same address there.
+    let previous = notification.conversation.replied_to().filter(|_| target.kind == TargetKind::Email);
+    let previous = previous.and_then(|id| Some(Link::Emailed(id, CREATOR, target.recipient(id)?)));
+    let previous = previous.map(|link| format!("&previous={}", seal(link))).unwrap_or_default();
+    format!("{}{previous}&resume={}", page_path(&notification.conversation), seal(link))
 }
 
 /// Tokens follow in the fragment, which stays out of access logs.

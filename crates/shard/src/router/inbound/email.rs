@@ -103,7 +103,8 @@ impl Inbox {
         includes_verified: bool,
     ) -> Vec<String> {
         let shared = addresses.iter().find_map(|address| ChannelAddress::shared_sender(address));
-        let shared = shared.filter(|_| self.kind == ChannelKind::Email).map(str::to_owned);
+        let shared = shared.filter(|_| self.kind == ChannelKind::Email);
+        let shared = shared.map(|(email, is_authentic)| ChannelAddress::of_email(email, is_authentic));
         addresses.extend(shared);
         let known =
             addresses.iter().filter(|address| includes_verified || ChannelAddress::split_email(address).1);

@@ -26,6 +26,8 @@ pub(super) const STEPS_MAX: usize = 256;
 const EARLIER_MAX: usize = 16;
 /// How often, and after how many milliseconds, an event is submitted again while a send is in flight.
 const SENDING_RETRIES: (usize, u64) = (40, 50);
+/// The limits of a received message in release 0.6.0.
+const PREVIOUS_LIMITS: [(&str, u64); 2] = [("text", 128 * 1024), ("files", 32)];
 
 /// An event with the id under which it is stored.
 #[derive(Clone)]
@@ -351,9 +353,26 @@ fn rejected(refusal: Refusal) -> Result<Step, RequestError> {
         Refusal::Stopped | Refusal::NoMessage => dropped(DropReason::Unmatched),
         // The owner may not have loaded the configuration that this node has.
         Refusal::Malformed { field: "service", .. } => Err(RequestError::Unknown),
+        // An owner of the previous release has lower limits, until it is replaced.
+        Refusal::TooLarge { field, limit } if PREVIOUS_LIMITS.contains(&(field, limit)) => {
+            Err(RequestError::Unknown)
+        }
         Refusal::Malformed { .. } | Refusal::TooLarge { .. } | Refusal::NotAllowed => {
             dropped(DropReason::Rejected)
         }
         _ => Err(RequestError::Unknown),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_message_above_the_limits_of_an_older_owner_is_delivered_again() {
+        let step = |field, limit| rejected(Refusal::TooLarge { field, limit });
+        assert!(matches!(step("text", 131_072), Err(RequestError::Unknown)));
+        assert!(matches!(step("files", 32), Err(RequestError::Unknown)));
+        assert!(matches!(step("text", 524_288), Ok(Step::Done(Acknowledged::Dropped(DropReason::Rejected)))));
     }
 }

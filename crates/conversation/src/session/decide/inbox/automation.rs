@@ -222,13 +222,15 @@ impl<'a> DecisionBuilder<'a> {
             run.skip("tags");
         }
         let mut values = BTreeMap::new();
-        for (key, template) in &rule.set {
+        let edited = &self.state.inbox.edited_keys;
+        let wanted: Vec<_> = rule.set.iter().filter(|(key, _)| !edited.contains(key)).collect();
+        for &(key, template) in &wanted {
             values.extend(self.rule_text(run, template, budget).map(|value| (key.clone(), value)));
         }
         self.keep(values.clone());
         let data = &self.state.data;
         let stored = values.iter().filter(|(key, value)| data.get(*key).map_or("", String::as_str) == *value);
-        if stored.count() < rule.set.len() {
+        if stored.count() < wanted.len() {
             run.skip("set");
         }
     }

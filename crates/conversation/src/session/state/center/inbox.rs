@@ -1,11 +1,9 @@
 //! The state of the team inbox. An inbox conversation is a parked one that wakes into a list instead of a
 //! queue, and whose assignee reserves no capacity.
 
-use holdfast_base::codec::{Row, not_redacted};
-use holdfast_base::limits;
+use holdfast_base::codec::{Redacted, Row, not_redacted};
 use holdfast_base::types::{AgentId, Alert, InboxAlert, Seq, Time};
 use holdfast_config::center::Center;
-use xxhash_rust::xxh3::xxh3_64;
 
 use crate::session::event::{InboxWait, InboxWhy};
 use crate::session::{Phase, Session};
@@ -56,13 +54,14 @@ pub struct Mentioned {
     pub mark: Mark,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
 pub(crate) struct InboxState {
     /// Kept after the close, so that the thread's next conversation inherits the assignee.
     #[store(1)]
     pub(crate) current: Option<Box<Inbox>>,
     /// The cause of a change that no `InboxChanged` has reported yet.
     #[store(2)]
+    #[show]
     pub(crate) unreported: Option<InboxWhy>,
     #[store(3)]
     pub(crate) mentions: Vec<Mentioned>,
@@ -89,22 +88,9 @@ pub(crate) struct InboxState {
     /// Whether staff have left it unassigned in a queue. Only an escalation then moves it.
     #[store(20, level = 7)]
     pub(crate) is_returned: bool,
-    /// Hashes of the userdata keys that staff changed most recently. No rule sets them.
+    /// The userdata keys that staff changed most recently. No rule sets them.
     #[store(21, level = 7)]
-    edited_keys: Vec<u64>,
-}
-
-impl InboxState {
-    pub(crate) fn record_edit(&mut self, key: &str) {
-        let hash = xxh3_64(key.as_bytes());
-        self.edited_keys.retain(|other| *other != hash);
-        self.edited_keys.insert(0, hash);
-        self.edited_keys.truncate(2 * limits::DATA_KEYS);
-    }
-
-    pub(crate) fn is_edited(&self, key: &str) -> bool {
-        self.edited_keys.contains(&xxh3_64(key.as_bytes()))
-    }
+    pub(crate) edited_keys: Vec<String>,
 }
 
 not_redacted!(Mark, Inbox, Mentioned);

@@ -262,6 +262,10 @@ impl<'a> Reader<'a> {
 
     async fn store(&mut self, mut intake: Intake) -> Progress {
         self.channels.describe_bounce(&mut intake).await;
+        if self.avoid_forgers_block(&mut intake).await.is_none() {
+            self.delayed.extend(intake.event.map(|event| event.addresses));
+            return Progress::Waiting { failed_fetches: 0 };
+        }
         let Intake { event, fallback, note, relays, review, unmatched, test_phrase, copy_of, .. } = intake;
         let Some(mut event) = event else { return self.finish(review) };
         let sender = event.addresses.clone();
@@ -304,6 +308,19 @@ impl<'a> Reader<'a> {
                 self.finish(review)
             }
         }
+    }
+
+    /// Anyone can get an unverified thread blocked, which must not silence the owner of its address. `None`
+    /// if the store is unavailable.
+    async fn avoid_forgers_block(&self, intake: &mut Intake) -> Option<()> {
+        let Some(verified) = &intake.verified_thread else { return Some(()) };
+        let events = intake.event.iter_mut().chain(&mut intake.fallback);
+        for address in events.filter_map(|event| event.addresses.first_mut()) {
+            if self.channels.router.address_flags(self.name, address).await.ok()?.block.is_some() {
+                address.clone_from(verified);
+            }
+        }
+        Some(())
     }
 
     /// Submits the events of one email; the result is as for [`Self::submit`].

@@ -46,6 +46,9 @@ pub(super) struct Intake {
     pub(super) note: Option<InboundEvent>,
     /// Further addresses whose block applies.
     pub(super) relays: Vec<String>,
+    /// The verified thread of an authenticated sender who answers in an unverified one. It takes the event if
+    /// that one is blocked.
+    pub(super) verified_thread: Option<String>,
     pub(super) review: Option<Review>,
     /// Applies if no conversation takes the event.
     pub(super) unmatched: Option<Review>,
@@ -152,9 +155,22 @@ impl Arrival<'_> {
 
     /// The thread whose block applies to an address through which the email came.
     fn thread_of_relay(&self, email: &Email, relay: &str) -> String {
-        let is_verified = email.headers.from.as_ref().is_some_and(|from| is_same(&from.address, relay))
-            && super::dmarc(self.mailbox, &email.headers) == Dmarc::Pass;
+        let is_verified = self.is_proven_sender(email, relay);
         ChannelAddress::of_email(&self.with_service(email, &ascii_address(relay)), is_verified)
+    }
+
+    /// Our own website submits its forms without a DMARC check.
+    fn is_proven_sender(&self, email: &Email, address: &str) -> bool {
+        let headers = &email.headers;
+        headers.from.as_ref().is_some_and(|from| is_same(&from.address, address))
+            && (super::dmarc(self.mailbox, headers) == Dmarc::Pass
+                || self.is_own_domain(address) && self.is_authentic(headers))
+    }
+
+    fn verified_thread(&self, email: &Email, origin: &Origin<'_>) -> Option<String> {
+        let is_direct = origin.relays.is_empty() && !origin.is_anonymous;
+        (is_direct && !origin.is_verified && super::dmarc(self.mailbox, &email.headers) == Dmarc::Pass)
+            .then(|| self.with_service(email, &ascii_address(&origin.sender.address)))
     }
 
     pub(super) fn event(&self, email: &Email, kind: InboundKind) -> InboundEvent {
@@ -220,9 +236,10 @@ impl Arrival<'_> {
         let others = others.collect::<Vec<_>>().join(", ");
         let sent_by = if origin.forward.is_none() { origin.relays.join(", ") } else { String::new() };
         let mut relays = origin.relays.clone();
+        let is_proven = self.is_proven_sender(email, &origin.sender.address);
         let thread = if origin.is_anonymous {
             relays.push(&origin.sender.address);
-            ChannelAddress::of_single_email(&address, &email.id)
+            ChannelAddress::of_single_email(&address, &email.id, is_proven)
         } else {
             self.with_service(email, &address)
         };
@@ -253,6 +270,7 @@ impl Arrival<'_> {
             fallback: None,
             unmatched: None,
             relays: relays.iter().map(|it| self.thread_of_relay(email, it)).collect(),
+            verified_thread: self.verified_thread(email, origin),
             review,
             test_phrase: test_phrase.map(str::to_owned),
             copy_of: self.copy_of(email, origin),
