@@ -9,7 +9,7 @@ use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
 use crate::support::http::Answer;
 use crate::support::node::{Plan, center};
 use crate::support::wait::until;
-use crate::support::{Agent, Node};
+use crate::support::{Agent, Customer, Node};
 
 type File<'a> = (&'a str, &'a [u8]);
 
@@ -29,7 +29,7 @@ async fn office() -> Office {
     let mut tables = center();
     let hash = tables.lines().find(|line| line.starts_with("password_hash")).expect("a password").to_owned();
     tables += "[unit.far]\ntitle = 'Far'\n[service.team]\nunit = 'demo'\nqueue = 'support'\nasync = true\n\
-        inbox = true\n";
+        inbox = true\n[tag.settled]\n";
     tables += &format!("[agent.fay]\nnick = 'Fay'\nunits = ['far']\nroles = ['agent']\n{hash}\n");
     for (name, delay) in [("fast", "0s"), ("slow", "60s")] {
         tables += &format!(
@@ -45,9 +45,18 @@ async fn office() -> Office {
     Office { node, smtp, ann }
 }
 
-async fn send(agent: &Agent, (path, key): (&str, &str), email: &Value, files: &[File<'_>]) -> Answer {
+async fn send(agent: &Agent, target: (&str, &str), email: &Value, files: &[File<'_>]) -> Answer {
+    post_form(agent, target, ("email", email), files).await
+}
+
+async fn post_form(
+    agent: &Agent,
+    (path, key): (&str, &str),
+    (part, json): (&str, &Value),
+    files: &[File<'_>],
+) -> Answer {
     let mut body =
-        format!("--b\r\nContent-Disposition: form-data; name=\"email\"\r\n\r\n{email}").into_bytes();
+        format!("--b\r\nContent-Disposition: form-data; name=\"{part}\"\r\n\r\n{json}").into_bytes();
     for (name, content) in files {
         let head =
             format!("\r\n--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"{name}\"\r\n\r\n");
@@ -199,4 +208,64 @@ async fn a_rejected_email_leaves_no_event() {
     assert!(office.events(&path, "kind", json!("file")).await.is_empty());
     let channel = office.ann.ask("GET", "/v1/channels/slow/email").send().await.good();
     assert_eq!(channel, json!({"whole": true, "from": "slow@shop.test", "signature": "Ann at Shop"}));
+}
+
+#[tokio::test]
+async fn an_email_and_its_steps_are_stored_together_or_not_at_all() {
+    let office = office().await;
+    let path = office.start("slow", json!({"text": "Hello"}), &[]).await;
+    let messages = format!("{path}/messages");
+    let counts = async || {
+        let mut counts = Vec::new();
+        for kind in ["message", "tags_changed", "transferred", "parked"] {
+            counts.push(office.events(&path, "type", json!(kind)).await.len());
+        }
+        counts
+    };
+    let steps = |tag, agent| json!({"text": "Ben calls", "add_tags": [tag], "agent": agent, "snooze": {}});
+    for (email, code) in [(steps("gone", "ben"), "no_tag"), (steps("settled", "fay"), "no_target")] {
+        assert_eq!(send(&office.ann, (&messages, "key"), &email, &[]).await.code(), code);
+    }
+    assert_eq!(counts().await, [1, 0, 0, 0]);
+    for (key, email, expected) in [
+        ("key", steps("settled", "ben"), [2, 1, 1, 1]),
+        ("no-text", json!({"remove_tags": ["settled"], "agent": "ann"}), [2, 2, 2, 1]),
+    ] {
+        let seq = send(&office.ann, (&messages, key), &email, &[]).await.good()["seq"].clone();
+        assert_eq!(send(&office.ann, (&messages, key), &email, &[]).await.good()["seq"], seq);
+        assert_eq!(counts().await, expected);
+    }
+    let chat = post_form(&office.ann, (&messages, "chat"), ("message", &json!({"text": "A"})), &[]).await;
+    assert_eq!((chat.status, chat.json()["field"].as_str()), (422, Some("message")));
+}
+
+#[tokio::test]
+async fn a_chat_message_is_stored_with_its_files_and_steps_or_not_at_all() {
+    let office = office().await;
+    let customer = Customer::create(&office.node, "support").await;
+    let asked = customer.send("first", "May I have the form?").await.good()["seq"].clone();
+    office.ann.accept(&mut office.ann.ready().await, &customer.session).await;
+    let path = format!("/v1/sessions/{}", customer.session);
+    let messages = format!("{path}/messages");
+    let reply = async |message: Value, files: &[File<'_>]| {
+        post_form(&office.ann, (&messages, "key"), ("message", &message), files).await
+    };
+    assert_eq!(reply(json!({"text": "Here"}), &[NOTES, PROGRAM]).await.json()["field"], "file.2");
+    assert_eq!(reply(json!({"text": "Here", "agent": "nobody"}), &[NOTES]).await.code(), "no_target");
+    assert_eq!(
+        reply(json!({"text": "Here", "complete": {}, "after": 1}), &[]).await.code(),
+        "unread_messages"
+    );
+    assert_eq!(reply(json!({"text": "Here", "bcc": []}), &[]).await.json()["field"], "bcc");
+    let message = json!({"text": "Here", "reply_to": asked, "add_tags": ["settled"], "agent": "ben"});
+    let seq = reply(message.clone(), &[NOTES, PICTURE]).await.good()["seq"].clone();
+    assert_eq!(reply(message, &[NOTES, PICTURE]).await.good()["seq"], seq);
+    let events = customer.events().await;
+    let parts: Vec<_> =
+        events.iter().filter_map(|it| it["text"].as_str().or_else(|| it["name"].as_str())).collect();
+    assert!(parts.ends_with(&["May I have the form?", "Here", "notes.txt", "shot.png"]), "{parts:?}");
+    assert!(events.iter().any(|it| it["seq"] == seq && it["reply_to"] == asked), "{events:?}");
+    for kind in ["tags_changed", "transferred"] {
+        assert_eq!(office.events(&path, "type", json!(kind)).await.len(), 1, "{kind}");
+    }
 }

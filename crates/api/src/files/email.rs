@@ -26,6 +26,9 @@ use crate::gms::form::multipart::{FilePart, Parser};
 #[derive(Clone)]
 pub(crate) struct EmailFiles {
     form: Arc<Form>,
+    /// Whether the first part is `message`, and not `email`.
+    pub is_chat: bool,
+    pub is_on_channel: bool,
     /// The positions of those that the text displays, counted from 1.
     pub pictures: Vec<usize>,
     /// The stored copy, name and size of the files of a response or a forward. They follow the request's own.
@@ -52,7 +55,7 @@ pub(crate) struct Attached {
 fn misplaced() -> Problem {
     Problem::malformed(
         "email",
-        "The first part must be the text field `email`, and all others must be files.",
+        "The first part must be the text field `email` or `message`, and all others must be files.",
     )
 }
 
@@ -90,7 +93,7 @@ impl Drop for Form {
 }
 
 impl EmailFiles {
-    /// Reads the field `email`, and none of the files.
+    /// Reads the first part, and none of the files.
     pub async fn read(
         shared: Arc<ApiState>,
         boundary: String,
@@ -102,8 +105,12 @@ impl EmailFiles {
         *form.first.lock() = first;
         let mut fields = std::mem::take(&mut form.parser.lock().await.fields);
         match fields.pop() {
-            Some((name, email)) if name == "email" && fields.is_empty() => {
-                Ok((email, Self { form, pictures: Vec::new(), copied: Vec::new() }))
+            Some((name, json)) if matches!(name.as_str(), "email" | "message") && fields.is_empty() => {
+                let is_chat = name == "message";
+                Ok((
+                    json,
+                    Self { form, is_chat, is_on_channel: true, pictures: Vec::new(), copied: Vec::new() },
+                ))
             }
             _ => Err(misplaced()),
         }
@@ -122,7 +129,7 @@ impl EmailFiles {
         service: &str,
     ) -> Result<Attached, Problem> {
         let shared = self.form.shared.clone();
-        let admission = Admission::of_service(&shared, service, true);
+        let admission = Admission::of_service(&shared, service, self.is_on_channel);
         let mut attached = Attached {
             shared,
             who: who.clone(),
@@ -151,7 +158,7 @@ impl EmailFiles {
             let content = text_for_staff(store(&self.form.shared)?.clone(), copy, (0, bytes), bytes);
             attached.add(name, Some(bytes), content).await?;
         }
-        self.check(&attached.notices)
+        if self.is_chat { Ok(()) } else { self.check(&attached.notices) }
     }
 
     fn check(&self, notices: &[Notice]) -> Result<(), Problem> {
@@ -177,7 +184,7 @@ impl Attached {
     async fn add(&mut self, name: String, length: Option<u64>, body: Body) -> Result<(), Problem> {
         let position = self.notices.len() + 1;
         if position > EMAIL_FILES {
-            return Err(Problem::malformed("file", "An email may have at most 32 files."));
+            return Err(Problem::malformed("file", "A message may have at most 32 files."));
         }
         self.receive(name, length, body).await.map_err(|problem| {
             count(&problem);

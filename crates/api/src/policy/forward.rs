@@ -8,7 +8,7 @@ use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, Role, Seq, SessionId};
 use holdfast_config::center::{FileRules, Service};
 use holdfast_conversation::session::amendments::Amendments;
-use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
+use holdfast_conversation::session::event::{Actor, Correction, Event, EventKind, Notice};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{Head, email, forward};
 use holdfast_mail::{TokenKey, credentials};
@@ -28,6 +28,8 @@ const MESSAGES_MAX: usize = 100;
 pub struct Forwarded {
     caller: Caller,
     source: SessionId,
+    /// The other forwards that it quotes.
+    quoted_forwards: Vec<SessionId>,
     /// The messages, each after an empty line and a heading.
     pub text: String,
     /// The stored copy, name and size of each file.
@@ -78,8 +80,13 @@ impl Caller {
             return Err(Code::SessionClosed.into());
         }
         self.require_right_to_change(source).await?;
-        let mut forwarded =
-            Forwarded { caller: self.clone(), source, text: String::new(), files: Vec::new() };
+        let mut forwarded = Forwarded {
+            caller: self.clone(),
+            source,
+            quoted_forwards: Vec::new(),
+            text: String::new(),
+            files: Vec::new(),
+        };
         let mut selected = forwarded.select_related(head, &asked.related).await?;
         selected.extend(forwarded.select(conversation.reader().who, source, &asked.messages).await?);
         selected.sort_by_key(|it| it.event.at);
@@ -111,18 +118,28 @@ impl Forwarded {
         self.files.clone()
     }
 
-    /// Only the customer's conversations qualify, because their erasure and redactions reach the forward.
-    async fn select_related(&self, own: &Head, asked: &[RelatedMessages]) -> Result<Vec<Selected>, Problem> {
-        let (caller, mut selected) = (&self.caller, Vec::new());
+    /// Only those conversations qualify whose erasure and redactions reach the forward.
+    async fn select_related(
+        &mut self,
+        own: &Head,
+        asked: &[RelatedMessages],
+    ) -> Result<Vec<Selected>, Problem> {
+        let (caller, mut selected) = (self.caller.clone(), Vec::new());
         if asked.is_empty() {
             return Ok(selected);
         }
         let mut related =
-            caller.shared.privacy(&*caller.router).related(vec![own.clone()], Relation::CUSTOMER).await?;
+            caller.shared.privacy(&*caller.router).related(vec![own.clone()], Relation::COPIES).await?;
         for RelatedMessages { session, messages } in asked {
             let session = SessionId::parse(session).ok_or_else(invalid)?;
             let found = related.iter().position(|it| it.head.id == session && it.head.unit == own.unit);
-            related.swap_remove(found.ok_or_else(invalid)?);
+            if related.swap_remove(found.ok_or_else(invalid)?).relation == Relation::Forward {
+                // A node of the previous release would not follow the link.
+                if caller.shared.center().level < 7 {
+                    return Err(Code::LevelTooLow.into());
+                }
+                self.quoted_forwards.push(session);
+            }
             let through = caller.conversation(session).await.is_err().then_some(self.source);
             let conversation = caller.record(session, through, Read::Transcript).await?;
             selected.extend(self.select(conversation.reader().who, session, messages).await?);
@@ -198,7 +215,7 @@ impl Forwarded {
         Ok(())
     }
 
-    /// Stores the link that erasure follows. It must precede the copy.
+    /// Stores the links that erasure follows. They must precede the copy.
     pub async fn link(&self, copy: SessionId) -> Result<(), Problem> {
         let set = BTreeMap::from([(email::FORWARDED_TO.to_owned(), copy.to_string())]);
         let id = MessageId(format!("forward {copy}"));
@@ -207,8 +224,13 @@ impl Forwarded {
             Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
         self.caller
             .router
-            .ask(who, self.source, ActRequest { by: Actor::System, id, after: None, act })
+            .ask(who.clone(), self.source, ActRequest { by: Actor::System, id: id.clone(), after: None, act })
             .await?;
+        for session in &self.quoted_forwards {
+            let act = Act::Correct(Correction::LinkCopy { copy });
+            let request = ActRequest { by: Actor::System, id: id.clone(), after: None, act };
+            self.caller.router.ask(who.clone(), *session, request).await?;
+        }
         Ok(())
     }
 
@@ -228,7 +250,7 @@ impl Forwarded {
             // The file leaves the system, so it is cleaned whatever its type.
             let content =
                 files::text_for_staff(files::store(&self.caller.shared)?.clone(), copy, (0, bytes), bytes);
-            files::upload(&self.caller.shared, file, content).await?;
+            files::upload(&self.caller.shared, file, 0, content).await?;
         }
         Ok(())
     }

@@ -150,7 +150,18 @@ fn same_redaction(redaction: &crate::session::event::MessageRedacted, kind: &Eve
 }
 
 fn is_same_act(act: &Act, event: &Event) -> bool {
-    act.email().map_or_else(|| same_content(act, event), |(text, email)| same_email(text, email, event))
+    match act.email() {
+        // The first event depends on which steps changed something.
+        _ if act.has_only_steps() => !matches!(event.what, EventKind::Message { .. } | EventKind::Notice(_)),
+        Some((text, email)) if !email.is_chat => same_email(text, email, event),
+        Some(("", email)) => starts_with_first_file(email, event),
+        _ => same_content(act, event),
+    }
+}
+
+fn starts_with_first_file(email: &WholeEmail, event: &Event) -> bool {
+    let EventKind::Notice(first) = &event.what else { return false };
+    event.masked > 0 || email.files.first().is_none_or(|file| same_notice(file, first))
 }
 
 /// A request that only searches for the conversation of an earlier attempt has no files.
@@ -158,10 +169,7 @@ fn same_email(text: &str, email: &WholeEmail, event: &Event) -> bool {
     let Some(stored) = event.what.envelope() else { return false };
     let parts = usize::from(!text.is_empty()) + email.files.len();
     let has_same_start = match &event.what {
-        EventKind::Notice(first) => {
-            text.is_empty()
-                && (event.masked > 0 || email.files.first().is_none_or(|file| same_notice(file, first)))
-        }
+        EventKind::Notice(_) => text.is_empty() && starts_with_first_file(email, event),
         _ => same_message(text, None, event),
     };
     has_same_start && (email.files.is_empty() || stored.parts as usize == parts)

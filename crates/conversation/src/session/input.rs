@@ -182,7 +182,7 @@ pub enum Act {
         #[peer(140)] cc: Option<String>,
         /// Whether it is sent even if a colleague has replied since `after`.
         #[peer(141)] is_unguarded: bool,
-        /// Replaces `rich`, `reply_to` and `cc`.
+        /// Replaces `cc`, and in an email also `rich` and `reply_to`.
         #[peer(170)] email: Option<Box<WholeEmail>>,
     },
     /// Adds a note that waits for these colleagues.

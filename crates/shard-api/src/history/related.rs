@@ -175,7 +175,7 @@ impl Relations {
                 let is_confirmed = match relation {
                     _ if head.erased => head.unit == own.unit,
                     Relation::MergeSource => head.merged_into() == Some(own.id),
-                    Relation::Forward => head.forwarded_from() == Some(own.id),
+                    Relation::Forward => head.may_quote(own),
                     Relation::Earlier | Relation::Later | Relation::MergeTarget | Relation::ForwardSource => {
                         true
                     }

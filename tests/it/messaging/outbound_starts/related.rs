@@ -45,3 +45,25 @@ async fn a_merge_moves_the_cc_and_only_the_same_sender_is_quoted() {
     assert!(email.contains("Cc: jo@example.org") && email.contains("About Photo"), "{email}");
     assert!(!email.contains("About Address"), "{email}");
 }
+
+#[tokio::test]
+async fn a_forward_includes_the_answer_to_another_and_is_erased_with_it() {
+    let shop = Shop::start("team").await;
+    let source = shop.email("pass", CLEO, "Lid").await;
+    let asked = shop.event(&source, "message").await["seq"].clone();
+    let first = session_of(&shop.forward(&shop.ann, &source, &[&asked], "Please look").await);
+    let headers = shop.reply_headers("Please look").await;
+    shop.receive("maker@example.org", &headers, "It is repaired").await;
+    let events = shop.events(&first).await;
+    let answer = events.iter().find(|it| it["text"] == "It is repaired").expect("the answer");
+    act(&shop.ann, &first, "conclude", json!({"dismiss": true})).await;
+    shop.record_in(&first, "closed").await;
+
+    let related = json!([{"session": first, "messages": [answer["seq"]]}]);
+    let more = json!({"forward": {"session": source, "messages": [asked], "related": related}});
+    let second = session_of(&shop.write(&shop.ann, "carrier@example.org", "Please fetch it", more).await);
+    let email = shop.sent("Please fetch it").await;
+    assert!(email.contains("About Lid") && email.contains("It is repaired"), "{email}");
+    let covered = shop.covered(&json!({"session": first})).await;
+    assert!(covered.contains_key(&second) && !covered.contains_key(&source), "{covered:?}");
+}

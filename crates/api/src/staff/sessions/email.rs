@@ -1,4 +1,5 @@
-//! A whole email: one multipart request, on any of the routes that write to a customer.
+//! A whole email: one multipart request, on any of the routes that write to a customer. A reply may also be a
+//! chat message, and have the steps of a macro.
 
 use std::sync::Arc;
 
@@ -7,13 +8,14 @@ use axum::extract::{FromRequest, Path, Request};
 use axum::response::{IntoResponse, Response};
 use holdfast_base::limits::WIRE_BYTES;
 use holdfast_base::text::normalize::lines;
-use holdfast_base::types::{Seq, SessionId};
+use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_config::center::messaging::Channel;
 use holdfast_conversation::session::email::CC_MAX;
-use holdfast_conversation::session::event::{self, AfterSending, Envelope};
+use holdfast_conversation::session::event::{self, AfterSending, Envelope, TagChange};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_outbound::json::acts::messaging::email_address;
 use holdfast_outbound::json::bodies::{Forward, StaffCreate};
+use holdfast_outbound::json::content::{ContentJson, rich};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::Written;
 use holdfast_outbound::json::time;
@@ -34,12 +36,14 @@ pub(super) fn routes() -> Routes {
     handlers![show_email_channel]
 }
 
-/// One email with its files. It needs an email channel whose service has `inbox`.
+/// One message with its files. The first part is `email` on an email channel, and otherwise `message`.
 #[derive(ToSchema)]
 #[expect(dead_code, reason = "only a schema, because the files are streamed")]
 pub(crate) struct EmailForm {
-    email: WholeEmail,
-    /// Up to 32 parts with a file name. They must follow `email`.
+    email: Option<WholeEmail>,
+    /// Only in a reply.
+    message: Option<WholeEmail>,
+    /// Up to 32 parts with a file name. They must come last.
     file: Option<Vec<Binary>>,
 }
 
@@ -65,6 +69,18 @@ struct WholeEmail {
     after: Option<u64>,
     /// In a reply: reject it if a colleague has replied since `after`.
     unless_answered: Option<bool>,
+    /// In a reply: tags to add.
+    add_tags: Option<Vec<String>>,
+    /// In a reply: tags to remove.
+    remove_tags: Option<Vec<String>>,
+    /// In a reply: the queue to which it then transfers the conversation.
+    queue: Option<String>,
+    /// In a reply: the agent to whom it then transfers the conversation.
+    agent: Option<String>,
+    /// In a `message`: structured content shown with the text.
+    content: Option<ContentJson>,
+    /// In a `message`: the seq of the message that it quotes.
+    reply_to: Option<u64>,
     /// In a new conversation: the email channel.
     channel: Option<String>,
     /// In a new conversation: the customer's address.
@@ -135,8 +151,13 @@ impl<T: DeserializeOwned> FromRequest<Arc<ApiState>> for OrEmail<T> {
 }
 
 impl WholeEmail {
-    fn check_route(&self, route: Route) -> Result<(), Problem> {
+    fn check_route(&self, route: Route, is_chat: bool) -> Result<(), Problem> {
         let given = [
+            ("message", Route::Reply, is_chat),
+            ("add_tags", Route::Reply, self.add_tags.is_some()),
+            ("remove_tags", Route::Reply, self.remove_tags.is_some()),
+            ("queue", Route::Reply, self.queue.is_some()),
+            ("agent", Route::Reply, self.agent.is_some()),
             ("after", Route::Reply, self.after.is_some()),
             ("unless_answered", Route::Reply, self.unless_answered.is_some()),
             ("channel", Route::Start, self.channel.is_some()),
@@ -148,6 +169,38 @@ impl WholeEmail {
         let misplaced = given.into_iter().find(|(_, own, is_given)| *is_given && *own != route);
         misplaced.map_or(Ok(()), |(field, ..)| {
             Err(Problem::malformed(field, "This route does not take this field."))
+        })
+    }
+
+    fn check_medium(&self, is_chat: bool) -> Result<(), Problem> {
+        let given = [
+            ("cc", false, self.cc.is_some()),
+            ("bcc", false, self.bcc.is_some()),
+            ("quote", false, self.quote.is_some()),
+            ("signature", false, self.signature.is_some()),
+            ("content", true, self.content.is_some()),
+            ("reply_to", true, self.reply_to.is_some()),
+        ];
+        let misplaced =
+            given.into_iter().find(|(_, needs_chat, is_given)| *is_given && *needs_chat != is_chat);
+        let detail =
+            if is_chat { "Only `email` takes this field." } else { "Only `message` takes this field." };
+        misplaced.map_or(Ok(()), |(field, ..)| Err(Problem::malformed(field, detail)))
+    }
+
+    /// Its steps, in a reply without envelope and files.
+    fn steps(&mut self, is_chat: bool) -> Result<event::WholeEmail, Problem> {
+        let [add, remove] = [self.add_tags.take(), self.remove_tags.take()].map(Option::unwrap_or_default);
+        let tags =
+            Some(TagChange { add, remove, ..TagChange::default() }).filter(|it| *it != TagChange::default());
+        let (queue, agent) = (self.queue.take(), self.agent.take().map(AgentId));
+        Ok(event::WholeEmail {
+            is_chat,
+            tags,
+            queue,
+            agent,
+            then: self.then()?,
+            ..event::WholeEmail::default()
         })
     }
 
@@ -218,31 +271,47 @@ impl EmailRequest {
         channel: Option<&str>,
     ) -> Result<Outgoing, Problem> {
         let center = self.shared.center();
-        self.fields.check_route(route)?;
-        let mailbox = channel.and_then(|name| center.configured_channel(name)).and_then(Channel::mailbox);
-        let mailbox =
-            mailbox.ok_or_else(|| Problem::malformed("email", "An email needs an email channel."))?;
-        let mut envelope = self.fields.envelope()?;
-        if self.fields.signature != Some(false) {
-            envelope.signature = caller.signature(mailbox).await?;
+        let is_chat = self.files.is_chat;
+        self.fields.check_route(route, is_chat)?;
+        self.fields.check_medium(is_chat)?;
+        let mut email = self.fields.steps(is_chat)?;
+        if let Some(agent) = &mut email.agent
+            && let Some((known, _)) = center.agent(&agent.0)
+        {
+            agent.clone_from(known);
+        }
+        // A node of the previous release would ignore them.
+        let has_steps = email.tags.is_some() || email.transfers().next().is_some();
+        if center.level < 7 && (is_chat || has_steps) {
+            return Err(Code::LevelTooLow.into());
+        }
+        if !is_chat {
+            let mailbox = channel.and_then(|name| center.configured_channel(name)).and_then(Channel::mailbox);
+            let mailbox =
+                mailbox.ok_or_else(|| Problem::malformed("email", "An email needs an email channel."))?;
+            email.envelope = self.fields.envelope()?;
+            if self.fields.signature != Some(false) {
+                email.envelope.signature = caller.signature(mailbox).await?;
+            }
         }
         if let Some(response) = self.fields.response.as_deref() {
             self.files.copied.push(caller.response_file(response).await?);
         }
         self.files.pictures = holdfast_conversation::session::email::pictures(&self.text());
-        let email = event::WholeEmail { envelope, files: Vec::new(), then: self.fields.then()? };
+        self.files.is_on_channel = channel.is_some();
         Ok(Outgoing { email: Box::new(email), files: self.files })
     }
 
     /// Sends it in an open conversation.
     pub(crate) async fn reply(
-        self,
+        mut self,
         caller: Caller,
         session: SessionId,
         key: Key,
     ) -> Result<Response, Problem> {
         let (shared, text) = (self.shared.clone(), self.text());
         let (after, is_unguarded) = (self.fields.after.map(Seq), self.fields.unless_answered != Some(true));
+        let (rich, reply_to) = (rich(self.fields.content.take(), None)?, self.fields.reply_to.map(Seq));
         let who = caller.acting(Permission::Write)?;
         let id = key.id(&shared, None)?;
         let summary = shared.sessions().summary(who.clone(), session).await?;
@@ -255,7 +324,7 @@ impl EmailRequest {
             storing.await
         }?;
         email.files.clone_from(&attached.notices);
-        let act = Act::Reply { text, rich: None, reply_to: None, cc: None, is_unguarded, email: Some(email) };
+        let act = Act::Reply { text, rich, reply_to, cc: None, is_unguarded, email: Some(email) };
         let request = ActRequest { by: who.by.clone(), id: id.clone(), after, act };
         let result = shared.sessions().perform(who, session, request).await;
         attached.settle(&result).await;

@@ -320,7 +320,7 @@ impl Session {
             Act::Retract { seq } => builder.retract(caller, *seq)?,
             Act::Correct(correction) => builder.correct(caller, correction, request.after)?,
             Act::Action(command) => builder.action_command(caller, command, &request.id)?,
-            Act::Reply { .. } => builder.reply_by_email(request)?,
+            Act::Reply { .. } => builder.whole_reply(request)?,
             // Decided earlier.
             Act::Send { .. }
             | Act::Notice { .. }

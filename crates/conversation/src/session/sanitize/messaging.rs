@@ -76,7 +76,7 @@ impl StartOnChannel {
 impl WholeEmail {
     /// A recipient whom a mask would hide is rejected instead.
     pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
-        let Self { files, then, envelope: _ } = self;
+        let Self { files, then, envelope: _, is_chat: _, tags: _, queue: _, agent: _ } = self;
         for file in files {
             file.texts_mut(|text| visit(TextField::Notice, text));
         }
@@ -138,6 +138,7 @@ impl Sizes {
             disposition.iter().try_for_each(|code| self.name("disposition", code, limits::NAME_CHARS))?;
             note.iter().try_for_each(|note| self.text("note", note))?;
         }
+        email.tags.iter().try_for_each(|change| self.tags(change))?;
         email.files.iter().try_for_each(|file| self.notice(file))
     }
 

@@ -181,7 +181,7 @@ impl Sizes {
         self.at_most(field, texts.iter().map(|text| text.len()).sum(), ACTION_INPUT_BYTES_MAX)
     }
 
-    fn tags(&self, change: &TagChange) -> Result<(), Refusal> {
+    pub(super) fn tags(&self, change: &TagChange) -> Result<(), Refusal> {
         self.at_most("tags", change.add.len().max(change.remove.len()), TAGS_MAX)?;
         change.add.iter().chain(&change.remove).try_for_each(|tag| self.name("tag", tag, limits::NAME_CHARS))
     }

@@ -146,6 +146,13 @@ impl Head {
         self.email.as_ref()?.forwarded_from
     }
 
+    /// Whether it confirms the other's link to a forward. It may also quote the answer to another forward.
+    #[must_use]
+    pub fn may_quote(&self, other: &Self) -> bool {
+        let is_sibling = other.forwarded_from().is_some() && other.unit == self.unit;
+        self.forwarded_from().is_some_and(|source| source == other.id || is_sibling)
+    }
+
     /// The conversation into which it was merged.
     #[must_use]
     pub fn merged_into(&self) -> Option<SessionId> {

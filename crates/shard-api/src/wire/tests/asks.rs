@@ -241,7 +241,7 @@ fn whole_email() -> (&'static str, Act) {
     let envelope = Envelope { bcc: "b@example.org".into(), has_quote: true, ..Envelope::default() };
     let file = Notice::File { file: "f".into(), name: "a".into(), bytes: 1, mime: "m".into(), meta: None };
     let then = Some(AfterSending::Snooze { due: Some(Time(99)) });
-    let email = Some(Box::new(WholeEmail { envelope, files: vec![file], then }));
+    let email = Some(Box::new(WholeEmail { envelope, files: vec![file], then, ..WholeEmail::default() }));
     let text = "x".into();
     ("whole-email", Act::Reply { text, rich: None, reply_to: None, cc: None, is_unguarded: true, email })
 }

@@ -52,7 +52,8 @@ impl<'a> Caller<'a> {
                     audience: Audience::All | Audience::Only(_),
                 }
         );
-        self.agent.filter(|_| self.is_inbox_member && self.here.is_none() && is_reply)
+        self.agent
+            .filter(|_| self.is_inbox_member && self.here.is_none() && is_reply && !act.has_only_steps())
     }
 }
 

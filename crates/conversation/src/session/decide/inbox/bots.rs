@@ -73,7 +73,7 @@ impl Session {
         };
         self.with_bot().is_some()
             && caller.is_inbox_member
-            && (is_teams_act() || caller.joining_for(act).is_some())
+            && (is_teams_act() || act.has_only_steps() || caller.joining_for(act).is_some())
     }
 
     /// Enters the inbox, and decides the act there. If the act is rejected, the bot keeps the conversation.

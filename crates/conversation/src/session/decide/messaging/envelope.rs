@@ -1,4 +1,4 @@
-//! Makes an email one decision, whose first event has the envelope.
+//! Makes a reply one decision, with its files and steps. The first event of an email has the envelope.
 
 use holdfast_base::text::email::is_recipient;
 use holdfast_base::types::{Audience, Seq};
@@ -6,13 +6,14 @@ use holdfast_config::center::messaging::Channel;
 
 use super::delivery::QUEUED_MESSAGES_MAX;
 use crate::contact::ChannelAddress;
+use crate::session::content::Rich;
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::email::{CC_MAX, SUBJECT, addresses};
 use crate::session::event::{
     AfterSending, ChannelEvent, ChannelEventKind, CompleteAs, Envelope, EventKind, MessageMeta, Notice, Park,
     UnparkWhy, WholeEmail,
 };
-use crate::session::input::ActRequest;
+use crate::session::input::{Act, ActRequest};
 use crate::session::state::messaging::moderation::RETRACTIONS_MAX;
 use crate::session::state::messaging::sending::Sender;
 use crate::session::{DecisionContext, Draft, Refusal, Session};
@@ -52,12 +53,13 @@ impl Session {
     fn email_drafts(
         &self,
         caller: &Caller<'_>,
-        (text, email): (&str, &WholeEmail),
+        message: (&str, Option<&Rich>, Option<Seq>),
+        email: &WholeEmail,
         rules: &DecisionContext<'_>,
     ) -> Result<(Vec<Draft>, Option<Draft>), Refusal> {
         let mut drafts = Vec::new();
-        if !text.is_empty() || email.files.is_empty() {
-            drafts = self.message(caller, (text, None, None), Audience::All)?.drafts;
+        if !message.0.is_empty() || email.files.is_empty() {
+            drafts = self.message(caller, message, Audience::All)?.drafts;
         }
         for file in &email.files {
             if !matches!(file, Notice::File { .. }) {
@@ -94,9 +96,62 @@ impl Session {
 }
 
 impl DecisionBuilder<'_> {
-    pub(in crate::session::decide) fn reply_by_email(&mut self, request: &ActRequest) -> Result<(), Refusal> {
-        let first = self.push_email(request)?;
+    pub(in crate::session::decide) fn whole_reply(&mut self, request: &ActRequest) -> Result<(), Refusal> {
+        let Act::Reply { text, rich, reply_to, email: Some(email), .. } = &request.act else { return Ok(()) };
+        let first = if request.act.has_only_steps() {
+            Some(self.state.seq.next())
+        } else if email.is_chat {
+            Some(self.push_chat(request, (text, rich.as_deref(), *reply_to), email)?)
+        } else {
+            self.push_email(request)?
+        };
+        self.take_steps(request, email)?;
         self.after_sending(request, first)
+    }
+
+    /// Adds the parts as ordinary messages, and returns the first.
+    fn push_chat(
+        &mut self,
+        request: &ActRequest,
+        message: (&str, Option<&Rich>, Option<Seq>),
+        whole: &WholeEmail,
+    ) -> Result<Seq, Refusal> {
+        if self.state.is_on_email() {
+            return Err(Refusal::Malformed {
+                field: "message",
+                wants: "must be `email` in this conversation",
+            });
+        }
+        let caller = self.state.caller(&request.by, self.rules)?;
+        let (parts, back) = self.state.email_drafts(&caller, message, whole, self.rules)?;
+        let (first, position) = (self.state.seq.next(), self.drafts.len());
+        for draft in parts.into_iter().chain(back) {
+            if self.state.channel_sender(&draft.by, draft.audience, &draft.what).is_some() {
+                self.state.require_sendable(&draft.by, false, self.rules, self.now)?;
+            }
+            self.push(draft.by, draft.audience, draft.what);
+        }
+        self.drafts[position].id = Some(request.id.clone());
+        Ok(first)
+    }
+
+    /// Tags and transfers the conversation, under the rules of the separate acts.
+    fn take_steps(&mut self, request: &ActRequest, whole: &WholeEmail) -> Result<(), Refusal> {
+        if let Some(change) = &whole.tags {
+            let state = Session::clone(&self.state);
+            self.change_tags(&state.caller(&request.by, self.rules)?, change)?;
+        }
+        for target in whole.transfers() {
+            self.settle();
+            let state = Session::clone(&self.state);
+            let caller = state.caller(&request.by, self.rules)?;
+            self.unpark(&caller.by, UnparkWhy::Staff);
+            // A consultant's capacity can be reserved only for a transfer by itself.
+            self.transfer(&caller, &target).map_err(|refusal| {
+                if matches!(refusal, Refusal::NeedsCapacity(_)) { Refusal::NoTarget } else { refusal }
+            })?;
+        }
+        Ok(())
     }
 
     /// Adds the request's whole email, if it has one, and returns its first event.
@@ -104,7 +159,7 @@ impl DecisionBuilder<'_> {
         let Some((text, email)) = request.act.email() else { return Ok(None) };
         let caller = self.state.caller(&request.by, self.rules)?;
         let envelope = self.state.outgoing_envelope(&email.envelope, self.rules)?;
-        let (mut parts, back) = self.state.email_drafts(&caller, (text, email), self.rules)?;
+        let (mut parts, back) = self.state.email_drafts(&caller, (text, None, None), email, self.rules)?;
         self.state.require_sendable(&caller.by, false, self.rules, self.now)?;
         let is_person = self.state.sender(&caller.by) == Sender::Agent;
         let cc_change = if is_person { self.state.remember_cc(&envelope.cc)? } else { None };

@@ -1,10 +1,10 @@
 //! What makes consecutive events one email. Only staff see it.
 
 use holdfast_base::codec::{Redacted, Row};
-use holdfast_base::types::Time;
+use holdfast_base::types::{AgentId, Time};
 
 use super::CHANNEL_OPAQUE_BYTES;
-use crate::session::event::{EventKind, Notice};
+use crate::session::event::{EventKind, Notice, TagChange, Target};
 use crate::session::input::Act;
 
 /// The headers of an email, on its first event. The lists hold addresses, separated by commas.
@@ -71,6 +71,22 @@ pub struct WholeEmail {
     pub files: Vec<Notice>,
     #[peer(3)]
     pub then: Option<AfterSending>,
+    /// Outside email it has no envelope, and its parts are ordinary messages.
+    #[peer(4, default)]
+    pub is_chat: bool,
+    #[peer(5)]
+    pub tags: Option<TagChange>,
+    #[peer(6)]
+    pub queue: Option<String>,
+    #[peer(7)]
+    pub agent: Option<AgentId>,
+}
+
+impl WholeEmail {
+    /// The transfers that follow it, in order.
+    pub fn transfers(&self) -> impl Iterator<Item = Target> {
+        self.queue.clone().map(Target::Queue).into_iter().chain(self.agent.clone().map(Target::Agent))
+    }
 }
 
 /// What the author of an email does with its conversation. An undo of the email reverses it.
@@ -93,6 +109,14 @@ impl Act {
             Self::StartOnChannel(start) => Some((start.text.as_str(), start.email.as_deref()?)),
             _ => None,
         }
+    }
+
+    /// Whether it is a reply that changes the conversation, and sends nothing.
+    #[must_use]
+    pub fn has_only_steps(&self) -> bool {
+        let Self::Reply { text, email: Some(email), .. } = self else { return false };
+        let has_steps = email.tags.is_some() || email.transfers().next().is_some() || email.then.is_some();
+        has_steps && text.is_empty() && email.files.is_empty()
     }
 }
 
