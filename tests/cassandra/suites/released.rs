@@ -1,5 +1,8 @@
 //! Loads tables written by earlier releases, and checks that their conversations continue on this one.
 
+#[expect(dead_code, reason = "only the embedded store has a file with the time of its recording")]
+#[path = "../../it/released/clock.rs"]
+mod clock;
 #[path = "../../it/released/mail.rs"]
 mod mail;
 #[path = "../../it/released/migrated.rs"]
@@ -74,6 +77,15 @@ async fn load(folder: &Path, fresh: &Fresh, plan: &Plan) -> Names {
     known
 }
 
+/// The environment of a process whose clock starts just after the recording, so that nothing has expired.
+/// Only the tables with conditional writes have wall-clock timestamps.
+fn recorded_clock(folder: &Path) -> Vec<(&'static str, String)> {
+    let tables = read(folder, TABLES);
+    let conditional = tables.lines().filter(|row| row.contains(" @.config ") || row.contains(" @.privacy "));
+    let written = conditional.filter_map(|row| row.rsplit(' ').next()?.parse::<i64>().ok()).max();
+    clock::starting_at(written.expect("a configuration") / 1_000_000 + 2)
+}
+
 /// Runs two commands at once.
 async fn upgrade(data: &Path, settings: &[(&str, String)]) {
     let run = || node::run(store_command(data, &["upgrade"], settings));
@@ -85,10 +97,11 @@ async fn upgrade(data: &Path, settings: &[(&str, String)]) {
 /// Loads, migrates and opens a release's tables. Returns `None` if the test is skipped.
 async fn open(folder: &Path, test: &str, story: &Story) -> Option<Responses> {
     let fresh = Fresh::of(test).await?;
-    let plan = plan_on(folder, &fresh);
+    let clock = recorded_clock(folder);
+    let plan = clock.iter().fold(plan_on(folder, &fresh), |plan, (name, value)| plan.set(name, value));
     let mut known = load(folder, &fresh, &plan).await;
     if level(folder) < FLOOR {
-        upgrade(&plan.data(), &settings(folder, &fresh)).await;
+        upgrade(&plan.data(), &[settings(folder, &fresh), clock].concat()).await;
     }
     let removed = has_replicated_log(folder).then(|| remove_newest_entry(&log_beside(&plan.data())));
     let node = plan.start().await;

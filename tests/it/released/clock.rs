@@ -18,11 +18,15 @@ pub fn rewind(plan: Plan) -> Plan {
 
 /// The environment of a process whose clock starts this many seconds after that write.
 pub fn variables(data: &Path, seconds: i64) -> Vec<(&'static str, String)> {
-    let Some(library) = library() else { return Vec::new() };
     let written = data.join("store.log").metadata().and_then(|file| file.modified());
     let written = jiff::Timestamp::try_from(written.expect("an unpacked store")).expect("a time");
-    // Both times are rounded down to seconds.
-    let offset = written.as_second() + seconds - jiff::Timestamp::now().as_second();
+    starting_at(written.as_second() + seconds)
+}
+
+/// The environment of a process whose clock starts at this Unix time.
+pub fn starting_at(second: i64) -> Vec<(&'static str, String)> {
+    let Some(library) = library() else { return Vec::new() };
+    let offset = second - jiff::Timestamp::now().as_second();
     vec![
         ("LD_PRELOAD", library.display().to_string()),
         ("FAKETIME", format!("{offset:+}")),
