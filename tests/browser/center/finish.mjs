@@ -9,6 +9,7 @@ import { expect as hardExpect } from "@playwright/test";
 import { Staff } from "../screenshots/shop.mjs";
 import { LAPTOP, look } from "../support/browser.mjs";
 import { BINARY, test } from "../support/fixtures.mjs";
+import { mailServer } from "../support/mail.mjs";
 import { until } from "../support/node.mjs";
 import { paste } from "../support/pages.mjs";
 import { DeskUser, WidgetUser } from "./setup.mjs";
@@ -146,6 +147,43 @@ test("a customer reads a late reply with her question, and answers", async ({ st
   await cleo.say("It has not come.");
   await expect(cleo.page.locator(".roll")).toContainText(/It arrives today.*It has not come/s);
   assert.deepEqual(cleo.errors, []);
+});
+
+test("an emailed reply opens with its question on another device", async ({ startNode, person }) => {
+  const smtp = await mailServer();
+  const mail = `[mail]\nsmtp = "${smtp.url}"\nfrom = "chat@example.com"\n[messaging]\npublic_url = "https://chat.example.com"\n`;
+  const node = await startNode(CENTER + mail);
+  const post = (route, body, token) =>
+    fetch(`${node.public}/v1/sessions${route}`, {
+      method: "POST",
+      headers: { "Content-Type": "application/json", ...(token && { Authorization: `Bearer ${token}` }) },
+      body: JSON.stringify(body),
+    });
+  const question = { service: "night", nick: "Cleo", text: "Where is my parcel?", contact: { email: "cleo@example.com" } };
+  const { session, token } = await (await post("", question)).json();
+  await post(`/${session}/close`, {}, token);
+  const ann = await Staff.signIn(node, "ann");
+  await until("the follow-up", 20_000, async () => (await ann.call("GET", "follow-ups")).entries.length > 0);
+  const reply = await ann.call("POST", `follow-ups/${session}/reply`, { text: "It arrives today." });
+  const linkFor = async (address) => {
+    const isReply = ({ to, text }) => to.text === address && text.includes("It arrives today.");
+    const { text } = await until("the email", 30_000, () => smtp.emails.find(isReply));
+    return text.match(/http\S+resume=\S+/)[0].replace("https://chat.example.com", node.public);
+  };
+  const phone = await person(PHONE);
+  await phone.goto(await linkFor("cleo@example.com"));
+  await hardExpect(phone.locator(".roll")).toContainText(/Where is my parcel.*It arrives today/s);
+  await hardExpect(phone.locator("#earlier .mine")).toContainText("Where is my parcel?");
+  await phone.reload();
+  await hardExpect(phone.locator(".roll")).toContainText(/Where is my parcel.*It arrives today/s);
+  await look(phone, "finish-other-device");
+
+  // Another address does not open the earlier conversation.
+  await ann.call("POST", `sessions/${reply.session}/data`, { set: { "customer.email": "other@example.com" } });
+  await ann.call("POST", `sessions/${reply.session}/messages`, { text: "It arrives today. Really." });
+  await ann.call("POST", `sessions/${reply.session}/conclude`, {});
+  const previous = new URLSearchParams(await linkFor("other@example.com")).get("previous");
+  assert.equal((await (await post(`/${session}/resume`, { token: previous })).json()).code, "token_expired");
 });
 
 test("the ready-made questions are in the customer's language", async ({ startNode, person }) => {

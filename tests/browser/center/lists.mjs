@@ -23,6 +23,10 @@ when = "message"
 words = ["outage"]
 add_tags = ["outage"]
 assign = ["ann"]
+[rule.doubt]
+when = "message"
+words = ["no outage"]
+set = { "staff.topic" = "outage", "staff.level" = "1", "staff.doubt" = "yes" }
 [rule.share]
 when = "entered"
 assign = ["ann"]
@@ -80,6 +84,9 @@ test("sorting, Select all and Undo cover every page", async ({ startNode, person
   await sue.dialog().getByRole("button", { name: "Assign" }).click();
   await results.getByText(/succeeded/).waitFor();
   await expect.soft.poll(() => listed(api, "view=mine&agent=ann")).toHaveLength(0);
+  const snoozed = await api.call("GET", `inbox/${customers[0].session}`);
+  expect.soft([snoozed.status, snoozed.agent]).toEqual(["parked", "ben"]);
+  await api.call("POST", `sessions/${customers[0].session}/transfer`, { agent: "ben" });
 
   await page.goto(`${node.staff}/?view=open`);
   await selectAll(sue);
@@ -97,10 +104,14 @@ test("a rule does not repeat what an agent has corrected", async ({ startNode })
   const api = await Staff.signIn(node, "ann");
   const [{ session, token }] = await backlog(node, api, 1);
   await api.call("POST", `sessions/${session}/tags`, { remove: ["outage"] });
+  await api.call("POST", `sessions/${session}/data`, { set: { "staff.topic": "billing", "staff.level": "2" } });
+  await api.call("POST", `sessions/${session}/data`, { remove: ["staff.level"] });
   await api.call("POST", `sessions/${session}/transfer`, { queue: "support" });
   await post(node, `/${session}/messages`, { id: "again", text: "So it is no outage?" }, token);
   const { tags, agent, preview } = await api.call("GET", `inbox/${session}`);
   assert.deepEqual([tags, agent, preview.text], [[], null, "So it is no outage?"]);
+  const { events } = await api.call("GET", `sessions/${session}/events`);
+  assert.deepEqual(events.findLast(({ type }) => type === "data").set, { "staff.doubt": "yes" });
 });
 
 test("the monitor and the reports count open conversations of the inbox", async ({ startNode, person }) => {

@@ -9,18 +9,26 @@ import type { ConversationView } from "../conversation/view.ts";
 import { client } from "./storage.ts";
 import type { Previous } from "./thread.ts";
 
-async function readEvents(previous: Previous, from = 0): Promise<Event[]> {
+async function readEarlier(previous: Previous) {
+  const { session, token } = previous;
+  const access = previous.party
+    ? previous
+    : await client.call("POST /v1/sessions/{session}/resume", { path: { session }, body: { token } });
+  return { party: access.party, events: await readEvents(access) };
+}
+
+async function readEvents(previous: Pick<Previous, "session" | "token">, from = 0): Promise<Event[]> {
   const { session, token } = previous;
   const page = await client.call("GET /v1/sessions/{session}/events", { path: { session }, token, query: { from, limit: 500 } });
   return page.more ? [...page.events, ...(await readEvents(previous, page.next))] : page.events;
 }
 
 export default function Earlier({ previous, model }: { previous: Previous; model: ConversationView }) {
-  const events = useMemo(() => {
-    const read = signal<Event[]>([]);
+  const [earlier, events] = useMemo(() => {
+    const read = signal<Awaited<ReturnType<typeof readEarlier>> | null>(null);
     // The current conversation is usable without them.
-    readEvents(previous).then((all) => (read.value = all), console.error);
-    return read;
+    readEarlier(previous).then((all) => (read.value = all), console.error);
+    return [read, computed(() => read.value?.events ?? [])] as const;
   }, [previous.session]);
   const parties = new Map(events.value.flatMap((event) => (event.type === "joined" ? [[event.party.party, event.party]] : [])));
   const view: ConversationView = {
@@ -30,7 +38,7 @@ export default function Earlier({ previous, model }: { previous: Previous; model
     answers: computed(() => new Map()),
     read: computed(() => 0),
     party: (party = 0) => parties.get(party),
-    isMine: (party) => party === previous.party,
+    isMine: (party) => party === earlier.value?.party,
   };
   const messages = events.value.filter(({ type }) => type === "message");
   return (

@@ -27,6 +27,8 @@ export const asked = {
   /** An invitation to another customer's conversation. */
   invited: invitation && session ? { invitation, session } : null,
   resume: link("resume"),
+  /** The same for the conversation to which the linked one replies. */
+  previous: hash.get("previous"),
   unsubscribe: link("unsubscribe"),
   rate: link("rate"),
   /** The score that a rating link preselects. */

@@ -1,13 +1,15 @@
 /** What connects a conversation with the one before it, and whether a closed one invites an answer. */
 
 import type { Conversation, State } from "../../client/src/index.ts";
+import { asked } from "./asked.ts";
 import { store, storedVisit } from "./storage.ts";
 
 /** Access to the conversation that `next` continues. */
 export interface Previous {
   session: string;
   token: string;
-  party: number;
+  /** Absent if `token` is that of a link, which must be exchanged first. */
+  party?: number;
   next: string;
 }
 
@@ -19,12 +21,16 @@ export function rememberPrevious(name: string, { session, access, party }: Conve
 
 export const forgetPrevious = (name: string): void => store.remove(keyOf(name));
 
-/** An emailed link may open the reply in the browser that still has the question. */
+/** An emailed link opens the question too, unless the browser still has it. */
 export function previousOf(name: string, session: string, [first]: State["events"]): Previous | undefined {
   const [stored, own] = [store.get<Previous>(keyOf(name)), storedVisit()];
   if (stored?.next === session) return stored;
-  const isOwn = first?.type === "created" && own?.session && first.reopens === own.session && own.subject === "";
-  return isOwn ? ({ ...own, next: session } as Previous) : undefined;
+  const reopens = first?.type === "created" && first.reopens;
+  if (!reopens) return undefined;
+  if (reopens === own?.session && own.subject === "") return { ...own, next: session } as Previous;
+  return asked.previous && asked.resume?.session === session
+    ? { session: reopens, token: asked.previous, next: session }
+    : undefined;
 }
 
 /** Whether an agent has replied to a message that the customer left, so that the customer could not answer in time. */

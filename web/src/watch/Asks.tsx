@@ -102,16 +102,16 @@ function HandOn({ asks: { session, name }, supervisor }: AskProps) {
   );
 }
 
-function Close({ asks: { session, name }, supervisor }: AskProps) {
+function Close({ asks, supervisor }: AskProps) {
   const close = () => (supervisor.dialog.value = null);
-  const title = tWatch("close.title", { name: isolate(name) });
+  const title = tWatch("close.title", { name: isolate(asks.name) });
   return (
     <Dialog label={title} class="ask" onClose={close}>
       <form
         onSubmit={(sent) => {
           sent.preventDefault();
           close();
-          void supervisor.close(session);
+          void supervisor.close(asks);
         }}
       >
         <h2>{title}</h2>

@@ -25,6 +25,8 @@ export interface DialogRequest {
   what: "hand" | "close" | "routing";
   session: string;
   name: string;
+  /** The last event that was shown before the dialog covered the conversation. */
+  after?: number | undefined;
 }
 
 /** The time in which the first events of a conversation arrive. */
@@ -151,8 +153,8 @@ export class SupervisorState {
     });
   }
 
-  async close(session: string): Promise<void> {
-    const options = { path: { session }, body: { id: uid() } };
+  async close({ session, after }: DialogRequest): Promise<void> {
+    const options = { path: { session }, body: { id: uid(), after: after ?? null } };
     await this.report(tWatch("done.closed"), () => retryStaff("POST /v1/sessions/{session}/close", options));
   }
 

@@ -93,7 +93,7 @@ function here(desk: Desk, page: Page): Command[] {
         group: "here",
         label: tDesk("more.close"),
         icon: CloseIcon,
-        run: () => one.model.thread.post({ op: "close" }),
+        run: () => one.close(),
       },
     phase === "open" &&
       !inbox && {

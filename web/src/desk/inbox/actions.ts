@@ -46,7 +46,9 @@ async function moveToWorkbin(entry: InboxEntry, agent: string, keepMs: number): 
     await retryStaff("POST /v1/sessions/{session}/park", request(entry, { ...parking, workbin: `agent:${agent}` }));
     return true;
   } catch (problem) {
-    if (problem instanceof Problem && problem.code === "not_async") return false;
+    // A supervisor can be an assignee, but has no workbin.
+    if (problem instanceof Problem && (problem.code === "not_async" || (entry.inbox && problem.code === "no_target")))
+      return false;
     throw problem;
   }
 }
@@ -57,7 +59,10 @@ export const assign =
   async (entry) => {
     const name = isolate(label);
     await requireUnchanged(entry);
-    if ("agent" in target && !entry.inbox && (await moveToWorkbin(entry, target.agent, keepMs))) return t("done.moved", { name });
+    // A transfer would end a snooze.
+    const mayPark = !entry.inbox || entry.status === "parked";
+    if ("agent" in target && mayPark && (await moveToWorkbin(entry, target.agent, keepMs)))
+      return t(entry.inbox ? "done.assigned" : "done.moved", { name });
     await retryStaff("POST /v1/sessions/{session}/transfer", request(entry, target));
     return t("agent" in target ? (entry.inbox ? "done.assigned" : "done.offered") : "done.transferred", { name });
   };

@@ -9,7 +9,7 @@ export function More({ one, isServing }: { one: Conversation; isServing: boolean
   return (
     <Menu label={tDesk("more.title")} icon={MoreIcon}>
       {isServing && (
-        <Button bare onClick={() => one.model.thread.post({ op: "close" })}>
+        <Button bare onClick={() => one.close()}>
           {tDesk("more.close")}
         </Button>
       )}

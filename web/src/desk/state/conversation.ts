@@ -23,8 +23,8 @@ const readWait = async (session: string): Promise<string | null> =>
 /** The audience of the composer. */
 export type To = "all" | "staff";
 
-/** `began` is the last `seq` that was shown when the agent began the reply. `macro` has the steps that are owed. */
-type Draft = To | "to" | "attempt" | "sent" | "uploads" | "began" | "quote" | "content" | "macro" | FormDraft;
+/** `began` is the last `seq` that was shown when the agent began the reply. */
+type Draft = To | "to" | "attempt" | "sent" | "uploads" | "began" | "quote" | "content" | FormDraft;
 type FormDraft = "finish" | "result" | "transfer" | "invite" | "park";
 type ParkOptions = Omit<Extract<Operation, { op: "park" }>, "op">;
 
@@ -76,8 +76,6 @@ export class Conversation {
   /** Why the draft was not sent. */
   readonly trouble = signal("");
   readonly isSending = signal(false);
-  /** The number of Sends whose macro is running. */
-  readonly takingSteps = signal(0);
   readonly desk: Owner;
   /** Whether it is completed once its files are stored. */
   readonly awaitsUploads = signal(false);
@@ -227,16 +225,16 @@ export class Conversation {
     });
   }
 
+  /** Ends the chat before its wrap-up, by the same rules. */
+  close(): void {
+    const after = this.lastShown;
+    afterUploads(this, () => this.request({ op: "close", after }));
+  }
+
   /** Shows what was added after the close, when no stream delivers it. */
   async readLateEvents(): Promise<void> {
     for (const event of await readEvents(this.session)) if (event.seq > this.lastShown) this.model.receive({ event });
     this.model.flush();
-  }
-
-  finishAfterReply(op: "park" | "conclude", after: number): void {
-    if (this.model.thread.outbox.some(({ frame, state }) => frame.op === op && state !== "refused")) return;
-    if (op === "park") this.park({ after });
-    else this.complete({ after, with_reply: true });
   }
 
   get lastShown(): number {

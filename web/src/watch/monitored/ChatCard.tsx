@@ -97,7 +97,7 @@ function ModeSwitch({ chat, supervisor }: { chat: MonitoredChat; supervisor: Sup
 }
 
 function ActionMenu({
-  chat: { session, summary },
+  chat: { session, summary, model },
   name,
   supervisor,
 }: {
@@ -120,7 +120,10 @@ function ActionMenu({
       <Button bare onClick={() => (supervisor.dialog.value = { what: "routing", session, name })}>
         {tWatch("act.routingLong")}
       </Button>
-      <Button bare onClick={() => (supervisor.dialog.value = { what: "close", session, name })}>
+      <Button
+        bare
+        onClick={() => (supervisor.dialog.value = { what: "close", session, name, after: model.events.peek().at(-1)?.seq })}
+      >
         {tWatch("act.close")}
       </Button>
     </Menu>
