@@ -159,16 +159,18 @@ async function useMacro(ben, kim, name) {
   await kim.say("I am checking your order.");
   await ben.sees("I am checking your order.");
   await ben.box().press("Enter");
-  await expect(steps).toHaveText(/Not done.*Tag Paid back\s*Complete/);
+  await ben.panel().locator(".composer").getByText(/colleague/).waitFor();
+  await expect(ben.box()).toHaveValue("We have paid it back, Lena.");
+  await expect(steps).toHaveText(/Send will also:\s*Tag Paid back\s*Complete/);
   if (process.env.INSPECT_ALL) await look(ben.page, "macro-held");
-  await ben.box().press("Enter");
   // A step that was wrongly queued would have been stored before this note.
   await ben.whisper("Kim was faster.");
   await kim.sees("Kim was faster.");
   await expect(kim.button("Remove tag Paid back")).toHaveCount(0);
   await kim.phase("open");
 
-  await ben.button("Send anyway").click();
+  await ben.panel().getByRole("radio", { name: /^Reply to/ }).check();
+  await ben.box().press("Enter");
   await kim.sees("We have paid it back, Lena.");
   await ben.phase("done");
   await kim.button("Remove tag Paid back").waitFor();

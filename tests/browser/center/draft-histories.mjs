@@ -45,7 +45,8 @@ async function shownDraft(ann) {
     .box()
     .evaluate((box) => box.value ?? [...box.querySelectorAll("p")].map((line) => line.textContent).join("\n"));
   const files = (await composer.locator(".held bdi").allTextContents()).sort();
-  return { isNote, text, formatted: await ann.box().evaluate(formatting), files, cc: await chips("Cc"), bcc: await chips("Bcc") };
+  const typed = await composer.locator(".email-cc input").evaluateAll((fields) => fields.map(({ value }) => value));
+  return { isNote, typed, text, formatted: await ann.box().evaluate(formatting), files, cc: await chips("Cc"), bcc: await chips("Bcc") };
 }
 
 const type = (ann) => ann.write(pick(PIECES) + pick(PIECES));
@@ -118,7 +119,7 @@ async function sendShown(scene) {
   await send();
   const interruption = pick([null, "a reload", "the connection drops"]);
   if (interruption) await DISTURBANCES[interruption](scene);
-  // An email that was not confirmed is still in its box.
+  // A message that was not confirmed is still in its box.
   if (interruption === "a reload") await ann.box().waitFor().then(send);
   await ann.sees(mark);
   await expect.poll(async () => (await shownDraft(ann)).text).toBe("");

@@ -39,11 +39,11 @@ export const addresses = (header) => header?.value.map(({ address }) => address)
 export const openSession = (page) => page.locator(".line.here").getAttribute("data-session");
 
 /** Adds a text file to the draft, and waits until the browser has stored it. */
-export async function addFile(user, name) {
+export async function addFile(user, name, content = name) {
   await user
     .panel()
     .locator("input[type=file]")
-    .setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(name) });
+    .setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(content) });
   const stored = async () => {
     const resultOf = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
     const database = await resultOf(indexedDB.open("holdfast.drafts"));

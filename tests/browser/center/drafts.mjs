@@ -48,6 +48,39 @@ const STEPS = {
     assert.doesNotMatch(text + html, /40 euros/);
   },
 
+  async "a supplier's answer can be forwarded from the customer's conversation"({ ann, deliver, received }) {
+    const { messageId } = await received("That is fine.");
+    deliver("Maker", `Subject: Re: Fwd: Lid\nIn-Reply-To: ${messageId}`, "A new lid is ready.");
+    await ann.page.getByRole("link", { name: "Original conversation" }).click();
+    await ann.sees("A new lid is ready.");
+    await ann.button("Forward by email").click();
+    const answer = ann.dialog().getByRole("checkbox", { name: "A new lid is ready." });
+    await expect(answer).not.toBeChecked();
+    await answer.check();
+    await forward(ann, "carrier@customer.test");
+    assert.deepEqual(addresses((await received("A new lid is ready.")).to), ["carrier@customer.test"]);
+  },
+
+  async "half-typed recipients outlast a reload, and Send includes them"({ ann, deliver, received, envelopes }) {
+    const [cc, bcc] = ["Add an address", "Add a hidden recipient"].map((label) => ann.page.getByLabel(label));
+    deliver("Gus", "Subject: Bill", "Where is the bill?");
+    await ann.open("Gus");
+    await ann.box().fill("The bill follows.");
+    await bcc.fill("boss@cust");
+    await cc.fill("lou@customer.test");
+    await ann.reload();
+    await expect(cc).toHaveValue("lou@customer.test");
+    await send(ann);
+    await expect(bcc).toBeFocused();
+    await expect(bcc).toHaveValue("boss@cust");
+    await bcc.fill("boss@customer.test");
+    await ann.reload();
+    await expect(bcc).toHaveValue("boss@customer.test");
+    await send(ann);
+    const recipients = envelopes.get(await received("The bill follows.")).sort();
+    assert.deepEqual(recipients, ["boss@customer.test", "gus@customer.test", "lou@customer.test"]);
+  },
+
   async "the editor shows links, bold paragraphs and lists as they arrive"({ ann, deliver, received }) {
     const { keyboard } = ann.page;
     deliver("Dana", "Subject: Manual", "Where is the manual?");
@@ -70,6 +103,28 @@ const STEPS = {
     assert.match(html, /<strong>First<\/strong><br>\s*<br>\s*<strong>Second<\/strong><ul>/);
     assert.match(html, /<li><a href="https:\/\/shop.test\/manual">manual<\/a><\/li>/);
     assert.match(text, /^First\n\nSecond\n- 2 \* 3 = \*six\*\n- manual \(https:\/\/shop.test\/manual\)/);
+  },
+
+  async "pasted cells stay apart, and a draft outlasts a colleague's close"({ ann, sue, deliver, received }) {
+    deliver("Hana", "Subject: Price\nMessage-ID: <price@customer.test>", "What do two cost?");
+    await ann.open("Hana");
+    await ann.box().click();
+    await ann.box().evaluate((box) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/html", '<table><tr><td>2</td><td>10 €</td></tr></table><ol start="3"><li>Pay</li></ol>');
+      box.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+    });
+    await addFile(ann, "prices.txt");
+    await sue.call("POST", `sessions/${await openSession(ann.page)}/conclude`, { id: randomUUID(), dismiss: true });
+    await expect(ann.panel().locator(".unsent")).toContainText(/was not sent.*2 \| 10 €.*prices.txt/s);
+    await look(ann.page, "draft-after-close");
+    deliver("Hana", "Subject: Re: Price\nIn-Reply-To: <price@customer.test>", "Anyone there?");
+    await ann.row("Anyone there?").click();
+    await expect(ann.box()).toContainText("2 | 10 €");
+    await send(ann);
+    const { text, attachments } = await received("2 | 10 €");
+    assert.match(text, /^2 \| 10 €\n3\. Pay/);
+    assert.deepEqual(attachments.map(({ filename }) => filename), ["prices.txt"]);
   },
 
   async "a merge moves the draft, the Cc and the assignee, and the reply quotes both"({ ann, sue, deliver, received }) {
@@ -100,7 +155,7 @@ const STEPS = {
     await expect.poll(() => emails.find(({ to }) => to.text.includes("lamps"))?.text).toMatch(BOTH_EMAILS);
   },
 
-  async "a reload resumes an upload"({ ann, node }) {
+  async "a reload resumes an upload, and a rejected file holds back its whole message"({ ann, node }) {
     await ann.view("Mine");
     await ann.setReady(true);
     const caller = await Caller.come(node, "Omar", "May I have the form?");
@@ -114,6 +169,18 @@ const STEPS = {
     const reloaded = ann.page.waitForEvent("framenavigated").then(() => ann.page.unrouteAll({ behavior: "ignoreErrors" }));
     await Promise.all([reloaded, ann.reload()]);
     await expect.poll(() => caller.events.filter(({ name }) => name === "form.txt").length).toBe(1);
+
+    await ann.box().fill("Here is the rest.");
+    await addFile(ann, "terms.txt");
+    await addFile(ann, "setup.exe", "MZ\x90\0\x03\0");
+    await send(ann);
+    await ann.panel().locator(".composer").getByRole("alert").getByText("setup.exe").waitFor();
+    await look(ann.page, "chat-file-rejected");
+    assert.ok(!(await caller.texts()).includes("Here is the rest."));
+    await ann.panel().locator(".held").getByRole("button", { name: /setup.exe/ }).click();
+    await send(ann);
+    const parts = () => caller.events.flatMap(({ text, name }) => text ?? name ?? []).slice(-3);
+    await expect.poll(parts).toEqual(["form.txt", "Here is the rest.", "terms.txt"]);
   },
 
   async "a consultant who gets the chat goes on writing a note"({ ann, node, person }) {

@@ -15,6 +15,7 @@ import { DeskUser, PASSWORD_HASH } from "./setup.mjs";
 const SERVER = path.join(import.meta.dirname, "../../../config/demo-mailbox/server.py");
 const RESPONSES = `
 response.done = { text = "It is settled.", add_tags = ["settled"], then = "complete" }
+response.noted = { text = "I have made a note.", add_tags = ["noted"] }
 response.kim = { text = "Kim will look after this.", agent = "kim" }
 response.ben = { text = "Ben will call you.", add_tags = ["settled"], agent = "ben" }
 response.later = { add_tags = ["gone"], agent = "ben", then = "snooze", snooze_hours = 720 }`;
@@ -26,7 +27,7 @@ test("macros in an email and in a chat", async ({ folder, startNode, person }) =
   });
   server.unref();
   const file = path.join(folder, "tables.toml");
-  await writeFile(file, `${await text(server.stdout)}send_delay = "60s"\n[tag.settled]\n${DISABLED}`);
+  await writeFile(file, `${await text(server.stdout)}send_delay = "60s"\n[tag.settled]\n[tag.noted]\n${DISABLED}`);
   const node = await startNode(null, {}, ["--sample-inbox", "--sample-tables", file]);
   const headers = { Authorization: `Bearer ${(await Staff.signIn(node, "sue")).token}`, "If-Match": "1" };
   const put = await fetch(`${node.staff}/v1/responses`, { method: "PUT", headers, body: RESPONSES });
@@ -89,15 +90,39 @@ test("macros in an email and in a chat", async ({ folder, startNode, person }) =
     await expect(ann.page.locator(".assign")).toHaveText(/^Ben/);
   });
 
-  await test.step("a live chat gets the reply before it ends", async () => {
-    await ann.setReady(true);
-    const caller = await Caller.come(node, "Omar", "Is it settled?");
-    await ann.offer("Omar").getByRole("button", { name: "Accept" }).click();
-    await ann.sees("Is it settled?");
+  await ann.setReady(true);
+  const caller = await Caller.come(node, "Omar", "Is it settled?");
+  await ann.offer("Omar").getByRole("button", { name: "Accept" }).click();
+  await ann.sees("Is it settled?");
+  const replies = async () => (await caller.texts()).filter((text) => text === "It is settled.").length;
+
+  await test.step("a step that the server rejects holds back the reply and the other steps", async () => {
     await pick("done");
+    await caller.say("One more thing.");
+    await ann.sees("One more thing.");
+    await send();
+    await ann.page.locator(".composer").getByRole("alert").waitFor();
+    await expect(ann.box()).toHaveValue("It is settled.");
+    await expect(ann.button("Remove tag Settled")).toHaveCount(0);
+    assert.equal(await replies(), 0);
+  });
+
+  await test.step("during an upgrade, the reply and its steps are sent one by one", async () => {
+    const json = { code: "level_too_low", status: 409 };
+    await ann.page.route("**/messages", (route) => route.fulfill({ status: 409, json }), { times: 1 });
+    await pick("noted");
+    await send();
+    await ann.button("Remove tag Noted").waitFor();
+    assert.ok((await caller.texts()).includes("I have made a note."));
+    await pick("done");
+  });
+
+  await test.step("a live chat gets the reply once before it ends, although the response is lost", async () => {
+    await ann.page.route("**/messages", (route) => route.fetch().then(() => route.abort()), { times: 1 });
     await send();
     await ann.phase("done");
-    assert.ok((await caller.texts()).includes("It is settled."));
+    await ann.button("Remove tag Settled").waitFor();
+    assert.equal(await replies(), 1);
   });
   assert.deepEqual(ann.errors, []);
   server.kill();

@@ -16,7 +16,7 @@ import { isNarrow } from "../state/view.ts";
 import type { Draft } from "./draft.ts";
 import { EmailBox } from "./EmailBox.tsx";
 import { tEmail } from "./i18n.ts";
-import { isWhole, sendWhole } from "./send.ts";
+import { emailOf, isWhole, sendWhole } from "./send.ts";
 import { keepUntilSent } from "./sent.ts";
 
 interface EditorProps {
@@ -82,18 +82,19 @@ interface Start {
   session?: string;
   /** The email channel, or empty. */
   channel: string;
+  /** The userdata of the conversation that is answered. */
+  data?: Readonly<Record<string, string>>;
   /** The request, except for the draft's text. */
   fields: WholeEmail & { template?: unknown };
 }
 
 /** Sends the draft, and resolves to the conversation that this starts. */
-export async function start(desk: Desk, draft: Draft, { route, session = "", channel, fields }: Start): Promise<string> {
+export async function start(desk: Desk, draft: Draft, { route, session = "", channel, data, fields }: Start): Promise<string> {
   if (draft.isEmpty && !fields.template && !fields.forward) throw tEmail("empty");
   const whole = await isWhole(channel);
-  draft.dropDeleted();
   const body = fields.template ? fields : { text: draft.text.value.trim(), ...fields };
   const started = (await (whole
-    ? sendWhole(route, session, draft, body)
+    ? sendWhole(route, session, draft, { ...emailOf(draft, data), ...fields })
     : request(route, { token: me.peek()?.token, path: { session }, header: draft.header(body), body }))) as { session: string };
   const one = desk.open(started.session, "own");
   if (channel) keepUntilSent(one, { after: 0, parts: draft.parts, scope: fields.forward ? draft.scope : undefined });

@@ -44,7 +44,7 @@ export function NewMessage({ desk, recipient }: { desk: Desk; recipient: Recipie
   const isEmail = !!channel && hasThreads(channel);
   const { busy, error, run } = useAction((problem) => explain(problem, isEmail, draft));
   if (!channel) return null;
-  const { subject = forward?.subject ? `Fwd: ${forward.subject}` : "", cc = [] } = options;
+  const { subject = forward?.subject ? `Fwd: ${forward.subject}` : "" } = options;
   const to = options.to?.[channel.channel] ?? addressOn(channel, recipient);
   const mailbox = isEmail ? channel.channel : "";
   const close = () => (desk.newMessage.value = null);
@@ -56,7 +56,7 @@ export function NewMessage({ desk, recipient }: { desk: Desk; recipient: Recipie
       to,
       nick,
       ...(form.has("template") && filledTemplate(form)),
-      ...(isEmail && { subject, cc }),
+      ...(isEmail && { subject, cc: draft.copies({}).cc }),
       ...(forward && { forward: selected(form, forward.model.session, draft) }),
     };
     void run(async () => {

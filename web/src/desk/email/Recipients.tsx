@@ -1,6 +1,6 @@
 /** The Cc and Bcc addresses of an email, and warnings about who gets it. */
 
-import { useEffect } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { ASKED_BY, addressesIn, CC, isAddress, REPLY_CC, WRITTEN_TO } from "../../channels/email.ts";
 import { tChannel } from "../../channels/index.ts";
 import { isolate } from "../../i18n/index.ts";
@@ -35,7 +35,7 @@ interface RecipientsProps {
 }
 
 export function Recipients({ draft, channel, to = "", isSending, data = {}, hidden = [] }: RecipientsProps) {
-  const [cc, { bcc = [] }] = [draft.cc(data), draft.options];
+  const [cc, { bcc = [], typedCc = "", typedBcc = "" }] = [draft.cc(data), draft.options];
   const free = COPIES_MAX - cc.length - bcc.length;
   const all = [...addressesIn(to), ...cc, ...bcc].map((address) => address.toLowerCase());
   const isMissing = (address: string) => isAddress(address) && !all.includes(address.toLowerCase());
@@ -48,6 +48,7 @@ export function Recipients({ draft, channel, to = "", isSending, data = {}, hidd
   const suggested = others.filter((address) => !wasHidden(address));
   const onCc = (cc: string[]) => isSending || draft.change({ cc });
   const onBcc = (bcc: string[]) => isSending || draft.change({ bcc });
+  const shared = { free, isSending };
   const hasRecipients = all.length > 0;
   useEffect(() => void (hasRecipients && !mailboxes.data.peek() && mailboxes.load()), [hasRecipients]);
   const ours = mailboxes.data.value?.channels.find(
@@ -55,15 +56,26 @@ export function Recipients({ draft, channel, to = "", isSending, data = {}, hidd
   );
   return (
     <>
-      <Addresses name="Cc" label={tChannel("email.addCc")} chosen={cc} suggested={suggested} free={free} onChange={onCc} />
+      <Addresses
+        name="Cc"
+        label={tChannel("email.addCc")}
+        chosen={cc}
+        suggested={suggested}
+        typed={typedCc}
+        onType={(typedCc) => draft.change({ typedCc })}
+        onChange={onCc}
+        {...shared}
+      />
       {settings.value[channel]?.whole && (
         <Addresses
           name="Bcc"
           label={tEmail("addBcc")}
           chosen={bcc}
           suggested={others.filter(wasHidden)}
-          free={free}
+          typed={typedBcc}
+          onType={(typedBcc) => draft.change({ typedBcc })}
           onChange={onBcc}
+          {...shared}
         />
       )}
       {isMissing(writer) && (
@@ -90,16 +102,24 @@ interface AddressesProps {
   suggested?: string[];
   /** How many more addresses are allowed. */
   free: number;
+  typed: string;
+  isSending: boolean;
+  onType: (text: string | undefined) => void;
   onChange: (addresses: string[]) => void;
 }
 
-function Addresses({ name, label, chosen, suggested = [], free, onChange }: AddressesProps) {
-  /** Invalid text stays in the field, which then keeps the form from sending. */
-  const addTyped = (field: HTMLInputElement) => {
-    const all = [...new Set([...chosen, ...addressesIn(field.value)])];
-    if (all.length > chosen.length + free || !all.every(isAddress)) return field.setCustomValidity(tChannel("email.badCc"));
-    if (all.length > chosen.length) onChange(all);
-    field.value = "";
+function Addresses({ name, label, chosen, suggested = [], free, typed, isSending, onType, onChange }: AddressesProps) {
+  const field = useRef<HTMLInputElement>(null);
+  const added = (text: string) => {
+    const all = union(chosen, addressesIn(text));
+    return all.length <= chosen.length + free && all.every(isAddress) ? all : null;
+  };
+  // Invalid text stays in the field, which then keeps the form from sending.
+  useLayoutEffect(() => field.current?.setCustomValidity(typed && !added(typed) ? tChannel("email.badCc") : ""));
+  const addTyped = ({ value }: HTMLInputElement) => {
+    const all = value && !isSending && added(value);
+    if (all && all.length > chosen.length) onChange(all);
+    if (all) onType(undefined);
   };
   return (
     <fieldset class="email-cc" aria-label={name}>
@@ -122,11 +142,14 @@ function Addresses({ name, label, chosen, suggested = [], free, onChange }: Addr
         </Button>
       ))}
       <input
+        ref={field}
+        value={typed}
+        readOnly={isSending}
         inputMode="email"
         autocomplete="off"
         aria-label={label}
         placeholder={label}
-        onInput={({ currentTarget }) => currentTarget.setCustomValidity("")}
+        onInput={({ currentTarget }) => onType(currentTarget.value || undefined)}
         onBlur={({ currentTarget }) => addTyped(currentTarget)}
         onKeyDown={(key) => {
           if (key.key !== "Enter" || key.isComposing) return;

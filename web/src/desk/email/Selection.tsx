@@ -34,15 +34,10 @@ function offeredIn(model: ConversationModel) {
 
 const sourceOf = ({ events }: ConversationModel) => events.value.find((event) => event.type === "created")?.forwarded_from;
 
-/**
- * Notes are not offered, and neither are the answers to other forwards, which have another customer. At first, what
- * the customer had sent before the dialog opened is selected.
- */
+/** Notes are not offered. At first, what the customer had sent before the dialog opened is selected, but no answer to a forward. */
 export function Selection({ model, through, draft }: { model: ConversationModel; through: string; draft: Draft }) {
   const opened = useMemo(() => model.events.peek().at(-1)?.seq ?? 0, [model]);
-  const linked = useLinked(model, through).value.flatMap(({ model: other }) =>
-    other && sourceOf(other) === sourceOf(model) ? other : [],
-  );
+  const linked = useLinked(model, through).value.flatMap(({ model: other }) => other ?? []);
   const offered = [...linked, model].flatMap(offeredIn).sort((a, b) => Date.parse(a.event.at) - Date.parse(b.event.at));
   return (
     <fieldset class="options forwarded">
@@ -50,7 +45,8 @@ export function Selection({ model, through, draft }: { model: ConversationModel;
       <div class="scrolls">
         {offered.map(({ model: own, event, text }) => {
           const value = `${own.session} ${event.seq}`;
-          const isUsual = own.party(event.by)?.role === "customer" && (own !== model || event.seq <= opened);
+          const isCustomers = own.party(event.by)?.role === "customer" && sourceOf(own) === sourceOf(model);
+          const isUsual = isCustomers && (own !== model || event.seq <= opened);
           return (
             <label key={value} class="option">
               <input

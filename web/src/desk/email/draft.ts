@@ -9,6 +9,7 @@ import { draft } from "../../conversation/index.ts";
 import { type DraftFile, filesIn, keepFile, listing, sweepFiles } from "../../staff/draftFiles.ts";
 import type { Step } from "../../staff/macros/steps.ts";
 import { type Store, uid } from "../../transport/index.ts";
+import { beside, withChoices } from "../responses/choices.ts";
 
 /** A picture in the text. The number counts the draft's files from 1. */
 const PICTURE = /!\[([^\]\n]*)\]\(file:(\d+)\)/g;
@@ -24,6 +25,9 @@ interface Options {
   /** The conversation's Cc when the draft began. A later email of the customer changes only the suggestions. */
   firstCc?: string[] | undefined;
   bcc?: string[];
+  /** What stands in the address fields, and is no chip yet. */
+  typedCc?: string | undefined;
+  typedBcc?: string | undefined;
   quote?: boolean;
   signature?: boolean;
   /** The messages of a forward, as `SESSION SEQ`. */
@@ -36,6 +40,8 @@ interface Macro {
   text: string;
   /** Set once that text was deleted. Only all of it brings the steps back. */
   isDeleted?: boolean;
+  /** The steps that take it back, as of Send. */
+  undo?: Step[] | undefined;
 }
 
 /** A macro's steps stay while the draft has this share of its text. */
@@ -111,6 +117,22 @@ export class Draft {
     return this.options.cc ?? this.options.firstCc ?? addressesIn(data[REPLY_CC]).filter(isAddress);
   }
 
+  /** The Cc and Bcc that Send submits. */
+  copies(data: Readonly<Record<string, string>>): { cc: string[]; bcc: string[] } {
+    const { bcc, typedCc, typedBcc } = this.options;
+    return { cc: union(this.cc(data), addressesIn(typedCc)), bcc: union(bcc, addressesIn(typedBcc)) };
+  }
+
+  /** The fields of a chat message. */
+  get message() {
+    const [content, quote] = [beside(this.content.value, this.choices.value), Number(this.quote.value)];
+    return {
+      text: withChoices(this.text.value.trimEnd(), content),
+      ...(content && { content }),
+      ...(quote > 0 && { reply_to: quote }),
+    };
+  }
+
   /** The latest macro, even if its text is gone. */
   get macro(): Macro {
     return JSON.parse(this.armed.value || '{"steps":[],"text":""}');
@@ -131,7 +153,7 @@ export class Draft {
     this.setMacro({ ...this.macro, isDeleted: !this.steps.length });
   }
 
-  /** The key of a Send whose outcome is unknown or negative, if the email has not changed since. */
+  /** The key of a Send whose outcome is unknown or negative, if the draft has not changed since. */
   keyOf(fields: unknown = null): string {
     const [key = "", sent] = this.attempt.value.split("\n");
     return sent === this.submitted(fields) ? key : "";
@@ -141,7 +163,7 @@ export class Draft {
     return JSON.stringify([this.parts.slice(0, 4), fields]);
   }
 
-  /** The key outlasts a reload, so that a retry makes no second email. */
+  /** The key outlasts a reload, so that a retry makes no second message. */
   header(fields: unknown = null): { "Idempotency-Key": string } {
     const key = this.keyOf(fields) || uid();
     this.attempt.value = `${key}\n${this.submitted(fields)}`;
@@ -193,6 +215,9 @@ export class Draft {
   restore([text = "", listed = "", file = "", chosen = "", ...rest]: string[]): void {
     const [files, later] = [filesIn(listed), this.options];
     const earlier: Options = JSON.parse(chosen || "{}");
+    const typed = (key: "typedCc" | "typedBcc") => ({
+      [key]: [earlier[key], later[key]].filter(Boolean).join(", ") || undefined,
+    });
     batch(() => {
       this.text.value = [text, renumbered(this.text.value, (old) => old + files.length)].filter(Boolean).join("\n");
       this.listed.value = listing([...files, ...this.files]);
@@ -201,6 +226,8 @@ export class Draft {
         ...earlier,
         ...(later.cc && chosen && { cc: union(earlier.cc ?? earlier.firstCc, later.cc) }),
         ...(later.bcc && { bcc: union(earlier.bcc, later.bcc) }),
+        ...typed("typedCc"),
+        ...typed("typedBcc"),
       });
       for (const [at, part] of this.all.slice(4).entries()) part.value = rest[at] || part.value;
     });

@@ -3,4 +3,3 @@
 export { EmailBox } from "./EmailBox.tsx";
 export { NewMessage } from "./NewMessage.tsx";
 export { ReplyRecipients } from "./Recipients.tsx";
-export { sendWholeReply } from "./send.ts";

@@ -1,4 +1,4 @@
-/** Sends a draft as one email, in one request. */
+/** Sends a draft in one request. */
 
 import { signal } from "@preact/signals";
 import type { EmailChannel, ProblemDetails, Route, WholeEmail, Written } from "../../api/index.ts";
@@ -6,21 +6,25 @@ import { tChannel } from "../../channels/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { readFile } from "../../staff/draftFiles.ts";
+import type { Step } from "../../staff/macros/steps.ts";
 import { callStaff, me } from "../../staff/me.ts";
 import { problemText } from "../../staff/requests.ts";
 import { Problem, request, withRetry } from "../../transport/index.ts";
 import { tDesk } from "../i18n.ts";
 import { attached } from "../responses/Attached.tsx";
-import { guardOf, type Reply } from "../sheet/reply.ts";
+import { fieldsOf } from "../responses/steps.ts";
+import type { Reply } from "../sheet/reply.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Draft } from "./draft.ts";
-import { tEmail } from "./i18n.ts";
-import { keepUntilSent, takeReply } from "./sent.ts";
+import { finishReply } from "./sent.ts";
 
 /** Automatic retries of a request whose outcome is unknown. */
 const RETRIES = 2;
 /** A request fails after this time without progress. It includes the virus scan. */
 const TIMEOUT_MS = 120_000;
+
+/** The statuses which show that no attempt was stored. */
+const REJECTED = [409, 413, 415, 422];
 
 /** The server does not format a text with more markers. */
 const MARKUP_MAX = 1000;
@@ -37,13 +41,27 @@ export async function readSettings(channel: string): Promise<EmailChannel> {
 export const isWhole = async (channel: string): Promise<boolean> =>
   !!channel && !!(channel in settings.value ? settings.value[channel] : await readSettings(channel))?.whole;
 
-export async function sendWhole<T>(route: Route<"staff">, session: string, draft: Draft, fields: WholeEmail): Promise<T> {
-  const { bcc, quote, signature } = draft.options;
+export const guardOf = (one: Conversation, after: number) =>
+  one.facts.peek().inbox ? { unless_answered: true, after } : undefined;
+
+/** `data` is the userdata of the conversation that it answers. */
+export function emailOf(draft: Draft, data: Readonly<Record<string, string>> = {}): WholeEmail {
+  draft.dropDeleted();
+  const [text, { quote, signature }] = [draft.text.value.trim(), draft.options];
+  if (text.split(/[*_`[]/).length > MARKUP_MAX && /\*|\\|\]\(/.test(text)) throw tChannel("email.tooMuch");
+  return { text, quote: quote ?? true, signature: signature ?? true, ...draft.copies(data) };
+}
+
+export async function sendWhole<T>(
+  route: Route<"staff">,
+  session: string,
+  draft: Draft,
+  fields: WholeEmail,
+  part = "email",
+): Promise<T> {
   const response = draft.file.value ? attached(draft.file.value)[0] : undefined;
-  const text = draft.text.value.trim();
-  if (text.split(/[*_`[]/).length > MARKUP_MAX && /\*|\\|\]\(/.test(text)) throw tEmail("tooMuch");
   const form = new FormData();
-  form.append("email", JSON.stringify({ text, bcc, quote, signature, response, ...fields }));
+  form.append(part, JSON.stringify({ response, ...fields }));
   for (const listed of draft.files) {
     const file = await readFile(listed);
     if (!file) throw tDesk("write.lostFile", { file: isolate(listed.name) });
@@ -61,7 +79,7 @@ export async function sendWhole<T>(route: Route<"staff">, session: string, draft
     () => request(route, { ...options, token: me.peek()?.token }) as Promise<T>,
     (problem) => {
       if (problem.code === "no_file_store" || problem.status === 429) throw problem;
-      if (retries++ >= RETRIES) throw tEmail("unknown");
+      if (retries++ >= RETRIES) throw tChannel("unconfirmed");
     },
   );
 }
@@ -74,23 +92,23 @@ export function explain(problem: ProblemDetails, { files }: Draft): string {
 }
 
 /** Resolves to whether the server has stored the reply, or to null if it must be sent in parts. Until then, the draft stays. */
-export async function sendWholeReply(one: Conversation, { after, next }: Reply): Promise<boolean | null> {
-  const draft = one.written("all");
-  draft.dropDeleted();
+export async function sendWholeReply(one: Conversation, { after, channel }: Reply, steps: Step[]): Promise<boolean | null> {
+  const [draft, isEmail] = [one.written("all"), channel?.kind === "email"];
   try {
-    if (!(await isWhole(one.facts.value.channel))) return null;
-    const { seq } = await sendWhole<Written>("POST /v1/sessions/{session}/messages", one.session, draft, {
-      cc: draft.cc(one.facts.value.data),
-      ...guardOf(one, after),
-      ...(next === "park" && { snooze: {} }),
-      ...(next === "conclude" && { complete: {} }),
-    });
-    keepUntilSent(one, takeReply(one, seq - 1));
+    if (isEmail && !(await isWhole(one.facts.value.channel))) return null;
+    const own = isEmail ? emailOf(draft, one.facts.value.data) : draft.message;
+    const fields = { ...own, after, ...guardOf(one, after), ...fieldsOf(steps) };
+    const route = "POST /v1/sessions/{session}/messages";
+    const { seq } = await sendWhole<Written>(route, one.session, draft, fields, isEmail ? "email" : "message");
+    finishReply(one, seq, isEmail && !draft.isEmpty);
     return true;
   } catch (problem) {
+    const { code, status = 0 } = problem instanceof Problem ? problem : {};
+    if (code === "level_too_low") return null;
     one.trouble.value = problemText(problem, (details) => explain(details, draft));
     // The agent now knows of the message that held the reply back, so the next Send succeeds.
-    if (problem instanceof Problem && problem.status === 409) one.draft("began").value = "";
+    if (status === 409) one.draft("began").value = "";
+    if (REJECTED.includes(status) && code !== "message_id_reused") one.draft("attempt").value = "";
     return false;
   }
 }

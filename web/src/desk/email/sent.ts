@@ -4,7 +4,7 @@ import { tChannel } from "../../channels/i18n.ts";
 import { viewOf } from "../../channels/timeline/view.ts";
 import { filesIn, sweepFiles } from "../../staff/draftFiles.ts";
 import type { Step } from "../../staff/macros/steps.ts";
-import { opposites, owe, requestStep } from "../responses/steps.ts";
+import { requestStep } from "../responses/steps.ts";
 import { resumeUploads } from "../sheet/uploads.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { Draft, union } from "./draft.ts";
@@ -15,17 +15,23 @@ export interface Sent {
   scope?: string | undefined;
   parts: string[];
   /** The steps that take its macro back. */
-  undo?: Step[];
+  undo?: Step[] | undefined;
 }
 
-/** Empties the reply, whose steps are then owed. */
 export function takeReply(one: Conversation, after: number): Sent {
   const reply = one.written("all");
-  const { parts, steps } = reply;
-  owe(one, steps);
+  const { parts, macro } = reply;
   reply.clear();
   one.trouble.value = "";
-  return { after, parts, undo: opposites(one, steps) };
+  one.draft("began").value = "";
+  return { after, parts, undo: macro.undo };
+}
+
+/** Empties the reply that the server has stored at `seq`. */
+export function finishReply(one: Conversation, seq: number, isEmail: boolean): void {
+  const sent = takeReply(one, seq - 1);
+  if (isEmail) keepUntilSent(one, sent);
+  else void sweepFiles();
 }
 
 export function keepUntilSent(one: Conversation, sent: Sent): void {
@@ -36,7 +42,6 @@ export function keepUntilSent(one: Conversation, sent: Sent): void {
 
 function giveBack(one: Conversation, { scope, parts, undo = [] }: Sent): void {
   (scope ? new Draft(one.store, scope) : one.written("all")).restore(parts);
-  one.draft("macro").value = "";
   for (const step of undo) requestStep(one, step);
   if (one.to.value === "staff") one.trouble.value = tChannel("email.undone");
   // The server closes a forward that is undone.
@@ -48,7 +53,7 @@ function giveBack(one: Conversation, { scope, parts, undo = [] }: Sent): void {
 
 /** Continues what a reload has interrupted, and follows the emails from then on. */
 export function resume(one: Conversation): void {
-  if (one.draft("attempt").value && one.written("all").keyOf()) one.trouble.value = tChannel("email.unconfirmed");
+  if (one.draft("attempt").value && one.written("all").keyOf()) one.trouble.value = tChannel("unconfirmed");
   void resumeUploads(one);
   for (const changed of [one.model.events, one.isSending]) changed.subscribe(() => settleSent(one));
 }
@@ -59,7 +64,7 @@ function settleSent(one: Conversation): void {
   // The response to a Send was lost, for example in a reload.
   const key = one.draft("attempt").value && !one.isSending.value && one.written("all").keyOf();
   const stored = key && model.events.value.find(({ id }) => id === key);
-  if (stored) keepUntilSent(one, takeReply(one, stored.seq - 1));
+  if (stored) finishReply(one, stored.seq, "envelope" in stored);
   const kept = one.draft("sent");
   if (!kept.value) return;
   const { deliveries } = viewOf(model).value;
@@ -96,4 +101,15 @@ export function adoptDrafts(one: Conversation, source: string, data: Record<stri
     if (to === "all") into.change({ cc });
     from.clear();
   }
+}
+
+/** Takes over the reply that was unfinished when the thread's previous conversation closed, unless it started this one. */
+export function inheritReply(one: Conversation, previous: string): void {
+  const scope = `session.${previous}.draft`;
+  const has = (part: string) => one.store.get(`${scope}.${part}`);
+  if (!(has("all") || has("files.all")) || has("attempt")) return;
+  const from = new Draft(one.store, scope);
+  from.quote.value = "";
+  one.written("all").restore(from.parts);
+  from.clear();
 }

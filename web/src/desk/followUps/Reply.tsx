@@ -56,14 +56,14 @@ export function Reply({ desk, one, reach, title, problem, isReopening, onClose }
   const mailbox = reach?.via === "channel" && channelOf(channel)?.kind === "email" ? channel : "";
   const details = useSessionChannel(model);
   // The routes take Cc only with a whole email.
-  const cc = settings.value[mailbox]?.whole && draft.cc(data);
+  const hasCc = settings.value[mailbox]?.whole;
   const send = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
-    const fields = form.has("template") ? filledTemplate(form) : { ...(cc && { cc }) };
+    const fields = form.has("template") ? filledTemplate(form) : {};
     void run(async () => {
       const route = isReopening ? "POST /v1/records/{session}/reopen" : "POST /v1/follow-ups/{session}/reply";
-      desk.showAssigned(await start(desk, draft, { route, session, channel: mailbox, fields }), session);
+      desk.showAssigned(await start(desk, draft, { route, session, channel: mailbox, data, fields }), session);
     });
   };
   const dismiss = async () => {
@@ -88,7 +88,7 @@ export function Reply({ desk, one, reach, title, problem, isReopening, onClose }
           takesFocus={isReopening}
           isBusy={busy.value}
         >
-          {cc && (
+          {hasCc && (
             <EmailHeader model={model} channel={details ?? null} data={data}>
               <Recipients draft={draft} channel={mailbox} data={data} isSending={busy.value} />
             </EmailHeader>

@@ -103,6 +103,7 @@ const de: DeskTexts = {
   "done.taking": "{name} kommt gleich zu Ihnen.",
   "done.file": "Der Chat ist vorbei. Wählen Sie das Ergebnis, dann ist er abgeschlossen.",
   "done.done": "Abgeschlossen.",
+  "done.unsent": "Ihre Antwort wurde nicht gesendet",
   "done.as": "Abgeschlossen als {result}.",
   "done.next": "Weiter: {name}",
   "done.close": "Vom Tisch nehmen",

@@ -100,6 +100,7 @@ const en = {
   "done.taking": "Connecting to {name}…",
   "done.file": "The chat has ended. Choose an outcome and complete it.",
   "done.done": "Completed.",
+  "done.unsent": "Your reply was not sent",
   "done.as": "Completed: {result}.",
   "done.next": "Next: {name}",
   "done.close": "Dismiss",

@@ -6,29 +6,17 @@ import { tMacro } from "../../staff/macros/i18n.ts";
 import { type Step, stepLabel } from "../../staff/macros/steps.ts";
 import { CloseIcon } from "../../ui/index.tsx";
 import type { Conversation } from "../state/conversation.ts";
-import { isImpossible, isSame, owed, setOwed, withOwed } from "./steps.ts";
-
-const isHeldBack = ({ model }: Conversation): boolean =>
-  model.outbox.value.some(({ frame, state }) => frame.op === "send" && state === "refused");
-
-export const waitingSteps = (one: Conversation): Step[] =>
-  one.takingSteps.value ? one.written("all").steps : withOwed(one, one.written("all").steps);
+import { isImpossible } from "./steps.ts";
 
 export function Macro({ one }: { one: Conversation }) {
   const draft = one.written("all");
-  const { macro } = draft;
+  const { macro, steps } = draft;
   useLayoutEffect(() => draft.followText(), [draft.text.value]);
   // An admin may have deleted a tag or disabled a colleague since the page last asked.
   useEffect(() => void (macro.steps.length && learnChoices()), [JSON.stringify(macro.steps)]);
-  const waiting = waitingSteps(one);
-  const isHeld = waiting.length === 0 && isHeldBack(one);
-  const steps = isHeld ? macro.steps : waiting;
   if (steps.length === 0) return null;
-  const hasFailed = isHeld || (owed(one).length > 0 && !one.takingSteps.value);
   const skip = (step: Step) => {
-    const others = (all: Step[]) => all.filter((other) => !isSame(other, step));
-    draft.setMacro({ ...macro, steps: others(macro.steps) });
-    setOwed(one, others(owed(one)));
+    draft.setMacro({ ...macro, steps: steps.filter((other) => other !== step) });
     one.trouble.value = "";
   };
   const chip = (step: Step) => {
@@ -48,10 +36,8 @@ export function Macro({ one }: { one: Conversation }) {
     );
   };
   return (
-    <div key={hasFailed} class="tags macro" role={hasFailed ? "alert" : "status"}>
-      <span class={`small-text ${hasFailed ? "failed" : "soft"}`}>
-        {tMacro(!hasFailed ? "macro.also" : isHeld ? "macro.held" : "macro.notDone")}
-      </span>
+    <div class="tags macro" role="status">
+      <span class="small-text soft">{tMacro("macro.also")}</span>
       {steps.map(chip)}
     </div>
   );

@@ -5,14 +5,17 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { FollowUpReach } from "../../api/index.ts";
 import { importedData } from "../../channels/timeline/imported.ts";
-import { dayAndTime, isolate } from "../../i18n/index.ts";
+import { Text } from "../../conversation/index.ts";
+import { dayAndTime, isolate, t as tCommon } from "../../i18n/index.ts";
 import { resultName } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
+import { sweepFiles } from "../../staff/draftFiles.ts";
 import { callStaff, isSupervisor, way } from "../../staff/index.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction, useResource } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
 import { AfterClose, Reply } from "../deferred.ts";
+import type { Draft } from "../email/draft.ts";
 import { tDesk } from "../i18n.ts";
 import { tInbox as t } from "../inbox/i18n.ts";
 import { ownerOf } from "../list/EntryRow.tsx";
@@ -70,7 +73,11 @@ function Closed({ desk, one }: DoneProps) {
   const reach = useSignal<FollowUpReach | null>(null);
   // A change of the number may mean that a colleague has resolved this one.
   const listed = useComputed(() => desk.board.value?.follow_ups).value;
-  const mayBeListed = phase === "reading" || view.value === "follow_up";
+  const draft = one.written("all");
+  const isUnsent = !draft.isEmpty && !one.isSending.value;
+  const wasUnsent = useRef(false);
+  wasUnsent.current ||= isUnsent;
+  const mayBeListed = phase === "reading" || view.value === "follow_up" || wasUnsent.current;
   const { data, problem } = useResource(
     async () => (mayBeListed ? callStaff("GET /v1/follow-ups/{session}", { path }) : null),
     `${mayBeListed}`,
@@ -99,14 +106,33 @@ function Closed({ desk, one }: DoneProps) {
   if (reach.value) return <Reply desk={desk} one={one} reach={reach.value} isReopening onClose={() => (reach.value = null)} />;
   const reopen = async () => (reach.value = await callStaff("GET /v1/records/{session}/reach", { path }));
   return (
-    <Footer
-      desk={desk}
-      one={one}
-      text={disposition ? tDesk("done.as", { result: isolate(resultName(disposition)) }) : tDesk("done.done")}
-    >
-      {!desk.only && !importedData(one.model.events.value) && <Button onClick={() => void run(reopen)}>{t("reopen")}</Button>}
-      <ErrorLine text={error.value} />
-    </Footer>
+    <>
+      {isUnsent && <Unsent draft={draft} />}
+      <Footer
+        desk={desk}
+        one={one}
+        text={disposition ? tDesk("done.as", { result: isolate(resultName(disposition)) }) : tDesk("done.done")}
+      >
+        {!desk.only && !importedData(one.model.events.value) && <Button onClick={() => void run(reopen)}>{t("reopen")}</Button>}
+        <ErrorLine text={error.value} />
+      </Footer>
+    </>
+  );
+}
+
+function Unsent({ draft }: { draft: Draft }) {
+  const discard = () => {
+    draft.clear();
+    void sweepFiles();
+  };
+  return (
+    <div class="done row unsent" role="status">
+      <div class="grow">
+        <b>{tDesk("done.unsent")}</b>
+        <Text text={[draft.text.value, ...draft.files.map(({ name }) => name)].join("\n")} markdown />
+      </div>
+      <Button onClick={discard}>{tCommon("talk.throwAway")}</Button>
+    </div>
   );
 }
 

@@ -36,7 +36,6 @@ import { Done, Next } from "./Done.tsx";
 import { describeOnDesk } from "./describe.ts";
 import { Header } from "./Header.tsx";
 import { Past } from "./Past.tsx";
-import { resendReply } from "./reply.ts";
 import { Write } from "./Write.tsx";
 
 import "./sheet.css";
@@ -215,7 +214,7 @@ function Again({ one, entry }: { one: Conversation; entry: OutboxEntry }) {
   if (frame.op !== "send") return null;
   if (state === "refused" && !FOR_GOOD.includes(refusal?.status ?? 0)) {
     return (
-      <Button small onClick={() => resendReply(one, entry)}>
+      <Button small onClick={() => one.model.resend(entry)}>
         {tDesk(refusal?.code === "already_answered" ? "pending.anyway" : "pending.again")}
       </Button>
     );

@@ -26,18 +26,19 @@ import { mentionedIn, mentionSearches, teamOf } from "../collaboration/mentions.
 import { Replying, useMentions } from "../collaboration/Together.tsx";
 import { commandOf, keyOf } from "../commands/keys.ts";
 import { AssistBar, EmailBox, ReplyRecipients } from "../deferred.ts";
+import { guardOf } from "../email/send.ts";
 import { tDesk } from "../i18n.ts";
 import { Attached } from "../responses/Attached.tsx";
 import { Beside } from "../responses/Beside.tsx";
 import { beside } from "../responses/choices.ts";
-import { Macro, waitingSteps } from "../responses/Macro.tsx";
+import { Macro } from "../responses/Macro.tsx";
 import { Responses } from "../responses/Responses.tsx";
 import { RESPONSES, useSearch } from "../responses/search.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { isNarrow } from "../state/view.ts";
 import { useAudience, useDraftStart, Way } from "./audience.tsx";
-import { guardOf, isBlocked, sendFiles, sendReply } from "./reply.ts";
+import { isBlocked, type Reply, sendFiles, sendReply } from "./reply.ts";
 
 interface WriteProps {
   desk: Desk;
@@ -55,13 +56,13 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   const { to, isPromoted } = useAudience(one, isCoach);
   const isWhisper = to === "staff";
   const isEmail = channel?.kind === "email" && !isWhisper;
-  const isSending = isEmail && one.isSending.value;
+  const isSending = !isWhisper && one.isSending.value;
   const customer = isolate(name);
   const choosing = useSignal(false);
   const draft = one.written(to);
   const { text, content: shown, choices: lines, file, quote, files } = draft;
   const { finder, list, onKey } = useSearch(one.session, draft, { isOn: !isWhisper, takesSteps: true });
-  const hasSteps = !isWhisper && waitingSteps(one).length > 0;
+  const hasSteps = !isWhisper && draft.steps.length > 0;
   const found = finder.found.value;
   const channelObstacle = useObstacle(channel);
   const obstacle = isWhisper ? null : channelObstacle;
@@ -75,9 +76,9 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   const mention = useMentions(text, team);
   const notified = mentionedIn(text.value, team).map(agentName).join(", ");
   /** Set only while "Send and snooze" or "Send and complete" submits the form. */
-  const next = useRef<"park" | "conclude" | null>(null);
-  const sendAnd = (op: "park" | "conclude") => {
-    next.current = op;
+  const next = useRef<Reply["next"]>(null);
+  const sendAnd = (step: Reply["next"]) => {
+    next.current = step;
     document.getElementById("write")?.closest("form")?.requestSubmit();
     next.current = null;
   };
@@ -107,8 +108,13 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     else if (said) one.model.send(said, { audience: to });
     if (files.length) void sendFiles(one, draft, to);
   };
+  const remove = (at: number) => {
+    if (isSending) return;
+    draft.removeFile(at);
+    one.trouble.value = "";
+  };
   const hold = (more: File[]) => {
-    draft.addFiles(more);
+    if (!isSending) draft.addFiles(more);
     document.getElementById("write")?.focus();
   };
   return (
@@ -138,10 +144,11 @@ export function Write({ desk, one, name, channel }: WriteProps) {
           const command = key.isComposing ? undefined : commandOf(key)?.name;
           if (!(command === "sendAndPark" && canPark) && !(command === "sendAndComplete" && canComplete)) return false;
           key.preventDefault();
-          sendAnd(command === "sendAndPark" ? "park" : "conclude");
+          sendAnd(command === "sendAndPark" ? "snooze" : "complete");
           return true;
         }}
         keepsDraft
+        readOnly={isSending}
         box={
           isEmail
             ? (onKey, onInput) => (
@@ -199,7 +206,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
             {!isWhisper && <Beside shown={shown} lines={lines} isOpen={choosing} />}
             {!isWhisper && <Attached file={file} />}
             {!isWhisper && <Macro one={one} />}
-            {!isEmail && <Held files={files} onRemove={(at) => draft.removeFile(at)} />}
+            {!isEmail && <Held files={files} onRemove={remove} />}
             <ErrorLine text={one.trouble.value} />
             {channel && !isWhisper && !isEmail && !obstacle && (
               <>
@@ -243,12 +250,12 @@ export function Write({ desk, one, name, channel }: WriteProps) {
                 {!isCoach && !canPark && !obstacle && tDesk(isWhisper ? "write.back" : "write.how", { key: keyOf("whisper") })}
               </span>
               {canPark && (
-                <Button bare small class="send-and-park" title={keyOf("sendAndPark")} onClick={() => sendAnd("park")}>
+                <Button bare small class="send-and-park" title={keyOf("sendAndPark")} onClick={() => sendAnd("snooze")}>
                   <span class="cut">{tDesk("park.send")}</span>
                 </Button>
               )}
               {canComplete && (
-                <Button bare small class="send-and-park" title={keyOf("sendAndComplete")} onClick={() => sendAnd("conclude")}>
+                <Button bare small class="send-and-park" title={keyOf("sendAndComplete")} onClick={() => sendAnd("complete")}>
                   <span class="cut">{tDesk("finish.send")}</span>
                 </Button>
               )}

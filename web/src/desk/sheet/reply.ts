@@ -9,12 +9,12 @@ import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { learnChoices } from "../../staff/choices.ts";
 import { tMacro } from "../../staff/macros/i18n.ts";
 import { type Step, stepLabel } from "../../staff/macros/steps.ts";
-import { type OutboxEntry, uid } from "../../transport/index.ts";
+import { uid } from "../../transport/index.ts";
 import type { Draft } from "../email/draft.ts";
+import { guardOf, sendWholeReply } from "../email/send.ts";
 import { keepUntilSent, takeReply } from "../email/sent.ts";
 import { attached } from "../responses/Attached.tsx";
-import { beside, withChoices } from "../responses/choices.ts";
-import { isImpossible, isLast, isSame, owe, owed, requestStep, setOwed, withOwed } from "../responses/steps.ts";
+import { isImpossible, isLast, opposites, requestStep } from "../responses/steps.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { upload } from "./uploads.ts";
 
@@ -24,91 +24,56 @@ export interface Reply {
   /** The last `seq` that was shown when the draft began. */
   after: number;
   /** Set by "Send and snooze" and "Send and complete". */
-  next: "park" | "conclude" | null;
+  next: "snooze" | "complete" | null;
 }
 
-export const guardOf = (one: Conversation, after: number) =>
-  one.facts.peek().inbox ? { unless_answered: true, after } : undefined;
-
 /** Whether a part of the draft is known to fail. Nothing is sent then, and the composer says why. */
-export function isBlocked(one: Conversation, draft: Draft, steps: Step[] = [], after = one.lastShown): boolean {
-  const { inbox, last, customer } = one.facts.value;
+export function isBlocked(one: Conversation, draft: Draft, steps: Step[] = []): boolean {
   const step = steps.find((step) => isImpossible(one, step));
   const [file] = draft.files.flatMap((file, at) => {
     const error = !draft.deleted.includes(at) && one.model.files?.check(file).error;
     return error ? `${isolate(file.name)}: ${staffErrorText(error)}` : [];
   });
-  const isBehind = !!inbox && steps.some(isLast) && last?.by === customer && last.seq > after;
-  // The agent now knows of that message, so the next Send succeeds.
-  if (isBehind) one.draft("began").value = "";
-  const unread = isBehind ? staffErrorText({ code: "unread_messages", status: 409 }) : "";
-  one.trouble.value = step ? tMacro("macro.blocked", { step: stepLabel(step) }) : (file ?? unread);
+  one.trouble.value = step ? tMacro("macro.blocked", { step: stepLabel(step) }) : (file ?? "");
   return one.trouble.value !== "";
 }
 
-/** Every reply to the customer passes here. If a part of it is rejected, the conversation stays open. */
+/** Every reply to the customer passes here. One with several parts is a single request, which stores all or none. */
 export async function sendReply(one: Conversation, reply: Reply): Promise<void> {
   if (one.isSending.peek()) return;
   const draft = one.written("all");
-  // "Send and snooze" and "Send and complete" replace the macro's own last step.
-  const ending: Step[] = reply.next ? [{ kind: reply.next === "park" ? "snooze" : "complete", value: "" }] : [];
-  const hasSteps = withOwed(one, draft.steps).length > 0;
   // A translation replaces the text, and keeps its steps.
-  const { steps } = draft;
+  const { steps: own, macro } = draft;
   if (draft.text.value.trimEnd() !== reply.text) draft.text.value = reply.text;
-  draft.setMacro({ steps, text: reply.text });
-  const isReady = () => !isBlocked(one, draft, hasSteps ? withOwed(one, [...steps, ...ending]) : [], reply.after);
+  // An attempt whose outcome is unknown may have taken the steps.
+  draft.setMacro({ steps: own, text: reply.text, undo: draft.keyOf() ? macro.undo : opposites(one, own) });
+  // "Send and snooze" and "Send and complete" replace the macro's own last step.
+  const steps = reply.next ? [...own.filter((step) => !isLast(step)), { kind: reply.next, value: "" }] : own;
+  if (isBlocked(one, draft, own.length ? steps : [])) return;
   const hasReply = !draft.isEmpty;
   const isEmail = hasReply && reply.channel?.kind === "email";
-  if (!isReady()) return;
-  const own = hasSteps ? { ...reply, next: null } : reply;
-  const takes = hasSteps ? 1 : 0;
-  one.takingSteps.value += takes;
-  try {
-    const whole = isEmail ? await sendWhole(one, own, async () => !hasSteps || learnChoices().then(isReady)) : null;
-    if (!(whole ?? (await sendParts(one, own, hasReply)))) return;
-    if (own.next && !whole) one.finishAfterReply(own.next, reply.after);
-    if (!hasSteps) return;
-    owe(one, ending);
-    await takeSteps(one, reply.after, hasReply);
-  } finally {
-    one.takingSteps.value -= takes;
-  }
-}
-
-/** Sends a rejected message again, and then takes the steps that were held back with it. */
-export async function resendReply(one: Conversation, entry: OutboxEntry): Promise<void> {
-  const draft = one.written("all");
-  const { steps, text } = draft.macro;
-  one.model.resend(entry);
-  if (!steps.length || !text || !entry.frame.text?.startsWith(text)) return;
-  draft.setMacro({ steps: [], text: "" });
-  owe(one, steps);
-  if (await whenStored(one, one.model.thread.outbox.at(-1)?.frame.id ?? "")) await takeSteps(one, one.lastShown, true);
-}
-
-/** Stops at a step that fails, or when the reply is undone. */
-async function takeSteps(one: Conversation, after: number, hasReply: boolean): Promise<void> {
-  for (let [step] = owed(one); step; [step] = owed(one)) {
-    requestStep(one, step, after, hasReply);
+  const parts = [reply.text.trim() || draft.content.value || draft.choices.value, draft.file.value, ...draft.files];
+  const isWhole = isEmail || parts.filter(Boolean).length + (own.length && steps.length) > 1;
+  if (isWhole && (await sendWhole(one, reply, steps)) !== null) return;
+  // Until an upgrade is complete, the server takes neither steps nor the files of a chat with the text.
+  const email = isEmail && steps.length ? await sendWhole(one, reply, []) : null;
+  if (!(email ?? (await sendParts(one, reply, hasReply)))) return;
+  for (const step of steps) {
+    requestStep(one, step, reply.after, hasReply);
     if (!(await whenStored(one, one.model.thread.outbox.at(-1)?.frame.id ?? ""))) return;
-    const taken = step;
-    setOwed(
-      one,
-      owed(one).filter((other) => !isSame(other, taken)),
-    );
   }
 }
 
-/** Resolves to null if the email must be sent in parts. The draft stays until the server has stored it. */
-async function sendWhole(one: Conversation, reply: Reply, isStillReady: () => Promise<boolean>): Promise<boolean | null> {
+/** Resolves to null if the reply must be sent in parts. The draft stays until the server has stored it. */
+async function sendWhole(one: Conversation, reply: Reply, steps: Step[]): Promise<boolean | null> {
+  const draft = one.written("all");
   one.isSending.value = true;
   try {
-    if (!(await isStillReady())) return false;
-    const isStored = await (await import("../email/index.ts")).sendWholeReply(one, reply);
+    if (draft.steps.length && (await learnChoices().then(() => isBlocked(one, draft, steps)))) return false;
+    const isStored = await sendWholeReply(one, reply, steps);
     if (isStored !== null || !reply.channel?.cc) return isStored;
     // A file that is sent by itself goes to the conversation's Cc.
-    const set = { [REPLY_CC]: one.written("all").cc(one.facts.value.data).join(", ") };
+    const set = { [REPLY_CC]: draft.copies(one.facts.value.data).cc.join(", ") };
     return (await whenStored(one, one.model.thread.post({ op: "data", set }))) && null;
   } finally {
     one.isSending.value = false;
@@ -116,28 +81,18 @@ async function sendWhole(one: Conversation, reply: Reply, isStillReady: () => Pr
 }
 
 /** Sends the text and each file as a message of its own. */
-async function sendParts(one: Conversation, { text, channel, after }: Reply, hasReply: boolean): Promise<boolean> {
+async function sendParts(one: Conversation, { channel, after }: Reply, hasReply: boolean): Promise<boolean> {
   const [draft, guard] = [one.written("all"), guardOf(one, after)];
-  const { macro, quote, parts } = draft;
-  const content = beside(draft.content.value, draft.choices.value);
-  const more = {
-    audience: "all" as const,
-    ...(quote.value && { reply_to: Number(quote.value) }),
-    ...guard,
-    ...(channel?.kind === "email" && channel.cc && { cc: draft.cc(one.facts.value.data) }),
-    ...(content && { content }),
-  };
-  const message = withChoices(text, content).trimStart() && one.model.send(withChoices(text, content), more);
+  const { macro, parts } = draft;
+  const { text, ...more } = draft.message;
+  const cc = channel?.kind === "email" && channel.cc && { cc: draft.copies(one.facts.value.data).cc };
+  const message = text.trimStart() && one.model.send(text, { audience: "all", ...more, ...guard, ...cc });
   const files = sendFiles(one, draft, "all", guard);
   const sent = { ...takeReply(one, one.lastShown), parts };
-  one.draft("began").value = "";
   const isStored = (await Promise.all([files, whenStored(one, message)])).every(Boolean);
   if (isStored && hasReply && channel?.kind === "email") keepUntilSent(one, sent);
   // The steps of a text that was not sent return with it.
-  if (!isStored && macro.steps.length && !one.model.files?.uploads.value.some(({ error }) => error)) {
-    setOwed(one, []);
-    draft.setMacro({ ...macro, isDeleted: true });
-  }
+  if (!isStored && macro.steps.length) draft.setMacro({ ...macro, isDeleted: true });
   return isStored;
 }
 
@@ -154,7 +109,7 @@ export async function sendFiles(one: Conversation, draft: Draft, audience = "all
 }
 
 /** Resolves to true once the message, if any, and all files are stored, and to false if one is rejected. */
-export function whenStored({ model }: Conversation, message: string): Promise<boolean> {
+function whenStored({ model }: Conversation, message: string): Promise<boolean> {
   const find = () => model.thread.outbox.find(({ frame }) => frame.id === message);
   const queued = find();
   return new Promise((resolve) => {

@@ -159,7 +159,7 @@ test("a conversation that was only read is released with its draft kept, unless 
 
 test("canceling an unsent reply also cancels its completion", async () => {
   const one = new Desk({ token: "t", agent: "ben" }).open("canceled", "visit");
-  void sendReply(one, { text: "Goodbye", channel: null, after: one.lastShown, next: "conclude" });
+  void sendReply(one, { text: "Goodbye", channel: null, after: one.lastShown, next: "complete" });
   for (const entry of one.model.thread.outbox) one.model.withdraw(entry);
   await vi.advanceTimersByTimeAsync(100);
   expect(one.model.thread.outbox).toEqual([]);

@@ -11,7 +11,7 @@ import { callStaff, type StaffSocket } from "../../staff/index.ts";
 import { readEvents, recordModel } from "../../staff/record.ts";
 import { clock, type OutboxEntry, type Store, uid } from "../../transport/index.ts";
 import { Draft as Written } from "../email/draft.ts";
-import { adoptDrafts, resume } from "../email/sent.ts";
+import { adoptDrafts, inheritReply, resume } from "../email/sent.ts";
 import { type Facts, follow, isActive, isServing, NOTHING, withAccess, withWait } from "./facts.ts";
 import type { Rechecks } from "./recheck.ts";
 import { afterUploads } from "./uploads.ts";
@@ -106,6 +106,7 @@ export class Conversation {
         if (this.next.phase === "open" || this.next.phase === "wrap-up") this.source.value = "own";
       }
       if (event.type === "linked" && event.relation === "merged_from") adoptDrafts(this, event.linked_session, this.next.data);
+      if (event.type === "created" && event.reopens && source !== "record") inheritReply(this, event.reopens);
       if (mayBeErasure(event)) desk.rechecks?.soon(session);
       // A redacted field can be the source of any fact, and `created` starts them again.
       const events = event.type === "message_redacted" && event.field ? this.model.eventList : [event];

@@ -14,8 +14,6 @@ const en = {
   "event.skipped.dismiss": "closing",
   "event.skipped.limit": "all actions and later rules (too many changes at once)",
   "macro.also": "Send will also:",
-  "macro.held": "Not done, because the reply was not sent:",
-  "macro.notDone": "Not done. Send again to do it:",
   "macro.impossible": "{step} (not available here)",
   "macro.blocked": "Nothing was sent, because a step is not possible: {step}. Skip it, or change the macro.",
   "macro.drop": "Skip: {step}",
@@ -41,8 +39,6 @@ const de = {
   "event.skipped.dismiss": "Schließen",
   "event.skipped.limit": "alle Aktionen und spätere Regeln (zu viele Änderungen auf einmal)",
   "macro.also": "Beim Senden außerdem:",
-  "macro.held": "Nicht erledigt, weil die Antwort nicht gesendet wurde:",
-  "macro.notDone": "Nicht erledigt. Erneutes Senden holt es nach:",
   "macro.impossible": "{step} (hier nicht verfügbar)",
   "macro.blocked":
     "Nichts wurde gesendet, weil ein Schritt nicht möglich ist: {step}. Lassen Sie ihn aus, oder ändern Sie das Makro.",

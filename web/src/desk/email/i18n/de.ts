@@ -11,7 +11,6 @@ const de: EmailTexts = {
   apply: "Übernehmen",
   badLink: "Geben Sie eine Web- oder E-Mail-Adresse ein.",
   empty: "Schreiben Sie eine Nachricht, oder hängen Sie eine Datei an.",
-  tooMuch: "Diese E-Mail hat mehr Formatierungen, als gesendet werden können. Entfernen Sie einige.",
   quote: "Zitat",
   signature: "Signatur",
   editSignature: "Eigene Signatur bearbeiten",
@@ -24,7 +23,6 @@ const de: EmailTexts = {
   add: "Hinzufügen",
   addHidden: "Als Bcc hinzufügen",
   ours: "{address} ist unser Postfach {title}, das ein eigenes Gespräch erhält. Um ein Gespräch abzugeben, weisen Sie es zu oder übergeben Sie es.",
-  unknown: "Der Server hat die E-Mail nicht bestätigt. Senden Sie sie unverändert erneut; sie geht nur einmal hinaus.",
 };
 
 export default de;

@@ -10,7 +10,6 @@ const en = {
   apply: "Apply",
   badLink: "Enter a web or email address.",
   empty: "Write a message or attach a file.",
-  tooMuch: "This email has more formatting than can be sent. Remove some of it.",
   quote: "Quote",
   signature: "Signature",
   editSignature: "Edit your signature",
@@ -23,7 +22,6 @@ const en = {
   add: "Add",
   addHidden: "Add as Bcc",
   ours: "{address} is our mailbox {title}, which gets a conversation of its own. To hand over a conversation, assign or transfer it instead.",
-  unknown: "The server did not confirm the email. Send it again unchanged, and it will go out only once.",
 };
 
 export default en;

@@ -47,6 +47,10 @@ const plugins = [
   keymap(pcBaseKeymap),
 ];
 
+/** A table's row becomes one line, except after a cell that has paragraphs. */
+const separateCells = (html: string): string =>
+  html.replace(/(<\/(?:p|div)>\s*)?<\/t[dh]>\s*(?=<t[dh][\s>])/gi, (end, block) => (block ? end : ` | ${end}`));
+
 /** The page attaches these. */
 const hasOnlyFiles = (data: DataTransfer | null) => !!data?.files.length && !data.types.includes("text/plain");
 
@@ -66,6 +70,7 @@ export class Editor {
           const lineOf = (line: string) => nodes.paragraph.create(null, line ? schema.text(line, at.marks()) : null);
           return new Slice(Fragment.from(text.split(/\r\n?|\n/).map(lineOf)), 1, 1);
         },
+        transformPastedHTML: separateCells,
         clipboardTextSerializer: ({ content }) => content.textBetween(0, content.size, "\n"),
         handlePaste: ({ state }, { clipboardData }) => {
           const text = clipboardData?.getData("text/plain").trim() ?? "";

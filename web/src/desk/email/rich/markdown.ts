@@ -30,7 +30,7 @@ export const schema = new Schema({
       group: "block",
       content: "item+",
       attrs: { start: { default: 1 } },
-      parseDOM: [{ tag: "ol" }],
+      parseDOM: [{ tag: "ol", getAttrs: (list) => ({ start: Number(list.getAttribute("start")?.match(/^\d\d?$/) ?? 1) }) }],
       toDOM: ({ attrs }) => ["ol", attrs, 0],
     },
     item: { content: "paragraph", parseDOM: [{ tag: "li" }], toDOM: () => ["li", 0] },
