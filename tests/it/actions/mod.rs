@@ -2,6 +2,7 @@
 #![expect(clippy::disallowed_methods, reason = "the receiver runs as a task of the test")]
 
 mod closing;
+mod confirming;
 mod routes;
 mod sending;
 
@@ -205,6 +206,7 @@ impl Shop {
         let customer = self.chat("shop").await;
         customer.send("m1", "refund").await.good();
         let proposal = self.step(&customer, "proposed").await["proposal"].take();
+        customer.events().await;
         customer.send("m2", "Yes").await.good();
         (customer, proposal)
     }

@@ -5,6 +5,8 @@ use serde_json::{Value, json};
 
 use super::{Mock, Received, SECRET, chat, message, plan, reply, result, service};
 use crate::support::customer::texts;
+use crate::support::http::ask;
+use crate::support::node::KEY;
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
 
@@ -125,6 +127,24 @@ async fn a_model_gets_each_call_back_with_its_masked_result_and_without_bound_ar
         assert!(!request.body.contains("customer-cleo"), "{}", request.body);
         assert!(!request.json()["messages"][0].to_string().contains("paid"), "{}", request.body);
     }
+}
+
+#[tokio::test]
+async fn a_model_sees_nothing_of_a_repeated_question() {
+    let (mock, node) = start().await;
+    let customer = signed_in(&node, "llm", "CALL refund {\"amount\": 20}").await;
+    let events = format!("{}/v1/sessions/{}/transcript", node.staff(), customer.session);
+    until("the question", || async {
+        ask("GET", &events).bearer(KEY).send().await.text.contains("Refund 20?").then_some(())
+    })
+    .await;
+    customer.send("1", "Yes").await.good();
+    message(&customer, "Refund 20?\nYes 1").await;
+    customer.send("2", "Yes").await.good();
+    let messages = mock.request("/llm", 1).await.json()["messages"].take();
+    let roles = Vec::from_iter(messages.as_array().unwrap().iter().map(|message| &message["role"]));
+    assert_eq!(roles, ["system", "user", "assistant", "tool"], "{messages}");
+    assert_eq!(received(&mock, &customer, "refund").len(), 1);
 }
 
 #[tokio::test]

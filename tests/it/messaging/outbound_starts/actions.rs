@@ -4,7 +4,6 @@ use serde_json::{Value, json};
 
 use super::{Shop, act, post, session_of};
 use crate::api::outbound::{Mock, Received, SECRET, reply};
-use crate::support::Customer;
 use crate::support::wait::until;
 
 const CLEO: &str = "cleo@example.org";
@@ -98,22 +97,6 @@ async fn a_contact_that_an_agent_chooses_is_not_bound() {
     act(ann, &session, "conclude", json!({})).await;
     let next = post(ann, &format!("/v1/records/{session}/reopen"), json!({"text": "PS"})).await;
     assert_unbound(&session_of(&next)).await;
-}
-
-#[tokio::test]
-async fn a_web_chats_yes_confirms_only_a_question_that_its_client_has_fetched() {
-    let (_mock, shop) = start("shop").await;
-    for (has_fetched, expected) in [(false, "ended"), (true, "confirmed")] {
-        let customer = Customer::create(&shop.node, "shop").await;
-        customer.events().await;
-        customer.send("m1", "I want a refund").await.good();
-        shop.event(&customer.session, "action").await;
-        if has_fetched {
-            customer.events().await;
-        }
-        customer.ask("POST", "/messages").json(&json!({"id": "m2", "text": "Yes"})).send().await.good();
-        assert_eq!(next_step(&shop, &customer.session).await["step"], expected);
-    }
 }
 
 #[tokio::test]

@@ -26,14 +26,6 @@ pub fn check_compatible(was: &Value, is: &Value) -> Result<(), String> {
             if name == "last_activity" && is["state"] != "closed" && now.as_str() > was.as_str() {
                 return Ok(());
             }
-            // Its recorded head may also lag behind the journal, until a backfill has the head stored again.
-            if name == "messages"
-                && is["state"].as_str().is_some_and(|state| state != "closed")
-                && was.is_u64()
-                && now.as_u64() > was.as_u64()
-            {
-                return Ok(());
-            }
             check_compatible(was, now).map_err(|other| format!("{name}: {other}"))
         }),
         (Value::Array(was), Value::Array(now)) => {

@@ -1,5 +1,6 @@
 //! Where this build deliberately differs from a recording, which itself never changes.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use holdfast_config::center::level::FLOOR;
@@ -7,7 +8,7 @@ use serde::Deserialize;
 
 use super::{Line, level, read};
 
-/// An entry of `tests/released/differences.jsonl`. The changelog names each.
+/// An entry of `tests/released/differences.jsonl`. The changelog names each that a client can notice.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Difference {
@@ -19,8 +20,9 @@ struct Difference {
     _why: String,
     /// A request that a client must now send first.
     first: Option<Line>,
-    /// The response in place of the recorded one.
-    answer: Option<serde_json::Value>,
+    /// The values that replace those of the recorded response, by JSON pointer.
+    #[serde(default)]
+    answer: BTreeMap<String, serde_json::Value>,
 }
 
 pub fn apply(folder: &Path, file: &str, mut lines: Vec<Line>) -> Vec<Line> {
@@ -38,8 +40,8 @@ pub fn apply(folder: &Path, file: &str, mut lines: Vec<Line>) -> Vec<Line> {
     let mut own: Vec<_> = all.filter(|difference| story.ends_with(&difference.story)).collect();
     own.sort_by_key(|difference| difference.line);
     for Difference { line, first, answer, .. } in own.into_iter().rev() {
-        if let Some(answer) = answer {
-            lines[line - 1].answer = answer;
+        for (pointer, value) in answer {
+            *lines[line - 1].answer.pointer_mut(&pointer).expect("a recorded value") = value;
         }
         if let Some(first) = first {
             lines.insert(line - 1, first);

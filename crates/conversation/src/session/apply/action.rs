@@ -77,12 +77,14 @@ impl Session {
                 == (*question, DeliveryOutcome::Sent, Audience::Staff)
         {
             *at = event.at;
-        } else if let EventKind::Message { meta, .. } = &event.what
+        } else if let EventKind::Message { meta, rich, .. } = &event.what
             && matches!(event.audience, Audience::All | Audience::Only(_))
             && let Some(open) = state.open.as_mut().filter(|open| open.stage == ActionStage::Confirmation)
         {
             let is_sent = meta.as_ref().is_none_or(|meta| meta.skip.is_none());
-            if open.question.is_none() && is_sent && open.bot.map(Actor::Party).as_ref() == Some(&event.by) {
+            // The bot has no turn meanwhile, so its further choices are the repeated question.
+            let is_question = open.question.is_none() || rich.is_some();
+            if is_question && is_sent && open.bot.map(Actor::Party).as_ref() == Some(&event.by) {
                 open.question = Some((event.at, event.seq));
             } else {
                 open.is_interrupted = open.question.is_some();

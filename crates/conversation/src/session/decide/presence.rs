@@ -165,10 +165,9 @@ impl Presence {
         self.parties.get(&party).map_or(Seq(0), |activity| activity.handed)
     }
 
-    /// Whether the party's client reads the events itself, and has not got this one. Nothing is known of a client
-    /// that never reads, such as a bridge that follows a webhook.
-    pub(crate) fn lags_behind(&self, party: PartyId, seq: Seq) -> bool {
-        self.parties.get(&party).is_some_and(|it| it.streams == 0 && it.handed > Seq(0) && it.handed < seq)
+    /// Whether this owner has handed the event to the party's client, or streams to that client.
+    pub(crate) fn was_sent(&self, party: PartyId, seq: Seq) -> bool {
+        self.parties.get(&party).is_some_and(|activity| activity.streams > 0 || activity.handed >= seq)
     }
 
     /// Records typing indicators for clients that poll. A message ends its sender's typing.

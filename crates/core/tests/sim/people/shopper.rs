@@ -1,6 +1,6 @@
 //! Simulated customers who ask a bot for a refund, and the supervisor who approves the large ones.
 
-use holdfast_core::session::event::{ActionCommand, Actor};
+use holdfast_core::session::event::{ActionCommand, ActionEvent, ActionStep, Actor, EventKind};
 use holdfast_core::session::input::Act;
 use holdfast_core::shard::api::Principal;
 use holdfast_core::types::{AgentId, Audience, Seq, SessionId};
@@ -14,8 +14,6 @@ pub const SHOPPERS: u64 = 3;
 const VISITS: u64 = 6;
 /// The orders in each conversation. Only the last one needs approval, which ends the bot.
 const ORDERS: u64 = 3;
-/// The last event of a conversation that can be a proposal.
-const EVENTS_MAX: u64 = 50;
 
 /// Runs one shopper.
 pub async fn live(ground: ClientEnv, number: u64) {
@@ -26,17 +24,37 @@ pub async fn live(ground: ClientEnv, number: u64) {
     }
 }
 
-/// A confirmed proposal outlasts the close, and delays the record until it is decided. The followers may not
-/// have seen it yet, so this tries every event that could be one.
-async fn decline_the_rest(ground: &ClientEnv, session: SessionId) {
+/// A confirmed proposal outlasts the close, and delays the record until it is decided.
+async fn decline_the_rest(ground: &ClientEnv, session: SessionId) -> Option<()> {
+    let (_, last) = read(ground, words::auditor(), session).await?;
+    let proposal = last.filter(|last| matches!(last.step, ActionStep::Confirmed))?.proposal;
     let supervisor = Principal { by: Actor::Staff(AgentId(SUPERVISOR.into())), ..words::auditor() };
-    for seq in 1..=EVENTS_MAX {
-        let decline = Act::Action(ActionCommand::Decline { proposal: Seq(seq) });
-        let request = ask(&supervisor, (&format!("decline{seq}"), None), decline);
-        if matches!(ground.retry_until_final(&supervisor, session, &request).await, Some(Ok(_)) | None) {
-            return;
+    let request = ask(&supervisor, ("decline", None), Act::Action(ActionCommand::Decline { proposal }));
+    ground.retry_until_final(&supervisor, session, &request).await.map(drop)
+}
+
+/// Reads a conversation to its end. Returns that position, and the last step of an action that the reader saw.
+async fn read(ground: &ClientEnv, who: Principal, session: SessionId) -> Option<(Seq, Option<ActionEvent>)> {
+    let (mut from, mut last) = (Seq(0), None);
+    while !ground.is_over() {
+        let who = who.clone();
+        match ground.call(5_000, move |router| router.page(who, session, from, 50)).await {
+            Some(Ok(page)) => {
+                for event in &page.events {
+                    if let EventKind::Action(action) = &event.what {
+                        last = Some((**action).clone());
+                    }
+                }
+                from = page.next;
+                if !page.more {
+                    return Some((from, last));
+                }
+            }
+            Some(Err(error)) if !super::is_retryable(&error) => return None,
+            Some(Err(_)) | None => ground.pause((5, 300)).await,
         }
     }
+    None
 }
 
 async fn shop(ground: &ClientEnv, session: SessionId) -> Option<()> {
@@ -53,7 +71,10 @@ async fn shop(ground: &ClientEnv, session: SessionId) -> Option<()> {
         send(customer(), format!("ask{order}"), message(&text, Audience::All)).await?;
         ground.pause((500, 3_000)).await;
         let answer = if ground.rng.happens(850) { "Yes" } else { "No" };
-        send(customer(), format!("answer{order}"), message(answer, Audience::All)).await?;
+        let (seen, _) = read(ground, customer(), session).await?;
+        let id = format!("answer{order}");
+        let request = ask(&customer(), (&id, Some(seen.0)), message(answer, Audience::All));
+        ground.retry_until_final(&customer(), session, &request).await?.ok()?;
         ground.pause((500, 3_000)).await;
     }
     if let Some(proposal) = ground.oracle.latest_proposal(session) {

@@ -101,7 +101,9 @@ fn in_order_of_proposals(entries: &[TranscriptEntry]) -> Vec<&TranscriptEntry> {
         let proposal = entry.action().map_or(Seq(u64::MAX), |action| action.proposal);
         let at = ordered.partition_point(|earlier| earlier.seq < proposal);
         let was_answered = entry.action().is_some_and(|it| it.was_asked && it.why != ActionEnd::OtherMessage);
-        if was_answered && ordered[at..].iter().filter(|it| it.role == Role::Customer).count() == 1 {
+        let count = |role: Role| ordered[at..].iter().filter(|it| it.role == role).count();
+        // A question may have been repeated.
+        if was_answered && count(Role::Customer) == count(Role::Bot).max(1) {
             ordered.truncate(at);
         }
         ordered.insert(at, entry);

@@ -10,7 +10,7 @@ use crate::session::event::{
     ActionEnd, ActionOutcome, ActionStep, Actor, ChannelEvent, ChannelEventKind, EventKind, Notice,
 };
 use crate::session::input::ActRequest;
-use crate::session::{ActionStage, Decision, DecisionContext, Draft, Presence, Session, email};
+use crate::session::{ActionStage, Decision, DecisionContext, Draft, OpenAction, Presence, Session, email};
 
 /// The ids of the two choices.
 const CONFIRM: &str = "confirm";
@@ -22,6 +22,8 @@ const SENT_AT_TOLERANCE: u64 = 2_000;
 #[derive(Clone, Copy)]
 pub(in crate::session::decide) enum Reply {
     Yes,
+    /// A yes from a client that may not have got the question.
+    Unproven,
     No,
     Other,
 }
@@ -39,6 +41,13 @@ impl Reply {
 /// Matching ignores punctuation, but "yes?" is no consent.
 fn is_question(text: &str) -> bool {
     text.contains(['?', '？', '؟'])
+}
+
+impl OpenAction {
+    /// Follows the yes of a repeated question. Only a customer who has seen that question knows it.
+    fn code(&self) -> String {
+        format!(" {}", 100 + self.seq.0)
+    }
 }
 
 impl Session {
@@ -104,14 +113,18 @@ impl Session {
         let reply = if let Some(answer) = rich.as_deref().and_then(Rich::answer) {
             (answer.to == question.seq).then(|| Reply::of(answer))?
         } else {
-            let was_sent =
-                || self.first_customer().is_some_and(|party| !presence.lags_behind(party, question.seq));
-            let has_seen = request.after.map_or_else(was_sent, |after| after >= question.seq);
-            let titles: Vec<&str> = question.choices.iter().map(|(_, title)| title.as_str()).collect();
+            let mut titles: Vec<&str> = question.choices.iter().map(|(_, title)| title.as_str()).collect();
+            let without_code = titles.first()?.strip_suffix(&self.open_action()?.code());
+            titles.extend(without_code);
+            let is_early = request.after.is_some_and(|after| after < question.seq);
+            let is_delivered = request.after.is_some()
+                || self.first_customer().is_some_and(|party| presence.was_sent(party, question.seq));
             match match_choice(text, &titles) {
-                _ if !has_seen || self.last_asked_at().is_none() || is_question(text) => Reply::Other,
-                Match::One(0) => Reply::Yes,
-                Match::One(_) => Reply::No,
+                _ if is_early || self.last_asked_at().is_none() || is_question(text) => Reply::Other,
+                Match::One(1) => Reply::No,
+                Match::One(0) if without_code.is_some() => Reply::Yes,
+                Match::One(_) if is_delivered => Reply::Yes,
+                Match::One(_) => Reply::Unproven,
                 Match::Ambiguous | Match::None => Reply::Other,
             }
         };
@@ -152,9 +165,9 @@ impl Session {
 }
 
 impl DecisionBuilder<'_> {
-    pub(super) fn ask_confirmation(&mut self, bot: PartyId, question: &str) {
+    pub(super) fn ask_confirmation(&mut self, bot: PartyId, question: &str, code: &str) {
         let title = |which| self.rules.service.localized(which, self.state.language()).to_owned();
-        let (yes, no) = (title(ServiceText::ConfirmYes), title(ServiceText::ConfirmNo));
+        let (yes, no) = (title(ServiceText::ConfirmYes) + code, title(ServiceText::ConfirmNo));
         // The last lines are for clients that cannot show buttons.
         let text = format!("{question}\n{yes}\n{no}");
         let content = Content::quick_replies([(CONFIRM.to_owned(), yes), (DECLINE.to_owned(), no)]);
@@ -162,12 +175,24 @@ impl DecisionBuilder<'_> {
         self.push(Actor::Party(bot), Audience::All, EventKind::Message { text, rich, meta: None });
     }
 
+    /// `None` if the question cannot be rendered any more.
+    fn repeat_confirmation(&mut self) -> Option<()> {
+        let open = self.state.open_action()?;
+        let action = self.state.unchanged_action(self.rules)?;
+        let arguments = action.check_arguments(&open.proposal.arguments).ok()?;
+        let question = action.confirmation(&arguments, self.state.language())?.ok()?;
+        let (bot, code) = (open.bot?, open.code());
+        self.ask_confirmation(bot, &question, &code);
+        Some(())
+    }
+
     pub(in crate::session::decide) fn on_confirmation_reply(&mut self, reply: Reply) {
         let by = self.state.first_customer().map_or(Actor::System, Actor::Party);
         match reply {
             Reply::Yes => self.step_action(by, ActionStep::Confirmed),
             Reply::No => self.end_action(by, ActionOutcome::Declined, ActionEnd::Customer, ""),
-            Reply::Other => {
+            Reply::Unproven if self.repeat_confirmation().is_some() => {}
+            Reply::Unproven | Reply::Other => {
                 self.end_action(Actor::System, ActionOutcome::Declined, ActionEnd::OtherMessage, "")
             }
         }

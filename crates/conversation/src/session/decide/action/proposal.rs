@@ -194,7 +194,7 @@ impl DecisionBuilder<'_> {
         match checked {
             Ok((proposal, question)) => {
                 self.push_proposal(Actor::Party(bot), name, Proposal { extra, ..proposal });
-                question.iter().for_each(|question| self.ask_confirmation(bot, question));
+                question.iter().for_each(|question| self.ask_confirmation(bot, question, ""));
             }
             Err(refusal) => {
                 let arguments =

@@ -201,7 +201,7 @@ fn only_a_clear_answer_to_the_question_confirms() {
 }
 
 #[test]
-fn a_yes_without_a_position_does_not_count_if_the_client_has_yet_to_read_the_question() {
+fn a_yes_without_a_position_counts_only_if_the_question_was_sent_to_the_client() {
     let confirms = |read: fn(&mut Play, Seq)| {
         let mut play = shop();
         let question = play.propose("refund", SMALL).session.seq();
@@ -209,15 +209,13 @@ fn a_yes_without_a_position_does_not_count_if_the_client_has_yet_to_read_the_que
         read(&mut play, question);
         let (by, id) = (play.by("customer"), MessageId("yes".into()));
         play.input(&Input::Request(ActRequest { by, id, after: None, act: Act::say("yes", Audience::All) }));
+        assert!(play.sent().is_some() || play.stage() == Some(ActionStage::Confirmation));
         play.sent().is_some()
     };
+    assert!(!confirms(|_, _| ()));
     assert!(!confirms(|play, question| play.presence.handed(PartyId(1), Seq(question.0 - 1))));
     assert!(confirms(|play, question| play.presence.handed(PartyId(1), question)));
-    assert!(confirms(|play, _| {
-        play.presence.handed(PartyId(1), Seq(1));
-        play.presence.connected(PartyId(1), play.now);
-    }));
-    assert!(confirms(|_, _| ()), "a bridge reads with its own key");
+    assert!(confirms(|play, _| play.presence.connected(PartyId(1), play.now)));
 }
 
 #[test]
