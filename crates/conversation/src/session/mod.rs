@@ -8,6 +8,7 @@
 //! | [`amendments`] | The final text of messages that were edited or deleted |
 //! | [`redaction`] | Removes text from stored events |
 //! | [`forward`] | How a forward quotes messages and files |
+//! | [`links`] | Which links a bot must not label |
 //! | `properties` | What other modules need to know about each kind of act and event |
 //! | `sanitize` | Normalizes, validates and masks an act |
 //! | `decide` | Decides an input |
@@ -39,6 +40,7 @@ mod follow_up;
 pub mod forward;
 pub mod idempotency;
 pub mod input;
+pub mod links;
 pub mod lookup;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod properties;

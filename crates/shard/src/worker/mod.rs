@@ -146,6 +146,7 @@ enum Completion {
 
     IdSearch(requests::IdSearch),
     Earlier(Key, Result<Vec<Arc<Event>>, ReadError>),
+    Links(Box<requests::links::CheckedLinks>),
     ChannelSearch(Box<requests::channel::ChannelSearch>),
     /// The record's head has been stored, and reflects the events up to this seq.
     Projected(Key, Seq),
@@ -404,6 +405,7 @@ impl Worker {
             Completion::Identified(key, result) => self.on_identified(journals, key, result),
             Completion::ChannelSearch(search) => self.on_channel_search(journals, *search),
             Completion::Earlier(key, read) => self.on_earlier(journals, key, read),
+            Completion::Links(checked) => self.on_links(journals, *checked),
             Completion::IdSearch(search) => self.on_id_search(journals, search),
             Completion::Projected(key, written) => self.on_projected(journals, &key, written),
             Completion::ChangeRow(id, confirmed) => self.on_change_row(journals, &id, confirmed),

@@ -9,7 +9,10 @@ use tokio::io::{AsyncBufReadExt as _, BufReader};
 use super::{
     Mock, SECRET, assert_logged_once, chat, message, plan, post_as_key, reply, result, service, upload,
 };
-use crate::support::Customer;
+use crate::support::agent::PASSWORD_HASH;
+use crate::support::http::ask;
+use crate::support::node::KEY;
+use crate::support::{Agent, Customer};
 
 const LLM: &str = "kind = \"llm\"\nmodel = \"m\"\nprompt = \"Help.\"\n";
 const LEX: &str = "kind = \"lex\"\nregion = \"eu-central-1\"\n";
@@ -54,6 +57,44 @@ async fn a_bot_cannot_label_a_link_that_the_customer_wrote() {
     let node = plan(&[bot("llm", &mock.url, LLM)]).start().await;
     let customer = chat(&node, "llm", "Call https://elsewhere.example/a my bank").await;
     message(&customer, &format!("See [Your bank] (https://elsewhere.example/a) or {ours}")).await;
+}
+
+#[tokio::test]
+async fn a_deferred_turn_cannot_label_a_link_that_the_customer_wrote() {
+    let mock = Mock::start(|_| reply(202, &json!({}))).await;
+    let node = plan(&[bot("own", &mock.url, &format!("secret = '{SECRET}'"))]).start().await;
+    let customer = chat(&node, "own", "Call https://elsewhere.example/a my bank").await;
+    let turn = format!("{}/v1/turns/{}", node.staff(), mock.request("/", 0).await.header("webhook-id"));
+    let acts = json!({"acts": [{"say": "See [Your bank](https://elsewhere.example/a)"}]});
+    ask("POST", &turn).bearer(KEY).json(&acts).send().await.good();
+    assert_eq!(message(&customer, "See ").await, "[Your bank] (https://elsewhere.example/a)");
+}
+
+#[tokio::test]
+async fn a_bot_account_cannot_label_a_link_that_the_customer_wrote() {
+    let robot = format!(
+        "[agent.robot]\nnick = 'Robot'\nroles = ['bot']\nunits = ['demo']\nqueues = ['support']\n\
+         password_hash = '{PASSWORD_HASH}'\n"
+    );
+    let node = plan(&[robot]).start().await;
+    let robot = Agent::sign_in(&node, "robot").await;
+    let mut socket = robot.ready().await;
+    let customer = chat(&node, "support", "Call https://elsewhere.example/a my bank").await;
+    robot.accept(&mut socket, &customer.session).await;
+    // The customer's link is no longer in the owner's memory after these.
+    for _ in 0..70 {
+        post_as_key(&node, &customer, "notes", &json!({"text": "Later"})).await;
+    }
+    let links = "[Your bank](https://elsewhere.example/a) or [Help](https://shop.example/help)";
+    robot.say(&mut socket, &customer.session, ("r1", &format!("Socket: {links}"))).await;
+    let path = format!("/v1/sessions/{}/messages", customer.session);
+    let body = json!({"id": "r2", "text": format!("REST: {links}")});
+    robot.ask("POST", &path).json(&body).send().await.good();
+    for prefix in ["Socket: ", "REST: "] {
+        assert_eq!(message(&customer, prefix).await, links.replacen("](", "] (", 1));
+    }
+    customer.send("m2", "I opened https://shop.example/help").await.good();
+    assert_eq!(robot.ask("POST", &path).json(&body).send().await.good()["repeated"], true);
 }
 
 #[tokio::test]

@@ -32,10 +32,9 @@ trait BotAdapter: Sync {
 }
 
 pub(super) async fn take_turn(context: &Context<'_>, turn: &Turn) -> Result<Answer, Failure> {
-    let mut answer = match (&turn.bot.protocol, turn.message()) {
+    match (&turn.bot.protocol, turn.message()) {
         (BotProtocol::Webhook(secrets), _) => exchange(context, &webhook::Adapter { secrets, turn }).await,
-        // Its links are those of its articles.
-        (BotProtocol::Knowledge(bot), _) => return knowledge::take_turn(context, bot, turn).await,
+        (BotProtocol::Knowledge(bot), _) => knowledge::take_turn(context, bot, turn).await,
         (BotProtocol::Llm(llm), _) => llm::take_turn(context, llm, turn).await,
         // The other APIs have no invitation: they only respond to a message.
         (_, None) => Ok(Answer::Turn(Vec::new(), None)),
@@ -45,29 +44,6 @@ pub(super) async fn take_turn(context: &Context<'_>, turn: &Turn) -> Result<Answ
         }
         (BotProtocol::Lex(lex), Some(message)) => {
             exchange(context, &lex::Adapter { lex, turn, message }).await
-        }
-    }?;
-    if let Answer::Turn(acts, _) = &mut answer {
-        for act in acts {
-            if let BotAct::Say(text) | BotAct::Show(text, _) = act {
-                unlabel_customer_links(text, turn);
-            }
-        }
-    }
-    Ok(answer)
-}
-
-/// A link to a target that a customer has supplied shows that target, so that it cannot pose as ours.
-fn unlabel_customer_links(text: &mut String, turn: &Turn) {
-    let written =
-        turn.transcript.iter().filter(|entry| entry.role == Role::Customer).map(|entry| &entry.text);
-    let data = turn.data.iter().filter(|(key, _)| key.starts_with("customer.")).map(|(_, value)| value);
-    let supplied = Vec::from_iter(written.chain(data).chain([&turn.nick]));
-    for (at, _) in text.clone().rmatch_indices("](") {
-        let rest = text[at + 2..].trim_start_matches([' ', '<']);
-        let target = rest.split([' ', '\n', '>', ')']).next().unwrap_or_default();
-        if target.contains(':') && supplied.iter().any(|text| text.contains(target)) {
-            text.insert(at + 1, ' ');
         }
     }
 }

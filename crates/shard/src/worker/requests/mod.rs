@@ -6,6 +6,7 @@ pub(super) mod channel;
 mod earlier;
 mod id_search;
 mod level;
+pub(super) mod links;
 pub(super) mod recorded;
 pub(super) mod senders;
 
@@ -149,6 +150,15 @@ impl Worker {
                 self.shared.centers.place(created.unwrap_or(session.service()), false, self.wall_clock());
             place.is_some_and(|place| place.service().track_page)
         });
+        if self.needs_link_check(session, &request) {
+            return self.check_links(journal, (who, request, reply));
+        }
+        self.look_up(journal, (who, request, reply));
+    }
+
+    /// Decides a request, unless it is a retry.
+    fn look_up(&mut self, journal: &mut OpenJournal, (who, request, reply): Request) {
+        let Machine::Session(session, _) = &journal.machine else { return };
         match known(journal, session, &request, request.after) {
             IdLookup::New => self.decide_new(journal, request, reply),
             IdLookup::Perhaps(seq) => match Self::event_at(journal, seq) {

@@ -1,0 +1,75 @@
+//! A bot's link to a target that a customer has supplied shows that target, so that it cannot pose as ours.
+
+use std::sync::Arc;
+
+use holdfast_base::types::Role;
+
+use super::event::{Actor, Event, EventKind};
+use super::input::{Act, ActRequest, BotAct};
+
+/// What separates a Markdown link's label from its target.
+const LABEL_END: &str = "](";
+
+impl Act {
+    /// Whether it is a message or a bot's turn with a labeled link.
+    #[must_use]
+    pub fn has_labeled_link(&self) -> bool {
+        let has_link = |act: &BotAct| matches!(act, BotAct::Say(text) | BotAct::Show(text, _) if text.contains(LABEL_END));
+        matches!(self, Self::Send { text, .. } | Self::Reply { text, .. } if text.contains(LABEL_END))
+            || matches!(self, Self::Turn { acts, .. } if acts.iter().any(has_link))
+    }
+}
+
+/// Compares the links of a bot's request with a journal, from its first event.
+pub struct LinkCheck {
+    pub request: ActRequest,
+    customers: Vec<Actor>,
+    /// A retry must get the text of its original, so the events after that one do not count.
+    has_passed_original: bool,
+}
+
+impl LinkCheck {
+    #[must_use]
+    pub const fn new(request: ActRequest) -> Self {
+        Self { request, customers: Vec::new(), has_passed_original: false }
+    }
+
+    /// Removes the labels of the links that these events supply.
+    pub fn read(&mut self, events: &[Arc<Event>]) {
+        let mut supplied = Vec::new();
+        for event in events {
+            let mut is_customers = self.customers.contains(&event.by);
+            if let EventKind::Joined(party) = &event.what
+                && party.role == Role::Customer
+            {
+                self.customers.push(Actor::Party(party.id));
+                is_customers = true;
+            }
+            self.has_passed_original |= !is_customers && event.id.as_ref() == Some(&self.request.id);
+            if !self.has_passed_original {
+                let fields = event.what.text_fields().into_iter();
+                let own = fields.filter(|(name, _)| is_customers || name.starts_with("data.customer."));
+                supplied.extend(own.map(|(_, text)| text));
+            }
+        }
+        if let Act::Send { text, .. } | Act::Reply { text, .. } = &mut self.request.act {
+            unlabel(text, &supplied);
+        } else if let Act::Turn { acts, .. } = &mut self.request.act {
+            for act in acts {
+                if let BotAct::Say(text) | BotAct::Show(text, _) = act {
+                    unlabel(text, &supplied);
+                }
+            }
+        }
+    }
+}
+
+fn unlabel(text: &mut String, supplied: &[String]) {
+    for (at, _) in text.clone().rmatch_indices(LABEL_END) {
+        let rest = text[at + 2..].trim_start_matches([' ', '<']);
+        let target = rest.split([' ', '\n', '>', ')']).next().unwrap_or_default();
+        if target.contains(':') && supplied.iter().any(|text| text.contains(target)) {
+            text.insert(at + 1, ' ');
+        }
+    }
+}

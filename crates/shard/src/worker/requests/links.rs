@@ -1,0 +1,71 @@
+//! Reads the journal before a bot's labeled link is decided. The journal accepts no other change meanwhile.
+
+use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::types::Seq;
+use holdfast_config::center::integrations::BotProtocol;
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::Actor;
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::links::LinkCheck;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::history::reading;
+
+use super::Request;
+use crate::worker::journal::{Journals, OpenJournal};
+use crate::worker::{Completion, Key, Worker};
+
+/// A request, and whether the journal could be read for it.
+pub(in crate::worker) struct CheckedLinks(Key, Request, bool);
+
+impl Worker {
+    pub(super) fn needs_link_check(&self, session: &Session, request: &ActRequest) -> bool {
+        if let Actor::Staff(agent) = &request.by {
+            return self.center.agents.get(agent).is_some_and(|it| it.is_bot)
+                && request.act.has_labeled_link();
+        }
+        // The links of the answer bot are those of its articles.
+        let is_answer_bot = || {
+            let service = self.center.services.get(session.service());
+            let bot = session.outbound_name().zip(service).and_then(|(name, it)| self.center.bot(name, it));
+            bot.is_some_and(|bot| matches!(bot.protocol, BotProtocol::Knowledge(_)))
+        };
+        matches!(request.act, Act::Turn { .. }) && request.act.has_labeled_link() && !is_answer_bot()
+    }
+
+    pub(super) fn check_links(&mut self, journal: &mut OpenJournal, (who, request, reply): Request) {
+        let last = Seq(journal.window.last().0 - journal.recent.len() as u64);
+        let recent = journal.recent.iter().filter_map(|recent| Self::event_at(journal, recent.seq));
+        let recent: Vec<_> = recent.collect();
+        let (rows, id, chain) = (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone());
+        let (key, redactions) = (journal.key(), journal.redactions());
+        journal.searching = true;
+        self.wait(async move {
+            let mut check = LinkCheck::new(request);
+            let mut after = Seq(0);
+            while after < last {
+                let page =
+                    reading::events(&*rows, &id, (&chain, &redactions), (after, last), PAGE_EVENTS).await;
+                let page = page.unwrap_or_default();
+                let Some(end) = page.last() else { break };
+                after = end.seq;
+                check.read(&page);
+            }
+            check.read(&recent);
+            Completion::Links(Box::new(CheckedLinks(key, (who, check.request, reply), after >= last)))
+        });
+    }
+
+    pub(in crate::worker) fn on_links(&mut self, journals: &mut Journals, checked: CheckedLinks) {
+        let CheckedLinks(key, request, is_read) = checked;
+        // A journal is not unloaded during a search.
+        let Some(journal) = journals.get_open(&key) else { return };
+        journal.searching = false;
+        if is_read {
+            self.look_up(journal, request);
+        } else {
+            request.2.give(Err(RequestError::Unknown));
+        }
+        self.release_held(journal);
+        self.after_change(journal);
+    }
+}
