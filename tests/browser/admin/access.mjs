@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { expect } from "@playwright/test";
 import { look } from "../support/browser.mjs";
 import { BINARY, test } from "../support/fixtures.mjs";
-import { mailboxServers } from "../support/mail.mjs";
+import { mailboxServers, mailServer } from "../support/mail.mjs";
 import { Agent } from "../support/pages.mjs";
 import { Admin, account, PASSWORD } from "./support.mjs";
 
@@ -83,6 +83,32 @@ test("an agent's page does not ask for the contact of an email that they started
   const history = page.waitForResponse(/\/v1\/records\?.*contact_id=/);
   await new Agent(page, "bob").signIn(`${node.staff}/`, "bob", PASSWORD, { ready: false });
   await Promise.all([history, page.getByText("cora@customer.test").first().click()]);
+  assert.deepEqual(await rejections(node), []);
+  await stop();
+});
+
+test("a reply opens the contact in an agent's page only if it proves the identifier", async ({ startNode, person }) => {
+  const [{ table, env, deliver, stop }, { url, emails }] = await Promise.all([mailboxServers(test, BINARY), mailServer()]);
+  const channel = table.replace(/^smtp = .*/m, `smtp = "${url}"`).replace(/^send_delay = .*/m, `send_delay = "0s"`);
+  const node = await startNode(CENTER.replace("service.support", "service.mail") + channel, env);
+  const { token } = await post(`${node.staff}/v1/sign-in`, { agent: "bob", password: PASSWORD });
+  const page = await person();
+  await new Agent(page, "bob").signIn(`${node.staff}/`, "bob", PASSWORD, { ready: false });
+  for (const [name, contact] of [
+    ["max", { email: "vera@customer.test" }],
+    ["cora", {}],
+  ]) {
+    const to = `${name}@customer.test`;
+    const email = { channel: "help", to, contact, subject: `Parcel of ${name}`, text: "It is late." };
+    await post(`${node.staff}/v1/sessions`, email, { authorization: `Bearer ${token}` });
+    await page.getByText(email.subject).first().click();
+    const sent = () => emails.find(({ subject }) => subject === email.subject);
+    await expect.poll(sent).toBeTruthy();
+    const headers = `From: ${to}\nTo: help@shop.test\nSubject: Re: ${email.subject}\nIn-Reply-To: ${sent().messageId}`;
+    deliver(`Authentication-Results: mx.shop.test; dmarc=pass header.from=customer.test\n${headers}\n\nThis is ${name}.`);
+    await page.locator(".email-card.received", { hasText: `This is ${name}.` }).waitFor();
+  }
+  await page.locator(".contact-profile[data-contact]").waitFor();
   assert.deepEqual(await rejections(node), []);
   await stop();
 });

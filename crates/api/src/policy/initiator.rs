@@ -11,6 +11,7 @@ use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice, Ses
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::{EventPage, Principal, RequestError};
 
+use super::conversation::Conversation;
 use crate::ApiState;
 
 /// The most conversations of a thread that one check reads.
@@ -77,6 +78,14 @@ impl Initiator {
             Self::Agent(starter) => Some(starter),
             Self::Unknown => Some(continuing),
         }
+    }
+}
+
+impl Conversation {
+    /// Whether this rule keeps the customer's history from the caller.
+    pub async fn hides_history(&self) -> Result<bool, Problem> {
+        let Some(agent) = self.caller.who.plain_agent() else { return Ok(false) };
+        Ok(!Initiator::of(&self.caller.shared, self.summary.head.id).await?.admits(agent))
     }
 }
 

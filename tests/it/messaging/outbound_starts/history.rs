@@ -106,6 +106,8 @@ async fn an_answer_from_another_address_does_not_confirm_a_typed_one() {
     let first =
         session_of(&shop.write(ann, "own@example.org", "Hello", json!({"contact": {"email": CLEO}})).await);
     assert_eq!(shop.answer("own@example.org", "Hello", "It is me").await, first);
+    let channel = ann.ask("GET", &format!("/v1/sessions/{first}/channel")).send().await.good();
+    assert_eq!(channel["hides_history"], true);
     assert!(!history.is_open(ann, &first).await);
     let second = complete_and_reopen(ann, &first, "Once more").await;
     assert_eq!(shop.answer("own@example.org", "Once more", "Still me").await, second);

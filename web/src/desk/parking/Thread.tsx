@@ -7,6 +7,7 @@ import { useResource } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
+import { useHidesHistory } from "../state/history.ts";
 
 import "./parking.css";
 
@@ -26,9 +27,10 @@ async function readEarlier(thread: string, session: string, through: string): Pr
 }
 
 export function Thread({ one, thread }: { one: Conversation; thread: string }) {
+  const hidesHistory = useHidesHistory(one);
   const { data } = useResource(
-    () => readEarlier(thread, one.session, one.facts.peek().isOwnStart ? "" : one.through),
-    one.session,
+    () => readEarlier(thread, one.session, hidesHistory ? "" : one.through),
+    one.session + hidesHistory,
   );
   if (!data.value?.length) return null;
   return (

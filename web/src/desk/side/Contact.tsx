@@ -9,6 +9,7 @@ import { useResource } from "../../staff/requests.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
+import { useHidesHistory } from "../state/history.ts";
 import { Verification } from "./Person.tsx";
 
 export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
@@ -17,7 +18,8 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
   // An agent reads a contact only through a conversation that is assigned to them.
   const isOwn = one.through !== "";
   const through = isOwn || !isSupervisor.value ? session : "";
-  const mayOpen = isSupervisor.value || (isOwn && !isClosed && !one.facts.value.isOwnStart);
+  const hidesHistory = useHidesHistory(one);
+  const mayOpen = isSupervisor.value || (isOwn && !isClosed && !hidesHistory);
   const revision = `${link?.seq} ${inbox?.assignee} ${phase === "reading"}`;
   // A conversation without a link is its own contact.
   const contact = useContact(link?.contact_id ?? session, through, revision, mayOpen);
@@ -37,7 +39,7 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
         name: one.name,
         unit,
         attributes,
-        isOwnStart: !!one.facts.value.isOwnStart && !mayOpen,
+        isOwnStart: hidesHistory && !mayOpen,
         revision: JSON.stringify([link?.seq, contact.profile.data.value?.version, data]),
       }}
       status={<Verification facts={one.facts.value} />}

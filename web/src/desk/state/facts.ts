@@ -30,7 +30,7 @@ export interface Facts extends CenterFacts {
   unit: string;
   /** The first conversation of the thread, if this one continues another. */
   thread: string;
-  /** Whether the agent started it, and no reply on its channel has opened the customer's history since. */
+  /** Whether the agent started its thread. */
   isOwnStart: boolean;
   /** The agent who is assigned. */
   assigned: string;
@@ -265,7 +265,7 @@ function saidToCustomer(facts: Facts, { seq, by = 0, text, at, audience, externa
   if (audience !== undefined && audience !== "all") return facts;
   const who = facts.here.get(by);
   const next = { ...facts, closesAt: null, last: { seq, text, at, by, ...(new_text && { new_text }) } };
-  if (by === facts.customer && by) return { ...next, isOwnStart: facts.isOwnStart && !facts.channel };
+  if (by === facts.customer && by) return next;
   // A message from a flow or a bot does not count as a reply, so it does not clear `overdue`.
   return external || who?.role === "agent" || who?.role === "supervisor" ? { ...next, overdue: null } : facts;
 }

@@ -64,6 +64,7 @@ async fn session_channel(
         templates: templates(channel, summary),
         cc: channel.mailbox().is_some()
             && center.services.get(&summary.head.service).is_some_and(|it| center.takes_whole_emails(it)),
+        hides_history: conversation.hides_history().await?,
         forwarded_from: summary.head.forwarded_from().map(|source| source.to_string()),
     };
     Ok(Json(response).into_response())

@@ -40,6 +40,9 @@ pub struct SessionChannel<'a> {
     /// Present if messages can have `cc`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub cc: bool,
+    /// Present if the caller started the thread, and it does not open the customer's history to them.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub hides_history: bool,
     /// The conversation whose messages this one forwards.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
