@@ -17,6 +17,9 @@ use crate::tidy::tree::expect_none;
 /// Keys that contain only documentation. Their values may change freely.
 const DOCUMENTATION_KEYS: [&str; 6] = ["description", "summary", "tags", "example", "examples", "info"];
 
+/// The operations whose only `409` was `level_too_low`, for a level that every store now has.
+const WITHOUT_409: &str = include_str!("../../golden/openapi_without_409.txt");
+
 /// Compares two OpenAPI documents, and collects the breaking changes with their locations.
 struct Comparison<'a> {
     old: &'a Value,
@@ -66,8 +69,6 @@ impl Comparison<'_> {
                         Some(new) if key == "required" && in_request => self.value(new, old, &at, in_request),
                         Some(new) => self.value(old, new, &at, in_request),
                         None if key == "required" && in_request => {}
-                        // No client depends on an error that no longer occurs.
-                        None if at.contains(" responses 4") && key.parse::<u16>().is_ok() => {}
                         // An object schema that now uses `allOf` may omit `type`.
                         None if key == "type" && old == "object" && news.contains_key("allOf") => {}
                         None => self.findings.push(format!("{at}: was removed")),
@@ -146,7 +147,12 @@ fn the_api_stays_compatible_with_the_latest_release() {
         include_str!("../../golden/openapi_admin.json"),
     ];
     for (old, (_, new)) in released.into_iter().zip(documents()) {
-        expect_none(&Comparison::of(&serde_json::from_str(old).expect("a document"), &new));
+        let mut old: Value = serde_json::from_str(old).expect("a document");
+        for (method, path) in WITHOUT_409.lines().filter_map(|line| line.split_once(' ')) {
+            let responses = old["paths"].get_mut(path).and_then(|it| it[method]["responses"].as_object_mut());
+            responses.map(|responses| responses.remove("409"));
+        }
+        expect_none(&Comparison::of(&old, &new));
     }
 }
 
@@ -168,6 +174,7 @@ fn breaking_changes_are_found() {
     let schemas = "components>schemas";
     for (path, value) in [
         ("paths>/v1/sessions".to_owned(), None),
+        (format!("{send}>responses>409"), None),
         (format!("{send}>operationId"), Some("other".into())),
         (format!("{schemas}>Create>properties>service"), None),
         (format!("{schemas}>Create>required"), Some(vec!["service", "nick"].into())),

@@ -130,7 +130,7 @@ fn a_waiting_message_can_be_canceled_but_not_one_that_is_being_sent() {
 #[test]
 fn a_late_failure_is_listed_although_the_address_has_newer_conversations() {
     let world = World::new();
-    let id = live(async {
+    let (id, open) = live(async {
         let (node, _) = world.start(CHANNEL).await;
         let id = open_on_channel(&*node.router, 1).await;
         let request = format!("{id}.{}.0", reply(&node, id, "answer").await);
@@ -138,21 +138,27 @@ fn a_late_failure_is_listed_although_the_address_has_newer_conversations() {
         for name in ["second", "third"] {
             world.archive(&node, write(&node, name).await).await;
         }
-        write(&node, "fourth").await;
+        let open = write(&node, "fourth").await;
         world.clock.advance(72 * 3_600_000);
         let delivered = report(&node, &request, ReceiptStatus::Delivered, 0).await;
         assert_eq!(delivered, Acknowledged::Dropped(DropReason::Unmatched), "progress is not stored");
         assert_eq!(report(&node, &request, ReceiptStatus::Failed, 8).await, Acknowledged::Stored(Some(id)));
         assert_eq!(undelivered(&node).await, [id]);
         assert_eq!(report(&node, &request, ReceiptStatus::Failed, 8).await, Acknowledged::Duplicate(id));
-        id
+        let is_resolved = async || {
+            let last = node.all(id).await.unwrap().pop().unwrap();
+            matches!(last.what, EventKind::FollowUpResolved(_))
+        };
+        world.until("the wait to move to the open conversation", 0, is_resolved).await;
+        (id, open)
     });
     world.disk.kill();
     live(async {
         let (node, _) = world.start("").await;
         let events = node.all(id).await.unwrap();
-        let is_failure = |what: &EventKind| matches!(what, EventKind::DeliveryStatus(it) if it.status == ReceiptStatus::Failed);
-        assert!(events.iter().any(|event| is_failure(&event.what)));
+        let [failure, last] = events.last_chunk::<2>().unwrap().each_ref().map(|event| &event.what);
+        assert!(matches!(failure, EventKind::DeliveryStatus(it) if it.status == ReceiptStatus::Failed));
+        assert!(matches!(last, EventKind::FollowUpResolved(it) if it.replied_in == Some(open)));
         assert_eq!(undelivered(&node).await, [id]);
     });
 }
