@@ -77,7 +77,7 @@ const TESTS = {
     await customer.say("One more thing.");
     await customer.sees("One more thing.");
     await ben.page.context().setOffline(false);
-    await ben.panel().getByText("Still open: the customer has just written.").waitFor();
+    await ben.panel().getByText("Still open: the customer has just written").waitFor();
     await ben.sees("One more thing.");
     await ben.phase("open");
   },

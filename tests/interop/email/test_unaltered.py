@@ -181,6 +181,17 @@ class Senders(unittest.TestCase):
         self.assertEqual(notes, ["Email from asked@customer.test (not verified)\n\nThe large one, please."])
         self.assertLess(wait_of(session), 120)
 
+    def test_staff_cannot_complete_over_another_persons_unseen_email(self):
+        order = compose("buyer", "Please ship it.", Cc="boss@customer.test")
+        session = start(order)
+        seen = node.wait(session, type="inbox_changed")[-1]["seq"]
+        deliver(compose("boss", "Stop, cancel that order.", parent=order))
+        node.wait(session, type="note")
+        with self.assertRaises(urllib.error.HTTPError) as raised:
+            node.act(session, "conclude", ann, after=seen)
+        self.assertIn("unread_messages", raised.exception.__notes__[0])
+        node.act(session, "conclude", ann, after=node.events(session)[-1]["seq"])
+
 
 class Rules(unittest.TestCase):
     def test_words_ignore_a_signature_but_not_a_postscript(self):

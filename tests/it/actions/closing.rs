@@ -68,6 +68,17 @@ async fn staff_cannot_close_over_an_unseen_message() {
 }
 
 #[tokio::test]
+async fn staff_cannot_close_over_an_unseen_failure() {
+    let shop = Shop::start().await;
+    let customer = shop.promised("late-402").await;
+    let started = shop.step(&customer, "started").await["seq"].take();
+    shop.receiver.release.send_replace(true);
+    let ended = shop.step(&customer, "ended").await["seq"].take();
+    assert_eq!(shop.act(&customer, "conclude", json!({"after": started})).await.code(), "unread_messages");
+    shop.act(&customer, "conclude", json!({"after": ended})).await.good();
+}
+
+#[tokio::test]
 async fn a_write_that_fails_after_the_close_is_listed() {
     let shop = Shop::start().await;
     let customer = shop.promised("late-402").await;

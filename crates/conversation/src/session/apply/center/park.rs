@@ -5,8 +5,9 @@ use holdfast_base::types::{Role, Seq};
 
 use crate::session::content::Rich;
 use crate::session::event::{
-    Actor, Event, EventKind, Notice, Parked, Reaction, StepState, UnparkWhy, Unparked,
+    Actor, Event, EventKind, InboxWhy, Notice, Parked, Reaction, StepState, UnparkWhy, Unparked,
 };
+use crate::session::waiting::returned_wait;
 use crate::session::{ParkStage, Parking, Present, Session};
 
 impl Session {
@@ -19,12 +20,24 @@ impl Session {
             let is_first = self.park.customer_wrote == Seq(0) || self.park.lacks_message;
             self.park.lacks_message = is_first && self.is_choice_or_address(&event.what);
             self.park.customer_wrote = event.seq;
-        } else if self.is_customers_content(event) {
+        } else if self.is_customers_content(event) || self.is_news_for_staff(event) {
             self.park.customer_wrote = event.seq;
         }
         if self.inbox.current.is_none() {
             self.advance_parking(event);
         }
+    }
+
+    /// Whether a write has failed, or another person has written. As after a message, staff must see that before
+    /// they snooze, complete or merge the conversation.
+    fn is_news_for_staff(&self, event: &Event) -> bool {
+        if let EventKind::Data { set, .. } = &event.what {
+            let mut waits = set.iter().filter_map(|(key, value)| returned_wait(key, value));
+            return event.by == Actor::System && waits.any(|since| since >= event.at);
+        }
+        // The end of a snooze is reported in the same way.
+        let was_open = self.inbox().and_then(|inbox| inbox.open).is_some_and(|open| open.at < event.at);
+        was_open && matches!(&event.what, EventKind::InboxChanged(changed) if changed.why == InboxWhy::Woken)
     }
 
     pub(in crate::session) fn is_choice_or_address(&self, what: &EventKind) -> bool {

@@ -11,7 +11,7 @@ use crate::session::{Phase, Session};
 pub(crate) struct ParkState {
     #[store(1)]
     pub(crate) current: Option<Box<Parking>>,
-    /// The last event in which a customer wrote.
+    /// The last event in which a customer wrote, or that staff must likewise see before a close.
     #[store(2, default)]
     pub(crate) customer_wrote: Seq,
     /// The customer has written, but only choices and an email address.
