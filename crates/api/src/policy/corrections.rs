@@ -4,9 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::text::email::is_recipient;
 use holdfast_base::types::{MessageId, Seq, SessionId};
+use holdfast_config::center::Center;
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::email::{CC_MAX, REPLY_CC, addresses};
-use holdfast_conversation::session::event::{Correction, LinkKind, Linked, Merge, Target};
+use holdfast_conversation::session::event::{
+    Correction, LinkKind, Linked, Merge, TAGS_MAX, TagChange, Target,
+};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{Head, Refusal};
 use holdfast_outbound::json::errors::{Code, Problem};
@@ -73,7 +76,7 @@ impl Caller {
         close_source(false).await
     }
 
-    /// Adds the source's Cc to the target's, and gives an unassigned target the source's assignee.
+    /// Adds the source's Cc and tags to the target's, and gives an unassigned target the source's assignee.
     async fn carry_over(&self, source: &Summary, target: &Summary) -> Result<(), Problem> {
         let center = self.shared.center();
         let assignee = |of: &Summary| of.head.inbox.as_ref().map(|inbox| inbox.assignee.clone());
@@ -84,7 +87,8 @@ impl Caller {
         let assign = agent.map(|agent| Act::Transfer { target: Target::Agent(agent) });
         let copy = merged_cc(source, target)
             .map(|cc| Act::Data { set: BTreeMap::from([(REPLY_CC.to_owned(), cc)]), remove: Vec::new() });
-        for act in copy.into_iter().chain(assign) {
+        let tags = merged_tags(&source.head, &target.head, &center).map(Act::Tags);
+        for act in [copy, tags, assign].into_iter().flatten() {
             let who = self.acting(Permission::Write)?;
             let request = ActRequest { by: who.by.clone(), id: self.shared.draw_id(), after: None, act };
             self.shared.sessions().ask(who, target.head.id, request).await?;
@@ -165,4 +169,12 @@ fn merged_cc(source: &Summary, target: &Summary) -> Option<String> {
     let known = cc.len();
     cc.extend(addresses(added).filter(is_new).take(CC_MAX.saturating_sub(known)));
     (cc.len() > known).then(|| cc.join(", "))
+}
+
+/// `None` if the source adds no tag. One that has left the configuration, or does not fit, stays behind.
+fn merged_tags(source: &Head, target: &Head, center: &Center) -> Option<TagChange> {
+    let is_known = |tag: &String| center.tags.get(tag).is_some_and(|known| known.is_for(&target.unit));
+    let new = source.tags.iter().filter(|tag| is_known(tag) && !target.tags.contains(tag));
+    let add: Vec<_> = new.take(TAGS_MAX.saturating_sub(target.tags.len())).cloned().collect();
+    (!add.is_empty()).then(|| TagChange { add, ..TagChange::default() })
 }

@@ -32,6 +32,18 @@ async fn a_forward_includes_what_was_written_before_a_reopening_but_no_other_thr
 }
 
 #[tokio::test]
+async fn a_merge_adds_as_many_of_the_sources_tags_as_fit() {
+    let names = Vec::from_iter(('a'..='q').map(String::from));
+    let tables = Vec::from_iter(names.iter().map(|name| format!("[tag.{name}]\n")));
+    let shop = Shop::start_with("team", &tables.concat()).await;
+    let (source, target) = (shop.email("pass", CLEO, "Lid").await, shop.email("pass", CLEO, "Pot").await);
+    act(&shop.ann, &target, "tags", json!({"add": names[..14]})).await;
+    act(&shop.ann, &source, "tags", json!({"add": names[13..]})).await;
+    shop.merge(&source, &target, json!({})).await.good();
+    assert_eq!(shop.get(&format!("/v1/inbox/{target}")).await["tags"], json!(names[..16]));
+}
+
+#[tokio::test]
 async fn a_merge_moves_the_cc_and_only_the_same_sender_is_quoted() {
     let shop = Shop::start("team").await;
     let target = shop.email("pass", CLEO, "Lid").await;
