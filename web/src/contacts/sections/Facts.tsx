@@ -12,7 +12,7 @@ import { labelOf } from "../labels.ts";
 import "../contacts.css";
 
 const SHOWN_ELSEWHERE =
-  /^(system\.(knowledge|forwarded_to|asked_by|spam_suspected|continues|was_(spam|answered|late))|staff\.email_cc)$/;
+  /^(system\.(knowledge|forwarded_to|asked_by|spam_suspected|continues|returned_wait|was_(spam|answered|late))|staff\.email_cc)$/;
 
 export function Fact({ label, children }: { label: string; children: ComponentChildren }) {
   return (
