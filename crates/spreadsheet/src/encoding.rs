@@ -55,7 +55,12 @@ impl Encoding {
     }
 
     /// The encoding of a CSV file: that of its byte order mark, else `chosen`, else the detector's result.
-    pub fn detect(mut file: impl Read, chosen: Option<Self>) -> Result<Self, SheetError> {
+    /// A few names fit several code pages, so the detector prefers that of `country`, such as `DE`.
+    pub fn detect(
+        mut file: impl Read,
+        chosen: Option<Self>,
+        country: Option<&str>,
+    ) -> Result<Self, SheetError> {
         let mut start = Vec::new();
         file.by_ref().take(START_BYTES).read_to_end(&mut start)?;
         if let Some((_, what)) = SIGNATURES.iter().find(|(signature, _)| start.starts_with(signature)) {
@@ -71,12 +76,14 @@ impl Encoding {
             return Err(SheetError::NotCsv("binary data, or UTF-16 without a byte order mark"));
         }
         let mut file = start.as_slice().chain(file);
+        let domain = country.map(str::to_ascii_lowercase).map(String::into_bytes);
+        let domain = domain.filter(|domain| domain.iter().all(u8::is_ascii_lowercase));
         let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
         loop {
             let mut chunk = Vec::new();
             let is_last = file.by_ref().take(CHUNK_BYTES).read_to_end(&mut chunk)? == 0;
             if detector.feed(&chunk, is_last) || is_last {
-                return Ok(Self(detector.guess(None, Utf8Detection::Allow)));
+                return Ok(Self(detector.guess(domain.as_deref(), Utf8Detection::Allow)));
             }
         }
     }

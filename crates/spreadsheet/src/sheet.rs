@@ -26,6 +26,8 @@ const SAMPLES_MAX: usize = 5;
 pub struct Options {
     /// A byte order mark takes precedence.
     pub encoding: Option<Encoding>,
+    /// The country whose code page is the most likely.
+    pub country: Option<String>,
     /// Fields by column letter. An empty field ignores the column.
     pub columns: BTreeMap<String, String>,
 }
@@ -101,7 +103,7 @@ pub fn read_sheet(
 }
 
 fn read_csv(file: &[u8], kind: Kind, options: &Options) -> Result<Sheet, SheetError> {
-    let encoding = Encoding::detect(file, options.encoding)?;
+    let encoding = Encoding::detect(file, options.encoding, options.country.as_deref())?;
     let reader = Reader::new(file, encoding, |titles| kind.score(titles))?;
     let header = reader.header().clone();
     let mut sheet = Sheet {

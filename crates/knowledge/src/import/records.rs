@@ -126,7 +126,7 @@ fn table(bytes: &[u8], columns: &Columns, required: usize) -> Result<File, Cause
     if is_workbook(bytes) {
         return workbook(bytes, columns, required);
     }
-    let encoding = Encoding::detect(bytes, None)?;
+    let encoding = Encoding::detect(bytes, None, None)?;
     let mut reader = Reader::new(bytes, encoding, |titles| score(titles, columns))?;
     let header = reader.header().cells.clone();
     if let Some(missing) =

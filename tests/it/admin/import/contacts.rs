@@ -17,6 +17,16 @@ async fn import(node: &Node, key: &str, file: &str) -> (Value, Value) {
 }
 
 #[tokio::test]
+async fn a_short_csv_of_excel_is_read_in_the_code_page_of_the_country() {
+    let node = start("[contacts]\nphone_region = 'FR'").await;
+    for name in ["Hélène", "Anaïs", "Loïc", "Benoît"] {
+        let file = format!("Name;Email\r\n{name};a@example.com\r\n");
+        let latin: Vec<u8> = file.chars().map(|character| u8::try_from(character).unwrap()).collect();
+        assert_eq!(preview(&node, "contacts", latin).await["rows"][0]["values"]["name"], name);
+    }
+}
+
+#[tokio::test]
 async fn contacts_are_added_and_updated_but_never_merged() {
     let node = start("[contacts]\nphone_region = 'DE'\n[unit.other]\ntitle = 'Other'").await;
     let file = "Kundennummer;E-Mail;Telefon;Vorname;Nachname;Attribut: Notiz;Einheit\n\

@@ -145,7 +145,7 @@ async fn preview_import(
         .map(|(letter, field)| (letter.to_owned(), field.form.trim().to_owned()))
         .collect();
     let turn = import.admit(&file).await?;
-    let options = Options { encoding, columns };
+    let options = Options { encoding, country: center.contact_rules().phone_region.clone(), columns };
     let known = center.clone();
     let chosen = params.words("sheet").map(str::to_owned);
     let read = move || {
