@@ -49,7 +49,8 @@ pub(super) async fn at_start(
     }
     commit(upgrade, log, runtime).await?;
     tracing::info!(
-        "migrated the store of an earlier release; run `holdfast statistics rebuild` for the new report figures"
+        "migrated the store of an earlier release; for the new report figures, run \
+         `holdfast statistics rebuild --from DAY --to DAY`"
     );
     Ok(())
 }

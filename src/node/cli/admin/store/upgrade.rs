@@ -113,8 +113,8 @@ pub(super) async fn commit(upgrade: Upgrade, settings: &Settings, rows: Arc<dyn 
     upgrade::commit(upgrade, &log, &*runtime).await?;
     log.flush_within(LOG_TIMEOUT).await;
     println!(
-        "The store is at level {FLOOR}. When the nodes run, use `holdfast statistics rebuild` for the new report \
-         figures."
+        "The store is at level {FLOOR}. When the nodes run, use `holdfast statistics rebuild --from DAY --to \
+         DAY` for the new report figures."
     );
     Ok(())
 }
