@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use crate::support::agent::PASSWORD;
 use crate::support::http::ask;
 use crate::support::node::{KEY, Plan, center};
-use crate::support::wait::until_within;
+use crate::support::wait::{until, until_within};
 use crate::support::{Agent, Customer, Node};
 
 const SETTINGS: &str = "/v1/agents/me/notifications";
@@ -58,6 +58,8 @@ async fn a_push_names_only_the_conversation_waits_for_quiet_hours_and_ends_with_
     let (ben, bens) = phone(&node, &simulator, "ben", "phone").await;
     let (old, sues_old) = phone(&node, &simulator, "sue", "old").await;
     let (tablet, sues_tablet) = phone(&node, &simulator, "sue", "tablet").await;
+    let (_, sues_rejecting) = phone(&node, &simulator, "sue", "rejecting").await;
+    sues_rejecting.expect_key(Vec::new());
     let (_, sues) = phone(&node, &simulator, "sue", "phone").await;
     assert_eq!(old.ask("POST", "/v1/sign-out").send().await.status, 204);
     assert_eq!(tablet.ask("DELETE", PUSH).send().await.status, 204);
@@ -81,6 +83,9 @@ async fn a_push_names_only_the_conversation_waits_for_quiet_hours_and_ends_with_
     let mention = first_push(&sues).await;
     assert_eq!(mention["body"], "A colleague mentioned you");
     assert_eq!(mention["url"], format!("?view=mine&open={}", customer.session));
+    let has_status = |line: &str| line.contains("the push service rejected") && line.contains("status");
+    until("the rejection's status in the log", || ready(node.log().lines().any(has_status).then_some(())))
+        .await;
     assert!(bens.notifications().is_empty(), "his hours are quiet");
     assert_eq!(set_quiet(&ben, &Value::Null).await, 204);
     let assignment = first_push(&bens).await;
