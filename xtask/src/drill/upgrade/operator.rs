@@ -174,7 +174,10 @@ impl Operator {
         eprintln!("--- node {NODES}: the previous release must not start at the new level");
         self.cluster.node(NODES)?.end()?;
         self.cluster.plan.binary = self.previous.clone();
+        // Otherwise 0.6.0 stops before it reads the level, and advises this setting.
+        self.cluster.plan.variables.push(("HOLDFAST_DECISION_LOG__URL", String::new()));
         self.cluster.start(NODES)?;
+        self.cluster.plan.variables.pop();
         let node = self.cluster.node(NODES)?;
         let began = now();
         while node.state() != State::Gone && began.elapsed() < EXIT_WITHIN {
