@@ -368,7 +368,7 @@ impl Session {
             served: self.served_but(None),
             assigned: self.line.work.is_some(),
             deferred: self.deferral().is_some(),
-            needs_message: self.needs_message(),
+            needs_message: self.needs_message_to_queue(),
             settled: self.line.outbox.is_empty()
                 && (self.phase == Phase::Online || self.open_action().is_none())
                 && (self.phase == Phase::Online || !self.awaits_deliveries())

@@ -27,6 +27,7 @@ impl Session {
     /// Whether this party stays in the conversation however long it is away.
     pub(in crate::session) fn never_leaves(&self, here: &Present, service: &Service) -> bool {
         here.party.role == Role::Customer
+            && !self.is_queued_without_message()
             && (self.is_asynchronous(service)
                 || self.park.current.is_some()
                 || self.can_be_notified(here.party.id))

@@ -161,7 +161,7 @@ impl<'a> DecisionBuilder<'a> {
             return self.perform(Command::LetGo(ServiceText::Closed));
         }
         if self.state.deferral().is_some() && self.rules.center.queues.contains_key(&line.queue) {
-            if !is_new || !self.state.needs_message() {
+            if !self.state.needs_message_to_queue() {
                 self.line_up(line);
             }
             return;

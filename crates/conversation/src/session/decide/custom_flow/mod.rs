@@ -121,7 +121,7 @@ impl Session {
             (true, false) => flow.rest(place).map(Move::Wait),
             (true, true) if self.served_but(None) && self.flow_bot().is_some() => Some(Move::Relieve),
             (true, true) => self.is_queue_removed(rules).then_some(Move::Done("timeout")),
-            (false, true) if self.needs_message() && self.line.place.is_none() => None,
+            (false, true) if self.needs_message_to_queue() => None,
             (false, true) => Some(Move::Again),
             (false, false) if self.is_flow_muted() => Some(Move::HandOver(place)),
             // The step fails if its bot was removed.

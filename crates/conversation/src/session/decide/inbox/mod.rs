@@ -151,7 +151,7 @@ impl Session {
         let timers = &rules.service.timers;
         let mut customers = self.present.iter().filter(|here| here.party.role == Role::Customer);
         let away = customers.try_fold(self.born_at, |latest, here| Some(latest.max(here.away?)))?;
-        (self.has_customer() && self.is_asynchronous(rules.service))
+        (self.has_customer() && self.is_asynchronous(rules.service) && !self.is_queued_without_message())
             .then(|| away.plus(timers.leave_after.saturating_sub(timers.absent_after)))
     }
 

@@ -47,6 +47,7 @@ impl Session {
 
     /// Whether a customer is queued for an agent or has one. A flow's own steps have no reply deadlines.
     pub(crate) fn expects_agent(&self) -> bool {
-        self.has_customer() && (self.line.waiting || self.served_but(None) || self.inbox().is_some())
+        let is_queued = self.line.waiting && !self.is_queued_without_message();
+        self.has_customer() && (is_queued || self.served_but(None) || self.inbox().is_some())
     }
 }

@@ -80,9 +80,24 @@ impl Session {
         self.deferral().is_some_and(|why| why != Deferral::Reply) && !self.has_message()
     }
 
-    /// A choice is enough once it has led to a queue, because the customer then waits for a person.
+    /// Whether the customer enters the queue only with a message. An unstaffed queue takes them at once,
+    /// because an agent may sign in while they wait.
+    pub(crate) fn needs_message_to_queue(&self) -> bool {
+        self.needs_message() && self.line.place.is_none() && !self.met_unstaffed_queue()
+    }
+
+    /// Whether the customer is in such a queue without a message, so that nothing is kept if they go.
+    pub(crate) fn is_queued_without_message(&self) -> bool {
+        self.line.waiting && self.met_unstaffed_queue() && self.needs_message()
+    }
+
+    fn met_unstaffed_queue(&self) -> bool {
+        self.deferral() == Some(Deferral::Unstaffed) && self.first_reply().is_none()
+    }
+
+    /// A choice is enough once it has led to a staffed queue, because the customer then waits for a person.
     fn has_message(&self) -> bool {
-        let is_enough = !self.park.lacks_message || self.line.place.is_some();
+        let is_enough = !self.park.lacks_message || self.line.place.is_some() && !self.met_unstaffed_queue();
         self.park.customer_wrote > Seq(0) && is_enough || self.channel().is_some()
     }
 

@@ -4,7 +4,7 @@ use holdfast_config::center::{AtClosing, Label, Source, parse};
 
 use super::questions::replies;
 use super::{Play, with};
-use crate::session::event::{Actor, DeliveryOutcome, DeliveryRecorded, Park, TargetKind};
+use crate::session::event::{Actor, DeliveryOutcome, DeliveryRecorded, Event, EventKind, Park, TargetKind};
 use crate::session::input::Act;
 use crate::session::{Deferral, Phase, ReplyOutlook};
 
@@ -66,7 +66,7 @@ fn a_message_waits_over_a_weekend_for_every_reason_with_or_without_a_flow() {
 }
 
 #[test]
-fn a_visitor_is_queued_only_with_a_message() {
+fn a_visitor_of_a_closed_service_is_queued_only_with_a_message() {
     let menu = "[flow]\nmain = [{ step = \"topic\", ask = \"Topic?\", choices = [\"Order\"] }, \
                 { step = \"agent\", queue = \"support\" }]";
     for (flow, script) in [("", ""), (QUEUE_FLOW, ""), (menu, "+1s customer says order")] {
@@ -85,6 +85,44 @@ fn a_visitor_is_queued_only_with_a_message() {
         let mut play = silent();
         play.script("+1s customer says Call me");
         assert!(play.session.queue().is_some() && outlook(&play).by_email, "{flow}");
+    }
+}
+
+#[test]
+fn a_visitor_of_an_unstaffed_queue_is_queued_at_once_and_kept_only_with_a_message() {
+    for (flow, is_async) in [("", false), ("", true), (QUEUE_FLOW, false), (QUEUE_FLOW, true)] {
+        for script in ["", "+1s customer says ann@example.com"] {
+            let silent = || {
+                let mut play = taking_messages(flow);
+                add_mail(&mut play);
+                (play.staffed, play.service.asynchronous.enabled) = (false, is_async);
+                (play.service.features.inbox, play.service.deadlines.first_reply) =
+                    (Some(true), Some(30_000));
+                play.script("0:00 customer creates").script(script);
+                assert!(replies(&play)[1].contains("Please leave us a message."), "{}", play.output);
+                assert_eq!(play.session.queue(), Some("support"), "{}", play.output);
+                assert_eq!((outlook(&play).needs_message, outlook(&play).leave_after), (true, Some(300_000)));
+                play
+            };
+            let mut play = silent();
+            play.staffed = true;
+            play.script("+60s eve reserved\n+1s eve accepts");
+            assert!(play.session.assigned().is_some(), "{}", play.output);
+
+            let mut play = silent();
+            play.script("+1s customer disconnects\n10:00 clock");
+            assert!(play.session.phase() > Phase::Online, "{}", play.output);
+            let is_kept_or_late = |event: &Event| {
+                matches!(event.what, EventKind::InboxChanged(_) | EventKind::ReplyDeadlineMissed(_))
+            };
+            assert!(!play.events.iter().any(is_kept_or_late), "{}", play.output);
+            // As at a closed service, an address alone is a request to be contacted.
+            assert_eq!(play.session.open_follow_up().is_some(), !script.is_empty(), "{}", play.output);
+
+            let mut play = silent();
+            play.script("+1s customer says Call me\n+1s customer disconnects\n10:00 clock");
+            assert!(play.session.is_left_message() && play.session.inbox().is_some(), "{}", play.output);
+        }
     }
 }
 
