@@ -321,7 +321,7 @@ impl Replay {
             }
             Decision::FileRemoved { session, seq, key } => {
                 let copy = FileCopy { session: *session, key: *key };
-                (*session, repeat_removal(&self.shared, system(), copy, *seq).await)
+                (*session, repeat_removal(&self.shared, Principal::of(Actor::System), copy, *seq).await)
             }
         };
         settle(&format!("conversation {session}"), result)
@@ -333,7 +333,7 @@ impl Replay {
 
     async fn act(&self, session: SessionId, id: MessageId, act: Act) -> Result<(), Problem> {
         let request = ActRequest { by: Actor::System, id, after: None, act };
-        match self.router.ask(system(), session, request).await {
+        match self.router.ask(Principal::of(Actor::System), session, request).await {
             // A rejection means that the conversation has ended, or does not contain the data to remove.
             Ok(_) | Err(RequestError::Refused(_)) => Ok(()),
             Err(error) => Err(error.into()),
@@ -377,10 +377,6 @@ fn additions(backlog: &Backlog) -> ContactAdditions {
         }
     }
     additions
-}
-
-fn system() -> Principal {
-    Principal::of(Actor::System)
 }
 
 /// Returns an error only if a retry may succeed, because one damaged conversation must not block the whole

@@ -58,7 +58,7 @@ async fn waits(
     }
     let query =
         RecordQuery { from: Some(from), to: Some(to), limit: SESSIONS, cursor, ..RecordQuery::default() };
-    let page = router.records(system(), query).await.map_err(|error| match error {
+    let page = router.records(Principal::of(Actor::System), query).await.map_err(|error| match error {
         RequestError::Refused(Refusal::Malformed { .. }) => {
             malformed("`cursor` must be that of the previous page")
         }
@@ -79,7 +79,7 @@ async fn session_waits(
     let mut waits = SessionWaits::new(head, center, now);
     let mut from = Seq(0);
     for _ in 0..PAGES_MAX {
-        let page = match router.page(system(), head.id, from, limits::PAGE_EVENTS).await {
+        let page = match router.page(Principal::of(Actor::System), head.id, from, limits::PAGE_EVENTS).await {
             Ok(page) => page,
             // A session that was removed since it was listed, or is unreadable, must not block every replay.
             Err(RequestError::Refused(Refusal::NoSession | Refusal::Erased) | RequestError::Quarantined) => {
@@ -122,8 +122,4 @@ pub(super) fn parameter(uri: &Uri, name: &str) -> Option<String> {
 
 pub(super) fn malformed(detail: &str) -> Problem {
     Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "malformed_field", detail)
-}
-
-const fn system() -> Principal {
-    Principal::of(Actor::System)
 }

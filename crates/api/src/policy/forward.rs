@@ -220,8 +220,7 @@ impl Forwarded {
         let set = BTreeMap::from([(email::FORWARDED_TO.to_owned(), copy.to_string())]);
         let id = MessageId(format!("forward {copy}"));
         let act = Act::Data { set, remove: Vec::new() };
-        let who =
-            Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let who = Principal::of(Actor::System);
         self.caller
             .router
             .ask(who.clone(), self.source, ActRequest { by: Actor::System, id: id.clone(), after: None, act })

@@ -64,8 +64,7 @@ impl Inbox {
 
     /// The summary, or why the conversation has none.
     pub(super) async fn look_up(&self, session: SessionId) -> Result<Result<Summary, Refusal>, RequestError> {
-        let who =
-            Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let who = Principal::of(Actor::System);
         match (self.send)(Request::Summary { session, who }).await {
             Err(RequestError::Refused(refusal)) => Ok(Err(refusal)),
             response => response?.into_summary().map(Ok),

@@ -101,8 +101,7 @@ impl Inbox {
     /// The source of the forward with which a thread began. Its later conversations are forwards too.
     async fn forwarded_from(&self, reopened: Option<&Reopened>) -> Result<Option<SessionId>, RequestError> {
         let Some(reopened) = reopened.filter(|_| self.book.topic().is_some()) else { return Ok(None) };
-        let who =
-            Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
+        let who = Principal::of(Actor::System);
         match (self.send)(Request::Summary { who, session: reopened.thread }).await {
             Ok(response) => Ok(response.into_summary()?.head.forwarded_from()),
             Err(RequestError::Refused(_) | RequestError::Quarantined) => Ok(None),
@@ -314,12 +313,7 @@ impl Inbox {
             let event = Box::new(ChannelEvent { may_wait: retries > 0, ..submission.event.clone() });
             let id = submission.id.clone();
             let act = Act::ReceiveChannelEvent(event);
-            let who = Principal {
-                by: Actor::System,
-                roles: Vec::new(),
-                units: Vec::new(),
-                is_in_background: false,
-            };
+            let who = Principal::of(Actor::System);
             let ask = ActRequest { by: Actor::System, id, after: None, act };
             let step = match (self.send)(Request::Change { who, session, ask }).await {
                 Ok(response) if response.clone().into_receipt()?.repeated => {
