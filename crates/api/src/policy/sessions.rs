@@ -33,6 +33,7 @@ pub(super) use forward;
 pub struct RawRouter(pub(super) Arc<dyn SessionRouter>);
 
 impl RawRouter {
+    /// Wraps the router, so that handlers cannot reach it.
     pub fn new(router: Arc<dyn SessionRouter>) -> Self {
         Self(router)
     }
