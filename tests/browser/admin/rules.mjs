@@ -159,7 +159,11 @@ async function useMacro(ben, kim, name) {
   await kim.say("I am checking your order.");
   await ben.sees("I am checking your order.");
   await ben.box().press("Enter");
-  await ben.panel().locator(".composer").getByText(/colleague/).waitFor();
+  await ben
+    .panel()
+    .locator(".composer")
+    .getByText(/colleague/)
+    .waitFor();
   await expect(ben.box()).toHaveValue("We have paid it back, Lena.");
   await expect(steps).toHaveText(/Send will also:\s*Tag Paid back\s*Complete/);
   if (process.env.INSPECT_ALL) await look(ben.page, "macro-held");
@@ -169,7 +173,10 @@ async function useMacro(ben, kim, name) {
   await expect(kim.button("Remove tag Paid back")).toHaveCount(0);
   await kim.phase("open");
 
-  await ben.panel().getByRole("radio", { name: /^Reply to/ }).check();
+  await ben
+    .panel()
+    .getByRole("radio", { name: /^Reply to/ })
+    .check();
   await ben.box().press("Enter");
   await kim.sees("We have paid it back, Lena.");
   await ben.phase("done");

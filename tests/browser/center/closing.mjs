@@ -50,6 +50,28 @@ test("Complete waits for a file on a slow link", async ({ startNode, person }) =
   assert.deepEqual(order, ["notice", "closed"]);
 });
 
+test("Complete gives up if a message on its way is rejected", async ({ startNode, person }) => {
+  const node = await startNode(CENTER);
+  const page = await person(LAPTOP);
+  let link = Promise.resolve();
+  await page.routeWebSocket(/./, (socket) => {
+    const server = socket.connectToServer();
+    socket.onMessage((frame) => link.then(() => server.send(frame)));
+  });
+  const ann = await DeskUser.arrive(page, node, "ann");
+  await call(node, "", "", { service: "support", nick: "Cora", text: "How do I pay?" });
+  await ann.setReady(true);
+  await ann.accept();
+  let release;
+  link = new Promise((resolve) => (release = resolve));
+  await ann.say("Use the card 4111 1111 1111 1111.");
+  await page.locator(".own.complete").getByRole("button").first().click();
+  release();
+  await page.getByText("Still open: a message or file was not sent").waitFor();
+  await page.locator(".take-back").click();
+  await expect(ann.box()).toHaveValue(/^Use the card/);
+});
+
 test("a bulk Complete skips and names a customer who has written again", async ({ startNode, person }) => {
   const node = await startNode(CENTER);
   const create = (nick) => call(node, "", "", { service: "care", nick, text: "Where is my parcel?" });

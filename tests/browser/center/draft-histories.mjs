@@ -46,7 +46,15 @@ async function shownDraft(ann) {
     .evaluate((box) => box.value ?? [...box.querySelectorAll("p")].map((line) => line.textContent).join("\n"));
   const files = (await composer.locator(".held bdi").allTextContents()).sort();
   const typed = await composer.locator(".email-cc input").evaluateAll((fields) => fields.map(({ value }) => value));
-  return { isNote, typed, text, formatted: await ann.box().evaluate(formatting), files, cc: await chips("Cc"), bcc: await chips("Bcc") };
+  return {
+    isNote,
+    typed,
+    text,
+    formatted: await ann.box().evaluate(formatting),
+    files,
+    cc: await chips("Cc"),
+    bcc: await chips("Bcc"),
+  };
 }
 
 const type = (ann) => ann.write(pick(PIECES) + pick(PIECES));

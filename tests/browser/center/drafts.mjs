@@ -124,7 +124,10 @@ const STEPS = {
     await send(ann);
     const { text, attachments } = await received("2 | 10 €");
     assert.match(text, /^2 \| 10 €\n3\. Pay/);
-    assert.deepEqual(attachments.map(({ filename }) => filename), ["prices.txt"]);
+    assert.deepEqual(
+      attachments.map(({ filename }) => filename),
+      ["prices.txt"],
+    );
   },
 
   async "a merge moves the draft, the Cc and the assignee, and the reply quotes both"({ ann, sue, deliver, received }) {
@@ -177,7 +180,11 @@ const STEPS = {
     await ann.panel().locator(".composer").getByRole("alert").getByText("setup.exe").waitFor();
     await look(ann.page, "chat-file-rejected");
     assert.ok(!(await caller.texts()).includes("Here is the rest."));
-    await ann.panel().locator(".held").getByRole("button", { name: /setup.exe/ }).click();
+    await ann
+      .panel()
+      .locator(".held")
+      .getByRole("button", { name: /setup.exe/ })
+      .click();
     await send(ann);
     const parts = () => caller.events.flatMap(({ text, name }) => text ?? name ?? []).slice(-3);
     await expect.poll(parts).toEqual(["form.txt", "Here is the rest.", "terms.txt"]);

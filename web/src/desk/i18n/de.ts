@@ -281,7 +281,8 @@ const de: DeskTexts = {
   "done.coach": "Mitlesen oder coachen",
   "finish.spam": "Als Spam markieren",
   "finish.uploading": "Das Gespräch wird abgeschlossen, sobald Ihre Nachricht und ihre Dateien gesendet sind.",
-  "finish.fileFailed": "Noch offen: Eine Datei wurde nicht gesendet. Senden Sie sie erneut oder entfernen Sie sie.",
+  "finish.fileFailed":
+    "Noch offen: Eine Nachricht oder Datei wurde nicht gesendet. Senden Sie sie erneut oder entfernen Sie sie.",
   "finish.noReply": "Keine Antwort nötig",
   "finish.send": "Senden und abschließen",
   "assign.go": "Zuweisen",

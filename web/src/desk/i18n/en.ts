@@ -277,7 +277,7 @@ const en = {
   "done.coach": "Monitor or coach",
   "finish.spam": "Mark as spam",
   "finish.uploading": "The conversation is completed as soon as your message and its files have been sent.",
-  "finish.fileFailed": "Still open: a file was not sent. Send it again or remove it first.",
+  "finish.fileFailed": "Still open: a message or file was not sent. Send it again or remove it first.",
   "finish.noReply": "No reply needed",
   "finish.send": "Send and complete",
   "assign.go": "Assign",

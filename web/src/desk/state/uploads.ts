@@ -1,15 +1,19 @@
-/** Holds back the completion of a conversation until the customer has its files. */
+/** Holds back the completion of a conversation until the customer has its messages and files. */
 
 import { effect, untracked } from "@preact/signals";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "./conversation.ts";
 
-/** Gives up if a file or its email fails. */
+/** Gives up if one of them fails. */
 export function afterUploads(one: Conversation, complete: () => void): void {
   if (one.awaitsUploads.peek()) return;
-  const hasFailed = () => !!one.model.files?.uploads.value.some(({ error }) => error);
+  // After the chat has ended, a rejected message can no longer be sent.
+  const hasMessage = (wanted: string) =>
+    one.facts.value.phase === "open" &&
+    one.model.outbox.value.some(({ frame, state }) => frame.op === "send" && state === wanted);
+  const hasFailed = () => hasMessage("refused") || !!one.model.files?.uploads.value.some(({ error }) => error);
   const hasFiles = () => !!one.draft("uploads").value || !!one.model.files?.uploads.value.length;
-  const isRunning = () => !hasFailed() && (one.isSending.value || hasFiles());
+  const isRunning = () => !hasFailed() && (one.isSending.value || hasMessage("sending") || hasFiles());
   const finish = () => {
     if (hasFailed()) one.trouble.value = tDesk("finish.fileFailed");
     else complete();

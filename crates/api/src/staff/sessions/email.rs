@@ -40,8 +40,10 @@ pub(super) fn routes() -> Routes {
 #[derive(ToSchema)]
 #[expect(dead_code, reason = "only a schema, because the files are streamed")]
 pub(crate) struct EmailForm {
+    #[schema(nullable = false)]
     email: Option<WholeEmail>,
     /// Only in a reply.
+    #[schema(nullable = false)]
     message: Option<WholeEmail>,
     /// Up to 32 parts with a file name. They must come last.
     file: Option<Vec<Binary>>,
