@@ -29,6 +29,7 @@ pub struct LinkCheck {
 }
 
 impl LinkCheck {
+    /// Begins before the first event.
     #[must_use]
     pub const fn new(request: ActRequest) -> Self {
         Self { request, customers: Vec::new(), has_passed_original: false }
