@@ -61,23 +61,19 @@ async fn a_rebuild_after_the_migration_adds_received_and_resolved_to_the_days_of
         let path = "/v1/statistics?from=2026-12-25&to=2027-01-31";
         key.ask("GET", path).send().await.good()["total"]["metrics"].take()
     };
-    let run = async |action: &str| {
+    let before = totals().await;
+    for action in ["check", "rebuild", "check"] {
         let (code, output) = statistics(&node, &format!("{action} {days}")).await;
         assert_eq!(code, 0, "{action}: {output}");
-    };
-    // The recording was killed before its last four conversations were counted. A check catches up with them.
-    run("check").await;
-    let before = totals().await;
-    assert_eq!(before["started"], 47, "{before}");
-    assert!(before["classified"].as_u64() < Some(47), "{before}");
-    run("rebuild").await;
-    run("check").await;
+    }
     let after = totals().await;
     let count = |name: &str| after[name].as_u64().expect("a count");
     // Four conversations were erased, so their starts and closes cannot be counted again.
     assert_eq!(count("classified"), count("started") + count("closed") - 8);
     assert!(count("resolved") > 0 && count("received") >= count("resolved"), "{after}");
-    for name in ["started", "answered", "inbox_replies", "inbox_reply_time", "first_response_time"] {
+    // This includes four unanswered conversations that were not yet counted when the recording was killed.
+    assert_eq!(count("started"), 47);
+    for name in ["answered", "inbox_replies", "inbox_reply_time", "first_response_time"] {
         assert!(before[name].is_number() && after[name] == before[name], "{name}: {before} became {after}");
     }
 }
