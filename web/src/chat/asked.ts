@@ -11,7 +11,7 @@ const invitation = hash.get("invitation");
 const session = hash.get("session");
 
 /** The token of a link from an email or a notification. */
-function link(name: string): { session: string; token: string } | null {
+function link(name: string, session = hash.get("session")): { session: string; token: string } | null {
   const token = hash.get(name);
   return session && token ? { session, token } : null;
 }
@@ -28,7 +28,7 @@ export const asked = {
   invited: invitation && session ? { invitation, session } : null,
   resume: link("resume"),
   /** The same for the conversation to which the linked one replies. */
-  previous: hash.get("previous"),
+  previous: link("previous", hash.get("reopens")),
   unsubscribe: link("unsubscribe"),
   rate: link("rate"),
   /** The score that a rating link preselects. */

@@ -55,9 +55,7 @@ export class Chat {
   readonly isGone = computed(
     () => this.ended.value === "token" || (this.ended.value === "over" && !this.state.value?.events.length),
   );
-  readonly previous = computed(
-    () => this.model.value && previousOf(this.name, this.model.value.session, this.model.value.events.value),
-  );
+  readonly previous = computed(() => this.model.value && previousOf(this.name, this.model.value.session));
   /** Whether the browser has a conversation that could get a reply. */
   readonly isKept = computed(() => this.ended.value !== "token" && (!!this.model.value || isUsable(storedVisit())));
   private readonly unreadEvents = computed(() => this.state.value?.unread ?? []);

@@ -2,7 +2,7 @@
 
 import type { Conversation, State } from "../../client/src/index.ts";
 import { asked } from "./asked.ts";
-import { store, storedVisit } from "./storage.ts";
+import { store } from "./storage.ts";
 
 /** Access to the conversation that `next` continues. */
 export interface Previous {
@@ -21,22 +21,15 @@ export function rememberPrevious(name: string, { session, access, party }: Conve
 
 export const forgetPrevious = (name: string): void => store.remove(keyOf(name));
 
-/** An emailed link opens the question too, unless the browser still has it. */
-export function previousOf(name: string, session: string, [first]: State["events"]): Previous | undefined {
-  const [stored, own] = [store.get<Previous>(keyOf(name)), storedVisit()];
+/** The link in an emailed reply opens its question too. */
+export function previousOf(name: string, session: string): Previous | undefined {
+  const stored = store.get<Previous>(keyOf(name));
   if (stored?.next === session) return stored;
-  const reopens = first?.type === "created" && first.reopens;
-  if (!reopens) return undefined;
-  if (reopens === own?.session && own.subject === "") return { ...own, next: session } as Previous;
-  return asked.previous && asked.resume?.session === session
-    ? { session: reopens, token: asked.previous, next: session }
-    : undefined;
+  return asked.previous && asked.resume?.session === session ? { ...asked.previous, next: session } : undefined;
 }
 
 /** Whether an agent has replied to a message that the customer left, so that the customer could not answer in time. */
 export function hasLateReply({ events, parties }: State): boolean {
-  const wasLeft = events.some((event) =>
-    event.type === "data" ? event.set?.["system.deferred"] : event.type === "created" && event.reopens,
-  );
+  const wasLeft = events.some((event) => event.type === "data" && event.set?.["system.deferred"]);
   return wasLeft && events.some(({ type, by = 0 }) => type === "message" && /agent|supervisor/.test(parties.get(by)?.role ?? ""));
 }
