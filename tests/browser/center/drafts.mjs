@@ -63,6 +63,7 @@ const STEPS = {
 
   async "half-typed recipients outlast a reload, and Send includes them"({ ann, deliver, received, envelopes }) {
     const [cc, bcc] = ["Add an address", "Add a hidden recipient"].map((label) => ann.page.getByLabel(label));
+    await ann.view("Team");
     deliver("Gus", "Subject: Bill", "Where is the bill?");
     await ann.open("Gus");
     await ann.box().fill("The bill follows.");
