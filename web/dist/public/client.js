@@ -491,19 +491,18 @@ var Y=e=>!!e?.session
 ,p={"Idempotency-Key":r}
 ;return c&&d?e(`POST /v1/sessions/{session}/continue`,{path:{session:l},token:c,header:p,body:{text:d}}):o?e(`POST /v1/sessions/{session}/join`,{path:{session:l},header:p,body:{invitation:o,nick:u}}):e(`POST /v1/sessions`,{header:p,body:{service:n,nick:u,text:d,contact:i,data:a,identity:f}})}
 var et=3e3
-,tt=32
 ,X=`unknown`
 ,Z=new WeakMap
 ,Q=new Set
-;function nt(e){let{urls:t,service:n,name:r=n,storage:i,crypto:a=globalThis.crypto,...o}=e
+;function tt(e){let{urls:t,service:n,name:r=n,storage:i,crypto:a=globalThis.crypto,...o}=e
 ,s=(e,t,n)=>{if(!t)throw TypeError(`Holdfast: ${e} must be ${n}`)}
 ;s(`urls`,t?.[0]&&t.every?.(e=>/^https?:\/\/[^?#\s]+$/.test(e)),`a list of HTTP URLs`),s(`service`,n?.trim?.(),`a name`),s(`name`,r?.trim?.(),`a name`),s(`storage`,!i||!!i.setItem&&(`key`in i||i.getAllKeys),`like localStorage or AsyncStorage`),s(`crypto`,a?.getRandomValues,`an object with getRandomValues`);
 let c={fetch:globalThis.fetch,WebSocket:globalThis.WebSocket,identity:s,onRetry:s,isBackground:s}
 ;for(let e
  of Object.keys({...c,...o}))s(e,e in c,`a known option`),s(e,typeof(o[e]??c[e])==`function`,`a function`);
-return new rt(e)}
+return new nt(e)}
 var $=e=>e?J(e):``
-,rt=class{constructor(e){this.turn=0,this.options=e,this.network=new l(e),this.call=this.network.call,this.clock=this.network.clock;
+,nt=class{constructor(e){this.turn=0,this.options=e,this.network=new l(e),this.call=this.network.call,this.clock=this.network.clock;
 let{storage:t}=e
 ,n=t&&Z.get(t)
 ;n?.hasFailed||n?.reload(),this.store=n??new q(t??`localStorage`,`holdfast.`),t&&this.store.settled&&Z.set(t,this.store),this.name=e.name??e.service,this.key=`visit.${this.name}`
@@ -511,12 +510,10 @@ let{storage:t}=e
 visits(){return new Map(this.store.keys(`visit.`).map(e=>[e.slice(6),this.store.get(e)]))}
 async owner(){await this.store.settled;
 let e=this.stored
-;if(!e||(e.subject??X)!==X)return e?.subject??``;let t=e.session?void 0:$(e.identity)
-;for(let n=0
-;e.session&&t===void 0&&n<tt;n+=1){let n={token:e.token,path:{session:e.session}}
-,r=await p(()=>this.call(`GET /v1/sessions/{session}`,n)).catch(()=>null)
-;t=r?r.identity_hash:X
-}return t??=X,this.stored?.key===e.key&&this.store.set(this.key,{...this.stored,subject:t}),t}
+;if(!e||(e.subject??X)!==X)return e?.subject??``;let t=$(e.identity)
+;if(e.session){let n={token:e.token,path:{session:e.session}}
+;t=(await p(()=>this.call(`GET /v1/sessions/{session}`,n)).catch(()=>null))?.identity_hash??X
+}return this.stored?.key===e.key&&this.store.set(this.key,{...this.stored,subject:t}),t}
 service(e){return p(()=>this.call(`GET /v1/services/{service}`,{path:{service:this.options.service},query:{language:e}}))}
 async start(e={}){let t=await this.identify()
 ;if(this.creation)throw Error(`Holdfast: start is in progress`);this.forget();
@@ -525,7 +522,7 @@ let n={...e,key:this.network.uid(),identity:t,subject:$(t)}
 async resume({preferStored:e=!1,anyOwner:t=!1}={}){let n=await this.identify()
 ,{service:r}=this.options
 ,[i,a]=[this.stored,$(n)]
-;if(this.unregister(),i&&i.subject!==``&&!n&&!t)return this.stop(),null;if(i&&!Y(i))return this.create(i);if(n&&(!i||Date.parse(i.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(n=await this.refresh(a)??n),this.call(`POST /v1/sessions/current`,{body:{service:r,identity:n??``}}))).catch(e=>{if(e.status!==405)throw e})
+;if(this.unregister(),i&&i.subject!==``&&!n&&!t)return this.stop(),null;if(i&&!Y(i))return this.create(i);if(n&&(!i||Date.parse(i.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(n=await this.refresh(a)??n),this.call(`POST /v1/sessions/current`,{body:{service:r,identity:n??``}})))
 ;if(this.stored?.key!==i?.key)return this.resume();if(e)return this.open({key:this.network.uid(),...i,subject:a},e)}else if(n&&i&&!e){let e=this.watch()
 ,t=await this.findSuccessor(i,n).catch(()=>null)
 ;e()||u();
@@ -597,4 +594,4 @@ unregister(){for(let e
 ;p(()=>this.network.request(`DELETE /v1/sessions/{session}/push/{device}`,n)).then(t,t)
 }}
 }
-;export{o as Problem,q as Store,nt as createClient,P as isReplyLater,J as subjectHash,e as uid,p as withRetry};
+;export{o as Problem,q as Store,tt as createClient,P as isReplyLater,J as subjectHash,e as uid,p as withRetry};

@@ -42,7 +42,7 @@ function T(){try{for(var t
 ,u
 ,f
 ,p=1
-;r.length;)if(e.__k&&e.__k(),r.length>p&&r.sort(o),t=r.shift(),p=r.length,t&&8&t.__g&&(l=t.__P)&&(c=(n=t.__v).__e,u=[],f=[],(s=_({constructor:d},n)).__v=n.__v+1,e.vnode&&e.vnode(s),oe(l,s,n,t.__n,l.namespaceURI,32&n.__u?[c]:null,u,c||C(n),32&n.__u,f),s.__v=n.__v,s.__.__k[s.__i]=s,le(u,s,f),n.__=n.__e=null,s.__e!=c))for(;(s=s.__)&&s.__c&&!s.props.__P;)s.__e=null,s.__k.some(function(e){return e&&(s.__e=e.__e)})
+;r.length;)if(e.__k&&e.__k(),r.length>p&&r.sort(o),t=r.shift(),p=r.length,t&&8&t.__g&&(l=t.__P)&&(c=(n=t.__v).__e,u=[],f=[],(s=_({constructor:d},n)).__v=n.__v+1,e.vnode&&e.vnode(s),D(l,s,n,t.__n,l.namespaceURI,32&n.__u?[c]:null,u,c||C(n),32&n.__u,f),s.__v=n.__v,s.__.__k[s.__i]=s,ce(u,s,f),n.__=n.__e=null,s.__e!=c))for(;(s=s.__)&&s.__c&&!s.props.__P;)s.__e=null,s.__k.some(function(e){return e&&(s.__e=e.__e)})
 }finally{(a=r.length)&&(i||queueMicrotask)(T)
 }}
 function ee(e,t,n,r,i,a,o,s,c,l,u){var d
@@ -53,7 +53,7 @@ function ee(e,t,n,r,i,a,o,s,c,l,u){var d
 ,y
 ,b
 ,x=r.__k||p
-;for(h(t)||(t=[t]),c=E(n,t,x,c,y=t.length),d=0;d<y;d++)(g=n.__k[d])!=null&&(m=~g.__i&&x[g.__i]||f,g.__i=d,b=oe(e,g,m,i,a,o,s,c,l,u),_=g.__e,(m.ref!=g.ref||8&m.__u)&&(m.ref&&D(m.ref,null,g,m),g.ref&&u.push(g.ref,g.__c||_,g)),v||=_,!(4&g.__u)||g.__v&&c&&c==m.__e&&typeof g.type==`function`?typeof g.type==`function`&&b!==void 0?c=b:_&&(c=_.nextSibling):c=te(g,c,e,!m.__v),m.__&&(m.__=m.__e=null),g.__u&=-21);
+;for(h(t)||(t=[t]),c=E(n,t,x,c,y=t.length),d=0;d<y;d++)(g=n.__k[d])!=null&&(m=~g.__i&&x[g.__i]||f,g.__i=d,b=D(e,g,m,i,a,o,s,c,l,u),_=g.__e,(m.ref!=g.ref||8&m.__u)&&(m.ref&&O(m.ref,null,g,m),g.ref&&u.push(g.ref,g.__c||_,g)),v||=_,!(4&g.__u)||g.__v&&c&&c==m.__e&&typeof g.type==`function`?typeof g.type==`function`&&b!==void 0?c=b:_&&(c=_.nextSibling):c=te(g,c,e,!m.__v),m.__&&(m.__=m.__e=null),g.__u&=-21);
 return n.__e=v,c}
 function E(e,t,n,r,i){var a
 ,o
@@ -73,7 +73,7 @@ function E(e,t,n,r,i){var a
 if(y){for(u=[],f=[],a=0;a<i;a++)if((o=S[a])&&16&o.__u){for(v=0,p=u.length;v<p;)u[m=v+p>>1]<o.__i?v=m+1:p=m;
 u[v]=o.__i,f[a]=v+1
 }for(v=u.length;a--;)f[a]&&(f[a]==v?v--:S[a].__u|=4)
-}if(_)for(a=0;a<g;a++)!(s=n[a])||2&s.__u||(s.__e==r&&(r=C(s)),de(s,s));
+}if(_)for(a=0;a<g;a++)!(s=n[a])||2&s.__u||(s.__e==r&&(r=C(s)),ue(s,s));
 return r}
 function te(e,t,n,r){var i
 ,a
@@ -104,7 +104,7 @@ return}catch{}if(typeof n==`function`)return;n==null||!1===n&&t[4]!=`-`?e.remove
 function ae(t){return function(n){var r=this.__e
 ;if(r){if(r=r[t],n[s]==null)n[s]=l++;
 else if(n[s]<this.__a[t])return;return r(e.event?e.event(n):n)}}}
-function oe(t,n,r,i,a,o,s,c,l,u){var f
+function D(t,n,r,i,a,o,s,c,l,u){var f
 ,m
 ,h
 ,g
@@ -118,47 +118,47 @@ function oe(t,n,r,i,a,o,s,c,l,u){var f
 ,re
 ,ie
 ,ae
-,oe
-,le
 ,D
+,ce
 ,O
-,k=n.type
-;if(n.constructor!==d)return null;128&r.__u&&(l=32&r.__u,f=r.__c.__z)&&(n.__u|=l,m=o=[],f.nodeType==8?c=se(f,o):o.push(f),c=o[0]||c),(f=e.__b)&&f(n);
-e:if(typeof k==`function`){h=s.length;
-try{if(T=n.props,E=(f=k.prototype)&&f.render,te=(f=k.contextType)&&i[f.__c],ne=f?te?te.props.value:f.__:i,(g=r.__c)?(n.__c=g,2&g.__g&&(g.__g|=1)):(E?n.__c=g=new k(T,ne):(n.__c=g=new S(T,ne),g.constructor=k,g.render=fe),te&&te.sub(g),g.state||(g.state={}),g.__n=i,g.__g|=8,g.__h=[],g.__k=[]),E&&(g.__s||(g.__s=g.state),k.getDerivedStateFromProps&&(g.__s==g.state&&(g.__s=_({},g.__s)),_(g.__s,k.getDerivedStateFromProps(T,g.__s)))),y=g.props,b=g.state,g.__v=n,r.__c){if(T!==y&&E&&!k.getDerivedStateFromProps&&g.componentWillReceiveProps&&g.componentWillReceiveProps(T,ne),n.__v==r.__v&&!(8&g.__g)||!(4&g.__g)&&g.shouldComponentUpdate&&!1===g.shouldComponentUpdate(T,g.__s,ne)){n.__v!=r.__v&&(g.props=T,g.state=g.__s,g.__g&=-9),n.__e=r.__e,n.__k=r.__k,n.__k.some(function(e){e&&(e.__=n)
+,k
+,A=n.type
+;if(n.constructor!==d)return null;128&r.__u&&(l=32&r.__u,f=r.__c.__z)&&(n.__u|=l,m=o=[],f.nodeType==8?c=oe(f,o):o.push(f),c=o[0]||c),(f=e.__b)&&f(n);
+e:if(typeof A==`function`){h=s.length;
+try{if(T=n.props,E=(f=A.prototype)&&f.render,te=(f=A.contextType)&&i[f.__c],ne=f?te?te.props.value:f.__:i,(g=r.__c)?(n.__c=g,2&g.__g&&(g.__g|=1)):(E?n.__c=g=new A(T,ne):(n.__c=g=new S(T,ne),g.constructor=A,g.render=de),te&&te.sub(g),g.state||(g.state={}),g.__n=i,g.__g|=8,g.__h=[],g.__k=[]),E&&(g.__s||(g.__s=g.state),A.getDerivedStateFromProps&&(g.__s==g.state&&(g.__s=_({},g.__s)),_(g.__s,A.getDerivedStateFromProps(T,g.__s)))),y=g.props,b=g.state,g.__v=n,r.__c){if(T!==y&&E&&!A.getDerivedStateFromProps&&g.componentWillReceiveProps&&g.componentWillReceiveProps(T,ne),n.__v==r.__v&&!(8&g.__g)||!(4&g.__g)&&g.shouldComponentUpdate&&!1===g.shouldComponentUpdate(T,g.__s,ne)){n.__v!=r.__v&&(g.props=T,g.state=g.__s,g.__g&=-9),n.__e=r.__e,n.__k=r.__k,n.__k.some(function(e){e&&(e.__=n)
 }),p.push.apply(g.__h,g.__k),g.__k=[],g.__h.length&&s.push(g),c=C(r);
 break e}g.componentWillUpdate&&g.componentWillUpdate(T,g.__s,ne),E&&g.componentDidUpdate&&g.__h.push(function(){g.componentDidUpdate(y,b,w)
 })
-}else E&&!k.getDerivedStateFromProps&&g.componentWillMount&&g.componentWillMount(),E&&g.componentDidMount&&g.__h.push(g.componentDidMount);
+}else E&&!A.getDerivedStateFromProps&&g.componentWillMount&&g.componentWillMount(),E&&g.componentDidMount&&g.__h.push(g.componentDidMount);
 g.context=ne,g.props=T,g.__P=t,g.__g&=-5,re=e.__r,ie=E?1:25;
 do g.__g&=-9,re&&re(n),f=g.render(g.props,g.state=g.__s,g.context);
-while(8&g.__g&&--ie);E&&(p.push.apply(g.__h,g.__k),g.__k=[]),g.state=g.__s,g.getChildContext&&(i=_({},i,g.getChildContext())),E&&r.__c&&g.getSnapshotBeforeUpdate&&(w=g.getSnapshotBeforeUpdate(y,b)),ae=f&&f.type===x&&f.key==null?f.props.children:f,T.__P&&(f=c,a=(t=T.__P).namespaceURI,l=o=null,r.props&&r.props.__P!=t&&(r.__k.some(function(e){e&&de(e,e)
+while(8&g.__g&&--ie);E&&(p.push.apply(g.__h,g.__k),g.__k=[]),g.state=g.__s,g.getChildContext&&(i=_({},i,g.getChildContext())),E&&r.__c&&g.getSnapshotBeforeUpdate&&(w=g.getSnapshotBeforeUpdate(y,b)),ae=f&&f.type===x&&f.key==null?f.props.children:f,T.__P&&(f=c,a=(t=T.__P).namespaceURI,l=o=null,r.props&&r.props.__P!=t&&(r.__k.some(function(e){e&&ue(e,e)
 }),r.__k=null),c=r.__k&&C(r,0)),c=ee(t,ae,n,r,i,a,o,s,c,l,u),T.__P&&(n.__e=null,c=f),n.__u&=-161,m&&m.some(v),g.__h.length&&s.push(g),1&g.__g&&(g.__g&=-4)
-}catch(t){if(s.length=h,n.__v=null,l||o){if(t&&t.then){if(n.__u|=128|l,o){for(~(D=o.indexOf(c||void 0))||(D=o.length);(O=o[D-1])&&O.nodeType==8;)D--;
-for(;D<o.length;D++)if(O=o[D]){if(o[D]=null,oe){if(O==le)break}else{if(O.nodeType!=8)break;O.data.startsWith(`$s`)&&(le=se(oe=O))
-}}}if(!oe){for(;c&&c.nodeType==8&&c.nextSibling;)c=c.nextSibling;
-oe=c
-}(f=se(oe=n.__c.__z||(n.__c.__z=oe)))?(n.__e=oe,c=f):n.__e=c,c&&=c.nextSibling
+}catch(t){if(s.length=h,n.__v=null,l||o){if(t&&t.then){if(n.__u|=128|l,o){for(~(O=o.indexOf(c||void 0))||(O=o.length);(k=o[O-1])&&k.nodeType==8;)O--;
+for(;O<o.length;O++)if(k=o[O]){if(o[O]=null,D){if(k==ce)break}else{if(k.nodeType!=8)break;k.data.startsWith(`$s`)&&(ce=oe(D=k))
+}}}if(!D){for(;c&&c.nodeType==8&&c.nextSibling;)c=c.nextSibling;
+D=c
+}(f=oe(D=n.__c.__z||(n.__c.__z=D)))?(n.__e=D,c=f):n.__e=c,c&&=c.nextSibling
 }else o&&o.some(v)
 }else n.__e=r.__e;
 n.__k||=r.__k||[],n.__k.some(function(e){e&&(e.__=n)
-}),t&&t.then||ce(n),(f=r.__c)&&f.__v!=n&&((n.__c=f).__v=n),e.__e(t,n,r)
-}}else c=n.__e=ue(r.__e,n,r,i,a,o,s,l,u,t);
+}),t&&t.then||se(n),(f=r.__c)&&f.__v!=n&&((n.__c=f).__v=n),e.__e(t,n,r)
+}}else c=n.__e=le(r.__e,n,r,i,a,o,s,l,u,t);
 return(f=e.diffed)&&f(n),c}
-function se(e,t){if(e&&e.nodeType==8&&e.data.startsWith(`$s`))for(var n=1
+function oe(e,t){if(e&&e.nodeType==8&&e.data.startsWith(`$s`))for(var n=1
 ;e=e.nextSibling;){if(e.nodeType==8){if(e.data.startsWith(`$s`))n++;
 else if(e.data.startsWith(`/$s`)&&!--n)return e}t&&t.push(e)
 }}
-function ce(e){e&&(e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(ce))
+function se(e){e&&(e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(se))
 }
-function le(t,n,r){for(var i=0
-;i<r.length;)D(r[i++],r[i++],r[i++]);
+function ce(t,n,r){for(var i=0
+;i<r.length;)O(r[i++],r[i++],r[i++]);
 e.__c&&e.__c(n,t),t.some(function(n){try{t=n.__h,n.__h=[],t.some(function(e){e.call(n)
 })
 }catch(t){e.__e(t,n.__v)
 }})
 }
-function ue(t,n,r,i,a,o,s,c,l,u){var d
+function le(t,n,r,i,a,o,s,c,l,u){var d
 ,p
 ,h
 ,_
@@ -177,25 +177,25 @@ for(d in T)y=T[d],d==`children`?_=y:d==`dangerouslySetInnerHTML`?p=y:d==`value`?
 p?(c||h&&(p.__html==h.__html||p.__html==t.innerHTML)||(t.innerHTML=p.__html),n.__k=[]):(h&&(t.textContent=``),(E==`foreignObject`||a==`http://www.w3.org/1998/Math/MathML`&&m.test(E))&&(a=`http://www.w3.org/1999/xhtml`),ee(u,_,n,r,i,a,o,s,o?o[0]:r.__k&&C(r,0),c,l),o&&o.some(v)),c&&E!=`textarea`||(d=`value`,E==`progress`&&b==null?t.removeAttribute(d):b==null||b===t[d]&&(E!=`progress`||b)||ie(t,d,b,w[d],a),d=`checked`,x!=null&&x!=t[d]&&ie(t,d,x,w[d],a))
 }else w===T||c&&t.data==T||(t.data=T);
 return t}
-function D(t,n,r,i){try{typeof t==`function`?n?n.__x=t(n)||1:(i&&=i.__c||i.__e)&&(n=i.__x)&&(i.__x=null,typeof n==`function`?n():t(null)):t.current=n
+function O(t,n,r,i){try{typeof t==`function`?n?n.__x=t(n)||1:(i&&=i.__c||i.__e)&&(n=i.__x)&&(i.__x=null,typeof n==`function`?n():t(null)):t.current=n
 }catch(t){e.__e(t,r)
 }}
-function de(t,n,r){var i
+function ue(t,n,r){var i
 ,a
 ,o
 ,s
-;if(e.unmount&&e.unmount(t),!(i=t.ref)||i.current&&i.current!=t.__e||D(i,null,n,t),i=t.__c){if(i.componentWillUnmount)try{i.componentWillUnmount()
+;if(e.unmount&&e.unmount(t),!(i=t.ref)||i.current&&i.current!=t.__e||O(i,null,n,t),i=t.__c){if(i.componentWillUnmount)try{i.componentWillUnmount()
 }catch(t){e.__e(t,n)
 }i.__P=i.__n=null
-}if(i=t.__k)for(s=0;s<i.length;s++)i[s]&&de(i[s],n,typeof t.type!=`function`||r&&!t.props.__P);
-r||((i=t.__c)&&(i=i.__z)&&(a=se(i,o=[]))&&(i==t.__e&&o.some(v),v(a),v(i)),v(t.__e)),t.__e=t.__c=t.__=null
+}if(i=t.__k)for(s=0;s<i.length;s++)i[s]&&ue(i[s],n,typeof t.type!=`function`||r&&!t.props.__P);
+r||((i=t.__c)&&(i=i.__z)&&(a=oe(i,o=[]))&&(i==t.__e&&o.some(v),v(a),v(i)),v(t.__e)),t.__e=t.__c=t.__=null
 }
-function fe(e,t,n){return this.constructor(e,n)}
-function O(t,n){var r
+function de(e,t,n){return this.constructor(e,n)}
+function k(t,n){var r
 ,i
 ,a
 ,o
-;e.__&&e.__(t,n),n.nodeType==9&&(n=n.documentElement),i=(r=t&&32&t.__u)?null:n.__k,n.__k=b(x,{children:[t]}),a=[],o=[],oe(n,n.__k,i||f,f,n.namespaceURI,i?null:n.firstChild?g.call(n.childNodes):null,a,i?i.__e:n.firstChild,r,o),le(a,n.__k,o),n.__k.props.children=null
+;e.__&&e.__(t,n),n.nodeType==9&&(n=n.documentElement),i=(r=t&&32&t.__u)?null:n.__k,n.__k=b(x,{children:[t]}),a=[],o=[],D(n,n.__k,i||f,f,n.namespaceURI,i?null:n.firstChild?g.call(n.childNodes):null,a,i?i.__e:n.firstChild,r,o),ce(a,n.__k,o),n.__k.props.children=null
 }
 e={__e:function(e,t,n,r){for(var i
 ,o
@@ -206,233 +206,233 @@ try{if((s=(o=i.constructor)&&o.getDerivedStateFromError)&&i.setState(o.getDerive
 ;n&&n!=this.state||(n=this.__s=_({},this.state)),typeof e==`function`&&(e=e(_({},n),this.props)),e&&(_(n,e),this.__v&&(t&&this.__k.push(t),w(this)))
 },S.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.push(e),w(this))
 },S.prototype.render=x,r=[],a=0,o=function(e,t){return e.__v.__b-t.__v.__b},s=Symbol(),c=/(PointerCapture)$|Capture$/i,l=0,u={};
-var k
+var A
+,fe
 ,pe
-,me
-,he=Object.is
-,ge=0
+,me=Object.is
+,he=0
+,ge=[]
 ,_e=[]
-,et=[]
-,A=e
-,tt=A.__r
-,nt=A.diffed
-,rt=A.__c
-,it=A.unmount
-;function at(e){var t=k++
-;A.__h&&A.__h(pe,t,ge||e),ge=0;
-var n=pe.__H||(pe.__H={__:[],__h:[]})
+,j=e
+,et=j.__r
+,tt=j.diffed
+,nt=j.__c
+,rt=j.unmount
+;function it(e){var t=A++
+;j.__h&&j.__h(fe,t,he||e),he=0;
+var n=fe.__H||(fe.__H={__:[],__h:[]})
 ;return n.__[t]||(n.__[t]={})}
-function ot(e,t){var n=at(3)
-;!A.__s&&_t(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,pe.__H.__h.push(n))
+function at(e,t){var n=it(3)
+;!j.__s&&gt(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,fe.__H.__h.push(n))
 }
-function st(e,t){var n=at(4)
-;!A.__s&&_t(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,pe.__h.push(n))
+function ot(e,t){var n=it(4)
+;!j.__s&&gt(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,fe.__h.push(n))
 }
-function ct(e){return ge=5,j(function(){return{current:e}},[])}
-function j(e,t){var n=at(7)
-;return _t(n.__H,t)&&(n.__=e(),n.__H=t),n.__}
-function lt(){for(var e=at(11)
-,t=pe.__v
+function st(e){return he=5,M(function(){return{current:e}},[])}
+function M(e,t){var n=it(7)
+;return gt(n.__H,t)&&(n.__=e(),n.__H=t),n.__}
+function ct(){for(var e=it(11)
+,t=fe.__v
 ;!e.__;){var n=t.__c||t
 ,r=n.__m||!t.__&&(n.__m=[`P0`,0])
 ;r&&(e.__=r[0]+`-`+r[1]++),t=t.__
 }return e.__}
-function ut(e){for(var t
+function lt(e){for(var t
 ,n=[]
-,r=function(){try{ht(t)
-}catch(r){e?A.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=function(){throw r},n.push(t))
+,r=function(){try{mt(t)
+}catch(r){e?j.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=function(){throw r},n.push(t))
 }}
-;t=et.shift();)r();
-et=n
+;t=_e.shift();)r();
+_e=n
 }
-function dt(){var e
-;do for(ut(1);e=_e.shift();){var t=e.__H
-;if(e.__P&&t)try{t.__h.some(ht),t.__h.some(gt),t.__h=[]
-}catch(n){t.__h=[],A.__e(n,e.__v)
-}}while(et.length)}
-A.__k=ut,A.__r=function(e){tt&&tt(e);
+function ut(){var e
+;do for(lt(1);e=ge.shift();){var t=e.__H
+;if(e.__P&&t)try{t.__h.some(mt),t.__h.some(ht),t.__h=[]
+}catch(n){t.__h=[],j.__e(n,e.__v)
+}}while(_e.length)}
+j.__k=lt,j.__r=function(e){et&&et(e);
 var t=e.__c
 ,n=t.__H
-;n&&(pe==t?t.__h=[]:(n.__h.some(ht),n.__h.some(gt)),n.__h=[],n.__.some(function(e){e.__N&&(e.__=e.__N),e.u=e.__N=void 0
-})),pe=t,k=0
-},A.diffed=function(e){nt&&nt(e);
+;n&&(fe==t?t.__h=[]:(n.__h.some(mt),n.__h.some(ht)),n.__h=[],n.__.some(function(e){e.__N&&(e.__=e.__N),e.u=e.__N=void 0
+})),fe=t,A=0
+},j.diffed=function(e){tt&&tt(e);
 var t=e.__c
-;t&&t.__H&&(t.__H.__h.length&&mt(_e.push(t)),t.__H.__.some(function(e){e.u&&(e.__H=e.u)
-})),pe=null
-},A.__c=function(e,t){t.some(function(e){try{e.__h.some(ht),e.__h=e.__h.filter(function(e){return!e.__||gt(e)})
+;t&&t.__H&&(t.__H.__h.length&&pt(ge.push(t)),t.__H.__.some(function(e){e.u&&(e.__H=e.u)
+})),fe=null
+},j.__c=function(e,t){t.some(function(e){try{e.__h.some(mt),e.__h=e.__h.filter(function(e){return!e.__||ht(e)})
 }catch(t){e.__h=[function(){throw t}]
-}}),rt&&rt(e,t)
-},A.unmount=function(e){it&&it(e);
+}}),nt&&nt(e,t)
+},j.unmount=function(e){rt&&rt(e);
 var t
 ,n
 ,r=e.__c
 ;r&&r.__H&&(r.__H.__.some(function(r){try{if(r.__P&&r.__c){if(n===void 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;
 n&&=n.__c
-}r.__P=n,mt(et.push(r))
-}else ht(r)
+}r.__P=n,pt(_e.push(r))
+}else mt(r)
 }catch(e){t=e
-}}),r.__H=void 0,t&&A.__e(t,r.__v))
+}}),r.__H=void 0,t&&j.__e(t,r.__v))
 };
-var ft=typeof requestAnimationFrame==`function`
-;function pt(e){var t=function(){clearTimeout(n),ft&&cancelAnimationFrame(r),setTimeout(e)
+var dt=typeof requestAnimationFrame==`function`
+;function ft(e){var t=function(){clearTimeout(n),dt&&cancelAnimationFrame(r),setTimeout(e)
 }
 ,n=setTimeout(t,35)
-,r=ft&&requestAnimationFrame(t)
+,r=dt&&requestAnimationFrame(t)
 }
-function mt(e){e!=1&&me==A.requestAnimationFrame||((me=A.requestAnimationFrame)||pt)(dt)
+function pt(e){e!=1&&pe==j.requestAnimationFrame||((pe=j.requestAnimationFrame)||ft)(ut)
 }
-function ht(e){var t=e.__c
+function mt(e){var t=e.__c
 ;typeof t==`function`&&(e.__c=void 0,t())
 }
-function gt(e){e.__c=e.__()
+function ht(e){e.__c=e.__()
 }
-function _t(e,t){return!e||e.length!=t.length||t.some(function(t,n){return!he(t,e[n])})}
-var en=Symbol.for(`preact-signals`)
-;function tn(){if(sn>1)sn--;
+function gt(e,t){return!e||e.length!=t.length||t.some(function(t,n){return!me(t,e[n])})}
+var _t=Symbol.for(`preact-signals`)
+;function en(){if(on>1)on--;
 else{var e
 ,t=!1
-;for((function(){var e=dn
-;for(dn=void 0;e!==void 0;){var t=e.S
+;for((function(){var e=un
+;for(un=void 0;e!==void 0;){var t=e.S
 ;if(t.v===e.v)for(var n=t.t
 ;n!==void 0;n=n.x)n.i===e.i&&(n.i=t.i);
 e=e.o
-}})();on!==void 0;){var n=on
-;for(on=void 0,cn++;n!==void 0;){var r=n.u
-;if(n.u=void 0,n.f&=-3,!(8&n.f)&&mn(n))try{n.c()
+}})();an!==void 0;){var n=an
+;for(an=void 0,sn++;n!==void 0;){var r=n.u
+;if(n.u=void 0,n.f&=-3,!(8&n.f)&&pn(n))try{n.c()
 }catch(n){t||=(e=n,!0)
 }n=r
-}}if(cn=0,sn--,t)throw e}}
-function nn(e){if(sn>0)return e();un=++ln,sn++;
-try{return e()}finally{tn()
+}}if(sn=0,on--,t)throw e}}
+function tn(e){if(on>0)return e();ln=++cn,on++;
+try{return e()}finally{en()
 }}
-var rn
-,M=void 0
-;function an(e){var t=M
-,n=rn
-;rn=M=void 0;
-try{return e()}finally{M=t,rn=n
+var nn
+,N=void 0
+;function rn(e){var t=N
+,n=nn
+;nn=N=void 0;
+try{return e()}finally{N=t,nn=n
 }}
-var on=void 0
+var an=void 0
+,on=0
 ,sn=0
 ,cn=0
 ,ln=0
-,un=0
-,dn=void 0
-,fn=0
-;function pn(e){if(M!==void 0){var t=e.n
-;if(t===void 0||t.t!==M)return t={i:0,S:e,p:M.s,n:void 0,t:M,e:void 0,x:void 0,r:t},M.s!==void 0&&(M.s.n=t),M.s=t,e.n=t,32&M.f&&e.S(t),t;if(t.i===-1)return t.i=0,t.n!==void 0&&(t.n.p=t.p,t.p!==void 0&&(t.p.n=t.n),t.p=M.s,t.n=void 0,M.s.n=t,M.s=t),t}}
-function N(e,t){this.v=e,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=t?.watched,this.Z=t?.unwatched,this.name=t?.name
+,un=void 0
+,dn=0
+;function fn(e){if(N!==void 0){var t=e.n
+;if(t===void 0||t.t!==N)return t={i:0,S:e,p:N.s,n:void 0,t:N,e:void 0,x:void 0,r:t},N.s!==void 0&&(N.s.n=t),N.s=t,e.n=t,32&N.f&&e.S(t),t;if(t.i===-1)return t.i=0,t.n!==void 0&&(t.n.p=t.p,t.p!==void 0&&(t.p.n=t.n),t.p=N.s,t.n=void 0,N.s.n=t,N.s=t),t}}
+function P(e,t){this.v=e,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=t?.watched,this.Z=t?.unwatched,this.name=t?.name
 }
-N.prototype.brand=en,N.prototype.h=function(){return!0},N.prototype.S=function(e){var t=this
+P.prototype.brand=_t,P.prototype.h=function(){return!0},P.prototype.S=function(e){var t=this
 ,n=this.t
-;n!==e&&e.e===void 0&&(e.x=n,this.t=e,n===void 0?an(function(){var e
+;n!==e&&e.e===void 0&&(e.x=n,this.t=e,n===void 0?rn(function(){var e
 ;(e=t.W)==null||e.call(t)
 }):n.e=e)
-},N.prototype.U=function(e){var t=this
+},P.prototype.U=function(e){var t=this
 ;if(this.t!==void 0){var n=e.e
 ,r=e.x
-;n!==void 0&&(n.x=r,e.e=void 0),r!==void 0&&(r.e=n,e.x=void 0),e===this.t&&(this.t=r,r===void 0&&an(function(){var e
+;n!==void 0&&(n.x=r,e.e=void 0),r!==void 0&&(r.e=n,e.x=void 0),e===this.t&&(this.t=r,r===void 0&&rn(function(){var e
 ;(e=t.Z)==null||e.call(t)
 }))
-}},N.prototype.subscribe=function(e){var t=this
-;return I(function(){var n=t.value
-;an(function(){return e(n)})
-},{name:`sub`})},N.prototype.valueOf=function(){return this.value},N.prototype.toString=function(){return this.value+``},N.prototype.toJSON=function(){return this.value},N.prototype.peek=function(){var e=this
-;return an(function(){return e.value})},Object.defineProperty(N.prototype,"value",{get:function(){var e=pn(this)
-;return e!==void 0&&(e.i=this.i),this.v},set:function(e){if(e!==this.v){if(cn>100)throw Error(`Cycle detected`);{let e=this
-;sn!==0&&cn===0&&e.l!==un&&(e.l=un,dn={S:e,v:e.v,i:e.i,o:dn})
-}this.v=e,this.i++,fn++,sn++;
+}},P.prototype.subscribe=function(e){var t=this
+;return L(function(){var n=t.value
+;rn(function(){return e(n)})
+},{name:`sub`})},P.prototype.valueOf=function(){return this.value},P.prototype.toString=function(){return this.value+``},P.prototype.toJSON=function(){return this.value},P.prototype.peek=function(){var e=this
+;return rn(function(){return e.value})},Object.defineProperty(P.prototype,"value",{get:function(){var e=fn(this)
+;return e!==void 0&&(e.i=this.i),this.v},set:function(e){if(e!==this.v){if(sn>100)throw Error(`Cycle detected`);{let e=this
+;on!==0&&sn===0&&e.l!==ln&&(e.l=ln,un={S:e,v:e.v,i:e.i,o:un})
+}this.v=e,this.i++,dn++,on++;
 try{for(var t=this.t
 ;t!==void 0;t=t.x)t.t.N()
-}finally{tn()
+}finally{en()
 }}}});
-function P(e,t){return new N(e,t)}
-function mn(e){for(var t=e.s
+function F(e,t){return new P(e,t)}
+function pn(e){for(var t=e.s
 ;t!==void 0;t=t.n)if(t.S.i!==t.i||!t.S.h()||t.S.i!==t.i)return!0;return!1}
-function hn(e){for(var t=e.s
+function mn(e){for(var t=e.s
 ;t!==void 0;t=t.n){var n=t.S.n
 ;if(n!==void 0&&(t.r=n),t.S.n=t,t.i=-1,t.n===void 0){e.s=t;
 break}}}
-function gn(e){for(var t=e.s
+function hn(e){for(var t=e.s
 ,n=void 0
 ;t!==void 0;){var r=t.p
 ;t.i===-1?(t.S.U(t),r!==void 0&&(r.n=t.n),t.n!==void 0&&(t.n.p=r)):n=t,t.S.n=t.r,t.r!==void 0&&(t.r=void 0),t=r
 }e.s=n
 }
-function _n(e,t){N.call(this,void 0,t),this.x=e,this.s=void 0,this.g=fn-1,this.f=4
+function gn(e,t){P.call(this,void 0,t),this.x=e,this.s=void 0,this.g=dn-1,this.f=4
 }
-_n.prototype=new N,_n.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===fn))return!0;if(this.g=fn,this.f|=1,this.i>0&&!mn(this))return this.f&=-2,!0;var e=M
-;try{hn(this),M=this;
+gn.prototype=new P,gn.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===dn))return!0;if(this.g=dn,this.f|=1,this.i>0&&!pn(this))return this.f&=-2,!0;var e=N
+;try{mn(this),N=this;
 var t=this.x()
 ;(16&this.f||this.v!==t||this.i===0)&&(this.v=t,this.f&=-17,this.i++)
 }catch(e){this.v=e,this.f|=16,this.i++
-}return M=e,gn(this),this.f&=-2,!0},_n.prototype.S=function(e){if(this.t===void 0){this.f|=36;
+}return N=e,hn(this),this.f&=-2,!0},gn.prototype.S=function(e){if(this.t===void 0){this.f|=36;
 for(var t=this.s
 ;t!==void 0;t=t.n)t.S.S(t)
-}N.prototype.S.call(this,e)
-},_n.prototype.U=function(e){if(this.t!==void 0&&(N.prototype.U.call(this,e),this.t===void 0)){this.f&=-33;
+}P.prototype.S.call(this,e)
+},gn.prototype.U=function(e){if(this.t!==void 0&&(P.prototype.U.call(this,e),this.t===void 0)){this.f&=-33;
 for(var t=this.s
 ;t!==void 0;t=t.n)t.S.U(t)
-}},_n.prototype.N=function(){if(!(2&this.f)){this.f|=6;
+}},gn.prototype.N=function(){if(!(2&this.f)){this.f|=6;
 for(var e=this.t
 ;e!==void 0;e=e.x)e.t.N()
-}},Object.defineProperty(_n.prototype,"value",{get:function(){if(1&this.f)throw Error(`Cycle detected`);var e=pn(this)
+}},Object.defineProperty(gn.prototype,"value",{get:function(){if(1&this.f)throw Error(`Cycle detected`);var e=fn(this)
 ;if(this.h(),e!==void 0&&(e.i=this.i),16&this.f)throw this.v;return this.v}});
-function F(e,t){return new _n(e,t)}
-function er(e){var t=e.j
-;if(e.j=void 0,typeof t==`function`){sn++;
-var n=M
-;M=void 0;
+function I(e,t){return new gn(e,t)}
+function _n(e){var t=e.j
+;if(e.j=void 0,typeof t==`function`){on++;
+var n=N
+;N=void 0;
 try{t()
-}catch(t){throw e.x=void 0,e.f&=-2,e.f|=8,tr(e),t}finally{M=n,tn()
+}catch(t){throw e.x=void 0,e.f&=-2,e.f|=8,er(e),t}finally{N=n,en()
 }}}
-function tr(e){for(var t=e.s
+function er(e){for(var t=e.s
 ;t!==void 0;t=t.n)t.S.U(t);
-e.s=void 0,er(e)
+e.s=void 0,_n(e)
 }
-function nr(e){if(M!==this)throw Error(`Out-of-order effect`);gn(this),M=e,this.f&=-2;
-try{8&this.f&&tr(this)
-}finally{tn()
+function tr(e){if(N!==this)throw Error(`Out-of-order effect`);hn(this),N=e,this.f&=-2;
+try{8&this.f&&er(this)
+}finally{en()
 }}
-function rr(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,rn&&rn.push(this)
+function nr(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,nn&&nn.push(this)
 }
-rr.prototype.c=function(){var e=this.S()
+nr.prototype.c=function(){var e=this.S()
 ;try{if(8&this.f||this.x===void 0)return;var t=this.x()
 ;typeof t==`function`&&(this.j=t)
 }finally{e()
-}},rr.prototype.S=function(){if(1&this.f)throw Error(`Cycle detected`);this.f|=1,this.f&=-9,er(this),hn(this),sn++;
-var e=M
-;return M=this,nr.bind(this,e)},rr.prototype.N=function(){2&this.f||(this.f|=2,this.u=on,on=this)
-},rr.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||tr(this)
-},rr.prototype.dispose=function(){this.d()
+}},nr.prototype.S=function(){if(1&this.f)throw Error(`Cycle detected`);this.f|=1,this.f&=-9,_n(this),mn(this),on++;
+var e=N
+;return N=this,tr.bind(this,e)},nr.prototype.N=function(){2&this.f||(this.f|=2,this.u=an,an=this)
+},nr.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||er(this)
+},nr.prototype.dispose=function(){this.d()
 };
-function I(e,t){var n=new rr(e,t)
+function L(e,t){var n=new nr(e,t)
 ;try{n.c()
 }catch(e){throw n.d(),e}var r=n.d.bind(n)
 ;return r[Symbol.dispose]=r,r}
-var ir
-,ar
-,or=typeof window<`u`&&!!window.__PREACT_SIGNALS_DEVTOOLS__
-,sr=[]
-;I(function(){ir=this.N
+var rr
+,ir
+,ar=typeof window<`u`&&!!window.__PREACT_SIGNALS_DEVTOOLS__
+,or=[]
+;L(function(){rr=this.N
 })();
-function cr(t,n){e[t]=n.bind(null,e[t]||function(){})
+function sr(t,n){e[t]=n.bind(null,e[t]||function(){})
 }
-function lr(e){if(ar){var t=ar
-;ar=void 0,t()
-}ar=e&&e.S()
+function cr(e){if(ir){var t=ir
+;ir=void 0,t()
+}ir=e&&e.S()
 }
-function ur(e){var t=this
+function lr(e){var t=this
 ,r=e.data
-,i=L(r)
+,i=R(r)
 ;i.name=`ReactiveDom`,i.value=r;
-var a=j(function(){for(var e=t
+var a=M(function(){for(var e=t
 ,r=t.__v
 ;r=r.__;)if(r.__c){r.__c.__$f|=4;
-break}var a=F(function(){var e=i.value.value
+break}var a=I(function(){var e=i.value.value
 ;return e===0?0:!0===e?``:e||``})
-,o=F(function(){return!Array.isArray(a.value)&&!n(a.value)})
-,s=I(function(){if(this.N=mr,o.value){var t=a.value
+,o=I(function(){return!Array.isArray(a.value)&&!n(a.value)})
+,s=L(function(){if(this.N=pr,o.value){var t=a.value
 ;e.__v&&e.__v.__e&&e.__v.__e.nodeType===3&&(e.__v.__e.data=t)
 }})
 ,c=t.__$u.d
@@ -441,23 +441,23 @@ break}var a=F(function(){var e=i.value.value
 ,o=a[0]
 ,s=a[1]
 ;return o.value?s.peek():s.value}
-ur.displayName=`ReactiveTextNode`,Object.defineProperties(N.prototype,{constructor:{configurable:!0,value:y(x,null).constructor},type:{configurable:!0,value:ur},props:{configurable:!0,get:function(){var e=this
-;return{data:{get value(){return e.value}}}}},__b:{configurable:!0,value:1}}),cr(`__b`,function(e,t){if(lr(),typeof t.type==`string`){var n
+lr.displayName=`ReactiveTextNode`,Object.defineProperties(P.prototype,{constructor:{configurable:!0,value:y(x,null).constructor},type:{configurable:!0,value:lr},props:{configurable:!0,get:function(){var e=this
+;return{data:{get value(){return e.value}}}}},__b:{configurable:!0,value:1}}),sr(`__b`,function(e,t){if(cr(),typeof t.type==`string`){var n
 ,r=t.props
 ;for(var i
  in r)if(i!==`children`){var a=r[i]
-;a instanceof N&&(n||(t.__np=n={}),n[i]=a,r[i]=a.peek())
+;a instanceof P&&(n||(t.__np=n={}),n[i]=a,r[i]=a.peek())
 }}e(t)
-}),cr(`__r`,function(e,t){if(e(t),t.type!==x){lr();
+}),sr(`__r`,function(e,t){if(e(t),t.type!==x){cr();
 var n
 ,r=t.__c
 ;r&&(r.__$f&=-2,(n=r.__$u)===void 0&&(r.__$u=n=function(e,t){var n
-;return I(function(){n=this
+;return L(function(){n=this
 },{name:t}),n.c=e,n}(function(e){return function(){var t
-;or&&((t=this.y)==null||t.call(this)),e.__$f|=1,e.setState({})
-}}(r),typeof t.type==`function`?t.type.displayName||t.type.name:``))),lr(n)
-}}),cr(`__e`,function(e,t,n,r){lr(),e(t,n,r)
-}),cr(`diffed`,function(e,t){lr();
+;ar&&((t=this.y)==null||t.call(this)),e.__$f|=1,e.setState({})
+}}(r),typeof t.type==`function`?t.type.displayName||t.type.name:``))),cr(n)
+}}),sr(`__e`,function(e,t,n,r){cr(),e(t,n,r)
+}),sr(`diffed`,function(e,t){cr();
 var n
 ;if(typeof t.type==`string`&&(n=t.__e)){var r=t.__np
 ,i=t.props
@@ -468,17 +468,17 @@ var n
 }if(r)for(var c
  in a||(a={},n.U=a),r){var l=a[c]
 ,u=r[c]
-;l===void 0?(l=dr(n,c,u,i),a[c]=l):l.o(u,i)
+;l===void 0?(l=ur(n,c,u,i),a[c]=l):l.o(u,i)
 }}e(t)
 });
-function dr(e,t,n,r){var i=t in e&&e.ownerSVGElement===void 0
-,a=P(n)
+function ur(e,t,n,r){var i=t in e&&e.ownerSVGElement===void 0
+,a=F(n)
 ;return{o:function(e,t){a.value=e,r=t
-},d:I(function(){this.N=mr;
+},d:L(function(){this.N=pr;
 var n=a.value.value
 ;r[t]!==n&&(r[t]=n,i?e[t]=n:n!=null&&(!1!==n||t[4]===`-`)?e.setAttribute(t,n):e.removeAttribute(t))
 })}}
-cr(`unmount`,function(e,t){if(typeof t.type==`string`){var n=t.__e
+sr(`unmount`,function(e,t){if(typeof t.type==`string`){var n=t.__e
 ;if(n){var r=n.U
 ;if(r)for(var i
  in n.U=void 0,r){var a=r[i]
@@ -497,7 +497,7 @@ var d=l.__$m
 for(var f
 ;f=d.pop();)f[Symbol.dispose]&&f[Symbol.dispose]()
 }}}e(t)
-}),cr(`__k`,function(e){return an(e)}),cr(`__h`,function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)
+}),sr(`__k`,function(e){return rn(e)}),sr(`__h`,function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)
 }),S.prototype.shouldComponentUpdate=function(e,t){if(this.__R)return!0;var n=this.__$u
 ,r=n&&n.s!==void 0
 ;for(var i
@@ -505,63 +505,63 @@ for(var f
 ;if(!(r||a||4&this.__$f)||1&this.__$f)return!0}else if(!(r||4&this.__$f)||3&this.__$f)return!0;for(var o
  in e)if(o!==`__source`&&e[o]!==this.props[o])return!0;for(var s
  in this.props)if(!(s in e))return!0;return!1};
-function L(e,t){return j(function(){return P(e,t)},[])}
-var fr=function(e){queueMicrotask(function(){queueMicrotask(e)
+function R(e,t){return M(function(){return F(e,t)},[])}
+var dr=function(e){queueMicrotask(function(){queueMicrotask(e)
 })
 }
-;function pr(){nn(function(){for(var e
-;e=sr.shift();)ir.call(e)
+;function fr(){tn(function(){for(var e
+;e=or.shift();)rr.call(e)
 })
 }
-function mr(){sr.push(this)===1&&(e.requestAnimationFrame||fr)(pr)
+function pr(){or.push(this)===1&&(e.requestAnimationFrame||dr)(fr)
 }
-var hr={"talk.messages":`Messages`,"talk.pending":`Unsent messages`,"talk.you":`You`,"talk.someone":`Someone`,"talk.earlier":`Show earlier messages`,"talk.new":`New`,"talk.typing":`{name} is typing`,"talk.sent":`Sent`,"talk.read":`Read`,"talk.sending":`Sending…`,"talk.takeBack":`Edit`,"talk.throwAway":`Discard`,"talk.joined":`{name} joined the chat`,"talk.left":`{name} left the chat`,"talk.away":`{name} is away`,"talk.back":`{name} is back`,"talk.renamed":`Name changed to {name}`,"talk.shared":`{name} shared a link`,"talk.file":`{name} sent the file {file}`,"talk.retracted":`Message retracted`,"talk.ended":`The chat has ended`,"talk.endedEmpty":`The chat has ended because everyone left`,"talk.endedWait":`The chat has ended because no agent was available`,"talk.endedIdle":`The chat has ended due to inactivity`,"write.label":`Message`,"write.hint":`Type a message`,"write.send":`Send`,"file.send":`Attach a file`,"file.pending":`Uploads in progress`,"file.progress":`Upload progress of {file}`,"file.sent":`{sent} of {all}`,"file.cancel":`Do not send {file}`,"file.again":`Retry`,"file.open":`Open {file}`,"file.save":`Download`,"file.options":`Options for {file}`,"file.sure":`Delete for everyone?`,"file.gone":`{file} was deleted`,"file.trouble":`This file cannot be opened right now.`,"form.optional":`optional`,"form.choose":`Select an option`,"refused.tooLong":`This message is too long. Shorten it and try again.`,"refused.text":`This text contains characters that cannot be sent. Edit it and try again.`,"refused.ended":`Not sent because the chat has ended.`,"refused.gone":`This chat is no longer available. Please start a new one.`,"refused.busy":`Too many requests. Please wait a moment and try again.`,"refused.service":`Chat is not available here. Please contact us another way.`,"refused.signIn":`Please sign in on this website first, then open the chat again.`,"refused.invitation":`This invitation has expired or was already used. Please ask for a new one.`,"refused.link":`This link is no longer valid. Please start a new chat.`,"refused.fileLarge":`This file is too large. The maximum size is {size}.`,"refused.fileFull":`Not sent because this chat has reached its file limit.`,"refused.fileType":`This file type is not allowed.`,"refused.fileHarmful":`This file was blocked by the virus scanner.`,"refused.fileEarly":`You can send files once an agent has joined.`,"refused.files":`File uploads are not available in this chat.`,"refused.other":`Something went wrong. Please try again.`}
-,R=P(`en`)
-,gr=P(null)
-,_r=[`ar`,`fa`,`he`,`ur`]
-,ei=`en`
-,ti=[]
-,ni=e=>`⁨${e}⁩`
-;function ri(e,t={}){let n=P({code:`en`,texts:e})
+var mr={"talk.messages":`Messages`,"talk.pending":`Unsent messages`,"talk.you":`You`,"talk.someone":`Someone`,"talk.earlier":`Show earlier messages`,"talk.new":`New`,"talk.typing":`{name} is typing`,"talk.sent":`Sent`,"talk.read":`Read`,"talk.sending":`Sending…`,"talk.takeBack":`Edit`,"talk.throwAway":`Discard`,"talk.joined":`{name} joined the chat`,"talk.left":`{name} left the chat`,"talk.away":`{name} is away`,"talk.back":`{name} is back`,"talk.renamed":`Name changed to {name}`,"talk.shared":`{name} shared a link`,"talk.file":`{name} sent the file {file}`,"talk.retracted":`Message retracted`,"talk.ended":`The chat has ended`,"talk.endedEmpty":`The chat has ended because everyone left`,"talk.endedWait":`The chat has ended because no agent was available`,"talk.endedIdle":`The chat has ended due to inactivity`,"write.label":`Message`,"write.hint":`Type a message`,"write.send":`Send`,"file.send":`Attach a file`,"file.pending":`Uploads in progress`,"file.progress":`Upload progress of {file}`,"file.sent":`{sent} of {all}`,"file.cancel":`Do not send {file}`,"file.again":`Retry`,"file.open":`Open {file}`,"file.save":`Download`,"file.options":`Options for {file}`,"file.sure":`Delete for everyone?`,"file.gone":`{file} was deleted`,"file.trouble":`This file cannot be opened right now.`,"form.optional":`optional`,"form.choose":`Select an option`,"refused.tooLong":`This message is too long. Shorten it and try again.`,"refused.text":`This text contains characters that cannot be sent. Edit it and try again.`,"refused.ended":`Not sent because the chat has ended.`,"refused.gone":`This chat is no longer available. Please start a new one.`,"refused.busy":`Too many requests. Please wait a moment and try again.`,"refused.service":`Chat is not available here. Please contact us another way.`,"refused.signIn":`Please sign in on this website first, then open the chat again.`,"refused.invitation":`This invitation has expired or was already used. Please ask for a new one.`,"refused.link":`This link is no longer valid. Please start a new chat.`,"refused.fileLarge":`This file is too large. The maximum size is {size}.`,"refused.fileFull":`Not sent because this chat has reached its file limit.`,"refused.fileType":`This file type is not allowed.`,"refused.fileHarmful":`This file was blocked by the virus scanner.`,"refused.fileEarly":`You can send files once an agent has joined.`,"refused.files":`File uploads are not available in this chat.`,"refused.other":`Something went wrong. Please try again.`}
+,z=F(`en`)
+,hr=F(null)
+,gr=[`ar`,`fa`,`he`,`ur`]
+,_r=`en`
+,ei=[]
+,ti=e=>`⁨${e}⁩`
+;function ni(e,t={}){let n=F({code:`en`,texts:e})
 ,r=async r=>{let i=t[r]
 ;n.value=i?{code:r,texts:(await i()).default}:{code:`en`,texts:e}
 }
-;return ti.push(r),ei!==`en`&&r(ei).catch(()=>{}),(t,r={})=>{let{code:i,texts:a}=n.value
+;return ei.push(r),_r!==`en`&&r(_r).catch(()=>{}),(t,r={})=>{let{code:i,texts:a}=n.value
 ,o=a[t]??e[t]
 ;return function(e,t,n){return e.replace(/\{(\w+)\}/g,(e,r)=>{let i=t[r]
-;return typeof i==`number`?new Intl.NumberFormat(n).format(i):i??e})}(typeof o==`object`?ii(o,i,r):String(o),r,i)}}
-function ii(e,t,{count:n=0}){return e[new Intl.PluralRules(t).select(Number(n))]??e.other}
-function ai(e,t){for(let n
+;return typeof i==`number`?new Intl.NumberFormat(n).format(i):i??e})}(typeof o==`object`?ri(o,i,r):String(o),r,i)}}
+function ri(e,t,{count:n=0}){return e[new Intl.PluralRules(t).select(Number(n))]??e.other}
+function ii(e,t){for(let n
  of e){let e=n.toLowerCase().split(/[-_]/)[0]??``
 ;if(t.includes(e))return e}return`en`}
-var oi=(function(){let e=typeof document<`u`&&document.createElement(`link`).relList
+var ai=(function(){let e=typeof document<`u`&&document.createElement(`link`).relList
 ;return e&&e.supports&&e.supports(`modulepreload`)?`modulepreload`:`preload`})()
-,si=function(e,t){return new URL(e,t).href}
+,oi=function(e,t){return new URL(e,t).href}
+,si={}
 ,ci={}
-,li={}
-,ui=function(e){return e.pathname.endsWith(`.css`)}
-,di=function(e,t,n){if(t in e)return e[t];let r=n()
+,li=function(e){return e.pathname.endsWith(`.css`)}
+,ui=function(e,t,n){if(t in e)return e[t];let r=n()
 ;if(!r){e[t]=void 0;
 return}let i=r.then(()=>{e[t]=void 0
 },n=>{throw delete e[t],n})
 ;return e[t]=i,i}
-,z=function(e,t,n){let r=Promise.resolve()
+,B=function(e,t,n){let r=Promise.resolve()
 ;if(t&&t.length>0){let e
 ,i=document.querySelector(`meta[property=csp-nonce]`)
 ,a=i?.nonce||i?.getAttribute(`nonce`)
 ;r=function(e){return Promise.all(e.map(e=>Promise.resolve(e).then(e=>({status:`fulfilled`,value:e}),e=>({status:`rejected`,reason:e}))))}(t.map(t=>{var r
-;t=si(t,n);
+;t=oi(t,n);
 let i=(r=t,import.meta.resolve?new URL(import.meta.resolve(r)):new URL(r,import.meta.url))
-,o=ui(i)
-;return di(ci,i.href,()=>{if(e===void 0){e={all:new Set,styles:new Set};
+,o=li(i)
+;return ui(si,i.href,()=>{if(e===void 0){e={all:new Set,styles:new Set};
 let t=document.getElementsByTagName(`link`)
 ;for(let n=t.length-1
 ;n>=0;n--){let r=t[n]
 ;e.all.add(r.href),r.rel===`stylesheet`&&e.styles.add(r.href)
 }}let t=o?e.styles:e.all
-,n=o?li[i.href]:void 0
+,n=o?ci[i.href]:void 0
 ;if(!n&&t.has(i.href))return;let r=document.createElement(`link`)
-;if(r.rel=o?`stylesheet`:oi,o||(r.as=`script`),r.crossOrigin=``,r.href=i.href,a&&r.setAttribute(`nonce`,a),n&&delete li[i.href],n?.isConnected?n.replaceWith(r):document.head.appendChild(r),o)return new Promise((e,t)=>{let n=a=>{r.removeEventListener(`load`,n),r.removeEventListener(`error`,n),a.type===`error`?(li[i.href]=r,t(Error(`Unable to preload CSS for ${i}`))):e(a)
+;if(r.rel=o?`stylesheet`:ai,o||(r.as=`script`),r.crossOrigin=``,r.href=i.href,a&&r.setAttribute(`nonce`,a),n&&delete ci[i.href],n?.isConnected?n.replaceWith(r):document.head.appendChild(r),o)return new Promise((e,t)=>{let n=a=>{r.removeEventListener(`load`,n),r.removeEventListener(`error`,n),a.type===`error`?(ci[i.href]=r,t(Error(`Unable to preload CSS for ${i}`))):e(a)
 }
 ;r.addEventListener(`load`,n),r.addEventListener(`error`,n)
 })})}).filter(e=>e!==void 0))
@@ -570,67 +570,67 @@ let t=document.getElementsByTagName(`link`)
 return r.then(t=>{for(let e
  of t||[])e.status===`rejected`&&i(e.reason);
 return e().catch(i)})}
-,fi={ar:()=>z(()=>import(`./customer-ar.js`),[],import.meta.url),de:()=>z(()=>import(`./customer-de.js`),[],import.meta.url),es:()=>z(()=>import(`./customer-es.js`),[],import.meta.url),fr:()=>z(()=>import(`./customer-fr.js`),[],import.meta.url),it:()=>z(()=>import(`./customer-it.js`),[],import.meta.url),ja:()=>z(()=>import(`./customer-ja.js`),[],import.meta.url),nl:()=>z(()=>import(`./customer-nl.js`),[],import.meta.url),pl:()=>z(()=>import(`./customer-pl.js`),[],import.meta.url),pt:()=>z(()=>import(`./customer-pt.js`),[],import.meta.url),tr:()=>z(()=>import(`./customer-tr.js`),[],import.meta.url),zh:()=>z(()=>import(`./customer-zh.js`),[],import.meta.url)}
-,pi=[`en`,...Object.keys(fi)]
-,B=ri(hr,fi)
-,mi=[`byte`,`kilobyte`,`megabyte`,`gigabyte`]
-;function hi(e){let t=e<1e3?0:Math.min(3,Math.floor(Math.log2(e)/10)||1)
+,di={ar:()=>B(()=>import(`./customer-ar.js`),[],import.meta.url),de:()=>B(()=>import(`./customer-de.js`),[],import.meta.url),es:()=>B(()=>import(`./customer-es.js`),[],import.meta.url),fr:()=>B(()=>import(`./customer-fr.js`),[],import.meta.url),it:()=>B(()=>import(`./customer-it.js`),[],import.meta.url),ja:()=>B(()=>import(`./customer-ja.js`),[],import.meta.url),nl:()=>B(()=>import(`./customer-nl.js`),[],import.meta.url),pl:()=>B(()=>import(`./customer-pl.js`),[],import.meta.url),pt:()=>B(()=>import(`./customer-pt.js`),[],import.meta.url),tr:()=>B(()=>import(`./customer-tr.js`),[],import.meta.url),zh:()=>B(()=>import(`./customer-zh.js`),[],import.meta.url)}
+,fi=[`en`,...Object.keys(di)]
+,V=ni(mr,di)
+,pi=[`byte`,`kilobyte`,`megabyte`,`gigabyte`]
+;function mi(e){let t=e<1e3?0:Math.min(3,Math.floor(Math.log2(e)/10)||1)
 ,n=e/1024**t
 ,r=t?`short`:`long`
-,i={style:`unit`,unit:mi[t]??`byte`,unitDisplay:r,maximumFractionDigits:+(n<10)}
-;return new Intl.NumberFormat(R.value,i).format(n)}
-var gi={too_large:`refused.tooLong`,malformed_field:`refused.text`,session_closed:`refused.ended`,session_stopped:`refused.ended`,not_in_session:`refused.gone`,wrong_session:`refused.gone`,no_session:`refused.gone`,token_missing:`refused.gone`,token_bad:`refused.gone`,token_expired:`refused.gone`,too_fast:`refused.busy`,too_many:`refused.busy`,too_many_sessions:`refused.busy`,no_service:`refused.service`,identity_required:`refused.signIn`,identity_bad:`refused.signIn`,file_too_large:`refused.fileLarge`,files_full:`refused.fileFull`,too_many_files:`refused.fileFull`,file_type:`refused.fileType`,file_harmful:`refused.fileHarmful`,no_agent_yet:`refused.fileEarly`,files_off:`refused.files`,no_file_store:`refused.files`}
-,_i=({code:e,limit:t=0})=>B(e&&gi[e]||`refused.other`,{size:hi(t)})
-,ea=new Map
-;function ta(e,t){let n=`${R.value} ${e}`
-,r=ea.get(n)
-;if(r)return r;let i=new Intl.DateTimeFormat(R.value,t)
-;return ea.set(n,i),i}
-var na={hour:`numeric`,minute:`2-digit`}
-,V=e=>ta(`time`,na).format(new Date(e))
-,ra=e=>ta(`full`,{dateStyle:`full`,timeStyle:`short`}).format(new Date(e))
-;function ia(e,t){let n=e=>new Date(e).setHours(12,0,0,0)
+,i={style:`unit`,unit:pi[t]??`byte`,unitDisplay:r,maximumFractionDigits:+(n<10)}
+;return new Intl.NumberFormat(z.value,i).format(n)}
+var hi={too_large:`refused.tooLong`,malformed_field:`refused.text`,session_closed:`refused.ended`,session_stopped:`refused.ended`,not_in_session:`refused.gone`,wrong_session:`refused.gone`,no_session:`refused.gone`,token_missing:`refused.gone`,token_bad:`refused.gone`,token_expired:`refused.gone`,too_fast:`refused.busy`,too_many:`refused.busy`,too_many_sessions:`refused.busy`,no_service:`refused.service`,identity_required:`refused.signIn`,identity_bad:`refused.signIn`,file_too_large:`refused.fileLarge`,files_full:`refused.fileFull`,too_many_files:`refused.fileFull`,file_type:`refused.fileType`,file_harmful:`refused.fileHarmful`,no_agent_yet:`refused.fileEarly`,files_off:`refused.files`,no_file_store:`refused.files`}
+,gi=({code:e,limit:t=0})=>V(e&&hi[e]||`refused.other`,{size:mi(t)})
+,_i=new Map
+;function ea(e,t){let n=`${z.value} ${e}`
+,r=_i.get(n)
+;if(r)return r;let i=new Intl.DateTimeFormat(z.value,t)
+;return _i.set(n,i),i}
+var ta={hour:`numeric`,minute:`2-digit`}
+,H=e=>ea(`time`,ta).format(new Date(e))
+,na=e=>ea(`full`,{dateStyle:`full`,timeStyle:`short`}).format(new Date(e))
+;function ra(e,t){let n=e=>new Date(e).setHours(12,0,0,0)
 ;return Math.round((n(t)-n(e))/864e5)}
-function aa(e,t=Date.now()){let n=ia(e,t)
-;if(n===0||n===1)return function(e){let t=new Intl.RelativeTimeFormat(R.value,{numeric:`auto`}).format(e,`day`)
-;return t.charAt(0).toLocaleUpperCase(R.value)+t.slice(1)}(-n);let r=new Date(e).getFullYear()===new Date(t).getFullYear()
+function ia(e,t=Date.now()){let n=ra(e,t)
+;if(n===0||n===1)return function(e){let t=new Intl.RelativeTimeFormat(z.value,{numeric:`auto`}).format(e,`day`)
+;return t.charAt(0).toLocaleUpperCase(z.value)+t.slice(1)}(-n);let r=new Date(e).getFullYear()===new Date(t).getFullYear()
 ,i={weekday:`long`,day:`numeric`,month:`long`}
-;return ta(r?`day`:`year`,r?i:{...i,year:`numeric`}).format(new Date(e))}
-var oa={day:86400,hour:3600,minute:60,second:1}
-;function sa(e){let[t,n]=Object.entries(oa).find(([,t])=>e%t===0)??[`second`,1]
-;return new Intl.NumberFormat(R.value,{style:`unit`,unit:t,unitDisplay:`long`}).format(e/n)}
-var ca=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
-;function la(e){let[t,n,r]=e.map(e=>{let t=e/255
+;return ea(r?`day`:`year`,r?i:{...i,year:`numeric`}).format(new Date(e))}
+var aa={day:86400,hour:3600,minute:60,second:1}
+;function oa(e){let[t,n]=Object.entries(aa).find(([,t])=>e%t===0)??[`second`,1]
+;return new Intl.NumberFormat(z.value,{style:`unit`,unit:t,unitDisplay:`long`}).format(e/n)}
+var sa=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
+;function ca(e){let[t,n,r]=e.map(e=>{let t=e/255
 ;return t<=.04045?t/12.92:((t+.055)/1.055)**2.4})
 ;return .2126*t+.7152*n+.0722*r}
-var ua=e=>la(e)>.179?`#000`:`#fff`
-;function da(e,t){let[n,r]=[la(e),la(t)].sort((e,t)=>t-e)
+var la=e=>ca(e)>.179?`#000`:`#fff`
+;function ua(e,t){let[n,r]=[ca(e),ca(t)].sort((e,t)=>t-e)
 ;return(n+.05)/(r+.05)}
-var fa=[255,255,255]
-,pa=[0,0,0]
-,ma=(e,t,n)=>e.map((e,r)=>e+((t[r]??0)-e)*n)
-;function ha(e,t){let n=la(t)>.4?pa:fa
+var da=[255,255,255]
+,fa=[0,0,0]
+,pa=(e,t,n)=>e.map((e,r)=>e+((t[r]??0)-e)*n)
+;function ma(e,t){let n=ca(t)>.4?fa:da
 ;for(let r=0
-;r<1;r+=.04){let i=ma(e,n,r)
-;if(da(i,t)>=4.6)return i}return n}
-function ga(e,t){let n=function(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
+;r<1;r+=.04){let i=pa(e,n,r)
+;if(ua(i,t)>=4.6)return i}return n}
+function ha(e,t){let n=function(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
 ,n=t?.match(t.length===3?/./g:/../g)
 ;return n?n.map(e=>Number.parseInt(e.repeat(3-e.length),16)):null}(e)
-;if(!n)return null;let r=t?[31,41,44]:fa
-,i=ha(n,r)
-,a=da(n,fa)>1.2&&da(n,fa)<3
-,o=a?n:ha(n,fa)
-,s=da(i,fa)>=4.5?fa:pa
-;return{"--accent":ca(i),"--on-accent":ca(s),"--call":ca(o),"--on-call":ua(o),...a&&{"--fill":ca(n),"--on-fill":ua(n)},"--mine":ca(ma(n,r,.84))}}
-function _a(e=crypto){return Array.from(e.getRandomValues(new Uint8Array(16)),e=>e.toString(16).padStart(2,`0`)).join(``)}
-var eo=e=>20+Math.random()*Math.min(4e3,100*2**e)
-,to=e=>new Promise(t=>setTimeout(t,e))
-;function no(e,t){for(let n
+;if(!n)return null;let r=t?[31,41,44]:da
+,i=ma(n,r)
+,a=ua(n,da)>1.2&&ua(n,da)<3
+,o=a?n:ma(n,da)
+,s=ua(i,da)>=4.5?da:fa
+;return{"--accent":sa(i),"--on-accent":sa(s),"--call":sa(o),"--on-call":la(o),...a&&{"--fill":sa(n),"--on-fill":la(n)},"--mine":sa(pa(n,r,.84))}}
+function ga(e=crypto){return Array.from(e.getRandomValues(new Uint8Array(16)),e=>e.toString(16).padStart(2,`0`)).join(``)}
+var _a=e=>20+Math.random()*Math.min(4e3,100*2**e)
+,eo=e=>new Promise(t=>setTimeout(t,e))
+;function to(e,t){for(let n
  of e)globalThis.addEventListener?.(n,t,!0);
 return()=>{for(let n
  of e)globalThis.removeEventListener?.(n,t,!0)
 }}
-var ro=class{constructor(){this.skew=0
+var no=class{constructor(){this.skew=0
 }
 sync(e){let t=Date.parse(e??``)+500-Date.now()
 ;Number.isNaN(t)||(this.skew=Math.abs(t)>2e3?t:0)
@@ -638,16 +638,16 @@ sync(e){let t=Date.parse(e??``)+500-Date.now()
 now(){return Date.now()+this.skew}
 secondsUntil(e){return Math.max(0,Math.ceil((Date.parse(e)-this.now())/1e3))}
 }
-,io=e=>e===0||e===429||e>=500
-,H=class extends Error{constructor(e,t,n){let r=t?.detail||t?.title
+,ro=e=>e===0||e===429||e>=500
+,U=class extends Error{constructor(e,t,n){let r=t?.detail||t?.title
 ;super(r||(e?`the server returned HTTP ${e}`:`the server cannot be reached`)),this.status=e,this.details=t??{},this.code=t?.code,this.retryAfterMs=Number(n)>0?Number(n)*1e3:0
 }
-get retryable(){return io(this.status)}
+get retryable(){return ro(this.status)}
 }
-,ao=6e5
-;function oo(e,{path:t={},query:n={}}){let r=Object.entries(n).filter(([,e])=>(e??``)!==``).map(e=>e.map(e=>encodeURIComponent(e??``)).join(`=`)).join(`&`)
+,io=6e5
+;function ao(e,{path:t={},query:n={}}){let r=Object.entries(n).filter(([,e])=>(e??``)!==``).map(e=>e.map(e=>encodeURIComponent(e??``)).join(`=`)).join(`&`)
 ;return e.replace(/\{(\w+)\}/g,(e,n)=>encodeURIComponent(t[n]??``))+(r&&`?${r}`)}
-var so=class{constructor(e){this.clock=new ro,this.turn=0,this.uid=()=>_a(this.options.crypto),this.request=async(e,t={})=>{let{turn:n}=this
+var oo=class{constructor(e){this.clock=new no,this.turn=0,this.uid=()=>ga(this.options.crypto),this.request=async(e,t={})=>{let{turn:n}=this
 ,{token:r,body:i,header:a,keepalive:o,signal:s,onProgress:c,timeoutMs:l=1e4}=t
 ,[u,d=``]=e.split(` `)
 ,f
@@ -655,24 +655,24 @@ var so=class{constructor(e){this.clock=new ro,this.turn=0,this.uid=()=>_a(this.o
 ,m=new AbortController
 ,h=()=>m.abort()
 ,g=setTimeout(h,l)
-,_=this.options.fetch??(c&&globalThis.XMLHttpRequest?lo(e=>{clearTimeout(g),g=setTimeout(h,l),c?.(e)
+,_=this.options.fetch??(c&&globalThis.XMLHttpRequest?co(e=>{clearTimeout(g),g=setTimeout(h,l),c?.(e)
 }):fetch)
 ;s?.addEventListener(`abort`,h);
-try{f=await _(this.url(oo(d,t)),{method:u,headers:{...i===void 0?{}:{"Content-Type":`application/json`},...r?{Authorization:`Bearer ${r}`}:{},...a},body:t.file??JSON.stringify(i),signal:m.signal,keepalive:o}),p=await f.text()
-}catch{throw new H(0)}finally{clearTimeout(g),s?.removeEventListener(`abort`,h),n===this.turn&&!(f&&f.status<500)&&(this.turn+=1)
+try{f=await _(this.url(ao(d,t)),{method:u,headers:{...i===void 0?{}:{"Content-Type":`application/json`},...r?{Authorization:`Bearer ${r}`}:{},...a},body:t.file??JSON.stringify(i),signal:m.signal,keepalive:o}),p=await f.text()
+}catch{throw new U(0)}finally{clearTimeout(g),s?.removeEventListener(`abort`,h),n===this.turn&&!(f&&f.status<500)&&(this.turn+=1)
 }this.clock.sync(f.headers.get(`Date`));
-let v=uo(p)
-;if(f.ok)return v;throw new H(f.status,v,f.headers.get(`Retry-After`))},this.call=this.request,this.options=e
+let v=lo(p)
+;if(f.ok)return v;throw new U(f.status,v,f.headers.get(`Retry-After`))},this.call=this.request,this.options=e
 }
 url(e){let{urls:t}=this.options
 ;return t[this.turn%t.length]?.replace(/\/$/,``)+e}
-upload(e,t,{onRetry:n,...r}){let i={...r,header:{"Content-Type":`application/octet-stream`},timeoutMs:ao}
+upload(e,t,{onRetry:n,...r}){let i={...r,header:{"Content-Type":`application/octet-stream`},timeoutMs:io}
 ,a={id:this.uid(),...t().query}
-;return fo(()=>r.signal?.aborted?co():this.request(e,{...t(),...i,query:a}),e=>{if(e.code===`no_file_store`)throw e;n?.(e)
+;return uo(()=>r.signal?.aborted?so():this.request(e,{...t(),...i,query:a}),e=>{if(e.code===`no_file_store`)throw e;n?.(e)
 })}
 }
-;function co(){throw Object.assign(Error(`Holdfast: canceled`),{name:`AbortError`})}
-var lo=e=>(t,n)=>new Promise((r,i)=>{let a=new XMLHttpRequest
+;function so(){throw Object.assign(Error(`Holdfast: canceled`),{name:`AbortError`})}
+var co=e=>(t,n)=>new Promise((r,i)=>{let a=new XMLHttpRequest
 ;a.open(n.method??``,t);
 for(let e
  of Object.entries(n.headers??{}))a.setRequestHeader(...e);
@@ -680,29 +680,29 @@ n.signal?.addEventListener(`abort`,()=>a.abort()),a.upload.onprogress=({loaded:t
 ;r({status:e,ok:e<300,text:async()=>t,headers:{get:e=>a.getResponseHeader(e)}})
 },a.send(n.body)
 })
-;function uo(e){try{return e?JSON.parse(e):null}catch{return null}}
-async function fo(e,t=()=>{}){for(let n=0
-;;n+=1)try{return await e()}catch(e){if(!(e instanceof H)||!e.retryable)throw e;t(e),await to(Math.max(e.retryAfterMs,eo(n)))
+;function lo(e){try{return e?JSON.parse(e):null}catch{return null}}
+async function uo(e,t=()=>{}){for(let n=0
+;;n+=1)try{return await e()}catch(e){if(!(e instanceof U)||!e.retryable)throw e;t(e),await eo(Math.max(e.retryAfterMs,_a(n)))
 }}
-var po=[1e3,2e3,2e3]
-;function mo(e,t=()=>{}){let n=0
+var fo=[1e3,2e3,2e3]
+;function po(e,t=()=>{}){let n=0
 ;return()=>{let r
-;return new Promise((i,a)=>{let o=()=>{let e=po[n]
+;return new Promise((i,a)=>{let o=()=>{let e=fo[n]
 ;e&&(r=setTimeout(s,e*(1+Math.random()/4)))
 }
-,s=()=>{n+=1,t(),e().then(i,e=>{e instanceof H&&e.retryable||a(e)
+,s=()=>{n+=1,t(),e().then(i,e=>{e instanceof U&&e.retryable||a(e)
 }),o()
 }
 ;e().then(i,a),o()
 }).finally(()=>clearTimeout(r))}}
-var ho=200
-,go=4e3
+var mo=200
+,ho=4e3
+,go=4
 ,_o=4
-,es=4
-,ts=5e3
-,ns=class{constructor(e){this.responseTime=0,this.backoff=1,this.refilledAt=0,this.silentSince=0,this.unanswered=0,this.timedWrite=null,this.probe=null,this.jitter=1+e/4
+,es=5e3
+,ts=class{constructor(e){this.responseTime=0,this.backoff=1,this.refilledAt=0,this.silentSince=0,this.unanswered=0,this.timedWrite=null,this.probe=null,this.jitter=1+e/4
 }
-get delay(){return Math.min(go,Math.max(ho,_o*this.responseTime)*this.backoff)*this.jitter}
+get delay(){return Math.min(ho,Math.max(mo,go*this.responseTime)*this.backoff)*this.jitter}
 connected(e,t){this.measure(e,t),this.silentSince=t,this.unanswered=0,this.timedWrite=this.probe=null
 }
 written(e){this.unanswered===0&&(this.silentSince=this.timedWrite=e),this.unanswered+=1
@@ -712,22 +712,22 @@ received(e,t){let n=e.pong?this.probe:null
 }
 dueAt(e){return this.probe?.nextAt??this.silentSince+(this.unanswered?this.delay:e)}
 poll(e,t){let{probe:n,delay:r}=this
-;return t<this.dueAt(e)?null:n?(n.nextAt=t+r,n.tries+=1,this.backoff*=2,n.tries>es?`lost`:this.spend(t)?`second`:null):(this.probe={sentAt:t,nextAt:t+r,tries:0},`ping`)}
+;return t<this.dueAt(e)?null:n?(n.nextAt=t+r,n.tries+=1,this.backoff*=2,n.tries>_o?`lost`:this.spend(t)?`second`:null):(this.probe={sentAt:t,nextAt:t+r,tries:0},`ping`)}
 spend(e){let t=Math.max(this.refilledAt,e)
-;return t-e>3*ts?!1:(this.refilledAt=t+ts,!0)}
-measure(e,t){e!==null&&(this.responseTime+=(Math.min(go,t-e)-this.responseTime)/4)
+;return t-e>3*es?!1:(this.refilledAt=t+es,!0)}
+measure(e,t){e!==null&&(this.responseTime+=(Math.min(ho,t-e)-this.responseTime)/4)
 }
 }
-,rs={visible:1500,hidden:25e3}
-,is={after:15e3,shortest:500,spread:2500}
-,as=1
-,os=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new ns(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
+,ns={visible:1500,hidden:25e3}
+,rs={after:15e3,shortest:500,spread:2500}
+,is=1
+,as=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new ts(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
 }
-start(){this.stopListening=no([`online`,`visibilitychange`],()=>this.isActive&&this.probe()),this.connect()
+start(){this.stopListening=to([`online`,`visibilitychange`],()=>this.isActive&&this.probe()),this.connect()
 }
 stop(){this.stopListening?.(),this.retryTimer&&clearTimeout(this.retryTimer),this.retryTimer=null,this.stopped=!0,this.closeSocket()
 }
-get open(){return this.socket?.readyState===as&&this.opened}
+get open(){return this.socket?.readyState===is&&this.opened}
 send(e){return e.op!==`ping`&&(this.lastActiveAt=Date.now()),this.open?(this.socket?.send(JSON.stringify(e)),`id`in e&&(this.watchdog.written(performance.now()),this.schedule()),!0):(this.retryTimer&&this.connect(),!1)}
 probe(){this.retryTimer?this.connect():this.opened&&this.check(0)
 }
@@ -736,7 +736,7 @@ reconnect(){this.socket&&this.drop()
 move(){this.socket&&this.migrate(this.socket,0)
 }
 get isActive(){return this.options.network.isActive??!globalThis.document?.hidden}
-get pingAfter(){return this.isActive?this.options.pingAfterMs??rs.visible:rs.hidden}
+get pingAfter(){return this.isActive?this.options.pingAfterMs??ns.visible:ns.hidden}
 schedule(){clearTimeout(this.timer),this.opened&&(this.timer=setTimeout(()=>this.check(this.pingAfter),this.watchdog.dueAt(this.pingAfter)-performance.now()))
 }
 check(e){let t=this.watchdog.poll(e,performance.now())
@@ -764,17 +764,17 @@ closeSocket(){clearTimeout(this.timer),this.closeSecond();
 let e=this.socket
 ;this.socket=null,this.opened=!1,e&&(e.onopen=e.onmessage=e.onclose=null,e.close())
 }
-idleDelay(){return this.attempt===1&&Date.now()-this.lastActiveAt>is.after?is.shortest+Math.random()*is.spread:0}
+idleDelay(){return this.attempt===1&&Date.now()-this.lastActiveAt>rs.after?rs.shortest+Math.random()*rs.spread:0}
 async drop(e){let t=this.opened
 ,n=t&&this.options.busy()&&this.watchdog.spend(performance.now())
-;if(this.closeSocket(),t&&this.options.onDisconnect(),e===4001||e===4002)return this.stop(),this.options.onEnd(e);this.attempt+=1,this.options.network.turn+=1,!await(this.options.onLost?.(this.attempt)??!0)||this.stopped||this.socket||this.retryTimer||(n?this.connect():this.retryTimer=setTimeout(()=>this.connect(),eo(this.attempt)+this.idleDelay()))
+;if(this.closeSocket(),t&&this.options.onDisconnect(),e===4001||e===4002)return this.stop(),this.options.onEnd(e);this.attempt+=1,this.options.network.turn+=1,!await(this.options.onLost?.(this.attempt)??!0)||this.stopped||this.socket||this.retryTimer||(n?this.connect():this.retryTimer=setTimeout(()=>this.connect(),_a(this.attempt)+this.idleDelay()))
 }
 }
-,ss=3e3
-,cs=e=>`${e.seq} ${e.at} ${e.type}`
-,ls=0
-;function us(){return ls=Math.max(ls+1,Date.now()*1e3)}
-var ds=class{constructor(e){this.seq=0,this.live=!1,this.inFlight=null,this.fingerprints=new Map,this.unverified=!1,this.verifyFailed=!1,this.isDisposed=!1,this.options=e;
+,os=3e3
+,ss=e=>`${e.seq} ${e.at} ${e.type}`
+,cs=0
+;function ls(){return cs=Math.max(cs+1,Date.now()*1e3)}
+var us=class{constructor(e){this.seq=0,this.live=!1,this.inFlight=null,this.fingerprints=new Map,this.unverified=!1,this.verifyFailed=!1,this.isDisposed=!1,this.options=e;
 let{name:t,store:n}=e
 ;this.knownSeq=n.get(`${t}.seq`)??0;
 let r=n.keys(`${t}.out.`).map(e=>n.get(e))
@@ -783,20 +783,20 @@ let r=n.keys(`${t}.out.`).map(e=>n.get(e))
 get from(){return this.verifyFailed?this.seq:Math.max(0,this.seq-1)}
 resume(){let{from:e}=this
 ;return this.unverified=this.seq>0&&!this.verifyFailed,this.verifyFailed=!1,e}
-matchesHistory(e){return e.seq>this.seq?!this.unverified:(e.seq===this.seq&&(this.unverified=!1),this.fingerprints.get(e.seq)===cs(e))}
-accept(e){if(e.seq<=this.seq||this.isDisposed)return;this.seq=e.seq,this.fingerprints.set(e.seq,cs(e)),this.seq>this.knownSeq&&(this.knownSeq=this.seq,this.options.store.set(`${this.options.name}.seq`,this.knownSeq));
+matchesHistory(e){return e.seq>this.seq?!this.unverified:(e.seq===this.seq&&(this.unverified=!1),this.fingerprints.get(e.seq)===ss(e))}
+accept(e){if(e.seq<=this.seq||this.isDisposed)return;this.seq=e.seq,this.fingerprints.set(e.seq,ss(e)),this.seq>this.knownSeq&&(this.knownSeq=this.seq,this.options.store.set(`${this.options.name}.seq`,this.knownSeq));
 let t=this.outbox.find(t=>t.seq===e.seq||e.id&&t.frame.id===e.id)
 ;this.options.onEvent(e),t&&this.remove(t)
 }
 get shown(){return this.options.store.get(`${this.options.name}.shown`)??0}
 set shown(e){this.isDisposed||this.options.store.set(`${this.options.name}.shown`,e)
 }
-post(e){let t={...e,id:e.id??(this.options.uid??_a)()}
+post(e){let t={...e,id:e.id??(this.options.uid??ga)()}
 ;(e.op===`send`||e.op===`notice`)&&(t.after=Math.min(t.after??1/0,this.knownSeq));
-let n={n:us(),at:new Date().toISOString(),frame:t,state:`sending`}
+let n={n:ls(),at:new Date().toISOString(),frame:t,state:`sending`}
 ;return this.outbox.push(n),this.persist(n),this.changed(),this.live||this.options.onOffline?.(),t.id}
 connected(){this.live=!0,clearTimeout(this.verifyTimer),this.verifyTimer=setTimeout(()=>{this.unverified&&(this.verifyFailed=!0,this.options.onUnverified())
-},ss),this.sendNext()
+},os),this.sendNext()
 }
 get busy(){return this.live&&this.inFlight!==null}
 disconnected(){this.live=!1,this.inFlight=null
@@ -808,7 +808,7 @@ let n=this.outbox.find(t=>t.frame.id===e)
 reject(e){if(e.code===`rewound`)return this.rewind();let{id:t=``,status:n=0,code:r,retry_ms:i=0}=e
 ;this.clearInFlight(t);
 let a=this.outbox.find(e=>e.frame.id===t)
-;if(!a||a.state===`sent`)return this.changed();io(n)||r===`unknown`?setTimeout(()=>this.sendNext(),Math.max(i,500+Math.random()*500)):(a.state=`refused`,a.refusal=e,a.frame.text?this.persist(a):this.unpersist(a),this.changed())
+;if(!a||a.state===`sent`)return this.changed();ro(n)||r===`unknown`?setTimeout(()=>this.sendNext(),Math.max(i,500+Math.random()*500)):(a.state=`refused`,a.refusal=e,a.frame.text?this.persist(a):this.unpersist(a),this.changed())
 }
 end(){for(let{frame:e,state:t}
 of this.outbox)e.op===`send`&&t===`sending`&&this.reject({id:e.id,status:410,code:`session_closed`})
@@ -840,16 +840,16 @@ unpersist(e){this.options.store.remove(`${this.options.name}.out.${e.n}`)
 changed(){this.options.onOutbox(this.outbox),this.sendNext()
 }
 }
-;function fs(e,t){if(t.event&&!e.matchesHistory(t.event))e.rewind();
+;function ds(e,t){if(t.event&&!e.matchesHistory(t.event))e.rewind();
 else if(t.event)e.accept(t.event);
 else if(t.ack)e.acknowledge(t.ack);
 else if(t.refused)e.reject(t.refused);
 else return!1;return!0}
-var ps={send:`POST /v1/sessions/{session}/messages`,notice:`POST /v1/sessions/{session}/notices`,typing:`POST /v1/sessions/{session}/typing`,data:`POST /v1/sessions/{session}/data`,leave:`POST /v1/sessions/{session}/leave`,close:`POST /v1/sessions/{session}/close`}
-,ms={waitSeconds:5,timeoutMs:8e3}
-,hs=class{constructor(e){this.polling=!1,this.pollLoop=0,this.stopped=!1,this.wasBackground=!1;
+var fs={send:`POST /v1/sessions/{session}/messages`,notice:`POST /v1/sessions/{session}/notices`,typing:`POST /v1/sessions/{session}/typing`,data:`POST /v1/sessions/{session}/data`,leave:`POST /v1/sessions/{session}/leave`,close:`POST /v1/sessions/{session}/close`}
+,ps={waitSeconds:5,timeoutMs:8e3}
+,ms=class{constructor(e){this.polling=!1,this.pollLoop=0,this.stopped=!1,this.wasBackground=!1;
 let{thread:t,onState:n,onEnd:r}=e
-;this.options=e,this.socket=new os({path:()=>(this.wasBackground=this.isBackground,`v1/sessions/${e.session}/ws?from=${t.from}${this.wasBackground?`&background=true`:``}`),token:e.token,network:e.network,onFrame:e=>this.receive(e),onConnect:()=>{this.polling=!1,t.resume(),n(`connected`),t.connected()
+;this.options=e,this.socket=new as({path:()=>(this.wasBackground=this.isBackground,`v1/sessions/${e.session}/ws?from=${t.from}${this.wasBackground?`&background=true`:``}`),token:e.token,network:e.network,onFrame:e=>this.receive(e),onConnect:()=>{this.polling=!1,t.resume(),n(`connected`),t.connected()
 },onDisconnect:()=>{t.disconnected(),this.hasMoved||n(`reconnecting`)
 },onEnd:e=>r(e===4001?`token`:`over`),onLost:e=>this.onLost(e),busy:()=>t.busy})
 }
@@ -867,16 +867,16 @@ get isBackground(){return!!this.options.network.options.isBackground?.()}
 get hasMoved(){return this.isBackground!==this.wasBackground}
 transmit(e){this.polling?this.post(e):this.socket.send(e)
 }
-receive(e){e.typing?this.options.onTyping(e.typing):fs(this.options.thread,e)
+receive(e){e.typing?this.options.onTyping(e.typing):ds(this.options.thread,e)
 }
-async onLost(e){if(this.polling)return to(3e4).then(()=>!0);if(this.options.onState(`reconnecting`),e<3||e%3!=0)return!0;try{await this.fetch(0)
+async onLost(e){if(this.polling)return eo(3e4).then(()=>!0);if(this.options.onState(`reconnecting`),e<3||e%3!=0)return!0;try{await this.fetch(0)
 }catch(e){return!this.stopIfFatal(e)}return this.stopped||this.poll(),!0}
-stopIfFatal(e){return!(e instanceof H)||![401,403,404,410].includes(e.status)?!1:(this.stop(),this.options.onEnd(e.status===410?`over`:`token`),!0)}
+stopIfFatal(e){return!(e instanceof U)||![401,403,404,410].includes(e.status)?!1:(this.stop(),this.options.onEnd(e.status===410?`over`:`token`),!0)}
 async fetch(e){let{session:t,thread:n,token:r,network:i}=this.options
 ,a={from:n.seq,wait:e,limit:500,background:this.isBackground||void 0}
-,o={token:r(),path:{session:t},query:a,timeoutMs:e?ms.timeoutMs:void 0}
+,o={token:r(),path:{session:t},query:a,timeoutMs:e?ps.timeoutMs:void 0}
 ,s=()=>i.call(`GET /v1/sessions/{session}/events`,o)
-,c=await(e?s:mo(s,()=>i.turn++))().catch(e=>{throw e.code===`rewound`&&n.rewind(),e})
+,c=await(e?s:po(s,()=>i.turn++))().catch(e=>{throw e.code===`rewound`&&n.rewind(),e})
 ;for(let e
  of c.events)n.accept(e)
 }
@@ -884,8 +884,8 @@ async poll(){let{thread:e,onState:t}=this.options
 ,n=++this.pollLoop
 ;this.polling=!0,t(`connected`),e.connected();
 for(let e=0
-;this.polling&&!this.stopped&&n===this.pollLoop;){try{await this.fetch(e?0:ms.waitSeconds),e=0
-}catch(r){if(this.stopIfFatal(r)||n!==this.pollLoop)return;e+=1,t(`reconnecting`),await to(eo(e))
+;this.polling&&!this.stopped&&n===this.pollLoop;){try{await this.fetch(e?0:ps.waitSeconds),e=0
+}catch(r){if(this.stopIfFatal(r)||n!==this.pollLoop)return;e+=1,t(`reconnecting`),await eo(_a(e))
 }e===0&&this.polling&&t(`connected`)
 }}
 async post(e,t=!1){let{session:n,thread:r,token:i}=this.options
@@ -895,30 +895,30 @@ async post(e,t=!1){let{session:n,thread:r,token:i}=this.options
 ,l=performance.now()
 ,u=()=>this.polling&&r.outbox.some(e=>e.frame.id===s&&e.state===`sending`)
 ,d=setTimeout(()=>!t&&u()&&c.spend(performance.now())&&this.post(e,!0),2*c.delay)
-;try{let e=await this.options.network.request(ps[a]??``,{token:i(),path:{session:n},body:o})
+;try{let e=await this.options.network.request(fs[a]??``,{token:i(),path:{session:n},body:o})
 ;c.measure(l,performance.now()),t&&u()&&this.poll(),s&&r.acknowledge({...e,id:s})
-}catch(e){if(!s||t||!(e instanceof H))return;let{status:n,code:i,message:a,retryAfterMs:o}=e
+}catch(e){if(!s||t||!(e instanceof U))return;let{status:n,code:i,message:a,retryAfterMs:o}=e
 ;r.reject({...e.details,id:s,status:n,code:i,detail:a,retry_ms:o})
 }finally{clearTimeout(d)
 }}
 }
-,gs=e=>e.type===`message`||e.type===`notice`&&e.kind===`file`
-;function _s(e){let t=new Map(e.map(e=>[e.seq,e]))
+,hs=e=>e.type===`message`||e.type===`notice`&&e.kind===`file`
+;function gs(e){let t=new Map(e.map(e=>[e.seq,e]))
 ;for(let n
  of e){let e=n.type===`message_edited`&&t.get(n.of)
 ;e&&e.type===`message`&&t.set(n.of,{...e,text:n.text}),n.type===`message_deleted`&&(t.delete(n.seq),t.set(n.of,{...n,seq:n.of,at:t.get(n.of)?.at??n.at}))
 }return[...t.values()].sort((e,t)=>e.seq-t.seq)}
-var ec=(e,t)=>[...e].map((e,n)=>!t[0]||t.some(({start:e,end:t})=>n>=e&&n<t)?`*`:e).join(``)
-,tc=3e3
-,nc=6e4
-,rc=50
-,ic=({reply:e,async:t})=>!!(e?.deferred||e?.parked||t&&e?.opens_at)
-,ac=class{constructor(e,t){this.isQueued=!1,this.status=null,this.turn=0,this.load=e,this.onChange=t
+var _s=(e,t)=>[...e].map((e,n)=>!t[0]||t.some(({start:e,end:t})=>n>=e&&n<t)?`*`:e).join(``)
+,ec=3e3
+,tc=6e4
+,nc=50
+,rc=({reply:e,async:t})=>!!(e?.deferred||e?.parked||t&&e?.opens_at)
+,ic=class{constructor(e,t){this.isQueued=!1,this.status=null,this.turn=0,this.load=e,this.onChange=t
 }
 follow(e){if(e.type===`joined`&&e.party.role===`agent`)return this.over();e.type===`queued`&&(this.isQueued=!0);
 let t=e.type===`data`?Object.keys(e.set??{}):[]
 ,n=e.type===`message`&&this.status?.reply?.needs_message
-;(t.includes(`system.deferred`)||t.includes(`customer.email`)||n||e.type===`queued`||e.type===`left`)&&this.schedule(rc)
+;(t.includes(`system.deferred`)||t.includes(`customer.email`)||n||e.type===`queued`||e.type===`left`)&&this.schedule(nc)
 }
 over(){this.cancel(),this.isQueued=!1,this.status=null
 }
@@ -928,22 +928,22 @@ schedule(e){this.cancel(),this.timer=setTimeout(()=>void this.read(),e)
 }
 async read(){let{turn:e}=this
 ,t=await this.load().catch(()=>null)
-;if(e!==this.turn||(t&&t.state!==`online`?this.over():t&&(this.status=t),this.onChange(),e!==this.turn))return;let n=t&&ic(t)
-;(!t||n||this.isQueued)&&this.schedule((n?nc:tc)+Math.random()*1e3)
+;if(e!==this.turn||(t&&t.state!==`online`?this.over():t&&(this.status=t),this.onChange(),e!==this.turn))return;let n=t&&rc(t)
+;(!t||n||this.isQueued)&&this.schedule((n?tc:ec)+Math.random()*1e3)
 }
 }
-,oc=30
-,sc=8e3
-,cc=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.storedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
+,ac=30
+,oc=8e3
+,sc=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.storedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
 let{session:t,store:n,transmit:r,reconnect:i,probe:a}=e
-;this.options=e,this.session=t,this.thread=new ds({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
+;this.options=e,this.session=t,this.thread=new us({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
 },onUnverified:i,...a&&{onOffline:a}})
 }
 isMine(e){return e!==void 0&&this.mine.has(e)}
 party(e){return e===void 0?void 0:this.partyMap.get(e)}
 setTyping({party:e,on:t,preview:n=``}){clearTimeout(this.typingTimers.get(e)),this.typingTimers.delete(e);
 let r=new Map(this.typingMap)
-;r.delete(e),t&&!this.mine.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),sc))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
+;r.delete(e),t&&!this.mine.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),oc))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
 }
 sendReceipt(e){e<=this.markedRead||!this.thread.live||(this.markedRead=e,this.thread.post({op:`notice`,kind:`read`,seq:e}))
 }
@@ -955,9 +955,9 @@ this.thread.dispose()
 redact({of:e,ranges:t,field:n}){this.eventList=this.eventList.map(r=>{if(r.seq!==e)return r;let{content:i,answer:a,...o}=r
 ,s=n===`text`?r:o
 ,c=n??`text`
-;return this.answerMap=new Map([...this.answerMap].filter(([,e])=>e!==a)),{...s,[c]:s[c]&&ec(s[c],t)}})
+;return this.answerMap=new Map([...this.answerMap].filter(([,e])=>e!==a)),{...s,[c]:s[c]&&_s(s[c],t)}})
 }
-apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),gs(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),(e.type===`left`||e.type===`away`)&&this.setTyping({party:e.party,on:!1}),this.scheduleFlush()
+apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),hs(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),(e.type===`left`||e.type===`away`)&&this.setTyping({party:e.party,on:!1}),this.scheduleFlush()
 }
 addParty(e){this.partyMap=new Map(this.partyMap).set(e.party,e),this.options.isMe(e)&&this.mine.add(e.party)
 }
@@ -967,39 +967,39 @@ applyNotice(e){let t=this.party(e.by)
 clear(){this.eventList=[],this.partyMap=new Map,this.mine.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=this.storedRead=0,this.flush()
 }
 scheduleFlush(){if(this.flushTimer!==void 0)return;let e=performance.now()-this.flushedAt
-;e>=oc?this.flush():this.flushTimer=setTimeout(()=>this.flush(),oc-e)
+;e>=ac?this.flush():this.flushTimer=setTimeout(()=>this.flush(),ac-e)
 }
 flush(){clearTimeout(this.flushTimer),this.flushTimer=void 0,this.flushedAt=performance.now(),this.options.onChange()
 }
 }
-,lc=(e,t)=>e.by!==t&&(gs(e)||e.type===`notice`&&e.kind===`url`)
-;function uc(e,t,n,r){let i=t.find(e=>e.type===`closed`)
+,cc=(e,t)=>e.by!==t&&(hs(e)||e.type===`notice`&&e.kind===`url`)
+;function lc(e,t,n,r){let i=t.find(e=>e.type===`closed`)
 ,a=[]
 ;for(let o
  of t){let t=o.type===`left`&&o.party===n&&o.reason===`own`
 ,s=(r.get(o.by??0)?.role??`flow`)===`flow`
 ,c=i&&s&&o.at>=i.at
-;t||o.by===n&&(gs(o)||o===i)?a=[]:o.seq>e&&lc(o,n)&&!c&&a.push(o)
+;t||o.by===n&&(hs(o)||o===i)?a=[]:o.seq>e&&cc(o,n)&&!c&&a.push(o)
 }return a}
-var dc=36e5
-,fc=24*dc
-,pc=300
-,mc=2e3
-,hc=6e4
-;function gc(e,t){return e.add(t),()=>void e.delete(t)}
-var _c=class{constructor(e,t){this.listeners=new Set,this.eventListeners=new Set,this.line=`connecting`,this.ended=``,this.step=``,this.questionSeq=0,this.eventCount=-1,this.isStopped=!1,this.settledSeq=0,this.lateRead=0,this.deviceRequests=Promise.resolve(),this.getSnapshot=()=>this.state,this.subscribe=e=>gc(this.listeners,e),this.publish=()=>{let{transcript:e,ended:t,step:n}=this
+var uc=36e5
+,dc=24*uc
+,fc=300
+,pc=2e3
+,mc=6e4
+;function hc(e,t){return e.add(t),()=>void e.delete(t)}
+var gc=class{constructor(e,t){this.listeners=new Set,this.eventListeners=new Set,this.line=`connecting`,this.ended=``,this.step=``,this.questionSeq=0,this.eventCount=-1,this.isStopped=!1,this.settledSeq=0,this.lateRead=0,this.deviceRequests=Promise.resolve(),this.getSnapshot=()=>this.state,this.subscribe=e=>hc(this.listeners,e),this.publish=()=>{let{transcript:e,ended:t,step:n}=this
 ,{status:r,isQueued:i}=this.queue
-,a=this.eventCount===e.eventList.length?this.state.events:_s(e.eventList)
+,a=this.eventCount===e.eventList.length?this.state.events:gs(e.eventList)
 ,o=a.find(e=>e.seq===this.questionSeq)
-;this.eventCount=e.eventList.length,this.state={events:a,parties:e.partyMap,outbox:e.thread.outbox.map(e=>({...e})),typists:e.typingMap,answers:e.answerMap,read:e.readUpTo,unread:this.findUnread(a),queue:i?{...r?.queue}:null,status:r,question:o?.type===`message`&&(n||!t)?o:null,step:n,connection:t||this.isStopped?`ended`:this.line,ended:t,storageFailed:this.client.store.hasFailed},el(this.listeners,void 0)
+;this.eventCount=e.eventList.length,this.state={events:a,parties:e.partyMap,outbox:e.thread.outbox.map(e=>({...e})),typists:e.typingMap,answers:e.answerMap,read:e.readUpTo,unread:this.findUnread(a),queue:i?{...r?.queue}:null,status:r,question:o?.type===`message`&&(n||!t)?o:null,step:n,connection:t||this.isStopped?`ended`:this.line,ended:t,storageFailed:this.client.store.hasFailed},_c(this.listeners,void 0)
 };
 let{session:n,party:r}=t
 ,{network:i,store:a}=e
-;this.session=n,this.party=r,this.client=e,this.visit=t,this.queue=new ac(()=>e.call(`GET /v1/sessions/{session}`,this.access),this.publish),this.transcript=new cc({session:n,store:a,uid:i.uid,isMe:e=>e.party===r,transmit:e=>this.connection.transmit(e),reconnect:()=>this.connection.reconnect(),probe:()=>this.connection.probe(),onEvent:e=>this.apply(e),onChange:this.publish}),this.connection=new hs({session:n,network:i,token:()=>t.token,thread:this.transcript.thread,onTyping:e=>this.transcript.setTyping(e),onState:e=>{this.line=e,e===`connected`&&this.settle(),this.publish()
-},onEnd:e=>{this.step=``,this.ended||=e,e===`over`&&this.transcript.thread.end(),this.stop(),e===`over`&&this.pollReceipts(mc)
-}}),a.onFailure=this.publish,this.connection.start(),this.renewal=setInterval(()=>this.renew(),dc),this.renew()
+;this.session=n,this.party=r,this.client=e,this.visit=t,this.queue=new ic(()=>e.call(`GET /v1/sessions/{session}`,this.access),this.publish),this.transcript=new sc({session:n,store:a,uid:i.uid,isMe:e=>e.party===r,transmit:e=>this.connection.transmit(e),reconnect:()=>this.connection.reconnect(),probe:()=>this.connection.probe(),onEvent:e=>this.apply(e),onChange:this.publish}),this.connection=new ms({session:n,network:i,token:()=>t.token,thread:this.transcript.thread,onTyping:e=>this.transcript.setTyping(e),onState:e=>{this.line=e,e===`connected`&&this.settle(),this.publish()
+},onEnd:e=>{this.step=``,this.ended||=e,e===`over`&&this.transcript.thread.end(),this.stop(),e===`over`&&this.pollReceipts(pc)
+}}),a.onFailure=this.publish,this.connection.start(),this.renewal=setInterval(()=>this.renew(),uc),this.renew()
 }
-onEvent(e){return gc(this.eventListeners,e)}
+onEvent(e){return hc(this.eventListeners,e)}
 get access(){return{token:this.visit.token,path:{session:this.session}}}
 send(e,t){let{thread:n}=this.transcript
 ,r=n.post({op:`send`,text:e,...t})
@@ -1012,12 +1012,12 @@ setData(e){this.transcript.thread.post({op:`data`,set:e})
 upload(e,t,n={}){return this.client.network.upload(`POST /v1/sessions/{session}/files`,()=>({...this.access,file:e,query:{name:t}}),{...n,onRetry:e=>{if(this.isStopped)throw e;n.onRetry?.(e)
 }})}
 async fileUrl(e){let t={token:this.visit.token,path:{session:this.session,seq:e}}
-,{url:n}=await fo(()=>this.client.call(`GET /v1/sessions/{session}/files/{seq}`,t))
+,{url:n}=await uo(()=>this.client.call(`GET /v1/sessions/{session}/files/{seq}`,t))
 ;return this.client.network.url(n)}
 typing(e,t){this.transcript.thread.live&&this.connection.transmit({op:`typing`,on:e,...e?{preview:t}:{}})
 }
 markRead(){let{thread:e,eventList:t}=this.transcript
-,n=t.filter(e=>lc(e,this.party)).pop()?.seq??0
+,n=t.filter(e=>cc(e,this.party)).pop()?.seq??0
 ;n>e.shown&&(e.shown=n),this.sendReceipt(n),this.recount()
 }
 checkBackground(){this.connection.checkBackground()
@@ -1028,7 +1028,7 @@ registerDevice(e,t=this.visit.device??this.client.network.uid()){let n={token:th
 ;this.client.update(this.visit,{device:t});
 let r=()=>this.client.call(`DELETE /v1/sessions/{session}/push/{device}`,n)
 ,i=()=>this.client.stored?.session===this.session||!this.isStopped
-,a=()=>fo(async()=>{e&&i()&&await this.client.call(`PUT /v1/sessions/{session}/push/{device}`,{...n,body:e}),e&&i()||await r()
+,a=()=>uo(async()=>{e&&i()&&await this.client.call(`PUT /v1/sessions/{session}/push/{device}`,{...n,body:e}),e&&i()||await r()
 })
 ;return this.deviceRequests=this.deviceRequests.then(a,a),this.deviceRequests}
 leave(e){this.transcript.thread.post({op:`leave`,then:e})
@@ -1047,37 +1047,37 @@ stop(){this.isStopped=!0,clearInterval(this.renewal),clearTimeout(this.receiptTi
 }
 clear(){this.ended=`reset`,this.visit.token=this.step=``,this.transcript.dispose(),this.transcript.thread.outbox=[],this.transcript.clear()
 }
-apply(e){this.transcript.eventList.length===1&&(this.ended=this.step=``,this.settledSeq=0),this.settle(),e.type===`flow`&&(this.step=e.state===`begun`?e.step:``),(e.type===`closed`||e.type===`left`&&e.party===this.party)&&(this.ended=`over`),e.type===`message`&&e.content&&!/link|media/.test(e.content.type)&&(this.questionSeq=e.seq),e.type===`message`&&e.by===this.party&&(this.questionSeq=0),this.ended||this.isStopped?this.queue.over():this.queue.follow(e),e.type===`joined`&&this.publish(),el(this.eventListeners,e)
+apply(e){this.transcript.eventList.length===1&&(this.ended=this.step=``,this.settledSeq=0),this.settle(),e.type===`flow`&&(this.step=e.state===`begun`?e.step:``),(e.type===`closed`||e.type===`left`&&e.party===this.party)&&(this.ended=`over`),e.type===`message`&&e.content&&!/link|media/.test(e.content.type)&&(this.questionSeq=e.seq),e.type===`message`&&e.by===this.party&&(this.questionSeq=0),this.ended||this.isStopped?this.queue.over():this.queue.follow(e),e.type===`joined`&&this.publish(),_c(this.eventListeners,e)
 }
 settle(){clearTimeout(this.settleTimer),this.settleTimer=setTimeout(()=>{let{seq:e,shown:t}=this.transcript.thread
 ;this.settledSeq=e,t<=e&&this.sendReceipt(t),this.recount()
-},pc)
+},fc)
 }
 sendReceipt(e){let{transcript:t,party:n}=this
-;if(this.ended||t.sendReceipt(e),this.ended!==`over`)return;let[r]=uc(Math.max(this.lateRead,t.storedRead),_s(t.eventList),n,t.partyMap)
+;if(this.ended||t.sendReceipt(e),this.ended!==`over`)return;let[r]=lc(Math.max(this.lateRead,t.storedRead),gs(t.eventList),n,t.partyMap)
 ;if(!r||r.seq>e)return;this.lateRead=e;
 let i={...this.access,body:{id:`read-${e}`,kind:`read`,seq:e},keepalive:!0}
 ;this.client.call(`POST /v1/sessions/{session}/notices`,i).catch(()=>this.lateRead=0)
 }
-pollReceipts(e){this.receiptTimer=setTimeout(async()=>{this.state.unread.length&&(globalThis.document?.hidden||await this.connection.fetch(0).catch(()=>{}),this.receiptTimer&&this.pollReceipts(Math.min(1.2*e,hc)))
+pollReceipts(e){this.receiptTimer=setTimeout(async()=>{this.state.unread.length&&(globalThis.document?.hidden||await this.connection.fetch(0).catch(()=>{}),this.receiptTimer&&this.pollReceipts(Math.min(1.2*e,mc)))
 },e),Object(this.receiptTimer).unref?.()
 }
 findUnread(e){let{markedRead:t,thread:n,partyMap:r}=this.transcript
-,i=uc(Math.max(t,n.shown),e,this.party,r).filter(({seq:e})=>e<=this.settledSeq)
+,i=lc(Math.max(t,n.shown),e,this.party,r).filter(({seq:e})=>e<=this.settledSeq)
 ,a=this.state?.unread
 ;return a?.length===i.length&&i.every((e,t)=>e===a[t])?a:i}
 async renew(){let{issued:e=0,expires_at:t}=this.visit
-;if(Date.now()<Math.min(e+fc,Date.parse(t)-fc))return;let n=await this.client.call(`POST /v1/sessions/{session}/token`,this.access).catch(()=>null)
+;if(Date.now()<Math.min(e+dc,Date.parse(t)-dc))return;let n=await this.client.call(`POST /v1/sessions/{session}/token`,this.access).catch(()=>null)
 ;n&&this.visit.token&&this.client.update(this.visit,{...n,issued:Date.now()})
 }
 }
-;function el(e,t){for(let n
+;function _c(e,t){for(let n
  of e)queueMicrotask(()=>e.has(n)&&n(t))
 }
-function tl(){let e=new Map
+function el(){let e=new Map
 ;return{getItem:t=>e.get(t)??null,setItem:(t,n)=>void e.set(t,n),removeItem:t=>void e.delete(t),key:t=>[...e.keys()][t]??null,get length(){return e.size}}}
-var nl=(e,t,n)=>n?e.setItem(t,n):e.removeItem(t)
-,rl=class{constructor(e,t){this.area=tl(),this.hasFailed=!1,this.unsaved=new Set,this.fail=()=>{this.hasFailed=!0,this.onFailure?.()
+var tl=(e,t,n)=>n?e.setItem(t,n):e.removeItem(t)
+,nl=class{constructor(e,t){this.area=el(),this.hasFailed=!1,this.unsaved=new Set,this.fail=()=>{this.hasFailed=!0,this.onFailure?.()
 },this.prefix=t;
 try{let t=typeof e==`string`?globalThis[e]:e
 ;`getAllKeys`in t?(this.backing=t,this.reload()):(t.getItem(`probe`),this.area=t)
@@ -1086,14 +1086,14 @@ try{let t=typeof e==`string`?globalThis[e]:e
 reload(){let{area:e,backing:t,prefix:n,unsaved:r}=this
 ;if(!t)return;let i=async()=>{for(let i
  of new Set([...await t.getAllKeys(),...this.keys(``).map(e=>n+e)])){let a=i.startsWith(n)&&await t.getItem(i)
-;r.has(i)||nl(e,i,a||null)
+;r.has(i)||tl(e,i,a||null)
 }}
 ;this.settled=Promise.resolve(this.settled).then(i).catch(this.fail)
 }
 write(e,t){let{area:n,backing:r,unsaved:i}=this
-;try{nl(n,e,t)
+;try{tl(n,e,t)
 }catch{this.fail()
-}r&&!i.has(e)&&(i.add(e),this.settled=this.settled?.then(()=>i.delete(e)&&nl(r,e,n.getItem(e))).catch(this.fail))
+}r&&!i.has(e)&&(i.add(e),this.settled=this.settled?.then(()=>i.delete(e)&&tl(r,e,n.getItem(e))).catch(this.fail))
 }
 get(e){try{return JSON.parse(this.area.getItem(this.prefix+e)??`null`)}catch{return null}}
 set(e,t){this.write(this.prefix+e,JSON.stringify(t))
@@ -1105,54 +1105,51 @@ clear(e){for(let t
 }
 keys(e){return Array.from({length:this.area.length},(e,t)=>this.area.key(t)??``).filter(t=>t.startsWith(this.prefix+e)).map(e=>e.slice(this.prefix.length))}
 }
-;function il(e){let t=e
+;function rl(e){let t=e
 ;try{let n=atob((e.split(`.`)[1]??``).replaceAll(`-`,`+`).replaceAll(`_`,`/`))
 ;t=JSON.parse(decodeURIComponent(escape(n))).sub??e
 }catch{}return new TextEncoder().encode(t).reduce((e,t)=>BigInt.asUintN(64,(e^BigInt(t))*1099511628211n),14695981039346656037n).toString(16).padStart(16,`0`)}
-var al=e=>!!e?.session
-;function ol(e,t,n){let{key:r,contact:i,data:a,invitation:o,resume:s,continues:c,invited:l=``}=t
+var il=e=>!!e?.session
+;function al(e,t,n){let{key:r,contact:i,data:a,invitation:o,resume:s,continues:c,invited:l=``}=t
 ;if(s)return e(`POST /v1/sessions/{session}/resume`,{path:{session:l},body:{token:s}});let[u,d,f]=[t.nick,t.text,t.identity].map(e=>e||void 0)
 ,p={"Idempotency-Key":r}
 ;return c&&d?e(`POST /v1/sessions/{session}/continue`,{path:{session:l},token:c,header:p,body:{text:d}}):o?e(`POST /v1/sessions/{session}/join`,{path:{session:l},header:p,body:{invitation:o,nick:u}}):e(`POST /v1/sessions`,{header:p,body:{service:n,nick:u,text:d,contact:i,data:a,identity:f}})}
-var sl=3e3
-,cl=32
-,ll=`unknown`
-,ul=new WeakMap
-,dl=new Set
-;function fl(e){let{urls:t,service:n,name:r=n,storage:i,crypto:a=globalThis.crypto,...o}=e
+var ol=3e3
+,sl=`unknown`
+,cl=new WeakMap
+,ll=new Set
+;function ul(e){let{urls:t,service:n,name:r=n,storage:i,crypto:a=globalThis.crypto,...o}=e
 ,s=(e,t,n)=>{if(!t)throw TypeError(`Holdfast: ${e} must be ${n}`)}
 ;s(`urls`,t?.[0]&&t.every?.(e=>/^https?:\/\/[^?#\s]+$/.test(e)),`a list of HTTP URLs`),s(`service`,n?.trim?.(),`a name`),s(`name`,r?.trim?.(),`a name`),s(`storage`,!i||!!i.setItem&&(`key`in i||i.getAllKeys),`like localStorage or AsyncStorage`),s(`crypto`,a?.getRandomValues,`an object with getRandomValues`);
 let c={fetch:globalThis.fetch,WebSocket:globalThis.WebSocket,identity:s,onRetry:s,isBackground:s}
 ;for(let e
  of Object.keys({...c,...o}))s(e,e in c,`a known option`),s(e,typeof(o[e]??c[e])==`function`,`a function`);
-return new ml(e)}
-var pl=e=>e?il(e):``
-,ml=class{constructor(e){this.turn=0,this.options=e,this.network=new so(e),this.call=this.network.call,this.clock=this.network.clock;
+return new fl(e)}
+var dl=e=>e?rl(e):``
+,fl=class{constructor(e){this.turn=0,this.options=e,this.network=new oo(e),this.call=this.network.call,this.clock=this.network.clock;
 let{storage:t}=e
-,n=t&&ul.get(t)
-;n?.hasFailed||n?.reload(),this.store=n??new rl(t??`localStorage`,`holdfast.`),t&&this.store.settled&&ul.set(t,this.store),this.name=e.name??e.service,this.key=`visit.${this.name}`
+,n=t&&cl.get(t)
+;n?.hasFailed||n?.reload(),this.store=n??new nl(t??`localStorage`,`holdfast.`),t&&this.store.settled&&cl.set(t,this.store),this.name=e.name??e.service,this.key=`visit.${this.name}`
 }
 visits(){return new Map(this.store.keys(`visit.`).map(e=>[e.slice(6),this.store.get(e)]))}
 async owner(){await this.store.settled;
 let e=this.stored
-;if(!e||(e.subject??ll)!==ll)return e?.subject??``;let t=e.session?void 0:pl(e.identity)
-;for(let n=0
-;e.session&&t===void 0&&n<cl;n+=1){let n={token:e.token,path:{session:e.session}}
-,r=await fo(()=>this.call(`GET /v1/sessions/{session}`,n)).catch(()=>null)
-;t=r?r.identity_hash:ll
-}return t??=ll,this.stored?.key===e.key&&this.store.set(this.key,{...this.stored,subject:t}),t}
-service(e){return fo(()=>this.call(`GET /v1/services/{service}`,{path:{service:this.options.service},query:{language:e}}))}
+;if(!e||(e.subject??sl)!==sl)return e?.subject??``;let t=dl(e.identity)
+;if(e.session){let n={token:e.token,path:{session:e.session}}
+;t=(await uo(()=>this.call(`GET /v1/sessions/{session}`,n)).catch(()=>null))?.identity_hash??sl
+}return this.stored?.key===e.key&&this.store.set(this.key,{...this.stored,subject:t}),t}
+service(e){return uo(()=>this.call(`GET /v1/services/{service}`,{path:{service:this.options.service},query:{language:e}}))}
 async start(e={}){let t=await this.identify()
 ;if(this.creation)throw Error(`Holdfast: start is in progress`);this.forget();
-let n={...e,key:this.network.uid(),identity:t,subject:pl(t)}
+let n={...e,key:this.network.uid(),identity:t,subject:dl(t)}
 ;return this.store.set(this.key,n),this.create(n)}
 async resume({preferStored:e=!1,anyOwner:t=!1}={}){let n=await this.identify()
 ,{service:r}=this.options
-,[i,a]=[this.stored,pl(n)]
-;if(this.unregister(),i&&i.subject!==``&&!n&&!t)return this.stop(),null;if(i&&!al(i))return this.create(i);if(n&&(!i||Date.parse(i.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(n=await this.refresh(a)??n),this.call(`POST /v1/sessions/current`,{body:{service:r,identity:n??``}}))).catch(e=>{if(e.status!==405)throw e})
+,[i,a]=[this.stored,dl(n)]
+;if(this.unregister(),i&&i.subject!==``&&!n&&!t)return this.stop(),null;if(i&&!il(i))return this.create(i);if(n&&(!i||Date.parse(i.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(n=await this.refresh(a)??n),this.call(`POST /v1/sessions/current`,{body:{service:r,identity:n??``}})))
 ;if(this.stored?.key!==i?.key)return this.resume();if(e)return this.open({key:this.network.uid(),...i,subject:a},e)}else if(n&&i&&!e){let e=this.watch()
 ,t=await this.findSuccessor(i,n).catch(()=>null)
-;e()||co();
+;e()||so();
 let r=this.store.keys(`session.${i.session}.out.`).map(e=>this.store.get(e))
 ,o=t?.session!==i.session&&r.some(e=>e?.frame?.text)
 ;if(t&&!o&&this.stored?.token===i.token)return this.open({...i,subject:a},t);if(JSON.stringify(this.stored)!==JSON.stringify(i))return this.resume({preferStored:!0})}return i&&this.open({...i,subject:a||i.subject})}
@@ -1167,7 +1164,7 @@ for(let n
  of t.keys(`session.`))r.includes(e.split(`.`)[1])||t.remove(e);
 e||t.set(`reset.all`,this.network.uid());
 for(let e
- of dl)e();
+ of ll)e();
 this.unregister(),await t.settled
 }
 stop(){this.turn+=1,this.current?.stop(),this.stopListening?.(),this.current=this.creation=void 0
@@ -1185,15 +1182,15 @@ update(e,t){let{stored:n}=this
 }
 open(e,t){let n=t?{...e,...t,issued:Date.now()}:e
 ;if(JSON.stringify(this.stored)!==JSON.stringify(n)&&(this.stored??n).key===n.key&&this.store.set(this.key,n),!t&&this.current?.session===n.session)return this.current;this.current&&this.stop(),e.session!==n.session&&this.store.clear(`session.${e.session}.`);
-let[r,i]=[new _c(this,n),this.watch()]
+let[r,i]=[new gc(this,n),this.watch()]
 ,a=()=>{if(i())return r.recount();this.forget(n),r.clear()
 }
-,o=no([`storage`,`pageshow`],a)
-;return dl.add(a),this.stopListening=()=>dl.delete(a)&&o(),this.current=r,r}
+,o=to([`storage`,`pageshow`],a)
+;return ll.add(a),this.stopListening=()=>ll.delete(a)&&o(),this.current=r,r}
 async retry(e){let t=this.watch()
 ,n=0
-,r=await fo(mo(async()=>t()?e(n++>0):co(),()=>this.network.turn++),this.options.onRetry)
-;return t()?r:co()}
+,r=await uo(po(async()=>t()?e(n++>0):so(),()=>this.network.turn++),this.options.onRetry)
+;return t()?r:so()}
 watch(){let e=()=>`${this.turn} ${this.store.get(`reset.all`)} ${this.store.get(`reset.${this.key}`)}`
 ,t=e()
 ;return()=>e()===t}
@@ -1201,164 +1198,164 @@ async identify(){let{turn:e}=this
 ;await this.store.settled;
 let t=this.watch()
 ,n=await this.options.identity?.()||void 0
-;e===this.turn&&t()||co();
+;e===this.turn&&t()||so();
 let{stored:r}=this
-;return n&&r&&r.subject!==``&&r.subject!==pl(n)&&await this.reset([...this.visits()].flatMap(([e,t])=>t?.subject===r.subject?e:[])),n}
-async findSuccessor({session:e,token:t,party:n},r){let i=sl
+;return n&&r&&r.subject!==``&&r.subject!==dl(n)&&await this.reset([...this.visits()].flatMap(([e,t])=>t?.subject===r.subject?e:[])),n}
+async findSuccessor({session:e,token:t,party:n},r){let i=ol
 ,a=await this.call(`GET /v1/sessions/{session}`,{token:t,path:{session:e},timeoutMs:i}).then(({state:e,parties:t})=>e===`online`&&t.some(e=>e.party===n),e=>e.retryable)
 ,o={service:this.options.service,identity:r}
 ;return a?null:this.call(`POST /v1/sessions/current`,{body:o,timeoutMs:i})}
 async refresh(e){try{let t=e&&await this.options.identity?.()
-;return t&&pl(t)===e?t:void 0}catch{throw new H(0)}}
+;return t&&dl(t)===e?t:void 0}catch{throw new U(0)}}
 create(e){let{key:t,subject:n,contact:r,invitation:i,text:a}=e
 ,{turn:o}=this
-;return this.creation??=this.retry(async()=>(await this.store.settled,ol(this.call,{...e,identity:await this.refresh(n)??e.identity},this.options.service))).then(e=>{this.creation=void 0;
+;return this.creation??=this.retry(async()=>(await this.store.settled,al(this.call,{...e,identity:await this.refresh(n)??e.identity},this.options.service))).then(e=>{this.creation=void 0;
 let o=this.open({key:t,subject:n,email:r?.email},e)
 ;return i&&a&&o.send(a),o},t=>{throw o===this.turn&&this.forget(e),t}),this.creation}
 unregister(){for(let e
  of this.store.keys(`unregister.`)){let t=()=>this.store.remove(e)
 ,n={...this.store.get(e),keepalive:!0}
-;fo(()=>this.network.request(`DELETE /v1/sessions/{session}/push/{device}`,n)).then(t,t)
+;uo(()=>this.network.request(`DELETE /v1/sessions/{session}/push/{device}`,n)).then(t,t)
 }}
 }
-,hl=new rl(`localStorage`,`holdfast.`)
-,gl=()=>hl.set(`hasWidget`,!0)
-;function _l(e){hl.get(`hasWidget`)||hl.remove(e)
+,pl=new nl(`localStorage`,`holdfast.`)
+,ml=()=>pl.set(`hasWidget`,!0)
+;function hl(e){pl.get(`hasWidget`)||pl.remove(e)
 }
-var eu=new URLSearchParams(location.search)
-,tu=function(){let e=new URLSearchParams(location.hash.slice(1))
+var gl=new URLSearchParams(location.search)
+,_l=function(){let e=new URLSearchParams(location.hash.slice(1))
 ,t=e.get(`session`)??``
 ,n=[`invitation`,`resume`,`unsubscribe`,`rate`].find(t=>e.has(t))
 ,r=n?`link.invited.${t}/${n}`:history.state?.link
-;if(!r)return e;if(window.addEventListener(`pageshow`,({persisted:e})=>{e&&_l(r),e&&!hl.get(r)&&(document.body.replaceChildren(),location.reload())
-}),n)return hl.set(r,`${e}`),history.replaceState({link:r},``,`${location.pathname}${location.search}#${new URLSearchParams({session:t})}`),e;let[i]=performance.getEntriesByType(`navigation`)
-;return i?.type!==`reload`&&_l(r),new URLSearchParams(hl.get(r)??``)}()
-,nu=tu.get(`invitation`)
-,ru=tu.get(`session`)
-;function iu(e){let t=tu.get(e)
-;return ru&&t?{session:ru,token:t}:null}
-var U={service:eu.get(`service`)?.trim()||`support`,title:eu.get(`title`)??``,language:eu.get(`language`)??``,accent:eu.get(`accent`)??``,theme:eu.get(`theme`)??``,invited:nu&&ru?{invitation:nu,session:ru}:null,resume:iu(`resume`),unsubscribe:iu(`unsubscribe`),rate:iu(`rate`),score:Number(tu.get(`score`)),notify:tu.has(`notify`)}
-,au=[U.language.replace(`_`,`-`),...navigator.languages].filter(Boolean)
-,ou=window.parent!==window
-,su=ou?void 0:window.HoldfastHost
-,cu=ou||!!su
-,lu=Symbol.for(`pv`)
-,uu=0
-;function W(t,n,r,i,a,o){n||={};
+;if(!r)return e;if(window.addEventListener(`pageshow`,({persisted:e})=>{e&&hl(r),e&&!pl.get(r)&&(document.body.replaceChildren(),location.reload())
+}),n)return pl.set(r,`${e}`),history.replaceState({link:r},``,`${location.pathname}${location.search}#${new URLSearchParams({session:t})}`),e;let[i]=performance.getEntriesByType(`navigation`)
+;return i?.type!==`reload`&&hl(r),new URLSearchParams(pl.get(r)??``)}()
+,eu=_l.get(`invitation`)
+,tu=_l.get(`session`)
+;function nu(e,t=_l.get(`session`)){let n=_l.get(e)
+;return t&&n?{session:t,token:n}:null}
+var W={service:gl.get(`service`)?.trim()||`support`,title:gl.get(`title`)??``,language:gl.get(`language`)??``,accent:gl.get(`accent`)??``,theme:gl.get(`theme`)??``,invited:eu&&tu?{invitation:eu,session:tu}:null,resume:nu(`resume`),previous:nu(`previous`,_l.get(`reopens`)),unsubscribe:nu(`unsubscribe`),rate:nu(`rate`),score:Number(_l.get(`score`)),notify:_l.has(`notify`)}
+,ru=[W.language.replace(`_`,`-`),...navigator.languages].filter(Boolean)
+,iu=window.parent!==window
+,au=iu?void 0:window.HoldfastHost
+,ou=iu||!!au
+,su=Symbol.for(`pv`)
+,cu=0
+;function G(t,n,r,i,a,o){n||={};
 var s
 ,c
 ,l=n
 ;if(`ref`in l&&typeof t!=`function`)for(c in l={},n)c==`ref`?s=n[c]:l[c]=n[c];
-var u={type:t,props:l,key:r,ref:s,__k:null,__:null,__b:0,__e:null,__c:null,constructor:lu,__v:--uu,__i:-1,__u:0}
+var u={type:t,props:l,key:r,ref:s,__k:null,__:null,__b:0,__e:null,__c:null,constructor:su,__v:--cu,__i:-1,__u:0}
 ;return(a||o)&&(u.__source=a,u.__self=o),e.vnode&&e.vnode(u),u}
-var G=e=>({size:t,mirror:n,class:r})=>W(`svg`,{class:`icon ${t??``} ${n?`turn`:``} ${r??``}`,viewBox:`0 0 16 16`,"aria-hidden":`true`,children:e()})
-,du=G(()=>W(`path`,{d:`M4.5 6.3 8 9.8l3.5-3.5`}))
-,fu=G(()=>W(`path`,{d:`M3.5 8h0M8 8h0M12.5 8h0`,"stroke-width":`2`}))
-,pu=G(()=>W(`path`,{d:`M3.3 8.6l3 3 6.4-7.2`}))
-,mu=G(()=>W(`path`,{d:`M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11`}))
-,hu=G(()=>W(`path`,{d:`M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4`}))
-,gu=G(()=>W(x,{children:[W(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),W(`path`,{d:`M8 4.8V8l2.2 1.4`})]}))
-,_u=G(()=>W(`path`,{d:`M6.3 4.5 9.8 8l-3.5 3.5`}))
-,ed=G(()=>W(`path`,{d:`M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5`}))
-,td=G(()=>W(x,{children:[W(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),W(`path`,{d:`M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6`})]}))
-,nd=G(()=>W(`path`,{d:`M8 2.5v7M5 6.8l3 3 3-3M3 13h10`}))
-,rd=G(()=>W(`path`,{d:`M4 4l8 8M12 4l-8 8`}))
-,id=G(()=>W(`path`,{d:`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`}))
-,ad=G(()=>W(`path`,{d:`M8 13V3.5M4 7.5l4-4 4 4`}))
-,od=G(()=>W(x,{children:[W(`rect`,{x:`3`,y:`5.5`,width:`10`,height:`7.5`,rx:`2`}),W(`path`,{d:`M8 5.5V2.8M6 9.2h0M10 9.2h0`})]}))
-,sd=G(()=>W(`path`,{d:`M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5`}))
-,cd=G(()=>W(`path`,{d:`M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z`}))
-,ld=G(()=>W(`path`,{d:`M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2`}))
-;function K({primary:e,bare:t,small:n,icon:r,iconLabel:i,children:a,class:o,...s}){let c=[e&&`main`,t&&`bare`,n&&`low`,i&&`only`,o].filter(Boolean).join(` `)
+var K=e=>({size:t,mirror:n,class:r})=>G(`svg`,{class:`icon ${t??``} ${n?`turn`:``} ${r??``}`,viewBox:`0 0 16 16`,"aria-hidden":`true`,children:e()})
+,lu=K(()=>G(`path`,{d:`M4.5 6.3 8 9.8l3.5-3.5`}))
+,uu=K(()=>G(`path`,{d:`M3.5 8h0M8 8h0M12.5 8h0`,"stroke-width":`2`}))
+,du=K(()=>G(`path`,{d:`M3.3 8.6l3 3 6.4-7.2`}))
+,fu=K(()=>G(`path`,{d:`M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11`}))
+,pu=K(()=>G(`path`,{d:`M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4`}))
+,mu=K(()=>G(x,{children:[G(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),G(`path`,{d:`M8 4.8V8l2.2 1.4`})]}))
+,hu=K(()=>G(`path`,{d:`M6.3 4.5 9.8 8l-3.5 3.5`}))
+,gu=K(()=>G(`path`,{d:`M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5`}))
+,_u=K(()=>G(x,{children:[G(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),G(`path`,{d:`M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6`})]}))
+,ed=K(()=>G(`path`,{d:`M8 2.5v7M5 6.8l3 3 3-3M3 13h10`}))
+,td=K(()=>G(`path`,{d:`M4 4l8 8M12 4l-8 8`}))
+,nd=K(()=>G(`path`,{d:`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`}))
+,rd=K(()=>G(`path`,{d:`M8 13V3.5M4 7.5l4-4 4 4`}))
+,id=K(()=>G(x,{children:[G(`rect`,{x:`3`,y:`5.5`,width:`10`,height:`7.5`,rx:`2`}),G(`path`,{d:`M8 5.5V2.8M6 9.2h0M10 9.2h0`})]}))
+,ad=K(()=>G(`path`,{d:`M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5`}))
+,od=K(()=>G(`path`,{d:`M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z`}))
+,sd=K(()=>G(`path`,{d:`M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2`}))
+;function q({primary:e,bare:t,small:n,icon:r,iconLabel:i,children:a,class:o,...s}){let c=[e&&`main`,t&&`bare`,n&&`low`,i&&`only`,o].filter(Boolean).join(` `)
 ,l=i?{"aria-label":i,title:i}:{}
-;return W(`button`,{type:`button`,class:`button ${c}`,...l,...s,children:[r&&W(r,{}),a]})}
-function ud({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=lt()
+;return G(`button`,{type:`button`,class:`button ${c}`,...l,...s,children:[r&&G(r,{}),a]})}
+function cd({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=ct()
 ,u=o??l
 ,d=n?`${u}-trouble`:void 0
 ,f={id:u,class:`field ${s??``}`,"aria-describedby":d,"aria-invalid":n?!0:void 0}
-;return W(`div`,{class:`labelled`,children:[W(`label`,{class:`label`,for:u,children:[e,` `,t&&W(`span`,{class:`soft`,children:t})]}),i?W(`select`,{...f,...c,children:[a!==void 0&&W(`option`,{value:``,children:a}),i.map(e=>W(`option`,{value:e.value,children:e.label},e.value))]}):r?W(`textarea`,{rows:r,dir:`auto`,...f,...c}):W(`input`,{dir:`auto`,...f,...c}),n&&W(`p`,{class:`trouble`,id:d,children:n})]})}
-function dd({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
-;return W(`span`,{class:`face ${t?`ours`:``} ${r??``}`,"aria-hidden":`true`,children:n?W(n,{}):i})}
-var fd=1e3
-,pd=5e3
-,md=class{constructor(e){this.sentAt=-1e3,this.isOn=!1,this.notify=e
+;return G(`div`,{class:`labelled`,children:[G(`label`,{class:`label`,for:u,children:[e,` `,t&&G(`span`,{class:`soft`,children:t})]}),i?G(`select`,{...f,...c,children:[a!==void 0&&G(`option`,{value:``,children:a}),i.map(e=>G(`option`,{value:e.value,children:e.label},e.value))]}):r?G(`textarea`,{rows:r,dir:`auto`,...f,...c}):G(`input`,{dir:`auto`,...f,...c}),n&&G(`p`,{class:`trouble`,id:d,children:n})]})}
+function ld({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
+;return G(`span`,{class:`face ${t?`ours`:``} ${r??``}`,"aria-hidden":`true`,children:n?G(n,{}):i})}
+var ud=1e3
+,dd=5e3
+,fd=class{constructor(e){this.sentAt=-1e3,this.isOn=!1,this.notify=e
 }
-typed(e){if(!e)return this.stop();clearTimeout(this.idleTimer),clearTimeout(this.sendTimer),this.idleTimer=setTimeout(()=>this.stop(),pd),this.sendTimer=setTimeout(()=>this.send(e),Math.max(0,this.sentAt+fd-performance.now()))
+typed(e){if(!e)return this.stop();clearTimeout(this.idleTimer),clearTimeout(this.sendTimer),this.idleTimer=setTimeout(()=>this.stop(),dd),this.sendTimer=setTimeout(()=>this.send(e),Math.max(0,this.sentAt+ud-performance.now()))
 }
 stop(){clearTimeout(this.idleTimer),clearTimeout(this.sendTimer),this.isOn&&(this.isOn=!1,this.sentAt=-1e3,this.notify(!1,``))
 }
 send(e){this.isOn=!0,this.sentAt=performance.now(),this.notify(!0,e)
 }
 }
-,hd=typeof CSS<`u`&&CSS.supports?.(`field-sizing`,`content`)
-;function gd(e){let{draft:t,onSend:n,onTyping:r,onKey:i,before:a,after:o,focus:s}=e
-,c=ct(null)
-,l=ct(r)
+,pd=typeof CSS<`u`&&CSS.supports?.(`field-sizing`,`content`)
+;function md(e){let{draft:t,onSend:n,onTyping:r,onKey:i,before:a,after:o,focus:s}=e
+,c=st(null)
+,l=st(r)
 ;l.current=r;
-let u=j(()=>new md((e,t)=>l.current?.(e,t)),[])
+let u=M(()=>new fd((e,t)=>l.current?.(e,t)),[])
 ,d=t.value
-;st(()=>{let{current:e}=c
-;e&&(e.value!==d&&(e.value=d),hd||(e.style.height=`auto`,e.style.height=`${e.scrollHeight}px`))
-},[d,!e.box]),ot(()=>(s&&c.current?.focus(),()=>u.stop()),[]);
+;ot(()=>{let{current:e}=c
+;e&&(e.value!==d&&(e.value=d),pd||(e.style.height=`auto`,e.style.height=`${e.scrollHeight}px`))
+},[d,!e.box]),at(()=>(s&&c.current?.focus(),()=>u.stop()),[]);
 let f=()=>{let r=(c.current??t).value.trimEnd()
 ;(r.trim()||e.hasFiles)&&(e.keepsDraft||(t.value=``),u.stop(),n(r),c.current?.focus())
 }
 ,p=e=>{i?.(e)||e.key!==`Enter`||e.shiftKey||e.isComposing||e.keyCode===229||(e.preventDefault(),f())
 }
-;return W(`form`,{id:e.formId,class:`composer ${e.class??``}`,onSubmit:e=>{e.preventDefault(),f()
-},children:[a,e.box?.(p,e=>u.typed(e))??W(`textarea`,{ref:c,id:e.id,name:e.name??`text`,rows:1,disabled:e.disabled,dir:`auto`,"aria-label":e.label??B(`write.label`),placeholder:e.hint??B(`write.hint`),enterkeyhint:`send`,...e.list?{"aria-autocomplete":`list`,"aria-controls":e.list.id,"aria-activedescendant":e.list.row}:{},onInput:({currentTarget:e})=>{t.value=e.value,u.typed(e.value)
-},onKeyDown:p}),o??W(K,{type:`submit`,primary:!0,iconLabel:B(`write.send`),icon:ad,class:`send`})]})}
-var _d=new Map
-,ef=new rl(`sessionStorage`,`holdfast.tab.`)
-;function tf(e,t){let n=e.prefix+t
-,r=_d.get(n)
-;if(r)return r;let i=P(ef.get(n)??e.get(t)??``)
-;return I(()=>{ef.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
-}),_d.set(n,i),i}
-var nf=(e,t)=>e.keys(``).some(n=>t(e.prefix+n))||ef.keys(``).some(e=>t(e)&&ef.get(e))
-;function rf(e){for(let[t,n]
-of _d)e(t)&&(n.value=``);
+;return G(`form`,{id:e.formId,class:`composer ${e.class??``}`,onSubmit:e=>{e.preventDefault(),f()
+},children:[a,e.box?.(p,e=>u.typed(e))??G(`textarea`,{ref:c,id:e.id,name:e.name??`text`,rows:1,disabled:e.disabled,readOnly:e.readOnly,dir:`auto`,"aria-label":e.label??V(`write.label`),placeholder:e.hint??V(`write.hint`),enterkeyhint:`send`,...e.list?{"aria-autocomplete":`list`,"aria-controls":e.list.id,"aria-activedescendant":e.list.row}:{},onInput:({currentTarget:e})=>{t.value=e.value,u.typed(e.value)
+},onKeyDown:p}),o??G(q,{type:`submit`,primary:!0,iconLabel:V(`write.send`),icon:rd,class:`send`})]})}
+var hd=new Map
+,gd=new nl(`sessionStorage`,`holdfast.tab.`)
+;function _d(e,t){let n=e.prefix+t
+,r=hd.get(n)
+;if(r)return r;let i=F(gd.get(n)??e.get(t)??``)
+;return L(()=>{gd.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
+}),hd.set(n,i),i}
+var ef=(e,t)=>e.keys(``).some(n=>t(e.prefix+n))||gd.keys(``).some(e=>t(e)&&gd.get(e))
+;function tf(e){for(let[t,n]
+of hd)e(t)&&(n.value=``);
 for(let t
- of ef.keys(``).filter(e))ef.remove(t)
+ of gd.keys(``).filter(e))gd.remove(t)
 }
-function af(e){return e.type===`message`?cf(e):e.type===`notice`&&e.kind===`file`?e.name:null}
-var of={url:!0,custom:!0,file:!0,nick:!1,read:!1}
-,sf=({kind:e})=>of[e]??!0
-;function cf({text:e,new_text:t}){return t?[...e].slice(t.start,t.end).join(``):e}
-var lf=({at:e,sent_at:t})=>t&&t<e?t:e
-;function uf({model:e,low:t=!1,onFiles:n}){let r=e?.files
-,i=ct(null)
+function nf(e){return e.type===`message`?of(e):e.type===`notice`&&e.kind===`file`?e.name:null}
+var rf={url:!0,custom:!0,file:!0,nick:!1,read:!1}
+,af=({kind:e})=>rf[e]??!0
+;function of({text:e,new_text:t}){return t?[...e].slice(t.start,t.end).join(``):e}
+var sf=({at:e,sent_at:t})=>t&&t<e?t:e
+;function cf({model:e,low:t=!1,onFiles:n}){let r=e?.files
+,i=st(null)
 ,a=!e||!!r?.limits.value?.allowed
-,o=ct(n)
-;return o.current=n,ot(()=>void r?.loadLimits(),[r]),ot(()=>{let e=i.current?.closest(`section, dialog`)
-;return e?ff(e,o):void 0},[r,a]),a?W(x,{children:[W(`input`,{ref:i,type:`file`,hidden:!0,multiple:!0,accept:r?.limits.value?.types.join(`,`),onChange:({currentTarget:e})=>{n(df(e)),e.value=``
-}}),W(K,{bare:!0,small:t,class:`attach`,iconLabel:B(`file.send`),icon:ed,onClick:()=>i.current?.click()})]}):null}
-var df=e=>[...e?.files??[]]
-;function ff(e,t){let n=new AbortController
+,o=st(n)
+;return o.current=n,at(()=>void r?.loadLimits(),[r]),at(()=>{let e=i.current?.closest(`section, dialog`)
+;return e?uf(e,o):void 0},[r,a]),a?G(x,{children:[G(`input`,{ref:i,type:`file`,hidden:!0,multiple:!0,accept:r?.limits.value?.types.join(`,`),onChange:({currentTarget:e})=>{n(lf(e)),e.value=``
+}}),G(q,{bare:!0,small:t,class:`attach`,iconLabel:V(`file.send`),icon:gu,onClick:()=>i.current?.click()})]}):null}
+var lf=e=>[...e?.files??[]]
+;function uf(e,t){let n=new AbortController
 ,r=(t,r)=>e.addEventListener(t,r,{signal:n.signal})
 ,i=t=>e.classList.toggle(`drops`,t)
-;return r(`paste`,e=>{let n=df(e.clipboardData)
+;return r(`paste`,e=>{let n=lf(e.clipboardData)
 ;n.length&&!e.clipboardData?.types.includes(`text/plain`)&&(e.preventDefault(),t.current(n,!0))
 }),r(`dragover`,e=>{e.dataTransfer?.types.includes(`Files`)&&(e.preventDefault(),i(!0))
 }),r(`dragleave`,t=>{e.contains(t.relatedTarget)||i(!1)
 }),r(`drop`,e=>{i(!1);
-let n=df(e.dataTransfer)
+let n=lf(e.dataTransfer)
 ;n.length&&(e.preventDefault(),t.current(n))
 }),()=>{i(!1),n.abort()
 }}
-function pf({files:e,onRemove:t}){return W(`div`,{class:`held`,"aria-live":`polite`,children:e.map((e,n)=>W(`span`,{class:`chip`,children:[W(`bdi`,{class:`cut`,children:e.name}),hi(e.size),W(K,{bare:!0,small:!0,icon:rd,iconLabel:B(`file.cancel`,{file:ni(e.name)}),onClick:()=>t(n)})]},n))})}
-var mf=[410,413,415,422]
-;function hf({model:e,explain:t}){let{files:n}=e
-;return n?.uploads.value.length?W(`div`,{class:`pending files`,role:`group`,"aria-label":B(`file.pending`),children:n.uploads.value.map(n=>W(gf,{upload:n,model:e,explain:t},n.id))}):null}
-function gf({upload:{id:e,file:t,sent:n,audience:r,error:i},model:a,explain:o=_i}){let s=ni(t.name)
+function df({files:e,onRemove:t}){return G(`div`,{class:`held`,"aria-live":`polite`,children:e.map((e,n)=>G(`span`,{class:`chip`,children:[G(`bdi`,{class:`cut`,children:e.name}),mi(e.size),G(q,{bare:!0,small:!0,icon:td,iconLabel:V(`file.cancel`,{file:ti(e.name)}),onClick:()=>t(n)})]},n))})}
+var ff=[410,413,415,422]
+;function pf({model:e,explain:t}){let{files:n}=e
+;return n?.uploads.value.length?G(`div`,{class:`pending files`,role:`group`,"aria-label":V(`file.pending`),children:n.uploads.value.map(n=>G(mf,{upload:n,model:e,explain:t},n.id))}):null}
+function mf({upload:{id:e,file:t,sent:n,audience:r,error:i},model:a,explain:o=gi}){let s=ti(t.name)
 ,c=()=>a.files?.cancel(e)
-;return W(`div`,{class:`message mine last ${i?`refused`:`sending`} ${r===`all`?``:`hushed`}`,children:[W(`div`,{class:`what file`,children:[W(sd,{size:`large`}),W(`span`,{class:`cut grow`,dir:`auto`,children:t.name}),!i&&W(K,{bare:!0,small:!0,class:`drop`,iconLabel:B(`file.cancel`,{file:s}),icon:rd,onClick:c}),!i&&W(`progress`,{max:t.size||1,value:n,"aria-label":B(`file.progress`,{file:s})})]}),i?W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:o(i)}),!mf.includes(i.status??0)&&W(K,{onClick:()=>a.files?.retry(e),children:B(`file.again`)}),W(K,{bare:!0,onClick:c,children:B(`talk.throwAway`)})]}):W(`span`,{class:`at`,children:t.size>0&&B(`file.sent`,{sent:hi(n),all:hi(t.size)})})]})}
-function _f({type:e,items:t}){return(e===`cards`?t.flatMap(({actions:e=[]})=>e.filter(({url:e})=>!e)):t).map(({id:e=``,title:t=``})=>({id:e,title:t}))}
-function ep(e,{picked:t=[],values:n={}}){let r=_f(e).filter(({id:e})=>t.includes(e))
+;return G(`div`,{class:`message mine last ${i?`refused`:`sending`} ${r===`all`?``:`hushed`}`,children:[G(`div`,{class:`what file`,children:[G(ad,{size:`large`}),G(`span`,{class:`cut grow`,dir:`auto`,children:t.name}),!i&&G(q,{bare:!0,small:!0,class:`drop`,iconLabel:V(`file.cancel`,{file:s}),icon:td,onClick:c}),!i&&G(`progress`,{max:t.size||1,value:n,"aria-label":V(`file.progress`,{file:s})})]}),i?G(`div`,{class:`why`,role:`alert`,children:[G(`p`,{children:o(i)}),!ff.includes(i.status??0)&&G(q,{onClick:()=>a.files?.retry(e),children:V(`file.again`)}),G(q,{bare:!0,onClick:c,children:V(`talk.throwAway`)})]}):G(`span`,{class:`at`,children:t.size>0&&V(`file.sent`,{sent:mi(n),all:mi(t.size)})})]})}
+function hf({type:e,items:t}){return(e===`cards`?t.flatMap(({actions:e=[]})=>e.filter(({url:e})=>!e)):t).map(({id:e=``,title:t=``})=>({id:e,title:t}))}
+function gf(e,{picked:t=[],values:n={}}){let r=hf(e).filter(({id:e})=>t.includes(e))
 ,i=e.items.filter(({id:e})=>e&&n[e])
 ;return[...r.length?[r.map(({title:e})=>e).join(`, `)]:[],...i.map(({id:e=``,title:t=``})=>`${t}: ${n[e]}`)].join(`
 `)}
-function tp(e,{items:t}){let n=new Set(t.map(({title:e})=>e?.trim().toLowerCase()).filter(Boolean))
+function _f(e,{items:t}){let n=new Set(t.map(({title:e})=>e?.trim().toLowerCase()).filter(Boolean))
 ,r=e.split(`
 `)
 ,i=e=>{let t=e.trim().toLowerCase()
@@ -1366,335 +1363,335 @@ function tp(e,{items:t}){let n=new Set(t.map(({title:e})=>e?.trim().toLowerCase(
 ,a=r.findLastIndex(e=>!i(e))
 ;return a<0?e:r.slice(0,a+1).join(`
 `)}
-function np(e,t){let n=[]
+function ep(e,t){let n=[]
 ;for(let r
  of e){let e=t(r)
 ,i=n.at(-1)
 ;i?.[0]===e?i[1].push(r):n.push([e,[r]])
 }return n}
-var rp=import.meta.url
-,ip=new URL(`..`,rp)
-,ap=String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`
-,op=String.raw`\p{sc=Latin}\d`
-,sp=`[${op}-]{1,63}`
-,cp=String.raw`[${op}][${op}._%+'-]{0,63}@(?:${sp}\.){1,8}\p{sc=Latin}{2,24}`
-,lp=RegExp(`(${ap})|${cp}`,`giu`)
-,up=String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`
-,dp=new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${up}`,`iu`)
-,fp=200
-,pp={")":`(`,"]":`[`,"}":`{`}
-;function mp(e){let t=dp.exec(e)
+var tp=import.meta.url
+,np=new URL(`..`,tp)
+,rp=String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`
+,ip=String.raw`\p{sc=Latin}\d`
+,ap=`[${ip}-]{1,63}`
+,op=String.raw`[${ip}][${ip}._%+'-]{0,63}@(?:${ap}\.){1,8}\p{sc=Latin}{2,24}`
+,sp=RegExp(`(${rp})|${op}`,`giu`)
+,cp=String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`
+,lp=new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${cp}`,`iu`)
+,up=200
+,dp={")":`(`,"]":`[`,"}":`{`}
+;function fp(e){let t=lp.exec(e)
 ,n=t?t.index+t[0].replace(/[^!-~]+$/,``).length:e.length
 ,r=e.search(/[,;|](?:https?:\/\/|www\.)/i)
 ;r>=0&&(n=Math.min(n,r));
 let i=[]
 ;for(let t=0
 ;t<n;t+=1){let r=e.charAt(t)
-;`([{`.includes(r)?i.push({bracket:r,at:t}):pp[r]&&i.pop()?.bracket!==pp[r]&&(n=t)
+;`([{`.includes(r)?i.push({bracket:r,at:t}):dp[r]&&i.pop()?.bracket!==dp[r]&&(n=t)
 }for(n=Math.min(n,i[0]?.at??n);n>0&&`.,:;!?'*`.includes(e.charAt(n-1));)--n;
 return e.slice(0,n)}
-function hp(e){try{let t=new URL(/^www\./i.test(e)?`https://${e}`:e)
+function pp(e){try{let t=new URL(/^www\./i.test(e)?`https://${e}`:e)
 ;return[`http:`,`https:`,`mailto:`].includes(t.protocol)&&!t.username&&!t.password?t.href:null}catch{return null}}
-var gp=/(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu
-,_p=/^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/
-,em=e=>new URL(hp(e)??`about:blank`).hostname.replace(/^www\./,``)
-;function tm(e,t){let{protocol:n,pathname:r}=new URL(t)
+var mp=/(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu
+,hp=/^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/
+,gp=e=>new URL(pp(e)??`about:blank`).hostname.replace(/^www\./,``)
+;function _p(e,t){let{protocol:n,pathname:r}=new URL(t)
 ,i=n===`mailto:`
 ,a=e.normalize(`NFKC`).replace(/\p{Cf}/gu,``).toLowerCase()
 ,o=r.toLowerCase()
-;if(i&&a.match(new RegExp(cp,`gu`))?.some(e=>e!==o))return!0;let s=em(i?`https://${o.split(`@`).at(-1)}`:t)
-;return!i&&nm(a).some(e=>typeof e!=`string`&&em(e.href)!==s)?!0:((i?a.replaceAll(o,` `):a).replace(/(\.\p{L}{2,24})\/\S*/gu,`$1`).match(gp)??[]).some(e=>!_p.test(e)&&!`.${s}`.endsWith(`.${em(`https://${e}`)}`))}
-function nm(e){let t=[]
+;if(i&&a.match(new RegExp(op,`gu`))?.some(e=>e!==o))return!0;let s=gp(i?`https://${o.split(`@`).at(-1)}`:t)
+;return!i&&em(a).some(e=>typeof e!=`string`&&gp(e.href)!==s)?!0:((i?a.replaceAll(o,` `):a).replace(/(\.\p{L}{2,24})\/\S*/gu,`$1`).match(mp)??[]).some(e=>!hp.test(e)&&!`.${s}`.endsWith(`.${gp(`https://${e}`)}`))}
+function em(e){let t=[]
 ,n=0
-;lp.lastIndex=0;
+;sp.lastIndex=0;
 for(let r=0
-;r<fp;r+=1){let r=lp.exec(e)
-;if(!r)break;let i=r[1]?mp(r[1]):r[0]
-,a=/^www/i.test(r[1]??``)&&(/\w/.test(e.charAt(r.index-1))||!/\..+\../.test(i))?null:hp(r[1]?i:`mailto:${i.replaceAll(`%`,`%25`)}`)
-;a&&(t.push(e.slice(n,r.index),{text:i,href:a}),n=r.index+i.length,lp.lastIndex=n)
+;r<up;r+=1){let r=sp.exec(e)
+;if(!r)break;let i=r[1]?fp(r[1]):r[0]
+,a=/^www/i.test(r[1]??``)&&(/\w/.test(e.charAt(r.index-1))||!/\..+\../.test(i))?null:pp(r[1]?i:`mailto:${i.replaceAll(`%`,`%25`)}`)
+;a&&(t.push(e.slice(n,r.index),{text:i,href:a}),n=r.index+i.length,sp.lastIndex=n)
 }return[...t,e.slice(n)].filter(Boolean)}
-var rm=P(null)
-,im=8
-,am
-;async function om(){for(let e=0
-;e<im&&!rm.peek();e+=1){let t=new URL(`assets/markdown.js${e?`?retry=${Date.now()}`:``}`,ip).href
-;try{rm.value=await import(t)
+var tm=F(null)
+,nm=8
+,rm
+;async function im(){for(let e=0
+;e<nm&&!tm.peek();e+=1){let t=new URL(`assets/markdown.js${e?`?retry=${Date.now()}`:``}`,np).href
+;try{tm.value=await import(t)
 }catch{await new Promise(t=>setTimeout(t,50*2**e))
-}}am=void 0
+}}rm=void 0
 }
-function sm({href:e,dir:t,children:n}){return W(`a`,{href:e,title:e,dir:t,target:`_blank`,rel:`noopener noreferrer nofollow`,children:n})}
-function cm({text:e}){return W(x,{children:j(()=>nm(e),[e]).map((e,t)=>typeof e==`string`?e:W(sm,{href:e.href,dir:`ltr`,children:e.text},t))})}
-function lm(e,t=!1){if(typeof e==`string`)return t?e:W(cm,{text:e});let{tag:n,children:r,value:i}=e
-,a=n===`a`&&!t?hp(e.href??``):null
-;if(n===`hr`)return W(`hr`,{});if(a&&tm(dm(e),a)){let t=W(sm,{href:a,dir:`ltr`,children:a.replace(/^mailto:/,``)})
-;return[dm(e),` (`,t,`)`]}let o=r.map(e=>lm(e,t||a!==null))
-;return a?W(sm,{href:a,children:o}):/^file:\d+$/.test(e.href??``)?[`[`,o,`]`]:n===`a`?t||!e.href||e.href===dm(e)?o:[o,` (${e.href})`]:y(n,n===`code`||n===`pre`?{dir:`ltr`}:{value:i},o)}
-function um({text:e,markdown:t}){let n=t?rm.value?.parse:void 0
-;return W(`div`,{class:`text`,dir:`auto`,children:j(()=>n?.(e)?.map(e=>lm(e))??W(cm,{text:e}),[e,n])})}
-var dm=e=>typeof e==`string`?e:e.children.map(dm).join(``)+([`p`,`li`,`pre`].includes(e.tag)?` `:``)
-,fm=e=>rm.value?.parse(e)?.map(dm).join(``).trim()??e
-;function pm({model:e,onEdit:t,explain:n=_i,describeWrite:r=()=>``,actions:i,id:a}){let o=e.outbox.value.filter(({frame:e,state:t})=>e.op===`send`||e.op===`note`||t===`refused`&&e.kind!==`read`)
-;return W(`div`,{class:`pending`,id:a,role:`group`,"aria-label":B(`talk.pending`),children:o.map(a=>{let o=a.frame.text??r(a)
+function am({href:e,dir:t,children:n}){return G(`a`,{href:e,title:e,dir:t,target:`_blank`,rel:`noopener noreferrer nofollow`,children:n})}
+function om({text:e}){return G(x,{children:M(()=>em(e),[e]).map((e,t)=>typeof e==`string`?e:G(am,{href:e.href,dir:`ltr`,children:e.text},t))})}
+function sm(e,t=!1){if(typeof e==`string`)return t?e:G(om,{text:e});let{tag:n,children:r,value:i}=e
+,a=n===`a`&&!t?pp(e.href??``):null
+;if(n===`hr`)return G(`hr`,{});if(a&&_p(lm(e),a)){let t=G(am,{href:a,dir:`ltr`,children:a.replace(/^mailto:/,``)})
+;return[lm(e),` (`,t,`)`]}let o=r.map(e=>sm(e,t||a!==null))
+;return a?G(am,{href:a,children:o}):/^file:\d+$/.test(e.href??``)?[`[`,o,`]`]:n===`a`?t||!e.href||e.href===lm(e)?o:[o,` (${e.href})`]:y(n,n===`code`||n===`pre`?{dir:`ltr`}:{value:i},o)}
+function cm({text:e,markdown:t}){let n=t?tm.value?.parse:void 0
+;return G(`div`,{class:`text`,dir:`auto`,children:M(()=>n?.(e)?.map(e=>sm(e))??G(om,{text:e}),[e,n])})}
+var lm=e=>typeof e==`string`?e:e.children.map(lm).join(``)+([`p`,`li`,`pre`].includes(e.tag)?` `:``)
+,um=e=>tm.value?.parse(e)?.map(lm).join(``).trim()??e
+;function dm({model:e,onEdit:t,explain:n=gi,describeWrite:r=()=>``,actions:i,id:a}){let o=e.outbox.value.filter(({frame:e,state:t})=>e.op===`send`||e.op===`note`||t===`refused`&&e.kind!==`read`)
+;return G(`div`,{class:`pending`,id:a,role:`group`,"aria-label":V(`talk.pending`),children:o.map(a=>{let o=a.frame.text??r(a)
 ,s=a.state===`refused`
-;return W(`div`,{class:`message mine last ${a.state}`,"data-id":a.frame.id,children:[W(`div`,{class:`what`,...s?{tabIndex:0}:{},children:W(`p`,{class:`text`,dir:`auto`,children:W(cm,{text:a.frame.content?tp(o,a.frame.content):o})})}),s?W(mm,{entry:a,reason:n(a.refusal??{},a),model:e,onEdit:t}):W(`span`,{class:`at state`,children:[W(gu,{size:`small`}),B(`talk.sending`)]}),i?.(a)]},a.frame.id)})})}
-function mm({entry:e,reason:t,model:n,onEdit:r}){return W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:t}),e.frame.text!==void 0&&W(K,{class:`take-back`,onClick:()=>r(n.withdraw(e),e),children:B(`talk.takeBack`)}),W(K,{bare:!0,class:`throw-away`,onClick:()=>n.withdraw(e),children:B(`talk.throwAway`)})]})}
-var hm={empty:`talk.endedEmpty`,longest_wait:`talk.endedWait`,idle:`talk.endedIdle`}
-;function gm(e){return ni(e?.nick||B(`talk.someone`))}
-var _m=(e,t)=>{let n=(e,n)=>{let r=t.party(n)
-;return t.isMine(n)||!r||r.role===`flow`?null:B(e,{name:gm(r)})}
-;switch(e.type){case`joined`:return n(`talk.joined`,e.party.party);case`left`:return e.reason===`closed`?null:n(`talk.left`,e.party);case`away`:return n(`talk.away`,e.party);case`back`:return n(`talk.back`,e.party);case`message_deleted`:return B(`talk.retracted`);case`closed`:return B(hm[e.why]??`talk.ended`);case`notice`:return e.kind===`nick`?B(`talk.renamed`,{name:ni(e.nick)}):e.kind===`file`?B(`talk.file`,{name:gm(t.party(e.by)),file:ni(e.name)}):(e.kind,null);default:return e.type,null}}
-;function eh({model:e}){return W(`div`,{class:`writing`,children:[...e.typists.value].map(([t,n])=>{let r=e.parties.value.get(t)
-;return W(`div`,{class:`message theirs last ${r?.role??``}`,children:[W(dd,{name:r?.nick??``,highlighted:r?.role!==`customer`}),W(`div`,{class:`what`,children:[W(`div`,{class:n?`author`:`unseen`,children:B(`talk.typing`,{name:gm(r)})}),n?W(`span`,{class:`preview`,dir:`auto`,children:n}):W(`span`,{class:`dots`,"aria-hidden":`true`,children:[W(`i`,{}),W(`i`,{}),W(`i`,{})]})]})]},t)})})}
-function th({label:e,by:t,model:n}){return e?W(`p`,{class:`author`,children:e}):W(`span`,{class:`unseen`,children:[n.isMine(t)?B(`talk.you`):gm(n.parties.value.get(t??0)),`: `]})}
-function nh({content:e,given:t,pick:n}){let{type:r,items:i,multiple:a,button:o}=e
-,s=np(i,({section:e=``})=>e)
-,c=e=>s.map(([t,n])=>W(`div`,{class:`picks ${r}`,...t?{role:`group`,"aria-label":t}:{},children:[t&&W(`b`,{class:`section`,children:t}),n.map(e)]},t))
-;return n?a?W(`form`,{class:`rich`,onSubmit:e=>{e.preventDefault();
+;return G(`div`,{class:`message mine last ${a.state}`,"data-id":a.frame.id,children:[G(`div`,{class:`what`,...s?{tabIndex:0}:{},children:G(`p`,{class:`text`,dir:`auto`,children:G(om,{text:a.frame.content?_f(o,a.frame.content):o})})}),s?G(fm,{entry:a,reason:n(a.refusal??{},a),model:e,onEdit:t}):G(`span`,{class:`at state`,children:[G(mu,{size:`small`}),V(`talk.sending`)]}),i?.(a)]},a.frame.id)})})}
+function fm({entry:e,reason:t,model:n,onEdit:r}){return G(`div`,{class:`why`,role:`alert`,children:[G(`p`,{children:t}),e.frame.text!==void 0&&G(q,{class:`take-back`,onClick:()=>r(n.withdraw(e),e),children:V(`talk.takeBack`)}),G(q,{bare:!0,class:`throw-away`,onClick:()=>n.withdraw(e),children:V(`talk.throwAway`)})]})}
+var pm={empty:`talk.endedEmpty`,longest_wait:`talk.endedWait`,idle:`talk.endedIdle`}
+;function mm(e){return ti(e?.nick||V(`talk.someone`))}
+var hm=(e,t)=>{let n=(e,n)=>{let r=t.party(n)
+;return t.isMine(n)||!r||r.role===`flow`?null:V(e,{name:mm(r)})}
+;switch(e.type){case`joined`:return n(`talk.joined`,e.party.party);case`left`:return e.reason===`closed`?null:n(`talk.left`,e.party);case`away`:return n(`talk.away`,e.party);case`back`:return n(`talk.back`,e.party);case`message_deleted`:return V(`talk.retracted`);case`closed`:return V(pm[e.why]??`talk.ended`);case`notice`:return e.kind===`nick`?V(`talk.renamed`,{name:ti(e.nick)}):e.kind===`file`?V(`talk.file`,{name:mm(t.party(e.by)),file:ti(e.name)}):(e.kind,null);default:return e.type,null}}
+;function gm({model:e}){return G(`div`,{class:`writing`,children:[...e.typists.value].map(([t,n])=>{let r=e.parties.value.get(t)
+;return G(`div`,{class:`message theirs last ${r?.role??``}`,children:[G(ld,{name:r?.nick??``,highlighted:r?.role!==`customer`}),G(`div`,{class:`what`,children:[G(`div`,{class:n?`author`:`unseen`,children:V(`talk.typing`,{name:mm(r)})}),n?G(`span`,{class:`preview`,dir:`auto`,children:n}):G(`span`,{class:`dots`,"aria-hidden":`true`,children:[G(`i`,{}),G(`i`,{}),G(`i`,{})]})]})]},t)})})}
+function _m({label:e,by:t,model:n}){return e?G(`p`,{class:`author`,children:e}):G(`span`,{class:`unseen`,children:[n.isMine(t)?V(`talk.you`):mm(n.parties.value.get(t??0)),`: `]})}
+function eh({content:e,given:t,pick:n}){let{type:r,items:i,multiple:a,button:o}=e
+,s=ep(i,({section:e=``})=>e)
+,c=e=>s.map(([t,n])=>G(`div`,{class:`picks ${r}`,...t?{role:`group`,"aria-label":t}:{},children:[t&&G(`b`,{class:`section`,children:t}),n.map(e)]},t))
+;return n?a?G(`form`,{class:`rich`,onSubmit:e=>{e.preventDefault();
 let t=new FormData(e.currentTarget).getAll(`picked`).map(String)
-;t.length&&ah(()=>n({picked:t}))(e)
-},children:[c(e=>W(`label`,{class:`reply`,children:[W(`input`,{type:`checkbox`,name:`picked`,value:e.id}),W(rh,{item:e})]},e.id)),W(K,{type:`submit`,primary:!0,children:o||B(`write.send`)})]}):W(`div`,{class:`rich`,children:c(e=>W(`button`,{type:`button`,class:`reply`,onClick:ah(()=>n({picked:[e.id??``]})),children:[W(rh,{item:e}),W(_u,{mirror:!0})]},e.id))}):W(x,{children:c(e=>W(ih,{item:e,isPicked:!!t?.picked?.includes(e.id??``)},e.id))})}
-var rh=({item:{title:e,text:t}})=>W(`span`,{class:`grow`,dir:`auto`,children:[W(`b`,{children:e}),t&&W(`span`,{class:`soft`,children:t})]})
-;function ih({item:e,isPicked:t}){return W(`span`,{class:`reply ${t?`picked`:``}`,dir:`auto`,title:e.text,children:[t&&W(pu,{size:`small`}),e.title]})}
-var ah=e=>({currentTarget:t})=>{let n=t instanceof Element?t.closest(`.roll`):null
+;t.length&&rh(()=>n({picked:t}))(e)
+},children:[c(e=>G(`label`,{class:`reply`,children:[G(`input`,{type:`checkbox`,name:`picked`,value:e.id}),G(th,{item:e})]},e.id)),G(q,{type:`submit`,primary:!0,children:o||V(`write.send`)})]}):G(`div`,{class:`rich`,children:c(e=>G(`button`,{type:`button`,class:`reply`,onClick:rh(()=>n({picked:[e.id??``]})),children:[G(th,{item:e}),G(hu,{mirror:!0})]},e.id))}):G(x,{children:c(e=>G(nh,{item:e,isPicked:!!t?.picked?.includes(e.id??``)},e.id))})}
+var th=({item:{title:e,text:t}})=>G(`span`,{class:`grow`,dir:`auto`,children:[G(`b`,{children:e}),t&&G(`span`,{class:`soft`,children:t})]})
+;function nh({item:e,isPicked:t}){return G(`span`,{class:`reply ${t?`picked`:``}`,dir:`auto`,title:e.text,children:[t&&G(du,{size:`small`}),e.title]})}
+var rh=e=>({currentTarget:t})=>{let n=t instanceof Element?t.closest(`.roll`):null
 ;e(),n?.focus({preventScroll:!0})
 }
-;function oh({content:e,pictures:t}){return W(`div`,{class:`rich`,children:e.items.map(({title:n,text:r,image:i,url:a,file:o},s)=>W(`div`,{class:`slide`,children:[t&&W(uh,{url:i??(e.type===`media`?a:void 0)}),a?W(lh,{url:a,title:n||ch(a)}):W(sh,{title:n,file:o}),r&&W(`span`,{class:`soft`,dir:`auto`,children:W(cm,{text:r})})]},s))})}
-var sh=({title:e,file:t})=>W(`span`,{class:`row`,"data-file":t,children:[W(sd,{}),W(`b`,{dir:`auto`,children:e})]})
-,ch=e=>{let t=hp(e)
+;function ih({content:e,pictures:t}){return G(`div`,{class:`rich`,children:e.items.map(({title:n,text:r,image:i,url:a,file:o},s)=>G(`div`,{class:`slide`,children:[t&&G(ch,{url:i??(e.type===`media`?a:void 0)}),a?G(sh,{url:a,title:n||oh(a)}):G(ah,{title:n,file:o}),r&&G(`span`,{class:`soft`,dir:`auto`,children:G(om,{text:r})})]},s))})}
+var ah=({title:e,file:t})=>G(`span`,{class:`row`,"data-file":t,children:[G(ad,{}),G(`b`,{dir:`auto`,children:e})]})
+,oh=e=>{let t=pp(e)
 ;return t?new URL(t).host:e}
-;function lh({url:e,title:t}){return/^https:\/\//i.test(e)?W(`a`,{class:`reply`,href:e,target:`_blank`,rel:`noopener noreferrer nofollow`,title:e,children:[W(td,{size:`small`}),W(`span`,{class:`grow`,dir:`auto`,children:t}),W(_u,{mirror:!0})]}):W(`span`,{dir:`auto`,children:t})}
-function uh({url:e}){return!e||!/^https:\/\//i.test(e)?null:W(`img`,{src:e,alt:``,loading:`lazy`,referrerpolicy:`no-referrer`,onError:({currentTarget:e})=>{e.hidden=!0
+;function sh({url:e,title:t}){return/^https:\/\//i.test(e)?G(`a`,{class:`reply`,href:e,target:`_blank`,rel:`noopener noreferrer nofollow`,title:e,children:[G(_u,{size:`small`}),G(`span`,{class:`grow`,dir:`auto`,children:t}),G(hu,{mirror:!0})]}):G(`span`,{dir:`auto`,children:t})}
+function ch({url:e}){return!e||!/^https:\/\//i.test(e)?null:G(`img`,{src:e,alt:``,loading:`lazy`,referrerpolicy:`no-referrer`,onError:({currentTarget:e})=>{e.hidden=!0
 }})}
-var dh={email:`email`,phone:`tel`,date:`date`}
-,fh={email:`email`,phone:`tel`}
-,ph=({at:e=``,minutes:t})=>t?`${V(e)} – ${V(Date.parse(e)+t*6e4)}`:V(e)
-,mh={quick_replies:nh,list:nh,time:function({content:e,given:t,pick:n}){return W(`div`,{class:`rich`,children:np(e.items,({at:e=``})=>aa(e)).map(([e,r])=>W(`div`,{class:`picks times`,role:`group`,"aria-label":e,children:[W(`b`,{class:`section`,children:e}),r.map(e=>n?W(`button`,{type:`button`,class:`reply`,title:ra(e.at??``),onClick:ah(()=>n({picked:[e.id??``]})),children:ph(e)},e.id):W(ih,{item:{title:ph(e)},isPicked:!!t?.picked?.includes(e.id??``)},e.id))]},e))})},cards:function({content:e,given:t,pick:n,pictures:r}){return W(`ul`,{class:`deck`,children:e.items.map(({title:e,text:i,image:a,actions:o=[]},s)=>W(`li`,{class:`slide`,children:[r&&W(uh,{url:a}),W(`b`,{dir:`auto`,children:e}),i&&W(`span`,{class:`soft`,dir:`auto`,children:W(cm,{text:i})}),o.map(({id:e=``,title:r=``,url:i})=>i?W(lh,{url:i,title:r},r):n?W(`button`,{type:`button`,class:`reply`,onClick:ah(()=>n({picked:[e]})),children:r},e):W(ih,{item:{title:r},isPicked:!!t?.picked?.includes(e)},e))]},s))})},form:function({content:e,given:t,pick:n}){let{items:r,button:i}=e
-;return n?W(`form`,{class:`rich slide`,onSubmit:e=>{e.preventDefault();
+var lh={email:`email`,phone:`tel`,date:`date`}
+,uh={email:`email`,phone:`tel`}
+,dh=({at:e=``,minutes:t})=>t?`${H(e)} – ${H(Date.parse(e)+t*6e4)}`:H(e)
+,fh={quick_replies:eh,list:eh,time:function({content:e,given:t,pick:n}){return G(`div`,{class:`rich`,children:ep(e.items,({at:e=``})=>ia(e)).map(([e,r])=>G(`div`,{class:`picks times`,role:`group`,"aria-label":e,children:[G(`b`,{class:`section`,children:e}),r.map(e=>n?G(`button`,{type:`button`,class:`reply`,title:na(e.at??``),onClick:rh(()=>n({picked:[e.id??``]})),children:dh(e)},e.id):G(nh,{item:{title:dh(e)},isPicked:!!t?.picked?.includes(e.id??``)},e.id))]},e))})},cards:function({content:e,given:t,pick:n,pictures:r}){return G(`ul`,{class:`deck`,children:e.items.map(({title:e,text:i,image:a,actions:o=[]},s)=>G(`li`,{class:`slide`,children:[r&&G(ch,{url:a}),G(`b`,{dir:`auto`,children:e}),i&&G(`span`,{class:`soft`,dir:`auto`,children:G(om,{text:i})}),o.map(({id:e=``,title:r=``,url:i})=>i?G(sh,{url:i,title:r},r):n?G(`button`,{type:`button`,class:`reply`,onClick:rh(()=>n({picked:[e]})),children:r},e):G(nh,{item:{title:r},isPicked:!!t?.picked?.includes(e)},e))]},s))})},form:function({content:e,given:t,pick:n}){let{items:r,button:i}=e
+;return n?G(`form`,{class:`rich slide`,onSubmit:e=>{e.preventDefault();
 let t=[...new FormData(e.currentTarget)].map(([e,t])=>[e,String(t).trim()])
 ,r=Object.fromEntries(t.filter(([,e])=>e))
-;Object.keys(r).length&&ah(()=>n({values:r}))(e)
-},children:[r.map(({id:e=``,title:t,text:n,input:r=`text`,required:i=!1,choices:a})=>W(ud,{name:e,label:t,hint:n??(i?void 0:B(`form.optional`)),required:i,type:dh[r]??`text`,inputMode:r===`number`?`decimal`:void 0,autocomplete:fh[r]??`on`,choices:r===`choice`?a?.map(e=>({value:e,label:e})):void 0,emptyLabel:B(`form.choose`)},e)),W(K,{type:`submit`,primary:!0,children:i||B(`write.send`)})]}):W(`dl`,{class:`filled`,children:r.map(({id:e=``,title:n})=>W(`div`,{children:[W(`dt`,{dir:`auto`,children:n}),W(`dd`,{dir:`auto`,children:t?.values?.[e]??`…`})]},e))})},link:oh,media:oh}
-;function hh({content:e,given:t,pick:n,pictures:r=!1}){let i=mh[e.type]
-;return i?W(i,{content:e,given:t,pick:n,pictures:r}):null}
-function gh({event:e,model:t,customer:n}){let{content:r,seq:i}=e
+;Object.keys(r).length&&rh(()=>n({values:r}))(e)
+},children:[r.map(({id:e=``,title:t,text:n,input:r=`text`,required:i=!1,choices:a})=>G(cd,{name:e,label:t,hint:n??(i?void 0:V(`form.optional`)),required:i,type:lh[r]??`text`,inputMode:r===`number`?`decimal`:void 0,autocomplete:uh[r]??`on`,choices:r===`choice`?a?.map(e=>({value:e,label:e})):void 0,emptyLabel:V(`form.choose`)},e)),G(q,{type:`submit`,primary:!0,children:i||V(`write.send`)})]}):G(`dl`,{class:`filled`,children:r.map(({id:e=``,title:n})=>G(`div`,{children:[G(`dt`,{dir:`auto`,children:n}),G(`dd`,{dir:`auto`,children:t?.values?.[e]??`…`})]},e))})},link:ih,media:ih}
+;function ph({content:e,given:t,pick:n,pictures:r=!1}){let i=fh[e.type]
+;return i?G(i,{content:e,given:t,pick:n,pictures:r}):null}
+function mh({event:e,model:t,customer:n}){let{content:r,seq:i}=e
 ;if(!r)return null;let a=t.outbox.value.find(({frame:e,state:t})=>e.answer?.to===i&&t!==`refused`)
 ,o=t.answers.value.get(i)??a?.frame.answer
-;if(!n)return W(hh,{content:r,given:o});let s=n===`over`||!!o||r.type===`quick_replies`&&t.events.value.some(e=>e.seq>i&&e.type===`message`&&t.isMine(e.by))
-;return s&&![`cards`,`link`,`media`].includes(r.type)?null:W(hh,{content:r,given:o,pick:s?void 0:e=>n(ep(r,e),{to:i,...e}),pictures:!0})}
-var _h=/^(📎 [^\n]*|[^\n]*(\n>[^\n]*)+)$/
-;function eg(e){let t=e.split(`
+;if(!n)return G(ph,{content:r,given:o});let s=n===`over`||!!o||r.type===`quick_replies`&&t.events.value.some(e=>e.seq>i&&e.type===`message`&&t.isMine(e.by))
+;return s&&![`cards`,`link`,`media`].includes(r.type)?null:G(ph,{content:r,given:o,pick:s?void 0:e=>n(gf(r,e),{to:i,...e}),pictures:!0})}
+var hh=/^(📎 [^\n]*|[^\n]*(\n>[^\n]*)+)$/
+;function gh(e){let t=e.split(`
 
 `)
 ,n=[]
-;for(;_h.test(t.at(-1)??``);)n.unshift(...t.splice(-1));
+;for(;hh.test(t.at(-1)??``);)n.unshift(...t.splice(-1));
 return[t.join(`
 
 `),n.join(`
 
 `)]}
-var tg=`↩ `
-,ng=/((?:^[^\t\n]*\t.*(?:\n|$)){2,})/m
-;function rg({text:e}){let t=e=>W(`tr`,{children:e.match(/[^\t]*\t|[^\t]+/g)?.map((e,t)=>W(`td`,{children:W(cm,{text:e})},t))})
-;return W(`div`,{class:`text`,dir:`auto`,children:e.split(ng).map((e,n)=>n%2==1&&/\S\t/.test(e)?W(`table`,{children:W(`tbody`,{children:e.match(/[^\n]*\n|[^\n]+/g)?.map(t)})},n):W(cm,{text:e},n))})}
-function ig({event:e,model:t,original:n,shown:r=e.text}){var i
+var _h=`↩ `
+,eg=/((?:^[^\t\n]*\t.*(?:\n|$)){2,})/m
+;function tg({text:e}){let t=e=>G(`tr`,{children:e.match(/[^\t]*\t|[^\t]+/g)?.map((e,t)=>G(`td`,{children:G(om,{text:e})},t))})
+;return G(`div`,{class:`text`,dir:`auto`,children:e.split(eg).map((e,n)=>n%2==1&&/\S\t/.test(e)?G(`table`,{children:G(`tbody`,{children:e.match(/[^\n]*\n|[^\n]+/g)?.map(t)})},n):G(om,{text:e},n))})}
+function ng({event:e,model:t,original:n,shown:r=e.text}){var i
 ;let a=n&&t.originals.value.get(e.seq)
 ,o=t.party(e.by)?.role
 ,s=e.by===void 0||o!==void 0&&o!==`customer`
 ,c=e.type===`message`&&e.email
 ,l=a?a.text:r||(c?`…`:``)
 ,u=t.events.peek()[0]
-,[d,f]=s&&u?.type===`created`&&u.channel&&u.data[`customer.subject`]?eg(l):[l,``]
-;return W(x,{children:[c&&!s?W(rg,{text:l}):W(um,{text:d,markdown:s}),((i=f)?i.split(`
+,[d,f]=s&&u?.type===`created`&&u.channel&&u.data[`customer.subject`]?gh(l):[l,``]
+;return G(x,{children:[c&&!s?G(tg,{text:l}):G(cm,{text:d,markdown:s}),((i=f)?i.split(`
 
 `):[]).map(e=>{let[t=``,...n]=e.split(`
 `)
-,r=t.startsWith(tg)
+,r=t.startsWith(_h)
 ,i=n.map(e=>e.replace(/^> ?/,``)).join(`
 `)
-;return{heading:t.slice(r?2:0),text:i,markdown:r}}).map(({heading:e,...t},n)=>W(`div`,{class:`forwarded`,children:[W(um,{text:e,markdown:!1}),t.text&&W(um,{...t})]},n)),a&&W(`p`,{class:`original`,children:n(a.until)})]})}
-var ag=({at:e})=>W(`time`,{dateTime:e,title:ra(e),children:V(e)})
-;function og({row:e,model:t,customer:n,whisper:r,author:i,original:a}){let{event:o,mine:s,last:c}=e
-;if(r!==null)return W(cg,{event:o,to:r,model:t,original:a});let l=t.parties.value.get(o.by??0)
+;return{heading:t.slice(r?2:0),text:i,markdown:r}}).map(({heading:e,...t},n)=>G(`div`,{class:`forwarded`,children:[G(cm,{text:e,markdown:!1}),t.text&&G(cm,{...t})]},n)),a&&G(`p`,{class:`original`,children:n(a.until)})]})}
+var rg=({at:e})=>G(`time`,{dateTime:e,title:na(e),children:H(e)})
+;function ig({row:e,model:t,customer:n,whisper:r,author:i,original:a}){let{event:o,mine:s,last:c}=e
+;if(r!==null)return G(og,{event:o,to:r,model:t,original:a});let l=t.parties.value.get(o.by??0)
 ,u=o.type===`message`?o.content:void 0
-,d=o.type===`message`&&W(gh,{event:o,model:t,customer:n})
+,d=o.type===`message`&&G(mh,{event:o,model:t,customer:n})
 ,f=!l||l.role===`bot`||l.role===`flow`
-;return W(`div`,{class:`message ${s?`mine`:`theirs ${!l||l.role===`flow`?`system`:l.role}`} ${c?`last`:``}`,"data-seq":o.seq,"data-id":o.id,children:[!s&&(c?W(dd,{name:l?.nick??``,highlighted:!f,...f?{icon:od}:{}}):W(`span`,{class:`face none`})),W(`div`,{class:`what`,children:[W(th,{label:i,by:o.by,model:t}),W(ig,{event:o,model:t,original:a,shown:u?tp(o.text,u):cf(o)}),!n&&d]}),n&&d,W(`span`,{class:`at`,children:[s&&W(sg,{seq:o.seq,model:t}),W(ag,{at:lf(o)})]})]})}
-function sg({seq:e,model:t}){let n=t.read.value>=e
-;return W(x,{children:[W(n?hu:pu,{size:`small`}),W(`span`,{class:`mark`,children:B(n?`talk.read`:`talk.sent`)})]})}
-function cg({event:e,to:t,...n}){return W(`div`,{class:`message whisper ${e.type}`,"data-seq":e.seq,"data-id":e.id,children:[W(mu,{}),W(`div`,{class:`what`,children:[W(`b`,{children:t}),W(ig,{event:e,...n})]}),W(`span`,{class:`at`,children:W(ag,{at:lf(e)})})]})}
-function lg({event:e,model:t}){let{url:n}=e
-;return W(`p`,{class:`event`,"data-seq":e.seq,children:[B(`talk.shared`,{name:t.isMine(e.by)?B(`talk.you`):gm(t.parties.value.get(e.by??0))}),` `,/^https?:\/\//i.test(n)?W(`a`,{href:n,target:`_blank`,rel:`noopener noreferrer nofollow`,dir:`auto`,children:n}):W(`span`,{dir:`auto`,children:n})]})}
-var ug=[`image/png`,`image/jpeg`,`image/gif`,`image/webp`]
-;function dg({event:e,model:t,isGone:n,whisper:r,author:i,isStaff:a,children:o}){let{name:s,bytes:c,mime:l,seq:u,by:d,at:f}=e
+;return G(`div`,{class:`message ${s?`mine`:`theirs ${!l||l.role===`flow`?`system`:l.role}`} ${c?`last`:``}`,"data-seq":o.seq,"data-id":o.id,children:[!s&&(c?G(ld,{name:l?.nick??``,highlighted:!f,...f?{icon:id}:{}}):G(`span`,{class:`face none`})),G(`div`,{class:`what`,children:[G(_m,{label:i,by:o.by,model:t}),G(ng,{event:o,model:t,original:a,shown:u?_f(o.text,u):of(o)}),!n&&d]}),n&&d,G(`span`,{class:`at`,children:[s&&G(ag,{seq:o.seq,model:t}),G(rg,{at:sf(o)})]})]})}
+function ag({seq:e,model:t}){let n=t.read.value>=e
+;return G(x,{children:[G(n?pu:du,{size:`small`}),G(`span`,{class:`mark`,children:V(n?`talk.read`:`talk.sent`)})]})}
+function og({event:e,to:t,...n}){return G(`div`,{class:`message whisper ${e.type}`,"data-seq":e.seq,"data-id":e.id,children:[G(fu,{}),G(`div`,{class:`what`,children:[G(`b`,{children:t}),G(ng,{event:e,...n})]}),G(`span`,{class:`at`,children:G(rg,{at:sf(e)})})]})}
+function sg({event:e,model:t}){let{url:n}=e
+;return G(`p`,{class:`event`,"data-seq":e.seq,children:[V(`talk.shared`,{name:t.isMine(e.by)?V(`talk.you`):mm(t.parties.value.get(e.by??0))}),` `,/^https?:\/\//i.test(n)?G(`a`,{href:n,target:`_blank`,rel:`noopener noreferrer nofollow`,dir:`auto`,children:n}):G(`span`,{dir:`auto`,children:n})]})}
+var cg=[`image/png`,`image/jpeg`,`image/gif`,`image/webp`]
+;function lg({event:e,model:t,isGone:n,whisper:r,author:i,isStaff:a,children:o}){let{name:s,bytes:c,mime:l,seq:u,by:d,at:f}=e
 ,p=t.isMine(d)
-,m=L(!1)
+,m=R(!1)
 ,h=()=>t.files?.link(u,!0).then(({url:e})=>{m.value=!1,location.assign(`${e}?download=1`)
 },()=>m.value=!0)
-,g=ug.includes(l)&&!!t.files&&!m.value
-;return W(`div`,{class:`message shared last ${r?`whisper`:p?`mine`:`theirs ${t.party(d)?.role??``}`}`,"data-seq":u,"data-id":e.id,children:[r&&W(mu,{}),!r&&!p&&W(dd,{name:t.party(d)?.nick??``,highlighted:!0}),W(`div`,{class:`what ${g&&!n?`picture`:`file`}`,children:[r?W(`b`,{children:r}):W(th,{label:i,by:d,model:t}),n?W(`p`,{class:`soft`,children:B(`file.gone`,{file:ni(s)})}):g?W(fg,{seq:u,name:s,model:t,onError:()=>m.value=!0}):W(`button`,{type:`button`,class:`open`,onClick:h,disabled:!t.files,children:[W(sd,{size:`large`}),W(`span`,{class:`cut`,dir:`auto`,children:s}),W(`span`,{class:`soft`,children:hi(c)}),t.files&&W(nd,{}),t.files&&W(`span`,{class:`unseen`,children:B(`file.save`)})]}),o,m.value&&!n&&W(`p`,{class:`trouble`,children:B(`file.trouble`)})]}),W(`span`,{class:`at`,children:[p&&!r&&!n&&W(sg,{seq:u,model:t}),W(`time`,{dateTime:f,title:ra(f),children:V(f)}),!n&&t.files?.through===``&&(p||a)&&W(pg,{seq:u,name:s,model:t})]})]})}
-function fg({seq:e,name:t,model:n,onError:r}){let i=L(``)
-,a=L(0)
+,g=cg.includes(l)&&!!t.files&&!m.value
+;return G(`div`,{class:`message shared last ${r?`whisper`:p?`mine`:`theirs ${t.party(d)?.role??``}`}`,"data-seq":u,"data-id":e.id,children:[r&&G(fu,{}),!r&&!p&&G(ld,{name:t.party(d)?.nick??``,highlighted:!0}),G(`div`,{class:`what ${g&&!n?`picture`:`file`}`,children:[r?G(`b`,{children:r}):G(_m,{label:i,by:d,model:t}),n?G(`p`,{class:`soft`,children:V(`file.gone`,{file:ti(s)})}):g?G(ug,{seq:u,name:s,model:t,onError:()=>m.value=!0}):G(`button`,{type:`button`,class:`open`,onClick:h,disabled:!t.files,children:[G(ad,{size:`large`}),G(`span`,{class:`cut`,dir:`auto`,children:s}),G(`span`,{class:`soft`,children:mi(c)}),t.files&&G(ed,{}),t.files&&G(`span`,{class:`unseen`,children:V(`file.save`)})]}),o,m.value&&!n&&G(`p`,{class:`trouble`,children:V(`file.trouble`)})]}),G(`span`,{class:`at`,children:[p&&!r&&!n&&G(ag,{seq:u,model:t}),G(`time`,{dateTime:f,title:na(f),children:H(f)}),!n&&t.files?.through===``&&(p||a)&&G(dg,{seq:u,name:s,model:t})]})]})}
+function ug({seq:e,name:t,model:n,onError:r}){let i=R(``)
+,a=R(0)
 ,o=t=>n.files?.link(e,t).then(e=>i.value=e.url,r)
-;ot(()=>void o(!1),[e]);
+;at(()=>void o(!1),[e]);
 let s=t=>{if(t.button>1)return;t.preventDefault();
 let i=window.open(`about:blank`)
 ;i&&(i.opener=null),n.files?.link(e,!0).then(e=>i?i.location.replace(e.url):location.assign(`${e.url}?download=1`),()=>{i?.close(),r()
 })
 }
 ,c=()=>n.files?.link(e).then(e=>i.value=e.url,()=>{})
-;return W(`a`,{href:i.value||void 0,target:`_blank`,rel:`noopener noreferrer`,onClick:s,onAuxClick:s,onPointerEnter:c,onFocus:c,"aria-label":B(`file.open`,{file:ni(t)}),children:W(`img`,{src:i.value||void 0,alt:t,onLoad:()=>a.value=0,onError:()=>{i.value&&(a.value+=1,a.value>1?r():o(!0))
+;return G(`a`,{href:i.value||void 0,target:`_blank`,rel:`noopener noreferrer`,onClick:s,onAuxClick:s,onPointerEnter:c,onFocus:c,"aria-label":V(`file.open`,{file:ti(t)}),children:G(`img`,{src:i.value||void 0,alt:t,onLoad:()=>a.value=0,onError:()=>{i.value&&(a.value+=1,a.value>1?r():o(!0))
 }})})}
-function pg({seq:e,name:t,model:n}){let r=L(!1)
+function dg({seq:e,name:t,model:n}){let r=R(!1)
 ,i=()=>r.value=!1
-;return W(x,{children:[W(K,{bare:!0,small:!0,iconLabel:B(`file.options`,{file:ni(t)}),icon:fu,"aria-expanded":r.value,onClick:()=>r.value=!r.value}),r.value&&W(K,{small:!0,class:`delete`,onClick:()=>n.files?.remove(e).catch(i),children:B(`file.sure`)})]})}
-var mg=P(Date.now())
-;setInterval(()=>{new Date().getDate()!==new Date(mg.value).getDate()&&(mg.value=Date.now())
+;return G(x,{children:[G(q,{bare:!0,small:!0,iconLabel:V(`file.options`,{file:ti(t)}),icon:uu,"aria-expanded":r.value,onClick:()=>r.value=!r.value}),r.value&&G(q,{small:!0,class:`delete`,onClick:()=>n.files?.remove(e).catch(i),children:V(`file.sure`)})]})}
+var fg=F(Date.now())
+;setInterval(()=>{new Date().getDate()!==new Date(fg.value).getDate()&&(fg.value=Date.now())
 },3e4);
-function hg({at:e}){return W(`p`,{class:`day`,children:aa(e,mg.value)})}
-var gg=e=>`e${e.seq}`
-;function _g(e,{model:t,describe:n,unread:r}){let i=[]
+function pg({at:e}){return G(`p`,{class:`day`,children:ia(e,fg.value)})}
+var mg=e=>`e${e.seq}`
+;function hg(e,{model:t,describe:n,unread:r}){let i=[]
 ,a=new Set(e.flatMap(e=>e.type===`file_gone`?[e.of]:[]))
 ,o
 ;for(let s
- of e){let e=e_(s,t,n,a)
-;e&&(o&&ia(lf(o),lf(s))===0||i.push({kind:`day`,key:`d${s.seq}`,at:lf(s)}),r!==void 0&&s.seq>=r&&(o?.seq??0)<r&&i.push({kind:`new`,key:`new`}),t_(i.at(-1),e),i.push(e),o=s)
+ of e){let e=gg(s,t,n,a)
+;e&&(o&&ra(sf(o),sf(s))===0||i.push({kind:`day`,key:`d${s.seq}`,at:sf(s)}),r!==void 0&&s.seq>=r&&(o?.seq??0)<r&&i.push({kind:`new`,key:`new`}),_g(i.at(-1),e),i.push(e),o=s)
 }return i}
-function e_(e,t,n,r){if(e.type===`message`||e.type===`note`)return{kind:`message`,key:gg(e),event:e,mine:t.isMine(e.by),last:!0};if(e.type===`notice`&&e.kind===`url`)return{kind:`link`,key:gg(e),event:e};if(e.type===`notice`&&e.kind===`file`&&(e.here||r.has(e.seq)))return{kind:`file`,key:gg(e),event:e,isGone:r.has(e.seq)};let i=n(e)
-;return i===null?null:{kind:`line`,key:gg(e),event:e,text:i}}
-function t_(e,t){if(e?.kind!==`message`||t.kind!==`message`)return;let n=e.event.by===t.event.by&&e.event.audience===t.event.audience
+function gg(e,t,n,r){if(e.type===`message`||e.type===`note`)return{kind:`message`,key:mg(e),event:e,mine:t.isMine(e.by),last:!0};if(e.type===`notice`&&e.kind===`url`)return{kind:`link`,key:mg(e),event:e};if(e.type===`notice`&&e.kind===`file`&&(e.here||r.has(e.seq)))return{kind:`file`,key:mg(e),event:e,isGone:r.has(e.seq)};let i=n(e)
+;return i===null?null:{kind:`line`,key:mg(e),event:e,text:i}}
+function _g(e,t){if(e?.kind!==`message`||t.kind!==`message`)return;let n=e.event.by===t.event.by&&e.event.audience===t.event.audience
 ,r=Date.parse(t.event.at)-Date.parse(e.event.at)<6e4
 ;n&&r&&(e.last=!1)
 }
-var n_=120
-,r_=80
-;function i_({model:e,events:t=e.events,Row:n=a_,fold:r=e=>e,limit:i,describe:a=_m,whisper:o,author:s,original:c,customer:l,unread:u,pinned:d=0,id:f,before:p,children:m}){let h=ct(null)
-,g=ct(!0)
-,_=ct(0)
-,v=ct(0)
-,y=L(n_)
-,b=j(()=>F(()=>(e.parties.value,r(_g(t.value,{model:e,describe:t=>a(t,e),unread:u})))),[e,t,a,u])
-,x=j(()=>F(()=>e.outbox.value.findLast(({frame:e})=>e.op===`send`)?.n),[e]).value
+var e_=120
+,t_=80
+;function n_({model:e,events:t=e.events,Row:n=r_,fold:r=e=>e,limit:i,describe:a=hm,whisper:o,author:s,original:c,customer:l,unread:u,pinned:d=0,id:f,before:p,children:m}){let h=st(null)
+,g=st(!0)
+,_=st(0)
+,v=st(0)
+,y=R(e_)
+,b=M(()=>I(()=>(e.parties.value,r(hg(t.value,{model:e,describe:t=>a(t,e),unread:u})))),[e,t,a,u])
+,x=M(()=>I(()=>e.outbox.value.findLast(({frame:e})=>e.op===`send`)?.n),[e]).value
 ,S=b.value.slice(-y.value-d)
 ,C=S.length<b.value.length
 ,w=()=>{let{current:e}=h
 ;e&&g.current&&!d&&(e.scrollTop=Math.max(e.scrollTop,i?.(e)??e.scrollHeight))
 }
 ,T=()=>{let{current:e}=h
-;e&&C&&(v.current=e.scrollHeight-e.scrollTop,y.value+=n_)
+;e&&C&&(v.current=e.scrollHeight-e.scrollTop,y.value+=e_)
 }
-;return st(()=>{h.current&&v.current&&(h.current.scrollTop=h.current.scrollHeight-v.current),v.current=0
-},[y.value]),st(()=>{x&&(g.current=!0)
-},[x]),st(w),st(()=>void(rm.peek()?Promise.resolve():am??=om()),[]),ot(()=>{let{current:e}=h
+;return ot(()=>{h.current&&v.current&&(h.current.scrollTop=h.current.scrollHeight-v.current),v.current=0
+},[y.value]),ot(()=>{x&&(g.current=!0)
+},[x]),ot(w),ot(()=>void(tm.peek()?Promise.resolve():rm??=im()),[]),at(()=>{let{current:e}=h
 ;if(!e)return;let t=new ResizeObserver(w)
 ;t.observe(e);
 for(let n
  of e.children)t.observe(n);
-return()=>t.disconnect()},[d]),W(`section`,{class:`roll`,ref:h,onScroll:()=>{let{current:e}=h
+return()=>t.disconnect()},[d]),G(`section`,{class:`roll`,ref:h,onScroll:()=>{let{current:e}=h
 ;if(!e)return;let t=e.scrollTop<_.current
 ;_.current=e.scrollTop;
-let n=e.scrollHeight-e.scrollTop-e.clientHeight<r_
-;g.current=n||g.current&&!t,e.scrollTop<r_?T():g.current&&y.value>n_&&(y.value=n_)
-},tabIndex:0,role:`group`,"aria-label":B(`talk.messages`),children:W(`div`,{class:s?`flow authored`:`flow`,children:[C&&W(`button`,{type:`button`,class:`button bare earlier`,onClick:T,children:B(`talk.earlier`)}),!C&&p,W(`div`,{class:`log`,id:f,role:`log`,"aria-label":B(`talk.messages`),"aria-relevant":`additions`,children:S.map(t=>W(n,{row:t,model:e,whisper:o,author:s,original:c,customer:l},t.key))}),m]})})}
-function a_({row:e,model:t,whisper:n,author:r,original:i,customer:a}){switch(e.kind){case`day`:return W(hg,{at:e.at});case`new`:return W(`p`,{class:`fresh`,children:B(`talk.new`)});case`line`:return W(`p`,{class:`event ${e.event.type}`,"data-seq":e.event.seq,children:e.text});case`link`:return W(lg,{event:e.event,model:t});case`file`:return W(dg,{event:e.event,isGone:e.isGone,model:t,isStaff:!!n,author:r?.(e.event,t),whisper:n?.(e,t)??null});case`message`:return W(og,{row:e,model:t,customer:a,whisper:n?.(e,t)??null,author:r?.(e.event,t),original:i})}}
-var o_={"form.hello":`How can we help?`,"form.question":`Your question`,"form.name":`Your name`,"form.missing":`This field is required`,"form.email":`Enter a valid email address`,"form.start":`Start chat`,"form.address":`Your email address`,"form.phone":`Your phone number`,"file.lost":`Not sent. Please attach it again.`,"form.leave":`Leave us a message`,"form.send":`Send message`,"form.closed":`We are currently closed`,"form.opens":`We open again on {day} at {time}`,"form.opensToday":`We open again today at {time}`,"line.connecting":`Connecting…`,"line.connected":`Connected`,"talk.previewed":`Our team can see what you type before you send it.`,"line.reconnecting":`Connection lost. Your messages will be sent when it is restored.`,"line.ended":`Ended`,"line.here":`online`,"wait.place":`You are number {count} in the queue`,"wait.estimate":`Estimated wait: about {count} min`,"wait.moment":`One moment, please`,"wait.more":`You keep your position if you close this page. You can add details while you wait.`,"wait.limit":`If you close this page, return within {time} to keep your position.`,"wait.details":`You can add details while you wait.`,"reply.soon":`We will reply as soon as we can`,"reply.today":`We will reply today from {time}`,"reply.tomorrow":`We will reply tomorrow from {time}`,"reply.day":`We will reply on {day} from {time}`,"reply.here":`You can close this page. Our reply will be here when you return.`,"reply.email":`You can close this page. If you are away, we will email our reply to {email}.`,"reply.ask":`Get our reply by email`,"reply.save":`Save`,"reply.within":`We aim to reply within {time}`,"reply.change":`Change email address`,"survey.rating":`Your rating`,"survey.comment":`Your comment`,"survey.done":`Thank you for your rating.`,"survey.used":`This conversation has already been rated, or cannot be rated now.`,"survey.skip":`Skip`,"survey.stars":`{count} of {all} stars`,"idle.left":{one:`Are you still there? This chat will close in {count} second unless you reply.`,other:`Are you still there? This chat will close in {count} seconds unless you reply.`},"idle.over":`This chat is closing.`,"menu.open":`Menu`,"menu.close":`Close`,"menu.save":`Download transcript`,"menu.sound":`Sound`,"menu.end":`End chat`,"menu.new":`Start a new chat`,"locked.signIn":`To continue your chat, sign in or go back to the page where you started it.`,"peek.open":`Open chat`,"copy.title":`Chat transcript, {day}`,"notify.button":`Notify me`,"notify.ask":`Get a notification when we reply while you are away.`,"notify.done":`Notifications are on.`,"notify.failed":`Notifications could not be turned on. Check your browser settings.`,"emails.button":`Unsubscribe`,"emails.ask":`Stop emails about new messages in this chat?`,"emails.done":`You will get no more emails about this chat.`,"emails.failed":`This link is no longer valid.`}
-,q=ri({...hr,...o_},fi)
-,s_=512
-,c_=5e3
-,l_=P(!cu)
-,u_=P(null)
-,d_=P(!1)
-,J=P({})
-,f_=P({})
-,p_=P(``)
-;function Y(e,t={}){let n={holdfast:e,service:U.service,...t}
-;ou&&window.parent.postMessage(n,`*`),su?.postMessage(JSON.stringify(n))
+let n=e.scrollHeight-e.scrollTop-e.clientHeight<t_
+;g.current=n||g.current&&!t,e.scrollTop<t_?T():g.current&&y.value>e_&&(y.value=e_)
+},tabIndex:0,role:`group`,"aria-label":V(`talk.messages`),children:G(`div`,{class:s?`flow authored`:`flow`,children:[C&&G(`button`,{type:`button`,class:`button bare earlier`,onClick:T,children:V(`talk.earlier`)}),!C&&p,G(`div`,{class:`log`,id:f,role:`log`,"aria-label":V(`talk.messages`),"aria-relevant":`additions`,children:S.map(t=>G(n,{row:t,model:e,whisper:o,author:s,original:c,customer:l},t.key))}),m]})})}
+function r_({row:e,model:t,whisper:n,author:r,original:i,customer:a}){switch(e.kind){case`day`:return G(pg,{at:e.at});case`new`:return G(`p`,{class:`fresh`,children:V(`talk.new`)});case`line`:return G(`p`,{class:`event ${e.event.type}`,"data-seq":e.event.seq,children:e.text});case`link`:return G(sg,{event:e.event,model:t});case`file`:return G(lg,{event:e.event,isGone:e.isGone,model:t,isStaff:!!n,author:r?.(e.event,t),whisper:n?.(e,t)??null});case`message`:return G(ig,{row:e,model:t,customer:a,whisper:n?.(e,t)??null,author:r?.(e.event,t),original:i})}}
+var i_={"form.hello":`How can we help?`,"form.question":`Your question`,"form.name":`Your name`,"form.missing":`This field is required`,"form.email":`Enter a valid email address`,"form.start":`Start chat`,"form.address":`Your email address`,"form.phone":`Your phone number`,"file.lost":`Not sent. Please attach it again.`,"form.leave":`Leave us a message`,"form.send":`Send message`,"form.closed":`We are currently closed`,"form.opens":`We open again on {day} at {time}`,"form.opensToday":`We open again today at {time}`,"line.connecting":`Connecting…`,"line.connected":`Connected`,"talk.previewed":`Our team can see what you type before you send it.`,"line.reconnecting":`Connection lost. Your messages will be sent when it is restored.`,"line.ended":`Ended`,"line.here":`online`,"wait.place":`You are number {count} in the queue`,"wait.estimate":`Estimated wait: about {count} min`,"wait.moment":`One moment, please`,"wait.more":`You keep your position if you close this page. You can add details while you wait.`,"wait.limit":`If you close this page, return within {time} to keep your position.`,"wait.details":`You can add details while you wait.`,"reply.soon":`We will reply as soon as we can`,"reply.today":`We will reply today from {time}`,"reply.tomorrow":`We will reply tomorrow from {time}`,"reply.day":`We will reply on {day} from {time}`,"reply.here":`You can close this page. Our reply will be here when you return.`,"reply.email":`You can close this page. If you are away, we will email our reply to {email}.`,"reply.ask":`Get our reply by email`,"reply.save":`Save`,"reply.within":`We aim to reply within {time}`,"reply.change":`Change email address`,"survey.rating":`Your rating`,"survey.comment":`Your comment`,"survey.done":`Thank you for your rating.`,"survey.used":`This conversation has already been rated, or cannot be rated now.`,"survey.skip":`Skip`,"survey.stars":`{count} of {all} stars`,"idle.left":{one:`Are you still there? This chat will close in {count} second unless you reply.`,other:`Are you still there? This chat will close in {count} seconds unless you reply.`},"idle.over":`This chat is closing.`,"menu.open":`Menu`,"menu.close":`Close`,"menu.save":`Download transcript`,"menu.sound":`Sound`,"menu.end":`End chat`,"menu.new":`Start a new chat`,"locked.signIn":`To continue your chat, sign in or go back to the page where you started it.`,"peek.open":`Open chat`,"copy.title":`Chat transcript, {day}`,"notify.button":`Notify me`,"notify.ask":`Get a notification when we reply while you are away.`,"notify.done":`Notifications are on.`,"notify.failed":`Notifications could not be turned on. Check your browser settings.`,"emails.button":`Unsubscribe`,"emails.ask":`Stop emails about new messages in this chat?`,"emails.done":`You will get no more emails about this chat.`,"emails.failed":`This link is no longer valid.`}
+,J=ni({...mr,...i_},di)
+,a_=512
+,o_=5e3
+,s_=F(!ou)
+,c_=F(null)
+,l_=F(!1)
+,Y=F({})
+,u_=F({})
+,d_=F(``)
+;function X(e,t={}){let n={holdfast:e,service:W.service,...t}
+;iu&&window.parent.postMessage(n,`*`),au?.postMessage(JSON.stringify(n))
 }
-function m_(e){window.addEventListener(`message`,({source:t,data:n})=>cu&&t===window.parent&&n&&e(n))
+function f_(e){window.addEventListener(`message`,({source:t,data:n})=>ou&&t===window.parent&&n&&e(n))
 }
-m_(e=>{e.holdfast===`shown`&&(l_.value=e.on),e.holdfast===`device`&&su&&(u_.value={kind:e.kind,token:e.token}),e.holdfast===`downloads`&&su&&(d_.value=e.on),e.holdfast===`page`&&(p_.value=String(e.page).slice(0,s_))
+f_(e=>{e.holdfast===`shown`&&(s_.value=e.on),e.holdfast===`device`&&au&&(c_.value={kind:e.kind,token:e.token}),e.holdfast===`downloads`&&au&&(l_.value=e.on),e.holdfast===`page`&&(d_.value=String(e.page).slice(0,a_))
 });
-async function h_(e){let t=e instanceof H&&e.code
-;if(!su||t!==`identity_bad`&&t!==`identity_required`)return!1;let n=J.peek().token
-;return new Promise(e=>{let r=J.subscribe(({token:t})=>{t!==n&&e(!!t&&(!n||il(t)===il(n)))
+async function p_(e){let t=e instanceof U&&e.code
+;if(!au||t!==`identity_bad`&&t!==`identity_required`)return!1;let n=Y.peek().token
+;return new Promise(e=>{let r=Y.subscribe(({token:t})=>{t!==n&&e(!!t&&(!n||rl(t)===rl(n)))
 })
 ;setTimeout(()=>{r(),e(!1)
-},c_),Y(`identity_needed`,{code:t})
+},o_),X(`identity_needed`,{code:t})
 })}
-var g_=e=>Object.fromEntries(Object.entries(e??{}).flatMap(([e,t])=>t==null?[]:[[e,String(t)]]))
-,__=e=>Object.fromEntries(Object.entries(e).filter(e=>!!e[1]))
-,e1=e=>Object.fromEntries(Object.entries(e).map(([e,t])=>[e.startsWith(`customer.`)?e:`customer.${e}`,t]))
-,t1=()=>R.value.startsWith(`en`)&&au[0]||R.value
-;function n1(e,t){let{name:n,email:r,phone:i}=J.value
-,a={...__({name:n,email:r,phone:i}),...e.contact}
-,o={"customer.language":t1(),...__({"customer.page":p_.value}),...e1(f_.value),...e.data}
-;return{...__({nick:e.nick||n,text:e.text}),...Object.keys(a).length&&!t?{contact:a}:{},...Object.keys(o).length&&!t?{data:o}:{},...t&&U.invited?{invitation:U.invited.invitation,invited:U.invited.session}:{}}}
-function r1({resume:e,invitation:t},n){return n instanceof H?e?q(`refused.link`):t&&[401,403,404,410].includes(n.status)?q(`refused.invitation`):_i(n.details):_i({})}
-var i1=`push.${U.service}`
-,a1=P(null)
-;async function o1(e){e?.vapid_key&&`PushManager`in window&&(a1.value=await z(()=>import(`./notify-subscription.js`),[],import.meta.url))
+var m_=e=>Object.fromEntries(Object.entries(e??{}).flatMap(([e,t])=>t==null?[]:[[e,String(t)]]))
+,h_=e=>Object.fromEntries(Object.entries(e).filter(e=>!!e[1]))
+,g_=e=>Object.fromEntries(Object.entries(e).map(([e,t])=>[e.startsWith(`customer.`)?e:`customer.${e}`,t]))
+,__=()=>z.value.startsWith(`en`)&&ru[0]||z.value
+;function e1(e,t){let{name:n,email:r,phone:i}=Y.value
+,a={...h_({name:n,email:r,phone:i}),...e.contact}
+,o={"customer.language":__(),...h_({"customer.page":d_.value}),...g_(u_.value),...e.data}
+;return{...h_({nick:e.nick||n,text:e.text}),...Object.keys(a).length&&!t?{contact:a}:{},...Object.keys(o).length&&!t?{data:o}:{},...t&&W.invited?{invitation:W.invited.invitation,invited:W.invited.session}:{}}}
+function t1({resume:e,invitation:t},n){return n instanceof U?e?J(`refused.link`):t&&[401,403,404,410].includes(n.status)?J(`refused.invitation`):gi(n.details):gi({})}
+var n1=`push.${W.service}`
+,r1=F(null)
+;async function i1(e){e?.vapid_key&&`PushManager`in window&&(r1.value=await B(()=>import(`./notify-subscription.js`),[],import.meta.url))
 }
-var s1=class{constructor(e,t){this.choice=P(null),this.hasFailed=P(!1),this.key=``,this.conversation=null,this.store=e,this.choice.value=e.get(i1),I(()=>{this.key=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.key&&this.choose(null)
+var a1=class{constructor(e,t){this.choice=F(null),this.hasFailed=F(!1),this.key=``,this.conversation=null,this.store=e,this.choice.value=e.get(n1),L(()=>{this.key=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.key&&this.choose(null)
 })
 }
 follow(e){this.conversation=e;
 let t=this.choice.peek()
 ;t&&this.send(t,!0)
 }
-reset(){this.conversation=null,this.choice.value=this.store.get(i1),this.hasFailed.value=!1
+reset(){this.conversation=null,this.choice.value=this.store.get(n1),this.hasFailed.value=!1
 }
-async toggle(){let[e,t,{key:n}]=[this.choice.value,a1.value,this]
-;if(this.hasFailed.value=!1,e)return this.choose(null),this.send(e,!1);try{let e=await(ou?t?.subscribeInWindow():t?.subscribe(n))
-;e&&this.choose({device:_a(),key:n,subscription:e}),this.conversation&&this.follow(this.conversation)
+async toggle(){let[e,t,{key:n}]=[this.choice.value,r1.value,this]
+;if(this.hasFailed.value=!1,e)return this.choose(null),this.send(e,!1);try{let e=await(iu?t?.subscribeInWindow():t?.subscribe(n))
+;e&&this.choose({device:ga(),key:n,subscription:e}),this.conversation&&this.follow(this.conversation)
 }catch{this.hasFailed.value=!0
 }}
-choose(e){this.choice.value=e,e?this.store.set(i1,e):this.store.remove(i1)
+choose(e){this.choice.value=e,e?this.store.set(n1,e):this.store.remove(n1)
 }
 send({device:e,subscription:t},n){this.conversation?.registerDevice(n?{kind:`web`,...t}:null,e).catch(({status:e})=>{e===422&&(this.choose(null),this.hasFailed.value=!0)
 })
 }
 }
-;function c1(e){let t=new Map
+;function o1(e){let t=new Map
 ;for(let n
  of e.events.value)n.type===`joined`&&[`agent`,`supervisor`].includes(n.party.role)&&t.set(n.party.party,!1),(n.type===`away`||n.type===`back`)&&t.has(n.party)&&t.set(n.party,n.type===`away`),n.type===`left`&&n.reason!==`closed`&&t.delete(n.party);
 let n=[...t].at(-1)
 ;return n?{nick:e.party(n[0])?.nick??``,isAway:n[1]}:null}
-var X=new rl(`localStorage`,`holdfast.`)
-,l1=e=>fl({urls:[ip.href],service:U.service,storage:X.area,...e})
-,Z=l1()
-,Q=(e=U.service)=>Z.visits().get(e)??null
-,u1=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
-,d1=e=>/^field\.[^/]+$/.test(e)?U.service:/^(?:link|owner|question|draft|field|page|push)\.([^/]+)/.exec(e)?.[1]
-;function f1(e){let t=X.keys(``)
-,n=[...new Set([...Z.visits().keys(),...t.flatMap(e=>d1(e)??[])])].filter(e)
-;Z.reset(n);
+var Z=new nl(`localStorage`,`holdfast.`)
+,s1=e=>ul({urls:[np.href],service:W.service,storage:Z.area,...e})
+,Q=s1()
+,c1=(e=W.service)=>Q.visits().get(e)??null
+,l1=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
+,u1=e=>/^field\.[^/]+$/.test(e)?W.service:/^(?:link|owner|question|draft|field|page|push)\.([^/]+)/.exec(e)?.[1]
+;function d1(e){let t=Z.keys(``)
+,n=[...new Set([...Q.visits().keys(),...t.flatMap(e=>u1(e)??[])])].filter(e)
+;Q.reset(n);
 for(let e
- of t)n.includes(d1(e)??``)&&X.remove(e);
+ of t)n.includes(u1(e)??``)&&Z.remove(e);
 return n}
-var p1=5e3
-,m1=100
-,h1=class{constructor(e){this.key=`page.${U.service}`,this.store=e
+var f1=5e3
+,p1=100
+,m1=class{constructor(e){this.key=`page.${W.service}`,this.store=e
 }
 created(e,t){this.store.set(this.key,{session:e,page:t,count:1,at:Date.now()})
 }
 report({session:e,access:t},n){this.stop();
 let r=this.store.get(this.key)
 ,i=r?.session===e?r:{session:e,page:``,count:0,at:0}
-;if(i.page===n||i.count>=m1)return;let a=Math.min(i.at+p1-Date.now(),p1)
+;if(i.page===n||i.count>=p1)return;let a=Math.min(i.at+f1-Date.now(),f1)
 ;this.timer=setTimeout(()=>{let e={...i,count:i.count+1,at:Date.now()}
 ;this.store.set(this.key,e);
-let r={id:_a(),set:{"customer.page":n}}
-;Z.call(`POST /v1/sessions/{session}/data`,{...t,body:r}).then(()=>this.store.set(this.key,{...e,page:n}),()=>null)
+let r={id:ga(),set:{"customer.page":n}}
+;Q.call(`POST /v1/sessions/{session}/data`,{...t,body:r}).then(()=>this.store.set(this.key,{...e,page:n}),()=>null)
 },a)
 }
 stop(){clearTimeout(this.timer)
 }
 }
-,g1=class{constructor(e,t){this.announced=new rl(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new rl(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
+,h1=class{constructor(e,t){this.announced=new nl(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new nl(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
 for(let e
  of[`storage`,`pageshow`])globalThis.addEventListener?.(e,()=>this.check());
 this.check()
 }
-announce(e){this.announced.set(e,_a()),this.handle(e)
+announce(e){this.announced.set(e,ga()),this.handle(e)
 }
 check(){for(let e
  of this.announced.keys(``))this.announced.get(e)!==this.handled.get(e)&&this.handle(e)
@@ -1703,99 +1700,99 @@ handle(e){let t=this.announced.get(e)
 ;this.handled.set(e,t),this.handledByTab.set(e,t),this.clearTab(e)
 }
 }
-,_1=`*`
-,e0=`owner.${U.service}`
-,t0=P(!1)
-,$=P(``)
-,n0=P(0)
-,r0=window.name===`holdfast-loader`||!!su
-,i0=0
-,a0=e=>e?il(e):``
-,o0=()=>a0(J.peek().token)
-,s0=e=>Q(e)?.subject||(X.get(`owner.${e}`)?.hash??``)
-,c0=(e,t=0)=>e<t&&t<=Date.now()
-,l0=e=>/^holdfast\.(question|draft|field)\./.test(e)&&d1(e.slice(X.prefix.length))===U.service
-;function u0(){let e=Q()
-;return(e?e.subject||!X.get(e0)?.hasGuest:nf(X,l0))&&s0(U.service)!==o0()?s0(U.service):``}
-function d0(){$.value=$.peek()||u0()
+,g1=`*`
+,_1=`owner.${W.service}`
+,e0=F(!1)
+,$=F(``)
+,t0=F(0)
+,n0=window.name===`holdfast-loader`||!!au
+,r0=0
+,i0=e=>e?rl(e):``
+,a0=()=>i0(Y.peek().token)
+,o0=e=>c1(e)?.subject||(Z.get(`owner.${e}`)?.hash??``)
+,s0=(e,t=0)=>e<t&&t<=Date.now()
+,c0=e=>/^holdfast\.(question|draft|field)\./.test(e)&&u1(e.slice(Z.prefix.length))===W.service
+;function l0(){let e=c1()
+;return(e?e.subject||!Z.get(_1)?.hasGuest:ef(Z,c0))&&o0(W.service)!==a0()?o0(W.service):``}
+function u0(){$.value=$.peek()||l0()
 }
-function f0(){let e=X.get(e0)
-;e&&!o0()&&X.set(e0,{...e,hasGuest:!0})
+function d0(){let e=Z.get(_1)
+;e&&!a0()&&Z.set(_1,{...e,hasGuest:!0})
 }
-var p0=U.invited??U.resume
-,m0=p0&&u0()?`invited.${p0.session}`:U.service
-;function h0(){let e=`field.${m0}/`
-;rf(t=>t.startsWith(X.prefix+e)),X.clear(e)
+var f0=W.invited??W.resume
+,p0=f0&&l0()?`invited.${f0.session}`:W.service
+;function m0(){let e=`field.${p0}/`
+;tf(t=>t.startsWith(Z.prefix+e)),Z.clear(e)
 }
-var g0=({subject:e})=>!o0()||e===``||e===o0()
-;function _0(){J.value={},f_.value={}
+var h0=({subject:e})=>!a0()||e===``||e===a0()
+;function g0(){Y.value={},u_.value={}
 }
-var ev=new g1(`customer`,e=>{let t=t=>!!t&&[_1,t].includes(e)
-;rf(e=>t(d1(e.slice(X.prefix.length)))),t(U.service)&&(o0()&&o0()===s0(U.service)||_0(),n0.value+=1,$.peek()&&($.value=u0()))
+var _0=new h1(`customer`,e=>{let t=t=>!!t&&[g1,t].includes(e)
+;tf(e=>t(u1(e.slice(Z.prefix.length)))),t(W.service)&&(a0()&&a0()===o0(W.service)||g0(),t0.value+=1,$.peek()&&($.value=l0()))
 })
-;function tv(e,t){let[n,r]=[a0(e.token),s0(U.service)]
+;function ev(e,t){let[n,r]=[i0(e.token),o0(W.service)]
 ,i=n&&r&&n!==r
-,a=X.get(e0)?.at??0
-;if(i&&c0(t,a))return i0=a,_0();if(n&&o0()&&n!==o0()&&_0(),J.value={...J.value,...e},!n)return;let o=i?f1(e=>s0(e)===r||e.startsWith(`invited.`)):[]
-;X.set(e0,{hash:n,at:c0(t,a)?a:t});
+,a=Z.get(_1)?.at??0
+;if(i&&s0(t,a))return r0=a,g0();if(n&&a0()&&n!==a0()&&g0(),Y.value={...Y.value,...e},!n)return;let o=i?d1(e=>o0(e)===r||e.startsWith(`invited.`)):[]
+;Z.set(_1,{hash:n,at:s0(t,a)?a:t});
 for(let e
- of o)ev.announce(e);
+ of o)_0.announce(e);
 n===$.peek()&&($.value=``)
 }
-function nv(){r0||t0.peek()||(p0||d0(),t0.value=!0)
+function tv(){n0||e0.peek()||(f0||u0(),e0.value=!0)
 }
-function rv(){f1(e=>e===U.service||e.startsWith(`invited.`));
-let e=[J.value,f_.value]
-;ev.announce(U.service),[J.value,f_.value]=e
+function nv(){d1(e=>e===W.service||e.startsWith(`invited.`));
+let e=[Y.value,u_.value]
+;_0.announce(W.service),[Y.value,u_.value]=e
 }
-var iv=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
-;async function av(e,t){let{events:n}=e.getSnapshot()
-;if(!n.some(e=>e.type===`flow`&&e.step===`survey.comment`&&e.state!==`begun`))return!1;let r={...e.access,body:{id:_a(),text:t}}
-;return!!await Z.call(`POST /v1/sessions/{session}/messages`,r).catch(()=>null)}
-var ov=e=>`link.${e}/previous`
-;function sv(e,{session:t,access:n,party:r},i){X.set(ov(e),{session:t,token:n.token,party:r,next:i})
+var rv=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
+;async function iv(e,t){let{events:n}=e.getSnapshot()
+;if(!n.some(e=>e.type===`flow`&&e.step===`survey.comment`&&e.state!==`begun`))return!1;let r={...e.access,body:{id:ga(),text:t}}
+;return!!await Q.call(`POST /v1/sessions/{session}/messages`,r).catch(()=>null)}
+var av=e=>`link.${e}/previous`
+;function ov(e,{session:t,access:n,party:r},i){Z.set(av(e),{session:t,token:n.token,party:r,next:i})
 }
-var cv=e=>X.remove(ov(e))
-;function lv(e,t,[n]){let[r,i]=[X.get(ov(e)),Q()]
-;return r?.next===t?r:n?.type===`created`&&i?.session&&n.reopens===i.session&&i.subject===``?{...i,next:t}:void 0}
-function uv({events:e,parties:t}){return e.some(e=>e.type===`data`?e.set?.[`system.deferred`]:e.type===`created`&&e.reopens)&&e.some(({type:e,by:n=0})=>e===`message`&&/agent|supervisor/.test(t.get(n)?.role??``))}
-var dv=P(X.get(`sound`)??!0)
-;I(()=>X.set(`sound`,dv.value));
-var fv=null
-;function pv(){if(dv.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{fv??=new AudioContext;
+var sv=e=>Z.remove(av(e))
+;function cv(e,t){let n=Z.get(av(e))
+;return n?.next===t?n:W.previous&&W.resume?.session===t?{...W.previous,next:t}:void 0}
+function lv({events:e,parties:t}){return e.some(e=>e.type===`data`&&e.set?.[`system.deferred`])&&e.some(({type:e,by:n=0})=>e===`message`&&/agent|supervisor/.test(t.get(n)?.role??``))}
+var uv=F(Z.get(`sound`)??!0)
+;L(()=>Z.set(`sound`,uv.value));
+var dv=null
+;function fv(){if(uv.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{dv??=new AudioContext;
 for(let[e,t]
-of[[0,660],[.12,880]])mv(fv,fv.currentTime+e,t)
+of[[0,660],[.12,880]])pv(dv,dv.currentTime+e,t)
 }catch{}}
-function mv(e,t,n){let r=e.createOscillator()
+function pv(e,t,n){let r=e.createOscillator()
 ,i=e.createGain()
 ;r.frequency.value=n,i.gain.setValueAtTime(1e-4,t),i.gain.exponentialRampToValueAtTime(.12,t+.02),i.gain.exponentialRampToValueAtTime(1e-4,t+.3),r.connect(i).connect(e.destination),r.start(t),r.stop(t+.32)
 }
-var hv=6e4
-,gv=1e3
-,_v=({at:e})=>Z.clock.now()-Date.parse(e)<hv
-,ey=()=>l_.value&&!$.value&&document.visibilityState===`visible`
-,ty=()=>ey()&&(!!su||document.hasFocus())
-,ny=class{constructor(){this.count=P(0),this.preview=P(void 0),this.first=P(void 0),this.counted=0,this.appearedAt=0
+var mv=6e4
+,hv=1e3
+,gv=({at:e})=>Q.clock.now()-Date.parse(e)<mv
+,_v=()=>s_.value&&!$.value&&document.visibilityState===`visible`
+,ey=()=>_v()&&(!!au||document.hasFocus())
+,ty=class{constructor(){this.count=F(0),this.preview=F(void 0),this.first=F(void 0),this.counted=0,this.appearedAt=0
 }
-noteAppearance(){this.appearedAt=Z.clock.now()
+noteAppearance(){this.appearedAt=Q.clock.now()
 }
-isSeen(e){return ty()||ey()&&e.length>0&&e.every(({at:e})=>Date.parse(e)<this.appearedAt+gv)}
+isSeen(e){return ey()||_v()&&e.length>0&&e.every(({at:e})=>Date.parse(e)<this.appearedAt+hv)}
 show(e){let t=e.at(-1)
-,n=t&&t.seq>this.counted&&_v(t)
+,n=t&&t.seq>this.counted&&gv(t)
 ,r=n?t.seq:this.preview.peek()?.seq
-;this.counted=Math.max(this.counted,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&pv()
+;this.counted=Math.max(this.counted,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&fv()
 }
 clear(){this.counted=0,this.first.value=void 0,this.show([])
 }
 }
-,ry=4
-,iy=24e4
-,ay=class{constructor(e,t,n=``){this.uploads=P([]),this.limits=P(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
+,ny=4
+,ry=24e4
+,iy=class{constructor(e,t,n=``){this.uploads=F([]),this.limits=F(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
 }
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
 }
-add(e){this.enqueue([...e].map(e=>({id:_a(),file:e,audience:`all`,sent:0})))
+add(e){this.enqueue([...e].map(e=>({id:ga(),file:e,audience:`all`,sent:0})))
 }
 enqueue(e){this.uploads.value=[...this.uploads.value,...e.map(e=>({...this.check(e.file),...e}))],this.run()
 }
@@ -1803,12 +1800,12 @@ check({size:e}){let t=this.limits.value?.largest??1/0
 ;return e>t?{error:{code:`file_too_large`,status:413,limit:t}}:{}}
 cancel(e){this.current?.id===e&&this.current.request.abort(),this.uploads.value=this.uploads.value.filter(t=>t.id!==e)
 }
-retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:_a(),sent:0})),this.run()
+retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:ga(),sent:0})),this.run()
 }
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
-,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),ip).href}))
-;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+iy}),i}
+,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),np).href}))
+;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+ry}),i}
 remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
 update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 }
@@ -1816,311 +1813,311 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
 ,a=e=>this.update(t,t=>({...t,sent:e}))
-,o=e=>{if(i++>=ry&&e.status)throw e;a(0)
+,o=e=>{if(i++>=ny&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
 }
-;function oy(e){let{session:t,subscribe:n,getSnapshot:r}=e
-,i=P(r())
-,a=e=>F(()=>i.value[e])
-;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:P(new Map),files:new ay(t,{call:Z.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e,held:P([])}}
-function sy(e,t){if(!e)return t?q(`reply.within`,{time:sa(t)}):q(`reply.soon`);let n=ia(Date.now(),e)
-;return q(n<1?`reply.today`:n===1?`reply.tomorrow`:`reply.day`,{day:aa(e),time:V(e)})}
-var cy=class{constructor(){this.left=P(null)
+;function ay(e){let{session:t,subscribe:n,getSnapshot:r}=e
+,i=F(r())
+,a=e=>I(()=>i.value[e])
+;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:F(new Map),files:new iy(t,{call:Q.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e,held:F([])}}
+function oy(e,t){if(!e)return t?J(`reply.within`,{time:oa(t)}):J(`reply.soon`);let n=ra(Date.now(),e)
+;return J(n<1?`reply.today`:n===1?`reply.tomorrow`:`reply.day`,{day:ia(e),time:H(e)})}
+var sy=class{constructor(){this.left=F(null)
 }
 count(e){this.over();
-let t=()=>{this.left.value=Z.clock.secondsUntil(e)
+let t=()=>{this.left.value=Q.clock.secondsUntil(e)
 }
 ;t(),this.timer=setInterval(t,1e3)
 }
 over(){clearInterval(this.timer),this.left.value=null
 }
 }
-,ly=[`customer`,`agent`,`supervisor`,`bot`]
-;function uy(e,t){return e.type===`message`?ly.includes(t.party(e.by)?.role??``):e.type===`notice`?sf(e):e.type===`closed`}
-var dy=6e4
-,fy=class{constructor(e){this.view=P(`form`),this.model=P(null),this.conversation=F(()=>this.model.value?.conversation),this.state=F(()=>this.model.value?.state.value),this.request=P(``),this.line=F(()=>this.request.value||(this.state.value?.connection??``)),this.ended=F(()=>this.state.value?.ended??``),this.step=P(``),this.survey=F(()=>this.ended.value?iv.get(this.step.value):void 0),this.asks=F(()=>this.step.value!==``&&!this.survey.value),this.trouble=P(``),this.unread=new ny,this.idle=new cy,this.question=tf(X,`question.${m0}`),this.text=tf(X,`draft.${m0}`),this.comment=tf(X,`draft.${m0}/comment`),this.partner=F(()=>this.model.value?c1(this.model.value):null),this.canReopen=F(()=>{let e=this.state.value
-,t=!!this.service.value?.continue&&!!e&&(!!U.resume||uv(e))
-;return this.ended.value===`over`&&!this.isGone.value&&(this.keepsThread||t)}),this.isGone=F(()=>this.ended.value===`token`||this.ended.value===`over`&&!this.state.value?.events.length),this.previous=F(()=>this.model.value&&lv(this.name,this.model.value.session,this.model.value.events.value)),this.isKept=F(()=>this.ended.value!==`token`&&(!!this.model.value||u1(Q()))),this.unreadEvents=F(()=>this.state.value?.unread??[]),this.pages=new h1(X),this.email=``,this.name=U.service,this.service=e,this.push=new s1(X,e);
-let t=Q()
-,n=u1(t)&&t?.session===U.resume?.session?null:U.resume
-,r=U.invited??n
-;r&&(this.name=`invited.${r.session}`),n&&!u1(Q(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
-let i=Q(this.name)?.session
+,cy=[`customer`,`agent`,`supervisor`,`bot`]
+;function ly(e,t){return e.type===`message`?cy.includes(t.party(e.by)?.role??``):e.type===`notice`?af(e):e.type===`closed`}
+var uy=6e4
+,dy=class{constructor(e){this.view=F(`form`),this.model=F(null),this.conversation=I(()=>this.model.value?.conversation),this.state=I(()=>this.model.value?.state.value),this.request=F(``),this.line=I(()=>this.request.value||(this.state.value?.connection??``)),this.ended=I(()=>this.state.value?.ended??``),this.step=F(``),this.survey=I(()=>this.ended.value?rv.get(this.step.value):void 0),this.asks=I(()=>this.step.value!==``&&!this.survey.value),this.trouble=F(``),this.unread=new ty,this.idle=new sy,this.question=_d(Z,`question.${p0}`),this.text=_d(Z,`draft.${p0}`),this.comment=_d(Z,`draft.${p0}/comment`),this.partner=I(()=>this.model.value?o1(this.model.value):null),this.canReopen=I(()=>{let e=this.state.value
+,t=!!this.service.value?.continue&&!!e&&(!!W.resume||lv(e))
+;return this.ended.value===`over`&&!this.isGone.value&&(this.keepsThread||t)}),this.isGone=I(()=>this.ended.value===`token`||this.ended.value===`over`&&!this.state.value?.events.length),this.previous=I(()=>this.model.value&&cv(this.name,this.model.value.session)),this.isKept=I(()=>this.ended.value!==`token`&&(!!this.model.value||l1(c1()))),this.unreadEvents=I(()=>this.state.value?.unread??[]),this.pages=new m1(Z),this.email=``,this.name=W.service,this.service=e,this.push=new a1(Z,e);
+let t=c1()
+,n=l1(t)&&t?.session===W.resume?.session?null:W.resume
+,r=W.invited??n
+;r&&(this.name=`invited.${r.session}`),n&&!l1(c1(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
+let i=c1(this.name)?.session
 ;window.addEventListener(`storage`,()=>{let e=i
-;(i=Q(this.name)?.session)!==e&&this.elsewhere()
+;(i=c1(this.name)?.session)!==e&&this.elsewhere()
 });
-let{token:a}=J.peek()
-;J.subscribe(e=>{let t=$.peek()
+let{token:a}=Y.peek()
+;Y.subscribe(e=>{let t=$.peek()
 ;e.token&&e.token!==a&&queueMicrotask(()=>t?this.enterIdentified():this.elsewhere(!0)),a=e.token
-}),F(()=>this.state.value?.step??``).subscribe(e=>this.step.value=e),I(()=>this.updateUnread()),I(()=>{let[e,t]=[p_.value,this.conversation.value]
+}),I(()=>this.state.value?.step??``).subscribe(e=>this.step.value=e),L(()=>this.updateUnread()),L(()=>{let[e,t]=[d_.value,this.conversation.value]
 ;e&&t&&!$.value&&this.line.value===`connected`?this.pages.report(t,e):this.pages.stop()
-}),I(()=>{u_.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(u_.value).catch(console.error)
-}),I(()=>{this.ended.value&&this.idle.over(),this.findReply()
-}),setInterval(()=>l_.value&&this.findReply(),dy),document.addEventListener(`visibilitychange`,()=>{this.unread.noteAppearance(),this.updateUnread(),this.findReply()
+}),L(()=>{c_.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(c_.value).catch(console.error)
+}),L(()=>{this.ended.value&&this.idle.over(),this.findReply()
+}),setInterval(()=>s_.value&&this.findReply(),uy),document.addEventListener(`visibilitychange`,()=>{this.unread.noteAppearance(),this.updateUnread(),this.findReply()
 }),window.addEventListener(`focus`,()=>this.updateUnread())
 }
-get isInvited(){return this.name!==U.service}
+get isInvited(){return this.name!==W.service}
 get keepsThread(){return!this.isInvited&&!!this.service.value?.reopen}
-begin(e){this.isInvited||f0(),this.enter(n1(e,this.isInvited))
+begin(e){this.isInvited||d0(),this.enter(e1(e,this.isInvited))
 }
 say(e){let t=this.conversation.value
 ;this.unread.first.value=void 0,!t||!this.canReopen.value||this.asks.value?t?.send(e):this.keepsThread?this.reopen(t,e):this.enter({text:e,invited:t.session,continues:t.access.token})
 }
 again(){let e=this.state.value?.outbox.flatMap(({frame:e})=>e.op===`send`&&e.text?[e.text]:[])??[]
 ,t=[this.question.value,...e,this.text.value].filter(e=>e.trim())
-;this.leave(),h0(),this.text.value=``,this.comment.value=``,this.question.value=t.join(`
+;this.leave(),m0(),this.text.value=``,this.comment.value=``,this.question.value=t.join(`
 
 `),this.elsewhere()
 }
 reset(){this.leave(),this.push.reset(),this.trouble.value=``,this.elsewhere()
 }
 async reopen(e,t){if(this.text.value=t,this.request.value)return;this.request.value=`connecting`;
-let n=await av(e,t)
+let n=await iv(e,t)
 ,r=n||this.conversation.value!==e?e:await e.reopen().catch(()=>null)
 ;if(this.conversation.value===e){if(this.request.value=``,!r)return this.again();n||this.open(r),this.text.value.startsWith(t)&&(this.text.value=this.text.value.slice(t.length).trimStart(),n||this.say(t))
 }}
-async enter(e,t=!0){let n=Q(this.name)
+async enter(e,t=!0){let n=c1(this.name)
 ,r=e??(n?.session?null:n)
 ;this.client?.stop();
-let i=l1({name:this.name,identity:J.peek().token&&!this.isInvited?()=>J.peek().token:void 0,isBackground:()=>!ey(),onRetry:()=>this.request.value&&=`reconnecting`})
+let i=s1({name:this.name,identity:Y.peek().token&&!this.isInvited?()=>Y.peek().token:void 0,isBackground:()=>!_v(),onRetry:()=>this.request.value&&=`reconnecting`})
 ;this.client=i,r&&(this.view.value=`starting`,this.trouble.value=``,this.request.value=`connecting`);
 try{let t=await(e?i.start(e):i.resume({preferStored:!0,anyOwner:!0}))
-;if(!t||this.client!==i)return;r?this.pages.created(t.session,r.data?.[`customer.page`]??``):n||(this.text.value||=this.question.value),(r||!n)&&(this.question.value=``),h0(),this.open(t);
-let a=n&&!r&&J.peek().token&&await i.resume()
+;if(!t||this.client!==i)return;r?this.pages.created(t.session,r.data?.[`customer.page`]??``):n||(this.text.value||=this.question.value),(r||!n)&&(this.question.value=``),m0(),this.open(t);
+let a=n&&!r&&Y.peek().token&&await i.resume()
 ;a&&a!==t&&this.client===i&&this.open(a)
-}catch(e){let n=t&&this.client===i&&await h_(e)
-;if(this.client!==i||!r)return;if(n)return this.enter(r,!1);r.resume&&(this.name=U.service),e instanceof H&&(this.question.value||=r.text??``),this.trouble.value=r1(r,e),this.show(null)
+}catch(e){let n=t&&this.client===i&&await p_(e)
+;if(this.client!==i||!r)return;if(n)return this.enter(r,!1);r.resume&&(this.name=W.service),e instanceof U&&(this.question.value||=r.text??``),this.trouble.value=t1(r,e),this.show(null)
 }}
 enterIdentified(){this.show(null),this.enter()
 }
 open(e){let t=this.conversation.peek()
-;t&&t.session!==e.session&&sv(this.name,t,e.session),e.onEvent(t=>this.happened(t,e)),this.email=Q(this.name)?.email??``,this.push.follow(e),this.show(e)
+;t&&t.session!==e.session&&ov(this.name,t,e.session),e.onEvent(t=>this.happened(t,e)),this.email=c1(this.name)?.email??``,this.push.follow(e),this.show(e)
 }
-show(e){nn(()=>{this.idle.over(),this.unread.clear(),this.unread.noteAppearance(),this.model.value=e&&oy(e),this.request.value=``,this.view.value=e?`talk`:`form`
+show(e){tn(()=>{this.idle.over(),this.unread.clear(),this.unread.noteAppearance(),this.model.value=e&&ay(e),this.request.value=``,this.view.value=e?`talk`:`form`
 })
 }
 happened(e,t){let n=this.model.value
-;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),uy(e,n)&&this.idle.over(),af(e)!==null&&_v(e)&&ty()&&t.markRead())
+;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),ly(e,n)&&this.idle.over(),nf(e)!==null&&gv(e)&&ey()&&t.markRead())
 }
 async findReply(){if(this.ended.value!==`over`||document.hidden)return;let e=await this.conversation.value?.followUp().catch(()=>null)
 ;e&&this.open(e)
 }
-leave(){this.conversation.value?.forget(),cv(this.name),this.client?.stop(),this.client=void 0,this.name=U.service,this.show(null)
+leave(){this.conversation.value?.forget(),sv(this.name),this.client?.stop(),this.client=void 0,this.name=W.service,this.show(null)
 }
-elsewhere(e=!1){let t=Q(this.name)
-;this.view.value===`form`&&(t?t.session&&g0(t):e)&&(t&&!this.isInvited&&!J.peek().token&&d0(),this.enter(void 0,!e))
+elsewhere(e=!1){let t=c1(this.name)
+;this.view.value===`form`&&(t?t.session&&h0(t):e)&&(t&&!this.isInvited&&!Y.peek().token&&u0(),this.enter(void 0,!e))
 }
 updateUnread(){let[e,t]=[this.unreadEvents.value,this.conversation.value]
 ,n=this.unread.isSeen(e)
 ;n&&e[0]&&(this.unread.first.value=e[0].seq),this.unread.show(n?[]:e),n&&t?.markRead(),t?.checkBackground()
 }
 }
-;function py(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
+;function fy(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
 ;return n.charAt(0).toLocaleUpperCase()+n.slice(1)}
-var my=e=>e.replace(/[\u2066-\u2069]/g,``)
-;function hy(e){let t=t=>e.isMine(t)?q(`talk.you`):e.party(t)?.nick||q(`talk.someone`)
-;return e.events.value.flatMap(n=>{if(n.type===`message`)return[`${V(n.at)} ${t(n.by)}: ${n.text}`];if(n.type===`notice`&&n.kind===`url`)return[`${V(n.at)} ${t(n.by)}: ${n.url}`];let r=_m(n,e)
-;return r?[`${V(n.at)} ${my(r)}`]:[]})}
-function gy(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
-,r=[t,ra(n),``,...hy(e),``].join(`\r
+var py=e=>e.replace(/[\u2066-\u2069]/g,``)
+;function my(e){let t=t=>e.isMine(t)?J(`talk.you`):e.party(t)?.nick||J(`talk.someone`)
+;return e.events.value.flatMap(n=>{if(n.type===`message`)return[`${H(n.at)} ${t(n.by)}: ${n.text}`];if(n.type===`notice`&&n.kind===`url`)return[`${H(n.at)} ${t(n.by)}: ${n.url}`];let r=hm(n,e)
+;return r?[`${H(n.at)} ${py(r)}`]:[]})}
+function hy(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
+,r=[t,na(n),``,...my(e),``].join(`\r
 `)
-,i=`${q(`copy.title`,{day:my(aa(n))})}.txt`
-;if(d_.value)return Y(`download`,{name:i,text:r});let a=document.createElement(`a`)
+,i=`${J(`copy.title`,{day:py(ia(n))})}.txt`
+;if(l_.value)return X(`download`,{name:i,text:r});let a=document.createElement(`a`)
 ;a.href=URL.createObjectURL(new Blob([`﻿`,r],{type:`text/plain;charset=utf-8`})),a.download=i,a.click(),setTimeout(()=>URL.revokeObjectURL(a.href),1e4)
 }
-var _y=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
-;function e2({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
+var gy=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
+;function _y({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
 ,n=e.outbox.value.some(({frame:e,state:t})=>e.answer&&t!==`refused`)
 ;if(!t?.content||n||e.answers.value.has(t.seq))return null;let{items:r}=t.content
-,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),_y()
+,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),gy()
 }
-;return W(`div`,{class:`stars`,role:`group`,"aria-label":q(`survey.rating`),children:r.map(({id:e=``,title:t=``},n)=>W(K,{bare:!0,icon:cd,iconLabel:q(`survey.stars`,{count:n+1,all:r.length}),onClick:()=>i(e,t)},e))})}
-function t2({chat:e,model:t}){let n=()=>{e.step.value=``,e.comment.value=``,_y()
+;return G(`div`,{class:`stars`,role:`group`,"aria-label":J(`survey.rating`),children:r.map(({id:e=``,title:t=``},n)=>G(q,{bare:!0,icon:od,iconLabel:J(`survey.stars`,{count:n+1,all:r.length}),onClick:()=>i(e,t)},e))})}
+function e2({chat:e,model:t}){let n=()=>{e.step.value=``,e.comment.value=``,gy()
 }
-;return W(`form`,{class:`comment`,onSubmit:e=>{e.preventDefault();
+;return G(`form`,{class:`comment`,onSubmit:e=>{e.preventDefault();
 let r=String(new FormData(e.currentTarget).get(`comment`)).trim()
 ;r&&t.send(r),n()
-},children:[W(ud,{label:q(`survey.comment`),hint:q(`form.optional`),name:`comment`,lines:2,maxLength:1e3,value:e.comment.value,onInput:({currentTarget:t})=>e.comment.value=t.value}),W(`div`,{class:`row`,children:[W(K,{type:`submit`,primary:!0,class:`grow`,children:q(`write.send`)}),W(K,{bare:!0,onClick:n,children:q(`survey.skip`)})]})]})}
-function n2({model:e}){let{session:t,events:n}=e
-,r=tf(X,`draft.${m0}/files`)
-,i=j(()=>P(JSON.parse(r.peek()||`[]`)),[])
+},children:[G(cd,{label:J(`survey.comment`),hint:J(`form.optional`),name:`comment`,lines:2,maxLength:1e3,value:e.comment.value,onInput:({currentTarget:t})=>e.comment.value=t.value}),G(`div`,{class:`row`,children:[G(q,{type:`submit`,primary:!0,class:`grow`,children:J(`write.send`)}),G(q,{bare:!0,onClick:n,children:J(`survey.skip`)})]})]})}
+function t2({model:e}){let{session:t,events:n}=e
+,r=_d(Z,`draft.${p0}/files`)
+,i=M(()=>F(JSON.parse(r.peek()||`[]`)),[])
 ,a=({name:e,after:t})=>n.value.some(n=>n.seq>t&&n.type===`notice`&&n.kind===`file`&&n.name===e)
 ,o=i.value.filter(e=>e.session===t&&!a(e))
 ,s=[...e.held.value,...e.files?.uploads.value.map(({file:e})=>e)??[]]
-;return st(()=>{let e=[...o,...s.map(({name:e})=>({session:t,name:e,after:n.peek().at(-1)?.seq??0}))]
+;return ot(()=>{let e=[...o,...s.map(({name:e})=>({session:t,name:e,after:n.peek().at(-1)?.seq??0}))]
 ;r.value=e.length?JSON.stringify(e):``
-},[o.length,s.map(({name:e})=>e).join()]),o.length===0?null:W(`div`,{class:`pending`,children:W(`div`,{class:`message mine last refused`,children:[W(`div`,{class:`what`,dir:`auto`,children:o.map(({name:e})=>e).join(`, `)}),W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:q(`file.lost`)}),W(K,{bare:!0,onClick:()=>i.value=[],children:q(`talk.throwAway`)})]})]})})}
-var r2=e=>e?.open===!1&&!!(e.leave_message||e.async)
-,i2=()=>Z.service(U.language||navigator.language).catch(()=>null)
-,a2=[`name`,`email`,`phone`]
-,o2={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
-,s2={name:`name`,email:`email`,phone:`tel`}
-,c2=new Map([[`Email address`,[`en`,`form.address`]],[`Phone number`,[`en`,`form.phone`]],[`E-Mail-Adresse`,[`de`,`form.address`]],[`Telefonnummer`,[`de`,`form.phone`]]])
-;function l2(e){let t=(e?.fields??[]).map(e=>({...e,label:function(e){let[t=``,n]=c2.get(e)??[]
-;return n&&!R.value.startsWith(t)?q(n):e}(e.label)}))
+},[o.length,s.map(({name:e})=>e).join()]),o.length===0?null:G(`div`,{class:`pending`,children:G(`div`,{class:`message mine last refused`,children:[G(`div`,{class:`what`,dir:`auto`,children:o.map(({name:e})=>e).join(`, `)}),G(`div`,{class:`why`,role:`alert`,children:[G(`p`,{children:J(`file.lost`)}),G(q,{bare:!0,onClick:()=>i.value=[],children:J(`talk.throwAway`)})]})]})})}
+var n2=e=>e?.open===!1&&!!(e.leave_message||e.async)
+,r2=()=>Q.service(W.language||navigator.language).catch(()=>null)
+,i2=[`name`,`email`,`phone`]
+,a2={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
+,o2={name:`name`,email:`email`,phone:`tel`}
+,s2=new Map([[`Email address`,[`en`,`form.address`]],[`Phone number`,[`en`,`form.phone`]],[`E-Mail-Adresse`,[`de`,`form.address`]],[`Telefonnummer`,[`de`,`form.phone`]]])
+;function c2(e){let t=(e?.fields??[]).map(e=>({...e,label:function(e){let[t=``,n]=s2.get(e)??[]
+;return n&&!z.value.startsWith(t)?J(n):e}(e.label)}))
 ,n=e=>t.some(({name:t})=>t===e.name)?[]:[{...e,choices:[]}]
-,r=n({name:`name`,label:q(`form.name`),kind:`text`,required:t.length===0})
-,i=n({name:`email`,label:q(`form.address`),kind:`email`,required:!1})
-;return[...r,...r2(e)&&e?.reply_by_email?i:[],...t]}
-var u2=e=>/^\S+@\S+\.\S+$/.test(e)
-;function d2(e,t){let n={}
+,r=n({name:`name`,label:J(`form.name`),kind:`text`,required:t.length===0})
+,i=n({name:`email`,label:J(`form.address`),kind:`email`,required:!1})
+;return[...r,...n2(e)&&e?.reply_by_email?i:[],...t]}
+var l2=e=>/^\S+@\S+\.\S+$/.test(e)
+;function u2(e,t){let n={}
 ;for(let{name:r,kind:i,required:a}
 of e){let e=t[r]?.trim()??``
-;a&&!e?n[r]=q(`form.missing`):i===`email`&&e&&!u2(e)&&(n[r]=q(`form.email`))
+;a&&!e?n[r]=J(`form.missing`):i===`email`&&e&&!l2(e)&&(n[r]=J(`form.email`))
 }return n}
-function f2({chat:e,service:t,hidden:n}){let r=L({})
-,i=l2(t)
+function d2({chat:e,service:t,hidden:n}){let r=R({})
+,i=c2(t)
 ,a=e.view.value===`starting`
-;return W(`form`,{id:`welcome`,class:`form`,hidden:n,onSubmit:t=>{if(t.preventDefault(),a)return;let n=t.currentTarget
+;return G(`form`,{id:`welcome`,class:`form`,hidden:n,onSubmit:t=>{if(t.preventDefault(),a)return;let n=t.currentTarget
 ,o=new FormData(n)
 ,s=e=>String(o.get(e)??``)
 ,c=Object.fromEntries(i.map(({name:e})=>[e,s(`field.${e}`)]))
 ,l=s(`first`)
-;e.question.value=l,r.value=d2(i,c);
+;e.question.value=l,r.value=u2(i,c);
 let u=Object.keys(r.value)[0]
 ;if(u)return n.querySelector(`[name="field.${u}"]`)?.focus();let d=Object.entries(c).flatMap(([e,t])=>t.trim()?[[e,t.trim()]]:[])
 ,f=c.name?.trim()
-;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>a2.includes(e))),data:Object.fromEntries(d.filter(([e])=>!a2.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
-},noValidate:!0,children:[W(ud,{label:q(`form.question`),id:`first`,name:`first`,lines:3,value:e.question.value,onInput:({currentTarget:t})=>{e.question.value=t.value
-}}),i.map(e=>W(p2,{field:e,trouble:r.value[e.name]},e.name)),W(`p`,{id:`trouble`,class:e.trouble.value?`trouble`:`unseen`,role:`alert`,children:e.trouble.value||Object.values(r.value)[0]}),W(K,{type:`submit`,primary:!0,"aria-disabled":a,children:q(a?`line.connecting`:r2(t)?`form.send`:`form.start`)})]})}
-function p2({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
-,s=tf(X,`field.${m0}/${n}`)
-,c=J.value[n]
-;return W(ud,{label:r,hint:a?``:q(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:o2[i],autocomplete:s2[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:q(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
+;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>i2.includes(e))),data:Object.fromEntries(d.filter(([e])=>!i2.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
+},noValidate:!0,children:[G(cd,{label:J(`form.question`),id:`first`,name:`first`,lines:3,value:e.question.value,onInput:({currentTarget:t})=>{e.question.value=t.value
+}}),i.map(e=>G(f2,{field:e,trouble:r.value[e.name]},e.name)),G(`p`,{id:`trouble`,class:e.trouble.value?`trouble`:`unseen`,role:`alert`,children:e.trouble.value||Object.values(r.value)[0]}),G(q,{type:`submit`,primary:!0,"aria-disabled":a,children:J(a?`line.connecting`:n2(t)?`form.send`:`form.start`)})]})}
+function f2({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
+,s=_d(Z,`field.${p0}/${n}`)
+,c=Y.value[n]
+;return G(cd,{label:r,hint:a?``:J(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:a2[i],autocomplete:o2[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:J(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
 }})}
-function m2({chat:e}){let t=e.conversation.value
+function p2({chat:e}){let t=e.conversation.value
 ,n=e.partner.value||e.ended.value?null:e.state.value?.status??null
-,r=!!n&&ic(n)
+,r=!!n&&rc(n)
 ,i=!e.partner.value&&!!e.state.value?.queue
-;return W(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[W(`div`,{role:`status`,children:r?W(g2,{status:n,email:_2(e)}):i&&W(h2,{status:n})}),r&&t&&W(e4,{status:n,conversation:t,known:_2(e)},t.session)]})}
-function h2({status:e}){let{position:t,wait_s:n}=e?.queue??{}
-;if(!t)return W(`b`,{children:q(`wait.moment`)});let r=e?.reply?.leave_after_s
+;return G(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[G(`div`,{role:`status`,children:r?G(h2,{status:n,email:g2(e)}):i&&G(m2,{status:n})}),r&&t&&G(_2,{status:n,conversation:t,known:g2(e)},t.session)]})}
+function m2({status:e}){let{position:t,wait_s:n}=e?.queue??{}
+;if(!t)return G(`b`,{children:J(`wait.moment`)});let r=e?.reply?.leave_after_s
 ,i=!r&&(e?.reply||e?.async)
-;return W(x,{children:[W(`b`,{children:q(`wait.place`,{count:t})}),n!==void 0&&W(`p`,{children:q(`wait.estimate`,{count:Math.max(1,Math.round(n/60))})}),W(`p`,{class:`soft`,children:[r&&`${q(`wait.limit`,{time:sa(r)})} `,q(i?`wait.more`:`wait.details`)]})]})}
-function g2({status:{reply:e={},queue:t},email:n}){let r=sy(e.opens_at,e.within_s)
-;return e.needs_message?W(x,{children:[W(`b`,{children:q(`form.leave`)}),W(`p`,{children:r})]}):W(x,{children:[W(`b`,{children:r}),e.deferred===`slow`&&!e.opens_at&&t.position&&W(`p`,{children:q(`wait.place`,{count:t.position})}),W(`p`,{class:`soft`,children:e.by_email&&n?q(`reply.email`,{email:ni(n)}):q(`reply.here`)})]})}
-function _2({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
-function e4({status:{reply:e={}},conversation:t,known:n}){let r=L(!1)
-,i=L(``)
-;return!e.asks_email&&!r.value?e.by_email&&n&&!e.needs_message?W(K,{bare:!0,class:`change`,onClick:()=>r.value=!0,children:q(`reply.change`)}):null:W(`form`,{class:`address`,onSubmit:a=>{a.preventDefault();
+;return G(x,{children:[G(`b`,{children:J(`wait.place`,{count:t})}),n!==void 0&&G(`p`,{children:J(`wait.estimate`,{count:Math.max(1,Math.round(n/60))})}),G(`p`,{class:`soft`,children:[r&&`${J(`wait.limit`,{time:oa(r)})} `,J(i?`wait.more`:`wait.details`)]})]})}
+function h2({status:{reply:e={},queue:t},email:n}){let r=oy(e.opens_at,e.within_s)
+;return e.needs_message?G(x,{children:[G(`b`,{children:J(`form.leave`)}),G(`p`,{children:r})]}):G(x,{children:[G(`b`,{children:r}),e.deferred===`slow`&&!e.opens_at&&t.position&&G(`p`,{children:J(`wait.place`,{count:t.position})}),G(`p`,{class:`soft`,children:e.by_email&&n?J(`reply.email`,{email:ti(n)}):J(`reply.here`)})]})}
+function g2({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
+function _2({status:{reply:e={}},conversation:t,known:n}){let r=R(!1)
+,i=R(``)
+;return!e.asks_email&&!r.value?e.by_email&&n&&!e.needs_message?G(q,{bare:!0,class:`change`,onClick:()=>r.value=!0,children:J(`reply.change`)}):null:G(`form`,{class:`address`,onSubmit:a=>{a.preventDefault();
 let o=String(new FormData(a.currentTarget).get(`email`)).trim()
-,s=u2(o)&&!(e.asks_email&&o===n)
-;i.value=s?``:q(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,_y())
-},noValidate:!0,children:[W(ud,{label:q(`reply.ask`),name:`email`,type:`email`,dir:`ltr`,autocomplete:`email`,maxLength:254,defaultValue:n,error:i.value}),W(K,{type:`submit`,children:q(`reply.save`)})]})}
-var t4=P(null)
-;function n4({chat:e,title:t,hasPreview:n}){let r=e.model.value
+,s=l2(o)&&!(e.asks_email&&o===n)
+;i.value=s?``:J(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,gy())
+},noValidate:!0,children:[G(cd,{label:J(`reply.ask`),name:`email`,type:`email`,dir:`ltr`,autocomplete:`email`,maxLength:254,defaultValue:n,error:i.value}),G(q,{type:`submit`,children:J(`reply.save`)})]})}
+var e4=F(null)
+;function t4({chat:e,title:t,hasPreview:n}){let r=e.model.value
 ,i=e.ended.value!==``
 ,a=i&&!e.asks.value
 ,o=e.survey.value
-,[s,c]=[e.previous.value,t4.value]
-;s&&!c&&z(()=>import(`./chat-Earlier.js`).then(e=>t4.value=e.default,console.error),[],import.meta.url);
+,[s,c]=[e.previous.value,e4.value]
+;s&&!c&&B(()=>import(`./chat-Earlier.js`).then(e=>e4.value=e.default,console.error),[],import.meta.url);
 let l=!a||e.canReopen.value&&o!==`comment`
 ,u=!a&&r?.held.value||[]
-;return W(`section`,{id:`chat`,hidden:!r,"aria-label":t,children:[r&&W(i_,{model:r,id:`log`,before:s&&c&&W(c,{previous:s,model:r}),unread:e.unread.first.value,customer:a?`over`:(e,t)=>r.send(e,{answer:t}),children:[o===`stars`&&W(e2,{model:r}),W(eh,{model:r}),W(pm,{model:r,id:`pending`,onEdit:t=>e.text.value=i4(e.text.value,t)}),W(hf,{model:r}),W(n2,{model:r}),e.isGone.value&&W(`p`,{class:`event`,children:q(`refused.gone`)})]},r.session),W(m2,{chat:e}),W(r4,{chat:e}),r&&o===`comment`&&W(t2,{chat:e,model:r}),r&&W(pf,{files:u,onRemove:e=>r.held.value=u.filter((t,n)=>n!==e)}),r&&n&&!a&&W(`p`,{class:`event`,children:q(`talk.previewed`)}),r&&l&&W(gd,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!a&&W(uf,{model:r,onFiles:(e,t=!1)=>{if(!t)return r?.files?.add(e);r&&(r.held.value=[...u,...e]),document.getElementById(`text`)?.focus()
+;return G(`section`,{id:`chat`,hidden:!r,"aria-label":t,children:[r&&G(n_,{model:r,id:`log`,before:s&&c&&G(c,{previous:s,model:r}),unread:e.unread.first.value,customer:a?`over`:(e,t)=>r.send(e,{answer:t}),children:[o===`stars`&&G(_y,{model:r}),G(gm,{model:r}),G(dm,{model:r,id:`pending`,onEdit:t=>e.text.value=r4(e.text.value,t)}),G(pf,{model:r}),G(t2,{model:r}),e.isGone.value&&G(`p`,{class:`event`,children:J(`refused.gone`)})]},r.session),G(p2,{chat:e}),G(n4,{chat:e}),r&&o===`comment`&&G(e2,{chat:e,model:r}),r&&G(df,{files:u,onRemove:e=>r.held.value=u.filter((t,n)=>n!==e)}),r&&n&&!a&&G(`p`,{class:`event`,children:J(`talk.previewed`)}),r&&l&&G(md,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!a&&G(cf,{model:r,onFiles:(e,t=!1)=>{if(!t)return r?.files?.add(e);r&&(r.held.value=[...u,...e]),document.getElementById(`text`)?.focus()
 }}),hasFiles:u.length>0,onSend:t=>{t&&e.say(t),r.files?.add(u),r.held.value=[]
-},onTyping:(t,r)=>e.conversation.value?.typing(t,n?r:void 0)}),W(`div`,{id:`after`,hidden:!i||e.canReopen.value||o===`comment`,children:[W(K,{primary:!o,id:`again`,icon:id,onClick:()=>e.again(),children:q(`menu.new`)}),W(K,{icon:nd,onClick:()=>r&&gy(r,t),children:q(`menu.save`)})]})]})}
-function r4({chat:e}){let t=e.idle.left.value
-;return W(x,{children:[W(`p`,{id:`idle`,class:`notice`,role:`alert`,hidden:t===null,children:t?q(`idle.left`,{count:t}):q(`idle.over`)}),W(`p`,{class:`notice`,role:`status`,hidden:e.line.value!==`reconnecting`,children:q(`line.reconnecting`)}),e.push.hasFailed.value&&W(`p`,{id:`notify-failed`,class:`notice`,role:`alert`,children:q(`notify.failed`)})]})}
-var i4=(e,t)=>e.trim()?`${t}
+},onTyping:(t,r)=>e.conversation.value?.typing(t,n?r:void 0)}),G(`div`,{id:`after`,hidden:!i||e.canReopen.value||o===`comment`,children:[G(q,{primary:!o,id:`again`,icon:nd,onClick:()=>e.again(),children:J(`menu.new`)}),G(q,{icon:ed,onClick:()=>r&&hy(r,t),children:J(`menu.save`)})]})]})}
+function n4({chat:e}){let t=e.idle.left.value
+;return G(x,{children:[G(`p`,{id:`idle`,class:`notice`,role:`alert`,hidden:t===null,children:t?J(`idle.left`,{count:t}):J(`idle.over`)}),G(`p`,{class:`notice`,role:`status`,hidden:e.line.value!==`reconnecting`,children:J(`line.reconnecting`)}),e.push.hasFailed.value&&G(`p`,{id:`notify-failed`,class:`notice`,role:`alert`,children:J(`notify.failed`)})]})}
+var r4=(e,t)=>e.trim()?`${t}
 ${e}`:t
-;function a4({chat:e,title:t,logo:n}){let r=e.partner.value
+;function i4({chat:e,title:t,logo:n}){let r=e.partner.value
 ,i=e.line.value
-;return W(`header`,{children:[r?W(dd,{name:r.nick??``,highlighted:!0}):n&&W(`img`,{class:`logo`,src:n,alt:``}),W(`div`,{class:`grow`,children:[W(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:r?.nick||t}),W(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":i,children:i===`connected`&&r&&!r.isAway?`${t}, ${q(`line.here`)}`:i&&i!==`reconnecting`?q(`line.${i}`):``})]}),e.model.value&&W(o4,{chat:e,title:t}),cu&&W(K,{bare:!0,iconLabel:q(`menu.close`),icon:du,onClick:()=>Y(`close`)})]})}
-function o4({chat:e,title:t}){let n=L(!1)
-,r=ct(null)
+;return G(`header`,{children:[r?G(ld,{name:r.nick??``,highlighted:!0}):n&&G(`img`,{class:`logo`,src:n,alt:``}),G(`div`,{class:`grow`,children:[G(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:r?.nick||t}),G(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":i,children:i===`connected`&&r&&!r.isAway?`${t}, ${J(`line.here`)}`:i&&i!==`reconnecting`?J(`line.${i}`):``})]}),e.model.value&&G(a4,{chat:e,title:t}),ou&&G(q,{bare:!0,iconLabel:J(`menu.close`),icon:lu,onClick:()=>X(`close`)})]})}
+function a4({chat:e,title:t}){let n=R(!1)
+,r=st(null)
 ,i=e.model.value
 ,a=!!e.push.choice.value
-;ot(()=>{let e=e=>{r.current?.contains(e.target)||(n.value=!1)
+;at(()=>{let e=e=>{r.current?.contains(e.target)||(n.value=!1)
 }
 ;return document.addEventListener(`pointerdown`,e),document.addEventListener(`focusin`,e),()=>{document.removeEventListener(`pointerdown`,e),document.removeEventListener(`focusin`,e)
 }},[]);
 let o=e=>()=>{n.value=!1,e()
 }
-;return W(`div`,{class:`menu`,ref:r,onKeyDown:e=>{e.key===`Escape`&&n.value&&(e.stopPropagation(),n.value=!1,r.current?.querySelector(`button`)?.focus())
-},children:[W(K,{bare:!0,iconLabel:q(`menu.open`),icon:fu,"aria-expanded":n.value,onClick:()=>{n.value=!n.value
-}}),W(`div`,{class:`items`,hidden:!n.value,children:[W(K,{bare:!0,icon:nd,onClick:o(()=>i&&gy(i,t)),children:q(`menu.save`)}),W(K,{bare:!0,icon:ld,"aria-pressed":dv.value,onClick:()=>{dv.value=!dv.value
-},children:[q(`menu.sound`),dv.value?W(pu,{}):null]}),a1.value&&!e.ended.value&&W(K,{bare:!0,id:`notify`,icon:id,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[q(`notify.button`),a?W(pu,{}):null]}),e.ended.value?W(K,{bare:!0,icon:id,onClick:o(()=>e.again()),children:q(`menu.new`)}):W(K,{bare:!0,id:`end`,icon:rd,onClick:o(()=>e.conversation.value?.close()),children:q(`menu.end`)})]})]})}
-function s4({chat:e,service:{value:t}}){let n=U.title||py(U.service,t?.title)
+;return G(`div`,{class:`menu`,ref:r,onKeyDown:e=>{e.key===`Escape`&&n.value&&(e.stopPropagation(),n.value=!1,r.current?.querySelector(`button`)?.focus())
+},children:[G(q,{bare:!0,iconLabel:J(`menu.open`),icon:uu,"aria-expanded":n.value,onClick:()=>{n.value=!n.value
+}}),G(`div`,{class:`items`,hidden:!n.value,children:[G(q,{bare:!0,icon:ed,onClick:o(()=>i&&hy(i,t)),children:J(`menu.save`)}),G(q,{bare:!0,icon:sd,"aria-pressed":uv.value,onClick:()=>{uv.value=!uv.value
+},children:[J(`menu.sound`),uv.value?G(du,{}):null]}),r1.value&&!e.ended.value&&G(q,{bare:!0,id:`notify`,icon:nd,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[J(`notify.button`),a?G(du,{}):null]}),e.ended.value?G(q,{bare:!0,icon:nd,onClick:o(()=>e.again()),children:J(`menu.new`)}):G(q,{bare:!0,id:`end`,icon:td,onClick:o(()=>e.conversation.value?.close()),children:J(`menu.end`)})]})]})}
+function o4({chat:e,service:{value:t}}){let n=W.title||fy(W.service,t?.title)
 ,r=e.view.value!==`talk`
 ,i=e.unread.count.value
 ;document.title=i?`(${i}) ${n}`:n;
 let a=e.unread.preview.value
-,o=a&&!l_.value&&!$.value&&af(a)
-;return ot(()=>Y(`unread`,{count:i}),[i]),ot(()=>{document.documentElement.classList.toggle(`peeks`,!!o),Y(`peek`,{on:!!o})
-},[!!o]),$.value?W(l4,{chat:e}):o?W(u4,{name:e.model.value?.party(a.by)?.nick??``,text:o,onClose:()=>e.unread.preview.value=void 0}):W(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&Y(`close`)
-},children:[W(a4,{chat:e,title:n,logo:t?.appearance?.logo}),r&&W(d4,{service:t}),W(f2,{chat:e,service:t,hidden:!r},e.model.value?.session),W(n4,{chat:e,title:n,hasPreview:!!t?.typing_preview})]})}
-var c4=P(!cu)
-;setTimeout(()=>c4.value=!0,3e3);
-function l4({chat:e}){let t=e&&c4.value
-;return W(`main`,{class:`chat prompt`,children:[W(`p`,{role:`status`,children:q(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&W(K,{onClick:rv,children:q(`menu.new`)}),cu&&W(K,{onClick:()=>Y(`close`),children:q(`menu.close`)})]})}
-function u4({name:e,text:t,onClose:n}){return W(`div`,{class:`peek`,children:[W(dd,{name:e,highlighted:!0}),W(`button`,{type:`button`,class:`said`,"aria-label":q(`peek.open`),onClick:()=>Y(`open`),children:[W(`b`,{dir:`auto`,children:e}),W(`span`,{dir:`auto`,children:fm(t)})]}),W(K,{bare:!0,iconLabel:q(`menu.close`),icon:rd,onClick:n})]})}
-function d4({service:e}){var t
+,o=a&&!s_.value&&!$.value&&nf(a)
+;return at(()=>X(`unread`,{count:i}),[i]),at(()=>{document.documentElement.classList.toggle(`peeks`,!!o),X(`peek`,{on:!!o})
+},[!!o]),$.value?G(c4,{chat:e}):o?G(l4,{name:e.model.value?.party(a.by)?.nick??``,text:o,onClose:()=>e.unread.preview.value=void 0}):G(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&X(`close`)
+},children:[G(i4,{chat:e,title:n,logo:t?.appearance?.logo}),r&&G(u4,{service:t}),G(d2,{chat:e,service:t,hidden:!r},e.model.value?.session),G(t4,{chat:e,title:n,hasPreview:!!t?.typing_preview})]})}
+var s4=F(!ou)
+;setTimeout(()=>s4.value=!0,3e3);
+function c4({chat:e}){let t=e&&s4.value
+;return G(`main`,{class:`chat prompt`,children:[G(`p`,{role:`status`,children:J(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&G(q,{onClick:nv,children:J(`menu.new`)}),ou&&G(q,{onClick:()=>X(`close`),children:J(`menu.close`)})]})}
+function l4({name:e,text:t,onClose:n}){return G(`div`,{class:`peek`,children:[G(ld,{name:e,highlighted:!0}),G(`button`,{type:`button`,class:`said`,"aria-label":J(`peek.open`),onClick:()=>X(`open`),children:[G(`b`,{dir:`auto`,children:e}),G(`span`,{dir:`auto`,children:um(t)})]}),G(q,{bare:!0,iconLabel:J(`menu.close`),icon:td,onClick:n})]})}
+function u4({service:e}){var t
 ;let n=e?.open===!1
-,r=r2(e)
-;return W(`div`,{class:`hello`,children:[W(`h2`,{dir:`auto`,children:r?q(`form.leave`):n?(t=e.opens_at)?ia(Date.now(),t)===0?q(`form.opensToday`,{time:V(t)}):q(`form.opens`,{day:aa(t),time:V(t)}):q(`form.closed`):e?.appearance?.headline||q(`form.hello`)}),r&&W(`p`,{children:sy(e?.opens_at)}),e?.greeting&&!n&&W(`p`,{dir:`auto`,children:e.greeting}),W(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:W(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
-var f4=[1,2,3,4,5]
-;function p4(e){let t=this.length-1
+,r=n2(e)
+;return G(`div`,{class:`hello`,children:[G(`h2`,{dir:`auto`,children:r?J(`form.leave`):n?(t=e.opens_at)?ra(Date.now(),t)===0?J(`form.opensToday`,{time:H(t)}):J(`form.opens`,{day:ia(t),time:H(t)}):J(`form.closed`):e?.appearance?.headline||J(`form.hello`)}),r&&G(`p`,{children:oy(e?.opens_at)}),e?.greeting&&!n&&G(`p`,{dir:`auto`,children:e.greeting}),G(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:G(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
+var d4=[1,2,3,4,5]
+;function f4(e){let t=this.length-1
 ;for(;t>=0&&!e(this[t],t,this);)--t;
 return t}
-function m4(e){return this[this.findLastIndex(e)]}
+function p4(e){return this[this.findLastIndex(e)]}
 for(let[e,t]
-of Object.entries({findLast:m4,findLastIndex:p4}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
-var h4=P(null)
-,g4=document.documentElement
-;g4.classList.toggle(`framed`,cu),[`light`,`dark`].includes(U.theme)&&g4.classList.add(U.theme);
-function _4(){let e=U.theme?U.theme===`dark`:e3.matches
-,t=U.accent||h4.value?.appearance?.accent||``
-;g4.style.cssText=``;
+of Object.entries({findLast:p4,findLastIndex:f4}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
+var m4=F(null)
+,h4=document.documentElement
+;h4.classList.toggle(`framed`,ou),[`light`,`dark`].includes(W.theme)&&h4.classList.add(W.theme);
+function g4(){let e=W.theme?W.theme===`dark`:_4.matches
+,t=W.accent||m4.value?.appearance?.accent||``
+;h4.style.cssText=``;
 for(let[n,r]
-of Object.entries(ga(t,e)??{}))g4.style.setProperty(n,r)
+of Object.entries(ha(t,e)??{}))h4.style.setProperty(n,r)
 }
-var e3=matchMedia(`(prefers-color-scheme: dark)`)
-;e3.addEventListener(`change`,_4),I(_4);
-var t3=document.getElementById(`page`)
-,n3=async function(e,t){let n=ai([gr.peek()??``,...e],t)
-;ei=n;
-try{await Promise.all(ti.map(e=>e(n)))
-}catch{await Promise.all(ti.map(e=>e(`en`)))
-}R.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=R.value,document.documentElement.dir=_r.includes(n)?`rtl`:`ltr`
-}(au,pi)
-,r3=e=>{h4.value=e,e?.track_page&&Y(`track`),o1(e)
+var _4=matchMedia(`(prefers-color-scheme: dark)`)
+;_4.addEventListener(`change`,g4),L(g4);
+var e3=document.getElementById(`page`)
+,t3=async function(e,t){let n=ii([hr.peek()??``,...e],t)
+;_r=n;
+try{await Promise.all(ei.map(e=>e(n)))
+}catch{await Promise.all(ei.map(e=>e(`en`)))
+}z.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=z.value,document.documentElement.dir=gr.includes(n)?`rtl`:`ltr`
+}(ru,fi)
+,n3=e=>{m4.value=e,e?.track_page&&X(`track`),i1(e)
 }
-,i3=U.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>ou&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
+,r3=W.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>iu&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
 },!0)
-}(r3):i2().then(r3)
-;g4.classList.add(`early`),Promise.race([Promise.all([n3,i3]),new Promise(e=>setTimeout(e,500))]).then(()=>g4.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
-var a3=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first`)]:[]).find(e=>e.offsetParent)?.focus()
+}(n3):r2().then(n3)
+;h4.classList.add(`early`),Promise.race([Promise.all([t3,r3]),new Promise(e=>setTimeout(e,500))]).then(()=>h4.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
+var i3=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first`)]:[]).find(e=>e.offsetParent)?.focus()
 }
-;window.addEventListener(`focus`,a3),t3&&U.rate?O(W(function({link:{session:e,token:t},service:{value:n}}){let r=L(``)
-,i=L(f4.find(e=>e===U.score))
-,a=tf(X,`draft.invited.${e}/comment`)
+;window.addEventListener(`focus`,i3),e3&&W.rate?k(G(function({link:{session:e,token:t},service:{value:n}}){let r=R(``)
+,i=R(d4.find(e=>e===W.score))
+,a=_d(Z,`draft.invited.${e}/comment`)
 ;(r.value===`survey.done`||r.value===`survey.used`)&&(a.value=``);
-let o=L(!1)
-,s=n=>fo(()=>Z.call(`POST /v1/sessions/{session}/rating`,{path:{session:e},body:{token:t,...n}}))
-,c=e=>{r.value||=e instanceof H&&e.code===`session_closed`?`survey.used`:`emails.failed`
+let o=R(!1)
+,s=n=>uo(()=>Q.call(`POST /v1/sessions/{session}/rating`,{path:{session:e},body:{token:t,...n}}))
+,c=e=>{r.value||=e instanceof U&&e.code===`session_closed`?`survey.used`:`emails.failed`
 }
-;return ot(()=>void s({}).catch(c),[]),document.title=U.title||py(U.service,n?.title),W(`main`,{class:`chat prompt`,children:[W(`h1`,{dir:`auto`,children:document.title}),W(`p`,{role:`status`,children:q(r.value||`survey.rating`)}),!r.value&&W(`form`,{class:`comment`,onSubmit:e=>{if(e.preventDefault(),!i.value)return;o.value=!0;
+;return at(()=>void s({}).catch(c),[]),document.title=W.title||fy(W.service,n?.title),G(`main`,{class:`chat prompt`,children:[G(`h1`,{dir:`auto`,children:document.title}),G(`p`,{role:`status`,children:J(r.value||`survey.rating`)}),!r.value&&G(`form`,{class:`comment`,onSubmit:e=>{if(e.preventDefault(),!i.value)return;o.value=!0;
 let t=String(new FormData(e.currentTarget).get(`comment`))
 ;s({score:i.value,comment:t}).then(()=>r.value=`survey.done`,c)
-},children:[W(`div`,{class:`stars`,role:`group`,"aria-label":q(`survey.rating`),children:f4.map(e=>W(K,{bare:!0,icon:cd,iconLabel:q(`survey.stars`,{count:e,all:f4.length}),"aria-pressed":e===i.value,onClick:()=>i.value=e},e))}),W(ud,{label:q(`survey.comment`),hint:q(`form.optional`),name:`comment`,lines:3,maxLength:1e3,value:a.value,onInput:({currentTarget:e})=>a.value=e.value}),W(K,{type:`submit`,primary:!0,disabled:!i.value||o.value,children:q(`write.send`)})]})]})},{link:U.rate,service:h4}),t3):t3&&(U.notify||U.unsubscribe)?O(W(function({service:{value:e}}){let t=L(`ask`)
-,{unsubscribe:n}=U
+},children:[G(`div`,{class:`stars`,role:`group`,"aria-label":J(`survey.rating`),children:d4.map(e=>G(q,{bare:!0,icon:od,iconLabel:J(`survey.stars`,{count:e,all:d4.length}),"aria-pressed":e===i.value,onClick:()=>i.value=e},e))}),G(cd,{label:J(`survey.comment`),hint:J(`form.optional`),name:`comment`,lines:3,maxLength:1e3,value:a.value,onInput:({currentTarget:e})=>a.value=e.value}),G(q,{type:`submit`,primary:!0,disabled:!i.value||o.value,children:J(`write.send`)})]})]})},{link:W.rate,service:m4}),e3):e3&&(W.notify||W.unsubscribe)?k(G(function({service:{value:e}}){let t=R(`ask`)
+,{unsubscribe:n}=W
 ,r=n?`emails`:`notify`
-,i=U.title||py(U.service,e?.title)
-,a=async()=>{if(!n)return a1.value?.subscribeForOpener(e?.vapid_key??``);let{session:t,token:r}=n
-;await fo(()=>Z.call(`POST /v1/sessions/{session}/unsubscribe`,{path:{session:t},query:{token:r}}))
+,i=W.title||fy(W.service,e?.title)
+,a=async()=>{if(!n)return r1.value?.subscribeForOpener(e?.vapid_key??``);let{session:t,token:r}=n
+;await uo(()=>Q.call(`POST /v1/sessions/{session}/unsubscribe`,{path:{session:t},query:{token:r}}))
 }
-;return document.title=i,W(`main`,{class:`chat prompt`,children:[W(`h1`,{dir:`auto`,children:i}),W(`p`,{role:`status`,children:q(`${r}.${t.value}`)}),W(K,{primary:!0,hidden:t.value===`done`,disabled:!n&&!a1.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:q(`${r}.button`)})]})},{service:h4}),t3):t3&&t0.subscribe(e=>e?function(e){let[t,n]=[new fy(h4),n0.peek()]
-;n0.subscribe(r=>{r>n&&t.reset(),O(W(s4,{chat:t,service:h4},r),e),a3()
-}),I(()=>Y(`talking`,{on:!!t.model.value&&!t.ended.value})),I(()=>Y(`kept`,{on:t.isKept.value}))
-}(t3):O(W(l4,{}),t3)),async function(){cu&&gl();
-let e=Z.owner()
-;m_(async t=>{await e,ev.check();
+;return document.title=i,G(`main`,{class:`chat prompt`,children:[G(`h1`,{dir:`auto`,children:i}),G(`p`,{role:`status`,children:J(`${r}.${t.value}`)}),G(q,{primary:!0,hidden:t.value===`done`,disabled:!n&&!r1.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:J(`${r}.button`)})]})},{service:m4}),e3):e3&&e0.subscribe(e=>e?function(e){let[t,n]=[new dy(m4),t0.peek()]
+;t0.subscribe(r=>{r>n&&t.reset(),k(G(o4,{chat:t,service:m4},r),e),i3()
+}),L(()=>X(`talking`,{on:!!t.model.value&&!t.ended.value})),L(()=>X(`kept`,{on:t.isKept.value}))
+}(e3):k(G(c4,{}),e3)),async function(){ou&&ml();
+let e=Q.owner()
+;f_(async t=>{await e,_0.check();
 let n=`at`in t&&t.at||Date.now()
-,r=!c0(n,i0)&&!c0(n,X.get(`resetAt`)??0)
-;t.holdfast===`shown`&&(r0=!1),t.holdfast===`reset`&&function(e){_0(),e!==X.get(`resetAt`)&&(f1(()=>!0),X.set(`resetAt`,e),ev.announce(_1)),Y(`reset`)
-}(n),t.holdfast===`identify`&&r&&tv(g_(t.known),n),t.holdfast===`set`&&r&&(f_.value={...f_.value,...g_(t.data)}),t.holdfast===`reset`&&Y(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&Y(`customer`,{hash:a0(`${t.known.token}`)}),nv()
-}),Y(`ready`),await e,nv()
+,r=!s0(n,r0)&&!s0(n,Z.get(`resetAt`)??0)
+;t.holdfast===`shown`&&(n0=!1),t.holdfast===`reset`&&function(e){g0(),e!==Z.get(`resetAt`)&&(d1(()=>!0),Z.set(`resetAt`,e),_0.announce(g1)),X(`reset`)
+}(n),t.holdfast===`identify`&&r&&ev(m_(t.known),n),t.holdfast===`set`&&r&&(u_.value={...u_.value,...m_(t.data)}),t.holdfast===`reset`&&X(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&X(`customer`,{hash:i0(`${t.known.token}`)}),tv()
+}),X(`ready`),await e,tv()
 }();
-export{F as a,W as i,a_ as n,P as o,_g as r,j as s,Z as t};
+export{I as a,G as i,r_ as n,F as o,hg as r,M as s,Q as t};

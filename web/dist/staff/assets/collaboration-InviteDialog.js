@@ -1,4 +1,4 @@
-import{E as e,En as t,Et as n,Nn as r,Sr as i,Ur as a,b as o,bt as s,er as c,ft as l,nr as u,qr as d,yt as f}from"./shared.js";import{M as p,U as m,j as h}from"./work.js";var g=[`consult`,`conference`]
+import{E as e,En as t,Et as n,Nn as r,Sr as i,Ur as a,b as o,bt as s,er as c,ft as l,nr as u,qr as d,yt as f}from"./shared.js";import{F as p,K as m,P as h}from"./work.js";var g=[`consult`,`conference`]
 ,_=50
 ;function v({one:v,onClose:y}){let b=d(``)
 ,x=d(``)

@@ -1,4 +1,4 @@
-import{En as e,O as t,an as n,dn as r,k as i,qr as a,xt as o}from"./shared.js";import{t as s}from"./contacts.js";import{n as c,t as l}from"./labels.js";import{U as u,V as d}from"./work.js";var f=[`here`,`self`,`others`,`contacts`]
+import{En as e,O as t,an as n,dn as r,k as i,qr as a,xt as o}from"./shared.js";import{t as s}from"./contacts.js";import{n as c,t as l}from"./labels.js";import{K as u,W as d}from"./work.js";var f=[`here`,`self`,`others`,`contacts`]
 ,p={all:8,found:12}
 ;function m(e,t){let n=i(t).split(/\s+/).filter(Boolean)
 ;return e.filter(({label:e})=>{let t=i(e).split(/[^\p{L}\p{N}]+/u)

@@ -65,7 +65,7 @@ function ut(e,t){let n=new Map(t.map(({key:e,value:t})=>[e.trim(),t.trim()]).fil
 var K=({record:e})=>e!==void 0&&e.ended===null
 ;function dt(e,t=``){let n=e.filter(({record:e})=>e?.session!==t)
 ;return[...n.filter(K),...n.filter(e=>!K(e))]}
-var en=/^(system\.(knowledge|forwarded_to|asked_by|spam_suspected|continues|was_(spam|answered|late))|staff\.email_cc)$/
+var en=/^(system\.(knowledge|forwarded_to|asked_by|spam_suspected|continues|returned_wait|was_(spam|answered|late))|staff\.email_cc)$/
 ;function q({label:e,children:t}){return i(`div`,{children:[i(`dt`,{children:e}),i(`dd`,{children:t})]})}
 function J({name:e,value:t}){return e===`system.deferred`||en.test(e)?null:i(`div`,{children:[i(`dt`,{children:V(e)}),i(`dd`,{class:e===`system.summary`?``:`cut`,dir:`auto`,title:t,children:/(^|\.)language$/.test(e)?p(t):i(R,{text:t})})]})}
 function Y({identifiers:e}){let t=e.filter(({kind:e})=>e===`email`).map(({value:e})=>e)

@@ -1,4 +1,4 @@
-import{En as e,Et as t,Jn as n,Sr as r,Tt as i,Wt as a,ft as o,mt as s,nr as c,ri as l,vt as u,yt as d}from"./shared.js";import{u as f}from"./talk.js";import{L as p,U as m}from"./work.js";function h({desk:t,one:c}){let{session:d}=c
+import{En as e,Et as t,Jn as n,Sr as r,Tt as i,Wt as a,ft as o,mt as s,nr as c,ri as l,vt as u,yt as d}from"./shared.js";import{u as f}from"./talk.js";import{B as p,K as m}from"./work.js";function h({desk:t,one:c}){let{session:d}=c
 ,{busy:h,error:_,run:v}=o(e=>e.code===`session_open`?m(`followUp.session_open`):s(e))
 ,y=l(r())
 ,b=async()=>{let e={"Idempotency-Key":y.current}

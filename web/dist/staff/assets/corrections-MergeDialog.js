@@ -1,4 +1,4 @@
-import{En as e,Hn as t,Jn as n,Sr as r,Ur as i,bt as a,dt as o,ft as s,nr as c,pt as l,qr as u,ri as d,yt as f}from"./shared.js";import{C as p,at as m,rt as h}from"./channels.js";import{L as g}from"./work.js";var _=50
+import{En as e,Hn as t,Jn as n,Sr as r,Ur as i,bt as a,dt as o,ft as s,nr as c,pt as l,qr as u,ri as d,yt as f}from"./shared.js";import{C as p,at as m,rt as h}from"./channels.js";import{B as g}from"./work.js";var _=50
 ;async function v({session:e,facts:t}){let{entries:r}=await n(`GET /v1/inbox`,{query:{contact_of:e,limit:_}})
 ,i=r.filter(e=>e.channel===t.peek().channel)
 ,a=await Promise.all(i.map(e=>p(e.session).catch(()=>null)))

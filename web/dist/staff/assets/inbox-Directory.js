@@ -1,4 +1,4 @@
-import{$n as e,Dr as t,En as n,Jn as r,Tt as i,Wr as a,ci as o,dt as s,pt as c,qr as l,ri as u,vt as d}from"./shared.js";import{t as f}from"./contacts.js";import{i as p,n as m}from"./labels.js";import{L as h}from"./work.js";var g=20
+import{$n as e,Dr as t,En as n,Jn as r,Tt as i,Wr as a,ci as o,dt as s,pt as c,qr as l,ri as u,vt as d}from"./shared.js";import{t as f}from"./contacts.js";import{i as p,n as m}from"./labels.js";import{B as h}from"./work.js";var g=20
 ,_=e=>Number.parseInt(e.slice(0,4),16)/65536
 ;async function v(e,t,n,r){let i=await n(e)
 ,a=[...i.contacts]

@@ -1,7 +1,7 @@
-import{En as e,Et as t,In as n,Kn as r,Nn as i,Tt as a,Vn as o,ci as s,ei as c,g as l,jr as u,mr as d,qn as f,qr as p,yt as m}from"./shared.js";import{C as h,T as g,U as _,w as v}from"./work.js";function y({one:y,onClose:b}){let x=c(()=>d.now(),[])
+import{En as e,Et as t,In as n,Kn as r,Nn as i,Tt as a,Vn as o,ci as s,ei as c,g as l,jr as u,mr as d,qn as f,qr as p,yt as m}from"./shared.js";import{D as h,E as g,K as _,O as v}from"./work.js";function y({one:y,onClose:b}){let x=c(()=>d.now(),[])
 ,S=c(()=>y.lastShown,[])
 ,C=(o(y.facts.peek().service)?.park_for_s??0)*1e3
-,w=p(g(x+C))
+,w=p(v(x+C))
 ,T=y.draft(`park`)
 ,E=p(``)
 ,D=i.value?.agents.filter(({workbin:e})=>n.value&&e).map(({agent:e})=>`agent:${e}`)??[]
@@ -10,5 +10,5 @@ import{En as e,Et as t,In as n,Kn as r,Nn as i,Tt as a,Vn as o,ci as s,ei as c,g
 ,A=O.length>1&&!y.facts.value.inbox
 ;return e(m,{title:_(`park.long`),action:_(`park.go`),onSubmit:e=>{let[t,n]=[String(e.get(`workbin`)??``),T.value.trim()]
 ;y.park({after:S,due:new Date(w.value).toISOString(),on_due:e.get(`on_due`),...t?{workbin:t}:{},...n?{note:n}:{}}),b()
-},onClose:b,children:[e(t,{label:_(`park.due`),type:`datetime-local`,required:!0,min:g(x+6e4),max:g(x+h),value:w.value,onInput:({currentTarget:e})=>w.value=e.value}),e(`div`,{class:`row presets`,children:v(x).map((t,n)=>e(a,{small:!0,onClick:()=>w.value=g(t),children:u(t,x)},n))}),A&&!n.value&&e(t,{label:_(`park.workbin`),name:`workbin`,choices:O}),A&&n.value&&e(s,{children:[e(`input`,{type:`hidden`,name:`workbin`,value:k}),e(l,{label:_(`park.workbin`),choices:O,chosen:r(k),onChange:e=>E.value=e})]}),e(t,{label:_(`park.onDue`),name:`on_due`,choices:[{value:`route`,label:_(`park.route`)},{value:`close`,label:_(`park.close`)}]}),e(t,{label:_(`park.note`),lines:2,value:T.value,onInput:({currentTarget:e})=>T.value=e.value})]})}
+},onClose:b,children:[e(t,{label:_(`park.due`),type:`datetime-local`,required:!0,min:v(x+6e4),max:v(x+g),value:w.value,onInput:({currentTarget:e})=>w.value=e.value}),e(`div`,{class:`row presets`,children:h(x).map((t,n)=>e(a,{small:!0,onClick:()=>w.value=v(t),children:u(t,x)},n))}),A&&!n.value&&e(t,{label:_(`park.workbin`),name:`workbin`,choices:O}),A&&n.value&&e(s,{children:[e(`input`,{type:`hidden`,name:`workbin`,value:k}),e(l,{label:_(`park.workbin`),choices:O,chosen:r(k),onChange:e=>E.value=e})]}),e(t,{label:_(`park.onDue`),name:`on_due`,choices:[{value:`route`,label:_(`park.route`)},{value:`close`,label:_(`park.close`)}]}),e(t,{label:_(`park.note`),lines:2,value:T.value,onInput:({currentTarget:e})=>T.value=e.value})]})}
 export{y as ParkDialog};

@@ -5515,7 +5515,7 @@ var h4=`⁠`
 ,_4=/^(\s{4}|\s*(\t|~~~|#+(\s|$)|([-+]|\d+[.)])(\s|$)))/
 ,v4=/^```\w*\n(.*?)\n?```$/ms
 ,y4=(e,t)=>n=>e.test(n.getAttribute(`style`)??``)===t&&null
-,Q=new gt({nodes:{doc:{content:`block+`},paragraph:{group:`block`,content:`text*`,parseDOM:[{tag:`p, div, tr, h1, h2, h3, h4`},{tag:`br`,closeParent:!0}],toDOM:()=>[`p`,0]},bullets:{group:`block`,content:`item+`,parseDOM:[{tag:`ul`}],toDOM:()=>[`ul`,0]},numbers:{group:`block`,content:`item+`,attrs:{start:{default:1}},parseDOM:[{tag:`ol`}],toDOM:({attrs:e})=>[`ol`,e,0]},item:{content:`paragraph`,parseDOM:[{tag:`li`}],toDOM:()=>[`li`,0]},preformatted:{group:`block`,content:`text*`,marks:``,code:!0,toDOM:()=>[`pre`,0]},picture:{group:`block`,attrs:{file:{}},draggable:!0,parseDOM:[{tag:`img[data-file]`,getAttrs:({dataset:e})=>({file:e.file})}],toDOM:({attrs:e})=>[`img`,{"data-file":e.file}]},text:{}},marks:{link:{attrs:{href:{}},inclusive:!1,parseDOM:[{tag:`a[href]`,getAttrs:e=>g4.test(e.getAttribute(`href`)??``)&&{href:e.getAttribute(`href`)}}],toDOM:({attrs:e})=>[`a`,{...e,title:e.href}]},strong:{parseDOM:[{tag:`strong, b`,getAttrs:y4(/font-weight: ?normal/,!1)},{tag:`span`,consuming:!1,getAttrs:y4(/font-weight: ?(bold|[6-9]00)/,!0)}],toDOM:()=>[`strong`]},em:{parseDOM:[{tag:`em, i`},{tag:`span`,getAttrs:y4(/font-style: ?italic/,!0)}],toDOM:()=>[`em`]},code:{parseDOM:[{tag:`code`}],toDOM:()=>[`code`]}}})
+,Q=new gt({nodes:{doc:{content:`block+`},paragraph:{group:`block`,content:`text*`,parseDOM:[{tag:`p, div, tr, h1, h2, h3, h4`},{tag:`br`,closeParent:!0}],toDOM:()=>[`p`,0]},bullets:{group:`block`,content:`item+`,parseDOM:[{tag:`ul`}],toDOM:()=>[`ul`,0]},numbers:{group:`block`,content:`item+`,attrs:{start:{default:1}},parseDOM:[{tag:`ol`,getAttrs:e=>({start:Number(e.getAttribute(`start`)?.match(/^\d\d?$/)??1)})}],toDOM:({attrs:e})=>[`ol`,e,0]},item:{content:`paragraph`,parseDOM:[{tag:`li`}],toDOM:()=>[`li`,0]},preformatted:{group:`block`,content:`text*`,marks:``,code:!0,toDOM:()=>[`pre`,0]},picture:{group:`block`,attrs:{file:{}},draggable:!0,parseDOM:[{tag:`img[data-file]`,getAttrs:({dataset:e})=>({file:e.file})}],toDOM:({attrs:e})=>[`img`,{"data-file":e.file}]},text:{}},marks:{link:{attrs:{href:{}},inclusive:!1,parseDOM:[{tag:`a[href]`,getAttrs:e=>g4.test(e.getAttribute(`href`)??``)&&{href:e.getAttribute(`href`)}}],toDOM:({attrs:e})=>[`a`,{...e,title:e.href}]},strong:{parseDOM:[{tag:`strong, b`,getAttrs:y4(/font-weight: ?normal/,!1)},{tag:`span`,consuming:!1,getAttrs:y4(/font-weight: ?(bold|[6-9]00)/,!0)}],toDOM:()=>[`strong`]},em:{parseDOM:[{tag:`em, i`},{tag:`span`,getAttrs:y4(/font-style: ?italic/,!0)}],toDOM:()=>[`em`]},code:{parseDOM:[{tag:`code`}],toDOM:()=>[`code`]}}})
 ,b4=e=>/[()*]/.test(e)?`%${e.charCodeAt(0).toString(16)}`:encodeURI(e)
 ;function x4(e,t,n){let[,r=``,i=``,a=``]=/^(\s*)(.*?)(\s*)$/s.exec(e.text??``)??[]
 ,o=t=>e.marks.find(({type:e})=>e.name===t)
@@ -5587,14 +5587,15 @@ let o=r.before(r.depth-(i-1))
 })
 }}},isInputRules:!0})
 ;return t}({rules:[Ts(/^[-*] $/,$.bullets),Ts(/^1\. $/,$.numbers,void 0,()=>!1)]}),uc({"Mod-b":_o(t3.strong),"Mod-i":_o(t3.em),"Mod-z":vs,"Mod-y":ys,"Shift-Mod-z":ys,Enter:i3,"Shift-Enter":i3,Backspace:vo(ws,(e,t)=>e.selection.empty&&e.selection.$from.parentOffset===0&&gc($.item)(e,t))}),uc(D)]
-,o3=e=>!!e?.files.length&&!e.types.includes(`text/plain`)
-,s3=class{constructor(e,t,n){this.options=n;
+,o3=e=>e.replace(/(<\/(?:p|div)>\s*)?<\/t[dh]>\s*(?=<t[dh][\s>])/gi,(e,t)=>t?e:` | ${e}`)
+,s3=e=>!!e?.files.length&&!e.types.includes(`text/plain`)
+,c3=class{constructor(e,t,n){this.options=n;
 let r=e3(t,n.files())
-;this.view=new wg({mount:e},{state:ha.create({doc:r,selection:w.atEnd(r),plugins:a3}),dispatchTransaction:e=>this.apply(e),clipboardTextParser:(e,t)=>new _(d.from(e.split(/\r\n?|\n/).map(e=>$.paragraph.create(null,e?Q.text(e,t.marks()):null))),1,1),clipboardTextSerializer:({content:e})=>e.textBetween(0,e.size,`
+;this.view=new wg({mount:e},{state:ha.create({doc:r,selection:w.atEnd(r),plugins:a3}),dispatchTransaction:e=>this.apply(e),clipboardTextParser:(e,t)=>new _(d.from(e.split(/\r\n?|\n/).map(e=>$.paragraph.create(null,e?Q.text(e,t.marks()):null))),1,1),transformPastedHTML:o3,clipboardTextSerializer:({content:e})=>e.textBetween(0,e.size,`
 `),handlePaste:({state:e},{clipboardData:t})=>{let n=t?.getData(`text/plain`).trim()??``
 ,r=!e.selection.empty&&n3.test(n)&&!n3.test(this.selectedText)
 ;return r&&this.setLink(n),r},nodeViews:{picture:({attrs:e})=>{let t=document.createElement(`img`)
-;return n.loadPicture(e.file,t),{dom:t}}},handleDOMEvents:{keydown:(e,t)=>(n.onKey(t),t.defaultPrevented||t.key===`Escape`||t.altKey&&/^Arrow(Up|Down)$/.test(t.key)),paste:(e,{clipboardData:t})=>o3(t),drop:(e,{dataTransfer:t})=>o3(t),focus:e=>void(getSelection()?.isCollapsed&&e.focus())}})
+;return n.loadPicture(e.file,t),{dom:t}}},handleDOMEvents:{keydown:(e,t)=>(n.onKey(t),t.defaultPrevented||t.key===`Escape`||t.altKey&&/^Arrow(Up|Down)$/.test(t.key)),paste:(e,{clipboardData:t})=>s3(t),drop:(e,{dataTransfer:t})=>s3(t),focus:e=>void(getSelection()?.isCollapsed&&e.focus())}})
 }
 get markdown(){return C4(this.view.state.doc,this.options.files())}
 get link(){let{$from:e,empty:t}=this.view.state.selection
@@ -5628,4 +5629,4 @@ let i=e=>!!e&&!r.files().some(({id:t})=>t===e)
 ;n.state.doc.children.some(({attrs:e})=>i(e.file))?this.show(this.markdown):r.onChange(this.markdown,t&&e.docChanged)
 }
 }
-;export{s3 as Editor};
+;export{c3 as Editor};

@@ -1,4 +1,4 @@
-import{$n as e,$r as t,An as n,Ar as r,Bn as i,C as a,Cr as o,D as s,Dr as c,En as l,Et as u,F as d,Gn as f,Gt as ee,Hn as p,Hr as m,Ht as h,Ir as te,Jn as g,Mn as ne,Nn as _,On as v,Qt as re,S as y,T as ie,Tt as b,Ur as x,Ut as S,Vr as ae,Wr as C,an as oe,ar as se,ci as w,cn as ce,ct as le,dn as ue,ei as de,er as et,ft as tt,gr as nt,ii as rt,jr as T,nt as it,pt as at,qr as E,ri as D,si as O,un as ot,v as st,vr as k,vt as ct,w as lt,wr as A,x as ut,yr as dt,zn as j,zt as en}from"./shared.js";import{D as tn,E as nn,i as rn,r as an}from"./channels.js";import{E as on,F as sn,k as M,l as cn,u as ln}from"./work.js";import{f as N,l as un,t as dn}from"./contacts.js";import{n as er,r as P,t as tr}from"./labels.js";import{j as nr,u as rr}from"./talk.js";function ir(e,t,n){if(e.startsWith(`longest_`))return t.numerator>=n.numerator?t:n;let r=t.numerator+n.numerator
+import{$n as e,$r as t,An as n,Ar as r,Bn as i,C as a,Cr as o,D as s,Dr as c,En as l,Et as u,F as d,Gn as f,Gt as ee,Hn as p,Hr as m,Ht as h,Ir as te,Jn as g,Mn as ne,Nn as _,On as v,Qt as re,S as y,T as ie,Tt as b,Ur as x,Ut as S,Vr as ae,Wr as C,an as oe,ar as se,ci as w,cn as ce,ct as le,dn as ue,ei as de,er as et,ft as tt,gr as nt,ii as rt,jr as T,nt as it,pt as at,qr as E,ri as D,si as O,un as ot,v as st,vr as k,vt as ct,w as lt,wr as A,x as ut,yr as dt,zn as j,zt as en}from"./shared.js";import{D as tn,E as nn,i as rn,r as an}from"./channels.js";import{M,R as on,k as sn,l as cn,u as ln}from"./work.js";import{f as N,l as un,t as dn}from"./contacts.js";import{n as er,r as P,t as tr}from"./labels.js";import{j as nr,u as rr}from"./talk.js";function ir(e,t,n){if(e.startsWith(`longest_`))return t.numerator>=n.numerator?t:n;let r=t.numerator+n.numerator
 ,i=(t.denominator??0)+(n.denominator??0)
 ;return t.denominator===void 0&&n.denominator===void 0?{numerator:r}:{numerator:r,denominator:i}}
 function ar({numerator:e,denominator:t=1},n){let r=e/t
@@ -103,7 +103,7 @@ function ea({text:e}){let{contacts:t}=dn(e)
 ;return l(w,{children:[t.length>0&&l(`ul`,{class:`contact-hits`,"aria-label":q(`contacts.title`),children:t.map(e=>l(`li`,{children:l(`button`,{type:`button`,class:`button bare`,onClick:()=>n.value=e,children:[l(oe,{}),l(`b`,{class:`cut`,dir:`auto`,children:er(e)}),l(`span`,{class:`cut soft`,dir:`auto`,children:tr(e)})]})},e.contact_id))}),n.value&&l(N,{summary:n.value,onOpen:({session:e})=>{r(),y({open:e},{step:!0})
 },onClose:r})]})}
 function ta(){let e=a.value
-;return l(w,{children:[l(`header`,{class:`figure-heading`,children:[l(`div`,{class:`grow`,children:[l(`p`,{class:`small-text soft`,children:q(`figure.title`)}),l(`h2`,{dir:`auto`,children:e.label??A(e.metric??``)})]}),l(b,{small:!0,onClick:()=>y(sn(`all`),{step:!0}),children:q(`figure.leave`)})]}),l(`ul`,{class:`chips`,"aria-label":q(`figure.filters`),children:V(e).map(([t,n])=>{let r=ui(t,n,e.zone)
+;return l(w,{children:[l(`header`,{class:`figure-heading`,children:[l(`div`,{class:`grow`,children:[l(`p`,{class:`small-text soft`,children:q(`figure.title`)}),l(`h2`,{dir:`auto`,children:e.label??A(e.metric??``)})]}),l(b,{small:!0,onClick:()=>y(on(`all`),{step:!0}),children:q(`figure.leave`)})]}),l(`ul`,{class:`chips`,"aria-label":q(`figure.filters`),children:V(e).map(([t,n])=>{let r=ui(t,n,e.zone)
 ;return r&&l(`li`,{class:`chip`,dir:`auto`,children:r},`${t} ${n}`)})})]})}
 var na=[`contact`,`queue`,`service`,`state`,`disposition`,`channel`,`missed_deadline`]
 ,ra=8
@@ -147,7 +147,7 @@ var ua=(e,t)=>e.isActive(t)||!!e.board.value?.open.some(e=>e.session===t&&e.agen
 ,p={alias:r.email||r.phone||o||ee||Object.values(r)[0]||``,time:f?F(s,f):T(s),result:n||i(u??``),snippets:!!d?.length&&l(la,{snippets:d})}
 ,m=M(t)
 ,h=m.status===`wrap_up`&&!ua(e,t.session)
-;return l(on,{desk:e,entry:h?{...m,status:`closed`}:m,found:p})}
+;return l(sn,{desk:e,entry:h?{...m,status:`closed`}:m,found:p})}
 function eo({found:{item:e,at:t,contact_name:n,snippets:r}}){let i=a.value.item===e.item_id
 ;return l(`li`,{children:l(`a`,{class:`line hit ${i?`here`:``}`,"aria-current":i?`true`:void 0,...lt({item:e.item_id,open:``}),children:[l(ee,{}),l(`b`,{class:`cut`,dir:`auto`,children:e.title}),l(`span`,{class:`time`,children:T(t)}),r.length>0?l(la,{snippets:r}):l(`span`,{class:`last cut`,dir:`auto`,children:e.text}),l(`span`,{class:`details`,children:[l(`span`,{class:`cut grow`,dir:`auto`,children:n}),P(e.kind)]})]})})}
 var to=500

@@ -19,10 +19,10 @@ return}let[u=``,d=``]=c.value.split(/ (.*)/s)
 ;return c(q,{label:f,class:`ask`,onClose:l,children:c(`form`,{onSubmit:e=>{e.preventDefault(),d(e.currentTarget)
 },children:[c(`h2`,{children:f}),c(ie,{name:`target`,label:Z(`hand.to`),empty:a,choices:s,text:r.value,onText:e=>{r.value=e,i.value=``
 },trouble:i.value}),c(u,{label:Z(`hand.note`),name:`word`,lines:2}),c(`div`,{class:`row`,children:[c(E,{type:`submit`,primary:!0,children:Z(`hand.go`)}),c(E,{onClick:l,children:Z(`dialog.cancel`)})]})]})})}
-function ur({asks:{session:e,name:t},supervisor:n}){let r=()=>n.dialog.value=null
-,i=Z(`close.title`,{name:O(t)})
-;return c(q,{label:i,class:`ask`,onClose:r,children:c(`form`,{onSubmit:t=>{t.preventDefault(),r(),n.close(e)
-},children:[c(`h2`,{children:i}),c(`p`,{children:Z(`close.what`)}),c(`div`,{class:`row`,children:[c(E,{type:`submit`,primary:!0,children:Z(`act.close`)}),c(E,{onClick:r,children:Z(`dialog.cancel`)})]})]})})}
+function ur({asks:e,supervisor:t}){let n=()=>t.dialog.value=null
+,r=Z(`close.title`,{name:O(e.name)})
+;return c(q,{label:r,class:`ask`,onClose:n,children:c(`form`,{onSubmit:r=>{r.preventDefault(),n(),t.close(e)
+},children:[c(`h2`,{children:r}),c(`p`,{children:Z(`close.what`)}),c(`div`,{class:`row`,children:[c(E,{type:`submit`,primary:!0,children:Z(`act.close`)}),c(E,{onClick:n,children:Z(`dialog.cancel`)})]})]})})}
 var dr=6e4
 ;function ei(e,t,n){let r=new Map(e.map(e=>[e.agent,e]))
 ,i=(x.value?.agents??[]).filter(({units:e})=>!n||e.includes(n)).map(e=>({one:e,value:e.agent,label:e.nick,hint:[D(e.skills),...e.queues.map(J)].join(` `)}))
@@ -108,9 +108,9 @@ ${r.value}`:t
 }})]}),i.isClosed?c(`p`,{class:`under`,children:Z(`seat.over`)}):c(`footer`,{children:[u?c(`p`,{class:`under`,children:[Z(`seat.yours`),` `,c(`a`,{...F(`watch`,`inbox`),children:Z(`seat.desk`)})]}):c(ca,{chat:e,supervisor:t}),(i.mode===`coach`||i.mode===`open`)&&c(ia,{chat:e,socket:t.socket,name:a})]})]})}
 function ca({chat:e,supervisor:t}){let{mode:n}=e.summary.value
 ;return c(`fieldset`,{class:`switch`,children:[c(`legend`,{class:`unseen`,children:Z(`seat.part`)}),aa.map(r=>c(`label`,{children:[c(`input`,{type:`radio`,name:`part-${e.session}`,checked:n===r,onChange:()=>t.join(e,r)}),Z(`seat.${r}`)]},r))]})}
-function la({chat:{session:e,summary:t},name:n,supervisor:r}){let{take:i}=r
-,a=i.wanted.value.has(e)
-;return c(d,{label:Z(`seat.more`),icon:U,children:[c(E,{bare:!0,onClick:()=>r.dialog.value={what:`hand`,session:e,name:n},children:Z(`act.hand`)}),t.value.agent!==r.me&&(a||i.isPossible)&&c(E,{bare:!0,disabled:a,onClick:()=>void i.go(e,t.value.agent||null),children:Z(a?`act.taking`:`act.take`)}),c(E,{bare:!0,onClick:()=>r.dialog.value={what:`routing`,session:e,name:n},children:Z(`act.routingLong`)}),c(E,{bare:!0,onClick:()=>r.dialog.value={what:`close`,session:e,name:n},children:Z(`act.close`)})]})}
+function la({chat:{session:e,summary:t,model:n},name:r,supervisor:i}){let{take:a}=i
+,o=a.wanted.value.has(e)
+;return c(d,{label:Z(`seat.more`),icon:U,children:[c(E,{bare:!0,onClick:()=>i.dialog.value={what:`hand`,session:e,name:r},children:Z(`act.hand`)}),t.value.agent!==i.me&&(o||a.isPossible)&&c(E,{bare:!0,disabled:o,onClick:()=>void a.go(e,t.value.agent||null),children:Z(o?`act.taking`:`act.take`)}),c(E,{bare:!0,onClick:()=>i.dialog.value={what:`routing`,session:e,name:r},children:Z(`act.routingLong`)}),c(E,{bare:!0,onClick:()=>i.dialog.value={what:`close`,session:e,name:r,after:n.events.peek().at(-1)?.seq},children:Z(`act.close`)})]})}
 function ua({supervisor:e}){let t=e.chats.value
 ,n=t.filter(({summary:e})=>e.value.isOver).length
 ,r=e=>t.some(({followed:t,summary:{value:n}})=>t===e||n.agent===e&&!n.isOver)
@@ -187,8 +187,8 @@ async transfer(e,t,n,r=``){await this.report(Z(`done.handed`,{name:O(n)}),async(
 ;r&&await R(`POST /v1/sessions/{session}/notes`,{path:n,body:{id:T(),text:r}}),await R(`POST /v1/sessions/{session}/transfer`,{path:n,body:{id:T(),...t}})
 })
 }
-async close(e){let t={path:{session:e},body:{id:T()}}
-;await this.report(Z(`done.closed`),()=>R(`POST /v1/sessions/{session}/close`,t))
+async close({session:e,after:t}){let n={path:{session:e},body:{id:T(),after:t??null}}
+;await this.report(Z(`done.closed`),()=>R(`POST /v1/sessions/{session}/close`,n))
 }
 async setAgentState(e,t,n){let r={path:{agent:e},body:{id:T(),state:n}}
 ;await this.report(Z(`done.${n}`,{name:t}),()=>R(`POST /v1/agents/{agent}/state`,r))
