@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { expect } from "@playwright/test";
 import { Staff } from "../screenshots/shop.mjs";
-import { LAPTOP, look } from "../support/browser.mjs";
+import { hold, LAPTOP, look } from "../support/browser.mjs";
 import { test } from "../support/fixtures.mjs";
 import { freePorts } from "../support/node.mjs";
 import { DeskUser } from "./setup.mjs";
@@ -71,6 +71,23 @@ test("Complete gives up if a message on its way is rejected", async ({ startNode
   await page.locator(".take-back").click();
   await expect(ann.box()).toHaveValue(/^Use the card/);
 });
+
+for (const [act, body] of Object.entries({ close: {}, transfer: { queue: "support" } })) {
+  test(`a reply that a ${act} overtakes is shown as not sent`, async ({ startNode, person }) => {
+    const node = await startNode(CENTER);
+    const ann = await DeskUser.arrive(await person(LAPTOP), node, "ann");
+    const { session } = await call(node, "", "", { service: "support", nick: "Cora", text: "A label?" });
+    await ann.setReady(true);
+    await ann.accept();
+    await ann.setReady(false);
+    const release = await hold(ann.page, "**/messages");
+    await ann.write("Here is your label.");
+    await ann.attach("label.txt", "text/plain", Buffer.from("4711"));
+    await (await Staff.signIn(node, "sue")).call("POST", `sessions/${session}/${act}`, body);
+    release();
+    await expect(ann.panel().locator(".unsent")).toContainText(/was not sent.*your label.*label.txt/s);
+  });
+}
 
 test("a bulk Complete skips and names a customer who has written again", async ({ startNode, person }) => {
   const node = await startNode(CENTER);

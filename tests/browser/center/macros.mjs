@@ -7,9 +7,10 @@ import path from "node:path";
 import { text } from "node:stream/consumers";
 import { expect } from "@playwright/test";
 import { Staff } from "../screenshots/shop.mjs";
-import { LAPTOP } from "../support/browser.mjs";
+import { hold, LAPTOP } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
 import { test } from "../support/fixtures.mjs";
+import { addFile } from "./drafting.mjs";
 import { DeskUser, PASSWORD_HASH } from "./setup.mjs";
 
 const SERVER = path.join(import.meta.dirname, "../../../config/demo-mailbox/server.py");
@@ -95,6 +96,22 @@ test("macros in an email and in a chat", async ({ folder, startNode, person }) =
   await ann.offer("Omar").getByRole("button", { name: "Accept" }).click();
   await ann.sees("Is it settled?");
   const replies = async () => (await caller.texts()).filter((text) => text === "It is settled.").length;
+
+  await test.step("what the agent types while a reply is on its way stays in the box", async () => {
+    const release = await hold(ann.page, "**/messages");
+    await ann.box().fill("Here is the form.");
+    await addFile(ann, "form.txt");
+    await ann.box().press("Enter");
+    await ann.page.keyboard.type("Do not ");
+    await addFile(ann, "later.txt");
+    release();
+    await expect(ann.page.locator(".composer .send")).not.toContainText("Sending");
+    await ann.page.keyboard.type("pay twice.");
+    await expect(ann.box()).toHaveValue("Do not pay twice.");
+    assert.ok((await caller.texts()).includes("Here is the form."));
+    await ann.page.getByRole("button", { name: /later\.txt/ }).click();
+    await ann.box().fill("");
+  });
 
   await test.step("a step that the server rejects holds back the reply and the other steps", async () => {
     await pick("done");

@@ -1303,7 +1303,7 @@ let f=()=>{let r=(c.current??t).value.trimEnd()
 ,p=e=>{i?.(e)||e.key!==`Enter`||e.shiftKey||e.isComposing||e.keyCode===229||(e.preventDefault(),f())
 }
 ;return G(`form`,{id:e.formId,class:`composer ${e.class??``}`,onSubmit:e=>{e.preventDefault(),f()
-},children:[a,e.box?.(p,e=>u.typed(e))??G(`textarea`,{ref:c,id:e.id,name:e.name??`text`,rows:1,disabled:e.disabled,readOnly:e.readOnly,dir:`auto`,"aria-label":e.label??V(`write.label`),placeholder:e.hint??V(`write.hint`),enterkeyhint:`send`,...e.list?{"aria-autocomplete":`list`,"aria-controls":e.list.id,"aria-activedescendant":e.list.row}:{},onInput:({currentTarget:e})=>{t.value=e.value,u.typed(e.value)
+},children:[a,e.box?.(p,e=>u.typed(e))??G(`textarea`,{ref:c,id:e.id,name:e.name??`text`,rows:1,disabled:e.disabled,dir:`auto`,"aria-label":e.label??V(`write.label`),placeholder:e.hint??V(`write.hint`),enterkeyhint:`send`,...e.list?{"aria-autocomplete":`list`,"aria-controls":e.list.id,"aria-activedescendant":e.list.row}:{},onInput:({currentTarget:e})=>{t.value=e.value,u.typed(e.value)
 },onKeyDown:p}),o??G(q,{type:`submit`,primary:!0,iconLabel:V(`write.send`),icon:rd,class:`send`})]})}
 var hd=new Map
 ,gd=new nl(`sessionStorage`,`holdfast.tab.`)

@@ -150,7 +150,7 @@ let m=()=>{let r=(u.current??t).value.trimEnd()
 ,h=e=>{!a?.(e)&&en(e)&&(e.preventDefault(),m())
 }
 ;return c(`form`,{id:e.formId,class:`composer ${e.class??``}`,onSubmit:e=>{e.preventDefault(),m()
-},children:[o,e.box?.(h,e=>f.typed(e))??c(`textarea`,{ref:u,id:e.id,name:e.name??`text`,rows:1,disabled:e.disabled,readOnly:e.readOnly,dir:`auto`,"aria-label":e.label??r(`write.label`),placeholder:e.hint??r(`write.hint`),enterkeyhint:`send`,...e.list?{"aria-autocomplete":`list`,"aria-controls":e.list.id,"aria-activedescendant":e.list.row}:{},onInput:({currentTarget:e})=>{t.value=e.value,f.typed(e.value)
+},children:[o,e.box?.(h,e=>f.typed(e))??c(`textarea`,{ref:u,id:e.id,name:e.name??`text`,rows:1,disabled:e.disabled,dir:`auto`,"aria-label":e.label??r(`write.label`),placeholder:e.hint??r(`write.hint`),enterkeyhint:`send`,...e.list?{"aria-autocomplete":`list`,"aria-controls":e.list.id,"aria-activedescendant":e.list.row}:{},onInput:({currentTarget:e})=>{t.value=e.value,f.typed(e.value)
 },onKeyDown:h}),s??c(T,{type:`submit`,primary:!0,iconLabel:r(`write.send`),icon:ot,class:`send`})]})}
 function oa(e){return e.type===`message`?la(e):e.type===`notice`&&e.kind===`file`?e.name:null}
 var sa={url:!0,custom:!0,file:!0,nick:!1,read:!1}

@@ -1,5 +1,5 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./collaboration-InviteDialog.js`,`./shared.js`,`./shared.css`,`./assist-assist.js`,`./channels.js`,`./talk.js`,`./macros.js`,`./talk.css`,`./channels.css`,`./assist.css`,`./actions-actions.js`,`./Values.js`,`./Values.css`,`./RunDetails.js`,`./ArgumentFields.js`,`./email-email.js`,`./Recipients.js`,`./Recipients.css`,`./commands-KeyList.js`,`./palette.css`,`./commands-Palette.js`,`./contacts.js`,`./labels.js`,`./contacts.css`,`./parking-ParkDialog.js`,`./list-AwayDialog.js`,`./inbox-BulkActions.js`,`./inbox.css`,`./followUps-Reply.js`,`./Reply.css`,`./corrections-AfterClose.js`,`./corrections.css`,`./corrections-MergeDialog.js`,`./routing-Routing.js`,`./Routing.js`,`./Routing.css`,`./search-search.js`,`./search.css`,`./inbox-Directory.js`,`./preferences-SavedViews.js`,`./i18n2.js`,`./preferences-Notifications.js`,`./push.js`,`./Notifications.css`,`./review-Review.js`,`./Review.css`,`./preferences-push.js`]))=>i.map(i=>d[i])
-;import{$ as e,$n as t,$r as n,A as r,An as i,Ar as a,At as o,B as s,Bn as c,Br as l,C as u,Cn as d,Cr as f,D as p,Dt as m,E as h,En as g,Et as _,F as v,Fn as y,Fr as b,Ft as x,G as S,Gn as C,H as w,Hn as T,Hr as E,Ht as ee,I as te,In as ne,Ir as re,J as ie,Jn as D,Jr as O,Jt as ae,K as oe,Kn as se,Kr as ce,Ln as le,Mn as ue,Mt as de,Nn as k,Nt as fe,O as pe,On as A,Ot as me,P as he,Pn as ge,Qr as j,R as _e,Rn as et,Rt as tt,S as M,Sn as nt,Sr as N,T as rt,Tn as it,Tt as P,U as at,Un as ot,Ur as F,V as st,Vn as ct,Vr as I,Vt as lt,W as ut,Wt as dt,X as ft,Xr as pt,Y as mt,Yr as ht,Zr as L,_ as gt,_n as _t,_r as en,an as tn,at as nn,b as rn,bn as an,br as on,ci as R,cr as sn,ct as cn,dn as ln,dr as un,dt as dn,ei as fn,en as pn,er as mn,et as hn,fn as gn,fr as _n,ft as er,g as tr,h as nr,hr as rr,ii as ir,in as ar,ir as or,it as sr,j as cr,jn as lr,jr as ur,jt as dr,k as z,kn as fr,kr as pr,kt as mr,ln as hr,lr as gr,lt as B,mn as _r,mr as ei,mt as V,nn as ti,nr as H,nt as ni,or as ri,ot as ii,p as ai,pn as oi,pr as si,pt as ci,qn as li,qr as U,qt as ui,ri as W,rn as di,rt as fi,si as G,tn as pi,tt as mi,un as hi,ur as gi,ut as _i,v as ea,vn as ta,vr as na,vt as ra,w as ia,wn as aa,wt as oa,x as sa,xn as ca,y as la,yn as ua,yr as da,z as fa,zn as K,zt as q}from"./shared.js";import{B as pa,C as ma,D as ha,F as ga,H as _a,J,K as eo,M as to,O as no,P as ro,Q as io,S as ao,T as oo,V as so,a as co,i as lo,it as uo,n as fo,nt as po,o as mo,ot as ho,q as go,rt as _o,st as es,t as ts,w as ns,x as rs,y as is}from"./channels.js";import{A as as,C as os,D as ss,E as cs,F as ls,L as us,M as ds,O as fs,R as ps,S as ms,T as hs,b as gs,i as _s,l as ec,n as tc,o as nc,r as rc,s as ic,t as ac,u as oc,x as sc,y as cc,z as lc}from"./talk.js";import{i as uc,n as dc,r as fc,t as pc}from"./macros.js";import{d as mc,f as hc,i as gc,n as _c,r as el}from"./contacts.js";var Y=E({"title.calm":`Holdfast Inbox`,"title.offer":`{name} is waiting`,"title.unread":`({count}) Holdfast Inbox`,"notify.reply":`New message: {name}`,"notify.offer":`{name} is waiting for you`,"own.ready":`Available`,"own.notReady":`Unavailable`,"own.unsure":`{state} (not confirmed)`,"own.go":`Set to Available`,"own.rest":`Set to Unavailable`,"own.toggle":`Toggle availability`,"own.menu":`Set status`,"away.go":`Away until…`,"away.title":`Absence`,"away.hint":`Your conversations stay yours. Until you return, the team sees at once those that need a reply.`,"away.day":`First day back`,"away.save":`Save`,"away.end":`I am back`,"own.notifications":`Notifications…`,"own.signOut":`Sign out`,"reason.break":`Break`,"reason.lunch":`Lunch`,"reason.after":`After-call work`,"reason.training":`Training`,"sound.off":`Sound: off`,"sound.low":`Sound: low`,"sound.full":`Sound: on`,"offer.title":`Offers`,"offer.left":`seconds left`,"offer.waits":`Wait time {time}.`,"offer.before":`Previously offered to {names}.`,"offer.afterwards":`The chat has ended and needs follow-up.`,"offer.accept":`Accept`,"offer.decline":`Decline`,"offer.acceptWhom":`Accept {name}`,"offer.declineWhom":`Decline {name}`,"list.title":`Conversations`,"list.waiting":`Live: needs reply`,"list.answered":`Live: replied`,"list.filing":`Wrap-up`,"list.finished":`Completed`,"line.writes":`Typing…`,"line.taking":`Connecting…`,"line.draft":`Draft:`,"line.unread":{one:`unread message`,other:`unread messages`},"sheet.title":`Conversation with {name}`,"sheet.back":{one:`Back to list, {count} waiting`,other:`Back to list, {count} waiting`},"sheet.closes":`This chat is inactive and will close in {time} unless a message is sent.`,"sheet.leftMessage":`Left a message`,"sheet.awayEmail":`{name} is away and will get your reply by email, at {email}.`,"sheet.away":`{name} is away and will see your messages on return.`,"lost.since":`Offline since {time}.`,"lost.writeOn":`You can keep typing. Messages are sent when the connection is restored.`,"pending.anyway":`Send anyway`,"pending.again":`Retry`,"pending.back":`Cancel sending`,"write.to":`Message type`,"write.toCustomer":`Reply to {name}`,"write.toColleagues":`Internal note`,"write.unseen":`Not visible to {name}`,"write.whisper":`Add note`,"write.yours":`You can now reply to {name}. This is still an internal note.`,"write.lostFile":`The browser no longer has {file}. Attach it again.`,"write.whisperHint":`Write an internal note`,"write.how":`{key}: internal note`,"write.back":`{key}: reply to customer`,"responses.open":`Responses`,"responses.title":`Responses`,"responses.seen":`Preview for {name}`,"responses.noFile":`Remove attachment`,"responses.take":`insert`,"responses.none":`No matching responses. Press Enter to send the text as typed.`,"choices.open":`Add quick replies`,"choices.lines":`Quick replies, one per line`,"choices.drop":`Remove quick replies`,"transfer.go":`Transfer`,"transfer.long":`Transfer to a queue or agent`,"transfer.to":`Queue or agent`,"transfer.queue":`Queue`,"transfer.agentAway":`{name} cannot accept now. The customer will wait, or get another agent.`,"transfer.queueAway":`Nobody in this queue can accept now. The customer will wait.`,"transfer.note":`Transfer note`,"transfer.unknown":`No queue or agent is named {name}. Choose one of: {names}.`,"more.title":`More`,"more.close":`End chat and start wrap-up`,"more.leave":`Return to queue`,"more.leaveCoaching":`Leave conversation`,"done.taking":`Connecting to {name}…`,"done.file":`The chat has ended. Choose an outcome and complete it.`,"done.done":`Completed.`,"done.unsent":`Your reply was not sent`,"done.as":`Completed: {result}.`,"done.next":`Next: {name}`,"done.close":`Dismiss`,"person.title":`Customer`,"person.long":`Show customer details and history`,"person.close":`Close`,"person.proved":`Verified: {identity}`,"person.said":`Unverified`,"past.title":`Previous conversation: {service}, {day}`,"past.back":`Back to current conversation`,"past.loads":`Loading conversation…`,"notes.later":`Cancel`,"people.title":`Participants`,"people.you":`You`,"people.away":`Away`,"people.writes":`Typing`,"people.watches":`Monitoring`,"people.coaches":`Coaching`,"people.bot":`Bot`,"people.youAnswer":`Agent`,"people.answers":`Agent`,"finish.long":`Complete with an outcome`,"finish.result":`Outcome`,"finish.note":`Closing note`,"finish.go":`Complete`,"finish.unknown":`No outcome is named {name}. Choose one of: {names}.`,"embedded.notYours":`This conversation appears here when it is offered or assigned to you.`,"empty.title":`No open conversations`,"empty.nobody":`No customers waiting`,"empty.queued":{one:`{count} live chat in the queue`,other:`{count} live chats in the queue`},"empty.offer":`Select Accept or press {key}.`,"empty.some":`No conversation selected`,"empty.ready":`You are available. A sound plays when a live chat is offered to you.`,"empty.notReady":`You are unavailable, so no live chats are offered to you.`,"status.room":`of {capacity} live chats`,"status.line":{one:`{count} in queue, waiting {time}`,other:`{count} in queue, longest wait {time}`},"status.nobody":`0 in queue`,"status.unsent":{one:`{count} unsent message`,other:`{count} unsent messages`},"status.try":`Reconnect now`,"status.mute":`Click anywhere to enable sound`,"trouble.close":`Close`,"commands.title":`Commands`,"commands.here":`Conversation with {name}`,"commands.self":`You`,"commands.others":`Conversations`,"commands.none":`No matches`,"commands.choose":`select`,"commands.do":`run`,"keys.title":`Keyboard shortcuts`,"keys.accept":`Accept offer`,"keys.decline":`Decline offer`,"keys.next":`Next conversation`,"keys.previous":`Previous conversation`,"keys.nth":`Go to conversation 1 to 9`,"keys.part":`Move between panels`,"keys.write":`Focus the message box`,"keys.change":`{command}, {key}: change shortcut`,"keys.press":`Press keys`,"keys.how":`To change a shortcut, select it and press the new keys. Escape restores the default.`,"keys.taken":`{key} is already in use.`,"keys.bare":`{key} is needed for typing. Combine it with Ctrl or Alt.`,"keys.close":`Close`,"reason.noAnswer":`No answer`,"own.noAnswer":`You are now unavailable because of missed offers.`,"status.load":`of {capacity} capacity in use`,"status.external":`External work: {names}`,"person.verified":`Verified`,"person.previous":`Last agent`,"commands.findContacts":`Search commands, conversations and contacts`,"commands.contacts":`Contacts`,"why.title":`Why me:`,"why.preferred":`You are this customer's preferred agent.`,"why.only":`You are the only eligible agent.`,"why.first":`Best match of {count} eligible agents, idle for {idle}.`,"why.skills":`Skills: {skills}.`,"why.expanded":`Routing was expanded to tier {tier}.`,"offer.consult":`{name} asks for a consult`,"offer.conference":`{name} invites you to a conference`,"offer.transferred":`Transferred by {name}`,"offer.colleague":`A colleague`,"pull.takeWhom":`Take {name}`,"invite.go":`Invite`,"invite.long":`Invite a colleague`,"invite.find":`Search by name, skill or queue`,"invite.whom":`Colleague or queue`,"invite.load":`load {load} of {capacity}`,"invite.available":`{count} available`,"invite.signedOut":`Signed out`,"invite.mode":`Type`,"invite.consult":`Consult`,"invite.consultHint":`Hidden from {name}. The colleague writes only internal notes.`,"invite.conference":`Conference`,"invite.conferenceHint":`The colleague joins visibly and can write to {name}.`,"invite.note":`Note for the colleague`,"invite.notSignedIn":`This colleague is not signed in.`,"invite.atCapacity":`This colleague does not have enough free capacity.`,"people.consult":`Consulting`,"people.conference":`In conference`,"people.invited.consult":`Asked to consult`,"people.invited.conference":`Invited to conference`,"colleague.conference":`Add to conference`,"colleague.conferenceWhom":`Add {name} to the conference`,"colleague.transfer":`Transfer`,"colleague.transferWhom":`Transfer to {name}`,"colleague.remove":`Remove`,"colleague.removeWhom":`Remove {name}`,"colleague.cancelWhom":`Cancel the invitation to {name}`,"colleague.leave.consult":`Leave consult`,"colleague.leave.conference":`Leave conference`,"transfer.step":`Flow step`,"transfer.toOrStep":`Queue, agent or flow step`,"transfer.return":`Offer the conversation to me afterwards`,"park.go":`Snooze`,"park.long":`Snooze this conversation`,"park.hint":`Until the customer writes, or until:`,"park.until":`Snooze until {due}`,"park.options":`More options`,"park.due":`Until`,"park.workbin":`Keep for`,"park.onDue":`If the customer has not written by then`,"park.route":`Open it again`,"park.close":`Complete it`,"park.note":`Note for the next agent`,"park.send":`Send and snooze`,"done.parked":`Snoozed until {due}.`,"followUp.unanswered":`Not answered`,"followUp.action":`Check action`,"followUp.delayed":`The reply has not been sent yet. Holdfast keeps trying, and then takes it off this list.`,"followUp.undelivered":`Not delivered`,"followUp.text":`Your reply`,"followUp.send":`Send reply`,"followUp.dismiss":`Dismiss`,"followUp.close":`Close`,"followUp.gone":`A colleague has already replied to this conversation or dismissed it.`,"followUp.channel":`Your reply starts a new conversation on the customer's channel.`,"followUp.email":`The customer gets your reply by email and in the chat window.`,"followUp.template":`The reply window has closed. You can only send an approved template.`,"followUp.no_email_address":`There is no email address to write to. The customer sees your reply only if they return to the chat.`,"followUp.no_public_url":`This service sends no email without a public URL. The customer sees your reply only if they return to the chat.`,"followUp.no_mail_server":`Email is not set up. The customer sees your reply only if they return to the chat.`,"followUp.email_bounced":`The email address was rejected. The customer sees your reply only if they return to the chat.`,"followUp.email_failed":`The last email could not be sent. If your reply fails too, the conversation is listed again.`,"followUp.session_open":`A later conversation with this customer is open. Reply there.`,"followUp.unconfigured":`The customer cannot be reached: the channel no longer exists, or the unit has no service.`,"followUp.opted_out":`The customer cannot be reached: they have opted out of messages on this channel.`,"followUp.blocked":`The customer cannot be reached while they are blocked.`,"followUp.reply_window_closed":`The customer cannot be reached: the reply window has closed, and the channel has no template.`,"workbin.resume":`Resume`,"workbin.resumeWhom":`Resume {name}`,"thread.title":`Earlier in this thread`,"tags.title":`Conversation tags`,"tags.add":`Add tag`,"line.overdue":`Overdue`,"sheet.overdue":`The reply to {name} is overdue.`,"list.compose":`Start a conversation`,"list.rejected":`Not saved: {name}`,"done.why":`Why?`,"done.whyLong":`Routing details`,"done.coach":`Monitor or coach`,"finish.spam":`Mark as spam`,"finish.uploading":`The conversation is completed as soon as your message and its files have been sent.`,"finish.fileFailed":`Still open: a message or file was not sent. Send it again or remove it first.`,"finish.noReply":`No reply needed`,"finish.send":`Send and complete`,"assign.go":`Assign`,"assign.title":`Assign this conversation`,"assign.me":`Assign to me`,"assign.find":`Find a colleague or team`,"assign.queue":`Team, unassigned`,"mention.title":`Colleagues`,"mention.hint":`Write an internal note. Type @ to notify a colleague.`,"mention.notifies":`Notifies {names}`,"sheet.replying":{one:`{names} is replying…`,other:`{names} are replying…`},"sheet.replyDue":`Reply by {due}`},{de:()=>I(()=>import(`./desk-de.js`),[],import.meta.url)})
+;import{$ as e,$n as t,$r as n,A as r,An as i,Ar as a,At as o,B as s,Bn as c,Br as l,C as u,Cn as d,Cr as f,D as p,Dt as m,E as h,En as g,Et as _,F as v,Fn as y,Fr as b,Ft as x,G as S,Gn as C,H as w,Hn as T,Hr as ee,Ht as te,I as E,In as ne,Ir as re,J as ie,Jn as D,Jr as ae,Jt as oe,K as se,Kn as O,Kr as ce,Ln as le,Mn as ue,Mt as de,Nn as k,Nt as fe,O as pe,On as A,Ot as me,P as he,Pn as ge,Qr as j,R as _e,Rn as et,Rt as tt,S as M,Sn as nt,Sr as N,T as rt,Tn as it,Tt as P,U as at,Un as ot,Ur as F,V as st,Vn as ct,Vr as I,Vt as lt,W as ut,Wt as dt,X as ft,Xr as pt,Y as mt,Yr as ht,Zr as L,_ as gt,_n as _t,_r as en,an as tn,at as nn,b as rn,bn as an,br as on,ci as R,cr as sn,ct as cn,dn as ln,dr as un,dt as dn,ei as fn,en as pn,er as mn,et as hn,fn as gn,fr as _n,ft as er,g as tr,h as nr,hr as rr,ii as ir,in as ar,ir as or,it as sr,j as cr,jn as lr,jr as ur,jt as dr,k as z,kn as fr,kr as pr,kt as mr,ln as hr,lr as gr,lt as B,mn as _r,mr as ei,mt as V,nn as ti,nr as H,nt as ni,or as ri,ot as ii,p as ai,pn as oi,pr as si,pt as ci,qn as li,qr as U,qt as ui,ri as W,rn as di,rt as fi,si as G,tn as pi,tt as mi,un as hi,ur as gi,ut as _i,v as ea,vn as ta,vr as na,vt as ra,w as ia,wn as aa,wt as oa,x as sa,xn as ca,y as la,yn as ua,yr as da,z as fa,zn as K,zt as q}from"./shared.js";import{B as pa,C as ma,D as ha,F as ga,H as _a,J,K as eo,M as to,O as no,P as ro,Q as io,S as ao,T as oo,V as so,a as co,i as lo,it as uo,n as fo,nt as po,o as mo,ot as ho,q as go,rt as _o,st as es,t as ts,w as ns,x as rs,y as is}from"./channels.js";import{A as as,C as os,D as ss,E as cs,F as ls,L as us,M as ds,O as fs,R as ps,S as ms,T as hs,b as gs,i as _s,l as ec,n as tc,o as nc,r as rc,s as ic,t as ac,u as oc,x as sc,y as cc,z as lc}from"./talk.js";import{i as uc,n as dc,r as fc,t as pc}from"./macros.js";import{d as mc,f as hc,i as gc,n as _c,r as el}from"./contacts.js";var Y=ee({"title.calm":`Holdfast Inbox`,"title.offer":`{name} is waiting`,"title.unread":`({count}) Holdfast Inbox`,"notify.reply":`New message: {name}`,"notify.offer":`{name} is waiting for you`,"own.ready":`Available`,"own.notReady":`Unavailable`,"own.unsure":`{state} (not confirmed)`,"own.go":`Set to Available`,"own.rest":`Set to Unavailable`,"own.toggle":`Toggle availability`,"own.menu":`Set status`,"away.go":`Away until…`,"away.title":`Absence`,"away.hint":`Your conversations stay yours. Until you return, the team sees at once those that need a reply.`,"away.day":`First day back`,"away.save":`Save`,"away.end":`I am back`,"own.notifications":`Notifications…`,"own.signOut":`Sign out`,"reason.break":`Break`,"reason.lunch":`Lunch`,"reason.after":`After-call work`,"reason.training":`Training`,"sound.off":`Sound: off`,"sound.low":`Sound: low`,"sound.full":`Sound: on`,"offer.title":`Offers`,"offer.left":`seconds left`,"offer.waits":`Wait time {time}.`,"offer.before":`Previously offered to {names}.`,"offer.afterwards":`The chat has ended and needs follow-up.`,"offer.accept":`Accept`,"offer.decline":`Decline`,"offer.acceptWhom":`Accept {name}`,"offer.declineWhom":`Decline {name}`,"list.title":`Conversations`,"list.waiting":`Live: needs reply`,"list.answered":`Live: replied`,"list.filing":`Wrap-up`,"list.finished":`Completed`,"line.writes":`Typing…`,"line.taking":`Connecting…`,"line.draft":`Draft:`,"line.unread":{one:`unread message`,other:`unread messages`},"sheet.title":`Conversation with {name}`,"sheet.back":{one:`Back to list, {count} waiting`,other:`Back to list, {count} waiting`},"sheet.closes":`This chat is inactive and will close in {time} unless a message is sent.`,"sheet.leftMessage":`Left a message`,"sheet.awayEmail":`{name} is away and will get your reply by email, at {email}.`,"sheet.away":`{name} is away and will see your messages on return.`,"lost.since":`Offline since {time}.`,"lost.writeOn":`You can keep typing. Messages are sent when the connection is restored.`,"pending.anyway":`Send anyway`,"pending.again":`Retry`,"pending.back":`Cancel sending`,"write.to":`Message type`,"write.toCustomer":`Reply to {name}`,"write.toColleagues":`Internal note`,"write.unseen":`Not visible to {name}`,"write.whisper":`Add note`,"write.yours":`You can now reply to {name}. This is still an internal note.`,"write.lostFile":`The browser no longer has {file}. Attach it again.`,"write.whisperHint":`Write an internal note`,"write.how":`{key}: internal note`,"write.back":`{key}: reply to customer`,"responses.open":`Responses`,"responses.title":`Responses`,"responses.seen":`Preview for {name}`,"responses.noFile":`Remove attachment`,"responses.take":`insert`,"responses.none":`No matching responses. Press Enter to send the text as typed.`,"choices.open":`Add quick replies`,"choices.lines":`Quick replies, one per line`,"choices.drop":`Remove quick replies`,"transfer.go":`Transfer`,"transfer.long":`Transfer to a queue or agent`,"transfer.to":`Queue or agent`,"transfer.queue":`Queue`,"transfer.agentAway":`{name} cannot accept now. The customer will wait, or get another agent.`,"transfer.queueAway":`Nobody in this queue can accept now. The customer will wait.`,"transfer.note":`Transfer note`,"transfer.unknown":`No queue or agent is named {name}. Choose one of: {names}.`,"more.title":`More`,"more.close":`End chat and start wrap-up`,"more.leave":`Return to queue`,"more.leaveCoaching":`Leave conversation`,"done.taking":`Connecting to {name}…`,"done.file":`The chat has ended. Choose an outcome and complete it.`,"done.done":`Completed.`,"done.unsent":`Your reply was not sent`,"done.as":`Completed: {result}.`,"done.next":`Next: {name}`,"done.close":`Dismiss`,"person.title":`Customer`,"person.long":`Show customer details and history`,"person.close":`Close`,"person.proved":`Verified: {identity}`,"person.said":`Unverified`,"past.title":`Previous conversation: {service}, {day}`,"past.back":`Back to current conversation`,"past.loads":`Loading conversation…`,"notes.later":`Cancel`,"people.title":`Participants`,"people.you":`You`,"people.away":`Away`,"people.writes":`Typing`,"people.watches":`Monitoring`,"people.coaches":`Coaching`,"people.bot":`Bot`,"people.youAnswer":`Agent`,"people.answers":`Agent`,"finish.long":`Complete with an outcome`,"finish.result":`Outcome`,"finish.note":`Closing note`,"finish.go":`Complete`,"finish.unknown":`No outcome is named {name}. Choose one of: {names}.`,"embedded.notYours":`This conversation appears here when it is offered or assigned to you.`,"empty.title":`No open conversations`,"empty.nobody":`No customers waiting`,"empty.queued":{one:`{count} live chat in the queue`,other:`{count} live chats in the queue`},"empty.offer":`Select Accept or press {key}.`,"empty.some":`No conversation selected`,"empty.ready":`You are available. A sound plays when a live chat is offered to you.`,"empty.notReady":`You are unavailable, so no live chats are offered to you.`,"status.room":`of {capacity} live chats`,"status.line":{one:`{count} in queue, waiting {time}`,other:`{count} in queue, longest wait {time}`},"status.nobody":`0 in queue`,"status.unsent":{one:`{count} unsent message`,other:`{count} unsent messages`},"status.try":`Reconnect now`,"status.mute":`Click anywhere to enable sound`,"trouble.close":`Close`,"commands.title":`Commands`,"commands.here":`Conversation with {name}`,"commands.self":`You`,"commands.others":`Conversations`,"commands.none":`No matches`,"commands.choose":`select`,"commands.do":`run`,"keys.title":`Keyboard shortcuts`,"keys.accept":`Accept offer`,"keys.decline":`Decline offer`,"keys.next":`Next conversation`,"keys.previous":`Previous conversation`,"keys.nth":`Go to conversation 1 to 9`,"keys.part":`Move between panels`,"keys.write":`Focus the message box`,"keys.change":`{command}, {key}: change shortcut`,"keys.press":`Press keys`,"keys.how":`To change a shortcut, select it and press the new keys. Escape restores the default.`,"keys.taken":`{key} is already in use.`,"keys.bare":`{key} is needed for typing. Combine it with Ctrl or Alt.`,"keys.close":`Close`,"reason.noAnswer":`No answer`,"own.noAnswer":`You are now unavailable because of missed offers.`,"status.load":`of {capacity} capacity in use`,"status.external":`External work: {names}`,"person.verified":`Verified`,"person.previous":`Last agent`,"commands.findContacts":`Search commands, conversations and contacts`,"commands.contacts":`Contacts`,"why.title":`Why me:`,"why.preferred":`You are this customer's preferred agent.`,"why.only":`You are the only eligible agent.`,"why.first":`Best match of {count} eligible agents, idle for {idle}.`,"why.skills":`Skills: {skills}.`,"why.expanded":`Routing was expanded to tier {tier}.`,"offer.consult":`{name} asks for a consult`,"offer.conference":`{name} invites you to a conference`,"offer.transferred":`Transferred by {name}`,"offer.colleague":`A colleague`,"pull.takeWhom":`Take {name}`,"invite.go":`Invite`,"invite.long":`Invite a colleague`,"invite.find":`Search by name, skill or queue`,"invite.whom":`Colleague or queue`,"invite.load":`load {load} of {capacity}`,"invite.available":`{count} available`,"invite.signedOut":`Signed out`,"invite.mode":`Type`,"invite.consult":`Consult`,"invite.consultHint":`Hidden from {name}. The colleague writes only internal notes.`,"invite.conference":`Conference`,"invite.conferenceHint":`The colleague joins visibly and can write to {name}.`,"invite.note":`Note for the colleague`,"invite.notSignedIn":`This colleague is not signed in.`,"invite.atCapacity":`This colleague does not have enough free capacity.`,"people.consult":`Consulting`,"people.conference":`In conference`,"people.invited.consult":`Asked to consult`,"people.invited.conference":`Invited to conference`,"colleague.conference":`Add to conference`,"colleague.conferenceWhom":`Add {name} to the conference`,"colleague.transfer":`Transfer`,"colleague.transferWhom":`Transfer to {name}`,"colleague.remove":`Remove`,"colleague.removeWhom":`Remove {name}`,"colleague.cancelWhom":`Cancel the invitation to {name}`,"colleague.leave.consult":`Leave consult`,"colleague.leave.conference":`Leave conference`,"transfer.step":`Flow step`,"transfer.toOrStep":`Queue, agent or flow step`,"transfer.return":`Offer the conversation to me afterwards`,"park.go":`Snooze`,"park.long":`Snooze this conversation`,"park.hint":`Until the customer writes, or until:`,"park.until":`Snooze until {due}`,"park.options":`More options`,"park.due":`Until`,"park.workbin":`Keep for`,"park.onDue":`If the customer has not written by then`,"park.route":`Open it again`,"park.close":`Complete it`,"park.note":`Note for the next agent`,"park.send":`Send and snooze`,"done.parked":`Snoozed until {due}.`,"followUp.unanswered":`Not answered`,"followUp.action":`Check action`,"followUp.delayed":`The reply has not been sent yet. Holdfast keeps trying, and then takes it off this list.`,"followUp.undelivered":`Not delivered`,"followUp.text":`Your reply`,"followUp.send":`Send reply`,"followUp.dismiss":`Dismiss`,"followUp.close":`Close`,"followUp.gone":`A colleague has already replied to this conversation or dismissed it.`,"followUp.channel":`Your reply starts a new conversation on the customer's channel.`,"followUp.email":`The customer gets your reply by email and in the chat window.`,"followUp.template":`The reply window has closed. You can only send an approved template.`,"followUp.no_email_address":`There is no email address to write to. The customer sees your reply only if they return to the chat.`,"followUp.no_public_url":`This service sends no email without a public URL. The customer sees your reply only if they return to the chat.`,"followUp.no_mail_server":`Email is not set up. The customer sees your reply only if they return to the chat.`,"followUp.email_bounced":`The email address was rejected. The customer sees your reply only if they return to the chat.`,"followUp.email_failed":`The last email could not be sent. If your reply fails too, the conversation is listed again.`,"followUp.session_open":`A later conversation with this customer is open. Reply there.`,"followUp.unconfigured":`The customer cannot be reached: the channel no longer exists, or the unit has no service.`,"followUp.opted_out":`The customer cannot be reached: they have opted out of messages on this channel.`,"followUp.blocked":`The customer cannot be reached while they are blocked.`,"followUp.reply_window_closed":`The customer cannot be reached: the reply window has closed, and the channel has no template.`,"workbin.resume":`Resume`,"workbin.resumeWhom":`Resume {name}`,"thread.title":`Earlier in this thread`,"tags.title":`Conversation tags`,"tags.add":`Add tag`,"line.overdue":`Overdue`,"sheet.overdue":`The reply to {name} is overdue.`,"list.compose":`Start a conversation`,"list.rejected":`Not saved: {name}`,"done.why":`Why?`,"done.whyLong":`Routing details`,"done.coach":`Monitor or coach`,"finish.spam":`Mark as spam`,"finish.uploading":`The conversation is completed as soon as your message and its files have been sent.`,"finish.fileFailed":`Still open: a message or file was not sent. Send it again or remove it first.`,"finish.noReply":`No reply needed`,"finish.send":`Send and complete`,"assign.go":`Assign`,"assign.title":`Assign this conversation`,"assign.me":`Assign to me`,"assign.find":`Find a colleague or team`,"assign.queue":`Team, unassigned`,"mention.title":`Colleagues`,"mention.hint":`Write an internal note. Type @ to notify a colleague.`,"mention.notifies":`Notifies {names}`,"sheet.replying":{one:`{names} is replying…`,other:`{names} are replying…`},"sheet.replyDue":`Reply by {due}`},{de:()=>I(()=>import(`./desk-de.js`),[],import.meta.url)})
 ,tl={commands:`Ctrl K`,keys:`?`,accept:`Alt A`,decline:`Alt N`,ready:`Alt R`,next:`Alt ↓`,previous:`Alt ↑`,nth:`Alt 1…9`,whisper:`Alt W`,transfer:`Alt T`,person:`Alt P`,finish:`Ctrl E`,part:`F6`,write:`Esc`,invite:`Alt I`,tag:`Alt G`,park:`Alt L`,sendAndPark:`Ctrl Enter`,sendAndComplete:`Ctrl Shift Enter`}
 ,nl=[`keys`,`nth`,`part`,`write`,`sendAndPark`,`sendAndComplete`]
 ,rl=new en(`localStorage`,`holdfast.desk.`)
@@ -191,7 +191,7 @@ of n)t.some(t=>t.reservation===e)||(r(),n.delete(e))
  of[a,l,u,p,m,...n.values()])e();
 r.abort(),t.stop()
 }}
-var Q=E({views:`Views`,"view.mine":`Mine`,"view.follow_up":`Follow-up`,"view.all":`All`,"empty.mine":`Nothing is assigned to you. New work is under Team.`,"empty.follow_up":`No conversations need a follow-up.`,partial:`This list may be incomplete at the moment.`,"status.waiting":`Waiting`,"status.active":`Active`,"status.wrap_up":`Wrap-up`,"status.unassigned":`Unassigned`,"status.parked":`Snoozed`,"status.follow_up":`Needs follow-up`,"status.closed":`Completed`,select:`Select {name}`,"select.all":`Select all`,selected:`{count} selected`,actions:`Actions for the selection`,take:`Take`,assign:`Assign`,tag:`Tag`,close:`Complete`,"assign.title":{one:`Assign {count} conversation`,other:`Assign {count} conversations`},"assign.hint":`Snoozed conversations move to this agent and stay snoozed.`,"assign.how":`Handover`,"assign.offer":`Offer now, then to colleagues`,"assign.keep":{one:`Keep for them for {count} hour`,other:`Keep for them for {count} hours`},"assign.kept":`They return to the queue after that time, or when the customer writes. Reply deadlines stop. Live chats cannot wait, and are offered now.`,"tag.title":{one:`Tag {count} conversation`,other:`Tag {count} conversations`},"tag.name":`Tag`,"close.title":{one:`Complete {count} conversation`,other:`Complete {count} conversations`},"close.hint":`Open chats end for the customer too, and unanswered ones move to Needs follow-up. Selected follow-ups are dismissed. That cannot be undone, except in the team inbox.`,"close.none":`None`,results:`Results`,"results.running":`Working on {number} of {total}…`,"results.done":`{done} of {total} succeeded`,"results.hide":`Hide results`,"done.taken":`Taken`,"done.transferred":`Transferred to {name}`,"done.offered":`Queued for {name}, or else the next available agent`,"done.moved":`Kept for {name}`,"done.tagged":`Tagged {name}`,"done.closed":`Completed`,"done.dismissed":`Follow-up dismissed`,"done.left":`Still open, because a colleague is in it`,"failed.notYours":`Take this conversation first.`,"failed.taken":`{name} has taken this conversation in the meantime.`,"failed.unread":`Skipped: the customer has written again`,"failed.woken":`This conversation is no longer snoozed.`,"failed.ended":`This conversation has already ended.`,"failed.target":`This queue or agent cannot serve the conversation.`,unreadable:`Take this conversation to read it.`,withBot:`With the bot`,"withBot.hint":`Your reply takes over.`,takeOver:`Take over`,reopen:`Reopen`,loading:`Loading…`,pages:`List pages`,page:`Page {number}`,"page.empty":`This page has no entries.`,previous:`Previous`,next:`Next`,"contacts.search":`Search`,"contacts.example":`Name, email, phone or customer number`,"contacts.count":{one:`{count} contact`,other:`{count} contacts`},"contacts.paged":`This list is unsorted, because there are too many contacts. Search to find a person.`,"contacts.first":`The first {count} matches. Type more to narrow them.`,"contacts.none":`No contacts match.`,"contacts.empty":`No contacts yet. Customers appear here when they identify themselves, or when an admin imports them.`,"contacts.type":`Type the start of a name, or an email address, phone number or customer number.`,"view.team":`Team`,"view.open":`Open`,"view.snoozed":`Snoozed`,"view.go":`Go to {name}`,"empty.team":`Nobody is waiting for the team.`,"empty.open":`No conversations are open.`,"empty.snoozed":`No conversations are snoozed.`,"empty.filtered":`Nothing in this list matches.`,omitted:`Live chats not shown: {count}.`,"group.queued":`In the queue`,"group.live":`Live chats`,"group.mentions":`Mentions`,"group.waiting":`Needs reply`,"group.bot":`With the bot`,"group.answered":`Replied`,"group.snoozed":`Snoozed`,"group.follow_up":`Needs follow-up`,"status.open":`Open`,"status.late":`Waiting over {time}`,"status.overdue":`Overdue`,mentioned:`Mentioned`,unread:`Unread`,more:`Show more`,search:`Search this list`,"search.all":`Search all conversations`,filter:`Filter`,"filter.state":`Status`,"filter.queue":`Queue`,"filter.service":`Service`,"filter.channel":`Channel`,"filter.agent":`Agent`,"filter.unit":`Unit`,"filter.tag":`Tag`,checked:`Only the first {count} conversations were checked. Show more checks the next ones.`,"filter.web":`Web chat`,"filter.any":`Any`,"filter.remove":`Remove filter: {label}`,"select.none":`Clear selection`,spam:`Spam`,"done.assigned":`Assigned to {name}`,undo:`Undo`,"done.undone":`Open again`,"done.merged":`Merged into another conversation`,"merge.open":`Open that conversation`,"reopen.silently":`Reopen without a message`,"note.add":`Add a note`,"note.text":`Internal note`,merge:`Merge`,"merge.title":`Merge into another email`,"merge.hint":`This conversation closes. Its messages and later replies appear in the one that you choose. A merge cannot be undone.`,"merge.none":`This customer has no other open email on this channel.`,"merge.confirm":`{source} and {target} are the same person. Replies go only to {target}.`,"merge.unverified":`{address} (not verified)`,"done.spam":`Marked as spam`,conversation:`Conversation`,gone:`This conversation does not exist, or you do not have access to it.`,erased:`This conversation was erased. Its messages and files no longer exist.`},{de:()=>I(()=>import(`./inbox-de.js`),[],import.meta.url)})
+var Q=ee({views:`Views`,"view.mine":`Mine`,"view.follow_up":`Follow-up`,"view.all":`All`,"empty.mine":`Nothing is assigned to you. New work is under Team.`,"empty.follow_up":`No conversations need a follow-up.`,partial:`This list may be incomplete at the moment.`,"status.waiting":`Waiting`,"status.active":`Active`,"status.wrap_up":`Wrap-up`,"status.unassigned":`Unassigned`,"status.parked":`Snoozed`,"status.follow_up":`Needs follow-up`,"status.closed":`Completed`,select:`Select {name}`,"select.all":`Select all`,selected:`{count} selected`,actions:`Actions for the selection`,take:`Take`,assign:`Assign`,tag:`Tag`,close:`Complete`,"assign.title":{one:`Assign {count} conversation`,other:`Assign {count} conversations`},"assign.hint":`Snoozed conversations move to this agent and stay snoozed.`,"assign.how":`Handover`,"assign.offer":`Offer now, then to colleagues`,"assign.keep":{one:`Keep for them for {count} hour`,other:`Keep for them for {count} hours`},"assign.kept":`They return to the queue after that time, or when the customer writes. Reply deadlines stop. Live chats cannot wait, and are offered now.`,"tag.title":{one:`Tag {count} conversation`,other:`Tag {count} conversations`},"tag.name":`Tag`,"close.title":{one:`Complete {count} conversation`,other:`Complete {count} conversations`},"close.hint":`Open chats end for the customer too, and unanswered ones move to Needs follow-up. Selected follow-ups are dismissed. That cannot be undone, except in the team inbox.`,"close.none":`None`,results:`Results`,"results.running":`Working on {number} of {total}…`,"results.done":`{done} of {total} succeeded`,"results.hide":`Hide results`,"done.taken":`Taken`,"done.transferred":`Transferred to {name}`,"done.offered":`Queued for {name}, or else the next available agent`,"done.moved":`Kept for {name}`,"done.tagged":`Tagged {name}`,"done.closed":`Completed`,"done.dismissed":`Follow-up dismissed`,"done.left":`Still open, because a colleague is in it`,"failed.notYours":`Take this conversation first.`,"failed.taken":`{name} has taken this conversation in the meantime.`,"failed.unread":`Skipped: the customer has written again`,"failed.woken":`This conversation is no longer snoozed.`,"failed.ended":`This conversation has already ended.`,"failed.target":`This queue or agent cannot serve the conversation.`,unreadable:`Take this conversation to read it.`,withBot:`With the bot`,"withBot.hint":`Your reply takes over.`,takeOver:`Take over`,reopen:`Reopen`,loading:`Loading…`,pages:`List pages`,page:`Page {number}`,"page.empty":`This page has no entries.`,previous:`Previous`,next:`Next`,"contacts.search":`Search`,"contacts.example":`Name, email, phone or customer number`,"contacts.count":{one:`{count} contact`,other:`{count} contacts`},"contacts.paged":`This list is unsorted, because there are too many contacts. Search to find a person.`,"contacts.first":`The first {count} matches. Type more to narrow them.`,"contacts.none":`No contacts match.`,"contacts.empty":`No contacts yet. Customers appear here when they identify themselves, or when an admin imports them.`,"contacts.type":`Type the start of a name, or an email address, phone number or customer number.`,"view.team":`Team`,"view.open":`Open`,"view.snoozed":`Snoozed`,"view.go":`Go to {name}`,"empty.team":`Nobody is waiting for the team.`,"empty.open":`No conversations are open.`,"empty.snoozed":`No conversations are snoozed.`,"empty.filtered":`Nothing in this list matches.`,omitted:`Live chats not shown: {count}.`,"group.queued":`In the queue`,"group.live":`Live chats`,"group.mentions":`Mentions`,"group.waiting":`Needs reply`,"group.bot":`With the bot`,"group.answered":`Replied`,"group.snoozed":`Snoozed`,"group.follow_up":`Needs follow-up`,"status.open":`Open`,"status.late":`Waiting over {time}`,"status.overdue":`Overdue`,mentioned:`Mentioned`,unread:`Unread`,more:`Show more`,search:`Search this list`,"search.all":`Search all conversations`,filter:`Filter`,"filter.state":`Status`,"filter.queue":`Queue`,"filter.service":`Service`,"filter.channel":`Channel`,"filter.agent":`Agent`,"filter.unit":`Unit`,"filter.tag":`Tag`,checked:`Only the first {count} conversations were checked. Show more checks the next ones.`,"filter.web":`Web chat`,"filter.any":`Any`,"filter.remove":`Remove filter: {label}`,"select.none":`Clear selection`,spam:`Spam`,"done.assigned":`Assigned to {name}`,undo:`Undo`,"done.undone":`Open again`,"done.merged":`Merged into another conversation`,"merge.open":`Open that conversation`,"reopen.silently":`Reopen without a message`,"note.add":`Add a note`,"note.text":`Internal note`,merge:`Merge`,"merge.title":`Merge into another email`,"merge.hint":`This conversation closes. Its messages and later replies appear in the one that you choose. A merge cannot be undone.`,"merge.none":`This customer has no other open email on this channel.`,"merge.confirm":`{source} and {target} are the same person. Replies go only to {target}.`,"merge.unverified":`{address} (not verified)`,"done.spam":`Marked as spam`,conversation:`Conversation`,gone:`This conversation does not exist, or you do not have access to it.`,erased:`This conversation was erased. Its messages and files no longer exist.`},{de:()=>I(()=>import(`./inbox-de.js`),[],import.meta.url)})
 ;function rf(e,{consult:t,mode:n,agent:r}){let i=e.facts.value.consults.some(e=>!e.agent&&`agent`in e.target&&e.target.agent===r)
 ,a=(e,t)=>({name:e,label:Y(`colleague.${e}Whom`,{name:A(r)}),run:t})
 ;return[...n===`consult`&&!i?[a(`conference`,()=>e.request({op:`consult`,agent:r,mode:`conference`}))]:[],a(`transfer`,()=>e.request({op:`transfer`,agent:r})),a(`remove`,()=>e.request({op:`end_consult`,consult:t}))]}
@@ -342,7 +342,7 @@ function eg({since:e,due:t,isOverdue:n}){let r=Date.parse(e)
 ,i=n?1:(nn.value-r)/(t?Date.parse(t)-r:gh)
 ,a=i>=1?`hot`:i>=2/3?`warm`:``
 ;return g(R,{children:[g(`span`,{class:`time wait ${a}`,children:cn(ii(e))}),g(`span`,{class:`tide ${a}`,style:{"--t":i.toFixed(2)}})]})}
-var tg=({agent:e,workbin:t})=>e?la(e):t?se(t):``
+var tg=({agent:e,workbin:t})=>e?la(e):t?O(t):``
 ;function ng({session:e,readable:n,status:r,preview:i}){let a=U(null)
 ,o=n&&!i&&(r!==`follow_up`||t.value||y())
 ;return G(()=>{let t=o
@@ -360,7 +360,7 @@ function rg({desk:e,entry:t,found:n}){let{session:i,status:a,queue:o,channel:s,p
 ;return g(_h,{desk:e,session:i,name:r(cr(t.nick)||cr(u?.nick)||n?.alias,i),channel:s,class:`${p?`unread`:``} ${n?`hit`:``}`,wait:f?{since:f,due:t.inbox?.reply_by,isOverdue:l}:null,time:g(`time`,{dateTime:oh(t),children:n?.time??ur(oh(t))}),badges:g(R,{children:[t.mentioned?g(`span`,{class:`count mention`,children:Q(`mentioned`)}):p&&g(`span`,{class:`dot on`,children:g(`span`,{class:`unseen`,children:Q(`unread`)})}),t.undelivered&&g(`span`,{class:`overdue`,children:Y(`followUp.undelivered`)}),t.action_unknown&&g(`span`,{class:`overdue`,children:Y(`followUp.action`)}),l&&g(`span`,{class:`overdue`,children:Y(`line.overdue`)})]}),children:[d&&g(`span`,{class:`last subject cut`,dir:`auto`,children:d}),n?.snippets||t.readable&&g(`span`,{class:`last opening cut`,dir:`auto`,children:[m?g(`b`,{class:`draft`,children:[Y(`line.draft`),` `]}):c?.from_customer===!1&&g(hr,{size:`small`}),m||c?.from_customer===!1?ls(m||(c?.text??``)):(c??u)?.text]}),g(`span`,{class:`details`,children:[g(ho,{channel:s??void 0,bare:!0}),g(`span`,{class:`cut grow`,children:h.filter(Boolean).join(` · `)}),g(`span`,{class:`cut end`,children:[_,($.value!==`mine`||t.agent!==e.agent)&&tg(t)].filter(Boolean).join(` · `)})]})]})}
 var ig=`finish`
 ,ag=`finish-menu`
-;function og({one:e}){return g(`span`,{class:`own complete`,children:[g(P,{small:!0,icon:x,"aria-label":Y(`finish.go`),disabled:e.isPending(`conclude`),onClick:sg,children:g(`span`,{class:`word`,children:Y(`finish.go`)})}),g(v,{id:ag,label:Y(`finish.long`),icon:ee,form:!0,children:g(cg,{one:e})})]})}
+;function og({one:e}){return g(`span`,{class:`own complete`,children:[g(P,{small:!0,icon:x,"aria-label":Y(`finish.go`),disabled:e.isPending(`conclude`),onClick:sg,children:g(`span`,{class:`word`,children:Y(`finish.go`)})}),g(v,{id:ag,label:Y(`finish.long`),icon:te,form:!0,children:g(cg,{one:e})})]})}
 var sg=()=>document.querySelector(`#${ig}`)?.requestSubmit()
 ;function cg({one:e}){let{service:t,disposition:n,phase:r}=e.facts.value
 ,i=U(``)
@@ -380,27 +380,27 @@ return}let o=r?.value??n
 },children:[g(rt,{name:`disposition`,label:Y(`finish.result`),choices:a,text:s.value,hint:n&&c(n),onText:e=>{s.value=e,i.value=``
 },trouble:i.value}),g(_,{label:Y(`finish.note`),name:`note`,lines:2,value:u.value,onInput:({currentTarget:e})=>u.value=e.value}),e.hasModel&&g(uf,{session:e.session,note:u,isAutomatic:r===`wrap-up`}),g(P,{type:`submit`,primary:!0,icon:x,disabled:d,children:[d?l(`talk.sending`):Y(`finish.go`),` `,g(`kbd`,{children:X(`finish`)})]}),ct(t)?.inbox&&g(`div`,{class:`row`,children:[g(P,{bare:!0,small:!0,disabled:d,popovertarget:`finish-menu`,onClick:()=>e.complete({dismiss:!0}),children:Y(`finish.noReply`)}),g(P,{bare:!0,small:!0,icon:o,disabled:d,popovertarget:`finish-menu`,onClick:()=>e.complete({spam:!0}),children:Y(`finish.spam`)})]})]})}
 function lg({desk:e,one:t}){let{phase:n,isClosed:r,audience:i,invitedAs:a,service:o,completing:s,inbox:c}=t.facts.value
-;return n===`taking`?g(`p`,{class:`done`,children:Y(`done.taking`,{name:F(t.name)})}):n===`wrap-up`&&i===`all`&&!a?g(`div`,{class:`done wrap-up`,children:[g(`p`,{children:Y(`done.file`)}),g(cg,{one:t})]}):s?g(mg,{desk:e,one:t,text:Q(s.outcome===`spam`?`done.spam`:`done.closed`),children:g(P,{disabled:e.pulling.value.has(t.session),onClick:()=>void e.pull(t.session,c?.assignee),children:Q(`undo`)})},`completing`):r?g(R,{children:[g(ap,{desk:e,one:t}),g(dg,{desk:e,one:t})]}):o?g(pg,{desk:e,one:t}):null}
+;return n===`taking`?g(`p`,{class:`done`,children:Y(`done.taking`,{name:F(t.name)})}):n===`wrap-up`&&i===`all`&&!a?g(`div`,{class:`done wrap-up`,children:[g(pg,{one:t}),g(`p`,{children:Y(`done.file`)}),g(cg,{one:t})]}):s?g(hg,{desk:e,one:t,text:Q(s.outcome===`spam`?`done.spam`:`done.closed`),children:g(P,{disabled:e.pulling.value.has(t.session),onClick:()=>void e.pull(t.session,c?.assignee),children:Q(`undo`)})},`completing`):r?g(R,{children:[g(ap,{desk:e,one:t}),g(fg,{desk:e,one:t})]}):o?g(R,{children:[g(pg,{one:t}),g(mg,{desk:e,one:t})]}):null}
 function ug({model:e}){let t=e.events.value.findLast(({type:e})=>e===`delivery_recorded`)
 ;return t?.type===`delivery_recorded`&&t.outcome===`retrying`}
-function dg({desk:e,one:t}){let n={session:t.session}
+var dg=e=>!e.written(`all`).isEmpty&&!e.isSending.value
+;function fg({desk:e,one:t}){let n={session:t.session}
 ,{disposition:r,phase:i,mergedInto:a}=t.facts.value
 ,{error:o,run:s}=er()
 ,l=U(null)
 ,u=ce(()=>e.board.value?.follow_ups).value
-,d=t.written(`all`)
-,f=!d.isEmpty&&!t.isSending.value
-,p=W(!1)
-;p.current||=f;
-let m=i===`reading`||$.value===`follow_up`||p.current
-,{data:h,problem:_}=ci(async()=>m?D(`GET /v1/follow-ups/{session}`,{path:n}):null,`${m}`,`${u} ${t.model.events.value.length}`)
-;if(h.value&&h.value.entry.reason!==`action`)return g(ip,{desk:e,one:t,title:Y(`followUp.${ug(t)?`delayed`:h.value.entry.reason}`),reach:_.value?void 0:h.value.reach,problem:_.value?.details,onClose:()=>e.choose(null)});if(a)return g(mg,{desk:e,one:t,text:Q(`done.merged`),children:!e.only&&g(P,{onClick:()=>e.choose(a),children:Q(`merge.open`)})});if(l.value)return g(ip,{desk:e,one:t,reach:l.value,isReopening:!0,onClose:()=>l.value=null});let v=async()=>l.value=await D(`GET /v1/records/{session}/reach`,{path:n})
-;return g(R,{children:[f&&g(fg,{draft:d}),g(mg,{desk:e,one:t,text:r?Y(`done.as`,{result:F(c(r))}):Y(`done.done`),children:[!e.only&&!oc(t.model.events.value)&&g(P,{onClick:()=>void s(v),children:Q(`reopen`)}),g(ra,{text:o.value})]})]})}
-function fg({draft:e}){let t=()=>{e.clear(),_n()
+,d=W(!1)
+;d.current||=dg(t);
+let f=i===`reading`||$.value===`follow_up`||d.current
+,{data:p,problem:m}=ci(async()=>f?D(`GET /v1/follow-ups/{session}`,{path:n}):null,`${f}`,`${u} ${t.model.events.value.length}`)
+;if(p.value&&p.value.entry.reason!==`action`)return g(ip,{desk:e,one:t,title:Y(`followUp.${ug(t)?`delayed`:p.value.entry.reason}`),reach:m.value?void 0:p.value.reach,problem:m.value?.details,onClose:()=>e.choose(null)});if(a)return g(hg,{desk:e,one:t,text:Q(`done.merged`),children:!e.only&&g(P,{onClick:()=>e.choose(a),children:Q(`merge.open`)})});if(l.value)return g(ip,{desk:e,one:t,reach:l.value,isReopening:!0,onClose:()=>l.value=null});let h=async()=>l.value=await D(`GET /v1/records/{session}/reach`,{path:n})
+;return g(R,{children:[g(pg,{one:t}),g(hg,{desk:e,one:t,text:r?Y(`done.as`,{result:F(c(r))}):Y(`done.done`),children:[!e.only&&!oc(t.model.events.value)&&g(P,{onClick:()=>void s(h),children:Q(`reopen`)}),g(ra,{text:o.value})]})]})}
+function pg({one:e}){if(!dg(e))return null;let t=e.written(`all`)
+,n=()=>{t.clear(),_n()
 }
-;return g(`div`,{class:`done row unsent`,role:`status`,children:[g(`div`,{class:`grow`,children:[g(`b`,{children:Y(`done.unsent`)}),g(ds,{text:[e.text.value,...e.files.map(({name:e})=>e)].join(`
-`),markdown:!0})]}),g(P,{onClick:t,children:l(`talk.throwAway`)})]})}
-function pg({desk:e,one:n}){let{session:r}=n
+;return g(`div`,{class:`done row unsent`,role:`status`,children:[g(`div`,{class:`grow`,children:[g(`b`,{children:Y(`done.unsent`)}),g(ds,{text:[t.text.value,...t.files.map(({name:e})=>e)].join(`
+`),markdown:!0})]}),g(P,{onClick:n,children:l(`talk.throwAway`)})]})}
+function mg({desk:e,one:n}){let{session:r}=n
 ,{parked:i,assigned:a,queue:o,phase:s}=n.facts.value
 ,c=ci(()=>D(`GET /v1/inbox/{session}`,{path:{session:r}}),r,`${i?.seq} ${a} ${o}`).data.value
 ,l=c&&[Q(`status.${c.status}`),tg(c)].filter(Boolean).join(` · `)
@@ -408,47 +408,47 @@ function pg({desk:e,one:n}){let{session:r}=n
 ,d=t.value&&!e.only&&(s===`reading`||$.value!==`mine`)
 ,f=u||d||c?.status===`waiting`&&im(c)
 ,p=hn(`inbox`,`watch`,e.isServing)
-;return g(mg,{desk:e,one:n,text:i?Y(`done.parked`,{due:ur(i.due)}):l??``,children:[d&&g(R,{children:[g(P,{bare:!0,title:Y(`done.whyLong`),onClick:()=>n.dialog.value=`routing`,children:Y(`done.why`)}),g(`a`,{class:`button`,...p,href:`${p.href}?monitor=${r}`,children:Y(`done.coach`)})]}),f&&g(P,{primary:s===`reading`,disabled:e.pulling.value.has(r),onClick:()=>void e.pull(r,a),children:u?Y(`workbin.resume`):Q(a?`takeOver`:`take`)})]})}
-function mg({desk:e,one:t,text:n,children:r}){let i=W(null)
+;return g(hg,{desk:e,one:n,text:i?Y(`done.parked`,{due:ur(i.due)}):l??``,children:[d&&g(R,{children:[g(P,{bare:!0,title:Y(`done.whyLong`),onClick:()=>n.dialog.value=`routing`,children:Y(`done.why`)}),g(`a`,{class:`button`,...p,href:`${p.href}?monitor=${r}`,children:Y(`done.coach`)})]}),f&&g(P,{primary:s===`reading`,disabled:e.pulling.value.has(r),onClick:()=>void e.pull(r,a),children:u?Y(`workbin.resume`):Q(a?`takeOver`:`take`)})]})}
+function hg({desk:e,one:t,text:n,children:r}){let i=W(null)
 ,a=t.facts.value.phase===`done`
 ;return G(()=>{a&&document.activeElement===document.body&&i.current?.querySelector(`button`)?.focus()
-},[]),g(`div`,{ref:i,class:`done row`,children:[g(`span`,{class:`grow`,children:n}),a&&g(hg,{desk:e,one:t,primary:!0}),a&&g(P,{onClick:()=>e.close(t.session),children:Y(`done.close`)}),r]})}
-function hg({desk:e,one:t,primary:n=!1}){let i=e.conversations.value.get(e.order.value.waiting[0]??``)
+},[]),g(`div`,{ref:i,class:`done row`,children:[g(`span`,{class:`grow`,children:n}),a&&g(gg,{desk:e,one:t,primary:!0}),a&&g(P,{onClick:()=>e.close(t.session),children:Y(`done.close`)}),r]})}
+function gg({desk:e,one:t,primary:n=!1}){let i=e.conversations.value.get(e.order.value.waiting[0]??``)
 ,a=e.lists.listed.value.filter(({session:e,status:n})=>e!==t.session&&n===`open`)
 ,o=a.find(({session:t})=>t===e.lists.near(1))??a[0]
 ,s=i??(o&&{session:o.session,name:r(o.nick,o.session)})
 ;return!s||e.only?null:g(P,{primary:n,small:!n,class:`next`,onClick:()=>e.choose(s.session),children:g(`span`,{class:`cut`,children:Y(`done.next`,{name:F(s.name)})})})}
-var gg=(e,t)=>{switch(e.type){case`queued`:case`offered`:case`away`:case`back`:case`stopped`:return null;case`identified`:return t.events.peek().find(({type:e})=>e===`identified`)?.seq===e.seq?null:ic(e,t);case`joined`:return e.party.role===`customer`?null:ic(e,t);case`concluded`:return e.agent===mn.value?.agent?null:ic(e,t);case`disposition`:return ic({...e,code:c(e.code)},t);default:return ic(e,t)}}
-,_g=36e5
-,e_=8
-,t_=720*_g
-;function n_(e){let t=new Date(e+2*_g-1).setMinutes(0,0,0)
+var _g=(e,t)=>{switch(e.type){case`queued`:case`offered`:case`away`:case`back`:case`stopped`:return null;case`identified`:return t.events.peek().find(({type:e})=>e===`identified`)?.seq===e.seq?null:ic(e,t);case`joined`:return e.party.role===`customer`?null:ic(e,t);case`concluded`:return e.agent===mn.value?.agent?null:ic(e,t);case`disposition`:return ic({...e,code:c(e.code)},t);default:return ic(e,t)}}
+,e_=36e5
+,t_=8
+,n_=720*e_
+;function r_(e){let t=new Date(e+2*e_-1).setMinutes(0,0,0)
 ,n=t=>{let n=new Date(e)
-;return n.setDate(n.getDate()+t),n.setHours(e_,0,0,0)}
+;return n.setDate(n.getDate()+t),n.setHours(t_,0,0,0)}
 ,r=(8-new Date(e).getDay())%7
 ;return[t,n(1),n(r>1?r:r+7)]}
-var r_=e=>new Date(e-new Date(e).getTimezoneOffset()*6e4).toISOString().slice(0,16)
-;function i_({one:e}){return g(v,{label:Y(`park.go`),icon:tt,worded:!0,children:[g(`p`,{class:`small-text soft`,children:Y(`park.hint`)}),n_(nn.value).map((t,n)=>g(P,{bare:!0,disabled:e.isPending(`park`),"aria-label":Y(`park.until`,{due:ur(t,nn.value)}),onClick:()=>e.park({due:new Date(t).toISOString()}),children:ur(t,nn.value)},n)),g(P,{bare:!0,icon:fe,onClick:()=>e.dialog.value=`park`,children:Y(`park.options`)})]})}
-var a_=e=>k.value?.agents.filter(({units:t,disabled:n})=>t.includes(e)&&!n)??[]
-;function o_({agent:e,nick:t},n){let r=n.some(n=>n.agent!==e&&[n.agent,n.nick].map(z).includes(z(t)))
+var i_=e=>new Date(e-new Date(e).getTimezoneOffset()*6e4).toISOString().slice(0,16)
+;function a_({one:e}){return g(v,{label:Y(`park.go`),icon:tt,worded:!0,children:[g(`p`,{class:`small-text soft`,children:Y(`park.hint`)}),r_(nn.value).map((t,n)=>g(P,{bare:!0,disabled:e.isPending(`park`),"aria-label":Y(`park.until`,{due:ur(t,nn.value)}),onClick:()=>e.park({due:new Date(t).toISOString()}),children:ur(t,nn.value)},n)),g(P,{bare:!0,icon:fe,onClick:()=>e.dialog.value=`park`,children:Y(`park.options`)})]})}
+var o_=e=>k.value?.agents.filter(({units:t,disabled:n})=>t.includes(e)&&!n)??[]
+;function s_({agent:e,nick:t},n){let r=n.some(n=>n.agent!==e&&[n.agent,n.nick].map(z).includes(z(t)))
 ;return t&&!r?t:e}
-var s_=e=>e.split(/(?:^|[\s(,;])@(?=\S)/).slice(1)
-;function c_(e,t){let n=s_(e).map(z).flatMap(e=>{let n=t=>t!==``&&e.startsWith(z(t))&&!/^[-_.@]?[\p{L}\p{N}]/u.test(e.slice(z(t).length))
-;return t.filter(({agent:e,nick:t})=>n(e)||n(t)).flatMap(e=>[e.agent,o_(e,t)].filter(n).map(({length:t})=>({agent:e.agent,length:t}))).sort((e,t)=>t.length-e.length)[0]?.agent??[]})
+var c_=e=>e.split(/(?:^|[\s(,;])@(?=\S)/).slice(1)
+;function l_(e,t){let n=c_(e).map(z).flatMap(e=>{let n=t=>t!==``&&e.startsWith(z(t))&&!/^[-_.@]?[\p{L}\p{N}]/u.test(e.slice(z(t).length))
+;return t.filter(({agent:e,nick:t})=>n(e)||n(t)).flatMap(e=>[e.agent,s_(e,t)].filter(n).map(({length:t})=>({agent:e.agent,length:t}))).sort((e,t)=>t.length-e.length)[0]?.agent??[]})
 ;return[...new Set(n)]}
-var l_={mentions:20,words:5}
-,u_=(e,t)=>s_(e).slice(0,l_.mentions).flatMap(e=>{let n=e.match(/[\p{L}\p{M}\p{N}]+/gu)?.slice(0,l_.words)??[]
+var u_={mentions:20,words:5}
+,d_=(e,t)=>c_(e).slice(0,u_.mentions).flatMap(e=>{let n=e.match(/[\p{L}\p{M}\p{N}]+/gu)?.slice(0,u_.words)??[]
 ,r=n.map((e,t)=>n.slice(0,t+1).join(` `))
 ;return r.filter((e,n)=>r.slice(0,n).every(t))})
-,d_=e=>/(?:^|[\s(,;])@(\S*|\S+(?: [^\s@]*){1,4})$/.exec(e)?.[1]
-;function f_(e,t){if(!e.includes(` `))return t;let n=z(e)
+,f_=e=>/(?:^|[\s(,;])@(\S*|\S+(?: [^\s@]*){1,4})$/.exec(e)?.[1]
+;function p_(e,t){if(!e.includes(` `))return t;let n=z(e)
 ;return e.endsWith(` `)&&t.some(({agent:e,nick:t})=>e===n||z(t)===n)?[]:t.filter(({nick:t})=>` ${z(t)}`.includes(` ${n}${e.endsWith(` `)?` `:``}`))}
-var p_=`agent `
-,m_=`queue `
-,h_=`step `
-,g_=e=>(ct(e)?.steps??[]).map(({step:e,title:t})=>({value:h_+e,label:t,group:Y(`transfer.step`)}))
-,__=`transfer`
-;function e1({one:e}){let t=U(``)
+var m_=`agent `
+,h_=`queue `
+,g_=`step `
+,__=e=>(ct(e)?.steps??[]).map(({step:e,title:t})=>({value:g_+e,label:t,group:Y(`transfer.step`)}))
+,e1=`transfer`
+;function t1({one:e}){let t=U(``)
 ,n=U(``)
 ,r=e.draft(`transfer`)
 ,i=U(!0)
@@ -456,40 +456,40 @@ var p_=`agent `
 ,o=rn(t.value,a.value)
 ,s=cm(k.value,mn.value?.agent)
 ,c=e=>s.filter(({value:t})=>t.startsWith(e))
-,l=[...c(m_),...g_(e.facts.value.service),...c(p_)]
-,u=l.some(({value:e})=>e.startsWith(h_))
+,l=[...c(h_),...__(e.facts.value.service),...c(m_)]
+,u=l.some(({value:e})=>e.startsWith(g_))
 ,d=a=>{let o=new FormData(a)
 ,s=String(o.get(`target`)??``).trim()
 ,c=p(l,s)??l.find(({value:e})=>e.slice(6).toLowerCase()===s.toLowerCase())
 ;if(!c){let e=l.map(({label:e})=>F(e)).slice(0,8)
 ;n.value=Y(`transfer.unknown`,{name:F(s),names:e.join(`, `)});
-return}let u=function(e,t){return e.startsWith(h_)?{step:e.slice(5),return:t}:e.startsWith(p_)?{agent:e.slice(6)}:{queue:e.slice(6)}}(c.value,i.value)
+return}let u=function(e,t){return e.startsWith(g_)?{step:e.slice(5),return:t}:e.startsWith(m_)?{agent:e.slice(6)}:{queue:e.slice(6)}}(c.value,i.value)
 ;e.forget(`transfer`),r.value.trim()&&e.model.thread.post({op:`note`,text:r.value.trim()}),e.model.thread.post({op:`transfer`,...u}),r.value=``,t.value=``,n.value=``,a.closest(`[popover]`)?.hidePopover()
 }
-;return g(v,{id:__,label:Y(`transfer.go`),icon:ta,worded:!0,form:!0,onToggle:e=>{a.value=e,e||([t.value,n.value]=[``,``])
+;return g(v,{id:e1,label:Y(`transfer.go`),icon:ta,worded:!0,form:!0,onToggle:e=>{a.value=e,e||([t.value,n.value]=[``,``])
 },children:g(`form`,{class:`transfer`,onSubmit:e=>{e.preventDefault(),d(e.currentTarget)
 },children:[g(rt,{name:`target`,label:Y(u?`transfer.toOrStep`:`transfer.to`),empty:o,choices:l,text:t.value,onText:e=>{t.value=e,n.value=``
-},trouble:n.value}),g(`p`,{class:`availability`,role:`status`,children:p(s,t.value)?.warning}),p(l,t.value)?.value.startsWith(h_)&&g(`label`,{class:`row`,children:[g(`input`,{type:`checkbox`,checked:i.value,onChange:({currentTarget:e})=>i.value=e.checked}),Y(`transfer.return`)]}),g(_,{label:Y(`transfer.note`),name:`word`,lines:2,value:r.value,onInput:({currentTarget:e})=>r.value=e.value}),e.hasModel&&a.value&&g(uf,{session:e.session,note:r,isAutomatic:!0,isTemporary:!0}),g(P,{type:`submit`,primary:!0,children:Y(`transfer.go`)})]})})}
-var t1=30
-;function n1({inbox:e,unit:t,service:n},r){let i=e?.assignee
+},trouble:n.value}),g(`p`,{class:`availability`,role:`status`,children:p(s,t.value)?.warning}),p(l,t.value)?.value.startsWith(g_)&&g(`label`,{class:`row`,children:[g(`input`,{type:`checkbox`,checked:i.value,onChange:({currentTarget:e})=>i.value=e.checked}),Y(`transfer.return`)]}),g(_,{label:Y(`transfer.note`),name:`word`,lines:2,value:r.value,onInput:({currentTarget:e})=>r.value=e.value}),e.hasModel&&a.value&&g(uf,{session:e.session,note:r,isAutomatic:!0,isTemporary:!0}),g(P,{type:`submit`,primary:!0,children:Y(`transfer.go`)})]})})}
+var n1=30
+;function r1({inbox:e,unit:t,service:n},r){let i=e?.assignee
 ,a=(e,t,n,r)=>({value:e,label:t,status:n,request:r})
-,o=a_(t).filter(({agent:e})=>e!==r&&e!==i)
+,o=o_(t).filter(({agent:e})=>e!==r&&e!==i)
 ,s=k.value?.queues.filter(e=>e.unit===t)??[]
 ;return[...i===r?[]:[a(r,Y(`assign.me`),``,{op:`pull`,...i&&{from:i}})],...o.map(e=>a(e.agent,ea(e),gt(e)||(e.state===`signed_out`?Y(`invite.signedOut`):``),{op:`transfer`,agent:e.agent})),...s.map(({queue:e})=>a(e,K(e),Y(`assign.queue`),{op:`transfer`,queue:e})),...(ct(n)?.steps??[]).map(({step:e,title:t})=>a(e,t,Y(`transfer.step`),{op:`transfer`,step:e}))]}
-function r1({one:e,me:t}){let n=U(``)
+function i1({one:e,me:t}){let n=U(``)
 ,r=U(!1)
 ,i=rn(n.value,r.value,e.facts.value.unit)
 ,a=e.facts.value.inbox?.assignee
-,o=n1(e.facts.value,t)
-,s=h(o,n.value).slice(0,t1)
-;return g(v,{id:__,class:`assign`,label:Y(`assign.title`),text:a?A(a):Y(`assign.go`),icon:tn,worded:!0,onToggle:e=>{r.value=e,e||(n.value=``)
+,o=r1(e.facts.value,t)
+,s=h(o,n.value).slice(0,n1)
+;return g(v,{id:e1,class:`assign`,label:Y(`assign.title`),text:a?A(a):Y(`assign.go`),icon:tn,worded:!0,onToggle:e=>{r.value=e,e||(n.value=``)
 },children:[g(`input`,{class:`field`,"aria-label":Y(`assign.find`),placeholder:Y(`assign.find`),value:n.value,onInput:({currentTarget:e})=>n.value=e.value,onKeyDown:t=>{let[n]=h(o,t.currentTarget.value)
-;t.key===`Enter`&&!t.isComposing&&n&&(t.preventDefault(),te(__),e.request(n.request))
+;t.key===`Enter`&&!t.isComposing&&n&&(t.preventDefault(),E(e1),e.request(n.request))
 }}),s.map(({label:t,status:n,request:r})=>g(P,{bare:!0,onClick:()=>e.request(r),children:[g(`bdi`,{class:`cut`,children:t}),` `,g(`span`,{class:`soft small-text`,children:n})]},JSON.stringify(r))),s.length===0&&g(`p`,{class:`soft`,children:i})]})}
-function i1({one:e,isServing:t}){return g(v,{label:Y(`more.title`),icon:di,children:[t&&g(P,{bare:!0,onClick:()=>e.close(),children:Y(`more.close`)}),g(P,{bare:!0,onClick:()=>e.leave(),children:Y(t?`more.leave`:`more.leaveCoaching`)})]})}
-function a1({desk:e}){let t=e.order.value.waiting.length
+function a1({one:e,isServing:t}){return g(v,{label:Y(`more.title`),icon:di,children:[t&&g(P,{bare:!0,onClick:()=>e.close(),children:Y(`more.close`)}),g(P,{bare:!0,onClick:()=>e.leave(),children:Y(t?`more.leave`:`more.leaveCoaching`)})]})}
+function o1({desk:e}){let t=e.order.value.waiting.length
 ;return e.only?null:g(P,{bare:!0,small:!0,class:`back`,"aria-label":Y(`sheet.back`,{count:t}),onClick:()=>e.choose(null,!1),children:[g(hi,{class:`back-arrow`}),t||``]})}
-function o1({desk:e,one:n,onPerson:r}){let{phase:i,invitedAs:a,inbox:s,isClosed:c,data:l}=n.facts.value
+function s1({desk:e,one:n,onPerson:r}){let{phase:i,invitedAs:a,inbox:s,isClosed:c,data:l}=n.facts.value
 ,u=ml(n.facts.value)
 ,{value:d}=n.model.events
 ,f=fn(()=>l[`customer.subject`]||fo(d).text,[d])
@@ -498,70 +498,70 @@ function o1({desk:e,one:n,onPerson:r}){let{phase:i,invitedAs:a,inbox:s,isClosed:
 ,_={name:``,identifiers:[],channel:ao(d),forward:{model:n.model,subject:l[`customer.subject`]??``,through:n.through}}
 ,v=W(null)
 ;return G(()=>{_p()&&!e.only&&!document.activeElement?.offsetParent&&v.current?.focus()
-},[n]),g(`header`,{children:[g(a1,{desk:e}),g(`div`,{class:`grow`,children:[g(`h2`,{class:`cut`,dir:`auto`,tabIndex:-1,ref:v,children:n.name}),!p&&g(`p`,{class:`topic cut`,dir:`auto`,title:f,children:f})]}),p&&g(`p`,{class:`topic subject`,dir:`auto`,title:f,children:f}),g(`div`,{class:`actions`,children:[u&&!s&&g(P,{bare:!0,small:!0,icon:m,iconLabel:Y(`invite.go`),title:Y(`invite.long`),onClick:()=>n.dialog.value=`invite`}),u&&to(k.value?.channels,_).length>0&&g(P,{bare:!0,small:!0,icon:pi,iconLabel:J(`email.forward`),onClick:()=>e.newMessage.value=_}),u&&s&&!h&&lr(_.channel)?.kind===`email`&&g(P,{bare:!0,small:!0,icon:ti,iconLabel:Q(`merge`),title:Q(`merge.title`),onClick:()=>n.dialog.value=`merge`}),u&&s&&g(r1,{one:n,me:e.agent}),!s&&(u||i===`reading`&&!c&&t.value)&&g(e1,{one:n}),n.canPark&&g(i_,{one:n}),u&&s&&g(P,{bare:!0,small:!0,icon:o,"aria-label":Y(`finish.spam`),onClick:()=>n.complete({spam:!0}),children:Q(`spam`)}),u&&g(og,{one:n}),i===`open`&&a&&g(P,{small:!0,onClick:()=>n.leave(),children:Y(`colleague.leave.${a}`)}),i===`open`&&!a&&!s&&g(i1,{one:n,isServing:u})]}),g(P,{small:!0,class:`fold`,icon:lt,iconLabel:Y(`person.title`),onClick:r})]})}
-function s1({one:e,past:t}){return g(R,{children:[g(`p`,{class:`notice quiet`,children:[g(`span`,{class:`grow`,children:Y(`past.title`,{service:T(t.service),day:a(t.started)})}),g(P,{small:!0,onClick:()=>e.past.value=null,children:Y(`past.back`)})]}),g(c1,{session:t.session,through:e.through},t.session)]})}
-function c1({session:e,through:t}){let n=U(null)
+},[n]),g(`header`,{children:[g(o1,{desk:e}),g(`div`,{class:`grow`,children:[g(`h2`,{class:`cut`,dir:`auto`,tabIndex:-1,ref:v,children:n.name}),!p&&g(`p`,{class:`topic cut`,dir:`auto`,title:f,children:f})]}),p&&g(`p`,{class:`topic subject`,dir:`auto`,title:f,children:f}),g(`div`,{class:`actions`,children:[u&&!s&&g(P,{bare:!0,small:!0,icon:m,iconLabel:Y(`invite.go`),title:Y(`invite.long`),onClick:()=>n.dialog.value=`invite`}),u&&to(k.value?.channels,_).length>0&&g(P,{bare:!0,small:!0,icon:pi,iconLabel:J(`email.forward`),onClick:()=>e.newMessage.value=_}),u&&s&&!h&&lr(_.channel)?.kind===`email`&&g(P,{bare:!0,small:!0,icon:ti,iconLabel:Q(`merge`),title:Q(`merge.title`),onClick:()=>n.dialog.value=`merge`}),u&&s&&g(i1,{one:n,me:e.agent}),!s&&(u||i===`reading`&&!c&&t.value)&&g(t1,{one:n}),n.canPark&&g(a_,{one:n}),u&&s&&g(P,{bare:!0,small:!0,icon:o,"aria-label":Y(`finish.spam`),onClick:()=>n.complete({spam:!0}),children:Q(`spam`)}),u&&g(og,{one:n}),i===`open`&&a&&g(P,{small:!0,onClick:()=>n.leave(),children:Y(`colleague.leave.${a}`)}),i===`open`&&!a&&!s&&g(a1,{one:n,isServing:u})]}),g(P,{small:!0,class:`fold`,icon:lt,iconLabel:Y(`person.title`),onClick:r})]})}
+function c1({one:e,past:t}){return g(R,{children:[g(`p`,{class:`notice quiet`,children:[g(`span`,{class:`grow`,children:Y(`past.title`,{service:T(t.service),day:a(t.started)})}),g(P,{small:!0,onClick:()=>e.past.value=null,children:Y(`past.back`)})]}),g(l1,{session:t.session,through:e.through},t.session)]})}
+function l1({session:e,through:t}){let n=U(null)
 ,r=U(``)
-;return G(()=>(rc(e,t).then(e=>n.value=e,e=>r.value=e instanceof na?V(e.details):String(e)),()=>n.peek()?.dispose()),[e]),n.value?g(co,{model:n.value,describe:gg,through:t}):g(`p`,{class:`roll waits`,role:`status`,children:r.value||Y(`past.loads`)})}
-var l1=5
-,u1=8e3
-;function d1(e,t){let n=U(``)
+;return G(()=>(rc(e,t).then(e=>n.value=e,e=>r.value=e instanceof na?V(e.details):String(e)),()=>n.peek()?.dispose()),[e]),n.value?g(co,{model:n.value,describe:_g,through:t}):g(`p`,{class:`roll waits`,role:`status`,children:r.value||Y(`past.loads`)})}
+var u1=5
+,d1=8e3
+;function f1(e,t){let n=U(``)
 ,r=t.length>0?document.querySelector(`#write`):null
 ,i=r?.value===e.value?r.selectionStart:e.value.length
-,a=n.value===e.value?void 0:d_(e.value.slice(0,i))
-,o=a===void 0?[]:h(f_(a,t).map(e=>({...e,value:e.agent,label:e.nick||e.agent})),a).slice(0,l1)
-,s=n=>{r&&n&&(r.setRangeText(`${o_(n,t)} `,i-(a?.length??0),i,`end`),e.value=r.value,c.moveTo(0))
+,a=n.value===e.value?void 0:f_(e.value.slice(0,i))
+,o=a===void 0?[]:h(p_(a,t).map(e=>({...e,value:e.agent,label:e.nick||e.agent})),a).slice(0,u1)
+,s=n=>{r&&n&&(r.setRangeText(`${s_(n,t)} `,i-(a?.length??0),i,`end`),e.value=r.value,c.moveTo(0))
 }
 ,c=pe({id:`mentions`,count:o.length,picks:({key:e})=>e===`Enter`||e===`Tab`,onPick:e=>s(o[e]),onDismiss:()=>n.value=e.value})
 ;return{onKey:e=>o.length>0&&!e.isComposing&&!e.altKey&&c.onKey(e),suggestions:o.length>0&&g(`div`,{id:`mentions`,class:`menu choices`,role:`listbox`,"aria-label":Y(`mention.title`),children:o.map((e,t)=>g(`div`,{...c.option(t),children:[g(`bdi`,{children:e.label}),` `,g(`span`,{class:`soft small-text`,children:e.agent})]},e.agent))}),list:c.activeId?{id:`mentions`,row:c.activeId}:void 0}}
-function f1({one:{model:e},me:t}){let n=e instanceof oe?Object.entries(e.composing.value):[]
-,r=new Set([...n.filter(([,e])=>nn.value-e<u1).map(([e])=>e),...[...e.typists.value.keys()].flatMap(t=>e.party(t)?.agent??[])])
+function p1({one:{model:e},me:t}){let n=e instanceof se?Object.entries(e.composing.value):[]
+,r=new Set([...n.filter(([,e])=>nn.value-e<d1).map(([e])=>e),...[...e.typists.value.keys()].flatMap(t=>e.party(t)?.agent??[])])
 ;r.delete(t);
 let i=[...r].map(e=>F(A(e))).join(`, `)
 ;return g(`div`,{"aria-live":`polite`,children:i&&g(`p`,{class:`notice replying`,children:Y(`sheet.replying`,{names:i,count:r.size})})})}
-var p1=e=>JSON.parse(e)
-;function m1({name:e}){return g(`p`,{class:`row grow`,children:[g(ae,{}),g(`span`,{class:`cut`,dir:`auto`,children:e})]})}
-function h1({file:e}){return e.value?g(`div`,{class:`row attached`,children:[g(m1,{name:p1(e.value)[1]}),g(P,{bare:!0,small:!0,iconLabel:Y(`responses.noFile`),icon:q,onClick:()=>e.value=``})]}):null}
-var g1=36e5
-,_1=({kind:e})=>e===`snooze`||e===`complete`
-,e0=(e,t)=>pc(t,e.facts.value.unit)||t.kind===`snooze`&&!e.canPark
-,t0=e=>e?{due:new Date(ei.now()+Number(e)*g1-6e4).toISOString()}:{}
-;function n0(e){let t={}
+var m1=e=>JSON.parse(e)
+;function h1({name:e}){return g(`p`,{class:`row grow`,children:[g(oe,{}),g(`span`,{class:`cut`,dir:`auto`,children:e})]})}
+function g1({file:e}){return e.value?g(`div`,{class:`row attached`,children:[g(h1,{name:m1(e.value)[1]}),g(P,{bare:!0,small:!0,iconLabel:Y(`responses.noFile`),icon:q,onClick:()=>e.value=``})]}):null}
+var _1=36e5
+,e0=({kind:e})=>e===`snooze`||e===`complete`
+,t0=(e,t)=>pc(t,e.facts.value.unit)||t.kind===`snooze`&&!e.canPark
+,n0=e=>e?{due:new Date(ei.now()+Number(e)*_1-6e4).toISOString()}:{}
+;function r0(e){let t={}
 ;for(let{kind:n,value:r}
-of e)n===`add`||n===`remove`?t[`${n}_tags`]=[...t[`${n}_tags`]??[],r]:t[n]=n===`queue`||n===`agent`?r:t0(r);
+of e)n===`add`||n===`remove`?t[`${n}_tags`]=[...t[`${n}_tags`]??[],r]:t[n]=n===`queue`||n===`agent`?r:n0(r);
 return t}
-function r0(e,{kind:t,value:n},r=e.lastShown,i=!1){t===`add`||t===`remove`?e.request({op:`tags`,[t]:[n]}):t===`queue`||t===`agent`?e.request({op:`transfer`,[t]:n}):e.isPending(t===`snooze`?`park`:`conclude`)||(t===`snooze`?e.park({after:r,...t0(n)}):e.complete({after:r,with_reply:i}))
+function i0(e,{kind:t,value:n},r=e.lastShown,i=!1){t===`add`||t===`remove`?e.request({op:`tags`,[t]:[n]}):t===`queue`||t===`agent`?e.request({op:`transfer`,[t]:n}):e.isPending(t===`snooze`?`park`:`conclude`)||(t===`snooze`?e.park({after:r,...n0(n)}):e.complete({after:r,with_reply:i}))
 }
-function i0(e,t){let{tags:n,queue:r,inbox:i}=e.facts.value
+function a0(e,t){let{tags:n,queue:r,inbox:i}=e.facts.value
 ,a={kind:`agent`,value:i?.assignee??e.agent}
 ;return t.flatMap(({kind:e,value:t})=>e===(n.includes(t)?`remove`:`add`)?[{kind:e===`add`?`remove`:`add`,value:t}]:e===`queue`&&i?[{kind:e,value:r},a]:e===`agent`&&i?[a]:[])}
-var a0=e=>JSON.parse(e.draft(`uploads`).value||`[]`)
-,o0=(e,t)=>e.draft(`uploads`).value=t.length?JSON.stringify(t):``
-;async function s0({size:e,name:t,...n}){let r=n.response?new File([],t):await un({id:n.id,name:t,size:e})
+var o0=e=>JSON.parse(e.draft(`uploads`).value||`[]`)
+,s0=(e,t)=>e.draft(`uploads`).value=t.length?JSON.stringify(t):``
+;async function c0({size:e,name:t,...n}){let r=n.response?new File([],t):await un({id:n.id,name:t,size:e})
 ,i=!r&&{error:{code:`file_gone`,status:410}}
 ;return{...n,kept:n.id,file:r??new File([],t),sent:0,...i}}
-async function c0(e,t){let{files:n}=e.model
-;if(!n||!t.length)return;n.enqueue(await Promise.all(t.map(s0)));
+async function l0(e,t){let{files:n}=e.model
+;if(!n||!t.length)return;n.enqueue(await Promise.all(t.map(c0)));
 let r=t.map(({id:e})=>e)
 ,i=n.uploads.subscribe(t=>{let n=r.filter(e=>!t.some(({kept:t})=>t===e))
-;n.length&&(r=r.filter(e=>!n.includes(e)),o0(e,a0(e).filter(({id:e})=>!n.includes(e))),_n(),r.length||i())
+;n.length&&(r=r.filter(e=>!n.includes(e)),s0(e,o0(e).filter(({id:e})=>!n.includes(e))),_n(),r.length||i())
 })
 }
-var l0=e=>c0(e,a0(e))
-,u0={choices:5,letters:24}
-;function d0(e,t){if(e)return JSON.parse(e);let n=t.split(`
+var u0=e=>l0(e,o0(e))
+,d0={choices:5,letters:24}
+;function f0(e,t){if(e)return JSON.parse(e);let n=t.split(`
 `).map(e=>e.trim()).filter(Boolean)
-;if(n.length)return{type:n.length<=u0.choices&&n.every(e=>e.length<=u0.letters)?`quick_replies`:`list`,items:n.map((e,t)=>({id:String(t+1),title:e}))}}
-function f0(e,t){return!t||![`quick_replies`,`list`].includes(t.type)||ps(e,t)!==e?e:`${e}
+;if(n.length)return{type:n.length<=d0.choices&&n.every(e=>e.length<=d0.letters)?`quick_replies`:`list`,items:n.map((e,t)=>({id:String(t+1),title:e}))}}
+function p0(e,t){return!t||![`quick_replies`,`list`].includes(t.type)||ps(e,t)!==e?e:`${e}
 ${lc(t.items.map(({title:e=``})=>e))}`}
-var p0=/!\[([^\]\n]*)\]\(file:(\d+)\)/g
-,m0=1/3
-,h0=e=>e.replace(/[^\p{L}\p{N}]/gu,``)
-;function g0({text:e,isDeleted:t},n){let[r,i]=[h0(e),h0(n)]
-;return(r.match(/.{1,5}/gu)?.filter(e=>i.includes(e))??[]).join(``).length>=r.length*(t?1:m0)}
-var _0=(e=[],t=[])=>[...new Map([...e,...t].map(e=>[e.toLowerCase(),e])).values()]
-,ev=(e,t)=>e.replace(p0,(e,n,r)=>t(Number(r))?`![${n}](file:${t(Number(r))})`:``)
-,tv=class{constructor(e,t,n=`all`){let r=n=>si(e,`${t}.${n}`)
+var m0=/!\[([^\]\n]*)\]\(file:(\d+)\)/g
+,h0=1/3
+,g0=e=>e.replace(/[^\p{L}\p{N}]/gu,``)
+;function _0({text:e,isDeleted:t},n){let[r,i]=[g0(e),g0(n)]
+;return(r.match(/.{1,5}/gu)?.filter(e=>i.includes(e))??[]).join(``).length>=r.length*(t?1:h0)}
+var ev=(e=[],t=[])=>[...new Map([...e,...t].map(e=>[e.toLowerCase(),e])).values()]
+,tv=(e,t)=>e.replace(m0,(e,n,r)=>t(Number(r))?`![${n}](file:${t(Number(r))})`:``)
+,nv=class{constructor(e,t,n=`all`){let r=n=>si(e,`${t}.${n}`)
 ;this.scope=t,this.text=r(n),this.listed=r(`files.${n}`),this.file=r(`file`),this.content=r(`content`),this.chosen=r(`email`),this.attempt=r(`attempt`),this.choices=r(`choices`),this.quote=r(`quote`),this.armed=r(`steps`);
 let i=[this.file,this.chosen,this.content,this.choices,this.quote,this.armed]
 ;this.all=[this.text,this.listed,...n===`all`?i:[]]
@@ -572,12 +572,12 @@ get parts(){return this.all.map(({value:e})=>e)}
 get isEmpty(){return!this.text.value.trim()&&!this.file.value&&this.files.length===this.deleted.length}
 cc(e){return this.options.cc??this.options.firstCc??po(e[`staff.email_cc`]).filter(uo)}
 copies(e){let{bcc:t,typedCc:n,typedBcc:r}=this.options
-;return{cc:_0(this.cc(e),po(n)),bcc:_0(t,po(r))}}
-get message(){let[e,t]=[d0(this.content.value,this.choices.value),Number(this.quote.value)]
-;return{text:f0(this.text.value.trimEnd(),e),...e&&{content:e},...t>0&&{reply_to:t}}}
+;return{cc:ev(this.cc(e),po(n)),bcc:ev(t,po(r))}}
+get message(){let[e,t]=[f0(this.content.value,this.choices.value),Number(this.quote.value)]
+;return{text:p0(this.text.value.trimEnd(),e),...e&&{content:e},...t>0&&{reply_to:t}}}
 get macro(){return JSON.parse(this.armed.value||`{"steps":[],"text":""}`)}
 get steps(){let{macro:e}=this
-;return e.steps.length&&g0(e,this.text.value)?e.steps:[]}
+;return e.steps.length&&_0(e,this.text.value)?e.steps:[]}
 setMacro(e){this.armed.value=e.steps.length?JSON.stringify(e):``
 }
 followText(){this.setMacro({...this.macro,isDeleted:!this.steps.length})
@@ -593,12 +593,12 @@ change(e){this.chosen.value=JSON.stringify({...this.options,...e}).replace(/^{}$
 }
 addFiles(e,t){let n=e.map(e=>({...gr(e),...t?.(e)&&{isInline:!0}}))
 ;return this.listed.value=gi([...this.files,...n]),n}
-get deleted(){let e=[...this.text.value.matchAll(p0)].map(([,,e])=>Number(e)-1)
+get deleted(){let e=[...this.text.value.matchAll(m0)].map(([,,e])=>Number(e)-1)
 ;return this.files.flatMap(({isInline:t},n)=>t&&!e.includes(n)?n:[])}
 dropDeleted(){for(let e
  of this.deleted.reverse())this.removeFile(e)
 }
-removeFile(e){pt(()=>{this.listed.value=gi(this.files.filter((t,n)=>n!==e)),this.text.value=ev(this.text.value,t=>t===e+1?0:t>e?t-1:t)
+removeFile(e){pt(()=>{this.listed.value=gi(this.files.filter((t,n)=>n!==e)),this.text.value=tv(this.text.value,t=>t===e+1?0:t>e?t-1:t)
 }),_n()
 }
 takeFiles(){let{files:e}=this
@@ -608,40 +608,49 @@ clear(){pt(()=>{for(let e
 this.all.includes(this.chosen)&&(this.attempt.value=``)
 })
 }
+append(e){pt(()=>{this.text.value=[this.text.value,e.text.value].filter(Boolean).join(`
+`),this.listed.value=gi([...this.files,...e.files]),e.clear()
+})
+}
 restore([e=``,t=``,n=``,r=``,...i]){let[a,o]=[sn(t),this.options]
 ,s=JSON.parse(r||`{}`)
 ,c=e=>({[e]:[s[e],o[e]].filter(Boolean).join(`, `)||void 0})
-;pt(()=>{this.text.value=[e,ev(this.text.value,e=>e+a.length)].filter(Boolean).join(`
-`),this.listed.value=gi([...a,...this.files]),this.file.value||=n,this.change({...s,...o.cc&&r&&{cc:_0(s.cc??s.firstCc,o.cc)},...o.bcc&&{bcc:_0(s.bcc,o.bcc)},...c(`typedCc`),...c(`typedBcc`)});
+;pt(()=>{this.text.value=[e,tv(this.text.value,e=>e+a.length)].filter(Boolean).join(`
+`),this.listed.value=gi([...a,...this.files]),this.file.value||=n,this.change({...s,...o.cc&&r&&{cc:ev(s.cc??s.firstCc,o.cc)},...o.bcc&&{bcc:ev(s.bcc,o.bcc)},...c(`typedCc`),...c(`typedBcc`)});
 for(let[e,t]
 of this.all.slice(4).entries())t.value=i[e]||t.value
 })
 }
 }
-;function nv(e,t){let n=e.written(`all`)
+;function rv(e,t){let n=e.written(`all`)
 ,{parts:r,macro:i}=n
 ;return n.clear(),e.trouble.value=``,e.draft(`began`).value=``,{after:t,parts:r,undo:i.undo}}
-function rv(e,t,n){let r=nv(e,t-1)
-;n?iv(e,r):_n()
+function iv(e,t,n){let r=rv(e,t-1)
+;n?av(e,r):_n()
 }
-function iv(e,t){let n=e.draft(`sent`)
-;n.value=JSON.stringify([...JSON.parse(n.value||`[]`),t]),sv(e)
+function av(e,t){let n=e.draft(`sent`)
+;n.value=JSON.stringify([...JSON.parse(n.value||`[]`),t]),lv(e)
 }
-function av(e,{scope:t,parts:n,undo:r=[]}){(t?new tv(e.store,t):e.written(`all`)).restore(n);
+function ov(e,{scope:t,parts:n,undo:r=[]}){(t?new nv(e.store,t):e.written(`all`)).restore(n);
 for(let t
- of r)r0(e,t);
+ of r)i0(e,t);
 e.to.value===`staff`&&(e.trouble.value=J(`email.undone`));
 let i=t&&e.desk.open?.(t.split(`.`)[1]??``,`visit`)
 ;i&&(i.trouble.value=J(`email.forwardUndone`),e.desk.chosen?.peek()===e.session&&e.desk.choose?.(i.session))
 }
-function ov(e){e.draft(`attempt`).value&&e.written(`all`).keyOf()&&(e.trouble.value=J(`unconfirmed`)),l0(e);
+function sv(e){e.draft(`attempt`).value&&e.written(`all`).keyOf()&&(e.trouble.value=J(`unconfirmed`)),u0(e);
 for(let t
- of[e.model.events,e.isSending])t.subscribe(()=>sv(e))
+ of[e.model.events,e.isSending])t.subscribe(()=>lv(e));
+j(()=>cv(e))
 }
-function sv(e){let{model:t}=e
+function cv(e){let t=e.written(`ahead`)
+;if(!t.parts.some(Boolean)||e.isSending.value)return;let n=e.written(`all`)
+;n.keyOf()||n.append(t)
+}
+function lv(e){let{model:t}=e
 ,n=e.draft(`attempt`).value&&!e.isSending.value&&e.written(`all`).keyOf()
 ,r=n&&t.events.value.find(({id:e})=>e===n)
-;r&&rv(e,r.seq,`envelope`in r);
+;r&&iv(e,r.seq,`envelope`in r);
 let i=e.draft(`sent`)
 ;if(!i.value)return;let{deliveries:a}=rs(t).value
 ,o=t.events.value.filter(({seq:n,by:r,by_staff:i})=>a.has(n)&&(i===e.agent||t.isMine(r)))
@@ -657,61 +666,61 @@ return!1})
 ,l=i.value
 ;i.value=c.length?JSON.stringify(c):``;
 for(let t
- of s)av(e,t);
+ of s)ov(e,t);
 i.value!==l&&_n()
 }
-function cv(e,t,n){for(let r
- of[`all`,`staff`]){let[i,a]=[new tv(e.store,`session.${t}.draft`,r),e.written(r)]
-;if(!i.parts.some(Boolean))continue;let o=_0(a.cc(n),i.cc({}))
+function uv(e,t,n){for(let r
+ of[`all`,`staff`]){let[i,a]=[new nv(e.store,`session.${t}.draft`,r),e.written(r)]
+;if(!i.parts.some(Boolean))continue;let o=ev(a.cc(n),i.cc({}))
 ;i.quote.value=``,a.restore(i.parts),r===`all`&&a.change({cc:o}),i.clear()
 }}
-function lv(e,t){let n=`session.${t}.draft`
+function dv(e,t){let n=`session.${t}.draft`
 ,r=t=>e.store.get(`${n}.${t}`)
-;if(!(r(`all`)||r(`files.all`))||r(`attempt`))return;let i=new tv(e.store,n)
+;if(!(r(`all`)||r(`files.all`))||r(`attempt`))return;let i=new nv(e.store,n)
 ;i.quote.value=``,e.written(`all`).restore(i.parts),i.clear()
 }
-var uv=2
-,dv=12e4
-,fv=[409,413,415,422]
-,pv=1e3
-,mv=n({})
-;async function hv(e){let t=await D(`GET /v1/channels/{name}/email`,{path:{name:e}})
-;return mv.value={...mv.value,[e]:t},t}
-var gv=async e=>!!e&&!!(e in mv.value?mv.value[e]:await hv(e))?.whole
-,_v=(e,t)=>e.facts.peek().inbox?{unless_answered:!0,after:t}:void 0
-;function ey(e,t={}){e.dropDeleted();
+var fv=2
+,pv=12e4
+,mv=[409,413,415,422]
+,hv=1e3
+,gv=n({})
+;async function _v(e){let t=await D(`GET /v1/channels/{name}/email`,{path:{name:e}})
+;return gv.value={...gv.value,[e]:t},t}
+var ey=async e=>!!e&&!!(e in gv.value?gv.value[e]:await _v(e))?.whole
+,ty=(e,t)=>e.facts.peek().inbox?{unless_answered:!0,after:t}:void 0
+;function ny(e,t={}){e.dropDeleted();
 let[n,{quote:r,signature:i}]=[e.text.value.trim(),e.options]
-;if(n.split(/[*_`[]/).length>pv&&/\*|\\|\]\(/.test(n))throw J(`email.tooMuch`);return{text:n,quote:r??!0,signature:i??!0,...e.copies(t)}}
-async function ty(e,t,n,r,i=`email`){let a=n.file.value?p1(n.file.value)[0]:void 0
+;if(n.split(/[*_`[]/).length>hv&&/\*|\\|\]\(/.test(n))throw J(`email.tooMuch`);return{text:n,quote:r??!0,signature:i??!0,...e.copies(t)}}
+async function ry(e,t,n,r,i=`email`){let a=n.file.value?m1(n.file.value)[0]:void 0
 ,o=new FormData
 ;o.append(i,JSON.stringify({response:a,...r}));
 for(let e
  of n.files){let t=await un(e)
 ;if(!t)throw Y(`write.lostFile`,{file:F(e.name)});o.append(`file`,t,e.name||`file`)
-}let s={path:{session:t},header:n.header(),file:o,timeoutMs:dv,onProgress(){}}
+}let s={path:{session:t},header:n.header(),file:o,timeoutMs:pv,onProgress(){}}
 ,c=0
-;return da(()=>rr(e,{...s,token:mn.peek()?.token}),e=>{if(e.code===`no_file_store`||e.status===429)throw e;if(c++>=uv)throw J(`unconfirmed`)})}
-function ny(e,{files:t}){let n=t[Number(e.field?.match(/^file\.(\d+)$/)?.[1])-1]
+;return da(()=>rr(e,{...s,token:mn.peek()?.token}),e=>{if(e.code===`no_file_store`||e.status===429)throw e;if(c++>=fv)throw J(`unconfirmed`)})}
+function iy(e,{files:t}){let n=t[Number(e.field?.match(/^file\.(\d+)$/)?.[1])-1]
 ;return n?`${F(n.name)}: ${V({...e,field:`text`})}`:e.status===422&&/^b?cc$/.test(e.field??``)?J(`email.badCc`):V(e)}
-async function ry(e,{after:t,channel:n},r){let[i,a]=[e.written(`all`),n?.kind===`email`]
-;try{if(a&&!await gv(e.facts.value.channel))return null;let n={...a?ey(i,e.facts.value.data):i.message,after:t,..._v(e,t),...n0(r)}
-,{seq:o}=await ty(`POST /v1/sessions/{session}/messages`,e.session,i,n,a?`email`:`message`)
-;return rv(e,o,a&&!i.isEmpty),!0}catch(t){let{code:n,status:r=0}=t instanceof na?t:{}
-;return n===`level_too_low`?null:(e.trouble.value=dn(t,e=>ny(e,i)),r===409&&(e.draft(`began`).value=``),fv.includes(r)&&n!==`message_id_reused`&&(e.draft(`attempt`).value=``),!1)}}
-function iy({shown:e,lines:t,isOpen:n}){let r=d0(e.value,t.value)
+async function ay(e,{after:t,channel:n},r){let[i,a]=[e.written(`all`),n?.kind===`email`]
+;try{if(a&&!await ey(e.facts.value.channel))return null;let n={...a?ny(i,e.facts.value.data):i.message,after:t,...ty(e,t),...r0(r)}
+,{seq:o}=await ry(`POST /v1/sessions/{session}/messages`,e.session,i,n,a?`email`:`message`)
+;return iv(e,o,a&&!i.isEmpty),!0}catch(t){let{code:n,status:r=0}=t instanceof na?t:{}
+;return n===`level_too_low`?null:(e.trouble.value=dn(t,e=>iy(e,i)),r===409&&(e.draft(`began`).value=``),mv.includes(r)&&n!==`message_id_reused`&&(e.draft(`attempt`).value=``),!1)}}
+function oy({shown:e,lines:t,isOpen:n}){let r=f0(e.value,t.value)
 ;return!r&&!n.value?null:g(`div`,{class:`beside`,children:[e.value&&r?g(as,{content:r}):g(`textarea`,{name:`choices`,class:`field`,dir:`auto`,rows:3,"aria-label":Y(`choices.lines`),placeholder:Y(`choices.lines`),value:t.value,ref:e=>{e&&!t.peek()&&e.focus()
 },onInput:({currentTarget:e})=>{t.value=e.value
 }}),g(P,{bare:!0,small:!0,iconLabel:Y(`choices.drop`),icon:q,onClick:()=>{e.value=``,t.value=``,n.value=!1
 }})]})}
-function ay({one:e}){let t=e.written(`all`)
+function sy({one:e}){let t=e.written(`all`)
 ,{macro:n,steps:r}=t
 ;if(ir(()=>t.followText(),[t.text.value]),G(()=>void(n.steps.length&&le()),[JSON.stringify(n.steps)]),r.length===0)return null;let i=i=>{t.setMacro({...n,steps:r.filter(e=>e!==i)}),e.trouble.value=``
 }
 ;return g(`div`,{class:`tags macro`,role:`status`,children:[g(`span`,{class:`small-text soft`,children:uc(`macro.also`)}),r.map(t=>{let n=dc(t)
-;return g(`span`,{class:`chip ${e0(e,t)?`impossible`:``}`,children:[g(`span`,{class:`cut`,children:e0(e,t)?uc(`macro.impossible`,{step:n}):n}),g(`button`,{type:`button`,"aria-label":uc(`macro.drop`,{step:n}),disabled:e.isSending.value,onClick:()=>i(t),children:g(q,{size:`small`})})]},n)})]})}
-var oy=e=>e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1]??null
-,sy=(e,t)=>e.replace(/\/[^\n/]*$/,()=>t)
-,cy=class{constructor(e,t=``){this.found=n(null),this.at=n(0),this.typed=null,this.answer=Promise.resolve(),this.session=e,this.channel=t
+;return g(`span`,{class:`chip ${t0(e,t)?`impossible`:``}`,children:[g(`span`,{class:`cut`,children:t0(e,t)?uc(`macro.impossible`,{step:n}):n}),g(`button`,{type:`button`,"aria-label":uc(`macro.drop`,{step:n}),disabled:e.isSending.value,onClick:()=>i(t),children:g(q,{size:`small`})})]},n)})]})}
+var cy=e=>e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1]??null
+,ly=(e,t)=>e.replace(/\/[^\n/]*$/,()=>t)
+,uy=class{constructor(e,t=``){this.found=n(null),this.at=n(0),this.typed=null,this.answer=Promise.resolve(),this.session=e,this.channel=t
 }
 look(e){e!==this.typed&&(this.typed=e,this.at.value=0,e===null?this.found.value=null:this.answer=this.ask(e))
 }
@@ -720,65 +729,64 @@ async ask(e){let{responses:t}=await D(`GET /v1/responses`,{query:{session:this.s
 ;e===this.typed&&(this.found.value=t)
 }
 }
-,ly=`responses`
-;function uy(e,t,{isOn:n,takesSteps:r,channel:i=``}){let{text:a,content:o,file:s}=t
-,c=fn(()=>new cy(e,i),[e,i])
-,l=n?oy(a.value):null
+,dy=`responses`
+;function fy(e,t,{isOn:n,takesSteps:r,channel:i=``}){let{text:a,content:o,file:s}=t
+,c=fn(()=>new uy(e,i),[e,i])
+,l=n?cy(a.value):null
 ;G(()=>c.look(l),[c,l]);
 let u=fn(()=>{let e=!1
 ,n=!1
-,i=async()=>{e=!0,c.look(oy(a.peek()));
+,i=async()=>{e=!0,c.look(cy(a.peek()));
 let i=await c.take()
-;i&&pt(()=>{a.value=sy(a.peek(),i.text),o.value=i.content?JSON.stringify(i.content):``,i.file&&(s.value=JSON.stringify([i.name,i.file])),r&&i.effects&&t.setMacro({steps:fc(i.effects),text:i.text})
+;i&&pt(()=>{a.value=ly(a.peek(),i.text),o.value=i.content?JSON.stringify(i.content):``,i.file&&(s.value=JSON.stringify([i.name,i.file])),r&&i.effects&&t.setMacro({steps:fc(i.effects),text:i.text})
 }),i&&n&&setTimeout(()=>document.getElementById(`write`)?.closest(`form`)?.requestSubmit()),e=!1,n=!1
 }
 ;return(t,r)=>{r&&e?n=!0:i()
 }},[c,a,o,s,n])
 ,d=c.found.value?.length??0
-,f=pe({id:ly,count:d,at:c.at,picks:us,onPick:u,followsPointer:!0})
-;return{finder:c,list:f,onKey:e=>n&&oy(a.peek())!==null&&c.found.peek()?.length!==0&&f.onKey(e)}}
-var dy=({effects:e})=>fc(e).map(dc).join(` · `)
-;function fy({found:e,list:t,customer:n,channel:r,hasSteps:i}){let a=e[t.active]
-;return g(`div`,{class:`responses`,children:[g(`div`,{id:ly,role:`listbox`,"aria-label":Y(`responses.title`),class:`found`,children:[e.map((e,n)=>g(`div`,{class:`response`,...t.option(n),children:[g(`b`,{class:`cut`,dir:`auto`,children:e.shortcut??e.name}),g(`span`,{class:`cut soft`,dir:`auto`,children:e.text||i&&dy(e)})]},e.name)),!e.length&&g(`p`,{class:`soft`,children:Y(`responses.none`)})]}),a&&g(py,{one:i?a:{...a,effects:void 0},customer:n,channel:r})]})}
-function py({one:e,customer:t,channel:n}){let{text:r,content:i,file:a,effects:o}=e
+,f=pe({id:dy,count:d,at:c.at,picks:us,onPick:u,followsPointer:!0})
+;return{finder:c,list:f,onKey:e=>n&&cy(a.peek())!==null&&c.found.peek()?.length!==0&&f.onKey(e)}}
+var py=({effects:e})=>fc(e).map(dc).join(` · `)
+;function my({found:e,list:t,customer:n,channel:r,hasSteps:i}){let a=e[t.active]
+;return g(`div`,{class:`responses`,children:[g(`div`,{id:dy,role:`listbox`,"aria-label":Y(`responses.title`),class:`found`,children:[e.map((e,n)=>g(`div`,{class:`response`,...t.option(n),children:[g(`b`,{class:`cut`,dir:`auto`,children:e.shortcut??e.name}),g(`span`,{class:`cut soft`,dir:`auto`,children:e.text||i&&py(e)})]},e.name)),!e.length&&g(`p`,{class:`soft`,children:Y(`responses.none`)})]}),a&&g(hy,{one:i?a:{...a,effects:void 0},customer:n,channel:r})]})}
+function hy({one:e,customer:t,channel:n}){let{text:r,content:i,file:a,effects:o}=e
 ,s=n?.capabilities&&eo(r,i,n.capabilities)
-;return g(`div`,{class:`preview`,children:[r&&g(`p`,{class:`small-text soft`,children:Y(`responses.seen`,{name:t})}),r&&!s&&g(`div`,{class:`message mine last`,children:g(`div`,{class:`what`,children:[g(ds,{text:i?ps(r,i):r,markdown:!n||n.kind===`email`}),i&&g(as,{content:i}),a&&g(m1,{name:a})]})}),n&&g(_a,{channel:n,text:r,content:i,hasFile:!!a}),o&&g(`p`,{class:`small-text`,children:`${uc(`macro.also`)} ${dy(e)}`}),g(`p`,{class:`small-text soft how`,children:[g(`kbd`,{children:`↑`}),` `,g(`kbd`,{children:`↓`}),` `,Y(`commands.choose`),` `,g(`kbd`,{children:`Enter`}),` `,Y(`responses.take`)]})]})}
-function my(e,t){let[n,r]=[e.draft(`began`),e.written(`all`)]
+;return g(`div`,{class:`preview`,children:[r&&g(`p`,{class:`small-text soft`,children:Y(`responses.seen`,{name:t})}),r&&!s&&g(`div`,{class:`message mine last`,children:g(`div`,{class:`what`,children:[g(ds,{text:i?ps(r,i):r,markdown:!n||n.kind===`email`}),i&&g(as,{content:i}),a&&g(h1,{name:a})]})}),n&&g(_a,{channel:n,text:r,content:i,hasFile:!!a}),o&&g(`p`,{class:`small-text`,children:`${uc(`macro.also`)} ${py(e)}`}),g(`p`,{class:`small-text soft how`,children:[g(`kbd`,{children:`↑`}),` `,g(`kbd`,{children:`↓`}),` `,Y(`commands.choose`),` `,g(`kbd`,{children:`Enter`}),` `,Y(`responses.take`)]})]})}
+function gy(e,t){let[n,r]=[e.draft(`began`),e.written(`all`)]
 ,{isEmpty:i}=r
 ;return ir(()=>{n.value=i?``:n.value||String(e.lastShown),t&&r.isEmpty===!!r.options.firstCc&&r.change({firstCc:r.isEmpty?void 0:r.cc(e.facts.value.data)})
 }),()=>Math.min(Number(n.value)||1/0,e.lastShown)}
-function hy({one:e,to:t,label:n,isOnly:r}){return g(`label`,{children:[g(`input`,{type:`radio`,name:`audience`,value:t,checked:r||e.to.value===t,onChange:()=>e.to.value=t}),t===`staff`&&g(ui,{size:`small`}),g(`span`,{class:`cut`,children:n})]})}
-function gy(e,t,n=[]){let r=n.find(t=>e0(e,t))
+function _y({one:e,to:t,label:n,isOnly:r}){return g(`label`,{children:[g(`input`,{type:`radio`,name:`audience`,value:t,checked:r||e.to.value===t,onChange:()=>e.to.value=t}),t===`staff`&&g(ui,{size:`small`}),g(`span`,{class:`cut`,children:n})]})}
+function e2(e,t,n=[]){let r=n.find(t=>t0(e,t))
 ,[i]=t.files.flatMap((n,r)=>{let i=!t.deleted.includes(r)&&e.model.files?.check(n).error
 ;return i?`${F(n.name)}: ${V(i)}`:[]})
 ;return e.trouble.value=r?uc(`macro.blocked`,{step:dc(r)}):i??``,e.trouble.value!==``}
-async function _y(e,t){if(e.isSending.peek())return;let n=e.written(`all`)
+async function t2(e,t){if(e.isSending.peek())return;let n=e.written(`all`)
 ,{steps:r,macro:i}=n
-;n.text.value.trimEnd()!==t.text&&(n.text.value=t.text),n.setMacro({steps:r,text:t.text,undo:n.keyOf()?i.undo:i0(e,r)});
-let a=t.next?[...r.filter(e=>!_1(e)),{kind:t.next,value:``}]:r
-;if(gy(e,n,r.length?a:[]))return;let o=!n.isEmpty
+;n.text.value.trimEnd()!==t.text&&(n.text.value=t.text),n.setMacro({steps:r,text:t.text,undo:n.keyOf()?i.undo:a0(e,r)});
+let a=t.next?[...r.filter(e=>!e0(e)),{kind:t.next,value:``}]:r
+;if(e2(e,n,r.length?a:[]))return;let o=!n.isEmpty
 ,s=o&&t.channel?.kind===`email`
 ,c=[t.text.trim()||n.content.value||n.choices.value,n.file.value,...n.files]
-;if(!((s||c.filter(Boolean).length+(r.length&&a.length)>1)&&await e2(e,t,a)!==null)&&((s&&a.length?await e2(e,t,[]):null)??await t2(e,t,o))){for(let n
- of a)if(r0(e,n,t.after,o),!await r2(e,e.model.thread.outbox.at(-1)?.frame.id??``))return}}
-async function e2(e,t,n){let r=e.written(`all`)
+;if(!((s||c.filter(Boolean).length+(r.length&&a.length)>1)&&await n2(e,t,a)!==null)&&((s&&a.length?await n2(e,t,[]):null)??await r2(e,t,o))){for(let n
+ of a)if(i0(e,n,t.after,o),!await a2(e,e.model.thread.outbox.at(-1)?.frame.id??``))return}}
+async function n2(e,t,n){let r=e.written(`all`)
 ;e.isSending.value=!0;
-try{if(r.steps.length&&await le().then(()=>gy(e,r,n)))return!1;let i=await ry(e,t,n)
+try{if(r.steps.length&&await le().then(()=>e2(e,r,n)))return!1;let i=await ay(e,t,n)
 ;if(i!==null||!t.channel?.cc)return i;let a={[io]:r.copies(e.facts.value.data).cc.join(`, `)}
-;return await r2(e,e.model.thread.post({op:`data`,set:a}))&&null}finally{e.isSending.value=!1
+;return await a2(e,e.model.thread.post({op:`data`,set:a}))&&null}finally{e.isSending.value=!1
 }}
-async function t2(e,{channel:t,after:n},r){let[i,a]=[e.written(`all`),_v(e,n)]
+async function r2(e,{channel:t,after:n},r){let[i,a]=[e.written(`all`),ty(e,n)]
 ,{macro:o,parts:s}=i
 ,{text:c,...l}=i.message
 ,u=t?.kind===`email`&&t.cc&&{cc:i.copies(e.facts.value.data).cc}
 ,d=c.trimStart()&&e.model.send(c,{audience:`all`,...l,...a,...u})
-,f=n2(e,i,`all`,a)
-,p={...nv(e,e.lastShown),parts:s}
-,m=(await Promise.all([f,r2(e,d)])).every(Boolean)
-;return m&&r&&t?.kind===`email`&&iv(e,p),!m&&o.steps.length&&i.setMacro({...o,isDeleted:!0}),m}
-async function n2(e,t,n=`all`,r){let[i,a]=n===`all`&&t.file.value?p1(t.file.value):[]
-;return i&&(t.file.value=``),await function(e,t){return o0(e,[...a0(e),...t]),c0(e,t)}(e,[...i&&a?[{id:N(),name:a,size:0,response:i}]:[],...t.takeFiles()].map(e=>({...e,audience:n,guard:r}))),r2(e,``)}
-function r2({model:e},t){let n=()=>e.thread.outbox.find(({frame:e})=>e.id===t)
+,[f,p]=pt(()=>[i2(e,i,`all`,a),{...rv(e,e.lastShown),parts:s}])
+,m=(await Promise.all([f,a2(e,d)])).every(Boolean)
+;return m&&r&&t?.kind===`email`&&av(e,p),!m&&o.steps.length&&i.setMacro({...o,isDeleted:!0}),m}
+async function i2(e,t,n=`all`,r){let[i,a]=n===`all`&&t.file.value?m1(t.file.value):[]
+;return i&&(t.file.value=``),await function(e,t){return s0(e,[...o0(e),...t]),l0(e,t)}(e,[...i&&a?[{id:N(),name:a,size:0,response:i}]:[],...t.takeFiles()].map(e=>({...e,audience:n,guard:r}))),a2(e,``)}
+function a2({model:e},t){let n=()=>e.thread.outbox.find(({frame:e})=>e.id===t)
 ,r=n()
 ;return new Promise(t=>{let i=j(()=>{e.outbox.value;
 let[a,o]=[n(),e.files?.uploads.value??[]]
@@ -786,7 +794,7 @@ let[a,o]=[n(),e.files?.uploads.value??[]]
 ;!s&&(a||o.length>0)||(queueMicrotask(()=>i()),t(!s))
 })
 })}
-function i2({desk:e,one:t,name:n,channel:r}){let{audience:i,inbox:a,unit:o,service:s,phase:c}=t.facts.value
+function o2({desk:e,one:t,name:n,channel:r}){let{audience:i,inbox:a,unit:o,service:s,phase:c}=t.facts.value
 ,u=c!==`open`
 ,d=u||i!==`all`
 ,{to:f,isPromoted:p}=function(e,t){let n=U(!1)
@@ -796,69 +804,74 @@ function i2({desk:e,one:t,name:n,channel:r}){let{audience:i,inbox:a,unit:o,servi
 ,m=f===`staff`
 ,h=r?.kind===`email`&&!m
 ,_=!m&&t.isSending.value
-,v=F(n)
-,y=U(!1)
-,b=t.written(f)
-,{text:x,content:S,choices:C,file:w,quote:T,files:E}=b
-,{finder:ee,list:te,onKey:ne}=uy(t.session,b,{isOn:!m,takesSteps:!0})
-,re=!m&&b.steps.length>0
-,ie=ee.found.value
-,D=ns(r)
-,O=m?null:D
-,oe=r?.templates.length&&!m?()=>t.dialog.value=`template`:void 0
-,se=m?void 0:d0(S.value,C.value)
-,ce=t.canPark&&!m&&!O
-,le=!!a&&ce
-,ue=m&&(a||ct(s)?.inbox)
-;sa(e=>ue?[``,...u_(x.value,e)]:[],o);
-let de=ue?a_(o).filter(({agent:t})=>t!==e.agent):[]
-,k=d1(x,de)
-,fe=c_(x.value,de).map(A).join(`, `)
-,pe=W(null)
-,me=e=>{pe.current=e,document.getElementById(`write`)?.closest(`form`)?.requestSubmit(),pe.current=null
+,v=_&&!h
+,y=F(n)
+,b=U(!1)
+,x=t.written(f)
+,S=v?t.written(`ahead`):x
+,{text:C,content:w,choices:T,file:ee,quote:te,files:E}=x
+,{finder:ne,list:re,onKey:ie}=fy(t.session,x,{isOn:!m,takesSteps:!0})
+,D=!m&&x.steps.length>0
+,ae=ne.found.value
+,se=ns(r)
+,O=m?null:se
+,ce=r?.templates.length&&!m?()=>t.dialog.value=`template`:void 0
+,le=m?void 0:f0(w.value,T.value)
+,ue=t.canPark&&!m&&!O
+,de=!!a&&ue
+,k=m&&(a||ct(s)?.inbox)
+;sa(e=>k?[``,...d_(C.value,e)]:[],o);
+let fe=k?o_(o).filter(({agent:t})=>t!==e.agent):[]
+,pe=f1(C,fe)
+,me=l_(C.value,fe).map(A).join(`, `)
+,he=W(null)
+,ge=e=>{he.current=e,document.getElementById(`write`)?.closest(`form`)?.requestSubmit(),he.current=null
 }
-,he=my(t,r?.kind===`email`)
-,ge=fn(he,[t.dialog.value])
-,j=W(!1)
-,_e=()=>j.current?document.activeElement===document.body:e.wantsToWrite
+,j=gy(t,r?.kind===`email`)
+,_e=fn(j,[t.dialog.value])
+,et=W(!1)
+,tt=()=>et.current?document.activeElement===document.body:e.wantsToWrite
 ;ir(()=>{let e=document.getElementById(`write`)
-;_e()&&e?.focus(),j.current||=!!e
+;tt()&&e?.focus(),et.current||=!!e
 },[h]);
-let et=te.activeId?{id:ly,row:te.activeId}:k.list
-,tt=h&&!_p()?J(`email.hint`):l(`write.hint`)
-,M=e=>{if(t.fresh.value=void 0,t.trouble.value=``,y.value=!1,document.getElementById(`write`)?.focus(),!m)return void _y(t,{text:e,channel:r,after:he(),next:pe.current});if(gy(t,b))return;x.value=``;
-let n=c_(e,de)
-;e&&(a||u||n.length>0)?t.model.thread.post({op:`note`,text:e,mentions:n}):e&&t.model.send(e,{audience:f}),E.length&&n2(t,b,f)
+let M=re.activeId?{id:dy,row:re.activeId}:pe.list
+,nt=h&&!_p()?J(`email.hint`):l(`write.hint`)
+,N=e=>{if(t.fresh.value=void 0,t.trouble.value=``,b.value=!1,document.getElementById(`write`)?.focus(),!m)return void t2(t,{text:e,channel:r,after:j(),next:he.current});if(e2(t,x))return;C.value=``;
+let n=l_(e,fe)
+;e&&(a||u||n.length>0)?t.model.thread.post({op:`note`,text:e,mentions:n}):e&&t.model.send(e,{audience:f}),E.length&&i2(t,x,f)
 }
-;return g(`div`,{class:`writes`,children:[O&&g(pa,{obstacle:O,onTemplate:oe}),t.hasModel&&!ie&&!u&&g(lf,{one:t,onSend:m||O?void 0:M}),ie&&g(fy,{found:ie,list:te,customer:v,channel:r,hasSteps:!0}),p&&g(`p`,{class:`notice`,role:`alert`,children:Y(`write.yours`,{name:v})}),g(f1,{one:t,me:e.agent}),k.suggestions,g(fs,{id:`write`,class:m?`whispers`:``,draft:x,onKey:e=>{if(k.onKey(e)||ne(e)||h&&!e.altKey&&!e.ctrlKey&&!e.metaKey)return!0;if(us(e)&&(O||e.target.closest(`form`)?.reportValidity()===!1))return e.preventDefault(),!0;let t=e.isComposing?void 0:cl(e)?.name
-;return!(t===`sendAndPark`&&ce)&&!(t===`sendAndComplete`&&le)?!1:(e.preventDefault(),me(t===`sendAndPark`?`snooze`:`complete`),!0)},keepsDraft:!0,readOnly:_,box:h?(e,n)=>g(mf,{draft:b,hint:tt,isSending:_,takesFocus:_e,onKey:e,onInput:n,id:`write`,label:l(`write.label`),channel:t.facts.value.channel,model:t.model,list:et,isReply:!0,onRemove:()=>t.trouble.value=``}):void 0,list:et,disabled:O===`optedOut`,hint:m?Y(de.length?`mention.hint`:`write.whisperHint`):tt,hasFiles:E.length>b.deleted.length||re,onSend:M,onTyping:n=>{m||e.socket.send({op:`typing`,session:t.session,on:n})
-},before:g(R,{children:[g(`div`,{class:`row`,children:[g(`fieldset`,{class:`switch`,children:[g(`legend`,{class:`unseen`,children:Y(`write.to`)}),!d&&g(hy,{one:t,to:`all`,label:Y(`write.toCustomer`,{name:v})}),g(hy,{one:t,to:`staff`,label:Y(`write.toColleagues`),isOnly:d})]}),g(`span`,{class:`grow`}),m&&g(`span`,{class:`small-text soft cut`,children:fe?Y(`mention.notifies`,{names:fe}):Y(`write.unseen`,{name:v})})]}),!m&&g(go,{model:t.model,channel:r,data:t.facts.value.data,children:r?.cc&&g(gf,{one:t})}),T.value&&!m&&g(`div`,{class:`row quoting`,children:[g(is,{model:t.model,seq:Number(T.value)}),g(P,{bare:!0,small:!0,icon:q,iconLabel:J(`quote.drop`),onClick:()=>T.value=``})]})]}),after:g(R,{children:[!m&&g(iy,{shown:S,lines:C,isOpen:y}),!m&&g(h1,{file:w}),!m&&g(ay,{one:t}),!h&&g(ms,{files:E,onRemove:e=>{_||(b.removeFile(e),t.trouble.value=``)
-}}),g(ra,{text:t.trouble.value}),r&&!m&&!h&&!O&&g(R,{children:[g(_a,{channel:r,text:x.value,content:se,hasFile:w.value!==``||E.length>0}),g(so,{channel:r,text:x.value,content:se})]}),g(`div`,{class:`row tools`,children:[!O&&!u&&!h&&g(os,{model:t.model,onFiles:e=>{_||b.addFiles(e),document.getElementById(`write`)?.focus()
-},low:!0}),!m&&!h&&O!==`optedOut`&&g(R,{children:[g(P,{bare:!0,small:!0,icon:oi,iconLabel:Y(`responses.open`),onClick:()=>{ie||(x.value+=x.value?`
+,rt=e=>{_||(x.removeFile(e),t.trouble.value=``)
+}
+,it=e=>{(!_||v)&&S.addFiles(e),document.getElementById(`write`)?.focus()
+}
+;return g(`div`,{class:`writes`,children:[O&&g(pa,{obstacle:O,onTemplate:ce}),t.hasModel&&!ae&&!u&&g(lf,{one:t,onSend:m||O?void 0:N}),ae&&g(my,{found:ae,list:re,customer:y,channel:r,hasSteps:!0}),p&&g(`p`,{class:`notice`,role:`alert`,children:Y(`write.yours`,{name:y})}),g(p1,{one:t,me:e.agent}),pe.suggestions,g(fs,{id:`write`,class:m?`whispers`:``,draft:S.text,onKey:e=>{if(pe.onKey(e)||ie(e)||h&&!e.altKey&&!e.ctrlKey&&!e.metaKey)return!0;if(us(e)&&(O||e.target.closest(`form`)?.reportValidity()===!1))return e.preventDefault(),!0;let t=e.isComposing?void 0:cl(e)?.name
+;return!(t===`sendAndPark`&&ue)&&!(t===`sendAndComplete`&&de)?!1:(e.preventDefault(),ge(t===`sendAndPark`?`snooze`:`complete`),!0)},keepsDraft:!0,box:h?(e,n)=>g(mf,{draft:x,hint:nt,isSending:_,takesFocus:tt,onKey:e,onInput:n,id:`write`,label:l(`write.label`),channel:t.facts.value.channel,model:t.model,list:M,isReply:!0,onRemove:()=>t.trouble.value=``}):void 0,list:M,disabled:O===`optedOut`,hint:m?Y(fe.length?`mention.hint`:`write.whisperHint`):nt,hasFiles:E.length>x.deleted.length||D,onSend:N,onTyping:n=>{m||e.socket.send({op:`typing`,session:t.session,on:n})
+},before:g(R,{children:[g(`div`,{class:`row`,children:[g(`fieldset`,{class:`switch`,children:[g(`legend`,{class:`unseen`,children:Y(`write.to`)}),!d&&g(_y,{one:t,to:`all`,label:Y(`write.toCustomer`,{name:y})}),g(_y,{one:t,to:`staff`,label:Y(`write.toColleagues`),isOnly:d})]}),g(`span`,{class:`grow`}),m&&g(`span`,{class:`small-text soft cut`,children:me?Y(`mention.notifies`,{names:me}):Y(`write.unseen`,{name:y})})]}),!m&&g(go,{model:t.model,channel:r,data:t.facts.value.data,children:r?.cc&&g(gf,{one:t})}),te.value&&!m&&g(`div`,{class:`row quoting`,children:[g(is,{model:t.model,seq:Number(te.value)}),g(P,{bare:!0,small:!0,icon:q,iconLabel:J(`quote.drop`),onClick:()=>te.value=``})]})]}),after:g(R,{children:[v&&g(`p`,{class:`soft cut`,children:C.value}),!m&&g(oy,{shown:w,lines:T,isOpen:b}),!m&&g(g1,{file:ee}),!m&&g(sy,{one:t}),!h&&g(ms,{files:v?[...E,...S.files]:E,onRemove:rt}),g(ra,{text:t.trouble.value}),r&&!m&&!h&&!O&&g(R,{children:[g(_a,{channel:r,text:C.value,content:le,hasFile:ee.value!==``||E.length>0}),g(so,{channel:r,text:C.value,content:le})]}),g(`div`,{class:`row tools`,children:[!O&&!u&&!h&&g(os,{model:t.model,onFiles:it,low:!0}),!m&&!h&&O!==`optedOut`&&g(R,{children:[g(P,{bare:!0,small:!0,icon:oi,iconLabel:Y(`responses.open`),onClick:()=>{ae||(C.value+=C.value?`
 /`:`/`),document.getElementById(`write`)?.focus()
-}}),g(P,{bare:!0,small:!0,iconLabel:Y(`choices.open`),icon:pn,"aria-pressed":y.value,onClick:()=>y.value=!y.value})]}),oe&&!O&&g(P,{bare:!0,small:!0,icon:ae,iconLabel:J(`template.title`),onClick:oe}),g(`span`,{class:`grow small-text soft cut key-hint`,children:!d&&!ce&&!O&&Y(m?`write.back`:`write.how`,{key:X(`whisper`)})}),ce&&g(P,{bare:!0,small:!0,class:`send-and-park`,title:X(`sendAndPark`),onClick:()=>me(`snooze`),children:g(`span`,{class:`cut`,children:Y(`park.send`)})}),le&&g(P,{bare:!0,small:!0,class:`send-and-park`,title:X(`sendAndComplete`),onClick:()=>me(`complete`),children:g(`span`,{class:`cut`,children:Y(`finish.send`)})}),g(P,{type:`submit`,primary:!0,small:!0,class:`send`,disabled:O!==null,children:[m?Y(`write.whisper`):l(_?`talk.sending`:`write.send`),` `,g(gn,{mirror:!0})]})]})]})}),r&&t.dialog.value===`template`&&g(ga,{templates:r.templates,onSend:e=>t.model.thread.post({op:`send`,...e,..._v(t,ge)}),onClose:()=>t.dialog.value=null})]})}
-var a2={transfer:`transfer.go`,conclude:`finish.go`,leave:`more.leave`,close:`more.close`,pull:`assign.me`,accept:`offer.accept`,consult:`invite.go`,end_consult:`colleague.remove`,park:`park.go`,tags:`tags.title`}
-,o2=(e,{frame:t})=>t.op===`consult`||t.op===`transfer`?hm(e):V(e)
-;function s2(e){let t=a2[e.frame.op]
+}}),g(P,{bare:!0,small:!0,iconLabel:Y(`choices.open`),icon:pn,"aria-pressed":b.value,onClick:()=>b.value=!b.value})]}),ce&&!O&&g(P,{bare:!0,small:!0,icon:oe,iconLabel:J(`template.title`),onClick:ce}),g(`span`,{class:`grow small-text soft cut key-hint`,children:!d&&!ue&&!O&&Y(m?`write.back`:`write.how`,{key:X(`whisper`)})}),ue&&g(P,{bare:!0,small:!0,class:`send-and-park`,title:X(`sendAndPark`),onClick:()=>ge(`snooze`),children:g(`span`,{class:`cut`,children:Y(`park.send`)})}),de&&g(P,{bare:!0,small:!0,class:`send-and-park`,title:X(`sendAndComplete`),onClick:()=>ge(`complete`),children:g(`span`,{class:`cut`,children:Y(`finish.send`)})}),g(P,{type:`submit`,primary:!0,small:!0,class:`send`,disabled:O!==null,children:[m?Y(`write.whisper`):l(_?`talk.sending`:`write.send`),` `,g(gn,{mirror:!0})]})]})]})}),r&&t.dialog.value===`template`&&g(ga,{templates:r.templates,onSend:e=>t.model.thread.post({op:`send`,...e,...ty(t,_e)}),onClose:()=>t.dialog.value=null})]})}
+var s2={transfer:`transfer.go`,conclude:`finish.go`,leave:`more.leave`,close:`more.close`,pull:`assign.me`,accept:`offer.accept`,consult:`invite.go`,end_consult:`colleague.remove`,park:`park.go`,tags:`tags.title`}
+,c2=(e,{frame:t})=>t.op===`consult`||t.op===`transfer`?hm(e):V(e)
+;function l2(e){let t=s2[e.frame.op]
 ;return mo(e)??(t?Y(t):e.frame.op)}
-var c2=`conversation-tags`
-;function l2({desk:e,one:t,onPerson:n}){let{model:r}=t
-,{service:i,queue:a,phase:o,thread:s,audience:c,data:l,wasMentioned:d,isClosed:f}=t.facts.value
-,p=oo(r)
-;d2(t);
-let m=o===`open`&&c===`all`
-,h=e=>{t.to.value=`all`,t.draft(`quote`).value=String(e),document.getElementById(`write`)?.focus()
+var u2=`conversation-tags`
+;function d2({desk:e,one:t,onPerson:n}){let{model:r}=t
+,{service:i,queue:a,phase:o,thread:s,audience:c,data:l,wasMentioned:d,isClosed:f,customer:p}=t.facts.value
+,m=oo(r)
+;p2(t);
+let h=o===`open`&&c===`all`
+,_=e=>{t.to.value=`all`,t.draft(`quote`).value=String(e),document.getElementById(`write`)?.focus()
 }
-,{name:_}=t
-,v=ml(t.facts.value)
-,y=v&&t.facts.value.inbox?.reply_due
-,b=()=>t.dialog.value=null
-,x=$.value===`all`&&!e.isActive(t.session)&&u.value.q
-,S=[i&&T(i),a&&K(a)].filter((e,t,n)=>e&&n.indexOf(e)===t)
-;return g(`section`,{class:`sheet`,"aria-label":Y(`sheet.title`,{name:_}),children:[g(o1,{desk:e,one:t,onPerson:n}),g(`div`,{class:`about`,children:[g(ho,{channel:t.facts.value.channel}),p?.kind===`email`&&g(`bdi`,{class:`address cut`,children:_o(p.address)}),l[`system.spam_suspected`]&&g(`b`,{class:`suspected`,title:J(`email.spamWhy`),children:J(`email.spam`)}),he(l)&&g(`span`,{class:`left-message`,children:Y(`sheet.leftMessage`)}),g(`span`,{class:`soft cut`,children:S.join(`, `)}),g(f2,{desk:e,one:t}),g(`span`,{class:`grow`}),y&&g(`span`,{class:`soft`,children:Y(`sheet.replyDue`,{due:ur(y)})})]}),x&&g(up,{one:t,q:x}),s&&g(th,{one:t,thread:s}),t.past.value?g(s1,{one:t,past:t.past.value}):g(co,{model:r,describe:o===`reading`?ic:gg,canWrite:m||!!t.facts.value.completing,onQuote:m&&p?.capabilities?.quotes?h:void 0,Below:t.hasModel?df:void 0,prefersText:!!x,unread:t.fresh.value,pinned:t.pinned.value,through:t.through,children:[g(cc,{model:r}),g(gs,{model:r,explain:o2,describeWrite:s2,onEdit:(e,n)=>t.writeAgain(e,n),actions:e=>g(m2,{one:t,entry:e})}),g(sc,{model:r,explain:V})]}),!t.past.value&&g(ff,{desk:e,one:t}),g(h2,{desk:e,one:t}),o!==`open`&&g(lg,{desk:e,one:t}),(o===`open`||d&&!f)&&g(u2,{desk:e,one:t,channel:p}),v&&t.dialog.value===`invite`&&g(sf,{one:t,onClose:b}),v&&t.dialog.value===`park`&&g(tp,{one:t,onClose:b}),v&&p&&t.dialog.value===`merge`&&g(op,{desk:e,one:t,address:p.address,onClose:b}),t.dialog.value===`routing`&&g(sp,{session:t.session,name:_,onClose:b})]})}
-function u2({desk:e,one:t,channel:n}){let r=(lr(t.facts.value.channel)?.kind??`email`)===`email`
-;return n===void 0&&r?g(`p`,{class:`done`,children:Q(`loading`)}):g(i2,{desk:e,one:t,name:t.name,channel:n??null})}
-function d2(e){let{last:t,customer:n,inbox:r,channel:i}=e.facts.value
+,{name:v}=t
+,y=ml(t.facts.value)
+,b=y&&t.facts.value.inbox?.reply_due
+,x=r.events.value.some(e=>e.by===p&&(e.type===`message`||e.type===`notice`&&e.kind===`file`))
+,S=()=>t.dialog.value=null
+,C=$.value===`all`&&!e.isActive(t.session)&&u.value.q
+,w=[i&&T(i),a&&K(a)].filter((e,t,n)=>e&&n.indexOf(e)===t)
+;return g(`section`,{class:`sheet`,"aria-label":Y(`sheet.title`,{name:v}),children:[g(s1,{desk:e,one:t,onPerson:n}),g(`div`,{class:`about`,children:[g(ho,{channel:t.facts.value.channel}),m?.kind===`email`&&g(`bdi`,{class:`address cut`,children:_o(m.address)}),l[`system.spam_suspected`]&&g(`b`,{class:`suspected`,title:J(`email.spamWhy`),children:J(`email.spam`)}),he(l)&&x&&g(`span`,{class:`left-message`,children:Y(`sheet.leftMessage`)}),g(`span`,{class:`soft cut`,children:w.join(`, `)}),g(m2,{desk:e,one:t}),g(`span`,{class:`grow`}),b&&g(`span`,{class:`soft`,children:Y(`sheet.replyDue`,{due:ur(b)})})]}),C&&g(up,{one:t,q:C}),s&&g(th,{one:t,thread:s}),t.past.value?g(c1,{one:t,past:t.past.value}):g(co,{model:r,describe:o===`reading`?ic:_g,canWrite:h||!!t.facts.value.completing,onQuote:h&&m?.capabilities?.quotes?_:void 0,Below:t.hasModel?df:void 0,prefersText:!!C,unread:t.fresh.value,pinned:t.pinned.value,through:t.through,children:[g(cc,{model:r}),g(gs,{model:r,explain:c2,describeWrite:l2,onEdit:(e,n)=>t.writeAgain(e,n),actions:e=>g(g2,{one:t,entry:e})}),g(sc,{model:r,explain:V})]}),!t.past.value&&g(ff,{desk:e,one:t}),g(_2,{desk:e,one:t}),o!==`open`&&g(lg,{desk:e,one:t}),(o===`open`||d&&!f)&&g(f2,{desk:e,one:t,channel:m}),y&&t.dialog.value===`invite`&&g(sf,{one:t,onClose:S}),y&&t.dialog.value===`park`&&g(tp,{one:t,onClose:S}),y&&m&&t.dialog.value===`merge`&&g(op,{desk:e,one:t,address:m.address,onClose:S}),t.dialog.value===`routing`&&g(sp,{session:t.session,name:v,onClose:S})]})}
+function f2({desk:e,one:t,channel:n}){let r=(lr(t.facts.value.channel)?.kind??`email`)===`email`
+;return n===void 0&&r?g(`p`,{class:`done`,children:Q(`loading`)}):g(o2,{desk:e,one:t,name:t.name,channel:n??null})}
+function p2(e){let{last:t,customer:n,inbox:r,channel:i}=e.facts.value
 ,a=(r||i)&&t?.by===n?t.seq:0
 ;G(()=>{let t=requestAnimationFrame(()=>{let t=document.querySelector(`.sheet .log [data-seq="${a}"]`)
 ,n=t?.closest(`.roll`)
@@ -866,81 +879,81 @@ function d2(e){let{last:t,customer:n,inbox:r,channel:i}=e.facts.value
 })
 ;return()=>cancelAnimationFrame(t)},[a])
 }
-function f2({desk:e,one:t}){let{tags:n,unit:r,phase:a,isClosed:o,completing:s}=t.facts.value
+function m2({desk:e,one:t}){let{tags:n,unit:r,phase:a,isClosed:o,completing:s}=t.facts.value
 ,c=a===`open`||a===`wrap-up`||!!s
-;return g(ac,{id:c2,label:Y(`tags.title`),addLabel:Y(`tags.add`),tags:n,available:i(r),onChange:c?e=>t.request({op:`tags`,...e}):o?n=>H(`POST /v1/sessions/{session}/tags`,{path:{session:t.session},body:{id:N(),...n}}).then(()=>t.readLateEvents()).catch(t=>e.trouble.value=dn(t)):void 0})}
-var p2=[410,413,422]
-;function m2({one:e,entry:t}){let{state:n,tried:r,frame:i,refusal:a}=t
-;return i.op===`send`?n===`refused`&&!p2.includes(a?.status??0)?g(P,{small:!0,onClick:()=>e.model.resend(t),children:Y(a?.code===`already_answered`?`pending.anyway`:`pending.again`)}):n!==`sending`||r?null:g(P,{bare:!0,small:!0,onClick:()=>e.writeAgain(e.model.withdraw(t),t),children:Y(`pending.back`)}):null}
-function h2({desk:e,one:t}){let{closesAt:n,phase:r,here:i,customer:a,email:o,inbox:s,parked:c}=t.facts.value
+;return g(ac,{id:u2,label:Y(`tags.title`),addLabel:Y(`tags.add`),tags:n,available:i(r),onChange:c?e=>t.request({op:`tags`,...e}):o?n=>H(`POST /v1/sessions/{session}/tags`,{path:{session:t.session},body:{id:N(),...n}}).then(()=>t.readLateEvents()).catch(t=>e.trouble.value=dn(t)):void 0})}
+var h2=[410,413,422]
+;function g2({one:e,entry:t}){let{state:n,tried:r,frame:i,refusal:a}=t
+;return i.op===`send`?n===`refused`&&!h2.includes(a?.status??0)?g(P,{small:!0,onClick:()=>e.model.resend(t),children:Y(a?.code===`already_answered`?`pending.anyway`:`pending.again`)}):n!==`sending`||r?null:g(P,{bare:!0,small:!0,onClick:()=>e.writeAgain(e.model.withdraw(t),t),children:Y(`pending.back`)}):null}
+function _2({desk:e,one:t}){let{closesAt:n,phase:r,here:i,customer:a,email:o,inbox:s,parked:c}=t.facts.value
 ,l=n?Math.max(0,(Date.parse(n)-nn.value)/1e3):0
-;return fi.value?r===`open`?s&&c?g(`p`,{class:`notice quiet`,children:[g(`span`,{class:`grow`,children:Y(`done.parked`,{due:ur(c.due)})}),g(P,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,s.assignee),children:Y(`workbin.resume`)}),g(hg,{desk:e,one:t})]}):hl(t.facts.value)?g(`p`,{class:`notice quiet`,children:[g(`span`,{class:`grow`,children:[g(`b`,{children:[Q(`withBot`),`.`]}),` `,Q(`withBot.hint`)]}),g(P,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,null),children:Q(`takeOver`)})]}):gl(t.facts.value)?g(`p`,{class:`notice overdue`,children:[g(d,{}),Y(`sheet.overdue`,{name:F(t.name)})]}):n?g(`p`,{class:`notice`,children:Y(`sheet.closes`,{time:cn(l)})}):i.get(a)?.away?g(`p`,{class:`notice quiet`,children:[g(o?pi:ui,{}),Y(o?`sheet.awayEmail`:`sheet.away`,{name:F(t.name),email:F(o?.address??``)})]}):null:null:g(`p`,{class:`notice`,role:`status`,children:[g(ar,{}),g(`span`,{children:[g(`b`,{children:Y(`lost.since`,{time:pr(mi.value)})}),` `,Y(`lost.writeOn`)]})]})}
-function g2(e){let{value:t}=e.facts
+;return fi.value?r===`open`?s&&c?g(`p`,{class:`notice quiet`,children:[g(`span`,{class:`grow`,children:Y(`done.parked`,{due:ur(c.due)})}),g(P,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,s.assignee),children:Y(`workbin.resume`)}),g(gg,{desk:e,one:t})]}):hl(t.facts.value)?g(`p`,{class:`notice quiet`,children:[g(`span`,{class:`grow`,children:[g(`b`,{children:[Q(`withBot`),`.`]}),` `,Q(`withBot.hint`)]}),g(P,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,null),children:Q(`takeOver`)})]}):gl(t.facts.value)?g(`p`,{class:`notice overdue`,children:[g(d,{}),Y(`sheet.overdue`,{name:F(t.name)})]}):n?g(`p`,{class:`notice`,children:Y(`sheet.closes`,{time:cn(l)})}):i.get(a)?.away?g(`p`,{class:`notice quiet`,children:[g(o?pi:ui,{}),Y(o?`sheet.awayEmail`:`sheet.away`,{name:F(t.name),email:F(o?.address??``)})]}):null:null:g(`p`,{class:`notice`,role:`status`,children:[g(ar,{}),g(`span`,{children:[g(`b`,{children:Y(`lost.since`,{time:pr(mi.value)})}),` `,Y(`lost.writeOn`)]})]})}
+function e4(e){let{value:t}=e.facts
 ,n=ml(t)&&!t.inbox
 ,r=(t.phase===`open`||t.phase===`wrap-up`)&&i(t.unit).length>0
 ,a=n?t.consults.filter(({agent:e})=>e):[]
-;return[n&&{label:Y(`invite.long`),icon:m,key:`invite`,run:()=>e.dialog.value=`invite`},e.canPark&&{label:Y(`park.long`),icon:ua,key:`park`,run:()=>e.dialog.value=`park`},r&&{label:Y(`tags.add`),icon:_t,key:`tag`,run:()=>te(`conversation-tags`)},...a.flatMap(t=>rf(e,t)).map(({label:e,run:t})=>({label:e,run:t,icon:tn}))].filter(e=>e!==!1).map(e=>({...e,group:`here`}))}
-function _2(e){let t={name:``,identifiers:[]}
+;return[n&&{label:Y(`invite.long`),icon:m,key:`invite`,run:()=>e.dialog.value=`invite`},e.canPark&&{label:Y(`park.long`),icon:ua,key:`park`,run:()=>e.dialog.value=`park`},r&&{label:Y(`tags.add`),icon:_t,key:`tag`,run:()=>E(`conversation-tags`)},...a.flatMap(t=>rf(e,t)).map(({label:e,run:t})=>({label:e,run:t,icon:tn}))].filter(e=>e!==!1).map(e=>({...e,group:`here`}))}
+function t4(e){let t={name:``,identifiers:[]}
 ;return to(k.value?.channels,t).length===0?[]:[{group:`others`,label:J(`new.title`),icon:de,run:()=>e.newMessage.value=t}]}
-var e4=[`break`,`lunch`,`after call work`,`training`]
-;function t4(e){let t={break:`reason.break`,lunch:`reason.lunch`,"after call work":`reason.after`,training:`reason.training`,no_answer:`reason.noAnswer`}
+var n4=[`break`,`lunch`,`after call work`,`training`]
+;function r4(e){let t={break:`reason.break`,lunch:`reason.lunch`,"after call work":`reason.after`,training:`reason.training`,no_answer:`reason.noAnswer`}
 ;return Object.hasOwn(t,e)?Y(t[e]):e}
-var n4=()=>k.value?.reasons.length?k.value.reasons:e4
-;function r4({desk:e,onCommands:t}){let{value:n}=e.own
+var i4=()=>k.value?.reasons.length?k.value.reasons:n4
+;function a4({desk:e,onCommands:t}){let{value:n}=e.own
 ,{value:r}=e.wanted
 ,i=n?.state===`ready`
 ,a=e.socket.state.value===`connected`&&!r
 ,o=(r??n?.state)===`ready`?Y(`own.ready`):Y(`own.notReady`)
-,s=!i&&n?.reason&&!r?`: ${t4(n.reason)}`:``
+,s=!i&&n?.reason&&!r?`: ${r4(n.reason)}`:``
 ,c=y()?ge(e.agent):void 0
 ,l=c?gt(c):``
 ,u=!i&&l||`${o}${s}`
 ,d=U(!1)
 ,f=U(!1)
 ;return g(`header`,{children:[g(`span`,{class:`own`,children:[g(P,{id:`ready`,small:!0,"aria-pressed":i,title:Y(i?`own.rest`:`own.go`),onClick:()=>{tf(),e.go(i?`not_ready`:`ready`)
-},children:[g(`span`,{class:`dot ${i&&a?`on`:``}`}),g(`span`,{class:`cut`,children:a||!n?g(`b`,{children:u}):Y(`own.unsure`,{state:u})})]}),g(v,{label:Y(`own.menu`),icon:ee,children:[g(P,{bare:!0,onClick:()=>void e.go(`ready`),children:Y(`own.ready`)}),n4().map(t=>g(P,{bare:!0,onClick:()=>void e.go(`not_ready`,t),children:[Y(`own.notReady`),`: `,t4(t)]},t)),c&&g(P,{bare:!0,onClick:()=>d.value=!0,children:l||Y(`away.go`)}),g(P,{bare:!0,onClick:()=>f.value=!0,children:Y(`own.notifications`)})]})]}),d.value&&g(np,{agent:e.agent,onClose:()=>d.value=!1}),f.value&&g(hp,{onClose:()=>f.value=!1}),g(`span`,{class:`grow`}),_2(e).map(({label:e,run:t})=>g(P,{bare:!0,small:!0,icon:dt,iconLabel:Y(`list.compose`),onClick:t},e)),g(P,{bare:!0,small:!0,class:`commands`,icon:ln,onClick:t,children:[g(`span`,{class:`unseen`,children:Y(`commands.title`)}),g(`kbd`,{children:X(`commands`)})]})]})}
-function i4({desk:e}){let{state:t,reason:n}=e.own.value??{}
+},children:[g(`span`,{class:`dot ${i&&a?`on`:``}`}),g(`span`,{class:`cut`,children:a||!n?g(`b`,{children:u}):Y(`own.unsure`,{state:u})})]}),g(v,{label:Y(`own.menu`),icon:te,children:[g(P,{bare:!0,onClick:()=>void e.go(`ready`),children:Y(`own.ready`)}),i4().map(t=>g(P,{bare:!0,onClick:()=>void e.go(`not_ready`,t),children:[Y(`own.notReady`),`: `,r4(t)]},t)),c&&g(P,{bare:!0,onClick:()=>d.value=!0,children:l||Y(`away.go`)}),g(P,{bare:!0,onClick:()=>f.value=!0,children:Y(`own.notifications`)})]})]}),d.value&&g(np,{agent:e.agent,onClose:()=>d.value=!1}),f.value&&g(hp,{onClose:()=>f.value=!1}),g(`span`,{class:`grow`}),t4(e).map(({label:e,run:t})=>g(P,{bare:!0,small:!0,icon:dt,iconLabel:Y(`list.compose`),onClick:t},e)),g(P,{bare:!0,small:!0,class:`commands`,icon:ln,onClick:t,children:[g(`span`,{class:`unseen`,children:Y(`commands.title`)}),g(`kbd`,{children:X(`commands`)})]})]})}
+function o4({desk:e}){let{state:t,reason:n}=e.own.value??{}
 ;return t!==`not_ready`||n!==`no_answer`?null:g(`div`,{class:`no-answer`,role:`alert`,children:[g(`p`,{children:Y(`own.noAnswer`)}),g(P,{small:!0,disabled:e.wanted.value!==null,onClick:()=>void e.go(`ready`),children:Y(`own.go`)})]})}
-var a4=()=>document.getElementById(`write`)?.focus()
-;function o4(e,t){return[...s4(e,t),...c4(e,t),...l4(e),..._2(e),...function(e){let t=e.lists.assigned.value.filter(({status:e})=>e===`parked`)
+var s4=()=>document.getElementById(`write`)?.focus()
+;function c4(e,t){return[...l4(e,t),...u4(e,t),...d4(e),...t4(e),...function(e){let t=e.lists.assigned.value.filter(({status:e})=>e===`parked`)
 ,n=(t,n)=>({session:i,nick:a})=>({group:`others`,label:Y(t,{name:r(a,i)}),icon:n,run:()=>void e.pull(i)})
 ;return[...t.map(n(`workbin.resumeWhom`,ua)),...am(e).map(n(`pull.takeWhom`,tt))]}(e)]}
-function s4(e,t){let{value:n}=e.current
+function l4(e,t){let{value:n}=e.current
 ;if(!n)return[];let{phase:r,inbox:i}=n.facts.value
 ,a=ml(n.facts.value)
-;return[a&&{group:`here`,label:Y(i?`assign.title`:`transfer.long`),icon:ta,key:`transfer`,run:()=>te(`transfer`)},a&&{group:`here`,label:Y(`write.toColleagues`),icon:ui,key:`whisper`,run:()=>function(e){let{value:t}=e.current
-;t&&(t.to.value=t.to.value===`staff`?`all`:`staff`),a4()
-}(e)},(a||r===`wrap-up`)&&{group:`here`,label:Y(`finish.long`),icon:x,key:`finish`,run:u4},...g2(n),a&&!!i&&{group:`here`,label:Y(`finish.spam`),icon:o,run:()=>n.complete({spam:!0})},a&&!i&&{group:`here`,label:Y(`more.close`),icon:q,run:()=>n.close()},r===`open`&&!i&&{group:`here`,label:Y(a?`more.leave`:`more.leaveCoaching`),icon:me,run:()=>n.leave()},{group:`here`,label:Y(`person.long`),icon:an,key:`person`,run:()=>t.showPerson()},r===`done`&&{group:`here`,label:Y(`done.close`),icon:q,run:()=>e.close(n.session)}].filter(e=>e!==!1)}
-function c4(e,t){let[n]=e.offers.value
+;return[a&&{group:`here`,label:Y(i?`assign.title`:`transfer.long`),icon:ta,key:`transfer`,run:()=>E(`transfer`)},a&&{group:`here`,label:Y(`write.toColleagues`),icon:ui,key:`whisper`,run:()=>function(e){let{value:t}=e.current
+;t&&(t.to.value=t.to.value===`staff`?`all`:`staff`),s4()
+}(e)},(a||r===`wrap-up`)&&{group:`here`,label:Y(`finish.long`),icon:x,key:`finish`,run:f4},...e4(n),a&&!!i&&{group:`here`,label:Y(`finish.spam`),icon:o,run:()=>n.complete({spam:!0})},a&&!i&&{group:`here`,label:Y(`more.close`),icon:q,run:()=>n.close()},r===`open`&&!i&&{group:`here`,label:Y(a?`more.leave`:`more.leaveCoaching`),icon:me,run:()=>n.leave()},{group:`here`,label:Y(`person.long`),icon:an,key:`person`,run:()=>t.showPerson()},r===`done`&&{group:`here`,label:Y(`done.close`),icon:q,run:()=>e.close(n.session)}].filter(e=>e!==!1)}
+function u4(e,t){let[n]=e.offers.value
 ,i=n?r(n.nick,n.session):``
 ;return[n!==void 0&&{group:`self`,label:Y(`offer.acceptWhom`,{name:i}),icon:x,key:`accept`,run:()=>e.accept(n)},n!==void 0&&{group:`self`,label:Y(`offer.declineWhom`,{name:i}),icon:q,key:`decline`,run:()=>e.decline(n)},{group:`self`,label:Y(`own.toggle`),icon:tt,key:`ready`,run:()=>function(e){e.go(e.own.value?.state===`ready`?`not_ready`:`ready`)
-}(e)},...n4().map(t=>({group:`self`,label:`${Y(`own.notReady`)}: ${t4(t)}`,icon:tt,run:()=>void e.go(`not_ready`,t)})),...Object.keys(_d).filter(e=>e!==ef.value).map(e=>({group:`self`,label:Y(`sound.${e}`),icon:mr,run:()=>function(e){ef.value=e,gd.set(`loudness`,e),sd(_d[e])
+}(e)},...i4().map(t=>({group:`self`,label:`${Y(`own.notReady`)}: ${r4(t)}`,icon:tt,run:()=>void e.go(`not_ready`,t)})),...Object.keys(_d).filter(e=>e!==ef.value).map(e=>({group:`self`,label:Y(`sound.${e}`),icon:mr,run:()=>function(e){ef.value=e,gd.set(`loudness`,e),sd(_d[e])
 }(e)})),{group:`self`,label:Y(`keys.title`),icon:pn,key:`keys`,run:t.showKeys},{group:`self`,label:Y(`own.signOut`),icon:gn,run:()=>void or()}].filter(e=>e!==!1)}
-function l4(e){let t=t=>()=>{let n=e.lists.near(t)
+function d4(e){let t=t=>()=>{let n=e.lists.near(t)
 ;n&&e.choose(n)
 }
 ,n=e.held.value.map(t=>{let{last:n}=t.facts.value
 ,r=n?`, ${n.text.slice(0,60)}`:``
 ;return{group:`others`,label:`${t.name}${r}`,icon:aa,run:()=>e.choose(t.session)}})
-;return[{group:`others`,label:Y(`keys.next`),icon:ee,key:`next`,run:t(1)},{group:`others`,label:Y(`keys.previous`),icon:ca,key:`previous`,run:t(-1)},...n,...e.lists.assigned.value.map(({session:t,nick:n,subject:i})=>({group:`others`,label:[r(n,t),i].filter(Boolean).join(`, `),icon:aa,run:()=>e.choose(t)})),...gp.map(e=>({group:`others`,label:Q(`view.go`,{name:Q(`view.${e}`)}),icon:pn,run:()=>M(em(e),{step:!0})}))]}
-function u4(){let e=document.getElementById(ig)
-;e?.contains(document.activeElement)?sg():e?.checkVisibility()?e.querySelector(`input`)?.focus():te(ag)
+;return[{group:`others`,label:Y(`keys.next`),icon:te,key:`next`,run:t(1)},{group:`others`,label:Y(`keys.previous`),icon:ca,key:`previous`,run:t(-1)},...n,...e.lists.assigned.value.map(({session:t,nick:n,subject:i})=>({group:`others`,label:[r(n,t),i].filter(Boolean).join(`, `),icon:aa,run:()=>e.choose(t)})),...gp.map(e=>({group:`others`,label:Q(`view.go`,{name:Q(`view.${e}`)}),icon:pn,run:()=>M(em(e),{step:!0})}))]}
+function f4(){let e=document.getElementById(ig)
+;e?.contains(document.activeElement)?sg():e?.checkVisibility()?e.querySelector(`input`)?.focus():E(ag)
 }
-function d4({name:e,nth:t},n,r){let i={commands:r.showCommands,write:a4,part:f4}
+function p4({name:e,nth:t},n,r){let i={commands:r.showCommands,write:s4,part:m4}
 ;if(i[e])return i[e](),!0;if(e===`nth`&&t){let e=n.lists.near(t,!0)
-;return e&&n.choose(e),e!==void 0}let a=o4(n,r).find(({key:t})=>t===e)
+;return e&&n.choose(e),e!==void 0}let a=c4(n,r).find(({key:t})=>t===e)
 ;return a?.run(),a!==void 0}
-function f4(){let e=[document.querySelector(`.line.here`)?`.line.here`:`#ready`,`.roll`,`#write`,`.side button, .side input`].map(e=>document.querySelector(e)).filter(e=>e?.checkVisibility())
+function m4(){let e=[document.querySelector(`.line.here`)?`.line.here`:`#ready`,`.roll`,`#write`,`.side button, .side input`].map(e=>document.querySelector(e)).filter(e=>e?.checkVisibility())
 ;e[(e.findIndex(e=>e?.closest(`aside, .roll, .composer`)?.contains(document.activeElement))+1)%e.length]?.focus()
 }
-function p4({desk:e}){return e.trouble.value?g(`p`,{class:`toast`,role:`alert`,children:[e.trouble.value,g(P,{bare:!0,small:!0,icon:q,iconLabel:Y(`trouble.close`),onClick:()=>e.trouble.value=``})]}):null}
-function m4({one:e}){let{nick:t,contact:n,data:r}=e.facts.value
+function h4({desk:e}){return e.trouble.value?g(`p`,{class:`toast`,role:`alert`,children:[e.trouble.value,g(P,{bare:!0,small:!0,icon:q,iconLabel:Y(`trouble.close`),onClick:()=>e.trouble.value=``})]}):null}
+function g4({one:e}){let{nick:t,contact:n,data:r}=e.facts.value
 ,{name:i}=e
 ,a=Object.entries(n).filter(([e,n])=>e!==`name`||n!==t)
-;return g(`section`,{class:`contact-section`,children:[g(`div`,{class:`row who`,children:[g(oa,{name:i,class:`big`}),g(`div`,{class:`grow`,children:[g(`h2`,{dir:`auto`,children:i}),g(h4,{facts:e.facts.value})]})]}),g(`dl`,{class:`facts`,children:[...a,...Object.entries(r)].map(([e,t])=>g(el,{name:e,value:t},e))})]})}
-function h4({facts:{identity:e,link:t}}){let n=e!==``||t?.verified
+;return g(`section`,{class:`contact-section`,children:[g(`div`,{class:`row who`,children:[g(oa,{name:i,class:`big`}),g(`div`,{class:`grow`,children:[g(`h2`,{dir:`auto`,children:i}),g(_4,{facts:e.facts.value})]})]}),g(`dl`,{class:`facts`,children:[...a,...Object.entries(r)].map(([e,t])=>g(el,{name:e,value:t},e))})]})}
+function _4({facts:{identity:e,link:t}}){let n=e!==``||t?.verified
 ;return g(`p`,{class:`small-text soft row`,children:[n?g(nt,{size:`small`,class:`proved`}):g(an,{size:`small`}),g(`span`,{class:`cut`,children:e?Y(`person.proved`,{identity:F(e)}):Y(n?`person.verified`:`person.said`)})]})}
-function g4({desk:e,one:n}){let{link:r,nick:i,unit:a,contact:o,data:s,phase:c,channel:l,invitedAs:u,isClosed:d,inbox:f}=n.facts.value
+function e3({desk:e,one:n}){let{link:r,nick:i,unit:a,contact:o,data:s,phase:c,channel:l,invitedAs:u,isClosed:d,inbox:f}=n.facts.value
 ,{session:p}=n
 ,m=n.through!==``
 ,h=m||!t.value?p:``
@@ -952,76 +965,76 @@ function g4({desk:e,one:n}){let{link:r,nick:i,unit:a,contact:o,data:s,phase:c,ch
 ,{value:C}=x.profile.data
 ,w=l!==``&&!C&&(!v||!!x.profile.problem.value)
 ,{data:T}=ci(async()=>w?ma(p):null,`${p} ${w}`)
-,E=T.value?.address
-,ee=E?[{kind:`channel`,scope:l,value:E,verified:!1}]:[]
-,te={name:C?.attributes.name??i,identifiers:C?.identifiers??ee,channel:l}
-;return g(_c,{contact:x,conversation:{session:p,name:n.name,unit:a,attributes:o,isOwnStart:_&&!v,revision:JSON.stringify([r?.seq,x.profile.data.value?.version,s])},status:g(h4,{facts:n.facts.value}),actions:g(no,{recipient:te,onOpen:t=>e.newMessage.value=t}),rareActions:!u&&(c!==`reading`||t.value)&&g(ro,{session:p,name:n.name,isOnChannel:l!==``,revision:d}),readOnly:!m&&!t.value,selected:n.past.value?.session,onOpen:t=>{h?n.past.value=t:e.choose(t.session)
-},children:[E&&g(el,{name:`channel`,value:_o(E)}),Object.entries(s).map(([e,t])=>g(el,{name:e,value:t},e)),S&&g(gc,{label:Y(`person.previous`),children:[A(S.agent),`, `,b(S.at)]})]})}
-function _4({one:e}){let{here:t,me:n,consults:i}=e.facts.value
+,ee=T.value?.address
+,te=ee?[{kind:`channel`,scope:l,value:ee,verified:!1}]:[]
+,E={name:C?.attributes.name??i,identifiers:C?.identifiers??te,channel:l}
+;return g(_c,{contact:x,conversation:{session:p,name:n.name,unit:a,attributes:o,isOwnStart:_&&!v,revision:JSON.stringify([r?.seq,x.profile.data.value?.version,s])},status:g(_4,{facts:n.facts.value}),actions:g(no,{recipient:E,onOpen:t=>e.newMessage.value=t}),rareActions:!u&&(c!==`reading`||t.value)&&g(ro,{session:p,name:n.name,isOnChannel:l!==``,revision:d}),readOnly:!m&&!t.value,selected:n.past.value?.session,onOpen:t=>{h?n.past.value=t:e.choose(t.session)
+},children:[ee&&g(el,{name:`channel`,value:_o(ee)}),Object.entries(s).map(([e,t])=>g(el,{name:e,value:t},e)),S&&g(gc,{label:Y(`person.previous`),children:[A(S.agent),`, `,b(S.at)]})]})}
+function t3({one:e}){let{here:t,me:n,consults:i}=e.facts.value
 ,a=[...t.values()].filter(({role:e})=>e!==`flow`)
 ;if(a.length===0)return null;let o=({role:t,nick:n})=>t===`customer`?r(n,e.session):n??``
-;return g(`section`,{children:[g(`h2`,{children:Y(`people.title`)}),g(`ul`,{class:`people`,children:[a.map(t=>g(`li`,{class:e3(t)?`unseen-by-customer`:``,children:[g(oa,{name:o(t),highlighted:t.party===n,...t.role===`bot`?{icon:dr}:{}}),g(`span`,{class:`grow cut`,dir:`auto`,children:t.party===n?Y(`people.you`):o(t)}),g(`span`,{class:`small-text soft`,children:t3(t,e)}),ml(e.facts.value)&&i.filter(({agent:e})=>e===t.agent).map(t=>g(af,{one:e,consult:t},t.consult))]},t.party)),i.filter(({agent:e})=>!e).map(t=>g(of,{one:e,consult:t},`invitation ${t.consult}`))]})]})}
-var e3=({audience:e=`all`})=>e!==`all`
-;function t3(e,t){if(e.away)return Y(`people.away`);if(t.model.typists.value.has(e.party))return Y(`people.writes`);let n=t.facts.value.consults.find(({agent:t})=>t===e.agent)
-;return n?Y(`people.${n.mode}`):e.audience===`supervisors`?Y(`people.watches`):e3(e)?Y(`people.coaches`):e.role===`customer`?nc(t.model):e.party===t.facts.value.me?Y(`people.youAnswer`):Y(e.role===`bot`?`people.bot`:`people.answers`)}
-function n3({desk:e,one:t,isOpen:n,onClose:r}){let{phase:i,isClosed:a,service:o,audience:s}=t.facts.value
-;return g(`aside`,{tabIndex:0,class:`side ${n?`open`:``}`,"aria-label":Y(`person.title`),children:[g(P,{bare:!0,small:!0,class:`fold`,icon:q,iconLabel:Y(`person.close`),onClick:r}),i!==`taking`&&o?g(g4,{desk:e,one:t}):g(m4,{one:t}),i===`open`&&s===`all`&&!!k.value?.actions?.length&&g(pf,{one:t},t.session),i===`open`&&ct(o)?.assist&&g(cf,{one:t}),!a&&g(_4,{one:t}),(!e.isActive(t.session)||$.value===`all`)&&!e.only&&g(dp,{one:t})]})}
-var r3=()=>new URLSearchParams(location.hash.slice(1)).get(`session`)?.trim().toLowerCase()||null
-,i3=n(r3())
-;addEventListener(`hashchange`,()=>i3.value=r3());
-function a3({desk:e,session:t}){G(()=>sr(()=>e.socket.lastReceivedAt),[e]);
+;return g(`section`,{children:[g(`h2`,{children:Y(`people.title`)}),g(`ul`,{class:`people`,children:[a.map(t=>g(`li`,{class:n3(t)?`unseen-by-customer`:``,children:[g(oa,{name:o(t),highlighted:t.party===n,...t.role===`bot`?{icon:dr}:{}}),g(`span`,{class:`grow cut`,dir:`auto`,children:t.party===n?Y(`people.you`):o(t)}),g(`span`,{class:`small-text soft`,children:r3(t,e)}),ml(e.facts.value)&&i.filter(({agent:e})=>e===t.agent).map(t=>g(af,{one:e,consult:t},t.consult))]},t.party)),i.filter(({agent:e})=>!e).map(t=>g(of,{one:e,consult:t},`invitation ${t.consult}`))]})]})}
+var n3=({audience:e=`all`})=>e!==`all`
+;function r3(e,t){if(e.away)return Y(`people.away`);if(t.model.typists.value.has(e.party))return Y(`people.writes`);let n=t.facts.value.consults.find(({agent:t})=>t===e.agent)
+;return n?Y(`people.${n.mode}`):e.audience===`supervisors`?Y(`people.watches`):n3(e)?Y(`people.coaches`):e.role===`customer`?nc(t.model):e.party===t.facts.value.me?Y(`people.youAnswer`):Y(e.role===`bot`?`people.bot`:`people.answers`)}
+function i3({desk:e,one:t,isOpen:n,onClose:r}){let{phase:i,isClosed:a,service:o,audience:s}=t.facts.value
+;return g(`aside`,{tabIndex:0,class:`side ${n?`open`:``}`,"aria-label":Y(`person.title`),children:[g(P,{bare:!0,small:!0,class:`fold`,icon:q,iconLabel:Y(`person.close`),onClick:r}),i!==`taking`&&o?g(e3,{desk:e,one:t}):g(g4,{one:t}),i===`open`&&s===`all`&&!!k.value?.actions?.length&&g(pf,{one:t},t.session),i===`open`&&ct(o)?.assist&&g(cf,{one:t}),!a&&g(t3,{one:t}),(!e.isActive(t.session)||$.value===`all`)&&!e.only&&g(dp,{one:t})]})}
+var a3=()=>new URLSearchParams(location.hash.slice(1)).get(`session`)?.trim().toLowerCase()||null
+,o3=n(a3())
+;addEventListener(`hashchange`,()=>o3.value=a3());
+function s3({desk:e,session:t}){G(()=>sr(()=>e.socket.lastReceivedAt),[e]);
 let n=U(!1)
 ,{value:r}=e.current
 ,i=e.offers.value.find(e=>e.session===t)
-;return g(`div`,{class:`staff desk embedded`,children:[g(`main`,{children:[r&&!i?g(`div`,{class:`panel`,"data-phase":r.facts.value.phase,"data-session":t,children:[g(l2,{desk:e,one:r,onPerson:()=>n.value=!n.value}),g(n3,{desk:e,one:r,isOpen:n.value,onClose:()=>n.value=!1})]}):g(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:g(`div`,{class:`empty`,children:i?g(`ul`,{"aria-label":Y(`offer.title`),children:g(dl,{offer:i,rings:!0,onAccept:()=>e.accept(i),onDecline:()=>e.decline(i)})}):g(`p`,{role:`status`,children:Y(`embedded.notYours`)})})}),g(p4,{desk:e})]}),e.newMessage.value&&g(hf,{desk:e,recipient:e.newMessage.value}),g(`footer`,{class:`status ${fi.value?``:`lost`}`,children:[g(`h1`,{class:`unseen`,children:`Holdfast`}),g(`span`,{class:`grow`}),g(mt,{state:e.socket.state.value})]})]})}
-var o3=5e3
-,s3=6e4
-,c3=[`pointermove`,`pointerdown`,`keydown`,`focus`]
-,l3=Date.now()
+;return g(`div`,{class:`staff desk embedded`,children:[g(`main`,{children:[r&&!i?g(`div`,{class:`panel`,"data-phase":r.facts.value.phase,"data-session":t,children:[g(d2,{desk:e,one:r,onPerson:()=>n.value=!n.value}),g(i3,{desk:e,one:r,isOpen:n.value,onClose:()=>n.value=!1})]}):g(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:g(`div`,{class:`empty`,children:i?g(`ul`,{"aria-label":Y(`offer.title`),children:g(dl,{offer:i,rings:!0,onAccept:()=>e.accept(i),onDecline:()=>e.decline(i)})}):g(`p`,{role:`status`,children:Y(`embedded.notYours`)})})}),g(h4,{desk:e})]}),e.newMessage.value&&g(hf,{desk:e,recipient:e.newMessage.value}),g(`footer`,{class:`status ${fi.value?``:`lost`}`,children:[g(`h1`,{class:`unseen`,children:`Holdfast`}),g(`span`,{class:`grow`}),g(mt,{state:e.socket.state.value})]})]})}
+var c3=5e3
+,l3=6e4
+,u3=[`pointermove`,`pointerdown`,`keydown`,`focus`]
+,d3=Date.now()
 ;for(let e
- of c3)addEventListener(e,()=>l3=Date.now());
-var u3=()=>!document.hidden&&Date.now()-l3<s3
-;function d3(e,t){l3=Date.now();
+ of u3)addEventListener(e,()=>d3=Date.now());
+var f3=()=>!document.hidden&&Date.now()-d3<l3
+;function p3(e,t){d3=Date.now();
 let n=!1
-,r=()=>{(n=!u3())||e()
+,r=()=>{(n=!f3())||e()
 }
 ,i=()=>{n&&r()
 }
 ,a=setInterval(r,t)
 ;for(let e
- of c3)addEventListener(e,i);
+ of u3)addEventListener(e,i);
 return()=>{clearInterval(a);
 for(let e
- of c3)removeEventListener(e,i)
+ of u3)removeEventListener(e,i)
 }}
-var f3=20
-,p3=100
-,m3=o3/4
-;async function h3(e,t){let n={entries:[],cursor:``,partial:!1}
+var m3=20
+,h3=100
+,g3=c3/4
+;async function _3(e,t){let n={entries:[],cursor:``,partial:!1}
 ;for(let r=0
 ;r<t.pages;r+=1){let r=await D(`GET /v1/inbox`,{query:{...e,cursor:n.cursor,limit:50}})
-;if(n.entries.push(...r.entries),n.partial||=r.partial,n.cursor=r.cursor??``,!n.cursor)break;t.notBefore=Math.max(t.notBefore,Date.now())+m3
+;if(n.entries.push(...r.entries),n.partial||=r.partial,n.cursor=r.cursor??``,!n.cursor)break;t.notBefore=Math.max(t.notBefore,Date.now())+g3
 }return n}
-var g3=class extends _i{constructor(e){let t={pages:f3,notBefore:0}
-;super(()=>(t.notBefore=0,Promise.all(e.map(e=>h3(e,t))))),this.entries=L(()=>this.data.value?.flatMap(({entries:e})=>e)??[]),this.hasMore=L(()=>!!this.data.value?.some(({cursor:e})=>e)),this.scan=t
+var e6=class extends _i{constructor(e){let t={pages:m3,notBefore:0}
+;super(()=>(t.notBefore=0,Promise.all(e.map(e=>_3(e,t))))),this.entries=L(()=>this.data.value?.flatMap(({entries:e})=>e)??[]),this.hasMore=L(()=>!!this.data.value?.some(({cursor:e})=>e)),this.scan=t
 }
-async readMore(e=!1){this.hasMore.peek()&&(this.scan.pages=Math.max(this.scan.pages+f3,e?p3:0),await this.load())
+async readMore(e=!1){this.hasMore.peek()&&(this.scan.pages=Math.max(this.scan.pages+m3,e?h3:0),await this.load())
 }
 }
-,_3=[`waiting`,`answered`,`filing`,`finished`]
-;function e6({phase:e,since:t}){return e===`done`?`finished`:e===`wrap-up`?`filing`:t||e===`taking`?`waiting`:`answered`}
-var t6={waiting:(e,t)=>n6(e.since??`~`,t.since??`~`),answered:(e,t)=>n6(t.last?.at??``,e.last?.at??``),filing:(e,t)=>n6(e.last?.at??``,t.last?.at??``),finished:(e,t)=>n6(t.doneAt,e.doneAt)}
-,n6=(e,t)=>e<t?-1:+(e>t)
-;function r6(e){let t=t=>e.filter(({facts:e})=>e6(e)===t).sort((e,n)=>t6[t](e.facts,n.facts)).map(({session:e})=>e)
+,t6=[`waiting`,`answered`,`filing`,`finished`]
+;function n6({phase:e,since:t}){return e===`done`?`finished`:e===`wrap-up`?`filing`:t||e===`taking`?`waiting`:`answered`}
+var r6={waiting:(e,t)=>i6(e.since??`~`,t.since??`~`),answered:(e,t)=>i6(t.last?.at??``,e.last?.at??``),filing:(e,t)=>i6(e.last?.at??``,t.last?.at??``),finished:(e,t)=>i6(t.doneAt,e.doneAt)}
+,i6=(e,t)=>e<t?-1:+(e>t)
+;function a6(e){let t=t=>e.filter(({facts:e})=>n6(e)===t).sort((e,n)=>r6[t](e.facts,n.facts)).map(({session:e})=>e)
 ;return{waiting:t(`waiting`),answered:t(`answered`),filing:t(`filing`),finished:t(`finished`)}}
-function i6(e){let t
+function o6(e){let t
 ;return L(()=>{let n=e()
-;return t=t&&_3.every(e=>String(n[e])===String(t?.[e]))&&t?t:n})}
-function a6(e,t){let n=new Set(_3.flatMap(e=>t[e]))
-,r=new Set(_3.flatMap(t=>e[t]))
+;return t=t&&t6.every(e=>String(n[e])===String(t?.[e]))&&t?t:n})}
+function s6(e,t){let n=new Set(t6.flatMap(e=>t[e]))
+,r=new Set(t6.flatMap(t=>e[t]))
 ,i=i=>[...e[i].filter(e=>n.has(e)),...t[i].filter(e=>!r.has(e))]
 ;return{waiting:i(`waiting`),answered:i(`answered`),filing:i(`filing`),finished:i(`finished`)}}
-function o6({desk:e,one:t,brief:n}){let{last:r,since:i,phase:a,customer:o,invitedAs:s,channel:c}=t.facts.value
+function c6({desk:e,one:t,brief:n}){let{last:r,since:i,phase:a,customer:o,invitedAs:s,channel:c}=t.facts.value
 ,{value:l}=t.unread
 ,{name:u}=t
 ,d=t.model.typists.value.has(o)
@@ -1032,168 +1045,168 @@ function o6({desk:e,one:t,brief:n}){let{last:r,since:i,phase:a,customer:o,invite
 ,_=g(`span`,{class:`last cut ${d?`writes`:``}`,dir:`auto`,children:[m&&g(`b`,{class:`draft`,children:[Y(`line.draft`),` `]}),h]})
 ,v=gl(t.facts.value)
 ;return g(_h,{desk:e,session:t.session,name:u,channel:c,class:`${n?`brief`:``} ${l?`unread`:``}`,wait:i&&!n?{since:i,isOverdue:v}:null,time:r&&ur(r.at),badges:g(R,{children:[l>0&&g(`span`,{class:`count`,children:[l,g(`span`,{class:`unseen`,children:[` `,Y(`line.unread`,{count:l})]})]}),g(ho,{channel:c,bare:!0}),v&&g(`span`,{class:`overdue`,children:Y(`line.overdue`)}),s&&g(`span`,{class:`invited ${s}`,children:Y(`invite.${s}`)}),n&&_]}),children:!n&&_})}
-function s6({title:e,class:t,children:n,count:r=n.length}){return n.length===0?null:g(`section`,{class:t,"aria-label":e,children:[g(`h2`,{children:[g(`b`,{children:e}),` `,r]}),g(`ul`,{children:n})]})}
-var c6=[`waiting`,`answered`,`filing`]
-,l6=8e3
-;function u6(e){let t=U(!1)
+function l6({title:e,class:t,children:n,count:r=n.length}){return n.length===0?null:g(`section`,{class:t,"aria-label":e,children:[g(`h2`,{children:[g(`b`,{children:e}),` `,r]}),g(`ul`,{children:n})]})}
+var u6=[`waiting`,`answered`,`filing`]
+,d6=8e3
+;function f6(e){let t=U(!1)
 ,n=W(e.order.peek())
 ,r=W(void 0)
 ,{value:i}=e.order
-;n.current=t.value?a6(n.current,i):i;
+;n.current=t.value?s6(n.current,i):i;
 let a=()=>{clearTimeout(r.current),t.value=!1
 }
-,o=()=>{clearTimeout(r.current),r.current=setTimeout(a,l6),t.value=!0
+,o=()=>{clearTimeout(r.current),r.current=setTimeout(a,d6),t.value=!0
 }
 ;G(()=>a,[]);
 let s={onPointerMove:o,onPointerLeave:a,onFocusIn:o,onFocusOut:a}
 ;return{order:n.current,handlers:s}}
-var d6=(e,t)=>t.flatMap(t=>e.conversations.value.get(t)??[])
-;function f6({session:e,name:t,facts:n}){let{service:r,queue:i,channel:a,assigned:o,tags:s,overdue:c,phase:l}=n.value
+var p6=(e,t)=>t.flatMap(t=>e.conversations.value.get(t)??[])
+;function m6({session:e,name:t,facts:n}){let{service:r,queue:i,channel:a,assigned:o,tags:s,overdue:c,phase:l}=n.value
 ,u=l===`done`?`closed`:l===`wrap-up`?`wrap_up`:`active`
 ;return{...nh,session:e,nick:t,service:r,queue:i,status:u,channel:a||null,agent:o||null,tags:[...s],overdue:!!c}}
-function p6({desk:e,part:t,chats:n}){return g(s6,{class:t,title:Y(`list.${t}`),children:n.map(n=>g(o6,{desk:e,one:n,brief:t!==`waiting`},n.session))})}
-function m6({desk:e,calm:{order:t,handlers:n}}){let r=c6.flatMap(n=>d6(e,t[n])).map(f6)
+function h6({desk:e,part:t,chats:n}){return g(l6,{class:t,title:Y(`list.${t}`),children:n.map(n=>g(c6,{desk:e,one:n,brief:t!==`waiting`},n.session))})}
+function g6({desk:e,calm:{order:t,handlers:n}}){let r=u6.flatMap(n=>p6(e,t[n])).map(m6)
 ;return ir(()=>{e.lists.liveRows.value=r
-}),g(`div`,{class:`live-chats`,...n,children:c6.map(n=>g(p6,{desk:e,part:n,chats:d6(e,t[n])},n))})}
-var h6=B(async()=>(await I(async()=>{let{default:e}=await import(`./review-Review.js`)
+}),g(`div`,{class:`live-chats`,...n,children:u6.map(n=>g(h6,{desk:e,part:n,chats:p6(e,t[n])},n))})}
+var _6=B(async()=>(await I(async()=>{let{default:e}=await import(`./review-Review.js`)
 ;return{default:e}},__vite__mapDeps([44,1,2,45]),import.meta.url)).default)
-,g6=200
-;function _6(e,{agent:t=``,queue:n=``}){let r=t&&y()?[{view:`parked`,agent:t}]:[]
+,eb=200
+;function tb(e,{agent:t=``,queue:n=``}){let r=t&&y()?[{view:`parked`,agent:t}]:[]
 ;return{mine:[{view:e,agent:t}],team:[{view:`waiting`,queue:n},{view:`unattended`,queue:n},...r],open:[{view:e,agent:t,queue:n},...r],snoozed:[{view:`parked`,agent:t}],follow_up:[{view:e}]}[e]}
-function eb(e,t,n){let r=_6(t,u.value)
-,i=fn(()=>n?e.lists.mine:new g3(r),[JSON.stringify(r)])
+function nb(e,t,n){let r=tb(t,u.value)
+,i=fn(()=>n?e.lists.mine:new e6(r),[JSON.stringify(r)])
 ,a=ce(()=>om(e)[t]).value
 ,o=()=>n||e.bulk.selected.peek().length>0||Date.now()<i.scan.notBefore||void i.load()
 ;return G(()=>(e.lists.readRest=()=>i.readMore(!0),i.load(),n?void 0:()=>i.cancel()),[i,n||e.lists.revision.value]),G(()=>{let e=t===`follow_up`||!a||i.entries.peek().length===0
-;i.data.peek()&&(u3()||e&&!document.hidden)&&o()
-},[a]),G(()=>d3(o,o3),[i]),i}
-function tb(e,t){let n=W(t)
+;i.data.peek()&&(f3()||e&&!document.hidden)&&o()
+},[a]),G(()=>p3(o,c3),[i]),i}
+function rb(e,t){let n=W(t)
 ,r=[...t]
 ,i=new Set(e.bulk.selected.value)
 ;for(let{session:e}
 of t)i.delete(e);
 return n.current.forEach((t,n)=>{i.delete(t.session)&&!e.isActive(t.session)&&r.splice(n,0,t)
 }),n.current=r,r}
-function nb({desk:e,view:n,calm:{order:r,handlers:i}}){let{value:a}=u
+function ib({desk:e,view:n,calm:{order:r,handlers:i}}){let{value:a}=u
 ,o=n===`mine`&&(a.agent??e.agent)===e.agent
-,s=eb(e,n,o)
+,s=nb(e,n,o)
 ,c=function(e){let t=W(void 0)
 ,{value:n}=e.lists.assigned
 ;return t.current=[...n,t.current].find(t=>t?.mentioned&&t.session===e.chosen.value),t.current?[t.current,...n]:n}(e)
-,l=U(o?g6:50)
+,l=U(o?eb:50)
 ,d=e=>fh(e,a)
 ,f=n===`open`&&t.value?e.board.value:null
 ,p=f?sh(f).filter(d):[]
 ,m=f&&a.tag?sh(f).length:0
 ,h=[...p,...o?c:s.entries.value]
-,_=c6.flatMap(e=>r[e])
-,v=hh(tb(e,h).filter(e=>d(e)&&!_.includes(e.session)),o)
+,_=u6.flatMap(e=>r[e])
+,v=hh(rb(e,h).filter(e=>d(e)&&!_.includes(e.session)),o)
 ,y=v.flatMap(([,e])=>e)
-,b=d6(e,o?r.finished:[]).filter(e=>d(f6(e))&&!y.some(({session:t})=>t===e.session))
-,x=[...y,...b.map(f6)]
+,b=p6(e,o?r.finished:[]).filter(e=>d(m6(e))&&!y.some(({session:t})=>t===e.session))
+,x=[...y,...b.map(m6)]
 ;ir(()=>{e.lists.viewRows.value=x
 });
-let S=(o||!!f)&&d6(e,_).some(e=>d(f6(e)))
+let S=(o||!!f)&&p6(e,_).some(e=>d(m6(e)))
 ,C=v.some(([,e])=>e.length>l.value)
 ,w=C||s.hasMore.value
 ,T=()=>{l.value+=50,C||s.readMore()
 }
-,E=({session:t},n)=>n<l.value||t===e.chosen.value
-;return g(`div`,{class:`scroll`,...i,children:[v.map(([t,n])=>g(s6,{class:`entries`,title:Q(`group.${t}`),count:n.length,children:n.filter(E).map(t=>g(rg,{desk:e,entry:t},t.session))},t)),w&&g(P,{bare:!0,small:!0,class:`more`,onClick:T,children:Q(`more`)}),g(p6,{desk:e,part:`finished`,chats:b}),g(rb,{listing:s,view:n,isEmpty:x.length===0&&!w&&!S,omitted:f?f.more.waiting+f.more.open+m:0}),n===`follow_up`&&g(h6,{})]})}
-function rb({listing:t,view:n,isEmpty:r,omitted:i}){let[a,o]=[t.data.value,t.problem.value]
+,ee=({session:t},n)=>n<l.value||t===e.chosen.value
+;return g(`div`,{class:`scroll`,...i,children:[v.map(([t,n])=>g(l6,{class:`entries`,title:Q(`group.${t}`),count:n.length,children:n.filter(ee).map(t=>g(rg,{desk:e,entry:t},t.session))},t)),w&&g(P,{bare:!0,small:!0,class:`more`,onClick:T,children:Q(`more`)}),g(h6,{desk:e,part:`finished`,chats:b}),g(ab,{listing:s,view:n,isEmpty:x.length===0&&!w&&!S,omitted:f?f.more.waiting+f.more.open+m:0}),n===`follow_up`&&g(_6,{})]})}
+function ab({listing:t,view:n,isEmpty:r,omitted:i}){let[a,o]=[t.data.value,t.problem.value]
 ;if(o)return g(ra,{text:e()?dn(o):``});let s=[r&&Q(a?dh(u.value)?`empty.filtered`:`empty.${n}`:`loading`),t.hasMore.value&&Q(`checked`,{count:t.entries.value.length}),a?.some(({partial:e})=>e)&&Q(`partial`),i>0&&Q(`omitted`,{count:i})]
 ;return g(`p`,{class:`remarks`,"aria-live":`polite`,children:s.filter(Boolean).join(` `)})}
-var ib=[`late`,`overdue`,`waiting`,`active`,`wrap_up`,`open`]
-;function ab(){let{queues:e=[],services:n=[],channels:r=[],agents:a=[],units:o=[]}=k.value??{}
+var ob=[`late`,`overdue`,`waiting`,`active`,`wrap_up`,`open`]
+;function sb(){let{queues:e=[],services:n=[],channels:r=[],agents:a=[],units:o=[]}=k.value??{}
 ,s=$.value!==`mine`||t.value
-;return{state:ib.map(e=>({value:e,label:Q(`status.${e}`,{time:ni(ai.value)})})),queue:e.map(({queue:e})=>({value:e,label:K(e)})),service:n.map(({service:e})=>({value:e,label:T(e)})),channel:[{value:`web`,label:Q(`filter.web`)},...r.map(({channel:e})=>({value:e,label:ue(e)}))],agent:s?a.map(e=>({value:e.agent,label:ea(e)})):[],unit:o.map(({unit:e,title:t})=>({value:e,label:t||e})),tag:i().map(e=>({value:e,label:C(e)}))}}
-function ob(){let[e,t]=[u.value,ab()]
+;return{state:ob.map(e=>({value:e,label:Q(`status.${e}`,{time:ni(ai.value)})})),queue:e.map(({queue:e})=>({value:e,label:K(e)})),service:n.map(({service:e})=>({value:e,label:T(e)})),channel:[{value:`web`,label:Q(`filter.web`)},...r.map(({channel:e})=>({value:e,label:ue(e)}))],agent:s?a.map(e=>({value:e.agent,label:ea(e)})):[],unit:o.map(({unit:e,title:t})=>({value:e,label:t||e})),tag:i().map(e=>({value:e,label:C(e)}))}}
+function cb(){let[e,t]=[u.value,sb()]
 ,n=e.text??``
 ,r=()=>M({...em(`all`),q:n.trim()},{step:!0})
 ;return g(R,{children:[g(`div`,{class:`find`,role:`search`,children:[g(ln,{}),g(`input`,{type:`search`,dir:`auto`,"aria-label":Q(`search`),placeholder:Q(`search`),value:n,onInput:({currentTarget:e})=>M({text:e.value}),onKeyDown:e=>e.key===`Enter`&&!e.isComposing&&r()}),g(v,{label:Q(`filter`),icon:_r,class:`bare`,form:!0,lazy:!0,children:g(`form`,{children:lh.filter(e=>t[e].length>(e===`tag`?0:1)).map(n=>n===`agent`&&ne.value?g(tr,{label:Q(`filter.agent`),choices:t.agent,chosen:A(e[n]??``),onChange:e=>M({agent:e})},n):g(_,{label:Q(`filter.${n}`),emptyLabel:Q(`filter.any`),choices:t[n],value:e[n]??``,onChange:({currentTarget:e})=>M({[n]:e.value})},n))})})]}),g(`div`,{class:`chips`,children:[lh.filter(t=>e[t]).map(n=>{let r=t[n].find(({value:t})=>t===e[n])?.label??(n===`agent`?A:String)(e[n]??``)
 ;return g(`button`,{type:`button`,class:`chip`,"aria-label":Q(`filter.remove`,{label:r}),onClick:()=>M({[n]:``}),children:[r,g(q,{size:`small`})]},n)}),lh.some(t=>e[t])&&g(mp,{}),n!==``&&g(P,{small:!0,icon:ln,onClick:r,children:Q(`search.all`)})]})]})}
-function sb({desk:e,onCommands:t}){let n=$.value===`contacts`?`mine`:$.value
+function lb({desk:e,onCommands:t}){let n=$.value===`contacts`?`mine`:$.value
 ;ir(()=>e.bulk.clear(),[n]);
 let{value:r}=e.offers
-,i=u6(e)
-;return g(`aside`,{class:`lines`,"aria-label":Y(`list.title`),children:[g(`h1`,{class:`unseen`,children:Y(`list.title`)}),g(r4,{desk:e,onCommands:t}),g(`p`,{class:`unseen`,role:`alert`,children:r[0]&&ul(r[0],`notify.offer`)}),g(cb,{desk:e}),g(sm,{desk:e}),g(i4,{desk:e}),g(lb,{desk:e}),g(`ul`,{class:`offers`,"aria-label":Y(`offer.title`),children:r.map((t,n)=>g(dl,{offer:t,rings:n===0,onAccept:()=>e.accept(t),onDecline:()=>e.decline(t)},t.reservation))}),g(m6,{desk:e,calm:i}),n===`all`?g(cp,{desk:e}):g(R,{children:[g(ob,{}),g(nb,{desk:e,view:n,calm:i},n)]}),g(rp,{desk:e})]})}
-function cb({desk:e}){let t=[...e.held.value.filter(({facts:e})=>gl(e.value)).map(({name:e})=>Y(`sheet.overdue`,{name:F(e)})),...e.lists.unread.value.map(({nick:e,session:t})=>Y(`notify.reply`,{name:F(r(e,t))}))]
+,i=f6(e)
+;return g(`aside`,{class:`lines`,"aria-label":Y(`list.title`),children:[g(`h1`,{class:`unseen`,children:Y(`list.title`)}),g(a4,{desk:e,onCommands:t}),g(`p`,{class:`unseen`,role:`alert`,children:r[0]&&ul(r[0],`notify.offer`)}),g(ub,{desk:e}),g(sm,{desk:e}),g(o4,{desk:e}),g(db,{desk:e}),g(`ul`,{class:`offers`,"aria-label":Y(`offer.title`),children:r.map((t,n)=>g(dl,{offer:t,rings:n===0,onAccept:()=>e.accept(t),onDecline:()=>e.decline(t)},t.reservation))}),g(g6,{desk:e,calm:i}),n===`all`?g(cp,{desk:e}):g(R,{children:[g(cb,{}),g(ib,{desk:e,view:n,calm:i},n)]}),g(rp,{desk:e})]})}
+function ub({desk:e}){let t=[...e.held.value.filter(({facts:e})=>gl(e.value)).map(({name:e})=>Y(`sheet.overdue`,{name:F(e)})),...e.lists.unread.value.map(({nick:e,session:t})=>Y(`notify.reply`,{name:F(r(e,t))}))]
 ;return g(`p`,{class:`unseen`,"aria-live":`assertive`,children:t.join(` `)})}
-function lb({desk:e}){let t=({model:e})=>e.outbox.value.some(({state:e,frame:t})=>e===`refused`&&t.kind!==`read`)||e.files?.uploads.value.some(({error:e})=>e)
+function db({desk:e}){let t=({model:e})=>e.outbox.value.some(({state:e,frame:t})=>e===`refused`&&t.kind!==`read`)||e.files?.uploads.value.some(({error:e})=>e)
 ,n=[...e.conversations.value.values()].filter(n=>!n.isHeld&&n!==e.current.value&&t(n))
 ;return g(`div`,{class:`rejected`,"aria-live":`assertive`,children:n.map(({session:t,name:n})=>g(P,{small:!0,icon:d,onClick:()=>e.choose(t),children:g(`span`,{class:`cut`,children:Y(`list.rejected`,{name:F(n)})})},t))})}
-var ub=2
-,db=({frame:e})=>e.op===`send`||e.op===`note`
-;function fb({desk:e}){let{value:t}=e.own
+var fb=2
+,pb=({frame:e})=>e.op===`send`||e.op===`note`
+;function mb({desk:e}){let{value:t}=e.own
 ,n=t?.load??0
 ,r=t?.work?.map(({work:e,weight:t})=>`${F(e)} (${t})`).join(`, `)
-,i=[...e.conversations.value.values()].reduce((e,{model:t})=>e+t.outbox.value.filter(db).length,0)
-,a=[...e.board.value?.queues??[]].sort((e,t)=>t.waiting-e.waiting).slice(0,ub)
+,i=[...e.conversations.value.values()].reduce((e,{model:t})=>e+t.outbox.value.filter(pb).length,0)
+,a=[...e.board.value?.queues??[]].sort((e,t)=>t.waiting-e.waiting).slice(0,fb)
 ;return g(R,{children:[t&&g(`span`,{children:[g(`b`,{children:n}),` `,Y(n===t.busy?`status.room`:`status.load`,{capacity:t.capacity??0})]}),r&&g(`span`,{class:`cut`,children:Y(`status.external`,{names:r})}),a.map(({queue:e,waiting:t,longest_since:n})=>g(`span`,{children:[K(e),`:`,` `,t?Y(`status.line`,{count:t,time:n?cn(ii(n)):``}):Y(`status.nobody`)]},e)),!fi.value&&g(R,{children:[i>0&&g(`span`,{children:Y(`status.unsent`,{count:i})}),g(`button`,{type:`button`,class:`keys`,onClick:()=>e.socket.probe(),children:Y(`status.try`)})]}),rd.value&&ef.value!==`off`&&g(`span`,{class:`mute`,children:Y(`status.mute`)})]})}
-function pb({desk:e}){let t=e.own.value?.state===`ready`
+function hb({desk:e}){let t=e.own.value?.state===`ready`
 ,n=e.lists.listed.value.length>0||Object.values(om(e)).some(Boolean)
 ,r=e.board.value?.queues.reduce((e,{waiting:t})=>e+t,0)
 ,[i]=e.offers.value
-;return i?g(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:g(`div`,{class:`empty`,children:[g(hb,{}),g(`h2`,{children:ul(i,`title.offer`)}),g(`p`,{children:Y(`empty.offer`,{key:X(`accept`)})})]})}):g(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:g(`div`,{class:`empty`,children:[g(hb,{}),g(`h2`,{children:r?Y(`empty.queued`,{count:r}):Y(n||r===void 0?`empty.some`:`empty.nobody`)}),g(`p`,{children:Y(t?`empty.ready`:`empty.notReady`)}),!t&&e.own.value&&g(P,{primary:!0,onClick:()=>{tf(),e.go(`ready`)
+;return i?g(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:g(`div`,{class:`empty`,children:[g(_b,{}),g(`h2`,{children:ul(i,`title.offer`)}),g(`p`,{children:Y(`empty.offer`,{key:X(`accept`)})})]})}):g(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:g(`div`,{class:`empty`,children:[g(_b,{}),g(`h2`,{children:r?Y(`empty.queued`,{count:r}):Y(n||r===void 0?`empty.some`:`empty.nobody`)}),g(`p`,{children:Y(t?`empty.ready`:`empty.notReady`)}),!t&&e.own.value&&g(P,{primary:!0,onClick:()=>{tf(),e.go(`ready`)
 },children:Y(`own.go`)})]})})}
-function mb({desk:e,session:t}){let{value:n}=e.visits.reading
+function gb({desk:e,session:t}){let{value:n}=e.visits.reading
 ,i=n?.problem.value
 ,a=e.lists.entryOf(t)
 ,o=a?.readable===!1
 ,s=i?.code===`session_erased`?`erased`:`gone`
 ,c=a?r(a.nick,t):Q(`conversation`)
-;return g(`section`,{class:`sheet wide`,"aria-label":c,children:[g(`header`,{children:[g(a1,{desk:e}),g(`h2`,{class:`cut`,dir:`auto`,children:c})]}),g(`div`,{class:`empty`,children:[g(`p`,{role:`status`,children:Q(o?`unreadable`:i||!n?s:`loading`)}),o&&g(P,{primary:!0,disabled:e.pulling.value.has(t),onClick:()=>void e.pull(t),children:Q(`take`)})]})]})}
-var hb=()=>g(`svg`,{class:`kelp`,viewBox:`0 0 320 190`,width:`320`,height:`190`,"aria-hidden":`true`,children:[g(`path`,{class:`sea`,d:`M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5`}),g(`path`,{class:`leaf`,d:`M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z`}),g(`path`,{class:`rock`,d:`M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z`}),g(`path`,{class:`stem`,d:`M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58`}),g(`path`,{class:`stem`,d:`M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180`})]})
-,gb=5e3
-,_b=n(!1)
-,e8=L(()=>!ne.value||_b.value||$.value===`open`||$.value===`all`)
-,t8=e=>e8.subscribe(()=>n8(e))
-;function n8(e){e.state.peek()===`connected`&&e.send({op:`follow`,what:`board`,parts:e8.peek()?[`queues`,`waiting`,`open`]:[`queues`]})
+;return g(`section`,{class:`sheet wide`,"aria-label":c,children:[g(`header`,{children:[g(o1,{desk:e}),g(`h2`,{class:`cut`,dir:`auto`,children:c})]}),g(`div`,{class:`empty`,children:[g(`p`,{role:`status`,children:Q(o?`unreadable`:i||!n?s:`loading`)}),o&&g(P,{primary:!0,disabled:e.pulling.value.has(t),onClick:()=>void e.pull(t),children:Q(`take`)})]})]})}
+var _b=()=>g(`svg`,{class:`kelp`,viewBox:`0 0 320 190`,width:`320`,height:`190`,"aria-hidden":`true`,children:[g(`path`,{class:`sea`,d:`M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5`}),g(`path`,{class:`leaf`,d:`M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z`}),g(`path`,{class:`rock`,d:`M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z`}),g(`path`,{class:`stem`,d:`M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58`}),g(`path`,{class:`stem`,d:`M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180`})]})
+,e8=5e3
+,t8=n(!1)
+,n8=L(()=>!ne.value||t8.value||$.value===`open`||$.value===`all`)
+,r8=e=>n8.subscribe(()=>i8(e))
+;function i8(e){e.state.peek()===`connected`&&e.send({op:`follow`,what:`board`,parts:n8.peek()?[`queues`,`waiting`,`open`]:[`queues`]})
 }
-var r8
-;async function i8(){let{services:e,revision:t}=k.peek()??{}
-;if(!e?.some(et)||t&&t===r8)return;let n=await D(`GET /v1/workbins`,{query:ne.peek()?{agents:`none`}:{}}).catch(()=>null)
-;n&&([li.value,r8]=[n.workbins,t])
+var a8
+;async function o8(){let{services:e,revision:t}=k.peek()??{}
+;if(!e?.some(et)||t&&t===a8)return;let n=await D(`GET /v1/workbins`,{query:ne.peek()?{agents:`none`}:{}}).catch(()=>null)
+;n&&([li.value,a8]=[n.workbins,t])
 }
-async function a8({socket:e,lists:t,board:n}){let r=ne.peek()&&n.peek()!==null
-;r&&(n8(e),await f(Math.random()*gb),e.state.peek()!==`connected`)||(await le(),r||n8(e),await i8(),t.refresh(r?[0]:void 0))
+async function s8({socket:e,lists:t,board:n}){let r=ne.peek()&&n.peek()!==null
+;r&&(i8(e),await f(Math.random()*e8),e.state.peek()!==`connected`)||(await le(),r||i8(e),await o8(),t.refresh(r?[0]:void 0))
 }
-function o8(e,t){let n=new Set([...k.peek()?.queues??[],...e.peek()?.queues??[]].map(({queue:e})=>e))
+function c8(e,t){let n=new Set([...k.peek()?.queues??[],...e.peek()?.queues??[]].map(({queue:e})=>e))
 ;t.queues.some(({queue:e})=>!n.has(e))&&le(),e.value=t
 }
-var s8=({session:e},t)=>({path:{session:e},body:{id:N(),...t}})
-,c8=async e=>(await H(`POST /v1/sessions/{session}/pull`,s8(e,e.agent?{from:e.agent}:{})),Q(`done.taken`))
-;async function l8({session:e,status:t,agent:n,readable:r}){if(!r||t===`follow_up`)return;let i=await D(`GET /v1/inbox/{session}`,{path:{session:e}})
-;if((i.status===`active`||i.inbox&&i.agent)&&i.agent!==n)throw new u8(Q(`failed.taken`,{name:F(A(i.agent??``))}));if(t===`parked`&&(i.status===`waiting`||i.status===`open`))throw new u8(Q(`failed.woken`))}
-var u8=class extends Error{}
-;async function d8(e,t,n){let r=n?{due:new Date(ei.now()+n).toISOString()}:null
-,i=e.status===`parked`?await nx(e):r
-;if(!i)return!1;try{return await H(`POST /v1/sessions/{session}/park`,s8(e,{...i,workbin:`agent:${t}`})),!0}catch(t){if(t instanceof na&&(t.code===`not_async`||e.inbox&&t.code===`no_target`))return!1;throw t}}
-var f8=({target:e,label:t},n)=>async r=>{let i=F(t)
-;await l8(r);
+var l8=({session:e},t)=>({path:{session:e},body:{id:N(),...t}})
+,u8=async e=>(await H(`POST /v1/sessions/{session}/pull`,l8(e,e.agent?{from:e.agent}:{})),Q(`done.taken`))
+;async function d8({session:e,status:t,agent:n,readable:r}){if(!r||t===`follow_up`)return;let i=await D(`GET /v1/inbox/{session}`,{path:{session:e}})
+;if((i.status===`active`||i.inbox&&i.agent)&&i.agent!==n)throw new f8(Q(`failed.taken`,{name:F(A(i.agent??``))}));if(t===`parked`&&(i.status===`waiting`||i.status===`open`))throw new f8(Q(`failed.woken`))}
+var f8=class extends Error{}
+;async function p8(e,t,n){let r=n?{due:new Date(ei.now()+n).toISOString()}:null
+,i=e.status===`parked`?await ix(e):r
+;if(!i)return!1;try{return await H(`POST /v1/sessions/{session}/park`,l8(e,{...i,workbin:`agent:${t}`})),!0}catch(t){if(t instanceof na&&(t.code===`not_async`||e.inbox&&t.code===`no_target`))return!1;throw t}}
+var m8=({target:e,label:t},n)=>async r=>{let i=F(t)
+;await d8(r);
 let a=!r.inbox||r.status===`parked`
-;return`agent`in e&&a&&await d8(r,e.agent,n)?Q(r.inbox?`done.assigned`:`done.moved`,{name:i}):(await H(`POST /v1/sessions/{session}/transfer`,s8(r,e)),Q(`agent`in e?r.inbox?`done.assigned`:`done.offered`:`done.transferred`,{name:i}))}
-,p8=e=>async t=>(await H(`POST /v1/sessions/{session}/tags`,s8(t,{add:[e]})),Q(`done.tagged`,{name:C(e)}))
-;async function m8(e,t){await l8(e);
+;return`agent`in e&&a&&await p8(r,e.agent,n)?Q(r.inbox?`done.assigned`:`done.moved`,{name:i}):(await H(`POST /v1/sessions/{session}/transfer`,l8(r,e)),Q(`agent`in e?r.inbox?`done.assigned`:`done.offered`:`done.transferred`,{name:i}))}
+,h8=e=>async t=>(await H(`POST /v1/sessions/{session}/tags`,l8(t,{add:[e]})),Q(`done.tagged`,{name:C(e)}))
+;async function g8(e,t){await d8(e);
 let n=!!e.inbox
-;return await H(`POST /v1/sessions/{session}/conclude`,s8(e,{...t,...n&&{undoable:n,after:e.seq}})),n}
-var h8=e=>async t=>t.status===`follow_up`?(await H(`POST /v1/follow-ups/{session}/dismiss`,{path:{session:t.session}}),Q(`done.dismissed`)):await m8(t,e?{disposition:e}:{})?{text:Q(`done.closed`)}:Q((await tx(t).catch(()=>null))?.state===`online`?`done.left`:`done.closed`)
-,g8=async e=>e.status===`follow_up`?h8(``)(e):await m8(e,{spam:!0})?{text:Q(`done.spam`)}:Q(`done.spam`)
-,_8=async e=>{try{await H(`POST /v1/sessions/{session}/pull`,s8(e,{}))
+;return await H(`POST /v1/sessions/{session}/conclude`,l8(e,{...t,...n&&{undoable:n,after:e.seq}})),n}
+var _8=e=>async t=>t.status===`follow_up`?(await H(`POST /v1/follow-ups/{session}/dismiss`,{path:{session:t.session}}),Q(`done.dismissed`)):await g8(t,e?{disposition:e}:{})?{text:Q(`done.closed`)}:Q((await rx(t).catch(()=>null))?.state===`online`?`done.left`:`done.closed`)
+,ex=async e=>e.status===`follow_up`?_8(``)(e):await g8(e,{spam:!0})?{text:Q(`done.spam`)}:Q(`done.spam`)
+,tx=async e=>{try{await H(`POST /v1/sessions/{session}/pull`,l8(e,{}))
 }catch(t){if(!(t instanceof na&&t.code===`already_closed`))throw t;let n={path:{session:e.session},header:{"Idempotency-Key":N()},body:{}}
 ,{session:r}=await H(`POST /v1/records/{session}/reopen`,n)
 ,i=e.agent?{agent:e.agent}:e.queue&&{queue:e.queue}
-;i&&e.agent!==mn.peek()?.agent&&await H(`POST /v1/sessions/{session}/transfer`,s8({...e,session:r},i))
+;i&&e.agent!==mn.peek()?.agent&&await H(`POST /v1/sessions/{session}/transfer`,l8({...e,session:r},i))
 }return Q(`done.undone`)}
-,ex=e=>async({session:t})=>e(await D(`GET /v1/inbox/{session}`,{path:{session:t}}))
-,tx=({session:e})=>D(`GET /v1/sessions/{session}`,{path:{session:e}})
-;async function nx(e){let{seq:t}=await tx(e)
+,nx=e=>async({session:t})=>e(await D(`GET /v1/inbox/{session}`,{path:{session:t}}))
+,rx=({session:e})=>D(`GET /v1/sessions/{session}`,{path:{session:e}})
+;async function ix(e){let{seq:t}=await rx(e)
 ,{parked:n}=await D(`GET /v1/records/{session}`,{path:{session:e.session}})
 ;return n&&Date.parse(n.due)>ei.now()?{after:t,due:n.due,on_due:n.on_due}:null}
-function rx(e){let{code:t}=e
+function ax(e){let{code:t}=e
 ;return t===`unread_messages`?Q(`failed.unread`):t===`not_assigned`||t===`not_in_session`?Q(`failed.notYours`):t===`session_closed`||t===`session_stopped`?Q(`failed.ended`):t===`no_target`?Q(`failed.target`):V(e)}
-var ix=4
-,ax=class{constructor(){this.selected=n([]),this.results=n([]),this.total=n(0),this.running=Promise.resolve()
+var ox=4
+,sx=class{constructor(){this.selected=n([]),this.results=n([]),this.total=n(0),this.running=Promise.resolve()
 }
 get isRunning(){return this.results.value.length<this.total.value}
 clear(){this.selected.value=[],this.isRunning||(this.total.value=0)
@@ -1207,14 +1220,14 @@ let r=e.values()
 ;return this.running=Promise.all(Array.from({length:n},()=>this.runEach(r,t))),this.running}
 async undo(){this.total.value=Math.min(this.total.value,this.results.value.length+1),await this.running;
 let e=this.results.value.filter(({isUndoable:e})=>e).map(({entry:e})=>e)
-;e.length>0&&await this.run(e.reverse(),_8,ix)
+;e.length>0&&await this.run(e.reverse(),tx,ox)
 }
 async runEach(e,t){for(let n
- of e){if(!this.isRunning)return;let e=await t(n).then(e=>typeof e==`string`?{entry:n,isDone:!0,text:e}:{entry:n,isDone:!0,...e,isUndoable:!0},e=>({entry:n,isDone:!1,text:e instanceof u8?e.message:dn(e,rx)}))
+ of e){if(!this.isRunning)return;let e=await t(n).then(e=>typeof e==`string`?{entry:n,isDone:!0,text:e}:{entry:n,isDone:!0,...e,isUndoable:!0},e=>({entry:n,isDone:!1,text:e instanceof f8?e.message:dn(e,ax)}))
 ;this.results.value=[...this.results.value,e],e.isDone&&this.select([n.session],!1)
 }}
 }
-;function ox(e,t){if(e.awaitsUploads.peek())return;let n=t=>e.facts.value.phase===`open`&&e.model.outbox.value.some(({frame:e,state:n})=>e.op===`send`&&n===t)
+;function cx(e,t){if(e.awaitsUploads.peek())return;let n=t=>e.facts.value.phase===`open`&&e.model.outbox.value.some(({frame:e,state:n})=>e.op===`send`&&n===t)
 ,r=()=>n(`refused`)||!!e.model.files?.uploads.value.some(({error:e})=>e)
 ,i=()=>!!e.draft(`uploads`).value||!!e.model.files?.uploads.value.length
 ,a=()=>!r()&&(e.isSending.value||n(`sending`)||i())
@@ -1227,38 +1240,38 @@ let c=j(()=>{a()||queueMicrotask(()=>{c(),e.awaitsUploads.value&&(e.awaitsUpload
 })
 })
 }
-var sx=30
-,cx=3e3
-,lx=5
-,ux=[`created`,`message`,`message_edited`,`message_deleted`,`attachment_pending`,`attachment_failed`,`delivery_recorded`,`delivery_status`,`resend_requested`,`queued`,`assigned`,`left`]
-,dx=e=>e.type===`notice`?e.kind===`file`||e.kind===`url`:ux.includes(e.type)
-,fx=class{constructor(e){this.since=n(null),this.isOutdated=!1,this.isReading=!1,this.read=e
+var lx=30
+,ux=3e3
+,dx=5
+,fx=[`created`,`message`,`message_edited`,`message_deleted`,`attachment_pending`,`attachment_failed`,`delivery_recorded`,`delivery_status`,`resend_requested`,`queued`,`assigned`,`left`]
+,px=e=>e.type===`notice`?e.kind===`file`||e.kind===`url`:fx.includes(e.type)
+,mx=class{constructor(e){this.since=n(null),this.isOutdated=!1,this.isReading=!1,this.read=e
 }
 async refresh(){if(this.isOutdated=!0,!this.isReading){this.isReading=!0;
 for(let e=0
-;this.isOutdated&&e<=lx;){await new Promise(t=>setTimeout(t,e?cx:sx)),this.isOutdated=!1;
+;this.isOutdated&&e<=dx;){await new Promise(t=>setTimeout(t,e?ux:lx)),this.isOutdated=!1;
 try{this.since.value=await this.read(),e=0
 }catch{this.isOutdated=!0,e+=1
 }}this.isReading=!1
 }}
 }
-,px=async e=>(await D(`GET /v1/sessions/{session}`,{path:{session:e}})).waiting_since??null
-,mx=[`inbox_changed`,`completing`,`completion_canceled`,`closed`,`parked`,`tags_changed`,`transferred`]
-,hx=class{constructor(e,t,r){this.fresh=n(void 0),this.past=n(null),this.dialog=n(null),this.trouble=n(``),this.isSending=n(!1),this.awaitsUploads=n(!1),this.pinned=n(0),this.reportedSeen=0,this.seen=n(0),this.next=pl,this.session=e,this.store=t.store,this.agent=t.agent,this.source=n(r),this.to=n(this.draft(`to`).value?`staff`:`all`),this.to.subscribe(e=>this.draft(`to`).value=e===`staff`?e:``),this.desk=t;
+,hx=async e=>(await D(`GET /v1/sessions/{session}`,{path:{session:e}})).waiting_since??null
+,gx=[`inbox_changed`,`completing`,`completion_canceled`,`closed`,`parked`,`tags_changed`,`transferred`]
+,_x=class{constructor(e,t,r){this.fresh=n(void 0),this.past=n(null),this.dialog=n(null),this.trouble=n(``),this.isSending=n(!1),this.awaitsUploads=n(!1),this.pinned=n(0),this.reportedSeen=0,this.seen=n(0),this.next=pl,this.session=e,this.store=t.store,this.agent=t.agent,this.source=n(r),this.to=n(this.draft(`to`).value?`staff`:`all`),this.to.subscribe(e=>this.draft(`to`).value=e===`staff`?e:``),this.desk=t;
 let i=ei.now()
 ,a=()=>r!==`record`&&!this.next.inbox&&!this.next.isClosed
 ,o=()=>t.conversations?.peek().has(e)??!0
-,s=new fx(async()=>a()&&o()?(t.waitingSince??px)(e):null)
-,c=n=>{r!==`record`&&Date.parse(n.at)>=i&&(mx.includes(n.type)&&t.lists?.refresh(),this.next.phase===`open`||this.next.phase===`wrap-up`)&&(this.source.value=`own`),n.type===`linked`&&n.relation===`merged_from`&&cv(this,n.linked_session,this.next.data),n.type===`created`&&n.reopens&&r!==`record`&&lv(this,n.reopens),ut(n)&&t.rechecks?.soon(e);
+,s=new mx(async()=>a()&&o()?(t.waitingSince??hx)(e):null)
+,c=n=>{r!==`record`&&Date.parse(n.at)>=i&&(gx.includes(n.type)&&t.lists?.refresh(),this.next.phase===`open`||this.next.phase===`wrap-up`)&&(this.source.value=`own`),n.type===`linked`&&n.relation===`merged_from`&&uv(this,n.linked_session,this.next.data),n.type===`created`&&n.reopens&&r!==`record`&&dv(this,n.reopens),ut(n)&&t.rechecks?.soon(e);
 let o=n.type===`message_redacted`&&n.field?this.model.eventList:[n]
-;this.next=o.reduce((e,n)=>nu(e,n,t.agent),this.next),a()&&dx(n)&&s.refresh()
+;this.next=o.reduce((e,n)=>nu(e,n,t.agent),this.next),a()&&px(n)&&s.refresh()
 }
 ;this.model=r===`record`?_s(e,{onEvent:c}):t.socket.open(e,{serverStarts:r===`assigned`,onEvent:c});
 let l=L(()=>this.model.events.value.length?this.next:pl)
 ;this.facts=L(()=>r===`record`?{...l.value,phase:`reading`,isClosed:!0}:tu(eu(l.value,this.source.value===`visit`),s.since.value)),j(()=>{if(this.facts.value.phase===`done`)for(let e
  of[`finish`,`result`,`park`])this.draft(e).value=``
 }),L(()=>!!this.facts.value.inbox&&this.facts.value.mention).subscribe(e=>{e&&!this.draft(`all`).peek()&&(this.to.value=`staff`)
-}),ov(this),this.unread=L(()=>this.news().length)
+}),sv(this),this.unread=L(()=>this.news().length)
 }
 get name(){let{nick:e,contact:t}=this.facts.value
 ;return r(cr(e)||t.name,this.session)}
@@ -1268,7 +1281,7 @@ get through(){let{value:e}=this.facts
 ;return _l(e)&&(!e.inbox||e.inbox.assignee===this.agent)?this.session:``}
 get hasPendingWrites(){return this.isSending.value||this.draft(`sent`).value||this.draft(`uploads`).value?!0:this.model.outbox.value.some(({frame:e})=>e.kind!==`read`)||!!this.model.files?.uploads.value.length}
 draft(e){return si(this.store,`session.${this.session}.draft.${e}`)}
-written(e){return new tv(this.store,`session.${this.session}.draft`,e)}
+written(e){return new nv(this.store,`session.${this.session}.draft`,e)}
 get unsent(){return this.draft(`all`).value.trim()||this.draft(`staff`).value.trim()}
 writeAgain(e,{frame:t}){this.to.value=t.audience===`staff`||t.op===`note`?`staff`:`all`;
 let n=this.draft(this.to.value)
@@ -1288,12 +1301,12 @@ get canPark(){let{value:e}=this.facts
 ;return ml(e)&&!!(e.inbox||t?.async||t?.leave_message&&e.data[`system.deferred`])}
 park(e={}){this.request({op:`park`,after:this.lastShown,...e})
 }
-complete({after:e=this.lastShown,with_reply:t,...n}={}){ox(this,()=>{let r=this.facts.peek().inbox&&{undoable:!0,...t&&{with_reply:t}}
+complete({after:e=this.lastShown,with_reply:t,...n}={}){cx(this,()=>{let r=this.facts.peek().inbox&&{undoable:!0,...t&&{with_reply:t}}
 ;this.request({op:`conclude`,after:e,...r,...n})
 })
 }
 close(){let e=this.lastShown
-;ox(this,()=>this.request({op:`close`,after:e}))
+;cx(this,()=>this.request({op:`close`,after:e}))
 }
 async readLateEvents(){for(let e
  of await tc(this.session))e.seq>this.lastShown&&this.model.receive({event:e});
@@ -1321,12 +1334,12 @@ news(){let{customer:e,read:t,consults:n}=this.facts.value
 ;(o.type===`attachment_pending`||hs(o)!==null&&!(`attachment`in o))&&(o.by===e||s&&!this.model.isMine(o.by))&&a.push(o.seq)
 }return a}
 }
-,gx=[200,1500]
-,_x=3e4
-,e5=class{constructor(e){this.mine=new g3([{view:`mine`}]),this.assigned=L(()=>this.mine.entries.value.filter(e=>!this.desk.isActive(e.session)&&(e.mentioned||!rh(e)))),this.unread=L(()=>this.assigned.value.filter(e=>ih(e,this.desk.agent))),this.liveRows=n([]),this.viewRows=n([]),this.listed=L(()=>{let e=new Set(this.liveRows.value.map(({session:e})=>e))
+,e5=[200,1500]
+,t5=3e4
+,n5=class{constructor(e){this.mine=new e6([{view:`mine`}]),this.assigned=L(()=>this.mine.entries.value.filter(e=>!this.desk.isActive(e.session)&&(e.mentioned||!rh(e)))),this.unread=L(()=>this.assigned.value.filter(e=>ih(e,this.desk.agent))),this.liveRows=n([]),this.viewRows=n([]),this.listed=L(()=>{let e=new Set(this.liveRows.value.map(({session:e})=>e))
 ;return[...this.liveRows.value,...this.viewRows.value.filter(({session:t})=>!e.has(t))]}),this.readRest=async()=>{},this.revision=n(0),this.refreshes=[],this.chosenRow=0,this.desk=e
 }
-start(){let e=d3(()=>void this.mine.load(),_x)
+start(){let e=p3(()=>void this.mine.load(),t5)
 ,t=this.desk.chosen.subscribe(e=>{let t=this.listed.peek().findIndex(({session:t})=>t===e)
 ;this.chosenRow=Math.max(0,t)
 })
@@ -1335,7 +1348,7 @@ for(let e
  of this.refreshes)clearTimeout(e);
 this.mine.cancel()
 }}
-refresh(e=gx){if(this.desk.only)return;for(let e
+refresh(e=e5){if(this.desk.only)return;for(let e
  of this.refreshes)clearTimeout(e);
 let t=()=>{this.revision.value+=1,this.mine.load()
 }
@@ -1347,42 +1360,42 @@ near(e,t=!1){let n=this.listed.value.map(({session:e})=>e)
 ,i=r<0?this.chosenRow+Math.min(0,e):r+e
 ;return t?n[e-1]:n[(i+n.length)%n.length]}
 }
-,t5=2e3
-,n5=class{constructor(){this.all=n([]),this.told=new Set
+,r5=2e3
+,i5=class{constructor(){this.all=n([]),this.told=new Set
 }
 add(e){this.told.add(e.reservation);
 let t=this.all.value.find(({reservation:t})=>t===e.reservation)
 ,n=[...this.without(e.reservation),{...e,heard:t?.heard??ei.now()}]
-;this.all.value=n.sort((e,t)=>Date.parse(e.deadline)-Date.parse(t.deadline)),setTimeout(()=>this.end(e.reservation),Date.parse(e.deadline)-ei.now()+t5)
+;this.all.value=n.sort((e,t)=>Date.parse(e.deadline)-Date.parse(t.deadline)),setTimeout(()=>this.end(e.reservation),Date.parse(e.deadline)-ei.now()+r5)
 }
 end(e){this.all.value.some(t=>t.reservation===e)&&(this.all.value=this.without(e))
 }
 proveAgain(){this.told=new Set,setTimeout(()=>{this.all.value=this.all.value.filter(({reservation:e})=>this.told.has(e))
-},t5)
+},r5)
 }
 without(e){return this.all.value.filter(t=>t.reservation!==e)}
 }
-,r5=300
-;function i5(e){return j(()=>{let{value:t}=e.current
+,a5=300
+;function o5(e){return j(()=>{let{value:t}=e.current
 ;if(!t||!hu.value||e.socket.state.value!==`connected`)return;t.model.events.value;
 let n=setTimeout(async()=>{t.look(),await t.markSeen().catch(()=>!1)&&e.lists.refresh()
-},r5)
+},a5)
 ;return()=>clearTimeout(n)})}
-var a5=500
-,o5=20
-,s5=6e4
-,c5=6e5
-;async function l5(e){let t={session:e.session}
+var s5=500
+,c5=20
+,l5=6e4
+,u5=6e5
+;async function d5(e){let t={session:e.session}
 ;try{for(let n=0
 ,r=0
-;n<o5;n+=1){let{events:n,more:i,next:a}=await D(`GET /v1/sessions/{session}/events`,{path:t,query:{from:r,limit:a5,wait:0}})
-;if(e instanceof oe&&e.showStored(n.filter(e=>`masked`in e)),!i)break;r=a
+;n<c5;n+=1){let{events:n,more:i,next:a}=await D(`GET /v1/sessions/{session}/events`,{path:t,query:{from:r,limit:s5,wait:0}})
+;if(e instanceof se&&e.showStored(n.filter(e=>`masked`in e)),!i)break;r=a
 }return!1}catch(e){return at(e)}}
-var u5=class{constructor(e){this.allAt=Date.now(),this.desk=e
+var f5=class{constructor(e){this.allAt=Date.now(),this.desk=e
 }
 start(){let e=this.watchChosenRow()
-,t=d3(()=>{this.allFinished(),st()
-},c5)
+,t=p3(()=>{this.allFinished(),st()
+},u5)
 ;return()=>{e(),t()
 }}
 watchChosenRow(){let{desk:e}=this
@@ -1392,38 +1405,38 @@ watchChosenRow(){let{desk:e}=this
  of[0,fa])setTimeout(()=>void s(r.session),e)
 })}
 async now(e){let t=this.desk.conversations.peek().get(e)
-;t&&t.source.peek()!==`record`&&!_l(t.facts.peek())&&await l5(t.model)&&w(e)
+;t&&t.source.peek()!==`record`&&!_l(t.facts.peek())&&await d5(t.model)&&w(e)
 }
 soon(e){setTimeout(()=>void this.now(e),fa)
 }
-allFinished(){if(Date.now()-this.allAt<s5)return;this.allAt=Date.now();
+allFinished(){if(Date.now()-this.allAt<l5)return;this.allAt=Date.now();
 for(let e
  of this.desk.order.peek().finished)this.now(e);
 let e=this.desk.current.peek()
 ;e?.source.peek()===`record`?this.desk.visits.load():e&&!e.isHeld&&e.facts.peek().isClosed&&this.now(e.session)
 }
 }
-,d5=6048e5
-,f5=3e4
-;function p5(e,t){setTimeout(()=>{let n=e.get(`seen`)??{}
+,p5=6048e5
+,m5=3e4
+;function h5(e,t){setTimeout(()=>{let n=e.get(`seen`)??{}
 ,r=Date.now()
 ;for(let e
  of t())n[e]=r;
 for(let t
  of e.keys(`session.`)){let i=t.split(`.`)[1]??``
-;n[i]??=r,r-n[i]>d5&&e.remove(t)
+;n[i]??=r,r-n[i]>p5&&e.remove(t)
 }let i=new Set(e.keys(`session.`).map(e=>e.split(`.`)[1]))
 ;e.set(`seen`,Object.fromEntries(Object.entries(n).filter(([e])=>i.has(e)))),_n()
-},f5)
+},m5)
 }
-var m5=3e3
-,h5=class{constructor(e){this.reading=n(null),this.released=new Set,this.idle=new Set,this.desk=e
+var g5=3e3
+,_5=class{constructor(e){this.reading=n(null),this.released=new Set,this.idle=new Set,this.desk=e
 }
 start(){let{desk:e}=this
 ;for(let t
  of e.store.keys(`session.`)){let[,n,r,i]=t.split(`.`)
 ;n&&(r===`out`||i===`uploads`)&&e.open(n,`visit`)
-}let t=setInterval(()=>this.releaseIdle(),m5)
+}let t=setInterval(()=>this.releaseIdle(),g5)
 ,n=e.chosen.subscribe(()=>this.load())
 ;return()=>{clearInterval(t),n(),this.reading.peek()?.cancel()
 }}
@@ -1439,7 +1452,7 @@ async read(e){let{desk:t}=this
 ;t.chosen.peek()!==e||t.only&&!n?.inbox||(n&&n.status!==`closed`&&n.status!==`follow_up`?t.open(e,`visit`):this.showRecord(e,await tc(e)))
 }
 showRecord(e,t){let{model:n,source:r}=this.desk.open(e,`record`)
-;if(r.peek()===`record`){n.thread.seq>0&&n instanceof oe&&n.showStored(t);
+;if(r.peek()===`record`){n.thread.seq>0&&n instanceof se&&n.showStored(t);
 for(let e
  of t)n.receive({event:e});
 n.flush()
@@ -1455,22 +1468,22 @@ for(let[e,r]
 of n)t.set(e,r)
 }
 }
-,g5=10
-,_5=3e3
-,e7=class{constructor(e,t=null){this.conversations=n(new Map),this.own=n(null),this.wanted=n(null),this.board=n(null),this.trouble=n(``),this.chosen=L(()=>this.only??u.value.open?.toLowerCase()??null),this.current=L(()=>$.value===`contacts`?null:this.conversations.value.get(this.chosen.value??``)??null),this.held=L(()=>[...this.conversations.value.values()].filter(({isHeld:e})=>e)),this.offered=new n5,this.offers=this.offered.all,this.lists=new e5(this),this.bulk=new ax,this.visits=new h5(this),this.newMessage=n(null),this.pulling=n(new Set),this.since=Date.now(),this.rechecks=new u5(this),this.ends=[],this.chosenFrom=!1,this.only=t,this.agent=e.agent,this.store=new en(`localStorage`,`holdfast.desk.${e.agent}.`),this.tab=new en(`sessionStorage`,`holdfast.desk.${e.agent}.`),this.socket=new _e(e,{store:this.store,onFrame:e=>this.receive(e),onConnect:()=>this.onConnect()}),this.order=i6(()=>r6(this.held.value.map(({session:e,facts:t})=>({session:e,facts:t.value}))));
+,e7=10
+,t7=3e3
+,n7=class{constructor(e,t=null){this.conversations=n(new Map),this.own=n(null),this.wanted=n(null),this.board=n(null),this.trouble=n(``),this.chosen=L(()=>this.only??u.value.open?.toLowerCase()??null),this.current=L(()=>$.value===`contacts`?null:this.conversations.value.get(this.chosen.value??``)??null),this.held=L(()=>[...this.conversations.value.values()].filter(({isHeld:e})=>e)),this.offered=new i5,this.offers=this.offered.all,this.lists=new n5(this),this.bulk=new sx,this.visits=new _5(this),this.newMessage=n(null),this.pulling=n(new Set),this.since=Date.now(),this.rechecks=new f5(this),this.ends=[],this.chosenFrom=!1,this.only=t,this.agent=e.agent,this.store=new en(`localStorage`,`holdfast.desk.${e.agent}.`),this.tab=new en(`sessionStorage`,`holdfast.desk.${e.agent}.`),this.socket=new _e(e,{store:this.store,onFrame:e=>this.receive(e),onConnect:()=>this.onConnect()}),this.order=o6(()=>a6(this.held.value.map(({session:e,facts:t})=>({session:e,facts:t.value}))));
 for(let e
  of this.tab.get(`finished`)??[])this.open(e,`own`);
-this.ends.push(j(()=>this.keepFinished(this.order.value.finished)),i5(this),S(e=>this.closeErased(e)),hu.subscribe(e=>void(e&&this.rechecks.allFinished())),j(()=>{hu.value&&ht(()=>this.current.value?.unread.value&&this.current.value.open())
+this.ends.push(j(()=>this.keepFinished(this.order.value.finished)),o5(this),S(e=>this.closeErased(e)),hu.subscribe(e=>void(e&&this.rechecks.allFinished())),j(()=>{hu.value&&ht(()=>this.current.value?.unread.value&&this.current.value.open())
 }))
 }
-start(){this.ends.push(this.visits.start(),this.rechecks.start(),t8(this.socket)),this.socket.start(),this.only||this.ends.push(this.lists.start()),this.ends.push(this.chosen.subscribe(e=>void(e&&le()))),p5(this.store,()=>this.conversations.value.keys())
+start(){this.ends.push(this.visits.start(),this.rechecks.start(),r8(this.socket)),this.socket.start(),this.only||this.ends.push(this.lists.start()),this.ends.push(this.chosen.subscribe(e=>void(e&&le()))),h5(this.store,()=>this.conversations.value.keys())
 }
 stop(){for(let e
  of this.ends)e();
 this.socket.stop()
 }
 time(){return ei.now()}
-get isSettled(){return Date.now()-this.since>_5}
+get isSettled(){return Date.now()-this.since>t7}
 get isServing(){let{value:e}=this.own
 ;return e?.state!==`not_ready`||e.busy>0||this.wanted.value===`ready`}
 get wantsToWrite(){return this.chosenFrom!==!1&&(this.chosenFrom===_u||document.activeElement===document.body)}
@@ -1490,7 +1503,7 @@ let n=this.chosen.peek()
 }}
 showAssigned(e,t=this.chosen.peek()){this.open(e,`own`),t===this.chosen.peek()&&this.choose(e),this.lists.refresh()
 }
-chooseLiveChat(e=_3.flatMap(e=>this.order.value[e])[0]){e&&!this.chosen.value&&$.value===`mine`&&!_p()&&this.choose(e,!1)
+chooseLiveChat(e=t6.flatMap(e=>this.order.value[e])[0]){e&&!this.chosen.value&&$.value===`mine`&&!_p()&&this.choose(e,!1)
 }
 accept({reservation:e,session:t}){this.offered.end(e);
 let{model:n}=this.open(t,`assigned`)
@@ -1516,16 +1529,16 @@ closeIfParked({session:e,facts:t,unsent:n,model:r}){let{phase:i,parked:a}=t.peek
 }
 open(e,t){let n=this.conversations.value.get(e)
 ;if(n&&(t===`assigned`||t===`own`)&&n.source.peek()===`visit`&&(n.source.value=t),n&&(t===`record`||n.source.peek()!==`record`))return n;this.visits.released.delete(e);
-let r=new hx(e,this,t)
+let r=new _x(e,this,t)
 ;return this.conversations.value=new Map(this.conversations.value).set(e,r),t===`assigned`&&this.watchRefusal(r),r}
 watchRefusal({session:e,model:t}){let n=j(()=>{let r=t.outbox.value.find(({frame:e,state:t})=>e.op===`accept`&&t===`refused`)
 ;(t.events.value.length!==0||r)&&queueMicrotask(()=>{n(),r&&(this.trouble.value=V(r.refusal??{}),t.withdraw(r),t.events.value.length===0&&this.close(e))
 })
 })
 }
-onConnect(){this.since=Date.now(),this.offered.proveAgain(),a8(this);
+onConnect(){this.since=Date.now(),this.offered.proveAgain(),s8(this);
 let e=new Set(this.conversations.value.keys())
-;setTimeout(()=>this.settle(e),_5)
+;setTimeout(()=>this.settle(e),t7)
 }
 settle(e){if(this.socket.state.value===`connected`){for(let{session:t,model:n}
 of this.held.value)e.has(t)&&n.thread.seq===0&&n.thread.outbox.length===0&&this.close(t);
@@ -1534,24 +1547,24 @@ this.chooseLiveChat()
 receive(e){if((e.alert||e.agent&&e.agent.busy!==this.own.value?.busy)&&this.lists.refresh(),e.offer)this.offered.add(e.offer);
 else if(e.offer_ended)this.offered.end(e.offer_ended.reservation);
 else if(e.agent)this.own.value=e.agent;
-else if(e.board)o8(this.board,e.board);
+else if(e.board)c8(this.board,e.board);
 else if(e.event&&e.session){if(this.visits.released.has(e.session)&&e.event.seq>1)return;let t=this.open(e.session,`assigned`)
 ;this.chooseLiveChat(e.session),t.model.receive(e)
 }}
-keepFinished(e){this.tab.set(`finished`,e.slice(0,g5));
+keepFinished(e){this.tab.set(`finished`,e.slice(0,e7));
 for(let t
- of e.slice(g5))t!==this.chosen.peek()&&queueMicrotask(()=>this.close(t))
+ of e.slice(e7))t!==this.chosen.peek()&&queueMicrotask(()=>this.close(t))
 }
 }
-;function t7(){let e=mn.value?.agent
-,{value:t}=i3
-,n=fn(()=>mn.value?new e7(mn.value,t):null,[e,t])
+;function r7(){let e=mn.value?.agent
+,{value:t}=o3
+,n=fn(()=>mn.value?new n7(mn.value,t):null,[e,t])
 ;return G(()=>{if(!n)return;n.start(),!t&&ri.get(`push`)&&I(async()=>{let{resumePush:e}=await import(`./preferences-push.js`)
 ;return{resumePush:e}},__vite__mapDeps([46,42,1,2]),import.meta.url).then(({resumePush:e})=>e());
 let e=t?void 0:nf(n)
 ;return()=>{e?.(),n.stop()
-}},[n]),n?t?g(a3,{desk:n,session:t},t):g(n7,{desk:n},e):g(ie,{})}
-function n7({desk:e}){let t=U(null)
+}},[n]),n?t?g(s3,{desk:n,session:t},t):g(i7,{desk:n},e):g(ie,{})}
+function i7({desk:e}){let t=U(null)
 ,n=U(!1)
 ,r=U(null)
 ,i=U(!1)
@@ -1560,33 +1573,33 @@ function n7({desk:e}){let t=U(null)
 ,s=$.value===`contacts`
 ,c=ce(()=>$.value===`all`&&!!u.value.item).value
 ,l=!o&&!c&&!s
-,d=fn(()=>({showCommands:()=>t.value=t.value?null:o4(e,d),showKeys:()=>n.value=!0,showPerson:e=>i.value=e??!i.value}),[e])
+,d=fn(()=>({showCommands:()=>t.value=t.value?null:c4(e,d),showKeys:()=>n.value=!0,showPerson:e=>i.value=e??!i.value}),[e])
 ,f=ce(()=>ne.value&&!!e.board.value?.waiting.length).value
-;O(()=>{_b.value=t.value!==null
-}),G(()=>{f&&t.peek()&&(t.value=o4(e,d))
+;ae(()=>{t8.value=t.value!==null
+}),G(()=>{f&&t.peek()&&(t.value=c4(e,d))
 },[f]),G(()=>{let t=t=>{let n=t.target
 ,r=n.matches(`input, textarea, select, [contenteditable]`)
 ,a=t.defaultPrevented||t.isComposing?null:cl(t)
 ;if(!a||a.name===`keys`&&r)return;let o=document.querySelector(`dialog[open], :popover-open`)!==null
 ,s=a.name===`finish`&&n.closest(`form.conclude`)
-;(!o||a.name===`commands`||s)&&(a.name===`write`&&(i.value=!1),d4(a,e,d)&&t.preventDefault())
+;(!o||a.name===`commands`||s)&&(a.name===`write`&&(i.value=!1),p4(a,e,d)&&t.preventDefault())
 }
 ;return window.addEventListener(`keydown`,t),()=>window.removeEventListener(`keydown`,t)},[e]);
 let p=W(null)
 ;return ir(()=>{i.value=!1,!o&&document.activeElement===document.body&&p.current?.focus(),p.current=document.querySelector(`.line[data-session="${CSS.escape(o??``)}"]`),p.current?.scrollIntoView({block:`nearest`})
 },[o]),G(()=>{ha.peek()&&o&&(e.visits.load(),e.lists.refresh(),e.rechecks.now(o))
-},[ha.value]),g(ft,{page:s?`contacts`:`inbox`,socket:e.socket,status:g(fb,{desk:e}),isServing:e.isServing,onKeys:d.showKeys,class:s||l?`desk`:`desk full-width`,children:[g(`main`,{class:l?`shows-list`:``,children:[g(sb,{desk:e,onCommands:d.showCommands}),c?g(lp,{}):s?g(fp,{opened:r}):a?g(`div`,{class:`panel`,"data-phase":a.facts.value.phase,"data-session":a.session,children:[g(l2,{desk:e,one:a,onPerson:()=>d.showPerson()}),g(n3,{desk:e,one:a,isOpen:i.value,onClose:()=>i.value=!1})]},a.session):o?g(mb,{desk:e,session:o}):g(pb,{desk:e}),g(p4,{desk:e})]}),t.value&&g(ep,{all:t.value,customer:a?.name??``,onContact:e=>{e.contact_id===a?.facts.value.link?.contact_id?d.showPerson(!0):r.value=e
+},[ha.value]),g(ft,{page:s?`contacts`:`inbox`,socket:e.socket,status:g(mb,{desk:e}),isServing:e.isServing,onKeys:d.showKeys,class:s||l?`desk`:`desk full-width`,children:[g(`main`,{class:l?`shows-list`:``,children:[g(lb,{desk:e,onCommands:d.showCommands}),c?g(lp,{}):s?g(fp,{opened:r}):a?g(`div`,{class:`panel`,"data-phase":a.facts.value.phase,"data-session":a.session,children:[g(d2,{desk:e,one:a,onPerson:()=>d.showPerson()}),g(i3,{desk:e,one:a,isOpen:i.value,onClose:()=>i.value=!1})]},a.session):o?g(gb,{desk:e,session:o}):g(hb,{desk:e}),g(h4,{desk:e})]}),t.value&&g(ep,{all:t.value,customer:a?.name??``,onContact:e=>{e.contact_id===a?.facts.value.link?.contact_id?d.showPerson(!0):r.value=e
 },onClose:()=>t.value=null}),r.value&&g(hc,{summary:r.value,conversation:a&&e.isActive(a.session)?{session:a.session,name:a.name}:void 0,actions:g(no,{recipient:{name:r.value.names[0]??``,identifiers:r.value.identifiers},onOpen:t=>{r.value=null,e.newMessage.value=t
 }}),onOpen:({session:t})=>{r.value=null,e.choose(t)
 },onClose:()=>r.value=null}),e.newMessage.value&&g(hf,{desk:e,recipient:e.newMessage.value}),n.value&&g(_f,{onClose:()=>n.value=!1})]})}
-var r7=520
-;function i7({height:e,scale:t}){let n=_p()&&e*t<r7
+var a7=520
+;function o7({height:e,scale:t}){let n=_p()&&e*t<a7
 ;document.body.classList.toggle(`short`,n),document.body.style.setProperty(`--visible-height`,n?`${e*t}px`:null),n&&t===1&&scrollTo(0,0)
 }
-function a7(){let e=window.visualViewport
-;if(e){i7(e);
+function s7(){let e=window.visualViewport
+;if(e){o7(e);
 for(let t
- of[`resize`,`scroll`])e.addEventListener(t,()=>i7(e))
+ of[`resize`,`scroll`])e.addEventListener(t,()=>o7(e))
 }navigator.serviceWorker?.addEventListener(`message`,({data:e})=>M({...em(`mine`),open:e.open},{step:!0}))
 }
-export{lh as A,Q as B,tv as C,n_ as D,t_ as E,dm as F,sl as G,tl as H,cm as I,Y as K,_p as L,ch as M,dh as N,r_ as O,hm as P,em as R,iv as S,h1 as T,al as U,nl as V,X as W,ny as _,h8 as a,ty as b,c8 as c,n2 as d,fy as f,ey as g,oy as h,f8 as i,uh as j,rg as k,o3 as l,uy as m,t7 as n,g8 as o,ly as p,p8 as r,ex as s,a7 as t,d3 as u,gv as v,_0 as w,mv as x,hv as y,$ as z};
+export{lh as A,Q as B,nv as C,r_ as D,n_ as E,dm as F,sl as G,tl as H,cm as I,Y as K,_p as L,ch as M,dh as N,i_ as O,hm as P,em as R,av as S,g1 as T,al as U,nl as V,X as W,iy as _,_8 as a,ry as b,u8 as c,i2 as d,my as f,ny as g,cy as h,m8 as i,uh as j,rg as k,c3 as l,fy as m,r7 as n,ex as o,dy as p,h8 as r,nx as s,s7 as t,p3 as u,ey as v,ev as w,gv as x,_v as y,$ as z};

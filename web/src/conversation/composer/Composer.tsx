@@ -35,7 +35,6 @@ interface ComposerProps {
   after?: ComponentChildren;
   focus?: boolean;
   disabled?: boolean;
-  readOnly?: boolean;
   /** The ids of a suggestion list that the composer's keys control, and of its active row. */
   list?: { id: string; row: string } | undefined;
 }
@@ -93,7 +92,6 @@ export function Composer(props: ComposerProps) {
           name={props.name ?? "text"}
           rows={1}
           disabled={props.disabled}
-          readOnly={props.readOnly}
           dir="auto"
           aria-label={props.label ?? t("write.label")}
           placeholder={props.hint ?? t("write.hint")}

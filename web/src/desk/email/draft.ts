@@ -211,6 +211,15 @@ export class Draft {
     });
   }
 
+  /** Moves the text and files of a later draft below its own. */
+  append(later: Draft): void {
+    batch(() => {
+      this.text.value = [this.text.value, later.text.value].filter(Boolean).join("\n");
+      this.listed.value = listing([...this.files, ...later.files]);
+      later.clear();
+    });
+  }
+
   /** Puts earlier `parts` above whatever has been written since. */
   restore([text = "", listed = "", file = "", chosen = "", ...rest]: string[]): void {
     const [files, later] = [filesIn(listed), this.options];

@@ -1,5 +1,6 @@
 /** What becomes of a draft that has left its composer: it is sent, returned by undo, or moved by a merge. */
 
+import { effect } from "@preact/signals";
 import { tChannel } from "../../channels/i18n.ts";
 import { viewOf } from "../../channels/timeline/view.ts";
 import { filesIn, sweepFiles } from "../../staff/draftFiles.ts";
@@ -56,6 +57,15 @@ export function resume(one: Conversation): void {
   if (one.draft("attempt").value && one.written("all").keyOf()) one.trouble.value = tChannel("unconfirmed");
   void resumeUploads(one);
   for (const changed of [one.model.events, one.isSending]) changed.subscribe(() => settleSent(one));
+  effect(() => appendTypedAhead(one));
+}
+
+/** Waits while the outcome of a Send is unknown, because a changed draft would be sent a second time. */
+function appendTypedAhead(one: Conversation): void {
+  const ahead = one.written("ahead");
+  if (!ahead.parts.some(Boolean) || one.isSending.value) return;
+  const reply = one.written("all");
+  if (!reply.keyOf()) reply.append(ahead);
 }
 
 /** Returns each canceled email to its draft, and forgets those that have left. */

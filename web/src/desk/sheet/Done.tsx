@@ -15,7 +15,6 @@ import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction, useResource } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
 import { AfterClose, Reply } from "../deferred.ts";
-import type { Draft } from "../email/draft.ts";
 import { tDesk } from "../i18n.ts";
 import { tInbox as t } from "../inbox/i18n.ts";
 import { ownerOf } from "../list/EntryRow.tsx";
@@ -36,6 +35,7 @@ export function Done({ desk, one }: DoneProps) {
   if (phase === "wrap-up" && audience === "all" && !invitedAs) {
     return (
       <div class="done wrap-up">
+        <Unsent one={one} />
         <p>{tDesk("done.file")}</p>
         <Finish one={one} />
       </div>
@@ -58,13 +58,21 @@ export function Done({ desk, one }: DoneProps) {
       </>
     );
   }
-  return service ? <Elsewhere desk={desk} one={one} /> : null;
+  if (!service) return null;
+  return (
+    <>
+      <Unsent one={one} />
+      <Elsewhere desk={desk} one={one} />
+    </>
+  );
 }
 
 function isDelayed({ model }: Conversation): boolean {
   const latest = model.events.value.findLast(({ type }) => type === "delivery_recorded");
   return latest?.type === "delivery_recorded" && latest.outcome === "retrying";
 }
+
+const hasUnsent = (one: Conversation): boolean => !one.written("all").isEmpty && !one.isSending.value;
 
 function Closed({ desk, one }: DoneProps) {
   const path = { session: one.session };
@@ -73,10 +81,8 @@ function Closed({ desk, one }: DoneProps) {
   const reach = useSignal<FollowUpReach | null>(null);
   // A change of the number may mean that a colleague has resolved this one.
   const listed = useComputed(() => desk.board.value?.follow_ups).value;
-  const draft = one.written("all");
-  const isUnsent = !draft.isEmpty && !one.isSending.value;
   const wasUnsent = useRef(false);
-  wasUnsent.current ||= isUnsent;
+  wasUnsent.current ||= hasUnsent(one);
   const mayBeListed = phase === "reading" || view.value === "follow_up" || wasUnsent.current;
   const { data, problem } = useResource(
     async () => (mayBeListed ? callStaff("GET /v1/follow-ups/{session}", { path }) : null),
@@ -107,7 +113,7 @@ function Closed({ desk, one }: DoneProps) {
   const reopen = async () => (reach.value = await callStaff("GET /v1/records/{session}/reach", { path }));
   return (
     <>
-      {isUnsent && <Unsent draft={draft} />}
+      <Unsent one={one} />
       <Footer
         desk={desk}
         one={one}
@@ -120,7 +126,9 @@ function Closed({ desk, one }: DoneProps) {
   );
 }
 
-function Unsent({ draft }: { draft: Draft }) {
+function Unsent({ one }: { one: Conversation }) {
+  if (!hasUnsent(one)) return null;
+  const draft = one.written("all");
   const discard = () => {
     draft.clear();
     void sweepFiles();

@@ -75,7 +75,7 @@ export const TAGS = "conversation-tags";
 
 export function Sheet({ desk, one, onPerson }: SheetProps) {
   const { model } = one;
-  const { service, queue, phase, thread, audience, data, wasMentioned, isClosed } = one.facts.value;
+  const { service, queue, phase, thread, audience, data, wasMentioned, isClosed, customer } = one.facts.value;
   const channel = useSessionChannel(model);
   useQuestionInView(one);
   const canWrite = phase === "open" && audience === "all";
@@ -87,6 +87,9 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
   const { name } = one;
   const serves = isServing(one.facts.value);
   const replyDue = serves && one.facts.value.inbox?.reply_due;
+  const hasWritten = model.events.value.some(
+    (event) => event.by === customer && (event.type === "message" || (event.type === "notice" && event.kind === "file")),
+  );
   const closeDialog = () => (one.dialog.value = null);
   const q = view.value === "all" && !desk.isActive(one.session) && asked.value["q"];
   const where = [service && serviceTitle(service), queue && queueTitle(queue)].filter(
@@ -103,7 +106,7 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
             {tChannel("email.spam")}
           </b>
         )}
-        {isLeftMessage(data) && <span class="left-message">{tDesk("sheet.leftMessage")}</span>}
+        {isLeftMessage(data) && hasWritten && <span class="left-message">{tDesk("sheet.leftMessage")}</span>}
         <span class="soft cut">{where.join(", ")}</span>
         <ConversationTags desk={desk} one={one} />
         <span class="grow" />

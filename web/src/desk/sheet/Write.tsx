@@ -57,9 +57,11 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   const isWhisper = to === "staff";
   const isEmail = channel?.kind === "email" && !isWhisper;
   const isSending = !isWhisper && one.isSending.value;
+  const isSendingChat = isSending && !isEmail;
   const customer = isolate(name);
   const choosing = useSignal(false);
   const draft = one.written(to);
+  const edited = isSendingChat ? one.written("ahead") : draft;
   const { text, content: shown, choices: lines, file, quote, files } = draft;
   const { finder, list, onKey } = useSearch(one.session, draft, { isOn: !isWhisper, takesSteps: true });
   const hasSteps = !isWhisper && draft.steps.length > 0;
@@ -114,7 +116,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     one.trouble.value = "";
   };
   const hold = (more: File[]) => {
-    if (!isSending) draft.addFiles(more);
+    if (!isSending || isSendingChat) edited.addFiles(more);
     document.getElementById("write")?.focus();
   };
   return (
@@ -132,7 +134,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
       <Composer
         id="write"
         class={isWhisper ? "whispers" : ""}
-        draft={text}
+        draft={edited.text}
         onKey={(key) => {
           if (mention.onKey(key) || onKey(key)) return true;
           // Enter starts a new line.
@@ -148,7 +150,6 @@ export function Write({ desk, one, name, channel }: WriteProps) {
           return true;
         }}
         keepsDraft
-        readOnly={isSending}
         box={
           isEmail
             ? (onKey, onInput) => (
@@ -203,10 +204,11 @@ export function Write({ desk, one, name, channel }: WriteProps) {
         }
         after={
           <>
+            {isSendingChat && <p class="soft cut">{text.value}</p>}
             {!isWhisper && <Beside shown={shown} lines={lines} isOpen={choosing} />}
             {!isWhisper && <Attached file={file} />}
             {!isWhisper && <Macro one={one} />}
-            {!isEmail && <Held files={files} onRemove={remove} />}
+            {!isEmail && <Held files={isSendingChat ? [...files, ...edited.files] : files} onRemove={remove} />}
             <ErrorLine text={one.trouble.value} />
             {channel && !isWhisper && !isEmail && !obstacle && (
               <>

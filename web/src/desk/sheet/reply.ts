@@ -1,6 +1,6 @@
 /** Sends the draft of a reply or a note, with its files and the steps of its macro. */
 
-import { effect } from "@preact/signals";
+import { batch, effect } from "@preact/signals";
 import type { SessionChannel } from "../../api/index.ts";
 import { REPLY_CC } from "../../channels/email.ts";
 import type { Guard } from "../../conversation/files/files.ts";
@@ -87,8 +87,8 @@ async function sendParts(one: Conversation, { channel, after }: Reply, hasReply:
   const { text, ...more } = draft.message;
   const cc = channel?.kind === "email" && channel.cc && { cc: draft.copies(one.facts.value.data).cc };
   const message = text.trimStart() && one.model.send(text, { audience: "all", ...more, ...guard, ...cc });
-  const files = sendFiles(one, draft, "all", guard);
-  const sent = { ...takeReply(one, one.lastShown), parts };
+  // What was typed meanwhile joins the draft only once that is empty.
+  const [files, sent] = batch(() => [sendFiles(one, draft, "all", guard), { ...takeReply(one, one.lastShown), parts }] as const);
   const isStored = (await Promise.all([files, whenStored(one, message)])).every(Boolean);
   if (isStored && hasReply && channel?.kind === "email") keepUntilSent(one, sent);
   // The steps of a text that was not sent return with it.

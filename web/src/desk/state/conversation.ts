@@ -166,8 +166,8 @@ export class Conversation {
     return draft(this.store, `session.${this.session}.draft.${what}`);
   }
 
-  /** The draft with its files. */
-  written(to: To): Written {
+  /** The draft with its files. `ahead` has what the agent adds in a chat while the reply is on its way. */
+  written(to: To | "ahead"): Written {
     return new Written(this.store, `session.${this.session}.draft`, to);
   }
 
