@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::leave_message::{PUBLIC_URL, TABLES};
 use super::push::{Receiver, ec_key, register, reply, wait_for};
 use super::resume::{Email, resume};
+use super::whole_email::post_form;
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
 use crate::support::customer::texts;
 use crate::support::http::ask;
@@ -185,6 +186,22 @@ async fn a_reply_and_a_close_just_after_the_customer_left_are_emailed_also_after
     email_to(&smtp, TYPO, "Tomorrow").await;
     wait_for(&node, &customer.session, "delivery_recorded", 1).await;
     post(&sue, &customer, "identify", json!({"identifiers": identifiers(RIGHT)})).await;
+    email_to(&smtp, RIGHT, "Tomorrow").await;
+}
+
+#[tokio::test]
+async fn a_reply_that_completes_just_after_the_customer_left_is_emailed() {
+    let service = "[service.patient]\nunit = 'demo'\nqueue = 'support'\nhours = 'never'\n";
+    let (node, smtp, _sue) =
+        start_with(&format!("{service}timers = {{ absent_after = '5m', leave_after = '9m' }}\n")).await;
+    let body = json!({"service": "patient", "text": "Where is it?", "contact": {"email": RIGHT}});
+    let customer = Customer::create_with(&node, &body).await;
+    let ann = Agent::sign_in(&node, "ann").await;
+    let mut desk = ann.ready().await;
+    ann.accept(&mut desk, &customer.session).await;
+    let path = format!("/v1/sessions/{}/messages", customer.session);
+    let message = json!({"text": "Tomorrow", "complete": {}});
+    post_form(&ann, (&path, "key"), ("message", &message), &[]).await.good();
     email_to(&smtp, RIGHT, "Tomorrow").await;
 }
 

@@ -49,7 +49,7 @@ async fn send(agent: &Agent, target: (&str, &str), email: &Value, files: &[File<
     post_form(agent, target, ("email", email), files).await
 }
 
-async fn post_form(
+pub(super) async fn post_form(
     agent: &Agent,
     (path, key): (&str, &str),
     (part, json): (&str, &Value),

@@ -145,7 +145,8 @@ impl Session {
                 presence.seen(here.party.id, now);
             }
             messages::check_rate(presence, &caller, &request.act, rules.service.rate, now)?;
-            let unreached = self.unreached(presence, rules, now).filter(|_| caller.rank != Rank::Customer);
+            let unreached =
+                self.unreached(&request.act, presence, rules, now).filter(|_| caller.rank != Rank::Customer);
             let decision = match caller.joining_for(&request.act) {
                 _ if self.is_taken_from_bot(&caller, &request.act) => {
                     self.take_from_bot(request, rules, now)?

@@ -11,6 +11,7 @@ use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
     Actor, DeliveryTarget, EventKind, RemoveDeliveryTarget, TargetId, TargetKind, TargetRemoval,
 };
+use crate::session::input::Act;
 use crate::session::state::messaging::notify::{PUSH_PAYLOAD, WRONG_ADDRESS};
 use crate::session::{Decision, DecisionContext, Deferral, Phase, Presence, Present, Refusal, Session};
 
@@ -105,21 +106,23 @@ impl Session {
         (!is_set).then(|| EmailMove::Set(emails.party, address.to_owned()))
     }
 
-    /// A customer who has disconnected and missed a message, but is not marked as away yet, and the last event
-    /// that they were handed. No timer marks them after the close, so they would never be notified.
+    /// A disconnected customer who misses a message or this reply, but is not marked as away yet, and the
+    /// last event that they were handed. No timer marks them after the close, so nothing would notify them.
     pub(in crate::session::decide) fn unreached(
         &self,
+        act: &Act,
         presence: &Presence,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Option<(PartyId, Seq)> {
+        let is_reply = matches!(act, Act::Reply { .. }) && !act.has_only_steps();
         self.messaging.notify.customers.iter().find_map(|customer| {
             let here = self.find(customer.party).filter(|here| here.away.is_none())?;
             let handed = presence.last_handed(customer.party);
             let is_gone = presence.quiet_from(customer.party, here.since)? <= now;
             let applies =
                 || rules.features().leave_message || presence.background_until(customer.party) > Time(0);
-            (is_gone && customer.last_message > handed.max(here.read) && applies())
+            (is_gone && (is_reply || customer.last_message > handed.max(here.read)) && applies())
                 .then_some((customer.party, handed))
         })
     }
