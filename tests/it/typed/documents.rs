@@ -17,6 +17,14 @@ async fn the_commands_of_the_api_guide_work() {
 }
 
 #[tokio::test]
+async fn the_api_guide_reads_events_that_the_demo_has() {
+    let node = Plan::new().demo().start().await;
+    let guide = include_str!("../../../docs/integration/api.md");
+    let (as_customer, _) = guide.split_once("As an agent, sign in").expect("the guide must have this step");
+    Desk::new().follows(as_customer, &[("http://127.0.0.1:7080", &node.public())]).await;
+}
+
+#[tokio::test]
 async fn a_crm_starts_a_conversation_and_gets_its_transcript() {
     let node = Node::start().await;
     let own = [
