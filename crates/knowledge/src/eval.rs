@@ -30,15 +30,8 @@ pub struct Question {
 }
 
 /// Reads a spreadsheet or JSON Lines. Any unreadable entry is an error, because it would change the figures.
-pub fn questions(path: &str, bytes: &[u8]) -> Result<Vec<Question>, Box<Skipped>> {
-    questions_with_warnings(path, bytes).map(|(questions, _)| questions)
-}
-
-/// As [`questions`], and names the rows that look like no data. Only those that may be questions are counted.
-pub fn questions_with_warnings(
-    path: &str,
-    bytes: &[u8],
-) -> Result<(Vec<Question>, Vec<Warning>), Box<Skipped>> {
+/// The warnings name the rows that look like no data. Only those that may be questions are counted.
+pub fn questions(path: &str, bytes: &[u8]) -> Result<(Vec<Question>, Vec<Warning>), Box<Skipped>> {
     let file =
         if bytes.len() > BYTES_MAX { Err(Cause::TooLarge) } else { records::read(path, bytes, COLUMNS, 2) };
     let file = file.map_err(|cause| Skipped { source_name: path.to_owned(), cause })?;

@@ -36,6 +36,9 @@ impl Encoding {
     /// The encoding of Rust strings.
     pub const UTF_8: Self = Self(encoding_rs::UTF_8);
 
+    /// The country to detect with if none is known. Otherwise the `£` of an English text is read as `Ł`.
+    pub const WESTERN: Option<&'static str> = Some("GB");
+
     /// The encoding with this name or alias.
     pub fn named(name: &str) -> Result<Self, SheetError> {
         let known = encoding_rs::Encoding::for_label_no_replacement(name.as_bytes());
@@ -88,7 +91,9 @@ impl Encoding {
         }
     }
 
-    pub(crate) fn is_unicode(self) -> bool {
+    /// Whether it is UTF-8 or UTF-16, which need no guess.
+    #[must_use]
+    pub fn is_unicode(self) -> bool {
         self.0.output_encoding() == encoding_rs::UTF_8
     }
 

@@ -23,7 +23,7 @@ pub(super) async fn fill_demo(router: &dyn StaffRouter) -> anyhow::Result<()> {
     let mut importer = Importer::default();
     let empty = Catalog::default();
     importer.add("demo-articles.jsonl", || Ok(DEMO_ARTICLES.into()));
-    let first = empty.with(importer.finish(true)?.articles, |_| false)?;
+    let first = empty.with(importer.finish(true)?.0.articles, |_| false)?;
     match knowledge::store_version(&*router.journals(), &empty, &first, "demo".to_owned()).await {
         Ok(()) | Err(knowledge::Error::Conflict) => {}
         Err(error) => tracing::warn!(%error, "cannot store the demo's articles"),

@@ -26,7 +26,7 @@ static HITS: LazyLock<Vec<Hit>> = LazyLock::new(|| {
 fn import(name: &str, bytes: &[u8]) -> Vec<Article> {
     let mut importer = Importer::new(Some("https://help.example"), Vec::new()).expect("a base URL");
     importer.add(name, || Ok(bytes.to_vec()));
-    importer.finish(false).map(|imported| imported.articles).unwrap_or_default()
+    importer.finish(false).map(|(imported, _)| imported.articles).unwrap_or_default()
 }
 
 /// A seed is one line, so a tilde stands for a line break.

@@ -16,17 +16,25 @@ pub(super) struct FrontMatter {
 impl FrontMatter {
     /// Also returns the text that follows it.
     pub(super) fn read(text: &str) -> Result<(Self, &str), Cause> {
-        let (mut values, rest) = parse(text)?;
+        let (mut values, yaml, rest) = parse(text)?;
         // GitBook sets `visible` for each part of the layout.
         if let Some(layout) = values.get_mut("layout").filter(|layout| layout.is_object()) {
             layout.take();
         }
-        let [fields, cascade] = [&values, &values["cascade"]].map(|it| Fields::default().with_json(it));
+        let [mut fields, cascade] = [&values, &values["cascade"]].map(|it| Fields::default().with_json(it));
+        // YAML finds no value in `tags: #internal` or `visibility: !staff`, but the author meant one.
+        let written = yaml.lines().filter(|line| !line.starts_with([' ', '\t', '#']));
+        for (name, value) in written.filter_map(|line| line.split_once(':')) {
+            if values[name].is_null() || values[name] == "" {
+                fields.add(name, value.trim_matches([' ', '"', '\'']));
+            }
+        }
         Ok((Self { values, fields, cascade }, rest))
     }
 }
 
-fn parse(text: &str) -> Result<(Value, &str), Cause> {
+/// The values, their source if it is YAML, and the text that follows.
+fn parse(text: &str) -> Result<(Value, &str, &str), Cause> {
     let (first, rest) = text.split_once('\n').unwrap_or_default();
     let (fence, is_toml) = match first.trim_end() {
         "---" | "---yaml" | "---json" | "---js" => ("---", false),
@@ -35,7 +43,9 @@ fn parse(text: &str) -> Result<(Value, &str), Cause> {
         _ => {
             let mut json = serde_json::Deserializer::from_str(text).into_iter::<Value>();
             let object = json.next().and_then(Result::ok).filter(Value::is_object);
-            return Ok(object.map_or((Value::Null, text), |object| (object, &text[json.byte_offset()..])));
+            return Ok(
+                object.map_or((Value::Null, "", text), |object| (object, "", &text[json.byte_offset()..]))
+            );
         }
     };
     let lines = rest.split_inclusive('\n').take_while(|line| line.trim_end() != fence);
@@ -56,5 +66,9 @@ fn parse(text: &str) -> Result<(Value, &str), Cause> {
         serde_saphyr::from_str_with_options(head, options).map_err(|error| error.to_string())
     };
     let values = values.map_err(|error| Cause::Malformed(format!("the front matter is invalid: {error}")))?;
-    Ok((values, rest.split_once('\n').unwrap_or_default().1))
+    // `visibility:staff` is valid YAML, but only a text. Ignoring it would publish the article.
+    if !matches!(values, Value::Object(_) | Value::Null) {
+        return Err(Cause::Malformed("the front matter has no fields; write `name: value`".to_owned()));
+    }
+    Ok((values, if is_toml { "" } else { head }, rest.split_once('\n').unwrap_or_default().1))
 }

@@ -8,7 +8,7 @@ pub(crate) mod records;
 
 use std::collections::BTreeMap;
 
-use holdfast_spreadsheet::NotData;
+use holdfast_spreadsheet::{Encoding, NotData};
 use serde_json::Value;
 use url::Url;
 
@@ -216,13 +216,8 @@ impl Importer {
         self.pages.prune_limit()
     }
 
-    /// The result. `prunes` says that articles which it lacks will be removed.
-    pub fn finish(self, prunes: bool) -> Result<Imported, ImportError> {
-        self.finish_with_warnings(prunes).map(|(imported, _)| imported)
-    }
-
-    /// As [`Self::finish`], with what staff should check.
-    pub fn finish_with_warnings(mut self, prunes: bool) -> Result<(Imported, Vec<Warning>), ImportError> {
+    /// The result, and what staff should check. `prunes` says that articles which it lacks will be removed.
+    pub fn finish(mut self, prunes: bool) -> Result<(Imported, Vec<Warning>), ImportError> {
         for Skipped { source_name, cause } in
             std::mem::take(&mut self.gaps).into_iter().chain(self.pages.gaps())
         {
@@ -298,6 +293,11 @@ impl Importer {
         }
         if let Some(why) = file.partial {
             self.add_gap(path, why);
+        }
+        if let Some(encoding) = file.guessed.map(Encoding::name) {
+            let message =
+                format!("it was read as {encoding}; if accents are wrong, save it as \"CSV UTF-8\"");
+            self.warnings.push(Warning { source_name: path.to_owned(), message });
         }
         let is_path_internal = words::is_internal_path(name);
         for (place, entry) in std::mem::take(&mut file.entries) {

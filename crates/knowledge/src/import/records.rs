@@ -30,6 +30,8 @@ pub(crate) struct File {
     /// Objects, each with its place in the file.
     pub entries: Vec<(String, Result<Value, Cause>)>,
     pub is_table: bool,
+    /// The code page of a table that is not Unicode.
+    pub guessed: Option<Encoding>,
     /// Set if the file is one page of an API's list.
     pub page: Option<Page>,
     /// Why else the entries are only a part of their source.
@@ -126,7 +128,7 @@ fn table(bytes: &[u8], columns: &Columns, required: usize) -> Result<File, Cause
     if is_workbook(bytes) {
         return workbook(bytes, columns, required);
     }
-    let encoding = Encoding::detect(bytes, None, None)?;
+    let encoding = Encoding::detect(bytes, None, Encoding::WESTERN)?;
     let mut reader = Reader::new(bytes, encoding, |titles| score(titles, columns))?;
     let header = reader.header().cells.clone();
     if let Some(missing) =
@@ -141,7 +143,8 @@ fn table(bytes: &[u8], columns: &Columns, required: usize) -> Result<File, Cause
     let above = CAPTIONS_MAX.min((reader.header().line as usize).saturating_sub(1));
     let lines = BufReader::new(encoding.decode(bytes)).lines().map_while(Result::ok).take(above);
     let captions = lines.map(|line| shorten(line.split('\r').next().unwrap_or_default())).collect();
-    let mut file = File { is_table: true, captions, ..File::default() };
+    let guessed = (!encoding.is_unicode()).then_some(encoding);
+    let mut file = File { is_table: true, guessed, captions, ..File::default() };
     while file.entries.len() <= ENTRIES_MAX
         && let Some(record) = reader.next().transpose()?
     {

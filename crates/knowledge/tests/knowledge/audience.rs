@@ -24,6 +24,18 @@ fn formats(name: &str, value: &str) -> Vec<(&'static str, String)> {
 }
 
 #[test]
+fn a_value_that_yaml_does_not_see_still_restricts() {
+    for (head, is_internal) in [
+        ("tags: #internal", true),
+        ("visibility: !staff", true),
+        ("{internal:true}", true),
+        ("tags:\nvisibility: \"\"\n# internal: true", false),
+    ] {
+        assert_eq!(one("a.md", &format!("---\n{head}\n---\nB")).0.internal, is_internal, "{head}");
+    }
+}
+
+#[test]
 fn a_field_means_the_same_in_every_format() {
     for (name, value, is_internal, warns) in [
         ("internal", "true", true, false),
@@ -137,14 +149,14 @@ fn only_a_complete_export_prunes() {
     for file in [("b.json.part", &b""[..]), ("b.json", br#"{"article": {"title": "B", "text": "C"}}"#)] {
         let files = [("a.md", &b"A"[..]), file];
         assert!(importer(&files).finish(true).is_err());
-        assert_eq!(importer(&files).finish_with_warnings(false).unwrap().1.len(), 1);
+        assert_eq!(importer(&files).finish(false).unwrap().1.len(), 1);
     }
 }
 
 #[test]
 fn rows_that_are_not_questions_are_named() {
     let file = b"```csv\nquestion,articles\nReturns?,a\nHow are you,\n???,\n---,\nTotal,3\n```\nGood luck";
-    let (questions, warnings) = eval::questions_with_warnings("q.csv", file).unwrap();
+    let (questions, warnings) = eval::questions("q.csv", file).unwrap();
     let questions: Vec<_> = questions.into_iter().map(|it| it.question).collect();
     assert_eq!(questions, ["Returns?", "How are you", "???", "Good luck"]);
     let rows: Vec<_> = warnings.into_iter().map(|it| it.source_name).collect();

@@ -3,7 +3,7 @@
 use holdfast_knowledge::html::{self, HtmlError};
 use serde_json::{Value, json};
 
-use crate::read;
+use crate::{importer, read};
 
 /// The articles of a file, and what was skipped.
 fn imported(path: &str, bytes: impl AsRef<[u8]>) -> (Value, String) {
@@ -106,6 +106,14 @@ fn help_center_pages_keep_restrictions_and_translations() {
 }
 
 #[test]
+fn an_english_spreadsheet_keeps_its_pound_signs() {
+    let file = b"title;text\r\nDelivery;It costs \xa34.95, and is free on orders over \xa350.\r\n";
+    assert_eq!(imported("faq.csv", file).0[0]["text"], "It costs £4.95, and is free on orders over £50.");
+    let (_, warnings) = importer(&[("faq.csv", file)]).finish(false).unwrap();
+    assert!(warnings[0].message.contains("read as windows-1252"), "{warnings:?}");
+}
+
+#[test]
 fn a_spreadsheet_is_read_as_excel_saves_it() {
     let file =
         b"Unsere FAQ;;\r\n\r\nFrage;Antwort;Intern\r\nGr\xf6\xdfe?;\"<p>S; <b>M</b></p>\";WAHR\r\n;;\r\n";
@@ -115,11 +123,14 @@ fn a_spreadsheet_is_read_as_excel_saves_it() {
 
 #[test]
 fn whatever_is_skipped_is_named_with_its_cause() {
-    let cases: [(&str, &[u8], &str); 9] = [
+    let cases: [(&str, &[u8], &str); 12] = [
         ("a.pdf", b"%PDF", "a.pdf: this kind of file is not imported"),
         ("a.md", b"", "a.md: `text` is empty"),
         ("a.md", b"Gr\xf6\xdfe", "not UTF-8"),
         ("a.md", b"---\ninternal: true\nText", "no closing `---`"),
+        ("a.md", b"---\nvisibility:staff\n---\nText", "the front matter has no fields"),
+        ("a.md", b"---\ntitle:Refunds\ninternal:true\n---\nText", "the front matter has no fields"),
+        ("a.md", b"---\ninternal = true\n---\nText", "the front matter has no fields"),
         ("First.html", b"Text", "the id `first` is already used by first.md"),
         ("a.csv", b"title,words\nA,B", "no column `text`"),
         ("a.csv", b"title,text\nTotal,12", "a.csv, row 2: `Total` looks like a total"),

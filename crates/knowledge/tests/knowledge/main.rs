@@ -23,12 +23,12 @@ fn importer(files: &[(&str, &[u8])]) -> Importer {
 
 /// The article of a file, and its warnings.
 fn one(path: &str, text: &str) -> (Article, String) {
-    let (mut all, warnings) = importer(&[(path, text.as_bytes())]).finish_with_warnings(false).expect(text);
+    let (mut all, warnings) = importer(&[(path, text.as_bytes())]).finish(false).expect(text);
     (all.articles.remove(0), warnings.iter().map(ToString::to_string).collect())
 }
 
 fn read(files: &[(&str, &[u8])]) -> Imported {
-    importer(files).finish(false).expect("some articles")
+    importer(files).finish(false).expect("some articles").0
 }
 
 fn catalog(json: &str) -> Arc<Catalog> {

@@ -77,7 +77,7 @@ fn the_demo_answers_its_questions_and_the_report_names_each_miss() {
     let all = catalog(include_str!("../../../../config/demo-articles.jsonl"));
     let file = "question,articles,phrases\nHow do I return an item?,returns,30 days\nforgot password,password,2 hours\n\
                 What does shipping cost?,shipping\nTell me a joke about zebras,\nzebra,returns\n";
-    let trials = questions("q.csv", file.as_bytes()).unwrap().into_iter().map(|question| Trial {
+    let trials = questions("q.csv", file.as_bytes()).unwrap().0.into_iter().map(|question| Trial {
         hits: find(&all, &Scope::default(), &question.question),
         question,
         generated: None,

@@ -49,7 +49,7 @@ fn open_rows(
     let mut start = Vec::new();
     (&file).take(BYTES_MAX as u64 + 1).read_to_end(&mut start)?;
     if !is_workbook(&start) {
-        let encoding = Encoding::detect(start.as_slice().chain(&file), chosen, None)?;
+        let encoding = Encoding::detect(start.as_slice().chain(&file), chosen, Encoding::WESTERN)?;
         file.rewind()?;
         return Rows::new(Box::new(file), encoding, score);
     }

@@ -98,7 +98,7 @@ fn percent(text: &str) -> Result<f64, &'static str> {
 pub(super) async fn run(options: &Eval) -> anyhow::Result<Exit> {
     let name = options.questions.display().to_string();
     let bytes = read(&options.questions).map_err(|error| Wrong(format!("{name}: {error}")))?;
-    let (questions, warnings) = eval::questions_with_warnings(&name, &bytes).map_err(wrong)?;
+    let (questions, warnings) = eval::questions(&name, &bytes).map_err(wrong)?;
     print_problems(&[], &warnings);
     let catalog = Arc::new(options.catalog().await?);
     let unknown: Vec<_> =
@@ -155,7 +155,7 @@ impl Eval {
             anyhow::ensure!(!lines.is_empty(), "the node has no articles; import some, or use --articles");
             importer.add(LINES, || Ok(lines));
         }
-        let (imported, warnings) = importer.finish_with_warnings(false).map_err(wrong)?;
+        let (imported, warnings) = importer.finish(false).map_err(wrong)?;
         print_problems(&imported.skipped, &warnings);
         Ok(Catalog::default().with(imported.articles, |_| false).map_err(wrong)?)
     }

@@ -121,9 +121,8 @@ async fn import(options: &Import) -> anyhow::Result<Exit> {
     let mut importer = Importer::new(options.base_url.as_deref(), options.unit.clone()).map_err(wrong)?;
     options.paths.iter().for_each(|path| add(&mut importer, path));
     let prune_limit = importer.prune_limit().filter(|_| options.prune);
-    let (imported, warnings) = importer
-        .finish_with_warnings(options.prune)
-        .map_err(|error| Wrong(format!("nothing was changed: {error}")))?;
+    let (imported, warnings) =
+        importer.finish(options.prune).map_err(|error| Wrong(format!("nothing was changed: {error}")))?;
     print_problems(&imported.skipped, &warnings);
     let mut lines = String::new();
     for article in &imported.articles {

@@ -359,7 +359,7 @@ impl ArticleImport {
             importer.add(&name, || STANDARD.decode(content).map_err(invalid));
         }
         let limit = importer.prune_limit();
-        importer.finish_with_warnings(self.prune).map(|(imported, warnings)| (imported, warnings, limit))
+        importer.finish(self.prune).map(|(imported, warnings)| (imported, warnings, limit))
     }
 }
 
