@@ -29,18 +29,9 @@ pub async fn check(
     session: &Arc<Session>,
     runtime: &Arc<dyn Runtime>,
     config: ClusterConfig,
-) -> Result<(Facts, Vec<Finding>), SchemaError> {
-    check_with(session, runtime, config, None).await
-}
-
-/// Like [`check`], with the cipher of an encrypted store.
-pub(crate) async fn check_with(
-    session: &Arc<Session>,
-    runtime: &Arc<dyn Runtime>,
-    config: ClusterConfig,
     cipher: Option<&RowCipher>,
 ) -> Result<(Facts, Vec<Finding>), SchemaError> {
-    let facts = gather::gather_with(session, runtime, config, cipher).await?;
+    let facts = gather::gather(session, runtime, config, cipher).await?;
     let findings = checks::run(&facts);
     Ok((facts, findings))
 }

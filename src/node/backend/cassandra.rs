@@ -189,8 +189,7 @@ impl Starting<'_> {
     async fn checked(&self, cipher: Option<&RowCipher>) -> Result<Facts, PreflightError> {
         let session =
             self.store.session().ok_or_else(|| PreflightError::Again("not connected to Cassandra".into()))?;
-        let checked =
-            preflight::check_with(&session, self.runtime, cluster_config(self.settings), cipher).await;
+        let checked = preflight::check(&session, self.runtime, cluster_config(self.settings), cipher).await;
         let (facts, mut findings) = checked.map_err(|error| PreflightError::Again(error.to_string()))?;
         findings.push(placement(self.settings).check(&session, &facts));
         watch::log_findings(&self.last_findings, &findings);

@@ -76,7 +76,7 @@ pub(super) async fn keep(
         runtime.sleep(INTERVAL).await;
         let Some(store) = store.upgrade() else { return };
         let Some(session) = store.session() else { continue };
-        match preflight::check_with(&session, &runtime, cluster_config.clone(), cipher.as_ref()).await {
+        match preflight::check(&session, &runtime, cluster_config.clone(), cipher.as_ref()).await {
             Ok((facts, mut findings)) => {
                 findings.push(placement.check(&session, &facts));
                 log_findings(&last_findings, &findings);

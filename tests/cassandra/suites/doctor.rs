@@ -19,7 +19,7 @@ async fn diagnose(fresh: &Fresh, change: impl FnOnce(&mut ClusterConfig)) -> (Fa
         allow_unsynced_commitlog: true,
     };
     change(&mut cluster_config);
-    let looked = preflight::check(&fresh.session, &fresh.runtime, cluster_config).await;
+    let looked = preflight::check(&fresh.session, &fresh.runtime, cluster_config, None).await;
     let (facts, findings) = looked.expect("Cassandra should be reachable");
     assert_eq!(findings.iter().map(|finding| finding.code).collect::<Vec<_>>(), CODES);
     (facts, findings)

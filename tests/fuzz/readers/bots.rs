@@ -18,8 +18,8 @@ pub const READERS: [(&str, Reader); 1] = [("bot-responses", |bytes| {
         serde_json::json!({ "choices": [{ "message": { "content": String::from_utf8_lossy(bytes) } }] });
     let outcomes: [Result<Answer, Failure>; 6] = [
         llm::read_response(bytes, true),
-        llm::parse(bytes),
-        llm::parse(completion.to_string().as_bytes()),
+        llm::read_response(bytes, false),
+        llm::read_response(completion.to_string().as_bytes(), false),
         rasa::parse(bytes),
         dialogflow::parse(bytes),
         lex::parse(bytes, &ends),

@@ -48,12 +48,12 @@ impl FileHost for ChannelFiles {
 
 async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingFile) -> Result<(), Problem> {
     let files = store(shared)?;
-    let summary = shared.sessions().summary(principal(Actor::System), download.session).await?;
+    let summary = shared.sessions().summary(Principal::of(Actor::System), download.session).await?;
     let mut admission = Admission { is_from_channel: true, ..Admission::new(shared, &summary) };
     admission.rules = email::file_rules(admission.rules, &download.media);
     let given_name = incoming.name.as_deref().and_then(plain_name);
     let file = NewFile {
-        who: principal(download.sender.clone()),
+        who: Principal::of(download.sender.clone()),
         session: download.session,
         id: MessageId(format!("attachment-{:032x}", shared.runtime.random())),
         after: None,
@@ -79,7 +79,7 @@ async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingF
         bytes,
         mime: mime.to_owned(),
     };
-    let file = NewFile { who: principal(Actor::System), ..file };
+    let file = NewFile { who: Principal::of(Actor::System), ..file };
     complete(shared, &file, stored, upload, admission.rules.keep).await
 }
 
@@ -159,8 +159,4 @@ fn extension(mime: &str) -> &str {
             }
         }
     }
-}
-
-const fn principal(by: Actor) -> Principal {
-    Principal::of(by)
 }

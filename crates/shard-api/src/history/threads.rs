@@ -202,12 +202,12 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
         let act = Act::Create { birth: Box::new(birth), customer: Some(nick), text: Some(first.text) };
         let ask = ActRequest { by: by.clone(), id: MessageId(email::CONTINUE_ID.into()), after: None, act };
         let receipt =
-            (self.send)(Request::Change { who: principal(by), session, ask }).await?.into_receipt()?;
+            (self.send)(Request::Change { who: Principal::of(by), session, ask }).await?.into_receipt()?;
         Ok(Response::Reopened { session, receipt })
     }
 
     async fn summary(&self, session: SessionId) -> Result<Summary, RequestError> {
-        (self.send)(Request::Summary { who: principal(Actor::System), session }).await?.into_summary()
+        (self.send)(Request::Summary { who: Principal::of(Actor::System), session }).await?.into_summary()
     }
 
     /// The party's last nickname, if it may continue this conversation. A customer who was invited later must
@@ -216,7 +216,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
         let mut customer = None;
         let mut from = Seq(0);
         loop {
-            let who = principal(Actor::System);
+            let who = Principal::of(Actor::System);
             let limit = limits::PAGE_EVENTS;
             let page = (self.send)(Request::Page { who, session, from, limit }).await?.into_page()?;
             page.events.iter().for_each(|event| observe(&mut customer, event));
@@ -254,7 +254,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
         };
         let act = Act::Create { birth: Box::new(birth), customer: Some(nick), text: None };
         let ask = ActRequest { by: by.clone(), id: MessageId("reopen".into()), after: None, act };
-        (self.send)(Request::Change { who: principal(by), session, ask }).await?.into_receipt()
+        (self.send)(Request::Change { who: Principal::of(by), session, ask }).await?.into_receipt()
     }
 }
 
@@ -295,10 +295,6 @@ fn observe(customer: &mut Option<Customer>, event: &Event) {
         }
         _ => {}
     }
-}
-
-const fn principal(by: Actor) -> Principal {
-    Principal::of(by)
 }
 
 #[cfg(test)]

@@ -18,21 +18,11 @@ use super::facts::{ClusterConfig, Facts, Fences, TableOptions};
 use crate::cassandra::schema::{self, SchemaError, keyspace, with_context};
 use crate::cassandra::statements::columns;
 
-/// Reads the current state of the cluster.
+/// Reads the current state of the cluster. An encrypted store's cluster row and fences need the cipher.
 ///
 /// # Errors
 /// If the cluster does not respond.
 pub async fn gather(
-    session: &Arc<Session>,
-    runtime: &Arc<dyn Runtime>,
-    config: ClusterConfig,
-) -> Result<Facts, SchemaError> {
-    gather_with(session, runtime, config, None).await
-}
-
-/// Like [`gather`], with an optional cipher. Without one, an encrypted store's cluster row and fences are not
-/// examined.
-pub(super) async fn gather_with(
     session: &Arc<Session>,
     runtime: &Arc<dyn Runtime>,
     config: ClusterConfig,

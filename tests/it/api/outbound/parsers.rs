@@ -14,7 +14,7 @@ fn bot_reply(text: &str, done: Option<&str>) -> Result<Answer, Failure> {
 
 fn completion(content: &Value, finish_reason: &str) -> Result<Answer, Failure> {
     let body = json!({ "choices": [{ "finish_reason": finish_reason, "message": { "content": content } }] });
-    llm::parse(body.to_string().as_bytes())
+    llm::read_response(body.to_string().as_bytes(), false)
 }
 
 #[test]

@@ -176,15 +176,11 @@ fn answer_without_model(llm: &Llm, turn: &Turn) -> Option<Answer> {
         .then(|| Answer::Turn(Vec::new(), Some(HANDOFF.to_owned())))
 }
 
-/// Parses the response of a model without tools. Reasoning is removed first, so a marker in it has no effect.
+/// Parses a model's response. Reasoning is removed first, so a marker in it has no effect. With tools, a call
+/// becomes a proposal, unless the model also hands over.
 ///
 /// # Errors
 /// The body is invalid, or the completion is empty, cut off or filtered.
-pub fn parse(body: &[u8]) -> Result<Answer, Failure> {
-    read_response(body, false)
-}
-
-/// Like [`parse`]. With tools, a call becomes a proposal, unless the model also hands over.
 pub fn read_response(body: &[u8], has_tools: bool) -> Result<Answer, Failure> {
     read_completion(&responses::as_chat_completion(http::parse_json(body)?), has_tools)
 }
