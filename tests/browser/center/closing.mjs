@@ -89,23 +89,29 @@ for (const [act, body] of Object.entries({ close: {}, transfer: { queue: "suppor
   });
 }
 
-test("a bulk Complete skips and names a customer who has written again", async ({ startNode, person }) => {
-  const node = await startNode(CENTER);
-  const create = (nick) => call(node, "", "", { service: "care", nick, text: "Where is my parcel?" });
-  const [cora] = [await create("Cora"), await create("Max")];
-  const sue = await DeskUser.arrive(await person(LAPTOP), node, "sue");
-  const { page } = sue;
-  await sue.view("Open");
-  await expect(page.locator(".line", { hasText: "Where is my parcel?" })).toHaveCount(2, { timeout: 30_000 });
-  for (const name of ["Cora", "Max"]) await page.getByRole("checkbox", { name }).check();
-  await call(node, `/${cora.session}/messages`, cora.token, { id: "m2", text: "Cancel my order." });
-  await sue.button("Complete", page.locator(".list-tools")).click();
-  await sue.button("Complete", sue.dialog()).click();
-  const results = page.locator(".bulk-results");
-  await expect(results).toContainText("1 of 2 succeeded");
-  await expect(results).toContainText(/Cora.*the customer has written again/s);
-  await look(page, "closing-bulk");
-});
+for (const view of ["Open", "All"]) {
+  test(`a bulk Complete in ${view} skips and names a customer who has written again`, async ({ startNode, person }) => {
+    const node = await startNode(CENTER);
+    const create = (nick) => call(node, "", "", { service: "care", nick, contact: { name: nick }, text: "Where is my parcel?" });
+    const [cora] = [await create("Cora"), await create("Max")];
+    const sue = await DeskUser.arrive(await person(LAPTOP), node, "sue");
+    const { page } = sue;
+    await sue.view("Open");
+    await expect(page.locator(".line", { hasText: "Where is my parcel?" })).toHaveCount(2, { timeout: 30_000 });
+    if (view === "All") {
+      await sue.view(view);
+      await expect(page.locator(".finder .line")).toHaveCount(2);
+    }
+    for (const name of ["Cora", "Max"]) await page.getByRole("checkbox", { name }).check();
+    await call(node, `/${cora.session}/messages`, cora.token, { id: "m2", text: "Cancel my order." });
+    await sue.button("Complete", page.locator(".list-tools")).click();
+    await sue.button("Complete", sue.dialog()).click();
+    const results = page.locator(".bulk-results");
+    await expect(results).toContainText("1 of 2 succeeded");
+    await expect(results).toContainText(/Cora.*the customer has written again/s);
+    await look(page, "closing-bulk");
+  });
+}
 
 test("a delayed reply is listed, and a canceled forward returns to its source", async ({ startNode, person }) => {
   // Nothing listens there.

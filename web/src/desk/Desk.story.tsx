@@ -70,7 +70,7 @@ const offer = {
   heard: clock.now() - 10_000,
 };
 const nothing = () => {};
-const desk = { bulk: new Bulk(), chosen: signal("story-Leyla"), choose: nothing };
+const desk = { bulk: new Bulk(() => []), chosen: signal("story-Leyla"), choose: nothing };
 
 export const WhoWaits = () => (
   <ul style={{ width: "308px" }}>

@@ -12,12 +12,15 @@ import type { Invitee } from "../collaboration/invitees.ts";
 import { tInbox as t } from "./i18n.ts";
 
 /** Resolves to the text of its result. */
-export type Action = (entry: InboxEntry) => Promise<string | Undoable>;
+export type Action = (entry: InboxEntry, selectedAt: number) => Promise<string | Undoable>;
 
 /** The result of a completion that can still be undone. */
 interface Undoable {
   text: string;
 }
+
+/** The events that are searched for a message since the selection. */
+const RECENT_EVENTS = 50;
 
 const request = <Body>({ session }: InboxEntry, body: Body) => ({ path: { session }, body: { id: uid(), ...body } });
 
@@ -74,32 +77,37 @@ export const addTag =
     return t("done.tagged", { name: tagTitle(tag) });
   };
 
+/** The last event up to this time. The rows of live chats and search results have no `seq`. */
+async function seqAt(entry: InboxEntry, time: number): Promise<number> {
+  const { seq } = await stateOf(entry);
+  const options = { path: { session: entry.session }, query: { from: Math.max(0, seq - RECENT_EVENTS) } };
+  const { events } = await callStaff("GET /v1/sessions/{session}/events", options);
+  return (events.find(({ at }) => Date.parse(at) > time)?.seq ?? seq + 1) - 1;
+}
+
 /** Resolves to whether it can be undone. */
-async function conclude(entry: InboxEntry, body: { disposition?: string; spam?: boolean }): Promise<boolean> {
+async function conclude(entry: InboxEntry, selectedAt: number, body: { disposition?: string; spam?: boolean }): Promise<boolean> {
   await requireUnchanged(entry);
-  const undoable = !!entry.inbox;
-  await retryStaff(
-    "POST /v1/sessions/{session}/conclude",
-    request(entry, { ...body, ...(undoable && { undoable, after: entry.seq }) }),
-  );
+  const [undoable, after] = [!!entry.inbox, entry.seq || (await seqAt(entry, selectedAt))];
+  await retryStaff("POST /v1/sessions/{session}/conclude", request(entry, { ...body, after, ...(undoable && { undoable }) }));
   return undoable;
 }
 
 export const close =
   (disposition: string): Action =>
-  async (entry) => {
+  async (entry, selectedAt) => {
     if (entry.status === "follow_up") {
       await retryStaff("POST /v1/follow-ups/{session}/dismiss", { path: { session: entry.session } });
       return t("done.dismissed");
     }
-    if (await conclude(entry, disposition ? { disposition } : {})) return { text: t("done.closed") };
+    if (await conclude(entry, selectedAt, disposition ? { disposition } : {})) return { text: t("done.closed") };
     const state = await stateOf(entry).catch(() => null);
     return t(state?.state === "online" ? "done.left" : "done.closed");
   };
 
-export const markSpam: Action = async (entry) => {
-  if (entry.status === "follow_up") return close("")(entry);
-  return (await conclude(entry, { spam: true })) ? { text: t("done.spam") } : t("done.spam");
+export const markSpam: Action = async (entry, selectedAt) => {
+  if (entry.status === "follow_up") return close("")(entry, selectedAt);
+  return (await conclude(entry, selectedAt, { spam: true })) ? { text: t("done.spam") } : t("done.spam");
 };
 
 /** After the close, the thread's next conversation takes its place, with the same assignee or queue. */
@@ -120,8 +128,8 @@ const undo: Action = async (entry) => {
 /** A search result lacks the current state of its conversation. */
 export const onCurrent =
   (action: Action): Action =>
-  async ({ session }) =>
-    action(await callStaff("GET /v1/inbox/{session}", { path: { session } }));
+  async ({ session, seq }, selectedAt) =>
+    action({ ...(await callStaff("GET /v1/inbox/{session}", { path: { session } })), seq }, selectedAt);
 
 const stateOf = ({ session }: InboxEntry) => callStaff("GET /v1/sessions/{session}", { path: { session } });
 
@@ -158,6 +166,15 @@ export class Bulk {
   readonly total = signal(0);
 
   private running: Promise<unknown> = Promise.resolve();
+  /** When the selection began, or the last action on it did. */
+  private selectedAt = 0;
+  /** The `seq` of each row when it was selected. A list may reload meanwhile, and nobody reads such a row again. */
+  private readonly seen = new Map<string, number>();
+  private readonly rows: () => readonly InboxEntry[];
+
+  constructor(rows: () => readonly InboxEntry[]) {
+    this.rows = rows;
+  }
 
   get isRunning(): boolean {
     return this.results.value.length < this.total.value;
@@ -169,7 +186,12 @@ export class Bulk {
   }
 
   select(sessions: string[], isOn: boolean): void {
-    const changed = new Set(sessions);
+    const [changed, before] = [new Set(sessions), new Set(this.selected.value)];
+    if (before.size === 0) {
+      this.selectedAt = clock.now();
+      this.seen.clear();
+    }
+    for (const { session, seq } of this.rows()) if (changed.has(session) && !before.has(session)) this.seen.set(session, seq);
     const others = this.selected.value.filter((session) => !changed.has(session));
     this.selected.value = isOn ? [...others, ...sessions] : others;
   }
@@ -178,8 +200,14 @@ export class Bulk {
   run(entries: readonly InboxEntry[], action: Action, atOnce = 1): Promise<unknown> {
     this.results.value = [];
     this.total.value = entries.length;
-    const remaining = entries.values();
-    this.running = Promise.all(Array.from({ length: atOnce }, () => this.runEach(remaining, action)));
+    const remaining = entries.map((entry) => ({ ...entry, seq: this.seen.get(entry.session) ?? entry.seq })).values();
+    const { selectedAt } = this;
+    // The results name each skipped row, so a second try goes by what the list shows then.
+    this.seen.clear();
+    this.selectedAt = clock.now();
+    this.running = Promise.all(
+      Array.from({ length: atOnce }, () => this.runEach(remaining, (entry) => action(entry, selectedAt))),
+    );
     return this.running;
   }
 
@@ -191,7 +219,7 @@ export class Bulk {
     if (entries.length > 0) await this.run(entries.reverse(), undo, UNDONE_AT_ONCE);
   }
 
-  private async runEach(entries: Iterable<InboxEntry>, action: Action): Promise<void> {
+  private async runEach(entries: Iterable<InboxEntry>, action: (entry: InboxEntry) => ReturnType<Action>): Promise<void> {
     for (const entry of entries) {
       if (!this.isRunning) return;
       const result = await action(entry).then(

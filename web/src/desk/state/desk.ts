@@ -53,7 +53,7 @@ export class Desk {
   readonly offered = new Offers();
   readonly offers = this.offered.all;
   readonly lists = new Lists(this);
-  readonly bulk = new Bulk();
+  readonly bulk: Bulk = new Bulk(() => this.lists.listed.peek());
   readonly visits = new Visits(this);
   /** The recipient in the "New message" dialog; null while the dialog is closed. */
   readonly newMessage = signal<Recipient | null>(null);
