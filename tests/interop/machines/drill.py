@@ -175,10 +175,13 @@ def install(machines):
     return capture
 
 
-def start_load(machine):
+def configure(machine):
     hashed = machine.run("holdfast hash-password", typed=PASSWORD)
     center = CENTER + "".join(AGENT.format(number + 1, hashed) for number in range(AGENTS))
     machine.run(admin(machine) + "holdfast apply <(holdfast export) <(cat)", typed=center)
+
+
+def start_load(machine):
     command = f"""load --url https://{ADDRESS} --staff-url https://{ADDRESS}:8443 --synthetic --duration 3600
         --agents-count {AGENTS} --sessions {SESSIONS} --rate {RATE} --ramp 10"""
     env = {"SSL_CERT_FILE": str(CERTIFICATE), "HOLDFAST_LOAD_PASSWORD": PASSWORD}
@@ -351,6 +354,7 @@ def main():
     with network(HOME, IMAGE) as machines:
         try:
             capture = install(machines)
+            configure(machines[0])
             if "--capture-only" in sys.argv:
                 sign_in()
                 Chat().check()
