@@ -297,7 +297,10 @@ impl Model {
         let is_customer = |index: usize| self.conversations[index].contact() == about.contact();
         match reader {
             Reader::Token(own) if self.conversations[*own].thread() == about.thread() => vec!["customer"],
-            Reader::Address(own) if self.thread_of(about).any(|it| it.addresses.contains(own)) => {
+            Reader::Address(own)
+                if self.thread_of(about).any(|it| it.addresses.contains(own))
+                    || self.is_moved_cc(own, about) =>
+            {
                 vec!["customer"]
             }
             Reader::Agent(agent) if self.serves(agent, about.contact()) => vec!["agent", "customers_agent"],
@@ -314,6 +317,17 @@ impl Model {
             | Reader::Receiver(_)
             | Reader::BotAccount(_) => vec!["others"],
         }
+    }
+
+    /// Whether a merge has brought this address into the Cc of a conversation's thread.
+    fn is_moved_cc(&self, address: &String, about: &Conversation) -> bool {
+        let is_source = |source: &&Conversation| {
+            self.thread_of(about).any(|it| source.record["merged_into"] == it.session)
+        };
+        self.conversations.iter().filter(is_source).any(|source| {
+            source.addresses[1..].contains(address)
+                || source.thread() != about.thread() && self.is_moved_cc(address, source)
+        })
     }
 
     /// Whether two conversations are in one thread, or in merged ones.

@@ -56,6 +56,11 @@ async fn a_merge_moves_the_cc_and_only_the_same_sender_is_quoted() {
     let email = shop.sent("It is coming").await;
     assert!(email.contains("Cc: jo@example.org") && email.contains("About Photo"), "{email}");
     assert!(!email.contains("About Address"), "{email}");
+
+    let cc = ["jo@example.org", "kim@example.org"];
+    act(&shop.ann, &target, "messages", json!({"text": "Kim will help", "cc": cc})).await;
+    let email = shop.sent("Kim will help").await;
+    assert!(email.contains("About Lid") && !email.contains("About Photo"), "Kim was never copied: {email}");
 }
 
 #[tokio::test]

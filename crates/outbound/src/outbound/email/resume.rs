@@ -68,7 +68,7 @@ pub(in crate::outbound) async fn send(
     links.iter().for_each(|links| body.push_resume_link(&links.resume));
     // Without an agent's decision, the customer's words could be spam for an address that is not theirs.
     if email.transcript.iter().any(|entry| matches!(entry.role, Role::Agent | Role::Supervisor)) {
-        let Ok(history) = channels.history(attempt.session, first_seq).await else {
+        let Ok(history) = channels.history(attempt.session, first_seq, &[]).await else {
             return Outcome::retry(DeliveryReason::Unavailable);
         };
         body.push_quote(&history);

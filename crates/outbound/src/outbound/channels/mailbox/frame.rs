@@ -11,6 +11,7 @@ use holdfast_config::center::{Center, Service};
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::Session;
 use holdfast_conversation::session::amendments::Amendments;
+use holdfast_conversation::session::email::{REPLY_CC, addresses};
 use holdfast_conversation::session::event::{Actor, DeliveryOutcome, EventKind, LinkKind};
 use holdfast_shard_api::api::messaging::delivery::OutgoingMessage;
 use holdfast_shard_api::api::{RequestError, Summary};
@@ -32,10 +33,12 @@ pub(super) fn start(center: &Center, mailbox: &Mailbox, conversation: &Session) 
 /// The merged conversations that are read for one quote.
 const MERGES_QUOTED: usize = 16;
 
-/// Whether the merge is complete, and the target's recipient wrote the source too.
-fn may_quote(target: &Summary, source: &Summary) -> bool {
+/// Whether the merge is complete, the target's recipient wrote the source too, and the others are in its Cc.
+fn may_quote(target: &Summary, source: &Summary, copied: &[String]) -> bool {
+    let cc = source.data.get(REPLY_CC).map_or("", String::as_str);
     let channels = target.staffing.channel.as_deref().zip(source.staffing.channel.as_deref());
     source.head.merged_into() == Some(target.head.id)
+        && copied.iter().all(|address| addresses(cc).any(|known| known.eq_ignore_ascii_case(address)))
         && channels.is_some_and(|(one, other)| ChannelAddress::is_same_sender(&one.address, &other.address))
 }
 
@@ -72,7 +75,7 @@ impl Channels {
     /// Adds what follows the messages. `None` if the conversation cannot be read now.
     pub(super) async fn frame(
         &self,
-        body: &mut Body,
+        (body, copied): (&mut Body, &[String]),
         (center, mailbox): (&Center, &Mailbox),
         message: &OutgoingMessage,
     ) -> Option<()> {
@@ -93,7 +96,7 @@ impl Channels {
         }
         // A forger could use the quote of an automatic email to send spam.
         if envelope.map_or(message.by_agent, |it| it.has_quote) {
-            body.push_quote(&self.history(conversation.id(), message.event.seq).await.ok()?);
+            body.push_quote(&self.history(conversation.id(), message.event.seq, copied).await.ok()?);
         }
         Some(())
     }
@@ -108,10 +111,12 @@ impl Channels {
 
     /// The public messages before an event as they are now, the newest first. A conversation that continues
     /// another, and in which the customer has not written, has that one's too, as it has those of merged ones.
+    /// `copied` are the readers in Cc and Bcc.
     pub(in crate::outbound) async fn history(
         &self,
         session: SessionId,
         before: Seq,
+        copied: &[String],
     ) -> Result<Vec<Quoted>, RequestError> {
         let (mut history, previous, mut merged) = self.public_messages(session, before).await?;
         if let Some(previous) = previous.filter(|_| !history.iter().any(|it| it.by_customer))
@@ -123,7 +128,7 @@ impl Channels {
             let Some((target, source)) = merged.pop() else { break };
             let Some(target) = self.summary_unless_erased(target).await? else { continue };
             let source = self.summary_unless_erased(source).await?;
-            let Some(source) = source.filter(|source| may_quote(&target, source)) else { continue };
+            let Some(source) = source.filter(|source| may_quote(&target, source, copied)) else { continue };
             let (messages, _, further) = self.public_messages(source.head.id, source.seq.next()).await?;
             history.extend(messages);
             merged.extend(further);

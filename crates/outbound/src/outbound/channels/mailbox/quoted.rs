@@ -39,7 +39,7 @@ impl Channels {
         let read = async {
             let page = self.router.page(system(), session, Seq(from), PAGE_EVENTS).await?;
             let brand = self.brand_of(session, Some(mailbox).filter(|_| token.thread != Thread::Web)).await?;
-            Ok::<_, RequestError>((page, brand, self.history(session, Seq(token.seq.into())).await?))
+            Ok::<_, RequestError>((page, brand, self.history(session, Seq(token.seq.into()), &[]).await?))
         };
         let (page, brand, history) = match read.await {
             Ok(read) => read,

@@ -187,7 +187,7 @@ impl Channels {
         if is_over_limit {
             return Err(Outcome::Skipped(DeliveryReason::AutomaticLimit));
         }
-        self.frame(&mut reply.body, (center, mailbox), message).await.ok_or_else(unavailable)?;
+        self.frame((&mut reply.body, &reply.cc), (center, mailbox), message).await.ok_or_else(unavailable)?;
         Ok((reply, fallback))
     }
 
