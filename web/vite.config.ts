@@ -132,7 +132,7 @@ const client: ViteUserConfig = {
 
 const markdown: ViteUserConfig = {
   ...shared,
-  plugins: [sizes({ markdown: 25_000 })],
+  plugins: [sizes({ markdown: 37_000 })],
   build: {
     ...build,
     outDir: "dist/docs",

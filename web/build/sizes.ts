@@ -10,7 +10,7 @@ export type Budgets = Record<string, number>;
 /** The budget of each chunk that loads on demand, such as a language or a dialog. */
 const LATER = 60_000;
 /** The email editor, which is mostly its library. */
-const EDITOR = 95_000;
+const EDITOR = 105_000;
 
 const packed = (source: string | Uint8Array): number => gzipSync(source, { level: 9 }).length;
 

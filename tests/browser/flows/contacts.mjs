@@ -87,7 +87,7 @@ async function converse(cluster) {
 
 async function allPages(cluster, where, field) {
   const all = [];
-  for (let cursor = ""; cursor !== null; ) {
+  for (let cursor = ""; cursor !== null;) {
     const page = await cluster.ask("staff", `${where}${cursor && `&cursor=${encodeURIComponent(cursor)}`}`);
     all.push(...page[field]);
     cursor = page.cursor ?? null;

@@ -165,7 +165,7 @@ export class CustomerConnection {
     this.polling = true;
     onState("connected");
     thread.connected();
-    for (let attempt = 0; this.polling && !this.stopped && loop === this.pollLoop; ) {
+    for (let attempt = 0; this.polling && !this.stopped && loop === this.pollLoop;) {
       try {
         await this.fetch(attempt ? 0 : POLL.waitSeconds);
         attempt = 0;

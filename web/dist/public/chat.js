@@ -23,30 +23,28 @@ function o(e){let[t,n,r]=e.map(e=>{let t=e/255
 var s=e=>o(e)>.179?`#000`:`#fff`
 ,c=(e,t)=>void Object.assign(e.style,t)
 ,l=`2147483000`
-,u=`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`
-,d=()=>matchMedia(`(max-width: 600px)`).matches
-;function f(){let[e,t]=[`svg`,`path`].map(e=>document.createElementNS(`http://www.w3.org/2000/svg`,e))
-;return e.setAttribute(`viewBox`,`0 0 16 16`),e.setAttribute(`aria-hidden`,`true`),t.setAttribute(`d`,u),Object.assign(e.style,{width:`28px`,fill:`none`,stroke:`currentColor`,strokeWidth:`1.2`,strokeLinejoin:`round`}),e.append(t),e}
-var p=({side:e})=>({insetInline:e===`start`?`24px auto`:`auto 24px`})
-;function m(e,t,n){let r=t.theme?t.theme===`dark`:matchMedia(`(prefers-color-scheme: dark)`).matches
+,u=()=>matchMedia(`(max-width: 600px)`).matches
+;function d(){let[e,t]=[`svg`,`path`].map(e=>document.createElementNS(`http://www.w3.org/2000/svg`,e))
+;return e.setAttribute(`viewBox`,`0 0 16 16`),e.setAttribute(`aria-hidden`,`true`),t.setAttribute(`d`,`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`),Object.assign(e.style,{width:`28px`,fill:`none`,stroke:`currentColor`,strokeWidth:`1.2`,strokeLinejoin:`round`}),e.append(t),e}
+var f=({side:e})=>({insetInline:e===`start`?`24px auto`:`auto 24px`})
+;function p(e,t,n){let r=t.theme?t.theme===`dark`:matchMedia(`(prefers-color-scheme: dark)`).matches
 ,i=a(t.accent)??(r?[103,197,218]:[11,95,116])
-;c(e,{position:`fixed`,bottom:`24px`,zIndex:l,display:n?`flex`:`none`,alignItems:`center`,gap:`10px`,height:`60px`,padding:t.label?`0 22px 0 18px`:`0 16px`,border:`0`,borderRadius:`30px`,background:`rgb(${i})`,color:s(i),font:`600 16px/1 system-ui, sans-serif`,cursor:`pointer`,boxShadow:`0 1px 2px rgb(8 30 36 / .08), 0 8px 24px rgb(8 30 36 / .2)`,...p(t)})
+;c(e,{position:`fixed`,bottom:`24px`,zIndex:l,display:n?`flex`:`none`,alignItems:`center`,gap:`10px`,height:`60px`,padding:t.label?`0 22px 0 18px`:`0 16px`,border:`0`,borderRadius:`30px`,background:`rgb(${i})`,color:s(i),font:`600 16px/1 system-ui, sans-serif`,cursor:`pointer`,boxShadow:`0 1px 2px rgb(8 30 36 / .08), 0 8px 24px rgb(8 30 36 / .2)`,...f(t)})
 }
-function h(e,t,n){let r=t===`open`&&d()
+function m(e,t,n){let r=t===`open`&&u()
 ,[i,a]=t===`peek`?[`332px`,`132px`]:[`400px`,`min(720px, calc(100% - 48px))`]
-;c(e,{position:`fixed`,inset:r?`0`:`auto`,bottom:r?`0`:t===`peek`?`92px`:`24px`,zIndex:l,display:t===`closed`?`none`:`block`,width:r?`100%`:i,maxWidth:r?``:`calc(100vw - 48px)`,height:r?`100%`:a,border:`0`,borderRadius:r||t===`peek`?`0`:`20px`,boxShadow:r||t===`peek`?`none`:`0 2px 6px rgb(8 30 36 / .1), 0 24px 64px rgb(8 30 36 / .24)`,colorScheme:n.theme||`light dark`,...r?{}:p(n)})
+;c(e,{position:`fixed`,inset:r?`0`:`auto`,bottom:r?`0`:t===`peek`?`92px`:`24px`,zIndex:l,display:t===`closed`?`none`:`block`,width:r?`100%`:i,maxWidth:r?``:`calc(100vw - 48px)`,height:r?`100%`:a,border:`0`,borderRadius:r||t===`peek`?`0`:`20px`,boxShadow:r||t===`peek`?`none`:`0 2px 6px rgb(8 30 36 / .1), 0 24px 64px rgb(8 30 36 / .24)`,colorScheme:n.theme||`light dark`,...r?{}:f(n)})
 }
-var g=`holdfast.site.reset`
-,_=`holdfast.site.customer`
-,v=3e5
-;function y(e,t,n){try{return n&&window[e].setItem(t,n),n===``&&window[e].removeItem(t),window[e].getItem(t)??``}catch{return``}}
-var b=window
-,x=function(){let e=document.currentScript
+var h=`holdfast.site.reset`
+,g=`holdfast.site.customer`
+;function _(e,t,n){try{return n&&window[e].setItem(t,n),n===``&&window[e].removeItem(t),window[e].getItem(t)??``}catch{return``}}
+var v=window
+,y=function(){let e=document.currentScript
 ;return e?.src?e:[...document.querySelectorAll(`script[src*="/chat.js"]`)].pop()??null}()
-,S=b.Holdfast
-,C=Array.isArray(S)?S:[]
-;if(x&&S&&!Array.isArray(S))S.use(r(x));
-else if(x){let t=function(t){let n=document.createElement(`div`)
+,b=v.Holdfast
+,x=Array.isArray(b)?b:[]
+;if(y&&b&&!Array.isArray(b))b.use(r(y));
+else if(y){let t=function(t){let n=document.createElement(`div`)
 ,r=document.createElement(`button`)
 ,a=document.createElement(`span`)
 ,o=[]
@@ -54,65 +52,65 @@ else if(x){let t=function(t){let n=document.createElement(`div`)
 ,c
 ,l=!1
 ,u=!1
-,d=!1
-,p=0
-,b=0
-,x=``
-,S
-,C=e=>`holdfast.${e}.${t.service}`
-,w=(e,t)=>y(`sessionStorage`,C(e),t?`1`:``)
-,T=e=>!!y(`sessionStorage`,C(e))
-,E=e=>{let t=`${Math.floor(Date.now()/v)}`
-;return y(`sessionStorage`,C(e))!==t&&!!y(`sessionStorage`,C(e),t)}
-,D=()=>{document.body&&!n.isConnected&&document.body.append(n),c&&!c.isConnected&&document.documentElement.append(c)
+,f=!1
+,v=0
+,y=0
+,b=``
+,x
+,S=e=>`holdfast.${e}.${t.service}`
+,C=(e,t)=>_(`sessionStorage`,S(e),t?`1`:``)
+,w=e=>!!_(`sessionStorage`,S(e))
+,T=e=>{let t=`${Math.floor(Date.now()/3e5)}`
+;return _(`sessionStorage`,S(e))!==t&&!!_(`sessionStorage`,S(e),t)}
+,E=()=>{document.body&&!n.isConnected&&document.body.append(n),c&&!c.isConnected&&document.documentElement.append(c)
 }
-,O=(e,t)=>{for(let[n,r]
+,D=(e,t)=>{for(let[n,r]
 of[...s])n===e&&r(t)
 }
-,k=e=>{l&&c?.contentWindow?.postMessage(e,t.origin.origin)
+,O=e=>{l&&c?.contentWindow?.postMessage(e,t.origin.origin)
 }
-,A=e=>{e.at=Date.now(),o.push(e),k(e)
+,k=e=>{e.at=Date.now(),o.push(e),O(e)
 }
-,j=()=>Number(x||y(`localStorage`,g))
-,M=()=>j()&&k({holdfast:`reset`,at:j()})
-,N=()=>{c?c.style.opacity=`0`:F(),P()
+,A=()=>Number(b||_(`localStorage`,h))
+,j=()=>A()&&O({holdfast:`reset`,at:A()})
+,M=()=>{c?c.style.opacity=`0`:P(),N()
 }
-,P=()=>{let e=t.label||`Chat with us`
-;c&&(c.title=e,h(c,u?`open`:d?`peek`:`closed`,t)),m(r,t,!u||!l),r.setAttribute(`aria-expanded`,`${u}`),r.setAttribute(`aria-label`,e+(p?` (${p})`:``)),a.textContent=`${t.label}${p?` (${p})`:``}`.trim()
+,N=()=>{let e=t.label||`Chat with us`
+;c&&(c.title=e,m(c,u?`open`:f?`peek`:`closed`,t)),p(r,t,!u||!l),r.setAttribute(`aria-expanded`,`${u}`),r.setAttribute(`aria-label`,e+(v?` (${v})`:``)),a.textContent=`${t.label}${v?` (${v})`:``}`.trim()
 }
-,F=()=>{let e=c??document.createElement(`iframe`)
-;e.name=`holdfast-loader`,e.allow=`autoplay`,e.src=i(t),c=e,l=!1,D(),setTimeout(()=>{!l&&c===e&&b++<5&&F()
+,P=()=>{let e=c??document.createElement(`iframe`)
+;e.name=`holdfast-loader`,e.allow=`autoplay`,e.src=i(t),c=e,l=!1,E(),setTimeout(()=>{!l&&c===e&&y++<5&&P()
 },8e3)
 }
-,I=e=>{e!==u&&(u=e,d=!1,e&&!c&&F(),w(`open`,e),P(),k({holdfast:`shown`,on:e}),(e&&c?c:r).focus(),O(e?`open`:`close`))
+,F=e=>{e!==u&&(u=e,f=!1,e&&!c&&P(),C(`open`,e),N(),O({holdfast:`shown`,on:e}),(e&&c?c:r).focus(),D(e?`open`:`close`))
 }
-,L=()=>{u=T(`open`);
-let e=y(`localStorage`,C(`kept`))&&E(`kept`)
-;(u||T(`talking`)||T(`unread`)||e||j())&&F(),D(),P()
+,I=()=>{u=w(`open`);
+let e=_(`localStorage`,S(`kept`))&&T(`kept`)
+;(u||w(`talking`)||w(`unread`)||e||A())&&P(),E(),N()
 }
-,R={ready:()=>{l=!0,M(),o.forEach(k),k({holdfast:`shown`,on:u})
-},reset:()=>{x=y(`localStorage`,g,``)
-},customer:({hash:e})=>{y(`localStorage`,_,`${e}`),c&&(c.style.opacity=``)
-},track:()=>{let e=()=>document.hidden||k({holdfast:`page`,page:location.origin+location.pathname})
-;clearInterval(S),S=setInterval(e,1e3),e()
-},close:()=>I(!1),open:()=>I(!0),peek:({on:e})=>{d=!!e
-},unread:({count:e})=>{let t=p
-;((p=Number(e)||0)||t)&&w(`unread`,p>0),O(`unread`,p)
-},kept:({on:e})=>{y(`localStorage`,C(`kept`),e?`1`:``),e||w(`unread`,!1)
-},talking:({on:e})=>{!!e!==T(`talking`)&&O(e?`started`:`ended`),w(`talking`,!!e)
+,L={ready:()=>{l=!0,j(),o.forEach(O),O({holdfast:`shown`,on:u})
+},reset:()=>{b=_(`localStorage`,h,``)
+},customer:({hash:e})=>{_(`localStorage`,g,`${e}`),c&&(c.style.opacity=``)
+},track:()=>{let e=()=>document.hidden||O({holdfast:`page`,page:location.origin+location.pathname})
+;clearInterval(x),x=setInterval(e,1e3),e()
+},close:()=>F(!1),open:()=>F(!0),peek:({on:e})=>{f=!!e
+},unread:({count:e})=>{let t=v
+;((v=Number(e)||0)||t)&&C(`unread`,v>0),D(`unread`,v)
+},kept:({on:e})=>{_(`localStorage`,S(`kept`),e?`1`:``),e||C(`unread`,!1)
+},talking:({on:e})=>{!!e!==w(`talking`)&&D(e?`started`:`ended`),C(`talking`,!!e)
 }}
-;addEventListener(`message`,({origin:e,source:n,data:r})=>{c&&n===c.contentWindow&&e===t.origin.origin&&(R[r?.holdfast]?.(r),P())
-}),n.attachShadow({mode:`open`}).append(r),r.type=`button`,r.append(f(),a),r.onclick=()=>I(!u),addEventListener(`resize`,P),addEventListener(`DOMContentLoaded`,D);
-let z=new MutationObserver(D)
+;addEventListener(`message`,({origin:e,source:n,data:r})=>{c&&n===c.contentWindow&&e===t.origin.origin&&(L[r?.holdfast]?.(r),N())
+}),n.attachShadow({mode:`open`}).append(r),r.type=`button`,r.append(d(),a),r.onclick=()=>F(!u),addEventListener(`resize`,N),addEventListener(`DOMContentLoaded`,E);
+let R=new MutationObserver(E)
 ;for(let e
- of[document,document.documentElement])z.observe(e,{childList:!0});
-return L(),{open:()=>I(!0),close:()=>I(!1),identify:t=>{let n=y(`localStorage`,_)
-;n&&t?.token&&n!==e(`${t.token}`)&&N(),t?.token&&E(`identified`)&&!c&&(F(),P()),A({holdfast:`identify`,known:t})
-},reset:()=>{o=[],w(`identified`,!1),x=`${Date.now()}`,y(`localStorage`,g,x),N(),M()
-},set:e=>A({holdfast:`set`,data:e}),on:(e,t)=>{let n=[e,t]
-;return s.push(n),()=>void s.splice(s.indexOf(n),1)},use:e=>{e.service!==t.service&&(t=e,clearInterval(S),c?.remove(),c=void 0,p=0,L())
-}}}(r(x))
-;b.Holdfast=t;
+ of[document,document.documentElement])R.observe(e,{childList:!0});
+return I(),{open:()=>F(!0),close:()=>F(!1),identify:t=>{let n=_(`localStorage`,g)
+;n&&t?.token&&n!==e(`${t.token}`)&&M(),t?.token&&T(`identified`)&&!c&&(P(),N()),k({holdfast:`identify`,known:t})
+},reset:()=>{o=[],C(`identified`,!1),b=`${Date.now()}`,_(`localStorage`,h,b),M(),j()
+},set:e=>k({holdfast:`set`,data:e}),on:(e,t)=>{let n=[e,t]
+;return s.push(n),()=>void s.splice(s.indexOf(n),1)},use:e=>{e.service!==t.service&&(t=e,clearInterval(x),c?.remove(),c=void 0,v=0,I())
+}}}(r(y))
+;v.Holdfast=t;
 for(let[e,...n]
-of C)t[e](...n)
+of x)t[e](...n)
 }})();

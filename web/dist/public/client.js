@@ -1,4 +1,4 @@
-function e(e=crypto){return Array.from(e.getRandomValues(new Uint8Array(16)),e=>e.toString(16).padStart(2,`0`)).join(``)}
+function Q(e=crypto){return Array.from(e.getRandomValues(new Uint8Array(16)),e=>e.toString(16).padStart(2,`0`)).join(``)}
 var t=e=>20+Math.random()*Math.min(4e3,100*2**e)
 ,n=e=>new Promise(t=>setTimeout(t,e))
 ;function r(e,t){for(let n
@@ -23,28 +23,28 @@ get retryable(){return a(this.status)}
 ,s=6e5
 ;function c(e,{path:t={},query:n={}}){let r=Object.entries(n).filter(([,e])=>(e??``)!==``).map(e=>e.map(e=>encodeURIComponent(e??``)).join(`=`)).join(`&`)
 ;return e.replace(/\{(\w+)\}/g,(e,n)=>encodeURIComponent(t[n]??``))+(r&&`?${r}`)}
-var l=class{constructor(t){this.clock=new i,this.turn=0,this.uid=()=>e(this.options.crypto),this.request=async(e,t={})=>{let{turn:n}=this
-,{token:r,body:i,header:a,keepalive:s,signal:l,onProgress:u,timeoutMs:p=1e4}=t
-,[m,h=``]=e.split(` `)
+var l=class{constructor(e){this.clock=new i,this.turn=0,this.uid=()=>Q(this.options.crypto),this.request=async(e,t={})=>{let{turn:n}=this
+,{token:r,body:i,header:a,keepalive:s,signal:l,onProgress:u,timeoutMs:f=1e4}=t
+,[p,m=``]=e.split(` `)
+,h
 ,g
-,_
-,v=new AbortController
-,y=()=>v.abort()
-,b=setTimeout(y,p)
-,x=this.options.fetch??(u&&globalThis.XMLHttpRequest?d(e=>{clearTimeout(b),b=setTimeout(y,p),u?.(e)
+,_=new AbortController
+,v=()=>_.abort()
+,y=setTimeout(v,f)
+,b=this.options.fetch??(u&&globalThis.XMLHttpRequest?d(e=>{clearTimeout(y),y=setTimeout(v,f),u?.(e)
 }):fetch)
-;l?.addEventListener(`abort`,y);
-try{g=await x(this.url(c(h,t)),{method:m,headers:{...i===void 0?{}:{"Content-Type":`application/json`},...r?{Authorization:`Bearer ${r}`}:{},...a},body:t.file??JSON.stringify(i),signal:v.signal,keepalive:s}),_=await g.text()
-}catch{throw new o(0)}finally{clearTimeout(b),l?.removeEventListener(`abort`,y),n===this.turn&&!(g&&g.status<500)&&(this.turn+=1)
-}this.clock.sync(g.headers.get(`Date`));
-let S=f(_)
-;if(g.ok)return S;throw new o(g.status,S,g.headers.get(`Retry-After`))},this.call=this.request,this.options=t
+;l?.addEventListener(`abort`,v);
+try{h=await b(this.url(c(m,t)),{method:p,headers:{...i===void 0?{}:{"Content-Type":`application/json`},...r?{Authorization:`Bearer ${r}`}:{},...a},body:t.file??JSON.stringify(i),signal:_.signal,keepalive:s}),g=await h.text()
+}catch{throw new o(0)}finally{clearTimeout(y),l?.removeEventListener(`abort`,v),n===this.turn&&!(h&&h.status<500)&&(this.turn+=1)
+}this.clock.sync(h.headers.get(`Date`));
+let x=function(e){try{return e?JSON.parse(e):null}catch{return null}}(g)
+;if(h.ok)return x;throw new o(h.status,x,h.headers.get(`Retry-After`))},this.call=this.request,this.options=e
 }
 url(e){let{urls:t}=this.options
 ;return t[this.turn%t.length]?.replace(/\/$/,``)+e}
 upload(e,t,{onRetry:n,...r}){let i={...r,header:{"Content-Type":`application/octet-stream`},timeoutMs:s}
 ,a={id:this.uid(),...t().query}
-;return p(()=>r.signal?.aborted?u():this.request(e,{...t(),...i,query:a}),e=>{if(e.code===`no_file_store`)throw e;n?.(e)
+;return f(()=>r.signal?.aborted?u():this.request(e,{...t(),...i,query:a}),e=>{if(e.code===`no_file_store`)throw e;n?.(e)
 })}
 }
 ;function u(){throw Object.assign(Error(`Holdfast: canceled`),{name:`AbortError`})}
@@ -56,14 +56,13 @@ n.signal?.addEventListener(`abort`,()=>a.abort()),a.upload.onprogress=({loaded:t
 ;r({status:e,ok:e<300,text:async()=>t,headers:{get:e=>a.getResponseHeader(e)}})
 },a.send(n.body)
 })
-;function f(e){try{return e?JSON.parse(e):null}catch{return null}}
-async function p(e,r=()=>{}){for(let i=0
+;async function f(e,r=()=>{}){for(let i=0
 ;;i+=1)try{return await e()}catch(e){if(!(e instanceof o)||!e.retryable)throw e;r(e),await n(Math.max(e.retryAfterMs,t(i)))
 }}
-var m=[1e3,2e3,2e3]
-;function h(e,t=()=>{}){let n=0
+var p=[1e3,2e3,2e3]
+;function m(e,t=()=>{}){let n=0
 ;return()=>{let r
-;return new Promise((i,a)=>{let s=()=>{let e=m[n]
+;return new Promise((i,a)=>{let s=()=>{let e=p[n]
 ;e&&(r=setTimeout(c,e*(1+Math.random()/4)))
 }
 ,c=()=>{n+=1,t(),e().then(i,e=>{e instanceof o&&e.retryable||a(e)
@@ -71,14 +70,14 @@ var m=[1e3,2e3,2e3]
 }
 ;e().then(i,a),s()
 }).finally(()=>clearTimeout(r))}}
-var g=200
-,_=4e3
+var h=200
+,g=4e3
+,_=4
 ,v=4
-,y=4
-,b=5e3
-,x=class{constructor(e){this.responseTime=0,this.backoff=1,this.refilledAt=0,this.silentSince=0,this.unanswered=0,this.timedWrite=null,this.probe=null,this.jitter=1+e/4
+,y=5e3
+,b=class{constructor(e){this.responseTime=0,this.backoff=1,this.refilledAt=0,this.silentSince=0,this.unanswered=0,this.timedWrite=null,this.probe=null,this.jitter=1+e/4
 }
-get delay(){return Math.min(_,Math.max(g,v*this.responseTime)*this.backoff)*this.jitter}
+get delay(){return Math.min(g,Math.max(h,_*this.responseTime)*this.backoff)*this.jitter}
 connected(e,t){this.measure(e,t),this.silentSince=t,this.unanswered=0,this.timedWrite=this.probe=null
 }
 written(e){this.unanswered===0&&(this.silentSince=this.timedWrite=e),this.unanswered+=1
@@ -88,22 +87,22 @@ received(e,t){let n=e.pong?this.probe:null
 }
 dueAt(e){return this.probe?.nextAt??this.silentSince+(this.unanswered?this.delay:e)}
 poll(e,t){let{probe:n,delay:r}=this
-;return t<this.dueAt(e)?null:n?(n.nextAt=t+r,n.tries+=1,this.backoff*=2,n.tries>y?`lost`:this.spend(t)?`second`:null):(this.probe={sentAt:t,nextAt:t+r,tries:0},`ping`)}
+;return t<this.dueAt(e)?null:n?(n.nextAt=t+r,n.tries+=1,this.backoff*=2,n.tries>v?`lost`:this.spend(t)?`second`:null):(this.probe={sentAt:t,nextAt:t+r,tries:0},`ping`)}
 spend(e){let t=Math.max(this.refilledAt,e)
-;return t-e>3*b?!1:(this.refilledAt=t+b,!0)}
-measure(e,t){e!==null&&(this.responseTime+=(Math.min(_,t-e)-this.responseTime)/4)
+;return t-e>3*y?!1:(this.refilledAt=t+y,!0)}
+measure(e,t){e!==null&&(this.responseTime+=(Math.min(g,t-e)-this.responseTime)/4)
 }
 }
-,S={visible:1500,hidden:25e3}
-,C={after:15e3,shortest:500,spread:2500}
-,w=1
-,ee=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new x(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
+,x={visible:1500,hidden:25e3}
+,S={after:15e3,shortest:500,spread:2500}
+,C=1
+,w=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new b(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
 }
 start(){this.stopListening=r([`online`,`visibilitychange`],()=>this.isActive&&this.probe()),this.connect()
 }
 stop(){this.stopListening?.(),this.retryTimer&&clearTimeout(this.retryTimer),this.retryTimer=null,this.stopped=!0,this.closeSocket()
 }
-get open(){return this.socket?.readyState===w&&this.opened}
+get open(){return this.socket?.readyState===C&&this.opened}
 send(e){return e.op!==`ping`&&(this.lastActiveAt=Date.now()),this.open?(this.socket?.send(JSON.stringify(e)),`id`in e&&(this.watchdog.written(performance.now()),this.schedule()),!0):(this.retryTimer&&this.connect(),!1)}
 probe(){this.retryTimer?this.connect():this.opened&&this.check(0)
 }
@@ -112,7 +111,7 @@ reconnect(){this.socket&&this.drop()
 move(){this.socket&&this.migrate(this.socket,0)
 }
 get isActive(){return this.options.network.isActive??!globalThis.document?.hidden}
-get pingAfter(){return this.isActive?this.options.pingAfterMs??S.visible:S.hidden}
+get pingAfter(){return this.isActive?this.options.pingAfterMs??x.visible:x.hidden}
 schedule(){clearTimeout(this.timer),this.opened&&(this.timer=setTimeout(()=>this.check(this.pingAfter),this.watchdog.dueAt(this.pingAfter)-performance.now()))
 }
 check(e){let t=this.watchdog.poll(e,performance.now())
@@ -140,17 +139,16 @@ closeSocket(){clearTimeout(this.timer),this.closeSecond();
 let e=this.socket
 ;this.socket=null,this.opened=!1,e&&(e.onopen=e.onmessage=e.onclose=null,e.close())
 }
-idleDelay(){return this.attempt===1&&Date.now()-this.lastActiveAt>C.after?C.shortest+Math.random()*C.spread:0}
+idleDelay(){return this.attempt===1&&Date.now()-this.lastActiveAt>S.after?S.shortest+Math.random()*S.spread:0}
 async drop(e){let n=this.opened
 ,r=n&&this.options.busy()&&this.watchdog.spend(performance.now())
 ;if(this.closeSocket(),n&&this.options.onDisconnect(),e===4001||e===4002)return this.stop(),this.options.onEnd(e);this.attempt+=1,this.options.network.turn+=1,!await(this.options.onLost?.(this.attempt)??!0)||this.stopped||this.socket||this.retryTimer||(r?this.connect():this.retryTimer=setTimeout(()=>this.connect(),t(this.attempt)+this.idleDelay()))
 }
 }
-,T=3e3
-,E=e=>`${e.seq} ${e.at} ${e.type}`
-,D=0
-;function te(){return D=Math.max(D+1,Date.now()*1e3)}
-var ne=class{constructor(e){this.seq=0,this.live=!1,this.inFlight=null,this.fingerprints=new Map,this.unverified=!1,this.verifyFailed=!1,this.isDisposed=!1,this.options=e;
+,ee=3e3
+,T=e=>`${e.seq} ${e.at} ${e.type}`
+,E=0
+,te=class{constructor(e){this.seq=0,this.live=!1,this.inFlight=null,this.fingerprints=new Map,this.unverified=!1,this.verifyFailed=!1,this.isDisposed=!1,this.options=e;
 let{name:t,store:n}=e
 ;this.knownSeq=n.get(`${t}.seq`)??0;
 let r=n.keys(`${t}.out.`).map(e=>n.get(e))
@@ -159,20 +157,20 @@ let r=n.keys(`${t}.out.`).map(e=>n.get(e))
 get from(){return this.verifyFailed?this.seq:Math.max(0,this.seq-1)}
 resume(){let{from:e}=this
 ;return this.unverified=this.seq>0&&!this.verifyFailed,this.verifyFailed=!1,e}
-matchesHistory(e){return e.seq>this.seq?!this.unverified:(e.seq===this.seq&&(this.unverified=!1),this.fingerprints.get(e.seq)===E(e))}
-accept(e){if(e.seq<=this.seq||this.isDisposed)return;this.seq=e.seq,this.fingerprints.set(e.seq,E(e)),this.seq>this.knownSeq&&(this.knownSeq=this.seq,this.options.store.set(`${this.options.name}.seq`,this.knownSeq));
+matchesHistory(e){return e.seq>this.seq?!this.unverified:(e.seq===this.seq&&(this.unverified=!1),this.fingerprints.get(e.seq)===T(e))}
+accept(e){if(e.seq<=this.seq||this.isDisposed)return;this.seq=e.seq,this.fingerprints.set(e.seq,T(e)),this.seq>this.knownSeq&&(this.knownSeq=this.seq,this.options.store.set(`${this.options.name}.seq`,this.knownSeq));
 let t=this.outbox.find(t=>t.seq===e.seq||e.id&&t.frame.id===e.id)
 ;this.options.onEvent(e),t&&this.remove(t)
 }
 get shown(){return this.options.store.get(`${this.options.name}.shown`)??0}
 set shown(e){this.isDisposed||this.options.store.set(`${this.options.name}.shown`,e)
 }
-post(t){let n={...t,id:t.id??(this.options.uid??e)()}
-;(t.op===`send`||t.op===`notice`)&&(n.after=Math.min(n.after??1/0,this.knownSeq));
-let r={n:te(),at:new Date().toISOString(),frame:n,state:`sending`}
-;return this.outbox.push(r),this.persist(r),this.changed(),this.live||this.options.onOffline?.(),n.id}
+post(e){let t={...e,id:e.id??(this.options.uid??Q)()}
+;(e.op===`send`||e.op===`notice`)&&(t.after=Math.min(t.after??1/0,this.knownSeq));
+let n={n:E=Math.max(E+1,Date.now()*1e3),at:new Date().toISOString(),frame:t,state:`sending`}
+;return this.outbox.push(n),this.persist(n),this.changed(),this.live||this.options.onOffline?.(),t.id}
 connected(){this.live=!0,clearTimeout(this.verifyTimer),this.verifyTimer=setTimeout(()=>{this.unverified&&(this.verifyFailed=!0,this.options.onUnverified())
-},T),this.sendNext()
+},ee),this.sendNext()
 }
 get busy(){return this.live&&this.inFlight!==null}
 disconnected(){this.live=!1,this.inFlight=null
@@ -216,16 +214,11 @@ unpersist(e){this.options.store.remove(`${this.options.name}.out.${e.n}`)
 changed(){this.options.onOutbox(this.outbox),this.sendNext()
 }
 }
-;function O(e,t){if(t.event&&!e.matchesHistory(t.event))e.rewind();
-else if(t.event)e.accept(t.event);
-else if(t.ack)e.acknowledge(t.ack);
-else if(t.refused)e.reject(t.refused);
-else return!1;return!0}
-var k={send:`POST /v1/sessions/{session}/messages`,notice:`POST /v1/sessions/{session}/notices`,typing:`POST /v1/sessions/{session}/typing`,data:`POST /v1/sessions/{session}/data`,leave:`POST /v1/sessions/{session}/leave`,close:`POST /v1/sessions/{session}/close`}
-,A={waitSeconds:5,timeoutMs:8e3}
-,j=class{constructor(e){this.polling=!1,this.pollLoop=0,this.stopped=!1,this.wasBackground=!1;
+,D={send:`POST /v1/sessions/{session}/messages`,notice:`POST /v1/sessions/{session}/notices`,typing:`POST /v1/sessions/{session}/typing`,data:`POST /v1/sessions/{session}/data`,leave:`POST /v1/sessions/{session}/leave`,close:`POST /v1/sessions/{session}/close`}
+,O={waitSeconds:5,timeoutMs:8e3}
+,k=class{constructor(e){this.polling=!1,this.pollLoop=0,this.stopped=!1,this.wasBackground=!1;
 let{thread:t,onState:n,onEnd:r}=e
-;this.options=e,this.socket=new ee({path:()=>(this.wasBackground=this.isBackground,`v1/sessions/${e.session}/ws?from=${t.from}${this.wasBackground?`&background=true`:``}`),token:e.token,network:e.network,onFrame:e=>this.receive(e),onConnect:()=>{this.polling=!1,t.resume(),n(`connected`),t.connected()
+;this.options=e,this.socket=new w({path:()=>(this.wasBackground=this.isBackground,`v1/sessions/${e.session}/ws?from=${t.from}${this.wasBackground?`&background=true`:``}`),token:e.token,network:e.network,onFrame:e=>this.receive(e),onConnect:()=>{this.polling=!1,t.resume(),n(`connected`),t.connected()
 },onDisconnect:()=>{t.disconnected(),this.hasMoved||n(`reconnecting`)
 },onEnd:e=>r(e===4001?`token`:`over`),onLost:e=>this.onLost(e),busy:()=>t.busy})
 }
@@ -243,16 +236,20 @@ get isBackground(){return!!this.options.network.options.isBackground?.()}
 get hasMoved(){return this.isBackground!==this.wasBackground}
 transmit(e){this.polling?this.post(e):this.socket.send(e)
 }
-receive(e){e.typing?this.options.onTyping(e.typing):O(this.options.thread,e)
+receive(e){e.typing?this.options.onTyping(e.typing):function(e,t){if(t.event&&!e.matchesHistory(t.event))e.rewind();
+else if(t.event)e.accept(t.event);
+else if(t.ack)e.acknowledge(t.ack);
+else if(t.refused)e.reject(t.refused);
+else return!1;return!0}(this.options.thread,e)
 }
 async onLost(e){if(this.polling)return n(3e4).then(()=>!0);if(this.options.onState(`reconnecting`),e<3||e%3!=0)return!0;try{await this.fetch(0)
 }catch(e){return!this.stopIfFatal(e)}return this.stopped||this.poll(),!0}
 stopIfFatal(e){return!(e instanceof o)||![401,403,404,410].includes(e.status)?!1:(this.stop(),this.options.onEnd(e.status===410?`over`:`token`),!0)}
 async fetch(e){let{session:t,thread:n,token:r,network:i}=this.options
 ,a={from:n.seq,wait:e,limit:500,background:this.isBackground||void 0}
-,o={token:r(),path:{session:t},query:a,timeoutMs:e?A.timeoutMs:void 0}
+,o={token:r(),path:{session:t},query:a,timeoutMs:e?O.timeoutMs:void 0}
 ,s=()=>i.call(`GET /v1/sessions/{session}/events`,o)
-,c=await(e?s:h(s,()=>i.turn++))().catch(e=>{throw e.code===`rewound`&&n.rewind(),e})
+,c=await(e?s:m(s,()=>i.turn++))().catch(e=>{throw e.code===`rewound`&&n.rewind(),e})
 ;for(let e
  of c.events)n.accept(e)
 }
@@ -260,7 +257,7 @@ async poll(){let{thread:e,onState:r}=this.options
 ,i=++this.pollLoop
 ;this.polling=!0,r(`connected`),e.connected();
 for(let e=0
-;this.polling&&!this.stopped&&i===this.pollLoop;){try{await this.fetch(e?0:A.waitSeconds),e=0
+;this.polling&&!this.stopped&&i===this.pollLoop;){try{await this.fetch(e?0:O.waitSeconds),e=0
 }catch(a){if(this.stopIfFatal(a)||i!==this.pollLoop)return;e+=1,r(`reconnecting`),await n(t(e))
 }e===0&&this.polling&&r(`connected`)
 }}
@@ -271,30 +268,29 @@ async post(e,t=!1){let{session:n,thread:r,token:i}=this.options
 ,u=performance.now()
 ,d=()=>this.polling&&r.outbox.some(e=>e.frame.id===c&&e.state===`sending`)
 ,f=setTimeout(()=>!t&&d()&&l.spend(performance.now())&&this.post(e,!0),2*l.delay)
-;try{let e=await this.options.network.request(k[a]??``,{token:i(),path:{session:n},body:s})
+;try{let e=await this.options.network.request(D[a]??``,{token:i(),path:{session:n},body:s})
 ;l.measure(u,performance.now()),t&&d()&&this.poll(),c&&r.acknowledge({...e,id:c})
 }catch(e){if(!c||t||!(e instanceof o))return;let{status:n,code:i,message:a,retryAfterMs:s}=e
 ;r.reject({...e.details,id:c,status:n,code:i,detail:a,retry_ms:s})
 }finally{clearTimeout(f)
 }}
 }
-,M=e=>e.type===`message`||e.type===`notice`&&e.kind===`file`
-;function N(e){let t=new Map(e.map(e=>[e.seq,e]))
+,A=e=>e.type===`message`||e.type===`notice`&&e.kind===`file`
+;function j(e){let t=new Map(e.map(e=>[e.seq,e]))
 ;for(let n
  of e){let e=n.type===`message_edited`&&t.get(n.of)
 ;e&&e.type===`message`&&t.set(n.of,{...e,text:n.text}),n.type===`message_deleted`&&(t.delete(n.seq),t.set(n.of,{...n,seq:n.of,at:t.get(n.of)?.at??n.at}))
 }return[...t.values()].sort((e,t)=>e.seq-t.seq)}
-var re=(e,t)=>[...e].map((e,n)=>!t[0]||t.some(({start:e,end:t})=>n>=e&&n<t)?`*`:e).join(``)
-,ie=3e3
-,ae=6e4
-,oe=50
-,P=({reply:e,async:t})=>!!(e?.deferred||e?.parked||t&&e?.opens_at)
-,se=class{constructor(e,t){this.isQueued=!1,this.status=null,this.turn=0,this.load=e,this.onChange=t
+var M=3e3
+,ne=6e4
+,re=50
+,N=({reply:e,async:t})=>!!(e?.deferred||e?.parked||t&&e?.opens_at)
+,P=class{constructor(e,t){this.isQueued=!1,this.status=null,this.turn=0,this.load=e,this.onChange=t
 }
 follow(e){if(e.type===`joined`&&e.party.role===`agent`)return this.over();e.type===`queued`&&(this.isQueued=!0);
 let t=e.type===`data`?Object.keys(e.set??{}):[]
 ,n=e.type===`message`&&this.status?.reply?.needs_message
-;(t.includes(`system.deferred`)||t.includes(`customer.email`)||n||e.type===`queued`||e.type===`left`)&&this.schedule(oe)
+;(t.includes(`system.deferred`)||t.includes(`customer.email`)||n||e.type===`queued`||e.type===`left`)&&this.schedule(re)
 }
 over(){this.cancel(),this.isQueued=!1,this.status=null
 }
@@ -304,22 +300,22 @@ schedule(e){this.cancel(),this.timer=setTimeout(()=>void this.read(),e)
 }
 async read(){let{turn:e}=this
 ,t=await this.load().catch(()=>null)
-;if(e!==this.turn||(t&&t.state!==`online`?this.over():t&&(this.status=t),this.onChange(),e!==this.turn))return;let n=t&&P(t)
-;(!t||n||this.isQueued)&&this.schedule((n?ae:ie)+Math.random()*1e3)
+;if(e!==this.turn||(t&&t.state!==`online`?this.over():t&&(this.status=t),this.onChange(),e!==this.turn))return;let n=t&&N(t)
+;(!t||n||this.isQueued)&&this.schedule((n?ne:M)+Math.random()*1e3)
 }
 }
 ,F=30
-,ce=8e3
-,I=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.storedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
+,ie=8e3
+,ae=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.storedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
 let{session:t,store:n,transmit:r,reconnect:i,probe:a}=e
-;this.options=e,this.session=t,this.thread=new ne({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
+;this.options=e,this.session=t,this.thread=new te({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
 },onUnverified:i,...a&&{onOffline:a}})
 }
 isMine(e){return e!==void 0&&this.mine.has(e)}
 party(e){return e===void 0?void 0:this.partyMap.get(e)}
 setTyping({party:e,on:t,preview:n=``}){clearTimeout(this.typingTimers.get(e)),this.typingTimers.delete(e);
 let r=new Map(this.typingMap)
-;r.delete(e),t&&!this.mine.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),ce))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
+;r.delete(e),t&&!this.mine.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),ie))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
 }
 sendReceipt(e){e<=this.markedRead||!this.thread.live||(this.markedRead=e,this.thread.post({op:`notice`,kind:`read`,seq:e}))
 }
@@ -331,9 +327,9 @@ this.thread.dispose()
 redact({of:e,ranges:t,field:n}){this.eventList=this.eventList.map(r=>{if(r.seq!==e)return r;let{content:i,answer:a,...o}=r
 ,s=n===`text`?r:o
 ,c=n??`text`
-;return this.answerMap=new Map([...this.answerMap].filter(([,e])=>e!==a)),{...s,[c]:s[c]&&re(s[c],t)}})
+;return this.answerMap=new Map([...this.answerMap].filter(([,e])=>e!==a)),{...s,[c]:s[c]&&((e,t)=>[...e].map((e,n)=>!t[0]||t.some(({start:e,end:t})=>n>=e&&n<t)?`*`:e).join(``))(s[c],t)}})
 }
-apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),M(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),(e.type===`left`||e.type===`away`)&&this.setTyping({party:e.party,on:!1}),this.scheduleFlush()
+apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),A(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),(e.type===`left`||e.type===`away`)&&this.setTyping({party:e.party,on:!1}),this.scheduleFlush()
 }
 addParty(e){this.partyMap=new Map(this.partyMap).set(e.party,e),this.options.isMe(e)&&this.mine.add(e.party)
 }
@@ -348,34 +344,34 @@ scheduleFlush(){if(this.flushTimer!==void 0)return;let e=performance.now()-this.
 flush(){clearTimeout(this.flushTimer),this.flushTimer=void 0,this.flushedAt=performance.now(),this.options.onChange()
 }
 }
-,L=(e,t)=>e.by!==t&&(M(e)||e.type===`notice`&&e.kind===`url`)
-;function R(e,t,n,r){let i=t.find(e=>e.type===`closed`)
+,I=(e,t)=>e.by!==t&&(A(e)||e.type===`notice`&&e.kind===`url`)
+;function L(e,t,n,r){let i=t.find(e=>e.type===`closed`)
 ,a=[]
 ;for(let o
  of t){let t=o.type===`left`&&o.party===n&&o.reason===`own`
 ,s=(r.get(o.by??0)?.role??`flow`)===`flow`
 ,c=i&&s&&o.at>=i.at
-;t||o.by===n&&(M(o)||o===i)?a=[]:o.seq>e&&L(o,n)&&!c&&a.push(o)
+;t||o.by===n&&(A(o)||o===i)?a=[]:o.seq>e&&I(o,n)&&!c&&a.push(o)
 }return a}
-var z=36e5
-,B=24*z
-,V=300
-,H=2e3
-,U=6e4
-;function W(e,t){return e.add(t),()=>void e.delete(t)}
-var le=class{constructor(e,t){this.listeners=new Set,this.eventListeners=new Set,this.line=`connecting`,this.ended=``,this.step=``,this.questionSeq=0,this.eventCount=-1,this.isStopped=!1,this.settledSeq=0,this.lateRead=0,this.deviceRequests=Promise.resolve(),this.getSnapshot=()=>this.state,this.subscribe=e=>W(this.listeners,e),this.publish=()=>{let{transcript:e,ended:t,step:n}=this
+var R=36e5
+,z=24*R
+,B=300
+,V=2e3
+,H=6e4
+;function U(e,t){return e.add(t),()=>void e.delete(t)}
+var W=class{constructor(e,t){this.listeners=new Set,this.eventListeners=new Set,this.line=`connecting`,this.ended=``,this.step=``,this.questionSeq=0,this.eventCount=-1,this.isStopped=!1,this.settledSeq=0,this.lateRead=0,this.deviceRequests=Promise.resolve(),this.getSnapshot=()=>this.state,this.subscribe=e=>U(this.listeners,e),this.publish=()=>{let{transcript:e,ended:t,step:n}=this
 ,{status:r,isQueued:i}=this.queue
-,a=this.eventCount===e.eventList.length?this.state.events:N(e.eventList)
+,a=this.eventCount===e.eventList.length?this.state.events:j(e.eventList)
 ,o=a.find(e=>e.seq===this.questionSeq)
 ;this.eventCount=e.eventList.length,this.state={events:a,parties:e.partyMap,outbox:e.thread.outbox.map(e=>({...e})),typists:e.typingMap,answers:e.answerMap,read:e.readUpTo,unread:this.findUnread(a),queue:i?{...r?.queue}:null,status:r,question:o?.type===`message`&&(n||!t)?o:null,step:n,connection:t||this.isStopped?`ended`:this.line,ended:t,storageFailed:this.client.store.hasFailed},G(this.listeners,void 0)
 };
 let{session:n,party:r}=t
 ,{network:i,store:a}=e
-;this.session=n,this.party=r,this.client=e,this.visit=t,this.queue=new se(()=>e.call(`GET /v1/sessions/{session}`,this.access),this.publish),this.transcript=new I({session:n,store:a,uid:i.uid,isMe:e=>e.party===r,transmit:e=>this.connection.transmit(e),reconnect:()=>this.connection.reconnect(),probe:()=>this.connection.probe(),onEvent:e=>this.apply(e),onChange:this.publish}),this.connection=new j({session:n,network:i,token:()=>t.token,thread:this.transcript.thread,onTyping:e=>this.transcript.setTyping(e),onState:e=>{this.line=e,e===`connected`&&this.settle(),this.publish()
-},onEnd:e=>{this.step=``,this.ended||=e,e===`over`&&this.transcript.thread.end(),this.stop(),e===`over`&&this.pollReceipts(H)
-}}),a.onFailure=this.publish,this.connection.start(),this.renewal=setInterval(()=>this.renew(),z),this.renew()
+;this.session=n,this.party=r,this.client=e,this.visit=t,this.queue=new P(()=>e.call(`GET /v1/sessions/{session}`,this.access),this.publish),this.transcript=new ae({session:n,store:a,uid:i.uid,isMe:e=>e.party===r,transmit:e=>this.connection.transmit(e),reconnect:()=>this.connection.reconnect(),probe:()=>this.connection.probe(),onEvent:e=>this.apply(e),onChange:this.publish}),this.connection=new k({session:n,network:i,token:()=>t.token,thread:this.transcript.thread,onTyping:e=>this.transcript.setTyping(e),onState:e=>{this.line=e,e===`connected`&&this.settle(),this.publish()
+},onEnd:e=>{this.step=``,this.ended||=e,e===`over`&&this.transcript.thread.end(),this.stop(),e===`over`&&this.pollReceipts(V)
+}}),a.onFailure=this.publish,this.connection.start(),this.renewal=setInterval(()=>this.renew(),R),this.renew()
 }
-onEvent(e){return W(this.eventListeners,e)}
+onEvent(e){return U(this.eventListeners,e)}
 get access(){return{token:this.visit.token,path:{session:this.session}}}
 send(e,t){let{thread:n}=this.transcript
 ,r=n.post({op:`send`,text:e,...t})
@@ -388,12 +384,12 @@ setData(e){this.transcript.thread.post({op:`data`,set:e})
 upload(e,t,n={}){return this.client.network.upload(`POST /v1/sessions/{session}/files`,()=>({...this.access,file:e,query:{name:t}}),{...n,onRetry:e=>{if(this.isStopped)throw e;n.onRetry?.(e)
 }})}
 async fileUrl(e){let t={token:this.visit.token,path:{session:this.session,seq:e}}
-,{url:n}=await p(()=>this.client.call(`GET /v1/sessions/{session}/files/{seq}`,t))
+,{url:n}=await f(()=>this.client.call(`GET /v1/sessions/{session}/files/{seq}`,t))
 ;return this.client.network.url(n)}
 typing(e,t){this.transcript.thread.live&&this.connection.transmit({op:`typing`,on:e,...e?{preview:t}:{}})
 }
 markRead(){let{thread:e,eventList:t}=this.transcript
-,n=t.filter(e=>L(e,this.party)).pop()?.seq??0
+,n=t.filter(e=>I(e,this.party)).pop()?.seq??0
 ;n>e.shown&&(e.shown=n),this.sendReceipt(n),this.recount()
 }
 checkBackground(){this.connection.checkBackground()
@@ -404,7 +400,7 @@ registerDevice(e,t=this.visit.device??this.client.network.uid()){let n={token:th
 ;this.client.update(this.visit,{device:t});
 let r=()=>this.client.call(`DELETE /v1/sessions/{session}/push/{device}`,n)
 ,i=()=>this.client.stored?.session===this.session||!this.isStopped
-,a=()=>p(async()=>{e&&i()&&await this.client.call(`PUT /v1/sessions/{session}/push/{device}`,{...n,body:e}),e&&i()||await r()
+,a=()=>f(async()=>{e&&i()&&await this.client.call(`PUT /v1/sessions/{session}/push/{device}`,{...n,body:e}),e&&i()||await r()
 })
 ;return this.deviceRequests=this.deviceRequests.then(a,a),this.deviceRequests}
 leave(e){this.transcript.thread.post({op:`leave`,then:e})
@@ -427,33 +423,32 @@ apply(e){this.transcript.eventList.length===1&&(this.ended=this.step=``,this.set
 }
 settle(){clearTimeout(this.settleTimer),this.settleTimer=setTimeout(()=>{let{seq:e,shown:t}=this.transcript.thread
 ;this.settledSeq=e,t<=e&&this.sendReceipt(t),this.recount()
-},V)
+},B)
 }
 sendReceipt(e){let{transcript:t,party:n}=this
-;if(this.ended||t.sendReceipt(e),this.ended!==`over`)return;let[r]=R(Math.max(this.lateRead,t.storedRead),N(t.eventList),n,t.partyMap)
+;if(this.ended||t.sendReceipt(e),this.ended!==`over`)return;let[r]=L(Math.max(this.lateRead,t.storedRead),j(t.eventList),n,t.partyMap)
 ;if(!r||r.seq>e)return;this.lateRead=e;
 let i={...this.access,body:{id:`read-${e}`,kind:`read`,seq:e},keepalive:!0}
 ;this.client.call(`POST /v1/sessions/{session}/notices`,i).catch(()=>this.lateRead=0)
 }
-pollReceipts(e){this.receiptTimer=setTimeout(async()=>{this.state.unread.length&&(globalThis.document?.hidden||await this.connection.fetch(0).catch(()=>{}),this.receiptTimer&&this.pollReceipts(Math.min(1.2*e,U)))
+pollReceipts(e){this.receiptTimer=setTimeout(async()=>{this.state.unread.length&&(globalThis.document?.hidden||await this.connection.fetch(0).catch(()=>{}),this.receiptTimer&&this.pollReceipts(Math.min(1.2*e,H)))
 },e),Object(this.receiptTimer).unref?.()
 }
 findUnread(e){let{markedRead:t,thread:n,partyMap:r}=this.transcript
-,i=R(Math.max(t,n.shown),e,this.party,r).filter(({seq:e})=>e<=this.settledSeq)
+,i=L(Math.max(t,n.shown),e,this.party,r).filter(({seq:e})=>e<=this.settledSeq)
 ,a=this.state?.unread
 ;return a?.length===i.length&&i.every((e,t)=>e===a[t])?a:i}
 async renew(){let{issued:e=0,expires_at:t}=this.visit
-;if(Date.now()<Math.min(e+B,Date.parse(t)-B))return;let n=await this.client.call(`POST /v1/sessions/{session}/token`,this.access).catch(()=>null)
+;if(Date.now()<Math.min(e+z,Date.parse(t)-z))return;let n=await this.client.call(`POST /v1/sessions/{session}/token`,this.access).catch(()=>null)
 ;n&&this.visit.token&&this.client.update(this.visit,{...n,issued:Date.now()})
 }
 }
 ;function G(e,t){for(let n
  of e)queueMicrotask(()=>e.has(n)&&n(t))
 }
-function ue(){let e=new Map
-;return{getItem:t=>e.get(t)??null,setItem:(t,n)=>void e.set(t,n),removeItem:t=>void e.delete(t),key:t=>[...e.keys()][t]??null,get length(){return e.size}}}
 var K=(e,t,n)=>n?e.setItem(t,n):e.removeItem(t)
-,q=class{constructor(e,t){this.area=ue(),this.hasFailed=!1,this.unsaved=new Set,this.fail=()=>{this.hasFailed=!0,this.onFailure?.()
+,q=class{constructor(e,t){this.area=(function(){let e=new Map
+;return{getItem:t=>e.get(t)??null,setItem:(t,n)=>void e.set(t,n),removeItem:t=>void e.delete(t),key:t=>[...e.keys()][t]??null,get length(){return e.size}}})(),this.hasFailed=!1,this.unsaved=new Set,this.fail=()=>{this.hasFailed=!0,this.onFailure?.()
 },this.prefix=t;
 try{let t=typeof e==`string`?globalThis[e]:e
 ;`getAllKeys`in t?(this.backing=t,this.reload()):(t.getItem(`probe`),this.area=t)
@@ -485,36 +480,31 @@ keys(e){return Array.from({length:this.area.length},(e,t)=>this.area.key(t)??``)
 ;try{let n=atob((e.split(`.`)[1]??``).replaceAll(`-`,`+`).replaceAll(`_`,`/`))
 ;t=JSON.parse(decodeURIComponent(escape(n))).sub??e
 }catch{}return new TextEncoder().encode(t).reduce((e,t)=>BigInt.asUintN(64,(e^BigInt(t))*1099511628211n),14695981039346656037n).toString(16).padStart(16,`0`)}
-var Y=e=>!!e?.session
-;function de(e,t,n){let{key:r,contact:i,data:a,invitation:o,resume:s,continues:c,invited:l=``}=t
-;if(s)return e(`POST /v1/sessions/{session}/resume`,{path:{session:l},body:{token:s}});let[u,d,f]=[t.nick,t.text,t.identity].map(e=>e||void 0)
-,p={"Idempotency-Key":r}
-;return c&&d?e(`POST /v1/sessions/{session}/continue`,{path:{session:l},token:c,header:p,body:{text:d}}):o?e(`POST /v1/sessions/{session}/join`,{path:{session:l},header:p,body:{invitation:o,nick:u}}):e(`POST /v1/sessions`,{header:p,body:{service:n,nick:u,text:d,contact:i,data:a,identity:f}})}
-var et=3e3
-,X=`unknown`
-,Z=new WeakMap
-,Q=new Set
-;function tt(e){let{urls:t,service:n,name:r=n,storage:i,crypto:a=globalThis.crypto,...o}=e
+var oe=3e3
+,Y=`unknown`
+,X=new WeakMap
+,Z=new Set
+;function e(e){let{urls:t,service:n,name:r=n,storage:i,crypto:a=globalThis.crypto,...o}=e
 ,s=(e,t,n)=>{if(!t)throw TypeError(`Holdfast: ${e} must be ${n}`)}
 ;s(`urls`,t?.[0]&&t.every?.(e=>/^https?:\/\/[^?#\s]+$/.test(e)),`a list of HTTP URLs`),s(`service`,n?.trim?.(),`a name`),s(`name`,r?.trim?.(),`a name`),s(`storage`,!i||!!i.setItem&&(`key`in i||i.getAllKeys),`like localStorage or AsyncStorage`),s(`crypto`,a?.getRandomValues,`an object with getRandomValues`);
 let c={fetch:globalThis.fetch,WebSocket:globalThis.WebSocket,identity:s,onRetry:s,isBackground:s}
 ;for(let e
  of Object.keys({...c,...o}))s(e,e in c,`a known option`),s(e,typeof(o[e]??c[e])==`function`,`a function`);
-return new nt(e)}
+return new se(e)}
 var $=e=>e?J(e):``
-,nt=class{constructor(e){this.turn=0,this.options=e,this.network=new l(e),this.call=this.network.call,this.clock=this.network.clock;
+,se=class{constructor(e){this.turn=0,this.options=e,this.network=new l(e),this.call=this.network.call,this.clock=this.network.clock;
 let{storage:t}=e
-,n=t&&Z.get(t)
-;n?.hasFailed||n?.reload(),this.store=n??new q(t??`localStorage`,`holdfast.`),t&&this.store.settled&&Z.set(t,this.store),this.name=e.name??e.service,this.key=`visit.${this.name}`
+,n=t&&X.get(t)
+;n?.hasFailed||n?.reload(),this.store=n??new q(t??`localStorage`,`holdfast.`),t&&this.store.settled&&X.set(t,this.store),this.name=e.name??e.service,this.key=`visit.${this.name}`
 }
 visits(){return new Map(this.store.keys(`visit.`).map(e=>[e.slice(6),this.store.get(e)]))}
 async owner(){await this.store.settled;
 let e=this.stored
-;if(!e||(e.subject??X)!==X)return e?.subject??``;let t=$(e.identity)
+;if(!e||(e.subject??Y)!==Y)return e?.subject??``;let t=$(e.identity)
 ;if(e.session){let n={token:e.token,path:{session:e.session}}
-;t=(await p(()=>this.call(`GET /v1/sessions/{session}`,n)).catch(()=>null))?.identity_hash??X
+;t=(await f(()=>this.call(`GET /v1/sessions/{session}`,n)).catch(()=>null))?.identity_hash??Y
 }return this.stored?.key===e.key&&this.store.set(this.key,{...this.stored,subject:t}),t}
-service(e){return p(()=>this.call(`GET /v1/services/{service}`,{path:{service:this.options.service},query:{language:e}}))}
+service(e){return f(()=>this.call(`GET /v1/services/{service}`,{path:{service:this.options.service},query:{language:e}}))}
 async start(e={}){let t=await this.identify()
 ;if(this.creation)throw Error(`Holdfast: start is in progress`);this.forget();
 let n={...e,key:this.network.uid(),identity:t,subject:$(t)}
@@ -522,7 +512,7 @@ let n={...e,key:this.network.uid(),identity:t,subject:$(t)}
 async resume({preferStored:e=!1,anyOwner:t=!1}={}){let n=await this.identify()
 ,{service:r}=this.options
 ,[i,a]=[this.stored,$(n)]
-;if(this.unregister(),i&&i.subject!==``&&!n&&!t)return this.stop(),null;if(i&&!Y(i))return this.create(i);if(n&&(!i||Date.parse(i.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(n=await this.refresh(a)??n),this.call(`POST /v1/sessions/current`,{body:{service:r,identity:n??``}})))
+;if(this.unregister(),i&&i.subject!==``&&!n&&!t)return this.stop(),null;if(i&&!(e=>!!e?.session)(i))return this.create(i);if(n&&(!i||Date.parse(i.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(n=await this.refresh(a)??n),this.call(`POST /v1/sessions/current`,{body:{service:r,identity:n??``}})))
 ;if(this.stored?.key!==i?.key)return this.resume();if(e)return this.open({key:this.network.uid(),...i,subject:a},e)}else if(n&&i&&!e){let e=this.watch()
 ,t=await this.findSuccessor(i,n).catch(()=>null)
 ;e()||u();
@@ -540,7 +530,7 @@ for(let n
  of t.keys(`session.`))r.includes(e.split(`.`)[1])||t.remove(e);
 e||t.set(`reset.all`,this.network.uid());
 for(let e
- of Q)e();
+ of Z)e();
 this.unregister(),await t.settled
 }
 stop(){this.turn+=1,this.current?.stop(),this.stopListening?.(),this.current=this.creation=void 0
@@ -558,14 +548,14 @@ update(e,t){let{stored:n}=this
 }
 open(e,t){let n=t?{...e,...t,issued:Date.now()}:e
 ;if(JSON.stringify(this.stored)!==JSON.stringify(n)&&(this.stored??n).key===n.key&&this.store.set(this.key,n),!t&&this.current?.session===n.session)return this.current;this.current&&this.stop(),e.session!==n.session&&this.store.clear(`session.${e.session}.`);
-let[i,a]=[new le(this,n),this.watch()]
+let[i,a]=[new W(this,n),this.watch()]
 ,o=()=>{if(a())return i.recount();this.forget(n),i.clear()
 }
 ,s=r([`storage`,`pageshow`],o)
-;return Q.add(o),this.stopListening=()=>Q.delete(o)&&s(),this.current=i,i}
+;return Z.add(o),this.stopListening=()=>Z.delete(o)&&s(),this.current=i,i}
 async retry(e){let t=this.watch()
 ,n=0
-,r=await p(h(async()=>t()?e(n++>0):u(),()=>this.network.turn++),this.options.onRetry)
+,r=await f(m(async()=>t()?e(n++>0):u(),()=>this.network.turn++),this.options.onRetry)
 ;return t()?r:u()}
 watch(){let e=()=>`${this.turn} ${this.store.get(`reset.all`)} ${this.store.get(`reset.${this.key}`)}`
 ,t=e()
@@ -577,7 +567,7 @@ let t=this.watch()
 ;e===this.turn&&t()||u();
 let{stored:r}=this
 ;return n&&r&&r.subject!==``&&r.subject!==$(n)&&await this.reset([...this.visits()].flatMap(([e,t])=>t?.subject===r.subject?e:[])),n}
-async findSuccessor({session:e,token:t,party:n},r){let i=et
+async findSuccessor({session:e,token:t,party:n},r){let i=oe
 ,a=await this.call(`GET /v1/sessions/{session}`,{token:t,path:{session:e},timeoutMs:i}).then(({state:e,parties:t})=>e===`online`&&t.some(e=>e.party===n),e=>e.retryable)
 ,o={service:this.options.service,identity:r}
 ;return a?null:this.call(`POST /v1/sessions/current`,{body:o,timeoutMs:i})}
@@ -585,13 +575,16 @@ async refresh(e){try{let t=e&&await this.options.identity?.()
 ;return t&&$(t)===e?t:void 0}catch{throw new o(0)}}
 create(e){let{key:t,subject:n,contact:r,invitation:i,text:a}=e
 ,{turn:o}=this
-;return this.creation??=this.retry(async()=>(await this.store.settled,de(this.call,{...e,identity:await this.refresh(n)??e.identity},this.options.service))).then(e=>{this.creation=void 0;
+;return this.creation??=this.retry(async()=>(await this.store.settled,function(e,t,n){let{key:r,contact:i,data:a,invitation:o,resume:s,continues:c,invited:l=``}=t
+;if(s)return e(`POST /v1/sessions/{session}/resume`,{path:{session:l},body:{token:s}});let[u,d,f]=[t.nick,t.text,t.identity].map(e=>e||void 0)
+,p={"Idempotency-Key":r}
+;return c&&d?e(`POST /v1/sessions/{session}/continue`,{path:{session:l},token:c,header:p,body:{text:d}}):o?e(`POST /v1/sessions/{session}/join`,{path:{session:l},header:p,body:{invitation:o,nick:u}}):e(`POST /v1/sessions`,{header:p,body:{service:n,nick:u,text:d,contact:i,data:a,identity:f}})}(this.call,{...e,identity:await this.refresh(n)??e.identity},this.options.service))).then(e=>{this.creation=void 0;
 let o=this.open({key:t,subject:n,email:r?.email},e)
 ;return i&&a&&o.send(a),o},t=>{throw o===this.turn&&this.forget(e),t}),this.creation}
 unregister(){for(let e
  of this.store.keys(`unregister.`)){let t=()=>this.store.remove(e)
 ,n={...this.store.get(e),keepalive:!0}
-;p(()=>this.network.request(`DELETE /v1/sessions/{session}/push/{device}`,n)).then(t,t)
+;f(()=>this.network.request(`DELETE /v1/sessions/{session}/push/{device}`,n)).then(t,t)
 }}
 }
-;export{o as Problem,q as Store,tt as createClient,P as isReplyLater,J as subjectHash,e as uid,p as withRetry};
+;export{o as Problem,q as Store,e as createClient,N as isReplyLater,J as subjectHash,Q as uid,f as withRetry};

@@ -1,63 +1,65 @@
-// \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function e(t) {
+// \0@oxc-project+runtime@0.164.0/helpers/esm/typeof.js
+function p(e) {
 	"@babel/helpers - typeof";
-	return e = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return p = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, e(t);
+	}, p(e);
 }
-// \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function t(t, n) {
-	if (e(t) != "object" || !t) return t;
-	var r;
-	if (typeof Symbol < "u" && (r = t[Symbol.toPrimitive]) !== void 0) {
-		var i = r.call(t, n || "default");
-		if (e(i) != "object") return i;
-		throw TypeError("@@toPrimitive must return a primitive value.");
-	}
-	return (n === "string" ? String : Number)(t);
-}
-// \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function n(n, r, i) {
-	return (r = function(n) {
-		var r = t(n, "string");
-		return e(r) == "symbol" ? r : r + "";
-	}(r)) in n ? Object.defineProperty(n, r, {
-		value: i,
+// \0@oxc-project+runtime@0.164.0/helpers/esm/defineProperty.js
+function b(e, t, n) {
+	return (t = (
+	// \0@oxc-project+runtime@0.164.0/helpers/esm/toPropertyKey.js
+	function(e) {
+		var t = (
+		// \0@oxc-project+runtime@0.164.0/helpers/esm/toPrimitive.js
+		function(e, t) {
+			if (p(e) != "object" || !e) return e;
+			var n;
+			if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
+				var r = n.call(e, t);
+				if (p(r) != "object") return r;
+				throw TypeError("@@toPrimitive must return a primitive value.");
+			}
+			return String(e);
+		})(e, "string");
+		return p(t) == "symbol" ? t : t + "";
+	})(t)) in e ? Object.defineProperty(e, t, {
+		value: n,
 		enumerable: !0,
 		configurable: !0,
 		writable: !0
-	}) : n[r] = i, n;
+	}) : e[t] = n, e;
 }
-// \0@oxc-project+runtime@0.163.0/helpers/esm/checkPrivateRedeclaration.js
-function r(e, t) {
+// \0@oxc-project+runtime@0.164.0/helpers/esm/checkPrivateRedeclaration.js
+function x(e, t) {
 	if (t.has(e)) throw TypeError("Cannot initialize the same private elements twice on an object");
 }
-// \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateMethodInitSpec.js
-function i(e, t) {
-	r(e, t), t.add(e);
+// \0@oxc-project+runtime@0.164.0/helpers/esm/classPrivateMethodInitSpec.js
+function T(e, t) {
+	x(e, t), t.add(e);
 }
-// \0@oxc-project+runtime@0.163.0/helpers/esm/assertClassBrand.js
+// \0@oxc-project+runtime@0.164.0/helpers/esm/classPrivateFieldInitSpec.js
+function i(e, t, n) {
+	x(e, t), t.set(e, n);
+}
+// \0@oxc-project+runtime@0.164.0/helpers/esm/assertClassBrand.js
 function a(e, t, n) {
 	if (typeof e == "function" ? e === t : e.has(t)) return arguments.length < 3 ? t : n;
 	throw TypeError("Private element is not present on this object");
 }
-// \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldInitSpec.js
+// \0@oxc-project+runtime@0.164.0/helpers/esm/classPrivateFieldSet2.js
 function o(e, t, n) {
-	r(e, t), t.set(e, n);
+	return e.set(a(e, t), n), n;
 }
-// \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldGet2.js
+// \0@oxc-project+runtime@0.164.0/helpers/esm/classPrivateFieldGet2.js
 function s(e, t) {
 	return e.get(a(e, t));
 }
-// \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldSet2.js
-function c(e, t, n) {
-	return e.set(a(e, t), n), n;
-}
 // node_modules/marked/lib/marked.esm.js
-var l, u, d, f;
-function p() {
+var c, l, u, d, f, e, m, h;
+function g() {
 	return {
 		async: !1,
 		breaks: !1,
@@ -71,37 +73,44 @@ function p() {
 		walkTokens: null
 	};
 }
-var m = p();
-function h(e) {
-	m = e;
+var _ = g();
+function v(e) {
+	_ = e;
 }
-var g = { exec: () => null };
-function _(e) {
+function y(e) {
+	let t = e || _;
+	return Object.isExtensible(t) ? t : { ...t };
+}
+var t = { exec: () => null };
+function n(e) {
 	let t = [];
 	return (n) => {
 		let r = Math.max(0, Math.min(3, n - 1)), i = t[r];
 		return i || (i = e(r), t[r] = i), i;
 	};
 }
-function v(e, t = "") {
+var S = /(^|[^\[])\^/g;
+function C(e, t = "") {
 	let n = typeof e == "string" ? e : e.source, r = {
 		replace: (e, t) => {
 			let i = typeof t == "string" ? t : t.source;
-			return i = i.replace(x.caret, "$1"), n = n.replace(e, i), r;
+			return i = i.replace(S, "$1"), n = n.replace(e, i), r;
 		},
 		getRegex: () => new RegExp(n, t)
 	};
 	return r;
 }
-var y = ((e = "") => {
+var w = ((e = "") => {
 	try {
 		return !!RegExp("(?<=1)(?<!1)" + e);
 	} catch {
 		return !1;
 	}
-})(), b = "^ *([^\\n ].*)\\n {0,3}((?:\\| *)?:?-+:? *(?:\\| *:?-+:? *)*(?:\\| *)?)", x = {
+})(), r = /(?!-[ \t])(?:\|[ \t]*)?:?-+:?[ \t]*(?:\|[ \t]*:?-+:?[ \t]*)*(?:\|[ \t]*)?/, E = C(/^ *([^\n ][^\n]*)\n {0,3}(delimiter)/).replace("delimiter", r).getRegex(), D = /\[[\t\fxX\p{Z}]\]/u, O = /[hH][tT][tT][pP][sS]?|[fF][tT][pP]/, k = /(?:[\w-]+\.){0,10}?[a-zA-Z0-9-]*_(?:[\w-]*\.[\w-]+|[\w-]+|(?=[^\s<]))(?!\.?[\w-])/, A = "address|article|aside|base|basefont|blockquote|body|caption|center|col|colgroup|dd|details|dialog|dir|div|dl|dt|fieldset|figcaption|figure|footer|form|frame|frameset|h[1-6]|head|header|hr|html|iframe|legend|li|link|main|menu|menuitem|nav|noframes|ol|optgroup|option|p|param|search|section|summary|table|tbody|td|tfoot|th|thead|title|tr|track|ul", j = "script|pre|style|textarea", M = /\((?:\\[\s\S]|[^\\\(\)]+(?![^\\\(\)])|\((?:\\[\s\S]|[^\\\(\)]+(?![^\\\(\)]))*\))*\)/, ee = /<(?! )(?:[^<>]*?>|(?=[^<>]*<))/, te = {
 	codeRemoveIndent: /^(?: {0,3}\t| {1,4})/gm,
+	codeTrailingBlankLine: /\n[ \t]+$/,
 	listInterruptsParagraph: /^ {0,3}(?:[*+-]|0{0,8}1[.)])[ \t]+[^ \t\n]/,
+	tabIndentedLine: /\n *\t/,
 	indentCodeCompensation: /^( {1,3})(?:`{3}|~{3})/,
 	beginningSpace: /^[ \t]{1,3}/,
 	endingHash: /#$/,
@@ -126,38 +135,45 @@ var y = ((e = "") => {
 	blockquoteFenceClose: /^ {0,3}(`{3,}|~{3,})[ \t]*$/,
 	blockquoteListItemStart: /^ {0,3}(?:[*+-]|\d{1,9}[.)])(?:[ \t]|$)/,
 	nestedBlockMarker: /^ {0,3}(?:(?:[*+-]|\d{1,9}[.)])(?: |$)|> ?)/,
+	onlyMarkers: /^[-*+>\d.) \t]*[-*+>.)][ \t]*$/,
 	listSetextUnderline: /^ {0,3}(?:=+|-+)[ \t]*$/,
 	setextContinuationIndent: /\n[ \t]+/g,
 	listReplaceNesting: /^ {1,4}(?=( {4})*[^ ])/g,
-	listIsTask: /^\[[ xX]\][ \t]+\S/,
-	listReplaceTask: /^\[[ xX]\][ \t]+/,
-	listTaskCheckbox: /\[[ xX]\]/,
+	listIsTask: C(/^marker[ \t]+[^ \t\n]/, "u").replace("marker", D).getRegex(),
+	listReplaceTask: C(/^marker[ \t]+/, "u").replace("marker", D).getRegex(),
+	listTaskCheckbox: D,
 	anyLine: /\n.*\n/,
-	hrefBrackets: /^<(.*)>$/,
-	tableHeader: RegExp(b + "(?:\\n|$)"),
+	hrefBrackets: /^<([^\n]*)>$/,
+	tableHeader: C(/^header(?:\n|$)/).replace("header", E).getRegex(),
 	tableDelimiter: /[:|]/,
+	tableDelimiterRow: C(/^(?=[- \t]*[:|])[ \t]*delimiter$/).replace("delimiter", r).getRegex(),
 	tableContent: /[^ \t\r\n]/,
-	tableAlignChars: /^\||\| *$/g,
 	tableRowBlankLine: /\n[ \t]*$/,
-	tableAlignRight: /^ *-+: *$/,
-	tableAlignCenter: /^ *:-+: *$/,
-	tableAlignLeft: /^ *:-+ *$/,
-	startATag: /^<a /i,
-	endATag: /^<\/a>/i,
+	tableAlignChars: /^\||\|[ \t]*$/g,
+	tableAlignRight: /^[ \t]*-+:[ \t]*$/,
+	tableAlignCenter: /^[ \t]*:-+:[ \t]*$/,
+	tableAlignLeft: /^[ \t]*:-+[ \t]*$/,
+	startATag: /^<a[ \t\n\f]/i,
+	endATag: /^<\/a[ \t\n\f]*>/i,
 	startPreScriptTag: /^<(pre|code|kbd|script)(\s|>)/i,
 	endPreScriptTag: /^<\/(pre|code|kbd|script)(\s|>)/i,
 	startAngleBracket: /^</,
 	endAngleBracket: />$/,
+	bracketOrBacktick: /[`[\]]/,
 	pedanticHrefTitle: /^([^'"]*[^\s])\s+(['"])(.*)\2/,
-	unicodeAlphaNumeric: /[\p{L}\p{N}]/u,
+	unicodeAlphaNumeric: /[\p{L}\p{N}\p{M}\p{Cf}]/u,
+	backtickRunOrEscape: /`+|\\([\p{P}\p{S}])/gu,
+	codeSpanBoundary: C(/\\[\p{P}\p{S}]|`+|html|\[|\](?:destination)?/u, "gu").replace("html", ee).replace("destination", M).getRegex(),
 	numericCharacterReference: /&#(?:(\d{1,7})|[Xx]([A-Fa-f0-9]{1,6}));/,
 	numericCharacterReferenceOrAmpersand: /&#(?:(\d{1,7})|[Xx]([A-Fa-f0-9]{1,6}));|&(?!(#\d{1,7}|#[Xx][a-fA-F0-9]{1,6}|\w+);)/g,
 	escapeTest: /[&<>"']/,
 	escapeReplace: /[&<>"']/g,
 	escapeTestNoEncode: /[<>"']|&(?!(#\d{1,7}|#[Xx][a-fA-F0-9]{1,6}|\w+);)/,
 	escapeReplaceNoEncode: /[<>"']|&(?!(#\d{1,7}|#[Xx][a-fA-F0-9]{1,6}|\w+);)/g,
-	caret: /(^|[^\[])\^/g,
+	caret: S,
 	percentDecode: /%25/g,
+	unchangedUrl: /^[\w\-.!~*'();/?:@&=+$,#%]*$/,
+	percentDecodeHex: /%25(?=[0-9a-fA-F]{2})/g,
 	findPipe: /\|/g,
 	splitPipe: / \|/,
 	slashPipe: /\\\|/g,
@@ -166,182 +182,212 @@ var y = ((e = "") => {
 	notSpaceStart: /^\S*/,
 	endingNewline: /\n$/,
 	listItemRegex: (e) => RegExp(`^( {0,3}${e})((?:[	 ][^\\n]*)?(?:\\n|$))`),
-	nextBulletRegex: _((e) => RegExp(`^ {0,${e}}(?:[*+-]|\\d{1,9}[.)])((?:[ 	][^\\n]*)?(?:\\n|$))`)),
-	hrRegex: _((e) => RegExp(`^ {0,${e}}((?:-[ 	]*){3,}|(?:_[ 	]*){3,}|(?:\\*[ 	]*){3,})(?:\\n+|$)`)),
-	fencesBeginRegex: _((e) => RegExp(`^ {0,${e}}(?:\`{3,}(?=[^\`\\n]*(?:\\n|$))|~~~)`)),
-	headingBeginRegex: _((e) => RegExp(`^ {0,${e}}#{1,6}(?:[ \\t\\n]|$)`)),
-	pedanticHeadingBeginRegex: _((e) => RegExp(`^ {0,${e}}#`)),
-	htmlBeginRegex: _((e) => RegExp(`^ {0,${e}}(?:</?(?:${ie})(?:[ \\t]+|\\n|$|/?>)|<(?:(?:script|pre|style|textarea)(?:[\\s>]|$)|!--)|<\\?|<![A-Za-z]|<!\\[CDATA\\[)`, "i")),
-	blockquoteBeginRegex: _((e) => RegExp(`^ {0,${e}}>`)),
+	nextBulletRegex: n((e) => RegExp(`^ {0,${e}}(?:[*+-]|\\d{1,9}[.)])((?:[ 	][^\\n]*)?(?:\\n|$))`)),
+	hrRegex: n((e) => RegExp(`^ {0,${e}}((?:-[ 	]*){3,}|(?:_[ 	]*){3,}|(?:\\*[ 	]*){3,})(?:\\n+|$)`)),
+	fencesBeginRegex: n((e) => RegExp(`^ {0,${e}}(?:\`{3,}(?=[^\`\\n]*(?:\\n|$))|~~~)`)),
+	headingBeginRegex: n((e) => RegExp(`^ {0,${e}}#{1,6}(?:[ \\t\\n]|$)`)),
+	pedanticHeadingBeginRegex: n((e) => RegExp(`^ {0,${e}}#`)),
+	htmlBeginRegex: n((e) => C(/^ {0,indent}(?:<\/?(?:tag)(?:[ \t]+|\n|$|\/?>)|<(?:(?:rawTag)(?:[\s>]|$)|!--)|<\?|<![A-Za-z]|<!\[CDATA\[)/, "i").replace("indent", String(e)).replace("tag", A).replace("rawTag", j).getRegex()),
+	blockquoteBeginRegex: n((e) => RegExp(`^ {0,${e}}>`)),
 	nestedContainerMarkers: /^(?: {0,3}(?:(?:[*+-]|\d{1,9}[.)])[ \t]+|>[ \t]?))+/,
-	listTextInterrupt: /^(?:[><]|#{1,6}(?:[ \t]|$)|```|~~~|(?:[*+-]|\d{1,9}[.)])(?:[ \t]|$)|(?:=+|-+)[ \t]*$|(?:[-*_][ \t]*){3,}$)|\|/
-}, ee = /^(?:[ \t]*(?:\n|$))+/, S = /^((?: {4}| {0,3}\t)[^\n]+(?:\n(?:[ \t]*(?:\n|$))*)?)+/, te = /^ {0,3}(`{3,}(?=[^`\n]*(?:\n|$))|~{3,})([^\n]*)(?:\n|$)(?:|([\s\S]*?)(?:\n|$))(?: {0,3}(?:(?=`)\1`*|(?=~)\1~*)[ \t]*(?=\n|$)|$)/, C = /^ {0,3}((?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/, ne = /^ {0,3}(#{1,6})(?=[ \t\n]|$)(.*)(?:\n+|$)/, w = / {0,3}#{1,6}(?:[ \t\n]|$)/, re = / {0,3}(?:[*+-]|\d{1,9}[.)])/, ie = "address|article|aside|base|basefont|blockquote|body|caption|center|col|colgroup|dd|details|dialog|dir|div|dl|dt|fieldset|figcaption|figure|footer|form|frame|frameset|h[1-6]|head|header|hr|html|iframe|legend|li|link|main|menu|menuitem|meta|nav|noframes|ol|optgroup|option|p|param|search|section|summary|table|tbody|td|tfoot|th|thead|title|tr|track|ul", T = v(" {0,3}(?:</?(?:tag)(?:[ \\t]+|\\n|/?>)|<(?:(?:script|pre|style|textarea)(?:[\\s>]|$)|!--)|<\\?|<![A-Za-z]|<!\\[CDATA\\[)").replace("tag", ie).getRegex(), ae = /^(?!bull |blockCode|fences|blockquote|heading|html|table)((?:.|\n(?![ \t]*\n|listInterrupt|fences|blockquote|heading|hr|html|table))+?)\n {0,3}(=+|-+)[ \t]*(?:\n+|$)/, oe = (e, t = x.listInterruptsParagraph) => v(ae).replace("listInterrupt", t).replace(/bull/g, re).replace(/blockCode/g, /(?: {4}| {0,3}\t)/).replace(/fences/g, / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~{3,})/).replace(/blockquote/g, / {0,3}>/).replace(/heading/g, e).replace(/hr/g, / {0,3}(?:(?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/).replace(/\|table/g, "").replace(/html/g, T).getRegex(), se = oe(w), ce = v(ae).replace("listInterrupt", x.listInterruptsParagraph).replace(/bull/g, re).replace(/blockCode/g, /(?: {4}| {0,3}\t)/).replace(/fences/g, / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~{3,})/).replace(/blockquote/g, / {0,3}>/).replace(/heading/g, w).replace(/hr/g, / {0,3}(?:(?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/).replace(/table/g, / {0,3}\|?(?:[:\- ]*\|)+[\:\- ]*\n/).replace(/html/g, T).getRegex(), le = /^([^\n]+(?:\n(?!hr|heading|lheading|blockquote|fences|list|html|table|[ \t]+\n)[^\n]+)*)/, ue = /^[^\n]+/, de = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\\n]|\n(?![ \t]*\n))+/, et = v(/^ {0,3}\[(label)\]: *(?:\n[ \t]*)?([^<\s][^\s]*|<(?:\\.|[^\n<>\\])*>)(?:(?: +(?:\n[ \t]*)?| *\n[ \t]*)(title))? *(?:\n+|$)/).replace("label", de).replace("title", /(?:"(?:\\[^\n]|\\(?=\n)|[^"\\\n]|\n(?![ \t]*\n))*"|'(?:\\[^\n]|\\(?=\n)|[^'\\\n]|\n(?![ \t]*\n))*'|\((?:\\[^\n]|\\(?=\n)|[^()\\\n]|\n(?![ \t]*\n))*\))/).getRegex(), tt = v(/^(bull)([ \t][^\n]*?)?(?:\n|$)/).replace(/bull/g, re).getRegex(), nt = /<!--(?:-?>|[\s\S]*?(?:-->|$))/, rt = v("^ {0,3}(?:<(script|pre|style|textarea)(?:[\\s>]|$)[\\s\\S]*?(?:</(?:script|pre|style|textarea)>[^\\n]*\\n*|$)|comment[^\\n]*(\\n+|$)|<(?=\\?)[\\s\\S]*?(?:\\?>[^\\n]*\\n*|$)|<![A-Z][\\s\\S]*?(?:>[^\\n]*\\n*|$)|<!\\[CDATA\\[[\\s\\S]*?(?:\\]\\]>[^\\n]*\\n*|$)|</?(tag)(?:[ \\t]+|\\n|/?>|$)[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|<(?!(?:script|pre|style|textarea)(?![a-z0-9-]))([a-z][a-z0-9-]*)(?:attribute)*?[ \\t]*/?>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|</[a-z][a-z0-9-]*[ \\t]*>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$))", "i").replace("comment", nt).replace("tag", ie).replace("attribute", /[ \t]+[a-zA-Z:_][\w.:-]*(?:[ \t]*=[ \t]*"[^"\n]*"|[ \t]*=[ \t]*'[^'\n]*'|[ \t]*=[ \t]*[^\s"'=<>`]+)?/).getRegex(), it = (e, t = w) => v(le).replace("hr", C).replace("heading", t).replace("|lheading", "").replace("|table", "").replace("blockquote", " {0,3}>").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", e).replace("html", T).getRegex(), at = it(x.listInterruptsParagraph), E = / {0,3}(?:[*+-]|\d{1,9}[.)])(?:[ \t]|\n|$)/, ot = it(E), st = / {0,3}> ?(?:(?!blank)(paragraph)|[^\n]*)(?:\n|$)/, ct = (e) => v(/^(first)(?:next)*/).replace("first", v(st).replace("blank", /[ \t]*(?:\n|$)| {4}/).getRegex()).replace("next", v(st).replace("blank", /[ \t]*(?:\n|$)/).getRegex()).replace(/paragraph/g, e).getRegex(), lt = {
-	blockquote: ct(ot),
-	code: S,
-	def: et,
-	fences: te,
-	heading: ne,
-	hr: C,
-	html: rt,
-	lheading: se,
-	lheadingAfterDef: v(se).replace("(?: {4}| {0,3}\\t)|", "").getRegex(),
-	list: tt,
-	newline: ee,
-	paragraph: at,
-	table: g,
-	text: ue
-}, ut = v(b + "(?:\\n((?:(?! *\\n|hr|heading|blockquote|code|fences|list|html).*(?:\\n|$))*)\\n*|$)").replace("hr", C).replace("heading", w).replace("blockquote", " {0,3}>").replace("code", "(?: {4}| {0,3}	)[^\\n]").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", E).replace("html", T).getRegex(), dt = {
-	...lt,
-	lheading: ce,
-	lheadingAfterDef: v(ce).replace("(?: {4}| {0,3}\\t)|", "").getRegex(),
-	table: ut,
-	paragraph: v(le).replace("hr", C).replace("heading", w).replace("|lheading", "").replace("table", x.tableHeader).replace("blockquote", " {0,3}>").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", x.listInterruptsParagraph).replace("html", T).getRegex()
-}, en = / {0,3}#{1,6}(?:\s|$)/, tn = oe(en, /bull /), nn = {
-	...lt,
-	blockquote: ct(it(E, en)),
-	html: v("^ *(?:comment(?: *\\n|\\s*$)|<(tag)[\\s\\S]+?</\\1>(?: *\\n{2,}|\\s*$)|<tag(?:\"[^\"]*\"|'[^']*'|\\s[^'\"/>\\s]*)*?/?>(?: *\\n{2,}|\\s*$))").replace("comment", nt).replace(/tag/g, "(?!(?:a|em|strong|small|s|cite|q|dfn|abbr|data|time|code|var|samp|kbd|sub|sup|i|b|u|mark|ruby|rt|rp|bdi|bdo|span|br|wbr|ins|del|img)\\b)\\w+(?!:|[^\\w\\s@]*@)\\b").getRegex(),
+	listHtmlBlockStart: C(/^ {0,3}(?:(<(?:rawTag)(?:[\s>]|$))|(<!--)|(<\?)|(<![A-Za-z])|(<!\[CDATA\[))/, "i").replace("rawTag", j).getRegex(),
+	listHtmlBlockEnds: [
+		C(/<\/(?:rawTag)>/, "i").replace("rawTag", j).getRegex(),
+		/-->/,
+		/\?>/,
+		/>/,
+		/\]\]>/
+	],
+	nestedListMarkerSpace: /^([*+-]|\d{1,9}[.)])[ \t]+/,
+	listTextInterrupt: /^(?:[><]|#{1,6}(?:[ \t]|$)|```|~~~|(?:[*+-]|\d{1,9}[.)])(?:[ \t]|$)|(?:=+|-+)[ \t]*$|(?:[-*_][ \t]*){3,}$)|\|/,
+	urlStart: C(/(?:protocol):\/\/|www\./, "g").replace("protocol", O).getRegex(),
+	urlDomain: C(/(?!invalidDomain)[a-zA-Z0-9\-]/, "y").replace("invalidDomain", k).getRegex(),
+	notBeforeProtocol: /[a-zA-Z]/,
+	notBeforeWww: /[^\s*_~(]/,
+	urlEnd: /[\s<]|$/g,
+	urlEndOrDelimiter: /([\s<]|$)|[*~]|_(?![a-zA-Z0-9])|[^a-zA-Z0-9]_/g,
+	urlDelimiters: /[*_~]/g,
+	orderedListText: /^ {0,3}\d{1,9}[.)][ \t]+[^ \t\n]/
+}, ne = /^(?:[ \t]*(?:\n|$))+/, re = /^((?: {4}| {0,3}\t)[^\n]+(?:\n(?:[ \t]*(?:\n|$))*)?)+/, ie = /^ {0,3}(`{3,}(?=[^`\n]*(?:\n|$))|~{3,})([^\n]*)(?:\n|$)(?:|([\s\S]*?)(?:\n|$))(?: {0,3}(?:(?=`)\1`*|(?=~)\1~*)[ \t]*(?=\n|$)|$)/, N = /^ {0,3}((?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/, P = /^ {0,3}(#{1,6})(?=[ \t\n]|$)([^\n]*)(?:\n+|$)/, F = / {0,3}#{1,6}(?:[ \t\n]|$)/, I = / {0,3}(?:[*+-]|\d{1,9}[.)])/, ae = / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~~~)[^\n]*(?:\n|$)/, oe = (e) => e.replace(/[a-z]/g, (e) => `[${e}${e.toUpperCase()}]`), se = (e) => C(" {0,3}(?:</?(?:tag)(?:[ \\t]+|\\n|/?>tagAtEnd)|<(?:(?:rawText)(?:[\\s>]|$)|!--)|<\\?|<![A-Za-z]|<!\\[CDATA\\[)").replace("tagAtEnd", e ? "" : "|$").replace("tag", e ? A + "|meta" : oe(A)).replace("rawText", e ? j : oe(j)).getRegex(), ce = se(!1), le = se(!0), ue = /^(?!bull |blockCode|fences|blockquote|heading|html)(lineChar+(?:\n(?![ \t]*\n|listInterrupt|fences|blockquote|heading|hr|html)lineChar+)*?)\n {0,3}(=+|-+)[ \t]*(?:\n+|$)/, de = (e, t, n = te.listInterruptsParagraph, r = ce) => C(e).replace(/listInterrupt/g, n).replace(/bull/g, I).replace(/blockCode/g, /(?: {4}| {0,3}\t)/).replace(/fences/g, / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~{3,})/).replace(/blockquote/g, / {0,3}>/).replace(/heading/g, t).replace(/hr/g, / {0,3}(?:(?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/).replace(/html/g, r).getRegex(), fe = de(C(ue).replace(/lineChar/g, /[^\n]/).getRegex(), F), pe = /^(?!listInterrupt|fences|blockquote|heading|html)([^\n]+(?:\n(?![ \t]*\n|listInterrupt|fences|blockquote|heading|hr|html)[^\n]+)*?)\n {0,3}(=+|-+)[ \t]*(?:\n+|$)/, me = /^(?:bull |blockCode)/, he = /^(?:[ \t]*(?:\n|$)|listInterrupt|fences|blockquote|heading|hr|html)/, ge = /\n(?:[ \t]*\n|listInterrupt|fences|blockquote|heading|hr|html)/, _e = /\n(?:listInterrupt|fences|blockquote|heading|hr|html| {0,3}(?:=+|-+)[ \t]*(?:\n|$))/, L = {
+	emailLocalChar: /[A-Za-z0-9._+-]/,
+	emailLocalRun: /^(?:[A-Za-z0-9._+-]|\\[._+-])+/,
+	startsWithEmailEscape: /^\\[._+-]/,
+	...te,
+	lheadingStartBlocker: de(me, F),
+	lheadingLineInterrupt: de(he, F),
+	lheadingContInterrupt: de(ge, F),
+	defInterrupt: de(_e, F)
+}, et = /^([^\n]+(?:\n(?!hr|heading|lheading|blockquote|fences|list|html|table|[ \t]+(?:\n|$))[^\n]+)*)/, tt = /^[^\n]+/, nt = /(?![ \t\n]*\])(?:\\[\s\S]|[^\[\]\\\n]+(?![^\[\]\\\n])|\n(?![ \t]*\n))+/, rt = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\\n]+(?![^\[\]\\\n])|\n(?![ \t]*\n))+/, it = C(/^ {0,3}\[(label)\]:[ \t]*(?:\n[ \t]*)?([^<\x00-\x20\x7f][^\x00-\x20\x7f]*|<(?:\\.|[^\n<>\\]+(?![^\n<>\\]))*>)(?:(?:[ \t]+(?:\n[ \t]*)?|[ \t]*\n[ \t]*)(title))?[ \t]*(?:\n+|$)/).replace("label", nt).replace("title", C(/(?:"(?:esc|[^"\\\n]|nl)*"|'(?:esc|[^'\\\n]|nl)*'|\((?:esc|[^()\\\n]|nl)*\))/).replace(/esc/g, /\\[^\n]|\\(?=\n)/).replace(/nl/g, /\n(?![ \t]*\n)/).getRegex()).getRegex(), at = C(/^(bull)([ \t][^\n]*?)?(?:\n|$)/).replace(/bull/g, I).getRegex(), ot = /<!--(?:-?>|[\s\S]*?(?:-->|$))/, st = /[ \t]+[a-zA-Z:_][\w.:-]*(?:[ \t]*=[ \t]*"[^"\n]*"|[ \t]*=[ \t]*'[^'\n]*'|[ \t]*=[ \t]*[^ \t-\r"'=<>`]+)?/, ct = C("^ {0,3}(?:<(rawTag)(?:[\\s>]|$)[\\s\\S]*?(?:</(?:rawTag)>[^\\n]*\\n*|$)|comment[^\\n]*(\\n+|$)|<(?=\\?)[\\s\\S]*?(?:\\?>[^\\n]*\\n*|$)|<![A-Z][\\s\\S]*?(?:>[^\\n]*\\n*|$)|<!\\[CDATA\\[[\\s\\S]*?(?:\\]\\]>[^\\n]*\\n*|$)|</?(tag)(?:[ \\t]+|(?=\\n)|/?>|$)[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|<(?!(?:rawTag)(?![a-z0-9-]))([a-z][a-z0-9-]*)(?:attribute)*?[ \\t]*/?>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|</[a-z][a-z0-9-]*[ \\t]*>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$))", "i").replace("comment", ot).replace("tag", A).replace(/rawTag/g, j).replace("attribute", st).getRegex(), lt = (e, t = F, n = !1, r = ce) => C(et).replace("hr", N).replace("heading", t).replace("|lheading", "").replace(n ? "table" : "|table", n ? L.tableHeader : "").replace("blockquote", " {0,3}>").replace("fences", ae).replace("list", e).replace("html", r).getRegex(), ut = lt(L.listInterruptsParagraph), dt = lt(L.listInterruptsParagraph, F, !0);
+function ft(e) {
+	return e === dt ? ut : e;
+}
+var pt = C(/bull(?:[ \t]|\n|$)/).replace("bull", I).getRegex(), mt = lt(pt), ht = / {0,3}> ?(?:(?!blank)(paragraph)|[^\n]*)(?:\n|$)/, gt = (e) => C(/^(first)(?:next)*/).replace("first", C(ht).replace("blank", /[ \t]*(?:\n|$)| {4}/).getRegex()).replace("next", C(ht).replace("blank", /[ \t]*(?:\n|$)/).getRegex()).replace(/paragraph/g, e).getRegex(), _t = {
+	blockquote: gt(mt),
+	code: re,
+	def: it,
+	fences: ie,
+	heading: P,
+	hr: N,
+	html: ct,
+	lheading: fe,
+	lheadingAfterDef: de(pe, F),
+	list: at,
+	newline: ne,
+	paragraph: ut,
+	table: t,
+	text: tt
+}, en = C(/ {0,3}<(?:(?!(?:rawTag)(?![a-z0-9-]))[a-z][a-z0-9-]*(?:attribute)*?[ \t]*\/?|\/[a-z][a-z0-9-]*[ \t]*)>[ \t]*(?:\n|$)/, "i").replace("rawTag", j).replace("attribute", st).getRegex(), tn = C(/^header(?:\n((?:(?![ \t]*(?:\n|\|[ \t]*(?:\n|$))|hr|heading|blockquote|code|fences|list|html|tagLine)[^\n]*(?:\n|$))*)\n*|$)/, "i").replace("header", E).replace("hr", N).replace("heading", F).replace("blockquote", " {0,3}>").replace("code", "(?: {4}| {0,3}	)[^\\n]").replace("fences", ae).replace("list", pt).replace("html", ce).replace("tagLine", en).getRegex(), nn = {
+	..._t,
+	table: tn,
+	paragraph: dt
+}, rn = / {0,3}#{1,6}(?:\s|$)/, an = de(C(ue).replace(/lineChar/g, /./).getRegex(), rn, /bull /, le), on = {
+	..._t,
+	blockquote: gt(lt(pt, rn, !1, le)),
+	html: C("^ *(?:comment(?: *\\n|\\s*$)|<(tag)[\\s\\S]+?</\\1>(?: *\\n{2,}|\\s*$)|<tag(?:\"[^\"]*\"|'[^']*'|\\s[^'\"/>\\s]*)*?/?>(?: *\\n{2,}|\\s*$))").replace("comment", ot).replace(/tag/g, "(?!(?:a|em|strong|small|s|cite|q|dfn|abbr|data|time|code|var|samp|kbd|sub|sup|i|b|u|mark|ruby|rt|rp|bdi|bdo|span|br|wbr|ins|del|img)\\b)\\w+(?!:|[^\\w\\s@]*@)\\b").getRegex(),
 	def: /^ *\[([^\]]+)\]: *<?([^\s>]+)>?(?: +(["(][^\n]+[")]))? *(?:\n+|$)/,
 	heading: /^(#{1,6})(.*)(?:\n+|$)/,
-	fences: g,
+	fences: t,
 	lheading: /^(.+?)\n {0,3}(=+|-+) *(?:\n+|$)/,
-	paragraph: v(le).replace("hr", C).replace("heading", " *#{1,6} *[^\n]").replace("|table", "").replace("blockquote", " {0,3}>").replace("|fences", "").replace("|list", "").replace("|html", "").replace("lheading", tn).getRegex()
-}, rn = /^\\([!"#$%&'()*+,\-./:;<=>?@\[\]\\^_`{|}~])/, an = /^(`+)([^`]|[^`][\s\S]*?[^`])\1(?!`)/, on = /^( {2,}|\\)\n(?!\s*$)[ \t]*/, sn = /^(`+|[^`])(?:(?= {2,}\n)|[\s\S]*?(?:(?=[\\<!\[`*_]|\b_|$)|[^ ](?= {2,}\n)))/, D = /[\p{P}\p{S}]/u, O = /[\s\p{P}\p{S}]/u, k = /[^\s\p{P}\p{S}]/u, cn = v(/^((?![*_])punctSpace)/, "u").replace(/punctSpace/g, O).getRegex(), ln = /[\p{Pi}\p{Ps}"']/u, un = /(?!~)[\p{P}\p{S}]/u, dn = /(?!~)[\s\p{P}\p{S}]/u, er = /(?:[^\s\p{P}\p{S}]|~)/u, tr = v(/link|precode-code|html/, "g").replace("link", /\[(?:[^\[\]`]|(?<a>`+)[^`]+\k<a>(?!`))*?\]\((?:\\[\s\S]|[^\\\(\)]|\((?:\\[\s\S]|[^\\\(\)])*\))*\)/).replace("precode-", y ? "(?<!`)()" : "(^^|[^`])").replace("code", /(?<b>`+)[^`]+\k<b>(?!`)/).replace("html", /<(?! )(?:[^<>]*?>|(?=[^<>]*<))/).getRegex(), nr = /^(?:\*+(?:((?!\*)punct)|([^\s*]))?)|^_+(?:((?!_)punct)|([^\s_]))?/, rr = v(nr, "u").replace(/punct/g, D).getRegex(), ir = v(nr, "u").replace(/punct/g, un).getRegex(), ar = v(/^(?:\*+(?:((?!\*)(?!openQuote)punct)|([^\s*]))?)|^_+(?:((?!_)(?!openQuote)punct)|([^\s_]))?/, "u").replace(/openQuote/g, ln).replace(/punct/g, D).getRegex(), or = "^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)punctSpace(\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|notPunctSpace(\\*+)(?=notPunctSpace)", sr = v(or, "gu").replace(/notPunctSpace/g, k).replace(/punctSpace/g, O).replace(/punct/g, D).getRegex(), cr = v(or, "gu").replace(/\(\?=\[\\s\]\|\$\)/g, "(?=~*(?:[\\s]|$))").replace(/\(\?=punctSpace\|\$\)/g, "(?=~*(?:punctSpace|$))").replace(/\(\?=notPunctSpace\)/g, `(?=~*${k.source})`).replace(/\(\?=punct\)/g, "(?=~*punct)").replace(/notPunctSpace/g, er).replace(/punctSpace/g, dn).replace(/punct/g, un).getRegex(), lr = v("^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)[\\s](\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|(?:(?!\\*)punct|notPunctSpace)(\\*+)(?!\\*)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, k).replace(/punctSpace/g, O).replace(/punct/g, D).getRegex(), ur = v("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)punctSpace(_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)", "gu").replace(/notPunctSpace/g, k).replace(/punctSpace/g, O).replace(/punct/g, D).getRegex(), dr = v("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)[\\s](_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)|(?:(?!_)punct|notPunctSpace)(_+)(?!_)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, k).replace(/punctSpace/g, O).replace(/punct/g, D).getRegex(), ei = v(/^~~?(?:((?!~)punct)|[^\s~])/, "u").replace(/punct/g, D).getRegex(), ti = v("^[^~]+(?=[^~])|(?!~)punct(~~?)(?=[\\s]|$)|notPunctSpace(~~?)(?!~)(?=punctSpace|$)|(?!~)punctSpace(~~?)(?=notPunctSpace)|[\\s](~~?)(?!~)(?=punct)|(?!~)punct(~~?)(?!~)(?=punct)|notPunctSpace(~~?)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, k).replace(/punctSpace/g, O).replace(/punct/g, D).getRegex(), ni = /\\([!"#$%&'()*+,\-./:;<=>?@\[\]\\^_`{|}~])/g, ri = v(/(`+)(?:[^`]|[^`][\s\S]*?[^`])\1(?!`)|`+|\\(punct)/, "gu").replace(/punct/g, D).getRegex(), ii = v(/^<(scheme:[^ \x00-\x1f<>]*|email)>/).replace("scheme", /[a-zA-Z][a-zA-Z0-9+.-]{1,31}/).replace("email", /[a-zA-Z0-9.!#$%&'*+/=?^_`{|}~-]+(@)[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?(?:\.[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?)+(?![-_])/).getRegex(), ai = v(nt).replace("(?:-->|$)", "-->").getRegex(), oi = v("^comment|^</[a-zA-Z][a-zA-Z0-9-]*\\s*>|^<[a-zA-Z][a-zA-Z0-9-]*(?:attribute)*?\\s*/?>|^<\\?[\\s\\S]*?\\?>|^<![a-zA-Z]+\\s[\\s\\S]*?>|^<!\\[CDATA\\[[\\s\\S]*?\\]\\]>").replace("comment", ai).replace("attribute", /\s+[a-zA-Z:_][\w.:-]*(?:\s*=\s*"[^"]*"|\s*=\s*'[^']*'|\s*=\s*[^\s"'=<>`]+)?/).getRegex(), si = /\[(?:\\[\s\S]|[^\[\]\\])*\]/, A = v(/(?:\[(?:brackets|\\[\s\S]|[^\[\]\\])*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\])|[^\[\]\\`])*?/).replace("brackets", si).getRegex(), j = /\\[^ \t\n\x00-\x1f]|\\(?=[ \t\n])|[^ \t\n\x00-\x1f\\()]/, ci = v(/\((?:char)*\)/).replace("char", j).getRegex(), li = v(/\((?:char|p1)*\)/).replace("char", j).replace("p1", ci).getRegex(), ui = v(/\((?:char|p2)*\)/).replace("char", j).replace("p2", li).getRegex(), di = v(/(?!<)(?:char|p3)+/).replace("char", j).replace("p3", ui).getRegex(), ea = v(/^!?\[(label)\]\([ \t\n]*(href)(?:(?:[ \t]+(?:\n[ \t]*)?|\n[ \t]*)(title))?[ \t\n]*\)/).replace("label", A).replace("href", v(/<(?:\\.|[^\n<>\\])*>|bareHref|(?=\))/).replace("bareHref", di).getRegex()).replace("title", /"(?:\\[\s\S]|[^"\\])*"|'(?:\\[\s\S]|[^'\\])*'|\((?:\\[\s\S]|[^()\\])*\)/).getRegex(), ta = v(/^!?\[(label)\]\[(ref)\]/).replace("label", A).replace("ref", de).getRegex(), na = v(/^!?\[(ref)\](?:\[\])?/).replace("ref", de).getRegex(), ra = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\]){1,999}/, ia = v(/(?:[^\[\]\\`]*(?:\[(?:brackets|\\[\s\S]|[^\[\]\\])*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\]))){0,999}?[^\[\]\\`]*?/).replace("brackets", si).getRegex(), aa = v("reflink|nolink(?!\\()", "g").replace("reflink", v(/^!?\[(label)\]\[(ref)\]/).replace("label", ia).replace("ref", ra).getRegex()).replace("nolink", v(/^!?\[(ref)\](?:\[\])?/).replace("ref", ra).getRegex()).getRegex(), oa = /[hH][tT][tT][pP][sS]?|[fF][tT][pP]/, sa = /[a-zA-Z0-9-_]+(?:\.[a-zA-Z0-9-_]*[a-zA-Z0-9])+(?![\w-])/, ca = v(/[A-Za-z0-9._+-]+@domain/).replace("domain", sa).getRegex(), la = v(/(?:mailto:email|xmpp:email(?:\/[A-Za-z0-9@.]+)?)/).replace(/email/g, ca).getRegex(), ua = {
-	_backpedal: g,
-	anyPunctuation: ni,
-	anyPunctuationOutsideCode: ri,
-	autolink: ii,
+	paragraph: C(et).replace("hr", N).replace("heading", " *#{1,6} *[^\n]").replace("|table", "").replace("blockquote", " {0,3}>").replace("|fences", "").replace("|list", "").replace("|html", "").replace("lheading", an).getRegex()
+}, sn = /^\\([!"#$%&'()*+,\-./:;<=>?@\[\]\\^_`{|}~])/, cn = /^(`+)([^`]|[^`][\s\S]*?[^`])\1(?!`)/, ln = /^( {2,}|\\)\n(?![ \t\n]*$)[ \t]*/, un = /^(`+|[^`])(?:(?= {2,}\n)|[\s\S]*?(?:(?=[\\<!\[`*_]|\b_|$)|[^ ](?= {2,}\n)))/, dn = /[\p{P}\p{S}]/u, fn = /[\s\p{P}\p{S}]/u, pn = /[^\s\p{P}\p{S}]/u, mn = C(/^((?![*_])punctSpace)/, "u").replace(/punctSpace/g, fn).getRegex(), hn = /[\p{Pi}\p{Ps}"']/u, gn = /(?!~)[\p{P}\p{S}]/u, _n = /(?!~)[\s\p{P}\p{S}]/u, er = /(?:[^\s\p{P}\p{S}]|~)/u, tr = C(/link|precode-code|html/, "g").replace("link", /\[(?:[^\[\]`]+(?![^\[\]`])|(?<a>`+)[^`]+\k<a>(?!`))*?\]destination/).replace("destination", M).replace("precode-", w ? "(?<!`)()" : "(^^|[^`])").replace("code", /(?<b>`+)[^`]+\k<b>(?!`)/).replace("html", ee).getRegex(), nr = /^(?:\*+(?:((?!\*)punct)|([^\s*]))?)|^_+(?:((?!_)punct)|([^\s_]))?/, rr = C(nr, "u").replace(/punct/g, dn).getRegex(), ir = C(nr, "u").replace(/punct/g, gn).getRegex(), ar = C(/^(?:\*+(?:((?!\*)(?!openQuote)punct)|([^\s*]))?)|^_+(?:((?!_)(?!openQuote)punct)|([^\s_]))?/, "u").replace(/openQuote/g, hn).replace(/punct/g, dn).getRegex(), or = "^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|^(?=[^_*]*_[^_*]*\\*)(?:[^_*]*(?![_*])punctSpace)?_(?!\\s)(?:(?:[^_*]*(?![_*])punctSpace)?\\*+(?=notPunctSpace))+[^_*]*[^\\s_*](?=_(?:(?!_)punctSpace|$))|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)punctSpace(\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|notPunctSpace(\\*+)(?=notPunctSpace)", sr = (e, t = pn, n = fn, r = dn) => e.replace(/notPunctSpace/g, t).replace(/punctSpace/g, n).replace(/punct/g, r).getRegex(), cr = sr(C(or, "gu")), lr = sr(C(or, "gu").replace(/\(\?=\[\\s\]\|\$\)/g, "(?=~*(?:[\\s]|$))").replace(/\(\?=punctSpace\|\$\)/g, "(?=~*(?:punctSpace|$))").replace(/\(\?=notPunctSpace\)/g, "(?=~*baseNotPunct)").replace(/\(\?=punct\)/g, "(?=~*punct)").replace(/baseNotPunct/g, pn), er, _n, gn), ur = sr(C("^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)[\\s](\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|(?:(?!\\*)punct|notPunctSpace)(\\*+)(?!\\*)(?=notPunctSpace)", "gu")), dr = sr(C("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|^(?=[^_*]*\\*[^_*]*_)(?:[^_*]*(?![_*])punctSpace)?\\*(?!\\s)(?:(?:[^_*]*(?![_*])punctSpace)?_+(?=notPunctSpace))+[^_*]*[^\\s_*](?=\\*(?:(?!\\*)punctSpace|$))|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)punctSpace(_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)", "gu")), fr = sr(C("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)[\\s](_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)|(?:(?!_)punct|notPunctSpace)(_+)(?!_)(?=notPunctSpace)", "gu")), pr = C(/^~~?(?:((?!~)punct)|[^\s~])/, "u").replace(/punct/g, dn).getRegex(), mr = sr(C("^[^~]+(?=[^~])|(?!~)punct(~~?)(?=[\\s]|$)|notPunctSpace(~~?)(?!~)(?=punctSpace|$)|(?!~)punctSpace(~~?)(?=notPunctSpace)|[\\s](~~?)(?!~)(?=punct)|(?!~)punct(~~?)(?!~)(?=punct)|notPunctSpace(~~?)(?=notPunctSpace)", "gu")), hr = C(sn, "g").replace("^", "").getRegex(), gr = C(/(`+)(?:[^`]|[^`][\s\S]*?[^`])\1(?!`)|`+|\\(punct)/, "gu").replace(/punct/g, dn).getRegex();
+function _r(e = !1) {
+	return C(/^<(scheme:[^ \x00-\x1f<>]*|email)>/).replace("scheme", /[a-zA-Z][a-zA-Z0-9+.-]{1,31}/).replace("email", /[a-zA-Z0-9.!#$%&'*+/=?^_`{|}~-]+(@)label(?:\.label)repeat(?![-_])/).replace(/label/g, /[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?/).replace("repeat", e ? "+" : "*").getRegex();
+}
+var ei = C(ot).replace("(?:-->|$)", "-->").getRegex(), ti = C("^comment|^</[a-zA-Z][a-zA-Z0-9-]*\\s*>|^<[a-zA-Z][a-zA-Z0-9-]*(?:attribute)*?\\s*/?>|^<\\?[\\s\\S]*?\\?>|^<![a-zA-Z][\\s\\S]*?>|^<!\\[CDATA\\[[\\s\\S]*?\\]\\]>").replace("comment", ei).replace("attribute", /\s+[a-zA-Z:_][\w.:-]*(?:\s*=\s*"[^"]*"|\s*=\s*'[^']*'|\s*=\s*[^\s"'=<>`]+)?/).getRegex(), ni = C(/\[(?:brackets|\\[\s\S]|[^\[\]\\]+(?![^\[\]\\]))*\]/).replace("brackets", /\[(?:\\[\s\S]|[^\[\]\\]+(?![^\[\]\\]))*\]/).getRegex(), ri = C(/(?:\[(?:brackets|\\[\s\S]|[^\[\]\\]+(?![^\[\]\\]))*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\])|[^\[\]\\`]+(?![^\[\]\\`]))*?/).replace("brackets", ni).getRegex(), ii = C(/(?:code|(?!code\][^`\[])label)/).replace(/code/g, /(?:[^`\[\]\\<]+(?![^`\[\]\\<])|<(?![a-zA-Z\/!?])|\\[\s\S]|`[^`\[\]]+`(?!`)|``(?!`)[^`\[\]]*(?:`[^`\[\]]+)*``(?!`))*/).replace("label", ri).getRegex(), ai = /\\[^ \t\n\x00-\x1f]|\\(?=[ \t\n])|[^ \t\n\x00-\x1f\\()]+(?![^ \t\n\x00-\x1f\\()])/, oi = C(/\((?:char)*\)/).replace("char", ai).getRegex(), si = C(/\((?:char|p1)*\)/).replace("char", ai).replace("p1", oi).getRegex(), ci = C(/\((?:char|p2)*\)/).replace("char", ai).replace("p2", si).getRegex(), li = C(/(?!<)(?:char|p3)+/).replace("char", ai).replace("p3", ci).getRegex(), ui = C(/^\]\([ \t\n]*(href)(?:(?:[ \t]+(?:\n[ \t]*)?|\n[ \t]*)(title))?[ \t\n]*\)/).replace("href", C(/<(?:\\.|[^\n<>\\]+(?![^\n<>\\]))*>|bareHref|(?=\))/).replace("bareHref", li).getRegex()).replace("title", /"(?:\\[\s\S]|[^"\\])*"|'(?:\\[\s\S]|[^'\\])*'|\((?:\\[\s\S]|[^()\\])*\)/).getRegex(), di = C(/^\]\[(ref)\]/).replace("ref", nt).getRegex(), fi = C(/^!?\[(label)tail/).replace("label", ii).replace("tail", ui).getRegex(), pi = C(/^!?\[(label)tail/).replace("label", ii).replace("tail", di).getRegex(), mi = C(/^!?\[(ref)\](?:\[\])?/).replace("ref", nt).getRegex(), hi = /(?![ \t\n]*\])(?:\\[\s\S]|[^\[\]\\]){1,999}/, gi = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\]){1,999}/, _i = C(/(?:[^\[\]\\`]*(?:\[(?:brackets|\\[\s\S]|[^\[\]\\]+(?![^\[\]\\]))*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\]))){0,999}?[^\[\]\\`]*?/).replace("brackets", ni).getRegex(), ea = C("reflink|nolink(?!\\()", "g").replace("reflink", C(/^!?\[(label)\]\[(ref)\]/).replace("label", _i).replace("ref", hi).getRegex()).replace("nolink", C(/^!?\[(ref)\](?:\[\])?/).replace("ref", hi).getRegex()).getRegex(), ta = C(/(?:char+dot)+char*[a-zA-Z](?!char|dot)/).replace(/char/g, /(?:[\w-]|\\[-_])/).replace(/dot/g, /\\?\.(?=[a-zA-Z0-9])/).getRegex(), na = C(/(?:[A-Za-z0-9._+-]|\\[._+-])+(@)domain/).replace("domain", ta).getRegex(), ra = C(/(?:mailto:email|xmpp:email(?:\/[A-Za-z0-9@.]+)?)/).replace(/email/g, /(?:[A-Za-z0-9._+-]|\\[._+-])+@domain/).replace(/domain/g, ta).getRegex(), ia = {
+	anyPunctuation: hr,
+	anyPunctuationOutsideCode: gr,
+	autolink: _r(),
 	blockSkip: tr,
-	br: on,
-	code: an,
-	del: g,
-	delLDelim: g,
-	delRDelim: g,
+	br: ln,
+	code: cn,
+	del: t,
+	delLDelim: t,
+	delRDelim: t,
 	emStrongLDelim: rr,
-	emStrongRDelimAst: sr,
-	emStrongRDelimUnd: ur,
-	escape: rn,
-	link: ea,
-	nolink: na,
-	punctuation: cn,
-	reflink: ta,
-	reflinkSearch: aa,
-	tag: oi,
-	text: sn,
-	url: g
+	emStrongRDelimAst: cr,
+	emStrongRDelimUnd: dr,
+	escape: sn,
+	link: fi,
+	nolink: mi,
+	punctuation: mn,
+	reflink: pi,
+	reflinkSearch: ea,
+	tag: ti,
+	text: un,
+	url: t
+}, aa = {
+	...ia,
+	autolink: _r(!0),
+	emStrongLDelim: ar,
+	emStrongRDelimAst: ur,
+	emStrongRDelimUnd: fr,
+	link: C(/^!?\[(label)\]\((.*?)\)/).replace("label", ri).getRegex(),
+	reflink: C(/^!?\[(label)\]\s*\[([^\]]*)\]/).replace("label", ri).getRegex(),
+	nolink: C(/^!?\[(ref)\](?:\[\])?/).replace("ref", rt).getRegex(),
+	reflinkSearch: C("reflink|nolink(?!\\()", "g").replace("reflink", C(/^!?\[(label)\]\[(ref)\]/).replace("label", _i).replace("ref", gi).getRegex()).replace("nolink", C(/^!?\[(ref)\](?:\[\])?/).replace("ref", gi).getRegex()).getRegex()
+}, oa = /(?:mailto|xmpp):/, sa = /(?:[a-zA-Z0-9\-]|[^\x00-\x7F\s\p{P}])/u;
+function ca(e) {
+	return C(/^(?:emailHead[^a-zA-Z0-9](?=emailProtocol)|(`+|~+|[^`~])(?:(?=[`~])|(?= {2,}\n)|emailAhead[\s\S]*?stopAhead(?:(?=[\\<!\[`*~_]|\b_|protocolStart(?:protocol):\/\/|wwwStart|$)|[^ ](?= {2,}\n)|[^a-zA-Z0-9](?=emailProtocol)emailTail)))/).replace("emailHead", e ? /[A-Za-z0-9.+-]+(?=@)|/ : "").replace("emailAhead", e ? /(?=[emailChars]+@)|/ : "").replace("emailTail", e ? /|[^emailChars](?=[emailChars]+@)/ : "").replace(/emailChars/g, "a-zA-Z0-9.!#$%&'*+\\/=?_`{\\|}~-").replace("stopAhead", e ? "" : /(?=[\\<!\[`*~_]|(?:protocol):\/\/|www\.|[^ ] {2,}\n|[^a-zA-Z0-9]emailProtocol|$)/).replace("protocolStart", w ? "(?<![a-zA-Z])" : "").replace(/protocol/g, O).replace(/emailProtocol/g, oa).replace("wwwStart", w ? "(?<![^\\s*_~(])www\\." : "www\\.").getRegex();
+}
+function la(e) {
+	return C(e).replace(/\{2,\}/g, "*").getRegex();
+}
+var ua = {
+	...ia,
+	emStrongRDelimAst: lr,
+	emStrongLDelim: ir,
+	delLDelim: pr,
+	delRDelim: mr,
+	url: C(/^emailProtocol|^((?:protocol):\/\/|www\.)(?!invalidDomain)(?:domainChar+\.?)+[^\s<]*|^email/, "u").replace("domainChar", sa).replace("invalidDomain", k).replace("emailProtocol", ra).replace("protocol", O).replace("email", na).getRegex(),
+	del: /^(~~?)(?=[^\s~])((?:\\[\s\S]|[^\\])*?(?:\\[\s\S]|[^\s~\\]))\1(?=[^~]|$)/,
+	text: ca(!0)
 }, da = {
 	...ua,
-	emStrongLDelim: ar,
-	emStrongRDelimAst: lr,
-	emStrongRDelimUnd: dr,
-	link: v(/^!?\[(label)\]\((.*?)\)/).replace("label", A).getRegex(),
-	reflink: v(/^!?\[(label)\]\s*\[([^\]]*)\]/).replace("label", A).getRegex()
-};
-function eo(e) {
-	return v(/^(?:emailHead[^a-zA-Z0-9](?=emailProtocol)|(`+|~+|[^`~])(?:(?=[`~])|(?= {2,}\n)|emailAhead[\s\S]*?(?:(?=[\\<!\[`*~_]|\b_|protocolStart(?:protocol):\/\/|wwwStart|$)|[^ ](?= {2,}\n)|[^a-zA-Z0-9](?=emailProtocol)emailTail)))/).replace("emailHead", e ? /[A-Za-z0-9.+-]+(?=@)|/ : "").replace("emailAhead", e ? /(?=[a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-]+@)|/ : "").replace("emailTail", e ? /|[^a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-](?=[a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-]+@)/ : "").replace("protocolStart", y ? "(?<![a-zA-Z])" : "").replace("protocol", oa).replace(/emailProtocol/g, /(?:mailto|xmpp):/).replace("wwwStart", y ? "(?<![^\\s*_~(])www\\." : "www\\.").getRegex();
-}
-function to(e) {
-	return v(e).replace("\\b_", "\\b_| {2,}\\n").replace(/\{2,\}/g, "*").getRegex();
-}
-var M = {
-	...ua,
-	emStrongRDelimAst: cr,
-	emStrongLDelim: ir,
-	delLDelim: ei,
-	delRDelim: ti,
-	url: v(/^emailProtocol|^((?:protocol):\/\/|www\.)(?:[a-zA-Z0-9\-]+\.?)+[^\s<]*|^email/).replace("emailProtocol", la).replace("protocol", oa).replace("email", v(ca).replace("@", "(@)").getRegex()).getRegex(),
-	_backpedal: /(?:[^?!.,:;*_'"~()&]+|\([^)]*\)|&(?![a-zA-Z0-9]+;$)|[?!.,:;*_'"~)]+(?!$))+/,
-	del: /^(~~?)(?=[^\s~])((?:\\[\s\S]|[^\\])*?(?:\\[\s\S]|[^\s~\\]))\1(?=[^~]|$)/,
-	text: eo(!0)
-}, no = {
-	...M,
-	br: v(on).replace("{2,}", "*").getRegex(),
-	text: to(M.text)
-}, N = {
-	bare: v(/(^|[^A-Za-z0-9._+-])[A-Za-z0-9._+-]+(?=@domain)/, "g").replace("domain", sa).getRegex(),
-	urlStart: v(/^(?:(?:protocol):\/\/|www\.[a-zA-Z0-9-]|(?:mailto|xmpp):)/).replace("protocol", oa).getRegex(),
-	text: eo(!1)
-}, ro = {
-	...N,
-	text: to(N.text)
-};
-function io(e) {
-	if (e.url === M.url) {
-		if (e.text === M.text) return N;
-		if (e.text === no.text) return ro;
-	}
-}
-var P = {
-	normal: lt,
-	gfm: dt,
-	pedantic: nn
-}, F = {
-	normal: ua,
-	gfm: M,
-	breaks: no,
-	pedantic: da
-}, ao = {
+	br: C(ln).replace("{2,}", "*").getRegex(),
+	text: la(ua.text)
+}, fa = {
+	bare: C(/(^|[^A-Za-z0-9._+\\-]|\\(?![._+-]))(?:[A-Za-z0-9._+-]|\\[._+-])+(?=@domain)/, "g").replace("domain", ta).getRegex(),
+	urlStart: C(/^(?:(?:protocol):\/\/|www\.domainChar|emailProtocol)/, "u").replace("domainChar", sa).replace("protocol", O).replace("emailProtocol", oa).getRegex(),
+	text: ca(!1),
+	plainText: /^(?:`+|~+|[^`~])[^\\<!\[`*~_]*/,
+	textStop: / {2}\n|:\/\/|www\.|(?:mailto|xmpp):/
+}, pa = {
+	...fa,
+	text: la(fa.text),
+	textStop: C(fa.textStop).replace(" {2}", "").getRegex()
+}, R = {
+	normal: _t,
+	gfm: nn,
+	pedantic: on
+}, z = {
+	normal: ia,
+	gfm: ua,
+	breaks: da,
+	pedantic: aa
+}, ma = {
 	"&": "&amp;",
 	"<": "&lt;",
 	">": "&gt;",
 	"\"": "&quot;",
 	"'": "&#39;"
-}, oo = (e) => ao[e];
-function I(e, t) {
+}, ha = (e) => ma[e];
+function B(e, t) {
 	if (t) {
-		if (x.escapeTest.test(e)) return e.replace(x.escapeReplace, oo);
-	} else if (x.escapeTestNoEncode.test(e)) return e.replace(x.escapeReplaceNoEncode, oo);
+		if (L.escapeTest.test(e)) return e.replace(L.escapeReplace, ha);
+	} else if (L.escapeTestNoEncode.test(e)) return e.replace(L.escapeReplaceNoEncode, ha);
 	return e;
 }
-function so(e) {
-	return x.numericCharacterReference.test(e) ? e.replace(x.numericCharacterReferenceOrAmpersand, (e, t, n) => {
-		if (t === void 0 && n === void 0) return "&amp;";
-		let r = t === void 0 ? Number.parseInt(n, 16) : Number.parseInt(t, 10);
-		return r === 0 || r > 1114111 || r >= 55296 && r <= 57343 ? "�" : r === 38 ? "&amp;" : String.fromCodePoint(r);
-	}) : e;
+var ga = "€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ";
+function _a(e, t) {
+	if (e === void 0 && t === void 0) return "&";
+	let n = e === void 0 ? Number.parseInt(t, 16) : Number.parseInt(e, 10);
+	return n === 0 || n > 1114111 || n >= 55296 && n <= 57343 ? "�" : n >= 128 && n <= 159 ? ga.charAt(n - 128) : String.fromCodePoint(n);
 }
-function co(e) {
+function eo(e, t = !1) {
+	if ((!t || !e.includes("%")) && L.unchangedUrl.test(e)) return e;
 	try {
-		e = encodeURI(e).replace(x.percentDecode, "%");
+		let n = e.includes("%");
+		e = encodeURI(e), n && (e = e.replace(t ? L.percentDecodeHex : L.percentDecode, "%"));
 	} catch {
 		return null;
 	}
 	return e;
 }
-function lo(e, t) {
-	let n = e.replace(x.findPipe, (e, t, n) => {
-		let r = !1, i = t;
-		for (; --i >= 0 && n[i] === "\\";) r = !r;
-		return r ? "|" : " |";
-	}).split(x.splitPipe);
-	if (x.tableContent.test(n[0]) || n.shift(), n.length > 0 && !x.tableContent.test(n[n.length - 1]) && n.pop(), t) {
-		if (n.length > t) n.splice(t);
-		else for (; n.length < t;) n.push("");
-	}
-	for (let e = 0; e < n.length; e++) {
-		let t = n[e], r = t.search(x.tableContent);
-		if (r === -1) {
-			n[e] = "";
+function to(e, t) {
+	let n = e.includes("\\|"), r = n ? function(e) {
+		let t = [], n = 0;
+		for (let r = e.indexOf("|"); r !== -1; r = e.indexOf("|", r + 1)) {
+			let i = r;
+			for (; i > n && e[i - 1] === "\\";) i--;
+			(r - i) % 2 || (t.push(e.slice(n, r)), n = r + 1);
+		}
+		return t.push(e.slice(n)), t;
+	}(e) : e.split("|");
+	if (L.tableContent.test(r[0]) || r.shift(), r.length > 0 && !L.tableContent.test(r[r.length - 1]) && r.pop(), t) for (r.length > t && (r.length = t); r.length < t;) r.push("");
+	for (let e = 0; e < r.length; e++) {
+		let t = r[e], i = t.search(L.tableContent);
+		if (i === -1) {
+			r[e] = "";
 			continue;
 		}
-		let i = t.length;
-		for (; !x.tableContent.test(t[i - 1]);) i--;
-		n[e] = t.slice(r, i).replace(x.slashPipe, "|");
+		let a = t.length;
+		for (; a > i + 1 && !L.tableContent.test(t[a - 1]);) {
+			let e = t[a - 1];
+			do
+				a--;
+			while (t[a - 1] === e);
+		}
+		let o = t.slice(i, a);
+		r[e] = n ? o.replace(L.slashPipe, "|") : o;
 	}
-	return n;
+	return r;
 }
-function L(e, t, n) {
-	let r = e.length;
-	if (r === 0) return "";
-	let i = 0;
-	for (; i < r;) {
-		let a = e.charAt(r - i - 1);
-		if (a === t && !n) i++;
-		else if (a !== t && n) i++;
-		else break;
-	}
-	return e.slice(0, r - i);
+function V(e, t) {
+	let n = e.length;
+	for (; n > 0 && e[n - 1] === t;) n--;
+	return e.slice(0, n);
 }
-function uo(e) {
+function H(e) {
 	let t = e.length;
 	for (; t > 0;) {
 		let n = e.charCodeAt(t - 1);
@@ -350,16 +396,27 @@ function uo(e) {
 	}
 	return e.slice(0, t);
 }
-function es(e) {
-	let t = e.split("\n"), n = t.length - 1;
-	for (; n >= 0 && x.blankLine.test(t[n]);) n--;
-	return t.length - n <= 2 ? e : t.slice(0, n + 1).join("\n");
+function no(e) {
+	let t = e.length;
+	for (; t > 0;) {
+		let n = e.charCodeAt(t - 1);
+		if (n !== 32 && n !== 9 && n !== 10) break;
+		t--;
+	}
+	let n = e.indexOf("\n", t);
+	return n === -1 ? e : t === 0 ? "" : e.indexOf("\n", n + 1) === -1 ? e : e.slice(0, n);
 }
-function R(e, t = !1) {
-	let n = t ? x.multipleSpaceGlobal : x.multipleSpaceTabGlobal;
-	return e.trim().replace(n, " ").toLowerCase().toUpperCase().toLowerCase();
+function ro(e, t = !1) {
+	let n;
+	if (t) n = e.trim().replace(L.multipleSpaceGlobal, " ");
+	else {
+		let t = e.replace(L.multipleSpaceTabGlobal, " "), r = +!!t.startsWith(" "), i = t.endsWith(" ") ? t.length - 1 : t.length;
+		n = r || i < t.length ? t.slice(r, i) : t;
+	}
+	let r = n.toLowerCase();
+	return r.includes("ı") ? r.split("ı").map((e) => e.toUpperCase().toLowerCase()).join("ı") : r.toUpperCase().toLowerCase();
 }
-function ts(e, t) {
+function io(e, t) {
 	if (e.indexOf(t[0]) === -1 && e.indexOf(t[1]) === -1) return -1;
 	let n = 0;
 	for (let r = 0; r < e.length; r++) if (e[r] === "\\") r++;
@@ -367,38 +424,124 @@ function ts(e, t) {
 	else if (e[r] === t[1] && --n < 0) return r;
 	return n > 0 ? -2 : -1;
 }
-var z = new WeakMap();
-function B(e) {
-	let t = {
+var ao = "?!.,:*_'\"~";
+function oo(e) {
+	return e >= 65 && e <= 90 || e >= 97 && e <= 122;
+}
+function so(e, t, n, r) {
+	let i = 0;
+	for (let a = 0; a < t; a++) e[a] === n ? i-- : e[a] === r && i++;
+	return i;
+}
+function co(e) {
+	let t = e.length, n, r;
+	for (; t > 0;) {
+		let i = e[t - 1];
+		if (i === ")") {
+			if ((n ??= so(e, t, "(", ")")) <= 0) break;
+			n--, t--;
+		} else if (i === "]") {
+			if ((r ??= so(e, t, "[", "]")) <= 0) break;
+			r--, t--;
+		} else if (i === ";") {
+			let n = t - 2;
+			for (; n >= 0 && oo(e.charCodeAt(n));) n--;
+			t = n >= 0 && n < t - 2 && e[n] === "&" ? n : t - 1;
+		} else if (ao.includes(i)) t--;
+		else break;
+	}
+	return t;
+}
+var U = new WeakMap(), lo = 0;
+function uo(e, t) {
+	let n = {
 		"*": -1,
 		_: -1
-	}, n = -1, r = e.length;
-	for (let i = 0; i < r; i++) {
-		let a = e[i];
-		if (a !== "*" && a !== "_" && a !== "~") continue;
-		let o = i === 0 ? "\n" : e[i - 1], s = i + 1;
-		for (; s < r && e[s] === a;) s++;
-		o !== " " && o !== "	" && o !== "\n" && o !== "\r" && o !== "\f" && (a === "~" ? n = i : t[a] = i), i = s - 1;
+	}, r = -1, i = e.length;
+	for (let a = 0; a < i; a++) {
+		let o = e[a];
+		if (o !== "*" && o !== "_" && o !== "~") continue;
+		let s = a + 1;
+		for (; s < i && e[s] === o;) s++;
+		if (a > 0) {
+			let i = e[a - 1];
+			i !== " " && i !== "	" && i !== "\n" && i !== "\r" && i !== "\f" && (o === "~" ? r = a : (n[o] = a, t && (t.closerRunStarts[o].push(a), t.closerCharSuffix[o].push(s - a))));
+		}
+		a = s - 1;
 	}
 	return {
 		maskedSrc: e,
-		lastPossibleEmStrongCloserIndex: t,
-		lastPossibleDelCloserIndex: n
+		lastPossibleEmStrongCloserIndex: n,
+		lastPossibleDelCloserIndex: r
 	};
 }
-function ns(e) {
-	let t = z.get(e);
-	t && (t.pop(), t.length === 0 && z.delete(e));
+function fo(e) {
+	let t = {
+		closerRunStarts: {
+			"*": [],
+			_: []
+		},
+		closerCharSuffix: {
+			"*": [],
+			_: []
+		}
+	};
+	uo(e, t);
+	for (let e of ["*", "_"]) {
+		let n = t.closerCharSuffix[e];
+		for (let e = n.length - 2; e >= 0; e--) n[e] += n[e + 1];
+	}
+	return t;
 }
-function rs(e, t, n) {
-	let r = z.get(e)?.at(-1);
-	return r && r.maskedSrc === t ? r.lastPossibleEmStrongCloserIndex[n] : B(t).lastPossibleEmStrongCloserIndex[n];
+function po(e) {
+	let t = U.get(e);
+	t && (t.pop()?.code && lo--, t.length === 0 && U.delete(e));
 }
-function is(e, t) {
-	let n = z.get(e)?.at(-1);
-	return n && n.maskedSrc === t ? n.lastPossibleDelCloserIndex : B(t).lastPossibleDelCloserIndex;
+function mo(e, t) {
+	let n = U.get(e)?.at(-1);
+	return n?.maskedSrc === t ? n : void 0;
 }
-function V(e, t = 0) {
+function ho(e, t) {
+	return mo(e, t) ?? uo(t);
+}
+function go(e, t, n) {
+	return ho(e, t).lastPossibleEmStrongCloserIndex[n];
+}
+function _o(e, t, n, r) {
+	let i = mo(e, t), a = i ? i.closerRunIndex ??= fo(t) : fo(t), o = a.closerRunStarts[n], s = 0, c = o.length;
+	for (; s < c;) {
+		let e = s + c >>> 1;
+		o[e] < r ? s = e + 1 : c = e;
+	}
+	return s < o.length ? a.closerCharSuffix[n][s] : 0;
+}
+function es(e, t) {
+	return ho(e, t).lastPossibleDelCloserIndex;
+}
+function ts(e, t) {
+	let n = U.get(e)?.at(-1)?.tag;
+	return n && n.currentSrc === t ? n : void 0;
+}
+function ns(e, t) {
+	let n = e.lastGt ??= e.src.lastIndexOf(">");
+	if (n <= t) return !1;
+	let r = e.src, i = r.charCodeAt(t + 1);
+	return i === 63 ? (e.lastPiEnd ??= r.lastIndexOf("?>")) >= t + 2 : i === 33 ? r.charCodeAt(t + 2) === 45 && r.charCodeAt(t + 3) === 45 ? (e.lastCommentEnd ??= r.lastIndexOf("-->")) >= t + 2 : r.startsWith("<![CDATA[", t) ? (e.lastCdataEnd ??= r.lastIndexOf("]]>")) >= t + 9 : n >= t + 3 : !0;
+}
+function rs(e, t) {
+	let n = t;
+	for (; e.charCodeAt(n) === 96;) n++;
+	return n - t;
+}
+function is(e, t, n) {
+	for (; (t = e.indexOf("`", t)) !== -1;) {
+		let r = rs(e, t);
+		if (r === n) return t;
+		t += r;
+	}
+	return -1;
+}
+function W(e, t = 0) {
 	let n = t, r = "";
 	for (let t of e) if (t === "	") {
 		let e = 4 - n % 4;
@@ -406,72 +549,108 @@ function V(e, t = 0) {
 	} else r += t, n++;
 	return r;
 }
-function as(e) {
-	let t, n = !1;
-	return e.map((e) => {
-		if (n) return e;
-		let { depth: r, expanded: i, keptIndent: a, content: o } = os(e, t?.depth ?? 1 / 0);
-		if (t?.depth !== r && (t = void 0), t) {
-			let e = x.blockquoteFenceClose.exec(o)?.[1];
-			return !e || e[0] !== t.marker[0] || e.length < t.marker.length ? a : (t = void 0, i);
-		}
-		if (n = x.blockquoteListItemStart.test(o)) return e;
-		let s = x.blockquoteFenceOpen.exec(o)?.[1];
-		return s && (t = {
-			marker: s,
-			depth: r
-		}), i;
-	}).join("\n");
+function as(e, t, n) {
+	let r = n.blockquoteFenceClose.exec(e)?.[1];
+	return r && r[0] === t[0] && r.length >= t.length;
 }
 function os(e, t) {
-	let n = 0, r = 0, i = 0, a = 0, o = "";
-	for (; i < t;) {
-		let t = n, s = r;
-		for (; e[t] === " " || e[t] === "	";) s += ss(e[t], s), t++;
-		if (e[t] !== ">" || s - a > 3) break;
-		o += " ".repeat(s - r) + ">", i++, n = t + 1, r = s + 1, a = e[n] === " " || e[n] === "	" ? r + 1 : r;
+	let n = 0, r = 0;
+	for (; e[r] === " " || e[r] === "	";) {
+		let i = e[r] === "	" ? 4 - n % 4 : 1;
+		if (n + i > t) return n < t ? " ".repeat(n + i - t) + e.slice(r + 1) : e.slice(r);
+		n += i, r++;
 	}
-	if (i === 0) return {
-		depth: i,
-		expanded: e,
-		keptIndent: e,
-		content: e
-	};
-	let s = "", c = "";
-	for (; (e[n] === " " || e[n] === "	") && r < a + 4;) {
-		let t = ss(e[n], r);
-		s += " ".repeat(t), c += r < a && t > 1 ? " ".repeat(t) : e[n], r += t, n++;
-	}
-	let l = e.slice(n);
-	return {
-		depth: i,
-		expanded: o + s + l,
-		keptIndent: o + c + l,
-		content: " ".repeat(Math.max(0, r - a)) + l
-	};
+	return e.slice(r);
 }
-function ss(e, t) {
-	return e === "	" ? 4 - t % 4 : 1;
-}
-function cs(e, t) {
-	let n = "";
+function ss(e) {
+	let t = "", n = 0;
 	for (let r = 0; r < e.length; r++) {
-		if (e[r] === "`") {
-			let i = t.inline.code.exec(e.slice(r));
-			if (i) {
-				n += i[0], r += i[0].length - 1;
+		let i = e[r], a = "", o = 0, s = 0, c = 0, l = 0, u = 0;
+		for (; u < i.length && c < l + 4; u++) if (i[u] === " " || i[u] === "	") c += i[u] === " " ? 1 : 4 - c % 4;
+		else if (i[u] === ">" && (!t || o < n)) a += " ".repeat(c - a.length) + ">", c++, o++, s = u + 1, l = c + +(i[s] === " " || i[s] === "	");
+		else break;
+		o !== n && (t = "");
+		let d = o ? a + " ".repeat(c - a.length) + i.slice(u) : i, f = d.slice(l);
+		if (t) {
+			if (!as(f, t, L)) {
+				i[s] === "	" && a.length % 4 != 3 && (a += " ".repeat(4 - a.length % 4), s++), e[r] = a + i.slice(s);
 				continue;
 			}
+			t = "";
+		} else {
+			if (L.blockquoteListItemStart.test(f)) break;
+			t = L.blockquoteFenceOpen.exec(f)?.[1] ?? "", n = o;
 		}
-		e[r] === "\\" && (e[r + 1] === "[" || e[r + 1] === "]") ? (n += e[r + 1], r++) : n += e[r];
+		e[r] = d;
 	}
-	return n;
 }
-function ls(e, t, n, r, i) {
-	let a = t.href, o = t.title || null, s = cs(e[1], i), c = e[0].charAt(0) === "!", l = r.state.inLink, u = r.state.linkEmitted, d = r.state.inRawBlock;
+var cs = 33, ls = 63, us = R.normal.fences, ds = R.normal.lheading, fs = R.normal.lheadingAfterDef, ps = R.gfm.paragraph, ms = L.listIsTask, hs = 9, gs = 10, _s = 32, ec = 33, tc = 45, nc = 60, rc = 61, ic = 91, ac = 92, oc = 96, sc = 126, cc = z.normal.tag, lc = z.normal.autolink, uc = z.normal.code, dc = z.normal.anyPunctuationOutsideCode, fc = z.normal.anyPunctuation, pc = z.normal.link, mc = z.normal.reflink, hc = 10;
+function gc(e, t, n, r, i, a, o, s) {
+	return !s && i && (!a || !o || e.charCodeAt(1) === cs || e.charCodeAt(1) === ls) ? n.exec(e) || (r ? t.exec(e) : null) : (r ? t.exec(e) : null) || (i ? n.exec(e) : null);
+}
+function _c(e, t, n, r) {
+	if (n === uc) {
+		let n = rs(e, t);
+		if (!r.has(n)) {
+			let i = is(e, t + n, n);
+			if (i !== -1) return i + n - 1;
+			r.add(n);
+		}
+		return t + n - 1;
+	}
+	let i = n.exec(e.slice(t));
+	return i ? t + i[0].length - 1 : t;
+}
+function el(e, t, n) {
+	let { anyPunctuation: r } = t.inline, i = r === fc && !e.includes("\\") ? e : e.replace(r, "$1");
+	if (n || !i.includes("&")) return i;
+	let a = i !== e;
+	return !a && !t.other.numericCharacterReference.test(i) ? i : function(e, t, n) {
+		let { anyPunctuation: r } = t.inline, { numericCharacterReferenceOrAmpersand: i, escapeTestNoEncode: a } = t.other, o = [], s = "";
+		function c(e) {
+			if (e.includes("&")) {
+				let t = e.split("&");
+				s += t[0];
+				for (let e = 1; e < t.length; e++) o.push(s), s = t[e];
+			} else s += e;
+		}
+		function l(e) {
+			let t = 0, n;
+			for (i.lastIndex = 0; (n = i.exec(e)) && n[0] && (s += e.slice(t, n.index), c(_a(n[1], n[2])), t = n.index + n[0].length, i.global););
+			s += e.slice(t);
+		}
+		let u = 0;
+		if (n) {
+			r.lastIndex = 0;
+			let t;
+			for (; (t = r.exec(e)) && t[0] && (l(e.slice(u, t.index)), c(t.length > 1 ? t[1] ?? "" : "$1"), u = t.index + t[0].length, r.global););
+		}
+		if (l(e.slice(u)), !o.length) return s;
+		o.push(s);
+		let d = o[0];
+		for (let e = 1; e < o.length; e++) {
+			let t = o[e], n = t.indexOf(";");
+			d += (n > 0 && !a.test("&" + t.slice(0, n + 1)) ? "&amp;" : "&") + t;
+		}
+		return d;
+	}(e, t, a);
+}
+function tl(e, t, n, r, i) {
+	let a = t.href, o = t.title || null, s = function(e, t) {
+		if (!e.includes("\\") || !e.includes("\\[") && !e.includes("\\]")) return e;
+		let n = "", r = 0, i;
+		for (let a = 0; a < e.length; a++) e[a] === "\\" && e[a + 1] !== void 0 ? ((e[a + 1] === "[" || e[a + 1] === "]") && (n += e.slice(r, a) + e[a + 1], r = a + 2), a++) : e[a] === "`" && (a = _c(e, a, t.inline.code, i ??= new Set()));
+		return r === 0 ? e : n + e.slice(r);
+	}(e[1], i), c = e[0].charAt(0) === "!", l = r.state.inLink, u = r.state.linkEmitted, d = r.state.inRawBlock;
 	r.state.inLink = !0, r.state.linkEmitted = !1;
-	let f = r.inlineTokens(e[1]), p = r.state.linkEmitted;
-	if (r.state.linkEmitted = u, r.state.inLink = l, !c) {
+	let f, p = !1, m = !1;
+	try {
+		f = r.inlineTokens(e[1]), p = r.state.linkEmitted, m = !0;
+	} finally {
+		r.state.linkEmitted = u, r.state.inLink = l, (c || !m) && (r.state.inRawBlock = d);
+	}
+	if (c) p && !r.options.pedantic && (r.state.linkEmitted = !0);
+	else {
 		if (p) {
 			r.state.inRawBlock = d;
 			return;
@@ -487,117 +666,468 @@ function ls(e, t, n, r, i) {
 		tokens: f
 	};
 }
-function us(e, t, n, r) {
-	let i = n.other.indentCodeCompensation.exec(e);
-	if (i === null) return t;
-	let a = i[1].length;
-	return t.split("\n").map((t) => {
-		let i = n.other.beginningSpace.exec(t);
-		if (i === null) return t;
-		let [o] = i, s = o.indexOf("	");
-		if (s !== -1 && s < a) {
-			if (r) return " ".repeat(4 - a) + t.slice(s + 1);
-			if (e[a] === "~") return t;
-		}
-		return t.slice(Math.min(o.length, a));
-	}).join("\n");
+var nl = L.beginningSpace, { exec: rl, source: il, flags: al } = nl;
+function ol(e, t, n) {
+	return e.includes("	") ? e.replace(n.leadingSpaceTab, (e) => W(e, t)) : e;
 }
-function ds(e, t, n) {
-	if (e === "?") return e;
-	if (e) {
-		let r = n.other.blockquoteFenceClose.exec(t);
-		return r && r[1][0] === e[0] && r[1].length >= e.length ? "" : e;
+function sl(e) {
+	let t = e.indexOf("\n");
+	return t < 0 ? e : e.slice(0, t);
+}
+function cl(e, t, n) {
+	let r = t.listTextInterrupt.exec(e);
+	return !r || n && r[0] === "|";
+}
+function ll(e, t, n) {
+	if (e.unsure) return;
+	if (e.fence) {
+		as(t, e.fence, n.other) && (e.fence = "");
+		return;
 	}
+	let r = n.other.blankLine.test(t);
+	if (e.html) {
+		(e.html === n.other.blankLine ? r : e.html.test(t)) && (e.html = null);
+		return;
+	}
+	if (r) {
+		e.paragraph = !1;
+		return;
+	}
+	let i = t.search(n.other.nonSpaceChar);
+	if (i >= 4) return;
+	let a = t[i];
+	if ((a === "-" || a === "_" || a === "*") && n.block.hr.test(t) || e.paragraph && n.other.listSetextUnderline.test(t)) {
+		e.paragraph = !1;
+		return;
+	}
+	if (a === ">" || (e.paragraph ? n.other.listInterruptsParagraph : n.other.blockquoteListItemStart).test(t)) {
+		e.unsure = !0;
+		return;
+	}
+	let o = !1;
+	if (a === "<") {
+		let r = n.other.listHtmlBlockStart.exec(t);
+		if (r) {
+			let i = n.other.listHtmlBlockEnds[r.slice(1).findIndex(Boolean)];
+			e.html = i.test(t) ? null : i, o = !0;
+		} else (n.other.htmlBeginRegex(4).test(t) || !e.paragraph && n.block.html.test(t)) && (e.html = n.other.blankLine, o = !0);
+	} else (a === "`" || a === "~") && (e.fence = n.other.blockquoteFenceOpen.exec(t)?.[1] ?? "");
+	e.paragraph = !o && !e.fence && !(a === "#" && n.block.heading.test(t));
+}
+function ul(e, t, { other: n }) {
+	if (e === "?") return e;
+	if (e) return as(t, e, n) ? "" : e;
 	let r = 0;
 	for (; r < 3 && t[r] === " ";) r++;
-	return t[r] === "<" || n.other.blockquoteStart.test(t) || n.other.blockquoteListItemStart.test(t) ? "?" : t[r] !== "`" && t[r] !== "~" ? "" : n.other.blockquoteFenceOpen.exec(t)?.[1] ?? "";
+	return t[r] === "<" || t[r] === ">" || n.blockquoteListItemStart.test(t) ? "?" : t[r] !== "`" && t[r] !== "~" ? "" : n.blockquoteFenceOpen.exec(t)?.[1] ?? "";
 }
-function ec(e, t, n) {
-	let r = e, i;
-	for (; !t.test(r) && (i = n.other.nestedBlockMarker.exec(r));) r = r.slice(i[0].length);
-	return r;
+function dl(e) {
+	let t = 0;
+	for (let n = e.indexOf("\n"); n >= 0; n = e.indexOf("\n", n + 1)) t++;
+	return t;
 }
-function tc(e, t, n, r) {
+function fl(e, t, n, r, i) {
+	for (let a = 0; a < e.length; a++) {
+		let o = e[a], s = n;
+		if (a < e.length - 1 && (n += dl(o.raw)), r && o.type === "list") {
+			let e = o.items, n = s;
+			for (let a = 0; a < e.length; a++) fl(e[a].tokens, t, n, r, i), a < e.length - 1 && (n += dl(e[a].raw));
+			continue;
+		}
+		if (o.type !== "code" || o.codeBlockStyle === "indented") continue;
+		let c = o.raw.split("\n"), l = c.at(-1) ? c : c.slice(0, -1), u = l[0].trimStart(), d = i.blockquoteFenceOpen.exec(l[0])?.[1], f = l.length > 1 ? i.blockquoteFenceClose.exec(l.at(-1))?.[1] : void 0;
+		if (!d || !t[s]?.endsWith(u)) continue;
+		let p = s + (f?.[0] === d[0] && f.length >= d.length ? l.length - 1 : c.length);
+		if (p > t.length) continue;
+		let m = t.slice(s + 1, p);
+		if (!m.some((e) => e.includes("	"))) continue;
+		let h = W(t[s].slice(0, -u.length)).length, g = h - (l[0].length - u.length);
+		if (g < 0 || !m.every((e, t) => {
+			let n = c[t + 1], r = ol(e, 0, i), a = r.search(i.nonSpaceChar), o = a >= 0 && a < g && r === n ? r : r.slice(g);
+			return o === n || t === c.length - 2 && n && H(o) === n;
+		})) continue;
+		let _ = m.map((e) => os(e, h)).join("\n");
+		o.text = !_ || _.endsWith("\n") ? _ + "\n" : _;
+	}
+}
+function pl(e, t, n, r) {
+	for (let i = 0; i < e.length; i++) {
+		let a = e[i];
+		if (a.type === "list") pl(a.items, t, n, r);
+		else if (a.type === "list_item") pl(a.tokens, t, n, r);
+		else if (a.type === "code" && a.codeBlockStyle === "indented") {
+			let e = a.text.split("\n");
+			for (let i = 0; i < e.length; i++) {
+				let a = t[n + i], o = e[i];
+				if (o[0] !== " " || !a) continue;
+				let s = a.indexOf("	");
+				if (s < 0) continue;
+				let c = o.replace(r.leadingSpaceTab, "");
+				if (!a.endsWith(c)) continue;
+				let l = a.length - c.length;
+				if (s >= l) continue;
+				let u = a.slice(0, l), d = H(u);
+				if (d) {
+					if (i || !r.onlyMarkers.test(d)) continue;
+					let t = W(d).length, n = os(" ".repeat(t) + u.slice(d.length), t + 5);
+					n.includes("	") && (e[i] = n + c);
+				} else {
+					let t = W(u).length - (o.length - c.length);
+					t >= 4 && (e[i] = os(a, t));
+				}
+			}
+			a.text = e.join("\n");
+		}
+		if (i === e.length - 1) break;
+		n += dl(a.raw);
+	}
+}
+function ml(e, t, n) {
+	let r = e, i = 0, a = +!!e.startsWith(" >"), o = !0, s;
+	for (; !t.test(r) && (s = n.other.nestedBlockMarker.exec(r));) {
+		let t = e.length - r.length + s[0].search(n.other.nonSpaceChar);
+		o && (i += t - a, a = t), o = e[t] !== ">", r = r.slice(s[0].length), o || (a = e.length - r.length);
+	}
+	let c = e.search(n.other.nonSpaceChar);
+	return c > 1 && e[c] === ">" ? [r, -1] : [r, o ? i + e.length - r.length + r.search(n.other.nonSpaceChar) - a : i];
+}
+function hl(e, t) {
+	return t.orderedListText.test(e) && !t.listInterruptsParagraph.test(e);
+}
+function gl(e, t, n) {
+	let r = "", i;
+	for (; i = n.other.nestedListMarkerSpace.exec(e);) {
+		let n = W(i[0], t);
+		if (r += n, t += n.length, e = e.slice(i[0].length), n.length - i[1].length > 4) break;
+	}
+	return r + e;
+}
+function _l(e, t) {
+	return !!((e + t) % 3 || !(e % 3 || t % 3));
+}
+function eu(e, t, n, r, i) {
+	let a = e.charCodeAt(0) === ec ? 2 : 1;
+	if (e.charCodeAt(a - 1) !== ic) return null;
+	let o = [], s = 0, c = 0;
+	for (let l = a; l < e.length; l++) switch (e[l]) {
+		case "\\":
+			if (e[l + 1] === "`") return null;
+			l++;
+			break;
+		case "`": {
+			let t = l;
+			for (; e[l + 1] === "`";) l++;
+			let n = l + 1 - t, r = o.length - 1;
+			for (; r >= 0 && o[r].length !== n;) r--;
+			if (r >= 0) c = o[r].depth, o.length = r;
+			else if (o.push({
+				start: t,
+				length: n,
+				depth: c
+			}) > hc) return null;
+			break;
+		}
+		case "[":
+			if (++s > hc) return null;
+			c++;
+			break;
+		case "]": {
+			if (--c >= 0) break;
+			if (e[l + 1] !== n) return null;
+			let s = e.slice(a, l), u = s.includes("`") ? t.exec(e.slice(l)) : null;
+			return !u || o.some((t) => uc.test(e.slice(t.start))) || tu(e, s, a, r, i, !0) ? null : [
+				e.slice(0, l) + u[0],
+				s,
+				...u.slice(1)
+			];
+		}
+	}
+	return null;
+}
+function tu(e, t, n, r, i, a = !1) {
 	if (!t.includes("<")) return !1;
+	let o = r.inline.tag === cc, s = r.inline.autolink === lc, c = o || s ? ts(i, e) ?? {
+		src: e,
+		currentSrc: e
+	} : void 0, l = c ? c.src.length - e.length : 0, u = c ? c.lastGt ??= c.src.lastIndexOf(">") : 0, d;
+	if (o && s && u <= l + n) return !1;
 	for (let i = 0; i < t.length; i++) {
 		if (t[i] === "\\") {
 			i++;
 			continue;
 		}
 		if (t[i] === "`") {
-			let e = r.inline.code.exec(t.slice(i));
-			if (e) {
-				i += e[0].length - 1;
-				continue;
-			}
+			i = _c(t, i, r.inline.code, d ??= new Set());
+			continue;
 		}
 		if (t[i] !== "<") continue;
-		let a = e.slice(n + i), o = r.inline.tag.exec(a) || r.inline.autolink.exec(a);
-		if (o) {
-			if (o[0].length > t.length - i) return !0;
-			i += o[0].length - 1;
+		let f = l + n + i;
+		if (o && s && u <= f) return !1;
+		let p = gc(e.slice(n + i), r.inline.tag, r.inline.autolink, !o || ns(c, f), !s || u > f, o, s);
+		if (p) {
+			if (p[0].length > t.length - i || a && r.other.bracketOrBacktick.test(p[0])) return !0;
+			i += p[0].length - 1;
 		}
 	}
 	return !1;
 }
-var H = class {
+function nu(e) {
+	if (!e) return !1;
+	let t = e.length - 1;
+	for (; t >= 0 && e[t].type === "space";) {
+		if (e[t].raw.includes("\n")) return !1;
+		t--;
+	}
+	let n = e[t];
+	return !n || n.raw.endsWith("\n") ? !1 : n.type === "paragraph" || n.type === "text" || n.type === "def" ? !0 : n.type === "list" ? nu(n.items.at(-1)?.tokens) : n.type === "blockquote" && nu(n.tokens);
+}
+var ru = new WeakMap();
+function iu(e, t) {
+	if (e.ahead && (e.ahead.left -= t) < 0) throw Error();
+}
+function au(e, t, n, r) {
+	let { state: i, inlineQueue: a, tokens: o } = e, { links: s } = o;
+	n.left -= t.length, n.depth++, e.state = {
+		...i,
+		top: !1,
+		lineColumn: r,
+		ahead: n
+	}, e.inlineQueue = [], o.links = Object.create(null);
+	try {
+		return nu(e.blockTokens(t, []));
+	} catch {
+		return !0;
+	} finally {
+		e.state = i, e.inlineQueue = a, o.links = s, n.depth--;
+	}
+}
+function ou(e, t) {
+	return e.includes("	") && e.split("\n").some((e) => t.tableDelimiterRow.test(e.trimStart().replace(t.nestedContainerMarkers, "")));
+}
+function su(e, t) {
+	return (t?.lineColumn?.(e.length - e.indexOf("\n") - 1) ?? 0) < 0;
+}
+function cu(e, t) {
+	if (!e || !t.other.tableDelimiter.test(e[2])) return;
+	let n = to(e[1]), r = to(e[2]);
+	if (n.length === r.length) return [n, r];
+}
+function lu(e, t, n, r, i) {
+	if (!r.gfm || r.pedantic || !n.other.tableDelimiter.test(e)) return -1;
+	for (let r = 0, a; (a = e.indexOf("\n", r)) >= 0; r = a + 1) {
+		let a = n.other.tableHeader.exec(e.slice(r));
+		if (a && !su(t.slice(r), i)) return cu(a, n) ? r : -1;
+	}
+	return -1;
+}
+var uu = new Set([
+	"code",
+	"heading",
+	"hr",
+	"html",
+	"table"
+]);
+function du(e, t, n, r, i, a, o, s, c, l) {
+	let { rules: u, lexer: d, options: f } = l, { block: p, other: m } = u, { inlineQueue: h } = d, { pedantic: g, gfm: _ } = f, v = _ && !g, y = m.nextBulletRegex(i), b = m.hrRegex(i), x = m.fencesBeginRegex(i), S = (g ? m.pedanticHeadingBeginRegex : m.headingBeginRegex)(i), C = m.htmlBeginRegex(i), w = m.blockquoteBeginRegex(i), T, E, D = 0, O = !1, k = !1, A = g ? -2 : -1, j = 0, M = 0, ee = !1, te = !0, ne = 0, re = {
+		fence: "",
+		html: null,
+		paragraph: !1,
+		unsure: !1
+	}, ie = 0;
+	for (; e;) {
+		let f = sl(e), N = g ? f.replace(m.listReplaceNesting, "  ") : f, P = !g && c?.(e.length) === -2;
+		if (!P && (y.test(N) || w.test(N) || x.test(N) || S.test(N) || C.test(N) || b.test(N))) break;
+		let F = g ? N : ol(N, 0, m), I = F.search(m.nonSpaceChar);
+		if (!P && I >= i || m.blankLine.test(N)) r += "\n" + F.slice(i), k = !1;
+		else {
+			if (n) break;
+			let e = v && m.tableDelimiterRow.test(N);
+			if (!g && !k) {
+				for (let e of r.slice(ie).split("\n")) ll(re, e, u);
+				if (re.fence || re.html && (s || mu(l))) break;
+				let n = !1, c = "", f = r.slice(ne).split("\n");
+				for (let t = 0; t < f.length; t++) {
+					let o = f[t];
+					if (A === -2) continue;
+					let s = o.search(m.nonSpaceChar), l = (A === -1 || M < 0) && !te;
+					if (te = s < 0, ne += o.length + 1, c && (s < 0 || s >= A)) {
+						c = ul(c, o.slice(A), u);
+						continue;
+					}
+					if (c = "", e && s < 0 && A > 0 && !j) {
+						n = !0;
+						continue;
+					}
+					if (n && s >= A + 4) continue;
+					if (n = !1, s < 0) {
+						A = -1;
+						continue;
+					}
+					let d = o.slice(s);
+					if (e && (M = -1), A >= 0) {
+						let t = M >= 0 ? M : A;
+						if (s >= t + 4 || cl(d, m, e) || e && m.blockquoteListItemStart.test(d) && !m.listInterruptsParagraph.test(d) || s >= A && M === A && hl(d, m) || ee && s >= t && d[0] === ">" && hl(d.replace(m.blockquoteSetextReplace2, ""), m)) continue;
+					}
+					A = -1;
+					let h = e ? W(o, a + i) : o, [g, _] = h.includes("	") ? [h, s] : ml(h, b, u), v = g.search(m.nonSpaceChar);
+					if (v < 0) continue;
+					let y = g.slice(v);
+					if (v < 4 && cl(y, m, e)) {
+						A = h.length - y.length;
+						let t = h.indexOf(">");
+						e && t >= 0 && t < A && (A = t), j = g === h ? A + 4 : 0, M = _, ee = t === _ && h.lastIndexOf(">", A) === t, (l && d[0] !== ">" && !m.listInterruptsParagraph.test(d) || p.def.test(y) || e && (h.includes("|") || h.includes(">"))) && (M = -1);
+					} else if (e && g !== h && !m.blockquoteStart.test(h)) {
+						if (A = h.length - g.length, y[0] === "<") {
+							let e = t + 1, n = ne - 1;
+							for (; e < f.length;) {
+								let t = f[e].search(m.nonSpaceChar);
+								if (t >= 0 && t < A) break;
+								n += f[e].length + 1, e++;
+							}
+							let i = g + r.slice(ne - 1, n);
+							p.html.exec(i)?.[0] === i && (c = "?");
+						} else c = m.blockquoteFenceOpen.exec(g)?.[1] ?? "";
+						j = 0, n = !0;
+					} else v < 4 && "`~<".includes(y[0]) && (A = -2);
+				}
+				if (c) break;
+				if (m.onlyMarkers.test(t) && (s ? s.depth < 2 : mu(l))) {
+					let t = H(r), n = 2 * r.length + 100, i = s ? 0 : ru.get(h) ?? 2e4, a = s ?? {
+						left: n + i - D,
+						depth: 0
+					};
+					if (t.length <= a.left) {
+						let r = au(d, t, a, T || E || e || v && ou(t, m) ? (e) => {
+							let n = t.length - e;
+							return E?.has(n) ? -2 : T?.has(n) ? -1 : o;
+						} : void 0);
+						if (s || (D = n - Math.max(a.left - i, 0), a.left < i && ru.set(h, Math.max(a.left, 0))), !r) {
+							O = !!e && t.includes("	");
+							break;
+						}
+					}
+				}
+				n && (A = -1);
+			}
+			let c = t;
+			if (!g && !r.includes("\n") && !t.includes("	") && ([c] = ml(t, b, u), m.blankLine.test(c))) break;
+			let f = !k && c.replace(m.tabCharGlobal, "    ").search(m.nonSpaceChar) >= 4;
+			if (!k) {
+				if (f && A < 0 || x.test(c) || S.test(c) || C.test(c) || b.test(c) || c !== t && p.html.test(c)) break;
+				if (!g) {
+					let e = t.replace(m.nestedContainerMarkers, "");
+					if (p.fences.test(e) || p.heading.test(e) || p.hr.test(e)) break;
+				}
+			}
+			let y = !g && m.listSetextUnderline.test(N) && (P || f || k || !N.includes("	") && p.lheading.test(`${t}
+${N}`)), w = F.slice(I), ae = y ? " ".repeat(f ? j : A >= 0 && !j ? 0 : 4) + N.trimStart() : N;
+			if (e) P || (T ??= new Set()).add(r.length + 1), ae = N.trimStart();
+			else if (!P && A >= 0 && !j && M >= 0 && I >= 4 && M + 4 <= I + i) ae = !_ && A > M && cl(w, m) ? w : " ".repeat(Math.max(M + 4, A > M ? I : 0)) + w;
+			else {
+				if (!P) {
+					let e = !g && !k && F.startsWith("    ") ? p.list.exec(t) : null;
+					if (e?.[2]) {
+						let t = e[1].length, n = ol(e[2], t, m), r = n.search(m.nonSpaceChar);
+						r > 0 && r <= 4 && !m.nestedBlockMarker.test(n.slice(r)) && I >= t + r && m.listInterruptsParagraph.test(F.slice(t + r)) && (ae = `    ${F}`);
+					}
+				}
+				cl(w, m) || (M = -1);
+			}
+			P && (E ??= new Set()).add(r.length + 1), r += "\n" + ae, ie = ne = r.length + 1, re.paragraph = !0, k = !0;
+		}
+		n = m.blankLine.test(N), e = e.slice(f.length + 1), t = F.slice(i);
+	}
+	return {
+		src: e,
+		itemContents: r,
+		lazyRows: T,
+		endedByRow: O,
+		quoteLazyRows: E
+	};
+}
+var G = class {
 	constructor(e) {
-		n(this, "options", void 0), n(this, "rules", void 0), n(this, "lexer", void 0), this.options = e || m;
+		b(this, "options", void 0), b(this, "rules", void 0), b(this, "lexer", void 0), this.options = e || _;
 	}
 	space(e) {
 		let t = this.rules.block.newline.exec(e);
-		if (t && t[0].length > 0) return {
+		if (t && t[0].length !== 0) return {
 			type: "space",
 			raw: t[0]
 		};
 	}
 	code(e) {
-		if (!this.options.pedantic && this.lexer?.state.lastToken?.type === "def") return;
-		let t = this.rules.block.code.exec(e);
-		if (t) {
-			let e = this.options.pedantic ? t[0] : es(t[0]);
-			return {
-				type: "code",
-				raw: e,
-				codeBlockStyle: "indented",
-				text: e.replace(this.rules.other.codeRemoveIndent, "")
-			};
-		}
+		let t = this.lexer?.state.lastToken?.type;
+		if (!this.options.pedantic && (t === "def" || this.options.gfm && (t === "paragraph" || t === "text"))) return;
+		let n = this.rules.block.code.exec(e);
+		if (!n) return;
+		let r = this.options.pedantic ? n[0] : no(n[0]).replace(this.rules.other.codeTrailingBlankLine, "");
+		return {
+			type: "code",
+			raw: r,
+			codeBlockStyle: "indented",
+			text: r.replace(this.rules.other.codeRemoveIndent, "")
+		};
 	}
 	fences(e) {
 		let t = this.rules.block.fences.exec(e);
-		if (t) {
-			let e = t[0], n = us(e, t[3] || "", this.rules, this.lexer.state.top && !this.lexer.state.inBlockquote);
-			t[3] !== void 0 && (n === "" || n.endsWith("\n")) && (n += "\n");
-			let r = t[2];
-			if (r) {
-				let e = 0, t = r.length;
-				for (; e < t && (r[e] === " " || r[e] === "	");) e++;
-				for (; t > e && (r[t - 1] === " " || r[t - 1] === "	");) t--;
-				r = r.slice(e, t).replace(this.rules.inline.anyPunctuation, "$1");
+		if (!t) return;
+		let n = t[0], r = this.lexer.state.top && !this.lexer.state.inBlockquote, i = function(e, t, n, r) {
+			let i = n.other.indentCodeCompensation.exec(e);
+			if (i === null) return t;
+			let a = i[1].length, { beginningSpace: o } = n.other;
+			if (a <= 3 && !t.includes("	") && o === nl && o.exec === rl && o.source === il && o.flags === al) {
+				let e = "", n = 0, r = 0;
+				do {
+					let i = r;
+					for (; i < r + a && t[i] === " ";) i++;
+					i > r && (e += t.slice(n, r), n = i), r = t.indexOf("\n", i) + 1;
+				} while (r);
+				return e + t.slice(n);
 			}
-			return {
-				type: "code",
-				raw: e,
-				lang: r,
-				text: n
-			};
+			return t.split("\n").map((t) => {
+				let i = n.other.beginningSpace.exec(t);
+				if (i === null) return t;
+				let [o] = i, s = o.indexOf("	");
+				if (s !== -1 && s < a) {
+					if (r) return " ".repeat(4 - a) + t.slice(s + 1);
+					if (e[a] === "~") return t;
+				}
+				return t.slice(Math.min(o.length, a));
+			}).join("\n");
+		}(n, t[3] || "", this.rules, r);
+		t[3] !== void 0 && (i === "" || i.endsWith("\n")) && (i += "\n"), !r && this.rules.block.fences === us && n.length === e.length && n.endsWith("\n") && (i += i && !i.endsWith("\n") ? "\n\n" : "\n");
+		let a = t[2];
+		if (a) {
+			let e = 0, t = a.length;
+			for (; e < t && (a[e] === " " || a[e] === "	");) e++;
+			for (; t > e && (a[t - 1] === " " || a[t - 1] === "	");) t--;
+			a = a.slice(e, t).replace(this.rules.inline.anyPunctuation, "$1");
 		}
+		return {
+			type: "code",
+			raw: n,
+			lang: a,
+			text: i
+		};
 	}
 	heading(e) {
-		let t = this.rules.block.heading.exec(e);
+		let t = this.rules.block.heading.exec(e), n;
 		if (t) {
-			let e = t[2].trim();
-			if (this.rules.other.endingHash.test(e)) {
-				let t = L(e, "#");
-				(this.options.pedantic || !t || this.rules.other.endingSpaceTabChar.test(t)) && (e = t.trim());
+			if (this.options.pedantic) n = t[2].trim(), this.rules.other.endingHash.test(n) && (n = V(n, "#").trim());
+			else {
+				if (n = H(t[2]), this.rules.other.endingHash.test(n)) {
+					let e = V(n, "#");
+					(!e || this.rules.other.endingSpaceTabChar.test(e)) && (n = H(e));
+				}
+				n = n.replace(this.rules.other.leadingSpaceTab, "");
 			}
 			return {
 				type: "heading",
-				raw: L(t[0], "\n"),
+				raw: V(t[0], "\n"),
 				depth: t[1].length,
-				text: e,
-				tokens: this.lexer.inline(e)
+				text: n,
+				tokens: this.lexer.inline(n)
 			};
 		}
 	}
@@ -605,290 +1135,336 @@ var H = class {
 		let t = this.rules.block.hr.exec(e);
 		if (t) return {
 			type: "hr",
-			raw: L(t[0], "\n")
+			raw: V(t[0], "\n")
 		};
 	}
 	blockquote(e) {
 		let t = this.rules.block.blockquote.exec(e);
-		if (t) {
-			let e = L(t[0], "\n").split("\n"), n = "", r = "", i = [];
-			for (; e.length > 0;) {
-				let t = !1, a = [], o = 0;
-				for (; o < e.length; o++) if (this.rules.other.blockquoteStart.test(e[o])) a.push(e[o]), t = !0;
-				else if (!t) a.push(e[o]);
-				else break;
-				e = e.slice(o);
-				let s = a.join("\n"), c = (this.lexer.state.top && !this.lexer.state.inBlockquote && s.includes("	") ? as(a) : s).replace(this.rules.other.blockquoteMarkerWhitespace, (e, t, n) => n.startsWith(" ") ? t + " " + n.slice(1) : t + V(n, t.length)).replace(this.rules.other.blockquoteSetextReplace, "\n    $1").replace(this.rules.other.blockquoteSetextReplace2, "");
-				n = n ? `${n}
-${s}` : s, r = r ? `${r}
-${c}` : c;
-				let l = this.lexer.state.top, u = this.lexer.state.inBlockquote, d = this.lexer.state.lastToken;
-				if (this.lexer.state.top = !0, this.lexer.state.inBlockquote = !0, this.lexer.blockTokens(c, i, !0), this.lexer.state.top = l, this.lexer.state.inBlockquote = u, e.length === 0) break;
-				let f = i.length - 1;
-				for (; !this.options.pedantic && f >= 0 && i[f].type === "space";) f--;
-				let p = i[f], m = i.slice(f + 1).map((e) => e.raw).join("");
-				if (p?.type === "code" || p?.type === "heading" || p?.type === "hr" || p?.type === "html" || p?.type === "table") break;
-				if (p?.type === "blockquote") {
-					let t = p, a = e.join("\n"), o = t.raw + m + "\n" + a.replace(this.rules.other.blockquoteSetextReplace2, "");
-					this.lexer.state.inBlockquote = !0, this.lexer.state.lastToken = i[f - 1];
-					let s = this.blockquote(o);
-					this.lexer.state.inBlockquote = u, this.lexer.state.lastToken = d, i.splice(f, i.length - f, s);
-					let c = o.slice(s.raw.length), l = c.startsWith("\n") ? c.slice(1) : c, h = l ? l.split("\n").length : 0, g = h ? e.slice(0, -h) : e;
-					if (g.length > 0 && (n = `${n}
-${g.join("\n")}`), r = r.substring(0, r.length - m.length - t.text.length) + s.text, e = e.slice(g.length), e.length > 0 && this.rules.other.blockquoteStart.test(e[0])) continue;
-					break;
+		if (!t) return;
+		let n = V(t[0], "\n").split("\n"), r = n.length, i = [], a = [], { pedantic: o, gfm: s } = this.options, c = s && !o, { state: l } = this.lexer, { other: u } = this.rules, { top: d, lineColumn: f, inBlockquote: p, lastToken: m } = l, h = t[0].includes("	"), g = h && (f ? f(e.length) > 0 : d && !p) ? new Map() : void 0, _ = 0, v = 0, y = 0, b, x = "";
+		iu(l, t[0].length), l.inBlockquote = !0, l.lineColumn = g && ((e) => g.get(_ - 1 - e) ?? 0);
+		try {
+			for (; v < r;) {
+				let t = b ? r : v;
+				for (; t < r && !u.blockquoteStart.test(n[t]) && !(t > v && c && u.tableDelimiterRow.test(n[t]));) t++;
+				for (; t < r && u.blockquoteStart.test(n[t]);) t++;
+				let s = n.slice(v, t);
+				h && !b && d && !p && ss(s);
+				let S = y, C, w = b?.type === "list" && !o ? b.raw.length + x.length + 1 : -1;
+				for (let t = 0; t < s.length; t++) {
+					let r = s[t];
+					if (r[0] === ">" || u.blockquoteStart.test(r)) {
+						let t = r.indexOf(">") + 1;
+						r = r.slice(t);
+						let n = r[0] === " " || r[0] === "	";
+						if (h) {
+							let i = f?.(e.length - S) ?? 0, a = (i < 0 ? 0 : i) + t;
+							r[0] === "	" && b?.type !== "blockquote" && (r = ol(r, a, u)), g?.set(_, a + Number(n));
+						}
+						n && (r = r.slice(1));
+					} else w >= 0 && (C ??= new Set()).add(w), !b && t && u.listSetextUnderline.test(r) ? r = "    " + r.trimStart() : b?.type === "list" && c && u.tableDelimiterRow.test(r) && (r = r.trimStart());
+					w >= 0 && (w += r.length + 1), S += n[v + t].length + 1, _ += r.length + 1, s[t] = r;
 				}
-				if (p?.type === "list") {
-					let t = p, a = (e) => (e.includes("	") ? e.replace(this.rules.other.blockquoteMarkerWhitespace, (e, t, n) => n.startsWith(" ") ? t + " " + n.slice(1) : t + V(n, t.length)) : e).replace(this.rules.other.blockquoteSetextReplace2, ""), o = t.raw + m + "\n" + a(e.join("\n"));
-					this.lexer.state.inBlockquote = !0, this.lexer.state.lastToken = i[f - 1];
-					let s = this.list(o);
-					this.lexer.state.top = l, this.lexer.state.inBlockquote = u, this.lexer.state.lastToken = d, i.splice(f, i.length - f, s);
-					let c = t.raw.length + m.length, h = s.raw.length > c ? o.slice(c + 1, s.raw.length).split("\n").length : 0;
-					if (h > 0) {
-						let t = e.slice(0, h).join("\n");
-						n = `${n}
-${t}`, r = `${r}
-${a(t)}`;
+				let T = s.join("\n");
+				if (b) {
+					let e = b.raw + x, t = e + "\n" + T, o = l.lineColumn, c;
+					if (l.lastToken = a.at(-1), l.top = d, C) {
+						let e = t.length;
+						l.lineColumn = (t) => C.has(e - t) ? -2 : o?.(t) ?? 0;
 					}
-					if (e = e.slice(h), e.length > 0 && !this.rules.other.blockquoteStart.test(e[0])) break;
+					try {
+						c = this[b.type](t);
+					} finally {
+						l.lineColumn = o;
+					}
+					a.push(c);
+					let f = c.raw.slice(e.length).split("\n").length - 1;
+					if (b.type === "blockquote") {
+						t.slice(c.raw.length) === "\n" && (f = s.length);
+						let e = i.pop();
+						i.push(e.slice(0, Math.max(0, e.length - x.length - b.text.length)) + c.text);
+					}
+					for (let e = 0; e < f; e++) {
+						let t = n[v++];
+						y += t.length + 1, b.type === "list" && i.push(u.blockquoteStart.test(t) ? s[e] : t);
+					}
+					if (b = void 0, v === r || !u.blockquoteStart.test(n[v])) break;
+					continue;
 				}
+				if (v = t, y = S, i.push(T), l.top = !0, l.lastToken = m, this.lexer.blockTokens(T, a, !0), t === r) break;
+				let E = a.length - 1;
+				if (x = "", !o) for (; a[E]?.type === "space";) x = a[E--].raw + x;
+				let D = a[E]?.type;
+				if (uu.has(D) || D === "list" && !o && !nu(a[E].items.at(-1)?.tokens)) break;
+				(D === "blockquote" || D === "list") && (b = a[E], a.length = E);
 			}
-			return {
-				type: "blockquote",
-				raw: n,
-				tokens: i,
-				text: r
-			};
+		} finally {
+			l.lineColumn = f, l.top = d, l.inBlockquote = p, l.lastToken = m;
 		}
+		return {
+			type: "blockquote",
+			raw: e.slice(0, y - 1),
+			tokens: a,
+			text: i.join("\n")
+		};
 	}
 	list(e) {
-		let t = this.rules.block.list.exec(e);
-		if (t) {
-			if (!this.options.pedantic && this.lexer.state.lastToken?.type === "text" && !this.rules.other.listInterruptsParagraph.test(e)) return;
-			let n = e, r = () => n.length - e.length, i = t[1].trim(), a = i.length > 1, o = {
-				type: "list",
-				raw: "",
-				ordered: a,
-				start: a ? +i.slice(0, -1) : "",
+		let { block: t, other: n } = this.rules, r = t.list.exec(e);
+		if (!r) return;
+		let { state: i, inlineQueue: a } = this.lexer, { pedantic: o, gfm: s } = this.options, c = s && !o, l = i.lastToken?.type;
+		if (!o && (l === "paragraph" || l === "text" || l === "def") && !n.listInterruptsParagraph.test(e)) return;
+		let u = e, d = r[1].trim(), f = d.length > 1, p = {
+			type: "list",
+			raw: "",
+			ordered: f,
+			start: f ? +d.slice(0, -1) : "",
+			loose: !1,
+			items: []
+		}, m = n.listItemRegex(f ? "\\d{1,9}\\" + d.slice(-1) : o ? "[*+-]" : "\\" + d), { lineColumn: h, top: g, ahead: _ } = i, v = [], y = !1, b = !this.options.pedantic && this.fences === fu.fences && !this.options.extensions?.block?.length, x = this.list === fu.list;
+		for (; e && (r = m.exec(e)) && !t.hr.test(e);) {
+			let t = "", a, s, l = !1, u = h?.(e.length), d = u && u > 0 ? u : 0, f = e;
+			e = e.slice(r[0].length);
+			let m = sl(r[2]), g = r[1].length, b = o ? W(m, g) : ol(m, d + g, n), x = n.blankLine.test(b), S = x ? sl(e) : "", C = x ? 1 : b.search(n.nonSpaceChar);
+			C > 4 && (C = 1);
+			let w = o ? 2 : g + C, T = u === 0 ? 0 : d + w;
+			if (o ? t = b.replace(n.leadingSpaceTab, "") : x || (b = b.slice(C), i.top && !i.inBlockquote && b.includes("	") && (b = gl(b, w, this.rules)), t = b), x && n.blankLine.test(S)) do
+				e = e.slice(S.length + 1), S = sl(e);
+			while (e && n.blankLine.test(S));
+			else e && ({src: e, itemContents: t, lazyRows: a, endedByRow: l, quoteLazyRows: s} = du(e, b, x, t, w, d, T, _, h, this));
+			let E = f.slice(0, f.length - e.length);
+			if (p.loose || (p.loose = y, y = n.doubleBlankLine.test(E)), a || s || l || c && ou(t, n)) {
+				let e = p.items.length;
+				v[e] = (t) => {
+					let n = p.items[e].text.length - t;
+					return s?.has(n) ? -2 : a?.has(n) ? -1 : T;
+				};
+			}
+			p.items.push({
+				type: "list_item",
+				raw: E,
+				task: !1,
 				loose: !1,
-				items: []
-			};
-			i = a ? `\\d{1,9}\\${i.slice(-1)}` : `\\${i}`, this.options.pedantic && (i = a ? i : "[*+-]");
-			let s = this.rules.other.listItemRegex(i), c = !1;
-			for (; e;) {
-				let i = !1, a = "";
-				if (!(t = s.exec(e)) || this.rules.block.hr.test(e)) break;
-				let l = r();
-				e = e.substring(t[0].length);
-				let u = t[2].split("\n", 1)[0], d = t[1].length, f = this.options.pedantic ? V(u, d) : u.replace(this.rules.other.leadingSpaceTab, (e) => V(e, d)), p = e.split("\n", 1)[0], m = this.rules.other.blankLine.test(f), h = 0;
-				if (this.options.pedantic ? (h = 2, a = f.replace(this.rules.other.leadingSpaceTab, "")) : m ? h = d + 1 : (h = f.search(this.rules.other.nonSpaceChar), h = h > 4 ? 1 : h, a = f.slice(h), f = a, h += d), m && this.rules.other.blankLine.test(p)) {
-					do
-						e = e.substring(p.length + 1), p = e.split("\n", 1)[0];
-					while (e && this.rules.other.blankLine.test(p));
-					i = !0;
-				}
-				if (!i) {
-					let t = this.rules.other.nextBulletRegex(h), n = this.rules.other.hrRegex(h), r = this.rules.other.fencesBeginRegex(h), i = this.options.pedantic ? this.rules.other.pedanticHeadingBeginRegex(h) : this.rules.other.headingBeginRegex(h), o = this.rules.other.htmlBeginRegex(h), s = this.rules.other.blockquoteBeginRegex(h), c = !1, l = this.options.pedantic ? -2 : -1, u = 0, d = 0, g = "", _ = 0;
-					for (; e;) {
-						let v = e.split("\n", 1)[0], y;
-						if (p = v, this.options.pedantic ? (p = p.replace(this.rules.other.listReplaceNesting, "  "), y = p) : y = p.replace(this.rules.other.leadingSpaceTab, (e) => V(e)), r.test(p) || i.test(p) || o.test(p) || s.test(p) || t.test(p) || n.test(p)) break;
-						if (y.search(this.rules.other.nonSpaceChar) >= h || this.rules.other.blankLine.test(p)) a += "\n" + y.slice(h), c = !1;
-						else {
-							if (m) break;
-							if (!this.options.pedantic && !c && g !== "?") {
-								for (let e of a.slice(_).split("\n")) g = ds(g, e, this.rules);
-								if (_ = a.length + 1, g && g !== "?") break;
-							}
-							if (l > -2 && d <= a.length) {
-								for (let e of a.slice(d).split("\n")) {
-									let t = e.search(this.rules.other.nonSpaceChar);
-									if (l >= 0 && t >= 0 && (t >= l + 4 || !this.rules.other.listTextInterrupt.test(e.slice(t)))) continue;
-									l = -1;
-									let r = e.includes("	") ? e : ec(e, n, this.rules), i = r.search(this.rules.other.nonSpaceChar);
-									if (i < 0 || i > 3) continue;
-									let a = r.slice(i);
-									if (!this.rules.other.listTextInterrupt.test(a)) l = e.length - a.length, u = r === e ? l + 4 : 0;
-									else if ("`~<".includes(a[0])) {
-										l = -2;
-										break;
-									}
-								}
-								d = a.length + 1;
-							}
-							let e = f;
-							if (!this.options.pedantic && !a.includes("\n") && !f.includes("	") && (e = ec(f, n, this.rules), this.rules.other.blankLine.test(e))) break;
-							let t = !c && e.replace(this.rules.other.tabCharGlobal, "    ").search(this.rules.other.nonSpaceChar) >= 4;
-							if (!c) {
-								if (t && l < 0 || r.test(e) || i.test(e) || o.test(e) || n.test(e)) break;
-								if (!this.options.pedantic) {
-									let e = f.replace(this.rules.other.nestedContainerMarkers, "");
-									if (this.rules.block.fences.test(e) || this.rules.block.heading.test(e) || this.rules.block.hr.test(e)) break;
-								}
-							}
-							let s = !this.options.pedantic && this.rules.other.listSetextUnderline.test(p) && (t || c || !p.includes("	") && this.rules.block.lheading.test(`${f}
-${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !this.options.pedantic && !c && y.startsWith("    ") ? this.rules.block.list.exec(f) : null;
-							if (h?.[2]) {
-								let e = h[1].length, t = h[2].replace(this.rules.other.leadingSpaceTab, (t) => V(t, e)), n = t.search(this.rules.other.nonSpaceChar);
-								n > 0 && n <= 4 && !this.rules.other.nestedBlockMarker.test(t.slice(n)) && y.search(this.rules.other.nonSpaceChar) >= e + n && this.rules.other.listInterruptsParagraph.test(y.slice(e + n)) && (s = `    ${y}`);
-							}
-							a += "\n" + s, d = a.length + 1, _ = d, c = !0;
-						}
-						m = this.rules.other.blankLine.test(p), e = e.substring(v.length + 1), f = y.slice(h);
-					}
-				}
-				let g = n.slice(l, r());
-				o.loose || (c ? o.loose = !0 : this.rules.other.doubleBlankLine.test(g) && (c = !0)), o.items.push({
-					type: "list_item",
-					raw: g,
-					task: !!this.options.gfm && this.rules.other.listIsTask.test(a),
-					loose: !1,
-					text: a,
-					tokens: []
-				});
-			}
-			let l = o.items.at(-1);
-			if (l) l.raw = uo(l.raw), l.text = uo(l.text);
-			else return;
-			o.raw = uo(n.slice(0, r()));
-			let u = [], d = this.lexer.state.top;
-			for (let e of o.items) if (this.lexer.state.top = !1, u.push(this.lexer.inlineQueue.length), e.tokens = this.lexer.blockTokens(e.text, []), !o.loose) {
-				let t = e.tokens.filter((e) => e.type === "space");
-				o.loose = t.length > 0 && t.some((e) => this.rules.other.anyLine.test(e.raw));
-			}
-			this.lexer.state.top = d;
-			for (let e = 0; e < o.items.length; e++) {
-				let t = o.items[e], n = t.tokens[0];
-				if (t.task && (n?.type === "text" || n?.type === "paragraph")) {
-					t.text = t.text.replace(this.rules.other.listReplaceTask, ""), n.raw = n.raw.replace(this.rules.other.listReplaceTask, ""), n.text = n.text.replace(this.rules.other.listReplaceTask, "");
-					let r = this.lexer.inlineQueue;
-					for (let t = u[e]; t < r.length; t++) if (r[t].tokens === n.tokens) {
-						r[t].src = r[t].src.replace(this.rules.other.listReplaceTask, "");
-						break;
-					}
-					let i = this.rules.other.listTaskCheckbox.exec(t.raw);
-					if (i) {
-						let e = {
-							type: "checkbox",
-							raw: i[0] + " ",
-							checked: i[0] !== "[ ]"
-						};
-						t.checked = e.checked, o.loose ? n.tokens ? (n.raw = e.raw + n.raw, n.text = e.raw + n.text, n.tokens.unshift(e)) : t.tokens.unshift({
-							type: "paragraph",
-							raw: e.raw,
-							text: e.raw,
-							tokens: [e]
-						}) : t.tokens.unshift(e);
-					}
-				} else t.task &&= !1;
-			}
-			if (o.loose) for (let e of o.items) {
-				e.loose = !0;
-				for (let t of e.tokens) t.type === "text" && (t.type = "paragraph");
-			}
-			return o;
+				text: t,
+				tokens: []
+			});
 		}
+		let S = p.items.at(-1);
+		if (!S) return;
+		if (S.raw = H(S.raw), S.text = H(S.text), p.raw = H(u.slice(0, u.length - e.length)), _ && e) return p;
+		let C = [], w;
+		for (let e = _ ? p.items.length - 1 : 0; e < p.items.length; e++) {
+			let t = p.items[e];
+			i.top = !1, C.push(a.length), i.lineColumn = v[e];
+			try {
+				iu(i, t.text.length), t.tokens = this.lexer.blockTokens(t.text, []);
+			} finally {
+				i.lineColumn = h, i.top = g;
+			}
+			if (_) return p;
+			if (b && t.raw.includes("	") && t.tokens.some((e) => e.type === "code" && e.codeBlockStyle !== "indented" || x && e.type === "list") && n.tabIndentedLine.test(t.raw) && fl(t.tokens, t.raw.split("\n"), 0, x, n), b && g && !i.inBlockquote && (t.raw.includes(" 	") || t.raw.includes("		")) && t.tokens.some((e) => e.type === "list" || e.type === "code" && e.codeBlockStyle === "indented") && (w ??= mu(this)) && pl(t.tokens, t.raw.split("\n"), 0, n), !p.loose) {
+				for (let e of t.tokens) if (e.type === "space" && n.anyLine.test(e.raw)) {
+					p.loose = !0;
+					break;
+				}
+			}
+		}
+		if (s && function(e, t, n, r, i) {
+			let { other: a } = r, { inlineQueue: o } = n, s = a.listIsTask === ms;
+			for (let n = 0; n < e.items.length; n++) {
+				let r = e.items[n], c = 0;
+				if (!i) for (; c < r.tokens.length && (r.tokens[c].type === "space" || r.tokens[c].type === "def");) c++;
+				let l = r.tokens[c];
+				if (!l || l.type !== "text" && l.type !== "paragraph" || s && l.text.charCodeAt(0) !== ic || !a.listIsTask.test(l.text)) continue;
+				let u = a.listTaskCheckbox.exec(l.text);
+				if (!u) continue;
+				r.task = !0;
+				let d = 0;
+				for (let e = 0; e < c; e++) d += r.tokens[e].raw.length;
+				let f = l.raw.charCodeAt(0), p = f === _s || f === hs ? a.leadingSpaceTab.exec(l.raw)[0].length : 0, m = d + p;
+				r.text = m ? r.text.slice(0, m) + r.text.slice(m).replace(a.listReplaceTask, "") : r.text.replace(a.listReplaceTask, ""), l.raw = (p ? l.raw.slice(p) : l.raw).replace(a.listReplaceTask, ""), l.text = l.text.replace(a.listReplaceTask, "");
+				for (let e = t[n]; e < o.length; e++) if (o[e].tokens === l.tokens) {
+					o[e].src = o[e].src.replace(a.listReplaceTask, "");
+					break;
+				}
+				let h = {
+					type: "checkbox",
+					raw: u[0] + " ",
+					checked: u[0][1] === "x" || u[0][1] === "X"
+				};
+				r.checked = h.checked, e.loose ? l.tokens ? (l.raw = h.raw + l.raw, l.text = h.raw + l.text, l.tokens.unshift(h)) : r.tokens.splice(c, 0, {
+					type: "paragraph",
+					raw: h.raw,
+					text: h.raw,
+					tokens: [h]
+				}) : r.tokens.splice(c, 0, h);
+			}
+		}(p, C, this.lexer, this.rules, o), p.loose) for (let e of p.items) {
+			e.loose = !0;
+			for (let t of e.tokens) t.type === "text" && (t.type = "paragraph");
+		}
+		return p;
 	}
 	html(e) {
 		let t = this.rules.block.html.exec(e);
-		if (t) {
-			let n = this.lexer.state.lastToken?.type;
-			if (!this.options.pedantic && (n === "paragraph" || n === "text") && !this.rules.other.htmlBeginRegex(4).test(e)) return;
-			let r = es(t[0]);
-			return {
-				type: "html",
-				block: !0,
-				raw: r,
-				pre: t[1] === "pre" || t[1] === "script" || t[1] === "style",
-				text: r
-			};
-		}
+		if (!t) return;
+		let n = this.lexer.state.lastToken?.type;
+		if (!this.options.pedantic && (n === "paragraph" || n === "text" || n === "def") && !this.rules.other.htmlBeginRegex(4).test(e)) return;
+		let r = no(t[0]), i = r === t[0] ? r : r + "\n";
+		return {
+			type: "html",
+			block: !0,
+			raw: r,
+			pre: t[1] === "pre" || t[1] === "script" || t[1] === "style",
+			text: i
+		};
 	}
 	def(e) {
-		let t = this.rules.block.def.exec(e);
-		if (t) {
-			if (!this.rules.other.startAngleBracket.test(t[2]) && ts(t[2], "()") !== -1) return;
-			let e = R(t[1], this.options.pedantic), n = t[2] ? t[2].replace(this.rules.other.hrefBrackets, "$1").replace(this.rules.inline.anyPunctuation, "$1") : "", r = t[3] ? t[3].substring(1, t[3].length - 1).replace(this.rules.inline.anyPunctuation, "$1") : t[3];
-			return {
-				type: "def",
-				tag: e,
-				raw: L(t[0], "\n"),
-				href: n,
-				title: r
-			};
+		let t = this.lexer?.state.lastToken?.type;
+		if (!this.options.pedantic && this.options.gfm && (t === "paragraph" || t === "text")) return;
+		let n = !this.options.pedantic && this.lexer?.state.lastToken?.type === "def" ? this.rules.other.leadingSpaceTab.exec(e)?.[0] ?? "" : "";
+		e = e.slice(n.length);
+		let r = this.rules.block.def.exec(e), i = r ? V(r[0], "\n") : "";
+		if (!this.options.pedantic && i.includes("\n")) {
+			let t = i.search(this.rules.other.defInterrupt), n = t < 0 ? i : i.slice(0, t), a = lu(n, e, this.rules, this.options, this.lexer?.state), o = a < 0 ? n.length : a;
+			o < i.length && (r = this.rules.block.def.exec(e.slice(0, o)), i = r ? V(r[0], "\n") : "");
 		}
+		if (!r || !this.rules.other.startAngleBracket.test(r[2]) && io(r[2], "()") !== -1) return;
+		let a = ro(r[1], this.options.pedantic), o = r[2] ? r[2].replace(this.rules.other.hrefBrackets, "$1").replace(this.rules.inline.anyPunctuation, "$1") : "", s = r[3];
+		return s &&= (s = s.slice(1, -1), !this.options.pedantic && s.includes("\n") && (s = s.replace(this.rules.other.setextContinuationIndent, "\n")), el(s, this.rules, this.options.pedantic)), {
+			type: "def",
+			tag: a,
+			raw: n + i,
+			href: o,
+			title: s
+		};
 	}
 	table(e) {
-		let t, n;
+		let { block: t, other: n } = this.rules, r;
 		if (this.options.gfm && !this.options.pedantic) {
-			let r = this.rules.other.tableHeader.exec(e);
-			if (!r || !this.rules.other.tableDelimiter.test(r[2]) || (t = lo(r[1]), n = r[2].replace(this.rules.other.tableAlignChars, "").split("|"), t.length !== n.length)) return;
+			let t = e.includes("\n") && n.tableHeader.exec(e);
+			if (!t) return;
+			if (!(r = cu(t, this.rules)) || su(e, this.lexer?.state)) {
+				this.lexer && (this.lexer.state.rejectedTable = t[0]);
+				return;
+			}
 		}
-		let r = this.rules.block.table.exec(e);
-		if (!r || !this.rules.other.tableDelimiter.test(r[2])) return;
-		t ??= lo(r[1]), n ??= r[2].replace(this.rules.other.tableAlignChars, "").split("|");
-		let i = this.rules.other.tableContent.test(r[3] ?? "") ? r[3].replace(this.rules.other.tableRowBlankLine, "").split("\n") : [], a = {
+		let i = t.table.exec(e);
+		if (!i || !(r ??= cu(i, this.rules))) return;
+		let [a, o] = r, s = i[3] && n.tableContent.test(i[3]) ? i[3].replace(n.tableRowBlankLine, "").split("\n") : [], c = o.map((e) => n.tableAlignRight.test(e) ? "right" : n.tableAlignCenter.test(e) ? "center" : n.tableAlignLeft.test(e) ? "left" : null), l = (e, t) => e.map((e, n) => ({
+			text: e,
+			tokens: this.lexer.inline(e),
+			header: t,
+			align: c[n]
+		}));
+		return {
 			type: "table",
-			raw: L(r[0], "\n"),
-			header: [],
-			align: [],
-			rows: []
+			raw: V(i[0], "\n"),
+			header: l(a, !0),
+			align: c,
+			rows: s.map((e) => l(to(e, a.length), !1))
 		};
-		if (t.length === n.length) {
-			for (let e of n) this.rules.other.tableAlignRight.test(e) ? a.align.push("right") : this.rules.other.tableAlignCenter.test(e) ? a.align.push("center") : this.rules.other.tableAlignLeft.test(e) ? a.align.push("left") : a.align.push(null);
-			for (let e = 0; e < t.length; e++) a.header.push({
-				text: t[e],
-				tokens: this.lexer.inline(t[e]),
-				header: !0,
-				align: a.align[e]
-			});
-			for (let e of i) a.rows.push(lo(e, a.header.length).map((e, t) => ({
-				text: e,
-				tokens: this.lexer.inline(e),
-				header: !1,
-				align: a.align[t]
-			})));
-			return a;
-		}
 	}
 	lheading(e) {
-		let t = (!this.options.pedantic && this.lexer?.state.lastToken?.type === "def" ? this.rules.block.lheadingAfterDef : this.rules.block.lheading).exec(e);
-		if (t) {
-			let e = t[1].trim();
-			return !this.options.pedantic && e.includes("\n") && (e = e.replace(this.rules.other.setextContinuationIndent, "\n")), {
-				type: "heading",
-				raw: L(t[0], "\n"),
-				depth: t[2].charAt(0) === "=" ? 1 : 2,
-				text: e,
-				tokens: this.lexer.inline(e)
-			};
+		let { block: t, other: n } = this.rules, { pedantic: r } = this.options, i = this.options.gfm && !r, a = this.lexer?.state, o = !r && a?.lastToken?.type === "def", s = o ? t.lheadingAfterDef : t.lheading, c = e.length, l = e, u = 0;
+		if (i && s === (o ? fs : ds) && t.paragraph === ps && e.charCodeAt(0) !== gs) {
+			let r = e.indexOf("\n");
+			if (r === -1 || r + 1 === c || e.charCodeAt(r + 1) === gs) return;
+			let i = e.indexOf("\n", r + 1), s = 0;
+			if (i === -1 || i + 1 === c || e.charCodeAt(i + 1) === gs) s = r + 1;
+			else {
+				if (!o && n.lheadingStartBlocker.test(e)) return;
+				let r = a?.rejectedTable, i = r && e.startsWith(r) ? ft(t.paragraph) : t.paragraph, l = 0;
+				for (; l < c;) {
+					let t = i.exec(l ? e.slice(l) : e);
+					if (!t) break;
+					let r = l + t[0].length, o = r + 1;
+					if (o >= c || e.charCodeAt(o) === gs) {
+						s = r;
+						break;
+					}
+					let d = e.slice(o);
+					if (n.lheadingLineInterrupt.test(d)) {
+						s = o;
+						break;
+					}
+					let f = n.tableHeader.exec(d);
+					if (!f || n.listSetextUnderline.test(sl(d))) break;
+					if (!su(d, a)) {
+						cu(f, this.rules) && (u = c - o, s = r);
+						break;
+					}
+					l = o;
+				}
+			}
+			if (s && !function(e, t, n) {
+				for (; n !== -1 && n < t;) {
+					let r = n + 1, i = r + 3;
+					for (; r < i && e.charCodeAt(r) === _s;) r++;
+					let a = e.charCodeAt(r);
+					if (a === rc || a === tc) return !0;
+					if (r >= t) return !1;
+					n = e.indexOf("\n", r);
+				}
+				return !1;
+			}(e, s, r)) {
+				u && a && (a.lheadingTableStop = u);
+				return;
+			}
+			u && (l = e.slice(0, s));
 		}
+		let d = s.exec(l);
+		if (!d) {
+			u && a && (a.lheadingTableStop = u);
+			return;
+		}
+		let f = lu(d[1], e, this.rules, this.options, a);
+		if (f >= 0) {
+			a && (a.lheadingTableStop = c - f);
+			return;
+		}
+		let p = r ? d[1].trim() : H(d[1]).replace(n.leadingSpaceTab, "");
+		return !r && p.includes("\n") && (p = p.replace(n.setextContinuationIndent, "\n")), {
+			type: "heading",
+			raw: V(d[0], "\n"),
+			depth: d[2].charAt(0) === "=" ? 1 : 2,
+			text: p,
+			tokens: this.lexer.inline(p)
+		};
 	}
 	paragraph(e) {
-		let t = this.rules.block.paragraph.exec(e);
-		if (t) {
-			let e = t[1].charAt(t[1].length - 1) === "\n" ? t[1].slice(0, -1) : t[1], n = e.indexOf("\n") === -1 && e.charCodeAt(0) > 32 ? e : e.replace(this.rules.other.leadingSpaceTabGlobal, "");
-			return {
-				type: "paragraph",
-				raw: t[0],
-				text: n,
-				tokens: this.lexer.inline(n)
-			};
-		}
+		let { block: t, other: n } = this.rules, r = this.lexer.state.rejectedTable, i = (r && e.startsWith(r) ? ft(t.paragraph) : t.paragraph).exec(e);
+		if (!i) return;
+		let a = i[1].endsWith("\n") ? i[1].slice(0, -1) : i[1], o = a.indexOf("\n") === -1 && a.charCodeAt(0) > _s ? a : a.replace(n.leadingSpaceTabGlobal, "");
+		return {
+			type: "paragraph",
+			raw: i[0],
+			text: o,
+			tokens: this.lexer.inline(o)
+		};
 	}
 	text(e) {
-		let t = this.rules.block.text.exec(e);
-		if (t) {
-			let n = t[0], r = t[0], i = this.rules.other.textIndentedContinuation.exec(e.slice(n.length));
-			return i && (n += i[0], r += i[0].replace(this.rules.other.codeRemoveIndent, "")), {
-				type: "text",
-				raw: n,
-				text: r,
-				tokens: this.lexer.inline(r)
-			};
+		let { block: t, other: n } = this.rules, r = t.text.exec(e);
+		if (!r) return;
+		let i = this.lexer?.state, a = this.options.gfm && !this.options.pedantic, o = n.textIndentedContinuation.exec(e.slice(r[0].length))?.[0] ?? "", s = r[0] + o;
+		if (o && a) {
+			let t = s.lastIndexOf("\n"), r = e.slice(t + 1);
+			cu(n.tableHeader.exec(r), this.rules) && !su(r, i) && (s = s.slice(0, t));
 		}
+		let c = s;
+		if (this.options.pedantic) o && (c = r[0] + o.replace(n.codeRemoveIndent, ""));
+		else {
+			let e = s.charCodeAt(0);
+			(e === _s || e === hs) && (c = s.replace(n.leadingSpaceTab, "")), s.length > r[0].length && (c = c.replace(n.setextContinuationIndent, "\n"));
+		}
+		return {
+			type: "text",
+			raw: s,
+			text: c,
+			tokens: this.lexer.inline(c)
+		};
 	}
 	escape(e) {
-		if (e.charCodeAt(0) !== 92) return;
+		if (e.charCodeAt(0) !== ac) return;
 		let t = this.rules.inline.escape.exec(e);
 		if (t) return {
 			type: "escape",
@@ -897,7 +1473,11 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		};
 	}
 	tag(e) {
-		if (e.charCodeAt(0) !== 60) return;
+		if (e.charCodeAt(0) !== nc) return;
+		if (this.rules.inline.tag === cc) {
+			let t = ts(this, e);
+			if (t && !ns(t, t.src.length - e.length)) return;
+		}
 		let t = this.rules.inline.tag.exec(e);
 		if (t) return !this.lexer.state.inLink && this.rules.other.startATag.test(t[0]) ? this.lexer.state.inLink = !0 : this.lexer.state.inLink && this.rules.other.endATag.test(t[0]) && (this.lexer.state.inLink = !1), !this.lexer.state.inRawBlock && this.rules.other.startPreScriptTag.test(t[0]) ? this.lexer.state.inRawBlock = !0 : this.lexer.state.inRawBlock && this.rules.other.endPreScriptTag.test(t[0]) && (this.lexer.state.inRawBlock = !1), {
 			type: "html",
@@ -911,126 +1491,149 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 	link(e) {
 		if (this.lexer.state.linkParenPossible === !1) return;
 		let t = e.charCodeAt(0);
-		if (t !== 91 && t !== 33) return;
+		if (t !== ic && t !== ec) return;
 		let n = this.rules.inline.link.exec(e);
-		if (n) {
-			let t = n[0].charAt(0) === "!" ? 2 : 1;
-			if (!this.options.pedantic && tc(e, n[1], t, this.rules)) return;
-			let r = n[2].trim();
-			if (!this.options.pedantic && this.rules.other.startAngleBracket.test(r)) {
-				if (!this.rules.other.endAngleBracket.test(r)) return;
-				let e = L(r.slice(0, -1), "\\");
-				if ((r.length - e.length) % 2 == 0) return;
-			} else {
-				let e = ts(n[2], "()");
-				if (e === -2) return;
-				if (e > -1) {
-					let t = (n[0].charAt(0) === "!" ? 5 : 4) + n[1].length + e;
-					n[2] = n[2].substring(0, e), n[0] = n[0].substring(0, t).trim(), n[3] = "";
-				}
+		if (!n && this.rules.inline.link === pc && (n = eu(e, ui, "(", this.rules, this)), !n) return;
+		let r = n[0].charAt(0) === "!" ? 2 : 1;
+		if (!this.options.pedantic && tu(e, n[1], r, this.rules, this)) return;
+		let i = n[2];
+		if (!this.options.pedantic && this.rules.other.startAngleBracket.test(i)) {
+			if (!this.rules.other.endAngleBracket.test(i)) return;
+			let e = V(i.slice(0, -1), "\\");
+			if ((i.length - e.length) % 2 == 0) return;
+		} else {
+			let e = io(n[2], "()");
+			if (e === -2) return;
+			if (e > -1) {
+				let t = (n[0].charAt(0) === "!" ? 5 : 4) + n[1].length + e;
+				n[2] = n[2].slice(0, e), n[0] = n[0].slice(0, t).trim(), n[3] = "";
 			}
-			let i = L(n[0].slice(0, -1), "\\");
-			if ((n[0].length - i.length) % 2 == 0) return;
-			let a = n[2], o = "";
-			if (this.options.pedantic) {
-				let e = this.rules.other.pedanticHrefTitle.exec(a);
-				e && (a = e[1], o = e[3]);
-			} else o = n[3] ? n[3].slice(1, -1) : "";
-			return this.options.pedantic && (a = a.trim()), this.rules.other.startAngleBracket.test(a) && (a = this.options.pedantic && !this.rules.other.endAngleBracket.test(r) ? a.slice(1) : a.slice(1, -1)), ls(n, {
-				href: a && a.replace(this.rules.inline.anyPunctuation, "$1"),
-				title: o && o.replace(this.rules.inline.anyPunctuation, "$1")
-			}, n[0], this.lexer, this.rules);
 		}
+		let a = V(n[0].slice(0, -1), "\\");
+		if ((n[0].length - a.length) % 2 == 0) return;
+		let o = n[2], s = "";
+		if (this.options.pedantic) {
+			let e = this.rules.other.pedanticHrefTitle.exec(o);
+			e && (o = e[1], s = e[3]);
+		} else s = n[3] ? n[3].slice(1, -1) : "";
+		return this.options.pedantic && (o = o.trim()), this.rules.other.startAngleBracket.test(o) && (o = this.options.pedantic && !this.rules.other.endAngleBracket.test(i.trim()) ? o.slice(1) : o.slice(1, -1)), tl(n, {
+			href: o && o.replace(this.rules.inline.anyPunctuation, "$1"),
+			title: s && el(s, this.rules, this.options.pedantic)
+		}, n[0], this.lexer, this.rules);
 	}
 	reflink(e, t) {
-		let n = e.charCodeAt(0), r;
-		if ((n === 91 || n === 33) && ((r = this.rules.inline.reflink.exec(e)) || (r = this.rules.inline.nolink.exec(e)))) {
-			let n = r[0].charAt(0) === "!" ? 2 : 1;
-			if (!this.options.pedantic && tc(e, r[1], n, this.rules)) return;
-			let i = t[R(r[2] || r[1], this.options.pedantic)];
-			if (!i) {
-				let e = r[0].charAt(0);
-				return {
-					type: "text",
-					raw: e,
-					text: e
-				};
-			}
-			return ls(r, i, r[0], this.lexer, this.rules);
-		}
-	}
-	emStrong(e, t, n = "") {
-		let r = this.rules.inline.emStrongLDelim.exec(e);
-		if (!r || !r[1] && !r[2] && !r[3] && !r[4]) return;
-		let i = r[0][0], a = n === i, o = t.length - e.length, s = o;
-		for (; !this.options.pedantic && s > 0 && t[s - 1] === i;) s--;
-		let c = [...t.slice(Math.max(0, s - 2), s)].at(-1) ?? "", l = c === "*" || c === "_" || this.rules.inline.punctuation.test(c);
-		s < o && (n = c);
-		let u = s < o ? l : n === "*" || n === "_" || this.rules.inline.punctuation.test(n);
-		if (r[4] && this.rules.other.unicodeAlphaNumeric.test(n)) return;
-		let d = r[1] || r[3] || "";
-		if (!d || !n || u) {
-			let n = [...r[0]].length - 1, u, f, p = n, m = 0, h = 0, g = 0, _ = 0, v = i === "*" ? "_" : "*", y = o - s + n, b = !this.options.pedantic && !!c.trim() && (!!d || i === "*" && !l);
-			if (i !== "*" && i !== "_") return;
-			let x = i === "*" ? this.rules.inline.emStrongRDelimAst : this.rules.inline.emStrongRDelimUnd, ee = rs(this, t, i), S = t.length - e.length + n;
-			if (ee < S) return;
-			t = t.slice(-1 * e.length + n);
-			let te = ee - S;
-			for (x.lastIndex = 0; (r = x.exec(t)) !== null && !(r.index > te);) {
-				if (!(u = r[1] || r[2] || r[3] || r[4] || r[5] || r[6])) continue;
-				f = [...u].length;
-				let i = f > p - n, o = f <= h && !!((g + f) % 3 || !(g % 3 || f % 3));
-				if (o) {
-					for (; _ < r.index && t[_] !== v;) _++;
-					o = _ >= r.index;
-				}
-				if (r[3] || r[4]) {
-					p += f;
-					continue;
-				}
-				if ((r[5] || r[6] || b && i) && y % 3 && !((y + f) % 3)) {
-					if (a && (r[5] || r[6])) break;
-					o ? (m -= f, h -= f) : (m += f, !this.options.pedantic && (r[5] || r[6]) && (h += f, g = f));
-					continue;
-				}
-				if (o && p <= f) break;
-				if (p -= f, i && (h = 0), p > 0) continue;
-				f = Math.min(f, f + p + m);
-				let s = [...r[0]][0].length, c = e.slice(0, n + r.index + s + f);
-				if (Math.min(n, f) % 2) {
-					let e = c.slice(1, -1);
-					return {
-						type: "em",
-						raw: c,
-						text: e,
-						tokens: this.lexer.inlineTokens(e)
-					};
-				}
-				let l = c.slice(2, -2);
-				return {
-					type: "strong",
-					raw: c,
-					text: l,
-					tokens: this.lexer.inlineTokens(l)
-				};
-			}
-		}
-	}
-	codespan(e) {
-		if (e.charCodeAt(0) !== 96) return;
-		let t = this.rules.inline.code.exec(e);
-		if (t) {
-			let e = t[2].replace(this.rules.other.newLineCharGlobal, " "), n = this.rules.other.nonSpaceChar.test(e), r = this.rules.other.startingSpaceChar.test(e) && this.rules.other.endingSpaceChar.test(e);
-			return n && r && (e = e.substring(1, e.length - 1)), {
-				type: "codespan",
-				raw: t[0],
+		let n = e.charCodeAt(0);
+		if (n !== ic && n !== ec) return;
+		let r = this.rules.inline.reflink.exec(e);
+		if (r || (r = this.rules.inline.nolink.exec(e)) && e[r[0].length] !== "[" || this.rules.inline.reflink !== mc || (r = eu(e, di, "[", this.rules, this) || r), !r) return;
+		let i = r[0].charAt(0) === "!" ? 2 : 1;
+		if (!this.options.pedantic && tu(e, r[1], i, this.rules, this)) return;
+		let a = t[ro(r[2] || r[1], this.options.pedantic)];
+		if (!a) {
+			let e = r[0].charAt(0);
+			return this.lexer.state.inRawBlock ? {
+				type: "text",
+				raw: e,
+				text: e,
+				escaped: !0
+			} : {
+				type: "text",
+				raw: e,
 				text: e
 			};
 		}
+		return tl(r, a, r[0], this.lexer, this.rules);
+	}
+	emStrong(e, t, n = "") {
+		let r = e[0];
+		if (r !== "*" && r !== "_") return;
+		let i = t.length - e.length, a = go(this, t, r);
+		if (a <= i) return;
+		let o = this.rules.inline.emStrongLDelim.exec(e);
+		if (!o || !o[1] && !o[2] && !o[3] && !o[4]) return;
+		let s = n === r, c = i;
+		for (; !this.options.pedantic && c > 0 && t[c - 1] === r;) c--;
+		let l = [...t.slice(Math.max(0, c - 2), c)].at(-1) ?? "", u = l === "*" || l === "_" || this.rules.inline.punctuation.test(l);
+		(c < i || r === "*" && l === "_" && !this.options.pedantic) && (n = l);
+		let d = c < i ? u : n === "*" || n === "_" || this.rules.inline.punctuation.test(n);
+		if (o[4] && this.rules.other.unicodeAlphaNumeric.test(n)) return;
+		let f = o[1] || o[3] || "";
+		if (f && n && !d) return;
+		let p = [...o[0]].length - 1, m, h, g = p, _ = 0, v = 0, y = 0, b = 0, x = 0, S = !1, C = !1, w = r === "*" ? "_" : "*", T = i - c + p, E = !this.options.pedantic && !!l.trim() && (!!f || r === "*" && !u), D = r === "*" ? this.rules.inline.emStrongRDelimAst : this.rules.inline.emStrongRDelimUnd, O = i + p;
+		if (a < O) return;
+		t = t.slice(-1 * e.length + p);
+		let k = a - O;
+		for (D.lastIndex = 0; (o = D.exec(t)) !== null && !(o.index > k);) {
+			if (!(m = o[1] || o[2] || o[3] || o[4] || o[5] || o[6])) continue;
+			h = [...m].length;
+			let n = h > g - p, i = h <= v && _l(y, h), a = !n && !s && !v && !C && x > 0 && !this.options.pedantic && !!(o[5] || o[6]) && _l(x, h);
+			if (i || a) {
+				for (; b < o.index && t[b] !== w;) b++;
+				b < o.index && (i &&= S, a = !1);
+			}
+			if (o[3] || o[4]) {
+				g += h, x = h;
+				continue;
+			}
+			if ((!a && (o[5] || o[6]) || E && n) && T % 3 && !((T + h) % 3)) {
+				if (s && (o[5] || o[6])) break;
+				i ? (_ -= h, v -= h) : (_ += h, !this.options.pedantic && (o[5] || o[6]) && (v += h, y = h));
+				continue;
+			}
+			let c = S && n;
+			if (i && (c || g <= h)) {
+				if (c) {
+					_ -= h, v -= h, S = !1;
+					continue;
+				}
+				if (h !== v || D.lastIndex > k) break;
+				v = 0, _ -= h, k = t.indexOf(r, D.lastIndex);
+				continue;
+			}
+			if (g -= h, a && (S = !0), i && (C = !0), x = 0, n && (v = 0), g > 0) continue;
+			h = Math.min(h, h + g + _);
+			let l = [...o[0]][0].length, u = e.slice(0, p + o.index + l + h);
+			if (Math.min(p, h) % 2) {
+				let e = u.slice(1, -1);
+				return {
+					type: "em",
+					raw: u,
+					text: e,
+					tokens: this.lexer.inlineTokens(e)
+				};
+			}
+			let d = u.slice(2, -2);
+			return {
+				type: "strong",
+				raw: u,
+				text: d,
+				tokens: this.lexer.inlineTokens(d)
+			};
+		}
+	}
+	codespan(e) {
+		if (e.charCodeAt(0) !== oc) return;
+		let t = this.rules.inline.code === uc ? function(e, t) {
+			if (lo === 0) return;
+			let n = U.get(e)?.at(-1)?.code;
+			return n && n.currentSrc === t ? n : void 0;
+		}(this, e) : void 0, n = t ? rs(e, 0) : 0;
+		if (t?.unclosed?.has(n)) return;
+		let r = this.rules.inline.code.exec(e);
+		if (!r) {
+			t && (t.unclosed ??= new Set()).add(n);
+			return;
+		}
+		let i = r[2].replace(this.rules.other.newLineCharGlobal, " "), a = this.rules.other.nonSpaceChar.test(i), o = this.rules.other.startingSpaceChar.test(i) && this.rules.other.endingSpaceChar.test(i);
+		return a && o && (i = i.slice(1, -1)), {
+			type: "codespan",
+			raw: r[0],
+			text: i
+		};
 	}
 	br(e) {
 		let t = e.charCodeAt(0);
-		if (t !== 32 && t !== 92 && t !== 10) return;
+		if (t !== _s && t !== ac && t !== gs) return;
 		let n = this.rules.inline.br.exec(e);
 		if (n) return {
 			type: "br",
@@ -1038,92 +1641,171 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		};
 	}
 	del(e, t, n = "") {
-		if (e.charCodeAt(0) !== 126) return;
-		let r = this.rules.inline.delLDelim.exec(e);
-		if (r && (!r[1] || !n || this.rules.inline.punctuation.test(n))) {
-			let n = [...r[0]].length - 1, i, a, o = n, s = this.rules.inline.delRDelim, c = is(this, t), l = t.length - e.length + n;
-			if (c < l) return;
-			t = t.slice(-1 * e.length + n);
-			let u = c - l;
-			for (s.lastIndex = 0; (r = s.exec(t)) !== null && !(r.index > u);) {
-				if (!(i = r[1] || r[2] || r[3] || r[4] || r[5] || r[6]) || (a = [...i].length) !== n) continue;
-				if (r[3] || r[4]) {
-					o += a;
-					continue;
-				}
-				if ((o -= a) > 0) continue;
-				a = Math.min(a, a + o);
-				let t = [...r[0]][0].length, s = e.slice(0, n + r.index + t + a), c = s.slice(n, -n);
-				return {
-					type: "del",
-					raw: s,
-					text: c,
-					tokens: this.lexer.inlineTokens(c)
-				};
+		if (e.charCodeAt(0) !== sc) return;
+		let r = t.length - e.length, i = es(this, t);
+		if (i <= r) return;
+		let a = this.rules.inline.delLDelim.exec(e);
+		if (!a || a[1] && n && n !== "*" && n !== "_" && !(r > 0 && t[r - 1] === "_") && !this.rules.inline.punctuation.test(n)) return;
+		let o = [...a[0]].length - 1, s, c, l = o, u = this.rules.inline.delRDelim, d = r + o;
+		if (i < d) return;
+		t = t.slice(-1 * e.length + o);
+		let f = i - d;
+		for (u.lastIndex = 0; (a = u.exec(t)) !== null && !(a.index > f);) {
+			if (!(s = a[1] || a[2] || a[3] || a[4] || a[5] || a[6]) || (c = [...s].length) !== o) continue;
+			if (a[3] || a[4]) {
+				l += c;
+				continue;
 			}
+			if ((l -= c) > 0) continue;
+			c = Math.min(c, c + l);
+			let t = [...a[0]][0].length, n = e.slice(0, o + a.index + t + c), r = n.slice(o, -o);
+			return {
+				type: "del",
+				raw: n,
+				text: r,
+				tokens: this.lexer.inlineTokens(r)
+			};
 		}
 	}
 	autolink(e) {
-		if (e.charCodeAt(0) !== 60) return;
+		if (e.charCodeAt(0) !== nc) return;
 		let t = this.rules.inline.autolink.exec(e);
-		if (t) {
-			let e, n;
-			return t[2] === "@" ? (e = t[1], n = "mailto:" + e) : (e = t[1], n = e), {
-				type: "link",
-				raw: t[0],
-				text: e,
-				href: n,
-				autolink: !0,
-				tokens: [{
-					type: "text",
-					raw: e,
-					text: e
-				}]
-			};
-		}
+		if (!t) return;
+		let n = t[1], r = t[2] === "@" ? `mailto:${n}` : n;
+		return {
+			type: "link",
+			raw: t[0],
+			text: n,
+			href: r,
+			autolink: !0,
+			tokens: [{
+				type: "text",
+				raw: n,
+				text: n
+			}]
+		};
 	}
 	url(e) {
-		let t;
-		if (t = this.rules.inline.url.exec(e)) {
-			let e, n;
-			if (t[2] === "@") e = t[0], n = "mailto:" + e;
-			else {
-				let r;
-				do
-					r = t[0], t[0] = this.rules.inline._backpedal.exec(t[0])?.[0] ?? "";
-				while (r !== t[0]);
-				e = t[0], n = t[1] === "www." ? "http://" + t[0] : t[0];
-			}
-			return {
-				type: "link",
-				raw: t[0],
-				text: e,
-				href: n,
-				autolink: !0,
-				tokens: [{
-					type: "text",
-					raw: e,
-					text: e
-				}]
-			};
-		}
+		let t = this.rules.inline.url.exec(e);
+		if (!t) return;
+		let n = t[2] === "@", r = n ? t[0] : t[0].slice(0, co(t[0])), i = !t[1] && r.includes("\\") ? r.replace(this.rules.inline.anyPunctuation, "$1") : r, a = i;
+		return n ? a = `mailto:${i}` : t[1] === "www." && (a = `http://${i}`), {
+			type: "link",
+			raw: r,
+			text: i,
+			href: a,
+			autolink: !0,
+			tokens: [{
+				type: "text",
+				raw: i,
+				text: i
+			}]
+		};
 	}
 	inlineText(e) {
-		return nc(e, this.rules.inline.text, this.lexer.state.inRawBlock);
+		return hu(e, this.rules.inline.text, this.lexer.state.inRawBlock, !this.options.pedantic);
 	}
-};
-function nc(e, t, n) {
-	let r = t.exec(e);
-	if (r) return {
+}, { prototype: K } = G, fu = {
+	space: K.space,
+	code: K.code,
+	fences: K.fences,
+	heading: K.heading,
+	hr: K.hr,
+	blockquote: K.blockquote,
+	list: K.list,
+	html: K.html,
+	def: K.def,
+	table: K.table,
+	lheading: K.lheading,
+	paragraph: K.paragraph,
+	text: K.text
+}, pu = {};
+function mu(e) {
+	let { lexer: t } = e, n = t.options?.extensions;
+	if (t.tokenizer !== e || n?.block?.length || n?.startBlock?.length || t.blockTokens !== pu.blockTokens || t.inline !== pu.inline) return !1;
+	for (let t in fu) {
+		let n = t;
+		if (e[n] !== fu[n]) return !1;
+	}
+	return !0;
+}
+function hu(e, t, n, r = !1) {
+	let i = t.exec(e);
+	if (!i) return;
+	let a = r ? function(e) {
+		let t = e.indexOf(" \n");
+		if (t === -1) return e;
+		let n = "", r = 0;
+		for (; t !== -1;) (t === 0 || e.charCodeAt(t - 1) !== _s) && (n += e.slice(r, t), r = t + 1), t = e.indexOf(" \n", t + 2);
+		return r === 0 ? e : n + e.slice(r);
+	}(i[0]) : i[0];
+	return {
 		type: "text",
-		raw: r[0],
-		text: n ? r[0] : so(r[0]),
+		raw: i[0],
+		text: n ? a : L.numericCharacterReference.test(a) ? a.replace(L.numericCharacterReferenceOrAmpersand, (e, t, n) => {
+			let r = _a(t, n);
+			return r === "&" ? "&amp;" : r;
+		}) : a,
 		escaped: n
 	};
 }
-var U = (l = new WeakSet(), class e {
+var gu = 9, _u = 10, ed = 32, td = 33, nd = 35, rd = 42, id = 43, ad = 45, od = 48, sd = 57, cd = 60, ld = 62, ud = 63, dd = 70, fd = 72, pd = 91, md = 92, hd = 95, gd = 96, _d = 102, ef = 104, tf = 109, nf = 119, rf = 120, af = 126, of = { ...R.normal }, sf = { ...R.gfm }, cf = { ...R.pedantic }, lf = { ...z.normal }, uf = { ...z.gfm }, df = { ...z.breaks }, ff = { ...z.pedantic }, pf = z.normal.blockSkip, q = {
+	...fu,
+	emStrong: G.prototype.emStrong,
+	del: G.prototype.del,
+	escape: G.prototype.escape,
+	tag: G.prototype.tag,
+	link: G.prototype.link,
+	reflink: G.prototype.reflink,
+	codespan: G.prototype.codespan,
+	br: G.prototype.br,
+	autolink: G.prototype.autolink,
+	url: G.prototype.url,
+	inlineText: G.prototype.inlineText
+};
+function mf(e, t) {
+	let n = t;
+	for (; e[n - 1] === "\\";) n--;
+	return (t - n) % 2 != 0;
+}
+function hf(e, t, n, r, i, a, o) {
+	if (mf(e, t)) return -1;
+	let s = r === cc, c = i === lc || i === ff.autolink, l = !s || ns(a, t), u = !c || n !== "<";
+	if (!l && !u) return -1;
+	let d = gc(e.slice(t), r, i, l, u, s, c, o);
+	return d && d[0] ? t + d[0].length : -1;
+}
+function gf(e, t) {
+	return t + (e.codePointAt(t) > 65535 ? 2 : 1);
+}
+function _f(e) {
+	return e === lf.reflinkSearch || e === ff.reflinkSearch;
+}
+function ep(e, t) {
+	if (_f(t)) return [e[1] ?? "", e[2] ?? e[3]];
+	let n = e[0], r = n.charAt(0) === "!" ? 2 : 1;
+	if (n.endsWith("][]")) return ["", n.slice(r, -3)];
+	let i = n.lastIndexOf("[") + 1;
+	return [n.slice(r, Math.max(r, i - 2)), n.slice(i, -1)];
+}
+var tp = new WeakSet();
+function np(e, t, n) {
+	let r = n || _, i = r.tokenizer;
+	if (t && e.includes("\r") && (e = e.replace(L.carriageReturn, "\n")), !i && !r.extensions && !r.hooks?.emStrongMask) {
+		let r = new J(n);
+		return t ? r.inlineTokens(e) : r.lex(e);
+	}
+	let a = i?.lexer, o = i?.options, s = i?.rules, c = new J(n);
+	tp.add(c);
+	try {
+		return t ? c.inlineTokens(e) : c.lex(e);
+	} finally {
+		tp.delete(c), i && a && o && s && tp.has(a) && (i.lexer = a, i.options = o, i.rules = s);
+	}
+}
+var J = (c = new WeakMap(), l = new WeakMap(), u = new WeakMap(), d = new WeakMap(), f = new WeakSet(), class {
 	constructor(e) {
-		i(this, l), n(this, "tokens", void 0), n(this, "options", void 0), n(this, "state", void 0), n(this, "inlineQueue", void 0), n(this, "tokenizer", void 0), this.tokens = [], this.tokens.links = Object.create(null), this.options = e || m, this.options.tokenizer = this.options.tokenizer || new H(), this.tokenizer = this.options.tokenizer, this.tokenizer.options = this.options, this.tokenizer.lexer = this, this.inlineQueue = [], this.state = {
+		T(this, f), b(this, "tokens", void 0), b(this, "options", void 0), b(this, "state", void 0), b(this, "inlineQueue", void 0), b(this, "tokenizer", void 0), i(this, c, void 0), i(this, l, void 0), i(this, u, !1), i(this, d, 0), this.tokens = [], this.tokens.links = Object.create(null), this.options = y(e), this.options.tokenizer = this.options.tokenizer || new G(), this.tokenizer = this.options.tokenizer, this.tokenizer.options = this.options, this.tokenizer.lexer = this, this.inlineQueue = [], this.state = {
 			inLink: !1,
 			inRawBlock: !1,
 			linkEmitted: !1,
@@ -1132,96 +1814,125 @@ var U = (l = new WeakSet(), class e {
 			inBlockquote: !1
 		};
 		let t = {
-			other: x,
-			block: P.normal,
-			inline: F.normal
+			other: L,
+			block: R.normal,
+			inline: z.normal
 		};
-		this.options.pedantic ? (t.block = P.pedantic, t.inline = F.pedantic) : this.options.gfm && (t.block = P.gfm, t.inline = this.options.breaks ? F.breaks : F.gfm), this.tokenizer.rules = t;
+		this.options.pedantic ? (t.block = R.pedantic, t.inline = z.pedantic) : this.options.gfm && (t.block = R.gfm, t.inline = this.options.breaks ? z.breaks : z.gfm), o(c, this, t), this.tokenizer.rules = t;
 	}
 	static get rules() {
 		return {
-			block: P,
-			inline: F
+			block: R,
+			inline: z
 		};
 	}
-	static lex(t, n) {
-		return new e(n).lex(t);
+	static lex(e, t) {
+		return np(e, !1, t);
 	}
-	static lexInline(t, n) {
-		let r = new e(n);
-		return t.includes("\r") && (t = t.replace(x.carriageReturn, "\n")), r.inlineTokens(t);
+	static lexInline(e, t) {
+		return np(e, !0, t);
 	}
 	lex(e) {
-		e = e.replace(x.carriageReturn, "\n"), this.blockTokens(e, this.tokens);
+		e.includes("\r") && (e = e.replace(L.carriageReturn, "\n"));
+		let t = s(d, this);
+		o(d, this, this.inlineQueue.length === 0 ? this.tokens.length : 0);
+		try {
+			this.blockTokens(e, this.tokens);
+		} finally {
+			o(d, this, t);
+		}
 		for (let e = 0; e < this.inlineQueue.length; e++) {
 			let t = this.inlineQueue[e];
-			this.state.inRawBlock = !1, this.inlineTokens(t.src, t.tokens);
+			this.state.inRawBlock = !1, this.state.inLink = !1, this.inlineTokens(t.src, t.tokens);
 		}
 		return this.inlineQueue = [], this.tokens;
 	}
 	blockTokens(e, t = [], n = !1) {
-		this.tokenizer.lexer = this;
-		let r = this.state.lastToken;
-		this.options.pedantic && (e = e.replace(x.tabCharGlobal, "    ").replace(x.spaceLine, ""));
-		let i = 1 / 0, o, s = this.options.gfm && !this.options.pedantic && this.tokenizer.paragraph === H.prototype.paragraph;
+		let r = a(f, this, rp).call(this), i = this.state.lastToken, c = this.state.top, p = t === this.tokens ? s(d, this) : 0, m = this.options.pedantic;
+		m && (e = e.replace(L.tabCharGlobal, "    ").replace(L.spaceLine, ""));
+		let h = !1, g = 0, _ = 1 / 0, v, y = -1, b = !1, x = this.options.gfm && !m, S = x && r.paragraph === q.paragraph, C = r.rules.block, w = m ? cf : this.options.gfm ? sf : of, T = C.newline === w.newline && C.code === w.code && C.fences === w.fences && C.heading === w.heading && C.hr === w.hr && C.blockquote === w.blockquote && C.list === w.list && C.html === w.html && C.def === w.def && C.table === w.table && C.lheading === w.lheading && C.lheadingAfterDef === w.lheadingAfterDef && C.text === w.text && r.space === q.space && r.code === q.code && r.fences === q.fences && r.heading === q.heading && r.hr === q.hr && r.blockquote === q.blockquote && r.list === q.list && r.html === q.html && r.def === q.def && r.table === q.table && r.lheading === q.lheading;
 		for (; e;) {
-			if (e.length < i) i = e.length;
+			if (this.state.top = c, e.length < _) _ = e.length;
 			else {
-				a(l, this, W).call(this, e.charCodeAt(0));
+				a(f, this, pp).call(this, e.charCodeAt(0));
 				break;
 			}
-			this.state.lastToken = t.at(-1);
-			let r;
-			if (this.options.extensions?.block?.some((n) => (r = n.call({ lexer: this }, e, t)) ? (e = e.substring(r.raw.length), t.push(r), !0) : !1)) continue;
-			if (r = this.tokenizer.space(e)) {
-				e = e.substring(r.raw.length);
-				let n = t.at(-1);
-				r.raw.length === 1 && n !== void 0 ? n.raw += "\n" : t.push(r);
+			this.state.lastToken = t.length > p ? t.at(-1) : void 0;
+			let i;
+			if (this.options.extensions?.block && (i = a(f, this, up).call(this, this.options.extensions.block, e, t))) {
+				e = e.substring(i.raw.length), t.push(i), h = !1;
 				continue;
 			}
-			if (r = this.tokenizer.code(e)) {
-				e = e.substring(r.raw.length);
-				let n = t.at(-1);
-				n?.type === "paragraph" || n?.type === "text" ? (n.raw += (n.raw.endsWith("\n") ? "" : "\n") + r.raw, n.text += "\n" + r.text, this.inlineQueue.at(-1).src = n.text) : t.push(r);
+			let d = e.length === y, w = d && b, E = !T && !w, D = 0, O = 0, k = 0, A;
+			if (T && !w) {
+				if ((O = e.charCodeAt(0)) === ed) {
+					for (D = 1; D < 4 && e.charCodeAt(D) === ed;) D++;
+					k = D < 4 ? e.charCodeAt(D) : ed;
+				} else k = O;
+			}
+			if ((E || O === _u || O === ed || O === gu) && (i = r.space(e))) {
+				e = e.substring(i.raw.length);
+				let n = t.length > p ? t.at(-1) : void 0;
+				i.raw.length === 1 && n !== void 0 ? (n.raw += i.raw, n === s(l, this) && o(u, this, i.raw === "\n")) : (t.push(i), h = !1);
 				continue;
 			}
-			if ((r = this.tokenizer.fences(e)) || (r = this.tokenizer.heading(e)) || (r = this.tokenizer.hr(e)) || (r = this.tokenizer.blockquote(e)) || (r = this.tokenizer.list(e)) || (r = this.tokenizer.html(e))) {
-				e = e.substring(r.raw.length), t.push(r);
+			if ((E || D === 4 || k === gu) && (i = r.code(e))) {
+				e = e.substring(i.raw.length);
+				let n = t.length > p ? t.at(-1) : void 0;
+				n?.type === "paragraph" || n?.type === "text" ? (a(f, this, dp).call(this, n, i.raw, V(i.text, "\n").replace(L.leadingSpaceTabGlobal, ""), !1, d), h && i.raw.includes("\n") && L.lheadingContInterrupt.test(i.raw) && (h = !1)) : (t.push(i), h = !1);
 				continue;
 			}
-			if (r = this.tokenizer.def(e)) {
-				e = e.substring(r.raw.length);
-				let n = t.at(-1);
-				n?.type === "paragraph" || n?.type === "text" ? (n.raw += (n.raw.endsWith("\n") ? "" : "\n") + r.raw, n.text += "\n" + r.raw, this.inlineQueue.at(-1).src = n.text) : (this.tokens.links[r.tag] || (this.tokens.links[r.tag] = {
-					href: r.href,
-					title: r.title
-				}), t.push(r));
+			if ((E || !m && D < 4 && (k === gd || k === af)) && (i = r.fences(e)) || (E || D < 4 && k === nd) && (i = r.heading(e)) || (E || D < 4 && (k === ad || k === hd || k === rd)) && (i = r.hr(e)) || (E || D < 4 && k === ld) && (i = r.blockquote(e)) || (E || D < 4 && (k === rd || k === id || k === ad || k >= od && k <= sd)) && (i = r.list(e)) || (E || (m ? D === 4 || k === cd : D < 4 && k === cd)) && (i = r.html(e))) {
+				e = e.substring(i.raw.length), t.push(i), h = !1;
 				continue;
 			}
-			if ((r = this.tokenizer.table(e)) || (r = this.tokenizer.lheading(e))) {
-				e = e.substring(r.raw.length), t.push(r);
+			if ((E || (m ? D === 4 || k === pd : D < 4 && k === pd || (D === 4 || k === gu) && this.state.lastToken?.type === "def")) && (i = r.def(e))) {
+				e = e.substring(i.raw.length);
+				let n = t.length > p ? t.at(-1) : void 0;
+				n?.type === "paragraph" || n?.type === "text" ? (a(f, this, dp).call(this, n, i.raw, i.raw.replace(L.leadingSpaceTabGlobal, ""), !1, d), h && i.raw.includes("\n") && L.lheadingContInterrupt.test(i.raw) && (h = !1)) : (this.tokens.links[i.tag] || (this.tokens.links[i.tag] = {
+					href: i.href,
+					title: i.title
+				}), t.push(i), h = !1);
 				continue;
 			}
-			let c = e;
-			if (this.options.extensions?.startBlock) {
-				let t = 1 / 0, n = e.slice(1), r;
-				this.options.extensions.startBlock.forEach((e) => {
-					typeof (r = e.call({ lexer: this }, n)) == "number" && r >= 0 && (t = Math.min(t, r));
-				}), t < 1 / 0 && t >= 0 && (c = e.substring(0, t + 1));
+			if (!w && (!T || x && (A = e.indexOf("\n") !== -1)) && (i = r.table(e))) {
+				e = e.substring(i.raw.length), t.push(i), h = !1;
+				continue;
 			}
-			if (this.state.top && (r = this.tokenizer.paragraph(c))) {
-				let i = t.at(-1);
-				(n || i === o && s) && i?.type === "paragraph" ? (i.raw += (i.raw.endsWith("\n") ? "" : "\n") + r.raw, i.text += "\n" + r.text, this.inlineQueue.pop(), this.inlineQueue.at(-1).src = i.text, o = i) : (t.push(r), o = r), n = c.length !== e.length, e = e.substring(r.raw.length);
-			} else if (r = this.tokenizer.text(e)) {
-				e = e.substring(r.raw.length);
-				let n = t.at(-1);
-				n?.type === "text" ? (n.raw += (n.raw.endsWith("\n") ? "" : "\n") + r.raw, n.text += "\n" + r.text, this.inlineQueue.pop(), this.inlineQueue.at(-1).src = n.text) : t.push(r);
+			if (h && e.length < g && (h = !1, g = 0), !w && !h && (!T || (A ?? e.indexOf("\n") !== -1))) {
+				if (i = r.lheading(e)) {
+					e = e.substring(i.raw.length), t.push(i), g = 0;
+					continue;
+				}
+				this.state.lheadingTableStop ? (g = this.state.lheadingTableStop, this.state.lheadingTableStop = void 0) : g = 0;
+			}
+			let j = this.options.extensions?.startBlock ? a(f, this, fp).call(this, e, this.options.extensions.startBlock) : e;
+			if (this.state.top && (i = r.paragraph(j))) {
+				let r = t.length > p ? t.at(-1) : void 0;
+				if ((n || r === v && S) && r?.type === "paragraph") {
+					let e = i.text;
+					if (w) {
+						let t = L.leadingSpaceTab.exec(i.raw)?.[0] ?? "", n = L.leadingSpaceTab.exec(e)?.[0].length ?? 0;
+						e = t.substring(0, t.length - n) + e;
+					}
+					a(f, this, dp).call(this, r, i.raw, e, !0, d), v = r;
+				} else t.push(i), v = i;
+				if (n = j.length !== e.length, e = e.substring(i.raw.length), y = -1, n && i.raw.length === j.length && !i.raw.endsWith("\n") && !C.newline.test(e)) {
+					y = e.length;
+					let t = i.raw.lastIndexOf("\n") + 1;
+					b = i.raw.substring(t).replace(L.leadingSpaceTab, "") !== "" || t === 0 && w;
+				}
+				h = !1;
+			} else if (i = r.text(e)) {
+				(e = e.substring(i.raw.length)).indexOf("\n", 1) !== -1 && !m && T && r.text === q.text && (h ? L.lheadingLineInterrupt.test(i.raw) && (h = !1) : !L.lheadingStartBlocker.test(i.raw) && !L.lheadingLineInterrupt.test(i.raw) && (h = !0));
+				let n = t.length > p ? t.at(-1) : void 0;
+				n?.type === "text" ? a(f, this, dp).call(this, n, i.raw, i.text, !0) : t.push(i);
 			} else if (e) {
-				a(l, this, W).call(this, e.charCodeAt(0));
+				a(f, this, pp).call(this, e.charCodeAt(0));
 				break;
 			}
 		}
-		return this.state.top = !0, this.state.lastToken = r, t;
+		return this.state.top = c, this.state.rejectedTable = void 0, this.state.lastToken = i, t;
 	}
 	inline(e, t = []) {
 		return this.inlineQueue.push({
@@ -1230,215 +1941,406 @@ var U = (l = new WeakSet(), class e {
 		}), t;
 	}
 	inlineTokens(e, t = []) {
-		this.tokenizer.lexer = this;
+		a(f, this, rp).call(this);
 		let n = this.state.linkParenPossible;
 		this.state.linkParenPossible = e.includes(")");
 		try {
-			return a(l, this, ic).call(this, e, t);
+			return a(f, this, ap).call(this, e, t);
 		} finally {
 			this.state.linkParenPossible = n;
 		}
 	}
 });
-function rc(e) {
-	if (!e.includes("[")) return !1;
-	let t = this.tokenizer.rules.inline.link;
-	for (let n of e.matchAll(this.tokenizer.rules.inline.blockSkip)) if (t.test(n[0]) && e.charAt(n.index - 1) !== "!") return !0;
-	for (let t of e.matchAll(this.tokenizer.rules.inline.reflinkSearch)) {
-		let e = t[0], n = e.lastIndexOf("[");
-		if (e.charAt(0) !== "!" && Object.hasOwn(this.tokens.links, R(e.slice(n + 1, -1), this.options.pedantic)) && !(n > 1 && a(l, this, rc).call(this, e.slice(1, n - 1)))) return !0;
-	}
-	return !1;
+function rp() {
+	let e = this.tokenizer;
+	return e.lexer !== this && (e.lexer = this, e.options = this.options, e.rules = s(c, this)), e;
 }
-function ic(e, t) {
-	let n = e.includes("*") || e.includes("_") || e.includes("~"), r = n || this.options.hooks?.emStrongMask || this.tokenizer.emStrong !== H.prototype.emStrong || this.tokenizer.del !== H.prototype.del ? a(l, this, sc).call(this, e) : e;
-	if (!n) return a(l, this, ac).call(this, e, r, t);
+function ip(e) {
+	if (!e.includes("[")) return !1;
+	let { link: t, blockSkip: n, tag: r, autolink: i, reflinkSearch: a } = this.tokenizer.rules.inline, o = e.includes("``") ? function(e, t, n, r, i) {
+		let { codeSpanBoundary: a } = L, o, s = new Set(), c = 0, l = "", u = 0, d;
+		for (a.lastIndex = 0; d = a.exec(e);) {
+			let f = d.index, p = d[0].length, m = d[0].charAt(0);
+			if (m === "<") {
+				let t = hf(e, f, d[0], n, r, o ??= {
+					src: e,
+					currentSrc: e
+				}, i);
+				a.lastIndex = t === -1 ? f + 1 : t;
+			} else if (m === "[") c++;
+			else if (m === "]") {
+				let e = c > 0 && p > 1 && t.exec("[a" + d[0]);
+				a.lastIndex = f + (e && e[0].length > 2 ? e[0].length - 2 : 1), c > 0 && c--;
+			} else if (d[0] === "\\`") l += e.slice(u, f) + "\\+", u = f + p;
+			else if (m === "`") {
+				let t = s.has(p) ? -1 : is(e, f + p, p);
+				t === -1 ? (s.add(p), l += e.slice(u, f) + "+".repeat(p), u = f + p) : (l += e.slice(u, f + p) + e.slice(f + p, t).replaceAll("`", "+"), u = t, a.lastIndex = t + p);
+			}
+		}
+		return l + e.slice(u);
+	}(e, t, r, i, this.options.pedantic) : e, s, c = "", l = 0, u;
+	n.lastIndex = 0;
+	do {
+		if (!(u = n.exec(o))) break;
+		n.global || (n.lastIndex = u.index + u[0].length);
+		let a = u.index + (u[2] ? u[2].length : 0);
+		if (e.charAt(a) === "<") {
+			let t = hf(e, a, u[0], r, i, s ??= {
+				src: e,
+				currentSrc: e
+			}, this.options.pedantic);
+			if (t === -1) {
+				n.lastIndex = a + 1;
+				continue;
+			}
+			n.lastIndex = t;
+		} else if (e.charAt(a) === "[") {
+			if (!t.test(u[0])) {
+				n.lastIndex = a + 1;
+				continue;
+			}
+			if (e.charAt(a - 1) !== "!" || mf(e, a - 1)) return n.lastIndex = 0, !0;
+		} else mf(e, a) && (n.lastIndex = a);
+		if (n.lastIndex <= a) {
+			n.lastIndex = gf(e, a);
+			continue;
+		}
+		let d = e.slice(a, n.lastIndex);
+		(d.includes("[") || d.includes("]")) && (c += e.slice(l, a) + " [] ", l = n.lastIndex);
+	} while (n.global);
+	if (n.lastIndex = 0, l && (e = c + e.slice(l), io(e, "[]") !== -1)) return !0;
+	let d = !1;
+	for (a.lastIndex = 0; !d && (u = a.exec(e)) && (u[0].length < 2 || mf(e, u.index) || !Object.hasOwn(this.tokens.links, ro(ep(u, a)[1], this.options.pedantic)) ? a.lastIndex = gf(e, u.index) : d = u[0].charAt(0) !== "!", a.global););
+	return a.lastIndex = 0, d;
+}
+function ap(e, t) {
+	let n = e.includes("*") || e.includes("_") || e.includes("~"), r = e.indexOf("<"), i = r !== -1 && e.indexOf("<", r + 1) !== -1 ? {
+		src: e,
+		currentSrc: e
+	} : void 0, o = e.includes("\\`") ? { currentSrc: e } : void 0, s = this.tokenizer, c = s.emStrong === q.emStrong && s.del === q.del, l = c && s.escape === q.escape && s.tag === q.tag && s.link === q.link && s.reflink === q.reflink && s.codespan === q.codespan && s.br === q.br && s.autolink === q.autolink, u = s.rules.inline, d = this.options.pedantic ? ff : this.options.gfm ? this.options.breaks ? df : uf : lf, p = l && u.escape === d.escape && u.tag === d.tag && u.link === d.link && u.reflink === d.reflink && u.nolink === d.nolink && u.emStrongLDelim === d.emStrongLDelim && u.code === d.code && u.br === d.br && u.delLDelim === d.delLDelim && u.autolink === d.autolink, m = n || this.options.hooks?.emStrongMask || !c || u.emStrongLDelim !== d.emStrongLDelim || u.delLDelim !== d.delLDelim ? a(f, this, lp).call(this, e, o !== void 0, i) : e;
+	if (!n && !i && !o) return a(f, this, op).call(this, e, m, t, !1, p);
+	let h = n && p && !this.options.extensions?.inline?.length && s.url === q.url && s.inlineText === q.inlineText;
 	{
-		let e = this.tokenizer, t = B(r), n = z.get(e);
-		n ? n.push(t) : z.set(e, [t]);
+		let e = n ? m : void 0, t = i;
+		{
+			let n = e === void 0 ? {} : uo(e);
+			t && (n.tag = t), o && (n.code = o, lo++);
+			let r = U.get(s);
+			r ? r.push(n) : U.set(s, [n]);
+		}
 	}
 	try {
-		return a(l, this, ac).call(this, e, r, t);
+		return a(f, this, op).call(this, e, m, t, h, p, i, o);
 	} finally {
-		ns(this.tokenizer);
+		po(s);
 	}
 }
-function ac(e, t, n) {
-	let r = this.tokenizer.url === H.prototype.url && this.tokenizer.inlineText === H.prototype.inlineText && io(this.tokenizer.rules.inline), i = e.length, o = r && e.includes("@") ? e.matchAll(r.bare) : void 0, s = o?.next().value, c = !1, u = "", d = 1 / 0;
+function op(e, t, n, r, i, o, s) {
+	let c = this.tokenizer, l = c.url === q.url && c.inlineText === q.inlineText && function(e) {
+		if (e.url === ua.url) {
+			if (e.text === ua.text) return fa;
+			if (e.text === da.text) return pa;
+		}
+	}(c.rules.inline), u = e.length, d = l && e.includes("@") ? e.matchAll(l.bare) : void 0, p = d?.next().value, m = l && (l.textStop.test(e) ? l.text : l.plainText), h = !1, g = "", _ = 1 / 0, v = -1, y = 0;
 	for (; e;) {
-		if (e.length < d) d = e.length;
+		if (o && (o.currentSrc = e), s && (s.currentSrc = e), e.length < _) _ = e.length;
 		else {
-			a(l, this, W).call(this, e.charCodeAt(0));
+			a(f, this, pp).call(this, e.charCodeAt(0));
 			break;
 		}
-		c || (u = ""), c = !1;
-		let f;
-		if (this.options.extensions?.inline?.some((t) => (f = t.call({ lexer: this }, e, n)) ? (e = e.substring(f.raw.length), n.push(f), !0) : !1)) continue;
-		if ((f = this.tokenizer.escape(e)) || (f = this.tokenizer.tag(e)) || (f = this.tokenizer.link(e))) {
-			e = e.substring(f.raw.length), n.push(f);
+		h || (g = ""), h = !1;
+		let b;
+		if (this.options.extensions?.inline && (b = a(f, this, up).call(this, this.options.extensions.inline, e, n))) {
+			e = e.substring(b.raw.length), n.push(b);
 			continue;
 		}
-		if (f = this.tokenizer.reflink(e, this.tokens.links)) {
-			e = e.substring(f.raw.length);
+		let x = e.charCodeAt(0);
+		if (x === md && this.options.gfm && !this.options.pedantic && !this.state.inLink && (!l || p) && c.escape === q.escape && L.startsWithEmailEscape.test(e)) {
+			let t = u - e.length, r;
+			if (l) {
+				for (; p && p.index + p[0].length <= t;) p = d.next().value;
+				r = !!p && p.index + p[1].length <= t;
+			} else {
+				let e = n.at(-1);
+				r = t >= y && (e?.type !== "text" && e?.type !== "escape" || !L.emailLocalChar.test(e.raw.slice(-1)));
+			}
+			if (r) {
+				if (b = c.url(e)) {
+					e = e.slice(b.raw.length), n.push(b);
+					continue;
+				}
+				y = t + e.match(L.emailLocalRun)[0].length;
+			}
+		}
+		if ((!i || x === md) && (b = c.escape(e))) {
+			e = e.substring(b.raw.length), n.push(b);
+			continue;
+		}
+		let S = !this.options.pedantic && x === cd && (!i || e.charCodeAt(1) === td || e.charCodeAt(1) === ud);
+		if (S && (b = c.autolink(e))) {
+			e = e.slice(b.raw.length), n.push(b);
+			continue;
+		}
+		if ((!i || x === cd) && (b = c.tag(e)) || (!i || x === pd || x === td) && (b = c.link(e))) {
+			e = e.substring(b.raw.length), n.push(b);
+			continue;
+		}
+		if ((!i || x === pd || x === td) && (b = c.reflink(e, this.tokens.links))) {
+			e = e.substring(b.raw.length);
 			let t = n.at(-1);
-			f.type === "text" && t?.type === "text" ? (t.raw += f.raw, t.text += f.text) : n.push(f);
+			b.type === "text" && t?.type === "text" && !!t.escaped == !!b.escaped ? (t.raw += b.raw, t.text += b.text) : n.push(b);
 			continue;
 		}
-		let p = e[0];
-		if (p === "*" || p === "_") {
-			let r = t.length - e.length;
-			if (rs(this.tokenizer, t, p) <= r) {
-				let t = 1;
-				for (; t < e.length && e.charCodeAt(t) === p.charCodeAt(0);) t++;
-				let r = e.substring(0, t), i = n.at(-1);
-				i?.type === "text" && !!i.escaped === this.state.inRawBlock ? (i.raw += r, i.text += r) : n.push({
+		if (r && (x === rd || x === hd || x === af)) {
+			let r = t.length - e.length, i = x === af, a = i ? es(c, t) : go(c, t, x === rd ? "*" : "_"), o = 0;
+			if (a <= r || !i && r >= v) {
+				let n = !1;
+				if (x === hd && d && !this.state.inLink) {
+					for (; p && p.index + p[0].length <= r;) p = d.next().value;
+					n = !!p && p.index + p[1].length <= r;
+				}
+				if (!n) {
+					let n = 1;
+					for (; n < e.length && e.charCodeAt(n) === x;) n++;
+					if (a <= r) o = n;
+					else if (v = r + n, n > 2) {
+						let e = _o(c, t, x === rd ? "*" : "_", r + n);
+						n > e && (o = n - e);
+					}
+				}
+			}
+			if (o > 0) {
+				let t = e.slice(0, o), s = n.at(-1);
+				s?.type === "text" && !!s.escaped === this.state.inRawBlock ? (s.raw += t, s.text += t) : n.push({
 					type: "text",
-					raw: r,
-					text: r,
+					raw: t,
+					text: t,
 					escaped: this.state.inRawBlock
-				}), e = e.substring(t), u = p, c = !0;
+				}), e = e.slice(o), (a <= r || x !== hd) && (g = i ? "~" : x === rd ? "*" : "_"), h = !0;
 				continue;
 			}
-		} else if (p === "~") {
-			let r = t.length - e.length;
-			if (is(this.tokenizer, t) <= r) {
-				let t = 1;
-				for (; t < e.length && e.charCodeAt(t) === 126;) t++;
-				let r = e.substring(0, t), i = n.at(-1);
-				i?.type === "text" && !!i.escaped === this.state.inRawBlock ? (i.raw += r, i.text += r) : n.push({
-					type: "text",
-					raw: r,
-					text: r,
-					escaped: this.state.inRawBlock
-				}), e = e.substring(t), u = p, c = !0;
-				continue;
-			}
 		}
-		if ((f = this.tokenizer.emStrong(e, t, u)) || (f = this.tokenizer.codespan(e)) || (f = this.tokenizer.br(e)) || (f = this.tokenizer.del(e, t, u)) || (f = this.tokenizer.autolink(e))) {
-			e = e.substring(f.raw.length), n.push(f);
+		if ((!i || x === rd || x === hd) && (b = c.emStrong(e, t, g)) || (!i || x === gd) && (b = c.codespan(e)) || (!i || x === ed || x === md || x === _u) && (b = c.br(e)) || (!i || x === af) && (b = c.del(e, t, g)) || !S && (!i || x === cd) && (b = c.autolink(e))) {
+			e = e.substring(b.raw.length), n.push(b);
 			continue;
 		}
-		let m = 1 / 0, h = 1 / 0;
-		if (o && !this.state.inLink) {
-			let t = i - e.length;
-			for (; s && s.index + s[0].length <= t;) s = o.next().value;
-			s && (m = s.index + s[1].length - t, h = s.index + s[0].length - t);
+		let C = 1 / 0, w = 1 / 0;
+		if (d && !this.state.inLink) {
+			let t = u - e.length;
+			for (; p && p.index + p[0].length <= t;) p = d.next().value;
+			p && (C = p.index + p[1].length - t, w = p.index + p[0].length - t);
 		}
-		if (!this.state.inLink && (!r || m <= 0 || r.urlStart.test(e)) && (f = this.tokenizer.url(e))) {
-			e = e.substring(f.raw.length), n.push(f);
+		if (!this.state.inLink && (!l || C <= 0 || (x === ef || x === fd || x === _d || x === dd || x === nf || x === tf || x === rf) && l.urlStart.test(e)) && (b = c.url(e))) {
+			e = e.substring(b.raw.length), n.push(b);
 			continue;
 		}
-		let g = e;
-		if (this.options.extensions?.startInline) {
-			let t = 1 / 0, n = e.slice(1), r;
-			this.options.extensions.startInline.forEach((e) => {
-				typeof (r = e.call({ lexer: this }, n)) == "number" && r >= 0 && (t = Math.min(t, r));
-			}), t < 1 / 0 && t >= 0 && (g = e.substring(0, t + 1));
-		}
-		if (m > 0 && h < g.length && (g = g.slice(0, m)), f = r ? nc(g, r.text, this.state.inRawBlock) : this.tokenizer.inlineText(g)) {
-			if (e = e.substring(f.raw.length), f.raw.slice(-1) !== "_") {
-				let e = f.raw, t = e.charCodeAt(e.length - 1);
-				u = t >= 56320 && t <= 57343 && e.length >= 2 && e.charCodeAt(e.length - 2) >= 55296 && e.charCodeAt(e.length - 2) <= 56319 ? e.slice(-2) : e.slice(-1);
+		let T = this.options.extensions?.startInline ? a(f, this, fp).call(this, e, this.options.extensions.startInline) : e;
+		if (C > 0 && w < T.length && (T = T.slice(0, C)), b = m ? hu(T, m, this.state.inRawBlock, !this.options.pedantic) : c.inlineText(T)) {
+			if (e = e.substring(b.raw.length), b.raw.slice(-1) !== "_") {
+				let e = b.raw, t = e.charCodeAt(e.length - 1);
+				g = t >= 56320 && t <= 57343 && e.length >= 2 && e.charCodeAt(e.length - 2) >= 55296 && e.charCodeAt(e.length - 2) <= 56319 ? e.slice(-2) : e.slice(-1);
 			}
-			c = !0;
+			h = !0;
 			let t = n.at(-1);
-			t?.type === "text" ? (t.raw += f.raw, t.text += f.text) : n.push(f);
+			t?.type === "text" && !!t.escaped == !!b.escaped ? (t.raw += b.raw, t.text += b.text) : n.push(b);
 		} else if (e) {
-			a(l, this, W).call(this, e.charCodeAt(0));
+			a(f, this, pp).call(this, e.charCodeAt(0));
 			break;
 		}
 	}
 	return n;
 }
-function oc(e, t) {
-	let { blockSkip: n, tag: r, autolink: i } = this.tokenizer.rules.inline, a = "", o = 0, s, c = t.lastIndexOf(">"), l;
-	for (n.lastIndex = 0; s = n.exec(e);) {
-		let u = s.index + (s[2] ? s[2].length : 0), d = s.index + s[0].length;
-		if (e.charAt(u) === "<") {
-			if (s[0] === "<" && (l ??= [
-				t.lastIndexOf("-->"),
-				t.lastIndexOf("?>"),
-				t.lastIndexOf("]]>")
-			]), u > c || l && s[0] === "<" && (t.startsWith("<!--", u) && l[0] < u || t.startsWith("<?", u) && l[1] < u || t.startsWith("<![CDATA[", u) && l[2] < u)) {
-				n.lastIndex = u + 1;
-				continue;
+function sp(e, t, n) {
+	let { blockSkip: r, tag: i, autolink: a } = this.tokenizer.rules.inline, o = i === cc, s = a === lc || a === ff.autolink, c = !!(n && e !== t), l = "", u = 0, d;
+	r.lastIndex = 0;
+	do {
+		if (!(d = r.exec(e))) break;
+		let f = d.index + (d[2] ? d[2].length : 0), p = d.index + d[0].length, m = d.groups?.b;
+		if (m && t[p - m.length - 1] === "`") r.lastIndex = f + m.length;
+		else {
+			if (e.charAt(f) === "<") {
+				let e = !o || !n || ns(n, f), l = !s || !n || d[0] !== "<" || c && (n.lastGt ??= t.lastIndexOf(">")) > f;
+				if (!e && !l) {
+					r.lastIndex = f + 1;
+					continue;
+				}
+				let u = gc(t.slice(f), i, a, e, l, o, s, this.options.pedantic);
+				if (!u) {
+					r.lastIndex = f + 1;
+					continue;
+				}
+				p = f + u[0].length, r.lastIndex = p;
 			}
-			let e = t.slice(u), a = r.exec(e) || i.exec(e);
-			if (!a) {
-				n.lastIndex = u + 1;
-				continue;
-			}
-			d = u + a[0].length, n.lastIndex = d;
+			p - f < 2 ? r.lastIndex = gf(e, f) : (l += e.slice(u, f) + "[" + "a".repeat(p - f - 2) + "]", u = p);
 		}
-		a += e.slice(o, u) + "[" + "a".repeat(d - u - 2) + "]", o = d;
-	}
-	return a + e.slice(o);
+	} while (r.global);
+	return r.lastIndex = 0, l + e.slice(u);
 }
-function sc(e) {
-	let t = e;
-	if (this.tokens.links && e.includes("[")) {
-		let e = this.tokenizer.rules.inline.reflinkSearch, n = (t) => {
-			let r = t.lastIndexOf("[");
-			if (!Object.hasOwn(this.tokens.links, R(t.slice(r + 1, -1), this.options.pedantic))) return t;
-			if (r > 1 && t.charAt(0) !== "!") {
-				let i = t.slice(1, r - 1);
-				if (a(l, this, rc).call(this, i)) return "[" + i.replace(e, n) + "][" + "a".repeat(t.length - r - 2) + "]";
+function cp(e, t) {
+	let { urlStart: n, urlDomain: r, notBeforeProtocol: i, notBeforeWww: a, urlEnd: o, urlEndOrDelimiter: s, urlDelimiters: c } = this.tokenizer.rules.other, { url: l } = this.tokenizer.rules.inline, u = "", d = 0, f, p = -1, m;
+	for (n.lastIndex = 0; m = n.exec(e);) {
+		let h = m.index, g = m[0] === "www." ? a : i, _;
+		if (h > 0 && g.test(t[h - 1]) || ((!f || f.index < h) && (s.lastIndex = h, f = s.exec(e)), f[1] !== void 0) || (p < h && (o.lastIndex = h, p = o.exec(t).index), f.index >= p)) continue;
+		if (l === uf.url) {
+			if (r.lastIndex = n.lastIndex, !r.test(t)) continue;
+			_ = t.slice(h, p);
+		} else {
+			let e = l.exec(t.slice(h, p));
+			if (!e?.[0] || e[2] === "@") continue;
+			_ = e[0];
+		}
+		let v = h + co(_);
+		u += e.slice(d, h) + e.slice(h, v).replace(c, "a"), d = v, n.lastIndex = Math.max(n.lastIndex, h + _.length);
+	}
+	return u + e.slice(d);
+}
+function lp(e, t, n) {
+	let r = e;
+	if (e.includes("[") && function(e) {
+		if (!e) return !1;
+		for (let t in e) if (Object.hasOwn(e, t)) return !0;
+		return !1;
+	}(this.tokens.links)) {
+		let t = this.tokenizer.rules.inline.reflinkSearch, n = (e) => {
+			let r = "", i = 0, o;
+			for (t.lastIndex = 0; o = t.exec(e);) {
+				let s = o.index, c = s + o[0].length;
+				if (o[0].length < 2 || mf(e, s)) t.lastIndex = gf(e, s);
+				else {
+					let [l, u] = ep(o, t), d = Object.hasOwn(this.tokens.links, ro(u, this.options.pedantic)), p = o[0].charAt(0) === "!";
+					if (d && (p || !a(f, this, ip).call(this, l))) r += e.slice(i, s) + "[" + "a".repeat(o[0].length - 2) + "]", i = c;
+					else if (l) {
+						let a = s + (p ? 2 : 1);
+						r += e.slice(i, a) + (l.includes("[") && (!_f(t) || l.includes("]")) ? n(l) : l), i = a + l.length, c = i + 1;
+					}
+					t.lastIndex = c;
+				}
+				if (!t.global) break;
 			}
-			return "[" + "a".repeat(t.length - 2) + "]";
+			return t.lastIndex = 0, r + e.slice(i);
 		};
-		t = t.replace(e, n);
+		r = n(e);
 	}
-	return t = t.replace(this.tokenizer.rules.inline.anyPunctuationOutsideCode, (e, t, n) => n ? "+".repeat(e.length) : t ? t + e.slice(t.length, -t.length).replaceAll("`", "+") + t : e), t = a(l, this, oc).call(this, t, e), t = this.options.hooks?.emStrongMask?.call({ lexer: this }, t) ?? t;
+	let i = this.tokenizer.rules.inline, { anyPunctuationOutsideCode: o } = i;
+	return t && o === dc ? r = function(e) {
+		let { backtickRunOrEscape: t } = L, n = new Set(), r = "", i = 0, a;
+		for (t.lastIndex = 0; a = t.exec(e);) {
+			let o = a.index, s = a[0].length;
+			if (a[1]) r += e.slice(i, o) + "+".repeat(s), i = o + s;
+			else if (!n.has(s)) {
+				let a = is(e, o + s, s);
+				a === -1 ? n.add(s) : (r += e.slice(i, o + s) + e.slice(o + s, a).replaceAll("`", "+"), i = a, t.lastIndex = a + s);
+			}
+		}
+		return r + e.slice(i);
+	}(r) : (o !== dc || r.includes("\\") || r.includes("`")) && (r = r.replace(o, (e, t, n) => n ? "+".repeat(e.length) : t ? t + e.slice(t.length, -t.length).replaceAll("`", "+") + t : e)), (i.blockSkip !== pf || r.includes("[") || r.includes("`") || r.includes("<")) && (r = a(f, this, sp).call(this, r, e, n)), this.options.gfm && !this.options.pedantic && !this.state.inLink && this.tokenizer.url === q.url && (r.includes("://") || r.includes("www.")) && (r = a(f, this, cp).call(this, r, e)), r = this.options.hooks?.emStrongMask?.(r) ?? r;
 }
-function W(e) {
+function up(e, t, n) {
+	for (let r = 0; r < e.length; r++) {
+		let i = e[r].call({ lexer: this }, t, n);
+		if (i) return i;
+	}
+}
+function dp(e, t, n, r = !1, i = !1) {
+	let a = e === s(l, this) ? s(u, this) : e.raw.endsWith("\n");
+	e.raw += (a || i ? "" : "\n") + t, o(l, this, e), o(u, this, t.length > 0 ? t.endsWith("\n") : a || !i), e.text += (i ? "" : "\n") + n, r && this.inlineQueue.pop(), this.inlineQueue.at(-1).src = e.text;
+}
+function fp(e, t) {
+	let n = 1 / 0, r = e.slice(1);
+	for (let e = 0; e < t.length; e++) {
+		let i = t[e].call({ lexer: this }, r);
+		typeof i == "number" && i >= 0 && (n = Math.min(n, i));
+	}
+	return n < 1 / 0 ? e.slice(0, n + 1) : e;
+}
+function pp(e) {
 	let t = "Infinite loop on byte: " + e;
 	if (this.options.silent) console.error(t);
 	else throw Error(t);
 }
-function cc(e, t = !1) {
-	let n;
-	for (let r = 0; r < e.length; r++) {
-		let i = e[r], a = i;
-		if (i.type === "codespan" || i.type === "escape" || t && i.type === "text") {
-			let e = I(i.text, !0);
-			e !== i.text && (a = {
-				...i,
+pu.blockTokens = J.prototype.blockTokens, pu.inline = J.prototype.inline;
+var mp = class {
+	constructor() {
+		b(this, "parser", void 0);
+	}
+	strong({ text: e, tokens: t }) {
+		return t && this.parser ? this.parser.parseInline(t, this) : e;
+	}
+	em({ text: e, tokens: t }) {
+		return t && this.parser ? this.parser.parseInline(t, this) : e;
+	}
+	codespan({ text: e }) {
+		return e;
+	}
+	del({ text: e, tokens: t }) {
+		return t && this.parser ? this.parser.parseInline(t, this) : e;
+	}
+	html({ text: e }) {
+		return e;
+	}
+	text({ text: e }) {
+		return e;
+	}
+	link({ text: e, tokens: t }) {
+		return t && this.parser ? this.parser.parseInline(t, this) : e;
+	}
+	image({ text: e, tokens: t }) {
+		return t && this.parser ? this.parser.parseInline(t, this) : e;
+	}
+	br() {
+		return "\n";
+	}
+	checkbox({ raw: e }) {
+		return e;
+	}
+}, hp = mp.prototype.text;
+function gp(e, t, n = !1) {
+	let r;
+	for (let i = 0; i < e.length; i++) {
+		let a = e[i], o = a, s = a.type === "codespan" || a.type === "escape" || n && a.type === "text";
+		if (s || t && a.type === "text" && a.text.includes("&")) {
+			let e = B(a.text, s);
+			e !== a.text && (o = {
+				...a,
 				text: e
 			});
-		} else if (i.type === "link" && i.autolink) {
-			let e = I(i.text, !0), t = i.tokens, n = t && (t.length === 1 && t[0].type === "text" && t[0].text === i.text ? e === i.text ? t : [{
-				...t[0],
+		} else if (a.type === "link" && a.autolink) {
+			let e = B(a.text, !0), n = a.tokens, r = n && (n.length === 1 && n[0].type === "text" && n[0].text === a.text ? e === a.text ? n : [{
+				...n[0],
 				text: e
-			}] : cc(t, !0));
-			(e !== i.text || n !== t) && (a = n === t ? {
-				...i,
+			}] : gp(n, t, !0));
+			(e !== a.text || r !== n) && (o = r === n ? {
+				...a,
 				text: e
 			} : {
-				...i,
+				...a,
 				text: e,
-				tokens: n
+				tokens: r
 			});
-		} else if ("tokens" in i && i.tokens) {
-			let e = cc(i.tokens, t);
-			e !== i.tokens && (a = {
-				...i,
+		} else if ("tokens" in a && a.tokens) {
+			let e = gp(a.tokens, t, n);
+			e !== a.tokens && (o = {
+				...a,
 				tokens: e
 			});
 		}
-		a === i ? n && n.push(i) : (n ||= e.slice(0, r)).push(a);
+		o === a ? r && r.push(a) : (r ||= e.slice(0, i)).push(o);
 	}
-	return n || e;
+	return r || e;
 }
-var G = class {
+var _p = class {
 	constructor(e) {
-		n(this, "options", void 0), n(this, "parser", void 0), this.options = e || m;
+		b(this, "options", void 0), b(this, "parser", void 0), this.options = e || _;
 	}
 	space(e) {
 		return "";
 	}
 	code({ text: e, lang: t, escaped: n }) {
-		let r = (t || "").trim().match(x.notSpaceStart)?.[0], i = e ? e.replace(x.endingNewline, "") + "\n" : "";
-		return r ? "<pre><code class=\"language-" + I(r) + "\">" + (n ? i : I(i, !0)) + "</code></pre>\n" : "<pre><code>" + (n ? i : I(i, !0)) + "</code></pre>\n";
+		let r = (t || "").trim().match(L.notSpaceStart)?.[0], i = e ? `${e.replace(L.endingNewline, "")}
+` : "", a = n ? i : B(i, !0);
+		return r ? `<pre><code class="language-${B(r)}">${a}</code></pre>
+` : `<pre><code>${a}</code></pre>
+`;
 	}
 	blockquote({ tokens: e }) {
 		return `<blockquote>
@@ -1458,47 +2360,49 @@ ${this.parser.parse(e)}</blockquote>
 	hr(e) {
 		return "<hr>\n";
 	}
-	list(e) {
-		let t = e.ordered, n = e.start, r = "";
-		for (let t = 0; t < e.items.length; t++) {
-			let n = e.items[t];
-			r += this.listitem(n);
-		}
-		let i = t ? "ol" : "ul", a = t && n !== 1 ? " start=\"" + n + "\"" : "";
-		return "<" + i + a + ">\n" + r + "</" + i + ">\n";
+	list({ ordered: e, start: t, items: n }) {
+		let r = "";
+		for (let e = 0; e < n.length; e++) r += this.listitem(n[e]);
+		let i = e ? "ol" : "ul";
+		return `<${i}${e && t !== 1 ? ` start="${t}"` : ""}>
+${r}</${i}>
+`;
 	}
-	listitem(e) {
-		return `<li>${this.parser.parse(e.tokens)}</li>
+	listitem({ tokens: e }) {
+		return `<li>${this.parser.parse(e)}</li>
 `;
 	}
 	checkbox({ checked: e }) {
-		return "<input " + (e ? "checked=\"\" " : "") + "disabled=\"\" type=\"checkbox\"> ";
+		return `<input ${e ? "checked=\"\" " : ""}disabled="" type="checkbox"> `;
 	}
 	paragraph({ tokens: e }) {
 		return `<p>${this.parser.parseInline(e)}</p>
 `;
 	}
-	table(e) {
-		let t = "", n = "";
-		for (let t = 0; t < e.header.length; t++) n += this.tablecell(e.header[t]);
-		t += this.tablerow({ text: n });
-		let r = "";
-		for (let t = 0; t < e.rows.length; t++) {
-			let i = e.rows[t];
+	table({ header: e, rows: t }) {
+		let n = "";
+		for (let t = 0; t < e.length; t++) n += this.tablecell(e[t]);
+		let r = this.tablerow({ text: n }), i = "";
+		for (let e = 0; e < t.length; e++) {
+			let r = t[e];
 			n = "";
-			for (let e = 0; e < i.length; e++) n += this.tablecell(i[e]);
-			r += this.tablerow({ text: n });
+			for (let e = 0; e < r.length; e++) n += this.tablecell(r[e]);
+			i += this.tablerow({ text: n });
 		}
-		return r &&= `<tbody>${r}</tbody>`, "<table>\n<thead>\n" + t + "</thead>\n" + r + "</table>\n";
+		return i &&= `<tbody>${i}</tbody>`, `<table>
+<thead>
+${r}</thead>
+${i}</table>
+`;
 	}
 	tablerow({ text: e }) {
 		return `<tr>
 ${e}</tr>
 `;
 	}
-	tablecell(e) {
-		let t = this.parser.parseInline(e.tokens), n = e.header ? "th" : "td";
-		return (e.align ? `<${n} align="${e.align}">` : `<${n}>`) + t + `</${n}>
+	tablecell({ tokens: e, header: t, align: n }) {
+		let r = this.parser.parseInline(e), i = t ? "th" : "td";
+		return `${n ? `<${i} align="${n}">` : `<${i}>`}${r}</${i}>
 `;
 	}
 	strong({ tokens: e }) {
@@ -1508,7 +2412,7 @@ ${e}</tr>
 		return `<em>${this.parser.parseInline(e)}</em>`;
 	}
 	codespan({ text: e }) {
-		return `<code>${I(e, !0)}</code>`;
+		return `<code>${B(e, !0)}</code>`;
 	}
 	br(e) {
 		return "<br>";
@@ -1517,210 +2421,184 @@ ${e}</tr>
 		return `<del>${this.parser.parseInline(e)}</del>`;
 	}
 	link({ href: e, title: t, text: n, tokens: r, autolink: i }) {
-		let a = i ? I(n, !0) : this.parser.parseInline(r), o = co(e);
-		if (o === null) return a;
-		e = I(o, i);
-		let s = "<a href=\"" + e + "\"";
-		return t && (s += " title=\"" + I(t) + "\""), s += ">" + a + "</a>";
+		let a = i ? B(n, !0) : this.parser.parseInline(r), o = eo(e, !this.options.gfm && !this.options.pedantic);
+		return o === null ? a : `<a href="${B(o, i)}"${t ? ` title="${B(t)}"` : ""}>${a}</a>`;
 	}
 	image({ href: e, title: t, text: n, tokens: r }) {
-		r && (n = this.parser.parseInline(cc(r), this.parser.textRenderer));
-		let i = co(e);
-		if (i === null) return I(n);
-		e = i;
-		let a = `<img src="${I(e)}" alt="${I(n)}"`;
-		return t && (a += ` title="${I(t)}"`), a += ">";
+		if (r) {
+			let { textRenderer: e } = this.parser, t = !this.options.pedantic && e.text === hp, i = this.parser.options.extensions?.renderers;
+			if (t && i && Object.hasOwn(i, "text") && i.text) {
+				let t = Object.create(e);
+				t.text = (t) => t.type === "text" && t.text.includes("&") ? B(t.text) : e.text(t), n = this.parser.parseInline(gp(r, !1), t);
+			} else n = this.parser.parseInline(gp(r, t), e);
+		}
+		let i = eo(e, !this.options.gfm && !this.options.pedantic);
+		if (i === null) return B(n);
+		let a = t ? ` title="${B(t)}"` : "";
+		return `<img src="${B(i)}" alt="${B(n)}"${a}>`;
 	}
 	text(e) {
-		return "tokens" in e && e.tokens ? this.parser.parseInline(e.tokens) : "escaped" in e && e.escaped ? e.text : I(e.text);
+		return "tokens" in e && e.tokens ? this.parser.parseInline(e.tokens) : "escaped" in e && e.escaped ? e.text : B(e.text);
 	}
-}, lc = class {
-	constructor() {
-		n(this, "parser", void 0);
+}, em = new WeakSet(), tm = new Set([
+	"space",
+	"hr",
+	"heading",
+	"code",
+	"table",
+	"blockquote",
+	"list",
+	"checkbox",
+	"html",
+	"def",
+	"paragraph",
+	"text"
+]), nm = new Set([
+	"escape",
+	"html",
+	"link",
+	"image",
+	"checkbox",
+	"strong",
+	"em",
+	"codespan",
+	"br",
+	"del",
+	"text"
+]);
+function rm(e, t, n) {
+	let r = (n || _).renderer, i = r?.parser, a = r?.options, o = new Y(n);
+	if (!r) return t ? o.parseInline(e) : o.parse(e);
+	em.add(o);
+	try {
+		return t ? o.parseInline(e) : o.parse(e);
+	} finally {
+		em.delete(o), i && a && em.has(i) && (r.parser = i, r.options = a);
 	}
-	strong({ text: e, tokens: t }) {
-		return t ? this.parser.parseInline(t, this) : e;
-	}
-	em({ text: e, tokens: t }) {
-		return t ? this.parser.parseInline(t, this) : e;
-	}
-	codespan({ text: e }) {
-		return e;
-	}
-	del({ text: e, tokens: t }) {
-		return t ? this.parser.parseInline(t, this) : e;
-	}
-	html({ text: e }) {
-		return e;
-	}
-	text({ text: e }) {
-		return e;
-	}
-	link({ text: e, tokens: t }) {
-		return t ? this.parser.parseInline(t, this) : e;
-	}
-	image({ text: e, tokens: t }) {
-		return t ? this.parser.parseInline(t, this) : e;
-	}
-	br() {
-		return "\n";
-	}
-	checkbox({ raw: e }) {
-		return e;
-	}
-}, K = class e {
+}
+function im(e, t) {
+	let n = "Token with \"" + e + "\" type was not found.";
+	if (t) return console.error(n), "";
+	throw Error(n);
+}
+var Y = class {
 	constructor(e) {
-		n(this, "options", void 0), n(this, "renderer", void 0), n(this, "textRenderer", void 0), this.options = e || m, this.options.renderer = this.options.renderer || new G(), this.renderer = this.options.renderer, this.renderer.options = this.options, this.renderer.parser = this, this.textRenderer = new lc(), this.textRenderer.parser = this;
+		b(this, "options", void 0), b(this, "renderer", void 0), b(this, "textRenderer", void 0), this.options = y(e), this.options.renderer = this.options.renderer || new _p(), this.renderer = this.options.renderer, this.renderer.options = this.options, this.renderer.parser = this, this.textRenderer = new mp(), this.textRenderer.parser = this;
 	}
-	static parse(t, n) {
-		return new e(n).parse(t);
+	static parse(e, t) {
+		return rm(e, !1, t);
 	}
-	static parseInline(t, n) {
-		return new e(n).parseInline(t);
+	static parseInline(e, t) {
+		return rm(e, !0, t);
 	}
 	parse(e) {
-		this.renderer.parser = this;
-		let t = "";
-		for (let n = 0; n < e.length; n++) {
-			let r = e[n], i = this.options.extensions?.renderers;
-			if (i && Object.hasOwn(i, r.type) && i[r.type]) {
-				let e = r, n = i[e.type].call({ parser: this }, e);
-				if (n !== !1 || ![
-					"space",
-					"hr",
-					"heading",
-					"code",
-					"table",
-					"blockquote",
-					"list",
-					"checkbox",
-					"html",
-					"def",
-					"paragraph",
-					"text"
-				].includes(e.type)) {
-					t += n === !1 ? "" : n ?? "";
-					continue;
-				}
-			}
-			let a = r;
-			switch (a.type) {
-				case "space":
-					t += this.renderer.space(a);
-					break;
-				case "hr":
-					t += this.renderer.hr(a);
-					break;
-				case "heading":
-					t += this.renderer.heading(a);
-					break;
-				case "code":
-					t += this.renderer.code(a);
-					break;
-				case "table":
-					t += this.renderer.table(a);
-					break;
-				case "blockquote":
-					t += this.renderer.blockquote(a);
-					break;
-				case "list":
-					t += this.renderer.list(a);
-					break;
-				case "checkbox":
-					t += this.renderer.checkbox(a);
-					break;
-				case "html":
-					t += this.renderer.html(a);
-					break;
-				case "def":
-					t += this.renderer.def(a);
-					break;
-				case "paragraph":
-					t += this.renderer.paragraph(a);
-					break;
-				case "text":
-					t += this.renderer.text(a);
-					break;
-				default: {
-					let e = "Token with \"" + a.type + "\" type was not found.";
-					if (this.options.silent) return console.error(e), "";
-					throw Error(e);
-				}
-			}
-		}
-		return t;
-	}
-	parseInline(e, t = this.renderer) {
-		t.parser = this;
-		let n = "";
+		this.renderer.parser !== this && (this.renderer.options = this.options), this.renderer.parser = this;
+		let t = this.options.extensions?.renderers, n = "";
 		for (let r = 0; r < e.length; r++) {
-			let i = e[r], a = this.options.extensions?.renderers;
-			if (a && Object.hasOwn(a, i.type) && a[i.type]) {
-				let e = a[i.type].call({ parser: this }, i);
-				if (e !== !1 || ![
-					"escape",
-					"html",
-					"link",
-					"image",
-					"checkbox",
-					"strong",
-					"em",
-					"codespan",
-					"br",
-					"del",
-					"text"
-				].includes(i.type)) {
+			let i = e[r];
+			if (t && Object.hasOwn(t, i.type) && t[i.type]) {
+				let e = t[i.type].call({ parser: this }, i);
+				if (e !== !1 || !tm.has(i.type)) {
 					n += e === !1 ? "" : e ?? "";
 					continue;
 				}
 			}
-			let o = i;
-			switch (o.type) {
-				case "escape":
-					n += t.text(o);
+			switch (i.type) {
+				case "space":
+					n += this.renderer.space(i);
 					break;
-				case "html":
-					n += t.html(o);
+				case "hr":
+					n += this.renderer.hr(i);
 					break;
-				case "link":
-					n += t.link(o);
+				case "heading":
+					n += this.renderer.heading(i);
 					break;
-				case "image":
-					n += t.image(o);
+				case "code":
+					n += this.renderer.code(i);
+					break;
+				case "table":
+					n += this.renderer.table(i);
+					break;
+				case "blockquote":
+					n += this.renderer.blockquote(i);
+					break;
+				case "list":
+					n += this.renderer.list(i);
 					break;
 				case "checkbox":
-					n += t.checkbox(o);
+					n += this.renderer.checkbox(i);
 					break;
-				case "strong":
-					n += t.strong(o);
+				case "html":
+					n += this.renderer.html(i);
 					break;
-				case "em":
-					n += t.em(o);
+				case "def":
+					n += this.renderer.def(i);
 					break;
-				case "codespan":
-					n += t.codespan(o);
-					break;
-				case "br":
-					n += t.br(o);
-					break;
-				case "del":
-					n += t.del(o);
+				case "paragraph":
+					n += this.renderer.paragraph(i);
 					break;
 				case "text":
-					n += t.text(o);
+					n += this.renderer.text(i);
 					break;
-				default: {
-					let e = "Token with \"" + o.type + "\" type was not found.";
-					if (this.options.silent) return console.error(e), "";
-					throw Error(e);
-				}
+				default: return im(i.type, this.options.silent);
 			}
 		}
 		return n;
 	}
-}, q = (u = class {
+	parseInline(e, t = this.renderer) {
+		t === this.renderer && t.parser !== this && (t.options = this.options), t.parser = this;
+		let n = this.options.extensions?.renderers, r = "";
+		for (let i = 0; i < e.length; i++) {
+			let a = e[i];
+			if (n && Object.hasOwn(n, a.type) && n[a.type]) {
+				let e = n[a.type].call({ parser: this }, a);
+				if (e !== !1 || !nm.has(a.type)) {
+					r += e === !1 ? "" : e ?? "";
+					continue;
+				}
+			}
+			switch (a.type) {
+				case "escape":
+					r += t.text(a);
+					break;
+				case "html":
+					r += t.html(a);
+					break;
+				case "link":
+					r += t.link(a);
+					break;
+				case "image":
+					r += t.image(a);
+					break;
+				case "checkbox":
+					r += t.checkbox(a);
+					break;
+				case "strong":
+					r += t.strong(a);
+					break;
+				case "em":
+					r += t.em(a);
+					break;
+				case "codespan":
+					r += t.codespan(a);
+					break;
+				case "br":
+					r += t.br(a);
+					break;
+				case "del":
+					r += t.del(a);
+					break;
+				case "text":
+					r += t.text(a);
+					break;
+				default: return im(a.type, this.options.silent);
+			}
+		}
+		return r;
+	}
+}, X = (e = class {
 	constructor(e) {
-		n(this, "options", void 0), n(this, "block", void 0), this.options = e || m;
+		b(this, "options", void 0), b(this, "block", void 0), this.options = e || _;
 	}
 	preprocess(e) {
 		return e;
@@ -1735,93 +2613,97 @@ ${e}</tr>
 		return e;
 	}
 	provideLexer(e = this.block) {
-		return e ? U.lex : U.lexInline;
+		return e ? J.lex : J.lexInline;
 	}
 	provideParser(e = this.block) {
-		return e ? K.parse : K.parseInline;
+		return e ? Y.parse : Y.parseInline;
 	}
-}, n(u, "passThroughHooks", new Set([
+}, b(e, "passThroughHooks", new Set([
 	"preprocess",
 	"postprocess",
 	"processAllTokens",
 	"emStrongMask"
-])), n(u, "passThroughHooksRespectAsync", new Set([
+])), b(e, "passThroughHooksRespectAsync", new Set([
 	"preprocess",
 	"postprocess",
 	"processAllTokens"
-])), u), uc = new Set(["options", "parser"]), dc = new Set([
+])), e), am = new Set(["options", "parser"]), om = new Set([
 	"options",
 	"rules",
 	"lexer"
-]), el = new Set(["options", "block"]);
-function J(e, t) {
+]), sm = new Set(["options", "block"]);
+function cm(e, t) {
 	if (Array.isArray(t)) for (let n = 0; n < t.length; n++) e.push(t[n]);
 	else e.push(t);
 }
-function tl(e) {
+function lm(e) {
+	return !e || typeof e != "object" ? Object.create(null) : Object.getPrototypeOf(e) === null ? e : Object.defineProperties(Object.create(null), Object.getOwnPropertyDescriptors(e));
+}
+function um(e) {
 	return (t, n) => {
 		let r = { ...n }, i = {
 			...this.defaults,
 			...r
-		}, o = a(f, this, nl).call(this, !!i.silent, !!i.async);
-		if (this.defaults.async === !0 && r.async === !1) return o(Error("marked(): The async option was set to true by an extension. Remove async: false from the parse options object to return a Promise."));
-		if (typeof t > "u" || t === null) return o(Error("marked(): input parameter is undefined or null"));
-		if (typeof t != "string") return o(Error("marked(): input parameter is of type " + Object.prototype.toString.call(t) + ", string expected"));
-		if (i.hooks && ((i.async || s(d, this) || i.hooks !== this.defaults.hooks) && Object.getPrototypeOf(i.hooks) === q.prototype && (i.hooks = Object.assign(Object.create(q.prototype), i.hooks)), i.hooks.options = i, i.hooks.block = e), i.async) return (async () => {
-			let n = i.hooks ? await i.hooks.preprocess(t) : t, r = await (i.hooks ? await i.hooks.provideLexer(e) : e ? U.lex : U.lexInline)(n, i), a = i.hooks ? await i.hooks.processAllTokens(r) : r;
+		};
+		i.async ??= this.defaults.async;
+		let c = a(h, this, dm).call(this, !!i.silent, !!i.async);
+		if (this.defaults.async === !0 && r.async === !1) return c(Error("marked(): The async option was set to true by an extension. Remove async: false from the parse options object to return a Promise."));
+		if (typeof t > "u" || t === null) return c(Error("marked(): input parameter is undefined or null"));
+		if (typeof t != "string") return c(Error("marked(): input parameter is of type " + Object.prototype.toString.call(t) + ", string expected"));
+		if (i.hooks && ((i.async || s(m, this) || i.hooks !== this.defaults.hooks) && Object.getPrototypeOf(i.hooks) === X.prototype && (i.hooks = Object.assign(Object.create(X.prototype), i.hooks)), i.hooks.options = i, i.hooks.block = e), i.async) return (async () => {
+			let n = i.hooks ? await i.hooks.preprocess(t) : t, r = await (i.hooks ? await i.hooks.provideLexer(e) : e ? J.lex : J.lexInline)(n, i), a = i.hooks ? await i.hooks.processAllTokens(r) : r;
 			i.walkTokens && await Promise.all(this.walkTokensWithExtensions(a, i.walkTokens, i.extensions));
-			let o = await (i.hooks ? await i.hooks.provideParser(e) : e ? K.parse : K.parseInline)(a, i);
+			let o = await (i.hooks ? await i.hooks.provideParser(e) : e ? Y.parse : Y.parseInline)(a, i);
 			return i.hooks ? await i.hooks.postprocess(o) : o;
-		})().catch(o);
+		})().catch(c);
 		let l = i.hooks;
 		try {
 			var u;
-			l && (c(d, this, (u = s(d, this), ++u)), t = l.preprocess(t));
-			let n = (i.hooks ? i.hooks.provideLexer(e) : e ? U.lex : U.lexInline)(t, i);
+			l && (o(m, this, (u = s(m, this), ++u)), t = l.preprocess(t));
+			let n = (i.hooks ? i.hooks.provideLexer(e) : e ? J.lex : J.lexInline)(t, i);
 			i.hooks && (n = i.hooks.processAllTokens(n)), i.walkTokens && this.walkTokensWithExtensions(n, i.walkTokens, i.extensions);
-			let r = (i.hooks ? i.hooks.provideParser(e) : e ? K.parse : K.parseInline)(n, i);
+			let r = (i.hooks ? i.hooks.provideParser(e) : e ? Y.parse : Y.parseInline)(n, i);
 			return i.hooks && (r = i.hooks.postprocess(r)), r;
 		} catch (e) {
-			return o(e);
+			return c(e);
 		} finally {
-			var p;
-			l && c(d, this, (p = s(d, this), --p));
+			var d;
+			l && o(m, this, (d = s(m, this), --d));
 		}
 	};
 }
-function nl(e, t) {
+function dm(e, t) {
 	return (n) => {
-		let r = n instanceof Error ? n : Error(String(n)), i = r.message + "\nPlease report this to https://github.com/markedjs/marked.";
+		let r = n instanceof Error ? n : Error(String(n)), i = "\nPlease report this to https://github.com/markedjs/marked.", a = String(r.message), o = a.endsWith(i) ? a : a + i;
 		if (e) {
-			let e = "<p>An error occurred:</p><pre>" + I(i, !0) + "</pre>";
+			let e = "<p>An error occurred:</p><pre>" + B(o, !0) + "</pre>";
 			return t ? Promise.resolve(e) : e;
 		}
 		try {
-			r.message = i;
+			r.message = o;
 		} catch {}
 		if (t) return Promise.reject(r);
 		throw r;
 	};
 }
-var Y = new (d = new WeakMap(), f = new WeakSet(), class {
+var fm = new (m = new WeakMap(), h = new WeakSet(), class {
 	constructor(...e) {
-		i(this, f), o(this, d, 0), n(this, "defaults", p()), n(this, "options", this.setOptions), n(this, "parse", a(f, this, tl).call(this, !0)), n(this, "parseInline", a(f, this, tl).call(this, !1)), n(this, "Parser", K), n(this, "Renderer", G), n(this, "TextRenderer", lc), n(this, "Lexer", U), n(this, "Tokenizer", H), n(this, "Hooks", q), this.use(...e);
+		T(this, h), i(this, m, 0), b(this, "defaults", g()), b(this, "options", this.setOptions), b(this, "parse", a(h, this, um).call(this, !0)), b(this, "parseInline", a(h, this, um).call(this, !1)), b(this, "Parser", Y), b(this, "Renderer", _p), b(this, "TextRenderer", mp), b(this, "Lexer", J), b(this, "Tokenizer", G), b(this, "Hooks", X), this.use(...e);
 	}
 	walkTokens(e, t) {
 		return this.walkTokensWithExtensions(e, t, this.defaults.extensions);
 	}
-	walkTokensWithExtensions(e, t, n) {
-		let r = [];
-		for (let i of e) switch (J(r, t.call(this, i)), i.type) {
+	walkTokensWithExtensions(e, t, n, r = []) {
+		for (let i of e) switch (cm(r, t.call(this, i)), i.type) {
 			case "table": {
 				let e = i;
-				for (let i of e.header) J(r, this.walkTokensWithExtensions(i.tokens, t, n));
-				for (let i of e.rows) for (let e of i) J(r, this.walkTokensWithExtensions(e.tokens, t, n));
+				for (let i of e.header) this.walkTokensWithExtensions(i.tokens, t, n, r);
+				for (let i of e.rows) for (let e of i) this.walkTokensWithExtensions(e.tokens, t, n, r);
 				break;
 			}
 			case "list": {
 				let e = i;
-				J(r, this.walkTokensWithExtensions(e.items, t, n));
+				this.walkTokensWithExtensions(e.items, t, n, r);
 				break;
 			}
 			default: {
@@ -1829,106 +2711,109 @@ var Y = new (d = new WeakMap(), f = new WeakSet(), class {
 				a ? a.forEach((i) => {
 					if (e[i]) {
 						let a = e[i].flat(1 / 0);
-						J(r, this.walkTokensWithExtensions(a, t, n));
+						this.walkTokensWithExtensions(a, t, n, r);
 					}
-				}) : e.tokens && J(r, this.walkTokensWithExtensions(e.tokens, t, n));
+				}) : e.tokens && this.walkTokensWithExtensions(e.tokens, t, n, r);
 			}
 		}
 		return r;
 	}
 	use(...e) {
-		let t = this.defaults.extensions || {
-			renderers: Object.create(null),
-			childTokens: Object.create(null)
-		};
 		return e.forEach((e) => {
-			let n = { ...e };
-			if (n.async = this.defaults.async || n.async || !1, e.extensions && (e.extensions.forEach((e) => {
-				if (!e.name) throw Error("extension name required");
-				if ("renderer" in e && e.renderer) {
-					let n = e.renderer, r = t.renderers[e.name];
-					r ? t.renderers[e.name] = function(...e) {
-						let t = n.apply(this, e);
-						return t === !1 && (t = r.apply(this, e)), t;
-					} : t.renderers[e.name] = n;
-				}
-				if ("tokenizer" in e && e.tokenizer) {
-					if (!e.level || e.level !== "block" && e.level !== "inline") throw Error("extension level must be 'block' or 'inline'");
-					let n = t[e.level];
-					n ? n.unshift(e.tokenizer) : t[e.level] = [e.tokenizer], e.start && (e.level === "block" ? t.startBlock ? t.startBlock.push(e.start) : t.startBlock = [e.start] : e.level === "inline" && (t.startInline ? t.startInline.push(e.start) : t.startInline = [e.start]));
-				}
-				"childTokens" in e && e.childTokens && (t.childTokens[e.name] = e.childTokens);
-			}), n.extensions = t), e.renderer) {
-				let t = this.defaults.renderer || new G(this.defaults);
-				for (let n in e.renderer) {
-					if (!(n in t) || n in Object.prototype) throw Error(`renderer '${n}' does not exist`);
-					if (uc.has(n)) continue;
-					let r = n, i = e.renderer[r];
+			let t = { ...e };
+			if (t.async = this.defaults.async || t.async || !1, t.breaks === void 0 && delete t.breaks, t.gfm === void 0 && delete t.gfm, t.pedantic === void 0 && delete t.pedantic, t.silent === void 0 && delete t.silent, e.extensions) {
+				let n = this.defaults.extensions ? { ...this.defaults.extensions } : {
+					renderers: Object.create(null),
+					childTokens: Object.create(null)
+				};
+				this.defaults.extensions && (n.renderers = lm(n.renderers), n.childTokens = lm(n.childTokens)), e.extensions.forEach((e) => {
+					if (!e.name) throw Error("extension name required");
+					if ("renderer" in e && e.renderer) {
+						let t = e.renderer, r = Object.hasOwn(n.renderers, e.name) ? n.renderers[e.name] : void 0;
+						r ? n.renderers[e.name] = function(...e) {
+							let n = t.apply(this, e);
+							return n === !1 && (n = r.apply(this, e)), n;
+						} : n.renderers[e.name] = t;
+					}
+					if ("tokenizer" in e && e.tokenizer) {
+						if (!e.level || e.level !== "block" && e.level !== "inline") throw Error("extension level must be 'block' or 'inline'");
+						let t = n[e.level];
+						t ? t.unshift(e.tokenizer) : n[e.level] = [e.tokenizer], e.start && (e.level === "block" ? n.startBlock ? n.startBlock.push(e.start) : n.startBlock = [e.start] : e.level === "inline" && (n.startInline ? n.startInline.push(e.start) : n.startInline = [e.start]));
+					}
+					"childTokens" in e && e.childTokens && (n.childTokens[e.name] = e.childTokens);
+				}), t.extensions = n;
+			} else "extensions" in t && delete t.extensions;
+			if (e.renderer) {
+				let n = this.defaults.renderer || new _p(this.defaults);
+				for (let t in e.renderer) {
+					if (!(t in n) || t in Object.prototype) throw Error(`renderer '${t}' does not exist`);
+					if (am.has(t)) continue;
+					let r = t, i = e.renderer[r];
 					if (i === void 0) continue;
-					let a = t[r];
-					t[r] = (...e) => {
-						let n = i.apply(t, e);
-						return n === !1 && (n = a.apply(t, e)), n === !1 ? "" : n ?? "";
+					let a = n[r];
+					n[r] = (...e) => {
+						let t = i.apply(n, e);
+						return t === !1 && (t = a.apply(n, e)), t === !1 ? "" : t ?? "";
 					};
 				}
-				n.renderer = t;
-			}
+				t.renderer = n;
+			} else "renderer" in t && delete t.renderer;
 			if (e.tokenizer) {
-				let t = this.defaults.tokenizer || new H(this.defaults);
-				for (let n in e.tokenizer) {
-					if (!(n in t) || n in Object.prototype) throw Error(`tokenizer '${n}' does not exist`);
-					if (dc.has(n)) continue;
-					let r = n, i = e.tokenizer[r];
+				let n = this.defaults.tokenizer || new G(this.defaults);
+				for (let t in e.tokenizer) {
+					if (!(t in n) || t in Object.prototype) throw Error(`tokenizer '${t}' does not exist`);
+					if (om.has(t)) continue;
+					let r = t, i = e.tokenizer[r];
 					if (i === void 0) continue;
-					let a = t[r];
-					t[r] = (...e) => {
-						let n = i.apply(t, e);
-						return n === !1 && (n = a.apply(t, e)), n;
+					let a = n[r];
+					n[r] = (...e) => {
+						let t = i.apply(n, e);
+						return t === !1 && (t = a.apply(n, e)), t;
 					};
 				}
-				n.tokenizer = t;
-			}
+				t.tokenizer = n;
+			} else "tokenizer" in t && delete t.tokenizer;
 			if (e.hooks) {
-				let t = this.defaults.hooks || new q();
-				for (let n in e.hooks) {
-					if (!(n in t) || n in Object.prototype) throw Error(`hook '${n}' does not exist`);
-					if (el.has(n)) continue;
-					let r = n, i = e.hooks[r];
+				let n = this.defaults.hooks || new X();
+				for (let t in e.hooks) {
+					if (!(t in n) || t in Object.prototype) throw Error(`hook '${t}' does not exist`);
+					if (sm.has(t)) continue;
+					let r = t, i = e.hooks[r];
 					if (i === void 0) continue;
-					let a = t[r];
-					if (q.passThroughHooks.has(n)) {
-						let e = q.passThroughHooksRespectAsync.has(n);
-						t[r] = function(n) {
-							let r = (this && typeof this == "object" ? "options" in this && this.options ? this : "lexer" in this ? this.lexer?.options?.hooks : void 0 : void 0) ?? t;
+					let a = n[r];
+					if (X.passThroughHooks.has(t)) {
+						let e = X.passThroughHooksRespectAsync.has(t);
+						n[r] = function(t) {
+							let r = this && typeof this == "object" && this.options ? this : n;
 							if (e && r.options.async) return (async () => {
-								let e = await i.call(r, n);
+								let e = await i.call(r, t);
 								return a.call(r, e);
 							})();
-							let o = i.call(r, n);
+							let o = i.call(r, t);
 							return a.call(r, o);
 						};
-					} else t[r] = function(...e) {
-						let n = this && typeof this == "object" && this.options ? this : t;
-						if (n.options.async) return (async () => {
-							let t = await i.apply(n, e);
-							return t === !1 && (t = await a.apply(n, e)), t;
+					} else n[r] = function(...e) {
+						let t = this && typeof this == "object" && this.options ? this : n;
+						if (t.options.async) return (async () => {
+							let n = await i.apply(t, e);
+							return n === !1 && (n = await a.apply(t, e)), n;
 						})();
-						let r = i.apply(n, e);
-						return r === !1 && (r = a.apply(n, e)), r;
+						let r = i.apply(t, e);
+						return r === !1 && (r = a.apply(t, e)), r;
 					};
 				}
-				n.hooks = t;
-			}
+				t.hooks = n;
+			} else "hooks" in t && delete t.hooks;
 			if (e.walkTokens) {
-				let t = this.defaults.walkTokens, r = e.walkTokens;
-				n.walkTokens = function(e) {
-					let n = [];
-					return J(n, r.call(this, e)), t && J(n, t.call(this, e)), n;
+				let n = this.defaults.walkTokens, r = e.walkTokens;
+				t.walkTokens = function(e) {
+					let t = [];
+					return cm(t, r.call(this, e)), n && cm(t, n.call(this, e)), t;
 				};
-			}
+			} else "walkTokens" in t && delete t.walkTokens;
 			this.defaults = {
 				...this.defaults,
-				...n
+				...t
 			};
 		}), this;
 	}
@@ -1939,42 +2824,44 @@ var Y = new (d = new WeakMap(), f = new WeakSet(), class {
 		}, this;
 	}
 	lexer(e, t) {
-		return U.lex(e, t ?? this.defaults);
+		return J.lex(e, t ?? this.defaults);
 	}
 	parser(e, t) {
-		return K.parse(e, t ?? this.defaults);
+		return Y.parse(e, t ?? this.defaults);
 	}
 })();
-function X(e, t) {
-	return Y.parse(e, t);
+function Z(e, t) {
+	return fm.parse(e, t);
 }
-X.options = X.setOptions = function(e) {
-	return Y.setOptions(e), X.defaults = Y.defaults, h(X.defaults), X;
-}, X.getDefaults = p, X.defaults = m, X.use = function(...e) {
-	return Y.use(...e), X.defaults = Y.defaults, h(X.defaults), X;
-}, X.walkTokens = function(e, t) {
-	return Y.walkTokens(e, t);
-}, X.parseInline = function(e, t) {
-	return Y.parseInline(e, t);
-}, X.Parser = K, X.parser = K.parse, X.Renderer = G, X.TextRenderer = lc, X.Lexer = U, X.lexer = U.lex, X.Tokenizer = H, X.Hooks = q, X.parse = X, X.options, X.setOptions, X.walkTokens, X.parseInline, K.parse, U.lex;
-var rl = "ꚠ", il = "ꚡ", al = /\*+(?:(?:[\p{Zs}\p{Pd}\t./_+@,()]{1,2}|%20)\*+)*/gu, ol = 4, sl = /^(?:[.,;:!?)\]"'”»]*(?:\s|$)|[。、，）])/, cl = /(?:^|\s)["'“«([+]?$/, ll = /^\*{6}(?: \*{4}){2,} \*{3,6}$/, ul = (e) => e.replaceAll("*", "ꙮ");
-function dl(e, t, n) {
+Z.options = Z.setOptions = function(e) {
+	return fm.setOptions(e), Z.defaults = fm.defaults, v(Z.defaults), Z;
+}, Z.getDefaults = g, Z.defaults = _, Z.use = function(...e) {
+	return fm.use(...e), Z.defaults = fm.defaults, v(Z.defaults), Z;
+}, Z.walkTokens = function(e, t) {
+	return fm.walkTokens(e, t);
+}, Z.parseInline = function(e, t) {
+	return fm.parseInline(e, t);
+}, Z.Parser = Y, Z.parser = Y.parse, Z.Renderer = _p, Z.TextRenderer = mp, Z.Lexer = J, Z.lexer = J.lex, Z.Tokenizer = G, Z.Hooks = X, Z.parse = Z, Z.options, Z.setOptions, Z.walkTokens, Z.parseInline, Y.parse, J.lex;
+var pm = "ꚠ", mm = "ꚡ", hm = /\*+(?:(?:[\p{Zs}\p{Pd}\t./_+@,()]{1,2}|%20)\*+)*/gu, gm = 4, _m = /^(?:[.,;:!?)\]"'”»]*(?:\s|$)|[。、，）])/, eh = /(?:^|\s)["'“«([+]?$/, th = /^\*{6}(?: \*{4}){2,} \*{3,6}$/, nh = (e) => e.replaceAll("*", "ꙮ");
+function rh(e, t, n) {
 	if (e === "*" && !t.trim()) return e;
-	if (ll.test(e)) return `**${ul(e.slice(2, -2))}**`;
-	let r = e.includes("*".repeat(ol)), i = (t.replace(/^\s*\* /, "").match(/\*+/g)?.length ?? 0) % 2 == 1, a = !cl.test(t.slice(-2)) && (!r || i), o = !sl.test(n) && !(r && /^\p{Nd}/u.test(n)), s = a && /^\*{1,3}(?!\*)/.exec(e)?.[0] || "", c = o && /(?:^|[^*])(\*{1,3})$/.exec(e.slice(s.length))?.[1] || "", l = e.slice(s.length, e.length - c.length);
+	if (th.test(e)) return `**${nh(e.slice(2, -2))}**`;
+	let r = e.includes("*".repeat(gm)), i = (t.replace(/^\s*\* /, "").match(/\*+/g)?.length ?? 0) % 2 == 1, a = !eh.test(t.slice(-2)) && (!r || i), o = !_m.test(n) && !(r && /^\p{Nd}/u.test(n)), s = a && /^\*{1,3}(?!\*)/.exec(e)?.[0] || "", c = o && /(?:^|[^*])(\*{1,3})$/.exec(e.slice(s.length))?.[1] || "", l = e.slice(s.length, e.length - c.length);
 	if (!r && (s || c) && (l.match(/\*+/g)?.length ?? 0) < 2) return e;
-	let u = !i && !s && /^[ .-]?\p{Nd}[\p{Nd} ]{2,3}\p{Nd}(\*{1,3})(?![*\p{L}\p{N}])/u.exec(n)?.[1] || "", d = l.startsWith(u + "*".repeat(ol)) ? u : "";
-	return s + d + ul(l.slice(d.length)) + c;
+	let u = !i && !s && /^[ .-]?\p{Nd}[\p{Nd} ]{2,3}\p{Nd}(\*{1,3})(?![*\p{L}\p{N}])/u.exec(n)?.[1] || "", d = l.startsWith(u + "*".repeat(gm)) ? u : "";
+	return s + d + nh(l.slice(d.length)) + c;
 }
-function eu(e) {
+function ih(e) {
 	let t = "";
-	for (let { 0: n, index: r } of e.matchAll(al)) t += e.slice(t.length, r), t += t.endsWith("\\") ? n : dl(n, t, e.slice(r + n.length));
+	for (let { 0: n, index: r } of e.matchAll(hm)) t += e.slice(t.length, r), t += t.endsWith("\\") ? n : rh(n, t, e.slice(r + n.length));
 	return t + e.slice(t.length);
 }
-function tu(e) {
-	return Z(e) === e ? e.replace(/\b[A-Za-z]:\\[^\s\u2060]*|¯\\_/g, (e) => e.replaceAll("\\", rl)).replace(/__[a-z]+__(?=\.[a-z]|\()/g, (e) => e.replaceAll("_", il)).split("\n").map(eu).join("\n") : null;
+function ah(e) {
+	return oh(e) === e ? e.replace(/\b[A-Za-z]:\\[^\s\u2060]*|¯\\_/g, (e) => e.replaceAll("\\", pm)).replace(/__[a-z]+__(?=\.[a-z]|\()/g, (e) => e.replaceAll("_", mm)).split("\n").map(ih).join("\n") : null;
 }
-var Z = (e) => e.replaceAll("ꙮ", "*").replaceAll(rl, "\\").replaceAll(il, "_"), nu = 1e3, ru = 16, iu = RegExp("^(?:https?://|www\\.)[!#-;=?-_a-~ꙮ]+", "i"), au = /^\s*# +\d+(?:\s|$)/, ou = "*_`[]()#+-.!", Q = () => void 0, su = class extends H {
+var oh = (e) => e.replaceAll("ꙮ", "*").replaceAll(pm, "\\").replaceAll(mm, "_"), 
+// src/conversation/text/markdown.ts
+sh = 1e3, ch = 16, lh = RegExp("^(?:https?://|www\\.)[!#-;=?-_a-~ꙮ]+", "i"), uh = /^\s*# +\d+(?:\s|$)/, dh = "*_`[]()#+-.!", Q = () => void 0, fh = class extends G {
 	constructor(...e) {
 		super(...e), this.code = Q, this.blockquote = Q, this.html = Q, this.def = Q, this.table = Q, this.lheading = Q, this.tag = Q, this.reflink = Q, this.del = Q;
 	}
@@ -1982,7 +2869,7 @@ var Z = (e) => e.replaceAll("ꙮ", "*").replaceAll(rl, "\\").replaceAll(il, "_")
 		return /^ {0,3}---/.test(e) ? super.hr(e) : void 0;
 	}
 	url(e) {
-		let t = iu.exec(e)?.[0];
+		let t = lh.exec(e)?.[0];
 		return t ? {
 			type: "link",
 			raw: t,
@@ -2001,21 +2888,21 @@ var Z = (e) => e.replaceAll("ꙮ", "*").replaceAll(rl, "\\").replaceAll(il, "_")
 		} : super.emStrong(e, t, n);
 		return a?.raw.includes("****") ? void 0 : a;
 	}
-}, cu = (e) => new U({
+}, ph = (e) => new J({
 	gfm: !0,
-	tokenizer: new su()
+	tokenizer: new fh()
 }).lex(e);
 function $(e, t) {
-	if (t > ru) throw RangeError("Markdown is nested too deeply");
+	if (t > ch) throw RangeError("Markdown is nested too deeply");
 	let n = [];
-	for (let r of e.flatMap((e) => uu(e, t + 1))) {
+	for (let r of e.flatMap((e) => hh(e, t + 1))) {
 		let e = n.at(-1);
 		typeof r == "string" && typeof e == "string" ? n[n.length - 1] = e + r : n.push(r);
 	}
 	return n;
 }
-var lu = ({ title: e }) => e ? [` (${e})`] : [];
-function uu(e, t) {
+var mh = ({ title: e }) => e ? [` (${e})`] : [];
+function hh(e, t) {
 	switch (e.type) {
 		case "space": return [];
 		case "paragraph": return [{
@@ -2026,7 +2913,7 @@ function uu(e, t) {
 			tag: "hr",
 			children: []
 		}];
-		case "heading": return au.test(e.raw) ? [{
+		case "heading": return uh.test(e.raw) ? [{
 			tag: "p",
 			children: [e.raw.trim()]
 		}] : [{
@@ -2050,26 +2937,26 @@ function uu(e, t) {
 			children: [e.lang?.includes(" ") ? `${e.lang}
 ${e.text}` : e.text]
 		}];
-		case "list": return [ed(e, t)];
+		case "list": return [_h(e, t)];
 		case "link": return e.href && e.text ? [{
 			tag: "a",
 			href: e.href,
 			children: $(e.tokens, t)
-		}, ...lu(e)] : [e.raw];
+		}, ...mh(e)] : [e.raw];
 		case "image": return [{
 			tag: "a",
 			href: e.href,
 			children: [e.text || e.href]
-		}, ...lu(e)];
+		}, ...mh(e)];
 		case "text": return e.tokens ? $(e.tokens, t) : [e.raw];
-		case "escape": return [ou.includes(e.text) ? e.text : e.raw];
+		case "escape": return [dh.includes(e.text) ? e.text : e.raw];
 		case "br": return ["\n"];
 		default: return [e.raw];
 	}
 }
-var du = new RegExp(String.raw`^\s*(?:[-+] +[\p{Nd}\p{Sc}]|\+ +[(${"ꙮ"}])`, "u");
-function ed({ ordered: e, items: t, raw: n }, r) {
-	if (t.length === 1 && !t[0]?.text || t.every((e) => du.test(e.raw) && (t.length === 1 || e.raw.trimStart().startsWith("+")))) return {
+var gh = new RegExp(String.raw`^\s*(?:[-+] +[\p{Nd}\p{Sc}]|\+ +[(${"ꙮ"}])`, "u");
+function _h({ ordered: e, items: t, raw: n }, r) {
+	if (t.length === 1 && !t[0]?.text || t.every((e) => gh.test(e.raw) && (t.length === 1 || e.raw.trimStart().startsWith("+")))) return {
 		tag: "p",
 		children: [n]
 	};
@@ -2084,32 +2971,49 @@ function ed({ ordered: e, items: t, raw: n }, r) {
 		children: i
 	};
 }
-var td = (e) => typeof e == "string" || e.tag === "p" && e.children.every((e) => typeof e == "string");
-function nd(e) {
-	return typeof e == "string" ? Z(e) : {
+var eg = (e) => typeof e == "string" || e.tag === "p" && e.children.every((e) => typeof e == "string");
+function tg(e) {
+	return typeof e == "string" ? oh(e) : {
 		...e,
-		children: e.children.map(nd),
-		...e.href ? { href: Z(e.href) } : {}
+		children: e.children.map(tg),
+		...e.href ? { href: oh(e.href) } : {}
 	};
 }
-function rd(e) {
-	if ((e.match(/[*_`[]|(?:[-+]|\d[.)])\s/g)?.length ?? 0) > nu) return null;
-	let t = tu(e);
+function ng(e) {
+	if ((e.match(/[*_`[]|(?:[-+]|\d[.)])\s/g)?.length ?? 0) > sh) return null;
+	let t = ah(e);
 	if (t === null || /^[\s-]*$/.test(e)) return null;
 	try {
-		let e = $(cu(t), 0);
-		return e.every(td) && !/\\[*_`[\]]/.test(t) ? null : e.map(nd);
+		let e = $(ph(t), 0);
+		return e.every(eg) && !/\\[*_`[\]]/.test(t) ? null : e.map(tg);
 	} catch {
 		return null;
 	}
 }
-function id(e, t, n, r) {
+function rg(e, t, n, r) {
 	let [i, a, o] = [
 		"",
 		0,
 		0
 	], s = (t) => {
-		let c = ad(t, n, r), l = t.type === "list" ? t.items : "tokens" in t ? t.tokens : void 0;
+		let c = function(e, t, n) {
+			let r = (e, n) => t === "whatsapp" ? e + n + e : n, i = (e, r = n) => rg(e.text, e.tokens, t, r);
+			switch (e.type) {
+				case "heading":
+				case "strong": return !e.text || uh.test(e.raw) ? null : r(n ? "" : "*", i(e, !0));
+				case "em": return r("_", i(e));
+				case "codespan": return t === "whatsapp" ? null : e.text;
+				case "code": return e.lang?.includes(" ") ? null : r("```", e.text);
+				case "link":
+				case "image": {
+					if (!/^!?\[/.test(e.raw) || !e.href || e.type === "link" && !e.text) return null;
+					let t = e.href.replace(/^mailto:/, "");
+					return (e.text && e.text !== t ? `${i(e)} (${t})` : t) + mh(e).join("");
+				}
+				case "escape": return dh.includes(e.text) ? e.text : null;
+				default: return null;
+			}
+		}(t, n, r), l = t.type === "list" ? t.items : "tokens" in t ? t.tokens : void 0;
 		if (c === null && l?.length) {
 			for (let e of l) s(e);
 			return;
@@ -2120,26 +3024,8 @@ function id(e, t, n, r) {
 	for (let e of t) s(e);
 	return i + e.slice(a);
 }
-function ad(e, t, n) {
-	let r = (e, n) => t === "whatsapp" ? e + n + e : n, i = (e, r = n) => id(e.text, e.tokens, t, r);
-	switch (e.type) {
-		case "heading":
-		case "strong": return !e.text || au.test(e.raw) ? null : r(n ? "" : "*", i(e, !0));
-		case "em": return r("_", i(e));
-		case "codespan": return t === "whatsapp" ? null : e.text;
-		case "code": return e.lang?.includes(" ") ? null : r("```", e.text);
-		case "link":
-		case "image": {
-			if (!/^!?\[/.test(e.raw) || !e.href || e.type === "link" && !e.text) return null;
-			let t = e.href.replace(/^mailto:/, "");
-			return (e.text && e.text !== t ? `${i(e)} (${t})` : t) + lu(e).join("");
-		}
-		case "escape": return ou.includes(e.text) ? e.text : null;
-		default: return null;
-	}
+function ig(e, t) {
+	let n = ng(e) && ah(e);
+	return n ? oh(rg(n, ph(n), t, !1)) : e;
 }
-function od(e, t) {
-	let n = rd(e) && tu(e);
-	return n ? Z(id(n, cu(n), t, !1)) : e;
-}
-export { rd as parse, od as toMarkup };
+export { ng as parse, ig as toMarkup };

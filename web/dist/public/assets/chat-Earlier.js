@@ -1,13 +1,13 @@
-import{a as e,i as t,n,o as r,r as i,s as a,t as o}from"./chat.js";async function s(e){let{session:t,token:n}=e
-,r=e.party?e:await o.call(`POST /v1/sessions/{session}/resume`,{path:{session:t},body:{token:n}})
-;return{party:r.party,events:await c(r)}}
-async function c(e,t=0){let{session:n,token:r}=e
-,i=await o.call(`GET /v1/sessions/{session}/events`,{path:{session:n},token:r,query:{from:t,limit:500}})
-;return i.more?[...i.events,...await c(e,i.next)]:i.events}
-function l({previous:o,model:c}){let[l,u]=a(()=>{let t=r(null)
-;return s(o).then(e=>t.value=e,console.error),[t,e(()=>t.value?.events??[])]},[o.session])
+import{a as e,i,n,o,r,s,t}from"./chat.js";async function a(e){let{session:i,token:n}=e
+,o=e.party?e:await t.call(`POST /v1/sessions/{session}/resume`,{path:{session:i},body:{token:n}})
+;return{party:o.party,events:await c(o)}}
+async function c(e,i=0){let{session:n,token:o}=e
+,r=await t.call(`GET /v1/sessions/{session}/events`,{path:{session:n},token:o,query:{from:i,limit:500}})
+;return r.more?[...r.events,...await c(e,r.next)]:r.events}
+function l({previous:t,model:c}){let[l,u]=s(()=>{let i=o(null)
+;return a(t).then(e=>i.value=e,console.error),[i,e(()=>i.value?.events??[])]},[t.session])
 ,d=new Map(u.value.flatMap(e=>e.type===`joined`?[[e.party.party,e.party]]:[]))
 ,f={...c,events:u,parties:e(()=>d),answers:e(()=>new Map),read:e(()=>0),party:(e=0)=>d.get(e),isMine:e=>e===l.value?.party}
 ,p=u.value.filter(({type:e})=>e===`message`)
-;return t(`div`,{class:`log`,id:`earlier`,children:i(p,{model:f,describe:()=>null}).map(e=>t(n,{row:e,model:f,customer:`over`,whisper:void 0,author:void 0,original:void 0},e.key))})}
+;return i(`div`,{class:`log`,id:`earlier`,children:r(p,{model:f,describe:()=>null}).map(e=>i(n,{row:e,model:f,customer:`over`,whisper:void 0,author:void 0,original:void 0},e.key))})}
 export{l as default};

@@ -1,208 +1,195 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./import-ImportPage.js`,`./shared.js`,`./shared.css`,`./words.js`,`./Notice.js`,`./Sheet.js`,`./NewEntry.js`,`./Link.js`,`./name.js`,`./ImportPage.css`,`./audit-AuditPage.js`,`./Versions.js`,`./Loaded.js`,`./Fold.js`,`./Consequences.js`,`./Prose.js`,`./Copy.js`,`./Versions.css`,`./AuditPage.css`,`./privacy-PrivacyPage.js`,`./channels.js`,`./talk.js`,`./macros.js`,`./talk.css`,`./channels.css`,`./labels.js`,`./PrivacyPage.css`,`./accounts-Account.js`,`./LinkResult.js`,`./Account.css`,`./accounts-Invite.js`,`./Invite.js`,`./review-Review.js`,`./Review.css`,`./flow-FlowEditor.js`,`./Fields.js`,`./Fields.css`,`./catalog.js`,`./templates.js`,`./Tile.js`,`./Tile.css`,`./edit.js`,`./FlowEditor.css`,`./channel-ChannelSetup.js`,`./EntryForm.js`,`./providers.js`,`./Advice.js`,`./ChannelSetup.css`,`./sections-ActionTest.js`,`./ArgumentFields.js`,`./Values.js`,`./Values.css`,`./rules-RuleEditor.js`,`./rules.js`,`./i18n.js`,`./PlaceholderButtons.js`,`./rules.css`,`./service-ServicePage.js`,`./Preview.js`,`./Preview.css`,`./setup-Checklist.js`,`./progress.js`,`./Checklist.css`,`./flow-FlowTemplates.js`,`./channel-ChannelTiles.js`,`./rules-Rules.js`]))=>i.map(i=>d[i])
-;import{C as e,Cn as t,En as n,Er as r,Gr as i,J as a,Jn as o,Mt as s,Nr as c,Q as l,Qn as u,R as d,S as f,Sn as p,Sr as m,Tt as h,Ut as g,Vr as _,Vt as ee,Wt as te,X as ne,Xt as re,Z as ie,Zr as ae,_n as oe,_r as se,ai as ce,an as le,ci as v,cn as ue,ei as de,en as et,er as tt,ft as y,ii as nt,jr as b,jt as rt,k as x,li as it,mn as at,nr as ot,pt as S,qr as C,ri as st,si as w,sn as ct,ut as lt,vn as ut,vt as dt,yt as T}from"./shared.js";import{a as en,c as tn,i as nn,l as rn,n as an,o as on,r as sn,s as cn,t as ln,u as un}from"./Versions.js";import{A as dn,B as er,D as E,E as D,F as O,I as tr,J as nr,L as k,M as A,P as j,S as rr,T as ir,W as ar,Z as or,_ as M,a as N,b as P,c as F,ct as sr,d as I,f as cr,g as lr,i as L,j as ur,k as dr,l as R,lt as ei,r as z,s as ti,t as ni,u as ri,ut as B,w as ii,x as ai,z as oi}from"./words.js";import{a as V,i as si,n as ci,r as li,t as H}from"./Link.js";import{t as U}from"./Loaded.js";import{t as W}from"./Notice.js";import{t as G}from"./Sheet.js";import{n as ui,r as di,t as ea}from"./EntryForm.js";import{a as ta,i as na,n as ra,o as ia,r as aa,t as oa}from"./Prose.js";import{n as K,t as q}from"./Advice.js";import{n as sa}from"./Copy.js";import{c as ca,l as la,m as ua,n as da}from"./Fields.js";import{n as eo,t as to}from"./catalog.js";import{n as no}from"./progress.js";import{t as ro}from"./NewEntry.js";var io=[{name:`import`,title:`page.import`,load:()=>_(()=>import(`./import-ImportPage.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8,9]),import.meta.url)},{name:`audit`,title:`page.audit`,load:()=>_(()=>import(`./audit-AuditPage.js`),__vite__mapDeps([10,1,2,3,7,4,5,11,12,13,14,15,16,17,18]),import.meta.url)},{name:`privacy`,title:`page.privacy`,load:()=>_(()=>import(`./privacy-PrivacyPage.js`),__vite__mapDeps([19,1,2,3,5,20,21,22,23,24,4,25,11,7,12,13,14,15,16,17,26]),import.meta.url)}]
-,ao=K(()=>_(()=>import(`./accounts-Account.js`),__vite__mapDeps([27,1,2,3,28,16,29]),import.meta.url))
-,oo=K(()=>_(()=>import(`./accounts-Invite.js`),__vite__mapDeps([30,31,1,2,3,28,16]),import.meta.url))
-;function so({agent:e}){return n(v,{children:[n(ao,{agent:e}),!D.value&&n(co,{agents:[e]}),n(lo,{agent:e})]})}
-function co({agents:e,onDone:t}){let r=C(!1)
-,i=C(null)
-,{busy:a,error:o,run:s}=y(N)
+;import{C,Cn as i,En as s,Er as e,Gr as t,J as a,Jn as o,Mt as n,Nr as c,Q as l,Qn as u,R,S,Sn as r,Sr as m,Tt as h,Ut as A,Vr as N,Vt as ee,Wt as te,X as ne,Xt as re,Z as ie,Zr as ae,_n as oe,_r as se,ai,an,ci as v,cn,ei,en,er,ft as y,ii,jr as x,jt as rt,k,li,mn as at,nr as f,pt as p,qr as w,ri,si as T,sn,ut,vn as ur,vt as sr,yt as dt}from"./shared.js";import{a as et,c as tn,i as nn,l as rn,n as le,o as O,r as on,s as st,t as ue,u as ln}from"./Versions.js";import{A as un,B as dn,D,E,F,I as tt,J as tr,L,M,P,S as nr,T as rr,W as ir,Z as ar,_,a as j,b,c as or,ct,d,f as cr,g,i as I,j as lr,k as z,l as B,lt,r as V,s as dr,t as de,u as ti,ut as H,w as ni,x as ot,z as nt}from"./words.js";import{a as U,i as ce,n as oi,r as si,t as W}from"./Link.js";import{t as G}from"./Loaded.js";import{t as K}from"./Notice.js";import{t as q}from"./Sheet.js";import{n as ci,r as it,t as ui}from"./EntryForm.js";import{a as di,i as J,n as ea,o as ta,r as na,t as ra}from"./Prose.js";import{n as Y,t as X}from"./Advice.js";import{n as ia}from"./Copy.js";import{c as aa,l as oa,m as sa,n as ca}from"./Fields.js";import{n as la,t as ua}from"./catalog.js";import{n as da}from"./progress.js";import{t as eo}from"./NewEntry.js";var to=[{name:`import`,title:`page.import`,load:()=>N(()=>import(`./import-ImportPage.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8,9]),import.meta.url)},{name:`audit`,title:`page.audit`,load:()=>N(()=>import(`./audit-AuditPage.js`),__vite__mapDeps([10,1,2,3,7,4,5,11,12,13,14,15,16,17,18]),import.meta.url)},{name:`privacy`,title:`page.privacy`,load:()=>N(()=>import(`./privacy-PrivacyPage.js`),__vite__mapDeps([19,1,2,3,5,20,21,22,23,24,4,25,11,7,12,13,14,15,16,17,26]),import.meta.url)}]
+,no=Y(()=>N(()=>import(`./accounts-Account.js`),__vite__mapDeps([27,1,2,3,28,16,29]),import.meta.url))
+,ro=Y(()=>N(()=>import(`./accounts-Invite.js`),__vite__mapDeps([30,31,1,2,3,28,16]),import.meta.url))
+;function io({agent:e}){return s(v,{children:[s(no,{agent:e}),!E.value&&s(ao,{agents:[e]}),s(oo,{agent:e})]})}
+function ao({agents:e,onDone:t}){let n=w(!1)
+,r=w(null)
+,{busy:i,error:a,run:o}=y(j)
 ,c={count:e.length,name:e[0]??``}
-,l=async()=>{let t={"If-Match":String(M.peek()),"Idempotency-Key":m()}
-,n=await ur(ot(`POST /v1/admin/config/password-resets`,{header:t,body:{agents:e},timeoutMs:lr}))
-;i.value=n.passwords,dn(n.version)
+,l=async()=>{let t={"If-Match":String(_.peek()),"Idempotency-Key":m()}
+,n=await lr(f(`POST /v1/admin/config/password-resets`,{header:t,body:{agents:e},timeoutMs:g}))
+;r.value=n.passwords,un(n.version)
 }
-,u=()=>{i.value&&t?.(),r.value=!1,i.value=null
+,u=()=>{r.value&&t?.(),n.value=!1,r.value=null
 }
-,[d,f]=i.value??[]
-;return n(v,{children:[n(h,{small:!0,onClick:()=>r.value=!0,children:B(`agent.reset`,c)}),r.value&&n(T,{title:B(`agent.reset`,c),action:i.value?void 0:B(`agent.resetNow`),disabled:a.value,error:o.value,onSubmit:()=>void s(l),onClose:u,children:[n(`p`,{role:`status`,children:B(i.value?`agent.resetDone`:`agent.resetExplain`,c)}),d&&!f&&n(sa,{text:d.password,label:B(`agent.temporary`)}),f&&n(h,{icon:g,onClick:()=>function(e){let t=e.map(({name:e,password:t})=>`${e.replace(/^[+@-]/,`'$&`)},${t}\r
+,[R,S]=r.value??[]
+;return s(v,{children:[s(h,{small:!0,onClick:()=>n.value=!0,children:H(`agent.reset`,c)}),n.value&&s(dt,{title:H(`agent.reset`,c),action:r.value?void 0:H(`agent.resetNow`),disabled:i.value,error:a.value,onSubmit:()=>void o(l),onClose:u,children:[s(`p`,{role:`status`,children:H(r.value?`agent.resetDone`:`agent.resetExplain`,c)}),R&&!S&&s(ia,{text:R.password,label:H(`agent.temporary`)}),S&&s(h,{icon:A,onClick:()=>function(e){let t=e.map(({name:e,password:t})=>`${e.replace(/^[+@-]/,`'$&`)},${t}\r
 `)
 ,n=URL.createObjectURL(new Blob([`name,password\r
 `,...t],{type:`text/csv`}))
 ;Object.assign(document.createElement(`a`),{href:n,download:`passwords.csv`}).click(),setTimeout(()=>URL.revokeObjectURL(n),6e4)
-}(i.value??[]),children:B(`agent.download`)})]})]})}
-function lo({agent:e}){let t=C(`closed`)
-,{busy:r,error:i,run:a}=y(N)
-,o=async()=>{await ot(`POST /v1/admin/agents/{agent}/sign-out`,{path:{agent:e}}),t.value=`done`
+}(r.value??[]),children:H(`agent.download`)})]})]})}
+function oo({agent:e}){let t=w(`closed`)
+,{busy:n,error:r,run:i}=y(j)
+,a=async()=>{await f(`POST /v1/admin/agents/{agent}/sign-out`,{path:{agent:e}}),t.value=`done`
 }
-;return n(v,{children:[n(h,{small:!0,onClick:()=>t.value=`asking`,children:B(`agent.signOut`)}),t.value!==`closed`&&n(T,{title:B(`agent.signOut`),action:t.value===`asking`?B(`agent.signOutNow`):void 0,disabled:r.value,error:i.value,onSubmit:()=>void a(o),onClose:()=>t.value=`closed`,children:n(`p`,{role:`status`,children:B(t.value===`asking`?`agent.signOutExplain`:`agent.signOutDone`,{name:e})})})]})}
-var uo=K(()=>_(()=>import(`./review-Review.js`),__vite__mapDeps([32,1,2,33]),import.meta.url))
-,J=15e3
-,es=20
-,Y=new lt(async()=>(await o(`GET /v1/admin/integrations`,{})).integrations)
-,ts=ae(()=>Y.data.value?.filter(({status:e})=>e===`failing`).length??0)
-;function ns(){return n(G,{title:B(`page.integrations`),children:n(U,{resource:Y,children:e=>e.length===0?n(`p`,{children:B(`health.none`)}):e.map(e=>{let{kind:t,name:r}=e
-;return n(`div`,{class:`admin-status admin-rows`,children:[n(`h2`,{children:n(H,{to:E(t)?{section:t}:{section:t,name:r},children:L({section:t,name:r===t?``:r})})}),n(is,{integration:e})]},`${t} ${r}`)})})})}
-function rs({section:e,name:t}){let r=(Y.data.value??[]).filter(n=>n.kind===e&&(!t||n.name===t))
-;return r.length===0?null:n(`section`,{class:`admin-status admin-rows`,"aria-label":B(`health.title`),children:[r.map(t=>n(is,{integration:t,isNamed:e===`push`},t.name)),e===`channel`&&n(ss,{name:t}),e===`channel`&&n(uo,{name:t}),(e===`channel`||e===`webhook`)&&n(ls,{name:t})]})}
-function is({integration:{kind:e,name:t,status:r,nodes:i},isNamed:a}){let s=C(null)
-,{busy:c,error:l,run:u}=y(N)
-,d=async()=>{s.value=null,s.value=await o(`POST /v1/admin/integrations/{kind}/{name}/test`,{path:{kind:e,name:t},timeoutMs:lr}),Y.load()
+;return s(v,{children:[s(h,{small:!0,onClick:()=>t.value=`asking`,children:H(`agent.signOut`)}),t.value!==`closed`&&s(dt,{title:H(`agent.signOut`),action:t.value===`asking`?H(`agent.signOutNow`):void 0,disabled:n.value,error:r.value,onSubmit:()=>void i(a),onClose:()=>t.value=`closed`,children:s(`p`,{role:`status`,children:H(t.value===`asking`?`agent.signOutExplain`:`agent.signOutDone`,{name:e})})})]})}
+var so=Y(()=>N(()=>import(`./review-Review.js`),__vite__mapDeps([32,1,2,33]),import.meta.url))
+,Z=new ut(async()=>(await o(`GET /v1/admin/integrations`,{})).integrations)
+,co=ae(()=>Z.data.value?.filter(({status:e})=>e===`failing`).length??0)
+;function lo(){return s(q,{title:H(`page.integrations`),children:s(G,{resource:Z,children:e=>e.length===0?s(`p`,{children:H(`health.none`)}):e.map(e=>{let{kind:t,name:n}=e
+;return s(`div`,{class:`admin-status admin-rows`,children:[s(`h2`,{children:s(W,{to:D(t)?{section:t}:{section:t,name:n},children:I({section:t,name:n===t?``:n})})}),s(es,{integration:e})]},`${t} ${n}`)})})})}
+function uo({section:e,name:t}){let n=(Z.data.value??[]).filter(n=>n.kind===e&&(!t||n.name===t))
+;return n.length===0?null:s(`section`,{class:`admin-status admin-rows`,"aria-label":H(`health.title`),children:[n.map(t=>s(es,{integration:t,isNamed:e===`push`},t.name)),e===`channel`&&s(rs,{name:t}),e===`channel`&&s(so,{name:t}),(e===`channel`||e===`webhook`)&&s(as,{name:t})]})}
+function es({integration:{kind:e,name:t,status:n,nodes:r},isNamed:i}){let a=w(null)
+,{busy:c,error:l,run:u}=y(j)
+,R=async()=>{a.value=null,a.value=await o(`POST /v1/admin/integrations/{kind}/{name}/test`,{path:{kind:e,name:t},timeoutMs:g}),Z.load()
 }
-;return n(v,{children:[n(`div`,{class:`row`,children:[n(`b`,{class:r===`failing`?`failing`:``,children:[a&&`${t}: `,B(`health.${r}`)]}),n(h,{small:!0,"aria-disabled":c.value,"aria-label":B(`health.testLabel`,{name:t}),onClick:()=>void u(d),children:B(`health.test`)})]}),i.map(t=>n(as,{section:e,...t},t.node)),n(`div`,{role:`status`,children:c.value?B(`health.testing`):s.value&&n(os,{section:e,...s.value})}),n(dt,{text:l.value})]})}
-function as({node:e,last_success_at:t,last_error:r,circuit_open:i,section:a}){let o=[e,i&&B(`health.open`),t&&B(`health.success`,{time:b(t)}),r&&B(`health.error`,{time:b(r.at)})]
-;return n(`p`,{class:`soft`,children:[o.filter(Boolean).join(` · `),` `,r&&n(v,{children:[`(`,n(q,{section:a,text:r.detail}),`)`]})]})}
-function os({stage:e,duration_ms:t,detail:r,findings:i,section:a}){return n(W,{kind:e?`warning`:`info`,children:[e?B(`health.stage.${e}`):B(`health.passed`,{time:t}),` `,n(q,{section:a,text:r}),n(`ul`,{class:`admin-words`,children:i.map(({text:e,fix:t})=>n(`li`,{children:[n(q,{text:e}),` `,t&&n(q,{text:t})]},e))})]})}
-function ss({name:e}){let t=ei(()=>o(`GET /v1/channels`,{}),J,M.value).data.value?.channels.find(t=>t.name===e)
-;return t?n(cs,{...t}):null}
-function cs({status:e,last_received_at:t,last_bad_signature_at:r,last_error:i}){return n(v,{children:[e!==`ok`&&n(W,{kind:`warning`,children:[B(`channel.${e}`),`. `,i&&n(q,{text:i.detail}),` `,i?.fix&&n(q,{text:i.fix})]}),t&&n(`p`,{class:`soft`,children:B(`channel.received`,{time:b(t)})}),r&&n(`p`,{class:`soft`,children:B(`channel.badSignature`,{time:b(r)})})]})}
-function ls({name:e}){let t=C(!1)
-;return n(v,{children:[n(h,{small:!0,"aria-expanded":t.value,onClick:()=>t.value=!t.value,children:B(`failed.title`)}),t.value&&n(us,{name:e})]})}
-function us({name:e}){let t=S(()=>o(`GET /v1/records`,{query:{undelivered:e,limit:es}}),e)
-;return t.problem.value?.status===403?n(`p`,{children:B(`failed.forbidden`)}):n(U,{resource:t,children:({records:e,cursor:t})=>n(v,{children:[e.length===0&&n(`p`,{children:B(`failed.none`)}),n(`ul`,{class:`admin-words`,children:e.map(({session:e,service:t,started:r})=>n(`li`,{children:n(`a`,{href:ie({view:`all`,open:e}),children:`${b(r)} · ${t}`})},e))}),t&&e.length>0&&n(`p`,{class:`soft`,children:B(`failed.newest`,{count:e.length})})]})})}
-var X=30
-;function ds({section:e,name:r}){let i=V()
-,a=ce()
-,o=C(``)
-,s=P(`agent`)>X
-,c=S(()=>eo(`agent`,{q:o.peek()||(P(`agent`)>X?r:``),limit:X}),r,`${M} ${o}`)
-,l=({values:t},n=`${e}s`)=>nr(t[n]).map(String)
+;return s(v,{children:[s(`div`,{class:`row`,children:[s(`b`,{class:n===`failing`?`failing`:``,children:[i&&`${t}: `,H(`health.${n}`)]}),s(h,{small:!0,"aria-disabled":c.value,"aria-label":H(`health.testLabel`,{name:t}),onClick:()=>void u(R),children:H(`health.test`)})]}),r.map(t=>s(ts,{section:e,...t},t.node)),s(`div`,{role:`status`,children:c.value?H(`health.testing`):a.value&&s(ns,{section:e,...a.value})}),s(sr,{text:l.value})]})}
+function ts({node:e,last_success_at:t,last_error:n,circuit_open:r,section:i}){let a=[e,r&&H(`health.open`),t&&H(`health.success`,{time:x(t)}),n&&H(`health.error`,{time:x(n.at)})]
+;return s(`p`,{class:`soft`,children:[a.filter(Boolean).join(` · `),` `,n&&s(v,{children:[`(`,s(X,{section:i,text:n.detail}),`)`]})]})}
+function ns({stage:e,duration_ms:t,detail:n,findings:r,section:i}){return s(K,{kind:e?`warning`:`info`,children:[e?H(`health.stage.${e}`):H(`health.passed`,{time:t}),` `,s(X,{section:i,text:n}),s(`ul`,{class:`admin-words`,children:r.map(({text:e,fix:t})=>s(`li`,{children:[s(X,{text:e}),` `,t&&s(X,{text:t})]},e))})]})}
+function rs({name:e}){let t=lt(()=>o(`GET /v1/channels`,{}),15e3,_.value).data.value?.channels.find(t=>t.name===e)
+;return t?s(is,{...t}):null}
+function is({status:e,last_received_at:t,last_bad_signature_at:n,last_error:r}){return s(v,{children:[e!==`ok`&&s(K,{kind:`warning`,children:[H(`channel.${e}`),`. `,r&&s(X,{text:r.detail}),` `,r?.fix&&s(X,{text:r.fix})]}),t&&s(`p`,{class:`soft`,children:H(`channel.received`,{time:x(t)})}),n&&s(`p`,{class:`soft`,children:H(`channel.badSignature`,{time:x(n)})})]})}
+function as({name:e}){let t=w(!1)
+;return s(v,{children:[s(h,{small:!0,"aria-expanded":t.value,onClick:()=>t.value=!t.value,children:H(`failed.title`)}),t.value&&s(os,{name:e})]})}
+function os({name:e}){let t=p(()=>o(`GET /v1/records`,{query:{undelivered:e,limit:20}}),e)
+;return t.problem.value?.status===403?s(`p`,{children:H(`failed.forbidden`)}):s(G,{resource:t,children:({records:e,cursor:t})=>s(v,{children:[e.length===0&&s(`p`,{children:H(`failed.none`)}),s(`ul`,{class:`admin-words`,children:e.map(({session:e,service:t,started:n})=>s(`li`,{children:s(`a`,{href:ie({view:`all`,open:e}),children:`${x(n)} · ${t}`})},e))}),t&&e.length>0&&s(`p`,{class:`soft`,children:H(`failed.newest`,{count:e.length})})]})})}
+function ss({section:e,name:t}){let n=U()
+,r=ai()
+,a=w(``)
+,o=b(`agent`)>30
+,c=p(()=>la(`agent`,{q:a.peek()||(b(`agent`)>30?t:``),limit:30}),t,`${_} ${a}`)
+,l=({values:t},n=`${e}s`)=>tr(t[n]).map(String)
 ,u=e=>l(e,`roles`).some(e=>/^(agent|bot)$/i.test(e))
-,d=to(c.data.value??[],i.entries.value)(`agent`)
-,f=e===`queue`?d.filter(u):d
-,p=e=>l(e).includes(r)
-,m=t=>i.put(t,{...t.values,[`${e}s`]:ua(l(t),r)})
-,h=c.data.value&&!s&&P(`sign_in`)===0&&!f.some(p)
-,g=B(`members.${e}`)
-;return n(`div`,{class:`admin-fields`,children:n(`div`,{class:`admin-field`,role:`group`,"aria-labelledby":a,"aria-describedby":`${a}-notes`,children:[n(`span`,{class:`name`,id:a,children:g}),n(`div`,{children:[n(`div`,{class:`control admin-rows`,children:[s&&n(ca,{label:B(`members.search`),onSearch:e=>o.value=e}),n(U,{resource:c,children:()=>n(`div`,{class:`admin-checks`,children:f.map(e=>n(la,{checked:p(e),onToggle:()=>m(e),children:[e.title,f.some(t=>t!==e&&t.title===e.title)&&` (${e.name})`]},e.name))})})]}),n(`div`,{class:`admin-notes`,id:`${a}-notes`,children:[h&&n(`p`,{class:`warning`,children:[n(t,{size:`small`}),` `,B(`members.none`)]}),n(`p`,{children:[n(ra,{text:B(`members.${e}.about`),lang:document.documentElement.lang}),` `,s&&B(`members.more`,{count:X})]})]})]})]})})}
-var ec=5
-;function tc(){let e=cn()
-,t=S(()=>dr(`service`,{limit:ec,cursor:e.cursors.peek().at(-1)}),``,`${M} ${e.cursor}`)
-;return n(v,{children:[n(U,{resource:t,children:({version:e,entries:t})=>t.map(({name:t,values:r})=>{let i={section:`service`,name:t,version:e,base:r}
-;return n(`div`,{class:`admin-status admin-rows`,role:`group`,"aria-label":L(i),children:[n(`h2`,{dir:`auto`,children:L(i)}),n(ea,{stored:i,only:[`keep`]})]},t)})}),n(on,{pages:e,next:t.data.value?.cursor}),n(`h2`,{children:B(`retention.other`)})]})}
-var nc=K(()=>_(()=>import(`./flow-FlowEditor.js`),__vite__mapDeps([34,1,2,35,3,15,7,13,36,37,4,38,39,40,41,8,42]),import.meta.url))
-,rc=K(()=>_(()=>import(`./channel-ChannelSetup.js`),__vite__mapDeps([43,1,2,7,3,4,44,35,15,13,36,45,16,46,5,37,12,47]),import.meta.url))
-,ic=K(()=>_(()=>import(`./sections-ActionTest.js`),__vite__mapDeps([48,1,2,49,50,51,3,13,4]),import.meta.url))
-,ac=K(()=>_(()=>import(`./rules-RuleEditor.js`),__vite__mapDeps([52,1,2,35,3,15,7,13,36,44,37,53,54,55,4,8,6,56]),import.meta.url))
-,oc=K(()=>_(()=>import(`./service-ServicePage.js`),__vite__mapDeps([57,1,2,35,3,15,7,13,36,44,12,4,6,8,37,41,38,58,16,59]),import.meta.url))
-;function sc({section:e,name:t}){let r=V()
-,i={section:e,name:t}
-,a=di(i)
-,o=a.data.value
-,s=r.find(i)
-,c=s?s.values:o?.base
-,l=()=>{o&&r.put(o,void 0),t&&!o?.base&&ci({section:e})
+,R=ua(c.data.value??[],n.entries.value)(`agent`)
+,S=e===`queue`?R.filter(u):R
+,C=e=>l(e).includes(t)
+,m=c.data.value&&!o&&b(`sign_in`)===0&&!S.some(C)
+,h=H(`members.${e}`)
+;return s(`div`,{class:`admin-fields`,children:s(`div`,{class:`admin-field`,role:`group`,"aria-labelledby":r,"aria-describedby":`${r}-notes`,children:[s(`span`,{class:`name`,id:r,children:h}),s(`div`,{children:[s(`div`,{class:`control admin-rows`,children:[o&&s(aa,{label:H(`members.search`),onSearch:e=>a.value=e}),s(G,{resource:c,children:()=>s(`div`,{class:`admin-checks`,children:S.map(r=>s(oa,{checked:C(r),onToggle:()=>(r=>n.put(r,{...r.values,[`${e}s`]:sa(l(r),t)}))(r),children:[r.title,S.some(e=>e!==r&&e.title===r.title)&&` (${r.name})`]},r.name))})})]}),s(`div`,{class:`admin-notes`,id:`${r}-notes`,children:[m&&s(`p`,{class:`warning`,children:[s(i,{size:`small`}),` `,H(`members.none`)]}),s(`p`,{children:[s(ea,{text:H(`members.${e}.about`),lang:document.documentElement.lang}),` `,o&&H(`members.more`,{count:30})]})]})]})]})})}
+function cs(){let e=st()
+,t=p(()=>z(`service`,{limit:5,cursor:e.cursors.peek().at(-1)}),``,`${_} ${e.cursor}`)
+;return s(v,{children:[s(G,{resource:t,children:({version:e,entries:t})=>t.map(({name:t,values:n})=>{let r={section:`service`,name:t,version:e,base:n}
+;return s(`div`,{class:`admin-status admin-rows`,role:`group`,"aria-label":I(r),children:[s(`h2`,{dir:`auto`,children:I(r)}),s(ui,{stored:r,only:[`keep`]})]},t)})}),s(O,{pages:e,next:t.data.value?.cursor}),s(`h2`,{children:H(`retention.other`)})]})}
+var ls=Y(()=>N(()=>import(`./flow-FlowEditor.js`),__vite__mapDeps([34,1,2,35,3,15,7,13,36,37,4,38,39,40,41,8,42]),import.meta.url))
+,us=Y(()=>N(()=>import(`./channel-ChannelSetup.js`),__vite__mapDeps([43,1,2,7,3,4,44,35,15,13,36,45,16,46,5,37,12,47]),import.meta.url))
+,ds=Y(()=>N(()=>import(`./sections-ActionTest.js`),__vite__mapDeps([48,1,2,49,50,51,3,13,4]),import.meta.url))
+,ec=Y(()=>N(()=>import(`./rules-RuleEditor.js`),__vite__mapDeps([52,1,2,35,3,15,7,13,36,44,37,53,54,55,4,8,6,56]),import.meta.url))
+,tc=Y(()=>N(()=>import(`./service-ServicePage.js`),__vite__mapDeps([57,1,2,35,3,15,7,13,36,44,12,4,6,8,37,41,38,58,16,59]),import.meta.url))
+;function nc({section:e,name:t}){let n=U()
+,r={section:e,name:t}
+,i=it(r)
+,a=i.data.value
+,o=n.find(r)
+,c=o?o.values:a?.base
+,l=()=>{a&&n.put(a,void 0),t&&!a?.base&&oi({section:e})
 }
-,u=[`unit`,`privacy`].includes(e)&&ir.value
-,d=e===`accounts`&&o?.base?.encryption_key!==void 0
-,f=c&&!u&&!d&&n(v,{children:[e===`agent`&&o?.base&&n(so,{agent:t}),n(h,{small:!0,bare:!0,onClick:l,children:B(t?`entry.delete`:`entry.remove`)})]})
-;return n(G,{title:t?z(s??o??i):I(e),parent:t&&n(H,{to:{section:e},children:I(e)}),actions:f,children:[!t&&n(oa,{section:e,path:[],schema:O(e)}),e===`privacy`&&n(tc,{}),n(U,{resource:a,children:e=>n(cc,{stored:e})})]})}
-function cc({stored:e}){let t=V()
-,{section:r,name:i}=e
-,a=t.find(e)
-,{base:o}=a??e
-,s=a?a.values:o
-,c=ui(t,e)
-;if(!s)return n(uc,{stored:e});if(r===`flow`)return n(nc,{stored:e,values:s,...c});let l=n(v,{children:[r===`agent`&&e.base?.disabled===!0&&n(W,{kind:`warning`,children:B(`agent.disabled`)}),e.base&&n(rs,{section:r,name:i}),e.base&&r===`action`&&n(ic,{name:i,base:e.base}),c.errors.filter(({key:e})=>!e).map(({message:e})=>n(W,{kind:`error`,children:n(ra,{text:e,section:r,name:i})},e))]})
-;if(r===`channel`)return n(rc,{stored:e,values:s,status:l});let u=r===`service`?oc:r===`rule`?ac:lc
-;return n(v,{children:[l,(r===`queue`||r===`unit`&&!ir.value)&&n(ds,{section:r,name:i}),n(u,{stored:e,values:s})]})}
-var lc=({stored:e})=>n(ea,{stored:e,inherited:ai(e.section)})
-;function uc({stored:e}){let t=V()
-,r=t.find(e)!==void 0
-;return e.name&&!r?n(`p`,{children:B(`entry.missing`,{name:e.name})}):n(`div`,{class:`admin-rows`,children:[n(`p`,{children:B(r?`entry.deleted`:`entry.notSetUp`)}),n(h,{onClick:()=>r?t.revert(e,[]):t.put(e,{}),children:B(r?`entry.keep`:`entry.setUp`)})]})}
-var dc=[{name:`home`,Icon:ee,ids:[`page:`]},{name:`chat`,Icon:s,ids:[`service`,`hours`,`push`,`service_defaults`]},{name:`channels`,Icon:ct,ids:[`channel`,`mail`,`messaging`]},{name:`team`,Icon:le,ids:[`agent`,`page:import`,`accounts`,`sign_in`]},{name:`routing`,Icon:ut,ids:[`queue`,`skill`,`workbin`,`routing`]},{name:`automation`,Icon:rt,ids:[`rule`,`flow`,`bot`,`action`,`model`]},{name:`content`,Icon:oe,ids:[`tag`,`link:articles`,`knowledge`,`link:responses`]},{name:`integrations`,Icon:re,ids:[`page:integrations`,`webhook`,`mcp`,`key`,`crm_link`,`gms`]},{name:`privacy`,Icon:p,ids:[`privacy`,`page:privacy`,`mask`,`page:audit`]},{name:`settings`,Icon:at,ids:[`page:versions`,`unit`,`contacts`,`reports`,`storage`]}]
-;function el(){let e=(e,t)=>({id:`page:${e}`,title:B(t),to:e?{page:e}:{}})
-;return[...(j.data.value?.[`x-order`]??[]).map(e=>({id:e,title:I(e),to:{section:e}})),...io.map(({name:t,title:n})=>e(t,n)),e(``,`page.home`),e(`versions`,`page.versions`),e(`integrations`,`page.integrations`),{id:`link:articles`,title:B(`nav.articles`),to:{},href:`${l(`responses`)}?tab=articles`},{id:`link:responses`,title:B(`nav.responses`),to:{},href:l(`responses`)}]}
-function Z(){let e=el()
-,t=dc.flatMap(({ids:e})=>e)
-;return dc.map(({name:n,Icon:r,ids:i})=>{let a=n===`settings`?e.filter(({id:e})=>!t.includes(e)):[]
+,u=[`unit`,`privacy`].includes(e)&&rr.value
+,R=e===`accounts`&&a?.base?.encryption_key!==void 0
+,S=c&&!u&&!R&&s(v,{children:[e===`agent`&&a?.base&&s(io,{agent:t}),s(h,{small:!0,bare:!0,onClick:l,children:H(t?`entry.delete`:`entry.remove`)})]})
+;return s(q,{title:t?V(o??a??r):d(e),parent:t&&s(W,{to:{section:e},children:d(e)}),actions:S,children:[!t&&s(ra,{section:e,path:[],schema:F(e)}),e===`privacy`&&s(cs,{}),s(G,{resource:i,children:e=>s(rc,{stored:e})})]})}
+function rc({stored:e}){let t=U()
+,{section:n,name:r}=e
+,i=t.find(e)
+,{base:a}=i??e
+,o=i?i.values:a
+,c=ci(t,e)
+;if(!o)return s(ac,{stored:e});if(n===`flow`)return s(ls,{stored:e,values:o,...c});let l=s(v,{children:[n===`agent`&&e.base?.disabled===!0&&s(K,{kind:`warning`,children:H(`agent.disabled`)}),e.base&&s(uo,{section:n,name:r}),e.base&&n===`action`&&s(ds,{name:r,base:e.base}),c.errors.filter(({key:e})=>!e).map(({message:e})=>s(K,{kind:`error`,children:s(ea,{text:e,section:n,name:r})},e))]})
+;if(n===`channel`)return s(us,{stored:e,values:o,status:l});let u=n===`service`?tc:n===`rule`?ec:ic
+;return s(v,{children:[l,(n===`queue`||n===`unit`&&!rr.value)&&s(ss,{section:n,name:r}),s(u,{stored:e,values:o})]})}
+var ic=({stored:e})=>s(ui,{stored:e,inherited:ot(e.section)})
+;function ac({stored:e}){let t=U()
+,n=t.find(e)!==void 0
+;return e.name&&!n?s(`p`,{children:H(`entry.missing`,{name:e.name})}):s(`div`,{class:`admin-rows`,children:[s(`p`,{children:H(n?`entry.deleted`:`entry.notSetUp`)}),s(h,{onClick:()=>n?t.revert(e,[]):t.put(e,{}),children:H(n?`entry.keep`:`entry.setUp`)})]})}
+var oc=[{name:`home`,Icon:ee,ids:[`page:`]},{name:`chat`,Icon:n,ids:[`service`,`hours`,`push`,`service_defaults`]},{name:`channels`,Icon:sn,ids:[`channel`,`mail`,`messaging`]},{name:`team`,Icon:an,ids:[`agent`,`page:import`,`accounts`,`sign_in`]},{name:`routing`,Icon:ur,ids:[`queue`,`skill`,`workbin`,`routing`]},{name:`automation`,Icon:rt,ids:[`rule`,`flow`,`bot`,`action`,`model`]},{name:`content`,Icon:oe,ids:[`tag`,`link:articles`,`knowledge`,`link:responses`]},{name:`integrations`,Icon:re,ids:[`page:integrations`,`webhook`,`mcp`,`key`,`crm_link`,`gms`]},{name:`privacy`,Icon:r,ids:[`privacy`,`page:privacy`,`mask`,`page:audit`]},{name:`settings`,Icon:at,ids:[`page:versions`,`unit`,`contacts`,`reports`,`storage`]}]
+;function Q(){let e=function(){let e=(e,t)=>({id:`page:${e}`,title:H(t),to:e?{page:e}:{}})
+;return[...(P.data.value?.[`x-order`]??[]).map(e=>({id:e,title:d(e),to:{section:e}})),...to.map(({name:t,title:n})=>e(t,n)),e(``,`page.home`),e(`versions`,`page.versions`),e(`integrations`,`page.integrations`),{id:`link:articles`,title:H(`nav.articles`),to:{},href:`${l(`responses`)}?tab=articles`},{id:`link:responses`,title:H(`nav.responses`),to:{},href:l(`responses`)}]}()
+,t=oc.flatMap(({ids:e})=>e)
+;return oc.map(({name:n,Icon:r,ids:i})=>{let a=n===`settings`?e.filter(({id:e})=>!t.includes(e)):[]
 ;return{name:n,Icon:r,places:[...i.flatMap(t=>e.filter(e=>e.id===t)),...a]}})}
-function Q({id:t}){let{page:n=``,section:r}=e.value
-;return t===(n||!r?`page:${n}`:r)}
-var tl=K(()=>_(()=>import(`./setup-Checklist.js`),__vite__mapDeps([60,1,2,3,7,12,4,14,15,35,13,36,6,8,61,31,28,16,58,59,62]),import.meta.url))
-;function nl(){let e=M.value
-,t=S(async()=>e>1?en(e):null,String(e)).data.value
-,r=!D.value&&P(`service`)>0
-,i=r?no.value!==null:!D.value
-,a=n(h,{small:!0,bare:!0,onClick:()=>no.value=i?null:`team`,children:B(i?`home.hide`:`home.show`)})
-;return n(G,{title:B(i?`home.steps`:`page.home`),actions:r&&a,children:[t&&n(ln,{detail:t}),n(i?tl:rl,{}),t&&!i&&n(v,{children:[n(`h2`,{children:B(`home.latest`)}),n(`p`,{children:[n(H,{to:{page:`versions`,version:String(e)},children:B(`versions.number`,{version:e})}),` `,n(`span`,{class:`soft`,children:[nn(t.author),t.note].filter(Boolean).join(` · `)})]}),n(un,{changes:t.changes,count:t.change_count})]})]})}
-function rl(){return n(`ul`,{class:`admin-tasks`,children:Z().map(({name:e,Icon:t,places:[r]})=>e!==`home`&&r&&n(`li`,{children:n(H,{to:r.to,children:[n(t,{size:`large`}),n(`b`,{children:B(`area.${e}`)}),n(`span`,{class:`soft`,children:B(`area.${e}.about`)})]})},e))})}
-var il={flow:K(()=>_(()=>import(`./flow-FlowTemplates.js`),__vite__mapDeps([63,1,2,37,3,7,39,40,6,8,38]),import.meta.url)),channel:K(()=>_(()=>import(`./channel-ChannelTiles.js`),__vite__mapDeps([64,1,2,20,21,22,23,24,37,3,7,39,40,6,8,45]),import.meta.url))}
-,al=10
-,ol=({base:e,values:t})=>B(t?e?`state.changed`:`state.new`:`state.deleted`)
-;function sl({section:t}){let r=V()
-,i=C(``)
-,a=C(!1)
-,o=C([])
-,s=cn()
-,c=S(()=>dr(t,{q:i.peek(),cursor:s.cursors.peek().at(-1)}),t,JSON.stringify([M.value,i.value,s.cursor]))
-,l=r.entries.value.filter(e=>e.section===t&&!e.base)
-,{field:u}=e.value
-,d=c.data.value?.total===1&&l.length===0&&!i.value&&c.data.value.entries[0]?.name
-;w(()=>{u&&d&&f({name:d})
-},[u,d]);
-let p=t===`agent`&&!D.value
-,m=e=>{s.cursors.value=[],i.value=e
+function $({id:e}){let{page:t=``,section:n}=C.value
+;return e===(t||!n?`page:${t}`:n)}
+var sc=Y(()=>N(()=>import(`./setup-Checklist.js`),__vite__mapDeps([60,1,2,3,7,12,4,14,15,35,13,36,6,8,61,31,28,16,58,59,62]),import.meta.url))
+;function cc(){let e=_.value
+,t=p(async()=>e>1?et(e):null,String(e)).data.value
+,n=!E.value&&b(`service`)>0
+,r=n?da.value!==null:!E.value
+,i=s(h,{small:!0,bare:!0,onClick:()=>da.value=r?null:`team`,children:H(r?`home.hide`:`home.show`)})
+;return s(q,{title:H(r?`home.steps`:`page.home`),actions:n&&i,children:[t&&s(ue,{detail:t}),s(r?sc:lc,{}),t&&!r&&s(v,{children:[s(`h2`,{children:H(`home.latest`)}),s(`p`,{children:[s(W,{to:{page:`versions`,version:String(e)},children:H(`versions.number`,{version:e})}),` `,s(`span`,{class:`soft`,children:[nn(t.author),t.note].filter(Boolean).join(` · `)})]}),s(ln,{changes:t.changes,count:t.change_count})]})]})}
+function lc(){return s(`ul`,{class:`admin-tasks`,children:Q().map(({name:e,Icon:t,places:[n]})=>e!==`home`&&n&&s(`li`,{children:s(W,{to:n.to,children:[s(t,{size:`large`}),s(`b`,{children:H(`area.${e}`)}),s(`span`,{class:`soft`,children:H(`area.${e}.about`)})]})},e))})}
+var uc={flow:Y(()=>N(()=>import(`./flow-FlowTemplates.js`),__vite__mapDeps([63,1,2,37,3,7,39,40,6,8,38]),import.meta.url)),channel:Y(()=>N(()=>import(`./channel-ChannelTiles.js`),__vite__mapDeps([64,1,2,20,21,22,23,24,37,3,7,39,40,6,8,45]),import.meta.url))}
+,dc=({base:e,values:t})=>H(t?e?`state.changed`:`state.new`:`state.deleted`)
+;function el({section:e}){let t=U()
+,n=w(``)
+,r=w(!1)
+,i=w([])
+,a=st()
+,o=p(()=>z(e,{q:n.peek(),cursor:a.cursors.peek().at(-1)}),e,JSON.stringify([_.value,n.value,a.cursor]))
+,c=t.entries.value.filter(t=>t.section===e&&!t.base)
+,{field:l}=C.value
+,u=o.data.value?.total===1&&c.length===0&&!n.value&&o.data.value.entries[0]?.name
+;T(()=>{l&&u&&S({name:u})
+},[l,u]);
+let R=e===`agent`&&!E.value
+,m=e=>{a.cursors.value=[],n.value=e
 }
-,g=il[t]
-,_=!g||i.value!==``||P(t)>al
-,ee=!g&&n(h,{small:!0,icon:ue,onClick:()=>a.value=!0,children:B(`list.new`)})
-;return n(G,{title:I(t),actions:n(v,{children:[ee,t===`agent`&&n(oo,{primary:!0})]}),children:[n(oa,{section:t,path:[],schema:O(t)}),u&&n(W,{children:B(`list.choose`,{label:R(t,u.split(`.`))})}),_&&n(`div`,{class:`row wrap admin-search`,children:[n(ca,{label:B(`list.search`),onSearch:m}),n(`span`,{class:`soft grow`,role:`status`,children:c.data.value&&B(`list.count`,{count:c.data.value.total})}),o.value.length>0&&n(co,{agents:o.value,onDone:()=>o.value=[]})]}),n(U,{resource:c,children:({entries:e})=>{let r=[...l.filter(({name:t})=>!e.some(e=>e.name===t)),...e]
-;return r.length===0?_&&n(`p`,{children:B(i.value?`list.noMatch`:`list.empty`)}):n(cl,{section:t,rows:r,selected:p?o:void 0})}}),n(on,{pages:s,next:c.data.value?.cursor}),g&&n(g,{}),a.value&&n(ro,{section:t,onClose:()=>a.value=!1})]})}
-function cl({section:t,rows:r,selected:i}){let a=V()
-,o=rr(t)
-,s=da(o,ar(o,void 0)).filter(({name:e})=>!F(t,[e]))
-,{field:c}=e.value
-,l=r.map(({name:e})=>e)
-,u=new Set(i?.value)
-,d=l.every(e=>u.has(e))
-;return n(`table`,{class:`admin-table admin-entries`,children:[n(`thead`,{children:n(`tr`,{children:[i&&n(`td`,{children:n(`input`,{type:`checkbox`,"aria-label":B(`list.selectAll`),checked:d,onChange:()=>{let e=[...u].filter(e=>!l.includes(e))
-;i&&(i.value=d?e:[...e,...l])
-}})}),n(`th`,{children:B(`list.name`)}),s.map(({name:e})=>n(`th`,{children:R(t,[e])},e))]})}),n(`tbody`,{children:r.map(({name:e,values:r})=>{let o=a.find({section:t,name:e})
-;return n(`tr`,{children:[i&&n(`td`,{children:n(`input`,{type:`checkbox`,"aria-label":B(`list.select`,{name:e}),checked:u.has(e),onChange:()=>i.value=ua(i.value,e)})}),n(`th`,{scope:`row`,children:[n(H,{to:{section:t,name:e,...c&&{field:c}},children:z(o??{section:t,name:e,values:r})}),` `,r?.disabled===!0&&n(`span`,{class:`chip`,children:B(`state.disabled`)}),` `,o&&n(`span`,{class:`chip`,children:ol(o)}),t===`agent`&&n(`p`,{class:`soft small-text`,children:[...new Set([e,r?.email??e])].join(` · `)})]}),s.map(({name:e,schema:t})=>{let i=or(o?.values??r,e)??er(t)
-;return n(`td`,{children:i===void 0?``:cr(t,i)},e)})]},e)})})]})}
-var ll={unit:`business units divisions departments subsidiary tenants Geschäftsbereich Einheiten Abteilung Mandant`,queue:`departments groups Abteilung Gruppe`,workbin:`workbins snoozed parked`,rule:`triggers automations assign distribute round robin escalate filter Auslöser verteilen`,flow:`menu buttons workflow chatbot Menü`,action:`tools functions refund order approval Werkzeuge Erstattung Bestellung Freigabe`,agent:`users staff colleagues invite Benutzer Mitarbeiter einladen`,hours:`business working office schedule Geschäftszeiten`,service:`website snippet embed install code Webseite einbinden`,channel:`WhatsApp Telegram SMS Twilio Facebook Messenger Instagram WeChat Apple mailbox Postfach`,"page:privacy":`erase forget remove delete customer GDPR Kunden löschen vergessen`,"service.appearance.accent":`colour theme`,"service.ask_rating":`CSAT feedback`,"service.leave_message":`offline away`,"accounts.notify":`notifications digest alerts`,"accounts.second_factor":`2FA MFA two-factor`,sign_in:`SSO single sign-on`}
-,ul=12
-;function dl(){let e=j.data.value??{}
-,t=Z().flatMap(({name:e,places:t})=>t.map(t=>({...t,context:B(`area.${e}`),words:[t.id,na(t.id,[]),O(t.id).description]})))
-,n=ta(e).filter(({section:e,path:t})=>!F(e,t)).map(t=>{let{section:n,path:r}=t
-,i=ia(e,t)
-,a=[n,...r].join(`.`)
-;return{id:a,title:R(n,r),to:aa(t),context:[I(n),ri(n,r.slice(0,-1))].filter(Boolean).join(` › `),words:[a,na(n,r),i.description,ti(i[`x-group`]??``),...oi(i).map(ni)]}})
-;return[...t,...n]}
-function eu(e){let t=x(e).trim()
-,n=(...e)=>{let n=x(e.join(` `))
+,A=uc[e]
+,N=!A||n.value!==``||b(e)>10
+,ee=!A&&s(h,{small:!0,icon:cn,onClick:()=>r.value=!0,children:H(`list.new`)})
+;return s(q,{title:d(e),actions:s(v,{children:[ee,e===`agent`&&s(ro,{primary:!0})]}),children:[s(ra,{section:e,path:[],schema:F(e)}),l&&s(K,{children:H(`list.choose`,{label:B(e,l.split(`.`))})}),N&&s(`div`,{class:`row wrap admin-search`,children:[s(aa,{label:H(`list.search`),onSearch:m}),s(`span`,{class:`soft grow`,role:`status`,children:o.data.value&&H(`list.count`,{count:o.data.value.total})}),i.value.length>0&&s(ao,{agents:i.value,onDone:()=>i.value=[]})]}),s(G,{resource:o,children:({entries:t})=>{let r=[...c.filter(({name:e})=>!t.some(t=>t.name===e)),...t]
+;return r.length===0?N&&s(`p`,{children:H(n.value?`list.noMatch`:`list.empty`)}):s(tl,{section:e,rows:r,selected:R?i:void 0})}}),s(O,{pages:a,next:o.data.value?.cursor}),A&&s(A,{}),r.value&&s(eo,{section:e,onClose:()=>r.value=!1})]})}
+function tl({section:e,rows:t,selected:n}){let r=U()
+,i=nr(e)
+,a=ca(i,ir(i,void 0)).filter(({name:t})=>!or(e,[t]))
+,{field:o}=C.value
+,c=t.map(({name:e})=>e)
+,l=new Set(n?.value)
+,u=c.every(e=>l.has(e))
+;return s(`table`,{class:`admin-table admin-entries`,children:[s(`thead`,{children:s(`tr`,{children:[n&&s(`td`,{children:s(`input`,{type:`checkbox`,"aria-label":H(`list.selectAll`),checked:u,onChange:()=>{let e=[...l].filter(e=>!c.includes(e))
+;n&&(n.value=u?e:[...e,...c])
+}})}),s(`th`,{children:H(`list.name`)}),a.map(({name:t})=>s(`th`,{children:B(e,[t])},t))]})}),s(`tbody`,{children:t.map(({name:t,values:i})=>{let c=r.find({section:e,name:t})
+;return s(`tr`,{children:[n&&s(`td`,{children:s(`input`,{type:`checkbox`,"aria-label":H(`list.select`,{name:t}),checked:l.has(t),onChange:()=>n.value=sa(n.value,t)})}),s(`th`,{scope:`row`,children:[s(W,{to:{section:e,name:t,...o&&{field:o}},children:V(c??{section:e,name:t,values:i})}),` `,i?.disabled===!0&&s(`span`,{class:`chip`,children:H(`state.disabled`)}),` `,c&&s(`span`,{class:`chip`,children:dc(c)}),e===`agent`&&s(`p`,{class:`soft small-text`,children:[...new Set([t,i?.email??t])].join(` · `)})]}),a.map(({name:e,schema:t})=>{let n=ar(c?.values??i,e)??dn(t)
+;return s(`td`,{children:n===void 0?``:cr(t,n)},e)})]},t)})})]})}
+var nl={unit:`business units divisions departments subsidiary tenants Geschäftsbereich Einheiten Abteilung Mandant`,queue:`departments groups Abteilung Gruppe`,workbin:`workbins snoozed parked`,rule:`triggers automations assign distribute round robin escalate filter Auslöser verteilen`,flow:`menu buttons workflow chatbot Menü`,action:`tools functions refund order approval Werkzeuge Erstattung Bestellung Freigabe`,agent:`users staff colleagues invite Benutzer Mitarbeiter einladen`,hours:`business working office schedule Geschäftszeiten`,service:`website snippet embed install code Webseite einbinden`,channel:`WhatsApp Telegram SMS Twilio Facebook Messenger Instagram WeChat Apple mailbox Postfach`,"page:privacy":`erase forget remove delete customer GDPR Kunden löschen vergessen`,"service.appearance.accent":`colour theme`,"service.ask_rating":`CSAT feedback`,"service.leave_message":`offline away`,"accounts.notify":`notifications digest alerts`,"accounts.second_factor":`2FA MFA two-factor`,sign_in:`SSO single sign-on`}
+;function rl({query:e}){let t=function(e){let t=k(e).trim()
+,n=(...e)=>{let n=k(e.join(` `))
 ;return t.split(/\s+/).every(e=>n.includes(e))}
-,r=({id:e,title:r,context:i})=>[x(r)===t,n(r),n(r,i,ll[e]),!0].indexOf(!0)
-;return dl().filter(({id:e,title:t,context:r,words:i})=>n(t,r,ll[e],...i)).sort((e,t)=>r(e)-r(t))}
-function tu({query:e}){let t=eu(e)
-;return n(v,{children:[n(`p`,{class:`soft small-text`,role:`status`,children:t.length>0?B(`reference.found`,{shown:Math.min(ul,t.length),count:t.length}):B(`search.none`)}),n(`ul`,{class:`admin-results`,children:t.slice(0,ul).map(({id:e,title:t,context:r,to:i,href:a})=>n(`li`,{children:n(H,{to:a??i,children:[n(`span`,{children:t}),` `,n(`span`,{class:`soft small-text`,children:r})]})},e))})]})}
-var nu=100
-;function ru(){let t=C(!1)
-,r=C(``)
-,i=st(null)
-;return nt(()=>{t.value=!1,r.value=``
-},[e.value]),n(`nav`,{ref:i,class:`admin-nav ${t.value?`expanded`:``}`,"aria-label":B(`title`),onKeyDown:e=>{let t=[...i.current?.querySelectorAll(`[type=search], .admin-results a`)??[]]
-,n=t.indexOf(e.target)
-;if(!(n<0||e.isComposing)){if(e.key===`ArrowDown`)t[n+1]?.focus();
-else if(e.key===`ArrowUp`)t[n-1]?.focus();
-else if(e.key===`Enter`&&n===0)t[1]?.click();
-else if(e.key===`Escape`)r.value=``,t[0]?.focus();
+,r=({id:e,title:r,context:i})=>[k(r)===t,n(r),n(r,i,nl[e]),!0].indexOf(!0)
+;return function(){let e=P.data.value??{}
+,t=Q().flatMap(({name:e,places:t})=>t.map(t=>({...t,context:H(`area.${e}`),words:[t.id,J(t.id,[]),F(t.id).description]})))
+,n=di(e).filter(({section:e,path:t})=>!or(e,t)).map(t=>{let{section:n,path:r}=t
+,i=ta(e,t)
+,a=[n,...r].join(`.`)
+;return{id:a,title:B(n,r),to:na(t),context:[d(n),ti(n,r.slice(0,-1))].filter(Boolean).join(` › `),words:[a,J(n,r),i.description,dr(i[`x-group`]??``),...nt(i).map(de)]}})
+;return[...t,...n]}().filter(({id:e,title:t,context:r,words:i})=>n(t,r,nl[e],...i)).sort((e,t)=>r(e)-r(t))}(e)
+;return s(v,{children:[s(`p`,{class:`soft small-text`,role:`status`,children:t.length>0?H(`reference.found`,{shown:Math.min(12,t.length),count:t.length}):H(`search.none`)}),s(`ul`,{class:`admin-results`,children:t.slice(0,12).map(({id:e,title:t,context:n,to:r,href:i})=>s(`li`,{children:s(W,{to:i??r,children:[s(`span`,{children:t}),` `,s(`span`,{class:`soft small-text`,children:n})]})},e))})]})}
+function il(){let e=w(!1)
+,t=w(``)
+,n=ri(null)
+;return ii(()=>{e.value=!1,t.value=``
+},[C.value]),s(`nav`,{ref:n,class:`admin-nav ${e.value?`expanded`:``}`,"aria-label":H(`title`),onKeyDown:e=>{let r=[...n.current?.querySelectorAll(`[type=search], .admin-results a`)??[]]
+,i=r.indexOf(e.target)
+;if(!(i<0||e.isComposing)){if(e.key===`ArrowDown`)r[i+1]?.focus();
+else if(e.key===`ArrowUp`)r[i-1]?.focus();
+else if(e.key===`Enter`&&i===0)r[1]?.click();
+else if(e.key===`Escape`)t.value=``,r[0]?.focus();
 else return;e.preventDefault()
-}},children:[n(`div`,{class:`row`,children:[n(h,{bare:!0,class:`admin-menu`,icon:et,"aria-expanded":t.value,onClick:()=>t.value=!t.value,children:B(`nav.menu`)}),n(`input`,{type:`search`,class:`field`,maxLength:nu,"aria-label":B(`search.label`),placeholder:B(`search.label`),value:r.value,onInput:({currentTarget:e})=>r.value=e.value})]}),r.value.trim()?n(tu,{query:r.value}):n(iu,{}),n(la,{checked:k.value,onToggle:()=>k.value=!k.value,children:B(`nav.technical`)})]})}
-function iu(){let e=ts.value
-;return n(`ul`,{class:`admin-areas`,children:Z().map(({name:t,Icon:r,places:i})=>n(`li`,{class:i.some(Q)?`open`:``,children:[n(H,{to:i[0]?.to??{},"aria-current":i.length===1&&i.some(Q)?`page`:void 0,children:[n(r,{}),n(`span`,{class:`cut grow`,children:B(`area.${t}`)}),` `,t===`integrations`&&e>0&&n(`b`,{class:`failing small-text`,children:B(`health.count`,{count:e})})]}),i.length>1&&n(`ul`,{children:i.map(e=>n(au,{place:e},e.id))})]},t))})}
-function au({place:e}){let{id:t,title:r,to:i,href:a}=e
-,o=V().entries.value.some(({section:e})=>e===t)
-;return n(`li`,{children:n(H,{to:a??i,"aria-current":Q(e)?`page`:void 0,children:[n(`span`,{class:`cut grow`,children:r}),` `,o&&n(`span`,{class:`unseen`,children:B(`state.changed`)}),o?n(te,{size:`small`}):n(`span`,{class:`soft small-text`,children:!E(t)&&P(t)||``})]})})}
-var ou=15e3
-,$=3
-;function su(){let e=ei(()=>o(`GET /v1/admin/retention`,{}),ou,M.value).data.value
+}},children:[s(`div`,{class:`row`,children:[s(h,{bare:!0,class:`admin-menu`,icon:en,"aria-expanded":e.value,onClick:()=>e.value=!e.value,children:H(`nav.menu`)}),s(`input`,{type:`search`,class:`field`,maxLength:100,"aria-label":H(`search.label`),placeholder:H(`search.label`),value:t.value,onInput:({currentTarget:e})=>t.value=e.value})]}),t.value.trim()?s(rl,{query:t.value}):s(al,{}),s(oa,{checked:L.value,onToggle:()=>L.value=!L.value,children:H(`nav.technical`)})]})}
+function al(){let e=co.value
+;return s(`ul`,{class:`admin-areas`,children:Q().map(({name:t,Icon:n,places:r})=>s(`li`,{class:r.some($)?`open`:``,children:[s(W,{to:r[0]?.to??{},"aria-current":r.length===1&&r.some($)?`page`:void 0,children:[s(n,{}),s(`span`,{class:`cut grow`,children:H(`area.${t}`)}),` `,t===`integrations`&&e>0&&s(`b`,{class:`failing small-text`,children:H(`health.count`,{count:e})})]}),r.length>1&&s(`ul`,{children:r.map(e=>s(ol,{place:e},e.id))})]},t))})}
+function ol({place:e}){let{id:t,title:n,to:r,href:i}=e
+,a=U().entries.value.some(({section:e})=>e===t)
+;return s(`li`,{children:s(W,{to:i??r,"aria-current":$(e)?`page`:void 0,children:[s(`span`,{class:`cut grow`,children:n}),` `,a&&s(`span`,{class:`unseen`,children:H(`state.changed`)}),a?s(te,{size:`small`}):s(`span`,{class:`soft small-text`,children:!D(t)&&b(t)||``})]})})}
+function sl(){let e=lt(()=>o(`GET /v1/admin/retention`,{}),15e3,_.value).data.value
 ,t=(e?.rules??[]).flatMap(({pending:e,...t})=>e?[{...t,...e}]:[])
-;return t.length===0&&!e?.paused?null:n(`section`,{class:`admin-banner`,"aria-label":B(`retention.title`),children:[e?.paused&&n(`p`,{children:[B(`retention.paused`),` `,n(H,{to:{page:`privacy`},children:B(`page.privacy`)})]}),t.slice(0,$).map(({kind:e,service:t,keep:r,effective_at:i})=>n(`p`,{children:[B(`retention.${e}`,{service:z({section:`service`,name:t??``}),keep:cr({"x-kind":`duration`},r),time:c(i)}),` `,n(H,{to:t?{section:`service`,name:t,field:`keep`}:{section:`privacy`},children:B(`retention.review`)})]},`${e} ${t}`)),t.length>$&&n(H,{to:{page:`privacy`},children:B(`words.more`,{count:t.length-$})})]})}
-var cu=new Map(io.map(({name:e,title:t,load:n})=>[e,K(n,t)]))
-,lu=K(()=>_(()=>import(`./rules-Rules.js`),__vite__mapDeps([65,1,2,37,3,7,8,12,4,15,5,39,40,6,53,54,55,35,13,36,56]),import.meta.url))
-;function uu({who:e}){let t=de(()=>new d(e,{store:new se(`sessionStorage`,`holdfast.admin.`),onFrame(){}}),[])
-,r=de(()=>new li(e.agent),[])
-;w(()=>(t.start(),()=>t.stop()),[]),w(()=>u.value?ii():void 0,[u.value]);
-let i=u.value&&A.problem.value?.status!==403
-;return n(si.Provider,{value:r,children:n(ne,{page:`admin`,socket:t,status:i&&n(du,{}),children:i&&A.data.value&&j.data.value?n(ed,{}):n(`main`,{class:`admin denied`,children:n(G,{title:B(`title`),children:i?n(U,{resource:A.data.value?j:A,children:()=>null}):n(W,{kind:`error`,children:B(`notAdmin`)})})})})})}
-function du(){return A.data.value?n(`span`,{class:`cut`,children:[B(`status.version`,{version:M.value}),D.value&&` · ${B(`status.readOnly`)}`]}):null}
-function ed(){let e=V()
-;return w(()=>e.start(),[]),w(()=>void tr.load(),[M.value]),w(()=>void Y.load(),[M.value]),w(()=>sr(Y,J),[]),n(`main`,{class:`admin`,children:[n(ru,{}),n(`div`,{class:`admin-page`,children:[n(su,{}),n(`div`,{class:`admin-work`,children:n(td,{})}),n(rn,{})]}),n(tn,{})]})}
-function td(){let{page:t,version:r,section:i,name:a=``}=e.value
-,o=V().generation.value
-,s=cu.get(t??``)
-;return s?n(s,{}):t===`integrations`?n(ns,{}):t===`versions`?r?n(an,{version:Number(r)},r):n(sn,{}):!i||!O(i)[`x-kind`]?n(nl,{}):!a&&i===`rule`?n(lu,{}):!a&&!E(i)?n(sl,{section:i},i):n(sc,{section:i,name:E(i)?``:a},`${i} ${a} ${o}`)}
-var nd=document.getElementById(`page`)
-;await i(navigator.languages,r),nd&&it(n(function(){let e=tt.value
-;return e?n(uu,{who:e},e.agent):n(a,{})},{}),nd);
+;return t.length===0&&!e?.paused?null:s(`section`,{class:`admin-banner`,"aria-label":H(`retention.title`),children:[e?.paused&&s(`p`,{children:[H(`retention.paused`),` `,s(W,{to:{page:`privacy`},children:H(`page.privacy`)})]}),t.slice(0,3).map(({kind:e,service:t,keep:n,effective_at:r})=>s(`p`,{children:[H(`retention.${e}`,{service:V({section:`service`,name:t??``}),keep:cr({"x-kind":`duration`},n),time:c(r)}),` `,s(W,{to:t?{section:`service`,name:t,field:`keep`}:{section:`privacy`},children:H(`retention.review`)})]},`${e} ${t}`)),t.length>3&&s(W,{to:{page:`privacy`},children:H(`words.more`,{count:t.length-3})})]})}
+var cl=new Map(to.map(({name:e,title:t,load:n})=>[e,Y(n,t)]))
+,ll=Y(()=>N(()=>import(`./rules-Rules.js`),__vite__mapDeps([65,1,2,37,3,7,8,12,4,15,5,39,40,6,53,54,55,35,13,36,56]),import.meta.url))
+;function ul({who:e}){let t=ei(()=>new R(e,{store:new se(`sessionStorage`,`holdfast.admin.`),onFrame(){}}),[])
+,n=ei(()=>new si(e.agent),[])
+;T(()=>(t.start(),()=>t.stop()),[]),T(()=>u.value?ni():void 0,[u.value]);
+let r=u.value&&M.problem.value?.status!==403
+;return s(ce.Provider,{value:n,children:s(ne,{page:`admin`,socket:t,status:r&&s(dl,{}),children:r&&M.data.value&&P.data.value?s(eu,{}):s(`main`,{class:`admin denied`,children:s(q,{title:H(`title`),children:r?s(G,{resource:M.data.value?P:M,children:()=>null}):s(K,{kind:`error`,children:H(`notAdmin`)})})})})})}
+function dl(){return M.data.value?s(`span`,{class:`cut`,children:[H(`status.version`,{version:_.value}),E.value&&` · ${H(`status.readOnly`)}`]}):null}
+function eu(){let e=U()
+;return T(()=>e.start(),[]),T(()=>void tt.load(),[_.value]),T(()=>void Z.load(),[_.value]),T(()=>ct(Z,15e3),[]),s(`main`,{class:`admin`,children:[s(il,{}),s(`div`,{class:`admin-page`,children:[s(sl,{}),s(`div`,{class:`admin-work`,children:s(tu,{})}),s(rn,{})]}),s(tn,{})]})}
+function tu(){let{page:e,version:t,section:n,name:r=``}=C.value
+,i=U().generation.value
+,a=cl.get(e??``)
+;return a?s(a,{}):e===`integrations`?s(lo,{}):e===`versions`?t?s(le,{version:Number(t)},t):s(on,{}):!n||!F(n)[`x-kind`]?s(cc,{}):!r&&n===`rule`?s(ll,{}):!r&&!D(n)?s(el,{section:n},n):s(nc,{section:n,name:D(n)?``:r},`${n} ${r} ${i}`)}
+var nu=document.getElementById(`page`)
+;await t(navigator.languages,e),nu&&li(s(function(){let e=er.value
+;return e?s(ul,{who:e},e.agent):s(a,{})},{}),nu);

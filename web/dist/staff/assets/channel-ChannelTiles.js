@@ -1,17 +1,17 @@
-import{En as e,ci as t,qr as n}from"./shared.js";import{ct as r}from"./channels.js";import{i}from"./catalog.js";import{M as a,S as o,_ as s,ot as c,q as l,t as u}from"./words.js";import{a as d}from"./Link.js";import{t as f}from"./Tile.js";import{n as p,t as m}from"./NewEntry.js";import{n as h,r as g,t as _}from"./providers.js";async function v(e,t){let[n,r,i]=[t(`service`),`service`,`messaging`]
-,a=n.find(({values:e})=>l(e.async))??n.find(e=>e.name===i)
-,{unit:o,queue:c,hours:u,masks:d,dispositions:f}=n[0]?.values??{}
-;if(a||!o||!c)return a?.name;let m={...await p(e,r,i,g(`service`)),unit:o,queue:c,async:!0}
-,h={...u&&{hours:u},...d&&{masks:d},...f&&{dispositions:f}}
-;return e.put({section:r,name:i,version:s.peek()},{...m,...h}),i}
-async function y(e,t,n){let r=c({kind:n},`service`,await v(e,t))
-;return n===`email`?{...r,since:`${new Date().toISOString().slice(0,16)}:00Z`}:(t(`messaging`).length>0||a.data.peek()?.public_url?.startsWith(`https:`)||e.put({section:`messaging`,name:``,version:s.peek()},{}),r)}
-function b(){let a=d()
-,s=i(`service`,`messaging`)
-,c=n(``)
+import{En as e,ci as u,qr as p}from"./shared.js";import{ct as g}from"./channels.js";import{i}from"./catalog.js";import{M as d,S as o,_,ot as c,q as l,t}from"./words.js";import{a}from"./Link.js";import{t as f}from"./Tile.js";import{n,t as m}from"./NewEntry.js";import{n as h,r,t as s}from"./providers.js";async function v(e,u){let[p,g,i]=[u(`service`),`service`,`messaging`]
+,d=p.find(({values:e})=>l(e.async))??p.find(e=>e.name===i)
+,{unit:o,queue:c,hours:t,masks:a,dispositions:f}=p[0]?.values??{}
+;if(d||!o||!c)return d?.name;let m={...await n(e,g,i,r(`service`)),unit:o,queue:c,async:!0}
+,h={...t&&{hours:t},...a&&{masks:a},...f&&{dispositions:f}}
+;return e.put({section:g,name:i,version:_.peek()},{...m,...h}),i}
+async function y(e,u,p){let g=c({kind:p},`service`,await v(e,u))
+;return p===`email`?{...g,since:`${new Date().toISOString().slice(0,16)}:00Z`}:(u(`messaging`).length>0||d.data.peek()?.public_url?.startsWith(`https:`)||e.put({section:`messaging`,name:``,version:_.peek()},{}),g)}
+function b(){let d=a()
+,_=i(`service`,`messaging`)
+,c=p(``)
 ,l=(o(`channel`).anyOf??[]).map(({title:e=``})=>e)
-,p=[...new Set([..._,...l])].filter(e=>l.includes(e))
-;if(!s)return null;let v={title:u(c.value),values:()=>y(a,s,c.value)}
-;return e(t,{children:[e(`h2`,{children:g(`add`)}),e(`div`,{class:`admin-choice-tiles`,children:p.map(t=>{let n=h(t)
-;return e(f,{icon:r(t),title:u(t),detail:n?g(n):``,onSelect:()=>c.value=t},t)})}),c.value&&e(m,{section:`channel`,preset:v,onClose:()=>c.value=``})]})}
+,n=[...new Set([...s,...l])].filter(e=>l.includes(e))
+;if(!_)return null;let v={title:t(c.value),values:()=>y(d,_,c.value)}
+;return e(u,{children:[e(`h2`,{children:r(`add`)}),e(`div`,{class:`admin-choice-tiles`,children:n.map(u=>{let p=h(u)
+;return e(f,{icon:g(u),title:t(u),detail:p?r(p):``,onSelect:()=>c.value=u},u)})}),c.value&&e(m,{section:`channel`,preset:v,onClose:()=>c.value=``})]})}
 export{b as default};

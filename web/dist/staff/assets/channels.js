@@ -1,6 +1,6 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./actions-ActionLine.js`,`./shared.js`,`./shared.css`,`./talk.js`,`./macros.js`,`./talk.css`,`./RunDetails.js`,`./Values.js`,`./Values.css`,`./cards-Card.js`,`./Card.css`]))=>i.map(i=>d[i])
-;import{$n as e,$r as t,At as n,Bt as r,Cn as i,Dr as a,En as o,Et as s,F as c,Ft as l,Hr as u,Ir as d,It as f,Jn as p,Jt as m,K as h,M as g,Mn as _,Mr as v,Mt as ee,Nn as te,Nr as ne,Pr as re,Pt as ie,Qn as ae,Rr as oe,Rt as y,Tt as b,Ur as x,Vn as se,Vr as S,Z as ce,Zr as C,ai as le,at as ue,br as de,ci as w,ei as et,ft as tt,hn as T,ii as nt,jn as E,jr as rt,ln as it,lt as at,mr as ot,ni as D,nr as st,on as ct,pt as O,q as lt,qr as k,qt as ut,ri as dt,si as A,sn as en,ti as tn,tn as nn,ui as rn,ut as an,vr as on,vt as sn,wn as cn,wr as ln,yr as un,yt as j,zt as dn}from"./shared.js";import{E as er,N as tr,P as nr,R as rr,T as M,_ as ir,a as ar,d as or,f as sr,g as cr,h as lr,j as ur,k as dr,m as ei,p as ti,r as ni,s as ri,u as ii}from"./talk.js";var ai=new Map([[`whatsapp`,ct],[`twilio`,T],[`smpp`,T],[`sms`,T],[`email`,nn],[`telegram`,en],[`instagram`,ie]])
-,oi=e=>ai.get(e)??ee
+;import{$n as l,$r as e,At as u,Bt as f,Cn as i,Dr as a,En as o,Et as s,F as c,Ft as t,Hr as n,Ir as d,It as r,Jn as p,Jt as m,K,M,Mn as _,Mr as ee,Mt as v,Nn as te,Nr as ne,Pr as re,Pt as ie,Qn as ae,Rr as oe,Rt as y,Tt as b,Ur as x,Vn as se,Vr as S,Z as ce,Zr as C,ai,at,br as de,ci as w,ei,ft as tt,hn as g,ii,jn as E,jr as rt,ln,lt,mr as ot,ni as D,nr,on,pt as O,q as ue,qr as k,qt as an,ri,si as A,sn,ti,tn,ui,ut,vr as ct,vt as en,wn as cn,wr as it,yr as un,yt as j,zt as dn}from"./shared.js";import{E as er,N as tr,P as st,R as rr,T,_ as ir,a as ar,d as or,f as sr,g as cr,h as lr,j as ur,k as dr,m as et,p as nn,r as ni,s as dt,u as nt}from"./talk.js";var le=new Map([[`whatsapp`,on],[`twilio`,g],[`smpp`,g],[`sms`,g],[`email`,tn],[`telegram`,sn],[`instagram`,ie]])
+,oi=e=>le.get(e)??v
 ;function si({channel:e,...t}){let n=e?oi(E(e)?.kind??e):cn
 ;return o(n,{...t})}
 function ci({channel:e,bare:t}){if(!e)return null;let n=_(e)
@@ -8,7 +8,7 @@ function ci({channel:e,bare:t}){if(!e)return null;let n=_(e)
 var N=`customer.subject`
 ,P=`system.cc`
 ,li=`staff.email_cc`
-,ui=`system.asked_by`
+,rn=`system.asked_by`
 ,F=`system.written_to`
 ,di=`system.spam_suspected`
 ,I=(e=``)=>e.split(/[\s,;<>"]+/).filter(t=>e.includes(`<`)?t.includes(`@`):t)
@@ -16,7 +16,7 @@ var N=`customer.subject`
 ,ta=e=>e.startsWith(`unverified:`)
 ,na=e=>e.replace(/^(unverified:)?(service=.*:)?/,``)
 ,L={"status.sending":`Sending`,"status.retrying":`Not sent yet, retrying`,"status.sent":`Sent`,"status.delivered":`Delivered`,"status.read":`Read`,"status.skipped":`Not sent`,"status.failed":`Failed`,"status.duplicated":`Possibly sent twice`,"status.fallback":`Simplified for this channel`,"status.final":`This channel does not report delivery or reading, so Sent is the final status.`,"status.code":`Provider code: {code}`,"status.resend":`Resend`,"status.cancel":`Cancel sending`,"reason.unavailable":`The provider is unavailable.`,"reason.rate_limited":`The provider's rate limit was reached.`,"reason.credentials":`The provider rejected our account. Tell an administrator.`,"reason.timeout":`The provider did not confirm the message, but it may have arrived.`,"reason.reply_window_closed":`The reply window was closed.`,"reason.quota_exceeded":`No messages were left until the customer writes again.`,"reason.opted_out":`The customer has opted out.`,"reason.unreachable":`The customer cannot be reached at this address.`,"reason.unsupported":`The channel cannot carry this content.`,"reason.template":`The provider rejected the template or its values.`,"reason.rejected":`The provider rejected the message.`,"reason.expired":`It could not be sent in time.`,"reason.unconfigured":`The channel is no longer configured.`,"reason.automatic_limit":`Automatic messages to this address are paused to prevent a loop.`,"reason.cancelled":`It was canceled or no longer needed.`,"message.edited":`Edited`,"message.unsent":`The customer unsent this message`,"message.retracted":`Retracted`,"message.retract":`Retract`,"message.retractSure":`Retract this message?`,"message.redact":`Redact`,"redact.title":`Redact a message`,"redact.titleField":`Redact a text`,"redact.wholeField":`Redact whole text`,"redact.data":`Redact customer data`,"redact.select":`Select the text to remove, or select nothing to remove all of it`,"redact.result":`Result`,"redact.selection":`Redact selection`,"redact.whole":`Redact whole message`,"redact.versions":`The message was edited. Its earlier versions are redacted completely.`,"redact.warning":`This cannot be undone. Copies that were already sent to other systems stay there.`,"message.reply":`Reply with a quote`,"message.reaction":`Reaction:`,"message.template":`Template: {name}`,"message.fromApp":`Sent from the {app} app`,"message.fromOtherApp":`Sent from another app`,"quote.label":`In reply to`,"quote.missing":`An earlier message`,"quote.drop":`Remove the quote`,"file.unnamed":`File`,"file.pending":`Receiving the file`,"file.failed.unavailable":`The file could not be downloaded. Ask the customer to send it again.`,"file.failed.too_large":`The file is too large and was not stored.`,"file.failed.type":`Files of this type are not accepted.`,"file.failed.infected":`The virus scanner rejected the file.`,"file.failed.not_allowed":`This conversation accepts no more files.`,"file.unplayable":`This browser cannot play the recording. Download it to listen.`,"event.optedOut":`The customer opted out of messages on this channel`,"event.optedIn":`The customer accepts messages again`,"event.entry":`The customer came from: {entry}`,"event.emailed":`Unread messages were emailed to the customer`,"event.emailDelayed":`The email to the customer is delayed and will be retried`,"event.emailBounced":`The mail server rejected the customer's email address`,"event.emailFailed":`Unread messages could not be emailed to the customer`,"window.days":`{count} days left to reply`,"window.hours":`{count} h left to reply`,"window.minutes":`{count} min left to reply`,"window.quota":`{left} of {limit} messages left`,"closed.window":`The reply window is closed.`,"closed.quota":`No messages are left.`,"closed.optedOut":`The customer has opted out. Nothing can be sent on this channel until they opt in again.`,"closed.useTemplate":`Until the customer writes, you can only send a template. Your draft is kept.`,"closed.wait":`You can reply when the customer writes again. Your draft is kept.`,"sms.segments":{one:`{count} SMS segment`,other:`{count} SMS segments`},"sms.ucs2":`{character} forces UCS-2, which has shorter segments`,"fallback.menu":`This channel shows the choices as a numbered menu:`,"fallback.cards":`This channel sends the cards one by one:`,"fallback.link":`This channel shows the link as text:`,"fallback.form":`This channel has no forms, and sends only the text:`,"fallback.markup":`WhatsApp receives the formatting in its own notation:`,"fallback.plain":`This channel has no formatting, and sends:`,"fallback.file":`This channel sends the file as a link.`,"template.open":`Template`,"template.choose":`Choose a template`,"template.title":`Send a template`,"template.value":`Value {number}`,"template.preview":`Preview`,"template.send":`Send template`,"new.title":`New message`,"new.channel":`Channel`,"new.phone":`Phone number`,"email.to":`To: {address}`,"email.subject":`Subject: {subject}`,"email.cc":`Cc recipients will not get your reply: {addresses}`,"email.unverified":`Unverified sender: someone else may have used this address.`,"email.forwardUndone":`Your draft is back under Forward by email.`,"email.undone":`Your email is back in the reply.`,unconfirmed:`This message was not confirmed. Send it again unchanged, and it will go out only once.`,"email.tooMuch":`This email has more formatting than can be sent. Remove some of it.`,"email.hint":`Write an email. Alt+Enter sends it.`,"email.by":`By email`,"card.to":`To`,"card.cc":`Cc`,"card.bcc":`Bcc`,"card.internal":`Only staff can see this email.`,"card.masked":`A part of this email is masked, such as an IBAN, and the recipient cannot read it either. To send your own account number, ask an admin to add it to the masks as an exception.`,"card.redacted":`A part of this email was redacted after it was sent. The recipient has the original.`,"card.hidden":`A part of this email is masked or redacted. If it was redacted after sending, the recipient has the original.`,"card.automatic":`Automatic email`,"card.automaticSkipped":`Automatic email, not sent`,"card.frame":`Content of the email`,"card.text":`Show as text`,"card.formatted":`Show formatted`,"card.picture":`Picture`,"card.pictures":`Show pictures`,"card.picturesHint":`Loads pictures from the internet. The sender can then tell that you opened the email.`,"card.why.too_large":`Shown as text, because the formatted version is too large.`,"card.why.sensitive":`Shown as text, because it may contain sensitive data.`,"card.why.account":`Shown as text, because it may contain a sign-in link.`,"card.why.differs":`Shown as text, because the formatted version is incomplete.`,"card.why.redacted":`Shown as text, because this conversation was redacted.`,"card.why.unavailable":`Shown as text, because the formatted version is unavailable.`,"email.unfold":`Show quoted text`,"email.fold":`Hide quoted text`,"email.writtenTo":`Sent to {address}`,"email.addCc":`Add an address`,"email.add":`Add {address}`,"email.remove":`Remove {address}`,"email.badCc":`Cc and Bcc take up to ten addresses together, such as ann@example.com.`,"email.forward":`Forward by email`,"email.spam":`Possible spam`,"email.spamWhy":`The mail server marked the latest email as spam, so it got no automatic reply.`,"email.forwarded":`Forwarded by email`,"linked.merged_from":`Merged: {subject}`,"linked.forward_answered":`Forward, not visible to the customer: {subject}`,"linked.reopens":`Before reopening`,"linked.unreadable":`A linked conversation was erased, or you may not read it.`,"email.source":`Original conversation`,"email.copy":`Latest forward`,"redact.forwarded":`Messages were forwarded. The stored copies are redacted too, but not the sent emails.`,"new.to":`To`,"new.subject":`Subject`,"new.include":`Messages and files to include`,"new.openSubject":`This person already has an open conversation with this subject.`,"new.badAddress":`Enter one recipient's address, such as ann@example.com.`,"new.badSelection":`Select 1 to 100 messages or files.`,"new.address":`Address`,"new.name":`Customer's name`,"new.optional":`optional`,"new.kind":`Send`,"new.text":`Text`,"new.message":`Message`,"new.needsWindow":`This channel accepts text only if the customer has written recently.`,"new.send":`Send`,"new.open":`This customer already has an open conversation on this channel.`,"new.blocked":`This customer is blocked. Unblock them first.`,"block.open":`Block`,"block.title":`Block {name}?`,"block.channel":`This ends the conversation. New messages from this address are dropped until the block expires.`,"block.web":`This ends the conversation. New chats of this contact close at once until the block expires.`,"block.for":`Duration`,"block.days":{one:`{count} day`,other:`{count} days`},"block.until":`Blocked until {time}`,"block.lift":`Unblock`}
-,R=u(L,{de:()=>S(()=>import(`./channels-de.js`),[],import.meta.url)})
+,R=n(L,{de:()=>S(()=>import(`./channels-de.js`),[],import.meta.url)})
 ;function ra({model:e,channel:t,data:n,children:r}){let i=t?.kind===`email`?t.address:``
 ,[a,s]=[n[N],n[P]]
 ,{value:c}=e.events
@@ -39,135 +39,131 @@ function sa(e,{items:t}){let n=1
 `)}
 function ca(e,{title:t,text:n,url:r}){return{kind:`link`,text:z([e,...[t,n,r].filter(t=>t&&!e.includes(t))])}}
 var la=(e=``)=>/^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e)
-;function ua(e,t){if(!e)return null;let{window:n,quota:r,opted_out:i}=e
-;return i?`optedOut`:n?!n.closes_at||Date.parse(n.closes_at)<=t?`window`:r?.left===0?`quota`:n.open?null:`window`:null}
-function V(e,t){return t===`open`||t===`email`?e:(nr(),tr(e,t===`whatsapp`?`whatsapp`:`plain`))}
-var da=/[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/
-,eo=/[\f^{}\\[~\]|€]/
-,to=e=>Intl.Segmenter?Array.from(new Intl.Segmenter().segment(e),({segment:e})=>e):[...e]
-;function no(e){let t=e.normalize(`NFC`)
-,n=[...t].find(e=>!da.test(e)&&!eo.test(e))
-,[r,i]=n?[70,67]:[160,153]
-,a=e=>e.length+(n?0:[...e].filter(e=>eo.test(e)).length)
-;if(a(t)<=r)return{segments:1,forcesUcs2:n};let[o,s]=[1,0]
-;for(let e
- of to(t).flatMap(e=>a(e)>i?[...e]:[e]))s+a(e)>i&&([o,s]=[o+1,0]),s+=a(e);
-return{segments:o,forcesUcs2:n}}
-var H=e=>e===`twilio`||e===`smpp`
-;function ro({obstacle:e,onTemplate:t}){let n=e===`optedOut`
+;function V(e,t){return t===`open`||t===`email`?e:(st(),tr(e,t===`whatsapp`?`whatsapp`:`plain`))}
+var ua=/[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/
+,da=/[\f^{}\\[~\]|€]/
+,eo=e=>Intl.Segmenter?Array.from(new Intl.Segmenter().segment(e),({segment:e})=>e):[...e]
+,H=e=>e===`twilio`||e===`smpp`
+;function to({obstacle:e,onTemplate:t}){let n=e===`optedOut`
 ;return o(`div`,{class:`channel-notice`,role:`status`,children:[o(n?i:y,{}),o(`p`,{children:n?R(`closed.optedOut`):o(w,{children:[o(`b`,{children:R(`closed.${e}`)}),` `,R(t?`closed.useTemplate`:`closed.wait`)]})}),!n&&t&&o(b,{small:!0,onClick:t,children:R(`template.choose`)})]})}
-function io({channel:e,text:t,content:n}){let{window:r,quota:i,kind:a,capabilities:s}=e
+function no({channel:e,text:t,content:n}){let{window:r,quota:i,kind:a,capabilities:s}=e
 ,c=V(t,a)
 ,l=r?.closes_at
 ,u=l&&function(e,t){let n=Math.floor((Date.parse(e)-t)/6e4)
-;return n>=2880?{unit:`days`,count:Math.floor(n/1440)}:n>=60?{unit:`hours`,count:Math.floor(n/60)}:{unit:`minutes`,count:Math.max(1,n)}}(l,ue.value)
-;return o(`p`,{class:`channel-status`,children:[l&&u&&o(`span`,{class:u.unit===`minutes`?`running-out`:``,title:ne(l),children:R(`window.${u.unit}`,{count:u.count})}),i&&o(`span`,{class:i.left<=1?`running-out`:``,children:R(`window.quota`,i)}),H(a)&&o(ao,{text:(s&&B(c,n,s)?.text)??c})]})}
-function ao({text:e}){if(!e.trim())return null;let{segments:t,forcesUcs2:n}=no(e.trim())
+;return n>=2880?{unit:`days`,count:Math.floor(n/1440)}:n>=60?{unit:`hours`,count:Math.floor(n/60)}:{unit:`minutes`,count:Math.max(1,n)}}(l,at.value)
+;return o(`p`,{class:`channel-status`,children:[l&&u&&o(`span`,{class:u.unit===`minutes`?`running-out`:``,title:ne(l),children:R(`window.${u.unit}`,{count:u.count})}),i&&o(`span`,{class:i.left<=1?`running-out`:``,children:R(`window.quota`,i)}),H(a)&&o(ro,{text:(s&&B(c,n,s)?.text)??c})]})}
+function ro({text:e}){if(!e.trim())return null;let{segments:t,forcesUcs2:n}=function(e){let t=e.normalize(`NFC`)
+,n=[...t].find(e=>!ua.test(e)&&!da.test(e))
+,[r,i]=n?[70,67]:[160,153]
+,a=e=>e.length+(n?0:[...e].filter(e=>da.test(e)).length)
+;if(a(t)<=r)return{segments:1,forcesUcs2:n};let[o,s]=[1,0]
+;for(let e
+ of eo(t).flatMap(e=>a(e)>i?[...e]:[e]))s+a(e)>i&&([o,s]=[o+1,0]),s+=a(e);
+return{segments:o,forcesUcs2:n}}(e.trim())
 ;return o(w,{children:[o(`span`,{children:R(`sms.segments`,{count:t})}),n&&o(`span`,{children:R(`sms.ucs2`,{character:x(function(e){let t=`U+${(e.codePointAt(0)??0).toString(16).toUpperCase().padStart(4,`0`)}`
 ;return/[\p{C}\p{Z}\p{M}]/u.test(e)?t:`${e} (${t})`}(n))})})]})}
-function oo({channel:e,text:t,content:n,hasFile:r}){let{capabilities:i,kind:a}=e
+function io({channel:e,text:t,content:n,hasFile:r}){let{capabilities:i,kind:a}=e
 ,s=V(t,a)
 ,c=s===t?null:{kind:a===`whatsapp`?`markup`:`plain`,text:s}
 ,l=(i&&B(s,n,i))??c
 ;return o(w,{children:[l&&o(`figure`,{class:`channel-preview`,children:[o(`figcaption`,{children:R(`fallback.${l.kind}`)}),o(`p`,{dir:`auto`,tabIndex:0,children:l.text})]}),r&&i?.files.length===0&&o(`p`,{class:`channel-status`,children:R(`fallback.file`)})]})}
-var so=/\{\{\s*(\d+)\s*\}\}/g
-,co=e=>Math.max(0,...Array.from(e.matchAll(so),([,e])=>Number(e)))
-,lo=(e,t)=>e.replace(so,(e,n)=>t[Number(n)-1]?.trim().replace(/\s+/g,` `)||e)
-;function uo(e,t){let n=e.split(/\{\{\s*nick\s*\}\}/)
+var ao=/\{\{\s*(\d+)\s*\}\}/g
+,oo=e=>Math.max(0,...Array.from(e.matchAll(ao),([,e])=>Number(e)))
+,so=(e,t)=>e.replace(ao,(e,n)=>t[Number(n)-1]?.trim().replace(/\s+/g,` `)||e)
+;function co(e,t){let n=e.split(/\{\{\s*nick\s*\}\}/)
 ;return n.some(e=>/\{[{%]/.test(e))?``:n.join(t)}
-var es=e=>({template:String(e.get(`template`)),values:e.getAll(`value`).map(String)})
-;function ts({templates:e}){let t=k(``)
+var lo=e=>({template:String(e.get(`template`)),values:e.getAll(`value`).map(String)})
+;function uo({templates:e}){let t=k(``)
 ,n=k({})
 ,r=e.find(e=>e.key===t.value)??e[0]
 ;if(!r)return null;let i=e=>`${r.key} ${e}`
 ,a=r.values.map((e,t)=>n.value[i(t)]??e)
-;return o(w,{children:[o(s,{name:`template`,label:R(`template.open`),value:r.key,choices:e.map(e=>({value:e.key,label:`${ln(e.key)} (${re(e.language.replace(`_`,`-`))})`})),onChange:({currentTarget:e})=>t.value=e.value}),a.map((e,t)=>o(s,{name:`value`,label:R(`template.value`,{number:t+1}),value:e,required:!0,autocomplete:`off`,onInput:({currentTarget:e})=>n.value={...n.value,[i(t)]:e.value}},i(t))),o(`figure`,{class:`channel-preview`,children:[o(`figcaption`,{children:R(`template.preview`)}),o(`p`,{dir:`auto`,children:lo(r.text,a)})]})]})}
-function ns({templates:e,onSend:t,onClose:n}){return o(j,{title:R(`template.title`),action:R(`template.send`),onSubmit:e=>{t(es(e)),n()
-},onClose:n,children:o(ts,{templates:e})})}
-var rs=[1,7,30,90,365]
-,is=7
-;function as({session:e,name:t,isOnChannel:r,revision:i}){let a={session:e}
-,s=O(()=>p(`GET /v1/sessions/{session}/block`,{path:a}),e,i)
-,c=k(!1)
-,{busy:l,error:u,run:d}=tt()
+;return o(w,{children:[o(s,{name:`template`,label:R(`template.open`),value:r.key,choices:e.map(e=>({value:e.key,label:`${it(e.key)} (${re(e.language.replace(`_`,`-`))})`})),onChange:({currentTarget:e})=>t.value=e.value}),a.map((e,t)=>o(s,{name:`value`,label:R(`template.value`,{number:t+1}),value:e,required:!0,autocomplete:`off`,onInput:({currentTarget:e})=>n.value={...n.value,[i(t)]:e.value}},i(t))),o(`figure`,{class:`channel-preview`,children:[o(`figcaption`,{children:R(`template.preview`)}),o(`p`,{dir:`auto`,children:so(r.text,a)})]})]})}
+function es({templates:e,onSend:t,onClose:n}){return o(j,{title:R(`template.title`),action:R(`template.send`),onSubmit:e=>{t(lo(e)),n()
+},onClose:n,children:o(uo,{templates:e})})}
+var ts=[1,7,30,90,365]
+,ns=7
+;function rs({session:e,name:t,isOnChannel:n,revision:r}){let i={session:e}
+,a=O(()=>p(`GET /v1/sessions/{session}/block`,{path:i}),e,r)
+,s=k(!1)
+,{busy:c,error:l,run:d}=tt()
 ,f=e=>d(async()=>{let t=await e()
-;s.cancel(),s.data.value=t,c.value=!1
+;a.cancel(),a.data.value=t,s.value=!1
 })
-,m=e=>()=>{u.value=``,c.value=e
+,m=e=>()=>{l.value=``,s.value=e
 }
-,h=e=>f(()=>st(`PUT /v1/sessions/{session}/block`,{path:a,body:{for:`${e.get(`days`)}d`}}))
-,g=()=>f(()=>st(`DELETE /v1/sessions/{session}/block`,{path:a}))
-;if(!s.data.value)return null;let{until:_}=s.data.value
-;return o(w,{children:[o(`div`,{class:_?`block-control blocked`:`block-control`,children:[_&&o(`span`,{class:`grow`,title:ne(_),children:R(`block.until`,{time:rt(_)})}),o(b,{small:!0,..._?{}:{bare:!0,icon:n},onClick:_?g:m(!0),children:R(_?`block.lift`:`block.open`)})]}),c.value?o(j,{title:R(`block.title`,{name:x(t)}),action:R(`block.open`),disabled:l.value,error:u.value,onSubmit:h,onClose:m(!1),children:[o(`p`,{children:R(r?`block.channel`:`block.web`)}),o(os,{})]}):o(sn,{text:u.value})]})}
-function os(){let e=k(String(is))
-;return o(s,{name:`days`,label:R(`block.for`),value:e.value,choices:rs.map(e=>({value:String(e),label:R(`block.days`,{count:e})})),onChange:({currentTarget:t})=>e.value=t.value})}
+,K=e=>f(()=>nr(`PUT /v1/sessions/{session}/block`,{path:i,body:{for:`${e.get(`days`)}d`}}))
+,M=()=>f(()=>nr(`DELETE /v1/sessions/{session}/block`,{path:i}))
+;if(!a.data.value)return null;let{until:_}=a.data.value
+;return o(w,{children:[o(`div`,{class:_?`block-control blocked`:`block-control`,children:[_&&o(`span`,{class:`grow`,title:ne(_),children:R(`block.until`,{time:rt(_)})}),o(b,{small:!0,..._?{}:{bare:!0,icon:u},onClick:_?M:m(!0),children:R(_?`block.lift`:`block.open`)})]}),s.value?o(j,{title:R(`block.title`,{name:x(t)}),action:R(`block.open`),disabled:c.value,error:l.value,onSubmit:K,onClose:m(!1),children:[o(`p`,{children:R(n?`block.channel`:`block.web`)}),o(is,{})]}):o(en,{text:l.value})]})}
+function is(){let e=k(String(ns))
+;return o(s,{name:`days`,label:R(`block.for`),value:e.value,choices:ts.map(e=>({value:String(e),label:R(`block.days`,{count:e})})),onChange:({currentTarget:t})=>e.value=t.value})}
 var U=({channel:e},{identifiers:t})=>t.find(({kind:t,scope:n})=>t===`channel`&&n===e)?.value
-,ss=({kind:e,can_start:t})=>e===`email`&&t
-,cs=(e=[],t)=>e.filter(e=>t.forward?ss(e):e.can_start||U(e,t))
-;function ls(e,t){let n=t.identifiers.filter(({kind:t})=>t===(e.kind===`email`?`email`:`phone`))
+,as=({kind:e,can_start:t})=>e===`email`&&t
+,os=(e=[],t)=>e.filter(e=>t.forward?as(e):e.can_start||U(e,t))
+;function ss(e,t){let n=t.identifiers.filter(({kind:t})=>t===(e.kind===`email`?`email`:`phone`))
 ;return U(e,t)??(n.find(({verified:e})=>e)??n[0])?.value??``}
 var W=({kind:e})=>e===`whatsapp`||H(e)
-,us=(e,t)=>e.find(({channel:e})=>e===t.channel)??e.find(e=>W(e)&&ls(e,t))??e.find(e=>U(e,t))??e.find(W)??e[0]
-;function ds({recipient:e,onOpen:t}){return cs(te.value?.channels,e).length===0?null:o(b,{small:!0,icon:ee,onClick:()=>t(e),children:R(`new.title`)})}
-function ec(e,{from:t,to:n}){if(t>=n)return[];let r=(e.codePointAt(t-1)??0)>65535
+,cs=(e,t)=>e.find(({channel:e})=>e===t.channel)??e.find(e=>W(e)&&ss(e,t))??e.find(e=>U(e,t))??e.find(W)??e[0]
+;function ls({recipient:e,onOpen:t}){return os(te.value?.channels,e).length===0?null:o(b,{small:!0,icon:v,onClick:()=>t(e),children:R(`new.title`)})}
+function us(e,{from:t,to:n}){if(t>=n)return[];let r=(e.codePointAt(t-1)??0)>65535
 ;return[{start:[...e.slice(0,t)].length-Number(r),end:[...e.slice(0,n)].length}]}
-function tc(e,t){if(!t?.text)return{from:0,to:0};let{before:n,text:r}=t
-,i=nc(n+r,r).length-1
-,a=nc(e,r)[i]
-;return a===void 0?{from:0,to:0}:{from:a,to:a+r.length}}
-function nc(e,t){let n=[]
+function ds(e,t){let n=[]
 ;for(let r=e.indexOf(t)
 ;r>=0;r=e.indexOf(t,r+1))n.push(r);
 return n}
-var rc=t(0)
-,ic=t=>t instanceof h&&(e.value||ae.value)
-;function ac(e,t=``){let n=getSelection()
+var ec=e(0)
+,tc=e=>e instanceof K&&(l.value||ae.value)
+;function nc(e,t=``){let n=getSelection()
 ;if(!n?.rangeCount)return null;let r=n.getRangeAt(0)
 ,i=[...e?.querySelectorAll(`.message .text`)??[]].find(e=>e.contains(r.commonAncestorContainer))
 ;if(!i)return null;let a=new Range
 ;return a.setStart(i,0),a.setEnd(r.startContainer,r.startOffset),{before:t+a.toString(),text:r.toString()}}
-async function oc(e,{versions:t,field:n},r){let i=n?{field:n}:{}
+async function rc(e,{versions:t,field:n},r){let i=n?{field:n}:{}
 ;for(let n
  of t){let a=n===t.at(-1)?r:[]
 ,o={session:e.session,seq:n}
-;await p(`POST /v1/sessions/{session}/messages/{seq}/redact`,{path:o,body:a.length?{...i,ranges:a}:i}),e.showRedaction({...i,of:n,ranges:a}),rc.value+=1
+;await p(`POST /v1/sessions/{session}/messages/{seq}/redact`,{path:o,body:a.length?{...i,ranges:a}:i}),e.showRedaction({...i,of:n,ranges:a}),ec.value+=1
 }}
-function sc({model:e,message:t,onClose:n}){let{versions:r,text:i,selected:a}=t
-,s=le()
-,c=dt(null)
-,l=k(tc(i,a))
+function ic({model:e,message:t,onClose:n}){let{versions:r,text:i,selected:a}=t
+,s=ai()
+,c=ri(null)
+,l=k(function(e,t){if(!t?.text)return{from:0,to:0};let{before:n,text:r}=t
+,i=ds(n+r,r).length-1
+,a=ds(e,r)[i]
+;return a===void 0?{from:0,to:0}:{from:a,to:a+r.length}}(i,a))
 ,{busy:u,error:d,run:f}=tt()
 ,p=i.replaceAll(`\r`,` `)
-;nt(()=>{c.current?.focus(),c.current?.setSelectionRange(l.peek().from,l.peek().to)
+;ii(()=>{c.current?.focus(),c.current?.setSelectionRange(l.peek().from,l.peek().to)
 },[]);
 let m=({currentTarget:e})=>{l.value={from:e.selectionStart,to:e.selectionEnd}
 }
-,h=e.events.value.some(e=>e.type===`data`&&e.set[`system.forwarded_to`])
-,g=ec(i,l.value)
-;return o(j,{title:R(t.field?`redact.titleField`:`redact.title`),action:R(g.length?`redact.selection`:t.field?`redact.wholeField`:`redact.whole`),disabled:u.value,error:d.value,onSubmit:()=>void f(()=>oc(e,t,g).then(n)),onClose:n,children:[o(`div`,{class:`labelled`,children:[o(`label`,{class:`label`,for:s,children:R(`redact.select`)}),o(`textarea`,{id:s,ref:c,class:`field`,rows:4,dir:`auto`,inputMode:`none`,spellcheck:!1,"aria-readonly":`true`,value:p,onBeforeInput:e=>e.preventDefault(),onInput:({currentTarget:e})=>e.value=p,onSelect:m,onKeyUp:m,onClick:m})]}),o(`div`,{class:`labelled`,children:[o(`span`,{class:`label`,children:R(`redact.result`)}),o(`p`,{class:`redacted-preview`,dir:`auto`,children:de(i,g)})]}),r.length>1&&!t.field&&o(`p`,{children:R(`redact.versions`)}),h&&o(`p`,{children:R(`redact.forwarded`)}),o(`p`,{class:`soft`,children:R(`redact.warning`)})]})}
-function cc(e,{edits:t=[],caption:n,file:r}={}){let i=(t,n)=>n?{versions:[e.seq],text:n,field:t}:null
+,K=e.events.value.some(e=>e.type===`data`&&e.set[`system.forwarded_to`])
+,M=us(i,l.value)
+;return o(j,{title:R(t.field?`redact.titleField`:`redact.title`),action:R(M.length?`redact.selection`:t.field?`redact.wholeField`:`redact.whole`),disabled:u.value,error:d.value,onSubmit:()=>void f(()=>rc(e,t,M).then(n)),onClose:n,children:[o(`div`,{class:`labelled`,children:[o(`label`,{class:`label`,for:s,children:R(`redact.select`)}),o(`textarea`,{id:s,ref:c,class:`field`,rows:4,dir:`auto`,inputMode:`none`,spellcheck:!1,"aria-readonly":`true`,value:p,onBeforeInput:e=>e.preventDefault(),onInput:({currentTarget:e})=>e.value=p,onSelect:m,onKeyUp:m,onClick:m})]}),o(`div`,{class:`labelled`,children:[o(`span`,{class:`label`,children:R(`redact.result`)}),o(`p`,{class:`redacted-preview`,dir:`auto`,children:de(i,M)})]}),r.length>1&&!t.field&&o(`p`,{children:R(`redact.versions`)}),K&&o(`p`,{children:R(`redact.forwarded`)}),o(`p`,{class:`soft`,children:R(`redact.warning`)})]})}
+function ac(e,{edits:t=[],caption:n,file:r}={}){let i=(t,n)=>n?{versions:[e.seq],text:n,field:t}:null
 ;return e.type===`message`||e.type===`note`?{versions:[e.seq,...t],text:e.text}:n?{versions:t,text:n}:e.type===`consult_requested`?i(`note`,e.note):e.type===`attachment_pending`?r?{versions:[...e.name?[e.seq]:[],r.seq],text:r.name,field:`name`}:i(`name`,e.name):e.type===`notice`?e.kind===`url`?i(`url`,e.url):e.kind===`file`?i(`name`,e.name):null:null}
-function lc(e){let t=(e,t,n={})=>Object.entries(n).map(([n,r])=>({versions:[e],text:r,field:t+n}))
+function oc({model:e}){let t=k(null)
+;if(!tc(e))return null;let n=function(e){let t=(e,t,n={})=>Object.entries(n).map(([n,r])=>({versions:[e],text:r,field:t+n}))
 ;return e.flatMap(e=>{let{seq:n}=e
-;return e.type===`created`?[...t(n,`contact.`,e.contact),...t(n,`data.`,e.data)]:e.type===`joined`&&e.party.role===`customer`?t(n,``,{nick:e.party.nick}):e.type===`notice`&&e.kind===`nick`?t(n,``,{nick:e.nick}):e.type===`action`&&e.step===`ended`?t(n,``,{result:e.result}):e.type===`action`&&e.step===`proposed`?[...t(n,``,{arguments:e.arguments}),...t(n,`bound.`,e.bound)]:`cc`in e&&e.cc?t(n,``,{cc:e.cc.join(`, `)}):e.type===`data`?t(n,`data.`,e.set):[]}).filter(({text:e})=>/[^*]/.test(e))}
-function uc({model:e}){let t=k(null)
-;if(!ic(e))return null;let n=lc(e.events.value)
-;return o(w,{children:[n.length>0&&o(c,{label:R(`redact.data`),icon:ut,children:o(`div`,{class:`redact-values`,children:n.map(e=>o(b,{bare:!0,onClick:()=>t.value=e,children:o(`span`,{class:`cut`,children:[e.field===`nick`?R(`new.name`):or(e.field.replace(/^\w+\./,``)),`:`,` `,o(`bdi`,{children:e.text})]})},`${e.versions} ${e.field}`))})}),t.value&&o(sc,{model:e,message:{...t.value,selected:null},onClose:()=>t.value=null})]})}
+;return e.type===`created`?[...t(n,`contact.`,e.contact),...t(n,`data.`,e.data)]:e.type===`joined`&&e.party.role===`customer`?t(n,``,{nick:e.party.nick}):e.type===`notice`&&e.kind===`nick`?t(n,``,{nick:e.nick}):e.type===`action`&&e.step===`ended`?t(n,``,{result:e.result}):e.type===`action`&&e.step===`proposed`?[...t(n,``,{arguments:e.arguments}),...t(n,`bound.`,e.bound)]:`cc`in e&&e.cc?t(n,``,{cc:e.cc.join(`, `)}):e.type===`data`?t(n,`data.`,e.set):[]}).filter(({text:e})=>/[^*]/.test(e))}(e.events.value)
+;return o(w,{children:[n.length>0&&o(c,{label:R(`redact.data`),icon:an,children:o(`div`,{class:`redact-values`,children:n.map(e=>o(b,{bare:!0,onClick:()=>t.value=e,children:o(`span`,{class:`cut`,children:[e.field===`nick`?R(`new.name`):or(e.field.replace(/^\w+\./,``)),`:`,` `,o(`bdi`,{children:e.text})]})},`${e.versions} ${e.field}`))})}),t.value&&o(ic,{model:e,message:{...t.value,selected:null},onClose:()=>t.value=null})]})}
 var G=([e])=>e?.type===`created`&&e.channel||``
-,K=e=>p(`GET /v1/sessions/{session}/channel`,{path:{session:e}})
-,dc=[`attachment_pending`,`reaction`,`opt_out_changed`,`resend_requested`]
-,el=new WeakMap
-;function tl(e){let{session:t,events:n,outbox:r}=e
-,i=el.get(e)??new an(()=>K(t))
-;el.set(e,i);
+,h=e=>p(`GET /v1/sessions/{session}/channel`,{path:{session:e}})
+,sc=[`attachment_pending`,`reaction`,`opt_out_changed`,`resend_requested`]
+,cc=new WeakMap
+;function lc(e){let{session:t,events:n,outbox:r}=e
+,i=cc.get(e)??new ut(()=>h(t))
+;cc.set(e,i);
 let a=G(n.value)
-,o=n.value.findLast(e=>M(e)!==null||dc.includes(e.type))
+,o=n.value.findLast(e=>T(e)!==null||sc.includes(e.type))
 ,s=r.value.findLast(({state:e})=>e===`refused`)
 ,c=a!==``&&!i.data.value&&!i.problem.value
-,l=dt(``)
+,l=ri(``)
 ;return a&&!(c&&l.current)&&(l.current=`${o?.seq} ${s?.n}`),A(()=>(a&&i.load(),()=>i.cancel()),[i,a,l.current]),c?void 0:i.data.value}
-var nl=e=>et(()=>C(()=>ua(e,ue.value)),[e]).value
-;function rl(e){let t=new Map
+var uc=e=>ei(()=>C(()=>(function(e,t){if(!e)return null;let{window:n,quota:r,opted_out:i}=e
+;return i?`optedOut`:n?!n.closes_at||Date.parse(n.closes_at)<=t?`window`:r?.left===0?`quota`:n.open?null:`window`:null})(e,at.value)),[e]).value
+;function dc(e){let t=new Map
 ,n=new Map
 ,r=(e,t)=>n.set(e,{...n.get(e),...t})
 ,i=new Map
@@ -180,261 +176,253 @@ let i=[...n.get(a(o.of))?.edits??[],o.seq]
 }else if(o.type===`message_deleted`&&o.retracted)r(o.of,{isRetracted:!0});
 else if(o.type===`message_deleted`){let e=a(o.of)
 ;t.set(e,{...o,seq:e,at:t.get(e)?.at??o.at})
-}else o.type===`reaction`?r(a(o.of),{reactions:il(n.get(a(o.of)),o)}):o.type===`attachment_failed`?r(o.of,{failure:o.why}):o.type===`notice`&&o.kind===`file`&&o.attachment!==void 0?(i.set(o.seq,o.attachment),r(o.attachment,{file:o})):(o.type===`file_gone`&&r(a(o.of),{isGone:!0}),t.set(o.seq,o));
+}else o.type===`reaction`?r(a(o.of),{reactions:el(n.get(a(o.of)),o)}):o.type===`attachment_failed`?r(o.of,{failure:o.why}):o.type===`notice`&&o.kind===`file`&&o.attachment!==void 0?(i.set(o.seq,o.attachment),r(o.attachment,{file:o})):(o.type===`file_gone`&&r(a(o.of),{isGone:!0}),t.set(o.seq,o));
 return{events:[...t.values()].sort((e,t)=>e.seq-t.seq),bySeq:t,amendments:n}}
-function il(e,{by:t,emoji:n}){let r=new Map(e?.reactions)
+function el(e,{by:t,emoji:n}){let r=new Map(e?.reactions)
 ;return n?r.set(t,n):r.delete(t),r}
 var q=[void 0,`sent`,`delivered`,`read`]
 ,J=(e,t)=>e&&q.indexOf(e)>q.indexOf(t)?e:t
-;function al(e){let t=new Map
-,n
-;for(let r
- of e){if(r.type===`delivery_target_added`&&r.kind===`channel`&&(n=r),!n||(ol(r,n.party)&&t.set(r.seq,{status:`sending`,position:r.seq}),!(`target`in r&&`of`in r)||r.target!==n.target))continue;let e=t.get(r.of)
-;r.type===`resend_requested`&&t.set(r.of,{status:`sending`,position:r.seq}),r.type===`delivery_recorded`&&e&&t.set(r.of,sl(e,r)),r.type===`delivery_status`&&cl(t,r)
-}let r=[...t.values()].find(({status:e})=>e===`retrying`)
-;for(let e
- of t.values())r&&e.status===`sending`&&e.position>r.position&&(e.isBlocked=!0);
-return t}
-function ol(e,t){let n=e.type===`message`||e.type===`notice`&&(e.kind===`url`||e.kind===`file`)
+;function tl(e,t){let n=e.type===`message`||e.type===`notice`&&(e.kind===`url`||e.kind===`file`)
 ,r=`external`in e&&e.external||`attachment`in e&&e.attachment!==void 0
 ,i=typeof e.audience==`object`?e.audience.only===t:e.audience===`all`
 ;return n&&i&&!r&&e.by!==t}
-function sl(e,t){let{outcome:n,more:r,reason:i,code:a}=t
+function nl(e,t){let{outcome:n,more:r,reason:i,code:a}=t
 ,o={...e,duplicated:e.duplicated||t.possibly_duplicated,fallback:e.fallback||t.fallback}
 ,s=n===`sent`?J(e.reached,`sent`):e.reached
 ;if(e.status===`failed`)return{...o,reached:s};let c=s!==void 0||o.duplicated||e.reason===`timeout`
 ;if(n===`skipped`&&c)return{...o,status:`skipped`,reason:`timeout`};let l={sent:r?`sending`:J(s,`sent`),unknown:`sending`,retrying:`retrying`,failed:`failed`,skipped:`skipped`}
 ;return{...o,status:l[n]??e.status,reached:s,reason:i,code:a}}
-function cl(e,t){let{of:n,status:r,reason:i,code:a}=t
+function rl(e,t){let{of:n,status:r,reason:i,code:a}=t
 ,o=e.get(n)
 ;if(o){if(r===`failed`)e.set(n,{...o,status:r,reason:i,code:a});
-else if(e.set(n,ll(o,r)),t.up_to)for(let[t,n]
-of e)n.position<o.position&&(n.status===`sent`||n.status===`delivered`)&&e.set(t,ll(n,r))
+else if(e.set(n,il(o,r)),t.up_to)for(let[t,n]
+of e)n.position<o.position&&(n.status===`sent`||n.status===`delivered`)&&e.set(t,il(n,r))
 }}
-function ll(e,t){let n=J(e.reached,t)
+function il(e,t){let n=J(e.reached,t)
 ;return(e.status===`failed`||e.status===`skipped`?!e.reached:q.some(t=>t===e.status))?{...e,status:n,reached:n,reason:void 0,code:void 0}:{...e,reached:n}}
-var ul=new WeakMap
-;function Y(e){let t=ul.get(e)??C(()=>{let{value:t}=e.events
+var al=new WeakMap
+;function Y(e){let t=al.get(e)??C(()=>{let{value:t}=e.events
 ,n=t[0]?.type===`created`?t[0].service:``
 ,r=G(t)
 ,i=!!r&&(E(r)?.kind===`email`||t.some(e=>e.type===`message`&&e.email))
-;return{...rl(t),channel:r,isEmail:i,service:n,deliveries:al(t)}})
-;return ul.set(e,t),t}
-var dl=[`referral_title`,`referral_text`,`referral_ref`,`intent`,`group`,`referral_type`,`referral_id`]
-,eu=[P,F,li,di,ui,`system.sent_by`]
-,tu=[`joined`,`left`,`away`,`back`,`idle_alert`,`closed`]
-,nu=[N,g]
-;function ru(e){return e.type===`data`?!nu.some(t=>t in e.set||e.removed?.includes(t)):!tu.includes(e.type)&&(e.type!==`notice`||e.kind!==`nick`)}
-function iu(e,t){if(Y(t).peek().isEmail&&!ru(e))return null;switch(e.type){case`message_deleted`:return R(`message.unsent`);case`attachment_pending`:return e.name||R(`file.unnamed`);case`data`:{if(e.set[`system.forwarded_to`])return R(`email.forwarded`);if(eu.some(t=>t in e.set||e.removed?.includes(t)))return null;let t=dl.flatMap(t=>e.set[`system.${t}`]??[]).slice(0,2)
+;return{...dc(t),channel:r,isEmail:i,service:n,deliveries:function(e){let t=new Map
+,n
+;for(let r
+ of e){if(r.type===`delivery_target_added`&&r.kind===`channel`&&(n=r),!n||(tl(r,n.party)&&t.set(r.seq,{status:`sending`,position:r.seq}),!(`target`in r&&`of`in r)||r.target!==n.target))continue;let e=t.get(r.of)
+;r.type===`resend_requested`&&t.set(r.of,{status:`sending`,position:r.seq}),r.type===`delivery_recorded`&&e&&t.set(r.of,nl(e,r)),r.type===`delivery_status`&&rl(t,r)
+}let r=[...t.values()].find(({status:e})=>e===`retrying`)
+;for(let e
+ of t.values())r&&e.status===`sending`&&e.position>r.position&&(e.isBlocked=!0);
+return t}(t)}})
+;return al.set(e,t),t}
+var ol=[`referral_title`,`referral_text`,`referral_ref`,`intent`,`group`,`referral_type`,`referral_id`]
+,sl=[P,F,li,di,rn,`system.sent_by`]
+,cl=[`joined`,`left`,`away`,`back`,`idle_alert`,`closed`]
+,ll=[N,M]
+;function ul(e,t){if(Y(t).peek().isEmail&&!function(e){return e.type===`data`?!ll.some(t=>t in e.set||e.removed?.includes(t)):!cl.includes(e.type)&&(e.type!==`notice`||e.kind!==`nick`)}(e))return null;switch(e.type){case`message_deleted`:return R(`message.unsent`);case`attachment_pending`:return e.name||R(`file.unnamed`);case`data`:{if(e.set[`system.forwarded_to`])return R(`email.forwarded`);if(sl.some(t=>t in e.set||e.removed?.includes(t)))return null;let t=ol.flatMap(t=>e.set[`system.${t}`]??[]).slice(0,2)
 ;return t.length>0?R(`event.entry`,{entry:t.map(x).join(` · `)}):void 0}case`opt_out_changed`:return R(e.opted_out?`event.optedOut`:`event.optedIn`);case`delivery_recorded`:{let n=t.events.peek().find(t=>t.type===`delivery_target_added`&&t.target===e.target)
 ;return n?.type!==`delivery_target_added`||n.kind!==`email`?null:e.outcome===`sent`?R(`event.emailed`):e.outcome===`retrying`?R(`event.emailDelayed`):e.reason===`unreachable`?R(`event.emailBounced`):e.outcome===`failed`?R(`event.emailFailed`):null}case`attachment_failed`:case`delivery_status`:case`delivery_target_added`:case`delivery_target_removed`:case`message_edited`:case`message_redacted`:case`reaction`:case`resend_requested`:case`superseded`:return null;default:e.type
 }}
-var au=new Map([[`whatsapp`,`WhatsApp`],[`messenger`,`Messenger`],[`instagram`,`Instagram`],[`x`,`X`]])
-;function X(e,t){if(!(`external`in e&&e.external))return ar(e,t);let n=au.get(E(Y(t).peek().channel)?.kind)
+var dl=new Map([[`whatsapp`,`WhatsApp`],[`messenger`,`Messenger`],[`instagram`,`Instagram`],[`x`,`X`]])
+;function X(e,t){if(!(`external`in e&&e.external))return ar(e,t);let n=dl.get(E(Y(t).peek().channel)?.kind)
 ;return n?R(`message.fromApp`,{app:n}):R(`message.fromOtherApp`)}
-var ou=16
-,su=new Map
-;function cu(e,t){let n=`${e} ${t}`
-,r=su.get(n)??ni(e,t).finally(()=>su.delete(n))
-;return su.set(n,r),r}
-async function lu(t,n){let r=t.files?.through||(e.peek()?``:t.session)
-;for(let e=t
+var eu=16
+,tu=new Map
+;function nu(e,t){let n=`${e} ${t}`
+,r=tu.get(n)??ni(e,t).finally(()=>tu.delete(n))
+;return tu.set(n,r),r}
+async function ru(e,t){let n=e.files?.through||(l.peek()?``:e.session)
+;for(let r=e
 ,i=0
-;i<ou;i+=1){let[t]=e.events.peek()
-,i=t?.type===`created`&&t.reopens
-;if(!i)break;e=await cu(i,r).catch(e=>{if(r&&e instanceof on&&!e.retryable)return cu(i,``);throw e});
-let a=e.events.peek().find(e=>e.id===n)
-;if(a)return{model:e,seq:a.type===`delivery_recorded`?a.of:a.seq}}return null}
-function uu({model:e,seq:t}){let{bySeq:n,amendments:r}=Y(e).value
+;i<eu;i+=1){let[e]=r.events.peek()
+,i=e?.type===`created`&&e.reopens
+;if(!i)break;r=await nu(i,n).catch(e=>{if(n&&e instanceof ct&&!e.retryable)return nu(i,``);throw e});
+let a=r.events.peek().find(e=>e.id===t)
+;if(a)return{model:r,seq:a.type===`delivery_recorded`?a.of:a.seq}}return null}
+function iu({model:e,seq:t}){let{bySeq:n,amendments:r}=Y(e).value
 ,i=n.get(t)
 ,a=i?.type===`attachment_pending`?r.get(t)?.file??i:i
 ,s=e.party(i?.by)
-;return o(`blockquote`,{class:`quote`,children:[o(`span`,{class:`unseen`,children:[R(`quote.label`),` `]}),s?.nick&&o(`b`,{children:dr(s)}),o(`span`,{class:`cut`,dir:`auto`,children:(a&&(M(a)??iu(a,e)))??R(`quote.missing`)})]})}
-function du({model:e,id:t}){let{data:n}=O(()=>lu(e,t),`${e.session} ${t}`)
-;return o(uu,{...n.value??{model:e,seq:0}})}
-var ed=/^Email from (\S+)( \(not verified\))?\n\n/
-,td=6e4
+;return o(`blockquote`,{class:`quote`,children:[o(`span`,{class:`unseen`,children:[R(`quote.label`),` `]}),s?.nick&&o(`b`,{children:dr(s)}),o(`span`,{class:`cut`,dir:`auto`,children:(a&&(T(a)??ul(a,e)))??R(`quote.missing`)})]})}
+function au({model:e,id:t}){let{data:n}=O(()=>ru(e,t),`${e.session} ${t}`)
+;return o(iu,{...n.value??{model:e,seq:0}})}
+var ou=/^Email from (\S+)( \(not verified\))?\n\n/
+,su=6e4
 ,Z=e=>`envelope`in e?e.envelope:void 0
-,nd=e=>e.kind===`message`||e.kind===`file`||e.kind===`line`&&e.event.type===`attachment_pending`
-,rd=(e,t)=>e.type===`note`||e.audience!==`all`||t.party(e.by)?.role===`customer`
-;function id(e,t){if(Z(e)||e.type===`message`&&e.email)return!0;let n=e.by===void 0&&!e.by_staff&&!e.by_integration
-;return e.type===`note`?n&&ed.test(e.text):e.audience===`all`&&Y(t).peek().isEmail}
-function ad(e,t,n){let[{event:r}]=e
+,cu=e=>e.kind===`message`||e.kind===`file`||e.kind===`line`&&e.event.type===`attachment_pending`
+,lu=(e,t)=>e.type===`note`||e.audience!==`all`||t.party(e.by)?.role===`customer`
+;function uu(e,t){if(Z(e)||e.type===`message`&&e.email)return!0;let n=e.by===void 0&&!e.by_staff&&!e.by_integration
+;return e.type===`note`?n&&ou.test(e.text):e.audience===`all`&&Y(t).peek().isEmail}
+function du(e,t,n){let[{event:r}]=e
 ,i=Z(r)
 ;if(i||Z(t))return t.seq<r.seq+(i?.parts??0);let a=t.by===r.by&&t.by_staff===r.by_staff&&t.audience===r.audience
-;if(rd(r,n))return a&&t.at===r.at&&t.seq===r.seq+e.length;let o=({seq:e})=>Y(n).peek().deliveries.get(e)?.status===`sent`
-;return a&&o(r)&&o(t)&&Date.parse(t.at)-Date.parse(r.at)<td}
-function od(e,t){let n=[]
-;for(let r
- of e){let e=r.linked?.model??t
-,i=n.findLast(({kind:e})=>e!==`new`)
-,a=(i?.linked?.model??t)===e?i?.parts:void 0
-;nd(r)?a&&ad(a,r.event,e)?a.push(r):n.push(id(r.event,e)?{...r,parts:[r]}:r):n.push(r)
-}return n}
-function sd(e,t){let n=t=>`of`in t&&e.some(({seq:e})=>e===t.of)
+;if(lu(r,n))return a&&t.at===r.at&&t.seq===r.seq+e.length;let o=({seq:e})=>Y(n).peek().deliveries.get(e)?.status===`sent`
+;return a&&o(r)&&o(t)&&Date.parse(t.at)-Date.parse(r.at)<su}
+function ed(e,t){let n=t=>`of`in t&&e.some(({seq:e})=>e===t.of)
 ,r=t.find(e=>e.type===`message_redacted`&&n(e))
 ,i=t.find(e=>e.type===`delivery_recorded`&&e.outcome===`sent`&&n(e))
 ;if(r)return i&&i.seq<r.seq?`redacted`:`hidden`;if(e.some(e=>`masked`in e))return t.some(({type:e})=>e===`stopped`)?`hidden`:`masked`}
-function cd(e,t){let n={}
+function td(e,t){let n={}
 ;for(let r
  of e.events.peek()){if(t&&r.at>t)break;if(r.type===`created`&&Object.assign(n,r.data),r.type===`data`){Object.assign(n,r.set);
 for(let e
  of r.removed??[])delete n[e]
 }}return n}
-function ld(e,t){let n=Z(e)
+function nd(e,t){let n=Z(e)
 ;if(n)return n;let r={from:``,from_name:``,to:[],cc:[],bcc:[],subject:``}
-;if(e.type===`note`)return{...r,from:ed.exec(e.text)?.[1]??``};let i=cd(t,e.at)
+;if(e.type===`note`)return{...r,from:ou.exec(e.text)?.[1]??``};let i=td(t,e.at)
 ,a=i[`customer.subject`]??``
-;return rd(e,t)?{...r,subject:a,to:I(i[F]),cc:I(i[P])}:{...r,subject:a,cc:`cc`in e&&e.cc||[]}}
-function ud({event:e,failure:t}){let n=t&&(`file.failed.${t}`in L?t:`unavailable`)
+;return lu(e,t)?{...r,subject:a,to:I(i[F]),cc:I(i[P])}:{...r,subject:a,cc:`cc`in e&&e.cc||[]}}
+function rd({event:e,failure:t}){let n=t&&(`file.failed.${t}`in L?t:`unavailable`)
 ;return o(w,{children:[o(`p`,{class:`row`,children:[o(m,{size:`large`}),o(`span`,{class:`cut`,dir:`auto`,children:e.name||R(`file.unnamed`)}),e.bytes!==void 0&&o(`span`,{class:`soft`,children:oe(e.bytes)})]}),o(`p`,{class:`small-text ${n?`trouble`:`soft`}`,children:R(n?`file.failed.${n}`:`file.pending`)})]})}
-function dd({model:e,seq:t,name:n}){let r=k(``)
+function id({model:e,seq:t,name:n}){let r=k(``)
 ,i=k(!1)
-,a=dt(null)
+,a=ri(null)
 ,s=n=>e.files?.link(t,n).then(e=>r.value=e.playable?`${e.url}${n?`#${Date.now()}`:``}`:``,()=>r.value=``)
 ;return A(()=>void s(!1),[t]),i.value?o(`p`,{class:`small-text soft`,children:R(`file.unplayable`)}):r.value?o(`audio`,{controls:!0,preload:`metadata`,src:r.value,"aria-label":n,onError:({currentTarget:e})=>{i.value=a.current!==null,a.current={time:e.currentTime,wasPlaying:!e.paused},i.value||s(!0)
 },onLoadedData:({currentTarget:e})=>{let t=a.current
 ;a.current=null,t&&(e.currentTime=t.time),t?.wasPlaying&&e.play().catch(()=>{})
 }}):null}
-var ef=e=>er(e)!==e.text
-,tf=e=>e.type===`message`&&e.new_text?[...e.text].slice(0,e.new_text.start).join(``):``
-;function nf(e){if(e.kind!==`message`||e.event.type!==`message`)return e;let{new_text:t,...n}=e.event
-;return{...e,event:n}}
-function rf({isUnfolded:e}){return o(b,{bare:!0,small:!0,class:`quote-toggle`,"aria-expanded":e.value,onClick:()=>e.value=!e.value,children:R(e.value?`email.fold`:`email.unfold`)})}
-var af={sending:y,retrying:y,sent:l,delivered:f,read:f,skipped:dn,failed:i}
-;function of({delivery:e,lacksReceipts:t,hasSendDelay:n,onResend:i,onCancel:a}){let{status:s,reached:c,reason:l,code:u,duplicated:d,fallback:f,isBlocked:p}=e
-,m=af[s]
-,h=s===`sent`&&t
-,g=s===`failed`
-,_=l&&`reason.${l}`in L?R(`reason.${l}`):``
-;return o(w,{children:[f&&o(`span`,{children:R(`status.fallback`)}),d&&c&&o(`span`,{children:[o(r,{size:`small`}),` `,R(`status.duplicated`)]}),g&&c&&c!==`sent`&&o(`span`,{children:R(`status.${c}`)}),o(`span`,{class:`delivery ${s}`,title:h?R(`status.final`):u&&R(`status.code`,{code:u}),children:[o(m,{size:`small`}),` `,R(`status.${s}`),_&&`${s===`retrying`?`.`:`:`} ${_}`,h&&o(`span`,{class:`unseen`,children:[`. `,R(`status.final`)]})]}),g&&i&&o(b,{small:!0,onClick:i,children:R(`status.resend`)}),(s===`retrying`||p||n&&s===`sending`)&&a&&o(b,{small:!0,onClick:a,children:R(`status.cancel`)})]})}
-var sf=at(async()=>(await S(async()=>{let{ActionLine:e}=await import(`./actions-ActionLine.js`)
+var ad=e=>er(e)!==e.text
+,od=e=>e.type===`message`&&e.new_text?[...e.text].slice(0,e.new_text.start).join(``):``
+;function sd({isUnfolded:e}){return o(b,{bare:!0,small:!0,class:`quote-toggle`,"aria-expanded":e.value,onClick:()=>e.value=!e.value,children:R(e.value?`email.fold`:`email.unfold`)})}
+var cd={sending:y,retrying:y,sent:t,delivered:r,read:r,skipped:dn,failed:i}
+;function ld({delivery:e,lacksReceipts:t,hasSendDelay:n,onResend:r,onCancel:i}){let{status:a,reached:s,reason:c,code:l,duplicated:u,fallback:d,isBlocked:p}=e
+,m=cd[a]
+,K=a===`sent`&&t
+,M=a===`failed`
+,_=c&&`reason.${c}`in L?R(`reason.${c}`):``
+;return o(w,{children:[d&&o(`span`,{children:R(`status.fallback`)}),u&&s&&o(`span`,{children:[o(f,{size:`small`}),` `,R(`status.duplicated`)]}),M&&s&&s!==`sent`&&o(`span`,{children:R(`status.${s}`)}),o(`span`,{class:`delivery ${a}`,title:K?R(`status.final`):l&&R(`status.code`,{code:l}),children:[o(m,{size:`small`}),` `,R(`status.${a}`),_&&`${a===`retrying`?`.`:`:`} ${_}`,K&&o(`span`,{class:`unseen`,children:[`. `,R(`status.final`)]})]}),M&&r&&o(b,{small:!0,onClick:r,children:R(`status.resend`)}),(a===`retrying`||p||n&&a===`sending`)&&i&&o(b,{small:!0,onClick:i,children:R(`status.cancel`)})]})}
+var ud=lt(async()=>(await S(async()=>{let{ActionLine:e}=await import(`./actions-ActionLine.js`)
 ;return{ActionLine:e}},__vite__mapDeps([0,1,2,3,4,5,6,7,8]),import.meta.url)).ActionLine)
-,Q=rn({})
-;function cf({card:e,...t}){let{row:n,model:r}=t
+,Q=ui({})
+;function dd({card:e,...t}){let{row:n,model:r}=t
 ,i=D(Q)
 ,a=e?.isUnfolded??{value:!1}
-;if(n.kind===`line`&&n.folded)return o(uf,{...t,rows:n.folded});if(n.kind===`line`&&n.event.type===`action`)return o(sf,{model:r,event:n.event});let s=n.kind===`line`&&(n.event.type===`attachment_pending`||n.event.type===`message_deleted`)
-;if(!(`event`in n)||n.kind===`line`&&!s&&!(i.onRedact&&cc(n.event)))return o(lr,{...t});let{event:c}=n
+;if(n.kind===`line`&&n.folded)return o(tf,{...t,rows:n.folded});if(n.kind===`line`&&n.event.type===`action`)return o(ud,{model:r,event:n.event});let s=n.kind===`line`&&(n.event.type===`attachment_pending`||n.event.type===`message_deleted`)
+;if(!(`event`in n)||n.kind===`line`&&!s&&!(i.onRedact&&ac(n.event)))return o(lr,{...t});let{event:c}=n
 ,{amendments:l,deliveries:u,channel:d}=Y(r).value
 ,f=c.type===`message_deleted`
 ,p=!f&&l.get(c.seq)||{}
 ,m=u.get(c.seq)
-,h=r.party(c.by)?.role===`customer`&&!(`external`in c&&c.external)
-,g=n.kind===`file`?n.event:p.file
+,K=r.party(c.by)?.role===`customer`&&!(`external`in c&&c.external)
+,M=n.kind===`file`?n.event:p.file
 ,_=d!==``&&c.audience===`all`
-,v=i.Below&&h&&o(i.Below,{model:r,event:c})
-;if(e?.isReplaced)return o(`div`,{class:`entry`,children:v});let ee=[`entry`,h?`inbound`:`outbound`,_&&`on-channel`,p.isRetracted&&`retracted`]
-;return o(`div`,{class:ee.filter(Boolean).join(` `),"data-status":m?.status,children:[`reply_to`in c&&c.reply_to!==void 0&&o(uu,{model:r,seq:c.reply_to}),`reply_to_id`in c&&c.reply_to_id&&o(du,{model:r,id:c.reply_to_id}),o(`div`,{class:`entry-row`,children:[g?o(ep,{file:g,model:r,isGone:p.isGone===!0}):s?o(np,{event:c,model:r,amendment:p}):e?.body||o(lr,{...t,row:a.value?nf(n):n}),i.onQuote&&_&&!f&&o(b,{bare:!0,small:!0,class:`entry-action`,icon:it,iconLabel:R(`message.reply`),onClick:()=>i.onQuote?.(c.seq)}),i.canWrite&&!d&&!p.isRetracted&&c.type===`message`&&r.isMine(c.by)&&o(ap,{event:c,model:r}),i.onRedact&&o(ip,{event:c,amendment:p,isUnfolded:a.value,onRedact:i.onRedact})]}),p.caption&&o(tp,{text:p.caption}),v,!e&&o(`div`,{class:`entry-notes`,children:[o(rp,{event:c,amendment:p}),o(lf,{model:r,seq:c.seq})]})]})}
-function lf({model:e,seq:t}){let n=D(Q)
+,ee=i.Below&&K&&o(i.Below,{model:r,event:c})
+;if(e?.isReplaced)return o(`div`,{class:`entry`,children:ee});let v=[`entry`,K?`inbound`:`outbound`,_&&`on-channel`,p.isRetracted&&`retracted`]
+;return o(`div`,{class:v.filter(Boolean).join(` `),"data-status":m?.status,children:[`reply_to`in c&&c.reply_to!==void 0&&o(iu,{model:r,seq:c.reply_to}),`reply_to_id`in c&&c.reply_to_id&&o(au,{model:r,id:c.reply_to_id}),o(`div`,{class:`entry-row`,children:[M?o(rf,{file:M,model:r,isGone:p.isGone===!0}):s?o(of,{event:c,model:r,amendment:p}):e?.body||o(lr,{...t,row:a.value?function(e){if(e.kind!==`message`||e.event.type!==`message`)return e;let{new_text:t,...n}=e.event
+;return{...e,event:n}}(n):n}),i.onQuote&&_&&!f&&o(b,{bare:!0,small:!0,class:`entry-action`,icon:ln,iconLabel:R(`message.reply`),onClick:()=>i.onQuote?.(c.seq)}),i.canWrite&&!d&&!p.isRetracted&&c.type===`message`&&r.isMine(c.by)&&o(lf,{event:c,model:r}),i.onRedact&&o(cf,{event:c,amendment:p,isUnfolded:a.value,onRedact:i.onRedact})]}),p.caption&&o(af,{text:p.caption}),ee,!e&&o(`div`,{class:`entry-notes`,children:[o(sf,{event:c,amendment:p}),o(ef,{model:r,seq:c.seq})]})]})}
+function ef({model:e,seq:t}){let n=D(Q)
 ,r=Y(e).value.deliveries.get(t)
-;return r?o(of,{delivery:r,lacksReceipts:n.lacksReceipts===!0,hasSendDelay:n.hasSendDelay===!0,onResend:n.canWrite?()=>df(e,`resend`,t):void 0,onCancel:n.canWrite?()=>df(e,`retract`,t):void 0}):null}
-function uf({rows:e,...t}){return o(`details`,{class:`events`,children:[o(`summary`,{children:a(`event.folded`,{count:e.length})}),e.map(e=>o(cf,{...t,row:e},e.key))]})}
-function df(e,t,n){if(!(e instanceof lt))return;let r=e.thread.outbox.find(({frame:e})=>e.op===t&&e.seq===n)
+;return r?o(ld,{delivery:r,lacksReceipts:n.lacksReceipts===!0,hasSendDelay:n.hasSendDelay===!0,onResend:n.canWrite?()=>nf(e,`resend`,t):void 0,onCancel:n.canWrite?()=>nf(e,`retract`,t):void 0}):null}
+function tf({rows:e,...t}){return o(`details`,{class:`events`,children:[o(`summary`,{children:a(`event.folded`,{count:e.length})}),e.map(e=>o(dd,{...t,row:e},e.key))]})}
+function nf(e,t,n){if(!(e instanceof ue))return;let r=e.thread.outbox.find(({frame:e})=>e.op===t&&e.seq===n)
 ;r&&r.state!==`refused`||(r&&e.withdraw(r),e.thread.post({op:t,seq:n}))
 }
-function ep({file:e,model:t,isGone:n}){return o(ir,{event:e,model:t,isGone:n,isStaff:!0,author:X(e,t),whisper:ti(e,t),children:!n&&e.mime.startsWith(`audio/`)&&o(dd,{model:t,seq:e.seq,name:e.name})})}
-function tp({text:e}){return o(`div`,{class:`entry-row`,children:o(`div`,{class:`message theirs customer`,children:o(`div`,{class:`what`,children:o(`p`,{class:`text`,dir:`auto`,children:o(ur,{text:e})})})})})}
-function np({event:e,model:t,amendment:n}){return o(`div`,{class:`message placeholder last theirs ${t.party(e.by)?.role??`system`}`,"data-seq":e.seq,children:[o(`div`,{class:`what`,children:e.type===`attachment_pending`?o(w,{children:[o(`p`,{class:`author`,children:X(e,t)}),o(ud,{event:e,failure:n.failure})]}):o(`p`,{class:`text soft`,children:R(`message.unsent`)})}),o(`span`,{class:`at`,children:o(`time`,{dateTime:e.at,title:ne(e.at),children:d(e.at)})})]})}
-function rp({event:e,amendment:{reactions:t,isEdited:n,isRetracted:r}}){return o(w,{children:[[...t??[]].map(([e,t])=>o(`span`,{class:`reaction`,children:[o(`span`,{class:`unseen`,children:[R(`message.reaction`),` `]}),t]},e)),n&&o(`span`,{children:R(`message.edited`)}),r&&o(`span`,{children:R(`message.retracted`)}),e.type===`message`&&e.template&&o(`span`,{children:R(`message.template`,{name:ln(e.template.key)})})]})}
-function ip({event:e,amendment:t,isUnfolded:n,onRedact:r}){let i=cc(e,t)
-;return i?o(b,{bare:!0,small:!0,class:`entry-action`,icon:ut,iconLabel:R(`message.redact`),onMouseDown:e=>e.preventDefault(),onClick:({currentTarget:t})=>r({...i,selected:ac(t.closest(`.entry`),n?``:tf(e))})}):null}
-function ap({event:e,model:t}){let n=k(!1)
+function rf({file:e,model:t,isGone:n}){return o(ir,{event:e,model:t,isGone:n,isStaff:!0,author:X(e,t),whisper:nn(e,t),children:!n&&e.mime.startsWith(`audio/`)&&o(id,{model:t,seq:e.seq,name:e.name})})}
+function af({text:e}){return o(`div`,{class:`entry-row`,children:o(`div`,{class:`message theirs customer`,children:o(`div`,{class:`what`,children:o(`p`,{class:`text`,dir:`auto`,children:o(ur,{text:e})})})})})}
+function of({event:e,model:t,amendment:n}){return o(`div`,{class:`message placeholder last theirs ${t.party(e.by)?.role??`system`}`,"data-seq":e.seq,children:[o(`div`,{class:`what`,children:e.type===`attachment_pending`?o(w,{children:[o(`p`,{class:`author`,children:X(e,t)}),o(rd,{event:e,failure:n.failure})]}):o(`p`,{class:`text soft`,children:R(`message.unsent`)})}),o(`span`,{class:`at`,children:o(`time`,{dateTime:e.at,title:ne(e.at),children:d(e.at)})})]})}
+function sf({event:e,amendment:{reactions:t,isEdited:n,isRetracted:r}}){return o(w,{children:[[...t??[]].map(([e,t])=>o(`span`,{class:`reaction`,children:[o(`span`,{class:`unseen`,children:[R(`message.reaction`),` `]}),t]},e)),n&&o(`span`,{children:R(`message.edited`)}),r&&o(`span`,{children:R(`message.retracted`)}),e.type===`message`&&e.template&&o(`span`,{children:R(`message.template`,{name:it(e.template.key)})})]})}
+function cf({event:e,amendment:t,isUnfolded:n,onRedact:r}){let i=ac(e,t)
+;return i?o(b,{bare:!0,small:!0,class:`entry-action`,icon:an,iconLabel:R(`message.redact`),onMouseDown:e=>e.preventDefault(),onClick:({currentTarget:t})=>r({...i,selected:nc(t.closest(`.entry`),n?``:od(e))})}):null}
+function lf({event:e,model:t}){let n=k(!1)
 ,r=k(0)
 ,i=se(Y(t).peek().service)?.retract_within_s??0
 ,a=Date.parse(e.at)+i*1e3
 ,s=i>0&&r.value!==a?a-ot.now():0
 ;return A(()=>{let e=s>0?setTimeout(()=>r.value=a,s):void 0
-;return()=>clearTimeout(e)},[a]),s<=0?null:o(b,{bare:!n.value,small:!0,class:`entry-action`,onClick:()=>{n.value&&df(t,`retract`,e.seq),n.value=!n.value
+;return()=>clearTimeout(e)},[a]),s<=0?null:o(b,{bare:!n.value,small:!0,class:`entry-action`,onClick:()=>{n.value&&nf(t,`retract`,e.seq),n.value=!n.value
 },onBlur:()=>n.value=!1,children:R(n.value?`message.retractSure`:`message.retract`)})}
-var op=48
-,sp=e=>e.type===`linked`&&[`merged_from`,`forward_answered`,`reopens`].includes(e.relation)
-;async function cp(e,t){for(let n
- of new Set([``,t]))try{return await ni(e,n)}catch(e){if(!(e instanceof on)||e.retryable)throw e}return null}
-async function lp(e,t){let n=[]
+var uf=48
+,df=e=>e.type===`linked`&&[`merged_from`,`forward_answered`,`reopens`].includes(e.relation)
+;async function ep(e,t){for(let n
+ of new Set([``,t]))try{return await ni(e,n)}catch(e){if(!(e instanceof ct)||e.retryable)throw e}return null}
+async function tp(e,t){let n=[]
 ,r=new Set([e.session])
 ,i=[e]
 ;for(let{session:e,events:a}
 of i)for(let o
- of a.peek().filter(sp)){if(r.has(o.linked_session)||r.size>op)continue;let a=await cp(o.linked_session,t)
+ of a.peek().filter(df)){if(r.has(o.linked_session)||r.size>uf)continue;let a=await ep(o.linked_session,t)
 ,s=a?.events.peek().some(t=>t.type===`linked`&&t.relation===`merged_into`&&t.linked_session===e)
 ;(o.relation!==`merged_from`||s!==!1)&&(r.add(o.linked_session),n.push({link:o,model:a}),a&&i.push(a))
 }return n}
-var up=2e3
-,dp=e=>e.type===`message_redacted`||`masked`in e
-;function em(e,t){let n=k([])
-,r=e.events.value.findLast(sp)
-,i=r&&JSON.stringify(e.events.value.filter(dp))
-;return A(()=>{if(!r)return;let i=new an(()=>lp(e,t))
+var np=2e3
+,rp=e=>e.type===`message_redacted`||`masked`in e
+;function ip(e,t){let n=k([])
+,r=e.events.value.findLast(df)
+,i=r&&JSON.stringify(e.events.value.filter(rp))
+;return A(()=>{if(!r)return;let i=new ut(()=>tp(e,t))
 ,a=i.data.subscribe(e=>{e&&(n.value=e)
 })
-,o=()=>!i.data.peek()?.some(({link:e})=>e.linked_session===r.linked_session)
-,s=setTimeout(()=>o()&&void i.load(),up)
-;return i.load(),()=>{clearTimeout(s),a(),i.cancel()
+,o=setTimeout(()=>!i.data.peek()?.some(({link:e})=>e.linked_session===r.linked_session)&&void i.load(),np)
+;return i.load(),()=>{clearTimeout(o),a(),i.cancel()
 }},[e,t,r?.seq,i]),n}
-function tm(e){return e.events.peek().map(e=>e.type===`data`?e.set:e.type===`created`?e.data:void 0).flatMap(e=>e?.[`customer.subject`]||[]).at(0)??``}
-function nm({link:e,model:t}){if(!t)return[{kind:`line`,key:e.linked_session,event:e,text:R(`linked.unreadable`)}];let n=R(`linked.${e.relation}`,{subject:x(tm(t))})
+function ap({link:e,model:t}){if(!t)return[{kind:`line`,key:e.linked_session,event:e,text:R(`linked.unreadable`)}];let n=R(`linked.${e.relation}`,{subject:x(t.events.peek().map(e=>e.type===`data`?e.set:e.type===`created`?e.data:void 0).flatMap(e=>e?.[`customer.subject`]||[]).at(0)??``)})
 ;return cr(Y(t).peek().events,{model:t,describe:e=>e.type===`attachment_pending`?e.name??``:null}).filter(({kind:e})=>e!==`day`).map(e=>({...e,key:`${t.session}.${e.key}`,linked:{model:t,label:n}}))}
-function rm(e,t){if(t.length===0)return e;let n=[...e.filter(({kind:e})=>e!==`day`),...t.flatMap(nm)]
+var op=[`data`,`identified`,`queued`,`joined`,`left`,`away`,`back`,`assigned`,`transferred`,`inbox_changed`,`parked`,`unparked`,`reply_deadline_missed`,`concluded`,`disposition`,`stopped`]
+,sp=e=>e?.kind===`line`&&op.includes(e.event.type)
+,cp=lt(async()=>(await S(async()=>{let{Card:e}=await import(`./cards-Card.js`)
+;return{Card:e}},__vite__mapDeps([9,1,2,3,4,5,10]),import.meta.url)).Card)
+;function lp({model:e,describe:t=dt,canWrite:n,onQuote:r,Below:i,prefersText:a,through:s=``,...c}){let{session:l}=e
+,{channel:u}=Y(e).value
+,d=ei(()=>C(()=>Y(e).value.events),[e])
+,f=ti((e,n)=>{let r=ul(e,n)
+;return r===void 0?t(e,n):r},[t])
+,{data:p}=O(async()=>u?h(l):null,`${l} ${u}`)
+,m=p.value?.capabilities!=null&&!p.value.receipts
+,K=p.value?.kind===`email`
+,M=ip(e,s)
+,_=k(null)
+,v=tc(e)?t=>_.value={model:e,message:t}:void 0
+;return o(Q.Provider,{value:{canWrite:n,onQuote:r,Below:i,prefersText:a,lacksReceipts:m,hasSendDelay:K,onRedact:v},children:[o(et,{...c,model:e,events:d,Row:dp,fold:t=>function(e){let t=[]
+;for(let n
+ of e){let r=t.at(-1)
+;sp(r)&&sp(n)&&n!==e.at(-1)?t[t.length-1]={...r,folded:[...r.folded??[r],n]}:t.push(n)
+}return t}(function(e,t){let n=[]
+;for(let r
+ of e){let e=r.linked?.model??t
+,i=n.findLast(({kind:e})=>e!==`new`)
+,a=(i?.linked?.model??t)===e?i?.parts:void 0
+;cu(r)?a&&du(a,r.event,e)?a.push(r):n.push(uu(r.event,e)?{...r,parts:[r]}:r):n.push(r)
+}return n}(function(e,t){if(t.length===0)return e;let n=[...e.filter(({kind:e})=>e!==`day`),...t.flatMap(ap)]
 ,r=e=>{let t=n[e]
 ;return t?`event`in t?t.event.at:r(e+1):``}
 ,i=n.map((e,t)=>({row:e,at:r(t)})).sort((e,t)=>Date.parse(e.at)-Date.parse(t.at))
 ;return i.flatMap(({row:e,at:t},n)=>{let r=i[n-1]
-,a=!r||v(r.at,t)!==0
+,a=!r||ee(r.at,t)!==0
 ,{linked:o}=e
 ,s=o&&!a&&r.row.linked?.model===o.model?{...e,linked:{...o,label:``}}:e
-;return a?[{kind:`day`,key:`d${e.key}`,at:t},s]:[s]})}
-var im=[`data`,`identified`,`queued`,`joined`,`left`,`away`,`back`,`assigned`,`transferred`,`inbox_changed`,`parked`,`unparked`,`reply_deadline_missed`,`concluded`,`disposition`,`stopped`]
-,am=e=>e?.kind===`line`&&im.includes(e.event.type)
-;function om(e){let t=[]
-;for(let n
- of e){let r=t.at(-1)
-;am(r)&&am(n)&&n!==e.at(-1)?t[t.length-1]={...r,folded:[...r.folded??[r],n]}:t.push(n)
-}return t}
-var sm=at(async()=>(await S(async()=>{let{Card:e}=await import(`./cards-Card.js`)
-;return{Card:e}},__vite__mapDeps([9,1,2,3,4,5,10]),import.meta.url)).Card)
-;function cm({model:e,describe:t=ri,canWrite:n,onQuote:r,Below:i,prefersText:a,through:s=``,...c}){let{session:l}=e
-,{channel:u}=Y(e).value
-,d=et(()=>C(()=>Y(e).value.events),[e])
-,f=tn((e,n)=>{let r=iu(e,n)
-;return r===void 0?t(e,n):r},[t])
-,{data:p}=O(async()=>u?K(l):null,`${l} ${u}`)
-,m=p.value?.capabilities!=null&&!p.value.receipts
-,h=p.value?.kind===`email`
-,g=em(e,s)
-,_=k(null)
-,v=ic(e)?t=>_.value={model:e,message:t}:void 0
-;return o(Q.Provider,{value:{canWrite:n,onQuote:r,Below:i,prefersText:a,lacksReceipts:m,hasSendDelay:h,onRedact:v},children:[o(ei,{...c,model:e,events:d,Row:um,fold:t=>om(od(rm(t,g.value),e)),limit:lm,describe:f,author:X,whisper:(e,t)=>ti(e.event,t),original:sr}),_.value&&o(sc,{..._.value,onClose:()=>_.value=null})]})}
-function lm(e){let t=[...e.querySelectorAll(`article.email-card, .message:not(.email-card *)`)].at(-1)
+;return a?[{kind:`day`,key:`d${e.key}`,at:t},s]:[s]})}(t,M.value),e)),limit:up,describe:f,author:X,whisper:(e,t)=>nn(e.event,t),original:sr}),_.value&&o(ic,{..._.value,onClose:()=>_.value=null})]})}
+function up(e){let t=[...e.querySelectorAll(`article.email-card, .message:not(.email-card *)`)].at(-1)
 ;if(t?.matches(`.email-card:not(.sent)`))return e.scrollTop+t.getBoundingClientRect().top-e.getBoundingClientRect().top-8}
-function um(e){let{linked:t,parts:n}=e.row
+function dp(e){let{linked:t,parts:n}=e.row
 ,{prefersText:r}=D(Q)
 ,{model:i}=t??e
-,a=n?o(sm,{...e,model:i,parts:n}):o(cf,{...e,model:i})
+,a=n?o(cp,{...e,model:i,parts:n}):o(dd,{...e,model:i})
 ;return t?o(`div`,{class:`linked-entry`,children:[t.label&&o(`p`,{class:`small-text soft`,children:t.label}),o(Q.Provider,{value:{prefersText:r},children:a})]}):a}
-function dm({frame:e}){return e.template?R(`message.template`,{name:ln(e.template)}):e.op===`resend`?R(`status.resend`):e.op===`retract`?R(`message.retract`):void 0}
-var eh=`system.sample`
-,th=t(!1)
-,nh=e=>e.some(e=>e.type===`created`&&eh in e.data||e.type===`data`&&eh in e.set)
-,rh=20
-,ih=5
-,ah=3
-,oh=200
+function em({frame:e}){return e.template?R(`message.template`,{name:it(e.template)}):e.op===`resend`?R(`status.resend`):e.op===`retract`?R(`message.retract`):void 0}
+var tm=`system.sample`
+,nm=e(!1)
+,rm=e=>e.some(e=>e.type===`created`&&tm in e.data||e.type===`data`&&tm in e.set)
+,im=20
+,am=5
+,om=3
+,sm=200
 ;function $(e){let t=e.flatMap(e=>e.type===`joined`&&e.party.role===`customer`?[e.party]:[])
-,n=rl(e).events.filter(M)
+,n=dc(e).events.filter(T)
 ,r=n.filter(e=>t.some(({party:t})=>t===e.by))
-,i=ii(e)
+,i=nt(e)
 ,a=r.find(e=>!(`answer`in e&&e.answer))??(i&&n[0])
 ,o=e.map(e=>e.type===`created`?e.data:e.type===`data`?e.set:void 0).find(e=>e?.[`customer.subject`])?.[`customer.subject`]??i?.[`import.subject`]??``
-,s=((a&&M(a))??``).slice(0,oh)
-;return{nick:t[0]?.nick??``,subject:o,text:s,isSample:nh(e)}}
-async function sh(e,t){let n=[]
+,s=((a&&T(a))??``).slice(0,sm)
+;return{nick:t[0]?.nick??``,subject:o,text:s,isSample:rm(e)}}
+async function cm(e,t){let n=[]
 ;for(let r=0
 ,i=0
-;r<ih&&t();r+=1){let t=await p(`GET /v1/sessions/{session}/events`,{path:{session:e},query:{from:i,limit:rh,wait:0}})
+;r<am&&t();r+=1){let t=await p(`GET /v1/sessions/{session}/events`,{path:{session:e},query:{from:i,limit:im,wait:0}})
 ;if(n.push(...t.events),!t.more||$(n).text)break;i=t.next
 }return $(n)}
-var ch=[]
-;function lh(e,t){let n=(ch.length<ah?Promise.resolve():ch.shift()??Promise.resolve()).then(()=>un(()=>sh(e,t))).catch(()=>null)
-;return ch.push(n),n}
-export{di as $,us as A,ro as B,K as C,rc as D,uc as E,ns as F,V as G,oo as H,ts as I,R as J,B as K,es as L,cs as M,W as N,ds as O,as as P,li as Q,uo as R,G as S,tl as T,ao as U,io as V,H as W,ui as X,L as Y,P as Z,sd as _,cm as a,ta as at,X as b,cf as c,oi as ct,rf as d,N as et,ef as f,ld as g,Z as h,th as i,ea as it,ss as j,ls as k,Q as l,cd as m,$ as n,I as nt,dm as o,ci as ot,ed as p,ra as q,nh as r,na as rt,em as s,si as st,lh as t,F as tt,lf as u,rd as v,nl as w,Y as x,uu as y,co as z};
+var lm=[]
+;function um(e,t){let n=(lm.length<om?Promise.resolve():lm.shift()??Promise.resolve()).then(()=>un(()=>cm(e,t))).catch(()=>null)
+;return lm.push(n),n}
+export{di as $,cs as A,to as B,h as C,ec as D,oc as E,es as F,V as G,io as H,uo as I,R as J,B as K,lo as L,os as M,W as N,ls as O,rs as P,li as Q,co as R,G as S,lc as T,ro as U,no as V,H as W,rn as X,L as Y,P as Z,ed as _,lp as a,ta as at,X as b,dd as c,oi as ct,sd as d,N as et,ad as f,nd as g,Z as h,nm as i,ea as it,as as j,ss as k,Q as l,td as m,$ as n,I as nt,em as o,ci as ot,ou as p,ra as q,rm as r,na as rt,ip as s,si as st,um as t,F as tt,ef as u,lu as v,uc as w,Y as x,iu as y,oo as z};

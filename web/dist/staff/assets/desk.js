@@ -1,2 +1,2 @@
-import{En as e,Er as t,Gr as n,li as r}from"./shared.js";import{n as i,t as a}from"./work.js";var o=document.getElementById(`page`)
-;window.parent===window&&a(),await n(navigator.languages,t),o&&r(e(i,{}),o);
+import{En as e,Er as a,Gr as i,li as r}from"./shared.js";import{n,t}from"./work.js";var o=document.getElementById(`page`)
+;window.parent===window&&t(),await i(navigator.languages,a),o&&r(e(n,{}),o);

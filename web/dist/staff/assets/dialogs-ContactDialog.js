@@ -1,8 +1,8 @@
-import{$n as e,Dr as t,En as n,Tt as r,Ur as i,ft as a,vt as o,wt as s,xt as c}from"./shared.js";import{a as l,d as u,n as d,u as f}from"./contacts.js";import{i as p,n as m}from"./labels.js";function h({summary:s,conversation:l,actions:u,onOpen:d,onClose:h}){let{busy:v,error:y,run:b}=a()
-,x=async e=>{await b(()=>f(e,s.contact_id))&&h()
+import{$n as e,Dr as t,En as f,Tt as r,Ur as p,ft as l,vt as o,wt as s,xt as c}from"./shared.js";import{a,d,n,u}from"./contacts.js";import{i,n as m}from"./labels.js";function h({summary:s,conversation:a,actions:d,onOpen:n,onClose:h}){let{busy:v,error:y,run:b}=l()
+,x=async e=>{await b(()=>u(e,s.contact_id))&&h()
 }
-;return n(c,{label:m(s),class:`form-dialog contact-dialog`,onClose:h,children:[e.value?n(g,{id:s.contact_id,actions:u,onOpen:d}):n(_,{summary:s,actions:u}),n(`div`,{class:`contact-section`,children:[n(o,{text:y.value}),n(`div`,{class:`row actions`,children:[n(r,{onClick:h,children:t(`form.close`)}),l&&n(r,{disabled:v.value,onClick:()=>void x(l.session),children:n(`span`,{class:`cut`,children:p(`link.named`,{name:i(l.name)})})})]})]})]})}
-function g({id:e,actions:t,onOpen:r}){return n(d,{contact:u(e),actions:t,onOpen:r})}
+;return f(c,{label:m(s),class:`form-dialog contact-dialog`,onClose:h,children:[e.value?f(g,{id:s.contact_id,actions:d,onOpen:n}):f(_,{summary:s,actions:d}),f(`div`,{class:`contact-section`,children:[f(o,{text:y.value}),f(`div`,{class:`row actions`,children:[f(r,{onClick:h,children:t(`form.close`)}),a&&f(r,{disabled:v.value,onClick:()=>void x(a.session),children:f(`span`,{class:`cut`,children:i(`link.named`,{name:p(a.name)})})})]})]})]})}
+function g({id:e,actions:t,onOpen:r}){return f(n,{contact:d(e),actions:t,onOpen:r})}
 function _({summary:e,actions:t}){let r=m(e)
-;return n(`section`,{class:`contact-section`,children:[n(`div`,{class:`row who`,children:[n(s,{name:r,class:`big`}),n(`div`,{class:`grow`,children:[n(`h2`,{dir:`auto`,children:r}),n(`p`,{class:`small-text soft`,children:e.names.slice(1).map(i).join(`, `)})]})]}),n(`div`,{class:`contact-actions`,children:t}),n(`dl`,{class:`facts`,children:n(l,{identifiers:e.identifiers})}),n(`p`,{class:`small-text soft`,children:p(`summaryOnly`)})]})}
+;return f(`section`,{class:`contact-section`,children:[f(`div`,{class:`row who`,children:[f(s,{name:r,class:`big`}),f(`div`,{class:`grow`,children:[f(`h2`,{dir:`auto`,children:r}),f(`p`,{class:`small-text soft`,children:e.names.slice(1).map(p).join(`, `)})]})]}),f(`div`,{class:`contact-actions`,children:t}),f(`dl`,{class:`facts`,children:f(a,{identifiers:e.identifiers})}),f(`p`,{class:`small-text soft`,children:i(`summaryOnly`)})]})}
 export{h as ContactDialog};

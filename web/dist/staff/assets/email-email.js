@@ -1,46 +1,44 @@
-import{a as e,i as t,n,o as r,r as i,t as a}from"./Recipients.js";import{En as o,Et as s,Mn as c,Nn as l,Tt as u,ci as d,ei as f,fr as p,ft as m,j as h,qr as g,yt as _}from"./shared.js";import{A as v,G as y,I as b,J as x,L as S,M as C,N as w,R as T,U as E,W as D,j as O,k,s as A,x as j,z as M}from"./channels.js";import{C as N,_ as P}from"./work.js";import{T as F,a as I}from"./talk.js";var L=e=>e.getAll(`forward`).map(String)
-;function R(e,t,n){let r=L(e)
-;n.change({included:r});
-let i=r.map(e=>e.split(` `))
-,a=e=>({session:e,messages:i.filter(([t])=>t===e).map(([,e])=>Number(e))})
-,o=[...new Set(i.map(([e])=>e))].filter(e=>e!==t).map(a)
-;return{...a(t),...o.length>0&&{related:o}}}
-function z(e){let{amendments:t}=j(e).value
-;return e.events.value.flatMap(n=>{let{isRetracted:r,isGone:i}=t.get(`attachment`in n&&n.attachment||n.seq)??{}
-,a=n.type===`message`||n.type===`notice`&&n.kind===`file`&&n.here
-,o=n.type===`message`?j(e).value.events.find(({seq:e})=>e===n.seq):n
-,s=a&&n.audience===`all`&&!r&&!i&&o&&F(o)
-;return s?[{model:e,event:n,text:s}]:[]})}
-var B=({events:e})=>e.value.find(e=>e.type===`created`)?.forwarded_from
-;function V({model:e,through:t,draft:n}){let r=f(()=>e.events.peek().at(-1)?.seq??0,[e])
-,i=[...A(e,t).value.flatMap(({model:e})=>e??[]),e].flatMap(z).sort((e,t)=>Date.parse(e.event.at)-Date.parse(t.event.at))
-;return o(`fieldset`,{class:`options forwarded`,children:[o(`legend`,{children:x(`new.include`)}),o(`div`,{class:`scrolls`,children:i.map(({model:t,event:i,text:a})=>{let s=`${t.session} ${i.seq}`
-,c=t.party(i.by)?.role===`customer`&&B(t)===B(e)&&(t!==e||i.seq<=r)
-;return o(`label`,{class:`option`,children:[o(`input`,{type:`checkbox`,name:`forward`,value:s,checked:n.options.included?.includes(s)??c,onChange:({currentTarget:{form:e}})=>e&&n.change({included:L(new FormData(e))})}),o(`span`,{class:`grow`,children:[o(`span`,{class:`quoted`,dir:`auto`,children:a}),o(`span`,{class:`small-text soft`,children:I(i,t)})]})]},s)})})]})}
-function H(e,t,n){return e.code===`session_open`?x(t?`new.openSubject`:`new.open`):e.status===422&&e.field===`to`&&t?x(`new.badAddress`):e.status===422&&e.field===`forward`?x(`new.badSelection`):e.code===`not_allowed`&&e.field===`to`?x(`new.blocked`):P(e,n)}
-var U=({forward:e,identifiers:t})=>e?`session.${e.model.session}.draft.forward`:`session.new.to.${t[0]?.value??``}`
-;function W({desk:e,recipient:n}){let{forward:f}=n
-,g=C(l.value?.channels,n)
-,y=new N(e.store,U(n))
-,{options:b}=y
-,T=b.nick??h(n.name)
-,E=g.find(e=>e.channel===b.channel)??v(g,n)
-,D=!!E&&O(E)
-,{busy:A,error:j,run:M}=m(e=>H(e,D,y))
-;if(!E)return null;let{subject:P=f?.subject?`Fwd: ${f.subject}`:``}=b
-,F=b.to?.[E.channel]??k(E,n)
-,I=D?E.channel:``
-,L=()=>e.newMessage.value=null
-;return o(_,{title:x(f?`email.forward`:`new.title`),action:x(`new.send`),disabled:A.value,error:j.value,onSubmit:r=>{let i=D&&F!==k(E,n)?void 0:T.trim()||void 0
-,a={channel:E.channel,to:F,nick:i,...r.has(`template`)&&S(r),...D&&{subject:P,cc:y.copies({}).cc},...f&&{forward:R(r,f.model.session,y)}}
-;M(async()=>{let r=await t(e,y,{route:`POST /v1/sessions`,channel:I,fields:a})
-;e.newMessage.peek()===n&&L(),e.showAssigned(r)
+import{a as e,i as t,n,o as i,r,t as b}from"./Recipients.js";import{En as o,Et as v,Mn as c,Nn as l,Tt as u,ci as d,ei as f,fr as p,ft as m,j,qr as g,yt as P}from"./shared.js";import{A,G as y,I,J as h,L,M,N,R,U,W,j as O,k,s,x,z}from"./channels.js";import{C,_}from"./work.js";import{T,a}from"./talk.js";var S=e=>e.getAll(`forward`).map(String)
+;function F(e){let{amendments:t}=x(e).value
+;return e.events.value.flatMap(n=>{let{isRetracted:i,isGone:r}=t.get(`attachment`in n&&n.attachment||n.seq)??{}
+,b=n.type===`message`||n.type===`notice`&&n.kind===`file`&&n.here
+,o=n.type===`message`?x(e).value.events.find(({seq:e})=>e===n.seq):n
+,v=b&&n.audience===`all`&&!i&&!r&&o&&T(o)
+;return v?[{model:e,event:n,text:v}]:[]})}
+var w=({events:e})=>e.value.find(e=>e.type===`created`)?.forwarded_from
+;function B({model:e,through:t,draft:n}){let i=f(()=>e.events.peek().at(-1)?.seq??0,[e])
+,r=[...s(e,t).value.flatMap(({model:e})=>e??[]),e].flatMap(F).sort((e,t)=>Date.parse(e.event.at)-Date.parse(t.event.at))
+;return o(`fieldset`,{class:`options forwarded`,children:[o(`legend`,{children:h(`new.include`)}),o(`div`,{class:`scrolls`,children:r.map(({model:t,event:r,text:b})=>{let v=`${t.session} ${r.seq}`
+,c=t.party(r.by)?.role===`customer`&&w(t)===w(e)&&(t!==e||r.seq<=i)
+;return o(`label`,{class:`option`,children:[o(`input`,{type:`checkbox`,name:`forward`,value:v,checked:n.options.included?.includes(v)??c,onChange:({currentTarget:{form:e}})=>e&&n.change({included:S(new FormData(e))})}),o(`span`,{class:`grow`,children:[o(`span`,{class:`quoted`,dir:`auto`,children:b}),o(`span`,{class:`small-text soft`,children:a(r,t)})]})]},v)})})]})}
+var V=({forward:e,identifiers:t})=>e?`session.${e.model.session}.draft.forward`:`session.new.to.${t[0]?.value??``}`
+;function H({desk:e,recipient:n}){let{forward:f}=n
+,g=M(l.value?.channels,n)
+,y=new C(e.store,V(n))
+,{options:I}=y
+,R=I.nick??j(n.name)
+,U=g.find(e=>e.channel===I.channel)??A(g,n)
+,W=!!U&&O(U)
+,{busy:s,error:x,run:z}=m(e=>(function(e,t,n){return e.code===`session_open`?h(t?`new.openSubject`:`new.open`):e.status===422&&e.field===`to`&&t?h(`new.badAddress`):e.status===422&&e.field===`forward`?h(`new.badSelection`):e.code===`not_allowed`&&e.field===`to`?h(`new.blocked`):_(e,n)})(e,W,y))
+;if(!U)return null;let{subject:T=f?.subject?`Fwd: ${f.subject}`:``}=I
+,a=I.to?.[U.channel]??k(U,n)
+,F=W?U.channel:``
+,w=()=>e.newMessage.value=null
+;return o(P,{title:h(f?`email.forward`:`new.title`),action:h(`new.send`),disabled:s.value,error:x.value,onSubmit:i=>{let r=W&&a!==k(U,n)?void 0:R.trim()||void 0
+,b={channel:U.channel,to:a,nick:r,...i.has(`template`)&&L(i),...W&&{subject:T,cc:y.copies({}).cc},...f&&{forward:function(e,t,n){let i=S(e)
+;n.change({included:i});
+let r=i.map(e=>e.split(` `))
+,b=e=>({session:e,messages:r.filter(([t])=>t===e).map(([,e])=>Number(e))})
+,o=[...new Set(r.map(([e])=>e))].filter(e=>e!==t).map(b)
+;return{...b(t),...o.length>0&&{related:o}}}(i,f.model.session,y)}}
+;z(async()=>{let i=await t(e,y,{route:`POST /v1/sessions`,channel:F,fields:b})
+;e.newMessage.peek()===n&&w(),e.showAssigned(i)
 })
-},onClose:L,extra:(y.text.value||y.files.length>0)&&o(u,{bare:!0,disabled:A.value,onClick:()=>{y.clear(),p(),L()
-},children:r(`discard`)}),children:[o(s,{label:x(`new.channel`),value:E.channel,choices:g.map(e=>({value:e.channel,label:c(e.channel)})),onChange:({currentTarget:e})=>{y.change({channel:e.value}),j.value=``
-}}),o(s,{label:x(w(E)?`new.phone`:D?`new.to`:`new.address`),value:F,required:!0,dir:`ltr`,autocomplete:`off`,onInput:({currentTarget:e})=>y.change({to:{...b.to,[E.channel]:e.value}})}),D?o(d,{children:[o(`div`,{class:`channel-status email-header`,children:o(a,{draft:y,channel:I,to:F,isSending:A.value})}),o(s,{label:x(`new.subject`),value:P,required:!0,autocomplete:`off`,onInput:({currentTarget:e})=>y.change({subject:e.value})})]}):o(s,{label:x(`new.name`),hint:x(`new.optional`),value:T,autocomplete:`off`,onInput:({currentTarget:e})=>y.change({nick:e.value})}),f&&o(V,{model:f.model,through:f.through,draft:y}),o(K,{channel:E,name:T.trim(),text:y.text.value,children:o(i,{draft:y,label:x(`new.message`),channel:I,customer:F,isBusy:A.value})},E.channel)]})}
-var G=({templates:e},t)=>e.map(({defaults:e,...n})=>({...n,values:Array.from({length:M(n.text)},(n,r)=>T(e[r]??``,t))}))
-;function K({channel:e,name:t,text:n,children:r}){let i=e.templates.length>0
-,a=g(i&&e.has_window)
-;return o(d,{children:[i&&o(`fieldset`,{class:`switch first-message`,children:[o(`legend`,{class:`unseen`,children:x(`new.kind`)}),[!0,!1].map(e=>o(`label`,{children:[o(`input`,{type:`radio`,name:`kind`,checked:a.value===e,onChange:()=>a.value=e}),x(e?`template.open`:`new.text`)]},e))]}),a.value?o(b,{templates:G(e,t)}):o(d,{children:[r,o(`p`,{class:`channel-status`,children:[e.has_window&&o(`span`,{children:x(`new.needsWindow`)}),D(e.kind)&&o(E,{text:y(n,e.kind)})]})]})]})}
-export{e as EmailBox,W as NewMessage,n as ReplyRecipients};
+},onClose:w,extra:(y.text.value||y.files.length>0)&&o(u,{bare:!0,disabled:s.value,onClick:()=>{y.clear(),p(),w()
+},children:i(`discard`)}),children:[o(v,{label:h(`new.channel`),value:U.channel,choices:g.map(e=>({value:e.channel,label:c(e.channel)})),onChange:({currentTarget:e})=>{y.change({channel:e.value}),x.value=``
+}}),o(v,{label:h(N(U)?`new.phone`:W?`new.to`:`new.address`),value:a,required:!0,dir:`ltr`,autocomplete:`off`,onInput:({currentTarget:e})=>y.change({to:{...I.to,[U.channel]:e.value}})}),W?o(d,{children:[o(`div`,{class:`channel-status email-header`,children:o(b,{draft:y,channel:F,to:a,isSending:s.value})}),o(v,{label:h(`new.subject`),value:T,required:!0,autocomplete:`off`,onInput:({currentTarget:e})=>y.change({subject:e.value})})]}):o(v,{label:h(`new.name`),hint:h(`new.optional`),value:R,autocomplete:`off`,onInput:({currentTarget:e})=>y.change({nick:e.value})}),f&&o(B,{model:f.model,through:f.through,draft:y}),o(D,{channel:U,name:R.trim(),text:y.text.value,children:o(r,{draft:y,label:h(`new.message`),channel:F,customer:a,isBusy:s.value})},U.channel)]})}
+var E=({templates:e},t)=>e.map(({defaults:e,...n})=>({...n,values:Array.from({length:z(n.text)},(n,i)=>R(e[i]??``,t))}))
+;function D({channel:e,name:t,text:n,children:i}){let r=e.templates.length>0
+,b=g(r&&e.has_window)
+;return o(d,{children:[r&&o(`fieldset`,{class:`switch first-message`,children:[o(`legend`,{class:`unseen`,children:h(`new.kind`)}),[!0,!1].map(e=>o(`label`,{children:[o(`input`,{type:`radio`,name:`kind`,checked:b.value===e,onChange:()=>b.value=e}),h(e?`template.open`:`new.text`)]},e))]}),b.value?o(I,{templates:E(e,t)}):o(d,{children:[i,o(`p`,{class:`channel-status`,children:[e.has_window&&o(`span`,{children:h(`new.needsWindow`)}),W(e.kind)&&o(U,{text:y(n,e.kind)})]})]})]})}
+export{e as EmailBox,H as NewMessage,n as ReplyRecipients};

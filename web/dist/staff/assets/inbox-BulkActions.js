@@ -1,43 +1,43 @@
-import{A as e,An as t,Bn as n,C as r,Cn as i,D as a,En as o,Et as s,Ft as c,Gn as l,Nn as u,T as d,Tt as f,Vn as p,_ as m,b as h,ci as g,ii as _,oi as v,qr as y,ri as b,yt as x,zt as S}from"./shared.js";import{B as C,I as w,K as T,N as E,a as D,c as O,i as k,o as A,r as j,s as M,z as N}from"./work.js";var P=[1,4,24]
+import{A as e,An as t,Bn as n,C as j,Cn as k,D,En as A,Et as M,Ft as O,Gn as l,Nn as u,T,Tt as f,Vn as p,_,b,ci as g,ii as m,oi as v,qr as y,ri as h,yt as x,zt as S}from"./shared.js";import{B,I,K as d,N,a,c,i,o,r,s,z}from"./work.js";var P=[1,4,24]
 ,F=100
-,I=36e5
+,w=36e5
 ;function L({desk:e}){let{bulk:t}=e
 ,{value:n}=e.lists.listed
-,i=new Set(t.selected.value)
-,a=n.filter(({session:e})=>i.has(e))
-;_(()=>{a.length<t.selected.peek().length&&(t.selected.value=a.map(({session:e})=>e))
+,k=new Set(t.selected.value)
+,D=n.filter(({session:e})=>k.has(e))
+;m(()=>{D.length<t.selected.peek().length&&(t.selected.value=D.map(({session:e})=>e))
 },[n]);
-let s=y(!1)
-,c=async()=>{s.value=!0,await e.lists.readRest(),await new Promise(e=>setTimeout(e));
-let n=N.value===`mine`&&!E(r.value)
-,i=e.lists.listed.value.map(({session:e})=>e).filter(t=>n||!e.isActive(t))
-;t.selected.value.length>0&&t.select(i,!0),s.value=!1
+let M=y(!1)
+,O=async()=>{M.value=!0,await e.lists.readRest(),await new Promise(e=>setTimeout(e));
+let n=z.value===`mine`&&!N(j.value)
+,k=e.lists.listed.value.map(({session:e})=>e).filter(t=>n||!e.isActive(t))
+;t.selected.value.length>0&&t.select(k,!0),M.value=!1
 }
 ,[l,u]=v(null)
-,d=async n=>{u(null),await t.run(l?.entries??a,N.peek()===`all`?M(n):n),e.lists.refresh()
+,T=async n=>{u(null),await t.run(l?.entries??D,z.peek()===`all`?s(n):n),e.lists.refresh()
 }
-;return o(g,{children:[a.length>0&&o(`div`,{class:`list-tools`,children:[o(`div`,{class:`row`,children:[o(`b`,{class:`grow`,children:C(`selected`,{count:a.length})}),o(f,{bare:!0,small:!0,onClick:c,children:C(`select.all`)}),o(f,{bare:!0,small:!0,icon:S,iconLabel:C(`select.none`),onClick:()=>t.clear()})]}),o(R,{entries:a,isBusy:t.isRunning||s.value,onRun:d,onOpen:e=>u({Dialog:e,entries:a})})]}),l&&o(l.Dialog,{entries:l.entries,onRun:d,onClose:()=>u(null)}),o(H,{bulk:t,onChange:()=>e.lists.refresh()})]})}
-function R({entries:e,isBusy:n,onRun:r,onOpen:i}){let a=!n&&e.some(({status:e})=>e!==`closed`)
-,s=!n&&e.some(({status:e})=>e!==`closed`&&e!==`follow_up`)
-;return o(`div`,{class:`row`,role:`group`,"aria-label":C(`actions`),children:[o(f,{small:!0,disabled:!s,onClick:()=>r(O),children:C(`take`)}),o(f,{small:!0,disabled:!s,onClick:()=>i(z),children:C(`assign`)}),t().length>0&&o(f,{small:!0,disabled:!s,onClick:()=>i(B),children:C(`tag`)}),o(f,{small:!0,disabled:!a,onClick:()=>i(V),children:C(`close`)}),e.every(({inbox:e})=>e)&&o(f,{small:!0,disabled:!a,onClick:()=>r(A),children:C(`spam`)})]})}
-function z({entries:e,onRun:t,onClose:n}){let r=y(``)
-,i=h(r.value)
-,c=w(u.value)
-,l=a(c,r.value)
+;return A(g,{children:[D.length>0&&A(`div`,{class:`list-tools`,children:[A(`div`,{class:`row`,children:[A(`b`,{class:`grow`,children:B(`selected`,{count:D.length})}),A(f,{bare:!0,small:!0,onClick:O,children:B(`select.all`)}),A(f,{bare:!0,small:!0,icon:S,iconLabel:B(`select.none`),onClick:()=>t.clear()})]}),A(R,{entries:D,isBusy:t.isRunning||M.value,onRun:T,onOpen:e=>u({Dialog:e,entries:D})})]}),l&&A(l.Dialog,{entries:l.entries,onRun:T,onClose:()=>u(null)}),A(H,{bulk:t,onChange:()=>e.lists.refresh()})]})}
+function R({entries:e,isBusy:n,onRun:j,onOpen:k}){let D=!n&&e.some(({status:e})=>e!==`closed`)
+,M=!n&&e.some(({status:e})=>e!==`closed`&&e!==`follow_up`)
+;return A(`div`,{class:`row`,role:`group`,"aria-label":B(`actions`),children:[A(f,{small:!0,disabled:!M,onClick:()=>j(c),children:B(`take`)}),A(f,{small:!0,disabled:!M,onClick:()=>k(E),children:B(`assign`)}),t().length>0&&A(f,{small:!0,disabled:!M,onClick:()=>k(C),children:B(`tag`)}),A(f,{small:!0,disabled:!D,onClick:()=>k(V),children:B(`close`)}),e.every(({inbox:e})=>e)&&A(f,{small:!0,disabled:!D,onClick:()=>j(o),children:B(`spam`)})]})}
+function E({entries:e,onRun:t,onClose:n}){let j=y(``)
+,k=b(j.value)
+,O=I(u.value)
+,l=D(O,j.value)
 ,f=u.value?.agents.find(e=>l&&`agent`in l.target&&e.agent===l.target.agent)
 ,p=e.filter(({inbox:e})=>!e)
 ,g=p.filter(({status:e})=>e!==`parked`).length
-,_=y(0)
-,v=f&&g>0?_.value:0
-,b=f?m(f):``
-;return o(x,{title:C(`assign.title`,{count:e.length}),action:C(`assign`),disabled:!l,onSubmit:()=>l&&t(k(l,v*I)),onClose:n,children:[o(d,{name:`target`,label:T(`transfer.to`),empty:i,choices:c,text:r.value,onText:e=>r.value=e}),f&&g>0&&o(s,{label:C(`assign.how`),value:String(v),choices:[0,...P].map(e=>({value:String(e),label:C(e?`assign.keep`:`assign.offer`,{count:e})})),onChange:({currentTarget:e})=>_.value=Number(e.value)}),v>0&&o(`p`,{class:`soft`,children:C(`assign.kept`)}),f&&g<p.length&&o(`p`,{class:`soft`,children:C(`assign.hint`)}),o(`p`,{class:`availability`,role:`status`,children:b||p.length>0&&(!f||g>0&&v===0)&&l?.warning})]})}
-function B({entries:e,onRun:n,onClose:r}){return o(x,{title:C(`tag.title`,{count:e.length}),action:T(`tags.add`),onSubmit:e=>n(j(String(e.get(`tag`)))),onClose:r,children:o(s,{name:`tag`,label:C(`tag.name`),choices:t().map(e=>({value:e,label:l(e)}))})})}
-function V({entries:e,onRun:t,onClose:r}){let i=e.filter(({status:e})=>e!==`follow_up`).map(({service:e})=>p(e)?.dispositions??[])
-,a=[...new Set(i.flat())].filter(e=>i.every(t=>t.length===0||t.includes(e)))
-;return o(x,{title:C(`close.title`,{count:e.length}),action:C(`close`),onSubmit:e=>t(D(String(e.get(`disposition`)??``))),onClose:r,children:[o(`p`,{children:C(`close.hint`)}),a.length>0&&o(s,{name:`disposition`,label:T(`finish.result`),emptyLabel:C(`close.none`),choices:a.map(e=>({value:e,label:n(e)}))})]})}
-function H({bulk:t,onChange:n}){let r=b(null)
-,[a,s]=[t.total.value,t.results.value]
-,[l,u]=[s.filter(({isDone:e})=>e),s.filter(({isDone:e})=>!e)]
-;return _(()=>{document.activeElement?.matches(`body, .list-tools button`)&&r.current?.focus()
-},[s]),a===0?null:o(`section`,{ref:r,class:`bulk-results`,"aria-label":C(`results`),tabIndex:-1,children:[o(`div`,{class:`row`,children:[o(`b`,{class:`grow`,role:`status`,children:t.isRunning?C(`results.running`,{number:s.length+1,total:a}):C(`results.done`,{done:l.length,total:a})}),s.some(({isUndoable:e})=>e)&&o(f,{small:!0,onClick:()=>t.undo().then(n),children:C(`undo`)}),o(f,{bare:!0,small:!0,icon:S,iconLabel:C(`results.hide`),disabled:t.isRunning,onClick:()=>t.total.value=0})]}),o(`ul`,{children:[...u,...l.slice(0,F)].map(({entry:{session:t,nick:n},isDone:r,text:a})=>o(`li`,{class:r?``:`failed`,children:[o(r?c:i,{}),o(`span`,{children:[o(`bdi`,{children:e(n,t)}),`: `,a]})]},t))})]})}
+,m=y(0)
+,v=f&&g>0?m.value:0
+,h=f?_(f):``
+;return A(x,{title:B(`assign.title`,{count:e.length}),action:B(`assign`),disabled:!l,onSubmit:()=>l&&t(i(l,v*w)),onClose:n,children:[A(T,{name:`target`,label:d(`transfer.to`),empty:k,choices:O,text:j.value,onText:e=>j.value=e}),f&&g>0&&A(M,{label:B(`assign.how`),value:String(v),choices:[0,...P].map(e=>({value:String(e),label:B(e?`assign.keep`:`assign.offer`,{count:e})})),onChange:({currentTarget:e})=>m.value=Number(e.value)}),v>0&&A(`p`,{class:`soft`,children:B(`assign.kept`)}),f&&g<p.length&&A(`p`,{class:`soft`,children:B(`assign.hint`)}),A(`p`,{class:`availability`,role:`status`,children:h||p.length>0&&(!f||g>0&&v===0)&&l?.warning})]})}
+function C({entries:e,onRun:n,onClose:j}){return A(x,{title:B(`tag.title`,{count:e.length}),action:d(`tags.add`),onSubmit:e=>n(r(String(e.get(`tag`)))),onClose:j,children:A(M,{name:`tag`,label:B(`tag.name`),choices:t().map(e=>({value:e,label:l(e)}))})})}
+function V({entries:e,onRun:t,onClose:j}){let k=e.filter(({status:e})=>e!==`follow_up`).map(({service:e})=>p(e)?.dispositions??[])
+,D=[...new Set(k.flat())].filter(e=>k.every(t=>t.length===0||t.includes(e)))
+;return A(x,{title:B(`close.title`,{count:e.length}),action:B(`close`),onSubmit:e=>t(a(String(e.get(`disposition`)??``))),onClose:j,children:[A(`p`,{children:B(`close.hint`)}),D.length>0&&A(M,{name:`disposition`,label:d(`finish.result`),emptyLabel:B(`close.none`),choices:D.map(e=>({value:e,label:n(e)}))})]})}
+function H({bulk:t,onChange:n}){let j=h(null)
+,[D,M]=[t.total.value,t.results.value]
+,[l,u]=[M.filter(({isDone:e})=>e),M.filter(({isDone:e})=>!e)]
+;return m(()=>{document.activeElement?.matches(`body, .list-tools button`)&&j.current?.focus()
+},[M]),D===0?null:A(`section`,{ref:j,class:`bulk-results`,"aria-label":B(`results`),tabIndex:-1,children:[A(`div`,{class:`row`,children:[A(`b`,{class:`grow`,role:`status`,children:t.isRunning?B(`results.running`,{number:M.length+1,total:D}):B(`results.done`,{done:l.length,total:D})}),M.some(({isUndoable:e})=>e)&&A(f,{small:!0,onClick:()=>t.undo().then(n),children:B(`undo`)}),A(f,{bare:!0,small:!0,icon:S,iconLabel:B(`results.hide`),disabled:t.isRunning,onClick:()=>t.total.value=0})]}),A(`ul`,{children:[...u,...l.slice(0,F)].map(({entry:{session:t,nick:n},isDone:j,text:D})=>A(`li`,{class:j?``:`failed`,children:[A(j?O:k,{}),A(`span`,{children:[A(`bdi`,{children:e(n,t)}),`: `,D]})]},t))})]})}
 export{L as BulkBar};

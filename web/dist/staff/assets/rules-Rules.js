@@ -1,30 +1,30 @@
-import{En as e,Tt as t,_n as n,an as r,ci as i,cn as a,ft as o,kt as s,pt as c,qr as l,vt as u,xn as d,yn as f,zt as p}from"./shared.js";import{i as m,t as h}from"./catalog.js";import{F as g,_,a as v,d as y,k as b,q as x}from"./words.js";import{a as S,n as C,t as w}from"./Link.js";import{t as T}from"./name.js";import{t as E}from"./Loaded.js";import{t as D}from"./Prose.js";import{t as O}from"./Sheet.js";import{t as k}from"./Tile.js";import{i as A,t as j}from"./NewEntry.js";import{d as M,f as N,i as P,l as F,r as I,u as L}from"./rules.js";var R=`rule`
-,z=[{id:`refunds`,icon:n,field:`assign`,values:{}},{id:`share`,icon:r,field:`assign`,values:{when:`entered`}},{id:`overdue`,icon:s,field:`mention`,values:{when:`overdue`}},{id:`notices`,icon:f,field:`from`,values:{when:`entered`,dismiss:!0}}]
+import{En as e,Tt as t,_n as C,an as I,ci as m,cn as v,ft as o,kt as s,pt as c,qr as g,vt as L,xn as y,yn as N,zt as p}from"./shared.js";import{i,t as h}from"./catalog.js";import{F,_,a,d,k,q}from"./words.js";import{a as S,n,t as w}from"./Link.js";import{t as T}from"./name.js";import{t as E}from"./Loaded.js";import{t as D}from"./Prose.js";import{t as O}from"./Sheet.js";import{t as b}from"./Tile.js";import{i as A,t as j}from"./NewEntry.js";import{d as M,f,i as P,l,r,u}from"./rules.js";var R=`rule`
+,z=[{id:`refunds`,icon:C,field:`assign`,values:{}},{id:`share`,icon:I,field:`assign`,values:{when:`entered`}},{id:`overdue`,icon:s,field:`mention`,values:{when:`overdue`}},{id:`notices`,icon:N,field:`from`,values:{when:`entered`,dismiss:!0}}]
 ,B=({values:e})=>Number(e.order??100)
-;async function V(e){let t=await b(R,{cursor:e})
-,n=t.entries.map(({name:e,values:n})=>({section:R,name:e,version:t.version,base:n}))
-;return t.cursor?[...n,...await V(t.cursor)]:n}
-function H(){let n=S()
-,r=c(V,``,_.value)
-,s=m(...I)
-,f=l(!1)
-,{error:b,run:H}=o(v)
-,U=h(r.data.value??[],n.entries.value)(R).toSorted((e,t)=>B(e)-B(t)||(e.name<t.name?-1:1))
+;async function V(e){let t=await k(R,{cursor:e})
+,C=t.entries.map(({name:e,values:C})=>({section:R,name:e,version:t.version,base:C}))
+;return t.cursor?[...C,...await V(t.cursor)]:C}
+function H(){let C=S()
+,I=c(V,``,_.value)
+,s=i(...r)
+,N=g(!1)
+,{error:k,run:H}=o(a)
+,U=h(I.data.value??[],C.entries.value)(R).toSorted((e,t)=>B(e)-B(t)||(e.name<t.name?-1:1))
 ,W=Math.max(0,...U.map(B))+10
-,G=async(e,t)=>{let r=await A(n,R,T(R,e))
-;return n.put(r,{title:e,order:W,...t}),r.name}
-,K=async()=>{let e=[await L(n,N(`example.refunds.tag`))]
-;return await G(N(`example.refunds.first`),{when:`message`,words:F(N(`example.refunds.words`)),add_tags:e}),G(N(`example.refunds.second`),{when:`entered`,has_tags:e,order:W+10})}
-,q=async({id:e,field:t,values:n})=>{let r=N(e===`overdue`?`example.overdue.title`:`example.${e}`)
-;C({section:R,name:await(e===`refunds`?K():G(r,n)),field:t})
+,G=async(e,t)=>{let I=await A(C,R,T(R,e))
+;return C.put(I,{title:e,order:W,...t}),I.name}
+,K=async()=>{let e=[await u(C,f(`example.refunds.tag`))]
+;return await G(f(`example.refunds.first`),{when:`message`,words:l(f(`example.refunds.words`)),add_tags:e}),G(f(`example.refunds.second`),{when:`entered`,has_tags:e,order:W+10})}
+,x=async({id:e,field:t,values:C})=>{let I=f(e===`overdue`?`example.overdue.title`:`example.${e}`)
+;n({section:R,name:await(e===`refunds`?K():G(I,C)),field:t})
 }
-,J=(e,t)=>{let r=U.filter(t=>t!==e).toSpliced(t,0,e)
+,J=(e,t)=>{let I=U.filter(t=>t!==e).toSpliced(t,0,e)
 ;for(let[e,t]
-of r.entries())n.put(t,{...t.values,order:10*(e+1)})
+of I.entries())C.put(t,{...t.values,order:10*(e+1)})
 }
-,Y=(r,i)=>{let{name:a,title:o,values:c}=r
-,l={bare:!0,small:!0}
-;return e(`li`,{children:[e(`div`,{class:`row`,children:[e(w,{to:{section:R,name:a},class:`cut`,dir:`auto`,children:o}),e(`span`,{class:`grow soft`,children:x(c.disabled)&&N(`off`)}),e(t,{...l,icon:d,iconLabel:N(`up`,{title:o}),disabled:i===0,onClick:()=>J(r,i-1)}),e(t,{...l,icon:d,class:`down`,iconLabel:N(`down`,{title:o}),disabled:i===U.length-1,onClick:()=>J(r,i+1)}),e(t,{...l,icon:p,iconLabel:N(`delete`,{title:o}),onClick:()=>n.put(r,void 0)})]}),e(`p`,{dir:`auto`,children:s&&P(c,s)}),e(M,{name:a,rule:c})]},a)}
-,X=e(t,{small:!0,icon:a,onClick:()=>f.value=!0,children:N(`new`)})
-;return e(O,{title:y(R),actions:X,children:[e(D,{section:R,path:[],schema:g(R)}),e(E,{resource:r,children:()=>e(i,{children:[U.length>0&&e(`ol`,{class:`rule-list`,children:U.map(Y)}),e(`h2`,{children:N(`examples`)}),e(`div`,{class:`admin-choice-tiles`,children:z.map(t=>e(k,{icon:t.icon,title:N(`example.${t.id}`),detail:N(`example.${t.id}.detail`),onSelect:()=>H(()=>q(t))},t.id))})]})}),e(u,{text:b.value}),f.value&&e(j,{section:R,preset:{title:``,values:async()=>({when:`message`,order:W})},onClose:()=>f.value=!1})]})}
+,Y=(I,m)=>{let{name:v,title:o,values:c}=I
+,g={bare:!0,small:!0}
+;return e(`li`,{children:[e(`div`,{class:`row`,children:[e(w,{to:{section:R,name:v},class:`cut`,dir:`auto`,children:o}),e(`span`,{class:`grow soft`,children:q(c.disabled)&&f(`off`)}),e(t,{...g,icon:y,iconLabel:f(`up`,{title:o}),disabled:m===0,onClick:()=>J(I,m-1)}),e(t,{...g,icon:y,class:`down`,iconLabel:f(`down`,{title:o}),disabled:m===U.length-1,onClick:()=>J(I,m+1)}),e(t,{...g,icon:p,iconLabel:f(`delete`,{title:o}),onClick:()=>C.put(I,void 0)})]}),e(`p`,{dir:`auto`,children:s&&P(c,s)}),e(M,{name:v,rule:c})]},v)}
+,X=e(t,{small:!0,icon:v,onClick:()=>N.value=!0,children:f(`new`)})
+;return e(O,{title:d(R),actions:X,children:[e(D,{section:R,path:[],schema:F(R)}),e(E,{resource:I,children:()=>e(m,{children:[U.length>0&&e(`ol`,{class:`rule-list`,children:U.map(Y)}),e(`h2`,{children:f(`examples`)}),e(`div`,{class:`admin-choice-tiles`,children:z.map(t=>e(b,{icon:t.icon,title:f(`example.${t.id}`),detail:f(`example.${t.id}.detail`),onSelect:()=>H(()=>x(t))},t.id))})]})}),e(L,{text:k.value}),N.value&&e(j,{section:R,preset:{title:``,values:async()=>({when:`message`,order:W})},onClose:()=>N.value=!1})]})}
 export{H as default};

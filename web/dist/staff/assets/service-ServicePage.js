@@ -1,69 +1,67 @@
-import{En as e,Jn as t,Tt as n,cn as r,ft as i,ni as a,pt as o,ri as s,vt as c}from"./shared.js";import{a as l,h as u,o as d,p as f,t as p,u as m}from"./Fields.js";import{r as h,t as g}from"./EntryForm.js";import{C as _,J as v,L as y,V as b,Y as x,Z as S,_ as C,a as w,k as T,ot as E,q as D,rt as O,x as k}from"./words.js";import{a as A,t as j}from"./Link.js";import{t as M}from"./Fold.js";import{t as N}from"./Loaded.js";import{i as P,r as F}from"./NewEntry.js";import{i as ee}from"./catalog.js";import{a as te,i as I,t as L}from"./edit.js";import{C as R,E as z,T as B,r as V,v as H,w as U}from"./templates.js";import{c as W,n as G,o as K,r as q,s as ne}from"./Preview.js";import{t as re}from"./name.js";var J=(e,t)=>e.findIndex(e=>H(e)===`bot`&&t.includes(String(e.bot)))
-,ie=e=>![`queue`,`bot`,`close`].includes(H(e))&&!(`on`in e||`next`in e)&&z(e)!==`closed`
-;function ae(e,t,n,r){let i=e.findIndex(e=>!ie(e))
-,a=i<0?e.length:i
-,o=i<0||z(e[a])===`closed`?[I(e,{queue:n})]:[]
-;return L(e.toSpliced(a,0,I(e,{bot:t}),...o),a,r)}
-function Y(e,t){let n=J(e,t)
+import{En as D,Jn as oe,Tt as n,cn as r,ft as i,ni as l,pt as d,ri as s,vt as G}from"./shared.js";import{a,h,o,p,t as f,u}from"./Fields.js";import{r as m,t as g}from"./EntryForm.js";import{C,J,L,V,Y,Z,_,a as W,k,ot as B,q,rt as O,x}from"./words.js";import{a as A,t as ee}from"./Link.js";import{t as j}from"./Fold.js";import{t as M}from"./Loaded.js";import{i as N,r as P}from"./NewEntry.js";import{i as F}from"./catalog.js";import{a as I,i as y,t as R}from"./edit.js";import{C as z,E,T,r as H,v,w}from"./templates.js";import{c,n as K,o as te,r as ne,s as e}from"./Preview.js";import{t as re}from"./name.js";var U=(e,t)=>e.findIndex(e=>v(e)===`bot`&&t.includes(String(e.bot)))
+,ie=e=>![`queue`,`bot`,`close`].includes(v(e))&&!(`on`in e||`next`in e)&&E(e)!==`closed`
+;function b(e,t){let n=U(e,t)
 ,r=e[n]
-;if(!r)return e;let i=S(r.on,`agent`)??r.next
-,a=U(e,S(r.on,`solved`))
-,o=e.with(n,E({step:z(r)},`next`,i))
-,s=a<=0||o.some((e,t)=>R(o,t).some(({to:e})=>e===a))||H(e[a]??{})!==`close`?o:o.toSpliced(a,1)
-,c=U(s,z(r))
-;return Y(i!==void 0&&i!==z(s[c+1])&&i!==z(r)?s:te(s.with(c,{step:z(r)}),c),t)}
+;if(!r)return e;let i=Z(r.on,`agent`)??r.next
+,l=w(e,Z(r.on,`solved`))
+,d=e.with(n,B({step:E(r)},`next`,i))
+,s=l<=0||d.some((e,t)=>z(d,t).some(({to:e})=>e===l))||v(e[l]??{})!==`close`?d:d.toSpliced(l,1)
+,G=w(s,E(r))
+;return b(i!==void 0&&i!==E(s[G+1])&&i!==E(r)?s:I(s.with(G,{step:E(r)}),G),t)}
 var X={kind:`knowledge`,nick:`Assistant`,answer_within:`20s`}
-;function oe({name:n,...r}){let[i,s,d]=[A(),a(u),ee(`bot`,`service`)]
-,f={section:`flow`,name:n}
-,p=i.find(f)
-,m=p?.values?.toml===p?.base?.toml?void 0:p?.values?.toml
-,{data:h,problem:g}=o(async()=>{let[e,r]=await Promise.all([_(f),P(i,`bot`,`answers`)])
-,a=String(m??e.base?.toml??``)
-;return{stored:e,newBot:r,toml:a,written:(a?await t(`POST /v1/admin/flows/{name}/convert`,{path:{name:n},body:{toml:a}}):null)?.steps??[]}},JSON.stringify([n,m,C.value]))
-;if(g.value)return e(c,{text:w(g.value.details)});if(!h.value||!d)return e(`input`,{...r.input,type:`checkbox`,class:`toggle`,disabled:!0});let{stored:v,newBot:y,toml:b,written:x}=h.value
-,S={...s.inherited,...s.values}
-,T=p?.values?.steps??x
-;if(B(T,0))return e(l,{...r});let k=d(`bot`).flatMap(e=>e.values.kind===X.kind?[e.name]:[])
-,M=J(T,k)>=0
-,N=()=>{let e=J(x,k)>=0&&O(T,Y(x,k))?x:ae(T,k[0]??y.name,String(S.queue),V(!1))
-,t=M?Y(T,k):e
-;r.onChange(D(r.value)?void 0:r.value),k.length===0?i.put(y,X):M&&i.revert(y,[]),i.put(v,E({toml:b},`steps`,O(t,x)?void 0:t))
+;function ae({name:e,...t}){let[n,r,i]=[A(),l(h),F(`bot`,`service`)]
+,s={section:`flow`,name:e}
+,o=n.find(s)
+,p=o?.values?.toml===o?.base?.toml?void 0:o?.values?.toml
+,{data:f,problem:u}=d(async()=>{let[t,r]=await Promise.all([C(s),N(n,`bot`,`answers`)])
+,i=String(p??t.base?.toml??``)
+;return{stored:t,newBot:r,toml:i,written:(i?await oe(`POST /v1/admin/flows/{name}/convert`,{path:{name:e},body:{toml:i}}):null)?.steps??[]}},JSON.stringify([e,p,_.value]))
+;if(u.value)return D(G,{text:W(u.value.details)});if(!f.value||!i)return D(`input`,{...t.input,type:`checkbox`,class:`toggle`,disabled:!0});let{stored:m,newBot:g,toml:J,written:L}=f.value
+,V={...r.inherited,...r.values}
+,Y=o?.values?.steps??L
+;if(T(Y,0))return D(a,{...t});let Z=i(`bot`).flatMap(e=>e.values.kind===X.kind?[e.name]:[])
+,k=U(Y,Z)>=0
+,x=()=>{let e=U(L,Z)>=0&&O(Y,b(L,Z))?L:function(e,t,n,r){let i=e.findIndex(e=>!ie(e))
+,l=i<0?e.length:i
+,d=i<0||E(e[l])===`closed`?[y(e,{queue:n})]:[]
+;return R(e.toSpliced(l,0,y(e,{bot:t}),...d),l,r)}(Y,Z[0]??g.name,String(V.queue),H(!1))
+,r=k?b(Y,Z):e
+;t.onChange(q(t.value)?void 0:t.value),Z.length===0?n.put(g,X):k&&n.revert(g,[]),n.put(m,B({toml:J},`steps`,O(r,L)?void 0:r))
 }
-,F=d(`service`).filter(e=>e.name!==s.name&&e.values.flow===n)
-;return e(`div`,{class:`admin-rows`,children:[e(`input`,{...r.input,type:`checkbox`,class:`toggle`,checked:M,onChange:N}),e(`p`,{class:`soft small-text`,children:[W(`answers.inFlow`),` `,F.length>0&&W(`answers.shared`,{services:F.map(({title:e})=>e).join(`, `)}),` `,e(j,{to:f,children:W(`answers.open`)})]})]})}
-var se=60
-;function Z(e,t){let n=re(`service`,K(e,``)).slice(0,se)||`question`
+,j=i(`service`).filter(t=>t.name!==r.name&&t.values.flow===e)
+;return D(`div`,{class:`admin-rows`,children:[D(`input`,{...t.input,type:`checkbox`,class:`toggle`,checked:k,onChange:x}),D(`p`,{class:`soft small-text`,children:[c(`answers.inFlow`),` `,j.length>0&&c(`answers.shared`,{services:j.map(({title:e})=>e).join(`, `)}),` `,D(ee,{to:s,children:c(`answers.open`)})]})]})}
+function S(e,t){let n=re(`service`,te(e,``)).slice(0,60)||`question`
 ;for(let e=1
 ;;e+=1){let r=e===1?n:`${n}-${e}`
 ;if(!t.some(e=>e.name===r))return r}}
-var Q={...ne,fields:function(t){let{schema:i,path:a,value:o,base:c}=t
-,l=s(null)
-,u=v(o).map(x)
-,d=e=>v(c).find(t=>S(t,`name`)===e.name)
-,h=e=>String(e.kind).toLowerCase()===`choice`
-,g=(e,n)=>{let r=[...u.filter(t=>t!==e),...v(c).map(x)]
-,i=!d(e)&&n.name===Z(e.label,r)?{...n,name:Z(n.label,r)}:n
-;f(t,u.with(u.indexOf(e),h(i)?i:E(i,`choices`,void 0)))
+var Q={...e,fields:function(e){let{schema:t,path:i,value:l,base:d}=e
+,G=s(null)
+,a=J(l).map(Y)
+,h=e=>J(d).find(t=>Z(t,`name`)===e.name)
+,o=e=>String(e.kind).toLowerCase()===`choice`
+,m=(t,n)=>{let r=[...a.filter(e=>e!==t),...J(d).map(Y)]
+,i=!h(t)&&n.name===S(t.label,r)?{...n,name:S(n.label,r)}:n
+;p(e,a.with(a.indexOf(t),o(i)?i:B(i,`choices`,void 0)))
 }
-,_=(e,n=Z(e,[...u,...v(c).map(x)]),r=`text`)=>{f(t,[...u,{name:n,label:e,kind:r}]),requestAnimationFrame(()=>l.current?.children[u.length]?.querySelector(`textarea`)?.select())
+,g=(t,n=S(t,[...a,...J(d).map(Y)]),r=`text`)=>{p(e,[...a,{name:n,label:t,kind:r}]),requestAnimationFrame(()=>G.current?.children[a.length]?.querySelector(`textarea`)?.select())
 }
-,C=[`email`,`phone`].filter(e=>!u.some(t=>t.name===e))
-;return e(`div`,{class:`admin-rows service-questions`,ref:l,children:[u.map((n,r)=>e(m,{title:W(`question.number`,{number:r+1}),onRemove:()=>f(t,u.toSpliced(r,1)),onMoveUp:r>0?()=>f(t,u.toSpliced(r,1).toSpliced(r-1,0,n)):void 0,children:e(p,{schema:b(i),path:[...a,String(r+1)],only:y.value?void 0:[`label`,`kind`,`required`,...h(n)?[`choices`]:[]],value:n,base:d(n)??n,onChange:e=>g(n,e)})},r)),u.length<(i.maxItems??0)&&e(`div`,{class:`row wrap`,children:[e(n,{icon:r,onClick:()=>_(W(`question.new`)),children:W(`question.add`)}),C.map(t=>e(n,{icon:r,onClick:()=>_(W(`question.${t}`),t,t),children:W(`question.${t}`)},t))]})]})},hours:function(t){let o=A()
-,{name:l=``}=a(u)
-,{error:f,run:p}=i(w)
-,m=s(t.onChange)
-;m.current=t.onChange;
-let h=async()=>{let e=await P(o,`hours`,l)
-;o.put(e,F()),m.current(e.name),document.getElementById(t.input.id??``)?.focus()
+,C=[`email`,`phone`].filter(e=>!a.some(t=>t.name===e))
+;return D(`div`,{class:`admin-rows service-questions`,ref:G,children:[a.map((n,r)=>D(u,{title:c(`question.number`,{number:r+1}),onRemove:()=>p(e,a.toSpliced(r,1)),onMoveUp:r>0?()=>p(e,a.toSpliced(r,1).toSpliced(r-1,0,n)):void 0,children:D(f,{schema:V(t),path:[...i,String(r+1)],only:L.value?void 0:[`label`,`kind`,`required`,...o(n)?[`choices`]:[]],value:n,base:h(n)??n,onChange:e=>m(n,e)})},r)),a.length<(t.maxItems??0)&&D(`div`,{class:`row wrap`,children:[D(n,{icon:r,onClick:()=>g(c(`question.new`)),children:c(`question.add`)}),C.map(e=>D(n,{icon:r,onClick:()=>g(c(`question.${e}`),e,e),children:c(`question.${e}`)},e))]})]})},hours:function(e){let t=A()
+,{name:d=``}=l(h)
+,{error:a,run:p}=i(W)
+,f=s(e.onChange)
+;f.current=e.onChange;
+let u=async()=>{let n=await N(t,`hours`,d)
+;t.put(n,P()),f.current(n.name),document.getElementById(e.input.id??``)?.focus()
 }
-;return e(`div`,{class:`admin-rows`,children:[e(d,{...t,noneLabel:W(`hours.always`)}),t.value===void 0?e(n,{icon:r,onClick:()=>void p(h),children:W(`hours.new`)}):e(le,{name:String(t.value)}),e(c,{text:f.value})]})},answer_bot:function(t){let n=a(u).values?.flow
-;return n===void 0?e(l,{...t}):e(oe,{...t,name:String(n)})}}
+;return D(`div`,{class:`admin-rows`,children:[D(o,{...e,noneLabel:c(`hours.always`)}),e.value===void 0?D(n,{icon:r,onClick:()=>void p(u),children:c(`hours.new`)}):D(se,{name:String(e.value)}),D(G,{text:a.value})]})},answer_bot:function(e){let t=l(h).values?.flow
+;return t===void 0?D(a,{...e}):D(ae,{...e,name:String(t)})}}
 ,$={section:`service_defaults`,name:``}
-;function ce({stored:t,values:n,only:r}){let i=A().find($)
-,a=(o(()=>T(`channel`),String(C.value)).data.value?.entries??[]).some(({values:e})=>e.service===t.name&&e.kind!==`email`)
-;return e(N,{resource:h($),children:({base:o})=>{let s={...k($.section,a),...i?i.values:o}
-;return r?e(g,{stored:t,only:r,inherited:s,controls:Q}):e(`div`,{class:`service-columns`,children:[e(`div`,{children:[t.base&&e(q,{service:t.name}),e(g,{stored:t,inherited:s,controls:Q})]}),e(G,{name:t.name,values:{...s,...n}})]})}})}
-function le({name:t}){let n={section:`hours`,name:t}
-,r=h(n)
-;return e(M,{title:W(`hours.edit`),reveal:A().find(n)!==void 0,children:[e(`p`,{class:`soft`,children:W(`hours.shared`)}),e(N,{resource:r,children:t=>e(g,{stored:t})})]})}
-export{ce as default};
+;function t({stored:e,values:t,only:n}){let r=A().find($)
+,i=(d(()=>k(`channel`),String(_.value)).data.value?.entries??[]).some(({values:t})=>t.service===e.name&&t.kind!==`email`)
+;return D(M,{resource:m($),children:({base:l})=>{let d={...x($.section,i),...r?r.values:l}
+;return n?D(g,{stored:e,only:n,inherited:d,controls:Q}):D(`div`,{class:`service-columns`,children:[D(`div`,{children:[e.base&&D(ne,{service:e.name}),D(g,{stored:e,inherited:d,controls:Q})]}),D(K,{name:e.name,values:{...d,...t}})]})}})}
+function se({name:e}){let t={section:`hours`,name:e}
+,n=m(t)
+;return D(j,{title:c(`hours.edit`),reveal:A().find(t)!==void 0,children:[D(`p`,{class:`soft`,children:c(`hours.shared`)}),D(M,{resource:n,children:e=>D(g,{stored:e})})]})}
+export{t as default};

@@ -1,139 +1,131 @@
-import{$n as e,$r as t,A as n,B as r,Br as i,C as a,D as o,E as s,En as c,Er as l,Et as u,F as d,Fn as f,G as p,Gr as m,Hn as h,In as g,J as _,Jn as v,Jr as y,Kt as ee,Ln as b,Mn as te,Nn as x,On as S,Q as ne,Qr as C,R as re,S as w,Sr as T,T as ie,Tt as E,Un as D,Ur as O,W as ae,X as oe,Yt as se,Z as k,Zr as ce,_ as A,_r as le,at as j,ci as M,ct as N,dt as ue,ei as P,er as de,et as F,f as et,fn as tt,h as I,li as nt,m as rt,mt as L,nr as R,ot as z,p as B,pr as it,qr as V,qt as at,ri as H,rn as U,si as W,st as G,ut as ot,v as st,vr as ct,x as K,xt as q,y as lt,yn as ut,z as dt,zn as J,zt as Y}from"./shared.js";import{t as en}from"./Routing.js";import{a as tn,c as X,d as nn,f as rn,i as an,l as on,n as sn,o as cn,p as Z,r as ln,s as un,t as dn,u as er}from"./board.js";import{a as tr,o as nr,ot as rr}from"./channels.js";import{O as ir,b as ar,y as or}from"./talk.js";function sr({supervisor:e}){let t=e.dialog.value
-;return t?t.what===`routing`?c(en,{...t,onClose:()=>e.dialog.value=null}):t.what===`hand`?c(lr,{asks:t,supervisor:e},t.session):c(ur,{asks:t,supervisor:e}):null}
-function cr(){let e=x.value?.queues??[]
-,t=x.value?.agents??[]
-;return[...e.map(({queue:e})=>({value:`queue ${e}`,label:J(e),group:Z(`hand.queue`)})),...t.map(e=>({value:`agent ${e.agent}`,label:st(e),hint:e.queues.map(J).join(`, `),group:Z(`hand.colleague`)}))]}
-function lr({asks:{session:e,name:t},supervisor:n}){let r=V(``)
-,i=V(``)
-,a=K(()=>[r.value.trim()])
-,s=cr()
+import{$n as l,$r as m,A as de,B as it,Br as i,C as a,D as o,E,En as c,Er as e,Et as u,F,Fn as f,G,Gr as t,Hn as P,In as g,J,Jn as v,Jr as ee,Kt as te,Ln as y,Mn as ne,Nn as b,On as W,Q as re,Qr as C,R as ie,S,Sr as w,T as ae,Tt as T,Un as s,Ur as D,W as oe,X as se,Yt as ce,Z,Zr as le,_ as ue,_r as n,at as k,ci as A,ct as j,dt,ei as M,er,et as N,f as nt,fn as rt,h,li as r,m as at,mt as d,nr as I,ot as L,p,pr as ar,qr as z,qt as st,ri as B,rn as V,si as H,st as U,ut,v as lt,vr as ct,x,xt as R,y as et,yn as en,z as tn,zn as K,zt as q}from"./shared.js";import{t as nn}from"./Routing.js";import{a as rn,c as _,d as an,f as on,i as sn,l as cn,n as ln,o as un,p as Y,r as dn,s as tt,t as tr,u as nr}from"./board.js";import{a as rr,o as ir,ot}from"./channels.js";import{O as or,b as sr,y as cr}from"./talk.js";function lr({supervisor:e}){let t=e.dialog.value
+;return t?t.what===`routing`?c(nn,{...t,onClose:()=>e.dialog.value=null}):t.what===`hand`?c(ur,{asks:t,supervisor:e},t.session):c(dr,{asks:t,supervisor:e}):null}
+function ur({asks:{session:e,name:t},supervisor:n}){let r=z(``)
+,i=z(``)
+,a=x(()=>[r.value.trim()])
+,E=function(){let e=b.value?.queues??[]
+,t=b.value?.agents??[]
+;return[...e.map(({queue:e})=>({value:`queue ${e}`,label:K(e),group:Y(`hand.queue`)})),...t.map(e=>({value:`agent ${e.agent}`,label:lt(e),hint:e.queues.map(K).join(`, `),group:Y(`hand.colleague`)}))]}()
 ,l=()=>n.dialog.value=null
-,d=t=>{let r=new FormData(t)
+,F=t=>{let r=new FormData(t)
 ,a=String(r.get(`target`)??``).trim()
-,c=o(s,a)
-;if(!c){i.value=Z(`hand.unknown`,{name:O(a)});
-return}let[u=``,d=``]=c.value.split(/ (.*)/s)
-;l(),n.transfer(e,u===`agent`?{agent:d}:{queue:d},c.label,String(r.get(`word`)??``).trim())
+,c=o(E,a)
+;if(!c){i.value=Y(`hand.unknown`,{name:D(a)});
+return}let[u=``,F=``]=c.value.split(/ (.*)/s)
+;l(),n.transfer(e,u===`agent`?{agent:F}:{queue:F},c.label,String(r.get(`word`)??``).trim())
 }
-,f=Z(`hand.title`,{name:O(t)})
-;return c(q,{label:f,class:`ask`,onClose:l,children:c(`form`,{onSubmit:e=>{e.preventDefault(),d(e.currentTarget)
-},children:[c(`h2`,{children:f}),c(ie,{name:`target`,label:Z(`hand.to`),empty:a,choices:s,text:r.value,onText:e=>{r.value=e,i.value=``
-},trouble:i.value}),c(u,{label:Z(`hand.note`),name:`word`,lines:2}),c(`div`,{class:`row`,children:[c(E,{type:`submit`,primary:!0,children:Z(`hand.go`)}),c(E,{onClick:l,children:Z(`dialog.cancel`)})]})]})})}
-function ur({asks:e,supervisor:t}){let n=()=>t.dialog.value=null
-,r=Z(`close.title`,{name:O(e.name)})
-;return c(q,{label:r,class:`ask`,onClose:n,children:c(`form`,{onSubmit:r=>{r.preventDefault(),n(),t.close(e)
-},children:[c(`h2`,{children:r}),c(`p`,{children:Z(`close.what`)}),c(`div`,{class:`row`,children:[c(E,{type:`submit`,primary:!0,children:Z(`act.close`)}),c(E,{onClick:n,children:Z(`dialog.cancel`)})]})]})})}
-var dr=6e4
-;function ei(e,t,n){let r=new Map(e.map(e=>[e.agent,e]))
-,i=(x.value?.agents??[]).filter(({units:e})=>!n||e.includes(n)).map(e=>({one:e,value:e.agent,label:e.nick,hint:[D(e.skills),...e.queues.map(J)].join(` `)}))
-;return s(i,t).map(({one:e})=>r.get(e.agent)??{...e,busy:e.load,reason:null,since:null})}
-function ti({agents:e,supervisor:t,workOf:n}){let r=e.filter(({state:e})=>e===`ready`||e===`not_ready`).length
-,i=V(``)
-,[o,s]=[g.value?i.value.trim():``,a.value.unit??``]
-,l=K(()=>o?[o]:[],s,!0)
-,u=[...on(o?ei(e,o,s):e)].filter(([,e])=>e.length>0)
-;return c(`section`,{class:g.value?`card agents many`:`card agents`,"aria-labelledby":`agents`,children:[c(`h2`,{id:`agents`,children:[Z(`agents.title`),` `,c(`span`,{children:Z(`agents.signedIn`,{count:r})})]}),g.value&&c(`div`,{class:`group`,children:c(`input`,{type:`search`,class:`field`,"aria-label":Z(`agents.find`),placeholder:Z(`agents.find`),value:i.value,onInput:({currentTarget:e})=>i.value=e.value})}),u.length===0&&c(`p`,{class:`none`,children:o?l:Z(`agents.none`)}),u.map(([e,r])=>c(`div`,{class:`group`,children:[c(`h3`,{children:[Z(`agents.${e}`),` `,c(`span`,{children:r.length})]}),c(`ul`,{class:e===`look`?`one`:``,children:r.map(r=>c(ii,{row:r,group:e,supervisor:t,workOf:n},r.agent))})]},e)),!g.value&&c(ni,{unit:s}),f()&&c(ri,{})]})}
-function ni({unit:e}){W(()=>{let e=setInterval(()=>void b(),dr)
+,f=Y(`hand.title`,{name:D(t)})
+;return c(R,{label:f,class:`ask`,onClose:l,children:c(`form`,{onSubmit:e=>{e.preventDefault(),F(e.currentTarget)
+},children:[c(`h2`,{children:f}),c(ae,{name:`target`,label:Y(`hand.to`),empty:a,choices:E,text:r.value,onText:e=>{r.value=e,i.value=``
+},trouble:i.value}),c(u,{label:Y(`hand.note`),name:`word`,lines:2}),c(`div`,{class:`row`,children:[c(T,{type:`submit`,primary:!0,children:Y(`hand.go`)}),c(T,{onClick:l,children:Y(`dialog.cancel`)})]})]})})}
+function dr({asks:e,supervisor:t}){let n=()=>t.dialog.value=null
+,r=Y(`close.title`,{name:D(e.name)})
+;return c(R,{label:r,class:`ask`,onClose:n,children:c(`form`,{onSubmit:r=>{r.preventDefault(),n(),t.close(e)
+},children:[c(`h2`,{children:r}),c(`p`,{children:Y(`close.what`)}),c(`div`,{class:`row`,children:[c(T,{type:`submit`,primary:!0,children:Y(`act.close`)}),c(T,{onClick:n,children:Y(`dialog.cancel`)})]})]})})}
+function ei({agents:e,supervisor:t,workOf:n}){let r=e.filter(({state:e})=>e===`ready`||e===`not_ready`).length
+,i=z(``)
+,[o,l]=[g.value?i.value.trim():``,a.value.unit??``]
+,u=x(()=>o?[o]:[],l,!0)
+,F=[...cn(o?function(e,t,n){let r=new Map(e.map(e=>[e.agent,e]))
+,i=(b.value?.agents??[]).filter(({units:e})=>!n||e.includes(n)).map(e=>({one:e,value:e.agent,label:e.nick,hint:[s(e.skills),...e.queues.map(K)].join(` `)}))
+;return E(i,t).map(({one:e})=>r.get(e.agent)??{...e,busy:e.load,reason:null,since:null})}(e,o,l):e)].filter(([,e])=>e.length>0)
+;return c(`section`,{class:g.value?`card agents many`:`card agents`,"aria-labelledby":`agents`,children:[c(`h2`,{id:`agents`,children:[Y(`agents.title`),` `,c(`span`,{children:Y(`agents.signedIn`,{count:r})})]}),g.value&&c(`div`,{class:`group`,children:c(`input`,{type:`search`,class:`field`,"aria-label":Y(`agents.find`),placeholder:Y(`agents.find`),value:i.value,onInput:({currentTarget:e})=>i.value=e.value})}),F.length===0&&c(`p`,{class:`none`,children:o?u:Y(`agents.none`)}),F.map(([e,r])=>c(`div`,{class:`group`,children:[c(`h3`,{children:[Y(`agents.${e}`),` `,c(`span`,{children:r.length})]}),c(`ul`,{class:e===`look`?`one`:``,children:r.map(r=>c(ri,{row:r,group:e,supervisor:t,workOf:n},r.agent))})]},e)),!g.value&&c(ti,{unit:l}),f()&&c(ni,{})]})}
+function ti({unit:e}){H(()=>{let e=setInterval(()=>void y(),6e4)
 ;return()=>clearInterval(e)},[]);
-let t=(x.value?.agents??[]).filter(t=>A(t)&&(!e||t.units.includes(e)))
-;return t.length===0?null:c(`div`,{class:`group`,children:[c(`h3`,{children:[Z(`agents.onLeave`),` `,c(`span`,{children:t.length})]}),c(`ul`,{class:`one`,children:t.map(e=>c(`li`,{children:[c(`a`,{class:`link`,href:k({view:`mine`,agent:e.agent}),children:e.nick}),c(`span`,{class:`end soft`,children:A(e)})]},e.agent))})]})}
-function ri(){let e=P(()=>new ot(()=>v(`GET /v1/inbox/counts`,{})),[])
-;W(()=>()=>e.cancel(),[]);
+let t=(b.value?.agents??[]).filter(t=>ue(t)&&(!e||t.units.includes(e)))
+;return t.length===0?null:c(`div`,{class:`group`,children:[c(`h3`,{children:[Y(`agents.onLeave`),` `,c(`span`,{children:t.length})]}),c(`ul`,{class:`one`,children:t.map(e=>c(`li`,{children:[c(`a`,{class:`link`,href:Z({view:`mine`,agent:e.agent}),children:e.nick}),c(`span`,{class:`end soft`,children:ue(e)})]},e.agent))})]})}
+function ni(){let e=M(()=>new ut(()=>v(`GET /v1/inbox/counts`,{})),[])
+;H(()=>()=>e.cancel(),[]);
 let t=e.data.value?.agents
-;return c(`details`,{class:`group`,onToggle:({currentTarget:t})=>t.open&&void e.load(),children:[c(`summary`,{children:Z(`agents.assigned`)}),!t?.length&&c(`p`,{class:`soft`,children:e.problem.value?ue(e.problem.value):Z(t?`agents.noneAssigned`:`board.waits`)}),c(`ul`,{class:`one`,children:t?.map(({agent:e,open:t,snoozed:n})=>c(`li`,{children:[c(`a`,{class:`link`,href:k({view:`mine`,agent:e}),children:lt(e)}),c(`span`,{class:`end soft`,children:Z(`agents.counts`,{open:t,snoozed:n})})]},e))})]})}
-function ii({row:e,group:t,supervisor:n,workOf:r}){let{agent:i,nick:a,busy:o,capacity:s,reason:l,since:u}=e
+;return c(`details`,{class:`group`,onToggle:({currentTarget:t})=>t.open&&void e.load(),children:[c(`summary`,{children:Y(`agents.assigned`)}),!t?.length&&c(`p`,{class:`soft`,children:e.problem.value?dt(e.problem.value):Y(t?`agents.noneAssigned`:`board.waits`)}),c(`ul`,{class:`one`,children:t?.map(({agent:e,open:t,snoozed:n})=>c(`li`,{children:[c(`a`,{class:`link`,href:Z({view:`mine`,agent:e}),children:et(e)}),c(`span`,{class:`end soft`,children:Y(`agents.counts`,{open:t,snoozed:n})})]},e))})]})}
+function ri({row:e,group:t,supervisor:n,workOf:r}){let{agent:i,nick:a,busy:o,capacity:E,reason:l,since:u}=e
 ,f=n.followed.value.includes(i)
-,p=O(a)
-,m=nn(e)
-,h=e.state===`ready`?`not_ready`:`ready`
-,g=D(e.skills)
-,{waiting:_,replies:v}=r(i)
-;return c(`li`,{children:[c(`button`,{type:`button`,class:`link`,"aria-pressed":f,title:Z(f?`agents.unfollow`:`agents.follow`,{name:p}),onClick:()=>f?n.unfollow(i):n.follow(i),children:[c(`span`,{class:`cut`,dir:`auto`,children:a}),c(ee,{size:`small`})]}),t===`look`&&c(`span`,{class:`soft cut grow`,children:Z(`agents.lost`,{count:o})}),t===`away`&&c(`span`,{class:`soft cut grow`,children:l===`no_answer`?Z(`agents.noAnswer`):l}),t===`away`&&m===0?c(`span`,{class:`end soft`,children:u?N(z(u)):``}):c(`a`,{class:`load end`,title:Z(`agents.listOf`,{name:p}),href:k({view:`mine`,agent:i}),children:[c(`span`,{class:`full`,style:{"--t":s?Math.min(1,m/s):1}}),Z(`agents.load`,{busy:m,capacity:s})]}),t!==`look`&&c(d,{label:Z(`agents.actions`,{name:p}),icon:U,children:[g&&c(`p`,{class:`soft`,children:Z(`agents.skills`,{skills:g})}),c(E,{bare:!0,onClick:()=>void n.setAgentState(i,p,h),children:Z(`agents.${h}`)})]}),_+v>0&&c(`span`,{class:`soft small-text work`,children:Z(`agents.work`,{waiting:_,replies:v})})]})}
-function ai({board:e,backlog:t}){let n=new Map(tn(t))
+,G=D(a)
+,m=an(e)
+,P=e.state===`ready`?`not_ready`:`ready`
+,g=s(e.skills)
+,{waiting:J,replies:v}=r(i)
+;return c(`li`,{children:[c(`button`,{type:`button`,class:`link`,"aria-pressed":f,title:Y(f?`agents.unfollow`:`agents.follow`,{name:G}),onClick:()=>f?n.unfollow(i):n.follow(i),children:[c(`span`,{class:`cut`,dir:`auto`,children:a}),c(te,{size:`small`})]}),t===`look`&&c(`span`,{class:`soft cut grow`,children:Y(`agents.lost`,{count:o})}),t===`away`&&c(`span`,{class:`soft cut grow`,children:l===`no_answer`?Y(`agents.noAnswer`):l}),t===`away`&&m===0?c(`span`,{class:`end soft`,children:u?j(L(u)):``}):c(`a`,{class:`load end`,title:Y(`agents.listOf`,{name:G}),href:Z({view:`mine`,agent:i}),children:[c(`span`,{class:`full`,style:{"--t":E?Math.min(1,m/E):1}}),Y(`agents.load`,{busy:m,capacity:E})]}),t!==`look`&&c(F,{label:Y(`agents.actions`,{name:G}),icon:V,children:[g&&c(`p`,{class:`soft`,children:Y(`agents.skills`,{skills:g})}),c(T,{bare:!0,onClick:()=>void n.setAgentState(i,G,P),children:Y(`agents.${P}`)})]}),J+v>0&&c(`span`,{class:`soft small-text work`,children:Y(`agents.work`,{waiting:J,replies:v})})]})}
+function ii({board:e,backlog:t}){let n=new Map(rn(t))
 ,r=[...new Set([...n.keys(),...(e.today?.inbox??[]).map(({channel:e})=>e)])]
-;return r.length===0?null:c(`section`,{class:`card`,"aria-labelledby":`backlog`,children:[c(`h2`,{id:`backlog`,children:[Z(`backlog.title`),` `,c(`span`,{children:Z(t.partial?`backlog.partial`:`queues.order`)})]}),c(`table`,{class:`backlog`,children:[c(`thead`,{children:c(`tr`,{children:[c(`th`,{scope:`col`,children:Z(`inbox.channel`)}),[`backlog.waiting`,`backlog.followUps`,`backlog.oldest`,`backlog.inTime`].map(e=>c(`th`,{scope:`col`,class:`n`,children:Z(e)},e))]})}),c(`tbody`,{children:r.map(t=>{let{waiting:r=0,follow_up:i=0,oldest_since:a=null}=n.get(t)??{}
-;return c(`tr`,{children:[c(`th`,{scope:`row`,children:[c(`span`,{class:`tide`,style:{"--t":0}}),te(t)]}),c(`td`,{class:`n`,children:r}),c(`td`,{class:`n`,children:i}),c(`td`,{class:`n`,children:a?G(z(a)):`–`}),c(`td`,{class:`n`,children:cn(e,t)})]},t)})})]})]})}
-function oi({board:e}){let t=[...e.waiting,...e.open.filter(er)].filter(({overdue:e})=>e).length
-;return c(`div`,{role:`alert`,class:t?`news bad`:`news`,children:[t>0&&c(`span`,{class:`grow`,children:Z(`overdue.count`,{count:t})}),t>0&&c(`a`,{class:`button low`,href:k({view:`open`,state:`overdue`}),children:Z(`overdue.show`)})]})}
-function si(e,t,n){let r=new Map(t.map(e=>[n(e),e]))
-;return[...e.map(e=>{let t=r.get(n(e))
-;return r.delete(n(e)),{row:t??e,gone:t===void 0}}),...[...r.values()].map(e=>({row:e,gone:!1}))]}
-function ci(e,t,n=``){let r=V(!1)
-,i=H(e)
-,a=H(n)
+;return r.length===0?null:c(`section`,{class:`card`,"aria-labelledby":`backlog`,children:[c(`h2`,{id:`backlog`,children:[Y(`backlog.title`),` `,c(`span`,{children:Y(t.partial?`backlog.partial`:`queues.order`)})]}),c(`table`,{class:`backlog`,children:[c(`thead`,{children:c(`tr`,{children:[c(`th`,{scope:`col`,children:Y(`inbox.channel`)}),[`backlog.waiting`,`backlog.followUps`,`backlog.oldest`,`backlog.inTime`].map(e=>c(`th`,{scope:`col`,class:`n`,children:Y(e)},e))]})}),c(`tbody`,{children:r.map(t=>{let{waiting:r=0,follow_up:i=0,oldest_since:a=null}=n.get(t)??{}
+;return c(`tr`,{children:[c(`th`,{scope:`row`,children:[c(`span`,{class:`tide`,style:{"--t":0}}),ne(t)]}),c(`td`,{class:`n`,children:r}),c(`td`,{class:`n`,children:i}),c(`td`,{class:`n`,children:a?U(L(a)):`–`}),c(`td`,{class:`n`,children:un(e,t)})]},t)})})]})]})}
+function ai({board:e}){let t=[...e.waiting,...e.open.filter(nr)].filter(({overdue:e})=>e).length
+;return c(`div`,{role:`alert`,class:t?`news bad`:`news`,children:[t>0&&c(`span`,{class:`grow`,children:Y(`overdue.count`,{count:t})}),t>0&&c(`a`,{class:`button low`,href:Z({view:`open`,state:`overdue`}),children:Y(`overdue.show`)})]})}
+function oi(e,t,n=``){let r=z(!1)
+,i=B(e)
+,a=B(n)
 ,o=a.current===n
 ;a.current=n;
-let s=r.value&&o?si(i.current,e,t):e.map(e=>({row:e,gone:!1}))
-;i.current=s.map(({row:e})=>e);
+let E=r.value&&o?(function(e,t,n){let r=new Map(t.map(e=>[n(e),e]))
+;return[...e.map(e=>{let t=r.get(n(e))
+;return r.delete(n(e)),{row:t??e,gone:t===void 0}}),...[...r.values()].map(e=>({row:e,gone:!1}))]})(i.current,e,t):e.map(e=>({row:e,gone:!1}))
+;i.current=E.map(({row:e})=>e);
 let c=e=>()=>r.value=e
-;return{list:s,hands:{onPointerEnter:c(!0),onPointerLeave:c(!1),onFocusIn:({target:e})=>{e.matches(`:focus-visible`)&&(r.value=!0)
-},onFocusOut:({currentTarget:e,relatedTarget:t})=>{let n=e
-;!n.contains(t)&&!n.matches(`:hover`)&&(r.value=!1)
+;return{list:E,hands:{onPointerEnter:c(!0),onPointerLeave:c(!1),onFocusIn:({target:e})=>{e.matches(`:focus-visible`)&&(r.value=!0)
+},onFocusOut:({currentTarget:e,relatedTarget:t})=>{!e.contains(t)&&!e.matches(`:hover`)&&(r.value=!1)
 }}}}
-var li=[[`queues.line`,`n`],[`queues.longest`,`n`],[`queues.estimate`,`n estimate`],[`queues.hour`,`hour`]]
-,ui=[[`backlog.title`,`n`],[`backlog.oldest`,`n`],[`backlog.replies`,`n estimate`],[`queues.line`,`n estimate`],[`queues.estimate`,`n estimate`]]
-;function di({queues:e,trend:t,workOf:n}){let r=e=>e.waiting>0?2**53-1:n?.(e.queue).waiting??0
-,{list:i,hands:a}=ci(rn(e).sort((e,t)=>r(t)-r(e)),({queue:e})=>e)
-;return c(`section`,{class:`card`,"aria-labelledby":`queues`,children:[c(`h2`,{id:`queues`,children:[Z(`queues.title`),` `,c(`span`,{children:Z(`queues.order`)})]}),e.length===0?c(`p`,{class:`none`,children:Z(`queues.none`)}):c(`table`,{class:`queues`,...a,children:[c(`thead`,{children:c(`tr`,{children:[c(`th`,{scope:`col`,children:c(`span`,{class:`unseen`,children:Z(`queues.name`)})}),(n?ui:li).map(([e,t])=>c(`th`,{scope:`col`,class:t,children:Z(e)},e)),c(`th`,{scope:`col`,class:`n`,children:Z(`queues.room`)}),c(`th`,{scope:`col`,class:`n`,children:Z(`queues.staffed`)})]})}),c(`tbody`,{children:i.map(({row:e})=>c(ea,{row:e,trend:t,workOf:n},e.queue))})]})]})}
-function ea({row:e,trend:t,workOf:n}){let{queue:r,waiting:i,longest_since:a,ready:o,staffed:s}=e
-,l=I(a)
-,u=J(r)
-,d=n?.(r)
-;return c(`tr`,{class:l.heat,children:[c(`th`,{scope:`row`,children:[c(`span`,{class:`tide ${l.heat}`,style:{"--t":l.part}}),c(`a`,{class:`link cut`,dir:`auto`,title:Z(`queues.show`,{queue:u}),href:k({view:`open`,queue:r}),children:u})]}),c(`td`,{class:`n`,children:i+(d?.waiting??0)}),d?.waiting&&d.since?c(`td`,{class:`n`,children:G(z(d.since))}):c(`td`,{class:`n time`,children:a?N(l.seconds):`–`}),d&&c(`td`,{class:`n estimate`,children:d.replies}),d&&c(`td`,{class:`n estimate`,children:i}),c(`td`,{class:`n estimate`,children:i>0&&typeof e.wait_s==`number`?N(e.wait_s):`–`}),!d&&c(`td`,{class:`hour`,children:c(ra,{counts:an(t,r,j.value)})}),c(`td`,{class:`n ${i>0&&o===0?`bad`:``}`,children:o}),c(`td`,{class:`n`,children:s})]})}
-var ta=110
-,na=20
-;function ra({counts:e}){let t=Math.max(0,...e.map(e=>e??0))
-,n=ta/(e.length-1)
-,r=(e,r)=>`${(r*n).toFixed(1)} ${(18-e/Math.max(4,t)*16).toFixed(1)}`
-,i=e.map((t,n)=>t===void 0?``:`${e[n-1]===void 0?`M`:`L`}${r(t,n)}`).join(``)
-;return c(`svg`,{class:`spark`,viewBox:`0 0 ${ta} ${na}`,role:`img`,"aria-label":Z(`queues.hourIs`,{most:t}),children:c(`path`,{d:i})})}
-function ia({chat:e,socket:t,name:n}){let r=e.summary.value.mode===`open`
-,a=V(`all`)
+var si=[[`queues.line`,`n`],[`queues.longest`,`n`],[`queues.estimate`,`n estimate`],[`queues.hour`,`hour`]]
+,ci=[[`backlog.title`,`n`],[`backlog.oldest`,`n`],[`backlog.replies`,`n estimate`],[`queues.line`,`n estimate`],[`queues.estimate`,`n estimate`]]
+;function li({queues:e,trend:t,workOf:n}){let r=e=>e.waiting>0?2**53-1:n?.(e.queue).waiting??0
+,{list:i,hands:a}=oi(on(e).sort((e,t)=>r(t)-r(e)),({queue:e})=>e)
+;return c(`section`,{class:`card`,"aria-labelledby":`queues`,children:[c(`h2`,{id:`queues`,children:[Y(`queues.title`),` `,c(`span`,{children:Y(`queues.order`)})]}),e.length===0?c(`p`,{class:`none`,children:Y(`queues.none`)}):c(`table`,{class:`queues`,...a,children:[c(`thead`,{children:c(`tr`,{children:[c(`th`,{scope:`col`,children:c(`span`,{class:`unseen`,children:Y(`queues.name`)})}),(n?ci:si).map(([e,t])=>c(`th`,{scope:`col`,class:t,children:Y(e)},e)),c(`th`,{scope:`col`,class:`n`,children:Y(`queues.room`)}),c(`th`,{scope:`col`,class:`n`,children:Y(`queues.staffed`)})]})}),c(`tbody`,{children:i.map(({row:e})=>c(ui,{row:e,trend:t,workOf:n},e.queue))})]})]})}
+function ui({row:e,trend:t,workOf:n}){let{queue:r,waiting:i,longest_since:a,ready:o,staffed:E}=e
+,l=h(a)
+,u=K(r)
+,F=n?.(r)
+;return c(`tr`,{class:l.heat,children:[c(`th`,{scope:`row`,children:[c(`span`,{class:`tide ${l.heat}`,style:{"--t":l.part}}),c(`a`,{class:`link cut`,dir:`auto`,title:Y(`queues.show`,{queue:u}),href:Z({view:`open`,queue:r}),children:u})]}),c(`td`,{class:`n`,children:i+(F?.waiting??0)}),F?.waiting&&F.since?c(`td`,{class:`n`,children:U(L(F.since))}):c(`td`,{class:`n time`,children:a?j(l.seconds):`–`}),F&&c(`td`,{class:`n estimate`,children:F.replies}),F&&c(`td`,{class:`n estimate`,children:i}),c(`td`,{class:`n estimate`,children:i>0&&typeof e.wait_s==`number`?j(e.wait_s):`–`}),!F&&c(`td`,{class:`hour`,children:c(ea,{counts:sn(t,r,k.value)})}),c(`td`,{class:`n ${i>0&&o===0?`bad`:``}`,children:o}),c(`td`,{class:`n`,children:E})]})}
+var X=110
+,di=20
+;function ea({counts:e}){let t=Math.max(0,...e.map(e=>e??0))
+,n=X/(e.length-1)
+,r=e.map((r,i)=>r===void 0?``:`${e[i-1]===void 0?`M`:`L`}${(i*n).toFixed(1)} ${(18-r/Math.max(4,t)*16).toFixed(1)}`).join(``)
+;return c(`svg`,{class:`spark`,viewBox:`0 0 ${X} ${di}`,role:`img`,"aria-label":Y(`queues.hourIs`,{most:t}),children:c(`path`,{d:r})})}
+function ta({chat:e,socket:t,name:n}){let r=e.summary.value.mode===`open`
+,a=z(`all`)
 ,o=r?a.value:`staff`
-,s=O(n)
-;return c(ir,{class:o===`staff`?`whispers`:``,draft:e.draft(o),label:o===`staff`?Z(`write.coach`,{name:s}):i(`write.label`),hint:o===`staff`?Z(`write.coach`,{name:s}):i(`write.hint`),onSend:t=>e.model.send(t,{audience:o}),onTyping:n=>{o===`all`&&t.send({op:`typing`,session:e.session,on:n})
-},before:r&&c(`fieldset`,{class:`switch`,children:[c(`legend`,{class:`unseen`,children:Z(`write.to`)}),[`all`,`staff`].map(t=>c(`label`,{children:[c(`input`,{type:`radio`,name:`to-${e.session}`,checked:o===t,onChange:()=>a.value=t}),t===`staff`&&c(at,{size:`small`}),c(`span`,{class:`cut`,children:t===`staff`?Z(`write.toColleagues`):Z(`write.toCustomer`,{name:s})})]},t))]}),after:c(E,{type:`submit`,primary:!0,iconLabel:i(`write.send`),icon:tt,class:`send`})},o)}
-var aa=[`unseen`,`coach`,`open`]
-,oa={join:`seat.part`,leave:`seat.part`}
-;function sa({chat:e,supervisor:t}){let{model:r}=e
-,i=e.summary.value
-,a=n(i.nick,e.session)
-,o=I(i.waitingSince)
-,s=r.events.value.length===0
-,l=i.queue?J(i.queue):i.service&&h(i.service)
-,u=i.agent===t.me
-;return c(`article`,{class:`seat`,"aria-label":Z(`seat.title`,{name:O(a)}),children:[c(`header`,{class:`tide ${o.heat}`,style:{"--t":o.part},children:[c(`h3`,{class:`cut`,dir:`auto`,children:s?Z(`seat.loads`):a}),c(rr,{channel:i.channel}),c(`span`,{class:`soft cut grow small-text`,children:[l,i.agent&&Z(`people.with`,{agent:O(S(i.agent))})].filter(Boolean).join(` · `)}),i.waitingSince&&c(`span`,{class:`time`,title:Z(`seat.waits`,{time:N(o.seconds)}),children:N(o.seconds)}),!i.isClosed&&!s&&c(la,{chat:e,name:a,supervisor:t}),c(E,{bare:!0,small:!0,iconLabel:Z(`seat.leave`),icon:Y,onClick:()=>t.leave(e)})]}),c(tr,{model:r,canWrite:i.mode===`open`&&!i.isClosed,children:[c(or,{model:r}),c(ar,{model:r,explain:L,describeWrite:e=>nr(e)??Z(oa[e.frame.op]??`seat.more`),onEdit:(t,{frame:n})=>{let r=e.draft(n.audience===`staff`?`staff`:`all`)
+,E=D(n)
+;return c(or,{class:o===`staff`?`whispers`:``,draft:e.draft(o),label:o===`staff`?Y(`write.coach`,{name:E}):i(`write.label`),hint:o===`staff`?Y(`write.coach`,{name:E}):i(`write.hint`),onSend:t=>e.model.send(t,{audience:o}),onTyping:n=>{o===`all`&&t.send({op:`typing`,session:e.session,on:n})
+},before:r&&c(`fieldset`,{class:`switch`,children:[c(`legend`,{class:`unseen`,children:Y(`write.to`)}),[`all`,`staff`].map(t=>c(`label`,{children:[c(`input`,{type:`radio`,name:`to-${e.session}`,checked:o===t,onChange:()=>a.value=t}),t===`staff`&&c(st,{size:`small`}),c(`span`,{class:`cut`,children:t===`staff`?Y(`write.toColleagues`):Y(`write.toCustomer`,{name:E})})]},t))]}),after:c(T,{type:`submit`,primary:!0,iconLabel:i(`write.send`),icon:rt,class:`send`})},o)}
+var na=[`unseen`,`coach`,`open`]
+,ra={join:`seat.part`,leave:`seat.part`}
+;function ia({chat:e,supervisor:t}){let{model:n}=e
+,r=e.summary.value
+,i=de(r.nick,e.session)
+,a=h(r.waitingSince)
+,o=n.events.value.length===0
+,E=r.queue?K(r.queue):r.service&&P(r.service)
+,l=r.agent===t.me
+;return c(`article`,{class:`seat`,"aria-label":Y(`seat.title`,{name:D(i)}),children:[c(`header`,{class:`tide ${a.heat}`,style:{"--t":a.part},children:[c(`h3`,{class:`cut`,dir:`auto`,children:o?Y(`seat.loads`):i}),c(ot,{channel:r.channel}),c(`span`,{class:`soft cut grow small-text`,children:[E,r.agent&&Y(`people.with`,{agent:D(W(r.agent))})].filter(Boolean).join(` · `)}),r.waitingSince&&c(`span`,{class:`time`,title:Y(`seat.waits`,{time:j(a.seconds)}),children:j(a.seconds)}),!r.isClosed&&!o&&c(oa,{chat:e,name:i,supervisor:t}),c(T,{bare:!0,small:!0,iconLabel:Y(`seat.leave`),icon:q,onClick:()=>t.leave(e)})]}),c(rr,{model:n,canWrite:r.mode===`open`&&!r.isClosed,children:[c(cr,{model:n}),c(sr,{model:n,explain:d,describeWrite:e=>ir(e)??Y(ra[e.frame.op]??`seat.more`),onEdit:(t,{frame:n})=>{let r=e.draft(n.audience===`staff`?`staff`:`all`)
 ;r.value=r.value?`${t}
 ${r.value}`:t
-}})]}),i.isClosed?c(`p`,{class:`under`,children:Z(`seat.over`)}):c(`footer`,{children:[u?c(`p`,{class:`under`,children:[Z(`seat.yours`),` `,c(`a`,{...F(`watch`,`inbox`),children:Z(`seat.desk`)})]}):c(ca,{chat:e,supervisor:t}),(i.mode===`coach`||i.mode===`open`)&&c(ia,{chat:e,socket:t.socket,name:a})]})]})}
-function ca({chat:e,supervisor:t}){let{mode:n}=e.summary.value
-;return c(`fieldset`,{class:`switch`,children:[c(`legend`,{class:`unseen`,children:Z(`seat.part`)}),aa.map(r=>c(`label`,{children:[c(`input`,{type:`radio`,name:`part-${e.session}`,checked:n===r,onChange:()=>t.join(e,r)}),Z(`seat.${r}`)]},r))]})}
-function la({chat:{session:e,summary:t,model:n},name:r,supervisor:i}){let{take:a}=i
+}})]}),r.isClosed?c(`p`,{class:`under`,children:Y(`seat.over`)}):c(`footer`,{children:[l?c(`p`,{class:`under`,children:[Y(`seat.yours`),` `,c(`a`,{...N(`watch`,`inbox`),children:Y(`seat.desk`)})]}):c(aa,{chat:e,supervisor:t}),(r.mode===`coach`||r.mode===`open`)&&c(ta,{chat:e,socket:t.socket,name:i})]})]})}
+function aa({chat:e,supervisor:t}){let{mode:n}=e.summary.value
+;return c(`fieldset`,{class:`switch`,children:[c(`legend`,{class:`unseen`,children:Y(`seat.part`)}),na.map(r=>c(`label`,{children:[c(`input`,{type:`radio`,name:`part-${e.session}`,checked:n===r,onChange:()=>t.join(e,r)}),Y(`seat.${r}`)]},r))]})}
+function oa({chat:{session:e,summary:t,model:n},name:r,supervisor:i}){let{take:a}=i
 ,o=a.wanted.value.has(e)
-;return c(d,{label:Z(`seat.more`),icon:U,children:[c(E,{bare:!0,onClick:()=>i.dialog.value={what:`hand`,session:e,name:r},children:Z(`act.hand`)}),t.value.agent!==i.me&&(o||a.isPossible)&&c(E,{bare:!0,disabled:o,onClick:()=>void a.go(e,t.value.agent||null),children:Z(o?`act.taking`:`act.take`)}),c(E,{bare:!0,onClick:()=>i.dialog.value={what:`routing`,session:e,name:r},children:Z(`act.routingLong`)}),c(E,{bare:!0,onClick:()=>i.dialog.value={what:`close`,session:e,name:r,after:n.events.peek().at(-1)?.seq},children:Z(`act.close`)})]})}
-function ua({supervisor:e}){let t=e.chats.value
+;return c(F,{label:Y(`seat.more`),icon:V,children:[c(T,{bare:!0,onClick:()=>i.dialog.value={what:`hand`,session:e,name:r},children:Y(`act.hand`)}),t.value.agent!==i.me&&(o||a.isPossible)&&c(T,{bare:!0,disabled:o,onClick:()=>void a.go(e,t.value.agent||null),children:Y(o?`act.taking`:`act.take`)}),c(T,{bare:!0,onClick:()=>i.dialog.value={what:`routing`,session:e,name:r},children:Y(`act.routingLong`)}),c(T,{bare:!0,onClick:()=>i.dialog.value={what:`close`,session:e,name:r,after:n.events.peek().at(-1)?.seq},children:Y(`act.close`)})]})}
+function sa({supervisor:e}){let t=e.chats.value
 ,n=t.filter(({summary:e})=>e.value.isOver).length
-,r=e=>t.some(({followed:t,summary:{value:n}})=>t===e||n.agent===e&&!n.isOver)
-,i=e.followed.value.filter(e=>!r(e))
-;return c(`section`,{class:`seats`,"aria-label":Z(`seats.title`),children:[(e.followed.value.length>0||n>0)&&c(`header`,{children:[e.followed.value.map(t=>c(`span`,{class:`chip`,children:[Z(`seats.of`,{name:O(S(t))}),c(`button`,{type:`button`,class:`link`,"aria-label":Z(`agents.unfollow`,{name:S(t)}),onClick:()=>e.unfollow(t),children:Z(`seats.stop`)})]},t)),c(`span`,{class:`grow`}),n>0&&c(E,{bare:!0,small:!0,onClick:()=>e.dismissEnded(),children:Z(`seats.clear`,{count:n})})]}),c(`div`,{class:`grid`,children:[t.map(t=>c(sa,{chat:t,supervisor:e},t.session)),i.map(e=>c(`p`,{class:`seat none`,children:Z(`seats.quiet`,{name:O(S(e))})},e))]})]})}
-var da={nick:``,customer:0,service:``,channel:``,queue:``,agent:``,mode:`none`,ownParty:0,waitingSince:``,isClosed:!1,isOver:!1}
-,eo={all:`open`,staff:`coach`,supervisors:`unseen`}
-;function to(e,t,n){switch(t.type){case`created`:return{...e,service:t.service,channel:t.channel??``};case`joined`:{let{party:r,role:i,nick:a=``,agent:o,audience:s=`all`}=t.party
-;return i===`customer`?{...e,nick:a,customer:r}:o===n?{...e,ownParty:r,mode:eo[String(s)]??`open`}:e}case`left`:return t.party===e.ownParty?{...e,ownParty:0,mode:`none`}:e;case`attachment_pending`:case`message`:return t.by===e.customer&&t.by?{...e,waitingSince:e.waitingSince||t.at}:t.audience===`all`&&(t.by!==void 0||t.external)?{...e,waitingSince:``}:e;case`notice`:return t.kind===`nick`&&t.by===e.customer?{...e,nick:t.nick??e.nick}:e;case`queued`:return{...e,queue:t.queue,agent:``,waitingSince:e.waitingSince||t.since||t.at};case`assigned`:return{...e,agent:t.agent};case`concluded`:return t.agent===e.agent?{...e,agent:``}:e;case`closed`:return{...e,isClosed:!0,waitingSince:``};case`stopped`:return{...e,isClosed:!0,isOver:!0,mode:`none`,waitingSince:``};default:return t.type,e}}
-var no=class{constructor(e,{socket:t,store:n,me:i,followed:a=``}){this.next=da,this.session=e,this.store=n,this.followed=a,this.model=t.open(e,{serverResumes:a!==``,onEvent:t=>{this.next=to(this.next,t,i),ae(t)&&setTimeout(()=>r(e),dt)
-}}),this.summary=ce(()=>this.model.events.value.length?this.next:da)
+,r=e.followed.value.filter(e=>!(e=>t.some(({followed:t,summary:{value:n}})=>t===e||n.agent===e&&!n.isOver))(e))
+;return c(`section`,{class:`seats`,"aria-label":Y(`seats.title`),children:[(e.followed.value.length>0||n>0)&&c(`header`,{children:[e.followed.value.map(t=>c(`span`,{class:`chip`,children:[Y(`seats.of`,{name:D(W(t))}),c(`button`,{type:`button`,class:`link`,"aria-label":Y(`agents.unfollow`,{name:W(t)}),onClick:()=>e.unfollow(t),children:Y(`seats.stop`)})]},t)),c(`span`,{class:`grow`}),n>0&&c(T,{bare:!0,small:!0,onClick:()=>e.dismissEnded(),children:Y(`seats.clear`,{count:n})})]}),c(`div`,{class:`grid`,children:[t.map(t=>c(ia,{chat:t,supervisor:e},t.session)),r.map(e=>c(`p`,{class:`seat none`,children:Y(`seats.quiet`,{name:D(W(e))})},e))]})]})}
+var O={nick:``,customer:0,service:``,channel:``,queue:``,agent:``,mode:`none`,ownParty:0,waitingSince:``,isClosed:!1,isOver:!1}
+,ca={all:`open`,staff:`coach`,supervisors:`unseen`}
+,Q=class{constructor(e,{socket:t,store:n,me:r,followed:i=``}){this.next=O,this.session=e,this.store=n,this.followed=i,this.model=t.open(e,{serverResumes:i!==``,onEvent:t=>{this.next=function(e,t,n){switch(t.type){case`created`:return{...e,service:t.service,channel:t.channel??``};case`joined`:{let{party:r,role:i,nick:a=``,agent:o,audience:E=`all`}=t.party
+;return i===`customer`?{...e,nick:a,customer:r}:o===n?{...e,ownParty:r,mode:ca[String(E)]??`open`}:e}case`left`:return t.party===e.ownParty?{...e,ownParty:0,mode:`none`}:e;case`attachment_pending`:case`message`:return t.by===e.customer&&t.by?{...e,waitingSince:e.waitingSince||t.at}:t.audience===`all`&&(t.by!==void 0||t.external)?{...e,waitingSince:``}:e;case`notice`:return t.kind===`nick`&&t.by===e.customer?{...e,nick:t.nick??e.nick}:e;case`queued`:return{...e,queue:t.queue,agent:``,waitingSince:e.waitingSince||t.since||t.at};case`assigned`:return{...e,agent:t.agent};case`concluded`:return t.agent===e.agent?{...e,agent:``}:e;case`closed`:return{...e,isClosed:!0,waitingSince:``};case`stopped`:return{...e,isClosed:!0,isOver:!0,mode:`none`,waitingSince:``};default:return t.type,e}}(this.next,t,r),oe(t)&&setTimeout(()=>it(e),tn)
+}}),this.summary=le(()=>this.model.events.value.length?this.next:O)
 }
-draft(e){return it(this.store,`session.${this.session}.draft.${e}`)}
+draft(e){return ar(this.store,`session.${this.session}.draft.${e}`)}
 join(e){let{thread:t}=this.model
 ;this.summary.value.ownParty&&t.post({op:`leave`,then:`keep`}),t.post({op:`join`,as:`supervisor`,audience:{unseen:`supervisors`,coach:`staff`,open:`all`}[e]})
 }
 }
-,ro=class{constructor(e){this.own=t(null),this.wanted=t(new Set),this.supervisor=e
+,la=class{constructor(e){this.own=m(null),this.wanted=m(new Set),this.supervisor=e
 }
 get isPossible(){let{capacity:e=0,load:t=0}=this.own.value??{}
 ;return t+this.wanted.value.size<e}
-async go(e,t){this.want(e,!0),await this.supervisor.report(Z(`take.done`),async()=>{let n={id:T(),...t?{from:t}:{}}
-;await R(`POST /v1/sessions/{session}/pull`,{path:{session:e},body:n}),this.supervisor.monitor(e)
+async go(e,t){this.want(e,!0),await this.supervisor.report(Y(`take.done`),async()=>{let n={id:w(),...t?{from:t}:{}}
+;await I(`POST /v1/sessions/{session}/pull`,{path:{session:e},body:n}),this.supervisor.monitor(e)
 }),this.want(e,!1)
 }
 receive({agent:e}){e&&(this.own.value=e)
@@ -142,23 +134,23 @@ want(e,t){let n=new Set(this.wanted.value)
 ;t?n.add(e):n.delete(e),this.wanted.value=n
 }
 }
-,io=200
-,Q=new le(`sessionStorage`,`holdfast.watch.`)
-,ao=class{constructor(e){this.board=t(null),this.chats=t([]),this.followed=t(Q.get(`followed`)??[]),this.feedback=t(null),this.dialog=t(null),this.trends=new ln(Q),this.isUnsupported=t(!1),this.stopTrends=()=>{},this.stopErasures=()=>{},this.boardRequestId=``,this.followRequests=new Map,this.me=e.agent,this.socket=new re(e,{store:Q,onFrame:e=>this.receive(e),onConnect:()=>this.onConnect()}),this.take=new ro(this)
+,ua=200
+,$=new n(`sessionStorage`,`holdfast.watch.`)
+,da=class{constructor(e){this.board=m(null),this.chats=m([]),this.followed=m($.get(`followed`)??[]),this.feedback=m(null),this.dialog=m(null),this.trends=new dn($),this.isUnsupported=m(!1),this.stopTrends=()=>{},this.stopErasures=()=>{},this.boardRequestId=``,this.followRequests=new Map,this.me=e.agent,this.socket=new ie(e,{store:$,onFrame:e=>this.receive(e),onConnect:()=>this.onConnect()}),this.take=new la(this)
 }
-start(){let e=ce(()=>Math.floor(j.value/6e4))
+start(){let e=le(()=>Math.floor(k.value/6e4))
 ;this.stopTrends=C(()=>{this.board.value&&this.trends.add(this.board.value.queues,e.value*6e4)
-}),this.stopErasures=p(e=>this.drop(e));
+}),this.stopErasures=G(e=>this.drop(e));
 for(let e
- of Q.get(`seats`)??[])this.monitor(e);
+ of $.get(`seats`)??[])this.monitor(e);
 let{monitor:t}=a.peek()
-;t&&(this.monitor(t),w({monitor:``})),this.socket.start()
+;t&&(this.monitor(t),S({monitor:``})),this.socket.start()
 }
 stop(){this.stopTrends(),this.stopErasures(),this.socket.stop()
 }
-monitor(e){if(this.chats.value.some(t=>t.session===e))return;let t=new no(e,{socket:this.socket,store:Q,me:this.me})
+monitor(e){if(this.chats.value.some(t=>t.session===e))return;let t=new Q(e,{socket:this.socket,store:$,me:this.me})
 ;this.setChats([...this.chats.value,t]);
-let n=C(()=>{t.model.events.value.length&&setTimeout(()=>this.enter(t,n),io)
+let n=C(()=>{t.model.events.value.length&&setTimeout(()=>this.enter(t,n),ua)
 })
 }
 enter(e,t,n=`none`){t();
@@ -168,89 +160,89 @@ let{mode:r,agent:i,isClosed:a}=e.summary.value
 join(e,t){e.followed=``,this.socket.adopt(e.session),this.setChats(this.chats.value),e.join(t)
 }
 leave(e){let{ownParty:t,agent:n}=e.summary.value
-;if(this.drop(e.session),!t||n===this.me)return;let r={id:T(),then:`keep`}
-;R(`POST /v1/sessions/{session}/leave`,{path:{session:e.session},body:r}).catch(()=>null)
+;if(this.drop(e.session),!t||n===this.me)return;let r={id:w(),then:`keep`}
+;I(`POST /v1/sessions/{session}/leave`,{path:{session:e.session},body:r}).catch(()=>null)
 }
 follow(e){this.followed.value.includes(e)||(this.setFollowed([...this.followed.value,e]),this.requestFollow(e))
 }
-requestFollow(e){let t=T()
+requestFollow(e){let t=w()
 ;this.followRequests.set(t,e),this.socket.send({op:`follow`,id:t,what:`agent:${e}`})
 }
-unfollow(e){this.setFollowed(this.followed.value.filter(t=>t!==e)),this.socket.send({op:`unfollow`,id:T(),what:`agent:${e}`});
+unfollow(e){this.setFollowed(this.followed.value.filter(t=>t!==e)),this.socket.send({op:`unfollow`,id:w(),what:`agent:${e}`});
 for(let t
  of this.chats.value)t.followed===e&&this.drop(t.session)
 }
 dismissEnded(){for(let e
  of this.chats.value)e.summary.value.isOver&&this.drop(e.session)
 }
-async transfer(e,t,n,r=``){await this.report(Z(`done.handed`,{name:O(n)}),async()=>{let n={session:e}
-;r&&await R(`POST /v1/sessions/{session}/notes`,{path:n,body:{id:T(),text:r}}),await R(`POST /v1/sessions/{session}/transfer`,{path:n,body:{id:T(),...t}})
+async transfer(e,t,n,r=``){await this.report(Y(`done.handed`,{name:D(n)}),async()=>{let n={session:e}
+;r&&await I(`POST /v1/sessions/{session}/notes`,{path:n,body:{id:w(),text:r}}),await I(`POST /v1/sessions/{session}/transfer`,{path:n,body:{id:w(),...t}})
 })
 }
-async close({session:e,after:t}){let n={path:{session:e},body:{id:T(),after:t??null}}
-;await this.report(Z(`done.closed`),()=>R(`POST /v1/sessions/{session}/close`,n))
+async close({session:e,after:t}){let n={path:{session:e},body:{id:w(),after:t??null}}
+;await this.report(Y(`done.closed`),()=>I(`POST /v1/sessions/{session}/close`,n))
 }
-async setAgentState(e,t,n){let r={path:{agent:e},body:{id:T(),state:n}}
-;await this.report(Z(`done.${n}`,{name:t}),()=>R(`POST /v1/agents/{agent}/state`,r))
+async setAgentState(e,t,n){let r={path:{agent:e},body:{id:w(),state:n}}
+;await this.report(Y(`done.${n}`,{name:t}),()=>I(`POST /v1/agents/{agent}/state`,r))
 }
 async report(e,t){try{await t(),this.feedback.value={text:e,isError:!1}
-}catch(e){if(!(e instanceof ct))throw e;this.feedback.value={text:L(e.details),isError:!0}
+}catch(e){if(!(e instanceof ct))throw e;this.feedback.value={text:d(e.details),isError:!0}
 }}
-onConnect(){b(),this.boardRequestId=T(),this.socket.send({op:`follow`,id:this.boardRequestId,what:`board`}),this.followRequests.clear();
+onConnect(){y(),this.boardRequestId=w(),this.socket.send({op:`follow`,id:this.boardRequestId,what:`board`}),this.followRequests.clear();
 for(let e
  of this.followed.value)this.requestFollow(e)
 }
 receive(e){let{board:t,followed:n,refused:r}=e
-;t&&(this.board.value=t,this.refreshChoices(t)),n?.over?this.onFollowEnded(n.session,n.agent):n&&!this.chats.value.some(({session:e})=>e===n.session)&&this.setChats([...this.chats.value,new no(n.session,{socket:this.socket,store:Q,me:this.me,followed:n.agent})]),t?this.isUnsupported.value=!1:r&&r.id===this.boardRequestId?this.isUnsupported.value=!0:r&&this.onRejected(r),this.take.receive(e)
+;t&&(this.board.value=t,this.refreshChoices(t)),n?.over?this.onFollowEnded(n.session,n.agent):n&&!this.chats.value.some(({session:e})=>e===n.session)&&this.setChats([...this.chats.value,new Q(n.session,{socket:this.socket,store:$,me:this.me,followed:n.agent})]),t?this.isUnsupported.value=!1:r&&r.id===this.boardRequestId?this.isUnsupported.value=!0:r&&this.onRejected(r),this.take.receive(e)
 }
 onRejected(e){let t=this.followRequests.get(e.id??``)
-;t&&this.setFollowed(this.followed.value.filter(e=>e!==t)),this.feedback.value={text:L(e),isError:!0}
+;t&&this.setFollowed(this.followed.value.filter(e=>e!==t)),this.feedback.value={text:d(e),isError:!0}
 }
-refreshChoices({queues:e}){let t=new Set(x.value?.queues.map(({queue:e})=>e))
-;x.value&&e.some(({queue:e})=>!t.has(e))&&b()
+refreshChoices({queues:e}){let t=new Set(b.value?.queues.map(({queue:e})=>e))
+;b.value&&e.some(({queue:e})=>!t.has(e))&&y()
 }
 onFollowEnded(e,t){let n=this.chats.value.find(t=>t.session===e)
 ;if(!n||n.summary.value.isClosed)return;if(n.followed===t)return this.drop(e);let{mode:r}=n.summary.value
 ;this.socket.rewatch(e),setTimeout(()=>{n.summary.value.mode===`none`&&this.enter(n,()=>{},r)
-},io)
+},ua)
 }
 drop(e){this.socket.close(e),this.setChats(this.chats.value.filter(t=>t.session!==e))
 }
-setChats(e){this.chats.value=e,Q.set(`seats`,e.filter(({followed:e})=>!e).map(({session:e})=>e))
+setChats(e){this.chats.value=e,$.set(`seats`,e.filter(({followed:e})=>!e).map(({session:e})=>e))
 }
-setFollowed(e){this.followed.value=e,Q.set(`followed`,e)
+setFollowed(e){this.followed.value=e,$.set(`followed`,e)
 }
 }
-;function oo({who:t}){let n=P(()=>new ao(t),[])
-;W(()=>(n.start(),()=>n.stop()),[]);
-let r=n.board.value
-,i=un(r)
-,o=n.chats.value.length>0||n.followed.value.length>0
-;return c(oe,{page:`watch`,socket:n.socket,status:c(es,{supervisor:n}),children:[c(`main`,{class:`page ${o?`watching`:``}`,children:[c(`header`,{children:[c(`h1`,{children:Z(`title`)}),c(co,{}),c(lo,{}),c(`span`,{class:`grow`}),c(`a`,{class:`button bare low`,href:k({view:`open`,unit:a.value.unit??``}),children:[c(ut,{}),Z(`conversations`)]}),c(`a`,{class:`button bare low`,href:function(){let e=a.value.unit
-;return`${ne(`watch/wall`)}?${new URLSearchParams({...e?{unit:e}:{},limit:String(B.value)})}`}(),target:`_blank`,rel:`noopener opener`,children:[c(se,{}),Z(`wall.open`)]})]}),c(uo,{supervisor:n}),e.value?r?c(so,{supervisor:n,board:r,backlog:i}):c(ts,{isOld:n.isUnsupported.value}):c(ns,{})]}),c(sr,{supervisor:n})]})}
-function so({supervisor:e,board:t,backlog:n}){let r=e.trends.trend.value
-,i=dn(t,a.value.unit??``)
-,o=X(`queue`,!!n,t.today?.from.slice(0,10))
-,s=X(`agent`,!!n,t.today?.from.slice(0,10))
-,l=c(ti,{agents:i.agents,workOf:s,supervisor:e})
+;function eo({who:e}){let t=M(()=>new da(e),[])
+;H(()=>(t.start(),()=>t.stop()),[]);
+let n=t.board.value
+,r=tt(n)
+,i=t.chats.value.length>0||t.followed.value.length>0
+;return c(se,{page:`watch`,socket:t.socket,status:c(ao,{supervisor:t}),children:[c(`main`,{class:`page ${i?`watching`:``}`,children:[c(`header`,{children:[c(`h1`,{children:Y(`title`)}),c(no,{}),c(ro,{}),c(`span`,{class:`grow`}),c(`a`,{class:`button bare low`,href:Z({view:`open`,unit:a.value.unit??``}),children:[c(en,{}),Y(`conversations`)]}),c(`a`,{class:`button bare low`,href:function(){let e=a.value.unit
+;return`${re(`watch/wall`)}?${new URLSearchParams({...e?{unit:e}:{},limit:String(p.value)})}`}(),target:`_blank`,rel:`noopener opener`,children:[c(ce,{}),Y(`wall.open`)]})]}),c(io,{supervisor:t}),l.value?n?c(to,{supervisor:t,board:n,backlog:r}):c(oo,{isOld:t.isUnsupported.value}):c(so,{})]}),c(lr,{supervisor:t})]})}
+function to({supervisor:e,board:t,backlog:n}){let r=e.trends.trend.value
+,i=tr(t,a.value.unit??``)
+,o=_(`queue`,!!n,t.today?.from.slice(0,10))
+,E=_(`agent`,!!n,t.today?.from.slice(0,10))
+,l=c(ei,{agents:i.agents,workOf:E,supervisor:e})
 ,u=e.chats.value.length>0||e.followed.value.length>0
-;return c(M,{children:[t.partial&&c(`p`,{class:`notice`,role:`status`,children:Z(`board.partial`)}),c(oi,{board:t}),c(sn,{board:i,backlog:n,trend:r}),c(`div`,{class:`split`,children:[c(`div`,{class:`stack`,children:[c(di,{queues:i.queues,workOf:n&&o,trend:r}),n&&c(ai,{board:t,backlog:n}),u&&l]}),u?c(ua,{supervisor:e}):l]})]})}
-function co(){let e=x.value?.units??[]
-;if(e.length<2)return null;let t=Z(`filter.unit`)
-;return c(`select`,{class:`pick`,"aria-label":t,title:t,value:a.value.unit??``,onChange:({currentTarget:e})=>w({unit:e.value}),children:[c(`option`,{value:``,children:Z(`filter.units`)}),e.map(({unit:e,title:t})=>c(`option`,{value:e,children:t||e},e))]})}
-function lo(){let e=Z(`filter.limit`)
-,t=[...new Set([...et,B.value])].sort((e,t)=>e-t)
-;return c(`select`,{class:`pick`,"aria-label":e,title:e,value:B.value,onChange:({currentTarget:e})=>{rt(Number(e.value)),w({limit:``})
-},children:t.map(e=>c(`option`,{value:e,children:Z(`filter.limitIs`,{time:N(e)})},e))})}
-function uo({supervisor:e}){let t=e.feedback.value
-,n=V(0)
-;return y(()=>{e.feedback.value&&(n.value=j.peek())
-}),y(()=>{j.value-n.value>8e3&&e.feedback.peek()?.isError===!1&&(e.feedback.value=null)
-}),c(`div`,{role:t?.isError?`alert`:`status`,class:`news ${t?.isError?`bad`:``}`,children:t&&c(M,{children:[c(`span`,{class:`grow`,children:t.text}),c(E,{bare:!0,small:!0,iconLabel:Z(`news.away`),icon:Y,onClick:()=>e.feedback.value=null})]})})}
-function es({supervisor:e}){let t=e.take.own.value?.busy??0
-;return c(`span`,{children:t?Z(`status.own`,{count:t}):Z(`status.watch`)})}
-var ts=({isOld:e})=>c(`p`,{class:`empty`,role:`status`,children:Z(e?`board.old`:`board.waits`)})
-,ns=()=>c(`div`,{class:`empty`,children:[c(`h2`,{children:Z(`need.supervisor`)}),c(`p`,{children:Z(`need.how`)}),c(`a`,{...F(`watch`,`inbox`),children:Z(`seat.desk`)})]})
-,$=document.getElementById(`page`)
-;await m(navigator.languages,l),$&&nt(c(function(){let e=de.value
-;return e?c(oo,{who:e},e.agent):c(_,{})},{}),$);
+;return c(A,{children:[t.partial&&c(`p`,{class:`notice`,role:`status`,children:Y(`board.partial`)}),c(ai,{board:t}),c(ln,{board:i,backlog:n,trend:r}),c(`div`,{class:`split`,children:[c(`div`,{class:`stack`,children:[c(li,{queues:i.queues,workOf:n&&o,trend:r}),n&&c(ii,{board:t,backlog:n}),u&&l]}),u?c(sa,{supervisor:e}):l]})]})}
+function no(){let e=b.value?.units??[]
+;if(e.length<2)return null;let t=Y(`filter.unit`)
+;return c(`select`,{class:`pick`,"aria-label":t,title:t,value:a.value.unit??``,onChange:({currentTarget:e})=>S({unit:e.value}),children:[c(`option`,{value:``,children:Y(`filter.units`)}),e.map(({unit:e,title:t})=>c(`option`,{value:e,children:t||e},e))]})}
+function ro(){let e=Y(`filter.limit`)
+,t=[...new Set([...nt,p.value])].sort((e,t)=>e-t)
+;return c(`select`,{class:`pick`,"aria-label":e,title:e,value:p.value,onChange:({currentTarget:e})=>{at(Number(e.value)),S({limit:``})
+},children:t.map(e=>c(`option`,{value:e,children:Y(`filter.limitIs`,{time:j(e)})},e))})}
+function io({supervisor:e}){let t=e.feedback.value
+,n=z(0)
+;return ee(()=>{e.feedback.value&&(n.value=k.peek())
+}),ee(()=>{k.value-n.value>8e3&&e.feedback.peek()?.isError===!1&&(e.feedback.value=null)
+}),c(`div`,{role:t?.isError?`alert`:`status`,class:`news ${t?.isError?`bad`:``}`,children:t&&c(A,{children:[c(`span`,{class:`grow`,children:t.text}),c(T,{bare:!0,small:!0,iconLabel:Y(`news.away`),icon:q,onClick:()=>e.feedback.value=null})]})})}
+function ao({supervisor:e}){let t=e.take.own.value?.busy??0
+;return c(`span`,{children:t?Y(`status.own`,{count:t}):Y(`status.watch`)})}
+var oo=({isOld:e})=>c(`p`,{class:`empty`,role:`status`,children:Y(e?`board.old`:`board.waits`)})
+,so=()=>c(`div`,{class:`empty`,children:[c(`h2`,{children:Y(`need.supervisor`)}),c(`p`,{children:Y(`need.how`)}),c(`a`,{...N(`watch`,`inbox`),children:Y(`seat.desk`)})]})
+,co=document.getElementById(`page`)
+;await t(navigator.languages,e),co&&r(c(function(){let e=er.value
+;return e?c(eo,{who:e},e.agent):c(J,{})},{}),co);

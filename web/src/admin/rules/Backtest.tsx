@@ -38,7 +38,7 @@ export function Backtest({ name, rule }: { name: string; rule: Values }) {
     const [from = "", to = ""] = [PERIOD_MS, 0].map((ago) => new Date(clock.now() - ago).toISOString());
     const body = { edits: draft.entries.peek().map(toEdit), from, to, cursor: null as string | null };
     try {
-      for (result.value = START; result.value?.isDone === false; ) {
+      for (result.value = START; result.value?.isDone === false;) {
         const page = await retryStaff("POST /v1/admin/rules/backtest", { body, timeoutMs: TIMEOUT_MS });
         if (run !== runs.current) return;
         const [sum, own]: [typeof START, (typeof page.rules)[number]?] = [

@@ -41,7 +41,7 @@ export class CustomerWait {
     this.isOutdated = true;
     if (this.isReading) return;
     this.isReading = true;
-    for (let failures = 0; this.isOutdated && failures <= RETRIES_MAX; ) {
+    for (let failures = 0; this.isOutdated && failures <= RETRIES_MAX;) {
       await new Promise((resolve) => setTimeout(resolve, failures ? RETRY_AFTER : DELAY));
       this.isOutdated = false;
       try {
