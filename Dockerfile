@@ -2,7 +2,7 @@
 # Holdfast without a shell, without root and without any file that it does not need: `docker build -t holdfast .`
 # The files come from `cargo xtask k8s image`, which makes the same image where there is no docker.
 # A node needs two volumes: /var/lib/holdfast for its data, and /var/lib/holdfast-decisions for its decision log.
-FROM rust:1.95-bookworm AS build
+FROM rust:1.100-bookworm AS build
 WORKDIR /holdfast
 COPY . .
 RUN --mount=type=cache,target=/usr/local/cargo/registry --mount=type=cache,target=/holdfast/target \

@@ -13,7 +13,7 @@ concurrency:
   group: release-${{ github.ref }}
 
 env:
-  RUSTUP_TOOLCHAIN: "1.95"
+  RUSTUP_TOOLCHAIN: "1.100"
 
 jobs:
   tag:

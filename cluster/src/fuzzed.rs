@@ -60,7 +60,7 @@ fn ownership(bytes: &[u8]) {
     for (command, index) in postcard::from_bytes::<Vec<Command>>(bytes).into_iter().flatten().zip(2..) {
         let _ = apply(&mut map, &command, index);
     }
-    let stored = postcard::to_stdvec(&map).unwrap_or_default();
+    let stored = postcard::to_vec(&map).unwrap_or_default();
     assert!(
         postcard::from_bytes(&stored).is_ok_and(|read: Map| read == map),
         "the decoded map differs from the original"
@@ -77,8 +77,8 @@ fn frame_of<T: Serialize + DeserializeOwned>(bytes: &[u8]) {
 /// Compares encodings, because not all of these types implement `PartialEq`.
 fn value_of<T: Serialize + DeserializeOwned>(bytes: &[u8]) {
     if let Ok(value) = postcard::from_bytes::<T>(bytes) {
-        let once = postcard::to_stdvec(&value).unwrap_or_default();
-        let again = postcard::from_bytes::<T>(&once).ok().and_then(|value| postcard::to_stdvec(&value).ok());
+        let once = postcard::to_vec(&value).unwrap_or_default();
+        let again = postcard::from_bytes::<T>(&once).ok().and_then(|value| postcard::to_vec(&value).ok());
         assert!(again == Some(once), "the value does not round-trip");
     }
 }

@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 
 /// Checks that a value encodes to its golden line, and decodes from it.
 pub fn check<T: Serialize + DeserializeOwned + PartialEq + Debug>(file: &str, name: &str, value: &T) {
-    let stored = line(file, name, &postcard::to_stdvec(value).unwrap());
+    let stored = line(file, name, &postcard::to_vec(value).unwrap());
     assert_eq!(&postcard::from_bytes::<T>(&stored).unwrap(), value, "{name}");
 }
 

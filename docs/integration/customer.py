@@ -1,4 +1,4 @@
-"""A customer chat for the terminal, which follows the rules in client-drill.md. Needs Python 3.11."""
+"""A customer chat for the terminal, which follows the rules in client-drill.md. Needs Python 3.15."""
 
 import argparse
 import json

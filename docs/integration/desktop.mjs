@@ -1,4 +1,4 @@
-// An agent desktop for the terminal that keeps working through a failover. It needs only Node.js 20.
+// An agent desktop for the terminal that keeps working through a failover. It needs only Node.js 26.
 // Usage: AGENT_PASSWORD=... node desktop.mjs AGENT STAFF_URL...
 // Type a reply, or /accept, /next, /transfer QUEUE, /done OUTCOME, /ready or /quit.
 

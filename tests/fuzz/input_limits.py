@@ -81,7 +81,7 @@ class Node(launcher.Node):
                 response = http.client.HTTPResponse(wire)
                 response.begin()
                 return response.status, response.read()
-        except (OSError, http.client.HTTPException):
+        except OSError, http.client.HTTPException:
             return 0, b""
 
 

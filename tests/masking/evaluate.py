@@ -52,7 +52,7 @@ def ibans():
             yield from [
                 str(IBAN.random(country.alpha_2, random=random.Random(random.random()))) for _ in range(10)
             ]
-        except (SchwiftyException, KeyError):
+        except SchwiftyException, KeyError:
             continue  # The country has no IBAN.
 
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Tests the OpenAPI documents with independent tools: validates them, validates a node's responses against
-# them, and holds a chat through a generated Python client. Needs Python 3.11 and pip; installs the rest into
+# them, and holds a chat through a generated Python client. Needs Python 3.15 and pip; installs the rest into
 # target/openapi-packages.
 #
 #   tests/openapi/run.sh [BINARY [TEST...]]     default: target/debug/holdfast, all tests

@@ -31,7 +31,7 @@ pub enum Found {
 pub fn encode(number: u64, ops: &[Op]) -> std::io::Result<Vec<u8>> {
     let mut frame = vec![0; HEADER];
     frame.push(VERSION);
-    let frame = postcard::to_extend(ops, frame).map_err(std::io::Error::other)?;
+    postcard::to_extend(ops, &mut frame).map_err(std::io::Error::other)?;
     seal(frame, number)
 }
 

@@ -55,7 +55,8 @@ impl Identity {
     /// # Errors
     /// The disk failed.
     pub fn save(&self, dir: &Path) -> io::Result<()> {
-        let mut bytes = postcard::to_extend(self, vec![VERSION]).map_err(io::Error::other)?;
+        let mut bytes = vec![VERSION];
+        postcard::to_extend(self, &mut bytes).map_err(io::Error::other)?;
         bytes.extend(crc32fast::hash(&bytes).to_le_bytes());
         replace(dir, FILE, &bytes)
     }

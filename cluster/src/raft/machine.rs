@@ -108,7 +108,8 @@ impl Machine {
             return Ok(());
         }
         let stored = Stored { meta: meta.clone(), map: map.to_vec() };
-        let mut bytes = postcard::to_extend(&stored, vec![VERSION]).map_err(io::Error::other)?;
+        let mut bytes = vec![VERSION];
+        postcard::to_extend(&stored, &mut bytes).map_err(io::Error::other)?;
         bytes.extend(crc32fast::hash(&bytes).to_le_bytes());
         replace(&self.dir, FILE, &bytes)?;
         *newest = meta.last_log_id;
@@ -138,7 +139,7 @@ impl RaftSnapshotBuilder<Types> for Machine {
     async fn build_snapshot(&mut self) -> Result<Snapshot, io::Error> {
         let meta =
             SnapshotMeta { last_log_id: self.state.applied, last_membership: self.state.membership.clone() };
-        let snapshot = postcard::to_stdvec(&*self.state.map).map_err(io::Error::other)?;
+        let snapshot = postcard::to_vec(&*self.state.map).map_err(io::Error::other)?;
         self.store(&meta, &snapshot)?;
         Ok(Snapshot { meta, snapshot })
     }

@@ -35,7 +35,7 @@ struct Tail {
 }
 
 fn bytes(value: &impl Serialize) -> io::Result<Vec<u8>> {
-    postcard::to_stdvec(value).map_err(io::Error::other)
+    postcard::to_vec(value).map_err(io::Error::other)
 }
 
 fn value<T: DeserializeOwned>(bytes: &[u8]) -> io::Result<T> {

@@ -11,7 +11,7 @@ use crate::fixture::{Members, Wire};
 /// Encodes a pipe's first frame, the greeting: version, cluster, member, purpose (0 entries, 1 snapshot, 2
 /// calls).
 fn greeting(cluster: Option<u128>, to: Option<u64>, purpose: u8) -> Bytes {
-    postcard::to_extend(&(cluster, to, purpose), vec![1]).unwrap().into()
+    postcard::to_vec(&(1_u8, cluster, to, purpose)).unwrap().into()
 }
 
 async fn pipe(network: &Network, members: &Members) -> Box<dyn Pipe> {

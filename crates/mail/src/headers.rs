@@ -1,6 +1,6 @@
 //! The addresses, subject and threading headers of an email. Every value is one line of bounded length.
 
-use mail_parser::{Address, Message};
+use mail_parser::{AddressList, Message};
 
 use crate::classify::Wording;
 use crate::mime::Head;
@@ -65,7 +65,8 @@ impl Headers {
     pub(crate) fn read(head: &Head) -> Self {
         let message = head.0.as_ref();
         let from = message.and_then(Message::from);
-        let authors = from.into_iter().flat_map(Address::iter).filter(|it| it.address().is_some()).count();
+        let authors =
+            from.iter().flat_map(AddressList::mailboxes).filter(|it| it.address().is_some()).count();
         let addresses = |list| senders(list).map(|sender| sender.address).take(RECIPIENTS_MAX).collect();
         let subject = line(&head.text("Subject"));
         let mut references = ids(&head.text("References"));
@@ -173,9 +174,9 @@ impl Headers {
     }
 }
 
-fn senders<'a>(list: Option<&'a Address<'static>>) -> impl Iterator<Item = Sender> + 'a {
+fn senders(list: Option<AddressList<'_>>) -> impl Iterator<Item = Sender> {
     list.into_iter()
-        .flat_map(Address::iter)
+        .flat_map(|list| list.mailboxes())
         .filter_map(|entry| Sender::new(entry.address()?.trim(), entry.name()))
 }
 

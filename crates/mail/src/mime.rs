@@ -1,12 +1,11 @@
-//! Splits an email into its MIME parts. `mail-parser` decodes the headers and character sets, but does not walk
-//! the parts: it limits neither their number nor their nesting, and a deeply nested email overflows the stack.
+//! Splits an email into its MIME parts. `mail-parser` decodes the headers and contents, but does not walk the
+//! parts, because an email above our limits must be rejected as a whole.
 
 use std::borrow::Cow;
 use std::io::BufRead as _;
 use std::ops::Range;
 
-use mail_parser::decoders::base64::base64_decode;
-use mail_parser::{HeaderForm, Message, MessageParser, MimeHeaders as _};
+use mail_parser::{Header, HeaderForm, Message, MessageParser};
 
 use crate::{HEADER_BYTES, Unreadable, charset};
 
@@ -137,10 +136,13 @@ impl<'a> Walk<'a> {
 }
 
 impl Head {
+    fn all(&self, name: &str) -> impl Iterator<Item = Header<'_>> {
+        self.0.iter().flat_map(move |message| message.headers().all(name))
+    }
+
     /// The undecoded values of a header, from the top.
     pub(crate) fn values(&self, name: &str) -> impl Iterator<Item = &str> {
-        let headers = self.0.iter().flat_map(Message::headers_raw);
-        headers.filter(move |(known, _)| known.eq_ignore_ascii_case(name)).map(|(_, value)| value)
+        self.all(name).filter_map(|header| str::from_utf8(header.raw_value()).ok())
     }
 
     pub(crate) fn has(&self, name: &str) -> bool {
@@ -158,9 +160,10 @@ impl Head {
     }
 
     /// A value with its encoded words decoded, which some programs also use for long message ids.
-    pub(crate) fn text(&self, name: &'static str) -> String {
-        let mut values = self.0.iter().flat_map(|message| message.header_as(name, HeaderForm::Text));
-        values.find_map(|value| value.as_text().map(str::to_owned)).unwrap_or_default()
+    pub(crate) fn text(&self, name: &str) -> String {
+        let decode =
+            |header: Header<'_>| Some(header.parse_as(HeaderForm::Text).value().as_text()?.to_owned());
+        self.all(name).filter_map(decode).find(|text| !text.is_empty()).unwrap_or_default()
     }
 
     /// A parameter of `Content-Type`.
@@ -245,18 +248,22 @@ impl Encoding {
     pub(crate) fn decode(self, bytes: &[u8]) -> Result<Cow<'_, [u8]>, Unreadable> {
         match self {
             Self::Identity => Ok(Cow::Borrowed(bytes)),
-            // Without padding, the decoder would drop the last bytes.
-            Self::Base64 => {
-                base64_decode(&[bytes, b"="].concat()).map(Cow::Owned).ok_or(Unreadable::Malformed)
+            // The decoder would skip such bytes, and return garbage.
+            Self::Base64 if bytes.iter().any(|byte| is_foreign(byte) && !byte.is_ascii_whitespace()) => {
+                Err(Unreadable::Malformed)
             }
-            Self::QuotedPrintable => Ok(Cow::Owned(quoted_printable(bytes))),
+            Self::Base64 => Ok(mail_parser::Encoding::Base64.decode(bytes)),
+            Self::QuotedPrintable => Ok(mail_parser::Encoding::QuotedPrintable.decode(bytes)),
         }
     }
 }
 
+fn is_foreign(byte: &u8) -> bool {
+    !byte.is_ascii_alphanumeric() && !b"+/=".contains(byte)
+}
+
 /// Where the plain text starts that a list or a scanner has appended to Base64 without encoding it.
 fn footer_start(content: &[u8]) -> Option<usize> {
-    let is_foreign = |byte: &u8| !byte.is_ascii_alphanumeric() && !b"+/=".contains(byte);
     let mut has_data = false;
     let mut gap = None;
     for (at, line) in lines(content) {
@@ -272,26 +279,4 @@ fn footer_start(content: &[u8]) -> Option<usize> {
         }
     }
     None
-}
-
-/// Unlike the library's decoder, it keeps an `=` that the sender did not escape, as is common in URLs.
-fn quoted_printable(bytes: &[u8]) -> Vec<u8> {
-    let mut pieces = bytes.split(|byte| *byte == b'=');
-    let mut decoded = pieces.next().unwrap_or_default().to_vec();
-    for piece in pieces {
-        let digit = |at: usize| char::from(*piece.get(at)?).to_digit(16);
-        let padding = piece.iter().take_while(|byte| b" \t\r".contains(byte)).count();
-        if let Some((high, low)) = digit(0).zip(digit(1)) {
-            decoded.push((high * 16 + low) as u8);
-            decoded.extend_from_slice(&piece[2..]);
-        } else if let Some(rest) = piece[padding..].strip_prefix(b"\n") {
-            decoded.extend_from_slice(rest);
-        } else {
-            decoded.push(b'=');
-            decoded.extend_from_slice(piece);
-        }
-    }
-    // The line break of a final soft break belongs to the boundary.
-    decoded.truncate(decoded.len() - usize::from(bytes.ends_with(b"=")));
-    decoded
 }

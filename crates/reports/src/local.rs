@@ -95,7 +95,8 @@ impl Zone {
 
     /// The first quarter hour of a local date; `None` before 1970 or at the end of the year 9999.
     fn start_of(&self, date: Date) -> Option<Quarter> {
-        let millis = u64::try_from(date.to_zoned(self.0.clone()).ok()?.timestamp().as_millisecond()).ok()?;
+        let millis =
+            u64::try_from(date.to_zoned_datetime(self.0.clone()).ok()?.timestamp().as_millisecond()).ok()?;
         Some(Quarter::containing(millis.next_multiple_of(Quarter::MILLIS)))
     }
 

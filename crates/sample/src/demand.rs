@@ -39,8 +39,9 @@ pub(crate) struct Slot {
 pub(crate) fn slots(plan: Plan, hours: &Hours, random: &mut Random) -> Result<Vec<Slot>, SampleError> {
     let invalid = |error: jiff::Error| SampleError::Configuration(error.to_string());
     let zone = TimeZone::get(&hours.zone).map_err(invalid)?;
-    let local =
-        |at: Time| Timestamp::from_millisecond(at.0.cast_signed()).map(|at| at.to_zoned(zone.clone()));
+    let local = |at: Time| {
+        Timestamp::from_millisecond(at.0.cast_signed()).map(|at| at.to_zoned_datetime(zone.clone()))
+    };
     let first =
         local(plan.end).and_then(|end| end.checked_sub(plan.days.cast_signed().days())?.start_of_day());
     let first = first.map_err(invalid)?.timestamp().as_millisecond().unsigned_abs();

@@ -13,7 +13,7 @@ pub(crate) const HEADER_ROWS: usize = 20;
 /// Bytes of text in which the header is searched.
 const HEADER_BYTES: u64 = 256 << 10;
 /// In order of preference.
-const SEPARATORS: [u8; 4] = [b',', b';', b'\t', b'|'];
+const SEPARATORS: [u8; 4] = *b",;\t|";
 
 type Text<R> = BufReader<Chain<Cursor<Vec<u8>>, Decoded<R>>>;
 

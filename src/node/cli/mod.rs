@@ -332,7 +332,6 @@ pub struct Remote {
 }
 
 /// Runs a command, and returns its exit code. `build` supplies the backend for `serve`.
-#[must_use]
 pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>) -> ExitCode {
     let done = match command {
         Command::Init(options) => admin::init::run(&options),
@@ -413,7 +412,7 @@ pub struct Wrong(pub String);
 
 #[cfg(test)]
 mod tests {
-    use clap::{CommandFactory as _, Parser as _};
+    use clap::CommandFactory as _;
 
     use super::*;
 

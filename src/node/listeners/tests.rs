@@ -97,7 +97,12 @@ fn certify(directory: &std::path::Path) -> rustls::pki_types::CertificateDer<'st
 async fn trusts(address: SocketAddr, certificate: &rustls::pki_types::CertificateDer<'static>) -> bool {
     let mut roots = rustls::RootCertStore::empty();
     roots.add(certificate.clone()).expect("a root");
-    let config = rustls::ClientConfig::builder().with_root_certificates(roots).with_no_client_auth();
+    let config =
+        rustls::ClientConfig::builder_with_provider(rustls::crypto::aws_lc_rs::default_provider().into())
+            .with_safe_default_protocol_versions()
+            .expect("TLS versions")
+            .with_root_certificates(roots)
+            .with_no_client_auth();
     let connector = tokio_rustls::TlsConnector::from(Arc::new(config));
     let stream = TcpStream::connect(address).await.expect("cannot connect");
     let Ok(mut stream) = connector.connect("localhost".try_into().expect("a name"), stream).await else {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Tests the email channel against private instances of Postfix and Dovecot 2.3, which listen on loopback and relay
-# nowhere. Needs root, Python 3.11, openssl, and the Debian packages postfix and dovecot-imapd.
+# nowhere. Needs root, Python 3.15, openssl, and the Debian packages postfix and dovecot-imapd.
 #
 #   run.sh [test [-k NAME]]     the tests that CI runs
 #   run.sh drill [EMAILS]       kills nodes and Dovecot under load (default: 2000); needs HOLDFAST_CASSANDRA

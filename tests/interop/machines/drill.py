@@ -81,7 +81,7 @@ def request(port, path, body=None, token=None):
             connection.request("POST" if body else "GET", path, body, headers)
             response = connection.getresponse()
             return None if response.status in (502, 503, 504) else (response.status, response.read())
-        except (OSError, http.client.HTTPException):
+        except OSError, http.client.HTTPException:
             return None
         finally:
             connection.close()

@@ -4,7 +4,7 @@
 #
 #   tests/interop/outbound/run.sh [email] [webhook] [llm] [knowledge] [mcp] [mcp-failures] [openai] [tools]
 #
-# The default is all but `tools`, whose model has 3.4 GB. `mcp` includes `mcp-failures`, and needs Node.js 22 or later.
+# The default is all but `tools`, whose model has 3.4 GB. `mcp` includes `mcp-failures`.
 #
 # HOLDFAST_BIN names the binary (default: target/debug/holdfast).
 set -euo pipefail

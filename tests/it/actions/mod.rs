@@ -153,7 +153,7 @@ impl Shop {
     }
 
     async fn chat_as(&self, service: &str, subject: &str) -> Customer {
-        let key = jsonwebtoken::EncodingKey::from_secret(SECRET.as_bytes());
+        let key = jsonwebtoken::EncodingKey::from_secret(SECRET.as_bytes()).expect("a key");
         let claims = json!({"sub": subject, "exp": 9_999_999_999_u64});
         let identity =
             jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");

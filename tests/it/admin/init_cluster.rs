@@ -78,7 +78,12 @@ async fn haproxy_and_the_timers_reach_a_node_only_with_tls_and_trust_its_certifi
     let ca = CertificateDer::from_pem_file(moved(ca.lines().next().unwrap())).unwrap();
     roots.add(ca).unwrap();
     let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
-    let client = rustls::ClientConfig::builder().with_root_certificates(roots).with_no_client_auth();
+    let client =
+        rustls::ClientConfig::builder_with_provider(rustls::crypto::aws_lc_rs::default_provider().into())
+            .with_safe_default_protocol_versions()
+            .expect("TLS versions")
+            .with_root_certificates(roots)
+            .with_no_client_auth();
     let client = tokio_rustls::TlsConnector::from(std::sync::Arc::new(client));
 
     let settings: toml::Table = read("/etc/holdfast/holdfast.toml").parse().unwrap();

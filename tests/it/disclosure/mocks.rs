@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use axum::http::Uri;
-use mail_parser::{MessageParser, PartType};
+use mail_parser::MessageParser;
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
@@ -128,8 +128,8 @@ async fn smtp(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
 /// The source of an email, followed by its decoded subject and parts; and its HTML.
 fn decode(source: &str) -> (String, String) {
     let email = MessageParser::default().parse(source).expect("an email");
-    let parts = email.parts.iter().filter(|part| !matches!(part.body, PartType::Multipart(_)));
-    let parts: Vec<_> = parts.map(|part| String::from_utf8_lossy(part.contents())).collect();
+    let parts = email.parts().filter(|part| !part.is_multipart());
+    let parts: Vec<_> = parts.map(|part| String::from_utf8_lossy(&part.decoded()).into_owned()).collect();
     let text = format!("{source}\n{}\n{}", email.subject().unwrap_or_default(), parts.join("\n"));
     (text, email.body_html(0).unwrap_or_default().into_owned())
 }

@@ -298,7 +298,7 @@ async fn an_answer_in_a_new_chat_leaves_the_same_customers_earlier_question_list
     const SECRET: &str = "a-signing-key-of-at-least-32-characters";
     let portal = format!("[service.portal]\nunit = 'demo'\nqueue = 'support'\nidentity_key = '{SECRET}'\n");
     let node = Plan::new().center(&(center() + &portal)).start().await;
-    let key = jsonwebtoken::EncodingKey::from_secret(SECRET.as_bytes());
+    let key = jsonwebtoken::EncodingKey::from_secret(SECRET.as_bytes()).expect("a key");
     let claims = json!({"sub": "cleo", "exp": 9_999_999_999_u64});
     let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).unwrap();
     let identified = async |text: &str| {

@@ -272,7 +272,11 @@ async fn a_large_apple_reply_is_fetched_before_the_response() {
     );
     let harness = Harness::builder(&[]).tables(&table).start().await;
     let claims = json!({"aud": "msp", "iat": Real::start().now().0 / 1_000});
-    let token = jsonwebtoken::encode(&Header::default(), &claims, &EncodingKey::from_secret(b"keykey"));
+    let token = jsonwebtoken::encode(
+        &Header::default(),
+        &claims,
+        &EncodingKey::from_secret(b"keykey").expect("a key"),
+    );
     let reference = json!({"url": "u", "owner": "o", "signature-base64": "c2ln", "title": "in-title"});
     let body = json!({"id": "m1", "type": "interactive", "sourceId": "urn:mbid:1", "destinationId": "biz",
         "interactiveDataRef": reference});

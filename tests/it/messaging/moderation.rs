@@ -71,7 +71,7 @@ async fn a_blocked_visitor_is_turned_away_in_that_unit_until_the_block_is_lifted
     assert!(is_turned_away(&node, &visitor(&node, "care").await).await);
     assert!(!is_turned_away(&node, &visitor(&node, "other").await).await);
     let claims = json!({"sub": "kim", "exp": 4_000_000_000_u64, "email": "kim@example.com"});
-    let key = jsonwebtoken::EncodingKey::from_secret(IDENTITY_KEY.as_bytes());
+    let key = jsonwebtoken::EncodingKey::from_secret(IDENTITY_KEY.as_bytes()).expect("a key");
     let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
     let body = json!({"service": "care", "identity": identity, "contact": {"email": "kim@example.com"}});
     let signed_in = Customer::create_with(&node, &body).await;

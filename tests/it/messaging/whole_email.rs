@@ -2,7 +2,7 @@
 
 use std::future::ready;
 
-use mail_parser::{MessageParser, MimeHeaders as _};
+use mail_parser::MessageParser;
 use serde_json::{Value, json};
 
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
@@ -102,7 +102,7 @@ impl Office {
 
 fn file_names(email: &str) -> Vec<String> {
     let parsed = MessageParser::default().parse(email).expect("an email");
-    parsed.parts.iter().filter_map(|part| part.attachment_name()).map(str::to_owned).collect()
+    parsed.parts().filter_map(|part| part.attachment_name()).map(str::to_owned).collect()
 }
 
 #[tokio::test]

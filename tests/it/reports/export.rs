@@ -20,7 +20,7 @@ type Rows = Vec<BTreeMap<String, String>>;
 
 /// The first and last day of a period that contains the whole history.
 fn days() -> (String, String) {
-    let today = Timestamp::now().to_zoned(TimeZone::UTC).date();
+    let today = Timestamp::now().to_zoned_datetime(TimeZone::UTC).date();
     ((today - 4.days()).to_string(), (today + 1.day()).to_string())
 }
 

@@ -25,7 +25,7 @@ pub async fn error(caller: &Agent, path: &str) -> String {
 
 /// `from` and `to` for a period that contains the whole test in every zone.
 pub fn around_now() -> String {
-    let today: Date = Timestamp::now().to_zoned(TimeZone::UTC).date();
+    let today: Date = Timestamp::now().to_zoned_datetime(TimeZone::UTC).date();
     format!("from={}&to={}", today - 1.day(), today + 1.day())
 }
 

@@ -26,7 +26,8 @@ fn printed(output: &Output) -> String {
 async fn accepts(node: &Node, key: &str) -> bool {
     let claims = json!({"sub": "cleo", "exp": get_current_timestamp() + 600});
     let identity =
-        encode(&Header::default(), &claims, &EncodingKey::from_secret(key.as_bytes())).expect("signed");
+        encode(&Header::default(), &claims, &EncodingKey::from_secret(key.as_bytes()).expect("a key"))
+            .expect("signed");
     let body = json!({"service": "vip", "identity": identity});
     ask("POST", &format!("{}/v1/sessions", node.public())).json(&body).send().await.status == 201
 }

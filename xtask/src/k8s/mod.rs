@@ -17,7 +17,7 @@ use cluster::node::Node;
 #[command(
     after_help = "Each node is a set of Linux namespaces with its own containerd, kubelet and kube-proxy; etcd and the control
 plane are real. `build` compiles the programs once per machine and version, and caches them in HOLDFAST_CACHE
-or the user's cache directory. The build needs Go 1.26. On two cores it takes 20 minutes, or 3 minutes if
+or the user's cache directory. The build needs Go 1.27. On two cores it takes 20 minutes, or 3 minutes if
 micromamba can download Kubernetes.
 Requires root, Linux and cgroups v1 or hybrid.
 

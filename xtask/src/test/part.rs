@@ -115,7 +115,7 @@ impl Part {
             Self::Rust | Self::Doctests | Self::EndToEnd | Self::Simulation => None,
             Self::Pages => web::missing(),
             Self::Rules => (!step::installed(PROMTOOL)).then(|| is_missing(PROMTOOL)),
-            Self::OpenApi => (!tools::has_python()).then(|| is_missing("Python 3.11 or later with pip")),
+            Self::OpenApi => (!tools::has_python()).then(|| is_missing("Python 3.15 or later with pip")),
             Self::Email => missing_for_email().map(is_missing),
             Self::Browser => browser::missing(),
             Self::Chart => chart::missing().map(is_missing),

@@ -14,8 +14,8 @@ use crate::k8s::conda;
 /// Each program, and the packages that provide it.
 const PACKAGES: [(&str, &[&str]); 8] = [
     (NEXTEST, &["cargo-nextest>=0.9.100"]),
-    ("npm", &["nodejs>=20.19,<23"]),
-    ("python3", &["python=3.11", "pip"]),
+    ("npm", &["nodejs>=26,<27"]),
+    ("python3", &["python=3.15", "pip"]),
     ("curl", &["curl"]),
     ("jq", &["jq"]),
     ("openssl", &["openssl"]),
@@ -69,7 +69,7 @@ fn root() -> std::io::Result<PathBuf> {
 
 /// Whether Python is recent enough for the OpenAPI tests, and can install their packages.
 pub fn has_python() -> bool {
-    let check = ["-c", "import pip, sys; sys.exit(sys.version_info < (3, 11))"];
+    let check = ["-c", "import pip, sys; sys.exit(sys.version_info < (3, 15))"];
     Command::new("python3").args(check).output().is_ok_and(|output| output.status.success())
 }
 

@@ -18,8 +18,8 @@ pub struct Args {
     check: bool,
 }
 
-/// The oldest Node.js version that Vite supports.
-const NODE: (u32, u32) = (20, 19);
+/// The oldest supported Node.js version.
+const NODE: (u32, u32) = (26, 0);
 
 /// Builds the pages. With `--check`, fails if the result differs from the committed `web/dist`.
 pub fn run(args: &Args) -> anyhow::Result<()> {

@@ -172,7 +172,7 @@ proptest! {
     #[test]
     fn the_map_round_trips(script in script()) {
         let map = run(&script, |_, _, _| ()).map;
-        let bytes = postcard::to_stdvec(&map).unwrap();
+        let bytes = postcard::to_vec(&map).unwrap();
         prop_assert_eq!(postcard::from_bytes::<Map>(&bytes).unwrap(), map);
     }
 }

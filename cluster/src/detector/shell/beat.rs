@@ -11,7 +11,7 @@ pub(super) struct Heartbeat {
 
 impl Heartbeat {
     pub(super) fn frame(self) -> Bytes {
-        postcard::to_stdvec(&self).expect("writing to memory does not fail").into()
+        postcard::to_vec(&self).expect("writing to memory does not fail").into()
     }
 
     /// Ignores trailing bytes, so that later releases can add fields.

@@ -83,7 +83,7 @@ pub(crate) async fn receive(
 }
 
 async fn write(wire: &mut Wire, message: &impl Serialize) -> Result<(), HelloError> {
-    let bytes = postcard::to_stdvec(message).expect("writing to memory does not fail");
+    let bytes = postcard::to_vec(message).expect("writing to memory does not fail");
     Ok(wire.send(Bytes::from(bytes)).await?)
 }
 

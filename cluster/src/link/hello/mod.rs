@@ -226,7 +226,7 @@ impl<'a> Transcript<'a> {
     }
 
     fn bytes(&self) -> Vec<u8> {
-        postcard::to_stdvec(self).expect("writing to memory does not fail")
+        postcard::to_vec(self).expect("writing to memory does not fail")
     }
 
     fn prove(&self, key: &Key) -> Proof {

@@ -116,7 +116,7 @@ fn the_longest_names_fit_into_a_handshake() {
     let identity = Identity::new(&long, &long, b"s").unwrap();
     identity.set_incarnation(u64::MAX);
     let request = ConnectRequest::new(&identity, 1, Addressee::Node(long), ConnectionKind::Calls);
-    let bytes = postcard::to_stdvec(&Introduction { request, proof: [0; 32] }).unwrap();
+    let bytes = postcard::to_vec(&Introduction { request, proof: [0; 32] }).unwrap();
     assert!(bytes.len() <= limits::HELLO_BYTES, "{}", bytes.len());
 }
 

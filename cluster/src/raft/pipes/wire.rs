@@ -124,7 +124,8 @@ pub enum LeaderReply {
 
 /// Encodes a frame, and checks its size.
 pub fn encode(value: &impl Serialize) -> Result<Bytes, Broken> {
-    let frame = postcard::to_extend(value, vec![VERSION]).map_err(|error| Broken(error.to_string()))?;
+    let mut frame = vec![VERSION];
+    postcard::to_extend(value, &mut frame).map_err(|error| Broken(error.to_string()))?;
     if frame.len() > limits::FRAME_BYTES_MAX {
         return Err(Broken(format!("a frame of {} bytes", frame.len())));
     }

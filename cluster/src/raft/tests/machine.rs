@@ -16,7 +16,7 @@ fn meta(index: u64) -> SnapshotMeta {
 fn snapshot(generation: u32) -> Vec<u8> {
     let mut map = Map::default();
     apply(&mut map, &Command::Found { generation, shards: 4 }, 1).unwrap();
-    postcard::to_stdvec(&map).unwrap()
+    postcard::to_vec(&map).unwrap()
 }
 
 async fn stored(machine: &mut Machine) -> Option<u64> {

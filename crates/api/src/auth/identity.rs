@@ -64,12 +64,11 @@ pub fn read(service: &Service, jwt: &str, now: Time) -> Result<Identity, Problem
         .as_deref()
         .ok_or_else(|| reject("this service does not accept signed identities"))?;
     let (algorithm, key) = if key.contains("-----BEGIN") {
-        let key = DecodingKey::from_ec_pem(key.as_bytes())
-            .map_err(|_| reject("the service's identity key is invalid"))?;
-        (Algorithm::ES256, key)
+        (Algorithm::ES256, DecodingKey::from_ec_pem(key.as_bytes()))
     } else {
         (Algorithm::HS256, DecodingKey::from_secret(key.as_bytes()))
     };
+    let key = key.map_err(|_| reject("the service's identity key is invalid"))?;
     let mut validation = Validation::new(algorithm);
     // Times are checked below, against the runtime's clock. The audience is not checked.
     validation.validate_exp = false;

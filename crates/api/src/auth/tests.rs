@@ -112,7 +112,7 @@ fn service(identity_key: Option<&str>) -> Service {
 }
 
 fn sign(secret: &[u8], claims: &serde_json::Value) -> String {
-    let key = jsonwebtoken::EncodingKey::from_secret(secret);
+    let key = jsonwebtoken::EncodingKey::from_secret(secret).expect("a key");
     jsonwebtoken::encode(&jsonwebtoken::Header::default(), claims, &key).unwrap()
 }
 

@@ -1,6 +1,6 @@
 //! Writes a date and time for a customer, in the languages of the widget.
 
-use jiff::Zoned;
+use jiff::ZonedDateTime;
 
 struct Locale {
     language: &'static str,
@@ -91,7 +91,7 @@ static LOCALES: [Locale; 12] = [
 ];
 
 /// For example `Tuesday, December 29 at 9:00 AM (CET)`. It avoids "tomorrow", because messages are read later.
-pub fn describe(at: &Zoned, language: &str) -> String {
+pub fn describe(at: &ZonedDateTime, language: &str) -> String {
     let general = language.split(['-', '_']).next().unwrap_or_default();
     let locale = LOCALES.iter().find(|it| it.language.eq_ignore_ascii_case(general)).unwrap_or(&LOCALES[0]);
     let name = |names: &'static str, index: i8| {

@@ -17,7 +17,7 @@ pub(super) fn verify(account: &Apple, now: Time, request: &RawRequest) -> Result
     validation.set_required_spec_claims(&["aud"]);
     validation.set_audience(&[&account.msp_id]);
     let issued_at = |secret: &Secret| {
-        let key = DecodingKey::from_secret(&key(secret)?);
+        let key = DecodingKey::from_secret(&key(secret)?).ok()?;
         jsonwebtoken::decode::<Value>(token.trim(), &key, &validation).ok()?.claims["iat"].as_f64()
     };
     let is_valid = scheme.eq_ignore_ascii_case("bearer")
@@ -28,7 +28,7 @@ pub(super) fn verify(account: &Apple, now: Time, request: &RawRequest) -> Result
 pub(super) fn issue(account: &Apple, now: Time) -> Result<String, Reason> {
     let claims = json!({"iss": account.msp_id, "iat": now.seconds()});
     let sign = |key: Vec<u8>| {
-        jsonwebtoken::encode(&Header::default(), &claims, &EncodingKey::from_secret(&key)).ok()
+        jsonwebtoken::encode(&Header::default(), &claims, &EncodingKey::from_secret(&key).ok()?).ok()
     };
     account.secrets.first().and_then(key).and_then(sign).ok_or_else(|| {
         Reason::new(ErrorClass::AuthExpired, "The channel's secret is not Base64.")

@@ -170,7 +170,7 @@ pub fn request(
     payload["body"] = notification.body().into();
     payload["url"] = url.into();
     let mut body =
-        web_push_native::encrypt(payload.to_string().into(), &subscription.key, &subscription.auth.into())
+        web_push_native::encrypt(payload.to_string().into(), &subscription.key, &subscription.auth)
             .map_err(|_| Invalid { field: "keys", expected: "must be usable for encryption" })?;
     body[RECORD_SIZE_FIELD].copy_from_slice(&RECORD_SIZE.to_be_bytes());
     let builder = super::post(subscription.endpoint.as_str(), "application/octet-stream")

@@ -59,7 +59,7 @@ fn body(request: &Request) -> Value {
 }
 
 fn decrypted(request: &Request) -> Value {
-    let plain = web_push_native::decrypt(request.body().clone(), &browser_key(), &AUTH.into());
+    let plain = web_push_native::decrypt(request.body().clone(), &browser_key(), &AUTH);
     serde_json::from_slice(&plain.expect("it decrypts")).expect("JSON")
 }
 

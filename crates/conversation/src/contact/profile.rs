@@ -79,7 +79,7 @@ impl Year {
     #[must_use]
     pub fn of(at: Time) -> Self {
         let at = i64::try_from(at.0).ok().and_then(|millis| jiff::Timestamp::from_millisecond(millis).ok());
-        let year = at.map_or(9999, |at| at.to_zoned(jiff::tz::TimeZone::UTC).year());
+        let year = at.map_or(9999, |at| at.to_zoned_datetime(jiff::tz::TimeZone::UTC).year());
         Self { number: year.unsigned_abs() }
     }
 }

@@ -62,7 +62,7 @@ impl Body {
         let own = self.own_lines.clone();
         let total = self.text.split('\n').count();
         let [new, main] = [new, main].map(|range| range.map(|it| own.start + it.start..own.start + it.end));
-        let below_banner = Some(own.start..total).filter(|_| own.start > 0);
+        let below_banner = (own.start > 0).then_some(own.start..total);
         (self.new_lines, self.main_lines) = if own.end < total {
             (below_banner, main.or(new).or(Some(own)))
         } else {

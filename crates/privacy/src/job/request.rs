@@ -75,11 +75,8 @@ impl Job {
         let is_whole = !request.contacts.is_empty() && request.excluded == 0 && tally.held.is_empty();
         // A restore repeats a complete request, whose emails are gone already.
         if !was_complete || self.privacy.source.status().get().phase == Phase::Normal {
-            self.delete_originals(
-                &sessions,
-                Some(request.requested_at).filter(|_| is_whole && !is_contact_held),
-            )
-            .await?;
+            self.delete_originals(&sessions, (is_whole && !is_contact_held).then_some(request.requested_at))
+                .await?;
         }
         Ok(Checked { request, tally, is_contact_held })
     }

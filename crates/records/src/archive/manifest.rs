@@ -115,13 +115,13 @@ impl FileName {
     #[must_use]
     pub fn of(section: Section, at: Time) -> Self {
         let at = Timestamp::from_millisecond(at.0.cast_signed()).unwrap_or(Timestamp::UNIX_EPOCH);
-        let month = at.to_zoned(TimeZone::UTC).date().first_of_month();
+        let month = at.to_zoned_datetime(TimeZone::UTC).date().first_of_month();
         Self { section, month: (section == Section::Conversations).then_some(month) }
     }
 
     /// The start of its month.
     pub(crate) fn start(self) -> Option<Time> {
-        let start = self.month?.to_zoned(TimeZone::UTC).ok()?.timestamp();
+        let start = self.month?.to_zoned_datetime(TimeZone::UTC).ok()?.timestamp();
         u64::try_from(start.as_millisecond()).ok().map(Time)
     }
 

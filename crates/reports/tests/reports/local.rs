@@ -3,7 +3,7 @@
 use holdfast_reports::Quarter;
 use holdfast_reports::local::{Interval, Intervals, Period, PeriodError, Step, Zone};
 use jiff::civil::date;
-use jiff::{Timestamp, ToSpan as _, Zoned};
+use jiff::{Timestamp, ToSpan as _, ZonedDateTime};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
@@ -109,7 +109,7 @@ const ZONES: &[&str] = &[
 ];
 
 /// What the quarter hours of one interval have in common, according to the calendar.
-fn calendar_key(time: &Zoned, step: Step) -> (i32, i32, i32) {
+fn calendar_key(time: &ZonedDateTime, step: Step) -> (i32, i32, i32) {
     let year = i32::from(time.year());
     let week = time.date().iso_week_date();
     let hour_of_year = i32::from(time.day_of_year()) * 24 + i32::from(time.hour());

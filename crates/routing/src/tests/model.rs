@@ -301,7 +301,7 @@ impl Model {
     fn exclusive<'a>(&self, Registered { request, first, .. }: &'a Registered) -> Option<&'a AgentId> {
         let agent = match &request.requirements.prefer {
             Some(Preference { agent, duration }) => {
-                Some(agent).filter(|_| self.now < request.since.plus(*duration))
+                (self.now < request.since.plus(*duration)).then_some(agent)
             }
             None => request.prefer.as_ref().filter(|_| self.now < first.plus(30_000)),
         };

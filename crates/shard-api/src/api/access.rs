@@ -114,13 +114,11 @@ impl Access {
     }
 
     /// Completes at the next change of the revocations, of passwords, or of the groups of single sign-on users.
-    #[must_use]
     pub fn changed(&self) -> Wait<()> {
         next_change(self.state.subscribe())
     }
 
     /// Like [`Self::changed`], but ignores most revocations of other agents.
-    #[must_use]
     pub fn changed_for(&self, agent: &AgentId) -> Wait<()> {
         next_change(self.group(agent).subscribe())
     }

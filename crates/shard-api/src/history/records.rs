@@ -140,5 +140,5 @@ pub fn matches(query: &RecordQuery, who: &Principal, head: &Head) -> bool {
 pub(super) fn date(at: Time) -> Date {
     let millis = i64::try_from(at.0).unwrap_or(i64::MAX).min(253_402_300_799_000);
     let at = Timestamp::from_millisecond(millis).unwrap_or(Timestamp::UNIX_EPOCH);
-    at.to_zoned(jiff::tz::TimeZone::UTC).date()
+    at.to_zoned_datetime(jiff::tz::TimeZone::UTC).date()
 }

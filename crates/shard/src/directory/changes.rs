@@ -39,7 +39,7 @@ impl Directory {
             }
             Change::AddNoteThrough { contact, unit, text, through } => {
                 let link = self.services.contacts().link(*through).await?;
-                let conversation = Some(*through).filter(|_| link.is_none_or(|link| !link.verified));
+                let conversation = link.is_none_or(|link| !link.verified).then_some(*through);
                 self.add_note(*contact, note(unit, text, conversation), applied).await
             }
             Change::DeleteNote { contact, note } => self.delete_note(*contact, *note).await,

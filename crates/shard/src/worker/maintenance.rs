@@ -55,7 +55,7 @@ impl Maintenance {
             jobs.iter().skip(started).for_each(|job| self.start(job.clone()));
             started = jobs.len();
             if registered.changed().await.is_err() {
-                return std::future::pending().await;
+                std::future::pending::<()>().await;
             }
         }
     }

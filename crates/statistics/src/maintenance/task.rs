@@ -368,8 +368,8 @@ fn first_progress(now: Time) -> Progress {
 fn night_after(day: Day, zone: &str) -> Option<Time> {
     // The configuration was checked against the time zone database of the release that applied it.
     let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
-    let end = names::start(Day(day.0 + 1).quarter(0)).to_zoned(zone.clone());
+    let end = names::start(Day(day.0 + 1).quarter(0)).to_zoned_datetime(zone.clone());
     let date = if end.hour() < NIGHT_HOUR { end.date() } else { end.date().tomorrow().ok()? };
-    let night = date.at(NIGHT_HOUR, 0, 0, 0).to_zoned(zone).ok()?;
+    let night = date.at(NIGHT_HOUR, 0, 0, 0).to_zoned_datetime(zone).ok()?;
     u64::try_from(night.timestamp().as_millisecond()).ok().map(Time)
 }

@@ -114,7 +114,6 @@ impl Verdict {
     }
 
     /// 0 for ok, 1 for BROKEN.
-    #[must_use]
     pub fn exit_code(&self) -> ExitCode {
         if self.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE }
     }

@@ -61,8 +61,7 @@ fn table(text: &str, most: usize) -> Result<Vec<Conversation>> {
     let text =
         text.strip_prefix("sep=").and_then(|rest| rest.split_once('\n')).map_or(text, |(_, rest)| rest);
     let head = text.lines().next().unwrap_or_default();
-    let separator =
-        [b',', b';', b'\t', b'|'].into_iter().max_by_key(|byte| head.matches(char::from(*byte)).count());
+    let separator = b",;\t|".iter().copied().max_by_key(|byte| head.matches(char::from(*byte)).count());
     let mut reader = csv::ReaderBuilder::new()
         .delimiter(separator.unwrap_or(b','))
         .flexible(true)

@@ -70,7 +70,6 @@ enum Begun {
 
 impl DrillArgs {
     /// Runs the drill on a new Tokio runtime, and returns the exit code.
-    #[must_use]
     pub fn main(&self) -> ExitCode {
         let failed = |code: u8| {
             move |error: anyhow::Error| {

@@ -86,7 +86,11 @@ fn changed_at(path: &Path) -> Option<SystemTime> {
 fn read(listener: &'static str, certificate: &Path, key: &Path) -> Result<Arc<ServerConfig>, TlsError> {
     let (chain, private) = pair(certificate, key)?;
     let ends = ends(&chain);
-    let mut config = ServerConfig::builder().with_no_client_auth().with_single_cert(chain, private)?;
+    let builder = ServerConfig::builder_with_provider(rustls::crypto::aws_lc_rs::default_provider().into());
+    let mut config = builder
+        .with_safe_default_protocol_versions()?
+        .with_no_client_auth()
+        .with_single_cert(chain, private)?;
     report_expiry(listener, ends);
     config.alpn_protocols = vec![b"http/1.1".to_vec()];
     Ok(Arc::new(config))

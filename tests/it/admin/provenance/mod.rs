@@ -82,7 +82,7 @@ fn string(value: &Value) -> String {
 
 fn token(mut claims: Value) -> String {
     claims["exp"] = json!(9_999_999_999_u64);
-    let key = jsonwebtoken::EncodingKey::from_secret(SECRET.as_bytes());
+    let key = jsonwebtoken::EncodingKey::from_secret(SECRET.as_bytes()).expect("a key");
     jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token")
 }
 

@@ -32,7 +32,7 @@ fn center() -> String {
 
 fn signed(service: &str, subject: &str, key: &str, expires: u64) -> Value {
     let claims = json!({"sub": subject, "exp": expires});
-    let key = jsonwebtoken::EncodingKey::from_secret(key.as_bytes());
+    let key = jsonwebtoken::EncodingKey::from_secret(key.as_bytes()).expect("a key");
     let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
     json!({"service": service, "identity": identity})
 }

@@ -81,7 +81,7 @@ async fn start() -> (Mock, Node) {
 
 async fn signed_in(node: &Node, service: &str, text: &str) -> Customer {
     let claims = json!({ "sub": "customer-cleo", "exp": 9_999_999_999_u64 });
-    let key = jsonwebtoken::EncodingKey::from_secret(IDENTITY_KEY.as_bytes());
+    let key = jsonwebtoken::EncodingKey::from_secret(IDENTITY_KEY.as_bytes()).expect("a key");
     let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
     Customer::create_with(node, &json!({ "service": service, "identity": identity, "text": text })).await
 }

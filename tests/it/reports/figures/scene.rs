@@ -48,7 +48,7 @@ pub struct Scene {
 
 /// A zone in which it is about noon, so that the local day does not end during the test.
 fn zone_at_noon() -> String {
-    format!("Etc/GMT{:+}", Timestamp::now().to_zoned(TimeZone::UTC).hour() - 12)
+    format!("Etc/GMT{:+}", Timestamp::now().to_zoned_datetime(TimeZone::UTC).hour() - 12)
 }
 
 async fn start(zone: &str) -> Node {

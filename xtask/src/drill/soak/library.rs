@@ -9,13 +9,6 @@ use serde_json::Value;
 
 use super::Soak;
 
-/// Node.js with a global `WebSocket`.
-pub fn node() -> Command {
-    let mut command = Command::new("node");
-    command.args(["--experimental-websocket", "--no-warnings"]);
-    command
-}
-
 pub struct Client {
     process: Child,
     output: Lines<BufReader<ChildStdout>>,
@@ -27,7 +20,7 @@ impl Client {
         let nodes = &soak.cluster.0.plan.nodes;
         let mut urls: Vec<_> = nodes.iter().map(|slot| format!("http://{}", slot.public())).collect();
         urls.rotate_left(number as usize % nodes.len());
-        let mut command = node();
+        let mut command = Command::new("node");
         command
             .arg(step::root().join("tests/browser/client/customer.mjs"))
             .args(["web", question])

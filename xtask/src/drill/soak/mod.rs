@@ -122,8 +122,8 @@ struct Soak {
 pub fn run(args: &Args) -> anyhow::Result<()> {
     ensure!(is_root(), "the soak test needs root, because it starts private Postfix and Dovecot instances");
     ensure!(step::installed(PROMETHEUS), "the soak test needs Prometheus (package prometheus)");
-    output(library::node().args(["-e", "WebSocket"]))
-        .context("the soak test needs Node.js 20.10 or later")?;
+    output(std::process::Command::new("node").args(["-e", "WebSocket"]))
+        .context("the soak test needs Node.js 26 or later")?;
     let programs = (args.program.get()?, args.program.simulator()?);
     let began = now();
     let mut report = Report::new("soak");

@@ -20,12 +20,12 @@ const PROGRESS_EVERY: Duration = Duration::from_secs(20);
 
 /// Fails with instructions if Go is missing or too old.
 pub fn check() -> anyhow::Result<()> {
-    let advice = "install Go 1.26 or later from https://go.dev/dl and put it into PATH";
+    let advice = "install Go 1.27 or later from https://go.dev/dl and put it into PATH";
     ensure!(step::installed("go"), "Go is missing: {advice}");
     let output = Command::new("go").args(["env", "GOVERSION"]).env("GOTOOLCHAIN", "local").output()?;
     let version = String::from_utf8_lossy(&output.stdout).trim().to_owned();
     let minor = version.strip_prefix("go1.").and_then(|rest| rest.split('.').next()?.parse::<u32>().ok());
-    ensure!(minor.is_some_and(|minor| minor >= 26), "{version} is too old: {advice}");
+    ensure!(minor.is_some_and(|minor| minor >= 27), "{version} is too old: {advice}");
     Ok(())
 }
 

@@ -113,7 +113,7 @@ impl<'a> Play<'a> {
         let zone = zone.and_then(|zone| TimeZone::get(zone).ok()).unwrap_or(TimeZone::UTC);
         let at = scene.with("at").unwrap_or("2026-06-03T12:00");
         let at: DateTime = at.parse().map_err(|_| format!("expected at=2026-12-24T23:10, not `{at}`"))?;
-        let at = at.to_zoned(zone).map_err(|why| why.to_string())?.timestamp().as_millisecond();
+        let at = at.to_zoned_datetime(zone).map_err(|why| why.to_string())?.timestamp().as_millisecond();
         let began = Time(at.unsigned_abs());
         let mut play = Self {
             center,

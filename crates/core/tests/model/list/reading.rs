@@ -101,8 +101,8 @@ impl List {
         let owner = s.owner(e);
         (owner.rows_read, owner.sure) = (2, [0; OWNERS]);
         owner.found_active = seen != 0;
-        for of in 0..OWNERS {
-            owner.known[of] |= ((seen >> (of * WRITES)) & 0xff) as u8;
+        for (of, known) in owner.known.iter_mut().enumerate() {
+            *known |= ((seen >> (of * WRITES)) & 0xff) as u8;
         }
         owner.known[usize::from(e)] = own;
         owner.deposed = (seen >> place(e, WRITES)) != 0;

@@ -82,7 +82,7 @@ impl Customer {
 
     /// Retries an act until there is a result, and returns whether it was accepted.
     async fn asks(&mut self, id: &str, act: Act) -> bool {
-        let after = Some(self.known).filter(|_| id != "create");
+        let after = (id != "create").then_some(self.known);
         let ask = ask(&customer(), (id, after), act);
         match self.ground.retry_until_final(&customer(), self.session, &ask).await {
             Some(Ok(receipt)) => {

@@ -195,7 +195,7 @@ impl Worker {
         };
         let next_day = match &journal.machine {
             Machine::Agent(day, _) => {
-                Some(day.next_day()).filter(|_| !day.carried_over().is_empty() || !day.signed_in().is_empty())
+                (!day.carried_over().is_empty() || !day.signed_in().is_empty()).then(|| day.next_day())
             }
             Machine::Session(..) => None,
         };

@@ -33,7 +33,7 @@ impl List {
     fn month(self, at: Time) -> (Bytes, Time) {
         let at = at.max(FIRST_MONTH);
         let instant = i64::try_from(at.0).ok().and_then(|millis| Timestamp::from_millisecond(millis).ok());
-        let date = instant.unwrap_or(Timestamp::MAX).to_zoned(TimeZone::UTC).date();
+        let date = instant.unwrap_or(Timestamp::MAX).to_zoned_datetime(TimeZone::UTC).date();
         let name = match self {
             Self::Records => "all",
             Self::Items => "items",

@@ -71,9 +71,9 @@ impl Checkpoint {
                 1 => read.writer = Epoch(from.u64()?),
                 2 => whole &= chain(&from.decode::<Vec<u64>>()?).map(|chain| read.chain = chain).is_some(),
                 3 => {
-                    let ids = from.bytes()?.chunks_exact(8);
-                    whole &= ids.remainder().is_empty();
-                    read.ids = ids.map(keys::number).collect();
+                    let (ids, rest) = from.bytes()?.as_chunks::<8>();
+                    whole &= rest.is_empty();
+                    read.ids = ids.iter().map(|id| keys::number(id)).collect();
                 }
                 4 => read.state = from.bytes()?.to_vec(),
                 _ => return Ok(false),

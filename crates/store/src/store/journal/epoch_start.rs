@@ -67,6 +67,6 @@ pub(super) fn numbers(chain: &Chain) -> Vec<u64> {
 
 /// The chain from a flat list of numbers; `None` when they are not pairs.
 pub(super) fn chain(numbers: &[u64]) -> Option<Chain> {
-    let pairs = numbers.chunks_exact(2);
-    pairs.remainder().is_empty().then(|| pairs.map(|pair| (Epoch(pair[0]), Seq(pair[1]))).collect())
+    let (pairs, rest) = numbers.as_chunks();
+    rest.is_empty().then(|| pairs.iter().map(|&[epoch, last]| (Epoch(epoch), Seq(last))).collect())
 }

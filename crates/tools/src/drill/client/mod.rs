@@ -65,7 +65,6 @@ pub struct ClientDrillArgs {
 
 impl ClientDrillArgs {
     /// Runs the drill. `hash` computes the password hash of its agent.
-    #[must_use]
     pub fn main(&self, hash: fn(&str) -> Result<String>) -> ExitCode {
         let mut error_code = NOT_STARTED;
         let until_signal = async {

@@ -200,7 +200,6 @@ impl Report {
     }
 
     /// The exit code, as listed in `holdfast drill --help`.
-    #[must_use]
     pub fn exit_code(&self) -> ExitCode {
         ExitCode::from(match self.outcome() {
             Outcome::Passed => 0,

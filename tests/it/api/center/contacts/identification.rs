@@ -9,7 +9,7 @@ use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
 async fn signed_in_customer(node: &Node, subject: &str, attributes: Value) -> Customer {
-    let key = jsonwebtoken::EncodingKey::from_secret(IDENTITY_KEY.as_bytes());
+    let key = jsonwebtoken::EncodingKey::from_secret(IDENTITY_KEY.as_bytes()).expect("a key");
     let claims = json!({"sub": subject, "exp": 9_999_999_999_u64});
     let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
     Customer::create_with(node, &json!({"service": "portal", "identity": identity, "contact": attributes}))

@@ -45,7 +45,7 @@ async fn patch(caller: &Agent, contact: &str, body: Value) -> String {
 
 fn token(mut claims: Value) -> String {
     claims["exp"] = json!(9_999_999_999_u64);
-    let key = jsonwebtoken::EncodingKey::from_secret(IDENTITY_KEY.as_bytes());
+    let key = jsonwebtoken::EncodingKey::from_secret(IDENTITY_KEY.as_bytes()).expect("a key");
     jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token")
 }
 

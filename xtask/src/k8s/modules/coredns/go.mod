@@ -1,7 +1,7 @@
 // CoreDNS with the plugins that the DNS of a cluster needs.
 module holdfast.dev/xtask/k8s/coredns
 
-go 1.26.0
+go 1.27.0
 
 require github.com/coredns/coredns v1.15.0
 

@@ -1,7 +1,7 @@
 // etcd, the store of the API server.
 module holdfast.dev/xtask/k8s/etcd
 
-go 1.26.0
+go 1.27.0
 
 tool go.etcd.io/etcd/server/v3
 

@@ -1,7 +1,7 @@
 // Kubernetes, built from its module: `go install` refuses modules with replace lines, so this one repeats them.
 module holdfast.dev/xtask/k8s/kubernetes
 
-go 1.26.0
+go 1.27.0
 
 godebug default=go1.26
 

@@ -1,4 +1,4 @@
 // The process that holds the namespaces of a pod.
 module holdfast.dev/xtask/k8s/pause
 
-go 1.26.0
+go 1.27.0

@@ -1,7 +1,7 @@
 // Prometheus with the discovery of Kubernetes alone, and its promtool.
 module holdfast.dev/xtask/k8s/prometheus
 
-go 1.26.7
+go 1.27.0
 
 tool (
 	github.com/prometheus/prometheus/cmd/prometheus

@@ -1,7 +1,7 @@
 // Storage of the test cluster: volumes that come with their claim and go with it.
 module holdfast.dev/xtask/k8s/volumes
 
-go 1.26.0
+go 1.27.0
 
 require (
 	k8s.io/api v0.37.2

@@ -352,7 +352,7 @@ impl ChannelTemplate {
 }
 
 pub(super) fn start_of_day(date: &str) -> Option<Time> {
-    let start = date.parse::<jiff::civil::Date>().ok()?.to_zoned(jiff::tz::TimeZone::UTC).ok()?;
+    let start = date.parse::<jiff::civil::Date>().ok()?.to_zoned_datetime(jiff::tz::TimeZone::UTC).ok()?;
     u64::try_from(start.timestamp().as_millisecond()).ok().map(Time)
 }
 

@@ -4,7 +4,7 @@ use holdfast_base::text::normalize::fold;
 use holdfast_base::types::Time;
 use jiff::civil::{Date, Weekday};
 use jiff::tz::TimeZone;
-use jiff::{Timestamp, ToSpan as _, Zoned};
+use jiff::{Timestamp, ToSpan as _, ZonedDateTime};
 
 use crate::center::reader::formats::{List, TITLE, Verbatim, sorted};
 use crate::center::reader::{Format, Input, Section, Shape, Written, string};
@@ -120,16 +120,16 @@ impl Hours {
     fn moment(&self, date: Date, minute: u16) -> Option<Time> {
         let hour = i8::try_from(minute / 60).ok()?;
         let minute = i8::try_from(minute % 60).ok()?;
-        let local = date.at(hour, minute, 0, 0).to_zoned(self.time_zone()).ok()?;
+        let local = date.at(hour, minute, 0, 0).to_zoned_datetime(self.time_zone()).ok()?;
         u64::try_from(local.timestamp().as_millisecond()).ok().map(Time)
     }
 
-    fn local(&self, now: Time) -> Option<Zoned> {
+    fn local(&self, now: Time) -> Option<ZonedDateTime> {
         let at = Timestamp::from_millisecond(i64::try_from(now.0).ok()?).ok()?;
-        Some(at.to_zoned(self.time_zone()))
+        Some(at.to_zoned_datetime(self.time_zone()))
     }
 
-    fn opens_at(&self, local: &Zoned) -> bool {
+    fn opens_at(&self, local: &ZonedDateTime) -> bool {
         let date = local.date().to_string();
         let minute = u16::from(local.hour().unsigned_abs()) * 60 + u16::from(local.minute().unsigned_abs());
         let weekday = number(local.weekday());

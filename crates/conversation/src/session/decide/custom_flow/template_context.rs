@@ -48,7 +48,7 @@ impl Session {
         let hours = rules.service.hours.as_ref().and_then(|name| center.hours.get(name));
         let zone = hours.and_then(|hours| TimeZone::get(&hours.zone).ok()).unwrap_or(TimeZone::UTC);
         if let Ok(at) = Timestamp::from_millisecond(now.0.cast_signed()) {
-            let at = at.to_zoned(zone);
+            let at = at.to_zoned_datetime(zone);
             let day = i64::from(at.weekday().to_monday_one_offset());
             let parts: [(&str, Value); 3] = [
                 ("hour", i64::from(at.hour()).into()),

@@ -38,7 +38,7 @@ impl Channels {
         let from = u64::from(token.seq).saturating_sub(EARLIER_EVENTS);
         let read = async {
             let page = self.router.page(system(), session, Seq(from), PAGE_EVENTS).await?;
-            let brand = self.brand_of(session, Some(mailbox).filter(|_| token.thread != Thread::Web)).await?;
+            let brand = self.brand_of(session, (token.thread != Thread::Web).then_some(mailbox)).await?;
             Ok::<_, RequestError>((page, brand, self.history(session, Seq(token.seq.into()), &[]).await?))
         };
         let (page, brand, history) = match read.await {

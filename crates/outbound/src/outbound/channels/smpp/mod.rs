@@ -188,7 +188,12 @@ fn settings(keys: &Smpp) -> Settings {
 
 /// Trusts the system's root certificates, or no certificate if there are none.
 pub(super) fn tls_config() -> ClientConfig {
-    let untrusting =
-        |_| ClientConfig::builder().with_root_certificates(RootCertStore::empty()).with_no_client_auth();
+    let untrusting = |_| {
+        ClientConfig::builder_with_provider(rustls::crypto::aws_lc_rs::default_provider().into())
+            .with_safe_default_protocol_versions()
+            .expect("the default provider supports the default versions")
+            .with_root_certificates(RootCertStore::empty())
+            .with_no_client_auth()
+    };
     ClientConfig::with_platform_verifier().unwrap_or_else(untrusting)
 }

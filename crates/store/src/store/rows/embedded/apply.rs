@@ -4,7 +4,7 @@
 //! process is still in flight, so an older write cannot arrive after a delete.
 
 use bytes::Bytes;
-use redb::{Error, StorageError};
+use redb::{Error, ReadableTable as _, StorageError};
 
 use super::key;
 use super::memory::{Base, Changes, Layers, Range, Walk, overlay, walk};

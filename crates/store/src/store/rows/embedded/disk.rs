@@ -5,7 +5,7 @@ use std::io;
 use std::sync::Arc;
 
 use parking_lot::Mutex;
-use redb::StorageBackend;
+use redb::{BackendError, StorageBackend};
 
 use crate::store::rows::embedded::{OpenError, Place};
 
@@ -302,39 +302,39 @@ impl File {
 }
 
 impl StorageBackend for File {
-    fn len(&self) -> io::Result<u64> {
+    fn len(&self) -> Result<u64, BackendError> {
         Ok(self.disk.state.lock().file(self.store).cached.len() as u64)
     }
 
-    fn read(&self, offset: u64, out: &mut [u8]) -> io::Result<()> {
+    fn read(&self, offset: u64, out: &mut [u8]) -> Result<(), BackendError> {
         let mut state = self.disk.state.lock();
         if state.process != self.process || state.left == 0 {
-            return Err(io::Error::other("this process is dead"));
+            return Err(io::Error::other("this process is dead").into());
         }
         let bytes = &state.file(self.store).cached;
         let at = usize::try_from(offset).expect("the value fits in usize");
-        let found = bytes.get(at..at + out.len()).ok_or(io::ErrorKind::UnexpectedEof)?;
+        let found = bytes.get(at..at + out.len()).ok_or(io::Error::from(io::ErrorKind::UnexpectedEof))?;
         out.copy_from_slice(found);
         Ok(())
     }
 
-    fn set_len(&self, len: u64) -> io::Result<()> {
+    fn set_len(&self, len: u64) -> Result<(), BackendError> {
         let len = usize::try_from(len).expect("the value fits in usize");
         self.room_for(len)?;
-        self.access(|bytes| bytes.write(Write::Length(len)))
+        Ok(self.access(|bytes| bytes.write(Write::Length(len)))?)
     }
 
-    fn sync_data(&self) -> io::Result<()> {
+    fn sync_data(&self) -> Result<(), BackendError> {
         self.peek();
         if self.store.is_some() && self.store == self.disk.state.lock().unsyncable {
-            return Err(io::Error::other("the sync failed"));
+            return Err(io::Error::other("the sync failed").into());
         }
-        self.access(Bytes::sync)
+        Ok(self.access(Bytes::sync)?)
     }
 
-    fn write(&self, offset: u64, data: &[u8]) -> io::Result<()> {
+    fn write(&self, offset: u64, data: &[u8]) -> Result<(), BackendError> {
         self.peek();
         self.room_for(usize::try_from(offset).expect("the value fits in usize") + data.len())?;
-        self.access(|bytes| bytes.write(Write::Data(offset, data.to_vec())))
+        Ok(self.access(|bytes| bytes.write(Write::Data(offset, data.to_vec())))?)
     }
 }

@@ -11,7 +11,7 @@ use std::ops::Bound;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use redb::{AccessGuard, ReadOnlyTable, StorageError};
+use redb::{AccessGuard, ReadOnlyTable, ReadableTable as _, StorageError};
 
 use super::file::wal::Half;
 
@@ -109,7 +109,7 @@ pub(super) fn walk(
     range: Range<'_>,
     each: impl FnMut(&[u8], &[u8]) -> Result<Walk, StorageError>,
 ) -> Result<(), StorageError> {
-    let rows = base.range::<&[u8]>((Bound::Included(range.from), Bound::Excluded(range.to)))?;
+    let rows = base.range((Bound::Included(range.from), Bound::Excluded(range.to)))?;
     if range.reverse { merge(changes, rows.rev(), true, each) } else { merge(changes, rows, false, each) }
 }
 

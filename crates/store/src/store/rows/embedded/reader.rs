@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_base::limits;
-use redb::{Error, ReadableDatabase, StorageError};
+use redb::{Error, ReadableDatabase, ReadableTable as _, StorageError};
 use tokio::sync::oneshot;
 
 use super::file::database;
@@ -89,7 +89,7 @@ pub(super) fn all_fences(database: &redb::Database) -> Result<Vec<FenceKey>, Err
     let range = key::table_range(Table::Fences);
     let rows = view(database)?;
     let mut found = Vec::new();
-    for row in rows.range::<&[u8]>(&range.start[..]..&range.end[..])? {
+    for row in rows.range(&range.start[..]..&range.end[..])? {
         let (at, _) = row?;
         let parsed = key::split(at.value()).and_then(|(partition, number)| fences::parse(partition, number));
         found.push(parsed.ok_or_else(|| StorageError::Corrupted("a fence has an invalid key".into()))?);

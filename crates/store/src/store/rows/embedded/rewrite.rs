@@ -13,7 +13,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use bytes::Bytes;
-use redb::{Database, Error, ReadableTableMetadata};
+use redb::{Database, Error, ReadableTable as _, ReadableTableMetadata};
 
 use super::file::database::{self, ROWS};
 use super::file::{Die, Guarded};
@@ -65,7 +65,7 @@ impl Draft {
     /// Copies the next rows, and returns whether they were the last.
     fn copy_next(&mut self, source: &Database, progress: &mut dyn FnMut(u64, u64)) -> Result<bool, Error> {
         let rows = reader::view(source)?;
-        let mut rest = rows.range::<&[u8]>((Bound::Excluded(&self.copied_to[..]), Bound::Unbounded))?;
+        let mut rest = rows.range((Bound::Excluded(&self.copied_to[..]), Bound::Unbounded))?;
         let transaction = self.database.begin_write()?;
         let mut target = transaction.open_table(ROWS)?;
         let mut end = target.upper_bound_mut(Bound::<&[u8]>::Unbounded)?;

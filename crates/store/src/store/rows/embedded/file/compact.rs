@@ -1,6 +1,6 @@
 //! Rewrites a stopped store, and shrinks its database.
 
-use redb::{Error, ReadableTableMetadata};
+use redb::{CompactionMode, Error, ReadableTableMetadata};
 
 use super::directory::STORE;
 use crate::store::rows::embedded::{OpenError, Options, RewriteError, open, reader};
@@ -38,7 +38,7 @@ pub fn compact(options: Options, progress: &mut dyn FnMut(u64, u64)) -> Result<C
     store.replace_files(progress)?;
     let shrink = || -> Result<Compacted, Error> {
         let mut database = store.shared.database.write().take().ok_or(Error::DatabaseClosed)?;
-        database.compact()?;
+        database.compact(CompactionMode::Balanced)?;
         let rows = reader::view(&database)?.len()?;
         database.close()?;
         Ok(Compacted { rows, bytes_before: before.len(), bytes_after: file.metadata()?.len() })

@@ -4,8 +4,8 @@ use std::io::ErrorKind;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use redb::{
-    Builder, Database, DatabaseError, Durability, Error, ReadableDatabase, StorageBackend, StorageError,
-    TableDefinition, WriteTransaction,
+    Builder, Database, DatabaseError, Durability, Error, ReadableDatabase, ReadableTable as _,
+    StorageBackend, StorageError, TableDefinition, WriteTransaction,
 };
 
 use crate::store::rows::embedded::OpenError;
@@ -28,7 +28,7 @@ pub(in super::super) fn open(
 ) -> Result<Database, OpenError> {
     // After a kill, the page cache may hold commits that are not on disk. Sync them first, or a power failure
     // could undo data that readers have already seen.
-    backend.sync_data().map_err(|e| OpenError::io(std::path::Path::new(name), e))?;
+    backend.sync_data().map_err(|e| OpenError::io(std::path::Path::new(name), e.into()))?;
     let open = || -> Result<Database, Error> {
         let database = Builder::new().set_cache_size(cache).create_with_backend(backend)?;
         prepare(&database)?;

@@ -48,7 +48,7 @@ impl Directory {
         let draft = self.path.join(DRAFT);
         let failed = |e| OpenError::io(&draft, e);
         let name = draft.display().to_string();
-        let database = database::open(backend(new_file(&draft).map_err(failed)?, &draft)?, &name, 1 << 20)?;
+        let database = database::open(FileBackend::new(new_file(&draft).map_err(failed)?), &name, 1 << 20)?;
         database.close().map_err(|e| database::explain(&name, &e))?;
         File::open(&draft).and_then(|file| file.sync_all()).map_err(failed)?;
         self.install_draft().and_then(|()| Self::sync_parent(&self.path)).map_err(failed)
@@ -93,16 +93,12 @@ fn existing(path: &Path) -> Result<Box<FileBackend>, OpenError> {
     if file.metadata().map_err(failed)?.len() == 0 {
         return Err(OpenError::damaged(&name, "the file is empty"));
     }
-    backend(file, path).map(Box::new)
+    Ok(Box::new(FileBackend::new(file)))
 }
 
 /// Creates a file that only its owner can read, because it holds conversations.
 fn new_file(path: &Path) -> io::Result<File> {
     OpenOptions::new().read(true).write(true).create(true).truncate(true).mode(0o600).open(path)
-}
-
-fn backend(file: File, path: &Path) -> Result<FileBackend, OpenError> {
-    FileBackend::new(file).map_err(|e| database::explain(&path.display().to_string(), &e))
 }
 
 impl Place for Directory {
@@ -140,7 +136,7 @@ impl Place for Directory {
             fchown(&file, Some(old.uid()), Some(old.gid()))?;
             file.sync_all()?;
         }
-        Ok(Box::new(FileBackend::new(file).map_err(io::Error::other)?))
+        Ok(Box::new(FileBackend::new(file)))
     }
 
     fn install_draft(&self) -> io::Result<()> {

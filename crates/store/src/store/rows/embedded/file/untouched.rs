@@ -13,7 +13,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_base::limits;
 use parking_lot::Mutex;
-use redb::{Error, StorageBackend};
+use redb::{BackendError, Error, ReadableTable as _, StorageBackend};
 
 use super::Place;
 use super::directory::STORE;
@@ -66,7 +66,7 @@ impl Untouched {
             // Opening has moved the log's changes into the database.
             let rows = reader::view(self.0.shared.database.read().as_ref().ok_or(Error::DatabaseClosed)?)?;
             let (mut page, mut bytes) = (Vec::new(), 0);
-            for row in rows.range::<&[u8]>((Bound::Excluded(&from[..]), Bound::Excluded(&range.end[..])))? {
+            for row in rows.range((Bound::Excluded(&from[..]), Bound::Excluded(&range.end[..])))? {
                 let (at, stored) = row?;
                 let parts = key::split(at.value()).zip(key::unstamp(table, stored.value()));
                 let ((partition, clustering), (value, timestamp)) =
@@ -151,14 +151,14 @@ fn read_file(file: &File, file_len: u64, offset: u64, out: &mut [u8]) -> io::Res
 }
 
 impl StorageBackend for CopyOnWrite {
-    fn len(&self) -> io::Result<u64> {
+    fn len(&self) -> Result<u64, BackendError> {
         Ok(self.0.lock().len)
     }
 
-    fn read(&self, offset: u64, out: &mut [u8]) -> io::Result<()> {
+    fn read(&self, offset: u64, out: &mut [u8]) -> Result<(), BackendError> {
         let blocks = self.0.lock();
         if offset.saturating_add(out.len() as u64) > blocks.len {
-            return Err(io::ErrorKind::UnexpectedEof.into());
+            return Err(io::Error::from(io::ErrorKind::UnexpectedEof).into());
         }
         read_file(&blocks.file, blocks.file_len, offset, out)?;
         for (at, start, part) in pieces(offset, out.len()) {
@@ -170,18 +170,18 @@ impl StorageBackend for CopyOnWrite {
     }
 
     /// The database's lengths are multiples of [`BLOCK`].
-    fn set_len(&self, len: u64) -> io::Result<()> {
+    fn set_len(&self, len: u64) -> Result<(), BackendError> {
         let mut blocks = self.0.lock();
         (blocks.len, blocks.file_len) = (len, blocks.file_len.min(len));
         blocks.written.retain(|at, _| *at < len);
         Ok(())
     }
 
-    fn sync_data(&self) -> io::Result<()> {
+    fn sync_data(&self) -> Result<(), BackendError> {
         Ok(())
     }
 
-    fn write(&self, offset: u64, data: &[u8]) -> io::Result<()> {
+    fn write(&self, offset: u64, data: &[u8]) -> Result<(), BackendError> {
         let Blocks { file, file_len, written, .. } = &mut *self.0.lock();
         for (at, start, part) in pieces(offset, data.len()) {
             let block = match written.entry(at) {
