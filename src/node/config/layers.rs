@@ -319,12 +319,7 @@ impl Reading {
             Err(error) => error,
         };
         for error in error {
-            // `error.path` lists the keys inside the section first and the section's own path last. Swap the
-            // two parts to get the full dotted key.
-            let own = error.path.len().saturating_sub(path.split('.').count());
-            let inner = error.path.iter().take(own).cloned();
-            let key: Vec<String> = std::iter::once(path.to_owned()).chain(inner).collect();
-            self.report(&key.join("."), describe(&error.kind));
+            self.report(&error.path.join("."), describe(&error.kind));
         }
         None
     }
