@@ -18,7 +18,7 @@ pub struct Authority {
 impl Authority {
     /// An authority with a new key.
     pub fn generate() -> Result<Self, Error> {
-        Self::with_key(KeyPair::generate()?)
+        Self::with_key(KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?)
     }
 
     /// An authority that continues an earlier one with the same key.
@@ -42,7 +42,7 @@ impl Authority {
 
     /// Issues a certificate with any content.
     pub fn sign(&self, params: &CertificateParams) -> Result<Identity, Error> {
-        let signing_key = KeyPair::generate()?;
+        let signing_key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?;
         Ok(Identity { cert: params.signed_by(&signing_key, &self.issuer)?, signing_key })
     }
 }

@@ -120,7 +120,7 @@ impl Receiver {
 }
 
 pub(super) fn ec_key() -> rcgen::KeyPair {
-    rcgen::KeyPair::generate().expect("a P-256 key")
+    rcgen::KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).expect("a P-256 key")
 }
 
 pub(super) async fn start(tables: &str) -> Node {

@@ -5,7 +5,10 @@ use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::process::Output;
 
-use jsonwebtoken::{EncodingKey, Header, encode, get_current_timestamp};
+use aws_lc_rs::hmac;
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use jsonwebtoken::get_current_timestamp;
 use serde_json::json;
 
 use crate::support::Node;
@@ -25,9 +28,11 @@ fn printed(output: &Output) -> String {
 
 async fn accepts(node: &Node, key: &str) -> bool {
     let claims = json!({"sub": "cleo", "exp": get_current_timestamp() + 600});
-    let identity =
-        encode(&Header::default(), &claims, &EncodingKey::from_secret(key.as_bytes()).expect("a key"))
-            .expect("signed");
+    // By hand, because the library does not sign with an empty key.
+    let signed =
+        [json!({"alg": "HS256"}), claims].map(|part| URL_SAFE_NO_PAD.encode(part.to_string())).join(".");
+    let signature = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key.as_bytes()), signed.as_bytes());
+    let identity = format!("{signed}.{}", URL_SAFE_NO_PAD.encode(signature));
     let body = json!({"service": "vip", "identity": identity});
     ask("POST", &format!("{}/v1/sessions", node.public())).json(&body).send().await.status == 201
 }

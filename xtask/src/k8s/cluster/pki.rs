@@ -40,7 +40,7 @@ pub fn make(nodes: u8) -> anyhow::Result<()> {
         write_kubeconfig(&node.0, &node.0, &inside)?;
     }
     // The key that signs service account tokens.
-    let accounts = KeyPair::generate()?;
+    let accounts = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?;
     write("accounts.key", &accounts.serialize_pem())?;
     write("accounts.pub", &accounts.public_key_pem())
 }

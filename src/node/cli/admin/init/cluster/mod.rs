@@ -205,7 +205,7 @@ fn authority() -> Result<Authority, rcgen::Error> {
     params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     params.key_usages = vec![KeyUsagePurpose::KeyCertSign];
     params.distinguished_name.push(DnType::CommonName, "Holdfast cluster CA");
-    CertifiedIssuer::self_signed(params, KeyPair::generate()?)
+    CertifiedIssuer::self_signed(params, KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?)
 }
 
 /// The certificates do not expire: all would expire at the same moment, and stop the whole cluster.
@@ -218,6 +218,6 @@ fn subject(address: Ipv4Addr) -> Result<CertificateParams, rcgen::Error> {
 
 /// A new key and its certificate, in PEM.
 fn issue(address: Ipv4Addr, authority: &Authority) -> Result<(String, String), rcgen::Error> {
-    let key = KeyPair::generate()?;
+    let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?;
     Ok((key.serialize_pem(), subject(address)?.signed_by(&key, authority)?.pem()))
 }
