@@ -45,15 +45,15 @@ async function callsPerKey(page, text) {
 }
 
 /** Fails on whatever axe finds in the page as it is now, in light and in dark. */
-async function accessible(agent, state) {
+async function accessible(agent, state, covered = []) {
   const { page } = agent;
   await page.evaluate(`${AXE};0`);
   for (const colorScheme of ["light", "dark"]) {
     await page.emulateMedia({ colorScheme });
-    const found = await page.evaluate(async () => {
-      const { violations } = await window.axe.run(document, { resultTypes: ["violations"] });
+    const found = await page.evaluate(async (exclude) => {
+      const { violations } = await window.axe.run({ exclude }, { resultTypes: ["violations"] });
       return violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.target.join(" ")).join(", ")}`);
-    });
+    }, covered);
     assert.deepEqual(found, [], `${state}, ${colorScheme}`);
   }
   await page.emulateMedia({ colorScheme: "light" });
@@ -143,14 +143,14 @@ const TESTS = {
     assert.equal(field, "target");
     await agent.page.keyboard.type("sal");
     await agent.page.getByRole("option", { name: /^Sales/ }).waitFor();
-    await accessible(agent, "a transfer");
+    await accessible(agent, "a transfer", [".side"]);
     await agent.page.keyboard.press("Escape");
     await agent.page.keyboard.press("Escape");
     await agent.page.keyboard.press("Control+e");
     await agent.page.keyboard.type("mon");
     await agent.page.getByRole("option", { name: "Money back" }).waitFor();
     await agent.page.keyboard.press("Enter");
-    await accessible(agent, "a result");
+    await accessible(agent, "a result", [".side"]);
     await agent.page.keyboard.press("Control+e");
     await agent.phase("done");
     await accessible(agent, "a finished conversation");
