@@ -6102,12 +6102,12 @@ var p6=`⁠`
 ;return e.forEach((e,r)=>{n+=function(e,t,n){let[,r=``,i=``,a=``]=/^(\s*)(.*?)(\s*)$/s.exec(e.text??``)??[]
 ,o=t=>e.marks.find(({type:e})=>e.name===t)
 ,s=o(`link`)?.attrs.href.replace(/[\s()<>*`\\]/g,y6)
-,c=o(`code`)&&!i.includes("`")?`\`${i}\``:function(e,t){return e.split(/((?:https?:\/\/|www\.)[!#-;=?-Z_a-~]+)/).map((e,n,r)=>n%2?e+(/^\S/.test(r[n+1]??``)?p6:``):e.replace(/:(?=\\\S*[*_`[\]])|\\(?![\p{L}\p{N}\s])/gu,`$&${p6}`).replace(t?/[*`[\]]/g:/[*`]/g,`\\$&`).replace(/(^|[^\p{L}\p{N}_])(_+)/gu,(e,t,n)=>t+n.replaceAll(`_`,`\\_`))).join(``)}(i,!!(t||n||s)||i.includes(`](`))
+,c=o(`code`)&&!i.includes("`")?`\`${i}\``:function(e,t){return e.split(/((?:https?:\/\/|www\.)[!#-;=?-Z_a-~]+)/).map((e,n,r)=>n%2?e+(/^\S/.test(r[n+1]??``)?p6:``):e.replace(/\\(?![\p{L}\p{N}\s])/gu,`$&${p6}`).replace(t?/[*`[\]]/g:/[*`]/g,`\\$&`).replace(/(^|[^\p{L}\p{N}_])(_+)/gu,(e,t,n)=>t+n.replaceAll(`_`,`\\_`))).join(``)}(i,!!(t||n||s)||i.includes(`](`))
 ;if(!i||!e.marks.length)return r+(i&&c)+a;let l=/(^|\s)$/.test(t+r)&&/^[\p{L}\p{N}](.*[\p{L}\p{N}])?[.,:;!?]?$/u.test(c)&&!/:\/\/|www\.|\\/.test(c)&&(/[\p{L}\p{N}]$/u.test(c)?/^[.,:;!?]*(\s|$)/:/^(\s|$)/).test(a+n)?``:p6
 ,u=(o(`strong`)?`**`:``)+(o(`em`)?`*`:``)
 ,d=u?u+l+c+l+u:c
 ;return r+l+(s?`[${d}](${s})`:d)+l+a}(e,t.slice(0,r),t.slice(r+e.nodeSize))
-}),n}
+}),n.replace(/\S+/g,e=>/[*_`[\]]/.test(e)?e.replaceAll(`:\\`,`:${p6}\\`):e)}
 function x6(e,t=[]){if(typeof e==`string`){let n=e.replaceAll(p6,``)
 ;return n?[v6.text(n,t)]:[]}let{tag:n,href:r=``,children:i}=e
 ,a=n===`a`?m6.test(r)&&v6.mark(`link`,{href:r}):n in v6.marks&&v6.mark(n)

@@ -13,6 +13,11 @@ test.each([
   expect(toMarkdown(fromMarkdown(text, FILES), FILES)).toBe(text);
 });
 
+test.each(["**C:\\x", "C:\\x*", "Note:*"])("the escapes of %j are in no word that reads as a Windows path", (text) => {
+  const doc = schema.node("doc", null, schema.node("paragraph", null, schema.text(text)));
+  expect(toMarkdown(doc, [])).toMatch(/:\u2060\\/);
+});
+
 /** Each visible character with its marks. */
 const shown = (doc: Node) =>
   doc.children.map((block) => [

@@ -72,7 +72,7 @@ export type Files = readonly { id: string; name: string }[];
 function escaped(text: string, mayFormLink: boolean): string {
   const escapeAll = (plain: string) =>
     plain
-      .replace(/:(?=\\\S*[*_`[\]])|\\(?![\p{L}\p{N}\s])/gu, `$&${JOINER}`)
+      .replace(/\\(?![\p{L}\p{N}\s])/gu, `$&${JOINER}`)
       .replace(mayFormLink ? /[*`[\]]/g : /[*`]/g, "\\$&")
       .replace(/(^|[^\p{L}\p{N}_])(_+)/gu, (_, before, run) => before + run.replaceAll("_", "\\_"));
   return text
@@ -108,7 +108,8 @@ function lineOf(paragraph: Node): string {
   paragraph.forEach((run, at) => {
     line += marked(run, all.slice(0, at), all.slice(at + run.nodeSize));
   });
-  return line;
+  // The server takes a word with `:\` for a Windows path, and shows all of its backslashes.
+  return line.replace(/\S+/g, (word) => (/[*_`[\]]/.test(word) ? word.replaceAll(":\\", `:${JOINER}\\`) : word));
 }
 
 export function toMarkdown(doc: Node, files: Files): string {
