@@ -17,8 +17,9 @@ cd "$here/../../.."
 work=${INTEROP_DIR:-$PWD/target/interop}
 export HOLDFAST_BIN=${HOLDFAST_BIN:-$PWD/target/debug/holdfast} PYTHONDONTWRITEBYTECODE=1 PYTHONPATH=$PWD/tests
 
-[ -d "$work/venv" ] || python3 -m venv "$work/venv"
-python=$work/venv/bin/python
+# This folder's .python-version selects the latest Python for which cassandra-driver has a build.
+[ -d "$work/encryption" ] || (cd "$here" && python3 -m venv "$work/encryption")
+python=$work/encryption/bin/python
 "$python" -m pip install --quiet --disable-pip-version-check cryptography cbor2 cassandra-driver
 if [ "${1:-}" = python ]; then exec echo "$python"; fi
 if [ "${1:-}" = cost ]; then exec "$python" "$here/cost.py" "${@:2}"; fi

@@ -5,7 +5,8 @@ set -euo pipefail
 root=$(cd "$(dirname "$0")/../../.." && pwd)
 venv=${MEDUSA_VENV:-$root/target/interop/medusa}
 if [ ! -x "$venv/bin/medusa" ]; then
-  python3 -m venv "$venv"
+  # This folder's .python-version selects a Python that Medusa supports.
+  (cd "$root/tests/interop/medusa" && python3 -m venv "$venv")
   "$venv/bin/pip" install --quiet --disable-pip-version-check cassandra-medusa==0.31.0
 fi
 export PATH=$venv/bin:$PATH PYTHONPATH=$root/tests
