@@ -113,8 +113,12 @@ impl Order {
     }
 
     pub fn confirm(&self) -> anyhow::Result<()> {
-        // `after` shows that the customer has read the question, also to a new owner.
-        let after = self.customer.get(&format!("{}/events?from=0", self.path))?["next"].clone();
+        // `after` shows that the customer has read the question. An owner that has just thawed may not have it.
+        let after = WAIT.until("the question", || {
+            let page = self.customer.get(&format!("{}/events?from=0", self.path))?;
+            let has_question = items(&page["events"]).iter().any(|event| event["content"].is_object());
+            Ok(has_question.then(|| page["next"].clone()))
+        })?;
         let answer = if self.kind == Kind::Unconfirmed { "No" } else { "Yes" };
         let body = json!({"id": "answer", "text": answer, "after": after});
         self.customer.post(&format!("{}/messages", self.path), &body).map(drop)
