@@ -131,7 +131,7 @@ const STEPS = {
     );
   },
 
-  async "a merge moves the draft, the Cc and the assignee, and the reply quotes both"({ ann, sue, deliver, received }) {
+  async "a merge moves the draft, the Cc and the assignee, and quotes what the Cc knows"({ ann, sue, deliver, received }) {
     deliver("Finn", "Subject: Lamp", "The shade is cracked.");
     deliver("Finn", "Subject: Receipt\nCc: jo@customer.test", "I bought it in May.");
     await ann.row("Receipt").click();
@@ -147,7 +147,8 @@ const STEPS = {
     await send(ann);
     const { text, cc, attachments } = await received("A new shade is coming.");
     assert.deepEqual([addresses(cc), attachments.map(({ filename }) => filename)], [["jo@customer.test"], ["label.txt"]]);
-    assert.match(text, BOTH_EMAILS);
+    assert.match(text, /> I bought it in May/);
+    assert.doesNotMatch(text, /The shade is cracked/);
   },
 
   async "a forward offers merged messages, and its Send is in view"({ ann, emails }) {

@@ -43,6 +43,8 @@ impl Table {
 const OF_CONTACT: [&str; 3] = ["address", "contact_note", "email_in_review"];
 /// The content that is a forward when it is in a forward's thread.
 const FORWARDED: [&str; 3] = ["message", "file", "subject"];
+/// The content that every recipient of a reply sees.
+const IN_HEADERS: [&str; 3] = ["subject", "name", "address"];
 
 #[derive(Clone, Debug)]
 pub enum Reader {
@@ -66,6 +68,8 @@ pub struct Conversation {
     pub token: Option<String>,
     /// The customer's address, followed by those in Cc.
     pub addresses: Vec<String>,
+    /// The Cc of the conversations that were merged into it.
+    pub moved_cc: BTreeSet<String>,
     /// The conversation that its thread forwards.
     pub source: Option<usize>,
     /// The staff member who started it, unless it continues an earlier one.
@@ -119,6 +123,8 @@ pub struct Place {
     pub conversation: usize,
     /// How many words there were when it was redacted or erased.
     pub removed_at: Option<usize>,
+    /// The addresses that merges had brought into its thread when it was written.
+    pub moved_cc: BTreeSet<String>,
 }
 
 pub struct Word {
@@ -183,7 +189,8 @@ impl Model {
     pub fn place(&mut self, word: usize, content: &str, conversation: usize) {
         let is_forward = self.conversations[conversation].source.is_some() && FORWARDED.contains(&content);
         let content = if is_forward { "forward" } else { content }.to_owned();
-        self.words[word].places.push(Place { content, conversation, removed_at: None });
+        let moved_cc = self.moved_cc(&self.conversations[conversation]);
+        self.words[word].places.push(Place { content, conversation, removed_at: None, moved_cc });
     }
 
     /// The kind of content that a word is in a conversation, unless it was removed there.
@@ -286,20 +293,21 @@ impl Model {
         let places =
             self.words[word].places.iter().filter(|place| place.removed_at.is_none_or(|at| since <= at));
         let cells = places.flat_map(|place| {
-            let columns = self.columns(reader, &self.conversations[place.conversation]);
+            let columns = self.columns(reader, place);
             columns.into_iter().map(|column| (place.content.clone(), column.to_owned()))
         });
         cells.filter(|cell| TABLE.allowed.contains(cell)).collect()
     }
 
-    /// The columns that apply to a reader for the content of one conversation.
-    fn columns<'a>(&self, reader: &'a Reader, about: &Conversation) -> Vec<&'a str> {
+    /// The columns that apply to a reader for a word in one conversation.
+    fn columns<'a>(&self, reader: &'a Reader, place: &Place) -> Vec<&'a str> {
+        let about = &self.conversations[place.conversation];
         let is_customer = |index: usize| self.conversations[index].contact() == about.contact();
         match reader {
             Reader::Token(own) if self.conversations[*own].thread() == about.thread() => vec!["customer"],
             Reader::Address(own)
                 if self.thread_of(about).any(|it| it.addresses.contains(own))
-                    || self.is_moved_cc(own, about) =>
+                    || self.is_moved_cc(own, place) =>
             {
                 vec!["customer"]
             }
@@ -319,15 +327,27 @@ impl Model {
         }
     }
 
-    /// Whether a merge has brought this address into the Cc of a conversation's thread.
-    fn is_moved_cc(&self, address: &String, about: &Conversation) -> bool {
-        let is_source = |source: &&Conversation| {
-            self.thread_of(about).any(|it| source.record["merged_into"] == it.session)
-        };
-        self.conversations.iter().filter(is_source).any(|source| {
-            source.addresses[1..].contains(address)
-                || source.thread() != about.thread() && self.is_moved_cc(address, source)
-        })
+    /// If a conversation is merged, adds the Cc of its thread to its target's.
+    pub fn move_cc(&mut self, source: usize) {
+        let source = &self.conversations[source];
+        let target = self.conversations.iter().position(|it| source.record["merged_into"] == it.session);
+        let own = self.thread_of(source).flat_map(|it| it.addresses[1..].to_vec());
+        let mut moved: BTreeSet<String> = own.chain(self.moved_cc(source)).collect();
+        if let Some(target) = target {
+            self.conversations[target].moved_cc.append(&mut moved);
+        }
+    }
+
+    /// The addresses that merges have brought into the Cc of a conversation's thread.
+    fn moved_cc(&self, about: &Conversation) -> BTreeSet<String> {
+        self.thread_of(about).flat_map(|it| it.moved_cc.clone()).collect()
+    }
+
+    /// Whether an address gets a word through a merge: in a header, or because it was written afterwards.
+    fn is_moved_cc(&self, address: &String, place: &Place) -> bool {
+        place.moved_cc.contains(address)
+            || IN_HEADERS.contains(&place.content.as_str())
+                && self.moved_cc(&self.conversations[place.conversation]).contains(address)
     }
 
     /// Whether two conversations are in one thread, or in merged ones.

@@ -438,5 +438,6 @@ impl Run {
             conversation.agents.extend(agents.map(str::to_owned));
         }
         conversation.record = record;
+        self.model.move_cc(index);
     }
 }

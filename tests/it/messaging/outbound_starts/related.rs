@@ -56,11 +56,34 @@ async fn a_merge_moves_the_cc_and_only_the_same_sender_is_quoted() {
     let email = shop.sent("It is coming").await;
     assert!(email.contains("Cc: jo@example.org") && email.contains("About Photo"), "{email}");
     assert!(!email.contains("About Address"), "{email}");
+    assert!(!email.contains("About Lid"), "Jo was copied only on the source: {email}");
 
     let cc = ["jo@example.org", "kim@example.org"];
     act(&shop.ann, &target, "messages", json!({"text": "Kim will help", "cc": cc})).await;
     let email = shop.sent("Kim will help").await;
-    assert!(email.contains("About Lid") && !email.contains("About Photo"), "Kim was never copied: {email}");
+    assert!(email.contains("It is coming") && !email.contains("About "), "Kim was never copied: {email}");
+
+    act(&shop.ann, &target, "messages", json!({"text": "Only for you", "cc": []})).await;
+    let email = shop.sent("Only for you").await;
+    assert_eq!(email.matches("> About ").count(), 1, "the third message of the quote: {email}");
+}
+
+#[tokio::test]
+async fn a_reply_quotes_only_the_merged_conversations_that_had_its_cc() {
+    let shop = Shop::start("team").await;
+    let with_jo = async |subject: &str| {
+        let headers = format!("Subject: {subject}\r\nCc: jo@example.org");
+        let session = shop.receive(CLEO, &headers, &format!("About {subject}")).await;
+        shop.event(&session, "identified").await;
+        session
+    };
+    let (last, middle) = (with_jo("Lid").await, shop.email("pass", CLEO, "Debt").await);
+    shop.merge(&with_jo("Photo").await, &middle, json!({})).await.good();
+    shop.merge(&middle, &last, json!({})).await.good();
+    act(&shop.ann, &last, "messages", json!({"text": "It is coming"})).await;
+    let email = shop.sent("It is coming").await;
+    let quoted = ["About Lid", "About Debt", "About Photo"].map(|text| email.contains(text));
+    assert_eq!(quoted, [true, false, true], "{email}");
 }
 
 #[tokio::test]

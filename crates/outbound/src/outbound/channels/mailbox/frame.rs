@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{Audience, Role, Seq, SessionId};
@@ -12,7 +13,7 @@ use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::session::Session;
 use holdfast_conversation::session::amendments::Amendments;
 use holdfast_conversation::session::email::{REPLY_CC, addresses};
-use holdfast_conversation::session::event::{Actor, DeliveryOutcome, EventKind, LinkKind};
+use holdfast_conversation::session::event::{Actor, DeliveryOutcome, Event, EventKind, LinkKind};
 use holdfast_shard_api::api::messaging::delivery::OutgoingMessage;
 use holdfast_shard_api::api::{RequestError, Summary};
 
@@ -33,12 +34,34 @@ pub(super) fn start(center: &Center, mailbox: &Mailbox, conversation: &Session) 
 /// The merged conversations that are read for one quote.
 const MERGES_QUOTED: usize = 16;
 
+fn are_all_in(copied: &[String], cc: &str) -> bool {
+    copied.iter().all(|address| addresses(cc).any(|known| known.eq_ignore_ascii_case(address)))
+}
+
+/// The latest merge into a conversation whose Cc then lacked one of `copied`. They must not read what precedes
+/// it, because they may have been copied only on the source.
+fn last_merge_without(copied: &[String], events: &[Arc<Event>]) -> Option<Seq> {
+    let (mut cc, mut merge) = ("", None);
+    for event in events {
+        match &event.what {
+            EventKind::Created(birth) => cc = birth.data.get(REPLY_CC).map_or("", String::as_str),
+            EventKind::Data { removed, .. } if removed.iter().any(|key| key == REPLY_CC) => cc = "",
+            EventKind::Data { set, .. } => cc = set.get(REPLY_CC).map_or(cc, String::as_str),
+            EventKind::Linked(link) if link.kind == LinkKind::MergedFrom && !are_all_in(copied, cc) => {
+                merge = Some(event.seq);
+            }
+            _ => {}
+        }
+    }
+    merge
+}
+
 /// Whether the merge is complete, the target's recipient wrote the source too, and the others are in its Cc.
 fn may_quote(target: &Summary, source: &Summary, copied: &[String]) -> bool {
     let cc = source.data.get(REPLY_CC).map_or("", String::as_str);
     let channels = target.staffing.channel.as_deref().zip(source.staffing.channel.as_deref());
     source.head.merged_into() == Some(target.head.id)
-        && copied.iter().all(|address| addresses(cc).any(|known| known.eq_ignore_ascii_case(address)))
+        && are_all_in(copied, cc)
         && channels.is_some_and(|(one, other)| ChannelAddress::is_same_sender(&one.address, &other.address))
 }
 
@@ -118,18 +141,19 @@ impl Channels {
         before: Seq,
         copied: &[String],
     ) -> Result<Vec<Quoted>, RequestError> {
-        let (mut history, previous, mut merged) = self.public_messages(session, before).await?;
+        let (mut history, previous, mut merged) = self.public_messages(session, before, copied).await?;
         if let Some(previous) = previous.filter(|_| !history.iter().any(|it| it.by_customer))
             && let Some(summary) = self.summary_unless_erased(previous).await?
         {
-            history.extend(self.public_messages(previous, summary.seq.next()).await?.0);
+            history.extend(self.public_messages(previous, summary.seq.next(), copied).await?.0);
         }
         for _ in 0..MERGES_QUOTED {
             let Some((target, source)) = merged.pop() else { break };
             let Some(target) = self.summary_unless_erased(target).await? else { continue };
             let source = self.summary_unless_erased(source).await?;
             let Some(source) = source.filter(|source| may_quote(&target, source, copied)) else { continue };
-            let (messages, _, further) = self.public_messages(source.head.id, source.seq.next()).await?;
+            let (messages, _, further) =
+                self.public_messages(source.head.id, source.seq.next(), copied).await?;
             history.extend(messages);
             merged.extend(further);
         }
@@ -149,48 +173,50 @@ impl Channels {
         &self,
         session: SessionId,
         before: Seq,
+        copied: &[String],
     ) -> Result<(Vec<Quoted>, Option<SessionId>, Vec<(SessionId, SessionId)>), RequestError> {
-        let mut merged = Vec::new();
-        let (mut amendments, mut unsent) = (Amendments::default(), BTreeSet::new());
-        let (mut parties, mut messages, mut previous) = (BTreeMap::new(), Vec::new(), None);
-        let (mut is_closed, mut in_forward) = (false, false);
+        let (mut events, mut parties) = (Vec::new(), BTreeMap::new());
         let mut from = Some(Seq(before.0.saturating_sub(EARLIER_EVENTS)));
         while let Some(start) = from {
             let page = self.router.page(system(), session, start, PAGE_EVENTS).await?;
             from = (page.more && page.next > start).then_some(page.next);
             parties.extend(page.voices.into_iter().map(|it| (it.party, (it.role, it.nick))));
-            for event in page.events {
-                amendments.collect(&event);
-                match &event.what {
-                    EventKind::Created(birth) => {
-                        let reopened = birth.reopened.as_ref().filter(|_| birth.creator == Actor::System);
-                        previous = reopened.map(|it| it.reopens);
-                        in_forward = birth.channel.as_ref().is_some_and(|it| it.forwarded_from.is_some());
-                    }
-                    EventKind::Joined(party) => {
-                        _ = parties.insert(party.id, (party.role, party.nick.clone()))
-                    }
-                    EventKind::DeliveryRecorded(it) if it.outcome == DeliveryOutcome::Skipped => {
-                        unsent.insert(it.seq);
-                    }
-                    EventKind::Linked(it)
-                        if it.kind == LinkKind::MergedFrom
-                            && event.seq < before
-                            && !merged.contains(&(session, it.session)) =>
-                    {
-                        merged.push((session, it.session))
-                    }
-                    EventKind::Closed { .. } => is_closed = true,
-                    // After the close, a customer can only answer the survey or say goodbye.
-                    EventKind::Message { .. }
-                        if is_closed
-                            && matches!(&event.by, Actor::Party(party)
-                                if parties.get(party).is_some_and(|(role, _)| *role == Role::Customer)) => {}
-                    EventKind::Message { .. } if event.audience == Audience::All && event.seq < before => {
-                        messages.push(event.clone());
-                    }
-                    _ => {}
+            events.extend(page.events);
+        }
+        let hidden = last_merge_without(copied, &events[..events.partition_point(|it| it.seq < before)]);
+        let (mut amendments, mut unsent) = (Amendments::default(), BTreeSet::new());
+        let (mut messages, mut previous, mut merged) = (Vec::new(), None, Vec::new());
+        let (mut is_closed, mut in_forward) = (false, false);
+        for event in &events {
+            amendments.collect(event);
+            let is_quotable = event.seq < before && Some(event.seq) > hidden;
+            match &event.what {
+                EventKind::Created(birth) => {
+                    let reopened = birth.reopened.as_ref().filter(|_| birth.creator == Actor::System);
+                    previous = reopened.map(|it| it.reopens).filter(|_| hidden.is_none());
+                    in_forward = birth.channel.as_ref().is_some_and(|it| it.forwarded_from.is_some());
                 }
+                EventKind::Joined(party) => _ = parties.insert(party.id, (party.role, party.nick.clone())),
+                EventKind::DeliveryRecorded(it) if it.outcome == DeliveryOutcome::Skipped => {
+                    unsent.insert(it.seq);
+                }
+                EventKind::Linked(it)
+                    if it.kind == LinkKind::MergedFrom
+                        && event.seq < before
+                        && !merged.contains(&(session, it.session)) =>
+                {
+                    merged.push((session, it.session))
+                }
+                EventKind::Closed { .. } => is_closed = true,
+                // After the close, a customer can only answer the survey or say goodbye.
+                EventKind::Message { .. }
+                    if is_closed
+                        && matches!(&event.by, Actor::Party(party)
+                            if parties.get(party).is_some_and(|(role, _)| *role == Role::Customer)) => {}
+                EventKind::Message { .. } if event.audience == Audience::All && is_quotable => {
+                    messages.push(event)
+                }
+                _ => {}
             }
         }
         let center = self.router.center();
