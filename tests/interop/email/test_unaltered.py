@@ -222,6 +222,7 @@ class Sent(unittest.TestCase):
             lambda: node.act(session, "messages", ann, text=f"Pay to {IBAN}"),
             lambda: node.act(session, "messages", KEY, text=f"Pay to {IBAN}"),
             lambda: node.send_email(f"/v1/sessions/{session}/messages", "k", form({"text": IBAN}, {}), ann),
+            lambda: node.act(session, "messages", ann, text=IBAN.replace("3704", "**3704**")),
             lambda: node.call("/v1/sessions", new, ann),
         ]:
             with self.assertRaises(urllib.error.HTTPError) as error:

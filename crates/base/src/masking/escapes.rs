@@ -1,17 +1,23 @@
-//! Decodes percent encoding and backslash escapes, so that the masking rules see the actual characters.
+//! Decodes percent encoding, backslash escapes and Markdown, so that the masking rules see what a reader sees.
 
 use std::ops::Range;
 
 /// How deep an escape may itself be escaped, as in a URL inside a URL (`%2520`).
 const NESTING: usize = 3;
+/// The longest emphasis marker. A longer run of stars is a masked value.
+const MARKER_BYTES: usize = 3;
+/// What markup stands for: the word joiner, which `fold` removes.
+const INVISIBLE: char = '\u{2060}';
 
-/// One interpretation of a text. It is unknown whether a text is encoded, so the rules try both.
+/// One interpretation of a text. It is unknown whether a text is encoded, so the rules try each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Reading {
     /// Every character stands for itself.
     Literal,
     /// `%20`, `+`, `\n`, `\u0020` and `&nbsp;` stand for other characters.
     Decoded,
+    /// Emphasis markers, backticks, escaping backslashes and the syntax of links are invisible.
+    Formatted,
 }
 
 impl Reading {
@@ -20,7 +26,11 @@ impl Reading {
         let mut at = 0;
         std::iter::from_fn(move || {
             let literal = text[at..].chars().next()?;
-            let decoded = if self == Self::Decoded { escape(text.as_bytes(), at) } else { None };
+            let decoded = match self {
+                Self::Literal => None,
+                Self::Decoded => escape(text.as_bytes(), at),
+                Self::Formatted => markup(text.as_bytes(), at).map(|width| (width, INVISIBLE)),
+            };
             let (width, c) = decoded.unwrap_or((literal.len_utf8(), literal));
             at += width;
             Some((at - width..at, c))
@@ -28,10 +38,38 @@ impl Reading {
     }
 }
 
-/// Whether the two readings of a text differ.
+/// Whether the decoded reading differs from the literal one.
 pub(super) fn has_escapes(text: &str) -> bool {
     let may_start = |(_, byte): &(usize, u8)| matches!(byte, b'%' | b'\\' | b'&' | b'+');
     text.bytes().enumerate().filter(may_start).any(|(at, _)| escape(text.as_bytes(), at).is_some())
+}
+
+/// Whether the formatted reading differs from the literal one. A bracket alone starts no link.
+pub(super) fn has_markup(text: &str) -> bool {
+    let may_start = |(_, byte): &(usize, u8)| matches!(byte, b'*' | b'_' | b'~' | b'`' | b']' | b'\\');
+    text.bytes().enumerate().filter(may_start).any(|(at, _)| markup(text.as_bytes(), at).is_some())
+}
+
+/// The width of the markup at this offset. Markers need not be paired, because renderers pair them differently.
+fn markup(text: &[u8], at: usize) -> Option<usize> {
+    match &text[at..] {
+        [b'[' | b'`', ..] => Some(1),
+        [b'\\', next, ..] => next.is_ascii_punctuation().then_some(1),
+        [b']', b'(', target @ ..] => {
+            // Stopping at the next link keeps the time linear.
+            let end = (0..target.len()).find(|at| matches!(target[*at..], [b')', ..] | [b']', b'(', ..]))?;
+            (target[end] == b')').then_some(end + 3)
+        }
+        rest @ [sign @ (b'*' | b'_' | b'~'), ..] => {
+            let width = rest.iter().take(MARKER_BYTES + 1).take_while(|byte| *byte == sign).count();
+            let sides = [*text[..at].last().unwrap_or(&b' '), *rest.get(width).unwrap_or(&b' ')];
+            // As in `2*3`, `a_b` and `2 * 3`.
+            let is_content = width == 1 && sides.iter().all(u8::is_ascii_alphanumeric)
+                || sides.iter().all(u8::is_ascii_whitespace);
+            (width <= MARKER_BYTES && sides[0] != *sign && !is_content).then_some(width)
+        }
+        _ => None,
+    }
 }
 
 /// The width and meaning of the escape at this offset.

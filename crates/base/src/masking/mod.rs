@@ -4,7 +4,7 @@
 //!
 //! | module | purpose |
 //! |---|---|
-//! | `fold`, `escapes` | normalize Unicode digits and separators; decode percent and backslash escapes |
+//! | `fold`, `escapes` | normalize Unicode digits and separators; decode escapes and Markdown |
 //! | `json` | mask the keys and values of a JSON text without breaking its syntax |
 //! | `numbers`, `labels` | split a text into groups of digits; read the label before a number |
 //! | `builtin` | cards and their security codes, IBANs, phone numbers, national IDs |
@@ -270,6 +270,11 @@ impl Masks {
         let mut hits = self.hits(text, Reading::Literal, key);
         if escapes::has_escapes(text) {
             hits.extend(self.hits(text, Reading::Decoded, key));
+        }
+        if escapes::has_markup(text) {
+            // The target of a link within a match is masked too, because it may hold another match.
+            let formatted = self.hits(text, Reading::Formatted, key).into_iter();
+            hits.extend(formatted.map(|hit| Hit { reading: Reading::Literal, ..hit }));
         }
         hits.extend(found);
         merge_hits(hits, |rule| self.rules[rule].live)

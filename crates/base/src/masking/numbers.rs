@@ -59,14 +59,6 @@ pub(super) fn pieces(text: &str) -> Vec<Piece> {
     found
 }
 
-/// Whether a gap consists of Markdown emphasis marks, like the gap between the digits in `**12** **34**`.
-fn is_emphasis(gap: &str) -> bool {
-    ["***", "**", "*", "__", "`"].into_iter().any(|mark| {
-        let middle = gap.strip_prefix(mark).and_then(|rest| rest.strip_suffix(mark));
-        matches!(middle, Some(" " | "-" | "\n"))
-    })
-}
-
 fn gap(text: &str) -> Gap {
     let between = text.as_bytes();
     let symbol = text.trim_matches(' ');
@@ -78,7 +70,7 @@ fn gap(text: &str) -> Gap {
         [] => Gap::Joined,
         _ if symbol.strip_prefix(DASH_LETTERS) == Some("") => Gap::Separator,
         // The ideographic and the Arabic comma.
-        _ if matches!(symbol, "\u{3001}" | "\u{60c}") || is_emphasis(text) => Gap::Mark,
+        _ if matches!(symbol, "\u{3001}" | "\u{60c}") => Gap::Mark,
         _ if punctuation().count() > GAP_PUNCTUATION => Gap::Text,
         _ if !punctuation().all(|byte| b"-./_()".contains(byte)) => {
             if punctuation().all(|byte| b",;:*|~+\\".contains(byte)) { Gap::Mark } else { Gap::Text }

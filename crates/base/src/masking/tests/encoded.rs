@@ -1,4 +1,4 @@
-//! Numbers inside JSON and URLs.
+//! Numbers inside JSON, URLs and Markdown.
 
 use super::*;
 
@@ -52,10 +52,43 @@ fn urls_are_decoded_and_keep_their_escapes() {
     hides("email", "?to=ann%40example.com", "?to=***%40*******.***");
 }
 
+#[test]
+fn markup_within_a_value_does_not_hide_it() {
+    for (rule, typed, shown) in [
+        ("iban", "**DE89 3704** 0044 0532 0130 00", "****** ****** **** **** **** **"),
+        (
+            "iban",
+            "DE89 37\u{2060}*\u{2060}04\u{2060}* 0044 0532 0130 00",
+            "**** **\u{2060}*\u{2060}**\u{2060}* **** **** **** **",
+        ),
+        ("iban", "__DE89__ __3704__ `0044` ~0532~ 0130\\-00", "__****__ __****__ `****` ~****~ ****\\-**"),
+        ("card", "4111 11**11 11**11 1111", "**** ****** ****** 1111"),
+        (
+            "card",
+            "4111 [1111](a?b[]=5555555555554444) 1111 1111",
+            "**** [****](*?*[]=****************) **** 1111",
+        ),
+        ("card", "**CVC** `737`", "**CVC** `***`"),
+        ("email", "**ann**@example.com", "*******@*******.***"),
+        ("id-us", "219-`09`-9999", "***-`**`-****"),
+    ] {
+        hides(rule, typed, shown);
+    }
+    leaves("card", "4111*1111 * 1111*1111");
+    leaves("card", "4111 1111 **** 1111 1111");
+}
+
+#[test]
+fn an_exception_also_covers_its_formatted_value() {
+    let ours = Pattern { pattern: "DE89 3704 0044 0532 0130 00".into(), keep: true, ..Pattern::default() };
+    let masks = Masks::new(["iban", "ours"], |name| (name == "ours").then_some(&ours));
+    assert!(masks.hide("DE89 **3704** 0044 0532 0130 00").hits.is_empty());
+}
+
 proptest! {
     #[test]
     fn no_mix_of_syntax_and_digits_panics_or_breaks_json(
-        text in r#"([\[\]{}",:\\%+./ \n-]|[0-9]{1,4}|4111111111111111|\\u00[0-9]{2}|\\ud83d|%2[05]|%D9%A4|DE|é|x){0,40}"#,
+        text in r#"([\[\]{}",:\\%+./ \n*_`()-]|[0-9]{1,4}|4111111111111111|\\u00[0-9]{2}|\\ud83d|%2[05]|%D9%A4|DE|é|x){0,40}"#,
     ) {
         let masks = masks(&["card", "iban", "phone", "email", "id-es"]);
         let quoted = format!("[\"{}\"]", text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n"));
