@@ -1,4 +1,4 @@
-//! A close loses no action, and a failure after it reaches staff.
+//! A close loses no action, and a failure reaches staff before they reply, or after the close.
 
 use serde_json::{Value, json};
 
@@ -76,6 +76,30 @@ async fn staff_cannot_close_over_an_unseen_failure() {
     let ended = shop.step(&customer, "ended").await["seq"].take();
     assert_eq!(shop.act(&customer, "conclude", json!({"after": started})).await.code(), "unread_messages");
     shop.act(&customer, "conclude", json!({"after": ended})).await.good();
+}
+
+#[tokio::test]
+async fn an_agent_cannot_reply_over_an_unseen_failure() {
+    let shop = Shop::start().await;
+    let ann = Agent::sign_in(&shop.node, "ann").await;
+    let mut desk = ann.ready().await;
+    for (action, script, is_held) in [("write", "402", true), ("write", "500", true), ("read", "402", false)]
+    {
+        let customer = shop.chat("desk").await;
+        customer.send("m1", "Can I have my money back?").await.good();
+        ann.accept(&mut desk, &customer.session).await;
+        shop.run(&customer, action, script).await.good();
+        let started = shop.step(&customer, "started").await["seq"].take();
+        let ended = shop.step(&customer, "ended").await["seq"].take();
+        let path = format!("/v1/sessions/{}/messages", customer.session);
+        let send = async |body: Value| ann.ask("POST", &path).json(&body).send().await;
+        let early = send(json!({"text": "It is refunded.", "after": started})).await;
+        assert_eq!(early.text.contains("unread_messages"), is_held, "{action} {script}: {}", early.text);
+        send(json!({"text": "I asked for it.", "after": started, "audience": "staff"})).await.good();
+        let question = json!({"id": "m2", "text": "Did it work?", "after": started});
+        customer.ask("POST", "/messages").json(&question).send().await.good();
+        send(json!({"text": "It did not work.", "after": ended})).await.good();
+    }
 }
 
 #[tokio::test]

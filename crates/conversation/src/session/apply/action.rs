@@ -9,13 +9,17 @@ use crate::session::event::{
     MessageRedacted, Proposal,
 };
 use crate::session::state::action::{ActionState, PastWrite, WRITES_MAX, digest};
-use crate::session::{ActionStage, OpenAction, Session};
+use crate::session::{ActionStage, OpenAction, Phase, Session};
 
 impl Session {
     pub(super) fn apply_action(&mut self, event: &Event, action: &ActionEvent) {
         let bot = self.flow_bot();
         let is_held = self.is_bot_held();
+        let is_failure = self.phase == Phase::Online && self.fails_write(&action.step);
         let state = self.actions.get_or_insert_default();
+        if is_failure {
+            state.last_failure = Some(event.seq);
+        }
         let open = state.open.as_mut().filter(|open| open.seq == action.proposal);
         match (&action.step, open) {
             (ActionStep::Proposed(proposal), _) => {
@@ -56,6 +60,17 @@ impl Session {
                 None,
             ) => {}
         }
+    }
+
+    /// Whether a step leaves a write undone or uncertain although it was to be made.
+    fn fails_write(&self, step: &ActionStep) -> bool {
+        let is_write = self.open_action().is_some_and(|open| open.proposal.effect.is_write());
+        matches!(step, ActionStep::Resolved { happened: false })
+            || is_write
+                && matches!(
+                    step,
+                    ActionStep::Ended { outcome: ActionOutcome::Refused | ActionOutcome::Unknown, .. }
+                )
     }
 
     /// The result is the bot's next turn. Its transcript has the messages of the turns that it replaces.

@@ -27,6 +27,9 @@ pub(crate) struct ActionState {
     /// The action that awaits approval while a read is open. It is the open one again afterward.
     #[store(6)]
     pub(crate) paused: Option<OpenAction>,
+    /// The latest event of the open conversation which reported that a write has failed, or may have.
+    #[store(7, level = 7)]
+    pub(crate) last_failure: Option<Seq>,
 }
 
 /// An action that has not ended.

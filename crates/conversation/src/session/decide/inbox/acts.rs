@@ -16,18 +16,27 @@ use crate::session::{Decision, Phase, Presence, Refusal, SPAM, Session};
 const SPAM_CODE: &str = "spam";
 
 impl Session {
-    /// Rejects a guarded reply whose sender has not seen a colleague's reply.
+    /// Rejects a reply whose sender has not seen a failed write, which it may report as done. A guarded one is
+    /// also rejected over a colleague's reply.
     pub(in crate::session::decide) fn check_collision(
         &self,
         caller: &Caller<'_>,
         request: &ActRequest,
     ) -> Result<(), Refusal> {
-        if !matches!(request.act, Act::Reply { is_unguarded: false, .. } | Act::GuardedNotice { .. }) {
-            return Ok(());
-        }
-        let after = request.after;
-        if caller.rank == Rank::Customer {
+        let (act, after) = (&request.act, request.after);
+        let is_guarded = matches!(act, Act::Reply { is_unguarded: false, .. } | Act::GuardedNotice { .. });
+        if is_guarded && caller.rank == Rank::Customer {
             return Err(Refusal::NotAllowed);
+        }
+        let is_reply = matches!(act, Act::Reply { .. })
+            || matches!(act, Act::Send { audience, .. } if self.reaches_customer(*audience));
+        let is_agent = matches!(caller.rank, Rank::Agent | Rank::Supervisor);
+        let failure = self.actions.as_ref().and_then(|actions| actions.last_failure);
+        if after.is_some() && failure > after && (is_guarded || is_reply && is_agent) {
+            return Err(Refusal::UnreadMessages);
+        }
+        if !is_guarded {
+            return Ok(());
         }
         if after.is_none() {
             return Err(Refusal::Malformed { field: "after", wants: "is required with `unless_answered`" });
