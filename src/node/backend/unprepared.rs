@@ -22,7 +22,7 @@ const RETRY_TIMEOUT: Duration = Duration::from_secs(60);
 const RETRY_PAUSE: Duration = Duration::from_secs(2);
 /// A store that a node used within this many milliseconds is assumed not to be a backup, because taking and
 /// restoring a backup takes longer.
-const RECENT: u64 = 5 * 60_000;
+pub(in crate::node) const RECENT: u64 = 5 * 60_000;
 const WAITING: &str = "the store could be a backup, so this node waits until decision_log.url can be read \
      (docs/runbook/backup.md#the-decision-log)";
 

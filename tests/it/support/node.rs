@@ -85,7 +85,8 @@ impl Plan {
         self.unpack("tests/it/support/level-3.tar.gz")
     }
 
-    fn unpack(self, archive: &str) -> Self {
+    /// Starts from the store in this archive, whose path is relative to the repository.
+    pub fn unpack(self, archive: &str) -> Self {
         let archive = format!("{}/{archive}", env!("CARGO_MANIFEST_DIR"));
         std::fs::create_dir(self.data()).expect("a directory");
         let tar = Command::new("tar").arg("-xzf").arg(archive).arg("-C").arg(self.data()).status();

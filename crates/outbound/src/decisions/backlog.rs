@@ -10,7 +10,9 @@ use holdfast_store::store::reading;
 use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, Swap, Table};
 use holdfast_store::store::status::{BackupPause, Phase, StoreStatus};
 
-use super::entry::{Decision, MARKER_PARTITION, Name, RowChange, fingerprint, receipts_partition};
+use super::entry::{
+    Decision, LoggedTable, MARKER_PARTITION, Name, RowChange, fingerprint, receipts_partition,
+};
 use super::{LogError, StoreLog};
 
 /// Milliseconds by which the clocks of two nodes may differ, as for the change feed.
@@ -18,7 +20,11 @@ const CLOCK_SKEW: u64 = 90_000;
 /// Entries that are read, or receipts that are written, at once.
 const CHUNK: usize = 32;
 
+/// The changes of one row, oldest first.
+type History<'a> = Vec<(Name, &'a RowChange)>;
+
 /// The log from shortly before the first decision that the store lacks.
+#[derive(Default)]
 pub struct Backlog {
     /// Oldest first.
     entries: Vec<(Name, Decision)>,
@@ -140,6 +146,12 @@ impl Backlog {
             .collect()
     }
 
+    /// The time of the oldest of them.
+    #[must_use]
+    pub fn oldest(&self) -> Option<Time> {
+        self.missing.first().map(|name| name.at)
+    }
+
     /// The time of the newest of them.
     #[must_use]
     pub fn newest(&self) -> Option<Time> {
@@ -152,9 +164,8 @@ impl Backlog {
         self.unlogged
     }
 
-    /// Gives each changed row its last value, and returns how many it wrote. No node may be running.
-    pub async fn restore_rows(&self, rows: &dyn Rows) -> Result<usize, LogError> {
-        let mut histories: BTreeMap<_, Vec<(Name, &RowChange)>> = BTreeMap::new();
+    fn histories(&self) -> Vec<History<'_>> {
+        let mut histories: BTreeMap<_, History<'_>> = BTreeMap::new();
         for (name, decision) in &self.entries {
             if let Decision::RowChanged { change } = decision {
                 histories
@@ -163,8 +174,32 @@ impl Backlog {
                     .push((*name, change));
             }
         }
+        histories.into_values().collect()
+    }
+
+    /// Removes and returns the changes that must not reach a store that was in use without them until
+    /// `last_use`: all of `config`, and those of any other row that the store has changed too.
+    pub async fn split_abandoned(&mut self, rows: &dyn Rows, last_use: Time) -> Result<Self, LogError> {
+        let mut missing = BTreeSet::new();
+        for mut history in self.histories() {
+            history.retain(|(name, _)| name.at < last_use && self.missing.contains(name));
+            let Some((_, last)) = last_change(&history) else { continue };
+            let stored = last.stored(rows).await?.as_deref().map(fingerprint);
+            let is_unchanged = stored == Some(fingerprint(&last.value))
+                || history.iter().any(|(_, change)| change.replaces == stored);
+            if last.table == LoggedTable::Config || !is_unchanged {
+                missing.extend(history.iter().map(|(name, _)| *name));
+            }
+        }
+        self.missing.retain(|name| !missing.contains(name));
+        let entries = self.entries.extract_if(.., |(name, _)| missing.contains(name)).collect();
+        Ok(Self { entries, missing, unlogged: 0 })
+    }
+
+    /// Gives each changed row its last value, and returns how many it wrote. No node may be running.
+    pub async fn restore_rows(&self, rows: &dyn Rows) -> Result<usize, LogError> {
         let mut written = 0;
-        for history in histories.values() {
+        for history in &self.histories() {
             let Some((_, last)) = last_change(history).filter(|(name, _)| self.missing.contains(name)) else {
                 continue;
             };

@@ -1,5 +1,6 @@
 //! `holdfast store`: upgrades, restores, copies, verification, keys and compaction.
 
+mod abandoned;
 mod backup;
 mod copy;
 mod encryption;

@@ -6,7 +6,7 @@ use holdfast_api::auth::token::random_secret;
 use holdfast_base::types::Time;
 use holdfast_core::shard::restore::Reconciler;
 use holdfast_core::shard::{generation, stored_level};
-use holdfast_outbound::decisions::{Backlog, Location, forget_receipts};
+use holdfast_outbound::decisions::{Backlog, Location, StoreLog, forget_receipts};
 use holdfast_outbound::json::time;
 use holdfast_outbound::outbound::knowledge::drop_lost_articles;
 use holdfast_shard_api::config::upgrade::Upgrade;
@@ -14,7 +14,7 @@ use holdfast_store::runtime::Real;
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::status::{BackupPause, LostPeriod, StatusCell, StoreStatus};
 
-use super::{Local, backup, upgrade, with_store};
+use super::{Local, abandoned, backup, upgrade, with_store};
 use crate::node::backend::restore::{existing_location, is_replicated};
 use crate::node::config::{Settings, StoreKind};
 use crate::node::encryption::OpenStore;
@@ -29,7 +29,8 @@ const REPLICATED_LEVEL: u32 = 6;
 #[command(after_help = "\
 Run it with the nodes' settings, after the backup is in place and before any node starts. It writes back what
 the decision log has recorded since the backup, signs out all staff, and suspends deliveries and retention until
-`holdfast store release`. If it is interrupted, run it again. See docs/runbook/backup.md.")]
+`holdfast store release`. A store that was in use after those decisions keeps its configuration and accounts.
+If it is interrupted, run it again. See docs/runbook/backup.md.")]
 pub struct Restore {
     /// When `holdfast-backup` began, so that `verify` does not report later conversations as damaged
     #[arg(long, value_name = "TIME", value_parser = parse_time)]
@@ -62,7 +63,7 @@ impl Restore {
             if settings.store.kind == StoreKind::Cassandra {
                 generation::abandon(&*rows, founded).await?;
                 // On the embedded store, the node does it.
-                if let Some(found) = Upgrade::find(&*rows).await? {
+                if let Some(found) = Upgrade::find(&*rows).await?.filter(|found| !found.links_contacts()) {
                     upgrade::commit(found, &settings, rows).await?;
                 }
             }
@@ -105,6 +106,59 @@ impl Restore {
         Ok(pause)
     }
 
+    /// Writes back the logged rows, and returns the entries that it omitted.
+    async fn write_back(
+        &self,
+        settings: &Settings,
+        rows: &dyn Rows,
+        log: &StoreLog,
+        pause: Option<BackupPause>,
+    ) -> anyhow::Result<Backlog> {
+        if !log.exists().await? || log.days().await?.is_empty() {
+            bail!(
+                "the decision log has no entry of this store; check decision_log.url, or pass --without-log"
+            );
+        }
+        if is_replicated(settings) {
+            let is_complete = stored_level(rows).await? >= REPLICATED_LEVEL;
+            ensure!(
+                is_complete || self.incomplete_log,
+                "below storage level 6, each node has only its own log entries; merge them, and pass --incomplete-log"
+            );
+            log.pull(rows, Time(0)).await?;
+        }
+        let replay_from = StoreStatus::read(rows).await?.replay_from;
+        if replay_from > Time(0) {
+            eprintln!(
+                "warning: a restore with --without-log abandoned the entries before {}; to apply them, put that \
+                 restore's backup in place again first",
+                time::Moment(replay_from)
+            );
+        }
+        if let Some(pause) = pause {
+            forget_receipts(log, rows, pause, Real::start().now()).await?;
+        }
+        let mut backlog = Backlog::read(log, rows, replay_from).await?;
+        ensure!(
+            self.incomplete_log || backlog.unlogged() == 0,
+            "the log lacks {} entries from before the backup, and may lack later ones; if nodes wrote to other \
+             locations, copy their entries here, or else pass --incomplete-log",
+            backlog.unlogged()
+        );
+        let (count, newest) = (backlog.decisions().len(), backlog.newest());
+        let abandoned = abandoned::split(&mut backlog, rows, self.backup_started).await?;
+        print_summary(count, newest, backlog.restore_rows(rows).await?);
+        abandoned::report(&abandoned, rows).await;
+        if is_replicated(settings) {
+            log.push(rows, true).await?;
+        }
+        stored_level(rows).await.context(
+            "the log's newest configuration cannot be read; put the backup in place again, and run this \
+             command with the complete log or with --without-log",
+        )?;
+        Ok(abandoned)
+    }
+
     /// Returns the backup's generation.
     async fn prepare(
         &self,
@@ -113,52 +167,16 @@ impl Restore {
         location: Option<Location>,
     ) -> anyhow::Result<u32> {
         let cluster = generation::stored(rows).await?.context("the store is empty; load the backup first")?;
-        if stored_level(rows).await? < LOGGED_LEVEL {
+        if location.is_none() && stored_level(rows).await? < LOGGED_LEVEL {
             bail!("the backup is below storage level 4; see docs/runbook/backup.md#without-a-decision-log");
         }
         let pause = self.reconcile(settings, rows, cluster.shards).await?;
-        if let Some(location) = &location {
-            let log = location.of_store(&cluster.secret);
-            if !log.exists().await? || log.days().await?.is_empty() {
-                bail!(
-                    "the decision log has no entry of this store; check decision_log.url, or pass --without-log"
-                );
+        let abandoned = match &location {
+            Some(location) => {
+                self.write_back(settings, rows, &location.of_store(&cluster.secret), pause).await?
             }
-            if is_replicated(settings) {
-                let is_complete = stored_level(rows).await? >= REPLICATED_LEVEL;
-                ensure!(
-                    is_complete || self.incomplete_log,
-                    "below storage level 6, each node has only its own log entries; merge them, and pass --incomplete-log"
-                );
-                log.pull(rows, Time(0)).await?;
-            }
-            let replay_from = StoreStatus::read(rows).await?.replay_from;
-            if replay_from > Time(0) {
-                eprintln!(
-                    "warning: a restore with --without-log abandoned the entries before {}; to apply them, put that \
-                     restore's backup in place again first",
-                    time::Moment(replay_from)
-                );
-            }
-            if let Some(pause) = pause {
-                forget_receipts(&log, rows, pause, Real::start().now()).await?;
-            }
-            let backlog = Backlog::read(&log, rows, replay_from).await?;
-            ensure!(
-                self.incomplete_log || backlog.unlogged() == 0,
-                "the log lacks {} entries from before the backup, and may lack later ones; if nodes wrote to other \
-                 locations, copy their entries here, or else pass --incomplete-log",
-                backlog.unlogged()
-            );
-            print_summary(&backlog, backlog.restore_rows(rows).await?);
-            if is_replicated(settings) {
-                log.push(rows, true).await?;
-            }
-            stored_level(rows).await.context(
-                "the log's newest configuration cannot be read; put the backup in place again, and run this \
-                 command with the complete log or with --without-log",
-            )?;
-        }
+            None => Backlog::default(),
+        };
         let now = Real::start().now();
         let has_log = location.is_some();
         match drop_lost_articles(rows, now.0).await {
@@ -177,13 +195,15 @@ impl Restore {
             status.timestamp_base = Some(now);
         };
         StatusCell::default().update(rows, now, begin).await?;
+        // Last, because a node would take these receipts for a finished restore.
+        abandoned.store_receipts(rows).await?;
         Ok(cluster.fenced_below)
     }
 }
 
-fn print_summary(backlog: &Backlog, written: usize) {
-    println!("Log entries since the backup: {}; rows written back: {written}", backlog.decisions().len());
-    if let Some(newest) = backlog.newest() {
+fn print_summary(count: usize, newest: Option<Time>, written: usize) {
+    println!("Log entries since the backup: {count}; rows written back: {written}");
+    if let Some(newest) = newest {
         println!("Newest entry: {}", time::Moment(newest));
     } else {
         eprintln!(

@@ -1,0 +1,155 @@
+//! A log that is left over after a return to a release without one (rule B11).
+
+use std::fs;
+
+use holdfast::decisions::is_log_row;
+use holdfast::store::rows::{Batch, Mutation, Rows as _, Table, embedded};
+use serde_json::json;
+
+use super::log::all_logged;
+use super::story::{closed_chat, erase, get, hold, post};
+use super::{back_up, copy, put_back};
+use crate::support::Node;
+use crate::support::node::{Plan, center};
+use crate::support::wait::until;
+
+/// The default log.
+const LOG: &str = "data-decisions";
+
+fn key_table(name: char) -> String {
+    let hash = name.to_string().repeat(64);
+    format!("[key.{name}]\nkey_sha256 = '{hash}'\nroles = ['supervisor']\nunits = ['demo']\n")
+}
+
+async fn apply(node: &Node, tables: &str) {
+    let tag = node.admin("GET", "/v1/config").send().await.tag;
+    node.admin("PUT", "/v1/config").header("if-match", &tag).text(center() + tables).send().await.good();
+}
+
+async fn config(node: &Node) -> String {
+    node.admin("GET", "/v1/config").send().await.text
+}
+
+/// Returns the command's warnings.
+async fn restore(node: &Node) -> String {
+    let output = node.command_line(&["store", "restore", "--data", "data"]).await;
+    assert!(output.status.success(), "{output:?}");
+    String::from_utf8(output.stderr).expect("UTF-8")
+}
+
+/// Returns to the backup, and does `work` on it as a release without a log would: it leaves no entry and no
+/// receipt.
+async fn work_without_log(node: &mut Node, work: impl AsyncFnOnce(&Node)) {
+    all_logged(node).await;
+    put_back(node, "backup");
+    let [log, aside] = [LOG, "aside"].map(|name| node.scratch().join(name));
+    fs::rename(&log, &aside).expect("moved");
+    node.start_again().await;
+    work(node).await;
+    assert!(node.stop().await.success());
+    fs::remove_dir_all(&log).expect("removed");
+    fs::rename(&aside, &log).expect("moved");
+
+    let audit = embedded::Untouched::open(&node.data()).expect("the store").scan(Table::Audit, None);
+    let receipts = audit.expect("rows").into_iter().filter(|row| is_log_row(Table::Audit, &row.partition));
+    let backup = embedded::Untouched::open(&node.scratch().join("backup")).expect("the backup");
+    let kept = backup.scan(Table::Audit, None).expect("rows");
+    let mutations = receipts
+        .filter(|row| kept.iter().all(|old| old.clustering != row.clustering))
+        .map(|row| Mutation::Delete {
+            table: Table::Audit,
+            partition: row.partition,
+            clustering: row.clustering,
+            timestamp: row.timestamp + 1,
+        })
+        .collect();
+    let rows = embedded::open(embedded::Options::new(node.data())).expect("the store");
+    rows.write(Batch { mutations }).await.expect("written");
+    rows.close();
+}
+
+#[tokio::test]
+async fn a_leftover_log_repeats_its_erasures_and_keeps_the_stores_configuration_and_holds() {
+    let mut node = Plan::new().at_level_6().start().await;
+    apply(&node, &key_table('a')).await;
+    let erased = closed_chat(&node, "quokka").await.0.session;
+    let other = closed_chat(&node, "wombat").await.0.session;
+    back_up(&mut node, "backup").await;
+    apply(&node, &key_table('b')).await;
+    apply(&node, &(key_table('b') + "[storage]\nlevel = 7\n")).await;
+    hold(&node, &other).await;
+    erase(&node, &erased).await;
+
+    let (mut own_config, mut own_hold) = Default::default();
+    work_without_log(&mut node, async |node| {
+        apply(node, &(key_table('a') + &key_table('c'))).await;
+        (own_config, own_hold) = (config(node).await, hold(node, &other).await);
+    })
+    .await;
+    copy(&node.data(), &node.scratch().join("second"));
+    node.spawn();
+    assert!(!node.ended().await.success() && node.log().contains("run `holdfast store restore`"));
+    let warnings = restore(&node).await;
+    assert!(warnings.contains("key.a") && !warnings.contains("key.c"), "{warnings}");
+    assert!(warnings.contains("holds and erasure requests that conflict with the store's: 1"), "{warnings}");
+    restore(&node).await;
+    node.start_again().await;
+    assert_eq!(config(&node).await, own_config);
+    assert_eq!(get(&node, "admin/holds").await.good()["holds"][0]["id"], own_hold);
+    assert_eq!(get(&node, &format!("records/{erased}")).await.status, 410);
+
+    // The backup from before the second upgrade gets the later changes, but not the abandoned ones.
+    apply(&node, &key_table('c')).await;
+    let later = config(&node).await;
+    all_logged(&node).await;
+    put_back(&mut node, "second");
+    restore(&node).await;
+    node.start_again().await;
+    assert_eq!(config(&node).await, later);
+    assert_eq!(get(&node, "admin/holds").await.good()["holds"][0]["id"], own_hold);
+}
+
+#[tokio::test]
+async fn a_leftover_log_adds_no_configuration_to_a_store_that_has_only_had_conversations() {
+    let mut node = Plan::new().at_level_6().start().await;
+    let own_config = config(&node).await;
+    back_up(&mut node, "backup").await;
+    apply(&node, &key_table('b')).await;
+    let abandoned = config(&node).await;
+    work_without_log(&mut node, async |node| drop(closed_chat(node, "quokka").await)).await;
+    restore(&node).await;
+    node.start_again().await;
+    assert_eq!(config(&node).await, own_config);
+
+    // The backup itself was never in use, so the log continues it.
+    put_back(&mut node, "backup");
+    restore(&node).await;
+    node.start_again().await;
+    assert_eq!(config(&node).await, abandoned);
+}
+
+#[tokio::test]
+async fn a_leftover_log_does_not_block_the_second_upgrade_from_level_2() {
+    let plan = Plan::new().unpack("tests/released/format-2-fd73bb3/data.tar.gz");
+    copy(&plan.data(), &plan.data().with_file_name("backup"));
+    let mut node = plan.upgraded().start().await;
+    let own_config = config(&node).await;
+    let tag = node.admin("GET", "/v1/config").send().await.tag;
+    let changed = format!("{own_config}\n{}", key_table('b'));
+    node.admin("PUT", "/v1/config").header("if-match", &tag).text(changed).send().await.good();
+    let session = get(&node, "records").await.good()["records"][0]["session"].take();
+    let body = json!({"session": session, "reference": "case-1", "confirmed_count": 1});
+    until("the contact backfill", || async {
+        Some(post(&node, "admin/erasures", body.clone()).await).filter(|response| response.status != 409)
+    })
+    .await
+    .good();
+    all_logged(&node).await;
+
+    put_back(&mut node, "backup");
+    restore(&node).await;
+    assert!(node.command_line(&["store", "upgrade", "--data", "data"]).await.status.success());
+    node.start_again().await;
+    assert_eq!(config(&node).await, own_config);
+    assert_eq!(get(&node, &format!("records/{}", session.as_str().unwrap())).await.status, 410);
+}
