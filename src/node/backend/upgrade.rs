@@ -28,7 +28,12 @@ pub(in crate::node) fn instructions(level: u32, store: StoreKind) -> String {
     )
 }
 
-/// Only a single node can know that no node of an earlier release is running.
+/// Whether a starting node cannot migrate the store by itself. Only a single node can know that no node of an
+/// earlier release is running.
+pub(in crate::node) fn needs_command(upgrade: &Upgrade, store: StoreKind) -> bool {
+    store == StoreKind::Cassandra || upgrade.links_contacts()
+}
+
 pub(super) async fn at_start(
     store: StoreKind,
     log: &DecisionLog,
@@ -44,7 +49,7 @@ pub(super) async fn at_start(
         }
     };
     let Some(upgrade) = found else { return Ok(()) };
-    if store == StoreKind::Cassandra || upgrade.links_contacts() {
+    if needs_command(&upgrade, store) {
         bail!(instructions(upgrade.level, store));
     }
     commit(upgrade, log, runtime).await?;

@@ -154,7 +154,7 @@ pub(super) async fn store(settings: &Settings) -> Result<OpenStore, KeyError> {
 
 /// Why no node would start before a migration. `None` also if the store cannot be read, as without its
 /// encryption key; a starting node checks again.
-pub(super) async fn pending_upgrade(settings: &Settings) -> Option<String> {
+async fn pending_upgrade(settings: &Settings) -> Option<String> {
     let find = async { Upgrade::find(&*store(settings).await.ok()?.rows).await.ok()? };
     let runtime = Real::start();
     tokio::select! {

@@ -90,6 +90,22 @@ async fn a_store_without_contacts_waits_for_the_command_which_can_set_their_rule
 }
 
 #[tokio::test]
+async fn doctor_fails_on_a_store_that_a_node_cannot_migrate_by_itself() {
+    for (name, code) in [("39955e8", 1), ("format-2-fd73bb3", 1), ("format-5", 0)] {
+        let folder = release(name);
+        let plan = plan(&folder);
+        unpack(&folder, &plan.data());
+        let mut doctor = node::holdfast();
+        doctor.arg("doctor").arg("--data").arg(plan.data());
+        doctor.env("HOLDFAST_DECISION_LOG__URL", log_beside(&plan.data()));
+        let output = node::run(doctor).await;
+        let text = String::from_utf8_lossy(&output.stdout);
+        assert_eq!(output.status.code(), Some(code), "{name}: {text}");
+        assert_eq!(text.contains("run `holdfast store upgrade`"), code == 1, "{name}: {text}");
+    }
+}
+
+#[tokio::test]
 async fn text_that_the_first_release_stored_unmasked_does_not_become_searchable() {
     let unmasked = center().replace("[service.support]\n", "[service.support]\nmasks = []\n");
     let mut node = Plan::new().center(&unmasked).start().await;

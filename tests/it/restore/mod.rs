@@ -1,5 +1,6 @@
 //! Restores and copies of the embedded store, the decision log, `store verify` and key rotation.
 
+mod abandoned;
 mod continuation;
 mod copy;
 pub mod copy_story;
@@ -130,11 +131,12 @@ async fn a_backup_does_not_start_until_its_log_is_replayed_or_abandoned() {
     node.spawn();
     assert!(!node.ended().await.success());
     assert!(node.log().contains("run `holdfast store restore`"), "{}", node.log());
+    command(&node, "doctor", 1, "run `holdfast store restore`").await;
 
     fs::write(newest_entry(&node.scratch().join(LOG)), "truncated").unwrap();
     command(&node, "store restore", 1, "is damaged").await;
     fs::remove_dir_all(node.scratch().join(LOG)).unwrap();
-    command(&node, "doctor", 0, "warn   decision_log").await;
+    command(&node, "doctor", 1, "is missing or empty").await;
     command(&node, "store restore", 1, "does not exist").await;
     fs::create_dir(node.scratch().join(LOG)).unwrap();
     command(&node, "store restore", 1, "no entry of this store").await;

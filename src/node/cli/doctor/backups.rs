@@ -11,11 +11,9 @@ use holdfast_store::store::status::{self, StoreStatus};
 use crate::cassandra::preflight::Finding;
 use crate::cassandra::preflight::gather::RowReader;
 use crate::node::backend::restore::{check_writable, existing_location};
-use crate::node::backend::unprepared;
-use crate::node::cli::schema::store;
 use crate::node::config::{ExportAt, Settings};
 
-const PAGE: &str = "docs/runbook/backup.md";
+pub(super) const PAGE: &str = "docs/runbook/backup.md";
 const LIST_TIMEOUT: Duration = Duration::from_secs(5);
 const HOUR: u64 = 3_600_000;
 /// The defaults of the alerts, in hours.
@@ -61,21 +59,6 @@ async fn check_log(settings: &Settings, test_write: bool) -> Result<(), String> 
         () = runtime.sleep(LIST_TIMEOUT) => return Err("its location does not respond".into()),
     };
     if folders.is_empty() { Err(empty.into()) } else { Ok(()) }
-}
-
-/// The check that stops a node on Cassandra. Other findings report a store or log that cannot be read.
-pub(super) async fn unprepared_backup(settings: &Settings) -> Option<Finding> {
-    // `doctor` is often given only Cassandra's address, and then knows nothing of the nodes' log.
-    if settings.decision_log.at().is_none() {
-        existing_location(settings).ok()??;
-    }
-    let runtime = Real::start();
-    let rows = tokio::select! {
-        opened = store(settings) => opened.ok()?.rows,
-        () = runtime.sleep(LIST_TIMEOUT) => return None,
-    };
-    let found = unprepared::check(settings, &*runtime, &*rows).await.ok()??;
-    Some(Finding::refuse("decision_log", found.to_string()).on_page(PAGE))
 }
 
 /// There are no findings if the store cannot be read, which other checks report.

@@ -8,6 +8,7 @@ mod encryption;
 mod keyspaces;
 mod machine;
 mod sites;
+mod startup;
 #[cfg(test)]
 mod tests;
 
@@ -24,7 +25,7 @@ use super::super::config::{Role, Settings, Sources, StoreKind, load};
 use super::super::exit::Exit;
 use super::Wrong;
 use super::remote::block_on;
-use super::schema::{At, pending_upgrade};
+use super::schema::At;
 use crate::cassandra::connect;
 use crate::cassandra::preflight::gather::RowReader;
 use crate::cassandra::preflight::{self, Finding, Severity, worst};
@@ -81,8 +82,15 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
             findings.extend(block_on(async { Ok(encryption::of_embedded(&settings, &metrics).await) })?);
         }
     }
-    if settings.node.role == Role::Node && findings.iter().all(|finding| finding.code != "decision_log") {
-        findings.push(block_on(async { Ok(backups::decision_log(&settings, asked.test_write).await) })?);
+    if settings.node.role == Role::Node {
+        let log = block_on(async { Ok(backups::decision_log(&settings, asked.test_write).await) })?;
+        let may_start = worst(&findings) != Severity::Refuse && log.severity != Severity::Refuse;
+        if may_start && settings.store.kind == StoreKind::Embedded {
+            findings.extend(block_on(async { Ok(startup::of_embedded(&settings).await) })?);
+        }
+        if findings.iter().all(|finding| finding.code != log.code) {
+            findings.push(log);
+        }
     }
     print!("{}", if asked.json { json(&findings) } else { text(&findings) });
     Ok(if worst(&findings) == Severity::Refuse { Exit::Failed } else { Exit::Stopped })
@@ -128,9 +136,7 @@ async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
     findings.extend(backfill::of_cassandra(reader).await);
     findings.extend(backups::of_cassandra(reader).await);
     if worst(&findings) != Severity::Refuse {
-        findings.extend(backups::unprepared_backup(settings).await);
-        let outdated = pending_upgrade(settings).await.map(|why| Finding::refuse("storage_level", why));
-        findings.extend(outdated.map(|finding| finding.on_page("docs/runbook/upgrade.md")));
+        findings.extend(startup::of_cassandra(settings).await);
     }
     Ok(findings)
 }
