@@ -11,6 +11,7 @@ import { Admin } from "../admin/support.mjs";
 import { LAPTOP, look } from "../support/browser.mjs";
 import { test } from "../support/fixtures.mjs";
 import { freePorts, until } from "../support/node.mjs";
+import { openSession } from "./drafting.mjs";
 import { DeskUser, WidgetUser } from "./setup.mjs";
 
 const ROOT = path.join(import.meta.dirname, "../../..");
@@ -96,15 +97,27 @@ test("from the demo's shop to a custom endpoint", async ({ folder, startNode, pe
     await page.getByText("Approve or decline it first.").first().waitFor();
     await look(page, "actions-still-open");
     await sue.button("Discard").click();
+    const monitor = await page.context().newPage();
+    await monitor.goto(`${node.staff}/watch?monitor=${await openSession(page)}`);
+    const pending = monitor.locator(".seat").getByText(/^Approval needed/);
+    await pending.waitFor();
+    await look(monitor, "actions-monitor");
     await sue.button("Approve").click();
+    await expect(pending).toBeHidden();
+    await monitor.close();
     await expect(panel).toContainText("Refunded89");
     await expect(card).toBeHidden();
     await sue.say("I have refunded it.");
   });
 
   await test.step("an unknown outcome blocks writes until it is recorded, also after the close", async () => {
+    await sue.write("That one is paid too.");
     await refund("1003", "34,5");
     await sue.button("It went through").waitFor();
+    await sue.button("Send", sue.panel()).click();
+    await page.getByText("Not sent: an action has failed").waitFor();
+    await look(page, "actions-held-back");
+    await sue.button("Discard").click();
     await refund("1003", "34,5");
     await panel.getByText("First record whether").waitFor();
     await look(page, "actions-unknown");

@@ -58,7 +58,7 @@ export class ConversationModel extends Transcript {
     return true;
   }
 
-  send(text: string, more: Pick<SendOp, "audience" | "content" | "answer" | "reply_to"> = {}): string {
+  send(text: string, more: Pick<SendOp, "audience" | "content" | "answer" | "reply_to" | "after"> = {}): string {
     return this.thread.post({ op: "send", text, ...more });
   }
 

@@ -1,7 +1,7 @@
-import{En as e,ci as a}from"./shared.js";import{c,o,r,t}from"./Values.js";var i=({outcome:e,why:a})=>c(`stage.${e}`)+(e===`ok`?``:` (${c(`why.${a}`)})`)
-;function s(e,a){switch(e.step){case`proposed`:case`confirmed`:case`approved`:return c(`step.${e.step}`,{name:a});case`ended`:return i(e);case`resolved`:return c(e.happened?`step.happened`:`step.not_happened`,{name:a});default:return e.step,null}}
-function n({run:{proposed:i},schema:s}){let n=new Map(o(s).map(({name:e,label:a})=>[e,a]))
-;return e(a,{children:[e(t,{value:r(i.arguments),labels:n}),Object.keys(i.bound).length>0&&e(`div`,{class:`soft small-text`,children:[c(`bound`),e(t,{value:i.bound})]})]})}
-function l({run:{ended:o}}){return e(a,{children:[o?.result&&e(t,{value:r(o.result)}),o?.is_cut&&e(`p`,{class:`soft small-text`,children:c(`cut`)})]})}
-function u({run:a}){return e(`div`,{class:`action-details`,children:[e(n,{run:a}),a.ended?.result&&e(`b`,{children:c(`result`)}),e(l,{run:a})]})}
-export{s as a,i,l as n,u as r,n as t};
+import{En as e,ci as n}from"./shared.js";import{r,t}from"./runs.js";import{i,t as a}from"./Values.js";var o=({outcome:e,why:n})=>r(`stage.${e}`)+(e===`ok`?``:` (${r(`why.${n}`)})`)
+;function s(e,n){switch(e.step){case`proposed`:case`confirmed`:case`approved`:return r(`step.${e.step}`,{name:n});case`ended`:return o(e);case`resolved`:return r(e.happened?`step.happened`:`step.not_happened`,{name:n});default:return e.step,null}}
+function c({run:{proposed:o},schema:s}){let c=new Map(i(s).map(({name:e,label:n})=>[e,n]))
+;return e(n,{children:[e(a,{value:t(o.arguments),labels:c}),Object.keys(o.bound).length>0&&e(`div`,{class:`soft small-text`,children:[r(`bound`),e(a,{value:o.bound})]})]})}
+function l({run:{ended:i}}){return e(n,{children:[i?.result&&e(a,{value:t(i.result)}),i?.is_cut&&e(`p`,{class:`soft small-text`,children:r(`cut`)})]})}
+function u({run:n}){return e(`div`,{class:`action-details`,children:[e(c,{run:n}),n.ended?.result&&e(`b`,{children:r(`result`)}),e(l,{run:n})]})}
+export{s as a,o as i,l as n,u as r,c as t};

@@ -1,4 +1,4 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./actions-ActionLine.js`,`./shared.js`,`./shared.css`,`./talk.js`,`./macros.js`,`./talk.css`,`./RunDetails.js`,`./Values.js`,`./Values.css`,`./cards-Card.js`,`./Card.css`]))=>i.map(i=>d[i])
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./actions-ActionLine.js`,`./shared.js`,`./shared.css`,`./talk.js`,`./macros.js`,`./talk.css`,`./RunDetails.js`,`./runs.js`,`./Values.js`,`./Values.css`,`./cards-Card.js`,`./Card.css`]))=>i.map(i=>d[i])
 ;import{$n as l,$r as e,At as u,Bt as f,Cn as i,Dr as a,En as o,Et as s,F as c,Ft as t,Hr as n,Ir as d,It as r,Jn as p,Jt as m,K,M,Mn as _,Mr as ee,Mt as v,Nn as te,Nr as ne,Pr as re,Pt as ie,Qn as ae,Rr as oe,Rt as y,Tt as b,Ur as x,Vn as se,Vr as S,Z as ce,Zr as C,ai,at,br as de,ci as w,ei,ft as tt,hn as g,ii,jn as E,jr as rt,ln,lt,mr as ot,ni as D,nr,on,pt as O,q as ue,qr as k,qt as an,ri,si as A,sn,ti,tn,ui,ut,vr as ct,vt as en,wn as cn,wr as it,yr as un,yt as j,zt as dn}from"./shared.js";import{E as er,N as tr,P as st,R as rr,T,_ as ir,a as ar,d as or,f as sr,g as cr,h as lr,j as ur,k as dr,m as et,p as nn,r as ni,s as dt,u as nt}from"./talk.js";var le=new Map([[`whatsapp`,on],[`twilio`,g],[`smpp`,g],[`sms`,g],[`email`,tn],[`telegram`,sn],[`instagram`,ie]])
 ,oi=e=>le.get(e)??v
 ;function si({channel:e,...t}){let n=e?oi(E(e)?.kind??e):cn
@@ -294,7 +294,7 @@ var cd={sending:y,retrying:y,sent:t,delivered:r,read:r,skipped:dn,failed:i}
 ,_=c&&`reason.${c}`in L?R(`reason.${c}`):``
 ;return o(w,{children:[d&&o(`span`,{children:R(`status.fallback`)}),u&&s&&o(`span`,{children:[o(f,{size:`small`}),` `,R(`status.duplicated`)]}),M&&s&&s!==`sent`&&o(`span`,{children:R(`status.${s}`)}),o(`span`,{class:`delivery ${a}`,title:K?R(`status.final`):l&&R(`status.code`,{code:l}),children:[o(m,{size:`small`}),` `,R(`status.${a}`),_&&`${a===`retrying`?`.`:`:`} ${_}`,K&&o(`span`,{class:`unseen`,children:[`. `,R(`status.final`)]})]}),M&&r&&o(b,{small:!0,onClick:r,children:R(`status.resend`)}),(a===`retrying`||p||n&&a===`sending`)&&i&&o(b,{small:!0,onClick:i,children:R(`status.cancel`)})]})}
 var ud=lt(async()=>(await S(async()=>{let{ActionLine:e}=await import(`./actions-ActionLine.js`)
-;return{ActionLine:e}},__vite__mapDeps([0,1,2,3,4,5,6,7,8]),import.meta.url)).ActionLine)
+;return{ActionLine:e}},__vite__mapDeps([0,1,2,3,4,5,6,7,8,9]),import.meta.url)).ActionLine)
 ,Q=ui({})
 ;function dd({card:e,...t}){let{row:n,model:r}=t
 ,i=D(Q)
@@ -362,7 +362,7 @@ function ap({link:e,model:t}){if(!t)return[{kind:`line`,key:e.linked_session,eve
 var op=[`data`,`identified`,`queued`,`joined`,`left`,`away`,`back`,`assigned`,`transferred`,`inbox_changed`,`parked`,`unparked`,`reply_deadline_missed`,`concluded`,`disposition`,`stopped`]
 ,sp=e=>e?.kind===`line`&&op.includes(e.event.type)
 ,cp=lt(async()=>(await S(async()=>{let{Card:e}=await import(`./cards-Card.js`)
-;return{Card:e}},__vite__mapDeps([9,1,2,3,4,5,10]),import.meta.url)).Card)
+;return{Card:e}},__vite__mapDeps([10,1,2,3,4,5,11]),import.meta.url)).Card)
 ;function lp({model:e,describe:t=dt,canWrite:n,onQuote:r,Below:i,prefersText:a,through:s=``,...c}){let{session:l}=e
 ,{channel:u}=Y(e).value
 ,d=ei(()=>C(()=>Y(e).value.events),[e])

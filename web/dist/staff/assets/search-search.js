@@ -1,4 +1,4 @@
-import{$n as m,$r as R,An as es,Ar as rc,Bn as i,C as a,Cr as o,D as s,Dr as c,En as l,Et as u,F,Gn as N,Gt as ee,Hn as p,Hr as e,Ht as h,Ir as te,Jn as g,Mn as ne,Nn as _,On as v,Qt as re,S,T as ie,Tt as b,Ur as x,Ut as y,Vr as ae,Wr as C,an,ar,ci as w,cn,ct,dn,ei,er,ft as tt,gr as it,ii,jr as T,nt,pt as at,qr as E,ri as D,si as O,un,v as st,vr as k,vt as le,w as lt,wr as A,x as ut,yr as dt,zn as j,zt as en}from"./shared.js";import{D as tn,E as nn,i as rn,r as oe}from"./channels.js";import{M,R as on,k as sn,l as ce,u as ln}from"./work.js";import{f,l as ot,t as ue}from"./contacts.js";import{n as et,r as P,t as tr}from"./labels.js";import{j as nr,u as rr}from"./talk.js";function ir(e,t,n){if(e.startsWith(`longest_`))return t.numerator>=n.numerator?t:n;let r=t.numerator+n.numerator
+import{$n as m,$r as R,An as es,Ar as rc,Bn as i,C as a,Cr as o,D as s,Dr as c,En as l,Et as u,F,Gn as N,Gt as ee,Hn as p,Hr as e,Ht as h,Ir as te,Jn as g,Mn as ne,Nn as _,On as v,Qt as re,S,T as ie,Tt as b,Ur as x,Ut as y,Vr as ae,Wr as C,an,ar,ci as w,cn,ct,dn,ei,er,ft as tt,gr as it,ii,jr as T,nt,pt as at,qr as E,ri as D,si as O,un,v as st,vr as k,vt as le,w as lt,wr as A,x as ut,yr as dt,zn as j,zt as en}from"./shared.js";import{D as tn,E as nn,i as rn,r as oe}from"./channels.js";import{R as on,S as M,l as sn,u as ce,y as ln}from"./work.js";import{f,l as ot,t as ue}from"./contacts.js";import{n as et,r as P,t as tr}from"./labels.js";import{j as nr,u as rr}from"./talk.js";function ir(e,t,n){if(e.startsWith(`longest_`))return t.numerator>=n.numerator?t:n;let r=t.numerator+n.numerator
 ,i=(t.denominator??0)+(n.denominator??0)
 ;return t.denominator===void 0&&n.denominator===void 0?{numerator:r}:{numerator:r,denominator:i}}
 function se({numerator:e,denominator:t=1},n){let r=e/t
@@ -145,7 +145,7 @@ var ca=(e,t)=>e.isActive(t)||!!e.board.value?.open.some(e=>e.session===t&&e.agen
 ,p={alias:r.email||r.phone||o||ee||Object.values(r)[0]||``,time:N?d(s,N):T(s),result:n||i(u??``),snippets:!!F?.length&&l(sa,{snippets:F})}
 ,m=M(t)
 ,h=m.status===`wrap_up`&&!ca(e,t.session)
-;return l(sn,{desk:e,entry:h?{...m,status:`closed`}:m,found:p})}
+;return l(ln,{desk:e,entry:h?{...m,status:`closed`}:m,found:p})}
 function ua({found:{item:e,at:t,contact_name:n,snippets:r}}){let i=a.value.item===e.item_id
 ;return l(`li`,{children:l(`a`,{class:`line hit ${i?`here`:``}`,"aria-current":i?`true`:void 0,...lt({item:e.item_id,open:``}),children:[l(ee,{}),l(`b`,{class:`cut`,dir:`auto`,children:e.title}),l(`span`,{class:`time`,children:T(t)}),r.length>0?l(sa,{snippets:r}):l(`span`,{class:`last cut`,dir:`auto`,children:e.text}),l(`span`,{class:`details`,children:[l(`span`,{class:`cut grow`,dir:`auto`,children:n}),P(e.kind)]})]})})}
 var da=500
@@ -205,7 +205,7 @@ function n({desk:e}){let t=(function(e){let t=ei(()=>new ai,[])
 ;return O(()=>(q.value=t,e.lists.readRest=()=>t.readRest(),()=>{q.value=null
 }),[]),O(()=>{t.state.peek()!==`asks`&&t.reload()
 },[a.value.q?tn.value:0,e.bulk.total.value&&e.lists.revision.value]),O(()=>{K(a.value)||t.search(a.value)
-},[a.value]),O(()=>ln(()=>e.bulk.selected.peek().length>0||void t.refresh(),ce),[]),ii(()=>{e.lists.viewRows.value=t.results.value.flatMap(e=>`head`in e?[M(e.head)]:[])
+},[a.value]),O(()=>ce(()=>e.bulk.selected.peek().length>0||void t.refresh(),sn),[]),ii(()=>{e.lists.viewRows.value=t.results.value.flatMap(e=>`head`in e?[M(e.head)]:[])
 },[t.results.value]),t})(e)
 ,n=!K(a.value)
 ,r=n?t.results.value:[]

@@ -5,6 +5,7 @@ import type { EmailChannel, ProblemDetails, Route, WholeEmail, Written } from ".
 import { tChannel } from "../../channels/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
+import { tStaff } from "../../i18n/staff.ts";
 import { readFile } from "../../staff/draftFiles.ts";
 import type { Step } from "../../staff/macros/steps.ts";
 import { callStaff, me } from "../../staff/me.ts";
@@ -84,11 +85,15 @@ export async function sendWhole<T>(
   );
 }
 
+/** Like `staffErrorText`, for a reply. */
+export const replyErrorText = (problem: ProblemDetails): string =>
+  problem.code === "unread_messages" ? tStaff("refused.unreadReply") : staffErrorText(problem);
+
 /** Names the file or field that the server rejected. */
 export function explain(problem: ProblemDetails, { files }: Draft): string {
   const file = files[Number(problem.field?.match(/^file\.(\d+)$/)?.[1]) - 1];
   if (file) return `${isolate(file.name)}: ${staffErrorText({ ...problem, field: "text" })}`;
-  return problem.status === 422 && /^b?cc$/.test(problem.field ?? "") ? tChannel("email.badCc") : staffErrorText(problem);
+  return problem.status === 422 && /^b?cc$/.test(problem.field ?? "") ? tChannel("email.badCc") : replyErrorText(problem);
 }
 
 /** Resolves to whether the server has stored the reply, or to null if it must be sent in parts. Until then, the draft stays. */

@@ -25,6 +25,7 @@ import { type OutboxEntry, uid } from "../../transport/index.ts";
 import { Button, EyeOffIcon, MailIcon, OfflineIcon, WarningIcon } from "../../ui/index.tsx";
 import { colleagueErrorText } from "../collaboration/invitees.ts";
 import { ActionCards, InviteDialog, Matches, MergeDialog, ParkDialog, Routing, Translation } from "../deferred.ts";
+import { replyErrorText } from "../email/send.ts";
 import { tDesk } from "../i18n.ts";
 import { tInbox } from "../inbox/i18n.ts";
 import { Thread } from "../parking/Thread.tsx";
@@ -63,8 +64,10 @@ const WRITES: Record<string, Parameters<typeof tDesk>[0]> = {
   tags: "tags.title",
 };
 
-const explain = (problem: ProblemDetails, { frame }: OutboxEntry): string =>
-  frame.op === "consult" || frame.op === "transfer" ? colleagueErrorText(problem) : staffErrorText(problem);
+function explain(problem: ProblemDetails, { frame }: OutboxEntry): string {
+  if (frame.op === "send") return replyErrorText(problem);
+  return frame.op === "consult" || frame.op === "transfer" ? colleagueErrorText(problem) : staffErrorText(problem);
+}
 
 function describeWrite(entry: OutboxEntry): string {
   const key = WRITES[entry.frame.op];
@@ -210,6 +213,8 @@ function ConversationTags({ desk, one }: { desk: Desk; one: Conversation }) {
 
 /** HTTP statuses of permanent errors: resending the message would fail again. */
 const FOR_GOOD = [410, 413, 422];
+/** The errors of a reply whose author has missed an event. */
+const UNSEEN = ["already_answered", "unread_messages"];
 
 /** Offers to resend a rejected message, or to withdraw an unsent message. */
 function Again({ one, entry }: { one: Conversation; entry: OutboxEntry }) {
@@ -218,7 +223,7 @@ function Again({ one, entry }: { one: Conversation; entry: OutboxEntry }) {
   if (state === "refused" && !FOR_GOOD.includes(refusal?.status ?? 0)) {
     return (
       <Button small onClick={() => one.model.resend(entry)}>
-        {tDesk(refusal?.code === "already_answered" ? "pending.anyway" : "pending.again")}
+        {tDesk(UNSEEN.includes(refusal?.code ?? "") ? "pending.anyway" : "pending.again")}
       </Button>
     );
   }

@@ -271,7 +271,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
       {channel && one.dialog.value === "template" && (
         <TemplateDialog
           templates={channel.templates}
-          onSend={(filled) => one.model.thread.post({ op: "send", ...filled, ...guardOf(one, dialogStart) })}
+          onSend={(filled) => one.model.thread.post({ op: "send", ...filled, after: dialogStart, ...guardOf(one, dialogStart) })}
           onClose={() => (one.dialog.value = null)}
         />
       )}

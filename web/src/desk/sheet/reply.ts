@@ -86,7 +86,7 @@ async function sendParts(one: Conversation, { channel, after }: Reply, hasReply:
   const { macro, parts } = draft;
   const { text, ...more } = draft.message;
   const cc = channel?.kind === "email" && channel.cc && { cc: draft.copies(one.facts.value.data).cc };
-  const message = text.trimStart() && one.model.send(text, { audience: "all", ...more, ...guard, ...cc });
+  const message = text.trimStart() && one.model.send(text, { audience: "all", after, ...more, ...guard, ...cc });
   // What was typed meanwhile joins the draft only once that is empty.
   const [files, sent] = batch(() => [sendFiles(one, draft, "all", guard), { ...takeReply(one, one.lastShown), parts }] as const);
   const isStored = (await Promise.all([files, whenStored(one, message)])).every(Boolean);

@@ -141,6 +141,7 @@ const de: StaffTexts = {
     "Noch offen: Eine Aktion läuft oder wartet auf Freigabe. Warten Sie auf das Ergebnis oder entscheiden Sie.",
   "refused.uploadRunning": "Noch offen: Eine Datei wird hochgeladen. Versuchen Sie es erneut, wenn sie gesendet ist.",
   "refused.unreadMessages": "Noch offen: Der Kunde hat gerade geschrieben, oder eine Aktion schlug fehl. Bitte zuerst lesen.",
+  "refused.unreadReply": "Nicht gesendet: Eine Aktion schlug fehl, oder der Kunde hat gerade geschrieben. Bitte zuerst lesen.",
   "refused.noTag": "Dieses Tag gibt es nicht mehr. Wählen Sie ein anderes.",
   "refused.noContact": "Dieser Kontakt existiert nicht oder gehört zu einer anderen Einheit.",
   "refused.sameContact": "Das ist bereits derselbe Kontakt.",

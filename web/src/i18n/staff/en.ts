@@ -138,6 +138,7 @@ const en = {
   "refused.actionOpen": "Still open: an action is running or needs approval. Wait for it, or approve or decline it first.",
   "refused.uploadRunning": "Still open: a file is being uploaded. Try again when it has been sent.",
   "refused.unreadMessages": "Still open: the customer has just written, or an action has failed. Read what is new first.",
+  "refused.unreadReply": "Not sent: an action has failed, or the customer has just written. Read what is new first.",
   "refused.noTag": "This tag no longer exists. Choose another.",
   "refused.noContact": "This contact does not exist or belongs to another unit.",
   "refused.sameContact": "These are already the same contact.",

@@ -7,6 +7,7 @@ import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { agentName, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
 import { waitTime, way } from "../../staff/index.ts";
+import { deferred } from "../../staff/parts/deferred.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { waitOf } from "../../staff/waitLimit.ts";
 import { Button, CloseIcon, MoreIcon } from "../../ui/index.tsx";
@@ -15,6 +16,8 @@ import type { SupervisorState } from "../state.ts";
 import { ChatComposer } from "./ChatComposer.tsx";
 import type { MonitoredChat } from "./chat.ts";
 import type { Mode } from "./summary.ts";
+
+const PendingApproval = deferred(async () => (await import("./PendingApproval.tsx")).PendingApproval);
 
 const MODES: Exclude<Mode, "none">[] = ["unseen", "coach", "open"];
 
@@ -61,6 +64,7 @@ export function ChatCard({ chat, supervisor }: { chat: MonitoredChat; supervisor
           }}
         />
       </StaffTimeline>
+      <PendingApproval events={model.events.value} />
       {summary.isClosed ? (
         <p class="under">{tWatch("seat.over")}</p>
       ) : (
