@@ -6,19 +6,14 @@ mod beside;
 mod calls;
 pub mod center;
 mod conversations;
-mod dormant;
 mod floor;
 mod idle;
-mod long;
-mod pace;
-mod parked;
 mod peers;
 mod reports;
 mod sends;
 pub mod server;
 mod sockets;
 pub mod training;
-mod webhooks;
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -27,9 +22,8 @@ use std::sync::OnceLock;
 use anyhow::Context as _;
 use holdfast_testkit::step;
 
-use crate::binaries::Profile;
+use crate::machine;
 use crate::report::Report;
-use crate::{machine, providers};
 
 /// The value of `--binary`.
 static BINARY: OnceLock<PathBuf> = OnceLock::new();
@@ -48,14 +42,8 @@ Examples:
   cargo xtask bench conversations --baseline old/holdfast
   cargo xtask bench center --baseline old/holdfast
   cargo xtask bench sockets --count 9000
-  cargo xtask bench dormant --count 1000000    # fills several GB in a few minutes; --again reuses the store
-  cargo xtask bench parked --count 100000
-  cargo xtask bench inbound --rate 1000
-  cargo xtask bench dead-webhook --count 100000
   cargo xtask bench reports --conversations 500000    # --again reuses the store
-  cargo xtask bench long --count 50 --events 100000
-  cargo xtask bench floor --rounds 5
-  cargo xtask bench pace --minutes 10 --sessions 2000"
+  cargo xtask bench floor --rounds 5"
 )]
 pub struct Args {
     /// Use the existing release binary
@@ -84,22 +72,10 @@ enum What {
     Center(center::Args),
     /// Memory per idle WebSocket, and send latency with 10,000 idle connections
     Sockets(sockets::Args),
-    /// Memory and startup time with a million dormant sessions
-    Dormant(dormant::Args),
-    /// Memory of 100,000 parked conversations, and the time from a customer's message to an offer
-    Parked(parked::Args),
-    /// Latency of signed webhooks from a provider, at 1,000 requests a second
-    Inbound(webhooks::InboundArgs),
-    /// Extra memory for 100,000 dormant conversations while an event webhook is unreachable
-    DeadWebhook(webhooks::DeadArgs),
     /// Backfill, indexing, search and reports over a year of generated conversations
     Reports(reports::Args),
-    /// Time and memory needed to open sessions with 100,000 events
-    Long(long::Args),
     /// Sends on Cassandra, compared with a baseline server that does one prepared insert per send
     Floor(floor::Args),
-    /// Latency while 2,000 recorded conversations are replayed concurrently, at their original pace
-    Pace(pace::Args),
 }
 
 /// Builds the binary, runs the benchmark, and prints and saves its report.
@@ -112,9 +88,6 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         BINARY.get_or_init(|| binary);
     } else if !args.no_build {
         step::run("build holdfast", &mut step::cargo(&["build", "--release", "--bin", "holdfast"]))?;
-    }
-    if !args.no_build && matches!(args.what, What::Inbound(_) | What::DeadWebhook(_)) {
-        providers::build(Profile::Release)?;
     }
     let report = measure(&args.what)?;
     report.finish(&folder(), args.verbose)?;
@@ -132,14 +105,8 @@ fn measure(what: &What) -> anyhow::Result<Report> {
         What::Conversations(args) => conversations::run(args),
         What::Center(args) => center::run(args),
         What::Sockets(args) => sockets::run(args),
-        What::Dormant(args) => dormant::run(args),
-        What::Parked(args) => parked::run(args),
-        What::Inbound(args) => webhooks::inbound(args),
-        What::DeadWebhook(args) => webhooks::dead(args),
         What::Reports(args) => reports::run(args),
-        What::Long(args) => long::run(args),
         What::Floor(args) => floor::run(args),
-        What::Pace(args) => pace::run(args),
     }
 }
 
@@ -160,23 +127,6 @@ fn existing_file(argument: &std::path::Path) -> anyhow::Result<PathBuf> {
     Ok(path)
 }
 
-/// Fills the store in `data` with generated sessions, and returns a sample of their ids.
-fn fill(what: &[&str], data: &std::path::Path, center: &std::path::Path) -> anyhow::Result<Vec<String>> {
-    if data.exists() {
-        std::fs::remove_dir_all(data).with_context(|| format!("cannot remove {}", data.display()))?;
-    }
-    let filler = built("fill")?;
-    eprintln!("--- filling a store ({}); this takes several minutes", what.join(" "));
-    let mut command = Command::new(filler);
-    command.arg(what[0]).arg(data).arg(center).args(&what[1..]);
-    let output =
-        command.stderr(std::process::Stdio::inherit()).output().context("cannot run the program `fill`")?;
-    anyhow::ensure!(output.status.success(), "the program `fill` failed ({})", output.status);
-    let text = String::from_utf8(output.stdout)?;
-    std::fs::write(data.with_extension("ids"), &text)?;
-    Ok(ids(&text))
-}
-
 /// Builds a helper program from `benches`, and returns the path of the executable.
 fn built(name: &str) -> anyhow::Result<PathBuf> {
     eprintln!("--- build the program `{name}`");
@@ -189,9 +139,4 @@ fn built(name: &str) -> anyhow::Result<PathBuf> {
     let built = messages.lines().filter_map(of).filter(|message| message["target"]["name"] == name);
     let path = built.filter_map(|message| Some(message["executable"].as_str()?.to_owned())).next_back();
     path.map(PathBuf::from).with_context(|| format!("cargo reported no executable for `{name}`"))
-}
-
-/// The session ids in the output of `fill`.
-fn ids(text: &str) -> Vec<String> {
-    text.lines().map(str::trim).filter(|line| line.len() == 36).map(ToOwned::to_owned).collect()
 }
