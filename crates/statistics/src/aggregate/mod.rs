@@ -1,7 +1,7 @@
 //! Maps a journal's events to its summary and its interval rows. Pure: the result depends only on the events
 //! and the configuration versions, so it can be computed again at any time.
 //!
-//! `docs/reports/counting.md` states the rules. A change to any of them raises [`DEFINITION_VERSION`].
+//! `docs/reference/counting.md` states the rules. A change to any of them raises [`DEFINITION_VERSION`].
 
 mod agent_day;
 #[deny(clippy::wildcard_enum_match_arm)]
