@@ -11,7 +11,7 @@ use anyhow::Context as _;
 use holdfast_testkit::cluster::key;
 use holdfast_testkit::http;
 use holdfast_testkit::node::{Listeners, Node};
-use holdfast_testkit::wait::{Wait, now, pause};
+use holdfast_testkit::wait::now;
 use serde_json::Value;
 
 use super::{folder, holdfast};
@@ -20,8 +20,6 @@ use crate::machine;
 
 /// How long a node may take to start or stop.
 const TIMEOUT: Duration = Duration::from_secs(120);
-/// How long to wait for a node to build the statistics and the search index for a prefilled store.
-const BACKFILLS: Wait = Wait::within(Duration::from_secs(1_800));
 /// An open file limit that is high enough for 20,000 connections.
 const FILES: u32 = 65_536;
 
@@ -36,8 +34,7 @@ pub struct Server {
     pub started_in: Duration,
 }
 
-/// A configuration for benchmarks: a service for load tests, a service whose sessions stay dormant for
-/// months, and an API key.
+/// A configuration for benchmarks: a service for load tests, and an API key.
 pub struct Center {
     pub file: PathBuf,
     /// The API key of a supervisor.
@@ -54,9 +51,7 @@ impl Center {
             "[unit.load]\ntitle = \"Load\"\n\n[queue.load]\nunit = \"load\"\noffer_timeout = \"60s\"\nlimit = 100000\n\n\
              [service_defaults]\nleave_message = false\nask_rating = false\n\n\
              [service.default]\nunit = \"load\"\nqueue = \"load\"\n\n[service.default.limits]\n\
-             events_per_second = 1000000\nburst = 1000000\n\n[service.async]\nunit = \
-             \"load\"\nqueue = \"load\"\n\n[service.async.timers]\nabsent_after = \"2000h\"\nleave_after = \"3000h\"\n\
-             longest_wait = \"4000h\"\nidle_alert_after = \"4000h\"\npost_max = \"4000h\"\n",
+             events_per_second = 1000000\nburst = 1000000\n",
         );
         write!(
             text,
@@ -72,15 +67,7 @@ impl Center {
         }
         let file = folder().join(format!("{name}.toml"));
         std::fs::write(&file, text).with_context(|| format!("cannot write {}", file.display()))?;
-        std::fs::write(file.with_extension("key"), &key)?;
         Ok(Self { file, key })
-    }
-
-    /// Reuses the previous run's configuration file, so that the API key matches that run's store.
-    pub fn again(name: &str) -> anyhow::Result<Self> {
-        let file = folder().join(format!("{name}.toml"));
-        let key = std::fs::read_to_string(file.with_extension("key")).context("there is no previous run")?;
-        Ok(Self { file, key: key.trim().to_owned() })
     }
 }
 
@@ -160,19 +147,6 @@ impl Server {
         self.node.kill()
     }
 
-    /// Waits until the node has built its statistics and search index, because that work would distort a
-    /// measurement.
-    pub fn wait_until_idle(&self, center: &Center) -> anyhow::Result<()> {
-        BACKFILLS.until("statistics and the search index", || {
-            let is_idle = self.is_idle_during(|| {
-                pause(Duration::from_secs(2));
-                Ok(())
-            })?;
-            let is_indexed = self.metric("holdfast_search_rebuilding")? < 1.0;
-            Ok((is_idle && is_indexed && !self.is_backfilling(&center.key)?).then_some(()))
-        })
-    }
-
     /// Whether the node uses less than a tenth of a core while `observe` runs.
     pub fn is_idle_during(&self, observe: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Result<bool> {
         let began = now();
@@ -187,14 +161,6 @@ impl Server {
         let path = "/v1/statistics?from=2024-01-01&to=2024-01-01&metrics=closed";
         let report: Value = serde_json::from_str(&http::get(self.staff, path, Some(token))?.body)?;
         report["backfilling"].as_bool().context("the report has no `backfilling` field")
-    }
-
-    /// Runs a node on a filled store until the background work is done, so that later nodes start without a
-    /// backlog.
-    pub fn backfill(data: &Path, center: &Center) -> anyhow::Result<()> {
-        let server = Self::start(data, center, false)?;
-        server.wait_until_idle(center)?;
-        server.stop()
     }
 
     /// Sends SIGTERM, and waits for a clean exit.
