@@ -16,7 +16,6 @@ mod sockets;
 pub mod training;
 
 use std::path::PathBuf;
-use std::process::Command;
 use std::sync::OnceLock;
 
 use anyhow::Context as _;
