@@ -5,6 +5,7 @@ pub mod access_export;
 pub mod accounts;
 mod appearance;
 mod audit;
+mod backup_script;
 mod config;
 mod coverage;
 mod defaults;
