@@ -102,6 +102,44 @@ async fn haproxy_and_the_timers_reach_a_node_only_with_tls_and_trust_its_certifi
 }
 
 #[tokio::test]
+async fn missed_timers_catch_up_and_the_shared_address_needs_a_node() {
+    let scratch = tempfile::tempdir().expect("a directory");
+    assert!(init(scratch.path(), "", "").await.status.success());
+    for (path, line) in [
+        ("systemd/system/holdfast-backup.timer", "Persistent=true"),
+        ("systemd/system/holdfast-repair.timer", "Persistent=true"),
+        ("haproxy/holdfast.cfg", "monitor fail if { nbsrv(customers) eq 0 }"),
+    ] {
+        let text = std::fs::read_to_string(scratch.path().join("10.0.0.2/etc").join(path)).expect(path);
+        assert!(text.lines().any(|found| found.trim() == line), "{path}");
+    }
+}
+
+#[tokio::test]
+async fn prometheus_gets_every_target_and_rule_and_the_ca() {
+    let scratch = tempfile::tempdir().expect("a directory");
+    assert!(init(scratch.path(), "", "").await.status.success());
+    let read = |path: &str| std::fs::read_to_string(scratch.path().join(path)).expect(path);
+    let settings: serde_json::Value = serde_saphyr::from_str(&read("prometheus/prometheus.yml")).unwrap();
+    let (nodes, machines) = (&settings["scrape_configs"][0], &settings["scrape_configs"][1]);
+    for (job, port) in [(nodes, 7082), (machines, 9100)] {
+        let targets = [1, 2, 3].map(|number| format!("10.0.0.{number}:{port}"));
+        assert_eq!(job["static_configs"][0]["targets"], serde_json::json!(targets));
+    }
+    let ca = format!("prometheus/{}", nodes["tls_config"]["ca_file"].as_str().unwrap());
+    assert_eq!(read(&ca), read("10.0.0.1/etc/holdfast/ca.pem"));
+    assert!(read("prometheus/holdfast/machines.yaml").contains(&format!("job={}", machines["job_name"])));
+    let rules = Path::new(env!("CARGO_MANIFEST_DIR")).join("helm/holdfast/rules");
+    for file in rules.read_dir().expect("listed").map(Result::unwrap) {
+        let name = file.file_name().into_string().unwrap();
+        if !name.ends_with("_test.yaml") {
+            let shipped = std::fs::read_to_string(file.path()).unwrap();
+            assert!(read(&format!("prometheus/holdfast/{name}")) == shipped, "{name}");
+        }
+    }
+}
+
+#[tokio::test]
 async fn bad_input_names_its_cause_and_writes_nothing() {
     let scratch = tempfile::tempdir().expect("a directory");
     std::fs::create_dir(scratch.path().join("10.0.0.3")).expect("created");

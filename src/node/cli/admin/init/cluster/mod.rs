@@ -15,6 +15,8 @@ use crate::node::cli::Wrong;
 const SETTINGS: &str = "etc/holdfast";
 /// No machine needs it; it signs the certificates of further machines.
 const CA_KEY_FILE: &str = "ca.key";
+/// The folder for the Prometheus server, which is not one of the three machines.
+const PROMETHEUS: &str = "prometheus";
 /// The longest name of a network interface on Linux.
 const INTERFACE_MAX: usize = 15;
 
@@ -31,6 +33,14 @@ const TEMPLATES: [(&str, u32, &str); 11] = [
     ("systemd/system/holdfast-backup.timer", PUBLIC, include_str!("holdfast-backup.timer")),
     ("systemd/system/holdfast-repair.service", PUBLIC, include_str!("holdfast-repair.service")),
     ("systemd/system/holdfast-repair.timer", PUBLIC, include_str!("holdfast-repair.timer")),
+];
+
+/// The path below [`PROMETHEUS`] and the template of each file there.
+const MONITORING: [(&str, &str); 4] = [
+    ("prometheus.yml", include_str!("prometheus.yml")),
+    ("holdfast/alerts.yaml", include_str!("../../../../../../helm/holdfast/rules/alerts.yaml")),
+    ("holdfast/machines.yaml", include_str!("../../../../../../helm/holdfast/rules/machines.yaml")),
+    ("holdfast/objectives.yaml", include_str!("../../../../../../helm/holdfast/rules/objectives.yaml")),
 ];
 
 /// The options of `init` for a cluster.
@@ -106,7 +116,8 @@ pub(super) struct Cluster {
 impl Cluster {
     /// What is created in the output directory.
     pub(super) fn names(&self) -> Vec<String> {
-        self.machines.iter().map(Ipv4Addr::to_string).chain([CA_KEY_FILE.to_owned()]).collect()
+        let others = [CA_KEY_FILE, PROMETHEUS].map(str::to_owned);
+        self.machines.iter().map(Ipv4Addr::to_string).chain(others).collect()
     }
 
     /// Writes the folders. `common` has the names and texts of the files that a single node also has.
@@ -137,18 +148,15 @@ impl Cluster {
             let folder = directory.join(machine.to_string());
             let (etc, own) = (folder.join("etc"), folder.join(SETTINGS));
             let values: Vec<_> = self.values(index).into_iter().chain(passwords.clone()).collect();
-            let fill = |template: &str| {
-                values.iter().fold(template.to_owned(), |text, (name, value)| text.replace(name, value))
-            };
             for private in [&folder, &own, &own.join(SECRET_DIRECTORY), &etc.join("holdfast-cassandra")] {
                 files.private_directory(private)?;
             }
-            files.write(&own.join("holdfast.toml"), PRIVATE, &fill(&settings))?;
+            files.write(&own.join("holdfast.toml"), PRIVATE, &fill(&settings, &values))?;
             for (name, text) in &common {
                 files.write(&own.join(name), PRIVATE, text)?;
             }
             for (path, mode, template) in TEMPLATES {
-                files.write(&etc.join(path), mode, &fill(template))?;
+                files.write(&etc.join(path), mode, &fill(template, &values))?;
             }
             let (key, certificate) = issue(machine, &authority)?;
             files.write(&own.join("peer.key"), PRIVATE, &key)?;
@@ -158,6 +166,11 @@ impl Cluster {
             files.write(&etc.join("haproxy/holdfast.pem"), PRIVATE, &temporary)?;
             files.write(&etc.join("haproxy/holdfast-ca.pem"), PUBLIC, &authority.pem())?;
         }
+        let prometheus = directory.join(PROMETHEUS);
+        for (path, template) in MONITORING {
+            files.write(&prometheus.join(path), PUBLIC, &fill(template, &self.values(0)))?;
+        }
+        files.write(&prometheus.join("holdfast/ca.pem"), PUBLIC, &authority.pem())?;
         files.write(&directory.join(CA_KEY_FILE), PRIVATE, &authority.key().serialize_pem())?;
         files.keep();
         Ok(())
@@ -189,13 +202,18 @@ impl Cluster {
         for machine in self.machines {
             println!("  {}", shell_word(&directory.join(machine.to_string())));
         }
-        println!("\nThe steps are in the manual: docs/runbook/three-machines.md");
+        println!("\nThe files for your Prometheus are in {}.", shell_word(&directory.join(PROMETHEUS)));
+        println!("The steps are in the manual: docs/runbook/three-machines.md");
         println!("Then open https://{}:8443/admin and sign in as {admin}.", self.address);
         println!(
             "The folders have all keys and passwords. Keep a copy of them and of {CA_KEY_FILE} in a safe"
         );
         println!("place, apart from the backups: a restore on new machines needs them.");
     }
+}
+
+fn fill(template: &str, values: &[(&str, String)]) -> String {
+    values.iter().fold(template.to_owned(), |text, (name, value)| text.replace(name, value))
 }
 
 type Authority = CertifiedIssuer<'static, KeyPair>;
