@@ -415,6 +415,9 @@ networkPolicy:
 
 # Objects for the Prometheus operator and for Grafana.
 monitoring:
+  # The name of your kube-prometheus-stack release. It enables all three parts below, and adds the label
+  # `release`, without which that Prometheus ignores them.
+  prometheusRelease: ""
   serviceMonitor:
     enabled: false
     interval: 15s

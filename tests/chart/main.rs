@@ -10,6 +10,7 @@ mod defaults;
 mod monitoring;
 mod pods;
 mod process;
+mod production;
 mod refusals;
 mod search;
 mod shapes;

@@ -123,3 +123,18 @@ fn every_pod_is_scraped_with_the_helm_release_name_as_the_job_label() {
         [list(&monitor["endpoints"])[0]["port"].as_str().unwrap()]
     );
 }
+
+/// By default, kube-prometheus-stack selects monitors and rules by the label `release`.
+#[test]
+fn one_value_installs_all_monitoring_with_the_labels_of_kube_prometheus_stack() {
+    let Some(tools) = tools() else { return };
+    let parts = "monitoring.serviceMonitor.enabled=true,monitoring.rules.enabled=true,\
+                 monitoring.dashboards.enabled=true,monitoring.serviceMonitor.labels.release=stack,\
+                 monitoring.rules.labels.release=stack,monitoring.prometheusRelease=null";
+    let common = "center.secretName=center,monitoring.rules.labels.team=chat";
+    let [one, three] = ["monitoring.prometheusRelease=stack", parts]
+        .map(|set| tools.render(&["--set", common, "--set", set]));
+    assert_eq!(one.0, three.0);
+    let rules: Vec<_> = one.of("PrometheusRule").map(|rule| &rule["metadata"]["name"]).collect();
+    assert_eq!(rules, ["chat-holdfast-alerts", "chat-holdfast-objectives"]);
+}

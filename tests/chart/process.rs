@@ -28,7 +28,7 @@ fn image_environment() -> BTreeMap<String, String> {
 
 /// Returns a container's environment as the kubelet would set it for pod 0. Also creates the files of the
 /// pod's Secrets under `root`.
-fn environment(pod: &Pod<'_>, root: &Path) -> BTreeMap<String, String> {
+pub fn environment(pod: &Pod<'_>, root: &Path) -> BTreeMap<String, String> {
     let mut variables = image_environment();
     for set in list(&pod.container()["env"]) {
         let from = &set["valueFrom"];

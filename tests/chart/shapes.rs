@@ -63,7 +63,7 @@ fn an_invalid_object_is_detected() {
 }
 
 /// Validates manifests against the strict schemas of a Kubernetes version and of the custom resources.
-fn validate(tools: &Tools, kubernetes: &str, text: &str) -> Result<String, String> {
+pub fn validate(tools: &Tools, kubernetes: &str, text: &str) -> Result<String, String> {
     // kubeconform selects files by their extension.
     let file = tempfile::Builder::new().suffix(".yaml").tempfile().expect("a file");
     std::fs::write(file.path(), text).expect("cannot write the file");

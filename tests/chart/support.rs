@@ -71,7 +71,7 @@ pub fn shapes() -> Vec<Vec<String>> {
     let mut files: Vec<PathBuf> = std::fs::read_dir(chart().join("ci"))
         .expect("the folder ci")
         .map(|entry| entry.expect("an entry").path())
-        .chain([chart().join("values-demo.yaml")])
+        .chain(["values-demo.yaml", "values-production.yaml"].map(|name| chart().join(name)))
         .collect();
     files.sort();
     let arguments = files.iter().map(|file| vec!["--values".to_owned(), file.display().to_string()]);

@@ -42,6 +42,7 @@ fn values_that_do_not_affect_the_process_restart_nothing() {
     let changes = [
         "ingress.enabled=true,ingress.public.host=chat.example.com",
         "monitoring.serviceMonitor.enabled=true,monitoring.rules.enabled=true,monitoring.dashboards.enabled=true",
+        "monitoring.prometheusRelease=stack",
         "networkPolicy.enabled=false,tests.enabled=false,schema.enabled=false",
         "services.public.type=LoadBalancer,edges.takeCustomers=false",
         "learners.autoscaling.enabled=true,edges.autoscaling.enabled=true",

@@ -193,7 +193,7 @@ kind that the Kubernetes cluster lacks.
 {{- if .Capabilities.APIVersions.Has "v1/Pod" -}}
 {{- $needs := dict
   "cert-manager.io/v1/Certificate" (list (or $made (and (include "holdfast.mutual" .) (eq $peer.from "certManager"))) "cert-manager is not installed. Install it, or set tls.peer.from to secret (or to none, for a key derived from the cluster's secret)")
-  "monitoring.coreos.com/v1/ServiceMonitor" (list (or .Values.monitoring.serviceMonitor.enabled .Values.monitoring.rules.enabled) "monitoring needs the Prometheus operator, which is not installed")
+  "monitoring.coreos.com/v1/ServiceMonitor" (list (or .Values.monitoring.prometheusRelease .Values.monitoring.serviceMonitor.enabled .Values.monitoring.rules.enabled) "monitoring needs the Prometheus operator, which is not installed")
   "gateway.networking.k8s.io/v1/HTTPRoute" (list .Values.gateway.enabled "gateway needs the Gateway API, which is not installed")
 -}}
 {{- range $kind, $need := $needs -}}

@@ -113,3 +113,13 @@ value. "" is accepted because Helm and Argo CD do not always pass null to the te
 {{- define "holdfast.edgePeerSecret" -}}
 {{- .Values.tls.peer.edgeSecretName | default (printf "%s-edge-tls" (include "holdfast.name" .)) -}}
 {{- end }}
+
+{{/* `monitoring` as JSON, with prometheusRelease applied to its three parts. */}}
+{{- define "holdfast.monitoring" -}}
+{{- $all := deepCopy .Values.monitoring -}}
+{{- with $release := $all.prometheusRelease -}}
+{{- range list $all.serviceMonitor $all.rules $all.dashboards }}{{ $_ := set . "enabled" true }}{{ end -}}
+{{- range list $all.serviceMonitor $all.rules }}{{ $_ := set . "labels" (merge (dict "release" $release) (.labels | default dict)) }}{{ end -}}
+{{- end -}}
+{{- toJson $all -}}
+{{- end }}

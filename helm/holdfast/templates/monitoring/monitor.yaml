@@ -1,6 +1,7 @@
-{{- if .Values.monitoring.serviceMonitor.enabled }}
+{{- $monitoring := include "holdfast.monitoring" . | fromJson }}
+{{- if $monitoring.serviceMonitor.enabled }}
 {{- $name := include "holdfast.name" . }}
-{{- $monitor := .Values.monitoring.serviceMonitor }}
+{{- $monitor := $monitoring.serviceMonitor }}
 {{- $tls := include "holdfast.doorSecret" (dict "root" . "door" "ops") }}
 # Includes pods that are not ready, whose metrics matter most.
 apiVersion: v1

@@ -1,6 +1,7 @@
 {{/* The rules of rules/*.yaml, which promtool checks as they are. */}}
-{{- if .Values.monitoring.rules.enabled }}
-{{- $wanted := .Values.monitoring.rules }}
+{{- $monitoring := include "holdfast.monitoring" . | fromJson }}
+{{- if $monitoring.rules.enabled }}
+{{- $wanted := $monitoring.rules }}
 {{- $overrides := $wanted.overrides | default dict }}
 {{- $unused := keys $overrides }}
 {{- $threshold := "([<>]=?) [0-9.]+$" }}
