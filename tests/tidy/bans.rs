@@ -44,7 +44,7 @@ const OWNED: [(&str, &[&str]); 7] = [
             "src/node/",
             "crates/outbound/src/outbound/",
             "crates/api/src/auth/oidc/",
-            "crates/api/src/gms/upstream",
+            "crates/api/src/routes/gms/upstream",
         ],
     ),
     ("prometheus::", &["crates/store/src/metrics/"]),

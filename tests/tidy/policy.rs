@@ -13,6 +13,15 @@ use super::tree::{Tree, expect_none};
 const BYPASSES: [&str; 5] =
     ["Principal{by", "Principal::of", "Principal::in_units", ".roles.contains(&StaffRole", ".router()"];
 
+/// The code that handles the requests of staff.
+const HANDLERS: [&str; 5] = [
+    "crates/api/src/routes/staff/",
+    "crates/api/src/routes/admin/",
+    "crates/api/src/acts/email",
+    "crates/api/src/acts/lookup",
+    "crates/api/src/acts/staff",
+];
+
 fn cell(rights: Rights<'_>, permission: Permission) -> String {
     match rights.reach(permission) {
         Reach::No => "-".to_owned(),
@@ -54,7 +63,7 @@ fn the_manual_has_the_permission_table_of_the_policy() {
 
 fn bypasses(tree: &Tree) -> Vec<String> {
     let mut findings = Vec::new();
-    for file in tree.server().filter(|file| file.path.starts_with("crates/api/src/staff/")) {
+    for file in tree.server().filter(|file| HANDLERS.iter().any(|path| file.path.starts_with(path))) {
         let code: String = file.code().flat_map(|(_, line)| line.split_whitespace()).collect();
         let found = BYPASSES.iter().filter(|word| code.contains(**word));
         findings
@@ -65,8 +74,8 @@ fn bypasses(tree: &Tree) -> Vec<String> {
 
 #[test]
 fn staff_handlers_do_not_bypass_the_policy() {
-    expect_none(&Tree::repository().unmatched(["crates/api/src/staff/"]));
+    expect_none(&Tree::repository().unmatched(HANDLERS));
     expect_none(&bypasses(Tree::repository()));
-    let forged = [("crates/api/src/staff/a.rs", "let who = Principal {\n    by: Actor::System,\n")];
+    let forged = [("crates/api/src/routes/staff/a.rs", "let who = Principal {\n    by: Actor::System,\n")];
     assert_eq!(bypasses(&Tree::of(&forged)).len(), 1);
 }

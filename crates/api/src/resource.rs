@@ -11,7 +11,7 @@ use axum::extract::State;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 
-use super::ApiState;
+use crate::policy::ApiState;
 
 /// Routes together with their OpenAPI description.
 pub type Routes = OpenApiRouter<Arc<ApiState>>;

@@ -28,8 +28,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_api::http::address::Proxies;
-use holdfast_api::policy::{Permission, permits};
-use holdfast_api::staff::admin;
+use holdfast_api::policy::request::Origin;
+use holdfast_api::policy::{self, Permission, by_token, permits};
+use holdfast_api::routes::{RouteState, admin};
 use holdfast_api::{AuditLine, auth};
 use holdfast_audit::{AuditLog, Class, Event, Outcome};
 use holdfast_config::center::Center;
@@ -123,7 +124,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let (deadline, client_rules) = (settings.stop.deadline.duration(), client_rules(settings));
     let Running { router, outside, rows, keys, decisions, cluster, isolated, relay, stop, close, .. } =
         running;
-    let holds = Arc::new(admin::privacy::privacy(&*router));
+    let holds = Arc::new(policy::privacy(&*router));
     let files = files::open(settings, &runtime, rows.clone(), holds, keys.as_ref())?;
     let indexer = search::start(settings, &*router, relay.as_ref(), keys.as_ref());
     router.support_erasure(erasure::ports(&settings.node.name, files.clone(), indexer.clone()));
@@ -146,14 +147,14 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
         holdfast_api::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), client_rules, files);
     shared.audit_log.get_or_init(|| audit_log.clone());
     restore::connect(settings, decisions, &shared, &router, &outside);
-    configure_console(settings, &shared.console);
+    configure_console(settings, &RouteState::of(&shared).console);
     if !settings.listen.pace_boards {
         tracing::warn!("listen.pace_boards = false has no effect; remove it");
     }
     if let Some(indexer) = indexer {
         shared.indexes.set_local(indexer);
     }
-    let channels = holdfast_api::channels::start(&shared, router.clone(), rows);
+    let channels = holdfast_api::routes::providers::start(&shared, router.clone(), rows);
     outside.connect(&channels);
     channels.start_binds();
     [channels.mailbox_job(), channels.renewal_job()].into_iter().for_each(|job| router.maintain(job));
@@ -273,12 +274,12 @@ struct Admins {
 
 impl Admit for Admins {
     fn admit(&self, bearer: &str) -> Option<Person> {
-        let staff = auth::by_token(bearer, &self.shared).ok()?;
+        let staff = by_token(bearer, &self.shared).ok()?;
         let admin = permits(&self.shared, &staff, Permission::Administer).is_ok();
         Some(Person { name: staff.name(), admin })
     }
 
-    fn origin(&self, request: &axum::http::request::Parts) -> auth::callers::Origin {
-        auth::callers::Origin::of(request, &self.shared)
+    fn origin(&self, request: &axum::http::request::Parts) -> Origin {
+        Origin::of(request, &self.shared)
     }
 }

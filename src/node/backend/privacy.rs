@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::{Arc, Weak};
 
-use holdfast_api::staff::admin::privacy::privacy;
+use holdfast_api::policy::privacy;
 use holdfast_audit::{AuditLog, Event};
 use holdfast_base::types::{JournalId, Time};
 use holdfast_outbound::outbound::channels::Channels;

@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail};
 use holdfast_api::ApiState;
-use holdfast_api::files::repeat_removal;
 use holdfast_api::policy::contact_log::ContactLog;
-use holdfast_api::staff::repeat_redaction;
+use holdfast_api::policy::files::repeat_removal;
+use holdfast_api::routes::staff::repeat_redaction;
 use holdfast_audit::{Class, Event, Outcome};
 use holdfast_base::types::{MessageId, SessionId, Time};
 use holdfast_conversation::contact::EntryId;

@@ -1,6 +1,6 @@
 //! The settings of the admin console.
 
-use holdfast_api::staff::admin::config::ConsoleMode;
+use holdfast_api::routes::admin::config::ConsoleMode;
 use serde::{Deserialize, Serialize};
 
 /// The admin console on this node.

@@ -7,7 +7,7 @@ use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use holdfast_api::http::Params;
 use holdfast_api::resource::{Binary, handlers};
-use holdfast_api::staff::admin::audit::{ACCOUNT_CHANGE, account_changes};
+use holdfast_api::routes::admin::audit::{ACCOUNT_CHANGE, account_changes};
 use holdfast_audit::{Class, Outcome};
 use holdfast_base::text::encoding;
 use holdfast_config::center::version::{Force, Provenance};

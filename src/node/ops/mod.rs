@@ -25,9 +25,9 @@ use axum::http::request::Parts;
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::get;
-use holdfast_api::auth::callers::Origin;
 use holdfast_api::http::limiter::take_turns;
-use holdfast_api::openapi::describe;
+use holdfast_api::policy::request::Origin;
+use holdfast_api::routes::openapi::describe;
 use holdfast_audit::AuditLog;
 use holdfast_base::limits;
 use holdfast_outbound::files::Files;
@@ -169,7 +169,7 @@ impl Ops {
 /// fallback of the ops router, because a wildcard route would pass an extra path parameter to the admin API's
 /// handlers.
 async fn fallback(ops: Ops, role: Role, request: Request) -> Result<Response, Problem> {
-    if role == Role::Edge || !holdfast_api::staff::admin::contains(request.uri().path()) {
+    if role == Role::Edge || !holdfast_api::routes::admin::contains(request.uri().path()) {
         return Err(Problem::new(StatusCode::NOT_FOUND, "not_found", "path not found"));
     }
     let api = ops.inside()?.admin_api.clone();
@@ -195,7 +195,7 @@ fn configuration_api() -> (Router<Ops>, OpenApi) {
 /// The OpenAPI document of the configuration routes, and of the admin routes that only this listener serves.
 pub fn openapi() -> String {
     let mut document = configuration_api().1;
-    document.merge(holdfast_api::openapi::ops_only());
+    document.merge(holdfast_api::routes::openapi::ops_only());
     document.components.get_or_insert_default().schemas.insert("Problem".into(), problem::Body::schema());
     document.to_json().unwrap_or_default()
 }

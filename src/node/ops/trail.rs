@@ -8,9 +8,9 @@ use axum::http::StatusCode;
 use axum::http::request::Parts;
 use axum::middleware::Next;
 use axum::response::Response;
-use holdfast_api::auth::callers::Origin;
-use holdfast_api::staff::admin::guard::REJECTED_REQUEST;
-use holdfast_api::staff::admin::unavailable;
+use holdfast_api::policy::request::Origin;
+use holdfast_api::routes::admin::guard::REJECTED_REQUEST;
+use holdfast_api::routes::admin::unavailable;
 use holdfast_audit::{AuditLog, Class, Event, Outcome};
 
 use super::admin::identify;

@@ -3,8 +3,8 @@
 
 use holdfast::center::{Source, parse};
 use holdfast::edge::acts::{ACTS, parse_frame};
+use holdfast::edge::http::Surface;
 use holdfast::edge::http::body;
-use holdfast::edge::http::layers::Surface;
 use holdfast::json::acts::ActBody as _;
 use holdfast::json::frames::Frame;
 use holdfast::json::{bodies, time};

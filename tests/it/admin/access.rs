@@ -1,6 +1,6 @@
 //! Only admins reach the admin API, on every operation that the OpenAPI documents describe.
 
-use holdfast::edge::http::layers::Surface;
+use holdfast::edge::http::Surface;
 use holdfast::edge::{self, auth};
 use holdfast::node::ops;
 use serde_json::Value;

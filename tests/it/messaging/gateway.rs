@@ -317,7 +317,7 @@ async fn an_edge_passes_webhooks_to_a_node() {
     router.apply_center(0, text_of_center).await.expect("applied");
     let node = inner.api();
     let edge = inner.api();
-    edge::channels::start(&node, router.clone(), inner.rows.clone());
+    edge::routes::providers::start(&node, router.clone(), inner.rows.clone());
     let tunnel = Arc::new(Mutex::new(None));
     edge.file_relay.get_or_init(|| Box::new(Tunnel(tunnel.clone())));
     let public = edge::public(edge);

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use axum::http::{HeaderMap, StatusCode, Uri};
 use holdfast::center::integrations::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
-use holdfast::edge::http::layers::Surface;
+use holdfast::edge::http::Surface;
 use holdfast::json::event::EventJson;
 use holdfast::store::codec::decode_event;
 use holdfast::types::Seq;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::Router;
 use axum::extract::Request;
 use axum::response::Response;
-use holdfast::edge::files::relay::{FileRelay, NotRelayed};
+use holdfast::edge::policy::files::relay::{FileRelay, NotRelayed};
 use holdfast::shard::api::Wait;
 use parking_lot::Mutex;
 use tower::ServiceExt as _;

@@ -6,7 +6,7 @@
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
-use holdfast::edge::http::layers::Surface;
+use holdfast::edge::http::Surface;
 use holdfast::edge::openapi;
 use holdfast::node::ops;
 use serde_json::Value;

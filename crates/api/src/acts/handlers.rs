@@ -18,14 +18,12 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::Written;
 use holdfast_shard_api::api::{Principal, RequestError};
 
-use crate::ApiState;
-use crate::api::ops;
-use crate::auth::{Customer, Party, Session};
-use crate::http::{Body, Key};
-use crate::policy::{Caller, Permission};
+use super::email::OrEmail;
+use super::lookup::resolve_target;
+use super::ops;
+use crate::http::Body;
+use crate::policy::{ApiState, Caller, Customer, Key, Party, Permission, Session};
 use crate::resource::SharedState;
-use crate::staff::lookup::resolve_target;
-use crate::staff::sessions::email::OrEmail;
 
 type Result<T = Response> = std::result::Result<T, Problem>;
 

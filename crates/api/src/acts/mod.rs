@@ -1,8 +1,12 @@
 //! The acts that clients can request. A line of [`ACTS`] gives an act its REST route, its OpenAPI entry and
 //! its WebSocket operation.
 
+pub(crate) mod email;
 mod handlers;
+pub mod lookup;
+pub mod ops;
 mod socket;
+mod staff;
 #[cfg(test)]
 mod tests;
 
@@ -21,13 +25,14 @@ use utoipa::openapi::{Content, HttpMethod, Paths, Ref, Required};
 use utoipa_axum::router::UtoipaMethodRouter;
 use utoipa_axum::routes;
 
-use super::ApiState;
-use super::http::body;
-use super::http::boxed::boxed;
-use super::http::layers::Surface;
-use super::resource::Routes;
-use super::staff::sessions::email::EmailForm;
+use self::email::EmailForm;
+use crate::http::boxed::boxed;
+use crate::http::{Surface, body};
+use crate::policy::ApiState;
+use crate::resource::Routes;
+
 pub use socket::{describe_sockets, parse_frame};
+pub(crate) use staff::{join_act, require_writer};
 
 /// Each line has the operation ID, which is also the socket's `op`; the path below `/v1/sessions/{session}/`;
 /// and the summary, optionally followed by a blank line and a description.

@@ -19,7 +19,7 @@ use utoipa::openapi::{
 };
 
 use super::{ACTS, ActRoute, SOCKET_ACTS};
-use crate::http::layers::Surface;
+use crate::http::Surface;
 
 /// The fields that every act's frame has, beside those of its body.
 #[derive(Deserialize)]

@@ -7,7 +7,7 @@ use holdfast_outbound::json::bodies;
 use holdfast_outbound::json::errors::Code;
 
 use super::{ACTS, ActRoute, for_staff, parse_frame};
-use crate::http::layers::Surface;
+use crate::http::Surface;
 
 const TABLE: &[ActRoute] = &[for_staff::<bodies::Note>("remark", "remarks", "Write a remark")];
 

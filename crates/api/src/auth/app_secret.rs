@@ -12,8 +12,6 @@ use holdfast_encryption::cipher::NonceCipher;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_store::runtime::Runtime;
 
-use crate::ApiState;
-
 /// Precedes the Base64 of the nonce and the ciphertext. An unencrypted secret has no colon.
 const PREFIX: &str = "aes:";
 
@@ -25,9 +23,9 @@ pub struct SecretCipher<'a> {
 }
 
 impl<'a> SecretCipher<'a> {
-    /// With the keys of the active configuration.
-    pub fn new(shared: &'a ApiState, agent: &'a AgentId) -> Self {
-        Self { center: shared.center(), agent, runtime: &*shared.runtime }
+    /// With the keys of this configuration.
+    pub fn new(center: Arc<Center>, agent: &'a AgentId, runtime: &'a dyn Runtime) -> Self {
+        Self { center, agent, runtime }
     }
 
     /// The stored form of a secret. It is unencrypted only if no key is configured.

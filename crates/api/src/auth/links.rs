@@ -1,13 +1,9 @@
-//! Signs and checks the tokens of links in outbound messages.
+//! Signs the tokens of links in outbound messages.
 
-use holdfast_base::types::{PartyId, SessionId, Time};
-use holdfast_conversation::session::event::Actor;
-use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_base::types::Time;
 use holdfast_outbound::outbound::link::Link;
-use holdfast_shard_api::api::{Principal, Summary};
 
 use super::token::{Claim, Purpose, Signer};
-use crate::ApiState;
 
 /// See [`SealLink`](holdfast_outbound::outbound::link::SealLink).
 #[must_use]
@@ -24,27 +20,4 @@ pub fn seal(secret: &[u8; 32], link: Link, expires: Time) -> String {
         Link::Rating(session, party, address) => Claim::Rating { session, party, address },
     };
     Signer::new(secret).seal(&claim, expires)
-}
-
-/// The holder of a link that was emailed. Their access ends when the conversation's address changes.
-#[derive(Clone, Copy, Debug)]
-pub struct Recipient {
-    pub(crate) session: SessionId,
-    pub(crate) party: PartyId,
-    /// The hash of the address.
-    pub(crate) address: u64,
-}
-
-impl Recipient {
-    /// A stream calls this after it has got events and before it sends them, so none passes after a change.
-    pub(crate) async fn check(self, shared: &ApiState) -> Result<(), Problem> {
-        let who = Principal::of(Actor::Party(self.party));
-        let summary = shared.sessions().summary(who, self.session).await?;
-        Ok(check_recipient(&summary, self.address)?)
-    }
-}
-
-/// Rejects a token that was emailed to an address which has since been replaced or removed.
-pub(crate) fn check_recipient(summary: &Summary, address: u64) -> Result<(), Code> {
-    if summary.address_hash == Some(address) { Ok(()) } else { Err(Code::TokenExpired) }
 }

@@ -19,8 +19,8 @@ use holdfast_outbound::json::errors::Code;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::status::{KeyRing, RETIRED_KEYS_KEPT, StatusCell, StoreStatus};
 
-use super::access::{Grant, Holder};
-use super::callers::Renewal;
+use super::grant::{Grant, Holder};
+use super::renewal::Renewal;
 
 const TAG_BYTES: usize = 32;
 

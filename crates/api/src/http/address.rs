@@ -1,37 +1,10 @@
 //! The client's address: the connection's peer, or the address that a trusted proxy forwarded. Forwarding
 //! headers from other peers are ignored, because any client can forge them.
 
-use std::convert::Infallible;
 use std::net::{IpAddr, Ipv6Addr, SocketAddr};
-use std::sync::Arc;
 
-use axum::extract::{ConnectInfo, FromRequestParts};
-use axum::http::request::Parts;
 use axum::http::{HeaderMap, header};
 use ipnet::IpNet;
-
-use crate::ApiState;
-
-/// The client's address, if the listener provides it.
-#[derive(Clone, Copy, Debug)]
-pub struct Address(pub Option<IpAddr>);
-
-impl FromRequestParts<Arc<ApiState>> for Address {
-    type Rejection = Infallible;
-
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Infallible> {
-        Ok(Self::of(parts, shared))
-    }
-}
-
-impl Address {
-    /// The address of this request's client.
-    #[must_use]
-    pub fn of(parts: &Parts, shared: &ApiState) -> Self {
-        let peer = parts.extensions.get::<ConnectInfo<SocketAddr>>().map(|ConnectInfo(peer)| peer.ip());
-        Self(peer.map(|peer| shared.proxies.client(peer, &parts.headers)))
-    }
-}
 
 /// The address that identifies a client in rate limits. An IPv6 address is reduced to its /64 prefix, because
 /// providers assign a whole /64 to one customer.

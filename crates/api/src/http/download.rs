@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use std::sync::Arc;
 use std::time::Duration;
 
+use axum::BoxError;
 use axum::body::{Body, HttpBody as _};
 use axum::http::header;
 use axum::response::{IntoResponse as _, Response};
@@ -13,7 +14,6 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_store::runtime::Runtime;
 use tokio::sync::mpsc;
 
-use super::layers::StreamError;
 use super::limiter::Turn;
 
 /// A download is aborted if the client takes longer than this for one piece.
@@ -172,6 +172,9 @@ impl Write for BodyWriter {
         Ok(())
     }
 }
+
+/// The error type of body streams.
+pub type StreamError = BoxError;
 
 #[cfg(test)]
 mod tests {

@@ -1,25 +1,30 @@
-//! Code that all HTTP routes share: middleware, request ids, and parsers for bodies and parameters. A parse
-//! error names the offending field.
+//! The parts of HTTP that need no state of the server: parsers for bodies and parameters, and limits on the
+//! output. A parse error names the offending field.
 
 pub mod address;
 pub mod body;
 pub mod boxed;
 pub mod buffer;
 pub mod download;
+pub mod drain;
 pub mod forward;
-pub mod ids;
+mod headers;
 pub mod json_limits;
-pub mod layers;
 pub mod limiter;
+pub(crate) mod mailbox;
 pub mod meter;
+pub mod multipart;
+pub(crate) mod pacer;
+pub(crate) mod paging;
 pub mod params;
+pub mod render;
+mod surface;
 pub mod unread;
 
 #[cfg(test)]
 mod tests;
 
-pub use address::Address;
 pub use body::Body;
-pub use ids::Key;
-pub use layers::wants_stream;
+pub use headers::{REQUEST_ID, wants_stream};
 pub use params::Params;
+pub use surface::Surface;

@@ -1,4 +1,4 @@
-//! Tests of body and parameter parsing, request ids and trusted proxies.
+//! Tests of body and parameter parsing, and of trusted proxies.
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue};
 use holdfast_base::types::Time;
@@ -7,7 +7,6 @@ use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::address::Proxies;
 use super::body::parse;
-use super::ids;
 use super::params::Params;
 
 #[test]
@@ -101,13 +100,6 @@ fn common_time_formats_are_accepted() {
     let from = day.time("from").unwrap().unwrap();
     let to = day.time_in("to", &jiff::tz::TimeZone::UTC, true).unwrap().unwrap();
     assert_eq!((to.since(from), noon.since(from)), (86_400_000, 43_200_000), "a date must span a whole day");
-}
-
-#[test]
-fn long_keys_are_shortened_to_valid_ids() {
-    let one = ids::hashed("k-", &"a".repeat(128));
-    assert!(one.0.len() <= 64);
-    assert_ne!(one, ids::hashed("k-", &"b".repeat(128)));
 }
 
 /// The client address for a request with this peer and these headers.

@@ -10,32 +10,34 @@ use std::time::Duration;
 
 use axum::extract::ws::{Message, Utf8Bytes, WebSocket};
 use futures_util::StreamExt as _;
+use holdfast_audit::{Event, Outcome};
 use holdfast_base::limits::{
     CLOSE_WITHIN, FLUSH_EVERY, GOODBYE_WITHIN, HELD_FRAMES, IN_FLIGHT, PING_EVERY, SILENT_AFTER,
 };
 use holdfast_base::types::{AgentId, MessageId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::input::ActRequest;
-use holdfast_outbound::json::errors::Code;
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::frames::{CustomerServerFrame, RenewedToken, Resume, StaffServerFrame};
-use holdfast_shard_api::api::{Delivery, Mailbox, Principal, StaffRouter, Wait};
+use holdfast_shard_api::api::{Delivery, Mailbox, Principal, Wait};
 
 use super::agent_side::AgentSide;
 use super::follows::{Follows, all_joined};
-use super::inbox::Inbox;
 use super::jobs::{self, Done, Jobs};
-use super::render::Out;
 use super::seldom::Seldom;
 use super::socket::{self, End};
 use super::watches::Subscriptions;
-use crate::ApiState;
-use crate::auth::access::{Grant, Lapse};
-use crate::auth::callers::Renewal;
-use crate::auth::callers::actor_name;
-use crate::auth::links::Recipient;
+use crate::auth::grant::Grant;
+use crate::auth::renewal::Renewal;
+use crate::http::mailbox::Inbox;
 use crate::http::meter::{Sent, Socket as Counted};
-use crate::staff::admin::audit::{EVENTS_READ, Event, Outcome};
-use crate::staff::sign_in::issue_token;
+use crate::http::render::Out;
+use crate::policy::access::Lapse;
+use crate::policy::audit::EVENTS_READ;
+use crate::policy::recipient::Recipient;
+use crate::policy::request::actor_name;
+use crate::policy::staff::issue_token;
+use crate::policy::{ApiState, BoardFeed, Caller, Roster};
 
 /// How long before its expiry a token is renewed, in milliseconds.
 const RENEWED_BEFORE: u64 = 900_000;
@@ -57,12 +59,33 @@ pub struct Peer {
     pub expires: Option<Time>,
 }
 
+impl Peer {
+    /// The caller's end of the staff socket.
+    pub(crate) fn of_staff(caller: &Caller, watches: usize) -> Result<Self, Problem> {
+        let (who, roster, board) = caller.socket_permit()?;
+        let agent = caller.agent().ok().map(|(agent, device)| {
+            let side = AgentSide::new(agent.clone(), device.to_owned());
+            Box::new(AtWork {
+                side,
+                roster,
+                board,
+                watches,
+                follows: Follows::default(),
+                renewal: caller.renewal,
+            })
+        });
+        let grant = Some(Box::new(caller.grant.clone().without_expiry()));
+        Ok(Self { who, only: None, agent, grant, recipient: None, expires: caller.expires })
+    }
+}
+
 /// The state of a signed-in agent's socket.
 pub struct AtWork {
     /// The agent's own feed.
     pub side: AgentSide,
-    /// The router for the agent's journal.
-    pub router: Arc<dyn StaffRouter>,
+    /// Reaches the agent's journal.
+    pub(crate) roster: Roster,
+    pub(crate) board: BoardFeed,
     /// The number of watches (subscriptions to conversations) that the client has announced but not yet
     /// started. The agent's feed is delayed until this number reaches zero. Otherwise the feed would
     /// subscribe to those conversations itself, and resend all of their events.
@@ -442,7 +465,7 @@ impl Drop for Connection {
             self.shared.sessions().detach(session, &self.mailbox);
         }
         if let Some(at) = &self.peer.agent {
-            at.router.detach_agent(&at.side.agent, &self.mailbox);
+            at.roster.detach_agent(&at.side.agent, &self.mailbox);
             all_joined(at).into_iter().for_each(|session| self.leave_for(session));
         }
     }

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use axum::extract::ws::Message;
+use holdfast_audit::{Event, Outcome};
 use holdfast_base::text::normalize::fold;
 use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_conversation::agent::event::Stage;
@@ -20,10 +21,9 @@ use holdfast_store::runtime::watch;
 
 use super::connection::{AtWork, Connection};
 use super::jobs;
-use crate::auth::callers::actor_name;
+use crate::acts::join_act;
+use crate::policy::request::actor_name;
 use crate::policy::{Permission, Rights, board_frame, team_board_changed};
-use crate::staff;
-use crate::staff::admin::audit::{Event, Outcome};
 
 /// The maximum number of agents that one socket may follow.
 const AGENTS: usize = 16;
@@ -103,10 +103,10 @@ impl Connection {
                 let event = Event::new(actor_name(&self.peer.who.by), "record_list").object("board");
                 self.shared.audit_hourly(&event, Outcome::Done);
                 at.follows.board = Some(Board { number, parts: frame.parts.clone(), shown: None });
-                jobs::board(&self.jobs, number, at.router.overview(), true);
+                jobs::board(&self.jobs, number, at.board.overview(), true);
             }
             What::Agent(agent) => {
-                let center = at.router.center();
+                let center = at.roster.center();
                 let rights = Rights::new(&center, &self.peer.who);
                 rights.require(Permission::Monitor)?;
                 let mut units = center.agents.get(&agent).into_iter().flat_map(|known| &known.units);
@@ -146,7 +146,7 @@ impl Connection {
         let Some(board) = at.follows.board.as_mut().filter(|board| board.number == number) else { return };
         let now = seen.borrow().clone();
         if let Some((hash, text)) =
-            board_frame(&self.shared, &*at.router, &now, &self.peer.who, board.parts.as_ref())
+            board_frame(&self.shared, &at.board, &now, &self.peer.who, board.parts.as_ref())
             && board.shown.replace(hash) != Some(hash)
         {
             let pause = self.shared.boards.pause_after(text.len(), self.shared.runtime.monotonic());
@@ -156,7 +156,7 @@ impl Connection {
             }
         }
         let changed =
-            |shown| team_board_changed(&self.shared, &at.router, &self.peer.who, board.parts.as_ref(), shown);
+            |shown| team_board_changed(&self.shared, &at.board, &self.peer.who, board.parts.as_ref(), shown);
         match board.shown.and_then(changed) {
             Some(changed) => jobs::board_after(&self.jobs, number, seen, changed),
             None => jobs::board(&self.jobs, number, seen, false),
@@ -199,7 +199,7 @@ impl Connection {
         if self.watches.is_full() {
             return;
         }
-        let Ok(act) = staff::join_act(&self.peer.who, &self.shared, "supervisor", Some("supervisors")) else {
+        let Ok(act) = join_act(&self.peer.who, &self.shared, "supervisor", Some("supervisors")) else {
             return;
         };
         self.mark(agent, session, Joined::Asked);

@@ -1,6 +1,7 @@
 //! Handles the frames that a client sends: parses them and calls the router.
 
 use axum::extract::ws::{Message, Utf8Bytes};
+use holdfast_audit::Event;
 use holdfast_base::limits::{MALFORMED_FRAMES, WATCHES};
 use holdfast_base::text::normalize::line;
 use holdfast_base::types::{AgentId, MessageId, Seq, SessionId};
@@ -13,13 +14,10 @@ use holdfast_outbound::json::frames::{CustomerServerFrame, Frame, Op};
 use super::connection::{Asked, Connection};
 use super::jobs;
 use super::socket::End;
-use crate::acts::{ACTS, parse_frame};
-use crate::auth::callers::actor_name;
-use crate::http::body;
-use crate::http::layers::Surface;
+use crate::acts::{ACTS, join_act, lookup, parse_frame, require_writer};
 use crate::http::meter::Sent;
-use crate::staff::admin::audit::Event;
-use crate::staff::{join_act, lookup, require_writer};
+use crate::http::{Surface, body};
+use crate::policy::request::actor_name;
 
 /// The tag of requests whose response is discarded.
 const UNANSWERED: u64 = 0;

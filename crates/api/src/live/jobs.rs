@@ -9,22 +9,18 @@ use std::time::Duration;
 use futures_util::stream::FuturesUnordered;
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{AgentId, MessageId, Purpose, ReservationId, Seq, SessionId, Time};
-use holdfast_conversation::agent::AgentRefusal;
 use holdfast_conversation::agent::event::AgentAct;
 use holdfast_conversation::session::event::Demand;
 use holdfast_conversation::session::input::ActRequest;
 use holdfast_shard_api::api::overview::Seen;
-use holdfast_shard_api::api::{
-    AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, StaffRouter, Wait,
-};
+use holdfast_shard_api::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, Wait};
 use holdfast_store::runtime::{oneshot, watch};
 
 use super::agent_side::About;
 use super::connection::AtWork;
-use super::paging;
-use crate::ApiState;
+use crate::http::paging;
 use crate::http::unread::Account;
-use crate::policy::{admit_reader, client_page};
+use crate::policy::{ApiState, admit_reader, client_page};
 
 /// The interval at which a followed agent's state is polled.
 const FOLLOW_EVERY: Duration = Duration::from_secs(1);
@@ -195,20 +191,20 @@ pub(super) fn board_after(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Se
 
 /// Fetches a followed agent's state. If `again` is set, waits for the polling interval first.
 pub fn followed(jobs: &Jobs, shared: &Arc<ApiState>, at: &AtWork, whom: (u64, AgentId), again: bool) {
-    let router = Arc::clone(&at.router);
+    let roster = at.roster.clone();
     let pause = again.then(|| shared.runtime.sleep(FOLLOW_EVERY));
     jobs.push(Box::pin(async move {
         if let Some(pause) = pause {
             pause.await;
         }
-        let summary = router.agent(whom.1.clone()).await.ok();
+        let summary = roster.agent(whom.1.clone()).await.ok();
         Done::Followed(whom, summary)
     }));
 }
 
 /// Sends a request to the agent's own journal.
 pub fn ask_agent(jobs: &Jobs, at: &AtWork, id: MessageId, act: AgentAct) {
-    let wait = at.router.ask_agent(at.side.agent.clone(), id.clone(), act);
+    let wait = at.roster.ask_agent(at.side.agent.clone(), id.clone(), act);
     jobs.push(Box::pin(async move { Done::AgentAsked(id, wait.await) }));
 }
 
@@ -216,41 +212,8 @@ pub fn ask_agent(jobs: &Jobs, at: &AtWork, id: MessageId, act: AgentAct) {
 /// because its token is still valid.
 pub fn attach_agent(jobs: &Jobs, shared: &Arc<ApiState>, at: &AtWork, mailbox: Mailbox) {
     let shared = Arc::clone(shared);
-    let router = Arc::clone(&at.router);
+    let roster = at.roster.clone();
     let agent = at.side.agent.clone();
     let device = at.side.device.clone();
-    jobs.push(Box::pin(
-        async move { Done::Agent(present((&shared, &router), agent, device, mailbox).await) },
-    ));
-}
-
-/// Does the work of [`attach_agent`]: signs the device in if necessary, subscribes to the agent's journal,
-/// and returns the journal's summary.
-pub async fn present(
-    (shared, router): (&Arc<ApiState>, &Arc<dyn StaffRouter>),
-    agent: AgentId,
-    device: String,
-    mailbox: Mailbox,
-) -> Result<AgentSummary, RequestError> {
-    if !router.agent(agent.clone()).await?.devices.contains(&device) {
-        sign_in((shared, router), &agent, &device).await?;
-    }
-    router.attach_agent(agent.clone(), device, mailbox).await?;
-    router.agent(agent).await
-}
-
-/// Signs a device in with the agent's configured capacity and queues.
-pub async fn sign_in(
-    (shared, router): (&Arc<ApiState>, &Arc<dyn StaffRouter>),
-    agent: &AgentId,
-    device: &str,
-) -> Result<Receipt, RequestError> {
-    let center = router.center();
-    let known = center.agents.get(agent).ok_or(RequestError::AgentRefused(AgentRefusal::NotSignedIn))?;
-    let act = AgentAct::SignIn {
-        device: device.to_owned(),
-        capacity: known.capacity,
-        queues: known.serves().to_vec(),
-    };
-    router.ask_agent(agent.clone(), shared.draw_id(), act).await
+    jobs.push(Box::pin(async move { Done::Agent(roster.present(&shared, agent, device, mailbox).await) }));
 }

@@ -10,9 +10,9 @@ use holdfast_base::limits::{
     CLOSE_WITHIN, SOCKET_GATHER_BYTES, SOCKET_READ_BYTES, SOCKET_WRITE_BYTES, WIRE_BYTES, WRITE_WITHIN,
 };
 
-use crate::ApiState;
 use crate::auth::bearer::PROTOCOL;
 use crate::http::unread::Account;
+use crate::policy::ApiState;
 
 /// Why the server ends a socket.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

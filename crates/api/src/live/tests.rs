@@ -11,8 +11,8 @@ use holdfast_outbound::json::frames::{CustomerServerFrame, OfferOutcome, Resume}
 use holdfast_shard_api::api::AgentSummary;
 
 use super::agent_side::{AgentSide, Follows};
-use super::render::Out;
 use super::watches::Subscriptions;
+use crate::http::render::Out;
 
 const SESSION: SessionId = SessionId([5; 16]);
 const RESERVATION: ReservationId = ReservationId(9);

@@ -10,9 +10,9 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, RequestError};
 use holdfast_store::store::addresses::Block;
 
+use super::contacts::errors::unavailable;
 use super::conversation::own_summary;
 use super::{Caller, Permission};
-use crate::staff::contacts::errors::unavailable;
 
 impl Caller {
     /// The first checks of a conversation's blocks and CRM links, which bots may use too.
@@ -88,7 +88,7 @@ async fn channel_origin(caller: &Caller, head: &Head) -> Result<Option<ChannelOr
     if head.channel.is_none() {
         return Ok(None);
     }
-    let page = caller.shared.router.0.page(system(), head.id, Seq(0), 1).await?;
+    let page = caller.shared.router.page(system(), head.id, Seq(0), 1).await?;
     match page.events.first().map(|event| &event.what) {
         Some(EventKind::Created(init)) => Ok(init.channel.as_deref().cloned()),
         _ => Err(Code::Unknown.into()),
@@ -99,7 +99,7 @@ async fn channel_origin(caller: &Caller, head: &Head) -> Result<Option<ChannelOr
 async fn close(caller: &Caller, session: SessionId) -> Result<(), Problem> {
     let ask = |who: Principal| {
         let request = ActRequest { by: who.by.clone(), id: request_id(caller), after: None, act: Act::Close };
-        caller.shared.router.0.ask(who, session, request)
+        caller.shared.router.ask(who, session, request)
     };
     let mut result = ask(caller.who.clone()).await;
     if matches!(result, Err(RequestError::Refused(Refusal::NotInSession | Refusal::NotAllowed))) {

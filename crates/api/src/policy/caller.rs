@@ -9,9 +9,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::messaging::inbound::ChannelInbox;
 use holdfast_shard_api::api::{Principal, StaffRouter};
 
-use super::{Permission, Rights};
-use crate::ApiState;
-use crate::auth::{Staff, authenticate};
+use super::{ApiState, Permission, Rights, Staff, authenticate};
 
 /// The staff router, as a request extension that only the policy can open.
 #[derive(Clone)]

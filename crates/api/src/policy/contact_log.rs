@@ -15,9 +15,9 @@ use holdfast_shard_api::api::contacts::DirectoryError;
 use holdfast_store::store::contacts::{Hasher, HistoryEntry, HistoryQuery};
 use holdfast_store::store::rows::ReadError;
 
+use super::ApiState;
+use super::contacts::errors::{problem, unavailable};
 use super::contacts::notify_session;
-use crate::ApiState;
-use crate::staff::contacts::errors::{problem, unavailable};
 
 /// The changes of one author.
 pub struct ContactLog<'a> {

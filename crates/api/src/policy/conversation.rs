@@ -7,6 +7,7 @@ use std::time::Duration;
 use axum::http::HeaderMap;
 use axum::response::Response;
 use bytes::Bytes;
+use holdfast_audit::Outcome;
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_config::center::StaffRole;
@@ -14,6 +15,7 @@ use holdfast_conversation::contact::{self, Contact, ContactRequest};
 use holdfast_conversation::session::event::{Actor, EventKind, MessageRedacted};
 use holdfast_conversation::session::{Head, RecordState, Refusal};
 use holdfast_outbound::decisions::Redaction;
+use holdfast_outbound::json::errors::conversions::unavailable;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::outbound::knowledge::assist::{ModelMasks, Transcript};
 use holdfast_routing::WaitReport;
@@ -30,21 +32,18 @@ use holdfast_shard_api::unlist_redacted;
 use holdfast_statistics::aggregate::Breakdown;
 use holdfast_store::store::addresses::AddressFlags;
 
+use super::audit::{EVENTS_READ, outcome};
+use super::contacts::errors::problem;
 use super::contacts::find_contact;
+use super::files::{self, Link};
+use super::records::by_contact::TextQuery;
+use super::records::contact_links::link_head;
+use super::records::scan::excerpts;
+use super::reports::record::compute;
+use super::stream::{self, Reader};
 use super::through::{related_summary, still_holds};
-use super::{Caller, Permission, Reach, Rights};
-use crate::ApiState;
-use crate::api::stream::{self, Reader};
-use crate::auth::Staff;
-use crate::files::{self, Link};
+use super::{ApiState, Caller, Permission, Reach, Rights, Staff};
 use crate::http::{Params, wants_stream};
-use crate::staff::admin::audit::{EVENTS_READ, Outcome, outcome};
-use crate::staff::admin::unavailable;
-use crate::staff::contacts::errors::problem;
-use crate::staff::records::by_contact::TextQuery;
-use crate::staff::records::contact_links::link_head;
-use crate::staff::records::search::excerpts;
-use crate::staff::statistics::record::compute;
 
 /// What a caller reads of a conversation, which selects the audit entry.
 #[derive(Clone, Copy, Debug)]
@@ -73,8 +72,7 @@ pub async fn admit_reader(
         // The table is about staff.
         Reach::No | Reach::Held => matches!(who.by, Actor::Party(_) | Actor::System),
         Reach::Open => {
-            let is_limited =
-                rights.must_have_acted(&shared.router.0.summary(who.clone(), session).await?.head);
+            let is_limited = rights.must_have_acted(&shared.router.summary(who.clone(), session).await?.head);
             !is_limited || has_acted(shared, who, session).await?
         }
         Reach::Own | Reach::Unit | Reach::All => true,
@@ -85,7 +83,7 @@ pub async fn admit_reader(
 async fn has_acted(shared: &ApiState, who: &Principal, session: SessionId) -> Result<bool, RequestError> {
     let mut from = Seq(0);
     loop {
-        let page = shared.router.0.page(who.clone(), session, from, PAGE_EVENTS).await?;
+        let page = shared.router.page(who.clone(), session, from, PAGE_EVENTS).await?;
         let is_found = page.events.iter().any(|event| {
             event.by == who.by || matches!(&event.what, EventKind::Created(init) if init.creator == who.by)
         });
@@ -103,7 +101,7 @@ pub(super) async fn own_summary(
     session: SessionId,
 ) -> Result<(Summary, Principal), Problem> {
     let who = own_reader(shared, staff, session).await?;
-    Ok((shared.router.0.summary(who.clone(), session).await?, who))
+    Ok((shared.router.summary(who.clone(), session).await?, who))
 }
 
 async fn own_reader(shared: &ApiState, staff: &Staff, session: SessionId) -> Result<Principal, Problem> {

@@ -12,8 +12,8 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::{Principal, RequestError};
 use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
 
-use crate::ApiState;
-use crate::staff::contacts::errors::unavailable;
+use super::ApiState;
+use super::contacts::errors::unavailable;
 
 /// How many of a contact's newest conversations are checked.
 const CHECKED: usize = 10;

@@ -6,8 +6,7 @@ use holdfast_outbound::files::FileCopy;
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::account_security;
 
-use super::Caller;
-use crate::files;
+use super::{Caller, files};
 
 impl Caller {
     /// The caller's own signature, or else the mailbox's; empty if there is none.

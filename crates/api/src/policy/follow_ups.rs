@@ -15,12 +15,10 @@ use holdfast_shard_api::thread_following;
 use holdfast_store::store::addresses::AddressFlags;
 use holdfast_store::store::contacts::Hasher;
 
+use super::audit::outcome;
+use super::contacts::errors::unavailable;
 use super::initiator::Initiator;
-use super::{Caller, Permission, Rights};
-use crate::ApiState;
-use crate::auth::Staff;
-use crate::staff::admin::audit::outcome;
-use crate::staff::contacts::errors::unavailable;
+use super::{ApiState, Caller, Permission, Rights, Staff};
 
 /// The most later conversations of a thread that one request skips.
 const LATER_MAX: usize = 256;

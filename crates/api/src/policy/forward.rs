@@ -19,8 +19,8 @@ use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::api::Principal;
 use holdfast_shard_api::history::related::Relation;
 
+use super::files::{self, NewFile};
 use super::{Caller, Permission, Read};
-use crate::files::{self, NewFile};
 
 const MESSAGES_MAX: usize = 100;
 

@@ -12,11 +12,11 @@ use holdfast_shard_api::api::{RecordPage, RecordQuery};
 use holdfast_store::store::contacts::Hasher;
 
 use super::contacts::contact_id_of;
+use super::contacts::errors::unavailable;
 use super::conversation::own_summary;
 use super::inbox_counts::team_queues;
+use super::records::contact_links::records_of;
 use super::{Caller, Permission, cursors};
-use crate::staff::contacts::errors::unavailable;
-use crate::staff::records::contact_links::records_of;
 
 /// The most workbins that one page merges.
 const WORKBINS_MAX: usize = 256;

@@ -8,9 +8,10 @@ use holdfast_config::center::Center;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::parking::{ListCounts, UnitList};
 use holdfast_shard_api::api::{Principal, RequestError, StaffRouter};
+use serde::Serialize;
+use utoipa::ToSchema;
 
 use super::{Caller, Permission, Rights};
-use crate::staff::inbox::{AgentBacklog, ChannelBacklog, InboxCounts};
 
 /// The highest count on the board.
 const UNATTENDED_MAX: u32 = 1_000;
@@ -109,4 +110,37 @@ impl Caller {
             partial: open.iter().chain(&parked).any(|counts| counts.is_partial),
         })
     }
+}
+
+/// The backlog of the caller's units.
+#[derive(Serialize, ToSchema)]
+pub struct InboxCounts {
+    pub open: u32,
+    /// The conversations in the caller's view `unattended`.
+    pub unattended: u32,
+    /// The conversations that are snoozed or in a workbin.
+    pub snoozed: u32,
+    pub channels: Vec<ChannelBacklog>,
+    /// The agents who have any. An agent gets only their own numbers.
+    pub agents: Vec<AgentBacklog>,
+    /// Whether a unit's list is longer than the 25,000 conversations that are counted.
+    pub partial: bool,
+}
+
+/// The open inbox conversations of a channel.
+#[derive(Serialize, ToSchema)]
+pub struct ChannelBacklog {
+    /// Null for web chats.
+    #[schema(required)]
+    pub channel: Option<String>,
+    pub open: u32,
+    pub unattended: u32,
+}
+
+/// The conversations that are assigned to an agent.
+#[derive(Serialize, ToSchema)]
+pub struct AgentBacklog {
+    pub agent: String,
+    pub open: u32,
+    pub snoozed: u32,
 }

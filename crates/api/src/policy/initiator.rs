@@ -11,8 +11,8 @@ use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice, Ses
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::{EventPage, Principal, RequestError};
 
+use super::ApiState;
 use super::conversation::Conversation;
-use crate::ApiState;
 
 /// The most conversations of a thread that one check reads.
 const CONVERSATIONS_MAX: usize = 32;
@@ -166,7 +166,7 @@ async fn read(
     limit: usize,
 ) -> Result<Option<EventPage>, Problem> {
     let system = Principal::of(Actor::System);
-    match shared.router.0.page(system, session, from, limit).await {
+    match shared.router.page(system, session, from, limit).await {
         Ok(page) => Ok(Some(page)),
         Err(RequestError::Refused(_) | RequestError::Quarantined) => Ok(None),
         Err(error) => Err(error.into()),

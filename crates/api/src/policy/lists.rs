@@ -4,22 +4,19 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::response::{IntoResponse as _, Response};
+use holdfast_audit::Outcome;
 use holdfast_base::types::{AgentId, WorkbinId};
 use holdfast_config::center::{Agent, StaffRole};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::responses::board::Board;
-use holdfast_shard_api::api::RecordPage;
 use holdfast_shard_api::api::parking::Paging;
+use holdfast_shard_api::api::{Principal, RecordPage};
 
+use super::boards::today;
+use super::boards::view::{View, recent_overview};
 use super::inbox_counts::Unattended;
 use super::initiator::Initiator;
-use super::{Caller, Conversation, Permission, latest_follow_up_count, orphans};
-use crate::live::agent_side::AgentSide;
-use crate::live::connection::{AtWork, Peer};
-use crate::live::follows::Follows;
-use crate::staff::admin::audit::Outcome;
-use crate::staff::board::{View, recent_overview};
-use crate::staff::statistics::today;
+use super::{BoardFeed, Caller, Conversation, Permission, Roster, latest_follow_up_count, orphans};
 
 impl Caller {
     /// Records the read of a list that clients poll.
@@ -46,21 +43,10 @@ impl Caller {
         Json(Board { follow_ups, unattended, ..board }).into_response()
     }
 
-    /// The caller's end of the staff socket, which applies the policy to each frame.
-    pub fn socket_peer(&self, watches: usize) -> Result<Peer, Problem> {
-        let at_work = |(agent, device): (&AgentId, &str)| {
-            Box::new(AtWork {
-                side: AgentSide::new(agent.clone(), device.to_owned()),
-                router: Arc::clone(&self.router),
-                watches,
-                follows: Follows::default(),
-                renewal: self.renewal,
-            })
-        };
+    /// What the staff socket needs. It applies the policy to each frame.
+    pub fn socket_permit(&self) -> Result<(Principal, Roster, BoardFeed), Problem> {
         let who = self.acting(Permission::Connect)?;
-        let agent = self.agent().ok().map(at_work);
-        let grant = Some(Box::new(self.grant.clone().without_expiry()));
-        Ok(Peer { who, only: None, agent, grant, recipient: None, expires: self.expires })
+        Ok((who, Roster::new(&self.router), BoardFeed(Arc::clone(&self.router))))
     }
 
     /// A group workbin belongs to everyone in its unit.

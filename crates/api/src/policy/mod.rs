@@ -3,9 +3,21 @@
 //! A handler has no router, store or index. It takes a `Caller` and asks it for a permit, such as a
 //! `Conversation` or `Records`, whose methods reach only what the rules grant. A session's owner then
 //! checks the unit, membership and the audience of each event (`session::view`).
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `state` | [`ApiState`], whose router is private to the policy |
+//! | [`request`], `staff`, `caller` | Authenticate a request; an agent's rights come from the active configuration |
+//! | [`access`], `recipient` | Decide when the access of an open stream or a link ends |
+//! | `audit` | Records actions |
+//! | [`files`] | Uploads and downloads; `relay.rs` passes them through an edge |
+//! | [`stream`], [`follow`] | Events by page, long poll and SSE |
+//! | The others | One kind of data each, with its permit |
 
+pub mod access;
 mod actions;
 mod articles;
+pub mod audit;
 mod backlog;
 mod blocks;
 mod boards;
@@ -18,8 +30,11 @@ mod current;
 mod cursors;
 mod email_html;
 mod envelopes;
+pub mod files;
+pub mod follow;
 mod follow_ups;
 mod forward;
+pub mod ids;
 mod inbox;
 mod inbox_counts;
 mod initiator;
@@ -28,28 +43,41 @@ mod mailbox;
 mod orphans;
 mod preferences;
 pub(crate) mod presence;
-mod records;
+mod privacy;
+pub mod recipient;
+pub(crate) mod records;
 mod reply_address;
-mod reports;
+pub(crate) mod reports;
+pub mod request;
 mod roster;
 pub mod rules;
+pub mod search;
 mod sessions;
 pub(crate) mod staff;
+mod state;
+pub mod stream;
 pub mod through;
 
 pub(crate) use articles::ArticleEditor;
-pub(crate) use boards::{Boards, board_frame, team_board_changed};
+pub(crate) use backlog::tally::Backlog;
+pub(crate) use boards::view::Index;
+pub(crate) use boards::{BoardFeed, Boards, board_frame, team_board_changed};
 pub use caller::permits;
 pub(crate) use caller::{AdminAccess, Backend, Caller};
 pub(crate) use conversation::{Conversation, Read, Redactable, admit_reader};
 pub(crate) use corrections::MergeRequest;
 pub(crate) use follow_ups::{ListedConversation, ThreadEnd, latest_follow_up_count};
 pub(crate) use forward::Forwarded;
+pub use ids::Key;
 pub(crate) use inbox::{InboxRow, InboxView};
+pub(crate) use inbox_counts::InboxCounts;
 pub(crate) use initiator::client_page;
 pub use orphans::OrphanCache;
+pub use privacy::privacy;
 pub(crate) use records::{ListUse, Records, ScopedSearch};
 pub(crate) use reports::Contributor;
+pub use request::{Address, Customer, Event, Party, Session};
 pub(crate) use roster::Roster;
 pub use rules::{Permission, Reach, Rights};
-pub(crate) use sessions::RawRouter;
+pub use staff::{Staff, authenticate, by_token};
+pub use state::{ApiState, Audit, AuditLine, Streams};

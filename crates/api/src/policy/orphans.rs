@@ -10,7 +10,7 @@ use holdfast_config::center::Center;
 use holdfast_shard_api::api::parking::Paging;
 use holdfast_shard_api::api::{RequestError, StaffRouter};
 
-use crate::ApiState;
+use super::ApiState;
 
 /// Nanoseconds for which a scan is used if the configuration does not change. Nothing can be parked in these
 /// workbins, so the result only lists too much.

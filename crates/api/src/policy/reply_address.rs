@@ -15,9 +15,9 @@ use holdfast_shard_api::api::parking::Paging;
 use holdfast_shard_api::api::{Principal, RequestError, Summary};
 use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
 
+use super::contacts::errors::unavailable;
 use super::conversation::own_summary;
 use super::{Caller, Permission};
-use crate::staff::contacts::errors::unavailable;
 
 const ADDRESS_KEY: &str = "customer.email";
 

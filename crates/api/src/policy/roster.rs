@@ -7,6 +7,7 @@ use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use holdfast_base::types::{AgentId, MessageId};
 use holdfast_config::center::{Center, Person};
+use holdfast_conversation::agent::AgentRefusal;
 use holdfast_conversation::agent::event::AgentAct;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::account_security::{self, AccountSecurity};
@@ -15,12 +16,9 @@ use holdfast_shard_api::api::{
     AgentSummary, ApplyError, Document, Mailbox, Receipt, RequestError, StaffRouter, Wait,
 };
 
-use super::Backend;
+use super::boards::view::{Index, recent_overview};
 use super::sessions::{Reply, forward};
-use crate::ApiState;
-use crate::live::jobs;
-use crate::staff::admin::sign_out_devices;
-use crate::staff::board::{Index, recent_overview};
+use super::{ApiState, Backend};
 
 /// See [`StaffRouter`] for the methods. It needs no caller, because signing in uses it.
 #[derive(Clone)]
@@ -78,17 +76,24 @@ impl Roster {
         Ok(account_security::update(&*rows, agent, change).await?)
     }
 
-    /// See [`jobs::sign_in`].
+    /// Signs a device in with the agent's configured capacity and queues.
     pub async fn sign_in(
         &self,
         shared: &Arc<ApiState>,
         agent: &AgentId,
         device: &str,
     ) -> Result<Receipt, RequestError> {
-        jobs::sign_in((shared, &self.0), agent, device).await
+        let center = self.center();
+        let known = center.agents.get(agent).ok_or(RequestError::AgentRefused(AgentRefusal::NotSignedIn))?;
+        let act = AgentAct::SignIn {
+            device: device.to_owned(),
+            capacity: known.capacity,
+            queues: known.serves().to_vec(),
+        };
+        self.ask_agent(agent.clone(), shared.draw_id(), act).await
     }
 
-    /// See [`jobs::present`].
+    /// Signs the device in if necessary, subscribes to the agent's journal, and returns the journal's summary.
     pub async fn present(
         &self,
         shared: &Arc<ApiState>,
@@ -96,17 +101,32 @@ impl Roster {
         device: String,
         to: Mailbox,
     ) -> Result<AgentSummary, RequestError> {
-        jobs::present((shared, &self.0), agent, device, to).await
+        if !self.agent(agent.clone()).await?.devices.contains(&device) {
+            self.sign_in(shared, &agent, &device).await?;
+        }
+        self.0.attach_agent(agent.clone(), device, to).await?;
+        self.agent(agent).await
     }
 
-    /// Signs out an agent's devices, except the given one.
+    /// Signs out an agent's devices, except the given one, so that they are no longer offered conversations.
     pub async fn sign_out_others(
         &self,
         shared: &ApiState,
         agent: &AgentId,
         except: Option<&str>,
     ) -> Result<(), RequestError> {
-        sign_out_devices(shared, &*self.0, agent, except).await
+        let sign_out = async {
+            for device in self.agent(agent.clone()).await?.devices {
+                if except != Some(device.as_str()) {
+                    self.ask_agent(agent.clone(), shared.draw_id(), AgentAct::SignOut { device }).await?;
+                }
+            }
+            Ok(())
+        };
+        match sign_out.await {
+            Err(RequestError::AgentRefused(AgentRefusal::NotOpen | AgentRefusal::Ended)) => Ok(()),
+            result => result,
+        }
     }
 
     /// The states of the agents on all nodes.

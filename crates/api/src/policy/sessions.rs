@@ -14,8 +14,7 @@ use holdfast_shard_api::api::{
     EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter, Summary, Wait, capacity,
 };
 
-use crate::ApiState;
-use crate::auth::Customer;
+use super::{ApiState, Customer};
 
 pub(super) type Reply<T> = Wait<Result<T, RequestError>>;
 
@@ -29,16 +28,6 @@ macro_rules! forward {
 }
 pub(super) use forward;
 
-/// The router for sessions, which only the policy can open.
-pub struct RawRouter(pub(super) Arc<dyn SessionRouter>);
-
-impl RawRouter {
-    /// Wraps the router, so that handlers cannot reach it.
-    pub fn new(router: Arc<dyn SessionRouter>) -> Self {
-        Self(router)
-    }
-}
-
 /// See [`SessionRouter`] for the methods.
 #[derive(Clone, Copy)]
 pub struct Sessions<'a>(&'a Arc<dyn SessionRouter>);
@@ -47,11 +36,11 @@ impl ApiState {
     /// The active configuration.
     #[must_use]
     pub fn center(&self) -> Arc<Center> {
-        self.router.0.center()
+        self.router.center()
     }
 
     pub(crate) const fn sessions(&self) -> Sessions<'_> {
-        Sessions(&self.router.0)
+        Sessions(&self.router)
     }
 }
 

@@ -1,4 +1,4 @@
-//! Authenticates staff. Only the policy reads their roles.
+//! Authenticates staff and issues their tokens. Only the policy reads their roles.
 
 use std::sync::Arc;
 
@@ -7,12 +7,15 @@ use axum::http::request::Parts;
 use holdfast_base::types::{AgentId, Time};
 use holdfast_conversation::session::event::Actor;
 use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::SignedIn;
+use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::password_mark;
 
-use super::Backend;
-use crate::ApiState;
-use crate::auth::access::{Grant, Holder};
-use crate::auth::callers::{Origin, Renewal, actor_name, password_mark};
+use super::request::{Origin, actor_name};
+use super::{ApiState, Backend};
+use crate::auth::grant::{Grant, Holder};
+use crate::auth::renewal::Renewal;
 use crate::auth::token::Claim;
 use crate::auth::{bearer, keys};
 
@@ -157,5 +160,28 @@ fn identify(token: &str, shared: &ApiState) -> Result<Staff, Code> {
         renewal: Some(renewal),
         grant,
         origin: Origin::default(),
+    })
+}
+
+/// Issues a token for a device, unless its password or identity provider is no longer valid.
+pub fn issue_token(
+    shared: &ApiState,
+    agent: &AgentId,
+    device: &str,
+    renewal: Renewal,
+) -> Result<SignedIn, Problem> {
+    let center = shared.center();
+    let now = shared.runtime.now();
+    let known = center.agents.get(agent).filter(|known| renewal.counts(&center, known));
+    let known = known.ok_or(Code::TokenExpired)?;
+    let expires = renewal.expires(now);
+    Ok(SignedIn {
+        token: shared.signer.seal(&renewal.claim(agent, device), expires),
+        agent: agent.0.clone(),
+        nick: known.nick.clone(),
+        device: device.to_owned(),
+        roles: known.roles.iter().map(|role| (*role).into()).collect(),
+        expires_at: Moment(expires),
+        must_change_password: renewal.is_temporary(known).then_some(true),
     })
 }

@@ -19,14 +19,12 @@ use holdfast_shard_api::api::request::Request;
 use holdfast_shard_api::api::{Principal, StaffRouter, Summary};
 
 use super::contacts::contact_id_of;
+use super::contacts::errors::unavailable;
 use super::conversation::own_summary;
 use super::initiator::Initiator;
 use super::rules::identifying_attribute;
-use super::{Permission, Rights};
-use crate::ApiState;
-use crate::auth::Staff;
+use super::{ApiState, Permission, Rights, Staff};
 use crate::http::Params;
-use crate::staff::contacts::errors::unavailable;
 
 /// Permission to read one customer's other conversations.
 #[derive(Clone, Debug)]
@@ -99,7 +97,7 @@ pub async fn held_summary(shared: &ApiState, caller: &Staff, session: SessionId)
 
 /// Whether `through=session` still grants access to the agent.
 pub async fn still_holds(shared: &ApiState, who: &Principal, session: SessionId) -> Result<bool, Problem> {
-    let summary = shared.router.0.summary(who.clone(), session).await?;
+    let summary = shared.router.summary(who.clone(), session).await?;
     Ok(summary.head.state != RecordState::Closed && is_routed_to(shared, who, &summary).await?)
 }
 
@@ -108,7 +106,7 @@ pub async fn still_holds(shared: &ApiState, who: &Principal, session: SessionId)
 /// yet. Without that exception, an agent could read any customer's history by writing to that customer.
 async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> Result<bool, Problem> {
     let (Actor::Staff(agent), session) = (&who.by, summary.head.id) else { return Ok(false) };
-    let status = shared.router.0.send(Request::AgentSummary { agent: agent.clone() }).await?.into_agent()?;
+    let status = shared.router.send(Request::AgentSummary { agent: agent.clone() }).await?.into_agent()?;
     // Check the session's parties too, because a transfer reaches the agent's journal slightly after it
     // reaches the session.
     let is_present = summary.parties.iter().any(|party| party.agent.as_ref() == Some(agent));
@@ -133,7 +131,7 @@ pub(super) async fn related_summary(
     session: SessionId,
 ) -> Result<Option<(Summary, Principal)>, Problem> {
     if let Some(access) = access_through(shared, router, caller, through).await? {
-        let summary = shared.router.0.summary(access.who.clone(), session).await?;
+        let summary = shared.router.summary(access.who.clone(), session).await?;
         let is_covered = access.covers(router, &summary.head).await?;
         return if is_covered { Ok(Some((summary, access.who))) } else { Err(Code::NoSession.into()) };
     }
@@ -148,7 +146,7 @@ pub(super) async fn related_summary(
     if !rights.unit_wide(Permission::ReadHistory) || who.units.iter().all(|unit| own.contains(unit)) {
         return Ok(None);
     }
-    let summary = shared.router.0.summary(who.clone(), session).await?;
+    let summary = shared.router.summary(who.clone(), session).await?;
     let is_shared = !own.contains(&summary.head.unit)
         && router.contacts().link(session).await.map_err(unavailable)?.is_some();
     Ok(is_shared.then_some((summary, who)))

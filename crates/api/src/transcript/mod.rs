@@ -24,13 +24,11 @@ use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::event::EventJson;
 use holdfast_shard_api::api::{EventPage, RequestError};
 
-use super::ApiState;
-use super::api::stream::Reader;
-use super::http::Params;
-use super::http::layers::StreamError;
-use super::http::unread::{self, Charge};
-use super::live::paging;
-use super::policy::client_page;
+use crate::http::download::StreamError;
+use crate::http::unread::{self, Charge};
+use crate::http::{Params, paging};
+use crate::policy::stream::Reader;
+use crate::policy::{ApiState, client_page};
 
 /// The maximum number of retries per page once the response has begun, and the pause before each retry.
 const PAGE_RETRIES: usize = 5;

@@ -7,7 +7,8 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::stream::{BoxStream, StreamExt as _};
-use holdfast_api::staff::search::SearchPeers;
+use holdfast_api::policy::search::SearchPeers;
+use holdfast_api::routes::RouteState;
 use holdfast_api::{ApiState, Relay, answer_relayed};
 use holdfast_base::limits;
 use holdfast_cluster::Cluster;
@@ -148,7 +149,7 @@ impl LinkedRelay {
         // This cannot fail, because a node builds its API only once.
         let _ = self.served.api.set(Arc::downgrade(api));
         api.indexes.set_peers(Box::new(LinkedPeers::new(self.links.clone(), None)));
-        api.comet.relay_by(Box::new(self));
+        RouteState::of(api).comet.relay_by(Box::new(self));
     }
 }
 

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use axum::extract::Request;
 use axum::response::Response;
-use holdfast_api::files::relay::{FileRelay, NotRelayed};
+use holdfast_api::policy::files::relay::{FileRelay, NotRelayed};
 use holdfast_base::limits;
 use holdfast_cluster::link::{LinkState, Links};
 use holdfast_shard_api::api::Wait;

@@ -8,7 +8,7 @@ use std::time::Duration;
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, StatusCode};
-use holdfast_api::files::relay::FileRelay as _;
+use holdfast_api::policy::files::relay::FileRelay as _;
 use holdfast_base::types::SessionId;
 use holdfast_cluster::link::{Addressee, ConnectionKind, DialError, HelloError, Peer};
 use holdfast_core::shard::fence::CheckPace;

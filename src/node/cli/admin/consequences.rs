@@ -3,7 +3,7 @@
 use std::io::IsTerminal as _;
 
 use anyhow::bail;
-use holdfast_api::staff::admin::config::RetentionEstimates;
+use holdfast_api::routes::admin::config::RetentionEstimates;
 use holdfast_config::center::Center;
 use serde::Deserialize;
 

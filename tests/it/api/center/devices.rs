@@ -116,7 +116,7 @@ async fn a_node_verifies_the_identity_behind_an_edge() {
     router.apply_center(0, center()).await.expect("applied");
     let node = inner.api();
     let relaying = inner.api();
-    edge::channels::start(&node, router.clone(), inner.rows.clone());
+    edge::routes::providers::start(&node, router.clone(), inner.rows.clone());
     let for_edges = edge::files_of_edges(node.clone());
     let tunnel = Arc::new(parking_lot::Mutex::new(Some(for_edges.clone())));
     relaying.file_relay.get_or_init(|| Box::new(Tunnel(tunnel)));

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use holdfast::edge::acts::ACTS;
+use holdfast::edge::http::Surface;
 use holdfast::edge::http::body;
-use holdfast::edge::http::layers::Surface;
 use holdfast::json::acts::ActBody as _;
 use holdfast::json::bodies;
 use holdfast::json::frames::Frame;

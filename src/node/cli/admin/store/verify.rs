@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_api::staff::admin::store::verify::{StoreVerification, StoredCondition, VerifiedPage};
+use holdfast_api::routes::admin::store::verify::{StoreVerification, StoredCondition, VerifiedPage};
 use holdfast_privacy::api::{Erasure, ErasureStatus};
 use serde::Deserialize;
 

@@ -1,0 +1,329 @@
+//! A whole email: one multipart request, on any of the routes that write to a customer. A reply may also be a
+//! chat message, and have the steps of a macro.
+
+use std::sync::Arc;
+
+use axum::Json;
+use axum::extract::{FromRequest, Request};
+use axum::response::{IntoResponse, Response};
+use holdfast_base::limits::WIRE_BYTES;
+use holdfast_base::text::normalize::lines;
+use holdfast_base::types::{AgentId, Seq, SessionId};
+use holdfast_config::center::messaging::Channel;
+use holdfast_conversation::session::email::CC_MAX;
+use holdfast_conversation::session::event::{self, AfterSending, Envelope, TagChange};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_outbound::json::acts::messaging::email_address;
+use holdfast_outbound::json::bodies::{Forward, StaffCreate};
+use holdfast_outbound::json::content::{ContentJson, rich};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::Written;
+use holdfast_outbound::json::time;
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use utoipa::ToSchema;
+
+use crate::http::json_limits::JsonLimits;
+use crate::http::{body, multipart};
+use crate::policy::files::announced;
+use crate::policy::files::email::EmailFiles;
+use crate::policy::{ApiState, Caller, Key, Permission};
+use crate::resource::Binary;
+
+/// One message with its files. The first part is `email` on an email channel, and otherwise `message`.
+#[derive(ToSchema)]
+#[expect(dead_code, reason = "only a schema, because the files are streamed")]
+pub(crate) struct EmailForm {
+    #[schema(nullable = false)]
+    email: Option<WholeEmail>,
+    /// Only in a reply.
+    #[schema(nullable = false)]
+    message: Option<WholeEmail>,
+    /// Up to 32 parts with a file name. They must come last.
+    file: Option<Vec<Binary>>,
+}
+
+/// The text, recipients and options of an email.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct WholeEmail {
+    /// Markdown, in which `![name](file:1)` displays the first file. It may be empty if there are files.
+    text: Option<String>,
+    /// Further recipients; up to ten together with `bcc`.
+    cc: Option<Vec<String>>,
+    /// Recipients who appear in no header.
+    bcc: Option<Vec<String>>,
+    /// Whether to quote the history; `true` by default.
+    quote: Option<bool>,
+    /// Whether to add the caller's signature, or else the mailbox's; `true` by default.
+    signature: Option<bool>,
+    complete: Option<EmailCompletion>,
+    snooze: Option<EmailSnooze>,
+    /// The name of a standard response, whose file follows the request's own.
+    response: Option<String>,
+    /// In a reply: the last seq that the caller has read.
+    after: Option<u64>,
+    /// In a reply: reject it if a colleague has replied since `after`.
+    unless_answered: Option<bool>,
+    /// In a reply: tags to add.
+    add_tags: Option<Vec<String>>,
+    /// In a reply: tags to remove.
+    remove_tags: Option<Vec<String>>,
+    /// In a reply: the queue to which it then transfers the conversation.
+    queue: Option<String>,
+    /// In a reply: the agent to whom it then transfers the conversation.
+    agent: Option<String>,
+    /// In a `message`: structured content shown with the text.
+    content: Option<ContentJson>,
+    /// In a `message`: the seq of the message that it quotes.
+    reply_to: Option<u64>,
+    /// In a new conversation: the email channel.
+    channel: Option<String>,
+    /// In a new conversation: the customer's address.
+    to: Option<String>,
+    /// In a new conversation. By default the service's title.
+    subject: Option<String>,
+    /// In a new conversation: the customer's name.
+    nick: Option<String>,
+    forward: Option<Forward>,
+}
+
+/// Completes the conversation, unless the email is undone or the customer writes first.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct EmailCompletion {
+    /// A disposition code of the service.
+    disposition: Option<String>,
+    /// A wrap-up note.
+    note: Option<String>,
+}
+
+/// Snoozes the conversation, unless the email is undone.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct EmailSnooze {
+    /// An RFC 3339 time up to 30 days ahead; the service's `park_for` from now by default.
+    due: Option<String>,
+}
+
+/// The body of a route that takes JSON or a whole email.
+pub(crate) enum OrEmail<T> {
+    Json(T),
+    Email(Box<EmailRequest>),
+}
+
+/// An email whose files are still unread.
+pub(crate) struct EmailRequest {
+    shared: Arc<ApiState>,
+    fields: WholeEmail,
+    files: EmailFiles,
+}
+
+/// The route on which an email arrived.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Route {
+    Reply,
+    Start,
+    Reopen,
+}
+
+/// A checked email.
+pub(crate) struct Outgoing {
+    pub email: Box<event::WholeEmail>,
+    pub files: EmailFiles,
+}
+
+impl<T: DeserializeOwned> FromRequest<Arc<ApiState>> for OrEmail<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, shared: &Arc<ApiState>) -> Result<Self, Problem> {
+        let Some(boundary) = multipart::boundary(request.headers()) else {
+            return body::read_json(request, WIRE_BYTES).await.map(Self::Json);
+        };
+        let (json, files) = Box::pin(EmailFiles::read(shared.clone(), boundary, request.into_body())).await?;
+        let fields = body::decode(json.as_bytes(), true, JsonLimits::DEFAULT)?;
+        Ok(Self::Email(Box::new(EmailRequest { shared: shared.clone(), fields, files })))
+    }
+}
+
+impl WholeEmail {
+    fn check_route(&self, route: Route, is_chat: bool) -> Result<(), Problem> {
+        let given = [
+            ("message", Route::Reply, is_chat),
+            ("add_tags", Route::Reply, self.add_tags.is_some()),
+            ("remove_tags", Route::Reply, self.remove_tags.is_some()),
+            ("queue", Route::Reply, self.queue.is_some()),
+            ("agent", Route::Reply, self.agent.is_some()),
+            ("after", Route::Reply, self.after.is_some()),
+            ("unless_answered", Route::Reply, self.unless_answered.is_some()),
+            ("channel", Route::Start, self.channel.is_some()),
+            ("to", Route::Start, self.to.is_some()),
+            ("subject", Route::Start, self.subject.is_some()),
+            ("nick", Route::Start, self.nick.is_some()),
+            ("forward", Route::Start, self.forward.is_some()),
+        ];
+        let misplaced = given.into_iter().find(|(_, own, is_given)| *is_given && *own != route);
+        misplaced.map_or(Ok(()), |(field, ..)| {
+            Err(Problem::malformed(field, "This route does not take this field."))
+        })
+    }
+
+    fn check_medium(&self, is_chat: bool) -> Result<(), Problem> {
+        let given = [
+            ("cc", false, self.cc.is_some()),
+            ("bcc", false, self.bcc.is_some()),
+            ("quote", false, self.quote.is_some()),
+            ("signature", false, self.signature.is_some()),
+            ("content", true, self.content.is_some()),
+            ("reply_to", true, self.reply_to.is_some()),
+        ];
+        let misplaced =
+            given.into_iter().find(|(_, needs_chat, is_given)| *is_given && *needs_chat != is_chat);
+        let detail =
+            if is_chat { "Only `email` takes this field." } else { "Only `message` takes this field." };
+        misplaced.map_or(Ok(()), |(field, ..)| Err(Problem::malformed(field, detail)))
+    }
+
+    /// Its steps, in a reply without envelope and files.
+    fn steps(&mut self, is_chat: bool) -> Result<event::WholeEmail, Problem> {
+        let [add, remove] = [self.add_tags.take(), self.remove_tags.take()].map(Option::unwrap_or_default);
+        let tags =
+            Some(TagChange { add, remove, ..TagChange::default() }).filter(|it| *it != TagChange::default());
+        let (queue, agent) = (self.queue.take(), self.agent.take().map(AgentId));
+        Ok(event::WholeEmail {
+            is_chat,
+            tags,
+            queue,
+            agent,
+            then: self.then()?,
+            ..event::WholeEmail::default()
+        })
+    }
+
+    fn envelope(&self) -> Result<Envelope, Problem> {
+        let [cc, bcc] = [&self.cc, &self.bcc].map(|list| list.as_deref().unwrap_or_default());
+        if cc.len() + bcc.len() > CC_MAX {
+            let field = if bcc.is_empty() { "cc" } else { "bcc" };
+            return Err(Problem::malformed(field, "`cc` and `bcc` must have at most 10 addresses together."));
+        }
+        let has_quote = self.quote != Some(false);
+        Ok(Envelope { cc: list("cc", cc)?, bcc: list("bcc", bcc)?, has_quote, ..Envelope::default() })
+    }
+
+    fn then(&mut self) -> Result<Option<AfterSending>, Problem> {
+        match (self.complete.take(), self.snooze.take()) {
+            (None, None) => Ok(None),
+            (Some(EmailCompletion { disposition, note }), None) => {
+                Ok(Some(AfterSending::Complete { disposition, note }))
+            }
+            (None, Some(EmailSnooze { due })) => {
+                let invalid = || Problem::malformed("due", "`due` must be an RFC 3339 time.");
+                let due = due.map(|due| time::parse(&due).ok_or_else(invalid)).transpose()?;
+                Ok(Some(AfterSending::Snooze { due }))
+            }
+            (Some(_), Some(_)) => {
+                Err(Problem::malformed("snooze", "`snooze` cannot be combined with `complete`."))
+            }
+        }
+    }
+}
+
+fn list(field: &'static str, typed: &[String]) -> Result<String, Problem> {
+    Ok(typed.iter().map(|it| email_address(field, it)).collect::<Result<Vec<_>, _>>()?.join(", "))
+}
+
+impl EmailRequest {
+    /// The normalized text; empty if it is blank.
+    pub(crate) fn text(&self) -> String {
+        let text = lines(self.fields.text.as_deref().unwrap_or_default());
+        if text.trim().is_empty() { String::new() } else { text.into_owned() }
+    }
+
+    /// The body that starts the same conversation. Its `cc` includes the Bcc, which decides the thread too.
+    pub(crate) fn as_start(&self) -> StaffCreate {
+        let WholeEmail { channel, to, subject, nick, forward, cc, bcc, .. } = &self.fields;
+        StaffCreate {
+            service: None,
+            channel: channel.clone(),
+            to: to.clone(),
+            text: Some(self.text()),
+            template: None,
+            values: None,
+            subject: subject.clone(),
+            cc: Some(cc.iter().chain(bcc).flatten().cloned().collect()),
+            forward: forward.clone(),
+            nick: nick.clone(),
+            contact: None,
+            data: None,
+            invite: None,
+        }
+    }
+
+    /// Checks the fields, and adds the signature for this channel.
+    pub(crate) async fn prepare(
+        mut self,
+        caller: &Caller,
+        route: Route,
+        channel: Option<&str>,
+    ) -> Result<Outgoing, Problem> {
+        let center = self.shared.center();
+        let is_chat = self.files.is_chat;
+        self.fields.check_route(route, is_chat)?;
+        self.fields.check_medium(is_chat)?;
+        let mut email = self.fields.steps(is_chat)?;
+        if let Some(agent) = &mut email.agent
+            && let Some((known, _)) = center.agent(&agent.0)
+        {
+            agent.clone_from(known);
+        }
+        // A node of the previous release would ignore them.
+        let has_steps = email.tags.is_some() || email.transfers().next().is_some();
+        if center.level < 7 && (is_chat || has_steps) {
+            return Err(Code::LevelTooLow.into());
+        }
+        if !is_chat {
+            let mailbox = channel.and_then(|name| center.configured_channel(name)).and_then(Channel::mailbox);
+            let mailbox =
+                mailbox.ok_or_else(|| Problem::malformed("email", "An email needs an email channel."))?;
+            email.envelope = self.fields.envelope()?;
+            if self.fields.signature != Some(false) {
+                email.envelope.signature = caller.signature(mailbox).await?;
+            }
+        }
+        if let Some(response) = self.fields.response.as_deref() {
+            self.files.copied.push(caller.response_file(response).await?);
+        }
+        self.files.pictures = holdfast_conversation::session::email::pictures(&self.text());
+        self.files.is_on_channel = channel.is_some();
+        Ok(Outgoing { email: Box::new(email), files: self.files })
+    }
+
+    /// Sends it in an open conversation.
+    pub(crate) async fn reply(
+        mut self,
+        caller: Caller,
+        session: SessionId,
+        key: Key,
+    ) -> Result<Response, Problem> {
+        let (shared, text) = (self.shared.clone(), self.text());
+        let (after, is_unguarded) = (self.fields.after.map(Seq), self.fields.unless_answered != Some(true));
+        let (rich, reply_to) = (rich(self.fields.content.take(), None)?, self.fields.reply_to.map(Seq));
+        let who = caller.acting(Permission::Write)?;
+        let id = key.id(&shared, None)?;
+        let summary = shared.sessions().summary(who.clone(), session).await?;
+        let Outgoing { mut email, files } =
+            self.prepare(&caller, Route::Reply, summary.head.channel.as_deref()).await?;
+        let storing = files.store(&who, session, &summary.head.service);
+        let attached = if files.is_uploading() {
+            announced(&shared, (&who, session, &id), storing).await
+        } else {
+            storing.await
+        }?;
+        email.files.clone_from(&attached.notices);
+        let act = Act::Reply { text, rich, reply_to, cc: None, is_unguarded, email: Some(email) };
+        let request = ActRequest { by: who.by.clone(), id: id.clone(), after, act };
+        let result = shared.sessions().perform(who, session, request).await;
+        attached.settle(&result).await;
+        Ok(Json(Written::new(&id, None, &result?)).into_response())
+    }
+}

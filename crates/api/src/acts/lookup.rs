@@ -1,0 +1,59 @@
+//! Resolves the target of a transfer, ignoring case and surrounding spaces. An unknown name is rejected with
+//! the nearest name in the caller's own units.
+
+use holdfast_base::text::normalize::hint;
+use holdfast_config::center::{Center, meant};
+use holdfast_conversation::session::event::{Consult, ConsultTarget, Pull, Target};
+use holdfast_conversation::session::input::Act;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::Principal;
+
+/// Replaces the target of a transfer, consult or mention by its configured name.
+pub fn resolve_target(center: &Center, who: &Principal, mut act: Act) -> Result<Act, Problem> {
+    match &mut act {
+        Act::Mention { agents, .. } => {
+            agents.sort();
+            agents.dedup();
+            for agent in agents.iter_mut() {
+                let found = center.agent(&agent.0).map(|(agent, _)| agent.clone());
+                let unknown = || Problem {
+                    field: Some("mentions".into()),
+                    ..unknown_agent(center, &who.units, &agent.0)
+                };
+                *agent = found.ok_or_else(unknown)?;
+            }
+        }
+        Act::Transfer { target: Target::Agent(agent) }
+        | Act::Consult(Consult { target: ConsultTarget::Agent(agent), .. }) => {
+            let found = center.agent(&agent.0).map(|(agent, _)| agent.clone());
+            *agent = found.ok_or_else(|| unknown_agent(center, &who.units, &agent.0))?;
+        }
+        // An agent who is no longer configured may still have the conversation.
+        Act::Pull(Pull { from: Some(from), .. }) => {
+            *from = center.agent(&from.0).map_or_else(|| from.clone(), |(agent, _)| agent.clone());
+        }
+        Act::Transfer { target: Target::Queue(name) }
+        | Act::Consult(Consult { target: ConsultTarget::Queue(name), .. }) => {
+            let found = meant(&center.queues, name).map(|(queue, _)| queue.clone());
+            *name = found.ok_or_else(|| {
+                let own = center.queues.iter().filter(|(_, queue)| who.units.contains(&queue.unit));
+                unknown("queue", name, own.map(|(queue, _)| queue.as_str()))
+            })?;
+        }
+        _ => {}
+    }
+    Ok(act)
+}
+
+pub(crate) fn unknown_agent(center: &Center, own: &[String], name: &str) -> Problem {
+    let colleague = |units: &[String]| units.iter().any(|unit| own.contains(unit));
+    let own = center.agents.iter().filter(|(_, agent)| colleague(&agent.units));
+    unknown("agent", name, own.map(|(agent, _)| agent.0.as_str()))
+}
+
+fn unknown<'a>(field: &'static str, name: &str, known: impl Iterator<Item = &'a str>) -> Problem {
+    let hint = hint(name, known);
+    let stop = if hint.is_empty() { "." } else { "" };
+    let name: String = name.chars().take(64).collect();
+    Problem::field(Code::NoTarget, field, format!("Unknown {field} `{name}`{hint}{stop}"))
+}

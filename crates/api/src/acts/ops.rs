@@ -1,0 +1,31 @@
+//! Submits the act of an authenticated caller, for both listeners.
+
+use std::sync::Arc;
+
+use axum::Json;
+use axum::response::{IntoResponse, Response};
+use holdfast_base::types::{MessageId, Seq, SessionId};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::responses::Written;
+use holdfast_shard_api::api::Principal;
+
+use crate::http::meter::Sent;
+use crate::policy::ApiState;
+
+/// Submits an act, and responds with its receipt once it is published.
+pub async fn write(
+    shared: &Arc<ApiState>,
+    who: Principal,
+    session: SessionId,
+    id: (MessageId, Option<u64>),
+    act: Act,
+) -> Result<Response, Problem> {
+    let (id, after) = id;
+    let request = ActRequest { by: who.by.clone(), id: id.clone(), after: after.map(Seq), act };
+    let sent = Sent::begin(&shared.runtime).with_id(&id);
+    let result = shared.sessions().perform(who, session, request).await.map_err(Problem::from);
+    sent.answered(result.as_ref().map_or_else(|problem| problem.code.spec().status, |_| 200));
+    let receipt = result?;
+    Ok(Json(Written::new(&id, None, &receipt)).into_response())
+}

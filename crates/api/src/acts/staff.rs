@@ -1,0 +1,48 @@
+//! What staff need to write to a session or to join it, over HTTP and on the socket.
+
+use holdfast_base::types::{Audience, Role};
+use holdfast_conversation::session::event::Actor;
+use holdfast_conversation::session::input::Act;
+use holdfast_outbound::json::acts;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::Principal;
+
+use crate::policy::{ApiState, Permission, Rights};
+
+/// Every write to a session requires the role agent or supervisor.
+pub fn require_writer(who: &Principal) -> Result<(), Problem> {
+    Rights::at_least(who).require(Permission::Write)
+}
+
+/// The act with which a staff member joins a session. Only a supervisor may join silently.
+pub fn join_act(
+    who: &Principal,
+    shared: &ApiState,
+    r#as: &str,
+    audience: Option<&str>,
+) -> Result<Act, Problem> {
+    let Actor::Staff(agent) = &who.by else {
+        return Err(Problem { detail: "only signed-in staff can join".into(), ..Code::NotAllowed.into() });
+    };
+    let (role, needs) = match r#as {
+        "agent" => (Role::Agent, Permission::JoinAsAgent),
+        "supervisor" => (Role::Supervisor, Permission::Monitor),
+        _ => return Err(Problem::malformed("as", "`as` must be one of agent, supervisor")),
+    };
+    let audience = acts::audience(None, audience)?;
+    let silent = audience == Audience::Supervisors;
+    let center = shared.center();
+    let known = center.agents.get(agent);
+    Rights::new(&center, who).require(needs)?;
+    if silent && role != Role::Supervisor {
+        return Err(Code::NotAllowed.into());
+    }
+    let nick = known.map(|known| known.nick.clone());
+    Ok(Act::Join {
+        role,
+        nick: nick.unwrap_or_else(|| agent.0.clone()),
+        agent: Some(agent.clone()),
+        audience,
+        holder: None,
+    })
+}

@@ -1,0 +1,36 @@
+//! A staff credential and the rights that it had, as a file link carries them. `policy::access` checks them.
+
+use holdfast_base::types::{AgentId, Time};
+
+use super::renewal::Renewal;
+
+/// The credential that a staff request presented.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Holder {
+    /// A signed-in agent.
+    Agent {
+        agent: AgentId,
+        /// The device of the sign-in.
+        device: String,
+        /// The sign-in that the token belongs to.
+        renewal: Renewal,
+    },
+    /// An API key.
+    Key {
+        /// Its name in the configuration.
+        name: String,
+        /// A fingerprint of the key's hash, which invalidates the grant when the key is replaced.
+        mark: u64,
+    },
+}
+
+/// A credential, and the rights that it had at admission.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Grant {
+    /// The credential.
+    pub holder: Holder,
+    /// Fingerprint of the roles and units.
+    pub rights: u64,
+    /// When the token expires. `None` for API keys, and for sockets and links, which track their own expiry.
+    pub expires: Option<Time>,
+}

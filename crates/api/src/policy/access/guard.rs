@@ -1,0 +1,158 @@
+//! Ends a staff request when its grant lapses: a long poll, an upload, an SSE stream, an export. It surrounds every
+//! staff route, so no handler has to remember it. Never cancels a write whose body has arrived.
+
+use std::pin::Pin;
+use std::sync::{Arc, OnceLock};
+use std::task::{Context, Poll};
+
+use axum::BoxError;
+use axum::body::{Body, Bytes, HttpBody};
+use axum::extract::{Request, State};
+use axum::http::request::Parts;
+use axum::http::{Method, header};
+use axum::middleware::Next;
+use axum::response::{IntoResponse, Response};
+use futures_util::{StreamExt as _, stream};
+use holdfast_outbound::json::errors::{Code, Problem};
+use http_body::{Frame, SizeHint};
+
+use super::Lapse;
+use crate::auth::grant::Grant;
+use crate::policy::{ApiState, authenticate};
+
+/// The staff WebSocket checks its own grant, because it renews tokens and has close codes.
+const SOCKET: &str = "/v1/agents/me/ws";
+/// How often a read is started over because the caller's rights changed while it ran.
+const READ_ATTEMPTS: usize = 3;
+
+/// The middleware of the staff listener. Authenticates once and leaves the result for the `Staff` extractor.
+pub async fn enforce(State(shared): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
+    let (mut parts, body) = request.into_parts();
+    match admit(&mut parts, &shared).await.filter(|_| parts.uri.path() != SOCKET) {
+        None => next.run(Request::from_parts(parts, body)).await,
+        Some(grant) if parts.method == Method::GET => read(&shared, grant, parts, next).await,
+        Some(grant) => write(&shared, grant, Request::from_parts(parts, body), next).await,
+    }
+}
+
+async fn admit(parts: &mut Parts, shared: &ApiState) -> Option<Grant> {
+    let caller = authenticate(parts, shared).await;
+    let grant = caller.as_ref().ok().map(|caller| caller.grant.clone());
+    parts.extensions.insert(caller);
+    grant
+}
+
+async fn read(shared: &Arc<ApiState>, mut grant: Grant, mut parts: Parts, next: Next) -> Response {
+    for _ in 0..READ_ATTEMPTS {
+        let handler = next.clone().run(Request::from_parts(parts.clone(), Body::empty()));
+        let result = tokio::select! {
+            biased;
+            response = handler => grant.check(shared).map(|()| response),
+            lapse = grant.clone().lapsed(Arc::clone(shared)) => Err(lapse),
+        };
+        if let Ok(response) = result {
+            return guard_response(shared, grant, response);
+        }
+        match admit(&mut parts, shared).await {
+            Some(current) => grant = current,
+            None => return rejection(Lapse::Ended).into_response(),
+        }
+    }
+    rejection(Lapse::Changed).into_response()
+}
+
+/// A client cannot keep a right by sending the headers early and the body late.
+async fn write(shared: &Arc<ApiState>, grant: Grant, request: Request, next: Next) -> Response {
+    let lapsed = Arc::new(OnceLock::new());
+    let note = Arc::clone(&lapsed);
+    let request = request
+        .map(|body| guard(shared, grant, body, move |lapse| Err((*note.get_or_init(|| lapse)).into())));
+    let response = next.run(request).await;
+    match lapsed.get() {
+        Some(lapse) if !response.status().is_success() => rejection(*lapse).into_response(),
+        _ => response,
+    }
+}
+
+fn rejection(lapse: Lapse) -> Problem {
+    match lapse {
+        Lapse::Ended => Code::TokenExpired.into(),
+        Lapse::Changed => Problem {
+            detail: "Your roles or units changed during the request. Send it again.".into(),
+            ..Problem::retry_after(Code::Busy, 100)
+        },
+    }
+}
+
+/// Ends a streamed response when the grant lapses: SSE with a final event, anything else by aborting the body.
+#[must_use]
+pub fn guard_response(shared: &Arc<ApiState>, grant: Grant, response: Response) -> Response {
+    if response.body().size_hint().exact().is_some() {
+        return response;
+    }
+    let is_sse = response.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind == "text/event-stream");
+    let last = move |lapse: Lapse| -> Result<Bytes, BoxError> {
+        match lapse {
+            _ if !is_sse => Err(lapse.into()),
+            Lapse::Ended => {
+                Ok(format!("event: refused\ndata: {}\n\n", serde_json::to_string(&rejection(lapse))?).into())
+            }
+            Lapse::Changed => Ok(Bytes::from_static(b"event: ended\ndata: {\"resume\":true}\n\n")),
+        }
+    };
+    response.map(|body| guard(shared, grant, body, last))
+}
+
+/// Passes a body through while the grant is valid, and ends it with `last` when it is not.
+fn guard(
+    shared: &Arc<ApiState>,
+    grant: Grant,
+    body: Body,
+    last: impl FnOnce(Lapse) -> Result<Bytes, BoxError> + Send + 'static,
+) -> Body {
+    let left = body.size_hint().exact();
+    let lapsed = Box::pin(grant.clone().lapsed(Arc::clone(shared)));
+    let state = (Arc::clone(shared), grant, body.into_data_stream(), lapsed, last);
+    let chunks = stream::unfold(Some(state), |state| async move {
+        let (shared, grant, mut chunks, mut lapsed, last) = state?;
+        let next = tokio::select! {
+            biased;
+            chunk = chunks.next() => grant.check(&shared).map(|()| chunk),
+            lapse = &mut lapsed => Err(lapse),
+        };
+        match next {
+            Ok(chunk) => {
+                Some((chunk?.map_err(axum::Error::into_inner), Some((shared, grant, chunks, lapsed, last))))
+            }
+            Err(lapse) => Some((last(lapse), None)),
+        }
+    });
+    // Handlers that drain a body may poll it again after its end.
+    Body::new(WithLength { body: Body::from_stream(chunks.fuse()), left })
+}
+
+/// Keeps a body's declared length, by which an oversized request is rejected unread.
+struct WithLength {
+    body: Body,
+    left: Option<u64>,
+}
+
+impl HttpBody for WithLength {
+    type Data = Bytes;
+    type Error = axum::Error;
+
+    fn poll_frame(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+    ) -> Poll<Option<Result<Frame<Bytes>, axum::Error>>> {
+        let polled = Pin::new(&mut self.body).poll_frame(context);
+        if let (Poll::Ready(Some(Ok(frame))), Some(left)) = (&polled, &mut self.left) {
+            *left = left.saturating_sub(frame.data_ref().map_or(0, |data| data.len() as u64));
+        }
+        polled
+    }
+
+    fn size_hint(&self) -> SizeHint {
+        self.left.map_or_else(SizeHint::default, SizeHint::with_exact)
+    }
+}

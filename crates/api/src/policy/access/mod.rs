@@ -1,0 +1,147 @@
+//! Records the rights that a staff request had when it was authorized, so that open streams and file links
+//! can check them again later. The checks never read the store; they use state that the node polls.
+
+pub mod guard;
+
+use std::sync::{Arc, Weak};
+use std::time::Duration;
+
+use holdfast_base::types::Time;
+use holdfast_config::center::{Center, StaffRole};
+use holdfast_conversation::session::event::Actor;
+use holdfast_outbound::json::enums;
+use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::password_mark;
+
+use super::ApiState;
+use crate::auth::grant::{Grant, Holder};
+
+impl Holder {
+    /// The holder's current roles and units; `None` once the credential is revoked or removed.
+    #[must_use]
+    pub fn who(&self, shared: &ApiState) -> Option<Principal> {
+        let center = shared.center();
+        match self {
+            Self::Agent { .. } if self.is_revoked(shared) => None,
+            Self::Agent { agent, renewal, .. } => {
+                let known = center.agents.get(agent).filter(|known| renewal.counts(&center, known))?;
+                Some(Principal {
+                    by: Actor::Staff(agent.clone()),
+                    roles: known.roles.clone(),
+                    units: known.units.clone(),
+                    is_in_background: false,
+                })
+            }
+            Self::Key { name, mark } => {
+                let key = center.keys.get(name).filter(|key| password_mark(&key.hash) == *mark)?;
+                Some(Principal {
+                    by: Actor::Integration(name.clone()),
+                    roles: key.roles.clone(),
+                    units: key.units.clone(),
+                    is_in_background: false,
+                })
+            }
+        }
+    }
+
+    fn is_revoked(&self, shared: &ApiState) -> bool {
+        let Self::Agent { agent, device, renewal } = self else { return false };
+        let access = shared.sessions().access();
+        access.is_none_or(|access| access.cutoff(agent, device).is_some_and(|cutoff| renewal.until <= cutoff))
+    }
+}
+
+/// Why a grant is no longer valid.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Lapse {
+    /// The credential has expired, or was revoked or removed.
+    #[error("the credential is no longer valid")]
+    Ended,
+    /// The credential is still valid, but its roles or units have changed.
+    #[error("the caller's roles or units have changed")]
+    Changed,
+}
+
+impl Grant {
+    /// The grant of a caller who is being admitted as `who`.
+    #[must_use]
+    pub fn new(holder: Holder, who: &Principal, expires: Option<Time>) -> Self {
+        Self { holder, rights: fingerprint(&who.roles, &who.units), expires }
+    }
+
+    /// If team reading is enabled, marks an agent's grant by inverting its fingerprint. A marked grant
+    /// becomes invalid when team reading is disabled.
+    pub(crate) fn bound_to_team_reading(self, shared: &ApiState) -> Self {
+        Self { rights: if shared.center().has_team_reading() { !self.rights } else { self.rights }, ..self }
+    }
+
+    /// The same grant for a socket or a link, which outlive the token that they were requested with.
+    #[must_use]
+    pub fn without_expiry(self) -> Self {
+        Self { expires: None, ..self }
+    }
+
+    /// Whether the grant is still valid.
+    pub fn check(&self, shared: &ApiState) -> Result<(), Lapse> {
+        if self.expires.is_some_and(|expires| expires <= shared.runtime.patient()) {
+            return Err(Lapse::Ended);
+        }
+        let who = self.holder.who(shared).ok_or(Lapse::Ended)?;
+        let rights = fingerprint(&who.roles, &who.units);
+        let is_current =
+            self.rights == rights || self.rights == !rights && shared.center().has_team_reading();
+        if is_current { Ok(()) } else { Err(Lapse::Changed) }
+    }
+
+    /// Like [`Self::check`], but cheap enough for every frame of a socket. `passed` remembers the configuration
+    /// of the last success; until that changes, only an expiry or a revocation can end the grant.
+    pub(crate) fn recheck(&self, shared: &ApiState, passed: &mut Weak<Center>) -> Result<(), Lapse> {
+        let center = shared.center();
+        if passed.as_ptr() != Arc::as_ptr(&center) || self.expires.is_some() || self.holder.is_revoked(shared)
+        {
+            self.check(shared)?;
+            *passed = Arc::downgrade(&center);
+        }
+        Ok(())
+    }
+
+    /// Completes when the grant is no longer valid.
+    pub async fn lapsed(self, shared: Arc<ApiState>) -> Lapse {
+        let Some(access) = shared.sessions().access() else { return Lapse::Ended };
+        loop {
+            // Subscribe before checking, so that no change is missed in between.
+            let revoked = match &self.holder {
+                Holder::Agent { agent, .. } => access.changed_for(agent),
+                Holder::Key { .. } => access.changed(),
+            };
+            let reconfigured = shared.sessions().renewed(shared.center().version);
+            if let Err(lapse) = self.check(&shared) {
+                return lapse;
+            }
+            tokio::select! {
+                () = revoked => {}
+                () = reconfigured => {}
+                () = expiry(&shared, self.expires) => {}
+            }
+        }
+    }
+}
+
+/// Completes when a token expires; never for `None`.
+pub async fn expiry(shared: &ApiState, expires: Option<Time>) {
+    match expires {
+        Some(expires) => {
+            shared.runtime.sleep(Duration::from_millis(expires.since(shared.runtime.patient()))).await;
+        }
+        None => std::future::pending().await,
+    }
+}
+
+/// Hashes the roles and units. The result does not depend on their order, and is the same on every node.
+fn fingerprint(roles: &[StaffRole], units: &[String]) -> u64 {
+    let mut roles: Vec<&str> = roles.iter().map(|role| enums::StaffRoleJson::from(*role).as_str()).collect();
+    let mut units: Vec<&str> = units.iter().map(String::as_str).collect();
+    roles.sort_unstable();
+    units.sort_unstable();
+    password_mark(&format!("{}/{}", roles.join(","), units.join(",")))
+}

@@ -1,0 +1,59 @@
+//! The waiting customers that a caller may count.
+
+pub(super) mod tally;
+
+use std::collections::HashSet;
+
+use futures_util::{StreamExt as _, stream};
+use holdfast_outbound::json::errors::Problem;
+use holdfast_shard_api::api::backlog::{WaitPlace, WaitingCustomer};
+use holdfast_shard_api::api::overview::SessionOverview;
+use holdfast_statistics::query::Selection;
+
+use self::tally::{Backlog, Tally};
+use super::Caller;
+use super::boards::view::recent_overview;
+
+/// The units whose lists are read at once.
+const CONCURRENT_UNITS: usize = 4;
+
+impl Caller {
+    /// The backlog, with the same scope as the caller's reports.
+    pub async fn backlog(&self, selection: Selection) -> Result<Backlog, Problem> {
+        let selection = self.reports()?.narrowed(selection)?;
+        let overview = recent_overview(&self.shared, &*self.router).await.overview;
+        let mut tally = Tally::new(&selection, self.shared.runtime.now());
+        tally.is_partial = !overview.silent.is_empty();
+        let reads: Vec<_> = selection.units.iter().map(|unit| self.router.backlog(unit.clone())).collect();
+        let mut backlogs = stream::iter(reads).buffered(CONCURRENT_UNITS);
+        for unit in &selection.units {
+            let stored = backlogs.next().await.expect("each unit has a result")?;
+            tally.is_partial |= stored.is_partial;
+            stored.customers.iter().for_each(|customer| tally.add(unit, customer));
+            // A conversation may be in a list and in a queue, or have moved since the lists were read.
+            let listed: HashSet<_> = stored.customers.iter().map(|customer| customer.session).collect();
+            let mut omitted = overview.units.get(unit).map_or(0, |totals| totals.waiting);
+            for line in overview.sessions.iter().filter(|line| line.unit == *unit && line.waits.is_some()) {
+                omitted = omitted.saturating_sub(1);
+                if let Some(customer) = queued(line).filter(|_| !listed.contains(&line.id)) {
+                    tally.add(unit, &customer);
+                }
+            }
+            tally.add_omitted(omitted);
+        }
+        Ok(tally.finish())
+    }
+}
+
+/// Nobody waits for work that is queued after the close.
+fn queued(line: &SessionOverview) -> Option<WaitingCustomer> {
+    Some(WaitingCustomer {
+        session: line.id,
+        since: line.waits.filter(|_| !line.is_offline)?,
+        place: WaitPlace::Queue,
+        service: line.service.clone(),
+        channel: line.channel.clone(),
+        queue: line.queue.clone(),
+        agent: None,
+    })
+}

@@ -1,0 +1,285 @@
+//! The live board: queues, agents and open conversations, filtered by the caller's units and roles.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::sync::Arc;
+use std::time::Duration;
+
+use holdfast_base::types::AgentId;
+use holdfast_config::center::{Agent, Center};
+use holdfast_conversation::session::event::Actor;
+use holdfast_outbound::json::enums::SessionState;
+use holdfast_outbound::json::frames::BoardPart;
+use holdfast_outbound::json::responses::Shown;
+use holdfast_outbound::json::responses::board::{
+    AgentRow, AgentRowState, Board, More, OpenRow, QueueRow, WaitingRow,
+};
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::overview::{AgentOverview, Overview, Seen, SessionOverview, Totals};
+use holdfast_shard_api::api::queues::QueueStatus;
+use holdfast_shard_api::api::{Principal, StaffRouter};
+
+use super::today::DayFigures;
+use crate::policy::{ApiState, Permission, Rights};
+
+/// Maximum number of agents on a board. Those who are signed in come first.
+const AGENTS_MAX: usize = 1_000;
+/// An overview older than this is refreshed before it is returned.
+const MAX_AGE_MS: u64 = 1_500;
+/// How long a request waits for that refresh.
+const REFRESH_TIMEOUT: Duration = Duration::from_secs(3);
+
+/// The overview of all nodes, which is refreshed first if it is old.
+pub(crate) async fn recent_overview(shared: &ApiState, router: &dyn StaffRouter) -> Seen {
+    let mut seen = router.overview();
+    let is_stale = shared.runtime.now().since(seen.borrow_and_update().at) > MAX_AGE_MS;
+    if is_stale {
+        tokio::select! {
+            _ = seen.changed() => {}
+            () = shared.runtime.sleep(REFRESH_TIMEOUT) => {}
+        }
+    }
+    seen.borrow().clone()
+}
+
+/// Data that is derived once from an overview, so that building each board needs only lookups.
+#[derive(Default)]
+pub(crate) struct Index {
+    overview: Arc<Overview>,
+    /// By queue: the signed-in agents, and those who can take an offer.
+    staffing: HashMap<String, (u32, u32)>,
+    /// Positions in the overview's sessions, by agent.
+    assigned: HashMap<AgentId, Vec<usize>>,
+    /// The positions of the waiting sessions, by queue.
+    waiting: HashMap<String, Vec<usize>>,
+}
+
+fn can_accept(line: &AgentOverview) -> bool {
+    line.is_here && line.is_ready && line.load() < line.capacity
+}
+
+impl Index {
+    pub(crate) fn new(overview: &Arc<Overview>) -> Self {
+        let mut index = Self { overview: Arc::clone(overview), ..Self::default() };
+        for line in overview.agents.iter().filter(|line| line.is_here) {
+            for queue in BTreeSet::from_iter(&line.queues) {
+                let (staffed, ready) = index.staffing.entry(queue.clone()).or_default();
+                *staffed += 1;
+                *ready += u32::from(can_accept(line));
+            }
+        }
+        for (at, line) in overview.sessions.iter().enumerate() {
+            if let Some(agent) = &line.agent {
+                index.assigned.entry(agent.clone()).or_default().push(at);
+            }
+            if let (Some(queue), Some(_)) = (&line.queue, line.waits) {
+                index.waiting.entry(queue.clone()).or_default().push(at);
+            }
+        }
+        index
+    }
+
+    /// An agent's state and the capacity in use.
+    pub(crate) fn status(&self, agent: &AgentId) -> (AgentRowState, u32) {
+        let line = self.overview.agent(agent);
+        (agent_state(agent, line, &self.overview), line.map_or(0, AgentOverview::load))
+    }
+
+    /// How many agents of a queue can take an offer, apart from `caller`.
+    pub(crate) fn available(&self, queue: &str, caller: Option<&AgentId>) -> u32 {
+        let own = caller.and_then(|agent| self.overview.agent(agent));
+        let counts = own.is_some_and(|line| can_accept(line) && line.queues.iter().any(|own| own == queue));
+        self.staffing.get(queue).map_or(0, |(_, ready)| ready - u32::from(counts))
+    }
+}
+
+fn waiting_row(line: &SessionOverview, has_nick: bool) -> WaitingRow<'_> {
+    WaitingRow {
+        session: Shown(line.id),
+        queue: line.queue.as_deref(),
+        service: &line.service,
+        channel: line.channel.as_deref(),
+        nick: line.nick.as_deref().filter(|_| has_nick),
+        since: Moment(line.waits.unwrap_or(line.since)),
+        overdue: line.overdue.map(Into::into),
+    }
+}
+
+fn open_row(line: &SessionOverview, has_nick: bool) -> OpenRow<'_> {
+    OpenRow {
+        session: Shown(line.id),
+        service: &line.service,
+        channel: line.channel.as_deref(),
+        queue: line.queue.as_deref(),
+        agent: line.agent.as_ref().map(|agent| agent.0.as_str()),
+        nick: line.nick.as_deref().filter(|_| has_nick),
+        since: Moment(line.since),
+        state: if line.is_offline { SessionState::Offline } else { SessionState::Online },
+        overdue: line.overdue.map(Into::into),
+    }
+}
+
+/// Filters the overview for one caller.
+pub(crate) struct View<'a> {
+    pub center: &'a Center,
+    pub who: &'a Principal,
+    /// `None` selects all.
+    pub parts: Option<&'a BTreeSet<BoardPart>>,
+}
+
+impl<'a> View<'a> {
+    /// The board that the caller may see. `index` must have been built from `seen.overview`. `queues` has the
+    /// matchmaker's figures, which are used while a node does not report.
+    pub(crate) fn board(
+        &self,
+        seen: &'a Seen,
+        index: &Index,
+        queues: &BTreeMap<String, QueueStatus>,
+        today: Option<&'a DayFigures>,
+    ) -> Board<'a> {
+        let all = &*seen.overview;
+        let (waiting, more_waiting) = self.sessions(all, index, BoardPart::Waiting, |totals| totals.waiting);
+        let (open, more_open) = self.sessions(all, index, BoardPart::Open, |totals| totals.open);
+        let (agents, omitted) =
+            if self.shows(BoardPart::Agents) { self.agents(all) } else { (Vec::new(), 0) };
+        // On a channel, a nickname may be the customer's address.
+        let has_nicks = !self.account().is_some_and(|(_, own)| own.is_bot);
+        Board {
+            at: Moment(seen.at),
+            queues: if self.shows(BoardPart::Queues) { self.queues(index, queues) } else { Vec::new() },
+            more: More { waiting: more_waiting, agents: omitted, open: more_open },
+            waiting: waiting.into_iter().map(|line| waiting_row(line, has_nicks)).collect(),
+            agents,
+            open: open.into_iter().map(|line| open_row(line, has_nicks)).collect(),
+            partial: !all.silent.is_empty(),
+            follow_ups: None,
+            unattended: None,
+            today: today.filter(|_| self.shows(BoardPart::Today)).map(|it| it.json(self.center, self.who)),
+        }
+    }
+
+    pub(crate) fn shows(&self, part: BoardPart) -> bool {
+        self.parts.is_none_or(|parts| parts.contains(&part))
+    }
+
+    /// Whether everyone with the same roles and units sees the same board.
+    pub(crate) fn is_shared(&self) -> bool {
+        self.supervises() && self.account().is_some_and(|(_, own)| self.is_colleague(own))
+    }
+
+    pub(crate) fn account(&self) -> Option<(&'a AgentId, &'a Agent)> {
+        self.center.agents.get_key_value(Rights::at_least(self.who).account()?)
+    }
+
+    fn is_colleague(&self, agent: &Agent) -> bool {
+        agent.units.iter().any(|unit| self.who.units.contains(unit))
+    }
+
+    fn supervises(&self) -> bool {
+        Rights::at_least(self.who).unit_wide(Permission::SeeAgents)
+    }
+
+    fn is_self(&self, agent: &AgentId) -> bool {
+        matches!(&self.who.by, Actor::Staff(own) if own == agent)
+    }
+
+    /// The visible conversations of a part, and how many the overview omits.
+    fn sessions(
+        &self,
+        all: &'a Overview,
+        index: &Index,
+        part: BoardPart,
+        total: fn(&Totals) -> u32,
+    ) -> (Vec<&'a SessionOverview>, u32) {
+        if !self.shows(part) {
+            return (Vec::new(), 0);
+        }
+        let is_visible = |line: &&SessionOverview| {
+            line.waits.is_some() == (part == BoardPart::Waiting)
+                && Rights::at_least(self.who).covers(Permission::SeeAgents, &line.unit, true)
+        };
+        if !self.supervises() {
+            return (self.own(index).into_iter().map(|at| &all.sessions[at]).filter(is_visible).collect(), 0);
+        }
+        let lines: Vec<_> = all.sessions.iter().filter(is_visible).collect();
+        let units = all.units.iter().filter(|(unit, _)| self.who.units.contains(unit));
+        let shown = u32::try_from(lines.len()).unwrap_or(u32::MAX);
+        (lines, units.map(|(_, totals)| total(totals)).sum::<u32>().saturating_sub(shown))
+    }
+
+    /// The positions of the conversations that an agent has or may pull.
+    fn own(&self, index: &Index) -> BTreeSet<usize> {
+        let Some((name, agent)) = self.account() else { return BTreeSet::new() };
+        let pullable = agent
+            .queues
+            .iter()
+            .filter_map(|queue| index.waiting.get(queue).filter(|_| self.center.allows_pull(name, queue)));
+        pullable.chain(index.assigned.get(name)).flatten().copied().collect()
+    }
+
+    /// The queues that an agent serves; for other callers, all queues of their units.
+    fn queues(&self, index: &Index, queues: &BTreeMap<String, QueueStatus>) -> Vec<QueueRow<'a>> {
+        let all = &*index.overview;
+        let configured = &self.center.queues;
+        let visible: BTreeSet<&'a String> = match self.account().filter(|_| !self.supervises()) {
+            Some((_, agent)) => agent.queues.iter().filter(|name| configured.contains_key(*name)).collect(),
+            None => configured
+                .iter()
+                .filter(|(_, it)| self.who.units.contains(&it.unit))
+                .map(|(name, _)| name)
+                .collect(),
+        };
+        let row = |name: &'a String| {
+            let known = all.queues.get(name).copied().unwrap_or_default();
+            let (staffed, ready) = index.staffing.get(name).copied().unwrap_or_default();
+            // The overview is incomplete while a node does not report.
+            let fallback = queues.get(name).copied().filter(|_| !all.silent.is_empty()).unwrap_or_default();
+            QueueRow {
+                queue: name,
+                waiting: known.count.max(fallback.waiting),
+                longest_since: known.since.map(Moment),
+                staffed: staffed.max(fallback.staffed.into()),
+                ready,
+                wait_s: queues.get(name).and_then(|queue| queue.wait_s),
+            }
+        };
+        visible.into_iter().map(row).collect()
+    }
+
+    /// The visible agents, and how many of them were omitted.
+    fn agents(&self, all: &'a Overview) -> (Vec<AgentRow<'a>>, u32) {
+        if !self.supervises() {
+            return (Vec::from_iter(self.account().map(|own| agent_row(own, all))), 0);
+        }
+        let seen =
+            self.center.agents.iter().filter(|(name, agent)| self.is_self(name) || self.is_colleague(agent));
+        let mut rows: Vec<_> = seen.map(|agent| agent_row(agent, all)).collect();
+        rows.sort_by_key(|row| row.state == AgentRowState::SignedOut);
+        let omitted = rows.len().saturating_sub(AGENTS_MAX);
+        rows.truncate(AGENTS_MAX);
+        (rows, u32::try_from(omitted).unwrap_or(u32::MAX))
+    }
+}
+
+fn agent_state(name: &AgentId, line: Option<&AgentOverview>, all: &Overview) -> AgentRowState {
+    match line {
+        Some(line) if line.is_here && line.is_ready => AgentRowState::Ready,
+        Some(line) if line.is_here => AgentRowState::NotReady,
+        None if all.is_silent_about(name) => AgentRowState::Unknown,
+        Some(_) | None => AgentRowState::SignedOut,
+    }
+}
+
+fn agent_row<'a>((name, agent): (&'a AgentId, &'a Agent), all: &'a Overview) -> AgentRow<'a> {
+    let line = all.agent(name);
+    AgentRow {
+        agent: &name.0,
+        nick: &agent.nick,
+        state: agent_state(name, line, all),
+        reason: line.and_then(|line| line.reason.as_deref()),
+        since: line.and_then(|line| line.since).map(Moment),
+        capacity: line.map_or(agent.capacity, |line| line.capacity),
+        busy: line.map_or(0, |line| line.busy),
+        load: line.map_or(0, AgentOverview::load),
+        skills: &agent.skills,
+    }
+}

@@ -1,0 +1,40 @@
+//! Receives a file from another system's history, under the same rules and scanner as an upload.
+
+use std::sync::Arc;
+
+use axum::body::Body;
+use holdfast_base::masking::Masks;
+use holdfast_base::types::{Audience, MessageId};
+use holdfast_conversation::session::event::Actor;
+use holdfast_outbound::files::Upload;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_shard_api::api::Principal;
+
+use super::upload::{self, NewFile};
+use super::{Admission, store};
+use crate::policy::ApiState;
+
+/// Returns the SHA-256 of the bytes. After an error, the caller discards the copy.
+pub(crate) async fn receive(
+    shared: &Arc<ApiState>,
+    copy: &mut Upload,
+    name: String,
+    bytes: u64,
+    body: Body,
+) -> Result<[u8; 32], Problem> {
+    let who = Principal::of(Actor::System);
+    let session = copy.copy.session;
+    let summary = shared.sessions().summary(who.clone(), session).await?;
+    // The imported event already has the hash of the content.
+    let admission =
+        Admission { is_from_channel: true, masks: Masks::default(), ..Admission::new(shared, &summary) };
+    let id = MessageId(String::new());
+    let file = NewFile { who, session, id, after: None, name, audience: Audience::All, length: Some(bytes) };
+    let mut body = body.into_data_stream();
+    let received = upload::receive(shared, (store(shared)?, copy), (&file, &admission), &mut body).await;
+    if received.is_err() {
+        // A client that is still sending would see a broken connection instead of the reason.
+        shared.runtime.spawn(Box::pin(upload::drain_body(shared.clone(), body)));
+    }
+    Ok(received?.sha256)
+}

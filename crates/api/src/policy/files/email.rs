@@ -1,0 +1,246 @@
+//! Stores the files of a whole email before the one act that shares them all. If the request ends before the
+//! act's outcome is known, the sweep keeps or deletes them.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::body::Body;
+use futures_util::stream;
+use holdfast_base::limits;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::email::CONTENT_BYTES;
+use holdfast_conversation::session::event::{EMAIL_FILES, Notice};
+use holdfast_outbound::files::{FileCopy, Upload};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_store::metrics;
+
+use super::upload::{count, drain_body, plain_name, receive, uploaded};
+use super::{Admission, NewFile, store, text_for_staff};
+use crate::http::multipart::{FilePart, Parser};
+use crate::policy::ApiState;
+
+/// The files of a multipart request, which are read once their conversation is known.
+#[derive(Clone)]
+pub(crate) struct EmailFiles {
+    form: Arc<Form>,
+    /// Whether the first part is `message`, and not `email`.
+    pub is_chat: bool,
+    pub is_on_channel: bool,
+    /// The positions of those that the text displays, counted from 1.
+    pub pictures: Vec<usize>,
+    /// The stored copy, name and size of the files of a response or a forward. They follow the request's own.
+    pub copied: Vec<(FileCopy, String, u64)>,
+}
+
+struct Form {
+    shared: Arc<ApiState>,
+    parser: tokio::sync::Mutex<Parser>,
+    /// The file at which the search for the text fields ended.
+    first: parking_lot::Mutex<Option<FilePart>>,
+}
+
+/// Stored files that no event refers to yet.
+pub(crate) struct Attached {
+    shared: Arc<ApiState>,
+    who: Principal,
+    session: SessionId,
+    admission: Admission,
+    uploads: Vec<Upload>,
+    pub notices: Vec<Notice>,
+}
+
+fn misplaced() -> Problem {
+    Problem::malformed(
+        "email",
+        "The first part must be the text field `email` or `message`, and all others must be files.",
+    )
+}
+
+impl Form {
+    async fn next_file(&self) -> Result<Option<FilePart>, Problem> {
+        let first = self.first.lock().take();
+        if first.is_some() {
+            return Ok(first);
+        }
+        let mut parser = self.parser.lock().await;
+        tokio::select! {
+            part = parser.next_file() => part,
+            () = self.shared.runtime.sleep(Duration::from_millis(limits::UPLOAD_STALLED)) => {
+                Err(Code::UploadIncomplete.into())
+            }
+        }
+    }
+
+    fn content(self: Arc<Self>, part: FilePart) -> Body {
+        Body::from_stream(stream::try_unfold((self, part), |(form, mut part)| async move {
+            let chunk = form.parser.lock().await.chunk(&mut part).await;
+            let chunk = chunk.map_err(|problem| problem.detail.into_owned())?;
+            Ok::<_, String>(chunk.map(|chunk| (chunk, (form, part))))
+        }))
+    }
+}
+
+impl Drop for Form {
+    /// A client that is still sending receives the response only if the server keeps reading.
+    fn drop(&mut self) {
+        if let Some(rest) = self.parser.get_mut().take_rest() {
+            self.shared.runtime.spawn(Box::pin(drain_body(self.shared.clone(), rest)));
+        }
+    }
+}
+
+impl EmailFiles {
+    /// Reads the first part, and none of the files.
+    pub async fn read(
+        shared: Arc<ApiState>,
+        boundary: String,
+        body: Body,
+    ) -> Result<(String, Self), Problem> {
+        let parser = tokio::sync::Mutex::new(Parser::new(&boundary, body));
+        let form = Arc::new(Form { shared, parser, first: parking_lot::Mutex::new(None) });
+        let first = form.next_file().await?;
+        *form.first.lock() = first;
+        let mut fields = std::mem::take(&mut form.parser.lock().await.fields);
+        match fields.pop() {
+            Some((name, json)) if matches!(name.as_str(), "email" | "message") && fields.is_empty() => {
+                let is_chat = name == "message";
+                Ok((
+                    json,
+                    Self { form, is_chat, is_on_channel: true, pictures: Vec::new(), copied: Vec::new() },
+                ))
+            }
+            _ => Err(misplaced()),
+        }
+    }
+
+    /// Whether the request has files of its own that are still unread.
+    pub fn is_uploading(&self) -> bool {
+        self.form.first.lock().is_some()
+    }
+
+    /// Stores and scans all files under the rules of a service, or none.
+    pub async fn store(
+        &self,
+        who: &Principal,
+        session: SessionId,
+        service: &str,
+    ) -> Result<Attached, Problem> {
+        let shared = self.form.shared.clone();
+        let admission = Admission::of_service(&shared, service, self.is_on_channel);
+        let mut attached = Attached {
+            shared,
+            who: who.clone(),
+            session,
+            admission,
+            uploads: Vec::new(),
+            notices: Vec::new(),
+        };
+        if let Err(problem) = self.receive_all(&mut attached).await {
+            attached.discard().await;
+            return Err(problem);
+        }
+        Ok(attached)
+    }
+
+    async fn receive_all(&self, attached: &mut Attached) -> Result<(), Problem> {
+        while let Some(part) = self.form.next_file().await? {
+            let name = part.name().to_owned();
+            attached.add(name, None, self.form.clone().content(part)).await?;
+        }
+        if !self.form.parser.lock().await.fields.is_empty() {
+            return Err(misplaced());
+        }
+        for (copy, name, bytes) in self.copied.clone() {
+            // The file leaves the system, so it is cleaned whatever its type.
+            let content = text_for_staff(store(&self.form.shared)?.clone(), copy, (0, bytes), bytes);
+            attached.add(name, Some(bytes), content).await?;
+        }
+        if self.is_chat { Ok(()) } else { self.check(&attached.notices) }
+    }
+
+    fn check(&self, notices: &[Notice]) -> Result<(), Problem> {
+        let is_picture = |position: &usize| {
+            let notice = position.checked_sub(1).and_then(|index| notices.get(index));
+            matches!(notice, Some(Notice::File { mime, .. }) if mime.starts_with("image/"))
+        };
+        if !self.pictures.iter().all(is_picture) {
+            return Err(Problem::malformed("text", "Each `file:N` in `text` must name an attached picture."));
+        }
+        let size = |notice: &Notice| if let Notice::File { bytes, .. } = notice { *bytes } else { 0 };
+        let limit = u64::from(CONTENT_BYTES);
+        let can_link = self.form.shared.center().public_url().is_some_and(|url| !url.is_empty());
+        if !can_link && notices.iter().map(size).sum::<u64>() > limit {
+            let detail = "The files are too large for one email. Sending them as links needs `public_url`.";
+            return Err(Problem { limit: Some(limit), ..Problem::field(Code::FileTooLarge, "file", detail) });
+        }
+        Ok(())
+    }
+}
+
+impl Attached {
+    async fn add(&mut self, name: String, length: Option<u64>, body: Body) -> Result<(), Problem> {
+        let position = self.notices.len() + 1;
+        if position > EMAIL_FILES {
+            return Err(Problem::malformed("file", "A message may have at most 32 files."));
+        }
+        self.receive(name, length, body).await.map_err(|problem| {
+            count(&problem);
+            Problem { field: Some(format!("file.{position}").into()), ..problem }
+        })
+    }
+
+    async fn receive(&mut self, name: String, length: Option<u64>, body: Body) -> Result<(), Problem> {
+        let (who, session, id) = (self.who.clone(), self.session, MessageId(String::new()));
+        let name = plain_name(&name)?;
+        let file = NewFile { who, session, id, after: None, name, audience: Audience::All, length };
+        let files = store(&self.shared)?;
+        let slot = files.slots.acquire(session, true);
+        let _slot = slot.ok_or_else(|| Problem::retry_after(Code::Busy, limits::REPEAT_AFTER))?;
+        let mut upload = files.begin(session).await?;
+        let mut body = body.into_data_stream();
+        let result = receive(&self.shared, (files, &mut upload), (&file, &self.admission), &mut body).await;
+        let key = upload.copy.key;
+        self.uploads.push(upload);
+        let received = result?;
+        let id = FileId { key, sha256: received.sha256, scanned: received.scanned };
+        self.notices.push(received.notice(id, file.name));
+        Ok(())
+    }
+
+    /// Keeps the files if the act's events refer to them, and deletes them if no event ever will.
+    pub async fn settle(self, result: &Result<Receipt, RequestError>) {
+        let Some(key) = self.uploads.first().map(|upload| upload.copy.key) else { return };
+        let is_shared = match result {
+            Ok(receipt) if !receipt.repeated => Some(true),
+            // After a failover, the stored email may be this request's own first attempt.
+            Ok(receipt) => first_file(&self.shared, self.who.clone(), self.session, receipt.seq)
+                .await
+                .map(|it| it.key == key),
+            Err(RequestError::Refused(refusal)) if !matches!(refusal, Refusal::Stale { .. }) => Some(false),
+            Err(_) => None,
+        };
+        if is_shared == Some(false) {
+            self.discard().await;
+        } else if is_shared == Some(true) {
+            for upload in self.uploads {
+                metrics::files().taken.inc();
+                self.shared.runtime.spawn(Box::pin(upload.keep(self.admission.rules.keep)));
+            }
+        }
+    }
+
+    async fn discard(self) {
+        for upload in self.uploads {
+            upload.discard().await;
+        }
+    }
+}
+
+/// The first file of the email that starts with this event.
+async fn first_file(shared: &ApiState, who: Principal, session: SessionId, email: Seq) -> Option<FileId> {
+    let page = shared.sessions().page(who, session, Seq(email.0.saturating_sub(1)), 2).await.ok()?;
+    page.events.iter().find_map(|event| uploaded(event))
+}

@@ -1,0 +1,45 @@
+//! Deletes the copies of a deleted file in the forwards of its customer's conversations.
+
+use holdfast_base::types::SessionId;
+use holdfast_outbound::decisions::Decision;
+use holdfast_outbound::files::FileCopy;
+use holdfast_outbound::json::errors::conversions::unavailable;
+use holdfast_outbound::json::errors::{Code, Problem};
+
+use super::serve::{Shared, repeat_removal};
+use crate::policy::{ApiState, Redactable};
+
+/// A legal hold keeps them. A copy has the file's hash or, if staff sent it with its tokens overwritten, its
+/// name and size.
+pub(crate) async fn remove_copies(
+    shared: &ApiState,
+    session: SessionId,
+    file: &Shared,
+) -> Result<(), Problem> {
+    for forward in Redactable::forwards_of(shared, session).await? {
+        if forward.ended_before(file.at) || forward.is_held(shared).await? {
+            continue;
+        }
+        let scan = match forward.scan().await {
+            Err(problem) if problem.code == Code::SessionErased => continue,
+            scan => scan?,
+        };
+        let mut copies = Vec::new();
+        let visits = scan.for_each(|event| {
+            let is_sent = event.what.meta().is_none_or(|meta| meta.provider_id.is_none());
+            let is_copy = |it: &Shared| {
+                it.id.sha256 == file.id.sha256 || is_sent && (&it.name, it.bytes) == (&file.name, file.bytes)
+            };
+            copies.extend(Shared::of(event).filter(is_copy).map(|copy| (event.seq, copy.id.key)));
+        });
+        visits.await.map_err(unavailable)?;
+        let session = forward.session();
+        for (seq, key) in copies {
+            repeat_removal(shared, forward.who().clone(), FileCopy { session, key }, seq).await?;
+            if let Some(log) = shared.decisions.get() {
+                log.record(&Decision::FileRemoved { session, seq, key }).await;
+            }
+        }
+    }
+    Ok(())
+}

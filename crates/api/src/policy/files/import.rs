@@ -1,0 +1,162 @@
+//! Stores a file that was downloaded from a messaging provider, under the same rules and scanner as an upload.
+
+use std::sync::{Arc, Weak};
+
+use axum::body::Body;
+use holdfast_base::limits;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, MessageId, Seq, Time};
+use holdfast_conversation::session::email;
+use holdfast_conversation::session::event::{Actor, AttachmentFailure, AttachmentStored, EventKind};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_outbound::files::kind::served_as;
+use holdfast_outbound::files::{FileCopy, Upload};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::channels::{FileHost, ImportError, IncomingFile};
+use holdfast_shard_api::api::outbound::Download;
+use holdfast_shard_api::api::{Principal, RequestError, Wait};
+use holdfast_store::metrics;
+
+use super::serve::short;
+use super::upload::{NewFile, Received, count, receive, submit_notice, uploaded};
+use super::{Admission, store};
+use crate::auth::token::{Claim, SharedFile};
+use crate::policy::ApiState;
+
+/// Gives channels the file handling of this node.
+pub struct ChannelFiles(pub Weak<ApiState>);
+
+impl FileHost for ChannelFiles {
+    fn link(&self, copy: FileCopy, (name, mime, bytes): (&str, &str, u64), expires: Time) -> Option<String> {
+        let FileCopy { session, key } = copy;
+        let name = short(name);
+        let mime = mime.to_owned();
+        let claim = Claim::File(SharedFile { session, key, bytes, mime, name, grant: None, through: None });
+        Some(format!("/v1/files/{}", self.0.upgrade()?.signer.seal(&claim, expires)))
+    }
+
+    fn import(&self, download: &Download, file: IncomingFile) -> Wait<Result<(), ImportError>> {
+        let shared = self.0.upgrade();
+        let download = download.clone();
+        Box::pin(async move {
+            let shared = shared.ok_or_else(|| ImportError::Temporary("the node is stopping".to_owned()))?;
+            import(&shared, &download, file).await.map_err(classify)
+        })
+    }
+}
+
+async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingFile) -> Result<(), Problem> {
+    let files = store(shared)?;
+    let summary = shared.sessions().summary(Principal::of(Actor::System), download.session).await?;
+    let mut admission = Admission { is_from_channel: true, ..Admission::new(shared, &summary) };
+    admission.rules = email::file_rules(admission.rules, &download.media);
+    let given_name = incoming.name.as_deref().and_then(plain_name);
+    let file = NewFile {
+        who: Principal::of(download.sender.clone()),
+        session: download.session,
+        id: MessageId(format!("attachment-{:032x}", shared.runtime.random())),
+        after: None,
+        name: given_name.clone().unwrap_or_default(),
+        audience: Audience::All,
+        length: None,
+    };
+    admission.admit(&file, incoming.size.unwrap_or(0))?;
+    let mut upload = files.begin(download.session).await?;
+    let mut body = Body::from_stream(incoming.chunks).into_data_stream();
+    let Received { bytes, mime, sha256, scanned, .. } =
+        match receive(shared, (files, &mut upload), (&file, &admission), &mut body).await {
+            Ok(received) => received,
+            Err(problem) => {
+                upload.discard().await;
+                return Err(problem);
+            }
+        };
+    let stored = AttachmentStored {
+        attachment: download.attachment,
+        file: FileId { key: upload.copy.key, sha256, scanned }.to_string(),
+        name: given_name.unwrap_or_else(|| format!("{}.{}", incoming.kind, extension(mime))),
+        bytes,
+        mime: mime.to_owned(),
+    };
+    let file = NewFile { who: Principal::of(Actor::System), ..file };
+    complete(shared, &file, stored, upload, admission.rules.keep).await
+}
+
+/// Reports the stored file to the conversation. If it remains unknown whether the conversation refers to this
+/// copy of the file, a later sweep keeps or deletes the copy.
+async fn complete(
+    shared: &Arc<ApiState>,
+    file: &NewFile,
+    stored: AttachmentStored,
+    upload: Upload,
+    keep: Option<u64>,
+) -> Result<(), Problem> {
+    let act = Act::AttachmentStored(Box::new(stored));
+    let request = ActRequest { by: Actor::System, id: file.id.clone(), after: None, act };
+    let seq = match submit_notice(shared, file, request).await {
+        Ok(receipt) => receipt.seq,
+        Err(RequestError::Refused(Refusal::Stopped)) => return Ok(()),
+        Err(RequestError::Refused(Refusal::Erased)) => {
+            upload.discard().await;
+            return Ok(());
+        }
+        Err(error) => return Err(error.into()),
+    };
+    let page = shared.sessions().page(file.who.clone(), file.session, Seq(seq.0.saturating_sub(1)), 1).await;
+    let Some(event) = page.ok().and_then(|page| page.events.into_iter().next()) else { return Ok(()) };
+    if uploaded(&event).is_some_and(|id| id.key == upload.copy.key) {
+        metrics::files().taken.inc();
+        upload.keep(keep).await;
+    } else if matches!(event.what, EventKind::AttachmentFailed(_)) && event.id.as_ref() == Some(&file.id) {
+        upload.discard().await;
+    }
+    Ok(())
+}
+
+fn classify(problem: Problem) -> ImportError {
+    count(&problem);
+    if let (Code::FileTooLarge, Some(limit)) = (problem.code, problem.limit) {
+        return ImportError::TooLarge(limit);
+    }
+    ImportError::Rejected(match problem.code {
+        Code::FileTooLarge | Code::FilesFull => AttachmentFailure::TooLarge,
+        Code::FileType => AttachmentFailure::Type,
+        Code::FileInfected => AttachmentFailure::Infected,
+        Code::FilesDisabled | Code::NoFileStore | Code::NoAgentYet | Code::TooManyFiles => {
+            AttachmentFailure::NotAllowed
+        }
+        Code::UploadIncomplete => return ImportError::Temporary("the download was interrupted".to_owned()),
+        code if code.spec().status >= 500 => return ImportError::Temporary(problem.detail.into_owned()),
+        _ => return ImportError::Failed(problem.detail.into_owned()),
+    })
+}
+
+/// The last part of a path, without control characters and within the limit; `None` if nothing is left.
+fn plain_name(name: &str) -> Option<String> {
+    let characters: Vec<char> =
+        name.rsplit(['/', '\\']).next()?.chars().filter(|c| !c.is_control()).collect();
+    // Keeps the end of the name, which has the extension.
+    let name: String = characters[characters.len().saturating_sub(limits::NAME_CHARS)..].iter().collect();
+    Some(name.trim().to_owned()).filter(|name| name.chars().any(|c| c != '.'))
+}
+
+/// The extension for a file that has no name, such as a photo or a voice note.
+fn extension(mime: &str) -> &str {
+    match served_as(mime) {
+        "image/jpeg" => "jpg",
+        "audio/mpeg" => "mp3",
+        "audio/mp4" => "m4a",
+        "video/quicktime" => "mov",
+        "video/3gpp" => "3gp",
+        "text/plain" => "txt",
+        other => {
+            let subtype = other.rsplit('/').next().unwrap_or_default().trim_start_matches("x-");
+            if subtype.len() <= 4 && subtype.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
+                subtype
+            } else {
+                "bin"
+            }
+        }
+    }
+}

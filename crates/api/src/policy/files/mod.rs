@@ -1,0 +1,129 @@
+//! Handles files for the public routes, the staff routes and other interfaces. The right to upload is checked
+//! before the first byte is read. The session's owner repeats that check after the whole file has arrived. A
+//! caller who may see a file's event may also download the file.
+
+mod contents;
+pub(crate) mod converted;
+pub(crate) mod email;
+mod forwards;
+pub mod import;
+mod masking;
+pub mod relay;
+mod renewal;
+mod serve;
+mod upload;
+
+use std::sync::Arc;
+
+use holdfast_base::masking::Masks;
+use holdfast_base::types::{Role, SessionId};
+use holdfast_config::center::{FileRules, FilesSent};
+use holdfast_conversation::session::RecordState;
+use holdfast_outbound::files::Files;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::{Principal, Summary};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::ApiState;
+
+pub(crate) use forwards::remove_copies;
+pub use serve::repeat_removal;
+pub use serve::{Link, download, link, remove};
+pub(crate) use serve::{Shared, text_for_staff};
+pub use upload::{NewFile, upload};
+pub(crate) use upload::{announced, upload_as_asked};
+
+/// File limits of a conversation, and its customers' usage so far.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct FileLimits {
+    /// Whether uploads are enabled.
+    pub allowed: bool,
+    /// Maximum number of customer uploads.
+    pub count: u32,
+    /// Maximum size of one file, in bytes.
+    pub largest: u64,
+    /// Maximum total size of customer uploads, in bytes.
+    pub together: u64,
+    /// Allowed media types, exact or as a pattern such as `image/*`.
+    pub types: Vec<String>,
+    /// Whether customers can upload only while an agent is present.
+    pub with_agent: bool,
+    /// Number of customer uploads so far, excluding deleted files.
+    pub sent_count: u32,
+    /// Total size of those files, in bytes.
+    pub sent_bytes: u64,
+}
+
+/// The rules and conversation state against which an upload is checked.
+struct Admission {
+    rules: FileRules,
+    /// The service's masks, for a file that is text.
+    masks: Masks,
+    sent: FilesSent,
+    /// Whether the conversation is parked or has an agent whom the customer can see.
+    served: bool,
+    /// Whether the request retries an upload that already succeeded. A retry does not count against the
+    /// quota.
+    repeats: bool,
+    /// Whether the request set `unless_answered`. Such an upload is rejected if a colleague has replied after
+    /// `NewFile::after`, the last event that the sender saw.
+    is_guarded: bool,
+    /// Whether the file arrived on a channel such as email, possibly from a sender who is not a party.
+    is_from_channel: bool,
+}
+
+impl Admission {
+    fn new(shared: &ApiState, summary: &Summary) -> Self {
+        let served = summary.head.parking.is_some()
+            || summary.parties.iter().any(|party| matches!(party.role, Role::Agent | Role::Supervisor));
+        let unused = Self::of_service(shared, &summary.head.service, summary.head.channel.is_some());
+        Self { sent: summary.files, served, ..unused }
+    }
+
+    /// For a conversation that has no files and no agent yet.
+    fn of_service(shared: &ApiState, service: &str, is_on_channel: bool) -> Self {
+        let center = shared.center();
+        let service = center.services.get(service);
+        let configured = service.and_then(|service| service.files.as_ref());
+        let mut rules = FileRules::of(configured, is_on_channel);
+        if let Some(files) = &shared.files {
+            rules.largest = rules.largest.min(files.backend.max_file_size());
+        }
+        let sent = FilesSent::default();
+        let masks = service.map(|service| center.masks_of(service)).unwrap_or_default();
+        Self { rules, masks, sent, served: false, repeats: false, is_guarded: false, is_from_channel: false }
+    }
+}
+
+/// The file store of this process.
+pub(crate) fn store(shared: &ApiState) -> Result<&Files, Problem> {
+    shared.files.as_ref().ok_or_else(|| Code::NoFileStore.into())
+}
+
+/// The conversation's file limits and its usage so far.
+///
+/// # Errors
+/// The session does not exist, or the caller may not read it.
+pub async fn limits(
+    shared: &Arc<ApiState>,
+    who: Principal,
+    session: SessionId,
+) -> Result<FileLimits, Problem> {
+    if let Some(limits) = relay::limits(shared, &who, session).await {
+        return Ok(limits);
+    }
+    let summary = shared.sessions().summary(who, session).await?;
+    let Admission { rules, sent, .. } = Admission::new(shared, &summary);
+    let is_open = matches!(summary.head.state, RecordState::New | RecordState::Open);
+    Ok(FileLimits {
+        allowed: is_open && shared.files.is_some() && rules.count > 0,
+        count: rules.count,
+        largest: rules.largest,
+        together: rules.together,
+        types: rules.types,
+        with_agent: rules.with_agent,
+        sent_count: sent.count,
+        sent_bytes: sent.bytes,
+    })
+}

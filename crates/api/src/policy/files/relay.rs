@@ -1,0 +1,114 @@
+//! An edge has no file store, so it relays file requests to a node. Requests and responses pass through
+//! unchanged. The node checks the token, size and type itself, because edges are not trusted.
+
+use std::sync::Arc;
+
+use axum::body::{Body, to_bytes};
+use axum::extract::{MatchedPath, Request, State};
+use axum::http::{HeaderMap, Method, header};
+use axum::middleware::Next;
+use axum::response::{IntoResponse, Response};
+use futures_util::{StreamExt as _, stream};
+use holdfast_base::limits::{FILE_LINK, WIRE_BYTES};
+use holdfast_base::types::SessionId;
+use holdfast_conversation::session::event::Actor;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::{Principal, Wait};
+use holdfast_store::runtime::mpsc;
+
+use super::FileLimits;
+use super::upload::drain_body;
+use crate::auth::token::Claim;
+use crate::http::forward::without_own;
+use crate::policy::ApiState;
+
+/// Sends file requests to a node.
+pub trait FileRelay: Send + Sync + 'static {
+    /// Sends a request to the routes of [`crate::files_of_edges`] on one node.
+    fn send(&self, request: Request) -> Wait<Result<Response, NotRelayed>>;
+}
+
+/// Why a relayed request has no response.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NotRelayed {
+    /// No node accepted the request. Each node is unreachable or runs a release that does not serve files to
+    /// edges.
+    NoNode,
+    /// A node may have processed the request.
+    Unknown,
+}
+
+/// Middleware for the public routes. Relays file requests, and passes other requests to their handlers.
+pub async fn intercept(
+    State(shared): State<Arc<ApiState>>,
+    route: MatchedPath,
+    request: Request,
+    next: Next,
+) -> Response {
+    // Do not relay a request for the file limits here. The edge must respond to that request even if no node
+    // has a file store.
+    let is_upload = route.as_str().ends_with("/files") && request.method() == Method::POST;
+    if is_upload || route.as_str().contains("/files/") {
+        return forward(&shared, request).await.into_response();
+    }
+    next.run(request).await
+}
+
+/// Relays a request to a node, and returns the node's response.
+///
+/// # Errors
+/// No node responds. The client can retry with the same id.
+pub async fn forward(shared: &Arc<ApiState>, request: Request) -> Result<Response, Problem> {
+    let relay = shared.file_relay.get().ok_or(Code::NoFileStore)?;
+    let mut request = request.map(|body| drained_on_abort(shared, body));
+    for_next_hop(request.headers_mut());
+    let mut response = relay.send(request).await.map_err(|why| match why {
+        NotRelayed::NoNode => Code::NoFileStore,
+        NotRelayed::Unknown => Code::Unknown,
+    })?;
+    for_next_hop(response.headers_mut());
+    Ok(response)
+}
+
+/// Removes the hop-by-hop headers. `Content-Length` is kept, so that a node can reject an oversized upload
+/// before reading it, and a client can detect a truncated download.
+fn for_next_hop(headers: &mut HeaderMap) {
+    let length = headers.remove(header::CONTENT_LENGTH);
+    *headers = without_own(headers);
+    headers.extend(length.map(|length| (header::CONTENT_LENGTH, length)));
+}
+
+/// Wraps a request body for relaying. If the node stops reading the body, a task reads and discards the rest.
+/// The client then receives the node's error instead of a connection reset.
+fn drained_on_abort(shared: &Arc<ApiState>, body: Body) -> Body {
+    let (parts, mut next) = mpsc::channel(1);
+    let own = shared.clone();
+    let mut body = body.into_data_stream();
+    shared.runtime.spawn(Box::pin(async move {
+        let pass_on = async {
+            while let Some(part) = body.next().await {
+                parts.send(part).await.ok()?;
+            }
+            Some(())
+        };
+        let is_whole = tokio::select! {
+            passed = pass_on => passed.is_some(),
+            () = parts.closed() => false,
+        };
+        if !is_whole {
+            drain_body(own, body).await;
+        }
+    }));
+    Body::from_stream(stream::poll_fn(move |context| next.poll_recv(context)))
+}
+
+/// Asks a node for a customer's file limits. Returns `None` if this process is a node or no node responds.
+pub(super) async fn limits(shared: &ApiState, who: &Principal, session: SessionId) -> Option<FileLimits> {
+    let (relay, Actor::Party(party)) = (shared.file_relay.get()?, &who.by) else { return None };
+    let token =
+        shared.signer.seal(&Claim::Customer { session, party: *party }, shared.runtime.now().plus(FILE_LINK));
+    let request = Request::get(format!("/v1/sessions/{session}/files"))
+        .header(header::AUTHORIZATION, format!("Bearer {token}"));
+    let answer = relay.send(request.body(Body::empty()).ok()?).await.ok()?;
+    serde_json::from_slice(&to_bytes(answer.into_body(), WIRE_BYTES).await.ok()?).ok()
+}

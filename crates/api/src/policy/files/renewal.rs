@@ -1,0 +1,65 @@
+//! Sends a new link when somebody opens an expired one that a channel had sent. It goes to the customer's address,
+//! so the old link grants nothing.
+
+use holdfast_base::limits::CHANNEL_FILE_LINK;
+use holdfast_base::types::{Audience, MessageId, Time};
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::email::SUBJECT;
+use holdfast_conversation::session::event::{Actor, StartOnChannel};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_outbound::files::FileCopy;
+use holdfast_shard_api::api::messaging::inbound::ThreadState;
+use holdfast_shard_api::api::{Principal, RequestError};
+
+use crate::auth::token::Claim;
+use crate::policy::ApiState;
+
+/// `Some` if a new link is on its way, or was sent this week. `None` also if the channel permits no message.
+pub(super) async fn send_new_link(shared: &ApiState, token: &str) -> Option<()> {
+    let (Claim::File(file), _) = shared.signer.open(token, Time(0)).ok()? else { return None };
+    let router = shared.channels.get().filter(|_| file.grant.is_none())?.router();
+    let who = Principal::of(Actor::System);
+    let summary = router.summary(who.clone(), file.session).await.ok()?;
+    let (channel, address) = (summary.head.channel.as_deref()?, &summary.staffing.channel.as_ref()?.address);
+    let flags = router.address_flags(channel, address).await.ok()?;
+    let copy = FileCopy { session: file.session, key: file.key };
+    if flags.opted_out || flags.block.is_some() || !shared.files.as_ref()?.is_available(copy).await.ok()? {
+        return None;
+    }
+    let now = shared.runtime.now();
+    let id = MessageId(format!("link {:032x} {}", file.key, now.0 / CHANNEL_FILE_LINK));
+    let link = shared.signer.seal(&Claim::File(file), now.plus(CHANNEL_FILE_LINK));
+    let text = format!("{}/v1/files/{link}", shared.center().public_url()?);
+    let (session, by, act, created) =
+        match router.prepare_thread(channel, address, summary.head.topic()).await.ok()? {
+            ThreadState::Open(session) => (session, Actor::System, Act::say(text, Audience::All), None),
+            ThreadState::Next(next) => {
+                let (mut birth, nick) = (next.birth.clone(), "Customer".to_owned());
+                birth
+                    .data
+                    .extend(summary.data.get(SUBJECT).map(|subject| (SUBJECT.to_owned(), subject.clone())));
+                let start = StartOnChannel {
+                    birth,
+                    nick,
+                    text,
+                    rich: None,
+                    reservation: None,
+                    is_follow_up: false,
+                    email: None,
+                };
+                (
+                    next.session,
+                    Actor::Integration(channel.to_owned()),
+                    Act::StartOnChannel(Box::new(start)),
+                    Some(next),
+                )
+            }
+        };
+    let who = Principal { by: by.clone(), units: vec![summary.head.unit.clone()], ..who };
+    let sent = router.ask(who, session, ActRequest { by, id, after: None, act }).await;
+    if let (Ok(_), Some(created)) = (&sent, created) {
+        // The row is only a shortcut.
+        let _ = router.record_conversation(&created).await;
+    }
+    matches!(sent, Ok(_) | Err(RequestError::Refused(Refusal::IdReused))).then_some(())
+}

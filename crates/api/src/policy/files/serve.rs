@@ -1,0 +1,396 @@
+//! Downloads and deletes files. A caller who may see a file's event gets a short-lived link. The download
+//! requires only that link. Response headers prevent a browser from running a file's scripts.
+
+use std::sync::Arc;
+
+use axum::body::Body;
+use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use holdfast_base::limits;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{MessageId, Seq, SessionId, Time};
+use holdfast_conversation::session::event::{Event, EventKind, Notice};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_outbound::decisions::Decision;
+use holdfast_outbound::files::kind::{is_playable, is_shown, served_as};
+use holdfast_outbound::files::{FileCopy, Files, FilesError};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::{Principal, RequestError};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::forwards::remove_copies;
+use super::renewal::send_new_link;
+use super::store;
+use super::upload::uploaded;
+use crate::auth::grant::Grant;
+use crate::auth::token::{Claim, SharedFile};
+use crate::http::Params;
+use crate::policy::access::guard::guard_response;
+use crate::policy::through::still_holds;
+use crate::policy::{ApiState, Permission, Rights};
+
+/// A short-lived download link.
+#[derive(Clone, Debug, Serialize, ToSchema)]
+pub struct Link {
+    /// A path on this listener, valid on every node.
+    pub url: String,
+    pub expires_at: Moment,
+    pub name: String,
+    /// Media type, detected from the content.
+    pub mime: String,
+    /// Size in bytes.
+    pub bytes: u64,
+    /// Whether it is a picture that a browser may display inline.
+    pub shown: bool,
+    /// Whether it is a recording, such as a voice note, that an `audio` element may play.
+    pub playable: bool,
+    /// Whether the file was scanned for viruses.
+    pub scanned: bool,
+}
+
+/// A file as described by the event that shared it.
+pub(crate) struct Shared {
+    pub id: FileId,
+    pub name: String,
+    pub bytes: u64,
+    pub at: Time,
+    mime: String,
+}
+
+/// The file that an event shares, if the caller may see the event.
+async fn find(shared: &ApiState, who: &Principal, session: SessionId, seq: Seq) -> Result<Shared, Problem> {
+    let before = seq.0.checked_sub(1).ok_or(Code::NoFile)?;
+    let page = match shared.sessions().page(who.clone(), session, Seq(before), 1).await {
+        // There is no such event yet.
+        Err(RequestError::Refused(Refusal::Stale { .. })) => return Err(Code::NoFile.into()),
+        page => page?,
+    };
+    let event = page.events.first().filter(|event| event.seq == seq);
+    event.and_then(|event| Shared::of(event)).ok_or_else(|| Code::NoFile.into())
+}
+
+impl Shared {
+    pub(crate) fn of(event: &Event) -> Option<Self> {
+        let EventKind::Notice(Notice::File { name, bytes, mime, .. }) = &event.what else { return None };
+        Some(Self {
+            id: uploaded(event)?,
+            name: name.clone(),
+            bytes: *bytes,
+            at: event.at,
+            mime: mime.clone(),
+        })
+    }
+}
+
+/// Whether the conversation has an event that records the file's deletion. The content may still exist if the
+/// file store was unavailable during the deletion.
+async fn is_deleted(
+    shared: &ApiState,
+    who: &Principal,
+    session: SessionId,
+    seq: Seq,
+) -> Result<bool, RequestError> {
+    let mut from = seq;
+    loop {
+        let page = shared.sessions().page(who.clone(), session, from, limits::PAGE_EVENTS).await?;
+        let found = page
+            .events
+            .iter()
+            .any(|event| matches!(event.what, EventKind::FileGone { file, .. } if file == seq));
+        if found || !page.more {
+            return Ok(found);
+        }
+        from = page.next;
+    }
+}
+
+/// Creates a download link for a caller who may see the event that shared the file. A staff member's link
+/// works only while `grant` is valid. `through` can name another conversation that gives the staff member
+/// access to `session`. The link then works only while the staff member handles that other conversation.
+pub async fn link(
+    shared: &Arc<ApiState>,
+    who: Principal,
+    session: SessionId,
+    seq: Seq,
+    grant: Option<Box<Grant>>,
+    through: Option<SessionId>,
+) -> Result<Link, Problem> {
+    let files = store(shared)?;
+    let Shared { id, name, bytes, mime, .. } = find(shared, &who, session, seq).await?;
+    let copy = FileCopy { session, key: id.key };
+    if is_deleted(shared, &who, session, seq).await? || !files.is_available(copy).await? {
+        return Err(Code::FileGone.into());
+    }
+    let expires = shared.runtime.now().plus(limits::FILE_LINK);
+    let claim = Claim::File(SharedFile {
+        session,
+        key: id.key,
+        bytes,
+        mime: mime.clone(),
+        name: short(&name),
+        grant,
+        through,
+    });
+    Ok(Link {
+        url: format!("/v1/files/{}", shared.signer.seal(&claim, expires)),
+        expires_at: Moment(expires),
+        shown: is_shown(&mime),
+        playable: is_playable(&mime),
+        scanned: id.scanned,
+        name,
+        mime,
+        bytes,
+    })
+}
+
+/// Truncates a file name to fit in a download link, but keeps its extension.
+pub(super) fn short(name: &str) -> String {
+    const MOST: usize = 400;
+    if name.len() <= MOST {
+        return name.to_owned();
+    }
+    let ending =
+        name.rfind('.').map(|at| &name[at..]).filter(|ending| ending.len() <= 16).unwrap_or_default();
+    let mut begin = String::new();
+    for letter in name.chars() {
+        if begin.len() + letter.len_utf8() + ending.len() > MOST {
+            break;
+        }
+        begin.push(letter);
+    }
+    begin + ending
+}
+
+/// Serves a file, or a range of it.
+///
+/// # Errors
+/// The link is invalid or has expired, or the file is deleted.
+pub async fn download(
+    shared: &Arc<ApiState>,
+    token: &str,
+    headers: &HeaderMap,
+    params: &Params,
+) -> Result<Response, Problem> {
+    let files = store(shared)?;
+    let Some(file) = open_link(shared, token) else {
+        let detail = "This link has expired. We have sent you a new one.";
+        let renewed = Box::pin(send_new_link(shared, token)).await;
+        return Err(renewed.map_or_else(
+            || Code::LinkExpired.into(),
+            |()| Problem { detail: detail.into(), ..Code::LinkExpired.into() },
+        ));
+    };
+    check_through(shared, &file).await?;
+    let range = headers.get(header::RANGE).and_then(|range| range.to_str().ok());
+    let range = range.and_then(|range| wanted(range, file.bytes));
+    let (from, to) = match range {
+        None => (0, file.bytes),
+        Some(Some(range)) => range,
+        Some(None) => {
+            let size = format!("bytes */{}", file.bytes);
+            return Ok((StatusCode::RANGE_NOT_SATISFIABLE, [(header::CONTENT_RANGE, size)]).into_response());
+        }
+    };
+    let copy = FileCopy { session: file.session, key: file.key };
+    if !files.is_available(copy).await? {
+        return Err(Code::FileGone.into());
+    }
+    let may_have_links = holdfast_mail::credentials::may_occur_in_type(&file.mime);
+    let mut response = Response::new(if may_have_links && file.grant.is_some() {
+        text_for_staff(files.clone(), copy, (from, to), file.bytes)
+    } else {
+        Body::from_stream(files.read(copy, (from, to)))
+    });
+    if range.is_some() {
+        *response.status_mut() = StatusCode::PARTIAL_CONTENT;
+        let part = format!("bytes {from}-{}/{}", to - 1, file.bytes);
+        response.headers_mut().insert(header::CONTENT_RANGE, text(&part));
+    }
+    let in_place = is_shown(&file.mime) && params.text("download").is_none();
+    response.headers_mut().insert(header::CONTENT_LENGTH, HeaderValue::from(to - from));
+    describe(response.headers_mut(), &file, in_place);
+    Ok(match file.grant {
+        Some(grant) => guard_response(shared, *grant, response),
+        None => response,
+    })
+}
+
+/// Streams a byte range of a text file, and overwrites private links, such as a customer's resume link. Each
+/// block is read with a margin on both sides to find links that cross the block's boundaries. Otherwise a
+/// caller could reassemble a link by requesting small ranges.
+pub(crate) fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64), size: u64) -> Body {
+    const BLOCK_BYTES: usize = 1 << 20;
+    const MARGIN_BYTES: u64 = 4096;
+    Body::from_stream(stream::iter((from..to).step_by(BLOCK_BYTES)).then(move |start| {
+        let first = start.saturating_sub(MARGIN_BYTES);
+        let end = to.min(start + BLOCK_BYTES as u64);
+        let pieces = files.read(copy, (first, size.min(end + MARGIN_BYTES)));
+        let files = files.clone();
+        async move {
+            let mut block = files.without_links(pieces.try_collect::<Vec<_>>().await?.concat()).await?;
+            block.truncate((end - first) as usize);
+            Ok::<_, FilesError>(block.split_off(block.len().min((start - first) as usize)))
+        }
+    }))
+}
+
+/// Returns the file that a link refers to. Returns `None` if the link is invalid, has expired, or belongs to
+/// a staff member who has lost access.
+fn open_link(shared: &ApiState, token: &str) -> Option<SharedFile> {
+    let (Claim::File(file), _) = shared.signer.open(token, shared.runtime.patient()).ok()? else {
+        return None;
+    };
+    file.grant.as_ref().is_none_or(|grant| grant.check(shared).is_ok()).then_some(file)
+}
+
+/// Rejects a link if the agent no longer handles `file.through`, the conversation that gave the agent access
+/// to the file.
+async fn check_through(shared: &ApiState, file: &SharedFile) -> Result<(), Problem> {
+    let (Some(grant), Some(through)) = (&file.grant, file.through) else { return Ok(()) };
+    let who = grant.holder.who(shared).ok_or(Code::LinkExpired)?;
+    if still_holds(shared, &who, through).await? { Ok(()) } else { Err(Code::LinkExpired.into()) }
+}
+
+fn describe(headers: &mut HeaderMap, file: &SharedFile, in_place: bool) {
+    headers.insert(header::CONTENT_TYPE, text(served_as(&file.mime)));
+    headers.insert(header::CONTENT_DISPOSITION, text(&disposition(&file.name, in_place)));
+    headers.insert(header::ACCEPT_RANGES, HeaderValue::from_static("bytes"));
+    headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("private, max-age=300"));
+    // Even if a browser renders the file, the content can neither run scripts nor make requests.
+    headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static("sandbox; default-src 'none'"));
+}
+
+fn text(value: &str) -> HeaderValue {
+    HeaderValue::from_str(value).unwrap_or(HeaderValue::from_static("application/octet-stream"))
+}
+
+/// Parses a `Range` header with a single byte range. Returns `None` for an unsupported header, and the caller
+/// then serves the whole file. Returns `Some(None)` if the range is outside the file.
+fn wanted(range: &str, size: u64) -> Option<Option<(u64, u64)>> {
+    let (from, to) = range.trim().strip_prefix("bytes=")?.split_once('-')?;
+    let number = |text: &str| text.trim().parse::<u64>().ok();
+    let range = match (from.trim(), to.trim()) {
+        ("", last) => (size.saturating_sub(number(last)?), size),
+        (from, "") => (number(from)?, size),
+        (from, to) => (number(from)?, number(to)?.saturating_add(1).min(size)),
+    };
+    Some((range.0 < range.1).then_some(range))
+}
+
+/// The `Content-Disposition` header, with the name in ASCII for old clients and in UTF-8 (RFC 6266).
+fn disposition(name: &str, in_place: bool) -> String {
+    let how = if in_place { "inline" } else { "attachment" };
+    let plain: String = name
+        .chars()
+        .map(|c| if c == ' ' || (c.is_ascii_graphic() && !"\"\\/%".contains(c)) { c } else { '_' })
+        .collect();
+    let whole: String = name
+        .bytes()
+        .map(|b| {
+            if b.is_ascii_alphanumeric() || b"-._~".contains(&b) {
+                char::from(b).to_string()
+            } else {
+                format!("%{b:02X}")
+            }
+        })
+        .collect();
+    format!("{how}; filename=\"{plain}\"; filename*=UTF-8''{whole}")
+}
+
+/// Records a file's deletion in the conversation, and then deletes the content and its forwarded copies.
+///
+/// # Errors
+/// The caller lacks permission, or the outcome is unknown. The client can retry after an unknown outcome.
+pub async fn remove(
+    shared: &Arc<ApiState>,
+    who: Principal,
+    session: SessionId,
+    (seq, id): (Seq, MessageId),
+) -> Result<(), Problem> {
+    let files = store(shared)?;
+    let file = find(shared, &who, session, seq).await?;
+    let copy = FileCopy { session, key: file.id.key };
+    // First record the file in the file store's ledger. If this process stops midway, a background sweep
+    // finds the entry and checks whether to delete the file.
+    let noted = files.note(copy).await?;
+    let ask = ActRequest { by: who.by.clone(), id, after: None, act: Act::RemoveFile { file: seq } };
+    match shared.sessions().ask(who.clone(), session, ask).await {
+        Ok(_) => {}
+        // A stopped conversation accepts no events, but a supervisor may still delete its files.
+        Err(RequestError::Refused(Refusal::Stopped))
+            if Rights::at_least(&who).may(Permission::DeleteOldFiles) => {}
+        // An earlier request deleted the file, or recorded the deletion and then failed.
+        Err(RequestError::Refused(Refusal::NoFile))
+            if is_deleted(shared, &who, session, seq).await? || !files.is_available(copy).await? => {}
+        Err(error) => return Err(error.into()),
+    }
+    if let Some(log) = shared.decisions.get() {
+        log.record(&Decision::FileRemoved { session, seq, key: copy.key }).await;
+    }
+    files.retire(&noted, shared.runtime.now()).await?;
+    Box::pin(remove_copies(shared, session, &file)).await
+}
+
+/// Repeats a file deletion in a forward, or from the decision log after a restore. The restored conversation
+/// may lack the file, or have a different file at `seq`.
+pub async fn repeat_removal(
+    shared: &ApiState,
+    who: Principal,
+    copy: FileCopy,
+    seq: Seq,
+) -> Result<(), Problem> {
+    let Some(files) = &shared.files else { return Ok(()) };
+    let is_shared = match find(shared, &who, copy.session, seq).await {
+        Ok(file) => file.id.key == copy.key,
+        Err(problem) if problem.code == Code::NoFile => false,
+        Err(problem) => return Err(problem),
+    };
+    let noted = files.note(copy).await?;
+    if is_shared {
+        let act = Act::RemoveFile { file: seq };
+        let request = ActRequest { by: who.by.clone(), id: shared.draw_id(), after: None, act };
+        match shared.sessions().ask(who, copy.session, request).await {
+            Ok(_) | Err(RequestError::Refused(Refusal::Stopped | Refusal::NoFile)) => {}
+            Err(error) => return Err(error.into()),
+        }
+    }
+    Ok(files.retire(&noted, shared.runtime.now()).await?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn range_headers_of_browsers_and_players_are_parsed() {
+        for (range, read) in [
+            ("bytes=0-", Some(Some((0, 100)))),
+            ("bytes=10-19", Some(Some((10, 20)))),
+            ("bytes=90-400", Some(Some((90, 100)))),
+            ("bytes=-5", Some(Some((95, 100)))),
+            ("bytes=-500", Some(Some((0, 100)))),
+            ("bytes=100-", Some(None)),
+            ("bytes=9-3", Some(None)),
+            ("bytes=0-1,5-6", None),
+            ("lines=1-2", None),
+        ] {
+            assert_eq!(wanted(range, 100), read, "{range}");
+        }
+    }
+
+    #[test]
+    fn a_file_name_is_escaped_in_its_header() {
+        let header = disposition("Rechnung \"März\"\r\nX: 1.pdf", false);
+        assert_eq!(
+            header,
+            "attachment; filename=\"Rechnung _M_rz___X: 1.pdf\"; filename*=UTF-8''Rechnung%20%22M%C3%A4rz%22%0D%0AX%3A%201.pdf"
+        );
+        assert!(HeaderValue::from_str(&header).is_ok());
+        assert_eq!(short(&("ä".repeat(255) + ".jpeg")).len(), 399);
+        assert!(short(&("ä".repeat(255) + ".jpeg")).ends_with("ä.jpeg"));
+    }
+}

@@ -1,0 +1,488 @@
+//! Streams an upload to the file store and the virus scanner, without holding the whole file in memory. The
+//! file appears in the conversation only after the upload is complete and has passed all checks.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use aws_lc_rs::digest::{Context, SHA256};
+use axum::body::{Body, BodyDataStream, Bytes};
+use futures_util::StreamExt as _;
+use holdfast_base::limits;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
+use holdfast_config::center::{FileRefusal, Scan as Wanted};
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::{RecordState, UPLOAD_REPORT_EVERY};
+use holdfast_mail::Contents;
+use holdfast_outbound::files::kind::Detector;
+use holdfast_outbound::files::scanner::{Scan, ScannerAway, Verdict};
+use holdfast_outbound::files::slots::Slot;
+use holdfast_outbound::files::{Files, Upload};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_store::metrics;
+use holdfast_store::runtime::oneshot;
+
+use super::masking::MaskingBuffer;
+use super::{Admission, contents, store};
+use crate::http::Params;
+use crate::policy::ApiState;
+
+/// A request to upload a file.
+#[derive(Clone, Debug)]
+pub struct NewFile {
+    /// The sender.
+    pub who: Principal,
+    /// The conversation that receives the file.
+    pub session: SessionId,
+    /// The idempotency id of the file's message.
+    pub id: MessageId,
+    /// The sequence number of the last event that the sender saw.
+    pub after: Option<u64>,
+    /// The file name that the client supplied.
+    pub name: String,
+    /// Who may see the file.
+    pub audience: Audience,
+    /// The size in bytes, if the client declared it.
+    pub length: Option<u64>,
+}
+
+/// The properties of a completely received file.
+pub(super) struct Received {
+    pub(super) bytes: u64,
+    pub(super) mime: &'static str,
+    pub(super) sha256: [u8; 32],
+    pub(super) scanned: bool,
+    /// The file's first bytes.
+    pub(super) start: Vec<u8>,
+}
+
+impl Received {
+    pub(super) fn notice(&self, id: FileId, name: String) -> Notice {
+        Notice::File { file: id.to_string(), name, bytes: self.bytes, mime: self.mime.to_owned(), meta: None }
+    }
+}
+
+/// Stores a file and shares it in the conversation. The upload runs to completion even if the request is
+/// canceled. A file of unknown length has at least `at_least` bytes.
+///
+/// # Errors
+/// The file fails a check, or the outcome is unknown. Checks run as early as possible, so a file can be
+/// rejected before it is fully received. If the outcome is unknown, the client can retry with the same id.
+pub async fn upload(
+    shared: &Arc<ApiState>,
+    file: NewFile,
+    at_least: u64,
+    body: Body,
+) -> Result<Receipt, Problem> {
+    run(shared, file, at_least, false, body).await
+}
+
+/// Like [`upload`], but also reads the query parameter `unless_answered`. The value `true` makes the upload
+/// fail when a colleague has replied after the event `file.after`.
+pub(crate) async fn upload_as_asked(
+    shared: &Arc<ApiState>,
+    file: NewFile,
+    params: &Params,
+    body: Body,
+) -> Result<Receipt, Problem> {
+    const GUARD: &str = "unless_answered";
+    let is_guarded = params.choice(GUARD, &[("true", true), ("false", false)])? == Some(true);
+    if is_guarded && file.audience != Audience::All {
+        return Err(Problem::field(Code::Malformed, GUARD, "`unless_answered` requires the audience `all`."));
+    }
+    run(shared, file, 0, is_guarded, body).await
+}
+
+async fn run(
+    shared: &Arc<ApiState>,
+    mut file: NewFile,
+    at_least: u64,
+    is_guarded: bool,
+    body: Body,
+) -> Result<Receipt, Problem> {
+    let mut body = body.into_data_stream();
+    let (admission, room) = match admit(shared, &mut file, at_least).await {
+        Ok((admission, room)) => (Admission { is_guarded, ..admission }, room),
+        Err(problem) => {
+            count(&problem);
+            // A client that is still sending receives the response only if the server keeps reading.
+            shared.runtime.spawn(Box::pin(drain_body(shared.clone(), body)));
+            return Err(problem);
+        }
+    };
+    let (done, result) = oneshot::channel();
+    let own = shared.clone();
+    shared.runtime.spawn(Box::pin(async move {
+        let taking = take(&own, &file, &admission, &mut body);
+        let taken = announced(&own, (&file.who, file.session, &file.id), taking).await;
+        match &taken {
+            Ok(_) => metrics::files().taken.inc(),
+            Err(problem) => count(problem),
+        }
+        let refused = taken.is_err();
+        let _ = done.send(taken);
+        drop(room);
+        if refused {
+            drain_body(own, body).await;
+        }
+    }));
+    result.await.unwrap_or_else(|_| Err(Code::Unknown.into()))
+}
+
+/// Receives the files of a staff message, while the owner keeps others from closing the conversation.
+pub(crate) async fn announced<T>(
+    shared: &ApiState,
+    (who, session, message): (&Principal, SessionId, &MessageId),
+    upload: impl Future<Output = T>,
+) -> T {
+    let mut upload = Box::pin(upload);
+    if matches!(who.by, Actor::Party(_)) || shared.center().level < 7 {
+        return upload.await;
+    }
+    let report = async |is_running| {
+        let act = Act::Upload { message: message.clone(), is_running };
+        let request = ActRequest { by: who.by.clone(), id: MessageId("upload".into()), after: None, act };
+        // The message itself gets the same error.
+        drop(shared.sessions().ask(who.clone(), session, request).await);
+    };
+    loop {
+        report(true).await;
+        tokio::select! {
+            result = &mut upload => {
+                report(false).await;
+                return result;
+            }
+            () = shared.runtime.sleep(Duration::from_millis(UPLOAD_REPORT_EVERY)) => {}
+        }
+    }
+}
+
+pub(super) fn count(problem: &Problem) {
+    metrics::files().refused.with_label_values(&[problem.code.spec().code]).inc();
+}
+
+/// Reads and discards the rest of a rejected body, for a limited time.
+pub(super) async fn drain_body(shared: Arc<ApiState>, mut body: BodyDataStream) {
+    tokio::select! {
+        () = async { while let Some(Ok(_)) = body.next().await {} } => {}
+        () = shared.runtime.sleep(Duration::from_millis(limits::REFUSED_LISTENS)) => {}
+    }
+}
+
+/// Runs the checks that need no content, and reserves an upload slot.
+async fn admit(
+    shared: &Arc<ApiState>,
+    file: &mut NewFile,
+    at_least: u64,
+) -> Result<(Admission, Slot), Problem> {
+    let files = store(shared)?;
+    file.name = plain_name(&file.name)?;
+    let summary = shared.sessions().summary(file.who.clone(), file.session).await?;
+    let repeats = matches!(file.who.by, Actor::Party(_)) && is_repeat(shared, file, summary.seq).await?;
+    match summary.head.state {
+        _ if repeats => {}
+        RecordState::New | RecordState::Open => {}
+        RecordState::Offline => return Err(Code::SessionClosed.into()),
+        RecordState::Closed => return Err(Code::SessionStopped.into()),
+    }
+    let admission = Admission { repeats, ..Admission::new(shared, &summary) };
+    admission.admit(file, file.length.unwrap_or(at_least))?;
+    let slot = files.slots.acquire(file.session, !matches!(file.who.by, Actor::Party(_)));
+    Ok((admission, slot.ok_or_else(|| Problem::retry_after(Code::Busy, limits::REPEAT_AFTER))?))
+}
+
+/// Rejects a file name that has a `..` component. Keeps only the last component of an absolute path, because
+/// some apps send such paths for photos. These checks protect clients that save a download under this name.
+/// The server never uses the name as a path.
+pub(super) fn plain_name(name: &str) -> Result<String, Problem> {
+    const BETWEEN: [char; 2] = ['/', '\\'];
+    if name.split(BETWEEN).any(|part| part.trim() == "..") {
+        let detail = "The file name is a path that contains `..`. Send only the name, such as `photo.png`.";
+        return Err(Problem::field(Code::Malformed, "name", detail));
+    }
+    let last = name.rsplit(BETWEEN).next().filter(|_| name.trim_start().starts_with(BETWEEN));
+    let name = last.unwrap_or(name);
+    if name.trim().is_empty() || name.chars().count() > limits::NAME_CHARS {
+        let detail = format!("The file name must have 1 to {} characters.", limits::NAME_CHARS);
+        return Err(Problem::field(Code::Malformed, "name", detail));
+    }
+    Ok(name.to_owned())
+}
+
+/// Whether this upload is a retry, which means that the sender recently shared a file under the same message
+/// id. A retry after a lost response must succeed even if the first attempt used up the quota.
+async fn is_repeat(shared: &ApiState, file: &NewFile, last: Seq) -> Result<bool, RequestError> {
+    let from = Seq(last.0.saturating_sub(limits::PAGE_EVENTS as u64));
+    let page = shared.sessions().page(file.who.clone(), file.session, from, limits::PAGE_EVENTS).await?;
+    let mut files = page.events.iter().filter(|event| uploaded(event).is_some());
+    Ok(files.any(|event| event.id.as_ref() == Some(&file.id) && event.by == file.who.by))
+}
+
+impl Admission {
+    pub(super) fn admit(&self, file: &NewFile, bytes: u64) -> Result<(), FileRefusal> {
+        self.rules.admit_size(bytes)?;
+        if matches!(file.who.by, Actor::Party(_)) && !self.repeats {
+            self.rules.admit(self.sent, self.served, bytes)?;
+        }
+        Ok(())
+    }
+}
+
+/// Stores the content, then shares the file in the conversation.
+async fn take(
+    shared: &Arc<ApiState>,
+    file: &NewFile,
+    admission: &Admission,
+    body: &mut BodyDataStream,
+) -> Result<Receipt, Problem> {
+    let files = store(shared)?;
+    let mut upload = files.begin(file.session).await?;
+    let received = match receive(shared, (files, &mut upload), (file, admission), body).await {
+        Ok(received) => received,
+        Err(problem) => {
+            upload.discard().await;
+            return Err(problem);
+        }
+    };
+    share_upload(shared, file, admission, upload, received).await
+}
+
+/// Submits the notice (the event that shares the file). Keeps the uploaded copy if the stored notice refers
+/// to that copy. Discards the copy if the notice was rejected or refers to an earlier upload.
+async fn share_upload(
+    shared: &Arc<ApiState>,
+    file: &NewFile,
+    admission: &Admission,
+    upload: Upload,
+    received: Received,
+) -> Result<Receipt, Problem> {
+    let id = FileId { key: upload.copy.key, sha256: received.sha256, scanned: received.scanned };
+    let notice = received.notice(id, file.name.clone());
+    let by = file.who.by.clone();
+    let after = file.after.map(Seq);
+    let act = if admission.is_guarded {
+        Act::GuardedNotice { notice }
+    } else {
+        Act::Notice { notice, audience: file.audience }
+    };
+    let ask = ActRequest { by, id: file.id.clone(), after, act };
+    let submitted = submit_notice(shared, file, ask).await;
+    match &submitted {
+        // A background task marks the copy as kept, so that the response need not wait.
+        Ok(receipt) if !receipt.repeated => shared.runtime.spawn(Box::pin(upload.keep(admission.rules.keep))),
+        // An event with this message id already exists. Usually an earlier upload created the event, and this
+        // copy is not needed. After a failover, however, the event may come from this request's own first
+        // attempt. Keep this copy if the event names it.
+        Ok(receipt) => match is_named(shared, file, receipt.seq, id).await {
+            Some(true) => upload.keep(admission.rules.keep).await,
+            Some(false) => upload.discard().await,
+            None => {}
+        },
+        Err(RequestError::Refused(refusal)) if !matches!(refusal, Refusal::Stale { .. }) => {
+            upload.discard().await;
+        }
+        // The next owner may still recover the notice. A background sweep later keeps or deletes the copy.
+        Err(_) => {}
+    }
+    Ok(submitted?)
+}
+
+/// Streams the body to the file store while checking its size, type and content, and masking it if it is text.
+pub(super) async fn receive(
+    shared: &Arc<ApiState>,
+    (files, upload): (&Files, &mut Upload),
+    (file, admission): (&NewFile, &Admission),
+    body: &mut BodyDataStream,
+) -> Result<Received, Problem> {
+    let mut scan = Scanned::begin(files, admission.rules.scan).await?;
+    let mut hash = Context::new(&SHA256);
+    let mut bytes = 0;
+    let mut head = Head::default();
+    let is_from_customer = admission.is_from_channel || matches!(file.who.by, Actor::Party(_));
+    // Staff send invoices, whose account number must reach the customer.
+    let masks = admission.masks.clone();
+    let mut buffer = MaskingBuffer::new(if is_from_customer { masks } else { masks.only_cards() });
+    let mut is_complete = false;
+    while !is_complete {
+        let part = next(shared, body).await?;
+        is_complete = part.is_none();
+        if let Some(part) = &part {
+            bytes += part.len() as u64;
+            admission.admit(file, bytes)?;
+            head.see(part, (file, admission))?;
+            scan.feed(part).await?;
+        }
+        if is_complete || bytes >= limits::FILE_HEAD as u64 {
+            head.is_text.get_or_insert_with(|| head.detector.is_text(&file.name));
+        }
+        let masked = buffer.push(shared, part, head.is_text).await?;
+        if !masked.is_empty() {
+            hash.update(&masked);
+            upload.write(masked).await?;
+        }
+    }
+    if bytes == 0 {
+        return Err(Problem::field(Code::Malformed, "file", "The file is empty."));
+    }
+    if file.length.is_some_and(|length| length != bytes) {
+        return Err(Code::UploadIncomplete.into());
+    }
+    let mime = head.mime((file, admission))?;
+    let scanned = scan.passed(shared).await?;
+    upload.finish().await?;
+    let mut sha256 = [0; 32];
+    sha256.copy_from_slice(hash.finish().as_ref());
+    let received = Received { bytes, mime, sha256, scanned, start: head.start };
+    // Staff uploads skip the content check, so that staff can forward files that they received elsewhere.
+    if is_from_customer {
+        contents::check(shared, upload.copy, &file.name, &received, &admission.rules).await?;
+    }
+    Ok(received)
+}
+
+/// Detects the media type of a file while the file is being received.
+#[derive(Default)]
+struct Head {
+    detector: Detector,
+    mime: Option<&'static str>,
+    is_text: Option<bool>,
+    start: Vec<u8>,
+}
+
+impl Head {
+    /// Inspects the next chunk. Rejects the file as soon as its type is known and is not allowed.
+    fn see(&mut self, part: &[u8], of: (&NewFile, &Admission)) -> Result<(), Problem> {
+        self.detector.push(part);
+        self.start.extend(part.iter().take(Contents::START_BYTES - self.start.len()));
+        if self.detector.has_enough() {
+            self.mime(of)?;
+        }
+        Ok(())
+    }
+
+    fn mime(&mut self, (file, admission): (&NewFile, &Admission)) -> Result<&'static str, Problem> {
+        if self.mime.is_none() {
+            let mut types = self.detector.media_types(&file.name).into_iter();
+            self.mime = types.find(|mime| admission.rules.admit_type(mime).is_ok());
+        }
+        self.mime.ok_or_else(|| FileRefusal::Type.into())
+    }
+}
+
+/// The next chunk of the body. A stalled upload fails, so that it releases its slot.
+async fn next(shared: &Arc<ApiState>, body: &mut BodyDataStream) -> Result<Option<Bytes>, Problem> {
+    tokio::select! {
+        part = body.next() => part.transpose().map_err(|_| Code::UploadIncomplete.into()),
+        () = shared.runtime.sleep(Duration::from_millis(limits::UPLOAD_STALLED)) => Err(Code::UploadIncomplete.into()),
+    }
+}
+
+/// The virus scan of one upload, under the service's scan policy.
+pub(super) struct Scanned {
+    scan: Option<Scan>,
+    must: bool,
+}
+
+impl Scanned {
+    pub(super) async fn begin(files: &Files, wanted: Option<Wanted>) -> Result<Self, Problem> {
+        let must = match wanted {
+            Some(Wanted::Off) => return Ok(Self { scan: None, must: false }),
+            Some(Wanted::Must) => true,
+            Some(Wanted::Try) => false,
+            None => files.scanner.is_some(),
+        };
+        let mut scanned = Self { scan: None, must };
+        match &files.scanner {
+            Some(scanner) => match scanner.begin().await {
+                Ok(scan) => scanned.scan = Some(scan),
+                Err(away) => scanned.away(&away)?,
+            },
+            None if must => scanned.away(&ScannerAway("files.scanner is not set".into()))?,
+            None => {}
+        }
+        Ok(scanned)
+    }
+
+    /// Handles an unavailable scanner: fails if the scan is required, and otherwise continues unscanned.
+    fn away(&mut self, why: &ScannerAway) -> Result<(), Problem> {
+        self.scan = None;
+        tracing::warn!(error = %why, "the virus scanner is unavailable");
+        metrics::files().scanner_away.inc();
+        if self.must { Err(Code::ScannerUnavailable.into()) } else { Ok(()) }
+    }
+
+    pub(super) async fn feed(&mut self, part: &[u8]) -> Result<(), Problem> {
+        let Some(scan) = &mut self.scan else { return Ok(()) };
+        match scan.show(part).await {
+            Ok(()) => Ok(()),
+            Err(away) => self.away(&away),
+        }
+    }
+
+    /// Whether the whole file was scanned. Fails if the file is infected or a required scan did not complete.
+    pub(super) async fn passed(mut self, shared: &ApiState) -> Result<bool, Problem> {
+        let Some(scan) = self.scan.take() else { return Ok(false) };
+        let began = shared.runtime.monotonic();
+        let verdict = scan.verdict().await;
+        let took = shared.runtime.monotonic().saturating_sub(began);
+        metrics::files().scan_seconds.observe(took as f64 / 1e9);
+        match verdict {
+            Ok(Verdict::Clean) => Ok(true),
+            Ok(Verdict::Harmful(signature)) => {
+                tracing::warn!(why = %signature, "a file was rejected: the virus scanner found malware");
+                Err(Code::FileInfected.into())
+            }
+            Ok(Verdict::Skipped(limit)) => {
+                tracing::warn!(why = %limit, "a file was not scanned: it exceeds a limit in clamd.conf");
+                let detail = "This file is too large or too complex to be scanned for viruses.";
+                let rejected = Problem { detail: detail.into(), ..Code::FileTooLarge.into() };
+                if self.must { Err(rejected) } else { Ok(false) }
+            }
+            Err(away) => self.away(&away).map(|()| false),
+        }
+    }
+}
+
+/// Submits the notice to the conversation. The server retries temporary errors a few times, because a retry
+/// by the client would repeat the whole upload.
+pub(super) async fn submit_notice(
+    shared: &Arc<ApiState>,
+    file: &NewFile,
+    ask: ActRequest,
+) -> Result<Receipt, RequestError> {
+    let mut tries = 0;
+    loop {
+        let submitted = shared.sessions().ask(file.who.clone(), file.session, ask.clone()).await;
+        let pause = match &submitted {
+            Err(RequestError::Refused(Refusal::TooFast { retry_ms }) | RequestError::Busy { retry_ms }) => {
+                *retry_ms
+            }
+            Err(RequestError::Unknown | RequestError::Closing) => limits::REPEAT_AFTER,
+            _ => return submitted,
+        };
+        tries += 1;
+        if tries >= limits::NOTICE_TRIES {
+            return submitted;
+        }
+        shared.runtime.sleep(Duration::from_millis(pause)).await;
+    }
+}
+
+/// Whether the event at `seq` refers to this copy; `None` if the event cannot be read.
+async fn is_named(shared: &Arc<ApiState>, file: &NewFile, seq: Seq, id: FileId) -> Option<bool> {
+    let before = Seq(seq.0.saturating_sub(1));
+    let page = shared.sessions().page(file.who.clone(), file.session, before, 1).await.ok()?;
+    let event = page.events.first().filter(|event| event.seq == seq)?;
+    Some(uploaded(event).is_some_and(|known| known.key == id.key))
+}
+
+/// The uploaded file that an event shares.
+pub(super) fn uploaded(event: &Event) -> Option<FileId> {
+    match &event.what {
+        EventKind::Notice(Notice::File { file, .. }) => FileId::parse(file),
+        _ => None,
+    }
+}

@@ -1,0 +1,166 @@
+//! Follows one session for an SSE stream or a long poll: reads the stored events page by page, and then
+//! subscribes to live events.
+
+use std::sync::Arc;
+
+use holdfast_base::limits::{FLUSH_EVERY, PAGE_EVENTS};
+use holdfast_base::types::{PartyId, Seq, SessionId};
+use holdfast_conversation::session::event::Event;
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_shard_api::api::{Delivery, Mailbox, Principal, RequestError};
+use tokio_util::task::task_tracker::TaskTrackerToken;
+
+use super::{ApiState, client_page};
+use crate::http::mailbox::Inbox;
+use crate::http::paging;
+
+/// An update from a followed session.
+#[derive(Debug)]
+pub enum News {
+    /// Events in order.
+    Events(Vec<Arc<Event>>),
+    /// A typing indicator.
+    Typing {
+        party: PartyId,
+        /// Whether typing started or stopped.
+        on: bool,
+        /// The unsent text, which only staff can see.
+        preview: Option<Arc<str>>,
+    },
+    /// The stream ended.
+    Ended {
+        /// Whether the client should reconnect; `false` if the session is over.
+        resume: bool,
+    },
+}
+
+/// One reader of one session.
+#[derive(Debug)]
+pub struct Follower {
+    shared: Arc<ApiState>,
+    who: Principal,
+    session: SessionId,
+    last: Seq,
+    attached: bool,
+    pending: Option<Delivery>,
+    mailbox: Mailbox,
+    inbox: Inbox,
+    /// Makes a shutdown wait for this follower.
+    _open: TaskTrackerToken,
+}
+
+impl Follower {
+    /// Creates a reader that starts after the event `last`.
+    #[must_use]
+    pub fn new(shared: Arc<ApiState>, who: Principal, session: SessionId, last: Seq) -> Self {
+        let (mailbox, inbox) = Inbox::open();
+        let _open = shared.streams.requests.join();
+        Self { shared, who, session, last, attached: false, pending: None, mailbox, inbox, _open }
+    }
+
+    /// Waits for the next update.
+    pub async fn next(&mut self) -> Result<News, RequestError> {
+        loop {
+            if !self.attached {
+                let shared = Arc::clone(&self.shared);
+                let news = tokio::select! {
+                    news = self.catch_up() => news?,
+                    // This node is stopping or isolated, so no response will arrive.
+                    () = shared.streams.ended() => Some(News::Ended { resume: true }),
+                };
+                if let Some(news) = news {
+                    return Ok(news);
+                }
+                continue;
+            }
+            let delivery = match self.pending.take() {
+                Some(delivery) => Some(delivery),
+                None if self.mailbox.overflowed() => None,
+                None => tokio::select! {
+                    delivery = self.inbox.recv() => delivery,
+                    () = self.shared.streams.ended() => None,
+                },
+            };
+            let Some(delivery) = delivery else {
+                return Ok(News::Ended { resume: true });
+            };
+            if matches!(delivery, Delivery::Ended { resume: true, .. }) && !self.shared.streams.has_ended() {
+                // The owner has changed. Subscribe at the new owner.
+                self.attached = false;
+                continue;
+            }
+            if let Some(news) = self.take(delivery) {
+                return Ok(news);
+            }
+        }
+    }
+
+    async fn catch_up(&mut self) -> Result<Option<News>, RequestError> {
+        let router = self.shared.sessions();
+        let over = match router.attach(self.who.clone(), self.session, self.last, self.mailbox.clone()).await
+        {
+            Ok(_) => {
+                self.attached = true;
+                return Ok(None);
+            }
+            Err(RequestError::Behind) => false,
+            // No more events will follow, but the stored events are still readable.
+            Err(RequestError::Refused(Refusal::Stopped | Refusal::Closed) | RequestError::Quarantined) => {
+                true
+            }
+            Err(error) => return Err(error),
+        };
+        let page = client_page(&self.shared, self.who.clone(), self.session, self.last, PAGE_EVENTS).await?;
+        let page = paging::fit(page);
+        self.last = self.last.max(page.next);
+        if !page.events.is_empty() {
+            return Ok(Some(News::Events(page.events)));
+        }
+        Ok((over && !page.more).then_some(News::Ended { resume: false }))
+    }
+
+    fn take(&mut self, delivery: Delivery) -> Option<News> {
+        match delivery {
+            Delivery::Event { event, .. } => {
+                let mut events = Vec::new();
+                self.keep(event, &mut events);
+                let mut bytes = 0;
+                while events.len() < FLUSH_EVERY && self.pending.is_none() {
+                    bytes += events.last().map_or(0, |event| paging::event_bytes(event));
+                    if bytes >= paging::SMALL_PAGE_BYTES {
+                        break;
+                    }
+                    match self.inbox.try_recv() {
+                        Ok(Delivery::Event { event, .. }) => self.keep(event, &mut events),
+                        // Only events are batched. Any other delivery is kept for the next call.
+                        Ok(other) => self.pending = Some(other),
+                        Err(_) => break,
+                    }
+                }
+                (!events.is_empty()).then_some(News::Events(events))
+            }
+            Delivery::Typing { party, agent, on, preview, .. } => {
+                agent.is_none().then_some(News::Typing { party, on, preview })
+            }
+            Delivery::Ended { resume, .. } => Some(News::Ended { resume }),
+            Delivery::Answer { .. }
+            | Delivery::Original { .. }
+            | Delivery::Agent(_)
+            | Delivery::Alert(_)
+            | Delivery::AgentEnded => None,
+        }
+    }
+
+    fn keep(&mut self, event: Arc<Event>, events: &mut Vec<Arc<Event>>) {
+        if event.seq > self.last {
+            self.last = event.seq;
+            events.push(event);
+        }
+    }
+}
+
+impl Drop for Follower {
+    fn drop(&mut self) {
+        self.shared.sessions().detach(self.session, &self.mailbox);
+    }
+}

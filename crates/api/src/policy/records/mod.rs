@@ -1,0 +1,248 @@
+//! The scope of a record list. Every method adds it to the request's filters, which can therefore only narrow it.
+
+pub(crate) mod by_contact;
+pub(crate) mod changed;
+pub mod contact_links;
+pub(crate) mod list;
+pub(crate) mod scan;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use axum::response::Response;
+use holdfast_audit::Class;
+use holdfast_base::types::{AgentId, ContactId, SessionId};
+use holdfast_conversation::session::Head;
+use holdfast_conversation::session::event::DeadlineKind;
+use holdfast_indexer::{Key, Kind, Search};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_search::{Excerpts, Query, Request};
+use holdfast_shard_api::api::background::Scan;
+use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
+use holdfast_shard_api::record_matches;
+
+use self::by_contact::{TextQuery, linked_conversations};
+use self::contact_links::{add_late_identifiers, link_page, listed_contact, records_of};
+use self::scan::{excerpts, has_missed, readable};
+use super::audit::outcome;
+use super::contacts::errors::unavailable;
+use super::contacts::find_contact;
+use super::search::contact_entries;
+use super::through::{access_through, through_session};
+use super::{Caller, Permission, Rights};
+use crate::http::Params;
+
+/// What a list is read for, which selects the audit entry.
+#[derive(Clone, Copy, Debug)]
+pub enum ListUse {
+    List,
+    Search,
+    Changes,
+}
+
+/// A request to the search index that the policy has limited to the caller's scope.
+pub struct ScopedSearch(pub(super) Search);
+
+impl ScopedSearch {
+    /// The search, limited to the caller's scope.
+    pub fn into_inner(self) -> Search {
+        self.0
+    }
+}
+
+/// The records that a caller may list.
+pub struct Records {
+    caller: Caller,
+    /// Its units bound the list.
+    who: Principal,
+    /// An agent who must have taken part.
+    agent: Option<AgentId>,
+    /// An attribute that each record must have.
+    attribute: Option<(String, String)>,
+    /// The contact to which each record must belong.
+    contact: Option<ContactId>,
+    /// The `through` conversation, which is not listed.
+    excluded: Option<SessionId>,
+}
+
+impl Caller {
+    /// The scope that follows from the caller's roles, `through` and `contact_id`.
+    pub async fn records(
+        &self,
+        params: &Params,
+        filters: &RecordQuery,
+        usage: ListUse,
+    ) -> Result<Records, Problem> {
+        let scope = self.scope(params, filters).await;
+        let event = |action| self.event(action).detail(self.who.units.join(","));
+        match usage {
+            ListUse::List => self.shared.audit_entry(Class::Access, &event("record_list"), outcome(&scope)),
+            ListUse::Search => self.shared.audit_access(&event("record_search"), scope.is_ok()),
+            ListUse::Changes => self.shared.audit_hourly(&self.event("record_changes_read"), outcome(&scope)),
+        }
+        scope
+    }
+
+    async fn scope(&self, params: &Params, filters: &RecordQuery) -> Result<Records, Problem> {
+        let rights = self.rights();
+        let caller = self.clone();
+        let related = access_through(&self.shared, &*self.router, self, through_session(params)?).await?;
+        let contact = listed_contact(&*self.router, params, related.as_ref()).await?;
+        let agent = rights.limited_to(Permission::ListRecords)?.cloned();
+        if agent
+            .as_ref()
+            .zip(filters.agent.as_ref())
+            .is_some_and(|(own, named)| named != own && !named.0.is_empty())
+        {
+            return Err(Code::NotAllowed.into());
+        }
+        let Some(access) = related else {
+            let mut who = rights.principal(Permission::ListRecords);
+            // Released clients expect an empty list for an account without records.
+            who.units.retain(|unit| rights.covers(Permission::ListRecords, unit, true));
+            return Ok(Records { caller, who, agent, attribute: None, contact, excluded: None });
+        };
+        let (who, attribute) = match contact {
+            Some(_) => (access.who, None),
+            None => (
+                Principal { units: access.units, ..access.who },
+                Some(access.attribute.ok_or(Code::Internal)?),
+            ),
+        };
+        Ok(Records { caller, who, agent: None, attribute, contact, excluded: Some(access.session) })
+    }
+}
+
+impl Records {
+    /// Whether the list is a contact's history, whose cursors have their own form.
+    pub const fn is_by_contact(&self) -> bool {
+        self.contact.is_some()
+    }
+
+    /// Narrows the scope to what the caller may export. A customer's history stays complete.
+    pub fn for_export(mut self) -> Result<Self, Problem> {
+        if self.excluded.is_none() {
+            self.agent = self.caller.rights().limited_to(Permission::ExportRecords)?.cloned();
+        }
+        Ok(self)
+    }
+
+    fn router(&self) -> &dyn StaffRouter {
+        &*self.caller.router
+    }
+
+    fn narrowed(&self, filters: &RecordQuery) -> RecordQuery {
+        let mut query = filters.clone();
+        if let Some(own) = &self.agent {
+            // A query names one agent, and the empty name matches no record.
+            let is_own = query.agent.as_ref().is_none_or(|named| named == own);
+            query.agent = Some(if is_own { own.clone() } else { AgentId(String::new()) });
+        }
+        query.linked.retain(|attribute, _| Some(attribute) != self.attribute.as_ref());
+        query.contact = self.attribute.iter().cloned().chain(query.contact).collect();
+        query
+    }
+
+    /// Lets the filters on identifiers also match the conversations of the contacts that the caller may find.
+    pub async fn add_linked(&self, filters: &mut RecordQuery, params: &Params) -> Result<(), Problem> {
+        let reader = self.router().contacts();
+        let center = self.router().center();
+        if !self.caller.rights().may(Permission::FindContacts) {
+            return Ok(());
+        }
+        let given: Vec<_> = params.below("contact.").collect();
+        for (attribute, given) in filters.contact.iter().zip(given) {
+            let linked = linked_conversations((&reader, &*center), given, &self.who.units).await?;
+            if !linked.is_empty() {
+                filters.linked.insert(attribute.clone(), linked);
+            }
+        }
+        Ok(())
+    }
+
+    /// A page from the store.
+    pub async fn page(&self, filters: &RecordQuery) -> Result<RecordPage, Problem> {
+        let query = self.narrowed(filters);
+        let mut page = match self.contact {
+            Some(contact) => records_of(self.router(), contact, &self.who, &query).await?,
+            None => self.router().records(self.who.clone(), query).await?,
+        };
+        page.heads.retain(|(session, _)| Some(*session) != self.excluded);
+        Ok(page)
+    }
+
+    /// A page of the change feed, which cannot be limited to a contact.
+    pub async fn changes(&self, filters: &RecordQuery, params: &Params) -> Result<Response, Problem> {
+        if self.is_by_contact() {
+            return Err(Code::NotAllowed.into());
+        }
+        changed::list(self.router(), &self.who, &self.narrowed(filters), params).await
+    }
+
+    /// Sets the contacts of a page, and returns the stamps of their links.
+    pub async fn link(&self, page: &mut RecordPage) -> Result<BTreeMap<SessionId, u128>, Problem> {
+        link_page(self.router(), page).await
+    }
+
+    /// Adds the identifiers from userdata to the attributes of a page, after [`Self::link`].
+    pub async fn add_late_identifiers(&self, page: &mut RecordPage) -> Result<(), Problem> {
+        add_late_identifiers(self.router(), page).await
+    }
+
+    /// Whether a listed conversation missed a deadline of this kind.
+    pub async fn has_missed(&self, head: &Head, kind: DeadlineKind) -> Result<bool, Problem> {
+        has_missed(self.router(), head.id, kind).await
+    }
+
+    /// The query for the index. Its words also match the contacts that the caller may find.
+    pub async fn text_query(&self, text: &TextQuery) -> Result<Query, Problem> {
+        text.for_index(&self.router().contacts(), &self.who.units).await
+    }
+
+    /// Limits a request to the index to this scope.
+    pub async fn search(&self, mut request: Request) -> Result<ScopedSearch, Problem> {
+        let kind = Kind::Conversation;
+        let units = self.who.units.clone();
+        if let Some(id) = self.contact {
+            request.ids = Some(match find_contact(self.router(), id).await? {
+                Some(contact) => contact_entries(self.router(), &contact, &units, kind).await?,
+                None => Vec::new(),
+            });
+        }
+        request.filters.extend(self.agent.iter().map(|agent| Key::Agent.is(&agent.0)));
+        request.filters.extend(self.attribute.iter().map(|(key, value)| Key::Contact(key).is(value)));
+        request.restricted = Rights::at_least(&self.who).may(Permission::ReadRestricted);
+        request.excluded = self.excluded.map(|session| session.0);
+        Ok(ScopedSearch(Search { kind, units, request }))
+    }
+
+    /// The head of a hit of [`Self::search`], if it still passes the filters.
+    pub async fn hit(&self, filters: &RecordQuery, session: SessionId) -> Result<Option<Head>, Problem> {
+        let head = self.router().contacts().head(session).await.map_err(unavailable)?;
+        Ok(head.filter(|head| record_matches(&self.narrowed(filters), &self.who, head)))
+    }
+
+    /// Narrows the scope to these units.
+    pub fn within(mut self, units: &BTreeSet<String>) -> Self {
+        self.who.units.retain(|unit| units.contains(unit));
+        self
+    }
+
+    /// The journal of a hit that is still in scope. Only its public text may reach the response.
+    pub async fn scan(&self, session: SessionId) -> Result<Option<Scan>, Problem> {
+        if self.hit(&RecordQuery::default(), session).await?.is_none() {
+            return Ok(None);
+        }
+        readable(self.router().journals().scan(session).await)
+    }
+
+    /// Where a query matches the text of a hit that the caller may read.
+    pub async fn excerpts(
+        &self,
+        head: &Head,
+        text: &TextQuery,
+        searched: &Query,
+    ) -> Result<Option<Excerpts>, Problem> {
+        let query = text.for_hit(&self.router().contacts(), searched, head.id).await?;
+        excerpts(self.router(), &self.who, head.id, &query).await
+    }
+}

@@ -1,0 +1,54 @@
+//! Reads a conversation's stored events to check a filter or a text query against them.
+
+use holdfast_base::types::SessionId;
+use holdfast_conversation::session::event::{DeadlineKind, Event, EventKind};
+use holdfast_indexer::scan_excerpts;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_search::{Excerpts, Query};
+use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::api::{Principal, StaffRouter};
+
+use crate::policy::{Permission, Rights};
+
+/// Whether a conversation missed a deadline that the filter names.
+pub async fn has_missed(
+    router: &dyn StaffRouter,
+    session: SessionId,
+    kind: DeadlineKind,
+) -> Result<bool, Problem> {
+    let Some(scan) = readable(router.journals().scan(session).await)? else { return Ok(false) };
+    let is_it = |event: &Event| matches!(&event.what, EventKind::ReplyDeadlineMissed(it) if it.kind == kind);
+    let mut has_missed = false;
+    readable(scan.for_each(|event| has_missed |= is_it(event)).await.map(Some))?;
+    Ok(has_missed)
+}
+
+pub(crate) fn readable<T>(read: Result<Option<T>, SourceError>) -> Result<Option<T>, Problem> {
+    match read {
+        Ok(found) => Ok(found),
+        // One damaged conversation must not fail every search that it matches.
+        Err(SourceError::Unreadable(_)) => Ok(None),
+        Err(SourceError::Unavailable(_)) => Err(Code::Unknown.into()),
+    }
+}
+
+/// Where a query matches the text that the caller may read; `None` unless all of the query does.
+pub async fn excerpts(
+    router: &dyn StaffRouter,
+    who: &Principal,
+    session: SessionId,
+    query: &Query,
+) -> Result<Option<Excerpts>, Problem> {
+    // Unlike a request to its owner, a scan does not load a dormant conversation into memory.
+    let source = router.journals();
+    let Some(scan) = readable(source.scan(session).await)? else { return Ok(None) };
+    let is_in_unit = who.units.iter().any(|unit| unit == scan.state.unit());
+    let reader = scan.state.reader_in(
+        &source.center(),
+        &who.by,
+        Rights::at_least(who).may(Permission::ReadRestricted),
+    );
+    // A match would reveal what is masked for a bot.
+    let Some(reader) = reader.ok().filter(|reader| is_in_unit && !reader.is_bot()) else { return Ok(None) };
+    readable(scan_excerpts(&*source, &scan, reader, query.clone()).await)
+}

@@ -1,0 +1,40 @@
+//! Computes the figures of one conversation from the events that the caller may see.
+
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::api::{Principal, StaffRouter};
+use holdfast_statistics::aggregate::{Breakdown, Versions};
+use holdfast_store::store::rows::ReadError;
+
+use super::errors::unavailable;
+use crate::policy::{Permission, Rights};
+
+/// The figures as `who` sees them, and the last event that they include.
+pub async fn compute(
+    router: &dyn StaffRouter,
+    who: &Principal,
+    session: SessionId,
+) -> Result<(Breakdown, Seq), Problem> {
+    let source = router.journals();
+    let scan = source.scan(session).await.map_err(problem)?.ok_or(Code::NoSession)?;
+    let state = &scan.state;
+    let reader =
+        state.reader_in(&source.center(), &who.by, Rights::at_least(who).may(Permission::ReadRestricted))?;
+    let created = source.center_version(state.config()).await.map_err(problem)?;
+    let current = source.center();
+    let versions = Versions { created: created.as_ref().unwrap_or(&current), current: &current };
+    let figures =
+        holdfast_statistics::streamed::breakdown(&scan, |event| reader.may_see(event), versions).await;
+    Ok(figures.map_err(problem)?.ok_or(Code::NoSession)?)
+}
+
+fn problem(error: SourceError) -> Problem {
+    match error {
+        SourceError::Unavailable(why) => unavailable(ReadError(why)),
+        SourceError::Unreadable(_) => {
+            let detail = "The conversation is damaged, so its statistics cannot be computed.";
+            Problem { detail: detail.into(), ..Code::Internal.into() }
+        }
+    }
+}

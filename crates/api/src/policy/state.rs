@@ -1,0 +1,284 @@
+//! The state that all handlers share: the router, the runtime, keys and limits. None of this state needs to
+//! survive a restart.
+
+use std::any::Any;
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+
+use holdfast_audit::AuditLog;
+use holdfast_base::limits::{
+    CLOSE_WITHIN, CUSTOMER_TOKEN, GOODBYE_WITHIN, INVITATION, ON_THE_WAY, QUIET_AFTER,
+};
+use holdfast_base::types::{MessageId, PartyId, SessionId, Time};
+use holdfast_outbound::decisions::DecisionLog;
+use holdfast_outbound::files::Files;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::Outbound;
+use holdfast_outbound::outbound::channels::Channels;
+use holdfast_outbound::outbound::knowledge::Knowledge;
+use holdfast_privacy::HoldCache;
+use holdfast_shard_api::api::SessionRouter;
+use holdfast_store::runtime::{Runtime, oneshot, watch};
+use tokio_util::sync::CancellationToken;
+
+use super::boards::today::TodayCache;
+use super::files::relay::FileRelay;
+use super::presence::Heartbeats;
+use super::search::Indexes;
+use super::{Boards, OrphanCache};
+use crate::auth::attempts::Attempts;
+use crate::auth::creations::{Bounds, Creations};
+use crate::auth::oidc::Providers;
+use crate::auth::password::Passwords;
+use crate::auth::token::{Claim, Signer};
+use crate::http::address::Proxies;
+use crate::http::drain::StaggeredClose;
+use crate::http::pacer::Pacer;
+use crate::responses::Latest;
+
+/// The lifetime of a customer's token in an asynchronous service, in milliseconds.
+const ASYNC_CUSTOMER_TOKEN: u64 = 30 * 24 * 3_600_000;
+
+/// An audit log line: the actor, the action and its object. It never contains chat text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AuditLine {
+    /// The actor: `agent:NAME`, `key:NAME` or `party:N`.
+    pub who: String,
+    /// The action, such as `sign_in` or `transcript_read`.
+    pub what: &'static str,
+    /// The object, such as a session or a device.
+    pub whom: String,
+    /// Whether the action was allowed.
+    pub allowed: bool,
+}
+
+/// Where audit lines go.
+pub type Audit = Arc<dyn Fn(AuditLine) + Send + Sync>;
+
+/// What all handlers share.
+pub struct ApiState {
+    /// Handlers get only the part that [`Self::sessions`] exposes.
+    pub(super) router: Arc<dyn SessionRouter>,
+    /// The clock and the random generator.
+    pub runtime: Arc<dyn Runtime>,
+    /// Signs and verifies tokens.
+    pub signer: Signer,
+    /// Verifies passwords.
+    pub passwords: Passwords,
+    /// The company's identity providers.
+    pub providers: Providers,
+    /// Counts sign-in attempts.
+    pub attempts: Attempts,
+    /// Limits how fast anonymous clients can create sessions.
+    pub creations: Creations,
+    /// The trusted proxies.
+    pub proxies: Proxies,
+    /// The active standard responses.
+    pub responses: Latest,
+    /// The knowledge articles. Set only on a node, not on an edge.
+    pub knowledge: OnceLock<Arc<Knowledge>>,
+    /// Ends long-lived connections when the node stops.
+    pub streams: Streams,
+    /// The file store, if there is one.
+    pub files: Option<Files>,
+    /// Relays file requests to the nodes. Set only on an edge.
+    pub file_relay: OnceLock<Box<dyn FileRelay>>,
+    /// The messaging channels. Set only on a node.
+    pub channels: OnceLock<Arc<Channels>>,
+    /// For the work that follows a request on any listener. Set only on a node.
+    pub(crate) node_router: OnceLock<Arc<dyn holdfast_shard_api::api::StaffRouter>>,
+    pub(super) today: TodayCache,
+    /// The search indexes of this node and of its peers. An edge has no indexes.
+    pub indexes: Indexes,
+    /// The workbins that were removed from the configuration but still hold conversations.
+    pub orphans: OrphanCache,
+    pub(crate) boards: Boards,
+    /// The optional decision log, which records the actions that a restore must not undo. Set only on a node.
+    pub decisions: OnceLock<DecisionLog>,
+    /// A cache of the legal holds that earlier requests have read from the store.
+    pub(super) holds: HoldCache,
+    pub(super) heartbeats: Heartbeats,
+    /// The client for external systems. Set only on a node.
+    pub outbound: OnceLock<Arc<Outbound>>,
+    /// The stored audit log. Set only on a node.
+    pub audit_log: OnceLock<AuditLog>,
+    /// Holds `routes::RouteState`, whose types this module must not import.
+    pub(crate) route_state: OnceLock<Box<dyn Any + Send + Sync>>,
+    audit: Audit,
+}
+
+impl std::fmt::Debug for ApiState {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Shared")
+    }
+}
+
+impl ApiState {
+    /// Creates the state that all listeners of a process share.
+    #[must_use]
+    pub fn new(
+        (router, signer): (Arc<dyn SessionRouter>, Signer),
+        runtime: Arc<dyn Runtime>,
+        audit: Audit,
+        (bounds, proxies): (Bounds, Proxies),
+        files: Option<Files>,
+    ) -> Arc<Self> {
+        Arc::new(Self {
+            router,
+            runtime,
+            signer,
+            passwords: Passwords::default(),
+            heartbeats: Default::default(),
+            providers: Providers::default(),
+            attempts: Attempts::default(),
+            creations: Creations::new(bounds),
+            proxies,
+            responses: Latest::default(),
+            knowledge: OnceLock::new(),
+            streams: Streams::default(),
+            files,
+            file_relay: OnceLock::new(),
+            channels: OnceLock::new(),
+            node_router: OnceLock::new(),
+            today: TodayCache::default(),
+            indexes: Indexes::default(),
+            orphans: OrphanCache::default(),
+            boards: Boards::default(),
+            decisions: OnceLock::new(),
+            holds: HoldCache::default(),
+            outbound: OnceLock::new(),
+            audit_log: OnceLock::new(),
+            route_state: OnceLock::new(),
+            audit,
+        })
+    }
+
+    /// Writes an audit line.
+    pub fn audit(&self, who: String, what: &'static str, whom: String, allowed: bool) {
+        (self.audit)(AuditLine { who, what, whom, allowed });
+    }
+
+    /// Runs CPU-heavy or blocking work on another thread, so that chats are not delayed. The work continues
+    /// after the client disconnects. Any concurrency permit must therefore be moved into the `work` closure.
+    pub async fn blocking<T: Send + 'static>(
+        &self,
+        work: impl FnOnce() -> T + Send + 'static,
+    ) -> Result<T, Problem> {
+        let (sender, result) = oneshot::channel();
+        self.runtime.beside(Box::new(move || drop(sender.send(work()))));
+        result.await.map_err(|_| Code::Internal.into())
+    }
+
+    /// Generates a random id for a request without an id. A retry of such a request counts as a new request.
+    #[must_use]
+    pub fn draw_id(&self) -> MessageId {
+        MessageId(format!("r-{:032x}", self.runtime.random()))
+    }
+
+    /// Issues a customer's token. Returns the token and its expiry.
+    #[must_use]
+    pub fn customer_token(&self, session: SessionId, party: PartyId, is_async: bool) -> (String, Time) {
+        let expires = self.runtime.now().plus(if is_async { ASYNC_CUSTOMER_TOKEN } else { CUSTOMER_TOKEN });
+        (self.signer.seal(&Claim::Customer { session, party }, expires), expires)
+    }
+
+    /// Issues a token that invites its holder to join the session. Returns the token and its expiry.
+    #[must_use]
+    pub fn invitation(&self, session: SessionId, nick: Option<String>) -> (String, Time) {
+        let expires = self.runtime.now().plus(INVITATION);
+        (self.signer.seal(&Claim::Invitation { session, nick }, expires), expires)
+    }
+}
+
+/// A node's long-lived connections, which a shutdown must drain.
+#[derive(Debug, Default)]
+pub struct Streams {
+    pacer: Pacer,
+    /// WebSockets.
+    pub sockets: StaggeredClose,
+    /// Server-sent events and long polls.
+    pub requests: StaggeredClose,
+    /// Cancelled when the node stops.
+    pub stopping: CancellationToken,
+    /// Whether this node is isolated. If so, existing and new clients are sent to another node immediately.
+    isolated: watch::Sender<bool>,
+}
+
+impl ApiState {
+    /// Tells SSE and long-poll clients to resume elsewhere. Call this method while the listeners still accept
+    /// connections. A client that has not yet received the instruction may open new connections to this node.
+    pub async fn part(&self) {
+        let requests = &self.streams.requests;
+        let some = requests.count() > 0;
+        requests.drain(&*self.runtime, GOODBYE_WITHIN).await;
+        if some {
+            // Wait for the requests that the clients sent before they were notified.
+            self.runtime.sleep(Duration::from_millis(ON_THE_WAY)).await;
+        }
+    }
+
+    /// Tells WebSocket clients one by one to resume on another node, and then ends all remaining streams with
+    /// the same instruction. Waits briefly for the sockets to send their pending responses and close. Call
+    /// this method before the shard workers stop.
+    pub async fn close(&self) {
+        self.streams.sockets.drain(&*self.runtime, GOODBYE_WITHIN + CLOSE_WITHIN).await;
+        self.streams.stopping.cancel();
+        self.streams.sockets.wait_closed(&*self.runtime, CLOSE_WITHIN * 2).await;
+    }
+
+    /// Redirects clients to other nodes whenever this node is isolated.
+    pub fn watch_isolation(self: &Arc<Self>, mut isolated: watch::Receiver<bool>) {
+        let shared = Arc::clone(self);
+        self.runtime.spawn(Box::pin(async move {
+            loop {
+                let now = *isolated.borrow_and_update();
+                shared.streams.set_isolated(now);
+                if isolated.changed().await.is_err() {
+                    return;
+                }
+            }
+        }));
+    }
+
+    /// How long a subscription waits before it resumes after a failover. `moved` is the monotonic time of the
+    /// subscription's last event, or 0 if there was no event. Active conversations do not wait.
+    pub fn resubscribe_delay(&self, moved: u64) -> Duration {
+        let now = self.runtime.monotonic();
+        if moved > 0 && now.saturating_sub(moved) < QUIET_AFTER * 1_000_000 {
+            return Duration::ZERO;
+        }
+        self.streams.pacer.delay(now / 1_000, self.runtime.random() as u64)
+    }
+}
+
+impl Streams {
+    /// Completes when this node stops or becomes isolated.
+    pub async fn ended(&self) {
+        tokio::select! {
+            () = self.stopping.cancelled() => {}
+            () = self.until_isolated() => {}
+        }
+    }
+
+    pub(crate) fn set_isolated(&self, isolated: bool) {
+        self.isolated.send_replace(isolated);
+    }
+
+    /// Completes when this node is isolated.
+    pub async fn until_isolated(&self) {
+        // `wait_for` cannot fail, because `self` owns the watch channel's sender.
+        let _ = self.isolated.subscribe().wait_for(|isolated| *isolated).await;
+    }
+
+    /// Whether this node is isolated from the cluster. An isolated node cannot serve its clients.
+    #[must_use]
+    pub fn is_isolated(&self) -> bool {
+        *self.isolated.borrow()
+    }
+
+    /// Whether this node is stopping or isolated.
+    #[must_use]
+    pub fn has_ended(&self) -> bool {
+        self.stopping.is_cancelled() || self.is_isolated()
+    }
+}

@@ -1,0 +1,233 @@
+//! Events by page, long poll and server-sent events, for customers and staff. The caller checks access.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Json;
+use axum::http::{HeaderMap, header};
+use axum::response::sse::{Event as SseEvent, KeepAlive, Sse};
+use axum::response::{IntoResponse, Response};
+use futures_util::stream::{self, Stream};
+use holdfast_base::limits::{GOODBYE_WITHIN, PAGE_EVENTS, POLL_SECONDS};
+use holdfast_base::types::{Seq, SessionId, Time};
+use holdfast_conversation::session::Phase;
+use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::event::EventJson;
+use holdfast_outbound::json::frames::{Resume, StreamEnd, StreamPayload, TypingIndicator};
+use holdfast_outbound::json::responses::session::PageJson;
+use holdfast_shard_api::api::{EventPage, Principal, RequestError, Wait};
+
+use super::access::expiry;
+use super::follow::{Follower, News};
+use super::recipient::Recipient;
+use super::{ApiState, client_page};
+use crate::http::unread::{self, Charge};
+use crate::http::{Params, paging, wants_stream};
+
+/// A caller who reads a session's events.
+#[derive(Clone, Debug)]
+pub struct Reader {
+    pub who: Principal,
+    pub session: SessionId,
+    /// When the reader's token expires.
+    pub until: Option<Time>,
+    /// Whether events include the fields for staff.
+    pub staff: bool,
+}
+
+/// Events above `from`: a page, a long poll, or SSE, as the request asks.
+pub async fn events(
+    shared: Arc<ApiState>,
+    reader: Reader,
+    headers: &HeaderMap,
+    params: &Params,
+) -> Result<Response, Problem> {
+    events_for(shared, reader, None, headers, params).await
+}
+
+/// Like [`events`], for a reader who may have come by an emailed link.
+pub(crate) async fn events_for(
+    shared: Arc<ApiState>,
+    reader: Reader,
+    recipient: Option<Recipient>,
+    headers: &HeaderMap,
+    params: &Params,
+) -> Result<Response, Problem> {
+    if wants_stream(headers) {
+        let from = last_event_id(headers)?.map_or_else(|| params.from(), Ok)?;
+        return Ok(sse(shared, reader, recipient, from, max_duration(headers)));
+    }
+    let limit = params.number("limit")?.unwrap_or(PAGE_EVENTS).clamp(1, PAGE_EVENTS);
+    let wait = params.number::<u64>("wait")?.unwrap_or(0).min(POLL_SECONDS);
+    let page = paging::fit(poll(&shared, &reader, params.from()?, limit, wait).await?);
+    if let Some(recipient) = recipient {
+        recipient.check(&shared).await?;
+    }
+    let resume = shared.streams.requests.is_draining().then_some(Resume { within_ms: GOODBYE_WITHIN });
+    Ok(Json(PageJson::new(&page, reader.staff, resume)).into_response())
+}
+
+fn last_event_id(headers: &HeaderMap) -> Result<Option<Seq>, Problem> {
+    let Some(value) = headers.get("last-event-id") else {
+        return Ok(None);
+    };
+    let number = value.to_str().ok().and_then(|text| text.parse().ok());
+    number.map(|seq| Some(Seq(seq))).ok_or_else(|| {
+        Problem::field(Code::MalformedQuery, "Last-Event-ID", "Last-Event-ID must be an event's seq.")
+    })
+}
+
+/// How long a stream may last before its proxy would cut it, if the proxy announces its timeout.
+fn max_duration(headers: &HeaderMap) -> Option<Duration> {
+    let expected = headers.get("x-envoy-expected-rq-timeout-ms")?.to_str().ok()?.parse().ok()?;
+    Some(Duration::from_millis(expected).saturating_sub(Duration::from_secs(1)))
+}
+
+async fn poll(
+    shared: &Arc<ApiState>,
+    reader: &Reader,
+    from: Seq,
+    limit: usize,
+    wait: u64,
+) -> Result<EventPage, Problem> {
+    let mut page = client_page(shared, reader.who.clone(), reader.session, from, limit).await?;
+    // The widget continues from its last event instead of `next`, so it would never get past an empty page.
+    while page.events.is_empty() && page.more && limit == PAGE_EVENTS {
+        page = client_page(shared, reader.who.clone(), reader.session, page.next, limit).await?;
+    }
+    if wait == 0 || !page.events.is_empty() || page.more || page.phase == Phase::Stopped {
+        return Ok(page);
+    }
+    let runtime = &*shared.runtime;
+    // A client that polls a draining node has ignored `resume`, and would only poll again at once.
+    let ends_on_drain = !shared.streams.requests.is_draining();
+    let mut follower = Follower::new(shared.clone(), reader.who.clone(), reader.session, page.next);
+    let mut events = tokio::select! {
+        events = next_events(&mut follower) => events?,
+        () = expiry(shared, reader.until) => return Err(Code::TokenExpired.into()),
+        () = runtime.sleep(Duration::from_secs(wait)) => Vec::new(),
+        () = shared.streams.requests.turn(runtime, runtime.random()), if ends_on_drain => Vec::new(),
+    };
+    page.more = events.len() > limit;
+    events.truncate(limit);
+    page.next = events.last().map_or(page.next, |event| event.seq);
+    page.phase = events.iter().fold(page.phase, |phase, event| match event.what {
+        EventKind::Closed { .. } => phase.max(Phase::Offline),
+        EventKind::Stopped { .. } => Phase::Stopped,
+        _ => phase,
+    });
+    page.events = events;
+    Ok(page)
+}
+
+/// Waits for the next events, ignoring typing. Returns none if the stream has ended.
+async fn next_events(follower: &mut Follower) -> Result<Vec<Arc<Event>>, RequestError> {
+    loop {
+        match follower.next().await? {
+            News::Typing { .. } => {}
+            News::Events(events) => return Ok(events),
+            News::Ended { .. } => return Ok(Vec::new()),
+        }
+    }
+}
+
+fn sse(
+    shared: Arc<ApiState>,
+    reader: Reader,
+    recipient: Option<Recipient>,
+    from: Seq,
+    max_duration: Option<Duration>,
+) -> Response {
+    let follower = Follower::new(Arc::clone(&shared), reader.who, reader.session, from);
+    let turn = Some(shared.runtime.random());
+    let deadline =
+        max_duration.map_or_else(|| Box::pin(std::future::pending()) as _, |wait| shared.runtime.sleep(wait));
+    let events = frames((shared, follower, turn, deadline), reader.until, recipient, reader.staff);
+    let alive = KeepAlive::new().interval(Duration::from_secs(15)).text("alive");
+    let mut response = Sse::new(events).keep_alive(alive).into_response();
+    // Proxies that buffer would hold events back.
+    response.headers_mut().insert("x-accel-buffering", header::HeaderValue::from_static("no"));
+    response
+}
+
+type Frame = Result<SseEvent, std::convert::Infallible>;
+
+/// A frame that waits for the earlier ones of its burst.
+type Queued = (SseEvent, Charge);
+
+/// The state of a stream: its events, its random drain turn (`None` once `resume` is sent), and its deadline.
+type Source = (Arc<ApiState>, Follower, Option<u128>, Wait<()>);
+
+/// Each step yields a burst of frames; the last one yields `ended` or `refused`.
+fn frames(
+    source: Source,
+    until: Option<Time>,
+    recipient: Option<Recipient>,
+    staff: bool,
+) -> impl Stream<Item = Frame> {
+    use futures_util::StreamExt as _;
+    stream::unfold(Some(source), move |state| async move {
+        let (shared, mut follower, turn, mut deadline) = state?;
+        let news = tokio::select! {
+            biased;
+            () = expiry(&shared, until) => {
+                return Some((vec![refused(&Code::TokenExpired.into())], None));
+            }
+            () = shared.streams.requests.turn(&*shared.runtime, turn.unwrap_or(0)), if turn.is_some() => {
+                let resume = sse_event(&StreamPayload::Resume(Resume { within_ms: GOODBYE_WITHIN }));
+                return Some((vec![resume], Some((shared, follower, None, deadline))));
+            }
+            () = &mut deadline => return Some((vec![ended(true)], None)),
+            news = follower.next() => news,
+        };
+        if let Some(recipient) =
+            recipient.filter(|_| matches!(news, Ok(News::Events(_) | News::Typing { .. })))
+            && let Err(problem) = Box::pin(recipient.check(&shared)).await
+        {
+            return Some((vec![refused(&problem)], None));
+        }
+        let proceed = |burst, follower| Some((burst, Some((shared, follower, turn, deadline))));
+        match news {
+            Ok(News::Events(events)) => {
+                proceed(events.iter().map(|event| frame(event, staff)).collect(), follower)
+            }
+            Ok(News::Typing { party, on, preview }) => {
+                let typing = TypingIndicator { party: party.0, agent: None, on, preview: preview.as_deref() };
+                proceed(vec![sse_event(&StreamPayload::Typing(typing))], follower)
+            }
+            Ok(News::Ended { resume }) => Some((vec![ended(resume)], None)),
+            Err(error) => Some((vec![refused(&error.into())], None)),
+        }
+    })
+    .flat_map(|burst: Vec<Queued>| stream::iter(burst.into_iter().map(|(frame, _)| Ok(frame))))
+}
+
+fn frame(event: &Event, staff: bool) -> Queued {
+    let (frame, charge) = sse_event(&StreamPayload::Event(EventJson::new(event, staff)));
+    (frame.id(event.seq.0.to_string()), charge)
+}
+
+fn ended(resume: bool) -> Queued {
+    sse_event(&StreamPayload::Ended(StreamEnd { resume }))
+}
+
+fn refused(problem: &Problem) -> Queued {
+    sse_event(&StreamPayload::Refused(problem.into()))
+}
+
+fn sse_event(payload: &StreamPayload<'_>) -> Queued {
+    // JSON has no raw line breaks, so the data is always one line.
+    let data = serde_json::to_string(payload).unwrap_or_default();
+    let name = match payload {
+        // Quotes in strings are escaped and the tag precedes all nested `type` fields, so this finds the tag.
+        StreamPayload::Event(_) => {
+            data.split_once(r#","type":""#).and_then(|(_, rest)| rest.split('"').next())
+        }
+        StreamPayload::Typing(_) => Some("typing"),
+        StreamPayload::Resume(_) => Some("resume"),
+        StreamPayload::Ended(_) => Some("ended"),
+        StreamPayload::Refused(_) => Some("refused"),
+    };
+    (SseEvent::default().event(name.unwrap_or_default()).data(&data), unread::charge(data.len()))
+}

@@ -1,0 +1,76 @@
+//! Finds the contact of a privacy request.
+
+use axum::Json;
+use holdfast_base::types::ContactId;
+use holdfast_conversation::contact::{Contact, Identifier};
+use holdfast_outbound::json::errors::Problem;
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::history::claims;
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::rows::ReadError;
+
+use super::unavailable;
+use crate::http::Params;
+use crate::policy::contacts::find::{find_contacts, typed_identifiers};
+use crate::policy::contacts::summary::ContactSummary;
+use crate::policy::{AdminAccess, Staff};
+use crate::resource::{Routes, SharedState, handlers};
+use crate::routes::staff::contacts::ContactList;
+
+/// The conversations that are read for one claimed identifier.
+const CLAIMING_MAX: usize = 1_000;
+
+pub(super) fn routes() -> Routes {
+    handlers![search_all_contacts]
+}
+
+/// Search the contacts of all units
+///
+/// `q` is a contact ID, or a term as in `GET /v1/contacts`. It also finds the claims of signed identities,
+/// whether or not their service trusts them. The results have only names and identifiers.
+#[utoipa::path(get, path = "/v1/admin/contacts", tag = "admin", params(("q" = String, Query)),
+    responses((status = 200, body = ContactList)))]
+async fn search_all_contacts(
+    shared: SharedState,
+    router: AdminAccess,
+    caller: Staff,
+    params: Params,
+) -> Result<Json<ContactList>, Problem> {
+    let center = shared.center();
+    let reader = router.contacts();
+    let named = match params.text("q").and_then(ContactId::parse) {
+        Some(id) => reader.contact(id).await.map_err(unavailable)?,
+        None => None,
+    };
+    let units: Vec<_> = center.units.keys().cloned().collect();
+    let mut found = match named {
+        Some(contact) => vec![contact],
+        None => find_contacts(&reader, &center, &params, &units).await?,
+    };
+    for name in ["q", "email", "phone", "customer"] {
+        let identifiers = params.given(name).map(|term| typed_identifiers(&center, None, term));
+        add_claiming(&*router.0, &identifiers.unwrap_or_default(), &mut found).await.map_err(unavailable)?;
+    }
+    shared.audit_access(&caller.event("contact_search").detail(format!("{} found", found.len())), true);
+    Ok(Json(ContactList {
+        contacts: found.iter().map(|contact| ContactSummary::new(contact, false)).collect(),
+    }))
+}
+
+/// Adds the contacts of the conversations whose signed identity claims one of the identifiers.
+async fn add_claiming(
+    router: &dyn StaffRouter,
+    identifiers: &[Identifier],
+    found: &mut Vec<Contact>,
+) -> Result<(), ReadError> {
+    let (reader, rows, hasher) = (router.contacts(), router.journals().rows(), Hasher::new(&router.secret()));
+    for identifier in identifiers {
+        for session in claims::find(&*rows, &hasher, identifier).await?.into_iter().take(CLAIMING_MAX) {
+            let id = reader.link(session).await?.map_or(session.into(), |link| link.contact);
+            if found.iter().all(|known| known.profile(id).is_none()) {
+                found.extend(reader.contact(id).await?);
+            }
+        }
+    }
+    Ok(())
+}

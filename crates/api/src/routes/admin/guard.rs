@@ -1,0 +1,57 @@
+//! Applies the policy to the whole admin API, before a handler reads the body.
+
+use axum::extract::{MatchedPath, Request, State};
+use axum::middleware::Next;
+use axum::response::Response;
+use holdfast_outbound::json::errors::{Code, Problem};
+
+use crate::policy::request::Origin;
+use crate::policy::{Permission, Staff, permits};
+use crate::resource::SharedState;
+
+/// The action in the audit entry of a rejected request.
+pub const REJECTED_REQUEST: &str = "admin_request";
+
+/// The routes that take [`super::DryRun`]. Any other write rejects the parameter, because ignoring it would
+/// make the change.
+const WITH_DRY_RUN: &[&str] = &[
+    "/v1/admin/config/changes",
+    "/v1/admin/config/password-resets",
+    "/v1/admin/config/reapply",
+    "/v1/admin/config/rollback",
+    "/v1/admin/config/undo",
+    "/v1/admin/erasures",
+    "/v1/admin/knowledge/import",
+];
+
+/// Middleware that rejects a request to the admin API unless an admin sent it. It must run inside
+/// [`crate::policy::access::guard::enforce`], which authenticates the caller.
+pub async fn require_admin(
+    State(shared): SharedState,
+    request: Request,
+    next: Next,
+) -> Result<Response, Problem> {
+    if !super::contains(request.uri().path()) {
+        return Ok(next.run(request).await);
+    }
+    let (parts, body) = request.into_parts();
+    // The route's pattern, because the path and the query may contain anything.
+    let pattern = parts.extensions.get::<MatchedPath>().map(MatchedPath::as_str).unwrap_or_default();
+    let route = format!("{} {pattern}", parts.method);
+    match parts.extensions.get::<Result<Staff, Code>>() {
+        Some(Ok(caller)) => permits(&shared, caller, Permission::Administer)
+            .inspect_err(|_| shared.audit_access(&caller.event(REJECTED_REQUEST).detail(route), false))?,
+        Some(Err(code)) => {
+            shared.audit_repeated(&Origin::of(&parts, &shared).anonymous(REJECTED_REQUEST).detail(route));
+            return Err((*code).into());
+        }
+        None => return Err(Code::Internal.into()),
+    }
+    let query = parts.uri.query().unwrap_or_default().to_ascii_lowercase();
+    let has_dry_run = query.split('&').any(|pair| pair.starts_with("dry"));
+    if has_dry_run && !parts.method.is_safe() && !WITH_DRY_RUN.contains(&pattern) {
+        let detail = "This route has no dry run. Nothing was changed.";
+        return Err(Problem::field(Code::MalformedQuery, "dry_run", detail));
+    }
+    Ok(next.run(Request::from_parts(parts, body)).await)
+}

@@ -1,0 +1,170 @@
+//! Imports agents as one version of the configuration.
+//!
+//! A temporary password is derived from the store's secret, the caller, the idempotency key and the agent's
+//! name. Every attempt of one import thus writes the same hashes, and a response lists only passwords whose
+//! hash is in the configuration.
+
+use std::sync::Arc;
+
+use holdfast_base::types::AgentId;
+use holdfast_config::center::Center;
+use holdfast_config::center::version::VersionSource;
+use holdfast_editor::{Edit, Finding, Proposal};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_spreadsheet::Row;
+
+use super::agent_layout::fill_defaults;
+use super::agent_rows::edits;
+use super::json::{ImportPassword, ImportPasswords, ImportResult};
+use super::plan::{Plan, Planned};
+use super::{Import, outdated};
+use crate::auth::password::temporary;
+use crate::routes::RouteState;
+use crate::routes::admin::config::{ConfigError, ConsoleMode, Outcome, Submission, submit};
+
+/// What one request asks for.
+pub(super) struct Request {
+    pub rows: Vec<Row>,
+    pub passwords: ImportPasswords,
+    /// The version of the preview.
+    pub base: u64,
+    pub key: String,
+}
+
+/// A request, planned on one version.
+struct Attempt {
+    plan: Plan,
+    edits: Vec<Edit>,
+    passwords: Vec<ImportPassword>,
+    /// The passwords among those that this version already has.
+    active: usize,
+}
+
+async fn newest(import: &Import) -> Arc<Center> {
+    import.router.look_for_center().await;
+    import.shared.center()
+}
+
+fn plan_of(center: &Center, rows: Vec<Planned>, passwords: ImportPasswords) -> Plan {
+    let lacks_provider = passwords == ImportPasswords::SingleSignOn && center.sign_in.is_empty();
+    let errors = lacks_provider.then(|| "single sign-on requires a sign-in provider".to_owned());
+    Plan { version: center.version, rows, errors: errors.into_iter().collect(), warnings: Vec::new() }
+}
+
+async fn submit_edits(
+    import: &Import,
+    plan: &Plan,
+    edits: Vec<Edit>,
+    key: Option<&str>,
+) -> Result<Outcome, ConfigError> {
+    let submission = Submission {
+        base: plan.version,
+        proposal: Proposal::Edits(edits),
+        source: VersionSource::Import,
+        note: format!("Agents: {}", plan.summary()),
+        key: key.unwrap_or_default().to_owned(),
+        dry_run: key.is_none(),
+    };
+    submit(&import.shared, import.router.as_ref(), &import.caller, submission).await
+}
+
+pub(super) async fn preview(
+    import: &Import,
+    mut rows: Vec<Planned>,
+    unit: &str,
+    passwords: ImportPasswords,
+) -> Result<Plan, Problem> {
+    let center = newest(import).await;
+    let unit = unit.to_owned();
+    let placeholder = temporary(import.shared.runtime.random()).hash;
+    let work = move || {
+        let warnings = fill_defaults(&center, &mut rows, &unit);
+        let edits = edits(&center, &mut rows, passwords, |_| placeholder.clone());
+        (Plan { warnings, ..plan_of(&center, rows, passwords) }, edits.into_iter().unzip())
+    };
+    let (mut plan, (indexes, edits)): (Plan, (Vec<usize>, Vec<Edit>)) = import.compute(work).await?;
+    if RouteState::of(&import.shared).console.mode() == ConsoleMode::ReadOnly {
+        plan.warnings.push("the configuration is read-only, so agents cannot be imported".to_owned());
+    }
+    if edits.is_empty() || !plan.errors.is_empty() {
+        return Ok(plan);
+    }
+    let report = submit_edits(import, &plan, edits, None).await.map_err(|error| error.problem())?.report;
+    for error in report.errors {
+        match error.edit.and_then(|edit| indexes.get(edit)) {
+            Some(index) => plan.rows[*index].reject(error.key.as_deref(), error.message),
+            None => plan.errors.push(describe(error)),
+        }
+    }
+    plan.warnings.extend(report.removes_own_access.then(|| "you would no longer be an admin".to_owned()));
+    plan.warnings.extend(report.warnings.into_iter().map(describe));
+    Ok(plan)
+}
+
+fn describe(Finding { path, message, .. }: Finding) -> String {
+    if path.is_empty() { message } else { format!("{path}: {message}") }
+}
+
+async fn attempt(import: &Import, request: &Arc<Request>) -> Result<Attempt, Problem> {
+    let center = newest(import).await;
+    let shared = import.shared.clone();
+    let request = request.clone();
+    let author = import.caller.name();
+    let work = move || {
+        let derive = |name: &str| {
+            temporary(
+                shared
+                    .signer
+                    .derive("imported password", &[&author, &request.key, &request.base.to_string(), name]),
+            )
+        };
+        let mut rows: Vec<Planned> = request.rows.iter().cloned().map(Planned::new).collect();
+        let edits = edits(&center, &mut rows, request.passwords, |name| derive(name).hash);
+        let mut passwords = Vec::new();
+        let mut active = 0;
+        for planned in rows.iter().filter(|planned| planned.row.is_valid()) {
+            let name = planned.row.get("name").unwrap_or_default();
+            let own = derive(name);
+            let agent = center.agents.get(&AgentId(name.to_owned()));
+            let is_active = agent.is_some_and(|agent| agent.password == own.hash);
+            active += usize::from(is_active);
+            if is_active || (center.version == request.base && request.passwords.applies_to(agent)) {
+                passwords.push(ImportPassword { name: name.to_owned(), password: own.password });
+            }
+        }
+        let edits = edits.into_iter().map(|(_, edit)| edit).collect();
+        Attempt { plan: plan_of(&center, rows, request.passwords), edits, passwords, active }
+    };
+    import.compute(work).await
+}
+
+pub(super) async fn apply(import: &Import, request: Request) -> Result<ImportResult, Problem> {
+    let request = Arc::new(request);
+    let done = |version, passwords| ImportResult {
+        version: Some(version),
+        imported: request.rows.len(),
+        rejected: Vec::new(),
+        passwords,
+    };
+    let mut current = attempt(import, &request).await?;
+    if current.plan.version == request.base {
+        let Attempt { plan, edits, passwords, .. } = current;
+        plan.require_valid()?;
+        if edits.is_empty() {
+            return Ok(done(plan.version, passwords));
+        }
+        match submit_edits(import, &plan, edits, Some(&request.key)).await.map_err(|error| error.problem()) {
+            Ok(outcome) => return Ok(done(outcome.version, passwords)),
+            Err(Problem { code: Code::VersionConflict, .. }) => current = attempt(import, &request).await?,
+            Err(problem) => return Err(problem),
+        }
+    }
+    // An earlier attempt stored the rows if nothing is left to do, or if agents have this request's passwords.
+    let Attempt { plan, edits, passwords, active } = current;
+    let has_all = plan.rows.iter().all(|planned| planned.row.is_valid() && !planned.is_new);
+    if has_all && (edits.is_empty() || active > 0) {
+        Ok(done(plan.version, passwords))
+    } else {
+        Err(outdated())
+    }
+}

@@ -1,0 +1,157 @@
+//! Tests an integration of the active configuration. A request never determines which host is contacted.
+
+use std::time::Duration;
+
+use axum::Json;
+use axum::extract::Path;
+use holdfast_channels::{ErrorClass, Finding};
+use holdfast_config::center::Center;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::Outbound;
+use holdfast_outbound::outbound::health::{Kind, Stage, TestFailure};
+use serde::Serialize;
+use tokio::sync::Semaphore;
+use utoipa::ToSchema;
+
+use super::configured;
+use crate::policy::{ApiState, Staff};
+use crate::resource::{Routes, SharedState, handlers};
+
+/// The longest test.
+pub(super) const TIMEOUT: Duration = Duration::from_secs(20);
+/// The tests that a node runs at once.
+pub(super) static RUNNING: Semaphore = Semaphore::const_new(8);
+
+pub(super) fn routes() -> Routes {
+    handlers![test_integration]
+}
+
+/// The result of a test.
+#[derive(Serialize, ToSchema)]
+struct IntegrationTest {
+    ok: bool,
+    /// The node that made the test.
+    node: String,
+    duration_ms: u64,
+    /// Where it failed; null if it passed.
+    #[schema(required)]
+    stage: Option<Stage>,
+    /// What was checked, or the error. It quotes no response, except a model server's reply or error message.
+    detail: String,
+    /// What the check of a channel found.
+    findings: Vec<IntegrationFinding>,
+}
+
+/// One line of a channel's check.
+#[derive(Serialize, ToSchema)]
+pub(super) struct IntegrationFinding {
+    pub(super) text: String,
+    /// What the operator must do; null if there is no problem.
+    #[schema(required)]
+    pub(super) fix: Option<String>,
+}
+
+/// Test an integration
+///
+/// The responding node makes one attempt of up to 20 seconds. A bot or webhook gets synthetic data; for the other
+/// kinds the credentials are checked. No customer gets a message. A failed test is also a 200. The result counts
+/// toward the integration's health.
+#[utoipa::path(post, path = "/v1/admin/integrations/{kind}/{name}/test", tag = "admin",
+    params(("kind" = Kind, Path), ("name" = String, Path)),
+    responses((status = 200, body = IntegrationTest), (status = 404, description = "not_found")))]
+async fn test_integration(
+    shared: SharedState,
+    caller: Staff,
+    Path((word, name)): Path<(String, String)>,
+) -> Result<Json<IntegrationTest>, Problem> {
+    let (outbound, log) = shared.outbound.get().zip(shared.audit_log.get()).ok_or(Code::Closing)?;
+    let center = shared.center();
+    let kind = find(&center, &word, &name)?;
+    let _permit = RUNNING.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
+    shared.audit_access(&caller.event("integration_test").object(format!("{word}:{name}")), true);
+    let started = shared.runtime.monotonic();
+    let mut findings = Vec::new();
+    let result = tokio::select! {
+        result = run(&shared, outbound, &center, kind, &name, &mut findings) => result,
+        () = shared.runtime.sleep(TIMEOUT) => Err(TestFailure::new(Stage::Connection, "timed out waiting for a response")),
+    };
+    // The test of Web Push contacts nobody, so passing it says nothing about deliveries.
+    if result.is_err() || (kind, name.as_str()) != (Kind::Push, "web") {
+        outbound.health().record(kind, &name, result.clone().map(drop).map_err(|failure| failure.detail));
+    }
+    let (stage, detail) = match result {
+        Ok(checked) => (None, checked),
+        Err(failure) => (Some(failure.stage), failure.detail),
+    };
+    Ok(Json(IntegrationTest {
+        ok: stage.is_none(),
+        node: log.node().to_owned(),
+        duration_ms: shared.runtime.monotonic().saturating_sub(started) / 1_000_000,
+        stage,
+        detail,
+        findings: findings
+            .into_iter()
+            .map(|Finding { text, fix }| IntegrationFinding { text, fix })
+            .collect(),
+    }))
+}
+
+/// The kind of the integration that a path names, if it is configured.
+fn find(center: &Center, word: &str, name: &str) -> Result<Kind, Problem> {
+    let kind: Kind = serde_json::from_value(word.into()).map_err(|_| {
+        Problem::field(
+            Code::NotFound,
+            "kind",
+            "The kind must be bot, model, webhook, mail, channel, push or sign_in.",
+        )
+    })?;
+    if !configured(center).contains(&(kind, name)) {
+        let detail = "The active configuration has no such integration, or this node cannot read its secret \
+                      files. Apply a change before you test it.";
+        return Err(Problem::field(Code::NotFound, "name", detail));
+    }
+    Ok(kind)
+}
+
+async fn run(
+    shared: &ApiState,
+    outbound: &Outbound,
+    center: &Center,
+    kind: Kind,
+    name: &str,
+    findings: &mut Vec<Finding>,
+) -> Result<String, TestFailure> {
+    let unreadable = || TestFailure::new(Stage::Configuration, "this node cannot read the secret files");
+    let checked = match kind {
+        Kind::Bot => {
+            return outbound.test_bot(center, name, center.bots.get(name).ok_or_else(unreadable)?).await;
+        }
+        Kind::Model => outbound.test_model(center, name).await.map_err(TestFailure::of_model),
+        Kind::Webhook => outbound.test_webhook(name, center.webhooks.get(name).ok_or_else(unreadable)?).await,
+        Kind::Mail => outbound.test_mail(center.mail.as_ref().ok_or_else(unreadable)?).await,
+        Kind::Push => outbound.test_push(name, center.push.as_ref().ok_or_else(unreadable)?).await,
+        Kind::SignIn => shared.providers.check(center.sign_in.get(name).ok_or_else(unreadable)?).await,
+        Kind::Channel => {
+            let channels = shared.channels.get().ok_or_else(unreadable)?;
+            let account = channels.account(center, name).map_err(|_| unreadable())?;
+            let (report, error) = channels.check(&account).await;
+            *findings = report.findings;
+            match findings.iter().find(|finding| finding.fix.is_some()) {
+                Some(failed) => {
+                    Err(TestFailure::new(error.map_or(Stage::Configuration, stage_of), &failed.text))
+                }
+                None => Ok("The provider accepted the channel's credentials."),
+            }
+        }
+    };
+    checked.map(str::to_owned)
+}
+
+const fn stage_of(class: ErrorClass) -> Stage {
+    match class {
+        ErrorClass::AuthExpired => Stage::Authentication,
+        ErrorClass::ConfigError => Stage::Configuration,
+        ErrorClass::Transient | ErrorClass::UnknownOutcome => Stage::Connection,
+        _ => Stage::Request,
+    }
+}

@@ -1,0 +1,141 @@
+//! `/v1/admin/records`: the routes behind `holdfast records`. Only the ops listener serves them.
+
+mod files;
+
+use std::sync::Arc;
+
+use axum::Json;
+use axum::extract::Path;
+use axum::http::StatusCode;
+use holdfast_audit::{Class, Event, Outcome};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_records::api::{
+    Action, BATCH_BODY_BYTES, BATCH_ENTRIES, Batch, BatchResults, ExportPage, NewRecordsRun, RecordsRun,
+    RecordsRunEnd,
+};
+use holdfast_records::archive::Filter;
+use holdfast_records::entry::Section;
+use holdfast_records::server::{FileStore, Options, Records};
+use holdfast_shard_api::api::StaffRouter;
+
+use super::LargeBody;
+use crate::http::params::{FLAG, choice};
+use crate::http::{Body, Params};
+use crate::policy::{AdminAccess, ApiState, Staff};
+use crate::resource::{Routes, SharedState, handlers};
+
+pub(super) fn routes() -> Routes {
+    handlers![start_records_run, finish_records_run, export_records, import_records].merge(files::routes())
+}
+
+fn records(shared: &ApiState, router: &Arc<dyn StaffRouter>) -> Result<Records, Problem> {
+    let files = shared.files.clone().map(|files| Box::new(files) as Box<dyn FileStore>);
+    Ok(Records::new(router.clone(), files))
+}
+
+/// The action of the request's run, which must be one of `allowed`.
+fn run_action(
+    records: &Records,
+    caller: &Staff,
+    params: &Params,
+    allowed: &[Action],
+) -> Result<Action, Problem> {
+    let action = params.text("run").and_then(|run| records.action_of(&caller.name(), run));
+    action.filter(|action| allowed.contains(action)).ok_or_else(|| {
+        let detail = "`run` must be a run of the caller for this action, from `POST /v1/admin/records/runs`";
+        Problem::field(Code::MalformedQuery, "run", detail)
+    })
+}
+
+/// The object is the run's start time, which its two entries share.
+fn event(caller: &Staff, action: Action, run: &str) -> Event {
+    let name = match action {
+        Action::Export => "records_export",
+        Action::Import => "records_import",
+        Action::Compare => "records_compare",
+    };
+    caller.event(name).object(format!("run:{}", run.split('.').next().unwrap_or_default()))
+}
+
+/// Start an export, import or comparison
+///
+/// The audit log records the run, and every other request names it. A retry starts another run.
+#[utoipa::path(post, path = "/v1/admin/records/runs", tag = "admin", request_body = NewRecordsRun,
+    responses((status = 200, body = RecordsRun), (status = 409, description = "backfill_running")))]
+async fn start_records_run(
+    shared: SharedState,
+    router: AdminAccess,
+    caller: Staff,
+    Body(NewRecordsRun { action }): Body<NewRecordsRun>,
+) -> Result<Json<RecordsRun>, Problem> {
+    let run = records(&shared, &router)?.start_run(&caller.name(), action).await?;
+    let event = event(&caller, action, &run.run).detail("started");
+    shared.audit_change(event, async { Ok(Json(run)) }).await
+}
+
+/// Record the totals of a run in the audit log
+#[utoipa::path(post, path = "/v1/admin/records/runs/finish", tag = "admin", request_body = RecordsRunEnd,
+    params(("run" = String, Query)),
+    responses((status = 204)))]
+async fn finish_records_run(
+    shared: SharedState,
+    router: AdminAccess,
+    caller: Staff,
+    params: Params,
+    Body(RecordsRunEnd { entries, problems }): Body<RecordsRunEnd>,
+) -> Result<StatusCode, Problem> {
+    let all = [Action::Export, Action::Import, Action::Compare];
+    let action = run_action(&records(&shared, &router)?, &caller, &params, &all)?;
+    let event = event(&caller, action, params.text("run").unwrap_or_default());
+    let event = event.detail(format!("finished with {entries} entries and {problems} problems"));
+    shared.audit_entry(Class::Change, &event, Outcome::Done);
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Export one page of a section
+///
+/// The sections are `holds`, `accounts`, `contacts`, `items`, `conversations`, `agent-days`, `erasures` and
+/// `audit`. `service`, `from` and `to` select conversations by their start, in milliseconds since 1970; `to` is
+/// exclusive.
+#[utoipa::path(get, path = "/v1/admin/records/sections/{section}", tag = "admin",
+    params(("section" = String, Path), ("run" = String, Query), ("cursor" = Option<String>, Query),
+        ("from" = Option<u64>, Query), ("to" = Option<u64>, Query), ("service" = Option<String>, Query)),
+    responses((status = 200, body = ExportPage)))]
+async fn export_records(
+    shared: SharedState,
+    router: AdminAccess,
+    caller: Staff,
+    Path(section): Path<String>,
+    params: Params,
+) -> Result<Json<ExportPage>, Problem> {
+    let records = records(&shared, &router)?;
+    run_action(&records, &caller, &params, &[Action::Export])?;
+    let section = choice("section", &section, &Section::ALL.map(|section| (section.name(), section)))?;
+    let service = params.words("service").map(str::to_owned);
+    let filter = Filter { from: params.number("from")?, to: params.number("to")?, service };
+    Ok(Json(records.export(section, &filter, params.text("cursor")).await?))
+}
+
+/// Import or compare a batch of entries
+///
+/// In a run of the action `compare`, nothing is stored. `mask=true` applies the masking rules of each
+/// conversation's service. After a 503, send the batch again.
+#[utoipa::path(post, path = "/v1/admin/records/entries", tag = "admin", request_body = Batch,
+    params(("run" = String, Query), ("mask" = Option<bool>, Query)),
+    responses((status = 200, body = BatchResults)))]
+async fn import_records(
+    shared: SharedState,
+    router: AdminAccess,
+    caller: Staff,
+    params: Params,
+    LargeBody(Batch { entries }): LargeBody<Batch, BATCH_BODY_BYTES>,
+) -> Result<Json<BatchResults>, Problem> {
+    let records = records(&shared, &router)?;
+    let action = run_action(&records, &caller, &params, &[Action::Import, Action::Compare])?;
+    if entries.len() > BATCH_ENTRIES {
+        return Err(Problem::too_large("entries", BATCH_ENTRIES as u64));
+    }
+    let options =
+        Options { dry_run: action == Action::Compare, mask: params.choice("mask", &FLAG)? == Some(true) };
+    Ok(Json(BatchResults { results: records.import(&entries, options).await? }))
+}

@@ -1,0 +1,55 @@
+//! The events and the transcript of a customer's session.
+
+use axum::http::HeaderMap;
+use axum::response::Response;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::frames::StreamPayload;
+use holdfast_outbound::json::responses::session::{PageJson, Transcript};
+
+use crate::http::Params;
+use crate::policy::Customer;
+use crate::policy::stream::{self, Reader};
+use crate::resource::{Routes, SharedState, handlers};
+use crate::transcript;
+
+pub(super) fn routes() -> Routes {
+    handlers![events, transcript]
+}
+
+/// Read events by page, long poll or SSE
+///
+/// `from` is the last seq that the caller has. `wait`, in seconds, makes it a long poll. With `Accept:
+/// text/event-stream` the response is SSE, and `Last-Event-ID` overrides `from`.
+#[utoipa::path(get, path = "/v1/sessions/{session}/events", tag = "reading",
+    params(("from" = Option<u64>, Query), ("wait" = Option<u64>, Query), ("limit" = Option<usize>, Query),
+        ("background" = Option<bool>, Query, description = "The client does not show the conversation."),
+        ("Last-Event-ID" = Option<u64>, Header)),
+    responses((status = 200, content((PageJson = "application/json"), (StreamPayload = "text/event-stream")))))]
+async fn events(
+    shared: SharedState,
+    caller: Customer,
+    headers: HeaderMap,
+    params: Params,
+) -> Result<Response, Problem> {
+    let who = caller.follower(&params)?;
+    let reader = Reader { who, session: caller.session, until: Some(caller.expires), staff: false };
+    stream::events_for(shared.0, reader, caller.recipient, &headers, &params).await
+}
+
+/// Get the transcript visible to the customer
+///
+/// JSON by default. `Accept: application/xml` or `format=xml` returns the XML format of classic chat servers.
+#[utoipa::path(get, path = "/v1/sessions/{session}/transcript", tag = "reading",
+    params(("format" = Option<String>, Query)),
+    responses((status = 200, content((Transcript = "application/json"), (String = "application/xml")))))]
+async fn transcript(
+    shared: SharedState,
+    caller: Customer,
+    headers: HeaderMap,
+    params: Params,
+) -> Result<Response, Problem> {
+    let reader =
+        Reader { who: caller.who(), session: caller.session, until: Some(caller.expires), staff: false };
+    shared.audit(format!("party:{}", caller.party.0), "transcript_read", caller.session.to_string(), true);
+    transcript::answer(shared.0, reader, transcript::format(&headers, &params)?).await
+}

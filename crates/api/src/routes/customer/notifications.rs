@@ -1,0 +1,244 @@
+//! How a customer who is away is notified: push devices, and the links in a resume email.
+
+use axum::Json;
+use axum::extract::{FromRequestParts, RawPathParams};
+use axum::http::StatusCode;
+use axum::http::request::Parts;
+use axum::response::{IntoResponse, Redirect, Response};
+use holdfast_base::types::{PartyId, SessionId};
+use holdfast_conversation::session::event::{
+    Actor, DeliveryTarget, RemoveDeliveryTarget, TargetKind, TargetRemoval,
+};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::{PUSH_RECIPIENT, Refusal};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::push::{PushRegistration, ResumeLink};
+use holdfast_outbound::json::responses::Entered;
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::{Principal, RequestError};
+
+use crate::auth::token::{Claim, Purpose};
+use crate::http::{Body, Params};
+use crate::policy::recipient::{Recipient, check_recipient};
+use crate::policy::{ApiState, Customer, Session};
+use crate::resource::{Routes, SharedState, handlers};
+
+/// The lifetime of the token that a resume link gives, in milliseconds.
+const RESUMED_TOKEN: u64 = 7 * 24 * 3_600_000;
+const DEVICE_BYTES: usize = 64;
+
+pub(super) fn routes() -> Routes {
+    handlers![register_device, remove_device, resume, unsubscribe, unsubscribe_page]
+}
+
+/// Register a device for push notifications
+///
+/// The client names its device with up to 64 letters, digits, `-`, `_` and `.`. Repeating the request updates
+/// the device. A fourth device replaces the oldest.
+#[utoipa::path(put, path = "/v1/sessions/{session}/push/{device}", tag = "notifications",
+    request_body = PushRegistration,
+    responses((status = 204, description = "Registered"),
+        (status = 409, description = "push_not_configured")))]
+async fn register_device(
+    shared: SharedState,
+    caller: Customer,
+    Device(device): Device,
+    Body(body): Body<PushRegistration>,
+) -> Result<StatusCode, Problem> {
+    let mut target = push_target(&shared, caller.party, device, body)?;
+    target.details.extend(caller.recipient.map(|it| (PUSH_RECIPIENT.to_owned(), it.address.to_string())));
+    ask(&shared, caller.session, caller.party, Act::AddDeliveryTarget(Box::new(target))).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// The delivery target for a registration, which must be for a configured push service.
+pub(crate) fn push_target(
+    shared: &ApiState,
+    party: PartyId,
+    device: String,
+    registration: PushRegistration,
+) -> Result<DeliveryTarget, Problem> {
+    let center = shared.center();
+    let push = center.public_push(|_| None);
+    let name = registration.kind.name();
+    if !push.services.iter().any(|service| service == name) {
+        let detail = format!("The server has no usable `[push.{name}]` configuration.");
+        return Err(Problem::field(Code::PushNotConfigured, "kind", detail));
+    }
+    let target = DeliveryTarget::new(TargetKind::Push, name, registration.address(&push.hosts)?);
+    Ok(DeliveryTarget { party: Some(party), device: Some(device), ..target })
+}
+
+/// The client's name for the device in the path.
+struct Device(String);
+
+impl<S: Send + Sync> FromRequestParts<S> for Device {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
+        let params = RawPathParams::from_request_parts(parts, state).await.ok();
+        let device = params.iter().flatten().find(|(key, _)| *key == "device").map(|(_, device)| device);
+        let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte);
+        let valid = device.filter(|device| device.len() <= DEVICE_BYTES && device.bytes().all(is_allowed));
+        let detail = "The device name must be up to 64 letters, digits, `-`, `_` and `.`.";
+        valid.map(|device| Self(device.to_owned())).ok_or_else(|| Problem::malformed("device", detail))
+    }
+}
+
+/// Stop push notifications to a device
+///
+/// It also succeeds if the device is not registered.
+#[utoipa::path(delete, path = "/v1/sessions/{session}/push/{device}", tag = "notifications",
+    responses((status = 204, description = "Removed")))]
+async fn remove_device(
+    shared: SharedState,
+    caller: Customer,
+    Device(device): Device,
+) -> Result<StatusCode, Problem> {
+    remove(&shared, caller.session, caller.party, TargetKind::Push, Some(device)).await
+}
+
+/// Exchange the token of a resume link for a customer token
+///
+/// The link works any number of times until it expires. The new token belongs to the customer's existing
+/// party, and cannot reopen the conversation.
+#[utoipa::path(post, path = "/v1/sessions/{session}/resume", tag = "notifications", security(()),
+    request_body = ResumeLink,
+    responses((status = 201, body = Entered), (status = 401, description = "token_bad, token_expired"),
+        (status = 403, description = "wrong_session")))]
+async fn resume(
+    shared: SharedState,
+    Session(addressed): Session,
+    Body(body): Body<ResumeLink>,
+) -> Result<Response, Problem> {
+    let (claim, _) = shared.signer.open(&body.token, shared.runtime.patient())?;
+    let (Claim::Resume { session, party } | Claim::Emailed { session, party, purpose: Purpose::Resume, .. }) =
+        claim
+    else {
+        return Err(Code::TokenInvalid.into());
+    };
+    if session != addressed {
+        return Err(Code::WrongSession.into());
+    }
+    resumed(&shared, session, party, &claim).await
+}
+
+/// A token that opens only this conversation, because a resume link may reach an unverified address.
+pub(super) async fn resumed(
+    shared: &ApiState,
+    session: SessionId,
+    party: PartyId,
+    presented: &Claim,
+) -> Result<Response, Problem> {
+    let summary = shared.sessions().summary(customer(party), session).await?;
+    let claim = if let Claim::Emailed { address, .. } = *presented {
+        check_recipient(&summary, address)?;
+        Claim::Emailed { session, party, address, purpose: Purpose::Resumed }
+    } else {
+        Claim::Resumed { session, party }
+    };
+    let expires = shared.runtime.now().plus(RESUMED_TOKEN);
+    let entered = Entered {
+        session: session.to_string(),
+        party: party.0,
+        token: shared.signer.seal(&claim, expires),
+        seq: summary.seq.0,
+        expires_at: Moment(expires),
+        repeated: true,
+        masked: 0,
+    };
+    Ok((StatusCode::CREATED, Json(entered)).into_response())
+}
+
+/// Stop a conversation's resume emails
+///
+/// Mail clients call this for `List-Unsubscribe` (RFC 8058). The body is ignored.
+#[utoipa::path(post, path = "/v1/sessions/{session}/unsubscribe", tag = "notifications", security(()),
+    params(("token" = String, Query, description = "The token of the email's unsubscribe link")),
+    responses((status = 204, description = "Unsubscribed"),
+        (status = 401, description = "token_missing, token_bad, token_expired"),
+        (status = 403, description = "wrong_session")))]
+async fn unsubscribe(
+    shared: SharedState,
+    Session(session): Session,
+    params: Params,
+) -> Result<StatusCode, Problem> {
+    let (party, _, address) = subscriber(&shared, session, &params)?;
+    if let Some(address) = address {
+        let recipient = Recipient { session, party, address };
+        match recipient.check(&shared).await {
+            // This address gets no more emails, and the corrected one has not unsubscribed.
+            Err(problem) if problem.code == Code::TokenExpired => return Ok(StatusCode::NO_CONTENT),
+            checked => checked?,
+        }
+    }
+    remove(&shared, session, party, TargetKind::Email, None).await
+}
+
+/// Open the page that stops resume emails
+///
+/// For mail clients that open `List-Unsubscribe` in a browser. It changes nothing, because mail scanners
+/// follow links.
+#[utoipa::path(get, path = "/v1/sessions/{session}/unsubscribe", tag = "notifications", security(()),
+    params(("token" = String, Query, description = "The token of the email's unsubscribe link")),
+    responses((status = 303, description = "Redirects to the page"),
+        (status = 401, description = "token_missing, token_bad, token_expired"),
+        (status = 403, description = "wrong_session")))]
+async fn unsubscribe_page(
+    shared: SharedState,
+    Session(session): Session,
+    params: Params,
+) -> Result<Redirect, Problem> {
+    let (party, token, _) = subscriber(&shared, session, &params)?;
+    let service = shared.sessions().summary(customer(party), session).await?.head.service;
+    let service: String = form_urlencoded::byte_serialize(service.as_bytes()).collect();
+    // Relative, so that it keeps a prefix that a proxy adds.
+    Ok(Redirect::to(&format!("../../../chat?service={service}#session={session}&unsubscribe={token}")))
+}
+
+/// The party that a valid unsubscribe token names, the token, and the hash of its recipient's address.
+fn subscriber<'a>(
+    shared: &ApiState,
+    addressed: SessionId,
+    params: &'a Params,
+) -> Result<(PartyId, &'a str, Option<u64>), Problem> {
+    let token = params.text("token").ok_or(Code::TokenMissing)?;
+    let (session, party, address) = match shared.signer.open(token, shared.runtime.patient())?.0 {
+        Claim::Unsubscribe { session, party } => (session, party, None),
+        Claim::Emailed { session, party, address, purpose: Purpose::Unsubscribe } => {
+            (session, party, Some(address))
+        }
+        _ => return Err(Code::TokenInvalid.into()),
+    };
+    if session == addressed { Ok((party, token, address)) } else { Err(Code::WrongSession.into()) }
+}
+
+async fn remove(
+    shared: &ApiState,
+    session: SessionId,
+    party: PartyId,
+    kind: TargetKind,
+    device: Option<String>,
+) -> Result<StatusCode, Problem> {
+    let removal = RemoveDeliveryTarget { kind, id: None, device, why: TargetRemoval::Requested };
+    match ask(shared, session, party, Act::RemoveDeliveryTarget(removal)).await {
+        // A conversation that has ended notifies nobody.
+        Ok(()) | Err(RequestError::Refused(Refusal::Stopped)) => Ok(StatusCode::NO_CONTENT),
+        Err(error) => Err(error.into()),
+    }
+}
+
+/// These acts state a result, so a retry needs no id of its own.
+pub(crate) async fn ask(
+    shared: &ApiState,
+    session: SessionId,
+    party: PartyId,
+    act: Act,
+) -> Result<(), RequestError> {
+    let request = ActRequest { by: Actor::Party(party), id: shared.draw_id(), after: None, act };
+    shared.sessions().ask(customer(party), session, request).await.map(drop)
+}
+
+pub(super) const fn customer(party: PartyId) -> Principal {
+    Principal::of(Actor::Party(party))
+}

@@ -1,0 +1,360 @@
+//! A customer's session: creating it, joining by invitation, its status and token renewal.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use axum::Json;
+use axum::http::StatusCode;
+use axum::response::{IntoResponse, Response};
+use holdfast_base::text::normalize::{line, lines};
+use holdfast_base::types::{Audience, MessageId, PartyId, Role, Seq, SessionId};
+use holdfast_config::center::{Center, Service, meant};
+use holdfast_conversation::contact::signed;
+use holdfast_conversation::session::event::{Actor, SessionInit};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_outbound::json::bodies;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::Entered;
+use holdfast_outbound::json::responses::session::SessionStatus;
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::request::FirstMessage;
+use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+
+use crate::auth::identity;
+use crate::auth::token::Claim;
+use crate::http::Body;
+use crate::policy::ids::{self, Caller};
+use crate::policy::{Address, ApiState, Customer, Key, Session};
+use crate::resource::{Routes, SharedState, handlers};
+
+pub(super) fn routes() -> Routes {
+    handlers![create, join, show, renew, reopen, continue_closed, follow_up]
+}
+
+/// Create a session and join it as the customer
+///
+/// With an `Idempotency-Key`, a retry returns the same session and a token. Without one, creation is not
+/// idempotent. Anonymous callers need a key of 22 to 128 characters made from at least 16 random bytes.
+#[utoipa::path(post, path = "/v1/sessions", tag = "sessions", security(()), request_body = bodies::Create,
+    params(("Idempotency-Key" = Option<String>, Header, description = "Idempotency key for session creation")),
+    responses((status = 201, body = Entered), (status = 409, description = "creation_key_reused"),
+        (status = 429, description = "too_many_sessions")))]
+async fn create(
+    shared: SharedState,
+    Address(address): Address,
+    key: Key,
+    Body(body): Body<bodies::Create>,
+) -> Result<Response, Problem> {
+    let center = shared.center();
+    let (name, service) = meant(&center.services, &body.service).ok_or_else(no_service)?;
+    let identity = read_identity(&shared, service, body.identity.as_deref())?;
+    let (subject, claims) = identity.map(|identity| (identity.subject, identity.identifiers)).unzip();
+    let caller = subject.as_deref().map_or(Caller::Anonymous, Caller::Identity);
+    let session = key.session(&shared, name, &caller)?;
+    if caller.is_anonymous() {
+        shared.creations.count(address)?;
+    }
+    let customer = body.nick.unwrap_or_else(|| "Customer".to_owned());
+    let contact = body.contact.unwrap_or_default();
+    let mut data = body.data.unwrap_or_default();
+    let text = body.text.as_deref().map(lines);
+    let mut id = key.create(&(line(&customer), normalized(&contact), normalized(&data), text));
+    let mut claims = claims.filter(|claims| !claims.is_empty());
+    if let Some(claims) = claims.take_if(|_| service.identity_claims == Some(true)) {
+        if data.keys().any(|key| signed::is_key(key)) {
+            return Err(Refusal::WrongNamespace.into());
+        }
+        data.extend(claims);
+        id = MessageId(format!("{}{}", signed::ID_PREFIX, id.0));
+    }
+    let by = Actor::Party(PartyId(1));
+    let init = SessionInit {
+        service: name.clone(),
+        unit: service.unit.clone(),
+        config: center.version,
+        contact,
+        identity: subject,
+        creator: by.clone(),
+        data,
+        reopened: None,
+        channel: None,
+        has_excerpt: false,
+    };
+    let act = Act::Create { birth: Box::new(init), customer: Some(customer), text: body.text }.normalized();
+    let who = Principal::of(by);
+    let receipt = match claims {
+        Some(claims) => Box::pin(begin_with_claims(&shared, &who, session, id, act, claims)).await?,
+        None => begin(&shared, &who, session, id, act).await?,
+    };
+    Ok(entered(&shared, session, &receipt, stays_open(&center, service)))
+}
+
+/// Like [`begin`], and stores claims that the service does not trust, for the privacy search. An owner of
+/// 0.6.0 rejects their keys, and a session that it has created lacks them.
+async fn begin_with_claims(
+    shared: &ApiState,
+    who: &Principal,
+    session: SessionId,
+    id: MessageId,
+    act: Act,
+    claims: BTreeMap<String, String>,
+) -> Result<Receipt, Problem> {
+    let mut claiming = act.clone();
+    if let Act::Create { birth, .. } = &mut claiming {
+        birth.data.extend(claims.into_iter().map(|(key, value)| (signed::untrusted_key(&key), value)));
+    }
+    match begin(shared, who, session, id.clone(), claiming).await {
+        Err(problem) if matches!(problem.code, Code::WrongNamespace | Code::CreationKeyReused) => {
+            begin(shared, who, session, id, act).await
+        }
+        result => result,
+    }
+}
+
+/// Values in the form from which the id of a creation is derived. It must not change between releases, or a
+/// retry across an upgrade would be rejected.
+#[must_use]
+pub fn normalized(values: &BTreeMap<String, String>) -> BTreeMap<&str, Cow<'_, str>> {
+    values.iter().map(|(key, value)| (key.as_str(), lines(value))).collect()
+}
+
+/// Creates a session. `id` is derived from the normalized request.
+pub async fn begin(
+    shared: &ApiState,
+    who: &Principal,
+    session: SessionId,
+    id: MessageId,
+    act: Act,
+) -> Result<Receipt, Problem> {
+    act.check_size()?;
+    let request = ActRequest { by: who.by.clone(), id, after: None, act };
+    shared.sessions().ask(who.clone(), session, request).await.map_err(create_error)
+}
+
+/// The id of a creation is derived from its idempotency key, so a conflict means that the key was reused.
+fn create_error(error: RequestError) -> Problem {
+    match error {
+        // The key belongs to a session that another request created, in whatever state it is now.
+        RequestError::Refused(
+            Refusal::IdReused | Refusal::AlreadyCreated | Refusal::Closed | Refusal::Stopped,
+        ) => Code::CreationKeyReused.into(),
+        other => other.into(),
+    }
+}
+
+/// The error for a service that is not configured.
+pub fn no_service() -> Problem {
+    Problem { field: Some("service".into()), ..Code::NoService.into() }
+}
+
+fn read_identity(
+    shared: &ApiState,
+    service: &Service,
+    jwt: Option<&str>,
+) -> Result<Option<identity::Identity>, Problem> {
+    match jwt {
+        Some(jwt) => identity::read(service, jwt, shared.runtime.now()).map(Some),
+        None if service.anonymous => Ok(None),
+        None => Err(Problem { field: Some("identity".into()), ..Code::IdentityRequired.into() }),
+    }
+}
+
+pub(super) fn entered(shared: &ApiState, session: SessionId, receipt: &Receipt, is_async: bool) -> Response {
+    let party = receipt.party.unwrap_or(PartyId(1));
+    let (token, expires) = shared.customer_token(session, party, is_async);
+    let entered = Entered {
+        session: session.to_string(),
+        party: party.0,
+        token,
+        seq: receipt.seq.0,
+        expires_at: Moment(expires),
+        repeated: receipt.repeated,
+        masked: receipt.masked,
+    };
+    (StatusCode::CREATED, Json(entered)).into_response()
+}
+
+/// Join a session as its customer, with an invitation
+///
+/// An invitation can be used once. A retry with the same `Idempotency-Key` returns the same party; other
+/// requests are rejected.
+#[utoipa::path(post, path = "/v1/sessions/{session}/join", tag = "sessions", security(()),
+    request_body = bodies::Join, params(("Idempotency-Key" = Option<String>, Header)),
+    responses((status = 201, body = Entered), (status = 401, description = "token_bad, token_expired"),
+        (status = 410, description = "invitation_used")))]
+async fn join(
+    shared: SharedState,
+    Session(addressed): Session,
+    key: Key,
+    Body(body): Body<bodies::Join>,
+) -> Result<Response, Problem> {
+    let (claim, _) = shared.signer.open(&body.invitation, shared.runtime.patient())?;
+    let Claim::Invitation { session, nick } = claim else {
+        return Err(Problem { field: Some("invitation".into()), ..Code::TokenInvalid.into() });
+    };
+    if session != addressed {
+        return Err(Code::WrongSession.into());
+    }
+    let nick = body.nick.or(nick).unwrap_or_else(|| "Customer".to_owned());
+    let id = ids::hashed("invited-", &body.invitation);
+    let holder =
+        ids::hashed("join-", &format!("{} {}", body.invitation, key.0.as_deref().unwrap_or_default()));
+    let act = Act::Join {
+        role: Role::Customer,
+        nick: nick.clone(),
+        agent: None,
+        audience: Audience::All,
+        holder: Some(holder),
+    };
+    // The customer has no party yet, so the system acts on the strength of the invitation.
+    let who = Principal::of(Actor::System);
+    // `after` 0 finds the first use of the invitation, however many events followed it.
+    let ask = ActRequest { by: Actor::System, id, after: Some(Seq(0)), act };
+    let receipt = shared.sessions().ask(who, session, ask).await?;
+    let party = receipt.party.ok_or(Code::Internal)?;
+    if receipt.repeated && key.0.is_none() && !has_nick(&shared, session, party, &nick).await? {
+        return Err(Code::InvitationUsed.into());
+    }
+    Ok(entered(&shared, session, &receipt, joined_async(&shared, session, party).await?))
+}
+
+/// Whether the session that a customer has joined is asynchronous. Asks its owner only if it can be.
+async fn joined_async(shared: &ApiState, session: SessionId, party: PartyId) -> Result<bool, Problem> {
+    let center = shared.center();
+    if !center.services.values().any(|service| stays_open(&center, service)) {
+        return Ok(false);
+    }
+    let who = Principal::of(Actor::Party(party));
+    Ok(is_async(shared, &shared.sessions().summary(who, session).await?.head.service))
+}
+
+fn is_async(shared: &ApiState, service: &str) -> bool {
+    let center = shared.center();
+    center.services.get(service).is_some_and(|service| stays_open(&center, service))
+}
+
+/// Whether a conversation of the service may wait for days, so that its token must last as long.
+pub(super) fn stays_open(center: &Center, service: &Service) -> bool {
+    service.asynchronous.enabled || center.features(service).leave_message
+}
+
+/// Whether the party has this nickname or has left. Without an idempotency key, only the nickname
+/// distinguishes a retry from another person.
+async fn has_nick(
+    shared: &ApiState,
+    session: SessionId,
+    party: PartyId,
+    nick: &str,
+) -> Result<bool, Problem> {
+    let who = Principal::of(Actor::Party(party));
+    let parties = shared.sessions().summary(who, session).await?.parties;
+    Ok(parties.iter().find(|known| known.id == party).is_none_or(|known| known.nick == line(nick)))
+}
+
+/// Get the session status
+#[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions",
+    responses((status = 200, body = SessionStatus)))]
+async fn show(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
+    let summary = shared.sessions().summary(caller.who(), caller.session).await?;
+    let mut status = SessionStatus::new(caller.session, &summary, false);
+    status.identity_hash =
+        summary.identity_hash().filter(|_| caller.party == PartyId(1) && !caller.is_resumed);
+    Ok(Json(status.of_service_at(&shared.center(), shared.runtime.now())).into_response())
+}
+
+/// Renew the customer token
+///
+/// Conversations can last for weeks. Renew the token before it expires.
+#[utoipa::path(post, path = "/v1/sessions/{session}/token", tag = "sessions",
+    responses((status = 201, body = Entered)))]
+async fn renew(
+    shared: SharedState,
+    caller: Customer,
+    headers: axum::http::HeaderMap,
+) -> Result<Response, Problem> {
+    if caller.is_resumed {
+        let token = crate::auth::bearer::token(&headers).ok_or(Code::TokenMissing)?;
+        let (claim, _) = shared.signer.open(token, shared.runtime.patient())?;
+        return super::notifications::resumed(&shared, caller.session, caller.party, &claim).await;
+    }
+    let summary = shared.sessions().summary(caller.who(), caller.session).await?;
+    let receipt = Receipt {
+        seq: summary.seq,
+        at: shared.runtime.now(),
+        repeated: true,
+        party: Some(caller.party),
+        masked: 0,
+    };
+    Ok(entered(&shared, caller.session, &receipt, is_async(&shared, &summary.head.service)))
+}
+
+/// Continue a closed conversation in a new session
+///
+/// For asynchronous services. The new session belongs to the same thread, and inherits the nickname, contact
+/// attributes and identity. A retry, or a request from another device, returns the same session. Send the
+/// message afterwards, with the new token.
+#[utoipa::path(post, path = "/v1/sessions/{session}/reopen", tag = "sessions",
+    responses((status = 201, body = Entered), (status = 403, description = "not_allowed"),
+        (status = 409, description = "session_open, not_async"),
+        (status = 410, description = "reopen_expired"), (status = 429, description = "too_many_sessions")))]
+async fn reopen(
+    shared: SharedState,
+    Address(address): Address,
+    caller: Customer,
+) -> Result<Response, Problem> {
+    if caller.is_resumed {
+        return Err(Code::NotAllowed.into());
+    }
+    shared.creations.count(address)?;
+    let (session, receipt) = shared.sessions().reopen(&caller).await?;
+    Ok(entered(&shared, session, &receipt, true))
+}
+
+/// The first message of the new session.
+#[derive(serde::Deserialize, utoipa::ToSchema)]
+#[serde(deny_unknown_fields)]
+struct Continuation {
+    text: String,
+}
+
+/// Answer a closed conversation in a new, unverified session
+///
+/// For the token of a resume link, if the service has `continue`. The new session gets the nickname, the
+/// reply address and the agent, but no identity. With an `Idempotency-Key`, a retry returns the same session.
+#[utoipa::path(post, path = "/v1/sessions/{session}/continue", tag = "sessions", request_body = Continuation,
+    params(("Idempotency-Key" = Option<String>, Header)),
+    responses((status = 201, body = Entered), (status = 403, description = "not_allowed"),
+        (status = 409, description = "session_open"), (status = 429, description = "too_many_sessions")))]
+async fn continue_closed(
+    shared: SharedState,
+    Address(address): Address,
+    caller: Customer,
+    key: Key,
+    Body(body): Body<Continuation>,
+) -> Result<Response, Problem> {
+    shared.creations.count(address)?;
+    Act::say(&body.text, Audience::All).normalized().check_size()?;
+    let first = FirstMessage {
+        key: key.session(&shared, "", &Caller::Anonymous)?,
+        text: lines(&body.text).into_owned(),
+    };
+    let (session, receipt) = shared.sessions().continue_closed(&caller, first).await?;
+    Ok(entered(&shared, session, &receipt, true))
+}
+
+/// Get the conversation in which staff replied to a closed one
+///
+/// Call it when the customer returns to a chat that has ended. The response has a token for the later
+/// conversation, which may have ended too. The token of a resume link never finds one.
+#[utoipa::path(post, path = "/v1/sessions/{session}/follow-up", tag = "sessions",
+    responses((status = 201, body = Entered), (status = 204, description = "Nobody has replied")))]
+async fn follow_up(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
+    let head = shared.sessions().summary(caller.who(), caller.session).await?.head;
+    let own = head.follow_up.filter(|entry| entry.customer == Some(caller.party) && !caller.is_resumed);
+    let Some(session) = own.and_then(|entry| entry.replied_in) else {
+        return Ok(StatusCode::NO_CONTENT.into_response());
+    };
+    let receipt = Receipt { seq: Seq(1), at: shared.runtime.now(), repeated: true, party: None, masked: 0 };
+    Ok(entered(&shared, session, &receipt, true))
+}

@@ -1,0 +1,43 @@
+//! The customer's WebSocket, which carries one session.
+
+use axum::extract::ws::WebSocketUpgrade;
+use axum::extract::ws::rejection::WebSocketUpgradeRejection;
+use axum::response::Response;
+use holdfast_outbound::json::errors::{Code, Problem};
+
+use crate::http::Params;
+use crate::live::connection::{Peer, serve};
+use crate::live::socket::accept;
+use crate::policy::Customer;
+use crate::resource::{Routes, SharedState, handlers};
+
+pub(super) fn routes() -> Routes {
+    handlers![socket]
+}
+
+/// Open the session WebSocket
+///
+/// Browsers pass the subprotocols `holdfast.v1, bearer.TOKEN`. `from` is the last seq that the caller has.
+/// The API guide describes the frames.
+#[utoipa::path(get, path = "/v1/sessions/{session}/ws", tag = "reading",
+    params(("from" = Option<u64>, Query),
+        ("background" = Option<bool>, Query, description = "The client does not show the conversation.")),
+    responses((status = 101, description = "WebSocket"), (status = 426, description = "not_a_websocket")))]
+async fn socket(
+    shared: SharedState,
+    caller: Customer,
+    params: Params,
+    upgrade: Result<WebSocketUpgrade, WebSocketUpgradeRejection>,
+) -> Result<Response, Problem> {
+    let upgrade = upgrade.map_err(|_| Code::UpgradeRequired)?;
+    let from = params.from()?;
+    let peer = Peer {
+        who: caller.follower(&params)?,
+        only: Some(caller.session),
+        agent: None,
+        grant: None,
+        recipient: caller.recipient.map(Box::new),
+        expires: Some(caller.expires),
+    };
+    Ok(accept(upgrade, shared.0, move |socket, shared| serve(Box::new(socket), shared, peer, from)))
+}

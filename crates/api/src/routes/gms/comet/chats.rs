@@ -1,0 +1,291 @@
+//! Conversations over CometD. A client publishes messages to perform the same operations as over REST, and
+//! the server pushes the conversation's events to the client. Retries reuse the request's id, so an act is
+//! never duplicated.
+
+use std::net::IpAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use holdfast_base::types::Seq;
+use holdfast_conversation::session::event::{Event, EventKind, LeaveReason};
+use holdfast_outbound::json::errors::{Code, Problem};
+use serde_json::{Value, json};
+
+use super::clients::Client;
+use crate::http::paging::{self, SMALL_PAGE_BYTES};
+use crate::policy::follow::{Follower, News};
+use crate::policy::{ApiState, Key};
+use crate::routes::RouteState;
+use crate::routes::gms::answer::Answer;
+use crate::routes::gms::chat::Chat;
+use crate::routes::gms::events::{self, Cast, Message};
+use crate::routes::gms::form::Form;
+use crate::routes::gms::operations::{self, Operation};
+use crate::routes::gms::position;
+
+/// How long the server retries an operation with an unknown outcome, in nanoseconds. CometD clients do not
+/// retry operations themselves.
+const RETRY_FOR_NANOS: u64 = 8_000_000_000;
+const RETRY_DELAY: Duration = Duration::from_millis(250);
+
+/// A client and the Bayeux channel of its chat.
+#[derive(Clone)]
+pub struct Line {
+    pub client: Arc<Client>,
+    pub channel: String,
+}
+
+impl Line {
+    fn send(&self, answer: &Answer) {
+        self.client.say(json!({"channel": self.channel, "data": answer}).to_string());
+    }
+}
+
+/// Handles a message that a client published to a service's channel.
+pub async fn publish(
+    shared: &Arc<ApiState>,
+    line: &Line,
+    service: &str,
+    data: &Value,
+    address: Option<IpAddr>,
+) {
+    let form = match Form::of_data(data) {
+        Ok(form) => form,
+        Err(problem) if data["operation"] == "requestChat" => {
+            return line.send(&Answer::default().refused(&problem));
+        }
+        Err(problem) => return line.send(&Answer::default().refused_in_chat(&problem)),
+    };
+    let operation = form.get("operation").unwrap_or_default().to_owned();
+    let key = Key(Some(shared.draw_id().0));
+    if operation == "requestChat" {
+        return match begin(shared, service, &form, address, key).await {
+            Ok((chat, answer)) => {
+                line.send(&answer);
+                follow(shared, line, chat, answer.next_position, false);
+            }
+            Err(problem) => line.send(&Answer::default().refused(&problem)),
+        };
+    }
+    let chat = match Chat::open(shared, form.get("secureKey")) {
+        Ok(chat) => chat,
+        Err(problem) => return line.send(&Answer::default().refused(&problem)),
+    };
+    in_chat(shared, line, chat, &operation, form, key).await;
+}
+
+/// Handles an operation in an existing conversation.
+async fn in_chat(shared: &Arc<ApiState>, line: &Line, chat: Chat, operation: &str, mut form: Form, key: Key) {
+    let from = form.position().and_then(|position| u64::try_from(position).ok());
+    if operation == "requestNotifications" {
+        if form.data().next().is_some() {
+            // Clients resend or update their userdata with this operation, and expect no response to the
+            // update.
+            let _ = operations::perform(shared, &chat, Operation::UpdateData, &form, &key).await;
+        }
+        return follow(shared, line, chat, from.unwrap_or(1), true);
+    }
+    let Some(operation) = Operation::of(operation) else {
+        return line.send(&chat.answer(from.unwrap_or(1)).refused(&Code::NotFound.into()));
+    };
+    let reads = matches!(operation, Operation::Refresh | Operation::FileLimits | Operation::File);
+    if !reads {
+        if !line.client.follows(chat.session) {
+            let from = match from {
+                Some(from) => from,
+                None => chat.standing(shared).await.map_or(1, |answer| answer.next_position),
+            };
+            follow(shared, line, chat.clone(), from, false);
+        }
+        form.forget_position();
+    }
+    match perform(shared, &chat, operation, &form, &key).await {
+        Ok(answer) if reads => line.send(&answer),
+        Ok(answer) if operation == Operation::Disconnect => {
+            // If the customer left a message for an agent to answer later, the conversation stays open after
+            // the disconnect. No event will then tell the client that the chat has ended, so send the
+            // response directly.
+            if !chat.standing(shared).await.is_ok_and(|now| now.chat_ended) {
+                line.client.cancel_chat(chat.session);
+                line.send(&answer);
+            }
+        }
+        // The client receives the resulting event through its subscription.
+        Ok(_) => {}
+        Err(problem) => line.send(&chat.answer(from.unwrap_or(1)).refused(&problem)),
+    }
+}
+
+async fn begin(
+    shared: &Arc<ApiState>,
+    service: &str,
+    form: &Form,
+    address: Option<IpAddr>,
+    key: Key,
+) -> Result<(Chat, Answer), Problem> {
+    let began = shared.runtime.monotonic();
+    loop {
+        match operations::begin(shared, service, form, address, key.clone()).await {
+            Err(problem) if should_retry(shared, &problem, began) => shared.runtime.sleep(RETRY_DELAY).await,
+            done => return done,
+        }
+    }
+}
+
+async fn perform(
+    shared: &Arc<ApiState>,
+    chat: &Chat,
+    operation: Operation,
+    form: &Form,
+    key: &Key,
+) -> Result<Answer, Problem> {
+    let began = shared.runtime.monotonic();
+    loop {
+        match operations::perform(shared, chat, operation, form, key).await {
+            Err(problem) if should_retry(shared, &problem, began) => shared.runtime.sleep(RETRY_DELAY).await,
+            done => return done,
+        }
+    }
+}
+
+fn should_retry(shared: &ApiState, problem: &Problem, began: u64) -> bool {
+    let is_late = shared.runtime.monotonic().saturating_sub(began) > RETRY_FOR_NANOS;
+    problem.code.spec().status == 503 && !is_late && !shared.streams.has_ended()
+}
+
+/// Pushes a conversation's events to the client, starting at position `from`. With `at_once`, the first
+/// notification is sent even without events.
+fn follow(shared: &Arc<ApiState>, line: &Line, chat: Chat, from: u64, at_once: bool) {
+    let Some(stop) = line.client.begin_chat(chat.session) else {
+        return line.send(&chat.answer(from).refused(&Code::TooMany.into()));
+    };
+    let shared = Arc::clone(shared);
+    let line = line.clone();
+    let runtime = Arc::clone(&shared.runtime);
+    runtime.spawn(Box::pin(async move {
+        let session = chat.session;
+        tokio::select! {
+            biased;
+            () = stop.cancelled() => return,
+            () = line.client.account.clone().scope(push_events(&shared, &line, &chat, from, at_once)) => {}
+            () = line.client.falls_silent(&shared) => RouteState::of(&shared).comet.forget(&line.client),
+            // This node is draining. The client must handshake again at another node.
+            () = shared.streams.requests.turn(&*shared.runtime, shared.runtime.random()) => {
+                RouteState::of(&shared).comet.forget(&line.client);
+            }
+        }
+        line.client.end_chat(session, &stop);
+    }));
+}
+
+/// Sends the stored events page by page, and then sends live events until the chat ends.
+async fn push_events(shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut from: u64, mut at_once: bool) {
+    let mut rest = None;
+    loop {
+        let read = if let Some(page) = rest.take() {
+            Ok(page)
+        } else {
+            // A long transcript is read only as fast as the client consumes it.
+            line.client.caught_up().await;
+            chat.page(shared, position::seen(from)).await
+        };
+        let mut page = match read {
+            Ok(page) => page,
+            Err(error) => {
+                let problem = Problem::from(error);
+                if problem.code.spec().status != 503 {
+                    return line.send(&chat.answer(from).refused(&problem));
+                }
+                shared.runtime.sleep(RETRY_DELAY).await;
+                continue;
+            }
+        };
+        // Split the page, because a socket's buffer grows to fit the largest frame and never shrinks.
+        rest = paging::split_off(&mut page, SMALL_PAGE_BYTES);
+        let (messages, next) = events::shown(&page, chat.party, from, shared.runtime.now());
+        let chat_ended = !page.more && chat.is_over(&page);
+        if at_once || chat_ended || !messages.is_empty() {
+            line.send(&Answer { messages, chat_ended, ..chat.answer(next) });
+            at_once = false;
+        }
+        from = next;
+        if chat_ended {
+            return;
+        }
+        if !page.more {
+            drop(page.events);
+            let subscription = Subscription { cast: Cast(page.voices), from, has_ended: false };
+            let follower = Follower::new(Arc::clone(shared), chat.who(), chat.session, page.next);
+            return subscription.run(shared, line, chat, follower).await;
+        }
+    }
+}
+
+/// The state of a subscription that has sent all stored events and now forwards live events.
+struct Subscription {
+    cast: Cast,
+    from: u64,
+    has_ended: bool,
+}
+
+impl Subscription {
+    async fn run(mut self, shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut follower: Follower) {
+        while !self.has_ended {
+            let messages = match follower.next().await {
+                Ok(News::Events(events)) => self.events(&events, chat, shared),
+                Ok(News::Typing { party, on, .. }) => {
+                    self.cast.types_now(party, on);
+                    let last = position::seen(self.from);
+                    self.typing(last, chat, shared)
+                }
+                Ok(News::Ended { resume }) => {
+                    self.has_ended = !resume;
+                    if resume {
+                        return RouteState::of(shared).comet.forget(&line.client);
+                    }
+                    Vec::new()
+                }
+                Err(error) => {
+                    let problem = Problem::from(error);
+                    if problem.code.spec().status != 503 {
+                        return line.send(&chat.answer(self.from).refused(&problem));
+                    }
+                    shared.runtime.sleep(RETRY_DELAY).await;
+                    continue;
+                }
+            };
+            if self.has_ended || !messages.is_empty() {
+                line.send(&Answer { messages, chat_ended: self.has_ended, ..chat.answer(self.from) });
+            }
+        }
+    }
+
+    fn events(&mut self, events: &[Arc<Event>], chat: &Chat, shared: &ApiState) -> Vec<Message> {
+        let mut messages = Vec::new();
+        for event in events {
+            self.cast.learn(event);
+            messages.extend(self.cast.message(event));
+            self.has_ended |= ends(event, chat);
+        }
+        if let Some(last) = events.last() {
+            messages.extend(self.typing(last.seq, chat, shared));
+        }
+        messages
+    }
+
+    fn typing(&mut self, last: Seq, chat: &Chat, shared: &ApiState) -> Vec<Message> {
+        let typing = position::typing(self.from, last, self.cast.types(chat.party).is_some());
+        self.from = typing.next;
+        let shown = typing.shown.map(|shown| self.cast.typing(chat.party, shown, shared.runtime.now()));
+        shown.into_iter().collect()
+    }
+}
+
+/// Whether this event ends the chat for this customer.
+fn ends(event: &Event, chat: &Chat) -> bool {
+    match &event.what {
+        EventKind::Closed { .. } | EventKind::Stopped { .. } => true,
+        EventKind::Left { party, reason, .. } => *party == chat.party && *reason != LeaveReason::Closed,
+        _ => false,
+    }
+}

@@ -1,0 +1,226 @@
+//! Implements the subset of Bayeux 1.0 that GMS clients use. This module computes the reply to each message,
+//! and the transport is responsible for holding polls open.
+
+use std::net::IpAddr;
+use std::sync::Arc;
+
+use axum::http::HeaderMap;
+use holdfast_base::limits::POLL_SECONDS;
+use holdfast_outbound::json::errors::{Code, Problem};
+use serde_json::{Map, Value, json};
+use tokio::sync::SemaphorePermit;
+
+use super::bridge;
+use super::chats::{self, Line};
+use super::clients::Client;
+use crate::http::buffer;
+use crate::policy::ApiState;
+use crate::routes::RouteState;
+use crate::routes::gms::form::json;
+
+/// The maximum number of messages in one request.
+const MAX_MESSAGES: usize = 64;
+/// The error for an unknown client id. Clients look for exactly this text.
+const UNKNOWN: &str = "402::Unknown client";
+/// How long a client waits after a rejected handshake, in milliseconds.
+const HANDSHAKE_RETRY_MS: u64 = 1_000;
+
+/// Prefix of the channels of the chat API; the service name follows.
+pub const CHAT_CHANNEL: &str = "/service/chatV2/";
+
+/// The request that carried a message.
+#[derive(Clone, Copy)]
+pub struct Caller<'a> {
+    /// The client's address.
+    pub address: Option<IpAddr>,
+    /// The request's headers, if an upstream server may need them.
+    pub headers: Option<&'a HeaderMap>,
+}
+
+/// Parsed messages. They count against the memory budget for request bodies until they are dropped.
+pub struct Messages {
+    pub list: Vec<Value>,
+    /// The permit from [`reserve`]. Dropping the permit releases the reserved memory.
+    pub _memory: SemaphorePermit<'static>,
+}
+
+/// The result of handling a message.
+pub enum Reply {
+    /// An immediate reply.
+    Now(Value),
+    /// A reply that may wait until there are messages to deliver.
+    Poll(Poll),
+}
+
+/// A pending `/meta/connect`.
+pub struct Poll {
+    pub client: Arc<Client>,
+    /// Whether the client asked for an immediate reply.
+    pub at_once: bool,
+    answer: Map<String, Value>,
+}
+
+impl Poll {
+    /// The reply, with the number of the batch that it delivers.
+    pub fn answer(mut self, batch: u64) -> Value {
+        if self.client.has_ended() {
+            return unknown(self.answer);
+        }
+        if self.client.acknowledges() {
+            self.answer.insert("ext".into(), json!({"ack": batch}));
+        }
+        self.answer.insert("successful".into(), true.into());
+        self.answer.insert("advice".into(), advice());
+        Value::Object(self.answer)
+    }
+}
+
+fn advice() -> Value {
+    json!({"reconnect": "retry", "interval": 0, "timeout": POLL_SECONDS * 1_000})
+}
+
+/// Reserves the memory that is needed to parse `text`.
+pub fn reserve(text: &[u8]) -> Result<SemaphorePermit<'static>, Problem> {
+    buffer::reserve(json::check_size("body", text)?)
+}
+
+/// Parses a request, which is an array of messages or a single message.
+pub fn messages(text: &[u8]) -> Result<Messages, Problem> {
+    let memory = reserve(text)?;
+    let messages = match serde_json::from_slice(text) {
+        Ok(Value::Array(messages)) => Some(messages),
+        Ok(one) => Some(vec![one]),
+        Err(_) => None,
+    };
+    let messages = messages.filter(|all| all.len() <= MAX_MESSAGES && all.iter().all(Value::is_object));
+    messages.map(|list| Messages { list, _memory: memory }).ok_or_else(|| {
+        let detail =
+            format!("The body must be a Bayeux message or a JSON array of at most {MAX_MESSAGES} of them.");
+        Problem { detail: detail.into(), ..Code::MalformedJson.into() }
+    })
+}
+
+/// The client id of the messages' sender.
+pub fn sender(messages: &[Value]) -> Option<&str> {
+    messages.iter().find_map(|message| message["clientId"].as_str())
+}
+
+/// Whether the messages include a handshake.
+pub fn begins(messages: &[Value]) -> bool {
+    messages.iter().any(|message| message["channel"] == "/meta/handshake")
+}
+
+/// Handles one message.
+pub async fn dispatch(shared: &Arc<ApiState>, message: &Value, caller: Caller<'_>) -> Reply {
+    let channel = message["channel"].as_str().unwrap_or_default();
+    let mut answer = reply_to(channel, &message["id"]);
+    if channel == "/meta/handshake" {
+        return Reply::Now(handshake(shared, message, caller, answer));
+    }
+    if channel.is_empty() {
+        return Reply::Now(failed(answer, "400::channel_missing"));
+    }
+    RouteState::of(shared).comet.sweep(shared.runtime.monotonic());
+    let known = message["clientId"].as_str().and_then(|id| RouteState::of(shared).comet.find(id));
+    let Some(client) = known.filter(|client| !client.has_ended()) else {
+        return Reply::Now(unknown(answer));
+    };
+    if let Some(url) = bridge::target(shared, channel, message) {
+        let reply = bridge::forward(shared, &client, (&url, channel), message).await;
+        return Reply::Now(reply.unwrap_or_else(|_| failed(answer, "503::upstream_unavailable")));
+    }
+    match channel {
+        "/meta/connect" => return connect(shared, client, message, answer),
+        "/meta/disconnect" => {
+            bridge::disconnect(shared, &client, message).await;
+            RouteState::of(shared).comet.forget(&client);
+        }
+        "/meta/subscribe" | "/meta/unsubscribe" => {
+            answer.insert("subscription".into(), message["subscription"].clone());
+        }
+        _ => {
+            if let Some(service) = channel.strip_prefix(CHAT_CHANNEL) {
+                let line = Line { client, channel: channel.to_owned() };
+                chats::publish(shared, &line, service, &message["data"], caller.address).await;
+            }
+        }
+    }
+    answer.insert("successful".into(), true.into());
+    Reply::Now(Value::Object(answer))
+}
+
+fn reply_to(channel: &str, id: &Value) -> Map<String, Value> {
+    let mut answer = Map::new();
+    answer.insert("channel".into(), channel.into());
+    // Echo the id only if it is a string or a number. A pending poll keeps the id in memory, and a parsed
+    // array or object could be large.
+    if id.is_string() || id.is_number() {
+        answer.insert("id".into(), id.clone());
+    }
+    answer
+}
+
+fn connect(shared: &ApiState, client: Arc<Client>, message: &Value, answer: Map<String, Value>) -> Reply {
+    if let Some(batch) = message["ext"]["ack"].as_u64() {
+        client.received(batch);
+    }
+    let at_once = message["advice"]["timeout"] == 0;
+    if client.may_have_missed(at_once) {
+        RouteState::of(shared).comet.forget(&client);
+        return Reply::Now(unknown(answer));
+    }
+    Reply::Poll(Poll { client, at_once, answer })
+}
+
+fn handshake(
+    shared: &Arc<ApiState>,
+    message: &Value,
+    caller: Caller<'_>,
+    mut answer: Map<String, Value>,
+) -> Value {
+    if is_unavailable(shared) {
+        return retry_handshake(answer, "503::node_unavailable");
+    }
+    let wanted = &message["ext"]["ack"];
+    let acknowledges = *wanted == true || wanted["enabled"] == true;
+    let credentials = caller.headers.map(|headers| bridge::credentials(headers, message));
+    let Some(client) = RouteState::of(shared).comet.begin(&*shared.runtime, acknowledges, credentials) else {
+        return retry_handshake(answer, "503::too_many_clients");
+    };
+    if caller.headers.is_some_and(|headers| headers.contains_key("gms_user")) {
+        bridge::open_for_user(shared, &client);
+    }
+    answer.insert("successful".into(), true.into());
+    answer.insert("version".into(), "1.0".into());
+    answer.insert("minimumVersion".into(), "1.0".into());
+    answer.insert("clientId".into(), client.id.clone().into());
+    answer
+        .insert("supportedConnectionTypes".into(), json!(["websocket", "long-polling", "callback-polling"]));
+    answer.insert("advice".into(), advice());
+    if acknowledges {
+        answer.insert("ext".into(), json!({"ack": true}));
+    }
+    Value::Object(answer)
+}
+
+/// Whether this node is draining or isolated. Such a node would end a new Bayeux session at once.
+pub fn is_unavailable(shared: &ApiState) -> bool {
+    shared.streams.requests.is_draining() || shared.streams.has_ended()
+}
+
+fn retry_handshake(mut answer: Map<String, Value>, error: &str) -> Value {
+    answer.insert("advice".into(), json!({"reconnect": "handshake", "interval": HANDSHAKE_RETRY_MS}));
+    failed(answer, error)
+}
+
+fn failed(mut answer: Map<String, Value>, error: &str) -> Value {
+    answer.insert("successful".into(), false.into());
+    answer.insert("error".into(), error.into());
+    Value::Object(answer)
+}
+
+/// The reply that tells an unknown client to handshake again immediately.
+fn unknown(mut answer: Map<String, Value>) -> Value {
+    answer.insert("advice".into(), json!({"reconnect": "handshake", "interval": 0}));
+    failed(answer, UNKNOWN)
+}

@@ -1,0 +1,160 @@
+//! CometD over a WebSocket, with arrays of messages in both directions. Even on a WebSocket, the client polls
+//! with `/meta/connect`. If the client uses CometD's acknowledgement extension, the server sends new messages
+//! with the reply to a poll. Otherwise the server pushes new messages immediately. Conversations outlive the
+//! socket, so that the client can reconnect.
+
+use std::net::IpAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::extract::ws::{Message, WebSocket};
+use futures_util::StreamExt as _;
+use holdfast_base::limits::{POLL_SECONDS, SILENT_AFTER};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_store::runtime::watch;
+
+use super::clients::Client;
+use super::protocol::{self, Caller, Poll, Reply};
+use crate::http::paging::SMALL_PAGE_BYTES;
+use crate::live::socket::{self, End};
+use crate::policy::ApiState;
+use crate::routes::RouteState;
+
+/// A socket's state: its most recent client, and the pending poll.
+#[derive(Default)]
+struct Socket {
+    client: Option<(Arc<Client>, watch::Receiver<u64>)>,
+    /// The pending poll and its deadline.
+    poll: Option<(Poll, u64)>,
+}
+
+/// Serves a socket until it closes.
+pub async fn serve(shared: Arc<ApiState>, mut wire: WebSocket, address: Option<IpAddr>) {
+    let jitter = shared.runtime.random();
+    let mut state = Socket::default();
+    let caller = Caller { address, headers: None };
+    let first_poll_by = shared.runtime.monotonic() + SILENT_AFTER * 1_000_000;
+    let end = loop {
+        let mut frames = Vec::new();
+        let by = state.poll.as_ref().map(|(_, by)| *by);
+        let unused_by = state.client.is_none().then_some(first_poll_by);
+        tokio::select! {
+            frame = wire.next() => match frame {
+                Some(Ok(Message::Text(text))) => {
+                    if let Err(problem) = state.receive(&shared, &text, caller, &mut frames).await {
+                        break if problem.code == Code::Busy { End::Resume } else { End::Protocol };
+                    }
+                }
+                Some(Ok(Message::Close(_)) | Err(_)) | None => break End::Gone,
+                Some(Ok(_)) => {}
+            },
+            () = state.news() => {}
+            () = sleep_until(&shared, by) => {}
+            // The first poll is overdue. Close the socket, so that an anonymous client cannot hold the
+            // connection forever.
+            () = sleep_until(&shared, unused_by) => break End::Protocol,
+            () = shared.streams.ended() => break End::Resume,
+            () = shared.streams.sockets.turn(&*shared.runtime, jitter) => break End::Resume,
+        }
+        state.flush(&shared, &mut frames);
+        if let Err(end) = socket::write(&mut wire, &mut frames, &shared).await {
+            break end;
+        }
+    };
+    if let Some((client, _)) = &state.client {
+        client.closed(&*shared.runtime);
+        if end == End::Resume {
+            RouteState::of(&shared).comet.forget(client);
+        }
+    }
+    socket::close(&mut wire, end, &shared).await;
+}
+
+/// Completes at the monotonic time `by`, or never if `by` is `None`.
+async fn sleep_until(shared: &ApiState, by: Option<u64>) {
+    match by {
+        Some(by) => {
+            let left = by.saturating_sub(shared.runtime.monotonic());
+            shared.runtime.sleep(Duration::from_nanos(left)).await;
+        }
+        None => std::future::pending().await,
+    }
+}
+
+fn list(messages: &[String]) -> Message {
+    Message::text(format!("[{}]", messages.join(",")))
+}
+
+/// Packs the messages into frames of limited size, and appends each frame to `frames`.
+fn push_lists(mut messages: &[String], frames: &mut Vec<Message>) {
+    while !messages.is_empty() {
+        let mut bytes = 0;
+        let fitting = messages.iter().take_while(|message| {
+            bytes += message.len();
+            bytes <= SMALL_PAGE_BYTES
+        });
+        let (frame, rest) = messages.split_at(fitting.count().max(1));
+        frames.push(list(frame));
+        messages = rest;
+    }
+}
+
+impl Socket {
+    /// Handles the messages of one frame.
+    async fn receive(
+        &mut self,
+        shared: &Arc<ApiState>,
+        text: &str,
+        caller: Caller<'_>,
+        frames: &mut Vec<Message>,
+    ) -> Result<(), Problem> {
+        let messages = protocol::messages(text.as_bytes())?;
+        for message in &messages.list {
+            self.handle_reply(shared, protocol::dispatch(shared, message, caller).await, frames);
+        }
+        Ok(())
+    }
+
+    /// Sends an immediate reply, or holds a poll.
+    fn handle_reply(&mut self, shared: &ApiState, reply: Reply, frames: &mut Vec<Message>) {
+        match reply {
+            Reply::Now(answer) => frames.push(list(&[answer.to_string()])),
+            Reply::Poll(poll) => {
+                let is_known =
+                    self.client.as_ref().is_some_and(|(client, _)| Arc::ptr_eq(client, &poll.client));
+                if !is_known {
+                    let before = self.client.replace((Arc::clone(&poll.client), poll.client.news()));
+                    before.into_iter().for_each(|(before, _)| before.closed(&*shared.runtime));
+                    poll.client.opened();
+                }
+                let wait = if poll.at_once { 0 } else { POLL_SECONDS * 1_000_000_000 };
+                self.poll = Some((poll, shared.runtime.monotonic() + wait));
+            }
+        }
+    }
+
+    /// Completes when the client may have new messages.
+    async fn news(&mut self) {
+        match &mut self.client {
+            // `changed` cannot fail, because the `Client` owns the watch channel's sender.
+            Some((_, news)) => drop(news.changed().await),
+            None => std::future::pending().await,
+        }
+    }
+
+    /// Adds the frames that are due now.
+    fn flush(&mut self, shared: &ApiState, frames: &mut Vec<Message>) {
+        let Some((client, _)) = &self.client else { return };
+        let has_news = client.has_news();
+        if has_news && !client.acknowledges() {
+            push_lists(&client.take().0, frames);
+        }
+        let is_due = |by: u64| by <= shared.runtime.monotonic();
+        let answers = client.has_ended() || (has_news && client.acknowledges());
+        if let Some((poll, _)) = self.poll.take_if(|(_, by)| answers || is_due(*by)) {
+            let (mut messages, batch) = client.take();
+            messages.push(poll.answer(batch).to_string());
+            push_lists(&messages, frames);
+        }
+    }
+}

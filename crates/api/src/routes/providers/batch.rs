@@ -1,0 +1,104 @@
+//! The events of one verified request: each is assigned to a channel by its account id, and they are submitted
+//! in order per customer and concurrently across customers.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use futures_util::stream::{self, StreamExt as _};
+use holdfast_channels::{Address, Context, InboundEvent, RawRequest, Response};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::channels::{Account, Channels, NoAccount};
+use holdfast_store::metrics;
+
+use crate::policy::ApiState;
+use crate::routes::staff::sessions::redact::remove_unsent_copies;
+
+/// Customers of one request whose events are submitted at once.
+pub(super) const CONCURRENCY: usize = 32;
+
+/// A verified request.
+pub(super) struct Post<'a> {
+    pub(super) shared: &'a ApiState,
+    pub(super) channels: &'a Channels,
+    /// The channel whose URL received it.
+    pub(super) account: Arc<Account>,
+    pub(super) context: Context,
+    pub(super) request: RawRequest,
+}
+
+/// One customer's events on one channel, in the provider's order.
+pub(super) struct Thread {
+    pub(super) account: Arc<Account>,
+    pub(super) address: Address,
+    pub(super) events: Vec<InboundEvent>,
+}
+
+impl Post<'_> {
+    /// Stores the events that are served here. Returns the upstream's response if others were forwarded.
+    pub(super) async fn submit(&self, events: Vec<InboundEvent>) -> Result<Option<Response>, Problem> {
+        let (threads, unassigned) = self.assign(events)?;
+        if self.account.config.upstream.is_some() {
+            return self.share(threads, unassigned).await;
+        }
+        count(&self.account, "ignored", unassigned);
+        self.store(threads).await.map(|()| None)
+    }
+
+    /// Groups the events by customer, and counts those without a customer or a channel.
+    fn assign(&self, events: Vec<InboundEvent>) -> Result<(Vec<Thread>, usize), Problem> {
+        let (mut accounts, mut threads, mut unassigned) = (BTreeMap::new(), BTreeMap::new(), 0);
+        for event in events {
+            if !accounts.contains_key(&event.account) {
+                accounts.insert(event.account.clone(), self.channel_of(&event.account)?);
+            }
+            let account = accounts.get(&event.account).cloned().flatten();
+            let Some((account, address)) = account.zip(event.reply_address().cloned()) else {
+                unassigned += 1;
+                continue;
+            };
+            let thread = threads.entry((account.name.clone(), address.clone()));
+            thread.or_insert(Thread { account, address, events: Vec::new() }).events.push(event);
+        }
+        Ok((threads.into_values().collect(), unassigned))
+    }
+
+    /// The channel with this account id, if its secret verifies the request too.
+    fn channel_of(&self, id: &str) -> Result<Option<Arc<Account>>, Problem> {
+        if id.is_empty() || id == self.account.adapter.account() {
+            return Ok(Some(self.account.clone()));
+        }
+        let other = match self.channels.sibling(&self.channels.router().center(), &self.account, id) {
+            Ok(other) => other.adapter.parse_webhook(&self.context, &self.request).is_ok().then_some(other),
+            Err(NoAccount::NotConfigured) => None,
+            Err(NoAccount::Suspended) => return Err(Code::Unknown.into()),
+        };
+        Ok(other.or_else(|| self.account.provider.keeps_other_accounts.then(|| self.account.clone())))
+    }
+
+    /// A failure stops only its customer's events, so a redelivery has less to do.
+    pub(super) async fn store(&self, threads: Vec<Thread>) -> Result<(), Problem> {
+        let submissions: Vec<_> = threads.into_iter().map(|thread| self.store_thread(thread)).collect();
+        let results: Vec<_> = stream::iter(submissions).buffer_unordered(CONCURRENCY).collect().await;
+        results.into_iter().collect()
+    }
+
+    async fn store_thread(&self, thread: Thread) -> Result<(), Problem> {
+        for event in thread.events {
+            let is_unsend = matches!(event.kind, holdfast_channels::InboundKind::Delete { .. });
+            let session = self.channels.receive(&thread.account, event).await.map_err(|_| Code::Unknown)?;
+            if let Some(session) = session.filter(|_| is_unsend) {
+                Box::pin(remove_unsent_copies(self.shared, session)).await.map_err(|_| Code::Unknown)?;
+            }
+        }
+        Ok(())
+    }
+}
+
+pub(super) fn count(account: &Account, outcome: &str, events: usize) {
+    if events > 0 {
+        metrics::messaging()
+            .inbound
+            .with_label_values(&[account.name.as_str(), outcome])
+            .inc_by(events as u64);
+    }
+}

@@ -1,0 +1,147 @@
+//! The signed-in agent: status, availability, and a long poll for clients without a WebSocket.
+
+mod away;
+mod choices;
+pub(crate) mod colleagues;
+mod control;
+mod notifications;
+mod socket;
+mod views;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Json;
+use axum::response::{IntoResponse, Response};
+use holdfast_base::limits::{MAILBOX_PLACES, POLL_SECONDS};
+use holdfast_base::text::normalize::line;
+use holdfast_base::types::AgentId;
+use holdfast_conversation::agent::event::{AgentAct, Stage};
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::frames::{AgentState, OfferDetails};
+use holdfast_outbound::json::responses::Written;
+use holdfast_outbound::json::{acts, bodies};
+use holdfast_shard_api::api::{AgentSummary, Delivery, Mailbox, Principal};
+use holdfast_store::runtime::mpsc;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::http::{Body, Params};
+use crate::live::{agent_side, jobs};
+use crate::policy::{ApiState, Caller, Key, Permission, Roster};
+use crate::resource::{Routes, SharedState, handlers};
+
+pub(super) fn routes() -> Routes {
+    handlers![show, state, events]
+        .merge(away::routes())
+        .merge(choices::routes())
+        .merge(colleagues::routes())
+        .merge(control::routes())
+        .merge(notifications::routes())
+        .merge(socket::routes())
+        .merge(views::routes())
+}
+
+/// An agent's state, offers and sessions.
+#[derive(Serialize, ToSchema)]
+struct AgentStatus<'a> {
+    #[serde(flatten)]
+    state: AgentState,
+    offers: Vec<OfferDetails<'a>>,
+    /// The sessions that the agent handles.
+    sessions: Vec<String>,
+}
+
+/// Get the agent's state, offers and sessions
+#[utoipa::path(get, path = "/v1/agents/me", tag = "agents", responses((status = 200, body = AgentStatus)))]
+async fn show(shared: SharedState, roster: Roster, caller: Caller) -> Result<Response, Problem> {
+    let (agent, _) = caller.agent()?;
+    let summary = roster.agent(agent.clone()).await?;
+    Ok(Json(snapshot(&shared, &caller.acting(Permission::Connect)?, &summary).await).into_response())
+}
+
+/// Set the agent's availability
+#[utoipa::path(post, path = "/v1/agents/me/state", tag = "agents", request_body = bodies::State,
+    responses((status = 200, body = Written)))]
+async fn state(
+    shared: SharedState,
+    roster: Roster,
+    caller: Caller,
+    key: Key,
+    Body(body): Body<bodies::State>,
+) -> Result<Response, Problem> {
+    let (agent, _) = caller.agent()?;
+    let id = key.id(&shared, body.id.as_deref())?;
+    let act = AgentAct::State {
+        ready: acts::state(Some(&body.state))?,
+        reason: body.reason.map(|reason| line(&reason).into_owned()),
+    };
+    let receipt = roster.ask_agent(agent.clone(), id.clone(), act).await?;
+    Ok(Json(Written::new(&id, None, &receipt)).into_response())
+}
+
+/// Long-poll the agent's status
+///
+/// Returns the agent's status once it is newer than `from`, or after `wait` seconds. The device counts as
+/// connected during the wait.
+#[utoipa::path(get, path = "/v1/agents/me/events", tag = "agents",
+    params(("from" = Option<u64>, Query), ("wait" = Option<u64>, Query)),
+    responses((status = 200, body = AgentStatus)))]
+async fn events(
+    shared: SharedState,
+    roster: Roster,
+    caller: Caller,
+    params: Params,
+) -> Result<Response, Problem> {
+    let (agent, device) = caller.agent()?;
+    let from = params.from()?;
+    let wait = params.number::<u64>("wait")?.unwrap_or(0).min(POLL_SECONDS);
+    let (mailbox, mut inbox) = Mailbox::open(MAILBOX_PLACES);
+    let _attached = Attached { roster: roster.clone(), agent: agent.clone(), mailbox: mailbox.clone() };
+    let mut summary = roster.present(&shared, agent.clone(), device.to_owned(), mailbox).await?;
+    // The seq restarts at 1 with each working day, so any other value is a change.
+    if summary.seq == from && wait > 0 {
+        tokio::select! {
+            () = next_change(&mut inbox) => {}
+            () = shared.streams.ended() => {}
+            () = shared.runtime.sleep(Duration::from_secs(wait)) => {}
+        }
+        summary = roster.agent(agent.clone()).await?;
+    }
+    Ok(Json(snapshot(&shared, &caller.acting(Permission::Connect)?, &summary).await).into_response())
+}
+
+/// Alerts are repeated, and do not change the status.
+async fn next_change(inbox: &mut mpsc::Receiver<Delivery>) {
+    while let Some(Delivery::Alert(_)) = inbox.recv().await {}
+}
+
+/// Detaches the device when the poll ends, also if the client disconnects.
+struct Attached {
+    roster: Roster,
+    agent: AgentId,
+    mailbox: Mailbox,
+}
+
+impl Drop for Attached {
+    fn drop(&mut self) {
+        self.roster.detach_agent(&self.agent, &self.mailbox);
+    }
+}
+
+async fn snapshot<'a>(shared: &Arc<ApiState>, who: &Principal, summary: &'a AgentSummary) -> AgentStatus<'a> {
+    let mut offers = Vec::new();
+    let mut sessions = Vec::new();
+    for (reservation, held) in &summary.held {
+        match held.stage {
+            Stage::Engaged => sessions.push(held.session.to_string()),
+            Stage::Offered => {
+                let about =
+                    jobs::about(Arc::clone(shared), who.clone(), held.session, held.terms.purpose).await;
+                offers.push(agent_side::offer(*reservation, held, about.as_ref()));
+            }
+            Stage::Reserved => {}
+        }
+    }
+    AgentStatus { state: agent_side::state(summary), offers, sessions }
+}

@@ -1,0 +1,206 @@
+//! Normalizes, masks and validates what staff and integrations write to a contact. Masking is slow, so
+//! oversized input is rejected first. The directory checks the exact sizes and the forms.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use holdfast_base::masking::Masks;
+use holdfast_base::text::normalize::{fold, hint, line, lines};
+use holdfast_base::types::ContactId;
+use holdfast_config::center::{Center, Service, meant};
+use holdfast_conversation::contact::{
+    self, ContactError, Edit, Identifier, InvalidIdentifier, NewItem, Policy, Reading, limits,
+};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::time;
+
+use super::bodies::{AddItem, EditContact, IdentifierInput};
+use crate::policy::contacts::errors::too_large;
+use crate::policy::contacts::summary::IdentifierKind;
+
+/// An input of up to this multiple of its size limit is masked instead of rejected early, because masking can
+/// shorten it to within the limit.
+const MASKED_UP_TO: usize = 2;
+
+/// The rules for input in some units.
+pub struct Sanitizer<'a> {
+    center: &'a Center,
+    units: &'a [String],
+    /// The masks of the units' services.
+    masks: Vec<Masks>,
+}
+
+impl<'a> Sanitizer<'a> {
+    /// Applies the masks of these units' services.
+    pub fn new(center: &'a Center, units: &'a [String]) -> Self {
+        let mut seen = BTreeSet::new();
+        let services = center.services.values().filter(|service| units.contains(&service.unit));
+        let distinct = services.filter(|service| seen.insert(service.masks.clone()));
+        let mut masks: Vec<Masks> = distinct.map(|service| center.masks_of(service)).collect();
+        if masks.is_empty() {
+            masks.push(center.masks_of(&Service::default()));
+        }
+        Self { center, units, masks }
+    }
+
+    /// Masks a value. The masking rules use `key` as a hint to what the value is, such as `card_number`.
+    fn mask(&self, key: &str, text: &str) -> String {
+        self.masks.iter().fold(text.to_owned(), |text, masks| masks.hide_value(key, &text).text.into_owned())
+    }
+
+    /// The text of a note.
+    pub(super) fn text(&self, text: &str) -> Result<String, ContactError> {
+        let text = lines(text);
+        maskable("text", text.trim().len(), limits::NOTE_BYTES)?;
+        Ok(self.mask("", text.trim()))
+    }
+
+    /// The attributes of the request's `field`, with their values cleaned and masked.
+    pub fn attributes(
+        &self,
+        field: &'static str,
+        attributes: Option<BTreeMap<String, String>>,
+    ) -> Result<BTreeMap<String, String>, ContactError> {
+        let attributes = attributes.unwrap_or_default();
+        maskable(field, attributes.len(), limits::ATTRIBUTES)?;
+        let cleaned: Vec<_> = attributes.iter().map(|(key, value)| (line(key), lines(value))).collect();
+        let bytes = cleaned.iter().map(|(key, value)| key.len() + value.len()).sum();
+        maskable(field, bytes, limits::ATTRIBUTE_BYTES)?;
+        Ok(cleaned.iter().map(|(key, value)| (self.mask("", key), self.mask(key, value))).collect())
+    }
+
+    /// One identifier from a file.
+    pub fn read(&self, kind: contact::IdentifierKind, typed: &str) -> Result<Reading, InvalidIdentifier> {
+        if typed.len() > limits::IDENTIFIER_BYTES {
+            return Err(InvalidIdentifier::Length);
+        }
+        Policy::new(self.center, None).read(kind, &self.mask(kind.name(), typed))
+    }
+
+    /// The identifiers by which a contact is found, strongest first. The request must list one, but the result
+    /// is empty if all are placeholders.
+    pub(super) fn required_identifiers(&self, typed: &[IdentifierInput]) -> Result<Vec<Identifier>, Problem> {
+        if typed.is_empty() {
+            return Err(Problem::malformed(
+                "identifiers",
+                "`identifiers` must list at least one identifier.",
+            ));
+        }
+        self.identifiers("identifiers", typed)
+    }
+
+    fn identifiers(
+        &self,
+        field: &'static str,
+        typed: &[IdentifierInput],
+    ) -> Result<Vec<Identifier>, Problem> {
+        bounded(field, typed.len(), limits::IDENTIFIERS)?;
+        if typed.iter().any(|input| input.value.len() > limits::IDENTIFIER_BYTES) {
+            return Err(invalid_identifier(field, InvalidIdentifier::Length));
+        }
+        let mask = |input: &IdentifierInput| {
+            let kind = contact::IdentifierKind::from(input.kind);
+            (kind, self.mask(kind.name(), &input.value))
+        };
+        let masked: Vec<_> = typed.iter().map(mask).collect();
+        let parsed = Policy::new(self.center, None)
+            .parse_all(masked.iter().map(|(kind, value)| (*kind, value.as_str())));
+        parsed.map_err(|why| invalid_identifier(field, why))
+    }
+
+    pub(super) fn edit(&self, body: EditContact) -> Result<Edit, Problem> {
+        let policy = Policy::new(self.center, None);
+        let removed = body.remove_identifiers.unwrap_or_default();
+        bounded("remove_identifiers", removed.len(), limits::IDENTIFIERS)?;
+        let removed = removed.iter().map(|input| policy.parse_removal(input.kind.into(), &input.value));
+        let add_tags = body.add_tags.unwrap_or_default();
+        let remove_tags = body.remove_tags.unwrap_or_default();
+        bounded("add_tags", add_tags.len(), limits::TAGS)?;
+        bounded("remove_tags", remove_tags.len(), limits::TAGS)?;
+        Ok(Edit {
+            through: None,
+            set: self.attributes("set", body.set)?,
+            remove: body.remove.unwrap_or_default(),
+            add_identifiers: self
+                .identifiers("add_identifiers", &body.add_identifiers.unwrap_or_default())?,
+            remove_identifiers: removed
+                .collect::<Result<_, _>>()
+                .map_err(|why| invalid_identifier("remove_identifiers", why))?,
+            add_tags: add_tags.iter().map(|tag| self.tag("add_tags", tag)).collect::<Result<_, _>>()?,
+            remove_tags: remove_tags.iter().map(|tag| self.removed_tag(tag)).collect::<Result<_, _>>()?,
+        })
+    }
+
+    fn tag(&self, field: &'static str, typed: &str) -> Result<String, Problem> {
+        let is_own = |name: &str| self.units.iter().any(|unit| self.center.tags[name].is_for(unit));
+        let found = meant(&self.center.tags, typed).map(|(name, _)| name).filter(|name| is_own(name));
+        found.cloned().ok_or_else(|| {
+            let shown: String = typed.chars().take(limits::KEY_CHARS).collect();
+            let hint = hint(&shown, self.center.tags.keys().map(String::as_str).filter(|name| is_own(name)));
+            let stop = if hint.is_empty() { "." } else { "" };
+            Problem::field(Code::NoTag, field, format!("Unknown tag `{shown}`{hint}{stop}"))
+        })
+    }
+
+    /// Resolves a tag to remove. A tag that is no longer configured can be removed, but a tag of another unit
+    /// cannot.
+    fn removed_tag(&self, typed: &str) -> Result<String, Problem> {
+        if meant(&self.center.tags, typed).is_some() {
+            self.tag("remove_tags", typed)
+        } else {
+            Ok(fold(typed))
+        }
+    }
+
+    pub(super) fn item(&self, body: &AddItem, unit: &str) -> Result<NewItem, Problem> {
+        let invalid = || Problem::malformed("at", "`at` must be a time such as 2026-11-24T13:00:00Z.");
+        let at = body.at.as_deref().map(|text| time::parse(text).ok_or_else(invalid));
+        let kind = line(&body.kind);
+        let title = line(&body.title);
+        let text = lines(body.text.as_deref().unwrap_or_default());
+        let url = body.url.as_deref().map(str::trim);
+        let texts = [kind.trim(), title.trim(), text.trim(), url.unwrap_or_default()];
+        maskable("text", texts.iter().map(|text| text.len()).sum(), limits::ITEM_BYTES)?;
+        Ok(NewItem {
+            unit: unit.to_owned(),
+            kind: self.mask("", kind.trim()),
+            at: at.transpose()?,
+            title: self.mask("", title.trim()),
+            text: Some(self.mask("", text.trim())).filter(|text| !text.is_empty()),
+            url: url.map(|url| self.mask("", url)),
+        })
+    }
+}
+
+/// Parses a field that holds a contact's id.
+pub(super) fn contact_id(field: &'static str, text: &str) -> Result<ContactId, Problem> {
+    let invalid = || Problem::field(Code::Malformed, field, format!("`{field}` must be a contact ID."));
+    ContactId::parse(text.trim()).ok_or_else(invalid)
+}
+
+const fn maskable(field: &'static str, size: usize, limit: usize) -> Result<(), ContactError> {
+    if size > MASKED_UP_TO * limit {
+        Err(ContactError::TooLarge { field, limit: limit as u64 })
+    } else {
+        Ok(())
+    }
+}
+
+fn bounded(field: &'static str, count: usize, limit: usize) -> Result<(), Problem> {
+    if count > limit { Err(too_large(field, limit as u64)) } else { Ok(()) }
+}
+
+fn invalid_identifier(field: &'static str, why: InvalidIdentifier) -> Problem {
+    Problem::field(Code::Malformed, field, format!("Each entry {why}."))
+}
+
+impl From<IdentifierKind> for contact::IdentifierKind {
+    fn from(kind: IdentifierKind) -> Self {
+        match kind {
+            IdentifierKind::Identity => Self::Identity,
+            IdentifierKind::Channel => Self::Channel,
+            IdentifierKind::Customer => Self::Customer,
+            IdentifierKind::Email => Self::Email,
+            IdentifierKind::Phone => Self::Phone,
+        }
+    }
+}

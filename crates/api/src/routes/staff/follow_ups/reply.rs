@@ -1,0 +1,288 @@
+//! Replies to a closed conversation in the next one of its thread. That one's id follows from the thread, so
+//! of two concurrent replies only the first is sent.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use axum::Json;
+use axum::http::StatusCode;
+use axum::response::{IntoResponse, Response};
+use holdfast_config::center::Center;
+use holdfast_conversation::contact::signed;
+use holdfast_conversation::session::email::STARTED_BY;
+use holdfast_conversation::session::event::{Actor, Reopened, SessionInit, StartOnChannel};
+use holdfast_conversation::session::input::Act;
+use holdfast_outbound::json::acts::messaging;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::Summary;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::reach::{self, Via};
+use super::{resolved, service};
+use crate::acts::email::{EmailForm, OrEmail, Route};
+use crate::policy::{ApiState, Caller, Key, ListedConversation, Permission, Session, ThreadEnd};
+use crate::resource::{Routes, SharedState, handlers};
+use crate::routes::staff::sessions::compose::EmailThread;
+use crate::routes::staff::sessions::start::{Request, Started, located};
+
+/// The attributes and userdata keys that hold an email address.
+const EMAIL_KEYS: [&str; 4] = ["email", "mail", "customer.email", "customer.mail"];
+
+pub(super) fn routes() -> Routes {
+    handlers![reply_to_follow_up, reopen_record]
+}
+
+/// A reply to a conversation that needs a follow-up.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct FollowUpReply {
+    text: Option<String>,
+    /// On a channel: the key of an approved template, which is sent instead of `text`.
+    template: Option<String>,
+    /// The values of the template's placeholders, in order. An empty or missing one takes its default.
+    values: Option<Vec<String>>,
+}
+
+/// The conversation that a reply has started.
+#[derive(Serialize, ToSchema)]
+struct FollowUpReplied {
+    session: String,
+    via: Via,
+    /// Whether this request is a duplicate of an accepted one.
+    repeated: bool,
+}
+
+/// Reply to a conversation that needs a follow-up
+///
+/// The reply starts the next conversation of the thread, which is assigned to the caller. The caller must be
+/// signed in and have free capacity. With an `Idempotency-Key`, a retry returns the same conversation.
+#[utoipa::path(post, path = "/v1/follow-ups/{session}/reply", tag = "follow-ups",
+    request_body(content((FollowUpReply = "application/json"), (EmailForm = "multipart/form-data"))),
+    params(("Idempotency-Key" = Option<String>, Header)),
+    responses((status = 201, body = FollowUpReplied), (status = 404, description = "no_session, no_channel, no_service"),
+        (status = 409, description = "follow_up_resolved or session_open (`Location` names the conversation), \
+            reply_window_closed or opted_out")))]
+async fn reply_to_follow_up(
+    shared: SharedState,
+    caller: Caller,
+    Session(session): Session,
+    key: Key,
+    body: OrEmail<FollowUpReply>,
+) -> Result<Response, Problem> {
+    let listed = caller.listed(session).await?;
+    let center = shared.center();
+    let request = prepare(&shared, &caller, listed.summary(), &key, body).await?;
+    if request.silent_tags.is_some() {
+        return Err(Problem::malformed("text", "A reply needs `text` or `template`."));
+    }
+    let work = Box::pin(reply(&center, &caller, &listed, &request));
+    shared.audit_change(caller.event("follow_up_reply").object(session), work).await.or_else(|problem| {
+        if problem.code == Code::FollowUpResolved {
+            Ok(resolved(&listed.summary().head))
+        } else {
+            Err(problem)
+        }
+    })
+}
+
+/// Reopen a closed conversation, with or without a message to its customer
+///
+/// It works like the reply to a follow-up, for any closed conversation that the caller served or supervises.
+/// Without `text` and `template`, nothing is sent, and the new conversation inherits the tags and the wait.
+#[utoipa::path(post, path = "/v1/records/{session}/reopen", tag = "follow-ups",
+    request_body(content((FollowUpReply = "application/json"), (EmailForm = "multipart/form-data"))),
+    params(("Idempotency-Key" = Option<String>, Header)),
+    responses((status = 201, body = FollowUpReplied), (status = 404, description = "no_session, no_channel, no_service"),
+        (status = 409, description = "session_open, reply_window_closed or opted_out")))]
+async fn reopen_record(
+    shared: SharedState,
+    caller: Caller,
+    Session(session): Session,
+    key: Key,
+    body: OrEmail<FollowUpReply>,
+) -> Result<Response, Problem> {
+    // An agent who may reply to a follow-up may also take it without a message.
+    let (closed, denial) = match caller.reopenable(session).await {
+        Err(denial) if matches!(denial.code, Code::NotAllowed | Code::NotInSession | Code::NoSession) => {
+            match caller.listed(session).await {
+                Ok(listed) => (listed, Some(denial)),
+                Err(_) => return Err(denial),
+            }
+        }
+        closed => (closed?, None),
+    };
+    let center = shared.center();
+    let mut request = prepare(&shared, &caller, closed.summary(), &key, body).await?;
+    if let Some(denial) = denial {
+        let work = Box::pin(reply(&center, &caller, &closed, &request));
+        let result = shared.audit_change(caller.event("record_reopen").object(session), work).await;
+        return result
+            .map_err(|problem| if problem.code == Code::FollowUpResolved { denial } else { problem });
+    }
+    let end = closed.thread_end().await?;
+    if let Some(target) = closed.merge_target(&end).await? {
+        let detail = "This conversation was merged into another one, which continues it.";
+        return Ok(located(target, Problem { detail: detail.into(), ..Code::SessionOpen.into() }));
+    }
+    if end.last.head.id == session {
+        request.waiting_since = request.waiting_since.or(closed.dismissed_wait().await?);
+    }
+    let work = Box::pin(continue_thread(&center, &caller, &closed, &end, &request));
+    shared.audit_change(caller.event("record_reopen").object(session), work).await
+}
+
+async fn prepare<'a>(
+    shared: &'a Arc<ApiState>,
+    caller: &Caller,
+    summary: &Summary,
+    key: &Key,
+    body: OrEmail<FollowUpReply>,
+) -> Result<Request<'a>, Problem> {
+    if caller.rights().account().is_none() {
+        let detail = "A reply is assigned to its sender, so an API key cannot send one.";
+        return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
+    }
+    let who = caller.acting(Permission::Write)?;
+    let id = key.id(shared, None)?;
+    let (body, outgoing) = match body {
+        OrEmail::Json(body) => (body, None),
+        OrEmail::Email(email) => {
+            let body = FollowUpReply { text: Some(email.text()), template: None, values: None };
+            (body, Some(email.prepare(caller, Route::Reopen, summary.head.channel.as_deref()).await?))
+        }
+    };
+    let silent_tags = (body.text.is_none() && body.template.is_none()).then(|| summary.head.tags.clone());
+    let start = first_message(&shared.center(), caller, summary, body)?;
+    let waiting_since = summary.head.follow_up_wait();
+    let may_be_retry = key.0.is_some();
+    let mut request =
+        Request { shared, who, id, may_be_retry, start, waiting_since, silent_tags, files: None };
+    outgoing.into_iter().for_each(|outgoing| request.send_as(outgoing));
+    Ok(request)
+}
+
+async fn reply(
+    center: &Center,
+    caller: &Caller,
+    listed: &ListedConversation<'_>,
+    request: &Request<'_>,
+) -> Result<Response, Problem> {
+    match listed.summary().head.follow_up.as_ref().map(|entry| (entry.is_open, entry.replied_in)) {
+        Some((true, _)) => {
+            continue_thread(center, caller, listed, &listed.thread_end().await?, request).await
+        }
+        Some((false, Some(session))) => {
+            let started = request.find_in(session).await?.ok_or(Code::FollowUpResolved)?;
+            Ok(response(center, caller, listed.summary(), &started))
+        }
+        Some((false, None)) | None => Err(Code::FollowUpResolved.into()),
+    }
+}
+
+async fn continue_thread(
+    center: &Center,
+    caller: &Caller,
+    listed: &ListedConversation<'_>,
+    end: &ThreadEnd,
+    request: &Request<'_>,
+) -> Result<Response, Problem> {
+    let mut request = request.clone();
+    if let Some(agent) = listed.started_by(end).await? {
+        request.start.birth.data.insert(STARTED_BY.to_owned(), agent.0);
+    }
+    if end.last.head.id == listed.summary().head.id {
+        request.start.birth.data.extend(listed.reopening_data().await?);
+    }
+    let started = start_next(center, caller, end, &request).await?;
+    if let Started::New(session, _) = started {
+        listed.replied(end.last.head.id, session).await?;
+    }
+    Ok(response(center, caller, listed.summary(), &started))
+}
+
+fn response(center: &Center, caller: &Caller, summary: &Summary, started: &Started) -> Response {
+    match started {
+        Started::New(session, receipt) => {
+            let via = if summary.head.channel.is_some() {
+                Via::Channel
+            } else {
+                reach::on_web(center, caller, summary).0
+            };
+            let replied = FollowUpReplied { session: session.to_string(), via, repeated: receipt.repeated };
+            (StatusCode::CREATED, Json(replied)).into_response()
+        }
+        Started::Open(session) => {
+            let detail = "The customer or a colleague has continued this thread in an open conversation.";
+            located(*session, Problem { detail: detail.into(), ..Code::SessionOpen.into() })
+        }
+    }
+}
+
+async fn start_next(
+    center: &Center,
+    caller: &Caller,
+    ThreadEnd { last, next }: &ThreadEnd,
+    request: &Request<'_>,
+) -> Result<Started, Problem> {
+    let head = &last.head;
+    if let Some((name, state)) = head.channel.as_deref().zip(last.staffing.channel.as_deref()) {
+        let channel = center.configured_channel(name).ok_or(Code::NoChannel)?;
+        let inbox = caller.inbox(&request.start.birth.unit)?;
+        let thread = EmailThread { topic: head.topic().map(str::to_owned), forward: None };
+        return request.on_channel(inbox, (name, channel), &state.address, &thread).await;
+    }
+    if request.may_be_retry
+        && let Some(started) = request.find_in(head.id).await?
+    {
+        return Ok(started);
+    }
+    if head.ended.is_none() {
+        return Ok(Started::Open(head.id));
+    }
+    let reopened = Reopened { last_agent: None, ..head.continuation() };
+    caller.inbox(&request.start.birth.unit)?;
+    request.create(*next, Some(Box::new(reopened)), None).await
+}
+
+/// The act, still without its place in the thread. It inherits who the customer is and what they entered.
+fn first_message(
+    center: &Center,
+    caller: &Caller,
+    listed: &Summary,
+    body: FollowUpReply,
+) -> Result<StartOnChannel, Problem> {
+    let rich = messaging::template(body.template, body.values, body.text.is_some())?;
+    let head = &listed.head;
+    let missing = if head.channel.is_some() { Code::NoChannel } else { Code::NoService };
+    let service = service::for_reply(center, caller, head).ok_or(missing)?;
+    let customer = listed.recipient.as_ref().ok_or(Code::NoSession)?;
+    let inherit = |values: &BTreeMap<String, String>, prefix: &str| -> BTreeMap<String, String> {
+        let is_inherited = |key: &str| {
+            key.starts_with(prefix)
+                && !signed::is_key(key)
+                && key != holdfast_conversation::session::WRONG_ADDRESS
+                && (customer.has_email || !EMAIL_KEYS.contains(&key))
+        };
+        values.clone().into_iter().filter(|(key, _)| is_inherited(key)).collect()
+    };
+    let birth = Box::new(SessionInit {
+        service: service.to_owned(),
+        unit: center.services.get(service).ok_or(Code::NoService)?.unit.clone(),
+        config: center.version,
+        contact: inherit(&head.contact, ""),
+        // In another service, the same subject may be another person.
+        identity: head.identity.clone().filter(|_| service == head.service),
+        creator: Actor::System,
+        data: inherit(&listed.data, "customer."),
+        reopened: None,
+        channel: None,
+        has_excerpt: false,
+    });
+    let nick = if customer.nick.trim().is_empty() { "Customer".to_owned() } else { customer.nick.clone() };
+    let text = body.text.unwrap_or_default();
+    let start =
+        StartOnChannel { birth, nick, text, rich, reservation: None, is_follow_up: true, email: None };
+    Act::StartOnChannel(Box::new(start.clone())).normalized().check_size()?;
+    Ok(start)
+}

@@ -1,0 +1,281 @@
+//! Agent assist. Its requests store and send nothing, so no message, transfer or wrap-up waits for a model.
+
+use std::num::NonZeroU32;
+use std::sync::Arc;
+
+use axum::Json;
+use axum::extract::FromRequestParts;
+use axum::http::request::Parts;
+use governor::clock::{Clock as _, DefaultClock};
+use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter};
+use holdfast_base::limits::TEXT_BYTES;
+use holdfast_config::center::{Center, Service};
+use holdfast_knowledge::eval::Generated;
+use holdfast_knowledge::index::{Hit, Scope};
+use holdfast_knowledge::language_tag;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::bots::knowledge::texts_of;
+use holdfast_outbound::outbound::knowledge::Knowledge;
+use holdfast_outbound::outbound::knowledge::assist::{ModelMasks, Transcript, translate};
+use holdfast_outbound::outbound::knowledge::search::Search;
+use holdfast_outbound::outbound::model::{Client, Feature};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::problem;
+use crate::http::{Body, meter};
+use crate::policy::{ApiState, Caller, Conversation, Permission, Session};
+use crate::resource::{Routes, handlers};
+use crate::routes::RouteState;
+
+/// Assist requests per minute, for each caller on each node.
+const PER_MINUTE: NonZeroU32 = NonZeroU32::new(120).expect("it is not zero");
+/// The most articles in a response.
+const ARTICLES_MAX: usize = 10;
+
+pub(super) fn routes() -> Routes {
+    handlers![suggest_articles, draft_reply, summarize_conversation, translate_text]
+}
+
+/// The rate limit. Its keys are authenticated accounts, so they are bounded.
+pub struct AssistLimit(DefaultKeyedRateLimiter<String>);
+
+impl Default for AssistLimit {
+    fn default() -> Self {
+        Self(RateLimiter::keyed(Quota::per_minute(PER_MINUTE)))
+    }
+}
+
+/// A conversation that the caller may read, and whose service has `assist`.
+struct Assisted {
+    conversation: Conversation,
+    knowledge: Arc<Knowledge>,
+    center: Arc<Center>,
+    masks: ModelMasks,
+    model: Option<String>,
+    reads_internal: bool,
+}
+
+impl FromRequestParts<Arc<ApiState>> for Assisted {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
+        let caller = Caller::from_request_parts(parts, shared).await?;
+        let Session(session) = Session::from_request_parts(parts, shared).await?;
+        let conversation = caller.conversation(session).await?;
+        let center = shared.center();
+        caller.rights().require(Permission::UseAssist)?;
+        let unit = &conversation.summary().head.unit;
+        let reads_internal = caller.rights().covers(Permission::ReadInternal, unit, false);
+        let service = center.services.get(&conversation.summary().head.service);
+        let service: &Service = service.filter(|service| service.assist).ok_or(Code::AssistOff)?;
+        if let Err(until) = RouteState::of(shared).assist_limit.0.check_key(&caller.name()) {
+            meter::shed("assist");
+            let wait = until.wait_time_from(DefaultClock::default().now());
+            return Err(Problem::retry_after(Code::TooFast, wait.as_millis() as u64));
+        }
+        let masks = ModelMasks::of(&center, service);
+        let model = service.assist_model.clone();
+        let knowledge = shared.knowledge.get().ok_or(Code::Closing)?.clone();
+        Ok(Self { conversation, knowledge, center, masks, model, reads_internal })
+    }
+}
+
+impl Assisted {
+    fn customer_language(&self) -> &str {
+        let summary = self.conversation.summary();
+        let language = summary.data.get("customer.language").or(summary.head.contact.get("language"));
+        language.map_or("", String::as_str)
+    }
+
+    fn scope(&self, includes_internal: bool) -> Scope {
+        let unit = Some(self.conversation.summary().head.unit.clone());
+        Scope { unit, language: self.customer_language().to_owned(), includes_internal }
+    }
+
+    fn client(&self, feature: Feature) -> Result<Client, Code> {
+        self.knowledge.outbound.model(&self.center, self.model.as_ref(), feature).ok_or(Code::AssistOff)
+    }
+
+    async fn transcript(&self, client: &Client) -> Result<Transcript, Problem> {
+        self.conversation.for_model(&self.masks, client.model.context_chars as usize).await
+    }
+}
+
+/// It becomes part of a prompt, and a customer can choose it, so it must be a code.
+fn language(typed: &str) -> Result<String, Problem> {
+    language_tag(typed)
+        .ok_or_else(|| Problem::malformed("language", "`language` must be a code such as de or pt-BR"))
+}
+
+fn check_text(field: &'static str, text: &str) -> Result<(), Problem> {
+    if text.len() > TEXT_BYTES {
+        return Err(Problem::too_large(field, TEXT_BYTES as u64));
+    }
+    if text.trim().is_empty() {
+        Err(Problem::malformed(field, "The text must not be empty."))
+    } else {
+        Ok(())
+    }
+}
+
+/// What to search for.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct AssistQuery {
+    /// A customer's message, or search words.
+    query: String,
+    /// From 1 to 10; by default 3.
+    limit: Option<usize>,
+}
+
+/// The articles for a query.
+#[derive(Serialize, ToSchema)]
+struct SuggestedArticles {
+    /// Best first.
+    articles: Vec<SuggestedArticle>,
+}
+
+#[derive(Serialize, ToSchema)]
+struct SuggestedArticle {
+    id: String,
+    title: String,
+    /// Markdown.
+    text: String,
+    /// From 0 to 100.
+    score: u32,
+    internal: bool,
+    /// What the customer can be sent: the text or its best passage, and its link. Null if it is internal.
+    #[schema(required)]
+    message: Option<String>,
+}
+
+fn suggested(hit: &Hit) -> SuggestedArticle {
+    let article = hit.article();
+    SuggestedArticle {
+        id: article.id.clone(),
+        title: article.title.clone(),
+        text: article.text.clone(),
+        score: hit.percent(),
+        internal: article.internal,
+        message: (!article.internal).then(|| article.excerpt(hit.best_passage())),
+    }
+}
+
+/// Find articles for a conversation
+///
+/// Searches the articles of the conversation's unit. It needs no model. Bot accounts and the staff of other units
+/// get only public ones.
+#[utoipa::path(post, path = "/v1/sessions/{session}/assist/articles", tag = "knowledge", request_body = AssistQuery,
+    responses((status = 200, body = SuggestedArticles), (status = 409, description = "assist_off")))]
+async fn suggest_articles(
+    assisted: Assisted,
+    Body(body): Body<AssistQuery>,
+) -> Result<Json<SuggestedArticles>, Problem> {
+    check_text("query", &body.query)?;
+    let mut search = Search::new(Feature::Search, assisted.scope(assisted.reads_internal));
+    search.limit = body.limit.unwrap_or(search.limit).clamp(1, ARTICLES_MAX);
+    let library = assisted.knowledge.library().await.map_err(problem)?;
+    let found = library.find(&search, &assisted.masks.hide(&body.query)).await.map_err(problem)?;
+    Ok(Json(SuggestedArticles { articles: found.hits.iter().map(suggested).collect() }))
+}
+
+/// A generated reply.
+#[derive(Serialize, ToSchema)]
+struct AssistDraft {
+    /// With the titles and links of its sources. Null if the public articles have no answer.
+    #[schema(required)]
+    text: Option<String>,
+    sources: Vec<SuggestedArticle>,
+}
+
+/// Draft a reply
+///
+/// Answers the customer's latest question from public articles. A reply with an invented citation, link or number
+/// gives `model_failed`. Nothing is sent or stored.
+#[utoipa::path(post, path = "/v1/sessions/{session}/assist/draft", tag = "knowledge",
+    responses((status = 200, body = AssistDraft), (status = 409, description = "assist_off"),
+        (status = 424, description = "model_failed")))]
+async fn draft_reply(assisted: Assisted) -> Result<Json<AssistDraft>, Problem> {
+    let client = assisted.client(Feature::Draft)?;
+    let transcript = assisted.transcript(&client).await?;
+    let library = assisted.knowledge.library().await.map_err(problem)?;
+    let generated = transcript.draft(&library, &client, assisted.scope(false)).await.map_err(problem)?;
+    match generated {
+        Some(Generated::Reply(reply)) => {
+            let text = reply.with_sources(texts_of(&assisted.center, assisted.customer_language()).source);
+            Ok(Json(AssistDraft { text: Some(text), sources: reply.sources.iter().map(suggested).collect() }))
+        }
+        Some(Generated::Rejected(why)) => Err(Problem {
+            detail: format!("The draft was discarded: {why}.").into(),
+            ..Code::ModelFailed.into()
+        }),
+        Some(Generated::Declined | Generated::Solved) | None => {
+            Ok(Json(AssistDraft { text: None, sources: Vec::new() }))
+        }
+    }
+}
+
+/// The options of a summary.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct AssistSummaryOptions {
+    /// By default `en`.
+    language: Option<String>,
+}
+
+/// A generated summary.
+#[derive(Serialize, ToSchema)]
+struct AssistSummary {
+    /// Empty if the customer has not written.
+    text: String,
+    /// Whether the start of the conversation did not fit the model's `context_chars`.
+    cut: bool,
+}
+
+/// Summarize a conversation
+///
+/// The model receives the public messages, masked. Nothing is stored; save the result as a note.
+#[utoipa::path(post, path = "/v1/sessions/{session}/assist/summary", tag = "knowledge",
+    request_body = AssistSummaryOptions,
+    responses((status = 200, body = AssistSummary), (status = 409, description = "assist_off"),
+        (status = 424, description = "model_failed")))]
+async fn summarize_conversation(
+    assisted: Assisted,
+    Body(body): Body<AssistSummaryOptions>,
+) -> Result<Json<AssistSummary>, Problem> {
+    let client = assisted.client(Feature::Summary)?;
+    let language = language(body.language.as_deref().unwrap_or("en"))?;
+    let transcript = assisted.transcript(&client).await?;
+    let mut text = transcript.summarize(&client, &language).await.map_err(problem)?;
+    text.truncate(text.floor_char_boundary(TEXT_BYTES / 4));
+    Ok(Json(AssistSummary { text, cut: transcript.is_cut }))
+}
+
+/// A text and its language.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct AssistTranslation {
+    text: String,
+    /// The target language; by default the customer's.
+    language: Option<String>,
+}
+
+/// Translate a text
+///
+/// The text passes the service's `masks`. The model gets placeholders for the matches of `bot_masks`, and a result
+/// that loses one gives `model_failed`. Nothing is sent or stored.
+#[utoipa::path(post, path = "/v1/sessions/{session}/assist/translation", tag = "knowledge",
+    request_body = AssistTranslation,
+    responses((status = 200, body = AssistTranslation), (status = 409, description = "assist_off"),
+        (status = 424, description = "model_failed")))]
+async fn translate_text(
+    assisted: Assisted,
+    Body(body): Body<AssistTranslation>,
+) -> Result<Json<AssistTranslation>, Problem> {
+    check_text("text", &body.text)?;
+    let client = assisted.client(Feature::Translation)?;
+    let language = language(body.language.as_deref().unwrap_or(assisted.customer_language()))?;
+    let text = translate(&client, &assisted.masks, &body.text, &language).await.map_err(problem)?;
+    Ok(Json(AssistTranslation { text, language: Some(language) }))
+}

@@ -1,0 +1,334 @@
+//! Records of conversations, including open ones. Agents see the records that they took part in, and
+//! supervisors all records of their units.
+
+pub(crate) mod search;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use axum::Json;
+use axum::body::{Body, Bytes};
+use axum::http::{HeaderMap, HeaderValue, header};
+use axum::response::{IntoResponse, Response};
+use futures_util::stream::{self, StreamExt as _};
+use holdfast_base::limits::PAGE_RECORDS;
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::{AgentId, SessionId};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::RecordState;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::responses::search::Snippet;
+use holdfast_outbound::json::responses::session::{RecordHead, Transcript};
+use holdfast_search::Hit;
+use holdfast_shard_api::api::{RecordPage, RecordQuery};
+use holdfast_shard_api::is_cursor;
+use holdfast_store::store::contacts::HistoryCursor;
+
+use self::search::Criteria;
+use crate::http::Params;
+use crate::http::download::StreamError;
+use crate::http::params::{FLAG, Given, choice};
+use crate::policy::records::changed;
+use crate::policy::records::list::RecordList;
+use crate::policy::search::params::{period, require_order};
+use crate::policy::search::{Coverage, PAGE as SEARCH_PAGE};
+use crate::policy::through::through_session;
+use crate::policy::{ApiState, Caller, ListUse, Read, Records, Session};
+use crate::resource::{Routes, SharedState, handlers};
+use crate::transcript as transcripts;
+use crate::transcript::csv;
+
+pub use crate::policy::through as related_sessions;
+
+/// Values of the `state` filter. Session states are accepted too.
+const STATES: [(&str, &[RecordState]); 6] = [
+    ("new", &[RecordState::New]),
+    ("open", &[RecordState::Open]),
+    ("offline", &[RecordState::Offline]),
+    ("closed", &[RecordState::Closed]),
+    ("online", &[RecordState::New, RecordState::Open]),
+    ("stopped", &[RecordState::Closed]),
+];
+
+/// Values of `format`, and whether they mean CSV.
+const FORMATS: [(&str, bool); 2] = [("json", false), ("csv", true)];
+
+pub(super) fn routes() -> Routes {
+    handlers![list, show, transcript].merge(search::routes())
+}
+
+/// List records, newest first
+///
+/// A record must match all filters: `from` and `to` (start time; a date means the whole day), `agent`,
+/// `service`, `queue`, `disposition`, `state` (`new`, `open`, `offline`, `closed`; comma-separated),
+/// `contact_id` and `contact.KEY=VALUE`. An empty `agent`, `service` or `contact.KEY` is still a filter.
+/// `undelivered` names a channel or webhook to which a delivery has failed. `cursor` continues after a page.
+///
+/// `q` searches the text that the caller may read. All of its terms must match: `word`, `prefix*` and `"a
+/// phrase"`. Each record then has `snippets`, and a page has 20 records by default and at most 100. Further
+/// filters are `channel` (a name or `web`), `data.KEY=VALUE` (userdata), `tag` (up to eight, repeated or
+/// comma-separated; all must match) and `missed_deadline` (`first`, `next`, `idle`, `none`). `q`, `channel`
+/// and `data.KEY` need a search index. `zone` is the IANA time zone of a
+/// `from` or `to` without an offset (default UTC). `exact_total=false` keeps searches of a large archive fast.
+///
+/// `format=csv` returns the whole list, or one page if `limit` or `cursor` is given; the next cursor is then
+/// in the `x-next-cursor` header. `separator` is `comma`, `semicolon` or `tab`. `bom=true` adds the byte
+/// order mark that spreadsheets need to recognize UTF-8.
+///
+/// `through` names a conversation that the caller holds or is offered, and lists the same customer's others:
+/// those of its contact, or without one those with the same identifying attribute. Filters only narrow this.
+///
+/// `changed_since` lists the conversations that changed from that time on, oldest change first, each with its
+/// `seq`. It returns only JSON, and cannot be combined with `contact_id`, `through`, `q` or its further filters.
+#[utoipa::path(get, path = "/v1/records", tag = "records",
+    params(("from" = Option<String>, Query), ("to" = Option<String>, Query), ("agent" = Option<String>, Query),
+        ("service" = Option<String>, Query), ("queue" = Option<String>, Query), ("disposition" = Option<String>, Query),
+        ("state" = Option<String>, Query), ("contact.KEY" = Option<String>, Query), ("through" = Option<String>, Query),
+        ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query), ("format" = Option<String>, Query),
+        ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query), ("contact_id" = Option<String>, Query),
+        ("undelivered" = Option<String>, Query), ("q" = Option<String>, Query), ("channel" = Option<String>, Query),
+        ("data.KEY" = Option<String>, Query), ("tag" = Option<String>, Query),
+        ("missed_deadline" = Option<String>, Query), ("zone" = Option<String>, Query),
+        ("changed_since" = Option<String>, Query), ("exact_total" = Option<bool>, Query)),
+    responses((status = 200, content((RecordList = "application/json"), (String = "text/csv")),
+        headers(("x-next-cursor" = String, description = "The next cursor of a CSV page"))), (status = 410, description = "changes_expired"),
+        (status = 503, description = "search_unavailable")))]
+async fn list(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
+    let mut query = query(&shared.center(), &params)?;
+    if changed::is_requested(&params) {
+        require_order(query.from, query.to)?;
+        changed::reject_combinations(&params)?;
+        let records = caller.records(&params, &query, ListUse::Changes).await?;
+        records.add_linked(&mut query, &params).await?;
+        return records.changes(&query, &params).await;
+    }
+    let criteria = Criteria::parse(&shared.center(), caller.rights(), &params)?;
+    let response = respond(&shared.0, &caller, &params, query, criteria);
+    match params.choice("format", &FORMATS) {
+        Ok(Some(true)) => {
+            shared
+                .audit_change(caller.event("record_export").detail(caller.units().join(",")), response)
+                .await
+        }
+        Ok(Some(false) | None) | Err(_) => response.await,
+    }
+}
+
+async fn respond(
+    shared: &Arc<ApiState>,
+    caller: &Caller,
+    params: &Params,
+    mut query: RecordQuery,
+    mut criteria: Criteria,
+) -> Result<Response, Problem> {
+    let usage = if criteria.needs_index() { ListUse::Search } else { ListUse::List };
+    let records = caller.records(params, &query, usage).await?;
+    require_order(query.from, query.to)?;
+    let as_csv = params.choice("format", &FORMATS)?.unwrap_or(false);
+    let records = if as_csv { records.for_export()? } else { records };
+    // CSV has no total.
+    criteria.is_bounded |= as_csv;
+    let separator = params.choice("separator", &csv::SEPARATORS)?.unwrap_or(b',');
+    let bom = if params.choice("bom", &FLAG)? == Some(true) { csv::MARK } else { &[] };
+    let is_paged = params.text("limit").or(params.text("cursor")).is_some();
+    let (max, default) = if criteria.has_text() { SEARCH_PAGE } else { PAGE_RECORDS };
+    query.limit =
+        params.number("limit")?.unwrap_or(if as_csv && !is_paged { max } else { default }).clamp(1, max);
+    query.cursor = cursor(params, &criteria, records.is_by_contact());
+    let mut list = List { shared: Arc::clone(shared), records, query, criteria };
+    let mut listed = list.first(params).await?;
+    let stamps = list.records.link(&mut listed.page).await?;
+    if as_csv {
+        list.records.add_late_identifiers(&mut listed.page).await?;
+    }
+    Ok(match (as_csv, is_paged) {
+        (false, _) => json_page(&listed, &stamps),
+        (true, true) => csv_page(&listed.page, bom, separator),
+        (true, false) => csv_whole(list, listed.page, bom, separator),
+    })
+}
+
+/// The cursor, unless it cannot belong to this list. Clients send `null` or `0` for the first page.
+fn cursor(params: &Params, criteria: &Criteria, by_contact: bool) -> Option<String> {
+    let text = params.text("cursor")?;
+    let of_store = if by_contact { HistoryCursor::parse(text).is_some() } else { is_cursor(text) };
+    let of_index = Hit::from_cursor(text).is_some();
+    let is_valid = (of_store && !criteria.needs_index()) || (of_index && !criteria.is_empty());
+    if !is_valid {
+        params.ignore("cursor");
+    }
+    is_valid.then(|| text.to_owned())
+}
+
+/// The filters. They are not checked against the configuration: records outlive the agents and services in them.
+fn query(center: &Center, params: &Params) -> Result<RecordQuery, Problem> {
+    let named = |Given { typed, .. }: &Given| {
+        center.agent(typed).map_or_else(|| AgentId(fold(typed)), |(id, _)| id.clone())
+    };
+    // With `through`, released clients may send an empty `agent` for no filter.
+    let has_agent = params.text("through").is_none() || params.text("agent").is_some();
+    let agent = params.given("agent").filter(|_| has_agent).map(named);
+    let words = params.text("state").into_iter().flat_map(|words| words.split(','));
+    let states: Vec<_> = words.map(|word| choice("state", word, &STATES)).collect::<Result<_, _>>()?;
+    let (from, to) = period(params)?;
+    Ok(RecordQuery {
+        from,
+        to,
+        agent,
+        service: params.given("service").map(|given| fold(&given.form)),
+        queue: params.words("queue").map(fold),
+        disposition: params.text("disposition").map(str::to_owned),
+        states: states.concat(),
+        contact: params.below("contact.").map(|(key, given)| (key.to_owned(), given.typed.clone())).collect(),
+        undelivered: params.text("undelivered").map(fold),
+        ..RecordQuery::default()
+    })
+}
+
+/// A list that is read page by page.
+struct List {
+    shared: Arc<ApiState>,
+    records: Records,
+    query: RecordQuery,
+    criteria: Criteria,
+}
+
+/// A page of a list, with what a search adds to it.
+struct Listed {
+    page: RecordPage,
+    snippets: BTreeMap<SessionId, Vec<Snippet>>,
+    /// Set if the search index answered.
+    coverage: Option<Coverage>,
+}
+
+impl From<RecordPage> for Listed {
+    fn from(page: RecordPage) -> Self {
+        Self { page, snippets: BTreeMap::new(), coverage: None }
+    }
+}
+
+impl List {
+    async fn page(&self) -> Result<Listed, Problem> {
+        if self.criteria.is_empty() {
+            Ok(self.records.page(&self.query).await?.into())
+        } else {
+            self.searched_page().await
+        }
+    }
+
+    /// The first page. The exact values decide what a `+` means, before contacts add their conversations.
+    async fn first(&mut self, params: &Params) -> Result<Listed, Problem> {
+        let as_form = RecordQuery {
+            contact: params
+                .below("contact.")
+                .map(|(key, given)| (key.replace('+', " "), given.form.clone()))
+                .collect(),
+            disposition: params.words("disposition").map(str::to_owned),
+            ..self.query.clone()
+        };
+        let exact = if as_form == self.query { None } else { Some(self.page_in_either_form(as_form).await?) };
+        self.records.add_linked(&mut self.query, params).await?;
+        match exact.filter(|_| self.query.linked.is_empty()) {
+            Some(listed) => Ok(listed),
+            None => self.page().await,
+        }
+    }
+
+    /// A `+` in a filter is literal; if no record matches, it is tried as a form-encoded space.
+    async fn page_in_either_form(&mut self, as_form: RecordQuery) -> Result<Listed, Problem> {
+        let listed = self.page().await?;
+        if !listed.page.heads.is_empty() {
+            return Ok(listed);
+        }
+        let typed = std::mem::replace(&mut self.query, as_form);
+        let other = self.page().await?;
+        if other.page.heads.is_empty() && listed.page.cursor.is_some() {
+            self.query = typed;
+            return Ok(listed);
+        }
+        Ok(other)
+    }
+
+    /// A later page with its contacts, for a response that has already started.
+    async fn streamed_page(&self) -> Result<RecordPage, StreamError> {
+        let failed = |problem: Problem| StreamError::from(problem.detail.into_owned());
+        let mut page = self.page().await.map_err(failed)?.page;
+        self.records.link(&mut page).await.map_err(failed)?;
+        self.records.add_late_identifiers(&mut page).await.map_err(failed)?;
+        Ok(page)
+    }
+}
+
+fn json_page(Listed { page, snippets, coverage }: &Listed, stamps: &BTreeMap<SessionId, u128>) -> Response {
+    let records = page.heads.iter().map(|(id, head)| {
+        let snippets = snippets.get(id).map(Vec::as_slice);
+        RecordHead::new(*id, head).with_stamp(stamps.get(id).copied()).with_snippets(snippets)
+    });
+    let list = RecordList {
+        records: records.collect(),
+        cursor: page.cursor.as_deref(),
+        total: coverage.map(|coverage| coverage.total),
+        total_is_minimum: coverage.and_then(|coverage| coverage.total_is_minimum),
+        complete_from: coverage.and_then(|coverage| coverage.complete_from),
+        ..RecordList::default()
+    };
+    Json(list).into_response()
+}
+
+const CSV_HEADERS: [(header::HeaderName, &str); 2] = [
+    (header::CONTENT_TYPE, "text/csv; charset=utf-8"),
+    (header::CONTENT_DISPOSITION, "attachment; filename=\"records.csv\""),
+];
+
+/// One page, with the next cursor in a header.
+fn csv_page(page: &RecordPage, bom: &[u8], separator: u8) -> Response {
+    let mut response =
+        (CSV_HEADERS, [bom, &csv::write(&page.heads, separator, true)].concat()).into_response();
+    if let Some(cursor) = page.cursor.as_deref().and_then(|cursor| HeaderValue::from_str(cursor).ok()) {
+        response.headers_mut().insert("x-next-cursor", cursor);
+    }
+    response
+}
+
+/// Streams the whole list page by page. A failure aborts the body, which the client notices.
+fn csv_whole(list: List, first: RecordPage, bom: &'static [u8], separator: u8) -> Response {
+    let bom = stream::iter([Ok::<_, StreamError>(Bytes::from_static(bom))]);
+    let pages = stream::try_unfold((list, Some(first), true), move |(mut list, next, is_first)| async move {
+        let page = match (next, &list.query.cursor) {
+            (Some(page), _) => page,
+            (None, Some(_)) => list.streamed_page().await?,
+            (None, None) => return Ok(None),
+        };
+        let lines = csv::write(&page.heads, separator, is_first);
+        list.query.cursor = page.cursor;
+        Ok(Some((Bytes::from(lines), (list, None, false))))
+    });
+    (CSV_HEADERS, Body::from_stream(bom.chain(pages))).into_response()
+}
+
+/// Get a record's summary
+#[utoipa::path(get, path = "/v1/records/{session}", tag = "records",
+    params(("through" = Option<String>, Query)),
+    responses((status = 200, body = RecordHead), (status = 404, description = "no_session")))]
+async fn show(caller: Caller, Session(session): Session, params: Params) -> Result<Response, Problem> {
+    let mut record = caller.record(session, through_session(&params)?, Read::Summary).await?;
+    let stamp = record.link().await?;
+    Ok(Json(RecordHead::new(session, &record.summary().head).with_stamp(stamp)).into_response())
+}
+
+/// Get a record's transcript as JSON or XML
+#[utoipa::path(get, path = "/v1/records/{session}/transcript", tag = "records",
+    params(("format" = Option<String>, Query), ("through" = Option<String>, Query)),
+    responses((status = 200, content((Transcript = "application/json"), (String = "application/xml")))))]
+async fn transcript(
+    shared: SharedState,
+
+    caller: Caller,
+    Session(session): Session,
+    headers: HeaderMap,
+    params: Params,
+) -> Result<Response, Problem> {
+    let format = transcripts::format(&headers, &params)?;
+    let reader = caller.record(session, through_session(&params)?, Read::Transcript).await?.reader();
+    transcripts::answer(shared.0, reader, format).await
+}

@@ -1,0 +1,226 @@
+//! Record lists with a text query, or with a filter that the store's lists do not have.
+
+use axum::Json;
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::SessionId;
+use holdfast_config::center::Center;
+use holdfast_conversation::session::Head;
+use holdfast_conversation::session::event::DeadlineKind;
+use holdfast_indexer::{Key, state_filter};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::search::Snippet;
+use holdfast_search::{Filter, Hit, Query, Request};
+use holdfast_shard_api::api::{RecordPage, RecordQuery};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::{List, Listed};
+use crate::http::Params;
+use crate::http::params::Given;
+use crate::policy::records::by_contact::TextQuery;
+use crate::policy::search::params::{TAGS_MAX, is_bounded};
+use crate::policy::search::run;
+use crate::policy::through::through_session;
+use crate::policy::{Caller, Read, Rights, Session};
+use crate::resource::{Routes, SharedState, handlers};
+
+/// The channel of a conversation that has none.
+const WEB: &str = "web";
+
+/// A value of the `missed_deadline` filter: its name, and the kind of deadline unless it is `none`.
+type Missed = (&'static str, Option<DeadlineKind>);
+
+const MISSED: [Missed; 4] = [
+    ("first", Some(DeadlineKind::FirstReply)),
+    ("next", Some(DeadlineKind::NextReply)),
+    ("idle", Some(DeadlineKind::Idle)),
+    ("none", None),
+];
+
+pub(super) fn routes() -> Routes {
+    handlers![list_matches]
+}
+
+/// The parameters of a record list beyond its [`RecordQuery`].
+pub(super) struct Criteria {
+    text: Option<TextQuery>,
+    channel: Option<String>,
+    data: Vec<(String, Given)>,
+    tags: Vec<String>,
+    missed: Option<Missed>,
+    pub(super) is_bounded: bool,
+}
+
+impl Criteria {
+    pub(super) fn parse(center: &Center, rights: Rights<'_>, params: &Params) -> Result<Self, Problem> {
+        let tags = params.all("tag").into_iter().flat_map(|tags| tags.split(','));
+        let tags: Vec<_> = tags.map(fold).filter(|tag| !tag.is_empty()).collect();
+        if tags.len() > TAGS_MAX {
+            let detail = format!("`tag` must name at most {TAGS_MAX} tags.");
+            return Err(Problem::field(Code::MalformedQuery, "tag", detail));
+        }
+        Ok(Self {
+            text: TextQuery::parse(center, rights, params)?,
+            channel: params.text("channel").map(fold),
+            data: params.below("data.").map(|(key, given)| (key.to_owned(), given.clone())).collect(),
+            tags,
+            is_bounded: is_bounded(params)?,
+            missed: params.choice("missed_deadline", &MISSED.map(|missed| (missed.0, missed)))?,
+        })
+    }
+
+    pub(super) const fn has_text(&self) -> bool {
+        self.text.is_some()
+    }
+
+    pub(super) const fn needs_index(&self) -> bool {
+        self.has_text() || self.channel.is_some() || !self.data.is_empty()
+    }
+
+    pub(super) const fn is_empty(&self) -> bool {
+        !self.needs_index() && self.tags.is_empty() && self.missed.is_none()
+    }
+
+    /// Checks what a head can tell. It has no userdata, and only the number of missed deadlines.
+    fn admits(&self, head: &Head) -> bool {
+        self.channel.as_deref().is_none_or(|channel| channel == head.channel.as_deref().unwrap_or(WEB))
+            && self.tags.iter().all(|tag| head.tags.contains(tag))
+            && self.missed.is_none_or(|(_, kind)| kind.is_some() == (head.missed_deadlines > 0))
+    }
+
+    fn filters(&self, query: &RecordQuery) -> Vec<Filter> {
+        let optional = [
+            (Key::Agent, query.agent.as_ref().map(|agent| agent.0.as_str())),
+            (Key::Service, query.service.as_deref()),
+            (Key::Queue, query.queue.as_deref()),
+            (Key::Disposition, query.disposition.as_deref()),
+            (Key::Undelivered, query.undelivered.as_deref()),
+            (Key::Channel, self.channel.as_deref()),
+            (Key::MissedDeadline, self.missed.map(|(name, _)| name)),
+        ];
+        let mut filters: Vec<_> =
+            optional.into_iter().filter_map(|(key, value)| Some(key.is(value?))).collect();
+        for attribute @ (key, value) in &query.contact {
+            let linked = query.linked.get(attribute).into_iter().flatten();
+            let granted = linked.map(|(_, session)| session.0).collect();
+            filters.push(Filter { granted, ..Key::Contact(key).is(value) });
+        }
+        filters.extend(self.tags.iter().map(|tag| Key::Tag.is(tag)));
+        for (key, given) in &self.data {
+            // A plus may be meant literally or as a space.
+            let mut filter = Key::Data(key).is(&given.typed);
+            filter.any_of.push(given.form.clone());
+            filters.push(filter);
+        }
+        if !query.states.is_empty() {
+            filters.push(state_filter(&query.states));
+        }
+        filters
+    }
+}
+
+impl List {
+    /// A page for criteria that are not empty. Tags and missed deadlines do not depend on the index: without a
+    /// complete one, they filter the store's list. The cursor keeps later pages on the same source.
+    pub(super) async fn searched_page(&self) -> Result<Listed, Problem> {
+        let after = self.query.cursor.as_deref().and_then(Hit::from_cursor);
+        if self.criteria.needs_index() || after.is_some() {
+            return self.indexed_page(after).await;
+        }
+        if self.query.cursor.is_none() {
+            match self.indexed_page(None).await {
+                Ok(listed) if listed.coverage.is_some_and(|it| it.complete_from.is_none()) => {
+                    return Ok(listed);
+                }
+                Err(problem) if problem.code != Code::SearchUnavailable => return Err(problem),
+                Ok(_) | Err(_) => {}
+            }
+        }
+        let mut page = self.records.page(&self.query).await?;
+        for (session, head) in std::mem::take(&mut page.heads) {
+            if self.criteria.admits(&head) && self.has_missed_the_kind(&head).await? {
+                page.heads.push((session, head));
+            }
+        }
+        Ok(page.into())
+    }
+
+    async fn has_missed_the_kind(&self, head: &Head) -> Result<bool, Problem> {
+        let Some((_, Some(kind))) = self.criteria.missed else { return Ok(true) };
+        self.records.has_missed(head, kind).await
+    }
+
+    async fn indexed_page(&self, after: Option<Hit>) -> Result<Listed, Problem> {
+        let query = match &self.criteria.text {
+            Some(text) => {
+                let _turn = self.shared.indexes.admit(&*self.shared.runtime).await?;
+                Some(self.records.text_query(text).await?)
+            }
+            None => None,
+        };
+        let request = Request {
+            query: query.clone(),
+            filters: self.criteria.filters(&self.query),
+            from: self.query.from.map(|from| from.0),
+            to: self.query.to.map(|to| to.0),
+            after,
+            bounded: self.criteria.is_bounded,
+            limit: self.query.limit,
+            ..Request::default()
+        };
+        let search = self.records.search(request).await?;
+        let results = run(&self.shared, search, |id| self.check(SessionId(id), query.as_ref())).await?;
+        let mut listed = Listed::from(RecordPage { heads: Vec::new(), cursor: results.cursor });
+        listed.coverage = Some(results.coverage);
+        for (head, snippets) in results.entries {
+            listed.snippets.extend(snippets.map(|snippets| (head.id, snippets)));
+            listed.page.heads.push((head.id, head));
+        }
+        Ok(listed)
+    }
+
+    /// The head and snippets of a hit, if it still passes the filters and the caller can see a match.
+    async fn check(
+        &self,
+        session: SessionId,
+        searched: Option<&Query>,
+    ) -> Result<Option<(Head, Option<Vec<Snippet>>)>, Problem> {
+        let head = self.records.hit(&self.query, session).await?;
+        let Some(head) = head.filter(|head| self.criteria.admits(head)) else { return Ok(None) };
+        let Some((text, searched)) = self.criteria.text.as_ref().zip(searched) else {
+            return Ok(Some((head, None)));
+        };
+        let excerpts = self.records.excerpts(&head, text, searched).await?;
+        Ok(excerpts.map(|excerpts| (head, Some(Snippet::of_conversation(excerpts)))))
+    }
+}
+
+/// Where a query matches one conversation. Both lists are empty unless the whole query matches.
+#[derive(Serialize, ToSchema)]
+struct RecordMatches {
+    /// The first 1,000 events with a match, in order.
+    seqs: Vec<u64>,
+    /// The distinct texts that matched, as they were written.
+    words: Vec<String>,
+}
+
+/// Find the matches of a search in a record's transcript
+///
+/// `q` has the syntax of `GET /v1/records`. This route needs no search index.
+#[utoipa::path(get, path = "/v1/records/{session}/matches", tag = "records",
+    params(("q" = String, Query), ("through" = Option<String>, Query)),
+    responses((status = 200, body = RecordMatches), (status = 404, description = "no_session")))]
+async fn list_matches(
+    shared: SharedState,
+
+    caller: Caller,
+    Session(session): Session,
+    params: Params,
+) -> Result<Json<RecordMatches>, Problem> {
+    let missing = || Problem::field(Code::MalformedQuery, "q", "`q` is required: the words to search for.");
+    let query = TextQuery::parse(&shared.center(), caller.rights(), &params)?.ok_or_else(missing)?;
+    let record = caller.record(session, through_session(&params)?, Read::Matches).await?;
+    let _turn = shared.indexes.admit(&*shared.runtime).await?;
+    let found = record.matches(&query).await?.unwrap_or_default();
+    Ok(Json(RecordMatches { seqs: found.matching, words: found.words }))
+}

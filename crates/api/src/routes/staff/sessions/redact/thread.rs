@@ -1,0 +1,129 @@
+//! Carries a redaction to the conversations that inherited, quoted or forwarded its text, and to those that it
+//! came from.
+
+use std::collections::BTreeMap;
+
+use holdfast_base::types::{MessageId, Seq, SessionId};
+use holdfast_conversation::session::event::{CharRange, EventKind};
+use holdfast_conversation::session::redaction::Inheritable;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::Receipt;
+use holdfast_shard_api::history::related::Relation;
+
+use super::{Redactor, Selection, find_event};
+use crate::policy::Redactable;
+use crate::routes::admin::unavailable;
+
+/// The fields of one other conversation that a request redacts, apart from their copies.
+pub(super) const MATCHES_MAX: usize = 400;
+
+/// The values to remove, by the conversation in which they were found.
+type Values = BTreeMap<SessionId, Vec<Inheritable>>;
+
+/// A field that holds one of them.
+#[derive(PartialEq, Eq)]
+pub(super) struct Match {
+    pub seq: Seq,
+    pub field: String,
+    pub ranges: Vec<CharRange>,
+}
+
+impl Redactor<'_> {
+    /// Redacts each copy before its source, so that a retry still finds the remaining ones.
+    pub(super) async fn run_in_thread(
+        &self,
+        selection: &Selection,
+        id: &MessageId,
+    ) -> Result<Receipt, Problem> {
+        let own = self.plan(selection, id).await?.inheritable;
+        let related = self.permit.related(self.shared, Relation::COPIES).await?;
+        let may_quote = |(relation, permit): &&(Relation, Redactable)| match relation {
+            Relation::Earlier => false,
+            Relation::Later => true,
+            _ => !permit.ended_before(selection.event.at),
+        };
+        let quoting: Vec<_> = related.iter().filter(may_quote).collect();
+        // This precedes the search, so that an email is cleaned either on arrival or by the search.
+        let mut latest = BTreeMap::from([(self.permit.thread(), self.permit)]);
+        latest.extend(quoting.iter().map(|(_, permit)| (permit.thread(), permit)));
+        let texts = selection.quotable();
+        for permit in latest.into_values() {
+            permit.keep_out(&texts).await?;
+        }
+        let has_sources = Inheritable::may_be_in(&selection.event);
+        let mut sharing: Vec<_> = related.iter().filter(|_| !own.is_empty()).collect();
+        sharing.retain(|(relation, _)| {
+            *relation == Relation::Later || *relation == Relation::Earlier && has_sources
+        });
+        let mut values = Values::from([(self.permit.session(), own)]);
+        let mut found = Vec::new();
+        for (relation, permit) in sharing {
+            let other = Redactor { shared: self.shared, permit };
+            match other.find(&mut values, *relation == Relation::Earlier).await {
+                // It belongs to another unit, or was erased meanwhile.
+                Err(problem) if matches!(problem.code, Code::NoSession | Code::SessionErased) => {}
+                matches => found.push((other, matches?)),
+            }
+        }
+        for (relation, permit) in quoting {
+            let other = Redactor { shared: self.shared, permit };
+            match other.find_quotes(selection, *relation == Relation::Forward).await {
+                Err(problem) if problem.code == Code::SessionErased => {}
+                matches => found.push((other, matches?)),
+            }
+        }
+        let mut overflow = None;
+        while let Some((other, matches)) = found.pop() {
+            for one in &matches {
+                match other.run(&other.select(one).await?, &self.shared.draw_id()).await {
+                    Err(problem) if problem.code == Code::TooLarge => overflow = Some(problem),
+                    Err(problem) => return Err(problem),
+                    Ok(_) => {}
+                }
+            }
+        }
+        let receipt = self.run(selection, id).await?;
+        overflow.map_or(Ok(receipt), Err)
+    }
+
+    /// The fields to redact in this conversation. Adds them and their copies to
+    /// `values`. A source may have received a value at any time, and an heir only at its start.
+    async fn find(&self, values: &mut Values, is_source: bool) -> Result<Vec<Match>, Problem> {
+        let scan = self.permit.scan().await?;
+        let center = self.shared.center();
+        let mut matches = Vec::new();
+        let masks =
+            center.services.get(scan.state.service()).map(|it| center.masks_of(it)).unwrap_or_default();
+        let visits = scan.for_each(|event| {
+            if !(is_source || Inheritable::may_be_in(event)) {
+                return;
+            }
+            let reopened =
+                if let EventKind::Created(birth) = &event.what { birth.reopened.as_ref() } else { None };
+            for (field, text) in event.what.text_fields() {
+                for (session, value) in values.iter().flat_map(|(id, all)| all.iter().map(move |it| (id, it)))
+                {
+                    let is_heir = reopened.is_some_and(|it| it.reopens == *session);
+                    let ranges = value.ranges_in((&field, &text), &masks, is_heir);
+                    let one = ranges.map(|ranges| Match { seq: event.seq, field: field.clone(), ranges });
+                    let new = one.filter(|one| matches.len() < MATCHES_MAX && !matches.contains(one));
+                    matches.extend(new);
+                }
+            }
+        });
+        visits.await.map_err(unavailable)?;
+        for one in &matches {
+            let plan = self.plan(&self.select(one).await?, &self.shared.draw_id()).await?;
+            values.entry(self.permit.session()).or_default().extend(plan.inheritable);
+        }
+        Ok(matches)
+    }
+
+    /// Reads the field again, because the redaction of another one may have changed it.
+    pub(super) async fn select(&self, one: &Match) -> Result<Selection, Problem> {
+        let event = find_event(self.shared, self.permit.who(), self.permit.session(), one.seq).await?;
+        let mut fields = event.what.text_fields();
+        fields.retain(|(name, _)| *name == one.field);
+        Ok(Selection { event, fields, ranges: one.ranges.clone() })
+    }
+}

@@ -1,0 +1,66 @@
+//! Explains the routing of a session: its past offers, and why it is waiting.
+
+use std::collections::VecDeque;
+
+use axum::Json;
+use axum::response::{IntoResponse, Response};
+use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::responses::routing::{SessionRouting, VisibleNames};
+use holdfast_shard_api::api::Principal;
+
+use crate::policy::{ApiState, Caller, Permission, Session};
+use crate::resource::{Routes, SharedState, handlers};
+
+/// The events that are kept, two for each of the last 50 offers.
+const EVENTS_MAX: usize = 100;
+
+pub(super) fn routes() -> Routes {
+    handlers![routing]
+}
+
+/// Explain how a session was routed and why it is waiting
+///
+/// Open to all staff who may read the session, including the agent to whom it is offered. Only supervisors see
+/// the names of other agents.
+#[utoipa::path(get, path = "/v1/sessions/{session}/routing", tag = "sessions",
+    responses((status = 200, body = SessionRouting)))]
+async fn routing(
+    shared: SharedState,
+    caller: Caller,
+    Session(session): Session,
+) -> Result<Response, Problem> {
+    let conversation = caller.conversation(session).await?;
+    let events = offer_events(&shared, &conversation.reader().who, session).await?;
+    let report = conversation.wait_report().await?;
+    let rights = caller.rights();
+    let names = if rights.unit_wide(Permission::SeeAgents) {
+        VisibleNames::All
+    } else {
+        VisibleNames::Own(rights.account())
+    };
+    Ok(Json(SessionRouting::new(report.as_deref(), &events, names)).into_response())
+}
+
+/// The last events that begin or end an offer.
+async fn offer_events(shared: &ApiState, who: &Principal, session: SessionId) -> Result<Vec<Event>, Problem> {
+    let mut events = VecDeque::new();
+    let mut from = Seq(0);
+    loop {
+        let page = shared.sessions().page(who.clone(), session, from, PAGE_EVENTS).await?;
+        let relevant = page.events.iter().filter(|event| {
+            matches!(
+                event.what,
+                EventKind::Offered { .. } | EventKind::OfferEnded { .. } | EventKind::Assigned { .. }
+            )
+        });
+        events.extend(relevant.map(|event| Event::clone(event)));
+        events.drain(..events.len().saturating_sub(EVENTS_MAX));
+        if !page.more || page.next <= from {
+            return Ok(events.into());
+        }
+        from = page.next;
+    }
+}

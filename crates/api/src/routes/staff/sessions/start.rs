@@ -1,0 +1,307 @@
+//! Starts a conversation on a channel, as the next one in the thread of the customer's address.
+
+use std::sync::Arc;
+
+use axum::http::header::LOCATION;
+use axum::response::{IntoResponse, Response};
+use holdfast_base::text::normalize::fold;
+use holdfast_base::text::phone;
+use holdfast_base::types::{MessageId, SessionId};
+use holdfast_config::center::Center;
+use holdfast_config::center::messaging::{Channel, ChannelKind};
+use holdfast_conversation::contact::{ChannelAddress, InvalidIdentifier, Policy};
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::email::REPLY_CC;
+use holdfast_conversation::session::event::{
+    ChannelOrigin, Correction, Reopened, SessionInit, StartOnChannel,
+};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_outbound::json::acts::{messaging, required};
+use holdfast_outbound::json::bodies::StaffCreate;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::messaging::inbound::{ChannelInbox, ThreadState};
+use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+
+use super::compose::{self, EmailThread};
+use super::invited;
+use crate::acts::email::{EmailRequest, Outgoing, Route};
+use crate::policy::files::email::EmailFiles;
+use crate::policy::{ApiState, Caller, Forwarded, Key, Permission};
+
+/// Whether the request has any field of a conversation on a channel.
+pub(super) const fn is_requested(body: &StaffCreate) -> bool {
+    let StaffCreate { channel, to, text, template, values, subject, cc, forward, .. } = body;
+    channel.is_some()
+        || to.is_some()
+        || text.is_some()
+        || template.is_some()
+        || values.is_some()
+        || subject.is_some()
+        || cc.is_some()
+        || forward.is_some()
+}
+
+pub(super) async fn on_channel(
+    shared: &Arc<ApiState>,
+
+    caller: Caller,
+    key: &Key,
+    mut body: StaffCreate,
+    email: Option<EmailRequest>,
+) -> Result<Response, Problem> {
+    let who = caller.acting(Permission::Write)?;
+    let center = shared.center();
+    let name = required("channel", body.channel.clone())?;
+    let (channel, unit) = find_channel(&center, &who, &name)?;
+    let mut address = address(&center, channel, &required("to", body.to.clone())?)?;
+    let outgoing = match email {
+        Some(email) => Some(email.prepare(&caller, Route::Start, Some(&name)).await?),
+        None => None,
+    };
+    let thread = compose::prepare(&caller, &center, &name, channel, &mut address, &mut body).await?;
+    let start = parse(body, channel, unit, &who)?;
+    let mut request = Request {
+        shared,
+        who,
+        id: key.id(shared, None)?,
+        may_be_retry: key.0.is_some(),
+        start,
+        waiting_since: None,
+        silent_tags: None,
+        files: None,
+    };
+    if let Some(mut outgoing) = outgoing {
+        // The decision stores the Cc addresses without the Bcc.
+        request.start.birth.data.remove(REPLY_CC);
+        outgoing.files.copied.extend(thread.forward.iter().flat_map(Forwarded::files));
+        request.send_as(outgoing);
+    }
+    let started = request.on_channel(caller.inbox(unit)?, (&name, channel), &address, &thread).await?;
+    if let (Started::New(session, _), Some(forward)) = (&started, &thread.forward)
+        && request.files.is_none()
+        && let Err(problem) = forward.copy_files(&request.who, *session).await
+    {
+        return Ok(located(*session, problem));
+    }
+    Ok(started.response(shared))
+}
+
+/// The channel and its unit. A channel of another unit does not exist for the caller.
+fn find_channel<'a>(
+    center: &'a Center,
+    who: &Principal,
+    name: &str,
+) -> Result<(&'a Channel, &'a str), Problem> {
+    let found = center.configured_channel(name).and_then(|channel| {
+        let unit = &center.services.get(&channel.service)?.unit;
+        who.units.contains(unit).then_some((channel, unit.as_str()))
+    });
+    found.ok_or_else(|| Problem { field: Some("channel".into()), ..Code::NoChannel.into() })
+}
+
+/// The address as the provider expects it. A phone number may be typed in any common form.
+fn address(center: &Center, channel: &Channel, typed: &str) -> Result<String, Problem> {
+    let kind = channel.kind();
+    let typed = typed.trim();
+    if ChannelAddress::new(kind, typed).is_none() {
+        return Err(Problem::malformed("to", "`to` must be 1 to 320 bytes without control characters."));
+    }
+    if kind == ChannelKind::Email && ChannelAddress::email_service(&typed.to_ascii_lowercase()).is_some() {
+        return Err(Problem::malformed("to", "`to` must not name a thread of another service."));
+    }
+    let is_phone = match kind {
+        // A business-scoped user id starts with a country's letters and a dot.
+        ChannelKind::Whatsapp => !typed.split_once('.').is_some_and(|(country, _)| {
+            country.len() == 2 && country.bytes().all(|byte| byte.is_ascii_uppercase())
+        }),
+        ChannelKind::Open => typed.starts_with('+'),
+        _ => kind.is_sms(),
+    };
+    if !is_phone {
+        return Ok(typed.to_owned());
+    }
+    let region = Policy::new(center, Some(&channel.service)).phone_region();
+    let invalid = || Problem::field(Code::Malformed, "to", format!("`to` {}.", InvalidIdentifier::Phone));
+    phone::recipient(&fold(typed), region).ok_or_else(invalid)
+}
+
+/// The act, still without its place in the thread.
+fn parse(
+    body: StaffCreate,
+    channel: &Channel,
+    unit: &str,
+    who: &Principal,
+) -> Result<StartOnChannel, Problem> {
+    if body.service.is_some_and(|service| service != channel.service) {
+        return Err(Problem::malformed("service", "`service` must be omitted, or be the channel's service."));
+    }
+    if body.invite == Some(true) {
+        return Err(Problem::malformed("invite", "`invite` cannot be combined with `channel`."));
+    }
+    let rich = messaging::template(body.template, body.values, body.text.is_some())?;
+    if rich.is_none() && body.text.is_none() {
+        return Err(Problem::malformed("text", "A conversation on a channel needs `text` or `template`."));
+    }
+    let birth = Box::new(SessionInit {
+        service: channel.service.clone(),
+        unit: unit.to_owned(),
+        config: 0,
+        contact: body.contact.unwrap_or_default(),
+        identity: None,
+        creator: who.by.clone(),
+        data: body.data.unwrap_or_default(),
+        reopened: None,
+        channel: None,
+        has_excerpt: false,
+    });
+    let nick = body.nick.filter(|nick| !nick.trim().is_empty()).unwrap_or_else(|| "Customer".to_owned());
+    let text = body.text.unwrap_or_default();
+    let start =
+        StartOnChannel { birth, nick, text, rich, reservation: None, is_follow_up: false, email: None };
+    Act::StartOnChannel(Box::new(start.clone())).normalized().check_size()?;
+    Ok(start)
+}
+
+async fn require_consent(
+    inbox: &(dyn ChannelInbox + Sync),
+    channel: &str,
+    address: &str,
+) -> Result<(), Problem> {
+    let flags = inbox.address_flags(channel, address).await?;
+    if flags.opted_out {
+        return Err(Code::OptedOut.into());
+    }
+    let detail = "This customer is blocked, so their reply would be dropped. Lift the block first.";
+    flags.block.map_or(Ok(()), |_| Err(Problem::field(Code::NotAllowed, "to", detail)))
+}
+
+/// The result of a request to start a conversation.
+pub(in crate::routes::staff) enum Started {
+    New(SessionId, Receipt),
+    /// The thread already has this open conversation.
+    Open(SessionId),
+}
+
+impl Started {
+    pub(in crate::routes::staff) fn response(&self, shared: &ApiState) -> Response {
+        match self {
+            Self::New(session, receipt) => invited(shared, *session, None, Some(receipt)),
+            Self::Open(session) => {
+                let detail = "This customer already has an open conversation on this channel.";
+                located(*session, Problem::field(Code::SessionOpen, "to", detail))
+            }
+        }
+    }
+}
+
+/// An error that names a conversation.
+pub(in crate::routes::staff) fn located(session: SessionId, problem: Problem) -> Response {
+    ([(LOCATION, format!("/v1/sessions/{session}"))], problem).into_response()
+}
+
+/// A valid request to start a conversation.
+#[derive(Clone)]
+pub(in crate::routes::staff) struct Request<'a> {
+    pub shared: &'a ApiState,
+    pub who: Principal,
+    pub id: MessageId,
+    /// Whether the client chose the id.
+    pub may_be_retry: bool,
+    pub start: StartOnChannel,
+    /// The wait of the follow-up that it replies to, which need not be the last conversation of the thread.
+    pub waiting_since: Option<holdfast_base::types::Time>,
+    /// Set if it reopens a conversation without a message: the tags of that one.
+    pub silent_tags: Option<Vec<String>>,
+    /// Set for a whole email.
+    pub files: Option<EmailFiles>,
+}
+
+impl Request<'_> {
+    /// Makes the first message a whole email.
+    pub fn send_as(&mut self, Outgoing { email, files }: Outgoing) {
+        (self.start.email, self.files) = (Some(email), Some(files));
+    }
+
+    /// Starts the next conversation in the thread of an address.
+    pub async fn on_channel(
+        &self,
+        inbox: &(dyn ChannelInbox + Sync),
+        (name, channel): (&str, &Channel),
+        address: &str,
+        thread: &EmailThread,
+    ) -> Result<Started, Problem> {
+        let mut next = match inbox.prepare_thread(name, address, thread.topic.as_deref()).await? {
+            ThreadState::Open(session) => {
+                return Ok(self.find_in(session).await?.unwrap_or(Started::Open(session)));
+            }
+            ThreadState::Next(next) => next,
+        };
+        let previous = next.birth.reopened.as_ref().map(|reopened| reopened.reopens);
+        if let Some(previous) = previous.filter(|_| self.may_be_retry)
+            && let Some(started) = self.find_in(previous).await?
+        {
+            return Ok(started);
+        }
+        if previous.is_none() && thread.topic.is_none() && !channel.kind().can_start() {
+            return Err(Problem::malformed("to", "On this channel, the customer must write first."));
+        }
+        require_consent(inbox, name, address).await?;
+        if let (Some(forward), Some(origin)) = (&thread.forward, next.birth.channel.as_mut()) {
+            origin.forwarded_from = Some(forward.source());
+            forward.link(next.session).await?;
+        }
+        let started =
+            self.create(next.session, next.birth.reopened.clone(), next.birth.channel.clone()).await?;
+        if matches!(started, Started::New(..)) {
+            // The row is only a shortcut: without it, the conversation is found from its predecessor.
+            let _ = inbox.record_conversation(&next).await;
+        }
+        Ok(started)
+    }
+
+    /// The original result, if an earlier attempt of this request started that conversation.
+    pub async fn find_in(&self, session: SessionId) -> Result<Option<Started>, Problem> {
+        match self.ask(session, self.start.clone()).await {
+            Ok(receipt) => Ok(Some(Started::New(session, receipt))),
+            Err(RequestError::Refused(refusal)) if refusal != Refusal::IdReused => Ok(None),
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    /// Creates the conversation at this place of its thread.
+    pub async fn create(
+        &self,
+        session: SessionId,
+        reopened: Option<Box<Reopened>>,
+        channel: Option<Box<ChannelOrigin>>,
+    ) -> Result<Started, Problem> {
+        let mut start = self.start.clone();
+        (start.birth.reopened, start.birth.channel) = (reopened, channel);
+        if let Some(reopened) = &mut start.birth.reopened {
+            reopened.waiting_since = reopened.waiting_since.into_iter().chain(self.waiting_since).min();
+        }
+        let mut attached = None;
+        if let (Some(files), Some(email)) = (&self.files, &mut start.email) {
+            let stored = Box::pin(files.store(&self.who, session, &start.birth.service)).await?;
+            email.files.clone_from(&stored.notices);
+            attached = Some(stored);
+        }
+        let result = self.ask(session, start).await;
+        if let Some(attached) = attached {
+            attached.settle(&result).await;
+        }
+        match result {
+            Err(RequestError::Refused(Refusal::SessionOpen)) => Ok(Started::Open(session)),
+            result => Ok(Started::New(session, result?)),
+        }
+    }
+
+    async fn ask(&self, session: SessionId, start: StartOnChannel) -> Result<Receipt, RequestError> {
+        let act = match self.silent_tags.clone() {
+            Some(tags) => Act::Correct(Correction::Reopen { start: Box::new(start), tags }),
+            None => Act::StartOnChannel(Box::new(start)),
+        };
+        let request = ActRequest { by: self.who.by.clone(), id: self.id.clone(), after: None, act };
+        self.shared.sessions().perform(self.who.clone(), session, request).await
+    }
+}

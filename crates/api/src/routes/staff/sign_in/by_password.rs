@@ -1,0 +1,131 @@
+//! Sign-in with a password. A token is issued only by [`sign_in`], or after the user adds a second factor.
+
+use std::sync::Arc;
+
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::{AgentId, Time};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::SignedIn;
+use holdfast_shard_api::account_security::AccountSecurity;
+use holdfast_shard_api::password_mark;
+
+use super::{CREDENTIAL_BYTES, device, record_sign_in, sign_in_end, verify_password};
+use crate::auth::app_secret::SecretCipher;
+use crate::auth::attempts::{Attempt, Who};
+use crate::auth::renewal::Renewal;
+use crate::auth::second_factor;
+use crate::policy::request::Origin;
+use crate::policy::staff::issue_token;
+use crate::policy::{ApiState, Roster};
+
+/// What the client sent.
+pub(super) struct Credentials {
+    /// A sign-in name or an email address.
+    pub name: String,
+    pub password: String,
+    pub device: Option<String>,
+}
+
+/// An account whose password was correct.
+pub(super) struct Verified {
+    pub agent: AgentId,
+    pub device: String,
+    mark: u64,
+}
+
+/// Verifies a password, and audits a failure. The returned attempt still counts against the rate limit.
+pub(super) async fn verify<'a>(
+    shared: &'a ApiState,
+    origin: &Origin,
+    credentials: Credentials,
+) -> Result<(Verified, Attempt<'a>), Problem> {
+    let Credentials { name: typed, password, device: named_device } = credentials;
+    if typed.len().max(password.len()) > CREDENTIAL_BYTES || typed.trim().is_empty() || password.is_empty() {
+        return Err(Code::SignInFailed.into());
+    }
+    // Use the configured spelling, so that all variants of a name share one rate limit.
+    let center = shared.center();
+    let account = center.account(&typed).map(|(agent, _)| agent);
+    let name = account.map_or_else(|| fold(&typed), |agent| agent.0.clone());
+    let who = Who { agent: &name, device: named_device.as_deref(), address: origin.address };
+    let device = device(shared, who.device)?;
+    let (attempt, hash) = verify_password(shared, who, password)
+        .await
+        .inspect_err(|_| record_sign_in(shared, origin, account, "password", &device, false))?;
+    Ok((Verified { agent: AgentId(name), device, mark: password_mark(&hash) }, attempt))
+}
+
+/// Signs in with a password, and with a code if the account has a second factor.
+pub(super) async fn sign_in(
+    shared: &Arc<ApiState>,
+    roster: &Roster,
+    origin: &Origin,
+    credentials: Credentials,
+    code: Option<&str>,
+) -> Result<SignedIn, Problem> {
+    let named_device = credentials.device.clone();
+    let (verified, attempt) = verify(shared, origin, credentials).await?;
+    match verified.check_second_factor(shared, roster, code).await {
+        Ok((until, has_factor)) => {
+            let who =
+                Who { agent: &verified.agent.0, device: named_device.as_deref(), address: origin.address };
+            attempt.good(who, shared.runtime.monotonic());
+            verified.record(shared, origin, has_factor, true);
+            verified.start(shared, roster, until).await
+        }
+        Err(problem) => {
+            if matches!(problem.code, Code::WrongCode | Code::TooManyAttempts) {
+                attempt.wrong(shared.runtime.monotonic());
+                verified.record(shared, origin, true, false);
+            } else {
+                attempt.untried();
+            }
+            Err(problem)
+        }
+    }
+}
+
+pub(super) fn requires_second_factor(shared: &ApiState, agent: &AgentId) -> bool {
+    let center = shared.center();
+    center.agents.get(agent).is_some_and(|known| center.requires_second_factor(known))
+}
+
+impl Verified {
+    /// Returns when the sign-in ends, and whether a code was used.
+    async fn check_second_factor(
+        &self,
+        shared: &ApiState,
+        roster: &Roster,
+        code: Option<&str>,
+    ) -> Result<(Time, bool), Problem> {
+        // This must come first, so that a second factor that is added after the read below revokes this
+        // sign-in.
+        let until = sign_in_end(shared, roster, &self.agent, &self.device).await?;
+        let cipher = SecretCipher::new(shared.center(), &self.agent, &*shared.runtime);
+        let now = shared.runtime.now();
+        let check = |row: &mut AccountSecurity| {
+            second_factor::consume(row, &cipher, code, now).map(|()| row.secret.is_some())
+        };
+        let has_factor = roster.update_security(&self.agent, check).await??;
+        if !has_factor && requires_second_factor(shared, &self.agent) {
+            return Err(Code::SecondFactorSetupRequired.into());
+        }
+        Ok((until, has_factor))
+    }
+
+    pub(super) fn record(&self, shared: &ApiState, origin: &Origin, with_code: bool, allowed: bool) {
+        let method = if with_code { "password+code" } else { "password" };
+        record_sign_in(shared, origin, Some(&self.agent), method, &self.device, allowed);
+    }
+
+    /// Signs the device in. The caller has checked the second factor.
+    pub(super) async fn start(
+        &self,
+        shared: &Arc<ApiState>,
+        roster: &Roster,
+        until: Time,
+    ) -> Result<SignedIn, Problem> {
+        roster.sign_in(shared, &self.agent, &self.device).await?;
+        issue_token(shared, &self.agent, &self.device, Renewal { mark: self.mark, until, is_short: false })
+    }
+}

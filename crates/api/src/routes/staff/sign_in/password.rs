@@ -1,0 +1,111 @@
+//! Changing one's own password.
+
+use axum::Json;
+use holdfast_base::text::normalize::composed;
+use holdfast_base::types::AgentId;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::SignedIn;
+use holdfast_shard_api::password_mark;
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::{CREDENTIAL_BYTES, verify_password};
+use crate::auth::attempts::Who;
+use crate::auth::password::MIN_CHARS;
+use crate::auth::renewal::Renewal;
+use crate::http::Body;
+use crate::policy::staff::issue_token;
+use crate::policy::{ApiState, Caller, Roster};
+use crate::resource::{Routes, SharedState, handlers};
+
+const ACTION: &str = "password_change";
+
+pub(super) fn routes() -> Routes {
+    handlers![change_password]
+}
+
+/// The caller's current and new password.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PasswordChange {
+    current: String,
+    /// At least 8 characters, and not the current password.
+    new: String,
+}
+
+impl PasswordChange {
+    fn validate(&self) -> Result<(), Problem> {
+        if self.current.len() > CREDENTIAL_BYTES {
+            return Err(Problem::too_large("current", CREDENTIAL_BYTES as u64));
+        }
+        validate_new(&self.new)?;
+        if composed(&self.new) == composed(&self.current) {
+            return Err(Problem::malformed("new", "The new password must differ from the current one."));
+        }
+        Ok(())
+    }
+}
+
+pub(super) fn validate_new(new: &str) -> Result<(), Problem> {
+    if new.len() > CREDENTIAL_BYTES {
+        return Err(Problem::too_large("new", CREDENTIAL_BYTES as u64));
+    }
+    if composed(new).chars().count() < MIN_CHARS {
+        let detail = format!("The new password must have at least {MIN_CHARS} characters.");
+        return Err(Problem::field(Code::Malformed, "new", detail));
+    }
+    Ok(())
+}
+
+/// Change the caller's password
+///
+/// Ends every token that the old password gave, on all devices; the response has a new one for this device.
+/// Each attempt counts against the rate limit of sign-ins. After a 503, the change may have been made: if the
+/// retry gets a 401, sign in with the new password.
+#[utoipa::path(post, path = "/v1/agents/me/password", tag = "agents", request_body = PasswordChange,
+    responses((status = 200, body = SignedIn), (status = 403, description = "wrong_password"),
+        (status = 409, description = "no_password"), (status = 429, description = "too_many_attempts")))]
+async fn change_password(
+    shared: SharedState,
+    roster: Roster,
+    caller: Caller,
+    Body(body): Body<PasswordChange>,
+) -> Result<Json<SignedIn>, Problem> {
+    let (agent, device) = caller.agent()?;
+    let center = shared.center();
+    let renewal = caller.renewal.ok_or(Code::NotAllowed)?;
+    let known =
+        center.agents.get(agent).filter(|known| center.takes_password(known)).ok_or(Code::NoPassword)?;
+    body.validate()?;
+    let event = caller.event(ACTION).object(caller.name());
+    let who = Who { agent: &agent.0, device: Some(device), address: caller.origin.address };
+    // A successful attempt stays counted too, because each change stores a row.
+    let (_, old) = verify_password(&shared, who, body.current).await.map_err(|problem| {
+        shared.audit_repeated(&event);
+        match problem.code {
+            Code::SignInFailed => Problem { field: Some("current".into()), ..Code::WrongPassword.into() },
+            _ => problem,
+        }
+    })?;
+    let new = shared.passwords.hash(body.new).await?;
+    let mark = if renewal.is_by_password(known) { password_mark(&new) } else { renewal.mark };
+    let change = async {
+        let is_changed = roster.change_password(agent.clone(), old, new).await?;
+        if is_changed { Ok(()) } else { Err(Code::TokenExpired.into()) }
+    };
+    shared.audit_change(event, change).await?;
+    sign_out_after_change(&shared, &roster, agent, Some(device)).await;
+    issue_token(&shared, agent, device, Renewal { mark, ..renewal }).map(Json)
+}
+
+/// The devices' tokens have ended, so a failure only leaves them listed as signed in until they time out.
+pub(super) async fn sign_out_after_change(
+    shared: &ApiState,
+    roster: &Roster,
+    agent: &AgentId,
+    except: Option<&str>,
+) {
+    if let Err(error) = roster.sign_out_others(shared, agent, except).await {
+        tracing::warn!(agent = agent.0, %error, "cannot sign out the other devices after a password change");
+    }
+}
