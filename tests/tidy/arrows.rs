@@ -3,7 +3,7 @@
 use super::tree::{File, LAYERS, Tree, expect_none};
 
 /// The modules of a crate. Each may use those before it, and the crate's dependencies.
-const ORDER: [(&str, &str); 8] = [
+const ORDER: [(&str, &str); 9] = [
     ("crates/base/src/", "codec limits types text masking"),
     ("crates/config/src/", "center flow"),
     ("crates/conversation/src/", "contact session agent stored samples"),
@@ -14,6 +14,7 @@ const ORDER: [(&str, &str); 8] = [
         "fence generation restore takeovers services matchmaker directory worker membership router start",
     ),
     ("crates/outbound/src/", "files decisions json outbound"),
+    ("crates/api/src/", "scenes http auth responses policy resource transcript acts live routes"),
     ("src/", "cassandra node resolver"),
 ];
 
@@ -41,26 +42,40 @@ fn position(modules: &str, name: &str) -> Option<usize> {
     modules.split(' ').position(|module| module == name)
 }
 
+fn is_in_name(c: char) -> bool {
+    c.is_alphanumeric() || c == '_'
+}
+
 /// The module that follows each mention of a crate. It is empty for a grouped or renamed import, which would
 /// hide its modules from this check.
 fn modules_used<'a>(line: &'a str, name: &'a str) -> impl Iterator<Item = &'a str> {
-    let is_in_name = |c: char| c.is_alphanumeric() || c == '_';
     line.split(name).skip(1).filter_map(move |rest| match rest.strip_prefix("::") {
         Some(path) => path.split(|c| !is_in_name(c)).next(),
         None => rest.starts_with(" as ").then_some(""),
     })
 }
 
+/// The top-level modules that a line names by climbing to the crate's root with `super::`.
+fn modules_above<'a>(file: &File, line: &'a str) -> Vec<&'a str> {
+    let path = file.path.split_once("src/").map_or("", |(_, path)| path);
+    let depth = path.trim_end_matches("/mod.rs").split('/').count();
+    let to_root = "super::".repeat(depth);
+    let paths = line.split(&to_root).skip(1);
+    paths.filter_map(|path| path.split(|c| !is_in_name(c)).next()).collect()
+}
+
 /// The modules in a line that its file may not use.
 fn denied_modules<'a>(file: &File, line: &'a str, layers: &'a [String]) -> Vec<&'a str> {
-    let local = modules_used(line, "crate");
+    let local = modules_used(line, "crate").chain(modules_above(file, line));
     if let Some((_, modules)) = NARROW.iter().find(|(path, _)| file.path.starts_with(path)) {
         let used = local.chain(layers.iter().flat_map(|layer| modules_used(line, layer)));
         return used.filter(|used| position(modules, used).is_none()).collect();
     }
     // The manifests decide which other crates it may use.
     let Some((order, own)) = module(file) else { return Vec::new() };
-    local.filter(|used| used.is_empty() || position(order, used) > position(order, own)).collect()
+    // A name that the crate's root exports has no position, and could come from any module.
+    let is_denied = |used: &str| position(order, used).is_none_or(|at| Some(at) > position(order, own));
+    local.filter(|used| *used != "tests" && is_denied(used)).collect()
 }
 
 fn check(tree: &Tree) -> Vec<String> {
@@ -139,6 +154,11 @@ fn an_upward_import_is_found() {
         ("src/cassandra/a.rs", "use holdfast_base::{masking, types};\n"),
         ("crates/base/src/types/mod.rs", "use crate::limits::X;\n"),
         ("crates/shard/src/worker/a.rs", "use crate::router::X;\n"),
+        ("crates/api/src/policy/a.rs", "use crate::routes::staff::X;\n"),
+        ("crates/api/src/policy/mod.rs", "use super::live::X;\n"),
+        ("crates/api/src/policy/files/a.rs", "fn f(a: super::super::super::acts::X) {}\n"),
+        ("crates/api/src/resource.rs", "use super::{http, routes};\n"),
+        ("crates/api/src/http/a.rs", "use crate::ApiState;\n"),
         ("crates/api/Cargo.toml", "[dependencies]\nholdfast-shard.workspace = true\n"),
         ("crates/audit/Cargo.toml", "[dependencies]\nholdfast-core.workspace = true\n"),
         ("crates/tools/Cargo.toml", "[dependencies]\nholdfast-store.workspace = true\n"),
@@ -155,6 +175,8 @@ fn an_upward_import_is_found() {
             "use holdfast_shard_api::api::X;\nmod tests {\n    use crate::start::X;\n}\n",
         ),
         ("crates/store/src/store/rows/a.rs", "use holdfast_base::types::Seq;\n"),
+        ("crates/api/src/policy/mod.rs", "use super::auth::X;\n"),
+        ("crates/api/src/policy/files/a.rs", "use super::super::{live, routes};\n"),
         ("crates/conversation/src/session/tests.rs", "use crate::stored::X;\n"),
     ];
     expect_none(&check(&Tree::of(&good)));
