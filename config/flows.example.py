@@ -1,6 +1,6 @@
 """What flows.example.toml talks with, for a demo on this machine: a bot, a CRM, and a mail server that prints its letters.
 
-It checks no signature; the bot of docs/guides/bots.md does. It ends with the program that started it.
+It checks no signature; the bot of docs/integration/bots.md does. It ends with the program that started it.
 """
 
 import email

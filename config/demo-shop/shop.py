@@ -1,7 +1,7 @@
 """The mock shop of `cargo xtask demo`: a bot without a model, and the receiver of its actions.
 
 Usage: shop.py PORT. It prints the tables for center.toml, and then serves on loopback until its parent ends.
-With 0, it chooses a free port. It checks no signatures; docs/guides/actions.md has a receiver that does.
+With 0, it chooses a free port. It checks no signatures; docs/integration/actions.md has a receiver that does.
 """
 
 import json

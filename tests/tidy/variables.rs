@@ -14,7 +14,7 @@ const EXEMPT: [&str; 7] = [
     "tests/it/typed/config.rs",
     "tests/it/encryption/keys.rs",
     "tests/tidy/",
-    "docs/guides/process-settings.md",
+    "docs/runbook/process-settings.md",
     "changelog/",
     "web/",
 ];

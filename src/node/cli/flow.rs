@@ -27,7 +27,7 @@ A scene lists actions and, after `>`, the expected events:
   0:20     Cora: cora@example.com
          > closed flow
 
-Write the actions and let --write add the expected events. See docs/guides/flows.md for the syntax.")]
+Write the actions and let --write add the expected events. See docs/administration/flows.md for the syntax.")]
     Test {
         /// Contact center files; together they are the whole configuration
         #[arg(value_name = "FILES", required = true)]

@@ -339,7 +339,7 @@ pub const KEYS: [Key; 95] = [
         "files.scanner",
         "",
         "host:port, or path of a socket",
-        "The clamd that scans each upload. See `scan` in docs/guides/files.md.",
+        "The clamd that scans each upload. See `scan` in docs/administration/files.md.",
     ),
     key(
         "encryption.key_file",
@@ -373,7 +373,7 @@ pub const KEYS: [Key; 95] = [
         "secrets.directory",
         "",
         "path of a directory",
-        "Files for `file:NAME` references in center.toml, reloaded on change. See docs/guides/secrets.md.",
+        "Files for `file:NAME` references in center.toml, reloaded on change. See docs/administration/secrets.md.",
     ),
     key(
         "messaging.public_url",

@@ -1,4 +1,4 @@
-// Follows docs/getting-started/first-contact-center.md from `holdfast init`, without editing a file.
+// Follows docs/administration/first-contact-center.md from `holdfast init`, without editing a file.
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -17,7 +17,7 @@ import { startSimulator } from "../support/simulator.mjs";
 import { Admin, LAPTOP } from "./support.mjs";
 import { assertStored, erasure, importAndRetention, menu, secondService, secondUnit, servicePage, whatsApp } from "./tasks.mjs";
 
-const GUIDE = await readFile(new URL("../../../docs/getting-started/first-contact-center.md", import.meta.url), "utf8");
+const GUIDE = await readFile(new URL("../../../docs/administration/first-contact-center.md", import.meta.url), "utf8");
 const PASSWORD = "a long password for Ann";
 const GREETING = "Welcome to the shop!";
 const [COLOR, RGB] = ["#7a1fa2", "rgb(122, 31, 162)"];

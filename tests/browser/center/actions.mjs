@@ -1,4 +1,4 @@
-// docs/guides/actions.md as it is printed: the demo's shop, and then the guide's receiver in its place.
+// docs/integration/actions.md as it is printed: the demo's shop, and then the guide's receiver in its place.
 
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
@@ -15,7 +15,7 @@ import { openSession } from "./drafting.mjs";
 import { DeskUser, WidgetUser } from "./setup.mjs";
 
 const ROOT = path.join(import.meta.dirname, "../../..");
-const GUIDE = await readFile(path.join(ROOT, "docs/guides/actions.md"), "utf8");
+const GUIDE = await readFile(path.join(ROOT, "docs/integration/actions.md"), "utf8");
 const SECRET = /SHOP_SECRET=(\S+)/.exec(GUIDE)[1];
 
 async function startReceiver(folder) {

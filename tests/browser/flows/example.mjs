@@ -1,5 +1,6 @@
-// The first flow of config/flows.example.toml in two browsers, with the bot of docs/guides/bots.md as it is printed there and a
-// real mail server: bot, hand-over, standard responses, survey, one letter; then a message that is left for tomorrow.
+// The first flow of config/flows.example.toml in two browsers, with the bot of docs/integration/bots.md as it
+// is printed there and a real mail server: bot, hand-over, standard responses, survey, one letter; then a
+// message that is left for tomorrow.
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -28,7 +29,7 @@ const [letters, calls] = [[], []];
 /** Starts the bot, the CRM and the mail server, and returns the configuration that uses them. */
 async function startSystems() {
   const [port] = await freePorts(1);
-  const program = /```python\n(.*?)```/s.exec(await read("docs/guides/bots.md"))[1].replace("8000", port);
+  const program = /```python\n(.*?)```/s.exec(await read("docs/integration/bots.md"))[1].replace("8000", port);
   const bot = spawn("python3", ["-c", program], { env: { ...process.env, BOT_SECRET: SECRET }, stdio: "ignore" });
   process.on("exit", () => bot.kill());
   await until("the bot listens", 15_000, () => fetch(`http://127.0.0.1:${port}`).catch(() => null));

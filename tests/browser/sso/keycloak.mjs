@@ -28,7 +28,7 @@ function unpack(folder) {
   return path.join(folder, `keycloak-${VERSION}`);
 }
 
-/** The set-up that docs/guides/single-sign-on.md describes. */
+/** The set-up that docs/administration/single-sign-on.md describes. */
 const realm = (redirect) => ({
   realm: "company",
   enabled: true,

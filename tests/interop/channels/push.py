@@ -46,7 +46,7 @@ def point(key):
 service = http.server.HTTPServer(("127.0.0.1", 0), PushService)
 threading.Thread(target=service.serve_forever, daemon=True).start()
 host = f"127.0.0.1:{service.server_port}"
-# The command of docs/guides/push.md.
+# The command of docs/administration/push.md.
 pem = subprocess.check_output(
     ["openssl", "genpkey", "-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:P-256"]
 )

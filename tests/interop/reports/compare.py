@@ -1,7 +1,8 @@
 """Recomputes reports with DuckDB from the Parquet export, and compares them with the API's JSON and CSV.
 
 The files are exported in UTC for a longer period, so DuckDB finds the local days and hours by itself. The
-formulas below follow docs/reports/metrics.md and share nothing with the server. Values must be equal exactly.
+formulas below follow docs/reference/report-metrics.md and share nothing with the server.
+Values must be equal exactly.
 """
 
 import csv

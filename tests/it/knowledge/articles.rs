@@ -121,7 +121,7 @@ async fn an_import_keeps_restrictions_example_questions_and_other_units() {
 #[tokio::test]
 async fn the_commands_of_the_guide_work() {
     let node = start("").await;
-    let guide = include_str!("../../../docs/guides/knowledge.md");
+    let guide = include_str!("../../../docs/administration/knowledge.md");
     let desk = Desk::new().set("HOLDFAST_OPS_URL", &node.ops()).set("HOLDFAST_KEY", KEY);
     let questions = guide.split("```").find_map(|block| block.strip_prefix("csv\n")).unwrap();
     std::fs::write(desk.folder().join("questions.csv"), questions).unwrap();

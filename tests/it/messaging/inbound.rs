@@ -63,6 +63,9 @@ async fn an_echo_confirms_our_message_by_its_text_and_any_other_is_external() {
     let shell = Desk::new().set("STAFF", &harness.node.staff()).set("TOKEN", KEY).set("SESSION", &session);
     let service = format!("service={SERVICE}");
     shell
-        .follows(include_str!("../../../docs/channels/receiving.md"), &[("service=messages", &service)])
+        .follows(
+            include_str!("../../../docs/administration/channels/receiving.md"),
+            &[("service=messages", &service)],
+        )
         .await;
 }

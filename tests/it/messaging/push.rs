@@ -191,7 +191,7 @@ async fn each_app_gets_one_notification_for_all_unread_messages() {
         .set("PUBLIC", &node.public())
         .set("SESSION", session)
         .set("CUSTOMER_TOKEN", &customer.token);
-    shell.follows(include_str!("../../../docs/guides/push.md"), &[]).await;
+    shell.follows(include_str!("../../../docs/administration/push.md"), &[]).await;
 }
 
 #[tokio::test]

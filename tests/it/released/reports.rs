@@ -83,7 +83,7 @@ async fn only_admins_check_and_rebuild_and_only_valid_ranges() {
     let node = Node::start().await;
     Customer::create(&node, "support").await.send("m1", "Hello").await.good();
     let desk = Desk::new().set("HOLDFAST_OPS_URL", &node.ops()).set("HOLDFAST_KEY", KEY);
-    if !desk.follows(include_str!("../../../docs/reports/operations.md"), &[]).await {
+    if !desk.follows(include_str!("../../../docs/runbook/reports.md"), &[]).await {
         return;
     }
     let (code, output) = statistics(&node, "status").await;

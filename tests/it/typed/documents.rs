@@ -40,7 +40,8 @@ async fn a_crm_starts_a_conversation_and_gets_its_transcript() {
 async fn the_guide_for_changing_and_rolling_back_a_configuration_works() {
     let node = Node::start().await;
     let desk = Desk::new().set("HOLDFAST_OPS_URL", &node.ops());
-    desk.follows(include_str!("../../../docs/guides/configuration.md"), &[("hk_...", KEY)]).await;
+    desk.follows(include_str!("../../../docs/administration/configuration-files.md"), &[("hk_...", KEY)])
+        .await;
 }
 
 #[tokio::test]
@@ -56,7 +57,7 @@ async fn the_commands_of_the_node_runbook_work() {
 
 #[tokio::test]
 async fn the_first_contact_center_is_set_up_as_the_guide_says() {
-    let guide = include_str!("../../../docs/getting-started/text-files.md");
+    let guide = include_str!("../../../docs/administration/text-files.md");
     let (before_start, after_start) =
         guide.split_once("## 2. Start the node").expect("the guide must have this step");
     let desk = Desk::new();

@@ -9,16 +9,16 @@ use crate::tidy::documents::generated::current;
 const INTRODUCTION: &str = "\
 # Contact center configuration reference
 
-Every table and key of `center.toml`. The [configuration guide](../guides/configuration.md) shows how to apply
-a file, [set up an editor](../guides/configuration.md#editor-support) and
-[write values](../guides/configuration.md#value-formats). Other guides explain [flows](../guides/flows.md),
-[bots](../guides/bots.md), [email](../guides/email.md), [files](../guides/files.md),
-[masking](../guides/masking.md), [single sign-on](../guides/single-sign-on.md) and
+Every table and key of `center.toml`. The [configuration guide](../administration/configuration-files.md) shows how to apply
+a file, [set up an editor](../administration/configuration-files.md#editor-support) and
+[write values](../administration/configuration-files.md#value-formats). Other guides explain [flows](../administration/flows.md),
+[bots](../integration/bots.md), [email](../administration/transcript-email.md), [files](../administration/files.md),
+[masking](../administration/masking.md), [single sign-on](../administration/single-sign-on.md) and
 [Genesys clients](../integration/genesys.md).
 
 - **NAME** has 1 to 64 characters: `a-z`, `0-9` and `-`. An agent's name may also contain `. _ @`, and from
   level 3 `' + #`. A group has the name that its provider uses.
-- **Secret** is a literal value or, from level 3, a [`file:NAME` reference](../guides/secrets.md).
+- **Secret** is a literal value or, from level 3, a [`file:NAME` reference](../administration/secrets.md).
 - **Level** is the lowest [storage level](../runbook/upgrade.md#levels) that supports the key. Per-language
   service texts and email texts need level 3.
 

@@ -1,5 +1,5 @@
-//! The open channel: signed JSON in both directions, for a partner's own middleware. `docs/channels/open.md`
-//! is the contract.
+//! The open channel: signed JSON in both directions, for a partner's own middleware.
+//! `docs/integration/open-channel.md` is the contract.
 
 mod content;
 mod inbound;

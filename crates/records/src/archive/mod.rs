@@ -1,4 +1,4 @@
-//! An archive is a directory of JSON Lines files with a manifest. `docs/administration/records.md` describes
+//! An archive is a directory of JSON Lines files with a manifest. `docs/runbook/records.md` describes
 //! the format.
 
 pub mod fuzzed;

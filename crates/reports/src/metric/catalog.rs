@@ -1,4 +1,4 @@
-//! Every metric and breakdown. `docs/reports/metrics.md` is generated from these lists.
+//! Every metric and breakdown. `docs/reference/report-metrics.md` is generated from these lists.
 
 use super::Unit::{Count, Milliseconds, Number, Ratio};
 use super::{Breakdown, Description, Metric, Parts, Sum, Unit};

@@ -102,7 +102,7 @@ fn table(descriptions: impl Iterator<Item = Description>) -> String {
 #[test]
 fn the_documentation_lists_the_catalog() {
     const HEADING: &str = "\n## Metrics\n\n";
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reports/metrics.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/report-metrics.md");
     let page = std::fs::read_to_string(path).unwrap();
     let (introduction, _) = page.split_once(HEADING).unwrap();
     let metrics = table(METRICS.iter().map(|each| each.description));

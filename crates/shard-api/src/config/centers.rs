@@ -98,7 +98,7 @@ impl Known {
         for (key, why) in errors.iter().filter(|(key, why)| before.get(*key) != Some(*why)) {
             tracing::error!(
                 error = format!("{key}: {why}"),
-                runbook = "docs/guides/secrets.md#when-a-file-is-unavailable",
+                runbook = "docs/administration/secrets.md#when-a-file-is-unavailable",
                 "a secret is unavailable; the feature that uses it is disabled on this node"
             );
         }

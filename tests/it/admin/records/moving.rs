@@ -285,5 +285,5 @@ async fn the_documented_commands_run() {
     let old_url = old.ops();
     let new_url = new.ops();
     let own = [("http://old:7082", old_url.as_str()), ("http://new:7082", new_url.as_str())];
-    desk.follows(include_str!("../../../../docs/administration/records.md"), &own).await;
+    desk.follows(include_str!("../../../../docs/runbook/records.md"), &own).await;
 }

@@ -14,7 +14,7 @@ use crate::api::outbound::{Mock, reply};
 use crate::support::node::KEY;
 use crate::support::{Desk, Node};
 
-const GUIDE: &str = include_str!("../../../../docs/getting-started/moving-in.md");
+const GUIDE: &str = include_str!("../../../../docs/administration/moving-in.md");
 const PAGE: &str = include_str!("../../../../docs/administration/history-import.md");
 /// The user id of `nobody`. PostgreSQL does not run as root.
 const NOBODY: u32 = 65_534;

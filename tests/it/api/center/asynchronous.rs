@@ -8,7 +8,7 @@ use crate::support::node::{KEY, Plan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Socket};
 
-const MANUAL: &str = include_str!("../../../../docs/contact-center/asynchronous-chat.md");
+const MANUAL: &str = include_str!("../../../../docs/administration/asynchronous-chat.md");
 
 /// The manual's examples add the service `messages`, which has alerts, and the workbin `returns`.
 const CENTER: &str = r#"

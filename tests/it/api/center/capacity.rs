@@ -220,7 +220,7 @@ async fn only_a_supervisor_of_the_unit_sets_an_agents_state() {
 async fn the_documented_telephony_bridge_works() {
     let (node, ann, _socket) = start("", "").await;
     let staff = node.staff();
-    let page = include_str!("../../../../docs/contact-center/capacity.md");
+    let page = include_str!("../../../../docs/administration/capacity.md");
     if !Desk::new().follows(page, &[("http://127.0.0.1:7081", &staff), ("hk_...", KEY)]).await {
         return;
     }

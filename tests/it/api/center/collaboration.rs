@@ -333,7 +333,7 @@ async fn each_role_and_another_unit_get_their_error() {
 
 #[tokio::test]
 async fn the_examples_of_the_manual_work() {
-    let manual = include_str!("../../../../docs/contact-center/collaboration.md");
+    let manual = include_str!("../../../../docs/administration/collaboration.md");
     let example = manual.split("```toml").nth(1).and_then(|rest| rest.split("```").next());
     let demo = include_str!("../../../../config/demo.toml");
     let agents = demo[demo.find("[agent.").expect("agents")..].replace(", \"sales\"", "");

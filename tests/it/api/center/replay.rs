@@ -246,7 +246,7 @@ async fn recorded_traffic_is_replayed_with_archived_and_current_working_days() {
     assert_eq!(node.admin("GET", "/routing/waits?from=2026-01-01&to=2026-03-01").send().await.status, 422);
 
     let ops = node.ops();
-    let page = include_str!("../../../../docs/contact-center/replay.md");
+    let page = include_str!("../../../../docs/administration/replay.md");
     let day = holdfast::json::time::Moment(started).to_string();
     let desk = Desk::new();
     if !desk

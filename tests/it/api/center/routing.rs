@@ -194,7 +194,7 @@ async fn two_answers_give_customers_flows_and_the_board_an_estimate() {
 
 #[tokio::test]
 async fn the_examples_of_the_manual_work() {
-    let manual = include_str!("../../../../docs/contact-center/routing.md");
+    let manual = include_str!("../../../../docs/administration/routing.md");
     let examples = manual.split("\n```toml\n").skip(1).filter_map(|block| block.split("```").next());
     let demo = center();
     let hash = demo.lines().find(|line| line.starts_with("password_hash")).expect("a password");

@@ -165,7 +165,7 @@ async fn the_example_of_the_manual_works() {
     let node = start().await;
     let session = Customer::create(&node, "tagging").await.session;
     let shell = Desk::new().set("STAFF", &node.staff()).set("TOKEN", KEY).set("SESSION", &session);
-    let manual = include_str!("../../../../docs/contact-center/tags-and-deadlines.md");
+    let manual = include_str!("../../../../docs/administration/tags-and-deadlines.md");
     if !shell.follows(manual, &[("refund", "damaged")]).await {
         return;
     }

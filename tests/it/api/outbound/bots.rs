@@ -246,7 +246,7 @@ async fn the_example_bot_of_the_guide_answers_the_opening_question() {
     if !holdfast_testkit::programs::available("python3") {
         return;
     }
-    let guide = include_str!("../../../../docs/guides/bots.md");
+    let guide = include_str!("../../../../docs/integration/bots.md");
     let example = guide.split("```python\n").nth(1).unwrap().split("if __name__").next().unwrap();
     let serve = "server = ThreadingHTTPServer(('127.0.0.1', 0), Bot)\n\
                  print(server.server_port, flush=True)\nserver.serve_forever()";

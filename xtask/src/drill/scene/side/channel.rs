@@ -14,8 +14,8 @@ use crate::providers::Simulator;
 use crate::report::Report;
 
 const CHANNEL: &str = "whatsapp";
-/// A thread sends only this many bot messages in an hour (`docs/channels/sending.md`). In a long round, the last
-/// turn is kept for after the fault.
+/// A thread sends only this many bot messages in an hour (`docs/administration/channels/sending.md`). In a
+/// long round, the last turn is kept for after the fault.
 const TURNS_MAX: u32 = 30;
 const SERVICE: &str = r#"
 [service.channel]
