@@ -84,7 +84,7 @@ fn generate(router: &dyn StaffRouter, script: &str) -> Result<(SessionId, Vec<Mu
         session: Session::new(id),
         presence: Presence::opened(Time(0)),
         now: Time(0),
-        rows: vec![claim::birth(&JournalId::Session(id), EPOCH)],
+        rows: vec![claim::first_claim(&JournalId::Session(id), EPOCH)],
     };
     for line in lines {
         let [minutes, author, text] = line.splitn(3, ' ').collect::<Vec<_>>()[..] else {

@@ -67,8 +67,9 @@ async fn inspects_cluster_before_and_after_first_start() {
 
     let store = store(&fresh).await;
     for generation in 1..=2 {
-        let born = generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
-        assert_eq!(born.generation, generation);
+        let cluster_row =
+            generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
+        assert_eq!(cluster_row.generation, generation);
     }
     let (facts, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "generation", Severity::Ok, "generation 2");

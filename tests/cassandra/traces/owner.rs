@@ -198,7 +198,7 @@ impl<'p, 's> Owner<'p, 's> {
         self.base += final_rows;
         messages.extend(rows.iter().map(|(_, _, stored)| text(&stored.body)));
         let mut writes = adopted.map_or_else(
-            || vec![claim::birth(&self.play.id, self.epoch)],
+            || vec![claim::first_claim(&self.play.id, self.epoch)],
             |adopted| claim::claim(&self.play.id, self.epoch, adopted),
         );
         self.repeated = Flight::new(writes.split_off(1));

@@ -22,8 +22,9 @@ async fn record_filters_match_what_is_stored() {
     let node = Plan::new().center(&free_text.join("\n")).start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
-    let born = json!({"service": "support", "contact": {"email": "cora@example.com", "first name": "Cora"}});
-    let customer = Customer::create_with(&node, &born).await;
+    let creation =
+        json!({"service": "support", "contact": {"email": "cora@example.com", "first name": "Cora"}});
+    let customer = Customer::create_with(&node, &creation).await;
     ann.accept(&mut desk, &customer.session).await;
     let conclude = ann.ask("POST", &format!("/v1/sessions/{}/conclude", customer.session));
     conclude.json(&json!({"disposition": "Call back"})).send().await.good();
@@ -89,8 +90,8 @@ fn upgrade(request: Ask) -> Ask {
 async fn data_for_programs_is_kept_byte_for_byte() {
     let node = Node::start().await;
     let data = "a,b\r\n1,2\r3\u{2028}\t ";
-    let born = json!({"service": "support", "contact": {"a": data}, "data": {"customer.a": data}});
-    let customer = Customer::create_with(&node, &born).await;
+    let creation = json!({"service": "support", "contact": {"a": data}, "data": {"customer.a": data}});
+    let customer = Customer::create_with(&node, &creation).await;
     for (path, body) in [
         ("/data", json!({"id": "d", "set": {"customer.b": data}})),
         ("/notices", json!({"id": "n", "kind": "custom", "name": "csv", "data": data})),

@@ -110,8 +110,8 @@ async fn text_that_the_first_release_stored_unmasked_does_not_become_searchable(
     let unmasked = center().replace("[service.support]\n", "[service.support]\nmasks = []\n");
     let mut node = Plan::new().center(&unmasked).start().await;
     let (card, iban) = ("4111111111111111", "DE89370400440532013000");
-    let born = json!({"service": "support", "data": {"customer.card": card}});
-    let customer = Customer::create_with(&node, &born).await;
+    let body = json!({"service": "support", "data": {"customer.card": card}});
+    let customer = Customer::create_with(&node, &body).await;
     customer.send("m1", &format!("Charge {card} or {iban} for the marzipan")).await.good();
     customer.ask("POST", "/close").json(&json!({})).send().await.good();
     let found = async |node: &Node, query: &str| {

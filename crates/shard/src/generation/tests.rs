@@ -44,13 +44,13 @@ fn the_replication_is_recorded_once_and_changed_only_explicitly() {
         generation(&*rows, 4, [1; 32]).await.expect("the first generation should start");
         note_replication(&*rows, "dc1:3", Change::First).await.expect("the write should succeed");
         note_replication(&*rows, "dc1:5", Change::First).await.expect("the no-op should succeed");
-        let born = generation(&*rows, 4, [2; 32]).await.expect("the second generation should start");
-        assert_eq!(born.replication.as_deref(), Some("dc1:3"));
-        assert_eq!((born.generation, born.secret), (2, [1; 32]));
+        let cluster_row = generation(&*rows, 4, [2; 32]).await.expect("the second generation should start");
+        assert_eq!(cluster_row.replication.as_deref(), Some("dc1:3"));
+        assert_eq!((cluster_row.generation, cluster_row.secret), (2, [1; 32]));
         note_replication(&*rows, "dc1:5", Change::OnPurpose).await.expect("the write should succeed");
         let stored =
             stored(&*rows).await.expect("the read should succeed").expect("the cluster row should exist");
-        assert_eq!(stored, Cluster { replication: Some("dc1:5".into()), ..born });
+        assert_eq!(stored, Cluster { replication: Some("dc1:5".into()), ..cluster_row });
     });
 }
 

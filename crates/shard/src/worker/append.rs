@@ -126,7 +126,7 @@ impl Worker {
             // An adopted journal must be claimed before anything is appended.
             self.ensure_claimed(journal);
             if journal.window.claimed() == Part::Missing {
-                mutations.push(claim::birth(&journal.id, self.epoch));
+                mutations.push(claim::first_claim(&journal.id, self.epoch));
             }
             if journal.window.listed() == Part::Missing {
                 let (place, row) = self.list_row(&journal.id);

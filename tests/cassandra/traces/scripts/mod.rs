@@ -3,10 +3,10 @@
 
 mod above;
 mod adoption;
-mod births;
 mod ending;
 mod fence_checks;
 mod fencing;
+mod generations;
 mod lists;
 mod marks;
 mod projections;
@@ -84,7 +84,7 @@ fn of_owners() -> Vec<Trace> {
             only_the_last_generation_is_fenced: LastGeneration, F8b;
             only_one_bucket_is_fenced: OneBucket, F8b;
         }
-        births {
+        generations {
             the_mark_is_raised_early: RaiseFirst, F8b;
             a_generation_grants_early: GrantFirst, F8b;
             a_generation_reads_early: ReadFirst, F8b;

@@ -3,7 +3,7 @@
 
 use holdfast_core::store::journal::adopt::{Adopted, Read, Verdict, adopt, epoch_of};
 use holdfast_core::store::journal::checkpoint::Checkpoint;
-use holdfast_core::store::journal::claim::{birth, claim};
+use holdfast_core::store::journal::claim::{claim, first_claim};
 use holdfast_core::store::journal::epoch_start::{Chain, EpochStart};
 use holdfast_core::store::journal::row::Stored;
 use holdfast_core::store::journal::window::Window;
@@ -41,7 +41,7 @@ impl Journal {
     /// Opens an empty journal, and prepares the claim that creates it.
     pub fn empty(&self, s: &mut State, e: u8) {
         self.open(s, e, List::default(), (0, false));
-        s.owner(e).claim = self.written(s, e, &[birth(&ID, epoch(e))]);
+        s.owner(e).claim = self.written(s, e, &[first_claim(&ID, epoch(e))]);
     }
 
     /// Adopts the journal once all reads are complete.

@@ -66,11 +66,11 @@ pub enum Act {
     /// Mutation: a fence is deleted.
     Vanish(u8),
     /// The next generation's number is taken.
-    Take(u8),
+    TakeGeneration(u8),
     /// A generation stores the fences (row 0) of its predecessors.
-    Zero(u8),
+    FenceGenerations(u8),
     /// A generation raises `fenced_below`.
-    Raise(u8),
+    RaiseFencedBelow(u8),
     /// Mutation: a replica loses all its data.
     Forget(u8),
 }
@@ -159,7 +159,9 @@ impl Journal {
                 s.sent &= !state::TOMBS;
                 s.on.iter_mut().for_each(|on| *on &= !state::TOMBS);
             }
-            Act::Take(_) | Act::Zero(_) | Act::Raise(_) => self.birth(s, act),
+            Act::TakeGeneration(_) | Act::FenceGenerations(_) | Act::RaiseFencedBelow(_) => {
+                self.generation_step(s, act)
+            }
             Act::Vanish(e) => s.fences &= !(1 << e),
             Act::Forget(r) => {
                 s.forgot = true;

@@ -176,7 +176,7 @@ pub struct State {
     pub owners: [Owner; OWNERS],
     /// Fences that are stored, by epoch.
     pub fences: u8,
-    pub births: Generations,
+    pub generations: Generations,
     pub log: Log,
     /// Epochs that were released.
     pub released: u8,
@@ -333,7 +333,7 @@ impl Hash for State {
         after.sort_unstable();
         (self.cuts, self.sent, after, self.listed).hash(to);
         (self.fences, self.released, self.granted, self.record, self.writers).hash(to);
-        (self.births, self.log).hash(to);
+        (self.generations, self.log).hash(to);
         (self.forgot, self.purged, self.damaged, self.changed).hash(to);
     }
 }
@@ -348,7 +348,7 @@ impl Journal {
             on: [0; 3],
             owners: [Owner { fence_check: NONE, first: NONE, ..Owner::default() }; OWNERS],
             fences: 0,
-            births: Generations::default(),
+            generations: Generations::default(),
             log: self.joined(),
             released: 0,
             granted: 0,

@@ -54,10 +54,10 @@ impl Cluster {
     /// Bootstraps a cluster without nodes.
     pub async fn found(world: &World, (rng, breaks): (&Rng, Breaks), coverage: &Coverage) -> Self {
         let store = Store::new(world, (rng, breaks), coverage);
-        let born = generation::generation(&*Port::new(&store).rows(), SHARDS, [7; 32])
+        let cluster_row = generation::generation(&*Port::new(&store).rows(), SHARDS, [7; 32])
             .await
             .expect("taking the first generation should succeed");
-        let log = Log::found(world, (rng, coverage), (born.generation, SHARDS));
+        let log = Log::found(world, (rng, coverage), (cluster_row.generation, SHARDS));
         let inner = Inner {
             world: world.clone(),
             rng: rng.fork(),
@@ -67,7 +67,7 @@ impl Cluster {
             nodes: Nodes::default(),
             shop: Shop::new(world, rng.fork()),
             coverage: coverage.clone(),
-            secret: born.secret,
+            secret: cluster_row.secret,
             groups: AtomicU64::new(1),
             running: Mutex::default(),
             starting: Mutex::default(),

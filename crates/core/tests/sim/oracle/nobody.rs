@@ -19,9 +19,9 @@ impl Oracle {
     /// other unfinished journals on the active lists.
     pub fn waits_for(&self, store: &Store) -> Vec<String> {
         let sessions = self.0.sessions.lock();
-        let born =
+        let created =
             sessions.iter().filter(|(_, session)| session.acked.keys().any(|asked| asked.0 == "create"));
-        let open = born.filter(|(id, _)| !is_recorded(store, &JournalId::Session(**id)));
+        let open = created.filter(|(id, _)| !is_recorded(store, &JournalId::Session(**id)));
         let open: Vec<String> = open.map(|(id, _)| format!("P6: {id} has not been archived")).collect();
         if !open.is_empty() {
             return open;

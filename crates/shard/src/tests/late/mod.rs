@@ -104,7 +104,8 @@ fn an_ended_session_that_is_requested_during_recovery_is_unlisted() {
 fn a_journal_that_is_removed_during_recovery_is_unlisted() {
     let clock = Clock::new();
     let disk = Disk::new();
-    let ids = one_lives_one_ended(&clock, &disk, |id| vec![row(0, id), claim::birth(id, Epoch::new(1, 1))]);
+    let ids =
+        one_lives_one_ended(&clock, &disk, |id| vec![row(0, id), claim::first_claim(id, Epoch::new(1, 1))]);
     let ended = JournalId::Session(ids[1]);
     let order = vec![
         // The node starts to remove the ended session's journal, and only then reads the active list.

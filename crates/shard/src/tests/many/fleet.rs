@@ -301,14 +301,14 @@ pub struct Fleet {
 impl Fleet {
     /// Bootstraps a cluster that has no nodes yet.
     pub async fn found(store: Arc<Embedded>) -> Self {
-        let born = generation::generation(&*store, SHARDS, [7; 32]).await.expect("expected success");
+        let cluster_row = generation::generation(&*store, SHARDS, [7; 32]).await.expect("expected success");
         let view = Arc::new(View { map: Arc::default(), applied: 0 });
         let table = Arc::new(Table { now: Mutex::new(view), changed: watch::channel(0).0 });
-        let found = Command::Found { generation: born.generation, shards: SHARDS };
+        let found = Command::Found { generation: cluster_row.generation, shards: SHARDS };
         table.propose(&found).expect("the bootstrap must succeed");
         let outside = Arc::new(NoOutbound);
         let nodes = Arc::default();
-        let secret = born.secret;
+        let secret = cluster_row.secret;
         Self { store, table, nodes, secret, outside, level: NEWEST, secret_directory: None }
     }
 

@@ -44,7 +44,7 @@ pub struct Corner {
 
 /// Runs all checks in sequence.
 pub async fn all(ground: &Ground) {
-    takeovers::birth(&ground.corner(0)).await;
+    takeovers::first_claim(&ground.corner(0)).await;
     takeovers::adopts(&ground.corner(1)).await;
     takeovers::ghost(&ground.corner(2)).await;
     takeovers::torn_take(&ground.corner(3)).await;

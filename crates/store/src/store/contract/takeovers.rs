@@ -8,7 +8,7 @@ use crate::store::rows::FenceKey;
 
 /// Rule 14: a new journal publishes nothing until its epoch start, active-list row and first event are
 /// stored.
-pub async fn birth(corner: &Corner) {
+pub async fn first_claim(corner: &Corner) {
     let id = corner.session(1);
     let mut owner = corner.owner(1);
     assert_eq!(owner.open(&id).await, Ok(Opened::Empty));

@@ -28,7 +28,7 @@ async fn runs_on_the_same_store_are_isolated() {
     assert_eq!((first.run, second.run), (1, 2));
     for ground in [first, second] {
         super::lists::late_delete(&ground.corner(9)).await;
-        super::takeovers::birth(&ground.corner(0)).await;
+        super::takeovers::first_claim(&ground.corner(0)).await;
     }
 }
 

@@ -26,7 +26,7 @@ pub fn claim(id: &JournalId, mine: Epoch, adopted: &Adopted) -> Vec<Mutation> {
 
 /// The claim of a new journal: an epoch start with an empty chain, sent together with event 1.
 #[must_use]
-pub fn birth(id: &JournalId, mine: Epoch) -> Mutation {
+pub fn first_claim(id: &JournalId, mine: Epoch) -> Mutation {
     put_epoch_start(id, mine, &EpochStart::default())
 }
 

@@ -1,8 +1,8 @@
 //! Mutation tests. Each is named after the mistake that it introduces, and passes only if the model finds a
 //! counterexample.
 
-mod births;
 mod ends;
+mod generations;
 mod ids;
 mod owners;
 mod points;

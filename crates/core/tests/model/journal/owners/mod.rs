@@ -1,6 +1,6 @@
-//! How ownership is assigned: across generations in `births`, and within one in `map`.
+//! How ownership is assigned: across generations in `generations`, and within one in `map`.
 
-mod births;
+mod generations;
 mod map;
 
 pub use map::{Entry, Log};

@@ -158,13 +158,13 @@ impl Owner {
 
     /// Lists and then unlists these journals without writing events, to produce tombstones quickly.
     pub async fn pass_through(&mut self, ids: &[JournalId]) {
-        let mut births = Vec::new();
+        let mut active_rows = Vec::new();
         for id in ids {
             let at = self.stamps.place();
             self.listing.listed(at.0, id);
-            births.push(lists::list(self.shard, id, at));
+            active_rows.push(lists::list(self.shard, id, at));
         }
-        assert!(land(&*self.rows, births).await, "the active-list rows should be stored");
+        assert!(land(&*self.rows, active_rows).await, "the active-list rows should be stored");
         let mut ends = Vec::new();
         for id in ids {
             let places = self.listing.remove_all(id);

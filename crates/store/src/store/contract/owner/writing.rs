@@ -39,7 +39,7 @@ impl Owner {
         self.take(id);
         let epoch = self.epoch;
         if self.journal(id).window.claimed() == Part::Missing {
-            self.decide(id, What::Cut, vec![claim::birth(id, epoch)]);
+            self.decide(id, What::Cut, vec![claim::first_claim(id, epoch)]);
             self.decide(id, What::Tail(Seq(0)), Vec::new());
             self.journal_mut(id).window.claim_sent();
         }

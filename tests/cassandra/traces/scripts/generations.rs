@@ -23,9 +23,9 @@ pub async fn the_mark_is_raised_early(play: &Play<'_>, kept: bool) {
     let m = e0.bear("m");
     write_cluster_row(play).await;
     let fenced = if kept { Err(WriteError::Unknown("it dies".to_owned())) } else { Ok(()) };
-    let second = born(play, Some(fenced)).await;
+    let second = start_generation(play, Some(fenced)).await;
     assert_eq!(second.is_none(), kept, "a generation must not start before its fences are stored");
-    let third = born(play, None).await.expect("the generation starts");
+    let third = start_generation(play, None).await.expect("the generation starts");
     let mut e2 = Owner::of_generation(play, third, 1);
     e2.open(AB).await;
     play.land_all(&m, &AB).await;
@@ -37,7 +37,8 @@ pub async fn a_generation_grants_early(play: &Play<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let m = e0.bear("m");
     write_cluster_row(play).await;
-    let second = born(play, if kept { None } else { Some(Ok(())) }).await.expect("the generation starts");
+    let second =
+        start_generation(play, if kept { None } else { Some(Ok(())) }).await.expect("the generation starts");
     let mut e1 = Owner::of_generation(play, second, 1);
     e1.open(AB).await;
     play.land_all(&m, &AB).await;
@@ -52,7 +53,8 @@ pub async fn a_generation_reads_early(play: &Play<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let m = e0.bear("m");
     write_cluster_row(play).await;
-    let second = born(play, if kept { None } else { Some(Ok(())) }).await.expect("the generation starts");
+    let second =
+        start_generation(play, if kept { None } else { Some(Ok(())) }).await.expect("the generation starts");
     let mut e1 = Owner::of_generation(play, second, 1);
     let heads = e1.read_heads(AB).await;
     let journal = e1.read_journal(AB).await;
@@ -77,8 +79,8 @@ async fn write_cluster_row(play: &Play<'_>) {
 }
 
 /// Starts the next generation. If `fences` is set, fence writes are dropped and return that result.
-async fn born(play: &Play<'_>, fences: Option<Result<(), WriteError>>) -> Option<u32> {
-    let birth = async |rows: Arc<dyn Rows>| {
+async fn start_generation(play: &Play<'_>, fences: Option<Result<(), WriteError>>) -> Option<u32> {
+    let start = async |rows: Arc<dyn Rows>| {
         let dies = matches!(fences, Some(Err(_)));
         let rows = match fences {
             Some(answer) => Arc::new(Through::unfenced(rows, answer)),
@@ -94,7 +96,7 @@ async fn born(play: &Play<'_>, fences: Option<Result<(), WriteError>>) -> Option
             }
         }
     };
-    play.whole(birth).await
+    play.whole(start).await
 }
 
 /// Delivers the delayed fences of E0's generation.

@@ -27,42 +27,44 @@ impl Journal {
     pub fn generation_acts(&self, s: &State, out: &mut Vec<Act>) {
         let last = self.generations.iter().max().copied().unwrap_or(0);
         for g in 1..=last {
-            if s.births.taken + 1 == g {
-                out.push(Act::Take(g));
+            if s.generations.taken + 1 == g {
+                out.push(Act::TakeGeneration(g));
             }
-            if s.births.taken < g {
+            if s.generations.taken < g {
                 continue;
             }
-            let fenced = s.births.fenced & (1 << g) != 0;
+            let fenced = s.generations.fenced & (1 << g) != 0;
             if !fenced {
-                out.push(Act::Zero(g));
+                out.push(Act::FenceGenerations(g));
             }
-            if s.births.raised & (1 << g) == 0 && (fenced || self.has(Break::RaiseFirst)) {
-                out.push(Act::Raise(g));
+            if s.generations.raised & (1 << g) == 0 && (fenced || self.has(Break::RaiseFirst)) {
+                out.push(Act::RaiseFencedBelow(g));
             }
         }
     }
 
     /// Applies one step of starting a generation.
-    pub fn birth(&self, s: &mut State, act: Act) {
-        let births = &mut s.births;
+    pub fn generation_step(&self, s: &mut State, act: Act) {
+        let generations = &mut s.generations;
         match act {
-            Act::Take(g) => {
-                births.taken = g;
-                births.base[usize::from(g)] = births.below;
+            Act::TakeGeneration(g) => {
+                generations.taken = g;
+                generations.base[usize::from(g)] = generations.below;
             }
-            Act::Zero(g) => {
-                let from = if self.has(Break::LastGeneration) { g - 1 } else { births.base[usize::from(g)] };
+            Act::FenceGenerations(g) => {
+                let from =
+                    if self.has(Break::LastGeneration) { g - 1 } else { generations.base[usize::from(g)] };
                 for old in from..g {
-                    births.zero[usize::from(old)] |= if self.has(Break::OneBucket) { 0b01 } else { 0b11 };
+                    generations.zero[usize::from(old)] |=
+                        if self.has(Break::OneBucket) { 0b01 } else { 0b11 };
                 }
-                births.fenced |= 1 << g;
+                generations.fenced |= 1 << g;
             }
-            Act::Raise(g) => {
-                births.raised |= 1 << g;
+            Act::RaiseFencedBelow(g) => {
+                generations.raised |= 1 << g;
                 // The compare-and-set fails if a later generation has been taken.
-                if births.taken == g {
-                    births.below = g;
+                if generations.taken == g {
+                    generations.below = g;
                 }
             }
             _ => {}
@@ -72,8 +74,8 @@ impl Journal {
     /// Whether this owner's generation may assign shards.
     pub fn is_generation_ready(&self, s: &State, e: u8) -> bool {
         let g = self.generation(e);
-        let both = s.births.fenced & s.births.raised & (1 << g) != 0;
-        g == 0 || both || (self.grants_early() && s.births.taken >= g)
+        let both = s.generations.fenced & s.generations.raised & (1 << g) != 0;
+        g == 0 || both || (self.grants_early() && s.generations.taken >= g)
     }
 
     fn grants_early(&self) -> bool {
@@ -83,11 +85,11 @@ impl Journal {
     /// Mutation: whether this owner has read early, and must now wait for the fences.
     pub fn must_wait(&self, s: &State, e: u8) -> bool {
         let g = self.generation(e);
-        self.has(Break::ReadFirst) && g > 0 && s.births.fenced & (1 << g) == 0
+        self.has(Break::ReadFirst) && g > 0 && s.generations.fenced & (1 << g) == 0
     }
 
     /// Whether this owner's bucket has the fence of its whole generation.
     pub fn is_generation_fenced(&self, s: &State, e: u8) -> bool {
-        s.births.zero[usize::from(self.generation(e))] & (1 << self.bucket(e)) != 0
+        s.generations.zero[usize::from(self.generation(e))] & (1 << self.bucket(e)) != 0
     }
 }
