@@ -151,7 +151,7 @@ impl Replay {
                 return Err(Invalid::Beginning);
             }
             session.apply(event);
-            check_time(event.seq, event.at, session.born_at())?;
+            check_time(event.seq, event.at, session.created_at())?;
             if event.seq.0.is_multiple_of(STATE_CHECK_EVERY) {
                 bounded(|out| encode_session(session, out))?;
             }

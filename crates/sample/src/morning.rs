@@ -150,7 +150,7 @@ impl Thread<'_> {
         let facts = if is_real { map([(email::KIND, email::PERSONAL)]) } else { BTreeMap::new() };
         let origin =
             ChannelOrigin { name: channel.to_owned(), address: sender.clone(), ..ChannelOrigin::default() };
-        let birth = Box::new(SessionInit {
+        let init = Box::new(SessionInit {
             service: SERVICE.to_owned(),
             unit: UNIT.to_owned(),
             config: self.rules.center.version,
@@ -164,19 +164,19 @@ impl Thread<'_> {
         });
         let is_new = self.session.seq() == Seq(0);
         let nick = Some(name.to_owned());
-        let act = if birth.channel.is_some() {
+        let act = if init.channel.is_some() {
             let kind = ChannelEventKind::Message(ChannelMessage { text, ..ChannelMessage::default() });
             Act::ReceiveChannelEvent(Box::new(ChannelEvent {
                 address: sender,
                 provider_id: self.now.0.to_string(),
                 nick,
                 facts,
-                birth: is_new.then_some(birth),
+                init: is_new.then_some(init),
                 ..ChannelEvent::new(channel, kind)
             }))
         } else {
             self.presence = Presence::opened(self.now);
-            Act::Create { birth, customer: nick, text: Some(text) }
+            Act::Create { init, customer: nick, text: Some(text) }
         };
         self.act(Actor::System, act)?;
         self.act(Actor::System, Act::Data { set: map([(SAMPLE_KEY, "yes")]), remove: Vec::new() })

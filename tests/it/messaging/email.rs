@@ -115,7 +115,7 @@ fn the_stored_fields_of_threads_stay_readable() {
     let copy = SessionId([3; 16]).to_string();
     let origin = ChannelOrigin { topic: topic.clone(), forwarded_from, ..ChannelOrigin::default() };
     let meta = MessageMeta { cc: Some("max@example.com".into()), ..MessageMeta::default() };
-    let birth = SessionInit {
+    let init = SessionInit {
         service: "mail".into(),
         unit: "shop".into(),
         config: 1,
@@ -129,7 +129,7 @@ fn the_stored_fields_of_threads_stay_readable() {
     };
     let mut session = sending();
     let audience = Audience::All;
-    apply(&mut session, audience, EventKind::Created(birth));
+    apply(&mut session, audience, EventKind::Created(init));
     apply(
         &mut session,
         audience,

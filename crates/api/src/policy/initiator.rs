@@ -37,10 +37,10 @@ impl Initiator {
         for _ in 0..CONVERSATIONS_MAX {
             let first =
                 read(shared, current, Seq(0), 1).await?.and_then(|page| page.events.into_iter().next());
-            let Some(EventKind::Created(birth)) = first.as_ref().map(|event| &event.what) else { break };
-            let starter = match &birth.creator {
+            let Some(EventKind::Created(init)) = first.as_ref().map(|event| &event.what) else { break };
+            let starter = match &init.creator {
                 Actor::Integration(_) => return Ok(Self::NoAgent),
-                Actor::Party(_) if birth.channel.is_some() => return Ok(Self::NoAgent),
+                Actor::Party(_) if init.channel.is_some() => return Ok(Self::NoAgent),
                 Actor::Party(_) => {
                     has_customer_returned = true;
                     None
@@ -48,10 +48,10 @@ impl Initiator {
                 Actor::Staff(agent) => Some(agent),
                 Actor::System => None,
             };
-            if birth.can_reply_confirm(&center) && has_customer_written(shared, current).await? {
+            if init.can_reply_confirm(&center) && has_customer_written(shared, current).await? {
                 return Ok(Self::NoAgent);
             }
-            match (starter, earlier(birth)) {
+            match (starter, earlier(init)) {
                 (Some(agent), _) => return Ok(Self::Agent(agent.clone())),
                 (None, Some(earlier)) => current = earlier,
                 (None, None) => return Ok(Self::NoAgent),
@@ -104,7 +104,7 @@ pub async fn client_page(
     let Some(agent) = agent.filter(|_| page.events.iter().any(|event| event.shows_contact_data())) else {
         return Ok(page);
     };
-    if matches!(&page.events[0].what, EventKind::Created(birth) if !birth.may_have_initiator()) {
+    if matches!(&page.events[0].what, EventKind::Created(init) if !init.may_have_initiator()) {
         return Ok(page);
     }
     let initiator = Box::pin(Initiator::of(shared, session)).await.map_err(|_| RequestError::Unknown)?;
@@ -119,11 +119,11 @@ pub async fn client_page(
 }
 
 /// The conversation that decides for this one. Staff create only the first conversation of a web thread.
-fn earlier(birth: &SessionInit) -> Option<SessionId> {
-    match &birth.reopened {
-        Some(reopened) if birth.channel.is_some() => Some(reopened.reopens),
+fn earlier(init: &SessionInit) -> Option<SessionId> {
+    match &init.reopened {
+        Some(reopened) if init.channel.is_some() => Some(reopened.reopens),
         Some(reopened) => Some(reopened.thread),
-        None => SessionId::parse(birth.data.get(email::CONTINUES)?),
+        None => SessionId::parse(init.data.get(email::CONTINUES)?),
     }
 }
 

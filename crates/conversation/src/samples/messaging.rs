@@ -16,7 +16,7 @@ pub(crate) fn map(key: &str, value: &str) -> BTreeMap<String, String> {
     [(key.to_owned(), value.to_owned())].into()
 }
 
-pub(crate) fn birth() -> SessionInit {
+pub(crate) fn session_init() -> SessionInit {
     let history =
         SendHistory { last_inbound: Some(Time(42)), sent: 2, automatic_since: Time(40), automatic: 3 };
     let channel = ChannelOrigin {
@@ -26,7 +26,7 @@ pub(crate) fn birth() -> SessionInit {
         history,
         ..ChannelOrigin::default()
     };
-    SessionInit { channel: Some(Box::new(channel)), ..super::birth() }
+    SessionInit { channel: Some(Box::new(channel)), ..super::session_init() }
 }
 
 pub(crate) fn media() -> MediaRef {
@@ -109,7 +109,7 @@ fn receive(kind: ChannelEventKind) -> Act {
         sent_at: Some(Time(42)),
         nick: Some("Kim".into()),
         facts: map("capabilities", "LIST"),
-        birth: matches!(kind, ChannelEventKind::Message(_)).then(|| Box::new(birth())),
+        init: matches!(kind, ChannelEventKind::Message(_)).then(|| Box::new(session_init())),
         search_all: true,
         opted_out: matches!(kind, ChannelEventKind::Consent),
         ..ChannelEvent::new("wa", kind)
@@ -127,10 +127,10 @@ pub fn acts() -> Vec<(&'static str, Act)> {
     let stored = AttachmentStored { attachment: SEQ, file, name, bytes: 9, mime };
     let failed = AttachmentFailed { attachment: SEQ, why: AttachmentFailure::Infected, largest: None };
     let reservation = Some(PullReservation { id: ReservationId(7), deadline: Time(99) });
-    let birth = Box::new(birth());
+    let init = Box::new(session_init());
     let nick = "Kim".into();
     let start = StartOnChannel {
-        birth,
+        init,
         nick,
         text: "x".into(),
         rich: template(),

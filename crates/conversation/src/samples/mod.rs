@@ -10,7 +10,7 @@ use holdfast_base::types::*;
 use crate::session::event::*;
 
 /// The start of a web chat.
-pub fn birth() -> SessionInit {
+pub fn session_init() -> SessionInit {
     SessionInit {
         service: "chat".into(),
         unit: "main".into(),

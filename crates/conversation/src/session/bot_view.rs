@@ -50,11 +50,11 @@ fn strip(event: &mut EventKind, is_own: bool) {
         strip_meta(meta);
     }
     match event {
-        EventKind::Created(birth) => {
-            birth.contact.clear();
-            birth.data.retain(|key, _| is_for_bots(key));
-            birth.identity = None;
-            if let Some(origin) = &mut birth.channel {
+        EventKind::Created(init) => {
+            init.contact.clear();
+            init.data.retain(|key, _| is_for_bots(key));
+            init.identity = None;
+            if let Some(origin) = &mut init.channel {
                 origin.address.clear();
                 origin.aliases.clear();
             }

@@ -181,7 +181,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
     use EventKind as Kind;
     let (kind, masked) = (&event.what, event.masked > 0);
     match act {
-        Act::Create { birth, .. } => matches!(kind, Kind::Created(init) if same_init(birth, init, masked)),
+        Act::Create { init, .. } => matches!(kind, Kind::Created(stored) if same_init(init, stored, masked)),
         // Nicknames of staff come from the configuration, which may have changed.
         Act::Join { role, agent, nick, .. } => {
             let Kind::Joined(stored) = kind else { return false };

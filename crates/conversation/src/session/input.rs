@@ -47,7 +47,7 @@ pub enum Act {
     /// The first input of a web chat.
     #[peer(1)]
     Create {
-        #[peer(13)] birth: Box<SessionInit>,
+        #[peer(13)] init: Box<SessionInit>,
         /// The nickname of a customer who joins at once.
         #[peer(14)] customer: Option<String>,
         /// The customer's first message.
@@ -241,24 +241,24 @@ impl Act {
 
     /// The initial data of the session that this act may create.
     #[must_use]
-    pub fn birth(&self) -> Option<&SessionInit> {
+    pub fn session_init(&self) -> Option<&SessionInit> {
         match self {
-            Self::Create { birth, .. } => Some(birth),
-            Self::ReceiveChannelEvent(event) => event.birth.as_deref(),
+            Self::Create { init, .. } => Some(init),
+            Self::ReceiveChannelEvent(event) => event.init.as_deref(),
             Self::StartOnChannel(start) | Self::Correct(Correction::Reopen { start, .. }) => {
-                Some(&start.birth)
+                Some(&start.init)
             }
             _ => None,
         }
     }
 
-    /// See [`Self::birth`].
-    pub fn birth_mut(&mut self) -> Option<&mut SessionInit> {
+    /// See [`Self::session_init`].
+    pub fn session_init_mut(&mut self) -> Option<&mut SessionInit> {
         match self {
-            Self::Create { birth, .. } => Some(birth),
-            Self::ReceiveChannelEvent(event) => event.birth.as_deref_mut(),
+            Self::Create { init, .. } => Some(init),
+            Self::ReceiveChannelEvent(event) => event.init.as_deref_mut(),
             Self::StartOnChannel(start) | Self::Correct(Correction::Reopen { start, .. }) => {
-                Some(&mut start.birth)
+                Some(&mut start.init)
             }
             _ => None,
         }

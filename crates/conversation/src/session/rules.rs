@@ -44,7 +44,7 @@ impl Session {
         let sender = origin.filter(|_| self.is_on_email()).map(|it| ChannelAddress::split_email(&it.address));
         let is_verified = match sender {
             Some((_, is_verified)) => is_verified,
-            None => self.birth.as_ref().is_some_and(|birth| birth.identity.is_some()),
+            None => self.init.as_ref().is_some_and(|init| init.identity.is_some()),
         };
         let relays = self.data.get(email::SENT_BY).map_or("", String::as_str);
         let is_from = |pattern: &String| {
@@ -85,7 +85,7 @@ impl Session {
         context.put("assignee", self.inbox_assignee().map_or("", |agent| agent.0.as_str()));
         context.put("bulk", self.is_machine_mail());
         let nick = Some(self.customer_nick()).filter(|nick| !matches!(*nick, "" | DEFAULT_NICK));
-        let name = nick.or_else(|| self.birth.as_ref()?.contact.get("name").map(String::as_str));
+        let name = nick.or_else(|| self.init.as_ref()?.contact.get("name").map(String::as_str));
         context.put("nick", nick.unwrap_or_default());
         context.put("first_name", name.and_then(first_name).unwrap_or_default());
         context

@@ -154,7 +154,7 @@ impl Session {
     /// # Errors
     /// The caller is an unknown party, or an agent who is not involved in the conversation.
     pub fn reader(&self, who: &Actor, supervisor: bool) -> Result<Reader, Refusal> {
-        if self.phase == Phase::Unborn {
+        if self.phase == Phase::NotCreated {
             return Err(Refusal::NoSession);
         }
         let (parties, level) = match who {

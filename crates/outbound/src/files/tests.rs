@@ -71,7 +71,7 @@ async fn only_orphaned_and_expired_files_are_swept() {
     let shards = holdfast_shard::start(runtime.clone(), rows.clone(), limits::SHARDS).await.expect("shards");
     let router = shards.router.clone();
     router.apply_center(0, CENTER.into()).await.expect("applied");
-    let birth = SessionInit {
+    let init = SessionInit {
         service: "support".into(),
         unit: "main".into(),
         config: 1,
@@ -83,7 +83,7 @@ async fn only_orphaned_and_expired_files_are_swept() {
         channel: None,
         has_excerpt: false,
     };
-    ask(&*router, "create", Act::Create { birth: birth.into(), customer: Some("Kim".into()), text: None })
+    ask(&*router, "create", Act::Create { init: init.into(), customer: Some("Kim".into()), text: None })
         .await;
 
     let rows = RetryingStore::new(rows, runtime.clone());

@@ -103,7 +103,7 @@ json_enums! {
     StaffRoleJson(StaffRole) as StaffRole { Agent = "agent", Supervisor = "supervisor", Admin = "admin" }
     /// A session is `online` during the chat, `offline` during wrap-up, and then `stopped`.
     SessionState(Phase) as SessionState {
-        Unborn = "new", Online = "online", Offline = "offline", Stopped = "stopped"
+        NotCreated = "new", Online = "online", Offline = "offline", Stopped = "stopped"
     }
     /// The state of a session's record.
     RecordStateJson(RecordState) as RecordState {

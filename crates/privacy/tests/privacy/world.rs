@@ -206,7 +206,7 @@ impl World {
     }
 
     pub async fn create(&self, session: SessionId, service: &str, name: &str) {
-        let birth = SessionInit {
+        let init = SessionInit {
             service: service.into(),
             unit: "demo".into(),
             config: self.router.center().version,
@@ -219,7 +219,7 @@ impl World {
             has_excerpt: false,
         };
         let text = Some(format!("secret of {name}"));
-        self.act(session, Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text }).await;
+        self.act(session, Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text }).await;
         let is_linked = async || self.router.contacts().head_and_link(session).await.unwrap();
         self.clock.until("the link", async || matches!(is_linked().await, (Some(_), Some(_)))).await;
     }

@@ -40,7 +40,7 @@ impl<'a> Simulation<'a> {
         let (mut chat, service) = self.new_chat();
         let nick =
             chat.customer.attributes.get("name").map_or(chat.customer.first, String::as_str).to_owned();
-        let mut birth = Box::new(SessionInit {
+        let mut init = Box::new(SessionInit {
             service: service.to_owned(),
             unit: chat.service.unit.clone(),
             config: self.center.version,
@@ -57,8 +57,8 @@ impl<'a> Simulation<'a> {
         if let Some(event) = self.channel_event(&chat, &question) {
             let name = event.channel.clone();
             let address = event.address.clone();
-            birth.channel = Some(Box::new(ChannelOrigin { name, address, ..ChannelOrigin::default() }));
-            let event = ChannelEvent { birth: Some(birth), nick: Some(nick), ..event };
+            init.channel = Some(Box::new(ChannelOrigin { name, address, ..ChannelOrigin::default() }));
+            let event = ChannelEvent { init: Some(init), nick: Some(nick), ..event };
             self.act(&mut chat, Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
             // Here the customer creates the conversation, and may not set `system` keys.
             self.act(&mut chat, Actor::System, Act::Data { set: label, remove: Vec::new() });
@@ -67,10 +67,10 @@ impl<'a> Simulation<'a> {
                 self.schedule_after(pause, Task::Chat(chat.number, ChatTask::Take));
             }
         } else {
-            birth.data.extend(label);
+            init.data.extend(label);
             let has_bot = service == "help";
             let text = (!has_bot).then_some(question);
-            self.act(&mut chat, Actor::System, Act::Create { birth, customer: Some(nick), text });
+            self.act(&mut chat, Actor::System, Act::Create { init, customer: Some(nick), text });
             chat.presence.connected(CUSTOMER, self.now);
             if has_bot {
                 let script = chat.story.with_bot(&mut self.random);

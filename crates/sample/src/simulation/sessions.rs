@@ -146,7 +146,7 @@ impl<'a> Simulation<'a> {
         record.archive_session(&session, &self.hasher, &mut self.out);
         self.finished += 1;
         if let Some(agent) = session.head().last_agent {
-            customer.previous = Some(Previous { session: session.id(), agent, at: session.born_at() });
+            customer.previous = Some(Previous { session: session.id(), agent, at: session.created_at() });
         }
         if self.random.chance(ITEM) {
             let text = (story.english, &story.values);

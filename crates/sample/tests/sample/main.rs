@@ -77,7 +77,7 @@ fn count_features(all: &[(Head, Vec<Event>)]) -> BTreeMap<String, usize> {
     let mut counts = BTreeMap::new();
     for (head, events) in all {
         let of_events = events.iter().filter_map(|event| match &event.what {
-            EventKind::Created(birth) => Some(format!("language {}", birth.data["customer.language"])),
+            EventKind::Created(init) => Some(format!("language {}", init.data["customer.language"])),
             EventKind::InboxChanged(changed) => Some(format!("inbox {:?}", changed.why)),
             EventKind::Transferred(_) => Some("transfer".to_owned()),
             EventKind::ReplyDeadlineMissed(_) => Some("missed deadline".to_owned()),
@@ -150,7 +150,7 @@ async fn the_history_is_that_of_a_plausible_contact_center() {
             head.disposition.iter().all(|code| center.services[&head.service].dispositions.contains(code))
         );
         assert!(events.iter().any(|event| match &event.what {
-            EventKind::Created(birth) => birth.data.contains_key(SAMPLE_KEY),
+            EventKind::Created(init) => init.data.contains_key(SAMPLE_KEY),
             EventKind::Data { set, .. } => set.contains_key(SAMPLE_KEY),
             _ => false,
         }));

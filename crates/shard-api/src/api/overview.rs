@@ -435,7 +435,7 @@ impl SessionOverview {
             queue: session.place().map(str::to_owned),
             agent: session.assigned().map(|(agent, _)| agent.clone()),
             nick: customer(session).map(str::to_owned),
-            since: session.born_at(),
+            since: session.created_at(),
             waits: session.waits_since().map(|(_, since)| since),
             is_offline: session.phase() == Phase::Offline,
             overdue: session.overdue(),

@@ -184,7 +184,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
         data.insert(email::CONTINUES.to_owned(), closed.to_string());
         data.extend(head.last_agent.map(|agent| (email::PREVIOUS_AGENT.to_owned(), agent.0)));
         let by = Actor::Party(CUSTOMER);
-        let birth = SessionInit {
+        let init = SessionInit {
             service: head.service,
             unit,
             config: self.center.version,
@@ -199,7 +199,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
         let session = SessionId(
             self.hasher.hash("continue", &[&closed.0, &first.key.0, first.text.as_bytes()]).to_be_bytes(),
         );
-        let act = Act::Create { birth: Box::new(birth), customer: Some(nick), text: Some(first.text) };
+        let act = Act::Create { init: Box::new(init), customer: Some(nick), text: Some(first.text) };
         let ask = ActRequest { by: by.clone(), id: MessageId(email::CONTINUE_ID.into()), after: None, act };
         let receipt =
             (self.send)(Request::Change { who: Principal::of(by), session, ask }).await?.into_receipt()?;
@@ -240,7 +240,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
         }
         let reopened = last.continuation();
         let by = Actor::Party(CUSTOMER);
-        let birth = SessionInit {
+        let init = SessionInit {
             service: last.service.clone(),
             unit: service.unit.clone(),
             config: self.center.version,
@@ -252,7 +252,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
             channel: None,
             has_excerpt: false,
         };
-        let act = Act::Create { birth: Box::new(birth), customer: Some(nick), text: None };
+        let act = Act::Create { init: Box::new(init), customer: Some(nick), text: None };
         let ask = ActRequest { by: by.clone(), id: MessageId("reopen".into()), after: None, act };
         (self.send)(Request::Change { who: Principal::of(by), session, ask }).await?.into_receipt()
     }

@@ -175,7 +175,7 @@ impl Node {
 
     /// Creates a session with a customer in it.
     pub async fn create(&self, session: SessionId) -> Answer {
-        self.ask(&customer(), session, ("create", None, birth())).await
+        self.ask(&customer(), session, ("create", None, create_act())).await
     }
 
     /// Sends a message, given as its id, `after` seq and text.
@@ -278,8 +278,8 @@ pub fn auditor() -> Principal {
 }
 
 /// The act that creates a session with a customer.
-pub fn birth() -> Act {
-    let birth = SessionInit {
+pub fn create_act() -> Act {
+    let init = SessionInit {
         service: "support".into(),
         unit: "demo".into(),
         config: 1,
@@ -291,7 +291,7 @@ pub fn birth() -> Act {
         channel: None,
         has_excerpt: false,
     };
-    Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None }
+    Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text: None }
 }
 
 /// The seq of an accepted change, and whether it was a duplicate.

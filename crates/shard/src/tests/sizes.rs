@@ -10,7 +10,7 @@ use holdfast_conversation::session::input::Act;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::embedded::disk::Disk;
 
-use super::harness::{Clock, Node, accepted, auditor, birth, customer, live, session, staff};
+use super::harness::{Clock, Node, accepted, auditor, create_act, customer, live, session, staff};
 
 /// Builds userdata with the maximum number of keys and a total size of about `bytes`.
 fn data(bytes: usize, fill: char) -> BTreeMap<String, String> {
@@ -27,17 +27,16 @@ fn the_largest_events_fit_their_segment() {
     let id = session(1);
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        let Act::Create { mut birth, .. } = birth() else { panic!("expected Act::Create") };
-        birth.data = data(limits::DATA_BYTES, 'a');
-        birth.contact =
-            (0..4).map(|n| (format!("k{n}"), "c".repeat(limits::CONTACT_BYTES / 4 - 2))).collect();
+        let Act::Create { mut init, .. } = create_act() else { panic!("expected Act::Create") };
+        init.data = data(limits::DATA_BYTES, 'a');
+        init.contact = (0..4).map(|n| (format!("k{n}"), "c".repeat(limits::CONTACT_BYTES / 4 - 2))).collect();
         let customer_nick = Some("n".repeat(limits::NICK_CHARS));
         accepted(
             &node
                 .ask(
                     &customer(),
                     id,
-                    ("create", None, Act::Create { birth, customer: customer_nick, text: None }),
+                    ("create", None, Act::Create { init, customer: customer_nick, text: None }),
                 )
                 .await,
         );

@@ -168,7 +168,7 @@ impl Node {
 
     /// Creates a session with a customer in it.
     pub async fn create(&self, session: SessionId) -> Answer {
-        let birth = SessionInit {
+        let init = SessionInit {
             service: "support".into(),
             unit: "demo".into(),
             config: 1,
@@ -180,7 +180,7 @@ impl Node {
             channel: None,
             has_excerpt: false,
         };
-        let act = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
+        let act = Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text: None };
         self.ask(customer(), session, "create", act).await
     }
 

@@ -34,12 +34,11 @@ pub(super) async fn send_new_link(shared: &ApiState, token: &str) -> Option<()> 
         match router.prepare_thread(channel, address, summary.head.topic()).await.ok()? {
             ThreadState::Open(session) => (session, Actor::System, Act::say(text, Audience::All), None),
             ThreadState::Next(next) => {
-                let (mut birth, nick) = (next.birth.clone(), "Customer".to_owned());
-                birth
-                    .data
+                let (mut init, nick) = (next.init.clone(), "Customer".to_owned());
+                init.data
                     .extend(summary.data.get(SUBJECT).map(|subject| (SUBJECT.to_owned(), subject.clone())));
                 let start = StartOnChannel {
-                    birth,
+                    init,
                     nick,
                     text,
                     rich: None,

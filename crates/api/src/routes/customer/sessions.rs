@@ -81,7 +81,7 @@ async fn create(
         channel: None,
         has_excerpt: false,
     };
-    let act = Act::Create { birth: Box::new(init), customer: Some(customer), text: body.text }.normalized();
+    let act = Act::Create { init: Box::new(init), customer: Some(customer), text: body.text }.normalized();
     let who = Principal::of(by);
     let receipt = match claims {
         Some(claims) => Box::pin(begin_with_claims(&shared, &who, session, id, act, claims)).await?,
@@ -101,8 +101,8 @@ async fn begin_with_claims(
     claims: BTreeMap<String, String>,
 ) -> Result<Receipt, Problem> {
     let mut claiming = act.clone();
-    if let Act::Create { birth, .. } = &mut claiming {
-        birth.data.extend(claims.into_iter().map(|(key, value)| (signed::untrusted_key(&key), value)));
+    if let Act::Create { init, .. } = &mut claiming {
+        init.data.extend(claims.into_iter().map(|(key, value)| (signed::untrusted_key(&key), value)));
     }
     match begin(shared, who, session, id.clone(), claiming).await {
         Err(problem) if matches!(problem.code, Code::WrongNamespace | Code::CreationKeyReused) => {

@@ -95,15 +95,15 @@ pub async fn begin(
     check_person(service, form)?;
     let session = key.session(shared, name, &Caller::Anonymous)?;
     shared.creations.count(address)?;
-    let (nick, mut birth) = birth(name, service, center.version, form);
+    let (nick, mut init) = session_init(name, service, center.version, form);
     if center.features(service).ask_rating {
         // Disable the survey by default. The survey starts after the chat closes, and GMS clients accept no
         // input after `chatEnded`.
-        birth.data.entry(survey::ASK_KEY.to_owned()).or_insert_with(|| "false".to_owned());
+        init.data.entry(survey::ASK_KEY.to_owned()).or_insert_with(|| "false".to_owned());
     }
-    let by = birth.creator.clone();
-    let id = key.create(&(&nick, &birth.contact, &birth.data));
-    let act = Act::Create { birth: Box::new(birth), customer: Some(nick), text: None }.normalized();
+    let by = init.creator.clone();
+    let id = key.create(&(&nick, &init.contact, &init.data));
+    let act = Act::Create { init: Box::new(init), customer: Some(nick), text: None }.normalized();
     let who = Principal::of(by);
     let receipt = begin_session(shared, &who, session, id, act).await?;
     let chat = Chat::begun(shared, session, receipt.party.unwrap_or(PartyId(1)));
@@ -133,7 +133,7 @@ fn check_person(service: &Service, form: &Form) -> Result<(), Problem> {
 }
 
 /// The customer's nickname and the session's initial data.
-fn birth(name: &str, service: &Service, config: u64, form: &Form) -> (String, SessionInit) {
+fn session_init(name: &str, service: &Service, config: u64, form: &Form) -> (String, SessionInit) {
     let names = [form.get("firstName"), form.get("lastName")];
     let full = names.into_iter().flatten().collect::<Vec<_>>().join(" ");
     let known = [("name", full.as_str()), ("email", form.get("emailAddress").unwrap_or_default())];
@@ -142,7 +142,7 @@ fn birth(name: &str, service: &Service, config: u64, form: &Form) -> (String, Se
     if let Some(subject) = form.get("subject") {
         data.entry("customer.subject".into()).or_insert_with(|| subject.to_owned());
     }
-    let birth = SessionInit {
+    let init = SessionInit {
         service: name.to_owned(),
         unit: service.unit.clone(),
         config,
@@ -155,7 +155,7 @@ fn birth(name: &str, service: &Service, config: u64, form: &Form) -> (String, Se
         has_excerpt: false,
     };
     let nick = form.get("nickname").unwrap_or(if full.is_empty() { "Customer" } else { &full });
-    (nick.to_owned(), birth)
+    (nick.to_owned(), init)
 }
 
 /// Resolves a GMS service name to a configured service.

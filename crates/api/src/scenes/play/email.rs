@@ -22,7 +22,7 @@ impl Sender {
     pub(super) fn at_begin(
         center: &Center,
         scene: &Scene,
-        birth: &SessionInit,
+        init: &SessionInit,
     ) -> Result<Option<Self>, String> {
         let Some(name) = scene.with("channel") else { return Ok(None) };
         if center.channels.get(name).is_none_or(|channel| channel.mailbox().is_none()) {
@@ -42,7 +42,7 @@ impl Sender {
             address,
             nick: Some(scene.with("customer").unwrap_or("Customer").to_owned()),
             facts: facts.iter().map(|(fact, value)| ((*fact).to_owned(), (*value).to_owned())).collect(),
-            birth: Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..birth.clone() })),
+            init: Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..init.clone() })),
             is_checked: true,
             data: BTreeMap::from_iter(subject),
             ..ChannelEvent::new(name, ChannelEventKind::Probe)
@@ -61,7 +61,7 @@ impl Play<'_> {
             reply_to: None,
             envelope: None,
         });
-        event.birth.take_if(|_| self.session.phase() != Phase::Unborn);
+        event.init.take_if(|_| self.session.phase() != Phase::NotCreated);
         Some(self.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event))))
     }
 

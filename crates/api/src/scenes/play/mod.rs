@@ -147,7 +147,7 @@ impl<'a> Play<'a> {
         let data = ["customer", "staff", "system"].into_iter().flat_map(|space| {
             under(space).into_iter().map(move |(key, value)| (format!("{space}.{key}"), value))
         });
-        let birth = SessionInit {
+        let init = SessionInit {
             service: service.to_owned(),
             unit: found.unit.clone(),
             config: center.version,
@@ -159,10 +159,10 @@ impl<'a> Play<'a> {
             channel: None,
             has_excerpt: false,
         };
-        play.sender = Sender::at_begin(center, scene, &birth)?;
+        play.sender = Sender::at_begin(center, scene, &init)?;
         if play.sender.is_none() {
             let customer = Some(scene.with("customer").unwrap_or("Customer").to_owned());
-            play.ask(Actor::System, Act::Create { birth: Box::new(birth), customer, text: None })?;
+            play.ask(Actor::System, Act::Create { init: Box::new(init), customer, text: None })?;
         }
         Ok(play)
     }

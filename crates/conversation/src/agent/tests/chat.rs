@@ -101,7 +101,7 @@ impl Side for Chat {
         let now = Time(1_000_000);
         let presence = Presence::opened(now);
         let mut chat = Self { session, presence, center: center(), asked: 0, current: None };
-        let birth = SessionInit {
+        let init = SessionInit {
             service: "chat".into(),
             unit: "main".into(),
             config: 1,
@@ -113,7 +113,7 @@ impl Side for Chat {
             channel: None,
             has_excerpt: false,
         };
-        let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
+        let create = Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text: None };
         chat.ask(Actor::Party(PartyId(1)), create, now);
         chat.presence.connected(PartyId(1), now);
         let seeks = chat.session.effects().iter().any(|effect| matches!(effect.what, Effect::Seek(_)));

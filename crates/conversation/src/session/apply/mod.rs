@@ -34,7 +34,7 @@ impl Session {
 
     fn apply_kind(&mut self, event: &Event) {
         match &event.what {
-            EventKind::Created(birth) => self.apply_created(event, birth),
+            EventKind::Created(init) => self.apply_created(event, init),
             EventKind::Joined(party) => self.apply_joined(event, party),
             EventKind::Left { party, reason, then } => self.apply_left(event, *party, *reason, *then),
             EventKind::Away { party, .. } => self.update_party(*party, |here| here.away = Some(event.at)),
@@ -103,11 +103,11 @@ impl Session {
         }
     }
 
-    fn apply_created(&mut self, event: &Event, birth: &SessionInit) {
-        let mut birth = birth.clone();
-        self.data = std::mem::take(&mut birth.data);
-        self.birth = Some(Box::new(birth));
-        self.born_at = event.at;
+    fn apply_created(&mut self, event: &Event, init: &SessionInit) {
+        let mut init = init.clone();
+        self.data = std::mem::take(&mut init.data);
+        self.init = Some(Box::new(init));
+        self.created_at = event.at;
         self.last_talk = event.at;
         self.phase = Phase::Online;
     }

@@ -124,17 +124,17 @@ impl Session {
             builder.finish()
         } else if let Some(decided) = self.decide_in_any_phase(request, rules, now) {
             self.limit_late_events(&request.act, decided?)?
-        } else if let Act::Create { birth, customer, text } = &request.act {
+        } else if let Act::Create { init, customer, text } = &request.act {
             let mut builder = DecisionBuilder::new(self, rules, now);
-            let is_signed = birth.identity.is_some() && request.id.0.starts_with(signed::ID_PREFIX);
+            let is_signed = init.identity.is_some() && request.id.0.starts_with(signed::ID_PREFIX);
             let may_link = request.id.0 == email::CONTINUE_ID || !matches!(request.by, Actor::Party(_));
             let is_denied = |key: &String| {
                 !is_signed && signed::is_key(key) || !may_link && email::is_continuation_key(key)
             };
-            if birth.data.keys().any(is_denied) {
+            if init.data.keys().any(is_denied) {
                 return Err(Refusal::WrongNamespace);
             }
-            builder.create(&request.by, birth, customer.as_deref(), text.as_deref())?;
+            builder.create(&request.by, init, customer.as_deref(), text.as_deref())?;
             builder.finish()
         } else {
             let caller = self.caller(&request.by, rules)?;
@@ -343,7 +343,7 @@ impl Session {
     }
 
     fn caller<'a>(&'a self, by: &'a Actor, rules: &DecisionContext<'_>) -> Result<Caller<'a>, Refusal> {
-        if self.phase == Phase::Unborn {
+        if self.phase == Phase::NotCreated {
             return Err(Refusal::NoSession);
         }
         match by {
@@ -371,7 +371,7 @@ impl Session {
         match self.phase {
             Phase::Stopped => Refusal::Stopped,
             Phase::Offline if party.0 < self.next_party => Refusal::Closed,
-            Phase::Unborn | Phase::Online | Phase::Offline => Refusal::NotInSession,
+            Phase::NotCreated | Phase::Online | Phase::Offline => Refusal::NotInSession,
         }
     }
 
@@ -390,7 +390,7 @@ impl Session {
                 AfterClose::DuringFollowUp if self.follows_up(rules) => Ok(()),
                 AfterClose::DuringFollowUp | AfterClose::Rejected => Err(self.refusal_after_close(act)),
             },
-            Phase::Unborn | Phase::Online => Ok(()),
+            Phase::NotCreated | Phase::Online => Ok(()),
         }
     }
 }

@@ -66,7 +66,7 @@ impl Session {
             return Some(Next::Action(next));
         }
         let rule = match self.phase {
-            Phase::Unborn | Phase::Stopped => return None,
+            Phase::NotCreated | Phase::Stopped => return None,
             Phase::Online => self
                 .turn_away_blocked()
                 .or_else(|| self.keep_alive(rules))

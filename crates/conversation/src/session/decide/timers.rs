@@ -122,7 +122,7 @@ impl Session {
             each(at, Due::Action);
         }
         match self.phase {
-            Phase::Unborn | Phase::Stopped => {}
+            Phase::NotCreated | Phase::Stopped => {}
             Phase::Online => {
                 self.present.iter().for_each(|here| self.presence_deadline(here, presence, rules, &mut each));
                 if let Some((at, next)) = self.inbox_deadline(rules) {
@@ -224,7 +224,7 @@ impl Session {
             each(at, Due::Reply);
         }
         if self.awaits_customer() {
-            each(self.born_at.plus(timers.longest_wait), Due::Invitation);
+            each(self.created_at.plus(timers.longest_wait), Due::Invitation);
         } else if self.line.waiting && !self.served_but(None) {
             // A queued customer is not idle. An open offer may expire first.
             let may_end = self.line.offer.is_none() && step.is_none();
@@ -287,7 +287,7 @@ impl Session {
 
     fn offline_deadlines(&self, rules: &DecisionContext<'_>, each: &mut impl FnMut(Time, Due)) {
         let timers = &rules.service.timers;
-        let closed = self.closed.map_or(self.born_at, |closed| closed.at);
+        let closed = self.closed.map_or(self.created_at, |closed| closed.at);
         let grace =
             if self.line.work.is_none() && !self.line.outbox.is_empty() { limits::STOP_GRACE } else { 0 };
         if self.line.work.is_some() {

@@ -18,21 +18,21 @@ impl Session {
     /// call this only to send the request.
     #[must_use]
     pub fn identify_request(&self, center: &Center) -> Identify {
-        let birth = self.birth.as_deref();
+        let init = self.init.as_deref();
         let mut attributes = self.identifying_attributes();
         if !matches!(self.customer_nick(), "" | DEFAULT_NICK) {
             attributes.entry(NAME_ATTRIBUTE.to_owned()).or_insert_with(|| self.customer_nick().to_owned());
         }
-        let identity = birth.and_then(|birth| birth.identity.as_deref());
+        let identity = init.and_then(|init| init.identity.as_deref());
         let policy = Policy::new(center, Some(self.service()));
         let mut conversation =
-            policy.conversation((self.id, self.unit(), self.born_at), &attributes, identity);
+            policy.conversation((self.id, self.unit(), self.created_at), &attributes, identity);
         signed::add(center, &policy, self.data(), &mut conversation.identifiers);
         if let Some(channel) = self.channel() {
             let addresses = std::iter::once(&channel.address).chain(&channel.aliases);
             policy.add_addresses(&mut conversation.identifiers, &channel.name, addresses);
         }
-        let author = self.birth.as_ref().and_then(|birth| match &birth.creator {
+        let author = self.init.as_ref().and_then(|init| match &init.creator {
             Actor::Staff(agent) => Some(format!("agent:{}", agent.0)),
             Actor::Integration(key) => Some(format!("key:{key}")),
             Actor::System => self.data().get(STARTED_BY).map(|agent| format!("agent:{agent}")),
@@ -41,7 +41,7 @@ impl Session {
         Identify {
             author,
             conversation,
-            inherits: birth.and_then(|birth| birth.reopened.as_ref()).map(|reopened| reopened.reopens),
+            inherits: init.and_then(|init| init.reopened.as_ref()).map(|reopened| reopened.reopens),
             tags: self.contact.pending_tags.as_ref().map(|tags| ContactTags {
                 seq: tags.seq,
                 add: tags.add.clone(),
@@ -53,14 +53,14 @@ impl Session {
     /// The identifiers that its signed identity states, for the privacy search.
     #[must_use]
     pub fn claims(&self, center: &Center) -> Vec<Identifier> {
-        let is_signed = self.birth.as_ref().is_some_and(|birth| birth.identity.is_some());
+        let is_signed = self.init.as_ref().is_some_and(|init| init.identity.is_some());
         let policy = Policy::new(center, Some(self.service()));
         if is_signed { signed::claims(&policy, self.data()) } else { Vec::new() }
     }
 
     /// Whether the event has contact data that the agent who started the thread must not get.
     pub fn needs_initiator_check(&self, event: &Event) -> bool {
-        event.shows_contact_data() && self.birth.as_ref().is_some_and(|birth| birth.may_have_initiator())
+        event.shows_contact_data() && self.init.as_ref().is_some_and(|init| init.may_have_initiator())
     }
 
     /// The name or identifier that one of an event's `text_fields` supplies to a profile, if any.
@@ -73,7 +73,7 @@ impl Session {
         };
         let attributes = [(attribute.to_owned(), text.to_owned())].into();
         let policy = Policy::new(center, Some(self.service()));
-        let supplied = policy.conversation((self.id, self.unit(), self.born_at), &attributes, None);
+        let supplied = policy.conversation((self.id, self.unit(), self.created_at), &attributes, None);
         (supplied.name.is_some() || !supplied.identifiers.is_empty()).then_some(supplied)
     }
 }

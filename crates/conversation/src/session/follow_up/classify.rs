@@ -79,8 +79,8 @@ impl Session {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events neither start nor end a wait")]
     pub(super) fn track_wait(&mut self, event: &Event) {
         match &event.what {
-            EventKind::Created(birth) => {
-                if let Some(since) = birth.reopened.as_ref().and_then(|reopened| reopened.waiting_since) {
+            EventKind::Created(init) => {
+                if let Some(since) = init.reopened.as_ref().and_then(|reopened| reopened.waiting_since) {
                     self.waits.push(TurnKind::Request, Seq(0), since);
                 }
             }
@@ -235,7 +235,7 @@ impl Session {
     /// from is listed until a person writes, and stays ahead by a millisecond.
     pub(super) fn listed_since(&self) -> Option<Time> {
         let since = self.waits.outlives_close.then(|| self.folded_wait())??.since;
-        let inherited = self.birth.as_ref()?.reopened.as_ref().and_then(|reopened| reopened.waiting_since);
+        let inherited = self.init.as_ref()?.reopened.as_ref().and_then(|reopened| reopened.waiting_since);
         Some(since.plus(u64::from(inherited == Some(since) && self.first_reply().is_none())))
     }
 
@@ -249,12 +249,12 @@ impl Session {
         let deadlines = &self.deadlines;
         let inbox = self.inbox.current.as_deref();
         let in_inbox = inbox.and_then(|inbox| inbox.wait).filter(|wait| wait.is_customers);
-        let otherwise = if self.follow_up.first_reply.is_some() { self.last_talk } else { self.born_at };
+        let otherwise = if self.follow_up.first_reply.is_some() { self.last_talk } else { self.created_at };
         let since = in_inbox.map(|wait| wait.since).or(deadlines.wait_from).unwrap_or(otherwise);
         let waits = &mut self.waits;
         (waits.is_tracked, waits.has_request) = (true, exchange.has_asked);
         waits.forgotten = if exchange.has_reply { self.seq } else { Seq(0) };
-        waits.counts_from = deadlines.wait_from.or(deadlines.replied.then_some(self.born_at));
+        waits.counts_from = deadlines.wait_from.or(deadlines.replied.then_some(self.created_at));
         waits.missed_from = deadlines.reported.then_some(since);
         waits.has_closed_waiting = self.follow_up.verdict == Some(ClosedAs::Unanswered);
         if self.phase != Phase::Online {

@@ -36,7 +36,7 @@ impl Session {
 
     pub(in crate::session) fn wait(&self, service: &Service, trust: Trust) -> Option<Wait> {
         let form =
-            self.is_form_open(service, trust).then_some(Wait { since: self.born_at, is_unanswered: true });
+            self.is_form_open(service, trust).then_some(Wait { since: self.created_at, is_unanswered: true });
         let wait = self.waits.wait(trust).into_iter().chain(form).reduce(Wait::with);
         wait.filter(|_| !self.follow_up.exchange.is_removed)
     }
@@ -60,7 +60,7 @@ impl Session {
         // Outside opening hours the widget's form makes the promise, before the conversation exists.
         let is_closed = || {
             let hours = rules.center.hours_of(service).filter(|_| self.first_reply().is_none());
-            !rules.open || hours.is_some_and(|hours| !hours.is_open(self.born_at))
+            !rules.open || hours.is_some_and(|hours| !hours.is_open(self.created_at))
         };
         if features.leave_message {
             // The wording of an external bot may have been misread as an answer.
@@ -120,7 +120,7 @@ impl Session {
         };
         let is_ignored =
             wants_contact && !self.waits.has_answer(Trust::All) && !self.follow_up.exchange.is_removed;
-        wait.map(|wait| wait.since).or(is_ignored.then(|| self.waits.written_at.unwrap_or(self.born_at)))
+        wait.map(|wait| wait.since).or(is_ignored.then(|| self.waits.written_at.unwrap_or(self.created_at)))
     }
 
     /// Whether the pre-chat form holds a question that nobody has answered.

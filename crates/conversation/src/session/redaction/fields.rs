@@ -69,9 +69,9 @@ impl EventKind {
             Self::Message { text, meta, .. } => with_cc(one(TEXT, text), meta.as_deref_mut()),
             Self::Note { text, envelope, .. } => with_envelope([one(TEXT, text)], envelope.as_deref_mut()),
             Self::MessageEdited(edit) => vec![one(TEXT, &mut edit.text)],
-            Self::Created(birth) => values("contact", &mut birth.contact)
+            Self::Created(init) => values("contact", &mut init.contact)
                 .into_iter()
-                .chain(values("data", &mut birth.data))
+                .chain(values("data", &mut init.data))
                 .collect(),
             Self::Data { set, .. } => values("data", set),
             Self::Joined(party) => vec![one("nick", &mut party.nick)],
@@ -148,8 +148,8 @@ impl Session {
 
     pub(super) fn text_fields_mut(&mut self) -> Fields<'_> {
         let mut fields = values("data", &mut self.data);
-        if let Some(birth) = &mut self.birth {
-            fields.extend(values("contact", &mut birth.contact));
+        if let Some(init) = &mut self.init {
+            fields.extend(values("contact", &mut init.contact));
         }
         if let Some(step) = self.flow.as_mut().and_then(|flow| flow.own.as_deref_mut()) {
             fields.extend(values("request", &mut step.request));

@@ -41,7 +41,7 @@ impl EventKind {
 
     fn own_texts_mut(&mut self, mut visit: impl FnMut(TextField, Text<'_>)) {
         match self {
-            Self::Created(birth) => birth.texts_mut(&mut visit),
+            Self::Created(init) => init.texts_mut(&mut visit),
             Self::Joined(party) => visit(TextField::Party, Text::Line(&mut party.nick)),
             Self::Message { text, rich, meta } => {
                 visit_message(text, meta.as_deref_mut(), &mut visit);

@@ -82,7 +82,7 @@ impl Act {
             Self::Notice { notice: Notice::Url(url), .. }
             | Self::GuardedNotice { notice: Notice::Url(url) } => Some((url, None, None)),
             Self::StartOnChannel(start) | Self::Correct(Correction::Reopen { start, .. }) => {
-                Some((&start.text, start.rich.as_deref(), start.birth.data.get(email::SUBJECT)))
+                Some((&start.text, start.rich.as_deref(), start.init.data.get(email::SUBJECT)))
             }
             _ => None,
         }

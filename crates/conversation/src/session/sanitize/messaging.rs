@@ -16,8 +16,8 @@ use crate::session::{Refusal, email};
 
 impl ChannelEvent {
     pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
-        if let Some(birth) = &mut self.birth {
-            birth.texts_mut(visit);
+        if let Some(init) = &mut self.init {
+            init.texts_mut(visit);
         }
         self.nick.iter_mut().for_each(|nick| visit(TextField::Party, Text::Line(nick)));
         visit(TextField::Userdata, Text::Userdata(&mut self.data));
@@ -65,8 +65,8 @@ impl Envelope {
 
 impl StartOnChannel {
     pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
-        let Self { birth, nick, text, rich, email, reservation: _, is_follow_up: _ } = self;
-        birth.texts_mut(visit);
+        let Self { init, nick, text, rich, email, reservation: _, is_follow_up: _ } = self;
+        init.texts_mut(visit);
         visit(TextField::Party, Text::Line(nick));
         super::message_texts_mut(text, rich, visit);
         email.iter_mut().for_each(|email| email.texts_mut(visit));
@@ -95,7 +95,7 @@ impl Sizes {
     }
 
     pub(super) fn channel_event(&self, event: &ChannelEvent) -> Result<(), Refusal> {
-        event.birth.iter().try_for_each(|birth| self.birth(birth))?;
+        event.init.iter().try_for_each(|init| self.session_init(init))?;
         event.nick.iter().try_for_each(|nick| self.name("nick", nick, limits::NICK_CHARS))?;
         self.at_most("id", event.provider_id.len(), CHANNEL_OPAQUE_BYTES)?;
         self.opaque("address", &event.address, &event.facts)?;
@@ -123,7 +123,7 @@ impl Sizes {
     }
 
     pub(super) fn start_on_channel(&self, start: &StartOnChannel) -> Result<(), Refusal> {
-        self.birth(&start.birth)?;
+        self.session_init(&start.init)?;
         self.name("nick", &start.nick, limits::NICK_CHARS)?;
         self.text("text", &start.text)?;
         start.rich.iter().try_for_each(|rich| self.rich(rich))

@@ -71,8 +71,8 @@ impl Act {
     /// compile until it is classified here.
     fn texts_mut(&mut self, mut visit: impl FnMut(TextField, Text<'_>)) {
         match self {
-            Self::Create { birth, customer, text } => {
-                birth.texts_mut(&mut visit);
+            Self::Create { init, customer, text } => {
+                init.texts_mut(&mut visit);
                 customer.iter_mut().for_each(|nick| visit(TextField::Party, Text::Line(nick)));
                 text.iter_mut().for_each(|text| visit(TextField::Message, Text::Lines(text)));
             }

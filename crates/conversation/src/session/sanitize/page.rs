@@ -10,8 +10,8 @@ const PAGE_CHARACTERS_MAX: usize = 512;
 impl Act {
     /// Trims the page that this act reports, if any. `is_tracked` gets the service that a creation names.
     pub fn trim_page(&mut self, is_tracked: impl FnOnce(Option<&str>) -> bool) {
-        let (data, service) = if let Self::Create { birth, .. } = self {
-            (&mut birth.data, Some(birth.service.as_str()))
+        let (data, service) = if let Self::Create { init, .. } = self {
+            (&mut init.data, Some(init.service.as_str()))
         } else if let Self::Data { set, .. } = self {
             (set, None)
         } else {

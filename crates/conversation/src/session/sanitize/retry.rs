@@ -41,8 +41,8 @@ fn agrees(act: &Act, stored: &EventKind) -> bool {
         Act::Data { set, .. } => {
             matches!(stored, EventKind::Data { set: stored, .. } if has_values(set, stored))
         }
-        Act::Create { birth, .. } => matches!(stored, EventKind::Created(stored)
-            if has_values(&birth.contact, &stored.contact) && has_values(&birth.data, &stored.data)),
+        Act::Create { init, .. } => matches!(stored, EventKind::Created(stored)
+            if has_values(&init.contact, &stored.contact) && has_values(&init.data, &stored.data)),
         Act::Consult(consult) => stored
             .text_fields()
             .iter()

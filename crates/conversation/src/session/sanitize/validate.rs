@@ -68,10 +68,10 @@ impl Sizes {
     fn act(&self, act: &Act) -> Result<(), Refusal> {
         act.email().iter().try_for_each(|(_, email)| self.email(email))?;
         match act {
-            Act::Create { birth, customer, text } => {
+            Act::Create { init, customer, text } => {
                 customer.iter().try_for_each(|nick| self.name("nick", nick, limits::NICK_CHARS))?;
                 text.iter().try_for_each(|text| self.text("text", text))?;
-                self.birth(birth)
+                self.session_init(init)
             }
             Act::Join { nick, .. } => self.name("nick", nick, limits::NICK_CHARS),
             Act::Upload { message, .. } => self.text("id", &message.0),
@@ -138,11 +138,11 @@ impl Sizes {
         }
     }
 
-    pub(super) fn birth(&self, birth: &SessionInit) -> Result<(), Refusal> {
-        self.at_most("contact", birth.contact.len(), limits::CONTACT_KEYS)?;
-        birth.contact.keys().try_for_each(|key| self.name("contact key", key, limits::DATA_KEY_BYTES))?;
-        self.at_most("contact", measure(birth.contact.iter()).1, limits::CONTACT_BYTES)?;
-        self.data(&birth.data)
+    pub(super) fn session_init(&self, init: &SessionInit) -> Result<(), Refusal> {
+        self.at_most("contact", init.contact.len(), limits::CONTACT_KEYS)?;
+        init.contact.keys().try_for_each(|key| self.name("contact key", key, limits::DATA_KEY_BYTES))?;
+        self.at_most("contact", measure(init.contact.iter()).1, limits::CONTACT_BYTES)?;
+        self.data(&init.data)
     }
 
     pub(super) fn notice(&self, notice: &Notice) -> Result<(), Refusal> {

@@ -65,7 +65,7 @@ impl Session {
     /// Runs before the event is applied, while a menu that it answers is still open.
     pub(in crate::session) fn apply_excerpt(&mut self, event: &Event) {
         let begins = match &event.what {
-            EventKind::Created(birth) => birth.has_excerpt,
+            EventKind::Created(init) => init.has_excerpt,
             other => matches!(other, EventKind::InboxChanged(_)),
         };
         let Some(mut state) = self.excerpt.take().or_else(|| begins.then(Box::default)) else { return };

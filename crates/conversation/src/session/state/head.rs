@@ -216,7 +216,7 @@ impl Session {
     /// The record's head.
     #[must_use]
     pub fn head(&self) -> Head {
-        let birth = self.birth.as_deref();
+        let init = self.init.as_deref();
         Head {
             id: self.id,
             seq: self.seq,
@@ -224,15 +224,15 @@ impl Session {
                 Phase::Stopped => RecordState::Closed,
                 Phase::Offline => RecordState::Offline,
                 Phase::Online if !self.tally.agents.is_empty() => RecordState::Open,
-                Phase::Online | Phase::Unborn => RecordState::New,
+                Phase::Online | Phase::NotCreated => RecordState::New,
             },
             service: self.service().to_owned(),
             unit: self.unit().to_owned(),
             config: self.config(),
-            contact: birth.map(|birth| birth.contact.clone()).unwrap_or_default(),
-            identity: birth.and_then(|birth| birth.identity.clone()),
+            contact: init.map(|init| init.contact.clone()).unwrap_or_default(),
+            identity: init.and_then(|init| init.identity.clone()),
             agents: self.tally.agents.clone(),
-            started: self.born_at,
+            started: self.created_at,
             ended: self.closed.map(|closed| closed.at),
             last_at: self.last_at,
             disposition: self.tally.disposition.clone(),
@@ -241,7 +241,7 @@ impl Session {
             last_agent: self.last_human_agent().cloned(),
             contact_id: self.contact.link.as_ref().map(|link| link.contact_id),
             contact_verified: self.has_verified_contact(),
-            thread: birth.and_then(|birth| birth.reopened.as_ref()).map(|reopened| reopened.thread),
+            thread: init.and_then(|init| init.reopened.as_ref()).map(|reopened| reopened.thread),
             parking: self.park.current.clone(),
             tags: self.tags.names.clone(),
             undelivered: self.messaging.delivery.undelivered.clone(),

@@ -30,7 +30,7 @@ use crate::session::waiting::Waits;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
 pub enum Phase {
     /// It has no event yet.
-    #[row(0)] Unborn,
+    #[row(0)] NotCreated,
     /// The chat is open.
     #[row(1)] Online,
     /// The chat has ended; wrap-up and post-processing continue.
@@ -53,9 +53,9 @@ pub struct Session {
     pub(crate) phase: Phase,
     /// The initial data, without the userdata, which is in `data`.
     #[store(5)]
-    pub(crate) birth: Option<Box<SessionInit>>,
+    pub(crate) init: Option<Box<SessionInit>>,
     #[store(6)]
-    pub(crate) born_at: Time,
+    pub(crate) created_at: Time,
     #[store(7)]
     pub(crate) next_party: u32,
     #[store(8)]
@@ -231,9 +231,9 @@ impl Session {
             id,
             seq: Seq(0),
             last_at: Time(0),
-            phase: Phase::Unborn,
-            birth: None,
-            born_at: Time(0),
+            phase: Phase::NotCreated,
+            init: None,
+            created_at: Time(0),
             next_party: 1,
             present: Vec::new(),
             past: VecDeque::new(),
@@ -316,26 +316,26 @@ impl Session {
     /// The configuration version that was active at creation; 0 before it.
     #[must_use]
     pub fn config(&self) -> u64 {
-        self.birth.as_ref().map_or(0, |birth| birth.config)
+        self.init.as_ref().map_or(0, |init| init.config)
     }
 
     /// The service; empty before creation.
     #[must_use]
     pub fn service(&self) -> &str {
-        self.birth.as_ref().map_or("", |birth| &birth.service)
+        self.init.as_ref().map_or("", |init| &init.service)
     }
 
     /// The closed conversation to which staff have replied with this one.
     #[must_use]
     pub fn replied_to(&self) -> Option<SessionId> {
-        let birth = self.birth.as_ref().filter(|birth| birth.creator == Actor::System)?;
-        birth.reopened.as_ref().map(|reopened| reopened.reopens)
+        let init = self.init.as_ref().filter(|init| init.creator == Actor::System)?;
+        init.reopened.as_ref().map(|reopened| reopened.reopens)
     }
 
     /// The unit; empty before creation.
     #[must_use]
     pub fn unit(&self) -> &str {
-        self.birth.as_ref().map_or("", |birth| &birth.unit)
+        self.init.as_ref().map_or("", |init| &init.unit)
     }
 
     /// The queue that it is waiting in.
@@ -352,8 +352,8 @@ impl Session {
 
     /// When it was created.
     #[must_use]
-    pub const fn born_at(&self) -> Time {
-        self.born_at
+    pub const fn created_at(&self) -> Time {
+        self.created_at
     }
 
     /// The queue that it is waiting in, and since when.

@@ -248,7 +248,7 @@ fn longest_wait_counts_from_the_last_time_without_an_agent() {
 #[test]
 fn an_invitation_expires() {
     check(
-        Start::Unborn,
+        Start::NotCreated,
         "0:00 crm creates
          40:00 clock",
         "0:00 crm created [Staff]
@@ -260,7 +260,7 @@ fn an_invitation_expires() {
 #[test]
 fn an_invitation_is_accepted() {
     check(
-        Start::Unborn,
+        Start::NotCreated,
         "0:00 crm creates
          20:00 crm invites
          20:01 eve reserved

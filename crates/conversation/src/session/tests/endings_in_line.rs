@@ -7,7 +7,7 @@ use super::{Play, Start, check};
 
 #[test]
 fn flow_closed_hours() {
-    let mut play = Play::at(Start::Unborn);
+    let mut play = Play::at(Start::NotCreated);
     play.open = false;
     play.script(
         "0:00 customer creates hi
@@ -96,7 +96,7 @@ fn another_queue() {
 
 #[test]
 fn flow_full_queue() {
-    let mut play = Play::at(Start::Unborn);
+    let mut play = Play::at(Start::NotCreated);
     play.waiting = 100;
     play.script("0:00 customer creates hi").assert(
         "0:00 1 created [Staff]
@@ -113,7 +113,7 @@ fn flow_full_queue() {
 
 #[test]
 fn flow_nobody_signed_in() {
-    let mut play = Play::at(Start::Unborn);
+    let mut play = Play::at(Start::NotCreated);
     play.staffed = false;
     play.script(
         "0:00 customer creates hi

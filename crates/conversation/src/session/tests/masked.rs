@@ -6,7 +6,7 @@ use holdfast_base::limits;
 use holdfast_base::masking::{DEFAULT, Masks, Pattern};
 use holdfast_base::types::{Audience, MessageId, PartyId, Role, Seq};
 
-use super::play::birth;
+use super::play::session_init;
 use super::{Play, Start};
 use crate::session::content::Rich;
 use crate::session::event::{Event, EventKind, Notice, SessionInit};
@@ -90,11 +90,11 @@ fn no_act_stores_or_previews_an_unmasked_number() {
 
 #[test]
 fn the_creation_of_a_conversation_is_masked() {
-    let mut play = play(Start::Unborn);
-    let birth = SessionInit { contact: data("a"), data: data("customer.a"), ..birth() };
+    let mut play = play(Start::NotCreated);
+    let init = SessionInit { contact: data("a"), data: data("customer.a"), ..session_init() };
     let customer = Some(sentence(CARD));
     let text = Some(format!("{CARD} or {IBAN}"));
-    play.ask(play.by("customer"), Act::Create { birth: Box::new(birth), customer, text });
+    play.ask(play.by("customer"), Act::Create { init: Box::new(init), customer, text });
     expect_clean(&play.events, &play.output);
     let masked = |is: fn(&EventKind) -> bool| {
         play.events.iter().find(|event| is(&event.what)).map(|event| event.masked)
@@ -127,11 +127,11 @@ fn sizes_are_checked_before_masking() {
     let values = || BTreeMap::from([("customer.a".to_owned(), long())]);
     let audience = Audience::All;
     let notice = |notice| Act::Notice { notice, audience };
-    let create = |birth, text| Act::Create { birth: Box::new(birth), customer: Some("Ann".into()), text };
+    let create = |init, text| Act::Create { init: Box::new(init), customer: Some("Ann".into()), text };
     for act in [
-        create(SessionInit { data: values(), ..birth() }, None),
-        create(SessionInit { contact: values(), ..birth() }, None),
-        create(birth(), Some(long())),
+        create(SessionInit { data: values(), ..session_init() }, None),
+        create(SessionInit { contact: values(), ..session_init() }, None),
+        create(session_init(), Some(long())),
         Act::Join { role: Role::Bot, nick: long(), agent: None, audience, holder: None },
         Act::say(long(), audience),
         Act::Send {
@@ -151,7 +151,8 @@ fn sizes_are_checked_before_masking() {
         Act::Conclude { disposition: None, note: Some(long()) },
         Act::Turn { party: PartyId(2), seq: Seq(1), acts: vec![BotAct::Say(long())], done: None },
     ] {
-        let mut play = play(if matches!(act, Act::Create { .. }) { Start::Unborn } else { Start::Served });
+        let mut play =
+            play(if matches!(act, Act::Create { .. }) { Start::NotCreated } else { Start::Served });
         play.masks = Masks::new(["shrink"], |_| Some(&shrink));
         let printed = format!("{act:?}");
         let ask = ActRequest { by: play.by("crm"), id: MessageId("big".into()), after: None, act };

@@ -203,14 +203,16 @@ proptest! {
         other.service.timers = timers;
         other.events = play.events[..cut].to_vec();
         run_unattended(&mut play);
-        prop_assert!(matches!(play.session.phase(), Phase::Stopped | Phase::Unborn), "{}", play.transcript());
+        let has_ended = matches!(play.session.phase(), Phase::Stopped | Phase::NotCreated);
+        prop_assert!(has_ended, "{}", play.transcript());
         // The torn session gets no input except its own timers.
         other.session = replay(&other.events);
         other.presence = Presence::opened(other.now);
         other.pass(other.now);
         check_invariants(&other);
         run_unattended(&mut other);
-        prop_assert!(matches!(other.session.phase(), Phase::Stopped | Phase::Unborn), "{}", other.transcript());
+        let has_ended = matches!(other.session.phase(), Phase::Stopped | Phase::NotCreated);
+        prop_assert!(has_ended, "{}", other.transcript());
     }
 
     /// Replaying part of the journal and then applying the remaining events gives the same state as replaying

@@ -3,7 +3,7 @@
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq};
 
-use super::play::birth;
+use super::play::session_init;
 use super::{Play, Start};
 use crate::session::event::{Actor, AfterLeave, Notice, Target};
 use crate::session::input::{Act, ActRequest, Input};
@@ -45,7 +45,7 @@ fn a_session_must_be_created_first_and_only_once() {
     let play = Play::new();
     assert_eq!(refused(&play, Actor::System, send("x")), Refusal::NoSession);
     let play = Play::at(Start::Waiting);
-    let act = Act::Create { birth: Box::new(birth()), customer: None, text: None };
+    let act = Act::Create { init: Box::new(session_init()), customer: None, text: None };
     assert_eq!(refused(&play, Actor::System, act), Refusal::AlreadyCreated);
 }
 
@@ -93,9 +93,9 @@ fn customers_cannot_perform_staff_acts() {
     assert_eq!(refused(&play, customer(), data("staff.a", "1")), Refusal::WrongNamespace);
     assert_eq!(refused(&play, customer(), data("system.a", "1")), Refusal::WrongNamespace);
     assert_eq!(refused(&play, customer(), data("a", "1")), Refusal::WrongNamespace);
-    let mut own = birth();
+    let mut own = session_init();
     own.data.insert("staff.vip".into(), "yes".into());
-    let act = Act::Create { birth: Box::new(own), customer: Some("Ann".into()), text: None };
+    let act = Act::Create { init: Box::new(own), customer: Some("Ann".into()), text: None };
     assert_eq!(refused(&Play::new(), Actor::Party(PartyId(1)), act), Refusal::WrongNamespace);
 }
 
@@ -210,15 +210,14 @@ fn the_number_of_parties_is_limited() {
 fn creation_data_has_limits() {
     let play = Play::new();
     let create = |change: fn(&mut crate::session::event::SessionInit), nick: &str| {
-        let mut birth = birth();
-        change(&mut birth);
-        Act::Create { birth: Box::new(birth), customer: Some(nick.into()), text: None }
+        let mut init = session_init();
+        change(&mut init);
+        Act::Create { init: Box::new(init), customer: Some(nick.into()), text: None }
     };
     let by = || Actor::Party(PartyId(1));
-    let many = create(|birth| birth.contact.extend((0..33).map(|n| (format!("k{n}"), String::new()))), "Ann");
+    let many = create(|init| init.contact.extend((0..33).map(|n| (format!("k{n}"), String::new()))), "Ann");
     assert_eq!(refused(&play, by(), many), too_large("contact", limits::CONTACT_KEYS));
-    let big =
-        create(|birth| drop(birth.contact.insert("k".into(), "x".repeat(limits::CONTACT_BYTES))), "Ann");
+    let big = create(|init| drop(init.contact.insert("k".into(), "x".repeat(limits::CONTACT_BYTES))), "Ann");
     assert_eq!(refused(&play, by(), big), too_large("contact", limits::CONTACT_BYTES));
     assert!(matches!(refused(&play, by(), create(|_| {}, "")), Refusal::Malformed { field: "nick", .. }));
 }

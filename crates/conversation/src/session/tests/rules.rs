@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{AgentId, Audience, MessageId, SessionId};
 use holdfast_config::center::{Source, parse};
 
-use super::play::{Play, birth};
+use super::play::{Play, session_init};
 use crate::session::Session;
 use crate::session::event::*;
 use crate::session::input::{Act, ActRequest, Input};
@@ -37,11 +37,11 @@ fn play_with(rules: &str) -> Play {
 fn message(play: &Play, text: &str) -> Act {
     let address = String::from("+4915112345678");
     let origin = ChannelOrigin { name: "sms".into(), address: address.clone(), ..ChannelOrigin::default() };
-    let first = SessionInit { channel: Some(Box::new(origin)), ..birth() };
-    let birth = (play.session.seq().0 == 0).then(|| Box::new(first));
+    let first = SessionInit { channel: Some(Box::new(origin)), ..session_init() };
+    let init = (play.session.seq().0 == 0).then(|| Box::new(first));
     let message = ChannelMessage { text: text.into(), files: Vec::new(), reply_to: None, envelope: None };
     let event = ChannelEvent::new("sms", ChannelEventKind::Message(message));
-    Act::ReceiveChannelEvent(Box::new(ChannelEvent { address, birth, is_checked: true, ..event }))
+    Act::ReceiveChannelEvent(Box::new(ChannelEvent { address, init, is_checked: true, ..event }))
 }
 
 fn write(play: &mut Play, text: &str) {

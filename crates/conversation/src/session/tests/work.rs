@@ -209,7 +209,7 @@ fn a_supervisor_who_stays_keeps_the_chat_open() {
 #[test]
 fn an_agent_creates_and_serves_without_an_offer() {
     check(
-        Start::Unborn,
+        Start::NotCreated,
         "0:00 eve creates your order
          0:10 crm invites
          0:20 customer says thanks

@@ -83,12 +83,12 @@ impl<T: Copy> WaitHistory<T> {
         let has_form = !session.is_reopened_by_staff()
             && service.is_some_and(|service| session.has_form_question(service, |_| true));
         let turns = session.waits.turns.iter().filter(|turn| turn.kind == TurnKind::Request);
-        let form = has_form.then_some(session.born_at);
+        let form = has_form.then_some(session.created_at);
         self.first_request =
             self.first_request.or_else(|| turns.clone().map(|turn| turn.at).chain(form).min());
         // A message may have arrived at its provider before the conversation began.
-        let own = turns.filter(|turn| turn.seq > Seq(0) || turn.at >= session.born_at);
-        self.own_request = own.map(|turn| turn.at.max(session.born_at)).chain(form).min();
+        let own = turns.filter(|turn| turn.seq > Seq(0) || turn.at >= session.created_at);
+        self.own_request = own.map(|turn| turn.at.max(session.created_at)).chain(form).min();
     }
 
     /// The first request that the customer made in this conversation.
@@ -108,7 +108,7 @@ impl<T: Copy> WaitHistory<T> {
     pub fn received_at(&self, session: &Session) -> Option<Time> {
         let resumed = session.resumed_wait();
         if session.data.contains_key(WAS_SPAM) {
-            resumed.or(Some(session.born_at))
+            resumed.or(Some(session.created_at))
         } else {
             self.own_request().filter(|_| resumed.is_none())
         }
@@ -158,13 +158,13 @@ impl<T: Copy> WaitHistory<T> {
 
 impl Session {
     fn is_reopened_by_staff(&self) -> bool {
-        let birth = self.birth.as_ref();
-        birth.is_some_and(|birth| birth.reopened.is_some() && !matches!(birth.creator, Actor::Party(_)))
+        let init = self.init.as_ref();
+        init.is_some_and(|init| init.reopened.is_some() && !matches!(init.creator, Actor::Party(_)))
     }
 
     /// The start of the wait that it has inherited, unless the customer started it.
     fn resumed_wait(&self) -> Option<Time> {
-        self.birth.as_ref()?.reopened.as_ref()?.waiting_since.filter(|_| self.is_reopened_by_staff())
+        self.init.as_ref()?.reopened.as_ref()?.waiting_since.filter(|_| self.is_reopened_by_staff())
     }
 
     fn resumed_wait_with(&self, key: &str) -> Option<Time> {

@@ -40,7 +40,7 @@ fn codes_keep_their_numbers() {
     assert_codes::<UnparkWhy>("Message=0 Due=1 Pull=2 Staff=3");
     assert_codes::<TagScope>("Conversation=0 Contact=1");
     assert_codes::<DeadlineKind>("FirstReply=0 NextReply=1 Idle=2");
-    assert_codes::<Phase>("Unborn=0 Online=1 Offline=2 Stopped=3");
+    assert_codes::<Phase>("NotCreated=0 Online=1 Offline=2 Stopped=3");
     assert_codes::<RecordState>("New=0 Open=1 Offline=2 Closed=3");
     assert_codes::<Kind>("QuickReplies=1 List=2 Cards=3 Form=4 Time=5 Link=6 Media=7");
     assert_codes::<FieldInput>("Text=1 Email=2 Phone=3 Number=4 Date=5 Choice=6");

@@ -31,7 +31,7 @@ fn extended() -> Vec<(&'static str, EventKind)> {
     let mime = "application/pdf".into();
     let of_file = Some(Box::new(MessageMeta { attachment: Some(Seq(6)), ..meta() }));
     vec![
-        ("created-on-channel", EventKind::Created(birth())),
+        ("created-on-channel", EventKind::Created(session_init())),
         ("channel-message", message(None, Some(meta()))),
         ("channel-template", message(template(), None)),
         ("channel-skipped", message(None, Some(skipped))),

@@ -43,7 +43,7 @@ fn samples() -> Vec<(&'static str, Event)> {
     let map = |key: &str, value: &str| [(key.to_owned(), value.to_owned())].into();
     let reservation = ReservationId(0xfeed_beef);
     let agent = AgentId("eve".into());
-    let birth = SessionInit {
+    let init = SessionInit {
         service: "chat".into(),
         unit: "main".into(),
         config: 7,
@@ -77,7 +77,7 @@ fn samples() -> Vec<(&'static str, Event)> {
         EventKind::Queued { queue: "support".into(), priority: -3, since: Time(42), requirements: None };
     let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeWhy::TooLong };
     let whats = vec![
-        ("created", EventKind::Created(birth)),
+        ("created", EventKind::Created(init)),
         ("joined", EventKind::Joined(party)),
         ("left", left),
         ("away", EventKind::Away { party: PartyId(1), seen_seq: None }),

@@ -66,7 +66,7 @@ fn audience() -> impl Strategy<Value = Audience> {
     ]
 }
 
-fn birth() -> impl Strategy<Value = SessionInit> {
+fn session_init() -> impl Strategy<Value = SessionInit> {
     let maps = (btree_map(text(), text(), 0..4), btree_map(text(), text(), 0..4));
     (text(), text(), any::<u64>(), option::of(text()), by(), maps).prop_map(
         |(service, unit, config, identity, creator, (contact, data))| SessionInit {
@@ -121,7 +121,7 @@ fn talk() -> impl Strategy<Value = EventKind> {
     let then = prop::sample::select(vec![AfterLeave::Keep, AfterLeave::CloseIfNoAgent, AfterLeave::Close]);
     let gone = prop::sample::select(vec![GoneWhy::Sender, GoneWhy::Staff, GoneWhy::Rule]);
     prop_oneof![
-        birth().prop_map(EventKind::Created),
+        session_init().prop_map(EventKind::Created),
         party().prop_map(EventKind::Joined),
         (party_id(), left, then).prop_map(|(party, reason, then)| EventKind::Left { party, reason, then }),
         party_id().prop_map(|party| EventKind::Away { party, seen_seq: None }),

@@ -6,7 +6,7 @@ use holdfast_core::session::input::{Act, ActRequest};
 use holdfast_core::shard::api::{Receipt, RequestError};
 use holdfast_core::types::{Audience, SessionId};
 
-use super::words::{ask, birth, customer, message};
+use super::words::{ask, create_act, customer, message};
 use super::{ClientEnv, follower};
 
 /// A customer's behavior.
@@ -39,7 +39,7 @@ pub async fn live(ground: ClientEnv, manner: Behavior) {
         let session = super::words::session(ground.seed, manner.number + visit * 100);
         let mut customer = Customer { ground: ground.person(), session, known: 0, said: Vec::new() };
         let service = if manner.slow { "slow" } else { "quick" };
-        if !customer.asks("create", birth(service)).await {
+        if !customer.asks("create", create_act(service)).await {
             return;
         }
         if !manner.slow {

@@ -6,7 +6,7 @@ use holdfast_core::shard::api::Principal;
 use holdfast_core::types::{AgentId, Audience, Seq, SessionId};
 
 use super::ClientEnv;
-use super::words::{self, SUPERVISOR, ask, birth, customer, message};
+use super::words::{self, SUPERVISOR, ask, create_act, customer, message};
 
 /// The number of shoppers.
 pub const SHOPPERS: u64 = 3;
@@ -62,7 +62,7 @@ async fn shop(ground: &ClientEnv, session: SessionId) -> Option<()> {
         let request = ask(&who, (&id, None), act);
         ground.retry_until_final(&who, session, &request).await?.ok()
     };
-    send(customer(), "create".into(), birth("shop")).await?;
+    send(customer(), "create".into(), create_act("shop")).await?;
     super::follower::begin(ground, words::auditor(), session);
     for order in 1..=ORDERS {
         let action = if ground.rng.happens(700) { "refund" } else { "credit" };

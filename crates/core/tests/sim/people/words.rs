@@ -144,8 +144,8 @@ pub fn auditor() -> Principal {
 }
 
 /// The act that creates a session with a customer.
-pub fn birth(service: &str) -> Act {
-    let birth = SessionInit {
+pub fn create_act(service: &str) -> Act {
+    let init = SessionInit {
         service: service.into(),
         unit: "demo".into(),
         config: 1,
@@ -157,7 +157,7 @@ pub fn birth(service: &str) -> Act {
         channel: None,
         has_excerpt: false,
     };
-    Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None }
+    Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text: None }
 }
 
 /// A message.

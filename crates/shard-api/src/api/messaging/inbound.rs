@@ -141,7 +141,7 @@ pub enum ThreadState {
 pub struct NextConversation {
     pub session: SessionId,
     /// With `channel` and `reopened` filled in, and the system as its creator.
-    pub birth: Box<SessionInit>,
+    pub init: Box<SessionInit>,
 }
 
 /// The inbound side of channels. Every method fails with `Refusal::NoChannel` for a name that is not

@@ -44,7 +44,7 @@ kinds!(kind, KINDS, Answer, {
 });
 
 fn page() -> impl Strategy<Value = EventPage> {
-    let phase = select(vec![Phase::Unborn, Phase::Online, Phase::Offline, Phase::Stopped]);
+    let phase = select(vec![Phase::NotCreated, Phase::Online, Phase::Offline, Phase::Stopped]);
     let voice =
         (any::<u32>(), text(), any::<bool>(), any::<bool>()).prop_map(|(party, nick, is_here, types)| {
             PartyInfo { party: PartyId(party), role: Role::Bot, nick, is_here, types }

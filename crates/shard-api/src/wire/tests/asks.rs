@@ -36,10 +36,10 @@ fn notice() -> impl Strategy<Value = Notice> {
 }
 
 fn talk() -> impl Strategy<Value = Act> {
-    let create = (birth().boxed(), option::of(text()), option::of(text()));
+    let create = (session_init().boxed(), option::of(text()), option::of(text()));
     let join = (role(), text(), option::of(agent()), audience(), option::of(id()));
     prop_oneof![
-        create.prop_map(|(birth, customer, text)| Act::Create { birth: birth.into(), customer, text }),
+        create.prop_map(|(init, customer, text)| Act::Create { init: init.into(), customer, text }),
         join.prop_map(|(role, nick, agent, audience, holder)| Act::Join {
             role,
             nick,
@@ -103,7 +103,7 @@ fn acts() -> Vec<(&'static str, Act)> {
     vec![
         (
             "create",
-            Act::Create { birth: a_birth().into(), customer: Some("Ann".into()), text: Some("hello".into()) },
+            Act::Create { init: an_init().into(), customer: Some("Ann".into()), text: Some("hello".into()) },
         ),
         (
             "join",
@@ -161,10 +161,10 @@ fn contact_center_acts() -> Vec<(&'static str, Act)> {
     let mode = ConsultMode::Conference;
     let reservation = Some(PullReservation { id: RESERVATION, deadline: Time(99) });
     let workbin = Some(WorkbinId::Group("returns".into()));
-    let birth = Box::new(SessionInit { reopened: Some(reopened()), ..a_birth() });
+    let init = Box::new(SessionInit { reopened: Some(reopened()), ..an_init() });
     let acts = vec![BotAct::Tags(tag_change())];
     vec![
-        ("create-reopened", Act::Create { birth, customer: None, text: None }),
+        ("create-reopened", Act::Create { init, customer: None, text: None }),
         ("identified", Act::Identified(identified())),
         ("consult", Act::Consult(Consult { target, mode, note: note(), checked: true })),
         ("end-consult", Act::EndConsult { consult: Seq(5) }),

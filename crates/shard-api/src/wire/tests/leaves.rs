@@ -85,7 +85,7 @@ pub(super) fn who() -> impl Strategy<Value = Principal> {
     })
 }
 
-pub(super) fn birth() -> impl Strategy<Value = SessionInit> {
+pub(super) fn session_init() -> impl Strategy<Value = SessionInit> {
     let maps = (btree_map(text(), text(), 0..4), btree_map(text(), text(), 0..4));
     (text(), text(), any::<u64>(), option::of(text()), by(), maps).prop_map(
         |(service, unit, config, identity, creator, (contact, data))| SessionInit {
@@ -140,7 +140,7 @@ pub(super) fn held() -> impl Strategy<Value = Held> {
 /// A few kinds of event; the tests of `store::codec` cover all of them.
 pub(super) fn event() -> impl Strategy<Value = Event> {
     let what = prop_oneof![
-        birth().prop_map(EventKind::Created).boxed(),
+        session_init().prop_map(EventKind::Created).boxed(),
         party().prop_map(EventKind::Joined).boxed(),
         text().prop_map(EventKind::message),
         agent().prop_map(|agent| EventKind::Transferred(Target::Agent(agent))),
@@ -187,7 +187,7 @@ pub(super) fn a_receipt() -> Receipt {
     Receipt { seq: Seq(9), at: Time(1_700_000_000_123), repeated: true, party: Some(PartyId(3)), masked: 0 }
 }
 
-pub(super) fn a_birth() -> SessionInit {
+pub(super) fn an_init() -> SessionInit {
     SessionInit {
         service: "chat".into(),
         unit: "main".into(),

@@ -17,7 +17,7 @@ use holdfast_store::store::rows::{Batch, Rows, Table};
 use super::{
     Arc, Embedded, Faulty, Node, Owner, SHARDS, UNIT, email, empty_store, eventually, is_of_directory, start,
 };
-use crate::tests::harness::{Clock, auditor, birth, center, customer, live, session};
+use crate::tests::harness::{Clock, auditor, center, create_act, customer, live, session};
 
 const RECORDS: u64 = 150;
 const PEOPLE: u64 = 3;
@@ -28,10 +28,10 @@ fn address(number: u64) -> String {
 }
 
 async fn create(owner: &Owner, number: u64) {
-    let mut act = birth();
-    if let Act::Create { birth, .. } = &mut act {
-        birth.contact = BTreeMap::from([("email".into(), address(number))]);
-        birth.config = owner.node.router.center().version;
+    let mut act = create_act();
+    if let Act::Create { init, .. } = &mut act {
+        init.contact = BTreeMap::from([("email".into(), address(number))]);
+        init.config = owner.node.router.center().version;
     }
     owner.node.ask(&customer(), session(number), ("create", None, act)).await.unwrap();
     let reader = owner.node.router.contacts();

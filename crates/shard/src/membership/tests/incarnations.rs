@@ -37,7 +37,7 @@ async fn create_everywhere(node: &Node, ownership_log: &LocalLog, name: &str) {
             by: harness::customer().by,
             id: holdfast_base::types::MessageId("create".into()),
             after: None,
-            act: harness::birth(),
+            act: harness::create_act(),
         };
         accepted(&node.router.ask(harness::customer(), id, asked).await);
     }

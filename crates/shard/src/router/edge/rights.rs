@@ -36,10 +36,10 @@ impl PeerRights {
         match request {
             Request::Change { who, ask, .. } => {
                 self.ask(who, ask)?;
-                let Act::Create { birth, .. } = &mut ask.act else { return Ok(()) };
-                let service = center.services.get(&birth.service);
-                let service = service.filter(|service| service.anonymous || birth.identity.is_some());
-                birth.unit.clone_from(&service.ok_or(Denied("service"))?.unit);
+                let Act::Create { init, .. } = &mut ask.act else { return Ok(()) };
+                let service = center.services.get(&init.service);
+                let service = service.filter(|service| service.anonymous || init.identity.is_some());
+                init.unit.clone_from(&service.ok_or(Denied("service"))?.unit);
                 Ok(())
             }
             Request::Page { who, .. } | Request::Summary { who, .. } => customer(who),
@@ -174,8 +174,8 @@ impl PeerRights {
             Act::Join { role: Role::Customer, agent: None, audience: Audience::All, .. } => {
                 if who.by == Actor::System && is_unprivileged(who) { Ok(()) } else { Err(Denied("who")) }
             }
-            Act::Create { birth, customer: Some(_), .. }
-                if birth.creator == ask.by && birth.reopened.is_none() && birth.channel.is_none() =>
+            Act::Create { init, customer: Some(_), .. }
+                if init.creator == ask.by && init.reopened.is_none() && init.channel.is_none() =>
             {
                 customer(who)
             }

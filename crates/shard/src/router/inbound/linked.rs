@@ -101,7 +101,7 @@ impl Inbox {
         meant_for: SessionId,
         mut message: Submission,
     ) -> Result<Acknowledged, RequestError> {
-        message.event.birth = None;
+        message.event.init = None;
         if ChannelAddress::is_same_sender(&parent.address, &message.event.address)
             && !message.event.is_automatic_reply()
         {

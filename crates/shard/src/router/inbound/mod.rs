@@ -143,8 +143,9 @@ for_node_routers!(impl ChannelInbox for Router {
             if inbox.probe(&mut cursor, true).await? {
                 return Ok(ThreadState::Open(cursor.at.session));
             }
-            let birth = inbox.birth(&cursor, &addresses[0], &addresses).await?.ok_or(RequestError::Unknown)?;
-            Ok(ThreadState::Next(NextConversation { session: cursor.at.session, birth }))
+            let init = inbox.session_init(&cursor, &addresses[0], &addresses).await?;
+            let init = init.ok_or(RequestError::Unknown)?;
+            Ok(ThreadState::Next(NextConversation { session: cursor.at.session, init }))
         })
     }
 
@@ -159,8 +160,8 @@ for_node_routers!(impl ChannelInbox for Router {
     }
 
     fn record_conversation(&self, created: &NextConversation) -> Wait<Result<(), RequestError>> {
-        let origin = created.birth.channel.as_deref().cloned().unwrap_or_default();
-        let thread = created.birth.reopened.as_ref().map_or(created.session, |reopened| reopened.thread);
+        let origin = created.init.channel.as_deref().cloned().unwrap_or_default();
+        let thread = created.init.reopened.as_ref().map_or(created.session, |reopened| reopened.thread);
         let latest = Latest { thread, session: created.session, position: origin.position };
         let (addresses, topic) = ([origin.address], origin.topic);
         with_inbox(self, &origin.name, |mut inbox| async move {

@@ -67,7 +67,7 @@ impl Inbox {
     }
 
     /// The initial data of the conversation at the cursor, if it may be created. Replies go to `address`.
-    pub(super) async fn birth(
+    pub(super) async fn session_init(
         &self,
         cursor: &Cursor,
         address: &str,
@@ -123,11 +123,11 @@ impl Inbox {
             if may_be_erased && self.was_erased(cursor.at.thread, &message.id).await? {
                 return Ok(Acknowledged::Dropped(DropReason::Erased));
             }
-            message.event.birth = self.birth(cursor, &message.event.address, addresses).await?;
-            if let Some((birth, agent)) = message.event.birth.as_deref_mut().zip(agent.clone()) {
-                match &mut birth.reopened {
+            message.event.init = self.session_init(cursor, &message.event.address, addresses).await?;
+            if let Some((init, agent)) = message.event.init.as_deref_mut().zip(agent.clone()) {
+                match &mut init.reopened {
                     Some(reopened) => reopened.last_agent = Some(AgentId(agent)),
-                    None => birth.data.extend([(PREVIOUS_AGENT.to_owned(), agent)]),
+                    None => init.data.extend([(PREVIOUS_AGENT.to_owned(), agent)]),
                 }
             }
             match self.submit(cursor.at.session, &message).await? {
@@ -260,7 +260,7 @@ impl Inbox {
         (lookup.event.sent_at, lookup.event.search_all) = (message.event.sent_at, message.event.search_all);
         let is_echo = matches!(message.event.kind, ChannelEventKind::Echo { .. });
         if is_echo {
-            lookup.event = ChannelEvent { birth: None, is_checked: false, ..message.event.clone() };
+            lookup.event = ChannelEvent { init: None, is_checked: false, ..message.event.clone() };
         }
         for _ in 0..STEPS_MAX {
             match self.submit(session, &lookup).await? {

@@ -27,7 +27,7 @@ use parking_lot::Mutex;
 
 use self::store::Store;
 use crate::tests::delivery::until;
-use crate::tests::harness::{Clock, Node, SHARDS, accepted, auditor, birth, center, customer, session};
+use crate::tests::harness::{Clock, Node, SHARDS, accepted, auditor, center, create_act, customer, session};
 use crate::{Shards, start};
 
 /// The text that must not survive.
@@ -101,10 +101,10 @@ impl Owner {
     /// Creates a conversation with these contact attributes, and waits for its head and its link.
     async fn visit(&self, number: u64, attributes: &[(&str, &str)]) -> (SessionId, ContactId) {
         let id = session(number);
-        let mut act = birth();
-        if let Act::Create { birth, .. } = &mut act {
+        let mut act = create_act();
+        if let Act::Create { init, .. } = &mut act {
             let attributes = attributes.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned()));
-            birth.contact = attributes.collect::<BTreeMap<_, _>>();
+            init.contact = attributes.collect::<BTreeMap<_, _>>();
         }
         accepted(&self.node.ask(&customer(), id, ("create", None, act)).await);
         let head = async || self.node.router.contacts().head(id).await.unwrap();

@@ -13,7 +13,7 @@ use holdfast_store::store::reading;
 use holdfast_store::store::rows::{Batch, Rows, Table};
 
 use super::{Arc, CANARY, Clock, Owner, Store, until};
-use crate::tests::harness::{accepted, auditor, birth, center, customer, live, session};
+use crate::tests::harness::{accepted, auditor, center, create_act, customer, live, session};
 
 /// 2026-02-04T02:45:00Z, the start of a quarter hour.
 const START: Time = Time(1_770_173_100_000);
@@ -33,10 +33,10 @@ impl Owner {
     async fn create_all(&self, numbers: std::ops::Range<u64>) {
         for number in numbers {
             set_time(&self.clock, START.plus(number * BUCKET / 2 + 1_000));
-            let mut act = birth();
-            if let Act::Create { birth, .. } = &mut act {
-                birth.contact = [(LANGUAGE.0.to_owned(), LANGUAGE.1.to_owned())].into();
-                birth.config = self.node.router.center().version;
+            let mut act = create_act();
+            if let Act::Create { init, .. } = &mut act {
+                init.contact = [(LANGUAGE.0.to_owned(), LANGUAGE.1.to_owned())].into();
+                init.config = self.node.router.center().version;
             }
             accepted(&self.node.ask(&customer(), session(number), ("create", None, act)).await);
             let reader = self.node.router.contacts();

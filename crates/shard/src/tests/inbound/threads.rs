@@ -17,7 +17,7 @@ use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Table};
 
-use super::super::harness::{Clock, accepted, auditor, birth, customer, live, session};
+use super::super::harness::{Clock, accepted, auditor, create_act, customer, live, session};
 use super::{Inbox, KIM, stored, text, until, with_inbox};
 
 const DAY: u64 = 86_400_000;
@@ -177,9 +177,9 @@ fn a_customer_keeps_thread_and_contact_under_other_addresses() {
 #[test]
 fn a_channel_number_meets_the_contact_with_that_phone_number() {
     with_inbox(async |inbox| {
-        let Act::Create { birth: mut init, customer: nick, text: none } = birth() else { unreachable!() };
+        let Act::Create { init: mut init, customer: nick, text: none } = create_act() else { unreachable!() };
         init.contact.insert("phone".into(), "+49 151 5550 1234".into());
-        let create = Act::Create { birth: init, customer: nick, text: none };
+        let create = Act::Create { init, customer: nick, text: none };
         accepted(&inbox.node.ask(&customer(), session(1), ("create", None, create)).await);
         let (web, _) = inbox.contact(session(1)).await;
         for (channel, is_same) in [("wa", true), ("sms", true), ("menu", false)] {
@@ -243,8 +243,8 @@ fn the_next_conversation_inherits_the_reply_window() {
         let Ok(ThreadState::Next(next)) = router.prepare_thread("wa", &formatted, None).await else {
             panic!("no conversation is open")
         };
-        let origin = next.birth.channel.unwrap();
-        assert_eq!((origin.position, next.birth.reopened.unwrap().reopens), (1, first));
+        let origin = next.init.channel.unwrap();
+        assert_eq!((origin.position, next.init.reopened.unwrap().reopens), (1, first));
         assert!(origin.history.last_inbound.is_some());
         assert_eq!(stored(inbox.send("wa", "m2", text("Hello")).await), next.session);
         assert_eq!(router.prepare_thread("fax", KIM, None).await, Err(Refusal::NoChannel.into()));

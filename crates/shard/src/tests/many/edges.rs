@@ -20,7 +20,7 @@ use holdfast_shard_api::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
 use holdfast_store::runtime::mpsc;
 use holdfast_store::store::journal::Epoch;
 
-use super::super::harness::{accepted, birth, customer, session, staff};
+use super::super::harness::{accepted, create_act, customer, session, staff};
 use super::fleet::{Edge, Fleet};
 use super::{fleet, node, play};
 use crate::router::{StreamFrame, StreamOpen};
@@ -81,7 +81,7 @@ fn an_edges_customer_is_unaffected_by_node_failures() {
         let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
         let edge = fleet.edge("dmz").await;
         let id = owned_by(&fleet, "c");
-        accepted(&ask(&edge, customer(), id, ("create", birth())).await);
+        accepted(&ask(&edge, customer(), id, ("create", create_act())).await);
         let (shown, mut seen) = mpsc::channel(64);
         let talk = async {
             // Kill the session's owner, and later a second node. Every node streams the cluster's state to
@@ -118,7 +118,7 @@ fn a_pending_request_completes_after_its_frozen_owner_is_evicted() {
         let (fleet, _store, members) = fleet(&["a", "b", "c"]).await;
         let edge = fleet.edge("dmz").await;
         let id = owned_by(&fleet, "c");
-        accepted(&ask(&edge, customer(), id, ("create", birth())).await);
+        accepted(&ask(&edge, customer(), id, ("create", create_act())).await);
         let (shown, mut seen) = mpsc::channel(64);
         let talk = async {
             accepted(&ask(&edge, customer(), id, ("m0", text_message("m0"))).await);
@@ -146,7 +146,7 @@ fn an_edge_is_isolated_while_it_reaches_no_node() {
         let edge = fleet.edge("dmz").await;
         let mut isolated = edge.edge_view.isolated();
         members[0].cut(true);
-        accepted(&ask(&edge, customer(), owned_by(&fleet, "b"), ("create", birth())).await);
+        accepted(&ask(&edge, customer(), owned_by(&fleet, "b"), ("create", create_act())).await);
         assert!(!*isolated.borrow(), "the edge must still reach one node");
         edge.cut(true);
         tokio::time::timeout(WITHIN, isolated.wait_for(|isolated| *isolated))
@@ -217,7 +217,7 @@ fn an_edge_registers_devices_for_push_without_receiving_the_push_secrets() {
 
         let id = session(1);
         let device = Some("phone".to_owned());
-        let created = accepted(&ask(&edge, customer(), id, ("create", birth())).await);
+        let created = accepted(&ask(&edge, customer(), id, ("create", create_act())).await);
         let target =
             DeliveryTarget { device: device.clone(), ..DeliveryTarget::new(TargetKind::Push, "web", "a") };
         let add = Act::AddDeliveryTarget(Box::new(target));
@@ -288,7 +288,7 @@ fn an_edge_can_act_only_as_a_customer() {
         let (fleet, store, members) = fleet(&["a"]).await;
         let edge = fleet.edge("dmz").await;
         let id = session(1);
-        accepted(&ask(&edge, customer(), id, ("create", birth())).await);
+        accepted(&ask(&edge, customer(), id, ("create", create_act())).await);
         accepted(&node(&members[0], &store).join("ann", id, "join").await);
         let supervisor = Principal { roles: vec![StaffRole::Supervisor], ..customer() };
         let of_unit = Principal { units: vec!["demo".into()], ..customer() };
@@ -354,7 +354,7 @@ fn an_edge_cannot_use_an_agents_party_id() {
         let (fleet, store, members) = fleet(&["a"]).await;
         let edge = fleet.edge("dmz").await;
         let id = session(1);
-        accepted(&ask(&edge, customer(), id, ("create", birth())).await);
+        accepted(&ask(&edge, customer(), id, ("create", create_act())).await);
         let here = node(&members[0], &store);
         let joined = here.join("ann", id, "join").await.expect("ann must be able to join");
         let party = joined.party.expect("ann must have a party");
@@ -384,13 +384,13 @@ fn an_edge_cannot_choose_the_unit_or_read_contact_data() {
     play(async {
         let (fleet, store, members) = fleet(&["a"]).await;
         let edge = fleet.edge("dmz").await;
-        let Act::Create { mut birth, customer: nick, text } = birth() else {
+        let Act::Create { mut init, customer: nick, text } = create_act() else {
             unreachable!("expected Act::Create")
         };
-        birth.unit = "another".into();
-        birth.contact.insert("phone".into(), "1".into());
-        birth.identity = Some("cleo".into());
-        let act = Act::Create { birth: birth.clone(), customer: nick.clone(), text: text.clone() };
+        init.unit = "another".into();
+        init.contact.insert("phone".into(), "1".into());
+        init.identity = Some("cleo".into());
+        let act = Act::Create { init: init.clone(), customer: nick.clone(), text: text.clone() };
         accepted(&ask(&edge, customer(), session(1), ("create", act)).await);
         let summary = members[0]
             .router
@@ -403,15 +403,15 @@ fn an_edge_cannot_choose_the_unit_or_read_contact_data() {
         let shown = shown.head;
         assert_eq!((shown.service.as_str(), shown.state), ("support", summary.head.state));
         assert!(shown.contact.is_empty() && shown.identity.is_none() && shown.unit.is_empty(), "{shown:?}");
-        birth.service = "nowhere".into();
-        let act = Act::Create { birth: birth.clone(), customer: nick.clone(), text: text.clone() };
+        init.service = "nowhere".into();
+        let act = Act::Create { init: init.clone(), customer: nick.clone(), text: text.clone() };
         assert_eq!(
             ask(&edge, customer(), session(2), ("create", act)).await,
             Err(Refusal::NotAllowed.into())
         );
-        birth.service = "support".into();
-        birth.creator = Actor::Staff(ann());
-        let act = Act::Create { birth, customer: nick, text };
+        init.service = "support".into();
+        init.creator = Actor::Staff(ann());
+        let act = Act::Create { init, customer: nick, text };
         assert_eq!(
             ask(&edge, customer(), session(3), ("create", act)).await,
             Err(Refusal::NotAllowed.into())
@@ -426,7 +426,7 @@ fn requests_on_an_edges_stream_are_checked_too() {
         let (fleet, _store, _ships) = fleet(&["a"]).await;
         let edge = fleet.edge("dmz").await;
         let id = session(1);
-        accepted(&ask(&edge, customer(), id, ("create", birth())).await);
+        accepted(&ask(&edge, customer(), id, ("create", create_act())).await);
         let open = Open::Session { who: customer(), session: id }.encode();
         let mut stream = edge
             .network
@@ -464,7 +464,7 @@ fn reopening_concurrently_through_an_edge_and_two_nodes_creates_one_session() {
         let edge = fleet.edge("dmz").await;
         let first = owned_by(&fleet, "b");
         assert!(edge.router.center().services["support"].asynchronous.reopens());
-        accepted(&ask(&edge, customer(), first, ("create", birth())).await);
+        accepted(&ask(&edge, customer(), first, ("create", create_act())).await);
         let reopen = || Request::Reopen { session: first, party: PartyId(1) };
         assert_eq!(edge.router.send(reopen()).await, Err(Refusal::SessionOpen.into()));
         let mut last = first;
@@ -488,7 +488,7 @@ fn reopening_concurrently_through_an_edge_and_two_nodes_creates_one_session() {
         let created =
             members[0].router.page(super::harness::auditor(), last, Seq(0), 1).await.unwrap().events;
         let EventKind::Created(init) = created[0].what.clone() else { panic!("{created:?}") };
-        let create = Act::Create { birth: Box::new(init), customer: Some("Cleo".into()), text: None };
+        let create = Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text: None };
         let denied = ask(&edge, customer(), session(77_777), ("create", create)).await;
         assert_eq!(denied, Err(Refusal::NotAllowed.into()));
     });

@@ -137,7 +137,7 @@ async fn kill_owners(fleet: &Fleet, members: &Mutex<Vec<Member>>, kills: usize) 
 }
 
 async fn talk(node: &Node, id: SessionId, fails: bool) {
-    let birth = holdfast_conversation::session::event::SessionInit {
+    let init = holdfast_conversation::session::event::SessionInit {
         service: "shop".into(),
         unit: "demo".into(),
         config: 1,
@@ -149,7 +149,7 @@ async fn talk(node: &Node, id: SessionId, fails: bool) {
         channel: None,
         has_excerpt: false,
     };
-    let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
+    let create = Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text: None };
     ask_until_accepted(node, id, "create", create).await;
     // The bot joins after the `crm` webhook has responded to the flow's request.
     while !node.all(id).await.is_ok_and(|events| events.iter().any(|event| is_bot(event))) {

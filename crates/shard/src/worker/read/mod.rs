@@ -410,7 +410,7 @@ fn shown_phase(journal: &OpenJournal) -> Phase {
     if hides(|kind| matches!(kind, EventKind::Stopped { .. })) {
         return Phase::Offline;
     }
-    journal.session().map_or(Phase::Unborn, Session::phase)
+    journal.session().map_or(Phase::NotCreated, Session::phase)
 }
 
 /// The events that the reader may see. The next page starts after the last event examined, visible or not.

@@ -172,7 +172,7 @@ fn resolve(
     ids: &ChannelIds,
 ) -> Result<(), RequestError> {
     let session = journal.session().ok_or(RequestError::Closing)?;
-    if session.phase() == Phase::Unborn && event.birth.is_none() {
+    if session.phase() == Phase::NotCreated && event.init.is_none() {
         return Err(Refusal::NoSession.into());
     }
     let must_wait = event.may_wait && journal.is_sending();

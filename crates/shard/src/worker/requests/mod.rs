@@ -178,7 +178,7 @@ impl Worker {
     /// Rejects a caller from another unit.
     fn admit(journal: &OpenJournal, who: &Principal, request: &ActRequest) -> Result<(), RequestError> {
         let Some(session) = journal.session() else { return Err(RequestError::Closing) };
-        if session.phase() != Phase::Unborn
+        if session.phase() != Phase::NotCreated
             && !super::read::in_units(session, who)
             && !session.is_email_rating(request)
         {
@@ -250,8 +250,8 @@ impl Worker {
         if let Err(error) = self.check_timing(journal, &request.act) {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error)));
         }
-        if let Some(birth) = request.act.birth_mut() {
-            birth.config = self.shared.centers.current().version;
+        if let Some(init) = request.act.session_init_mut() {
+            init.config = self.shared.centers.current().version;
         }
         if let Act::Pull(Pull { reservation: Some(reservation), .. }) = &mut request.act {
             reservation.deadline = reservation.deadline.moved(journal.clock_offset - self.clock_offset);
@@ -321,12 +321,12 @@ impl Worker {
         let Machine::Session(session, presence) = &mut journal.machine else {
             return Err(RequestError::Closing);
         };
-        let birth = match input {
-            Input::Request(request) => request.act.birth(),
+        let init = match input {
+            Input::Request(request) => request.act.session_init(),
             Input::Agent(_) | Input::Clock => None,
         };
-        let begins = session.phase() == Phase::Unborn;
-        let service = birth.filter(|_| begins).map_or(session.service(), |birth| &birth.service).to_owned();
+        let begins = session.phase() == Phase::NotCreated;
+        let service = init.filter(|_| begins).map_or(session.service(), |init| &init.service).to_owned();
         let Some(place) = self.shared.centers.place(&service, begins, self.wall_clock()) else {
             return Err(Refusal::Malformed { field: "service", wants: "names an unknown service" }.into());
         };

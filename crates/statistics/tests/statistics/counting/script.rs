@@ -209,7 +209,7 @@ impl<'a> Chat<'a> {
         let (party, seq) = self.bot_turn;
         match verb {
             "starts" => {
-                Act::Create { birth: self.init.clone().into(), customer: Some("Cleo".into()), text: given }
+                Act::Create { init: self.init.clone().into(), customer: Some("Cleo".into()), text: given }
             }
             "texts" | "reaches" | "reopens" => self.channel_act(verb, text),
             "says" => Act::say(given.unwrap_or("Hello".into()), Audience::All),
@@ -258,10 +258,10 @@ impl<'a> Chat<'a> {
         let name = "partner".to_owned();
         let address = "4711".to_owned();
         let origin = ChannelOrigin { name, address: address.clone(), ..ChannelOrigin::default() };
-        let birth = Box::new(SessionInit { channel: Some(origin.into()), ..self.init.clone() });
+        let init = Box::new(SessionInit { channel: Some(origin.into()), ..self.init.clone() });
         if verb != "texts" {
             let start = StartOnChannel {
-                birth,
+                init,
                 nick: "Cleo".into(),
                 text,
                 rich: None,
@@ -276,9 +276,9 @@ impl<'a> Chat<'a> {
         }
         let kind = ChannelEventKind::Message(ChannelMessage { text, ..ChannelMessage::default() });
         let provider_id = format!("p{}", self.requests);
-        let birth = Some(birth);
+        let init = Some(init);
         let checked = ChannelEvent { is_checked: true, ..ChannelEvent::new("partner", kind) };
-        let event = ChannelEvent { address, provider_id, birth, ..checked };
+        let event = ChannelEvent { address, provider_id, init, ..checked };
         Act::ReceiveChannelEvent(event.into())
     }
 

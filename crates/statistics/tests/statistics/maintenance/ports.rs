@@ -82,7 +82,7 @@ async fn sign_in(router: &dyn StaffRouter) -> Seq {
 /// Creates a conversation in which the customer has written, and returns the seq of that message.
 async fn create(router: &dyn StaffRouter) -> Seq {
     let customer = Actor::Party(PartyId(1));
-    let birth = SessionInit {
+    let init = SessionInit {
         service: "support".into(),
         unit: "demo".into(),
         config: 1,
@@ -94,7 +94,7 @@ async fn create(router: &dyn StaffRouter) -> Seq {
         channel: None,
         has_excerpt: false,
     };
-    let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
+    let create = Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text: None };
     act(router, customer.clone(), "create", create).await;
     act(router, customer, "m1", Act::say("hello", Audience::All)).await
 }

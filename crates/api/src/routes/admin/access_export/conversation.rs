@@ -137,7 +137,7 @@ impl Transcript {
     /// Its folder in the archive.
     pub(super) fn folder(&self) -> String {
         let root = if self.is_internal { "internal/" } else { "" };
-        let started = Moment(self.session.born_at());
+        let started = Moment(self.session.created_at());
         format!("{root}conversations/{:.10}_{}", started.to_string(), self.session.id())
     }
 

@@ -156,7 +156,7 @@ impl Export {
         }
         let folder = visible.folder();
         let session = &visible.session;
-        let title = format!("{}, {}", html::time(session.born_at()), session.service());
+        let title = format!("{}, {}", html::time(session.created_at()), session.service());
         index.page += &html::link(&format!("{folder}/transcript.html"), &title);
         index.conversations.push(json!({"session": id.to_string(), "folder": folder}));
         self.write_transcript(archive, &scan, visible).await?;

@@ -219,7 +219,8 @@ async fn examine(
 ) -> Result<Option<Examined>, Problem> {
     let Subject::Journal(JournalId::Session(id)) = listed.subject else { return Ok(None) };
     // A creation that was never acknowledged may have left a list row with another time.
-    let Some(scan) = readable(source.scan(id).await)?.filter(|scan| scan.state.born_at() == listed.at) else {
+    let Some(scan) = readable(source.scan(id).await)?.filter(|scan| scan.state.created_at() == listed.at)
+    else {
         return Ok(None);
     };
     let mut replay = RuleReplay::new(id);

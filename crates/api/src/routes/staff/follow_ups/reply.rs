@@ -189,10 +189,10 @@ async fn continue_thread(
 ) -> Result<Response, Problem> {
     let mut request = request.clone();
     if let Some(agent) = listed.started_by(end).await? {
-        request.start.birth.data.insert(STARTED_BY.to_owned(), agent.0);
+        request.start.init.data.insert(STARTED_BY.to_owned(), agent.0);
     }
     if end.last.head.id == listed.summary().head.id {
-        request.start.birth.data.extend(listed.reopening_data().await?);
+        request.start.init.data.extend(listed.reopening_data().await?);
     }
     let started = start_next(center, caller, end, &request).await?;
     if let Started::New(session, _) = started {
@@ -228,7 +228,7 @@ async fn start_next(
     let head = &last.head;
     if let Some((name, state)) = head.channel.as_deref().zip(last.staffing.channel.as_deref()) {
         let channel = center.configured_channel(name).ok_or(Code::NoChannel)?;
-        let inbox = caller.inbox(&request.start.birth.unit)?;
+        let inbox = caller.inbox(&request.start.init.unit)?;
         let thread = EmailThread { topic: head.topic().map(str::to_owned), forward: None };
         return request.on_channel(inbox, (name, channel), &state.address, &thread).await;
     }
@@ -241,7 +241,7 @@ async fn start_next(
         return Ok(Started::Open(head.id));
     }
     let reopened = Reopened { last_agent: None, ..head.continuation() };
-    caller.inbox(&request.start.birth.unit)?;
+    caller.inbox(&request.start.init.unit)?;
     request.create(*next, Some(Box::new(reopened)), None).await
 }
 
@@ -266,7 +266,7 @@ fn first_message(
         };
         values.clone().into_iter().filter(|(key, _)| is_inherited(key)).collect()
     };
-    let birth = Box::new(SessionInit {
+    let init = Box::new(SessionInit {
         service: service.to_owned(),
         unit: center.services.get(service).ok_or(Code::NoService)?.unit.clone(),
         config: center.version,
@@ -281,8 +281,7 @@ fn first_message(
     });
     let nick = if customer.nick.trim().is_empty() { "Customer".to_owned() } else { customer.nick.clone() };
     let text = body.text.unwrap_or_default();
-    let start =
-        StartOnChannel { birth, nick, text, rich, reservation: None, is_follow_up: true, email: None };
+    let start = StartOnChannel { init, nick, text, rich, reservation: None, is_follow_up: true, email: None };
     Act::StartOnChannel(Box::new(start.clone())).normalized().check_size()?;
     Ok(start)
 }

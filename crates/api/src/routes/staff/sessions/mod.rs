@@ -97,7 +97,7 @@ async fn create(
         channel: None,
         has_excerpt: false,
     };
-    let act = Act::Create { birth: Box::new(init), customer: None, text: None }.normalized();
+    let act = Act::Create { init: Box::new(init), customer: None, text: None }.normalized();
     let receipt = begin(&shared, &caller.acting(Permission::Create)?, session, id, act).await?;
     let nick = body.invite.unwrap_or(true).then_some(nick);
     Ok(invited(&shared, session, nick, Some(&receipt)))

@@ -72,7 +72,7 @@ pub(super) async fn on_channel(
     };
     if let Some(mut outgoing) = outgoing {
         // The decision stores the Cc addresses without the Bcc.
-        request.start.birth.data.remove(REPLY_CC);
+        request.start.init.data.remove(REPLY_CC);
         outgoing.files.copied.extend(thread.forward.iter().flat_map(Forwarded::files));
         request.send_as(outgoing);
     }
@@ -142,7 +142,7 @@ fn parse(
     if rich.is_none() && body.text.is_none() {
         return Err(Problem::malformed("text", "A conversation on a channel needs `text` or `template`."));
     }
-    let birth = Box::new(SessionInit {
+    let init = Box::new(SessionInit {
         service: channel.service.clone(),
         unit: unit.to_owned(),
         config: 0,
@@ -157,7 +157,7 @@ fn parse(
     let nick = body.nick.filter(|nick| !nick.trim().is_empty()).unwrap_or_else(|| "Customer".to_owned());
     let text = body.text.unwrap_or_default();
     let start =
-        StartOnChannel { birth, nick, text, rich, reservation: None, is_follow_up: false, email: None };
+        StartOnChannel { init, nick, text, rich, reservation: None, is_follow_up: false, email: None };
     Act::StartOnChannel(Box::new(start.clone())).normalized().check_size()?;
     Ok(start)
 }
@@ -236,7 +236,7 @@ impl Request<'_> {
             }
             ThreadState::Next(next) => next,
         };
-        let previous = next.birth.reopened.as_ref().map(|reopened| reopened.reopens);
+        let previous = next.init.reopened.as_ref().map(|reopened| reopened.reopens);
         if let Some(previous) = previous.filter(|_| self.may_be_retry)
             && let Some(started) = self.find_in(previous).await?
         {
@@ -246,12 +246,12 @@ impl Request<'_> {
             return Err(Problem::malformed("to", "On this channel, the customer must write first."));
         }
         require_consent(inbox, name, address).await?;
-        if let (Some(forward), Some(origin)) = (&thread.forward, next.birth.channel.as_mut()) {
+        if let (Some(forward), Some(origin)) = (&thread.forward, next.init.channel.as_mut()) {
             origin.forwarded_from = Some(forward.source());
             forward.link(next.session).await?;
         }
         let started =
-            self.create(next.session, next.birth.reopened.clone(), next.birth.channel.clone()).await?;
+            self.create(next.session, next.init.reopened.clone(), next.init.channel.clone()).await?;
         if matches!(started, Started::New(..)) {
             // The row is only a shortcut: without it, the conversation is found from its predecessor.
             let _ = inbox.record_conversation(&next).await;
@@ -276,13 +276,13 @@ impl Request<'_> {
         channel: Option<Box<ChannelOrigin>>,
     ) -> Result<Started, Problem> {
         let mut start = self.start.clone();
-        (start.birth.reopened, start.birth.channel) = (reopened, channel);
-        if let Some(reopened) = &mut start.birth.reopened {
+        (start.init.reopened, start.init.channel) = (reopened, channel);
+        if let Some(reopened) = &mut start.init.reopened {
             reopened.waiting_since = reopened.waiting_since.into_iter().chain(self.waiting_since).min();
         }
         let mut attached = None;
         if let (Some(files), Some(email)) = (&self.files, &mut start.email) {
-            let stored = Box::pin(files.store(&self.who, session, &start.birth.service)).await?;
+            let stored = Box::pin(files.store(&self.who, session, &start.init.service)).await?;
             email.files.clone_from(&stored.notices);
             attached = Some(stored);
         }

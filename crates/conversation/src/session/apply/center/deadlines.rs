@@ -14,7 +14,7 @@ impl Session {
         if self.is_persons_reply(event) && (self.waits.is_tracked || matches!(event.by, Actor::Party(_))) {
             self.deadlines.end_wait();
             self.deadlines.replied = true;
-            self.waits.counts_from.get_or_insert(self.born_at);
+            self.waits.counts_from.get_or_insert(self.created_at);
         } else if has_reply != had_reply && self.waits.forgotten == Seq(0) && self.closed.is_none() {
             // The only reply was lost or resent.
             self.deadlines.replied = has_reply;

@@ -10,8 +10,8 @@ use crate::session::state::messaging::sending::Sender;
 
 impl Session {
     pub(super) fn apply_sending(&mut self, event: &Event) {
-        if let EventKind::Created(birth) = &event.what {
-            self.messaging.sending.history = birth.channel.as_ref().map(|channel| Box::new(channel.history));
+        if let EventKind::Created(init) = &event.what {
+            self.messaging.sending.history = init.channel.as_ref().map(|channel| Box::new(channel.history));
         } else if let EventKind::OptOutChanged(change) = &event.what {
             self.messaging.sending.opted_out = change.opted_out;
         } else if self.messaging.sending.history.is_some() {

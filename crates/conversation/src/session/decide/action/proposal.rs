@@ -29,19 +29,19 @@ fn invalid(problem: impl Into<String>) -> Refusal {
 impl Session {
     /// Whether the customer takes part. Staff can address anyone, so that proves nothing until they get a reply.
     fn has_customer_confirmed(&self, source: BindSource, center: &Center) -> bool {
-        let Some(birth) = self.birth.as_deref() else { return false };
-        let is_agents_choice = match birth.creator {
+        let Some(init) = self.init.as_deref() else { return false };
+        let is_agents_choice = match init.creator {
             Actor::Party(_) => return true,
             Actor::Staff(_) => true,
             Actor::System if self.data.contains_key(email::STARTED_BY) => true,
-            Actor::System if birth.reopened.is_some() => return true,
-            Actor::System | Actor::Integration(_) if birth.channel.is_none() => return true,
+            Actor::System if init.reopened.is_some() => return true,
+            Actor::System | Actor::Integration(_) if init.channel.is_none() => return true,
             Actor::System | Actor::Integration(_) => false,
         };
         let has_written = self.last_inbound_message().is_some_and(|(id, _)| id.is_some())
             && self.messaging.email.as_ref().is_none_or(|email| !email.is_unattended);
         has_written
-            && (!is_agents_choice || source != BindSource::ContactId || birth.can_reply_confirm(center))
+            && (!is_agents_choice || source != BindSource::ContactId || init.can_reply_confirm(center))
     }
 
     /// The value of a bound argument. Nothing that a customer, bot or agent has typed is a source.
@@ -57,7 +57,7 @@ impl Session {
             })
         };
         let value = match source {
-            BindSource::Identity => self.birth.as_ref()?.identity.clone(),
+            BindSource::Identity => self.init.as_ref()?.identity.clone(),
             BindSource::ContactId => self
                 .contact
                 .link

@@ -22,7 +22,7 @@ impl Session {
         if *by != Actor::System {
             return Err(Refusal::NotAllowed);
         }
-        if self.phase == Phase::Unborn {
+        if self.phase == Phase::NotCreated {
             return Err(Refusal::NoSession);
         }
         let mut builder = DecisionBuilder::new(self, rules, now);

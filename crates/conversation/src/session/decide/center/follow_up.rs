@@ -22,7 +22,7 @@ impl Session {
             return Err(Refusal::NotAllowed);
         }
         match self.phase {
-            Phase::Unborn => return Err(Refusal::NoSession),
+            Phase::NotCreated => return Err(Refusal::NoSession),
             Phase::Online => return Err(Refusal::SessionOpen),
             Phase::Offline | Phase::Stopped => {}
         }

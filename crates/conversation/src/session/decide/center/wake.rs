@@ -77,7 +77,7 @@ impl Session {
         let linked = || {
             self.data.get(crate::session::email::PREVIOUS_AGENT).cloned().map(holdfast_base::types::AgentId)
         };
-        self.birth.as_ref()?.reopened.as_ref().map_or_else(linked, |reopened| reopened.last_agent.clone())
+        self.init.as_ref()?.reopened.as_ref().map_or_else(linked, |reopened| reopened.last_agent.clone())
     }
 
     /// The agent whom a woken or reopened conversation waits for in its first queue.

@@ -14,11 +14,11 @@ impl DecisionBuilder<'_> {
     pub(crate) fn create(
         &mut self,
         by: &Actor,
-        birth: &SessionInit,
+        init: &SessionInit,
         customer: Option<&str>,
         text: Option<&str>,
     ) -> Result<(), Refusal> {
-        if self.state.phase != Phase::Unborn {
+        if self.state.phase != Phase::NotCreated {
             return Err(Refusal::AlreadyCreated);
         }
         let by_customer = matches!(by, Actor::Party(_));
@@ -27,25 +27,25 @@ impl DecisionBuilder<'_> {
         }
         customer.map_or(Ok(()), validate::nick)?;
         text.map_or(Ok(()), |text| validate::text("text", text))?;
-        validate::contact(&birth.contact)?;
+        validate::contact(&init.contact)?;
         let rank = match by {
             Actor::Party(_) => Rank::Customer,
             Actor::Staff(_) => Rank::Agent,
             Actor::Integration(_) | Actor::System => Rank::Program,
         };
-        if !birth.data.keys().all(|key| {
+        if !init.data.keys().all(|key| {
             messages::may_write(rank, key)
-                || birth.identity.is_some() && (signed::is_key(key) || signed::is_untrusted_key(key))
+                || init.identity.is_some() && (signed::is_key(key) || signed::is_untrusted_key(key))
                 || by_customer && crate::session::email::is_continuation_key(key)
         }) {
             return Err(Refusal::WrongNamespace);
         }
-        validate::data(&std::collections::BTreeMap::new(), &birth.data, &[])?;
+        validate::data(&std::collections::BTreeMap::new(), &init.data, &[])?;
         let by = if by_customer { Actor::Party(PartyId(1)) } else { by.clone() };
         // For staff only, because it contains contact attributes and namespaces that the customer must not
         // see.
         let has_excerpt = self.rules.features().inbox;
-        let mut created = SessionInit { creator: by.clone(), has_excerpt, ..birth.clone() };
+        let mut created = SessionInit { creator: by.clone(), has_excerpt, ..init.clone() };
         // What an API key starts is parked, so the earlier conversation keeps the wait.
         let inherits = !matches!(by, Actor::Integration(_));
         if let Some(reopened) = &mut created.reopened {
@@ -133,7 +133,7 @@ impl DecisionBuilder<'_> {
     fn lowest_guest_id(&self) -> PartyId {
         /// 2026-01-01 in Unix seconds, which keeps the number within the 31 bits that some clients have.
         const ORIGIN: u64 = 1_767_225_600;
-        let restored = self.rules.restored_at.filter(|restored| self.state.born_at < *restored);
+        let restored = self.rules.restored_at.filter(|restored| self.state.created_at < *restored);
         let seconds = restored.map_or(0, |restored| (restored.0 / 1_000).saturating_sub(ORIGIN));
         PartyId(u32::try_from(seconds).unwrap_or(u32::MAX / 2))
     }
@@ -217,7 +217,7 @@ impl DecisionBuilder<'_> {
 impl crate::session::Session {
     /// Whether this agent was assigned the interaction, or created it.
     pub(crate) fn has_served(&self, agent: &AgentId) -> bool {
-        let creator = self.birth.as_ref().map(|birth| &birth.creator);
+        let creator = self.init.as_ref().map(|init| &init.creator);
         self.tally.agents.contains(agent) || creator == Some(&Actor::Staff(agent.clone()))
     }
 }

@@ -31,7 +31,7 @@ impl Session {
         let can_answer = match self.phase {
             Phase::Online => self.has_customer(),
             Phase::Offline => self.surveyed().is_some(),
-            Phase::Unborn | Phase::Stopped => false,
+            Phase::NotCreated | Phase::Stopped => false,
         };
         can_answer && matches!(step, Some(Step { verb: StepAction::Ask(_), .. }))
     }

@@ -121,7 +121,7 @@ impl Session {
 
     /// Whether staff wrote the first email, so that the recipient has asked for nothing.
     pub(super) fn is_unsolicited_email(&self) -> bool {
-        let is_by_staff = self.birth.as_ref().is_some_and(|birth| matches!(birth.creator, Actor::Staff(_)));
+        let is_by_staff = self.init.as_ref().is_some_and(|init| matches!(init.creator, Actor::Staff(_)));
         (is_by_staff || self.data.contains_key(STARTED_BY)) && self.is_on_email()
     }
 }

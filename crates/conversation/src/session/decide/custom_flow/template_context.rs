@@ -13,10 +13,10 @@ impl Session {
     /// The variables for conditions and texts.
     pub(crate) fn template_context(&self, rules: &DecisionContext<'_>, now: Time) -> Context {
         let mut context = Context::default();
-        let birth = self.birth.as_deref();
+        let init = self.init.as_deref();
         context.put("nick", self.customer_nick());
-        context.put("identity", birth.and_then(|birth| birth.identity.as_deref()).unwrap_or_default());
-        context.put_all("contact", birth.map(|birth| birth.contact.clone()).unwrap_or_default());
+        context.put("identity", init.and_then(|init| init.identity.as_deref()).unwrap_or_default());
+        context.put_all("contact", init.map(|init| init.contact.clone()).unwrap_or_default());
         for namespace in ["customer", "staff", "system"] {
             let of = |(key, value): (&String, &String)| {
                 let (found, name) = key.split_once('.')?;
@@ -99,7 +99,7 @@ impl Session {
     /// The customer's language; empty if unknown.
     #[must_use]
     pub fn language(&self) -> &str {
-        let of_contact = || self.birth.as_ref()?.contact.get("language");
+        let of_contact = || self.init.as_ref()?.contact.get("language");
         self.data.get("customer.language").or_else(of_contact).map_or("", String::as_str)
     }
 

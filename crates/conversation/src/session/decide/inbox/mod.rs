@@ -137,7 +137,7 @@ impl Session {
     /// When a queued conversation stops being offered, and enters the inbox.
     pub(super) fn enters_inbox_at(&self, rules: &DecisionContext<'_>) -> Option<Time> {
         let queue = self.queue().filter(|_| self.phase == Phase::Online && rules.features().inbox)?;
-        let at = if self.channel().is_some() { self.born_at } else { self.customers_gone_at(rules)? };
+        let at = if self.channel().is_some() { self.created_at } else { self.customers_gone_at(rules)? };
         let mut bots = rules.center.agents.values().filter(|agent| agent.is_bot);
         let is_routed = self.served_but(None)
             || self.line.work.is_some()
@@ -150,7 +150,7 @@ impl Session {
     fn customers_gone_at(&self, rules: &DecisionContext<'_>) -> Option<Time> {
         let timers = &rules.service.timers;
         let mut customers = self.present.iter().filter(|here| here.party.role == Role::Customer);
-        let away = customers.try_fold(self.born_at, |latest, here| Some(latest.max(here.away?)))?;
+        let away = customers.try_fold(self.created_at, |latest, here| Some(latest.max(here.away?)))?;
         (self.has_customer() && self.is_asynchronous(rules.service) && !self.is_queued_without_message())
             .then(|| away.plus(timers.leave_after.saturating_sub(timers.absent_after)))
     }

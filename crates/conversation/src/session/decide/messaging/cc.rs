@@ -32,9 +32,9 @@ impl Session {
         let list = match &request.act {
             act if act.email().is_some() => None,
             Act::StartOnChannel(start)
-                if start.birth.channel.as_ref().is_some_and(|it| it.topic.is_some()) =>
+                if start.init.channel.as_ref().is_some_and(|it| it.topic.is_some()) =>
             {
-                start.birth.data.get(REPLY_CC).map(|list| checked(list)).transpose()?
+                start.init.data.get(REPLY_CC).map(|list| checked(list)).transpose()?
             }
             Act::Data { set, .. }
                 if set.contains_key(FORWARDED_TO) && self.messaging.forwards.len() >= FORWARDS_MAX =>

@@ -102,7 +102,7 @@ impl DecisionBuilder<'_> {
     ) -> Result<(), Refusal> {
         let Reading { text, files, answer, meaning } = reading;
         // The first message cannot answer a question that the flow has yet to ask.
-        let may_answer = self.state.phase != Phase::Unborn && self.state.paused().is_none();
+        let may_answer = self.state.phase != Phase::NotCreated && self.state.paused().is_none();
         let by = Actor::Party(self.open_on_channel(&Actor::Party(PartyId(1)), event)?);
         self.update_profile(event);
         let meta = MessageMeta { address: Some(event.address.clone()), ..meta_of(event) };
@@ -129,7 +129,7 @@ impl DecisionBuilder<'_> {
         event: &ChannelEvent,
         message: &ChannelMessage,
     ) -> Result<(), Refusal> {
-        let is_new = self.state.phase == Phase::Unborn;
+        let is_new = self.state.phase == Phase::NotCreated;
         self.open_on_channel(&Actor::System, event)?;
         let by = Actor::Integration(event.channel.clone());
         let meta = meta_of(event);
@@ -150,7 +150,7 @@ impl DecisionBuilder<'_> {
     /// Stores another person's email and its files for staff only. In a forward's thread, it may start a
     /// conversation.
     fn email_note(&mut self, event: &ChannelEvent, message: &ChannelMessage) -> Result<(), Refusal> {
-        if self.state.phase == Phase::Unborn {
+        if self.state.phase == Phase::NotCreated {
             self.open_on_channel(&Actor::System, event)?;
             self.keep(event.data.clone());
             self.start_in_inbox();
@@ -181,9 +181,9 @@ impl DecisionBuilder<'_> {
 
     /// Creates the conversation if necessary, brings its opt-out up to date, and returns the customer.
     fn open_on_channel(&mut self, creator: &Actor, event: &ChannelEvent) -> Result<PartyId, Refusal> {
-        if let Some(birth) = event.birth.as_deref().filter(|_| self.state.phase == Phase::Unborn) {
+        if let Some(init) = event.init.as_deref().filter(|_| self.state.phase == Phase::NotCreated) {
             let nick = nick_of(event).unwrap_or_else(|| DEFAULT_NICK.to_owned());
-            self.create(creator, birth, Some(&nick), None)?;
+            self.create(creator, init, Some(&nick), None)?;
             self.add_channel_target(&event.channel, &event.address)?;
         }
         if self.state.channel().is_none() {

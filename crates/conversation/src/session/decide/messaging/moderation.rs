@@ -67,7 +67,7 @@ impl Session {
     ) -> Result<Decision, Refusal> {
         redaction.check(by)?;
         let audience = match self.phase {
-            Phase::Unborn => return Err(Refusal::NoSession),
+            Phase::NotCreated => return Err(Refusal::NoSession),
             Phase::Online | Phase::Offline => audience,
             Phase::Stopped if self.awaits_webhooks() => Audience::Nobody,
             // An earlier owner may have begun the record, whose content must be the same for every writer.

@@ -35,7 +35,7 @@ impl Session {
         now: Time,
     ) -> Result<Decision, Refusal> {
         let party = match (self.phase, by) {
-            (Phase::Unborn, _) => return Err(Refusal::NoSession),
+            (Phase::NotCreated, _) => return Err(Refusal::NoSession),
             (Phase::Stopped, _) => return Err(Refusal::Stopped),
             (Phase::Online | Phase::Offline, Actor::Party(party)) => *party,
             (Phase::Online | Phase::Offline, Actor::Staff(_) | Actor::Integration(_) | Actor::System) => {
@@ -163,7 +163,7 @@ impl Session {
 
     /// The customer's email address, even if it has bounced.
     pub(crate) fn given_address(&self) -> Option<&str> {
-        Self::reply_address(&self.data, &self.birth.as_ref()?.contact)
+        Self::reply_address(&self.data, &self.init.as_ref()?.contact)
     }
 
     /// The first usable address, preferring userdata because it is newer than the contact attributes.

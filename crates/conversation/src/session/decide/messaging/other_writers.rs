@@ -53,7 +53,7 @@ impl DecisionBuilder<'_> {
         by: &Actor,
         copy: SessionId,
     ) -> Result<(), Refusal> {
-        if self.state.phase == Phase::Unborn {
+        if self.state.phase == Phase::NotCreated {
             return Err(Refusal::NoSession);
         }
         if *by != Actor::System {

@@ -25,16 +25,16 @@ impl Session {
         if !matches!(request.by, Actor::Staff(_) | Actor::Integration(_)) {
             return Err(Refusal::NotAllowed);
         }
-        if self.phase != Phase::Unborn {
+        if self.phase != Phase::NotCreated {
             return Err(Refusal::SessionOpen);
         }
-        let origin = start.birth.channel.as_deref();
-        if origin.is_none() && !(start.is_follow_up && start.birth.reopened.is_some()) {
+        let origin = start.init.channel.as_deref();
+        if origin.is_none() && !(start.is_follow_up && start.init.reopened.is_some()) {
             return Err(Refusal::NoChannel);
         }
         let mut builder = DecisionBuilder::new(self, rules, now);
         let creator = if start.is_follow_up { &Actor::System } else { &request.by };
-        builder.create(creator, &start.birth, Some(&start.nick), None)?;
+        builder.create(creator, &start.init, Some(&start.nick), None)?;
         if let Some(origin) = origin {
             builder.add_channel_target(&origin.name, &origin.address)?;
         } else {

@@ -43,7 +43,7 @@ pub struct ChannelEvent {
     pub facts: BTreeMap<String, String>,
     /// Creates the conversation if it does not exist.
     #[peer(7)]
-    pub birth: Option<Box<SessionInit>>,
+    pub init: Option<Box<SessionInit>>,
     /// Whether the owner searches for the id beyond those in memory.
     #[peer(8)]
     pub search_all: bool,
@@ -80,7 +80,7 @@ impl ChannelEvent {
             sent_at: None,
             nick: None,
             facts: BTreeMap::new(),
-            birth: None,
+            init: None,
             search_all: false,
             opted_out: false,
             kind,

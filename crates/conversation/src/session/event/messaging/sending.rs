@@ -77,7 +77,7 @@ impl EventKind {
 pub struct StartOnChannel {
     /// Without a `channel` or `reopened`, the request only finds out whether its id is a duplicate.
     #[peer(1)]
-    pub birth: Box<SessionInit>,
+    pub init: Box<SessionInit>,
     /// The customer's nickname.
     #[peer(2)]
     pub nick: String,

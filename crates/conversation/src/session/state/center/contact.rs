@@ -62,18 +62,18 @@ impl Session {
         if self.contact.link.is_some() || self.contact.late_identifier.is_some() {
             return self.contact.late_identifier;
         }
-        let birth = self.birth.as_deref()?;
+        let init = self.init.as_deref()?;
         let is_given =
-            |(name, key): &(&str, &str)| birth.contact.contains_key(*name) || self.data.contains_key(*key);
+            |(name, key): &(&str, &str)| init.contact.contains_key(*name) || self.data.contains_key(*key);
         let has_identifiers =
-            birth.identity.is_some() || birth.channel.is_some() || IDENTIFYING.iter().any(is_given);
-        (has_identifiers || birth.reopened.is_some()).then_some((self.born_at, Seq(1)))
+            init.identity.is_some() || init.channel.is_some() || IDENTIFYING.iter().any(is_given);
+        (has_identifiers || init.reopened.is_some()).then_some((self.created_at, Seq(1)))
     }
 
     /// The customer's attributes, with identifiers from the userdata in place of earlier ones.
     #[must_use]
     pub fn identifying_attributes(&self) -> BTreeMap<String, String> {
-        let mut attributes = self.birth.as_ref().map(|birth| birth.contact.clone()).unwrap_or_default();
+        let mut attributes = self.init.as_ref().map(|init| init.contact.clone()).unwrap_or_default();
         let later = |(name, key): &(&str, &str)| Some(((*name).to_owned(), self.data.get(*key)?.clone()));
         attributes.extend(IDENTIFYING.iter().filter_map(later));
         attributes

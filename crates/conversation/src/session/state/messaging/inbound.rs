@@ -45,7 +45,7 @@ impl Session {
     #[must_use]
     pub fn needs_channel_nick(&self) -> bool {
         let here = self.channel_party().and_then(|party| self.find(party));
-        self.phase == Phase::Unborn || here.is_some_and(|here| here.party.nick == DEFAULT_NICK)
+        self.phase == Phase::NotCreated || here.is_some_and(|here| here.party.nick == DEFAULT_NICK)
     }
 
     /// Whether the chat is open and the channel's customer is in it.
@@ -84,7 +84,7 @@ impl Session {
         answers_survey: bool,
         now: Time,
     ) -> Result<(), Refusal> {
-        if self.phase == Phase::Unborn && event.birth.is_some() && event.kind.starts_conversation() {
+        if self.phase == Phase::NotCreated && event.init.is_some() && event.kind.starts_conversation() {
             return Ok(());
         }
         if let Some(result) = self.admit_email_event(event) {
@@ -125,7 +125,8 @@ impl Session {
             ChannelEventKind::Typing { .. } | ChannelEventKind::Consent => is_last,
         };
         let is_receipt = matches!(event.kind, ChannelEventKind::Receipt(_));
-        let previous = self.predecessor().filter(|_| !is_receipt || now < self.born_at.plus(RECEIPTS_WITHIN));
+        let previous =
+            self.predecessor().filter(|_| !is_receipt || now < self.created_at.plus(RECEIPTS_WITHIN));
         (!is_found).then(|| not_found(previous))
     }
 
@@ -144,14 +145,14 @@ impl Session {
 
     /// The previous conversation of its thread.
     pub fn predecessor(&self) -> Option<SessionId> {
-        Some(self.birth.as_ref()?.reopened.as_ref()?.reopens)
+        Some(self.init.as_ref()?.reopened.as_ref()?.reopens)
     }
 
     /// The predecessor, if the event may have been delivered for the first time before this conversation began.
     fn previous_for(&self, event: &ChannelEvent, now: Time) -> Option<SessionId> {
         let is_older = match event.sent_at {
-            Some(sent_at) => self.born_at.plus(CLOCK_SKEW) > sent_at.min(now),
-            None => self.born_at.plus(REDELIVERY_WITHOUT_TIME) > now,
+            Some(sent_at) => self.created_at.plus(CLOCK_SKEW) > sent_at.min(now),
+            None => self.created_at.plus(REDELIVERY_WITHOUT_TIME) > now,
         };
         self.predecessor().filter(|_| is_older)
     }

@@ -38,6 +38,6 @@ impl Session {
     /// The conversation's channel; `None` for a web chat.
     #[must_use]
     pub fn channel(&self) -> Option<&ChannelOrigin> {
-        self.birth.as_ref()?.channel.as_deref()
+        self.init.as_ref()?.channel.as_deref()
     }
 }

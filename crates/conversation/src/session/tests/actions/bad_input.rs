@@ -97,8 +97,8 @@ fn a_result_is_masked_and_then_cut_and_only_the_worker_reports_it() {
 
 #[test]
 fn nothing_typed_is_a_source_of_a_bound_argument() {
-    let bound = |source, birth: SessionInit| {
-        let mut play = shop_with(birth);
+    let bound = |source, init: SessionInit| {
+        let mut play = shop_with(init);
         play.center.actions.get_mut("delete").unwrap().bind.insert("who".into(), source);
         play.script("+0s customer sets customer.email bob@example.org\n+0s customer sets signed.email bob@example.org");
         play.identify();
@@ -106,8 +106,10 @@ fn nothing_typed_is_a_source_of_a_bound_argument() {
         play.sent().unwrap_or(rejection)
     };
     let typed = [("email", "bob@example.org"), ("phone", "+4915112345678"), ("customer", "bob")];
-    let typed =
-        SessionInit { contact: typed.map(|(key, value)| (key.into(), value.into())).into(), ..birth() };
+    let typed = SessionInit {
+        contact: typed.map(|(key, value)| (key.into(), value.into())).into(),
+        ..session_init()
+    };
     use BindSource::{ContactId, Identity, ProvenCustomer, ProvenEmail, ProvenPhone};
     for source in [Identity, ContactId, ProvenEmail, ProvenPhone, ProvenCustomer] {
         let result = bound(source, SessionInit { identity: None, ..typed.clone() });

@@ -12,7 +12,7 @@ fn write(play: &mut Play, address: &str, text: &str, change: impl FnOnce(&mut Ch
     let origin = ChannelOrigin { name: "mail".into(), address: address.into(), ..ChannelOrigin::default() };
     let message = ChannelMessage { text: text.into(), ..ChannelMessage::default() };
     let mut event = ChannelEvent {
-        birth: Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..birth() })),
+        init: Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() })),
         address: address.into(),
         sent_at: Some(play.now),
         is_checked: true,

@@ -10,7 +10,7 @@ use holdfast_config::center::integrations::ActionEffect;
 
 use super::Play;
 use super::flows::with;
-use super::play::birth;
+use super::play::session_init;
 use crate::contact::signed;
 use crate::session::content::{Answer, Rich};
 use crate::session::event::*;
@@ -55,10 +55,10 @@ fn configured() -> Play {
 }
 
 /// A conversation in which the bot has its first turn.
-fn shop_with(birth: SessionInit) -> Play {
+fn shop_with(init: SessionInit) -> Play {
     let mut play = configured();
     let text = Some("Can I get my money back?".into());
-    let act = Act::Create { birth: Box::new(birth), customer: Some("Ann".into()), text };
+    let act = Act::Create { init: Box::new(init), customer: Some("Ann".into()), text };
     let id = MessageId(format!("{}1", signed::ID_PREFIX));
     play.input(&Input::Request(ActRequest { by: play.by("customer"), id, after: None, act }));
     play.identify();
@@ -66,7 +66,7 @@ fn shop_with(birth: SessionInit) -> Play {
 }
 
 fn shop() -> Play {
-    shop_with(SessionInit { identity: Some("ann".into()), ..birth() })
+    shop_with(SessionInit { identity: Some("ann".into()), ..session_init() })
 }
 
 fn proposal(action: &str, arguments: &str) -> BotAct {

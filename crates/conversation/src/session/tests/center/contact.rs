@@ -8,7 +8,7 @@ use crate::session::Phase;
 use crate::session::event::{Actor, EventKind, Identified, SessionInit};
 use crate::session::input::Act;
 use crate::session::tests::flows::with;
-use crate::session::tests::play::{Play, Start, birth, replay};
+use crate::session::tests::play::{Play, Start, replay, session_init};
 
 const FLOW: &str = r#"
 [flow]
@@ -21,8 +21,8 @@ main = [
 /// Creates a conversation with an email address.
 fn create(mut play: Play) -> Play {
     let contact = BTreeMap::from([("email".to_owned(), "ann@example.com".to_owned())]);
-    let birth = Box::new(SessionInit { contact, ..birth() });
-    play.ask(play.by("customer"), Act::Create { birth, customer: Some("Ann".into()), text: None });
+    let init = Box::new(SessionInit { contact, ..session_init() });
+    play.ask(play.by("customer"), Act::Create { init, customer: Some("Ann".into()), text: None });
     play
 }
 

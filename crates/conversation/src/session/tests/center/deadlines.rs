@@ -56,7 +56,7 @@ fn an_unanswered_customer_returns_to_the_queue_step_of_a_flow() {
 
 #[test]
 fn deadlines_run_only_from_the_arrival_of_an_invited_customer() {
-    let mut play = with_deadlines(Start::Unborn, OnMissed::Alert);
+    let mut play = with_deadlines(Start::NotCreated, OnMissed::Alert);
     play.script("0:00 crm creates\n0:01 crm transfers support\n0:02 eve reserved\n0:03 eve accepts");
     play.script("0:03 journals answer\n15:00 crm invites\n26:00 clock");
     let expected =

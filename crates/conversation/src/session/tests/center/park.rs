@@ -291,7 +291,7 @@ fn a_program_parks_a_queued_conversation_without_a_workbin() {
 
 #[test]
 fn the_customer_neither_leaves_by_absence_nor_waits_too_long() {
-    let mut play = asynchronous(Play::at(Start::Unborn));
+    let mut play = asynchronous(Play::at(Start::NotCreated));
     play.waiting = play.queue.limit;
     play.script("0:00 customer creates hi\n0:00 customer disconnects");
     assert_eq!(added(&mut play, "500:00:00 clock"), ["0:20 - away 1"]);
@@ -301,7 +301,7 @@ fn the_customer_neither_leaves_by_absence_nor_waits_too_long() {
 #[test]
 fn outside_opening_hours_the_customer_is_told_once_and_queued() {
     let told = |play: &Play| play.transcript().matches("Closed.").count();
-    let mut new = asynchronous(Play::at(Start::Unborn));
+    let mut new = asynchronous(Play::at(Start::NotCreated));
     let mut written = parked();
     let mut due = parked();
     for play in [&mut new, &mut written, &mut due] {

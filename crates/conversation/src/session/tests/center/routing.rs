@@ -10,7 +10,7 @@ use crate::session::Effect;
 use crate::session::event::{Actor, EventKind, Identified, SessionInit};
 use crate::session::input::Act;
 use crate::session::tests::flows::with;
-use crate::session::tests::play::{Play, birth};
+use crate::session::tests::play::{Play, session_init};
 
 fn configure(play: &mut Play, change: impl FnOnce(&mut Queue)) {
     change(&mut play.queue);
@@ -26,8 +26,8 @@ fn skilled(queue: &mut Queue) {
 fn create(play: &mut Play, contact: &[(&str, &str)]) {
     let contact: BTreeMap<_, _> =
         contact.iter().map(|(key, value)| ((*key).into(), (*value).into())).collect();
-    let birth = Box::new(SessionInit { contact, ..birth() });
-    play.ask(play.by("customer"), Act::Create { birth, customer: Some("Ann".into()), text: None });
+    let init = Box::new(SessionInit { contact, ..session_init() });
+    play.ask(play.by("customer"), Act::Create { init, customer: Some("Ann".into()), text: None });
 }
 
 fn identify(play: &mut Play) {

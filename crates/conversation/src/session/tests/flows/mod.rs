@@ -27,7 +27,7 @@ pub(super) fn with(flow: &str) -> Play {
     let center = parse(&[Source { name: "flow.toml", text: &text }]).unwrap_or_else(|problems| {
         panic!("{}", problems.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"))
     });
-    let mut play = Play::at(Start::Unborn);
+    let mut play = Play::at(Start::NotCreated);
     play.center.flows = center.flows;
     play.center.hours = center.hours;
     play.center.bots = center.bots;

@@ -8,7 +8,7 @@ use crate::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, SessionInit,
 };
 use crate::session::input::Act;
-use crate::session::tests::play::birth;
+use crate::session::tests::play::session_init;
 
 const STARS: &str = "How would you rate this conversation, from 1 (poor) to 5 (excellent)?\n1\n2\n3\n4\n5";
 const COMMENT: &str = "Thank you. If you like, add a comment about your rating.";
@@ -28,9 +28,9 @@ fn saved(play: &Play) -> [Option<&str>; 2] {
 /// Whether this conversation takes a message from the channel.
 fn takes(play: &mut Play, text: &str) -> bool {
     let origin = ChannelOrigin { name: "sms".into(), address: "+4915155501234".into(), ..Default::default() };
-    let birth = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..birth() }));
+    let init = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() }));
     let kind = ChannelEventKind::Message(ChannelMessage { text: text.into(), ..ChannelMessage::default() });
-    let event = ChannelEvent { address: "+4915155501234".into(), birth, ..ChannelEvent::new("sms", kind) };
+    let event = ChannelEvent { address: "+4915155501234".into(), init, ..ChannelEvent::new("sms", kind) };
     let before = play.session.seq();
     play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
     play.session.seq() > before

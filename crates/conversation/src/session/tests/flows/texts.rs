@@ -7,14 +7,14 @@ use super::questions::replies;
 use super::with;
 use crate::session::event::Actor;
 use crate::session::input::{Act, ActRequest, Input};
-use crate::session::tests::play::birth;
+use crate::session::tests::play::session_init;
 use crate::session::tests::{Play, Start};
 use crate::session::{Presence, TemplateFailure};
 
 fn create(key: &str, value: &str) -> Input {
-    let mut birth = Box::new(birth());
-    birth.data.insert(key.to_owned(), value.to_owned());
-    let act = Act::Create { birth, customer: Some("Ann".into()), text: None };
+    let mut init = Box::new(session_init());
+    init.data.insert(key.to_owned(), value.to_owned());
+    let act = Act::Create { init, customer: Some("Ann".into()), text: None };
     Input::Request(ActRequest { by: Actor::System, id: MessageId("create".into()), after: None, act })
 }
 
@@ -33,7 +33,7 @@ fn a_customer_value_in_a_url_is_encoded() {
 #[test]
 fn service_texts_are_rendered_in_the_language_of_the_customer() {
     let label = |en: &str, de: &str| Label([("en".into(), en.into()), ("de".into(), de.into())].into());
-    let mut play = Play::at(Start::Unborn);
+    let mut play = Play::at(Start::NotCreated);
     play.staffed = false;
     play.service.greeting = Some(label("Hello {{ nick }}", "Hallo {{ nick }}"));
     play.service.texts.nobody = label("Nobody is here.", "Niemand ist da.");
@@ -47,7 +47,7 @@ fn a_blank_greeting_is_skipped_and_stray_braces_are_sent() {
     for (greeting, expected) in
         [("{{ customer.none }}", &[][..]), ("Hi {{ you", &["Hi {{ you"]), ("{{ x }}", &["{{ x }}"])]
     {
-        let mut play = Play::at(Start::Unborn);
+        let mut play = Play::at(Start::NotCreated);
         play.service.greeting = Some(greeting.into());
         play.script("0:00 customer creates");
         assert_eq!((replies(&play).as_slice(), play.session.queue()), (expected, Some("support")));

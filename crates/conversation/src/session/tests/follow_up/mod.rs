@@ -7,7 +7,7 @@ use holdfast_base::types::{Audience, Seq, SessionId};
 use holdfast_config::center::{FieldKind, FormField};
 
 use super::flows::with;
-use super::play::{Play, Start, birth};
+use super::play::{Play, Start, session_init};
 use crate::session::event::{
     Actor, AttachmentFailed, AttachmentFailure, ChannelEvent, ChannelEventKind, ChannelMessage,
     ChannelOrigin, ChannelReceipt, Correlation, DeliveryOutcome, DeliveryRecorded, EventKind,
@@ -44,7 +44,7 @@ main = [
 "#;
 
 fn new() -> Play {
-    Play::at(Start::Unborn)
+    Play::at(Start::NotCreated)
 }
 
 fn reason(play: &Play) -> Option<FollowUpReason> {
@@ -75,8 +75,8 @@ fn bot_acts(play: &mut Play, acts: Vec<BotAct>, done: Option<&str>) -> bool {
 
 fn receive(play: &mut Play, kind: ChannelEventKind) {
     let origin = ChannelOrigin { name: "chat".into(), address: "77".into(), ..ChannelOrigin::default() };
-    let birth = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..birth() }));
-    let event = ChannelEvent { address: "77".into(), birth, ..ChannelEvent::new("chat", kind) };
+    let init = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() }));
+    let event = ChannelEvent { address: "77".into(), init, ..ChannelEvent::new("chat", kind) };
     play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
     if let Some(covers) = play.session.pending_identification() {
         play.ask(Actor::System, Act::Identified(Identified::unlinked(play.session.id(), covers)));
@@ -282,9 +282,11 @@ fn a_file_or_a_form_can_be_the_question() {
             required: false,
             choices: vec![],
         });
-        let birth =
-            Box::new(SessionInit { data: [(format!("customer.{key}"), "late".into())].into(), ..birth() });
-        play.ask(play.by("customer"), Act::Create { birth, customer: Some("Ann".into()), text: None });
+        let init = Box::new(SessionInit {
+            data: [(format!("customer.{key}"), "late".into())].into(),
+            ..session_init()
+        });
+        play.ask(play.by("customer"), Act::Create { init, customer: Some("Ann".into()), text: None });
         assert_eq!(ending(play, ""), expected, "{key}");
     }
 }
@@ -321,11 +323,13 @@ fn a_choice_and_a_survey_answer_are_no_questions() {
 fn a_blocked_customer_is_not_listed() {
     let mut play = new();
     play.open = false;
-    let birth =
-        Box::new(SessionInit { contact: [("email".into(), "a@example.com".into())].into(), ..birth() });
+    let init = Box::new(SessionInit {
+        contact: [("email".into(), "a@example.com".into())].into(),
+        ..session_init()
+    });
     play.ask(
         play.by("customer"),
-        Act::Create { birth, customer: Some("Ann".into()), text: Some("Hi".into()) },
+        Act::Create { init, customer: Some("Ann".into()), text: Some("Hi".into()) },
     );
     let link = Identified { blocked: true, ..Identified::unlinked(play.session.id(), Seq(1)) };
     play.ask(Actor::System, Act::Identified(link));

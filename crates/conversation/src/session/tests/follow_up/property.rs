@@ -124,7 +124,7 @@ fn start(setup: &Setup) -> Play {
 fn step(play: &mut Play, is_on_channel: bool, step: &str) {
     let write = |play: &mut Play, words: &str| match play.session.phase() {
         _ if is_on_channel => receive(play, text(words)),
-        Phase::Unborn => drop(play.script(&format!("+0s customer creates {words}"))),
+        Phase::NotCreated => drop(play.script(&format!("+0s customer creates {words}"))),
         _ => drop(play.script(&format!("+0s customer says {words}"))),
     };
     match step.split_once(' ').unwrap_or((step, "")) {

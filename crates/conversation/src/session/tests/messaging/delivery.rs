@@ -3,7 +3,7 @@
 use holdfast_base::types::{Seq, Time, WorkbinId};
 use holdfast_config::center::{Source, Workbin, parse};
 
-use super::super::play::{Play, birth, replay};
+use super::super::play::{Play, replay, session_init};
 use crate::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, ChannelReceipt, Correlation,
     DeliveryOutcome, DeliveryRecorded, EventKind, Identified, Park, ReceiptStatus, SessionInit, TargetId,
@@ -50,8 +50,8 @@ fn configured() -> Play {
 
 fn receive(play: &mut Play, kind: ChannelEventKind) {
     let origin = ChannelOrigin { name: "bot".into(), address: "77".into(), ..ChannelOrigin::default() };
-    let birth = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..birth() }));
-    let event = ChannelEvent { address: "77".into(), birth, ..ChannelEvent::new("bot", kind) };
+    let init = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() }));
+    let event = ChannelEvent { address: "77".into(), init, ..ChannelEvent::new("bot", kind) };
     play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
 }
 

@@ -3,7 +3,7 @@
 use holdfast_base::types::{Audience, PartyId, Role, Seq, Time};
 
 use super::super::flows::with;
-use super::super::play::{Play, birth};
+use super::super::play::{Play, session_init};
 use crate::session::content::{Content, Rich};
 use crate::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, EventKind, SessionInit,
@@ -25,9 +25,9 @@ queue = "support"
 
 fn act(kind: ChannelEventKind) -> Act {
     let origin = ChannelOrigin { name: "wa".into(), address: "4915155501234".into(), ..Default::default() };
-    let birth = Box::new(SessionInit { channel: Some(Box::new(origin)), ..birth() });
+    let init = Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() });
     let event =
-        ChannelEvent { address: "4915155501234".into(), birth: Some(birth), ..ChannelEvent::new("wa", kind) };
+        ChannelEvent { address: "4915155501234".into(), init: Some(init), ..ChannelEvent::new("wa", kind) };
     Act::ReceiveChannelEvent(Box::new(event))
 }
 

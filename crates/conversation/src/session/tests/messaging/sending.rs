@@ -3,7 +3,7 @@
 use holdfast_base::types::{Audience, Seq, Time};
 use holdfast_config::center::{Source, parse};
 
-use super::super::play::{Play, birth};
+use super::super::play::{Play, session_init};
 use crate::session::content::{Rich, Template};
 use crate::session::event::*;
 use crate::session::input::Act;
@@ -61,14 +61,14 @@ pub(super) fn with_channels(steps: &str) -> Play {
     play
 }
 
-pub(super) fn birth_on(channel: &str, history: SendHistory) -> Box<SessionInit> {
+pub(super) fn init_on(channel: &str, history: SendHistory) -> Box<SessionInit> {
     let origin = ChannelOrigin {
         name: channel.into(),
         address: "+4915112345678".into(),
         history,
         ..Default::default()
     };
-    Box::new(SessionInit { channel: Some(Box::new(origin)), ..birth() })
+    Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() })
 }
 
 fn message(channel: &str) -> ChannelEvent {
@@ -76,7 +76,7 @@ fn message(channel: &str) -> ChannelEvent {
     ChannelEvent {
         address: "+4915112345678".into(),
         nick: Some("Ann".into()),
-        birth: Some(birth_on(channel, SendHistory::default())),
+        init: Some(init_on(channel, SendHistory::default())),
         ..ChannelEvent::new(channel, kind)
     }
 }
@@ -298,7 +298,7 @@ fn a_thread_sends_30_automatic_messages_per_hour_unless_an_agent_writes() {
 
     let mut next =
         with_channels(r#"{ step = "hello", say = "Hello" }, { step = "queue", queue = "support" }"#);
-    receive(&mut next, ChannelEvent { birth: Some(birth_on("sms", history)), ..message("sms") });
+    receive(&mut next, ChannelEvent { init: Some(init_on("sms", history)), ..message("sms") });
     assert_eq!(outgoing(&next), [("Hello", Some(DeliveryReason::AutomaticLimit))]);
     next.script("0:01 eve reserved\n0:02 eve accepts\n0:03 eve says Hi");
     assert_eq!(

@@ -2,7 +2,7 @@
 
 use holdfast_base::types::{PartyId, ReservationId};
 
-use super::sending::{WINDOW_CLOSED, birth_on, customer_writes, outgoing, template, with_channels};
+use super::sending::{WINDOW_CLOSED, customer_writes, init_on, outgoing, template, with_channels};
 use crate::session::content::Rich;
 use crate::session::event::{Actor, PullReservation, SendHistory, StartOnChannel};
 use crate::session::input::Act;
@@ -11,11 +11,11 @@ use crate::session::{Phase, Session};
 const FLOW: &str = r#"{ step = "topic", ask = "What is it about?" }, { step = "queue", queue = "support" }"#;
 
 fn start(channel: &str, text: &str, rich: Option<Box<Rich>>) -> Act {
-    let birth = birth_on(channel, SendHistory::default());
+    let init = init_on(channel, SendHistory::default());
     let nick = "Ann".into();
     let text = text.into();
     Act::StartOnChannel(Box::new(StartOnChannel {
-        birth,
+        init,
         nick,
         text,
         rich,
@@ -38,7 +38,7 @@ fn an_agent_needs_capacity_and_gets_the_conversation_without_a_greeting() {
         assert!(play.output.contains("capacity must be reserved"), "{}", play.output);
         let reservation = |deadline| Some(PullReservation { id: ReservationId(9), deadline });
         play.ask(play.by("eve"), start("sms", "Hello", None).with_capacity(reservation(play.now)));
-        assert_eq!(play.session.phase(), Phase::Unborn, "the reservation has expired");
+        assert_eq!(play.session.phase(), Phase::NotCreated, "the reservation has expired");
         play.ask(play.by("eve"), start("sms", "Hello", None).with_capacity(reservation(play.now.plus(1))));
         customer_writes(&mut play, "sms");
         assert_eq!((agent(&play.session), outgoing(&play)), (Some("eve"), vec![("Hello", None)]));
@@ -83,7 +83,7 @@ fn an_invalid_start_creates_nothing_and_reserves_nothing() {
         play.ask(by, act);
         assert!(std::mem::take(&mut play.output).contains(expected), "{expected}");
     }
-    assert_eq!(play.session.phase(), Phase::Unborn);
+    assert_eq!(play.session.phase(), Phase::NotCreated);
     customer_writes(&mut play, "sms");
     play.ask(play.by("crm"), start("sms", "Hello", None));
     assert!(play.output.contains("still open"), "{}", play.output);

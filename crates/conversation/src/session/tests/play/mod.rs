@@ -19,7 +19,7 @@ use holdfast_base::masking::Masks;
 use holdfast_config::center::{self, Center, Queue, Service, StaffRole, Texts, Timers};
 
 use self::render::stamp;
-pub use crate::samples::birth;
+pub use crate::samples::session_init;
 use holdfast_base::types::*;
 
 use crate::session::event::*;
@@ -101,7 +101,7 @@ pub fn center(service: &Service, queue: &Queue) -> Center {
 /// The state in which a script starts.
 pub enum Start {
     /// The session does not exist yet.
-    Unborn,
+    NotCreated,
     /// A customer is queued.
     Waiting,
     /// A customer (party 1) is chatting with the agent `eve` (party 2). The agent's journal has confirmed the
@@ -148,7 +148,7 @@ impl Play {
     pub fn at(start: Start) -> Self {
         let mut play = Self::new();
         match start {
-            Start::Unborn => {}
+            Start::NotCreated => {}
             Start::Waiting => {
                 play.script("0:00 customer creates hi");
             }
@@ -312,7 +312,7 @@ impl Play {
             "creates" => {
                 let nick = (who == "customer").then(|| "Ann".to_owned());
                 let text = (!rest.is_empty()).then(|| rest.to_owned());
-                self.ask(by, Act::Create { birth: Box::new(birth()), customer: nick, text });
+                self.ask(by, Act::Create { init: Box::new(session_init()), customer: nick, text });
             }
             "invites" => self.join(by, Role::Customer, None, Audience::All),
             "joins" => {

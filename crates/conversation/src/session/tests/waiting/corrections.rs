@@ -83,7 +83,7 @@ fn an_undo_keeps_the_assignee_and_the_wait_and_is_no_snooze() {
 fn a_source_stays_open_unless_its_whole_wait_has_moved_and_no_link_has_followed() {
     let mut world = played(INBOX, &[]);
     let read = world.play.session.seq();
-    let since = world.play.session.born_at();
+    let since = world.play.session.created_at();
     let merge = |waiting_since: Option<Time>| {
         Correction::Merge(Merge { into: SessionId([9; 16]), waiting_since, is_dry_run: false })
     };

@@ -47,7 +47,7 @@ fn the_wait_keeps_its_time_until_an_answer_stands() {
     for (has_bot, steps) in histories {
         let setup = Setup { has_bot, ..INBOX };
         let World { play: last, earlier, .. } = played(setup, steps);
-        let asked = earlier.first().unwrap_or(&last).session.born_at();
+        let asked = earlier.first().unwrap_or(&last).session.created_at();
         assert_eq!(last.session.waiting_since(&last.service), Some(asked), "{steps:?}");
         let history: Vec<_> = steps.iter().map(|step| (*step, 60_000, 1)).collect();
         assert_eq!(super::play(&mut World::new(setup), &history, |_| {}), Ok(()), "{steps:?}");
@@ -81,7 +81,7 @@ fn the_team_takes_over_from_the_bot_with_any_act_or_after_half_the_target() {
         assert_eq!((session.assigned(), session.head().is_with_bot()), (None, false), "{step:?}");
     }
     let mut world = played(setup, &[BotAnswers, Deliver]);
-    let asked = world.play.session.born_at();
+    let asked = world.play.session.created_at();
     world.play.pass(asked.plus(REPLY_TARGET / 2 - 1));
     assert!(world.play.session.head().is_with_bot());
     world.pass(1);
@@ -107,7 +107,7 @@ fn a_takeover_releases_a_bot_account() {
 #[test]
 fn the_oldest_request_survives_any_number_of_later_ones() {
     let World { play, .. } = played(INBOX, &[Ask; 70]);
-    assert_eq!(play.session.waiting_since(&play.service), Some(play.session.born_at()));
+    assert_eq!(play.session.waiting_since(&play.service), Some(play.session.created_at()));
 }
 
 #[test]

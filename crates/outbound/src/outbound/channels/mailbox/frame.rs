@@ -44,7 +44,7 @@ fn last_merge_without(copied: &[String], events: &[Arc<Event>]) -> Option<Seq> {
     let (mut cc, mut merge) = ("", None);
     for event in events {
         match &event.what {
-            EventKind::Created(birth) => cc = birth.data.get(REPLY_CC).map_or("", String::as_str),
+            EventKind::Created(init) => cc = init.data.get(REPLY_CC).map_or("", String::as_str),
             EventKind::Data { removed, .. } if removed.iter().any(|key| key == REPLY_CC) => cc = "",
             EventKind::Data { set, .. } => cc = set.get(REPLY_CC).map_or(cc, String::as_str),
             EventKind::Linked(link) if link.kind == LinkKind::MergedFrom && !are_all_in(copied, cc) => {
@@ -191,10 +191,10 @@ impl Channels {
             amendments.collect(event);
             let is_quotable = event.seq < before && Some(event.seq) > hidden;
             match &event.what {
-                EventKind::Created(birth) => {
-                    let reopened = birth.reopened.as_ref().filter(|_| birth.creator == Actor::System);
+                EventKind::Created(init) => {
+                    let reopened = init.reopened.as_ref().filter(|_| init.creator == Actor::System);
                     previous = reopened.map(|it| it.reopens).filter(|_| hidden.is_none());
-                    in_forward = birth.channel.as_ref().is_some_and(|it| it.forwarded_from.is_some());
+                    in_forward = init.channel.as_ref().is_some_and(|it| it.forwarded_from.is_some());
                 }
                 EventKind::Joined(party) => _ = parties.insert(party.id, (party.role, party.nick.clone())),
                 EventKind::DeliveryRecorded(it) if it.outcome == DeliveryOutcome::Skipped => {

@@ -279,8 +279,8 @@ impl Channels {
         let mut session = message.conversation.id();
         for _ in 0..EARLIER_MAX {
             let first = self.event(session, Seq(1)).await?;
-            let EventKind::Created(birth) = &first.what else { break };
-            let Some(reopened) = &birth.reopened else { break };
+            let EventKind::Created(init) = &first.what else { break };
+            let Some(reopened) = &init.reopened else { break };
             session = reopened.reopens;
             let summary = self.router.summary(system(), session).await?;
             if let Some(state) =

@@ -78,7 +78,7 @@ pub(super) fn fail_restored(at: &Situation<'_>, restored: Time) -> Option<Box<In
 
 /// Rule B5: whether the conversation is from a backup, and its customer has not written since the restore.
 fn may_be_outdated(session: &Session, restored: Time) -> bool {
-    session.born_at() < restored && session.send_history().last_inbound.is_none_or(|at| at < restored)
+    session.created_at() < restored && session.send_history().last_inbound.is_none_or(|at| at < restored)
 }
 
 fn last_inbound(session: &Session) -> LastInbound {

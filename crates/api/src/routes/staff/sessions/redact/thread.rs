@@ -99,7 +99,7 @@ impl Redactor<'_> {
                 return;
             }
             let reopened =
-                if let EventKind::Created(birth) = &event.what { birth.reopened.as_ref() } else { None };
+                if let EventKind::Created(init) = &event.what { init.reopened.as_ref() } else { None };
             for (field, text) in event.what.text_fields() {
                 for (session, value) in values.iter().flat_map(|(id, all)| all.iter().map(move |it| (id, it)))
                 {

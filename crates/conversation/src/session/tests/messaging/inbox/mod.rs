@@ -5,7 +5,7 @@ mod invariants;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::Agent;
 
-use super::sending::{birth_on, customer_writes, with_channels};
+use super::sending::{customer_writes, init_on, with_channels};
 use crate::session::event::*;
 use crate::session::input::Act;
 use crate::session::tests::Play;
@@ -106,11 +106,11 @@ fn a_preferred_agent_fills_an_empty_assignee_and_a_step_returns_to_the_assignee(
 #[test]
 fn an_agent_starts_a_conversation_without_capacity() {
     let mut play = with_inbox("");
-    let birth = birth_on("sms", SendHistory::default());
+    let init = init_on("sms", SendHistory::default());
     let nick = "Ann".into();
     let text = "Hello".into();
     let start =
-        StartOnChannel { birth, nick, text, rich: None, reservation: None, is_follow_up: false, email: None };
+        StartOnChannel { init, nick, text, rich: None, reservation: None, is_follow_up: false, email: None };
     play.ask(play.by("eve"), Act::StartOnChannel(Box::new(start)));
     assert_eq!((assignee(&play), inbox(&play).wait, inbox(&play).unread), (Some("eve"), None, None));
 }

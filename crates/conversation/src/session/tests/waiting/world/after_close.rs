@@ -104,10 +104,10 @@ impl World {
             return;
         }
         let (text, kind) = [(ANSWER, Kind::Answer), ("Let me check", Kind::Promise)][pick % 2];
-        let birth = Box::new(self.continue_thread());
+        let init = Box::new(self.continue_thread());
         let nick = "Ann".into();
         let start = StartOnChannel {
-            birth,
+            init,
             nick,
             text: text.into(),
             rich: None,

@@ -67,11 +67,11 @@ impl World {
         if self.play.session.phase() <= Phase::Online || !is_member {
             return;
         }
-        let birth = Box::new(self.continue_thread());
+        let init = Box::new(self.continue_thread());
         let nick = "Ann".into();
         let text = String::new();
         let start = StartOnChannel {
-            birth,
+            init,
             nick,
             text,
             rich: None,

@@ -15,7 +15,7 @@ use super::steps::{Step, step_of};
 use crate::session::email::MACHINE;
 use crate::session::event::*;
 use crate::session::input::{Act, ActRequest, BotAct, Input};
-use crate::session::tests::play::{Play, birth};
+use crate::session::tests::play::{Play, session_init};
 use crate::session::{Effect, OutboundId, Phase, Refusal};
 
 const QUESTION: &str = "Where is my parcel?";
@@ -187,10 +187,10 @@ impl World {
         self.act(Actor::System, Act::ReceiveChannelEvent(Box::new(event)))
     }
 
-    fn first_birth(&self) -> SessionInit {
+    fn first_init(&self) -> SessionInit {
         let ChannelEvent { channel: name, address, .. } = self.channel_event(ChannelEventKind::Probe);
         let origin = ChannelOrigin { name, address, ..ChannelOrigin::default() };
-        SessionInit { channel: self.setup.channel.map(|_| Box::new(origin)), ..birth() }
+        SessionInit { channel: self.setup.channel.map(|_| Box::new(origin)), ..session_init() }
     }
 
     /// Moves on to the thread's next conversation, and returns its initial data.
@@ -216,7 +216,7 @@ impl World {
         next.center.agents.clone_from(&self.play.center.agents);
         (next.now, next.open, self.is_connected) = (self.play.now, self.play.open, true);
         self.earlier.push(std::mem::replace(&mut self.play, next));
-        SessionInit { reopened: Some(Box::new(reopened)), ..self.first_birth() }
+        SessionInit { reopened: Some(Box::new(reopened)), ..self.first_init() }
     }
 
     fn resolve_earlier(&mut self, is_reply: bool) {
@@ -229,14 +229,14 @@ impl World {
 
     /// The customer sends a text, or else a file. A possible request is machine mail.
     fn write(&mut self, text: Option<&str>, kind: Kind) {
-        let birth = match self.play.session.phase() {
-            Phase::Unborn => Some(Box::new(self.first_birth())),
+        let init = match self.play.session.phase() {
+            Phase::NotCreated => Some(Box::new(self.first_init())),
             Phase::Online => None,
             Phase::Offline | Phase::Stopped => Some(Box::new(self.continue_thread())),
         };
         let before = self.play.session.seq();
         let by = self.play.by("customer");
-        let is_new = birth.is_some();
+        let is_new = init.is_some();
         if self.setup.channel.is_some() {
             let files = if text.is_none() { vec![MediaRef::default()] } else { Vec::new() };
             let message =
@@ -244,12 +244,12 @@ impl World {
             let machine = (kind == Kind::PossibleRequest).then(|| (MACHINE.to_owned(), String::new()));
             let facts = machine.into_iter().collect();
             self.receive(ChannelEvent {
-                birth,
+                init,
                 facts,
                 ..self.channel_event(ChannelEventKind::Message(message))
             });
-        } else if let Some(birth) = birth {
-            self.act(by, Act::Create { birth, customer: Some("Ann".into()), text: text.map(str::to_owned) });
+        } else if let Some(init) = init {
+            self.act(by, Act::Create { init, customer: Some("Ann".into()), text: text.map(str::to_owned) });
         } else if let Some(text) = text {
             self.act(by, Act::say(text, Audience::All));
         } else {
