@@ -115,7 +115,7 @@ impl Cassandra {
             compare_and_set_lock: tokio::sync::Mutex::default(),
             trouble: Mutex::default(),
         });
-        shared.runtime.spawn(Box::pin(connect::life::maintain_session(shared.clone())));
+        shared.runtime.spawn(Box::pin(connect::reconnect::maintain_session(shared.clone())));
         Arc::new(Self { shared })
     }
 

@@ -60,7 +60,8 @@ fn join(map: &mut Map, join: &Join, incarnation: Incarnation) -> Result<Answer, 
         evict(map, former, Reason::Rejoined);
     }
     map.newest = incarnation;
-    map.lives.insert(incarnation, IncarnationInfo { node: join.node.clone(), state: State::Up, ended: None });
+    map.incarnations
+        .insert(incarnation, IncarnationInfo { node: join.node.clone(), state: State::Up, ended: None });
     map.nodes.insert(join.node.clone(), node_of(join, incarnation, joins));
     adopt_orphans(map);
     Ok(Answer::Joined(incarnation))
@@ -78,7 +79,7 @@ fn may_join(map: &Map, join: &Join, incarnation: Incarnation) -> Result<(), Refu
         return Err(Refusal::LevelNotAnnounced);
     }
     let has_room = map.nodes.contains_key(&join.node) || map.nodes.len() < limits::NODES_MAX;
-    if has_room && map.lives.len() < limits::LIVES_MAX { Ok(()) } else { Err(Refusal::Full) }
+    if has_room && map.incarnations.len() < limits::INCARNATIONS_MAX { Ok(()) } else { Err(Refusal::Full) }
 }
 
 fn node_of(join: &Join, incarnation: Incarnation, mut joins: VecDeque<(super::Nonce, Incarnation)>) -> Node {
@@ -103,7 +104,7 @@ fn depose(map: &mut Map, incarnation: Incarnation, reason: Reason) -> Result<Ans
 
 /// Evicts an incarnation if it is still active, and reassigns its shards.
 fn evict(map: &mut Map, incarnation: Incarnation, reason: Reason) {
-    let Some(info) = map.lives.get_mut(&incarnation).filter(|info| info.state.owns()) else { return };
+    let Some(info) = map.incarnations.get_mut(&incarnation).filter(|info| info.state.owns()) else { return };
     info.state = State::Deposed;
     info.ended = Some(reason);
     let lost: Vec<Shard> = map.owned_by(incarnation).map(|(shard, _)| shard).collect();
@@ -168,7 +169,7 @@ fn fenced(map: &mut Map, incarnation: Incarnation) -> Result<Answer, Refusal> {
         Some(State::Up | State::Draining) => Err(Refusal::NotDeposed),
         Some(State::Gone) => Ok(Answer::Unchanged),
         Some(State::Deposed) => {
-            map.lives.entry(incarnation).and_modify(|info| info.state = State::Gone);
+            map.incarnations.entry(incarnation).and_modify(|info| info.state = State::Gone);
             prune(map);
             Ok(Answer::Done)
         }
@@ -180,7 +181,7 @@ fn prune(map: &mut Map) {
     let gone: Vec<Incarnation> = map.in_state(State::Gone).collect();
     let excess = gone.len().saturating_sub(limits::GONE_REMEMBERED);
     for incarnation in &gone[..excess] {
-        map.lives.remove(incarnation);
+        map.incarnations.remove(incarnation);
     }
 }
 
@@ -189,7 +190,7 @@ fn drain(map: &mut Map, incarnation: Incarnation) -> Result<Answer, Refusal> {
         None => Err(Refusal::UnknownIncarnation),
         Some(State::Draining | State::Deposed | State::Gone) => Ok(Answer::Unchanged),
         Some(State::Up) => {
-            map.lives.entry(incarnation).and_modify(|info| info.state = State::Draining);
+            map.incarnations.entry(incarnation).and_modify(|info| info.state = State::Draining);
             Ok(Answer::Done)
         }
     }

@@ -9,7 +9,7 @@ pub const SHARDS_MAX: u16 = 4096;
 /// The maximum number of nodes in the map.
 pub const NODES_MAX: usize = 256;
 /// The maximum number of incarnations in the map, in any state.
-pub const LIVES_MAX: usize = 4096;
+pub const INCARNATIONS_MAX: usize = 4096;
 /// How many fenced incarnations stay listed, for diagnostics.
 pub const GONE_REMEMBERED: usize = 64;
 /// How many recent joins are kept per node, to recognize retries.

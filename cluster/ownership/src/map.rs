@@ -14,7 +14,7 @@ pub struct Map {
     pub(super) generation: u32,
     pub(super) level: u32,
     pub(super) nodes: BTreeMap<NodeName, Node>,
-    pub(super) lives: BTreeMap<Incarnation, IncarnationInfo>,
+    pub(super) incarnations: BTreeMap<Incarnation, IncarnationInfo>,
     pub(super) shards: Vec<Holding>,
     pub(super) newest: Incarnation,
 }
@@ -100,7 +100,7 @@ impl Map {
     /// All incarnations that are not fenced yet, and the most recent fenced ones.
     #[must_use]
     pub fn incarnations(&self) -> &BTreeMap<Incarnation, IncarnationInfo> {
-        &self.lives
+        &self.incarnations
     }
 
     /// How many shards there are.
@@ -131,12 +131,12 @@ impl Map {
     #[must_use]
     pub fn state(&self, incarnation: Incarnation) -> Option<State> {
         let was_issued = (1..=self.newest.0).contains(&incarnation.0);
-        self.lives.get(&incarnation).map(|info| info.state).or(was_issued.then_some(State::Gone))
+        self.incarnations.get(&incarnation).map(|info| info.state).or(was_issued.then_some(State::Gone))
     }
 
     /// The incarnations in `state`, oldest first.
     pub fn in_state(&self, state: State) -> impl Iterator<Item = Incarnation> + '_ {
-        self.lives.iter().filter(move |(_, info)| info.state == state).map(|(at, _)| *at)
+        self.incarnations.iter().filter(move |(_, info)| info.state == state).map(|(at, _)| *at)
     }
 
     /// The evicted incarnations that a new owner must fence before it reads (rule 4).

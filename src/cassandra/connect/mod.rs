@@ -1,4 +1,4 @@
-//! Creates a driver session from [`Options`], in a single attempt. [`life`] retries.
+//! Creates a driver session from [`Options`], in a single attempt. [`reconnect`] retries.
 
 use std::num::NonZeroUsize;
 use std::sync::Arc;
@@ -19,9 +19,9 @@ use super::stats::Stats;
 
 pub(super) mod circuit;
 pub(super) mod fault;
-pub(super) mod life;
 pub mod listener;
 pub mod policy;
+pub(super) mod reconnect;
 pub(super) mod tls;
 
 /// Why a session could not be created.

@@ -59,7 +59,7 @@ impl Log {
 
     /// The number of shards of each active incarnation, in join order.
     fn loads(&self) -> Vec<usize> {
-        let up = self.map.incarnations().iter().filter(|(_, life)| life.state.owns());
+        let up = self.map.incarnations().iter().filter(|(_, info)| info.state.owns());
         up.map(|(at, _)| self.map.owned_by(*at).count()).collect()
     }
 }

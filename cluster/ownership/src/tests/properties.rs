@@ -10,20 +10,24 @@ const NODES: [&str; 4] = ["a", "b", "c", "d"];
 
 /// An arbitrary command. The ranges are small, so that commands often affect each other.
 fn command() -> impl Strategy<Value = Command> {
-    let life = || (0..40_u64).prop_map(Incarnation);
-    let release =
-        (0..9_u16, 0..12_u32, life(), proptest::option::of(life())).prop_map(|(shard, counter, by, to)| {
-            Command::Release { shard: Shard(shard), epoch: Epoch::new(7, counter), by, to }
-        });
+    let number = || (0..40_u64).prop_map(Incarnation);
+    let release = (0..9_u16, 0..12_u32, number(), proptest::option::of(number())).prop_map(
+        |(shard, counter, by, to)| Command::Release {
+            shard: Shard(shard),
+            epoch: Epoch::new(7, counter),
+            by,
+            to,
+        },
+    );
     prop_oneof![
         1 => (6..9_u32, 7..9_u16).prop_map(|(generation, shards)| Command::Found { generation, shards }),
         // These nonces differ from those that `Log::join` uses. Otherwise, the map could treat a new join as
         // a retry, and return an evicted incarnation.
         6 => (0..NODES.len(), 1000..1030_u128).prop_map(|(node, nonce)| join(NODES[node], nonce)),
-        4 => life().prop_map(|incarnation| Command::Depose { incarnation, reason: Reason::Silent }),
+        4 => number().prop_map(|incarnation| Command::Depose { incarnation, reason: Reason::Silent }),
         4 => release,
-        3 => life().prop_map(|incarnation| Command::Fenced { incarnation }),
-        2 => life().prop_map(|incarnation| Command::Drain { incarnation }),
+        3 => number().prop_map(|incarnation| Command::Fenced { incarnation }),
+        2 => number().prop_map(|incarnation| Command::Drain { incarnation }),
         1 => (0..5_u32).prop_map(|level| Command::SetLevel { level }),
         1 => (0..NODES.len()).prop_map(|node| Command::Forget { node: NodeName::from(NODES[node]) }),
     ]
@@ -122,8 +126,8 @@ proptest! {
         let mut log = run(&script, |_, _, _| ());
         log.join("a");
         log.rebalance();
-        let lives: Vec<Incarnation> = log.map.in_state(State::Up).collect();
-        log.depose(lives[pick % lives.len()]).unwrap();
+        let incarnations: Vec<Incarnation> = log.map.in_state(State::Up).collect();
+        log.depose(incarnations[pick % incarnations.len()]).unwrap();
         if let Some((least, most)) = spread_of(&log.map) {
             prop_assert!(most - least <= 1, "{:?}", log.loads());
         }

@@ -104,6 +104,6 @@ async fn vote_on(raft: &Raft, candidacy: Candidacy) -> Result<VoteResponse<Types
 fn is_evicted_and_targets_other(core: &Core, name: &NodeName, of: Incarnation) -> bool {
     let map = core.published().view().map.clone();
     let newest = map.nodes().get(name).and_then(|node| map.state(node.incarnation));
-    let is_own = map.incarnations().get(&of).is_none_or(|life| life.node == *name);
+    let is_own = map.incarnations().get(&of).is_none_or(|info| info.node == *name);
     newest.is_some_and(|state| !state.owns()) && !is_own
 }

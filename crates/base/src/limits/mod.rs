@@ -318,7 +318,7 @@ pub const EDGE_AGAIN: u64 = 200;
 pub const EDGE_DENIED_TOLD: u64 = 5;
 /// An incarnation (one period of a node's cluster membership) that ends within this many milliseconds is
 /// short-lived. After two such incarnations in a row, a node backs off before it rejoins.
-pub const SHORT_LIFE: u64 = 10_000;
+pub const SHORT_INCARNATION: u64 = 10_000;
 /// Initial backoff in milliseconds before a node rejoins after short-lived incarnations. The backoff doubles
 /// each time.
 pub const REST: u64 = 250;

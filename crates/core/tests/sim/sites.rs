@@ -39,7 +39,7 @@ impl Sites<'_> {
 
     fn shards(&self, site: &str) -> usize {
         let log = self.cluster.log();
-        let active = self.nodes(site).into_iter().filter_map(|name| log.life(name));
+        let active = self.nodes(site).into_iter().filter_map(|name| log.incarnation_of(name));
         active.map(|incarnation| log.map().owned_by(incarnation).count()).sum()
     }
 
@@ -48,7 +48,7 @@ impl Sites<'_> {
     }
 
     fn is_up(&self, site: &str) -> bool {
-        self.nodes(site).iter().all(|name| self.cluster.log().life(name).is_some())
+        self.nodes(site).iter().all(|name| self.cluster.log().incarnation_of(name).is_some())
     }
 
     fn isolated(&self) -> Vec<&str> {

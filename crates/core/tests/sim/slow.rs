@@ -29,7 +29,7 @@ fn run(seed: u64, count: usize, sessions: u64, script: impl FnOnce(&Nodes<'_>)) 
 impl Nodes<'_> {
     fn shards(&self, name: &str) -> usize {
         let log = self.cluster.log();
-        log.life(name).map_or(0, |incarnation| log.map().owned_by(incarnation).count())
+        log.incarnation_of(name).map_or(0, |incarnation| log.map().owned_by(incarnation).count())
     }
 
     fn is_balanced(&self) -> bool {
@@ -49,10 +49,10 @@ impl Nodes<'_> {
 #[test]
 fn a_node_with_a_slow_store_link_hands_over_and_returns() {
     run(1, 3, 4, |nodes| {
-        let incarnation = nodes.cluster.log().life("b");
+        let incarnation = nodes.cluster.log().incarnation_of("b");
         nodes.slow_down("b", 300);
         assert!(within(nodes.world, 8, || nodes.is_withdrawn("b")));
-        assert_eq!(nodes.cluster.log().life("b"), incarnation, "a handover needs no eviction");
+        assert_eq!(nodes.cluster.log().incarnation_of("b"), incarnation, "a handover needs no eviction");
         assert!(!within(nodes.world, 30, || !nodes.is_withdrawn("b")));
         nodes.slow_down("b", 0);
         assert!(!within(nodes.world, 8, || !nodes.is_withdrawn("b")));
@@ -101,11 +101,12 @@ fn a_withdrawn_node_returns_when_the_others_are_lost() {
 #[test]
 fn a_node_that_an_operator_drained_stays_drained_after_it_was_slow() {
     run(1, 3, 0, |nodes| {
-        let incarnation = nodes.cluster.log().life("b").expect("an active node");
+        let incarnation = nodes.cluster.log().incarnation_of("b").expect("an active node");
         nodes.cluster.log().apply(&Command::Drain { incarnation }).expect("a valid command");
         for millis in [300, 0] {
             nodes.slow_down("b", millis);
-            assert!(!within(nodes.world, 20, || nodes.cluster.log().life("b") != Some(incarnation)));
+            let is_replaced = || nodes.cluster.log().incarnation_of("b") != Some(incarnation);
+            assert!(!within(nodes.world, 20, is_replaced));
         }
     });
 }

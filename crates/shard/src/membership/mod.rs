@@ -78,7 +78,8 @@ impl RejoinBackoff {
     /// Returns the delay after an incarnation that lasted this long. It is zero until two incarnations in a
     /// row have been short, so a wrongly suspected node rejoins immediately.
     fn after(&mut self, lasted: Duration) -> Duration {
-        self.short = if lasted < Duration::from_millis(limits::SHORT_LIFE) { self.short + 1 } else { 0 };
+        self.short =
+            if lasted < Duration::from_millis(limits::SHORT_INCARNATION) { self.short + 1 } else { 0 };
         let Some(doublings) = self.short.checked_sub(2) else { return Duration::ZERO };
         let rest = limits::REST.saturating_mul(1 << doublings.min(10)).min(limits::REST_MAX);
         Duration::from_millis(rest)
@@ -143,7 +144,7 @@ impl Membership {
             self.owners.is_now(Some(incarnation));
             let over = self.run_incarnation(incarnation).await;
             self.owners.is_now(None);
-            holdfast_store::metrics::shard().lives_ended.with_label_values(&[over.name()]).inc();
+            holdfast_store::metrics::shard().incarnations_ended.with_label_values(&[over.name()]).inc();
             match over {
                 EndReason::Stopped => return,
                 EndReason::Deposed => self.deposed(incarnation),

@@ -50,15 +50,15 @@ pub(super) struct Takeovers {
 
 impl Takeovers {
     /// Records when this node first suspected an incarnation.
-    pub(super) fn found(&mut self, life: Incarnation, now: Now) {
+    pub(super) fn found(&mut self, incarnation: Incarnation, now: Now) {
         if self.found.len() < limits::CHRONICLE {
-            self.found.entry(life).or_insert(now);
+            self.found.entry(incarnation).or_insert(now);
         }
     }
 
     /// Drops a suspicion that was wrong, or that no longer requires an eviction.
-    pub(super) fn withdrawn(&mut self, life: Incarnation) {
-        self.found.remove(&life);
+    pub(super) fn withdrawn(&mut self, incarnation: Incarnation) {
+        self.found.remove(&incarnation);
     }
 
     /// Records the changes since the previous map. `me` is this node's incarnation.
@@ -67,12 +67,12 @@ impl Takeovers {
         if Arc::ptr_eq(&before, map) {
             return;
         }
-        for (life, _) in before.incarnations().iter().filter(|(_, life)| life.state.owns()) {
-            if !map.state(*life).is_some_and(State::owns) {
-                self.takeover(*life, &before, map, now);
+        for (incarnation, _) in before.incarnations().iter().filter(|(_, info)| info.state.owns()) {
+            if !map.state(*incarnation).is_some_and(State::owns) {
+                self.takeover(*incarnation, &before, map, now);
             }
         }
-        self.found.retain(|life, _| map.state(*life).is_some_and(State::owns));
+        self.found.retain(|incarnation, _| map.state(*incarnation).is_some_and(State::owns));
         for (shard, holding) in map.shards() {
             let former = before.holding(shard).unwrap_or_default();
             if former != holding {
@@ -81,13 +81,13 @@ impl Takeovers {
         }
     }
 
-    fn takeover(&mut self, life: Incarnation, before: &Map, map: &Map, now: Now) {
-        let began = self.found.remove(&life);
+    fn takeover(&mut self, incarnation: Incarnation, before: &Map, map: &Map, now: Now) {
+        let began = self.found.remove(&incarnation);
         let found_here = began.is_some();
         let began = began.unwrap_or(now);
-        let mut entry = entry(What::Takeover, (before, life), began.time);
+        let mut entry = entry(What::Takeover, (before, incarnation), began.time);
         entry.found_here = found_here;
-        entry.why = map.incarnations().get(&life).and_then(|life| life.ended);
+        entry.why = map.incarnations().get(&incarnation).and_then(|info| info.ended);
         entry.phases.deposed = Some(now.ticks.saturating_sub(began.ticks));
         self.begin(entry, began.ticks, now.ticks);
     }
@@ -107,7 +107,7 @@ impl Takeovers {
         }
         let Some(loser) = former.owner.filter(|owner| Some(*owner) != holding.owner) else { return };
         let comes = me.is_some() && holding.owner == me;
-        let lost = |open: &Open| open.entry.life == loser && open.entry.what == What::Takeover;
+        let lost = |open: &Open| open.entry.incarnation == loser && open.entry.what == What::Takeover;
         let at = match self.entries.iter().rposition(lost) {
             Some(at) => at,
             None if comes => self.hand_over(before, loser, now),
@@ -123,7 +123,7 @@ impl Takeovers {
     /// Returns the index of the ongoing handover from `giver`, creating an entry if needed.
     fn hand_over(&mut self, before: &Map, giver: Incarnation, now: Now) -> usize {
         let goes_on = |open: &Open| {
-            let same = open.entry.life == giver && open.entry.what == What::HandOver;
+            let same = open.entry.incarnation == giver && open.entry.what == What::HandOver;
             same && !open.is_logged && !open.is_quiet(now.ticks)
         };
         if let Some(at) = self.entries.iter().rposition(goes_on) {
@@ -228,12 +228,12 @@ impl Open {
     }
 }
 
-fn entry(what: What, (before, life): (&Map, Incarnation), at: Time) -> SeenTakeover {
-    let node = before.incarnations().get(&life).map(|life| life.node.clone());
+fn entry(what: What, (before, incarnation): (&Map, Incarnation), at: Time) -> SeenTakeover {
+    let node = before.incarnations().get(&incarnation).map(|info| info.node.clone());
     SeenTakeover {
         what,
         node: node.unwrap_or_else(|| "".into()),
-        life,
+        incarnation,
         why: None,
         found_here: false,
         at,

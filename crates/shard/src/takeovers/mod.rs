@@ -37,13 +37,13 @@ impl TakeoverLog {
     }
 
     /// Records that this node suspects an incarnation. The takeover is timed from this call.
-    pub fn found(&self, life: Incarnation) {
-        self.book.lock().found(life, self.now());
+    pub fn found(&self, incarnation: Incarnation) {
+        self.book.lock().found(incarnation, self.now());
     }
 
     /// Drops a suspicion, because the incarnation is alive or already evicted.
-    pub fn withdrawn(&self, life: Incarnation) {
-        self.book.lock().withdrawn(life);
+    pub fn withdrawn(&self, incarnation: Incarnation) {
+        self.book.lock().withdrawn(incarnation);
     }
 
     /// Records the changes since the previous map, and reports finished entries. `me` is this node's
@@ -89,7 +89,7 @@ fn tell(entry: &SeenTakeover) {
     let millis = |phase: Option<Duration>| phase.map(|since| (since.as_secs_f64() * 1e4).round() / 10.0);
     let Phases { deposed, fenced, read, acknowledged } = entry.phases;
     let peer = entry.node.0.as_str();
-    let incarnation = entry.life.0;
+    let incarnation = entry.incarnation.0;
     let shards = entry.shards;
     let gained = entry.gained;
     let sessions = entry.sessions;

@@ -22,7 +22,7 @@ pub struct SeenTakeover {
     /// The node that lost the shards.
     pub node: NodeName,
     /// The incarnation that lost the shards.
-    pub life: Incarnation,
+    pub incarnation: Incarnation,
     /// Why that incarnation ended; `None` for a handover.
     pub why: Option<Reason>,
     /// Whether this node detected the failure before the map showed the eviction.

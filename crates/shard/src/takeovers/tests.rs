@@ -34,13 +34,13 @@ impl World {
         let addresses = Addresses::default();
         let join = Join { node: name.into(), addresses, zone: String::new(), level: 1, nonce };
         match self.does(&Command::Join(join)) {
-            Answer::Joined(life) => life,
+            Answer::Joined(incarnation) => incarnation,
             other => panic!("{other:?}"),
         }
     }
 
-    fn depose(&mut self, life: Incarnation) {
-        self.does(&Command::Depose { incarnation: life, reason: Reason::PortRefuses });
+    fn depose(&mut self, incarnation: Incarnation) {
+        self.does(&Command::Depose { incarnation, reason: Reason::PortRefuses });
     }
 
     fn give(&mut self, shard: Shard, to: Incarnation) {
@@ -49,8 +49,8 @@ impl World {
         self.does(&Command::Release { shard, epoch: held.epoch, by, to: Some(to) });
     }
 
-    fn of(&self, life: Incarnation) -> Vec<(Shard, Epoch)> {
-        self.map.owned_by(life).collect()
+    fn of(&self, incarnation: Incarnation) -> Vec<(Shard, Epoch)> {
+        self.map.owned_by(incarnation).collect()
     }
 
     /// Three nodes with two shards each.
@@ -95,7 +95,7 @@ fn a_takeover_has_all_its_phases() {
 
     let logged = book.settled(at(171));
     let [entry] = &logged[..] else { panic!("{logged:?}") };
-    assert_eq!((entry.what, entry.node.0.as_str(), entry.life), (What::Takeover, "c", c));
+    assert_eq!((entry.what, entry.node.0.as_str(), entry.incarnation), (What::Takeover, "c", c));
     assert_eq!((entry.why, entry.found_here), (Some(Reason::PortRefuses), true));
     assert_eq!((entry.shards, entry.gained, entry.sessions), (2, 1, 7));
     assert_eq!(entry.at, at(100).time);
@@ -115,9 +115,10 @@ fn a_phase_ends_with_its_last_shard() {
     see(&mut book, &world, a, 10);
     let gained = world.of(a).split_off(2);
     assert_eq!(gained.len(), 4);
-    let phases = |book: &Takeovers, life| {
+    let phases = |book: &Takeovers, incarnation| {
         let entries = book.entries();
-        let entry = entries.iter().find(|entry| entry.life == life).expect("the entry should exist");
+        let entry =
+            entries.iter().find(|entry| entry.incarnation == incarnation).expect("the entry should exist");
         (millis(entry.phases.fenced), millis(entry.phases.read))
     };
     for (step, (shard, epoch)) in gained.iter().enumerate() {
@@ -142,7 +143,10 @@ fn a_takeover_by_other_nodes_is_logged_immediately() {
     book.saw(&Arc::new(world.map.clone()), None, at(5));
     let logged = book.settled(at(5));
     assert_eq!(logged.len(), 1, "{logged:?}");
-    assert_eq!((logged[0].life, logged[0].shards, logged[0].gained, logged[0].found_here), (b, 2, 0, false));
+    assert_eq!(
+        (logged[0].incarnation, logged[0].shards, logged[0].gained, logged[0].found_here),
+        (b, 2, 0, false)
+    );
     assert_eq!(millis(logged[0].phases.deposed), Some(0));
 }
 
@@ -174,7 +178,7 @@ fn shards_that_are_handed_over_one_by_one_are_one_entry() {
     see(&mut book, &world, a, 20);
     let entries = book.entries();
     assert_eq!(entries.len(), 1, "{entries:?}");
-    assert_eq!((entries[0].what, entries[0].life, entries[0].gained), (What::HandOver, b, 2));
+    assert_eq!((entries[0].what, entries[0].incarnation, entries[0].gained), (What::HandOver, b, 2));
     assert_eq!(entries[0].phases.read, None, "the second shard is not read");
     book.acknowledged(shard, epoch, at(30));
     assert!(book.settled(at(40)).is_empty(), "another shard may come");
@@ -211,12 +215,12 @@ fn a_withdrawn_suspicion_is_forgotten_and_the_log_is_bounded() {
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
     for round in 0..limits::CHRONICLE as u64 + 9 {
-        let life = world.join("d");
+        let incarnation = world.join("d");
         see(&mut book, &world, a, round * 100);
-        book.found(life, at(round * 100 + 1));
-        book.withdrawn(life);
-        world.depose(life);
-        world.does(&Command::Fenced { incarnation: life });
+        book.found(incarnation, at(round * 100 + 1));
+        book.withdrawn(incarnation);
+        world.depose(incarnation);
+        world.does(&Command::Fenced { incarnation });
         see(&mut book, &world, a, round * 100 + 50);
     }
     let entries = book.entries();

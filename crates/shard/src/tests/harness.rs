@@ -132,9 +132,9 @@ impl Runtime for ClockRuntime {
 }
 
 /// Runs a future on a new Tokio runtime. All tasks that it spawned end with it, as in a process exit.
-pub fn live<T>(life: impl Future<Output = T>) -> T {
+pub fn live<T>(task: impl Future<Output = T>) -> T {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
-    runtime.block_on(life)
+    runtime.block_on(task)
 }
 
 /// A running node.

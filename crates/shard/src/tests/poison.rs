@@ -35,19 +35,19 @@ fn a_journal_that_panics_on_replay_affects_no_other_session() {
         accepted(&node.say(&customer(), poisoned, ("m2", None, POISON)).await);
         accepted(&node.say(&customer(), poisoned, ("m3", None, "after it")).await);
     });
-    for life in 0..3 {
+    for restart in 0..3 {
         disk.kill();
         live(async {
             let node = Node::start(&disk, &clock).await.unwrap();
-            let refused = node.say(&customer(), poisoned, (&format!("p{life}"), None, "more")).await;
-            assert_eq!(refused, Err(RequestError::Quarantined), "restart {life}");
+            let refused = node.say(&customer(), poisoned, (&format!("p{restart}"), None, "more")).await;
+            assert_eq!(refused, Err(RequestError::Quarantined), "restart {restart}");
             for id in &all[1..] {
-                accepted(&node.say(&customer(), *id, (&format!("n{life}"), None, "go on")).await);
+                accepted(&node.say(&customer(), *id, (&format!("n{restart}"), None, "go on")).await);
                 let seen = node.all(*id).await.unwrap();
                 let is_message = |event: &Event| matches!(event.what, EventKind::Message { .. });
                 let customer_messages =
                     seen.iter().filter(|event| is_message(event) && event.id.is_some()).count();
-                assert_eq!(customer_messages, 2 + life, "message count after restart {life}");
+                assert_eq!(customer_messages, 2 + restart, "message count after restart {restart}");
             }
         });
     }

@@ -81,13 +81,13 @@ async fn until_the_cut(
     let death = Arc::new(tokio::sync::Notify::new());
     disk.on_death(death.clone());
     disk.die_in(accesses);
-    let life = async {
+    let task = async {
         let Ok(node) = Node::start(disk, clock).await else { return Ok(()) };
         let clients = (0..SESSIONS).map(|number| client(&node, known, session(number)));
         join_all(clients).await.into_iter().collect()
     };
     tokio::select! {
-        result = life => result,
+        result = task => result,
         () = death.notified() => Ok(()),
     }
 }

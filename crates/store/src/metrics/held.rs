@@ -82,7 +82,7 @@ pub struct Shard {
     /// Shards whose workers run here.
     pub shards_owned: IntGauge,
     /// How many of this node's incarnations (periods of cluster membership) have ended, by reason.
-    pub lives_ended: IntCounterVec,
+    pub incarnations_ended: IntCounterVec,
 }
 
 /// Offers to agents, by outcome.
@@ -213,9 +213,9 @@ impl Shard {
         for why in ["message", "due", "pull", "staff"] {
             unparked.with_label_values(&[why]);
         }
-        let lives_ended = counters(registry, table::LIVES_ENDED);
+        let incarnations_ended = counters(registry, table::INCARNATIONS_ENDED);
         for why in ["cut", "deposed", "fenced", "failed", "stopped"] {
-            lives_ended.with_label_values(&[why]);
+            incarnations_ended.with_label_values(&[why]);
         }
         Self {
             sends_acknowledged: counter(registry, table::SENDS_ACKNOWLEDGED),
@@ -247,7 +247,7 @@ impl Shard {
             flow_steps: counters(registry, table::FLOW_STEPS),
             template_failures,
             shards_owned: gauge(registry, table::SHARDS_OWNED),
-            lives_ended,
+            incarnations_ended,
         }
     }
 }

@@ -161,7 +161,7 @@ metrics! {
         "1 while the Raft log's file system has less than 16 MiB free.";
     SHARDS_OWNED = Gauge "holdfast_shards_owned" [] "shards"
         "Shards owned by this node.";
-    LIVES_ENDED = Counter "holdfast_lives_ended_total" ["why"] "incarnations"
+    INCARNATIONS_ENDED = Counter "holdfast_lives_ended_total" ["why"] "incarnations"
         "Ended incarnations of this node, by reason: `cut` (only this node lost the store), `deposed` \
          (evicted), `fenced`, `failed`, `stopped`.";
     QUEUE_WAITING = Gauge "holdfast_queue_waiting" ["queue"] "sessions"

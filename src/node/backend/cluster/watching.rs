@@ -97,7 +97,7 @@ impl Watcher {
         if map.level() >= ENCRYPTED_FROM_LEVEL {
             self.identity.require_encryption();
         }
-        let owns = |life: &Incarnation| map.state(*life).is_some_and(State::owns);
+        let owns = |incarnation: &Incarnation| map.state(*incarnation).is_some_and(State::owns);
         let own = map.nodes().iter().find(|(name, _)| name.0 == *self.identity.id().name);
         if let Some((_, own)) = own.filter(|(_, own)| owns(&own.incarnation)) {
             self.identity.set_incarnation(own.incarnation.0);
@@ -158,23 +158,23 @@ impl Watcher {
         if !self.is_up(&map) || !has_quorum(&self.cluster, verdicts) {
             return;
         }
-        for (life, (peer, why)) in verdicts.iter() {
-            let up = map.state(Incarnation(*life)).is_some_and(State::owns);
-            if up && self.proposing.lock().insert(*life) {
-                self.takeover_log.found(Incarnation(*life));
-                tracing::warn!(peer = %peer.name, incarnation = *life, why = why.word(), "a node is to be deposed");
+        for (incarnation, (peer, why)) in verdicts.iter() {
+            let up = map.state(Incarnation(*incarnation)).is_some_and(State::owns);
+            if up && self.proposing.lock().insert(*incarnation) {
+                self.takeover_log.found(Incarnation(*incarnation));
+                tracing::warn!(peer = %peer.name, incarnation = *incarnation, why = why.word(), "a node is to be deposed");
                 metrics::cluster().depositions.with_label_values(&[why.word()]).inc();
                 if *why == Suspected::Silent && !self.has_sites {
                     self.replace_if_leader(peer);
                 }
-                self.depose(Incarnation(*life), *why);
+                self.depose(Incarnation(*incarnation), *why);
             }
         }
-        self.proposing.lock().retain(|life| {
-            let suspected = verdicts.contains_key(life);
+        self.proposing.lock().retain(|incarnation| {
+            let suspected = verdicts.contains_key(incarnation);
             // Record a false alarm only if the node is no longer suspected and has not been evicted.
-            if !suspected && map.state(Incarnation(*life)).is_some_and(State::owns) {
-                self.takeover_log.withdrawn(Incarnation(*life));
+            if !suspected && map.state(Incarnation(*incarnation)).is_some_and(State::owns) {
+                self.takeover_log.withdrawn(Incarnation(*incarnation));
             }
             suspected
         });
@@ -210,8 +210,8 @@ impl Watcher {
     }
 }
 
-fn is_suspected(cluster: &Cluster, verdicts: &Verdicts, life: Incarnation) -> bool {
-    verdicts.contains_key(&life.0) && has_quorum(cluster, verdicts)
+fn is_suspected(cluster: &Cluster, verdicts: &Verdicts, incarnation: Incarnation) -> bool {
+    verdicts.contains_key(&incarnation.0) && has_quorum(cluster, verdicts)
 }
 
 /// Whether the voters that this node does not suspect form a majority.

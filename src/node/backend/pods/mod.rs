@@ -121,11 +121,11 @@ impl Pods {
             let map = cluster.map();
             let mut due = if self.is_responsible(&cluster) { due(&map.map, &reported) } else { Vec::new() };
             due.retain(|(name, _)| self.site.as_ref().is_none_or(|site| map.map.nodes()[name].zone == *site));
-            reported.retain(|life| map.map.state(*life).is_some());
+            reported.retain(|incarnation| map.map.state(*incarnation).is_some());
             let mut is_done = true;
-            for (node, life) in due {
+            for (node, incarnation) in due {
                 if self.remove_from_services(&node.0, DEPOSED, runtime.now().0).await {
-                    reported.insert(life);
+                    reported.insert(incarnation);
                 } else {
                     is_done = false;
                 }
@@ -242,11 +242,11 @@ mod tests {
     fn evicted_node_is_reported_once() {
         let mut story = Story::begin();
         story.join("a", 1);
-        let life = story.join("b", 1);
+        let incarnation = story.join("b", 1);
         assert_eq!(due(&story.map, &BTreeSet::new()), []);
-        story.commit(&Command::Depose { incarnation: life, reason: Reason::Silent });
-        assert_eq!(due(&story.map, &BTreeSet::new()), [(NodeName::from("b"), life)]);
-        assert_eq!(due(&story.map, &BTreeSet::from([life])), []);
+        story.commit(&Command::Depose { incarnation, reason: Reason::Silent });
+        assert_eq!(due(&story.map, &BTreeSet::new()), [(NodeName::from("b"), incarnation)]);
+        assert_eq!(due(&story.map, &BTreeSet::from([incarnation])), []);
         story.join("b", 1);
         assert_eq!(due(&story.map, &BTreeSet::new()), []);
     }

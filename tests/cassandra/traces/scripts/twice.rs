@@ -15,19 +15,19 @@ use super::AB;
 
 /// Trace F7: a worker that has lost its state must not continue in the same incarnation.
 pub async fn goes_on_without_memory(play: &Play<'_>, kept: bool) {
-    let mut first_life = Owner::new(play, 1);
+    let mut before_restart = Owner::new(play, 1);
     // In the same epoch, "z" and "a" have the same key and timestamp, so the greater value, "z", wins.
-    let z = first_life.bear("z");
-    let mut second_life = Owner::new(play, if kept { 2 } else { 1 });
+    let z = before_restart.bear("z");
+    let mut after_restart = Owner::new(play, if kept { 2 } else { 1 });
     if kept {
-        play.fence(first_life.incarnation, AB).await;
-        second_life.open(AB).await;
+        play.fence(before_restart.incarnation, AB).await;
+        after_restart.open(AB).await;
     }
-    play.land_all(&second_life.bear("a"), &AB).await;
-    second_life.look(AB).await;
+    play.land_all(&after_restart.bear("a"), &AB).await;
+    after_restart.look(AB).await;
     play.land_all(&z, &AB).await;
     let mut next = Owner::new(play, 3);
-    play.fence(second_life.incarnation, AB).await;
+    play.fence(after_restart.incarnation, AB).await;
     next.open(AB).await;
 }
 

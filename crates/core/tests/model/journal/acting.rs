@@ -277,7 +277,7 @@ impl Journal {
         if !self.has(Break::EarlyLook) {
             self.store(s, self.needs(s, e, upto), pick);
         }
-        if self.life && !self.has(Break::ListNotAwaited) {
+        if self.with_lifecycle && !self.has(Break::ListNotAwaited) {
             s.listed[0][usize::from(e)] = 2;
         }
         let shown = self.has(Break::AdoptedNotLookedFor) && upto <= s.of(e).adopted;

@@ -87,7 +87,7 @@ impl Journal {
         let from = Seq(u64::from(watermark));
         let last = Seq(u64::from(list.len));
         let published = small(Window::open(from, last, taken).published());
-        if self.life && !taken {
+        if self.with_lifecycle && !taken {
             s.listed[0][usize::from(e)] = s.listed[0][usize::from(e)].max(1);
         }
         let before = s.of(e).list.items;

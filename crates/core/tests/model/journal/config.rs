@@ -128,7 +128,7 @@ pub struct Journal {
     /// Whether an owner may release the shard at any point.
     pub handover: bool,
     /// Whether the active list and archiving are modeled.
-    pub life: bool,
+    pub with_lifecycle: bool,
     /// Whether tombstones may be purged before late rows arrive.
     pub purge: bool,
     /// Whether adopted rows above the watermark are written again.
@@ -166,7 +166,7 @@ impl Journal {
             order: Order::HeadsFirst,
             repair: false,
             handover: false,
-            life: false,
+            with_lifecycle: false,
             purge: false,
             rewrite: true,
             window: None,
@@ -197,7 +197,7 @@ impl Journal {
     /// Adds a closing message, and enables the active list and archiving.
     pub fn with_archiving(mut self) -> Self {
         self.kinds.push(Kind::Close);
-        self.life = true;
+        self.with_lifecycle = true;
         self
     }
 

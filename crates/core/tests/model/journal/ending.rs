@@ -27,7 +27,7 @@ impl Journal {
 
     /// The enabled archiving actions.
     pub fn ending_acts(&self, s: &State, e: u8, out: &mut Vec<Act>) {
-        if !self.life || self.is_reader(e) {
+        if !self.with_lifecycle || self.is_reader(e) {
             return;
         }
         let owner = s.of(e);

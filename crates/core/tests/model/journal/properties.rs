@@ -49,7 +49,7 @@ pub fn all(config: &Journal) -> Vec<Property<Journal>> {
             s.of(config.owners - 1).published > 0
         }));
     }
-    if config.life {
+    if config.with_lifecycle {
         all.push(Property::always(RECORD, record));
         all.push(Property::always(LISTED, listed));
         all.push(Property::always(KEPT_UNTIL_RECORDED, |_, s: &State| {

@@ -23,12 +23,12 @@ impl Journal {
             out.push(Act::Create(e));
         }
         let first = self.has(Break::RecordReadFirst) && owner.step == 0 && !owner.missed;
-        if self.life && (owner.step == 4 || first) {
+        if self.with_lifecycle && (owner.step == 4 || first) {
             self.record_acts(s, e, out);
         } else if owner.step < 4 {
             // An owner may also read the record early. That read has an effect only if it finds the record,
             // so only that case is modeled.
-            if self.life && owner.step == 0 && s.record > 0 && !self.is_reader(e) {
+            if self.with_lifecycle && owner.step == 0 && s.record > 0 && !self.is_reader(e) {
                 out.push(Act::Record { e, seen: true });
             }
             self.read_acts(s, e, out);
@@ -115,7 +115,8 @@ impl Journal {
             s.on[usize::from(first)] |= seen;
             s.on[usize::from(on)] |= seen;
         }
-        let unrecorded = !self.life || self.has(Break::NoRecordRead) || self.has(Break::RecordReadFirst);
+        let unrecorded =
+            !self.with_lifecycle || self.has(Break::NoRecordRead) || self.has(Break::RecordReadFirst);
         if ended && (unrecorded || self.is_reader(e)) {
             self.adopt_now(s, e);
         }

@@ -111,10 +111,10 @@ impl Faults {
     }
 
     fn noticed(&self, name: String, from: u64, to: u64) {
-        let life = self.cluster.log().life(&name);
+        let incarnation = self.cluster.log().incarnation_of(&name);
         self.beside(|faults| async move {
             faults.pause((from, to)).await;
-            if faults.cluster.log().life(&name) == life {
+            if faults.cluster.log().incarnation_of(&name) == incarnation {
                 faults.cluster.depose(&name, Reason::Silent);
             }
         });
@@ -130,7 +130,7 @@ impl Faults {
 
     /// Mutation: moves shards away from a live owner without its release (trace F5).
     fn move_alive(&self, name: &str) {
-        let Some(by) = self.cluster.log().life(name) else { return };
+        let Some(by) = self.cluster.log().incarnation_of(name) else { return };
         let owned: Vec<_> = self.cluster.log().map().owned_by(by).collect();
         for (shard, epoch) in owned {
             let _ =

@@ -207,7 +207,7 @@ impl Cluster {
 
     /// Evicts a node's current incarnation.
     pub fn depose(&self, name: &str, reason: Reason) {
-        if let Some(incarnation) = self.0.log.life(name) {
+        if let Some(incarnation) = self.0.log.incarnation_of(name) {
             if self.0.nodes.get(name).is_some_and(|node| !node.process.is_dead()) {
                 self.0.coverage.see("a running owner was evicted");
             }

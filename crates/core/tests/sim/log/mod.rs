@@ -9,7 +9,9 @@ use std::time::Duration;
 
 use holdfast_core::runtime::watch;
 use holdfast_ownership::View;
-use holdfast_ownership::{Answer, Command, Incarnation, Map, NodeName, Refusal, Shard, State as Life, apply};
+use holdfast_ownership::{
+    Answer, Command, Incarnation, Map, NodeName, Refusal, Shard, State as IncarnationState, apply,
+};
 use parking_lot::Mutex;
 
 pub use self::seat::LogClient;
@@ -99,10 +101,10 @@ impl Log {
     }
 
     /// A node's incarnation, unless it is evicted.
-    pub fn life(&self, node: &str) -> Option<Incarnation> {
+    pub fn incarnation_of(&self, node: &str) -> Option<Incarnation> {
         let map = self.map();
-        let life = map.nodes().get(&NodeName::from(node))?.incarnation;
-        map.state(life).is_some_and(Life::owns).then_some(life)
+        let incarnation = map.nodes().get(&NodeName::from(node))?.incarnation;
+        map.state(incarnation).is_some_and(IncarnationState::owns).then_some(incarnation)
     }
 
     /// The epoch of a shard.

@@ -52,8 +52,8 @@ impl ClientEnv {
     }
 
     /// Spawns a client's task.
-    pub fn spawn(&self, life: impl Future<Output = ()> + Send + 'static) {
-        self.world.spawn(FOREVER, life);
+    pub fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
+        self.world.spawn(FOREVER, task);
     }
 
     /// Sleeps for a random number of milliseconds in the range.

@@ -61,17 +61,19 @@ impl LocalLog {
     }
 
     /// A node's newest incarnation and its state.
-    pub fn life(&self, name: &str) -> Option<(Incarnation, State)> {
+    pub fn incarnation_of(&self, name: &str) -> Option<(Incarnation, State)> {
         let map = self.map();
-        let life = map.nodes().get(&name.into())?.incarnation;
-        Some((life, map.state(life)?))
+        let incarnation = map.nodes().get(&name.into())?.incarnation;
+        Some((incarnation, map.state(incarnation)?))
     }
 
     /// The shards of a node's newest incarnation.
     pub fn shards(&self, name: &str) -> Vec<Shard> {
         let map = self.map();
-        let life = self.life(name).map(|(life, _)| life);
-        life.map(|life| map.owned_by(life).map(|(shard, _)| shard).collect()).unwrap_or_default()
+        let incarnation = self.incarnation_of(name).map(|(incarnation, _)| incarnation);
+        incarnation
+            .map(|incarnation| map.owned_by(incarnation).map(|(shard, _)| shard).collect())
+            .unwrap_or_default()
     }
 
     /// Waits until the map satisfies a condition.

@@ -63,25 +63,27 @@ fn a_drained_node_hands_over_all_shards_and_returns_as_a_new_incarnation() {
     live(async {
         let ownership_log = LocalLog::new();
         let (one, two) = two(&ownership_log).await;
-        let (drained, _) = ownership_log.life("one").expect("the node should have joined");
+        let (drained, _) = ownership_log.incarnation_of("one").expect("the node should have joined");
         ownership_log.apply_command(&Command::Drain { incarnation: drained });
         ownership_log.until("one is drained", |ownership_log| ownership_log.shards("one").is_empty()).await;
         assert_eq!(
-            ownership_log.life("one"),
+            ownership_log.incarnation_of("one"),
             Some((drained, State::Draining)),
             "the drained node remains a member"
         );
         create_everywhere(&two, &ownership_log, "two").await;
         let entry = until(&two, "the hand-over is acknowledged", |entry| {
-            entry.what == What::HandOver && entry.life == drained && entry.phases.acknowledged.is_some()
+            entry.what == What::HandOver
+                && entry.incarnation == drained
+                && entry.phases.acknowledged.is_some()
         });
         let entry = entry.await;
         assert!(entry.gained >= 1 && entry.phases.read.is_some(), "{entry:?}");
 
         ownership_log.apply_command(&Command::Depose { incarnation: drained, reason: Reason::Operator });
         let back = |ownership_log: &LocalLog| {
-            let life = ownership_log.life("one");
-            life.is_some_and(|(life, state)| life != drained && state == State::Up)
+            let incarnation = ownership_log.incarnation_of("one");
+            incarnation.is_some_and(|(incarnation, state)| incarnation != drained && state == State::Up)
                 && ownership_log.shards("one").len() == usize::from(SHARDS / 2)
         };
         ownership_log.until("node one owns half of the shards again", back).await;
@@ -102,7 +104,7 @@ fn handovers_wait_for_the_next_owner_to_read_its_journals() {
         ownership_log.until("node one owns all shards", all("one", usize::from(SHARDS))).await;
         let _two = node("two", &ownership_log, &store).await;
         ownership_log.until("node two owns the first shards", all("two", HANDED_OVER_AT_ONCE)).await;
-        let (drained, _) = ownership_log.life("one").expect("the node should have joined");
+        let (drained, _) = ownership_log.incarnation_of("one").expect("the node should have joined");
         ownership_log.apply_command(&Command::Drain { incarnation: drained });
         slow.open();
         ownership_log.until("node two owns all shards", all("two", usize::from(SHARDS))).await;
@@ -115,10 +117,11 @@ fn a_drained_node_can_still_be_stopped() {
     live(async {
         let ownership_log = LocalLog::new();
         let (one, _two) = two(&ownership_log).await;
-        let (drained, _) = ownership_log.life("one").expect("the node should have joined");
+        let (drained, _) = ownership_log.incarnation_of("one").expect("the node should have joined");
         ownership_log.apply_command(&Command::Drain { incarnation: drained });
         one.many.stop(Duration::from_secs(10)).await;
-        let ended = |ownership_log: &LocalLog| ownership_log.life("one") == Some((drained, State::Gone));
+        let ended =
+            |ownership_log: &LocalLog| ownership_log.incarnation_of("one") == Some((drained, State::Gone));
         ownership_log.until("the incarnation is evicted and fenced", ended).await;
         assert_eq!(ownership_log.shards("two").len(), usize::from(SHARDS));
     });
@@ -129,11 +132,11 @@ fn a_takeover_is_logged_from_detection_to_acknowledgement() {
     live(async {
         let ownership_log = LocalLog::new();
         let (_one, two) = two(&ownership_log).await;
-        let (lost, _) = ownership_log.life("one").expect("the node should have joined");
+        let (lost, _) = ownership_log.incarnation_of("one").expect("the node should have joined");
         *ownership_log.closed.lock() = true;
         two.takeover_log.found(lost);
         ownership_log.apply_command(&Command::Depose { incarnation: lost, reason: Reason::Silent });
-        let of = move |entry: &SeenTakeover| entry.what == What::Takeover && entry.life == lost;
+        let of = move |entry: &SeenTakeover| entry.what == What::Takeover && entry.incarnation == lost;
         until(&two, "all journals are read", |entry| of(entry) && entry.phases.read.is_some()).await;
         create_everywhere(&two, &ownership_log, "two").await;
         let done = |entry: &SeenTakeover| of(entry) && entry.phases.acknowledged.is_some();
@@ -151,7 +154,7 @@ fn an_evicted_node_without_peers_is_isolated_immediately() {
     live(async {
         let ownership_log = LocalLog::new();
         let (one, _two) = two(&ownership_log).await;
-        let (lost, _) = ownership_log.life("one").expect("the node should have joined");
+        let (lost, _) = ownership_log.incarnation_of("one").expect("the node should have joined");
         (*ownership_log.closed.lock(), *ownership_log.alone.lock()) = (true, true);
         ownership_log.apply_command(&Command::Depose { incarnation: lost, reason: Reason::Silent });
         let mut isolated = one.many.isolated.clone();

@@ -25,7 +25,10 @@ async fn the_level_rises_when_the_last_older_node_is_upgraded() {
     assert_eq!(levels.raise(2).await, Ok(()));
     assert_eq!(map.map().level(), 2);
     map.apply_command(&join("older", 1, 4));
-    assert!(map.life("older").is_none(), "an older release must not join: it would misread stored data");
+    assert!(
+        map.incarnation_of("older").is_none(),
+        "an older release must not join: it would misread stored data"
+    );
 }
 
 #[tokio::test]

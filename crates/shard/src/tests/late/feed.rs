@@ -21,7 +21,7 @@ use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::{Mutation, Table};
 
 use super::slow::{Faults, Step, next_owner};
-use super::{one_lives_one_ended, row, sessions};
+use super::{one_open_one_ended, row, sessions};
 use crate::tests::harness::{Clock, Node, accepted, auditor, center, customer, live};
 use crate::tests::list::{listed, until};
 
@@ -70,7 +70,7 @@ async fn become_dormant(node: &Node, clock: &Clock, id: SessionId) {
 fn the_next_owner_writes_the_head_lists_and_change_row_of_a_half_archived_record() {
     let ((clock, quarter), disk) = (aligned_clock(), Disk::new());
     let all = record::index_partition("all", &month(clock.runtime().now()));
-    let [lives, ended] = one_lives_one_ended(&clock, &disk, |id| {
+    let [open, ended] = one_open_one_ended(&clock, &disk, |id| {
         let lost = [
             (Table::RecordHeads, keys::journal(id).into()),
             (Table::RecordIndex, all.clone()),
@@ -81,7 +81,7 @@ fn the_next_owner_writes_the_head_lists_and_change_row_of_a_half_archived_record
     });
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        until((&node, 0), |_, ids| ids.iter().eq([&lives])).await;
+        until((&node, 0), |_, ids| ids.iter().eq([&open])).await;
         let query = RecordQuery { limit: 10, ..RecordQuery::default() };
         let page = node.router.records(auditor(), query).await.unwrap();
         let (_, head) = page.heads.iter().find(|(id, _)| *id == ended).expect("the record is listed");

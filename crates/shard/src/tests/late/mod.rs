@@ -56,32 +56,32 @@ fn reads_list(shard: u16) -> Nth {
 
 /// Creates two sessions in shard 0, one open and one ended. Then restores some of the ended session's rows,
 /// as if their deletes had been lost. The callback `again` builds those rows.
-fn one_lives_one_ended(
+fn one_open_one_ended(
     clock: &Arc<Clock>,
     disk: &Disk,
     again: impl Fn(&JournalId) -> Vec<Mutation>,
 ) -> [SessionId; 2] {
-    let [lives, ended] = sessions(0);
+    let [open, ended] = sessions(0);
     live(async {
         let node = Node::start(disk, clock).await.unwrap();
-        accepted(&node.create(lives).await);
+        accepted(&node.create(open).await);
         pass_through(&node, &[ended]).await;
-        until((&node, 0), |_, ids| ids.iter().eq([&lives])).await;
+        until((&node, 0), |_, ids| ids.iter().eq([&open])).await;
         write(&node, again(&JournalId::Session(ended))).await;
         assert!(listed((&node, 0)).await.1.contains(&ended));
     });
     disk.kill();
-    [lives, ended]
+    [open, ended]
 }
 
 /// Starts the next owner, whose store operations happen in the given `order`. Sends that owner a request for
 /// the ended session, and waits until that session has left the active list.
-fn is_forgotten(clock: &Arc<Clock>, disk: &Disk, [lives, ended]: [SessionId; 2], order: Vec<(Nth, Nth)>) {
+fn is_forgotten(clock: &Arc<Clock>, disk: &Disk, [open, ended]: [SessionId; 2], order: Vec<(Nth, Nth)>) {
     live(async {
         let (node, _) = next_owner(clock, disk, Faults { order, ..Faults::default() }).await;
         let refused = node.say(&customer(), ended, ("late", None, "hello?")).await;
         assert_eq!(refused, Err(RequestError::Refused(Refusal::Stopped)));
-        until((&node, 0), |_, ids| ids.iter().eq([&lives])).await;
+        until((&node, 0), |_, ids| ids.iter().eq([&open])).await;
     });
 }
 
@@ -89,13 +89,13 @@ fn is_forgotten(clock: &Arc<Clock>, disk: &Disk, [lives, ended]: [SessionId; 2],
 fn an_ended_session_that_is_requested_during_recovery_is_unlisted() {
     let clock = Clock::new();
     let disk = Disk::new();
-    let ids = one_lives_one_ended(&clock, &disk, |id| vec![row(0, id)]);
-    let [lives, ended] = ids.map(JournalId::Session);
+    let ids = one_open_one_ended(&clock, &disk, |id| vec![row(0, id)]);
+    let [open, ended] = ids.map(JournalId::Session);
     let order = vec![
         // The request arrives before the list is read, and is answered after recovery has moved on to the
         // next session.
         (reads_list(0), reads(Table::Heads, &ended, 1)),
-        (reads(Table::Records, &ended, 1), reads(Table::Heads, &lives, 1)),
+        (reads(Table::Records, &ended, 1), reads(Table::Heads, &open, 1)),
     ];
     is_forgotten(&clock, &disk, ids, order);
 }
@@ -105,7 +105,7 @@ fn a_journal_that_is_removed_during_recovery_is_unlisted() {
     let clock = Clock::new();
     let disk = Disk::new();
     let ids =
-        one_lives_one_ended(&clock, &disk, |id| vec![row(0, id), claim::first_claim(id, Epoch::new(1, 1))]);
+        one_open_one_ended(&clock, &disk, |id| vec![row(0, id), claim::first_claim(id, Epoch::new(1, 1))]);
     let ended = JournalId::Session(ids[1]);
     let order = vec![
         // The node starts to remove the ended session's journal, and only then reads the active list.
@@ -122,15 +122,15 @@ fn a_journal_that_is_removed_during_recovery_is_unlisted() {
 fn a_rejected_delete_of_a_list_row_is_retried() {
     let clock = Clock::new();
     let disk = Disk::new();
-    let [lives] = sessions(0);
-    live(async { accepted(&Node::start(&disk, &clock).await.unwrap().create(lives).await) });
+    let [open] = sessions(0);
+    live(async { accepted(&Node::start(&disk, &clock).await.unwrap().create(open).await) });
     disk.kill();
     live(async {
         // The new owner writes its own active-list row for the session, and then deletes the previous owner's
         // row. Make that delete fail once.
         let fails = vec![(Step::Deletes(Table::ActiveSessions, keys::shard(0)), 1)];
         let (node, _) = next_owner(&clock, &disk, Faults { fails, ..Faults::default() }).await;
-        accepted(&node.say(&customer(), lives, ("m", None, "still here")).await);
+        accepted(&node.say(&customer(), open, ("m", None, "still here")).await);
         until((&node, 0), |active, _| active.rows.len() == 1 && active.rows[0].0.epoch.generation() == 2)
             .await;
     });
@@ -138,11 +138,11 @@ fn a_rejected_delete_of_a_list_row_is_retried() {
 
 #[test]
 fn the_previous_owners_list_row_is_kept_until_the_new_row_is_stored() {
-    let (clock, disk, [lives, others @ ..]) = (Clock::new(), Disk::new(), sessions::<12>(0));
-    live(async { accepted(&Node::start(&disk, &clock).await.unwrap().create(lives).await) });
+    let (clock, disk, [open, others @ ..]) = (Clock::new(), Disk::new(), sessions::<12>(0));
+    live(async { accepted(&Node::start(&disk, &clock).await.unwrap().create(open).await) });
     disk.kill();
     live(async {
-        let [id, fifth] = [lives, others[4]].map(JournalId::Session);
+        let [id, fifth] = [open, others[4]].map(JournalId::Session);
         let claim = wrote(Table::Heads, &id, 1);
         // In each pair, the first step waits for the second. The first pair is a deliberate deadlock, so the
         // claim is never stored. The second pair delays the read of the active list until the fifth session
@@ -150,13 +150,13 @@ fn the_previous_owners_list_row_is_kept_until_the_new_row_is_stored() {
         let order = vec![(claim.clone(), claim), (reads_list(0), wrote(Table::Heads, &fifth, 1))];
         let (node, _) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
         let who = customer();
-        let send = pin!(node.say(&who, lives, ("m", None, "still here")));
+        let send = pin!(node.say(&who, open, ("m", None, "still here")));
         let fence_checks = pin!(async {
             for other in others {
                 accepted(&node.create(other).await);
             }
         });
         assert!(matches!(select(send, fence_checks).await, Either::Right(_)));
-        assert!(listed((&node, 0)).await.1.contains(&lives));
+        assert!(listed((&node, 0)).await.1.contains(&open));
     });
 }

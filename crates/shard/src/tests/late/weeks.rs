@@ -239,11 +239,11 @@ fn conversations_survive_three_weeks_with_a_takeover_each_day() {
         live(async {
             let node = Node::start(&disk, &story.clock).await.unwrap();
             story.clock.advance(12 * HOUR);
-            let life = async {
+            let task = async {
                 story.day(&node, day).await;
                 story.rest(&node).await;
             };
-            if timeout(TIMEOUT, life).await.is_err() {
+            if timeout(TIMEOUT, task).await.is_err() {
                 panic!("day {day} does not end\n{}", story.describe(&node).await);
             }
         });

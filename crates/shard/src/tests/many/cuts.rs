@@ -52,7 +52,7 @@ fn nodes_keep_their_shards_when_the_store_is_down_for_all_of_them() {
         members.iter().for_each(|member| member.store_link().cut(true));
         members[0].pass(2 * detection_time()).await;
         assert_eq!(fleet.shares().len(), 2, "both nodes must keep their shards");
-        assert_eq!(fleet.lives(), 2, "expected no new incarnation");
+        assert_eq!(fleet.incarnation_count(), 2, "expected no new incarnation");
         members.iter().for_each(|member| member.store_link().cut(false));
         accepted(&node(&members[1], &store).create(session(2)).await);
     });
@@ -71,7 +71,7 @@ fn a_brief_store_hang_ends_no_incarnation() {
                 members[0].pass(20).await;
             }
             members[0].pass(detection_time()).await;
-            assert_eq!((fleet.shares().len(), fleet.lives()), (2, 2), "after {hang} ms");
+            assert_eq!((fleet.shares().len(), fleet.incarnation_count()), (2, 2), "after {hang} ms");
         }
     });
 }
@@ -83,10 +83,10 @@ fn a_node_that_reconnects_to_the_store_slightly_later_keeps_its_incarnation() {
         accepted(&node(&members[0], &store).create(session(1)).await);
         recover_for_first_node(&members).await;
         members[0].pass(detection_time()).await;
-        assert_eq!((fleet.shares().len(), fleet.lives()), (2, 2), "b must get time to reconnect");
+        assert_eq!((fleet.shares().len(), fleet.incarnation_count()), (2, 2), "b must get time to reconnect");
         members[1].store_link().cut(false);
         members[0].pass(2 * detection_time()).await;
-        assert_eq!((fleet.shares().len(), fleet.lives()), (2, 2));
+        assert_eq!((fleet.shares().len(), fleet.incarnation_count()), (2, 2));
         members[1].store_link().cut(true);
         fleet.until(|shares| shares.get("a") == Some(&16)).await;
     });
@@ -112,7 +112,7 @@ fn an_evicted_node_rejoins_only_when_the_store_responds() {
         members[0].pass(3 * detection_time()).await;
         members[1].store_link().cut(false);
         fleet.until(|shares| shares.len() == 2 && even(shares)).await;
-        assert_eq!(fleet.lives(), 3, "b must rejoin only once, after it reaches the store again");
+        assert_eq!(fleet.incarnation_count(), 3, "b must rejoin only once, after it reaches the store again");
     });
 }
 

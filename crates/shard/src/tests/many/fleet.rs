@@ -378,12 +378,12 @@ impl Fleet {
 
     /// Evicts a node's incarnation in the map.
     pub fn depose(&self, name: &str) {
-        let life = self.life(name).expect("the node must have joined");
-        let depose = Command::Depose { incarnation: life, reason: Reason::Silent };
+        let incarnation = self.incarnation_of(name).expect("the node must have joined");
+        let depose = Command::Depose { incarnation, reason: Reason::Silent };
         self.table.propose(&depose).expect("the eviction must succeed");
     }
 
-    fn life(&self, name: &str) -> Option<Incarnation> {
+    fn incarnation_of(&self, name: &str) -> Option<Incarnation> {
         let map = self.table.now.lock().map.clone();
         map.nodes().get(&NodeName::from(name)).map(|node| node.incarnation)
     }
@@ -394,7 +394,7 @@ impl Fleet {
     }
 
     /// The number of incarnations so far.
-    pub fn lives(&self) -> usize {
+    pub fn incarnation_count(&self) -> usize {
         self.table.now.lock().map.incarnations().len()
     }
 
@@ -419,7 +419,7 @@ impl Fleet {
     pub fn owner(&self, shard: u16) -> Option<String> {
         let map = self.table.now.lock().map.clone();
         let owner = map.holding(holdfast_ownership::Shard(shard))?.owner?;
-        map.incarnations().get(&owner).map(|life| life.node.0.clone())
+        map.incarnations().get(&owner).map(|info| info.node.0.clone())
     }
 }
 

@@ -119,7 +119,7 @@ fn takeover(entry: &SeenTakeover) -> Takeover {
         }
         .to_owned(),
         node: entry.node.0.clone(),
-        incarnation: entry.life.0,
+        incarnation: entry.incarnation.0,
         why: entry.why.map(|why| reason(why).to_owned()),
         found_here: entry.found_here,
         at: entry.at.0,

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap};
 
 use holdfast_ownership::{
-    Addresses, Command, Epoch, Incarnation, Join, Map, Nonce, Reason, Shard, State as Life, apply,
+    Addresses, Command, Epoch, Incarnation, Join, Map, Nonce, Reason, Shard, State as IncarnationState, apply,
 };
 
 use super::super::Act;
@@ -95,21 +95,21 @@ fn replay(log: &[Entry]) -> MapSummary {
         }
     }
     let holding = map.holding(Shard(0)).expect("shard 0 should exist");
-    let lives = |state| map.in_state(state).map(|life| 1 << place(life)).sum();
+    let incarnations = |state| map.in_state(state).map(|incarnation| 1 << place(incarnation)).sum();
     MapSummary {
         owners,
         epochs: holding.epoch.counter(),
         holder: holding.owner.map_or(NONE, place),
-        up: lives(Life::Up),
-        unfenced: map.unfenced().map(|life| 1 << place(life)).sum(),
+        up: incarnations(IncarnationState::Up),
+        unfenced: map.unfenced().map(|incarnation| 1 << place(incarnation)).sum(),
     }
 }
 
-fn place(life: Incarnation) -> u8 {
-    u8::try_from(life.0 - FIRST).expect("the log position should fit in a u8")
+fn place(incarnation: Incarnation) -> u8 {
+    u8::try_from(incarnation.0 - FIRST).expect("the log position should fit in a u8")
 }
 
-fn life(place: u8) -> Incarnation {
+fn incarnation_at(place: u8) -> Incarnation {
     Incarnation(FIRST + u64::from(place))
 }
 
@@ -123,14 +123,14 @@ fn command(entry: Entry, at: u8) -> Command {
             level: 0,
             nonce: Nonce(u128::from(at)),
         }),
-        Entry::Depose(of) => Command::Depose { incarnation: life(of), reason: Reason::Silent },
+        Entry::Depose(of) => Command::Depose { incarnation: incarnation_at(of), reason: Reason::Silent },
         Entry::Release { e, by } => Command::Release {
             shard: Shard(0),
             epoch: Epoch::new(1, u32::from(e) + 1),
-            by: life(by),
+            by: incarnation_at(by),
             to: None,
         },
-        Entry::Fenced(of) => Command::Fenced { incarnation: life(of) },
+        Entry::Fenced(of) => Command::Fenced { incarnation: incarnation_at(of) },
     }
 }
 
@@ -171,8 +171,8 @@ impl Journal {
             // The bound on epochs is reached.
             return;
         }
-        let lives = (0..ENTRIES as u8).filter(|of| now.up & (1 << of) != 0);
-        let mut next: Vec<Entry> = lives.map(Entry::Depose).collect();
+        let incarnations = (0..ENTRIES as u8).filter(|of| now.up & (1 << of) != 0);
+        let mut next: Vec<Entry> = incarnations.map(Entry::Depose).collect();
         next.extend((0..self.nodes).map(Entry::Join));
         for e in (0..self.owners).filter(|e| s.released & (1 << e) != 0) {
             let owner = now.owners[usize::from(e)];
@@ -221,7 +221,7 @@ impl Journal {
 }
 
 /// The epochs that these incarnations owned, as a bit set.
-fn epochs(now: &MapSummary, lives: u16) -> u8 {
-    let given = (0..).zip(now.owners).filter(|(_, owner)| *owner != NONE && lives & (1 << owner) != 0);
+fn epochs(now: &MapSummary, incarnations: u16) -> u8 {
+    let given = (0..).zip(now.owners).filter(|(_, owner)| *owner != NONE && incarnations & (1 << owner) != 0);
     given.map(|(e, _): (u8, _)| 1 << e).sum()
 }

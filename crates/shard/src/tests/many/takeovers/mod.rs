@@ -131,9 +131,12 @@ fn two_processes_with_the_same_name_back_off() {
     play(async {
         let (fleet, _store, members) = fleet(&["a", "b"]).await;
         let _other = fleet.join("b").await;
-        let before = fleet.lives();
+        let before = fleet.incarnation_count();
         members[0].pass(2_000).await;
-        let lives = fleet.lives() - before;
-        assert!((1..20).contains(&lives), "expected 1 to 19 incarnations in two seconds, got {lives}");
+        let incarnations = fleet.incarnation_count() - before;
+        assert!(
+            (1..20).contains(&incarnations),
+            "expected 1 to 19 incarnations in two seconds, got {incarnations}"
+        );
     });
 }
