@@ -369,7 +369,7 @@ impl Rows for Cassandra {
         let shared = self.shared.clone();
         eager(async move {
             let link = shared.reach().await.map_err(|away| shared.away(&away))?;
-            read::check_fence(&shared, &link, of, Kind::Look).await
+            read::check_fence(&shared, &link, of, Kind::FenceCheck).await
         })
     }
 

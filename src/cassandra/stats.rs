@@ -20,7 +20,7 @@ pub enum Kind {
     /// A page of a slice.
     Read,
     /// A fence check.
-    Look,
+    FenceCheck,
     /// A compare-and-set.
     Claim,
     /// A liveness probe of an idle session.
@@ -29,7 +29,7 @@ pub enum Kind {
 
 impl Kind {
     /// Every kind.
-    pub const ALL: [Self; 5] = [Self::Write, Self::Read, Self::Look, Self::Claim, Self::Pulse];
+    pub const ALL: [Self; 5] = [Self::Write, Self::Read, Self::FenceCheck, Self::Claim, Self::Pulse];
 
     /// The label of a metric.
     #[must_use]
@@ -37,7 +37,7 @@ impl Kind {
         match self {
             Self::Write => "write",
             Self::Read => "read",
-            Self::Look => "look",
+            Self::FenceCheck => "look",
             Self::Claim => "claim",
             Self::Pulse => "pulse",
         }

@@ -88,8 +88,8 @@ async fn monitor(shared: &Arc<Shared>, link: &Link) {
             continue;
         }
         // This updates the circuit breaker, like any other request.
-        let looked = read::check_fence(shared, link, PROBE_KEY, Kind::Pulse).await;
-        if looked.is_err() && open && silent > limits::CASSANDRA_RENEW_MS {
+        let fence_state = read::check_fence(shared, link, PROBE_KEY, Kind::Pulse).await;
+        if fence_state.is_err() && open && silent > limits::CASSANDRA_RENEW_MS {
             return;
         }
     }

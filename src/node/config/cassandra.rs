@@ -67,7 +67,7 @@ impl Default for Cassandra {
             connections: holdfast_base::limits::CASSANDRA_CONNECTIONS_PER_NODE,
             write_pace_ms: 0,
             look_pace_ms: 0,
-            looks_in_flight: limits::LOOKS_IN_FLIGHT,
+            looks_in_flight: limits::FENCE_CHECKS_IN_FLIGHT,
             speculative_ms: 60,
             timeout_ms: 2_000,
         }
@@ -164,7 +164,7 @@ fn check_ranges(given: &Cassandra, problems: &mut Vec<Problem>) {
         (
             "store.cassandra.looks_in_flight",
             count(given.looks_in_flight),
-            1..=count(limits::LOOKS_IN_FLIGHT_MAX),
+            1..=count(limits::FENCE_CHECKS_IN_FLIGHT_MAX),
         ),
         ("store.cassandra.speculative_ms", given.speculative_ms, 1..=10_000),
         ("store.cassandra.timeout_ms", given.timeout_ms, 100..=60_000),

@@ -98,7 +98,7 @@ impl ConnectionTimer {
             if elapsed >= timeout {
                 return;
             }
-            let wait = (timeout - elapsed).min(limits::KEEP_ALIVE_LOOK_MS);
+            let wait = (timeout - elapsed).min(limits::KEEP_ALIVE_CHECK_MS);
             self.runtime.sleep(Duration::from_millis(wait)).await;
         }
     }

@@ -67,7 +67,7 @@ async fn apply_config(
     let provenance = Provenance { author: person.name.clone(), force, ..Provenance::default() };
     let body = encoding::text(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
     let apply = async {
-        inside.router.look_for_center().await;
+        inside.router.refresh_center().await;
         let old = inside.router.center();
         match inside.router.apply_center_as(base, body, provenance).await {
             Ok(version) => {

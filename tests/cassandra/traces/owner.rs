@@ -343,7 +343,7 @@ impl<'p, 's> Owner<'p, 's> {
     }
 
     /// Checks the fence on `pair`. If clean, publishes what was publishable before the check.
-    pub async fn look(&mut self, pair: Pair) {
+    pub async fn check_fence(&mut self, pair: Pair) {
         let upto = self.publishable();
         if self.glance(pair).await {
             self.publish(upto);
@@ -352,7 +352,7 @@ impl<'p, 's> Owner<'p, 's> {
 
     /// Checks the fence without publishing. Returns whether it was clean.
     pub async fn glance(&mut self, pair: Pair) -> bool {
-        self.ended |= self.play.look(self.incarnation, pair).await == FenceState::Fenced;
+        self.ended |= self.play.check_fence(self.incarnation, pair).await == FenceState::Fenced;
         !self.ended
     }
 

@@ -173,7 +173,7 @@ impl<'s> Play<'s> {
     }
 
     /// Checks a fence on `pair`.
-    pub async fn look(&self, of: FenceKey, pair: Pair) -> FenceState {
+    pub async fn check_fence(&self, of: FenceKey, pair: Pair) -> FenceState {
         self.ask(pair, async |rows| rows.check_fence(of).await).await
     }
 

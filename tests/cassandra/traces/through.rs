@@ -15,7 +15,7 @@ pub struct Through {
     rows: Arc<dyn Rows>,
     writing: Writing,
     fenced: Option<Result<(), WriteError>>,
-    looked: Option<FenceState>,
+    fence_state: Option<FenceState>,
 }
 
 impl Through {
@@ -34,11 +34,11 @@ impl Through {
 
     /// Reports every fence check as clean, without reading.
     pub fn blind(rows: Arc<dyn Rows>) -> Self {
-        Self { looked: Some(FenceState::Clean), ..Self::straight(rows) }
+        Self { fence_state: Some(FenceState::Clean), ..Self::straight(rows) }
     }
 
     fn straight(rows: Arc<dyn Rows>) -> Self {
-        Self { rows, writing: Box::new(|rows, batch| rows.write(batch)), fenced: None, looked: None }
+        Self { rows, writing: Box::new(|rows, batch| rows.write(batch)), fenced: None, fence_state: None }
     }
 }
 
@@ -56,7 +56,7 @@ impl Rows for Through {
     }
 
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
-        match self.looked {
+        match self.fence_state {
             Some(answer) => Box::pin(async move { Ok(answer) }),
             None => self.rows.check_fence(of),
         }

@@ -26,8 +26,8 @@ impl Backend {
     }
 
     /// Checks for a newer configuration.
-    pub async fn look_for_center(&self) {
-        self.0.look_for_center().await;
+    pub async fn refresh_center(&self) {
+        self.0.refresh_center().await;
     }
 }
 

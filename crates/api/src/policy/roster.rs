@@ -48,7 +48,7 @@ impl Roster {
 
     forward! {
         fn center() -> Arc<Center>;
-        fn look_for_center() -> Wait<()>;
+        fn refresh_center() -> Wait<()>;
         fn access() -> Option<&Access>;
         fn agent(agent: AgentId) -> Reply<AgentSummary>;
         fn ask_agent(agent: AgentId, id: MessageId, act: AgentAct) -> Reply<Receipt>;

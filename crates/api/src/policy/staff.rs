@@ -99,7 +99,7 @@ pub async fn authenticate(parts: &Parts, shared: &ApiState) -> Result<Staff, Cod
         && may_be_behind(token, shared)
         && let Some(router) = parts.extensions.get::<Backend>()
     {
-        router.look_for_center().await;
+        router.refresh_center().await;
         found = verify(token, shared);
     }
     Ok(Staff { origin: Origin::of(parts, shared), ..found? })

@@ -13,7 +13,7 @@ pub const REQUEST_HEAD_MS: u64 = 120_000;
 /// minutes) and Envoy (one hour), so that the proxy closes the connection first.
 pub const KEEP_ALIVE_MS: u64 = 3_660_000;
 /// Milliseconds between checks of a connection's idle timeout.
-pub const KEEP_ALIVE_LOOK_MS: u64 = 30_000;
+pub const KEEP_ALIVE_CHECK_MS: u64 = 30_000;
 /// A listener is nearly full when less than `1 / KEEP_ALIVE_FREE` of its connection slots are free. Its idle
 /// timeout then drops from [`KEEP_ALIVE_MS`] to [`REQUEST_HEAD_MS`].
 pub const KEEP_ALIVE_FREE: usize = 10;

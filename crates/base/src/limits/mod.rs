@@ -275,9 +275,9 @@ pub const REWRITE_MAX: u64 = 2_000;
 /// With eight checks, that wait averages a sixteenth of a check's latency, and one slow check delays no
 /// others. With ten senders on three busy servers, latency was 8.4 to 9.5 ms with eight checks and 11.0 to
 /// 13.5 ms with four.
-pub const LOOKS_IN_FLIGHT: usize = 8;
+pub const FENCE_CHECKS_IN_FLIGHT: usize = 8;
 /// The highest configurable number of concurrent fence checks.
-pub const LOOKS_IN_FLIGHT_MAX: usize = 16;
+pub const FENCE_CHECKS_IN_FLIGHT_MAX: usize = 16;
 /// Maximum and default number of events per page.
 pub const PAGE_EVENTS: usize = 500;
 /// Bytes in one page of a read: 1 MiB.
@@ -409,7 +409,7 @@ pub const RECORDS_PAGE: usize = 500;
 /// Months that a list of conversation records covers if the query has no start time.
 pub const RECORDS_MONTHS: usize = 120;
 /// Index rows that may be scanned for one page of a record list.
-pub const RECORDS_LOOKED: usize = 5_000;
+pub const RECORDS_SCANNED_MAX: usize = 5_000;
 /// Milliseconds that a shutdown waits for the workers to stop.
 pub const STOP_MAX: u64 = 60_000;
 /// Milliseconds before an overdue timer is retried.
@@ -480,7 +480,7 @@ const _: () =
     assert!(SCHEMA_STATEMENT.as_secs() < SCHEMA_LEASE_SECONDS as u64, "a lease must outlive a statement");
 /// Milliseconds between the fence checks of an idle node on Cassandra, so that the node soon notices an
 /// eviction.
-pub const IDLE_LOOK_MS: u64 = 250;
+pub const IDLE_FENCE_CHECK_MS: u64 = 250;
 /// After this many milliseconds without a response from the store, a node asks its peers to test their own
 /// connections to the store.
 pub const STORE_SILENT: u64 = 400;

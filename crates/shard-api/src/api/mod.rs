@@ -446,7 +446,7 @@ pub trait StaffRouter:
     fn is_person(&self, agent: &AgentId) -> bool;
 
     /// Loads what other nodes have just stored: configuration versions and users of single sign-on.
-    fn look_for_center(&self) -> Wait<()>;
+    fn refresh_center(&self) -> Wait<()>;
 
     /// The length and staffing of each queue, as last reported by the matchmaker.
     fn queues(&self) -> BTreeMap<String, crate::api::queues::QueueStatus>;

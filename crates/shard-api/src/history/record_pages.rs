@@ -49,7 +49,7 @@ impl RecordLists {
         let mut page = RecordPage::default();
         let mut examined = 0;
         while !walk.is_finished() {
-            if examined >= limits::RECORDS_LOOKED {
+            if examined >= limits::RECORDS_SCANNED_MAX {
                 page.cursor = Some(cursor(walk.month, &walk.from));
                 break;
             }

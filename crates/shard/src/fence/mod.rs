@@ -95,7 +95,7 @@ impl FenceChecks {
             return None;
         }
         let check = self.rows.check_fence(self.of).now_or_never()?.ok()?;
-        holdfast_store::metrics::shard().looks.inc();
+        holdfast_store::metrics::shard().fence_checks.inc();
         if check == FenceState::Fenced {
             self.fenced.send_replace(true);
         }
@@ -232,17 +232,17 @@ impl FenceTask {
         let now = self.runtime.monotonic();
         let took = now.saturating_sub(began);
         let metrics = holdfast_store::metrics::shard();
-        metrics.looks.inc();
+        metrics.fence_checks.inc();
         match answer {
             Ok(FenceState::Fenced) => return FenceState::Fenced,
             Ok(FenceState::Clean) => {
-                metrics.look_seconds.observe(Duration::from_nanos(took).as_secs_f64());
+                metrics.fence_check_seconds.observe(Duration::from_nanos(took).as_secs_f64());
                 self.order.record_clean(number, took);
                 self.clean.send_replace(self.order.clean());
             }
             Err(error) => {
                 tracing::debug!(error = %error, "fence check failed; retrying");
-                metrics.looks_failed.inc();
+                metrics.fence_checks_failed.inc();
                 self.order.record_failure(number, now);
             }
         }

@@ -17,7 +17,7 @@ pub struct CheckPace {
 
 impl Default for CheckPace {
     fn default() -> Self {
-        Self { in_flight: limits::LOOKS_IN_FLIGHT, apart: Duration::ZERO }
+        Self { in_flight: limits::FENCE_CHECKS_IN_FLIGHT, apart: Duration::ZERO }
     }
 }
 
@@ -53,7 +53,8 @@ impl CheckOrder {
     /// An empty schedule.
     #[must_use]
     pub fn new(pace: CheckPace) -> Self {
-        let pace = CheckPace { in_flight: pace.in_flight.clamp(1, limits::LOOKS_IN_FLIGHT_MAX), ..pace };
+        let pace =
+            CheckPace { in_flight: pace.in_flight.clamp(1, limits::FENCE_CHECKS_IN_FLIGHT_MAX), ..pace };
         let pending_checks = BTreeSet::new();
         Self { pace, begun: 0, wanted: 0, clean: 0, pending_checks, last: None, latency: 0, failed: (0, 0) }
     }

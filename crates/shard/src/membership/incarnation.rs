@@ -396,7 +396,7 @@ impl RunningIncarnation {
     /// Schedules the next periodic fence check. It detects an eviction or a lost store connection even on an
     /// idle node, before a client's request runs into the failure. It also measures the node's delays.
     fn probe_store(&mut self) {
-        let interval = Duration::from_millis(limits::IDLE_LOOK_MS);
+        let interval = Duration::from_millis(limits::IDLE_FENCE_CHECK_MS);
         let due = self.services.uptime() + interval;
         let pause = self.services.runtime.sleep(interval);
         let map = self.ownership_log.view().map.clone();

@@ -148,8 +148,8 @@ for_node_routers!(impl StaffRouter for Router {
         self.services().centers.is_person(agent)
     }
 
-    fn look_for_center(&self) -> Wait<()> {
-        self.services().look_for_center()
+    fn refresh_center(&self) -> Wait<()> {
+        self.services().refresh_center()
     }
 
     fn queues(&self) -> BTreeMap<String, QueueStatus> {

@@ -243,7 +243,7 @@ impl NodeServices {
 
     /// Reloads the configuration, accounts and standard responses. Another node may just have changed any of
     /// them.
-    pub fn look_for_center(&self) -> Wait<()> {
+    pub fn refresh_center(&self) -> Wait<()> {
         let rows = self.rows.clone();
         let runtime = self.runtime.clone();
         let centers = self.centers.clone();

@@ -156,7 +156,7 @@ impl Worker {
 
     /// A fence check that began after all this was stored found nothing.
     fn on_clean_check(&mut self, journals: &mut Journals, covered: Covered) {
-        holdfast_store::metrics::shard().looks_shared.inc_by(covered.publish.len() as u64);
+        holdfast_store::metrics::shard().fence_checks_shared.inc_by(covered.publish.len() as u64);
         covered.ahead.into_iter().for_each(|(caller, refusal)| caller.reject(refusal.into()));
         for (id, upto) in covered.publish {
             // The agent's next day may have begun since, and the fence check does not cover it.

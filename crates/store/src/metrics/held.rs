@@ -43,14 +43,14 @@ pub struct Shard {
     /// Writes with an unknown outcome.
     pub store_unknown_total: IntCounter,
     /// Fence checks.
-    pub looks: IntCounter,
+    pub fence_checks: IntCounter,
     /// Fence checks that failed.
-    pub looks_failed: IntCounter,
+    pub fence_checks_failed: IntCounter,
     /// The latency of fence checks that found no fence, in seconds.
-    pub look_seconds: Histogram,
+    pub fence_check_seconds: Histogram,
     /// How often a journal's stored events were published after a successful fence check. One check can cover
     /// many journals, and each journal is counted.
-    pub looks_shared: IntCounter,
+    pub fence_checks_shared: IntCounter,
     /// Timers that fired.
     pub timers_fired_total: IntCounter,
     /// Actions that ended, by name and outcome.
@@ -227,10 +227,10 @@ impl Shard {
             recovery_turns: gauge(registry, table::RECOVERY_TURNS),
             store_write_seconds: histogram(registry, table::STORE_WRITE_SECONDS),
             store_unknown_total: counter(registry, table::STORE_UNKNOWN),
-            looks: counter(registry, table::LOOKS),
-            looks_failed: counter(registry, table::LOOKS_FAILED),
-            look_seconds: histogram(registry, table::LOOK_SECONDS),
-            looks_shared: counter(registry, table::LOOKS_SHARED),
+            fence_checks: counter(registry, table::FENCE_CHECKS),
+            fence_checks_failed: counter(registry, table::FENCE_CHECKS_FAILED),
+            fence_check_seconds: histogram(registry, table::FENCE_CHECK_SECONDS),
+            fence_checks_shared: counter(registry, table::FENCE_CHECKS_SHARED),
             timers_fired_total: counter(registry, table::TIMERS_FIRED),
             actions: counters(registry, table::ACTIONS),
             parked: counter(registry, table::PARKED),

@@ -300,13 +300,13 @@ metrics! {
         "Time from submitting a batch to the store until its outcome is definite.";
     STORE_UNKNOWN = Counter "holdfast_store_unknown_total" [] "writes"
         "Writes with an unknown outcome; they are retried until the outcome is definite.";
-    LOOKS = Counter "holdfast_looks_total" [] "checks"
+    FENCE_CHECKS = Counter "holdfast_looks_total" [] "checks"
         "Fence checks. Stored events are acknowledged and published only after a check finds no fence.";
-    LOOKS_FAILED = Counter "holdfast_looks_failed_total" [] "checks"
+    FENCE_CHECKS_FAILED = Counter "holdfast_looks_failed_total" [] "checks"
         "Fence checks that failed and were retried.";
-    LOOK_SECONDS = Histogram "holdfast_look_seconds" [] "seconds"
+    FENCE_CHECK_SECONDS = Histogram "holdfast_look_seconds" [] "seconds"
         "Latency of fence checks that found no fence; not recorded when the store responds synchronously.";
-    LOOKS_SHARED = Counter "holdfast_looks_shared_total" [] "publications"
+    FENCE_CHECKS_SHARED = Counter "holdfast_looks_shared_total" [] "publications"
         "After each fence check, increases by the number of sessions that publish their events. Divide by \
          `holdfast_looks_total` for the batching factor.";
     STORE_COMMITS = Counter "holdfast_store_commits_total" [] "commits"

@@ -178,7 +178,7 @@ pub async fn capacity_is_granted_where_it_is_soft(play: &Play<'_>, kept: bool) {
         if free && kept {
             let reserved = agent.append(&format!("reserved {reservation}"));
             play.land(&reserved, &AB).await;
-            agent.look(AB).await;
+            agent.check_fence(AB).await;
         }
         granted += u32::from(free);
     }
@@ -192,13 +192,13 @@ pub async fn a_deposed_owner_grants_capacity(play: &Play<'_>, kept: bool) {
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
     play.land_all(&e1.take(), &AB).await;
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
     let mut granted = 0;
     for (owner, reservation) in [(&mut e0, 1), (&mut e1, 2)] {
         assert!(reserves(owner, reservation), "each owner sees free capacity");
         let reserved = owner.append(&format!("reserved {reservation}"));
         play.land(&reserved, &AB).await;
-        owner.look(AB).await;
+        owner.check_fence(AB).await;
         granted += u32::from(!kept || owner.published() == owner.all());
     }
     play.history.must("P9: an agent's capacity was granted twice", granted <= 1);
@@ -266,7 +266,7 @@ async fn at_work<'p, 's>(play: &'p Play<'s>) -> Owner<'p, 's> {
         let event = e0.append(what);
         play.land(&event, &AB).await;
     }
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     e0
 }
 

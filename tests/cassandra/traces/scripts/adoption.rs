@@ -24,7 +24,7 @@ pub async fn no_cut(play: &Play<'_>, kept: bool) {
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
     play.land_all(&e1.bear("n"), &AB).await;
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
     play.land_all(&m, &AB).await;
     play.land(&n, &AB).await;
     play.fence(e1.incarnation, AB).await;
@@ -53,7 +53,7 @@ pub async fn a_lazy_cut(play: &Play<'_>, kept: bool) {
     if kept {
         play.land(&e2.epoch_start(), &BC).await;
     }
-    e2.look(BC).await;
+    e2.check_fence(BC).await;
     play.land(&late, &[A]).await;
     play.fence(e2.incarnation, AB).await;
     e3.open(AB).await;
@@ -73,7 +73,7 @@ pub async fn adopted_rows_are_not_repeated(play: &Play<'_>, kept: bool) {
     if kept {
         play.land(&e1.repeats(), &BC).await;
     }
-    e1.look(BC).await;
+    e1.check_fence(BC).await;
     play.fence(e1.incarnation, AB).await;
     e2.open(AB).await;
 }
@@ -84,14 +84,14 @@ pub async fn the_cut_is_not_awaited(play: &Play<'_>, kept: bool) {
     let mut e1 = Owner::new(play, 2);
     let mut e2 = Owner::new(play, 3);
     play.land_all(&e0.bear("m"), &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
     play.land(&e1.repeats(), &AB).await;
     let n = e1.append("n");
     play.land(&n, &AB).await;
     e1.waits_for_heads = kept;
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
     play.fence(e1.incarnation, AB).await;
     e2.open(AB).await;
 }
@@ -103,16 +103,16 @@ pub async fn a_checkpoint_is_not_published(play: &Play<'_>, kept: bool) {
     let mut e1 = Owner::new(play, 2);
     let mut e2 = Owner::new(play, 3);
     play.land_all(&e0.bear("m"), &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     let n = e0.append("n");
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
     play.land_all(&e1.take(), &AB).await;
     let o = e1.append("o");
     play.land(&o, &AB).await;
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
     play.land(&n, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     let point = if kept { e0.checkpoint() } else { Some(e0.checkpoint_at(2)) };
     if let Some(point) = point {
         play.land(&point, &AB).await;
@@ -129,7 +129,7 @@ pub async fn the_cut_of_a_birth_is_not_awaited(play: &Play<'_>, kept: bool) {
     let [_nowhere, m] = e0.bear("m");
     e0.waits_for_heads = kept;
     play.land(&m, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     play.fence(e0.incarnation, AB).await;
     let journal = e1.read_journal(AB).await;
     let heads = e1.read_heads(AB).await;
@@ -152,7 +152,7 @@ pub async fn the_repeats_are_not_awaited(play: &Play<'_>, kept: bool) {
     let [epoch_start, repeats] = e1.take();
     play.land(&epoch_start, &[A, B, C]).await;
     e1.waits_for_repeats = kept;
-    e1.look(BC).await;
+    e1.check_fence(BC).await;
     play.fence(e1.incarnation, BC).await;
     let journal = e2.read_journal(BC).await;
     play.land(&repeats, &BC).await;
@@ -176,7 +176,7 @@ pub async fn a_newer_owners_checkpoint_is_used(play: &Play<'_>, kept: bool) {
     e2.open(AB).await;
     let m = e2.append("m");
     play.land_all(&[e2.epoch_start(), m], &AB).await;
-    e2.look(AB).await;
+    e2.check_fence(AB).await;
     play.land(&e2.checkpoint().expect("E2 should have published an event"), &[C]).await;
     found.extend(heads(C).await);
     if !kept {
@@ -221,7 +221,7 @@ pub async fn a_replica_forgets(play: &Play<'_>, kept: bool) {
         play.land_all(&m, &[B]).await;
         m.iter().for_each(|part| part.landed(&[A]));
     }
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     play.fence(e0.incarnation, AC).await;
     e1.open(AC).await;
 }

@@ -12,17 +12,17 @@ pub async fn the_record_is_early(play: &Play<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
     play.land_all(&e0.bear("m"), &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     let close = e0.append("close");
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
     play.land_all(&e1.take(), &AB).await;
     let n = e1.append("n");
     play.land(&n, &AB).await;
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
     play.land(&close, &AB).await;
     if kept {
-        e0.look(AB).await;
+        e0.check_fence(AB).await;
     }
     if !e0.is_ended() {
         play.land(&e0.record(), &AB).await;
@@ -83,7 +83,7 @@ pub async fn created_unread(play: &Play<'_>, kept: bool) {
         return;
     }
     play.land_all(&e1.bear("n"), &AB).await;
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
 }
 
 /// Rule 16: an owner that finds a record rewrites it before deleting the journal, because the original write
@@ -126,6 +126,6 @@ async fn closed<'p, 's>(play: &'p Play<'s>) -> Owner<'p, 's> {
     play.land_all(&e0.bear("m"), &AB).await;
     let close = e0.append("close");
     play.land(&close, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     e0
 }

@@ -16,7 +16,7 @@ pub async fn without_a_look(play: &Play<'_>, kept: bool) {
     e1.open(AB).await;
     play.land_all(&m, &AB).await;
     if kept {
-        e0.look(AB).await;
+        e0.check_fence(AB).await;
     } else {
         e0.publish(e0.publishable());
     }
@@ -43,7 +43,7 @@ pub async fn the_journal_is_read_early(play: &Play<'_>, kept: bool) {
     let m = e0.bear("m");
     let early = e1.read_journal(BC).await;
     play.land_all(&m, &AC).await;
-    e0.look(AC).await;
+    e0.check_fence(AC).await;
     play.fence(e0.incarnation, AB).await;
     let heads = e1.read_heads(AB).await;
     let journal = if kept { e1.read_journal(AB).await } else { early };
@@ -57,7 +57,7 @@ pub async fn the_heads_are_read_early(play: &Play<'_>, kept: bool) {
     let m = e0.bear("m");
     let early = e1.read_heads(BC).await;
     play.land_all(&m, &AC).await;
-    e0.look(AC).await;
+    e0.check_fence(AC).await;
     play.fence(e0.incarnation, AB).await;
     let heads = if kept { e1.read_heads(AB).await } else { early };
     let journal = e1.read_journal(AB).await;
@@ -77,7 +77,7 @@ pub async fn what_was_adopted_is_not_looked_for(play: &Play<'_>, kept: bool) {
     e1.open(AB).await;
     play.land_all(&e1.take(), &AB).await;
     if kept {
-        e1.look(AB).await;
+        e1.check_fence(AB).await;
     } else {
         e1.publish(e1.publishable());
     }
@@ -95,7 +95,7 @@ pub async fn a_reader_shows_the_store(play: &Play<'_>, kept: bool) {
     reader.open(AC).await;
     play.history.shown(if kept { reader.published() } else { reader.all() });
     play.land_all(&e1.bear("n"), &AB).await;
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
 }
 
 /// Trace F6: a reader that does not own the shard reads the events first, and then the epoch-start rows, so
@@ -111,7 +111,7 @@ pub async fn a_reader_reads_the_heads_first(play: &Play<'_>, kept: bool) {
     let early = reader.read_heads(AB).await;
     let n = e1.append("n");
     play.land_all(&[e1.epoch_start(), n], &AB).await;
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
     let m = e1.append("m");
     play.land_all(&[m, late], &[A]).await;
     let journal = reader.read_journal(AB).await;
@@ -132,7 +132,7 @@ pub async fn another_incarnation_looks(play: &Play<'_>, kept: bool) {
         e0.incarnation = Owner::new(play, 3).incarnation;
     }
     play.land_all(&m, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
 }
 
 /// Trace F13: reporting that a message is absent requires a claim and a fence check. Here E1 is unaware that
@@ -148,7 +148,7 @@ pub async fn not_found_without_a_look(play: &Play<'_>, kept: bool) {
     play.land_all(&m, &[A]).await;
     e2.open(AB).await;
     play.land_all(&e2.take(), &AB).await;
-    e2.look(AB).await;
+    e2.check_fence(AB).await;
     play.land_all(&e1.take(), &BC).await;
     if !kept || e1.glance(AB).await {
         play.history.record_response("m", e1.all().iter().any(|message| message == "m"));

@@ -20,7 +20,7 @@ pub async fn nobody_is_fenced(play: &Play<'_>, kept: bool) {
     }
     e1.open(AB).await;
     play.land_all(&m, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
 }
 
 /// Trace F1: E1 gets the shard and dies before it has fenced E0.
@@ -35,7 +35,7 @@ pub async fn only_the_last_is_fenced(play: &Play<'_>, kept: bool) {
     }
     e2.open(AB).await;
     play.land_all(&m, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
 }
 
 /// Trace F1: E1 releases a shard before recovering it. E1 needs no fence, but E0 still does.
@@ -50,7 +50,7 @@ pub async fn a_shard_is_handed_on_unrecovered(play: &Play<'_>, kept: bool) {
     }
     e2.open(AB).await;
     play.land_all(&m, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
 }
 
 /// Trace F5: the shard is moved although its owner has not released it and has not been evicted.
@@ -65,7 +65,7 @@ pub async fn a_shard_is_moved_live(play: &Play<'_>, kept: bool) {
     e1.open(AB).await;
     e1.bear("n");
     play.land_all(&m, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
 }
 
 /// Rule 13: the worker stops before the release is proposed.
@@ -79,7 +79,7 @@ pub async fn released_and_goes_on(play: &Play<'_>, kept: bool) {
     // A clean release needs no fence.
     e1.open(AB).await;
     play.land_all(&m, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
 }
 
 /// Fences have no TTL and are never deleted.
@@ -93,7 +93,7 @@ pub async fn fences_vanish(play: &Play<'_>, kept: bool) {
         play.lose_fence(e0.incarnation).await;
     }
     play.land_all(&m, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
 }
 
 /// Trace F8: the second generation claims its number and crashes. The third must fence every generation from
@@ -109,7 +109,7 @@ pub async fn only_the_last_generation_is_fenced(play: &Play<'_>, kept: bool) {
     }
     e1.open(AB).await;
     play.land_all(&m, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
 }
 
 /// Trace F8: a generation is fenced in every bucket, because a fence check reads only one.
@@ -124,5 +124,5 @@ pub async fn only_one_bucket_is_fenced(play: &Play<'_>, kept: bool) {
     play.land(&Flight::new(rows), &AB).await;
     e1.open(AB).await;
     play.land_all(&m, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
 }

@@ -29,7 +29,7 @@ pub async fn the_mark_is_raised_early(play: &Play<'_>, kept: bool) {
     let mut e2 = Owner::of_generation(play, third, 1);
     e2.open(AB).await;
     play.land_all(&m, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
 }
 
 /// A generation opens sessions while its fences are in flight.
@@ -42,10 +42,10 @@ pub async fn a_generation_grants_early(play: &Play<'_>, kept: bool) {
     let mut e1 = Owner::of_generation(play, second, 1);
     e1.open(AB).await;
     play.land_all(&m, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     fenced(play).await;
     play.land_all(&e1.bear("n"), &AB).await;
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
 }
 
 /// A generation reads, but does not write, while its fences are in flight.
@@ -59,7 +59,7 @@ pub async fn a_generation_reads_early(play: &Play<'_>, kept: bool) {
     let heads = e1.read_heads(AB).await;
     let journal = e1.read_journal(AB).await;
     play.land_all(&m, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     fenced(play).await;
     e1.adopt(&heads, journal);
 }

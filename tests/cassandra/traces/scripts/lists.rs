@@ -16,7 +16,7 @@ pub async fn the_active_row_is_not_awaited(play: &Play<'_>, kept: bool) {
     let _nowhere = e0.list();
     e0.waits_for_list = kept;
     play.land_all(&m, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     taken_over(play, &e0).await;
 }
 
@@ -85,7 +85,7 @@ async fn listed<'p, 's>(play: &'p Play<'s>) -> Owner<'p, 's> {
     let row = e0.list();
     play.land_all(&m, &AB).await;
     play.land(&row, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     e0
 }
 
@@ -102,7 +102,7 @@ async fn next<'p, 's>(play: &'p Play<'s>, e0: &Owner<'p, 's>) -> Owner<'p, 's> {
 async fn goes_on(play: &Play<'_>, owner: &mut Owner<'_, '_>) {
     let n = owner.append("n");
     play.land(&n, &AB).await;
-    owner.look(AB).await;
+    owner.check_fence(AB).await;
 }
 
 /// Fences the owner, and checks that a successor would find the session in the list.

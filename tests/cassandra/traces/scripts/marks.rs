@@ -24,7 +24,7 @@ pub async fn the_last_delete_is_early(play: &Play<'_>, kept: bool) {
         play.land(&e0.unlist(), &AB).await;
     }
     play.fence(e0.incarnation, AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     assert!(e0.is_ended(), "E0 stops without publishing the closing event");
     play.history.listed(play.lists(AB).await || e0.finds_record(AB).await);
 }
@@ -57,7 +57,7 @@ pub async fn a_mark_passes_a_row_on_its_way(play: &Play<'_>, kept: bool) {
     marks(play, &mut e0, &mut listing).await;
     play.land_all(&m, &AB).await;
     play.land(&row, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     play.fence(e0.incarnation, AB).await;
     play.history.listed(play.lists(AB).await);
 }
@@ -91,7 +91,7 @@ async fn listed<'p, 's>(play: &'p Play<'s>) -> Owner<'p, 's> {
     let row = e0.list();
     play.land_all(&m, &AB).await;
     play.land(&row, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     e0
 }
 

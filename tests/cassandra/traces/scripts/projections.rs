@@ -22,17 +22,17 @@ pub async fn a_projection_of_what_is_not_published(play: &Play<'_>, kept: bool) 
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
     play.land_all(&e0.bear("m"), &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     let n = e0.append("n");
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
     play.land_all(&e1.take(), &AB).await;
     let o = e1.append("o");
     play.land(&o, &AB).await;
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
     play.land(&n, &AB).await;
     let shows = if kept {
-        e0.look(AB).await;
+        e0.check_fence(AB).await;
         e0.published()
     } else {
         e0.all()
@@ -46,14 +46,14 @@ pub async fn projections_by_clocks(play: &Play<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
     play.land_all(&e0.bear("m"), &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     let late = head(play, &e0.published(), if kept { stamp(e0.epoch, 1) } else { CLOCK + 2_000 });
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
     play.land_all(&e1.take(), &AB).await;
     let n = e1.append("n");
     play.land(&n, &AB).await;
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
     let own = head(play, &e1.published(), if kept { stamp(e1.epoch, 2) } else { CLOCK + 1_000 });
     play.land(&own, &AB).await;
     play.land(&late, &AB).await;
@@ -65,7 +65,7 @@ pub async fn projections_by_clocks(play: &Play<'_>, kept: bool) {
 pub async fn erased_by_a_clock(play: &Play<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     play.land_all(&e0.bear("m"), &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     play.land(&head(play, &e0.published(), stamp(e0.epoch, 1)), &AB).await;
     let erased = Mutation::Delete {
         table: Table::RecordHeads,
@@ -77,7 +77,7 @@ pub async fn erased_by_a_clock(play: &Play<'_>, kept: bool) {
     assert_eq!(found(play).await, None, "the record head should be deleted");
     let n = e0.append("n");
     play.land(&n, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     play.land(&head(play, &e0.published(), stamp(e0.epoch, 2)), &AB).await;
     let shows = found(play).await;
     play.history.must("F10: an old delete hides a newer record head", shows == Some(e0.published()));

@@ -18,7 +18,7 @@ pub async fn half_a_decision_is_published(play: &Play<'_>, kept: bool) {
     let parts = e0.decide(&["m, half", "m, whole"]);
     e0.publishes_halves = !kept;
     play.land_all(&[e0.epoch_start(), parts[0].clone()], &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
 }
@@ -46,7 +46,7 @@ pub async fn a_torn_tail_is_dropped_though_published(play: &Play<'_>, kept: bool
     let _nowhere = e0.append("m, whole");
     e0.publishes_halves = true;
     play.land(&half, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     let n = e0.append("n");
     play.land(&n, &AB).await;
     play.fence(e0.incarnation, AB).await;

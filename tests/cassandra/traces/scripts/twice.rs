@@ -24,7 +24,7 @@ pub async fn goes_on_without_memory(play: &Play<'_>, kept: bool) {
         after_restart.open(AB).await;
     }
     play.land_all(&after_restart.bear("a"), &AB).await;
-    after_restart.look(AB).await;
+    after_restart.check_fence(AB).await;
     play.land_all(&z, &AB).await;
     let mut next = Owner::new(play, 3);
     play.fence(after_restart.incarnation, AB).await;
@@ -36,7 +36,7 @@ pub async fn ids_are_not_looked_up(play: &Play<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
     play.land_all(&e0.bear("m"), &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
     play.land_all(&e1.take(), &AB).await;
@@ -44,7 +44,7 @@ pub async fn ids_are_not_looked_up(play: &Play<'_>, kept: bool) {
     if let Some(again) = again {
         play.land(&again, &AB).await;
     }
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
 }
 
 /// Rule 9: a message id that is too old to be in memory is looked up in the journal.
@@ -57,7 +57,7 @@ pub async fn old_ids_are_not_paged_for(play: &Play<'_>, kept: bool) {
         if flights.len() >= window::EVENTS || number == ids::WINDOW {
             play.land_together(&flights, &AB).await;
             flights.clear();
-            e0.look(AB).await;
+            e0.check_fence(AB).await;
         }
     }
     play.fence(e0.incarnation, AB).await;
@@ -74,7 +74,7 @@ pub async fn old_ids_are_not_paged_for(play: &Play<'_>, kept: bool) {
     if let Some(again) = paged {
         play.land(&again, &AB).await;
     }
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
 }
 
 /// Rule 9: every retry carries the `after` of the first attempt. E1's id window holds one event.
@@ -84,11 +84,11 @@ pub async fn after_is_renewed(play: &Play<'_>, kept: bool) {
     play.land_all(&e0.bear("m"), &AB).await;
     let n = e0.append("n");
     play.land(&n, &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
     play.land_all(&e1.take(), &AB).await;
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
     let window = Ids::open(&[ids::hash("customer", "n")], Seq(2));
     let again = match window.look_up(ids::hash("customer", "m"), Some(Seq(if kept { 0 } else { 2 }))) {
         IdLookup::New => Some(e1.append("m")),
@@ -98,7 +98,7 @@ pub async fn after_is_renewed(play: &Play<'_>, kept: bool) {
     if let Some(again) = again {
         play.land(&again, &AB).await;
     }
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
 }
 
 /// Rule 9: an owner with fewer events than `after` rejects the message. Here the client cites an event that
@@ -116,7 +116,7 @@ pub async fn a_stale_owner_accepts(play: &Play<'_>, kept: bool) {
         if window.look_up(ids::hash("customer", message), Some(Seq(after as u64))) == IdLookup::New {
             let event = e0.append(message);
             play.land_all(&[e0.epoch_start(), event], &AB).await;
-            e0.look(AB).await;
+            e0.check_fence(AB).await;
         }
     }
 }
@@ -127,14 +127,14 @@ pub async fn rows_off_the_chain_are_found(play: &Play<'_>, kept: bool) {
     let mut e1 = Owner::new(play, 2);
     let mut e2 = Owner::new(play, 3);
     play.land_all(&e0.bear("l"), &AB).await;
-    e0.look(AB).await;
+    e0.check_fence(AB).await;
     let ghost = e0.append("m");
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
     play.land_all(&e1.take(), &AB).await;
     let own = ["n", "o"].map(|message| e1.append(message));
     play.land_all(&own, &AB).await;
-    e1.look(AB).await;
+    e1.check_fence(AB).await;
     play.land(&ghost, &AB).await;
     let along = (e1.chain().clone(), (Seq(1), Seq(3)));
     let is_m = |stored: &Stored| stored.body == "m";
@@ -148,7 +148,7 @@ pub async fn rows_off_the_chain_are_found(play: &Play<'_>, kept: bool) {
     if !found {
         let m = e1.append("m");
         play.land(&m, &AB).await;
-        e1.look(AB).await;
+        e1.check_fence(AB).await;
     }
     play.history.record_response("m", true);
     play.fence(e1.incarnation, AB).await;

@@ -110,9 +110,9 @@ fn alike(config: &Journal, s: &State) -> bool {
 
 /// An owner whose next fence check would be clean has every event that any owner has published.
 fn not_denied(config: &Journal, s: &State) -> bool {
-    let looked = |e: u8| config.has(Break::AheadByEarlierLook) && s.of(e).fence_check != NONE;
+    let has_checked = |e: u8| config.has(Break::AheadByEarlierLook) && s.of(e).fence_check != NONE;
     let answers = |e: u8| s.of(e).phase == Phase::Open && config.acts_still(s, e);
-    let denies = |e: &u8| answers(*e) && (!config.fenced(s, *e) || looked(*e));
+    let denies = |e: &u8| answers(*e) && (!config.fenced(s, *e) || has_checked(*e));
     owners(config)
         .filter(denies)
         .all(|e| owners(config).all(|other| s.published(other).len() <= s.of(e).list.get().len()))

@@ -125,8 +125,8 @@ impl List {
     }
 
     fn clean(&self, s: &mut State, e: u8, ack: bool) {
-        let looked = std::mem::replace(&mut s.owner(e).fence_check, false);
-        if !looked {
+        let has_checked = std::mem::replace(&mut s.owner(e).fence_check, false);
+        if !has_checked {
             // Mutation: proceed once the write is stored, without a fence check.
             self.fence_check(s, e);
             s.owner(e).fence_check = false;
@@ -135,7 +135,7 @@ impl List {
             Residency::GoingDormant => {
                 let owner = s.owner(e);
                 owner.residency = Residency::Idle;
-                if looked && !self.has(Break::LastDeleteEarly) {
+                if has_checked && !self.has(Break::LastDeleteEarly) {
                     // The session now counts as dormant, so a successor may find it in either the active list
                     // or the wake-up list.
                     owner.need = Need::Dormant;
@@ -149,7 +149,7 @@ impl List {
                     owner.settled = 8 - own.leading_zeros() as u8;
                 }
                 owner.residency = Residency::Awake;
-                if ack && looked {
+                if ack && has_checked {
                     owner.need = Need::Awake;
                 }
                 self.supersede(s, e);

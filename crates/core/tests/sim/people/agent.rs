@@ -37,7 +37,7 @@ impl Agent {
                 return;
             }
             self.ground.pause((50, 800)).await;
-            self.look().await;
+            self.work_on_reservation().await;
         }
         if self.ground.rng.happens(500) {
             self.act(AgentAct::SignOut { device: "desk".into() }).await;
@@ -63,7 +63,7 @@ impl Agent {
     }
 
     /// Reads the agent's reservations, and works on one.
-    async fn look(&mut self) {
+    async fn work_on_reservation(&mut self) {
         let agent = AgentId(self.name.into());
         let Some(Ok(summary)) = self.ground.call(12_000, move |router| router.agent(agent)).await else {
             return;

@@ -171,8 +171,8 @@ impl Store {
     }
 
     /// Gives access to the witness.
-    pub fn witness<T>(&self, look: impl FnOnce(&mut Witness) -> T) -> T {
-        look(&mut self.0.state.lock().witness)
+    pub fn witness<T>(&self, inspect: impl FnOnce(&mut Witness) -> T) -> T {
+        inspect(&mut self.0.state.lock().witness)
     }
 }
 

@@ -129,7 +129,7 @@ impl Port {
         Box::pin(async move {
             let now = fence_checks.await?;
             let before = previous_check.lock().replace((of, now));
-            Ok(before.filter(|(incarnation, _)| *incarnation == of).map_or(now, |(_, look)| look))
+            Ok(before.filter(|(incarnation, _)| *incarnation == of).map_or(now, |(_, checked_at)| checked_at))
         })
     }
 }

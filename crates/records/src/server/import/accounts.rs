@@ -51,7 +51,7 @@ impl Import<'_> {
         }
         if !new.is_empty() {
             restore_password_overrides(&*self.records.rows, &new).await?;
-            self.records.router.look_for_center().await;
+            self.records.router.refresh_center().await;
         }
         Ok(results)
     }

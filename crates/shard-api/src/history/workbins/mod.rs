@@ -198,7 +198,7 @@ impl ListReader {
                 return Ok(RecordPage { cursor: None, ..page });
             }
             examined += found.len();
-            if examined >= limits::RECORDS_LOOKED {
+            if examined >= limits::RECORDS_SCANNED_MAX {
                 return Ok(page);
             }
         }

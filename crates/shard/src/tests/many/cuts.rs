@@ -11,7 +11,7 @@ const SESSIONS: u64 = 12;
 /// Milliseconds until a node has detected that the store does not respond, and has asked the other nodes
 /// whether they can reach the store.
 const fn detection_time() -> u64 {
-    limits::IDLE_LOOK_MS + limits::STORE_SILENT + limits::STORE_ASKED
+    limits::IDLE_FENCE_CHECK_MS + limits::STORE_SILENT + limits::STORE_ASKED
 }
 
 /// Makes the store hang for all nodes, and then reconnects only the first node.

@@ -460,7 +460,7 @@ fn reopening_concurrently_through_an_edge_and_two_nodes_creates_one_session() {
         let (fleet, _store, members) = fleet(&["a", "b"]).await;
         let text = super::center().replace("[service.support]\n", "[service.support]\nasync = true\n");
         members[0].router.apply_center(1, text).await.expect("expected success");
-        members[1].router.look_for_center().await;
+        members[1].router.refresh_center().await;
         let edge = fleet.edge("dmz").await;
         let first = owned_by(&fleet, "b");
         assert!(edge.router.center().services["support"].asynchronous.reopens());

@@ -237,7 +237,7 @@ fn external_calls_survive_takeovers_and_retries_have_the_same_body() {
             .await
             .expect("the configuration must be accepted");
         for member in &members {
-            member.router.look_for_center().await;
+            member.router.refresh_center().await;
         }
         let entry_node = node(&members[0], &store);
         let members = Mutex::new(members);

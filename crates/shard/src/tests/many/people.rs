@@ -28,7 +28,7 @@ fn a_single_sign_on_user_is_an_agent_on_every_node() {
         members[0].router.put_person(lea.clone(), person.clone()).await.expect("stored");
         // Storing it again changes nothing.
         members[0].router.put_person(lea.clone(), person).await.expect("known");
-        members[1].router.look_for_center().await;
+        members[1].router.refresh_center().await;
         let later = fleet.join("c").await;
         for member in [&members[0], &members[1], &later] {
             let center = member.router.center();

@@ -17,7 +17,7 @@ pub async fn late_delete(corner: &Corner) {
     // Makes the journal dormant, but delays the delete of its active-list row.
     let (_, wake) = first.drowse(&id, Time(1_000)).await.answered();
     assert!(land(&*corner.rows, wake).await);
-    assert_eq!(first.look().await, Ok(true));
+    assert_eq!(first.check_fence().await, Ok(true));
     let late = first.unlist(&id);
     let (mut second, _) = corner.after(&first, 2, &id).await;
     assert_eq!(second.list().await, Ok(vec![id.clone()]), "the journal is still listed");
@@ -114,7 +114,7 @@ pub async fn many_ends(corner: &Corner, full: bool) {
         for _ in 0..100 {
             let (anew, rows) = owner.tend();
             assert!(land(&*corner.rows, rows).await);
-            assert_eq!(owner.look().await, Ok(true));
+            assert_eq!(owner.check_fence().await, Ok(true));
             let none = anew.is_empty();
             owner.settle(anew).await;
             if none {

@@ -50,7 +50,7 @@ pub async fn all(ground: &Ground) {
     takeovers::torn_take(&ground.corner(3)).await;
     takeovers::torn_decision(&ground.corner(4)).await;
     takeovers::one_take_per_epoch(&ground.corner(5)).await;
-    takeovers::looks(&ground.corner(6)).await;
+    takeovers::fence_checks(&ground.corner(6)).await;
     takeovers::generations(&ground.corner(7)).await;
     takeovers::checkpoints(&ground.corner(8)).await;
     lists::late_delete(&ground.corner(9)).await;

@@ -24,7 +24,7 @@ pub async fn across_segments(corner: &Corner) {
         assert!(next.known(&id) == texts, "without a checkpoint, all events should be read");
         next.take(&id);
         next.store(&id).await;
-        assert_eq!(next.look().await, Ok(true));
+        assert_eq!(next.check_fence().await, Ok(true));
         assert!(land(&*corner.rows, vec![next.checkpoint(&id)]).await);
         assert_eq!(next.say(&id, &[&text(last + 1)]).await, Ok(true));
         let (last_owner, opened) = corner.after(&next, base + 4, &id).await;
@@ -49,7 +49,7 @@ pub async fn big_events(corner: &Corner) {
     assert!(next.known(&id) == owner.published(&id), "the successor adopts every event unchanged");
     next.take(&id);
     next.store(&id).await;
-    assert_eq!(next.look().await, Ok(true));
+    assert_eq!(next.check_fence().await, Ok(true));
     assert!(
         next.published(&id) == owner.published(&id),
         "the events are unchanged after the claim rewrites them"
@@ -99,7 +99,7 @@ pub async fn large_journal(corner: &Corner, bytes: u64) {
     assert_eq!((opened, next.rows_read(&id)), (Opened::Journal(Seq(last)), 0));
     next.take(&id);
     next.store(&id).await;
-    assert_eq!(next.look().await, Ok(true));
+    assert_eq!(next.check_fence().await, Ok(true));
     let proof = next.record(&id).await.answered();
     assert_eq!(proof.last, Seq(last));
     next.bury(&id, proof.last).await;

@@ -19,7 +19,7 @@ pub async fn first_claim(corner: &Corner) {
         |what| matches!(what, What::Cut),
     ];
     for part in parts {
-        assert_eq!(owner.look().await, Ok(true));
+        assert_eq!(owner.check_fence().await, Ok(true));
         assert_eq!(
             owner.published(&id),
             bodies(&[]),
@@ -28,7 +28,7 @@ pub async fn first_claim(corner: &Corner) {
         assert!(owner.send(&id, part).await);
     }
     assert_eq!(owner.published(&id), bodies(&[]), "nothing is published before the fence check");
-    assert_eq!(owner.look().await, Ok(true));
+    assert_eq!(owner.check_fence().await, Ok(true));
     assert_eq!(owner.published(&id), bodies(&["a"]));
     assert_eq!(owner.list().await, Ok(vec![id]), "the new journal is on the active list");
 }
@@ -52,7 +52,7 @@ pub async fn adopts(corner: &Corner) {
     );
     second.take(&id);
     second.store(&id).await;
-    assert_eq!(second.look().await, Ok(true));
+    assert_eq!(second.check_fence().await, Ok(true));
     assert_eq!(second.published(&id), bodies(&["a", "b", "c"]));
     assert_eq!(first.say(&id, &[b"late"]).await, Ok(false), "the evicted owner finds its fence");
     assert!(first.is_fenced());
@@ -72,14 +72,14 @@ pub async fn ghost(corner: &Corner) {
     let (mut second, _) = corner.after(&first, 2, &id).await;
     assert_eq!(second.say(&id, &[b"b"]).await, Ok(true));
     first.store(&id).await;
-    assert_eq!(first.look().await, Ok(false));
+    assert_eq!(first.check_fence().await, Ok(false));
     for number in 3..6 {
         let (mut next, opened) = corner.after(&second, number, &id).await;
         assert_eq!(opened, Opened::Journal(Seq(2)), "owner {number}");
         assert_eq!(next.known(&id), bodies(&["a", "b"]), "owner {number}");
         next.take(&id);
         next.store(&id).await;
-        assert_eq!(next.look().await, Ok(true));
+        assert_eq!(next.check_fence().await, Ok(true));
         second = next;
     }
 }
@@ -102,7 +102,7 @@ pub async fn torn_take(corner: &Corner) {
         torn.append(&id, &[b"c"]);
         torn.send(&id, part).await;
         torn.send(&id, |what| matches!(what, What::Active(_) | What::Events(..))).await;
-        assert_eq!(torn.look().await, Ok(true));
+        assert_eq!(torn.check_fence().await, Ok(true));
         assert_eq!(torn.published(&id), bodies(&["a"]), "a partial claim publishes no adopted event");
         let (mut next, _) = corner.after(&torn, base + 3, &id).await;
         let known = next.known(&id);
@@ -110,7 +110,7 @@ pub async fn torn_take(corner: &Corner) {
         assert_eq!(known, epoch_start, "an epoch's rows are adopted only if its epoch start is stored");
         assert_eq!(next.say(&id, &[b"d"]).await, Ok(true));
         torn.store(&id).await;
-        assert_eq!(torn.look().await, Ok(false));
+        assert_eq!(torn.check_fence().await, Ok(false));
         let (last, _) = corner.after(&next, base + 4, &id).await;
         let expected: Vec<_> = known.into_iter().chain(bodies(&["d"])).collect();
         assert_eq!(last.known(&id), expected, "the rest of the claim arrives late and has no effect");
@@ -154,7 +154,7 @@ pub async fn one_take_per_epoch(corner: &Corner) {
 }
 
 /// Rule 10: a fence check covers only the writes that were confirmed before it began.
-pub async fn looks(corner: &Corner) {
+pub async fn fence_checks(corner: &Corner) {
     let id = corner.session(1);
     let mut owner = corner.owner(1);
     owner.open(&id).await.answered();
@@ -163,9 +163,9 @@ pub async fn looks(corner: &Corner) {
     let before = owner.covers();
     owner.append(&id, &[b"b"]);
     owner.store(&id).await;
-    assert_eq!(owner.look_for(before).await, Ok(true));
+    assert_eq!(owner.finish_fence_check(before).await, Ok(true));
     assert_eq!(owner.published(&id), bodies(&["a"]));
-    assert_eq!(owner.look().await, Ok(true));
+    assert_eq!(owner.check_fence().await, Ok(true));
     assert_eq!(owner.published(&id), bodies(&["a", "b"]));
 }
 
@@ -186,7 +186,7 @@ pub async fn generations(corner: &Corner) {
     assert_eq!(old.open(&id).await, Ok(Opened::Deposed), "the old owner should find the later epoch");
     let mut between = corner.owner_in(1, 7);
     between.open(&id).await.answered();
-    assert_eq!(between.look().await, Ok(false), "a skipped generation is fenced, too");
+    assert_eq!(between.check_fence().await, Ok(false), "a skipped generation is fenced, too");
 }
 
 /// Rule 19: the checkpoint with the highest seq wins in any order of arrival, and one from a later epoch

@@ -50,7 +50,7 @@ async fn without_fences_an_acknowledged_event_is_lost() {
         second.open(&id).await.unwrap();
         assert_eq!(second.say(&id, &[b"c"]).await, Ok(true));
         first.store(&id).await;
-        assert_eq!(first.look().await, Ok(!rule));
+        assert_eq!(first.check_fence().await, Ok(!rule));
         third.open(&id).await.unwrap();
         assert_eq!(
             third.known(&id).starts_with(&first.published(&id)),
@@ -64,7 +64,7 @@ async fn without_fences_an_acknowledged_event_is_lost() {
 async fn without_a_fence_check_an_acknowledged_event_is_lost() {
     let corner = corner().await;
     let id = corner.session(1);
-    let mut first = corner.owner(1).with(|rules| rules.look_before_ack = false);
+    let mut first = corner.owner(1).with(|rules| rules.check_fence_before_ack = false);
     first.open(&id).await.unwrap();
     first.say(&id, &[b"a"]).await.unwrap();
     let (mut second, _) = corner.after(&first, 2, &id).await;
@@ -108,7 +108,7 @@ async fn without_waiting_for_the_active_row_an_acknowledged_session_is_not_liste
     first.open(&id).await.unwrap();
     first.append(&id, &[b"a"]);
     first.send(&id, |what| !matches!(what, What::Active(_))).await;
-    assert_eq!(first.look().await, Ok(true));
+    assert_eq!(first.check_fence().await, Ok(true));
     assert_eq!(first.published(&id), bodies(&["a"]));
     let (mut second, _) = corner.after(&first, 2, &id).await;
     assert_eq!(second.list().await, Ok(vec![]));
@@ -143,7 +143,7 @@ async fn without_a_fence_check_before_unlisting_a_dormant_session_is_missed() {
     let corner = corner().await;
     for rule in [true, false] {
         let id = corner.session(u64::from(rule));
-        let mut first = corner.owner(1 + u32::from(rule)).with(|rules| rules.delete_after_look = rule);
+        let mut first = corner.owner(1 + u32::from(rule)).with(|rules| rules.delete_after_fence_check = rule);
         first.open(&id).await.unwrap();
         first.say(&id, &[b"a"]).await.unwrap();
         let mut second = corner.owner(10 + u32::from(rule));

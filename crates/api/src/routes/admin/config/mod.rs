@@ -143,7 +143,7 @@ struct Versions<'a> {
 impl Versions<'_> {
     /// The active version, after checking the store for one that another node has just applied.
     async fn newest(self) -> u64 {
-        self.router.look_for_center().await;
+        self.router.refresh_center().await;
         self.router.center().version
     }
 

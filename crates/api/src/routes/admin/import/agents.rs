@@ -41,7 +41,7 @@ struct Attempt {
 }
 
 async fn newest(import: &Import) -> Arc<Center> {
-    import.router.look_for_center().await;
+    import.router.refresh_center().await;
     import.shared.center()
 }
 

@@ -39,7 +39,7 @@ async fn set_absence(
         || Problem::malformed("until", "`until` must be a day such as 2027-03-01, or an RFC 3339 time.");
     let until = body.until.map(|text| time::parse(&text).ok_or_else(invalid)).transpose()?;
     // The row records the configured absence, which another node may just have changed.
-    roster.look_for_center().await;
+    roster.refresh_center().await;
     let until = until.filter(|until| *until > shared.runtime.now()).map(|until| Moment(until).to_string());
     roster.set_away_until(agent.clone(), until).await?;
     Ok(StatusCode::NO_CONTENT)

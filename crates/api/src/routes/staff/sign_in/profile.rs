@@ -97,7 +97,7 @@ async fn show_own_account(roster: Roster, caller: Caller) -> Result<Json<StaffAc
 #[utoipa::path(get, path = "/v1/admin/agents/{agent}/account", tag = "admin",
     responses((status = 200, body = StaffAccount), (status = 404, description = "not_found")))]
 async fn show_account(roster: Roster, Path(name): Path<String>) -> Result<Json<StaffAccount>, Problem> {
-    roster.look_for_center().await;
+    roster.refresh_center().await;
     describe(&roster, &name).await
 }
 

@@ -69,7 +69,7 @@ fn deliveries_survive_takeovers_in_order_and_every_duplicate_is_marked() {
         let (fleet, store, mut members) = fleet_with(&["a", "b", "c", "d"], receiver.clone()).await;
         let entry = node(&members[0], &store);
         configure(&entry, &[CHANNEL, WEBHOOK].concat()).await;
-        join_all(members.iter().map(|member| member.router.look_for_center())).await;
+        join_all(members.iter().map(|member| member.router.refresh_center())).await;
         let ids = join_all((0..CONVERSATIONS).map(|number| open_on_channel(&*entry.router, number))).await;
 
         // Every conversation has a request in flight when one owner crashes and another is evicted without

@@ -57,7 +57,7 @@ impl Owner {
         if !self.write(rows).await {
             return Ok(false);
         }
-        if self.rules.delete_after_look && !self.look().await? {
+        if self.rules.delete_after_fence_check && !self.check_fence().await? {
             return Ok(false);
         }
         let deletes = self.unlist(id);

@@ -35,7 +35,7 @@ pub struct Rules {
     /// Rule 8: adopted events are published only after this epoch's claim is stored.
     pub take_before_ack: bool,
     /// Rule 11: a clean fence check comes between storing and publishing.
-    pub look_before_ack: bool,
+    pub check_fence_before_ack: bool,
     /// Rules 14 and 20: this epoch's active-list row is stored before anything is published.
     pub active_row_before_ack: bool,
     /// Rule 16: a record contains only published events.
@@ -43,7 +43,7 @@ pub struct Rules {
     /// Rule 19: a checkpoint contains only published events.
     pub checkpoint_of_published: bool,
     /// Rule 20: a clean fence check comes between storing a wake-up and deleting the active-list row.
-    pub delete_after_look: bool,
+    pub delete_after_fence_check: bool,
 }
 
 impl Default for Rules {
@@ -53,11 +53,11 @@ impl Default for Rules {
             record_last: true,
             rewrite_tail: true,
             take_before_ack: true,
-            look_before_ack: true,
+            check_fence_before_ack: true,
             active_row_before_ack: true,
             record_of_published: true,
             checkpoint_of_published: true,
-            delete_after_look: true,
+            delete_after_fence_check: true,
         }
     }
 }

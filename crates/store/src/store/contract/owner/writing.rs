@@ -156,17 +156,17 @@ impl Owner {
     ///
     /// # Errors
     /// The check failed, so nothing was published.
-    pub async fn look(&mut self) -> Result<bool, ReadError> {
+    pub async fn check_fence(&mut self) -> Result<bool, ReadError> {
         let covers = self.covers();
-        self.look_for(covers).await
+        self.finish_fence_check(covers).await
     }
 
-    /// Like `look`, but for a check that began when `covers` was taken.
+    /// Like `check_fence`, but for a check that began when `covers` was taken.
     ///
     /// # Errors
     /// The check failed, so nothing was published.
-    pub async fn look_for(&mut self, covers: Covers) -> Result<bool, ReadError> {
-        if self.rules.look_before_ack && self.rows.check_fence(self.of).await? == FenceState::Fenced {
+    pub async fn finish_fence_check(&mut self, covers: Covers) -> Result<bool, ReadError> {
+        if self.rules.check_fence_before_ack && self.rows.check_fence(self.of).await? == FenceState::Fenced {
             self.fenced = true;
         }
         if self.fenced {
@@ -188,7 +188,7 @@ impl Owner {
     pub async fn say(&mut self, id: &JournalId, bodies: &[&[u8]]) -> Result<bool, ReadError> {
         self.append(id, bodies);
         self.store(id).await;
-        self.look().await
+        self.check_fence().await
     }
 
     /// Rule 19: the write of a checkpoint of the published events.

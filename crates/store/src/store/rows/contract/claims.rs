@@ -56,22 +56,30 @@ pub async fn fences(ground: &Ground) {
     let generation =
         u32::try_from(xxhash_rust::xxh3::xxh3_64(ground.salt.as_bytes()) >> 33).expect("31 bits fit in u32");
     let of = |number| FenceKey { generation, number };
-    let look = |number| ground.rows.check_fence(of(number));
+    let check_fence = |number| ground.rows.check_fence(of(number));
     for number in [1, 16, 17, 33] {
-        assert_eq!(look(number).await, Ok(FenceState::Clean), "nothing is fenced yet");
+        assert_eq!(check_fence(number).await, Ok(FenceState::Clean), "nothing is fenced yet");
     }
     for _ in 0..2 {
         assert_eq!(ground.rows.fence(of(17)).await, Ok(()), "storing a fence is idempotent");
     }
-    assert_eq!(look(17).await, Ok(FenceState::Fenced), "the check should find the stored fence");
+    assert_eq!(check_fence(17).await, Ok(FenceState::Fenced), "the check should find the stored fence");
     for number in [1, 33, 16] {
-        assert_eq!(look(number).await, Ok(FenceState::Clean), "the fence of 17 must not apply to {number}");
+        assert_eq!(
+            check_fence(number).await,
+            Ok(FenceState::Clean),
+            "the fence of 17 must not apply to {number}"
+        );
     }
     let rows = ground.rows_of(Table::Fences, &fences::partition(of(1))).await;
     assert_eq!(keys(&rows), [fences::clustering(17)], "the fence of 17 is in bucket 17 % 16");
     assert_eq!(ground.rows.fence(of(0)).await, Ok(()), "a whole generation is fenced");
     for number in [1, 16, 17, 33, 1 << 40] {
-        assert_eq!(look(number).await, Ok(FenceState::Fenced), "the generation's fence applies to {number}");
+        assert_eq!(
+            check_fence(number).await,
+            Ok(FenceState::Fenced),
+            "the generation's fence applies to {number}"
+        );
     }
     let rows = ground.rows_of(Table::Fences, &fences::partition(of(17))).await;
     assert_eq!(

@@ -97,7 +97,7 @@ async fn create_account_link(
     Body(body): Body<NewAccountLink>,
 ) -> Result<Json<AccountLink>, Problem> {
     // Another node may have just added the agent.
-    roster.look_for_center().await;
+    roster.refresh_center().await;
     let center = shared.center();
     let (agent, account) = find_agent(&center, &name)?;
     if !center.takes_password(account) {
@@ -205,7 +205,7 @@ async fn email_reset(
     });
     let row = admitted.ok()??;
     // The link depends on the current password, which another node may have just changed.
-    roster.look_for_center().await;
+    roster.refresh_center().await;
     let center = shared.center();
     let account = center.agents.get(agent).filter(|account| can_request_reset(&center, agent, account))?;
     let expires = now.plus(Purpose::Reset.lifetime());
@@ -305,7 +305,7 @@ async fn verify(
     let name = format!("link {}", agent.0);
     let who = Who { agent: &name, device: None, address: origin.address };
     let attempt = shared.attempts.begin(who, shared.runtime.monotonic())?;
-    roster.look_for_center().await;
+    roster.refresh_center().await;
     let generation = roster.security(&agent).await?.link_generation;
     let center = shared.center();
     let account = center.agents.get(&agent).cloned().unwrap_or_default();

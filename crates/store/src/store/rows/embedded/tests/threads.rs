@@ -65,7 +65,7 @@ impl Run {
         }
     }
 
-    async fn look(&self, seed: u64) {
+    async fn check_fence(&self, seed: u64) {
         let store = open_at(Box::new(self.disk.clone()), options()).unwrap();
         for partition in 0..2 {
             let page = store.read(whole(TABLE, &vec![partition].into())).await.unwrap();
@@ -95,7 +95,7 @@ async fn cut_repeatedly(seeds: u64, rewrites: Option<&AtomicU64>) {
         for _ in 0..5 {
             run.process(&mut dice, rewrites).await;
             run.disk.cut(&mut dice);
-            run.look(seed).await;
+            run.check_fence(seed).await;
             run.disk.kill();
         }
     }
