@@ -89,8 +89,8 @@ impl Reconciler<'_> {
         };
         let mut read = reading::heads(self.rows, id).await?;
         let checkpoint = read.checkpoint.take();
-        let starts = read.cuts.clone();
-        read.cuts.values_mut().for_each(|start| start.watermark = Seq(0));
+        let starts = read.epoch_starts.clone();
+        read.epoch_starts.values_mut().for_each(|start| start.watermark = Seq(0));
         let mut promises = self.read_events(id, &mut read).await?;
         let (chain, last) = match adopt(&read, Epoch(u64::MAX)) {
             Verdict::Adopted(adopted) => (adopted.chain, adopted.last),
@@ -145,7 +145,7 @@ impl Reconciler<'_> {
                 let Some(at) = read.note(keys::parse_event(&row.clustering)) else { continue };
                 let Some(stored) = read.note(Stored::read(row.value)) else { continue };
                 let is_recent = self.is_recent(event_time(id, at.1, &stored.body));
-                promises.push(Promise { at, watermark: stored.last_final, is_recent });
+                promises.push(Promise { at, watermark: stored.watermark, is_recent });
                 read.rows.insert(at, Stored::new(Seq(0), stored.rows_left, &[]));
             }
             if promises.len() == known {

@@ -169,7 +169,8 @@ impl<'p, 's> Owner<'p, 's> {
                 }
             } else {
                 let epoch = Epoch(keys::number(&row.clustering));
-                read.cuts.insert(epoch, EpochStart::read(&row.value).expect("the epoch start should decode"));
+                read.epoch_starts
+                    .insert(epoch, EpochStart::read(&row.value).expect("the epoch start should decode"));
             }
         }
         let above = read.checkpoint.as_ref().map_or(Seq(0), |point| point.seq);

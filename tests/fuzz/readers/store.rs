@@ -136,7 +136,7 @@ fn journal_rows(bytes: &[u8]) {
     same(bytes, EpochStart::read, EpochStart::bytes);
     same(bytes, Cluster::read, |cluster| cluster.bytes().to_vec());
     if let Ok(row) = Stored::read(Bytes::copy_from_slice(bytes)) {
-        let known = WriterState { last_final: row.last_final, is_listed: row.is_listed };
+        let known = WriterState { watermark: row.watermark, is_listed: row.is_listed };
         let again = Stored::new(known, row.rows_left, &row.body);
         assert_eq!(Stored::read(again.value.clone()), Ok(again), "the row changed in a round trip");
     }

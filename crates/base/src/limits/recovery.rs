@@ -31,4 +31,4 @@ pub const READ_AGAIN_AT_ONCE: usize = 16;
 pub const MARKS_AT_ONCE: usize = 16;
 /// Milliseconds that a new owner waits after reading a shard's active list, before it checks for dormant
 /// journals that are due to wake up.
-pub const SLEEPERS_AFTER: u64 = 500;
+pub const DORMANT_SCAN_DELAY: u64 = 500;

@@ -90,7 +90,7 @@ pub async fn day(rows: &dyn Rows, agent: &AgentId) -> Result<Opened, ReadError> 
 /// Returns true if no owner has stored the start of an epoch in the journal. Such a journal has no published
 /// events.
 pub fn never_began(read: &Read) -> bool {
-    read.cuts.is_empty() && read.damage.is_none()
+    read.epoch_starts.is_empty() && read.damage.is_none()
 }
 
 /// Reads a journal's rows, and only then checks whether the journal has been archived, as rule 5 of
@@ -114,7 +114,7 @@ fn opened(id: JournalId, (read, proof): (Read, Option<Proof>), held: HeldBefore)
         None => Opened::Journal(id, read, held),
         Some(Proof::Erased(marker)) => Opened::Erased(id, marker),
         Some(Proof::Record(proof)) => {
-            Opened::Record(id, proof, !read.cuts.is_empty() || !read.rows.is_empty())
+            Opened::Record(id, proof, !read.epoch_starts.is_empty() || !read.rows.is_empty())
         }
     }
 }

@@ -2,6 +2,7 @@
 //! power. Each run of a node has its own Tokio runtime, so dropping the runtime simulates a crash.
 
 mod delivery;
+mod dormancy;
 mod erasure;
 pub(crate) mod harness;
 mod inbound;
@@ -17,4 +18,3 @@ mod power;
 mod repeat;
 mod restarts;
 mod sizes;
-mod sleep;

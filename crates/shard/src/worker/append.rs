@@ -141,7 +141,7 @@ impl Worker {
         let EncodedEvent { seq, id_hash, body, item } = event;
         write.remaining = write.remaining.saturating_sub(1);
         let published = journal.window.published();
-        let known = WriterState { last_final: published, is_listed: journal.projection.covered(published) };
+        let known = WriterState { watermark: published, is_listed: journal.projection.covered(published) };
         let stored = Stored::new(known, write.remaining, body);
         let placed = journal.window.push(stored.value.len(), write.remaining == 0);
         assert_eq!(placed, seq, "the window and the state machine must assign the same seq");

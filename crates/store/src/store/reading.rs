@@ -131,7 +131,7 @@ pub async fn heads(rows: &dyn Rows, id: &JournalId) -> Result<Read, ReadError> {
         } else {
             let epoch = keys::number(&row.clustering);
             if let Some(epoch_start) = read.note(EpochStart::read(&row.value)) {
-                read.cuts.insert(Epoch(epoch), epoch_start);
+                read.epoch_starts.insert(Epoch(epoch), epoch_start);
             }
         }
     }

@@ -181,7 +181,7 @@ pub async fn gone(node: &Node, id: SessionId) -> bool {
         let listed = reading::active(&*node.rows, shard).await;
         if let (Ok((read, _)), Ok(listed)) = (read, listed) {
             let listed = listed.rows.iter().any(|(_, listed)| *listed == journal);
-            if read.cuts.is_empty() && read.rows.is_empty() && !listed {
+            if read.epoch_starts.is_empty() && read.rows.is_empty() && !listed {
                 return node.rows.admits().is_none();
             }
         }

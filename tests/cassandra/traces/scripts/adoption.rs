@@ -236,6 +236,6 @@ fn without_cuts(read: &mut Read, _: Epoch) {
     let highest = chain.iter().map(|(epoch, _)| *epoch).max();
     if let Some(highest) = highest {
         let epoch_start = EpochStart { chain, watermark: Seq(0) };
-        read.cuts = std::iter::once((highest, epoch_start)).collect();
+        read.epoch_starts = std::iter::once((highest, epoch_start)).collect();
     }
 }

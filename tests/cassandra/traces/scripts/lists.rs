@@ -24,13 +24,13 @@ pub async fn the_active_row_is_not_awaited(play: &Play<'_>, kept: bool) {
 /// if an earlier owner has listed the session.
 pub async fn relies_on_the_former_row(play: &Play<'_>, kept: bool) {
     let mut e0 = listed(play).await;
-    let asleep = e0.unlist();
+    let unlisting = e0.unlist();
     let mut e1 = next(play, &e0).await;
     if kept {
         play.land(&e1.list(), &AB).await;
     }
     goes_on(play, &mut e1).await;
-    play.land(&asleep, &AB).await;
+    play.land(&unlisting, &AB).await;
     taken_over(play, &e1).await;
 }
 
@@ -40,13 +40,13 @@ pub async fn timestamps_from_clocks(play: &Play<'_>, kept: bool) {
     let mut e0 = listed(play).await;
     // Greater than any timestamp derived from an epoch.
     let far = i64::MAX - 4_000;
-    let asleep = if kept { e0.unlist() } else { play.unlisting(e0.place, far + 2_000) };
+    let unlisting = if kept { e0.unlist() } else { play.unlisting(e0.place, far + 2_000) };
     let mut e1 = next(play, &e0).await;
     let stamp = if kept { e1.stamps.draw() } else { far + 1_000 };
     let own = e1.list_at(e0.place, stamp);
     play.land(&own, &AB).await;
     goes_on(play, &mut e1).await;
-    play.land(&asleep, &AB).await;
+    play.land(&unlisting, &AB).await;
     taken_over(play, &e1).await;
 }
 

@@ -35,12 +35,12 @@ pub async fn a_row_is_deleted_without_a_look(play: &Play<'_>, kept: bool) {
     let mut e0 = listed(play).await;
     let wakeup = play.wakeup(e0.stamps.draw());
     play.fence(e0.incarnation, AB).await;
-    let asleep = play.sleeps(AB).await;
+    let dormant = play.sleeps(AB).await;
     play.land(&wakeup, &AB).await;
     if !kept || e0.glance(AB).await {
         play.land(&e0.unlist(), &AB).await;
     }
-    play.history.listed(play.lists(AB).await || asleep);
+    play.history.listed(play.lists(AB).await || dormant);
 }
 
 /// An owner must not move the mark beyond a row that is still being written.

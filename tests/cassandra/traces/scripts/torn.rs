@@ -59,7 +59,7 @@ pub async fn a_torn_tail_is_dropped_though_published(play: &Play<'_>, kept: bool
 /// Treats every row as the end of a decision.
 fn ignore_decision_boundaries(read: &mut Read, _: Epoch) {
     for stored in read.rows.values_mut() {
-        *stored = Stored::new(stored.last_final, 0, &stored.body);
+        *stored = Stored::new(stored.watermark, 0, &stored.body);
     }
 }
 
@@ -68,5 +68,5 @@ fn nothing_is_final(read: &mut Read, _: Epoch) {
     for stored in read.rows.values_mut() {
         *stored = Stored::new(Seq(0), stored.rows_left, &stored.body);
     }
-    read.cuts.values_mut().for_each(|epoch_start| epoch_start.watermark = Seq(0));
+    read.epoch_starts.values_mut().for_each(|epoch_start| epoch_start.watermark = Seq(0));
 }

@@ -1,25 +1,25 @@
 //! `cargo xtask nemesis`: injects random faults into a cluster, and counts how often each fault hit a
 //! conversation in each phase (such as queued or dormant). `holdfast load` runs most conversations and checks
-//! their messages. The modules `sleepers` and `visitors` run and check additional conversations.
+//! their messages. The modules `dormant` and `visitors` run and check additional conversations.
 //!
 //! | Module | Purpose |
 //! |---|---|
 //! | `fault` | Injects and undoes faults |
 //! | `people` | Short conversations that pass through every phase |
-//! | `clients` | Client threads for `sleepers` and `visitors` |
-//! | `sleepers` | Conversations that become dormant between messages |
+//! | `clients` | Client threads for `dormant` and `visitors` |
+//! | `dormant` | Conversations that become dormant between messages |
 //! | `visitors` | Customers who leave soon after they arrive |
 //! | `phases` | When a conversation was in each phase |
 //! | `matrix` | How often each fault hit each phase |
 //! | `ledger` | The record of all faults of all runs |
 
 mod clients;
+mod dormant;
 mod fault;
 mod ledger;
 mod matrix;
 mod people;
 mod phases;
-mod sleepers;
 mod visitors;
 
 use std::path::PathBuf;
@@ -96,13 +96,13 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let (guard, key) = settle(plan, &center)?;
     let history = folder().join("history.jsonl");
     let endpoints = PublicEndpoints::of(&guard.0.plan.nodes);
-    let sleepers = sleepers::begin(&guard.0.plan.nodes, &endpoints)?;
+    let dormant = dormant::begin(&guard.0.plan.nodes, &endpoints)?;
     let play = people::begin(&guard.0, args.sessions, &history)?;
     let visitors = visitors::begin(&endpoints, seed);
     let servers = servers.as_deref().cloned().filter(|_| args.cassandra > 1);
     let mut scene = Scene { cluster: &guard.0, cuts, servers, key, play, rng: Rng(seed) };
     let (injected, broken) = inject_faults(&mut scene, args);
-    let others = [("sleepers", sleepers.end()?), ("visitors", visitors.end()?)];
+    let others = [("sleepers", dormant.end()?), ("visitors", visitors.end()?)];
     let Scene { play, cuts, .. } = scene;
     let ended = play.end()?;
     if !ended.0 {

@@ -23,7 +23,7 @@ const LONG_TIMERS: &str =
     "[service.talk.timers]\nabsent_after = \"1h\"\nleave_after = \"2h\"\nidle_alert_after = \"2h\"\n";
 
 /// Writes the configuration for `sessions` concurrent conversations, and for the additional customers that
-/// the modules `sleepers` and `visitors` simulate.
+/// the modules `dormant` and `visitors` simulate.
 pub fn center(binary: &Path, file: &Path, sessions: u32) -> anyhow::Result<()> {
     center::write(binary, file, (sessions, AGENTS))?;
     let mut text = std::fs::read_to_string(file)?;

@@ -157,8 +157,8 @@ impl Journal {
         for at in 0..events {
             let slot = usize::from(e) * SLOTS + self.own_rows(s, e);
             let seq = s.of(e).list.len + 1;
-            let last_final = s.of(e).published;
-            s.rows[slot] = Row { seq, msg, more: events - 1 - at, last_final };
+            let watermark = s.of(e).published;
+            s.rows[slot] = Row { seq, msg, more: events - 1 - at, watermark };
             s.sent |= 1 << slot;
             s.owner(e).list.push(slot as u8);
         }

@@ -107,7 +107,7 @@ impl Journal {
             let Mutation::Put { table, clustering, value, .. } = mutation else { continue };
             if *table == Table::Heads {
                 let epoch_start = EpochStart::read(value).expect("the claim's epoch start should decode");
-                let place = &mut s.cuts[usize::from(e)];
+                let place = &mut s.epoch_starts[usize::from(e)];
                 place.watermark = small(epoch_start.watermark);
                 place.chain = [0; OWNERS];
                 for (of, last) in epoch_start.chain {
@@ -132,9 +132,9 @@ impl Journal {
         let has = |item: u8| seen & (1 << item) != 0;
         let heads = !has(tomb_item(2));
         for of in (0..self.owners).filter(|of| heads && has(epoch_start_item(*of))) {
-            let epoch_start = &s.cuts[usize::from(of)];
-            let watermark = Seq(u64::from(self.known_final(epoch_start.watermark)));
-            read.cuts.insert(epoch(of), EpochStart { chain: chain(epoch_start), watermark });
+            let epoch_start = &s.epoch_starts[usize::from(of)];
+            let watermark = Seq(u64::from(self.known_watermark(epoch_start.watermark)));
+            read.epoch_starts.insert(epoch(of), EpochStart { chain: chain(epoch_start), watermark });
         }
         read.checkpoint = if heads && self.points { self.point(s, e) } else { None };
         let from = read.checkpoint.as_ref().map(|point| {
@@ -146,8 +146,8 @@ impl Journal {
                 continue;
             }
             let more = if self.has(Break::TornAdopted) { 0 } else { u32::from(row.more) };
-            let last_final = Seq(u64::from(self.known_final(row.last_final)));
-            let stored = Stored::new(last_final, more, &[row.msg]);
+            let row_watermark = Seq(u64::from(self.known_watermark(row.watermark)));
+            let stored = Stored::new(row_watermark, more, &[row.msg]);
             // Only a mutation can give one key two values. As in Cassandra, the larger one wins.
             let place = read.rows.entry(key).or_insert_with(|| stored.clone());
             if place.value < stored.value {
@@ -157,8 +157,8 @@ impl Journal {
         read
     }
 
-    fn known_final(&self, last_final: u8) -> u8 {
-        if self.has(Break::TornDroppedAnywhere) { 0 } else { last_final }
+    fn known_watermark(&self, watermark: u8) -> u8 {
+        if self.has(Break::TornDroppedAnywhere) { 0 } else { watermark }
     }
 
     /// Of the checkpoints that the owner has seen, the one with the highest seq.

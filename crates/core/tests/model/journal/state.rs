@@ -61,7 +61,7 @@ pub struct Row {
     /// The number of later rows that belong to the same decision.
     pub more: u8,
     /// Its watermark.
-    pub last_final: u8,
+    pub watermark: u8,
 }
 
 /// An epoch start.
@@ -168,7 +168,7 @@ pub struct State {
     /// The events, in `SLOTS` slots per epoch.
     pub rows: [Row; OWNERS * SLOTS],
     /// The epoch starts.
-    pub cuts: [EpochStartRow; OWNERS],
+    pub epoch_starts: [EpochStartRow; OWNERS],
     /// The items that have been sent.
     pub sent: u64,
     /// Items on each replica.
@@ -324,14 +324,14 @@ impl Hash for State {
         let names = self.names();
         for row in &self.rows {
             let name = if row.seq > 0 { names[usize::from(row.msg)] } else { 0 };
-            to.write_u32(u32::from_be_bytes([row.seq, name, row.more, row.last_final]));
+            to.write_u32(u32::from_be_bytes([row.seq, name, row.more, row.watermark]));
         }
         for owner in &self.owners {
             Owner { first: 0, ..*owner }.hash(to);
         }
         let mut after = [0, 1, 2, 3, 4].map(|msg: usize| (names[msg], self.after[msg]));
         after.sort_unstable();
-        (self.cuts, self.sent, after, self.listed).hash(to);
+        (self.epoch_starts, self.sent, after, self.listed).hash(to);
         (self.fences, self.released, self.granted, self.record, self.writers).hash(to);
         (self.generations, self.log).hash(to);
         (self.forgot, self.purged, self.damaged, self.changed).hash(to);
@@ -343,7 +343,7 @@ impl Journal {
     pub fn first(&self) -> State {
         let mut first = State {
             rows: [Row::default(); OWNERS * SLOTS],
-            cuts: [EpochStartRow::default(); OWNERS],
+            epoch_starts: [EpochStartRow::default(); OWNERS],
             sent: 0,
             on: [0; 3],
             owners: [Owner { fence_check: NONE, first: NONE, ..Owner::default() }; OWNERS],

@@ -61,7 +61,7 @@ impl Traceable for Journal {
             Act::Create(e) => format!("E{e} create"),
             Act::Send { e, msg, after: knew } => {
                 let new = after.of(e).list.get()[usize::from(before.of(e).list.len)..].to_vec();
-                let finals = new.first().map_or(0, |item| after.row(*item).last_final);
+                let finals = new.first().map_or(0, |item| after.row(*item).watermark);
                 let knew = if knew == super::state::NONE { String::new() } else { format!(" after {knew}") };
                 format!("E{e} send m{msg} final {finals}{knew}: {}", contents(after, &new))
             }

@@ -240,12 +240,12 @@ fn wakeups_are_read_only_after_active_journals_had_time_to_recover() {
     play(async {
         let (fleet, _store, members) = fleet(&["a", "b"]).await;
         // Let the nodes finish reading the wake-ups of their initial shards.
-        members[0].pass(2 * limits::SLEEPERS_AFTER).await;
+        members[0].pass(2 * limits::DORMANT_SCAN_DELAY).await;
         let store_link = members[0].store_link();
         let before = store_link.wakeup_reads();
         members[1].kill();
         fleet.depose("b");
-        members[0].pass(limits::SLEEPERS_AFTER / 2).await;
+        members[0].pass(limits::DORMANT_SCAN_DELAY / 2).await;
         assert_eq!(store_link.wakeup_reads(), before, "it is too early");
         while store_link.wakeup_reads() == before {
             tokio::task::yield_now().await;

@@ -52,7 +52,7 @@ impl Projection {
         let vouches = |(epoch, _, row): &&(Epoch, Seq, Stored)| {
             row.is_listed && epoch.generation() == mine.generation()
         };
-        let confirmed = adopted.rows.iter().rev().find(vouches).map(|(_, _, row)| row.last_final);
+        let confirmed = adopted.rows.iter().rev().find(vouches).map(|(_, _, row)| row.watermark);
         let entry = workbin_entry(journal).map(Box::new);
         let hints = journal.session().map(|session| Hint::of(&session.head())).unwrap_or_default().into();
         let wait = journal.session().and_then(Session::head_wait);

@@ -71,7 +71,7 @@ impl Worker {
         self.is_listed = true;
         self.open_more();
         // Dormant journals are less urgent than active ones.
-        self.schedule_wakeup(self.wall_clock().plus(limits::SLEEPERS_AFTER));
+        self.schedule_wakeup(self.wall_clock().plus(limits::DORMANT_SCAN_DELAY));
     }
 
     /// Whether the active list, or a journal on it, still waits to be read.

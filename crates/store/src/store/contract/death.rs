@@ -29,7 +29,7 @@ pub async fn record_then_nothing(corner: &Corner) {
     assert_eq!(next.list().await, Ok(vec![]), "the journal is removed from the active list");
     assert_eq!(next.open(&id).await, Ok(Opened::Over(proof.clone())));
     let read = next.read_heads(&id).await.answered();
-    assert!(read.cuts.is_empty() && read.checkpoint.is_none(), "only the record remains");
+    assert!(read.epoch_starts.is_empty() && read.checkpoint.is_none(), "only the record remains");
     // A retry that arrives after archiving. The store may keep its rows, but the record takes precedence
     // (rule 17).
     assert!(land(&*corner.rows, late).await);

@@ -63,7 +63,7 @@ pub async fn wake_and_sleep(corner: &Corner) {
 }
 
 /// The wake-up list's mark never hides a pending wake-up, even if an evicted owner's clock was ahead.
-pub async fn marks_of_sleepers(corner: &Corner) {
+pub async fn wake_up_marks(corner: &Corner) {
     let id = corner.session(1);
     let mut first = corner.owner(1);
     first.open(&id).await.answered();
@@ -126,8 +126,11 @@ pub async fn many_ends(corner: &Corner, full: bool) {
             marks += 1;
         }
     }
-    let graves = u64::try_from(limits::LIST_TOMBSTONES).expect("the limit should fit in a u64");
-    assert!(marks >= (ends - graves) / graves / 2, "the mark moved only {marks} times for {ends} journals");
+    let tombstones = u64::try_from(limits::LIST_TOMBSTONES).expect("the limit should fit in a u64");
+    assert!(
+        marks >= (ends - tombstones) / tombstones / 2,
+        "the mark moved only {marks} times for {ends} journals"
+    );
     let active = reading::active(&*corner.rows, corner.shard).await.answered();
     assert!(active.mark.k > 0, "the read should start after the tombstones");
     let mut next = corner.owner(2);

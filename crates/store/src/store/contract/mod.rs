@@ -55,7 +55,7 @@ pub async fn all(ground: &Ground) {
     takeovers::checkpoints(&ground.corner(8)).await;
     lists::late_delete(&ground.corner(9)).await;
     lists::wake_and_sleep(&ground.corner(10)).await;
-    lists::marks_of_sleepers(&ground.corner(11)).await;
+    lists::wake_up_marks(&ground.corner(11)).await;
     lists::many_ends(&ground.corner(12), ground.full).await;
     death::record_then_nothing(&ground.corner(13)).await;
     death::half_deleted(&ground.corner(14)).await;

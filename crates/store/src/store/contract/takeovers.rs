@@ -16,7 +16,7 @@ pub async fn first_claim(corner: &Corner) {
     let parts: [fn(&What) -> bool; 3] = [
         |what| matches!(what, What::Events(..)),
         |what| matches!(what, What::Active(_)),
-        |what| matches!(what, What::Cut),
+        |what| matches!(what, What::EpochStart),
     ];
     for part in parts {
         assert_eq!(owner.check_fence().await, Ok(true));
@@ -87,7 +87,7 @@ pub async fn ghost(corner: &Corner) {
 /// A partly stored claim publishes nothing, and does not obstruct the next owner.
 pub async fn torn_take(corner: &Corner) {
     let only: [fn(&What) -> bool; 3] =
-        [|what| matches!(what, What::Cut), |what| matches!(what, What::Tail(_)), |_| false];
+        [|what| matches!(what, What::EpochStart), |what| matches!(what, What::Tail(_)), |_| false];
     for (number, part) in (0_u32..).zip(only) {
         let id = corner.session(u64::from(number));
         let base = number * 4;
@@ -146,7 +146,7 @@ pub async fn one_take_per_epoch(corner: &Corner) {
     assert_eq!(second.published(&id), bodies(&["a", "b"]), "this epoch has already published these events");
     assert_eq!(second.say(&id, &[b"c"]).await, Ok(true));
     assert!(
-        second.writes(&id).iter().all(|write| !matches!(write.what, What::Cut | What::Tail(_))),
+        second.writes(&id).iter().all(|write| !matches!(write.what, What::EpochStart | What::Tail(_))),
         "the journal must not be claimed twice in one epoch"
     );
     let (third, _) = corner.after(&second, 3, &id).await;

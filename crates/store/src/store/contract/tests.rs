@@ -91,7 +91,7 @@ async fn without_waiting_for_the_claim_an_acknowledged_event_is_lost() {
     third.fence(second.incarnation()).await.unwrap();
     third.open(&id).await.unwrap();
     assert_eq!(third.published(&id), bodies(&["a", "b"]), "b is published without a claim");
-    second.send(&id, |what| matches!(what, What::Cut)).await;
+    second.send(&id, |what| matches!(what, What::EpochStart)).await;
     let (fourth, opened) = corner.after(&third, 4, &id).await;
     assert_eq!(
         (opened, fourth.known(&id)),

@@ -14,7 +14,7 @@ use super::{Epoch, Unreadable};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Read {
     /// All epoch starts.
-    pub cuts: BTreeMap<Epoch, EpochStart>,
+    pub epoch_starts: BTreeMap<Epoch, EpochStart>,
     pub checkpoint: Option<Checkpoint>,
     /// The events after the checkpoint, of all epochs and including ghosts.
     pub rows: BTreeMap<(Epoch, Seq), Stored>,
@@ -68,7 +68,7 @@ pub fn adopt(read: &Read, mine: Epoch) -> Verdict {
     if has_later_epoch(read, mine) {
         return Verdict::Deposed;
     }
-    let Some((&highest, epoch_start)) = read.cuts.last_key_value() else {
+    let Some((&highest, epoch_start)) = read.epoch_starts.last_key_value() else {
         return Verdict::Empty;
     };
     let base = read.checkpoint.as_ref().map_or(Seq(0), |c| c.seq);
@@ -80,7 +80,7 @@ pub fn adopt(read: &Read, mine: Epoch) -> Verdict {
             rows.push((highest, last, stored.clone()));
         }
     }
-    let finals = read.rows.values().map(|row| row.last_final).max().unwrap_or_default();
+    let finals = read.rows.values().map(|row| row.watermark).max().unwrap_or_default();
     let watermark = finals.max(base).max(epoch_start.watermark);
     if watermark > last {
         return Verdict::Damaged { last, promised: watermark };
@@ -107,7 +107,7 @@ fn drop_incomplete_decision(rows: &mut Vec<(Epoch, Seq, Stored)>, watermark: Seq
 
 /// Whether any row was written in an epoch after `mine`.
 fn has_later_epoch(read: &Read, mine: Epoch) -> bool {
-    read.cuts.keys().any(|epoch| *epoch > mine)
+    read.epoch_starts.keys().any(|epoch| *epoch > mine)
         || read.rows.keys().any(|(epoch, _)| *epoch > mine)
         || read.checkpoint.as_ref().is_some_and(|c| c.writer > mine)
 }

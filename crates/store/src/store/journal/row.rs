@@ -14,7 +14,7 @@ pub struct Stored {
     /// The complete encoded row.
     pub value: Bytes,
     /// The watermark: the highest seq that its writer had published when it sent the row.
-    pub last_final: Seq,
+    pub watermark: Seq,
     /// Whether the record indexes were complete up to the watermark (rule 18).
     pub is_listed: bool,
     /// The encoded event, a slice of `value`.
@@ -27,14 +27,14 @@ pub struct Stored {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct WriterState {
     /// The highest seq that it had published.
-    pub last_final: Seq,
+    pub watermark: Seq,
     /// Whether the record indexes were known to be complete up to that seq.
     pub is_listed: bool,
 }
 
 impl From<Seq> for WriterState {
-    fn from(last_final: Seq) -> Self {
-        Self { last_final, is_listed: false }
+    fn from(watermark: Seq) -> Self {
+        Self { watermark, is_listed: false }
     }
 }
 
@@ -42,7 +42,7 @@ impl Stored {
     /// Encodes a row. `more` is the number of later rows in the same decision.
     #[must_use]
     pub fn new(known: impl Into<WriterState>, more: u32, body: &[u8]) -> Self {
-        let WriterState { last_final, is_listed } = known.into();
+        let WriterState { watermark, is_listed } = known.into();
         let mut value = Vec::with_capacity(body.len() + 16);
         value.push(VERSION);
         let mut to = Encoder::new(&mut value);
@@ -55,12 +55,12 @@ impl Stored {
             if is_listed {
                 to.u8(3)?.bool(true)?;
             }
-            to.u8(0)?.u64(last_final.0)?.u8(1)?.bytes(body).map(drop)
+            to.u8(0)?.u64(watermark.0)?.u8(1)?.bytes(body).map(drop)
         };
         fields().expect("writing to a Vec cannot fail");
         let value = Bytes::from(value);
         let body = value.slice(value.len() - body.len()..);
-        Self { value, last_final, is_listed, body, rows_left: more }
+        Self { value, watermark, is_listed, body, rows_left: more }
     }
 
     /// Decodes a row, ignoring unknown fields.
@@ -68,13 +68,13 @@ impl Stored {
     /// # Errors
     /// The value is damaged or has a newer version.
     pub fn read(value: Bytes) -> Result<Self, Unreadable> {
-        let mut last_final = 0;
+        let mut watermark = 0;
         let mut at = (0, 0);
         let mut more = 0;
         let mut is_listed = false;
         walk(("journal row", VERSION), &value, 0..2, |key, from| {
             match key {
-                0 => last_final = from.u64()?,
+                0 => watermark = from.u64()?,
                 1 => {
                     let len = from.bytes()?.len();
                     at = (from.position() - len, len);
@@ -87,6 +87,6 @@ impl Stored {
         })?;
         let (from, len) = at;
         let body = value.slice(1 + from..1 + from + len);
-        Ok(Self { last_final: Seq(last_final), is_listed, body, value, rows_left: more })
+        Ok(Self { watermark: Seq(watermark), is_listed, body, value, rows_left: more })
     }
 }

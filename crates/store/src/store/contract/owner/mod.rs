@@ -66,7 +66,7 @@ impl Default for Rules {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum What {
     /// The claim's epoch start, which is empty for a new journal.
-    Cut,
+    EpochStart,
     /// The claim's copies of the adopted rows above the watermark, up to this seq.
     Tail(Seq),
     /// The active-list row.

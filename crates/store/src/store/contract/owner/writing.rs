@@ -24,10 +24,10 @@ impl Owner {
         let epoch = self.epoch;
         let rewrites = self.rules.rewrite_tail;
         let Some(adopted) = self.journal_mut(id).adopted.take() else { return };
-        let (cuts, tail): (Vec<_>, Vec<_>) = claim::claim(id, epoch, &adopted)
+        let (epoch_starts, tail): (Vec<_>, Vec<_>) = claim::claim(id, epoch, &adopted)
             .into_iter()
             .partition(|mutation| matches!(mutation, Mutation::Put { table: Table::Heads, .. }));
-        self.decide(id, What::Cut, cuts);
+        self.decide(id, What::EpochStart, epoch_starts);
         self.decide(id, What::Tail(adopted.last), if rewrites { tail } else { Vec::new() });
         self.list_it(id);
         self.journal_mut(id).window.claim_sent();
@@ -39,7 +39,7 @@ impl Owner {
         self.take(id);
         let epoch = self.epoch;
         if self.journal(id).window.claimed() == Part::Missing {
-            self.decide(id, What::Cut, vec![claim::first_claim(id, epoch)]);
+            self.decide(id, What::EpochStart, vec![claim::first_claim(id, epoch)]);
             self.decide(id, What::Tail(Seq(0)), Vec::new());
             self.journal_mut(id).window.claim_sent();
         }
@@ -113,12 +113,12 @@ impl Owner {
         match what {
             What::Active(_) => journal.window.list_stored(),
             What::Events(first, last) => journal.window.stored(first, last),
-            What::Cut | What::Tail(_) => {
-                let of_take = |what: &What| matches!(what, What::Cut | What::Tail(_));
-                let parts = journal.writes.iter().filter(|write| of_take(&write.what));
+            What::EpochStart | What::Tail(_) => {
+                let is_claim = |what: &What| matches!(what, What::EpochStart | What::Tail(_));
+                let parts = journal.writes.iter().filter(|write| is_claim(&write.what));
                 let last = journal.writes.iter().find_map(|write| match write.what {
                     What::Tail(last) => Some(last),
-                    What::Cut | What::Active(_) | What::Events(..) => None,
+                    What::EpochStart | What::Active(_) | What::Events(..) => None,
                 });
                 // The claim counts as stored only when both its parts are.
                 if let (Some(last), true, 2) = (last, parts.clone().all(|write| write.stored), parts.count())
@@ -144,7 +144,7 @@ impl Owner {
             let stored = journal.writes.iter().filter(|write| write.stored);
             let mut places = stored.filter_map(|write| match write.what {
                 What::Active(place) => Some(place),
-                What::Cut | What::Tail(_) | What::Events(..) => None,
+                What::EpochStart | What::Tail(_) | What::Events(..) => None,
             });
             covers.settled.extend(places.next_back().map(|place| (id.clone(), place)));
         }

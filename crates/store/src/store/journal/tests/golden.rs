@@ -27,11 +27,11 @@ fn golden(name: &str) -> Bytes {
 #[test]
 fn golden_rows_stay_readable() {
     let rows = [("row", 3, 0), ("row_of_decision", 300, 2), ("row_of_later_release", 3, 0)];
-    for (name, last_final, more) in rows {
+    for (name, watermark, more) in rows {
         let row = Stored::read(golden(name)).unwrap();
         assert_eq!(
-            (row.last_final, row.rows_left, &row.body[..]),
-            (Seq(last_final), more, &b"hello"[..]),
+            (row.watermark, row.rows_left, &row.body[..]),
+            (Seq(watermark), more, &b"hello"[..]),
             "{name}"
         );
     }
@@ -40,7 +40,7 @@ fn golden_rows_stay_readable() {
         Stored::new(Seq(3), 0, b"hello").value,
         "the encoding of a single-event decision must not change"
     );
-    let known = WriterState { last_final: Seq(3), is_listed: true };
+    let known = WriterState { watermark: Seq(3), is_listed: true };
     let listed = Stored::new(known, 0, b"hello");
     assert_eq!(
         (&listed.value[..], &listed),
@@ -51,7 +51,7 @@ fn golden_rows_stay_readable() {
 #[test]
 fn a_journal_of_rows_without_decisions_is_adopted_row_by_row() {
     let mut read = Read::default();
-    read.cuts.insert(epoch(1), EpochStart::default());
+    read.epoch_starts.insert(epoch(1), EpochStart::default());
     for seq in 1..=3 {
         read.rows.insert((epoch(1), Seq(seq)), Stored::read(golden("row")).unwrap());
     }

@@ -109,14 +109,15 @@ fn the_mark_never_passes_a_row_and_leaves_few_tombstones_above_it() {
     for n in 0..old {
         owner.list(&id(n));
     }
-    let (mut graves, mut mark, mut relisted, mut marks) = (BTreeMap::new(), ListPosition::default(), 0, 0);
+    let (mut tombstones, mut mark, mut relisted, mut marks) =
+        (BTreeMap::new(), ListPosition::default(), 0, 0);
     for n in 0..30_000 {
         let session = id(1_000_000 + n);
         let place = owner.list(&session);
         owner.end(&session);
-        graves.insert(place, ());
+        tombstones.insert(place, ());
         for id in owner.listing.entries_to_relist(limits::LIST_ANEW) {
-            graves.insert(owner.listing.places(&id)[0], ());
+            tombstones.insert(owner.listing.places(&id)[0], ());
             let place = owner.list(&id);
             assert_eq!(owner.listing.replaced_rows(&id, place).len(), 1);
             relisted += 1;
@@ -124,10 +125,10 @@ fn the_mark_never_passes_a_row_and_leaves_few_tombstones_above_it() {
         if let Some(next) = owner.listing.advance(owner.stamps.next()) {
             assert!(next > mark, "the mark must only advance");
             (mark, marks) = (next, marks + 1);
-            graves = graves.split_off(&mark);
+            tombstones = tombstones.split_off(&mark);
         }
         let bound = limits::LIST_TOMBSTONES.max(2 * 200) + limits::LIST_MARK_EVERY + 500;
-        assert!(graves.len() <= bound, "{} tombstones after {n} journals ended", graves.len());
+        assert!(tombstones.len() <= bound, "{} tombstones after {n} journals ended", tombstones.len());
     }
     for n in 0..old {
         assert!(owner.listing.places(&id(n))[0] >= mark, "a live row must not be below the mark");

@@ -20,19 +20,19 @@ fn epoch(n: u32) -> Epoch {
     Epoch::new(1, n)
 }
 
-fn row(text: &str, last_final: u64) -> Stored {
-    Stored::new(Seq(last_final), 0, text.as_bytes())
+fn row(text: &str, watermark: u64) -> Stored {
+    Stored::new(Seq(watermark), 0, text.as_bytes())
 }
 
 /// Builds a `Read` from epoch starts as `(epoch, chain)` and rows as `(epoch, seq, text, watermark)`.
-fn read(cuts: &[(u32, &[(u32, u64)])], rows: &[(u32, u64, &str, u64)]) -> Read {
+fn read(epoch_starts: &[(u32, &[(u32, u64)])], rows: &[(u32, u64, &str, u64)]) -> Read {
     let mut read = Read::default();
-    for (e, chain) in cuts {
+    for (e, chain) in epoch_starts {
         let chain = chain.iter().map(|(e, s)| (epoch(*e), Seq(*s))).collect();
-        read.cuts.insert(epoch(*e), EpochStart { chain, watermark: Seq(0) });
+        read.epoch_starts.insert(epoch(*e), EpochStart { chain, watermark: Seq(0) });
     }
-    for (e, s, text, last_final) in rows {
-        read.rows.insert((epoch(*e), Seq(*s)), row(text, *last_final));
+    for (e, s, text, watermark) in rows {
+        read.rows.insert((epoch(*e), Seq(*s)), row(text, *watermark));
     }
     read
 }
@@ -142,10 +142,10 @@ fn only_whole_decisions_are_published() {
 }
 
 /// A `Read` of one epoch, from each row's text and the number of later rows in its decision.
-fn decided(rows: &[(&str, u32)], last_final: u64) -> Read {
+fn decided(rows: &[(&str, u32)], watermark: u64) -> Read {
     let mut read = read(&[(1, &[])], &[]);
     for ((text, more), seq) in rows.iter().zip(1..) {
-        read.rows.insert((epoch(1), Seq(seq)), Stored::new(Seq(last_final), *more, text.as_bytes()));
+        read.rows.insert((epoch(1), Seq(seq)), Stored::new(Seq(watermark), *more, text.as_bytes()));
     }
     read
 }
@@ -159,7 +159,7 @@ fn a_decision_is_adopted_whole_or_not_at_all() {
     assert_eq!((adopted.last, adopted.chain, adopted.rows.len()), (Seq(1), vec![(epoch(1), Seq(1))], 1));
     // If its last row arrives after the claim, the decision stays outside the chain.
     let mut later = whole;
-    later.cuts.insert(epoch(2), EpochStart { chain: vec![(epoch(1), Seq(1))], watermark: Seq(1) });
+    later.epoch_starts.insert(epoch(2), EpochStart { chain: vec![(epoch(1), Seq(1))], watermark: Seq(1) });
     assert_eq!(texts(&adopt(&later, epoch(3))), "a");
     // An incomplete first decision leaves an empty journal. Published events are never dropped.
     assert_eq!(texts(&adopt(&decided(&[("a", 1)], 0), epoch(2))), "");

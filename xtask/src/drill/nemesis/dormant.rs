@@ -18,7 +18,7 @@ use crate::drill::scene::clock::{micros, unix};
 use crate::drill::silent::people::{Desk, Guest};
 
 /// The number of conversations.
-const SLEEPERS: usize = 120;
+const DORMANT_CUSTOMERS: usize = 120;
 /// The number of client threads. One thread is not enough, because a request may block during a takeover.
 const THREADS: usize = 8;
 /// A session is unloaded after 30 idle seconds. The extra two seconds allow for writing the session to the
@@ -26,7 +26,7 @@ const THREADS: usize = 8;
 const DORMANT_AFTER: Duration = Duration::from_millis(32_000);
 /// The range of the pause between two messages, in milliseconds.
 const PAUSE_MS: (u64, u64) = (34_000, 48_000);
-struct Sleeper {
+struct DormantCustomer {
     guest: Guest,
     /// For each message: the time of the send, the time of the acknowledgement, and the seq.
     messages: Vec<(UnixMicros, UnixMicros, u64)>,
@@ -37,44 +37,44 @@ struct Sleeper {
 /// Creates the conversations, assigns them to an agent, and starts the client threads.
 pub fn begin(nodes: &[NodeSlot], endpoints: &PublicEndpoints) -> anyhow::Result<ClientThreads> {
     let desk = Desk::talker(*nodes.first().context("the cluster has no nodes")?)?;
-    let guests = desk.guests(SLEEPERS as u32)?;
+    let guests = desk.guests(DORMANT_CUSTOMERS as u32)?;
     let now = unix();
-    let sleeper = |(guest, index): (Guest, u64)| {
-        let next = now + index * micros(Duration::from_millis(PAUSE_MS.0)) / SLEEPERS as u64;
-        Sleeper { guest, messages: Vec::new(), next, finding: None }
+    let customer = |(guest, index): (Guest, u64)| {
+        let next = now + index * micros(Duration::from_millis(PAUSE_MS.0)) / DORMANT_CUSTOMERS as u64;
+        DormantCustomer { guest, messages: Vec::new(), next, finding: None }
     };
-    let mut shares: Vec<Vec<Sleeper>> = (0..THREADS).map(|_| Vec::new()).collect();
-    for (at, sleeper) in guests.into_iter().zip(0..).map(sleeper).enumerate() {
-        shares[at % THREADS].push(sleeper);
+    let mut shares: Vec<Vec<DormantCustomer>> = (0..THREADS).map(|_| Vec::new()).collect();
+    for (at, customer) in guests.into_iter().zip(0..).map(customer).enumerate() {
+        shares[at % THREADS].push(customer);
     }
     Ok(ClientThreads::begin(shares.into_iter().zip(0..), endpoints, run_clients))
 }
 
 /// Sends the messages of one thread's conversations until the run ends, and then checks the transcripts.
 fn run_clients(
-    (mut sleepers, seed): (Vec<Sleeper>, u64),
+    (mut dormant, seed): (Vec<DormantCustomer>, u64),
     endpoints: &PublicEndpoints,
     is_over: &AtomicBool,
 ) -> ClientResults {
     let mut rng = Rng(seed);
     while !is_over.load(Ordering::Relaxed) {
-        if let Some(due) = sleepers.iter_mut().find(|sleeper| sleeper.next <= unix()) {
+        if let Some(due) = dormant.iter_mut().find(|customer| customer.next <= unix()) {
             due.send(endpoints);
             due.next = unix() + rng.between(PAUSE_MS) * 1_000;
         }
         pause(Duration::from_millis(20));
     }
     let mut outcome = ClientResults::default();
-    for sleeper in sleepers {
-        outcome.compared += sleeper.messages.len();
-        outcome.findings.extend(sleeper.finding.clone());
-        outcome.findings.extend(sleeper.differs(&sleeper.transcript(endpoints)));
-        outcome.talks.extend(sleeper.talk());
+    for customer in dormant {
+        outcome.compared += customer.messages.len();
+        outcome.findings.extend(customer.finding.clone());
+        outcome.findings.extend(customer.differs(&customer.transcript(endpoints)));
+        outcome.talks.extend(customer.talk());
     }
     outcome
 }
 
-impl Sleeper {
+impl DormantCustomer {
     fn bearer(&self) -> String {
         format!("Bearer {}", self.guest.token)
     }
@@ -121,9 +121,9 @@ impl Sleeper {
     fn talk(&self) -> Option<ConversationTimeline> {
         let mut phases = Vec::new();
         for pair in self.messages.windows(2) {
-            let (asleep, (sent, acked, _)) = (pair[0].1 + micros(DORMANT_AFTER), pair[1]);
-            if asleep < sent {
-                phases.push((Phase::Dormant, Span { from: asleep, to: sent }));
+            let (dormant, (sent, acked, _)) = (pair[0].1 + micros(DORMANT_AFTER), pair[1]);
+            if dormant < sent {
+                phases.push((Phase::Dormant, Span { from: dormant, to: sent }));
                 phases.push((Phase::Waking, Span { from: sent, to: acked }));
             }
         }
@@ -138,11 +138,13 @@ mod tests {
     #[test]
     fn lost_duplicated_and_reordered_messages_are_detected() {
         let guest = Guest { session: "s".into(), token: "t".into() };
-        let mut sleeper = Sleeper { guest, messages: vec![(0, 1, 4), (2, 3, 9)], next: 0, finding: None };
+        let mut customer =
+            DormantCustomer { guest, messages: vec![(0, 1, 4), (2, 3, 9)], next: 0, finding: None };
         let message = |number: u64, seq: u64| json!({ "type": "message", "id": format!("w{number}"), "text": format!("w{number}"), "seq": seq });
-        let finds =
-            |sleeper: &Sleeper, events: &[Value]| sleeper.differs(&json!({ "events": events })).is_some();
-        assert!(!finds(&sleeper, &[message(0, 4), message(1, 9)]));
+        let finds = |customer: &DormantCustomer, events: &[Value]| {
+            customer.differs(&json!({ "events": events })).is_some()
+        };
+        assert!(!finds(&customer, &[message(0, 4), message(1, 9)]));
         let broken = [
             vec![message(0, 4)],
             vec![message(0, 4), message(1, 8)],
@@ -150,11 +152,11 @@ mod tests {
             vec![message(0, 4), message(1, 9), message(1, 10)],
         ];
         for events in broken {
-            assert!(finds(&sleeper, &events), "{events:?}");
+            assert!(finds(&customer, &events), "{events:?}");
         }
         // The third message was not acknowledged, so it may have been stored.
-        sleeper.finding = Some(String::new());
-        assert!(!finds(&sleeper, &[message(0, 4), message(1, 9), message(2, 12)]));
-        assert!(finds(&sleeper, &[message(0, 4)]));
+        customer.finding = Some(String::new());
+        assert!(!finds(&customer, &[message(0, 4), message(1, 9), message(2, 12)]));
+        assert!(finds(&customer, &[message(0, 4)]));
     }
 }
