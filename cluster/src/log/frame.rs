@@ -32,10 +32,10 @@ pub fn encode(number: u64, ops: &[Op]) -> std::io::Result<Vec<u8>> {
     let mut frame = vec![0; HEADER];
     frame.push(VERSION);
     postcard::to_extend(ops, &mut frame).map_err(std::io::Error::other)?;
-    seal(frame, number)
+    finish(frame, number)
 }
 
-fn seal(mut frame: Vec<u8>, number: u64) -> std::io::Result<Vec<u8>> {
+fn finish(mut frame: Vec<u8>, number: u64) -> std::io::Result<Vec<u8>> {
     let len = u32::try_from(frame.len() - HEADER).map_err(std::io::Error::other)?;
     frame[0..4].copy_from_slice(&len.to_le_bytes());
     frame[8..16].copy_from_slice(&number.to_le_bytes());

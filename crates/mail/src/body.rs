@@ -263,7 +263,7 @@ impl Collector {
     fn add_file(&mut self, part: &Part<'_>) -> Result<(), Unreadable> {
         let encoding = part.encoding();
         let name = part.head.file_name();
-        if parts::is_seal(part) {
+        if parts::is_own_signature(part) {
             return Ok(());
         }
         let content = encoding.decode(part.content)?;

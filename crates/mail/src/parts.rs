@@ -32,7 +32,7 @@ pub(crate) fn is_text(part: &Part<'_>) -> bool {
 }
 
 /// Whether it is the signature of the email itself, and not that of a document.
-pub(crate) fn is_seal(part: &Part<'_>) -> bool {
+pub(crate) fn is_own_signature(part: &Part<'_>) -> bool {
     SIGNATURES.contains(&part.mime.as_str())
         && part.head.file_name().is_none_or(|name| SEAL_NAME.is_match(name))
 }

@@ -110,7 +110,7 @@ impl TokenKey {
 
     /// The token as the part of a message id before the `@`.
     #[must_use]
-    pub fn seal(&self, token: &ReplyToken, recipient: &str) -> String {
+    pub fn sign(&self, token: &ReplyToken, recipient: &str) -> String {
         let seq = token.seq.to_be_bytes();
         let issued = token.issued.to_be_bytes();
         let mut bytes =

@@ -36,7 +36,7 @@ pub(super) async fn start(
     }
     let rows = FaultyStore::around(rows, runtime.clone(), settings.node.drills);
     let (rows, decisions) = restore::logged(settings, runtime, rows, lifecycle).await?;
-    let outside = Arc::new(Outbound::new(runtime.clone(), holdfast_api::auth::links::seal));
+    let outside = Arc::new(Outbound::new(runtime.clone(), holdfast_api::auth::links::sign));
     let pace = shard::Options { shards: limits::SHARDS, fence_checks: CheckPace::default() };
     let shards =
         shard::start_reaching(runtime.clone(), rows.clone(), pace, outside.clone(), settings.local());

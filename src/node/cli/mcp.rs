@@ -57,7 +57,7 @@ pub fn run(Command::Tools(options): &Command) -> anyhow::Result<Exit> {
         );
     };
     let tools = block_on(async {
-        let outbound = Outbound::new(Real::start(), holdfast_api::auth::links::seal);
+        let outbound = Outbound::new(Real::start(), holdfast_api::auth::links::sign);
         outbound.mcp_tools(server).await.with_context(|| format!("cannot list the tools of `{name}`"))
     })?;
     // Which of several units may use a tool is the reviewer's decision.

@@ -72,7 +72,7 @@ impl Journal {
             AgentEffect::Gone
             | AgentEffect::Tell { .. }
             | AgentEffect::Check { .. }
-            | AgentEffect::SealDay => None,
+            | AgentEffect::ArchiveDay => None,
         })
     }
 

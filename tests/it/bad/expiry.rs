@@ -47,14 +47,14 @@ async fn an_expired_token_closes_its_socket_and_a_renewed_one_keeps_it_open() {
 
     let session = SessionId::parse(&customer.session).expect("a session id");
     let party = PartyId(u32::try_from(customer.party).expect("a small number"));
-    let seal = |expires| signer.seal(&Claim::Customer { session, party }, expires);
+    let sign = |expires| signer.sign(&Claim::Customer { session, party }, expires);
     let url = format!("{}/v1/sessions/{}", node.public(), customer.session);
-    let old = seal(in_millis(0));
+    let old = sign(in_millis(0));
     refused(&ask("GET", &url).bearer(&old).send().await, 401, "token_expired");
     assert!(Socket::open(&format!("{url}/ws"), &old).await.is_none());
 
     let expires = in_millis(3_000);
-    let short = seal(expires);
+    let short = sign(expires);
     let mut page = Socket::open(&format!("{url}/ws"), &short).await.expect("a socket");
     let renewed = ask("POST", &format!("{url}/token")).bearer(&short).send().await.good();
     let stream = ask("GET", &format!("{url}/events")).bearer(&short).header("accept", "text/event-stream");

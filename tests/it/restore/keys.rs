@@ -64,7 +64,7 @@ async fn only_unsubscribe_links_outlive_their_key() {
         emailed(Purpose::Resumed),
         emailed(Purpose::Unsubscribe),
     ];
-    let links = claims.map(|claim| signer.seal(&claim, now.plus(1)));
+    let links = claims.map(|claim| signer.sign(&claim, now.plus(1)));
     let rotate = |status: &mut StoreStatus| status.customer_keys.rotate([8; 32], now, 0);
     status.update(&*rows, now, rotate).await.unwrap();
     assert_eq!(links.map(|link| signer.open(&link, now).is_ok()), [false, true, false, false, true]);
@@ -79,12 +79,12 @@ async fn the_keys_of_invitation_links_survive_an_overlap_but_not_a_restore() {
     let runtime = Real::start();
     let now = runtime.now();
     let signer = Signer::new(&[7; 32]).rotating(status.clone(), runtime);
-    let seal = || signer.seal_detached(Credential::Account, &["ann"], now);
-    let link = seal();
-    let is_valid = || signer.has_sealed(&link, Credential::Account, &["ann"], now);
+    let sign = || signer.sign_detached(Credential::Account, &["ann"], now);
+    let link = sign();
+    let is_valid = || signer.verify_detached(&link, Credential::Account, &["ann"], now);
     let rotate = |status: &mut StoreStatus| status.staff_keys.rotate([8; 32], now.moved(-60_000), 3_600_000);
     status.update(&*rows, now, rotate).await.unwrap();
-    assert!(seal() != link && is_valid());
+    assert!(sign() != link && is_valid());
     let restore =
         |status: &mut StoreStatus| status.begin_restore([9; 32], LostPeriod { from: now, to: now }, true);
     status.update(&*rows, now, restore).await.unwrap();

@@ -31,7 +31,7 @@ impl<'a> SecretCipher<'a> {
     /// The stored form of a secret. It is unencrypted only if no key is configured.
     pub fn encrypt(&self, secret: &str) -> Result<String, Problem> {
         let [Some(key), _] = self.keys() else { return Ok(secret.to_owned()) };
-        self.seal(key, secret).ok_or_else(|| self.unavailable())
+        self.encrypt_with(key, secret).ok_or_else(|| self.unavailable())
     }
 
     /// The secret in Base32.
@@ -60,7 +60,7 @@ impl<'a> SecretCipher<'a> {
         derived.as_ref().first_chunk().map(NonceCipher::aes_256)
     }
 
-    fn seal(&self, key: &str, secret: &str) -> Option<String> {
+    fn encrypt_with(&self, key: &str, secret: &str) -> Option<String> {
         let stored = self.account_key(key)?.encrypt(self.runtime.random(), secret.as_bytes());
         Some(format!("{PREFIX}{}", STANDARD.encode(stored)))
     }

@@ -5,9 +5,9 @@ use holdfast_outbound::outbound::link::Link;
 
 use super::token::{Claim, Purpose, Signer};
 
-/// See [`SealLink`](holdfast_outbound::outbound::link::SealLink).
+/// See [`SignLink`](holdfast_outbound::outbound::link::SignLink).
 #[must_use]
-pub fn seal(secret: &[u8; 32], link: Link, expires: Time) -> String {
+pub fn sign(secret: &[u8; 32], link: Link, expires: Time) -> String {
     let claim = match link {
         Link::Resume(session, party) => Claim::Resume { session, party },
         Link::Emailed(session, party, address) => {
@@ -19,5 +19,5 @@ pub fn seal(secret: &[u8; 32], link: Link, expires: Time) -> String {
         Link::Unsubscribe(session, party) => Claim::Unsubscribe { session, party },
         Link::Rating(session, party, address) => Claim::Rating { session, party, address },
     };
-    Signer::new(secret).seal(&claim, expires)
+    Signer::new(secret).sign(&claim, expires)
 }

@@ -26,7 +26,7 @@ fn claims() -> Vec<Claim> {
 fn a_token_returns_its_claim_until_it_expires() {
     let signer = Signer::new(&[1; 32]);
     for claim in claims() {
-        let token = signer.seal(&claim, LATER);
+        let token = signer.sign(&claim, LATER);
         assert!(token.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-' || b == b'_'));
         assert_eq!(signer.open(&token, Time(1_999)), Ok((claim, LATER)));
         assert_eq!(signer.open(&token, LATER), Err(Code::TokenExpired));
@@ -36,7 +36,7 @@ fn a_token_returns_its_claim_until_it_expires() {
 #[test]
 fn a_modified_foreign_or_truncated_token_is_rejected() {
     let signer = Signer::new(&[1; 32]);
-    let token = signer.seal(&claims()[0], LATER);
+    let token = signer.sign(&claims()[0], LATER);
     assert_eq!(Signer::new(&[2; 32]).open(&token, Time(0)), Err(Code::TokenInvalid));
     for at in 0..token.len() {
         let mut bytes = token.clone().into_bytes();
@@ -58,13 +58,13 @@ fn the_customer_key_neither_signs_nor_verifies_staff_tokens() {
     for claim in claims() {
         let is_staff = matches!(claim, Claim::Staff { .. });
         let good = if is_staff { Err(Code::TokenInvalid) } else { Ok((claim.clone(), LATER)) };
-        assert_eq!(node.open(&edge.seal(&claim, LATER), Time(0)), good, "made by an edge: {claim:?}");
-        assert_eq!(edge.open(&node.seal(&claim, LATER), Time(0)), good, "shown to an edge: {claim:?}");
+        assert_eq!(node.open(&edge.sign(&claim, LATER), Time(0)), good, "made by an edge: {claim:?}");
+        assert_eq!(edge.open(&node.sign(&claim, LATER), Time(0)), good, "shown to an edge: {claim:?}");
     }
     let next = Signer::new(&[2; 32]);
     edge.renew(&customers_key(&[2; 32]));
-    assert_eq!(edge.open(&next.seal(&claims()[0], LATER), Time(0)), Ok((claims()[0].clone(), LATER)));
-    assert_eq!(edge.open(&node.seal(&claims()[0], LATER), Time(0)), Err(Code::TokenInvalid));
+    assert_eq!(edge.open(&next.sign(&claims()[0], LATER), Time(0)), Ok((claims()[0].clone(), LATER)));
+    assert_eq!(edge.open(&node.sign(&claims()[0], LATER), Time(0)), Err(Code::TokenInvalid));
 }
 
 #[test]

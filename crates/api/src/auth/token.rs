@@ -197,7 +197,7 @@ impl Signer {
 
     /// Signs a token for `claim`. The token is valid until `expires`.
     #[must_use]
-    pub fn seal(&self, claim: &Claim, expires: Time) -> String {
+    pub fn sign(&self, claim: &Claim, expires: Time) -> String {
         let kind = claim.credential();
         kind.issue(expires.0, |bytes| {
             write(bytes, claim);
@@ -209,13 +209,13 @@ impl Signer {
     /// Signs a token that is bound to `parts` but does not contain them. Verification requires the same
     /// `parts`.
     #[must_use]
-    pub fn seal_detached(&self, kind: Credential, parts: &[&str], expires: Time) -> String {
+    pub fn sign_detached(&self, kind: Credential, parts: &[&str], expires: Time) -> String {
         self.with_key(Credential::Staff, |key| detached(key, kind, parts, expires))
     }
 
-    /// Whether [`Self::seal_detached`] produced `token` with a key that is still accepted.
+    /// Whether [`Self::sign_detached`] produced `token` with a key that is still accepted.
     #[must_use]
-    pub fn has_sealed(&self, token: &str, kind: Credential, parts: &[&str], expires: Time) -> bool {
+    pub fn verify_detached(&self, token: &str, kind: Credential, parts: &[&str], expires: Time) -> bool {
         self.any_key(Credential::Staff, 0, |key| {
             verify_slices_are_equal(detached(key, kind, parts, expires).as_bytes(), token.as_bytes()).is_ok()
         })

@@ -176,7 +176,7 @@ pub fn issue_token(
     let known = known.ok_or(Code::TokenExpired)?;
     let expires = renewal.expires(now);
     Ok(SignedIn {
-        token: shared.signer.seal(&renewal.claim(agent, device), expires),
+        token: shared.signer.sign(&renewal.claim(agent, device), expires),
         agent: agent.0.clone(),
         nick: known.nick.clone(),
         device: device.to_owned(),

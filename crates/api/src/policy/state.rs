@@ -179,14 +179,14 @@ impl ApiState {
     #[must_use]
     pub fn customer_token(&self, session: SessionId, party: PartyId, is_async: bool) -> (String, Time) {
         let expires = self.runtime.now().plus(if is_async { ASYNC_CUSTOMER_TOKEN } else { CUSTOMER_TOKEN });
-        (self.signer.seal(&Claim::Customer { session, party }, expires), expires)
+        (self.signer.sign(&Claim::Customer { session, party }, expires), expires)
     }
 
     /// Issues a token that invites its holder to join the session. Returns the token and its expiry.
     #[must_use]
     pub fn invitation(&self, session: SessionId, nick: Option<String>) -> (String, Time) {
         let expires = self.runtime.now().plus(INVITATION);
-        (self.signer.seal(&Claim::Invitation { session, nick }, expires), expires)
+        (self.signer.sign(&Claim::Invitation { session, nick }, expires), expires)
     }
 }
 

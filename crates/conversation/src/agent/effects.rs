@@ -35,12 +35,12 @@ pub enum AgentEffect {
     Check { session: SessionId, message: FromAgent },
     /// Archive the `AgentDay` that has ended, and remove its journal. If the agent still has a reservation or
     /// a signed-in device, start the journal of the next day.
-    SealDay,
+    ArchiveDay,
 }
 
 impl AgentDay {
     /// All pending effects at `now`: the messages to sessions, and then one `Announce` or `Gone`. A day that
-    /// has ended returns `SealDay` instead. If no device is signed in, `Gone` precedes `SealDay`.
+    /// has ended returns `ArchiveDay` instead. If no device is signed in, `Gone` precedes `ArchiveDay`.
     #[must_use]
     pub fn effects(&self, now: Time) -> Vec<PendingAgentEffect> {
         if self.seq() == Seq(0) {
@@ -49,7 +49,7 @@ impl AgentDay {
         let after = self.seq();
         if self.ended().is_some() {
             let gone = self.signed_in().is_empty().then_some(AgentEffect::Gone);
-            let wants = gone.into_iter().chain([AgentEffect::SealDay]);
+            let wants = gone.into_iter().chain([AgentEffect::ArchiveDay]);
             return wants.map(|want| PendingAgentEffect { after, want }).collect();
         }
         let now = now.max(self.last_at());

@@ -105,23 +105,23 @@ fn a_token_is_valid_only_unchanged_and_for_its_channel_and_recipient() {
         service: None,
         topic: None,
     };
-    let sealed = key.seal(&token, "Ann@example.com");
+    let signed = key.sign(&token, "Ann@example.com");
     assert_eq!(
-        sealed, "hf.AQEBAQEBAQEBAQEBAQEBAQEAAAAJa0nSAL_lcIw9cCoeH0UUgmgqw73o",
+        signed, "hf.AQEBAQEBAQEBAQEBAQEBAQEAAAAJa0nSAL_lcIw9cCoeH0UUgmgqw73o",
         "sent tokens must stay valid"
     );
     let routed = ReplyToken { service: Some(ServiceHash::of("billing")), ..token };
-    let header = format!("In-Reply-To: <{}@shop.example>\n", key.seal(&routed, "ann@example.com"));
+    let header = format!("In-Reply-To: <{}@shop.example>\n", key.sign(&routed, "ann@example.com"));
     assert_eq!(key.latest(&email(&header, "").tokens, Some("ann@example.com")), Some(routed));
-    let older = key.seal(&ReplyToken { seq: 3, ..token }, "ann@example.com");
+    let older = key.sign(&ReplyToken { seq: 3, ..token }, "ann@example.com");
     let found =
-        email(&format!("References: <{sealed}.ref@shop.example> <{older}@shop.example>\n"), "").tokens;
+        email(&format!("References: <{signed}.ref@shop.example> <{older}@shop.example>\n"), "").tokens;
     assert_eq!(key.latest(&found, Some("ann@example.com")), Some(token));
     assert_eq!(key.latest(&found, Some("bob@example.com")), None);
     assert_eq!(TokenKey::new(&[7; 32], "other").latest(&found, None), None);
-    assert_eq!(key.latest(&[sealed.replace("hf.AQ", "hf.AA")], None), None);
-    assert!(email("", &sealed).tokens.is_empty());
-    assert_eq!(key.latest(&email("X-Failed-Recipients: a@b\n", &sealed).tokens, None), Some(token));
+    assert_eq!(key.latest(&[signed.replace("hf.AQ", "hf.AA")], None), None);
+    assert!(email("", &signed).tokens.is_empty());
+    assert_eq!(key.latest(&email("X-Failed-Recipients: a@b\n", &signed).tokens, None), Some(token));
 }
 
 #[test]
@@ -137,7 +137,7 @@ fn an_answer_in_the_same_second_is_later_than_the_resume_email() {
     };
     let answer = ReplyToken { thread: Thread::Verified, session: [2; 16], seq: 12, ..resume };
     for tokens in [[resume, answer], [answer, resume]] {
-        assert_eq!(key.latest(&tokens.map(|token| key.seal(&token, "ann@example.com")), None), Some(answer));
+        assert_eq!(key.latest(&tokens.map(|token| key.sign(&token, "ann@example.com")), None), Some(answer));
     }
 }
 

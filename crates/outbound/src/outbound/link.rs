@@ -19,4 +19,4 @@ pub enum Link {
 }
 
 /// Signs a link's token with the cluster's secret, valid until the given time.
-pub type SealLink = fn(&[u8; 32], Link, Time) -> String;
+pub type SignLink = fn(&[u8; 32], Link, Time) -> String;

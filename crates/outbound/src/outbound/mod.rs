@@ -72,7 +72,7 @@ struct Shared {
     aws_credentials: bots::lex::EnvironmentCredentials,
     smtp_token: email::oauth::TokenCache,
     push_credentials: push::Credentials,
-    seal: link::SealLink,
+    sign: link::SignLink,
 }
 
 #[derive(PartialEq, Eq, Hash)]
@@ -92,7 +92,7 @@ struct Context<'a> {
 impl Outbound {
     /// Opens no connection yet.
     #[must_use]
-    pub fn new(runtime: Arc<dyn Runtime>, seal: link::SealLink) -> Self {
+    pub fn new(runtime: Arc<dyn Runtime>, sign: link::SignLink) -> Self {
         Self(Arc::new(Shared {
             health: HealthLog::new(runtime.clone()),
             runtime,
@@ -108,7 +108,7 @@ impl Outbound {
             aws_credentials: bots::lex::EnvironmentCredentials::default(),
             smtp_token: email::oauth::TokenCache::default(),
             push_credentials: push::Credentials::default(),
-            seal,
+            sign,
         }))
     }
 

@@ -138,7 +138,7 @@ pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
         me: me(settings, current_address(settings.cluster.ip, address.clone())),
         fence_checks: inputs.fence_checks,
     };
-    let outside = Arc::new(Outbound::new(inputs.runtime.clone(), holdfast_api::auth::links::seal));
+    let outside = Arc::new(Outbound::new(inputs.runtime.clone(), holdfast_api::auth::links::sign));
     let ports =
         Ports { ownership_log, peers, takeover_log, outside: outside.clone(), local: settings.local() };
     let many = founding.start_shards(ports.clone(), member).await?;

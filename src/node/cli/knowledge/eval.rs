@@ -107,7 +107,7 @@ pub(super) async fn run(options: &Eval) -> anyhow::Result<Exit> {
         eprintln!("warning: {} labels name no article, such as `{first}`", unknown.len());
     }
     let center = Arc::new(options.center());
-    let outbound = Outbound::new(Real::start(), holdfast_api::auth::links::seal);
+    let outbound = Outbound::new(Real::start(), holdfast_api::auth::links::sign);
     let vectors = match Embedder::new(&outbound, &center) {
         Some(embedder) => Some(Arc::new(embed(&embedder, &catalog).await?)),
         None => None,

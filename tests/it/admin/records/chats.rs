@@ -107,7 +107,7 @@ async fn no_customer_route_returns_an_imported_note() {
     node.stop().await;
     let session = session_id("old", "7", 1);
     let token =
-        signer(&node).await.seal(&Claim::Customer { session, party: PartyId(1) }, Time(4_000_000_000_000));
+        signer(&node).await.sign(&Claim::Customer { session, party: PartyId(1) }, Time(4_000_000_000_000));
     node.start_again().await;
     let customer = Customer::known(&node, &session.to_string(), 1, &token);
     for path in ["", "/events", "/transcript", "/transcript?format=xml"] {

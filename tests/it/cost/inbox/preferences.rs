@@ -59,7 +59,7 @@ async fn idle_push_notifications_cause_no_read_per_agent() {
     let without = idle_minute().await;
     for node in &cluster.nodes {
         let runtime: Arc<dyn Runtime> = node.router.journals().runtime();
-        let outbound = Outbound::new(runtime, holdfast_api::auth::links::seal);
+        let outbound = Outbound::new(runtime, holdfast_api::auth::links::sign);
         node.router.maintain(Arc::new(DigestJob { router: Arc::downgrade(&node.router), outbound }));
     }
     let unused = idle_minute().await;

@@ -33,7 +33,7 @@ impl FileHost for ChannelFiles {
         let name = short(name);
         let mime = mime.to_owned();
         let claim = Claim::File(SharedFile { session, key, bytes, mime, name, grant: None, through: None });
-        Some(format!("/v1/files/{}", self.0.upgrade()?.signer.seal(&claim, expires)))
+        Some(format!("/v1/files/{}", self.0.upgrade()?.signer.sign(&claim, expires)))
     }
 
     fn import(&self, download: &Download, file: IncomingFile) -> Wait<Result<(), ImportError>> {

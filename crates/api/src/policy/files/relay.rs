@@ -106,7 +106,7 @@ fn drained_on_abort(shared: &Arc<ApiState>, body: Body) -> Body {
 pub(super) async fn limits(shared: &ApiState, who: &Principal, session: SessionId) -> Option<FileLimits> {
     let (relay, Actor::Party(party)) = (shared.file_relay.get()?, &who.by) else { return None };
     let token =
-        shared.signer.seal(&Claim::Customer { session, party: *party }, shared.runtime.now().plus(FILE_LINK));
+        shared.signer.sign(&Claim::Customer { session, party: *party }, shared.runtime.now().plus(FILE_LINK));
     let request = Request::get(format!("/v1/sessions/{session}/files"))
         .header(header::AUTHORIZATION, format!("Bearer {token}"));
     let answer = relay.send(request.body(Body::empty()).ok()?).await.ok()?;

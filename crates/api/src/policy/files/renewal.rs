@@ -28,7 +28,7 @@ pub(super) async fn send_new_link(shared: &ApiState, token: &str) -> Option<()> 
     }
     let now = shared.runtime.now();
     let id = MessageId(format!("link {:032x} {}", file.key, now.0 / CHANNEL_FILE_LINK));
-    let link = shared.signer.seal(&Claim::File(file), now.plus(CHANNEL_FILE_LINK));
+    let link = shared.signer.sign(&Claim::File(file), now.plus(CHANNEL_FILE_LINK));
     let text = format!("{}/v1/files/{link}", shared.center().public_url()?);
     let (session, by, act, created) =
         match router.prepare_thread(channel, address, summary.head.topic()).await.ok()? {

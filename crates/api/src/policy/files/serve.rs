@@ -136,7 +136,7 @@ pub async fn link(
         through,
     });
     Ok(Link {
-        url: format!("/v1/files/{}", shared.signer.seal(&claim, expires)),
+        url: format!("/v1/files/{}", shared.signer.sign(&claim, expires)),
         expires_at: Moment(expires),
         shown: is_shown(&mime),
         playable: is_playable(&mime),

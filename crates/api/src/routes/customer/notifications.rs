@@ -141,7 +141,7 @@ pub(super) async fn resumed(
     let entered = Entered {
         session: session.to_string(),
         party: party.0,
-        token: shared.signer.seal(&claim, expires),
+        token: shared.signer.sign(&claim, expires),
         seq: summary.seq.0,
         expires_at: Moment(expires),
         repeated: true,

@@ -46,7 +46,7 @@ impl Chat {
     /// Issues a new key for this customer.
     pub fn begun(shared: &ApiState, session: SessionId, party: PartyId) -> Self {
         let expires = shared.runtime.now().plus(KEY);
-        let key = Key(shared.signer.seal(&Claim::Customer { session, party }, expires));
+        let key = Key(shared.signer.sign(&Claim::Customer { session, party }, expires));
         Self { session, party, key }
     }
 

@@ -148,7 +148,7 @@ impl Play {
                 AgentEffect::Gone => "gone".into(),
                 AgentEffect::Tell { message, .. } => describe(&message),
                 AgentEffect::Check { message, .. } => format!("rarely {}", describe(&message)),
-                AgentEffect::SealDay => "seal".into(),
+                AgentEffect::ArchiveDay => "seal".into(),
             }
         });
         wants.collect::<Vec<_>>().join(", ")

@@ -41,11 +41,11 @@ pub(super) fn record(store: &Store, id: SessionId) -> Result<Vec<Event>, String>
 pub(super) fn audit(store: &Store, id: SessionId, record: &[Event]) -> Vec<String> {
     let mut machine = Machine::new(id);
     record.iter().for_each(|event| machine.apply(event));
-    let sealed = parts(store, &JournalId::Session(id)).and_then(|(proof, _)| {
+    let archived = parts(store, &JournalId::Session(id)).and_then(|(proof, _)| {
         codec::decode_session(&proof.state).map_err(|error| format!("its state cannot be read: {error}"))
     });
-    match sealed {
-        Ok(sealed) if sealed == machine => Vec::new(),
+    match archived {
+        Ok(archived) if archived == machine => Vec::new(),
         Ok(_) => vec!["P10: the replayed state differs from the archived one".into()],
         Err(why) => vec![format!("P10: {why}")],
     }

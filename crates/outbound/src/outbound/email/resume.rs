@@ -154,7 +154,7 @@ fn reply_path<'a>(
     let key = channels.reply_key(name);
     // All resume emails have the same subject, but late replies to different chats are different requests.
     token.topic = Some(key.topic(&conversation.id().to_string()));
-    Some((mailbox, key.seal(&token, &recipient)))
+    Some((mailbox, key.sign(&token, &recipient)))
 }
 
 /// The messages of the next email; empty if none is needed.
@@ -227,7 +227,7 @@ impl Links {
             Some(address) => Link::UnsubscribeAddress(session, party, address),
             None => Link::Unsubscribe(session, party),
         };
-        let token = (shared.seal)(&notification.secret, link, shared.runtime.now().plus(UNSUBSCRIBE_LINK));
+        let token = (shared.sign)(&notification.secret, link, shared.runtime.now().plus(UNSUBSCRIBE_LINK));
         Self {
             resume: format!("{base}/{}", resume_path(shared, attempt, notification)),
             unsubscribe_page: format!("{base}/{}&unsubscribe={token}", page_path(&notification.conversation)),

@@ -46,13 +46,13 @@ pub(super) fn resume_path(shared: &Shared, attempt: &Attempt, notification: &Not
         Some(address) => Link::Emailed(session, party, address),
         None => Link::Resume(session, party),
     };
-    let seal = |link| (shared.seal)(&notification.secret, link, shared.runtime.now().plus(RESUME_LINK));
+    let sign = |link| (shared.sign)(&notification.secret, link, shared.runtime.now().plus(RESUME_LINK));
     // The email quotes that conversation. Its token works only if the customer gave the same address there.
     let previous = notification.conversation.replied_to().filter(|_| target.kind == TargetKind::Email);
     let previous =
-        previous.and_then(|id| Some((id, seal(Link::Emailed(id, CREATOR, target.recipient(id)?)))));
+        previous.and_then(|id| Some((id, sign(Link::Emailed(id, CREATOR, target.recipient(id)?)))));
     let previous = previous.map(|(id, token)| format!("&reopens={id}&previous={token}")).unwrap_or_default();
-    format!("{}{previous}&resume={}", page_path(&notification.conversation), seal(link))
+    format!("{}{previous}&resume={}", page_path(&notification.conversation), sign(link))
 }
 
 /// Tokens follow in the fragment, which stays out of access logs.

@@ -163,7 +163,7 @@ impl Worker {
                             .tell_session(session, ToSession::Agent(agent.clone(), message));
                     }
                 }
-                AgentEffect::SealDay => self.archive(journal),
+                AgentEffect::ArchiveDay => self.archive(journal),
             }
         }
     }
@@ -257,7 +257,7 @@ pub(super) fn shift_deadline(mut message: FromAgent, millis: i64) -> FromAgent {
 fn resend_at(journal: &OpenJournal, effect: &PendingAgentEffect, now: Time) -> Option<Time> {
     let soon = || now.plus(limits::REPEAT_AFTER);
     match &effect.want {
-        AgentEffect::Tell { .. } | AgentEffect::SealDay => Some(soon()),
+        AgentEffect::Tell { .. } | AgentEffect::ArchiveDay => Some(soon()),
         AgentEffect::Check { session, message } => {
             let last = journal.sent.get(&NoteTopic::Check(*session, message.reservation()));
             Some(last.map_or_else(soon, |(at, _)| at.plus(limits::AGENT_ENGAGED_CHECK)))

@@ -50,7 +50,7 @@ fn field(form: &[u8], wanted: &str) -> Option<String> {
 }
 
 /// The response that carries these messages.
-pub fn seal(messages: &[String], callback: Option<String>, set_cookie: Option<HeaderValue>) -> Response {
+pub fn response(messages: &[String], callback: Option<String>, set_cookie: Option<HeaderValue>) -> Response {
     let list = format!("[{}]", messages.join(","));
     let (kind, body) = match callback {
         Some(callback) => ("text/javascript; charset=utf-8", format!("/**/{callback}({list});")),

@@ -75,13 +75,13 @@ pub async fn answer(
     if let Some(request) = relay::Request::of(shared, &messages.list, address) {
         drop(messages);
         if let Some(answers) = request.send(shared).await {
-            return Ok(envelope::seal(&answers, envelope.callback, None));
+            return Ok(envelope::response(&answers, envelope.callback, None));
         }
         messages = protocol::messages(&envelope.text)?;
     }
     let cookie = begins.then(|| envelope::identify_browser(&mut parts.headers, shared.runtime.random()));
     let answers = dispatch(shared, messages, Caller { address, headers: old.map(|_| &parts.headers) }).await;
-    let mut response = envelope::seal(&answers, envelope.callback, cookie.flatten());
+    let mut response = envelope::response(&answers, envelope.callback, cookie.flatten());
     if protocol::is_unavailable(shared) {
         // A new connection lets the load balancer choose another node.
         response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));

@@ -165,7 +165,7 @@ impl Channels {
             to: to.to_owned(),
             cc: [recipients(cc, to), bcc.clone()].concat(),
             bcc,
-            token: self.reply_key(&account.name).seal(&token, to),
+            token: self.reply_key(&account.name).sign(&token, to),
             parent,
             body,
             by_agent: message.by_agent,

@@ -202,7 +202,7 @@ pub(in crate::outbound) fn rating_url(
 ) -> Option<String> {
     let base = center.public_url()?;
     let link = Link::Rating(conversation.id(), party, address.unwrap_or(0));
-    let token = (shared.seal)(secret, link, shared.runtime.now().plus(RATING_LINK));
+    let token = (shared.sign)(secret, link, shared.runtime.now().plus(RATING_LINK));
     Some(format!("{base}/{}&rate={token}", page_path(conversation)))
 }
 

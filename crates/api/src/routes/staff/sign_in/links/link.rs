@@ -71,12 +71,12 @@ impl Link<'_> {
     }
 
     fn key(&self, shared: &ApiState) -> String {
-        self.with_parts(|parts| shared.signer.seal_detached(Credential::Account, parts, self.expires))
+        self.with_parts(|parts| shared.signer.sign_detached(Credential::Account, parts, self.expires))
     }
 
     /// A link survives the overlap of a key rotation, but not a restore.
     pub(super) fn has_key(&self, shared: &ApiState, key: &str) -> bool {
-        self.with_parts(|parts| shared.signer.has_sealed(key, Credential::Account, parts, self.expires))
+        self.with_parts(|parts| shared.signer.verify_detached(key, Credential::Account, parts, self.expires))
     }
 
     /// The key is in the fragment, which browsers send neither to proxies nor as a referrer.
