@@ -129,7 +129,7 @@ impl Cluster {
                 Ok(Attempt::LeaderReply(LeaderReply::Unknown)) => {
                     return Err("it gave no definite response".to_owned());
                 }
-                Ok(Attempt::LeaderReply(told)) => return Err(format!("{told:?}")),
+                Ok(Attempt::LeaderReply(reply)) => return Err(format!("{reply:?}")),
                 Err(_) => return Err("it timed out".to_owned()),
             }
         }

@@ -255,15 +255,15 @@ impl Cluster {
     }
 
     async fn apply_policy(&self, down: &mut DownSince) {
-        if let Some((voters, told)) = self.core.finish_voter_change().await {
-            return log_failed_change(&voters, &told);
+        if let Some((voters, reply)) = self.core.finish_voter_change().await {
+            return log_failed_change(&voters, &reply);
         }
         let (members, view) = (self.core.members(), self.map());
         let lost = down.lost(&members, &view.map, self.config.replace_after);
         let facts = self.facts(&members, &view.map, &lost);
         if let Some(change) = next(&facts) {
-            let told = self.core.set_voters(change.voters.clone(), change.drop_others).await;
-            log_failed_change(&change.voters, &told);
+            let reply = self.core.set_voters(change.voters.clone(), change.drop_others).await;
+            log_failed_change(&change.voters, &reply);
         } else if let Some(node) = successor_of_substitute(&facts)
             && let Err(error) = self.transfer_leader(node, limits::POLICY_EVERY).await
         {
@@ -272,8 +272,8 @@ impl Cluster {
     }
 }
 
-fn log_failed_change(voters: &BTreeSet<u64>, told: &LeaderReply) {
-    if *told != LeaderReply::Done {
-        tracing::warn!(?told, ?voters, "the voters could not be changed; retrying");
+fn log_failed_change(voters: &BTreeSet<u64>, reply: &LeaderReply) {
+    if *reply != LeaderReply::Done {
+        tracing::warn!(told = ?reply, ?voters, "the voters could not be changed; retrying");
     }
 }

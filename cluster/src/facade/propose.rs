@@ -97,7 +97,7 @@ impl Cluster {
                 }
                 Attempt::LeaderReply(LeaderReply::Unknown) => sent = true,
                 Attempt::LeaderReply(LeaderReply::Elsewhere(_)) | Attempt::NotSent(_) => {}
-                Attempt::LeaderReply(told) => return Ok(told),
+                Attempt::LeaderReply(reply) => return Ok(reply),
             }
             if hint.is_none() {
                 followed = 0;

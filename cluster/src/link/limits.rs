@@ -35,7 +35,7 @@ pub const EDGES: usize = 64;
 /// The delay after a failed `accept`, for example when file descriptors run out.
 pub const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
 /// The minimum interval between warnings about rejected handshakes. All rejections are counted.
-pub const TOLD_AGAIN: Duration = Duration::from_secs(5);
+pub const REJECTION_LOG_INTERVAL: Duration = Duration::from_secs(5);
 /// The listen backlog.
 pub const BACKLOG: u32 = 1024;
 

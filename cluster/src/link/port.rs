@@ -192,7 +192,7 @@ impl Port {
 
     fn should_warn(&self) -> bool {
         let mut last = self.last_warning.lock();
-        let is_time = last.is_none_or(|last| last.elapsed() >= limits::TOLD_AGAIN);
+        let is_time = last.is_none_or(|last| last.elapsed() >= limits::REJECTION_LOG_INTERVAL);
         if is_time {
             *last = Some(Instant::now());
         }

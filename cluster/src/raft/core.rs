@@ -222,7 +222,7 @@ impl Core {
     /// Sends a request to another member.
     pub async fn send_to(&self, to: Option<u64>, peer: &Peer, ask: LeaderRequest) -> Attempt {
         match self.net.caller(to, peer, Lane::Ask).call(Request::Ask(ask)).await {
-            Ok(Response::Told(told)) => Attempt::LeaderReply(told),
+            Ok(Response::Leader(reply)) => Attempt::LeaderReply(reply),
             Ok(Response::Stopped) => Attempt::NotSent("it is stopping".to_owned()),
             Err(CallError::NotSent(why)) => Attempt::NotSent(why),
             Ok(Response::Vote(_) | Response::Transfer) | Err(CallError::Lost(_)) => {

@@ -168,8 +168,8 @@ impl<'a> Book<'a> {
         Ok(matches!(row.columns.first(), Some(Some(CqlValue::Boolean(true)))))
     }
 
-    /// Retries errors for [`limits::SCHEMA_HEARD`]. Even after schema agreement, a server may briefly reject
-    /// queries to a new table.
+    /// Retries errors for [`limits::SCHEMA_PROPAGATION`]. Even after schema agreement, a server may briefly
+    /// reject queries to a new table.
     async fn ask(
         &self,
         statement: Statement,
@@ -179,7 +179,7 @@ impl<'a> Book<'a> {
         loop {
             let found = self.session.query_unpaged(statement.clone(), &values).await;
             let spent = Duration::from_nanos(self.runtime.monotonic() - began);
-            if found.is_ok() || spent > limits::SCHEMA_HEARD {
+            if found.is_ok() || spent > limits::SCHEMA_PROPAGATION {
                 return found;
             }
             self.runtime.sleep(Duration::from_millis(limits::SCHEMA_PAUSE_MS)).await;

@@ -70,7 +70,7 @@ impl Journal {
         self.day.effects(now).into_iter().find_map(|effect| match effect.want {
             AgentEffect::Announce(available) => Some(available),
             AgentEffect::Gone
-            | AgentEffect::Tell { .. }
+            | AgentEffect::Notify { .. }
             | AgentEffect::Check { .. }
             | AgentEffect::ArchiveDay => None,
         })

@@ -42,9 +42,9 @@ pub(super) struct ClientState {
 impl ClientState {
     /// Abandons a call or stream, and cancels it at the peer if it is still pending.
     pub(super) fn abandon(&self, id: u64) {
-        let told = !self.pending.forget(id)
+        let is_notified = !self.pending.forget(id)
             || self.outbox.try_send(Head::Cancel { id }, Bytes::new()) != Err(Unsent::Full);
-        if !told {
+        if !is_notified {
             self.pending.cancel_later(id);
         }
     }

@@ -83,9 +83,9 @@ async fn respond((core, from): (&Core, Option<&NodeName>), request: Request) -> 
         Request::Ask(LeaderRequest::Propose(Command::Depose { incarnation, .. }))
             if from.is_some_and(|from| is_evicted_and_targets_other(core, from, incarnation)) =>
         {
-            Response::Told(LeaderReply::Impossible("an evicted node cannot evict other nodes".to_owned()))
+            Response::Leader(LeaderReply::Impossible("an evicted node cannot evict other nodes".to_owned()))
         }
-        Request::Ask(ask) => Response::Told(core.handle_locally(ask).await),
+        Request::Ask(ask) => Response::Leader(core.handle_locally(ask).await),
     }
 }
 

@@ -79,7 +79,7 @@ pub enum Response {
     Vote(VoteResponse<Types>),
     /// The leadership transfer was received.
     Transfer,
-    Told(LeaderReply),
+    Leader(LeaderReply),
     /// The member has stopped.
     Stopped,
 }

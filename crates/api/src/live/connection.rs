@@ -149,7 +149,7 @@ pub(super) enum Leaving {
     /// The node is draining, and this client waits for its turn to be told to reconnect.
     Soon,
     /// The client was told to resume elsewhere, and is still served for a short time.
-    Told,
+    GoodbyeSent,
     /// No more requests are read. The socket closes after the last response.
     Stopping,
 }
@@ -368,7 +368,7 @@ impl Connection {
     /// Advances to the next stage of the shutdown.
     fn leave(&mut self, to: Leaving) -> Result<(), End> {
         self.leaving = to;
-        if to == Leaving::Told {
+        if to == Leaving::GoodbyeSent {
             self.out.push(CustomerServerFrame::Resume { resume: Resume { within_ms: GOODBYE_WITHIN } });
         }
         Ok(())
@@ -383,7 +383,7 @@ impl Connection {
                 let runtime = &*self.shared.runtime;
                 return self.shared.streams.sockets.until_turn(runtime, runtime.random());
             }
-            Leaving::Told => return Duration::from_millis(GOODBYE_WITHIN),
+            Leaving::GoodbyeSent => return Duration::from_millis(GOODBYE_WITHIN),
             Leaving::Stopping => return Duration::from_millis(CLOSE_WITHIN),
         }
         let left = self.peer.expires.map(|expires| expires.since(self.shared.runtime.patient()).max(1));
@@ -393,8 +393,8 @@ impl Connection {
     fn tick(&mut self, silent: u64) -> Result<(), End> {
         match self.leaving {
             Leaving::No => {}
-            Leaving::Soon => return self.leave(Leaving::Told),
-            Leaving::Told => return self.leave(Leaving::Stopping),
+            Leaving::Soon => return self.leave(Leaving::GoodbyeSent),
+            Leaving::GoodbyeSent => return self.leave(Leaving::Stopping),
             Leaving::Stopping => return Err(End::Resume),
         }
         if silent >= SILENT_AFTER - PING_EVERY / 2 {

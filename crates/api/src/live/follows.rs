@@ -192,7 +192,7 @@ impl Connection {
     fn join_for(&mut self, agent: &AgentId, session: SessionId) {
         if self.watches.holds(session) {
             self.mark(agent, session, Joined::Themselves);
-            return self.say_followed(agent, session, false);
+            return self.send_followed(agent, session, false);
         }
         // If the socket has reached its limit of watched conversations, the join is retried at the next poll
         // of the agent's state.
@@ -216,7 +216,7 @@ impl Connection {
         }
         self.mark(agent, session, if is_in { Joined::Silently } else { Joined::Refused });
         if is_in {
-            self.say_followed(agent, session, false);
+            self.send_followed(agent, session, false);
             self.watch(session, Seq(0));
         }
     }
@@ -224,13 +224,13 @@ impl Connection {
     fn part(&mut self, agent: &AgentId, session: SessionId, joined: Joined) {
         match joined {
             Joined::Asked | Joined::Refused => {}
-            Joined::Themselves => self.say_followed(agent, session, true),
+            Joined::Themselves => self.send_followed(agent, session, true),
             Joined::Silently => {
                 self.leave_for(session);
                 if self.watches.end(session) {
                     self.shared.sessions().detach(session, &self.mailbox);
                 }
-                self.say_followed(agent, session, true);
+                self.send_followed(agent, session, true);
             }
         }
     }
@@ -242,7 +242,7 @@ impl Connection {
         }
     }
 
-    fn say_followed(&mut self, agent: &AgentId, session: SessionId, is_over: bool) {
+    fn send_followed(&mut self, agent: &AgentId, session: SessionId, is_over: bool) {
         let followed = FollowedSession { agent: &agent.0, session: session.to_string(), over: is_over };
         self.out.push_staff(&StaffServerFrame::Followed { followed });
     }

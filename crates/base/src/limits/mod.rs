@@ -200,7 +200,7 @@ pub const PROBLEMS_MAX: usize = 100;
 /// Maximum characters of a title, a nickname or a disposition code in the configuration.
 pub const TITLE_MAX: usize = 128;
 /// Maximum bytes of a message that a service sends.
-pub const SAID_MAX: usize = 8 * 1024;
+pub const SERVICE_TEXT_BYTES: usize = 8 * 1024;
 /// Maximum entries of one list in the configuration.
 pub const CONFIG_LIST_MAX: usize = 1_000;
 /// Sessions that may wait in one queue.
@@ -249,7 +249,7 @@ pub const LIST_ANEW: usize = 2;
 pub const WAKEUPS_MARK_EVERY: usize = 200;
 /// When a service closes, its queued customers are notified. A customer is skipped if the flow's last message
 /// was sent after closing time, or at most this many milliseconds before it.
-pub const CLOSING_TOLD: u64 = 2_000;
+pub const CLOSING_NOTICE_GAP: u64 = 2_000;
 /// Milliseconds by which two clocks may differ and still count as equal.
 pub const CLOCK_NEAR: u64 = 100;
 /// Milliseconds for which a jump of the system clock must persist before the node adopts the new time.
@@ -315,7 +315,7 @@ pub const EDGE_FORGOTTEN: u32 = 240;
 /// updates ended immediately.
 pub const EDGE_AGAIN: u64 = 200;
 /// Minimum seconds between log lines about denied edge requests. The metric counts every denied request.
-pub const EDGE_DENIED_TOLD: u64 = 5;
+pub const EDGE_DENIED_LOG_INTERVAL: u64 = 5;
 /// An incarnation (one period of a node's cluster membership) that ends within this many milliseconds is
 /// short-lived. After two such incarnations in a row, a node backs off before it rejoins.
 pub const SHORT_INCARNATION: u64 = 10_000;
@@ -473,7 +473,7 @@ pub const SCHEMA_PATIENCE: std::time::Duration = std::time::Duration::from_secs(
 pub const SCHEMA_PAUSE_MS: u64 = 500;
 /// How long failed requests are retried after a table is created. Other Cassandra servers may not know the
 /// table yet.
-pub const SCHEMA_HEARD: std::time::Duration = std::time::Duration::from_secs(10);
+pub const SCHEMA_PROPAGATION: std::time::Duration = std::time::Duration::from_secs(10);
 /// The timeout of one schema change.
 pub const SCHEMA_STATEMENT: std::time::Duration = std::time::Duration::from_secs(60);
 const _: () =

@@ -21,7 +21,7 @@ pub struct At<'a> {
     /// Whether the step has been entered and has not ended.
     pub begun: bool,
     /// Whether the flow has sent a message in this step.
-    pub said: bool,
+    pub has_sent: bool,
 }
 
 /// The parts of the session's state that the flow needs.
@@ -36,7 +36,7 @@ pub struct Facts {
     /// Whether an offer to an agent is open.
     pub offered: bool,
     /// Whether the flow has sent a message since the service closed.
-    pub told: bool,
+    pub was_notified: bool,
     /// Whether the conversation has been queued before. A full queue does not reject such a conversation.
     pub resumed: bool,
     /// Whether an agent whom the customer can see is in the chat.
@@ -134,7 +134,7 @@ pub fn at_closing(facts: Facts, world: &World<'_>) -> Option<Command<'static>> {
     if world.open || facts.deferred {
         return None;
     }
-    let should_notify = |text| facts.queued && !facts.told && has_text(text, world);
+    let should_notify = |text| facts.queued && !facts.was_notified && has_text(text, world);
     if world.service.asynchronous.enabled {
         return should_notify(ServiceText::Closed).then_some(Command::PromiseReply);
     }
@@ -225,7 +225,7 @@ fn offline(at: Option<At<'_>>, kind: Option<Kind>, facts: Facts) -> Option<Comma
 }
 
 fn say_once<'a>(at: At<'_>, text: ServiceText, world: &World<'_>) -> Option<Command<'a>> {
-    (!at.said && has_text(text, world)).then_some(Command::Say(text))
+    (!at.has_sent && has_text(text, world)).then_some(Command::Say(text))
 }
 
 fn has_text(text: ServiceText, world: &World<'_>) -> bool {

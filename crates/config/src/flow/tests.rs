@@ -37,7 +37,7 @@ const HERE: Facts = Facts {
     customer: true,
     queued: false,
     offered: false,
-    told: false,
+    was_notified: false,
     resumed: false,
     served: false,
     assigned: false,
@@ -46,8 +46,8 @@ const HERE: Facts = Facts {
     needs_message: false,
 };
 
-fn at(step: &str, begun: bool, said: bool) -> Option<At<'_>> {
-    Some(At { step, begun, said })
+fn at(step: &str, begun: bool, has_sent: bool) -> Option<At<'_>> {
+    Some(At { step, begun, has_sent })
 }
 
 #[test]

@@ -99,7 +99,7 @@ impl AgentDay {
             | AgentInput::Errand { .. }
             | AgentInput::Invite { .. }
             | AgentInput::Alert(_)
-            | AgentInput::Told { .. }
+            | AgentInput::Reply { .. }
             | AgentInput::Clock => None,
         };
         let (mut what, receipt) = self.answer(presence, input, center, now)?;
@@ -131,7 +131,7 @@ impl AgentDay {
             AgentInput::Request { act: AgentAct::EndBusy { .. }, .. } if self.all.seq == Seq(0) => {
                 Ok((Vec::new(), AgentReceipt::Done))
             }
-            AgentInput::Request { .. } | AgentInput::Reserve { .. } | AgentInput::Told { .. }
+            AgentInput::Request { .. } | AgentInput::Reserve { .. } | AgentInput::Reply { .. }
                 if self.all.seq == Seq(0) =>
             {
                 Err(AgentRefusal::NotOpen)
@@ -144,7 +144,7 @@ impl AgentDay {
                 let held = Held { session, queue, deadline, stage: Stage::Reserved, terms: terms.clone() };
                 self.reserve((*reservation, held), Source::Matchmaker, now)
             }
-            AgentInput::Told { reservation, answer } => {
+            AgentInput::Reply { reservation, answer } => {
                 Ok((self.on_session_reply(*reservation, *answer), AgentReceipt::Done))
             }
         }

@@ -28,7 +28,7 @@ pub enum AgentEffect {
     /// Tell the matchmaker that the agent is signed out.
     Gone,
     /// Send a message to a session until the session responds.
-    Tell { session: SessionId, message: FromAgent },
+    Notify { session: SessionId, message: FromAgent },
     /// After the agent has accepted an offer, occasionally ask the session whether the reservation is still
     /// needed. Otherwise a lost session could hold the agent's capacity forever. Nothing waits for the
     /// response.
@@ -107,7 +107,7 @@ impl AgentDay {
                 let message = FromAgent::Left { reservation, agent };
                 return Some(PendingAgentEffect {
                     after: self.seq(),
-                    want: AgentEffect::Tell { session: held.session, message },
+                    want: AgentEffect::Notify { session: held.session, message },
                 });
             }
             Stage::Engaged if overdue => {
@@ -121,7 +121,7 @@ impl AgentDay {
             // The reservation was dropped because of an event, such as a sign-out. That event must be
             // published before the session is notified.
             Stage::Reserved | Stage::Offered if is_dropped => {
-                let want = AgentEffect::Tell {
+                let want = AgentEffect::Notify {
                     session: held.session,
                     message: FromAgent::GaveUp { reservation, agent },
                 };
@@ -134,7 +134,7 @@ impl AgentDay {
         };
         Some(PendingAgentEffect {
             after: known.by,
-            want: AgentEffect::Tell { session: held.session, message },
+            want: AgentEffect::Notify { session: held.session, message },
         })
     }
 

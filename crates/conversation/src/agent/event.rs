@@ -201,7 +201,7 @@ pub enum AgentInput {
     /// A session alerts this agent. It is answered with `Absent` if no device is signed in.
     Alert(WorkbinAlert),
     /// A session's reply.
-    Told { reservation: ReservationId, answer: ReservationReply },
+    Reply { reservation: ReservationId, answer: ReservationReply },
     /// The wake-up that `next_wake` requested, or an earlier one.
     Clock,
 }

@@ -103,7 +103,7 @@ impl Reader {
 
     /// Whether the reader sees this typing indicator. Readers do not see their own typing.
     #[must_use]
-    pub fn may_hear(&self, ephemeral: &Ephemeral) -> bool {
+    pub fn may_see_typing(&self, ephemeral: &Ephemeral) -> bool {
         let is_own = matches!(&self.who, Actor::Staff(agent) if Some(agent) == ephemeral.agent.as_ref());
         self.admits(ephemeral.audience) && !is_own && !self.parties.contains(&ephemeral.party)
     }

@@ -64,7 +64,7 @@ impl<'a> Simulation<'a> {
         let id = self.agents[agent].id.clone();
         let reserved = FromAgent::Reserved { reservation, agent: id, queue, deadline, terms };
         if let Some(answer) = self.session_input(chat, &Input::Agent(reserved)) {
-            self.agent_input(agent, &AgentInput::Told { reservation, answer });
+            self.agent_input(agent, &AgentInput::Reply { reservation, answer });
         }
         // Consecutive missed offers would make the agent not ready.
         let may_miss = settings.missed_max == 0 && self.agents[agent].day.saved().missed == 0;

@@ -174,7 +174,7 @@ impl<'a> Simulation<'a> {
             encode_event(&event, &mut body);
             chat.record.push(event.seq, body);
         }
-        decision.told
+        decision.agent_reply
     }
 
     fn rules<'c>(&self, service: &'c Service, masks: &'c Masks) -> DecisionContext<'c>

@@ -193,7 +193,7 @@ pub enum ToAgent {
     /// the matchmaker.
     Reserve(ReservationId, AgentInput),
     /// A session's reply about a reservation.
-    Told(ReservationId, ReservationReply),
+    Reply(ReservationId, ReservationReply),
     /// Reads the agent's state.
     Summary(oneshot::Sender<Result<AgentSummary, RequestError>>),
     /// Subscribes a device to new events. The device counts as connected while it is attached.

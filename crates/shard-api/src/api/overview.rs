@@ -338,12 +338,12 @@ impl Overviews {
         let (at, found) = collect.await;
         let expiries = self.expiries.lock();
         if *expiries == before {
-            self.tell(at, found);
+            self.publish(at, found);
         }
     }
 
     /// Publishes an overview to the subscribers.
-    pub fn tell(&self, at: Time, found: Overview) {
+    pub fn publish(&self, at: Time, found: Overview) {
         self.seen.send_modify(|seen| {
             seen.at = at;
             if *seen.overview != found {

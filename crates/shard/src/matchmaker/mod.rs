@@ -213,7 +213,7 @@ impl MatchmakerTask {
         let Proposal { reservation, session, agent, queue, deadline, .. } = proposal;
         let deadline = deadline.moved(self.runtime.now().ahead_of(self.steady.now()));
         let input = AgentInput::Reserve { reservation, session, queue, deadline, terms };
-        if !self.local_shards.tell_agent(&agent, ToAgent::Reserve(reservation, input)) {
+        if !self.local_shards.notify_agent(&agent, ToAgent::Reserve(reservation, input)) {
             self.matchmaker.denied(reservation, now);
         }
     }
@@ -251,7 +251,7 @@ impl MatchmakerTask {
         }
         for (shard, estimates) in by_shard {
             for batch in estimates.chunks(ESTIMATE_BATCH) {
-                self.local_shards.tell_estimates(shard, batch.to_vec());
+                self.local_shards.send_estimates(shard, batch.to_vec());
             }
         }
     }

@@ -107,7 +107,8 @@ impl PeerServer {
         holdfast_store::metrics::cluster().edge_denied.with_label_values(&[what]).inc();
         let now = self.search.runtime.monotonic();
         let before = self.last_logged.load(Relaxed);
-        let is_time = before == 0 || now.saturating_sub(before) >= limits::EDGE_DENIED_TOLD * 1_000_000_000;
+        let is_time =
+            before == 0 || now.saturating_sub(before) >= limits::EDGE_DENIED_LOG_INTERVAL * 1_000_000_000;
         let is_suspicious = !matches!(what, "act" | "service");
         if is_suspicious
             && is_time

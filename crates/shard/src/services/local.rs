@@ -263,7 +263,7 @@ impl LocalShards {
     }
 
     /// Sends a message to a session on any node.
-    pub fn tell_session(&self, id: SessionId, what: ToSession) {
+    pub fn notify_session(&self, id: SessionId, what: ToSession) {
         if let Err(Unsent::NotHere(what)) = self.session(id, what) {
             self.remote.session(id, what);
         }
@@ -271,7 +271,7 @@ impl LocalShards {
 
     /// Sends estimates to the owner of a shard, on any node. The estimates are dropped if the owner's queue
     /// is full.
-    pub fn tell_estimates(&self, shard: u16, estimates: Vec<(SessionId, Estimate)>) {
+    pub fn send_estimates(&self, shard: u16, estimates: Vec<(SessionId, Estimate)>) {
         if self.is_here(shard) {
             self.estimates(shard, estimates);
         } else {
@@ -287,7 +287,7 @@ impl LocalShards {
 
     /// Sends a message to an agent's journal on any node. Returns false if the message was definitely not
     /// delivered. A result of true does not guarantee delivery.
-    pub fn tell_agent(&self, id: &AgentId, what: ToAgent) -> bool {
+    pub fn notify_agent(&self, id: &AgentId, what: ToAgent) -> bool {
         match self.agent(id, what) {
             Ok(()) => true,
             Err(Unsent::Full(_)) => false,
@@ -301,7 +301,7 @@ impl LocalShards {
     /// Sends a message to the matchmaker on any node. Returns false if the message was definitely not
     /// delivered. A result of true does not guarantee delivery.
     #[must_use]
-    pub fn tell_matchmaker(&self, what: ToMatchmaker) -> bool {
+    pub fn notify_matchmaker(&self, what: ToMatchmaker) -> bool {
         match self.matchmaker(what) {
             Ok(()) => true,
             Err(Unsent::Full(_)) => false,

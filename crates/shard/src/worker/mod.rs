@@ -471,8 +471,8 @@ impl Worker {
         });
     }
 
-    fn tell_matchmaker(&self, message: ToMatchmaker) -> bool {
-        self.shared.local_shards.tell_matchmaker(message)
+    fn notify_matchmaker(&self, message: ToMatchmaker) -> bool {
+        self.shared.local_shards.notify_matchmaker(message)
     }
 }
 

@@ -255,16 +255,18 @@ impl Worker {
                 AfterPublish::ToAgent(agent, reservation, agent_reply) => {
                     // The matchmaker evidently missed that no agent is needed, so it is notified again.
                     journal.announced |= agent_reply == ReservationReply::Denied;
-                    self.shared.local_shards.tell_agent(&agent, ToAgent::Told(reservation, agent_reply));
+                    self.shared.local_shards.notify_agent(&agent, ToAgent::Reply(reservation, agent_reply));
                 }
                 AfterPublish::ToSession(session, message) => {
                     let JournalId::Agent(agent, _) = &journal.id else { continue };
-                    self.shared.local_shards.tell_session(session, ToSession::Agent(agent.clone(), message));
+                    self.shared
+                        .local_shards
+                        .notify_session(session, ToSession::Agent(agent.clone(), message));
                 }
                 AfterPublish::Summary(reply, summary) => drop(reply.send(*summary)),
                 AfterPublish::AgentSummary(reply, summary) => drop(reply.send(Ok(summary))),
                 AfterPublish::Reserved(reservation) => {
-                    self.tell_matchmaker(ToMatchmaker::Answered(reservation, Ok(())));
+                    self.notify_matchmaker(ToMatchmaker::Answered(reservation, Ok(())));
                 }
             }
         }

@@ -112,7 +112,7 @@ pub struct Rule {
     #[key(Choice(SENDERS))]
     pub sender: SenderKind,
     /// A further condition, such as `not open('office')`.
-    #[key(Text(limits::SAID_MAX).then(checked_condition), name = "if")]
+    #[key(Text(limits::SERVICE_TEXT_BYTES).then(checked_condition), name = "if")]
     pub condition: Option<String>,
     /// Tags to add.
     #[key(List(Reference("tag")))]
@@ -121,10 +121,10 @@ pub struct Rule {
     #[key(List(Reference("tag")))]
     pub remove_tags: Vec<String>,
     /// Sets userdata from templates (`"staff.tier" = "gold"`). An empty value removes the key.
-    #[key(Map(Scalar(limits::SAID_MAX).then(userdata)))]
+    #[key(Map(Scalar(limits::SERVICE_TEXT_BYTES).then(userdata)))]
     pub set: BTreeMap<String, String>,
     /// An internal note, as a template.
-    #[key(Text(limits::SAID_MAX).then(template))]
+    #[key(Text(limits::SERVICE_TEXT_BYTES).then(template))]
     pub note: Option<String>,
     /// The colleagues whom the note notifies. The default note is the rule's title.
     #[key(List(Colleague).then(sorted))]
@@ -136,7 +136,7 @@ pub struct Rule {
     #[key(Reference("queue"))]
     pub queue: Option<String>,
     /// An automatic reply, as a template. It is sent once in a conversation, and never to a machine.
-    #[key(Localized(limits::SAID_MAX).then(templates))]
+    #[key(Localized(limits::SERVICE_TEXT_BYTES).then(templates))]
     pub say: Option<Label>,
     /// Snoozes the conversation for this long.
     #[key(Duration(MINUTE..=PARK_FOR_MAX))]

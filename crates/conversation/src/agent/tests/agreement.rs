@@ -359,7 +359,7 @@ impl<S: Side> World<S> {
             Message::ToSession(session, message) => {
                 let answer = self.sessions[session].receive(&message, self.play.now);
                 let reservation = message.reservation().expect("expected a message about a reservation");
-                self.net.push(Message::ToAgent(AgentInput::Told { reservation, answer }, session));
+                self.net.push(Message::ToAgent(AgentInput::Reply { reservation, answer }, session));
             }
             Message::ToAgent(input, session) => {
                 let receipt =
@@ -374,7 +374,7 @@ impl<S: Side> World<S> {
 
     fn pump_agent(&mut self) {
         for effect in self.play.day.effects(self.play.now) {
-            if let AgentEffect::Tell { session, message } | AgentEffect::Check { session, message } =
+            if let AgentEffect::Notify { session, message } | AgentEffect::Check { session, message } =
                 effect.want
             {
                 self.net.push(Message::ToSession(usize::from(session.0[0]), message));

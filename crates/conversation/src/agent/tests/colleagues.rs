@@ -155,9 +155,9 @@ impl World {
             Message::ToSession(agent, message) => {
                 let reservation = message.reservation().unwrap();
                 let input = Input::Agent(message);
-                let answer = self.preview(&input).unwrap().told.unwrap();
+                let answer = self.preview(&input).unwrap().agent_reply.unwrap();
                 self.session.input(&input);
-                self.net.push(Message::ToAgent(agent, AgentInput::Told { reservation, answer }));
+                self.net.push(Message::ToAgent(agent, AgentInput::Reply { reservation, answer }));
             }
             Message::ToAgent(agent, input) => {
                 let journal = &mut self.journals[agent];
@@ -185,7 +185,7 @@ impl World {
         for (agent, journal) in self.journals.iter().enumerate() {
             let messages =
                 journal.day.effects(journal.now).into_iter().filter_map(|effect| match effect.want {
-                    AgentEffect::Tell { message, .. } | AgentEffect::Check { message, .. } => Some(message),
+                    AgentEffect::Notify { message, .. } | AgentEffect::Check { message, .. } => Some(message),
                     _ => None,
                 });
             self.net.extend(messages.map(|message| Message::ToSession(agent, message)));

@@ -122,7 +122,7 @@ impl Play {
     }
 
     fn replied(&mut self, reservation: u128, answer: ReservationReply) -> String {
-        self.put(&AgentInput::Told { reservation: ReservationId(reservation), answer })
+        self.put(&AgentInput::Reply { reservation: ReservationId(reservation), answer })
     }
 
     fn errand(&mut self, reservation: u128, errand: ReservationCommand) -> String {
@@ -146,7 +146,7 @@ impl Play {
                     format!("announce free {free} idle since {}", idle_since.since(Time(1_000_000)) / 1_000)
                 }
                 AgentEffect::Gone => "gone".into(),
-                AgentEffect::Tell { message, .. } => describe(&message),
+                AgentEffect::Notify { message, .. } => describe(&message),
                 AgentEffect::Check { message, .. } => format!("rarely {}", describe(&message)),
                 AgentEffect::ArchiveDay => "seal".into(),
             }

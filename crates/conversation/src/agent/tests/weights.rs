@@ -164,7 +164,7 @@ enum Step {
     QueueConsult(u8, u32),
     Invite(u8, u32),
     Pull(u8, u32, u32),
-    Told(u8, ReservationReply),
+    Reply(u8, ReservationReply),
     Errand(u8, ReservationCommand),
     Busy(u8, u32),
     EndBusy(u8),
@@ -184,7 +184,7 @@ fn step() -> impl Strategy<Value = Step> {
         1 => (session(), 0..2_u32).prop_map(|(session, weight)| Step::QueueConsult(session, weight)),
         3 => (session(), 0..2_u32).prop_map(|(session, weight)| Step::Invite(session, weight)),
         2 => (session(), 1..3_u32, 0..2_u32).prop_map(|(session, weight, extra)| Step::Pull(session, weight, extra)),
-        3 => (any::<u8>(), reply).prop_map(|(at, reply)| Step::Told(at, reply)),
+        3 => (any::<u8>(), reply).prop_map(|(at, reply)| Step::Reply(at, reply)),
         6 => (any::<u8>(), command).prop_map(|(at, command)| Step::Errand(at, command)),
         1 => (0..2_u8, 1..6_u32).prop_map(|(work, weight)| Step::Busy(work, weight)),
         1 => (0..2_u8).prop_map(Step::EndBusy),
@@ -219,7 +219,7 @@ fn run(play: &mut Play, known: &mut Vec<u128>, step: &Step) {
         Step::Pull(session, weight, extra) => {
             play.pull(&id.to_string(), *session, *weight, *extra).err().unwrap_or_default()
         }
-        Step::Told(at, reply) => play.replied(earlier(at), *reply),
+        Step::Reply(at, reply) => play.replied(earlier(at), *reply),
         Step::Errand(at, command) => play.errand(earlier(at), *command),
         Step::Busy(work, weight) => play.busy(&work.to_string(), Some(*weight), 30),
         Step::EndBusy(work) => play.ask(AgentAct::EndBusy { work: work.to_string() }),
@@ -236,7 +236,7 @@ fn run(play: &mut Play, known: &mut Vec<u128>, step: &Step) {
 fn assert_offers_fit(play: &Play) {
     let ending: Vec<_> = (play.day.effects(play.now).into_iter())
         .filter_map(|effect| match effect.want {
-            AgentEffect::Tell {
+            AgentEffect::Notify {
                 message: FromAgent::GaveUp { reservation, .. } | FromAgent::Holds { reservation, .. },
                 ..
             } => Some(reservation),

@@ -128,10 +128,10 @@ impl Session {
         if !flow {
             self.reset_idle(event);
         } else if let Some(at) = &mut self.flow {
-            if let Some(own) = at.own.as_mut().filter(|_| at.said && self.idle_closes.is_none()) {
+            if let Some(own) = at.own.as_mut().filter(|_| at.has_sent && self.idle_closes.is_none()) {
                 own.repeats = own.repeats.saturating_add(1);
             }
-            (at.said, at.said_at) = (true, event.at);
+            (at.has_sent, at.sent_at) = (true, event.at);
         }
     }
 }

@@ -12,7 +12,7 @@ impl Session {
     pub(super) fn apply_step(&mut self, event: &Event, step: &str, state: &StepState) {
         let nick = self.customer_nick().to_owned();
         let before = self.flow.take();
-        let said_at = before.as_ref().map_or(Time(0), |at| at.said_at);
+        let sent_at = before.as_ref().map_or(Time(0), |at| at.sent_at);
         let own = match state {
             StepState::Begun => None,
             StepState::Entered(entered) => {
@@ -53,7 +53,7 @@ impl Session {
             }),
         };
         let begun = !matches!(state, StepState::Done(_));
-        self.flow = Some(FlowState { step: step.to_owned(), begun, said: false, said_at, own });
+        self.flow = Some(FlowState { step: step.to_owned(), begun, has_sent: false, sent_at, own });
     }
 
     /// The current step's bot.

@@ -140,7 +140,7 @@ impl DecisionBuilder<'_> {
             match correction {
                 Some(Correction::Clear(address)) => self.save_address(address),
                 Some(Correction::Unclear) => {
-                    self.say_service_text(ServiceText::AskEmail);
+                    self.send_service_text(ServiceText::AskEmail);
                 }
                 None => {}
             }
@@ -148,7 +148,7 @@ impl DecisionBuilder<'_> {
             if mention.is_own() {
                 self.save_address(mention.address);
             } else if !self.state.served_but(None) {
-                self.say_service_text(ServiceText::AskEmail);
+                self.send_service_text(ServiceText::AskEmail);
             }
         }
     }
@@ -156,9 +156,9 @@ impl DecisionBuilder<'_> {
     fn save_address(&mut self, address: String) {
         self.keep(BTreeMap::from([("customer.email".to_owned(), address)]));
         if self.state.needs_message() {
-            self.say_service_text(ServiceText::LeaveMessage);
+            self.send_service_text(ServiceText::LeaveMessage);
         } else if self.state.email_address().is_some() {
-            self.say_service_text(ServiceText::EmailSaved);
+            self.send_service_text(ServiceText::EmailSaved);
         }
     }
 
@@ -181,7 +181,7 @@ impl DecisionBuilder<'_> {
             parts.push(self.service_text(ServiceText::AskEmail));
         }
         let which = if why == Deferral::Closed { ServiceText::ClosedReply } else { ServiceText::Unavailable };
-        self.say_notice(which, &parts.join("\n"));
+        self.send_notice(which, &parts.join("\n"));
     }
 
     /// Defers a conversation whose wait has become too slow.

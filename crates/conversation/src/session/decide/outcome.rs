@@ -156,7 +156,7 @@ pub struct Decision {
     pub drafts: Vec<Draft>,
     pub ephemeral: Vec<Ephemeral>,
     /// The reply to an agent's journal, sent once all events up to here are published.
-    pub told: Option<ReservationReply>,
+    pub agent_reply: Option<ReservationReply>,
     pub receipt: Receipt,
     /// The number of masked values in the input.
     pub masked: u32,

@@ -183,10 +183,10 @@ impl Session {
             return Some(Next::CustomFlow(custom_flow::Move::On));
         }
         let at = self.flow.as_ref().map(|at| match at.own {
-            None => flow::At { step: &at.step, begun: at.begun, said: at.said },
+            None => flow::At { step: &at.step, begun: at.begun, has_sent: at.has_sent },
             // The step was removed from the configuration. Continue after the greeting of the built-in flow,
             // so that the customer is not stranded.
-            Some(_) => flow::At { step: "greet", begun: false, said: false },
+            Some(_) => flow::At { step: "greet", begun: false, has_sent: false },
         });
         flow::next(at, self.facts(rules), &self.world(rules)).map(Next::Flow)
     }
@@ -278,7 +278,7 @@ impl DecisionBuilder<'_> {
             Command::Say(text) => {
                 // If the greeting renders as an empty text, nothing is sent. End the step in that case.
                 // Otherwise the flow would retry the greeting forever.
-                if !self.say_service_text(text) && text == ServiceText::Greeting {
+                if !self.send_service_text(text) && text == ServiceText::Greeting {
                     self.perform(Command::Done("greeted"));
                 }
             }
@@ -288,7 +288,7 @@ impl DecisionBuilder<'_> {
                 self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow, verdict: None })
             }
             Command::LetGo(text) => {
-                self.say_service_text(text);
+                self.send_service_text(text);
                 self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow, verdict: None });
             }
             Command::Stop => self.system(Audience::Staff, EventKind::Stopped { why: StopWhy::Done }),
@@ -297,7 +297,7 @@ impl DecisionBuilder<'_> {
 
     pub(super) fn promise_reply(&mut self) {
         let text = self.closed_text();
-        self.say_notice(ServiceText::ClosedReply, &text);
+        self.send_notice(ServiceText::ClosedReply, &text);
     }
 
     fn at_step(&mut self, step: String, state: StepState) {
@@ -357,13 +357,14 @@ impl Session {
     }
 
     fn facts(&self, rules: &DecisionContext<'_>) -> flow::Facts {
-        let said_at = self.flow.as_ref().map_or(Time(0), |at| at.said_at);
+        let sent_at = self.flow.as_ref().map_or(Time(0), |at| at.sent_at);
         flow::Facts {
             online: self.phase == Phase::Online,
             customer: self.has_customer(),
             queued: self.line.waiting,
             offered: self.line.offer.is_some(),
-            told: said_at.plus(limits::CLOSING_TOLD) >= rules.closed_at || self.is_back_by_due_time(),
+            was_notified: sent_at.plus(limits::CLOSING_NOTICE_GAP) >= rules.closed_at
+                || self.is_back_by_due_time(),
             resumed: self.line.place.is_some(),
             served: self.served_but(None),
             assigned: self.line.work.is_some(),

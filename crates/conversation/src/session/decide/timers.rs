@@ -325,7 +325,7 @@ impl DecisionBuilder<'_> {
             Due::Slow => self.defer_slow(),
             Due::Ignored(place) => self.queue_past_question(place),
             Due::LongestWait => {
-                self.say_service_text(ServiceText::Waited);
+                self.send_service_text(ServiceText::Waited);
                 self.system(Audience::All, EventKind::Closed { why: CloseWhy::LongestWait, verdict: None });
             }
             Due::Invitation => {
@@ -346,7 +346,7 @@ impl DecisionBuilder<'_> {
                     self.now.max(planned.unwrap_or_default()).plus(second.unwrap_or(0)).plus(close_after);
                 self.system(Audience::All, EventKind::IdleAlert { closes_at });
                 if !self.state.is_on_email() && !self.state.is_unused_reopening() {
-                    self.say_service_text(ServiceText::Idle);
+                    self.send_service_text(ServiceText::Idle);
                 }
             }
             Due::IdleClose => {

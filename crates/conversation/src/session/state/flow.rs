@@ -14,10 +14,10 @@ pub(crate) struct FlowState {
     pub(crate) begun: bool,
     /// Whether the flow has sent a message in this step.
     #[store(3)]
-    pub(crate) said: bool,
+    pub(crate) has_sent: bool,
     /// When the flow last sent a message, in any step.
     #[store(4, default)]
-    pub(crate) said_at: Time,
+    pub(crate) sent_at: Time,
     /// Set in a custom flow.
     #[store(skip)]
     pub(crate) own: Option<Box<CustomStep>>,

@@ -149,7 +149,7 @@ fn only_staff_see_previews_and_nobody_sees_their_own_typing() {
     };
     let customer = play.session.reader(&play.by("customer"), false).unwrap();
     let eve = play.session.reader(&play.by("eve"), false).unwrap();
-    assert!(!customer.may_hear(&typing) && eve.may_hear(&typing));
+    assert!(!customer.may_see_typing(&typing) && eve.may_see_typing(&typing));
     assert!(!customer.may_preview() && eve.may_preview());
 }
 

@@ -304,7 +304,8 @@ fn session_with_optional_fields() -> Session {
         repeats: 2,
     };
     let own = Some(Box::new(own));
-    session.flow = Some(FlowState { step: "ask".into(), begun: true, said: true, said_at: Time(12), own });
+    session.flow =
+        Some(FlowState { step: "ask".into(), begun: true, has_sent: true, sent_at: Time(12), own });
     session.idle = IdleTimes { alert_after: Some(13), close_after: Some(14), alerted_twice: true };
     session.idle_closes = Some(Time(15));
     session.closed = Some(Ended { at: Time(16), why: CloseWhy::Idle });
@@ -378,7 +379,7 @@ fn checkpoints_match_their_golden_lines() {
     // Older checkpoints lack the fields that were added since.
     let mut older = full_session();
     older.line.sent = false;
-    older.flow.iter_mut().for_each(|at| at.said_at = Time(0));
+    older.flow.iter_mut().for_each(|at| at.sent_at = Time(0));
     let mut oldest = older.clone();
     oldest.line.ended.clear();
     for (file, samples) in [

@@ -5,7 +5,7 @@ mod playing;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use self::playing::{Wanted, played, run_seeds, told};
+use self::playing::{Wanted, failure_report, played, run_seeds};
 use crate::breaks::{Break, Breaks};
 use crate::coverage::WANTED;
 use crate::run::Outcome;
@@ -55,7 +55,8 @@ fn every_seed_keeps_every_promise() {
     for what in WANTED {
         println!("{:>9} {:>9}  {what}", coverage(what).sum::<u64>(), coverage(what).count());
     }
-    let failed: Vec<String> = outcomes.values().filter(|o| !o.failures.is_empty()).map(told).collect();
+    let failed: Vec<String> =
+        outcomes.values().filter(|o| !o.failures.is_empty()).map(failure_report).collect();
     assert!(failed.is_empty(), "{} of {} seeds failed:\n{}", failed.len(), outcomes.len(), failed.join("\n"));
     for outcome in outcomes.values() {
         let Outcome { seed, inputs, changes, .. } = outcome;
@@ -90,7 +91,7 @@ fn one_seed_can_be_looked_at() {
     let Outcome { coverage, inputs, changes, hash, seconds, .. } = &outcome;
     coverage.iter().for_each(|(what, times)| println!("{times:>9}  {what}"));
     println!("{inputs} inputs, {changes} changes, {seconds} s, {} polls, hash {:x}", hash.1, hash.0);
-    assert!(outcome.failures.is_empty(), "{}", told(&outcome));
+    assert!(outcome.failures.is_empty(), "{}", failure_report(&outcome));
 }
 
 /// The mutation that `HOLDFAST_SIM_BREAK` selects.

@@ -27,7 +27,7 @@ struct Progress<'a> {
     name: &'a str,
     wanted: &'a Wanted,
     began: Instant,
-    told: Mutex<Duration>,
+    last_printed: Mutex<Duration>,
     played: AtomicU64,
     failed: AtomicU64,
 }
@@ -70,7 +70,7 @@ pub fn played(seed: u64, breaks: Breaks) -> Outcome {
 }
 
 /// Formats a seed's failures, and the command that reproduces them.
-pub fn told(outcome: &Outcome) -> String {
+pub fn failure_report(outcome: &Outcome) -> String {
     let Outcome { seed, failures, .. } = outcome;
     format!("seed {seed}: {}\n  reproduce: cargo xtask sim --seed {seed}", failures.join("\n  "))
 }
@@ -80,7 +80,7 @@ impl<'a> Progress<'a> {
     fn new(name: &'a str, wanted: &'a Wanted) -> Self {
         let played = AtomicU64::new(0);
         let failed = AtomicU64::new(0);
-        Self { name, wanted, began: Instant::now(), told: Mutex::default(), played, failed }
+        Self { name, wanted, began: Instant::now(), last_printed: Mutex::default(), played, failed }
     }
 
     fn is_over(&self) -> bool {
@@ -95,11 +95,11 @@ impl<'a> Progress<'a> {
         if !outcome.failures.is_empty() {
             self.failed.fetch_add(1, Ordering::Relaxed);
             if names {
-                lines = format!("{}\n", told(outcome));
+                lines = format!("{}\n", failure_report(outcome));
             }
         }
         let elapsed = self.began.elapsed();
-        let mut last = self.told.lock();
+        let mut last = self.last_printed.lock();
         if elapsed >= *last + REPORT_EVERY {
             *last = elapsed;
             let of = if self.wanted.seeds == u64::MAX {

@@ -40,7 +40,7 @@ impl PeerNote {
             {
                 AgentNote::Reserve { reservation, session, queue, deadline, terms }
             }
-            ToAgent::Told(reservation, answer) => AgentNote::Told { reservation, answer },
+            ToAgent::Reply(reservation, answer) => AgentNote::Reply { reservation, answer },
             // Workers and the matchmaker never send a command or a proposal with another input.
             ToAgent::Errand(..)
             | ToAgent::Reserve(..)
@@ -99,7 +99,7 @@ impl From<AgentNote> for ToAgent {
                 Self::Errand(session, AgentInput::Invite { session, invitation })
             }
             AgentNote::Alert(alert) => Self::Errand(alert.session, AgentInput::Alert(alert)),
-            AgentNote::Told { reservation, answer } => Self::Told(reservation, answer),
+            AgentNote::Reply { reservation, answer } => Self::Reply(reservation, answer),
         }
     }
 }

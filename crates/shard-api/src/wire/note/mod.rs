@@ -55,7 +55,7 @@ pub enum AgentNote {
     },
     /// A session's reply.
     #[peer(4)]
-    Told { #[peer(4)] reservation: ReservationId, #[peer(9)] answer: ReservationReply },
+    Reply { #[peer(4)] reservation: ReservationId, #[peer(9)] answer: ReservationReply },
     /// A session invites the agent to a consult.
     #[peer(180)]
     Invite { #[peer(2)] session: SessionId, #[peer(182)] invitation: Invitation },

@@ -34,10 +34,10 @@ kinds!(kind, KINDS, PeerNote, {
     PeerNote::Agent(_, AgentNote::Errand { errand: ReservationCommand::Engage, .. }) => "agent-engage",
     PeerNote::Agent(_, AgentNote::Errand { errand: ReservationCommand::Release, .. }) => "agent-release",
     PeerNote::Agent(_, AgentNote::Reserve { .. }) => "agent-reserve",
-    PeerNote::Agent(_, AgentNote::Told { answer: ReservationReply::Held, .. }) => "agent-told-held",
-    PeerNote::Agent(_, AgentNote::Told { answer: ReservationReply::Denied, .. }) => "agent-told-denied",
-    PeerNote::Agent(_, AgentNote::Told { answer: ReservationReply::NotHeld, .. }) => "agent-told-not-held",
-    PeerNote::Agent(_, AgentNote::Told { answer: ReservationReply::Noted, .. }) => "agent-told-noted",
+    PeerNote::Agent(_, AgentNote::Reply { answer: ReservationReply::Held, .. }) => "agent-told-held",
+    PeerNote::Agent(_, AgentNote::Reply { answer: ReservationReply::Denied, .. }) => "agent-told-denied",
+    PeerNote::Agent(_, AgentNote::Reply { answer: ReservationReply::NotHeld, .. }) => "agent-told-not-held",
+    PeerNote::Agent(_, AgentNote::Reply { answer: ReservationReply::Noted, .. }) => "agent-told-noted",
     PeerNote::Estimates(_) => "estimates",
     PeerNote::Matchmaker(MatchmakerNote::Unseek(_, Some(_))) => "desk-unseek-consult",
     PeerNote::Matchmaker(MatchmakerNote::Seek(..)) => "desk-seek",
@@ -83,7 +83,7 @@ fn agent_note() -> impl Strategy<Value = AgentNote> {
                 AgentNote::Reserve { reservation, session, queue, deadline, terms }
             }
         ),
-        (reservation(), told).prop_map(|(reservation, answer)| AgentNote::Told { reservation, answer }),
+        (reservation(), told).prop_map(|(reservation, answer)| AgentNote::Reply { reservation, answer }),
     ]
 }
 
@@ -171,7 +171,7 @@ fn for_agents() -> [AgentNote; 11] {
     let reservation = RESERVATION;
     let invitation =
         Invitation { reservation, queue: "shop".into(), deadline: Time(99), weight: 0, consult: Seq(7) };
-    let told = |answer| AgentNote::Told { reservation, answer };
+    let told = |answer| AgentNote::Reply { reservation, answer };
     [
         AgentNote::Errand { session, reservation, errand: ReservationCommand::Engage, missed: false },
         AgentNote::Errand { session, reservation, errand: ReservationCommand::Release, missed: false },

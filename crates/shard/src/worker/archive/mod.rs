@@ -94,7 +94,7 @@ impl Worker {
         for (agent, reservation) in session.unconfirmed_releases() {
             let release =
                 AgentInput::Errand { reservation, errand: ReservationCommand::Release, missed: false };
-            self.shared.local_shards.tell_agent(agent, ToAgent::Errand(session.id(), release));
+            self.shared.local_shards.notify_agent(agent, ToAgent::Errand(session.id(), release));
         }
     }
 
@@ -270,7 +270,7 @@ impl Worker {
     /// Replies to an agent's journal for an archived session, which holds no reservation and needs no update.
     pub(super) fn deny_archived(&self, agent: &AgentId, message: &FromAgent) {
         let Some((reservation, agent_reply)) = denial(message) else { return };
-        self.shared.local_shards.tell_agent(agent, ToAgent::Told(reservation, agent_reply));
+        self.shared.local_shards.notify_agent(agent, ToAgent::Reply(reservation, agent_reply));
     }
 }
 

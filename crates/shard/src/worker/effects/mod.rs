@@ -94,7 +94,7 @@ impl Worker {
                 Effect::Reservation { agent, reservation, errand, missed } => {
                     if self.should_send(journal, NoteTopic::Command(reservation, errand), NoteContent::Once) {
                         let input = AgentInput::Errand { reservation, errand, missed };
-                        self.shared.local_shards.tell_agent(&agent, ToAgent::Errand(id, input));
+                        self.shared.local_shards.notify_agent(&agent, ToAgent::Errand(id, input));
                     }
                 }
                 Effect::Invite { agent, invitation } => self.invite(journal, &agent, invitation),
@@ -115,7 +115,7 @@ impl Worker {
     /// Notifies the matchmaker, unless it was just sent the same.
     fn announce(&mut self, journal: &mut OpenJournal, content: NoteContent, what: ToMatchmaker) {
         if self.should_send(journal, NoteTopic::Matchmaker, content) {
-            journal.announced = self.tell_matchmaker(what);
+            journal.announced = self.notify_matchmaker(what);
             if !journal.announced {
                 journal.sent.remove(&NoteTopic::Matchmaker);
             }
@@ -140,27 +140,27 @@ impl Worker {
                 }
                 AgentEffect::Gone => {
                     if journal.announced {
-                        journal.announced = !self.tell_matchmaker(ToMatchmaker::Gone(agent.clone()));
+                        journal.announced = !self.notify_matchmaker(ToMatchmaker::Gone(agent.clone()));
                         journal.sent.remove(&NoteTopic::Matchmaker);
                     }
                 }
-                AgentEffect::Tell { session, message } => {
+                AgentEffect::Notify { session, message } => {
                     let message = shift_deadline(message, self.clock_offset - journal.clock_offset);
                     if self.should_send(
                         journal,
-                        NoteTopic::Tell(session, message.reservation()),
+                        NoteTopic::Notify(session, message.reservation()),
                         NoteContent::ToSession(message.clone()),
                     ) {
                         self.shared
                             .local_shards
-                            .tell_session(session, ToSession::Agent(agent.clone(), message));
+                            .notify_session(session, ToSession::Agent(agent.clone(), message));
                     }
                 }
                 AgentEffect::Check { session, message } => {
                     if self.should_send_check(journal, NoteTopic::Check(session, message.reservation())) {
                         self.shared
                             .local_shards
-                            .tell_session(session, ToSession::Agent(agent.clone(), message));
+                            .notify_session(session, ToSession::Agent(agent.clone(), message));
                     }
                 }
                 AgentEffect::ArchiveDay => self.archive(journal),
@@ -186,7 +186,7 @@ impl Worker {
             NoteTopic::Matchmaker | NoteTopic::Consult(_) => limits::ANNOUNCE_AFTER,
             // An alert is answered only if the agent is signed out, and may last an hour.
             NoteTopic::Alert(..) => limits::ANNOUNCE_AFTER,
-            NoteTopic::Command(..) | NoteTopic::Invite(_) | NoteTopic::Tell(..) | NoteTopic::Check(..) => {
+            NoteTopic::Command(..) | NoteTopic::Invite(_) | NoteTopic::Notify(..) | NoteTopic::Check(..) => {
                 limits::REPEAT_AFTER
             }
         };
@@ -257,7 +257,7 @@ pub(super) fn shift_deadline(mut message: FromAgent, millis: i64) -> FromAgent {
 fn resend_at(journal: &OpenJournal, effect: &PendingAgentEffect, now: Time) -> Option<Time> {
     let soon = || now.plus(limits::REPEAT_AFTER);
     match &effect.want {
-        AgentEffect::Tell { .. } | AgentEffect::ArchiveDay => Some(soon()),
+        AgentEffect::Notify { .. } | AgentEffect::ArchiveDay => Some(soon()),
         AgentEffect::Check { session, message } => {
             let last = journal.sent.get(&NoteTopic::Check(*session, message.reservation()));
             Some(last.map_or_else(soon, |(at, _)| at.plus(limits::AGENT_ENGAGED_CHECK)))

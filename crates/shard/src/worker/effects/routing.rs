@@ -71,7 +71,7 @@ impl Worker {
         journal.registrations.consults.insert(consult);
         let topic = NoteTopic::Consult(consult);
         if self.should_send(journal, topic.clone(), content)
-            && !self.tell_matchmaker(ToMatchmaker::Seek(id, request))
+            && !self.notify_matchmaker(ToMatchmaker::Seek(id, request))
         {
             journal.sent.remove(&topic);
         }
@@ -106,13 +106,13 @@ impl Worker {
         wanted: &[Option<Seq>],
     ) {
         if journal.announced && !wanted.contains(&None) {
-            journal.announced = !self.tell_matchmaker(ToMatchmaker::Unseek(session.into()));
+            journal.announced = !self.notify_matchmaker(ToMatchmaker::Unseek(session.into()));
             journal.sent.remove(&NoteTopic::Matchmaker);
         }
         let OpenJournal { registrations, sent, machine, .. } = journal;
         for consult in registrations.consults.extract_if(.., |consult| !wanted.contains(&Some(*consult))) {
             // If this message is lost, the request expires.
-            self.tell_matchmaker(ToMatchmaker::Unseek(RequestId { session, consult: Some(consult) }));
+            self.notify_matchmaker(ToMatchmaker::Unseek(RequestId { session, consult: Some(consult) }));
             sent.remove(&NoteTopic::Consult(consult));
         }
         if let Machine::Session(state, _) = machine {

@@ -157,7 +157,7 @@ impl PendingInput {
             // connection expects no response.
             Self::Session(ToSession::Agent(..) | ToSession::Detach(_))
             | Self::Agent(
-                ToAgent::Errand(..) | ToAgent::Reserve(..) | ToAgent::Told(..) | ToAgent::Detach(_),
+                ToAgent::Errand(..) | ToAgent::Reserve(..) | ToAgent::Reply(..) | ToAgent::Detach(_),
             ) => {}
         }
     }
@@ -167,7 +167,7 @@ impl PendingInput {
         match self {
             Self::Session(ToSession::Act(..) | ToSession::Agent(..))
             | Self::Agent(
-                ToAgent::Act(..) | ToAgent::Errand(..) | ToAgent::Reserve(..) | ToAgent::Told(..),
+                ToAgent::Act(..) | ToAgent::Errand(..) | ToAgent::Reserve(..) | ToAgent::Reply(..),
             ) => true,
             Self::Session(ToSession::Query(..) | ToSession::Detach(_))
             | Self::Agent(ToAgent::Summary(_) | ToAgent::Attach(..) | ToAgent::Detach(_)) => false,
@@ -219,7 +219,7 @@ pub enum NoteTopic {
     /// To the journal of an agent whose workbin or inbox holds the session, about one event.
     Alert(Seq, AgentId),
     /// To a session, about one reservation.
-    Tell(SessionId, Option<ReservationId>),
+    Notify(SessionId, Option<ReservationId>),
     /// To a session from which the agent's journal has not heard for a long time.
     Check(SessionId, Option<ReservationId>),
 }

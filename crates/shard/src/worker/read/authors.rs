@@ -21,7 +21,7 @@ pub(super) fn add(page: &mut EventPage, journal: &OpenJournal, reader: &Reader, 
     let Machine::Session(session, presence) = &journal.machine else { return };
     let types = |party: PartyId| {
         let shown = |audience| Ephemeral { party, agent: None, audience, on: true, preview: None };
-        presence.types(party, now).is_some_and(|audience| reader.may_hear(&shown(audience)))
+        presence.types(party, now).is_some_and(|audience| reader.may_see_typing(&shown(audience)))
     };
     let here = session.parties().map(|(party, _)| party).filter(|party| reader.admits(party.audience));
     page.voices = here.map(|party| PartyInfo { types: types(party.id), ..voice(party, true) }).collect();

@@ -23,11 +23,11 @@ impl Worker {
             ToAgent::Reserve(reservation, input) => match self.decide_with_deadline(journal, input) {
                 Ok(_) => self.reply_when_published(journal, AfterPublish::Reserved(reservation)),
                 Err(refusal) => {
-                    self.tell_matchmaker(ToMatchmaker::Answered(reservation, Err(refusal)));
+                    self.notify_matchmaker(ToMatchmaker::Answered(reservation, Err(refusal)));
                 }
             },
-            ToAgent::Told(reservation, answer) => {
-                let _ = self.decide_agent(journal, &AgentInput::Told { reservation, answer });
+            ToAgent::Reply(reservation, answer) => {
+                let _ = self.decide_agent(journal, &AgentInput::Reply { reservation, answer });
             }
             ToAgent::Summary(reply) => self.agent_summary(journal, reply),
             ToAgent::Attach(device, to, reply) => self.attach_agent(journal, device, to, reply),

@@ -359,7 +359,7 @@ impl Worker {
         for ephemeral in &decision.ephemeral {
             let preview: Option<Arc<str>> = ephemeral.preview.as_deref().map(Arc::from);
             for follower in &journal.followers {
-                let Some(reader) = follower.reader.as_ref().filter(|reader| reader.may_hear(ephemeral))
+                let Some(reader) = follower.reader.as_ref().filter(|reader| reader.may_see_typing(ephemeral))
                 else {
                     continue;
                 };
@@ -390,7 +390,7 @@ impl Worker {
         }
         if let Ok(decision) = self.decide(journal, &Input::Agent(message), now) {
             self.append_session(journal, decision.drafts, now);
-            if let (Some((reservation, _)), Some(agent_reply)) = (denial, decision.told) {
+            if let (Some((reservation, _)), Some(agent_reply)) = (denial, decision.agent_reply) {
                 self.reply_when_published(journal, AfterPublish::ToAgent(agent, reservation, agent_reply));
             }
         }

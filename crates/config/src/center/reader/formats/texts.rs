@@ -179,13 +179,13 @@ impl<F: Format<Value = String>> Format for Translatable<F> {
 
     fn read(&self, input: &mut Input<'_>) -> Option<Label> {
         if input.value.is_table() {
-            return Localized(limits::SAID_MAX).read(input);
+            return Localized(limits::SERVICE_TEXT_BYTES).read(input);
         }
         self.0.read(input).map(|text| text.as_str().into())
     }
 
     fn write(&self, label: &Label) -> Written {
-        Localized(limits::SAID_MAX).write(label)
+        Localized(limits::SERVICE_TEXT_BYTES).write(label)
     }
 
     fn shape(&self) -> Shape {

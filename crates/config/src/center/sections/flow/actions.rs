@@ -318,7 +318,7 @@ impl Format for Assignments {
     type Value = SetValues;
 
     fn read(&self, input: &mut Input<'_>) -> Option<SetValues> {
-        let mut data = Map(Scalar(limits::SAID_MAX).then(assignment)).read(input)?;
+        let mut data = Map(Scalar(limits::SERVICE_TEXT_BYTES).then(assignment)).read(input)?;
         let mut timer = |key| data.remove(key).and_then(|text| idle_timer(key, &text));
         let idle_alert_after = timer("idle_alert_after");
         let idle_close_after = timer("idle_close_after");

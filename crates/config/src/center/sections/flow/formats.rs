@@ -21,7 +21,7 @@ fn check_templates(label: Label, input: &mut Input<'_>) -> Option<Label> {
 
 /// One template for all languages.
 pub(in crate::center) fn template() -> impl Format<Value = String> {
-    Scalar(limits::SAID_MAX).then(|text, input| {
+    Scalar(limits::SERVICE_TEXT_BYTES).then(|text, input| {
         check_template(&text, input);
         Some(text)
     })
@@ -29,12 +29,12 @@ pub(in crate::center) fn template() -> impl Format<Value = String> {
 
 /// A template, or one for each language.
 pub(super) fn message() -> impl Format<Value = Label> {
-    Localized(limits::SAID_MAX).then(check_templates)
+    Localized(limits::SERVICE_TEXT_BYTES).then(check_templates)
 }
 
 /// The same for a part of an email, where an empty text means none.
 pub(super) fn email_text() -> impl Format<Value = Label> {
-    Translatable(Scalar(limits::SAID_MAX))
+    Translatable(Scalar(limits::SERVICE_TEXT_BYTES))
         .then(|label, input| check_templates(label, input).filter(|label| *label != Label::from("")))
 }
 

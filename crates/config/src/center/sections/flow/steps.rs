@@ -40,7 +40,7 @@ pub struct Step {
     #[key(TITLE)]
     pub title: Option<String>,
     /// A condition such as `open('office')`. If it is false, the step is skipped.
-    #[key(Text(limits::SAID_MAX).then(condition), name = "if")]
+    #[key(Text(limits::SERVICE_TEXT_BYTES).then(condition), name = "if")]
     pub condition: Option<String>,
     /// What the step does.
     #[key(flatten)]

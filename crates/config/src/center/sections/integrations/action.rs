@@ -39,7 +39,7 @@ pub struct Action {
     #[key(TITLE, fallback = table.input.name.to_owned(), group = Basics)]
     pub title: String,
     /// What it does. Models choose an action by this text, and agents read it.
-    #[key(Text(limits::SAID_MAX), required)]
+    #[key(Text(limits::SERVICE_TEXT_BYTES), required)]
     pub description: String,
     /// The webhook that receives the request. Set either this or `mcp`.
     #[key(Reference("webhook"), group = Basics)]
@@ -67,11 +67,11 @@ pub struct Action {
     pub effect: ActionEffect,
     /// The question that the customer must confirm when a bot proposes the action: a template with `args`, such
     /// as `Refund {{ args.amount }}?`.
-    #[key(Localized(limits::SAID_MAX), group = Basics)]
+    #[key(Localized(limits::SERVICE_TEXT_BYTES), group = Basics)]
     pub confirm: Option<Label>,
     /// A condition on `args`, such as `args.amount > 50`. If it holds or cannot be evaluated, a person must
     /// approve the bot's proposal.
-    #[key(Text(limits::SAID_MAX), group = Basics)]
+    #[key(Text(limits::SERVICE_TEXT_BYTES), group = Basics)]
     pub approve_if: Option<String>,
     /// Deadline for the response, including retries.
     #[key(Duration(SECOND..=300 * SECOND), default = 30 * SECOND)]

@@ -70,7 +70,7 @@ pub struct Llm {
     #[key(TITLE, required)]
     pub model: String,
     /// The system prompt.
-    #[key(Text(limits::SAID_MAX), required)]
+    #[key(Text(limits::SERVICE_TEXT_BYTES), required)]
     pub prompt: String,
     /// The API key, if the server needs one.
     #[key(secret(KEY_BYTES, check_line).then(|key, _| Some(key.trimmed())), group = Basics)]

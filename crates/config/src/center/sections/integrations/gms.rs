@@ -39,7 +39,7 @@ pub enum Repeats {
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Upstream {
     /// The server's URL including its prefix, such as `https://gms.example.com/genesys`.
-    #[key(Text(limits::SAID_MAX).then(upstream_url), name = "upstream", required)]
+    #[key(Text(limits::SERVICE_TEXT_BYTES).then(upstream_url), name = "upstream", required)]
     pub url: String,
     /// Percentage of new chats that start on Holdfast. The others are forwarded to that server.
     #[key(Integer(0..=100), default = 100, always)]

@@ -118,7 +118,7 @@ pub struct KnowledgeBot {
 }
 
 fn message() -> impl Format<Value = Label> {
-    Translatable(Text(limits::SAID_MAX))
+    Translatable(Text(limits::SERVICE_TEXT_BYTES))
 }
 
 fn handover_words() -> Vec<String> {

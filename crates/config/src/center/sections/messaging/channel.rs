@@ -146,7 +146,7 @@ pub struct ChannelTemplate {
     #[key(token(limits::TITLE_MAX), default = "en", always)]
     pub language: String,
     /// Its text, with the placeholders `{{1}}`, `{{2}}` and so on. The transcript stores it with its values.
-    #[key(Text(limits::SAID_MAX), required)]
+    #[key(Text(limits::SERVICE_TEXT_BYTES), required)]
     pub text: String,
     /// The default of each placeholder, as a flow template such as `{{ nick }}`. Agents can change them.
     #[key(List(template()))]

@@ -27,7 +27,7 @@ pub struct Mailbox {
     #[key(TITLE.check(check_day_or_time), required)]
     pub since: String,
     /// The text below every reply. `{{ agent }}` stands for the name of the agent who wrote it.
-    #[key(Text(limits::SAID_MAX), group = Basics)]
+    #[key(Text(limits::SERVICE_TEXT_BYTES), group = Basics)]
     pub signature: Option<String>,
     /// The name in your mail server's `Authentication-Results` header, such as `mx.google.com`.
     /// Without it or `microsoft_authentication`, all senders are unverified.

@@ -187,7 +187,7 @@ fn identity_key() -> impl Format<Value = Secret> {
         let expected = "must be a shared secret or a public key in PEM, not a private key";
         if key.contains("PRIVATE KEY-----") { Err(expected) } else { Ok(()) }
     };
-    secret(limits::SAID_MAX, check).warn_if(|key| !key.contains("-----BEGIN"))
+    secret(limits::SERVICE_TEXT_BYTES, check).warn_if(|key| !key.contains("-----BEGIN"))
 }
 
 impl Service {

@@ -119,13 +119,13 @@ pub struct Texts {
     )]
     pub survey_thanks: Label,
     /// The subject of a resume email.
-    #[key(Translatable(Text(limits::SAID_MAX)), default = "You have a new message")]
+    #[key(Translatable(Text(limits::SERVICE_TEXT_BYTES)), default = "You have a new message")]
     pub resume_subject: Label,
     /// The line above the link in a resume email.
-    #[key(Translatable(Text(limits::SAID_MAX)), default = "Continue the conversation:")]
+    #[key(Translatable(Text(limits::SERVICE_TEXT_BYTES)), default = "Continue the conversation:")]
     pub resume_link: Label,
     /// The line above the unsubscribe link in a resume email.
-    #[key(Translatable(Text(limits::SAID_MAX)), default = "Stop these emails:")]
+    #[key(Translatable(Text(limits::SERVICE_TEXT_BYTES)), default = "Stop these emails:")]
     pub resume_unsubscribe: Label,
     /// Sent with `announce_bots` when a bot joins, and in each of its emails.
     #[key(message(), default = "This is an automated assistant, not a person.")]
@@ -149,7 +149,7 @@ pub struct Texts {
 
 /// The format of the greeting and of each text.
 pub(super) fn message() -> impl Format<Value = Label> {
-    Translatable(Text(limits::SAID_MAX)).then(|label, input| {
+    Translatable(Text(limits::SERVICE_TEXT_BYTES)).then(|label, input| {
         for text in label.0.values() {
             match check_text(text, Variables::Flow, &mut input.findings.template_budget) {
                 Ok(()) => {}

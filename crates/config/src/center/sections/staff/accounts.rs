@@ -50,10 +50,10 @@ pub struct AccountRules {
     pub teams_url: Option<Secret>,
     /// Encrypts the stored secrets of authenticator apps. Use at least 32 random characters in a secret file,
     /// so that backups do not contain the key.
-    #[key(secret(limits::SAID_MAX, check_key), empty_if_unavailable)]
+    #[key(secret(limits::SERVICE_TEXT_BYTES, check_key), empty_if_unavailable)]
     pub encryption_key: Option<Secret>,
     /// The key that is being replaced. An account moves to the new key when it next uses its app.
-    #[key(secret(limits::SAID_MAX, check_key), empty_if_unavailable)]
+    #[key(secret(limits::SERVICE_TEXT_BYTES, check_key), empty_if_unavailable)]
     pub previous_encryption_key: Option<Secret>,
 }
 

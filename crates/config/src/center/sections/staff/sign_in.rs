@@ -16,10 +16,10 @@ use crate::center::values::{AGENT_NAME, Secret};
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct SignIn {
     /// The issuer URL, exactly as the provider's discovery document states it.
-    #[key(Text(limits::SAID_MAX).check(check_issuer), required)]
+    #[key(Text(limits::SERVICE_TEXT_BYTES).check(check_issuer), required)]
     pub issuer: String,
     /// The client ID.
-    #[key(Text(limits::SAID_MAX), required)]
+    #[key(Text(limits::SERVICE_TEXT_BYTES), required)]
     pub client: String,
     /// The label of the sign-in button. By default the name of the table.
     #[key(TITLE, group = Basics, order = 1)]
@@ -28,7 +28,7 @@ pub struct SignIn {
     ///
     /// If it is unavailable, the code exchange fails. Removing the provider would lift `passwords =
     /// "admins"`.
-    #[key(secret(limits::SAID_MAX, |_| Ok(())), empty_if_unavailable, group = Basics)]
+    #[key(secret(limits::SERVICE_TEXT_BYTES, |_| Ok(())), empty_if_unavailable, group = Basics)]
     pub secret: Option<Secret>,
     /// The claim that holds the sign-in name.
     #[key(TITLE, default = "email", always)]
@@ -37,7 +37,7 @@ pub struct SignIn {
     #[key(TITLE, default = "groups", always)]
     pub groups: String,
     /// The requested scopes, separated by spaces.
-    #[key(Text(limits::SAID_MAX), default = "openid profile email", always)]
+    #[key(Text(limits::SERVICE_TEXT_BYTES), default = "openid profile email", always)]
     pub scope: String,
     /// Who may still sign in with a password. `admins` restricts it to admins and bots.
     #[key(Choice(&[("all", Passwords::All), ("admins", Passwords::Admins)]), always)]

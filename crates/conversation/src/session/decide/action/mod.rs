@@ -195,7 +195,7 @@ impl DecisionBuilder<'_> {
     /// Tells the customer why the bot leaves, so that they do not ask again.
     fn hand_over_for_review(&mut self) {
         if self.state.phase == Phase::Online && self.state.flow_bot().is_some() {
-            self.say_service_text(ServiceText::ActionReview);
+            self.send_service_text(ServiceText::ActionReview);
         }
         self.hand_over_bot();
     }

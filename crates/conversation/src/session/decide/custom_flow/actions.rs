@@ -175,7 +175,7 @@ impl<'a> DecisionBuilder<'a> {
             return self.end_step("full");
         }
         if world.open && !world.staffed && !self.state.is_back_by_due_time() {
-            self.say_service_text(ServiceText::Nobody);
+            self.send_service_text(ServiceText::Nobody);
         }
         self.line_up(line);
         // The inbox has no queue position to announce.

@@ -63,7 +63,7 @@ impl DecisionBuilder<'_> {
             if self.state.bot_answers_once(self.rules) {
                 text = format!("{text} {}", self.service_text(ServiceText::ReplyForTeam));
             }
-            self.say_notice(ServiceText::Automated, &text);
+            self.send_notice(ServiceText::Automated, &text);
         }
     }
 }

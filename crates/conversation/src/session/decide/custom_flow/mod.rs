@@ -208,7 +208,7 @@ impl Session {
         if self.deferral().is_some() || self.is_on_email() {
             return None;
         }
-        let announced_at = at.said_at.max(at.own.as_ref()?.since).max(self.line.wait_from);
+        let announced_at = at.sent_at.max(at.own.as_ref()?.since).max(self.line.wait_from);
         Some(announced_at.plus(line.every))
     }
 }
@@ -235,7 +235,7 @@ impl<'a> DecisionBuilder<'a> {
             }
             Move::Again => {
                 if self.state.deferral().is_none() {
-                    self.say_service_text(ServiceText::Again);
+                    self.send_service_text(ServiceText::Again);
                 }
                 if let Some(Step { verb: StepAction::Queue(line), .. }) = self.state.custom_step(self.rules) {
                     self.line_up(line);
@@ -288,7 +288,7 @@ impl<'a> DecisionBuilder<'a> {
         let queues_at_once = flow.steps.first().is_some_and(|step| matches!(step.verb, StepAction::Queue(_)));
         let is_closed = queues_at_once && !self.state.world(self.rules).open;
         if !is_closed && self.state.flow_party().is_none() {
-            self.say_service_text(ServiceText::Greeting);
+            self.send_service_text(ServiceText::Greeting);
         }
     }
 

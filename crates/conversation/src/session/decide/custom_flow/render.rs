@@ -68,9 +68,9 @@ impl DecisionBuilder<'_> {
     }
 
     /// Sends a text of the service. Returns whether anything was sent.
-    pub(in crate::session::decide) fn say_service_text(&mut self, which: ServiceText) -> bool {
+    pub(in crate::session::decide) fn send_service_text(&mut self, which: ServiceText) -> bool {
         let text = self.service_text(which);
-        self.say_notice(which, &text);
+        self.send_notice(which, &text);
         !text.is_empty()
     }
 

@@ -32,7 +32,7 @@ impl DecisionBuilder<'_> {
     /// Sends a text of the service. An email gets at most one acknowledgement, and no notice about agents or
     /// the queue. A suppressed text is still stored, with the audience `Nobody`, because the flow waits for
     /// its event.
-    pub(in crate::session::decide) fn say_notice(&mut self, which: ServiceText, text: &str) {
+    pub(in crate::session::decide) fn send_notice(&mut self, which: ServiceText, text: &str) {
         use ServiceText::{Again, ClosedReply, Closing, Greeting, Nobody, Unavailable};
         let is_unsuitable = matches!(which, Again | Closing | Nobody | Unavailable)
             || matches!(which, ClosedReply | Greeting) && self.state.has_emailed_before(self.now);

@@ -260,8 +260,8 @@ impl Play {
                 shown.party.0, shown.audience, shown.on, shown.preview
             ));
         }
-        if let Some(told) = decision.told {
-            self.log(&format!("told {told:?}"));
+        if let Some(reply) = decision.agent_reply {
+            self.log(&format!("told {reply:?}"));
         }
     }
 
