@@ -5,7 +5,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast::center::sign_in::Binding;
 use holdfast::files::FileCopy;
-use holdfast::files::ledger::{Ledger, Noted, Why};
+use holdfast::files::ledger::{CleanupReason, Ledger, Noted};
 use holdfast::files::retrying_store::RetryingStore;
 use holdfast::runtime::Real;
 use holdfast::store::codec::access::encode_binding;
@@ -72,7 +72,7 @@ fn imported_statistics_are_decoded_and_keep_their_key() {
 async fn file_cleanup_rows_keep_their_keys() {
     let session = SessionId(0x1c58_c364_06be_8c24_c450_f08f_0b66_9a28_u128.to_be_bytes());
     let copy = FileCopy { session, key: 0xaf44_7681_dfd2_a363_5894_772c_3260_11ca };
-    for (name, why) in [("file-begun", Why::Begun), ("file-until", Why::Until)] {
+    for (name, why) in [("file-begun", CleanupReason::Begun), ("file-until", CleanupReason::Until)] {
         let (_directory, rows) = store_with(Table::RecordIndex, name).await;
         let ledger = Ledger::new(RetryingStore::new(rows.clone(), Real::start()));
         ledger.forget(&Noted { copy, at: Time(0x01a2_c733_2b38), why }).await.unwrap();

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use holdfast_base::limits::WATCHES;
 use holdfast_base::types::{AgentId, ReservationId, Seq, SessionId, Time};
-use holdfast_conversation::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage};
+use holdfast_conversation::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseReason, Stage};
 use holdfast_outbound::json::frames::{CustomerServerFrame, OfferOutcome, Resume};
 use holdfast_shard_api::api::AgentSummary;
 
@@ -97,7 +97,7 @@ fn a_session_that_stopped_before_the_summary_arrived_is_not_watched_again() {
 
 #[test]
 fn an_offer_ends_as_accepted_timed_out_or_withdrawn() {
-    let release = AgentEventKind::released(RESERVATION, ReleaseWhy::Session);
+    let release = AgentEventKind::released(RESERVATION, ReleaseReason::Session);
     for (last, why) in [
         (event(5, 50, AgentEventKind::Engaged { reservation: RESERVATION }), OfferOutcome::Accepted),
         (event(5, 100, release.clone()), OfferOutcome::TimedOut),

@@ -7,7 +7,7 @@ use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Purpose, ReservationId, Seq, Time};
 
-use super::event::{AgentEvent, AgentEventKind, ExternalWork, Held, ReleaseWhy, Stage};
+use super::event::{AgentEvent, AgentEventKind, ExternalWork, Held, ReleaseReason, Stage};
 use super::load::Load;
 
 /// An agent's working day, derived from events. State that a takeover may lose is in `DevicePresence`.
@@ -371,14 +371,14 @@ impl SavedAgentDay {
         }
     }
 
-    fn release(&mut self, id: ReservationId, why: ReleaseWhy) {
+    fn release(&mut self, id: ReservationId, why: ReleaseReason) {
         let held = self.held.remove(&id).map(|found| found.held.without_reasons());
         if held.as_ref().is_some_and(|held| held.stage == Stage::Engaged && held.terms.weight > 0) {
             self.idle_since = self.last_at;
         }
         let past = match (why, held) {
-            (ReleaseWhy::Denied, Some(held)) => Past::Denied(held),
-            (ReleaseWhy::Denied, None) | (ReleaseWhy::Session, _) => Past::Over,
+            (ReleaseReason::Denied, Some(held)) => Past::Denied(held),
+            (ReleaseReason::Denied, None) | (ReleaseReason::Session, _) => Past::Over,
         };
         if let Some(known) = self.past.iter_mut().find(|(known, _)| *known == id) {
             known.1 = past;

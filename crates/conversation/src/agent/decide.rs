@@ -6,7 +6,7 @@ use holdfast_base::types::{Alert, MessageId, ReservationId, Seq, Time};
 use holdfast_config::center::Center;
 
 use super::day::{AgentDay, CarriedOver, Past};
-use super::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput, Held, ReleaseWhy, Stage};
+use super::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput, Held, ReleaseReason, Stage};
 use super::presence::DevicePresence;
 use super::refusal::AgentRefusal;
 use super::reserve::Source;
@@ -264,7 +264,7 @@ impl AgentDay {
         match (answer, known.held.stage) {
             (ReservationReply::Held, Stage::Reserved) => vec![AgentEventKind::Offered { reservation: id }],
             (ReservationReply::Denied, Stage::Reserved | Stage::Offered) | (ReservationReply::NotHeld, _) => {
-                vec![AgentEventKind::released(id, ReleaseWhy::Denied)]
+                vec![AgentEventKind::released(id, ReleaseReason::Denied)]
             }
             (ReservationReply::Held, Stage::Offered | Stage::Engaged)
             | (ReservationReply::Denied, Stage::Engaged)

@@ -72,7 +72,7 @@ pub enum AgentEventKind {
     #[store(8)]
     Released {
         #[store(18)] reservation: ReservationId,
-        #[store(22)] why: ReleaseWhy,
+        #[store(22)] why: ReleaseReason,
         /// The agent let the offer time out.
         #[store(183, default)] missed: bool,
         /// The agent gets no offers before this time.
@@ -95,7 +95,7 @@ pub enum AgentEventKind {
 impl AgentEventKind {
     /// A release without a missed offer or a cooldown.
     #[must_use]
-    pub const fn released(reservation: ReservationId, why: ReleaseWhy) -> Self {
+    pub const fn released(reservation: ReservationId, why: ReleaseReason) -> Self {
         Self::Released { reservation, why, missed: false, cooldown_until: None }
     }
 }
@@ -180,7 +180,7 @@ pub enum Stage {
 /// Why a reservation was released.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub enum ReleaseWhy {
+pub enum ReleaseReason {
     /// The session released it.
     #[store(0)] Session,
     /// The session denied it.

@@ -5,7 +5,7 @@ use holdfast_base::types::{Purpose, ReservationId, Time};
 use holdfast_config::center::Center;
 
 use super::day::AgentDay;
-use super::event::{AgentEventKind, Held, ReleaseWhy, Stage};
+use super::event::{AgentEventKind, Held, ReleaseReason, Stage};
 
 /// The reason of the state `not_ready` after too many missed offers.
 pub const NO_ANSWER: &str = "no_answer";
@@ -27,7 +27,7 @@ impl AgentDay {
         let missed = timed_out && queue.is_some() && held.terms.purpose == Purpose::Offer && !is_bot;
         let cooldown_until = (pause > 0 && self.is_conclusion(id, held)).then(|| now.plus(pause));
         let released =
-            AgentEventKind::Released { reservation: id, why: ReleaseWhy::Session, missed, cooldown_until };
+            AgentEventKind::Released { reservation: id, why: ReleaseReason::Session, missed, cooldown_until };
         let is_away =
             missed && self.all.ready && (1..=self.all.missed.saturating_add(1)).contains(&missed_max);
         let not_ready = || AgentEventKind::State {

@@ -7,7 +7,7 @@ use holdfast_config::center::templates::{Budget, Context, TemplateError, first_n
 use holdfast_config::center::{Assignment, Center, Rule, SenderKind, Trigger};
 
 use crate::contact::ChannelAddress;
-use crate::session::event::{Actor, Event, EventKind, InboxWhy, TAGS_MAX};
+use crate::session::event::{Actor, Event, EventKind, InboxReason, TAGS_MAX};
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
 use crate::session::{DecisionContext, Phase, Session, email};
 
@@ -17,8 +17,8 @@ impl Session {
     pub(super) fn trigger_of(&self, by: &Actor, audience: Audience, what: &EventKind) -> Option<Trigger> {
         let trigger = match what {
             EventKind::InboxChanged(changed) if *by == Actor::System => match changed.why {
-                InboxWhy::Entered => Trigger::Entered,
-                InboxWhy::Unattended => Trigger::Unattended,
+                InboxReason::Entered => Trigger::Entered,
+                InboxReason::Unattended => Trigger::Unattended,
                 _ => return None,
             },
             EventKind::ReplyDeadlineMissed(_) if self.inbox().is_some() => Trigger::Overdue,

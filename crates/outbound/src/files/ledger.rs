@@ -17,7 +17,7 @@ const DAY: u64 = 86_400_000;
 
 /// Why a file is listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Why {
+pub enum CleanupReason {
     /// The upload has started. An event may or may not refer to the file.
     Begun,
     /// An event refers to the file. The file is due for deletion at [`Noted::at`].
@@ -30,7 +30,7 @@ pub struct Noted {
     pub copy: FileCopy,
     /// When the upload started, or when the file is due for deletion.
     pub at: Time,
-    pub why: Why,
+    pub why: CleanupReason,
 }
 
 /// The lists of files that need cleanup.
@@ -47,7 +47,7 @@ impl Ledger {
     }
 
     pub(super) async fn begin(&self, copy: FileCopy, at: Time) -> Result<Noted, FilesError> {
-        let noted = Noted { copy, at, why: Why::Begun };
+        let noted = Noted { copy, at, why: CleanupReason::Begun };
         self.put(&noted).await.map(|()| noted)
     }
 
@@ -55,7 +55,7 @@ impl Ledger {
     /// retention period (`keep`, in milliseconds), an entry for the file's deletion is added first.
     pub(super) async fn settle(&self, noted: &Noted, keep: Option<u64>) -> Result<(), FilesError> {
         if let Some(keep) = keep {
-            self.put(&Noted { at: noted.at.plus(keep), why: Why::Until, ..*noted }).await?;
+            self.put(&Noted { at: noted.at.plus(keep), why: CleanupReason::Until, ..*noted }).await?;
         }
         self.forget(noted).await
     }
@@ -80,7 +80,7 @@ impl Ledger {
     /// Hides a file that is under a legal hold, and postpones its deletion.
     pub(super) async fn hide(&self, noted: &Noted, until: Time) -> Result<(), FilesError> {
         self.put_row(hidden_place(noted.copy)).await?;
-        let postponed = Noted { at: until, why: Why::Until, ..*noted };
+        let postponed = Noted { at: until, why: CleanupReason::Until, ..*noted };
         self.put(&postponed).await?;
         if postponed == *noted { Ok(()) } else { self.forget(noted).await }
     }
@@ -111,7 +111,7 @@ impl Ledger {
     }
 
     /// The entries from the start of the day of `at`, up to and including `at`.
-    pub(super) async fn due(&self, why: Why, at: Time) -> Result<Vec<Noted>, FilesError> {
+    pub(super) async fn due(&self, why: CleanupReason, at: Time) -> Result<Vec<Noted>, FilesError> {
         let mut from = Bytes::new();
         let mut all = Vec::new();
         loop {
@@ -146,15 +146,15 @@ fn hidden_place(FileCopy { session, key }: FileCopy) -> (Bytes, Bytes) {
     (index_partition("files:hidden", &format!("{session}/{key:032x}")), Bytes::from_static(&[0]))
 }
 
-fn partition(why: Why, at: Time) -> Bytes {
+fn partition(why: CleanupReason, at: Time) -> Bytes {
     let name = match why {
-        Why::Begun => "files:begun",
-        Why::Until => "files:until",
+        CleanupReason::Begun => "files:begun",
+        CleanupReason::Until => "files:until",
     };
     index_partition(name, &(at.0 / DAY).to_string())
 }
 
-fn parse(why: Why, key: &[u8]) -> Option<Noted> {
+fn parse(why: CleanupReason, key: &[u8]) -> Option<Noted> {
     let (at, rest) = key.split_first_chunk::<8>()?;
     let (session, key) = rest.split_first_chunk::<16>()?;
     let key = u128::from_be_bytes(key.try_into().ok()?);

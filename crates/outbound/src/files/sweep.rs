@@ -15,7 +15,7 @@ use holdfast_shard_api::api::{Principal, RequestError, StaffRouter};
 use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
 
-use super::ledger::{Noted, Why};
+use super::ledger::{CleanupReason, Noted};
 use super::{FileCopy, Files, FilesError};
 
 const DAY: u64 = 86_400_000;
@@ -62,7 +62,10 @@ impl Sweeper {
     /// # Errors
     /// The ledger cannot be read.
     pub async fn sweep(&self, now: Time) -> Result<(), FilesError> {
-        for (why, last) in [(Why::Begun, now.0.saturating_sub(limits::FILE_ORPHANED)), (Why::Until, now.0)] {
+        for (why, last) in [
+            (CleanupReason::Begun, now.0.saturating_sub(limits::FILE_ORPHANED)),
+            (CleanupReason::Until, now.0),
+        ] {
             for back in 0..limits::SWEEP_DAYS.min(last / DAY + 1) {
                 // On the latest day, only the entries up to `last` are due. On earlier days, all entries are
                 // due.
@@ -73,7 +76,7 @@ impl Sweeper {
         Ok(())
     }
 
-    async fn sweep_day(&self, why: Why, end: Time, now: Time) -> Result<(), FilesError> {
+    async fn sweep_day(&self, why: CleanupReason, end: Time, now: Time) -> Result<(), FilesError> {
         for noted in self.files.ledger.due(why, end).await? {
             if let Err(error) = self.process(&noted, now).await {
                 tracing::warn!(session = %noted.copy.session, %error, "cleanup of a file failed and will be retried");
@@ -85,11 +88,11 @@ impl Sweeper {
     async fn process(&self, noted: &Noted, now: Time) -> Result<(), FilesError> {
         let unknown = |error: RequestError| FilesError::Away(error.to_string());
         match (self.find_reference(noted.copy).await.map_err(unknown)?, noted.why) {
-            (Reference::By(_), Why::Begun) => {
+            (Reference::By(_), CleanupReason::Begun) => {
                 let keep = self.keep(noted.copy).await.map_err(unknown)?;
                 return self.files.ledger.settle(noted, keep).await;
             }
-            (Reference::By(seq), Why::Until) => {
+            (Reference::By(seq), CleanupReason::Until) => {
                 self.record_deletion(noted.copy, seq).await.map_err(unknown)?;
                 metrics::files().over.inc();
             }

@@ -4,9 +4,10 @@ use holdfast_base::types::{Audience, ConsultMode, InboxAlert, PartyId, Role, Via
 use holdfast_config::center::StaffRole;
 use holdfast_conversation::session::content::{FieldInput, Kind};
 use holdfast_conversation::session::event::{
-    ActionEffect, ActionEnd, ActionOutcome, AfterLeave, AttachmentFailure, CloseWhy, CompleteAs, ConcludeWhy,
-    ConsultEnd, DeadlineKind, DeliveryOutcome, DeliveryReason, GoneWhy, HtmlOmitted, InboxWhy, LeaveReason,
-    LinkKind, OfferEnd, OnDue, ReceiptStatus, StopWhy, TagScope, TargetKind, TargetRemoval, UnparkWhy,
+    ActionEffect, ActionEnd, ActionOutcome, AfterLeave, AttachmentFailure, CloseReason, CompleteAs,
+    ConcludeReason, ConsultEnd, DeadlineKind, DeletionReason, DeliveryOutcome, DeliveryReason, HtmlOmitted,
+    InboxReason, LeaveReason, LinkKind, OfferEnd, OnDue, ReceiptStatus, StopReason, TagScope, TargetKind,
+    TargetRemoval, UnparkReason,
 };
 use holdfast_conversation::session::{Phase, RecordState};
 use serde::{Deserialize, Serialize};
@@ -123,18 +124,18 @@ json_enums! {
         Declined = "declined", TimedOut = "timed_out", Withdrawn = "withdrawn", AgentGone = "agent_gone"
     }
     /// Why an agent's assignment ended.
-    ConcludeReasonJson(ConcludeWhy) as ConcludeReason {
+    ConcludeReasonJson(ConcludeReason) as ConcludeReason {
         Done = "done", Transferred = "transferred", Left = "left", TooLong = "too_long", Parked = "parked"
     }
     /// Why the chat closed.
-    CloseReasonJson(CloseWhy) as CloseReason {
+    CloseReasonJson(CloseReason) as CloseReason {
         Asked = "asked", AfterLeave = "after_leave", Empty = "empty", LongestWait = "longest_wait",
         Idle = "idle", Flow = "flow"
     }
     /// Why the interaction ended.
-    StopReasonJson(StopWhy) as StopReason { Done = "done", TooLong = "too_long" }
+    StopReasonJson(StopReason) as StopReason { Done = "done", TooLong = "too_long" }
     /// Who deleted a file: its sender, staff, or the retention rule.
-    FileGoneReasonJson(GoneWhy) as FileGoneReason { Sender = "sender", Staff = "staff", Rule = "rule" }
+    FileGoneReasonJson(DeletionReason) as FileGoneReason { Sender = "sender", Staff = "staff", Rule = "rule" }
     /// How an agent got a session: by an offer, a pull, a warm transfer, or promotion from a conference.
     ViaJson(Via) as AssignedVia { Offer = "offer", Pull = "pull", Warm = "warm", Promoted = "promoted" }
     /// The customer sees a colleague in a `conference`, but not in a `consult`.
@@ -147,11 +148,11 @@ json_enums! {
     /// What happens to a parked session at its due time.
     OnDueJson(OnDue) as OnDue { Route = "route", Close = "close" }
     /// What woke a parked session.
-    UnparkReasonJson(UnparkWhy) as UnparkReason {
+    UnparkReasonJson(UnparkReason) as UnparkReason {
         Message = "message", Due = "due", Pull = "pull", Staff = "staff"
     }
     /// What changed an inbox conversation.
-    InboxReasonJson(InboxWhy) as InboxReason {
+    InboxReasonJson(InboxReason) as InboxReason {
         Entered = "entered", Assigned = "assigned", Message = "message", Replied = "replied",
         Snoozed = "snoozed", Woken = "woken", Read = "read", Unattended = "unattended", Failed = "failed",
         WithBot = "with_bot", Routed = "routed"

@@ -10,7 +10,7 @@ use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, PartyId, Role, SessionId, Time};
 use holdfast_conversation::contact::{IdentifierKind, NAME_ATTRIBUTE};
 use holdfast_conversation::session::event::{
-    Actor, AfterLeave, CloseWhy, EventKind, LeaveReason, Notice, Party, Reopened,
+    Actor, AfterLeave, CloseReason, EventKind, LeaveReason, Notice, Party, Reopened,
 };
 use holdfast_spreadsheet::shorten;
 use serde_json::Value;
@@ -81,7 +81,7 @@ pub(super) fn parts(
         }
         // It must count once, and not move to another part later.
         builder.add_outcome(chat.rating.filter(|_| number == 1), chat.disposition.as_deref());
-        let conversation = builder.journal.finish(CloseWhy::Asked);
+        let conversation = builder.journal.finish(CloseReason::Asked);
         let entry = conversation.to_entry(builder.files.iter().map(|(id, _)| id.to_string()).collect())?;
         parts.push(Part { conversation, entry, started: first.at, files: builder.files });
     }

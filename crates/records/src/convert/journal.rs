@@ -9,8 +9,8 @@ use holdfast_base::limits;
 use holdfast_base::text::normalize::line;
 use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time, Via};
 use holdfast_conversation::session::event::{
-    Actor, AfterLeave, CloseWhy, ConcludeWhy, Event, EventKind, GoneWhy, LeaveReason, Party, Reopened,
-    ReservationCommand, SessionInit, StopWhy,
+    Actor, AfterLeave, CloseReason, ConcludeReason, DeletionReason, Event, EventKind, LeaveReason, Party,
+    Reopened, ReservationCommand, SessionInit, StopReason,
 };
 
 use super::userdata::{Items, Userdata};
@@ -131,7 +131,7 @@ impl<'a> Journal<'a> {
     /// Shows the file that an event shares as deleted.
     pub fn omit_content(&mut self, file: Seq, audience: Audience) {
         self.summary.count(Dropped::FileContent);
-        self.push(Actor::System, audience, EventKind::FileGone { file, why: GoneWhy::Rule });
+        self.push(Actor::System, audience, EventKind::FileGone { file, why: DeletionReason::Rule });
     }
 
     /// Removes a party, and ends its assignment.
@@ -141,19 +141,19 @@ impl<'a> Journal<'a> {
         let Some((_, agent, reservation)) = self.assigned.take_if(|(holder, ..)| *holder == party) else {
             return;
         };
-        let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeWhy::Done };
+        let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeReason::Done };
         self.push(Actor::Staff(agent), Audience::Staff, concluded);
         let settled = EventKind::Settled { reservation, errand: ReservationCommand::Release };
         self.push(Actor::System, Audience::Nobody, settled);
     }
 
     /// Without a verdict, the conversation is never listed as needing a follow-up.
-    pub fn finish(mut self, why: CloseWhy) -> Conversation {
+    pub fn finish(mut self, why: CloseReason) -> Conversation {
         self.push(Actor::System, Audience::All, EventKind::Closed { why, verdict: None });
         while let Some(party) = self.present.keys().next().copied() {
             self.leave(party, Actor::System, LeaveReason::Closed, AfterLeave::Keep);
         }
-        self.push(Actor::System, Audience::Staff, EventKind::Stopped { why: StopWhy::Done });
+        self.push(Actor::System, Audience::Staff, EventKind::Stopped { why: StopReason::Done });
         Conversation { id: self.id, events: self.events }
     }
 }

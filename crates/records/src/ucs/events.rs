@@ -7,7 +7,7 @@ use holdfast_base::text::normalize::lines;
 use holdfast_base::types::{Audience, PartyId, Role, Time};
 use holdfast_conversation::contact::is_placeholder;
 use holdfast_conversation::session::event::{
-    Actor, AfterLeave, CloseWhy, EventKind, LeaveReason, Notice, Party,
+    Actor, AfterLeave, CloseReason, EventKind, LeaveReason, Notice, Party,
 };
 
 use super::contact::{identifier_kind, take_contact};
@@ -25,7 +25,7 @@ struct Builder<'a> {
     journal: Journal<'a>,
     /// Maps each Genesys `userId` to that user's latest party.
     users: BTreeMap<String, Party>,
-    close: CloseWhy,
+    close: CloseReason,
 }
 
 /// Converts one transcript. `columns` are the contact columns of a CSV row. If a column and an item of the
@@ -49,7 +49,7 @@ pub(super) fn conversation(
         }
     }
     let journal = Journal::new(session_id(&session), started, summary);
-    let mut builder = Builder { settings, journal, users: BTreeMap::new(), close: CloseWhy::Empty };
+    let mut builder = Builder { settings, journal, users: BTreeMap::new(), close: CloseReason::Empty };
     builder.create(session, creator, items);
     for entry in entries {
         let offset = u64::try_from(entry.seconds).unwrap_or(0).saturating_mul(1_000);
@@ -235,9 +235,9 @@ impl Builder<'_> {
             Some(_) | None => (LeaveReason::Own, AfterLeave::Keep),
         };
         if reason == LeaveReason::Idle {
-            self.close = CloseWhy::Idle;
+            self.close = CloseReason::Idle;
         } else if then == AfterLeave::Close {
-            self.close = CloseWhy::AfterLeave;
+            self.close = CloseReason::AfterLeave;
         }
         let by = match reason {
             LeaveReason::Own => Some(party.id),

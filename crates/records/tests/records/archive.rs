@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use holdfast_base::types::{Audience, Seq, SessionId, Time};
-use holdfast_conversation::session::event::{Actor, Event, EventKind, SessionInit, StopWhy};
+use holdfast_conversation::session::event::{Actor, Event, EventKind, SessionInit, StopReason};
 use holdfast_records::archive::{
     Archive, ArchiveError, ArchiveWriter, FileName, Filter, Origin, read_conversations,
 };
@@ -32,7 +32,7 @@ fn conversation(number: u8, at: Time, texts: &[String]) -> Conversation {
         has_excerpt: false,
     });
     let messages = texts.iter().map(EventKind::message);
-    let kinds = [created].into_iter().chain(messages).chain([EventKind::Stopped { why: StopWhy::Done }]);
+    let kinds = [created].into_iter().chain(messages).chain([EventKind::Stopped { why: StopReason::Done }]);
     let event = |(what, seq)| Event {
         seq: Seq(seq),
         at,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use holdfast_base::types::{AgentId, JournalId, MessageId, Time};
 use holdfast_conversation::agent::event::{AgentAct, AgentEventKind};
-use holdfast_conversation::session::event::{CloseWhy, Event, EventKind, OfferEnd};
+use holdfast_conversation::session::event::{CloseReason, Event, EventKind, OfferEnd};
 use holdfast_conversation::session::{Head, RecordState};
 use holdfast_sample::{Filled, Plan, SAMPLE_KEY, SampleError, fill, is_present};
 use holdfast_shard_api::api::StaffRouter;
@@ -84,7 +84,7 @@ fn count_features(all: &[(Head, Vec<Event>)]) -> BTreeMap<String, usize> {
             EventKind::OfferEnded { why: OfferEnd::TimedOut, .. } => Some("missed offer".to_owned()),
             EventKind::Identified(link) if link.previous.is_some() => Some("returning".to_owned()),
             EventKind::Data { set, .. } => set.get("customer.stars").map(|stars| format!("stars {stars}")),
-            EventKind::Closed { why: CloseWhy::AfterLeave, .. } if head.agents.is_empty() => {
+            EventKind::Closed { why: CloseReason::AfterLeave, .. } if head.agents.is_empty() => {
                 Some("abandon".to_owned())
             }
             _ => None,

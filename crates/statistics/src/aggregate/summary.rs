@@ -3,7 +3,7 @@
 
 use holdfast_base::codec::{DecodeError, Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::{SessionId, Time};
-use holdfast_conversation::session::event::CloseWhy;
+use holdfast_conversation::session::event::CloseReason;
 use holdfast_reports::Vector;
 
 const VERSION: u8 = 1;
@@ -107,7 +107,7 @@ pub struct Closure {
     #[store(1)]
     pub at: Time,
     #[store(2)]
-    pub why: CloseWhy,
+    pub why: CloseReason,
     #[store(3)]
     pub outcome: Outcome,
 }
@@ -117,12 +117,12 @@ impl Closure {
     #[must_use]
     pub const fn reason(&self) -> &'static str {
         match self.why {
-            CloseWhy::Asked => "asked",
-            CloseWhy::AfterLeave => "after_leave",
-            CloseWhy::Empty => "empty",
-            CloseWhy::LongestWait => "longest_wait",
-            CloseWhy::Idle => "idle",
-            CloseWhy::Flow => "flow",
+            CloseReason::Asked => "asked",
+            CloseReason::AfterLeave => "after_leave",
+            CloseReason::Empty => "empty",
+            CloseReason::LongestWait => "longest_wait",
+            CloseReason::Idle => "idle",
+            CloseReason::Flow => "flow",
         }
     }
 }

@@ -26,11 +26,11 @@ pub(super) use edges::Edges;
 const ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 
 /// The `reason` and `message` of a pod condition.
-type Why = (&'static str, &'static str);
+type ConditionReason = (&'static str, &'static str);
 
-const DEPOSED: Why =
+const DEPOSED: ConditionReason =
     ("Deposed", "The other nodes receive no heartbeats from it and have taken over its conversations.");
-const SILENT: Why = ("Silent", "The nodes receive no heartbeats from this edge.");
+const SILENT: ConditionReason = ("Silent", "The nodes receive no heartbeats from this edge.");
 
 /// Starts reporting failed pods. Returns the tracker for edge heartbeats.
 pub(super) fn begin(
@@ -170,7 +170,7 @@ impl Pods {
     }
 
     /// Removes a pod from its Services, and returns whether that succeeded.
-    async fn remove_from_services(&self, pod: &str, why: Why, now: u64) -> bool {
+    async fn remove_from_services(&self, pod: &str, why: ConditionReason, now: u64) -> bool {
         let result = self.unready(pod, why, now).await;
         let outcome = if result.is_ok() { "told" } else { "failed" };
         metrics::cluster().pods_unready.with_label_values(&[outcome]).inc();
@@ -186,7 +186,7 @@ impl Pods {
     }
 
     /// Marks a pod as not ready. A deleted pod counts as success.
-    async fn unready(&self, pod: &str, (reason, message): Why, now: u64) -> anyhow::Result<()> {
+    async fn unready(&self, pod: &str, (reason, message): ConditionReason, now: u64) -> anyhow::Result<()> {
         // Reread the token, because Kubernetes rotates it.
         let token = tokio::fs::read_to_string(self.account.join("token"))
             .await

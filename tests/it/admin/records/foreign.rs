@@ -4,7 +4,7 @@ use std::path::Path;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use holdfast_core::session::event::{Actor, CloseWhy, Event, EventKind, SessionInit, StopWhy};
+use holdfast_core::session::event::{Actor, CloseReason, Event, EventKind, SessionInit, StopReason};
 use holdfast_core::types::{Audience, Seq, SessionId, Time};
 use holdfast_records::Conversation;
 use holdfast_records::archive::{ArchiveWriter, Origin};
@@ -33,8 +33,8 @@ fn conversation(id: SessionId, service: &str, texts: &[&str]) -> Conversation {
         has_excerpt: false,
     });
     let end = [
-        EventKind::Closed { why: CloseWhy::Asked, verdict: None },
-        EventKind::Stopped { why: StopWhy::Done },
+        EventKind::Closed { why: CloseReason::Asked, verdict: None },
+        EventKind::Stopped { why: StopReason::Done },
     ];
     let kinds = [created].into_iter().chain(texts.iter().copied().map(EventKind::message)).chain(end);
     let event = |(what, seq)| Event {

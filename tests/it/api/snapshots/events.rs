@@ -2,8 +2,8 @@
 
 use holdfast::json::event::EventJson;
 use holdfast::session::event::{
-    Actor, AfterLeave, CloseWhy, ConcludeWhy, Event, EventKind, GoneWhy, LeaveReason, Notice, OfferEnd,
-    Party, SessionInit, StopWhy, UnknownEvent,
+    Actor, AfterLeave, CloseReason, ConcludeReason, DeletionReason, Event, EventKind, LeaveReason, Notice,
+    OfferEnd, Party, SessionInit, StopReason, UnknownEvent,
 };
 use holdfast::store::codec::decode_event;
 use holdfast::types::file::FileId;
@@ -28,7 +28,7 @@ fn enum_values() -> Vec<(String, EventKind)> {
     ) -> Vec<(String, EventKind)> {
         values.iter().map(|value| (format!("{name}-{value:?}").to_lowercase(), kind(*value))).collect()
     }
-    use {CloseWhy as C, LeaveReason as L, OfferEnd as O};
+    use {CloseReason as C, LeaveReason as L, OfferEnd as O};
     let party = PartyId(2);
     let reservation = ReservationId(9);
     let agent = || AgentId("ann".into());
@@ -41,9 +41,10 @@ fn enum_values() -> Vec<(String, EventKind)> {
     let leaves = [L::Own, L::Absent, L::Removed, L::Closed, L::Idle, L::Transferred];
     let thens = [AfterLeave::Keep, AfterLeave::CloseIfNoAgent, AfterLeave::Close];
     let offers = [O::Declined, O::TimedOut, O::Withdrawn, O::AgentGone];
-    let concludes = [ConcludeWhy::Done, ConcludeWhy::Transferred, ConcludeWhy::Left, ConcludeWhy::TooLong];
+    let concludes =
+        [ConcludeReason::Done, ConcludeReason::Transferred, ConcludeReason::Left, ConcludeReason::TooLong];
     let closes = [C::Asked, C::AfterLeave, C::Empty, C::LongestWait, C::Idle, C::Flow];
-    let deletions = [GoneWhy::Sender, GoneWhy::Staff, GoneWhy::Rule];
+    let deletions = [DeletionReason::Sender, DeletionReason::Staff, DeletionReason::Rule];
     [
         each("role", &roles, joined),
         each("left", &leaves, |reason| EventKind::Left { party, reason, then: AfterLeave::Keep }),
@@ -51,7 +52,7 @@ fn enum_values() -> Vec<(String, EventKind)> {
         each("offer-ended", &offers, |why| EventKind::OfferEnded { reservation, why }),
         each("concluded", &concludes, |why| EventKind::Concluded { reservation, agent: agent(), why }),
         each("closed", &closes, |why| EventKind::Closed { why, verdict: None }),
-        each("stopped", &[StopWhy::Done, StopWhy::TooLong], |why| EventKind::Stopped { why }),
+        each("stopped", &[StopReason::Done, StopReason::TooLong], |why| EventKind::Stopped { why }),
         each("file-gone", &deletions, |why| EventKind::FileGone { file: Seq(4), why }),
     ]
     .concat()

@@ -12,7 +12,7 @@ use holdfast_base::masking::Masks;
 use holdfast_base::types::{Audience, MessageId, PartyId, Role, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::event::{
-    Actor, CloseWhy, Event, EventKind, InboxWhy, LeaveReason, Notice, SessionInit, StepState, TagScope,
+    Actor, CloseReason, Event, EventKind, InboxReason, LeaveReason, Notice, SessionInit, StepState, TagScope,
 };
 use holdfast_conversation::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
 use holdfast_conversation::session::outbound::OutboundRequest;
@@ -424,7 +424,7 @@ impl<'a> Play<'a> {
                 let mentions: String = mentions.iter().map(|agent| format!(" @{}", agent.0)).collect();
                 Some(format!("note{mentions}: {}", flat(text)))
             }
-            EventKind::InboxChanged(it) if it.why == InboxWhy::Assigned && event.by == Actor::System => {
+            EventKind::InboxChanged(it) if it.why == InboxReason::Assigned && event.by == Actor::System => {
                 it.assignee.as_ref().map(|agent| format!("assigned {}", agent.0))
             }
             other => self.describe(other),
@@ -473,13 +473,13 @@ impl<'a> Play<'a> {
     }
 }
 
-const fn closed(why: CloseWhy) -> &'static str {
+const fn closed(why: CloseReason) -> &'static str {
     match why {
-        CloseWhy::Asked => "asked",
-        CloseWhy::AfterLeave => "after_leave",
-        CloseWhy::Empty => "empty",
-        CloseWhy::LongestWait => "longest_wait",
-        CloseWhy::Idle => "idle",
-        CloseWhy::Flow => "flow",
+        CloseReason::Asked => "asked",
+        CloseReason::AfterLeave => "after_leave",
+        CloseReason::Empty => "empty",
+        CloseReason::LongestWait => "longest_wait",
+        CloseReason::Idle => "idle",
+        CloseReason::Flow => "flow",
     }
 }

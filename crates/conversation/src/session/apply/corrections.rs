@@ -1,6 +1,6 @@
 //! Applies completions that can be undone, and links to other conversations.
 
-use crate::session::event::{Event, EventKind, InboxWhy, LinkKind, Linked};
+use crate::session::event::{Event, EventKind, InboxReason, LinkKind, Linked};
 use crate::session::state::center::corrections::Completion;
 use crate::session::{Mark, Session};
 
@@ -58,7 +58,7 @@ impl Session {
             EventKind::InboxChanged(changed) => {
                 matches!(
                     changed.why,
-                    InboxWhy::Assigned | InboxWhy::Snoozed | InboxWhy::Woken | InboxWhy::Failed
+                    InboxReason::Assigned | InboxReason::Snoozed | InboxReason::Woken | InboxReason::Failed
                 )
             }
             EventKind::MessageDeleted(deleted) => deleted.retracted,

@@ -5,7 +5,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Time};
 
 use crate::session::event::{
-    Actor, Event, EventKind, InboxChanged, InboxWait, InboxWhy, OnDue, Target, UnparkWhy,
+    Actor, Event, EventKind, InboxChanged, InboxReason, InboxWait, OnDue, Target, UnparkReason,
 };
 use crate::session::waiting::{Trust, Wait};
 use crate::session::{Inbox, Mark, Mentioned, ParkStage, Parking, Phase, Session};
@@ -48,13 +48,13 @@ impl Session {
         } else if let EventKind::Seen(seen) = &event.what {
             self.inbox.mentions.retain(|it| it.agent != seen.agent || it.mark.seq > seen.through);
         } else if let EventKind::InboxChanged(changed) = &event.what {
-            if matches!(changed.why, InboxWhy::Entered | InboxWhy::Assigned) {
+            if matches!(changed.why, InboxReason::Entered | InboxReason::Assigned) {
                 self.inbox.is_returned = changed.assignee.is_none() && matches!(event.by, Actor::Staff(_));
             }
             let with_bot = self.inbox.with_bot.take();
             if changed.has_entered() {
                 self.apply_inbox_changed(changed, mark);
-            } else if changed.why == InboxWhy::WithBot {
+            } else if changed.why == InboxReason::WithBot {
                 self.inbox.deferred_rules.clear();
                 self.inbox.with_bot = Some(Box::new(Inbox::of_bot(with_bot.as_deref(), changed.wait, mark)));
             }
@@ -88,24 +88,27 @@ impl Session {
         event: &Event,
         before: InboxFacts,
         after: InboxFacts,
-    ) -> Option<InboxWhy> {
+    ) -> Option<InboxReason> {
         let mark = Mark { at: event.at, seq: event.seq };
         if matches!(event.what, EventKind::Parked(_)) {
             (inbox.open, inbox.wait, inbox.unread) = (None, None, None);
-            return Some(InboxWhy::Snoozed);
+            return Some(InboxReason::Snoozed);
         }
         if let EventKind::Unparked(unparked) = &event.what {
             (inbox.open, inbox.assigned) = (Some(mark), mark);
             inbox.need_attention(mark);
-            if unparked.why != UnparkWhy::Pull {
+            if unparked.why != UnparkReason::Pull {
                 inbox.unread = Some(mark);
             }
             self.pause_as_open(mark);
-            return Some(InboxWhy::Woken);
+            return Some(InboxReason::Woken);
         }
         if let EventKind::Seen(seen) = &event.what {
             let is_assignee = inbox.assignee.as_ref() == Some(&seen.agent);
-            return inbox.unread.take_if(|it| is_assignee && it.seq <= seen.through).map(|_| InboxWhy::Read);
+            return inbox
+                .unread
+                .take_if(|it| is_assignee && it.seq <= seen.through)
+                .map(|_| InboxReason::Read);
         }
         if matches!(event.what, EventKind::Queued { .. }) {
             inbox.assigned = mark;
@@ -120,22 +123,22 @@ impl Session {
         }
         let why = if is_reply {
             self.apply_inbox_reply(inbox, event, mark);
-            InboxWhy::Replied
+            InboxReason::Replied
         } else if self.is_customers_content(event) {
             inbox.unread = Some(mark);
-            InboxWhy::Message
+            InboxReason::Message
         } else if has_grown || after.failed_replies > before.failed_replies {
             inbox.unread = Some(mark);
-            InboxWhy::Failed
+            InboxReason::Failed
         } else if is_resend || after.failed_replies < before.failed_replies {
-            InboxWhy::Replied
+            InboxReason::Replied
         } else if before.wait != after.wait {
-            InboxWhy::Message
+            InboxReason::Message
         } else {
             return None;
         };
         // This also ends a snooze.
-        if why == InboxWhy::Failed || why == InboxWhy::Message && has_grown {
+        if why == InboxReason::Failed || why == InboxReason::Message && has_grown {
             inbox.need_attention(mark);
         }
         let has_changed = shown != (inbox.wait, inbox.unread.is_some(), inbox.assigned)
@@ -161,12 +164,12 @@ impl Session {
         let before = before.as_deref();
         let since = |holds: bool, earlier: Option<Mark>| holds.then(|| earlier.unwrap_or(mark));
         let same_assignee = before.filter(|it| it.assignee == changed.assignee);
-        let unread = same_assignee.and_then(|it| it.unread).filter(|_| changed.why != InboxWhy::Woken);
+        let unread = same_assignee.and_then(|it| it.unread).filter(|_| changed.why != InboxReason::Woken);
         self.inbox.current = Some(Box::new(Inbox {
             assignee: changed.assignee.clone(),
             // A transfer to another queue also needs new list rows.
             assigned: same_assignee
-                .filter(|_| changed.why != InboxWhy::Assigned)
+                .filter(|_| changed.why != InboxReason::Assigned)
                 .map_or(mark, |it| it.assigned),
             open: since(changed.is_open, before.and_then(|it| it.open)),
             unattended: since(changed.is_unattended, before.and_then(|it| it.unattended)),

@@ -3,7 +3,7 @@
 use holdfast_base::types::{Seq, Time};
 
 use super::{Caller, Rank};
-use crate::session::event::{Actor, AfterLeave, CloseWhy, Correction, EventKind};
+use crate::session::event::{Actor, AfterLeave, CloseReason, Correction, EventKind};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{ActionStage, Decision, Draft, Phase, Presence, Refusal, Session};
 
@@ -32,7 +32,7 @@ impl Session {
             matches!(
                 draft.what,
                 EventKind::Completing(_)
-                    | EventKind::Closed { why: CloseWhy::Asked | CloseWhy::AfterLeave, .. }
+                    | EventKind::Closed { why: CloseReason::Asked | CloseReason::AfterLeave, .. }
             )
         };
         // The dry run of a merge has no events.

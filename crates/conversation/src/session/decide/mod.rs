@@ -26,7 +26,7 @@ use holdfast_config::center::StaffRole;
 use self::chat::messages;
 use crate::contact::signed;
 use crate::session::email;
-use crate::session::event::{Actor, Event, EventKind, Notice, Target, UnparkWhy};
+use crate::session::event::{Actor, Event, EventKind, Notice, Target, UnparkReason};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::properties::AfterClose;
 use crate::session::sanitize::{mask, validate};
@@ -278,7 +278,7 @@ impl Session {
         let mut builder = DecisionBuilder { unreached, ..DecisionBuilder::new(self, rules, now) };
         if matches!(request.act, Act::Transfer { .. }) {
             // First, so that the wait in the new queue starts now.
-            builder.unpark(&caller.by, UnparkWhy::Staff);
+            builder.unpark(&caller.by, UnparkReason::Staff);
         }
         match &request.act {
             Act::Join { role, nick, agent, audience, holder } => {

@@ -18,8 +18,8 @@ use super::inbox::InboxMove;
 use super::messaging::notify::EmailMove;
 use super::{DecisionBuilder, custom_flow};
 use crate::session::event::{
-    Actor, AfterLeave, CloseWhy, ConcludeWhy, DeliveryRecorded, EventKind, LeaveReason, OfferEnd, Party,
-    StepState, StopWhy,
+    Actor, AfterLeave, CloseReason, ConcludeReason, DeliveryRecorded, EventKind, LeaveReason, OfferEnd,
+    Party, StepState, StopReason,
 };
 use crate::session::{DecisionContext, Deferral, Phase, Present, Session, Work};
 
@@ -32,7 +32,7 @@ const FLOW_NICK: &str = "Service";
 /// One change that the current state requires.
 pub(super) enum Next<'a> {
     Action(ActionMove),
-    Close(CloseWhy),
+    Close(CloseReason),
     /// The assigned agent is not present, so their assignment ends.
     Lose(Work),
     Withdraw,
@@ -93,16 +93,16 @@ impl Session {
             AfterLeave::Close => true,
         };
         if forced {
-            return Some(Next::Close(CloseWhy::AfterLeave));
+            return Some(Next::Close(CloseReason::AfterLeave));
         }
         if self.empty() || self.is_canceled_forward() {
-            return Some(Next::Close(CloseWhy::Empty));
+            return Some(Next::Close(CloseReason::Empty));
         }
         // End the assignment of an agent who is no longer in the chat, so that the customer is not stranded.
         let is_lost = |work: &&Work| self.has_customer() && self.party_of(&work.agent).is_none();
         let lost = self.line.work.as_ref().filter(is_lost);
         if lost.is_some() && self.is_unused_reopening() {
-            return Some(Next::Close(CloseWhy::Empty));
+            return Some(Next::Close(CloseReason::Empty));
         }
         lost.map(|work| Next::Lose(work.clone())).or_else(|| self.requeue_for_configuration(rules))
     }
@@ -230,7 +230,7 @@ impl DecisionBuilder<'_> {
                 Next::Action(next) => self.move_action(next),
                 Next::Close(why) => self.system(Audience::All, EventKind::Closed { why, verdict: None }),
                 Next::Lose(Work { reservation, agent }) => {
-                    let why = ConcludeWhy::Left;
+                    let why = ConcludeReason::Left;
                     self.system(Audience::Staff, EventKind::Concluded { reservation, agent, why });
                 }
                 Next::Withdraw => self.withdraw(OfferEnd::Withdrawn),
@@ -263,7 +263,7 @@ impl DecisionBuilder<'_> {
 
     /// Removes a party from the closed chat.
     pub(super) fn end_stay(&mut self, party: PartyId) {
-        let idle = self.state.closed.is_some_and(|closed| closed.why == CloseWhy::Idle);
+        let idle = self.state.closed.is_some_and(|closed| closed.why == CloseReason::Idle);
         let reason = if idle { LeaveReason::Idle } else { LeaveReason::Closed };
         self.party_event(party, EventKind::Left { party, reason, then: AfterLeave::Keep });
     }
@@ -285,13 +285,13 @@ impl DecisionBuilder<'_> {
             Command::PromiseReply => self.promise_reply(),
             Command::Queue { queue, priority } => self.queue(queue, priority),
             Command::Close => {
-                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow, verdict: None })
+                self.system(Audience::All, EventKind::Closed { why: CloseReason::Flow, verdict: None })
             }
             Command::LetGo(text) => {
                 self.send_service_text(text);
-                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow, verdict: None });
+                self.system(Audience::All, EventKind::Closed { why: CloseReason::Flow, verdict: None });
             }
-            Command::Stop => self.system(Audience::Staff, EventKind::Stopped { why: StopWhy::Done }),
+            Command::Stop => self.system(Audience::Staff, EventKind::Stopped { why: StopReason::Done }),
         }
     }
 

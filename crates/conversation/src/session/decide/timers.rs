@@ -8,7 +8,7 @@ use holdfast_config::center::{OnUnanswered, ServiceText, Timers};
 use super::DecisionBuilder;
 use super::custom_flow::Move;
 use super::inbox::InboxMove;
-use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd};
+use crate::session::event::{AfterLeave, CloseReason, ConcludeReason, EventKind, LeaveReason, OfferEnd};
 use crate::session::{Decision, DecisionContext, Phase, Presence, Present, Session};
 
 /// Typing defers an idle deadline until this long after the last keystroke: `idle_close_after`, within these
@@ -326,10 +326,13 @@ impl DecisionBuilder<'_> {
             Due::Ignored(place) => self.queue_past_question(place),
             Due::LongestWait => {
                 self.send_service_text(ServiceText::Waited);
-                self.system(Audience::All, EventKind::Closed { why: CloseWhy::LongestWait, verdict: None });
+                self.system(
+                    Audience::All,
+                    EventKind::Closed { why: CloseReason::LongestWait, verdict: None },
+                );
             }
             Due::Invitation => {
-                self.system(Audience::All, EventKind::Closed { why: CloseWhy::LongestWait, verdict: None })
+                self.system(Audience::All, EventKind::Closed { why: CloseReason::LongestWait, verdict: None })
             }
             Due::IdleAlert => {
                 // People ignore automatic email, and still expect an answer.
@@ -350,7 +353,7 @@ impl DecisionBuilder<'_> {
                 }
             }
             Due::IdleClose => {
-                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Idle, verdict: None })
+                self.system(Audience::All, EventKind::Closed { why: CloseReason::Idle, verdict: None })
             }
             Due::WrapUp => self.conclude_late(),
             Due::Step(result) => self.end_step(result),
@@ -386,7 +389,7 @@ impl DecisionBuilder<'_> {
 
     fn conclude_late(&mut self) {
         if let Some(work) = self.state.line.work.clone() {
-            let why = ConcludeWhy::TooLong;
+            let why = ConcludeReason::TooLong;
             let what = EventKind::Concluded { reservation: work.reservation, agent: work.agent, why };
             self.system(Audience::Staff, what);
             self.requeue_follow_up();

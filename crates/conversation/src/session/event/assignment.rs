@@ -17,7 +17,7 @@ pub enum OfferEnd {
 /// Why an agent's assignment ended.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub enum ConcludeWhy {
+pub enum ConcludeReason {
     /// The agent concluded it.
     #[store(0)] Done,
     #[store(1)] Transferred,

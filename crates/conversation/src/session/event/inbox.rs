@@ -7,7 +7,7 @@ use holdfast_base::types::{AgentId, Seq, Time};
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct InboxChanged {
     #[store(1)]
-    pub why: InboxWhy,
+    pub why: InboxReason,
     /// Otherwise it is snoozed.
     #[store(2)]
     pub is_open: bool,
@@ -24,7 +24,7 @@ pub struct InboxChanged {
 /// What changed an inbox conversation.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub enum InboxWhy {
+pub enum InboxReason {
     #[store(0)] Entered,
     /// It was taken, assigned or returned to a queue.
     #[store(1)] Assigned,
@@ -49,7 +49,7 @@ impl InboxChanged {
     /// Whether the conversation is in the inbox, and not only listed while a bot has it.
     #[must_use]
     pub const fn has_entered(&self) -> bool {
-        !matches!(self.why, InboxWhy::WithBot | InboxWhy::Routed)
+        !matches!(self.why, InboxReason::WithBot | InboxReason::Routed)
     }
 }
 

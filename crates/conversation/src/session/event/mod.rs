@@ -137,7 +137,7 @@ pub enum EventKind {
     Concluded {
         #[store(29)] reservation: ReservationId,
         #[store(30)] agent: AgentId,
-        #[store(12)] why: ConcludeWhy,
+        #[store(12)] why: ConcludeReason,
     },
     #[store(15)]
     Transferred(#[store(flatten)] Target),
@@ -157,19 +157,19 @@ pub enum EventKind {
     /// The chat ended; the interaction continues offline.
     #[store(19)]
     Closed {
-        #[store(12)] why: CloseWhy,
+        #[store(12)] why: CloseReason,
         /// The decision fills it in.
         #[store(100, default)] verdict: Option<Verdict>,
     },
     /// The interaction ended and is archived.
     #[store(20)]
-    Stopped { #[store(12)] why: StopWhy },
+    Stopped { #[store(12)] why: StopReason },
     /// An agent's journal acknowledged a command from the outbox. The audience is always `Nobody`.
     #[store(21)]
     Settled { #[store(29)] reservation: ReservationId, #[store(33)] errand: ReservationCommand },
     /// The content of the file that event `file` shared was deleted. Its notice remains.
     #[store(22)]
-    FileGone { #[store(45)] file: Seq, #[store(12)] why: GoneWhy },
+    FileGone { #[store(45)] file: Seq, #[store(12)] why: DeletionReason },
     #[store(60)]
     Identified(#[store(60)] Identified),
     #[store(61)]
@@ -387,7 +387,7 @@ pub enum Notice {
 /// Who deleted a file.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub enum GoneWhy {
+pub enum DeletionReason {
     #[store(0)] Sender,
     #[store(1)] Staff,
     /// The service's retention period ended.
@@ -446,7 +446,7 @@ pub enum Target {
 /// Why the chat ended.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub enum CloseWhy {
+pub enum CloseReason {
     /// A party or an integration closed it.
     #[store(0)] Asked,
     /// A leaving party requested it.
@@ -464,7 +464,7 @@ pub enum CloseWhy {
 /// Why the interaction ended.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub enum StopWhy {
+pub enum StopReason {
     /// Post-processing and wrap-up finished.
     #[store(0)] Done,
     /// `post_max` expired.

@@ -43,7 +43,7 @@ pub enum OnDue {
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Unparked {
     #[store(1)]
-    pub why: UnparkWhy,
+    pub why: UnparkReason,
     /// Until when the workbin's agent may resume it before it is routed.
     #[store(2)]
     pub alert_until: Option<Time>,
@@ -52,7 +52,7 @@ pub struct Unparked {
 /// What woke a parked conversation.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub enum UnparkWhy {
+pub enum UnparkReason {
     /// The customer wrote.
     #[store(0)] Message,
     #[store(1)] Due,
@@ -61,7 +61,7 @@ pub enum UnparkWhy {
     #[store(3)] Staff,
 }
 
-impl UnparkWhy {
+impl UnparkReason {
     /// The metric's label.
     #[must_use]
     pub const fn label(self) -> &'static str {

@@ -5,7 +5,7 @@ use holdfast_base::types::Time;
 use holdfast_config::center::{FieldKind, Service};
 
 use super::bots::BotAnswer;
-use crate::session::event::{Actor, CloseWhy, Verdict};
+use crate::session::event::{Actor, CloseReason, Verdict};
 use crate::session::waiting::{Trust, Wait};
 use crate::session::{DecisionContext, Deferral, Phase, Session};
 
@@ -85,14 +85,14 @@ impl Session {
     /// queue can lead back to the same question.
     pub(in crate::session) fn needs_handover(&self, service: &Service, is_promised: bool) -> bool {
         !(self.was_handed_over() && self.deferral().is_some())
-            && self.unanswered_since(&Actor::System, CloseWhy::Idle, service, is_promised).is_some()
+            && self.unanswered_since(&Actor::System, CloseReason::Idle, service, is_promised).is_some()
     }
 
     /// The verdict if `by` closes the chat now. An undelivered answer is listed for that reason instead.
     pub(in crate::session) fn verdict(
         &self,
         by: &Actor,
-        why: CloseWhy,
+        why: CloseReason,
         rules: &DecisionContext<'_>,
     ) -> Verdict {
         let since = self.unanswered_since(by, why, rules.service, self.is_reply_promised(rules));
@@ -103,7 +103,7 @@ impl Session {
     fn unanswered_since(
         &self,
         by: &Actor,
-        why: CloseWhy,
+        why: CloseReason,
         service: &Service,
         is_promised: bool,
     ) -> Option<Time> {
@@ -116,7 +116,7 @@ impl Session {
         let wants_contact = if self.was_told_to_wait() {
             self.waits.has_request && self.channel().is_none() || self.may_email_customer()
         } else {
-            is_promised && self.waits.has_request && why != CloseWhy::Flow && self.may_email_customer()
+            is_promised && self.waits.has_request && why != CloseReason::Flow && self.may_email_customer()
         };
         let is_ignored =
             wants_contact && !self.waits.has_answer(Trust::All) && !self.follow_up.exchange.is_removed;

@@ -21,7 +21,7 @@ use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq,
 use holdfast_config::center::FilesSent;
 
 use crate::session::content::Question;
-use crate::session::event::{Actor, AfterLeave, CloseWhy, Party, SessionInit};
+use crate::session::event::{Actor, AfterLeave, CloseReason, Party, SessionInit};
 use crate::session::follow_up::FollowUpState;
 use crate::session::waiting::Waits;
 
@@ -192,7 +192,7 @@ pub(crate) struct Ended {
     #[store(17)]
     pub(crate) at: Time,
     #[store(18)]
-    pub(crate) why: CloseWhy,
+    pub(crate) why: CloseReason,
 }
 
 /// Totals for the record's head.

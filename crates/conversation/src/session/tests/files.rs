@@ -5,7 +5,7 @@ use holdfast_base::types::{Audience, MessageId, Seq};
 use holdfast_config::center::{FileRefusal, Files, FilesSent};
 
 use super::{Play, Start};
-use crate::session::event::{Actor, EventKind, GoneWhy, Notice};
+use crate::session::event::{Actor, DeletionReason, EventKind, Notice};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{Presence, Refusal};
 
@@ -107,7 +107,7 @@ fn the_sender_or_staff_can_delete_a_file_which_frees_its_quota() {
     play.ask(eve.clone(), Act::RemoveFile { file: whispered });
     let gone: Vec<_> =
         play.events.iter().filter(|event| matches!(event.what, EventKind::FileGone { .. })).collect();
-    assert_eq!(gone[0].what, EventKind::FileGone { file: first, why: GoneWhy::Sender });
+    assert_eq!(gone[0].what, EventKind::FileGone { file: first, why: DeletionReason::Sender });
     assert_eq!(gone[1].audience, Audience::Staff, "a customer does not learn of what they never saw");
     assert_eq!(play.session.files_sent(), FilesSent::default());
     assert_eq!(answer(&play, ann, Act::RemoveFile { file: first }), Err(Refusal::NoFile));

@@ -10,7 +10,7 @@ use proptest::prelude::*;
 
 use super::assert_golden;
 use crate::agent::AgentDay;
-use crate::agent::event::{AgentEvent, AgentEventKind, ExternalWork, Held, ReleaseWhy, Stage};
+use crate::agent::event::{AgentEvent, AgentEventKind, ExternalWork, Held, ReleaseReason, Stage};
 use crate::session::event::UnknownEvent;
 use crate::stored::{decode_agent, decode_agent_event, encode_agent, encode_agent_event};
 
@@ -49,7 +49,7 @@ fn held() -> impl Strategy<Value = Held> {
 fn what() -> impl Strategy<Value = AgentEventKind> {
     let all = || btree_map(reservation(), held(), 0..3);
     let device = || "[a-c]|\\PC{0,8}";
-    let why = prop::sample::select(vec![ReleaseWhy::Session, ReleaseWhy::Denied]);
+    let why = prop::sample::select(vec![ReleaseReason::Session, ReleaseReason::Denied]);
     prop_oneof![
         1 => ("[a-z]{1,4}", all()).prop_map(|(agent, held)| AgentEventKind::Opened { agent: AgentId(agent), held, work: Default::default() }),
         1 => (device(), any::<u32>(), vec("\\PC{0,8}", 0..3))
@@ -168,7 +168,7 @@ fn level_3_samples() -> Vec<(&'static str, AgentEventKind)> {
     let reasons = Some(Box::new(Reasons { tier: 1, eligible: 2, ..Reasons::default() }));
     let released = |missed, cooldown_until| AgentEventKind::Released {
         reservation,
-        why: ReleaseWhy::Session,
+        why: ReleaseReason::Session,
         missed,
         cooldown_until,
     };
@@ -235,8 +235,8 @@ fn samples() -> Vec<(&'static str, AgentEvent)> {
         ("reserved", reserved),
         ("offered", AgentEventKind::Offered { reservation }),
         ("engaged", AgentEventKind::Engaged { reservation }),
-        ("released", AgentEventKind::released(reservation, ReleaseWhy::Session)),
-        ("released-denied", AgentEventKind::released(reservation, ReleaseWhy::Denied)),
+        ("released", AgentEventKind::released(reservation, ReleaseReason::Session)),
+        ("released-denied", AgentEventKind::released(reservation, ReleaseReason::Denied)),
         ("ended", AgentEventKind::Ended { held: held.into() }),
     ];
     let mut events: Vec<_> =
@@ -261,8 +261,8 @@ fn full_day() -> AgentDay {
     put(what("opened"));
     put(what("signed-in"));
     put(what("not-ready"));
-    put(AgentEventKind::released(ReservationId(1), ReleaseWhy::Denied));
-    put(AgentEventKind::released(ReservationId(2), ReleaseWhy::Session));
+    put(AgentEventKind::released(ReservationId(1), ReleaseReason::Denied));
+    put(AgentEventKind::released(ReservationId(2), ReleaseReason::Session));
     put(what("ended"));
     day
 }

@@ -51,7 +51,7 @@ fn extended() -> Vec<(&'static str, EventKind)> {
         ("assigned-by-pull", EventKind::Assigned { reservation, agent: eve(), via: Via::Pull }),
         (
             "concluded-by-parking",
-            EventKind::Concluded { reservation, agent: eve(), why: ConcludeWhy::Parked },
+            EventKind::Concluded { reservation, agent: eve(), why: ConcludeReason::Parked },
         ),
         ("transferred-step", EventKind::Transferred(Target::Step { step: "payment".into(), returns: true })),
     ]
@@ -85,7 +85,7 @@ fn consults() -> Vec<(&'static str, EventKind)> {
 
 pub(super) fn events() -> Vec<(&'static str, Event)> {
     let parked = Parked { workbin: Some(WorkbinId::Agent(eve())), due: Time(99), on_due: OnDue::Close };
-    let unparked = Unparked { why: UnparkWhy::Message, alert_until: Some(Time(88)) };
+    let unparked = Unparked { why: UnparkReason::Message, alert_until: Some(Time(88)) };
     let missed = ReplyDeadlineMissed { kind: DeadlineKind::NextReply, agent: Some(eve()) };
     let others = [
         ("identified", EventKind::Identified(identified())),

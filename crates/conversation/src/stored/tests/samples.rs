@@ -75,7 +75,7 @@ fn samples() -> Vec<(&'static str, Event)> {
     };
     let queued =
         EventKind::Queued { queue: "support".into(), priority: -3, since: Time(42), requirements: None };
-    let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeWhy::TooLong };
+    let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeReason::TooLong };
     let whats = vec![
         ("created", EventKind::Created(init)),
         ("joined", EventKind::Joined(party)),
@@ -101,8 +101,8 @@ fn samples() -> Vec<(&'static str, Event)> {
         ("disposition", EventKind::Disposition { code: "solved".into() }),
         ("note", EventKind::note("called back")),
         ("idle-alert", EventKind::IdleAlert { closes_at: Time(77) }),
-        ("closed", EventKind::Closed { why: CloseWhy::LongestWait, verdict: None }),
-        ("stopped", EventKind::Stopped { why: StopWhy::TooLong }),
+        ("closed", EventKind::Closed { why: CloseReason::LongestWait, verdict: None }),
+        ("stopped", EventKind::Stopped { why: StopReason::TooLong }),
         ("settled", EventKind::Settled { reservation, errand: ReservationCommand::Release }),
     ];
     whats.into_iter().map(|(name, what)| (name, sample(what))).chain(authors_and_audiences()).collect()
@@ -158,7 +158,7 @@ fn masked() -> (&'static str, Event) {
 
 /// A deleted file.
 fn gone() -> (&'static str, Event) {
-    ("file-gone", sample(EventKind::FileGone { file: Seq(4), why: GoneWhy::Staff }))
+    ("file-gone", sample(EventKind::FileGone { file: Seq(4), why: DeletionReason::Staff }))
 }
 
 fn full_session() -> Session {
@@ -179,7 +179,7 @@ fn full_session() -> Session {
 }
 
 fn follow_up() -> [(&'static str, Event); 2] {
-    let closed = EventKind::Closed { why: CloseWhy::Idle, verdict: Some(Verdict::Unanswered) };
+    let closed = EventKind::Closed { why: CloseReason::Idle, verdict: Some(Verdict::Unanswered) };
     let resolved = FollowUpResolved { replied_in: Some(SessionId([8; 16])), is_other_thread: false };
     [
         ("closed-unanswered", sample(closed)),
@@ -214,7 +214,7 @@ fn inbox() -> [(&'static str, Event); 3] {
     let eve = || AgentId("eve".into());
     let wait = InboxWait { since: Time(1), unattended_at: Time(2), due: Time(3), is_customers: true };
     let changed = InboxChanged {
-        why: InboxWhy::Message,
+        why: InboxReason::Message,
         is_open: true,
         assignee: Some(eve()),
         is_unread: true,
@@ -308,7 +308,7 @@ fn session_with_optional_fields() -> Session {
         Some(FlowState { step: "ask".into(), begun: true, has_sent: true, sent_at: Time(12), own });
     session.idle = IdleTimes { alert_after: Some(13), close_after: Some(14), alerted_twice: true };
     session.idle_closes = Some(Time(15));
-    session.closed = Some(Ended { at: Time(16), why: CloseWhy::Idle });
+    session.closed = Some(Ended { at: Time(16), why: CloseReason::Idle });
     session.stopped = Some((Time(17), Seq(18)));
     let (choices, fields) = (vec![("y".into(), "Yes".into())], vec![("mail".into(), true)]);
     session.question = Some(Box::new(Question { seq: Seq(19), choices, multiple: true, fields }));

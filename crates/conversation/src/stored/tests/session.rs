@@ -119,7 +119,8 @@ fn talk() -> impl Strategy<Value = EventKind> {
         LeaveReason::Transferred,
     ]);
     let then = prop::sample::select(vec![AfterLeave::Keep, AfterLeave::CloseIfNoAgent, AfterLeave::Close]);
-    let gone = prop::sample::select(vec![GoneWhy::Sender, GoneWhy::Staff, GoneWhy::Rule]);
+    let gone =
+        prop::sample::select(vec![DeletionReason::Sender, DeletionReason::Staff, DeletionReason::Rule]);
     prop_oneof![
         session_init().prop_map(EventKind::Created),
         party().prop_map(EventKind::Joined),
@@ -137,7 +138,7 @@ fn talk() -> impl Strategy<Value = EventKind> {
 }
 
 fn line() -> impl Strategy<Value = EventKind> {
-    use ConcludeWhy as C;
+    use ConcludeReason as C;
     use OfferEnd as O;
     let offer = prop::sample::select(vec![O::Declined, O::TimedOut, O::Withdrawn, O::AgentGone]);
     let conclude = prop::sample::select(vec![C::Done, C::Transferred, C::Left, C::TooLong]);
@@ -187,12 +188,12 @@ fn line() -> impl Strategy<Value = EventKind> {
 }
 
 fn ending() -> impl Strategy<Value = EventKind> {
-    use CloseWhy as C;
+    use CloseReason as C;
     let close = vec![C::Asked, C::AfterLeave, C::Empty, C::LongestWait, C::Idle, C::Flow];
     prop_oneof![
         time().prop_map(|closes_at| EventKind::IdleAlert { closes_at }),
         prop::sample::select(close).prop_map(|why| EventKind::Closed { why, verdict: None }),
-        prop::sample::select(vec![StopWhy::Done, StopWhy::TooLong])
+        prop::sample::select(vec![StopReason::Done, StopReason::TooLong])
             .prop_map(|why| EventKind::Stopped { why }),
     ]
 }
@@ -279,7 +280,7 @@ fn unknown_kinds_are_kept_as_raw_bytes() {
         assert_eq!(bytes(&event), row);
     }
     // An unknown enum value in an event of a known kind is an error.
-    let mut closed = bytes(&sample(EventKind::Closed { why: CloseWhy::Asked, verdict: None }));
+    let mut closed = bytes(&sample(EventKind::Closed { why: CloseReason::Asked, verdict: None }));
     let why = closed.len() - 2;
     closed[why] = 0x17;
     assert!(matches!(decode_event(Seq(1), &closed), Err(DecodeError::Unknown { value: 0x17, .. })));

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
-use holdfast_core::agent::event::{AgentEventKind, ReleaseWhy};
+use holdfast_core::agent::event::{AgentEventKind, ReleaseReason};
 use holdfast_core::store::codec;
 use holdfast_core::store::journal::epoch_start::EpochStart;
 use holdfast_core::store::journal::row::Stored;
@@ -158,7 +158,7 @@ fn met_by(mutation: &Mutation) -> Option<&'static str> {
         Table::Journal if partition.first() == Some(&b'a') => {
             let body = Stored::read(decrypted((*table, &partition[..], &clustering[..]), value)).ok()?.body;
             let event = codec::decode_agent_event(Seq(1), &body).ok()?;
-            let denied = matches!(event.what, AgentEventKind::Released { why: ReleaseWhy::Denied, .. });
+            let denied = matches!(event.what, AgentEventKind::Released { why: ReleaseReason::Denied, .. });
             denied.then_some("a reservation was denied")
         }
         _ => None,

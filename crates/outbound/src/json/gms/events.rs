@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::types::{PartyId, Role, Seq, Time};
 use holdfast_conversation::session::content::{Content, Item, Kind, Rich};
-use holdfast_conversation::session::event::{Actor, CloseWhy, Event, EventKind, Notice};
+use holdfast_conversation::session::event::{Actor, CloseReason, Event, EventKind, Notice};
 use holdfast_shard_api::api::{EventPage, PartyInfo};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -198,7 +198,7 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
         EventKind::FileGone { .. } => ("FileDeleted", None, None),
         // These two entries have no text, because the flow sends the text as a separate message.
         EventKind::IdleAlert { .. } => ("IdleAlert", None, Some("")),
-        EventKind::Closed { why: CloseWhy::Idle, .. } => ("IdleClose", None, Some("")),
+        EventKind::Closed { why: CloseReason::Idle, .. } => ("IdleClose", None, Some("")),
         EventKind::Notice(Notice::Read(_))
         | EventKind::Created(_)
         | EventKind::Away { .. }

@@ -4,7 +4,7 @@ mod sources;
 
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Audience, PartyId, Role};
-use holdfast_conversation::session::event::{Actor, CloseWhy, EventKind, Notice, SessionInit};
+use holdfast_conversation::session::event::{Actor, CloseReason, EventKind, Notice, SessionInit};
 use holdfast_conversation::session::{Phase, Session};
 use holdfast_records::Conversation;
 use holdfast_records::ucs::{Dropped, Settings, Summary, convert_transcript, session_id};
@@ -132,7 +132,7 @@ fn parties_visibility_and_notices_are_mapped() {
     assert!(matches!(notices[0], Notice::File { name, bytes: 2048, .. } if name == "bill.pdf"));
     let custom = Notice::Custom { name: "IDLE_CONTROL_SET".to_owned(), data: "off".to_owned() };
     assert_eq!(notices[1..], [&Notice::Url("https://example.com/credit".to_owned()), &custom]);
-    assert!(kinds().any(|what| *what == EventKind::Closed { why: CloseWhy::Idle, verdict: None }));
+    assert!(kinds().any(|what| *what == EventKind::Closed { why: CloseReason::Idle, verdict: None }));
     assert_eq!(kinds().filter(|what| matches!(what, EventKind::Left { .. })).count(), 4);
     assert_eq!(
         summary.dropped,

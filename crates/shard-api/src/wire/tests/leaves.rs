@@ -3,7 +3,7 @@
 use holdfast_base::types::*;
 use holdfast_config::center::StaffRole;
 use holdfast_conversation::agent::event::{
-    AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage, WorkbinAlert,
+    AgentEvent, AgentEventKind, Held, ReleaseReason, Stage, WorkbinAlert,
 };
 use holdfast_conversation::session::event::*;
 use proptest::collection::{btree_map, vec};
@@ -160,7 +160,7 @@ pub(super) fn agent_event() -> impl Strategy<Value = AgentEvent> {
             reason,
             by: None
         }),
-        reservation().prop_map(|reservation| AgentEventKind::released(reservation, ReleaseWhy::Denied)),
+        reservation().prop_map(|reservation| AgentEventKind::released(reservation, ReleaseReason::Denied)),
     ];
     (seq(), time(), option::of(id()), what).prop_map(|(seq, at, id, what)| AgentEvent { seq, at, id, what })
 }

@@ -8,7 +8,7 @@ use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, MessageId, Seq, SessionId, Time, WorkbinEntry, WorkbinId};
 use holdfast_conversation::agent::event::{AgentAct, Stage};
-use holdfast_conversation::session::event::{EventKind, Park, Pull, UnparkWhy};
+use holdfast_conversation::session::event::{EventKind, Park, Pull, UnparkReason};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::parking::Paging;
 use holdfast_shard_api::api::{Principal, RequestError, capacity};
@@ -31,7 +31,7 @@ const PARKED_FOR: [u64; 3] = [30 * HOUR, 42 * HOUR, 240 * HOUR];
 #[derive(Default)]
 struct Expected {
     messages: Vec<(u64, String)>,
-    wakes: Vec<UnparkWhy>,
+    wakes: Vec<UnparkReason>,
     due: Time,
 }
 
@@ -101,7 +101,7 @@ impl Story {
         let id = MessageId(self.id());
         let request = ActRequest { by: who.by.clone(), id, after: None, act: Act::Pull(Pull::default()) };
         accepted(&capacity::ask(&*node.router, who, session, request).await);
-        self.of(session).wakes.push(UnparkWhy::Pull);
+        self.of(session).wakes.push(UnparkReason::Pull);
         self.reply_and_park(node, session).await;
     }
 
@@ -109,7 +109,7 @@ impl Story {
         let now = self.clock.runtime().now();
         let due = self.sessions.iter_mut().filter(|(_, expected)| expected.due <= now);
         let due = due.map(|(session, expected)| {
-            expected.wakes.push(UnparkWhy::Due);
+            expected.wakes.push(UnparkReason::Due);
             *session
         });
         let due = due.collect();
@@ -117,7 +117,7 @@ impl Story {
         for (number, session) in (day..).zip(self.sessions.keys().copied().collect::<Vec<_>>()) {
             if number % 4 == 0 {
                 self.say(node, &customer(), session).await;
-                self.of(session).wakes.push(UnparkWhy::Message);
+                self.of(session).wakes.push(UnparkReason::Message);
                 self.serve(node, BTreeSet::from([session])).await;
             } else if number % 4 == 2 {
                 self.resume(node, session).await;
@@ -171,7 +171,7 @@ impl Story {
             }
             assert_eq!((&messages, &wakes), (&expected.messages, &expected.wakes));
         }
-        for why in [UnparkWhy::Message, UnparkWhy::Due, UnparkWhy::Pull] {
+        for why in [UnparkReason::Message, UnparkReason::Due, UnparkReason::Pull] {
             let wakes = self.sessions.values().flat_map(|expected| &expected.wakes);
             assert!(wakes.filter(|wake| **wake == why).count() >= 20, "{why:?} is exercised");
         }

@@ -1,7 +1,7 @@
 //! Assignments, consults, conferences and bots.
 
 use holdfast_base::types::{AgentId, ConsultMode, PartyId, ReservationId, Role, Seq, Time, Via};
-use holdfast_conversation::session::event::{ConcludeWhy, ConsultAccepted};
+use holdfast_conversation::session::event::{ConcludeReason, ConsultAccepted};
 use holdfast_reports::Measure;
 
 use super::Tracker;
@@ -164,7 +164,7 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    pub(super) fn on_concluded(&mut self, reservation: ReservationId, why: ConcludeWhy) {
+    pub(super) fn on_concluded(&mut self, reservation: ReservationId, why: ConcludeReason) {
         if let Some(open) = self.engagements.take(|open| open.key == Key::Reservation(reservation)) {
             self.end(open, Some(why));
         }
@@ -176,7 +176,7 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    fn end(&mut self, mut open: OpenEngagement<'a>, why: Option<ConcludeWhy>) {
+    fn end(&mut self, mut open: OpenEngagement<'a>, why: Option<ConcludeReason>) {
         let record = &mut open.record;
         let now = self.now;
         let chat_ends = open.left.into_iter().chain(self.closed.map(|(at, _)| at));
@@ -192,7 +192,7 @@ impl<'a> Tracker<'a> {
                 vector.add(Measure::Handled, 1);
                 vector.add(Measure::ChatTime, record.chat_time);
                 vector.add(Measure::WrapUpTime, record.wrap_up_time);
-                if why == ConcludeWhy::Transferred {
+                if why == ConcludeReason::Transferred {
                     vector.add(Measure::Transfers, 1);
                     self.engagements.is_in_transfer = true;
                 }
@@ -206,9 +206,12 @@ impl<'a> Tracker<'a> {
                 vector.add(Measure::ConferenceTime, duration);
             }
             (EngagementKind::Bot, _) => {
-                let why = why.unwrap_or(ConcludeWhy::Left);
-                let result =
-                    if why == ConcludeWhy::Left && self.closed.is_some() { "closed" } else { result_of(why) };
+                let why = why.unwrap_or(ConcludeReason::Left);
+                let result = if why == ConcludeReason::Left && self.closed.is_some() {
+                    "closed"
+                } else {
+                    result_of(why)
+                };
                 self.count_bot_result(None);
                 self.engagements.finished_bot = Some((open, result));
                 return;
@@ -229,12 +232,12 @@ impl<'a> Tracker<'a> {
     }
 }
 
-const fn result_of(why: ConcludeWhy) -> &'static str {
+const fn result_of(why: ConcludeReason) -> &'static str {
     match why {
-        ConcludeWhy::Done => "done",
-        ConcludeWhy::Transferred => "transferred",
-        ConcludeWhy::Left => "left",
-        ConcludeWhy::TooLong => "too_long",
-        ConcludeWhy::Parked => "parked",
+        ConcludeReason::Done => "done",
+        ConcludeReason::Transferred => "transferred",
+        ConcludeReason::Left => "left",
+        ConcludeReason::TooLong => "too_long",
+        ConcludeReason::Parked => "parked",
     }
 }

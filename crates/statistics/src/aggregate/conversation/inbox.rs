@@ -2,7 +2,7 @@
 
 use holdfast_base::types::Time;
 use holdfast_conversation::session::SPAM;
-use holdfast_conversation::session::event::{Event, EventKind, InboxWait, InboxWhy};
+use holdfast_conversation::session::event::{Event, EventKind, InboxReason, InboxWait};
 use holdfast_reports::Measure;
 
 use super::Tracker;
@@ -40,9 +40,9 @@ struct CountedReply<'a> {
 
 impl InboxWaits<'_> {
     /// A wait with a deadline has started or returned.
-    fn start(&mut self, since: Time, why: Option<InboxWhy>, now: Time) {
+    fn start(&mut self, since: Time, why: Option<InboxReason>, now: Time) {
         self.is_late |= self.hidden_late.take() == Some(since);
-        if why == Some(InboxWhy::Failed) {
+        if why == Some(InboxReason::Failed) {
             self.take_back_replies(since);
         }
         let promise = self.replies.last().filter(|reply| reply.since == since && reply.at > since);
@@ -101,7 +101,7 @@ impl Tracker<'_> {
         let is_counted = std::mem::take(&mut inbox.is_late);
         vector.add(Measure::InboxLate, u64::from(!is_counted && now > wait.due));
         let is_late = is_counted || now > wait.due;
-        if changed.is_some_and(|changed| changed.why == InboxWhy::Replied) {
+        if changed.is_some_and(|changed| changed.why == InboxReason::Replied) {
             let from = inbox.from.map_or(wait.since, |from| from.max(wait.since));
             inbox.replies.push(CountedReply { since: wait.since, from, at: now, cell, is_late });
         } else {

@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{AgentId, Audience, SessionId, Time};
 use holdfast_conversation::messaging_event;
 use holdfast_conversation::session::event::{
-    ActionStep, Actor, CloseWhy, Event, EventKind, SessionInit, StepState,
+    ActionStep, Actor, CloseReason, Event, EventKind, SessionInit, StepState,
 };
 use holdfast_conversation::session::{Session, WaitHistory};
 use holdfast_reports::{IntervalRow, Measure, Quarter};
@@ -114,7 +114,7 @@ pub(crate) struct Tracker<'a> {
     started: Time,
     /// The time of the current event.
     now: Time,
-    closed: Option<(Time, CloseWhy)>,
+    closed: Option<(Time, CloseReason)>,
     /// The state after the current event.
     session: Session,
     /// The current or last queue.

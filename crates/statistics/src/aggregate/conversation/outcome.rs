@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use holdfast_base::types::Time;
 use holdfast_config::center::Survey;
 use holdfast_config::center::flow::steps::ANSWERED;
-use holdfast_conversation::session::event::{Actor, CloseWhy, DeadlineKind, ReplyDeadlineMissed};
+use holdfast_conversation::session::event::{Actor, CloseReason, DeadlineKind, ReplyDeadlineMissed};
 use holdfast_reports::{Dimensions, Measure, Quarter, Vector};
 
 use super::ledger::Cell;
@@ -104,7 +104,7 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    pub(super) fn on_closed(&mut self, by: &Actor, why: CloseWhy) {
+    pub(super) fn on_closed(&mut self, by: &Actor, why: CloseReason) {
         if self.closed.is_some() {
             return;
         }
@@ -130,12 +130,12 @@ impl<'a> Tracker<'a> {
             && self.engagements.last_agent.is_none()
     }
 
-    fn outcome(&self, why: CloseWhy) -> Outcome {
+    fn outcome(&self, why: CloseReason) -> Outcome {
         let agent = self.engagements.last_agent;
         let bot = self.engagements.last_bot;
         let was_admitted = self.outcomes.was_asked || self.outcomes.queue.or(agent).or(bot).is_some();
         match self.waits.entries.last().and_then(|entry| entry.ended) {
-            _ if why == CloseWhy::Flow && !was_admitted => Outcome::TurnedAway,
+            _ if why == CloseReason::Flow && !was_admitted => Outcome::TurnedAway,
             Some((EntryEnd::Abandoned, _)) => Outcome::Abandoned,
             Some((EntryEnd::TimedOut, _)) => Outcome::TimedOut,
             _ if agent.is_some() => Outcome::Handled,

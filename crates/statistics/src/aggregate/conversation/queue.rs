@@ -1,7 +1,7 @@
 //! Queue entries and offers.
 
 use holdfast_base::types::{AgentId, Role, Time, Via};
-use holdfast_conversation::session::event::{Actor, CloseWhy, OfferEnd};
+use holdfast_conversation::session::event::{Actor, CloseReason, OfferEnd};
 use holdfast_reports::Measure;
 
 use super::Tracker;
@@ -142,14 +142,15 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    pub(super) fn end_entry_at_close(&mut self, by: &Actor, why: CloseWhy) {
+    pub(super) fn end_entry_at_close(&mut self, by: &Actor, why: CloseReason) {
         self.end_interrupted_entry();
         let gave_up_at = match why {
-            CloseWhy::Asked => (self.sender(by).role == Role::Customer).then_some(self.now),
-            CloseWhy::AfterLeave | CloseWhy::Empty => self.parties.customer_left_at,
-            CloseWhy::LongestWait | CloseWhy::Idle | CloseWhy::Flow => None,
+            CloseReason::Asked => (self.sender(by).role == Role::Customer).then_some(self.now),
+            CloseReason::AfterLeave | CloseReason::Empty => self.parties.customer_left_at,
+            CloseReason::LongestWait | CloseReason::Idle | CloseReason::Flow => None,
         };
-        let has_timed_out = why == CloseWhy::LongestWait || why == CloseWhy::Flow && !self.waits.is_blocked;
+        let has_timed_out =
+            why == CloseReason::LongestWait || why == CloseReason::Flow && !self.waits.is_blocked;
         // A supervisor who steps in leaves the conversation in its queue, but the customer is being served.
         match gave_up_at.filter(|_| !self.parties.is_served()) {
             Some(until) => self.end_entry(EntryEnd::Abandoned, until, None),

@@ -5,7 +5,7 @@ use holdfast_base::types::{Role, Seq};
 
 use crate::session::content::Rich;
 use crate::session::event::{
-    Actor, Event, EventKind, InboxWhy, Notice, Parked, Reaction, StepState, UnparkWhy, Unparked,
+    Actor, Event, EventKind, InboxReason, Notice, Parked, Reaction, StepState, UnparkReason, Unparked,
 };
 use crate::session::waiting::returned_wait;
 use crate::session::{ParkStage, Parking, Present, Session};
@@ -37,7 +37,8 @@ impl Session {
         }
         // The end of a snooze is reported in the same way.
         let was_open = self.inbox().and_then(|inbox| inbox.open).is_some_and(|open| open.at < event.at);
-        was_open && matches!(&event.what, EventKind::InboxChanged(changed) if changed.why == InboxWhy::Woken)
+        was_open
+            && matches!(&event.what, EventKind::InboxChanged(changed) if changed.why == InboxReason::Woken)
     }
 
     pub(in crate::session) fn is_choice_or_address(&self, what: &EventKind) -> bool {
@@ -73,10 +74,10 @@ impl Session {
         self.reset_idle(event);
         let Some(parking) = &mut self.park.current else { return };
         match unparked.why {
-            UnparkWhy::Pull | UnparkWhy::Staff => self.park.current = None,
-            UnparkWhy::Message | UnparkWhy::Due => {
+            UnparkReason::Pull | UnparkReason::Staff => self.park.current = None,
+            UnparkReason::Message | UnparkReason::Due => {
                 (parking.stage, parking.due, parking.seq) = (ParkStage::Woken, event.at, event.seq);
-                parking.unread = unparked.why == UnparkWhy::Message;
+                parking.unread = unparked.why == UnparkReason::Message;
                 parking.alert_until = unparked.alert_until;
             }
         }

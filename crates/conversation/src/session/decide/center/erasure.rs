@@ -5,8 +5,8 @@ use holdfast_base::types::{Audience, Time};
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    Actor, CloseWhy, ConcludeWhy, ConsultEnd, EventKind, OfferEnd, StopWhy, TargetKind, TargetRemoval,
-    Verdict,
+    Actor, CloseReason, ConcludeReason, ConsultEnd, EventKind, OfferEnd, StopReason, TargetKind,
+    TargetRemoval, Verdict,
 };
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session, Work};
 
@@ -43,7 +43,7 @@ impl DecisionBuilder<'_> {
         if self.state.phase == Phase::Online {
             // A customer who is being erased gets no follow-up.
             let verdict = Some(Verdict::Answered);
-            self.system(Audience::All, EventKind::Closed { why: CloseWhy::Asked, verdict });
+            self.system(Audience::All, EventKind::Closed { why: CloseReason::Asked, verdict });
         }
         while self.state.open_action().is_some() {
             self.abandon_action();
@@ -58,8 +58,11 @@ impl DecisionBuilder<'_> {
             self.end_stay(party);
         }
         if let Some(Work { reservation, agent }) = self.state.line.work.clone() {
-            self.system(Audience::Staff, EventKind::Concluded { reservation, agent, why: ConcludeWhy::Left });
+            self.system(
+                Audience::Staff,
+                EventKind::Concluded { reservation, agent, why: ConcludeReason::Left },
+            );
         }
-        self.system(Audience::Staff, EventKind::Stopped { why: StopWhy::Done });
+        self.system(Audience::Staff, EventKind::Stopped { why: StopReason::Done });
     }
 }

@@ -3,7 +3,7 @@
 use holdfast_base::types::{Audience, Time};
 
 use crate::session::decide::DecisionBuilder;
-use crate::session::event::{Actor, CloseWhy, EventKind, FollowUpResolved};
+use crate::session::event::{Actor, CloseReason, EventKind, FollowUpResolved};
 use crate::session::input::ActRequest;
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
 
@@ -55,7 +55,7 @@ impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn file_machine_mail(&mut self) {
         let Some(closed) = self.state.closed else { return };
         let has_tried = self.state.messaging.email.as_ref().is_some_and(|email| email.has_skipped);
-        let is_deliberate = closed.why == CloseWhy::Asked || closed.why == CloseWhy::Flow && !has_tried;
+        let is_deliberate = closed.why == CloseReason::Asked || closed.why == CloseReason::Flow && !has_tried;
         if is_deliberate && self.state.waits.has_only_machine_mail() {
             self.drop_follow_up(Actor::System, None);
         }

@@ -4,7 +4,9 @@ use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, Time, WorkbinI
 use holdfast_config::center::{PARK_FOR_MAX, Service};
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
-use crate::session::event::{Actor, ConcludeWhy, EventKind, InboxWhy, LeaveReason, OfferEnd, Park, Parked};
+use crate::session::event::{
+    Actor, ConcludeReason, EventKind, InboxReason, LeaveReason, OfferEnd, Park, Parked,
+};
 use crate::session::{DecisionContext, Parking, Present, Refusal, Session};
 
 impl Session {
@@ -75,7 +77,7 @@ impl DecisionBuilder<'_> {
             self.release_staff(caller);
         }
         if snoozes {
-            self.assign_in_inbox(caller.by_name(), assignee, InboxWhy::Snoozed);
+            self.assign_in_inbox(caller.by_name(), assignee, InboxReason::Snoozed);
         }
         Ok(())
     }
@@ -107,7 +109,7 @@ impl DecisionBuilder<'_> {
         if let Some(work) = self.state.line.work.clone() {
             let reservation = work.reservation;
             let agent = work.agent;
-            let why = ConcludeWhy::Parked;
+            let why = ConcludeReason::Parked;
             self.push(caller.by.clone(), Audience::Staff, EventKind::Concluded { reservation, agent, why });
         }
         let serving = self.state.present.iter().filter(|here| here.serves());

@@ -8,7 +8,7 @@ use holdfast_config::center::StaffRole;
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
-    Actor, AfterLeave, ConcludeWhy, Demand, EventKind, LeaveReason, OfferEnd, Pull, PullReservation,
+    Actor, AfterLeave, ConcludeReason, Demand, EventKind, LeaveReason, OfferEnd, Pull, PullReservation,
 };
 use crate::session::{Phase, Receipt, Refusal, Work};
 
@@ -114,7 +114,7 @@ impl DecisionBuilder<'_> {
             );
         }
         if let Some(Work { reservation, agent }) = self.state.line.work.clone() {
-            let why = ConcludeWhy::Transferred;
+            let why = ConcludeReason::Transferred;
             self.push(by.clone(), Audience::Staff, EventKind::Concluded { reservation, agent, why });
         }
         let assigned = EventKind::Assigned { reservation: reserved.id, agent: agent.clone(), via };

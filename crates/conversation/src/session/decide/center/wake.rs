@@ -4,14 +4,14 @@ use holdfast_base::types::routing::Preference;
 use holdfast_base::types::{AgentId, Audience, Seq, Time};
 
 use crate::session::decide::DecisionBuilder;
-use crate::session::event::{Actor, CloseWhy, EventKind, OnDue, UnparkWhy, Unparked};
+use crate::session::event::{Actor, CloseReason, EventKind, OnDue, UnparkReason, Unparked};
 use crate::session::{Decision, DecisionContext, Draft, ParkStage, Parking, Session};
 
 /// The next transition that a parked or woken conversation needs.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::session::decide) enum WakeMove {
     /// Unpark the conversation, because staff have taken it again or a failed reply has made it due.
-    Unpark(UnparkWhy),
+    Unpark(UnparkReason),
     /// The conversation has woken without an alert, and must be routed.
     Route,
 }
@@ -22,11 +22,11 @@ impl Session {
         if parking.stage == ParkStage::Woken {
             parking.alert_until.is_none().then_some(WakeMove::Route)
         } else if self.line.work.is_some() {
-            Some(WakeMove::Unpark(UnparkWhy::Pull))
+            Some(WakeMove::Unpark(UnparkReason::Pull))
         } else if self.line.waiting || self.served_but(None) {
-            Some(WakeMove::Unpark(UnparkWhy::Staff))
+            Some(WakeMove::Unpark(UnparkReason::Staff))
         } else {
-            self.is_due_by_failure().then_some(WakeMove::Unpark(UnparkWhy::Due))
+            self.is_due_by_failure().then_some(WakeMove::Unpark(UnparkReason::Due))
         }
     }
 
@@ -112,11 +112,14 @@ impl DecisionBuilder<'_> {
         let agent = self.state.paused().and_then(Parking::agent).filter(|_| self.state.inbox().is_none());
         let alerts = alert_for > 0 && agent.is_some_and(|agent| self.rules.center.agents.contains_key(agent));
         let alert_until = alerts.then(|| self.now.plus(alert_for));
-        self.system(Audience::Staff, EventKind::Unparked(Unparked { why: UnparkWhy::Message, alert_until }));
+        self.system(
+            Audience::Staff,
+            EventKind::Unparked(Unparked { why: UnparkReason::Message, alert_until }),
+        );
     }
 
     /// Ends the parking without an alert, if the conversation is parked.
-    pub(in crate::session::decide) fn unpark(&mut self, by: &Actor, why: UnparkWhy) {
+    pub(in crate::session::decide) fn unpark(&mut self, by: &Actor, why: UnparkReason) {
         if self.state.is_parked() {
             self.push(by.clone(), Audience::Staff, EventKind::Unparked(Unparked { why, alert_until: None }));
         }
@@ -127,9 +130,9 @@ impl DecisionBuilder<'_> {
         match self.state.paused().map(|parking| (parking.stage == ParkStage::Woken, parking.on_due)) {
             None => {}
             Some((true, _)) => self.route_woken(),
-            Some((false, OnDue::Route)) => self.unpark(&Actor::System, UnparkWhy::Due),
+            Some((false, OnDue::Route)) => self.unpark(&Actor::System, UnparkReason::Due),
             Some((false, OnDue::Close)) => {
-                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Idle, verdict: None })
+                self.system(Audience::All, EventKind::Closed { why: CloseReason::Idle, verdict: None })
             }
         }
     }

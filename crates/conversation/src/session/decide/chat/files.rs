@@ -5,7 +5,7 @@ use holdfast_base::types::{Audience, Seq};
 use holdfast_config::center::FileRules;
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
-use crate::session::event::{Actor, EventKind, GoneWhy, Notice};
+use crate::session::event::{Actor, DeletionReason, EventKind, Notice};
 use crate::session::{DecisionContext, Refusal, Session};
 
 impl Session {
@@ -39,19 +39,19 @@ impl DecisionBuilder<'_> {
     pub fn remove_file(&mut self, caller: &Caller<'_>, file: Seq) -> Result<(), Refusal> {
         let shared = self.state.files.iter().find(|shared| shared.seq == file).ok_or(Refusal::NoFile)?;
         let why = match caller.rank {
-            _ if shared.by == caller.by => GoneWhy::Sender,
-            Rank::Program if caller.by == Actor::System => GoneWhy::Rule,
+            _ if shared.by == caller.by => DeletionReason::Sender,
+            Rank::Program if caller.by == Actor::System => DeletionReason::Rule,
             // Customers must not learn of files that staff send each other.
             Rank::Customer if shared.audience != Audience::All => return Err(Refusal::NoFile),
             Rank::Customer | Rank::Bot => return Err(Refusal::NotAllowed),
-            Rank::Agent | Rank::Supervisor | Rank::Program => GoneWhy::Staff,
+            Rank::Agent | Rank::Supervisor | Rank::Program => DeletionReason::Staff,
         };
         let audience = shared.audience;
         // The event would name the consultant to the customer.
-        if !caller.is_visible() && self.state.is_colleague(caller) && why != GoneWhy::Sender {
+        if !caller.is_visible() && self.state.is_colleague(caller) && why != DeletionReason::Sender {
             return Err(Refusal::NotAllowed);
         }
-        if why != GoneWhy::Rule {
+        if why != DeletionReason::Rule {
             self.state.may_edit(caller)?;
         }
         self.push(caller.by.clone(), audience, EventKind::FileGone { file, why });

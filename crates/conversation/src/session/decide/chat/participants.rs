@@ -6,7 +6,7 @@ use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role};
 
 use crate::contact::signed;
 use crate::session::decide::{Caller, DecisionBuilder, Rank, messages, validate};
-use crate::session::event::{Actor, AfterLeave, CloseWhy, EventKind, LeaveReason, Party, SessionInit};
+use crate::session::event::{Actor, AfterLeave, CloseReason, EventKind, LeaveReason, Party, SessionInit};
 use crate::session::{Phase, Receipt, Refusal};
 
 impl DecisionBuilder<'_> {
@@ -208,7 +208,7 @@ impl DecisionBuilder<'_> {
         self.push(
             caller.by.clone(),
             Audience::All,
-            EventKind::Closed { why: CloseWhy::Asked, verdict: None },
+            EventKind::Closed { why: CloseReason::Asked, verdict: None },
         );
         Ok(())
     }

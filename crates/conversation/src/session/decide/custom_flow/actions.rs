@@ -11,7 +11,7 @@ use holdfast_config::flow::Command;
 use super::FlowPosition;
 use crate::session::Phase;
 use crate::session::decide::{DecisionBuilder, validate};
-use crate::session::event::{Actor, CloseWhy, Entered, EventKind, Notice, TagChange, TagScope};
+use crate::session::event::{Actor, CloseReason, Entered, EventKind, Notice, TagChange, TagScope};
 use crate::session::outbound::{self, DATA};
 
 impl<'a> DecisionBuilder<'a> {
@@ -56,7 +56,7 @@ impl<'a> DecisionBuilder<'a> {
             StepAction::Close(closing) => {
                 let text = self.message(closing);
                 self.say(&text);
-                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow, verdict: None });
+                self.system(Audience::All, EventKind::Closed { why: CloseReason::Flow, verdict: None });
             }
         }
     }

@@ -8,7 +8,7 @@ use holdfast_config::flow;
 
 use super::FlowPosition;
 use crate::session::decide::DecisionBuilder;
-use crate::session::event::{CloseWhy, StepState};
+use crate::session::event::{CloseReason, StepState};
 use crate::session::{DecisionContext, Phase, Session};
 
 const MINUTE: u64 = 60_000;
@@ -68,7 +68,7 @@ impl Session {
         let why = self.closed.map(|closed| closed.why);
         let result = self.flow.as_ref().and_then(|at| at.own.as_ref()).map(|own| own.result.as_str());
         let has_failed =
-            why == Some(CloseWhy::LongestWait) || matches!(result, Some("failed" | "timeout" | "full"));
+            why == Some(CloseReason::LongestWait) || matches!(result, Some("failed" | "timeout" | "full"));
         let present = self.present.iter().map(|here| (here.party.role, here.party.agent.is_some()));
         let mut parties = present.chain(self.past.iter().map(|gone| (gone.role, gone.agent.is_some())));
         // A flow's bot that handed over to a queue has not dealt with anything.
@@ -80,7 +80,7 @@ impl Session {
         self.deadlines.replied && had_person
             || self.last_human_agent().is_some()
                 && self.inbox.current.is_none()
-                && (why == Some(CloseWhy::Asked) || self.line.sent && !has_failed)
+                && (why == Some(CloseReason::Asked) || self.line.sent && !has_failed)
             || had_bot && self.park.customer_wrote > Seq(0) && !has_failed
     }
 

@@ -19,7 +19,7 @@ use holdfast_config::center::flow::answers;
 use holdfast_config::center::flow::steps::{Flow, Pause, Step, StepAction};
 
 use super::DecisionBuilder;
-use crate::session::event::{CloseWhy, Entered, EventKind, StepState};
+use crate::session::event::{CloseReason, Entered, EventKind, StepState};
 use crate::session::state::messaging::email::HANDED_OVER;
 use crate::session::{DecisionContext, Phase, SPAM, Session};
 
@@ -319,7 +319,7 @@ impl<'a> DecisionBuilder<'a> {
         match self.first_that_holds(position.flow, next) {
             Some(place) => self.enter_step(position, place),
             None if self.state.phase == Phase::Online => {
-                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow, verdict: None });
+                self.system(Audience::All, EventKind::Closed { why: CloseReason::Flow, verdict: None });
             }
             None => self.continue_after_chat(position),
         }

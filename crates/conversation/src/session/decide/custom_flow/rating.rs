@@ -9,7 +9,7 @@ use crate::session::decide::DecisionBuilder;
 use crate::session::email::{
     ANSWERS, RATING_BEFORE_COMMENT_ID, RATING_CHECK_ID, RATING_COMMENT_ID, RATING_IDS, STARTED_BY,
 };
-use crate::session::event::{Actor, ChannelEvent, CloseWhy, EventKind};
+use crate::session::event::{Actor, ChannelEvent, CloseReason, EventKind};
 use crate::session::input::{Act, ActRequest};
 use crate::session::sanitize::validate;
 use crate::session::{DecisionContext, Refusal, Session};
@@ -146,7 +146,7 @@ impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn reply_before_survey(&self, by: Actor) -> Option<Seq> {
         let reply = self.reply_for_rating()?;
         let mut closed = DecisionBuilder::new(&self.state, self.rules, self.now);
-        closed.push(by, Audience::All, EventKind::Closed { why: CloseWhy::Asked, verdict: None });
+        closed.push(by, Audience::All, EventKind::Closed { why: CloseReason::Asked, verdict: None });
         closed.settle();
         closed.state.is_at_step(survey::STARS).then_some(reply)
     }

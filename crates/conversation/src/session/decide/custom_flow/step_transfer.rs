@@ -5,7 +5,7 @@ use holdfast_base::types::{Audience, PartyId};
 
 use super::FlowPosition;
 use crate::session::decide::{Caller, DecisionBuilder};
-use crate::session::event::{ConcludeWhy, EventKind, OfferEnd, Target};
+use crate::session::event::{ConcludeReason, EventKind, OfferEnd, Target};
 use crate::session::{Refusal, Session, Work};
 
 /// How long the next wait is reserved for the agent who transferred the customer, in milliseconds.
@@ -37,7 +37,7 @@ impl<'a> DecisionBuilder<'a> {
         self.withdraw(OfferEnd::Withdrawn);
         self.end_consults();
         if let Some(Work { reservation, agent }) = self.state.line.work.clone() {
-            let why = ConcludeWhy::Transferred;
+            let why = ConcludeReason::Transferred;
             self.push(by, Audience::Staff, EventKind::Concluded { reservation, agent, why });
         }
         let serving = self.state.present.iter().filter(|here| here.serves());

@@ -6,7 +6,7 @@ use holdfast_config::center::flow::templates::{self, Context, Value};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
-use crate::session::event::CloseWhy;
+use crate::session::event::CloseReason;
 use crate::session::{DecisionContext, Session};
 
 impl Session {
@@ -112,13 +112,13 @@ impl Session {
     }
 }
 
-const fn close_reason(why: CloseWhy) -> &'static str {
+const fn close_reason(why: CloseReason) -> &'static str {
     match why {
-        CloseWhy::Asked => "asked",
-        CloseWhy::AfterLeave => "after_leave",
-        CloseWhy::Empty => "empty",
-        CloseWhy::LongestWait => "longest_wait",
-        CloseWhy::Idle => "idle",
-        CloseWhy::Flow => "flow",
+        CloseReason::Asked => "asked",
+        CloseReason::AfterLeave => "after_leave",
+        CloseReason::Empty => "empty",
+        CloseReason::LongestWait => "longest_wait",
+        CloseReason::Idle => "idle",
+        CloseReason::Flow => "flow",
     }
 }

@@ -7,7 +7,8 @@ use holdfast_base::types::{AgentId, Audience, SessionId};
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
-    Actor, AfterLeave, EventKind, FollowUpResolved, InboxWhy, LeaveReason, Notice, Pull, Target, UnparkWhy,
+    Actor, AfterLeave, EventKind, FollowUpResolved, InboxReason, LeaveReason, Notice, Pull, Target,
+    UnparkReason,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, Phase, Presence, Refusal, SPAM, Session};
@@ -116,8 +117,8 @@ impl DecisionBuilder<'_> {
             return Err(Refusal::AlreadyAssigned);
         }
         if current != Some(agent) || self.state.is_parked() {
-            self.unpark(&caller.by_name(), UnparkWhy::Pull);
-            self.assign_in_inbox(caller.by_name(), Some(agent.clone()), InboxWhy::Assigned);
+            self.unpark(&caller.by_name(), UnparkReason::Pull);
+            self.assign_in_inbox(caller.by_name(), Some(agent.clone()), InboxReason::Assigned);
         }
         Ok(())
     }
@@ -138,7 +139,7 @@ impl DecisionBuilder<'_> {
             self.push(caller.by_name(), Audience::Staff, queued);
             None
         };
-        self.assign_in_inbox(caller.by_name(), assignee, InboxWhy::Assigned);
+        self.assign_in_inbox(caller.by_name(), assignee, InboxReason::Assigned);
         Ok(())
     }
 

@@ -10,7 +10,8 @@ use xxhash_rust::xxh3::xxh3_64;
 
 use crate::session::decide::{DecisionBuilder, validate};
 use crate::session::event::{
-    Actor, CloseWhy, EventKind, InboxWhy, OnDue, Parked, RuleApplied, TagChange, TagScope, Target, UnparkWhy,
+    Actor, CloseReason, EventKind, InboxReason, OnDue, Parked, RuleApplied, TagChange, TagScope, Target,
+    UnparkReason,
 };
 use crate::session::state::center::inbox::MENTIONS_MAX;
 use crate::session::{Decision, DecisionContext, Draft, Phase, Session, TemplateFailure};
@@ -288,12 +289,12 @@ impl<'a> DecisionBuilder<'a> {
                 return run.skip("queue");
             };
             let queued = EventKind::Queued { queue, priority, since: self.now, requirements: None };
-            self.unpark(&Actor::System, UnparkWhy::Due);
+            self.unpark(&Actor::System, UnparkReason::Due);
             self.system(Audience::Staff, queued);
-            self.assign_in_inbox(Actor::System, None, InboxWhy::Assigned);
+            self.assign_in_inbox(Actor::System, None, InboxReason::Assigned);
         } else if let Some(agent) = self.pick(&rule.assign, current.as_ref()) {
-            self.unpark(&Actor::System, UnparkWhy::Due);
-            self.assign_in_inbox(Actor::System, Some(agent), InboxWhy::Assigned);
+            self.unpark(&Actor::System, UnparkReason::Due);
+            self.assign_in_inbox(Actor::System, Some(agent), InboxReason::Assigned);
         } else if rule.assign.iter().any(|agent| Some(agent) != current.as_ref()) {
             run.skip("assign");
         }
@@ -349,7 +350,7 @@ impl<'a> DecisionBuilder<'a> {
             return run.skip("dismiss");
         }
         self.system(Audience::Staff, EventKind::Disposition { code: DISMISSED.to_owned() });
-        self.system(Audience::All, EventKind::Closed { why: CloseWhy::Asked, verdict: None });
+        self.system(Audience::All, EventKind::Closed { why: CloseReason::Asked, verdict: None });
         self.drop_follow_up(Actor::System, None);
     }
 
@@ -359,7 +360,7 @@ impl<'a> DecisionBuilder<'a> {
         let workbin = assignee.clone().map(WorkbinId::Agent).filter(is_usable);
         let parked = Parked { workbin, due: self.now.plus(duration), on_due: OnDue::Route };
         self.park_as(&Actor::System, parked);
-        self.assign_in_inbox(Actor::System, assignee, InboxWhy::Snoozed);
+        self.assign_in_inbox(Actor::System, assignee, InboxReason::Snoozed);
     }
 }
 

@@ -5,7 +5,9 @@ use holdfast_config::center::flow::steps::{Step, StepAction};
 
 use super::DueWait;
 use crate::session::decide::{Caller, DecisionBuilder};
-use crate::session::event::{ConcludeWhy, Correction, EventKind, InboxChanged, InboxWait, InboxWhy, Target};
+use crate::session::event::{
+    ConcludeReason, Correction, EventKind, InboxChanged, InboxReason, InboxWait, Target,
+};
 use crate::session::input::{Act, ActRequest};
 use crate::session::state::messaging::email::HANDED_OVER;
 use crate::session::{Decision, DecisionContext, Presence, Refusal, Session, Work};
@@ -107,7 +109,7 @@ impl DecisionBuilder<'_> {
         let is_listed = self.state.belongs_to_bot(self.rules);
         let wait = self.state.wait_with_bot(self.rules, self.now).filter(|_| is_listed);
         let changed = InboxChanged {
-            why: if is_listed { InboxWhy::WithBot } else { InboxWhy::Routed },
+            why: if is_listed { InboxReason::WithBot } else { InboxReason::Routed },
             is_open: true,
             assignee: None,
             is_unread: false,
@@ -133,7 +135,7 @@ impl DecisionBuilder<'_> {
         }
         if let Some(Work { reservation, agent }) = self.state.line.work.clone() {
             let party = self.state.party_of(&agent);
-            let why = ConcludeWhy::Transferred;
+            let why = ConcludeReason::Transferred;
             self.system(Audience::Staff, EventKind::Concluded { reservation, agent, why });
             party.into_iter().for_each(|party| self.leave_transferred(party));
         }

@@ -5,7 +5,7 @@ use holdfast_base::types::{Audience, Seq};
 
 use crate::session::Refusal;
 use crate::session::decide::{Caller, DecisionBuilder};
-use crate::session::event::{Actor, CloseWhy, CompleteAs, Completing, EventKind, UnparkWhy};
+use crate::session::event::{Actor, CloseReason, CompleteAs, Completing, EventKind, UnparkReason};
 
 /// The milliseconds in which a completion can be undone, unless an email waits longer before it is sent.
 const UNDO_WITHIN: u64 = 10_000;
@@ -30,7 +30,7 @@ impl DecisionBuilder<'_> {
         self.assignment_for(caller)?;
         self.record_wrap_up(caller, disposition, note)?;
         if self.state.is_parked() {
-            self.unpark(&caller.by_name(), UnparkWhy::Pull);
+            self.unpark(&caller.by_name(), UnparkReason::Pull);
             self.settle();
         }
         // The recipient of a forward is no customer, so their answer needs no follow-up.
@@ -71,7 +71,7 @@ impl DecisionBuilder<'_> {
         if completion.plan.outcome == CompleteAs::Spam {
             self.mark_spam(completion.by.clone(), Audience::Staff);
         }
-        let closed = EventKind::Closed { why: CloseWhy::Asked, verdict: None };
+        let closed = EventKind::Closed { why: CloseReason::Asked, verdict: None };
         self.push(completion.by.clone(), Audience::All, closed);
         if completion.plan.outcome != CompleteAs::Done {
             self.drop_follow_up(completion.by, None);

@@ -4,7 +4,7 @@ use holdfast_base::types::{Audience, Seq, SessionId, Time};
 
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{
-    Actor, CloseWhy, Correction, EventKind, LinkKind, Linked, Merge, TagChange, Verdict,
+    Actor, CloseReason, Correction, EventKind, LinkKind, Linked, Merge, TagChange, Verdict,
 };
 use crate::session::input::ActRequest;
 use crate::session::{Decision, DecisionContext, Refusal, Session};
@@ -110,7 +110,7 @@ impl DecisionBuilder<'_> {
         }
         let link = Linked { session: merge.into, kind: LinkKind::MergedInto, waiting_since: None };
         self.push(caller.by_name(), Audience::Staff, EventKind::Linked(link));
-        let closed = EventKind::Closed { why: CloseWhy::Asked, verdict: Some(Verdict::AnsweredSoFar) };
+        let closed = EventKind::Closed { why: CloseReason::Asked, verdict: Some(Verdict::AnsweredSoFar) };
         self.push(caller.by_name(), Audience::All, closed);
         // This also prevents the survey.
         self.system(Audience::Staff, EventKind::Superseded);

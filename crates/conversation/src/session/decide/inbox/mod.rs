@@ -13,7 +13,7 @@ use holdfast_config::center::messaging::Channel;
 use super::DecisionBuilder;
 use super::center::deadlines::after_open_time;
 use crate::session::event::{
-    Actor, DeadlineKind, EventKind, InboxChanged, InboxWait, InboxWhy, OfferEnd, UnparkWhy,
+    Actor, DeadlineKind, EventKind, InboxChanged, InboxReason, InboxWait, OfferEnd, UnparkReason,
 };
 use crate::session::waiting::Trust;
 use crate::session::{DecisionContext, Inbox, Parking, Phase, Session};
@@ -28,7 +28,7 @@ pub(super) enum InboxMove {
     LeaveBot,
     /// A wait has started while it was snoozed.
     Wake,
-    Report(InboxWhy),
+    Report(InboxReason),
     MissTarget,
 }
 
@@ -67,7 +67,7 @@ impl Session {
     }
 
     /// Why the latest report no longer holds although no event said so, as after a change of the configuration.
-    fn outdated(&self, inbox: &Inbox, rules: &DecisionContext<'_>) -> Option<InboxWhy> {
+    fn outdated(&self, inbox: &Inbox, rules: &DecisionContext<'_>) -> Option<InboxReason> {
         inbox.open?;
         let is_current = match self.customers_wait(rules) {
             Some(due) => inbox.wait.is_some_and(|wait| due.is_reported_by(wait)),
@@ -76,9 +76,9 @@ impl Session {
         if is_current {
             let is_hidden = inbox.wait.is_some() && inbox.unattended.is_none();
             (is_hidden && self.is_absent(inbox.assignee.as_ref(), rules, self.last_at))
-                .then_some(InboxWhy::Unattended)
+                .then_some(InboxReason::Unattended)
         } else {
-            Some(InboxWhy::Message)
+            Some(InboxReason::Message)
         }
     }
 
@@ -105,11 +105,11 @@ impl Session {
     fn inbox_wait(
         &self,
         current: Option<InboxWait>,
-        why: InboxWhy,
+        why: InboxReason,
         rules: &DecisionContext<'_>,
     ) -> Option<InboxWait> {
         let customers = self.customers_wait(rules);
-        let is_renewed = customers.is_some() && why == InboxWhy::Failed;
+        let is_renewed = customers.is_some() && why == InboxReason::Failed;
         let of_staff = current.filter(|wait| !wait.is_customers);
         let due = customers.or(of_staff.map(|it| DueWait {
             since: it.since,
@@ -127,7 +127,7 @@ impl Session {
         };
         let wait = inbox.wait.filter(|_| inbox.open.is_some())?;
         if inbox.unattended.is_none() {
-            Some((wait.unattended_at, InboxMove::Report(InboxWhy::Unattended)))
+            Some((wait.unattended_at, InboxMove::Report(InboxReason::Unattended)))
         } else {
             (wait.is_customers && !self.deadlines.reported)
                 .then_some((wait.due.max(self.last_at), InboxMove::MissTarget))
@@ -171,10 +171,10 @@ impl Session {
     }
 
     /// The current state as an event.
-    fn inbox_report(&self, why: InboxWhy) -> InboxChanged {
+    fn inbox_report(&self, why: InboxReason) -> InboxChanged {
         let inbox = self.inbox();
         InboxChanged {
-            why: if inbox.is_some() { why } else { InboxWhy::Entered },
+            why: if inbox.is_some() { why } else { InboxReason::Entered },
             is_open: !self.is_parked(),
             assignee: self.inbox_assignee().cloned(),
             is_unread: inbox.is_some_and(|it| it.unread.is_some()),
@@ -211,7 +211,7 @@ impl DecisionBuilder<'_> {
             InboxMove::Enter => self.enter_inbox(self.state.inherited_assignee(self.rules)),
             InboxMove::ReportBot => self.report_bot(),
             InboxMove::LeaveBot => self.leave_bot(self.state.inherited_assignee(self.rules)),
-            InboxMove::Wake => self.unpark(&Actor::System, UnparkWhy::Due),
+            InboxMove::Wake => self.unpark(&Actor::System, UnparkReason::Due),
             InboxMove::Report(why) => self.push_inbox(Actor::System, self.state.inbox_report(why)),
             InboxMove::MissTarget if self.state.deadlines.replied => {
                 self.report_missed(DeadlineKind::NextReply)
@@ -227,7 +227,7 @@ impl DecisionBuilder<'_> {
             assignee,
             is_unread: has_woken || state.customers_wait(self.rules).is_some(),
             wait: has_woken.then(|| InboxWait::starting(self.now, false)),
-            ..state.inbox_report(InboxWhy::Entered)
+            ..state.inbox_report(InboxReason::Entered)
         };
         self.withdraw(OfferEnd::Withdrawn);
         self.end_consults();
@@ -238,15 +238,15 @@ impl DecisionBuilder<'_> {
     /// Makes an inbox conversation open, unread and waiting, although its customer has not written.
     pub(crate) fn flag_inbox(&mut self) {
         if self.state.inbox().is_some() {
-            self.unpark(&Actor::System, UnparkWhy::Due);
-            let current = self.state.inbox_report(InboxWhy::Woken);
+            self.unpark(&Actor::System, UnparkReason::Due);
+            let current = self.state.inbox_report(InboxReason::Woken);
             let wait = current.wait.or(Some(InboxWait::starting(self.now, false)));
             self.push_inbox(Actor::System, InboxChanged { is_unread: true, wait, ..current });
         }
     }
 
     /// Sets the assignee, and enters the inbox if necessary. It becomes unread for anyone but `by`.
-    pub(super) fn assign_in_inbox(&mut self, by: Actor, assignee: Option<AgentId>, why: InboxWhy) {
+    pub(super) fn assign_in_inbox(&mut self, by: Actor, assignee: Option<AgentId>, why: InboxReason) {
         let is_own = matches!(&by, Actor::Staff(agent) if Some(agent) == assignee.as_ref());
         let current = self.state.inbox_report(why);
         self.push_inbox(by, InboxChanged { assignee, is_unread: current.is_open && !is_own, ..current });
@@ -259,7 +259,7 @@ impl DecisionBuilder<'_> {
         let rules = self.rules;
         changed.wait = state.inbox_wait(changed.wait, changed.why, rules).filter(|_| changed.is_open);
         let was_neglected = changed.is_unattended
-            && changed.why != InboxWhy::Replied
+            && changed.why != InboxReason::Replied
             && !state.is_absent(state.inbox_assignee(), rules, self.now);
         let is_absent = state.is_absent(changed.assignee.as_ref(), rules, self.now);
         let needs_team =

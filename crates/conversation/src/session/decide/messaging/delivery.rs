@@ -7,7 +7,7 @@ use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
     Actor, ChannelReceipt, Correlation, DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryStatus,
     DeliveryTarget, DeliveryTargetAdded, DeliveryTargetRemoved, EventKind, MessageDeleted, ReceiptStatus,
-    ResendRequested, StopWhy, TargetId, TargetKind, TargetRemoval,
+    ResendRequested, StopReason, TargetId, TargetKind, TargetRemoval,
 };
 use crate::session::input::ActRequest;
 use crate::session::state::messaging::delivery::{Outbox, TrackedMessage};
@@ -370,7 +370,7 @@ impl DecisionBuilder<'_> {
         });
         match record {
             Some(record) => self.record_delivery(record, None),
-            None => self.system(Audience::Staff, EventKind::Stopped { why: StopWhy::TooLong }),
+            None => self.system(Audience::Staff, EventKind::Stopped { why: StopReason::TooLong }),
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::email::{CC_MAX, SUBJECT, addresses};
 use crate::session::event::{
     AfterSending, ChannelEvent, ChannelEventKind, CompleteAs, Envelope, EventKind, MessageMeta, Notice, Park,
-    UnparkWhy, WholeEmail,
+    UnparkReason, WholeEmail,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::state::messaging::moderation::RETRACTIONS_MAX;
@@ -145,7 +145,7 @@ impl DecisionBuilder<'_> {
             self.settle();
             let state = Session::clone(&self.state);
             let caller = state.caller(&request.by, self.rules)?;
-            self.unpark(&caller.by, UnparkWhy::Staff);
+            self.unpark(&caller.by, UnparkReason::Staff);
             // A consultant's capacity can be reserved only for a transfer by itself.
             self.transfer(&caller, &target).map_err(|refusal| {
                 if matches!(refusal, Refusal::NeedsCapacity(_)) { Refusal::NoTarget } else { refusal }
@@ -213,7 +213,7 @@ impl DecisionBuilder<'_> {
             self.cancel(caller, *part)?;
         }
         if self.state.inbox().is_some() && self.state.paused().is_some_and(|parking| parking.seq > first) {
-            self.unpark(&caller.by_name(), UnparkWhy::Pull);
+            self.unpark(&caller.by_name(), UnparkReason::Pull);
         }
         Ok(())
     }

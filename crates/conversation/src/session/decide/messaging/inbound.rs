@@ -9,7 +9,7 @@ use super::email::mark_new_text;
 use crate::session::content::Rich;
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    Actor, AttachmentPending, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelReceipt, CloseWhy,
+    Actor, AttachmentPending, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelReceipt, CloseReason,
     DeliveryTarget, EventKind, LinkKind, Linked, MediaRef, MessageDeleted, MessageEdited, MessageMeta,
     Notice, OnDue, OptOutChanged, Parked, Reaction, ReceiptStatus, following_id,
 };
@@ -289,7 +289,7 @@ impl DecisionBuilder<'_> {
         }
         if self.state.phase == Phase::Online {
             // Staff removed the customer.
-            self.system(Audience::All, EventKind::Closed { why: CloseWhy::Empty, verdict: None });
+            self.system(Audience::All, EventKind::Closed { why: CloseReason::Empty, verdict: None });
         }
         self.system(Audience::Staff, EventKind::Superseded);
     }

@@ -6,7 +6,8 @@ use holdfast_base::types::{AgentId, Audience, Time, Via};
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    Actor, Correction, Demand, EventKind, InboxWhy, OnDue, Parked, PullReservation, StartOnChannel, StepState,
+    Actor, Correction, Demand, EventKind, InboxReason, OnDue, Parked, PullReservation, StartOnChannel,
+    StepState,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
@@ -84,7 +85,7 @@ impl DecisionBuilder<'_> {
         reserved: Option<PullReservation>,
     ) -> Result<(), Refusal> {
         if reserved.is_none() && self.works_in_inbox(agent) {
-            self.assign_in_inbox(Actor::Staff(agent.clone()), Some(agent.clone()), InboxWhy::Entered);
+            self.assign_in_inbox(Actor::Staff(agent.clone()), Some(agent.clone()), InboxReason::Entered);
         } else {
             self.assign_reserved(agent, reserved)?;
         }

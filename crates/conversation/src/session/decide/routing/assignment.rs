@@ -8,7 +8,7 @@ use holdfast_config::center::StaffRole;
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{
-    Actor, AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd, Pull, Target,
+    Actor, AfterLeave, CloseReason, ConcludeReason, EventKind, LeaveReason, OfferEnd, Pull, Target,
 };
 use crate::session::{Phase, Present, Receipt, Refusal};
 
@@ -117,7 +117,7 @@ impl DecisionBuilder<'_> {
         self.record_wrap_up(caller, disposition, note)?;
         let assignee = work.as_ref().map(|(agent, _)| agent).or(caller.agent).cloned();
         if let Some((agent, reservation)) = work {
-            let what = EventKind::Concluded { reservation, agent, why: ConcludeWhy::Done };
+            let what = EventKind::Concluded { reservation, agent, why: ConcludeReason::Done };
             self.push(caller.by.clone(), Audience::Staff, what);
         }
         if self.state.phase == Phase::Online {
@@ -129,7 +129,7 @@ impl DecisionBuilder<'_> {
                 _ => self.push(
                     caller.by.clone(),
                     Audience::All,
-                    EventKind::Closed { why: CloseWhy::Asked, verdict: None },
+                    EventKind::Closed { why: CloseReason::Asked, verdict: None },
                 ),
             }
         }
@@ -169,7 +169,7 @@ impl DecisionBuilder<'_> {
         self.push(
             caller.by.clone(),
             Audience::Staff,
-            EventKind::Concluded { reservation, agent, why: ConcludeWhy::Done },
+            EventKind::Concluded { reservation, agent, why: ConcludeReason::Done },
         );
         self.keep(
             summary.iter().map(|summary| ("system.summary".to_owned(), (*summary).to_owned())).collect(),
@@ -198,7 +198,7 @@ impl DecisionBuilder<'_> {
         let own = caller.agent.filter(|_| caller.rank == Rank::Agent).cloned();
         let assignee = work.as_ref().map(|(agent, _)| agent.clone()).or(own);
         if let Some((agent, reservation)) = work {
-            let what = EventKind::Concluded { reservation, agent, why: ConcludeWhy::Transferred };
+            let what = EventKind::Concluded { reservation, agent, why: ConcludeReason::Transferred };
             self.push(caller.by.clone(), Audience::Staff, what);
         }
         self.push(caller.by.clone(), Audience::Staff, EventKind::Transferred(target.clone()));

@@ -5,7 +5,7 @@ use holdfast_base::types::{AgentId, Audience, Purpose, ReservationId, Terms, Tim
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    Actor, AfterLeave, ConcludeWhy, EventKind, LeaveReason, OfferEnd, ReservationCommand,
+    Actor, AfterLeave, ConcludeReason, EventKind, LeaveReason, OfferEnd, ReservationCommand,
 };
 use crate::session::input::{FromAgent, ReservationReply};
 use crate::session::{Decision, DecisionContext, Phase, Session};
@@ -114,7 +114,7 @@ impl DecisionBuilder<'_> {
             // The agent's journal has confirmed the engagement, so this message is outdated.
             return ReservationReply::Held;
         }
-        let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeWhy::Left };
+        let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeReason::Left };
         self.system(Audience::Staff, concluded);
         self.requeue_follow_up();
         let here = self.state.present.iter().find(|here| here.party.agent.as_ref() == Some(agent));

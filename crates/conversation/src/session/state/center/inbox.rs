@@ -5,7 +5,7 @@ use holdfast_base::codec::{Redacted, Row, not_redacted};
 use holdfast_base::types::{AgentId, Alert, InboxAlert, Seq, Time};
 use holdfast_config::center::Center;
 
-use crate::session::event::{InboxWait, InboxWhy};
+use crate::session::event::{InboxReason, InboxWait};
 use crate::session::{Phase, Session};
 
 /// The userdata key of a conversation that was completed as spam.
@@ -62,7 +62,7 @@ pub(crate) struct InboxState {
     /// The cause of a change that no `InboxChanged` has reported yet.
     #[store(2)]
     #[show]
-    pub(crate) unreported: Option<InboxWhy>,
+    pub(crate) unreported: Option<InboxReason>,
     #[store(3)]
     pub(crate) mentions: Vec<Mentioned>,
     /// The agents who were mentioned most recently. They may read it and write notes.

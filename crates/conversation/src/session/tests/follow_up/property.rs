@@ -17,7 +17,7 @@ use super::{BOT, MENU, bot_acts, bot_turn, deliver, fail_by_receipt, new, receiv
 use crate::session::Phase;
 use crate::session::content::{Content, Rich};
 use crate::session::event::{
-    CloseWhy, DeliveryOutcome, Event, EventKind, OnDue, Park, ReceiptStatus, StepState,
+    CloseReason, DeliveryOutcome, Event, EventKind, OnDue, Park, ReceiptStatus, StepState,
 };
 use crate::session::input::{Act, BotAct};
 use crate::session::tests::Play;
@@ -224,7 +224,7 @@ fn oracle(events: &[Event], setup: &Setup) -> Option<bool> {
         }
         let is_deliberate = matches!(
             events[close].what,
-            EventKind::Closed { why: CloseWhy::Asked | CloseWhy::AfterLeave, .. }
+            EventKind::Closed { why: CloseReason::Asked | CloseReason::AfterLeave, .. }
         );
         let is_withdrawn = is_deliberate && since_question.iter().any(|event| has_text(event, PROMISE));
         return (!is_withdrawn).then_some(true);

@@ -25,7 +25,7 @@ use self::setup::{LIVE_DEADLINE, REPLY_TARGET, Setup};
 use self::steps::{STEPS, Step};
 use self::world::World;
 use crate::session::Phase;
-use crate::session::event::{CloseWhy, DeadlineKind, EventKind, HOUR, StepState};
+use crate::session::event::{CloseReason, DeadlineKind, EventKind, HOUR, StepState};
 use crate::stored::{decode_session, encode_session};
 
 /// The milliseconds that may be added to keep a thread's entries in order. Steps are further apart.
@@ -149,7 +149,7 @@ fn check_deadlines(world: &World, paused: u64) -> Result<(), &'static str> {
 /// Checks a conversation that has just closed.
 fn check_close(world: &World, was_served: bool) -> Result<(), &'static str> {
     let is_survey = |what: &EventKind| matches!(what, EventKind::Step { state: StepState::Entered(step), .. } if step.flow == survey::NAME);
-    let is_idle = world.play.session.closed.is_some_and(|closed| closed.why == CloseWhy::Idle);
+    let is_idle = world.play.session.closed.is_some_and(|closed| closed.why == CloseReason::Idle);
     if world.oracle.wait().latest.is_none() {
         Ok(())
     } else if world.play.events.iter().any(|event| is_survey(&event.what)) {
